@@ -7,7 +7,7 @@ import (
 )
 
 // Cron is a cron expression of six fields: second, minute, hour, day of month, month, day of week. A time matches
-// when every field matches. Times are UTC.
+// when every field matches. Times are UTC unless a prefix such as CRON_TZ=Europe/Berlin names a time zone.
 //
 // Each field takes *, values, ranges (9-17), steps (*/5, 10/5, 0-30/10) and lists of these. Months and
 // weekdays may be named (JAN, MON); Sunday is 0 and 7. ? means any day. Day of month also takes L (the
@@ -20,6 +20,7 @@ type Cron struct {
 	months                  uint64 // bits 1..12
 	days                    []dayRule
 	weekdays                []dayRule
+	zone                    zone
 }
 
 // dayRule decides whether a day matches; a field that lists several matches when one of them does.
@@ -81,6 +82,15 @@ func ParseCron(text string) (*Cron, error) {
 		return nil, invalid(kind, text, "it is longer than %d bytes", maxText)
 	}
 	src := strings.TrimSpace(text)
+	c := &Cron{}
+	if rest, ok := strings.CutPrefix(src, "CRON_TZ="); ok {
+		name, fields, _ := strings.Cut(rest, " ")
+		z, err := findZone(name)
+		if err != nil {
+			return nil, invalid(kind, text, "%v", err)
+		}
+		c.zone, src = z, strings.TrimSpace(fields)
+	}
 	if m, ok := macros[strings.ToLower(src)]; ok {
 		src = m
 	}
@@ -88,7 +98,6 @@ func ParseCron(text string) (*Cron, error) {
 	if len(f) != 6 {
 		return nil, invalid(kind, text, "it has %d fields; expected six: second, minute, hour, day of month, month, day of week", len(f))
 	}
-	c := &Cron{}
 	var why string
 	plain := func(i int, fd field, out *uint64) {
 		if why == "" {
@@ -272,11 +281,33 @@ func parseWeekdays(text string) ([]dayRule, string) {
 // maxCronDays bounds the search for a match; the rarest that exist (29 February on a given weekday) come at least every 40 years.
 const maxCronDays = 101 * 366
 
-// Next gives the first matching instant after the given one. Not ok when none comes within a century, as for 30 February.
+const everyHour = 1<<24 - 1
+
+// Next returns the first matching instant after the given one, or false if there is none within a century.
+//
+// A local time skipped by a daylight saving change moves forward by the length of the gap. A local time that occurs
+// twice matches only the first time, unless the expression matches every hour.
 func (c *Cron) Next(after int64) (at int64, ok bool) {
 	if after > maxMillis || after < -maxMillis {
 		return 0, false
 	}
+	at = after
+	for local := c.zone.toLocal(after); at <= after; at = c.zone.toInstant(local) {
+		if local, ok = c.nextLocal(local); !ok {
+			return 0, false
+		}
+	}
+	if c.hours == everyHour && c.zone.region != nil {
+		offset := c.zone.offsetAt(after + day)
+		if local, ok := c.nextLocal(after + offset); ok && c.zone.offsetAt(local-offset) == offset {
+			at = min(at, local-offset)
+		}
+	}
+	return at, true
+}
+
+// nextLocal returns the first matching wall-clock time after the given one.
+func (c *Cron) nextLocal(after int64) (local int64, ok bool) {
 	from := (floorDiv(after, second) + 1) * second
 	number := floorDiv(from, day)
 	inDay := (from - number*day) / second

@@ -15,6 +15,7 @@ type Cycle struct {
 	HasStart    bool
 	Start       int64 // the first firing, when HasStart
 	Cron        *Cron // nil for an interval
+	zone        zone  // of Start; days and months are added in this zone
 }
 
 // ParseCycle reads a repeating interval (R/PT10M, R3/PT1H, R5/2026-03-01T09:30:00Z/P1D) or, when the text does not
@@ -35,7 +36,7 @@ func ParseCycle(text string) (Cycle, error) {
 	}
 	const kind = "repeating interval"
 	parts := strings.Split(text, "/")
-	if len(parts) < 2 || len(parts) > 3 {
+	if len(parts) < 2 {
 		return Cycle{}, invalid(kind, text, "expected R, a count if there is one, and a duration, such as R3/PT1H")
 	}
 	c := Cycle{Repetitions: Forever}
@@ -46,12 +47,12 @@ func ParseCycle(text string) (Cycle, error) {
 		}
 		c.Repetitions = n
 	}
-	if len(parts) == 3 && parts[1] != "" {
-		start, err := ParseDate(parts[1])
+	if date := strings.Join(parts[1:len(parts)-1], "/"); date != "" { // a region's name contains slashes
+		start, z, err := parseZonedDate(date)
 		if err != nil {
 			return Cycle{}, invalid(kind, text, "its start %v", err)
 		}
-		c.HasStart, c.Start = true, start
+		c.HasStart, c.Start, c.zone = true, start, z
 	}
 	interval, err := ParseDuration(parts[len(parts)-1])
 	if err != nil {
@@ -73,22 +74,60 @@ func (c Cycle) First(now int64) (at int64, ok bool) {
 	return c.Next(now)
 }
 
-// Next gives the firing after the one that was due at the given instant, which need not be when it really fired, so
-// that a cycle does not drift. It does not count repetitions: the caller keeps how many are left.
-func (c Cycle) Next(due int64) (at int64, ok bool) {
+// Next returns the firing that follows the one due at the given instant. The caller counts repetitions.
+func (c Cycle) Next(due int64) (at int64, ok bool) { return c.After(due, due) }
+
+// After returns the first firing later than now, for a timer that was due at the given instant and fired at now.
+// Firings missed in between are skipped, and a late firing does not shift the schedule.
+func (c Cycle) After(due, now int64) (at int64, ok bool) {
+	now = max(due, now)
 	if c.Cron != nil {
-		return c.Cron.Next(due)
+		return c.Cron.Next(now)
 	}
-	return c.Interval.AddTo(due)
+	// Counting from the start restores the day after a short month, and the time after a daylight saving gap.
+	// A cycle whose start was already past when the timer was created is not aligned with its start.
+	origin := due
+	if c.HasStart {
+		if aligned, ok := c.firstAfter(c.Start, due-1); ok && aligned == due {
+			origin = c.Start
+		}
+	}
+	return c.firstAfter(origin, now)
 }
 
-// After gives the firing after the one that was due at the given instant and that happened now. Firings that were missed
-// in between, because the clock was moved or nobody was there, happen once and at once: an interval then begins anew
-// now, a cron expression goes on with its next match.
-func (c Cycle) After(due, now int64) (at int64, ok bool) {
-	if c.Cron != nil {
-		return c.Cron.Next(max(due, now))
+// firstAfter returns the first instant later than limit that is one or more whole intervals after origin.
+func (c Cycle) firstAfter(origin, limit int64) (at int64, ok bool) {
+	if origin < -maxMillis || limit > maxMillis || !c.Interval.Positive() {
+		return 0, false
 	}
-	at, ok = c.Interval.AddTo(due)
-	return max(at, now), ok
+	isLater := func(n int64) bool {
+		at, ok := c.addIntervals(origin, n)
+		return !ok || at > limit
+	}
+	low, high := int64(0), int64(1)
+	for !isLater(high) {
+		low, high = high, high*2
+	}
+	for high-low > 1 {
+		if middle := (low + high) / 2; isLater(middle) {
+			high = middle
+		} else {
+			low = middle
+		}
+	}
+	return c.addIntervals(origin, high)
+}
+
+// addIntervals adds n intervals: months and days on the zone's calendar, smaller units as elapsed time.
+func (c Cycle) addIntervals(from, n int64) (at int64, ok bool) {
+	days := min(max(c.Interval.days, 0), c.Interval.Millis/day) // the units can have different signs
+	calendar := Duration{Months: n * c.Interval.Months, Millis: n * days * day}
+	if !calendar.IsZero() {
+		local, ok := calendar.AddTo(c.zone.toLocal(from))
+		if !ok {
+			return 0, false
+		}
+		from = c.zone.toInstant(local)
+	}
+	return Duration{Millis: n*c.Interval.Millis - calendar.Millis}.AddTo(from)
 }

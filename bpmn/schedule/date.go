@@ -1,14 +1,39 @@
 package schedule
 
-import "strings"
+import (
+	"strings"
+	"time"
+)
 
-// ParseDate reads an ISO-8601 date-time with offset, such as 2026-03-01T09:30:00Z, 2026-03-01T09:30+01:00 or
-// 2026-03-01T09:30:00.5+01:00[Europe/Berlin], and gives its instant. Where a zone name follows the
-// offset, the offset decides.
+// ParseDate returns the instant of an ISO-8601 date-time with offset (2026-03-01T09:30:00Z, 2026-03-01T09:30+01:00,
+// 2026-03-01T09:30:00.5+01:00[Europe/Berlin]) or of a date-time as FEEL prints it (2026-03-01T09:30:00@Europe/Berlin).
+// If both an offset and a zone name are present, the offset determines the instant.
 func ParseDate(text string) (int64, error) {
+	at, _, err := parseZonedDate(text)
+	return at, err
+}
+
+// NormalizeDate converts a date-time that ParseDate accepts to a form that ISO-8601 parsers read. Text that already has
+// such a form is returned unchanged.
+func NormalizeDate(text string) (string, error) {
+	at, z, err := parseZonedDate(text)
+	if err != nil {
+		return "", err
+	}
+	withoutRegion, _, _ := strings.Cut(text, "[")
+	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04Z07:00"} {
+		if _, err := time.Parse(layout, withoutRegion); err == nil {
+			return text, nil
+		}
+	}
+	offset := time.FixedZone("", int(z.offsetAt(at)/minute)*60) // RFC 3339 offsets have no seconds
+	return time.UnixMilli(at).In(offset).Format(time.RFC3339Nano), nil
+}
+
+func parseZonedDate(text string) (int64, zone, error) {
 	const kind = "ISO-8601 date-time with offset"
 	if len(text) > maxText {
-		return 0, invalid(kind, text, "it is longer than %d bytes", maxText)
+		return 0, zone{}, invalid(kind, text, "it is longer than %d bytes", maxText)
 	}
 	p := scanner{text, true}
 	year := p.year()
@@ -30,18 +55,28 @@ func ParseDate(text string) (int64, error) {
 		}
 	}
 	if p.ok && (p.rest == "" || p.rest[0] == '[') {
-		return 0, invalid(kind, text, "the offset is missing; add Z or one such as +01:00")
+		return 0, zone{}, invalid(kind, text, "the offset is missing; add Z or one such as +01:00")
 	}
-	offset := p.offset()
-	p.zone()
+	offset, hasOffset, zoneName := p.zoneSuffix()
 	if !p.ok || p.rest != "" {
-		return 0, invalid(kind, text, "expected a form like 2026-03-01T09:30:00+01:00")
+		return 0, zone{}, invalid(kind, text, "expected a form like 2026-03-01T09:30:00+01:00")
 	}
 	if int(dayOfMonth) > monthDays(year, int(month)) {
-		return 0, invalid(kind, text, "the month has only %d days", monthDays(year, int(month)))
+		return 0, zone{}, invalid(kind, text, "the month has only %d days", monthDays(year, int(month)))
 	}
 	days := civil{year, int(month), int(dayOfMonth)}.dayNumber()
-	return days*day + h*hour + m*minute + s*second + milli - offset, nil
+	local := days*day + h*hour + m*minute + s*second + milli
+	if zoneName == "" {
+		return local - offset, zone{offset: offset}, nil
+	}
+	z, err := findZone(zoneName)
+	if err != nil {
+		return 0, zone{}, invalid(kind, text, "%v", err)
+	}
+	if hasOffset {
+		return local - offset, z, nil
+	}
+	return z.toInstant(local), z, nil
 }
 
 // scanner takes fixed forms off the front of a text; ok turns false at the first that does not fit.
@@ -130,14 +165,16 @@ func (p *scanner) offset() int64 {
 	return sign * at
 }
 
-// zone takes a zone name in brackets, if there is one.
-func (p *scanner) zone() {
-	if !p.take('[') {
-		return
+// zoneSuffix scans the end of a date-time: an offset, an offset followed by [name], or @name.
+func (p *scanner) zoneSuffix() (offset int64, hasOffset bool, name string) {
+	if p.take('@') {
+		name, p.rest, p.ok = p.rest, "", p.rest != ""
+		return 0, false, name
 	}
-	name, rest, closed := strings.Cut(p.rest, "]")
-	p.ok = closed && name != "" && strings.IndexFunc(name, func(c rune) bool {
-		return c != '/' && c != '_' && c != '-' && c != '+' && c != ':' && (c < '0' || c > '9') && (c < 'A' || c > 'Z') && (c < 'a' || c > 'z')
-	}) < 0
-	p.rest = rest
+	offset = p.offset()
+	if p.take('[') {
+		name, p.rest, p.ok = strings.Cut(p.rest, "]")
+		p.ok = p.ok && name != ""
+	}
+	return offset, true, name
 }

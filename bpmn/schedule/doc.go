@@ -3,7 +3,8 @@
 //
 // Instants are Unix milliseconds (int64, UTC); they are given and returned, never read from a clock: every
 // function is pure, so whoever owns the clock may turn it. Calendar arithmetic (months, years, cron fields)
-// is done in UTC on the proleptic Gregorian calendar. Adding months keeps the day of the month where it
+// uses the proleptic Gregorian calendar, in the cycle's time zone or else in UTC.
+// Adding months keeps the day of the month where it
 // exists and takes the month's last day otherwise: 31 January plus one month is 28 or 29 February.
 //
 // Everything read from text is bounded: a duration holds at most MaxYears years, texts at most 1,000 bytes,

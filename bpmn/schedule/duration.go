@@ -9,10 +9,11 @@ import (
 type Duration struct {
 	Months int64 // years count as twelve
 	Millis int64 // weeks, days (of 24 hours) and smaller units
+	days   int64 // the part of Millis written as weeks or days, in days; a time zone can change their length
 }
 
 // IsZero reports whether adding d changes nothing.
-func (d Duration) IsZero() bool { return d == Duration{} }
+func (d Duration) IsZero() bool { return d.Months == 0 && d.Millis == 0 }
 
 // Positive reports whether adding d leads to a later instant from every instant.
 func (d Duration) Positive() bool {
@@ -172,6 +173,7 @@ func (d *Duration) grow(q quantity, u unit, sign int64) bool {
 	if q.whole > maxMillis/u.millis || q.whole < -maxMillis/u.millis {
 		return false
 	}
+	d.days += sign * q.whole * (u.millis / day)
 	d.Millis += sign * (q.whole*u.millis + q.fraction)
 	return d.Millis <= maxMillis && d.Millis >= -maxMillis
 }

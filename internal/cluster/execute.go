@@ -49,18 +49,38 @@ func (c *Cluster) Execute(ctx context.Context, who identity.Principal, cmd engin
 	case engine.First:
 		return c.partitions[0].Do(ctx, caller, cmd)
 	case engine.Everywhere:
-		for _, p := range c.partitions {
-			if answer, err = p.Do(ctx, caller, cmd); err != nil {
-				return nil, err
-			}
-		}
-		return answer, nil
+		return c.executeOnAll(ctx, caller, cmd)
 	case engine.Gather:
 		if jobs, ok := cmd.(*engine.ActivateJobs); ok {
 			return c.activateJobs(ctx, caller, jobs)
 		}
 	}
 	return nil, fmt.Errorf("%T is a command for one partition only, which the cluster sends itself", cmd)
+}
+
+// executeOnAll executes a command on every partition. If the command moved the clock, executeOnAll then waits until
+// all timers that became due have fired.
+func (c *Cluster) executeOnAll(ctx context.Context, caller engine.Caller, cmd engine.Command) (any, error) {
+	var err error
+	responses := make([]any, len(c.partitions))
+	for i, p := range c.partitions {
+		if responses[i], err = p.Do(ctx, caller, cmd); err != nil {
+			return nil, err
+		}
+	}
+	for i, p := range c.partitions {
+		for hasTimerBacklog(responses[i]) {
+			if responses[i], err = p.Do(ctx, caller, &engine.Tick{}); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return responses[len(responses)-1], nil
+}
+
+func hasTimerBacklog(response any) bool {
+	ticked, ok := response.(*engine.Ticked)
+	return ok && ticked.HasBacklog
 }
 
 // inTurn is the next partition in a round of all.

@@ -28,8 +28,11 @@ func (c *ResetClock) execute(b *Batch, _ Call) (any, *Rejection) {
 // Tick lets happen what is due: timers, deadlines of jobs, backoffs, expiry of messages. The partition sends it; Ticked answers it.
 type Tick struct{}
 
-// Ticked tells when the next thing is due; Now when that is already over, because one Tick does a bounded amount.
-type Ticked struct{ Next int64 }
+// Ticked is the response to Tick and PinClock, which process a bounded number of due entries.
+type Ticked struct {
+	Next       int64 // due time of the first entry that was not processed, or 0
+	HasBacklog bool  // that entry is already due
+}
 
 func (c *Tick) execute(b *Batch, _ Call) (any, *Rejection) { return b.tick(), nil }
 
@@ -57,7 +60,7 @@ func (b *Batch) tick() *Ticked {
 		b.drain(0)
 		b.steps = 0
 	}
-	return &Ticked{next}
+	return &Ticked{Next: next, HasBacklog: next != 0 && next <= b.now}
 }
 
 // happen lets one due thing happen. It moves no instance by itself: that is a step.

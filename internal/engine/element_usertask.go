@@ -199,9 +199,10 @@ func (b *Batch) evaluateDate(e bpmn.Expression, vars scopeVariables) (string, *f
 	if text == "" {
 		return "", nil
 	}
-	if _, err := schedule.ParseDate(text); err != nil {
+	date, err := schedule.NormalizeDate(text)
+	if err != nil {
 		return "", &failure{Type: extractValueError, Message: fmt.Sprintf(
 			"The expression '%s' must give a date-time with a zone, but gave '%s': %v.", e.Source, text, err)}
 	}
-	return text, nil
+	return date, nil
 }

@@ -79,6 +79,10 @@ func (s *scenario) command(d *datadriven.TestData) (string, error) {
 			return "", err
 		}
 		return "", s.advance(t.Milliseconds())
+	case "downtime":
+		t, err := time.ParseDuration(a.subject)
+		s.now += t.Milliseconds()
+		return "", err
 	case "state":
 		return s.dump(), nil
 	}

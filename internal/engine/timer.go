@@ -100,7 +100,7 @@ func (b *Batch) fireStart(t *state.Timer) {
 	b.repeat(t)
 }
 
-// repeat starts a repeating timer for its next time.
+// repeat schedules the next firing of a timer cycle. Missed periods are skipped and use up no repetitions.
 func (b *Batch) repeat(t *state.Timer) {
 	if t.Cycle == "" || t.Repeats == 0 || t.Repeats == 1 {
 		return
@@ -109,7 +109,7 @@ func (b *Batch) repeat(t *state.Timer) {
 	if err != nil {
 		return
 	}
-	next, ok := c.Next(t.DueAt)
+	next, ok := c.After(t.DueAt, b.now)
 	if !ok {
 		return
 	}

@@ -1,0 +1,34 @@
+package cluster
+
+import (
+	"testing"
+	"time"
+
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/state"
+)
+
+// A partition fires at most 100 timers per command, so 600 instances leave a backlog on both partitions.
+func TestPinClockWaitsForTimerBacklog(t *testing.T) {
+	c := openIn(t, "", 2)
+	defer c.Close()
+	deploy(t, c, "testdata/paid.bpmn")
+	const start = 1_900_000_000_000
+	do(t, c, &engine.PinClock{At: start})
+	wait(t, c, 0, 600)
+	if got := settle(t, c, "ACTIVE"); got != 600 {
+		t.Fatalf("%d active instances, want 600", got)
+	}
+	do(t, c, &engine.PinClock{At: start + time.Hour.Milliseconds()})
+	for partition := int32(1); partition <= 2; partition++ {
+		err := c.journal.View(partition, func(tx *state.Tx) {
+			tx.EachDue(0, func(due state.Due) bool {
+				t.Errorf("partition %d has not processed %+v", partition, due)
+				return false
+			})
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+}
