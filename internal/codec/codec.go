@@ -9,6 +9,8 @@
 // Invariants:
 //   - Fields are only ever appended. Reading data that ends before a field leaves that field (and all later ones) at
 //     its zero value, which is how an older data folder opens under a newer version.
+//   - A struct inside another one is visited with Nested or Slice. Both add a length prefix, so the inner struct can
+//     gain fields too.
 //   - Reading never panics and never allocates more than the input is long, whatever the bytes are: a damaged value
 //     gives an error from Decode.
 //   - The same value always gives the same bytes.
@@ -20,6 +22,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 )
 
 // ErrCorrupt is what Decode's error wraps when bytes are not what an encoder wrote.
@@ -34,6 +37,7 @@ type Codec struct {
 	reading bool
 	off     int
 	err     error
+	rewrite func(nested []byte) []byte // see EncodeRewritten
 }
 
 // Append writes v behind dst and returns the longer slice.
@@ -45,6 +49,14 @@ func Append(dst []byte, v Fields) []byte {
 
 // Encode writes v into a new slice.
 func Encode(v Fields) []byte { return Append(make([]byte, 0, 128), v) }
+
+// EncodeRewritten is like Encode, but passes the bytes of each nested value through rewrite. Tests use it to produce
+// the encodings of older and newer versions.
+func EncodeRewritten(v Fields, rewrite func(nested []byte) []byte) []byte {
+	c := Codec{rewrite: rewrite}
+	v.Fields(&c)
+	return c.buf
+}
 
 // Decode reads data into v. Strings and byte slices of v are copies, never windows into data.
 func Decode(data []byte, v Fields) error {
@@ -149,7 +161,7 @@ func (c *Codec) window() []byte {
 		return nil
 	}
 	if n > uint64(len(c.buf)-c.off) {
-		c.Fail("text is longer than what is left")
+		c.Fail("value is longer than what is left")
 		return nil
 	}
 	w := c.buf[c.off : c.off+int(n)]
@@ -181,9 +193,9 @@ func (c *Codec) Bytes(v *[]byte) {
 	}
 }
 
-// Length visits the length of a list: what it returns is how many items follow. While reading it is bounded by the
+// length visits the length of a list: what it returns is how many items follow. While reading it is bounded by the
 // bytes that are left, as every item takes at least one.
-func (c *Codec) Length(n int) int {
+func (c *Codec) length(n int) int {
 	u := uint64(n)
 	if !c.reading {
 		c.Uint64(&u)
@@ -200,9 +212,52 @@ func (c *Codec) Length(n int) int {
 	return int(u)
 }
 
-// Slice visits a list, item by item; an empty list reads back as nil.
+// Nested visits a struct inside the current value, with a length prefix. When reading, fields that the data lacks keep
+// their zero values, and trailing fields that this version does not know are skipped.
+func (c *Codec) Nested(fields func(*Codec)) {
+	if c.reading {
+		c.readNested(fields)
+		return
+	}
+	c.buf = append(c.buf, 0) // most lengths fit in one byte
+	start := len(c.buf)
+	fields(c)
+	if c.rewrite != nil {
+		c.buf = append(c.buf[:start], c.rewrite(c.buf[start:])...)
+	}
+	var prefix [binary.MaxVarintLen64]byte
+	n := binary.PutUvarint(prefix[:], uint64(len(c.buf)-start))
+	c.buf[start-1] = prefix[0]
+	c.buf = slices.Insert(c.buf, start, prefix[1:n]...)
+}
+
+func (c *Codec) readNested(fields func(*Codec)) {
+	if c.done() {
+		return
+	}
+	size := len(c.window())
+	outer, end := c.buf, c.off
+	c.buf, c.off = outer[:end], end-size
+	fields(c)
+	c.buf = outer
+	if c.err == nil {
+		c.off = end
+	}
+}
+
+// Slice visits a list in which each item is a nested value. An empty list reads back as nil.
 func Slice[T any](c *Codec, s *[]T, item func(*Codec, *T)) {
-	n := c.Length(len(*s))
+	list(c, s, func(c *Codec, v *T) {
+		if c.reading && c.done() {
+			c.Fail("list ends before its last item")
+		}
+		c.Nested(func(c *Codec) { item(c, v) })
+	})
+}
+
+// list visits a list without a length prefix for each item.
+func list[T any](c *Codec, s *[]T, item func(*Codec, *T)) {
+	n := c.length(len(*s))
 	if c.reading {
 		if n == 0 {
 			*s = nil
@@ -219,7 +274,7 @@ func Slice[T any](c *Codec, s *[]T, item func(*Codec, *T)) {
 }
 
 // Strings visits a list of texts.
-func (c *Codec) Strings(v *[]string) { Slice(c, v, (*Codec).String) }
+func (c *Codec) Strings(v *[]string) { list(c, v, (*Codec).String) }
 
 // Int64s visits a list of numbers.
-func (c *Codec) Int64s(v *[]int64) { Slice(c, v, (*Codec).Int64) }
+func (c *Codec) Int64s(v *[]int64) { list(c, v, (*Codec).Int64) }

@@ -3,6 +3,7 @@ package codec
 import (
 	"errors"
 	"reflect"
+	"strings"
 	"testing"
 )
 
@@ -14,6 +15,7 @@ type sample struct {
 	E []byte
 	F int32
 	G []int64
+	H []older
 }
 
 func (s *sample) Fields(c *Codec) {
@@ -24,9 +26,10 @@ func (s *sample) Fields(c *Codec) {
 	c.Bytes(&s.E)
 	c.Int32(&s.F)
 	c.Int64s(&s.G)
+	Slice(c, &s.H, func(c *Codec, o *older) { o.Fields(c) })
 }
 
-// older is sample as it was before its last four fields were added.
+// older is sample as it was before its last five fields were added.
 type older struct {
 	A int64
 	B string
@@ -38,6 +41,7 @@ func (s *older) Fields(c *Codec) { c.Int64(&s.A); c.String(&s.B); c.Strings(&s.C
 func TestRoundTrip(t *testing.T) {
 	for _, in := range []sample{
 		{},
+		{H: []older{{}, {B: strings.Repeat("x", 125)}, {B: strings.Repeat("y", 20_000), C: []string{"z"}}}},
 		{A: -1, B: "x", C: []string{"", "é"}, D: true, E: []byte{0, 1}, F: -7, G: []int64{1 << 62, -1 << 63}},
 	} {
 		var out sample
@@ -57,6 +61,18 @@ func TestOlderDataReadsWithZeroesForNewFields(t *testing.T) {
 	}
 	if want := (sample{A: 5, B: "b", C: []string{"c"}}); !reflect.DeepEqual(want, out) {
 		t.Errorf("read %+v, want %+v", out, want)
+	}
+}
+
+func TestDamagedNestedValues(t *testing.T) {
+	for name, list := range map[string]string{
+		"item longer than the data":   "\x01\x05\x02",
+		"string longer than its item": "\x01\x02\x02\x03abc",
+		"missing item":                "\x02\x01\x02",
+	} {
+		if err := Decode(append(make([]byte, 7), list...), new(sample)); !errors.Is(err, ErrCorrupt) {
+			t.Errorf("%s: got %v, want ErrCorrupt", name, err)
+		}
 	}
 }
 

@@ -4,6 +4,8 @@ import (
 	"archive/zip"
 	"bytes"
 	"context"
+	"database/sql"
+	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -15,10 +17,32 @@ import (
 	"github.com/tutti-io/tutti/internal/projection"
 )
 
-// older unpacks the data folder that a version with older formats has left. One instance waits in it, and one has finished.
-func older(t *testing.T) (dir string) {
+// older returns a data directory whose read model has the previous format. It has running and finished instances.
+func older(t *testing.T) string {
 	t.Helper()
-	archive, err := zip.OpenReader("../folders/testdata/format-2.zip")
+	dir := unpack(t, "next.zip")
+	if err := os.RemoveAll(filepath.Join(dir, formatFile)); err != nil {
+		t.Fatal(err)
+	}
+	setReadModelFormat(t, dir, projection.Format-1)
+	return dir
+}
+
+func setReadModelFormat(t *testing.T, dir string, format int) {
+	t.Helper()
+	db, err := sql.Open("sqlite", filepath.Join(dir, "read.db"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	if _, err := db.Exec(fmt.Sprintf("PRAGMA user_version = %d", format)); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func unpack(t *testing.T, name string) (dir string) {
+	t.Helper()
+	archive, err := zip.OpenReader("../folders/testdata/" + name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -239,35 +263,29 @@ func TestAFolderIsKeptBeforeItsFormChanges(t *testing.T) {
 	if found, err := Check(t.Context(), kept); err != nil || found.Running < 1 {
 		t.Errorf("the copy is no data folder: %+v, %v", found, err)
 	}
-	if j := formOf(t, kept); j != 2 {
-		t.Errorf("the copy has format %d, and the folder had 2", j)
+	if j := formOf(t, kept); j != projection.Format-1 {
+		t.Errorf("the copy has format %d, want the previous format", j)
 	}
 }
 
 func formOf(t *testing.T, dir string) int {
 	t.Helper()
-	return partsOf(dir).Journal
+	return partsOf(dir).ReadModel
 }
 
-// TestAnUpgradeThatWasCutShort ends when the journal has its new form already: a copy of that would be of no use to the older program.
+// An interrupted upgrade must not replace the copy with data that already has the new format.
 func TestAnUpgradeThatWasCutShort(t *testing.T) {
 	dir := older(t)
-	if err := note(dir, forms{2, projection.Format, "0.9"}); err != nil {
+	if err := note(dir, forms{journal.Format, projection.Format - 1, "0.9"}); err != nil {
 		t.Fatal(err)
 	}
 	upgraded(t, dir, true)
-	j, err := journal.Open(journal.Options{Dir: filepath.Join(dir, "journal"), Logger: slog.New(slog.DiscardHandler)})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := j.Identify(1); err != nil || j.Close() != nil {
-		t.Fatal(err)
-	}
+	setReadModelFormat(t, dir, projection.Format)
 	if said := upgraded(t, dir, true); !strings.Contains(said, keptFolder) {
 		t.Errorf("nobody is told that the upgrade goes on: %q", said)
 	}
-	if form := formOf(t, filepath.Join(dir, keptFolder)); form != 2 {
-		t.Errorf("the copy has format %d, and the folder had 2", form)
+	if form := formOf(t, filepath.Join(dir, keptFolder)); form != projection.Format-1 {
+		t.Errorf("the copy has format %d, want the previous format", form)
 	}
 }
 
@@ -292,5 +310,22 @@ func TestAFolderOfANewerProgramIsLeftAlone(t *testing.T) {
 	err := Upgrade(dir, true, slog.New(slog.DiscardHandler))
 	if err == nil || !strings.Contains(err.Error(), "9.1") || !strings.Contains(err.Error(), keptFolder) {
 		t.Errorf("expected the version that wrote it and where the copy is, got %v", err)
+	}
+}
+
+func TestUnsupportedFormatIsRefused(t *testing.T) {
+	dir := unpack(t, "unsupported/format-5.zip")
+	_, checkErr := Check(t.Context(), dir)
+	_, restoreErr := Restore(t.Context(), bytes.NewReader(archived(t, dir)), t.TempDir())
+	j, err := journal.Open(journal.Options{Dir: filepath.Join(dir, "journal"), Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer j.Close()
+	_, openErr := j.Identify(1)
+	for action, err := range map[string]error{"check": checkErr, "restore": restoreErr, "open": openErr} {
+		if err == nil || !strings.Contains(err.Error(), "storage format 5") {
+			t.Errorf("%s: got %v, want an error that names format 5", action, err)
+		}
 	}
 }

@@ -168,23 +168,16 @@ func (m *install) Fields(c *codec.Codec) {
 	entities(c, &m.Decisions)
 }
 
-// entities visits a list of whole entities, each in a frame of its own, so that they can grow fields.
+// entities visits a list of pointers to stored values.
 func entities[T any, P interface {
 	*T
 	codec.Fields
 }](c *codec.Codec, list *[]P) {
 	codec.Slice(c, list, func(c *codec.Codec, e *P) {
-		var frame []byte
-		if !c.Reading() {
-			frame = codec.Encode(*e)
-		}
-		c.Bytes(&frame)
 		if c.Reading() {
 			*e = P(new(T))
-			if err := codec.Decode(frame, *e); err != nil {
-				c.Fail(err.Error())
-			}
 		}
+		(*e).Fields(c)
 	})
 }
 

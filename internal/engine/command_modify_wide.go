@@ -26,9 +26,14 @@ type sweep struct {
 func (w *sweep) Fields(c *codec.Codec) {
 	c.String(&w.Element)
 	c.Bool(&w.Moves)
-	c.String(&w.To.ElementID)
-	c.Int64(&w.To.Ancestor)
-	codec.Slice(c, &w.To.Variables, func(c *codec.Codec, v *ScopedVariables) { c.String(&v.ScopeID); c.Bytes(&v.Variables) })
+	c.Nested(func(c *codec.Codec) {
+		c.String(&w.To.ElementID)
+		c.Int64(&w.To.Ancestor)
+		codec.Slice(c, &w.To.Variables, func(c *codec.Codec, v *ScopedVariables) {
+			c.String(&v.ScopeID)
+			c.Bytes(&v.Variables)
+		})
+	})
 	c.Bool(&w.Beside)
 	c.Int64(&w.Newest)
 	c.Int64s(&w.Way)

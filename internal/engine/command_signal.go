@@ -42,7 +42,7 @@ func (r *signalReach) Fields(c *codec.Codec) {
 	c.String(&r.Name)
 	c.String(&r.Tenant)
 	c.Bytes(&r.Variables)
-	r.After.Fields(c)
+	c.Nested(r.After.Fields)
 	c.Int64(&r.Until)
 	c.Int64(&r.Answer)
 	c.Int32(&r.From)

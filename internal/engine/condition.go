@@ -36,7 +36,7 @@ func (v *varChanges) Fields(c *codec.Codec) {
 		c.Bool(&one.Created)
 	})
 	c.Int64(&v.Until)
-	v.After.Fields(c)
+	c.Nested(v.After.Fields)
 }
 
 // noteChange remembers that a variable has changed, where somebody waits for a condition that reads it.

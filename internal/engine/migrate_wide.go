@@ -47,10 +47,12 @@ func (t *trek) Fields(c *codec.Codec) {
 	c.Int64(&t.Last)
 	c.Uint64(&t.Request)
 	c.Int32(&t.AnswerTo)
-	t.Item.Fields(c)
+	c.Nested(t.Item.Fields)
 	c.String(&t.Operation)
-	c.String((*string)(&t.Actor.Type))
-	c.String(&t.Actor.ID)
+	c.Nested(func(c *codec.Codec) {
+		c.String((*string)(&t.Actor.Type))
+		c.String(&t.Actor.ID)
+	})
 }
 
 // answer tells who asked for the migration what has become of it.

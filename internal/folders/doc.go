@@ -6,6 +6,6 @@
 //	go test ./internal/folders -make 0.1    writes testdata/0.1.zip with the present version
 //
 // A release adds its folder and never changes those of others: whoever changes what lies on disk has to read what lies there. Before the
-// first release there is one, "next", which is made anew where the form on disk has changed. "format-2" is of the oldest form that is still
-// read: what is tested on it is that a folder is brought to the present form, and kept as it was.
+// first release there is one, "next", which is recreated when the storage format changes. The archives under
+// testdata/unsupported have formats that must be refused.
 package folders

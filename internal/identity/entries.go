@@ -73,7 +73,7 @@ func (b *Body) id() string { return b.String() }
 
 // Fields visits the fields.
 func (b *Body) Fields(c *codec.Codec) {
-	b.fields(c)
+	c.Nested(b.fields)
 	c.String(&b.Name)
 	c.String(&b.Description)
 }
@@ -103,8 +103,8 @@ func (m *Membership) id() string { return m.Body.String() + "\x00" + m.Member.St
 
 // Fields visits the fields.
 func (m *Membership) Fields(c *codec.Codec) {
-	m.Member.fields(c)
-	m.Body.fields(c)
+	c.Nested(m.Member.fields)
+	c.Nested(m.Body.fields)
 }
 
 // Authorization gives an owner permissions on a resource.
@@ -122,7 +122,7 @@ func (a *Authorization) id() string { return strconv.FormatInt(a.Key, 10) }
 // Fields visits the fields.
 func (a *Authorization) Fields(c *codec.Codec) {
 	c.Int64(&a.Key)
-	a.Owner.fields(c)
+	c.Nested(a.Owner.fields)
 	c.String((*string)(&a.Resource))
 	c.String(&a.ID)
 	c.String(&a.Property)

@@ -16,8 +16,8 @@ import (
 // Format is the form of state and log that this program writes, oldest the first one that it reads. Format rises when a program would
 // misread what another has written; fields appended to a value do not need it. The forms before the first release are not read.
 const (
-	Format = 5
-	oldest = 2
+	Format = 6
+	oldest = 6
 )
 
 // Identity says whose store this is. It is given when the store is made, and anew where its history takes another way than that of a copy.

@@ -48,7 +48,8 @@ func Readable(form int) error {
 	case form > Format:
 		return fmt.Errorf("it has format %d, but this program knows formats up to %d: open it with the newer program that wrote it", form, Format)
 	case form < oldest:
-		return fmt.Errorf("it has format %d, of a version before the first release, and this program reads formats from %d on", form, oldest)
+		return fmt.Errorf("it has storage format %d, from before the first release, and this version needs format %d "+
+			"or later: use the version that wrote it, or start with an empty data directory", form, oldest)
 	}
 	return nil
 }

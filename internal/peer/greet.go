@@ -12,9 +12,9 @@ import (
 
 // The protocols that share the port. Who changes what is said on one gives it another name, and serves the old one for a version.
 const (
-	protocolRaft  = "tutti-raft/1"
-	protocolCalls = "tutti-calls/1"
-	protocolCopy  = "tutti-copy/1"
+	protocolRaft  = "tutti-raft/2"
+	protocolCalls = "tutti-calls/2"
+	protocolCopy  = "tutti-copy/2"
 )
 
 var protocols = []string{protocolRaft, protocolCalls, protocolCopy}

@@ -41,7 +41,7 @@ func (r *ProcessInstance) RecordKey() int64 { return r.Key }
 // Fields visits the record's fields.
 func (r *ProcessInstance) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
-	r.Definition.fields(c)
+	c.Nested(r.Definition.fields)
 	c.String(&r.State)
 	c.Int64(&r.StartedAt)
 	c.Int64(&r.EndedAt)

@@ -17,16 +17,11 @@ type BatchOperation struct {
 
 // Fields visits the fields.
 func (o *BatchOperation) Fields(c *codec.Codec) {
-	o.BatchOperation.Fields(c)
+	c.Nested(o.BatchOperation.Fields)
 	c.Bytes(&o.Plan)
 	c.Int64(&o.Next)
 	c.Int32(&o.Open)
-	more := int64(0) // a time where an earlier version was looking for items
-	if o.More {
-		more = 1
-	}
-	c.Int64(&more)
-	o.More = more != 0
+	c.Bool(&o.More)
 	c.Int32(&o.Read)
 }
 

@@ -76,7 +76,7 @@ type Definition struct {
 
 // Fields visits the fields.
 func (d *Definition) Fields(c *codec.Codec) {
-	d.ProcessDefinition.Fields(c)
+	c.Nested(d.ProcessDefinition.Fields)
 	c.Bytes(&d.Checksum)
 	c.Bytes(&d.Numbers)
 }
@@ -145,7 +145,7 @@ type Resource struct {
 
 // Fields visits the fields.
 func (r *Resource) Fields(c *codec.Codec) {
-	r.Resource.Fields(c)
+	c.Nested(r.Resource.Fields)
 	c.Bytes(&r.Checksum)
 }
 
@@ -189,7 +189,7 @@ type Decision struct {
 
 // Fields visits the fields.
 func (d *Decision) Fields(c *codec.Codec) {
-	d.DecisionDefinition.Fields(c)
+	c.Nested(d.DecisionDefinition.Fields)
 	c.Int64(&d.ResourceKey)
 }
 

@@ -26,7 +26,7 @@ type TaskListener struct {
 // Fields visits the fields.
 func (t *Transition) Fields(c *codec.Codec) {
 	c.Byte(&t.Event)
-	t.Will.Fields(c)
+	c.Nested(t.Will.Fields)
 	c.Bytes(&t.Variables)
 	c.Bool(&t.Local)
 	codec.Slice(c, &t.Listeners, func(c *codec.Codec, l *TaskListener) {

@@ -2,9 +2,6 @@ package state
 
 import (
 	"testing"
-
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/record"
 )
 
 // counting counts the keys that are visited.
@@ -38,25 +35,5 @@ func TestWhatIsAskedOftenIsFoundAtOnce(t *testing.T) {
 	}
 	if kv.visited > 10 {
 		t.Errorf("%d rows were visited for two questions", kv.visited)
-	}
-}
-
-// earlierBatch is a batch operation as a version has written it that gave up its search for items at a time.
-type earlierBatch struct{ BatchOperation }
-
-func (o *earlierBatch) Fields(c *codec.Codec) {
-	due := int64(1_797_528_678_019)
-	o.BatchOperation.BatchOperation.Fields(c)
-	c.Bytes(&o.Plan)
-	c.Int64(&o.Next)
-	c.Int32(&o.Open)
-	c.Int64(&due)
-}
-
-func TestABatchOperationOfAnEarlierVersion(t *testing.T) {
-	var found BatchOperation
-	err := codec.Decode(codec.Encode(&earlierBatch{BatchOperation{BatchOperation: record.BatchOperation{Key: 7}, Open: 3}}), &found)
-	if err != nil || found.Key != 7 || found.Open != 3 || !found.More {
-		t.Errorf("%+v, %v", found, err)
 	}
 }

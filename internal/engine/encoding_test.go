@@ -1,0 +1,12 @@
+package engine
+
+import (
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/codec/codectest"
+)
+
+func TestNestedStructsCanGainFields(t *testing.T) {
+	codectest.CheckNested(t, new(batchPlan), new(install), new(sweep), new(signalReach), new(varChanges),
+		new(trek), new(row), new(replica))
+}

@@ -1,0 +1,11 @@
+package identity
+
+import (
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/codec/codectest"
+)
+
+func TestNestedStructsCanGainFields(t *testing.T) {
+	codectest.CheckNested(t, new(Body), new(Membership), new(Authorization))
+}

@@ -1,0 +1,15 @@
+package record
+
+import (
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/codec/codectest"
+)
+
+func TestNestedStructsCanGainFields(t *testing.T) {
+	for kind := range 256 {
+		if r := New(Kind(kind)); r != nil {
+			codectest.CheckNested(t, r)
+		}
+	}
+}
