@@ -63,6 +63,9 @@ type Options struct {
 	ExpressionTimeout time.Duration
 	// UniqueBusinessIDs refuses to start a process instance (409 ALREADY_EXISTS) while the process has an active one with the same business id.
 	UniqueBusinessIDs bool
+	// GatewayDocumentOrder makes an exclusive gateway take the first sequence flow in the file whose condition is true,
+	// as the BPMN specification says. By default it takes the last, as Camunda 8 does.
+	GatewayDocumentOrder bool
 	// Protected lets in only who logs in, and everybody may do what authorizations give them and nothing else. Otherwise whoever reaches the
 	// handler may do everything.
 	Protected bool
@@ -167,7 +170,8 @@ func Open(o Options) (*Cluster, error) {
 		}
 	}
 	inner, err := cluster.Open(cluster.Options{Dir: o.Data, Partitions: int32(o.Partitions), Version: o.Version, Logger: o.Logger, Retention: o.RetentionAge,
-		Expression: o.ExpressionTimeout, RebuildSearch: o.RebuildSearch, UniqueBusinessIDs: o.UniqueBusinessIDs, Several: o.Several, Traces: o.Traces, API: o.Address,
+		Expression: o.ExpressionTimeout, RebuildSearch: o.RebuildSearch, UniqueBusinessIDs: o.UniqueBusinessIDs,
+		GatewayDocumentOrder: o.GatewayDocumentOrder, Several: o.Several, Traces: o.Traces, API: o.Address,
 		DocumentStores: o.DocumentStores, DocumentStore: o.DocumentStore, Checks: identity.Checks{Authorizations: o.Protected && !o.Unrestricted, Tenants: o.Protected && o.Tenants}})
 	if err != nil {
 		return nil, errors.Join(err, c.unlock())

@@ -233,6 +233,7 @@ func options(cfg config.Config, build ops.Build, address string) tutti.Options {
 		RetentionAge: cfg.RetentionAge, RequestTimeout: cfg.RequestTimeout, ExpressionTimeout: cfg.ExpressionTimeout,
 		RebuildSearch: cfg.RebuildSearch, NoUpgradeCopy: !cfg.UpgradeCopy, BodyLimit: cfg.BodyLimit, DeploymentLimit: cfg.DeploymentLimit, DocumentsLimit: cfg.DocumentsLimit,
 		Unrestricted: cfg.Unrestricted, Tenants: cfg.Tenants, GlobalListeners: listeners, UniqueBusinessIDs: cfg.UniqueBusinessIDs,
+		GatewayDocumentOrder: cfg.GatewayDocumentOrder,
 	}
 	if p := cfg.OIDC; cfg.Authentication == "oidc" {
 		o.OIDC = &tutti.OIDC{Issuer: p.Issuer, KeysURL: p.KeysURL, LoginURL: p.LoginURL, TokenURL: p.TokenURL, ClientID: p.ClientID, ClientSecret: p.ClientSecret,

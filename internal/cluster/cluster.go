@@ -41,6 +41,9 @@ type Options struct {
 	Expression time.Duration // after which an expression is given up, as the last resort; 0: 5 s
 	// UniqueBusinessIDs lets no process have two active instances with one business id, called ones aside.
 	UniqueBusinessIDs bool
+	// GatewayDocumentOrder makes an exclusive gateway take the first sequence flow in the file whose condition is true,
+	// as the BPMN specification says. By default it takes the last, as Camunda 8 does.
+	GatewayDocumentOrder bool
 	// Checks say what limits callers. The zero value lets everybody do everything.
 	Checks identity.Checks
 	Now    func() int64 // Unix milliseconds; nil: the machine's clock
@@ -160,10 +163,11 @@ func (c *Cluster) openPartitions() error {
 func (c *Cluster) openPartition(s *seat, epoch int64) (*partition.Partition, error) {
 	o := partition.Options{Number: s.number, Partitions: c.o.Partitions, Journal: c.journal, Now: c.o.Now, Logger: c.o.Logger,
 		Expressions: feel.Limits{Time: c.o.Expression}, UniqueBusinessIDs: c.o.UniqueBusinessIDs,
-		Lag:     c.store.Lag,
-		Full:    c.full,
-		Deliver: c.couriers[s.number-1].outgoing,
-		Takers:  c.takers}
+		GatewayDocumentOrder: c.o.GatewayDocumentOrder,
+		Lag:                  c.store.Lag,
+		Full:                 c.full,
+		Deliver:              c.couriers[s.number-1].outgoing,
+		Takers:               c.takers}
 	if c.o.Traces != nil {
 		o.Traces = func(records []record.Record) { c.o.Traces.Take(c.ID(), records) }
 	}

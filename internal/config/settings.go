@@ -128,6 +128,11 @@ var runningSettings = []setting{
 		set:     boolean(func(c *Config) *bool { return &c.UniqueBusinessIDs }),
 	},
 	{
+		name: "gateway-document-order", flag: "gateway-document-order", fallback: "false",
+		usage: "if several conditions of an exclusive gateway are true, take the first flow in the file, not the last",
+		set:   boolean(func(c *Config) *bool { return &c.GatewayDocumentOrder }),
+	},
+	{
 		name: "limits.body", flag: "limit-body", fallback: "4MB",
 		aliases: []string{"camunda.cluster.network.max-message-size", "zeebe.broker.network.max-message-size"},
 		usage:   "greatest size of a JSON body",

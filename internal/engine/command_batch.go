@@ -51,6 +51,9 @@ type CreateBatch struct {
 }
 
 func (c *CreateBatch) execute(b *Batch, call Call) (any, *Rejection) {
+	if c.Type == BatchMigrate && len(c.Pairs) == 0 {
+		return nil, emptyMigrationPlan()
+	}
 	o := &state.BatchOperation{Plan: encodePlan(c), BatchOperation: record.BatchOperation{Key: b.newKey(), Type: c.Type, State: batchCreated}}
 	o.ActorType, o.ActorID = call.Caller.actor()
 	o.More = true

@@ -113,7 +113,7 @@ func (b *Batch) checkStarts(m *model, starts []*bpmn.Element, doc documentVariab
 	vars := ownedVariables{doc, m.def.TenantID}
 	for _, el := range starts {
 		switch {
-		case el.Type == bpmn.StartEvent || el.Type == bpmn.BoundaryEvent || el.Type == bpmn.EventSubProcess:
+		case el.Type == bpmn.StartEvent || el.Type == bpmn.BoundaryEvent || el.Type == bpmn.AdHocInnerInstance:
 			return reject(InvalidArgument, "Process '%s' cannot be started at element '%s': starting at a %s is not supported. "+
 				"Choose the element that follows it.", m.def.ID, el.ID, el.Type)
 		case len(el.Incoming) > 0 && el.Incoming[0].Source.Type == bpmn.EventBasedGateway:
@@ -121,10 +121,6 @@ func (b *Batch) checkStarts(m *model, starts []*bpmn.Element, doc documentVariab
 				"Choose the gateway.", m.def.ID, el.ID)
 		}
 		for s := el.Scope; s != nil; s = s.Scope {
-			if s.Type == bpmn.AdHocSubProcess {
-				return reject(InvalidArgument, "Process '%s' cannot be started at element '%s': it is inside the ad-hoc sub-process '%s'. Start at that, and activate the element.",
-					m.def.ID, el.ID, s.ID)
-			}
 			if s.Loop != nil {
 				return reject(InvalidArgument, "Process '%s' cannot be started at element '%s': it is inside the multi-instance element '%s'.",
 					m.def.ID, el.ID, s.ID)

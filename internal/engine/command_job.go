@@ -266,12 +266,12 @@ func (c *FailJob) execute(b *Batch, _ Call) (any, *Rejection) {
 	}
 	b.withdraw(j)
 	b.countJob(j, jobFailed)
-	j.State, j.Activated, j.Retries, j.UpdatedAt, j.RetryAt = jobFailed, false, max(c.Retries, 0), b.now, 0
+	j.State, j.Activated, j.Retries, j.UpdatedAt, j.RetryAt = jobFailed, false, c.Retries, b.now, 0
 	j.ErrorMessage = cut(c.Message)
-	j.FailedRetriesLeft, j.Withheld = j.Retries > 0, j.Retries == 0 || c.Backoff > 0
+	j.FailedRetriesLeft, j.Withheld = j.Retries > 0, j.Retries <= 0 || c.Backoff > 0
 	b.setLocals(n, c.Variables)
 	switch {
-	case j.Retries == 0:
+	case j.Retries <= 0:
 		message := j.ErrorMessage
 		if message == "" {
 			message = "The job failed and has no retries left."

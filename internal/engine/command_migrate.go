@@ -48,6 +48,9 @@ type moved struct {
 }
 
 func (c *MigrateInstance) execute(b *Batch, call Call) (any, *Rejection) {
+	if len(c.Mapping) == 0 {
+		return nil, emptyMigrationPlan()
+	}
 	n, r := b.open(c.Key)
 	if r != nil {
 		return nil, r
@@ -75,6 +78,11 @@ func (c *MigrateInstance) execute(b *Batch, call Call) (any, *Rejection) {
 	}
 	m.carryOut()
 	return nil, nil
+}
+
+func emptyMigrationPlan() *Rejection {
+	return reject(InvalidArgument, "The field 'mappingInstructions' must not be empty. "+
+		"Map each active element to an element of the target process.")
 }
 
 // migratesTo refuses a definition to which nothing can be migrated.

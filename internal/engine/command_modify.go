@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/feel"
 	"github.com/tutti-io/tutti/internal/state"
 )
 
@@ -65,6 +66,8 @@ type modification struct {
 	open     map[place][]*node // what openIn has found, or carryOut made
 	into     []int64           // the scopes into which the last start led, outermost first
 	problems []string
+
+	processVariables []byte // JSON object of what the activations planned so far set on the process instance
 }
 
 // place is an element in a scope instance.
@@ -106,6 +109,9 @@ func (c *ModifyInstance) execute(b *Batch, _ Call) (any, *Rejection) {
 		m.activate(a, nil)
 	}
 	for _, mv := range c.Move {
+		if m.activationTarget(mv.To.ElementID) == nil { // checked even if the source has no active instance
+			continue
+		}
 		m.instruct(mv.From, &sweep{Moves: true, To: mv.To, Beside: mv.Beside})
 	}
 	for _, t := range c.Terminate {
@@ -117,6 +123,7 @@ func (c *ModifyInstance) execute(b *Batch, _ Call) (any, *Rejection) {
 	if len(m.problems) > 0 {
 		return nil, reject(InvalidArgument, "Process instance %d was not modified, because of these errors:\n%s", c.Key, strings.Join(m.problems, "\n"))
 	}
+	b.countModification(n)
 	m.carryOut()
 	return nil, nil
 }
@@ -166,8 +173,8 @@ func (m *modification) sources(t Termination) (out []*node) {
 		m.problem("No element instance with key %d is active in this process instance.", t.Instance)
 	case m.root.m.process.ByID(t.ElementID) == nil:
 		m.problem("The process has no element with id '%s'.", t.ElementID)
-	default:
-		m.problem("No instance of element '%s' is active.", t.ElementID)
+	case m.root.m.process.ByID(t.ElementID).Scope == nil:
+		m.problem("'%s' is the id of the process, not of an element. Cancel the process instance instead.", t.ElementID)
 	}
 	return out
 }
@@ -179,22 +186,28 @@ func (m *modification) end(n *node) {
 	}
 }
 
-// activate plans the start of an element; in is the scope instance in which, where that is known.
-func (m *modification) activate(a Activation, in *node) {
-	el := m.root.m.process.ByID(a.ElementID)
-	if el == nil || el.Scope == nil {
-		m.problem("The process has no element with id '%s' that could be activated.", a.ElementID)
-		return
-	}
-	switch {
+// activationTarget returns the element with the given id. If it cannot be activated, it records why and returns nil.
+func (m *modification) activationTarget(id string) *bpmn.Element {
+	switch el := m.root.m.process.ByID(id); {
+	case el == nil || el.Scope == nil:
+		m.problem("The process has no element with id '%s' that could be activated.", id)
 	case el.Type == bpmn.StartEvent || el.Type == bpmn.BoundaryEvent:
-		m.problem("Element '%s' cannot be activated: a %s is not supported. Choose the element behind it.", el.ID, el.Type)
-		return
+		m.problem("Element '%s' cannot be activated: a %s is not supported. Choose the element behind it.", id, el.Type)
 	case el.Type == bpmn.AdHocInnerInstance:
-		m.problem("Element '%s' cannot be activated: it comes with each activity that is activated in '%s'. Choose one of these.", el.ID, el.Scope.ID)
-		return
+		m.problem("Element '%s' cannot be activated: it comes with each activity that is activated in '%s'. "+
+			"Choose one of these.", id, el.Scope.ID)
 	case el.AfterEventGateway:
-		m.problem("Element '%s' cannot be activated: it follows an event-based gateway. Choose the gateway.", el.ID)
+		m.problem("Element '%s' cannot be activated: it follows an event-based gateway. Choose the gateway.", id)
+	default:
+		return el
+	}
+	return nil
+}
+
+// activate plans the activation of an element below the scope instance in, which may be nil.
+func (m *modification) activate(a Activation, in *node) {
+	el := m.activationTarget(a.ElementID)
+	if el == nil {
 		return
 	}
 	if a.Ancestor != 0 {
@@ -209,8 +222,9 @@ func (m *modification) activate(a Activation, in *node) {
 	for !slices.Contains(scopesOf(el), in.el) { // the target is further out than the source
 		in = m.b.parent(in)
 	}
-	if m.reachable(el, in) && m.variablesFit(el, a.Variables) {
+	if m.reachable(el, in, a.Variables) && m.variablesFit(el, a.Variables) {
 		m.starts = append(m.starts, start{el, in, a.Variables})
+		m.processVariables = overDocument(m.processVariables, variablesFor(m.root.el, a.Variables))
 	}
 }
 
@@ -234,7 +248,7 @@ func scopesOf(el *bpmn.Element) (out []*bpmn.Element) {
 }
 
 // reachable checks that there is one way only from a scope instance down to an element.
-func (m *modification) reachable(el *bpmn.Element, in *node) bool {
+func (m *modification) reachable(el *bpmn.Element, in *node, vars []ScopedVariables) bool {
 	scopes := scopesOf(el)
 	at := in
 	if !m.takes(el, at) {
@@ -245,26 +259,55 @@ func (m *modification) reachable(el *bpmn.Element, in *node) bool {
 			m.problem("Element '%s' cannot be activated: it is inside the multi-instance element '%s'. Name the instance of it in which to do so.", el.ID, s.ID)
 			return false
 		}
-		if at == nil { // it is opened, and so is all below
-			vars := scopeVariables{m.b, in.inst.Key}
-			if _, f := m.b.evaluateCatchesIn(s, vars, vars); f != nil {
-				m.problem("Element '%s' cannot be activated: its scope '%s' cannot wait for its events. %s", el.ID, s.ID, f.Message)
-				return false
-			}
-			continue
+		var open []*node
+		if at != nil && !startsNewInnerInstance(s, el) {
+			open = m.openIn(at, s)
 		}
-		open := m.openIn(at, s)
 		if len(open) > 1 {
 			m.problem("Element '%s' cannot be activated: several instances of its scope '%s' are active. Name the one in which to do so.", el.ID, s.ID)
 			return false
 		}
 		if at = nil; len(open) == 1 {
-			if at = open[0]; !m.takes(el, at) {
+			if at, in = open[0], open[0]; !m.takes(el, at) {
 				return false
 			}
+			continue
+		}
+		own, outer := m.plannedVariables(in, s, vars), m.plannedVariables(in, s.Scope, vars)
+		if _, f := m.b.evaluateCatchesIn(s, own, outer); f != nil {
+			m.problem("Element '%s' cannot be activated: its scope '%s' cannot wait for its events. %s",
+				el.ID, s.ID, f.Message)
+			return false
 		}
 	}
 	return true
+}
+
+// plannedVariables returns the variables that an instance of scope will see once vars are set. innermost is the
+// innermost instance that exists already of scope or of a scope around it.
+func (m *modification) plannedVariables(innermost *node, scope *bpmn.Element, vars []ScopedVariables) feel.Variables {
+	var doc []byte
+	for _, s := range append(scopesOf(scope), scope) {
+		if s.Scope == nil { // earlier instructions are applied first
+			doc = m.processVariables
+		}
+		doc = overDocument(doc, variablesFor(s, vars))
+	}
+	return overlayVariables{scopeVariables{m.b, innermost.inst.Key}, doc}
+}
+
+// overlayVariables are the variables of a scope, overridden by those of a JSON object.
+type overlayVariables struct {
+	scopeVariables
+	overrides documentVariables
+}
+
+// Lookup implements feel.Variables.
+func (o overlayVariables) Lookup(name string) (feel.Value, bool) {
+	if v, ok := o.overrides.Lookup(name); ok {
+		return v, true
+	}
+	return o.scopeVariables.Lookup(name)
 }
 
 // openIn lists instances of a sub-process in a scope instance: the only one, or two of several. It looks once for all that an instruction moves, as it may
@@ -326,27 +369,24 @@ func (m *modification) carryOut() {
 	for _, s := range m.starts {
 		scopes := scopesOf(s.el)
 		at := s.in
-		b.setScoped(at, s.before, func(id string) bool { return id == "" && at == m.root || id == at.el.ID })
-		if at != m.root {
-			b.setScoped(m.root, s.before, func(id string) bool { return id == "" })
+		for outer := at; outer != nil; outer = b.parent(outer) {
+			if outer.el.Type != bpmn.MultiInstanceBody { // its id names the inner instance
+				b.setLocals(outer, variablesFor(outer.el, s.before))
+			}
 		}
 		m.into = nil
 		for _, scope := range scopes[slices.Index(scopes, s.in.el)+1:] {
-			open := m.openIn(at, scope)
-			if len(open) == 0 {
-				open = []*node{b.makeScope(at, scope)}
-				m.open[place{at.inst.Key, scope}] = open
+			vars := variablesFor(scope, s.before)
+			if open := m.openIn(at, scope); len(open) > 0 && !startsNewInnerInstance(scope, s.el) {
+				at = open[0]
+				b.setLocals(at, vars)
+			} else {
+				at = b.makeScope(at, scope, vars)
+				m.open[place{at.inst.Scope, scope}] = []*node{at}
 			}
-			at = open[0]
 			m.into = append(m.into, at.inst.Key)
-			b.setScoped(at, s.before, func(id string) bool { return id == scope.ID })
 		}
-		var own []byte
-		for _, v := range s.before {
-			if v.ScopeID == s.el.ID {
-				own = overDocument(own, v.Variables)
-			}
-		}
+		own := variablesFor(s.el, s.before)
 		at.inst.Tokens++
 		b.put(at.inst)
 		b.push(at.inst.Root, step{Op: opActivate, Key: at.inst.Key, Element: int32(s.el.Index), Data: own, Loop: ownVariables})
@@ -359,10 +399,12 @@ func (m *modification) carryOut() {
 	}
 }
 
-func (b *Batch) setScoped(n *node, vars []ScopedVariables, here func(id string) bool) {
+// variablesFor merges the entries of vars that name el as their scope into one JSON object; nil if there are none.
+func variablesFor(el *bpmn.Element, vars []ScopedVariables) (doc []byte) {
 	for _, v := range vars {
-		if here(v.ScopeID) {
-			b.setLocals(n, v.Variables)
+		if v.ScopeID == el.ID || v.ScopeID == "" && el.Scope == nil {
+			doc = overDocument(doc, v.Variables)
 		}
 	}
+	return doc
 }

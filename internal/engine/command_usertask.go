@@ -92,7 +92,7 @@ func (c *UpdateTask) execute(b *Batch, call Call) (any, *Rejection) {
 		return nil, r
 	}
 	tr := &state.Transition{Will: t.UserTask, Request: call.Request}
-	c.apply(&tr.Will)
+	b.applyTaskChange(&c.TaskChange, &tr.Will)
 	tr.Will.Action = orElse(c.Action, "update")
 	return b.change(n, t, bpmn.TaskUpdating, tr), nil
 }

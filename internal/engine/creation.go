@@ -57,7 +57,11 @@ func (b *Batch) startInside(root *node, el *bpmn.Element) {
 	}
 	scope := root
 	for i := len(path) - 1; i >= 0; i-- {
-		scope = b.openScope(scope, path[i])
+		if startsNewInnerInstance(path[i], el) {
+			scope = b.makeScope(scope, path[i], nil)
+		} else {
+			scope = b.openScope(scope, path[i])
+		}
 	}
 	b.startElement(scope, int32(el.Index), nil)
 }
@@ -69,10 +73,11 @@ func (b *Batch) openScope(parent *node, el *bpmn.Element) *node {
 			return n
 		}
 	}
-	return b.makeScope(parent, el)
+	return b.makeScope(parent, el, nil)
 }
 
-func (b *Batch) makeScope(parent *node, el *bpmn.Element) *node {
+// makeScope creates an active instance of el with the local variables vars, without running its start event.
+func (b *Batch) makeScope(parent *node, el *bpmn.Element, vars []byte) *node {
 	parent.inst.Tokens++
 	b.put(parent.inst)
 	inst := &state.Instance{Key: b.newKey(), Process: parent.inst.Process, Root: parent.inst.Root,
@@ -81,6 +86,8 @@ func (b *Batch) makeScope(parent *node, el *bpmn.Element) *node {
 	n := &node{inst, el, parent.m}
 	b.countElement(n.el, elementActivated)
 	b.tell(n, stateActive)
+	b.initAdHocVariables(n)
+	b.setLocals(n, vars)
 	b.waitInScope(n)
 	return n
 }

@@ -22,8 +22,7 @@ type adHoc struct{ passing }
 const adHocElements = "adHocSubProcessElements"
 
 func (adHoc) begin(b *Batch, n *node) (bool, *failure) {
-	a := n.el.AdHoc
-	b.setLocal(n, adHocElements, describeActivities(a))
+	b.initAdHocVariables(n)
 	first, f := b.activeElements(n)
 	if f != nil {
 		return false, f
@@ -35,13 +34,32 @@ func (adHoc) begin(b *Batch, n *node) (bool, *failure) {
 		}
 		b.createJob(n, j)
 	}
-	if a.OutputCollection != "" {
-		b.setLocal(n, a.OutputCollection, []byte("[]"))
-	}
 	for _, el := range first {
 		b.enterAdHoc(n, el, nil)
 	}
 	return true, nil
+}
+
+// initAdHocVariables creates the local variables of a new ad-hoc sub-process or of one of its inner instances.
+// It does nothing for other elements.
+func (b *Batch) initAdHocVariables(n *node) {
+	switch n.el.Type {
+	case bpmn.AdHocSubProcess:
+		b.setLocal(n, adHocElements, describeActivities(n.el.AdHoc))
+		if name := n.el.AdHoc.OutputCollection; name != "" {
+			b.setLocal(n, name, []byte("[]"))
+		}
+	case bpmn.AdHocInnerInstance:
+		if name := resultName(n.el.Scope.AdHoc.OutputElement); name != "" {
+			b.setLocal(n, name, []byte("null"))
+		}
+	}
+}
+
+// startsNewInnerInstance reports whether activating target needs a new instance of the enclosing scope even if one is
+// active: each activity started in an ad-hoc sub-process has its own inner instance.
+func startsNewInnerInstance(scope, target *bpmn.Element) bool {
+	return scope.Type == bpmn.AdHocInnerInstance && target.Scope == scope && len(target.Incoming) == 0
 }
 
 // leave takes the output collection up.
@@ -91,9 +109,7 @@ func (b *Batch) enterAdHoc(n *node, el *bpmn.Element, vars []byte) {
 type adHocInner struct{ passing }
 
 func (adHocInner) begin(b *Batch, n *node) (bool, *failure) {
-	if name := resultName(b.parent(n).el.AdHoc.OutputElement); name != "" {
-		b.setLocal(n, name, []byte("null"))
-	}
+	b.initAdHocVariables(n)
 	b.setLocals(n, n.inst.TriggerVars)
 	n.inst.TriggerVars = nil
 	b.startElement(n, n.inst.FlowIn-1, nil)
@@ -184,14 +200,14 @@ func (b *Batch) adHocChildLeaves(n, child *node) *failure {
 // withResult is the output collection with the result of an inner instance behind it, nil when none is collected.
 func (b *Batch) withResult(n, child *node) ([]byte, *failure) {
 	a := n.el.AdHoc
-	if a.OutputCollection == "" || child.el.Type != bpmn.AdHocInnerInstance {
+	if a.OutputCollection == "" || child.el.Type != bpmn.AdHocInnerInstance && child.el.Type != bpmn.EventSubProcess {
 		return nil, nil
 	}
 	r, f := b.evaluate(a.OutputElement, scopeVariables{b, child.inst.Key})
 	if f != nil {
 		return nil, f
 	}
-	list := feel.List() // of one that a modification has opened
+	list := feel.List()
 	if v := b.tx.Variable(n.inst.Key, a.OutputCollection); v != nil {
 		list = feel.TrustedJSON(v.Value)
 	}

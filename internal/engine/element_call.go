@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/internal/state"
@@ -42,7 +43,9 @@ func (callActivity) begin(b *Batch, n *node) (bool, *failure) {
 	child := b.createInstance(m, p, n.inst.Root)
 	n.inst.Called = child.inst.Key
 	b.put(n.inst)
-	b.setLocals(child, vars)
+	eachEntry(vars, func(name string, value []byte) {
+		b.writeVariable(child, name, nil, state.Variable{Value: value, Origin: state.OriginParentProcess})
+	})
 	b.startProcess(child, state.Start{Element: int32(m.process.NoneStart.Index)})
 	return true, nil
 }
@@ -104,9 +107,11 @@ func (callActivity) terminate(b *Batch, n *node) bool {
 	return true
 }
 
-// wantsResult tells whether a call activity takes variables of the called process.
+// wantsResult reports whether the call activity el uses the variables that the called process wrote.
 func wantsResult(el *bpmn.Element) bool {
-	return el.Called != nil && (el.Called.PropagateAllChild || len(el.Outputs) > 0)
+	isEndListener := func(l bpmn.Listener) bool { return l.Event == bpmn.ListenerEnd }
+	return el.Called != nil &&
+		(el.Called.PropagateAllChild || len(el.Outputs) > 0 || slices.ContainsFunc(el.Listeners, isEndListener))
 }
 
 // childEnded takes a called process instance's end up in the call activity.
@@ -124,6 +129,7 @@ func (b *Batch) childEnded(child *node, p *state.Process, how string) {
 		n.inst.TriggerVars = child.inst.TriggerVars
 		b.push(n.inst.Root, step{Op: opComplete, Key: n.inst.Key})
 	default: // a child ends only with its call activity; of this one a modification has left nothing, and so of what waits for it
+		b.countModification(n)
 		b.push(n.inst.Root, step{Op: opTerminate, Key: n.inst.Key, Loop: child.howToEnd()})
 	}
 }

@@ -11,13 +11,17 @@ func init() {
 	register(bpmn.ExclusiveGateway, kind{behavior: exclusiveGateway{}, choosesOnEntry: true, ignoresMappings: true})
 }
 
-// exclusiveGateway takes a flow whose condition is true, else the default flow. When several conditions are true, the flow that
-// stands last in the file is taken, as the original does.
+// exclusiveGateway takes a flow whose condition is true, else the default flow. If several conditions are true,
+// it takes the last of these flows in the file, as Camunda 8 does, or the first with Options.GatewayDocumentOrder.
 type exclusiveGateway struct{ passing }
 
 func (exclusiveGateway) leave(b *Batch, n *node) ([]*bpmn.Flow, *failure) {
 	vars := scopeVariables{b, n.inst.Key}
-	for _, f := range slices.Backward(n.el.Outgoing) {
+	flows := slices.Backward(n.el.Outgoing)
+	if b.e.opts.GatewayDocumentOrder {
+		flows = slices.All(n.el.Outgoing)
+	}
+	for _, f := range flows {
 		if f == n.el.Default {
 			continue
 		}

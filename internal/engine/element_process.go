@@ -57,7 +57,7 @@ func (b *Batch) collectResult(n *node) (f *failure) {
 	if p.Request != 0 {
 		n.inst.TriggerVars, f = b.visible(n.inst.Key, p.Fetch)
 	} else if caller := b.node(p.ParentElement); caller != nil && wantsResult(caller.el) {
-		n.inst.TriggerVars, f = b.visible(n.inst.Key, nil)
+		n.inst.TriggerVars, f = b.localVariables(n)
 	}
 	return f
 }

@@ -90,6 +90,7 @@ func (b *Batch) prepareTask(n *node) (*state.UserTask, *failure) {
 	if t.CandidateGroups, f = b.evaluateTexts(def.CandidateGroups, vars); f != nil {
 		return nil, f
 	}
+	t.CandidateGroups = b.directory().ResolveGroups(t.CandidateGroups)
 	if t.CandidateUsers, f = b.evaluateTexts(def.CandidateUsers, vars); f != nil {
 		return nil, f
 	}

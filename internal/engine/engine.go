@@ -33,6 +33,9 @@ type Options struct {
 	Limits     feel.Limits // of one expression
 	// UniqueBusinessIDs refuses a process instance while another one of the process has its business id.
 	UniqueBusinessIDs bool
+	// GatewayDocumentOrder makes an exclusive gateway take the first sequence flow in the file whose condition is true,
+	// as the BPMN specification says. By default it takes the last, as Camunda 8 does.
+	GatewayDocumentOrder bool
 }
 
 // Engine decides for one partition. It holds nothing but caches: everything that matters is in the state.

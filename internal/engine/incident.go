@@ -75,6 +75,8 @@ func (c *ResolveIncident) execute(b *Batch, _ Call) (any, *Rejection) {
 		b.offerAgain(b.tx.Job(i.JobKey))
 		return nil, nil
 	}
+	n.inst.StaleInputs = b.activatingElement(n) != nil
+	b.put(n.inst)
 	if b.push(n.inst.Root, step{Op: opRun, Key: n.inst.Key}); n.inst.UserTask != 0 { // it may have been a listener of its task
 		b.push(n.inst.Root, step{Op: opTask, Key: n.inst.Key})
 	}

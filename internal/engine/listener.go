@@ -55,11 +55,10 @@ func (b *Batch) listen(n *node) (waits bool, f *failure) {
 
 // listened goes on behind a listener's job. The variables of a start listener are the element's own; those of an end listener go up.
 func (b *Batch) listened(n *node, vars []byte) {
-	switch {
-	case n.inst.Stage != state.EndListeners || n.inst.Scope == 0:
+	if n.inst.Stage == state.EndListeners {
+		b.propagate(b.outputScope(n), vars)
+	} else {
 		b.setLocals(n, vars)
-	default:
-		b.propagate(b.parent(n), vars)
 	}
 	n.inst.Listener++
 	b.put(n.inst)

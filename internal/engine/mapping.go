@@ -1,144 +1,210 @@
 package engine
 
 import (
+	"bytes"
+
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/state"
 )
 
-// applyInputs evaluates the input mappings in model order, each seeing the earlier ones, and makes the results local
-// variables of the element: all of them, or on a failure none.
+// applyInputs evaluates the input mappings in model order and stores the results as local variables of n.
+// If a mapping fails, no variable is written.
 func (b *Batch) applyInputs(n *node) *failure {
-	if len(n.el.Inputs) == 0 || !mapsInputs(n.el) {
+	if !hasInputMappings(n.el) {
 		return nil
 	}
-	local := mapped{names: map[string]feel.Value{}, outer: scopeVariables{b, n.inst.Key}}
-	if f := b.evaluateMappings(n.el.Inputs, &local); f != nil {
+	return b.mapInputs(n, n.el.Inputs, scopeVariables{b, n.inst.Key})
+}
+
+// reapplyInputs evaluates the input mappings again when an activation is retried, so that the element sees variables
+// that were corrected in outer scopes. A target that an operator or a start listener has changed keeps its value.
+func (b *Batch) reapplyInputs(n *node) *failure {
+	if !hasInputMappings(n.el) {
+		return nil
+	}
+	var mappings []bpmn.Mapping
+	for _, m := range n.el.Inputs {
+		if v := b.tx.Variable(n.inst.Key, m.Target[0]); v == nil || v.Origin == state.OriginInputMapping {
+			mappings = append(mappings, m)
+		}
+	}
+	return b.mapInputs(n, mappings, variablesBeforeInputs{scopeVariables{b, n.inst.Key}})
+}
+
+func (b *Batch) mapInputs(n *node, mappings []bpmn.Mapping, source tenantVariables) *failure {
+	results := mappingResults{tenantVariables: source}
+	if f := b.evaluateMappings(mappings, &results); f != nil {
 		return f
 	}
-	return local.each(func(name string, value []byte) { b.setLocal(n, name, value) })
+	return results.each(func(name string, value []byte) {
+		old := b.localVariable(n, name)
+		next := state.Variable{Value: value, Origin: state.OriginInputMapping}
+		if old != nil {
+			next.BeforeMapping = bytes.Clone(old.UnmappedValue())
+		}
+		b.writeVariable(n, name, old, next)
+	})
 }
 
-// mapsInputs tells whether an element's input mappings count. As in the original, those of elements that do no work of
-// their own are ignored.
-func mapsInputs(el *bpmn.Element) bool {
+// variablesBeforeInputs is the view of an element's variables without the results of its input mappings.
+type variablesBeforeInputs struct{ scopeVariables }
+
+// Lookup implements feel.Variables.
+func (s variablesBeforeInputs) Lookup(name string) (feel.Value, bool) {
+	if v := s.b.tx.Variable(s.scope, name); v != nil && len(v.UnmappedValue()) > 0 {
+		return feel.TrustedJSON(v.UnmappedValue()), true
+	}
+	return scopeVariables{s.b, s.b.instance(s.scope).Scope}.Lookup(name)
+}
+
+// hasInputMappings reports whether el has input mappings that apply. As in Camunda 8, they are ignored on elements that
+// do no work of their own.
+func hasInputMappings(el *bpmn.Element) bool {
 	k := kindOf(el)
-	return !k.ignoresMappings && (k.ignoresInputs == nil || !k.ignoresInputs(el))
+	return len(el.Inputs) > 0 && !k.ignoresMappings && (k.ignoresInputs == nil || !k.ignoresInputs(el))
 }
 
-// takesEventVariables tells whether the variables of what triggered an event become its own before they go up.
+// takesEventVariables reports whether the payload of the triggering event is stored in local variables of el before it
+// is propagated.
 func takesEventVariables(el *bpmn.Element) bool {
 	k := kindOf(el)
 	return k.takesEvent != nil && k.takesEvent(el)
 }
 
-// applyOutputs takes the variables that came with the element's end (from its job, task, message or child) and the
-// output mappings. With mappings the variables stay local and only what is mapped goes up; without, all go up.
+// applyOutputs merges the result of n (from its job, user task, message or called process) into the process instance.
+// With output mappings the result stays local and only the mapped variables are propagated.
 func (b *Batch) applyOutputs(n *node) *failure {
-	if len(n.el.Outputs) > 0 && !kindOf(n.el).ignoresMappings {
-		return b.mapOutputs(n)
-	}
-	vars := n.inst.TriggerVars
+	result := n.inst.TriggerVars
 	n.inst.TriggerVars = nil
 	switch {
+	case len(n.el.Outputs) > 0 && !kindOf(n.el).ignoresMappings:
+		b.setLocals(n, result)
+		return b.mapOutputs(n)
 	case takesEventVariables(n.el):
-		if n.inst.Locals && n.el.Event != bpmn.ErrorEvent { // an error's variables stay at the event unless they are mapped
+		if n.inst.Locals && n.el.Event != bpmn.ErrorEvent { // an error's variables stay local unless they are mapped
 			own, f := b.localVariables(n)
 			if f != nil {
 				return f
 			}
 			b.propagate(b.parent(n), own)
 		}
-	case len(vars) > 0:
-		b.propagate(n, vars)
+	case n.el.Called != nil && !n.el.Called.PropagateAllChild:
+		b.setLocals(n, result) // for the end listeners
+	default:
+		b.propagate(n, result)
 	}
 	return nil
 }
 
 func (b *Batch) mapOutputs(n *node) *failure {
-	if len(n.inst.TriggerVars) > 0 {
-		b.setLocals(n, n.inst.TriggerVars)
-		n.inst.TriggerVars = nil
+	target := b.outputScope(n)
+	results := mappingResults{
+		tenantVariables: scopeVariables{b, n.inst.Key},
+		mergeInto:       scopeVariables{b, target.inst.Key},
 	}
-	parent := b.parent(n)
-	own := scopeVariables{b, n.inst.Key}
-	up := mapped{names: map[string]feel.Value{}, outer: own, merge: scopeVariables{b, parent.inst.Key}}
-	if f := b.evaluateMappings(n.el.Outputs, &up); f != nil {
+	if f := b.evaluateMappings(n.el.Outputs, &results); f != nil {
 		return f
 	}
-	return up.each(func(name string, value []byte) { b.setNearest(parent, name, value) })
+	return results.each(func(name string, value []byte) { b.setNearest(target, name, value) })
 }
 
-func (b *Batch) evaluateMappings(mappings []bpmn.Mapping, to *mapped) *failure {
+// outputScope returns the scope at which the propagation of n's output mappings and end listener variables starts.
+// This is the parent scope, except for a process instance, which has none, and for an inner instance of a
+// multi-instance activity, which holds the output element variable.
+func (b *Batch) outputScope(n *node) *node {
+	if n.el.Scope == nil || n.el.Scope.Type == bpmn.MultiInstanceBody {
+		return n
+	}
+	return b.parent(n)
+}
+
+func (b *Batch) evaluateMappings(mappings []bpmn.Mapping, results *mappingResults) *failure {
+	results.byName = make(map[string]mappingResult, len(mappings))
 	for i := range mappings {
 		m := &mappings[i]
-		to.target = m.Target[0]
-		r, f := b.evaluate(m.Source, to)
+		results.currentTarget = m.Target[0]
+		r, f := b.evaluate(m.Source, results)
 		if f != nil {
 			f.Type = ioMappingError
 			return f
 		}
-		to.assign(m.Target, r.Value)
+		results.assign(m.Target, r.Value)
 	}
 	return nil
 }
 
-// mapped collects the results of mappings, visible to the mappings that follow.
-type mapped struct {
-	names  map[string]feel.Value
-	order  []string
-	target string // of the mapping that is being evaluated: it does not see what it is about to make
-	outer  feel.Variables
-	merge  feel.Variables // output mappings: nested targets go into the object that is there
+// tenantVariables are variables that belong to a tenant, which selects the visible cluster variables.
+type tenantVariables interface {
+	feel.Variables
+	tenanted
 }
 
-// each visits the results, or none where they take too much together.
-func (m *mapped) each(visit func(name string, value []byte)) *failure {
-	all, bytes := make([][]byte, len(m.order)), 0
+// mappingResults collects the results of a list of mappings and makes them visible to the mappings that follow.
+type mappingResults struct {
+	tenantVariables                // what the element saw before the first mapping
+	mergeInto       feel.Variables // holds the objects that nested targets are merged into; nil for input mappings
+	byName          map[string]mappingResult
+	order           []string // keys of byName, in order of first assignment
+	currentTarget   string   // variable that the mapping being evaluated writes
+}
+
+// mappingResult is one variable written by mappings. The two values differ only for nested targets such as "order.id".
+type mappingResult struct {
+	value feel.Value // to be stored
+	// overlay is the value that the element saw before, with the mapped properties replaced. It lets a mapping read
+	// order.total after an earlier one has written order.id.
+	overlay feel.Value
+}
+
+// Lookup implements feel.Variables.
+func (m *mappingResults) Lookup(name string) (feel.Value, bool) {
+	r, ok := m.byName[name]
+	switch {
+	case !ok:
+		return m.tenantVariables.Lookup(name)
+	case m.mergeInto == nil && name != m.currentTarget:
+		return r.value, true // a new local variable shadows the outer one completely
+	}
+	return r.overlay, true
+}
+
+// assign sets the variable path[0], or the nested property of it that the rest of path names.
+func (m *mappingResults) assign(path []string, value feel.Value) {
+	name, properties := path[0], path[1:]
+	r, ok := m.byName[name]
+	if !ok {
+		m.order = append(m.order, name)
+		if len(properties) > 0 {
+			r.overlay, _ = m.tenantVariables.Lookup(name)
+			if m.mergeInto != nil {
+				r.value, _ = m.mergeInto.Lookup(name)
+			}
+		}
+	}
+	m.byName[name] = mappingResult{withProperty(r.value, properties, value), withProperty(r.overlay, properties, value)}
+}
+
+// each calls visit with the JSON of every result. If the results are too large together, it visits none.
+func (m *mappingResults) each(visit func(name string, value []byte)) *failure {
+	values, size := make([][]byte, len(m.order)), 0
 	for i, name := range m.order {
-		all[i] = m.names[name].AppendJSON(nil)
-		if bytes += len(all[i]); bytes > maxDocument {
+		values[i] = m.byName[name].value.AppendJSON(nil)
+		if size += len(values[i]); size > maxDocument {
 			return tooHeavy("The results of the mappings")
 		}
 	}
 	for i, name := range m.order {
-		visit(name, all[i])
+		visit(name, values[i])
 	}
 	return nil
 }
 
-// Lookup implements feel.Variables. An output mapping sees the element's variables, not the other results.
-func (m *mapped) Lookup(name string) (feel.Value, bool) {
-	if v, ok := m.names[name]; ok && m.merge == nil && name != m.target {
-		return v, true
-	}
-	return m.outer.Lookup(name)
-}
-
-func (m *mapped) tenant() string {
-	if t, ok := m.outer.(tenanted); ok {
-		return t.tenant()
-	}
-	return DefaultTenant
-}
-
-// assign puts a value at a path: a variable, or a place inside nested contexts.
-func (m *mapped) assign(path []string, value feel.Value) {
-	name := path[0]
-	base, ok := m.names[name]
-	if !ok {
-		m.order = append(m.order, name)
-		if m.merge != nil && len(path) > 1 {
-			base, _ = m.merge.Lookup(name)
-		}
-	}
-	m.names[name] = put(base, path[1:], value)
-}
-
-// put returns base with value at a path inside it; what is no context on the way becomes one.
-func put(base feel.Value, path []string, value feel.Value) feel.Value {
+// withProperty returns base with value at path. Anything on the path that is not a context is replaced by one.
+func withProperty(base feel.Value, path []string, value feel.Value) feel.Value {
 	if len(path) == 0 {
 		return value
 	}
 	inner, _ := base.Get(path[0])
-	return base.With(path[0], put(inner, path[1:], value))
+	return base.With(path[0], withProperty(inner, path[1:], value))
 }

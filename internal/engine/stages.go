@@ -21,6 +21,15 @@ func (b *Batch) run(n *node) {
 // stage does what belongs to the present stage of an instance and moves it to the next. One that fails has written nothing that does harm
 // when it is written again; one that is over is never done again.
 func (b *Batch) stage(n *node) (waits bool, f *failure) {
+	if n.inst.StaleInputs {
+		n.inst.StaleInputs = false
+		b.put(n.inst)
+		if activating := b.activatingElement(n); activating != nil {
+			if f := b.reapplyInputs(activating); f != nil {
+				return false, f
+			}
+		}
+	}
 	switch n.inst.Stage {
 	case state.Inputs:
 		if f := b.takeInputs(n); f != nil {
@@ -50,6 +59,18 @@ func (b *Batch) stage(n *node) (waits bool, f *failure) {
 		return true, nil // its work ends with a step, its end with another
 	}
 	return false, nil
+}
+
+// activatingElement returns the element instance whose activation n is performing and whose input mappings have been
+// applied already, or nil. A start event finishes the activation of its scope by subscribing to the scope's events.
+func (b *Batch) activatingElement(n *node) *node {
+	switch {
+	case n.inst.Stage == state.StartListeners || n.inst.Stage == state.Begin:
+		return n
+	case n.inst.Stage == state.Leave && n.el.Type == bpmn.StartEvent:
+		return b.parent(n)
+	}
+	return nil
 }
 
 func (b *Batch) enter(n *node, s state.Stage) {
@@ -200,10 +221,26 @@ func (b *Batch) terminated(n *node) {
 		b.push(n.inst.Root, step{Op: opActivate, Key: scope.inst.Key, Element: n.inst.Triggered - 1, Data: n.inst.TriggerVars})
 		return
 	}
-	if n.inst.Unasked && scope.inst.Tokens == 1 && !closed(scope) { // nothing in it has completed, so neither has the scope
+	if n.inst.Unasked && scope.inst.Tokens == 1 && !closed(scope) && !b.progressedSinceModification(scope) {
 		scope.inst.Unasked, scope.inst.Tokens = true, 0
 		b.terminate(scope)
 		return
 	}
 	b.tokenGone(scope)
+}
+
+// countModification records that the process instance of n is being modified.
+func (b *Batch) countModification(n *node) {
+	p := b.process(n.inst.Process)
+	p.Modifications++
+	b.putProcess(p)
+}
+
+// progressedSinceModification reports whether a child of scope has completed since the last modification.
+//
+// A scope that a modification leaves empty is terminated. But terminating an element with children takes several steps,
+// during which another token can reach an end event. The scope must then complete, as if the termination had been
+// instantaneous.
+func (b *Batch) progressedSinceModification(scope *node) bool {
+	return scope.inst.ModificationsAtProgress == b.process(scope.inst.Process).Modifications
 }

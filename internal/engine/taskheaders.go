@@ -59,7 +59,8 @@ func listenerHeaders(t *state.UserTask, tr *state.Transition) []record.Header {
 // changedAttributes names what a transition changes of a user task, by the names that listeners know, in their order.
 func changedAttributes(t *state.UserTask, tr *state.Transition) (names []string) {
 	is, will, variables := &t.UserTask, &tr.Will, false
-	if bpmn.TaskListenerEvent(tr.Event) == bpmn.TaskUpdating {
+	// After a correction, Camunda 8.9 lists only the attributes of the task itself.
+	if bpmn.TaskListenerEvent(tr.Event) == bpmn.TaskUpdating && !tr.Corrected {
 		eachEntry(tr.Variables, func(string, []byte) { variables = true })
 	}
 	for _, a := range []struct {

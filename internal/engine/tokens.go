@@ -89,6 +89,7 @@ func (b *Batch) moveOn(n *node, flows []*bpmn.Flow) {
 		b.push(n.inst.Root, step{Op: opTake, Key: scope.inst.Key, Flow: int32(f.Index)})
 	}
 	scope.inst.Tokens += int32(len(flows))
+	scope.inst.ModificationsAtProgress = b.process(n.inst.Process).Modifications
 	b.put(scope.inst)
 	b.tokenGone(scope)
 	if ends && len(flows) == 0 { // what completes by this completes

@@ -137,9 +137,11 @@ type TaskChange struct {
 	Priority        *int32
 }
 
-func (c *TaskChange) apply(t *record.UserTask) {
+func (b *Batch) applyTaskChange(c *TaskChange, t *record.UserTask) {
 	assign(&t.Assignee, c.Assignee)
-	assign(&t.CandidateGroups, c.CandidateGroups)
+	if c.CandidateGroups != nil {
+		t.CandidateGroups = b.directory().ResolveGroups(*c.CandidateGroups)
+	}
 	assign(&t.CandidateUsers, c.CandidateUsers)
 	assign(&t.DueDate, c.DueDate)
 	assign(&t.FollowUpDate, c.FollowUpDate)
@@ -196,7 +198,8 @@ func (b *Batch) taskListened(n *node, t *state.UserTask, tr *state.Transition, r
 			deniable[bpmn.TaskListenerEvent(tr.Event)], t.Key, r.Reason))
 		return
 	case r != nil && r.Corrections != nil:
-		r.Corrections.apply(&tr.Will)
+		b.applyTaskChange(r.Corrections, &tr.Will)
+		tr.Corrected = tr.Corrected || *r.Corrections != TaskChange{}
 	}
 	tr.Done++
 	b.tx.PutTransition(t.Key, tr)

@@ -13,32 +13,40 @@ import (
 // Scopes form a tree: process, sub-process, element. Reading walks up; writing with propagation goes to the nearest scope
 // upwards that has the variable, else to the process.
 
-// setLocal writes a variable to exactly one scope.
-func (b *Batch) setLocal(n *node, name string, value []byte) {
-	var v *state.Variable
-	if n.inst.Locals {
-		v = b.tx.Variable(n.inst.Key, name)
+// localVariable returns the variable of exactly the scope n, or nil.
+func (b *Batch) localVariable(n *node, name string) *state.Variable {
+	if !n.inst.Locals {
+		return nil
 	}
-	b.assign(n, name, v, value)
+	return b.tx.Variable(n.inst.Key, name)
 }
 
-// assign gives a variable its value; v is what the scope has of it, nil when it is new.
-func (b *Batch) assign(n *node, name string, v *state.Variable, value []byte) {
-	if v == nil {
-		v = &state.Variable{Key: b.newKey()}
+// setLocal writes a variable to exactly one scope.
+func (b *Batch) setLocal(n *node, name string, value []byte) {
+	old := b.localVariable(n, name)
+	// Writing the same value is no correction of a mapped input, but it is a result of a called process.
+	if old == nil || old.Origin == state.OriginParentProcess || !bytes.Equal(old.Value, value) {
+		b.writeVariable(n, name, old, state.Variable{Value: value})
+	}
+}
+
+// writeVariable replaces old, which is nil for a new variable, by next. It assigns next's key.
+func (b *Batch) writeVariable(n *node, name string, old *state.Variable, next state.Variable) {
+	if old != nil {
+		next.Key = old.Key
+	} else {
+		next.Key = b.newKey()
 		if !n.inst.Locals {
 			n.inst.Locals = true
 			b.put(n.inst)
 		}
-	} else if bytes.Equal(v.Value, value) {
-		return
 	}
-	created := v.Value == nil
-	v.Value = value
-	b.written += len(value)
-	b.noteChange(n, name, created)
-	b.tx.PutVariable(n.inst.Key, name, v)
-	b.tellVariable(n, name, v)
+	if old == nil || !bytes.Equal(old.Value, next.Value) {
+		b.noteChange(n, name, old == nil)
+		b.tellVariable(n, name, &next)
+	}
+	b.written += len(next.Value) + len(next.BeforeMapping)
+	b.tx.PutVariable(n.inst.Key, name, &next)
 }
 
 // tellVariable gives the read model a variable of a scope.
@@ -61,7 +69,7 @@ func (b *Batch) setLocals(n *node, doc []byte) {
 				return
 			}
 			names = append(names, name)
-			b.assign(n, name, nil, value)
+			b.writeVariable(n, name, nil, state.Variable{Value: value})
 		})
 		return
 	}
@@ -74,7 +82,7 @@ func (b *Batch) propagate(n *node, doc []byte) {
 }
 
 func (b *Batch) setNearest(n *node, name string, value []byte) {
-	for n.inst.Scope != 0 && !(n.inst.Locals && b.tx.Variable(n.inst.Key, name) != nil) {
+	for n.inst.Scope != 0 && b.localVariable(n, name) == nil {
 		n = b.parent(n)
 	}
 	b.setLocal(n, name, value)
@@ -143,12 +151,15 @@ func (b *Batch) visible(scope int64, names []string) ([]byte, *failure) {
 	return closeDocument(doc)
 }
 
-// localVariables is the document of what an element instance has of its own.
+// localVariables returns the variables written to the scope n as a JSON object. For a called process this excludes the
+// copies that it received from its parent and never wrote.
 func (b *Batch) localVariables(n *node) ([]byte, *failure) {
 	doc := []byte{'{'}
 	if n.inst.Locals {
 		b.tx.EachVariable(n.inst.Key, func(name string, v *state.Variable) bool {
-			doc = append(appendName(doc, name), v.Value...)
+			if v.Origin != state.OriginParentProcess {
+				doc = append(appendName(doc, name), v.Value...)
+			}
 			return len(doc) <= maxDocument
 		})
 	}

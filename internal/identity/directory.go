@@ -148,3 +148,25 @@ func (d *Directory) HasAdmin() bool {
 	}
 	return false
 }
+
+// ResolveGroups replaces group names by group ids. An entry stays as it is if it is the id of a group, or if it is not
+// the name of exactly one group: it may belong to an identity provider. The argument is not modified.
+func (d *Directory) ResolveGroups(idsOrNames []string) []string {
+	resolved := slices.Clone(idsOrNames)
+	var idsByName map[string][]string
+	for i, entry := range resolved {
+		if d.Body(Ref{Type: IsGroup, ID: entry}) != nil {
+			continue
+		}
+		if idsByName == nil {
+			idsByName = map[string][]string{}
+			for group := range d.Bodies(IsGroup) {
+				idsByName[group.Name] = append(idsByName[group.Name], group.ID)
+			}
+		}
+		if ids := idsByName[entry]; len(ids) == 1 {
+			resolved[i] = ids[0]
+		}
+	}
+	return resolved
+}

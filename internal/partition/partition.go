@@ -21,12 +21,13 @@ import (
 // Options describes a partition. All functions are called from the commit goroutine and must not wait for this partition. Feed, Deliver, Work and
 // People may be nil where all nodes learn these things from the log that they share.
 type Options struct {
-	Number, Partitions int32
-	Journal            *journal.Journal
-	Now                func() int64 // the machine's clock in Unix milliseconds
-	Logger             *slog.Logger
-	Expressions        feel.Limits // of one expression
-	UniqueBusinessIDs  bool        // of the active instances of a process
+	Number, Partitions   int32
+	Journal              *journal.Journal
+	Now                  func() int64 // the machine's clock in Unix milliseconds
+	Logger               *slog.Logger
+	Expressions          feel.Limits // of one expression
+	UniqueBusinessIDs    bool        // of the active instances of a process
+	GatewayDocumentOrder bool        // see engine.Options
 
 	Feed    func(position int64, records []record.Record) error // durable records, in order
 	Traces  func([]record.Record)                               // durable records of this owner; must not wait
@@ -122,7 +123,8 @@ type request struct {
 
 // Open starts a partition on what the journal holds of it.
 func Open(o Options) (*Partition, error) {
-	p := &Partition{o: o, writer: o.Journal.Writer(o.Number, o.Epoch), engine: engine.New(engine.Options{Partition: o.Number, Partitions: o.Partitions, Limits: o.Expressions, UniqueBusinessIDs: o.UniqueBusinessIDs}),
+	p := &Partition{o: o, writer: o.Journal.Writer(o.Number, o.Epoch), engine: engine.New(engine.Options{Partition: o.Number, Partitions: o.Partitions, Limits: o.Expressions, UniqueBusinessIDs: o.UniqueBusinessIDs,
+		GatewayDocumentOrder: o.GatewayDocumentOrder}),
 		limiter: newLimiter(o.Lag), commits: make(chan *commit, pipelineDepth), stop: make(chan struct{}), landed: make(chan struct{}, 1), waiting: map[uint64]*request{}}
 	for i := range p.lanes {
 		p.lanes[i] = make(chan *request, laneCapacity)

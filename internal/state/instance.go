@@ -70,6 +70,11 @@ type Instance struct {
 	Draining    bool  // a scope whose content is being ended: it takes no tokens any more
 	Resting     int32 // in a scope: its tokens that are on no flow, plus 1; 0: not counted, as an earlier version began it
 	Looking     Look  // in a scope: whether somebody looks for an inclusive join that can go on
+
+	// StaleInputs is set when an incident of the activation is resolved, until the input mappings are applied again.
+	StaleInputs bool
+	// ModificationsAtProgress is the value that Process.Modifications had when a child of this scope last completed.
+	ModificationsAtProgress int32
 }
 
 // Look is how far a search has come that may take many steps. The numbers are on disk.
@@ -118,6 +123,8 @@ func (i *Instance) Fields(c *codec.Codec) {
 	c.Bool(&i.Unasked)
 	c.Int32(&i.Resting)
 	c.Byte((*byte)(&i.Looking))
+	c.Bool(&i.StaleInputs)
+	c.Int32(&i.ModificationsAtProgress)
 }
 
 // Instance reads an element instance, nil when there is none of that key.
@@ -183,6 +190,7 @@ type Process struct {
 	StartedBy      int64   // the message that made it: it and all older ones have reached the process
 	Conditions     int32   // conditional events that its element instances wait for
 	Starts         []Start // where it begins once its start listeners have run
+	Modifications  int32   // number of modifications applied so far
 }
 
 // Start is an element at which a process instance begins, with the variables of its event.
@@ -209,6 +217,7 @@ func (p *Process) Fields(c *codec.Codec) {
 	c.Int64(&p.StartedBy)
 	codec.Slice(c, &p.Starts, func(c *codec.Codec, s *Start) { c.Int32(&s.Element); c.Bytes(&s.Variables) })
 	c.Int32(&p.Conditions)
+	c.Int32(&p.Modifications)
 }
 
 // Process reads what belongs to a process instance, nil when there is none.

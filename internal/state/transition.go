@@ -14,6 +14,7 @@ type Transition struct {
 	Listeners []TaskListener  // in their order, as they were when it began
 	Done      int32           // how many have run
 	Request   uint64          // who is answered at the end; 0: nobody
+	Corrected bool            // a listener has sent corrections
 }
 
 // TaskListener is one listener of a transition: of the model, or a global one.
@@ -36,6 +37,7 @@ func (t *Transition) Fields(c *codec.Codec) {
 	})
 	c.Int32(&t.Done)
 	c.Uint64(&t.Request)
+	c.Bool(&t.Corrected)
 }
 
 // Transition reads what is under way for a user task, nil when nothing is.

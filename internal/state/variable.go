@@ -4,14 +4,40 @@ import "github.com/tutti-io/tutti/internal/codec"
 
 // Variable is a variable in a scope. Value is JSON as it was sent.
 type Variable struct {
-	Key   int64
-	Value []byte
+	Key    int64
+	Value  []byte // JSON
+	Origin Origin
+	// BeforeMapping is the local value that an input mapping replaced, such as the input element of a multi-instance
+	// activity. It is empty if there was none, or if Origin is not OriginInputMapping.
+	BeforeMapping []byte
+}
+
+// Origin records what last wrote a variable. The numbers are stored.
+type Origin byte
+
+const (
+	// OriginWrite is any write not listed below: by a command, a job, an event or an output mapping.
+	OriginWrite Origin = 0
+	// OriginInputMapping marks the result of an input mapping. It is computed again if the activation is retried.
+	OriginInputMapping Origin = 1
+	// OriginParentProcess marks a copy that a called process received at its start. It is not returned to the parent.
+	OriginParentProcess Origin = 2
+)
+
+// UnmappedValue returns the value that v would have without its scope's input mappings; empty if it would not exist.
+func (v *Variable) UnmappedValue() []byte {
+	if v.Origin == OriginInputMapping {
+		return v.BeforeMapping
+	}
+	return v.Value
 }
 
 // Fields visits the fields.
 func (v *Variable) Fields(c *codec.Codec) {
 	c.Int64(&v.Key)
 	c.Bytes(&v.Value)
+	c.Byte((*byte)(&v.Origin))
+	c.Bytes(&v.BeforeMapping)
 }
 
 func (tx *Tx) variableKey(scope int64, name string) []byte {

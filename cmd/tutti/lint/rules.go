@@ -29,6 +29,13 @@ day on which a variable has a value that nobody thought of, or none.
 Make one of the flows the default flow. Its condition is not looked at.`,
 	check: defaultFlow,
 }, {
+	Name: "overlapping-conditions", Title: "At most one condition of an exclusive gateway is true",
+	Why: `If several conditions are true, the order of the sequence flows in the file decides, and the diagram does
+not show that order. Tutti takes the last such flow, as Camunda 8 does, or the first with --gateway-document-order.
+
+Make the conditions exclude each other, for example "x > 10" and "x > 5 and x <= 10".`,
+	check: overlappingConditions,
+}, {
 	Name: "uncaught-error", Title: "An error that an end event throws is caught somewhere",
 	Why: `An error goes from scope to scope until a boundary event or an event sub-process catches its code. Where none does, there is an incident at
 the end event, and the instance does not end.
