@@ -59,6 +59,9 @@ func (s *simulation) batch() Command {
 			}
 		}
 	}
+	if c.Type == BatchMigrate && len(c.Pairs) == 0 {
+		c.Pairs = []Mapped{{"missing", "missing"}} // an empty plan is rejected
+	}
 	key, ok := s.w.replies[s.send(1, c)[0]].value.(int64)
 	if !ok {
 		s.failf("no batch operation: %+v", c)

@@ -20,7 +20,7 @@ var rooms = []struct {
 	files string
 }{
 	{"ground", "doc batch engine happened step owners node kinds call costly document deployment parsed upstream"},
-	{"data", "variables expression clustervariable results splice tell"},
+	{"data", "variables expression clustervariable results splice tell directory_cache"},
 	{"flow", "stages tokens creation mapping catch error incident listener transition compensation condition settle timer taskheaders metrics element_"},
 	{"post", "letters message replicated directory globallistener"},
 	{"commands", "commands permission audit audit_created command_ batchoperation migrate migrate_ retell start"},

@@ -101,6 +101,6 @@ func withPath(context feel.Value, path string, value feel.Value) feel.Value {
 
 func isTrue(condition *feel.Expression, variables feel.Value) bool {
 	result, warnings, err := condition.Evaluate(feel.VariablesOf(variables), &feel.Environment{})
-	value, _ := result.AsBool()
-	return value && err == nil && len(warnings) == 0
+	value, isBool := result.AsBool()
+	return isBool && value && err == nil && len(warnings) == 0
 }
