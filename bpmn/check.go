@@ -219,9 +219,6 @@ func (pb *processBuilder) checkEventSubProcess(e *Element, n *node) {
 	if len(e.Incoming) > 0 || len(e.Outgoing) > 0 {
 		pb.add(n, "an event sub-process is started by its event; it may not have sequence flows")
 	}
-	if e.Scope.Type == AdHocSubProcess && e.Start != nil && e.Start.Interrupting {
-		pb.add(n, "an event sub-process inside an ad-hoc sub-process may not interrupt it; set isInterrupting=\"false\" at its start event")
-	}
 	if n.child("multiInstanceLoopCharacteristics") != nil {
 		pb.add(n, "an event sub-process may not be a multi-instance activity")
 	}

@@ -32,11 +32,16 @@ type Reference struct {
 
 // DeploymentReferences lists what must be in the same deployment as this file: every reference with the binding
 // "deployment" whose id is not computed. Whether it is there is the caller's to check; Reference.Problem says when it is not.
-func (d *Definitions) DeploymentReferences() []Reference {
+func (d *Definitions) DeploymentReferences() []Reference { return d.deploymentReferences(false) }
+
+// HasDeploymentBinding reports whether any reference has the binding "deployment", even one with a computed id.
+func (d *Definitions) HasDeploymentBinding() bool { return len(d.deploymentReferences(true)) > 0 }
+
+func (d *Definitions) deploymentReferences(includeComputed bool) []Reference {
 	var out []Reference
 	for _, p := range d.Processes {
 		enter := func(e *Element, k ReferenceKind, b Binding, id Expression) {
-			if b == BindingDeployment && id.Static {
+			if b == BindingDeployment && (id.Static || includeComputed) {
 				out = append(out, Reference{e, k, id.Source})
 			}
 		}

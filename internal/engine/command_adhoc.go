@@ -52,6 +52,10 @@ func adHocActivities(n *node, wanted []Activity) ([]*bpmn.Element, *Rejection) {
 	if n.inst.Fulfilled && len(wanted) > 0 {
 		return nil, reject(InvalidArgument, "Nothing more can be started in ad-hoc sub-process %d: its completion condition is fulfilled.", n.inst.Key)
 	}
+	if n.inst.Interrupted {
+		return nil, reject(InvalidArgument,
+			"Ad-hoc sub-process %d cannot activate elements: an event sub-process has interrupted it.", n.inst.Key)
+	}
 	var out []*bpmn.Element
 	var unknown []string
 	for _, w := range wanted { // one may come several times: a language model asks the same tool two things at once

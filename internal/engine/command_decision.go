@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"bytes"
 	"strconv"
 
 	"github.com/tutti-io/tutti/dmn"
@@ -79,7 +78,7 @@ func (b *Batch) evaluateDecision(d *state.Decision, vars feel.Variables, n *node
 func (b *Batch) decisionInstance(e *Evaluated, root *state.Decision, d *dmn.EvaluatedDecision, n *node) *record.DecisionInstance {
 	def, index := root, len(e.Instances)+1
 	if d.ID != root.ID {
-		if def = b.decisionOfRequirements(root, d.ID); def == nil {
+		if def = b.decisionOfDeployment(root.TenantID, d.ID, root.DeploymentKey); def == nil {
 			return nil
 		}
 	}
@@ -109,15 +108,6 @@ func (b *Batch) decisionInstance(e *Evaluated, root *state.Decision, d *dmn.Eval
 	return i
 }
 
-// decisionOfRequirements finds a decision that was deployed in the same file as another.
-func (b *Batch) decisionOfRequirements(of *state.Decision, id string) *state.Decision {
-	d := b.tx.DecisionVersion(of.TenantID, id, -1)
-	for d != nil && d.RequirementsKey != of.RequirementsKey {
-		d = b.tx.DecisionVersion(of.TenantID, id, d.Version-1)
-	}
-	return d
-}
-
 // decisionType spells the kind of a decision's logic as the API does.
 func decisionType(kind string) string {
 	if kind == "DECISION_TABLE" || kind == "LITERAL_EXPRESSION" {
@@ -141,8 +131,8 @@ func (b *Batch) decisions(resource int64) *dmn.Requirements {
 }
 
 // deployDecisions gives the decisions of a file their versions; a file that changes nothing keeps the ones it has.
-func (b *Batch) deployDecisions(c *Deploy, f *File, in *install, out *Deployed) {
-	if r, same := b.unchangedDecisions(c, f); r != nil {
+func (b *Batch) deployDecisions(c *Deploy, f *File, renew bool, in *install, out *Deployed) {
+	if r, same := b.unchangedDecisions(c, f); r != nil && !renew {
 		out.Requirements = append(out.Requirements, requirementsRecord(r, f.decisions.Name))
 		out.Decisions = append(out.Decisions, same...)
 		return
@@ -165,8 +155,8 @@ func (b *Batch) deployDecisions(c *Deploy, f *File, in *install, out *Deployed) 
 // unchangedDecisions returns the newest version of a file and its decisions, if the file is the same and each of them is still the newest of
 // its id: another file may have brought a newer one.
 func (b *Batch) unchangedDecisions(c *Deploy, f *File) (*state.Resource, []*record.DecisionDefinition) {
-	r := b.tx.ResourceVersion(c.Tenant, kindDecision, f.id, -1)
-	if r == nil || !bytes.Equal(r.Checksum, f.checksum) || r.Name != f.Name {
+	r := b.unchangedResource(c, f)
+	if r == nil {
 		return nil, nil
 	}
 	var same []*record.DecisionDefinition
@@ -207,11 +197,8 @@ func (b *Batch) decisionsOf(r *state.Resource) (out []*state.Decision) {
 		return nil
 	}
 	for _, d := range model.Decisions() {
-		for def := b.tx.DecisionVersion(r.TenantID, d.ID, -1); def != nil; def = b.tx.DecisionVersion(r.TenantID, d.ID, def.Version-1) {
-			if def.ResourceKey == r.Key {
-				out = append(out, def)
-				break
-			}
+		if def := b.decisionOfDeployment(r.TenantID, d.ID, r.DeploymentKey); def != nil {
+			out = append(out, def)
 		}
 	}
 	return out

@@ -28,14 +28,15 @@ func (c *Deploy) execute(b *Batch, call Call) (any, *Rejection) {
 	key := b.newKey()
 	in := &install{Key: key}
 	out := &Deployed{Key: key, Tenant: c.Tenant}
+	renew := b.mustRenewAll(c)
 	for _, f := range c.Files {
 		switch f.kind {
 		case kindProcess:
-			b.deployProcesses(c, f, in, out)
+			b.deployProcesses(c, f, renew, in, out)
 		case kindDecision:
-			b.deployDecisions(c, f, in, out)
+			b.deployDecisions(c, f, renew, in, out)
 		default:
-			b.deployResource(c, f, in, out)
+			b.deployResource(c, f, renew, in, out)
 		}
 	}
 	in.apply(b)
@@ -51,9 +52,9 @@ func (b *Batch) newResource(c *Deploy, f *File, deployment int64) *state.Resourc
 		Content: f.Content}}
 }
 
-// deployProcesses gives the processes of a file their versions; a file that changes none of them changes nothing.
-func (b *Batch) deployProcesses(c *Deploy, f *File, in *install, out *Deployed) {
-	if same := b.unchangedProcesses(c, f); same != nil {
+// deployProcesses gives the processes of a file their versions; an unchanged file keeps them unless renew is set.
+func (b *Batch) deployProcesses(c *Deploy, f *File, renew bool, in *install, out *Deployed) {
+	if same := b.unchangedProcesses(c, f); same != nil && !renew {
 		for _, d := range same {
 			out.Processes = append(out.Processes, &d.ProcessDefinition)
 		}
@@ -87,9 +88,9 @@ func (b *Batch) unchangedProcesses(c *Deploy, f *File) (same []*state.Definition
 }
 
 // deployResource gives a form or another file its version.
-func (b *Batch) deployResource(c *Deploy, f *File, in *install, out *Deployed) {
-	r := b.tx.ResourceVersion(c.Tenant, f.kind, f.id, -1)
-	if r == nil || !bytes.Equal(r.Checksum, f.checksum) || r.Name != f.Name {
+func (b *Batch) deployResource(c *Deploy, f *File, renew bool, in *install, out *Deployed) {
+	r := b.unchangedResource(c, f)
+	if r == nil || renew {
 		r = b.newResource(c, f, in.Key)
 		in.Resources = append(in.Resources, r)
 	}
@@ -98,6 +99,15 @@ func (b *Batch) deployResource(c *Deploy, f *File, in *install, out *Deployed) {
 	} else {
 		out.Resources = append(out.Resources, &r.Resource)
 	}
+}
+
+// unchangedResource returns the latest version of f if it has the same name and content, and nil otherwise.
+func (b *Batch) unchangedResource(c *Deploy, f *File) *state.Resource {
+	r := b.tx.ResourceVersion(c.Tenant, f.kind, f.id, -1)
+	if r == nil || !bytes.Equal(r.Checksum, f.checksum) || r.Name != f.Name {
+		return nil
+	}
+	return r
 }
 
 func formRecord(r *state.Resource) *record.Form {
@@ -276,23 +286,4 @@ func (b *Batch) tellResource(r *state.Resource) {
 	case kindDecision:
 		b.emit(requirementsRecord(r, b.decisions(r.Key).Name))
 	}
-}
-
-// definitionOfDeployment finds the version of a process that was deployed together with something else: made by that
-// deployment, or, if it was in there unchanged, the newest made before it.
-func (b *Batch) definitionOfDeployment(tenant, id string, deployment int64) *state.Definition {
-	d := b.tx.DefinitionVersion(tenant, id, -1)
-	for d != nil && d.DeploymentKey > deployment {
-		d = b.tx.DefinitionVersion(tenant, id, d.Version-1)
-	}
-	return d
-}
-
-// resourceOfDeployment finds the version of a form or file that was deployed together with something else.
-func (b *Batch) resourceOfDeployment(tenant, kind, id string, deployment int64) *state.Resource {
-	r := b.tx.ResourceVersion(tenant, kind, id, -1)
-	for r != nil && r.DeploymentKey > deployment {
-		r = b.tx.ResourceVersion(tenant, kind, id, r.Version-1)
-	}
-	return r
 }

@@ -35,6 +35,9 @@ func (c *PublishMessage) execute(b *Batch, _ Call) (any, *Rejection) {
 		b.dueAt(m.ExpiresAt)
 	}
 	b.startByMessage(m, b.sendToWaiting(m, 0, nil))
+	if c.TimeToLive > 0 && len(m.PendingStarts) > 0 {
+		b.tx.PutMessage(m)
+	}
 	return &Published{m.Key, tenant}, nil
 }
 
@@ -53,12 +56,16 @@ func (b *Batch) sendToWaiting(m *state.Message, request uint64, reached []string
 }
 
 // startByMessage starts the processes that a message starts and that are not in reached yet. It returns the first new instance,
-// and the list with the processes.
+// and the list with the processes. It records skipped processes in m.PendingStarts.
 func (b *Batch) startByMessage(m *state.Message, reached []string) (first int64, all []string) {
 	for _, s := range b.tx.MessageStarts(m.Tenant, m.Name) {
 		model := b.readable(s.Definition)
-		if model == nil || slices.Contains(reached, model.def.ID) ||
+		if model == nil {
+			continue
+		}
+		if slices.Contains(reached, model.def.ID) ||
 			m.CorrelationKey != "" && b.tx.StartLocked(m.Tenant, model.def.ID, m.CorrelationKey) {
+			m.PendingStarts = append(m.PendingStarts, model.def.ID)
 			continue
 		}
 		reached = append(reached, model.def.ID)
@@ -94,6 +101,7 @@ func (b *Batch) unlockStart(p *state.Process, ended *model) {
 	if model.def.Key == ended.def.Key { // another version may start by messages that the ended one did not know
 		after = p.StartedBy
 	}
+	isPending := func(m *state.Message) bool { return slices.Contains(m.PendingStarts, p.ProcessID) }
 	var next *state.Message
 	var element int32
 	for _, el := range model.process.MessageStarts {
@@ -101,7 +109,8 @@ func (b *Batch) unlockStart(p *state.Process, ended *model) {
 		if f != nil {
 			continue
 		}
-		if m := b.oldestBuffered(p.Tenant, name, p.CorrelationKey, p.ProcessID, after); m != nil && (next == nil || m.Key < next.Key) {
+		m := b.oldestBuffered(p.Tenant, name, p.CorrelationKey, p.ProcessID, after, isPending)
+		if m != nil && (next == nil || m.Key < next.Key) {
 			next, element = m, int32(el.Index)
 		}
 	}
@@ -110,13 +119,16 @@ func (b *Batch) unlockStart(p *state.Process, ended *model) {
 	}
 }
 
-// oldestBuffered finds the oldest buffered message behind after that a process has not had, nil when there is none.
-func (b *Batch) oldestBuffered(tenant, name, correlationKey, processID string, after int64) (oldest *state.Message) {
+// oldestBuffered returns the oldest buffered message with a key above after that has not been correlated to the process
+// and passes the optional filter. It returns nil if there is none.
+func (b *Batch) oldestBuffered(
+	tenant, name, correlationKey, processID string, after int64, filter func(*state.Message) bool,
+) (oldest *state.Message) {
 	b.tx.EachBuffered(tenant, name, correlationKey, after, func(key int64) bool {
 		if b.tx.Reached(key, processID) { // most of them, where an instance waits for one after the other
 			return true
 		}
-		if m := b.tx.Message(key); m != nil && m.ExpiresAt > b.now {
+		if m := b.tx.Message(key); m != nil && m.ExpiresAt > b.now && (filter == nil || filter(m)) {
 			oldest = m
 		}
 		return oldest == nil

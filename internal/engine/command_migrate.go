@@ -114,10 +114,13 @@ func (m *migration) refusal() *Rejection {
 func (m *migration) readMapping(list []Mapped) *Rejection {
 	var bad []string
 	for _, x := range list {
-		if m.from.process.ByID(x.From) == nil {
+		isFlow := m.from.process.FlowByID(x.From) != nil
+		if !isFlow && m.from.process.ByID(x.From) == nil {
 			bad = append(bad, fmt.Sprintf("The process has no element with id '%s'.", x.From))
 		}
-		if m.to.process.ByID(x.To) == nil {
+		if isFlow && m.to.process.FlowByID(x.To) == nil {
+			bad = append(bad, fmt.Sprintf("The target process has no sequence flow with id '%s'.", x.To))
+		} else if !isFlow && m.to.process.ByID(x.To) == nil {
 			bad = append(bad, fmt.Sprintf("The target process has no element with id '%s'.", x.To))
 		}
 		if _, twice := m.ids[x.From]; twice {
@@ -185,9 +188,22 @@ func (m *migration) check(n *node) *moved {
 			m.problem("Gateway '%s' has tokens that wait for others, and no mapping.", old.ID)
 		} else if to.Type != old.Type || len(to.Incoming) < len(old.Incoming) {
 			m.problem("Gateway '%s' has tokens that wait for others; it can become a gateway of its own type with at least %d incoming flows only, not '%s'.", old.ID, len(old.Incoming), to.ID)
+		} else {
+			m.checkFlowMappings(old, to)
 		}
 	})
 	return m.prepare(n, el)
+}
+
+// checkFlowMappings checks that the mapped incoming flows of a join become distinct incoming flows of its target.
+func (m *migration) checkFlowMappings(old, to *bpmn.Element) {
+	targets := m.sameFlows(old, to)
+	for _, f := range old.Incoming {
+		if id, ok := m.ids[f.ID]; ok && targets[f].ID != id {
+			m.problem("Sequence flow '%s' cannot become '%s'. Map it to an incoming flow of gateway '%s' "+
+				"that no other flow is mapped to.", f.ID, id, to.ID)
+		}
+	}
 }
 
 // prepare evaluates what an element instance needs to become one of an element.

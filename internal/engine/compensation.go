@@ -86,9 +86,16 @@ func (b *Batch) forgetDone(n *node) {
 // are any handlers.
 func (b *Batch) compensate(n *node) bool {
 	scope := b.parent(n)
-	if scope.el.Type == bpmn.EventSubProcess { // it undoes what was done around it
-		scope = b.parent(scope)
+	n.inst.Left = b.startHandlers(n, scope)
+	if scope.el.Type == bpmn.EventSubProcess {
+		n.inst.Left += b.startHandlers(n, b.parent(scope))
 	}
+	b.put(n.inst)
+	return n.inst.Left > 0
+}
+
+// startHandlers activates the handlers that the throw event n invokes in one scope, and returns their number.
+func (b *Batch) startHandlers(n, scope *node) int32 {
 	all := slices.DeleteFunc(b.tx.DoneIn(scope.inst.Key), func(d *state.Done) bool { return n.el.Compensate != nil && int(d.Activity) != n.el.Compensate.Index })
 	slices.SortFunc(all, func(x, y *state.Done) int { return cmp.Compare(x.Number, y.Number) })
 	for _, d := range all {
@@ -99,9 +106,24 @@ func (b *Batch) compensate(n *node) bool {
 		b.put(scope.inst)
 		b.push(n.inst.Root, step{Op: opActivate, Key: scope.inst.Key, Element: int32(event.Handler.Index), Data: d.Locals, At: n.inst.Key})
 	}
-	n.inst.Left = int32(len(all))
-	b.put(n.inst)
-	return len(all) > 0
+	return int32(len(all))
+}
+
+// terminateOuterHandlers terminates the handlers that the throw event n invoked outside its event sub-process.
+// Handlers in the event's own scope are terminated with that scope.
+func (b *Batch) terminateOuterHandlers(n *node) {
+	if n.inst.Left == 0 || n.el.Scope.Type != bpmn.EventSubProcess {
+		return
+	}
+	outer := b.parent(b.parent(n))
+	if closed(outer) {
+		return
+	}
+	for _, key := range b.children(outer.inst.Key) {
+		if b.instance(key).Compensates == n.inst.Key {
+			b.push(n.inst.Root, step{Op: opTerminate, Key: key})
+		}
+	}
 }
 
 // tellPassed gives the read model an event that happens without any life of its own.

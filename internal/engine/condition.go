@@ -168,7 +168,17 @@ func (b *Batch) lookAround(v *varChanges) {
 // concerns tells whether one of the changes is in the reach of an instance, and one that the condition looks at.
 func (b *Batch) concerns(n *node, c *bpmn.Condition, changed map[varChange]bool) bool {
 	for i := n.inst; i != nil; i = b.instance(i.Scope) {
-		if !eachAwaited(c, i.Key, func(v varChange) bool { return !changed[v] }) {
+		if !eachAwaited(c, i.Key, func(v varChange) bool { return !changed[v] || b.isShadowed(n, v) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// isShadowed reports whether a variable of the same name in a nearer scope hides the changed variable from n.
+func (b *Batch) isShadowed(n *node, change varChange) bool {
+	for i := n.inst; i.Key != change.Scope; i = b.instance(i.Scope) {
+		if i.Locals && b.tx.Variable(i.Key, change.Name) != nil {
 			return true
 		}
 	}

@@ -172,7 +172,7 @@ func (b *Batch) adHocChildLeaves(n, child *node) *failure {
 	if f != nil {
 		return f
 	}
-	done := n.inst.Fulfilled
+	done := n.inst.Fulfilled || n.inst.Interrupted
 	if !done && !a.CompletionCondition.IsZero() {
 		if done, f = b.evaluateBool(a.CompletionCondition, scopeVariables{b, n.inst.Key}); f != nil {
 			return f
@@ -191,7 +191,7 @@ func (b *Batch) adHocChildLeaves(n, child *node) *failure {
 		b.cancelJob(n)
 		b.createJob(n, j)
 	}
-	if done && !n.inst.Fulfilled {
+	if done && !n.inst.Fulfilled && !n.inst.Interrupted {
 		b.fulfil(n, a.CancelRemaining, child.inst.Key)
 	}
 	return nil

@@ -47,11 +47,7 @@ func (b *Batch) boundDecision(n *node, id string) *state.Decision {
 	case bpmn.BindingVersionTag:
 		return b.tx.DecisionTagged(tenant, id, n.el.Decision.VersionTag)
 	case bpmn.BindingDeployment:
-		d := b.tx.DecisionVersion(tenant, id, -1)
-		for d != nil && d.DeploymentKey > n.m.def.DeploymentKey {
-			d = b.tx.DecisionVersion(tenant, id, d.Version-1)
-		}
-		return d
+		return b.decisionOfDeployment(tenant, id, n.m.def.DeploymentKey)
 	}
 	return b.tx.DecisionVersion(tenant, id, -1)
 }

@@ -6,8 +6,7 @@ import (
 
 func init() {
 	register(bpmn.IntermediateCatchEvent, kind{behavior: catchEvent{},
-		takesEvent: func(el *bpmn.Element) bool { return el.AfterEventGateway },
-		events:     events(bpmn.MessageEvent, bpmn.TimerEvent, bpmn.SignalEvent, bpmn.LinkEvent, bpmn.ConditionalEvent)})
+		events: events(bpmn.MessageEvent, bpmn.TimerEvent, bpmn.SignalEvent, bpmn.LinkEvent, bpmn.ConditionalEvent)})
 	register(bpmn.ReceiveTask, kind{behavior: catchEvent{}})
 	register(bpmn.EventBasedGateway, kind{behavior: eventGateway{}, ignoresMappings: true})
 }

@@ -25,6 +25,7 @@ func (b *Batch) startEventSubProcess(scope *node, start *bpmn.Element, vars []by
 	scope.inst.Interrupted = true
 	scope.inst.Triggered, scope.inst.TriggerVars = element+1, vars
 	b.put(scope.inst)
+	b.cancelJob(scope) // the job of an ad-hoc sub-process
 	b.closeSome(scope, startsEventSubProcess)
 	b.drainScope(scope, 0)
 	if scope.inst.Tokens == 0 {

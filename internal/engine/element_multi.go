@@ -118,7 +118,7 @@ func (b *Batch) endLoop(body, n *node) *failure {
 		return f
 	}
 	if !loop.CompletionCondition.IsZero() {
-		done, f := b.evaluateBool(loop.CompletionCondition, loopVariables{scopeVariables{b, n.inst.Key}, body.inst.Total, body.inst.Tokens - 1, body.inst.Finished + 1})
+		done, f := b.evaluateBool(loop.CompletionCondition, b.completionVariables(body, n))
 		if f != nil {
 			return f
 		}
@@ -135,23 +135,34 @@ func (b *Batch) endLoop(body, n *node) *failure {
 	return nil
 }
 
+// completionVariables returns the variables for the completion condition that is evaluated when n completes.
+func (b *Batch) completionVariables(body, n *node) loopVariables {
+	vars := loopVariables{scopeVariables{b, n.inst.Key}, body.inst.Total, body.inst.Tokens - 1, body.inst.Finished + 1}
+	if body.el.Loop.Sequential {
+		vars.created -= body.inst.Left
+	} else {
+		vars.active += body.inst.Left // a large collection is activated in several steps
+	}
+	return vars
+}
+
 // loopVariables adds the counts of a loop to what its completion condition sees.
 type loopVariables struct {
 	scopeVariables
-	total, active, completed int32
+	created, active, completed int32
 }
 
 // Lookup implements feel.Variables.
 func (l loopVariables) Lookup(name string) (feel.Value, bool) {
 	switch name {
 	case "numberOfInstances":
-		return feel.Int(int64(l.total)), true
+		return feel.Int(int64(l.created)), true
 	case "numberOfActiveInstances":
 		return feel.Int(int64(l.active)), true
 	case "numberOfCompletedInstances":
 		return feel.Int(int64(l.completed)), true
 	case "numberOfTerminatedInstances":
-		return feel.Int(0), true
+		return feel.Int(int64(l.created - l.active - l.completed)), true
 	}
 	return l.scopeVariables.Lookup(name)
 }

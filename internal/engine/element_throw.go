@@ -44,6 +44,13 @@ func (throwEvent) leave(b *Batch, n *node) ([]*bpmn.Flow, *failure) {
 	return n.el.Outgoing, nil
 }
 
+func (t throwEvent) terminate(b *Batch, n *node) bool {
+	if n.el.Event == bpmn.CompensationEvent && !n.inst.Unasked { // a modification terminates only its own targets
+		b.terminateOuterHandlers(n)
+	}
+	return t.messageThrow.terminate(b, n)
+}
+
 // endEvent ends a path: quietly, by throwing an error, or by ending everything else in its scope.
 type endEvent struct{ throwEvent }
 

@@ -65,7 +65,9 @@ func (b *Batch) findCatcher(n *node, kind bpmn.EventType, code string) (catcher 
 			caught, all := catches(el)
 			switch {
 			case all:
-				any = el
+				if any == nil { // event sub-processes are listed before boundary events
+					any = el
+				}
 				known = append(known, "*")
 			case caught == code:
 				return el, n, nil

@@ -132,19 +132,3 @@ start s -> service a type="=kind" each="=for i in 1..500 return i" -> end e`)
 		}
 	}
 }
-
-// TestKeptMessagesStartAProcessInPieces when it is deployed, each once.
-func TestKeptMessagesStartAProcessInPieces(t *testing.T) {
-	w := newWorld(1)
-	const kept = maxPiece + 7
-	for range kept {
-		w.send(1, &PublishMessage{Name: "go", TimeToLive: 60_000})
-	}
-	deployText(t, w, "process p\nstart s message=go -> user u -> end e")
-	if err := w.settle(); err != nil {
-		t.Fatal(err)
-	}
-	if n := countProcesses(w); n != kept {
-		t.Errorf("%d messages were kept, and %d instances started", kept, n)
-	}
-}

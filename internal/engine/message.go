@@ -72,7 +72,7 @@ func (m *openSubscription) handle(b *Batch, from int32) {
 
 // deliverBuffered gives a subscription the oldest buffered message that its process has not had.
 func (b *Batch) deliverBuffered(s *state.MessageSub) {
-	if m := b.oldestBuffered(s.Tenant, s.Name, s.CorrelationKey, s.ProcessID, s.After); m != nil {
+	if m := b.oldestBuffered(s.Tenant, s.Name, s.CorrelationKey, s.ProcessID, s.After, nil); m != nil {
 		b.deliver(s, m, 0)
 	}
 }

@@ -93,19 +93,25 @@ func (m *migration) moveJoins(one *moved) {
 	}
 }
 
-// sameFlows finds for each flow into a gateway one of its own into another: by id, else the first that is left.
+// sameFlows assigns a distinct incoming flow of to to each incoming flow of old. It prefers the mapped flow, then the
+// flow with the same id, then a flow from the corresponding source element.
 func (m *migration) sameFlows(old, to *bpmn.Element) map[*bpmn.Flow]*bpmn.Flow {
 	same := make(map[*bpmn.Flow]*bpmn.Flow, len(old.Incoming))
 	left := slices.Clone(to.Incoming)
-	for _, f := range old.Incoming {
-		if at := slices.IndexFunc(left, func(other *bpmn.Flow) bool { return other.ID == f.ID }); at >= 0 {
-			same[f] = left[at]
-			left = slices.Delete(left, at, at+1)
-		}
-	}
-	for _, f := range old.Incoming {
-		if same[f] == nil {
-			same[f], left = left[0], left[1:]
+	for _, matches := range []func(f, other *bpmn.Flow) bool{
+		func(f, other *bpmn.Flow) bool { return other.ID == m.ids[f.ID] },
+		func(f, other *bpmn.Flow) bool { return other.ID == f.ID },
+		func(f, other *bpmn.Flow) bool { return other.Source.ID == orElse(m.ids[f.Source.ID], f.Source.ID) },
+		func(_, _ *bpmn.Flow) bool { return true },
+	} {
+		for _, f := range old.Incoming {
+			if same[f] != nil {
+				continue
+			}
+			if at := slices.IndexFunc(left, func(other *bpmn.Flow) bool { return matches(f, other) }); at >= 0 {
+				same[f] = left[at]
+				left = slices.Delete(left, at, at+1)
+			}
 		}
 	}
 	return same
@@ -160,13 +166,28 @@ func (m *migration) moveDone(one *moved) {
 	elements := one.n.m.process.Elements
 	for _, d := range m.b.tx.DoneIn(one.n.inst.Key) {
 		m.b.tx.DeleteDone(one.n.inst.Key, d.Number)
-		activity, host := m.target(elements[d.Activity]), m.target(elements[d.Boundary].AttachedTo)
-		if activity == nil || host == nil || compensationOf(host) == nil {
+		event := m.compensationTarget(elements[d.Boundary])
+		if event == nil {
 			continue
 		}
-		d.Activity, d.Boundary = int32(activity.Index), int32(compensationOf(host).Index)
-		m.b.tx.PutDone(one.n.inst.Key, d)
+		for activity := event.AttachedTo; activity != nil; activity = activity.Scope {
+			if activity.Scope == one.el {
+				d.Activity, d.Boundary = int32(activity.Index), int32(event.Index)
+				m.b.tx.PutDone(one.n.inst.Key, d)
+			}
+		}
 	}
+}
+
+// compensationTarget returns the target of a compensation boundary event, by its own mapping or by its activity's.
+func (m *migration) compensationTarget(event *bpmn.Element) *bpmn.Element {
+	if to := m.target(event); to != nil && to.Type == event.Type && to.Event == event.Event {
+		return to
+	}
+	if host := m.target(event.AttachedTo); host != nil {
+		return compensationOf(host)
+	}
+	return nil
 }
 
 // moveWork writes the definition and element into the job, task, incident and variables of an element instance.

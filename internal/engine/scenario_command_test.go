@@ -152,6 +152,9 @@ func (s *scenario) key(prefix, label string) (int64, int32) {
 	}
 	key := s.keys[prefix+label]
 	if key == 0 {
+		if label != "" && !strings.HasPrefix(label, "nothing") {
+			s.broken = append(s.broken, fmt.Sprintf("unknown label %q; use 'nothing' for a missing key", prefix+label))
+		}
 		return 1, 1
 	}
 	return key, PartitionOf(key)
@@ -228,7 +231,14 @@ func (s *scenario) parseCreate(a *arguments) (int32, Command, error) {
 
 // parseWork reads the commands on jobs and user tasks.
 func (s *scenario) parseWork(name string, a *arguments) (int32, Command, error) {
-	key, p := s.key("job:", a.subject)
+	prefix := "job:"
+	switch name {
+	case "start":
+		prefix = ""
+	case "assign", "unassign", "complete-task", "update-task":
+		prefix = "task:"
+	}
+	key, p := s.key(prefix, a.subject)
 	switch name {
 	case "complete":
 		cmd := &CompleteJob{Key: key, Variables: a.input, Task: taskResult(a)}
@@ -237,7 +247,6 @@ func (s *scenario) parseWork(name string, a *arguments) (int32, Command, error) 
 		}
 		return p, cmd, nil
 	case "start":
-		key, p = s.key("", a.subject)
 		return p, &ActivateActivities{AdHoc: key, Activities: activities(a), CancelRest: a.has("cancel-rest")}, nil
 	case "fail":
 		return p, &FailJob{Key: key, Retries: int32(a.int("retries", 0)), Message: a.text("message"), Backoff: a.millis("backoff"), Variables: a.input}, nil
@@ -254,9 +263,6 @@ func (s *scenario) parseWork(name string, a *arguments) (int32, Command, error) 
 			cmd.Timeout = &n
 		}
 		return p, cmd, nil
-	}
-	key, p = s.key("task:", a.subject)
-	switch name {
 	case "assign":
 		return p, &AssignTask{Key: key, Assignee: a.text("to"), AllowOverride: !a.has("no-override"), Action: a.text("action")}, nil
 	case "unassign":

@@ -216,6 +216,9 @@ func (b *Batch) terminated(n *node) {
 		b.processEnded(n, stateTerminated)
 		return
 	}
+	if b.endsAfter(n) && b.instance(n.inst.Process).Stage != state.Terminate {
+		b.push(n.inst.Root, step{Op: opTerminate, Key: n.inst.Process})
+	}
 	scope := b.parent(n)
 	if n.inst.Triggered > 0 && !closed(scope) {
 		b.push(n.inst.Root, step{Op: opActivate, Key: scope.inst.Key, Element: n.inst.Triggered - 1, Data: n.inst.TriggerVars})

@@ -1,8 +1,6 @@
 package engine
 
 import (
-	"slices"
-
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/internal/record"
 	"github.com/tutti-io/tutti/internal/state"
@@ -25,7 +23,6 @@ func (b *Batch) openStarts(d *state.Definition) {
 			s := &state.StartSub{Key: b.newKey(), Definition: d.Key, Element: int32(el.Index), Name: name, Tenant: d.TenantID, CreatedAt: b.now}
 			b.tx.PutMessageStart(s)
 			b.tellStart(m, el, s, "CREATED")
-			b.startBuffered(d.Key, s.Element, 0)
 		}
 	}
 	if !b.first() {
@@ -43,35 +40,6 @@ func (b *Batch) openStarts(d *state.Definition) {
 		if p, f := b.evaluateTimer(el.Timer, ownedVariables{own, d.TenantID}); f == nil {
 			b.startTimer(&state.Timer{Key: b.newKey(), DueAt: p.due, Element: int32(el.Index), Definition: d.Key,
 				Repeats: p.repeats, Cycle: p.cycle})
-		}
-	}
-}
-
-// startBuffered lets messages that were there before the process start it, some at a time and the oldest first.
-func (b *Batch) startBuffered(definition int64, element int32, after int64) {
-	m := b.readable(definition)
-	if m == nil {
-		return
-	}
-	starts := b.tx.MessageStartsOf(m.def.TenantID, definition)
-	i := slices.IndexFunc(starts, func(s *state.StartSub) bool { return s.Element == element })
-	if i < 0 { // there is a newer version by now
-		return
-	}
-	s := starts[i]
-	kept := slices.DeleteFunc(b.tx.BufferedMessagesNamed(s.Tenant, s.Name), func(key int64) bool { return key <= after })
-	slices.Sort(kept)
-	if len(kept) > maxPiece {
-		kept = kept[:maxPiece]
-		b.push(b.doing, step{Op: opBuffered, Key: definition, Element: element, At: kept[maxPiece-1]})
-	}
-	for _, key := range kept {
-		message := b.tx.Message(key)
-		if message == nil || message.ExpiresAt <= b.now || b.tx.Reached(key, m.def.ID) {
-			continue
-		}
-		if message.CorrelationKey == "" || !b.tx.StartLocked(s.Tenant, m.def.ID, message.CorrelationKey) {
-			b.startAt(m, s.Element, message)
 		}
 	}
 }

@@ -27,7 +27,6 @@ const (
 	opReplace   op = 17 // end what was inside the scope Key when this began, from the child after At on
 	opSweep     op = 18 // an instruction reaches the next instances of its element in the process instance Key
 	opMigrate   op = 19 // the migration of the process instance Key goes on
-	opBuffered  op = 20 // kept messages start the process Key by its start event Element, from the message behind At on
 )
 
 // step is one move of the state machine. Steps are the only way in which instances move, and each of them is short.

@@ -116,9 +116,6 @@ func (b *Batch) move(s step) {
 	case opCondition:
 		b.look(&s)
 		return
-	case opBuffered:
-		b.startBuffered(s.Key, s.Element, s.At)
-		return
 	case opMigrate:
 		b.goOnMigrating(&s)
 		return

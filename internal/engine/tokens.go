@@ -23,7 +23,8 @@ func endless(n *node, limit int32) *failure {
 
 // activate brings an element to life in a scope. The token that does so is already counted there.
 func (b *Batch) activate(scope *node, s step) {
-	if closed(scope) {
+	isOrphanedHandler := s.At != 0 && b.instance(s.At) == nil
+	if closed(scope) || isOrphanedHandler {
 		if s.At != 0 { // a compensation handler: its event waits for it
 			b.handled(s.At)
 		}

@@ -53,6 +53,8 @@ func (b *Batch) continueTask(n *node) {
 	}
 	j, f := b.prepareJob(n, listenerJob(n.el, &tr.Listeners[tr.Done]))
 	if f != nil {
+		tr.Done = 0 // resolving the incident runs all listeners again
+		b.tx.PutTransition(t.Key, tr)
 		b.raise(n, f)
 		return
 	}

@@ -16,6 +16,7 @@ type Message struct {
 	Tenant         string
 	Variables      []byte
 	ExpiresAt      int64
+	PendingStarts  []string // ids of the processes that had a matching start event at publication but did not start
 }
 
 // Fields visits the fields.
@@ -27,6 +28,7 @@ func (m *Message) Fields(c *codec.Codec) {
 	c.String(&m.Tenant)
 	c.Bytes(&m.Variables)
 	c.Int64(&m.ExpiresAt)
+	codec.Slice(c, &m.PendingStarts, (*codec.Codec).String)
 }
 
 // Message reads a message, nil when there is none of that key.
@@ -339,14 +341,4 @@ func (tx *Tx) StartLocked(tenant, processID, correlationKey string) bool {
 // UnlockStart lets the next message of the key start an instance.
 func (tx *Tx) UnlockStart(tenant, processID, correlationKey string) {
 	tx.delete(tx.startLockKey(tenant, processID, correlationKey))
-}
-
-// BufferedMessagesNamed lists the keys of all buffered messages of a name, by correlation key and age.
-func (tx *Tx) BufferedMessagesNamed(tenant, name string) []int64 {
-	var out []int64
-	tx.scan(appendText(appendText(tx.at(tableMessageByName), tenant), name), func(k, _ []byte) bool {
-		out = append(out, lastKey(k))
-		return true
-	})
-	return out
 }
