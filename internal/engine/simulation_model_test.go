@@ -126,7 +126,8 @@ func (m *modelMaker) adhoc(from string) string {
 	if m.r.IntN(3) == 0 {
 		start := m.id("s")
 		m.line("eventsub %s {", m.id("x"))
-		m.line("start %s %s non-interrupting -> service %s type=work1 -> end %s", start, m.pick("signal=sig0", "timer=PT3M"), m.id("a"), m.id("end"))
+		trigger := m.pick("signal=sig0", "timer=PT3M") + m.pick("", " non-interrupting")
+		m.line("start %s %s -> service %s type=work1 -> end %s", start, trigger, m.id("a"), m.id("end"))
 		m.line("}")
 	}
 	m.line("}")
