@@ -4,44 +4,6 @@ import "github.com/tutti-io/tutti/internal/state"
 
 // A reference with the binding "deployment" resolves to the version that has the same deployment key as the process.
 
-// mustRenewAll reports whether the unchanged files of a deployment need new versions too. They do if a process uses the
-// deployment binding, unless the latest versions of all files are unchanged and already share a deployment key.
-func (b *Batch) mustRenewAll(c *Deploy) bool {
-	hasBinding := false
-	for _, f := range c.Files {
-		hasBinding = hasBinding || f.kind == kindProcess && f.processes.HasDeploymentBinding()
-	}
-	if !hasBinding {
-		return false
-	}
-	shared := b.previousDeployment(c, c.Files[0])
-	for _, f := range c.Files[1:] {
-		if b.previousDeployment(c, f) != shared {
-			return true
-		}
-	}
-	return false
-}
-
-// previousDeployment returns the deployment key of the latest version of f, or 0 if f is new or has changed.
-func (b *Batch) previousDeployment(c *Deploy, f *File) int64 {
-	switch f.kind {
-	case kindProcess:
-		if same := b.unchangedProcesses(c, f); same != nil {
-			return same[0].DeploymentKey
-		}
-	case kindDecision:
-		if r, _ := b.unchangedDecisions(c, f); r != nil {
-			return r.DeploymentKey
-		}
-	default:
-		if r := b.unchangedResource(c, f); r != nil {
-			return r.DeploymentKey
-		}
-	}
-	return 0
-}
-
 func (b *Batch) definitionOfDeployment(tenant, id string, deployment int64) *state.Definition {
 	return findDeployedVersion(deployment,
 		func(version int32) *state.Definition { return b.tx.DefinitionVersion(tenant, id, version) },

@@ -20,7 +20,7 @@ var rooms = []struct {
 	files string
 }{
 	{"ground", "doc batch engine happened step owners node kinds call costly document deployment parsed upstream"},
-	{"data", "variables expression clustervariable results splice tell directory_cache"},
+	{"data", "binding variables expression clustervariable results splice tell directory_cache"},
 	{"flow", "stages tokens creation mapping catch error incident listener transition compensation condition settle timer taskheaders metrics element_"},
 	{"post", "letters message replicated directory globallistener"},
 	{"commands", "commands permission audit audit_created command_ batchoperation migrate migrate_ retell start"},
@@ -28,7 +28,7 @@ var rooms = []struct {
 }
 
 // upward is how many uses of names run to a higher room. It only ever falls.
-const upward = 46
+const upward = 44
 
 func roomOf(file string) int {
 	name := strings.TrimSuffix(path.Base(file), ".go")
