@@ -124,7 +124,9 @@ func open(o Options) (*Cluster, error) {
 		return nil, errors.Join(err, c.Close())
 	}
 	c.room.Wait()
-	c.journal.View(1, func(tx *state.Tx) { c.people.Store(engine.ReadDirectory(tx)) })
+	if err := c.journal.View(1, func(tx *state.Tx) { c.people.Store(engine.ReadDirectory(tx)) }); err != nil {
+		return nil, errors.Join(err, c.Close())
+	}
 	for n := int32(1); n <= o.Partitions; n++ {
 		c.couriers = append(c.couriers, newCourier(c, n))
 	}

@@ -57,7 +57,10 @@ func (n *nodes) fetch(ctx context.Context, address string) (err error) {
 			return err
 		}
 	}
-	return errors.Join(writeDown(n.c.o.Dir, beginFile, joining), os.Rename(arriving, arrived))
+	if err := writeDown(n.c.o.Dir, beginFile, joining); err != nil {
+		return err
+	}
+	return os.Rename(arriving, arrived)
 }
 
 // takeUpCopy puts a copy that has arrived in the place of what is there. What is cut short is done again at the next start.
@@ -73,8 +76,8 @@ func takeUpCopy(dir string) error {
 		}
 		own := filepath.Join(dir, file.Name())
 		err = os.RemoveAll(own)
-		if file.Name() == "read.db" {
-			err = errors.Join(err, os.RemoveAll(own+"-wal"), os.RemoveAll(own+"-shm"))
+		if err == nil && file.Name() == "read.db" {
+			err = errors.Join(os.RemoveAll(own+"-wal"), os.RemoveAll(own+"-shm"))
 		}
 		if err == nil {
 			err = os.Rename(filepath.Join(arrived, file.Name()), own)

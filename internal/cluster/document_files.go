@@ -2,11 +2,13 @@ package cluster
 
 import (
 	"context"
+	"log/slog"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/document"
 	"github.com/tutti-io/tutti/internal/journal"
 )
 
@@ -20,7 +22,7 @@ const (
 func (s *sharedDocuments) touch(name string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.note(s.changed, name)
+	s.note(s.changed, name, true)
 	select {
 	case s.news <- struct{}{}:
 	default:
@@ -28,9 +30,10 @@ func (s *sharedDocuments) touch(name string) {
 }
 
 // note adds a name to a list, which may get so long that all documents are looked at.
-func (s *sharedDocuments) note(list map[string]bool, name string) {
+// isLogged means that this node has seen a log entry that changed the row.
+func (s *sharedDocuments) note(list map[string]bool, name string, isLogged bool) {
 	if len(list) < mostChanged {
-		list[name] = true
+		list[name] = list[name] || isLogged
 	} else {
 		s.all = true
 	}
@@ -70,7 +73,9 @@ func (s *sharedDocuments) attend() {
 func (s *sharedDocuments) retry() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	maps.Copy(s.changed, s.late)
+	for name, isLogged := range s.late {
+		s.note(s.changed, name, isLogged)
+	}
 	clear(s.late)
 }
 
@@ -85,7 +90,7 @@ func (s *sharedDocuments) follow(ctx context.Context) error {
 	s.following.Lock()
 	defer s.following.Unlock()
 	s.mu.Lock()
-	names, all := slices.Collect(maps.Keys(s.changed)), s.all
+	names, isLogged, all := slices.Collect(maps.Keys(s.changed)), s.changed, s.all
 	s.changed, s.all = map[string]bool{}, false
 	s.mu.Unlock()
 	if all {
@@ -102,12 +107,12 @@ func (s *sharedDocuments) follow(ctx context.Context) error {
 	for _, name := range names {
 		err := ctx.Err()
 		if err == nil {
-			err = s.followOne(ctx, name)
+			err = s.followOne(ctx, name, isLogged[name])
 		}
 		if err != nil {
 			why = err
 			s.mu.Lock()
-			s.note(s.late, name)
+			s.note(s.late, name, isLogged[name])
 			s.mu.Unlock()
 		}
 	}
@@ -125,7 +130,7 @@ func (s *sharedDocuments) every(ctx context.Context) ([]string, error) {
 	return slices.Compact(names), err
 }
 
-func (s *sharedDocuments) followOne(ctx context.Context, name string) error {
+func (s *sharedDocuments) followOne(ctx context.Context, name string, isLogged bool) error {
 	row, err := s.read(name)
 	if err != nil {
 		return err
@@ -136,6 +141,9 @@ func (s *sharedDocuments) followOne(ctx context.Context, name string) error {
 		s.expires[name] = row.ExpiresAt
 	}
 	s.mu.Unlock()
+	if row.text == nil && !isLogged {
+		return quarantineDocument(s.n.c.documents, name, s.n.c.o.Logger)
+	}
 	if !row.there {
 		return s.n.c.documents.Discard(name)
 	}
@@ -145,6 +153,16 @@ func (s *sharedDocuments) followOne(ctx context.Context, name string) error {
 		}
 	}
 	return s.n.c.documents.Place(&row.Document)
+}
+
+// quarantineDocument moves away files that no row refers to. A missing row alone does not prove a deletion.
+func quarantineDocument(store *document.Store, name string, logger *slog.Logger) error {
+	path, err := store.Quarantine(name)
+	if path != "" && err == nil {
+		logger.Warn("The cluster has no record of a document on this node, so its files were moved. "+
+			"Delete them if the document was deleted or expired while this node was offline.", "path", path)
+	}
+	return err
 }
 
 // expire removes rows whose time is over, for all nodes.

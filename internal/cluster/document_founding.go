@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"log/slog"
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -35,7 +36,7 @@ func (s *sharedDocuments) found() error {
 }
 
 // keepDocuments makes of what a node of several had a folder of documents for one node, and tells how many of them were not on it.
-func keepDocuments(j *journal.Journal, dir string) (lost int, err error) {
+func keepDocuments(j *journal.Journal, dir string, logger *slog.Logger) (lost int, err error) {
 	store, err := document.Open(document.Options{FS: vfs.Default, Dir: dir, Several: true})
 	if err != nil {
 		return 0, err
@@ -44,18 +45,23 @@ func keepDocuments(j *journal.Journal, dir string) (lost int, err error) {
 	if err != nil {
 		return 0, err
 	}
-	gone := map[string]bool{}
+	orphans := map[string]bool{}
 	for _, name := range names {
-		gone[name] = true
+		orphans[name] = true
 	}
 	var failed []error
 	err = j.Rows(documentRows, func(name string, text []byte) {
 		var about document.Document
-		if err := json.Unmarshal(text, &about); err != nil || about.Hash == "" {
+		if err := json.Unmarshal(text, &about); err != nil {
 			failed = append(failed, err)
 			return
 		}
-		delete(gone, strings.TrimPrefix(name, documentRows))
+		name = strings.TrimPrefix(name, documentRows)
+		delete(orphans, name)
+		if about.Hash == "" { // the row records a deletion
+			failed = append(failed, store.Discard(name))
+			return
+		}
 		switch err := store.Place(&about); {
 		case errors.Is(err, document.ErrNotFound):
 			lost++
@@ -63,8 +69,13 @@ func keepDocuments(j *journal.Journal, dir string) (lost int, err error) {
 			failed = append(failed, err)
 		}
 	})
-	for name := range gone {
-		failed = append(failed, store.Discard(name))
+	if err := errors.Join(append(failed, err)...); err != nil {
+		return lost, err
 	}
-	return lost, errors.Join(append(failed, err)...)
+	for name := range orphans {
+		if err := quarantineDocument(store, name, logger); err != nil {
+			return lost, err
+		}
+	}
+	return lost, nil
 }

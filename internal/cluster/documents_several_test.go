@@ -4,6 +4,8 @@ import (
 	"errors"
 	"io"
 	"log/slog"
+	"os"
+	"path/filepath"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -192,4 +194,57 @@ func TestADocumentIsRefusedWhenMostNodesAreAway(t *testing.T) {
 	f.start(0)
 	f.finds(0, "a", "")
 	f.settled(2, 0)
+}
+
+func TestDocumentsSurviveAFailedFirstClusterStart(t *testing.T) {
+	f := newFleet(t, 0, 1)
+	f.add(1)
+	single := openIn(t, f.dirs[0], 1)
+	keep(t, single, "a", "content")
+	closed(t, single)
+	metadata := filepath.Join(f.dirs[0], documentsFolder, document.NameOf("a")+".json")
+	intact, err := os.ReadFile(metadata)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(metadata, []byte("{"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if f.nodes[0], err = f.open(0); err == nil {
+		t.Fatal("the node started with unreadable document metadata")
+	}
+	if err := os.WriteFile(metadata, intact, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f.startAll()
+	f.settled(0, 1)
+	f.finds(0, "a", "content")
+}
+
+func TestDocumentWithoutRowIsQuarantined(t *testing.T) {
+	for _, isRecovery := range []bool{false, true} {
+		f := newFleet(t, 1, 1)
+		keep(t, f.nodes[0], "orphan", "content")
+		keep(t, f.nodes[0], "deleted", "secret")
+		f.settled(0, 2)
+		if err := f.nodes[0].Documents().Delete(t.Context(), "deleted"); err != nil {
+			t.Fatal(err)
+		}
+		if err := f.nodes[0].journal.Forget(documentRows + document.NameOf("orphan")); err != nil {
+			t.Fatal(err)
+		}
+		f.stop(0)
+		if !isRecovery {
+			f.startAll()
+			f.settled(0, 0)
+		} else if err := Alone(f.dirs[0], slog.New(slog.DiscardHandler)); err != nil {
+			t.Fatal(err)
+		}
+		for id, want := range map[string]string{"orphan": "content", "deleted": ""} {
+			got, err := os.ReadFile(filepath.Join(f.dirs[0], "documents-orphaned", document.NameOf(id)))
+			if string(got) != want {
+				t.Errorf("recovery %v, document %s: got %q, error %v; want %q", isRecovery, id, got, err, want)
+			}
+		}
+	}
 }

@@ -30,7 +30,10 @@ func (n *nodes) takePart() error {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(n.c.journal.Share(n, n.c.o.Partitions), n.load()); err != nil {
+	if err := n.c.journal.Share(n, n.c.o.Partitions); err != nil {
+		return err
+	}
+	if err := n.load(); err != nil {
 		return err
 	}
 	if err := n.checkLevel(); err != nil {
@@ -136,7 +139,17 @@ func (n *nodes) beginning() (*raftpb.SnapshotMetadata, error) {
 	if mark.Members, err = proto.Marshal(&raftpb.ConfState{Voters: []uint64{n.id}}); err != nil {
 		return nil, err
 	}
-	return metadata(mark), errors.Join(n.c.journal.Forget(nodeRows), n.c.journal.Forget(idRow), n.documents.found(), n.c.journal.SetMark(mark))
+	if err := n.c.journal.Forget(nodeRows); err != nil {
+		return nil, err
+	}
+	if err := n.c.journal.Forget(idRow); err != nil {
+		return nil, err
+	}
+	if err := n.documents.found(); err != nil {
+		return nil, err
+	}
+	// The mark is written last: once it is stored, later starts skip the steps above.
+	return metadata(mark), n.c.journal.SetMark(mark)
 }
 
 // flush makes durable from time to time what the state has, so that the log need not keep it.

@@ -78,8 +78,11 @@ func Alone(dir string, logger *slog.Logger) (err error) {
 		return err
 	}
 	defer func() {
-		if err = errors.Join(err, log.Close()); err == nil {
-			err = errors.Join(os.Remove(filepath.Join(dir, nodeFile)), os.RemoveAll(filepath.Join(dir, beginFile)), os.RemoveAll(filepath.Join(dir, logFolder)))
+		err = errors.Join(err, log.Close())
+		for _, name := range []string{nodeFile, beginFile, logFolder} {
+			if err == nil {
+				err = os.RemoveAll(filepath.Join(dir, name))
+			}
 		}
 	}()
 	if err := takeUpCopy(dir); err != nil {
@@ -107,7 +110,7 @@ func Alone(dir string, logger *slog.Logger) (err error) {
 	if err != nil {
 		return err
 	}
-	lost, err := keepDocuments(j, filepath.Join(dir, documentsFolder))
+	lost, err := keepDocuments(j, filepath.Join(dir, documentsFolder), logger)
 	if lost > 0 {
 		logger.Warn("The contents of some documents had not come to this node. They are lost, unless another survivor has them.", "documents", lost)
 	}

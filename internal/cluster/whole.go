@@ -78,5 +78,8 @@ func (c *Cluster) Purge(ctx context.Context) error {
 	if err := c.Visible(ctx); err != nil {
 		return err
 	}
-	return errors.Join(c.store.Purge(ctx), c.documents.Purge(ctx))
+	if err := c.store.Purge(ctx); err != nil {
+		return err
+	}
+	return c.documents.Purge(ctx)
 }

@@ -3,7 +3,6 @@ package connector
 import (
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"net/http"
 	"strings"
@@ -20,7 +19,8 @@ type webhooks struct {
 	log     *slog.Logger
 
 	mu      sync.Mutex // held while models are read: everybody waits for the same ones
-	read    string     // what was deployed when they were read
+	loaded  inventory  // when the models were last read
+	total   int        // the exact number of definitions then, if loaded.isCapped
 	of      map[client.ProcessDefinitionKey][]*webhook
 	byPaths map[string][]*webhook
 }
@@ -33,23 +33,57 @@ func (w *webhooks) at(ctx context.Context, path string) ([]*webhook, error) {
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if deployed != w.read {
-		if err := w.readAll(ctx); err != nil {
+	isCurrent := deployed == w.loaded
+	if isCurrent && deployed.isCapped { // a capped total hides deletions, but any deletion empties the last position
+		query := client.ProcessDefinitionSearchQuery{Page: client.From(max(w.total-1, 0), 1)}
+		last, err := w.cluster.SearchProcessDefinitions(ctx, query)
+		if err != nil {
 			return nil, err
 		}
-		w.read = deployed
+		isCurrent = len(last.Items) > 0
+	}
+	if !isCurrent {
+		if err := w.reload(ctx, deployed); err != nil {
+			return nil, err
+		}
 	}
 	return w.byPaths[path], nil
 }
 
-// deployed is a text that is another one when something was deployed or deleted.
-func (w *webhooks) deployed(ctx context.Context) (string, error) {
+// reload reads the webhooks again and records the inventory to which they belong.
+func (w *webhooks) reload(ctx context.Context, deployed inventory) error {
+	total := 0
+	if deployed.isCapped {
+		query := client.ProcessDefinitionSearchQuery{Page: client.Limit(1_000)}
+		for _, err := range w.cluster.AllProcessDefinitions(ctx, query) {
+			if err != nil {
+				return err
+			}
+			total++
+		}
+	}
+	if err := w.readAll(ctx); err != nil {
+		return err
+	}
+	w.loaded, w.total = deployed, total
+	return nil
+}
+
+// inventory summarizes the deployed process definitions, to detect deployments and deletions.
+type inventory struct {
+	newest   client.ProcessDefinitionKey
+	total    int64
+	isCapped bool // there are more definitions than a search counts
+}
+
+// deployed returns the current inventory.
+func (w *webhooks) deployed(ctx context.Context) (inventory, error) {
 	newest, err := w.cluster.SearchProcessDefinitions(ctx, client.ProcessDefinitionSearchQuery{
 		Page: client.Limit(1), Sort: []client.Sort[client.ProcessDefinitionSortField]{client.Desc(client.ProcessDefinitionSortByProcessDefinitionKey)}})
 	if err != nil || len(newest.Items) == 0 {
-		return "", err
+		return inventory{}, err
 	}
-	return fmt.Sprint(newest.Items[0].ProcessDefinitionKey, " ", newest.Page.TotalItems), nil
+	return inventory{newest.Items[0].ProcessDefinitionKey, newest.Page.TotalItems, newest.Page.HasMoreTotalItems}, nil
 }
 
 // readAll reads the models that it does not know, and says for all paths anew whose they are.

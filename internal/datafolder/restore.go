@@ -93,9 +93,11 @@ func empty(dir string) (made bool, err error) {
 	}
 	defer lock.Close()
 	for _, name := range append(others, stagingFolder) {
-		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, name)))
+		if err := os.RemoveAll(filepath.Join(dir, name)); err != nil {
+			return false, err // the staging directory stays and marks the restore as unfinished
+		}
 	}
-	return false, err
+	return false, nil
 }
 
 // place moves everything to where it belongs, the journal last: before it is there, nobody opens the folder.

@@ -70,7 +70,7 @@ func (s *Store) Place(about *Document) error {
 	if _, err := s.o.FS.Stat(staged); err != nil {
 		return ErrNotFound
 	}
-	if err := errors.Join(s.discard(name+aboutFile), s.discard(name)); err != nil {
+	if err := s.discardDocument(name); err != nil {
 		return err
 	}
 	written := s.path(name + aboutFile + draftFile)
@@ -91,7 +91,15 @@ func (s *Store) Place(about *Document) error {
 func (s *Store) Discard(name string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return errors.Join(s.discard(name+aboutFile), s.discard(name))
+	return s.discardDocument(name)
+}
+
+// discardDocument removes the metadata first, so that a failure never leaves a document without content.
+func (s *Store) discardDocument(name string) error {
+	if err := s.discard(name + aboutFile); err != nil {
+		return err
+	}
+	return s.discard(name)
 }
 
 func (s *Store) discard(file string) error {

@@ -30,6 +30,7 @@ type checkpointer struct {
 	timer   *time.Timer
 	rows    int64
 	running bool
+	err     error // of the last background checkpoint
 	group   sync.WaitGroup
 }
 
@@ -65,8 +66,11 @@ func (s *Store) beginCheckpoint() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		c.running = false
-		if err != nil && s.err == nil && !errors.Is(err, ErrClosed) {
-			s.err = err
+		if !errors.Is(err, ErrClosed) {
+			c.err = err
+		}
+		if err != nil || c.rows > 0 { // there may be no further write that schedules the next checkpoint
+			s.startCheckpoint(0)
 		}
 	})
 }

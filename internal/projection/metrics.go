@@ -157,8 +157,13 @@ func (m *metrics) begin(ctx context.Context, w *writer, span Span, slice int64) 
 	if span.Kept == 0 || in.rows > 0 {
 		return in, nil
 	}
-	return in, errors.Join(w.exec(ctx, "DELETE FROM job_metric WHERE span = ? AND slice <= ?", span.Minutes, slice-span.Kept),
-		w.exec(ctx, "DELETE FROM usage_metric WHERE span = ? AND slice <= ?", span.Minutes, slice-span.Kept))
+	for _, table := range []string{"job_metric", "usage_metric"} {
+		err := w.exec(ctx, "DELETE FROM "+table+" WHERE span = ? AND slice <= ?", span.Minutes, slice-span.Kept)
+		if err != nil {
+			return in, err
+		}
+	}
+	return in, nil
 }
 
 // purgeMetrics removes all counts.

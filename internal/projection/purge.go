@@ -2,7 +2,6 @@ package projection
 
 import (
 	"context"
-	"errors"
 )
 
 // Purge removes every row. What interned numbers mean and the positions stay, as both only ever grow. Batches that are fed
@@ -19,7 +18,10 @@ func (s *Store) Purge(ctx context.Context) error {
 					return err
 				}
 			}
-			return errors.Join(w.exec(ctx, "DELETE FROM label"), w.purgeMetrics(ctx))
+			if err := w.exec(ctx, "DELETE FROM label"); err != nil {
+				return err
+			}
+			return w.purgeMetrics(ctx)
 		})
 	})
 }

@@ -1,6 +1,7 @@
 package projection
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -225,10 +226,7 @@ func (s *Store) Durable(partition int32) int64 {
 func (s *Store) Err() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.err == nil {
-		return s.damage
-	}
-	return s.err
+	return cmp.Or(s.err, s.checkpoints.err, s.damage)
 }
 
 // Lag is how far writing is behind: the age of the oldest batch that queries cannot see yet, less the time that it waited

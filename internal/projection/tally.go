@@ -5,7 +5,6 @@ import (
 	"context"
 	"database/sql"
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -122,7 +121,10 @@ func (t *tally) save(ctx context.Context, w *writer) error {
 		t.row = appendCounts(t.row, sums, some)
 	}
 	t.whole, t.changes = len(t.row), 0
-	return errors.Join(w.exec(ctx, "DELETE FROM tally"), w.exec(ctx, "INSERT INTO tally VALUES (?, ?)", t.sequence+1, t.row))
+	if err := w.exec(ctx, "DELETE FROM tally"); err != nil {
+		return err
+	}
+	return w.exec(ctx, "INSERT INTO tally VALUES (?, ?)", t.sequence+1, t.row)
 }
 
 // end makes the transaction's changes seen, or forgets them.
@@ -226,7 +228,10 @@ func (w *writer) countAnew(ctx context.Context) error {
 			}
 		}
 	}
-	return errors.Join(w.count(ctx, ProcessInstances.table, "", nil, 1), w.count(ctx, ElementInstances.table, "", nil, 1))
+	if err := w.count(ctx, ProcessInstances.table, "", nil, 1); err != nil {
+		return err
+	}
+	return w.count(ctx, ElementInstances.table, "", nil, 1)
 }
 
 // grow makes room for a number.

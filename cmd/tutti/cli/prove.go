@@ -127,7 +127,10 @@ func (how proving) report(s *session, results []testcase.Result) error {
 	}
 	if how.junit != "" {
 		var b bytes.Buffer
-		if err := errors.Join(testcase.WriteJUnit(&b, results), os.WriteFile(how.junit, b.Bytes(), 0o644)); err != nil {
+		if err := testcase.WriteJUnit(&b, results); err != nil {
+			return err
+		}
+		if err := os.WriteFile(how.junit, b.Bytes(), 0o644); err != nil {
 			return err
 		}
 	}

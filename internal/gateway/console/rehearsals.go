@@ -95,6 +95,12 @@ func (c *Console) rehearse(w http.ResponseWriter, _ *http.Request) {
 	s := &c.rehearsals
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	select {
+	case <-c.leaving: // checked under the lock, so that endAll closes everything that passes this check
+		http.Error(w, "the server is shutting down", http.StatusServiceUnavailable)
+		return
+	default:
+	}
 	if len(s.open) >= maxRehearsals {
 		s.dropFull()
 	}

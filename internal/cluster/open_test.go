@@ -1,0 +1,33 @@
+package cluster
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/codec"
+	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/state"
+)
+
+func TestOpenFailsIfIdentityDataIsUnreadable(t *testing.T) {
+	dir := t.TempDir()
+	c := openIn(t, dir, 1)
+	b := c.journal.Begin()
+	tx := state.NewTx(b, 1)
+	id := identity.RowID(&identity.User{Username: "ada"})
+	tx.Replicate(&state.Row{Table: state.Identity, ID: id, Value: []byte{0xff}})
+	if err := b.Apply(1, tx.Meta().Position, 1, nil); err != nil {
+		t.Fatal(err)
+	}
+	if err := b.Wait(); err != nil {
+		t.Fatal(err)
+	}
+	closed(t, c)
+	c, err := Open(Options{Dir: dir})
+	if err == nil {
+		closed(t, c)
+	}
+	if !errors.Is(err, codec.ErrCorrupt) {
+		t.Errorf("got %v, want ErrCorrupt", err)
+	}
+}
