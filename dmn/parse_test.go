@@ -69,7 +69,7 @@ func TestProblems(t *testing.T) {
 		{"prefix", `<a:definitions/>`, []string{"the prefix of <a:definitions> is not declared"}},
 		{"two roots", `<definitions xmlns="` + dmn13 + `" name="x"/><b/>`, []string{"there is a second root element"}},
 		{"twice", `<definitions xmlns="` + dmn13 + `" name="x" name="y"/>`, []string{"has the attribute name twice"}},
-		{"UTF-16", "\xff\xfe<\x00", []string{"line 1: the file is encoded as UTF-16"}},
+		{"UTF-16", "\xff\xfe<", []string{"line 1: the file is not valid UTF-16"}},
 		{"encoding", `<?xml version="1.0" encoding="EBCDIC"?><x/>`, []string{"declares the encoding 'EBCDIC'"}},
 		{"not UTF-8", "<definitions>\n\xff", []string{"line 2: the file is not valid UTF-8"}},
 		{"deep", strings.Repeat("<definitions xmlns='"+dmn13+"'>", 201), []string{"elements are nested deeper than 200 levels"}},

@@ -3,6 +3,8 @@ package feel
 import (
 	"encoding/json"
 	"strings"
+
+	"github.com/tutti-io/tutti/internal/jsontext"
 )
 
 var conversionFunctions = map[string][]builtin{
@@ -55,11 +57,12 @@ var conversionFunctions = map[string][]builtin{
 		ev.step(len(a[0].text()) >> 4)
 		ev.produce(len(a[0].text()))
 		raw := []byte(a[0].text())
-		v, err := FromJSON(raw)
-		if err != nil || !json.Valid(raw) {
-			return failuref("'%s' is no JSON", brief(a[0]))
+		if json.Valid(raw) {
+			if v, err := FromJSON(jsontext.Normalize(raw)); err == nil {
+				return v
+			}
 		}
-		return v
+		return failuref("'%s' is no JSON", brief(a[0]))
 	})},
 	"to json": {fn("value", "*", func(ev *evaluation, a []Value) Value {
 		ev.weigh(a[0])

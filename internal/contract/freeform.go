@@ -3,10 +3,12 @@ package contract
 import (
 	"bytes"
 	"fmt"
+
+	"github.com/tutti-io/tutti/internal/jsontext"
 )
 
-// JSON is a free-form JSON value as it was sent: valid, numbers untouched, with white space as it came. Nil stands for no
-// value. What was decoded shares memory with the body of its request.
+// JSON is a valid free-form JSON value; nil means no value. Decoded values are normalized (see jsontext.Normalize) and
+// may share memory with the request body.
 type JSON []byte
 
 // IsObject tells whether the value is an object.
@@ -38,7 +40,7 @@ func (r *reader) raw() JSON {
 	if r.err != nil {
 		return nil
 	}
-	return JSON(r.data[start:r.pos:r.pos])
+	return jsontext.Normalize(r.data[start:r.pos:r.pos])
 }
 
 // maxVariables bounds the members of an object of any content, as each variable is a row of its own and a partition writes them at once.

@@ -10,12 +10,13 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/client"
+	"github.com/tutti-io/tutti/internal/xmlread"
 )
 
 // jobTypes finds the types of the jobs that a model makes, in the order of the model.
 func jobTypes(model []byte) []string {
 	var types []string
-	decoder := xml.NewDecoder(bytes.NewReader(model))
+	decoder := xml.NewDecoder(bytes.NewReader(xmlread.UTF8(model)))
 	for {
 		token, err := decoder.Token()
 		if err != nil {

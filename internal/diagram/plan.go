@@ -7,6 +7,8 @@ import (
 	"io"
 	"strconv"
 	"strings"
+
+	"github.com/tutti-io/tutti/internal/xmlread"
 )
 
 // An element is what a drawing has to know of something in a model.
@@ -53,6 +55,7 @@ type plan struct {
 }
 
 func readPlan(model []byte) (*plan, error) {
+	model = xmlread.UTF8(model)
 	p := &plan{elements: map[string]*element{}, defaults: map[string]bool{}}
 	if err := xml.Unmarshal(model, p); err != nil {
 		return nil, err

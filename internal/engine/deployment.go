@@ -10,6 +10,7 @@ import (
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/dmn"
 	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/xmlread"
 )
 
 // The types of files.
@@ -103,11 +104,27 @@ func (f *File) read() (ids []string, err error) {
 		}
 		ids = append(ids, "form '"+f.id+"'")
 	default:
+		if extension := modelExtension(f.Content); extension != "" {
+			return nil, fmt.Errorf("'%s': the file is a %s model, but its name does not end in .%s; rename it",
+				f.Name, strings.ToUpper(extension), extension)
+		}
 		f.kind, f.id = kindGeneric, f.Name
 		f.id, f.tag = readGeneric(f)
 		ids = append(ids, "resource '"+f.id+"'")
 	}
 	return ids, nil
+}
+
+// modelExtension returns the file extension for a BPMN or DMN model, or "" for any other content.
+func modelExtension(content []byte) string {
+	space, name := xmlread.Root(content)
+	switch {
+	case name == "definitions" && strings.Contains(space, "omg.org/spec/BPMN/"):
+		return "bpmn"
+	case name == "definitions" && strings.Contains(space, "omg.org/spec/DMN/"):
+		return "dmn"
+	}
+	return ""
 }
 
 func readForm(f *File) (id, tag string, err error) {

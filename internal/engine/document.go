@@ -3,7 +3,8 @@ package engine
 import (
 	"bytes"
 	"encoding/json"
-	"strconv"
+
+	"github.com/tutti-io/tutti/feel"
 )
 
 // A document is a JSON object as a client sent it: the variables of a command. The gateway has checked it, so it is
@@ -120,24 +121,8 @@ func appendName(dst []byte, name string) []byte {
 	if dst[len(dst)-1] != '{' {
 		dst = append(dst, ',')
 	}
-	dst = appendText(dst, name)
+	dst = feel.String(name).AppendJSON(dst)
 	return append(dst, ':')
-}
-
-// appendText writes a JSON string.
-func appendText(dst []byte, s string) []byte {
-	for i := 0; i < len(s); i++ {
-		if c := s[i]; c < 0x20 || c == '"' || c == '\\' || c >= 0x80 {
-			q, err := json.Marshal(s)
-			if err != nil {
-				return strconv.AppendQuote(dst, s)
-			}
-			return append(dst, q...)
-		}
-	}
-	dst = append(dst, '"')
-	dst = append(dst, s...)
-	return append(dst, '"')
 }
 
 func orElse(s, other string) string {

@@ -1,6 +1,11 @@
 package search
 
-import "github.com/tutti-io/tutti/internal/contract"
+import (
+	"encoding/json"
+
+	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/jsontext"
+)
 
 // FromRequest makes a query of a search request of the API.
 func FromRequest(r contract.SearchRequest) Query {
@@ -39,6 +44,7 @@ func fromCondition(c contract.Condition) []Condition {
 		values := fromConditions(c.All)
 		for i := range values {
 			values[i].Field, values[i].Name = c.Field, c.Name
+			normalizeJSONValues(values[i])
 		}
 		if len(values) == 0 { // of any value
 			values = []Condition{{Field: c.Field, Name: c.Name, Op: Exists, Values: []any{true}}}
@@ -61,5 +67,18 @@ func fromCondition(c contract.Condition) []Condition {
 			out.Values = append(out.Values, v.Flag)
 		}
 	}
+	if c.Field == "value" { // of a variable or a cluster variable
+		normalizeJSONValues(out)
+	}
 	return []Condition{out}
+}
+
+// normalizeJSONValues rewrites the operands of a condition on a variable's value to the spelling in which variables are
+// stored. Patterns and text that is not JSON stay unchanged.
+func normalizeJSONValues(c Condition) {
+	for i, v := range c.Values {
+		if text, ok := v.(string); ok && c.Op != Like && json.Valid([]byte(text)) {
+			c.Values[i] = string(jsontext.Normalize([]byte(text)))
+		}
+	}
 }

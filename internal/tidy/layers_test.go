@@ -9,8 +9,8 @@ import (
 // layers lists the packages from the ground up. A package imports packages of lower layers only, never of its own or
 // a higher one. A folder below a listed one belongs to it: its parts may import each other as Go allows.
 var layers = [][]string{
-	{"api", "docs", "internal/disk"},
-	{"feel", "internal/codec", "internal/contract", "internal/apigen", "internal/backup", "internal/catalog", "internal/config", "internal/consensus", "internal/diagram", "internal/gateway/memory", "internal/peer", "internal/release", "internal/tidy", "internal/xmlread", "examples"},
+	{"api", "docs", "internal/disk", "internal/jsontext", "internal/xmlread"},
+	{"feel", "internal/codec", "internal/contract", "internal/apigen", "internal/backup", "internal/catalog", "internal/config", "internal/consensus", "internal/diagram", "internal/gateway/memory", "internal/peer", "internal/release", "internal/tidy", "examples"},
 	{"bpmn", "dmn", "client", "internal/gateway/local", "internal/ops"},
 	{"internal/record", "internal/identity", "internal/oidc", "client/clientotel"},
 	{"internal/state", "internal/connector", "internal/tracing"},
@@ -27,7 +27,7 @@ var layers = [][]string{
 // closed narrows what some packages may import of this module, beyond their layer: the languages are usable alone, and
 // the client knows the contract and not the server.
 var closed = map[string][]string{
-	"feel":               {},
+	"feel":               {"internal/jsontext"},
 	"bpmn":               {"feel", "internal/xmlread"},
 	"dmn":                {"feel", "internal/xmlread"},
 	"client":             {},
@@ -37,7 +37,7 @@ var closed = map[string][]string{
 	"internal/config":    {},
 	"internal/connector": {"client", "bpmn", "feel", "internal/oidc"},
 	"internal/consensus": {"internal/disk"},
-	"internal/diagram":   {},
+	"internal/diagram":   {"internal/xmlread"},
 	"internal/ops":       {"internal/backup"},
 	"internal/peer":      {},
 	"internal/release":   {},

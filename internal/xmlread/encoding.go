@@ -3,96 +3,118 @@ package xmlread
 import (
 	"bytes"
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/htmlindex"
+	"golang.org/x/text/encoding/ianaindex"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/encoding/unicode/utf32"
 )
 
-// tables are the encodings of one byte a character that modelling tools write, by the names that files declare.
-var tables = map[string]*charmap.Charmap{
-	"us-ascii": charmap.ISO8859_1, "ascii": charmap.ISO8859_1,
-	"iso-8859-1": charmap.ISO8859_1, "latin1": charmap.ISO8859_1, "iso-8859-2": charmap.ISO8859_2, "iso-8859-15": charmap.ISO8859_15,
-	"windows-1250": charmap.Windows1250, "windows-1251": charmap.Windows1251, "windows-1252": charmap.Windows1252, "cp1252": charmap.Windows1252,
+const (
+	byteOrderMark       = "\uFEFF"
+	maxDeclarationBytes = 1000
+)
+
+// wideEncodings are detected from the byte order mark or the first '<' (XML 1.0, appendix F). UTF-32 is listed first
+// because its little-endian signatures start with those of UTF-16.
+var wideEncodings = []struct {
+	name, mark, bracket string
+	encoding            encoding.Encoding
+}{
+	{"UTF-32", "\x00\x00\xfe\xff", "\x00\x00\x00<", utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM)},
+	{"UTF-32", "\xff\xfe\x00\x00", "<\x00\x00\x00", utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM)},
+	{"UTF-16", "\xfe\xff", "\x00<", unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)},
+	{"UTF-16", "\xff\xfe", "<\x00", unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)},
 }
 
-// UTF8 gives a file that Read has read as UTF-8 that says so, for those who do not look at what a file declares.
+var (
+	declaredEncoding = regexp.MustCompile(`^<\?xml\s[^>]*?encoding\s*=\s*["']([^"'>]+)["']`)
+	declaredVersion  = regexp.MustCompile(`^<\?xml\s+version\s*=\s*["'](1\.1)["']`)
+	unicodeName      = regexp.MustCompile(`^(?i)(utf-?(8|(16|32)([lb]e)?))?$`)
+	xml11LineEnds    = strings.NewReplacer("\r\u0085", "\n", "\u0085", "\n", "\u2028", "\n")
+)
+
+// UTF8 converts a file to XML 1.0 in UTF-8 with a matching declaration. It returns an undecodable file unchanged.
 func UTF8(data []byte) []byte {
-	declared := declaredEncoding(data)
-	if tables[strings.ToLower(declared)] == nil {
-		return data
-	}
 	text, err := decodeText(data)
-	if err != nil {
+	if err != nil || bytes.Equal(text, bytes.TrimPrefix(data, []byte(byteOrderMark))) {
 		return data
 	}
-	return bytes.Replace(text, []byte(declared), []byte("UTF-8"), 1)
+	return text
 }
 
-// decodeText gives the file as UTF-8 without byte order mark.
+// decodeText converts a file to XML 1.0 in UTF-8 without a byte order mark.
 func decodeText(data []byte) ([]byte, error) {
-	if bytes.HasPrefix(data, []byte{0xFE, 0xFF}) || bytes.HasPrefix(data, []byte{0xFF, 0xFE}) ||
-		bytes.HasPrefix(data, []byte{0, '<'}) || bytes.HasPrefix(data, []byte{'<', 0}) {
-		return nil, &Error{1, "the file is encoded as UTF-16 or UTF-32; expected UTF-8"}
+	name, enc := detectEncoding(data)
+	if enc == nil {
+		return nil, &Error{1, fmt.Sprintf("the file declares the encoding '%s', which is not supported; "+
+			"save it as UTF-8", Clip(name))}
 	}
-	data = bytes.TrimPrefix(data, []byte{0xEF, 0xBB, 0xBF})
-	enc := declaredEncoding(data)
-	if table := tables[strings.ToLower(enc)]; table != nil {
-		if isASCII(data) {
-			return data, nil
-		}
-		var b bytes.Buffer
-		for _, c := range data {
-			b.WriteRune(table.DecodeByte(c))
-		}
-		return b.Bytes(), nil
+	text, err := transcode(data, name, enc)
+	if err != nil {
+		return nil, err
 	}
-	if enc != "" && !strings.EqualFold(enc, "utf-8") && !strings.EqualFold(enc, "utf8") {
-		return nil, &Error{1, fmt.Sprintf("the file declares the encoding '%s'; expected UTF-8 (the common ISO-8859 and windows-125x are read as well)", Clip(enc))}
+	text = bytes.TrimPrefix(text, []byte(byteOrderMark))
+	if from, to := findDeclared(declaredEncoding, text); to > 0 && !bytes.EqualFold(text[from:to], []byte("UTF-8")) {
+		text = slices.Concat(text[:from], []byte("UTF-8"), text[to:])
 	}
-	if !utf8.Valid(data) {
-		line := 1
-		for rest := data; len(rest) > 0; {
-			c, n := utf8.DecodeRune(rest)
-			if c == utf8.RuneError && n == 1 {
-				break
-			}
-			if c == '\n' {
-				line++
-			}
-			rest = rest[n:]
-		}
-		return nil, &Error{line, "the file is not valid UTF-8"}
+	if from, to := findDeclared(declaredVersion, text); to > 0 { // encoding/xml accepts only version 1.0
+		text = slices.Concat(text[:from], []byte("1.0"), []byte(xml11LineEnds.Replace(string(text[to:]))))
 	}
-	return data, nil
+	return text, nil
 }
 
-func isASCII(data []byte) bool {
-	for _, c := range data {
-		if c >= utf8.RuneSelf {
-			return false
+// detectEncoding returns the encoding of a file, or nil if it is not supported.
+func detectEncoding(data []byte) (name string, enc encoding.Encoding) {
+	for _, wide := range wideEncodings {
+		if bytes.HasPrefix(data, []byte(wide.mark)) || bytes.HasPrefix(data, []byte(wide.bracket)) {
+			return wide.name, wide.encoding
 		}
 	}
-	return true
+	from, to := findDeclared(declaredEncoding, data)
+	name = string(data[from:to])
+	if unicodeName.MatchString(name) { // a client that sends a UTF-16 file as a string does not update its declaration
+		return "UTF-8", unicode.UTF8
+	}
+	if strings.EqualFold(name, "us-ascii") {
+		return name, charmap.ISO8859_1
+	}
+	if enc, _ = ianaindex.IANA.Encoding(name); enc == nil {
+		enc, _ = htmlindex.Get(name) // has common aliases such as cp1252 and sjis
+	}
+	if enc == encoding.Replacement {
+		return name, nil
+	}
+	return name, enc
 }
 
-// declaredEncoding reads the encoding out of the XML declaration, "" without one.
-func declaredEncoding(data []byte) string {
-	if !bytes.HasPrefix(data, []byte("<?xml")) {
-		return ""
+// transcode converts data to UTF-8. Decoders replace invalid bytes with U+FFFD, so a result that contains this
+// character is accepted only if it encodes back to data.
+func transcode(data []byte, name string, enc encoding.Encoding) ([]byte, error) {
+	if enc == unicode.UTF8 && utf8.Valid(data) {
+		return data, nil
 	}
-	end := bytes.Index(data, []byte("?>"))
-	if end < 0 || end > 1000 {
-		return ""
+	text, err := enc.NewDecoder().Bytes(data)
+	valid, _, hasReplacement := bytes.Cut(text, []byte(string(utf8.RuneError)))
+	if err == nil && !hasReplacement {
+		return text, nil
 	}
-	_, rest, ok := bytes.Cut(data[:end], []byte("encoding"))
-	if !ok {
-		return ""
+	if original, err := enc.NewEncoder().Bytes(text); err == nil && bytes.Equal(original, data) {
+		return text, nil
 	}
-	rest = bytes.TrimLeft(rest, " \t\r\n=")
-	if len(rest) == 0 || rest[0] != '"' && rest[0] != '\'' {
-		return ""
+	return nil, &Error{1 + bytes.Count(valid, []byte("\n")), "the file is not valid " + name}
+}
+
+// findDeclared returns the offsets of a value in the XML declaration, or zeros if the value is missing.
+func findDeclared(pattern *regexp.Regexp, data []byte) (from, to int) {
+	if m := pattern.FindSubmatchIndex(data[:min(len(data), maxDeclarationBytes)]); m != nil {
+		return m[2], m[3]
 	}
-	value, _, _ := bytes.Cut(rest[1:], rest[:1])
-	return string(value)
+	return 0, 0
 }

@@ -1,10 +1,12 @@
 package xmlread
 
 import (
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"strings"
 	"testing"
+	"unicode/utf16"
 )
 
 // notes writes down what a builder is told. It wants what is in the namespace "a" or in none.
@@ -38,6 +40,12 @@ func TestRead(t *testing.T) {
 		{"<?xml version='1.0' encoding='ISO-8859-1'?><x>\xe9</x>", `1<|x>true 1"é" / `},
 		{"<?xml version='1.0' encoding='windows-1252'?><x>\x80 \xe9</x>", `1<|x>true 1"€ é" / `},
 		{"<?xml version='1.0' encoding='windows-1251'?><x>\xc6</x>", `1<|x>true 1"Ж" / `},
+		{"<?xml version='1.0' encoding='Shift_JIS'?><x>\x93\xfa</x>", `1<|x>true 1"日" / `},
+		{"<?xml version='1.0' encoding='GB2312'?><x>\xd6\xd0</x>", `1<|x>true 1"中" / `},
+		{"<?xml version='1.0' encoding='Big5'?><x>\xa4\xa4</x>", `1<|x>true 1"中" / `},
+		{"<?xml version='1.0' encoding='EUC-KR'?><x>\xb0\xa1</x>", `1<|x>true 1"가" / `},
+		{"<?xml version='1.0' encoding='utf-16'?><x>ü</x>", `1<|x>true 1"ü" / `},
+		{"<?xml version='1.1'?><x>a\u0085b</x>", `1<|x>true 1"a\nb" / `},
 		{`<x xml:lang="de"/>`, `1<|x ` + XML + `|lang=de>true / `},
 	} {
 		var n notes
@@ -74,8 +82,10 @@ func TestFilesThatCannotBeRead(t *testing.T) {
 		{"<x>" + strings.Repeat("<y/>", 100_000) + "</x>", 1, "more than 100000 elements"},
 		{"<" + strings.Repeat("x", 1001) + "/>", 1, "longer than 1000 bytes"},
 		{"<x" + strings.Repeat(" a='1'", 501) + "/>", 1, "more than 500 attributes"},
-		{"<?xml version='1.0' encoding='koi8-r'?><x/>", 1, "declares the encoding 'koi8-r'"},
-		{"\xff\xfe<\x00x\x00", 1, "UTF-16"},
+		{"<?xml version='1.0' encoding='klingon'?><x/>", 1, "declares the encoding 'klingon'"},
+		{"\xff\xfe<\x00x", 1, "not valid UTF-16"},
+		{"\xff\xfe\n\x00\x00\xd8<\x00", 2, "not valid UTF-16"},
+		{"<?xml version='1.0' encoding='Shift_JIS'?>\n<x>\x93</x>", 2, "not valid Shift_JIS"},
 		{"<x>\n\xff</x>", 2, "not valid UTF-8"},
 	} {
 		err := Read([]byte(c.file), 2_000_000, "<root>", &notes{})
@@ -111,6 +121,23 @@ func TestUTF8(t *testing.T) {
 	} {
 		if got := string(UTF8([]byte(c.in))); got != c.want {
 			t.Errorf("got %s, want %s", got, c.want)
+		}
+	}
+}
+
+func TestWideEncodings(t *testing.T) {
+	const file = "<?xml version='1.0' encoding='%s'?><x>ü😀\uFFFD</x>"
+	for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
+		for _, mark := range []string{"", "\uFEFF"} {
+			for _, units := range []any{
+				utf16.Encode([]rune(mark + fmt.Sprintf(file, "UTF-16"))), []rune(mark + fmt.Sprintf(file, "UTF-32")),
+			} {
+				data, _ := binary.Append(nil, order, units)
+				err := Read(data, 1000, "x", &notes{})
+				if got := UTF8(data); err != nil || string(got) != fmt.Sprintf(file, "UTF-8") {
+					t.Errorf("%T, %s, mark %q: got %q, error %v", units, order, mark, got, err)
+				}
+			}
 		}
 	}
 }

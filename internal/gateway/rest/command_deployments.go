@@ -100,16 +100,16 @@ func deploymentResult(d *engine.Deployed) *contract.DeploymentResult {
 			ProcessDefinitionVersion: p.Version, ResourceName: p.ResourceName, TenantID: p.TenantID,
 			ProcessDefinitionKey: contract.ProcessDefinitionKey(p.Key)}})
 	}
-	for _, r := range d.Requirements {
-		add(contract.DeploymentMetadataResult{DecisionRequirements: &contract.DeploymentDecisionRequirementsResult{DecisionRequirementsID: r.ID,
-			DecisionRequirementsName: r.Name, Version: r.Version, ResourceName: r.ResourceName, TenantID: r.TenantID,
-			DecisionRequirementsKey: contract.DecisionRequirementsKey(r.Key)}})
-	}
 	for _, r := range d.Decisions {
 		add(contract.DeploymentMetadataResult{DecisionDefinition: &contract.DeploymentDecisionResult{DecisionDefinitionID: r.ID, Version: r.Version,
 			Name: r.Name, TenantID: r.TenantID, DecisionRequirementsID: r.RequirementsID,
 			DecisionDefinitionKey:   contract.DecisionDefinitionKey(r.Key),
 			DecisionRequirementsKey: contract.DecisionRequirementsKey(r.RequirementsKey)}})
+	}
+	for _, r := range d.Requirements {
+		add(contract.DeploymentMetadataResult{DecisionRequirements: &contract.DeploymentDecisionRequirementsResult{DecisionRequirementsID: r.ID,
+			DecisionRequirementsName: r.Name, Version: r.Version, ResourceName: r.ResourceName, TenantID: r.TenantID,
+			DecisionRequirementsKey: contract.DecisionRequirementsKey(r.Key)}})
 	}
 	for _, f := range d.Forms {
 		add(contract.DeploymentMetadataResult{Form: &contract.DeploymentFormResult{FormID: f.ID, Version: f.Version, ResourceName: f.ResourceName,
