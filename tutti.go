@@ -63,6 +63,9 @@ type Options struct {
 	ExpressionTimeout time.Duration
 	// UniqueBusinessIDs refuses to start a process instance (409 ALREADY_EXISTS) while the process has an active one with the same business id.
 	UniqueBusinessIDs bool
+	// IDPattern is a regular expression that the ids of new users, groups, roles, tenants and mapping rules must match.
+	// The default allows ASCII letters, digits and _~@.+-. Ids from an identity provider are not checked.
+	IDPattern string
 	// GatewayDocumentOrder makes an exclusive gateway take the first sequence flow in the file whose condition is true,
 	// as the BPMN specification says. By default it takes the last, as Camunda 8 does.
 	GatewayDocumentOrder bool
@@ -139,6 +142,10 @@ type Health struct {
 
 // Open opens a cluster. The error says what is wrong with the folder or the options and what to do about it.
 func Open(o Options) (*Cluster, error) {
+	idPattern, err := identity.ParseIDPattern(o.IDPattern)
+	if err != nil {
+		return nil, err
+	}
 	if o.Partitions == 0 {
 		o.Partitions = 1
 	}
@@ -170,6 +177,7 @@ func Open(o Options) (*Cluster, error) {
 		}
 	}
 	inner, err := cluster.Open(cluster.Options{Dir: o.Data, Partitions: int32(o.Partitions), Version: o.Version, Logger: o.Logger, Retention: o.RetentionAge,
+		IDPattern:  idPattern,
 		Expression: o.ExpressionTimeout, RebuildSearch: o.RebuildSearch, UniqueBusinessIDs: o.UniqueBusinessIDs,
 		GatewayDocumentOrder: o.GatewayDocumentOrder, Several: o.Several, Traces: o.Traces, API: o.Address,
 		DocumentStores: o.DocumentStores, DocumentStore: o.DocumentStore, Checks: identity.Checks{Authorizations: o.Protected && !o.Unrestricted, Tenants: o.Protected && o.Tenants}})

@@ -566,7 +566,7 @@ type ElementInstanceSearchQuery struct {
 
 // ExpressionEvaluationRequest is what to say to [Client.EvaluateExpression].
 type ExpressionEvaluationRequest struct {
-	// With or without the = it begins with in a model.
+	// A FEEL expression if it starts with =. Otherwise it is a literal number or string.
 	Expression string `json:"expression"`
 	TenantID   string `json:"tenantId,omitzero"`
 	Variables  Object `json:"variables,omitzero"`

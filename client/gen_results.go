@@ -546,7 +546,7 @@ type EvaluatedDecisionResult struct {
 
 // ExpressionEvaluationResult is the answer of [Client.EvaluateExpression].
 type ExpressionEvaluationResult struct {
-	// With or without the = it begins with in a model.
+	// A FEEL expression if it starts with =. Otherwise it is a literal number or string.
 	Expression string `json:"expression"`
 	Result     Value  `json:"result"`
 	// What the evaluation had to overlook.

@@ -231,6 +231,7 @@ func options(cfg config.Config, build ops.Build, address string) tutti.Options {
 		DocumentStores: stores, DocumentStore: cfg.DocumentStore,
 		Data: data, Partitions: cfg.Partitions, Logger: slog.Default(), Version: build.Version, Address: address, Hosts: hosts(cfg), TrustedProxies: cfg.TrustedProxies,
 		RetentionAge: cfg.RetentionAge, RequestTimeout: cfg.RequestTimeout, ExpressionTimeout: cfg.ExpressionTimeout,
+		IDPattern:     cfg.IDPattern,
 		RebuildSearch: cfg.RebuildSearch, NoUpgradeCopy: !cfg.UpgradeCopy, BodyLimit: cfg.BodyLimit, DeploymentLimit: cfg.DeploymentLimit, DocumentsLimit: cfg.DocumentsLimit,
 		Unrestricted: cfg.Unrestricted, Tenants: cfg.Tenants, GlobalListeners: listeners, UniqueBusinessIDs: cfg.UniqueBusinessIDs,
 		GatewayDocumentOrder: cfg.GatewayDocumentOrder,

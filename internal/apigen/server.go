@@ -176,8 +176,7 @@ func (s *server) fieldType(f *Field) string {
 // patterns are the contract's patterns that have a check by hand in package contract, and what they stand for in words.
 var patterns = map[string][2]string{
 	`^[\p{L}_][\p{L}\p{N}_\-\.]*$`:     {"isXMLName", "an id that begins with a letter or an underscore, followed by letters, digits, '_', '-' and '.'"},
-	`^(<default>|[A-Za-z0-9_@.+-]+)$`:  {"isNameOrDefault", "<default> or made of letters, digits, '_', '@', '.', '+' and '-'"},
-	`^[A-Za-z0-9_@.+-]+$`:              {"isName", "made of letters, digits, '_', '@', '.', '+' and '-'"},
+	`^[^\x00-\x1F\x7F-\x9F]+$`:         {"isIdentityID", "an id without control characters"},
 	`^[A-Za-z][A-Za-z0-9_\-:.]{0,99}$`: {"isTag", "a tag that begins with a letter, followed by letters, digits, '_', '-', ':' and '.'"},
 	`^[0-9]+-[0-9]+$`:                  {"isNumberPair", "two whole numbers joined by '-'"},
 	`^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}(?:==)?|[A-Za-z0-9+/]{3}=)?$`: {"isBase64", "a text in base 64"},

@@ -384,7 +384,7 @@ var operations = [...]Operation{
 	{
 		ID: "evaluateExpression", Method: "POST", Path: "/expression/evaluation", Summary: "Evaluate an expression",
 		Body: []Member{
-			{Name: "expression", Kind: Text, Doc: "With or without the = it begins with in a model.", Required: true},
+			{Name: "expression", Kind: Text, Doc: "A FEEL expression if it starts with =. Otherwise it is a literal number or string.", Required: true},
 			{Name: "tenantId", Kind: Text, Doc: ""},
 			{Name: "variables", Kind: JSON, Doc: ""},
 		},

@@ -41,6 +41,8 @@ type Options struct {
 	Expression time.Duration // after which an expression is given up, as the last resort; 0: 5 s
 	// UniqueBusinessIDs lets no process have two active instances with one business id, called ones aside.
 	UniqueBusinessIDs bool
+	// IDPattern restricts the ids of new users, groups, roles, tenants and mapping rules.
+	IDPattern identity.IDPattern
 	// GatewayDocumentOrder makes an exclusive gateway take the first sequence flow in the file whose condition is true,
 	// as the BPMN specification says. By default it takes the last, as Camunda 8 does.
 	GatewayDocumentOrder bool
@@ -165,6 +167,7 @@ func (c *Cluster) openPartitions() error {
 func (c *Cluster) openPartition(s *seat, epoch int64) (*partition.Partition, error) {
 	o := partition.Options{Number: s.number, Partitions: c.o.Partitions, Journal: c.journal, Now: c.o.Now, Logger: c.o.Logger,
 		Expressions: feel.Limits{Time: c.o.Expression}, UniqueBusinessIDs: c.o.UniqueBusinessIDs,
+		IDPattern:            c.o.IDPattern,
 		GatewayDocumentOrder: c.o.GatewayDocumentOrder,
 		Lag:                  c.store.Lag,
 		Full:                 c.full,

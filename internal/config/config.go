@@ -68,6 +68,8 @@ type Config struct {
 	ExpressionTimeout time.Duration // the last of the limits of an expression
 	ShutdownGrace     time.Duration // how long requests may end after the signal to stop
 
+	IDPattern string // for the ids of new users, groups, roles, tenants and mapping rules
+
 	UniqueBusinessIDs    bool // a process has no two active instances with one
 	GatewayDocumentOrder bool // exclusive gateways take the first true flow instead of the last
 

@@ -91,6 +91,7 @@ func TestNamesThatUsersAlreadyHave(t *testing.T) {
 		{"old expression timeout", "", []string{"ZEEBE_BROKER_EXPERIMENTAL_ENGINE_EXPRESSION_TIMEOUT=1s"}, func(c *Config) { c.ExpressionTimeout = time.Second }},
 		{"retention", "", []string{"CAMUNDA_DATABASE_RETENTION_MINIMUMAGE=30d"}, func(c *Config) { c.RetentionAge = 720 * time.Hour }},
 		{"log level", "", []string{"ZEEBE_LOG_LEVEL=WARN"}, func(c *Config) { c.LogLevel = "warn" }},
+		{"id pattern", "", []string{"CAMUNDA_SECURITY_IDVALIDATIONPATTERN=.+"}, func(c *Config) { c.IDPattern = ".+" }},
 		{"log appender", "", []string{"ZEEBE_LOG_APPENDER=Stackdriver"}, func(c *Config) { c.LogFormat = "json" }},
 		{"message size", "", []string{"ZEEBE_BROKER_NETWORK_MAXMESSAGESIZE=8MB"}, func(c *Config) { c.BodyLimit = 8 << 20 }},
 		{"empty variable", "", []string{"TUTTI_DATA="}, func(*Config) {}},

@@ -3,6 +3,7 @@ package config
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 )
 
@@ -51,6 +52,16 @@ var protectionSettings = []setting{
 		aliases: []string{"camunda.security.multi-tenancy.checks-enabled", "camunda.multi-tenancy.enabled", "zeebe.broker.gateway.multi-tenancy.enabled"},
 		usage:   "keep tenants apart: callers meet only what belongs to theirs, and commands name the tenant that they are for",
 		set:     tenants,
+	},
+	{
+		name: "id-pattern", aliases: []string{"camunda.security.id-validation-pattern"},
+		usage: "regular expression (RE2) for the ids of new users, groups, roles, tenants and mapping rules; " +
+			"by default ASCII letters, digits and _~@.+- are allowed",
+		set: func(c *Config, value string) error {
+			c.IDPattern = value
+			_, err := regexp.Compile(value)
+			return err
+		},
 	},
 	{
 		name: "admin", flag: "admin", fallback: "",

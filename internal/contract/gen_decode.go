@@ -4105,7 +4105,7 @@ func (v *TenantCreateRequest) decode(r *reader) {
 		switch string(r.name) {
 		case "tenantId":
 			if r.required(&seen, 0) {
-				v.TenantID = r.string(&textRule7)
+				v.TenantID = r.string(&textRule3)
 			}
 		case "name":
 			if r.required(&seen, 1) {

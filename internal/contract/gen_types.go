@@ -904,14 +904,14 @@ type EvaluatedDecisionResult struct {
 }
 
 type ExpressionEvaluationRequest struct {
-	// With or without the = it begins with in a model.
+	// A FEEL expression if it starts with =. Otherwise it is a literal number or string.
 	Expression string
 	TenantID   Opt[string]
 	Variables  JSON
 }
 
 type ExpressionEvaluationResult struct {
-	// With or without the = it begins with in a model.
+	// A FEEL expression if it starts with =. Otherwise it is a literal number or string.
 	Expression string
 	Result     JSON
 	// What the evaluation had to overlook.

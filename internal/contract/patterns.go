@@ -1,6 +1,10 @@
 package contract
 
-import "unicode"
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
 
 // The contract's patterns, as checks by hand: each is named in the generator's table beside the pattern it stands for.
 
@@ -17,20 +21,11 @@ func isXMLName(text string) bool {
 	return text != ""
 }
 
-// isName matches ^[A-Za-z0-9_@.+-]+$.
-func isName(text string) bool {
-	for i := range len(text) {
-		switch c := text[i]; {
-		case isAlphanumeric(c), c == '_', c == '@', c == '.', c == '+', c == '-':
-		default:
-			return false
-		}
-	}
-	return text != ""
+// isIdentityID matches ^[^\x00-\x1F\x7F-\x9F]+$, the ids of users and tenants. It is permissive: identity providers
+// choose their own ids, and the pattern for local ids is a setting that the engine checks when it creates an entity.
+func isIdentityID(text string) bool {
+	return text != "" && utf8.ValidString(text) && !strings.ContainsFunc(text, unicode.IsControl)
 }
-
-// isNameOrDefault matches ^(<default>|[A-Za-z0-9_@.+-]+)$, the ids of tenants and users.
-func isNameOrDefault(text string) bool { return text == "<default>" || isName(text) }
 
 // isTag matches ^[A-Za-z][A-Za-z0-9_\-:.]{0,99}$.
 func isTag(text string) bool {

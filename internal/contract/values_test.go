@@ -14,8 +14,7 @@ import (
 func TestPatterns(t *testing.T) {
 	for pattern, check := range map[string]func(string) bool{
 		`^[\p{L}_][\p{L}\p{N}_\-\.]*$`:     isXMLName,
-		`^(<default>|[A-Za-z0-9_@.+-]+)$`:  isNameOrDefault,
-		`^[A-Za-z0-9_@.+-]+$`:              isName,
+		`^[^\x00-\x1F\x7F-\x9F]+$`:         isIdentityID,
 		`^[A-Za-z][A-Za-z0-9_\-:.]{0,99}$`: isTag,
 		`^[0-9]+-[0-9]+$`:                  isNumberPair,
 		`^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}(?:==)?|[A-Za-z0-9+/]{3}=)?$`: isBase64,

@@ -33,7 +33,7 @@ func (c *ChangeBody) execute(b *Batch, call Call) (any, *Rejection) {
 	if c.Change == Delete {
 		return b.changeDirectory(call, nil, b.withoutTraces(old, c.Body.Ref)...)
 	}
-	if r := checkBody(&c.Body); r != nil {
+	if r := b.checkBody(&c.Body); r != nil {
 		return nil, r
 	}
 	if old != nil && c.Change == Create {
@@ -44,10 +44,10 @@ func (c *ChangeBody) execute(b *Batch, call Call) (any, *Rejection) {
 }
 
 // checkBody checks a group, role or tenant.
-func checkBody(body *identity.Body) *Rejection {
+func (b *Batch) checkBody(body *identity.Body) *Rejection {
 	var wrong violations
-	if identity.Defaults().Body(body.Ref) == nil { // the default tenant has an id that no other can have
-		wrong.id(noun(body.Type)+"Id", body.ID)
+	if b.directory().Body(body.Ref) == nil { // existing ids stay valid when the pattern changes
+		wrong.id(noun(body.Type)+"Id", body.ID, b.e.opts.IDPattern)
 	}
 	wrong.text("name", body.Name)
 	return wrong.refusal()
@@ -113,16 +113,18 @@ func (c *ChangeMappingRule) execute(b *Batch, call Call) (any, *Rejection) {
 	if old != nil && c.Change == Create {
 		return nil, reject(AlreadyExists, "The mapping rule '%s' exists already. Update it, or choose another id.", rule.RuleID)
 	}
-	if r := checkRule(b.directory(), &rule); r != nil {
+	if r := b.checkRule(b.directory(), &rule); r != nil {
 		return nil, r
 	}
 	return b.changeDirectory(call, &rule, identity.Change{Entry: &rule})
 }
 
 // checkRule checks a mapping rule that is to be in a directory.
-func checkRule(d *identity.Directory, rule *identity.MappingRule) *Rejection {
+func (b *Batch) checkRule(d *identity.Directory, rule *identity.MappingRule) *Rejection {
 	var wrong violations
-	wrong.id("mappingRuleId", rule.RuleID)
+	if d.MappingRule(rule.RuleID) == nil {
+		wrong.id("mappingRuleId", rule.RuleID, b.e.opts.IDPattern)
+	}
 	wrong.text("claimName", rule.ClaimName)
 	wrong.text("claimValue", rule.ClaimValue)
 	wrong.text("name", rule.Name)
@@ -192,6 +194,13 @@ func given(d *identity.Directory, a *identity.Authorization, p identity.Permissi
 func checkAuthorization(a *identity.Authorization) *Rejection {
 	var wrong violations
 	wrong.text("ownerId", a.Owner.ID)
+	if strings.Contains(a.Owner.ID, identity.All) {
+		wrong = append(wrong, "'ownerId' does not support wildcards, but is '"+a.Owner.ID+"': use a group or role")
+	}
+	if a.ID != identity.All && strings.Contains(a.ID, identity.All) {
+		wrong = append(wrong, "'resourceId' does not support partial wildcards, but is '"+a.ID+
+			"': use an exact id, or * for all resources")
+	}
 	if spelled[a.Owner.Type] == "" || a.Owner.Type == identity.IsTenant {
 		wrong = append(wrong, "'ownerType' must be one of USER, CLIENT, ROLE, GROUP and MAPPING_RULE, but is '"+string(a.Owner.Type)+"'")
 	}

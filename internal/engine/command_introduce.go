@@ -39,15 +39,15 @@ func (b *Batch) introduce(d *identity.Directory, entry *identity.Entry, elsewher
 	switch e := (*entry).(type) {
 	case *identity.User:
 		if there = d.User(e.Username) != nil; !there {
-			return checkUser(e)
+			return b.checkUser(e)
 		}
 	case *identity.Body:
 		if there = d.Body(e.Ref) != nil; !there {
-			return checkBody(e)
+			return b.checkBody(e)
 		}
 	case *identity.MappingRule:
 		if there = d.MappingRule(e.RuleID) != nil; !there {
-			return checkRule(d, e)
+			return b.checkRule(d, e)
 		}
 	case *identity.Membership:
 		for _, r := range []identity.Ref{e.Body, e.Member} {

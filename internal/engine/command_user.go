@@ -24,7 +24,7 @@ func (c *ChangeUser) execute(b *Batch, call Call) (any, *Rejection) {
 		return b.changeDirectory(call, nil, b.withoutTraces(old, ref)...)
 	}
 	user := c.User
-	if r := checkUser(&user); r != nil {
+	if r := b.checkUser(&user); r != nil {
 		return nil, r
 	}
 	if old != nil && c.Change == Create {
@@ -39,9 +39,14 @@ func (c *ChangeUser) execute(b *Batch, call Call) (any, *Rejection) {
 	return b.changeDirectory(call, &user, identity.Change{Entry: &user})
 }
 
-func checkUser(u *identity.User) *Rejection {
+func (b *Batch) checkUser(u *identity.User) *Rejection {
 	var wrong violations
-	wrong.id("username", u.Username)
+	if b.directory().User(u.Username) == nil {
+		wrong.id("username", u.Username, b.e.opts.IDPattern)
+	}
+	if strings.Contains(u.Username, ":") {
+		wrong = append(wrong, "'username' must not contain ':', which separates it from the password at login")
+	}
 	name, domain, ok := strings.Cut(u.Email, "@")
 	if u.Email != "" && (!ok || name == "" || domain == "" || strings.ContainsAny(u.Email, " \t\r\n")) {
 		wrong = append(wrong, "'email' must be an email address, but is '"+u.Email+"'")
@@ -57,7 +62,7 @@ func (c *CreateAdmin) execute(b *Batch, call Call) (any, *Rejection) {
 	if b.directory().HasAdmin() {
 		return nil, reject(Forbidden, "The cluster has an administrator already: only an administrator can create more users.")
 	}
-	if r := checkUser(&user); r != nil {
+	if r := b.checkUser(&user); r != nil {
 		return nil, r
 	}
 	if b.directory().User(user.Username) != nil {

@@ -3,6 +3,7 @@ package engine
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/tutti-io/tutti/internal/codec"
 	"github.com/tutti-io/tutti/internal/identity"
@@ -79,19 +80,15 @@ const maxIdentityText = 256 // characters of an id or a name
 // violations collects what is wrong with a request, to tell it all at once.
 type violations []string
 
-func (v *violations) id(field, id string) {
-	switch {
+func (v *violations) id(field, id string, pattern identity.IDPattern) {
+	switch err := pattern.Check(id); {
 	case strings.TrimSpace(id) == "":
 		*v = append(*v, "'"+field+"' must not be blank")
-	case len(id) > maxIdentityText:
+	case utf8.RuneCountInString(id) > maxIdentityText:
 		*v = append(*v, "'"+field+"' must have at most 256 characters")
-	case strings.ContainsFunc(id, func(r rune) bool { return !idCharacter(r) }):
-		*v = append(*v, "'"+field+"' may have letters, digits and any of _~@.+- only, but is '"+id+"'")
+	case err != nil:
+		*v = append(*v, "'"+field+"' "+err.Error())
 	}
-}
-
-func idCharacter(r rune) bool {
-	return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("_~@.+-", r)
 }
 
 func (v *violations) text(field, text string) {

@@ -33,6 +33,8 @@ type Options struct {
 	Limits     feel.Limits // of one expression
 	// UniqueBusinessIDs refuses a process instance while another one of the process has its business id.
 	UniqueBusinessIDs bool
+	// IDPattern restricts the ids of new users, groups, roles, tenants and mapping rules.
+	IDPattern identity.IDPattern
 	// GatewayDocumentOrder makes an exclusive gateway take the first sequence flow in the file whose condition is true,
 	// as the BPMN specification says. By default it takes the last, as Camunda 8 does.
 	GatewayDocumentOrder bool

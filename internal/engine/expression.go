@@ -61,11 +61,17 @@ func describe(warnings []feel.Warning) string {
 	if len(warnings) == 0 {
 		return ""
 	}
+	var distinct []feel.Warning
+	for _, w := range warnings {
+		if !slices.Contains(distinct, w) {
+			distinct = append(distinct, w)
+		}
+	}
 	var s strings.Builder
 	s.WriteString(" Warnings of the evaluation:")
-	for i, w := range warnings {
+	for i, w := range distinct {
 		if i == 10 {
-			fmt.Fprintf(&s, "\n… and %d more", len(warnings)-i)
+			fmt.Fprintf(&s, "\n… and %d more", len(distinct)-i)
 			break
 		}
 		fmt.Fprintf(&s, "\n[%s] %s", w.Type, w.Message)

@@ -21,6 +21,8 @@ import (
 // Options describes a partition. All functions are called from the commit goroutine and must not wait for this partition. Feed, Deliver, Work and
 // People may be nil where all nodes learn these things from the log that they share.
 type Options struct {
+	// IDPattern restricts the ids of new users, groups, roles, tenants and mapping rules.
+	IDPattern            identity.IDPattern
 	Number, Partitions   int32
 	Journal              *journal.Journal
 	Now                  func() int64 // the machine's clock in Unix milliseconds
@@ -124,6 +126,7 @@ type request struct {
 // Open starts a partition on what the journal holds of it.
 func Open(o Options) (*Partition, error) {
 	p := &Partition{o: o, writer: o.Journal.Writer(o.Number, o.Epoch), engine: engine.New(engine.Options{Partition: o.Number, Partitions: o.Partitions, Limits: o.Expressions, UniqueBusinessIDs: o.UniqueBusinessIDs,
+		IDPattern:            o.IDPattern,
 		GatewayDocumentOrder: o.GatewayDocumentOrder}),
 		limiter: newLimiter(o.Lag), commits: make(chan *commit, pipelineDepth), stop: make(chan struct{}), landed: make(chan struct{}, 1), waiting: map[uint64]*request{}}
 	for i := range p.lanes {

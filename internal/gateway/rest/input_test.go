@@ -8,6 +8,7 @@ import (
 	"mime/multipart"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"unicode/utf16"
 
@@ -84,4 +85,20 @@ func TestUTF16ModelIsDeployedAndServedAsUTF8(t *testing.T) {
 	model, _ := binary.Append(nil, binary.LittleEndian, utf16.Encode([]rune("\uFEFF"+inputProcess)))
 	key := s.deployFiles("p.bpmn", string(model)).text("deployments", 0, "processDefinition", "processDefinitionKey")
 	s.expect(s.send("GET", "/process-definitions/"+key+"/xml", ""), 200, "Prüfung")
+}
+
+func TestIncidentListsEachWarningOnce(t *testing.T) {
+	s := open(t, cluster.Options{}, APIOptions{})
+	s.expect(s.deployFiles("p.bpmn", strings.Replace(inputProcess, `"work"`, `"=[a, b, a, b]"`, 1)), 200)
+	s.start("p", "{}")
+	message := s.must("POST", "/incidents/search", "{}").text("items", 0, "errorMessage")
+	if strings.Count(message, "'a'") != 1 || strings.Count(message, "'b'") != 1 {
+		t.Errorf("want one warning for each missing variable, got %s", message)
+	}
+}
+
+func TestExpressionWithoutEqualsSignIsALiteral(t *testing.T) {
+	open(t, cluster.Options{}, APIOptions{}).walk(`
+		POST /expression/evaluation {"expression":"1+1"} -> 200 "result":"1+1"
+		POST /expression/evaluation {"expression":"=1+1"} -> 200 "result":2`)
 }

@@ -26,12 +26,14 @@ var unowned = []string{
 //     this server. Addresses, names without a dot and those reserved for private use cannot be such names. Others must be among hosts.
 //
 // Programs that are no browsers say nothing of origins, and meet the second rule only.
+//
+// Protect also drains the body of every request that is answered early, so that the client receives the response.
 func Protect(hosts []string, next http.Handler) http.Handler {
 	g := &guard{hosts: map[string]bool{}}
 	for _, host := range hosts {
 		g.hosts[strings.ToLower(host)] = true
 	}
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	return drainBodies(func(w http.ResponseWriter, r *http.Request) {
 		if p := g.check(r); p != nil {
 			setHeaders(w.Header())
 			WriteProblem(w, r, p)

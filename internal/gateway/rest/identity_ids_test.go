@@ -1,0 +1,62 @@
+package rest
+
+import (
+	"net/url"
+	"strconv"
+	"testing"
+
+	"github.com/golang-jwt/jwt/v5"
+
+	"github.com/tutti-io/tutti/internal/cluster"
+	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/oidc"
+)
+
+func TestUserIDsFromIdentityProviders(t *testing.T) {
+	s, server, _ := provided(t, oidc.Config{Audiences: []string{"tutti"}})
+	admin := s.with(server, jwt.MapClaims{"sub": "ada", "aud": "tutti"})
+	admin.walk(`
+		POST /groups {"groupId":"crew","name":"Crew"} -> 201
+		POST /tenants {"tenantId":"acme","name":"Acme"} -> 201
+		PUT /groups/crew/users/a%0Ab -> 400 control characters
+		PUT /groups/crew/users/a%FF -> 400`)
+	for _, id := range []string{"auth0|64f", "a_b.com#EXT#@c.com", `DOMAIN\user`, "Jürgen M", "https://idp/u/1"} {
+		user := s.with(server, jwt.MapClaims{"sub": id, "aud": "tutti"})
+		for kind, name := range map[string]string{"groups": "crew", "roles": "connectors", "tenants": "acme"} {
+			members := "/" + kind + "/" + name + "/users/"
+			admin.expect(admin.send("PUT", members+url.PathEscape(id), ""), 204)
+			admin.expect(admin.send("POST", members+"search", "{}"), 200, strconv.Quote(id))
+			user.expect(user.send("GET", "/authentication/me", ""), 200, strconv.Quote(name))
+			admin.expect(admin.send("DELETE", members+url.PathEscape(id), ""), 204)
+		}
+	}
+}
+
+func TestIDPattern(t *testing.T) {
+	open(t, cluster.Options{}, APIOptions{}).walk(`
+		POST /users {"username":"jürgen","password":"x"} -> 400 may have letters
+		POST /tenants {"tenantId":"zürich","name":"n"} -> 400 may have letters
+		POST /users {"username":"a~b","password":"x"} -> 201
+		DELETE /users/a~b -> 204`)
+	pattern, err := identity.ParseIDPattern(`[\p{L}*:]+`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	open(t, cluster.Options{IDPattern: pattern}, APIOptions{}).walk(`
+		POST /users {"username":"jürgen","password":"x"} -> 201
+		POST /tenants {"tenantId":"zürich","name":"n"} -> 201
+		PUT /tenants/zürich/users/jürgen -> 204
+		POST /groups {"groupId":"büro","name":"n"} -> 201
+		POST /mapping-rules {"mappingRuleId":"ä","name":"n","claimName":"c","claimValue":"v"} -> 201
+		POST /roles {"roleId":"r2","name":"n"} -> 400 must match the pattern
+		POST /roles {"roleId":"*","name":"n"} -> 400 wildcard
+		POST /users {"username":"a:b","password":"x"} -> 400 must not contain ':'`)
+}
+
+func TestPartialWildcardsAreRefused(t *testing.T) {
+	const grant = `POST /authorizations {"ownerType":"CLIENT","resourceType":"MESSAGE","permissionTypes":["CREATE"],`
+	s := open(t, cluster.Options{}, APIOptions{})
+	s.walk(grant + `"ownerId":"robot","resourceId":"order-*"} -> 400 partial wildcards`)
+	s.walk(grant + `"ownerId":"*","resourceId":"order"} -> 400 'ownerId' does not support wildcards`)
+	s.walk(grant + `"ownerId":"robot","resourceId":"*"} -> 201`)
+}
