@@ -16,6 +16,10 @@ func (b *builder) expression(n *node, what, src string, f form) Expression {
 	if src == "" {
 		return Expression{}
 	}
+	if isJUEL(src) {
+		b.reportJUEL(n, what, src, f)
+		return Expression{Source: src, Static: !isComputed(src)}
+	}
 	if !isComputed(src) {
 		if f == computed {
 			b.add(n, "%s is the static value '%s'; expected an expression, which begins with '=' (such as '=%s')", what, clip(src), clip(src))

@@ -5,6 +5,7 @@ type Definitions struct {
 	File      string     // the resource name given to Parse
 	ID        string     // id of bpmn:definitions
 	Processes []*Process // the executable processes in document order; at least one
+	Warnings  []Problem  // parts of the file that are accepted but have no effect
 }
 
 // Process is one executable process. Elements and Flows are arenas: an element's Index is its place in

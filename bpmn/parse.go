@@ -42,8 +42,12 @@ func Parse(name string, data []byte, opts Options) (*Definitions, error) {
 	if len(d.Processes) == 0 {
 		b.add(nil, "the file holds no executable process; at least one process must have isExecutable=\"true\"")
 	}
+	b.explainOrigin()
 	if err := b.err(); err != nil {
 		return nil, err
+	}
+	if !opts.Accepted {
+		d.Warnings = b.collectWarnings()
 	}
 	return d, nil
 }

@@ -16,6 +16,8 @@ type document struct {
 	root     *node
 	ids      map[string]*node
 	problems []Problem // found while reading, such as duplicate ids
+	warnings problems
+	origin   origin
 
 	current *node  // the innermost element that is kept
 	nodes   []node // arena: nodes are handed out from here
@@ -35,6 +37,7 @@ func readXML(data []byte, maxBytes int) (*document, error) {
 
 // Begin implements xmlread.Builder. It wants the elements of BPMN and of Zeebe's extensions.
 func (d *document) Begin(e *xmlread.Element) (bool, error) {
+	defer d.detectOrigin(e) // after keep, so that warnings name the new element
 	s := spaceOf(e.Space)
 	if s == spaceBPMN || s == spaceZeebe {
 		d.keep(s, e)

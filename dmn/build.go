@@ -21,11 +21,12 @@ func Parse(name string, data []byte) (*Requirements, error) {
 		b.list = append(b.list, Problem{File: name, Line: bad.Line, Message: bad.Message})
 		return nil, b.err()
 	}
-	b.doc = doc
+	b.doc, b.warnings.file = doc, name
 	model := b.model()
 	if err := b.err(); err != nil {
 		return nil, err
 	}
+	model.Warnings = b.warnings.list
 	return model, nil
 }
 
@@ -33,6 +34,7 @@ func Parse(name string, data []byte) (*Requirements, error) {
 // thrown away when there was one.
 type builder struct {
 	problems
+	warnings    problems
 	doc         *document
 	expressions map[string]parsed // each distinct text is parsed once
 	tests       map[string]parsed

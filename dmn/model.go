@@ -9,6 +9,8 @@ type Requirements struct {
 	Namespace string
 	Version   string // of DMN: "1.1" to "1.5"
 
+	Warnings []Problem // input entries that probably lack quotes
+
 	decisions []*Decision
 	byID      map[string]*Decision
 }

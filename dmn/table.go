@@ -86,7 +86,11 @@ func (b *builder) input(n *node, at string) tableInput {
 	if in.name == "" {
 		in.name, _ = source(e)
 	}
-	in.expr = b.expression(e, at)
+	if in.expr = b.expression(e, at); in.expr != nil {
+		for _, name := range in.expr.Variables() {
+			b.doc.declared[name] = true
+		}
+	}
 	return in
 }
 
@@ -147,7 +151,9 @@ func (b *builder) cell(n *node, t *table, i int, at string) (string, *feel.Expre
 	if t.inputs[i].name != "" {
 		here += " (" + clip(t.inputs[i].name) + ")"
 	}
-	return text, b.feel(n, here, b.tests, feel.ParseUnaryTests)
+	tests := b.feel(n, here, b.tests, feel.ParseUnaryTests)
+	b.warnUnquotedWord(n, here, text, tests)
+	return text, tests
 }
 
 func ownerID(n *node) string {

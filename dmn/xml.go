@@ -82,12 +82,14 @@ type document struct {
 	ids     map[string]*node
 	dups    []*node // elements whose id another had before
 
+	declared map[string]bool // names that the file declares as variables or reads in input expressions
+
 	current *node // the innermost element that is kept
 }
 
 // readXML reads a whole file. The error is an *xmlread.Error.
 func readXML(data []byte) (*document, error) {
-	doc := &document{ids: map[string]*node{}}
+	doc := &document{ids: map[string]*node{}, declared: map[string]bool{}}
 	if err := xmlread.Read(data, maxBytes, "<definitions> in a DMN namespace", doc); err != nil {
 		return nil, err
 	}
@@ -113,6 +115,7 @@ func (d *document) Begin(e *xmlread.Element) (bool, error) {
 		return false, nil
 	}
 	d.keep(s, e)
+	d.declareVariable(d.current)
 	return true, nil
 }
 

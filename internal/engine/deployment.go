@@ -69,6 +69,23 @@ func Prepare(tenant string, files []*File) (*Deploy, *Rejection) {
 	return &Deploy{tenantOr(tenant), files}, nil
 }
 
+// Warnings lists the parts of the files that are accepted but probably do not have the intended effect.
+func (c *Deploy) Warnings() (warnings []string) {
+	for _, f := range c.Files {
+		switch f.kind {
+		case kindProcess:
+			for _, w := range f.processes.Warnings {
+				warnings = append(warnings, f.Name+": "+w.String())
+			}
+		case kindDecision:
+			for _, w := range f.decisions.Warnings {
+				warnings = append(warnings, f.Name+": "+w.String())
+			}
+		}
+	}
+	return warnings
+}
+
 func (c *Deploy) size() (bytes int) {
 	for _, f := range c.Files {
 		bytes += len(f.Content)

@@ -18,6 +18,7 @@ import (
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/cmd/tutti/lint"
+	"github.com/tutti-io/tutti/dmn"
 )
 
 func lintVerb() verb {
@@ -62,7 +63,7 @@ func (how *linting) lint(ctx context.Context, s *session, paths []string) error 
 	if err != nil {
 		return err
 	}
-	found := lint.Find(files.models, how.skip)
+	found := append(lint.Find(files.models, how.skip), lint.FindInDecisions(files.decisions, how.skip)...)
 	if s.json {
 		err = s.print(append([]lint.Finding{}, found...))
 	}
@@ -96,8 +97,32 @@ func noRule(name string) error {
 
 // readable are files that a cluster takes.
 type readable struct {
-	all    int
-	models []*bpmn.Definitions
+	all       int
+	models    []*bpmn.Definitions
+	decisions []*dmn.Requirements
+}
+
+// parse adds a file if it is a BPMN or DMN model.
+func (r *readable) parse(file string) error {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	switch strings.ToLower(filepath.Ext(file)) {
+	case ".bpmn", ".xml":
+		model, err := bpmn.Parse(file, text, bpmn.Options{})
+		if err != nil {
+			return err
+		}
+		r.models = append(r.models, model)
+	case ".dmn":
+		model, err := dmn.Parse(file, text)
+		if err != nil {
+			return err
+		}
+		r.decisions = append(r.decisions, model)
+	}
+	return nil
 }
 
 // refused deploys files to a cluster in memory that nobody else sees: what that refuses, every cluster of this version refuses.
@@ -128,18 +153,9 @@ func refused(ctx context.Context, paths []string) (files readable, err error) {
 			return files, err
 		}
 		for _, file := range found {
-			if filepath.Ext(file) != ".bpmn" {
-				continue
-			}
-			text, err := os.ReadFile(file)
-			if err != nil {
+			if err := files.parse(file); err != nil {
 				return files, err
 			}
-			model, err := bpmn.Parse(file, text, bpmn.Options{})
-			if err != nil {
-				return files, err
-			}
-			files.models = append(files.models, model)
 		}
 	}
 	return files, nil

@@ -20,7 +20,7 @@ type Rule struct {
 	Title string `json:"title"` // what it asks for, in a line
 	Why   string `json:"why"`   // what happens otherwise, and what to do
 
-	check func(*checked)
+	check func(*checked) // nil if a parser reports the findings
 }
 
 // Finding is a place where a model does not keep to a rule.
@@ -69,9 +69,10 @@ func Find(models []*bpmn.Definitions, leftOut []string) (found []Finding) {
 		}
 	}
 	for _, m := range models {
+		found = append(found, findIgnoredExtensions(m, leftOut)...)
 		for _, p := range m.Processes {
 			for _, rule := range Rules {
-				if !slices.Contains(leftOut, rule.Name) {
+				if rule.check != nil && !slices.Contains(leftOut, rule.Name) {
 					c := &checked{Process: p, file: m.File, beside: beside, rule: rule.Name}
 					rule.check(c)
 					found = append(found, c.found...)

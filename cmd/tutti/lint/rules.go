@@ -43,7 +43,7 @@ the end event, and the instance does not end.
 Catch it around the sub-process that it ends, or end with a none end event. An error that is meant for the process which calls this one is fine: that one has to
 catch it at its call activity.`,
 	check: uncaughtError,
-}, {
+}, ignoredExtension, unquotedWord, {
 	Name: "no-disconnected", Title: "Every element can be reached",
 	Why: `No way leads from a start event to this element, so it never runs. Mostly a sequence flow was forgotten, or ends on another
 element than it seems to.`,

@@ -49,6 +49,10 @@ func (a *API) createDeployment(ctx context.Context, in *contract.CreateDeploymen
 	if err != nil {
 		return nil, err
 	}
+	if warnings := cmd.Warnings(); len(warnings) > 0 { // the response has no field for them
+		a.o.Logger.Warn("A deployment has warnings. Run 'tutti lint' on its files to list them.",
+			"deploymentKey", out.Key, "count", len(warnings), "first", warnings[0])
+	}
 	return deploymentResult(out), nil
 }
 

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"io"
+	"log/slog"
 	"mime/multipart"
 	"slices"
 	"strconv"
@@ -101,4 +102,13 @@ func TestExpressionWithoutEqualsSignIsALiteral(t *testing.T) {
 	open(t, cluster.Options{}, APIOptions{}).walk(`
 		POST /expression/evaluation {"expression":"1+1"} -> 200 "result":"1+1"
 		POST /expression/evaluation {"expression":"=1+1"} -> 200 "result":2`)
+}
+
+func TestDeploymentWarningsAreLogged(t *testing.T) {
+	var log bytes.Buffer
+	s := open(t, cluster.Options{}, APIOptions{Logger: slog.New(slog.NewTextHandler(&log, nil))})
+	s.expect(s.deployFiles("p.bpmn", strings.ReplaceAll(inputProcess, "ioMapping", "ioMaping")), 200)
+	if !strings.Contains(log.String(), "zeebe:ioMaping: the extension is unknown") {
+		t.Errorf("the log lacks the warning: %s", &log)
+	}
 }

@@ -1,0 +1,78 @@
+package bpmn
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// zeebeElements lists the known zeebe: elements with their attributes. An empty parent means bpmn:extensionElements.
+var zeebeElements = map[string]struct{ parent, attributes string }{
+	"adHoc":                 {"", "activeElementsCollection outputCollection outputElement"},
+	"assignmentDefinition":  {"", "assignee candidateGroups candidateUsers"},
+	"calledDecision":        {"", "decisionId resultVariable bindingType versionTag"},
+	"calledElement":         {"", "processId propagateAllChildVariables propagateAllParentVariables bindingType versionTag"},
+	"conditionalFilter":     {"", "variableNames variableEvents"},
+	"executionListeners":    {"", ""},
+	"executionListener":     {"executionListeners", "eventType type retries"},
+	"formDefinition":        {"", "formId formKey externalReference bindingType versionTag"},
+	"ioMapping":             {"", ""},
+	"input":                 {"ioMapping", "source target"},
+	"output":                {"ioMapping", "source target"},
+	"jobPriorityDefinition": {"", "priority"},
+	"linkedResources":       {"", ""},
+	"linkedResource":        {"linkedResources", "resourceId resourceType linkName bindingType versionTag"},
+	"loopCharacteristics":   {"", "inputCollection inputElement outputCollection outputElement"},
+	"priorityDefinition":    {"", "priority"},
+	"properties":            {"", ""},
+	"property":              {"properties", "name value"},
+	"publishMessage":        {"", "correlationKey messageId timeToLive"},
+	"script":                {"", "expression resultVariable"},
+	"subscription":          {"", "correlationKey"},
+	"taskDefinition":        {"", "type retries"},
+	"taskHeaders":           {"", ""},
+	"header":                {"taskHeaders", "key value"},
+	"taskListeners":         {"", ""},
+	"taskListener":          {"taskListeners", "eventType type retries"},
+	"taskSchedule":          {"", "dueDate followUpDate"},
+	"userTask":              {"", ""},
+	"userTaskForm":          {"", ""},
+	"versionTag":            {"", "value"},
+}
+
+// collectWarnings returns the warnings of the file, ordered by line. Unknown extensions are not errors, because newer
+// versions of modeling tools add their own.
+func (b *builder) collectWarnings() []Problem {
+	root, warnings := b.doc.root, &b.doc.warnings
+	for n := root.first; n != nil; {
+		if n.space == spaceZeebe && !checkZeebeElement(n, warnings) {
+			n = n.after(root)
+		} else {
+			n = n.following(root)
+		}
+	}
+	for i := range warnings.list {
+		warnings.list[i].File = b.file
+	}
+	slices.SortStableFunc(warnings.list, func(x, y Problem) int { return x.Line - y.Line })
+	return slices.Compact(warnings.list)
+}
+
+// checkZeebeElement warns about the unknown parts of a zeebe: element and reports whether the element itself is valid.
+func checkZeebeElement(n *node, warnings *problems) bool {
+	known, ok := zeebeElements[n.name]
+	if !ok {
+		warnings.add(n, "the extension is unknown and has no effect; check its spelling")
+		return false
+	}
+	if parent := cmp.Or(known.parent, "extensionElements"); n.parent.name != parent {
+		warnings.add(n, "the extension has no effect here; move it into <%s>", parent)
+		return false
+	}
+	for _, a := range n.attrs {
+		if a.space == spaceNone && a.name != "id" && !slices.Contains(strings.Fields(known.attributes), a.name) {
+			warnings.add(n, "the attribute '%s' is unknown and has no effect; check its spelling", clip(a.name))
+		}
+	}
+	return true
+}
