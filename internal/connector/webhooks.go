@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/tutti-io/tutti/client"
 )
@@ -19,71 +20,65 @@ type webhooks struct {
 	log     *slog.Logger
 
 	mu      sync.Mutex // held while models are read: everybody waits for the same ones
-	loaded  inventory  // when the models were last read
-	total   int        // the exact number of definitions then, if loaded.isCapped
+	read    string     // what was deployed when they were read
 	of      map[client.ProcessDefinitionKey][]*webhook
 	byPaths map[string][]*webhook
+
+	lastMissReload time.Time // when a request for an unknown path last caused a reload
 }
 
-// at gives the webhooks at a path: elements of one process.
+// missReloadInterval limits how often requests for unknown paths, which need no credentials, can cause a reload.
+const missReloadInterval = 5 * time.Second
+
+// at returns the webhooks at a path, which all belong to one process.
 func (w *webhooks) at(ctx context.Context, path string) ([]*webhook, error) {
+	found, err := w.lookUp(ctx, path)
+	if err != nil || len(found) == 0 {
+		return nil, err
+	}
+	// Deleted definitions stay searchable, so a deletion shows only in the definition no longer being the latest.
+	latest, err := w.cluster.SearchProcessDefinitions(ctx, client.ProcessDefinitionSearchQuery{
+		Filter: client.ProcessDefinitionFilter{
+			ProcessDefinitionKey: found[0].process.ProcessDefinitionKey, IsLatestVersion: client.Some(true)}})
+	if err != nil || len(latest.Items) > 0 {
+		return found, err
+	}
+	w.mu.Lock()
+	w.read = "stale"
+	w.mu.Unlock()
+	return w.lookUp(ctx, path)
+}
+
+// lookUp returns the cached webhooks at a path. It reloads the cache after a deployment, and also for an unknown path,
+// which may belong to an older version that a deletion has made the latest again.
+func (w *webhooks) lookUp(ctx context.Context, path string) ([]*webhook, error) {
 	deployed, err := w.deployed(ctx)
 	if err != nil {
 		return nil, err
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	isCurrent := deployed == w.loaded
-	if isCurrent && deployed.isCapped { // a capped total hides deletions, but any deletion empties the last position
-		query := client.ProcessDefinitionSearchQuery{Page: client.From(max(w.total-1, 0), 1)}
-		last, err := w.cluster.SearchProcessDefinitions(ctx, query)
-		if err != nil {
-			return nil, err
-		}
-		isCurrent = len(last.Items) > 0
+	isStale := deployed != w.read
+	if !isStale && len(w.byPaths[path]) == 0 && time.Since(w.lastMissReload) > missReloadInterval {
+		isStale, w.lastMissReload = true, time.Now()
 	}
-	if !isCurrent {
-		if err := w.reload(ctx, deployed); err != nil {
+	if isStale {
+		if err := w.readAll(ctx); err != nil {
 			return nil, err
 		}
+		w.read = deployed
 	}
 	return w.byPaths[path], nil
 }
 
-// reload reads the webhooks again and records the inventory to which they belong.
-func (w *webhooks) reload(ctx context.Context, deployed inventory) error {
-	total := 0
-	if deployed.isCapped {
-		query := client.ProcessDefinitionSearchQuery{Page: client.Limit(1_000)}
-		for _, err := range w.cluster.AllProcessDefinitions(ctx, query) {
-			if err != nil {
-				return err
-			}
-			total++
-		}
-	}
-	if err := w.readAll(ctx); err != nil {
-		return err
-	}
-	w.loaded, w.total = deployed, total
-	return nil
-}
-
-// inventory summarizes the deployed process definitions, to detect deployments and deletions.
-type inventory struct {
-	newest   client.ProcessDefinitionKey
-	total    int64
-	isCapped bool // there are more definitions than a search counts
-}
-
-// deployed returns the current inventory.
-func (w *webhooks) deployed(ctx context.Context) (inventory, error) {
+// deployed returns the key of the newest process definition, which changes with every deployment.
+func (w *webhooks) deployed(ctx context.Context) (string, error) {
 	newest, err := w.cluster.SearchProcessDefinitions(ctx, client.ProcessDefinitionSearchQuery{
 		Page: client.Limit(1), Sort: []client.Sort[client.ProcessDefinitionSortField]{client.Desc(client.ProcessDefinitionSortByProcessDefinitionKey)}})
 	if err != nil || len(newest.Items) == 0 {
-		return inventory{}, err
+		return "", err
 	}
-	return inventory{newest.Items[0].ProcessDefinitionKey, newest.Page.TotalItems, newest.Page.HasMoreTotalItems}, nil
+	return string(newest.Items[0].ProcessDefinitionKey), nil
 }
 
 // readAll reads the models that it does not know, and says for all paths anew whose they are.
