@@ -8,10 +8,11 @@ import (
 
 // zeebeElements lists the known zeebe: elements with their attributes. An empty parent means bpmn:extensionElements.
 var zeebeElements = map[string]struct{ parent, attributes string }{
-	"adHoc":                 {"", "activeElementsCollection outputCollection outputElement"},
-	"assignmentDefinition":  {"", "assignee candidateGroups candidateUsers"},
-	"calledDecision":        {"", "decisionId resultVariable bindingType versionTag"},
-	"calledElement":         {"", "processId propagateAllChildVariables propagateAllParentVariables bindingType versionTag"},
+	"adHoc":                {"", "activeElementsCollection outputCollection outputElement"},
+	"assignmentDefinition": {"", "assignee candidateGroups candidateUsers"},
+	"calledDecision":       {"", "decisionId resultVariable bindingType versionTag"},
+	"calledElement": {"", "processId propagateAllChildVariables propagateAllParentVariables " +
+		"bindingType versionTag"},
 	"conditionalFilter":     {"", "variableNames variableEvents"},
 	"executionListeners":    {"", ""},
 	"executionListener":     {"executionListeners", "eventType type retries"},

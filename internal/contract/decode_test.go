@@ -165,10 +165,10 @@ func TestTaken(t *testing.T) {
 	}
 }
 
-func TestVariablesStayAsTheyCame(t *testing.T) {
+func TestVariablesKeepTheirDigitsAndKeyOrder(t *testing.T) {
 	const variables = `{"n":123456789012345678901234567890.10,"e":1E+2,"s":"\u00e9", "o" : {}}`
 	v, err := decodeOf[ProcessInstanceCreationInstruction](`{"processDefinitionId":"p","variables":` + variables + `}`)
-	if err != nil || string(v.Variables) != variables {
+	if err != nil || string(v.Variables) != `{"n":123456789012345678901234567890.10,"e":1E+2,"s":"é","o":{}}` {
 		t.Errorf("got %s, %v", v.Variables, err)
 	}
 }

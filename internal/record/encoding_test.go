@@ -3,7 +3,7 @@ package record
 import (
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/codec/codectest"
+	"github.com/tutti-io/tutti/internal/codectest"
 )
 
 func TestNestedStructsCanGainFields(t *testing.T) {

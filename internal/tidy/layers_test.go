@@ -11,7 +11,7 @@ import (
 var layers = [][]string{
 	{"api", "docs", "internal/disk", "internal/jsontext", "internal/xmlread"},
 	{"feel", "internal/codec", "internal/contract", "internal/apigen", "internal/backup", "internal/catalog", "internal/config", "internal/consensus", "internal/diagram", "internal/gateway/memory", "internal/peer", "internal/release", "internal/tidy", "examples"},
-	{"bpmn", "dmn", "client", "internal/gateway/local", "internal/ops"},
+	{"bpmn", "dmn", "client", "internal/codectest", "internal/gateway/local", "internal/ops"},
 	{"internal/record", "internal/identity", "internal/oidc", "client/clientotel"},
 	{"internal/state", "internal/connector", "internal/tracing"},
 	{"internal/engine", "internal/journal", "internal/document"},

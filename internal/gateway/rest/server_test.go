@@ -103,7 +103,7 @@ func TestExchanges(t *testing.T) {
 		{"wrong method", "DELETE", "/v2/messages/publication", "", ``, 405, "METHOD_NOT_ALLOWED|this path takes POST, found DELETE"},
 		{"not built", "GET", "/v2/topology", "", ``, 501, "NOT_IMPLEMENTED|the operation getTopology is part of the API"},
 		{"bad key in path", "POST", "/v2/jobs/abc/completion", ok, `{}`, 400, `Bad Request|path parameter jobKey must be a key: a whole number within 64 bits, found "abc"`},
-		{"no username", "GET", "/v2/users/a%2Fb", "", ``, 400, `Bad Request|path parameter username must be <default> or made of letters`},
+		{"no username", "GET", "/v2/users/a%0Ab", "", ``, 400, `Bad Request|path parameter username must be an id`},
 		{"no UTF-8 in a path", "GET", "/v2/roles/%ff", "", ``, 400, `Bad Request|path parameter roleId must be UTF-8`},
 		{"missing query", "GET", "/v2/jobs/statistics/global?from=x", "", ``, 400, `Bad Request|query parameter from must be a date and time`},
 		{"malformed", "POST", "/v2/messages/publication", ok, `{"name"`, 400, "Bad Request|the request cannot be read: expected ':' after a member's name, found the end of the body (line 1, column 8)"},
