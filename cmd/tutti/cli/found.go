@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"iter"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -27,7 +28,7 @@ func listVerb(r resource, op *catalog.Operation) verb {
 	return verb{
 		use: r.name, short: op.Summary, aliases: r.names(), args: cobra.NoArgs, keys: true,
 		flags: func(f *pflag.FlagSet) {
-			shown.flags(f, "all of them")
+			shown.flags(f, "")
 			f.StringVar(&fields, "fields", "", "the members to show, separated by commas")
 			f.StringVar(&sortBy, "sort-by", "", "the member to sort by")
 			f.BoolVar(&ascending, "asc", false, "sort from the smallest, or earliest, on")
@@ -39,7 +40,10 @@ func listVerb(r resource, op *catalog.Operation) verb {
 			filters.declare(f, op.Filter, r.key())
 		},
 		do: func(ctx context.Context, s *session, _ []string) error {
-			if span != "" && filters.texts[dateField] != nil {
+			if span != "" {
+				if times := timesOf(op.Filter); !contains(times, dateField) {
+					return misused("expected one of %s in --date-field, found %q", strings.Join(times, ", "), dateField)
+				}
 				if err := filters.flags.Set(dateField, span); err != nil {
 					return err
 				}
@@ -59,7 +63,11 @@ func listVerb(r resource, op *catalog.Operation) verb {
 				}
 				body["sort"] = []any{map[string]string{"field": camel(sortBy), "order": order}}
 			}
-			return s.show(ctx, op, body, shown, r, fields)
+			none := "No " + plural(strings.ReplaceAll(r.name, "-", " ")) + "."
+			found := searchAll(ctx, s, op, body, shown.maxResults(s))
+			return printResults(s, shown, none, found, func(items []json.RawMessage) error {
+				return s.columns(items, r, fields)
+			})
 		},
 	}
 }
@@ -98,46 +106,33 @@ func page(ctx context.Context, s *session, op *catalog.Operation, body map[strin
 	return found.Items, found.Page.EndCursor, nil
 }
 
-// show prints what a search finds, as much of it as is wanted.
-func (s *session) show(ctx context.Context, op *catalog.Operation, body map[string]any, l listing, r resource, fields string) error {
-	items := []json.RawMessage{}
-	for cursor := ""; l.all || len(items) <= l.limit; {
-		want := map[string]any{"limit": pageOf}
-		if !l.all {
-			want["limit"] = min(l.limit+1-len(items), pageOf)
+// searchAll iterates over all pages of a search. A limit other than 0 only reduces the page size.
+func searchAll(
+	ctx context.Context, s *session, op *catalog.Operation, body map[string]any, limit uint,
+) iter.Seq2[json.RawMessage, error] {
+	return func(yield func(json.RawMessage, error) bool) {
+		paging := map[string]any{"limit": pageOf}
+		if limit > 0 && limit < pageOf {
+			paging["limit"] = limit + 1
 		}
-		if cursor != "" {
-			want["after"] = cursor
+		body["page"] = paging
+		for {
+			items, next, err := page(ctx, s, op, body)
+			if err != nil {
+				yield(nil, err)
+				return
+			}
+			for _, item := range items {
+				if !yield(item, nil) {
+					return
+				}
+			}
+			if len(items) == 0 || next == "" || next == paging["after"] {
+				return
+			}
+			paging["after"] = next
 		}
-		body["page"] = want
-		found, next, err := page(ctx, s, op, body)
-		if err != nil {
-			return err
-		}
-		items = append(items, found...)
-		if len(found) == 0 || next == "" || next == cursor {
-			break
-		}
-		cursor = next
 	}
-	more := !l.all && len(items) > l.limit
-	if more {
-		items = items[:l.limit]
-	}
-	switch {
-	case s.json:
-		return s.print(items)
-	case len(items) == 0:
-		s.remark("No %s.", plural(strings.ReplaceAll(r.name, "-", " ")))
-		return nil
-	}
-	if err := s.columns(items, r, fields); err != nil {
-		return err
-	}
-	if more {
-		s.remark("There are more: --limit %d shows twice as many, --all all.", 2*l.limit)
-	}
-	return nil
 }
 
 func plural(noun string) string { return strings.TrimSuffix(noun, "s") + "s" }

@@ -75,13 +75,13 @@ func getInstance(ctx context.Context, s *session, key string) error {
 	if i.Instance, err = s.client.GetProcessInstance(ctx, client.ProcessInstanceKey(key)); err != nil {
 		return err
 	}
-	elements, err := s.client.SearchElementInstances(ctx, client.ElementInstanceSearchQuery{Page: client.Limit(100), Filter: client.ElementInstanceFilter{
-		ProcessInstanceKey: i.Instance.ProcessInstanceKey, State: client.Eq(client.ElementInstanceActive)}})
+	active := client.ElementInstanceSearchQuery{Filter: client.ElementInstanceFilter{
+		ProcessInstanceKey: i.Instance.ProcessInstanceKey, State: client.Eq(client.ElementInstanceActive)}}
+	i.Waits, _, err = collect(s.client.AllElementInstances(ctx, active), 0)
 	if err != nil {
 		return err
 	}
-	incidents, err := s.client.SearchProcessInstanceIncidents(ctx, i.Instance.ProcessInstanceKey, client.IncidentSearchQuery{
-		Filter: client.IncidentFilter{State: client.In(client.IncidentActive, client.IncidentPending)}})
+	i.Incidents, err = openIncidents(ctx, s, i.Instance.ProcessInstanceKey)
 	if err != nil {
 		return err
 	}
@@ -92,7 +92,6 @@ func getInstance(ctx context.Context, s *session, key string) error {
 	if err != nil {
 		return err
 	}
-	i.Waits, i.Incidents = elements.Items, incidents.Items
 	if s.json {
 		return s.print(i)
 	}

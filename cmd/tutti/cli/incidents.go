@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,6 +27,7 @@ func incidentVerbs() []verb {
 			}
 			found := s.client.AllIncidents(ctx, client.IncidentSearchQuery{Filter: filter, Sort: []client.Sort[client.IncidentSortField]{
 				client.Desc(client.IncidentSortByCreationTime)}})
+			found = requireProcess(ctx, s, cmp.Or(args...), found)
 			return list(s, shown, "No incidents.", found, "KEY INSTANCE PROCESS ELEMENT SINCE WHY", func(i client.IncidentResult) []any {
 				return []any{i.IncidentKey, i.ProcessInstanceKey, i.ProcessDefinitionID, i.ElementID, s.age(i.CreationTime), i.ErrorMessage}
 			})
@@ -48,18 +50,17 @@ func resolve(ctx context.Context, s *session, key string) error {
 	if !errors.Is(err, client.ErrNotFound) {
 		return err
 	}
-	found, unknown := s.client.SearchProcessInstanceIncidents(ctx, client.ProcessInstanceKey(key), client.IncidentSearchQuery{
-		Filter: client.IncidentFilter{State: client.In(client.IncidentActive, client.IncidentPending)}, Page: client.Limit(1000)})
+	found, unknown := openIncidents(ctx, s, client.ProcessInstanceKey(key))
 	if errors.Is(unknown, client.ErrNotFound) {
 		return &told{fmt.Sprintf("there is no open incident and no process instance %s: \"tutti incidents\" lists them", key), err}
 	}
 	if unknown != nil {
 		return unknown
 	}
-	if len(found.Items) == 0 {
+	if len(found) == 0 {
 		return s.done([]string{}, "%s has no incidents.", key)
 	}
-	return s.each(keysOf(found.Items), func(key string) error {
+	return s.each(keysOf(found), func(key string) error {
 		if err := s.client.Resolve(ctx, client.IncidentKey(key)); err != nil {
 			return err
 		}
@@ -72,4 +73,11 @@ func keysOf(incidents []client.IncidentResult) (keys []string) {
 		keys = append(keys, string(i.IncidentKey))
 	}
 	return keys
+}
+
+// openIncidents returns all unresolved incidents of a process instance.
+func openIncidents(ctx context.Context, s *session, key client.ProcessInstanceKey) ([]client.IncidentResult, error) {
+	filter := client.IncidentFilter{State: client.In(client.IncidentActive, client.IncidentPending)}
+	found, _, err := collect(s.client.AllProcessInstanceIncidents(ctx, key, client.IncidentSearchQuery{Filter: filter}), 0)
+	return found, err
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -58,6 +59,7 @@ and everything else as text. A file, such as order.bpmn, is deployed first, and 
 			}
 			found := s.client.AllProcessInstances(ctx, client.ProcessInstanceSearchQuery{Filter: filter, Sort: []client.Sort[client.ProcessInstanceSortField]{
 				client.Desc(client.ProcessInstanceSortByStartDate)}})
+			found = requireProcess(ctx, s, cmp.Or(args...), found)
 			return list(s, shown, "No process instances.", found, "KEY PROCESS VERSION STATE STARTED", func(i client.ProcessInstanceResult) []any {
 				return []any{i.ProcessInstanceKey, i.ProcessDefinitionID, i.ProcessDefinitionVersion, stateOf(i), s.age(i.StartDate)}
 			})

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -58,6 +59,7 @@ a name it is the folder where you are.`,
 			}
 			found := s.client.AllProcessDefinitions(ctx, client.ProcessDefinitionSearchQuery{Filter: filter, Sort: []client.Sort[client.ProcessDefinitionSortField]{
 				client.Asc(client.ProcessDefinitionSortByProcessDefinitionID), client.Desc(client.ProcessDefinitionSortByVersion)}})
+			found = requireProcess(ctx, s, cmp.Or(args...), found)
 			return list(s, versions, `No processes: "tutti deploy" brings some.`, found, "KEY PROCESS VERSION NAME FILE", func(p client.ProcessDefinitionResult) []any {
 				return []any{p.ProcessDefinitionKey, p.ProcessDefinitionID, p.Version, p.Name, p.ResourceName}
 			})

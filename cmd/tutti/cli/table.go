@@ -3,7 +3,6 @@ package cli
 import (
 	"bytes"
 	"fmt"
-	"iter"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -11,51 +10,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/spf13/pflag"
-
 	"github.com/tutti-io/tutti/client"
 )
-
-// listing is how much of a search is shown.
-type listing struct {
-	limit int
-	all   bool
-}
-
-func (l *listing) flags(f *pflag.FlagSet, all string) {
-	f.IntVarP(&l.limit, "limit", "n", 50, "how many to show at most")
-	if all != "" {
-		f.BoolVarP(&l.all, "all", "a", false, all)
-	}
-}
-
-// list shows what a search finds: the headings, separated by blanks, and what each item has below them. The first is the key.
-func list[T any](s *session, l listing, none string, found iter.Seq2[T, error], headings string, cells func(T) []any) error {
-	items, more := []T{}, false
-	for item, err := range found {
-		if err != nil {
-			return err
-		}
-		if more = len(items) == l.limit; more {
-			break
-		}
-		items = append(items, item)
-	}
-	if s.json {
-		return s.print(items)
-	}
-	if len(items) == 0 {
-		s.remark("%s", none)
-		return nil
-	}
-	if err := table(s, items, headings, cells); err != nil {
-		return err
-	}
-	if more {
-		s.remark("There are more: --limit %d shows twice as many.", 2*l.limit)
-	}
-	return nil
-}
 
 func table[T any](s *session, items []T, headings string, cells func(T) []any) error {
 	var b bytes.Buffer

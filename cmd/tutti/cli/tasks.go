@@ -38,6 +38,10 @@ func taskVerbs() []verb {
 			}
 			found := s.client.AllUserTasks(ctx, client.UserTaskSearchQuery{Filter: filter, Sort: []client.Sort[client.UserTaskSortField]{
 				client.Desc(client.UserTaskSortByPriority), client.Asc(client.UserTaskSortByCreationDate)}})
+			// Task workers cannot read process definitions, so an empty list is not an error for them.
+			if process != "" && !s.dry && len(processIDs(ctx, s, nil)) > 0 {
+				found = requireProcess(ctx, s, process, found)
+			}
 			some := false
 			err := list(s, shown, "No user tasks.", found, "KEY TASK PROCESS STATE FOR CREATED", func(t client.UserTaskResult) []any {
 				some = true
