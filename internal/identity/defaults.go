@@ -60,5 +60,7 @@ var Defaults = sync.OnceValue(func() *Directory {
 	for _, property := range taskProperties {
 		worker(contract.ResourceTypeUserTask, property, contract.PermissionTypeRead, contract.PermissionTypeClaim, contract.PermissionTypeComplete)
 	}
+	// Task forms upload and display files.
+	worker(contract.ResourceTypeDocument, "", contract.PermissionTypeCreate, contract.PermissionTypeRead)
 	return new(Directory).With(changes...)
 })
