@@ -9,6 +9,7 @@ import { goOn } from './example/play'
 import Home from './pages/home'
 import { Login } from './pages/login'
 import { Bar } from './parts/bar'
+import { ConfirmationDialog } from './parts/confirm'
 import { Drop } from './parts/deploy'
 import { Keys } from './parts/keys'
 import { Notices } from './parts/notice'
@@ -39,6 +40,7 @@ export function App() {
       <Bar />
       <Pages key={tenant} />
       <Drop />
+      <ConfirmationDialog />
       <Notices />
       <Palette />
       <Keys />
@@ -58,7 +60,8 @@ function Pages() {
           <Route path="/processes" component={Processes} />
           <Route path="/processes/:id" component={Process} />
           <Route path="/instances" component={Instances} />
-          <Route path="/instances/:key" component={Instance} />
+          {/* The key resets the page, so a modification plan or dialog never carries over to another instance. */}
+          <Route path="/instances/:key">{(params) => <Instance key={params.key} params={params} />}</Route>
           <Route path="/incidents" component={Incidents} />
           <Route path="/tasks/:key?" component={Tasks} />
           <Route path="/admin/:area?/:id?" component={Admin} />

@@ -15,6 +15,7 @@ test('A3 a cluster variable is added, changed and deleted', async () => {
   await s.page.getByRole('button', { name: 'Save' }).click()
   await s.page.getByRole('cell', { name: '200' }).waitFor()
   await s.page.getByRole('button', { name: 'Delete' }).click()
+  await s.confirm('Delete')
   await s.page.getByText('There is none yet.').waitFor()
 })
 
@@ -88,6 +89,7 @@ test('O7 a paused batch goes on, or stops where it is', async () => {
   await s.page.getByText('400 done', { exact: true }).waitFor()
   await s.open(`/batches/${await paused('Q')}`)
   await s.page.getByRole('button', { name: 'Stop here' }).click()
+  await s.confirm('Cancel batch operation')
   await s.page.getByText(/left as they were/).waitFor()
 })
 
@@ -150,6 +152,7 @@ test('A3 a task listener of all processes is added, changed and deleted', async 
   await s.page.getByRole('button', { name: 'Save' }).click()
   await s.page.getByRole('cell', { name: '70', exact: true }).waitFor()
   await s.page.getByRole('button', { name: 'Delete' }).click()
+  await s.confirm('Delete')
   await s.page.getByText('There is none yet.').waitFor()
 })
 

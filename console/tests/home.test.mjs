@@ -38,6 +38,7 @@ test('O1 home says what needs a hand and retries it', async () => {
   await s.page.getByText('Check stock, Order').waitFor()
   await s.page.getByText('opens at 6').waitFor()
   await s.page.getByRole('button', { name: 'Retry all 2' }).click()
+  await s.confirm('Retry 2 instances')
   await s.page.getByRole('heading', { name: 'Nothing needs a hand.' }).waitFor()
   await s.page.getByText('2 instances run as they should.').waitFor()
 })

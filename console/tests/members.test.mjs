@@ -33,6 +33,7 @@ test('A1 members of every kind join and leave', async () => {
       await s.page.keyboard.press('Enter')
       const leave = s.page.getByRole('button', { name: `Remove ${id}`, exact: true })
       await leave.click()
+      await s.confirm('Remove')
       await leave.waitFor({ state: 'detached' })
     }
   }

@@ -73,6 +73,7 @@ test('M2 what was changed a moment before one leaves the editor, or deploys, is 
   await s.page.getByText('Left by link').first().waitFor()
   await rename('Not to be kept')
   await s.page.getByRole('button', { name: 'Discard' }).click()
+  await s.confirm('Discard draft')
   await s.page.getByRole('heading', { name: 'Order', exact: true }).waitFor()
   await rename('Deployed at once')
   await s.page.getByRole('button', { name: 'Deploy as version 3' }).click()

@@ -43,6 +43,7 @@ test('O2 a filter is kept by a name, and found again', async () => {
   await s.page.waitForURL('**/instances?state=stopped')
   await s.page.getByRole('button', { name: 'Views' }).click()
   await s.page.getByRole('button', { name: 'Forget Those that stopped' }).click()
+  await s.confirm('Delete saved filter')
   await s.page.getByRole('link', { name: 'Those that stopped' }).waitFor({ state: 'detached' })
 })
 
@@ -65,6 +66,7 @@ test('O4 chosen instances are retried, with keys alone', async () => {
   await s.page.getByText('1 chosen').waitFor()
   await s.page.getByRole('button', { name: 'Retry', exact: true }).focus()
   await s.page.keyboard.press('Enter')
+  await s.page.getByRole('button', { name: 'Retry 1 instance' }).press('Enter')
   await s.page.getByText('1 instance of 3').waitFor()
 })
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { form, helpers, model, userTask } from './fixtures.mjs'
 import { example, stage } from './stage.mjs'
 
 const admin = 'admin:long-enough-1'
@@ -74,4 +75,24 @@ test('O18 who may only look is offered nothing that changes anything', async () 
     const offered = await s.page.getByRole('main').getByRole('button', { name: /^(Retry|Try again|Skip|Modify|Cancel|Delete|Deploy|Start|Add)/ }).allTextContents()
     assert.deepEqual(offered, [], path)
   }
+})
+
+test('a task worker claims a task, uploads a file and can download it', async () => {
+  const { button, start, taskOf, variables, submit } = helpers(s)
+  await s.post('/users', { username: 'wes', name: 'Wes', password: 'long-enough-1' })
+  await s.call('PUT', '/roles/task-worker/users/wes')
+  await s.deploy(model('upload', userTask('upload', 'candidateUsers="wes"')), form('upload', { file: 'filepicker' }))
+  const key = await start('upload')
+  await s.page.context().clearCookies()
+  await logIn('wes')
+  await s.open(`/tasks/${(await taskOf(key)).userTaskKey}`)
+  await button('Claim').click()
+  const file = { name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from('Receipt') }
+  await s.page.locator('input[type=file]:enabled').setInputFiles(file)
+  await submit(/completion/, () => button('Complete').click())
+  assert.equal((await taskOf(key)).assignee, 'wes')
+  const [{ documentId, contentHash }] = JSON.parse((await variables(key)).file)
+  const url = `/v2/documents/${documentId}?contentHash=${contentHash}`
+  assert.equal(await s.page.evaluate(async (url) => (await fetch(url)).text(), url), 'Receipt')
+  s.errors = s.errors.filter((error) => !error.includes('403')) // the role cannot read the instance or its model
 })

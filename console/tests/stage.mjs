@@ -74,11 +74,13 @@ export function stage(prepare = async () => {}, ...settings) {
   })
 
   s.open = (path) => s.page.goto(s.url + path)
+  s.confirm = (name) => s.page.getByRole('dialog').getByRole('button', { name }).click()
   s.call = async (method, path, body) => {
     const form = body instanceof FormData
     tell(method, `${s.url}/v2${path}`)
     const answer = await fetch(`${s.url}/v2${path}`, {
-      method, headers: { ...(form || !body ? {} : { 'Content-Type': 'application/json' }), ...(s.as && { Authorization: 'Basic ' + btoa(s.as) }) }, body: form ? body : body && JSON.stringify(body),
+      method, headers: { ...(form || !body ? {} : { 'Content-Type': 'application/json' }), ...(s.as && { Authorization: 'Basic ' + btoa(s.as) }) },
+      body: form || typeof body === 'string' ? body : body && JSON.stringify(body),
     })
     const text = await answer.text()
     if (!answer.ok) throw new Error(`${method} ${path} answered ${answer.status}: ${text}`)

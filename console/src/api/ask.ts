@@ -1,4 +1,5 @@
 import type { components, operations } from './contract'
+import { readJson, toJson } from './json'
 import { fromPage, requireLogin } from './login'
 import { routes } from './routes'
 
@@ -35,7 +36,7 @@ export async function ask<O extends Operation>(operation: O, question: Question<
       method,
       signal,
       headers: form || method === 'GET' ? fromPage : { ...fromPage, 'Content-Type': 'application/json' },
-      body: form ? (question.body as FormData) : method === 'GET' || method === 'DELETE' ? undefined : JSON.stringify(question.body ?? {}),
+      body: form ? (question.body as FormData) : method === 'GET' || method === 'DELETE' ? undefined : toJson(question.body ?? {}),
     })
   } catch (failure) {
     if (signal?.aborted) throw failure
@@ -45,12 +46,12 @@ export async function ask<O extends Operation>(operation: O, question: Question<
   if (!answer.ok) throw await refusal(answer)
   if (answer.status === 204) return undefined as AnswerOf<O>
   const kind = answer.headers.get('Content-Type') ?? ''
-  return (kind.includes('json') ? await answer.json() : await answer.text()) as AnswerOf<O>
+  return (kind.includes('json') ? await readJson(answer) : await answer.text()) as AnswerOf<O>
 }
 
 export async function refusal(answer: Response): Promise<Refusal> {
   try {
-    const problem = (await answer.json()) as { detail?: string; title?: string }
+    const problem = (await readJson(answer)) as { detail?: string; title?: string }
     return new Refusal(answer.status, problem.detail || problem.title || answer.statusText, problem.title)
   } catch {
     return new Refusal(answer.status, `The server answered with ${answer.status}.`)

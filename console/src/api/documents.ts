@@ -1,4 +1,5 @@
 import { type Schemas, ask } from './ask'
+import { mapScalars, toJson } from './json'
 
 type Reference = Schemas['DocumentReference']
 
@@ -28,17 +29,13 @@ async function store(file: File): Promise<Reference> {
 // withDocuments is what a form gives, with the files that were chosen as documents of the cluster: a form names them by keys of its own. Where
 // nothing was chosen, the documents that were there before stay.
 export async function withDocuments(data: Record<string, unknown>, files: Map<string, File[]>, before: Record<string, unknown>) {
-  const text = JSON.stringify(data)
+  const text = toJson(data)
   const documents = new Map<string, Reference[]>()
   for (const [key, chosen] of files) {
-    if (!text.includes(JSON.stringify(key))) continue // its field is hidden
+    if (!text.includes(toJson(key))) continue // its field is hidden
     documents.set(key, [])
     for (const file of chosen) documents.get(key)!.push(await store(file))
   }
-  const place = (value: unknown): unknown => {
-    if (typeof value === 'string') return documents.get(value) ?? value
-    if (Array.isArray(value)) return value.map(place)
-    return value && typeof value === 'object' ? Object.fromEntries(Object.entries(value).map(([name, v]) => [name, place(v)])) : value
-  }
+  const place = (value: unknown) => mapScalars(value, (scalar) => documents.get(scalar as string) ?? scalar)
   return Object.fromEntries(Object.entries(data).filter(([name, value]) => value !== null || !isReferences(before[name])).map(([name, value]) => [name, place(value)]))
 }

@@ -1,4 +1,5 @@
 import type { Operation } from './ask'
+import { readJson } from './json'
 import { fromPage, requireLogin, remember } from './login'
 import { offer } from './tenant'
 
@@ -20,7 +21,7 @@ export async function learn() {
   const get = async (path: string) => {
     const answer = await fetch(path, { headers: fromPage }).catch(() => null)
     if (answer?.status === 401) requireLogin()
-    return answer?.ok && answer.headers.get('Content-Type')?.includes('json') ? answer.json() : undefined
+    return answer?.ok && answer.headers.get('Content-Type')?.includes('json') ? readJson(answer) : undefined
   }
   const rights = await get('/console/rights')
   const about = rights?.seesAll ? await get('/console/facts') : undefined

@@ -4,7 +4,7 @@ const led: [RegExp, (found: string[], search: URLSearchParams) => string][] = [
   [/^\/operate\/processes$/, (_, search) => {
     const [process, version, element] = ['process', 'version', 'flowNodeId'].map((name) => search.get(name))
     const states = [['active', 'running'], ['incidents', 'stopped'], ['completed', 'completed'], ['canceled', 'cancelled']].filter(([name]) => search.get(name) === 'true').map(([, state]) => `state=${state}`)
-    const wanted = [version && version !== 'all' && `version=${version}`, element && `at=${encodeURIComponent(element)}`, ...(states.length < 4 && !states.includes('state=running') ? states : [])].filter(Boolean)
+    const wanted = [version && version !== 'all' && `version=${version}`, element && `at=${encodeURIComponent(element)}`, ...(states.length < 4 ? states : [])].filter(Boolean)
     return (process ? `/processes/${encodeURIComponent(process)}` : '/instances') + (wanted.length ? `?${wanted.join('&')}` : '')
   }],
   [/^\/operate\/decisions\/(\d+(-\d+)?)/, ([, key]) => `/decisions/instances/${key}`],

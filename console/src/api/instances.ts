@@ -1,6 +1,8 @@
 import { useMemo, useState } from 'react'
 import { keepPreviousData, useInfiniteQuery } from '@tanstack/react-query'
+import { isLosslessNumber } from 'lossless-json'
 import { type Schemas, ask } from './ask'
+import { parseJson, toJson } from './json'
 import { useAsk } from './query'
 
 export type Instance = Schemas['ProcessInstanceResult']
@@ -12,7 +14,7 @@ const kept = 10 // pages in memory
 
 // useInstances gives a list that does not jump: what starts after it was opened is counted and waits until one asks for it.
 export function useInstances(filter: Fields, sort: Sort) {
-  const question = JSON.stringify([filter, sort])
+  const question = toJson([filter, sort])
   const [shown, show] = useState(0) // how often one asked for what is newer
   const until = useMemo(() => new Date().toISOString(), [question, shown])
   const holds = sort.field === 'startDate' && sort.order === 'DESC' && !filter.startDate
@@ -67,10 +69,11 @@ export function useColumns(instances: Instance[], names: string[]): Record<strin
 export function brief(json: string | undefined, digits = 0): string {
   if (json === undefined) return ''
   try {
-    const value = JSON.parse(json)
+    const value = parseJson(json)
     if (value === null) return ''
     if (Array.isArray(value)) return `${value.length} items`
-    if (typeof value === 'object') return String(value.name ?? value.id ?? Object.values(value).find((v) => typeof v !== 'object') ?? json)
+    const isScalar = (v: unknown) => typeof v !== 'object' || isLosslessNumber(v)
+    if (!isScalar(value)) return String(value.name ?? value.id ?? Object.values(value).find(isScalar) ?? json)
     return typeof value === 'number' ? value.toLocaleString('en', { minimumFractionDigits: digits, maximumFractionDigits: Math.max(6, digits) }) : String(value)
   } catch {
     return json // cut off by the server

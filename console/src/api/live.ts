@@ -1,5 +1,6 @@
 import { useSyncExternalStore } from 'react'
 import { facts } from './facts'
+import { parseJson, toJson } from './json'
 import { look } from './newtasks'
 import { queries } from './query'
 
@@ -29,7 +30,7 @@ let asking = false
 
 // concerned tells whether the answer to a question may be another one now. One about a single instance changes with that alone.
 function concerned(question: unknown, news: Set<string> | 'all'): boolean {
-  const about = news !== 'all' && /"processInstanceKey":"(\d+)"/.exec(JSON.stringify(question) ?? '')
+  const about = news !== 'all' && /"processInstanceKey":"(\d+)"/.exec(toJson(question))
   return !about || (news as Set<string>).has(about[1])
 }
 
@@ -75,7 +76,7 @@ export function listen() {
       const begin = () => {
         const events = new EventSource('/console/events')
         events.addEventListener('hello', () => tell('hello'))
-        events.addEventListener('changed', (e) => tell('changed', JSON.parse(e.data).instances))
+        events.addEventListener('changed', (e) => tell('changed', parseJson(e.data).instances))
         events.onerror = () => {
           const refused = events.readyState === EventSource.CLOSED // as there are too many, or nobody is logged in any more
           tell(refused ? 'refused' : 'lost')

@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react'
+import { parseJson, readJson, toJson } from './json'
 
 // Where the API asks who one is, the pages wait behind a login. The server keeps the session; no script can read its cookie.
 let needed = false
@@ -27,7 +28,7 @@ export const loggedIn = () => !!user
 
 // logIn gives the reason why it was refused.
 export async function logIn(username: string, password: string): Promise<string | undefined> {
-  const answer = await fetch('/console/login', { method: 'POST', headers: fromPage, body: JSON.stringify({ username, password }) }).catch(() => null)
+  const answer = await fetch('/console/login', { method: 'POST', headers: fromPage, body: toJson({ username, password }) }).catch(() => null)
   if (!answer) return 'The server cannot be reached.'
   if (answer.ok) {
     remember(username)
@@ -35,7 +36,7 @@ export async function logIn(username: string, password: string): Promise<string 
   }
   const text = await answer.text()
   try {
-    return JSON.parse(text).detail
+    return parseJson(text).detail
   } catch {
     return text
   }
@@ -54,5 +55,5 @@ export const fromPage: Record<string, string> = { 'X-Requested-With': 'console' 
 export async function fromServer<T>(path: string, signal: AbortSignal): Promise<T> {
   const answer = await fetch(path, { signal, headers: fromPage })
   if (!answer.ok) throw new Error(await answer.text())
-  return answer.json()
+  return readJson(answer)
 }

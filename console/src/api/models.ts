@@ -1,4 +1,5 @@
 import { ask } from './ask'
+import { parseJson } from './json'
 import { forTenant } from './tenant'
 import type { Stage } from './stage'
 
@@ -23,7 +24,7 @@ export async function read(file: File, tenant = ''): Promise<Draft> {
   if (file.name.endsWith('.form')) {
     draft.kind = 'form'
     try {
-      draft.id = JSON.parse(text).id ?? ''
+      draft.id = parseJson(text).id ?? ''
     } catch (failure) {
       draft.problem = `It is no JSON: ${(failure as Error).message}`
     }

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { refusal } from './ask'
 import { can, facts } from './facts'
+import { readJson } from './json'
 import { fromPage } from './login'
 
 // Standing is how far a node of several is, which the topology does not tell.
@@ -23,7 +24,7 @@ export function useNodes(): Standing[] {
     queryKey: ['live', 'nodes'],
     queryFn: async ({ signal }) => {
       const answer = await fetch(route, { signal, headers: fromPage })
-      return answer.ok ? answer.json() : []
+      return answer.ok ? readJson(answer) : []
     },
     enabled: canMove(),
     refetchInterval: 1000,
@@ -37,7 +38,7 @@ export function useRoom(): { free: number; full: boolean } | undefined {
     queryKey: ['live', 'room'],
     queryFn: async ({ signal }) => {
       const answer = await fetch('/console/facts', { signal, headers: fromPage })
-      return answer.ok ? answer.json() : { free: 0, full: false }
+      return answer.ok ? readJson(answer) : { free: 0, full: false }
     },
     enabled: !!facts.data,
     refetchInterval: 5000,

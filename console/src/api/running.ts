@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { toJson } from './json'
 import { useAsk } from './query'
 
 // Running is how many instances run, those that stopped included.
@@ -15,7 +16,7 @@ export function useRunning(): ((process?: string, tenant?: string) => Running) |
   return useMemo(() => {
     if (!items) return
     const by = new Map<string, Running>()
-    const key = (...of: unknown[]) => JSON.stringify(of)
+    const key = (...of: unknown[]) => toJson(of)
     for (const { processDefinitionId: id, tenantId, activeInstancesWithIncidentCount: stopped, activeInstancesWithoutIncidentCount: well } of items) {
       for (const k of [key(), key(id), key(id, tenantId)]) {
         const before = by.get(k) ?? none

@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { facts } from './facts'
+import { readJson } from './json'
 import { fromPage } from './login'
 
 export interface Counts {
@@ -24,7 +25,7 @@ export function useSeries(): Series {
     queryKey: ['live', 'series'],
     queryFn: async ({ signal }) => {
       const answer = await fetch('/console/series', { signal, headers: fromPage })
-      return answer.ok ? answer.json() : nothing
+      return answer.ok ? readJson(answer) : nothing
     },
     enabled: facts.own,
     refetchInterval: (query) => (query.state.data?.complete === false ? 500 : 10_000),

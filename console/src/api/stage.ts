@@ -1,5 +1,6 @@
 import { type AnswerOf, type Operation, type Question, Refusal, ask } from './ask'
 import { facts } from './facts'
+import { readJson } from './json'
 import { fromPage } from './login'
 import { deploy } from './models'
 
@@ -11,7 +12,7 @@ export class Stage {
   static async open(): Promise<Stage> {
     const answer = await fetch('/console/rehearsals', { method: 'POST', headers: fromPage })
     if (!answer.ok) throw new Refusal(answer.status, await answer.text())
-    return new Stage(`/console/rehearsals/${(await answer.json()).id}`)
+    return new Stage(`/console/rehearsals/${(await readJson(answer)).id}`)
   }
 
   ask<O extends Operation>(operation: O, question: Question<O> = {}): Promise<AnswerOf<O>> {
@@ -28,7 +29,7 @@ export class Stage {
   async rest(): Promise<number | undefined> {
     const answer = await fetch(this.at + '/rest', { headers: fromPage })
     if (!answer.ok) throw new Refusal(answer.status, await answer.text())
-    return (await answer.json()).due || undefined
+    return (await readJson(answer)).due || undefined
   }
 
   close() {

@@ -1,4 +1,5 @@
-import { ask } from './ask'
+import { type Schemas, ask } from './ask'
+import { parseJson } from './json'
 
 const pageSize = 1000
 
@@ -15,4 +16,21 @@ export async function variablesOf(instance: string, scopes = [instance]): Promis
   }
   const depth = (v: { scopeKey: string }) => scopes.indexOf(v.scopeKey)
   return new Map(found.sort((a, b) => depth(a) - depth(b)).map((v) => [v.name, v.value]))
+}
+
+export type Variable = Schemas['VariableSearchResult']
+
+export const valuesByName = (variables: Variable[]): Record<string, unknown> =>
+  Object.fromEntries(variables.map((v) => [v.name, parseJson(v.value)]))
+
+// loadTaskVariables reads every variable that is visible to a user task, untruncated.
+export async function loadTaskVariables(userTaskKey: string, signal?: AbortSignal): Promise<Variable[]> {
+  const all: Variable[] = []
+  for (;;) {
+    const body = { page: { from: all.length, limit: pageSize } }
+    const request = { path: { userTaskKey }, query: { truncateValues: 'false' }, body }
+    const { items } = await ask('searchUserTaskEffectiveVariables', request, signal)
+    all.push(...items)
+    if (items.length < pageSize) return all
+  }
 }

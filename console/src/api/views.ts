@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { refusal } from './ask'
 import { facts } from './facts'
+import { readJson, toJson } from './json'
 import { fromPage } from './login'
 
 // View is an address that somebody keeps by a name. The server has them, so they are there on every device.
@@ -12,7 +13,7 @@ export interface View {
 const route = '/console/views'
 
 async function send(method: string, name: string, body?: object) {
-  const answer = await fetch(`${route}/${encodeURIComponent(name)}`, { method, headers: { ...fromPage, 'Content-Type': 'application/json' }, body: body && JSON.stringify(body) })
+  const answer = await fetch(`${route}/${encodeURIComponent(name)}`, { method, headers: { ...fromPage, 'Content-Type': 'application/json' }, body: body && toJson(body) })
   if (!answer.ok) throw await refusal(answer)
 }
 
@@ -24,7 +25,7 @@ export function useViews(): View[] {
     queryKey: ['live', 'views'],
     queryFn: async ({ signal }) => {
       const answer = await fetch(route, { signal, headers: fromPage })
-      return answer.ok ? answer.json() : []
+      return answer.ok ? readJson(answer) : []
     },
     enabled: facts.own,
   })

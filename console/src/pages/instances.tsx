@@ -1,6 +1,7 @@
 import { useLocation, useSearch } from 'wouter'
-import { address, fields, span, spanTerm, terms, without } from '../api/filter'
-import { FilterBox } from '../parts/filter'
+import { compileFilter } from '../api/conditions'
+import { address, span, spanTerm, terms, without } from '../api/filter'
+import { FilterBox, InvalidFilter } from '../parts/filter'
 import { Instances } from '../parts/instances'
 import { Score, Strip } from '../parts/score'
 import { Views } from '../parts/views'
@@ -12,11 +13,14 @@ export default function AllInstances() {
   const search = useSearch()
   const now = terms(search)
   const set = (next: typeof now) => go(address(here, search, next), { replace: true })
+  const { filter, error } = compileFilter(now)
+  const tools = <div className="tools"><FilterBox terms={now} onChange={set} /><Views /></div>
   return (
     <>
       <main className="all-instances">
         <h1>Instances</h1>
-        <Instances filter={fields(now)} showProcess above={<div className="tools"><FilterBox terms={now} onChange={set} /><Views /></div>} />
+        {filter && <Instances filter={filter} showProcess above={tools} />}
+        {error && <InvalidFilter error={error} above={tools} />}
       </main>
       <Score>
         <Strip span={span(now)} onSpan={(s) => set(s ? [...without(now, 'started'), spanTerm('started', s)] : without(now, 'started'))} />

@@ -2,6 +2,7 @@ import NavigatedViewer from 'bpmn-js/lib/NavigatedViewer'
 import 'bpmn-js/dist/assets/diagram-js.css'
 import 'bpmn-js/dist/assets/bpmn-js.css'
 import { useEffect, useRef, useState } from 'react'
+import { toJson } from '../api/json'
 
 export interface Badge {
   at: string // id of an element
@@ -116,7 +117,7 @@ export function fit(viewer: Pick<Viewer, 'get'>, left = 0) {
 }
 
 function useMarks(viewer: Viewer | undefined, marks: Record<string, string>, chosen?: string) {
-  const now = JSON.stringify([marks, chosen])
+  const now = toJson([marks, chosen])
   useEffect(() => {
     if (!viewer) return
     const canvas = viewer.get('canvas') as never as { addMarker(id: string, mark: string): void; removeMarker(id: string, mark: string): void }
@@ -136,7 +137,7 @@ function useMarks(viewer: Viewer | undefined, marks: Record<string, string>, cho
 }
 
 function useBadges(viewer: Viewer | undefined, badges: Badge[]) {
-  const now = JSON.stringify(badges)
+  const now = toJson(badges)
   useEffect(() => {
     if (!viewer) return
     const overlays = viewer.get('overlays') as never as { add(id: string, overlay: object): string; remove(id: string): void }

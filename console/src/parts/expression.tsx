@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { type AnswerOf, ask } from '../api/ask'
 import type { Instance } from '../api/instances'
+import { parseJson, toJson } from '../api/json'
 import { forTenant } from '../api/tenant'
 import { variablesOf } from '../api/variables'
 import { at } from '../api/words'
@@ -32,7 +33,7 @@ export function Expression({ process, instance, scopes, where, onClose }: Expres
     const turn = ++asked.current
     const answer = async () => {
       const found = chosen ? await variablesOf(chosen, scopes) : new Map<string, string>()
-      const variables = Object.fromEntries([...found].map(([name, value]) => [name, JSON.parse(value)]))
+      const variables = Object.fromEntries([...found].map(([name, value]) => [name, parseJson(value)]))
       const tenant = lenders.find((i) => i.processInstanceKey === chosen)?.tenantId
       return ask('evaluateExpression', { body: { expression: text.replace(/^\s*=?/, '='), variables, ...forTenant(tenant) } })
     }
@@ -53,7 +54,7 @@ export function Expression({ process, instance, scopes, where, onClose }: Expres
           </label>
         )}
         <div role="status" aria-label="Result">
-          {typeof told === 'string' ? <pre className="refused">{told}</pre> : told && <pre className="mono result" tabIndex={0}>{JSON.stringify(told.result, null, 2)}</pre>}
+          {typeof told === 'string' ? <pre className="refused">{told}</pre> : told && <pre className="mono result" tabIndex={0}>{toJson(told.result, 2)}</pre>}
           {typeof told === 'object' && told.warnings.map((w, i) => <p key={i} className="quiet">{w.message}</p>)}
         </div>
         <div className="foot">

@@ -1,28 +1,76 @@
-import { type RefObject, useId, useRef, useState } from 'react'
-import { type Term, known, meant, say, stateNames } from '../api/filter'
+import { type ReactNode, type RefObject, useId, useRef, useState } from 'react'
+import { compileFilter, parseInput, splitVariable, stateNames } from '../api/conditions'
+import { can } from '../api/facts'
+import { type Term, known, span } from '../api/filter'
+import { useAsk } from '../api/query'
+import { at, clock } from '../api/words'
+import { FilterPicker } from './filterpicker'
 
 interface FilterProps {
   terms: Term[]
   names?: Record<string, string> // elements by id
   onChange: (terms: Term[]) => void
-  hint?: string
 }
 
+const hint = 'Add a condition, such as state incident, started today or VARIABLE is VALUE'
+
+function labelOf({ kind, value }: Term, names: Record<string, string>): [string, string] {
+  const range = (kind === 'started' || kind === 'ended') && value.includes(':') && span([{ kind, value }], kind)
+  if (range) {
+    const format = Date.now() - range.from < 86_400_000 ? clock : at
+    return [kind, `${format(range.from)} to ${format(range.to)}`]
+  }
+  if (kind !== 'variable') return [kind, (kind === 'at' && names[value]) || value]
+  const { name, operator, value: operand } = splitVariable(value)
+  return [name, operator ? `${operator} ${operand}` : 'is set']
+}
+
+// UnknownVariable explains an empty result that is caused by a misspelled variable name.
+function UnknownVariable({ name }: { name: string }) {
+  const body = { filter: { name }, page: { limit: 1 } }
+  const { data } = useAsk('searchVariables', { body }, { when: !!name && can('searchVariables'), afresh: true })
+  if (!data || data.items.length) return null
+  return (
+    <p className="filter-message quiet" role="status">
+      No instance has a variable named "{name}". Fields inside an object cannot be searched.
+    </p>
+  )
+}
+
+// InvalidFilter replaces the instance list and its actions while the filter in the URL is invalid.
+export const InvalidFilter = ({ error, above }: { error?: string; above: ReactNode }) => (
+  <section className="sheet list" aria-label="Instances">
+    {above}
+    <p className="empty" role="alert"><b>The filter is invalid.</b>{error}</p>
+  </section>
+)
+
 // FilterBox shows the conditions and takes more, typed as one would say them.
-export function FilterBox({ terms, names = {}, onChange, hint = 'add a condition, such as state stopped or network is visa' }: FilterProps) {
+export function FilterBox({ terms, names = {}, onChange }: FilterProps) {
   const [text, setText] = useState('')
   const list = useId()
   const box = useRef<HTMLInputElement>(null) as RefObject<HTMLInputElement>
-  const add = () => {
-    if (!text.trim()) return
-    const term = meant(text, names)
-    if (!terms.some((t) => t.kind === term.kind && t.value === term.value)) onChange([...terms, term])
+  const [error, setError] = useState<string>()
+  const [isPicking, setPicking] = useState(false)
+  const append = (added: Term[]) => {
+    const { error } = compileFilter(added)
+    setError(error)
+    if (error) return
+    onChange([...terms, ...added.filter((a) => !terms.some((t) => t.kind === a.kind && t.value === a.value))])
     setText('')
   }
-  return (
+  const add = () => {
+    try {
+      if (text.trim()) append(parseInput(text, names))
+    } catch (failure) {
+      setError((failure as Error).message)
+    }
+  }
+  const variables = new Set(terms.filter((t) => t.kind === 'variable').map((t) => splitVariable(t.value).name))
+  const field = (
     <div className="filter" role="search" onClick={() => box.current?.focus()}>
       {terms.map((t, i) => {
-        const [kind, value] = say(t, names)
+        const [kind, value] = labelOf(t, names)
         return (
           <span className="term" key={i}>
             <b>{kind}</b><span className="cut">{value}</span>
@@ -38,7 +86,8 @@ export function FilterBox({ terms, names = {}, onChange, hint = 'add a condition
         placeholder={terms.length ? '' : hint}
         value={text}
         list={list}
-        onInput={(e) => setText(e.currentTarget.value)}
+        aria-invalid={!!error}
+        onInput={(e) => (setText(e.currentTarget.value), setError(undefined))}
         onKeyDown={(e) => {
           if (e.key === 'Enter') add()
           if (e.key === 'Backspace' && !text) onChange(terms.slice(0, -1))
@@ -51,6 +100,15 @@ export function FilterBox({ terms, names = {}, onChange, hint = 'add a condition
         {known.filter((k) => !['state', 'at', 'variable', 'started', 'ended'].includes(k)).map((k) => <option key={k} value={k + ' '} />)}
       </datalist>
       <kbd>/</kbd>
+      {error && <p className="filter-message hurt" role="alert">The condition was not applied. {error}</p>}
+      {[...variables].map((name) => <UnknownVariable key={name} name={name} />)}
     </div>
+  )
+  return (
+    <>
+      {field}
+      <button className="btn small" onClick={() => setPicking(true)}>Add conditions</button>
+      {isPicking && <FilterPicker onAdd={append} onClose={() => setPicking(false)} />}
+    </>
   )
 }

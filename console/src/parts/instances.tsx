@@ -1,7 +1,9 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import type { Schemas } from '../api/ask'
+import { intersect } from '../api/conditions'
 import { type Instance, type Sort, brief, useColumns, useInstances } from '../api/instances'
+import { parseJson, toJson } from '../api/json'
 import type { Model } from '../api/model'
 import { useAsk } from '../api/query'
 import { at, capital, count, exact, plural, took } from '../api/words'
@@ -28,28 +30,34 @@ export function Instances({ filter, of, noun = 'instance', columnsOf, showProces
   const [sort, setSort] = useState<Sort>({ field: 'startDate', order: 'DESC' })
   const list = useInstances(filter, sort)
   const remembered = `columns-${columnsOf}`
-  const [picked, pick] = useState<string[] | undefined>(() => JSON.parse(localStorage.getItem(remembered) ?? 'null') ?? undefined)
+  const [picked, pick] = useState<string[] | undefined>(() => parseJson(localStorage.getItem(remembered) ?? 'null') ?? undefined)
   const [choosing, chooseColumns] = useState(false)
   const found = useFound(list.items[0], !picked && !!columnsOf)
   const columns = columnsOf ? (picked ?? found) : []
   const values = useColumns(list.items, columns)
   const [chosen, setChosen] = useState<Set<string>>(new Set())
   const [others, setOthers] = useState(false) // all that match are chosen, but for these
-  const question = JSON.stringify(filter)
+  const question = toJson(filter)
   const chooseNone = () => (setChosen(new Set()), setOthers(false))
+  // While list.old is true, the rows belong to the previous filter and must not be selected.
+  const chooseLoaded = () => {
+    if (list.old) return
+    setChosen(new Set(list.items.map((i) => i.processInstanceKey)))
+    setOthers(false)
+  }
   useEffect(chooseNone, [question])
   const now = useNow(5000)
 
-  const toggle = (key: string) => setChosen((old) => {
+  const toggle = (key: string) => !list.old && setChosen((old) => {
     const next = new Set(old)
     if (!next.delete(key)) next.add(key)
     return next
   })
   const isChosen = (i: Instance) => chosen.has(i.processInstanceKey) !== others
   const all = list.items.length > 0 && list.items.every(isChosen)
-  const some = others ? chosen.size < list.total : chosen.size > 0
+  const some = !list.old && !list.failure && (others ? chosen.size < list.total : chosen.size > 0)
   const choice = others
-    ? { ...list.filter, ...(chosen.size ? { processInstanceKey: { $notIn: [...chosen] } } : {}) }
+    ? (chosen.size ? intersect(list.filter, { processInstanceKey: { $notIn: [...chosen] } }) : list.filter)
     : { ...(definition && { processDefinitionKey: definition.key }), processInstanceKey: { $in: [...chosen] } }
   const total = (n: number) => count(n) + (list.more ? '+' : '')
   const by = (field: Sort['field'], text: string, side = '') => (
@@ -75,7 +83,7 @@ export function Instances({ filter, of, noun = 'instance', columnsOf, showProces
         {all && !others && list.total > chosen.size && <button className="link" onClick={() => (setChosen(new Set()), setOthers(true))}>Choose all {total(list.total)} that match</button>}
         {some && <Bulk filter={choice as never} chosen={others ? total(list.total - chosen.size) : count(chosen.size)} noun={noun} definition={definition} onDone={chooseNone} />}
       </div>
-      {choosing && <Columns of={list.items[0]} shown={columns} onChange={(now) => (localStorage.setItem(remembered, JSON.stringify(now)), pick(now))} onClose={() => chooseColumns(false)} />}
+      {choosing && <Columns of={list.items[0]} shown={columns} onChange={(now) => (localStorage.setItem(remembered, toJson(now)), pick(now))} onClose={() => chooseColumns(false)} />}
       {list.failure ? (
         <p className="empty"><b>This search was refused.</b>{list.failure.message}</p>
       ) : list.known && !list.total ? (
@@ -91,7 +99,7 @@ export function Instances({ filter, of, noun = 'instance', columnsOf, showProces
           onEnd={list.next}
           head={
             <tr>
-              <th><Box on={all} label="Choose all that are loaded" onChange={() => all ? chooseNone() : setChosen(new Set(list.items.map((i) => i.processInstanceKey)))} /></th>
+              <th><Box on={all} label="Choose all that are loaded" onChange={all ? chooseNone : chooseLoaded} /></th>
               {by('state', 'State')}
               {showProcess && by('processDefinitionName', 'Process')}
               {hasIds && by('businessId', capital(noun))}
@@ -161,7 +169,7 @@ function useFound(first: Instance | undefined, when: boolean): string[] {
   const { data } = useAsk('searchVariables', { body: { filter: { processInstanceKey: one, scopeKey: one }, sort: [{ field: 'variableKey', order: 'ASC' }], page: { limit: 30 } } }, { when: when && !!one, fixed: true })
   return useMemo(() => {
     const says = (data?.items ?? []).filter((v) => {
-      if (v.value === JSON.stringify(key.current?.businessId) || v.value === 'null') return false
+      if (v.value === toJson(key.current?.businessId) || v.value === 'null') return false
       return !v.value.startsWith('[') && (!v.value.startsWith('{') || v.value.includes('"name"')) && v.value.length < 120
     })
     const rank = (v: { value: string }) => (v.value.startsWith('{') ? 0 : /^-?\d/.test(v.value) ? 1 : 2)

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { ask } from '../api/ask'
+import { intersect } from '../api/conditions'
 import { type Model, title } from '../api/model'
 import { useAct } from '../api/query'
 import { plural } from '../api/words'
@@ -33,7 +34,11 @@ export function Move({ some, model, noun, onClose, onDone }: MoveProps) {
     if (mayBegin(model, id)) setTo(id)
   }
   const move = useAct(
-    () => ask('modifyProcessInstancesBatchOperation', { body: { filter: { ...some.filter, elementId: from, elementInstanceState: 'ACTIVE' }, moveInstructions: [{ sourceElementId: from!, targetElementId: to! }] } as never }),
+    () => {
+      const filter = intersect(some.filter, { elementId: from, elementInstanceState: 'ACTIVE' })
+      const moveInstructions = [{ sourceElementId: from!, targetElementId: to! }]
+      return ask('modifyProcessInstancesBatchOperation', { body: { filter, moveInstructions } as never })
+    },
     () => (onDone(), `Moving ${plural(count, noun)} to ${title(model, to!)}.`),
   )
   return (

@@ -2,6 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import type { Instance } from '../api/instances'
 import { can, facts } from '../api/facts'
+import { toJson } from '../api/json'
 import { useAsk } from '../api/query'
 import { ofTenant } from '../api/tenant'
 import { useViews } from '../api/views'
@@ -121,7 +122,7 @@ function useFound(typed: string, actions: Action[]): Found[] {
   const when = text.length > 1
   const sort = [{ field: 'startDate' as const, order: 'DESC' as const }]
   const byId = useAsk('searchProcessInstances', { body: { filter: isKey ? { processInstanceKey: text } : { businessId: like }, sort, page } }, { when, afresh: true }).data?.items
-  const values = useAsk('searchVariables', { body: { filter: { value: JSON.stringify(text) }, page } }, { when: when && !isKey, afresh: true }).data?.items
+  const values = useAsk('searchVariables', { body: { filter: { value: toJson(text) }, page } }, { when: when && !isKey, afresh: true }).data?.items
   const keys = [...new Set(values?.map((v) => v.processInstanceKey))]
   const byValue = useAsk('searchProcessInstances', { body: { filter: { processInstanceKey: { $in: keys } }, sort, page } }, { when: keys.length > 0, afresh: true }).data?.items
   const tasks = useAsk('searchUserTasks', { body: { filter: { state: 'CREATED', name: like }, page } }, { when: when && !isKey, afresh: true }).data?.items

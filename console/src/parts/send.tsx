@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { Refusal, ask } from '../api/ask'
 import { can } from '../api/facts'
+import { parseVariables } from '../api/json'
 import { changed } from '../api/query'
 import { forTenant } from '../api/tenant'
 import { Dialog } from './dialog'
@@ -32,7 +33,7 @@ export function Send({ name = '', correlationKey = '', tenant: known = '', onClo
     told()
     let given: never
     try {
-      given = JSON.parse(text || '{}') as never
+      given = parseVariables(text) as never
     } catch (failure) {
       return setRefused(`The variables are no JSON: ${(failure as Error).message}`)
     }

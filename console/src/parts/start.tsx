@@ -1,6 +1,7 @@
 import { Suspense, lazy, useEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
 import { ask } from '../api/ask'
+import { parseVariables, toJson } from '../api/json'
 import { changed, useAsk } from '../api/query'
 import { forTenant, tenants, useTenant } from '../api/tenant'
 import { variablesOf } from '../api/variables'
@@ -48,7 +49,7 @@ export function Start({ process, definition, tenant: owner, onClose }: StartProp
     const turn = ++copied.current
     try {
       const found = await variablesOf(key)
-      if (turn === copied.current) setText('{\n' + [...found].map(([name, value]) => `  ${JSON.stringify(name)}: ${value}`).join(',\n') + '\n}')
+      if (turn === copied.current) setText('{\n' + [...found].map(([name, value]) => `  ${toJson(name)}: ${value}`).join(',\n') + '\n}')
     } catch (failure) {
       setRefused((failure as Error).message)
     }
@@ -57,7 +58,7 @@ export function Start({ process, definition, tenant: owner, onClose }: StartProp
     setBusy(true) // before the form is asked: files go to the server then, and people click twice
     let variables: Record<string, unknown> | undefined
     try {
-      variables = form ? await handle.current!.result() : JSON.parse(text || '{}')
+      variables = form ? await handle.current!.result() : parseVariables(text)
     } catch (failure) {
       setRefused(form ? (failure as Error).message : `The variables are no JSON: ${(failure as Error).message}`)
     }

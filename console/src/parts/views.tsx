@@ -3,6 +3,7 @@ import { Link, useLocation, useSearch } from 'wouter'
 import { facts } from '../api/facts'
 import { useAct } from '../api/query'
 import { forgetView, keepView, useViews } from '../api/views'
+import { confirmAction } from './confirm'
 import { Dialog } from './dialog'
 
 // Views keeps what the page shows by a name, and leads to what was kept.
@@ -14,7 +15,11 @@ export function Views() {
   const [name, setName] = useState('')
   const address = here + (search && '?' + search)
   const keep = useAct(async () => (await keepView({ name: name.trim(), address }), show(false), setName('')), () => `Kept as ${name.trim()}.`)
-  const forget = useAct(forgetView)
+  const forget = (name: string) => confirmAction({
+    action: 'Delete saved filter',
+    effect: `"${name}" is removed from all your devices.`,
+    run: () => forgetView(name),
+  })
   if (!facts.own) return null
   return (
     <>
@@ -26,7 +31,7 @@ export function Views() {
               {views.map((v) => (
                 <li key={v.name}>
                   <Link className="grow cut link" href={v.address} aria-current={v.address === address ? 'page' : undefined} onClick={() => show(false)}>{v.name}</Link>
-                  <button className="faint" aria-label={`Forget ${v.name}`} onClick={() => forget.mutate(v.name)}>×</button>
+                  <button className="faint" aria-label={`Forget ${v.name}`} onClick={() => forget(v.name)}>×</button>
                 </li>
               ))}
             </ul>

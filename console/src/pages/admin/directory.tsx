@@ -4,6 +4,7 @@ import { ask } from '../../api/ask'
 import { can } from '../../api/facts'
 import { useAct, useAsk } from '../../api/query'
 import { capital } from '../../api/words'
+import { confirmAction } from '../../parts/confirm'
 import { Dialog } from '../../parts/dialog'
 import type { Kind } from './kinds'
 
@@ -68,12 +69,16 @@ function Members({ kind, id, of }: { kind: Kind; id: string; of: NonNullable<Kin
   const path = { [kind.id]: id }
   const found = useAsk(of.search as 'searchUsersForGroup', { path: path as never, body: { page: { limit: 500 } } }, { afresh: true }).data as unknown as { items: Row[] } | undefined
   const add = useAct(async () => (await call(of.add, { path: { ...path, [of.id]: name.trim() } }), setName('')))
-  const remove = useAct((member: string) => call(of.remove, { path: { ...path, [of.id]: member } }))
+  const remove = (member: string) => confirmAction({
+    action: `Remove ${member} from ${id}`,
+    effect: 'Access that depends on this membership ends immediately.',
+    run: () => call(of.remove, { path: { ...path, [of.id]: member } }),
+  })
   return (
     <div>
       <h3>{of.name}</h3>
       <ul>
-        {found?.items.map((m) => <li key={m[of.id]} className="between"><span className="grow cut">{m.name || m[of.id]}</span>{can(of.remove) && <button className="faint" aria-label={`Remove ${m[of.id]}`} onClick={() => remove.mutate(m[of.id]!)}>×</button>}</li>)}
+        {found?.items.map((m) => <li key={m[of.id]} className="between"><span className="grow cut">{m.name || m[of.id]}</span>{can(of.remove) && <button className="faint" aria-label={`Remove ${m[of.id]}`} onClick={() => remove(m[of.id]!)}>×</button>}</li>)}
         {found && !found.items.length && <li className="faint">None</li>}
       </ul>
       {can(of.add) && <form className="between" onSubmit={(e) => (e.preventDefault(), add.mutate())}>

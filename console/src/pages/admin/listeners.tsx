@@ -3,6 +3,7 @@ import { type Schemas, ask } from '../../api/ask'
 import { can } from '../../api/facts'
 import { useAct, useAsk } from '../../api/query'
 import { word } from '../../api/words'
+import { confirmAction } from '../../parts/confirm'
 import { Dialog } from '../../parts/dialog'
 import { Box } from '../../parts/instances'
 
@@ -27,7 +28,12 @@ const draftOf = (l: Listener): Draft => ({ id: l.id, type: l.type ?? '', eventTy
 export function Listeners() {
   const found = useAsk('searchGlobalTaskListeners', { body: { sort: [{ field: 'priority', order: 'DESC' }], page: { limit: 1000 } } }).data
   const [edited, edit] = useState<Draft>()
-  const remove = useAct((id: string) => ask('deleteGlobalTaskListener', { path: { id } }), (id) => `${id} is deleted.`)
+  const remove = (id: string) => confirmAction({
+    action: `Delete listener ${id}`,
+    effect: 'User tasks no longer create jobs for this listener.',
+    run: () => ask('deleteGlobalTaskListener', { path: { id } }),
+    success: `${id} is deleted.`,
+  })
   return (
     <section className="directory" aria-label="Task listeners">
       <div className="between title"><h1>Task listeners</h1><span className="grow" />{can('createGlobalTaskListener') && <button className="btn main" onClick={() => edit(fresh)}>Add a listener</button>}</div>
@@ -39,7 +45,7 @@ export function Listeners() {
               {found?.items.map((l) => (
                 <tr key={l.id}>
                   <td className="cut"><b>{l.id}</b></td><td className="mono cut">{l.type}</td><td className="cut">{l.eventTypes.map((e) => word(e)).join(', ')}</td><td>{l.afterNonGlobal ? 'after' : 'before'} those of the model</td><td className="num">{l.priority}</td>
-                  <td className="num">{l.source === 'API' ? can('updateGlobalTaskListener', 'deleteGlobalTaskListener') && <><button className="btn small" onClick={() => edit(draftOf(l))}>Change</button> <button className="btn small danger" onClick={() => remove.mutate(l.id)}>Delete</button></> : <span className="faint">from the settings</span>}</td>
+                  <td className="num">{l.source === 'API' ? can('updateGlobalTaskListener', 'deleteGlobalTaskListener') && <><button className="btn small" onClick={() => edit(draftOf(l))}>Change</button> <button className="btn small danger" onClick={() => remove(l.id)}>Delete</button></> : <span className="faint">from the settings</span>}</td>
                 </tr>
               ))}
             </tbody>

@@ -1,16 +1,24 @@
 import { useState } from 'react'
 import { ask } from '../../api/ask'
 import { can } from '../../api/facts'
+import { parseJson } from '../../api/json'
 import { useAct, useAsk } from '../../api/query'
+import { confirmAction } from '../../parts/confirm'
 import { Dialog } from '../../parts/dialog'
 
 // ClusterVariables are values that every expression can read.
 export function ClusterVariables() {
-  const found = useAsk('searchClusterVariables', { body: { page: { limit: 1000 } } }).data
+  const query = { truncateValues: 'false' } // the editor saves these values
+  const found = useAsk('searchClusterVariables', { query, body: { page: { limit: 1000 } } }).data
   const [edited, edit] = useState<{ name: string; value: string; made: boolean }>()
-  const remove = useAct((name: string) => ask('deleteGlobalClusterVariable', { path: { name } }), (name) => `${name} is deleted.`)
+  const remove = (name: string) => confirmAction({
+    action: `Delete variable ${name}`,
+    effect: 'Expressions can no longer read it. This cannot be undone.',
+    run: () => ask('deleteGlobalClusterVariable', { path: { name } }),
+    success: `${name} is deleted.`,
+  })
   const save = useAct(async () => {
-    const value = JSON.parse(edited!.value) as never
+    const value = parseJson(edited!.value) as never
     if (edited!.made) await ask('updateGlobalClusterVariable', { path: { name: edited!.name }, body: { value } })
     else await ask('createGlobalClusterVariable', { body: { name: edited!.name, value } })
     edit(undefined)
@@ -26,7 +34,7 @@ export function ClusterVariables() {
               {found?.items.map((v) => (
                 <tr key={`${v.scope} ${v.tenantId} ${v.name}`}>
                   <td className="cut"><b>{v.name}</b></td><td className="mono cut">{v.value}</td><td>{v.scope === 'GLOBAL' ? 'everybody' : v.tenantId}</td>
-                  <td className="num">{v.scope === 'GLOBAL' && can('updateGlobalClusterVariable', 'deleteGlobalClusterVariable') && <><button className="btn small" onClick={() => edit({ name: v.name, value: v.value, made: true })}>Change</button> <button className="btn small danger" onClick={() => remove.mutate(v.name)}>Delete</button></>}</td>
+                  <td className="num">{v.scope === 'GLOBAL' && can('updateGlobalClusterVariable', 'deleteGlobalClusterVariable') && <><button className="btn small" onClick={() => edit({ name: v.name, value: v.value, made: true })}>Change</button> <button className="btn small danger" onClick={() => remove(v.name)}>Delete</button></>}</td>
                 </tr>
               ))}
             </tbody>

@@ -5,6 +5,7 @@ import { type Schemas, ask } from '../../api/ask'
 import { can } from '../../api/facts'
 import { missing, useAct, useAsk } from '../../api/query'
 import { at, clock, count, exact, plural, took, word } from '../../api/words'
+import { confirmAction } from '../../parts/confirm'
 import { useNow } from '../../parts/now'
 import { Rows } from '../../parts/rows'
 import { Score, Strip } from '../../parts/score'
@@ -19,7 +20,12 @@ export default function One({ params }: { params: { key: string } }) {
   const { data: batch, error } = useAsk('getBatchOperation', { path }, { afresh: true })
   const pause = useAct(() => ask('suspendBatchOperation', { path }))
   const resume = useAct(() => ask('resumeBatchOperation', { path }))
-  const stop = useAct(() => ask('cancelBatchOperation', { path }), 'It stops here. What was done stays.')
+  const stop = () => confirmAction({
+    action: 'Cancel batch operation',
+    effect: 'The remaining items are not processed, and the operation cannot be resumed.',
+    run: () => ask('cancelBatchOperation', { path }),
+    success: 'The batch operation is canceled. Completed items are not undone.',
+  })
   const pace = usePace(batch)
   if (missing(error, batch)) return <><main className="failed"><h1>This batch is not here.</h1><p>{error.message}</p></main><Score><Strip /></Score></>
   if (!batch) return <><main /><Score><Strip /></Score></>
@@ -31,7 +37,7 @@ export default function One({ params }: { params: { key: string } }) {
           <div className="grow"><p className="quiet"><Link href="/batches">Batches</Link> / <span className="mono">{params.key}</span></p><h1>{titleOf(batch)}</h1></div>
           {under(batch) && can('suspendBatchOperation') && <button className="btn" onClick={() => pause.mutate()}>Pause</button>}
           {batch.state === 'SUSPENDED' && can('resumeBatchOperation') && <button className="btn main" onClick={() => resume.mutate()}>Go on</button>}
-          {(under(batch) || batch.state === 'SUSPENDED') && can('cancelBatchOperation') && <button className="btn danger" onClick={() => stop.mutate()}>Stop here</button>}
+          {(under(batch) || batch.state === 'SUSPENDED') && can('cancelBatchOperation') && <button className="btn danger" onClick={stop}>Stop here</button>}
         </div>
         <div className="between far">
           {total || under(batch) ? (
@@ -92,12 +98,18 @@ function Items({ batch }: { batch: Batch }) {
   const [kind, choose] = useState<keyof typeof shown>(batch.operationsFailedCount ? 'Failed' : 'All')
   const counts = { Failed: batch.operationsFailedCount, Done: batch.operationsCompletedCount, All: batch.operationsTotalCount }
   const filter = { batchOperationKey: batch.batchOperationKey, ...(shown[kind] && { state: shown[kind] }) } as Schemas['BatchOperationItemFilter']
-  const found = useAsk('searchBatchOperationItems', { body: { filter, page: { limit: 1000 } } }).data
-  const keys = found?.items.map((i) => i.processInstanceKey) ?? []
+  const body = { filter, page: { limit: 1000 } }
+  const found = useAsk('searchBatchOperationItems', { body }, { afresh: true }).data
+  const keys = [...new Set(found?.items.map((i) => i.processInstanceKey))]
   const instances = useAsk('searchProcessInstances', { body: { filter: { processInstanceKey: { $in: keys } }, page: { limit: 1000 } } }, { when: keys.length > 0 }).data?.items
   const names = new Map(instances?.map((i) => [i.processInstanceKey, i.businessId]))
   const operation = again[batch.batchOperationType as keyof typeof again]
-  const retry = useAct(() => ask(operation, { body: { filter: { processInstanceKey: { $in: keys } } } as never }), `Trying ${plural(keys.length, 'instance')} again.`)
+  const retry = () => confirmAction({
+    action: `Retry ${plural(keys.length, 'instance')}`,
+    effect: `This starts a new batch operation "${titleOf(batch)}" for the listed instances.`,
+    run: () => ask(operation, { body: { filter: { processInstanceKey: { $in: keys } } } as never }),
+    success: `Retrying ${plural(keys.length, 'instance')}.`,
+  })
   const tone = (i: Item) => (i.state === 'FAILED' ? 'hurt' : i.state === 'ACTIVE' ? 'run' : 'done')
   return (
     <div className="sheet list items">
@@ -106,7 +118,7 @@ function Items({ batch }: { batch: Batch }) {
           {(Object.keys(shown) as (keyof typeof shown)[]).map((k) => <button key={k} aria-pressed={k === kind} onClick={() => choose(k)}>{k} {count(counts[k])}</button>)}
         </div>
         <span className="grow" />
-        {kind === 'Failed' && keys.length > 0 && operation && can(operation) && <button className="btn" disabled={retry.isPending} onClick={() => retry.mutate()}>Try {keys.length === 1 ? 'it' : `the ${count(keys.length)}`} again</button>}
+        {kind === 'Failed' && keys.length > 0 && operation && can(operation) && <button className="btn" onClick={retry}>Try {keys.length === 1 ? 'it' : `the ${count(keys.length)}`} again</button>}
       </div>
       {found && !found.items.length ? <p className="quiet none">None.</p> : (
         <Rows

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { ask } from '../../api/ask'
 import { useLogic } from '../../api/decisions'
+import { parseVariables } from '../../api/json'
 import { useAsk } from '../../api/query'
 import { can } from '../../api/facts'
 import { forTenant, ofTenant, several } from '../../api/tenant'
@@ -70,7 +71,7 @@ function Try({ definition, tenant, id, logic }: { definition: string; tenant: st
   const evaluate = async () => {
     const nothing = { values: [], matched: [], output: '' }
     try {
-      const answer = await ask('evaluateDecision', { body: { decisionDefinitionKey: definition, variables: JSON.parse(text || '{}'), ...forTenant(tenant) } as never })
+      const answer = await ask('evaluateDecision', { body: { decisionDefinitionKey: definition, variables: parseVariables(text), ...forTenant(tenant) } as never })
       const own = answer.evaluatedDecisions.find((d) => d.decisionDefinitionId === id)
       setTried({
         values: logic.inputs.map((_, i) => own?.evaluatedInputs[i]?.inputValue),

@@ -3,9 +3,8 @@ import { Link, useLocation } from 'wouter'
 import { type AnswerOf, ask } from '../../api/ask'
 import { inInstance } from '../../api/decisions'
 import { can } from '../../api/facts'
-import { useAct } from '../../api/query'
 import { at, count, exact, plural } from '../../api/words'
-import { Question } from '../../parts/bulk'
+import { confirmAction } from '../../parts/confirm'
 import { Box } from '../../parts/instances'
 import { Rows } from '../../parts/rows'
 
@@ -13,14 +12,16 @@ import { Rows } from '../../parts/rows'
 export function Made({ found }: { found?: AnswerOf<'searchDecisionInstances'> }) {
   const [, go] = useLocation()
   const [chosen, setChosen] = useState<string[]>([])
-  const [asked, putAsked] = useState(false)
   const items = found?.items ?? []
   const keys = items.map((d) => d.decisionEvaluationInstanceKey).filter((k) => chosen.includes(k)) // others may have deleted some
   const many = plural(keys.length, 'decision')
-  const remove = useAct(
-    () => ask('deleteDecisionInstancesBatchOperation', { body: { filter: { decisionEvaluationInstanceKey: { $in: keys } } } }),
-    () => (putAsked(false), setChosen([]), `Deleting ${many}.`),
-  )
+  const filter = { decisionEvaluationInstanceKey: { $in: keys } }
+  const remove = () => confirmAction({
+    action: `Delete ${many}`,
+    effect: 'The selected decision instances are removed from the history. This cannot be undone.',
+    run: () => (setChosen([]), ask('deleteDecisionInstancesBatchOperation', { body: { filter } })),
+    success: `Deleting ${many}.`,
+  })
   const all = items.length > 0 && keys.length === items.length
   const choosing = can('deleteDecisionInstancesBatchOperation')
   const toggle = (key: string) => setChosen(keys.includes(key) ? keys.filter((k) => k !== key) : [...keys, key])
@@ -28,7 +29,7 @@ export function Made({ found }: { found?: AnswerOf<'searchDecisionInstances'> })
     <>
       <div className="between made">
         <h2 className="grow">What it decided {!!found?.page.totalItems && <span className="faint">{count(found.page.totalItems)}{found.page.hasMoreTotalItems && '+'}</span>}</h2>
-        {keys.length > 0 && <><span>{count(keys.length)} chosen</span><button className="btn small danger" onClick={() => putAsked(true)}>Delete</button></>}
+        {keys.length > 0 && <><span>{count(keys.length)} chosen</span><button className="btn small danger" onClick={remove}>Delete</button></>}
       </div>
       {found && !items.length ? (
         <p className="quiet">It was not asked yet.</p>
@@ -47,11 +48,6 @@ export function Made({ found }: { found?: AnswerOf<'searchDecisionInstances'> })
             </tr>
           )}
         />
-      )}
-      {asked && (
-        <Question title={`Delete ${many}?`} yes={`Delete ${many}`} one={keys.length === 1} busy={remove.isPending} onYes={() => remove.mutate()} onClose={() => putAsked(false)}>
-          {keys.length === 1 ? 'It disappears' : 'They disappear'} from the history. Nobody can bring that back.
-        </Question>
       )}
     </>
   )

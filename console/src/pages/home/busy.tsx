@@ -3,13 +3,14 @@ import { Link } from 'wouter'
 import { can } from '../../api/facts'
 import { through, titleOf } from '../../api/batches'
 import { type IdleJobs, useIdleJobs } from '../../api/idle'
-import { type Incident, canRetry, retryAll } from '../../api/incidents'
-import { useAct, useAsk } from '../../api/query'
+import type { Incident } from '../../api/incidents'
+import { useAsk } from '../../api/query'
 import { useRunning } from '../../api/running'
 import { at, clock, count, due, exact, inWords, plural, reason, roughly } from '../../api/words'
 import { isPlaying, stop } from '../../example/play'
 import { bring } from '../../parts/deploy'
 import { useKeys } from '../../parts/keys'
+import { canRetryAll, confirmRetryAll } from '../../parts/retry'
 import { Score, Strip, Unfold } from '../../parts/score'
 import { Start } from '../../parts/start'
 import { State } from '../../parts/state'
@@ -92,7 +93,6 @@ function Lately() {
 function Trouble({ message, instances, first: main }: { message: string; instances: number; first: boolean }) {
   const filter = { state: 'ACTIVE', errorMessage: message } as const
   const { data } = useAsk('searchIncidents', { body: { filter, sort: [{ field: 'creationTime', order: 'ASC' }], page: { limit: 1 } } })
-  const again = useAct(() => retryAll(filter), `Trying ${plural(instances, 'instance')} again.`)
   const first: Incident | undefined = data?.items[0]
   const names = useNames(first?.processDefinitionKey, first?.elementId)
   if (!first) return <li className="soon" />
@@ -108,8 +108,10 @@ function Trouble({ message, instances, first: main }: { message: string; instanc
       <span className="since" title={exact(first.creationTime)}>since {sinceText(first.creationTime)}</span>
       <b className="count">{count(instances)}</b>
       <span className="acts">
-        {isJob && instances > 1 && canRetry() ? (
-          <button className={main ? 'btn main' : 'btn'} disabled={again.isPending} onClick={() => again.mutate()}>{again.isPending ? 'Trying' : `Retry all ${count(instances)}`}</button>
+        {isJob && instances > 1 && canRetryAll() ? (
+          <button className={main ? 'btn main' : 'btn'} onClick={() => confirmRetryAll({ errorMessage: message })}>
+            Retry all {count(instances)}
+          </button>
         ) : instances > 1 ? (
           <Link className="btn" href={`/incidents?reason=${encodeURIComponent(message)}`}>Show instances</Link>
         ) : (

@@ -1,8 +1,9 @@
 import { useLocation, useSearch } from 'wouter'
-import { type Incident, canRetry, retryAll } from '../../api/incidents'
-import { useAct, useAsk } from '../../api/query'
-import { at, count, exact, plural, reason, roughly } from '../../api/words'
+import type { Incident } from '../../api/incidents'
+import { useAsk } from '../../api/query'
+import { at, count, exact, reason, roughly } from '../../api/words'
 import { useNow } from '../../parts/now'
+import { canRetryAll, confirmRetryAll } from '../../parts/retry'
 import { Rows } from '../../parts/rows'
 import { Score, Strip } from '../../parts/score'
 import './incidents.css'
@@ -16,7 +17,6 @@ export default function Incidents() {
   const filter = { state: 'ACTIVE', errorMessage: chosen } as const
   const found = useAsk('searchIncidents', { body: { filter, sort: [{ field: 'creationTime', order: 'DESC' }], page: { limit: 1000 } } }).data
   const names = useNames(found?.items ?? [])
-  const again = useAct(() => retryAll(filter), `Trying ${plural(found?.page.totalItems ?? 0, 'instance')} again.`)
   const choose = (message?: string) => go(here + (message === undefined || message === chosen ? '' : `?reason=${encodeURIComponent(message)}`), { replace: true })
   return (
     <>
@@ -24,9 +24,10 @@ export default function Incidents() {
         <div className="between title">
           <h1>Incidents</h1>
           <span className="grow" />
-          {!!found?.page.totalItems && canRetry() && (
-            <button className="btn main" disabled={again.isPending} onClick={() => again.mutate()}>
-              {again.isPending ? 'Trying' : `Retry ${chosen === undefined ? 'all' : 'these'} ${count(found.page.totalItems)}${found.page.hasMoreTotalItems ? '+' : ''}`}
+          {!!found?.page.totalItems && canRetryAll() && (
+            <button className="btn main" onClick={() => confirmRetryAll({ errorMessage: chosen })}>
+              Retry {chosen === undefined ? 'all' : 'these'} {count(found.page.totalItems)}
+              {found.page.hasMoreTotalItems && '+'}
             </button>
           )}
         </div>

@@ -1,10 +1,10 @@
-import { ask } from '../../api/ask'
 import { can } from '../../api/facts'
-import { type Incident, canRetry, retry, retryAll } from '../../api/incidents'
+import { type Incident, canRetry, retry } from '../../api/incidents'
 import type { Model } from '../../api/model'
 import { useAct, useAsk } from '../../api/query'
 import { at, capital, clock, exact, inWords, plural, reason } from '../../api/words'
-import { instruction } from './modify'
+import { canRetryAll, confirmRetryAll } from '../../parts/retry'
+import type { Change } from './modify'
 
 interface IncidentCardProps {
   incident: Incident
@@ -12,12 +12,14 @@ interface IncidentCardProps {
   noun: string
   model?: Model
   name: (element: string) => string
+  onPlan: (change: Change) => void
 }
 
 // IncidentCard says what stopped an instance, who else stopped there, and what can be done about it.
-export function IncidentCard({ incident, others, noun, model, name }: IncidentCardProps) {
+export function IncidentCard({ incident, others, noun, model, name, onPlan }: IncidentCardProps) {
   const { title, details } = reason(incident.errorType, incident.errorMessage)
-  const alike = { elementId: incident.elementId, processDefinitionId: incident.processDefinitionId, errorMessage: incident.errorMessage }
+  const { elementId, processDefinitionId, errorMessage, tenantId } = incident
+  const alike = { elementId, processDefinitionId, errorMessage, tenantId }
   const same = useAsk('searchIncidents', { body: { filter: { ...alike, state: 'ACTIVE' }, page: { limit: 1 } } }).data?.page.totalItems ?? 1
   const through = useAsk('searchElementInstances', {
     body: {
@@ -26,12 +28,8 @@ export function IncidentCard({ incident, others, noun, model, name }: IncidentCa
     },
   }).data?.items[0]
   const again = useAct(() => retry(incident), 'Trying again.')
-  const all = useAct(() => retryAll(alike), `Trying ${plural(same, noun)} again.`)
+  const retryAll = () => confirmRetryAll({ ...alike, hasElementInstanceIncident: true }, noun)
   const next = model?.flows.filter((f) => f.from === incident.elementId)
-  const skip = useAct(
-    () => ask('modifyProcessInstance', { path: { processInstanceKey: incident.processInstanceKey }, body: instruction([{ from: incident.elementId, to: next![0].to }], {}) }),
-    () => `${name(incident.elementId)} was skipped.`,
-  )
   const isJob = incident.errorType.endsWith('NO_RETRIES')
   return (
     <section className="sheet why" aria-label="Incident">
@@ -45,8 +43,10 @@ export function IncidentCard({ incident, others, noun, model, name }: IncidentCa
       </p>
       <div className="out">
         {canRetry() && <button className="btn main" disabled={again.isPending} onClick={() => again.mutate()}>Try again</button>}
-        {next?.length === 1 && can('modifyProcessInstance') && <button className="btn" disabled={skip.isPending} onClick={() => skip.mutate()}>Skip this step</button>}
-        {same > 1 && canRetry() && <button className="btn" disabled={all.isPending} onClick={() => all.mutate()}>Retry all {same}</button>}
+        {next?.length === 1 && can('modifyProcessInstance') && (
+          <button className="btn" onClick={() => onPlan({ from: elementId, to: next[0].to })}>Skip this step</button>
+        )}
+        {same > 1 && canRetryAll() && <button className="btn" onClick={retryAll}>Retry all {same}</button>}
       </div>
     </section>
   )

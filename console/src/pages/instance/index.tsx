@@ -76,7 +76,9 @@ export default function InstancePage({ params }: { params: { key: string } }) {
             </p>
             <h1><span className="cut">{capital(noun)} {instance.businessId || key}</span><Life state={instance.state} stopped={open[0]?.creationTime} life={life} now={now} /></h1>
           </div>
-          {instance.state === 'ACTIVE' && can('modifyProcessInstance') && !plan.on && <button className="btn" onClick={plan.begin}>Modify</button>}
+          {instance.state === 'ACTIVE' && can('modifyProcessInstance') && !plan.on && (
+            <button className="btn" onClick={() => plan.begin()}>Modify</button>
+          )}
           {instance.state === 'ACTIVE' && others.length > 0 && can('migrateProcessInstance') && <button className="btn" onClick={() => setMigrating(true)}>Change version</button>}
           {instance.state !== 'ACTIVE' && can('deleteProcessInstance') && <button className="btn danger" onClick={() => setDeleting(true)}>Delete</button>}
           {instance.state === 'ACTIVE' && can('cancelProcessInstance') && <button className="btn danger" onClick={() => setCancelling(true)}>Cancel</button>}
@@ -87,7 +89,12 @@ export default function InstancePage({ params }: { params: { key: string } }) {
         </div>
         <div className="side">
           {plan.on && <Plan plan={plan} instance={key} noun={noun} model={model} />}
-          {!plan.on && open.length > 0 && <IncidentCard key={open[0].incidentKey} incident={open.find((i) => i.elementId === at) ?? open[0]} others={open.length - 1} noun={noun} model={model} name={(id) => title(model, id)} />}
+          {!plan.on && open.length > 0 && (
+            <IncidentCard
+              key={open[0].incidentKey} incident={open.find((i) => i.elementId === at) ?? open[0]}
+              others={open.length - 1} noun={noun} model={model} name={(id) => title(model, id)} onPlan={plan.begin}
+            />
+          )}
           <Details instance={instance} at={at} step={steps?.filter((s) => s.elementId === at).at(-1)} steps={steps ?? []} model={model} name={(id) => title(model, id)} onLeave={() => choose()} />
         </div>
       </main>

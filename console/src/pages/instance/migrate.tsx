@@ -28,7 +28,7 @@ export function Migrate({ process, definition, instance, some, model, noun, acti
   const standing = standingAt(useStatistics(some ? [definition] : [], rest))
   const active = known ?? [...standing.keys()]
   const many = some && some.count > 1
-  const what = some ? plural(some.count, noun) : `this ${noun}`
+  const what = some ? some.label : `this ${noun}`
   const others = useOthers(process, definition)
   const [chosen, choose] = useState('')
   const to = chosen || others[0]?.processDefinitionKey

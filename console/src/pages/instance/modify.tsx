@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { type Schemas, ask } from '../../api/ask'
+import { parseVariables } from '../../api/json'
 import { type Model, title } from '../../api/model'
 import { useAct } from '../../api/query'
 import type { Step } from '../../api/story'
@@ -30,7 +31,9 @@ export function usePlan(model: Model | undefined, steps: Step[]) {
   }
   return {
     on: !!changes, changes: changes ?? [], held, click,
-    begin: () => setChanges([]),
+    begin: (...initial: Change[]) => setChanges(initial),
+    countActive: (id?: string) =>
+      steps.filter((s) => s.elementId === id && !s.endDate && s.type !== 'MULTI_INSTANCE_BODY').length,
     end: () => (setChanges(undefined), hold(undefined)),
     cancel: () => (setChanges([...(changes ?? []), { from: held }]), hold(undefined)),
     undo: (i: number) => setChanges(changes?.filter((_, n) => n !== i)),
@@ -38,7 +41,7 @@ export function usePlan(model: Model | undefined, steps: Step[]) {
   }
 }
 
-export function instruction(changes: Change[], variables: Record<string, unknown>): Schemas['ProcessInstanceModificationInstruction'] {
+function instruction(changes: Change[], variables: Record<string, unknown>): Schemas['ProcessInstanceModificationInstruction'] {
   const given = Object.keys(variables).length ? { variableInstructions: [{ variables }] } : {}
   return {
     moveInstructions: changes.filter((c) => c.from && c.to).map((c) => ({ sourceElementInstruction: { sourceType: 'byId', sourceElementId: c.from! }, targetElementId: c.to!, ancestorScopeInstruction: { ancestorScopeType: 'inferred' }, ...given })),
@@ -58,7 +61,8 @@ interface PlanProps {
 export function Plan({ plan, instance, noun, model }: PlanProps) {
   const [text, setText] = useState('{}')
   const apply = useAct(async () => {
-    await ask('modifyProcessInstance', { path: { processInstanceKey: instance }, body: instruction(plan.changes, JSON.parse(text || '{}')) })
+    const body = instruction(plan.changes, parseVariables(text))
+    await ask('modifyProcessInstance', { path: { processInstanceKey: instance }, body })
     plan.end()
   }, () => `The ${noun} goes on as you said.`)
   const name = (id: string) => <b>{title(model, id)}</b>
@@ -73,6 +77,12 @@ export function Plan({ plan, instance, noun, model }: PlanProps) {
           </li>
         ))}
       </ol>
+      {plan.changes.filter((c) => plan.countActive(c.from) > 1).map((c) => (
+        <p key={c.from} className="hurt">
+          All {plan.countActive(c.from)} active instances of {name(c.from!)} will be terminated, including any
+          without an incident.
+        </p>
+      ))}
       <p className="quiet">
         {plan.held ? <>Click where it goes on from {name(plan.held)}, or <button className="link" onClick={plan.cancel}>cancel it there</button>.</> : 'Click a step where it stands to move it, or any other to begin there.'}
       </p>

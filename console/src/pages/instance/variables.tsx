@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { ask } from '../../api/ask'
 import { can } from '../../api/facts'
 import type { Instance } from '../../api/instances'
+import { parseJson, toJson } from '../../api/json'
 import { useAct, useAsk } from '../../api/query'
 import type { Step } from '../../api/story'
 import { count } from '../../api/words'
@@ -17,16 +18,15 @@ interface VariablesProps {
 
 interface Edited {
   name: string
-  value?: string // undefined: a new one
   scope: string
-  key?: string
+  variable?: string // its key
 }
 
 // brief writes a value in a row: lists as their number, the rest as it is.
 function brief(value: string): string {
   if (value.startsWith('[')) {
     try {
-      const list = JSON.parse(value) as unknown[]
+      const list = parseJson(value) as unknown[]
       if (list.length > 2 || value.length > 60) return `[ ${list.length} items ]`
     } catch {
       // cut off by the server
@@ -59,7 +59,7 @@ export function Variables({ instance, step, name, adding, onAdded }: VariablesPr
         {items.map((v) => (
           <div key={v.variableKey}>
             <dt className="cut" title={v.name}>{v.name}</dt>
-            <dd className="mono cut"><button className="cut" onClick={() => setEdited({ name: v.name, value: v.value, scope: v.scopeKey, key: v.variableKey })}>{brief(v.value)}</button></dd>
+            <dd className="mono cut"><button className="cut" onClick={() => setEdited({ name: v.name, scope: v.scopeKey, variable: v.variableKey })}>{brief(v.value)}</button></dd>
             <dd><small>{!step && where(v.scopeKey)}</small></dd>
           </div>
         ))}
@@ -71,12 +71,16 @@ export function Variables({ instance, step, name, adding, onAdded }: VariablesPr
   )
 }
 
-function Editor({ name, value, scope, key: variable, readOnly, onClose }: Edited & { readOnly: boolean; onClose: () => void }) {
-  const whole = useAsk('getVariable', { path: { variableKey: variable ?? '' } }, { when: !!variable, afresh: true }).data?.value ?? value
+function Editor({ name, scope, variable, readOnly, onClose }: Edited & { readOnly: boolean; onClose: () => void }) {
+  // Search results may be truncated, so only the complete value can be edited.
+  const path = { variableKey: variable ?? '' }
+  const { data, error } = useAsk('getVariable', { path }, { when: !!variable, afresh: true })
+  const isLoading = !!variable && !data
+  const whole = data?.value
   const [called, setCalled] = useState(name)
   const [text, setText] = useState<string>()
   const [wrong, setWrong] = useState('')
-  const shown = text ?? pretty(whole ?? '""')
+  const shown = text ?? (isLoading ? '' : pretty(whole ?? '""'))
   const save = useAct(
     async (json: unknown) => {
       await ask('createElementInstanceVariables', { path: { elementInstanceKey: scope }, body: { variables: { [called]: json }, local: true } })
@@ -86,7 +90,7 @@ function Editor({ name, value, scope, key: variable, readOnly, onClose }: Edited
   )
   const submit = () => {
     try {
-      save.mutate(JSON.parse(shown))
+      save.mutate(parseJson(shown))
     } catch (failure) {
       setWrong(`This is no JSON: ${(failure as Error).message}. A text stands in quotes.`)
     }
@@ -97,8 +101,12 @@ function Editor({ name, value, scope, key: variable, readOnly, onClose }: Edited
         {!name && <label className="field"><span>Name</span><input className="input" required autoFocus value={called} onInput={(e) => setCalled(e.currentTarget.value)} /></label>}
         <label className="field">
           <span>Value, as JSON</span>
-          <textarea className="input mono" rows={12} spellCheck={false} readOnly={readOnly} value={shown} onInput={(e) => setText(e.currentTarget.value)} />
+          <textarea
+            className="input mono" rows={12} spellCheck={false} readOnly={readOnly || isLoading}
+            value={shown} onInput={(e) => setText(e.currentTarget.value)}
+          />
         </label>
+        {error && <pre className="refused">{error.message}</pre>}
         {wrong && <pre className="refused">{wrong}</pre>}
         <div className="foot">
           {!readOnly && <button className="btn main" type="submit" disabled={save.isPending}>Save</button>}
@@ -111,7 +119,7 @@ function Editor({ name, value, scope, key: variable, readOnly, onClose }: Edited
 
 function pretty(value: string): string {
   try {
-    return JSON.stringify(JSON.parse(value), null, 2)
+    return toJson(parseJson(value), 2)
   } catch {
     return value
   }

@@ -1,9 +1,11 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { Link, useLocation, useSearch } from 'wouter'
 import { can, facts } from '../../api/facts'
+import { toJson } from '../../api/json'
 import { parseModel } from '../../api/model'
 import { useAsk } from '../../api/query'
 import { check } from '../../api/stage'
+import { confirmAction } from '../../parts/confirm'
 import { Deploy } from '../../parts/deploy'
 import { fit } from '../../parts/diagram'
 import { Expression } from '../../parts/expression'
@@ -81,6 +83,8 @@ export default function EditModel({ params }: { params: { id: string } }) {
     link.click()
     URL.revokeObjectURL(link.href)
   }
+  const confirmDiscard = () =>
+    confirmAction({ action: 'Discard draft', effect: 'Changes that are not deployed will be lost.', run: forget })
   const forget = () => {
     keeper.current?.end()
     localStorage.removeItem(own)
@@ -95,7 +99,7 @@ export default function EditModel({ params }: { params: { id: string } }) {
             <p className="cut quiet"><Link href="/models">Models</Link> / {deployed?.resourceName ?? 'new'}{deployed && `, ${draft ? 'changed since' : ''} version ${deployed.version}`}</p>
             <h1 className="cut">{model?.title || id}{draft && ', draft'}</h1>
           </div>
-          {draft && <button className="btn plain" onClick={forget}>Discard</button>}
+          {draft && <button className="btn plain" onClick={confirmDiscard}>Discard</button>}
           {can('evaluateExpression') && <button className="btn" onClick={() => setTrying(true)}>Try an expression</button>}
           <button className="btn" onClick={save} disabled={!ready}>Save file</button>
           {facts.rehearsals && !playing && <button className="btn" disabled={!!problems || !ready} onClick={async () => (await written(), play(true))}>Rehearse</button>}
@@ -115,7 +119,7 @@ export default function EditModel({ params }: { params: { id: string } }) {
 }
 
 function useMarks(editor: Editor | undefined, marks: Record<string, string>, drawing: string) {
-  const text = JSON.stringify(marks)
+  const text = toJson(marks)
   useEffect(() => {
     if (!editor) return
     const canvas = editor.get('canvas') as never as { addMarker(id: string, mark: string): void; removeMarker(id: string, mark: string): void }

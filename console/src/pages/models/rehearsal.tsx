@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Schemas } from '../../api/ask'
 import { ask } from '../../api/ask'
+import { parseVariables, toJson } from '../../api/json'
 import type { Model } from '../../api/model'
 import { deploy } from '../../api/models'
 import { Stage } from '../../api/stage'
@@ -68,7 +69,7 @@ export function Rehearsal({ file, model, onMarks, onClose }: RehearsalProps) {
     setBusy(false)
   }
   const start = () => act(async () => {
-    const values = JSON.parse(variables || '{}')
+    const values = parseVariables(variables)
     stage.current?.close()
     const s = (stage.current = await Stage.open())
     await s.move((begun.current = Date.now()))
@@ -144,7 +145,7 @@ function Player({ scene, element, stage, act, busy, answered, onAnswer }: Player
     return <span className="player cut" title={answered}>{answered && <>you, with <span className="mono">{answered}</span></>}</span>
   }
   const play = () => act(async () => {
-    const variables = JSON.parse(answer || '{}')
+    const variables = parseVariables(answer)
     if (job) {
       await stage.ask('activateJobs', { body: { type: job.type, timeout: 600_000, maxJobsToActivate: 100, requestTimeout: -1 } })
       await stage.ask('completeJob', { path: { jobKey: job.jobKey }, body: { variables } })
@@ -162,7 +163,7 @@ function Player({ scene, element, stage, act, busy, answered, onAnswer }: Player
 
 // company fetches what a draft refers to: the processes it calls, and an empty form for each that it names.
 async function company(model: Model): Promise<File[]> {
-  const files = model.forms.map((id) => new File([JSON.stringify({ id, type: 'default', schemaVersion: 18, components: [] })], `${id}.form`))
+  const files = model.forms.map((id) => new File([toJson({ id, type: 'default', schemaVersion: 18, components: [] })], `${id}.form`))
   for (const id of new Set(Object.values(model.calls))) {
     if (id.startsWith('=') || id === model.process) continue
     const { items } = await ask('searchProcessDefinitions', { body: { filter: { processDefinitionId: id, isLatestVersion: true }, page: { limit: 1 } } })

@@ -33,7 +33,7 @@ export function useStatistics(versions: string[], filter: object): Statistics {
     enabled: versions.length > 0,
     placeholderData: keepPreviousData,
   })
-  return data ?? []
+  return (versions.length > 0 && data) || []
 }
 
 // standingAt tells how many instances stand at which elements, those with incidents too.

@@ -1,17 +1,18 @@
 import { useMemo, useState } from 'react'
 import { Link, useLocation, useSearch } from 'wouter'
+import { compileFilter } from '../../api/conditions'
 import { can } from '../../api/facts'
-import { address, fields, span, spanTerm, terms, without } from '../../api/filter'
+import { address, span, spanTerm, terms, without } from '../../api/filter'
 import { title, useModel } from '../../api/model'
-import { canRetry, retryAll } from '../../api/incidents'
-import { useAct, useAsk } from '../../api/query'
+import { useAsk } from '../../api/query'
 import { sum } from '../../api/series'
 import { ofTenant, useTenant } from '../../api/tenant'
 import { count, plural } from '../../api/words'
 import { useActions } from '../../parts/actions'
 import { Diagram } from '../../parts/diagram'
-import { FilterBox } from '../../parts/filter'
+import { FilterBox, InvalidFilter } from '../../parts/filter'
 import { Instances } from '../../parts/instances'
+import { canRetryAll, confirmRetryAll } from '../../parts/retry'
 import { Score, Strip } from '../../parts/score'
 import { Start } from '../../parts/start'
 import { Views } from '../../parts/views'
@@ -30,10 +31,14 @@ export default function Process({ params }: { params: { id: string } }) {
   const show = (new URLSearchParams(search).get('show') as Show) || 'counts'
   const set = (next = now, change = {}) => go(address(here, search, next, change), { replace: true })
 
-  const tenant = now.find((t) => t.kind === 'tenant')?.value // as others may have a process of this id too
+  const valuesOf = (kind: string) => [...new Set(now.filter((t) => t.kind === kind).map((t) => t.value))]
+  const tenants = valuesOf('tenant') // several tenants may have a process with this ID
+  const tenant = tenants.length === 1 ? tenants[0] : undefined
   const chosenTenant = useTenant()
   const versions = useAsk('searchProcessDefinitions', { body: { filter: { processDefinitionId: id, tenantId: tenant }, sort: [{ field: 'version', order: 'DESC' }], page: { limit: 500 } } }, { afresh: true }).data
-  const wanted = Number(now.find((t) => t.kind === 'version')?.value)
+  const numbers = valuesOf('version').map(Number)
+  const wanted = numbers.length === 1 ? numbers[0] : 0
+  const matching = versions?.items.filter((d) => !numbers.length || numbers.includes(d.version)) ?? []
   const every = !wanted && (versions?.items.length ?? 0) > 1 // as what runs may be of any
   const definition = versions?.items.find((d) => d.version === wanted) ?? versions?.items.find((d) => d.state !== 'DELETED') ?? versions?.items[0]
   const mixed = new Set(versions?.items.map((d) => d.tenantId)).size > 1
@@ -41,17 +46,24 @@ export default function Process({ params }: { params: { id: string } }) {
   const key = definition?.processDefinitionKey
   const model = useModel(key, id)
   const conditions = without(now, 'version')
-  const own = fields(conditions)
+  const { filter: own, error: syntaxError } = compileFilter(now)
+  const missingVersion = versions && numbers.find((n) => !matching.some((d) => d.version === n))
+  const otherProcess = valuesOf('process').find((other) => other !== id)
+  const error = syntaxError
+    || (missingVersion ? `Process ${id} has no version ${missingVersion}.` : '')
+    || (otherProcess && `This page shows only process ${id}. Remove the condition "process ${otherProcess}".`)
   const which = every ? { processDefinitionId: id, tenantId: tenant } : { processDefinitionKey: key }
-  const filter = { ...own, ...which }
+  const { processDefinitionId: _id, processDefinitionVersion, ...instanceFields } = own ?? {}
+  const filter = { ...which, ...instanceFields, ...(every && { processDefinitionVersion }) }
 
   const one = { page: { limit: 1 } }
   const running = useAsk('getProcessDefinitionInstanceVersionStatistics', { body: { filter: { processDefinitionId: id }, page: { limit: 1000 } } }).data?.items.filter((v) => (every ? !tenant || v.tenantId === tenant : v.processDefinitionKey === key))
   const stopped = sum(running?.map((v) => v.activeInstancesWithIncidentCount) ?? [])
   const ended = useAsk('searchProcessInstances', { body: { filter: { ...which, state: { $in: ['COMPLETED', 'TERMINATED'] } }, ...one } }, { when: !!key }).data?.page
   const all = useAsk('searchProcessInstances', { body: { filter: which, ...one } }, { when: !!key }).data?.page
-  const { elementId: _, elementInstanceState: __, ...rest } = own as Record<string, unknown>
-  const statistics = useStatistics(every ? versions!.items.slice(0, 20).map((d) => d.processDefinitionKey) : key ? [key] : [], rest)
+  const { elementId: _, elementInstanceState: __, ...rest } = instanceFields
+  const counted = every ? matching.slice(0, 20).map((d) => d.processDefinitionKey) : key ? [key] : []
+  const statistics = useStatistics(error ? [] : counted, rest)
   const times = useTimes(which)
   const { marks, badges } = useMemo(() => paint(show, statistics, times, model), [show, statistics, times, model])
 
@@ -63,9 +75,9 @@ export default function Process({ params }: { params: { id: string } }) {
     set(d ? [{ kind: 'version', value: String(d.version) }, ...(mixed ? [{ kind: 'tenant', value: d.tenantId }] : []), ...conditions] : conditions)
   }
   const [deleting, setDeleting] = useState<typeof definition>()
-  const failing = useAct(() => retryAll(which), 'Trying again.')
+  const retryAll = () => void confirmRetryAll(filter, noun)
   useActions(name, [
-    ...(stopped && canRetry() ? [{ text: `Retry ${plural(stopped, noun)}`, note: 'with an incident', run: () => failing.mutate() }] : []),
+    ...(stopped && !error && canRetryAll() ? [{ text: `Retry ${noun}s`, note: 'in this list', run: retryAll }] : []),
     ...statistics.filter((s) => s.active + s.incidents > 0).map((s) => ({
       text: `Show ${plural(s.active + s.incidents, noun)}`, note: `at ${title(model, s.elementId)}`, run: () => set([...without(now, 'at'), { kind: 'at', value: s.elementId }]),
     })),
@@ -75,6 +87,14 @@ export default function Process({ params }: { params: { id: string } }) {
   if (versions && !versions.items.length) {
     return <><main className="failed"><h1>No process has the id {id}.</h1><p>It was never deployed here, or it was deleted.{(tenant || chosenTenant) && ' It may belong to another tenant than the chosen one.'}</p><Link className="btn" href="/processes">All processes</Link></main><Score><Strip /></Score></>
   }
+  const inVersionMenu = wanted && !error ? now.filter((t) => t.kind === 'version') : []
+  const shown = now.filter((t) => !inVersionMenu.includes(t))
+  const tools = (
+    <div className="tools">
+      <FilterBox terms={shown} names={model?.names} onChange={(next) => set([...inVersionMenu, ...next])} />
+      <Views />
+    </div>
+  )
   return (
     <>
       <main className="process">
@@ -114,7 +134,8 @@ export default function Process({ params }: { params: { id: string } }) {
           </div>
           <Side show={show} statistics={statistics} times={times} name={(element) => title(model, element)} noun={noun} onChoose={(element) => set([...without(now, 'at'), { kind: 'at', value: element }])} />
         </div>
-        {key && (
+        {error && <InvalidFilter error={error} above={tools} />}
+        {key && !error && (
           <Instances
             filter={filter}
             of={all?.totalItems}
@@ -122,7 +143,7 @@ export default function Process({ params }: { params: { id: string } }) {
             noun={noun}
             names={model?.names}
             definition={model && !every ? { key, id, model } : undefined}
-            above={<div className="tools"><FilterBox terms={conditions} names={model?.names} onChange={(next) => set([...now.filter((t) => t.kind === 'version'), ...next])} /><Views /></div>}
+            above={tools}
           />
         )}
       </main>

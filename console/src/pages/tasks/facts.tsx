@@ -1,12 +1,11 @@
 import { type Ref, useImperativeHandle, useState } from 'react'
-import type { Schemas } from '../../api/ask'
 import { addressOf, documentsIn } from '../../api/documents'
 import { can } from '../../api/facts'
 import { brief } from '../../api/instances'
+import { parseVariables } from '../../api/json'
+import { type Variable, valuesByName } from '../../api/variables'
 import { bytes, capital } from '../../api/words'
-import { type FormHandle, parsed } from './form'
-
-type Variable = Schemas['VariableSearchResult'] & { value?: string }
+import type { FormHandle } from './form'
 
 interface FactsProps {
   ref: Ref<FormHandle>
@@ -22,7 +21,7 @@ export function Facts({ ref, variables, readOnly }: FactsProps) {
     async result() {
       try {
         setWrong('')
-        return JSON.parse(text || '{}')
+        return parseVariables(text)
       } catch (failure) {
         setWrong(`The result is no JSON: ${(failure as Error).message}`)
       }
@@ -46,7 +45,7 @@ export function Facts({ ref, variables, readOnly }: FactsProps) {
 
 // Files finds documents in the variables.
 export function Files({ variables }: { variables: Variable[] }) {
-  const files = documentsIn(parsed(variables))
+  const files = documentsIn(valuesByName(variables))
   if (!files.length || !can('getDocument')) return null
   return (
     <div className="attached">

@@ -1,10 +1,7 @@
-import { Form as Viewer } from '@bpmn-io/form-js-viewer'
 import '@bpmn-io/form-js-viewer/dist/assets/form-js.css'
 import { type Ref, useEffect, useImperativeHandle, useRef, useState } from 'react'
-import type { Schemas } from '../../api/ask'
-import { addressOf, withDocuments } from '../../api/documents'
-
-type Variable = Schemas['VariableSearchResult'] & { value?: string }
+import { type Variable, valuesByName } from '../../api/variables'
+import { FormSession } from './formsession'
 
 // FormHandle is what a task asks of its form, whichever kind it is.
 export interface FormHandle {
@@ -14,58 +11,50 @@ export interface FormHandle {
 
 interface FormProps {
   ref: Ref<FormHandle>
-  task: string // under which its draft is kept
+  task?: string // identifies the draft; without it no draft is read or saved
   schema: string
   variables: Variable[]
+  loadVariables?: () => Promise<Variable[]> // reads the current values on submission
   readOnly: boolean
   onKept: (when: number) => void
 }
 
-export const parsed = (variables: Variable[]) =>
-  Object.fromEntries(variables.map((v) => {
-    try {
-      return [v.name, JSON.parse(v.value ?? 'null')]
-    } catch {
-      return [v.name, v.value]
-    }
-  }))
-
-// Previews in a form read their documents where the cluster keeps them.
-const documents = { documentEndpointBuilder: ['value', { buildUrl: addressOf }] }
-
-// Form shows a form of the cluster. What is typed stays in this browser until the task is completed.
-export function Form({ ref, task, schema, variables, readOnly, onKept }: FormProps) {
-  const place = useRef<HTMLDivElement>(null)
-  const form = useRef<InstanceType<typeof Viewer>>(undefined)
+// Form displays a deployed form. Edited fields are saved in this browser until the form is submitted.
+export function Form({ ref, task, schema, variables, loadVariables, readOnly, onKept }: FormProps) {
+  const container = useRef<HTMLDivElement>(null)
+  const session = useRef<FormSession>(undefined)
   const [failure, setFailure] = useState('')
-  const draft = `draft-${task}`
+  const [shown, setShown] = useState(variables) // live updates must not interrupt typing
+  const changed = variables.filter((v) => shown.find((old) => old.name === v.name)?.value !== v.value)
 
   useEffect(() => {
-    const made = new Viewer({ container: place.current!, additionalModules: [documents] })
-    form.current = made
-    const kept = JSON.parse(localStorage.getItem(draft) ?? '{}')
-    Promise.resolve()
-      .then(() => made.importSchema(JSON.parse(schema), { ...parsed(variables), ...kept }))
-      .then(() => {
-        made.setProperty('readOnly', readOnly)
-        made.on('changed', ({ data }: { data: unknown }) => {
-          localStorage.setItem(draft, JSON.stringify(data))
-          onKept(Date.now())
-        })
-      })
-      .catch((e: Error) => setFailure(e.message))
-    return () => made.destroy()
-  }, [task, schema]) // not the variables: what is typed must not go when something else changes
-
-  useEffect(() => form.current?.setProperty('readOnly', readOnly), [readOnly])
+    if (readOnly && changed.length) setShown(variables)
+  }, [variables])
+  useEffect(() => {
+    const opened = new FormSession(container.current!, valuesByName(shown), task && `draft-${task}`)
+    session.current = opened
+    opened.viewer.setProperty('readOnly', readOnly)
+    opened.open(schema, () => onKept(Date.now())).catch((e: Error) => setFailure(e.message))
+    return () => (opened.close(), setFailure(''))
+  }, [task, schema, shown])
+  useEffect(() => session.current?.viewer.setProperty('readOnly', readOnly), [readOnly])
   useImperativeHandle(ref, () => ({
     async result() {
-      const { data, errors, files } = form.current!.submit() as { data: Record<string, unknown>; errors: Record<string, unknown>; files: Map<string, File[]> }
-      if (!Object.keys(errors).length) return withDocuments(data, files, parsed(variables))
-      place.current?.querySelector<HTMLElement>('.fjs-has-errors input, .fjs-has-errors textarea, .fjs-has-errors [tabindex]')?.focus()
+      if (!failure) return session.current?.submit(loadVariables && (() => loadVariables().then(valuesByName)))
     },
-    forget: () => localStorage.removeItem(draft),
-  }), [draft, variables])
-  if (failure) return <p className="refused">The form cannot be shown: {failure}</p>
-  return <div className="task-form" ref={place} />
+    forget: () => session.current?.discardDraft(),
+  }))
+  return (
+    <>
+      {failure && <p className="refused">The form cannot be shown: {failure}</p>}
+      <div className="task-form" ref={container} />
+      {!readOnly && changed.length > 0 && (
+        <p role="status">
+          Variables changed since you opened this form: {changed.map((v) => v.name).join(', ')}. Fields that you did
+          not edit keep the new values.{' '}
+          <button className="link" onClick={() => setShown(variables)}>Reload form</button>
+        </p>
+      )}
+    </>
+  )
 }

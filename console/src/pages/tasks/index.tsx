@@ -1,4 +1,5 @@
-import { useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
+import { useIsFetching } from '@tanstack/react-query'
 import { Link, useLocation } from 'wouter'
 import { type Me, useMe } from '../../api/me'
 import { type Task, type Which, byDue, filterOf, useCases, useTasks } from '../../api/tasks'
@@ -19,15 +20,23 @@ export default function Tasks({ params }: { params: { key?: string } }) {
   const open = useNumber('open', me)
   const which = wanted ?? (mine ? 'mine' : 'open')
   const [text, setText] = useState('')
-  const found = useTasks(which, me).data
+  const { data: found, isPlaceholderData, isStale } = useTasks(which, me)
   const tasks = (which === 'mine' && !me.name ? [] : (found?.items ?? []))
   const cases = useCases(tasks)
   const shown = tasks.filter((t) => `${t.name} ${t.elementId} ${t.processName} ${cases[t.processInstanceKey]?.businessId}`.toLowerCase().includes(text.toLowerCase()))
   const groups: [string, Task[]][] = which === 'done' ? [['', shown]] : byDue(shown)
-  const first = groups[0]?.[1][0]?.userTaskKey
-  const key = params.key ?? (matchMedia('(min-width: 900px)').matches ? first : undefined)
+  const key = params.key
+  const completed = useRef<string>(undefined) // the list may still contain this task
+  const all = groups.flatMap(([, list]) => list).filter((t) => which === 'done' || t.userTaskKey !== completed.current)
+  const isLoading = useIsFetching({ predicate: (query) => query.state.data === undefined }) > 0
+  const first = isLoading || isPlaceholderData || isStale ? undefined : all[0]?.userTaskKey
+  // Only the URL selects the open task, so a change of the list never replaces it.
+  useEffect(() => {
+    const isUnselected = !key && /\/tasks\/?$/.test(location.pathname)
+    if (isUnselected && first && matchMedia('(min-width: 900px)').matches) go(`/tasks/${first}`, { replace: true })
+  }, [key, first])
   const next = () => {
-    const all = groups.flatMap(([, list]) => list)
+    completed.current = key
     const i = all.findIndex((t) => t.userTaskKey === key)
     const after = all[i + 1] ?? all[i - 1]
     go(after ? `/tasks/${after.userTaskKey}` : '/tasks')
@@ -67,7 +76,7 @@ export default function Tasks({ params }: { params: { key?: string } }) {
             {found && !shown.length && (which !== 'mine' || me.name) && <p className="empty"><b>{text ? 'No task has this in its name.' : which === 'done' ? 'Nothing is done yet.' : 'No task waits here.'}</b></p>}
           </div>
         </section>
-        {key ? <Work key={key} task={key} me={me} onDone={next} /> : <section className="work"><p className="empty">{found && <b>Nothing to do.</b>}</p></section>}
+        {key ? <Work key={key} task={key} me={me} onDone={next} /> : <section className="work"><p className="empty">{found && !all.length && <b>Nothing to do.</b>}</p></section>}
       </main>
       <Score><Week me={me} /></Score>
     </>

@@ -1,10 +1,12 @@
 import { useEffect, useRef, useState } from 'react'
+import { useQuery } from '@tanstack/react-query'
 import { Link } from 'wouter'
-import { ask } from '../../api/ask'
+import { Refusal, ask } from '../../api/ask'
 import { can } from '../../api/facts'
 import { type Me, say } from '../../api/me'
 import { useModel } from '../../api/model'
-import { missing, useAct, useAsk } from '../../api/query'
+import { changed, missing, useAct, useAsk } from '../../api/query'
+import { loadTaskVariables } from '../../api/variables'
 import { at, capital, clock, due, exact } from '../../api/words'
 import { Dialog } from '../../parts/dialog'
 import { Facts, Files } from './facts'
@@ -15,7 +17,11 @@ import { Stands } from './stands'
 export function Work({ task: key, me, onDone }: { task: string; me: Me; onDone: () => void }) {
   const { data: task, error } = useAsk('getUserTask', { path: { userTaskKey: key } }, { afresh: true })
   const form = useAsk('getUserTaskForm', { path: { userTaskKey: key } }, { when: !!task?.formKey, fixed: true, afresh: true })
-  const variables = useAsk('searchUserTaskEffectiveVariables', { path: { userTaskKey: key }, query: { truncateValues: 'false' }, body: { page: { limit: 1000 } } as never }, { afresh: true }).data?.items
+  const { data: variables } = useQuery({
+    queryKey: ['live', 'taskVariables', key],
+    queryFn: ({ signal }) => loadTaskVariables(key, signal),
+    gcTime: 0, // a reopened form must not start from cached values
+  })
   const instance = useAsk('getProcessInstance', { path: { processInstanceKey: task?.processInstanceKey ?? '' } }, { when: !!task, afresh: true }).data
   const model = useModel(task?.processDefinitionKey, task?.processDefinitionId)
   const handle = useRef<FormHandle>(null)
@@ -23,26 +29,36 @@ export function Work({ task: key, me, onDone }: { task: string; me: Me; onDone: 
   const [handing, setHanding] = useState(false)
   const [kept, setKept] = useState<number>()
 
-  const assign = (assignee: string) => ask('assignUserTask', { path: { userTaskKey: key }, body: { assignee, allowOverride: true } })
-  const claim = useAct(() => assign(me.name || (say('me'), 'me')))
+  const assign = (assignee: string, allowOverride = true) =>
+    ask('assignUserTask', { path: { userTaskKey: key }, body: { assignee, allowOverride } })
+  const claim = useAct(() => assign(me.name || (say('me'), 'me'), false).catch(async (failure) => {
+    if (failure instanceof Refusal && failure.status === 409) await changed() // shows the current assignee
+    throw failure
+  }))
   const back = useAct(() => ask('unassignUserTask', { path: { userTaskKey: key } }), 'Given back.')
   const complete = useAct(async () => {
     setRefused('')
+    const input = handle.current
     try {
-      const result = await handle.current!.result()
+      const result = await input?.result()
       if (!result) return
       await ask('completeUserTask', { path: { userTaskKey: key }, body: { variables: result } })
     } catch (failure) {
       return setRefused((failure as Error).message)
     }
-    handle.current?.forget()
-    onDone()
+    input?.forget()
+    if (handle.current) onDone() // otherwise the user has already opened another page or task
   })
 
-  const busy = useRef(false)
-  busy.current = complete.isPending
+  const isCompletable = useRef(false)
+  isCompletable.current = task?.state === 'CREATED' && !!task.assignee && can('completeUserTask') && !complete.isPending
   useEffect(() => {
-    const press = (e: KeyboardEvent) => (e.ctrlKey || e.metaKey) && e.key === 'Enter' && !e.repeat && !busy.current && !document.querySelector('dialog[open]') && (e.preventDefault(), e.stopPropagation(), complete.mutate())
+    const press = (e: KeyboardEvent) => {
+      if (!(e.ctrlKey || e.metaKey) || e.key !== 'Enter' || document.querySelector('dialog[open]')) return
+      e.preventDefault()
+      e.stopPropagation()
+      if (isCompletable.current && !e.repeat) complete.mutate()
+    }
     window.addEventListener('keydown', press, true) // before a field of the form takes it
     return () => window.removeEventListener('keydown', press, true)
   }, [key])
@@ -52,6 +68,8 @@ export function Work({ task: key, me, onDone }: { task: string; me: Me; onDone: 
   const noun = model?.noun ?? 'instance'
   const open = task.state === 'CREATED'
   const mine = open && !!task.assignee
+  const isLoaded = !!variables && (!task.formKey || form.data !== undefined || !!form.error)
+  const canReassign = can('assignUserTask', 'unassignUserTask') // the permission to claim is not enough
   return (
     <>
       <section className="work" aria-label={task.name || task.elementId}>
@@ -66,9 +84,12 @@ export function Work({ task: key, me, onDone }: { task: string; me: Me; onDone: 
             </p>
           </header>
           {variables && <Files variables={variables} />}
-          {variables && (!task.formKey || form.data !== undefined || form.error) && (
+          {isLoaded && (
             form.data ? (
-              <Form ref={handle} task={key} schema={form.data.schema} variables={variables} readOnly={!mine} onKept={setKept} />
+              <Form
+                ref={handle} task={task.completionDate ? undefined : key} schema={form.data.schema} readOnly={!mine}
+                variables={variables} loadVariables={() => loadTaskVariables(key)} onKept={setKept}
+              />
             ) : (
               <Facts ref={handle} variables={variables} readOnly={!mine} />
             )
@@ -79,9 +100,17 @@ export function Work({ task: key, me, onDone }: { task: string; me: Me; onDone: 
           <div className="end">
             {mine ? (
               <>
-                {can('completeUserTask') && <button className="btn main" disabled={complete.isPending} onClick={() => complete.mutate()}>Complete <kbd>Ctrl ↵</kbd></button>}
+                {can('completeUserTask') && (
+                  // The second click of a double click would complete the next task.
+                  <button
+                    className="btn main" disabled={!isLoaded || complete.isPending}
+                    onClick={(e) => e.detail < 2 && complete.mutate()}
+                  >
+                    Complete <kbd>Ctrl ↵</kbd>
+                  </button>
+                )}
                 {can('unassignUserTask') && <button className="btn" disabled={back.isPending} onClick={() => back.mutate()}>Give back</button>}
-                {can('assignUserTask') && <button className="btn plain" onClick={() => setHanding(true)}>Hand over</button>}
+                {canReassign && <button className="btn plain" onClick={() => setHanding(true)}>Hand over</button>}
               </>
             ) : (
               can('assignUserTask') && <button className="btn main" autoFocus disabled={claim.isPending} onClick={() => claim.mutate()}>Claim</button>
