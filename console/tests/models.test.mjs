@@ -13,7 +13,7 @@ const s = stage(async (s) => {
 const drop = (name, text) =>
   s.page.evaluate(([name, text]) => {
     const files = new DataTransfer()
-    files.items.add(new File([text], name))
+    files.items.add(new File([Array.isArray(text) ? new Uint8Array(text) : text], name))
     window.dispatchEvent(new DragEvent('drop', { dataTransfer: files, cancelable: true }))
   }, [name, text])
 
@@ -33,6 +33,15 @@ test('M1 a dropped file is compared and checked as the server would, before it i
   const { page } = await s.post('/process-definitions/search')
   assert.equal(page.totalItems, 1, 'checking deployed something')
   s.errors.length = 0 // the browser logs the refusal that was asked for
+})
+
+test('a dropped file in UTF-16 is decoded', async () => {
+  await s.open('/models')
+  await s.page.getByRole('heading', { name: 'Models' }).waitFor()
+  const [name, text] = example('order.bpmn')
+  await drop(name, [...Buffer.from('\ufeff' + text.replace('UTF-8', 'UTF-16'), 'utf16le').swap16()])
+  await s.page.getByText('becomes version 2').waitFor()
+  await s.page.keyboard.press('Escape')
 })
 
 test('M2 a model is edited, and its draft stays', async () => {

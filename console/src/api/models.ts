@@ -1,4 +1,5 @@
 import { ask } from './ask'
+import { decodeModel } from './encoding'
 import { parseJson } from './json'
 import { forTenant } from './tenant'
 import type { Stage } from './stage'
@@ -19,7 +20,7 @@ const first = (doc: Document, name: string) => doc.getElementsByTagNameNS('*', n
 
 // read takes a file for a tenant, which can be empty.
 export async function read(file: File, tenant = ''): Promise<Draft> {
-  const text = await file.text()
+  const text = decodeModel(new Uint8Array(await file.arrayBuffer()))
   const draft: Draft = { file, text, kind: 'other', id: '', name: file.name }
   if (file.name.endsWith('.form')) {
     draft.kind = 'form'
