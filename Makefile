@@ -3,7 +3,7 @@
 GO      ?= go
 # Without cgo everywhere, so that the binary that tests start is built from what the tests were built from.
 export CGO_ENABLED ?= 0
-# For the same reason without the paths of this machine: what is built elsewhere, as internal/tidy/outside does it, is not compiled anew.
+# For the same reason without the paths of this machine: what is built elsewhere, as test/install does it, is not compiled anew.
 export GOFLAGS ?= -trimpath
 VERSION ?= $(shell git describe --tags --always --dirty --abbrev=10 2>/dev/null || echo unknown)
 LDFLAGS := -s -w -X main.version=$(VERSION)
@@ -76,14 +76,14 @@ lint-generated:
 
 .PHONY: lint-tidy
 lint-tidy:
-	$(GO) test -count=1 ./internal/tidy
+	$(GO) test -count=1 ./test/architecture
 
 # Some machines only: make release TARGETS=linux_amd64,darwin_arm64
 TARGETS ?=
 
 .PHONY: release
 release: ## Make what people install into bin/release: archives, packages, images, chart, checksums, lists of contents
-	$(GO) run ./internal/release/cmd/release -out bin/release -only '$(TARGETS)'
+	$(GO) run ./tools/release/cmd/release -out bin/release -only '$(TARGETS)'
 
 .PHONY: tag
 tag: ## Test all and tag a release: make tag VERSION=v0.2.0
@@ -97,8 +97,8 @@ FUZZTIME ?= 60s
 
 .PHONY: crash
 crash: ## Kill a real server ROUNDS times under load and look for what it had promised
-	$(GO) test -count=1 -v -timeout 1h ./internal/partition -everypoint
-	$(GO) test -count=1 -v -timeout 3h ./internal/crash -crash.rounds $(ROUNDS)
+	$(GO) test -count=1 -v -timeout 1h ./internal/cluster/partition -everypoint
+	$(GO) test -count=1 -v -timeout 3h ./test/crash -crash.rounds $(ROUNDS)
 
 .PHONY: simulation
 simulation: ## Simulate random processes, commands and faults for SIMULATE
@@ -106,7 +106,7 @@ simulation: ## Simulate random processes, commands and faults for SIMULATE
 
 .PHONY: simulation-consensus
 simulation-consensus: ## Simulate nodes that agree on one log, under random faults, for SIMULATE
-	TUTTI_SIMULATE=$(SIMULATE) $(GO) test -count=1 -v -timeout 24h -run 'TestSimulation$$' ./internal/consensus
+	TUTTI_SIMULATE=$(SIMULATE) $(GO) test -count=1 -v -timeout 24h -run 'TestSimulation$$' ./internal/cluster/consensus
 
 .PHONY: conformance
 conformance: ## Run the public DMN conformance data, where it is beside the checkout
@@ -123,7 +123,7 @@ MODELS_PYTHON := bpmn-io==0.2.2 bpmn-evalkit==0.2.0
 
 .PHONY: models
 models: $(MODELS) ## Compare the verdicts on 502 public models with those of the original's model library, and run them
-	TUTTI_MODELS=$(abspath $(MODELS)) $(GO) test -count=1 -v -timeout 1h -run TestPublicModels ./internal/clients
+	TUTTI_MODELS=$(abspath $(MODELS)) $(GO) test -count=1 -v -timeout 1h -run TestPublicModels ./test/clients
 
 $(MODELS):
 	rm -rf $@.new && mkdir -p $@.new
@@ -157,7 +157,7 @@ console/node_modules: console/package-lock.json
 console: console/node_modules ## Build the console's sources into the zip that the server embeds (needs Node)
 	cd console && npm run build
 	$(GO) run ./internal/gateway/console/pack console/dist internal/gateway/console/console.zip
-	$(GO) run ./internal/release/cmd/licences
+	$(GO) run ./tools/release/cmd/licences
 
 .PHONY: console-fresh
 console-fresh: console/node_modules ## Check that the committed console is what its sources make (needs Node)

@@ -5,8 +5,8 @@ import (
 	"io"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/backup"
-	"github.com/tutti-io/tutti/internal/datafolder"
+	"github.com/tutti-io/tutti/internal/storage/backup"
+	"github.com/tutti-io/tutti/internal/storage/datadir"
 )
 
 // BackupContent is what was found in a backup.
@@ -37,13 +37,13 @@ func CheckBackup(from io.Reader) (BackupContent, error) {
 // Restore makes a data folder of a backup, in a folder that is empty or not there yet. The folder stays as it is when the backup is not whole, or
 // a cluster could not be opened on its data. What else is wrong with that was wrong when the backup was made, and is in Doubts.
 func Restore(ctx context.Context, from io.Reader, dir string) (BackupContent, FolderContent, error) {
-	done, err := datafolder.Restore(ctx, from, dir)
+	done, err := datadir.Restore(ctx, from, dir)
 	return contentOf(done.Backup), folderOf(done.Found), err
 }
 
 // CheckFolder reads everything in a data folder that no cluster has open, and changes nothing. The error tells all that is wrong.
 func CheckFolder(ctx context.Context, dir string) (FolderContent, error) {
-	found, err := datafolder.Check(ctx, dir)
+	found, err := datadir.Check(ctx, dir)
 	return folderOf(found), err
 }
 
@@ -51,6 +51,6 @@ func contentOf(c backup.Content) BackupContent {
 	return BackupContent{c.TakenAt, c.Version, int(c.Partitions), c.Files, c.Bytes, c.Sums}
 }
 
-func folderOf(f datafolder.Found) FolderContent {
+func folderOf(f datadir.Found) FolderContent {
 	return FolderContent{int(f.Partitions), f.Running, f.Ended, f.Documents, f.Doubts}
 }

@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // GlobalListener is a task listener for the user tasks of all processes: workers of its job type are asked before anything happens to a task.

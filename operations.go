@@ -1,7 +1,7 @@
 package tutti
 
 import (
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // Operation is one operation of the REST API.

@@ -15,16 +15,16 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/auth/oidc"
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/datafolder"
-	"github.com/tutti-io/tutti/internal/document/bucket"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/gateway/console"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/oidc"
-	"github.com/tutti-io/tutti/internal/search"
-	"github.com/tutti-io/tutti/internal/tracing"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
+	"github.com/tutti-io/tutti/internal/storage/datadir"
+	"github.com/tutti-io/tutti/internal/storage/document/bucket"
+	"github.com/tutti-io/tutti/internal/telemetry"
 )
 
 // Options is what a cluster can be told. The zero value is a cluster of one partition in memory.
@@ -100,13 +100,13 @@ type Options struct {
 }
 
 // Traces sends traces to whoever takes OTLP.
-type Traces = tracing.Exporter
+type Traces = telemetry.Exporter
 
 // TraceOptions say where traces go.
-type TraceOptions = tracing.Options
+type TraceOptions = telemetry.Options
 
 // NewTraces begins to send traces.
-func NewTraces(o TraceOptions) *Traces { return tracing.New(o) }
+func NewTraces(o TraceOptions) *Traces { return telemetry.New(o) }
 
 // OIDC says which identity provider it is, and what the cluster is to it. Issuer is needed, and ClientID for logging in by the browser.
 type OIDC = oidc.Config
@@ -167,12 +167,12 @@ func Open(o Options) (*Cluster, error) {
 		}
 	}
 	if o.Data != "" {
-		lock, err := datafolder.Take(o.Data)
+		lock, err := datadir.Take(o.Data)
 		if err != nil {
 			return nil, err
 		}
 		c.lock = lock
-		if err := datafolder.Upgrade(o.Data, !o.NoUpgradeCopy, o.Logger); err != nil {
+		if err := datadir.Upgrade(o.Data, !o.NoUpgradeCopy, o.Logger); err != nil {
 			return nil, errors.Join(err, c.unlock())
 		}
 	}
@@ -186,7 +186,7 @@ func Open(o Options) (*Cluster, error) {
 	}
 	c.inner = inner
 	if o.Data != "" {
-		if err := datafolder.Settled(o.Data, o.Version); err != nil {
+		if err := datadir.Settled(o.Data, o.Version); err != nil {
 			return nil, errors.Join(err, inner.Close(), c.unlock())
 		}
 	}

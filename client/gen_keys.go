@@ -1,4 +1,4 @@
-// Code generated from api/openapi.json by internal/apigen; DO NOT EDIT.
+// Code generated from api/openapi.json by tools/apigen; DO NOT EDIT.
 
 package client
 

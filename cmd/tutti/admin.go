@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/config"
-	"github.com/tutti-io/tutti/internal/identity"
 )
 
 // keyFile holds, in the data folder, the key of the link by which the first administrator is made.

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/config"
-	"github.com/tutti-io/tutti/internal/ops"
+	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
 // ask makes a request as somebody, who is nobody without a name.
@@ -52,7 +52,7 @@ func TestBeyondThisMachineUsersLogIn(t *testing.T) {
 	for round := range 3 {
 		t.Run(fmt.Sprint("start ", round+1), func(t *testing.T) {
 			s, screen := served(t, func(c *config.Config) { c.Listen, c.Data = "0.0.0.0:0", folder })
-			api := ops.URL(s.apiAt.Addr()) + "/v2"
+			api := management.URL(s.apiAt.Addr()) + "/v2"
 			if status, _ := ask(t, http.DefaultClient, "GET", api+"/topology", "", "", ""); status != 401 {
 				t.Errorf("a stranger gets %d", status)
 			}
@@ -81,7 +81,7 @@ func TestBeyondThisMachineUsersLogIn(t *testing.T) {
 				for _, c := range []struct{ username, password, want string }{{"ada", "wrong", "username or password is wrong"}, {"", "", "needs a login"}} {
 					t.Setenv("CAMUNDA_BASIC_AUTH_USERNAME", c.username)
 					t.Setenv("CAMUNDA_BASIC_AUTH_PASSWORD", c.password)
-					if _, err := run(t, t.Context(), "status", "--address", ops.URL(s.apiAt.Addr())); err == nil || !strings.Contains(err.Error(), c.want) {
+					if _, err := run(t, t.Context(), "status", "--address", management.URL(s.apiAt.Addr())); err == nil || !strings.Contains(err.Error(), c.want) {
 						t.Errorf("with the password %q the command line says %v, want %q", c.password, err, c.want)
 					}
 				}

@@ -11,8 +11,8 @@ import (
 
 	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/connector"
-	"github.com/tutti-io/tutti/internal/gateway/site"
-	"github.com/tutti-io/tutti/internal/ops"
+	"github.com/tutti-io/tutti/internal/gateway/docsite"
+	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
 // announce tells that the server is ready: one screen for a person, one line for a machine.
@@ -24,7 +24,7 @@ func (s *server) announce(out io.Writer, took time.Duration) {
 		slog.Warn("The API listens beyond this machine and nothing protects it: whoever reaches it may read and change everything. "+
 			"Keep it in a closed network or put a proxy that authenticates in front.", "listen", s.apiAt.Addr().String())
 	}
-	if s.manageAt != nil && ops.Exposed(s.manageAt.Addr()) {
+	if s.manageAt != nil && management.Exposed(s.manageAt.Addr()) {
 		slog.Warn("The management address can be reached from other machines and nothing protects it.", "management", s.manageAt.Addr().String())
 	}
 	if s.cfg.LogFormat == "json" {
@@ -38,16 +38,16 @@ func (s *server) announce(out io.Writer, took time.Duration) {
 		{"data", dataLine(s.cfg.Data)},
 		{"API", api + "/v2"},
 		{"contract", api + "/v2/openapi.json"},
-		{"docs", api + strings.TrimSuffix(site.Path, "/")},
+		{"docs", api + strings.TrimSuffix(docsite.Path, "/")},
 	}
 	if s.connectors != nil {
 		rows = append(rows, [2]string{"webhooks", api + connector.Path})
 	}
 	if s.grpcAt != nil {
-		rows = append(rows, [2]string{"gRPC", strings.TrimPrefix(ops.URL(s.grpcAt.Addr()), "http://")})
+		rows = append(rows, [2]string{"gRPC", strings.TrimPrefix(management.URL(s.grpcAt.Addr()), "http://")})
 	}
 	if s.manageAt != nil {
-		management := ops.URL(s.manageAt.Addr())
+		management := management.URL(s.manageAt.Addr())
 		rows = append(rows,
 			[2]string{"health", management + "/actuator/health"},
 			[2]string{"metrics", management + "/actuator/prometheus"})
@@ -60,7 +60,7 @@ func (s *server) announce(out io.Writer, took time.Duration) {
 		rows = append(rows, [2]string{"first login", s.firstLogin})
 	}
 	var screen strings.Builder
-	fmt.Fprintf(&screen, "\n  Tutti %s, ready in %.2f s\n\n", ops.ReadBuild(version).Version, took.Seconds())
+	fmt.Fprintf(&screen, "\n  Tutti %s, ready in %.2f s\n\n", management.ReadBuild(version).Version, took.Seconds())
 	for _, row := range rows {
 		fmt.Fprintf(&screen, "  %-12s %s\n", row[0], row[1])
 	}

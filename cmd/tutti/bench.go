@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/tutti-io/tutti/internal/bench"
+	"github.com/tutti-io/tutti/internal/cli/bench"
 )
 
 type benchFlags struct {

@@ -16,17 +16,17 @@ import (
 
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/config"
-	"github.com/tutti-io/tutti/internal/ops"
+	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
-// Brokers implements ops.Cluster.
-func (s *server) Brokers(ctx context.Context) (all []ops.Broker, problem string, err error) {
+// Brokers implements management.Cluster.
+func (s *server) Brokers(ctx context.Context) (all []management.Broker, problem string, err error) {
 	now, c := s.phase.get()
 	if now != serving {
 		return nil, "", errNotServing
 	}
 	for _, n := range c.Nodes(ctx) {
-		b := ops.Broker{ID: n.Number, State: "ACTIVE", Address: n.Address, API: n.API, Version: n.Version, Partitions: n.Partitions, Behind: n.Behind}
+		b := management.Broker{ID: n.Number, State: "ACTIVE", Address: n.Address, API: n.API, Version: n.Version, Partitions: n.Partitions, Behind: n.Behind}
 		if n.Silent {
 			b.State = "SILENT"
 		}
@@ -37,7 +37,7 @@ func (s *server) Brokers(ctx context.Context) (all []ops.Broker, problem string,
 
 var errNotServing = errors.New("the server is starting or stopping: try again when it is ready; its log tells what it waits for")
 
-// Move implements ops.Cluster.
+// Move implements management.Cluster.
 func (s *server) Move(ctx context.Context, partition, node int32) error {
 	now, c := s.phase.get()
 	if now != serving {
@@ -46,7 +46,7 @@ func (s *server) Move(ctx context.Context, partition, node int32) error {
 	return c.Move(ctx, partition, node)
 }
 
-// Dismiss implements ops.Cluster.
+// Dismiss implements management.Cluster.
 func (s *server) Dismiss(ctx context.Context, node int32) error {
 	now, c := s.phase.get()
 	if now != serving {
@@ -99,7 +99,7 @@ func nodesBy(c *cobra.Command, method, url, path string) error {
 	var said struct {
 		Error   string
 		Problem string
-		Brokers []ops.Broker
+		Brokers []management.Broker
 	}
 	if err := json.NewDecoder(answer.Body).Decode(&said); err != nil {
 		return fmt.Errorf("it answered %s; is that the management address of this version?", answer.Status)

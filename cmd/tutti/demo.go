@@ -11,10 +11,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/tutti-io/tutti/client"
-	"github.com/tutti-io/tutti/cmd/tutti/cli"
 	"github.com/tutti-io/tutti/examples"
+	"github.com/tutti-io/tutti/internal/cli/clientcmd"
+	"github.com/tutti-io/tutti/internal/cli/demo"
 	"github.com/tutti-io/tutti/internal/config"
-	"github.com/tutti-io/tutti/internal/demo"
 )
 
 // exampleModel is the example that the demo runs.
@@ -42,14 +42,14 @@ with it. "tutti help environment" tells how to say who you are.`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error { return f.run(c.Context(), c.OutOrStdout()) },
 	}
-	c.Flags().StringVar(&f.address, "address", "", cli.AddressUsage)
+	c.Flags().StringVar(&f.address, "address", "", clientcmd.AddressUsage)
 	c.Flags().DurationVar(&f.patience, "patience", 30*time.Second, "how long to wait for the end of the instance")
 	c.Flags().DurationVar(&f.pace, "pace", 500*time.Millisecond, "how long a job takes, so that eyes can follow")
 	return c
 }
 
 func (f *demoFlags) run(ctx context.Context, out io.Writer) error {
-	cluster, err := cli.Connect(f.address)
+	cluster, err := clientcmd.Connect(f.address)
 	if err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func (f *demoFlags) run(ctx context.Context, out io.Writer) error {
 	_, _ = fmt.Fprintf(out, "%-10s %s\n", "server", cluster.Address())
 	instance, err := f.show(ctx, out, cluster)
 	if err != nil {
-		return cli.Explain(cluster, err)
+		return clientcmd.Explain(cluster, err)
 	}
 	_, err = fmt.Fprintf(out, "\nLook at it again:\n\n    %s get %s --address %s\n", self(), instance, cluster.Address())
 	return err

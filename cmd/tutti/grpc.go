@@ -11,7 +11,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/gateway/grpc"
-	"github.com/tutti-io/tutti/internal/ops"
+	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
 // listenGRPC takes the address of the gRPC API, if it is to have one. Where nobody asked for it, it stays away from an API that has any free port, and
@@ -31,7 +31,7 @@ func (s *server) listenGRPC() (err error) {
 		}
 		host = beside
 	}
-	s.grpcAt, err = ops.Listen(net.JoinHostPort(host, port), "grpc")
+	s.grpcAt, err = management.Listen(net.JoinHostPort(host, port), "grpc")
 	if err != nil && unasked {
 		slog.Warn("There is no gRPC API, as its port cannot be had.", "error", err)
 		return nil

@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"github.com/tutti-io/tutti"
-	"github.com/tutti-io/tutti/internal/ops"
+	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
 // A phase is where a server is between its start and its end. Probes ask from other goroutines.
@@ -35,17 +35,17 @@ func (p *phase) get() (step, *tutti.Cluster) {
 }
 
 // health is what probes are told. A cluster that is starting or stopping is alive and takes no requests.
-func (s *server) health() ops.Report {
+func (s *server) health() management.Report {
 	now, cluster := s.phase.get()
 	if now != serving {
-		return ops.Report{Started: now == stopping, Live: true}
+		return management.Report{Started: now == stopping, Live: true}
 	}
 	health := cluster.Health()
-	report := ops.Report{Started: true, Ready: health.Ready, Live: health.Live, Components: map[string]ops.Component{}}
+	report := management.Report{Started: true, Ready: health.Ready, Live: health.Live, Components: map[string]management.Component{}}
 	for name, problem := range health.Components {
-		component := ops.Component{Status: ops.Up}
+		component := management.Component{Status: management.Up}
 		if problem != "" {
-			component = ops.Component{Status: ops.Down, Details: map[string]any{"problem": problem}}
+			component = management.Component{Status: management.Down, Details: map[string]any{"problem": problem}}
 		}
 		report.Components[name] = component
 	}

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/config"
-	"github.com/tutti-io/tutti/internal/identity"
 )
 
 // member types by the names of lists in the settings.

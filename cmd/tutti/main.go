@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/tutti-io/tutti/cmd/tutti/cli"
+	"github.com/tutti-io/tutti/internal/cli/clientcmd"
 )
 
 // version is set by the linker (make build). Without it the build information of Go is asked.
@@ -24,7 +24,7 @@ func main() {
 		if !errors.Is(err, errSaid) {
 			fmt.Fprintln(os.Stderr, "tutti:", err)
 		}
-		os.Exit(cli.ExitStatus(err))
+		os.Exit(clientcmd.ExitStatus(err))
 	}
 }
 
@@ -53,6 +53,6 @@ Without a command it serves, as "tutti serve" does.`,
 	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error {
 		return fmt.Errorf("%w; %q lists what there is", err, c.CommandPath()+" --help")
 	})
-	cli.AddTo(root)
+	clientcmd.AddTo(root)
 	return root
 }

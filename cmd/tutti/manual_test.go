@@ -77,7 +77,7 @@ func newReader(t *testing.T) *reader {
 		t.Fatal(err)
 	}
 	r.write(t, r.notes, "bin/tutti", fmt.Sprintf("#!/bin/sh\n%s=1 exec '%s' \"$@\"\n", asProgram, program))
-	// A workspace takes the place of a published version, which internal/tidy/outside tries: there "go get" has nothing to do.
+	// A workspace takes the place of a published version, which test/install tries: there "go get" has nothing to do.
 	r.write(t, r.notes, "go.work", fmt.Sprintf("go %s\nuse %q\nuse %q\n", strings.TrimPrefix(runtime.Version(), "go"), checkout, r.folder))
 	r.write(t, r.notes, "bin/go", fmt.Sprintf("#!/bin/sh\ncase \"$1 $2\" in \"mod init\") export GOWORK=off;; \"get github.com/tutti-io/\"*) exit 0;; esac\nexec '%s' \"$@\"\n", goTool()))
 	r.environment = append(os.Environ(), "PATH="+filepath.Join(r.notes, "bin")+string(os.PathListSeparator)+os.Getenv("PATH"),

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti"
-	"github.com/tutti-io/tutti/internal/ops"
+	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
 // several says how this node finds the others; nil: there are none.
@@ -29,7 +29,7 @@ func (s *server) several(ctx context.Context) (*tutti.Several, error) {
 	if err != nil {
 		return nil, err
 	}
-	listen := func() (net.Listener, error) { return ops.Listen(cmp.Or(c.NodeListen, own(self)), "nodes") }
+	listen := func() (net.Listener, error) { return management.Listen(cmp.Or(c.NodeListen, own(self)), "nodes") }
 	return &tutti.Several{Nodes: nodes, Self: self, Listen: listen, Secret: c.NodeSecret, Patience: c.NodePatience, Quit: ctx.Done()}, nil
 }
 

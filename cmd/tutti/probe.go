@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/tutti-io/tutti/internal/config"
-	"github.com/tutti-io/tutti/internal/ops"
+	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
 // healthCommand asks a server how it is. Containers without a shell or curl are probed with it.
@@ -38,13 +38,13 @@ and another one when it does not, with the reason: it is for probes, and for scr
 			}
 			defer answer.Body.Close()
 			var said struct {
-				Status     ops.Status
-				Components map[string]ops.Component
+				Status     management.Status
+				Components map[string]management.Component
 			}
 			if err := json.NewDecoder(answer.Body).Decode(&said); err != nil || said.Status == "" {
 				return fmt.Errorf("it answered %s and no health; is that a management address?", answer.Status)
 			}
-			if said.Status == ops.Up {
+			if said.Status == management.Up {
 				_, err := fmt.Fprintln(c.OutOrStdout(), "The server is well and takes requests.")
 				return err
 			}
@@ -55,10 +55,10 @@ and another one when it does not, with the reason: it is for probes, and for scr
 	return c
 }
 
-func unwell(status ops.Status, components map[string]ops.Component) error {
+func unwell(status management.Status, components map[string]management.Component) error {
 	var problems []string
 	for name, part := range components {
-		if part.Status != ops.Up {
+		if part.Status != management.Up {
 			problems = append(problems, fmt.Sprintf("%s: %v", name, part.Details["problem"]))
 		}
 	}
@@ -66,7 +66,7 @@ func unwell(status ops.Status, components map[string]ops.Component) error {
 	switch {
 	case len(problems) > 0:
 		return errors.New("the server is not well: " + strings.Join(problems, "; "))
-	case status == ops.OutOfService:
+	case status == management.OutOfService:
 		return errors.New("the server takes no requests now: it is starting or stopping, or waits for other nodes; its log tells")
 	}
 	return fmt.Errorf("the server is not well: %s", status)

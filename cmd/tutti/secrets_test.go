@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/config"
-	"github.com/tutti-io/tutti/internal/ops"
+	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
 // heard is a log that several goroutines write.
@@ -40,7 +40,7 @@ func TestSecretsStaySecret(t *testing.T) {
 	s, screen := served(t, func(c *config.Config) {
 		c.Data, c.Protection, c.Admin, c.LogLevel = folder, config.On, "ada:"+secrets[0], "debug"
 	})
-	at := ops.URL(s.apiAt.Addr())
+	at := management.URL(s.apiAt.Addr())
 	as := func(method, path, body, password string, header ...string) string {
 		t.Helper()
 		status, text := ask(t, http.DefaultClient, method, at+path, body, "ada", password, header...)

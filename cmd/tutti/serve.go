@@ -17,14 +17,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/tutti-io/tutti"
-	"github.com/tutti-io/tutti/cmd/tutti/browser"
-	"github.com/tutti-io/tutti/internal/backup"
+	"github.com/tutti-io/tutti/internal/cli/browser"
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/config"
 	"github.com/tutti-io/tutti/internal/connector"
 	"github.com/tutti-io/tutti/internal/gateway/grpc"
+	"github.com/tutti-io/tutti/internal/gateway/management"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
-	"github.com/tutti-io/tutti/internal/ops"
+	"github.com/tutti-io/tutti/internal/storage/backup"
 )
 
 func serveCommand() *cobra.Command {
@@ -158,25 +158,25 @@ func start(ctx context.Context, cfg config.Config, level *slog.LevelVar) (_ *ser
 	if err != nil {
 		return nil, err
 	}
-	if s.apiAt, err = ops.Listen(cfg.Listen, "listen"); err != nil {
+	if s.apiAt, err = management.Listen(cfg.Listen, "listen"); err != nil {
 		return nil, err
 	}
 	if cfg.Management != config.Off {
-		if s.manageAt, err = ops.Listen(cfg.Management, "management"); err != nil {
+		if s.manageAt, err = management.Listen(cfg.Management, "management"); err != nil {
 			return nil, err
 		}
 	}
 	if err := s.listenGRPC(); err != nil {
 		return nil, err
 	}
-	build := ops.ReadBuild(version)
-	registry := ops.NewRegistry(build)
+	build := management.ReadBuild(version)
+	registry := management.NewRegistry(build)
 	if err := s.openShelf(build); err != nil {
 		return nil, err
 	}
 	if s.manageAt != nil {
-		s.management = ops.NewServer(rest.Protect(hosts(cfg), ops.Handler(ops.Sources{
-			Health: ops.HealthFunc(s.health), Registry: registry, Build: build, Level: level, Backup: s.backup, Shelf: s.shelf, Cluster: s, Pprof: cfg.Pprof,
+		s.management = management.NewServer(rest.Protect(hosts(cfg), management.Handler(management.Sources{
+			Health: management.HealthFunc(s.health), Registry: registry, Build: build, Level: level, Backup: s.backup, Shelf: s.shelf, Cluster: s, Pprof: cfg.Pprof,
 		})))
 		go s.run(s.management, s.manageAt)
 	}
@@ -196,16 +196,16 @@ func start(ctx context.Context, cfg config.Config, level *slog.LevelVar) (_ *ser
 		return nil, err
 	}
 	cluster.Metrics(registry)
-	requests := ops.NewRequests()
+	requests := management.NewRequests()
 	registry.MustRegister(requests)
 	if s.shelf != nil {
-		ops.BackupMetrics(registry, s.shelf)
+		management.BackupMetrics(registry, s.shelf)
 	}
 	handler := requests.Wrap(cluster.Handler())
 	if err := s.startConnectors(connectors); err != nil {
 		return nil, err
 	}
-	s.api = ops.NewServer(withMore(cfg, handler, s.connectors, build))
+	s.api = management.NewServer(withMore(cfg, handler, s.connectors, build))
 	s.phase.set(serving, cluster)
 	s.tendShelf()
 	s.api.TLSConfig = s.tls
@@ -214,7 +214,7 @@ func start(ctx context.Context, cfg config.Config, level *slog.LevelVar) (_ *ser
 	return s, nil
 }
 
-func options(cfg config.Config, build ops.Build, address string) tutti.Options {
+func options(cfg config.Config, build management.Build, address string) tutti.Options {
 	data := cfg.Data
 	if data == config.InMemory {
 		data = ""
@@ -246,12 +246,12 @@ func options(cfg config.Config, build ops.Build, address string) tutti.Options {
 
 // exposed tells whether others than this machine reach the cluster.
 func (s *server) exposed() bool {
-	return ops.Exposed(s.apiAt.Addr()) || s.grpcAt != nil && ops.Exposed(s.grpcAt.Addr())
+	return management.Exposed(s.apiAt.Addr()) || s.grpcAt != nil && management.Exposed(s.grpcAt.Addr())
 }
 
 // url is the address of the API for somebody on this machine.
 func (s *server) url() string {
-	at := ops.URL(s.apiAt.Addr())
+	at := management.URL(s.apiAt.Addr())
 	if s.tls != nil {
 		at = strings.Replace(at, "http:", "https:", 1)
 	}

@@ -10,14 +10,14 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/bpmn/schedule"
-	"github.com/tutti-io/tutti/internal/backup"
 	"github.com/tutti-io/tutti/internal/config"
-	"github.com/tutti-io/tutti/internal/disk"
-	"github.com/tutti-io/tutti/internal/ops"
+	"github.com/tutti-io/tutti/internal/gateway/management"
+	"github.com/tutti-io/tutti/internal/storage/backup"
+	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
 // openShelf opens the folder for backups, if there is one.
-func (s *server) openShelf(build ops.Build) error {
+func (s *server) openShelf(build management.Build) error {
 	folder := s.cfg.BackupFolder
 	var err error
 	if s.backupTimes, err = times(s.cfg.BackupSchedule); err != nil {

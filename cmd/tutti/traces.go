@@ -8,12 +8,12 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/tutti-io/tutti"
-	"github.com/tutti-io/tutti/internal/tracing"
+	"github.com/tutti-io/tutti/internal/telemetry"
 )
 
 // startTraces sends traces where the environment says. A variable that asks for something else is told and ignored: it is meant for many programs.
 func (s *server) startTraces(registry *prometheus.Registry) *tutti.Traces {
-	o, err := tracing.FromEnvironment(os.Environ())
+	o, err := telemetry.FromEnvironment(os.Environ())
 	if err != nil {
 		slog.Warn("There are no traces, as the environment asks for what is not there.", "error", err)
 	}

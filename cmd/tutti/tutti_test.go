@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/tutti-io/tutti/cmd/tutti/cli"
+	"github.com/tutti-io/tutti/internal/cli/clientcmd"
 	"github.com/tutti-io/tutti/internal/config"
 )
 
@@ -193,8 +193,8 @@ func TestFailuresSayWhatToDo(t *testing.T) {
 
 func TestACommandLineThatIsNotRightHasItsOwnStatus(t *testing.T) {
 	for _, line := range []string{"foo", "feel eval", "feel foo", "dmn eval", "backup", "version x", "serve x", "serve --foo", "start"} {
-		if _, err := run(t, t.Context(), strings.Fields(line)...); cli.ExitStatus(err) != 2 {
-			t.Errorf("tutti %s: got the status %d, want 2: %v", line, cli.ExitStatus(err), err)
+		if _, err := run(t, t.Context(), strings.Fields(line)...); clientcmd.ExitStatus(err) != 2 {
+			t.Errorf("tutti %s: got the status %d, want 2: %v", line, clientcmd.ExitStatus(err), err)
 		}
 	}
 }

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/tutti-io/tutti/internal/ops"
+	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
 func versionCommand() *cobra.Command {
@@ -17,7 +17,7 @@ func versionCommand() *cobra.Command {
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if asJSON {
-				return json.NewEncoder(c.OutOrStdout()).Encode(ops.ReadBuild(version))
+				return json.NewEncoder(c.OutOrStdout()).Encode(management.ReadBuild(version))
 			}
 			_, err := fmt.Fprintln(c.OutOrStdout(), versionLine())
 			return err
@@ -28,7 +28,7 @@ func versionCommand() *cobra.Command {
 }
 
 func versionLine() string {
-	build := ops.ReadBuild(version)
+	build := management.ReadBuild(version)
 	line := fmt.Sprintf("tutti %s %s %s", build.Version, build.Go, build.Platform)
 	if build.Revision != "" {
 		line += " revision " + build.Revision

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 // maxCallers bounds those whose access is remembered.

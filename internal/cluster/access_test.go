@@ -3,7 +3,7 @@ package cluster
 import (
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 // TestNobodyIsTakenForAnother gives callers names that look like what is remembered of others.

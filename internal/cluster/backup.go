@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/backup"
-	"github.com/tutti-io/tutti/internal/journal"
+	"github.com/tutti-io/tutti/internal/storage/backup"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 // ErrNoBackup is wrapped by Backup's error when nothing was written and the cluster itself is well.

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
 )
 
 // TestABackupHasWhatOtherNodesHaveAnswered asks a node for one that has not heard of everything yet.

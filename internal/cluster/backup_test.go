@@ -12,11 +12,11 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/backup"
-	"github.com/tutti-io/tutti/internal/datafolder"
-	"github.com/tutti-io/tutti/internal/document"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/storage/backup"
+	"github.com/tutti-io/tutti/internal/storage/datadir"
+	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
 // unpack writes a backup into a new data folder.
@@ -113,7 +113,7 @@ func TestABackupUnderLoadIsOfOneMoment(t *testing.T) {
 		if err := l.c.Backup(t.Context(), &archive); err != nil {
 			t.Fatal(err)
 		}
-		if done, err := datafolder.Restore(t.Context(), &archive, b.dir); err != nil || len(done.Doubts) > 0 { // it compares the state with what searches see
+		if done, err := datadir.Restore(t.Context(), &archive, b.dir); err != nil || len(done.Doubts) > 0 { // it compares the state with what searches see
 			t.Fatalf("%+v, %v", done, err)
 		}
 		backups = append(backups, b)

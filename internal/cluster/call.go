@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/cluster/partition"
+	"github.com/tutti-io/tutti/internal/cluster/peer"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/partition"
-	"github.com/tutti-io/tutti/internal/peer"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // The names of what nodes ask of each other.

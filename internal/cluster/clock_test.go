@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // A partition fires at most 100 timers per command, so 600 instances leave a backlog on both partitions.

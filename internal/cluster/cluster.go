@@ -12,18 +12,18 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/consensus"
-	"github.com/tutti-io/tutti/internal/disk"
-	"github.com/tutti-io/tutti/internal/document"
-	"github.com/tutti-io/tutti/internal/document/bucket"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/cluster/consensus"
+	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/journal"
-	"github.com/tutti-io/tutti/internal/partition"
-	"github.com/tutti-io/tutti/internal/projection"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
-	"github.com/tutti-io/tutti/internal/tracing"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/storage/disk"
+	"github.com/tutti-io/tutti/internal/storage/document"
+	"github.com/tutti-io/tutti/internal/storage/document/bucket"
+	"github.com/tutti-io/tutti/internal/storage/journal"
+	"github.com/tutti-io/tutti/internal/telemetry"
 )
 
 // Options describes a node of a cluster, which is mostly the only one.
@@ -50,7 +50,7 @@ type Options struct {
 	Checks identity.Checks
 	Now    func() int64 // Unix milliseconds; nil: the machine's clock
 
-	Traces *tracing.Exporter // is told what has ended; nil: nobody is
+	Traces *telemetry.Exporter // is told what has ended; nil: nobody is
 
 	Several *Several // nil: the node is the cluster
 	API     string   // where this node serves the API, for the others

@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/backup"
+	"github.com/tutti-io/tutti/internal/storage/backup"
 )
 
 // The folders in which a copy of the data comes, and lies once it is whole.

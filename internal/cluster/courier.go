@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // courier carries one partition's messages to the others and brings the confirmations back. Its list is as long as the

@@ -3,8 +3,8 @@ package cluster
 import (
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/peer"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/cluster/peer"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // TestMessagesAreCarriedInPortions has more of them wait than a call between nodes may hold: together they would be refused for ever.

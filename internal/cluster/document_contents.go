@@ -8,8 +8,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/document"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
 // The names of what nodes ask of each other about documents.

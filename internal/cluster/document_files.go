@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/document"
-	"github.com/tutti-io/tutti/internal/journal"
+	"github.com/tutti-io/tutti/internal/storage/document"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 const (

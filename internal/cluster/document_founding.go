@@ -9,8 +9,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/tutti-io/tutti/internal/document"
-	"github.com/tutti-io/tutti/internal/journal"
+	"github.com/tutti-io/tutti/internal/storage/document"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 // found makes rows of the documents that a cluster of one node has, when that founds one of several.

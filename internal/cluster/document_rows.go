@@ -14,9 +14,9 @@ import (
 
 	"golang.org/x/sync/singleflight"
 
-	"github.com/tutti-io/tutti/internal/document"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/journal"
+	"github.com/tutti-io/tutti/internal/storage/document"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 // documentRows is how the names of the documents' rows begin. The name of the files follows.

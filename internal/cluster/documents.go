@@ -12,9 +12,9 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/tutti-io/tutti/internal/document"
-	"github.com/tutti-io/tutti/internal/document/bucket"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/document"
+	"github.com/tutti-io/tutti/internal/storage/document/bucket"
 )
 
 // documentsFolder lies in the data folder.

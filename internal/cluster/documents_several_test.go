@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/document"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
 // finds checks what a node answers for a document; empty: there is none.

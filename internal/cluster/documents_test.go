@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/document"
+	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
 // keep makes a document.

@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/partition"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // ErrStopped is what every command gets once the cluster is closed.
@@ -31,7 +31,7 @@ func (c *Cluster) BatchSearches() (all []engine.BatchSearch, err error) {
 }
 
 // Execute is the way in for every command, whoever gives it and by whatever protocol: the table of commands says which partition it
-// belongs to and what it is about, and the rules of internal/identity who may give it. It waits for the answer, whose type stands with the
+// belongs to and what it is about, and the rules of internal/auth/identity who may give it. It waits for the answer, whose type stands with the
 // command. A refusal is an *engine.Rejection; when ctx ends first the command may still be executed.
 func (c *Cluster) Execute(ctx context.Context, who identity.Principal, cmd engine.Command) (answer any, err error) {
 	caller := engine.Caller{Principal: who, Access: c.Access(who)}

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/consensus"
+	"github.com/tutti-io/tutti/internal/cluster/consensus"
 )
 
 // farewell bounds how long a node that stops waits for others to take over what it leads and decides.

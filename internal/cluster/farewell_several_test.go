@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
 )
 
 // ask lets clients create instances at a node until the function that it returns is called, which says how many there are. None of them may be refused.

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/disk"
+	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
 // TestOthersDecideWhileADiskIsFull fills the disk of each node in turn, the leader's among them: its partitions go to others, which take new work, and

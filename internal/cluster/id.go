@@ -1,6 +1,6 @@
 package cluster
 
-import "github.com/tutti-io/tutti/internal/journal"
+import "github.com/tutti-io/tutti/internal/storage/journal"
 
 // idRow holds the cluster's id where there are several nodes. The journal of each bears the one that the founder's had, until its read model is made anew:
 // then that node has another one.

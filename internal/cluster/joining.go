@@ -13,10 +13,10 @@ import (
 
 	"go.etcd.io/raft/v3/raftpb"
 
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/consensus"
-	"github.com/tutti-io/tutti/internal/journal"
-	"github.com/tutti-io/tutti/internal/peer"
+	"github.com/tutti-io/tutti/internal/cluster/consensus"
+	"github.com/tutti-io/tutti/internal/cluster/peer"
+	"github.com/tutti-io/tutti/internal/storage/codec"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 // standing is what a node is when another asks.

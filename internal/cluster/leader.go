@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/consensus"
-	"github.com/tutti-io/tutti/internal/journal"
+	"github.com/tutti-io/tutti/internal/cluster/consensus"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 const (

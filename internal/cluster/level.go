@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/tutti-io/tutti/internal/journal"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 // level is the newest form of what nodes share that this program reads and writes: the fields of stored values and records, the kinds of entries

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/journal"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 // TestAnOlderProgramStaysOutOfANewerCluster has nodes that write in a form which this program does not know.

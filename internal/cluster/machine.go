@@ -9,13 +9,13 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/consensus"
+	"github.com/tutti-io/tutti/internal/cluster/consensus"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/journal"
-	"github.com/tutti-io/tutti/internal/projection"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/storage/codec"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 // ErrReopen says that the cluster has to be closed and opened again: the node was away for so long that it needs a copy of the others' data, which

@@ -6,9 +6,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/partition"
-	"github.com/tutti-io/tutti/internal/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
 // Collector shows the cluster to Prometheus. Labels are partition numbers, element types and other words of which there are few, so their number

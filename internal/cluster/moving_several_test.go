@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/disk"
+	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
 // heardLog is a log that is read while others write into it.

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 const wide = `<bpmn:serviceTask id="a"><bpmn:extensionElements><zeebe:taskDefinition type="wide"/></bpmn:extensionElements>

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/journal"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 // A cluster on which one instance misbehaves, and what others notice of it: nothing.

@@ -19,12 +19,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/consensus"
-	"github.com/tutti-io/tutti/internal/disk"
+	"github.com/tutti-io/tutti/internal/cluster/consensus"
+	"github.com/tutti-io/tutti/internal/cluster/partition"
+	"github.com/tutti-io/tutti/internal/cluster/peer"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/partition"
-	"github.com/tutti-io/tutti/internal/peer"
+	"github.com/tutti-io/tutti/internal/storage/codec"
+	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
 // Several says how the nodes of a cluster find each other.

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 func TestOpenFailsIfIdentityDataIsUnreadable(t *testing.T) {

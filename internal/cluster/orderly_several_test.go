@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
 )
 
 // TestAnOrderlyStopFailsNoCommand stops and starts nodes, one after the other as an upgrade does, while clients ask the others: each command is

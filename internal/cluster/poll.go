@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/partition"
 )
 
 // maxPolls bounds how many long polls may wait at a time; one more is answered at once, with what there is.

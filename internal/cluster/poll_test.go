@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
 )
 
 // TestJobsOfPollsThatBreakOff come free at once: a worker goes away at the very moment at which a job comes for it, again and again, and the next

@@ -6,10 +6,10 @@ import (
 	"fmt"
 
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/journal"
-	"github.com/tutti-io/tutti/internal/projection"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 // openReadModel opens the read model of a cluster. One that cannot be its own is set aside where it is to be built again.

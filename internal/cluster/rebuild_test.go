@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
 // forget closes a cluster whose log holds nothing that the read model has seen, as after some seconds of rest.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/consensus"
+	"github.com/tutti-io/tutti/internal/cluster/consensus"
 )
 
 // TestNoNodeIsRemovedThatTheOthersNeed: one of three is lost, and by mistake another one is to be removed, without which nobody could decide.

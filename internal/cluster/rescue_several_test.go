@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/backup"
-	"github.com/tutti-io/tutti/internal/datafolder"
+	"github.com/tutti-io/tutti/internal/storage/backup"
+	"github.com/tutti-io/tutti/internal/storage/datadir"
 )
 
 // TestASurvivorHasWhatItHadFetched: a node was away for long, and has just fetched a copy of the others' data when all are lost but it.
@@ -83,7 +83,7 @@ func TestANodeThatWasKilledIsWhole(t *testing.T) {
 	f.all(6)
 	f.stop(2)
 	replace(t, dir, old)
-	if found, err := datafolder.Check(t.Context(), f.dirs[2]); err != nil {
+	if found, err := datadir.Check(t.Context(), f.dirs[2]); err != nil {
 		t.Errorf("a check finds %+v, %v", found, err)
 	}
 	f.start(2)

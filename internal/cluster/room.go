@@ -3,9 +3,9 @@ package cluster
 import (
 	"fmt"
 
-	"github.com/tutti-io/tutti/internal/disk"
+	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/partition"
+	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
 // watchDisk looks after the space of the data folder. A cluster in memory has none to look after.

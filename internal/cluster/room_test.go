@@ -13,8 +13,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
-	"github.com/tutti-io/tutti/internal/disk"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
 // sharedDisk is a disk of 1 GiB on which others write too. It counts what they take and the reserve; when nothing is left, writes fail.

@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/partition"
 )
 
 // seat is the place of a partition in the cluster, whichever node decides for it. A cluster of one node has all partitions itself, for good.

@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/disk"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
 // fleet is a cluster of several nodes in one process, which speak over loopback.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"github.com/tutti-io/tutti/internal/journal"
-	"github.com/tutti-io/tutti/internal/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 // openStores opens the journal and the read model, which must belong together, and brings the latter up to the former.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/journal"
-	"github.com/tutti-io/tutti/internal/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
 // lived makes a data folder in which something happened, and returns it closed.

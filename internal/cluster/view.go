@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/consensus"
+	"github.com/tutti-io/tutti/internal/cluster/consensus"
 )
 
 // What nodes ask of the leader.

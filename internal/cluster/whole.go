@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
 )
 
 // Rest is how a cluster at rest is.

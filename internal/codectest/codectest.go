@@ -8,7 +8,7 @@ import (
 	"testing"
 	"unsafe"
 
-	"github.com/tutti-io/tutti/internal/codec"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // CheckNested fills each value with non-zero data and decodes it from the bytes of an older version, in which one

@@ -17,7 +17,7 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/oidc"
+	"github.com/tutti-io/tutti/internal/auth/oidc"
 )
 
 // What the property inbound.auth.type may say.

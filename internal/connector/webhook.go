@@ -8,7 +8,7 @@ import (
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/oidc"
+	"github.com/tutti-io/tutti/internal/auth/oidc"
 )
 
 // webhookType is what the property inbound.type of an element says that a request from outside sets going.

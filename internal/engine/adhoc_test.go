@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // What is cancelled to make room for something new takes many steps where it is wide. The new is not among it, nor what is started meanwhile.

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // keyBits is how many bits of a key count; the bits above are the partition.

@@ -1,6 +1,6 @@
 package engine
 
-import "github.com/tutti-io/tutti/internal/state"
+import "github.com/tutti-io/tutti/internal/engine/state"
 
 // A reference with the binding "deployment" resolves to the version that has the same deployment key as the process.
 

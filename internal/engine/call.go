@@ -1,6 +1,6 @@
 package engine
 
-import "github.com/tutti-io/tutti/internal/identity"
+import "github.com/tutti-io/tutti/internal/auth/identity"
 
 // Call is what a command knows of the way it came: who gave it, whom to answer, and what it is called outside.
 type Call struct {

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // SharedRoot is the name under which expressions find the cluster variables. A variable of the process that has this name hides them.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 // ChangeBody creates, updates or deletes a group, a role or a tenant. It answers with the *identity.Body, nil when that was deleted.

@@ -3,7 +3,7 @@ package engine
 import (
 	"fmt"
 
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // PinClock stops the partition's clock at a time and lets happen what is due then; Ticked answers it.

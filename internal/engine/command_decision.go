@@ -5,8 +5,8 @@ import (
 
 	"github.com/tutti-io/tutti/dmn"
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // EvaluateDecision evaluates a decision by key, or the newest version by id, and records the decision instances.

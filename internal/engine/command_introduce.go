@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 // Introduce sees to it that some people, programs and what they may do are known: how a cluster is set up before anybody can log in. What is there

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // maxActivationBytes bounds the variables in one answer to ActivateJobs.

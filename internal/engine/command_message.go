@@ -3,7 +3,7 @@ package engine
 import (
 	"slices"
 
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // PublishMessage makes a message known: it starts and continues what waits for it, and is buffered for its time to live.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // MigrateInstance lets a running process instance go on with another process definition. Every active element needs a mapping to one of its own type in

@@ -7,7 +7,7 @@ import (
 
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // ModifyInstance starts and ends elements of a running process instance: all that it asks for, or on any error nothing. What it starts comes first, so

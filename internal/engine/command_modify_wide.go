@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // An instruction may be about tens of thousands of instances of one element. Then the first of them are checked with everything else, and all are dealt

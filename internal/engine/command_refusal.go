@@ -1,6 +1,6 @@
 package engine
 
-import "github.com/tutti-io/tutti/internal/record"
+import "github.com/tutti-io/tutti/internal/engine/record"
 
 // KeepRefusal puts into the audit log that somebody was refused an operation before it became a command. Who may do it with nothing at all is refused
 // before the request is read.

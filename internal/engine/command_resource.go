@@ -1,8 +1,8 @@
 package engine
 
 import (
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // DeleteResource removes a process definition, decision requirements, a form or another file by its key. Running

@@ -3,7 +3,7 @@ package engine
 import (
 	"slices"
 
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 // MaxSessions bounds those who are logged in by a browser at the same time, maxSessionsOf the sessions of one user, who could end those of all

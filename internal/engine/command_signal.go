@@ -1,8 +1,8 @@
 package engine
 
 import (
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // BroadcastSignal triggers everything that waits for a signal, on all partitions. It goes to partition 1, where signals

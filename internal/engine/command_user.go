@@ -3,7 +3,7 @@ package engine
 import (
 	"strings"
 
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 // ChangeUser creates, updates or deletes a user. In an update what is empty stays as it is. It answers with the *identity.User, nil when the

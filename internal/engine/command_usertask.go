@@ -2,8 +2,8 @@ package engine
 
 import (
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // openTask finds a user task that a command may change.

@@ -1,8 +1,8 @@
 package engine
 
 import (
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // Rest asks whether the partition is at rest: whether nothing happens on it any more before a command comes or the clock moves on.

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/contract"
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // TestEveryCommandStandsInTheTable reads the package for types that can be executed, and looks each up.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 func TestGatewayDocumentOrder(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // An activity with a compensation boundary event is noted in its scope when it completes. A compensation event runs the handlers of what was noted, all

@@ -4,8 +4,8 @@ import (
 	"math"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // Conditional events look at their condition when they open, and whenever a variable in their reach changes that it reads. Writing a variable only notes the

@@ -1,8 +1,8 @@
 package engine
 
 import (
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // ReadDirectory puts together the directory whose rows a partition holds.

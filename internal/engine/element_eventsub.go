@@ -2,7 +2,7 @@ package engine
 
 import (
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // An event sub-process waits while its scope is active: its start event is one of the events that the scope's instance waits

@@ -5,7 +5,7 @@ import (
 
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/bpmn/schedule"
-	"github.com/tutti-io/tutti/internal/codec"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 func init() {

@@ -5,8 +5,8 @@ import (
 
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/bpmn/schedule"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 func init() {

@@ -7,9 +7,9 @@ import (
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/dmn"
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // Limits that keep one command, one batch and one engine bounded.

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // FuzzDocument walks over anything that calls itself a document: it ends, stays inside, and reads a valid object as the JSON

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // Global task listeners listen to the user tasks of all processes. A transition takes the list of them with it when it begins, so a change is

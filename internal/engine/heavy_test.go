@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/record"
+	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
 // What one step or command takes along has a bound in bytes: one that takes the memory of all ends the server, and again at its next start.

@@ -3,7 +3,7 @@ package engine
 import (
 	"slices"
 
-	"github.com/tutti-io/tutti/internal/record"
+	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
 // raise makes an incident of a failure. The element stays in its phase until the incident is resolved.

@@ -3,8 +3,8 @@ package engine
 import (
 	"fmt"
 
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // Partitions speak to each other, and to themselves, in letters. A letter to another is kept in the sender's outbox until the receiver has

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // TestCallsAboveOneAnotherEnd lets a process call itself without end: the call that is one too many is an incident, and cancelling the first ends them all.

@@ -2,8 +2,8 @@ package engine
 
 import (
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // Execution listeners are jobs that run one behind the other when an element is entered and when it is left. Each is a wait inside its stage, so an

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/record"
+	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
 // matrixRun executes one matrixCase, acting as all of its workers and users.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // TestKeptMessagesAreLookedAtOnce sends messages that are kept to an instance that takes them all: with each, it had looked again at all that it had before.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/record"
+	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
 // What happened is counted here, as records tell only what came of it: a job that failed twice within a batch has one.

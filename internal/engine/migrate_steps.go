@@ -2,8 +2,8 @@ package engine
 
 import (
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // Steps that wait for their turn name elements and flows of the old definition: tokens on their way, and events that have happened. They go with the

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // becomesTask tells whether an element instance is a user task whose work is a job, and is to become one of the cluster's own.

@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // An instance with thousands of elements is migrated piece by piece, between which other instances have their turns: first all of it is checked, then all

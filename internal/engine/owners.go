@@ -1,8 +1,8 @@
 package engine
 
 import (
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // maxRow is how many steps are stored in one row.

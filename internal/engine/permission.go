@@ -3,7 +3,7 @@ package engine
 import (
 	"fmt"
 
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 // permit refuses a command whose caller may not give it. What the command is about is looked up first: the rules speak of process ids, and

@@ -3,9 +3,9 @@ package engine
 import (
 	"fmt"
 
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // Replicated tables are the same on every partition. The first partition decides on a change, as its commands go there, and gives the

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/record"
+	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
 // TestResultsAreWrittenOnce lets loops of different lengths collect. What is written of the collection grows with its length: each result writing the whole list

@@ -3,8 +3,8 @@ package engine
 import (
 	"bytes"
 
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // retoldAtOnce is about how many records a portion of Retell has.

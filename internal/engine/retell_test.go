@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/record"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // TestWhatLivesIsRetoldAsItWasTold compares, in the midst of many simulations, what the read model was told of everything that lives

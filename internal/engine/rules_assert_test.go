@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // checkAssertions checks the state after a command. A rejection or new incident that no assertion expects is an error.

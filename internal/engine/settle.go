@@ -2,7 +2,7 @@ package engine
 
 import (
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // An inclusive join goes on when nothing more can come to it. That is asked whenever a token of its scope has moved, and so it must cost little, whatever

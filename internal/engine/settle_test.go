@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // checkJoins checks that no inclusive join waits to which nothing can come any more. It asks in the simplest way: each of those who are there goes ahead

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/record"
+	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
 // operate does what operators do: to many instances at once, to all user tasks, to what all partitions hold.

@@ -1,7 +1,7 @@
 package engine
 
 import (
-	"github.com/tutti-io/tutti/internal/codec"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // op is what a step does. The numbers are on disk, in steps that are stored.

@@ -1,7 +1,7 @@
 package engine
 
 import (
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // Process executes one command with what follows from it, as far as its slice of time goes.

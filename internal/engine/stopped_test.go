@@ -3,7 +3,7 @@ package engine
 import (
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/record"
+	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
 // A process instance on which the engine failed stays stopped when somebody tries to cancel a part of it; cancelling the whole ends it.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // taskHeader begins the headers in which job workers read of a user task: of one that is a job itself, or of one that they listen to. No model

@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // The states of instances and incidents as the API spells them.

@@ -6,7 +6,7 @@ import (
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/bpmn/schedule"
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // plan is when an evaluated timer fires first, and how it goes on.

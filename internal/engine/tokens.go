@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/codec"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
 // A token is a reason for a scope to stay: an element instance in it, a flow that was taken, a wait at a join. A scope counts its tokens,

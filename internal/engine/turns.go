@@ -3,7 +3,7 @@ package engine
 import (
 	"math"
 
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // Steps that find no time are stored by their owner, and owners take turns: each gets a slice in every round, whatever the others have. So

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 const variedModels = `

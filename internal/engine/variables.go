@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // Scopes form a tree: process, sub-process, element. Reading walks up; writing with propagation goes to the nearest scope

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/state"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // world is a cluster without goroutines, disk or clock: partitions on stores in memory, and the messages between them in a

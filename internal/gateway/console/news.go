@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/tutti-io/tutti/internal/projection"
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 // maxNamed is how many instances are told by name. More of them are "everything".

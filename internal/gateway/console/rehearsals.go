@@ -13,7 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 const (

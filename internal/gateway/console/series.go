@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/projection"
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 const (

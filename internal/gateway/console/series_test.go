@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 // In a busy hour so much happened that more than three slots at a time cannot be read within the budget.

@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strconv"
 
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 // Timer is an event that an instance waits for.

@@ -5,10 +5,10 @@ import (
 	"net/http"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/contract"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // BenchmarkRights asks for a process instance and for a page of them as an administrator, and as somebody with 2,000 processes of his own.

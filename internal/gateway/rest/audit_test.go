@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 // TestTheAuditLogTellsWhoDidWhat does one thing of each kind as somebody who is logged in, and reads the log in the order of what was done.

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 func unauthorized(detail string) *Problem {

@@ -10,10 +10,10 @@ import (
 	"runtime/debug"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 const (

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/contract"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/oidc"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/auth/oidc"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // caller finds out who sent a request: by its credentials or, where it has none, by the session of its browser. Somebody without either is

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"github.com/tutti-io/tutti/internal/contract"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 // forgetAtOnce is how many decision instances one command removes.

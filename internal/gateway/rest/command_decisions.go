@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/record"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // decisions are the operations that evaluate decisions and expressions.

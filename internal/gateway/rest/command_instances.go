@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/contract"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // instances are the commands on process instances, element instances and incidents.

@@ -3,8 +3,8 @@ package rest
 import (
 	"context"
 
-	"github.com/tutti-io/tutti/internal/contract"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // messages are the commands that bring news to processes.

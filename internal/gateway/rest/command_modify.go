@@ -3,8 +3,8 @@ package rest
 import (
 	"context"
 
-	"github.com/tutti-io/tutti/internal/contract"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 func (a *API) modifyProcessInstance(ctx context.Context, in *contract.ModifyProcessInstanceInput) error {

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/contract"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // userTasks are the commands on user tasks.

@@ -10,11 +10,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/contract"
-	store "github.com/tutti-io/tutti/internal/document"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	store "github.com/tutti-io/tutti/internal/storage/document"
 )
 
 // documents are the operations on files that variables refer to. They go past the engine, which knows the references only.

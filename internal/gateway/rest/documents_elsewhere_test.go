@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/document/bucket"
-	"github.com/tutti-io/tutti/internal/document/bucket/storage"
+	"github.com/tutti-io/tutti/internal/storage/document/bucket"
+	"github.com/tutti-io/tutti/internal/storage/document/bucket/storage"
 )
 
 // bucketOf says how to reach the bucket of a storage like Amazon's.

@@ -16,12 +16,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/disk"
-	"github.com/tutti-io/tutti/internal/document/bucket"
-	"github.com/tutti-io/tutti/internal/document/bucket/storage"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/storage/disk"
+	"github.com/tutti-io/tutti/internal/storage/document/bucket"
+	"github.com/tutti-io/tutti/internal/storage/document/bucket/storage"
 )
 
 // upload sends a form. Each part is "name: content" or "name=file name: content"; a third word after the file name is the metadata in the part's header.

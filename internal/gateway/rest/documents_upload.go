@@ -15,8 +15,8 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/contract"
-	store "github.com/tutti-io/tutti/internal/document"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	store "github.com/tutti-io/tutti/internal/storage/document"
 )
 
 // The bounds of an upload, besides that of its size.

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/gateway/memory"
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 // bodyTimeout bounds how long a client may take to send a JSON body.

@@ -3,9 +3,9 @@ package rest
 import (
 	"context"
 
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // members are the operations on who is in a group or tenant, or has a role.

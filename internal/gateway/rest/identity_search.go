@@ -5,9 +5,9 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/tutti-io/tutti/internal/contract"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 // searchMembers are the searches for the members of groups, roles and tenants. Something that does not exist has none.

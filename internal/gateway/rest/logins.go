@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 // The bounds of what strangers can make the server do.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/contract/contracttest"
+	"github.com/tutti-io/tutti/internal/gateway/contract/contracttest"
 )
 
 var update = flag.Bool("update", false, "leave out of testdata/unreached.txt what is reached")

@@ -11,10 +11,10 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 	"github.com/oauth2-proxy/mockoidc"
 
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/auth/oidc"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/oidc"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // matrix is a site where something of everything has happened, and people who may do what one operation needs, each by another way.

@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/gateway/memory"
 )
 

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/feel"
-	"github.com/tutti-io/tutti/internal/contract"
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 // metrics are the counts of what happened, which outlive what it happened to.

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // The titles of problems: stable codes that programs may rely on. What the engine refuses has the engine's codes.

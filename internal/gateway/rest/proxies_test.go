@@ -6,7 +6,7 @@ import (
 	"net/netip"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
 // TestWhoComesThroughAProxy is known by the address that the proxy tells, if the proxy is a trusted one; whatever a client claims about itself counts for nothing.

@@ -9,9 +9,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // What refusals may cost, as each is an entry in the audit log and a write to the disk.

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/contract"
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // TestRightsTellAPageWhatToLeaveOut asks as nobody, as the administrator, and as somebody who may only read one process.

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/api"
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // route registers every operation of the contract.

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tutti-io/tutti/internal/contract"
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 // readElementStatistics are the counts of element instances, which come whole.

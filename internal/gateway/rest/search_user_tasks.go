@@ -4,10 +4,10 @@ import (
 	"context"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/contract"
-	"github.com/tutti-io/tutti/internal/projection"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 const userTask = "user task"

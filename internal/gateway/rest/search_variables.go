@@ -6,9 +6,9 @@ import (
 	"io"
 	"slices"
 
-	"github.com/tutti-io/tutti/internal/contract"
-	"github.com/tutti-io/tutti/internal/record"
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 func (a *API) readVariables(h *contract.Handlers) {

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/tutti-io/tutti/internal/contract"
-	"github.com/tutti-io/tutti/internal/search"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 // searches are the operations that read. Each waits until what was acknowledged before it can be seen, asks the read model,

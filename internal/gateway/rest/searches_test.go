@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 var show = flag.Bool("show", false, "print every answer of the cases")

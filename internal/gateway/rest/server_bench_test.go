@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // BenchmarkExchange is what the gateway adds to a handler that does nothing: routing, reading, checking, encoding.

@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/api"
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // handlersOfTest has handlers that show one way of answering each.

@@ -15,9 +15,9 @@ import (
 	"sync"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/auth/oidc"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
-	"github.com/tutti-io/tutti/internal/oidc"
 )
 
 const (

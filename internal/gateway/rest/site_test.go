@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/contract/contracttest"
+	"github.com/tutti-io/tutti/internal/gateway/contract/contracttest"
 )
 
 // theKey makes the first administrator of a site.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // TestEveryOperationFailsAsListed brings each operation to the failures that the contract lists for it and that have the same cause everywhere: what

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/api"
-	"github.com/tutti-io/tutti/internal/contract"
-	"github.com/tutti-io/tutti/internal/contract/contracttest"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract/contracttest"
 )
 
 // readOperations are the operations that read, by id.

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tutti-io/tutti/internal/contract"
-	"github.com/tutti-io/tutti/internal/contract/contracttest"
-	"github.com/tutti-io/tutti/internal/identity"
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract/contracttest"
 )
 
 // strangers is a site whose tenants are kept apart, with eve: she may do everything, in a tenant where there is nothing.

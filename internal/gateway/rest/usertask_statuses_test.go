@@ -18,7 +18,7 @@ import (
 	"github.com/tutti-io/tutti/api"
 	"github.com/tutti-io/tutti/client"
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/contract"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 // typedCalls are the user-task operations of the typed client. What is sent is said by the test.

@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
-	"github.com/tutti-io/tutti/internal/identity"
 )
 
 // view is what somebody keeps, as the console knows it.

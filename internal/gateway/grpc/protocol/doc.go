@@ -1,4 +1,4 @@
 // Package protocol is the gRPC API's description in api/gateway.proto as Go code.
 package protocol
 
-//go:generate go run ../../../apigen/cmd/protocol ../../../../api/gateway.proto
+//go:generate go run ../../../../tools/apigen/cmd/protocol ../../../../api/gateway.proto

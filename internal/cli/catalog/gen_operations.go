@@ -1,0 +1,1333 @@
+// Code generated from api/openapi.json by tools/apigen; DO NOT EDIT.
+
+package catalog
+
+var operations = [...]Operation{
+	{
+		ID: "searchAuditLogs", Method: "POST", Path: "/audit-logs/search", Summary: "Search the audit log",
+		Paged: true,
+		Sort:  []string{"actorId", "actorType", "auditLogKey", "batchOperationKey", "batchOperationType", "category", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "decisionRequirementsId", "decisionRequirementsKey", "elementInstanceKey", "entityKey", "entityType", "jobKey", "operationType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "result", "tenantId", "timestamp", "userTaskKey"},
+		Filter: []Member{
+			{Name: "auditLogKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ASSIGN", "CANCEL", "COMPLETE", "CREATE", "DELETE", "EVALUATE", "MIGRATE", "MODIFY", "RESOLVE", "RESUME", "SUSPEND", "UNASSIGN", "UNKNOWN", "UPDATE"}},
+			{Name: "result", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"FAIL", "SUCCESS"}},
+			{Name: "timestamp", Kind: Time, Doc: "", Filter: true},
+			{Name: "actorId", Kind: Text, Doc: "Who did it: a username or a client id.", Filter: true, Like: true},
+			{Name: "actorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ANONYMOUS", "CLIENT", "UNKNOWN", "USER"}},
+			{Name: "agentElementId", Kind: Text, Doc: "The element of an agent that acted.", Filter: true, Like: true},
+			{Name: "entityKey", Kind: Text, Doc: "What it was done to.", Filter: true},
+			{Name: "entityType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AUTHORIZATION", "BATCH", "DECISION", "GROUP", "INCIDENT", "JOB", "MAPPING_RULE", "PROCESS_INSTANCE", "RESOURCE", "ROLE", "TENANT", "USER", "USER_TASK", "VARIABLE", "CLIENT"}},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "category", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADMIN", "DEPLOYED_RESOURCES", "USER_TASKS"}},
+			{Name: "deploymentKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "formKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "resourceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "batchOperationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "UPDATE_VARIABLE"}},
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "jobKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "userTaskKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "decisionRequirementsId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "decisionRequirementsKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "decisionDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "decisionDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "decisionEvaluationKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "relatedEntityKey", Kind: Text, Doc: "What else it concerned.", Filter: true},
+			{Name: "relatedEntityType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AUTHORIZATION", "BATCH", "DECISION", "GROUP", "INCIDENT", "JOB", "MAPPING_RULE", "PROCESS_INSTANCE", "RESOURCE", "ROLE", "TENANT", "USER", "USER_TASK", "VARIABLE", "CLIENT"}},
+			{Name: "entityDescription", Kind: Text, Doc: "", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "getAuditLog", Method: "GET", Path: "/audit-logs/{auditLogKey}", Summary: "Get an audit log entry",
+	},
+	{
+		ID: "getAuthentication", Method: "GET", Path: "/authentication/me", Summary: "Get who is asking",
+	},
+	{
+		ID: "createAuthorization", Method: "POST", Path: "/authorizations", Summary: "Create an authorization",
+		Body: []Member{
+			{Name: "ownerId", Kind: Text, Doc: "The username, or the id of the client, role, group or mapping rule.", Required: true},
+			{Name: "ownerType", Kind: Text, Doc: "", Choices: []string{"USER", "CLIENT", "ROLE", "GROUP", "MAPPING_RULE", "UNSPECIFIED"}, Required: true},
+			{Name: "resourceId", Kind: Text, Doc: "The id of a resource, or * for all."},
+			{Name: "resourceType", Kind: Text, Doc: "", Choices: []string{"AUDIT_LOG", "AUTHORIZATION", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SYSTEM", "TENANT", "USER", "USER_TASK"}, Required: true},
+			{Name: "permissionTypes", Kind: Text, Doc: "", List: true, Choices: []string{"ACCESS", "CANCEL_PROCESS_INSTANCE", "CLAIM", "CLAIM_USER_TASK", "COMPLETE", "COMPLETE_USER_TASK", "CREATE", "CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT", "CREATE_DECISION_INSTANCE", "CREATE_PROCESS_INSTANCE", "CREATE_TASK_LISTENER", "DELETE", "DELETE_DECISION_INSTANCE", "DELETE_DRD", "DELETE_FORM", "DELETE_PROCESS", "DELETE_PROCESS_INSTANCE", "DELETE_RESOURCE", "DELETE_TASK_LISTENER", "EVALUATE", "MODIFY_PROCESS_INSTANCE", "READ", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ_JOB_METRIC", "READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USAGE_METRIC", "READ_USER_TASK", "READ_TASK_LISTENER", "UPDATE", "UPDATE_PROCESS_INSTANCE", "UPDATE_USER_TASK", "UPDATE_TASK_LISTENER"}, Required: true},
+			{Name: "resourcePropertyName", Kind: Text, Doc: "The property by which resources are meant, instead of by id."},
+		},
+	},
+	{
+		ID: "searchAuthorizations", Method: "POST", Path: "/authorizations/search", Summary: "Search authorizations",
+		Paged: true,
+		Sort:  []string{"ownerId", "ownerType", "resourceId", "resourcePropertyName", "resourceType"},
+		Filter: []Member{
+			{Name: "ownerId", Kind: Text, Doc: "The username, or the id of the client, role, group or mapping rule."},
+			{Name: "ownerType", Kind: Text, Doc: "", Choices: []string{"USER", "CLIENT", "ROLE", "GROUP", "MAPPING_RULE", "UNSPECIFIED"}},
+			{Name: "resourceIds", Kind: Text, Doc: "", List: true},
+			{Name: "resourcePropertyNames", Kind: Text, Doc: "", List: true},
+			{Name: "resourceType", Kind: Text, Doc: "", Choices: []string{"AUDIT_LOG", "AUTHORIZATION", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SYSTEM", "TENANT", "USER", "USER_TASK"}},
+		},
+	},
+	{
+		ID: "updateAuthorization", Method: "PUT", Path: "/authorizations/{authorizationKey}", Summary: "Replace an authorization",
+		Body: []Member{
+			{Name: "ownerId", Kind: Text, Doc: "The username, or the id of the client, role, group or mapping rule.", Required: true},
+			{Name: "ownerType", Kind: Text, Doc: "", Choices: []string{"USER", "CLIENT", "ROLE", "GROUP", "MAPPING_RULE", "UNSPECIFIED"}, Required: true},
+			{Name: "resourceId", Kind: Text, Doc: "The id of a resource, or * for all."},
+			{Name: "resourceType", Kind: Text, Doc: "", Choices: []string{"AUDIT_LOG", "AUTHORIZATION", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SYSTEM", "TENANT", "USER", "USER_TASK"}, Required: true},
+			{Name: "permissionTypes", Kind: Text, Doc: "", List: true, Choices: []string{"ACCESS", "CANCEL_PROCESS_INSTANCE", "CLAIM", "CLAIM_USER_TASK", "COMPLETE", "COMPLETE_USER_TASK", "CREATE", "CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT", "CREATE_DECISION_INSTANCE", "CREATE_PROCESS_INSTANCE", "CREATE_TASK_LISTENER", "DELETE", "DELETE_DECISION_INSTANCE", "DELETE_DRD", "DELETE_FORM", "DELETE_PROCESS", "DELETE_PROCESS_INSTANCE", "DELETE_RESOURCE", "DELETE_TASK_LISTENER", "EVALUATE", "MODIFY_PROCESS_INSTANCE", "READ", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ_JOB_METRIC", "READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USAGE_METRIC", "READ_USER_TASK", "READ_TASK_LISTENER", "UPDATE", "UPDATE_PROCESS_INSTANCE", "UPDATE_USER_TASK", "UPDATE_TASK_LISTENER"}, Required: true},
+			{Name: "resourcePropertyName", Kind: Text, Doc: "The property by which resources are meant, instead of by id."},
+		},
+	},
+	{
+		ID: "getAuthorization", Method: "GET", Path: "/authorizations/{authorizationKey}", Summary: "Get an authorization",
+	},
+	{
+		ID: "deleteAuthorization", Method: "DELETE", Path: "/authorizations/{authorizationKey}", Summary: "Delete an authorization",
+	},
+	{
+		ID: "searchBatchOperationItems", Method: "POST", Path: "/batch-operation-items/search", Summary: "Search items of batch operations",
+		Paged: true,
+		Sort:  []string{"batchOperationKey", "itemKey", "processInstanceKey", "processedDate", "state"},
+		Filter: []Member{
+			{Name: "batchOperationKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "itemKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "COMPLETED", "CANCELED", "FAILED"}},
+			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "UPDATE_VARIABLE"}},
+		},
+	},
+	{
+		ID: "searchBatchOperations", Method: "POST", Path: "/batch-operations/search", Summary: "Search batch operations",
+		Paged: true,
+		Sort:  []string{"batchOperationKey", "operationType", "state", "startDate", "endDate", "actorType", "actorId"},
+		Filter: []Member{
+			{Name: "batchOperationKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "UPDATE_VARIABLE"}},
+			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "CANCELED", "COMPLETED", "CREATED", "FAILED", "PARTIALLY_COMPLETED", "SUSPENDED"}},
+			{Name: "actorType", Kind: Text, Doc: "", Choices: []string{"ANONYMOUS", "CLIENT", "UNKNOWN", "USER"}},
+			{Name: "actorId", Kind: Text, Doc: "Who did it: a username or a client id.", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "getBatchOperation", Method: "GET", Path: "/batch-operations/{batchOperationKey}", Summary: "Get a batch operation",
+	},
+	{
+		ID: "cancelBatchOperation", Method: "POST", Path: "/batch-operations/{batchOperationKey}/cancellation", Summary: "Cancel a batch operation",
+	},
+	{
+		ID: "resumeBatchOperation", Method: "POST", Path: "/batch-operations/{batchOperationKey}/resumption", Summary: "Resume a batch operation",
+	},
+	{
+		ID: "suspendBatchOperation", Method: "POST", Path: "/batch-operations/{batchOperationKey}/suspension", Summary: "Suspend a batch operation",
+	},
+	{
+		ID: "pinClock", Method: "PUT", Path: "/clock", Summary: "Pin the clock",
+		Body: []Member{
+			{Name: "timestamp", Kind: Number, Doc: "The moment, in milliseconds since 1970.", Required: true},
+		},
+	},
+	{
+		ID: "resetClock", Method: "POST", Path: "/clock/reset", Summary: "Reset the clock",
+	},
+	{
+		ID: "createGlobalClusterVariable", Method: "POST", Path: "/cluster-variables/global", Summary: "Create a global cluster variable",
+		Body: []Member{
+			{Name: "name", Kind: Text, Doc: "", Required: true},
+			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
+		},
+	},
+	{
+		ID: "getGlobalClusterVariable", Method: "GET", Path: "/cluster-variables/global/{name}", Summary: "Get a global cluster variable",
+	},
+	{
+		ID: "updateGlobalClusterVariable", Method: "PUT", Path: "/cluster-variables/global/{name}", Summary: "Change a global cluster variable",
+		Body: []Member{
+			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
+		},
+	},
+	{
+		ID: "deleteGlobalClusterVariable", Method: "DELETE", Path: "/cluster-variables/global/{name}", Summary: "Delete a global cluster variable",
+	},
+	{
+		ID: "searchClusterVariables", Method: "POST", Path: "/cluster-variables/search", Summary: "Search cluster variables",
+		Query: []Member{
+			{Name: "truncateValues", Kind: Flag, Doc: "Whether long values are cut, which isTruncated then tells; they are unless this is false."},
+		},
+		Paged: true,
+		Sort:  []string{"name", "value", "tenantId", "scope"},
+		Filter: []Member{
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "value", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "scope", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"GLOBAL", "TENANT"}},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "isTruncated", Kind: Flag, Doc: "Whether the value was cut; the whole of it comes by key."},
+		},
+	},
+	{
+		ID: "createTenantClusterVariable", Method: "POST", Path: "/cluster-variables/tenants/{tenantId}", Summary: "Create a cluster variable of a tenant",
+		Body: []Member{
+			{Name: "name", Kind: Text, Doc: "", Required: true},
+			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
+		},
+	},
+	{
+		ID: "getTenantClusterVariable", Method: "GET", Path: "/cluster-variables/tenants/{tenantId}/{name}", Summary: "Get a cluster variable of a tenant",
+	},
+	{
+		ID: "updateTenantClusterVariable", Method: "PUT", Path: "/cluster-variables/tenants/{tenantId}/{name}", Summary: "Change a cluster variable of a tenant",
+		Body: []Member{
+			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
+		},
+	},
+	{
+		ID: "deleteTenantClusterVariable", Method: "DELETE", Path: "/cluster-variables/tenants/{tenantId}/{name}", Summary: "Delete a cluster variable of a tenant",
+	},
+	{
+		ID: "evaluateConditionals", Method: "POST", Path: "/conditionals/evaluation", Summary: "Evaluate conditional start events",
+		Body: []Member{
+			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
+			{Name: "variables", Kind: JSON, Doc: "", Required: true},
+		},
+	},
+	{
+		ID: "searchCorrelatedMessageSubscriptions", Method: "POST", Path: "/correlated-message-subscriptions/search", Summary: "Search correlated message subscriptions",
+		Paged: true,
+		Sort:  []string{"correlationKey", "correlationTime", "elementId", "elementInstanceKey", "messageKey", "messageName", "partitionId", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "subscriptionKey", "tenantId"},
+		Filter: []Member{
+			{Name: "correlationKey", Kind: Text, Doc: "The value by which messages find the instance that waits.", Filter: true, Like: true},
+			{Name: "correlationTime", Kind: Time, Doc: "", Filter: true},
+			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "messageKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "messageName", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "partitionId", Kind: Number, Doc: "The number of the partition, from 1.", Filter: true},
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "subscriptionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "evaluateDecision", Method: "POST", Path: "/decision-definitions/evaluation", Summary: "Evaluate a decision",
+		Body: []Member{
+			{Name: "decisionDefinitionId", Kind: Text, Doc: ""},
+			{Name: "variables", Kind: JSON, Doc: ""},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "decisionDefinitionKey", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "searchDecisionDefinitions", Method: "POST", Path: "/decision-definitions/search", Summary: "Search decision definitions",
+		Paged: true,
+		Sort:  []string{"decisionDefinitionKey", "decisionDefinitionId", "name", "version", "decisionRequirementsId", "decisionRequirementsKey", "decisionRequirementsName", "decisionRequirementsVersion", "tenantId"},
+		Filter: []Member{
+			{Name: "decisionDefinitionId", Kind: Text, Doc: ""},
+			{Name: "name", Kind: Text, Doc: ""},
+			{Name: "isLatestVersion", Kind: Flag, Doc: "Only the latest version of each."},
+			{Name: "version", Kind: Number, Doc: ""},
+			{Name: "decisionRequirementsId", Kind: Text, Doc: ""},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "decisionDefinitionKey", Kind: Text, Doc: ""},
+			{Name: "decisionRequirementsKey", Kind: Text, Doc: ""},
+			{Name: "decisionRequirementsName", Kind: Text, Doc: ""},
+			{Name: "decisionRequirementsVersion", Kind: Number, Doc: ""},
+		},
+	},
+	{
+		ID: "getDecisionDefinition", Method: "GET", Path: "/decision-definitions/{decisionDefinitionKey}", Summary: "Get a decision definition",
+	},
+	{
+		ID: "getDecisionDefinitionXML", Method: "GET", Path: "/decision-definitions/{decisionDefinitionKey}/xml", Summary: "Get the XML of a decision definition",
+	},
+	{
+		ID: "searchDecisionInstances", Method: "POST", Path: "/decision-instances/search", Summary: "Search decision instances",
+		Paged: true,
+		Sort:  []string{"decisionDefinitionId", "decisionDefinitionKey", "decisionDefinitionName", "decisionDefinitionType", "decisionDefinitionVersion", "decisionEvaluationInstanceKey", "decisionEvaluationKey", "elementInstanceKey", "evaluationDate", "evaluationFailure", "processDefinitionKey", "processInstanceKey", "rootDecisionDefinitionKey", "state", "tenantId"},
+		Filter: []Member{
+			{Name: "decisionEvaluationInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"EVALUATED", "FAILED", "UNSPECIFIED", "UNKNOWN"}},
+			{Name: "evaluationFailure", Kind: Text, Doc: ""},
+			{Name: "evaluationDate", Kind: Time, Doc: "", Filter: true},
+			{Name: "decisionDefinitionId", Kind: Text, Doc: ""},
+			{Name: "decisionDefinitionName", Kind: Text, Doc: ""},
+			{Name: "decisionDefinitionVersion", Kind: Number, Doc: ""},
+			{Name: "decisionDefinitionType", Kind: Text, Doc: "", Choices: []string{"DECISION_TABLE", "LITERAL_EXPRESSION", "UNSPECIFIED", "UNKNOWN"}},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "decisionEvaluationKey", Kind: Text, Doc: ""},
+			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
+			{Name: "processInstanceKey", Kind: Text, Doc: ""},
+			{Name: "decisionDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "rootDecisionDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "decisionRequirementsKey", Kind: Text, Doc: "", Filter: true},
+		},
+	},
+	{
+		ID: "getDecisionInstance", Method: "GET", Path: "/decision-instances/{decisionEvaluationInstanceKey}", Summary: "Get a decision instance",
+	},
+	{
+		ID: "deleteDecisionInstance", Method: "POST", Path: "/decision-instances/{decisionEvaluationKey}/deletion", Summary: "Delete a decision instance",
+		Body: []Member{
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "deleteDecisionInstancesBatchOperation", Method: "POST", Path: "/decision-instances/deletion", Summary: "Delete decision instances in a batch",
+		Body: []Member{
+			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "searchDecisionRequirements", Method: "POST", Path: "/decision-requirements/search", Summary: "Search decision requirements",
+		Paged: true,
+		Sort:  []string{"decisionRequirementsKey", "decisionRequirementsName", "version", "decisionRequirementsId", "tenantId"},
+		Filter: []Member{
+			{Name: "decisionRequirementsName", Kind: Text, Doc: ""},
+			{Name: "decisionRequirementsId", Kind: Text, Doc: ""},
+			{Name: "decisionRequirementsKey", Kind: Text, Doc: ""},
+			{Name: "version", Kind: Number, Doc: ""},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "resourceName", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "getDecisionRequirements", Method: "GET", Path: "/decision-requirements/{decisionRequirementsKey}", Summary: "Get decision requirements",
+	},
+	{
+		ID: "getDecisionRequirementsXML", Method: "GET", Path: "/decision-requirements/{decisionRequirementsKey}/xml", Summary: "Get the XML of decision requirements",
+	},
+	{
+		ID: "getDocument", Method: "GET", Path: "/documents/{documentId}", Summary: "Download a document",
+		Query: []Member{
+			{Name: "storeId", Kind: Text, Doc: "The store that has the file; the default store when absent."},
+			{Name: "contentHash", Kind: Text, Doc: "The hash of the content, as the reference has it; a document that does not match is not handed out."},
+		},
+	},
+	{
+		ID: "deleteDocument", Method: "DELETE", Path: "/documents/{documentId}", Summary: "Delete a document",
+		Query: []Member{
+			{Name: "storeId", Kind: Text, Doc: "The store that has the file; the default store when absent."},
+		},
+	},
+	{
+		ID: "createDocumentLink", Method: "POST", Path: "/documents/{documentId}/links", Summary: "Create a link to a document",
+		Query: []Member{
+			{Name: "storeId", Kind: Text, Doc: "The store that has the file; the default store when absent."},
+			{Name: "contentHash", Kind: Text, Doc: "The hash of the content, as the reference has it; a document that does not match is not handed out."},
+		},
+		Body: []Member{
+			{Name: "timeToLive", Kind: Number, Doc: "For how long the link is good, in milliseconds."},
+		},
+	},
+	{
+		ID: "activateAdHocSubProcessActivities", Method: "POST", Path: "/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation", Summary: "Activate elements of an ad-hoc sub-process",
+		Body: []Member{
+			{Name: "elements", Kind: JSON, Doc: "", Required: true},
+			{Name: "cancelRemainingInstances", Kind: Flag, Doc: "Whether to end what runs in the sub-process before."},
+		},
+	},
+	{
+		ID: "searchElementInstances", Method: "POST", Path: "/element-instances/search", Summary: "Search element instances",
+		Paged: true,
+		Sort:  []string{"elementInstanceKey", "processInstanceKey", "processDefinitionKey", "processDefinitionId", "startDate", "endDate", "elementId", "elementName", "type", "state", "incidentKey", "tenantId"},
+		Filter: []Member{
+			{Name: "processDefinitionId", Kind: Text, Doc: ""},
+			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "COMPLETED", "TERMINATED"}},
+			{Name: "type", Kind: Text, Doc: "", Choices: []string{"UNSPECIFIED", "PROCESS", "SUB_PROCESS", "EVENT_SUB_PROCESS", "AD_HOC_SUB_PROCESS", "AD_HOC_SUB_PROCESS_INNER_INSTANCE", "START_EVENT", "INTERMEDIATE_CATCH_EVENT", "INTERMEDIATE_THROW_EVENT", "BOUNDARY_EVENT", "END_EVENT", "SERVICE_TASK", "RECEIVE_TASK", "USER_TASK", "MANUAL_TASK", "TASK", "EXCLUSIVE_GATEWAY", "INCLUSIVE_GATEWAY", "PARALLEL_GATEWAY", "EVENT_BASED_GATEWAY", "SEQUENCE_FLOW", "MULTI_INSTANCE_BODY", "CALL_ACTIVITY", "BUSINESS_RULE_TASK", "SCRIPT_TASK", "SEND_TASK", "UNKNOWN"}},
+			{Name: "elementId", Kind: Text, Doc: ""},
+			{Name: "elementName", Kind: Text, Doc: ""},
+			{Name: "hasIncident", Kind: Flag, Doc: "Whether an incident keeps it from going on."},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "elementInstanceKey", Kind: Text, Doc: ""},
+			{Name: "processInstanceKey", Kind: Text, Doc: ""},
+			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
+			{Name: "incidentKey", Kind: Text, Doc: ""},
+			{Name: "startDate", Kind: Time, Doc: "", Filter: true},
+			{Name: "endDate", Kind: Time, Doc: "", Filter: true},
+			{Name: "elementInstanceScopeKey", Kind: Text, Doc: "The scope an element instance runs in."},
+		},
+	},
+	{
+		ID: "getElementInstance", Method: "GET", Path: "/element-instances/{elementInstanceKey}", Summary: "Get an element instance",
+	},
+	{
+		ID: "searchElementInstanceIncidents", Method: "POST", Path: "/element-instances/{elementInstanceKey}/incidents/search", Summary: "Search incidents of an element instance",
+		Paged: true,
+		Sort:  []string{"incidentKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "errorType", "elementId", "elementInstanceKey", "creationTime", "state", "jobKey", "tenantId"},
+		Filter: []Member{
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "errorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}},
+			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "creationTime", Kind: Time, Doc: "", Filter: true},
+			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "MIGRATED", "PENDING", "RESOLVED", "UNKNOWN"}},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "incidentKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "jobKey", Kind: Text, Doc: "", Filter: true},
+		},
+	},
+	{
+		ID: "createElementInstanceVariables", Method: "PUT", Path: "/element-instances/{elementInstanceKey}/variables", Summary: "Set variables of an element instance",
+		Body: []Member{
+			{Name: "variables", Kind: JSON, Doc: "", Required: true},
+			{Name: "local", Kind: Flag, Doc: "Whether the variables stay at this element, instead of going up to the scope that has them."},
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "evaluateExpression", Method: "POST", Path: "/expression/evaluation", Summary: "Evaluate an expression",
+		Body: []Member{
+			{Name: "expression", Kind: Text, Doc: "A FEEL expression if it starts with =. Otherwise it is a literal number or string.", Required: true},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "variables", Kind: JSON, Doc: ""},
+		},
+	},
+	{
+		ID: "createGlobalTaskListener", Method: "POST", Path: "/global-task-listeners", Summary: "Create a global task listener",
+		Body: []Member{
+			{Name: "type", Kind: Text, Doc: "The type of the jobs.", Required: true},
+			{Name: "retries", Kind: Number, Doc: "How often a job may be tried."},
+			{Name: "afterNonGlobal", Kind: Flag, Doc: "Whether the listener runs after those of the task's model, instead of before."},
+			{Name: "priority", Kind: Number, Doc: "Listeners of a higher priority run first."},
+			{Name: "eventTypes", Kind: Text, Doc: "The events the listener is for.", List: true, Choices: []string{"all", "creating", "assigning", "updating", "completing", "canceling"}, Required: true},
+			{Name: "id", Kind: Text, Doc: "", Required: true},
+		},
+	},
+	{
+		ID: "getGlobalTaskListener", Method: "GET", Path: "/global-task-listeners/{id}", Summary: "Get a global task listener",
+	},
+	{
+		ID: "updateGlobalTaskListener", Method: "PUT", Path: "/global-task-listeners/{id}", Summary: "Change a global task listener",
+		Body: []Member{
+			{Name: "type", Kind: Text, Doc: "The type of the jobs.", Required: true},
+			{Name: "retries", Kind: Number, Doc: "How often a job may be tried."},
+			{Name: "afterNonGlobal", Kind: Flag, Doc: "Whether the listener runs after those of the task's model, instead of before."},
+			{Name: "priority", Kind: Number, Doc: "Listeners of a higher priority run first."},
+			{Name: "eventTypes", Kind: Text, Doc: "The events the listener is for.", List: true, Choices: []string{"all", "creating", "assigning", "updating", "completing", "canceling"}, Required: true},
+		},
+	},
+	{
+		ID: "deleteGlobalTaskListener", Method: "DELETE", Path: "/global-task-listeners/{id}", Summary: "Delete a global task listener",
+	},
+	{
+		ID: "searchGlobalTaskListeners", Method: "POST", Path: "/global-task-listeners/search", Summary: "Search global task listeners",
+		Paged: true,
+		Sort:  []string{"id", "type", "afterNonGlobal", "priority", "source"},
+		Filter: []Member{
+			{Name: "id", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "type", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "retries", Kind: Number, Doc: "", Filter: true},
+			{Name: "eventTypes", Kind: JSON, Doc: "The events the listener is for."},
+			{Name: "afterNonGlobal", Kind: Flag, Doc: "Whether the listener runs after those of the task's model, instead of before."},
+			{Name: "priority", Kind: Number, Doc: "", Filter: true},
+			{Name: "source", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"CONFIGURATION", "API"}},
+		},
+	},
+	{
+		ID: "createGroup", Method: "POST", Path: "/groups", Summary: "Create a group",
+		Body: []Member{
+			{Name: "groupId", Kind: Text, Doc: "", Required: true},
+			{Name: "name", Kind: Text, Doc: "", Required: true},
+			{Name: "description", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "searchGroups", Method: "POST", Path: "/groups/search", Summary: "Search groups",
+		Paged: true,
+		Sort:  []string{"name", "groupId"},
+		Filter: []Member{
+			{Name: "groupId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "name", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "getGroup", Method: "GET", Path: "/groups/{groupId}", Summary: "Get a group",
+	},
+	{
+		ID: "updateGroup", Method: "PUT", Path: "/groups/{groupId}", Summary: "Change a group",
+		Body: []Member{
+			{Name: "name", Kind: Text, Doc: "", Required: true},
+			{Name: "description", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "deleteGroup", Method: "DELETE", Path: "/groups/{groupId}", Summary: "Delete a group",
+	},
+	{
+		ID: "searchClientsForGroup", Method: "POST", Path: "/groups/{groupId}/clients/search", Summary: "Search clients of a group",
+		Paged: true,
+		Sort:  []string{"clientId"},
+	},
+	{
+		ID: "assignClientToGroup", Method: "PUT", Path: "/groups/{groupId}/clients/{clientId}", Summary: "Add a client to a group",
+	},
+	{
+		ID: "unassignClientFromGroup", Method: "DELETE", Path: "/groups/{groupId}/clients/{clientId}", Summary: "Remove a client from a group",
+	},
+	{
+		ID: "searchMappingRulesForGroup", Method: "POST", Path: "/groups/{groupId}/mapping-rules/search", Summary: "Search mapping rules of a group",
+		Paged: true,
+		Sort:  []string{"mappingRuleId", "claimName", "claimValue", "name"},
+		Filter: []Member{
+			{Name: "claimName", Kind: Text, Doc: "The claim of the token that counts."},
+			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
+			{Name: "name", Kind: Text, Doc: ""},
+			{Name: "mappingRuleId", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "assignMappingRuleToGroup", Method: "PUT", Path: "/groups/{groupId}/mapping-rules/{mappingRuleId}", Summary: "Add a mapping rule to a group",
+	},
+	{
+		ID: "unassignMappingRuleFromGroup", Method: "DELETE", Path: "/groups/{groupId}/mapping-rules/{mappingRuleId}", Summary: "Remove a mapping rule from a group",
+	},
+	{
+		ID: "searchRolesForGroup", Method: "POST", Path: "/groups/{groupId}/roles/search", Summary: "Search roles of a group",
+		Paged: true,
+		Sort:  []string{"name", "roleId"},
+		Filter: []Member{
+			{Name: "roleId", Kind: Text, Doc: ""},
+			{Name: "name", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "searchUsersForGroup", Method: "POST", Path: "/groups/{groupId}/users/search", Summary: "Search users of a group",
+		Paged: true,
+		Sort:  []string{"username"},
+	},
+	{
+		ID: "assignUserToGroup", Method: "PUT", Path: "/groups/{groupId}/users/{username}", Summary: "Add a user to a group",
+	},
+	{
+		ID: "unassignUserFromGroup", Method: "DELETE", Path: "/groups/{groupId}/users/{username}", Summary: "Remove a user from a group",
+	},
+	{
+		ID: "searchIncidents", Method: "POST", Path: "/incidents/search", Summary: "Search incidents",
+		Paged: true,
+		Sort:  []string{"incidentKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "errorType", "elementId", "elementInstanceKey", "creationTime", "state", "jobKey", "tenantId"},
+		Filter: []Member{
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "errorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}},
+			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "creationTime", Kind: Time, Doc: "", Filter: true},
+			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "MIGRATED", "PENDING", "RESOLVED", "UNKNOWN"}},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "incidentKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "jobKey", Kind: Text, Doc: "", Filter: true},
+		},
+	},
+	{
+		ID: "getIncident", Method: "GET", Path: "/incidents/{incidentKey}", Summary: "Get an incident",
+	},
+	{
+		ID: "resolveIncident", Method: "POST", Path: "/incidents/{incidentKey}/resolution", Summary: "Resolve an incident",
+		Body: []Member{
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "getProcessInstanceStatisticsByDefinition", Method: "POST", Path: "/incidents/statistics/process-instances-by-definition", Summary: "Count instances with an error by definition",
+		Filter: []Member{
+			{Name: "errorHashCode", Kind: Number, Doc: "A number that stands for the error message.", Required: true},
+		},
+		Paged: true,
+		Sort:  []string{"activeInstancesWithErrorCount", "processDefinitionKey", "tenantId"},
+	},
+	{
+		ID: "getProcessInstanceStatisticsByError", Method: "POST", Path: "/incidents/statistics/process-instances-by-error", Summary: "Count instances by error",
+		Paged: true,
+		Sort:  []string{"errorMessage", "activeInstancesWithErrorCount"},
+	},
+	{
+		ID: "activateJobs", Method: "POST", Path: "/jobs/activation", Summary: "Activate jobs",
+		Body: []Member{
+			{Name: "type", Kind: Text, Doc: "", Required: true},
+			{Name: "worker", Kind: Text, Doc: "The name of the worker, for those who look at the jobs later."},
+			{Name: "timeout", Kind: Number, Doc: "For how long the jobs are the worker's own, in milliseconds.", Required: true},
+			{Name: "maxJobsToActivate", Kind: Number, Doc: "How many jobs at most.", Required: true},
+			{Name: "fetchVariable", Kind: Text, Doc: "The variables to hand out with the jobs; all that are visible when absent.", List: true},
+			{Name: "requestTimeout", Kind: Number, Doc: "How long to wait for jobs when there are none, in milliseconds. Zero: the server's default; negative: not at all."},
+			{Name: "tenantIds", Kind: Text, Doc: "Whose jobs to hand out.", List: true},
+			{Name: "tenantFilter", Kind: Text, Doc: "", Choices: []string{"PROVIDED", "ASSIGNED"}},
+		},
+	},
+	{
+		ID: "searchJobs", Method: "POST", Path: "/jobs/search", Summary: "Search jobs",
+		Paged: true,
+		Sort:  []string{"deadline", "deniedReason", "elementId", "elementInstanceKey", "endTime", "errorCode", "errorMessage", "hasFailedWithRetriesLeft", "isDenied", "jobKey", "kind", "listenerEventType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "retries", "state", "tenantId", "type", "worker"},
+		Filter: []Member{
+			{Name: "deadline", Kind: Time, Doc: "Until when the job is the worker's own.", Filter: true},
+			{Name: "deniedReason", Kind: Text, Doc: "Why the listener refused.", Filter: true, Like: true},
+			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "endTime", Kind: Time, Doc: "", Filter: true},
+			{Name: "errorCode", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "hasFailedWithRetriesLeft", Kind: Flag, Doc: "Whether the job failed before and may be tried again."},
+			{Name: "isDenied", Kind: Flag, Doc: "Whether a task listener refused."},
+			{Name: "jobKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "kind", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"BPMN_ELEMENT", "EXECUTION_LISTENER", "TASK_LISTENER", "AD_HOC_SUB_PROCESS"}},
+			{Name: "listenerEventType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ASSIGNING", "CANCELING", "COMPLETING", "CREATING", "END", "START", "UNSPECIFIED", "UPDATING"}},
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "retries", Kind: Number, Doc: "", Filter: true},
+			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"CANCELED", "COMPLETED", "CREATED", "ERROR_THROWN", "FAILED", "MIGRATED", "RETRIES_UPDATED", "TIMED_OUT"}},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "type", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "worker", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "creationTime", Kind: Time, Doc: "", Filter: true},
+			{Name: "lastUpdateTime", Kind: Time, Doc: "", Filter: true},
+		},
+	},
+	{
+		ID: "updateJob", Method: "PATCH", Path: "/jobs/{jobKey}", Summary: "Change a job",
+		Body: []Member{
+			{Name: "retries", Kind: Number, Doc: "", Within: "changeset"},
+			{Name: "timeout", Kind: Number, Doc: "The time from now until the job is handed out again, in milliseconds.", Within: "changeset"},
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "completeJob", Method: "POST", Path: "/jobs/{jobKey}/completion", Summary: "Complete a job",
+		Body: []Member{
+			{Name: "variables", Kind: JSON, Doc: "What the job produced."},
+			{Name: "result", Kind: JSON, Doc: ""},
+		},
+	},
+	{
+		ID: "throwJobError", Method: "POST", Path: "/jobs/{jobKey}/error", Summary: "Throw an error for a job",
+		Body: []Member{
+			{Name: "errorCode", Kind: Text, Doc: "The code by which the error is caught.", Required: true},
+			{Name: "errorMessage", Kind: Text, Doc: ""},
+			{Name: "variables", Kind: JSON, Doc: "Variables to set where the error is caught."},
+		},
+	},
+	{
+		ID: "failJob", Method: "POST", Path: "/jobs/{jobKey}/failure", Summary: "Fail a job",
+		Body: []Member{
+			{Name: "retries", Kind: Number, Doc: "How often the job may still be tried. Zero makes an incident."},
+			{Name: "errorMessage", Kind: Text, Doc: ""},
+			{Name: "retryBackOff", Kind: Number, Doc: "How long to wait before the job is handed out again, in milliseconds."},
+			{Name: "variables", Kind: JSON, Doc: "Variables to set at the job's element."},
+		},
+	},
+	{
+		ID: "getGlobalJobStatistics", Method: "GET", Path: "/jobs/statistics/global", Summary: "Count jobs",
+		Query: []Member{
+			{Name: "from", Kind: Time, Doc: "The beginning of the span of time.", Required: true},
+			{Name: "to", Kind: Time, Doc: "The end of the span of time.", Required: true},
+			{Name: "jobType", Kind: Text, Doc: "Only jobs of this type."},
+		},
+	},
+	{
+		ID: "getJobTypeStatistics", Method: "POST", Path: "/jobs/statistics/by-types", Summary: "Count jobs by type",
+		Filter: []Member{
+			{Name: "from", Kind: Time, Doc: "", Required: true},
+			{Name: "to", Kind: Time, Doc: "", Required: true},
+			{Name: "jobType", Kind: Text, Doc: "", Filter: true, Like: true},
+		},
+		Paged: true,
+	},
+	{
+		ID: "getJobWorkerStatistics", Method: "POST", Path: "/jobs/statistics/by-workers", Summary: "Count jobs by worker",
+		Filter: []Member{
+			{Name: "from", Kind: Time, Doc: "", Required: true},
+			{Name: "to", Kind: Time, Doc: "", Required: true},
+			{Name: "jobType", Kind: Text, Doc: "", Required: true},
+		},
+		Paged: true,
+	},
+	{
+		ID: "getJobTimeSeriesStatistics", Method: "POST", Path: "/jobs/statistics/time-series", Summary: "Count jobs over time",
+		Filter: []Member{
+			{Name: "from", Kind: Time, Doc: "", Required: true},
+			{Name: "to", Kind: Time, Doc: "", Required: true},
+			{Name: "jobType", Kind: Text, Doc: "", Required: true},
+			{Name: "resolution", Kind: Text, Doc: "The length of a slice, as an ISO 8601 duration."},
+		},
+		Paged: true,
+	},
+	{
+		ID: "getJobErrorStatistics", Method: "POST", Path: "/jobs/statistics/errors", Summary: "Count errors of jobs",
+		Filter: []Member{
+			{Name: "from", Kind: Time, Doc: "", Required: true},
+			{Name: "to", Kind: Time, Doc: "", Required: true},
+			{Name: "jobType", Kind: Text, Doc: "", Required: true},
+			{Name: "errorCode", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
+		},
+		Paged: true,
+	},
+	{
+		ID: "getLicense", Method: "GET", Path: "/license", Summary: "Get the license",
+	},
+	{
+		ID: "createMappingRule", Method: "POST", Path: "/mapping-rules", Summary: "Create a mapping rule",
+		Body: []Member{
+			{Name: "claimName", Kind: Text, Doc: "The claim of the token that counts.", Required: true},
+			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have.", Required: true},
+			{Name: "name", Kind: Text, Doc: "", Required: true},
+			{Name: "mappingRuleId", Kind: Text, Doc: "", Required: true},
+		},
+	},
+	{
+		ID: "searchMappingRule", Method: "POST", Path: "/mapping-rules/search", Summary: "Search mapping rules",
+		Paged: true,
+		Sort:  []string{"mappingRuleId", "claimName", "claimValue", "name"},
+		Filter: []Member{
+			{Name: "claimName", Kind: Text, Doc: "The claim of the token that counts."},
+			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
+			{Name: "name", Kind: Text, Doc: ""},
+			{Name: "mappingRuleId", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "updateMappingRule", Method: "PUT", Path: "/mapping-rules/{mappingRuleId}", Summary: "Change a mapping rule",
+		Body: []Member{
+			{Name: "claimName", Kind: Text, Doc: "The claim of the token that counts.", Required: true},
+			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have.", Required: true},
+			{Name: "name", Kind: Text, Doc: "", Required: true},
+		},
+	},
+	{
+		ID: "deleteMappingRule", Method: "DELETE", Path: "/mapping-rules/{mappingRuleId}", Summary: "Delete a mapping rule",
+	},
+	{
+		ID: "getMappingRule", Method: "GET", Path: "/mapping-rules/{mappingRuleId}", Summary: "Get a mapping rule",
+	},
+	{
+		ID: "searchMessageSubscriptions", Method: "POST", Path: "/message-subscriptions/search", Summary: "Search message subscriptions",
+		Paged: true,
+		Sort:  []string{"messageSubscriptionKey", "processDefinitionId", "processInstanceKey", "elementId", "elementInstanceKey", "messageSubscriptionState", "lastUpdatedDate", "messageName", "correlationKey", "tenantId"},
+		Filter: []Member{
+			{Name: "messageSubscriptionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "messageSubscriptionState", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"CORRELATED", "CREATED", "DELETED", "MIGRATED"}},
+			{Name: "lastUpdatedDate", Kind: Time, Doc: "", Filter: true},
+			{Name: "messageName", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "correlationKey", Kind: Text, Doc: "The value by which messages find the instance that waits.", Filter: true, Like: true},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "correlateMessage", Method: "POST", Path: "/messages/correlation", Summary: "Correlate a message",
+		Body: []Member{
+			{Name: "name", Kind: Text, Doc: "", Required: true},
+			{Name: "correlationKey", Kind: Text, Doc: "The value by which messages find the instance that waits."},
+			{Name: "variables", Kind: JSON, Doc: ""},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "publishMessage", Method: "POST", Path: "/messages/publication", Summary: "Publish a message",
+		Body: []Member{
+			{Name: "name", Kind: Text, Doc: "", Required: true},
+			{Name: "correlationKey", Kind: Text, Doc: "The value by which messages find the instance that waits."},
+			{Name: "timeToLive", Kind: Number, Doc: "For how long the message is kept, in milliseconds."},
+			{Name: "messageId", Kind: Text, Doc: "A name that keeps the same message from being published twice while it is kept."},
+			{Name: "variables", Kind: JSON, Doc: ""},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "searchProcessDefinitions", Method: "POST", Path: "/process-definitions/search", Summary: "Search process definitions",
+		Paged: true,
+		Sort:  []string{"processDefinitionKey", "name", "resourceName", "version", "versionTag", "processDefinitionId", "tenantId"},
+		Filter: []Member{
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "isLatestVersion", Kind: Flag, Doc: "Only the latest version of each."},
+			{Name: "resourceName", Kind: Text, Doc: ""},
+			{Name: "version", Kind: Number, Doc: ""},
+			{Name: "versionTag", Kind: Text, Doc: "The version's name in the model."},
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
+			{Name: "hasStartForm", Kind: Flag, Doc: "Whether the none start event has a form."},
+			{Name: "state", Kind: Text, Doc: "", Choices: []string{"ACTIVE", "DELETED"}},
+		},
+	},
+	{
+		ID: "getProcessDefinitionMessageSubscriptionStatistics", Method: "POST", Path: "/process-definitions/statistics/message-subscriptions", Summary: "Count message subscriptions by definition",
+		Paged: true,
+		Filter: []Member{
+			{Name: "messageSubscriptionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "messageSubscriptionState", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"CORRELATED", "CREATED", "DELETED", "MIGRATED"}},
+			{Name: "lastUpdatedDate", Kind: Time, Doc: "", Filter: true},
+			{Name: "messageName", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "correlationKey", Kind: Text, Doc: "The value by which messages find the instance that waits.", Filter: true, Like: true},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "getProcessDefinitionInstanceStatistics", Method: "POST", Path: "/process-definitions/statistics/process-instances", Summary: "Count instances by process",
+		Paged: true,
+		Sort:  []string{"processDefinitionId", "activeInstancesWithIncidentCount", "activeInstancesWithoutIncidentCount"},
+	},
+	{
+		ID: "getProcessDefinition", Method: "GET", Path: "/process-definitions/{processDefinitionKey}", Summary: "Get a process definition",
+	},
+	{
+		ID: "getStartProcessForm", Method: "GET", Path: "/process-definitions/{processDefinitionKey}/form", Summary: "Get the start form of a process",
+	},
+	{
+		ID: "getProcessDefinitionStatistics", Method: "POST", Path: "/process-definitions/{processDefinitionKey}/statistics/element-instances", Summary: "Count element instances of a definition",
+		Body: []Member{
+			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold."},
+		},
+	},
+	{
+		ID: "getProcessDefinitionXML", Method: "GET", Path: "/process-definitions/{processDefinitionKey}/xml", Summary: "Get the XML of a process definition",
+	},
+	{
+		ID: "getProcessDefinitionInstanceVersionStatistics", Method: "POST", Path: "/process-definitions/statistics/process-instances-by-version", Summary: "Count instances by version",
+		Paged: true,
+		Sort:  []string{"processDefinitionId", "processDefinitionKey", "processDefinitionName", "processDefinitionVersion", "activeInstancesWithIncidentCount", "activeInstancesWithoutIncidentCount"},
+		Filter: []Member{
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Required: true},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "createProcessInstance", Method: "POST", Path: "/process-instances", Summary: "Create a process instance",
+		Body: []Member{
+			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
+			{Name: "processDefinitionVersion", Kind: Number, Doc: "Of no account: the key names the version."},
+			{Name: "variables", Kind: JSON, Doc: ""},
+			{Name: "startInstructions", Kind: JSON, Doc: "Elements to start at, instead of the none start event."},
+			{Name: "runtimeInstructions", Kind: JSON, Doc: "Things to do while the instance runs."},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "awaitCompletion", Kind: Flag, Doc: "Whether to answer only when the instance has ended."},
+			{Name: "requestTimeout", Kind: Number, Doc: "How long to wait for an answer, in milliseconds. Zero: the server's default."},
+			{Name: "fetchVariables", Kind: Text, Doc: "The variables to return when awaiting; all of the root scope when absent.", List: true},
+			{Name: "tags", Kind: Text, Doc: "", List: true},
+			{Name: "businessId", Kind: Text, Doc: ""},
+			{Name: "processDefinitionId", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "cancelProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/cancellation", Summary: "Cancel process instances in a batch",
+		Body: []Member{
+			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "deleteProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/deletion", Summary: "Delete process instances in a batch",
+		Body: []Member{
+			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "resolveIncidentsBatchOperation", Method: "POST", Path: "/process-instances/incident-resolution", Summary: "Resolve incidents in a batch",
+		Body: []Member{
+			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "migrateProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/migration", Summary: "Migrate process instances in a batch",
+		Body: []Member{
+			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold.", Required: true},
+			{Name: "migrationPlan", Kind: JSON, Doc: "", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "modifyProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/modification", Summary: "Modify process instances in a batch",
+		Body: []Member{
+			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold.", Required: true},
+			{Name: "moveInstructions", Kind: JSON, Doc: "What to move.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "searchProcessInstances", Method: "POST", Path: "/process-instances/search", Summary: "Search process instances",
+		Paged: true,
+		Sort:  []string{"processInstanceKey", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey", "parentProcessInstanceKey", "parentElementInstanceKey", "startDate", "endDate", "state", "hasIncident", "tenantId", "businessId"},
+		Filter: []Member{
+			{Name: "startDate", Kind: Time, Doc: "", Filter: true},
+			{Name: "endDate", Kind: Time, Doc: "", Filter: true},
+			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "COMPLETED", "TERMINATED"}},
+			{Name: "hasIncident", Kind: Flag, Doc: "Whether an incident keeps it from going on."},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "variables", Kind: JSON, Doc: ""},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "parentProcessInstanceKey", Kind: Text, Doc: "The instance that called this one.", Filter: true},
+			{Name: "parentElementInstanceKey", Kind: Text, Doc: "The call activity that called this one.", Filter: true},
+			{Name: "batchOperationId", Kind: Text, Doc: "The former name of batchOperationKey.", Filter: true, Like: true},
+			{Name: "batchOperationKey", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "hasRetriesLeft", Kind: Flag, Doc: "Whether a job of the instance failed and may be tried again."},
+			{Name: "elementInstanceState", Kind: Text, Doc: "Only instances with an element in this state.", Filter: true, Like: true, Choices: []string{"ACTIVE", "COMPLETED", "TERMINATED"}},
+			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "hasElementInstanceIncident", Kind: Flag, Doc: "Only instances with an element that has an incident."},
+			{Name: "incidentErrorHashCode", Kind: Number, Doc: "Only instances with an incident of this error.", Filter: true},
+			{Name: "tags", Kind: Text, Doc: "", List: true},
+			{Name: "businessId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processDefinitionName", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processDefinitionVersion", Kind: Number, Doc: "", Filter: true},
+			{Name: "processDefinitionVersionTag", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "$or", Kind: JSON, Doc: "Groups of conditions, of which at least one must hold, beside the conditions outside."},
+		},
+	},
+	{
+		ID: "getProcessInstance", Method: "GET", Path: "/process-instances/{processInstanceKey}", Summary: "Get a process instance",
+	},
+	{
+		ID: "getProcessInstanceCallHierarchy", Method: "GET", Path: "/process-instances/{processInstanceKey}/call-hierarchy", Summary: "Get the callers of a process instance",
+	},
+	{
+		ID: "cancelProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/cancellation", Summary: "Cancel a process instance",
+		Body: []Member{
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "deleteProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/deletion", Summary: "Delete a process instance",
+		Body: []Member{
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "resolveProcessInstanceIncidents", Method: "POST", Path: "/process-instances/{processInstanceKey}/incident-resolution", Summary: "Resolve the incidents of a process instance",
+	},
+	{
+		ID: "searchProcessInstanceIncidents", Method: "POST", Path: "/process-instances/{processInstanceKey}/incidents/search", Summary: "Search incidents of a process instance",
+		Paged: true,
+		Sort:  []string{"incidentKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "errorType", "elementId", "elementInstanceKey", "creationTime", "state", "jobKey", "tenantId"},
+		Filter: []Member{
+			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "errorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}},
+			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "creationTime", Kind: Time, Doc: "", Filter: true},
+			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "MIGRATED", "PENDING", "RESOLVED", "UNKNOWN"}},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "incidentKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "jobKey", Kind: Text, Doc: "", Filter: true},
+		},
+	},
+	{
+		ID: "migrateProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/migration", Summary: "Migrate a process instance",
+		Body: []Member{
+			{Name: "targetProcessDefinitionKey", Kind: Text, Doc: "", Required: true},
+			{Name: "mappingInstructions", Kind: JSON, Doc: "Which element of the old definition becomes which of the new.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+		},
+	},
+	{
+		ID: "modifyProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/modification", Summary: "Modify a process instance",
+		Body: []Member{
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "activateInstructions", Kind: JSON, Doc: "What to activate."},
+			{Name: "moveInstructions", Kind: JSON, Doc: "What to move."},
+			{Name: "terminateInstructions", Kind: JSON, Doc: "What to end."},
+		},
+	},
+	{
+		ID: "getProcessInstanceSequenceFlows", Method: "GET", Path: "/process-instances/{processInstanceKey}/sequence-flows", Summary: "Get the flows an instance took",
+	},
+	{
+		ID: "getProcessInstanceStatistics", Method: "GET", Path: "/process-instances/{processInstanceKey}/statistics/element-instances", Summary: "Count element instances of an instance",
+	},
+	{
+		ID: "getResource", Method: "GET", Path: "/resources/{resourceKey}", Summary: "Get a resource",
+	},
+	{
+		ID: "getResourceContent", Method: "GET", Path: "/resources/{resourceKey}/content", Summary: "Get the content of a resource",
+	},
+	{
+		ID: "deleteResource", Method: "POST", Path: "/resources/{resourceKey}/deletion", Summary: "Delete a resource",
+		Body: []Member{
+			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "deleteHistory", Kind: Flag, Doc: "Whether to remove the history of the instances as well."},
+		},
+	},
+	{
+		ID: "createRole", Method: "POST", Path: "/roles", Summary: "Create a role",
+		Body: []Member{
+			{Name: "roleId", Kind: Text, Doc: "", Required: true},
+			{Name: "name", Kind: Text, Doc: "", Required: true},
+			{Name: "description", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "searchRoles", Method: "POST", Path: "/roles/search", Summary: "Search roles",
+		Paged: true,
+		Sort:  []string{"name", "roleId"},
+		Filter: []Member{
+			{Name: "roleId", Kind: Text, Doc: ""},
+			{Name: "name", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "getRole", Method: "GET", Path: "/roles/{roleId}", Summary: "Get a role",
+	},
+	{
+		ID: "updateRole", Method: "PUT", Path: "/roles/{roleId}", Summary: "Change a role",
+		Body: []Member{
+			{Name: "name", Kind: Text, Doc: "", Required: true},
+			{Name: "description", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "deleteRole", Method: "DELETE", Path: "/roles/{roleId}", Summary: "Delete a role",
+	},
+	{
+		ID: "searchClientsForRole", Method: "POST", Path: "/roles/{roleId}/clients/search", Summary: "Search clients of a role",
+		Paged: true,
+		Sort:  []string{"clientId"},
+	},
+	{
+		ID: "assignRoleToClient", Method: "PUT", Path: "/roles/{roleId}/clients/{clientId}", Summary: "Give a role to a client",
+	},
+	{
+		ID: "unassignRoleFromClient", Method: "DELETE", Path: "/roles/{roleId}/clients/{clientId}", Summary: "Take a role from a client",
+	},
+	{
+		ID: "searchGroupsForRole", Method: "POST", Path: "/roles/{roleId}/groups/search", Summary: "Search groups of a role",
+		Paged: true,
+		Sort:  []string{"groupId"},
+	},
+	{
+		ID: "assignRoleToGroup", Method: "PUT", Path: "/roles/{roleId}/groups/{groupId}", Summary: "Give a role to a group",
+	},
+	{
+		ID: "unassignRoleFromGroup", Method: "DELETE", Path: "/roles/{roleId}/groups/{groupId}", Summary: "Take a role from a group",
+	},
+	{
+		ID: "searchMappingRulesForRole", Method: "POST", Path: "/roles/{roleId}/mapping-rules/search", Summary: "Search mapping rules of a role",
+		Paged: true,
+		Sort:  []string{"mappingRuleId", "claimName", "claimValue", "name"},
+		Filter: []Member{
+			{Name: "claimName", Kind: Text, Doc: "The claim of the token that counts."},
+			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
+			{Name: "name", Kind: Text, Doc: ""},
+			{Name: "mappingRuleId", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "assignRoleToMappingRule", Method: "PUT", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}", Summary: "Give a role to a mapping rule",
+	},
+	{
+		ID: "unassignRoleFromMappingRule", Method: "DELETE", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}", Summary: "Take a role from a mapping rule",
+	},
+	{
+		ID: "searchUsersForRole", Method: "POST", Path: "/roles/{roleId}/users/search", Summary: "Search users of a role",
+		Paged: true,
+		Sort:  []string{"username"},
+	},
+	{
+		ID: "assignRoleToUser", Method: "PUT", Path: "/roles/{roleId}/users/{username}", Summary: "Give a role to a user",
+	},
+	{
+		ID: "unassignRoleFromUser", Method: "DELETE", Path: "/roles/{roleId}/users/{username}", Summary: "Take a role from a user",
+	},
+	{
+		ID: "createAdminUser", Method: "POST", Path: "/setup/user", Summary: "Create the first administrator",
+		Body: []Member{
+			{Name: "password", Kind: Text, Doc: "", Required: true},
+			{Name: "username", Kind: Text, Doc: "", Required: true},
+			{Name: "name", Kind: Text, Doc: ""},
+			{Name: "email", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "broadcastSignal", Method: "POST", Path: "/signals/broadcast", Summary: "Broadcast a signal",
+		Body: []Member{
+			{Name: "signalName", Kind: Text, Doc: "", Required: true},
+			{Name: "variables", Kind: JSON, Doc: ""},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "getStatus", Method: "GET", Path: "/status", Summary: "Get the status of the cluster",
+	},
+	{
+		ID: "getUsageMetrics", Method: "GET", Path: "/system/usage-metrics", Summary: "Get usage metrics",
+		Query: []Member{
+			{Name: "startTime", Kind: Time, Doc: "The beginning of the span of time.", Required: true},
+			{Name: "endTime", Kind: Time, Doc: "The end of the span of time.", Required: true},
+			{Name: "tenantId", Kind: Text, Doc: "Only the metrics of this tenant."},
+			{Name: "withTenants", Kind: Flag, Doc: "Whether to count by tenant as well."},
+		},
+	},
+	{
+		ID: "getSystemConfiguration", Method: "GET", Path: "/system/configuration", Summary: "Get the configuration",
+	},
+	{
+		ID: "createTenant", Method: "POST", Path: "/tenants", Summary: "Create a tenant",
+		Body: []Member{
+			{Name: "tenantId", Kind: Text, Doc: "", Required: true},
+			{Name: "name", Kind: Text, Doc: "", Required: true},
+			{Name: "description", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "searchTenants", Method: "POST", Path: "/tenants/search", Summary: "Search tenants",
+		Paged: true,
+		Sort:  []string{"key", "name", "tenantId"},
+		Filter: []Member{
+			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "name", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "getTenant", Method: "GET", Path: "/tenants/{tenantId}", Summary: "Get a tenant",
+	},
+	{
+		ID: "updateTenant", Method: "PUT", Path: "/tenants/{tenantId}", Summary: "Change a tenant",
+		Body: []Member{
+			{Name: "name", Kind: Text, Doc: "", Required: true},
+			{Name: "description", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "deleteTenant", Method: "DELETE", Path: "/tenants/{tenantId}", Summary: "Delete a tenant",
+	},
+	{
+		ID: "searchClientsForTenant", Method: "POST", Path: "/tenants/{tenantId}/clients/search", Summary: "Search clients of a tenant",
+		Paged: true,
+		Sort:  []string{"clientId"},
+	},
+	{
+		ID: "assignClientToTenant", Method: "PUT", Path: "/tenants/{tenantId}/clients/{clientId}", Summary: "Add a client to a tenant",
+	},
+	{
+		ID: "unassignClientFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/clients/{clientId}", Summary: "Remove a client from a tenant",
+	},
+	{
+		ID: "searchGroupIdsForTenant", Method: "POST", Path: "/tenants/{tenantId}/groups/search", Summary: "Search groups of a tenant",
+		Paged: true,
+		Sort:  []string{"groupId"},
+	},
+	{
+		ID: "assignGroupToTenant", Method: "PUT", Path: "/tenants/{tenantId}/groups/{groupId}", Summary: "Add a group to a tenant",
+	},
+	{
+		ID: "unassignGroupFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/groups/{groupId}", Summary: "Remove a group from a tenant",
+	},
+	{
+		ID: "searchMappingRulesForTenant", Method: "POST", Path: "/tenants/{tenantId}/mapping-rules/search", Summary: "Search mapping rules of a tenant",
+		Paged: true,
+		Sort:  []string{"mappingRuleId", "claimName", "claimValue", "name"},
+		Filter: []Member{
+			{Name: "claimName", Kind: Text, Doc: "The claim of the token that counts."},
+			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
+			{Name: "name", Kind: Text, Doc: ""},
+			{Name: "mappingRuleId", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "assignMappingRuleToTenant", Method: "PUT", Path: "/tenants/{tenantId}/mapping-rules/{mappingRuleId}", Summary: "Add a mapping rule to a tenant",
+	},
+	{
+		ID: "unassignMappingRuleFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/mapping-rules/{mappingRuleId}", Summary: "Remove a mapping rule from a tenant",
+	},
+	{
+		ID: "searchRolesForTenant", Method: "POST", Path: "/tenants/{tenantId}/roles/search", Summary: "Search roles of a tenant",
+		Paged: true,
+		Sort:  []string{"name", "roleId"},
+		Filter: []Member{
+			{Name: "roleId", Kind: Text, Doc: ""},
+			{Name: "name", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "assignRoleToTenant", Method: "PUT", Path: "/tenants/{tenantId}/roles/{roleId}", Summary: "Add a role to a tenant",
+	},
+	{
+		ID: "unassignRoleFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/roles/{roleId}", Summary: "Remove a role from a tenant",
+	},
+	{
+		ID: "searchUsersForTenant", Method: "POST", Path: "/tenants/{tenantId}/users/search", Summary: "Search users of a tenant",
+		Paged: true,
+		Sort:  []string{"username"},
+	},
+	{
+		ID: "assignUserToTenant", Method: "PUT", Path: "/tenants/{tenantId}/users/{username}", Summary: "Add a user to a tenant",
+	},
+	{
+		ID: "unassignUserFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/users/{username}", Summary: "Remove a user from a tenant",
+	},
+	{
+		ID: "getTopology", Method: "GET", Path: "/topology", Summary: "Get the topology",
+	},
+	{
+		ID: "createUser", Method: "POST", Path: "/users", Summary: "Create a user",
+		Body: []Member{
+			{Name: "password", Kind: Text, Doc: "", Required: true},
+			{Name: "username", Kind: Text, Doc: "", Required: true},
+			{Name: "name", Kind: Text, Doc: ""},
+			{Name: "email", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "searchUsers", Method: "POST", Path: "/users/search", Summary: "Search users",
+		Paged: true,
+		Sort:  []string{"username", "name", "email"},
+		Filter: []Member{
+			{Name: "username", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "email", Kind: Text, Doc: "", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "getUser", Method: "GET", Path: "/users/{username}", Summary: "Get a user",
+	},
+	{
+		ID: "updateUser", Method: "PUT", Path: "/users/{username}", Summary: "Change a user",
+		Body: []Member{
+			{Name: "password", Kind: Text, Doc: ""},
+			{Name: "name", Kind: Text, Doc: ""},
+			{Name: "email", Kind: Text, Doc: ""},
+		},
+	},
+	{
+		ID: "deleteUser", Method: "DELETE", Path: "/users/{username}", Summary: "Delete a user",
+	},
+	{
+		ID: "searchUserTasks", Method: "POST", Path: "/user-tasks/search", Summary: "Search user tasks",
+		Paged: true,
+		Sort:  []string{"creationDate", "completionDate", "followUpDate", "dueDate", "priority", "name"},
+		Filter: []Member{
+			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"CREATING", "CREATED", "ASSIGNING", "UPDATING", "COMPLETING", "COMPLETED", "CANCELING", "CANCELED", "FAILED"}},
+			{Name: "assignee", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "priority", Kind: Number, Doc: "", Filter: true},
+			{Name: "elementId", Kind: Text, Doc: ""},
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "candidateGroup", Kind: Text, Doc: "A group whose members may take the task.", Filter: true, Like: true},
+			{Name: "candidateUser", Kind: Text, Doc: "A user who may take the task.", Filter: true, Like: true},
+			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "processDefinitionId", Kind: Text, Doc: ""},
+			{Name: "creationDate", Kind: Time, Doc: "", Filter: true},
+			{Name: "completionDate", Kind: Time, Doc: "", Filter: true},
+			{Name: "followUpDate", Kind: Time, Doc: "When to look at the task again.", Filter: true},
+			{Name: "dueDate", Kind: Time, Doc: "Until when the task should be done.", Filter: true},
+			{Name: "processInstanceVariables", Kind: JSON, Doc: "Variables of the process's scope that must have a value."},
+			{Name: "localVariables", Kind: JSON, Doc: "Variables of the task's scope that must have a value."},
+			{Name: "userTaskKey", Kind: Text, Doc: ""},
+			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
+			{Name: "processInstanceKey", Kind: Text, Doc: ""},
+			{Name: "elementInstanceKey", Kind: Text, Doc: ""},
+			{Name: "tags", Kind: Text, Doc: "", List: true},
+		},
+	},
+	{
+		ID: "getUserTask", Method: "GET", Path: "/user-tasks/{userTaskKey}", Summary: "Get a user task",
+	},
+	{
+		ID: "updateUserTask", Method: "PATCH", Path: "/user-tasks/{userTaskKey}", Summary: "Change a user task",
+		Body: []Member{
+			{Name: "dueDate", Kind: Time, Doc: "Until when the task should be done.", Within: "changeset"},
+			{Name: "followUpDate", Kind: Time, Doc: "When to look at the task again.", Within: "changeset"},
+			{Name: "candidateUsers", Kind: Text, Doc: "The users who may take the task.", List: true, Within: "changeset"},
+			{Name: "candidateGroups", Kind: Text, Doc: "The groups whose members may take the task.", List: true, Within: "changeset"},
+			{Name: "priority", Kind: Number, Doc: "From 0 to 100; the higher, the more urgent.", Within: "changeset"},
+			{Name: "action", Kind: Text, Doc: "A name for what is done, which listeners see."},
+		},
+	},
+	{
+		ID: "unassignUserTask", Method: "DELETE", Path: "/user-tasks/{userTaskKey}/assignee", Summary: "Unassign a user task",
+	},
+	{
+		ID: "assignUserTask", Method: "POST", Path: "/user-tasks/{userTaskKey}/assignment", Summary: "Assign a user task",
+		Body: []Member{
+			{Name: "assignee", Kind: Text, Doc: ""},
+			{Name: "allowOverride", Kind: Flag, Doc: "Whether the task may be taken from its present assignee; it may unless this is false."},
+			{Name: "action", Kind: Text, Doc: "A name for what is done, which listeners see."},
+		},
+	},
+	{
+		ID: "searchUserTaskAuditLogs", Method: "POST", Path: "/user-tasks/{userTaskKey}/audit-logs/search", Summary: "Search the audit log of a user task",
+		Paged: true,
+		Sort:  []string{"actorId", "actorType", "auditLogKey", "batchOperationKey", "batchOperationType", "category", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "decisionRequirementsId", "decisionRequirementsKey", "elementInstanceKey", "entityKey", "entityType", "jobKey", "operationType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "result", "tenantId", "timestamp", "userTaskKey"},
+		Filter: []Member{
+			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ASSIGN", "CANCEL", "COMPLETE", "CREATE", "DELETE", "EVALUATE", "MIGRATE", "MODIFY", "RESOLVE", "RESUME", "SUSPEND", "UNASSIGN", "UNKNOWN", "UPDATE"}},
+			{Name: "result", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"FAIL", "SUCCESS"}},
+			{Name: "timestamp", Kind: Time, Doc: "", Filter: true},
+			{Name: "actorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ANONYMOUS", "CLIENT", "UNKNOWN", "USER"}},
+			{Name: "actorId", Kind: Text, Doc: "Who did it: a username or a client id.", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "completeUserTask", Method: "POST", Path: "/user-tasks/{userTaskKey}/completion", Summary: "Complete a user task",
+		Body: []Member{
+			{Name: "variables", Kind: JSON, Doc: ""},
+			{Name: "action", Kind: Text, Doc: "A name for what is done, which listeners see."},
+		},
+	},
+	{
+		ID: "searchUserTaskEffectiveVariables", Method: "POST", Path: "/user-tasks/{userTaskKey}/effective-variables/search", Summary: "Search the effective variables of a user task",
+		Query: []Member{
+			{Name: "truncateValues", Kind: Flag, Doc: "Whether long values are cut, which isTruncated then tells; they are unless this is false."},
+		},
+		Paged: true,
+		Sort:  []string{"value", "name", "tenantId", "variableKey", "scopeKey", "processInstanceKey"},
+		Filter: []Member{
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "getUserTaskForm", Method: "GET", Path: "/user-tasks/{userTaskKey}/form", Summary: "Get the form of a user task",
+	},
+	{
+		ID: "searchUserTaskVariables", Method: "POST", Path: "/user-tasks/{userTaskKey}/variables/search", Summary: "Search the variables of a user task",
+		Query: []Member{
+			{Name: "truncateValues", Kind: Flag, Doc: "Whether long values are cut, which isTruncated then tells; they are unless this is false."},
+		},
+		Paged: true,
+		Sort:  []string{"value", "name", "tenantId", "variableKey", "scopeKey", "processInstanceKey"},
+		Filter: []Member{
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+		},
+	},
+	{
+		ID: "searchVariables", Method: "POST", Path: "/variables/search", Summary: "Search variables",
+		Query: []Member{
+			{Name: "truncateValues", Kind: Flag, Doc: "Whether long values are cut, which isTruncated then tells; they are unless this is false."},
+		},
+		Paged: true,
+		Sort:  []string{"value", "name", "tenantId", "variableKey", "scopeKey", "processInstanceKey"},
+		Filter: []Member{
+			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "value", Kind: Text, Doc: "", Filter: true, Like: true},
+			{Name: "tenantId", Kind: Text, Doc: ""},
+			{Name: "isTruncated", Kind: Flag, Doc: "Whether the value was cut; the whole of it comes by key."},
+			{Name: "variableKey", Kind: Text, Doc: "", Filter: true},
+			{Name: "scopeKey", Kind: Text, Doc: "Where the variable is kept: at the process instance or at an element instance.", Filter: true},
+			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
+		},
+	},
+	{
+		ID: "getVariable", Method: "GET", Path: "/variables/{variableKey}", Summary: "Get a variable",
+	},
+}

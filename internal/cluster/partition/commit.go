@@ -1,0 +1,102 @@
+package partition
+
+import (
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/storage/journal"
+)
+
+// commit is a decided batch on its way to the disk.
+type commit struct {
+	journal *journal.Batch // nil: nothing was changed
+	out     *engine.Outcome
+	round   bool   // it was a round of turns, which leaves nothing to anybody
+	room    []room // what the batch's commands took in the limiter
+	answers []answer
+}
+
+// room is a command's place in the limiter; it is given back when the command is durable, whenever its reply comes.
+type room struct {
+	lane Lane
+	size int
+	of   *request
+}
+
+type answer struct {
+	to    *request
+	value any
+	err   error
+}
+
+// commit lets the outcomes of batches out, in order, once they are durable.
+func (p *Partition) commit() {
+	defer p.done.Done()
+	var broken error
+	for c := range p.commits {
+		var doubt error // whether an answer that nothing was written for is still true
+		switch {
+		case broken != nil:
+		case c.journal != nil:
+			if broken = p.release(c); broken != nil {
+				p.fail(broken)
+				break
+			}
+			for _, r := range c.room {
+				r.of.counts = true
+			}
+		case p.o.Confirm != nil && len(c.answers) > 0:
+			doubt = p.o.Confirm()
+		}
+		p.under.Add(-1)
+		select {
+		case p.landed <- struct{}{}:
+		default:
+		}
+		for _, r := range c.room {
+			p.limiter.leave(r.lane, r.size)
+		}
+		for _, a := range c.answers {
+			switch {
+			case broken != nil && a.to.counts: // its answer is lost, and what it did is not
+				a.to.reply(nil, unknown(p.Err()))
+			case broken != nil:
+				a.to.reply(nil, p.fate(broken))
+			case doubt != nil:
+				a.to.reply(nil, doubt)
+			default:
+				a.to.reply(a.value, a.err)
+			}
+		}
+	}
+}
+
+// release waits for a batch and gives its outcome to the read model and the other partitions.
+func (p *Partition) release(c *commit) error {
+	if err := c.journal.Wait(); err != nil {
+		return err
+	}
+	if p.o.Feed != nil {
+		if err := p.o.Feed(c.out.Position, c.out.Records); err != nil {
+			return err
+		}
+	}
+	if p.o.Traces != nil {
+		p.o.Traces(c.out.Records)
+	}
+	p.stats.Records.Add(int64(len(c.out.Records)))
+	p.position.Store(c.out.Position)
+	if c.round {
+		p.turned.Note(0, c.out.Served)
+	} else {
+		p.turned.Note(c.out.Owed, c.out.Served)
+	}
+	if c.out.Identity != nil && p.o.People != nil {
+		p.o.People(c.out.Identity)
+	}
+	if len(c.out.Outgoing) > 0 && p.o.Deliver != nil {
+		p.o.Deliver(c.out.Outgoing)
+	}
+	if len(c.out.Work) > 0 && p.o.Work != nil {
+		p.o.Work(c.out.Work)
+	}
+	return nil
+}

@@ -1,0 +1,105 @@
+package partition
+
+import (
+	"errors"
+	"log/slog"
+	"os"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/storage/journal"
+)
+
+// majority is a log of one node, which takes what is proposed, or keeps it waiting.
+type majority struct {
+	mu      sync.Mutex
+	journal *journal.Journal
+	index   uint64
+	silent  bool
+	waiting chan struct{} // has one for each proposal that waits
+}
+
+func (m *majority) Propose(proposal []byte) error {
+	go m.commit(proposal)
+	return nil
+}
+
+func (m *majority) commit(proposal []byte) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.silent {
+		m.waiting <- struct{}{}
+		return
+	}
+	m.take(proposal)
+}
+
+func (m *majority) take(proposal []byte) {
+	m.index++
+	_ = m.journal.Commit([]journal.Committed{{Index: m.index, Term: 1, Data: proposal}}, func(*journal.Proposal, []record.Record) error { return nil })
+}
+
+// TestADeposedOwnerDoesNotSayThatNothingHappened loses a partition while the batch is under way that would have answered who waits for the end of an
+// instance. That it was created counts: told that it was not, the cluster would create another one.
+func TestADeposedOwnerDoesNotSayThatNothingHappened(t *testing.T) {
+	j, err := journal.Open(journal.Options{Shared: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer j.Close()
+	log := &majority{journal: j, waiting: make(chan struct{}, 10)}
+	if err := j.Share(log, 1); err != nil {
+		t.Fatal(err)
+	}
+	owner := func(epoch int64, node uint64) {
+		p := journal.Proposal{Kind: journal.OfOwner, Partition: 1, Node: node, Epoch: epoch}
+		log.mu.Lock()
+		defer log.mu.Unlock()
+		log.take(p.Encode())
+	}
+	owner(0, 1)
+	p, err := Open(Options{Number: 1, Partitions: 1, Journal: j, Epoch: 1, Now: func() int64 { return 1_000_000 }, Logger: slog.New(slog.DiscardHandler),
+		Lag: func() time.Duration { return 0 }})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer p.Close()
+	r := &run{j, p}
+	content, err := os.ReadFile("../testdata/one-task.bpmn")
+	if err != nil {
+		t.Fatal(err)
+	}
+	deploy, refused := engine.Prepare("", []*engine.File{{Name: "one-task.bpmn", Content: content}})
+	if refused != nil {
+		t.Fatal(refused)
+	}
+	if _, err := r.do(deploy); err != nil {
+		t.Fatal(err)
+	}
+	created, completed := make(chan error, 1), make(chan error, 1)
+	if err := p.Send(&engine.CreateInstance{ProcessID: "one-task", Version: -1, Await: true}, func(_ any, err error) { created <- err }); err != nil {
+		t.Fatal(err)
+	}
+	jobs, err := r.do(&engine.ActivateJobs{Type: "work", Worker: "w", Timeout: 60_000, Max: 1, Tenants: []string{engine.DefaultTenant}})
+	if err != nil || len(jobs.(*engine.Activated).Jobs) != 1 {
+		t.Fatalf("there is no job: %v", err)
+	}
+	log.mu.Lock()
+	log.silent = true
+	log.mu.Unlock()
+	if err := p.Send(&engine.CompleteJob{Key: jobs.(*engine.Activated).Jobs[0].Key}, func(_ any, err error) { completed <- err }); err != nil {
+		t.Fatal(err)
+	}
+	<-log.waiting
+	owner(1, 2)
+	if err := <-completed; !errors.Is(err, ErrStopped) {
+		t.Errorf("expected to be told that the job was not completed, got %v", err)
+	}
+	var said *engine.Rejection
+	if err := <-created; !errors.As(err, &said) || said.Code != engine.TooLate {
+		t.Errorf("expected to be told that it is not known what became of the instance, got %v", err)
+	}
+}

@@ -1,0 +1,3 @@
+package contract
+
+//go:generate go run ../../../tools/apigen/cmd/generate

@@ -1,0 +1,79 @@
+package management
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"strconv"
+)
+
+// Broker is a node of a cluster of several, by the name that such clusters give it.
+type Broker struct {
+	ID         int32   `json:"id"`
+	State      string  `json:"state"` // ACTIVE, SILENT
+	Address    string  `json:"address"`
+	API        string  `json:"api"`
+	Version    string  `json:"version"`
+	Partitions []int32 `json:"leads"`
+	Behind     uint64  `json:"behind"` // entries of the log that it lacks
+}
+
+// Cluster is what operators can ask of the nodes.
+type Cluster interface {
+	// Brokers are the nodes, none where the server is a cluster by itself. problem says why the one that is asked does not work with the others; empty: it does.
+	Brokers(context.Context) (all []Broker, problem string, err error)
+	Move(ctx context.Context, partition, node int32) error
+	Dismiss(ctx context.Context, node int32) error
+}
+
+// clusterRoutes shows the nodes, removes one, and moves partitions between them.
+func clusterRoutes(mux *http.ServeMux, c Cluster) {
+	show := func(w http.ResponseWriter, r *http.Request) {
+		brokers, problem, err := c.Brokers(r.Context())
+		if err != nil {
+			writeJSON(w, http.StatusServiceUnavailable, map[string]string{"error": err.Error()})
+			return
+		}
+		answer := map[string]any{"brokers": brokers}
+		if problem != "" {
+			answer["problem"] = problem
+		}
+		writeJSON(w, http.StatusOK, answer)
+	}
+	mux.HandleFunc("GET /actuator/cluster", show)
+	change := func(pattern string, do func(r *http.Request) error) {
+		mux.Handle(pattern, http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if err := do(r); err != nil {
+				writeJSON(w, http.StatusConflict, map[string]string{"error": err.Error()})
+				return
+			}
+			show(w, r)
+		})))
+	}
+	change("DELETE /actuator/cluster/brokers/{node}", func(r *http.Request) error {
+		node, err := pathNumber(r, "node")
+		if err != nil {
+			return err
+		}
+		return c.Dismiss(r.Context(), node)
+	})
+	change("POST /actuator/cluster/partitions/{partition}/leader/{node}", func(r *http.Request) error {
+		partition, err := pathNumber(r, "partition")
+		if err != nil {
+			return err
+		}
+		node, err := pathNumber(r, "node")
+		if err != nil {
+			return err
+		}
+		return c.Move(r.Context(), partition, node)
+	})
+}
+
+func pathNumber(r *http.Request, name string) (int32, error) {
+	n, err := strconv.ParseInt(r.PathValue(name), 10, 32)
+	if err != nil {
+		return 0, fmt.Errorf("expected the number of a %s, found %q", name, r.PathValue(name))
+	}
+	return int32(n), nil
+}

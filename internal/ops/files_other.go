@@ -1,6 +1,0 @@
-//go:build !unix
-
-package ops
-
-// openFiles is how many files this process may have open: as many as there is memory for.
-func openFiles() uint64 { return 1 << 32 }

@@ -1,0 +1,55 @@
+package projection
+
+import (
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/storage/codec"
+)
+
+// DecisionInstances are the rows of evaluated decisions.
+var DecisionInstances = entity(record.KindDecisionInstance, "decision_instance", func(r *record.DecisionInstance, c *columns) {
+	c.Key("key", "", &r.Key)
+	c.Key("evaluation", "decisionEvaluationKey", &r.EvaluationKey)
+	c.Text("evaluation_instance", "decisionEvaluationInstanceKey", &r.EvaluationInstanceKey)
+	c.Time("evaluated_at", "evaluationDate", &r.EvaluatedAt)
+	c.Text("failure", "evaluationFailure", &r.Failure)
+	c.Word("state", "state", &r.State)
+	c.Key("definition", "decisionDefinitionKey", &r.DefinitionKey)
+	c.Belongs("decision", "decisionDefinitionId", &r.TenantID, &r.DefinitionID)
+	c.Text("name", "decisionDefinitionName", &r.DefinitionName)
+	c.Number("version", "decisionDefinitionVersion", &r.DefinitionVersion)
+	c.Word("type", "decisionDefinitionType", &r.DefinitionType)
+	c.Key("root_definition", "rootDecisionDefinitionKey", &r.RootDefinitionKey)
+	c.Key("requirements", "decisionRequirementsKey", &r.RequirementsKey)
+	c.Text("requirements_id", "", &r.RequirementsID)
+	c.Key("process_definition", "processDefinitionKey", &r.ProcessDefinitionKey)
+	c.Key("process_instance", "processInstanceKey", &r.ProcessInstanceKey)
+	c.KeyElse("root", "", &r.RootProcessInstance, &r.ProcessInstanceKey)
+	c.ElementInstance(&r.ElementInstanceKey)
+	c.Text("result", "", &r.Result)
+	c.Rest((*decisionRest)(r))
+},
+	only("process_instance IS NOT NULL", "instance", "process_instance", 100_000, 2),
+	on("definition", "definition", 100_000, 5_000),
+	on("evaluation", "evaluation", 100_000, 2),
+	on("name", "evaluation_instance", 100_000, 1),
+)
+
+type decisionRest record.DecisionInstance
+
+func (r *decisionRest) Fields(c *codec.Codec) {
+	c.String(&r.FailedDecisionID)
+	decisionInputs(c, &r.Inputs)
+	codec.Slice(c, &r.Rules, func(c *codec.Codec, u *record.DecisionRule) {
+		c.String(&u.ID)
+		c.Int32(&u.Index)
+		decisionInputs(c, &u.Outputs)
+	})
+}
+
+func decisionInputs(c *codec.Codec, inputs *[]record.DecisionInput) {
+	codec.Slice(c, inputs, func(c *codec.Codec, i *record.DecisionInput) {
+		c.String(&i.ID)
+		c.String(&i.Name)
+		c.String(&i.Value)
+	})
+}

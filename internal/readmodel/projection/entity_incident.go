@@ -1,0 +1,37 @@
+package projection
+
+import (
+	"unicode/utf16"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+)
+
+// Incidents are the rows of incidents.
+var Incidents = entity(record.KindIncident, "incident", func(r *record.Incident, c *columns) {
+	c.Key("key", "incidentKey", &r.Key)
+	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
+	c.Element(&r.DefinitionKey, &r.DefinitionID, nil, &r.ElementID, nil)
+	c.Key("process_instance", "processInstanceKey", &r.ProcessInstance)
+	c.KeyElse("root", "", &r.RootInstance, &r.ProcessInstance)
+	c.ElementInstance(&r.ElementInstance)
+	c.Key("job", "jobKey", &r.JobKey)
+	c.Word("error_type", "errorType", &r.ErrorType)
+	c.Time("created_at", "creationTime", &r.CreatedAt)
+	c.Changing()
+	c.Text("message", "errorMessage", &r.Message)
+	c.Computed("hash", "", IsNumber, func() int64 { return int64(MessageHash(r.Message)) })
+	c.Word("state", "state", &r.State)
+	c.TimeOrNone("resolved_at", "", &r.ResolvedAt)
+},
+	on("instance", "process_instance", 10_000, 2),
+	only("state = ACTIVE", "active", "created_at", 1_000, 2),
+	only("state = ACTIVE", "hash", "hash, process_instance", 1_000, 20, 1),
+)
+
+// MessageHash is the number by which the API groups equal error messages: 31-polynomial over UTF-16 units, wrapping at 32 bits.
+func MessageHash(message string) (hash int32) {
+	for _, unit := range utf16.Encode([]rune(message)) {
+		hash = hash*31 + int32(unit)
+	}
+	return hash
+}

@@ -1,0 +1,33 @@
+package projection
+
+import "github.com/tutti-io/tutti/internal/engine/record"
+
+// Resources are the rows of deployed files, with their content.
+var Resources = entity(record.KindResource, "resource", func(r *record.Resource, c *columns) {
+	c.Key("key", "", &r.Key)
+	c.Text("resource_id", "", &r.ID)
+	c.Text("name", "", &r.Name)
+	c.Text("type", "", &r.Type)
+	c.Number("version", "", &r.Version)
+	c.Text("version_tag", "", &r.VersionTag)
+	c.Key("deployment", "", &r.DeploymentKey)
+	c.Word("tenant", "", &r.TenantID)
+	c.Bytes("content", &r.Content)
+	c.Changing()
+	c.Flag("deleted", "", &r.Deleted)
+})
+
+// Forms are the rows of forms, with their schemas.
+var Forms = entity(record.KindForm, "form", func(r *record.Form, c *columns) {
+	c.Key("key", "", &r.Key)
+	c.Text("form_id", "", &r.ID)
+	c.Number("version", "", &r.Version)
+	c.Text("version_tag", "", &r.VersionTag)
+	c.Text("resource_name", "", &r.ResourceName)
+	c.Key("resource", "", &r.ResourceKey)
+	c.Key("deployment", "", &r.DeploymentKey)
+	c.Word("tenant", "", &r.TenantID)
+	c.Text("schema", "", &r.Schema)
+	c.Changing()
+	c.Flag("deleted", "", &r.Deleted)
+}, on("id", "form_id", 100, 3))

@@ -1,0 +1,74 @@
+package projection
+
+import (
+	"hash/fnv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+)
+
+// ValueLimit is how many characters of a variable's value a search shows unless it is asked for all of them.
+const ValueLimit = 8191
+
+// Variables are the rows of variables, with their whole values.
+//
+// Hash is of name and value together, and indexed behind a bucket that all variables made at about the same time share:
+// an index over values alone would touch a random page for every variable ever written, this one only the few pages of
+// the present bucket. A look-up asks every bucket, of which a million variables have about sixty.
+var Variables = entity(record.KindVariable, "variable", func(r *record.Variable, c *columns) {
+	c.Key("key", "variableKey", &r.Key)
+	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
+	c.Text("name", "name", &r.Name)
+	c.Key("process_instance", "processInstanceKey", &r.ProcessInstance)
+	c.KeyElse("root", "", &r.RootInstance, &r.ProcessInstance)
+	c.KeyElse("scope", "scopeKey", &r.ScopeKey, &r.ProcessInstance)
+	c.DefinitionOf(&r.DefinitionKey, &r.DefinitionID)
+	c.Computed("bucket", "", IsNumber, func() int64 { return c.in.nextBucket() })
+	c.Changing()
+	c.JSON("value", "value", &r.Value)
+	c.Computed("hash", "", IsNumber, func() int64 { return VariableHash(r.Name, string(r.Value)) })
+	c.Computed("long", "isTruncated", IsFlag, func() int64 { return isLong(r.Value) })
+},
+	on("instance", "process_instance", 2_000_000, 3),
+	on("value", "bucket, hash", 2_000_000, 16_384, 2),
+	only("scope IS NOT NULL", "scope", "scope", 100_000, 2),
+)
+
+// ShortVariables are the same with at most ValueLimit+1 characters of their values: what is longer than ValueLimit was cut.
+var ShortVariables = cut(Variables)
+
+// ClusterVariables are the rows of cluster variables, with their whole values, ShortClusterVariables the same with short ones.
+var (
+	ClusterVariables = entity(record.KindClusterVariable, "cluster_variable", func(r *record.ClusterVariable, c *columns) {
+		c.Key("key", "", &r.Key)
+		c.Text("name", "name", &r.Name)
+		c.Word("tenant", "tenantId", &r.TenantID)
+		c.Changing()
+		c.JSON("value", "value", &r.Value)
+		c.Computed("long", "isTruncated", IsFlag, func() int64 { return isLong(r.Value) })
+	})
+	ShortClusterVariables = cut(ClusterVariables)
+)
+
+func cut[T any](r *Rows[T]) *Rows[T] {
+	short := *r
+	short.Select = strings.Replace(r.Select, "t.value", "CASE t.long WHEN 1 THEN substr(t.value,1,8192) ELSE t.value END", 1)
+	return &short
+}
+
+func isLong(value []byte) int64 {
+	if len(value) > ValueLimit && utf8.RuneCount(value) > ValueLimit {
+		return 1
+	}
+	return 0
+}
+
+// VariableHash is what the hash column holds for a variable.
+func VariableHash(name, value string) int64 {
+	h := fnv.New32a()
+	_, _ = h.Write([]byte(name))
+	_, _ = h.Write([]byte{0})
+	_, _ = h.Write([]byte(value))
+	return int64(h.Sum32())
+}

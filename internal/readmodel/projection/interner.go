@@ -1,0 +1,207 @@
+package projection
+
+import (
+	"context"
+	"database/sql"
+	"fmt"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+)
+
+// interner gives texts, processes, definitions and elements their numbers, inside the writer's transaction.
+type interner struct {
+	exec  func(query string, args ...any) error
+	err   error // the first failed insert: numbers given out since then are wrong, and the transaction must not commit
+	names Names
+	dirty bool
+	*numbers
+	bucket   int64 // of the variables that are inserted now
+	inBucket int
+}
+
+// variablesPerBucket bounds how many variables share a bucket of the value index; see entity_variable.go.
+const variablesPerBucket = 16384
+
+// load reads what the file holds, forgetting everything else.
+func (in *interner) load(ctx context.Context, conn *sql.Conn) (err error) {
+	in.err, in.dirty, in.numbers = nil, false, newNumbers()
+	in.names = Names{texts: []string{""}, processes: []Process{{}}, definitions: []record.Definition{{}}, of: []int64{0}, elements: []Element{{}}, numbers: in.numbers}
+	read := func(query string, scan func(*sql.Rows) error) {
+		if err == nil {
+			err = each(ctx, conn, query, scan)
+		}
+	}
+	read("SELECT value FROM text ORDER BY id", func(rows *sql.Rows) error {
+		var value string
+		err := rows.Scan(&value)
+		in.learnText(value)
+		return err
+	})
+	read("SELECT ifnull(tenant, ''), ifnull(process_id, '') FROM process ORDER BY id", func(rows *sql.Rows) error {
+		var p Process
+		err := rows.Scan(&p.Tenant, &p.ID)
+		in.learnProcess(p)
+		return err
+	})
+	read("SELECT key, ifnull(process_id, ''), ifnull(name, ''), version, ifnull(version_tag, ''), ifnull(process, 0) FROM definition ORDER BY id", func(rows *sql.Rows) error {
+		var d record.Definition
+		var process int64
+		err := rows.Scan(&d.Key, &d.ID, &d.Name, &d.Version, &d.VersionTag, &process)
+		in.learnDefinition(d, process)
+		return err
+	})
+	read("SELECT definition, ifnull(element_id, ''), ifnull(name, '') FROM element ORDER BY id", func(rows *sql.Rows) error {
+		var e Element
+		err := rows.Scan(&e.Definition, &e.ID, &e.Name)
+		in.learnElement(e)
+		return err
+	})
+	read("SELECT ifnull(max(bucket), 0) FROM variable", func(rows *sql.Rows) error { return rows.Scan(&in.bucket) })
+	if err == nil {
+		err = conn.QueryRowContext(ctx, "SELECT count(*) FROM variable WHERE bucket = ?", in.bucket).Scan(&in.inBucket)
+	}
+	if err != nil {
+		return fmt.Errorf("cannot read the read model's dictionaries: %w", err)
+	}
+	return nil
+}
+
+// each gives all rows of a query to scan.
+func each(ctx context.Context, conn *sql.Conn, query string, scan func(*sql.Rows) error) error {
+	rows, err := conn.QueryContext(ctx, query)
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	for rows.Next() {
+		if err := scan(rows); err != nil {
+			return err
+		}
+	}
+	return rows.Err()
+}
+
+func (in *interner) learnText(s string) (number int64) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	number = int64(len(in.names.texts))
+	in.names.texts, in.texts[s] = append(in.names.texts, s), number
+	return number
+}
+
+func (in *interner) learnProcess(p Process) (number int64) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	number = int64(len(in.names.processes))
+	in.names.processes, in.processes[p] = append(in.names.processes, p), number
+	in.byProcess[p.ID] = append(in.byProcess[p.ID], number)
+	return number
+}
+
+func (in *interner) learnDefinition(d record.Definition, process int64) (number int64) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	number = int64(len(in.names.definitions))
+	in.names.definitions, in.names.of, in.definitions[d.Key] = append(in.names.definitions, d), append(in.names.of, process), number
+	return number
+}
+
+func (in *interner) learnElement(e Element) (number int64) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	number = int64(len(in.names.elements))
+	in.names.elements, in.elements[elementRef{e.Definition, e.ID}] = append(in.names.elements, e), number
+	in.byElement[e.ID] = append(in.byElement[e.ID], number)
+	return number
+}
+
+func (in *interner) write(query string, args ...any) {
+	in.dirty = true
+	if in.err == nil {
+		in.err = in.exec(query, args...)
+	}
+}
+
+// text interns a text; an empty one is NULL.
+func (in *interner) text(s string) any {
+	if s == "" {
+		return nil
+	}
+	id, ok := in.texts[s]
+	if !ok {
+		id = in.learnText(s)
+		in.write("INSERT INTO text VALUES (?, ?)", id, s)
+	}
+	return id
+}
+
+// process interns where a row belongs.
+func (in *interner) process(p Process) int64 {
+	id, ok := in.processes[p]
+	if !ok {
+		id = in.learnProcess(p)
+		in.write("INSERT INTO process VALUES (?, ?, ?)", id, text(p.Tenant), text(p.ID))
+	}
+	return id
+}
+
+// definition interns a process definition, a version of a process; where a record knows only a part of it, what is missing is
+// filled in later.
+func (in *interner) definition(d record.Definition, process int64) int64 {
+	id, ok := in.definitions[d.Key]
+	if !ok {
+		id = in.learnDefinition(d, process)
+		in.write("INSERT INTO definition (id, key, process, process_id, name, version, version_tag) VALUES (?, ?, ?, ?, ?, ?, ?)",
+			id, d.Key, process, text(d.ID), text(d.Name), int64(d.Version), text(d.VersionTag))
+		return id
+	}
+	known := in.names.definitions[id]
+	if known == d || (d.Version == 0 || known.Version != 0) && (known.Name != "" || d.Name == "") && (known.VersionTag != "" || d.VersionTag == "") {
+		return id
+	}
+	if d.Version == 0 {
+		d.Version = known.Version
+	}
+	if d.Name == "" {
+		d.Name = known.Name
+	}
+	if d.VersionTag == "" {
+		d.VersionTag = known.VersionTag
+	}
+	// Readers may hold the old slice, so it is copied, not changed.
+	in.names.definitions = append([]record.Definition(nil), in.names.definitions...)
+	in.names.definitions[id] = d
+	in.write("UPDATE definition SET name = ?, version = ?, version_tag = ? WHERE id = ?", text(d.Name), int64(d.Version), text(d.VersionTag), id)
+	return id
+}
+
+// element interns an element of a definition; key 0 stands for no definition and gives NULL.
+func (in *interner) element(d record.Definition, process int64, id, name string) any {
+	if d.Key == 0 && id == "" {
+		return nil
+	}
+	ref := elementRef{in.definition(d, process), id}
+	n, ok := in.elements[ref]
+	if !ok {
+		n = in.learnElement(Element{Definition: ref.definition, ID: id, Name: name})
+		in.write("INSERT INTO element VALUES (?, ?, ?, ?)", n, ref.definition, text(id), text(name))
+		return n
+	}
+	if known := in.names.elements[n]; name != "" && known.Name == "" {
+		known.Name = name
+		in.names.elements = append([]Element(nil), in.names.elements...)
+		in.names.elements[n] = known
+		in.write("UPDATE element SET name = ? WHERE id = ?", name, n)
+	}
+	return n
+}
+
+// nextBucket counts one more variable into the present bucket and tells which one it is.
+func (in *interner) nextBucket() int64 {
+	if in.inBucket >= variablesPerBucket {
+		in.bucket++
+		in.inBucket = 0
+	}
+	in.inBucket++
+	return in.bucket
+}

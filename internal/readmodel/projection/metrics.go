@@ -1,0 +1,187 @@
+package projection
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+)
+
+// What happened is counted by minute, hour and day at the same time, each length in rows of its own: a window of any length is put together from
+// few of them. Minutes are kept for two days and hours for two months; older windows are right to the hour, and then to the day.
+
+// Spans are the lengths of the slices of time, in minutes, with how many of the latest are kept; 0: all.
+var Spans = []Span{{Minutes: 1, Kept: 2 * 24 * 60}, {Minutes: 60, Kept: 62 * 24}, {Minutes: 24 * 60}}
+
+// Span is a length of time that things are counted by.
+type Span struct{ Minutes, Kept int64 }
+
+// Bounds of what jobs are counted by; what is beyond is not counted, and shown as missing.
+const (
+	MaxJobType    = 100
+	MaxWorker     = 100
+	MaxMetricRows = 9_500 // of one slice
+	maxAssignee   = 256   // bytes by which people are told apart
+)
+
+// metricTables are the tables of counts. A row of job_metric without a tenant says that some of its slice are missing.
+var metricTables = map[string]string{
+	"job_metric": "span INTEGER, slice INTEGER, type TEXT, worker TEXT, tenant TEXT, created INTEGER, completed INTEGER, failed INTEGER, " +
+		"created_at INTEGER, completed_at INTEGER, failed_at INTEGER, PRIMARY KEY (span, slice, type, worker, tenant)",
+	"usage_metric": "span INTEGER, slice INTEGER, assignee TEXT, tenant TEXT, process_instances INTEGER, decision_instances INTEGER, " +
+		"PRIMARY KEY (span, slice, assignee, tenant)",
+}
+
+// metrics is what the transactions have counted lately.
+type metrics struct {
+	jobs  map[jobMetric]*jobCounts
+	usage map[usageMetric]*[2]int64 // process instances, decision instances
+	rows  map[int64]*sliceRows      // by the span's length
+}
+
+type jobMetric struct {
+	minute              int64
+	tenant, typ, worker string
+}
+
+// jobCounts are how often jobs were created, completed and failed, and when that was last.
+type jobCounts struct{ counts, last [3]int64 }
+
+type usageMetric struct {
+	minute           int64
+	tenant, assignee string // no assignee: the counts
+}
+
+// sliceRows is how many rows the slice has that was written last.
+type sliceRows struct{ slice, rows int64 }
+
+func (m *metrics) reset() {
+	if m.jobs == nil {
+		m.jobs, m.usage = map[jobMetric]*jobCounts{}, map[usageMetric]*[2]int64{}
+	}
+	clear(m.jobs)
+	clear(m.usage)
+}
+
+// add adds what one batch counted.
+func (m *metrics) add(r *record.Metrics) {
+	minute := r.At / 60_000
+	for _, j := range r.Jobs {
+		key := jobMetric{minute, j.TenantID, j.Type, j.Worker}
+		if len(j.Type) > MaxJobType || len(j.Worker) > MaxWorker {
+			key = jobMetric{minute: minute}
+		}
+		c := m.jobs[key]
+		if c == nil {
+			c = &jobCounts{}
+			m.jobs[key] = c
+		}
+		for i, n := range [...]int64{j.Created, j.Completed, j.Failed} {
+			if n > 0 {
+				c.counts[i], c.last[i] = c.counts[i]+n, max(c.last[i], r.At)
+			}
+		}
+	}
+	for _, u := range r.Usage {
+		for _, who := range append([]string{""}, u.Assignees...) {
+			who = who[:min(len(who), maxAssignee)]
+			c := m.usage[usageMetric{minute, u.TenantID, who}]
+			if c == nil {
+				c = &[2]int64{}
+				m.usage[usageMetric{minute, u.TenantID, who}] = c
+			}
+			if who == "" {
+				c[0], c[1] = c[0]+u.ProcessInstances, c[1]+u.DecisionInstances
+			}
+		}
+	}
+}
+
+const (
+	addJobs = "UPDATE job_metric SET created = created + ?, completed = completed + ?, failed = failed + ?, created_at = max(created_at, ?), " +
+		"completed_at = max(completed_at, ?), failed_at = max(failed_at, ?) WHERE span = ? AND slice = ? AND type = ? AND worker = ? AND tenant = ?"
+	newJobs  = "INSERT INTO job_metric (created, completed, failed, created_at, completed_at, failed_at, span, slice, type, worker, tenant) VALUES (?,?,?,?,?,?,?,?,?,?,?)"
+	addUsage = "INSERT INTO usage_metric VALUES (?,?,?,?,?,?) ON CONFLICT DO UPDATE SET process_instances = process_instances + excluded.process_instances, " +
+		"decision_instances = decision_instances + excluded.decision_instances"
+)
+
+// write adds what was counted to the rows of all spans.
+func (m *metrics) write(ctx context.Context, w *writer) error {
+	for _, span := range Spans {
+		for key, c := range m.jobs {
+			if err := m.writeJobs(ctx, w, span, key, c); err != nil {
+				return err
+			}
+		}
+		for key, c := range m.usage {
+			if err := w.exec(ctx, addUsage, span.Minutes, key.minute/span.Minutes, key.assignee, key.tenant, c[0], c[1]); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (m *metrics) writeJobs(ctx context.Context, w *writer, span Span, key jobMetric, c *jobCounts) error {
+	slice := key.minute / span.Minutes
+	args := []any{c.counts[0], c.counts[1], c.counts[2], c.last[0], c.last[1], c.last[2], span.Minutes, slice, key.typ, key.worker, key.tenant}
+	if added, err := w.changed(ctx, addJobs, args...); added || err != nil {
+		return err
+	}
+	in, err := m.begin(ctx, w, span, slice)
+	if err != nil {
+		return err
+	}
+	if in.rows >= MaxMetricRows && key != (jobMetric{minute: key.minute}) {
+		return m.writeJobs(ctx, w, span, jobMetric{minute: key.minute}, c)
+	}
+	in.rows++
+	return w.exec(ctx, newJobs, args...)
+}
+
+// begin tells how many rows a slice has. With a new one the oldest go.
+func (m *metrics) begin(ctx context.Context, w *writer, span Span, slice int64) (*sliceRows, error) {
+	in := m.rows[span.Minutes]
+	if in != nil && in.slice == slice {
+		return in, nil
+	}
+	in = &sliceRows{slice: slice}
+	if err := w.conn.QueryRowContext(ctx, "SELECT count(*) FROM job_metric WHERE span = ? AND slice = ?", span.Minutes, slice).Scan(&in.rows); err != nil {
+		return nil, fmt.Errorf("cannot count the rows of a slice of time: %w", err)
+	}
+	if m.rows == nil {
+		m.rows = map[int64]*sliceRows{}
+	}
+	m.rows[span.Minutes] = in
+	if span.Kept == 0 || in.rows > 0 {
+		return in, nil
+	}
+	for _, table := range []string{"job_metric", "usage_metric"} {
+		err := w.exec(ctx, "DELETE FROM "+table+" WHERE span = ? AND slice <= ?", span.Minutes, slice-span.Kept)
+		if err != nil {
+			return in, err
+		}
+	}
+	return in, nil
+}
+
+// purgeMetrics removes all counts.
+func (w *writer) purgeMetrics(ctx context.Context) error {
+	clear(w.changes.metrics.rows)
+	var errs []error
+	for name := range metricTables {
+		errs = append(errs, w.exec(ctx, "DELETE FROM "+name))
+	}
+	return errors.Join(errs...)
+}
+
+// growMetrics makes the tables of counts that a file lacks.
+func (s *schema) growMetrics() (statements []string) {
+	for name, columns := range metricTables {
+		if s.columns[name] == nil {
+			statements = append(statements, "CREATE TABLE "+name+" ("+columns+") WITHOUT ROWID")
+		}
+	}
+	return statements
+}

@@ -1,0 +1,299 @@
+package projection
+
+import (
+	"bytes"
+	"context"
+	"database/sql"
+	"encoding/binary"
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+)
+
+// Count is how many instances there are, by what became of them. An active one that has an incident counts as Failed only.
+type Count struct{ Active, Failed, Completed, Terminated int64 }
+
+// All of them.
+func (c Count) All() int64 { return c.Active + c.Failed + c.Completed + c.Terminated }
+
+// By is what instances are counted by.
+type By uint8
+
+// Process instances are counted by process and by process definition, element instances by element.
+const (
+	ByProcess By = iota
+	ByDefinition
+	ByElement
+	bys
+)
+
+// counted is a column that rows are counted by.
+type counted struct {
+	by     By
+	column string
+}
+
+var countedBy = map[record.Kind][]counted{
+	record.KindProcessInstance: {{ByProcess, "process"}, {ByDefinition, "definition"}},
+	record.KindElementInstance: {{ByElement, "element"}},
+}
+
+// tally counts instances, always as many as there are rows. The counts live in memory and change when a transaction is
+// committed. On disk each transaction adds one row with all its changes; once these are longer than the counts themselves,
+// one row with the counts takes their place. So a transaction costs one small write, however many counts it changes, and an
+// opening reads little.
+type tally struct {
+	mu       sync.RWMutex // for sums and sequence, which readers see
+	sums     [bys][]Count // by number; at 0 stand all together
+	sequence int64        // the id of the last row
+	added    [bys][]Count // by the transaction under way
+	touched  [bys][]int64 // where that has added something
+	whole    int          // bytes of the row that holds counts
+	changes  int          // bytes of the rows behind it
+	row      []byte
+	saved    bool // the transaction under way has written a row
+}
+
+// smallTally is how long the rows of changes may grow in any case.
+const smallTally = 16 << 10
+
+func slot(c *Count, state, incident int64) *int64 {
+	switch {
+	case state == TextActive && incident == 1:
+		return &c.Failed
+	case state == TextActive:
+		return &c.Active
+	case state == TextCompleted:
+		return &c.Completed
+	case state == TextTerminated:
+		return &c.Terminated
+	}
+	return nil
+}
+
+// add counts n instances more, or fewer.
+func (t *tally) add(by By, number, state, incident, n int64) {
+	for _, i := range [...]int64{0, number} {
+		t.grow(by, i)
+		c := &t.added[by][i]
+		if *c == (Count{}) {
+			t.touched[by] = append(t.touched[by], i) // perhaps once more, where it came back to nothing
+		}
+		if s := slot(c, state, incident); s != nil {
+			*s += n
+		}
+		if number == 0 {
+			return
+		}
+	}
+}
+
+// save writes what the transaction has changed, as its last row.
+func (t *tally) save(ctx context.Context, w *writer) error {
+	t.row = t.row[:0]
+	for by := range t.touched {
+		slices.Sort(t.touched[by])
+		t.touched[by] = slices.Compact(t.touched[by])
+		t.row = appendCounts(t.row, t.added[by], t.touched[by])
+	}
+	if len(t.row) == int(bys) { // three lists of nothing
+		return nil
+	}
+	t.saved = true
+	if t.changes += len(t.row); t.changes <= max(t.whole, smallTally) {
+		return w.exec(ctx, "INSERT INTO tally VALUES (?, ?)", t.sequence+1, t.row)
+	}
+	t.row = t.row[:0]
+	for by := range t.sums {
+		sums := make([]Count, max(len(t.sums[by]), len(t.added[by])))
+		copy(sums, t.sums[by])
+		var some []int64
+		for i := range sums {
+			if i < len(t.added[by]) {
+				sums[i].add(t.added[by][i])
+			}
+			if sums[i] != (Count{}) {
+				some = append(some, int64(i))
+			}
+		}
+		t.row = appendCounts(t.row, sums, some)
+	}
+	t.whole, t.changes = len(t.row), 0
+	if err := w.exec(ctx, "DELETE FROM tally"); err != nil {
+		return err
+	}
+	return w.exec(ctx, "INSERT INTO tally VALUES (?, ?)", t.sequence+1, t.row)
+}
+
+// end makes the transaction's changes seen, or forgets them.
+func (t *tally) end(committed bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for by := range t.touched {
+		for _, i := range t.touched[by] {
+			if committed {
+				for int64(len(t.sums[by])) <= i {
+					t.sums[by] = append(t.sums[by], Count{})
+				}
+				t.sums[by][i].add(t.added[by][i])
+			}
+			t.added[by][i] = Count{}
+		}
+		t.touched[by] = t.touched[by][:0]
+	}
+	if committed && t.saved {
+		t.sequence++
+	}
+	t.saved = false
+}
+
+func (c *Count) add(o Count) {
+	c.Active += o.Active
+	c.Failed += o.Failed
+	c.Completed += o.Completed
+	c.Terminated += o.Terminated
+}
+
+func appendCounts(dst []byte, counts []Count, some []int64) []byte {
+	dst = binary.AppendUvarint(dst, uint64(len(some)))
+	for _, i := range some {
+		c := counts[i]
+		dst = binary.AppendUvarint(dst, uint64(i))
+		for _, n := range [...]int64{c.Active, c.Failed, c.Completed, c.Terminated} {
+			dst = binary.AppendVarint(dst, n)
+		}
+	}
+	return dst
+}
+
+// load reads the counts. A file that has none, as it is older than they are, is counted once.
+func (t *tally) load(ctx context.Context, w *writer) error {
+	err := each(ctx, w.conn, "SELECT id, changes FROM tally ORDER BY id", func(rows *sql.Rows) error {
+		var row []byte
+		if err := rows.Scan(&t.sequence, &row); err != nil {
+			return err
+		}
+		if t.whole == 0 {
+			t.whole = len(row)
+		} else {
+			t.changes += len(row)
+		}
+		return t.read(row)
+	})
+	t.end(true)
+	if err != nil || t.sequence > 0 {
+		return err
+	}
+	return w.transaction(ctx, func() {}, func() error { return w.countAnew(ctx) })
+}
+
+// read adds what appendCounts wrote.
+func (t *tally) read(row []byte) error {
+	r := bytes.NewReader(row)
+	for by := range bys {
+		many, err := binary.ReadUvarint(r)
+		for range many {
+			var number uint64
+			var n [4]int64
+			if number, err = binary.ReadUvarint(r); err != nil || number > 1<<31 {
+				return fmt.Errorf("the read model's counts are damaged: %w", err)
+			}
+			for i := range n {
+				n[i], err = binary.ReadVarint(r)
+			}
+			t.grow(by, int64(number))
+			t.touched[by] = append(t.touched[by], int64(number))
+			t.added[by][number].add(Count{n[0], n[1], n[2], n[3]})
+		}
+		if err != nil {
+			return fmt.Errorf("the read model's counts are damaged: %w", err)
+		}
+	}
+	return nil
+}
+
+// countAnew counts all rows, whatever the counts were.
+func (w *writer) countAnew(ctx context.Context) error {
+	w.forget(true)
+	t := &w.tally
+	for by := range t.sums {
+		clear(t.added[by])
+		for i, c := range t.sums[by] {
+			if c != (Count{}) {
+				t.grow(By(by), int64(i))
+				t.touched[by] = append(t.touched[by], int64(i))
+				t.added[by][i] = Count{-c.Active, -c.Failed, -c.Completed, -c.Terminated}
+			}
+		}
+	}
+	if err := w.count(ctx, ProcessInstances.table, "", nil, 1); err != nil {
+		return err
+	}
+	return w.count(ctx, ElementInstances.table, "", nil, 1)
+}
+
+// grow makes room for a number.
+func (t *tally) grow(by By, number int64) {
+	if missing := number + 1 - int64(len(t.added[by])); missing > 0 {
+		t.added[by] = append(t.added[by], make([]Count, missing)...)
+	}
+}
+
+// count adds n for each row of a table that a condition with keys holds for; an empty one holds for all.
+func (w *writer) count(ctx context.Context, t *table, where string, keys []int64, n int64) error {
+	by := countedBy[t.kind]
+	if by == nil || len(keys) == 0 && where != "" {
+		return nil
+	}
+	query, group := "SELECT ifnull(state,0), ifnull(has_incident,0), count(*)", " GROUP BY state, has_incident"
+	for _, c := range by {
+		query += ", ifnull(" + c.column + ",0)"
+		group += ", " + c.column
+	}
+	var state, incident, rows int64
+	numbers := make([]int64, len(by))
+	into := []any{&state, &incident, &rows}
+	for i := range numbers {
+		into = append(into, &numbers[i])
+	}
+	return w.queryIn(ctx, query+" FROM "+t.Table+where, keys, group, func(scan func(...any) error) error {
+		err := scan(into...)
+		for i, c := range by {
+			w.tally.add(c.by, numbers[i], state, incident, n*rows)
+		}
+		return err
+	})
+}
+
+// Counts are read while nothing changes them.
+type Counts struct{ t *tally }
+
+// Of a number: of the process, the definition or the element; of 0 those of all together.
+func (c Counts) Of(by By, number int64) Count {
+	if sums := c.t.sums[by]; number < int64(len(sums)) {
+		return sums[number]
+	}
+	return Count{}
+}
+
+// Sum of some numbers.
+func (c Counts) Sum(by By, numbers []int64) (sum Count) {
+	for _, n := range numbers {
+		sum.add(c.Of(by, n))
+	}
+	return sum
+}
+
+// Sequence is the id of the newest row of the table tally that the counts have: a reader that finds the same one there sees
+// as many rows.
+func (c Counts) Sequence() int64 { return c.t.sequence }
+
+// Count gives the counts to read, which must not take long.
+func (s *Store) Count(read func(Counts)) {
+	t := &s.writer.tally
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	read(Counts{t})
+}

@@ -1,0 +1,133 @@
+package projection
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+)
+
+// TestCountsEqualTheRows does anything that can happen to instances, in any order, and counts the rows after each step: in the same
+// store, and after it was opened again.
+func TestCountsEqualTheRows(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	dir := t.TempDir()
+	s, err := Open(Options{Dir: dir, Linger: -1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	states := []string{"ACTIVE", "ACTIVE", "COMPLETED", "TERMINATED"}
+	migrated := map[record.Kind]map[int64]int64{record.KindProcessInstance: {}, record.KindElementInstance: {}} // how often
+	var position int64
+	for step := range 120 {
+		var records []record.Record
+		definition := func(of record.Kind, key int64) record.Definition { // changes only where the instance is migrated
+			if random.IntN(8) == 0 {
+				migrated[of][key]++
+				records = append(records, &record.Deletion{Of: of, Key: key, Rewrite: true})
+			}
+			return record.Definition{Key: 1 + (key+migrated[of][key])%5, ID: "order"}
+		}
+		for range random.IntN(200) {
+			key := int64(1+random.IntN(2))<<51 + int64(random.IntN(40*(step+1)))
+			state, failed, ended := states[random.IntN(4)], random.IntN(3) == 0, int64(random.IntN(3))*10
+			switch random.IntN(5) {
+			case 0:
+				records = append(records, &record.Deletion{Of: record.KindProcessInstance, Key: key})
+			case 1, 2:
+				d := definition(record.KindProcessInstance, key)
+				records = append(records, &record.ProcessInstance{Key: key, RootKey: key, Definition: d, TenantID: []string{"a", "b"}[d.Key%2], State: state, HasIncident: failed, EndedAt: ended})
+			default:
+				d := definition(record.KindElementInstance, key)
+				records = append(records, &record.ElementInstance{Key: key, ProcessInstance: key + 1, DefinitionKey: d.Key, DefinitionID: d.ID, ElementID: []string{"x", "y"}[key%2], State: state, HasIncident: failed})
+			}
+		}
+		position++
+		feed(t, s, 1, position, records...)
+		wait(t, s, 1, position)
+		if step%20 == 19 {
+			if _, err := s.Retain(context.Background(), int64(random.IntN(20))); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if step%30 == 29 {
+			if err := s.Close(); err != nil {
+				t.Fatal(err)
+			}
+			if s, err = Open(Options{Dir: dir, Linger: -1}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if step == 70 {
+			if err := s.Purge(context.Background()); err != nil {
+				t.Fatal(err)
+			}
+		}
+		compareCounts(t, s)
+		if t.Failed() {
+			t.Fatalf("after step %d", step)
+		}
+	}
+	if err := s.Close(); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// TestCountsThatComeBackToNothing deletes all that there is in the transaction that writes the counts as a whole.
+func TestCountsThatComeBackToNothing(t *testing.T) {
+	s, err := Open(Options{Linger: -1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	var come, gone []record.Record // each more than half as long as the changes may grow
+	for key := int64(1); key <= 2_000; key++ {
+		come = append(come, &record.ElementInstance{Key: key, ProcessInstance: 1, DefinitionKey: 1, DefinitionID: "p", ElementID: fmt.Sprint("e", key), State: "ACTIVE"})
+		gone = append(gone, &record.Deletion{Of: record.KindElementInstance, Key: key})
+	}
+	for position, records := range [][]record.Record{come, gone, come} {
+		feed(t, s, 1, int64(position+1), records...)
+		wait(t, s, 1, int64(position+1))
+		compareCounts(t, s)
+	}
+}
+
+func compareCounts(t *testing.T, s *Store) {
+	t.Helper()
+	for kind, by := range countedBy {
+		for _, c := range by {
+			want := map[int64]Count{}
+			table := tableOf[kind].Table
+			rows, err := s.Readers().Query("SELECT " + c.column + ", sum(state = 1 AND has_incident = 0), sum(state = 1 AND has_incident = 1), sum(state = 2), sum(state = 3) FROM " + table + " GROUP BY 1")
+			if err != nil {
+				t.Fatal(err)
+			}
+			var all Count
+			for rows.Next() {
+				var number int64
+				var n Count
+				if err := rows.Scan(&number, &n.Active, &n.Failed, &n.Completed, &n.Terminated); err != nil {
+					t.Fatal(err)
+				}
+				want[number] = n
+				all.add(n)
+			}
+			if err := rows.Close(); err != nil {
+				t.Fatal(err)
+			}
+			want[0] = all
+			s.Count(func(counts Counts) {
+				for number := range int64(20) {
+					if got := counts.Of(c.by, number); got != want[number] {
+						t.Errorf("%s %s %d: counted %+v, there are %+v", table, c.column, number, got, want[number])
+					}
+				}
+				if last := count(t, s, "SELECT ifnull(max(id), 0) FROM tally"); last != counts.Sequence() {
+					t.Errorf("counts are at %d, the file at %d", counts.Sequence(), last)
+				}
+			})
+		}
+	}
+}

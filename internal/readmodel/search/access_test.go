@@ -1,0 +1,236 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+)
+
+// kept leaves the records that an access shows.
+func kept[T any](a *Access, e *entity[T], items []T) (some []T) {
+	for i := range items {
+		of := e.rows.Belongs(&items[i])
+		task, _ := any(&items[i]).(*record.UserTask)
+		if a.admits(e.rights.needs, of) == nil || task != nil && e.rights.own && a.Tenants.Has(of.Tenant) && a.named(task.Assignee, task.CandidateUsers, task.CandidateGroups) {
+			some = append(some, items[i])
+		}
+	}
+	return some
+}
+
+// shownTo is the part of the world that an access shows, as a world of its own.
+func (w *world) shownTo(a *Access) *world {
+	part := *w
+	part.definitions = kept(a, processDefinitions, w.definitions)
+	part.instances = kept(a, processInstances, w.instances)
+	part.elements = kept(a, elementInstances, w.elements)
+	part.variables = kept(a, variables, w.variables)
+	part.jobs = kept(a, jobs, w.jobs)
+	part.incidents = kept(a, incidents, w.incidents)
+	part.subscriptions = kept(a, messageSubscriptions, w.subscriptions)
+	part.correlations = kept(a, correlations, w.correlations)
+	part.audits = kept(a, audits, w.audits)
+	part.decisions = kept(a, decisionDefinitions, w.decisions)
+	part.requirements = kept(a, decisionRequirements, w.requirements)
+	part.evaluations = kept(a, decisionInstances, w.evaluations)
+	return &part
+}
+
+func (w *world) access() Access {
+	ids := func(some ...string) Ids {
+		return Ids{All: w.rand.IntN(4) == 0, Some: slices.DeleteFunc(some, func(string) bool { return w.rand.IntN(2) == 0 })}
+	}
+	processes, decisions := ids("a", "b", "ab", "order", "none"), ids("a", "b", "ab", "order", "Ä")
+	a := Access{Tenants: ids("<default>", "t1", "t2"), User: "a", Groups: []string{"b", "x:y"}, Own: TaskProperties{Assignee: true, CandidateUsers: w.rand.IntN(2) == 0, CandidateGroups: w.rand.IntN(2) == 0}}
+	a.May = map[Permission]Ids{ReadProcessDefinition: processes, ReadProcessInstance: processes, ReadUserTask: processes,
+		ReadDecisionDefinition: decisions, ReadDecisionInstance: decisions, ReadDecisionRequirements: decisions}
+	return a
+}
+
+// TestTwoWorlds asks a full world as somebody who may see a part of it, and a world that has only this part as somebody who may see
+// everything. Pages, totals, cursors and statistics are the same, so nothing goes round the rights.
+func TestTwoWorlds(t *testing.T) {
+	seeds := uint64(4)
+	if testing.Short() {
+		seeds = 1
+	}
+	for seed := range seeds {
+		w := newWorld(seed+100, 60)
+		a := w.access()
+		part := w.shownTo(&a)
+		restricted, whole := project(t, w.records()...).reader.For(a), project(t, part.records()...)
+		compareWorlds(t, w, restricted, whole, processDefinitions, w.processDefinitions())
+		compareWorlds(t, w, restricted, whole, processInstances, w.processInstances())
+		compareWorlds(t, w, restricted, whole, elementInstances, w.elementInstances())
+		compareWorlds(t, w, restricted, whole, jobs, w.jobRows())
+		compareWorlds(t, w, restricted, whole, variables, w.variableRows())
+		compareWorlds(t, w, restricted, whole, incidents, w.incidentRows())
+		compareWorlds(t, w, restricted, whole, messageSubscriptions, w.messageSubscriptions())
+		compareWorlds(t, w, restricted, whole, correlations, w.correlationRows())
+		compareWorlds(t, w, restricted, whole, audits, w.auditRows())
+		compareWorlds(t, w, restricted, whole, decisionDefinitions, w.decisionDefinitions())
+		compareWorlds(t, w, restricted, whole, decisionRequirements, w.decisionRequirements())
+		// A decision's evaluation or a task may be seen though its process may not; what belongs to it follows it.
+		evaluations := *w
+		evaluations.evaluations = kept(&a, decisionInstances, w.evaluations)
+		compareWorlds(t, w, restricted, project(t, evaluations.records()...), decisionInstances, w.decisionInstances())
+		tasks := *w
+		tasks.tasks = kept(&a, userTasks, w.tasks)
+		compareWorlds(t, w, restricted, project(t, tasks.records()...), userTasks, w.userTasks())
+		compareByKey(t, w, restricted, whole)
+		compareStatistics(t, w, restricted, whole)
+		if t.Failed() {
+			t.Fatalf("seed %d: %+v", seed, a)
+		}
+	}
+}
+
+func compareWorlds[T any](t *testing.T, w *world, restricted, whole *View, e *entity[T], o *oracle[T]) {
+	t.Helper()
+	for i := range 60 {
+		q := randomQuery(w, e, o)
+		q.Page.Limit = 1 + w.rand.IntN(20)
+		for page := range 3 {
+			got, err1 := find(context.Background(), restricted, e, q, nil)
+			want, err2 := find(context.Background(), whole, e, q, nil)
+			if err1 != nil || err2 != nil || !reflect.DeepEqual(got, want) {
+				p, _ := e.plan(restricted.ask(), q, nil)
+				t.Fatalf("%s, query %d, page %d: %+v\n got %+v, %v\nwant %+v, %v\n%s\n%v", e.name, i, page, q, got, err1, want, err2, p.page.sql, p.page.args)
+			}
+			if q.Page.After = got.End; got.End == "" {
+				break
+			}
+		}
+	}
+}
+
+// compareByKey: another tenant's is not there, a missing permission is said to be missing.
+func compareByKey(t *testing.T, w *world, restricted, whole *View) {
+	t.Helper()
+	ctx := context.Background()
+	for _, p := range w.instances {
+		got, err := restricted.ProcessInstance(ctx, p.Key)
+		want, missing := whole.ProcessInstance(ctx, p.Key)
+		var forbidden *ForbiddenError
+		switch {
+		case missing == nil:
+			if err != nil || !reflect.DeepEqual(got, want) {
+				t.Errorf("%+v: %v, want %+v", got, err, want)
+			}
+		case !restricted.access.Tenants.Has(p.TenantID):
+			if !errors.Is(err, ErrNotFound) {
+				t.Errorf("another tenant's instance: %v", err)
+			}
+		case !errors.As(err, &forbidden) || forbidden.ID != p.Definition.ID || forbidden.Permission != ReadProcessInstance:
+			t.Errorf("an instance of %s: %v", p.Definition.ID, err)
+		}
+	}
+}
+
+func compareStatistics(t *testing.T, w *world, restricted, whole *View) {
+	t.Helper()
+	ctx := context.Background()
+	same := func(what string, ask func(v *View) (any, error)) {
+		got, err1 := ask(restricted)
+		want, err2 := ask(whole)
+		if err1 != nil || err2 != nil || fmt.Sprintf("%+v", got) != fmt.Sprintf("%+v", want) {
+			t.Errorf("%s\n got %+v, %v\nwant %+v, %v", what, got, err1, want, err2)
+		}
+	}
+	byDefinition := func(counts []ErrorCount, err error) (any, error) {
+		slices.SortFunc(counts, func(a, b ErrorCount) int { return cmp.Compare(a.Definition.Key, b.Definition.Key) })
+		return counts, err
+	}
+	same("active by process", func(v *View) (any, error) { return v.ActiveByProcess(ctx) })
+	same("active by version", func(v *View) (any, error) { return v.ActiveByVersion(ctx) })
+	same("errors", func(v *View) (any, error) { return v.Errors(ctx) })
+	same("errors by definition", func(v *View) (any, error) {
+		return byDefinition(v.ErrorsByDefinition(ctx, projection.MessageHash("a")))
+	})
+	same("subscriptions", func(v *View) (any, error) {
+		counts, err := v.SubscriptionsByDefinition(ctx, Query{})
+		slices.SortFunc(counts, func(a, b DefinitionCount) int { return cmp.Compare(a.Definition.Key, b.Definition.Key) })
+		return counts, err
+	})
+	for _, d := range w.definitions {
+		if _, err := whole.ProcessDefinition(ctx, d.Key); err == nil {
+			same("elements", func(v *View) (any, error) { return v.DefinitionElements(ctx, d.Key, Query{}) })
+		} else if _, err := restricted.DefinitionElements(ctx, d.Key, Query{}); err == nil {
+			t.Errorf("the elements of %s are counted", d.ID)
+		}
+	}
+}
+
+// TestItemsOfBatchOperationsBelongSomewhere: who may read batch operations finds and counts only those things in them that he may see. A process and a decision
+// with one name are two.
+func TestItemsOfBatchOperationsBelongSomewhere(t *testing.T) {
+	ctx := context.Background()
+	for seed := range uint64(8) {
+		w := newWorld(seed+300, 60)
+		for _, e := range w.evaluations {
+			w.items = append(w.items, record.BatchItem{Key: w.key(), Batch: 8, Type: "DELETE_DECISION_INSTANCE", Item: e.Key, State: "COMPLETED", TenantID: e.TenantID, DefinitionID: e.DefinitionID})
+		}
+		a := w.access()
+		a.May[ReadBatch], a.Tenants.Some = Ids{All: true}, append(a.Tenants.Some, "")
+		var records []record.Record
+		want := map[int64]*record.BatchOperation{}
+		for key := range int64(3) {
+			want[7+key] = &record.BatchOperation{Key: 7 + key, Total: 1000, Completed: 1000, Failed: 1000}
+			o := *want[7+key]
+			records, *want[7+key] = append(records, &o), record.BatchOperation{Key: o.Key}
+		}
+		seen := map[int64]bool{}
+		for i := range w.items {
+			item := &w.items[i]
+			records = append(records, item)
+			needs := ReadProcessInstance
+			if item.Type == "DELETE_DECISION_INSTANCE" {
+				needs = ReadDecisionInstance
+			}
+			if a.admits(needs, projection.Process{Tenant: item.TenantID, ID: item.DefinitionID}) != nil {
+				continue
+			}
+			seen[item.Key] = true
+			o := want[item.Batch]
+			switch o.Total++; item.State {
+			case "COMPLETED", "SKIPPED":
+				o.Completed++
+			case "FAILED":
+				o.Failed++
+			}
+		}
+		whole := project(t, records...)
+		view := whole.reader.For(a)
+		if a.all(ReadProcessInstance) && a.all(ReadDecisionInstance) {
+			continue
+		}
+		found, err := view.BatchItems(ctx, Query{Page: Page{Limit: 10}})
+		if err != nil || int(found.Total) != len(seen) || slices.ContainsFunc(found.Items, func(i record.BatchItem) bool { return !seen[i.Key] }) {
+			t.Errorf("seed %d: %d items are found, %v, want %d: %+v", seed, found.Total, err, len(seen), a)
+		}
+		operations, err := view.BatchOperations(ctx, Query{})
+		if err != nil || len(operations.Items) != 3 {
+			t.Fatalf("%d batch operations, %v", len(operations.Items), err)
+		}
+		for _, o := range operations.Items {
+			one, err := view.BatchOperation(ctx, o.Key)
+			if err != nil || o != *want[o.Key] || *one != o {
+				t.Errorf("seed %d: batch operation %+v, by its key %+v, %v, want %+v", seed, o, one, err, want[o.Key])
+			}
+		}
+		if o, err := whole.BatchOperation(ctx, 7); err != nil || o.Total != 1000 {
+			t.Errorf("who may see all is told %+v, %v, want what the operation itself has counted", o, err)
+		}
+		a.May[ReadBatch] = Ids{}
+		if found, err := whole.reader.For(a).BatchItems(ctx, Query{}); err != nil || found.Total != 0 {
+			t.Errorf("who may not read batch operations finds %d items, %v", found.Total, err)
+		}
+	}
+}

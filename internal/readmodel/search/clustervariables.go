@@ -1,0 +1,59 @@
+package search
+
+import (
+	"context"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+)
+
+// ClusterVariables searches cluster variables; whole: with their whole values.
+func (v *View) ClusterVariables(ctx context.Context, q Query, whole bool) (Result[record.ClusterVariable], error) {
+	if whole {
+		return find(ctx, v, wholeClusterVariables, q, nil)
+	}
+	return find(ctx, v, clusterVariables, q, nil)
+}
+
+// ClusterVariable of a tenant (empty: of all tenants) by name, with its whole value, or ErrNotFound.
+func (v *View) ClusterVariable(ctx context.Context, tenant, name string) (*record.ClusterVariable, error) {
+	if tenant != "" && !v.access.Tenants.Has(tenant) {
+		return nil, ErrNotFound
+	}
+	where, args := v.ofTenant(tenant)
+	found, err := one(ctx, v, "cluster variable", projection.ClusterVariables, where+" AND t.name = ?", append(args, name)...)
+	if err == nil && !v.access.May[ReadClusterVariable].Has(name) {
+		return nil, &ForbiddenError{ReadClusterVariable, name}
+	}
+	return found, err
+}
+
+func (v *View) ofTenant(tenant string) (where string, args []any) {
+	if tenant == "" {
+		return " WHERE t.tenant IS NULL", nil
+	}
+	return " WHERE t.tenant = ?", []any{v.names().Number(tenant)}
+}
+
+// ClusterValues are the cluster variables of all tenants, and those of one, by name: what expressions of that tenant see, whoever
+// asks for them to be evaluated.
+func (v *View) ClusterValues(ctx context.Context, tenant string) (all, own map[string][]byte, err error) {
+	all, own = map[string][]byte{}, map[string][]byte{}
+	err = v.read(ctx, projection.LookUp, "reading cluster variables", func(s *snapshot) error {
+		for of, values := range map[string]map[string][]byte{"": all, tenant: own} {
+			where, args := v.ofTenant(of)
+			err := s.rows("SELECT t.name, t.value FROM cluster_variable t"+where, args, func(scan func(...any) error) error {
+				var name string
+				var value []byte
+				err := scan(&name, &value)
+				values[name] = value
+				return err
+			})
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return all, own, err
+}

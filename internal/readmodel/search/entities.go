@@ -1,0 +1,91 @@
+package search
+
+import (
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+)
+
+// What can be searched for. The fields are those of the tables' columns; here stand only the others.
+var (
+	processDefinitions   = entityOf("process definitions", projection.ProcessDefinitions, byProcess(ReadProcessDefinition), plain("hasStartForm", isFlag, "(t.start_form IS NOT NULL)"))
+	jobs                 = inInstance(entityOf("jobs", projection.Jobs, byProcess(ReadProcessInstance)))
+	incidents            = inInstance(entityOf("incidents", projection.Incidents, byProcess(ReadProcessInstance)))
+	messageSubscriptions = entityOf("message subscriptions", projection.MessageSubscriptions, byProcess(ReadProcessInstance))
+	correlations         = entityOf("correlated message subscriptions", projection.Correlations, byProcess(ReadProcessInstance))
+	decisionDefinitions  = existing(entityOf("decision definitions", projection.DecisionDefinitions, byDecision(ReadDecisionDefinition)))
+	decisionRequirements = existing(entityOf("decision requirements", projection.DecisionRequirements, byDecision(ReadDecisionRequirements)))
+	decisionInstances    = entityOf("decision instances", projection.DecisionInstances, byDecision(ReadDecisionInstance))
+)
+
+// existing leaves out what was deleted.
+func existing[T any](e *entity[T]) *entity[T] {
+	e.always = "t.deleted = 0"
+	return e
+}
+
+// inInstance says that each row belongs to a process instance.
+func inInstance[T any](e *entity[T]) *entity[T] {
+	e.instance = true
+	return e
+}
+
+var elementInstances = func() *entity[record.ElementInstance] {
+	e := inInstance(entityOf("element instances", projection.ElementInstances, byProcess(ReadProcessInstance)))
+	e.byElement = true
+	return e
+}()
+
+var processInstances = func() *entity[record.ProcessInstance] {
+	e := entityOf("process instances", projection.ProcessInstances, byProcess(ReadProcessInstance),
+		ofDefinition("processDefinitionName", isText, "name"),
+		ofDefinition("processDefinitionVersion", isNumber, "version"),
+		ofDefinition("processDefinitionVersionTag", isText, "version_tag"),
+		ofDefinition("processDefinitionKey", isKey, "key"),
+		touchedBy("batchOperationId"),
+		touchedBy("batchOperationKey"),
+		&field{name: "hasRetriesLeft", kind: isFlag, compared: hasRetriesLeft},
+	)
+	e.indexed, e.sorted = true, []string{"", "startDate", "endDate"}
+	e.joint = map[string]jointly{
+		"variables":                  {"variables", variablesOf{"t.key", "v.process_instance", "v.process_instance = t.key", ""}.where},
+		"elementId":                  {"elements", onElements},
+		"elementInstanceState":       {"elements", onElements},
+		"hasElementInstanceIncident": {"elements", onElements},
+		"errorMessage":               {"incidents", onIncidents},
+		"incidentErrorHashCode":      {"incidents", onIncidents},
+	}
+	return e
+}()
+
+var userTasks = func() *entity[record.UserTask] {
+	e := inInstance(entityOf("user tasks", projection.UserTasks, ownTasks()))
+	e.sorted = []string{"", "creationDate"}
+	e.joint = map[string]jointly{
+		"processInstanceVariables": {"processInstanceVariables", variablesOf{"t.process_instance", "v.process_instance", "v.process_instance = t.process_instance", "v.scope IS NULL"}.where},
+		"localVariables":           {"localVariables", variablesOf{"t.element_instance", "v.scope", "v.scope = t.element_instance", "v.scope IS NOT NULL"}.where},
+	}
+	return e
+}()
+
+// Searches show the beginnings of values, unless they are asked for whole ones.
+var (
+	variables             = valued(projection.ShortVariables)
+	wholeVariables        = valued(projection.Variables)
+	clusterVariables      = shared(projection.ShortClusterVariables)
+	wholeClusterVariables = shared(projection.ClusterVariables)
+)
+
+var shownValue = &field{name: "value", kind: isText, value: "substr(t.value,1,8191)", compared: "t.value"}
+
+func valued(rows *projection.Rows[record.Variable]) *entity[record.Variable] {
+	e := inInstance(entityOf("variables", rows, byProcess(ReadProcessInstance), shownValue))
+	e.implied = byNameAndValue
+	return e
+}
+
+func shared(rows *projection.Rows[record.ClusterVariable]) *entity[record.ClusterVariable] {
+	return entityOf("cluster variables", rows, byName(ReadClusterVariable), shownValue, plain("scope", isText, "(CASE WHEN t.tenant IS NULL THEN 'GLOBAL' ELSE 'TENANT' END)"))
+}
+
+var audits = entityOf("audit entries", projection.Audits, byProcess(ReadProcessInstance),
+	nullable("agentElementId", isText, "NULL")) // nobody acts for an agent yet

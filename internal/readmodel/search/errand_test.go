@@ -1,0 +1,82 @@
+package search
+
+import (
+	"bytes"
+	"context"
+	"strings"
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+)
+
+// long is a process instance with a variable of a million times a.
+func long(t *testing.T) *View {
+	d := record.Definition{Key: 1, ID: "order"}
+	return project(t, &record.ProcessInstance{Key: 10, RootKey: 10, State: "ACTIVE", Definition: d},
+		&record.Variable{Key: 11, Name: "text", Value: bytes.Repeat([]byte("a"), 2_000_000), ProcessInstance: 10, ScopeKey: 10, DefinitionKey: 1, DefinitionID: "order"})
+}
+
+// TestPatternsThatAlmostFit: a comparison that begins again at each place of a long value takes minutes, and nobody can end it.
+func TestPatternsThatAlmostFit(t *testing.T) {
+	v := long(t)
+	for pattern, want := range map[string]int64{
+		"*" + strings.Repeat("a", 980) + "b*":  0,
+		"*" + strings.Repeat("a?", 490) + "b*": 0,
+		"*" + strings.Repeat("a?", 490) + "a*": 1,
+		strings.Repeat("a*", 490) + "b":        0,
+		strings.Repeat("*?a", 300):             1,
+	} {
+		found, err := v.Variables(context.Background(), Query{Conditions: []Condition{{Field: "value", Op: Like, Values: []any{pattern}}}})
+		if err != nil || found.Total != want {
+			t.Errorf("%.9s…: %d, %v, want %d", pattern, found.Total, err, want)
+		}
+	}
+}
+
+// TestSlowSearchesLeaveRoom holds searches while they read a row, so that each keeps its connection: what others ask is answered meanwhile.
+func TestSlowSearchesLeaveRoom(t *testing.T) {
+	v := long(t)
+	eq := func(field string, value any) []Condition {
+		return []Condition{{Field: field, Op: Eq, Values: []any{value}}}
+	}
+	for name, c := range map[string]struct {
+		slow    []Condition
+		reading int // how many of them get as far as to read
+		others  []Condition
+	}{
+		"patterns and a search":          {[]Condition{{Field: "value", Op: Like, Values: []any{"*a"}}}, 2, eq("processDefinitionId", "order")},
+		"searches and one of few things": {eq("name", "text"), 4, eq("processInstanceKey", int64(10))},
+	} {
+		reading, release, ended := make(chan struct{}), make(chan struct{}), make(chan error)
+		ctx := Charged(context.Background(), func(int) error {
+			select {
+			case reading <- struct{}{}:
+				<-release
+			case <-release:
+			}
+			return nil
+		})
+		const slow = 8
+		for range slow {
+			go func() {
+				_, err := find(ctx, v, wholeVariables, Query{Conditions: c.slow}, nil)
+				ended <- err
+			}()
+		}
+		for range c.reading {
+			<-reading
+		}
+		if found, err := v.ProcessInstances(context.Background(), Query{Conditions: c.others}); err != nil || found.Total != 1 {
+			t.Errorf("%s: %d found, %v", name, found.Total, err)
+		}
+		if _, err := v.ProcessInstance(context.Background(), 10); err != nil {
+			t.Errorf("%s: by key: %v", name, err)
+		}
+		close(release)
+		for range slow {
+			if err := <-ended; err != nil {
+				t.Errorf("%s: %v", name, err)
+			}
+		}
+	}
+}

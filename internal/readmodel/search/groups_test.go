@@ -1,0 +1,158 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"reflect"
+	"slices"
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+)
+
+// Beyond about seven nodes a cluster would be several groups of them, each with partitions of its own (docs/architecture.md). What this needs of searches
+// is simulated here, so that nothing closes the door: a page of all is merged from a page of each group, and its cursor is good for every group, as it names
+// a place in the order and no row.
+
+// groupOf says in which group something lies: with its process instance, and that with the one that called it. Models are in all groups.
+func groupOf(w *world, r record.Record, groups int64) (group int, everywhere bool) {
+	fields := reflect.ValueOf(r).Elem()
+	instance := fields.FieldByName("Key")
+	if r.Kind() != record.KindProcessInstance {
+		if instance = fields.FieldByName("ProcessInstance"); !instance.IsValid() {
+			return 0, true
+		}
+	}
+	if at := slices.IndexFunc(w.instances, func(p record.ProcessInstance) bool { return p.Key == instance.Int() }); at >= 0 {
+		return int(w.instances[at].RootKey % groups), false
+	}
+	return 0, false
+}
+
+// placed is an item with its place in the order.
+type placed[T any] struct {
+	item T
+	at   cursor
+	text string // the place as a cursor that clients have
+}
+
+// compare tells which of two places comes first. What has no value comes last.
+func (o *order) compare(a, b cursor) int {
+	for i, x := range append(slices.Clone(a.values), a.key) {
+		y, by := append(slices.Clone(b.values), b.key)[i], 0
+		switch x := x.(type) {
+		case nil:
+			if y != nil {
+				return 1
+			}
+		case string:
+			if y == nil {
+				return -1
+			}
+			by = cmp.Compare(x, y.(string))
+		case int64:
+			if y == nil {
+				return -1
+			}
+			by = cmp.Compare(x, y.(int64))
+		}
+		if o.desc[i] {
+			by = -by
+		}
+		if by != 0 {
+			return by
+		}
+	}
+	return 0
+}
+
+// merged is a page of all groups, made of one of each.
+func merged[T any](groups []*View, e *entity[T], q Query) (items []T, total int64, end string, err error) {
+	o, err := e.order(q.Sort)
+	if err != nil {
+		return nil, 0, "", err
+	}
+	var all []placed[T]
+	for _, group := range groups {
+		one := q
+		one.Page.Limit = 1 // as a page tells the places of its first and last item only
+		for n := range q.Page.Limit {
+			found, err := find(context.Background(), group, e, one, nil)
+			if err != nil {
+				return nil, 0, "", err
+			}
+			if n == 0 {
+				total += found.Total
+			}
+			if len(found.Items) == 0 {
+				break
+			}
+			at, err := o.decode(found.End)
+			if err != nil {
+				return nil, 0, "", err
+			}
+			all = append(all, placed[T]{found.Items[0], at, found.End})
+			one.Page.After = found.End
+		}
+	}
+	slices.SortFunc(all, func(a, b placed[T]) int { return o.compare(a.at, b.at) })
+	for _, p := range all[:min(len(all), q.Page.Limit)] {
+		items, end = append(items, p.item), p.text
+	}
+	return items, total, end, nil
+}
+
+func TestPagesOfSeveralGroupsMerge(t *testing.T) {
+	w := newWorld(7, 40)
+	parts := make([][]record.Record, 3)
+	for _, r := range w.records() {
+		group, everywhere := groupOf(w, r, int64(len(parts)))
+		for i := range parts {
+			if i == group || everywhere {
+				parts[i] = append(parts[i], r)
+			}
+		}
+	}
+	var groups []*View
+	for _, records := range parts {
+		groups = append(groups, project(t, records...))
+	}
+	mergesAll(t, w, groups, processInstances, w.processInstances())
+	mergesAll(t, w, groups, elementInstances, w.elementInstances())
+	mergesAll(t, w, groups, wholeVariables, w.variableRows())
+	mergesAll(t, w, groups, jobs, w.jobRows())
+	mergesAll(t, w, groups, userTasks, w.userTasks())
+	mergesAll(t, w, groups, incidents, w.incidentRows())
+}
+
+// mergesAll asks random questions of the groups, page by page, and of a plain scan over everything.
+func mergesAll[T any](t *testing.T, w *world, groups []*View, e *entity[T], o *oracle[T]) {
+	t.Helper()
+	some := 0
+	for range 25 {
+		q := randomQuery(w, e, o)
+		want := o.find(q)
+		q.Page = Page{Limit: 1 + w.rand.IntN(9)}
+		var got []T
+		for {
+			items, total, end, err := merged(groups, e, q)
+			if err != nil {
+				t.Fatalf("%s: %v\n%+v", e.name, err, q)
+			}
+			if total != int64(len(want)) {
+				t.Fatalf("%s: the groups have %d together, expected %d\n%+v", e.name, total, len(want), q)
+			}
+			if len(items) == 0 {
+				break
+			}
+			got, q.Page.After = append(got, items...), end
+		}
+		if err := equal("merged", got, want); err != nil {
+			t.Fatalf("%s: %v\n%+v", e.name, err, q)
+		}
+		some += min(len(want), 1)
+	}
+	if some == 0 {
+		t.Errorf("%s: no question had an answer", e.name)
+	}
+}

@@ -1,0 +1,128 @@
+package search
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+)
+
+const (
+	minute = int64(60_000)
+	day    = 24 * 60 * minute
+)
+
+// metricsStore is a read model that is given metrics only.
+type metricsStore struct {
+	*projection.Store
+	t        *testing.T
+	dir      string
+	position int64
+}
+
+func openMetrics(t *testing.T) *metricsStore {
+	s := &metricsStore{t: t, dir: t.TempDir()}
+	s.reopen()
+	t.Cleanup(func() {
+		if err := s.Close(); err != nil {
+			t.Error(err)
+		}
+	})
+	return s
+}
+
+func (s *metricsStore) reopen() {
+	s.t.Helper()
+	if s.Store != nil {
+		if err := s.Close(); err != nil {
+			s.t.Fatal(err)
+		}
+	}
+	var err error
+	if s.Store, err = projection.Open(projection.Options{Dir: s.dir}); err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+// count gives the read model what happened at a time, and waits until it is seen.
+func (s *metricsStore) count(at int64, jobs ...record.JobMetrics) {
+	s.t.Helper()
+	s.position++
+	m := &record.Metrics{Key: s.position, At: at, Jobs: jobs, Usage: []record.UsageMetrics{{TenantID: "a", ProcessInstances: 1}}}
+	if err := s.Feed(projection.Batch{Partition: 1, Position: s.position, Records: []record.Record{m}}); err != nil {
+		s.t.Fatal(err)
+	}
+	if err := s.Wait(s.t.Context(), 1, s.position); err != nil {
+		s.t.Fatal(err)
+	}
+}
+
+func (s *metricsStore) created(q JobMetricsQuery) (sum int64, incomplete bool) {
+	s.t.Helper()
+	found, incomplete, err := NewReader(s.Store, 0).For(Everything()).JobMetrics(s.t.Context(), q)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	for _, m := range found {
+		sum += m.Created.Count
+	}
+	return sum, incomplete
+}
+
+// TestAnyWindowOfMetrics compares the counts of windows with what happened in them: to the minute within two days, to the hour within two
+// months, then to the day; and again after the file was closed and opened.
+func TestAnyWindowOfMetrics(t *testing.T) {
+	s := openMetrics(t)
+	random := rand.New(rand.NewPCG(1, 2))
+	const last = 100 * day
+	var times []int64
+	for at := int64(0); at <= last; at += random.Int64N(10 * 60 * minute) {
+		times = append(times, at)
+		s.count(at, record.JobMetrics{TenantID: "a", Type: "work", Created: 1})
+	}
+	s.count(last, record.JobMetrics{TenantID: "a", Type: "work", Created: 1})
+	times = append(times, last)
+	for _, round := range []string{"first", "reopened"} {
+		for range 300 {
+			kept := []struct{ from, unit int64 }{{last - 2*day + 60*minute, minute}, {last - 61*day, 60 * minute}, {0, day}}[random.IntN(3)]
+			from := (kept.from + random.Int64N(last-kept.from)) / kept.unit * kept.unit
+			to := (from + random.Int64N(last+day-from)) / kept.unit * kept.unit
+			want := int64(0)
+			for _, at := range times {
+				if from <= at && at < to {
+					want++
+				}
+			}
+			for _, q := range []JobMetricsQuery{{}, {By: ByTime, Resolution: 7}, {By: ByTime, Resolution: 120}, {By: ByTime, Resolution: 3 * 24 * 60}} {
+				q.Window = Window{from, to}
+				if got, incomplete := s.created(q); got != want || incomplete {
+					t.Fatalf("%s: %d created from minute %d to %d by %+v, want %d", round, got, from/minute, to/minute, q, want)
+				}
+			}
+		}
+		s.reopen()
+	}
+}
+
+// TestTooManyTypes counts as many as there may be and says that some are missing, from then on until the next slice of time.
+func TestTooManyTypes(t *testing.T) {
+	s := openMetrics(t)
+	all := make([]record.JobMetrics, projection.MaxMetricRows+7)
+	for i := range all {
+		all[i] = record.JobMetrics{TenantID: "a", Type: fmt.Sprint(i), Created: 1}
+	}
+	s.count(day, all[:10]...)
+	if got, incomplete := s.created(JobMetricsQuery{Window: Window{0, 2 * day}}); got != 10 || incomplete {
+		t.Errorf("%d created, incomplete %v", got, incomplete)
+	}
+	s.count(day, all[10:]...)
+	if got, incomplete := s.created(JobMetricsQuery{Window: Window{0, 2 * day}}); got != projection.MaxMetricRows || !incomplete {
+		t.Errorf("%d created, incomplete %v", got, incomplete)
+	}
+	s.count(2*day, all[len(all)-1])
+	if got, incomplete := s.created(JobMetricsQuery{Window: Window{2 * day, 3 * day}}); got != 1 || incomplete {
+		t.Errorf("%d created the next day, incomplete %v", got, incomplete)
+	}
+}

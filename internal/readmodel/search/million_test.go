@@ -1,0 +1,358 @@
+//go:build unix
+
+package search
+
+import (
+	"context"
+	"database/sql"
+	"database/sql/driver"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"modernc.org/sqlite"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+)
+
+// A long-lived system: two million process instances of 4,000 processes, every other still live, one process with half of
+// all and the others ever rarer. Nobody waits for the engine to run them: each process has two instances that were written
+// in the ordinary way, one live and one finished, and SQL makes the others as copies with other keys and times.
+const (
+	millionInstances = 2_000_000
+	millionProcesses = 4_000
+	copiesFrom       = firstKey + 10_000_000
+	millionStart     = int64(1_763_885_000_000)
+	millisPerCopy    = 4_320 // so all of them began within 100 days
+)
+
+// patternKey is the key of a process's live (0) or finished (1) first instance.
+func patternKey(process, finished int64) int64 {
+	return firstKey + 100_000 + 40*process + 20*finished
+}
+
+func pattern(process, finished int64) []record.Record {
+	first := patternKey(process, finished)
+	d := record.Definition{Key: firstKey + 1 + process, ID: fmt.Sprintf("process-%d", process), Name: "Process", Version: 1}
+	p := &record.ProcessInstance{Key: first, Definition: d, State: "ACTIVE", StartedAt: 1, RootKey: first, TenantID: "<default>"}
+	element := func(i int64, id, kind, state string) *record.ElementInstance {
+		e := &record.ElementInstance{Key: first + i, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: first, RootInstance: first, ScopeKey: first,
+			ElementID: id, ElementName: id, Type: kind, State: state, StartedAt: 1, TenantID: "<default>"}
+		if state != "ACTIVE" {
+			e.EndedAt = 2
+		}
+		return e
+	}
+	variable := func(i int64, name, value string) *record.Variable {
+		return &record.Variable{Key: first + i, Name: name, Value: []byte(value), ScopeKey: first, ProcessInstance: first, RootInstance: first, DefinitionKey: d.Key, DefinitionID: d.ID, TenantID: "<default>"}
+	}
+	task := element(2, "work", "SERVICE_TASK", "ACTIVE")
+	job := &record.Job{Key: first + 3, Type: fmt.Sprintf("work-%d", process%100), JobKind: "BPMN_ELEMENT", ListenerEvent: "UNSPECIFIED", State: "CREATED", Retries: 3, CreatedAt: 1, DefinitionKey: d.Key,
+		DefinitionID: d.ID, DefinitionVersion: 1, ProcessInstance: first, RootInstance: first, ElementInstance: task.Key, ElementID: "work", TenantID: "<default>"}
+	person := &record.UserTask{Key: first + 4, Name: "Check", State: "CREATED", Assignee: "nobody", CandidateGroups: []string{"nobody"}, Priority: 50, CreatedAt: 1, DefinitionKey: d.Key, DefinitionID: d.ID,
+		ProcessInstance: first, RootInstance: first, ElementInstance: task.Key, ElementID: "work", TenantID: "<default>"}
+	incident := &record.Incident{Key: first + 5, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: first, RootInstance: first, ElementInstance: task.Key, ElementID: "work", JobKey: job.Key,
+		ErrorType: "JOB_NO_RETRIES", Message: "connection refused", State: "ACTIVE", CreatedAt: 1, TenantID: "<default>"}
+	out := []record.Record{&record.ProcessDefinition{Key: d.Key, ID: d.ID, Name: d.Name, Version: 1, State: "ACTIVE", TenantID: "<default>", Latest: true}, p,
+		element(1, "start", "START_EVENT", "COMPLETED"), task, job, person, incident, variable(6, "orderId", `"none"`), variable(7, "amount", "42")}
+	if finished == 1 {
+		p.State, p.EndedAt, task.State, task.EndedAt, job.State, job.EndedAt = "COMPLETED", 3, "COMPLETED", 2, "COMPLETED", 2
+		person.State, person.CompletedAt, incident.State, incident.ResolvedAt = "COMPLETED", 2, "RESOLVED", 2
+		out = append(out, element(8, "end", "END_EVENT", "COMPLETED"))
+	}
+	return out
+}
+
+// million opens the system in a folder, and makes it first where there is none.
+func million(b *testing.B, dir string) *projection.Store {
+	done := filepath.Join(dir, "made")
+	if _, err := os.Stat(done); errors.Is(err, os.ErrNotExist) {
+		s, err := projection.Open(projection.Options{Dir: dir})
+		if err != nil {
+			b.Fatal(err)
+		}
+		for p := range int64(millionProcesses) {
+			if err := s.Feed(projection.Batch{Partition: 1, Position: p + 1, Records: append(pattern(p, 0), pattern(p, 1)...)}); err != nil {
+				b.Fatal(err)
+			}
+		}
+		if err := s.Close(); err != nil {
+			b.Fatal(err)
+		}
+		if err := copyPatterns(filepath.Join(dir, "read.db")); err != nil {
+			b.Fatal(err)
+		}
+		if err := os.WriteFile(done, nil, 0o600); err != nil {
+			b.Fatal(err)
+		}
+	}
+	s, err := projection.Open(projection.Options{Dir: dir})
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(func() {
+		if err := s.Close(); err != nil {
+			b.Error(err)
+		}
+	})
+	return s
+}
+
+// Which columns hold keys and times of the instance itself, and what is different from copy to copy; i is its number.
+const shiftedKeys, shiftedTimes = " key process_instance root element_instance job incident owner ", " started_at ended_at created_at completed_at resolved_at "
+
+var madeAnew = map[string]string{
+	"variable.value":                "CASE t.name WHEN 'orderId' THEN '\"order-' || i || '\"' ELSE i % 1000 END",
+	"variable.hash":                 "variable_hash(t.name, CASE t.name WHEN 'orderId' THEN '\"order-' || i || '\"' ELSE i % 1000 END)",
+	"variable.bucket":               "i / 8192",
+	"process_instance.has_incident": "i % 1000 = 0",
+	"element_instance.has_incident": "t.state = 1 AND i % 1000 = 0",
+	"element_instance.incident":     "NULL",
+	"user_task.assignee":            "'user-' || (i / 10 % 1000)",
+	"label.value":                   "'group-' || (i / 10 % 200)",
+}
+
+var some = map[string]string{"user_task": "i % 10 = 0", "label": "i % 10 = 0", "incident": "i % 1000 = 0"}
+
+func copyPatterns(file string) error {
+	sqlite.MustRegisterDeterministicScalarFunction("variable_hash", 2, func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
+		return projection.VariableHash(fmt.Sprint(args[0]), fmt.Sprint(args[1])), nil
+	})
+	db, err := sql.Open("sqlite", "file:"+file+"?_pragma=journal_mode(delete)&_pragma=journal_mode(off)&_pragma=synchronous(off)&_pragma=cache_size(-400000)")
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	db.SetMaxOpenConns(1)
+	var indexes []string
+	if err := texts(db, "SELECT sql FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL", &indexes); err != nil {
+		return err
+	}
+	statements := []string{"CREATE TEMP TABLE planned AS SELECT * FROM sqlite_stat1"}
+	for _, index := range indexes {
+		if name := strings.Fields(index)[2]; !strings.HasPrefix(name, "element_id") && name != "element_instance_instance" && !strings.HasPrefix(name, "definition") {
+			statements = append(statements, "DROP INDEX "+name)
+		}
+	}
+	for _, table := range []string{"process_instance", "element_instance", "variable", "job", "user_task", "incident", "label"} {
+		var columns, values []string
+		if err := texts(db, "SELECT name FROM pragma_table_info('"+table+"')", &columns); err != nil {
+			return err
+		}
+		for _, c := range columns {
+			value := "t." + c
+			switch {
+			case madeAnew[table+"."+c] != "":
+				value = madeAnew[table+"."+c]
+			case strings.Contains(shiftedKeys, " "+c+" "):
+				value += fmt.Sprintf(" - pattern + %d + 20 * i", copiesFrom)
+			case strings.Contains(shiftedTimes, " "+c+" "):
+				value += fmt.Sprintf(" + %d + %d * i", millionStart, millisPerCopy)
+			}
+			values = append(values, value)
+		}
+		from, key, where := table, "key", "1"
+		if table == "label" {
+			key = "owner"
+		}
+		if some[table] != "" {
+			where = some[table]
+		}
+		// Half of all instances belong to the first process; the n-th other one has about 1/sqrt(n) of the second's.
+		statements = append(statements, fmt.Sprintf(`INSERT INTO %s (%s)
+			WITH RECURSIVE number(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM number WHERE i < %d),
+			chance(i, c) AS (SELECT i, i * 2654435761 %% 4294967296 FROM number WHERE %s),
+			copy(i, pattern) AS (SELECT i, %d + 20 * (i %% 2) + 40 * (CASE WHEN c < 2147483648 THEN 0 ELSE 1 + (c - 2147483648) * (c - 2147483648) / 2147483648 * %d / 2147483648 END) FROM chance)
+			SELECT %s FROM copy CROSS JOIN %s t ON t.%s BETWEEN pattern AND pattern + 19`,
+			table, strings.Join(columns, ","), millionInstances-1, where, patternKey(0, 0), millionProcesses-1, strings.Join(values, ","), from, key))
+	}
+	for _, index := range indexes {
+		statements = append(statements, strings.Replace(index, "CREATE INDEX", "CREATE INDEX IF NOT EXISTS", 1))
+	}
+	// Without counts the store counts its rows when it is opened.
+	statements = append(statements, "DELETE FROM tally", "DELETE FROM sqlite_stat1", "INSERT INTO sqlite_stat1 SELECT * FROM planned")
+	for _, s := range statements {
+		begin := time.Now()
+		if _, err := db.ExecContext(context.Background(), s); err != nil {
+			return fmt.Errorf("%s: %w", s, err)
+		}
+		if took := time.Since(begin); took > time.Second {
+			fmt.Printf("%v %.60s\n", took.Round(time.Second), s)
+		}
+	}
+	return nil
+}
+
+// BenchmarkMillion reports the median of each question over that system, and its mean processor time. TUTTI_MILLION names a folder for
+// its data, 1.5 GB that stay there for the next run; without it the benchmark is skipped.
+func BenchmarkMillion(b *testing.B) {
+	dir := os.Getenv("TUTTI_MILLION")
+	if dir == "" {
+		b.Skip("TUTTI_MILLION names no folder")
+	}
+	r := NewReader(million(b, dir), 20*time.Second)
+	for _, c := range append(millionQuestions(r.For(Everything())), restrictedQuestions(r)...) {
+		b.Run(c.name, func(b *testing.B) {
+			var took []time.Duration
+			var total int64
+			worked := processorTime(b)
+			for begin := time.Now(); len(took) < 3 || len(took) < 21 && time.Since(begin) < time.Second; {
+				one := time.Now()
+				n, err := c.ask()
+				took = append(took, time.Since(one))
+				if errors.Is(err, ErrTooSlow) {
+					break
+				}
+				if err != nil {
+					b.Fatal(err)
+				}
+				total = n
+			}
+			worked = processorTime(b) - worked
+			b.ReportMetric(float64(worked.Microseconds())/1000/float64(len(took)), "cpu-ms")
+			slices.Sort(took)
+			b.ReportMetric(0, "ns/op")
+			b.ReportMetric(float64(took[len(took)/2].Microseconds())/1000, "ms")
+			b.ReportMetric(float64(total), "matches")
+		})
+	}
+}
+
+// processorTime is what the process has used up: on a machine that others use it says more than the clock.
+func processorTime(b *testing.B) time.Duration {
+	var u syscall.Rusage
+	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
+		b.Fatal(err)
+	}
+	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
+}
+
+type asked struct {
+	name string
+	ask  func() (int64, error)
+}
+
+func millionQuestions(r *View) []asked {
+	ctx := context.Background()
+	eq := func(field string, value any) Condition { return Condition{Field: field, Op: Eq, Values: []any{value}} }
+	newest := []SortField{{"startDate", true}}
+	page := Page{Limit: 50}
+	const great, usual, rare = "process-0", "process-500", "process-3990"
+	instances := func(sort []SortField, conditions ...Condition) func() (int64, error) {
+		return func() (int64, error) {
+			res, err := r.ProcessInstances(ctx, Query{Conditions: conditions, Sort: sort, Page: page})
+			return res.Total, err
+		}
+	}
+	elements := func(conditions ...Condition) func() (int64, error) {
+		return func() (int64, error) {
+			res, err := r.ElementInstances(ctx, Query{Conditions: conditions, Sort: newest, Page: page})
+			return res.Total, err
+		}
+	}
+	day := func(from int64) []Condition {
+		at := millionStart + 86_400_000*from
+		return []Condition{{Field: "startDate", Op: Gte, Values: []any{at}}, {Field: "startDate", Op: Lt, Values: []any{at + 86_400_000}}}
+	}
+	some := int64(copiesFrom + 20*(millionInstances/3))
+	return []asked{
+		{"instance by key", func() (int64, error) { _, err := r.ProcessInstance(ctx, some); return 1, err }},
+		{"instances, newest", instances(newest)},
+		{"instances, ACTIVE", instances(newest, eq("state", "ACTIVE"))},
+		{"instances, COMPLETED", instances(newest, eq("state", "COMPLETED"))},
+		{"instances with an incident", instances(newest, eq("hasIncident", true))},
+		{"instances of a great process", instances(newest, eq("processDefinitionId", great))},
+		{"instances of a great process, ACTIVE", instances(newest, eq("processDefinitionId", great), eq("state", "ACTIVE"))},
+		{"instances of a great process, COMPLETED", instances(newest, eq("processDefinitionId", great), eq("state", "COMPLETED"))},
+		{"instances of a usual process, ACTIVE", instances(newest, eq("processDefinitionId", usual), eq("state", "ACTIVE"))},
+		{"instances of a rare process, COMPLETED", instances(newest, eq("processDefinitionId", rare), eq("state", "COMPLETED"))},
+		{"instances of a definition", instances(newest, eq("processDefinitionKey", firstKey+1+500))},
+		{"instances of a usual process and one day, oldest", instances([]SortField{{"startDate", false}}, append(day(50), eq("processDefinitionId", usual))...)},
+		{"instances of a rare process that passed an element", instances(newest, eq("processDefinitionId", rare), eq("elementId", "end"))},
+		{"instances of a usual process at an element", instances(newest, eq("processDefinitionId", usual), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
+		{"instances at an element", instances(newest, eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
+		{"instances of a great process at an element", instances(newest, eq("processDefinitionId", great), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
+		{"instances of a rare process, variable like", instances(newest, eq("processDefinitionId", rare), Condition{Field: "variables", Name: "orderId", Op: Like, Values: []any{"*7*"}})},
+		{"instances of a rare process by error message", instances(newest, eq("processDefinitionId", rare), eq("errorMessage", "connection refused"))},
+		{"instances by variable", instances(nil, Condition{Field: "variables", Name: "orderId", Op: Eq, Values: []any{`"order-1000000"`}})},
+		{"elements of an instance", elements(eq("processInstanceKey", some))},
+		{"elements, newest", elements()},
+		{"elements, COMPLETED", elements(eq("state", "COMPLETED"))},
+		{"elements of some day", elements(day(50)...)},
+		{"elements by id, ACTIVE", elements(eq("elementId", "work"), eq("state", "ACTIVE"))},
+		{"elements by id, COMPLETED", elements(eq("elementId", "work"), eq("state", "COMPLETED"))},
+		{"elements of a usual process by id, COMPLETED", elements(eq("processDefinitionId", usual), eq("elementId", "work"), eq("state", "COMPLETED"))},
+		{"elements of a great process by id, COMPLETED", elements(eq("processDefinitionId", great), eq("elementId", "work"), eq("state", "COMPLETED"))},
+		{"elements of a rare process", elements(eq("processDefinitionId", rare))},
+		{"jobs of a type, CREATED", func() (int64, error) {
+			res, err := r.Jobs(ctx, Query{Conditions: []Condition{eq("type", "work-50"), eq("state", "CREATED")}, Page: page})
+			return res.Total, err
+		}},
+		{"tasks of an assignee", func() (int64, error) {
+			res, err := r.UserTasks(ctx, Query{Conditions: []Condition{eq("assignee", "user-300"), eq("state", "CREATED")}, Sort: []SortField{{"creationDate", true}}, Page: page})
+			return res.Total, err
+		}},
+		{"tasks of a candidate group", func() (int64, error) {
+			res, err := r.UserTasks(ctx, Query{Conditions: []Condition{eq("candidateGroup", "group-2"), eq("state", "CREATED")}, Sort: []SortField{{"creationDate", true}}, Page: page})
+			return res.Total, err
+		}},
+		{"incidents, ACTIVE", func() (int64, error) {
+			res, err := r.Incidents(ctx, Query{Conditions: []Condition{eq("state", "ACTIVE")}, Sort: []SortField{{"creationTime", true}}, Page: page})
+			return res.Total, err
+		}},
+		{"statistics by element, great process", counted(r, firstKey+1)},
+		{"statistics by element, usual process", counted(r, firstKey+1+500)},
+		{"statistics by element, usual process, one day", counted(r, firstKey+1+500, day(50)...)},
+		{"statistics of all processes", func() (int64, error) { all, err := r.ActiveByProcess(ctx); return int64(len(all)), err }},
+		{"statistics of errors", func() (int64, error) { all, err := r.Errors(ctx); return int64(len(all)), err }},
+		{"instances, variable like (free text)", instances(nil, Condition{Field: "variables", Name: "orderId", Op: Like, Values: []any{`*99999*`}})},
+		{"instances sorted by process name (no index)", instances([]SortField{{"processDefinitionName", false}})},
+	}
+}
+
+// restrictedQuestions are what callers ask who may see some processes only.
+func restrictedQuestions(r *Reader) (questions []asked) {
+	newest := Query{Sort: []SortField{{"startDate", true}}, Page: Page{Limit: 50}}
+	for _, c := range []struct {
+		name        string
+		first, last int
+	}{{"none", 1, 0}, {"a rare one", 3990, 3990}, {"a usual one", 500, 500}, {"the great one", 0, 0}, {"50", 500, 549}, {"50 rare ones", 3900, 3949}, {"2000", 1, 2000}, {"2000 and the great one", 0, 2000}} {
+		var ids Ids
+		for i := c.first; i <= c.last; i++ {
+			ids.Some = append(ids.Some, fmt.Sprintf("process-%d", i))
+		}
+		v := r.For(Access{Tenants: Ids{All: true}, May: map[Permission]Ids{ReadProcessInstance: ids, ReadUserTask: ids}, Own: TaskProperties{CandidateGroups: true}, Groups: []string{"group-1", "group-2", "group-3"}})
+		questions = append(questions,
+			asked{"may see " + c.name + ", instances", func() (int64, error) {
+				res, err := v.ProcessInstances(context.Background(), newest)
+				return res.Total, err
+			}},
+			asked{"may see " + c.name + ", elements", func() (int64, error) {
+				res, err := v.ElementInstances(context.Background(), Query{Page: newest.Page})
+				return res.Total, err
+			}},
+			asked{"may see " + c.name + ", tasks", func() (int64, error) {
+				res, err := v.UserTasks(context.Background(), Query{Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{"CREATED"}}}, Sort: []SortField{{"creationDate", true}}, Page: newest.Page})
+				return res.Total, err
+			}})
+	}
+	return questions
+}
+
+func counted(r *View, definition int64, conditions ...Condition) func() (int64, error) {
+	return func() (int64, error) {
+		all, err := r.DefinitionElements(context.Background(), definition, Query{Conditions: conditions})
+		total := int64(0)
+		for _, c := range all {
+			total += c.Active + c.Canceled + c.Completed + c.Incidents
+		}
+		return total, err
+	}
+}

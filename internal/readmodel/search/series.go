@@ -1,0 +1,47 @@
+package search
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+)
+
+// SlotMillis is the length of a Slot.
+const SlotMillis = 30_000
+
+// Slot tells what happened to the instances of a process within half a minute.
+type Slot struct {
+	Slot      int64 // since 1970, in half minutes
+	Process   projection.Process
+	Started   int64
+	Ended     int64
+	Incidents int64 // made then and still open
+}
+
+// Slots counts what happened in the half minutes from from up to, but without, to. A process may come several times in one:
+// its numbers add up.
+func (v *View) Slots(ctx context.Context, from, to int64) (slots []Slot, err error) {
+	within := func(field string, more ...Condition) Query {
+		return Query{Conditions: append(more, Condition{Field: field, Op: Gte, Values: []any{from * SlotMillis}}, Condition{Field: field, Op: Lt, Values: []any{to * SlotMillis}})}
+	}
+	count := func(number func(*Slot) *int64) func(scan func(...any) error) error {
+		return func(scan func(...any) error) error {
+			var s Slot
+			var process int64
+			err := scan(&s.Slot, &process, number(&s))
+			s.Process = v.names().Process(process)
+			slots = append(slots, s)
+			return err
+		}
+	}
+	const counted = "SELECT t.%s / %d, t.process, count(*) FROM %s t"
+	err = grouped(ctx, v, processInstances, within("startDate"), fmt.Sprintf(counted, "started_at", SlotMillis, "process_instance"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Started }))
+	if err == nil {
+		err = grouped(ctx, v, processInstances, within("endDate"), fmt.Sprintf(counted, "ended_at", SlotMillis, "process_instance"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Ended }))
+	}
+	if err == nil {
+		err = grouped(ctx, v, incidents, within("creationTime", activeIncidents.Conditions...), fmt.Sprintf(counted, "created_at", SlotMillis, "incident"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Incidents }))
+	}
+	return slots, err
+}

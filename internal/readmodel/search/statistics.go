@@ -1,0 +1,244 @@
+package search
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+)
+
+// ElementCount tells how many instances of an element there are, by what became of them. An active one that has an
+// incident counts as an incident, not as active.
+type ElementCount struct {
+	ElementID string
+	Active    int64
+	Canceled  int64
+	Incidents int64
+	Completed int64
+}
+
+var elementSums = fmt.Sprintf("SELECT e.element_id, sum(x.state = %d AND x.has_incident = 0), sum(x.state = %d), sum(x.state = %d AND x.has_incident = 1), sum(x.state = %d) ",
+	projection.TextActive, projection.TextTerminated, projection.TextActive, projection.TextCompleted)
+
+// DefinitionElements counts the element instances of a process definition, over the process instances that meet the
+// query's conditions; its sort and page mean nothing. ErrNotFound: there is no such definition.
+func (v *View) DefinitionElements(ctx context.Context, definitionKey int64, q Query) ([]ElementCount, error) {
+	d, err := v.following().ProcessDefinition(ctx, definitionKey)
+	if err == nil {
+		err = v.access.admits(ReadProcessInstance, projection.ProcessDefinitions.Belongs(d))
+	}
+	if err == nil {
+		err = q.check()
+	}
+	if err != nil {
+		return nil, err
+	}
+	if len(q.Conditions) == 0 && len(q.Or) == 0 {
+		return v.allElements(definitionKey), nil
+	}
+	q.Conditions = append([]Condition{{Field: "processDefinitionKey", Op: Eq, Values: []any{definitionKey}}}, q.Conditions...)
+	ask := v.ask()
+	ask.rows, ask.order = MaxTotal, anyOrder
+	where := builder{question: &ask}
+	if err := processInstances.where(&where, q, nil); err != nil {
+		return nil, err
+	}
+	b := builder{args: where.args}
+	b.WriteString(elementSums + "FROM process_instance t CROSS JOIN element_instance x ON x.process_instance = t.key CROSS JOIN element e ON e.id = x.element" +
+		where.String() + " GROUP BY e.element_id ORDER BY e.element_id")
+	return v.elementCounts(ctx, &b)
+}
+
+// allElements are those of a process definition that have instances, as the store has counted them.
+func (v *View) allElements(definitionKey int64) (counts []ElementCount) {
+	names := v.names()
+	numbers := names.ElementsOf(names.DefinitionNumber(definitionKey))
+	v.reader.store.Count(func(c projection.Counts) {
+		for _, n := range numbers {
+			if of := c.Of(projection.ByElement, n); of.All() > 0 {
+				e, _ := names.Element(n)
+				counts = append(counts, ElementCount{e.ID, of.Active, of.Terminated, of.Failed, of.Completed})
+			}
+		}
+	})
+	slices.SortFunc(counts, func(a, b ElementCount) int { return cmp.Compare(a.ElementID, b.ElementID) })
+	return counts
+}
+
+// InstanceElements counts the element instances of a process instance. ErrNotFound: there is no such instance.
+func (v *View) InstanceElements(ctx context.Context, processInstanceKey int64) ([]ElementCount, error) {
+	if _, err := v.ProcessInstance(ctx, processInstanceKey); err != nil {
+		return nil, err
+	}
+	var b builder
+	b.WriteString(elementSums + "FROM element_instance x CROSS JOIN element e ON e.id = x.element WHERE x.process_instance = ")
+	b.param(processInstanceKey)
+	b.WriteString(" GROUP BY e.element_id ORDER BY e.element_id")
+	return v.elementCounts(ctx, &b)
+}
+
+// SequenceFlows tells which sequence flows a process instance took, each once, by their ids in the order of first taking.
+func (v *View) SequenceFlows(ctx context.Context, i *record.ProcessInstance) (flows []string, err error) {
+	var b builder
+	b.WriteString("SELECT w.value FROM (SELECT flows, min(ended_at) AS first, min(key) AS key FROM element_instance WHERE process_instance = ")
+	b.param(i.Key)
+	b.WriteString(" AND flows IS NOT NULL GROUP BY flows) x CROSS JOIN text w ON w.id = x.flows ORDER BY x.first, x.key")
+	err = v.rows(ctx, projection.Search, "reading sequence flows", &b, func(scan func(...any) error) error {
+		var ids string
+		err := scan(&ids)
+		for id := range strings.FieldsSeq(ids) {
+			if !slices.Contains(flows, id) {
+				flows = append(flows, id)
+			}
+		}
+		return err
+	})
+	return flows, err
+}
+
+func (v *View) elementCounts(ctx context.Context, b *builder) (counts []ElementCount, err error) {
+	err = v.rows(ctx, projection.Search, "counting element instances", b, func(scan func(...any) error) error {
+		var c ElementCount
+		err := scan(&c.ElementID, &c.Active, &c.Canceled, &c.Incidents, &c.Completed)
+		counts = append(counts, c)
+		return err
+	})
+	return counts, err
+}
+
+// DefinitionCount tells how many process instances of a definition are active.
+type DefinitionCount struct {
+	Definition       record.Definition
+	TenantID         string
+	Versions         int64 // of that process id and tenant
+	WithIncident     int64
+	WithoutIncident  int64
+	Subscriptions    int64 // open message subscriptions
+	WithSubscription int64 // process instances that have one
+}
+
+// ActiveByProcess counts active process instances by process id and tenant; Definition is the latest version there is.
+func (v *View) ActiveByProcess(ctx context.Context) ([]DefinitionCount, error) {
+	versions, err := v.ActiveByVersion(ctx)
+	var counts []DefinitionCount
+	for _, c := range versions { // the versions of a process stand together, the latest last
+		if n := len(counts); n > 0 && counts[n-1].Definition.ID == c.Definition.ID && counts[n-1].TenantID == c.TenantID {
+			c.Versions += counts[n-1].Versions
+			c.WithIncident += counts[n-1].WithIncident
+			c.WithoutIncident += counts[n-1].WithoutIncident
+			counts = counts[:n-1]
+		}
+		counts = append(counts, c)
+	}
+	return counts, err
+}
+
+// ActiveByVersion counts active process instances by process definition, in the order of process id, tenant and version. One without
+// active instances counts too.
+func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
+	ask := v.ask()
+	where := builder{question: &ask}
+	if err := processInstancesOf.where(&where, Query{}, nil); err != nil {
+		return nil, err
+	}
+	b := builder{args: where.args}
+	b.WriteString("SELECT json_group_array(t.key) FROM process_definition t" + where.String()) // thousands of rows would take longer
+	var keys []int64
+	err := v.rows(ctx, projection.Search, "counting process instances", &b, func(scan func(...any) error) error {
+		var list []byte
+		if err := scan(&list); err != nil {
+			return err
+		}
+		return json.Unmarshal(list, &keys)
+	})
+	names := v.names()
+	counts := make([]DefinitionCount, len(keys))
+	v.reader.store.Count(func(c projection.Counts) {
+		for i, key := range keys {
+			n := names.DefinitionNumber(key)
+			of := c.Of(projection.ByDefinition, n)
+			counts[i] = DefinitionCount{Definition: names.Definition(n), TenantID: names.Process(names.ProcessOf(n)).Tenant, Versions: 1, WithIncident: of.Failed, WithoutIncident: of.Active}
+		}
+	})
+	slices.SortFunc(counts, func(a, b DefinitionCount) int {
+		return cmp.Or(cmp.Compare(a.Definition.ID, b.Definition.ID), cmp.Compare(a.TenantID, b.TenantID), cmp.Compare(a.Definition.Version, b.Definition.Version))
+	})
+	return counts, err
+}
+
+// processInstancesOf are the process definitions whose instances the caller may see.
+var processInstancesOf = entityOf("process definitions", projection.ProcessDefinitions, byProcess(ReadProcessInstance))
+
+// SubscriptionsByDefinition counts the open message subscriptions that meet a query's conditions, by definition and tenant.
+func (v *View) SubscriptionsByDefinition(ctx context.Context, q Query) (counts []DefinitionCount, err error) {
+	q.Conditions = append([]Condition{{Field: "messageSubscriptionState", Op: Eq, Values: []any{"CREATED"}}}, q.Conditions...)
+	err = grouped(ctx, v, messageSubscriptions, q, "SELECT e.definition, t.process, count(*), count(DISTINCT t.process_instance) FROM message_subscription t CROSS JOIN element e ON e.id = t.element",
+		" GROUP BY e.definition, t.process ORDER BY e.definition, t.process", func(scan func(...any) error) error {
+			var c DefinitionCount
+			var definition, process int64
+			err := scan(&definition, &process, &c.Subscriptions, &c.WithSubscription)
+			c.Definition, c.TenantID = v.names().Definition(definition), v.names().Process(process).Tenant
+			counts = append(counts, c)
+			return err
+		})
+	return counts, err
+}
+
+// ErrorCount tells how many active process instances have an active incident with a message.
+type ErrorCount struct {
+	Hash       int32
+	Message    string
+	Definition record.Definition // of ErrorsByDefinition
+	TenantID   string            // of ErrorsByDefinition
+	Instances  int64
+}
+
+var activeIncidents = Query{Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{"ACTIVE"}}}}
+
+// Errors counts process instances by the message of their active incidents, most first.
+func (v *View) Errors(ctx context.Context) (counts []ErrorCount, err error) {
+	message := fmt.Sprintf("(SELECT m.message FROM incident m WHERE m.hash = g.hash AND m.state = %d LIMIT 1)", projection.TextActive)
+	err = grouped(ctx, v, incidents, activeIncidents, "SELECT g.hash, ifnull("+message+",''), g.n FROM (SELECT t.hash, count(DISTINCT t.process_instance) AS n FROM incident t",
+		" GROUP BY t.hash) g ORDER BY 3 DESC, 2", func(scan func(...any) error) error {
+			var c ErrorCount
+			err := scan(&c.Hash, &c.Message, &c.Instances)
+			counts = append(counts, c)
+			return err
+		})
+	return counts, err
+}
+
+// ErrorsByDefinition counts process instances that have an active incident with a message of that hash, by definition.
+func (v *View) ErrorsByDefinition(ctx context.Context, hash int32) (counts []ErrorCount, err error) {
+	err = grouped(ctx, v, incidents, activeIncidents, "SELECT e.definition, t.process, count(DISTINCT t.process_instance) AS n FROM incident t CROSS JOIN element e ON e.id = t.element",
+		fmt.Sprintf(" AND t.hash = %d GROUP BY e.definition, t.process ORDER BY n DESC, e.definition", hash), func(scan func(...any) error) error {
+			c := ErrorCount{Hash: hash}
+			var definition, process int64
+			err := scan(&definition, &process, &c.Instances)
+			c.Definition, c.TenantID = v.names().Definition(definition), v.names().Process(process).Tenant
+			counts = append(counts, c)
+			return err
+		})
+	return counts, err
+}
+
+// grouped runs a statement over the rows that meet a query's conditions and that the caller may see.
+func grouped[T any](ctx context.Context, v *View, e *entity[T], q Query, before, behind string, use func(scan func(...any) error) error) error {
+	if err := q.check(); err != nil {
+		return err
+	}
+	ask := v.ask()
+	ask.rows, ask.order = MaxTotal, anyOrder
+	where := builder{question: &ask}
+	if err := e.where(&where, q, nil); err != nil {
+		return err
+	}
+	b := builder{args: where.args}
+	b.WriteString(before + where.String() + behind)
+	return v.rows(ctx, e.errand(q), "counting "+e.name, &b, use)
+}

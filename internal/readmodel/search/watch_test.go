@@ -1,0 +1,78 @@
+package search
+
+import (
+	"context"
+	"slices"
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+)
+
+// TestAWatchTellsWhatASearchWouldShow lets everything in a random world change, and compares what somebody hears of with what they see.
+func TestAWatchTellsWhatASearchWouldShow(t *testing.T) {
+	ctx := context.Background()
+	for seed := range uint64(6) {
+		w := newWorld(seed, 40)
+		whole := project(t, w.records()...)
+		store := whole.reader.store
+		room := make([]projection.Change, 1<<16)
+		n, _, lost := store.Changes(nil, room)
+		if lost || n == 0 {
+			t.Fatalf("seed %d: %d changes, lost %v", seed, n, lost)
+		}
+		a := w.access()
+		watch, err := whole.reader.For(a).Watch(ctx)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := map[record.Kind][]int64{}
+		for _, c := range watch.Seen(room[:n]) {
+			got[c.Kind] = append(got[c.Kind], c.Key)
+		}
+		want := map[record.Kind][]int64{}
+		part := w.shownTo(&a)
+		part.tasks = kept(&a, userTasks, w.tasks)
+		part.items = nil
+		for _, r := range part.records() {
+			want[r.Kind()] = append(want[r.Kind()], r.RecordKey())
+		}
+		for kind := range rightsTo {
+			slices.Sort(got[kind])
+			slices.Sort(want[kind])
+			if !slices.Equal(got[kind], slices.Compact(want[kind])) {
+				t.Errorf("seed %d, kind %d: heard of %d, may see %d", seed, kind, len(got[kind]), len(want[kind]))
+			}
+		}
+	}
+}
+
+// TestATaskThatIsTakenAwayIsNews: whoever saw a task as it named them has to learn that it no longer does, and nothing after that.
+func TestATaskThatIsTakenAwayIsNews(t *testing.T) {
+	ctx := context.Background()
+	task := record.UserTask{Key: firstKey + 3, ProcessInstance: firstKey + 1, ElementInstance: firstKey + 2, TenantID: "<default>", DefinitionID: "order", State: "CREATED", Assignee: "mia"}
+	whole := project(t, &task)
+	store := whole.reader.store
+	mia := whole.reader.For(Access{Tenants: Ids{All: true}, User: "mia", Own: TaskProperties{Assignee: true}})
+	watch, err := mia.Watch(ctx)
+	if err != nil {
+		t.Fatal(err)
+	}
+	room := make([]projection.Change, 10)
+	for position, told := range []int{1, 0} {
+		taken := task
+		taken.Assignee = "tom"
+		taken.Priority = int32(position)
+		next := int64(position + 2)
+		if err := store.Feed(projection.Batch{Partition: 1, Position: next, Records: []record.Record{&taken}}); err != nil {
+			t.Fatal(err)
+		}
+		if err := store.Wait(ctx, 1, next); err != nil {
+			t.Fatal(err)
+		}
+		n, _, _ := store.Changes(projection.Positions{1: next - 1}, room)
+		if seen := watch.Seen(room[:n]); len(seen) != told {
+			t.Errorf("change %d: heard of %d, want %d", position, len(seen), told)
+		}
+	}
+}

@@ -1,0 +1,53 @@
+// Command generate writes the generated files of packages contract, client and catalog. It is run by go generate ./internal/gateway/contract.
+package main
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/tutti-io/tutti/tools/apigen"
+)
+
+func main() {
+	in := flag.String("contract", "../../api/openapi.json", "the contract")
+	server := flag.String("server", ".", "the folder of package contract")
+	client := flag.String("client", "../../client", "the folder of package client")
+	catalog := flag.String("catalog", "../catalog", "the folder of package catalog")
+	flag.Parse()
+	if err := run(*in, *server, *client, *catalog); err != nil {
+		fmt.Fprintln(os.Stderr, "generate:", err)
+		os.Exit(1)
+	}
+}
+
+func run(in, server, client, catalog string) error {
+	data, err := os.ReadFile(in)
+	if err != nil {
+		return err
+	}
+	document, err := apigen.Parse(data)
+	if err != nil {
+		return err
+	}
+	model, err := apigen.Build(document)
+	if err != nil {
+		return err
+	}
+	for _, target := range []struct {
+		emit   func(*apigen.Model) ([]apigen.File, error)
+		folder string
+	}{{apigen.Server, server}, {apigen.Client, client}, {apigen.Catalog, catalog}} {
+		files, err := target.emit(model)
+		if err != nil {
+			return err
+		}
+		for _, f := range files {
+			if err := os.WriteFile(filepath.Join(target.folder, f.Name), f.Content, 0o644); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
