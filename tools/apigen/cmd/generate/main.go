@@ -11,10 +11,10 @@ import (
 )
 
 func main() {
-	in := flag.String("contract", "../../api/openapi.json", "the contract")
+	in := flag.String("contract", "../../../api/openapi.json", "the contract")
 	server := flag.String("server", ".", "the folder of package contract")
-	client := flag.String("client", "../../client", "the folder of package client")
-	catalog := flag.String("catalog", "../catalog", "the folder of package catalog")
+	client := flag.String("client", "../../../client", "the folder of package client")
+	catalog := flag.String("catalog", "../../cli/catalog", "the folder of package catalog")
 	flag.Parse()
 	if err := run(*in, *server, *client, *catalog); err != nil {
 		fmt.Fprintln(os.Stderr, "generate:", err)
