@@ -45,6 +45,16 @@ test: ## Run all tests
 bench: build ## Load a freshly started server and print one JSON object
 	@exec bin/tutti bench --spawn $(ARGS)
 
+# Which searches to measure: Distributions, Typical or Fields; empty for all. The database stays in MILLION.
+SEARCHES ?=
+MILLION  ?= bin/million
+
+.PHONY: bench-search
+bench-search: ## Measure searches, with every filter and sort field, over one million instances
+	@mkdir -p $(MILLION)
+	TUTTI_MILLION=$(abspath $(MILLION)) $(GO) test -run '^$$' -bench 'Million$(SEARCHES)' -benchtime 1x -timeout 1h \
+		./internal/readmodel/search
+
 .PHONY: api-coverage
 api-coverage: build ## Print which operations of the API are real, and which of their answers no test gets
 	@bin/tutti api-coverage

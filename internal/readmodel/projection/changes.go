@@ -11,23 +11,25 @@ type changes struct {
 	of    [256]changesOf
 	count int
 	metrics
+
+	deletedDefinitions []int64 // see definitions.go
 }
 
 type changesOf struct {
-	rows  []record.Record // nil where it was deleted later on
-	at    map[int64]int   // key → index in rows
-	gone  []int64
-	anew  []int64 // rows that are made anew, as more of them changes than an update writes
-	alive int
+	rows      []record.Record // nil where it was deleted later on
+	at        map[int64]int   // key → index in rows
+	gone      []int64
+	rewritten []int64 // rows that are deleted and inserted again, because columns change that an update leaves alone
+	alive     int
 }
 
 func (c *changes) reset() {
-	c.count = 0
+	c.count, c.deletedDefinitions = 0, nil
 	c.metrics.reset()
 	for i := range c.of {
 		o := &c.of[i]
 		clear(o.rows)
-		o.rows, o.gone, o.anew, o.alive = o.rows[:0], o.gone[:0], o.anew[:0], 0
+		o.rows, o.gone, o.rewritten, o.alive = o.rows[:0], o.gone[:0], o.rewritten[:0], 0
 		clear(o.at)
 	}
 }
@@ -49,7 +51,11 @@ func (c *changes) add(r record.Record) error {
 	i, known := o.at[key]
 	if d, ok := r.(*record.Deletion); ok {
 		if d.Rewrite {
-			o.anew = append(o.anew, key)
+			o.rewritten = append(o.rewritten, key)
+			return nil
+		}
+		if kind == record.KindProcessDefinition || kind == record.KindDecisionRequirements {
+			c.deletedDefinitions = append(c.deletedDefinitions, key)
 			return nil
 		}
 		o.gone = append(o.gone, key)

@@ -32,6 +32,8 @@ var Jobs = entity(record.KindJob, "job", func(r *record.Job, c *columns) {
 	c.Rest((*jobRest)(r))
 },
 	on("instance", "process_instance", 1_000_000, 2),
+	on("ended", "ended_at", 1_000_000, 2),
+	only("worker > ''", "worker", "worker", 1_000_000, 10_000), // only for statements that repeat the condition
 	only("state = CREATED", "created", "type", 20_000, 1_000),
 	only("state = FAILED OR state = ERROR_THROWN", "failed", "type", 1_000, 100),
 	only("error_message IS NOT NULL OR error_code IS NOT NULL", "errors", "type, updated_at", 1_000, 100, 1),

@@ -23,6 +23,7 @@ var ProcessInstances = entity(record.KindProcessInstance, "process_instance", fu
 	on("process", "process, started_at, definition", 1_000_000, 50_000, 2, 2),
 	on("started", "started_at, process", 1_000_000, 2, 1),
 	on("ended", "ended_at", 1_000_000, 2),
+	only("definition > 0", "definition", "definition", 1_000_000, 100), // only for statements that repeat the condition
 	only("state = ACTIVE", "active", "process, started_at, definition", 20_000, 2_000, 2, 2),
 	only("state = ACTIVE", "live", "started_at, process", 20_000, 2, 1),
 	only("state = TERMINATED", "terminated", "process, started_at, definition", 5_000, 500, 2, 2),

@@ -1,6 +1,7 @@
 package projection
 
 import (
+	"fmt"
 	"hash/fnv"
 	"strings"
 	"unicode/utf8"
@@ -11,11 +12,20 @@ import (
 // ValueLimit is how many characters of a variable's value a search shows unless it is asked for all of them.
 const ValueLimit = 8191
 
+// IndexedPrefixLength is the number of leading characters of a variable's value that the value index stores.
+const IndexedPrefixLength = 40
+
+// IndexedPrefix returns the SQL expression that the value index stores for a value column.
+func IndexedPrefix(column string) string {
+	return fmt.Sprintf("substr(%s,1,%d)", column, IndexedPrefixLength)
+}
+
 // Variables are the rows of variables, with their whole values.
 //
-// Hash is of name and value together, and indexed behind a bucket that all variables made at about the same time share:
-// an index over values alone would touch a random page for every variable ever written, this one only the few pages of
-// the present bucket. A look-up asks every bucket, of which a million variables have about sixty.
+// The value index starts with a bucket number shared by all variables created at about the same time. An index on
+// values alone would touch a random page for every write; this one touches only the pages of the current bucket. A
+// lookup visits every bucket, about sixty per million variables. The index stores a prefix of the value, and a hash
+// that distinguishes longer values with the same prefix.
 var Variables = entity(record.KindVariable, "variable", func(r *record.Variable, c *columns) {
 	c.Key("key", "variableKey", &r.Key)
 	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
@@ -31,7 +41,7 @@ var Variables = entity(record.KindVariable, "variable", func(r *record.Variable,
 	c.Computed("long", "isTruncated", IsFlag, func() int64 { return isLong(r.Value) })
 },
 	on("instance", "process_instance", 2_000_000, 3),
-	on("value", "bucket, hash", 2_000_000, 16_384, 2),
+	on("value", "bucket, name, "+IndexedPrefix("value")+", hash, process_instance", 2_000_000, 16_384, 2_000, 4, 2, 1),
 	only("scope IS NOT NULL", "scope", "scope", 100_000, 2),
 )
 

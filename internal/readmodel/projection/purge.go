@@ -10,6 +10,10 @@ func (s *Store) Purge(ctx context.Context) error {
 	return s.withWriter(ctx, func(ctx context.Context, w *writer) error {
 		return w.transaction(ctx, func() {}, func() error {
 			w.forget(true)
+			err := w.exec(ctx, "DELETE FROM block; DELETE FROM block_element; DELETE FROM pending_deletion")
+			if err != nil {
+				return err
+			}
 			for _, t := range tables {
 				if err := w.count(ctx, t, "", nil, -1); err != nil {
 					return err

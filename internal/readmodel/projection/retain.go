@@ -75,7 +75,10 @@ func (w *writer) retain(ctx context.Context, before int64) (removed int, more bo
 		}
 		instances = append(instances, called...)
 	}
-	return len(instances), len(roots) == instancesPerStep, w.removeInstances(ctx, ProcessInstances.table, instances)
+	if err := w.removeInstances(ctx, ProcessInstances.table, instances); err != nil {
+		return 0, false, err
+	}
+	return len(instances), len(roots) == instancesPerStep, w.deleteUnusedDefinitions(ctx)
 }
 
 // removeInstances removes process instances with all that belongs to them.
@@ -95,7 +98,10 @@ func (w *writer) removeInstances(ctx context.Context, t *table, instances []int6
 			}
 		}
 	}
-	return w.remove(ctx, t, instances)
+	if err := w.remove(ctx, t, instances); err != nil {
+		return err
+	}
+	return w.execPerBlock(ctx, deleteEmptyBlock, instances)
 }
 
 func (w *writer) keys(ctx context.Context, query string, args ...any) (keys []int64, err error) {

@@ -11,7 +11,7 @@ import (
 
 // Format is the version of the schema that this program writes, in the file's user_version. Version 0 is an empty file. It grows only where the lists of columns and indexes
 // cannot say what is different, and so that an older program refuses the file.
-const Format = 4
+const Format = 5
 
 // Interned texts with fixed numbers: partial indexes name them, so they can never change.
 const (
@@ -179,6 +179,12 @@ func (s *schema) grow(version int) (statements []string) {
 			delete(s.indexes, name)
 			sizes = append(sizes, t.Table+" "+name+" "+i.statistics())
 		}
+	}
+	if s.columns["pending_deletion"] == nil {
+		statements = append(statements, createPendingDeletions)
+	}
+	if s.columns["block"] == nil {
+		statements = append(statements, createBlocks, rebuildBlocks)
 	}
 	for name, ddl := range s.indexes { // those that are left
 		if !strings.Contains(dictionaries, ddl+";") {

@@ -371,7 +371,8 @@ func TestAFileGrows(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := conn.ExecContext(context.Background(), "DROP INDEX job_created; CREATE INDEX job_late ON job (deadline); DROP TABLE cluster_variable; ALTER TABLE job DROP COLUMN worker"); err != nil {
+	if _, err := conn.ExecContext(t.Context(), "DROP INDEX job_created; CREATE INDEX job_late ON job (deadline); "+
+		"DROP TABLE cluster_variable; DROP INDEX job_worker; ALTER TABLE job DROP COLUMN worker"); err != nil {
 		t.Fatal(err)
 	}
 	if err := errors.Join(conn.Close(), db.Close()); err != nil {

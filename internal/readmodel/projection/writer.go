@@ -20,6 +20,7 @@ type writer struct {
 	statements map[string]*sql.Stmt
 	in         interner
 	tally      tally
+	blocks     blockCounts
 	news       news
 	last       map[lastOf]int64                // the greatest key that a table has of a partition
 	active     map[record.Kind]map[int64]int64 // of counted rows, those that were active when they were written lately, and whether failed
@@ -34,6 +35,7 @@ type lastOf struct {
 
 func newWriter(ctx context.Context, conn *sql.Conn) (*writer, error) {
 	w := &writer{conn: conn, statements: map[string]*sql.Stmt{}, last: map[lastOf]int64{}, active: map[record.Kind]map[int64]int64{}}
+	w.blocks = blockCounts{}
 	for kind := range countedBy {
 		w.active[kind] = map[int64]int64{}
 	}
@@ -100,6 +102,10 @@ func (w *writer) transaction(ctx context.Context, committing func(), do func() e
 		err = w.in.err
 	}
 	if err == nil {
+		err = w.saveBlockCounts(ctx)
+	}
+	clear(w.blocks)
+	if err == nil {
 		err = w.tally.save(ctx, w)
 	}
 	if err == nil {
@@ -140,7 +146,7 @@ func (w *writer) write(ctx context.Context, positions Positions) error {
 				return err
 			}
 		}
-		if err := w.remove(ctx, t, o.anew); err != nil {
+		if err := w.remove(ctx, t, o.rewritten); err != nil {
 			return err
 		}
 		if o.alive > 0 {
@@ -148,6 +154,12 @@ func (w *writer) write(ctx context.Context, positions Positions) error {
 				return err
 			}
 		}
+	}
+	if err := w.extendBlocks(ctx, &w.changes.of[record.KindProcessInstance]); err != nil {
+		return err
+	}
+	if err := w.deleteDefinitions(ctx); err != nil {
+		return err
 	}
 	if err := w.changes.metrics.write(ctx, w); err != nil {
 		return err
@@ -226,6 +238,13 @@ func (w *writer) recount(ctx context.Context, t *table, key int64, row []any) (f
 		w.tally.add(by.by, number, state, incident, 1)
 		if active {
 			w.tally.add(by.by, number, TextActive, failed, -1)
+		}
+	}
+	if t == ElementInstances.table {
+		at := blockElement{whole(row[t.at.instance]) >> BlockBits, whole(row[t.at.counted[0]])}
+		w.blocks.add(at, state, incident, 1)
+		if active {
+			w.blocks.add(at, TextActive, failed, -1)
 		}
 	}
 	if state == TextActive {

@@ -14,6 +14,8 @@ type question struct {
 	access *Access
 	rows   int64  // how many rows are wanted
 	order  string // the field in whose order they are wanted first; anyOrder where that does not matter
+
+	checksEachRow bool // another index selects the rows, so filters on variables must not use the value index
 }
 
 const anyOrder = "-"

@@ -9,6 +9,9 @@
 // there, is one number, so filters by these and rights are one condition (belonging.go). Which way to the rows is short is chosen by
 // the store's counts (ways.go), as the database does not know them.
 //
+// Three kinds of search have their own plans: filters on variables and workers (adaptive.go), sorting by a property of
+// the process definition (definitionorder.go), and element statistics over a period (period.go).
+//
 // Meaning, for all entities alike:
 //   - An empty text is no value: it is not equal to any text, $exists is false for it, and comparing with "" asks for it.
 //   - $neq and $notIn are the opposites of $eq and $in, so they hold where there is no value.

@@ -8,7 +8,6 @@ import (
 // What can be searched for. The fields are those of the tables' columns; here stand only the others.
 var (
 	processDefinitions   = entityOf("process definitions", projection.ProcessDefinitions, byProcess(ReadProcessDefinition), plain("hasStartForm", isFlag, "(t.start_form IS NOT NULL)"))
-	jobs                 = inInstance(entityOf("jobs", projection.Jobs, byProcess(ReadProcessInstance)))
 	incidents            = inInstance(entityOf("incidents", projection.Incidents, byProcess(ReadProcessInstance)))
 	messageSubscriptions = entityOf("message subscriptions", projection.MessageSubscriptions, byProcess(ReadProcessInstance))
 	correlations         = entityOf("correlated message subscriptions", projection.Correlations, byProcess(ReadProcessInstance))
@@ -29,6 +28,12 @@ func inInstance[T any](e *entity[T]) *entity[T] {
 	return e
 }
 
+var jobs = func() *entity[record.Job] {
+	e := inInstance(entityOf("jobs", projection.Jobs, byProcess(ReadProcessInstance)))
+	e.sorted, e.indexedFilters = []string{"", "endTime"}, workerFilter
+	return e
+}()
+
 var elementInstances = func() *entity[record.ElementInstance] {
 	e := inInstance(entityOf("element instances", projection.ElementInstances, byProcess(ReadProcessInstance)))
 	e.byElement = true
@@ -46,13 +51,15 @@ var processInstances = func() *entity[record.ProcessInstance] {
 		&field{name: "hasRetriesLeft", kind: isFlag, compared: hasRetriesLeft},
 	)
 	e.indexed, e.sorted = true, []string{"", "startDate", "endDate"}
+	e.indexedFilters = e.variableFilters
 	e.joint = map[string]jointly{
-		"variables":                  {"variables", variablesOf{"t.key", "v.process_instance", "v.process_instance = t.key", ""}.where},
-		"elementId":                  {"elements", onElements},
-		"elementInstanceState":       {"elements", onElements},
-		"hasElementInstanceIncident": {"elements", onElements},
-		"errorMessage":               {"incidents", onIncidents},
-		"incidentErrorHashCode":      {"incidents", onIncidents},
+		"variables": variablesOf{"t.key", "v.process_instance",
+			"v.process_instance = t.key", ""}.joint("variables"),
+		"elementId":                  {group: "elements", where: onElements},
+		"elementInstanceState":       {group: "elements", where: onElements},
+		"hasElementInstanceIncident": {group: "elements", where: onElements},
+		"errorMessage":               {group: "incidents", where: onIncidents},
+		"incidentErrorHashCode":      {group: "incidents", where: onIncidents},
 	}
 	return e
 }()
@@ -60,9 +67,13 @@ var processInstances = func() *entity[record.ProcessInstance] {
 var userTasks = func() *entity[record.UserTask] {
 	e := inInstance(entityOf("user tasks", projection.UserTasks, ownTasks()))
 	e.sorted = []string{"", "creationDate"}
+	e.indexedFilters = e.variableFilters
 	e.joint = map[string]jointly{
-		"processInstanceVariables": {"processInstanceVariables", variablesOf{"t.process_instance", "v.process_instance", "v.process_instance = t.process_instance", "v.scope IS NULL"}.where},
-		"localVariables":           {"localVariables", variablesOf{"t.element_instance", "v.scope", "v.scope = t.element_instance", "v.scope IS NOT NULL"}.where},
+		"processInstanceVariables": variablesOf{"t.process_instance", "v.process_instance",
+			"v.process_instance = t.process_instance", "v.scope IS NULL"}.joint("processInstanceVariables"),
+		"localVariables": variablesOf{"t.element_instance", "v.scope",
+			"v.scope = t.element_instance AND v.process_instance = t.process_instance",
+			"v.scope IS NOT NULL"}.joint("localVariables"),
 	}
 	return e
 }()
@@ -79,7 +90,7 @@ var shownValue = &field{name: "value", kind: isText, value: "substr(t.value,1,81
 
 func valued(rows *projection.Rows[record.Variable]) *entity[record.Variable] {
 	e := inInstance(entityOf("variables", rows, byProcess(ReadProcessInstance), shownValue))
-	e.implied = byNameAndValue
+	e.indexedFilters = nameAndValueFilter
 	return e
 }
 

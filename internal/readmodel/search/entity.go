@@ -3,7 +3,6 @@ package search
 import (
 	"fmt"
 	"sort"
-	"strconv"
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
@@ -22,14 +21,15 @@ type entity[T any] struct {
 	sorted                       []string
 	// joint fields are about other rows that belong to the entity: all conditions on them together are one question.
 	joint map[string]jointly
-	// implied, if set, adds what conditions imply, so that an index can be used.
-	implied func(b *builder, conditions []Condition)
+	// indexedFilters, if set, returns the parts of a query for which the plan is chosen at run time.
+	indexedFilters func(conditions []Condition) []indexedFilter
 }
 
 // jointly writes the conditions of one group of fields. All conditions beside them tell how selective the rest is.
 type jointly struct {
-	group string
-	where func(b *builder, conditions, all []Condition) error
+	group     string
+	where     func(b *builder, conditions, all []Condition) error
+	variables *variablesOf // set for fields that filter by a variable
 }
 
 // entityOf has a field for each column that the API knows, and more: those that are no column, or another one than it seems.
@@ -53,12 +53,6 @@ func fieldsOf(lists ...*field) map[string]*field {
 	return m
 }
 
-// statement is SQL and its parameters.
-type statement struct {
-	sql  string
-	args []any
-}
-
 // order is what a query sorts by, the key at its end.
 type order struct {
 	fields []*field
@@ -71,7 +65,10 @@ type plan struct {
 	count     func() (statement, error)
 	order     order
 	limit     int
-	backwards bool // the page's rows come in opposite order
+	ask       question
+	cursor    *cursor // nil for the first page
+	isNarrow  bool    // the conditions leave few rows, so the static statements are always used
+	backwards bool    // the page's rows come in opposite order
 }
 
 var keyField = plain("key", isKey, "t.key")
@@ -93,13 +90,19 @@ func (e *entity[T]) plan(ask question, q Query, restrict *statement) (*plan, err
 	if first := p.order.fields[0]; first != keyField {
 		ask.order = first.name
 	}
-	page := builder{question: &ask}
-	if err := e.where(&page, q, restrict); err != nil {
+	p.ask, p.isNarrow = ask, restrict != nil || narrow(q.Conditions)
+	src, err := e.source(ask, q, restrict)
+	if err != nil {
 		return nil, err
 	}
-	if p.page, err = e.pageStatement(q, p, page); err != nil {
-		return nil, err
+	if text := q.Page.After + q.Page.Before; text != "" {
+		c, err := p.order.decode(text)
+		if err != nil {
+			return nil, err
+		}
+		p.cursor = &c
 	}
+	p.page = e.pageStatement(p, src, q.Page.From)
 	p.count = func() (statement, error) { return e.countStatement(ask, q, restrict) }
 	return p, nil
 }
@@ -122,52 +125,6 @@ func (e *entity[T]) countStatement(ask question, q Query, restrict *statement) (
 	}
 	fmt.Fprintf(&count, "SELECT count(*) FROM (SELECT 1 FROM %s t%s LIMIT %d)", e.rows.Table, where.String(), MaxTotal+1)
 	return statement{count.String(), where.args}, nil
-}
-
-// pageStatement finds the keys of the page first and then reads their rows, so that a sort carries no more than it needs.
-func (e *entity[T]) pageStatement(q Query, p *plan, where builder) (statement, error) {
-	sorts := p.order.fields[:len(p.order.fields)-1]
-	var b builder
-	b.WriteString("SELECT " + e.rows.Select)
-	for i := range sorts {
-		b.WriteString(", q.s" + strconv.Itoa(i))
-	}
-	b.WriteString(" FROM (SELECT t.key AS k")
-	for i, f := range sorts {
-		b.WriteString(", " + f.value + " AS s" + strconv.Itoa(i))
-	}
-	b.WriteString(" FROM " + e.rows.Table + " t" + joins(sorts) + where.String())
-	b.args = append(b.args, where.args...)
-	and := map[bool]string{true: " WHERE ", false: " AND "}[where.Len() == 0]
-	text := q.Page.After + q.Page.Before
-	first := p.order.fields[0]
-	switch {
-	case text != "":
-		c, err := p.order.decode(text)
-		if err != nil {
-			return statement{}, err
-		}
-		b.WriteString(and)
-		p.order.behind(&b, c, p.backwards)
-	case first.kind == isTime && !first.null:
-		b.WriteString(and + first.value + " >= 0") // always so, and it makes the database begin with the index on it
-	}
-	b.WriteString(" ORDER BY ")
-	p.order.write(&b, p.backwards, func(_ int, f *field) string { return f.value })
-	b.WriteString(" LIMIT ")
-	b.param(int64(p.limit))
-	if q.Page.From > 0 {
-		b.WriteString(" OFFSET ")
-		b.param(int64(q.Page.From))
-	}
-	b.WriteString(") q CROSS JOIN " + e.rows.Table + " t ON t.key = q.k ORDER BY ")
-	p.order.write(&b, p.backwards, func(i int, f *field) string {
-		if f == keyField {
-			return "q.k"
-		}
-		return "q.s" + strconv.Itoa(i)
-	})
-	return statement{b.String(), b.args}, nil
 }
 
 // joins that the values of fields need, each once.
@@ -262,7 +219,7 @@ func (e *entity[T]) others(b *builder, conditions, all []Condition, first bool) 
 		if j, ok := e.joint[c.Field]; ok {
 			id := j.group + "\x00" + c.Name
 			if groups[id] == nil {
-				joints = append(joints, jointly{id, j.where})
+				joints = append(joints, jointly{group: id, where: j.where})
 			}
 			groups[id] = append(groups[id], c)
 			continue
@@ -283,9 +240,6 @@ func (e *entity[T]) others(b *builder, conditions, all []Condition, first bool) 
 			return err
 		}
 		b.WriteByte(')')
-	}
-	if e.implied != nil {
-		e.implied(b, conditions)
 	}
 	return nil
 }

@@ -18,7 +18,11 @@ func find[T any](ctx context.Context, v *View, e *entity[T], q Query, restrict *
 	var first, last cursor
 	whole, complete := q.Page.After == "" && q.Page.Before == "" && !q.Page.CountOnly, false
 	page := func(s *snapshot) (err error) {
-		res.Items, first, last, err = fetch(s, e, p)
+		chosen, err := e.choosePage(s, q, p)
+		if err != nil {
+			return err
+		}
+		res.Items, first, last, err = fetch(s, e, p, chosen)
 		if complete = whole && len(res.Items) < p.limit && (len(res.Items) > 0 || q.Page.From == 0); complete {
 			res.Total = int64(q.Page.From + len(res.Items))
 		}
@@ -59,6 +63,11 @@ func total[T any](s *snapshot, v *View, e *entity[T], p *plan, q Query, restrict
 			}
 		}
 	}
+	if adaptive := e.adaptive(s, q, p); adaptive != nil {
+		n, err := adaptive.total()
+		*total = n
+		return err
+	}
 	count, err := p.count()
 	if err != nil {
 		return err
@@ -67,7 +76,7 @@ func total[T any](s *snapshot, v *View, e *entity[T], p *plan, q Query, restrict
 }
 
 // fetch reads the rows of a page, and where it begins and ends.
-func fetch[T any](s *snapshot, e *entity[T], p *plan) (items []T, first, last cursor, err error) {
+func fetch[T any](s *snapshot, e *entity[T], p *plan, page statement) (items []T, first, last cursor, err error) {
 	sorts := make([]any, len(p.order.fields)-1)
 	targets := make([]any, len(sorts))
 	for i := range sorts {
@@ -75,7 +84,7 @@ func fetch[T any](s *snapshot, e *entity[T], p *plan) (items []T, first, last cu
 	}
 	memory := meter{ctx: s.ctx}
 	scanner := e.rows.Scanner(s.reader.store.Names)
-	err = s.rows(p.page.sql, p.page.args, func(scan func(...any) error) error {
+	err = s.rows(page.sql, page.args, func(scan func(...any) error) error {
 		items = append(items, *new(T))
 		item := &items[len(items)-1]
 		if err := scanner.Scan(item, func(dest ...any) error {

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"encoding/json"
 	"fmt"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
@@ -114,7 +115,7 @@ const hasRetriesLeft = "(t.key IN (SELECT process_instance FROM job WHERE failed
 // onIncidents asks for an active incident of the process instance that meets all conditions.
 func onIncidents(b *builder, conditions, all []Condition) error {
 	fields := fieldsOf(
-		nullable("errorMessage", isText, "x.message"),
+		&field{name: "errorMessage", kind: isText, where: containsPhrase},
 		plain("incidentErrorHashCode", isNumber, "x.hash"),
 	)
 	for i, c := range conditions {
@@ -138,6 +139,29 @@ func onIncidents(b *builder, conditions, all []Condition) error {
 		b.WriteString("t.key IN (SELECT x.process_instance FROM incident x WHERE x.state = " + activeText)
 	}
 	return onRows(b, fields, conditions)
+}
+
+// containsPhrase writes a condition on the message of the incident x. Equality means that the message contains the
+// text. As everywhere, an empty text matches only a missing value.
+func containsPhrase(b *builder, c Condition) error {
+	isNegated := c.Op == Neq || c.Op == NotIn
+	if !isEquality(c) && !isNegated {
+		b.write(compareText("x.message", c))
+		return nil
+	}
+	patterns := make([]string, len(c.Values))
+	for i, phrase := range c.Values {
+		if phrase != "" {
+			patterns[i] = "*" + escapePattern(phrase.(string)) + "*"
+		}
+	}
+	list, err := json.Marshal(patterns)
+	if isNegated {
+		b.WriteString("NOT ")
+	}
+	b.write(statement{"EXISTS (SELECT 1 FROM json_each(?) p WHERE " + projection.LikeFunction +
+		"(ifnull(x.message,''), p.value))", []any{string(list)}})
+	return err
 }
 
 var activeText = fmt.Sprint(projection.TextActive)
@@ -166,79 +190,4 @@ func narrow(conditions []Condition) bool {
 		}
 	}
 	return false
-}
-
-// byNameAndValue adds to a search for variables what an equal name and value imply.
-func byNameAndValue(b *builder, conditions []Condition) {
-	name, value := "", any(nil)
-	for _, c := range conditions {
-		if c.Op == Eq && c.Field == "name" {
-			name, _ = c.Values[0].(string)
-		}
-		if c.Op == Eq && c.Field == "value" {
-			value = c.Values[0]
-		}
-	}
-	if text, ok := value.(string); ok && name != "" && !narrow(conditions) {
-		byHash(b, "t", name, []bound{{v: text}})
-	}
-}
-
-// variablesOf asks for a variable of a name, of the entity: its outer column is among the inner column of the variables
-// that match; or, seen from a row of the entity, one exists that is joined to it.
-type variablesOf struct{ outer, inner, joined, only string }
-
-func (v variablesOf) where(b *builder, conditions, all []Condition) error {
-	name := conditions[0].Name
-	if name == "" {
-		return &FieldError{conditions[0].Field, "names no variable"}
-	}
-	exact, without := false, false
-	for _, c := range conditions {
-		values, err := bindAll(c, isText)
-		if err != nil {
-			return err
-		}
-		exact = exact || c.Op == Eq || c.Op == In
-		without = without || c.Op == Exists && values[0].v == int64(0)
-	}
-	if without && len(conditions) > 1 { // none can be there and meet another condition
-		b.WriteByte('0')
-		return nil
-	}
-	if without {
-		b.WriteString("NOT ")
-		conditions = nil
-	}
-	if exact && !narrow(all) {
-		b.WriteString(v.outer + " IN (SELECT " + v.inner + " FROM variable v WHERE v.name = ")
-	} else {
-		b.WriteString("EXISTS (SELECT 1 FROM variable v WHERE " + v.joined + " AND v.name = ")
-	}
-	b.param(name)
-	if v.only != "" {
-		b.WriteString(" AND " + v.only)
-	}
-	for _, c := range conditions {
-		values, _ := bindAll(c, isText)
-		b.WriteString(" AND (")
-		compare(b, "v.value", isText, c.Op, values)
-		b.WriteByte(')')
-		if exact && (c.Op == Eq || c.Op == In) {
-			byHash(b, "v", name, values)
-		}
-	}
-	b.WriteByte(')')
-	return nil
-}
-
-// byHash adds what an equal name and value imply, in terms of the index over buckets and hashes.
-func byHash(b *builder, row, name string, values []bound) {
-	hashes := make([]any, len(values))
-	for i, value := range values {
-		hashes[i] = projection.VariableHash(name, value.v.(string))
-	}
-	b.WriteString(" AND " + row + ".bucket IN (WITH RECURSIVE b(n) AS (SELECT min(bucket) FROM variable UNION ALL SELECT n+1 FROM b WHERE n < (SELECT max(bucket) FROM variable)) SELECT n FROM b)" +
-		" AND " + row + ".hash IN ")
-	b.params(hashes)
 }

@@ -22,15 +22,15 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// A long-lived system: two million process instances of 4,000 processes, every other still live, one process with half of
-// all and the others ever rarer. Nobody waits for the engine to run them: each process has two instances that were written
-// in the ordinary way, one live and one finished, and SQL makes the others as copies with other keys and times.
+// The benchmark history has one million instances of 4,000 processes, half of them active. One process has half of the
+// instances, and the others are increasingly rare. For speed, only one active and one finished instance of each process
+// are written through the store; SQL copies them with other keys and times.
 const (
-	millionInstances = 2_000_000
+	millionInstances = 1_000_000
 	millionProcesses = 4_000
 	copiesFrom       = firstKey + 10_000_000
 	millionStart     = int64(1_763_885_000_000)
-	millisPerCopy    = 4_320 // so all of them began within 100 days
+	millisPerCopy    = 8_640 // so all of them began within 100 days
 )
 
 // patternKey is the key of a process's live (0) or finished (1) first instance.
@@ -40,7 +40,8 @@ func patternKey(process, finished int64) int64 {
 
 func pattern(process, finished int64) []record.Record {
 	first := patternKey(process, finished)
-	d := record.Definition{Key: firstKey + 1 + process, ID: fmt.Sprintf("process-%d", process), Name: "Process", Version: 1}
+	d := record.Definition{Key: firstKey + 1 + process, ID: fmt.Sprintf("process-%d", process), Version: 1}
+	d.Name = fmt.Sprint("Process ", process)
 	p := &record.ProcessInstance{Key: first, Definition: d, State: "ACTIVE", StartedAt: 1, RootKey: first, TenantID: "<default>"}
 	element := func(i int64, id, kind, state string) *record.ElementInstance {
 		e := &record.ElementInstance{Key: first + i, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: first, RootInstance: first, ScopeKey: first,
@@ -62,6 +63,19 @@ func pattern(process, finished int64) []record.Record {
 		ErrorType: "JOB_NO_RETRIES", Message: "connection refused", State: "ACTIVE", CreatedAt: 1, TenantID: "<default>"}
 	out := []record.Record{&record.ProcessDefinition{Key: d.Key, ID: d.ID, Name: d.Name, Version: 1, State: "ACTIVE", TenantID: "<default>", Latest: true}, p,
 		element(1, "start", "START_EVENT", "COMPLETED"), task, job, person, incident, variable(6, "orderId", `"none"`), variable(7, "amount", "42")}
+	out = append(out, variable(9, "approved", "true"), variable(10, "channel", `"web"`),
+		&record.MessageSubscription{Key: first + 11, DefinitionKey: d.Key, DefinitionID: d.ID, ElementID: "work",
+			ProcessInstance: first, ElementInstance: task.Key, MessageName: "paid", State: "CREATED", UpdatedAt: 1,
+			TenantID: p.TenantID},
+		&record.Correlation{Key: first + 12, DefinitionKey: d.Key, DefinitionID: d.ID, ElementID: "work",
+			ProcessInstance: first, ElementInstance: task.Key, MessageName: "paid", CorrelatedAt: 1,
+			TenantID: p.TenantID},
+		&record.DecisionInstance{Key: first + 13, EvaluationKey: first + 13, DefinitionID: "discount",
+			ProcessInstanceKey: first, State: "EVALUATED", EvaluatedAt: 1, TenantID: p.TenantID},
+		&record.Audit{Key: first + 14, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: first, At: 1,
+			Operation: "CREATE", EntityType: "PROCESS_INSTANCE", ActorID: "ada", TenantID: p.TenantID},
+		&record.BatchItem{Key: first + 15, Batch: firstKey, Item: first, ProcessInstance: first, State: "COMPLETED",
+			DefinitionID: d.ID, TenantID: p.TenantID})
 	if finished == 1 {
 		p.State, p.EndedAt, task.State, task.EndedAt, job.State, job.EndedAt = "COMPLETED", 3, "COMPLETED", 2, "COMPLETED", 2
 		person.State, person.CompletedAt, incident.State, incident.ResolvedAt = "COMPLETED", 2, "RESOLVED", 2
@@ -106,12 +120,21 @@ func million(b *testing.B, dir string) *projection.Store {
 }
 
 // Which columns hold keys and times of the instance itself, and what is different from copy to copy; i is its number.
-const shiftedKeys, shiftedTimes = " key process_instance root element_instance job incident owner ", " started_at ended_at created_at completed_at resolved_at "
+const (
+	shiftedKeys  = " key process_instance root element_instance job incident owner evaluation item "
+	shiftedTimes = " started_at ended_at created_at completed_at resolved_at updated_at correlated_at evaluated_at at "
+)
+
+// copiedValue gives variables different distributions: unique, 0.1 %, 1 %, 5 %, 99 %, and only in the oldest 2 %.
+const copiedValue = `CASE t.name WHEN 'orderId' THEN '"order-' || i || '"' WHEN 'amount' THEN i % 1000
+	WHEN 'approved' THEN iif(i % 100 = 7, 'false', 'true')
+	ELSE CASE WHEN i < 20000 THEN '"fax"' WHEN i % 20 = 3 THEN '"phone"' ELSE '"web"' END END`
 
 var madeAnew = map[string]string{
-	"variable.value":                "CASE t.name WHEN 'orderId' THEN '\"order-' || i || '\"' ELSE i % 1000 END",
-	"variable.hash":                 "variable_hash(t.name, CASE t.name WHEN 'orderId' THEN '\"order-' || i || '\"' ELSE i % 1000 END)",
-	"variable.bucket":               "i / 8192",
+	"variable.value":                copiedValue,
+	"variable.hash":                 "variable_hash(t.name, " + copiedValue + ")",
+	"variable.bucket":               "i / 4096",
+	"job.worker":                    "iif(i % 50000 = 1, 'rare', 'common')",
 	"process_instance.has_incident": "i % 1000 = 0",
 	"element_instance.has_incident": "t.state = 1 AND i % 1000 = 0",
 	"element_instance.incident":     "NULL",
@@ -119,7 +142,9 @@ var madeAnew = map[string]string{
 	"label.value":                   "'group-' || (i / 10 % 200)",
 }
 
-var some = map[string]string{"user_task": "i % 10 = 0", "label": "i % 10 = 0", "incident": "i % 1000 = 0"}
+var some = map[string]string{"user_task": "i % 10 = 0", "label": "i % 10 = 0", "incident": "i % 1000 = 0",
+	"message_subscription": "i % 10 = 0", "correlation": "i % 10 = 0", "decision_instance": "i % 10 = 0",
+	"audit": "i % 10 = 0", "batch_item": "i % 10 = 0"}
 
 func copyPatterns(file string) error {
 	sqlite.MustRegisterDeterministicScalarFunction("variable_hash", 2, func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
@@ -141,7 +166,8 @@ func copyPatterns(file string) error {
 			statements = append(statements, "DROP INDEX "+name)
 		}
 	}
-	for _, table := range []string{"process_instance", "element_instance", "variable", "job", "user_task", "incident", "label"} {
+	for _, table := range []string{"process_instance", "element_instance", "variable", "job", "user_task", "incident",
+		"label", "message_subscription", "correlation", "decision_instance", "audit", "batch_item"} {
 		var columns, values []string
 		if err := texts(db, "SELECT name FROM pragma_table_info('"+table+"')", &columns); err != nil {
 			return err
@@ -190,38 +216,43 @@ func copyPatterns(file string) error {
 	return nil
 }
 
-// BenchmarkMillion reports the median of each question over that system, and its mean processor time. TUTTI_MILLION names a folder for
-// its data, 1.5 GB that stay there for the next run; without it the benchmark is skipped.
-func BenchmarkMillion(b *testing.B) {
+// millionReader opens the history in the folder that TUTTI_MILLION names, or skips the benchmark.
+func millionReader(b *testing.B, limit time.Duration) *Reader {
 	dir := os.Getenv("TUTTI_MILLION")
 	if dir == "" {
 		b.Skip("TUTTI_MILLION names no folder")
 	}
-	r := NewReader(million(b, dir), 20*time.Second)
+	return NewReader(million(b, dir), limit)
+}
+
+// BenchmarkMillionTypical measures the searches that the console and typical clients send.
+func BenchmarkMillionTypical(b *testing.B) {
+	r := millionReader(b, 20*time.Second)
 	for _, c := range append(millionQuestions(r.For(Everything())), restrictedQuestions(r)...) {
-		b.Run(c.name, func(b *testing.B) {
-			var took []time.Duration
-			var total int64
-			worked := processorTime(b)
-			for begin := time.Now(); len(took) < 3 || len(took) < 21 && time.Since(begin) < time.Second; {
-				one := time.Now()
-				n, err := c.ask()
-				took = append(took, time.Since(one))
-				if errors.Is(err, ErrTooSlow) {
-					break
-				}
-				if err != nil {
-					b.Fatal(err)
-				}
-				total = n
-			}
-			worked = processorTime(b) - worked
-			b.ReportMetric(float64(worked.Microseconds())/1000/float64(len(took)), "cpu-ms")
-			slices.Sort(took)
-			b.ReportMetric(0, "ns/op")
-			b.ReportMetric(float64(took[len(took)/2].Microseconds())/1000, "ms")
-			b.ReportMetric(float64(total), "matches")
-		})
+		b.Run(c.name, func(b *testing.B) { measure(b, 9, c.ask) })
+	}
+}
+
+// measure reports the median wall time and CPU time of up to the given number of runs.
+func measure(b *testing.B, runs int, search func() (int64, error)) {
+	var wall, cpu []time.Duration
+	for begin := processorTime(b); len(wall) < runs && processorTime(b)-begin < time.Second/2; {
+		start, used := time.Now(), processorTime(b)
+		matches, err := search()
+		wall, cpu = append(wall, time.Since(start)), append(cpu, processorTime(b)-used)
+		if errors.Is(err, ErrTooSlow) || errors.Is(err, context.Canceled) {
+			b.ReportMetric(1, "stopped")
+			break
+		}
+		if err != nil {
+			b.Fatal(err)
+		}
+		b.ReportMetric(float64(matches), "matches")
+	}
+	b.ReportMetric(0, "ns/op")
+	for unit, times := range map[string][]time.Duration{"ms": wall, "cpu-ms": cpu} {
+		slices.Sort(times)
+		b.ReportMetric(times[len(times)/2].Seconds()*1000, unit)
 	}
 }
 
@@ -229,7 +260,7 @@ func BenchmarkMillion(b *testing.B) {
 func processorTime(b *testing.B) time.Duration {
 	var u syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
-		b.Fatal(err)
+		b.Error(err)
 	}
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
@@ -281,7 +312,7 @@ func millionQuestions(r *View) []asked {
 		{"instances of a great process at an element", instances(newest, eq("processDefinitionId", great), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
 		{"instances of a rare process, variable like", instances(newest, eq("processDefinitionId", rare), Condition{Field: "variables", Name: "orderId", Op: Like, Values: []any{"*7*"}})},
 		{"instances of a rare process by error message", instances(newest, eq("processDefinitionId", rare), eq("errorMessage", "connection refused"))},
-		{"instances by variable", instances(nil, Condition{Field: "variables", Name: "orderId", Op: Eq, Values: []any{`"order-1000000"`}})},
+		{"instances by variable", instances(nil, whereVariable("orderId", Eq, `"order-500000"`))},
 		{"elements of an instance", elements(eq("processInstanceKey", some))},
 		{"elements, newest", elements()},
 		{"elements, COMPLETED", elements(eq("state", "COMPLETED"))},
@@ -313,7 +344,6 @@ func millionQuestions(r *View) []asked {
 		{"statistics of all processes", func() (int64, error) { all, err := r.ActiveByProcess(ctx); return int64(len(all)), err }},
 		{"statistics of errors", func() (int64, error) { all, err := r.Errors(ctx); return int64(len(all)), err }},
 		{"instances, variable like (free text)", instances(nil, Condition{Field: "variables", Name: "orderId", Op: Like, Values: []any{`*99999*`}})},
-		{"instances sorted by process name (no index)", instances([]SortField{{"processDefinitionName", false}})},
 	}
 }
 

@@ -237,6 +237,12 @@ func (w *world) incidentsMatch(instance int64, conditions []Condition) bool {
 	}
 	return len(positive) == 0 || slices.ContainsFunc(w.incidents, func(i record.Incident) bool {
 		return i.ProcessInstance == instance && i.State == "ACTIVE" && !slices.ContainsFunc(positive, func(c Condition) bool {
+			if c.Field == "errorMessage" && c.Op != Like && c.Op != Exists {
+				contains := slices.ContainsFunc(c.Values, func(v any) bool {
+					return v == i.Message || v != "" && strings.Contains(i.Message, v.(string))
+				})
+				return contains == (c.Op == Neq || c.Op == NotIn)
+			}
 			return !match(map[string]any{"errorMessage": i.Message, "incidentErrorHashCode": int64(projection.MessageHash(i.Message))}[c.Field], c)
 		})
 	})

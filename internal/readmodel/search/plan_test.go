@@ -100,7 +100,7 @@ func TestStatements(t *testing.T) {
 			t.Errorf("%s: %v", c.name, err)
 			continue
 		}
-		_, page, _ := strings.Cut(p.page.sql, " FROM ")
+		page := keySelection(p)
 		count, err := p.count()
 		if err != nil {
 			t.Fatal(err)
@@ -124,6 +124,11 @@ func TestStatements(t *testing.T) {
 	if b.String() != string(want) {
 		t.Errorf("the SQL has changed; if that is intended, run the test with -update and read the difference.\n%s", b.String())
 	}
+}
+
+// keySelection returns the part of a page's statement that finds the keys.
+func keySelection(p *plan) string {
+	return strings.TrimPrefix(p.page.sql[:strings.LastIndex(p.page.sql, ") SELECT ")], "WITH q AS MATERIALIZED (")
 }
 
 func texts(db *sql.DB, query string, into *[]string) error {
@@ -166,9 +171,7 @@ func TestElementsComeInOrderOfTime(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			_, keys, _ := strings.Cut(p.page.sql, " FROM (")
-			keys, _, _ = strings.Cut(keys, ") q CROSS JOIN ")
-			steps := explain(t, r, statement{keys, p.page.args})
+			steps := explain(t, r, statement{keySelection(p), p.page.args})
 			if slices.Contains(steps, "USE TEMP B-TREE FOR ORDER BY") {
 				t.Errorf("%s, newest first: %v: the database sorts them:\n%s", name, newest, strings.Join(steps, "\n"))
 			}

@@ -3,6 +3,7 @@ package search
 import (
 	"context"
 	"database/sql"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"time"
@@ -148,6 +149,24 @@ func (s *snapshot) first(text string, args []any, use func(scan func(...any) err
 		return ErrNotFound
 	}
 	return err
+}
+
+// number runs a statement that returns one integer.
+func (s *snapshot) number(query statement) (n int64, err error) {
+	err = s.first(query.sql, query.args, func(scan func(...any) error) error { return scan(&n) })
+	return n, err
+}
+
+// keys returns the column k of a query, in any order. It fetches a single row, so it can be cancelled at any time.
+func (s *snapshot) keys(query statement) (keys []int64, err error) {
+	err = s.first("SELECT json_group_array(k) FROM ("+query.sql+")", query.args, func(scan func(...any) error) error {
+		var list []byte
+		if err := scan(&list); err != nil {
+			return err
+		}
+		return json.Unmarshal(list, &keys)
+	})
+	return keys, err
 }
 
 // count asks the store's counts, if they are those of this state.

@@ -25,6 +25,9 @@ type ElementCount struct {
 var elementSums = fmt.Sprintf("SELECT e.element_id, sum(x.state = %d AND x.has_incident = 0), sum(x.state = %d), sum(x.state = %d AND x.has_incident = 1), sum(x.state = %d) ",
 	projection.TextActive, projection.TextTerminated, projection.TextActive, projection.TextCompleted)
 
+const joinElementInstances = " CROSS JOIN element_instance x ON x.process_instance = t.key" +
+	" CROSS JOIN element e ON e.id = x.element"
+
 // DefinitionElements counts the element instances of a process definition, over the process instances that meet the
 // query's conditions; its sort and page mean nothing. ErrNotFound: there is no such definition.
 func (v *View) DefinitionElements(ctx context.Context, definitionKey int64, q Query) ([]ElementCount, error) {
@@ -41,6 +44,7 @@ func (v *View) DefinitionElements(ctx context.Context, definitionKey int64, q Qu
 	if len(q.Conditions) == 0 && len(q.Or) == 0 {
 		return v.allElements(definitionKey), nil
 	}
+	filter := q
 	q.Conditions = append([]Condition{{Field: "processDefinitionKey", Op: Eq, Values: []any{definitionKey}}}, q.Conditions...)
 	ask := v.ask()
 	ask.rows, ask.order = MaxTotal, anyOrder
@@ -48,9 +52,13 @@ func (v *View) DefinitionElements(ctx context.Context, definitionKey int64, q Qu
 	if err := processInstances.where(&where, q, nil); err != nil {
 		return nil, err
 	}
-	b := builder{args: where.args}
-	b.WriteString(elementSums + "FROM process_instance t CROSS JOIN element_instance x ON x.process_instance = t.key CROSS JOIN element e ON e.id = x.element" +
-		where.String() + " GROUP BY e.element_id ORDER BY e.element_id")
+	var b builder
+	if isStartPeriod(filter) {
+		b.write(countElementsInPeriod(ask.names.DefinitionNumber(definitionKey), filter.Conditions))
+	} else {
+		b.write(concat(elementSums+"FROM process_instance t"+joinElementInstances, where.statement(),
+			" GROUP BY e.element_id ORDER BY e.element_id"))
+	}
 	return v.elementCounts(ctx, &b)
 }
 

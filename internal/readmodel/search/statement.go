@@ -1,0 +1,104 @@
+package search
+
+import (
+	"slices"
+	"strings"
+)
+
+// statement is SQL, or a fragment of it, with its parameters.
+type statement struct {
+	sql  string
+	args []any
+}
+
+func (b *builder) write(s statement) {
+	b.WriteString(s.sql)
+	b.args = append(b.args, s.args...)
+}
+
+func (b *builder) statement() statement { return statement{b.String(), b.args} }
+
+// concat joins SQL strings and statements. Any other part becomes a bound parameter.
+func concat(parts ...any) statement {
+	var b builder
+	for _, part := range parts {
+		switch part := part.(type) {
+		case string:
+			b.WriteString(part)
+		case statement:
+			b.write(part)
+		default:
+			b.param(part)
+		}
+	}
+	return b.statement()
+}
+
+// and joins the conditions that are not empty.
+func and(conditions ...statement) statement {
+	var b builder
+	for _, c := range conditions {
+		if b.Len() > 0 && c.sql != "" {
+			b.WriteString(" AND ")
+		}
+		b.write(c)
+	}
+	return b.statement()
+}
+
+// countUpTo returns a statement that counts the rows of a query and stops at limit.
+func countUpTo(query statement, limit int64) statement {
+	return concat("SELECT count(*) FROM (", query, " LIMIT ", limit, ")")
+}
+
+// inNumbers returns the condition that a column has one of the numbers.
+func inNumbers(column string, numbers []int64) statement {
+	var b builder
+	b.WriteString(column)
+	b.among(numbers)
+	return b.statement()
+}
+
+// compareText returns the SQL for conditions on a text column. The caller has already validated them.
+func compareText(column string, conditions ...Condition) (all statement) {
+	for _, c := range conditions {
+		var b builder
+		values, _ := bindAll(c, isText)
+		compare(&b, column, isText, c.Op, values)
+		all = and(all, concat("(", b.statement(), ")"))
+	}
+	return all
+}
+
+// seekText returns the part of a validated condition that an index on the column can answer, which may be empty.
+// isExact reports whether that part is the whole condition.
+func seekText(column string, c Condition) (seek statement, isExact bool) {
+	if isEquality(c) && len(c.Values) > 0 && !slices.Contains(c.Values, any("")) {
+		return compareText(column, c), true
+	}
+	if c.Op != Like {
+		return statement{}, false
+	}
+	prefix, rest := literalPrefix(c.Values[0].(string))
+	switch {
+	case prefix == "":
+		return statement{}, false
+	case rest == "":
+		return statement{column + " = ?", []any{prefix}}, true
+	}
+	end := prefix + "\xff" // this byte never occurs in UTF-8
+	return statement{column + " >= ? AND " + column + " < ?", []any{prefix, end}}, strings.Trim(rest, "*") == ""
+}
+
+// literalPrefix splits a $like pattern at its first wildcard and unescapes the part before it.
+func literalPrefix(pattern string) (prefix, rest string) {
+	var b strings.Builder
+	for pattern != "" && pattern[0] != '*' && pattern[0] != '?' {
+		if pattern[0] == '\\' && len(pattern) > 1 && strings.IndexByte(`*?\`, pattern[1]) >= 0 {
+			pattern = pattern[1:]
+		}
+		b.WriteByte(pattern[0])
+		pattern = pattern[1:]
+	}
+	return b.String(), pattern
+}
