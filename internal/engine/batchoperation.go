@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
@@ -38,7 +39,8 @@ func (b *Batch) goOnWithBatch(key int64) {
 		for _, i := range items[:min(len(items), maxOpenItems-int(o.Open))] {
 			o.Next = i.Key + 1
 			o.Open++
-			b.send(PartitionOf(i.Item), &workItem{Batch: key, Key: i.Key, Type: o.Type, Item: i.Item, Plan: o.Plan})
+			b.send(PartitionOf(i.Item), &workItem{Batch: key, Key: i.Key, Type: o.Type, Item: i.Item, Plan: o.Plan,
+				ActorType: o.ActorType, ActorID: o.ActorID, TenantID: i.TenantID, DefinitionID: i.DefinitionID})
 		}
 	}
 	switch {
@@ -67,6 +69,10 @@ type workItem struct {
 	Type       string
 	Item       int64
 	Plan       []byte
+
+	// For the audit log: the creator of the operation, and the item's tenant and process or decision.
+	ActorType, ActorID     string
+	TenantID, DefinitionID string
 }
 
 func (*workItem) kind() byte { return kindWorkItem }
@@ -78,6 +84,10 @@ func (m *workItem) Fields(c *codec.Codec) {
 	c.String(&m.Type)
 	c.Int64(&m.Item)
 	c.Bytes(&m.Plan)
+	c.String(&m.ActorType)
+	c.String(&m.ActorID)
+	c.String(&m.TenantID)
+	c.String(&m.DefinitionID)
 }
 
 func (m *workItem) handle(b *Batch, from int32) {
@@ -90,12 +100,40 @@ func (m *workItem) handle(b *Batch, from int32) {
 		}
 		c.item, c.answerTo = *done, from
 	}
-	value, refused := cmd.execute(b, Call{})
+	call := Call{Operation: singles[m.Type]}
+	call.Caller.Ref = identity.Ref{Type: identity.Type(m.ActorType), ID: m.ActorID}
+	entries := m.auditEntries(b, cmd)
+	value, refused := cmd.execute(b, call)
+	if later, _ := value.(deferredReply); refused == nil && !later.audits {
+		b.auditItem(entries, m.Batch, m.Type, call.Caller)
+	}
 	if _, later := value.(deferredReply); later && refused == nil {
 		return
 	}
 	done.become(refused)
 	b.send(from, done)
+}
+
+// auditEntries describes the item for the audit log. It must be called before the command changes the item.
+func (m *workItem) auditEntries(b *Batch, cmd Command) []record.Audit {
+	entry := record.Audit{EntityKey: number(m.Item), TenantID: m.TenantID}
+	switch m.Type {
+	case BatchDelete:
+		entry.ProcessInstance, entry.DefinitionID = m.Item, m.DefinitionID
+	case BatchDeleteDecisions:
+		entry.DecisionID = m.DefinitionID
+	default:
+		return b.entriesBefore(cmd)
+	}
+	return []record.Audit{entry}
+}
+
+// auditItem logs a completed item of a batch operation like the single operation, with the batch's key and type.
+func (b *Batch) auditItem(entries []record.Audit, batch int64, batchType string, creator Caller) {
+	for i := range entries {
+		entries[i].BatchKey, entries[i].BatchType = number(batch), batchType
+		b.keep(&entries[i], audited[singles[batchType]], creator, nil)
+	}
 }
 
 // become notes how an item has ended.

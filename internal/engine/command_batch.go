@@ -48,6 +48,10 @@ type CreateBatch struct {
 	Type   string
 	Target int64    // of a migration
 	Pairs  []Mapped // of a migration: elements; of a modification: what moves where
+
+	// Resource is the deleted process definition or decision requirements whose history the operation deletes, or 0.
+	// The read model deletes it together with its last instance.
+	Resource int64
 }
 
 func (c *CreateBatch) execute(b *Batch, call Call) (any, *Rejection) {
@@ -57,6 +61,13 @@ func (c *CreateBatch) execute(b *Batch, call Call) (any, *Rejection) {
 	o := &state.BatchOperation{Plan: encodePlan(c), BatchOperation: record.BatchOperation{Key: b.newKey(), Type: c.Type, State: batchCreated}}
 	o.ActorType, o.ActorID = call.Caller.actor()
 	o.More = true
+	if c.Resource != 0 {
+		kind := record.KindProcessDefinition
+		if c.Type == BatchDeleteDecisions {
+			kind = record.KindDecisionRequirements
+		}
+		b.emit(&record.Deletion{Of: kind, Key: c.Resource})
+	}
 	b.saveBatch(o)
 	return o.Key, nil
 }

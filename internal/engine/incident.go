@@ -1,8 +1,6 @@
 package engine
 
 import (
-	"slices"
-
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
@@ -93,62 +91,6 @@ func (b *Batch) retryable(i *record.Incident) *Rejection {
 			"Give the job retries (PATCH /v2/jobs/%d) and resolve the incident again.", i.Key, j.Key, j.Key)
 	}
 	return nil
-}
-
-// ResolveIncidentsOf resolves the incidents of a process instance and of the instances it has called, as far as they can be: so many that others do not
-// wait for it. What is left is resolved by the same command with Before.
-type ResolveIncidentsOf struct {
-	ProcessInstance int64
-	Before          *Resolved // the answer that said that there are more
-}
-
-// Resolved answers ResolveIncidentsOf.
-type Resolved struct {
-	Operation record.BatchOperation
-	Last      int64 // the incident up to which it has come; 0: those were all
-}
-
-const maxResolved = 200
-
-func (c *ResolveIncidentsOf) execute(b *Batch, call Call) (any, *Rejection) {
-	if inst := b.instance(c.ProcessInstance); inst == nil || inst.Scope != 0 {
-		return nil, reject(NotFound, "No process instance with key %d is active.", c.ProcessInstance)
-	}
-	out, last := &Resolved{}, int64(0)
-	o := &out.Operation
-	if c.Before != nil {
-		*o, last = c.Before.Operation, c.Before.Last
-	} else {
-		*o = record.BatchOperation{Key: b.newKey(), Type: BatchResolve, State: batchCompleted, StartedAt: b.now}
-		o.ActorType, o.ActorID = call.Caller.actor()
-	}
-	o.EndedAt = b.now
-	all := slices.DeleteFunc(b.incidentsBelow(c.ProcessInstance), func(key int64) bool { return key <= last })
-	slices.Sort(all)
-	if len(all) > maxResolved {
-		all, out.Last = all[:maxResolved], all[maxResolved-1]
-	}
-	for _, key := range all {
-		i := b.tx.Incident(key)
-		item := &record.BatchItem{Key: b.newKey(), Batch: o.Key, Type: o.Type, Item: key, ProcessInstance: i.ProcessInstance, RootInstance: i.RootInstance, State: batchCompleted, ProcessedAt: b.now,
-			TenantID: i.TenantID, DefinitionID: i.DefinitionID}
-		o.Total++
-		one := &ResolveIncident{key}
-		refused := b.permit(one, Call{Caller: call.Caller, Operation: "resolveIncident"}) // it may be of another process that was called
-		if refused == nil {
-			_, refused = one.execute(b, Call{})
-		}
-		if refused != nil { // a job without retries keeps its incident, too
-			item.State, item.Error = itemFailed, refused.Error()
-			o.Failed++
-		} else {
-			o.Completed++
-		}
-		b.emit(item)
-	}
-	told := *o
-	b.emit(&told)
-	return out, nil
 }
 
 func (b *Batch) incidentsBelow(scope int64) (out []int64) {

@@ -128,8 +128,11 @@ func (m *migration) checkNext(t *trek) *Rejection {
 
 // accept lets the process instance itself move, and what is on its way in it.
 func (m *migration) accept(t *trek) {
-	if a, kept := audited[t.Operation]; kept {
-		m.b.keep(&m.b.instanceEntry(m.root.inst.Key)[0], a, Caller{Principal: identity.Principal{Ref: t.Actor}}, nil)
+	entries, caller := m.b.instanceEntry(m.root.inst.Key), Caller{Principal: identity.Principal{Ref: t.Actor}}
+	if t.Item.Batch != 0 {
+		m.b.auditItem(entries, t.Item.Batch, BatchMigrate, caller)
+	} else if a, kept := audited[t.Operation]; kept {
+		m.b.keep(&entries[0], a, caller, nil)
 	}
 	m.moveProcess()
 	m.moveSteps()

@@ -28,7 +28,7 @@ var rooms = []struct {
 }
 
 // upward is how many uses of names run to a higher room. It only ever falls.
-const upward = 44
+const upward = 39
 
 func roomOf(file string) int {
 	name := strings.TrimSuffix(path.Base(file), ".go")

@@ -35,7 +35,7 @@ func (a *API) batchOperations(h *contract.Handlers) {
 		return a.batch(ctx, cmd, instancesLike(&in.Body.Filter))
 	}
 	h.DeleteProcessInstancesBatchOperation = func(ctx context.Context, in *contract.DeleteProcessInstancesBatchOperationInput) (*contract.BatchOperationCreatedResult, error) {
-		return a.deleteInstances(ctx, instancesLike(&in.Body.Filter))
+		return a.batch(ctx, &engine.CreateBatch{Type: engine.BatchDelete}, instancesLike(&in.Body.Filter))
 	}
 	h.DeleteProcessInstance = a.deleteProcessInstance
 	h.SuspendBatchOperation = func(ctx context.Context, in *contract.SuspendBatchOperationInput) error {
@@ -94,10 +94,6 @@ func (a *API) batchOf(ctx context.Context, cmd *engine.CreateBatch, q search.Que
 	return &contract.BatchOperationCreatedResult{BatchOperationKey: strconv.FormatInt(key, 10), BatchOperationType: contract.BatchOperationType(cmd.Type)}, nil
 }
 
-func (a *API) deleteInstances(ctx context.Context, q search.Query) (*contract.BatchOperationCreatedResult, error) {
-	return a.batch(ctx, &engine.CreateBatch{Type: engine.BatchDelete}, q)
-}
-
 // deleteProcessInstance removes the history of an instance that has ended.
 func (a *API) deleteProcessInstance(ctx context.Context, in *contract.DeleteProcessInstanceInput) error {
 	r, err := one(ctx, a, processInstance, in.ProcessInstanceKey, a.there(ctx).ProcessInstance, func(r *record.ProcessInstance) *record.ProcessInstance { return r })
@@ -124,7 +120,7 @@ func (a *API) historyOf(ctx context.Context, in *contract.DeleteResourceInput) (
 	if err == nil {
 		q := search.Query{Conditions: []search.Condition{is("processDefinitionKey", key)}}
 		return func(ctx context.Context) (*contract.BatchOperationCreatedResult, error) {
-			return a.deleteInstances(ctx, q)
+			return a.batch(ctx, &engine.CreateBatch{Type: engine.BatchDelete, Resource: key}, q)
 		}, nil
 	}
 	if errors.Is(err, search.ErrNotFound) {
@@ -138,7 +134,7 @@ func (a *API) historyOf(ctx context.Context, in *contract.DeleteResourceInput) (
 	}
 	q := search.Query{Conditions: []search.Condition{is("decisionRequirementsKey", key)}}
 	return func(ctx context.Context) (*contract.BatchOperationCreatedResult, error) {
-		return a.deleteEvaluations(ctx, q)
+		return a.batch(ctx, &engine.CreateBatch{Type: engine.BatchDeleteDecisions, Resource: key}, q)
 	}, nil
 }
 

@@ -46,9 +46,6 @@ func (a *API) deleteDecisionInstance(ctx context.Context, in *contract.DeleteDec
 
 // deleteDecisionInstances begins to remove all evaluations that a filter finds.
 func (a *API) deleteDecisionInstances(ctx context.Context, in *contract.DeleteDecisionInstancesBatchOperationInput) (*contract.BatchOperationCreatedResult, error) {
-	return a.deleteEvaluations(ctx, search.FromRequest(&contract.DecisionInstanceSearchQuery{Filter: &in.Body.Filter}))
-}
-
-func (a *API) deleteEvaluations(ctx context.Context, q search.Query) (*contract.BatchOperationCreatedResult, error) {
+	q := search.FromRequest(&contract.DecisionInstanceSearchQuery{Filter: &in.Body.Filter})
 	return a.batch(ctx, &engine.CreateBatch{Type: engine.BatchDeleteDecisions}, q)
 }
