@@ -7,20 +7,19 @@ import (
 	"net/http"
 )
 
-// Authenticator puts credentials on requests. Its methods are called from many goroutines.
+// Authenticator adds credentials to requests. It must be safe for concurrent use.
 type Authenticator interface {
-	// Authenticate sets the credentials on a request that is about to be sent. ctx is the call's. An error keeps the request
-	// from being sent.
+	// Authenticate sets the credentials on r. If it returns an error, r is not sent.
 	Authenticate(ctx context.Context, r *http.Request) error
 }
 
-// Renewer is an [Authenticator] that can get other credentials. It is asked once for a request that was answered with 401:
-// true sends the request again.
+// Renewer is an [Authenticator] that can refresh its credentials. Renew is called once after a 401 response; if it
+// returns true, the request is resent.
 type Renewer interface {
-	Renew(ctx context.Context, refused *http.Request) (bool, error)
+	Renew(ctx context.Context, rejected *http.Request) (bool, error)
 }
 
-// AuthFunc is an [Authenticator] that is a function.
+// AuthFunc adapts a function to [Authenticator].
 type AuthFunc func(ctx context.Context, r *http.Request) error
 
 // Authenticate calls the function.
@@ -35,7 +34,7 @@ func NoAuth() Authenticator { return noAuth{} }
 
 type basicAuth struct{ header []string }
 
-// String keeps the password out of logs; so does, where a client is printed as a whole, that this is a pointer.
+// String redacts the password. The pointer receiver also keeps it out of printed structs that hold a basicAuth.
 func (*basicAuth) String() string { return "a name and a password" }
 
 // GoString keeps the password out of logs.
@@ -51,13 +50,14 @@ func BasicAuth(user, password string) Authenticator {
 	return &basicAuth{[]string{"Basic " + base64.StdEncoding.EncodeToString([]byte(user+":"+password))}}
 }
 
-// authenticator chooses how to authenticate: as an option says, as CAMUNDA_AUTH_STRATEGY says, or by what credentials there are.
+// authenticator selects the authentication method from the options, then CAMUNDA_AUTH_STRATEGY, then the credentials
+// that are set.
 func (c *config) authenticator(h *http.Client) (Authenticator, error) {
 	switch {
 	case c.auth != nil:
 		return c.auth, nil
 	case c.oauth != nil:
-		return c.tokens(*c.oauth, h)
+		return c.oauthAuthenticator(*c.oauth, h)
 	}
 	strategy := c.strategy
 	if strategy == "" {
@@ -70,7 +70,7 @@ func (c *config) authenticator(h *http.Client) (Authenticator, error) {
 	}
 	switch strategy {
 	case "OAUTH":
-		return c.tokens(c.token, h)
+		return c.oauthAuthenticator(c.token, h)
 	case "BASIC":
 		if c.user == "" {
 			return nil, errors.New("CAMUNDA_AUTH_STRATEGY is BASIC: expected a name in CAMUNDA_BASIC_AUTH_USERNAME, found none")
@@ -80,8 +80,8 @@ func (c *config) authenticator(h *http.Client) (Authenticator, error) {
 	return NoAuth(), nil
 }
 
-// tokens gets its tokens through the connections, and the certificates, of the client.
-func (c *config) tokens(o OAuthConfig, h *http.Client) (Authenticator, error) {
+// oauthAuthenticator returns an OAuth authenticator that defaults to the client's HTTP transport and clock.
+func (c *config) oauthAuthenticator(o OAuthConfig, h *http.Client) (Authenticator, error) {
 	if o.HTTPClient == nil {
 		o.HTTPClient = h
 	}

@@ -163,8 +163,8 @@ func TestSettingsOfTheEnvironment(t *testing.T) {
 	}
 	defer c.Close()
 	w := c.NewWorker("a", nil).options
-	if c.base != "https://h:1/prefix/v2" || c.tenantID != "blue" || c.limiter.policy != Strict || c.calls.retry.Attempts != 7 || c.calls.retry.Base != 5*time.Millisecond ||
-		c.calls.retry.Max != 2*time.Second || c.poll != 50*time.Millisecond {
+	if c.baseURL != "https://h:1/prefix/v2" || c.tenantID != "blue" || c.limiter.policy != Strict || c.callDefaults.retry.Attempts != 7 || c.callDefaults.retry.Base != 5*time.Millisecond ||
+		c.callDefaults.retry.Max != 2*time.Second || c.pollInterval != 50*time.Millisecond {
 		t.Errorf("%+v", c)
 	}
 	if w.concurrency != 9 || w.timeout != 1500*time.Millisecond || w.name != "w" || w.poll != 2*time.Second || w.jitter != 500*time.Millisecond {
@@ -327,7 +327,7 @@ func TestAKeyInAnyForm(t *testing.T) {
 	read := func(name string) []byte { return keyFile(t, name) }
 	for _, name := range []string{"plain.pem", "old.pem", "pkcs8-aes128.pem", "pkcs8-aes192.pem", "pkcs8-aes256.pem"} {
 		m := MTLS{CertFile: "testdata/keys/cert.pem", Key: read(name), Passphrase: "secret"}
-		c, err := m.config()
+		c, err := m.tlsConfig()
 		if err != nil || len(c.Certificates) != 1 {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -336,13 +336,13 @@ func TestAKeyInAnyForm(t *testing.T) {
 		}
 		for passphrase, text := range map[string]string{"": "expected a passphrase", "wrong": "decrypting the key"} {
 			m.Passphrase = passphrase
-			if _, err := m.config(); err == nil || !strings.Contains(err.Error(), text) {
+			if _, err := m.tlsConfig(); err == nil || !strings.Contains(err.Error(), text) {
 				t.Errorf("%s with %q: %v", name, passphrase, err)
 			}
 		}
 	}
 	for name, text := range map[string]string{"scrypt.pem": "PBKDF2", "cert.pem": "reading the certificate"} {
-		if _, err := (MTLS{CertFile: "testdata/keys/cert.pem", Key: read(name), Passphrase: "secret"}).config(); err == nil || !strings.Contains(err.Error(), text) {
+		if _, err := (MTLS{CertFile: "testdata/keys/cert.pem", Key: read(name), Passphrase: "secret"}).tlsConfig(); err == nil || !strings.Contains(err.Error(), text) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

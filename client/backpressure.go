@@ -9,34 +9,34 @@ import (
 	"time"
 )
 
-// Backpressure is how a client holds itself back when the cluster says that it has too much to do.
+// Backpressure is a policy that limits concurrent calls while the cluster is overloaded.
 //
-// The limit is on calls that are under way at once. There is none until the first signal, a 429 or a 503 titled
-// RESOURCE_EXHAUSTED. Then it falls with every signal, faster when they come in a row, down to a floor, where calls are
-// also spaced in time; each second without a signal it grows again, until it is lifted. Calls that make work less,
-// completing, failing and throwing errors of jobs, are not held back when they are first sent.
+// There is no limit until the first overload signal: a 429, or a 503 titled RESOURCE_EXHAUSTED. Each signal lowers the
+// limit, consecutive signals more steeply. At the minimum limit, calls are also delayed. The limit grows every second
+// without a signal until it is removed. The first attempt to complete a job, fail it or throw its error is exempt,
+// because these calls reduce the cluster's load.
 type Backpressure struct {
-	name     string
-	start    int     // the limit that the first signal sets
-	soft     float64 // what the limit falls to with a signal
-	severe   float64 // and with one of several in a row
-	floor    int
-	observed bool // only look
-	strict   bool // a limit from the start, for every call
+	name         string
+	initialLimit int     // set by the first signal
+	softFactor   float64 // multiplies the limit at severity Soft
+	severeFactor float64 // multiplies the limit at severity Severe
+	minLimit     int
+	observeOnly  bool // count signals but never throttle
+	strict       bool // always apply a limit, with no exempt calls
 }
 
-// The policies. Balanced is the default; Legacy holds nothing back and only keeps the books; Strict never has more than
-// 16 calls under way, completing jobs included.
+// The backpressure policies. Balanced is the default. Legacy counts signals but never throttles. Strict allows at most
+// 16 concurrent calls, including job completions.
 var (
-	Balanced     = Backpressure{name: "BALANCED", start: 16, soft: 0.70, severe: 0.50, floor: 1}
-	Conservative = Backpressure{name: "CONSERVATIVE", start: 12, soft: 0.60, severe: 0.40, floor: 1}
-	Aggressive   = Backpressure{name: "AGGRESSIVE", start: 24, soft: 0.80, severe: 0.60, floor: 2}
-	Legacy       = Backpressure{name: "LEGACY", observed: true}
-	Strict       = Backpressure{name: "STRICT", start: 16, soft: 0.60, severe: 0.40, floor: 1, strict: true}
+	Balanced     = Backpressure{name: "BALANCED", initialLimit: 16, softFactor: 0.70, severeFactor: 0.50, minLimit: 1}
+	Conservative = Backpressure{name: "CONSERVATIVE", initialLimit: 12, softFactor: 0.60, severeFactor: 0.40, minLimit: 1}
+	Aggressive   = Backpressure{name: "AGGRESSIVE", initialLimit: 24, softFactor: 0.80, severeFactor: 0.60, minLimit: 2}
+	Legacy       = Backpressure{name: "LEGACY", observeOnly: true}
+	Strict       = Backpressure{name: "STRICT", initialLimit: 16, softFactor: 0.60, severeFactor: 0.40, minLimit: 1, strict: true}
 )
 
-// BackpressureNamed finds a policy by its name, in any case.
-func BackpressureNamed(name string) (Backpressure, error) {
+// ParseBackpressure returns the policy with the given name, ignoring case.
+func ParseBackpressure(name string) (Backpressure, error) {
 	for _, p := range []Backpressure{Balanced, Conservative, Aggressive, Legacy, Strict} {
 		if strings.EqualFold(p.name, name) {
 			return p, nil
@@ -45,97 +45,97 @@ func BackpressureNamed(name string) (Backpressure, error) {
 	return Backpressure{}, fmt.Errorf("expected BALANCED, CONSERVATIVE, AGGRESSIVE, LEGACY or STRICT, found %q", name)
 }
 
-// String is the policy's name.
+// String returns the policy's name.
 func (b Backpressure) String() string { return b.name }
 
-// Load is how a client is held back at one moment.
+// Load is a snapshot of the client's backpressure state.
 type Load struct {
 	Severity Severity
-	Limit    int    // of calls under way; 0 is none
-	InFlight int    // calls under way that count
-	Waiting  int    // calls that wait for a place
-	Signals  uint64 // how often the cluster said that it has too much to do
+	Limit    int    // maximum concurrent calls; 0 means unlimited
+	InFlight int    // running calls that count toward Limit
+	Waiting  int    // queued calls
+	Signals  uint64 // overload responses received so far
 }
 
-// Severity is how bad it is.
+// Severity classifies how overloaded the cluster is.
 type Severity int
 
-// How bad it is: no signal of late; some; several in a row.
+// The severities: no recent overload signal, isolated signals, and consecutive signals.
 const (
 	Healthy Severity = iota
 	Soft
 	Severe
 )
 
-// String is the severity's name.
+// String returns the severity's name.
 func (s Severity) String() string { return [...]string{"healthy", "soft", "severe"}[s] }
 
 const (
-	severeFrom  = 3                       // signals in a row
-	stepEvery   = time.Second             // how often the limit grows
-	calmAfter   = 2 * time.Second         // without a signal, severity falls by one
-	liftAfter   = 30 * time.Second        // of health, there is no limit any more
-	growth      = 1.5                     // of the limit with each step, when healthy
-	floorDelay  = 25 * time.Millisecond   // before a call at the floor, doubled with each signal
-	floorDelays = 2000 * time.Millisecond // at most
-	maxWaiters  = 1000
+	severeThreshold  = 3 // consecutive signals that raise the severity to Severe
+	growInterval     = time.Second
+	decayInterval    = 2 * time.Second       // time without a signal that lowers the severity by one level
+	unlimitedAfter   = 30 * time.Second      // time at Healthy after which the limit is removed
+	growthFactor     = 1.5                   // multiplies the limit at each interval while Healthy
+	minThrottleDelay = 25 * time.Millisecond // delays calls at the minimum limit; doubles with each signal
+	maxThrottleDelay = 2000 * time.Millisecond
+	maxWaiters       = 1000
 )
 
-// limiter is the state of a client's backpressure. It has no goroutine: whoever comes by moves it to the present, and who
-// waits comes by once a step.
+// limiter is an adaptive concurrency limiter. It has no goroutine: callers update it lazily through advance, and
+// waiters do so once per growInterval.
 type limiter struct {
-	mu       sync.Mutex
-	policy   Backpressure
-	now      func() time.Time
-	changed  func(Load) // told of every change of severity and limit, with mu held
-	severity Severity
-	limit    float64 // 0 is none
-	inFlight int
-	waiting  []*waiter
-	signals  uint64
-	streak   int           // signals in a row
-	delay    time.Duration // before a call at the floor
-	calm     time.Time     // when severity falls next
-	step     time.Time     // when the limit grows next
-	healthy  time.Time     // since when it is healthy
+	mu           sync.Mutex
+	policy       Backpressure
+	now          func() time.Time
+	onChange     func(Load) // called with mu held when the severity or limit changes
+	severity     Severity
+	limit        float64 // 0 means unlimited
+	inFlight     int
+	waiting      []*waiter
+	signals      uint64
+	streak       int           // consecutive signals
+	delay        time.Duration // applied to each call at the minimum limit
+	nextDecay    time.Time
+	nextGrowth   time.Time
+	healthySince time.Time
 }
 
 type waiter struct {
-	place   chan struct{}
+	ready   chan struct{}
 	granted bool
 }
 
 func newLimiter(policy Backpressure, now func() time.Time, changed func(Load)) *limiter {
-	l := &limiter{policy: policy, now: now, changed: changed}
+	l := &limiter{policy: policy, now: now, onChange: changed}
 	if policy.strict {
-		l.limit = float64(policy.start)
+		l.limit = float64(policy.initialLimit)
 	}
 	return l
 }
 
-// counts tells whether a call is held back at all.
-func (l *limiter) counts(free bool) bool {
-	return !l.policy.observed && (!free || l.policy.strict)
+// applies reports whether a call is subject to the limit.
+func (l *limiter) applies(exempt bool) bool {
+	return !l.policy.observeOnly && (!exempt || l.policy.strict)
 }
 
-// acquire waits for a place. The function it returns gives the place back and must be called once.
-func (l *limiter) acquire(ctx context.Context, closed <-chan struct{}, free bool) (func(), error) {
-	if !l.counts(free) {
+// acquire waits for a slot. The returned function releases the slot and must be called exactly once.
+func (l *limiter) acquire(ctx context.Context, closed <-chan struct{}, exempt bool) (func(), error) {
+	if !l.applies(exempt) {
 		return func() {}, nil
 	}
 	l.mu.Lock()
 	l.advance()
-	if len(l.waiting) == 0 && l.hasRoom() {
+	if len(l.waiting) == 0 && l.hasCapacity() {
 		l.inFlight++
 		delay := l.delay
 		l.mu.Unlock()
-		return l.spaced(ctx, closed, delay)
+		return l.throttle(ctx, closed, delay)
 	}
 	if len(l.waiting) >= maxWaiters {
 		l.mu.Unlock()
 		return nil, ErrQueueFull
 	}
-	w := &waiter{place: make(chan struct{})}
+	w := &waiter{ready: make(chan struct{})}
 	l.waiting = append(l.waiting, w)
 	l.mu.Unlock()
 	if err := l.await(ctx, closed, w); err != nil {
@@ -144,12 +144,12 @@ func (l *limiter) acquire(ctx context.Context, closed <-chan struct{}, free bool
 	l.mu.Lock()
 	delay := l.delay
 	l.mu.Unlock()
-	return l.spaced(ctx, closed, delay)
+	return l.throttle(ctx, closed, delay)
 }
 
-// spaced keeps calls at the floor apart in time.
-func (l *limiter) spaced(ctx context.Context, closed <-chan struct{}, delay time.Duration) (func(), error) {
-	if err := wait(ctx, closed, delay); err != nil {
+// throttle sleeps for delay while holding a slot. It releases the slot if the sleep is interrupted.
+func (l *limiter) throttle(ctx context.Context, closed <-chan struct{}, delay time.Duration) (func(), error) {
+	if err := sleep(ctx, closed, delay); err != nil {
 		l.release()
 		return nil, err
 	}
@@ -157,30 +157,30 @@ func (l *limiter) spaced(ctx context.Context, closed <-chan struct{}, delay time
 }
 
 func (l *limiter) await(ctx context.Context, closed <-chan struct{}, w *waiter) error {
-	timer := time.NewTimer(stepEvery)
+	timer := time.NewTimer(growInterval)
 	defer timer.Stop()
 	for {
 		select {
-		case <-w.place:
+		case <-w.ready:
 			return nil
 		case <-timer.C:
 			l.mu.Lock()
 			l.advance()
 			l.grant()
 			l.mu.Unlock()
-			timer.Reset(stepEvery)
+			timer.Reset(growInterval)
 		case <-ctx.Done():
-			l.leave(w)
+			l.cancelWaiter(w)
 			return ctx.Err()
 		case <-closed:
-			l.leave(w)
+			l.cancelWaiter(w)
 			return ErrClosed
 		}
 	}
 }
 
-// leave takes back a waiter that goes, and the place it may have been given meanwhile.
-func (l *limiter) leave(w *waiter) {
+// cancelWaiter removes w from the queue, or releases its slot if it was already granted one.
+func (l *limiter) cancelWaiter(w *waiter) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if w.granted {
@@ -204,21 +204,21 @@ func (l *limiter) release() {
 	l.grant()
 }
 
-func (l *limiter) hasRoom() bool { return l.limit == 0 || l.inFlight < int(l.limit) }
+func (l *limiter) hasCapacity() bool { return l.limit == 0 || l.inFlight < int(l.limit) }
 
-// grant gives free places to those who wait, first come first served.
+// grant assigns free slots to waiters in FIFO order.
 func (l *limiter) grant() {
-	for len(l.waiting) > 0 && l.hasRoom() {
+	for len(l.waiting) > 0 && l.hasCapacity() {
 		w := l.waiting[0]
 		l.waiting = l.waiting[1:]
 		l.inFlight++
 		w.granted = true
-		close(w.place)
+		close(w.ready)
 	}
 }
 
-// signal notes that the cluster has too much to do.
-func (l *limiter) signal() {
+// recordOverload raises the severity and lowers the limit after an overload response.
+func (l *limiter) recordOverload() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.advance()
@@ -226,81 +226,78 @@ func (l *limiter) signal() {
 	l.signals++
 	l.streak++
 	before := l.load()
-	if l.streak >= severeFrom {
+	if l.streak >= severeThreshold {
 		l.severity = Severe
 	} else if l.severity == Healthy {
 		l.severity = Soft
 	}
 	switch {
-	case l.policy.observed:
-	case l.limit == 0 || before.Severity == Healthy && l.limit > float64(l.policy.start):
-		l.limit = float64(l.policy.start)
-	case l.limit <= float64(l.policy.floor):
-		l.delay = min(max(2*l.delay, floorDelay), floorDelays)
+	case l.policy.observeOnly:
+	case l.limit == 0 || before.Severity == Healthy && l.limit > float64(l.policy.initialLimit):
+		l.limit = float64(l.policy.initialLimit)
+	case l.limit <= float64(l.policy.minLimit):
+		l.delay = min(max(2*l.delay, minThrottleDelay), maxThrottleDelay)
 	case l.severity == Severe:
-		l.limit = max(math.Floor(l.limit*l.policy.severe), float64(l.policy.floor))
+		l.limit = max(math.Floor(l.limit*l.policy.severeFactor), float64(l.policy.minLimit))
 	default:
-		l.limit = max(math.Floor(l.limit*l.policy.soft), float64(l.policy.floor))
+		l.limit = max(math.Floor(l.limit*l.policy.softFactor), float64(l.policy.minLimit))
 	}
-	l.calm, l.step = now.Add(calmAfter), now.Add(stepEvery)
-	l.tell(before)
+	l.nextDecay, l.nextGrowth = now.Add(decayInterval), now.Add(growInterval)
+	l.notifyChange(before)
 }
 
-// ok notes an answer that is no signal.
-func (l *limiter) ok() {
+// recordResponse resets the signal streak after a response that does not indicate overload.
+func (l *limiter) recordResponse() {
 	l.mu.Lock()
 	l.streak, l.delay = 0, 0
 	l.mu.Unlock()
 }
 
-// advance moves the state to the present, event by event in the order of time: severity falls in quiet, the limit grows step
-// by step.
+// advance applies, in chronological order, the severity decay and limit growth that are due.
 func (l *limiter) advance() {
-	if l.severity == Healthy && (l.limit == 0 || l.policy.strict && l.limit == float64(l.policy.start)) {
+	if l.severity == Healthy && (l.limit == 0 || l.policy.strict && l.limit == float64(l.policy.initialLimit)) {
 		return
 	}
 	before, now := l.load(), l.now()
 	for {
-		calms := l.severity > Healthy && !now.Before(l.calm)
-		grows := l.limit > 0 && !now.Before(l.step)
+		calms := l.severity > Healthy && !now.Before(l.nextDecay)
+		grows := l.limit > 0 && !now.Before(l.nextGrowth)
 		switch {
-		case calms && (!grows || !l.step.Before(l.calm)):
-			l.quiet()
-		case grows && l.severity == Healthy && !l.policy.strict && l.step.Sub(l.healthy) >= liftAfter:
+		case calms && (!grows || !l.nextGrowth.Before(l.nextDecay)):
+			l.decaySeverity()
+		case grows && l.severity == Healthy && !l.policy.strict && l.nextGrowth.Sub(l.healthySince) >= unlimitedAfter:
 			l.limit = 0
 		case grows:
-			l.grow()
+			l.growLimit()
 		default:
-			l.tell(before)
+			l.notifyChange(before)
 			return
 		}
 	}
 }
 
-// quiet lets the severity fall.
-func (l *limiter) quiet() {
+func (l *limiter) decaySeverity() {
 	l.severity--
 	l.streak, l.delay = 0, 0
-	l.healthy = l.calm
-	l.calm = l.calm.Add(calmAfter)
+	l.healthySince = l.nextDecay
+	l.nextDecay = l.nextDecay.Add(decayInterval)
 }
 
-// grow is one step of the limit.
-func (l *limiter) grow() {
+func (l *limiter) growLimit() {
 	if l.severity == Healthy {
-		l.limit = math.Ceil(l.limit * growth)
+		l.limit = math.Ceil(l.limit * growthFactor)
 	} else {
 		l.limit++
 	}
 	if l.policy.strict {
-		l.limit = min(l.limit, float64(l.policy.start))
+		l.limit = min(l.limit, float64(l.policy.initialLimit))
 	}
-	l.step = l.step.Add(stepEvery)
+	l.nextGrowth = l.nextGrowth.Add(growInterval)
 }
 
-func (l *limiter) tell(before Load) {
-	if after := l.load(); l.changed != nil && (after.Severity != before.Severity || after.Limit != before.Limit) {
-		l.changed(after)
+func (l *limiter) notifyChange(before Load) {
+	if after := l.load(); l.onChange != nil && (after.Severity != before.Severity || after.Limit != before.Limit) {
+		l.onChange(after)
 	}
 }
 
@@ -308,7 +305,7 @@ func (l *limiter) load() Load {
 	return Load{Severity: l.severity, Limit: int(l.limit), InFlight: l.inFlight, Waiting: len(l.waiting), Signals: l.signals}
 }
 
-// Load tells how the client is held back right now.
+// Load returns the current backpressure state.
 func (c *Client) Load() Load {
 	c.limiter.mu.Lock()
 	defer c.limiter.mu.Unlock()
@@ -316,8 +313,8 @@ func (c *Client) Load() Load {
 	return c.limiter.load()
 }
 
-// wait waits, or ends early with the context or the client.
-func wait(ctx context.Context, closed <-chan struct{}, d time.Duration) error {
+// sleep waits for d. It returns an error early if ctx is done or closed is closed.
+func sleep(ctx context.Context, closed <-chan struct{}, d time.Duration) error {
 	if d <= 0 {
 		return nil
 	}

@@ -40,14 +40,14 @@ func (c *clocked) want(t *testing.T, what string, severity Severity, limit int) 
 func TestTheLimitFallsWithSignalsAndGrowsBackStepByStep(t *testing.T) {
 	l := limited(Balanced)
 	l.want(t, "at first", Healthy, 0)
-	l.signal()
+	l.recordOverload()
 	l.want(t, "the first signal", Soft, 16)
-	l.signal()
+	l.recordOverload()
 	l.want(t, "the second", Soft, 11)
-	l.signal()
+	l.recordOverload()
 	l.want(t, "the third in a row", Severe, 5)
-	l.ok()
-	l.signal()
+	l.recordResponse()
+	l.recordOverload()
 	l.want(t, "one after a success, while it is severe", Severe, 2)
 	l.after(time.Second)
 	l.want(t, "a second later", Severe, 3)
@@ -64,19 +64,19 @@ func TestTheLimitFallsWithSignalsAndGrowsBackStepByStep(t *testing.T) {
 func TestAtTheFloorCallsAreSpaced(t *testing.T) {
 	l := limited(Balanced)
 	for range 12 {
-		l.signal()
+		l.recordOverload()
 	}
 	l.want(t, "many signals", Severe, 1)
-	if l.delay < floorDelay || l.delay > floorDelays {
+	if l.delay < minThrottleDelay || l.delay > maxThrottleDelay {
 		t.Errorf("delay %v", l.delay)
 	}
 	for range 20 {
-		l.signal()
+		l.recordOverload()
 	}
-	if l.delay != floorDelays {
-		t.Errorf("after many more signals the delay is %v, want %v", l.delay, floorDelays)
+	if l.delay != maxThrottleDelay {
+		t.Errorf("after many more signals the delay is %v, want %v", l.delay, maxThrottleDelay)
 	}
-	l.ok()
+	l.recordResponse()
 	if l.delay != 0 {
 		t.Errorf("after a success the delay is %v", l.delay)
 	}
@@ -91,25 +91,25 @@ func TestPolicies(t *testing.T) {
 		if got := l.after(0).Limit; got != c.before {
 			t.Errorf("%v: the limit is %d before any signal, want %d", c.policy, got, c.before)
 		}
-		l.signal()
+		l.recordOverload()
 		if got := l.after(0).Limit; got != c.after {
 			t.Errorf("%v: the limit is %d after one, want %d", c.policy, got, c.after)
 		}
 		for range 50 {
-			l.signal()
+			l.recordOverload()
 		}
 		if got := l.after(0); got.Limit != c.floor || got.Signals != 51 {
 			t.Errorf("%v: %+v after many, want a limit of %d", c.policy, got, c.floor)
 		}
-		if l.counts(true) != (c.policy == Strict) || l.counts(false) != (c.policy != Legacy) {
-			t.Errorf("%v: completing jobs counts: %t, the rest: %t", c.policy, l.counts(true), l.counts(false))
+		if l.applies(true) != (c.policy == Strict) || l.applies(false) != (c.policy != Legacy) {
+			t.Errorf("%v: completing jobs counts: %t, the rest: %t", c.policy, l.applies(true), l.applies(false))
 		}
-		found, err := BackpressureNamed(c.policy.String())
+		found, err := ParseBackpressure(c.policy.String())
 		if err != nil || found != c.policy {
 			t.Errorf("%v by its name: %v, %v", c.policy, found, err)
 		}
 	}
-	if _, err := BackpressureNamed("brave"); err == nil {
+	if _, err := ParseBackpressure("brave"); err == nil {
 		t.Error("there is a policy named brave")
 	}
 }
@@ -118,7 +118,7 @@ func TestPolicies(t *testing.T) {
 // come in. At the end every place is back.
 func TestPlacesGoRoundWithoutBeingLost(t *testing.T) {
 	l := newLimiter(Balanced, time.Now, nil)
-	l.signal()
+	l.recordOverload()
 	var most, now atomic.Int64
 	var all sync.WaitGroup
 	for i := range 400 {
@@ -156,9 +156,9 @@ func TestPlacesGoRoundWithoutBeingLost(t *testing.T) {
 func TestTheQueueIsBounded(t *testing.T) {
 	l := limited(Balanced)
 	for range 50 {
-		l.signal()
+		l.recordOverload()
 	}
-	l.ok()
+	l.recordResponse()
 	release, err := l.acquire(t.Context(), nil, false)
 	if err != nil {
 		t.Fatal(err)

@@ -8,12 +8,12 @@ import (
 	"strings"
 )
 
-// Call sends a request of the caller's own making to a path below /v2, such as "/process-instances/search", and gives the answer as the JSON that it is: nil
-// where there is none. It is for tools that take the operation from elsewhere, and for what a later cluster has and this package has not; everybody else
-// is better off with the operation's own method. A body that is nil is not sent.
+// Call sends a raw request to a path below /v2, such as "/process-instances/search", and returns the JSON response, or
+// nil if it is empty. A nil body is omitted. Use Call in generic tools and for operations that this package lacks;
+// otherwise prefer the typed methods.
 //
-// Whatever a method has holds here, too: credentials, repetitions of what only reads, backpressure. A failure is an [*UnexpectedStatusError], in
-// which errors.As finds the [Failure].
+// Authentication, retries and backpressure apply as usual. An error response is returned as an
+// [*UnexpectedStatusError], which wraps a [Failure].
 func (c *Client) Call(ctx context.Context, method, path string, body any, opts ...CallOption) (json.RawMessage, error) {
 	reads := method == http.MethodGet || method == http.MethodPost && strings.HasSuffix(path, "/search")
 	r := c.request(&operation{id: method + " " + path, phrase: method + " " + path, method: method, path: path, safe: reads}, opts)
@@ -23,9 +23,9 @@ func (c *Client) Call(ctx context.Context, method, path string, body any, opts .
 	if body != nil {
 		r.json(body)
 	}
-	answer, err := r.bytes(ctx)
-	if err != nil || len(answer) == 0 {
+	resp, err := r.bytes(ctx)
+	if err != nil || len(resp) == 0 {
 		return nil, err
 	}
-	return answer, nil
+	return resp, nil
 }

@@ -16,11 +16,11 @@ func TestACallOfOnesOwn(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	answer, err := c.Call(t.Context(), http.MethodPost, "/process-definitions/search", map[string]any{"page": map[string]int{"limit": 1}})
-	if err != nil || !strings.Contains(string(answer), `"items"`) {
-		t.Errorf("%s, %v, want a page", answer, err)
+	resp, err := c.Call(t.Context(), http.MethodPost, "/process-definitions/search", map[string]any{"page": map[string]int{"limit": 1}})
+	if err != nil || !strings.Contains(string(resp), `"items"`) {
+		t.Errorf("%s, %v, want a page", resp, err)
 	}
-	var failure *client.Failure
+	var failure *client.APIError
 	if _, err := c.Call(t.Context(), http.MethodGet, "/process-instances/17", nil); !errors.Is(err, client.ErrNotFound) || !errors.As(err, &failure) {
 		t.Errorf("%v, want a failure that says there is none", err)
 	}

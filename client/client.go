@@ -14,93 +14,94 @@ import (
 )
 
 const (
-	defaultTimeout   = time.Minute
-	defaultMaxAnswer = 64 << 20
-	connections      = 256 // that are kept open to the cluster
+	defaultTimeout         = time.Minute
+	defaultMaxResponseSize = 64 << 20
+	maxIdleConns           = 256
 )
 
-// Client calls a cluster. Its methods may be called from any goroutine. [Client.Close] ends it.
+// Client calls a cluster's REST API. It is safe for concurrent use. Call [Client.Close] to release its resources.
 type Client struct {
-	base      string // the address and /v2
-	auth      Authenticator
-	http      *http.Client
-	own       *http.Transport // nil when the caller brought a client
-	log       *slog.Logger
-	hooks     []Hooks
-	calls     callOptions
-	limiter   *limiter
-	budget    *retryBudget
-	maxAnswer int64
-	agent     []string
-	tenantID  string
-	renewals  renewals
-	poll      time.Duration // of Eventually
-	defaults  []WorkerOption
-	now       func() time.Time
+	baseURL         string // includes /v2
+	auth            Authenticator
+	http            *http.Client
+	transport       *http.Transport // nil with WithHTTPClient
+	log             *slog.Logger
+	hooks           []Hooks
+	callDefaults    callOptions
+	limiter         *limiter
+	budget          *retryBudget
+	maxResponseSize int64
+	userAgent       []string
+	tenantID        string
+	renewals        renewalBackoff
+	pollInterval    time.Duration // default for Eventually
+	workerDefaults  []WorkerOption
+	now             func() time.Time
 
-	closed    chan struct{} // closed when nothing new begins
+	closed    chan struct{} // closed when new calls are rejected
 	closeOnce sync.Once
-	mu        sync.Mutex // guards what follows, and that calling is not added to after closed
-	closing   bool       // no worker starts any more
-	calling   sync.WaitGroup
+	mu        sync.Mutex // guards the fields below and orders inFlight.Add before close(closed)
+	closing   bool       // new workers are rejected
+	inFlight  sync.WaitGroup
 	workers   map[*Worker]bool
 }
 
-// New makes a client. What no option says is read from the environment, and what that does not say has a default: a cluster
-// on http://127.0.0.1:8080 that asks for no credentials. Nothing is sent yet. The error names every option and variable
-// that is wrong, all at once.
+// New creates a client without contacting the cluster. Options override environment variables. The default is
+// http://127.0.0.1:8080 without authentication.
+//
+// The error lists all invalid options and variables.
 func New(opts ...Option) (*Client, error) {
-	cfg := config{environment: os.LookupEnv, now: time.Now, maxAnswer: defaultMaxAnswer}
+	cfg := config{environment: os.LookupEnv, now: time.Now, maxResponseSize: defaultMaxResponseSize}
 	var errs []error
 	for _, o := range opts {
 		if err := o(&cfg); err != nil {
 			errs = append(errs, err)
 		}
 	}
-	fromEnvironment, err := environment(cfg.environment)
+	fromEnvironment, err := readEnvironment(cfg.environment)
 	if err != nil {
 		errs = append(errs, err)
 	}
 	if len(errs) > 0 {
 		return nil, errors.Join(errs...)
 	}
-	cfg.settings.complete(fromEnvironment)
-	return build(&cfg)
+	cfg.settings.mergeEnvironment(fromEnvironment)
+	return newClient(&cfg)
 }
 
-func build(cfg *config) (*Client, error) {
+func newClient(cfg *config) (*Client, error) {
 	c := &Client{
-		base: cfg.address + "/v2", log: cfg.logger(os.Stderr), hooks: cfg.hooks, maxAnswer: cfg.maxAnswer, tenantID: cfg.tenant, now: cfg.now,
-		agent: []string{agent(cfg.agent)}, closed: make(chan struct{}), workers: map[*Worker]bool{}, poll: cfg.eventualPoll,
+		baseURL: cfg.address + "/v2", log: cfg.logger(os.Stderr), hooks: cfg.hooks, maxResponseSize: cfg.maxResponseSize, tenantID: cfg.tenant, now: cfg.now,
+		userAgent: []string{userAgent(cfg.userAgent)}, closed: make(chan struct{}), workers: map[*Worker]bool{}, pollInterval: cfg.eventualPoll,
 	}
 	pressure, err := cfg.backpressure()
 	if err != nil {
 		return nil, err
 	}
-	c.limiter = newLimiter(pressure, cfg.now, c.loaded)
-	c.calls = callOptions{retry: cfg.attempts(), timeout: cfg.timeout}
-	if c.calls.timeout == 0 {
-		c.calls.timeout = defaultTimeout
+	c.limiter = newLimiter(pressure, cfg.now, c.notifyLoad)
+	c.callDefaults = callOptions{retry: cfg.retryPolicy(), timeout: cfg.timeout}
+	if c.callDefaults.timeout == 0 {
+		c.callDefaults.timeout = defaultTimeout
 	}
-	c.budget = newRetryBudget(c.calls.retry.Budget)
-	c.defaults = append(cfg.workerOptions(), cfg.workers...)
-	if err := c.connect(cfg); err != nil {
+	c.budget = newRetryBudget(c.callDefaults.retry.Budget)
+	c.workerDefaults = append(cfg.workerOptions(), cfg.workers...)
+	if err := c.initHTTPClient(cfg); err != nil {
 		return nil, err
 	}
 	c.auth, err = cfg.authenticator(c.http)
 	return c, err
 }
 
-// Address is where the cluster is, without /v2 at its end.
-func (c *Client) Address() string { return strings.TrimSuffix(c.base, "/v2") }
+// Address returns the cluster's URL without the /v2 suffix.
+func (c *Client) Address() string { return strings.TrimSuffix(c.baseURL, "/v2") }
 
-// String names the cluster, and leaves out what the client shows it.
-func (c *Client) String() string { return "client of " + c.base }
+// String describes the client without its credentials.
+func (c *Client) String() string { return "client of " + c.baseURL }
 
-// GoString leaves out what the client shows to the cluster.
+// GoString describes the client without its credentials.
 func (c *Client) GoString() string { return c.String() }
 
-func agent(own string) string {
+func userAgent(own string) string {
 	name := "tutti-client-go/" + Version()
 	if own != "" {
 		return own + " " + name
@@ -108,12 +109,11 @@ func agent(own string) string {
 	return name
 }
 
-// connect makes what requests are sent with.
-func (c *Client) connect(cfg *config) error {
+func (c *Client) initHTTPClient(cfg *config) error {
 	if cfg.http != nil {
 		theirs := *cfg.http
 		if theirs.CheckRedirect == nil {
-			theirs.CheckRedirect = followNone
+			theirs.CheckRedirect = noRedirects
 		}
 		c.http = &theirs
 		return nil
@@ -123,50 +123,49 @@ func (c *Client) connect(cfg *config) error {
 		return errors.New("expected one of WithTLS and WithMTLS, found both: put the certificates into the tls.Config")
 	}
 	if m := cfg.certificates(); m != nil {
-		made, err := m.config()
+		made, err := m.tlsConfig()
 		if err != nil {
-			return fmt.Errorf("the certificate for the cluster: %w", err)
+			return fmt.Errorf("loading the client certificate: %w", err)
 		}
 		secure = made
 	}
-	c.own = &http.Transport{
+	c.transport = &http.Transport{
 		Proxy:                 http.ProxyFromEnvironment,
 		DialContext:           (&net.Dialer{Timeout: 10 * time.Second, KeepAlive: 30 * time.Second}).DialContext,
 		TLSClientConfig:       secure,
 		TLSHandshakeTimeout:   10 * time.Second,
 		ForceAttemptHTTP2:     true,
-		MaxIdleConns:          connections,
-		MaxIdleConnsPerHost:   connections,
+		MaxIdleConns:          maxIdleConns,
+		MaxIdleConnsPerHost:   maxIdleConns,
 		IdleConnTimeout:       90 * time.Second,
 		ExpectContinueTimeout: time.Second,
 	}
-	c.http = &http.Client{Transport: c.own, CheckRedirect: followNone}
+	c.http = &http.Client{Transport: c.transport, CheckRedirect: noRedirects}
 	return nil
 }
 
-// followNone follows no redirect. What a request holds, and the credentials with it, is for the cluster alone, and a command that became a
-// GET on its way would look as if it had been executed.
-func followNone(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+// noRedirects disables redirects. Following one could leak the body and credentials, or turn a command into a GET that
+// appears to succeed.
+func noRedirects(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 
-// begin counts a call that goes on, and tells whether it may.
-func (c *Client) begin() bool {
+// beginCall registers an in-flight call. It returns false if the client is closed.
+func (c *Client) beginCall() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	select {
 	case <-c.closed:
 		return false
 	default:
-		c.calling.Add(1)
+		c.inFlight.Add(1)
 		return true
 	}
 }
 
-// Close ends the client: its workers take no new jobs and finish those they have, calls that are under way come to their
-// end, and waiting for another attempt ends at once. Workers are given as long as their DrainTimeout; whoever cannot wait
-// uses [Client.Shutdown].
+// Close shuts the client down gracefully. It drains the workers, each for up to its [DrainTimeout], cancels pending
+// retries and waits for in-flight calls. Use [Client.Shutdown] to set a deadline.
 func (c *Client) Close() error { return c.Shutdown(context.Background()) }
 
-// Shutdown is [Client.Close] until ctx is done: then handlers' contexts end, and the error says what was left.
+// Shutdown is like [Client.Close], but when ctx is done it cancels running handlers and returns an error.
 func (c *Client) Shutdown(ctx context.Context) error {
 	c.mu.Lock()
 	c.closing = true
@@ -188,24 +187,24 @@ func (c *Client) Shutdown(ctx context.Context) error {
 	})
 	done := make(chan struct{})
 	go func() {
-		c.calling.Wait()
+		c.inFlight.Wait()
 		close(done)
 	}()
 	select {
 	case <-done:
 	case <-ctx.Done():
-		errs = append(errs, fmt.Errorf("calls were still under way: %w", ctx.Err()))
+		errs = append(errs, fmt.Errorf("calls were still in flight: %w", ctx.Err()))
 	}
 	if tokens, ok := c.auth.(*tokenSource); ok {
-		tokens.rest()
+		tokens.cancelRefresh()
 	}
-	if c.own != nil {
-		c.own.CloseIdleConnections()
+	if c.transport != nil {
+		c.transport.CloseIdleConnections()
 	}
 	return errors.Join(errs...)
 }
 
-// tenant is the client's own tenant for what names none.
+// tenant returns named, or the default tenant if named is empty.
 func (c *Client) tenant(named string) string {
 	if named != "" {
 		return named

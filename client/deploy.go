@@ -8,12 +8,10 @@ import (
 	"slices"
 )
 
-// deployable are the extensions that DeployFS takes from a folder.
-var deployable = []string{".bpmn", ".dmn", ".form", ".rpa"}
+// resourceExtensions lists the file types that DeployFS deploys by default.
+var resourceExtensions = []string{".bpmn", ".dmn", ".form", ".rpa"}
 
-// DeployFiles deploys files of the file system, all or none.
-//
-// Its own error is [*CreateDeploymentError].
+// DeployFiles deploys files atomically. API errors have the type [*CreateDeploymentError].
 func (c *Client) DeployFiles(ctx context.Context, paths ...string) (*DeploymentResult, error) {
 	form := CreateDeploymentRequest{}
 	for _, p := range paths {
@@ -22,10 +20,8 @@ func (c *Client) DeployFiles(ctx context.Context, paths ...string) (*DeploymentR
 	return c.CreateDeployment(ctx, form)
 }
 
-// DeployFS deploys the files of fsys that match one of the patterns of [path.Match], all or none. Without patterns it takes
-// every .bpmn, .dmn, .form and .rpa file, in all folders.
-//
-// Its own error is [*CreateDeploymentError].
+// DeployFS atomically deploys the files of fsys that match any of the [path.Match] patterns. Without patterns it
+// deploys all .bpmn, .dmn, .form and .rpa files recursively. API errors have the type [*CreateDeploymentError].
 func (c *Client) DeployFS(ctx context.Context, fsys fs.FS, patterns ...string) (*DeploymentResult, error) {
 	names, err := resourcesIn(fsys, patterns)
 	if err != nil {
@@ -52,7 +48,7 @@ func resourcesIn(fsys fs.FS, patterns []string) ([]string, error) {
 	}
 	if len(patterns) == 0 {
 		err := fs.WalkDir(fsys, ".", func(name string, entry fs.DirEntry, err error) error {
-			if err == nil && !entry.IsDir() && slices.Contains(deployable, path.Ext(name)) {
+			if err == nil && !entry.IsDir() && slices.Contains(resourceExtensions, path.Ext(name)) {
 				names = append(names, name)
 			}
 			return err
@@ -61,7 +57,7 @@ func resourcesIn(fsys fs.FS, patterns []string) ([]string, error) {
 			return nil, err
 		}
 		if len(names) == 0 {
-			return nil, fmt.Errorf("expected files that end in %v, found none", deployable)
+			return nil, fmt.Errorf("expected files that end in %v, found none", resourceExtensions)
 		}
 	}
 	slices.Sort(names)

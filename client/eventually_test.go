@@ -38,8 +38,8 @@ func TestEventually(t *testing.T) {
 			fmt.Fprint(w, `{"state":"COMPLETED"}`)
 		}, 6, nil, ""},
 		{"forbidden", func(w http.ResponseWriter, _ int) { problem(w, 403, "FORBIDDEN", "not you") }, 1, ErrForbidden, "not you"},
-		{"never there", func(w http.ResponseWriter, _ int) { problem(w, 404, "NOT_FOUND", "not yet") }, 0, ErrNotFound, "not as wanted after"},
-		{"never as wanted", func(w http.ResponseWriter, _ int) { fmt.Fprint(w, `{"state":"ACTIVE"}`) }, 0, context.DeadlineExceeded, "not as wanted after"},
+		{"never there", func(w http.ResponseWriter, _ int) { problem(w, 404, "NOT_FOUND", "not yet") }, 0, ErrNotFound, "condition not met after"},
+		{"never as wanted", func(w http.ResponseWriter, _ int) { fmt.Fprint(w, `{"state":"ACTIVE"}`) }, 0, context.DeadlineExceeded, "condition not met after"},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -78,8 +78,8 @@ func TestEventuallyEndsWithItsContext(t *testing.T) {
 
 // TestHooksAndTheLogSeeEverything follows a call that needs two attempts.
 func TestHooksAndTheLogSeeEverything(t *testing.T) {
-	var told []string
-	note := func(format string, args ...any) { told = append(told, fmt.Sprintf(format, args...)) }
+	var callback []string
+	note := func(format string, args ...any) { callback = append(callback, fmt.Sprintf(format, args...)) }
 	asked := 0
 	address := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		asked++
@@ -117,8 +117,8 @@ func TestHooksAndTheLogSeeEverything(t *testing.T) {
 		"begin unassignUserTask DELETE /user-tasks/{userTaskKey}/assignee 2251799813685281", "attempt 1 in mine", "load soft 16", "again 1 true",
 		"attempt 2 in mine", "end 204 2 <nil>",
 	}
-	if fmt.Sprint(told) != fmt.Sprint(want) {
-		t.Errorf("told\n%s\nwant\n%s", strings.Join(told, "\n"), strings.Join(want, "\n"))
+	if fmt.Sprint(callback) != fmt.Sprint(want) {
+		t.Errorf("told\n%s\nwant\n%s", strings.Join(callback, "\n"), strings.Join(want, "\n"))
 	}
 	for _, text := range []string{"operation=unassignUserTask", "attempts=2", "trying again", "severity=soft"} {
 		if !strings.Contains(log.String(), text) {

@@ -235,7 +235,7 @@ func ExampleClient_Decide() {
 	ctx := context.Background()
 	c := deploy(ctx)
 	defer c.Close()
-	discount, err := c.Decide(ctx, "discount", map[string]any{"total": 250})
+	discount, err := c.Evaluate(ctx, "discount", map[string]any{"total": 250})
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -95,7 +95,7 @@ func checkIs(t *testing.T, err error, is, isNot []error) {
 func TestASuccessThatCannotBeRead(t *testing.T) {
 	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, `{"items": 17}`) }))
 	_, err := c.SearchUserTasks(t.Context(), UserTaskSearchQuery{})
-	var unexpected *UnexpectedAnswerError
+	var unexpected *UnexpectedResponseError
 	if !errors.As(err, &unexpected) || unexpected.Status != 200 || !strings.Contains(string(unexpected.Body), "17") {
 		t.Errorf("%T: %v", err, err)
 	}
@@ -103,8 +103,8 @@ func TestASuccessThatCannotBeRead(t *testing.T) {
 
 func TestAnAnswerThatIsTooLong(t *testing.T) {
 	address := serve(t, func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, strings.Repeat(" ", 5000)) })
-	_, err := to(t, address, WithMaxAnswer(1000)).GetTopology(t.Context())
-	var unexpected *UnexpectedAnswerError
+	_, err := to(t, address, WithMaxResponseSize(1000)).GetTopology(t.Context())
+	var unexpected *UnexpectedResponseError
 	if !errors.As(err, &unexpected) || !strings.Contains(err.Error(), "at most 1000 bytes") {
 		t.Errorf("%T: %v", err, err)
 	}
@@ -150,7 +150,7 @@ func TestAConnectionThatBreaks(t *testing.T) {
 	err := c.UpdateUserTask(t.Context(), key, UserTaskUpdateRequest{})
 	checkIs(t, err, []error{ErrNetwork}, []error{ErrNotSent})
 	var transport *TransportError
-	if !errors.As(err, &transport) || !transport.Sent || !strings.Contains(err.Error(), "whether it was executed is open") {
+	if !errors.As(err, &transport) || !transport.Sent || !strings.Contains(err.Error(), "the request may have been executed") {
 		t.Errorf("%T: %v", err, err)
 	}
 }

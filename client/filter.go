@@ -4,9 +4,9 @@ import (
 	"encoding/json"
 )
 
-// Filter is what a search asks of a member: [Eq], [NotEq], [In], [NotIn], [Like], [Exists], [Missing], [Greater],
-// [AtLeast], [Less], [AtMost], and several of them with [Filter.And]. The zero Filter asks nothing. An operator that the
-// search does not have for the member is refused by the cluster, with a sentence that lists those it has.
+// Filter is a search condition on one field. Create it with [Eq], [NotEq], [In], [NotIn], [Like], [Exists], [Missing],
+// [Greater], [AtLeast], [Less] or [AtMost], and combine conditions with [Filter.And]. The zero Filter matches
+// everything. The cluster rejects operators that the field does not support.
 type Filter[T any] struct {
 	conditions []condition
 }
@@ -16,50 +16,49 @@ type condition struct {
 	value    any
 }
 
-func one[T any](operator string, value any) Filter[T] {
+func newFilter[T any](operator string, value any) Filter[T] {
 	return Filter[T]{[]condition{{operator, value}}}
 }
 
-// Eq asks for what equals value.
-func Eq[T any](value T) Filter[T] { return one[T]("$eq", value) }
+// Eq matches a field that equals value.
+func Eq[T any](value T) Filter[T] { return newFilter[T]("$eq", value) }
 
-// NotEq asks for what does not equal value.
-func NotEq[T any](value T) Filter[T] { return one[T]("$neq", value) }
+// NotEq matches a field that does not equal value.
+func NotEq[T any](value T) Filter[T] { return newFilter[T]("$neq", value) }
 
-// In asks for what equals one of the values.
-func In[T any](values ...T) Filter[T] { return one[T]("$in", append([]T{}, values...)) }
+// In matches a field that equals one of the values.
+func In[T any](values ...T) Filter[T] { return newFilter[T]("$in", append([]T{}, values...)) }
 
-// NotIn asks for what equals none of the values.
-func NotIn[T any](values ...T) Filter[T] { return one[T]("$notIn", append([]T{}, values...)) }
+// NotIn matches a field that equals none of the values.
+func NotIn[T any](values ...T) Filter[T] { return newFilter[T]("$notIn", append([]T{}, values...)) }
 
-// Like asks for texts that match a pattern, in which * stands for any characters and ? for one. A backslash before either
-// takes it as it is.
-func Like[T ~string](pattern T) Filter[T] { return one[T]("$like", pattern) }
+// Like matches strings against a pattern: * matches any characters, ? matches one, and a backslash escapes either.
+func Like[T ~string](pattern T) Filter[T] { return newFilter[T]("$like", pattern) }
 
-// Exists asks for what has a value: client.Exists[string]().
-func Exists[T any]() Filter[T] { return one[T]("$exists", true) }
+// Exists matches a field that has a value: client.Exists[string]().
+func Exists[T any]() Filter[T] { return newFilter[T]("$exists", true) }
 
-// Missing asks for what has no value.
-func Missing[T any]() Filter[T] { return one[T]("$exists", false) }
+// Missing matches a field that has no value.
+func Missing[T any]() Filter[T] { return newFilter[T]("$exists", false) }
 
-// Greater asks for what is greater, or later, than value.
-func Greater[T any](value T) Filter[T] { return one[T]("$gt", value) }
+// Greater matches a field that is greater, or later, than value.
+func Greater[T any](value T) Filter[T] { return newFilter[T]("$gt", value) }
 
-// AtLeast asks for what is value or greater, or later.
-func AtLeast[T any](value T) Filter[T] { return one[T]("$gte", value) }
+// AtLeast matches a field that is value or greater, or later.
+func AtLeast[T any](value T) Filter[T] { return newFilter[T]("$gte", value) }
 
-// Less asks for what is less, or earlier, than value.
-func Less[T any](value T) Filter[T] { return one[T]("$lt", value) }
+// Less matches a field that is less, or earlier, than value.
+func Less[T any](value T) Filter[T] { return newFilter[T]("$lt", value) }
 
-// AtMost asks for what is value or less, or earlier.
-func AtMost[T any](value T) Filter[T] { return one[T]("$lte", value) }
+// AtMost matches a field that is value or less, or earlier.
+func AtMost[T any](value T) Filter[T] { return newFilter[T]("$lte", value) }
 
-// And asks for both: AtLeast(from).And(Less(to)). Of two conditions of one kind the later counts.
+// And combines two filters, as in AtLeast(from).And(Less(to)). If both use the same operator, other wins.
 func (f Filter[T]) And(other Filter[T]) Filter[T] {
 	return Filter[T]{append(append([]condition{}, f.conditions...), other.conditions...)}
 }
 
-// IsZero tells whether the filter asks nothing.
+// IsZero reports whether the filter has no conditions.
 func (f Filter[T]) IsZero() bool { return len(f.conditions) == 0 }
 
 // MarshalJSON writes the conditions as an object of operators.
@@ -71,7 +70,7 @@ func (f Filter[T]) MarshalJSON() ([]byte, error) {
 	return json.Marshal(m)
 }
 
-// Sort is by what, and in which order, a search sorts. [Asc] and [Desc] make one.
+// Sort is a sort field and direction. Create it with [Asc] or [Desc].
 type Sort[F ~string] struct {
 	Field F         `json:"field"`
 	Order SortOrder `json:"order"`
@@ -86,8 +85,8 @@ const (
 	Descending SortOrder = "DESC"
 )
 
-// Asc sorts from the smallest, or earliest, on.
+// Asc sorts by field in ascending order.
 func Asc[F ~string](field F) Sort[F] { return Sort[F]{field, Ascending} }
 
-// Desc sorts from the greatest, or latest, on.
+// Desc sorts by field in descending order.
 func Desc[F ~string](field F) Sort[F] { return Sort[F]{field, Descending} }

@@ -30,10 +30,10 @@ func FuzzAnswers(f *testing.F) {
 		if (task == nil) == (err == nil) {
 			t.Fatalf("%v and %v", task, err)
 		}
-		var failure *Failure
-		var answer *UnexpectedAnswerError
+		var failure *APIError
+		var resp *UnexpectedResponseError
 		var transport *TransportError
-		if err != nil && !errors.As(err, &failure) && !errors.As(err, &answer) && !errors.As(err, &transport) {
+		if err != nil && !errors.As(err, &failure) && !errors.As(err, &resp) && !errors.As(err, &transport) {
 			t.Fatalf("%T: %v", err, err)
 		}
 		if err != nil && err.Error() == "" {
@@ -52,7 +52,7 @@ func FuzzEncryptedKeys(f *testing.F) {
 		f.Add(keyFile(f, name), "secret")
 	}
 	f.Fuzz(func(t *testing.T, text []byte, passphrase string) {
-		_, _ = (MTLS{Passphrase: passphrase}).openKey(text)
+		_, _ = (MTLS{Passphrase: passphrase}).decryptKey(text)
 	})
 }
 

@@ -4,7 +4,7 @@ package client
 
 // SearchAuditLogsError is what [Client.SearchAuditLogs] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type SearchAuditLogsError struct{ Failure }
+type SearchAuditLogsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchAuditLogsError) IsInvalid() bool { return e.Status == 400 }
@@ -20,7 +20,7 @@ func (e *SearchAuditLogsError) IsInternal() bool { return e.Status == 500 }
 
 // GetAuditLogError is what [Client.GetAuditLog] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type GetAuditLogError struct{ Failure }
+type GetAuditLogError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetAuditLogError) IsInvalid() bool { return e.Status == 400 }
@@ -39,7 +39,7 @@ func (e *GetAuditLogError) IsInternal() bool { return e.Status == 500 }
 
 // GetAuthenticationError is what [Client.GetAuthentication] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type GetAuthenticationError struct{ Failure }
+type GetAuthenticationError struct{ APIError }
 
 // IsUnauthorized tells that the status is 401: who asks is not known.
 func (e *GetAuthenticationError) IsUnauthorized() bool { return e.Status == 401 }
@@ -52,7 +52,7 @@ func (e *GetAuthenticationError) IsInternal() bool { return e.Status == 500 }
 
 // CreateAuthorizationError is what [Client.CreateAuthorization] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type CreateAuthorizationError struct{ Failure }
+type CreateAuthorizationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateAuthorizationError) IsInvalid() bool { return e.Status == 400 }
@@ -77,7 +77,7 @@ func (e *CreateAuthorizationError) IsUnavailable() bool { return e.Status == 503
 
 // SearchAuthorizationsError is what [Client.SearchAuthorizations] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchAuthorizationsError struct{ Failure }
+type SearchAuthorizationsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchAuthorizationsError) IsInvalid() bool { return e.Status == 400 }
@@ -93,7 +93,7 @@ func (e *SearchAuthorizationsError) IsInternal() bool { return e.Status == 500 }
 
 // UpdateAuthorizationError is what [Client.UpdateAuthorization] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type UpdateAuthorizationError struct{ Failure }
+type UpdateAuthorizationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UpdateAuthorizationError) IsInvalid() bool { return e.Status == 400 }
@@ -115,7 +115,7 @@ func (e *UpdateAuthorizationError) IsUnavailable() bool { return e.Status == 503
 
 // GetAuthorizationError is what [Client.GetAuthorization] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type GetAuthorizationError struct{ Failure }
+type GetAuthorizationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetAuthorizationError) IsInvalid() bool { return e.Status == 400 }
@@ -134,7 +134,7 @@ func (e *GetAuthorizationError) IsInternal() bool { return e.Status == 500 }
 
 // DeleteAuthorizationError is what [Client.DeleteAuthorization] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type DeleteAuthorizationError struct{ Failure }
+type DeleteAuthorizationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteAuthorizationError) IsInvalid() bool { return e.Status == 400 }
@@ -156,7 +156,7 @@ func (e *DeleteAuthorizationError) IsUnavailable() bool { return e.Status == 503
 
 // SearchBatchOperationItemsError is what [Client.SearchBatchOperationItems] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type SearchBatchOperationItemsError struct{ Failure }
+type SearchBatchOperationItemsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchBatchOperationItemsError) IsInvalid() bool { return e.Status == 400 }
@@ -169,7 +169,7 @@ func (e *SearchBatchOperationItemsError) IsInternal() bool { return e.Status == 
 
 // SearchBatchOperationsError is what [Client.SearchBatchOperations] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchBatchOperationsError struct{ Failure }
+type SearchBatchOperationsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchBatchOperationsError) IsInvalid() bool { return e.Status == 400 }
@@ -182,7 +182,7 @@ func (e *SearchBatchOperationsError) IsInternal() bool { return e.Status == 500 
 
 // GetBatchOperationError is what [Client.GetBatchOperation] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type GetBatchOperationError struct{ Failure }
+type GetBatchOperationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetBatchOperationError) IsInvalid() bool { return e.Status == 400 }
@@ -201,7 +201,7 @@ func (e *GetBatchOperationError) IsInternal() bool { return e.Status == 500 }
 
 // CancelBatchOperationError is what [Client.CancelBatchOperation] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type CancelBatchOperationError struct{ Failure }
+type CancelBatchOperationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CancelBatchOperationError) IsInvalid() bool { return e.Status == 400 }
@@ -220,7 +220,7 @@ func (e *CancelBatchOperationError) IsInternal() bool { return e.Status == 500 }
 
 // ResumeBatchOperationError is what [Client.ResumeBatchOperation] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type ResumeBatchOperationError struct{ Failure }
+type ResumeBatchOperationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *ResumeBatchOperationError) IsInvalid() bool { return e.Status == 400 }
@@ -245,7 +245,7 @@ func (e *ResumeBatchOperationError) IsUnavailable() bool { return e.Status == 50
 
 // SuspendBatchOperationError is what [Client.SuspendBatchOperation] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SuspendBatchOperationError struct{ Failure }
+type SuspendBatchOperationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SuspendBatchOperationError) IsInvalid() bool { return e.Status == 400 }
@@ -269,7 +269,7 @@ func (e *SuspendBatchOperationError) IsInternal() bool { return e.Status == 500 
 func (e *SuspendBatchOperationError) IsUnavailable() bool { return e.Status == 503 }
 
 // PinClockError is what [Client.PinClock] fails with in the ways the contract lists. Its predicates are all of them.
-type PinClockError struct{ Failure }
+type PinClockError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *PinClockError) IsInvalid() bool { return e.Status == 400 }
@@ -288,7 +288,7 @@ func (e *PinClockError) IsUnavailable() bool { return e.Status == 503 }
 
 // ResetClockError is what [Client.ResetClock] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type ResetClockError struct{ Failure }
+type ResetClockError struct{ APIError }
 
 // IsUnauthorized tells that the status is 401: who asks is not known.
 func (e *ResetClockError) IsUnauthorized() bool { return e.Status == 401 }
@@ -304,7 +304,7 @@ func (e *ResetClockError) IsUnavailable() bool { return e.Status == 503 }
 
 // CreateGlobalClusterVariableError is what [Client.CreateGlobalClusterVariable] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type CreateGlobalClusterVariableError struct{ Failure }
+type CreateGlobalClusterVariableError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateGlobalClusterVariableError) IsInvalid() bool { return e.Status == 400 }
@@ -323,7 +323,7 @@ func (e *CreateGlobalClusterVariableError) IsInternal() bool { return e.Status =
 
 // GetGlobalClusterVariableError is what [Client.GetGlobalClusterVariable] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type GetGlobalClusterVariableError struct{ Failure }
+type GetGlobalClusterVariableError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetGlobalClusterVariableError) IsInvalid() bool { return e.Status == 400 }
@@ -342,7 +342,7 @@ func (e *GetGlobalClusterVariableError) IsInternal() bool { return e.Status == 5
 
 // UpdateGlobalClusterVariableError is what [Client.UpdateGlobalClusterVariable] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type UpdateGlobalClusterVariableError struct{ Failure }
+type UpdateGlobalClusterVariableError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UpdateGlobalClusterVariableError) IsInvalid() bool { return e.Status == 400 }
@@ -361,7 +361,7 @@ func (e *UpdateGlobalClusterVariableError) IsInternal() bool { return e.Status =
 
 // DeleteGlobalClusterVariableError is what [Client.DeleteGlobalClusterVariable] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type DeleteGlobalClusterVariableError struct{ Failure }
+type DeleteGlobalClusterVariableError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteGlobalClusterVariableError) IsInvalid() bool { return e.Status == 400 }
@@ -380,7 +380,7 @@ func (e *DeleteGlobalClusterVariableError) IsInternal() bool { return e.Status =
 
 // SearchClusterVariablesError is what [Client.SearchClusterVariables] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchClusterVariablesError struct{ Failure }
+type SearchClusterVariablesError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchClusterVariablesError) IsInvalid() bool { return e.Status == 400 }
@@ -396,7 +396,7 @@ func (e *SearchClusterVariablesError) IsInternal() bool { return e.Status == 500
 
 // CreateTenantClusterVariableError is what [Client.CreateTenantClusterVariable] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type CreateTenantClusterVariableError struct{ Failure }
+type CreateTenantClusterVariableError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateTenantClusterVariableError) IsInvalid() bool { return e.Status == 400 }
@@ -418,7 +418,7 @@ func (e *CreateTenantClusterVariableError) IsInternal() bool { return e.Status =
 
 // GetTenantClusterVariableError is what [Client.GetTenantClusterVariable] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type GetTenantClusterVariableError struct{ Failure }
+type GetTenantClusterVariableError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetTenantClusterVariableError) IsInvalid() bool { return e.Status == 400 }
@@ -437,7 +437,7 @@ func (e *GetTenantClusterVariableError) IsInternal() bool { return e.Status == 5
 
 // UpdateTenantClusterVariableError is what [Client.UpdateTenantClusterVariable] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type UpdateTenantClusterVariableError struct{ Failure }
+type UpdateTenantClusterVariableError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UpdateTenantClusterVariableError) IsInvalid() bool { return e.Status == 400 }
@@ -456,7 +456,7 @@ func (e *UpdateTenantClusterVariableError) IsInternal() bool { return e.Status =
 
 // DeleteTenantClusterVariableError is what [Client.DeleteTenantClusterVariable] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type DeleteTenantClusterVariableError struct{ Failure }
+type DeleteTenantClusterVariableError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteTenantClusterVariableError) IsInvalid() bool { return e.Status == 400 }
@@ -475,7 +475,7 @@ func (e *DeleteTenantClusterVariableError) IsInternal() bool { return e.Status =
 
 // EvaluateConditionalsError is what [Client.EvaluateConditionals] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type EvaluateConditionalsError struct{ Failure }
+type EvaluateConditionalsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *EvaluateConditionalsError) IsInvalid() bool { return e.Status == 400 }
@@ -497,7 +497,7 @@ func (e *EvaluateConditionalsError) IsUnavailable() bool { return e.Status == 50
 
 // SearchCorrelatedMessageSubscriptionsError is what [Client.SearchCorrelatedMessageSubscriptions] fails with in the
 // ways the contract lists. Its predicates are all of them.
-type SearchCorrelatedMessageSubscriptionsError struct{ Failure }
+type SearchCorrelatedMessageSubscriptionsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchCorrelatedMessageSubscriptionsError) IsInvalid() bool { return e.Status == 400 }
@@ -513,7 +513,7 @@ func (e *SearchCorrelatedMessageSubscriptionsError) IsInternal() bool { return e
 
 // EvaluateDecisionError is what [Client.EvaluateDecision] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type EvaluateDecisionError struct{ Failure }
+type EvaluateDecisionError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *EvaluateDecisionError) IsInvalid() bool { return e.Status == 400 }
@@ -535,7 +535,7 @@ func (e *EvaluateDecisionError) IsUnavailable() bool { return e.Status == 503 }
 
 // SearchDecisionDefinitionsError is what [Client.SearchDecisionDefinitions] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type SearchDecisionDefinitionsError struct{ Failure }
+type SearchDecisionDefinitionsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchDecisionDefinitionsError) IsInvalid() bool { return e.Status == 400 }
@@ -551,7 +551,7 @@ func (e *SearchDecisionDefinitionsError) IsInternal() bool { return e.Status == 
 
 // GetDecisionDefinitionError is what [Client.GetDecisionDefinition] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type GetDecisionDefinitionError struct{ Failure }
+type GetDecisionDefinitionError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetDecisionDefinitionError) IsInvalid() bool { return e.Status == 400 }
@@ -570,7 +570,7 @@ func (e *GetDecisionDefinitionError) IsInternal() bool { return e.Status == 500 
 
 // GetDecisionDefinitionXMLError is what [Client.GetDecisionDefinitionXML] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type GetDecisionDefinitionXMLError struct{ Failure }
+type GetDecisionDefinitionXMLError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetDecisionDefinitionXMLError) IsInvalid() bool { return e.Status == 400 }
@@ -589,7 +589,7 @@ func (e *GetDecisionDefinitionXMLError) IsInternal() bool { return e.Status == 5
 
 // SearchDecisionInstancesError is what [Client.SearchDecisionInstances] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchDecisionInstancesError struct{ Failure }
+type SearchDecisionInstancesError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchDecisionInstancesError) IsInvalid() bool { return e.Status == 400 }
@@ -605,7 +605,7 @@ func (e *SearchDecisionInstancesError) IsInternal() bool { return e.Status == 50
 
 // GetDecisionInstanceError is what [Client.GetDecisionInstance] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type GetDecisionInstanceError struct{ Failure }
+type GetDecisionInstanceError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetDecisionInstanceError) IsInvalid() bool { return e.Status == 400 }
@@ -624,7 +624,7 @@ func (e *GetDecisionInstanceError) IsInternal() bool { return e.Status == 500 }
 
 // DeleteDecisionInstanceError is what [Client.DeleteDecisionInstance] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type DeleteDecisionInstanceError struct{ Failure }
+type DeleteDecisionInstanceError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteDecisionInstanceError) IsInvalid() bool { return e.Status == 400 }
@@ -646,7 +646,7 @@ func (e *DeleteDecisionInstanceError) IsUnavailable() bool { return e.Status == 
 
 // DeleteDecisionInstancesBatchOperationError is what [Client.DeleteDecisionInstancesBatchOperation] fails with in the
 // ways the contract lists. Its predicates are all of them.
-type DeleteDecisionInstancesBatchOperationError struct{ Failure }
+type DeleteDecisionInstancesBatchOperationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteDecisionInstancesBatchOperationError) IsInvalid() bool { return e.Status == 400 }
@@ -662,7 +662,7 @@ func (e *DeleteDecisionInstancesBatchOperationError) IsInternal() bool { return 
 
 // SearchDecisionRequirementsError is what [Client.SearchDecisionRequirements] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type SearchDecisionRequirementsError struct{ Failure }
+type SearchDecisionRequirementsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchDecisionRequirementsError) IsInvalid() bool { return e.Status == 400 }
@@ -678,7 +678,7 @@ func (e *SearchDecisionRequirementsError) IsInternal() bool { return e.Status ==
 
 // GetDecisionRequirementsError is what [Client.GetDecisionRequirements] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type GetDecisionRequirementsError struct{ Failure }
+type GetDecisionRequirementsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetDecisionRequirementsError) IsInvalid() bool { return e.Status == 400 }
@@ -697,7 +697,7 @@ func (e *GetDecisionRequirementsError) IsInternal() bool { return e.Status == 50
 
 // GetDecisionRequirementsXMLError is what [Client.GetDecisionRequirementsXML] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type GetDecisionRequirementsXMLError struct{ Failure }
+type GetDecisionRequirementsXMLError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetDecisionRequirementsXMLError) IsInvalid() bool { return e.Status == 400 }
@@ -716,7 +716,7 @@ func (e *GetDecisionRequirementsXMLError) IsInternal() bool { return e.Status ==
 
 // CreateDeploymentError is what [Client.CreateDeployment] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type CreateDeploymentError struct{ Failure }
+type CreateDeploymentError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateDeploymentError) IsInvalid() bool { return e.Status == 400 }
@@ -735,7 +735,7 @@ func (e *CreateDeploymentError) IsUnavailable() bool { return e.Status == 503 }
 
 // CreateDocumentError is what [Client.CreateDocument] fails with in the ways the contract lists. Its predicates are all
 // of them.
-type CreateDocumentError struct{ Failure }
+type CreateDocumentError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateDocumentError) IsInvalid() bool { return e.Status == 400 }
@@ -754,7 +754,7 @@ func (e *CreateDocumentError) IsUnsupportedMediaType() bool { return e.Status ==
 
 // CreateDocumentsError is what [Client.CreateDocuments] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type CreateDocumentsError struct{ Failure }
+type CreateDocumentsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateDocumentsError) IsInvalid() bool { return e.Status == 400 }
@@ -770,7 +770,7 @@ func (e *CreateDocumentsError) IsUnsupportedMediaType() bool { return e.Status =
 
 // GetDocumentError is what [Client.GetDocument] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type GetDocumentError struct{ Failure }
+type GetDocumentError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetDocumentError) IsInvalid() bool { return e.Status == 400 }
@@ -789,7 +789,7 @@ func (e *GetDocumentError) IsInternal() bool { return e.Status == 500 }
 
 // DeleteDocumentError is what [Client.DeleteDocument] fails with in the ways the contract lists. Its predicates are all
 // of them.
-type DeleteDocumentError struct{ Failure }
+type DeleteDocumentError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteDocumentError) IsInvalid() bool { return e.Status == 400 }
@@ -808,7 +808,7 @@ func (e *DeleteDocumentError) IsInternal() bool { return e.Status == 500 }
 
 // CreateDocumentLinkError is what [Client.CreateDocumentLink] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type CreateDocumentLinkError struct{ Failure }
+type CreateDocumentLinkError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateDocumentLinkError) IsInvalid() bool { return e.Status == 400 }
@@ -824,7 +824,7 @@ func (e *CreateDocumentLinkError) IsNotFound() bool { return e.Status == 404 }
 
 // ActivateAdHocSubProcessActivitiesError is what [Client.ActivateAdHocSubProcessActivities] fails with in the ways the
 // contract lists. Its predicates are all of them.
-type ActivateAdHocSubProcessActivitiesError struct{ Failure }
+type ActivateAdHocSubProcessActivitiesError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *ActivateAdHocSubProcessActivitiesError) IsInvalid() bool { return e.Status == 400 }
@@ -846,7 +846,7 @@ func (e *ActivateAdHocSubProcessActivitiesError) IsUnavailable() bool { return e
 
 // SearchElementInstancesError is what [Client.SearchElementInstances] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchElementInstancesError struct{ Failure }
+type SearchElementInstancesError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchElementInstancesError) IsInvalid() bool { return e.Status == 400 }
@@ -862,7 +862,7 @@ func (e *SearchElementInstancesError) IsInternal() bool { return e.Status == 500
 
 // GetElementInstanceError is what [Client.GetElementInstance] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type GetElementInstanceError struct{ Failure }
+type GetElementInstanceError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetElementInstanceError) IsInvalid() bool { return e.Status == 400 }
@@ -881,7 +881,7 @@ func (e *GetElementInstanceError) IsInternal() bool { return e.Status == 500 }
 
 // SearchElementInstanceIncidentsError is what [Client.SearchElementInstanceIncidents] fails with in the ways the
 // contract lists. Its predicates are all of them.
-type SearchElementInstanceIncidentsError struct{ Failure }
+type SearchElementInstanceIncidentsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchElementInstanceIncidentsError) IsInvalid() bool { return e.Status == 400 }
@@ -900,7 +900,7 @@ func (e *SearchElementInstanceIncidentsError) IsInternal() bool { return e.Statu
 
 // CreateElementInstanceVariablesError is what [Client.CreateElementInstanceVariables] fails with in the ways the
 // contract lists. Its predicates are all of them.
-type CreateElementInstanceVariablesError struct{ Failure }
+type CreateElementInstanceVariablesError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateElementInstanceVariablesError) IsInvalid() bool { return e.Status == 400 }
@@ -925,7 +925,7 @@ func (e *CreateElementInstanceVariablesError) IsTimeout() bool { return e.Status
 
 // EvaluateExpressionError is what [Client.EvaluateExpression] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type EvaluateExpressionError struct{ Failure }
+type EvaluateExpressionError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *EvaluateExpressionError) IsInvalid() bool { return e.Status == 400 }
@@ -941,7 +941,7 @@ func (e *EvaluateExpressionError) IsInternal() bool { return e.Status == 500 }
 
 // CreateGlobalTaskListenerError is what [Client.CreateGlobalTaskListener] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type CreateGlobalTaskListenerError struct{ Failure }
+type CreateGlobalTaskListenerError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateGlobalTaskListenerError) IsInvalid() bool { return e.Status == 400 }
@@ -963,7 +963,7 @@ func (e *CreateGlobalTaskListenerError) IsUnavailable() bool { return e.Status =
 
 // GetGlobalTaskListenerError is what [Client.GetGlobalTaskListener] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type GetGlobalTaskListenerError struct{ Failure }
+type GetGlobalTaskListenerError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetGlobalTaskListenerError) IsInvalid() bool { return e.Status == 400 }
@@ -982,7 +982,7 @@ func (e *GetGlobalTaskListenerError) IsInternal() bool { return e.Status == 500 
 
 // UpdateGlobalTaskListenerError is what [Client.UpdateGlobalTaskListener] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type UpdateGlobalTaskListenerError struct{ Failure }
+type UpdateGlobalTaskListenerError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UpdateGlobalTaskListenerError) IsInvalid() bool { return e.Status == 400 }
@@ -1004,7 +1004,7 @@ func (e *UpdateGlobalTaskListenerError) IsUnavailable() bool { return e.Status =
 
 // DeleteGlobalTaskListenerError is what [Client.DeleteGlobalTaskListener] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type DeleteGlobalTaskListenerError struct{ Failure }
+type DeleteGlobalTaskListenerError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteGlobalTaskListenerError) IsInvalid() bool { return e.Status == 400 }
@@ -1026,7 +1026,7 @@ func (e *DeleteGlobalTaskListenerError) IsUnavailable() bool { return e.Status =
 
 // SearchGlobalTaskListenersError is what [Client.SearchGlobalTaskListeners] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type SearchGlobalTaskListenersError struct{ Failure }
+type SearchGlobalTaskListenersError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchGlobalTaskListenersError) IsInvalid() bool { return e.Status == 400 }
@@ -1042,7 +1042,7 @@ func (e *SearchGlobalTaskListenersError) IsInternal() bool { return e.Status == 
 
 // CreateGroupError is what [Client.CreateGroup] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type CreateGroupError struct{ Failure }
+type CreateGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1064,7 +1064,7 @@ func (e *CreateGroupError) IsUnavailable() bool { return e.Status == 503 }
 
 // SearchGroupsError is what [Client.SearchGroups] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type SearchGroupsError struct{ Failure }
+type SearchGroupsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchGroupsError) IsInvalid() bool { return e.Status == 400 }
@@ -1079,7 +1079,7 @@ func (e *SearchGroupsError) IsForbidden() bool { return e.Status == 403 }
 func (e *SearchGroupsError) IsInternal() bool { return e.Status == 500 }
 
 // GetGroupError is what [Client.GetGroup] fails with in the ways the contract lists. Its predicates are all of them.
-type GetGroupError struct{ Failure }
+type GetGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1098,7 +1098,7 @@ func (e *GetGroupError) IsInternal() bool { return e.Status == 500 }
 
 // UpdateGroupError is what [Client.UpdateGroup] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type UpdateGroupError struct{ Failure }
+type UpdateGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UpdateGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1120,7 +1120,7 @@ func (e *UpdateGroupError) IsUnavailable() bool { return e.Status == 503 }
 
 // DeleteGroupError is what [Client.DeleteGroup] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type DeleteGroupError struct{ Failure }
+type DeleteGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1145,7 +1145,7 @@ func (e *DeleteGroupError) IsUnavailable() bool { return e.Status == 503 }
 
 // SearchClientsForGroupError is what [Client.SearchClientsForGroup] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchClientsForGroupError struct{ Failure }
+type SearchClientsForGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchClientsForGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1164,7 +1164,7 @@ func (e *SearchClientsForGroupError) IsInternal() bool { return e.Status == 500 
 
 // AssignClientToGroupError is what [Client.AssignClientToGroup] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type AssignClientToGroupError struct{ Failure }
+type AssignClientToGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignClientToGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1189,7 +1189,7 @@ func (e *AssignClientToGroupError) IsUnavailable() bool { return e.Status == 503
 
 // UnassignClientFromGroupError is what [Client.UnassignClientFromGroup] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type UnassignClientFromGroupError struct{ Failure }
+type UnassignClientFromGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignClientFromGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1214,7 +1214,7 @@ func (e *UnassignClientFromGroupError) IsUnavailable() bool { return e.Status ==
 
 // SearchMappingRulesForGroupError is what [Client.SearchMappingRulesForGroup] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type SearchMappingRulesForGroupError struct{ Failure }
+type SearchMappingRulesForGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchMappingRulesForGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1233,7 +1233,7 @@ func (e *SearchMappingRulesForGroupError) IsInternal() bool { return e.Status ==
 
 // AssignMappingRuleToGroupError is what [Client.AssignMappingRuleToGroup] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type AssignMappingRuleToGroupError struct{ Failure }
+type AssignMappingRuleToGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignMappingRuleToGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1258,7 +1258,7 @@ func (e *AssignMappingRuleToGroupError) IsUnavailable() bool { return e.Status =
 
 // UnassignMappingRuleFromGroupError is what [Client.UnassignMappingRuleFromGroup] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type UnassignMappingRuleFromGroupError struct{ Failure }
+type UnassignMappingRuleFromGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignMappingRuleFromGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1283,7 +1283,7 @@ func (e *UnassignMappingRuleFromGroupError) IsUnavailable() bool { return e.Stat
 
 // SearchRolesForGroupError is what [Client.SearchRolesForGroup] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchRolesForGroupError struct{ Failure }
+type SearchRolesForGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchRolesForGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1302,7 +1302,7 @@ func (e *SearchRolesForGroupError) IsInternal() bool { return e.Status == 500 }
 
 // SearchUsersForGroupError is what [Client.SearchUsersForGroup] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchUsersForGroupError struct{ Failure }
+type SearchUsersForGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchUsersForGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1321,7 +1321,7 @@ func (e *SearchUsersForGroupError) IsInternal() bool { return e.Status == 500 }
 
 // AssignUserToGroupError is what [Client.AssignUserToGroup] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type AssignUserToGroupError struct{ Failure }
+type AssignUserToGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignUserToGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1346,7 +1346,7 @@ func (e *AssignUserToGroupError) IsUnavailable() bool { return e.Status == 503 }
 
 // UnassignUserFromGroupError is what [Client.UnassignUserFromGroup] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type UnassignUserFromGroupError struct{ Failure }
+type UnassignUserFromGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignUserFromGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -1371,7 +1371,7 @@ func (e *UnassignUserFromGroupError) IsUnavailable() bool { return e.Status == 5
 
 // SearchIncidentsError is what [Client.SearchIncidents] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type SearchIncidentsError struct{ Failure }
+type SearchIncidentsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchIncidentsError) IsInvalid() bool { return e.Status == 400 }
@@ -1387,7 +1387,7 @@ func (e *SearchIncidentsError) IsInternal() bool { return e.Status == 500 }
 
 // GetIncidentError is what [Client.GetIncident] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type GetIncidentError struct{ Failure }
+type GetIncidentError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetIncidentError) IsInvalid() bool { return e.Status == 400 }
@@ -1406,7 +1406,7 @@ func (e *GetIncidentError) IsInternal() bool { return e.Status == 500 }
 
 // ResolveIncidentError is what [Client.ResolveIncident] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type ResolveIncidentError struct{ Failure }
+type ResolveIncidentError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *ResolveIncidentError) IsInvalid() bool { return e.Status == 400 }
@@ -1431,7 +1431,7 @@ func (e *ResolveIncidentError) IsUnavailable() bool { return e.Status == 503 }
 
 // GetProcessInstanceStatisticsByDefinitionError is what [Client.GetProcessInstanceStatisticsByDefinition] fails with in
 // the ways the contract lists. Its predicates are all of them.
-type GetProcessInstanceStatisticsByDefinitionError struct{ Failure }
+type GetProcessInstanceStatisticsByDefinitionError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetProcessInstanceStatisticsByDefinitionError) IsInvalid() bool { return e.Status == 400 }
@@ -1447,7 +1447,7 @@ func (e *GetProcessInstanceStatisticsByDefinitionError) IsInternal() bool { retu
 
 // GetProcessInstanceStatisticsByErrorError is what [Client.GetProcessInstanceStatisticsByError] fails with in the ways
 // the contract lists. Its predicates are all of them.
-type GetProcessInstanceStatisticsByErrorError struct{ Failure }
+type GetProcessInstanceStatisticsByErrorError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetProcessInstanceStatisticsByErrorError) IsInvalid() bool { return e.Status == 400 }
@@ -1463,7 +1463,7 @@ func (e *GetProcessInstanceStatisticsByErrorError) IsInternal() bool { return e.
 
 // ActivateJobsError is what [Client.ActivateJobs] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type ActivateJobsError struct{ Failure }
+type ActivateJobsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *ActivateJobsError) IsInvalid() bool { return e.Status == 400 }
@@ -1482,7 +1482,7 @@ func (e *ActivateJobsError) IsUnavailable() bool { return e.Status == 503 }
 
 // SearchJobsError is what [Client.SearchJobs] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type SearchJobsError struct{ Failure }
+type SearchJobsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchJobsError) IsInvalid() bool { return e.Status == 400 }
@@ -1497,7 +1497,7 @@ func (e *SearchJobsError) IsForbidden() bool { return e.Status == 403 }
 func (e *SearchJobsError) IsInternal() bool { return e.Status == 500 }
 
 // UpdateJobError is what [Client.UpdateJob] fails with in the ways the contract lists. Its predicates are all of them.
-type UpdateJobError struct{ Failure }
+type UpdateJobError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UpdateJobError) IsInvalid() bool { return e.Status == 400 }
@@ -1522,7 +1522,7 @@ func (e *UpdateJobError) IsUnavailable() bool { return e.Status == 503 }
 
 // CompleteJobError is what [Client.CompleteJob] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type CompleteJobError struct{ Failure }
+type CompleteJobError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CompleteJobError) IsInvalid() bool { return e.Status == 400 }
@@ -1547,7 +1547,7 @@ func (e *CompleteJobError) IsUnavailable() bool { return e.Status == 503 }
 
 // ThrowJobErrorError is what [Client.ThrowJobError] fails with in the ways the contract lists. Its predicates are all
 // of them.
-type ThrowJobErrorError struct{ Failure }
+type ThrowJobErrorError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *ThrowJobErrorError) IsInvalid() bool { return e.Status == 400 }
@@ -1571,7 +1571,7 @@ func (e *ThrowJobErrorError) IsInternal() bool { return e.Status == 500 }
 func (e *ThrowJobErrorError) IsUnavailable() bool { return e.Status == 503 }
 
 // FailJobError is what [Client.FailJob] fails with in the ways the contract lists. Its predicates are all of them.
-type FailJobError struct{ Failure }
+type FailJobError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *FailJobError) IsInvalid() bool { return e.Status == 400 }
@@ -1596,7 +1596,7 @@ func (e *FailJobError) IsUnavailable() bool { return e.Status == 503 }
 
 // GetGlobalJobStatisticsError is what [Client.GetGlobalJobStatistics] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type GetGlobalJobStatisticsError struct{ Failure }
+type GetGlobalJobStatisticsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetGlobalJobStatisticsError) IsInvalid() bool { return e.Status == 400 }
@@ -1612,7 +1612,7 @@ func (e *GetGlobalJobStatisticsError) IsInternal() bool { return e.Status == 500
 
 // GetJobTypeStatisticsError is what [Client.GetJobTypeStatistics] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type GetJobTypeStatisticsError struct{ Failure }
+type GetJobTypeStatisticsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetJobTypeStatisticsError) IsInvalid() bool { return e.Status == 400 }
@@ -1628,7 +1628,7 @@ func (e *GetJobTypeStatisticsError) IsInternal() bool { return e.Status == 500 }
 
 // GetJobWorkerStatisticsError is what [Client.GetJobWorkerStatistics] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type GetJobWorkerStatisticsError struct{ Failure }
+type GetJobWorkerStatisticsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetJobWorkerStatisticsError) IsInvalid() bool { return e.Status == 400 }
@@ -1644,7 +1644,7 @@ func (e *GetJobWorkerStatisticsError) IsInternal() bool { return e.Status == 500
 
 // GetJobTimeSeriesStatisticsError is what [Client.GetJobTimeSeriesStatistics] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type GetJobTimeSeriesStatisticsError struct{ Failure }
+type GetJobTimeSeriesStatisticsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetJobTimeSeriesStatisticsError) IsInvalid() bool { return e.Status == 400 }
@@ -1660,7 +1660,7 @@ func (e *GetJobTimeSeriesStatisticsError) IsInternal() bool { return e.Status ==
 
 // GetJobErrorStatisticsError is what [Client.GetJobErrorStatistics] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type GetJobErrorStatisticsError struct{ Failure }
+type GetJobErrorStatisticsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetJobErrorStatisticsError) IsInvalid() bool { return e.Status == 400 }
@@ -1676,14 +1676,14 @@ func (e *GetJobErrorStatisticsError) IsInternal() bool { return e.Status == 500 
 
 // GetLicenseError is what [Client.GetLicense] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type GetLicenseError struct{ Failure }
+type GetLicenseError struct{ APIError }
 
 // IsInternal tells that the status is 500: the server failed.
 func (e *GetLicenseError) IsInternal() bool { return e.Status == 500 }
 
 // CreateMappingRuleError is what [Client.CreateMappingRule] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type CreateMappingRuleError struct{ Failure }
+type CreateMappingRuleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateMappingRuleError) IsInvalid() bool { return e.Status == 400 }
@@ -1705,7 +1705,7 @@ func (e *CreateMappingRuleError) IsInternal() bool { return e.Status == 500 }
 
 // SearchMappingRuleError is what [Client.SearchMappingRule] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type SearchMappingRuleError struct{ Failure }
+type SearchMappingRuleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchMappingRuleError) IsInvalid() bool { return e.Status == 400 }
@@ -1721,7 +1721,7 @@ func (e *SearchMappingRuleError) IsInternal() bool { return e.Status == 500 }
 
 // UpdateMappingRuleError is what [Client.UpdateMappingRule] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type UpdateMappingRuleError struct{ Failure }
+type UpdateMappingRuleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UpdateMappingRuleError) IsInvalid() bool { return e.Status == 400 }
@@ -1743,7 +1743,7 @@ func (e *UpdateMappingRuleError) IsUnavailable() bool { return e.Status == 503 }
 
 // DeleteMappingRuleError is what [Client.DeleteMappingRule] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type DeleteMappingRuleError struct{ Failure }
+type DeleteMappingRuleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteMappingRuleError) IsInvalid() bool { return e.Status == 400 }
@@ -1768,7 +1768,7 @@ func (e *DeleteMappingRuleError) IsUnavailable() bool { return e.Status == 503 }
 
 // GetMappingRuleError is what [Client.GetMappingRule] fails with in the ways the contract lists. Its predicates are all
 // of them.
-type GetMappingRuleError struct{ Failure }
+type GetMappingRuleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetMappingRuleError) IsInvalid() bool { return e.Status == 400 }
@@ -1787,7 +1787,7 @@ func (e *GetMappingRuleError) IsInternal() bool { return e.Status == 500 }
 
 // SearchMessageSubscriptionsError is what [Client.SearchMessageSubscriptions] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type SearchMessageSubscriptionsError struct{ Failure }
+type SearchMessageSubscriptionsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchMessageSubscriptionsError) IsInvalid() bool { return e.Status == 400 }
@@ -1803,7 +1803,7 @@ func (e *SearchMessageSubscriptionsError) IsInternal() bool { return e.Status ==
 
 // CorrelateMessageError is what [Client.CorrelateMessage] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type CorrelateMessageError struct{ Failure }
+type CorrelateMessageError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CorrelateMessageError) IsInvalid() bool { return e.Status == 400 }
@@ -1825,7 +1825,7 @@ func (e *CorrelateMessageError) IsUnavailable() bool { return e.Status == 503 }
 
 // PublishMessageError is what [Client.PublishMessage] fails with in the ways the contract lists. Its predicates are all
 // of them.
-type PublishMessageError struct{ Failure }
+type PublishMessageError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *PublishMessageError) IsInvalid() bool { return e.Status == 400 }
@@ -1847,7 +1847,7 @@ func (e *PublishMessageError) IsUnavailable() bool { return e.Status == 503 }
 
 // SearchProcessDefinitionsError is what [Client.SearchProcessDefinitions] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type SearchProcessDefinitionsError struct{ Failure }
+type SearchProcessDefinitionsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchProcessDefinitionsError) IsInvalid() bool { return e.Status == 400 }
@@ -1864,7 +1864,7 @@ func (e *SearchProcessDefinitionsError) IsInternal() bool { return e.Status == 5
 // GetProcessDefinitionMessageSubscriptionStatisticsError is what
 // [Client.GetProcessDefinitionMessageSubscriptionStatistics] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type GetProcessDefinitionMessageSubscriptionStatisticsError struct{ Failure }
+type GetProcessDefinitionMessageSubscriptionStatisticsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetProcessDefinitionMessageSubscriptionStatisticsError) IsInvalid() bool {
@@ -1888,7 +1888,7 @@ func (e *GetProcessDefinitionMessageSubscriptionStatisticsError) IsInternal() bo
 
 // GetProcessDefinitionInstanceStatisticsError is what [Client.GetProcessDefinitionInstanceStatistics] fails with in the
 // ways the contract lists. Its predicates are all of them.
-type GetProcessDefinitionInstanceStatisticsError struct{ Failure }
+type GetProcessDefinitionInstanceStatisticsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetProcessDefinitionInstanceStatisticsError) IsInvalid() bool { return e.Status == 400 }
@@ -1904,7 +1904,7 @@ func (e *GetProcessDefinitionInstanceStatisticsError) IsInternal() bool { return
 
 // GetProcessDefinitionError is what [Client.GetProcessDefinition] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type GetProcessDefinitionError struct{ Failure }
+type GetProcessDefinitionError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetProcessDefinitionError) IsInvalid() bool { return e.Status == 400 }
@@ -1923,7 +1923,7 @@ func (e *GetProcessDefinitionError) IsInternal() bool { return e.Status == 500 }
 
 // GetStartProcessFormError is what [Client.GetStartProcessForm] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type GetStartProcessFormError struct{ Failure }
+type GetStartProcessFormError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetStartProcessFormError) IsInvalid() bool { return e.Status == 400 }
@@ -1942,7 +1942,7 @@ func (e *GetStartProcessFormError) IsInternal() bool { return e.Status == 500 }
 
 // GetProcessDefinitionStatisticsError is what [Client.GetProcessDefinitionStatistics] fails with in the ways the
 // contract lists. Its predicates are all of them.
-type GetProcessDefinitionStatisticsError struct{ Failure }
+type GetProcessDefinitionStatisticsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetProcessDefinitionStatisticsError) IsInvalid() bool { return e.Status == 400 }
@@ -1958,7 +1958,7 @@ func (e *GetProcessDefinitionStatisticsError) IsInternal() bool { return e.Statu
 
 // GetProcessDefinitionXMLError is what [Client.GetProcessDefinitionXML] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type GetProcessDefinitionXMLError struct{ Failure }
+type GetProcessDefinitionXMLError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetProcessDefinitionXMLError) IsInvalid() bool { return e.Status == 400 }
@@ -1977,7 +1977,7 @@ func (e *GetProcessDefinitionXMLError) IsInternal() bool { return e.Status == 50
 
 // GetProcessDefinitionInstanceVersionStatisticsError is what [Client.GetProcessDefinitionInstanceVersionStatistics]
 // fails with in the ways the contract lists. Its predicates are all of them.
-type GetProcessDefinitionInstanceVersionStatisticsError struct{ Failure }
+type GetProcessDefinitionInstanceVersionStatisticsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetProcessDefinitionInstanceVersionStatisticsError) IsInvalid() bool { return e.Status == 400 }
@@ -1999,7 +1999,7 @@ func (e *GetProcessDefinitionInstanceVersionStatisticsError) IsInternal() bool {
 
 // CreateProcessInstanceError is what [Client.CreateProcessInstance] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type CreateProcessInstanceError struct{ Failure }
+type CreateProcessInstanceError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateProcessInstanceError) IsInvalid() bool { return e.Status == 400 }
@@ -2027,7 +2027,7 @@ func (e *CreateProcessInstanceError) IsTimeout() bool { return e.Status == 504 }
 
 // CancelProcessInstancesBatchOperationError is what [Client.CancelProcessInstancesBatchOperation] fails with in the
 // ways the contract lists. Its predicates are all of them.
-type CancelProcessInstancesBatchOperationError struct{ Failure }
+type CancelProcessInstancesBatchOperationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CancelProcessInstancesBatchOperationError) IsInvalid() bool { return e.Status == 400 }
@@ -2043,7 +2043,7 @@ func (e *CancelProcessInstancesBatchOperationError) IsInternal() bool { return e
 
 // DeleteProcessInstancesBatchOperationError is what [Client.DeleteProcessInstancesBatchOperation] fails with in the
 // ways the contract lists. Its predicates are all of them.
-type DeleteProcessInstancesBatchOperationError struct{ Failure }
+type DeleteProcessInstancesBatchOperationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteProcessInstancesBatchOperationError) IsInvalid() bool { return e.Status == 400 }
@@ -2059,7 +2059,7 @@ func (e *DeleteProcessInstancesBatchOperationError) IsInternal() bool { return e
 
 // ResolveIncidentsBatchOperationError is what [Client.ResolveIncidentsBatchOperation] fails with in the ways the
 // contract lists. Its predicates are all of them.
-type ResolveIncidentsBatchOperationError struct{ Failure }
+type ResolveIncidentsBatchOperationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *ResolveIncidentsBatchOperationError) IsInvalid() bool { return e.Status == 400 }
@@ -2075,7 +2075,7 @@ func (e *ResolveIncidentsBatchOperationError) IsInternal() bool { return e.Statu
 
 // MigrateProcessInstancesBatchOperationError is what [Client.MigrateProcessInstancesBatchOperation] fails with in the
 // ways the contract lists. Its predicates are all of them.
-type MigrateProcessInstancesBatchOperationError struct{ Failure }
+type MigrateProcessInstancesBatchOperationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *MigrateProcessInstancesBatchOperationError) IsInvalid() bool { return e.Status == 400 }
@@ -2091,7 +2091,7 @@ func (e *MigrateProcessInstancesBatchOperationError) IsInternal() bool { return 
 
 // ModifyProcessInstancesBatchOperationError is what [Client.ModifyProcessInstancesBatchOperation] fails with in the
 // ways the contract lists. Its predicates are all of them.
-type ModifyProcessInstancesBatchOperationError struct{ Failure }
+type ModifyProcessInstancesBatchOperationError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *ModifyProcessInstancesBatchOperationError) IsInvalid() bool { return e.Status == 400 }
@@ -2107,7 +2107,7 @@ func (e *ModifyProcessInstancesBatchOperationError) IsInternal() bool { return e
 
 // SearchProcessInstancesError is what [Client.SearchProcessInstances] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchProcessInstancesError struct{ Failure }
+type SearchProcessInstancesError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchProcessInstancesError) IsInvalid() bool { return e.Status == 400 }
@@ -2123,7 +2123,7 @@ func (e *SearchProcessInstancesError) IsInternal() bool { return e.Status == 500
 
 // GetProcessInstanceError is what [Client.GetProcessInstance] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type GetProcessInstanceError struct{ Failure }
+type GetProcessInstanceError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetProcessInstanceError) IsInvalid() bool { return e.Status == 400 }
@@ -2142,7 +2142,7 @@ func (e *GetProcessInstanceError) IsInternal() bool { return e.Status == 500 }
 
 // GetProcessInstanceCallHierarchyError is what [Client.GetProcessInstanceCallHierarchy] fails with in the ways the
 // contract lists. Its predicates are all of them.
-type GetProcessInstanceCallHierarchyError struct{ Failure }
+type GetProcessInstanceCallHierarchyError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetProcessInstanceCallHierarchyError) IsInvalid() bool { return e.Status == 400 }
@@ -2161,7 +2161,7 @@ func (e *GetProcessInstanceCallHierarchyError) IsInternal() bool { return e.Stat
 
 // CancelProcessInstanceError is what [Client.CancelProcessInstance] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type CancelProcessInstanceError struct{ Failure }
+type CancelProcessInstanceError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CancelProcessInstanceError) IsInvalid() bool { return e.Status == 400 }
@@ -2186,7 +2186,7 @@ func (e *CancelProcessInstanceError) IsTimeout() bool { return e.Status == 504 }
 
 // DeleteProcessInstanceError is what [Client.DeleteProcessInstance] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type DeleteProcessInstanceError struct{ Failure }
+type DeleteProcessInstanceError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteProcessInstanceError) IsInvalid() bool { return e.Status == 400 }
@@ -2211,7 +2211,7 @@ func (e *DeleteProcessInstanceError) IsUnavailable() bool { return e.Status == 5
 
 // ResolveProcessInstanceIncidentsError is what [Client.ResolveProcessInstanceIncidents] fails with in the ways the
 // contract lists. Its predicates are all of them.
-type ResolveProcessInstanceIncidentsError struct{ Failure }
+type ResolveProcessInstanceIncidentsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *ResolveProcessInstanceIncidentsError) IsInvalid() bool { return e.Status == 400 }
@@ -2233,7 +2233,7 @@ func (e *ResolveProcessInstanceIncidentsError) IsUnavailable() bool { return e.S
 
 // SearchProcessInstanceIncidentsError is what [Client.SearchProcessInstanceIncidents] fails with in the ways the
 // contract lists. Its predicates are all of them.
-type SearchProcessInstanceIncidentsError struct{ Failure }
+type SearchProcessInstanceIncidentsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchProcessInstanceIncidentsError) IsInvalid() bool { return e.Status == 400 }
@@ -2252,7 +2252,7 @@ func (e *SearchProcessInstanceIncidentsError) IsInternal() bool { return e.Statu
 
 // MigrateProcessInstanceError is what [Client.MigrateProcessInstance] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type MigrateProcessInstanceError struct{ Failure }
+type MigrateProcessInstanceError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *MigrateProcessInstanceError) IsInvalid() bool { return e.Status == 400 }
@@ -2277,7 +2277,7 @@ func (e *MigrateProcessInstanceError) IsUnavailable() bool { return e.Status == 
 
 // ModifyProcessInstanceError is what [Client.ModifyProcessInstance] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type ModifyProcessInstanceError struct{ Failure }
+type ModifyProcessInstanceError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *ModifyProcessInstanceError) IsInvalid() bool { return e.Status == 400 }
@@ -2299,7 +2299,7 @@ func (e *ModifyProcessInstanceError) IsUnavailable() bool { return e.Status == 5
 
 // GetProcessInstanceSequenceFlowsError is what [Client.GetProcessInstanceSequenceFlows] fails with in the ways the
 // contract lists. Its predicates are all of them.
-type GetProcessInstanceSequenceFlowsError struct{ Failure }
+type GetProcessInstanceSequenceFlowsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetProcessInstanceSequenceFlowsError) IsInvalid() bool { return e.Status == 400 }
@@ -2315,7 +2315,7 @@ func (e *GetProcessInstanceSequenceFlowsError) IsInternal() bool { return e.Stat
 
 // GetProcessInstanceStatisticsError is what [Client.GetProcessInstanceStatistics] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type GetProcessInstanceStatisticsError struct{ Failure }
+type GetProcessInstanceStatisticsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetProcessInstanceStatisticsError) IsInvalid() bool { return e.Status == 400 }
@@ -2331,7 +2331,7 @@ func (e *GetProcessInstanceStatisticsError) IsInternal() bool { return e.Status 
 
 // GetResourceError is what [Client.GetResource] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type GetResourceError struct{ Failure }
+type GetResourceError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetResourceError) IsInvalid() bool { return e.Status == 400 }
@@ -2350,7 +2350,7 @@ func (e *GetResourceError) IsInternal() bool { return e.Status == 500 }
 
 // GetResourceContentError is what [Client.GetResourceContent] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type GetResourceContentError struct{ Failure }
+type GetResourceContentError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetResourceContentError) IsInvalid() bool { return e.Status == 400 }
@@ -2369,7 +2369,7 @@ func (e *GetResourceContentError) IsInternal() bool { return e.Status == 500 }
 
 // DeleteResourceError is what [Client.DeleteResource] fails with in the ways the contract lists. Its predicates are all
 // of them.
-type DeleteResourceError struct{ Failure }
+type DeleteResourceError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteResourceError) IsInvalid() bool { return e.Status == 400 }
@@ -2391,7 +2391,7 @@ func (e *DeleteResourceError) IsUnavailable() bool { return e.Status == 503 }
 
 // CreateRoleError is what [Client.CreateRole] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type CreateRoleError struct{ Failure }
+type CreateRoleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateRoleError) IsInvalid() bool { return e.Status == 400 }
@@ -2413,7 +2413,7 @@ func (e *CreateRoleError) IsUnavailable() bool { return e.Status == 503 }
 
 // SearchRolesError is what [Client.SearchRoles] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type SearchRolesError struct{ Failure }
+type SearchRolesError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchRolesError) IsInvalid() bool { return e.Status == 400 }
@@ -2428,7 +2428,7 @@ func (e *SearchRolesError) IsForbidden() bool { return e.Status == 403 }
 func (e *SearchRolesError) IsInternal() bool { return e.Status == 500 }
 
 // GetRoleError is what [Client.GetRole] fails with in the ways the contract lists. Its predicates are all of them.
-type GetRoleError struct{ Failure }
+type GetRoleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetRoleError) IsInvalid() bool { return e.Status == 400 }
@@ -2447,7 +2447,7 @@ func (e *GetRoleError) IsInternal() bool { return e.Status == 500 }
 
 // UpdateRoleError is what [Client.UpdateRole] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type UpdateRoleError struct{ Failure }
+type UpdateRoleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UpdateRoleError) IsInvalid() bool { return e.Status == 400 }
@@ -2469,7 +2469,7 @@ func (e *UpdateRoleError) IsUnavailable() bool { return e.Status == 503 }
 
 // DeleteRoleError is what [Client.DeleteRole] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type DeleteRoleError struct{ Failure }
+type DeleteRoleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteRoleError) IsInvalid() bool { return e.Status == 400 }
@@ -2491,7 +2491,7 @@ func (e *DeleteRoleError) IsUnavailable() bool { return e.Status == 503 }
 
 // SearchClientsForRoleError is what [Client.SearchClientsForRole] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchClientsForRoleError struct{ Failure }
+type SearchClientsForRoleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchClientsForRoleError) IsInvalid() bool { return e.Status == 400 }
@@ -2510,7 +2510,7 @@ func (e *SearchClientsForRoleError) IsInternal() bool { return e.Status == 500 }
 
 // AssignRoleToClientError is what [Client.AssignRoleToClient] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type AssignRoleToClientError struct{ Failure }
+type AssignRoleToClientError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignRoleToClientError) IsInvalid() bool { return e.Status == 400 }
@@ -2535,7 +2535,7 @@ func (e *AssignRoleToClientError) IsUnavailable() bool { return e.Status == 503 
 
 // UnassignRoleFromClientError is what [Client.UnassignRoleFromClient] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type UnassignRoleFromClientError struct{ Failure }
+type UnassignRoleFromClientError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignRoleFromClientError) IsInvalid() bool { return e.Status == 400 }
@@ -2560,7 +2560,7 @@ func (e *UnassignRoleFromClientError) IsUnavailable() bool { return e.Status == 
 
 // SearchGroupsForRoleError is what [Client.SearchGroupsForRole] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchGroupsForRoleError struct{ Failure }
+type SearchGroupsForRoleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchGroupsForRoleError) IsInvalid() bool { return e.Status == 400 }
@@ -2579,7 +2579,7 @@ func (e *SearchGroupsForRoleError) IsInternal() bool { return e.Status == 500 }
 
 // AssignRoleToGroupError is what [Client.AssignRoleToGroup] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type AssignRoleToGroupError struct{ Failure }
+type AssignRoleToGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignRoleToGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -2604,7 +2604,7 @@ func (e *AssignRoleToGroupError) IsUnavailable() bool { return e.Status == 503 }
 
 // UnassignRoleFromGroupError is what [Client.UnassignRoleFromGroup] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type UnassignRoleFromGroupError struct{ Failure }
+type UnassignRoleFromGroupError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignRoleFromGroupError) IsInvalid() bool { return e.Status == 400 }
@@ -2629,7 +2629,7 @@ func (e *UnassignRoleFromGroupError) IsUnavailable() bool { return e.Status == 5
 
 // SearchMappingRulesForRoleError is what [Client.SearchMappingRulesForRole] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type SearchMappingRulesForRoleError struct{ Failure }
+type SearchMappingRulesForRoleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchMappingRulesForRoleError) IsInvalid() bool { return e.Status == 400 }
@@ -2648,7 +2648,7 @@ func (e *SearchMappingRulesForRoleError) IsInternal() bool { return e.Status == 
 
 // AssignRoleToMappingRuleError is what [Client.AssignRoleToMappingRule] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type AssignRoleToMappingRuleError struct{ Failure }
+type AssignRoleToMappingRuleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignRoleToMappingRuleError) IsInvalid() bool { return e.Status == 400 }
@@ -2673,7 +2673,7 @@ func (e *AssignRoleToMappingRuleError) IsUnavailable() bool { return e.Status ==
 
 // UnassignRoleFromMappingRuleError is what [Client.UnassignRoleFromMappingRule] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type UnassignRoleFromMappingRuleError struct{ Failure }
+type UnassignRoleFromMappingRuleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignRoleFromMappingRuleError) IsInvalid() bool { return e.Status == 400 }
@@ -2698,7 +2698,7 @@ func (e *UnassignRoleFromMappingRuleError) IsUnavailable() bool { return e.Statu
 
 // SearchUsersForRoleError is what [Client.SearchUsersForRole] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type SearchUsersForRoleError struct{ Failure }
+type SearchUsersForRoleError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchUsersForRoleError) IsInvalid() bool { return e.Status == 400 }
@@ -2717,7 +2717,7 @@ func (e *SearchUsersForRoleError) IsInternal() bool { return e.Status == 500 }
 
 // AssignRoleToUserError is what [Client.AssignRoleToUser] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type AssignRoleToUserError struct{ Failure }
+type AssignRoleToUserError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignRoleToUserError) IsInvalid() bool { return e.Status == 400 }
@@ -2742,7 +2742,7 @@ func (e *AssignRoleToUserError) IsUnavailable() bool { return e.Status == 503 }
 
 // UnassignRoleFromUserError is what [Client.UnassignRoleFromUser] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type UnassignRoleFromUserError struct{ Failure }
+type UnassignRoleFromUserError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignRoleFromUserError) IsInvalid() bool { return e.Status == 400 }
@@ -2767,7 +2767,7 @@ func (e *UnassignRoleFromUserError) IsUnavailable() bool { return e.Status == 50
 
 // CreateAdminUserError is what [Client.CreateAdminUser] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type CreateAdminUserError struct{ Failure }
+type CreateAdminUserError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateAdminUserError) IsInvalid() bool { return e.Status == 400 }
@@ -2783,7 +2783,7 @@ func (e *CreateAdminUserError) IsUnavailable() bool { return e.Status == 503 }
 
 // BroadcastSignalError is what [Client.BroadcastSignal] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type BroadcastSignalError struct{ Failure }
+type BroadcastSignalError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *BroadcastSignalError) IsInvalid() bool { return e.Status == 400 }
@@ -2804,14 +2804,14 @@ func (e *BroadcastSignalError) IsInternal() bool { return e.Status == 500 }
 func (e *BroadcastSignalError) IsUnavailable() bool { return e.Status == 503 }
 
 // GetStatusError is what [Client.GetStatus] fails with in the ways the contract lists. Its predicates are all of them.
-type GetStatusError struct{ Failure }
+type GetStatusError struct{ APIError }
 
 // IsUnavailable tells that the status is 503: no partition can process commands.
 func (e *GetStatusError) IsUnavailable() bool { return e.Status == 503 }
 
 // GetUsageMetricsError is what [Client.GetUsageMetrics] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type GetUsageMetricsError struct{ Failure }
+type GetUsageMetricsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetUsageMetricsError) IsInvalid() bool { return e.Status == 400 }
@@ -2827,7 +2827,7 @@ func (e *GetUsageMetricsError) IsInternal() bool { return e.Status == 500 }
 
 // GetSystemConfigurationError is what [Client.GetSystemConfiguration] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type GetSystemConfigurationError struct{ Failure }
+type GetSystemConfigurationError struct{ APIError }
 
 // IsUnauthorized tells that the status is 401: who asks is not known.
 func (e *GetSystemConfigurationError) IsUnauthorized() bool { return e.Status == 401 }
@@ -2837,7 +2837,7 @@ func (e *GetSystemConfigurationError) IsInternal() bool { return e.Status == 500
 
 // CreateTenantError is what [Client.CreateTenant] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type CreateTenantError struct{ Failure }
+type CreateTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -2862,7 +2862,7 @@ func (e *CreateTenantError) IsUnavailable() bool { return e.Status == 503 }
 
 // SearchTenantsError is what [Client.SearchTenants] fails with in the ways the contract lists. Its predicates are all
 // of them.
-type SearchTenantsError struct{ Failure }
+type SearchTenantsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchTenantsError) IsInvalid() bool { return e.Status == 400 }
@@ -2880,7 +2880,7 @@ func (e *SearchTenantsError) IsNotFound() bool { return e.Status == 404 }
 func (e *SearchTenantsError) IsInternal() bool { return e.Status == 500 }
 
 // GetTenantError is what [Client.GetTenant] fails with in the ways the contract lists. Its predicates are all of them.
-type GetTenantError struct{ Failure }
+type GetTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -2899,7 +2899,7 @@ func (e *GetTenantError) IsInternal() bool { return e.Status == 500 }
 
 // UpdateTenantError is what [Client.UpdateTenant] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type UpdateTenantError struct{ Failure }
+type UpdateTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UpdateTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -2921,7 +2921,7 @@ func (e *UpdateTenantError) IsUnavailable() bool { return e.Status == 503 }
 
 // DeleteTenantError is what [Client.DeleteTenant] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type DeleteTenantError struct{ Failure }
+type DeleteTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -2943,7 +2943,7 @@ func (e *DeleteTenantError) IsUnavailable() bool { return e.Status == 503 }
 
 // SearchClientsForTenantError is what [Client.SearchClientsForTenant] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchClientsForTenantError struct{ Failure }
+type SearchClientsForTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchClientsForTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -2953,7 +2953,7 @@ func (e *SearchClientsForTenantError) IsUnauthorized() bool { return e.Status ==
 
 // AssignClientToTenantError is what [Client.AssignClientToTenant] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type AssignClientToTenantError struct{ Failure }
+type AssignClientToTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignClientToTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -2978,7 +2978,7 @@ func (e *AssignClientToTenantError) IsUnavailable() bool { return e.Status == 50
 
 // UnassignClientFromTenantError is what [Client.UnassignClientFromTenant] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type UnassignClientFromTenantError struct{ Failure }
+type UnassignClientFromTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignClientFromTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3000,7 +3000,7 @@ func (e *UnassignClientFromTenantError) IsUnavailable() bool { return e.Status =
 
 // SearchGroupIDsForTenantError is what [Client.SearchGroupIDsForTenant] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchGroupIDsForTenantError struct{ Failure }
+type SearchGroupIDsForTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchGroupIDsForTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3010,7 +3010,7 @@ func (e *SearchGroupIDsForTenantError) IsUnauthorized() bool { return e.Status =
 
 // AssignGroupToTenantError is what [Client.AssignGroupToTenant] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type AssignGroupToTenantError struct{ Failure }
+type AssignGroupToTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignGroupToTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3035,7 +3035,7 @@ func (e *AssignGroupToTenantError) IsUnavailable() bool { return e.Status == 503
 
 // UnassignGroupFromTenantError is what [Client.UnassignGroupFromTenant] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type UnassignGroupFromTenantError struct{ Failure }
+type UnassignGroupFromTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignGroupFromTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3057,7 +3057,7 @@ func (e *UnassignGroupFromTenantError) IsUnavailable() bool { return e.Status ==
 
 // SearchMappingRulesForTenantError is what [Client.SearchMappingRulesForTenant] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type SearchMappingRulesForTenantError struct{ Failure }
+type SearchMappingRulesForTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchMappingRulesForTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3067,7 +3067,7 @@ func (e *SearchMappingRulesForTenantError) IsUnauthorized() bool { return e.Stat
 
 // AssignMappingRuleToTenantError is what [Client.AssignMappingRuleToTenant] fails with in the ways the contract lists.
 // Its predicates are all of them.
-type AssignMappingRuleToTenantError struct{ Failure }
+type AssignMappingRuleToTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignMappingRuleToTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3092,7 +3092,7 @@ func (e *AssignMappingRuleToTenantError) IsUnavailable() bool { return e.Status 
 
 // UnassignMappingRuleFromTenantError is what [Client.UnassignMappingRuleFromTenant] fails with in the ways the contract
 // lists. Its predicates are all of them.
-type UnassignMappingRuleFromTenantError struct{ Failure }
+type UnassignMappingRuleFromTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignMappingRuleFromTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3114,7 +3114,7 @@ func (e *UnassignMappingRuleFromTenantError) IsUnavailable() bool { return e.Sta
 
 // SearchRolesForTenantError is what [Client.SearchRolesForTenant] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchRolesForTenantError struct{ Failure }
+type SearchRolesForTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchRolesForTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3124,7 +3124,7 @@ func (e *SearchRolesForTenantError) IsUnauthorized() bool { return e.Status == 4
 
 // AssignRoleToTenantError is what [Client.AssignRoleToTenant] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type AssignRoleToTenantError struct{ Failure }
+type AssignRoleToTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignRoleToTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3149,7 +3149,7 @@ func (e *AssignRoleToTenantError) IsUnavailable() bool { return e.Status == 503 
 
 // UnassignRoleFromTenantError is what [Client.UnassignRoleFromTenant] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type UnassignRoleFromTenantError struct{ Failure }
+type UnassignRoleFromTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignRoleFromTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3171,7 +3171,7 @@ func (e *UnassignRoleFromTenantError) IsUnavailable() bool { return e.Status == 
 
 // SearchUsersForTenantError is what [Client.SearchUsersForTenant] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchUsersForTenantError struct{ Failure }
+type SearchUsersForTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchUsersForTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3181,7 +3181,7 @@ func (e *SearchUsersForTenantError) IsUnauthorized() bool { return e.Status == 4
 
 // AssignUserToTenantError is what [Client.AssignUserToTenant] fails with in the ways the contract lists. Its predicates
 // are all of them.
-type AssignUserToTenantError struct{ Failure }
+type AssignUserToTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignUserToTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3206,7 +3206,7 @@ func (e *AssignUserToTenantError) IsUnavailable() bool { return e.Status == 503 
 
 // UnassignUserFromTenantError is what [Client.UnassignUserFromTenant] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type UnassignUserFromTenantError struct{ Failure }
+type UnassignUserFromTenantError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignUserFromTenantError) IsInvalid() bool { return e.Status == 400 }
@@ -3228,7 +3228,7 @@ func (e *UnassignUserFromTenantError) IsUnavailable() bool { return e.Status == 
 
 // GetTopologyError is what [Client.GetTopology] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type GetTopologyError struct{ Failure }
+type GetTopologyError struct{ APIError }
 
 // IsUnauthorized tells that the status is 401: who asks is not known.
 func (e *GetTopologyError) IsUnauthorized() bool { return e.Status == 401 }
@@ -3238,7 +3238,7 @@ func (e *GetTopologyError) IsInternal() bool { return e.Status == 500 }
 
 // CreateUserError is what [Client.CreateUser] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type CreateUserError struct{ Failure }
+type CreateUserError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CreateUserError) IsInvalid() bool { return e.Status == 400 }
@@ -3260,7 +3260,7 @@ func (e *CreateUserError) IsUnavailable() bool { return e.Status == 503 }
 
 // SearchUsersError is what [Client.SearchUsers] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type SearchUsersError struct{ Failure }
+type SearchUsersError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchUsersError) IsInvalid() bool { return e.Status == 400 }
@@ -3275,7 +3275,7 @@ func (e *SearchUsersError) IsForbidden() bool { return e.Status == 403 }
 func (e *SearchUsersError) IsInternal() bool { return e.Status == 500 }
 
 // GetUserError is what [Client.GetUser] fails with in the ways the contract lists. Its predicates are all of them.
-type GetUserError struct{ Failure }
+type GetUserError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetUserError) IsInvalid() bool { return e.Status == 400 }
@@ -3294,7 +3294,7 @@ func (e *GetUserError) IsInternal() bool { return e.Status == 500 }
 
 // UpdateUserError is what [Client.UpdateUser] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type UpdateUserError struct{ Failure }
+type UpdateUserError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UpdateUserError) IsInvalid() bool { return e.Status == 400 }
@@ -3316,7 +3316,7 @@ func (e *UpdateUserError) IsUnavailable() bool { return e.Status == 503 }
 
 // DeleteUserError is what [Client.DeleteUser] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type DeleteUserError struct{ Failure }
+type DeleteUserError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *DeleteUserError) IsInvalid() bool { return e.Status == 400 }
@@ -3341,7 +3341,7 @@ func (e *DeleteUserError) IsUnavailable() bool { return e.Status == 503 }
 
 // SearchUserTasksError is what [Client.SearchUserTasks] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type SearchUserTasksError struct{ Failure }
+type SearchUserTasksError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchUserTasksError) IsInvalid() bool { return e.Status == 400 }
@@ -3357,7 +3357,7 @@ func (e *SearchUserTasksError) IsInternal() bool { return e.Status == 500 }
 
 // GetUserTaskError is what [Client.GetUserTask] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type GetUserTaskError struct{ Failure }
+type GetUserTaskError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetUserTaskError) IsInvalid() bool { return e.Status == 400 }
@@ -3376,7 +3376,7 @@ func (e *GetUserTaskError) IsInternal() bool { return e.Status == 500 }
 
 // UpdateUserTaskError is what [Client.UpdateUserTask] fails with in the ways the contract lists. Its predicates are all
 // of them.
-type UpdateUserTaskError struct{ Failure }
+type UpdateUserTaskError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UpdateUserTaskError) IsInvalid() bool { return e.Status == 400 }
@@ -3404,7 +3404,7 @@ func (e *UpdateUserTaskError) IsTimeout() bool { return e.Status == 504 }
 
 // UnassignUserTaskError is what [Client.UnassignUserTask] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type UnassignUserTaskError struct{ Failure }
+type UnassignUserTaskError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *UnassignUserTaskError) IsInvalid() bool { return e.Status == 400 }
@@ -3432,7 +3432,7 @@ func (e *UnassignUserTaskError) IsTimeout() bool { return e.Status == 504 }
 
 // AssignUserTaskError is what [Client.AssignUserTask] fails with in the ways the contract lists. Its predicates are all
 // of them.
-type AssignUserTaskError struct{ Failure }
+type AssignUserTaskError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *AssignUserTaskError) IsInvalid() bool { return e.Status == 400 }
@@ -3460,7 +3460,7 @@ func (e *AssignUserTaskError) IsTimeout() bool { return e.Status == 504 }
 
 // SearchUserTaskAuditLogsError is what [Client.SearchUserTaskAuditLogs] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchUserTaskAuditLogsError struct{ Failure }
+type SearchUserTaskAuditLogsError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchUserTaskAuditLogsError) IsInvalid() bool { return e.Status == 400 }
@@ -3479,7 +3479,7 @@ func (e *SearchUserTaskAuditLogsError) IsInternal() bool { return e.Status == 50
 
 // CompleteUserTaskError is what [Client.CompleteUserTask] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type CompleteUserTaskError struct{ Failure }
+type CompleteUserTaskError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *CompleteUserTaskError) IsInvalid() bool { return e.Status == 400 }
@@ -3507,7 +3507,7 @@ func (e *CompleteUserTaskError) IsTimeout() bool { return e.Status == 504 }
 
 // SearchUserTaskEffectiveVariablesError is what [Client.SearchUserTaskEffectiveVariables] fails with in the ways the
 // contract lists. Its predicates are all of them.
-type SearchUserTaskEffectiveVariablesError struct{ Failure }
+type SearchUserTaskEffectiveVariablesError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchUserTaskEffectiveVariablesError) IsInvalid() bool { return e.Status == 400 }
@@ -3526,7 +3526,7 @@ func (e *SearchUserTaskEffectiveVariablesError) IsInternal() bool { return e.Sta
 
 // GetUserTaskFormError is what [Client.GetUserTaskForm] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type GetUserTaskFormError struct{ Failure }
+type GetUserTaskFormError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetUserTaskFormError) IsInvalid() bool { return e.Status == 400 }
@@ -3545,7 +3545,7 @@ func (e *GetUserTaskFormError) IsInternal() bool { return e.Status == 500 }
 
 // SearchUserTaskVariablesError is what [Client.SearchUserTaskVariables] fails with in the ways the contract lists. Its
 // predicates are all of them.
-type SearchUserTaskVariablesError struct{ Failure }
+type SearchUserTaskVariablesError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchUserTaskVariablesError) IsInvalid() bool { return e.Status == 400 }
@@ -3564,7 +3564,7 @@ func (e *SearchUserTaskVariablesError) IsInternal() bool { return e.Status == 50
 
 // SearchVariablesError is what [Client.SearchVariables] fails with in the ways the contract lists. Its predicates are
 // all of them.
-type SearchVariablesError struct{ Failure }
+type SearchVariablesError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *SearchVariablesError) IsInvalid() bool { return e.Status == 400 }
@@ -3580,7 +3580,7 @@ func (e *SearchVariablesError) IsInternal() bool { return e.Status == 500 }
 
 // GetVariableError is what [Client.GetVariable] fails with in the ways the contract lists. Its predicates are all of
 // them.
-type GetVariableError struct{ Failure }
+type GetVariableError struct{ APIError }
 
 // IsInvalid tells that the status is 400: the request cannot be read, or the detail names what is wrong with it.
 func (e *GetVariableError) IsInvalid() bool { return e.Status == 400 }

@@ -12,7 +12,7 @@ var opSearchAuditLogs = operation{
 	id: "searchAuditLogs", phrase: "search audit logs", method: http.MethodPost, path: "/audit-logs/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchAuditLogsError{f} },
+	failure:  func(f APIError) error { return &SearchAuditLogsError{f} },
 }
 
 // SearchAuditLogs finds entries of the audit log: who did what to which entity, when, and with what outcome.
@@ -33,7 +33,7 @@ var opGetAuditLog = operation{
 	id: "getAuditLog", phrase: "get audit log", method: http.MethodGet, path: "/audit-logs/{auditLogKey}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetAuditLogError{f} },
+	failure:  func(f APIError) error { return &GetAuditLogError{f} },
 }
 
 // GetAuditLog returns one entry of the audit log.
@@ -55,7 +55,7 @@ var opGetAuthentication = operation{
 	id: "getAuthentication", phrase: "get authentication", method: http.MethodGet, path: "/authentication/me",
 	safe: true, free: false, eventual: false,
 	failures: []int{401, 403, 500},
-	failure:  func(f Failure) error { return &GetAuthenticationError{f} },
+	failure:  func(f APIError) error { return &GetAuthenticationError{f} },
 }
 
 // GetAuthentication returns the user whose credentials came with the request: names, groups, roles, tenants and the
@@ -73,7 +73,7 @@ var opCreateAuthorization = operation{
 	id: "createAuthorization", phrase: "create authorization", method: http.MethodPost, path: "/authorizations",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &CreateAuthorizationError{f} },
+	failure:  func(f APIError) error { return &CreateAuthorizationError{f} },
 }
 
 // CreateAuthorization grants an owner permissions on a resource, or on all resources that share a property.
@@ -92,7 +92,7 @@ var opSearchAuthorizations = operation{
 	id: "searchAuthorizations", phrase: "search authorizations", method: http.MethodPost, path: "/authorizations/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchAuthorizationsError{f} },
+	failure:  func(f APIError) error { return &SearchAuthorizationsError{f} },
 }
 
 // SearchAuthorizations finds authorizations by owner and by resource.
@@ -113,7 +113,7 @@ var opUpdateAuthorization = operation{
 	id: "updateAuthorization", phrase: "update authorization", method: http.MethodPut, path: "/authorizations/{authorizationKey}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &UpdateAuthorizationError{f} },
+	failure:  func(f APIError) error { return &UpdateAuthorizationError{f} },
 }
 
 // UpdateAuthorization replaces everything an authorization says; its key stays.
@@ -133,7 +133,7 @@ var opGetAuthorization = operation{
 	id: "getAuthorization", phrase: "get authorization", method: http.MethodGet, path: "/authorizations/{authorizationKey}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetAuthorizationError{f} },
+	failure:  func(f APIError) error { return &GetAuthorizationError{f} },
 }
 
 // GetAuthorization returns one authorization.
@@ -155,7 +155,7 @@ var opDeleteAuthorization = operation{
 	id: "deleteAuthorization", phrase: "delete authorization", method: http.MethodDelete, path: "/authorizations/{authorizationKey}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &DeleteAuthorizationError{f} },
+	failure:  func(f APIError) error { return &DeleteAuthorizationError{f} },
 }
 
 // DeleteAuthorization takes the permissions of an authorization away, from the next request on.
@@ -174,7 +174,7 @@ var opSearchBatchOperationItems = operation{
 	id: "searchBatchOperationItems", phrase: "search batch operation items", method: http.MethodPost, path: "/batch-operation-items/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 500},
-	failure:  func(f Failure) error { return &SearchBatchOperationItemsError{f} },
+	failure:  func(f APIError) error { return &SearchBatchOperationItemsError{f} },
 }
 
 // SearchBatchOperationItems finds the single things that batch operations work through, with the outcome of each.
@@ -195,7 +195,7 @@ var opSearchBatchOperations = operation{
 	id: "searchBatchOperations", phrase: "search batch operations", method: http.MethodPost, path: "/batch-operations/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 500},
-	failure:  func(f Failure) error { return &SearchBatchOperationsError{f} },
+	failure:  func(f APIError) error { return &SearchBatchOperationsError{f} },
 }
 
 // SearchBatchOperations finds batch operations and how far they are.
@@ -216,7 +216,7 @@ var opGetBatchOperation = operation{
 	id: "getBatchOperation", phrase: "get batch operation", method: http.MethodGet, path: "/batch-operations/{batchOperationKey}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetBatchOperationError{f} },
+	failure:  func(f APIError) error { return &GetBatchOperationError{f} },
 }
 
 // GetBatchOperation returns one batch operation with its counts and errors.
@@ -238,7 +238,7 @@ var opCancelBatchOperation = operation{
 	id: "cancelBatchOperation", phrase: "cancel batch operation", method: http.MethodPost, path: "/batch-operations/{batchOperationKey}/cancellation",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &CancelBatchOperationError{f} },
+	failure:  func(f APIError) error { return &CancelBatchOperationError{f} },
 }
 
 // CancelBatchOperation stops a batch operation for good. What it has done stays done.
@@ -257,7 +257,7 @@ var opResumeBatchOperation = operation{
 	id: "resumeBatchOperation", phrase: "resume batch operation", method: http.MethodPost, path: "/batch-operations/{batchOperationKey}/resumption",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &ResumeBatchOperationError{f} },
+	failure:  func(f APIError) error { return &ResumeBatchOperationError{f} },
 }
 
 // ResumeBatchOperation lets a suspended batch operation go on where it stopped.
@@ -276,7 +276,7 @@ var opSuspendBatchOperation = operation{
 	id: "suspendBatchOperation", phrase: "suspend batch operation", method: http.MethodPost, path: "/batch-operations/{batchOperationKey}/suspension",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &SuspendBatchOperationError{f} },
+	failure:  func(f APIError) error { return &SuspendBatchOperationError{f} },
 }
 
 // SuspendBatchOperation holds a batch operation until it is resumed or cancelled.
@@ -295,7 +295,7 @@ var opPinClock = operation{
 	id: "pinClock", phrase: "pin clock", method: http.MethodPut, path: "/clock",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 500, 503},
-	failure:  func(f Failure) error { return &PinClockError{f} },
+	failure:  func(f APIError) error { return &PinClockError{f} },
 }
 
 // PinClock stops the cluster's clock at a moment. Timers up to that moment fall due; after it, none does until the
@@ -315,7 +315,7 @@ var opResetClock = operation{
 	id: "resetClock", phrase: "reset clock", method: http.MethodPost, path: "/clock/reset",
 	safe: false, free: false, eventual: false,
 	failures: []int{401, 403, 500, 503},
-	failure:  func(f Failure) error { return &ResetClockError{f} },
+	failure:  func(f APIError) error { return &ResetClockError{f} },
 }
 
 // ResetClock lets the cluster's clock follow the machine's time again.
@@ -332,7 +332,7 @@ var opCreateGlobalClusterVariable = operation{
 	id: "createGlobalClusterVariable", phrase: "create global cluster variable", method: http.MethodPost, path: "/cluster-variables/global",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 409, 500},
-	failure:  func(f Failure) error { return &CreateGlobalClusterVariableError{f} },
+	failure:  func(f APIError) error { return &CreateGlobalClusterVariableError{f} },
 }
 
 // CreateGlobalClusterVariable creates a variable that every process of the cluster can read.
@@ -351,7 +351,7 @@ var opGetGlobalClusterVariable = operation{
 	id: "getGlobalClusterVariable", phrase: "get global cluster variable", method: http.MethodGet, path: "/cluster-variables/global/{name}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetGlobalClusterVariableError{f} },
+	failure:  func(f APIError) error { return &GetGlobalClusterVariableError{f} },
 }
 
 // GetGlobalClusterVariable returns a global variable with its whole value.
@@ -373,7 +373,7 @@ var opUpdateGlobalClusterVariable = operation{
 	id: "updateGlobalClusterVariable", phrase: "update global cluster variable", method: http.MethodPut, path: "/cluster-variables/global/{name}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &UpdateGlobalClusterVariableError{f} },
+	failure:  func(f APIError) error { return &UpdateGlobalClusterVariableError{f} },
 }
 
 // UpdateGlobalClusterVariable replaces the value of a global variable. Expressions evaluated from now on see it.
@@ -393,7 +393,7 @@ var opDeleteGlobalClusterVariable = operation{
 	id: "deleteGlobalClusterVariable", phrase: "delete global cluster variable", method: http.MethodDelete, path: "/cluster-variables/global/{name}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &DeleteGlobalClusterVariableError{f} },
+	failure:  func(f APIError) error { return &DeleteGlobalClusterVariableError{f} },
 }
 
 // DeleteGlobalClusterVariable removes a global variable.
@@ -413,7 +413,7 @@ var opSearchClusterVariables = operation{
 	safe: true, free: false, eventual: true,
 	query:    []string{"truncateValues"},
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchClusterVariablesError{f} },
+	failure:  func(f APIError) error { return &SearchClusterVariablesError{f} },
 }
 
 // SearchClusterVariables finds cluster variables, global and of tenants. Long values are cut unless asked otherwise.
@@ -434,7 +434,7 @@ var opCreateTenantClusterVariable = operation{
 	id: "createTenantClusterVariable", phrase: "create tenant cluster variable", method: http.MethodPost, path: "/cluster-variables/tenants/{tenantId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500},
-	failure:  func(f Failure) error { return &CreateTenantClusterVariableError{f} },
+	failure:  func(f APIError) error { return &CreateTenantClusterVariableError{f} },
 }
 
 // CreateTenantClusterVariable creates a variable that every process of one tenant can read.
@@ -454,7 +454,7 @@ var opGetTenantClusterVariable = operation{
 	id: "getTenantClusterVariable", phrase: "get tenant cluster variable", method: http.MethodGet, path: "/cluster-variables/tenants/{tenantId}/{name}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetTenantClusterVariableError{f} },
+	failure:  func(f APIError) error { return &GetTenantClusterVariableError{f} },
 }
 
 // GetTenantClusterVariable returns a tenant's variable with its whole value.
@@ -477,7 +477,7 @@ var opUpdateTenantClusterVariable = operation{
 	id: "updateTenantClusterVariable", phrase: "update tenant cluster variable", method: http.MethodPut, path: "/cluster-variables/tenants/{tenantId}/{name}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &UpdateTenantClusterVariableError{f} },
+	failure:  func(f APIError) error { return &UpdateTenantClusterVariableError{f} },
 }
 
 // UpdateTenantClusterVariable replaces the value of a tenant's variable.
@@ -498,7 +498,7 @@ var opDeleteTenantClusterVariable = operation{
 	id: "deleteTenantClusterVariable", phrase: "delete tenant cluster variable", method: http.MethodDelete, path: "/cluster-variables/tenants/{tenantId}/{name}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &DeleteTenantClusterVariableError{f} },
+	failure:  func(f APIError) error { return &DeleteTenantClusterVariableError{f} },
 }
 
 // DeleteTenantClusterVariable removes a tenant's variable.
@@ -518,7 +518,7 @@ var opEvaluateConditionals = operation{
 	id: "evaluateConditionals", phrase: "evaluate conditionals", method: http.MethodPost, path: "/conditionals/evaluation",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &EvaluateConditionalsError{f} },
+	failure:  func(f APIError) error { return &EvaluateConditionalsError{f} },
 }
 
 // EvaluateConditionals evaluates the conditions of start events with the given variables and starts an instance for
@@ -539,7 +539,7 @@ var opSearchCorrelatedMessageSubscriptions = operation{
 	id: "searchCorrelatedMessageSubscriptions", phrase: "search correlated message subscriptions", method: http.MethodPost, path: "/correlated-message-subscriptions/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchCorrelatedMessageSubscriptionsError{f} },
+	failure:  func(f APIError) error { return &SearchCorrelatedMessageSubscriptionsError{f} },
 }
 
 // SearchCorrelatedMessageSubscriptions finds the subscriptions that a message reached, one entry for each message.
@@ -561,7 +561,7 @@ var opEvaluateDecision = operation{
 	id: "evaluateDecision", phrase: "evaluate decision", method: http.MethodPost, path: "/decision-definitions/evaluation",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &EvaluateDecisionError{f} },
+	failure:  func(f APIError) error { return &EvaluateDecisionError{f} },
 }
 
 // EvaluateDecision evaluates a deployed decision, and those it requires, with the given variables. A failing evaluation
@@ -584,7 +584,7 @@ var opSearchDecisionDefinitions = operation{
 	id: "searchDecisionDefinitions", phrase: "search decision definitions", method: http.MethodPost, path: "/decision-definitions/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchDecisionDefinitionsError{f} },
+	failure:  func(f APIError) error { return &SearchDecisionDefinitionsError{f} },
 }
 
 // SearchDecisionDefinitions finds deployed decisions in all their versions.
@@ -606,7 +606,7 @@ var opGetDecisionDefinition = operation{
 	id: "getDecisionDefinition", phrase: "get decision definition", method: http.MethodGet, path: "/decision-definitions/{decisionDefinitionKey}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetDecisionDefinitionError{f} },
+	failure:  func(f APIError) error { return &GetDecisionDefinitionError{f} },
 }
 
 // GetDecisionDefinition returns one version of a decision.
@@ -628,7 +628,7 @@ var opGetDecisionDefinitionXML = operation{
 	id: "getDecisionDefinitionXML", phrase: "get decision definition xml", method: http.MethodGet, path: "/decision-definitions/{decisionDefinitionKey}/xml",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetDecisionDefinitionXMLError{f} },
+	failure:  func(f APIError) error { return &GetDecisionDefinitionXMLError{f} },
 }
 
 // GetDecisionDefinitionXML returns the DMN file that the decision was deployed with.
@@ -650,7 +650,7 @@ var opSearchDecisionInstances = operation{
 	id: "searchDecisionInstances", phrase: "search decision instances", method: http.MethodPost, path: "/decision-instances/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchDecisionInstancesError{f} },
+	failure:  func(f APIError) error { return &SearchDecisionInstancesError{f} },
 }
 
 // SearchDecisionInstances finds evaluations of decisions, of processes and of requests alike.
@@ -671,7 +671,7 @@ var opGetDecisionInstance = operation{
 	id: "getDecisionInstance", phrase: "get decision instance", method: http.MethodGet, path: "/decision-instances/{decisionEvaluationInstanceKey}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetDecisionInstanceError{f} },
+	failure:  func(f APIError) error { return &GetDecisionInstanceError{f} },
 }
 
 // GetDecisionInstance returns one evaluation with its inputs and the rules that matched.
@@ -693,7 +693,7 @@ var opDeleteDecisionInstance = operation{
 	id: "deleteDecisionInstance", phrase: "delete decision instance", method: http.MethodPost, path: "/decision-instances/{decisionEvaluationKey}/deletion",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &DeleteDecisionInstanceError{f} },
+	failure:  func(f APIError) error { return &DeleteDecisionInstanceError{f} },
 }
 
 // DeleteDecisionInstance removes the history of one evaluation.
@@ -713,7 +713,7 @@ var opDeleteDecisionInstancesBatchOperation = operation{
 	id: "deleteDecisionInstancesBatchOperation", phrase: "delete decision instances batch operation", method: http.MethodPost, path: "/decision-instances/deletion",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &DeleteDecisionInstancesBatchOperationError{f} },
+	failure:  func(f APIError) error { return &DeleteDecisionInstancesBatchOperationError{f} },
 }
 
 // DeleteDecisionInstancesBatchOperation starts a batch operation that removes the history of all evaluations the filter
@@ -733,7 +733,7 @@ var opSearchDecisionRequirements = operation{
 	id: "searchDecisionRequirements", phrase: "search decision requirements", method: http.MethodPost, path: "/decision-requirements/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchDecisionRequirementsError{f} },
+	failure:  func(f APIError) error { return &SearchDecisionRequirementsError{f} },
 }
 
 // SearchDecisionRequirements finds deployed DMN files, each a graph of decisions.
@@ -755,7 +755,7 @@ var opGetDecisionRequirements = operation{
 	id: "getDecisionRequirements", phrase: "get decision requirements", method: http.MethodGet, path: "/decision-requirements/{decisionRequirementsKey}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetDecisionRequirementsError{f} },
+	failure:  func(f APIError) error { return &GetDecisionRequirementsError{f} },
 }
 
 // GetDecisionRequirements returns one version of a graph of decisions.
@@ -777,7 +777,7 @@ var opGetDecisionRequirementsXML = operation{
 	id: "getDecisionRequirementsXML", phrase: "get decision requirements xml", method: http.MethodGet, path: "/decision-requirements/{decisionRequirementsKey}/xml",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetDecisionRequirementsXMLError{f} },
+	failure:  func(f APIError) error { return &GetDecisionRequirementsXMLError{f} },
 }
 
 // GetDecisionRequirementsXML returns the DMN file as it was deployed.
@@ -799,7 +799,7 @@ var opCreateDeployment = operation{
 	id: "createDeployment", phrase: "create deployment", method: http.MethodPost, path: "/deployments",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 415, 503},
-	failure:  func(f Failure) error { return &CreateDeploymentError{f} },
+	failure:  func(f APIError) error { return &CreateDeploymentError{f} },
 }
 
 // CreateDeployment deploys processes, decisions, forms and other files together: all of them or none. A file that is
@@ -821,7 +821,7 @@ var opCreateDocument = operation{
 	safe: false, free: false, eventual: false,
 	query:    []string{"storeId", "documentId"},
 	failures: []int{400, 401, 403, 409, 415},
-	failure:  func(f Failure) error { return &CreateDocumentError{f} },
+	failure:  func(f APIError) error { return &CreateDocumentError{f} },
 }
 
 // CreateDocument stores a file and returns a reference to it, to be kept in a variable.
@@ -841,7 +841,7 @@ var opCreateDocuments = operation{
 	safe: false, free: false, eventual: false,
 	query:    []string{"storeId"},
 	failures: []int{400, 401, 403, 415},
-	failure:  func(f Failure) error { return &CreateDocumentsError{f} },
+	failure:  func(f APIError) error { return &CreateDocumentsError{f} },
 }
 
 // CreateDocuments stores several files. Those that cannot be stored are listed beside those that were.
@@ -861,7 +861,7 @@ var opGetDocument = operation{
 	safe: true, free: false, eventual: false,
 	query:    []string{"storeId", "contentHash"},
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetDocumentError{f} },
+	failure:  func(f APIError) error { return &GetDocumentError{f} },
 }
 
 // GetDocument returns the content of a stored file.
@@ -881,7 +881,7 @@ var opDeleteDocument = operation{
 	safe: false, free: false, eventual: false,
 	query:    []string{"storeId"},
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &DeleteDocumentError{f} },
+	failure:  func(f APIError) error { return &DeleteDocumentError{f} },
 }
 
 // DeleteDocument removes a stored file. References to it lead nowhere afterwards.
@@ -901,7 +901,7 @@ var opCreateDocumentLink = operation{
 	safe: false, free: false, eventual: false,
 	query:    []string{"storeId", "contentHash"},
 	failures: []int{400, 401, 403, 404},
-	failure:  func(f Failure) error { return &CreateDocumentLinkError{f} },
+	failure:  func(f APIError) error { return &CreateDocumentLinkError{f} },
 }
 
 // CreateDocumentLink makes a link that lets anyone who has it download the file until it expires.
@@ -920,7 +920,7 @@ var opActivateAdHocSubProcessActivities = operation{
 	id: "activateAdHocSubProcessActivities", phrase: "activate ad hoc sub process activities", method: http.MethodPost, path: "/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &ActivateAdHocSubProcessActivitiesError{f} },
+	failure:  func(f APIError) error { return &ActivateAdHocSubProcessActivitiesError{f} },
 }
 
 // ActivateAdHocSubProcessActivities starts elements inside a running ad-hoc sub-process, each with its own variables.
@@ -940,7 +940,7 @@ var opSearchElementInstances = operation{
 	id: "searchElementInstances", phrase: "search element instances", method: http.MethodPost, path: "/element-instances/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchElementInstancesError{f} },
+	failure:  func(f APIError) error { return &SearchElementInstancesError{f} },
 }
 
 // SearchElementInstances finds the activities, events and gateways that process instances went through or stand at.
@@ -961,7 +961,7 @@ var opGetElementInstance = operation{
 	id: "getElementInstance", phrase: "get element instance", method: http.MethodGet, path: "/element-instances/{elementInstanceKey}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetElementInstanceError{f} },
+	failure:  func(f APIError) error { return &GetElementInstanceError{f} },
 }
 
 // GetElementInstance returns one element instance.
@@ -983,7 +983,7 @@ var opSearchElementInstanceIncidents = operation{
 	id: "searchElementInstanceIncidents", phrase: "search element instance incidents", method: http.MethodPost, path: "/element-instances/{elementInstanceKey}/incidents/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchElementInstanceIncidentsError{f} },
+	failure:  func(f APIError) error { return &SearchElementInstanceIncidentsError{f} },
 }
 
 // SearchElementInstanceIncidents finds incidents of an element instance and of everything that runs inside it, called
@@ -1007,7 +1007,7 @@ var opCreateElementInstanceVariables = operation{
 	id: "createElementInstanceVariables", phrase: "create element instance variables", method: http.MethodPut, path: "/element-instances/{elementInstanceKey}/variables",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503, 504},
-	failure:  func(f Failure) error { return &CreateElementInstanceVariablesError{f} },
+	failure:  func(f APIError) error { return &CreateElementInstanceVariablesError{f} },
 }
 
 // CreateElementInstanceVariables creates or changes variables. Each goes to the nearest scope that has it, else to the
@@ -1028,7 +1028,7 @@ var opEvaluateExpression = operation{
 	id: "evaluateExpression", phrase: "evaluate expression", method: http.MethodPost, path: "/expression/evaluation",
 	safe: true, free: false, eventual: false,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &EvaluateExpressionError{f} },
+	failure:  func(f APIError) error { return &EvaluateExpressionError{f} },
 }
 
 // EvaluateExpression evaluates a FEEL expression with the given variables and the cluster variables of the tenant.
@@ -1048,7 +1048,7 @@ var opCreateGlobalTaskListener = operation{
 	id: "createGlobalTaskListener", phrase: "create global task listener", method: http.MethodPost, path: "/global-task-listeners",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 409, 500, 503},
-	failure:  func(f Failure) error { return &CreateGlobalTaskListenerError{f} },
+	failure:  func(f APIError) error { return &CreateGlobalTaskListenerError{f} },
 }
 
 // CreateGlobalTaskListener adds a listener whose jobs are created on events of every user task.
@@ -1067,7 +1067,7 @@ var opGetGlobalTaskListener = operation{
 	id: "getGlobalTaskListener", phrase: "get global task listener", method: http.MethodGet, path: "/global-task-listeners/{id}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetGlobalTaskListenerError{f} },
+	failure:  func(f APIError) error { return &GetGlobalTaskListenerError{f} },
 }
 
 // GetGlobalTaskListener returns one global task listener.
@@ -1089,7 +1089,7 @@ var opUpdateGlobalTaskListener = operation{
 	id: "updateGlobalTaskListener", phrase: "update global task listener", method: http.MethodPut, path: "/global-task-listeners/{id}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &UpdateGlobalTaskListenerError{f} },
+	failure:  func(f APIError) error { return &UpdateGlobalTaskListenerError{f} },
 }
 
 // UpdateGlobalTaskListener replaces what a global task listener says. Listeners that come from the configuration cannot
@@ -1110,7 +1110,7 @@ var opDeleteGlobalTaskListener = operation{
 	id: "deleteGlobalTaskListener", phrase: "delete global task listener", method: http.MethodDelete, path: "/global-task-listeners/{id}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &DeleteGlobalTaskListenerError{f} },
+	failure:  func(f APIError) error { return &DeleteGlobalTaskListenerError{f} },
 }
 
 // DeleteGlobalTaskListener removes a global task listener. Jobs it has created go on.
@@ -1129,7 +1129,7 @@ var opSearchGlobalTaskListeners = operation{
 	id: "searchGlobalTaskListeners", phrase: "search global task listeners", method: http.MethodPost, path: "/global-task-listeners/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchGlobalTaskListenersError{f} },
+	failure:  func(f APIError) error { return &SearchGlobalTaskListenersError{f} },
 }
 
 // SearchGlobalTaskListeners finds the listeners of all user tasks.
@@ -1151,7 +1151,7 @@ var opCreateGroup = operation{
 	id: "createGroup", phrase: "create group", method: http.MethodPost, path: "/groups",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 409, 500, 503},
-	failure:  func(f Failure) error { return &CreateGroupError{f} },
+	failure:  func(f APIError) error { return &CreateGroupError{f} },
 }
 
 // CreateGroup creates a group without members.
@@ -1170,7 +1170,7 @@ var opSearchGroups = operation{
 	id: "searchGroups", phrase: "search groups", method: http.MethodPost, path: "/groups/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchGroupsError{f} },
+	failure:  func(f APIError) error { return &SearchGroupsError{f} },
 }
 
 // SearchGroups finds groups by id and by name.
@@ -1191,7 +1191,7 @@ var opGetGroup = operation{
 	id: "getGroup", phrase: "get group", method: http.MethodGet, path: "/groups/{groupId}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetGroupError{f} },
+	failure:  func(f APIError) error { return &GetGroupError{f} },
 }
 
 // GetGroup returns one group.
@@ -1213,7 +1213,7 @@ var opUpdateGroup = operation{
 	id: "updateGroup", phrase: "update group", method: http.MethodPut, path: "/groups/{groupId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &UpdateGroupError{f} },
+	failure:  func(f APIError) error { return &UpdateGroupError{f} },
 }
 
 // UpdateGroup changes a group's name and description.
@@ -1233,7 +1233,7 @@ var opDeleteGroup = operation{
 	id: "deleteGroup", phrase: "delete group", method: http.MethodDelete, path: "/groups/{groupId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &DeleteGroupError{f} },
+	failure:  func(f APIError) error { return &DeleteGroupError{f} },
 }
 
 // DeleteGroup removes a group, its memberships and its authorizations.
@@ -1252,7 +1252,7 @@ var opSearchClientsForGroup = operation{
 	id: "searchClientsForGroup", phrase: "search clients for group", method: http.MethodPost, path: "/groups/{groupId}/clients/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchClientsForGroupError{f} },
+	failure:  func(f APIError) error { return &SearchClientsForGroupError{f} },
 }
 
 // SearchClientsForGroup finds the clients that belong to a group.
@@ -1275,7 +1275,7 @@ var opAssignClientToGroup = operation{
 	id: "assignClientToGroup", phrase: "assign client to group", method: http.MethodPut, path: "/groups/{groupId}/clients/{clientId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &AssignClientToGroupError{f} },
+	failure:  func(f APIError) error { return &AssignClientToGroupError{f} },
 }
 
 // AssignClientToGroup makes a client a member of a group.
@@ -1295,7 +1295,7 @@ var opUnassignClientFromGroup = operation{
 	id: "unassignClientFromGroup", phrase: "unassign client from group", method: http.MethodDelete, path: "/groups/{groupId}/clients/{clientId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &UnassignClientFromGroupError{f} },
+	failure:  func(f APIError) error { return &UnassignClientFromGroupError{f} },
 }
 
 // UnassignClientFromGroup ends a client's membership in a group.
@@ -1315,7 +1315,7 @@ var opSearchMappingRulesForGroup = operation{
 	id: "searchMappingRulesForGroup", phrase: "search mapping rules for group", method: http.MethodPost, path: "/groups/{groupId}/mapping-rules/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchMappingRulesForGroupError{f} },
+	failure:  func(f APIError) error { return &SearchMappingRulesForGroupError{f} },
 }
 
 // SearchMappingRulesForGroup finds the mapping rules that belong to a group.
@@ -1338,7 +1338,7 @@ var opAssignMappingRuleToGroup = operation{
 	id: "assignMappingRuleToGroup", phrase: "assign mapping rule to group", method: http.MethodPut, path: "/groups/{groupId}/mapping-rules/{mappingRuleId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &AssignMappingRuleToGroupError{f} },
+	failure:  func(f APIError) error { return &AssignMappingRuleToGroupError{f} },
 }
 
 // AssignMappingRuleToGroup makes those whose claims match the rule members of a group.
@@ -1358,7 +1358,7 @@ var opUnassignMappingRuleFromGroup = operation{
 	id: "unassignMappingRuleFromGroup", phrase: "unassign mapping rule from group", method: http.MethodDelete, path: "/groups/{groupId}/mapping-rules/{mappingRuleId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &UnassignMappingRuleFromGroupError{f} },
+	failure:  func(f APIError) error { return &UnassignMappingRuleFromGroupError{f} },
 }
 
 // UnassignMappingRuleFromGroup ends a mapping rule's membership in a group.
@@ -1378,7 +1378,7 @@ var opSearchRolesForGroup = operation{
 	id: "searchRolesForGroup", phrase: "search roles for group", method: http.MethodPost, path: "/groups/{groupId}/roles/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchRolesForGroupError{f} },
+	failure:  func(f APIError) error { return &SearchRolesForGroupError{f} },
 }
 
 // SearchRolesForGroup finds the roles that a group has.
@@ -1401,7 +1401,7 @@ var opSearchUsersForGroup = operation{
 	id: "searchUsersForGroup", phrase: "search users for group", method: http.MethodPost, path: "/groups/{groupId}/users/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchUsersForGroupError{f} },
+	failure:  func(f APIError) error { return &SearchUsersForGroupError{f} },
 }
 
 // SearchUsersForGroup finds the users that belong to a group.
@@ -1424,7 +1424,7 @@ var opAssignUserToGroup = operation{
 	id: "assignUserToGroup", phrase: "assign user to group", method: http.MethodPut, path: "/groups/{groupId}/users/{username}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &AssignUserToGroupError{f} },
+	failure:  func(f APIError) error { return &AssignUserToGroupError{f} },
 }
 
 // AssignUserToGroup makes a user a member of a group.
@@ -1444,7 +1444,7 @@ var opUnassignUserFromGroup = operation{
 	id: "unassignUserFromGroup", phrase: "unassign user from group", method: http.MethodDelete, path: "/groups/{groupId}/users/{username}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &UnassignUserFromGroupError{f} },
+	failure:  func(f APIError) error { return &UnassignUserFromGroupError{f} },
 }
 
 // UnassignUserFromGroup ends a user's membership in a group.
@@ -1464,7 +1464,7 @@ var opSearchIncidents = operation{
 	id: "searchIncidents", phrase: "search incidents", method: http.MethodPost, path: "/incidents/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchIncidentsError{f} },
+	failure:  func(f APIError) error { return &SearchIncidentsError{f} },
 }
 
 // SearchIncidents finds what keeps process instances from going on, open and resolved.
@@ -1485,7 +1485,7 @@ var opGetIncident = operation{
 	id: "getIncident", phrase: "get incident", method: http.MethodGet, path: "/incidents/{incidentKey}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetIncidentError{f} },
+	failure:  func(f APIError) error { return &GetIncidentError{f} },
 }
 
 // GetIncident returns one incident.
@@ -1507,7 +1507,7 @@ var opResolveIncident = operation{
 	id: "resolveIncident", phrase: "resolve incident", method: http.MethodPost, path: "/incidents/{incidentKey}/resolution",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &ResolveIncidentError{f} },
+	failure:  func(f APIError) error { return &ResolveIncidentError{f} },
 }
 
 // ResolveIncident tries the failed step again. If it fails again, a new incident takes the old one's place. An incident
@@ -1528,7 +1528,7 @@ var opGetProcessInstanceStatisticsByDefinition = operation{
 	id: "getProcessInstanceStatisticsByDefinition", phrase: "get process instance statistics by definition", method: http.MethodPost, path: "/incidents/statistics/process-instances-by-definition",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetProcessInstanceStatisticsByDefinitionError{f} },
+	failure:  func(f APIError) error { return &GetProcessInstanceStatisticsByDefinitionError{f} },
 }
 
 // GetProcessInstanceStatisticsByDefinition counts the active instances that have a given error, by process definition.
@@ -1550,7 +1550,7 @@ var opGetProcessInstanceStatisticsByError = operation{
 	id: "getProcessInstanceStatisticsByError", phrase: "get process instance statistics by error", method: http.MethodPost, path: "/incidents/statistics/process-instances-by-error",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetProcessInstanceStatisticsByErrorError{f} },
+	failure:  func(f APIError) error { return &GetProcessInstanceStatisticsByErrorError{f} },
 }
 
 // GetProcessInstanceStatisticsByError counts the active instances that have an incident, by its message.
@@ -1572,7 +1572,7 @@ var opActivateJobs = operation{
 	id: "activateJobs", phrase: "activate jobs", method: http.MethodPost, path: "/jobs/activation",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 500, 503},
-	failure:  func(f Failure) error { return &ActivateJobsError{f} },
+	failure:  func(f APIError) error { return &ActivateJobsError{f} },
 }
 
 // ActivateJobs hands out jobs of a type to a worker, which has them for itself until the time-out. Waits for jobs to
@@ -1593,7 +1593,7 @@ var opSearchJobs = operation{
 	id: "searchJobs", phrase: "search jobs", method: http.MethodPost, path: "/jobs/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchJobsError{f} },
+	failure:  func(f APIError) error { return &SearchJobsError{f} },
 }
 
 // SearchJobs finds jobs in every state.
@@ -1614,7 +1614,7 @@ var opUpdateJob = operation{
 	id: "updateJob", phrase: "update job", method: http.MethodPatch, path: "/jobs/{jobKey}",
 	safe: false, free: true, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &UpdateJobError{f} },
+	failure:  func(f APIError) error { return &UpdateJobError{f} },
 }
 
 // UpdateJob changes a job's retries, its time-out or both.
@@ -1634,7 +1634,7 @@ var opCompleteJob = operation{
 	id: "completeJob", phrase: "complete job", method: http.MethodPost, path: "/jobs/{jobKey}/completion",
 	safe: false, free: true, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &CompleteJobError{f} },
+	failure:  func(f APIError) error { return &CompleteJobError{f} },
 }
 
 // CompleteJob reports a job as done, with the variables it produced. The process goes on.
@@ -1654,7 +1654,7 @@ var opThrowJobError = operation{
 	id: "throwJobError", phrase: "throw job error", method: http.MethodPost, path: "/jobs/{jobKey}/error",
 	safe: false, free: true, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &ThrowJobErrorError{f} },
+	failure:  func(f APIError) error { return &ThrowJobErrorError{f} },
 }
 
 // ThrowJobError raises a BPMN error at the job's element. An error that nothing catches becomes an incident.
@@ -1674,7 +1674,7 @@ var opFailJob = operation{
 	id: "failJob", phrase: "fail job", method: http.MethodPost, path: "/jobs/{jobKey}/failure",
 	safe: false, free: true, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &FailJobError{f} },
+	failure:  func(f APIError) error { return &FailJobError{f} },
 }
 
 // FailJob reports that a job could not be done. It is handed out again while it has retries, after the back-off;
@@ -1705,7 +1705,7 @@ var opGetGlobalJobStatistics = operation{
 	id: "getGlobalJobStatistics", phrase: "get global job statistics", method: http.MethodGet, path: "/jobs/statistics/global",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetGlobalJobStatisticsError{f} },
+	failure:  func(f APIError) error { return &GetGlobalJobStatisticsError{f} },
 }
 
 // GetGlobalJobStatistics counts jobs that were created, completed and failed in a span of time.
@@ -1730,7 +1730,7 @@ var opGetJobTypeStatistics = operation{
 	id: "getJobTypeStatistics", phrase: "get job type statistics", method: http.MethodPost, path: "/jobs/statistics/by-types",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetJobTypeStatisticsError{f} },
+	failure:  func(f APIError) error { return &GetJobTypeStatisticsError{f} },
 }
 
 // GetJobTypeStatistics counts jobs in a span of time, by type.
@@ -1751,7 +1751,7 @@ var opGetJobWorkerStatistics = operation{
 	id: "getJobWorkerStatistics", phrase: "get job worker statistics", method: http.MethodPost, path: "/jobs/statistics/by-workers",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetJobWorkerStatisticsError{f} },
+	failure:  func(f APIError) error { return &GetJobWorkerStatisticsError{f} },
 }
 
 // GetJobWorkerStatistics counts the jobs of a type in a span of time, by worker.
@@ -1772,7 +1772,7 @@ var opGetJobTimeSeriesStatistics = operation{
 	id: "getJobTimeSeriesStatistics", phrase: "get job time series statistics", method: http.MethodPost, path: "/jobs/statistics/time-series",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetJobTimeSeriesStatisticsError{f} },
+	failure:  func(f APIError) error { return &GetJobTimeSeriesStatisticsError{f} },
 }
 
 // GetJobTimeSeriesStatistics counts the jobs of a type in equal slices of a span of time.
@@ -1794,7 +1794,7 @@ var opGetJobErrorStatistics = operation{
 	id: "getJobErrorStatistics", phrase: "get job error statistics", method: http.MethodPost, path: "/jobs/statistics/errors",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetJobErrorStatisticsError{f} },
+	failure:  func(f APIError) error { return &GetJobErrorStatisticsError{f} },
 }
 
 // GetJobErrorStatistics counts the errors of the jobs of a type, by code and message.
@@ -1815,7 +1815,7 @@ var opGetLicense = operation{
 	id: "getLicense", phrase: "get license", method: http.MethodGet, path: "/license",
 	safe: true, free: false, eventual: false,
 	failures: []int{500},
-	failure:  func(f Failure) error { return &GetLicenseError{f} },
+	failure:  func(f APIError) error { return &GetLicenseError{f} },
 }
 
 // GetLicense returns what license the cluster runs under.
@@ -1832,7 +1832,7 @@ var opCreateMappingRule = operation{
 	id: "createMappingRule", phrase: "create mapping rule", method: http.MethodPost, path: "/mapping-rules",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500},
-	failure:  func(f Failure) error { return &CreateMappingRuleError{f} },
+	failure:  func(f APIError) error { return &CreateMappingRuleError{f} },
 }
 
 // CreateMappingRule creates a rule that gives memberships to those whose token has a claim of a given value.
@@ -1851,7 +1851,7 @@ var opSearchMappingRule = operation{
 	id: "searchMappingRule", phrase: "search mapping rule", method: http.MethodPost, path: "/mapping-rules/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchMappingRuleError{f} },
+	failure:  func(f APIError) error { return &SearchMappingRuleError{f} },
 }
 
 // SearchMappingRule finds mapping rules by their claim and name.
@@ -1872,7 +1872,7 @@ var opUpdateMappingRule = operation{
 	id: "updateMappingRule", phrase: "update mapping rule", method: http.MethodPut, path: "/mapping-rules/{mappingRuleId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &UpdateMappingRuleError{f} },
+	failure:  func(f APIError) error { return &UpdateMappingRuleError{f} },
 }
 
 // UpdateMappingRule replaces a mapping rule's claim and name.
@@ -1892,7 +1892,7 @@ var opDeleteMappingRule = operation{
 	id: "deleteMappingRule", phrase: "delete mapping rule", method: http.MethodDelete, path: "/mapping-rules/{mappingRuleId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &DeleteMappingRuleError{f} },
+	failure:  func(f APIError) error { return &DeleteMappingRuleError{f} },
 }
 
 // DeleteMappingRule removes a mapping rule and its memberships.
@@ -1911,7 +1911,7 @@ var opGetMappingRule = operation{
 	id: "getMappingRule", phrase: "get mapping rule", method: http.MethodGet, path: "/mapping-rules/{mappingRuleId}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetMappingRuleError{f} },
+	failure:  func(f APIError) error { return &GetMappingRuleError{f} },
 }
 
 // GetMappingRule returns one mapping rule.
@@ -1933,7 +1933,7 @@ var opSearchMessageSubscriptions = operation{
 	id: "searchMessageSubscriptions", phrase: "search message subscriptions", method: http.MethodPost, path: "/message-subscriptions/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchMessageSubscriptionsError{f} },
+	failure:  func(f APIError) error { return &SearchMessageSubscriptionsError{f} },
 }
 
 // SearchMessageSubscriptions finds where process instances and start events wait for messages.
@@ -1955,7 +1955,7 @@ var opCorrelateMessage = operation{
 	id: "correlateMessage", phrase: "correlate message", method: http.MethodPost, path: "/messages/correlation",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &CorrelateMessageError{f} },
+	failure:  func(f APIError) error { return &CorrelateMessageError{f} },
 }
 
 // CorrelateMessage delivers a message now, to one waiting instance or to a start event, and says to which. A message
@@ -1976,7 +1976,7 @@ var opPublishMessage = operation{
 	id: "publishMessage", phrase: "publish message", method: http.MethodPost, path: "/messages/publication",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 409, 500, 503},
-	failure:  func(f Failure) error { return &PublishMessageError{f} },
+	failure:  func(f APIError) error { return &PublishMessageError{f} },
 }
 
 // PublishMessage sends a message, which is kept for its time to live until someone waits for it. One instance of each
@@ -1997,7 +1997,7 @@ var opSearchProcessDefinitions = operation{
 	id: "searchProcessDefinitions", phrase: "search process definitions", method: http.MethodPost, path: "/process-definitions/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchProcessDefinitionsError{f} },
+	failure:  func(f APIError) error { return &SearchProcessDefinitionsError{f} },
 }
 
 // SearchProcessDefinitions finds deployed processes in all their versions.
@@ -2019,7 +2019,7 @@ var opGetProcessDefinitionMessageSubscriptionStatistics = operation{
 	id: "getProcessDefinitionMessageSubscriptionStatistics", phrase: "get process definition message subscription statistics", method: http.MethodPost, path: "/process-definitions/statistics/message-subscriptions",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetProcessDefinitionMessageSubscriptionStatisticsError{f} },
+	failure:  func(f APIError) error { return &GetProcessDefinitionMessageSubscriptionStatisticsError{f} },
 }
 
 // GetProcessDefinitionMessageSubscriptionStatistics counts the open message subscriptions, by process definition.
@@ -2041,7 +2041,7 @@ var opGetProcessDefinitionInstanceStatistics = operation{
 	id: "getProcessDefinitionInstanceStatistics", phrase: "get process definition instance statistics", method: http.MethodPost, path: "/process-definitions/statistics/process-instances",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetProcessDefinitionInstanceStatisticsError{f} },
+	failure:  func(f APIError) error { return &GetProcessDefinitionInstanceStatisticsError{f} },
 }
 
 // GetProcessDefinitionInstanceStatistics counts the active instances of each process, all its versions together.
@@ -2063,7 +2063,7 @@ var opGetProcessDefinition = operation{
 	id: "getProcessDefinition", phrase: "get process definition", method: http.MethodGet, path: "/process-definitions/{processDefinitionKey}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetProcessDefinitionError{f} },
+	failure:  func(f APIError) error { return &GetProcessDefinitionError{f} },
 }
 
 // GetProcessDefinition returns one version of a process.
@@ -2085,7 +2085,7 @@ var opGetStartProcessForm = operation{
 	id: "getStartProcessForm", phrase: "get start process form", method: http.MethodGet, path: "/process-definitions/{processDefinitionKey}/form",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetStartProcessFormError{f} },
+	failure:  func(f APIError) error { return &GetStartProcessFormError{f} },
 }
 
 // GetStartProcessForm returns the form of a process's start event, or nothing when it has none.
@@ -2109,7 +2109,7 @@ var opGetProcessDefinitionStatistics = operation{
 	id: "getProcessDefinitionStatistics", phrase: "get process definition statistics", method: http.MethodPost, path: "/process-definitions/{processDefinitionKey}/statistics/element-instances",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetProcessDefinitionStatisticsError{f} },
+	failure:  func(f APIError) error { return &GetProcessDefinitionStatisticsError{f} },
 }
 
 // GetProcessDefinitionStatistics counts active, completed, cancelled and failing instances at each element of a
@@ -2133,7 +2133,7 @@ var opGetProcessDefinitionXML = operation{
 	id: "getProcessDefinitionXML", phrase: "get process definition xml", method: http.MethodGet, path: "/process-definitions/{processDefinitionKey}/xml",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetProcessDefinitionXMLError{f} },
+	failure:  func(f APIError) error { return &GetProcessDefinitionXMLError{f} },
 }
 
 // GetProcessDefinitionXML returns the BPMN file that the process was deployed with.
@@ -2157,7 +2157,7 @@ var opGetProcessDefinitionInstanceVersionStatistics = operation{
 	id: "getProcessDefinitionInstanceVersionStatistics", phrase: "get process definition instance version statistics", method: http.MethodPost, path: "/process-definitions/statistics/process-instances-by-version",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetProcessDefinitionInstanceVersionStatisticsError{f} },
+	failure:  func(f APIError) error { return &GetProcessDefinitionInstanceVersionStatisticsError{f} },
 }
 
 // GetProcessDefinitionInstanceVersionStatistics counts the active instances of one process, by its versions.
@@ -2179,7 +2179,7 @@ var opCreateProcessInstance = operation{
 	id: "createProcessInstance", phrase: "create process instance", method: http.MethodPost, path: "/process-instances",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503, 504},
-	failure:  func(f Failure) error { return &CreateProcessInstanceError{f} },
+	failure:  func(f APIError) error { return &CreateProcessInstanceError{f} },
 }
 
 // CreateProcessInstance starts an instance of a process, chosen by id, and version if wanted, or by key. With
@@ -2202,7 +2202,7 @@ var opCancelProcessInstancesBatchOperation = operation{
 	id: "cancelProcessInstancesBatchOperation", phrase: "cancel process instances batch operation", method: http.MethodPost, path: "/process-instances/cancellation",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &CancelProcessInstancesBatchOperationError{f} },
+	failure:  func(f APIError) error { return &CancelProcessInstancesBatchOperationError{f} },
 }
 
 // CancelProcessInstancesBatchOperation starts a batch operation that cancels all active instances the filter finds.
@@ -2221,7 +2221,7 @@ var opDeleteProcessInstancesBatchOperation = operation{
 	id: "deleteProcessInstancesBatchOperation", phrase: "delete process instances batch operation", method: http.MethodPost, path: "/process-instances/deletion",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &DeleteProcessInstancesBatchOperationError{f} },
+	failure:  func(f APIError) error { return &DeleteProcessInstancesBatchOperationError{f} },
 }
 
 // DeleteProcessInstancesBatchOperation starts a batch operation that removes the history of all ended instances the
@@ -2241,7 +2241,7 @@ var opResolveIncidentsBatchOperation = operation{
 	id: "resolveIncidentsBatchOperation", phrase: "resolve incidents batch operation", method: http.MethodPost, path: "/process-instances/incident-resolution",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &ResolveIncidentsBatchOperationError{f} },
+	failure:  func(f APIError) error { return &ResolveIncidentsBatchOperationError{f} },
 }
 
 // ResolveIncidentsBatchOperation starts a batch operation that resolves the incidents of all instances the filter
@@ -2261,7 +2261,7 @@ var opMigrateProcessInstancesBatchOperation = operation{
 	id: "migrateProcessInstancesBatchOperation", phrase: "migrate process instances batch operation", method: http.MethodPost, path: "/process-instances/migration",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &MigrateProcessInstancesBatchOperationError{f} },
+	failure:  func(f APIError) error { return &MigrateProcessInstancesBatchOperationError{f} },
 }
 
 // MigrateProcessInstancesBatchOperation starts a batch operation that moves all instances the filter finds to another
@@ -2281,7 +2281,7 @@ var opModifyProcessInstancesBatchOperation = operation{
 	id: "modifyProcessInstancesBatchOperation", phrase: "modify process instances batch operation", method: http.MethodPost, path: "/process-instances/modification",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &ModifyProcessInstancesBatchOperationError{f} },
+	failure:  func(f APIError) error { return &ModifyProcessInstancesBatchOperationError{f} },
 }
 
 // ModifyProcessInstancesBatchOperation starts a batch operation that moves the tokens of all instances the filter finds
@@ -2301,7 +2301,7 @@ var opSearchProcessInstances = operation{
 	id: "searchProcessInstances", phrase: "search process instances", method: http.MethodPost, path: "/process-instances/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchProcessInstancesError{f} },
+	failure:  func(f APIError) error { return &SearchProcessInstancesError{f} },
 }
 
 // SearchProcessInstances finds process instances, running and ended.
@@ -2322,7 +2322,7 @@ var opGetProcessInstance = operation{
 	id: "getProcessInstance", phrase: "get process instance", method: http.MethodGet, path: "/process-instances/{processInstanceKey}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetProcessInstanceError{f} },
+	failure:  func(f APIError) error { return &GetProcessInstanceError{f} },
 }
 
 // GetProcessInstance returns one process instance.
@@ -2344,7 +2344,7 @@ var opGetProcessInstanceCallHierarchy = operation{
 	id: "getProcessInstanceCallHierarchy", phrase: "get process instance call hierarchy", method: http.MethodGet, path: "/process-instances/{processInstanceKey}/call-hierarchy",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetProcessInstanceCallHierarchyError{f} },
+	failure:  func(f APIError) error { return &GetProcessInstanceCallHierarchyError{f} },
 }
 
 // GetProcessInstanceCallHierarchy returns the chain of instances that led to this one, from the root down.
@@ -2366,7 +2366,7 @@ var opCancelProcessInstance = operation{
 	id: "cancelProcessInstance", phrase: "cancel process instance", method: http.MethodPost, path: "/process-instances/{processInstanceKey}/cancellation",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503, 504},
-	failure:  func(f Failure) error { return &CancelProcessInstanceError{f} },
+	failure:  func(f APIError) error { return &CancelProcessInstanceError{f} },
 }
 
 // CancelProcessInstance ends an instance and everything in it, called instances included. Only a root instance can be
@@ -2387,7 +2387,7 @@ var opDeleteProcessInstance = operation{
 	id: "deleteProcessInstance", phrase: "delete process instance", method: http.MethodPost, path: "/process-instances/{processInstanceKey}/deletion",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &DeleteProcessInstanceError{f} },
+	failure:  func(f APIError) error { return &DeleteProcessInstanceError{f} },
 }
 
 // DeleteProcessInstance removes the history of an ended instance.
@@ -2407,7 +2407,7 @@ var opResolveProcessInstanceIncidents = operation{
 	id: "resolveProcessInstanceIncidents", phrase: "resolve process instance incidents", method: http.MethodPost, path: "/process-instances/{processInstanceKey}/incident-resolution",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &ResolveProcessInstanceIncidentsError{f} },
+	failure:  func(f APIError) error { return &ResolveProcessInstanceIncidentsError{f} },
 }
 
 // ResolveProcessInstanceIncidents starts a batch operation that resolves all incidents of one instance.
@@ -2426,7 +2426,7 @@ var opSearchProcessInstanceIncidents = operation{
 	id: "searchProcessInstanceIncidents", phrase: "search process instance incidents", method: http.MethodPost, path: "/process-instances/{processInstanceKey}/incidents/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchProcessInstanceIncidentsError{f} },
+	failure:  func(f APIError) error { return &SearchProcessInstanceIncidentsError{f} },
 }
 
 // SearchProcessInstanceIncidents finds incidents of an instance and of the instances it called.
@@ -2449,7 +2449,7 @@ var opMigrateProcessInstance = operation{
 	id: "migrateProcessInstance", phrase: "migrate process instance", method: http.MethodPost, path: "/process-instances/{processInstanceKey}/migration",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &MigrateProcessInstanceError{f} },
+	failure:  func(f APIError) error { return &MigrateProcessInstanceError{f} },
 }
 
 // MigrateProcessInstance moves a running instance to another process definition. Every active element needs a mapping.
@@ -2469,7 +2469,7 @@ var opModifyProcessInstance = operation{
 	id: "modifyProcessInstance", phrase: "modify process instance", method: http.MethodPost, path: "/process-instances/{processInstanceKey}/modification",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &ModifyProcessInstanceError{f} },
+	failure:  func(f APIError) error { return &ModifyProcessInstanceError{f} },
 }
 
 // ModifyProcessInstance activates, moves and terminates elements of a running instance in one step. Everything is
@@ -2490,7 +2490,7 @@ var opGetProcessInstanceSequenceFlows = operation{
 	id: "getProcessInstanceSequenceFlows", phrase: "get process instance sequence flows", method: http.MethodGet, path: "/process-instances/{processInstanceKey}/sequence-flows",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetProcessInstanceSequenceFlowsError{f} },
+	failure:  func(f APIError) error { return &GetProcessInstanceSequenceFlowsError{f} },
 }
 
 // GetProcessInstanceSequenceFlows returns every sequence flow that an instance went along.
@@ -2512,7 +2512,7 @@ var opGetProcessInstanceStatistics = operation{
 	id: "getProcessInstanceStatistics", phrase: "get process instance statistics", method: http.MethodGet, path: "/process-instances/{processInstanceKey}/statistics/element-instances",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetProcessInstanceStatisticsError{f} },
+	failure:  func(f APIError) error { return &GetProcessInstanceStatisticsError{f} },
 }
 
 // GetProcessInstanceStatistics counts active, completed, cancelled and failing element instances of one process
@@ -2535,7 +2535,7 @@ var opGetResource = operation{
 	id: "getResource", phrase: "get resource", method: http.MethodGet, path: "/resources/{resourceKey}",
 	safe: true, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetResourceError{f} },
+	failure:  func(f APIError) error { return &GetResourceError{f} },
 }
 
 // GetResource returns what is known of a deployed file that is neither process, decision nor form.
@@ -2554,7 +2554,7 @@ var opGetResourceContent = operation{
 	id: "getResourceContent", phrase: "get resource content", method: http.MethodGet, path: "/resources/{resourceKey}/content",
 	safe: true, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetResourceContentError{f} },
+	failure:  func(f APIError) error { return &GetResourceContentError{f} },
 }
 
 // GetResourceContent returns a deployed file as it was sent.
@@ -2573,7 +2573,7 @@ var opDeleteResource = operation{
 	id: "deleteResource", phrase: "delete resource", method: http.MethodPost, path: "/resources/{resourceKey}/deletion",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &DeleteResourceError{f} },
+	failure:  func(f APIError) error { return &DeleteResourceError{f} },
 }
 
 // DeleteResource removes a deployed process, decision graph, form or file. The version before it becomes the latest
@@ -2594,7 +2594,7 @@ var opCreateRole = operation{
 	id: "createRole", phrase: "create role", method: http.MethodPost, path: "/roles",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 409, 500, 503},
-	failure:  func(f Failure) error { return &CreateRoleError{f} },
+	failure:  func(f APIError) error { return &CreateRoleError{f} },
 }
 
 // CreateRole creates a role that nobody has yet.
@@ -2613,7 +2613,7 @@ var opSearchRoles = operation{
 	id: "searchRoles", phrase: "search roles", method: http.MethodPost, path: "/roles/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchRolesError{f} },
+	failure:  func(f APIError) error { return &SearchRolesError{f} },
 }
 
 // SearchRoles finds roles by id and by name.
@@ -2634,7 +2634,7 @@ var opGetRole = operation{
 	id: "getRole", phrase: "get role", method: http.MethodGet, path: "/roles/{roleId}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetRoleError{f} },
+	failure:  func(f APIError) error { return &GetRoleError{f} },
 }
 
 // GetRole returns one role.
@@ -2655,7 +2655,7 @@ var opUpdateRole = operation{
 	id: "updateRole", phrase: "update role", method: http.MethodPut, path: "/roles/{roleId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &UpdateRoleError{f} },
+	failure:  func(f APIError) error { return &UpdateRoleError{f} },
 }
 
 // UpdateRole changes a role's name and description.
@@ -2675,7 +2675,7 @@ var opDeleteRole = operation{
 	id: "deleteRole", phrase: "delete role", method: http.MethodDelete, path: "/roles/{roleId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &DeleteRoleError{f} },
+	failure:  func(f APIError) error { return &DeleteRoleError{f} },
 }
 
 // DeleteRole removes a role, its memberships and its authorizations.
@@ -2694,7 +2694,7 @@ var opSearchClientsForRole = operation{
 	id: "searchClientsForRole", phrase: "search clients for role", method: http.MethodPost, path: "/roles/{roleId}/clients/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchClientsForRoleError{f} },
+	failure:  func(f APIError) error { return &SearchClientsForRoleError{f} },
 }
 
 // SearchClientsForRole finds the clients that have a role.
@@ -2717,7 +2717,7 @@ var opAssignRoleToClient = operation{
 	id: "assignRoleToClient", phrase: "assign role to client", method: http.MethodPut, path: "/roles/{roleId}/clients/{clientId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &AssignRoleToClientError{f} },
+	failure:  func(f APIError) error { return &AssignRoleToClientError{f} },
 }
 
 // AssignRoleToClient gives a client the permissions of a role.
@@ -2737,7 +2737,7 @@ var opUnassignRoleFromClient = operation{
 	id: "unassignRoleFromClient", phrase: "unassign role from client", method: http.MethodDelete, path: "/roles/{roleId}/clients/{clientId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &UnassignRoleFromClientError{f} },
+	failure:  func(f APIError) error { return &UnassignRoleFromClientError{f} },
 }
 
 // UnassignRoleFromClient takes the permissions of a role from a client.
@@ -2757,7 +2757,7 @@ var opSearchGroupsForRole = operation{
 	id: "searchGroupsForRole", phrase: "search groups for role", method: http.MethodPost, path: "/roles/{roleId}/groups/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchGroupsForRoleError{f} },
+	failure:  func(f APIError) error { return &SearchGroupsForRoleError{f} },
 }
 
 // SearchGroupsForRole finds the groups that have a role.
@@ -2780,7 +2780,7 @@ var opAssignRoleToGroup = operation{
 	id: "assignRoleToGroup", phrase: "assign role to group", method: http.MethodPut, path: "/roles/{roleId}/groups/{groupId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &AssignRoleToGroupError{f} },
+	failure:  func(f APIError) error { return &AssignRoleToGroupError{f} },
 }
 
 // AssignRoleToGroup gives the members of a group the permissions of a role.
@@ -2800,7 +2800,7 @@ var opUnassignRoleFromGroup = operation{
 	id: "unassignRoleFromGroup", phrase: "unassign role from group", method: http.MethodDelete, path: "/roles/{roleId}/groups/{groupId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &UnassignRoleFromGroupError{f} },
+	failure:  func(f APIError) error { return &UnassignRoleFromGroupError{f} },
 }
 
 // UnassignRoleFromGroup takes the permissions of a role from the members of a group.
@@ -2820,7 +2820,7 @@ var opSearchMappingRulesForRole = operation{
 	id: "searchMappingRulesForRole", phrase: "search mapping rules for role", method: http.MethodPost, path: "/roles/{roleId}/mapping-rules/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchMappingRulesForRoleError{f} },
+	failure:  func(f APIError) error { return &SearchMappingRulesForRoleError{f} },
 }
 
 // SearchMappingRulesForRole finds the mapping rules that give a role.
@@ -2843,7 +2843,7 @@ var opAssignRoleToMappingRule = operation{
 	id: "assignRoleToMappingRule", phrase: "assign role to mapping rule", method: http.MethodPut, path: "/roles/{roleId}/mapping-rules/{mappingRuleId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &AssignRoleToMappingRuleError{f} },
+	failure:  func(f APIError) error { return &AssignRoleToMappingRuleError{f} },
 }
 
 // AssignRoleToMappingRule gives those whose claims match the rule the permissions of a role.
@@ -2863,7 +2863,7 @@ var opUnassignRoleFromMappingRule = operation{
 	id: "unassignRoleFromMappingRule", phrase: "unassign role from mapping rule", method: http.MethodDelete, path: "/roles/{roleId}/mapping-rules/{mappingRuleId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &UnassignRoleFromMappingRuleError{f} },
+	failure:  func(f APIError) error { return &UnassignRoleFromMappingRuleError{f} },
 }
 
 // UnassignRoleFromMappingRule takes the permissions of a role from those whose claims match the rule.
@@ -2883,7 +2883,7 @@ var opSearchUsersForRole = operation{
 	id: "searchUsersForRole", phrase: "search users for role", method: http.MethodPost, path: "/roles/{roleId}/users/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchUsersForRoleError{f} },
+	failure:  func(f APIError) error { return &SearchUsersForRoleError{f} },
 }
 
 // SearchUsersForRole finds the users that have a role.
@@ -2906,7 +2906,7 @@ var opAssignRoleToUser = operation{
 	id: "assignRoleToUser", phrase: "assign role to user", method: http.MethodPut, path: "/roles/{roleId}/users/{username}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &AssignRoleToUserError{f} },
+	failure:  func(f APIError) error { return &AssignRoleToUserError{f} },
 }
 
 // AssignRoleToUser gives a user the permissions of a role.
@@ -2926,7 +2926,7 @@ var opUnassignRoleFromUser = operation{
 	id: "unassignRoleFromUser", phrase: "unassign role from user", method: http.MethodDelete, path: "/roles/{roleId}/users/{username}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &UnassignRoleFromUserError{f} },
+	failure:  func(f APIError) error { return &UnassignRoleFromUserError{f} },
 }
 
 // UnassignRoleFromUser takes the permissions of a role from a user.
@@ -2946,7 +2946,7 @@ var opCreateAdminUser = operation{
 	id: "createAdminUser", phrase: "create admin user", method: http.MethodPost, path: "/setup/user",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 403, 500, 503},
-	failure:  func(f Failure) error { return &CreateAdminUserError{f} },
+	failure:  func(f APIError) error { return &CreateAdminUserError{f} },
 }
 
 // CreateAdminUser creates a user with the role of an administrator, as long as there is none.
@@ -2964,7 +2964,7 @@ var opBroadcastSignal = operation{
 	id: "broadcastSignal", phrase: "broadcast signal", method: http.MethodPost, path: "/signals/broadcast",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &BroadcastSignalError{f} },
+	failure:  func(f APIError) error { return &BroadcastSignalError{f} },
 }
 
 // BroadcastSignal sends a signal to everyone who waits for it at this moment, start events included. It is not kept.
@@ -2984,7 +2984,7 @@ var opGetStatus = operation{
 	id: "getStatus", phrase: "get status", method: http.MethodGet, path: "/status",
 	safe: true, free: false, eventual: false,
 	failures: []int{503},
-	failure:  func(f Failure) error { return &GetStatusError{f} },
+	failure:  func(f APIError) error { return &GetStatusError{f} },
 }
 
 // GetStatus answers with success while at least one partition can process commands.
@@ -3013,7 +3013,7 @@ var opGetUsageMetrics = operation{
 	id: "getUsageMetrics", phrase: "get usage metrics", method: http.MethodGet, path: "/system/usage-metrics",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &GetUsageMetricsError{f} },
+	failure:  func(f APIError) error { return &GetUsageMetricsError{f} },
 }
 
 // GetUsageMetrics counts process instances, evaluated decisions and assignees in a span of time, in all and by tenant
@@ -3042,7 +3042,7 @@ var opGetSystemConfiguration = operation{
 	id: "getSystemConfiguration", phrase: "get system configuration", method: http.MethodGet, path: "/system/configuration",
 	safe: true, free: false, eventual: false,
 	failures: []int{401, 500},
-	failure:  func(f Failure) error { return &GetSystemConfigurationError{f} },
+	failure:  func(f APIError) error { return &GetSystemConfigurationError{f} },
 }
 
 // GetSystemConfiguration returns the settings that clients may want to know.
@@ -3059,7 +3059,7 @@ var opCreateTenant = operation{
 	id: "createTenant", phrase: "create tenant", method: http.MethodPost, path: "/tenants",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &CreateTenantError{f} },
+	failure:  func(f APIError) error { return &CreateTenantError{f} },
 }
 
 // CreateTenant creates a tenant without members.
@@ -3078,7 +3078,7 @@ var opSearchTenants = operation{
 	id: "searchTenants", phrase: "search tenants", method: http.MethodPost, path: "/tenants/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchTenantsError{f} },
+	failure:  func(f APIError) error { return &SearchTenantsError{f} },
 }
 
 // SearchTenants finds tenants by id and by name.
@@ -3100,7 +3100,7 @@ var opGetTenant = operation{
 	id: "getTenant", phrase: "get tenant", method: http.MethodGet, path: "/tenants/{tenantId}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetTenantError{f} },
+	failure:  func(f APIError) error { return &GetTenantError{f} },
 }
 
 // GetTenant returns one tenant.
@@ -3122,7 +3122,7 @@ var opUpdateTenant = operation{
 	id: "updateTenant", phrase: "update tenant", method: http.MethodPut, path: "/tenants/{tenantId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &UpdateTenantError{f} },
+	failure:  func(f APIError) error { return &UpdateTenantError{f} },
 }
 
 // UpdateTenant changes a tenant's name and description.
@@ -3142,7 +3142,7 @@ var opDeleteTenant = operation{
 	id: "deleteTenant", phrase: "delete tenant", method: http.MethodDelete, path: "/tenants/{tenantId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &DeleteTenantError{f} },
+	failure:  func(f APIError) error { return &DeleteTenantError{f} },
 }
 
 // DeleteTenant removes a tenant and its memberships. Its processes and their instances stay.
@@ -3161,7 +3161,7 @@ var opSearchClientsForTenant = operation{
 	id: "searchClientsForTenant", phrase: "search clients for tenant", method: http.MethodPost, path: "/tenants/{tenantId}/clients/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401},
-	failure:  func(f Failure) error { return &SearchClientsForTenantError{f} },
+	failure:  func(f APIError) error { return &SearchClientsForTenantError{f} },
 }
 
 // SearchClientsForTenant finds the clients that belong to a tenant.
@@ -3183,7 +3183,7 @@ var opAssignClientToTenant = operation{
 	id: "assignClientToTenant", phrase: "assign client to tenant", method: http.MethodPut, path: "/tenants/{tenantId}/clients/{clientId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &AssignClientToTenantError{f} },
+	failure:  func(f APIError) error { return &AssignClientToTenantError{f} },
 }
 
 // AssignClientToTenant lets a client work with what belongs to a tenant.
@@ -3203,7 +3203,7 @@ var opUnassignClientFromTenant = operation{
 	id: "unassignClientFromTenant", phrase: "unassign client from tenant", method: http.MethodDelete, path: "/tenants/{tenantId}/clients/{clientId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &UnassignClientFromTenantError{f} },
+	failure:  func(f APIError) error { return &UnassignClientFromTenantError{f} },
 }
 
 // UnassignClientFromTenant ends a client's access to what belongs to a tenant.
@@ -3223,7 +3223,7 @@ var opSearchGroupIDsForTenant = operation{
 	id: "searchGroupIdsForTenant", phrase: "search group ids for tenant", method: http.MethodPost, path: "/tenants/{tenantId}/groups/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401},
-	failure:  func(f Failure) error { return &SearchGroupIDsForTenantError{f} },
+	failure:  func(f APIError) error { return &SearchGroupIDsForTenantError{f} },
 }
 
 // SearchGroupIDsForTenant finds the groups that belong to a tenant.
@@ -3245,7 +3245,7 @@ var opAssignGroupToTenant = operation{
 	id: "assignGroupToTenant", phrase: "assign group to tenant", method: http.MethodPut, path: "/tenants/{tenantId}/groups/{groupId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &AssignGroupToTenantError{f} },
+	failure:  func(f APIError) error { return &AssignGroupToTenantError{f} },
 }
 
 // AssignGroupToTenant lets the members of a group work with what belongs to a tenant.
@@ -3265,7 +3265,7 @@ var opUnassignGroupFromTenant = operation{
 	id: "unassignGroupFromTenant", phrase: "unassign group from tenant", method: http.MethodDelete, path: "/tenants/{tenantId}/groups/{groupId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &UnassignGroupFromTenantError{f} },
+	failure:  func(f APIError) error { return &UnassignGroupFromTenantError{f} },
 }
 
 // UnassignGroupFromTenant ends a group's access to what belongs to a tenant.
@@ -3285,7 +3285,7 @@ var opSearchMappingRulesForTenant = operation{
 	id: "searchMappingRulesForTenant", phrase: "search mapping rules for tenant", method: http.MethodPost, path: "/tenants/{tenantId}/mapping-rules/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401},
-	failure:  func(f Failure) error { return &SearchMappingRulesForTenantError{f} },
+	failure:  func(f APIError) error { return &SearchMappingRulesForTenantError{f} },
 }
 
 // SearchMappingRulesForTenant finds the mapping rules that belong to a tenant.
@@ -3307,7 +3307,7 @@ var opAssignMappingRuleToTenant = operation{
 	id: "assignMappingRuleToTenant", phrase: "assign mapping rule to tenant", method: http.MethodPut, path: "/tenants/{tenantId}/mapping-rules/{mappingRuleId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &AssignMappingRuleToTenantError{f} },
+	failure:  func(f APIError) error { return &AssignMappingRuleToTenantError{f} },
 }
 
 // AssignMappingRuleToTenant lets those whose claims match the rule work with what belongs to a tenant.
@@ -3327,7 +3327,7 @@ var opUnassignMappingRuleFromTenant = operation{
 	id: "unassignMappingRuleFromTenant", phrase: "unassign mapping rule from tenant", method: http.MethodDelete, path: "/tenants/{tenantId}/mapping-rules/{mappingRuleId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &UnassignMappingRuleFromTenantError{f} },
+	failure:  func(f APIError) error { return &UnassignMappingRuleFromTenantError{f} },
 }
 
 // UnassignMappingRuleFromTenant ends a mapping rule's access to what belongs to a tenant.
@@ -3347,7 +3347,7 @@ var opSearchRolesForTenant = operation{
 	id: "searchRolesForTenant", phrase: "search roles for tenant", method: http.MethodPost, path: "/tenants/{tenantId}/roles/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401},
-	failure:  func(f Failure) error { return &SearchRolesForTenantError{f} },
+	failure:  func(f APIError) error { return &SearchRolesForTenantError{f} },
 }
 
 // SearchRolesForTenant finds the roles that belong to a tenant.
@@ -3369,7 +3369,7 @@ var opAssignRoleToTenant = operation{
 	id: "assignRoleToTenant", phrase: "assign role to tenant", method: http.MethodPut, path: "/tenants/{tenantId}/roles/{roleId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &AssignRoleToTenantError{f} },
+	failure:  func(f APIError) error { return &AssignRoleToTenantError{f} },
 }
 
 // AssignRoleToTenant lets those who have a role work with what belongs to a tenant.
@@ -3389,7 +3389,7 @@ var opUnassignRoleFromTenant = operation{
 	id: "unassignRoleFromTenant", phrase: "unassign role from tenant", method: http.MethodDelete, path: "/tenants/{tenantId}/roles/{roleId}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &UnassignRoleFromTenantError{f} },
+	failure:  func(f APIError) error { return &UnassignRoleFromTenantError{f} },
 }
 
 // UnassignRoleFromTenant ends a role's access to what belongs to a tenant.
@@ -3409,7 +3409,7 @@ var opSearchUsersForTenant = operation{
 	id: "searchUsersForTenant", phrase: "search users for tenant", method: http.MethodPost, path: "/tenants/{tenantId}/users/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401},
-	failure:  func(f Failure) error { return &SearchUsersForTenantError{f} },
+	failure:  func(f APIError) error { return &SearchUsersForTenantError{f} },
 }
 
 // SearchUsersForTenant finds the users that belong to a tenant.
@@ -3431,7 +3431,7 @@ var opAssignUserToTenant = operation{
 	id: "assignUserToTenant", phrase: "assign user to tenant", method: http.MethodPut, path: "/tenants/{tenantId}/users/{username}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &AssignUserToTenantError{f} },
+	failure:  func(f APIError) error { return &AssignUserToTenantError{f} },
 }
 
 // AssignUserToTenant lets a user work with what belongs to a tenant.
@@ -3451,7 +3451,7 @@ var opUnassignUserFromTenant = operation{
 	id: "unassignUserFromTenant", phrase: "unassign user from tenant", method: http.MethodDelete, path: "/tenants/{tenantId}/users/{username}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &UnassignUserFromTenantError{f} },
+	failure:  func(f APIError) error { return &UnassignUserFromTenantError{f} },
 }
 
 // UnassignUserFromTenant ends a user's access to what belongs to a tenant.
@@ -3471,7 +3471,7 @@ var opGetTopology = operation{
 	id: "getTopology", phrase: "get topology", method: http.MethodGet, path: "/topology",
 	safe: true, free: false, eventual: false,
 	failures: []int{401, 500},
-	failure:  func(f Failure) error { return &GetTopologyError{f} },
+	failure:  func(f APIError) error { return &GetTopologyError{f} },
 }
 
 // GetTopology returns the nodes of the cluster and which partitions each of them has.
@@ -3488,7 +3488,7 @@ var opCreateUser = operation{
 	id: "createUser", phrase: "create user", method: http.MethodPost, path: "/users",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 409, 500, 503},
-	failure:  func(f Failure) error { return &CreateUserError{f} },
+	failure:  func(f APIError) error { return &CreateUserError{f} },
 }
 
 // CreateUser creates a user who logs in with a password.
@@ -3507,7 +3507,7 @@ var opSearchUsers = operation{
 	id: "searchUsers", phrase: "search users", method: http.MethodPost, path: "/users/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchUsersError{f} },
+	failure:  func(f APIError) error { return &SearchUsersError{f} },
 }
 
 // SearchUsers finds users by username, name and email address.
@@ -3528,7 +3528,7 @@ var opGetUser = operation{
 	id: "getUser", phrase: "get user", method: http.MethodGet, path: "/users/{username}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetUserError{f} },
+	failure:  func(f APIError) error { return &GetUserError{f} },
 }
 
 // GetUser returns one user.
@@ -3549,7 +3549,7 @@ var opUpdateUser = operation{
 	id: "updateUser", phrase: "update user", method: http.MethodPut, path: "/users/{username}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 500, 503},
-	failure:  func(f Failure) error { return &UpdateUserError{f} },
+	failure:  func(f APIError) error { return &UpdateUserError{f} },
 }
 
 // UpdateUser changes a user's name, email address and, when one is given, password.
@@ -3569,7 +3569,7 @@ var opDeleteUser = operation{
 	id: "deleteUser", phrase: "delete user", method: http.MethodDelete, path: "/users/{username}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503},
-	failure:  func(f Failure) error { return &DeleteUserError{f} },
+	failure:  func(f APIError) error { return &DeleteUserError{f} },
 }
 
 // DeleteUser removes a user, the memberships and the authorizations.
@@ -3588,7 +3588,7 @@ var opSearchUserTasks = operation{
 	id: "searchUserTasks", phrase: "search user tasks", method: http.MethodPost, path: "/user-tasks/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchUserTasksError{f} },
+	failure:  func(f APIError) error { return &SearchUserTasksError{f} },
 }
 
 // SearchUserTasks finds user tasks by state, people, dates, process and variables.
@@ -3609,7 +3609,7 @@ var opGetUserTask = operation{
 	id: "getUserTask", phrase: "get user task", method: http.MethodGet, path: "/user-tasks/{userTaskKey}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetUserTaskError{f} },
+	failure:  func(f APIError) error { return &GetUserTaskError{f} },
 }
 
 // GetUserTask returns one user task.
@@ -3631,7 +3631,7 @@ var opUpdateUserTask = operation{
 	id: "updateUserTask", phrase: "update user task", method: http.MethodPatch, path: "/user-tasks/{userTaskKey}",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503, 504},
-	failure:  func(f Failure) error { return &UpdateUserTaskError{f} },
+	failure:  func(f APIError) error { return &UpdateUserTaskError{f} },
 }
 
 // UpdateUserTask changes a task's candidates, dates and priority. What the changeset leaves out stays; an empty value
@@ -3652,7 +3652,7 @@ var opUnassignUserTask = operation{
 	id: "unassignUserTask", phrase: "unassign user task", method: http.MethodDelete, path: "/user-tasks/{userTaskKey}/assignee",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503, 504},
-	failure:  func(f Failure) error { return &UnassignUserTaskError{f} },
+	failure:  func(f APIError) error { return &UnassignUserTaskError{f} },
 }
 
 // UnassignUserTask takes a task from its assignee.
@@ -3671,7 +3671,7 @@ var opAssignUserTask = operation{
 	id: "assignUserTask", phrase: "assign user task", method: http.MethodPost, path: "/user-tasks/{userTaskKey}/assignment",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503, 504},
-	failure:  func(f Failure) error { return &AssignUserTaskError{f} },
+	failure:  func(f APIError) error { return &AssignUserTaskError{f} },
 }
 
 // AssignUserTask gives a task to an assignee, also when it has one, unless overriding is not allowed.
@@ -3691,7 +3691,7 @@ var opSearchUserTaskAuditLogs = operation{
 	id: "searchUserTaskAuditLogs", phrase: "search user task audit logs", method: http.MethodPost, path: "/user-tasks/{userTaskKey}/audit-logs/search",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchUserTaskAuditLogsError{f} },
+	failure:  func(f APIError) error { return &SearchUserTaskAuditLogsError{f} },
 }
 
 // SearchUserTaskAuditLogs finds what was done to one user task, by whom and when.
@@ -3714,7 +3714,7 @@ var opCompleteUserTask = operation{
 	id: "completeUserTask", phrase: "complete user task", method: http.MethodPost, path: "/user-tasks/{userTaskKey}/completion",
 	safe: false, free: false, eventual: false,
 	failures: []int{400, 401, 403, 404, 409, 500, 503, 504},
-	failure:  func(f Failure) error { return &CompleteUserTaskError{f} },
+	failure:  func(f APIError) error { return &CompleteUserTaskError{f} },
 }
 
 // CompleteUserTask reports a task as done, with the variables it produced. The process goes on.
@@ -3735,7 +3735,7 @@ var opSearchUserTaskEffectiveVariables = operation{
 	safe: true, free: false, eventual: true,
 	query:    []string{"truncateValues"},
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchUserTaskEffectiveVariablesError{f} },
+	failure:  func(f APIError) error { return &SearchUserTaskEffectiveVariablesError{f} },
 }
 
 // SearchUserTaskEffectiveVariables finds the variables a task sees, each name once with the value of the nearest scope.
@@ -3758,7 +3758,7 @@ var opGetUserTaskForm = operation{
 	id: "getUserTaskForm", phrase: "get user task form", method: http.MethodGet, path: "/user-tasks/{userTaskKey}/form",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetUserTaskFormError{f} },
+	failure:  func(f APIError) error { return &GetUserTaskFormError{f} },
 }
 
 // GetUserTaskForm returns the form of a task, or nothing when it has none.
@@ -3783,7 +3783,7 @@ var opSearchUserTaskVariables = operation{
 	safe: true, free: false, eventual: true,
 	query:    []string{"truncateValues"},
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &SearchUserTaskVariablesError{f} },
+	failure:  func(f APIError) error { return &SearchUserTaskVariablesError{f} },
 }
 
 // SearchUserTaskVariables finds the variables of a task and of all the scopes around it.
@@ -3807,7 +3807,7 @@ var opSearchVariables = operation{
 	safe: true, free: false, eventual: true,
 	query:    []string{"truncateValues"},
 	failures: []int{400, 401, 403, 500},
-	failure:  func(f Failure) error { return &SearchVariablesError{f} },
+	failure:  func(f APIError) error { return &SearchVariablesError{f} },
 }
 
 // SearchVariables finds variables of process instances. Long values are cut unless asked otherwise.
@@ -3828,7 +3828,7 @@ var opGetVariable = operation{
 	id: "getVariable", phrase: "get variable", method: http.MethodGet, path: "/variables/{variableKey}",
 	safe: true, free: false, eventual: true,
 	failures: []int{400, 401, 403, 404, 500},
-	failure:  func(f Failure) error { return &GetVariableError{f} },
+	failure:  func(f APIError) error { return &GetVariableError{f} },
 }
 
 // GetVariable returns a variable with its whole value.

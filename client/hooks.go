@@ -7,17 +7,15 @@ import (
 	"time"
 )
 
-// Hooks are told what a client does, for traces and metrics. Any of them may be nil. They run on the goroutine of the call
-// and must be quick.
+// Hooks are optional callbacks for tracing and metrics. They run on the caller's goroutine and must not block.
 type Hooks struct {
-	// Call is told of a call before it is sent. The context it returns is the one the call goes on with, and the function
-	// is called once when it ended: the place for a span.
+	// Call runs before each call. It returns the context for the call and a function that runs once when the call ends.
 	Call func(context.Context, Call) (context.Context, func(Outcome))
-	// Attempt is shown every request just before it is sent, and may set headers: the place for a traceparent.
+	// Attempt runs before each HTTP request and may set headers such as traceparent.
 	Attempt func(ctx context.Context, r *http.Request, attempt int)
-	// Retry is told of every wait before another attempt.
+	// Retry runs before each retry delay.
 	Retry func(ctx context.Context, call Call, attempt int, wait time.Duration, err error)
-	// Load is told when the client begins to hold itself back, and when it stops. It must not call the client.
+	// Load runs when the backpressure severity or limit changes. It must not call the client.
 	Load func(Load)
 }
 
@@ -31,7 +29,7 @@ type Call struct {
 
 // Outcome is how a call ended.
 type Outcome struct {
-	Status   int // of the last answer; 0 when there was none
+	Status   int // HTTP status of the last response, or 0
 	Attempts int
 	Duration time.Duration
 	Err      error
@@ -41,13 +39,13 @@ func (r *request) call() Call {
 	return Call{Operation: r.op.id, Method: r.op.method, Route: r.op.path, Subject: r.subject}
 }
 
-func finished(int, int, error) {}
+func noopFinish(int, int, error) {}
 
-// observe tells the hooks and the log of a call, and returns what tells them of its end.
+// observe runs the Call hooks. The returned function reports the outcome to the hooks and the log.
 func (c *Client) observe(ctx context.Context, r *request) (context.Context, func(status, attempts int, err error)) {
 	logs := c.log.Enabled(ctx, slog.LevelDebug)
 	if len(c.hooks) == 0 && !logs {
-		return ctx, finished
+		return ctx, noopFinish
 	}
 	start, call := c.now(), r.call()
 	var ends []func(Outcome)
@@ -75,7 +73,7 @@ func (c *Client) observe(ctx context.Context, r *request) (context.Context, func
 	}
 }
 
-func (c *Client) attempting(ctx context.Context, r *request, h *http.Request, attempt int) {
+func (c *Client) notifyAttempt(ctx context.Context, r *request, h *http.Request, attempt int) {
 	for _, hook := range c.hooks {
 		if hook.Attempt != nil {
 			hook.Attempt(ctx, h, attempt)
@@ -83,23 +81,23 @@ func (c *Client) attempting(ctx context.Context, r *request, h *http.Request, at
 	}
 }
 
-func (c *Client) retrying(ctx context.Context, r *request, attempt int, wait time.Duration, err error) {
+func (c *Client) notifyRetry(ctx context.Context, r *request, attempt int, wait time.Duration, err error) {
 	for _, h := range c.hooks {
 		if h.Retry != nil {
 			h.Retry(ctx, r.call(), attempt, wait, err)
 		}
 	}
-	c.log.LogAttrs(ctx, slog.LevelInfo, "trying again", slog.String("operation", r.op.id), slog.String("subject", r.subject),
+	c.log.LogAttrs(ctx, slog.LevelInfo, "retrying request", slog.String("operation", r.op.id), slog.String("subject", r.subject),
 		slog.Int("attempt", attempt), slog.Duration("wait", wait), slog.Any("error", err))
 }
 
-// loaded tells the hooks and the log of a change in how the client is held back.
-func (c *Client) loaded(l Load) {
+// notifyLoad reports a backpressure change to the hooks and the log.
+func (c *Client) notifyLoad(l Load) {
 	for _, h := range c.hooks {
 		if h.Load != nil {
 			h.Load(l)
 		}
 	}
-	c.log.LogAttrs(context.Background(), slog.LevelDebug, "the cluster's load changed what the client allows itself",
+	c.log.LogAttrs(context.Background(), slog.LevelDebug, "backpressure changed",
 		slog.String("severity", l.Severity.String()), slog.Int("limit", l.Limit))
 }

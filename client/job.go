@@ -9,39 +9,38 @@ import (
 	"time"
 )
 
-// Job is a job that a worker has to do. Its embedded result is what the cluster handed out.
+// Job is a job that a worker has activated.
 type Job struct {
 	ActivatedJobResult
-	worker   *Worker
-	state    atomic.Int32
-	until    atomic.Int64    // nanoseconds since 1970: until when the job is the worker's own
-	handling context.Context // of the handler; it ends when the job is no longer the worker's own
-	cancel   context.CancelCauseFunc
+	worker      *Worker
+	state       atomic.Int32
+	lockedUntil atomic.Int64    // Unix nanoseconds
+	ctx         context.Context // the handler's context; canceled when the job lock is lost
+	cancel      context.CancelCauseFunc
 
-	extending atomic.Bool // a request for more time is under way
+	extending atomic.Bool // a lock extension request is in flight
 }
 
 const (
 	jobOpen int32 = iota
-	jobAnswering
-	jobAnswered
+	jobReporting
+	jobReported
 )
 
-// Handler does a job. What it returns decides what becomes of it:
+// Handler processes a job. Its return values determine the outcome:
 //
-//   - variables (or the zero Object) and nil: the job is completed with them;
-//   - a [*BPMNError]: the error is thrown, to be caught in the model;
-//   - a [*JobFailure]: the job fails as it says;
-//   - [ErrLeaveJob]: nothing is sent; the cluster hands the job out again when its time is over;
-//   - any other error, and a panic: the job fails, with one retry less and the error's text.
+//   - A nil error completes the job with the returned variables.
+//   - A [*BPMNError] is thrown in the process.
+//   - A [*JobFailure] fails the job with the given retries and backoff.
+//   - [ErrLeaveJob] sends nothing; the job can be activated again after its timeout.
+//   - Any other error or a panic fails the job and decrements its retries.
 //
-// A handler may answer on its own, with [Job.Complete], [Job.Fail] or [Job.ThrowError]; what it returns then counts no more.
-//
-// ctx ends when the job is no longer the worker's own, and when the worker cannot wait for it any longer.
+// If the handler calls [Job.Complete], [Job.Fail] or [Job.ThrowError] itself, its return values are not sent. ctx is
+// canceled when the job lock is lost or the worker's drain timeout expires.
 type Handler func(ctx context.Context, job *Job) (Object, error)
 
-// Typed makes a Handler of a function over Go types: the job's variables are read into In, and Out becomes variables.
-// Variables that do not fit In fail the job.
+// Typed adapts a typed function to a Handler. It decodes the job's variables into In and encodes Out as the result. A
+// decoding error fails the job.
 func Typed[In, Out any](do func(ctx context.Context, job *Job, in In) (Out, error)) Handler {
 	return func(ctx context.Context, job *Job) (Object, error) {
 		var in In
@@ -60,26 +59,26 @@ func Typed[In, Out any](do func(ctx context.Context, job *Job, in In) (Out, erro
 	}
 }
 
-// BPMNError is thrown where the job is: a boundary event or an event sub-process with its code catches it, and without one
-// there is an incident.
+// BPMNError is a business error thrown at the job's element. It raises an incident unless a boundary event or event
+// sub-process catches its code.
 type BPMNError struct {
 	Code      string
 	Message   string
-	Variables Object // to set where it is caught
+	Variables Object // set at the catching event
 }
 
-// Error is the code and the message.
+// Error implements error.
 func (e *BPMNError) Error() string { return fmt.Sprintf("BPMN error %s: %s", e.Code, e.Message) }
 
-// JobFailure is a failure whose retries, wait and variables a handler chooses.
+// JobFailure is a handler error that sets the job's retries, backoff and variables.
 type JobFailure struct {
-	Err       error    // what went wrong
-	Retries   Opt[int] // how often the job may still be tried; one less than before when it is missing; 0 is an incident
+	Err       error
+	Retries   Opt[int] // remaining retries, decremented by default; 0 raises an incident
 	BackOff   time.Duration
 	Variables Object // to set at the job's element
 }
 
-// Error is what went wrong.
+// Error implements error.
 func (f *JobFailure) Error() string {
 	if f == nil || f.Err == nil {
 		return "the job failed"
@@ -87,40 +86,41 @@ func (f *JobFailure) Error() string {
 	return f.Err.Error()
 }
 
-// Unwrap is what went wrong.
+// Unwrap returns the cause.
 func (f *JobFailure) Unwrap() error {
-	if f == nil { // errors.As asks nil pointers too
+	if f == nil { // errors.As also unwraps nil pointers
 		return nil
 	}
 	return f.Err
 }
 
-// What a handler's context may end with, for context.Cause, and what a handler may return.
+// Job errors. A handler may return ErrLeaveJob. ErrJobLost and ErrDrainTimeout are cancellation causes of its context.
+// ErrJobAlreadyReported rejects a second outcome for a job.
 var (
-	ErrLeaveJob    = errors.New("the job is left to time out")
-	ErrJobLost     = errors.New("the job is no longer the worker's own")
-	ErrJobAnswered = errors.New("the job was answered already")
-	ErrDrainTime   = errors.New("the worker could not wait any longer")
+	ErrLeaveJob           = errors.New("the job is left to time out")
+	ErrJobLost            = errors.New("job lock lost")
+	ErrJobAlreadyReported = errors.New("job outcome already reported")
+	ErrDrainTimeout       = errors.New("worker drain timeout expired")
 )
 
-// Until is until when the job is the worker's own. It moves on while a worker extends the job's time.
-func (j *Job) Until() time.Time { return time.Unix(0, j.until.Load()) }
+// LockedUntil returns when the worker's lock on the job expires, including extensions.
+func (j *Job) LockedUntil() time.Time { return time.Unix(0, j.lockedUntil.Load()) }
 
 // Complete completes the job with variables.
 func (j *Job) Complete(ctx context.Context, variables Object) error {
 	return j.CompleteWith(ctx, JobCompletionRequest{Variables: variables})
 }
 
-// CompleteWith completes the job with all that the operation takes, such as the result of a listener.
+// CompleteWith completes the job with a full request, which may include a listener result.
 func (j *Job) CompleteWith(ctx context.Context, body JobCompletionRequest) error {
-	return j.answer(ctx, &j.worker.completed, func(ctx context.Context) error {
+	return j.report(ctx, &j.worker.completed, func(ctx context.Context) error {
 		return j.worker.client.CompleteJob(ctx, j.JobKey, body)
 	})
 }
 
 // Fail fails the job.
 func (j *Job) Fail(ctx context.Context, body JobFailRequest) error {
-	return j.answer(ctx, &j.worker.failed, func(ctx context.Context) error {
+	return j.report(ctx, &j.worker.failed, func(ctx context.Context) error {
 		return j.worker.client.FailJob(ctx, j.JobKey, body)
 	})
 }
@@ -128,56 +128,55 @@ func (j *Job) Fail(ctx context.Context, body JobFailRequest) error {
 // ThrowError throws a BPMN error.
 func (j *Job) ThrowError(ctx context.Context, e *BPMNError) error {
 	body := JobErrorRequest{ErrorCode: e.Code, ErrorMessage: e.Message, Variables: e.Variables}
-	return j.answer(ctx, &j.worker.thrown, func(ctx context.Context) error {
+	return j.report(ctx, &j.worker.thrown, func(ctx context.Context) error {
 		return j.worker.client.ThrowJobError(ctx, j.JobKey, body)
 	})
 }
 
-// Extend makes the job the worker's own for d from now.
+// Extend sets the job lock to expire d from now.
 func (j *Job) Extend(ctx context.Context, d time.Duration) error {
 	err := j.worker.client.UpdateJob(ctx, j.JobKey, JobUpdateRequest{Changeset: JobChangeset{Timeout: NotNull(Duration(d))}})
 	if err == nil {
-		j.until.Store(j.worker.client.now().Add(d).UnixNano())
+		j.lockedUntil.Store(j.worker.client.now().Add(d).UnixNano())
 	}
 	return err
 }
 
-// answer sends an answer until it arrives, the cluster refuses it, ctx ends or the job is no longer the worker's own. A
-// second answer is refused. An answer may be sent again though the first may have arrived, for the cluster takes only one:
-// when it then says that there is no such job, that was the first.
-func (j *Job) answer(ctx context.Context, counter *atomic.Uint64, send func(context.Context) error) error {
-	if !j.state.CompareAndSwap(jobOpen, jobAnswering) {
-		return fmt.Errorf("answering job %s: %w", j.JobKey, ErrJobAnswered)
+// report sends the job's outcome and retries transient errors until ctx is done or the lock expires. Retrying is safe
+// because the cluster accepts only one outcome; a 404 after an attempt that may have been executed counts as success.
+func (j *Job) report(ctx context.Context, counter *atomic.Uint64, send func(context.Context) error) error {
+	if !j.state.CompareAndSwap(jobOpen, jobReporting) {
+		return fmt.Errorf("reporting the outcome of job %s: %w", j.JobKey, ErrJobAlreadyReported)
 	}
-	c, open := j.worker.client, false
+	c, maybeExecuted := j.worker.client, false
 	for attempts := 1; ; attempts++ {
 		err := send(ctx)
-		if err != nil && open && errors.Is(err, ErrNotFound) {
+		if err != nil && maybeExecuted && errors.Is(err, ErrNotFound) {
 			err = nil
 		}
-		open = open || mayHaveBeenExecuted(err)
+		maybeExecuted = maybeExecuted || mayHaveBeenExecuted(err)
 		var credentials *credentialsError
-		again := errors.Is(err, ErrBackpressure) || errors.Is(err, ErrNetwork) || errors.Is(err, ErrQueueFull) || isPassing(statusOf(err)) ||
+		retryable := errors.Is(err, ErrBackpressure) || errors.Is(err, ErrNetwork) || errors.Is(err, ErrQueueFull) || isTransientStatus(statusOf(err)) ||
 			errors.As(err, &credentials)
 		if err == nil {
 			counter.Add(1)
 		}
-		if err == nil || !again || ctx.Err() != nil || c.now().After(j.Until()) {
-			j.settle(err)
+		if err == nil || !retryable || ctx.Err() != nil || c.now().After(j.LockedUntil()) {
+			j.finishReport(err)
 			return err
 		}
-		if wait(ctx, c.closed, c.calls.retry.wait(attempts+1, retryAfter(headerOf(err), c.now()))) != nil {
-			j.settle(err)
+		if sleep(ctx, c.closed, c.callDefaults.retry.delay(attempts+1, retryAfter(headerOf(err), c.now()))) != nil {
+			j.finishReport(err)
 			return err
 		}
 	}
 }
 
-// settle lets a handler try another answer when the cluster refused the first as it was, or never saw it.
-func (j *Job) settle(err error) {
+// finishReport marks the job as reported, or reopens it if the request was invalid or never sent.
+func (j *Job) finishReport(err error) {
 	if errors.Is(err, ErrInvalid) || errors.Is(err, ErrNotSent) {
 		j.state.Store(jobOpen)
 		return
 	}
-	j.state.Store(jobAnswered)
+	j.state.Store(jobReported)
 }

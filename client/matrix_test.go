@@ -160,7 +160,7 @@ func TestEveryStatusOfEveryOperationIsItsOwnError(t *testing.T) {
 }
 
 // errorOf is the error type of an operation, as a pointer.
-func errorOf(op *operation) reflect.Type { return reflect.TypeOf(op.failure(Failure{})) }
+func errorOf(op *operation) reflect.Type { return reflect.TypeOf(op.failure(APIError{})) }
 
 func checkTyped(t *testing.T, op *operation, status int, err error) {
 	t.Helper()
@@ -173,11 +173,11 @@ func checkTyped(t *testing.T, op *operation, status int, err error) {
 		t.Errorf("%s, %d: %T (%v) is no %v", op.id, status, err, err, kind)
 		return
 	}
-	var failure *Failure
+	var failure *APIError
 	if !errors.As(err, &failure) || failure.Status != status || failure.Operation != op.id || failure.Problem.Title != fmt.Sprint("TITLE_", status) {
 		t.Errorf("%s, %d: the failure is %+v", op.id, status, failure)
 	}
-	for other, sentinel := range sentinels {
+	for other, sentinel := range errorsByStatus {
 		if errors.Is(err, sentinel) != (other == status) {
 			t.Errorf("%s, %d: errors.Is(%v) is %t", op.id, status, sentinel, other != status)
 		}

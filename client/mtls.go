@@ -10,16 +10,16 @@ import (
 	"os"
 )
 
-// MTLS is the certificate that a client shows to the cluster, and whom it trusts. Each part is a file or the PEM text itself;
-// the text comes first.
+// MTLS configures the client certificate and trusted CAs. Each part is a file path or inline PEM; inline PEM takes
+// precedence.
 type MTLS struct {
 	CertFile, KeyFile, CAFile string
 	Cert, Key, CA             []byte
-	// Passphrase is that of the key: of an encrypted PKCS#8 key (PBES2 with PBKDF2 and AES), or of the old form of PEM.
+	// Passphrase decrypts a PKCS#8 key (PBES2 with PBKDF2 and AES) or a legacy encrypted PEM key.
 	Passphrase string
 }
 
-// String tells which parts there are and leaves out the key and its passphrase.
+// String describes the configuration without the key and passphrase.
 func (m MTLS) String() string {
 	part := func(text []byte, file string) string {
 		switch {
@@ -33,17 +33,17 @@ func (m MTLS) String() string {
 	return fmt.Sprintf("certificate %s, key %s, trusted certificates %s", part(m.Cert, m.CertFile), part(m.Key, m.KeyFile), part(m.CA, m.CAFile))
 }
 
-// GoString leaves out the key and its passphrase.
+// GoString redacts the key and its passphrase.
 func (m MTLS) GoString() string { return m.String() }
 
-// LogValue leaves out the key and its passphrase.
+// LogValue redacts the key and its passphrase.
 func (m MTLS) LogValue() slog.Value { return slog.StringValue(m.String()) }
 
 func (m MTLS) isZero() bool {
 	return m.CertFile == "" && m.KeyFile == "" && m.CAFile == "" && len(m.Cert) == 0 && len(m.Key) == 0 && len(m.CA) == 0
 }
 
-func pemOf(text []byte, file, what string) ([]byte, error) {
+func loadPEM(text []byte, file, what string) ([]byte, error) {
 	if len(text) > 0 {
 		return text, nil
 	}
@@ -57,11 +57,10 @@ func pemOf(text []byte, file, what string) ([]byte, error) {
 	return data, nil
 }
 
-// config is the configuration of connections that use the certificate.
-func (m MTLS) config() (*tls.Config, error) {
-	cert, certErr := pemOf(m.Cert, m.CertFile, "certificate")
-	key, keyErr := pemOf(m.Key, m.KeyFile, "key of the certificate")
-	ca, caErr := pemOf(m.CA, m.CAFile, "certificates to trust")
+func (m MTLS) tlsConfig() (*tls.Config, error) {
+	cert, certErr := loadPEM(m.Cert, m.CertFile, "certificate")
+	key, keyErr := loadPEM(m.Key, m.KeyFile, "key of the certificate")
+	ca, caErr := loadPEM(m.CA, m.CAFile, "certificates to trust")
 	if err := errors.Join(certErr, keyErr, caErr); err != nil {
 		return nil, err
 	}
@@ -70,7 +69,7 @@ func (m MTLS) config() (*tls.Config, error) {
 		return nil, errors.New("expected a certificate and its key, found only one of them")
 	}
 	if cert != nil {
-		key, err := m.openKey(key)
+		key, err := m.decryptKey(key)
 		if err != nil {
 			return nil, err
 		}
@@ -89,12 +88,12 @@ func (m MTLS) config() (*tls.Config, error) {
 	return c, nil
 }
 
-// openKey decrypts a key where it is encrypted.
-func (m MTLS) openKey(text []byte) ([]byte, error) {
+// decryptKey decrypts a PEM key. An unencrypted key is returned unchanged.
+func (m MTLS) decryptKey(text []byte) ([]byte, error) {
 	for rest := text; ; {
 		block, after := pem.Decode(rest)
 		if block == nil {
-			return text, nil // what is wrong with it, X509KeyPair says
+			return text, nil // tls.X509KeyPair reports malformed keys
 		}
 		rest = after
 		encrypted := block.Type == "ENCRYPTED PRIVATE KEY"
@@ -106,7 +105,7 @@ func (m MTLS) openKey(text []byte) ([]byte, error) {
 			return nil, errors.New("the key is encrypted: expected a passphrase, found none")
 		}
 		if encrypted {
-			der, err := openPKCS8(block.Bytes, []byte(m.Passphrase))
+			der, err := decryptPKCS8(block.Bytes, []byte(m.Passphrase))
 			if err != nil {
 				return nil, fmt.Errorf("decrypting the key: %w", err)
 			}

@@ -118,14 +118,14 @@ func TestCertificatesThatAClusterVerifies(t *testing.T) {
 func TestTextComesBeforeFiles(t *testing.T) {
 	missing := filepath.Join(t.TempDir(), "missing.pem")
 	m := MTLS{CertFile: missing, KeyFile: missing, CAFile: missing, Cert: keyFile(t, "cert.pem"), Key: keyFile(t, "plain.pem"), CA: keyFile(t, "cert.pem")}
-	if c, err := m.config(); err != nil || len(c.Certificates) != 1 || c.RootCAs == nil || c.MinVersion != tls.VersionTLS12 {
+	if c, err := m.tlsConfig(); err != nil || len(c.Certificates) != 1 || c.RootCAs == nil || c.MinVersion != tls.VersionTLS12 {
 		t.Error(c, err)
 	}
 	m.Cert = nil
-	if _, err := m.config(); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := m.tlsConfig(); !errors.Is(err, fs.ErrNotExist) {
 		t.Error(err)
 	}
-	if _, err := (MTLS{CA: []byte("no PEM")}).config(); err == nil {
+	if _, err := (MTLS{CA: []byte("no PEM")}).tlsConfig(); err == nil {
 		t.Error("trust in nobody that can be read is taken")
 	}
 }
@@ -139,8 +139,8 @@ func TestTLSOptionsComeBeforeTheEnvironment(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	if c.own.TLSClientConfig.ServerName != "cluster" {
-		t.Errorf("%+v", c.own.TLSClientConfig)
+	if c.transport.TLSClientConfig.ServerName != "cluster" {
+		t.Errorf("%+v", c.transport.TLSClientConfig)
 	}
 	if _, err := New(WithTLS(&tls.Config{}), WithMTLS(MTLS{CertFile: "a", KeyFile: "b"})); err == nil {
 		t.Error("both options are taken")

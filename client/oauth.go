@@ -15,34 +15,34 @@ import (
 	"time"
 )
 
-// OAuthConfig says how to get tokens by client credentials (RFC 6749, section 4.4).
+// OAuthConfig configures the client credentials grant (RFC 6749, section 4.4).
 type OAuthConfig struct {
 	TokenURL     string
 	ClientID     string
 	ClientSecret string
 	Audience     string        // sent when it is not empty
 	Scope        string        // sent when it is not empty
-	GrantType    string        // "client_credentials" without it
-	Timeout      time.Duration // of one request for a token; 5 s without it
-	RetryMax     int           // how often a request for a token is repeated; 5 without it, less than 0 is never
-	RetryBase    time.Duration // the wait before it is, give or take a fifth; 1 s without it
-	CacheDir     string        // a folder to keep tokens in, for programs that are started often; none without it
-	HTTPClient   *http.Client  // the client's own without it
+	GrantType    string        // default "client_credentials"
+	Timeout      time.Duration // per token request; default 5 s
+	RetryMax     int           // default 5; negative disables retries
+	RetryBase    time.Duration // retry delay, with 20% jitter; default 1 s
+	CacheDir     string        // optional directory that caches tokens across program runs
+	HTTPClient   *http.Client  // defaults to the Client's HTTP client
 	now          func() time.Time
 }
 
-// String leaves out the secret.
+// String redacts the secret.
 func (o OAuthConfig) String() string {
 	return fmt.Sprintf("OAuth client %q at %s, audience %q, scope %q", o.ClientID, redactedURL(o.TokenURL), o.Audience, o.Scope)
 }
 
-// GoString leaves out the secret.
+// GoString redacts the secret.
 func (o OAuthConfig) GoString() string { return o.String() }
 
-// LogValue leaves out the secret.
+// LogValue redacts the secret.
 func (o OAuthConfig) LogValue() slog.Value { return slog.StringValue(o.String()) }
 
-// redactedURL is an address without the password that it may have.
+// redactedURL returns the URL with its password masked.
 func redactedURL(text string) string {
 	u, err := url.Parse(text)
 	if err != nil {
@@ -51,19 +51,19 @@ func redactedURL(text string) string {
 	return u.Redacted()
 }
 
-// AuthError is a request for a token that failed.
+// AuthError reports a failed token request.
 type AuthError struct {
 	TokenURL    string // without a password
-	Status      int    // of the answer; 0 when there was none
+	Status      int    // HTTP status, or 0 without a response
 	Code        string // "invalid_client" (RFC 6749, section 5.2)
-	Description string // what the server says about it, without the secret should it repeat that
+	Description string // the server's error_description, with the client secret redacted
 	Err         error
 }
 
-// Error says where a token was asked for and what came back.
+// Error implements error.
 func (e *AuthError) Error() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "a token from %s", e.TokenURL)
+	fmt.Fprintf(&b, "requesting a token from %s", e.TokenURL)
 	if e.Status != 0 {
 		fmt.Fprintf(&b, ": %d", e.Status)
 	}
@@ -79,20 +79,21 @@ func (e *AuthError) Error() string {
 	return b.String()
 }
 
-// Unwrap is the cause.
+// Unwrap returns the cause.
 func (e *AuthError) Unwrap() error { return e.Err }
 
-// OAuth gets tokens by client credentials. A token is asked for when the first call needs one, once for all calls that wait for
-// it, and again some time before it ends: 30 s or a twentieth of its life, and 5 s more. The calls that come in that time go with the
-// old one and wait for nothing; where no new one is to be had, the next try is 5 s later.
-// The token of a call that is answered with 401 is replaced. Redirects are not followed: the secret goes to TokenURL only.
+// OAuth returns an Authenticator for the client credentials grant.
+//
+// The first call fetches a token; concurrent calls share that request. The token is refreshed in the background before
+// it expires, by 5 s plus the greater of 30 s and 5% of its lifetime. A failed refresh is retried after 5 s. A token
+// that gets a 401 response is replaced. Redirects are not followed, so only TokenURL receives the secret.
 func OAuth(o OAuthConfig) (Authenticator, error) {
 	u, err := url.Parse(o.TokenURL)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
-		return nil, fmt.Errorf("OAuth: expected the address to get tokens from, found %q: CAMUNDA_OAUTH_URL names it", redactedURL(o.TokenURL))
+		return nil, fmt.Errorf("OAuth: expected the address to get tokens from, found %q: set CAMUNDA_OAUTH_URL", redactedURL(o.TokenURL))
 	}
 	if o.ClientID == "" || o.ClientSecret == "" {
-		return nil, errors.New("OAuth: expected a client's id and its secret, found not both: CAMUNDA_CLIENT_ID and CAMUNDA_CLIENT_SECRET name them")
+		return nil, errors.New("OAuth: client ID and secret are required: set CAMUNDA_CLIENT_ID and CAMUNDA_CLIENT_SECRET")
 	}
 	if o.GrantType == "" {
 		o.GrantType = "client_credentials"
@@ -113,7 +114,7 @@ func OAuth(o OAuthConfig) (Authenticator, error) {
 		o.now = time.Now
 	}
 	direct := *o.HTTPClient
-	direct.CheckRedirect = followNone
+	direct.CheckRedirect = noRedirects
 	o.HTTPClient = &direct
 	return &tokenSource{config: o, cache: newTokenCache(o)}, nil
 }
@@ -125,17 +126,18 @@ type token struct {
 	Expires time.Time `json:"expires"`
 }
 
+// tokenSource is the OAuth Authenticator. It caches and refreshes one access token.
 type tokenSource struct {
 	config OAuthConfig
 	cache  *tokenCache
 
 	mu      sync.Mutex
 	current *token
-	flight  *flight
+	flight  *tokenFetch
 }
 
-// flight is a request for a token. It ends with the last call that waits for it, if there was one.
-type flight struct {
+// tokenFetch is an in-flight token request shared by concurrent calls.
+type tokenFetch struct {
 	done    chan struct{}
 	waiting int
 	cancel  context.CancelFunc
@@ -160,18 +162,18 @@ func (s *tokenSource) Authenticate(ctx context.Context, r *http.Request) error {
 	return nil
 }
 
-// Renew forgets the token that was refused, unless another call has done so before.
-func (s *tokenSource) Renew(_ context.Context, refused *http.Request) (bool, error) {
+// Renew discards the rejected token unless it was already replaced.
+func (s *tokenSource) Renew(_ context.Context, rejected *http.Request) (bool, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.current != nil && refused.Header.Get("Authorization") == "Bearer "+s.current.Access {
-		s.cache.forget(s.current)
+	if s.current != nil && rejected.Header.Get("Authorization") == "Bearer "+s.current.Access {
+		s.cache.invalidate(s.current)
 		s.current = nil
 	}
 	return true, nil
 }
 
-// get returns a token that is good for a while, or one that is good still when no other can be had.
+// get returns an unexpired token and starts a refresh if one is due. It blocks only if there is no valid token.
 func (s *tokenSource) get(ctx context.Context) (*token, error) {
 	s.mu.Lock()
 	if s.current == nil && s.flight == nil {
@@ -179,7 +181,7 @@ func (s *tokenSource) get(ctx context.Context) (*token, error) {
 	}
 	old, f, now := s.current, s.flight, s.config.now()
 	if f == nil && (old == nil || !now.Before(old.Refresh)) {
-		f = s.launch()
+		f = s.startFetch()
 	}
 	if old != nil && now.Before(old.Expires) {
 		s.mu.Unlock()
@@ -190,18 +192,17 @@ func (s *tokenSource) get(ctx context.Context) (*token, error) {
 	select {
 	case <-f.done:
 	case <-ctx.Done():
-		s.leave(f)
+		s.removeWaiter(f)
 		return nil, ctx.Err()
 	}
 	return f.token, f.err
 }
 
-// retryRefresh is how long a token that could not be replaced is used before the next try, so that a token server that is down
-// costs few calls their time.
-const retryRefresh = 5 * time.Second
+// refreshRetryDelay is the delay after a failed token refresh.
+const refreshRetryDelay = 5 * time.Second
 
-// rest ends a request for a token that nobody waits for.
-func (s *tokenSource) rest() {
+// cancelRefresh cancels a background token request that has no waiters.
+func (s *tokenSource) cancelRefresh() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.flight != nil && s.flight.waiting == 0 {
@@ -210,10 +211,10 @@ func (s *tokenSource) rest() {
 	}
 }
 
-// launch starts a request for a token. s.mu is held.
-func (s *tokenSource) launch() *flight {
+// startFetch starts a token request. The caller holds s.mu.
+func (s *tokenSource) startFetch() *tokenFetch {
 	ctx, cancel := context.WithCancel(context.Background())
-	f := &flight{done: make(chan struct{}), cancel: cancel}
+	f := &tokenFetch{done: make(chan struct{}), cancel: cancel}
 	s.flight = f
 	go func() {
 		defer cancel()
@@ -225,8 +226,8 @@ func (s *tokenSource) launch() *flight {
 		switch old := s.current; {
 		case f.err == nil:
 			s.current = f.token
-		case old != nil: // a copy, as others are reading this one
-			s.current = &token{Access: old.Access, Refresh: s.config.now().Add(retryRefresh), Expires: old.Expires}
+		case old != nil: // copy, because other goroutines read old
+			s.current = &token{Access: old.Access, Refresh: s.config.now().Add(refreshRetryDelay), Expires: old.Expires}
 		}
 		if s.flight == f {
 			s.flight = nil
@@ -237,8 +238,8 @@ func (s *tokenSource) launch() *flight {
 	return f
 }
 
-// leave ends a request for a token with the last call that waits for it.
-func (s *tokenSource) leave(f *flight) {
+// removeWaiter unregisters a waiter and cancels f if it was the last.
+func (s *tokenSource) removeWaiter(f *tokenFetch) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	f.waiting--
@@ -248,28 +249,27 @@ func (s *tokenSource) leave(f *flight) {
 	}
 }
 
-// fetch asks for a token until there is one, or it is clear that there will be none.
+// fetch requests a token and retries transient errors.
 func (s *tokenSource) fetch(ctx context.Context) (*token, error) {
 	for attempt := 0; ; attempt++ {
-		t, err := s.ask(ctx)
+		t, err := s.requestToken(ctx)
 		if err == nil {
 			return t, nil
 		}
-		passing := err.Status == 0 || err.Status == http.StatusTooManyRequests || err.Status >= 500
-		if !passing || attempt >= s.config.RetryMax || ctx.Err() != nil {
+		transient := err.Status == 0 || err.Status == http.StatusTooManyRequests || err.Status >= 500
+		if !transient || attempt >= s.config.RetryMax || ctx.Err() != nil {
 			return nil, err
 		}
 		fifth := s.config.RetryBase / 5
-		if wait(ctx, nil, s.config.RetryBase-fifth+rand.N(2*fifth+1)) != nil {
+		if sleep(ctx, nil, s.config.RetryBase-fifth+rand.N(2*fifth+1)) != nil {
 			return nil, err
 		}
 	}
 }
 
-// maxTokenAnswer is the greatest answer to a request for a token that is read.
-const maxTokenAnswer = 1 << 20
+const maxTokenResponseSize = 1 << 20
 
-func (s *tokenSource) ask(ctx context.Context) (*token, *AuthError) {
+func (s *tokenSource) requestToken(ctx context.Context) (*token, *AuthError) {
 	fail := func(status int, err error) (*token, *AuthError) {
 		return nil, &AuthError{TokenURL: redactedURL(s.config.TokenURL), Status: status, Err: err}
 	}
@@ -287,53 +287,53 @@ func (s *tokenSource) ask(ctx context.Context) (*token, *AuthError) {
 	}
 	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	r.Header.Set("Accept", "application/json")
-	asked := s.config.now()
-	answer, err := s.config.HTTPClient.Do(r)
+	requestedAt := s.config.now()
+	resp, err := s.config.HTTPClient.Do(r)
 	if err != nil {
 		return fail(0, err)
 	}
-	defer answer.Body.Close()
-	body, err := io.ReadAll(io.LimitReader(answer.Body, maxTokenAnswer))
+	defer resp.Body.Close()
+	body, err := io.ReadAll(io.LimitReader(resp.Body, maxTokenResponseSize))
 	if err != nil {
 		return fail(0, err)
 	}
-	var said struct {
+	var payload struct {
 		AccessToken string      `json:"access_token"`
 		ExpiresIn   json.Number `json:"expires_in"` // some servers send it as a string
 		Error       string      `json:"error"`
 		Description string      `json:"error_description"`
 	}
-	readable := json.Unmarshal(body, &said)
-	if answer.StatusCode != http.StatusOK {
-		_, refused := fail(answer.StatusCode, nil)
-		refused.Code, refused.Description = s.quote(said.Error), s.quote(said.Description)
-		return nil, refused
+	decodeErr := json.Unmarshal(body, &payload)
+	if resp.StatusCode != http.StatusOK {
+		_, rejected := fail(resp.StatusCode, nil)
+		rejected.Code, rejected.Description = s.sanitize(payload.Error), s.sanitize(payload.Description)
+		return nil, rejected
 	}
-	if readable != nil || !isToken(said.AccessToken) {
-		return fail(answer.StatusCode, errors.New("expected JSON with an access_token, found none"))
+	if decodeErr != nil || !isToken(payload.AccessToken) {
+		return fail(resp.StatusCode, errors.New("expected JSON with an access_token, found none"))
 	}
-	seconds, err := said.ExpiresIn.Float64()
+	seconds, err := payload.ExpiresIn.Float64()
 	if err != nil {
-		seconds = 0 // not said
+		seconds = 0 // unspecified
 	}
-	return lived(said.AccessToken, asked, seconds), nil
+	return newToken(payload.AccessToken, requestedAt, seconds), nil
 }
 
-// maxQuote is how much of what a token server says about a refusal goes into an error.
-const maxQuote = 500
+// maxAuthErrorLength limits the bytes of a token server's message in an AuthError.
+const maxAuthErrorLength = 500
 
-// quote is what a token server says, without the secret, and no more of it than belongs in an error.
-func (s *tokenSource) quote(text string) string {
+// sanitize redacts the client secret from a server message and shortens it.
+func (s *tokenSource) sanitize(text string) string {
 	for _, secret := range []string{s.config.ClientSecret, url.QueryEscape(s.config.ClientSecret)} {
 		text = strings.ReplaceAll(text, secret, "[secret]")
 	}
-	if len(text) > maxQuote {
-		text = strings.ToValidUTF8(text[:maxQuote], "") + "..."
+	if len(text) > maxAuthErrorLength {
+		text = strings.ToValidUTF8(text[:maxAuthErrorLength], "") + "..."
 	}
 	return text
 }
 
-// isToken tells whether a text can be sent in a header (RFC 6750 allows less).
+// isToken reports whether text is nonempty and safe in a header. It is more lenient than RFC 6750.
 func isToken(text string) bool {
 	for i := range len(text) {
 		if text[i] <= ' ' || text[i] > '~' {
@@ -343,12 +343,12 @@ func isToken(text string) bool {
 	return text != ""
 }
 
-// lived makes a token of what came back. One that does not say how long it lives is taken for five minutes.
-func lived(access string, asked time.Time, seconds float64) *token {
+// newToken computes a token's refresh and expiry times. The default lifetime is five minutes.
+func newToken(access string, requestedAt time.Time, seconds float64) *token {
 	life := 5 * time.Minute
 	if seconds > 0 && seconds < 1e9 {
 		life = time.Duration(seconds * float64(time.Second))
 	}
 	early := max(30*time.Second, life/20) + 5*time.Second
-	return &token{Access: access, Refresh: asked.Add(max(life-early, life/2)), Expires: asked.Add(life)}
+	return &token{Access: access, Refresh: requestedAt.Add(max(life-early, life/2)), Expires: requestedAt.Add(life)}
 }

@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// tokenCache keeps a token in a file, for programs that are started often. It is a convenience: a file that cannot be read or
-// written is as good as none. Files are readable by their owner only.
+// tokenCache stores a token in a file that only its owner can read. It is best effort: I/O errors count as cache
+// misses.
 type tokenCache struct {
 	path string // empty: no cache
 	now  func() time.Time
@@ -20,7 +20,7 @@ func newTokenCache(o OAuthConfig) *tokenCache {
 	if o.CacheDir == "" {
 		return &tokenCache{}
 	}
-	// The secret is no part of the name, so that it cannot be tried out on it.
+	// The hash excludes the secret, so the file name cannot be used to guess it.
 	h := sha256.New()
 	for _, part := range []string{o.TokenURL, o.ClientID, o.Audience, o.Scope} {
 		h.Write([]byte(part))
@@ -29,7 +29,7 @@ func newTokenCache(o OAuthConfig) *tokenCache {
 	return &tokenCache{path: filepath.Join(o.CacheDir, "token-"+hex.EncodeToString(h.Sum(nil)[:16])+".json"), now: o.now}
 }
 
-// load returns the token of the file while it is good.
+// load returns the cached token, or nil if it is missing or due for refresh.
 func (c *tokenCache) load() *token {
 	if c.path == "" {
 		return nil
@@ -45,7 +45,7 @@ func (c *tokenCache) load() *token {
 	return &t
 }
 
-// save writes a token beside the file and then in its place, so that nobody reads half of one.
+// save replaces the cache file atomically.
 func (c *tokenCache) save(t *token) {
 	if c.path == "" {
 		return
@@ -64,9 +64,9 @@ func (c *tokenCache) save(t *token) {
 	}
 }
 
-// forget removes the file if it holds a token that was refused.
-func (c *tokenCache) forget(refused *token) {
-	if t := c.load(); t != nil && t.Access == refused.Access {
+// invalidate removes the cache file if it holds the rejected token.
+func (c *tokenCache) invalidate(rejected *token) {
+	if t := c.load(); t != nil && t.Access == rejected.Access {
 		_ = os.Remove(c.path)
 	}
 }

@@ -139,7 +139,7 @@ func TestAnswersOfTokenServers(t *testing.T) {
 		{"a life that is no number", 200, `{"access_token":"a","expires_in":null}`, "Bearer a", "", 1},
 		{"no token", 200, `{"expires_in":3600}`, "", "access_token", 1},
 		{"a token that is no header", 200, `{"access_token":"a\r\nX: y"}`, "", "access_token", 1},
-		{"an endless answer", 200, `{"access_token":"` + strings.Repeat("a", maxTokenAnswer) + `"}`, "", "access_token", 1},
+		{"an endless answer", 200, `{"access_token":"` + strings.Repeat("a", maxTokenResponseSize) + `"}`, "", "access_token", 1},
 		{"a redirect", 307, "", "", "307", 1},
 		{"too many", 429, "", "", "429", 3},
 		{"broken", 500, "<html>", "", "500", 3},

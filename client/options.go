@@ -11,30 +11,30 @@ import (
 	"time"
 )
 
-// Option is what [New] can be told. Options come before the environment, and the environment before defaults.
+// Option configures a client in [New]. Options override environment variables.
 type Option func(*config) error
 
-// config is all that a client is made of.
+// config collects the options and environment settings for New.
 type config struct {
 	settings
-	auth        Authenticator
-	oauth       *OAuthConfig
-	mtls        *MTLS
-	tls         *tls.Config
-	http        *http.Client
-	log         *slog.Logger
-	hooks       []Hooks
-	retry       Retry
-	pressure    *Backpressure
-	timeout     time.Duration
-	maxAnswer   int64
-	agent       string
-	workers     []WorkerOption
-	environment func(string) (string, bool)
-	now         func() time.Time
+	auth            Authenticator
+	oauth           *OAuthConfig
+	mtls            *MTLS
+	tls             *tls.Config
+	http            *http.Client
+	log             *slog.Logger
+	hooks           []Hooks
+	retry           Retry
+	pressure        *Backpressure
+	timeout         time.Duration
+	maxResponseSize int64
+	userAgent       string
+	workers         []WorkerOption
+	environment     func(string) (string, bool)
+	now             func() time.Time
 }
 
-// WithAddress gives the address of the cluster: "http://127.0.0.1:8080", with or without /v2.
+// WithAddress sets the cluster's URL, such as "http://127.0.0.1:8080". The /v2 suffix is optional.
 func WithAddress(address string) Option {
 	return func(c *config) error {
 		base, err := baseAddress(address)
@@ -46,7 +46,7 @@ func WithAddress(address string) Option {
 	}
 }
 
-// WithAuth gives what puts credentials on requests: [NoAuth], [BasicAuth], [OAuth], an [AuthFunc].
+// WithAuth sets the authenticator: [NoAuth], [BasicAuth], [OAuth] or an [AuthFunc].
 func WithAuth(a Authenticator) Option {
 	return func(c *config) error {
 		if a == nil {
@@ -60,7 +60,7 @@ func WithAuth(a Authenticator) Option {
 // WithBasicAuth sends a name and a password with every request.
 func WithBasicAuth(user, password string) Option { return WithAuth(BasicAuth(user, password)) }
 
-// WithOAuth gets tokens by client credentials.
+// WithOAuth authenticates with the OAuth client credentials grant.
 func WithOAuth(o OAuthConfig) Option {
 	return func(c *config) error {
 		c.oauth = &o
@@ -68,7 +68,7 @@ func WithOAuth(o OAuthConfig) Option {
 	}
 }
 
-// WithMTLS shows a certificate to the cluster.
+// WithMTLS sets the client certificate and trusted CAs.
 func WithMTLS(m MTLS) Option {
 	return func(c *config) error {
 		c.mtls = &m
@@ -76,7 +76,7 @@ func WithMTLS(m MTLS) Option {
 	}
 }
 
-// WithTLS sets how connections are secured.
+// WithTLS sets the TLS configuration.
 func WithTLS(t *tls.Config) Option {
 	return func(c *config) error {
 		c.tls = t
@@ -84,8 +84,8 @@ func WithTLS(t *tls.Config) Option {
 	}
 }
 
-// WithHTTPClient sends through h, which stays the caller's: [Client.Close] leaves it alone. Certificates and the like are
-// then h's business.
+// WithHTTPClient sends requests through h. TLS options do not apply to h, and [Client.Close] does not close its
+// connections.
 func WithHTTPClient(h *http.Client) Option {
 	return func(c *config) error {
 		c.http = h
@@ -93,8 +93,8 @@ func WithHTTPClient(h *http.Client) Option {
 	}
 }
 
-// WithLogger gives the log: calls at Debug, repetitions at Info, what goes wrong in workers at Warn and Error. Without it, what
-// CAMUNDA_SDK_LOG_LEVEL asks for goes to the standard error output, and where that says nothing, warnings do.
+// WithLogger sets the logger. Calls are logged at Debug, retries at Info and worker failures at Warn and Error. The
+// default logs to stderr at CAMUNDA_SDK_LOG_LEVEL, or Warn.
 func WithLogger(l *slog.Logger) Option {
 	return func(c *config) error {
 		c.log = l
@@ -102,7 +102,7 @@ func WithLogger(l *slog.Logger) Option {
 	}
 }
 
-// WithHooks adds hooks, told in the order they were added.
+// WithHooks adds hooks. They run in the order they were added.
 func WithHooks(h Hooks) Option {
 	return func(c *config) error {
 		c.hooks = append(c.hooks, h)
@@ -110,7 +110,7 @@ func WithHooks(h Hooks) Option {
 	}
 }
 
-// WithRetry says how calls are tried again.
+// WithRetry sets the retry policy.
 func WithRetry(r Retry) Option {
 	return func(c *config) error {
 		c.retry = r
@@ -126,8 +126,8 @@ func WithBackpressure(b Backpressure) Option {
 	}
 }
 
-// WithTimeout is how long one attempt may take; 0 stands for a minute, and less than 0 is no limit. A call that asks the
-// cluster to wait for longer gets that long and ten seconds more.
+// WithTimeout sets the timeout per attempt. Zero means one minute; a negative value disables it. A long poll gets at
+// least its request timeout plus ten seconds.
 func WithTimeout(d time.Duration) Option {
 	return func(c *config) error {
 		c.timeout = d
@@ -135,18 +135,18 @@ func WithTimeout(d time.Duration) Option {
 	}
 }
 
-// WithMaxAnswer is the greatest answer in bytes that is read into memory; 64 MiB without it. Downloads have no limit.
-func WithMaxAnswer(bytes int64) Option {
+// WithMaxResponseSize limits response bodies, except downloads. The default is 64 MiB.
+func WithMaxResponseSize(bytes int64) Option {
 	return func(c *config) error {
 		if bytes <= 0 {
 			return fmt.Errorf("WithMaxAnswer: expected at least one byte, found %d", bytes)
 		}
-		c.maxAnswer = min(bytes, math.MaxInt64-1) // one more is read, to see that there is more
+		c.maxResponseSize = min(bytes, math.MaxInt64-1) // one extra byte is read to detect oversized bodies
 		return nil
 	}
 }
 
-// WithTenant is the tenant of calls that name none.
+// WithTenant sets the default tenant.
 func WithTenant(id string) Option {
 	return func(c *config) error {
 		c.tenant = id
@@ -154,15 +154,15 @@ func WithTenant(id string) Option {
 	}
 }
 
-// WithUserAgent goes before the client's own name in what it calls itself.
+// WithUserAgent prepends name to the User-Agent header.
 func WithUserAgent(name string) Option {
 	return func(c *config) error {
-		c.agent = strings.TrimSpace(name)
+		c.userAgent = strings.TrimSpace(name)
 		return nil
 	}
 }
 
-// WithWorkerDefaults are the options that every worker begins with.
+// WithWorkerDefaults sets default options for all workers.
 func WithWorkerDefaults(opts ...WorkerOption) Option {
 	return func(c *config) error {
 		c.workers = append(c.workers, opts...)
@@ -170,7 +170,7 @@ func WithWorkerDefaults(opts ...WorkerOption) Option {
 	}
 }
 
-// WithoutEnvironment leaves out what the environment says.
+// WithoutEnvironment ignores environment variables.
 func WithoutEnvironment() Option {
 	return WithEnvironment(func(string) (string, bool) { return "", false })
 }
@@ -187,29 +187,29 @@ func WithEnvironment(lookup func(string) (string, bool)) Option {
 type CallOption func(*callOptions)
 
 type callOptions struct {
-	retry   Retry
-	timeout time.Duration
-	repeat  bool
-	query   []queryOption
+	retry      Retry
+	timeout    time.Duration
+	idempotent bool
+	query      []queryOption
 }
 
-// queryOption is an option that is a parameter of some operations. The others refuse it.
+// queryOption is a query parameter set by a CallOption. Operations without that parameter reject it.
 type queryOption struct{ option, name, value string }
 
 func withQuery(option, name, value string) CallOption {
 	return func(o *callOptions) { o.query = append(o.query, queryOption{option, name, value}) }
 }
 
-// WholeValues makes a search for variables answer their values as they are. Without it long ones are cut, which IsTruncated tells.
-func WholeValues() CallOption { return withQuery("WholeValues", "truncateValues", "false") }
+// FullValues disables the truncation of long values in a variable search.
+func FullValues() CallOption { return withQuery("WholeValues", "truncateValues", "false") }
 
-// DocumentStore names the store that a document is in, or goes to; the default store without it.
+// DocumentStore selects a document store instead of the default one.
 func DocumentStore(id string) CallOption { return withQuery("DocumentStore", "storeId", id) }
 
-// WithDocumentID gives the document that [Client.CreateDocument] makes an id of the caller's choice.
+// WithDocumentID sets the ID of the document that [Client.CreateDocument] creates.
 func WithDocumentID(id string) CallOption { return withQuery("WithDocumentID", "documentId", id) }
 
-// ContentHash is the hash of a document, as its reference has it: one that does not match is not handed out.
+// ContentHash passes the hash from a document reference. The cluster rejects the request if it does not match.
 func ContentHash(hash string) CallOption { return withQuery("ContentHash", "contentHash", hash) }
 
 // NoRetry sends a call once.
@@ -222,12 +222,12 @@ func Attempts(n int) CallOption {
 	return func(o *callOptions) { o.retry.Attempts = max(n, 1) }
 }
 
-// SafeToRepeat says that a call may be sent again though it may have been executed: a message with an id of its own, say.
-func SafeToRepeat() CallOption {
-	return func(o *callOptions) { o.repeat = true }
+// Idempotent allows retrying a call that may already have been executed, such as publishing a message with an ID.
+func Idempotent() CallOption {
+	return func(o *callOptions) { o.idempotent = true }
 }
 
-// Timeout is how long one attempt may take; less than 0 is no limit.
+// Timeout sets the timeout per attempt. A negative value disables it.
 func Timeout(d time.Duration) CallOption {
 	return func(o *callOptions) { o.timeout = d }
 }

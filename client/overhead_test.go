@@ -33,12 +33,12 @@ func plain(c *http.Client) func() error {
 		if err != nil {
 			return err
 		}
-		answer, err := c.Do(r)
+		resp, err := c.Do(r)
 		if err != nil {
 			return err
 		}
-		defer answer.Body.Close()
-		data, err := io.ReadAll(answer.Body)
+		defer resp.Body.Close()
+		data, err := io.ReadAll(resp.Body)
 		if err != nil {
 			return err
 		}
@@ -93,11 +93,11 @@ func BenchmarkCompleteJob(b *testing.B) {
 				return err
 			}
 			r.Header.Set("Content-Type", "application/json")
-			answer, err := h.Do(r)
+			resp, err := h.Do(r)
 			if err != nil {
 				return err
 			}
-			return answer.Body.Close()
+			return resp.Body.Close()
 		})
 	})
 	b.Run("client", func(b *testing.B) {

@@ -37,7 +37,7 @@ const (
 )
 
 var (
-	derivations = map[string]func() hash.Hash{
+	hashesByOID = map[string]func() hash.Hash{
 		"": sha1.New, "1.2.840.113549.2.7": sha1.New, "1.2.840.113549.2.9": sha256.New, "1.2.840.113549.2.10": sha512.New384, "1.2.840.113549.2.11": sha512.New,
 	}
 	keyLengths = map[string]int{"2.16.840.1.101.3.4.1.2": 16, "2.16.840.1.101.3.4.1.22": 24, "2.16.840.1.101.3.4.1.42": 32}
@@ -48,7 +48,7 @@ const maxIterations = 10_000_000
 
 var errWrongPassphrase = errors.New("the passphrase is wrong, or the key is damaged")
 
-func openPKCS8(der, passphrase []byte) ([]byte, error) {
+func decryptPKCS8(der, passphrase []byte) ([]byte, error) {
 	var key encryptedKey
 	if err := unmarshal(der, &key); err != nil {
 		return nil, err
@@ -83,7 +83,7 @@ func decryptCBC(data, passphrase []byte, d pbkdf2Parameters, c pkix.AlgorithmIde
 	if len(d.Function.Algorithm) > 0 {
 		function = d.Function.Algorithm.String()
 	}
-	newHash, length := derivations[function], keyLengths[c.Algorithm.String()]
+	newHash, length := hashesByOID[function], keyLengths[c.Algorithm.String()]
 	if newHash == nil {
 		return nil, fmt.Errorf("expected PBKDF2 with HMAC of SHA-1 or SHA-2, found %s", function)
 	}

@@ -26,8 +26,8 @@ func TestRedirectsAreNotFollowed(t *testing.T) {
 			_, command := cl.CreateProcessInstance(t.Context(), ProcessInstanceCreationInstructionByID{ProcessDefinitionID: "p"})
 			_, question := cl.GetTopology(t.Context())
 			for _, err := range []error{command, question, cl.CompleteJob(t.Context(), "17", JobCompletionRequest{})} {
-				var answer *UnexpectedAnswerError
-				if !errors.As(err, &answer) || !strings.Contains(err.Error(), elsewhere.URL+"/login") {
+				var resp *UnexpectedResponseError
+				if !errors.As(err, &resp) || !strings.Contains(err.Error(), elsewhere.URL+"/login") {
 					t.Errorf("%d: %v", status, err)
 				}
 			}
@@ -52,8 +52,8 @@ func TestAPageForPeopleIsNoSuccess(t *testing.T) {
 // TestAResultThatIsNull is none.
 func TestAResultThatIsNull(t *testing.T) {
 	topology, err := to(t, serve(t, func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, " null\n") })).GetTopology(t.Context())
-	var answer *UnexpectedAnswerError
-	if topology != nil || !errors.As(err, &answer) || !strings.Contains(err.Error(), "found null") {
+	var resp *UnexpectedResponseError
+	if topology != nil || !errors.As(err, &resp) || !strings.Contains(err.Error(), "found null") {
 		t.Errorf("%v, %v", topology, err)
 	}
 }
@@ -96,7 +96,7 @@ func TestWhatIsNotKnownMayHaveBeenSent(t *testing.T) {
 
 	cl := to(t, server.URL, WithRetry(Retry{Base: time.Millisecond}), WithHooks(Hooks{
 		Retry: func(context.Context, Call, int, time.Duration, error) { _ = server.Listener.Close() }}))
-	_, err = cl.PublishMessage(t.Context(), MessagePublicationRequest{Name: "m"}, SafeToRepeat())
+	_, err = cl.PublishMessage(t.Context(), MessagePublicationRequest{Name: "m"}, Idempotent())
 	if calls != 2 || errors.Is(err, ErrNotSent) {
 		t.Errorf("%d calls, %v", calls, err)
 	}

@@ -7,9 +7,9 @@ import (
 	"time"
 )
 
-// renewals keeps a cluster that refuses new credentials as well, for they are not what it dislikes, from costing a request for
-// credentials with every call: the first one that is refused again begins a pause, and each further one a longer pause.
-type renewals struct {
+// renewalBackoff pauses credential renewal, with exponential backoff, when fresh credentials are also rejected.
+// Otherwise every call would cause a token request.
+type renewalBackoff struct {
 	mu    sync.Mutex
 	pause time.Duration
 	until time.Time
@@ -20,27 +20,26 @@ const (
 	maxRenewalPause = 5 * time.Minute
 )
 
-// renew asks the authenticator for other credentials than those of a request that was answered with 401, and tells whether it has
-// some. again says that the request had others already.
-func (c *Client) renew(ctx context.Context, refused *http.Request, again bool) bool {
+// renew refreshes the credentials after a 401 and reports whether to resend the request.
+func (c *Client) renew(ctx context.Context, rejected *http.Request, alreadyRenewed bool) bool {
 	r, ok := c.auth.(Renewer)
-	if !ok || !c.renewals.allow(c.now(), again) {
+	if !ok || !c.renewals.allow(c.now(), alreadyRenewed) {
 		return false
 	}
-	renewed, err := r.Renew(ctx, refused)
+	renewed, err := r.Renew(ctx, rejected)
 	return renewed && err == nil
 }
 
-func (r *renewals) allow(now time.Time, again bool) bool {
+func (r *renewalBackoff) allow(now time.Time, alreadyRenewed bool) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if now.Before(r.until) {
 		return false
 	}
-	if !again {
+	if !alreadyRenewed {
 		return true
 	}
-	if now.After(r.until.Add(r.pause)) { // it went well for a while
+	if now.After(r.until.Add(r.pause)) { // reset the backoff after a period without rejections
 		r.pause = 0
 	}
 	r.pause = min(max(2*r.pause, minRenewalPause), maxRenewalPause)

@@ -54,7 +54,7 @@ func TestACallDoesNotWaitForATokenItDoesNotNeed(t *testing.T) {
 	if got, err := source.get(over); err != nil || got.Access != "token-1-cluster" {
 		t.Errorf("%v, %v", got, err)
 	}
-	source.rest()
+	source.cancelRefresh()
 	if source.flight != nil {
 		t.Error("a request for a token goes on that nobody waits for, though the client has ended")
 	}

@@ -12,43 +12,43 @@ import (
 	"time"
 )
 
-// operation is what is known of an operation of the contract before it is called.
+// operation holds the static metadata of an API operation.
 type operation struct {
 	id       string // "updateUserTask"
-	phrase   string // "update user task", for sentences
+	phrase   string // "update user task", for error messages
 	method   string
 	path     string   // below /v2, with {names}
-	safe     bool     // it changes nothing, so it may be sent again
-	free     bool     // it makes work less, so it is never held back
-	eventual bool     // it may lag behind on clusters that keep their searches apart
-	query    []string // the parameters that call options may give it
+	safe     bool     // read-only, so it may be retried
+	free     bool     // exempt from backpressure because it reduces load
+	eventual bool     // eventually consistent on Camunda 8
+	query    []string // query parameters that call options may set
 	failures []int    // the statuses it is documented to fail with
-	failure  func(Failure) error
+	failure  func(APIError) error
 }
 
-func (o *operation) documents(status int) bool { return slices.Contains(o.failures, status) }
+func (o *operation) documentsStatus(status int) bool { return slices.Contains(o.failures, status) }
 
-// request is one call while it is put together and sent.
+// request holds the state of one call across its attempts.
 type request struct {
-	client    *Client
-	op        *operation
-	options   callOptions
-	rest      string // what is left of the path's template
-	path      strings.Builder
-	params    []byte
-	subject   string
-	body      []byte
-	files     func(*formWriter)                        // of a form, read while they are sent
-	reuse     bool                                     // whether files can be read again
-	asked     time.Duration                            // how long the request asks the cluster to wait at most
-	stream    func(answer *http.Response, done func()) // takes the body of a success as it arrives
-	streaming bool
-	maySent   bool  // an attempt may have been executed, whatever becomes of those after it
-	err       error // the first thing that is wrong with the request
+	client          *Client
+	op              *operation
+	options         callOptions
+	pathTemplate    string // the part not yet expanded into path
+	path            strings.Builder
+	params          []byte
+	subject         string
+	body            []byte
+	writeForm       func(*formWriter) // writes the multipart body, if any
+	formReplayable  bool
+	longPollTimeout time.Duration                          // how long the cluster may hold the request open
+	stream          func(resp *http.Response, done func()) // receives a successful response with its body unread
+	streaming       bool
+	maybeExecuted   bool  // an earlier attempt may have been executed
+	err             error // the first error from building the request
 }
 
 func (c *Client) request(op *operation, opts []CallOption) *request {
-	r := &request{client: c, op: op, rest: op.path, options: c.calls}
+	r := &request{client: c, op: op, pathTemplate: op.path, options: c.callDefaults}
 	for _, o := range opts {
 		o(&r.options)
 	}
@@ -76,10 +76,10 @@ func (r *request) segment(name, value string) {
 	if value == "." || value == ".." {
 		r.fail(fmt.Errorf("expected a key or an id for %s, found %q, which is no part of a path", name, value))
 	}
-	before, after, _ := strings.Cut(r.rest, "{"+name+"}")
+	before, after, _ := strings.Cut(r.pathTemplate, "{"+name+"}")
 	r.path.WriteString(before)
 	r.path.WriteString(url.PathEscape(value))
-	r.rest = after
+	r.pathTemplate = after
 	if r.subject != "" {
 		r.subject += "/"
 	}
@@ -101,7 +101,7 @@ func (r *request) queryTime(name string, value time.Time) {
 	r.query(name, value.Format(time.RFC3339Nano))
 }
 
-// json is the body of a request.
+// json sets a JSON request body.
 func (r *request) json(body any) {
 	data, err := json.Marshal(body)
 	if err != nil {
@@ -114,39 +114,38 @@ func (r *request) json(body any) {
 	}
 	r.body = data
 	if p, ok := body.(interface{ waits() time.Duration }); ok {
-		r.asked = p.waits()
+		r.longPollTimeout = p.waits()
 	}
 }
 
-// form is the body of a request with files.
+// form sets a multipart request body.
 func (r *request) form(form interface{ parts(*formWriter) }) {
-	check := &formWriter{checking: true, again: true}
+	check := &formWriter{dryRun: true, replayable: true}
 	form.parts(check)
 	if check.err != nil {
 		r.fail(check.err)
 	}
-	r.files, r.reuse = form.parts, check.again
+	r.writeForm, r.formReplayable = form.parts, check.replayable
 }
 
-// url is the address to ask.
 func (r *request) url() string {
 	var b strings.Builder
-	b.WriteString(r.client.base)
+	b.WriteString(r.client.baseURL)
 	b.WriteString(r.path.String())
-	b.WriteString(r.rest)
+	b.WriteString(r.pathTemplate)
 	b.Write(r.params)
 	return b.String()
 }
 
-// again tells whether the request can be sent a second time, as far as its body goes.
-func (r *request) again() bool { return r.files == nil || r.reuse }
+// isReplayable reports whether the body can be sent again.
+func (r *request) isReplayable() bool { return r.writeForm == nil || r.formReplayable }
 
-// httpRequest makes what is sent for one attempt. abort ends what writes the body.
+// httpRequest builds the HTTP request for one attempt. abort stops the goroutine that writes the body.
 func (r *request) httpRequest() (h *http.Request, abort func(), err error) {
 	abort = func() {}
 	switch {
-	case r.files != nil:
-		stream := newFormStream(r.files)
+	case r.writeForm != nil:
+		stream := newFormStream(r.writeForm)
 		h, err = http.NewRequest(r.op.method, r.url(), stream.reader)
 		if err != nil {
 			stream.close()

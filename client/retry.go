@@ -11,22 +11,21 @@ import (
 	"time"
 )
 
-// Retry says how calls are tried again. The zero Retry is the default: three attempts, from 100 ms on, at most 2 s apart.
+// Retry is a retry policy. The zero value makes three attempts with exponential backoff from 100 ms to 2 s.
 //
-// Tried again is what was certainly not executed: a 429, a 503 titled RESOURCE_EXHAUSTED, a connection that failed before
-// the request was sent. What only reads is tried again as well after a connection that broke and after 502, 503 and 504.
-// Nothing else ever is, unless [SafeToRepeat] says that a call may be.
+// Any call is retried if it was certainly not executed: after a 429, a 503 titled RESOURCE_EXHAUSTED, or a connection
+// failure before sending. Read-only and [Idempotent] calls are also retried after a broken connection, 502, 503 and
+// 504.
 type Retry struct {
-	// Attempts is how often a call is sent at most; 1 is never a second time, 0 stands for 3.
+	// Attempts is the maximum number of attempts, including the first. The default is 3.
 	Attempts int
-	// Base is the greatest wait before the second attempt, doubled for each one after; 0 stands for 100 ms. The wait is a
-	// random part of it (full jitter).
+	// Base is the maximum delay before the first retry and doubles for each further one. Delays use full jitter. The
+	// default is 100 ms.
 	Base time.Duration
-	// Max is the greatest wait of all; 0 stands for 2 s. A Retry-After of the cluster is waited for up to ten times Max.
+	// Max caps the delay. The default is 2 s. A Retry-After header is honored up to ten times Max.
 	Max time.Duration
-	// Budget is how many more attempts than calls there may be, as a part of the calls of late: 0.2 lets a client send 120
-	// requests for 100 calls. 0 stands for 0.2, and a negative Budget is none. The first ten attempts are free, so that a
-	// client that has only begun to call is not kept from trying again.
+	// Budget limits retries to a fraction of recent calls, plus ten initial retries. The default, 0.2, allows 120 requests
+	// per 100 calls. A negative value removes the limit.
 	Budget float64
 }
 
@@ -46,22 +45,22 @@ func (r Retry) withDefaults() Retry {
 	return r
 }
 
-// wait is how long to wait before an attempt after the given number of them.
-func (r Retry) wait(attempts int, answered time.Duration) time.Duration {
+// delay returns the backoff after the given number of attempts. A positive serverDelay (Retry-After) takes precedence.
+func (r Retry) delay(attempts int, serverDelay time.Duration) time.Duration {
 	limit := r.Base
 	for i := 1; i < attempts && limit < r.Max; i++ {
 		limit *= 2
 	}
 	limit = min(limit, r.Max)
 	jitter := time.Duration(rand.Int64N(max(int64(limit), 0) + 1))
-	if answered > 0 {
-		return min(answered, 10*r.Max) + jitter/4
+	if serverDelay > 0 {
+		return min(serverDelay, 10*r.Max) + jitter/4
 	}
 	return jitter
 }
 
-// retryBudget keeps a fleet from making a bad moment worse: every call pays in a part of an attempt, every repetition takes
-// out a whole one.
+// retryBudget is a token bucket that prevents retry storms. Each call adds a fraction of a token and each retry costs
+// one.
 type retryBudget struct {
 	mu     sync.Mutex
 	rate   float64
@@ -94,12 +93,12 @@ func (b *retryBudget) withdraw() bool {
 	return true
 }
 
-// repeatable tells whether a call may be sent again after a failure.
-func (r *request) repeatable(err error) bool {
-	if !r.again() {
+// isRetryable reports whether the request may be resent after err.
+func (r *request) isRetryable(err error) bool {
+	if !r.isReplayable() {
 		return false
 	}
-	safe := r.op.safe || r.options.repeat
+	safe := r.op.safe || r.options.idempotent
 	if errors.Is(err, ErrBackpressure) {
 		return true
 	}
@@ -107,38 +106,37 @@ func (r *request) repeatable(err error) bool {
 	if errors.As(err, &transport) {
 		return errors.Is(err, ErrNetwork) && (safe || !transport.Sent)
 	}
-	return safe && isPassing(statusOf(err))
+	return safe && isTransientStatus(statusOf(err))
 }
 
-// answerOf is the status and the header of the answer that an error stands for; 0 and nil where there was none.
-func answerOf(err error) (status int, header http.Header) {
-	var failure *Failure
+// responseOf returns the HTTP status and headers in err, or 0 and nil.
+func responseOf(err error) (status int, header http.Header) {
+	var failure *APIError
 	if errors.As(err, &failure) {
 		return failure.Status, failure.Header
 	}
-	var answer *UnexpectedAnswerError
-	if errors.As(err, &answer) {
-		return answer.Status, answer.Header
+	var resp *UnexpectedResponseError
+	if errors.As(err, &resp) {
+		return resp.Status, resp.Header
 	}
 	return 0, nil
 }
 
 func statusOf(err error) int {
-	status, _ := answerOf(err)
+	status, _ := responseOf(err)
 	return status
 }
 
 func headerOf(err error) http.Header {
-	_, header := answerOf(err)
+	_, header := responseOf(err)
 	return header
 }
 
-// isPassing tells whether a status may be another after a while.
-func isPassing(status int) bool {
+func isTransientStatus(status int) bool {
 	return status == http.StatusBadGateway || status == http.StatusServiceUnavailable || status == http.StatusGatewayTimeout
 }
 
-// retryAfter is what the header of that name asks for, or nothing.
+// retryAfter returns the delay in the Retry-After header, or 0.
 func retryAfter(header http.Header, now time.Time) time.Duration {
 	text := header.Get("Retry-After")
 	if text == "" {

@@ -36,7 +36,7 @@ func TestWhatIsSentAgain(t *testing.T) {
 		{"a write that timed out in the cluster", func(w http.ResponseWriter) { problem(w, 504, "DEADLINE_EXCEEDED", "slow") }, write, 1},
 		{"a write that met another 503", func(w http.ResponseWriter) { problem(w, 503, "UNAVAILABLE", "no leader") }, write, 1},
 		{"a write that is safe to repeat", func(w http.ResponseWriter) { panic(http.ErrAbortHandler) }, func(ctx context.Context, c *Client) error {
-			return c.AssignUserTask(ctx, key, UserTaskAssignmentRequest{Assignee: "demo"}, SafeToRepeat())
+			return c.AssignUserTask(ctx, key, UserTaskAssignmentRequest{Assignee: "demo"}, Idempotent())
 		}, 3},
 		{"a search whose connection broke", func(w http.ResponseWriter) { panic(http.ErrAbortHandler) }, read, 3},
 		{"a search that met any 503", func(w http.ResponseWriter) { problem(w, 503, "UNAVAILABLE", "no leader") }, read, 3},
@@ -124,7 +124,7 @@ func TestWaits(t *testing.T) {
 	for attempts, limit := range limits {
 		seen := map[time.Duration]bool{}
 		for range 200 {
-			d := r.wait(attempts+1, 0)
+			d := r.delay(attempts+1, 0)
 			if d < 0 || d > limit*time.Millisecond {
 				t.Errorf("after %d attempts the wait is %v, want at most %v ms", attempts+1, d, limit)
 			}
@@ -134,10 +134,10 @@ func TestWaits(t *testing.T) {
 			t.Errorf("after %d attempts only %d different waits of 200: that is no full jitter", attempts+1, len(seen))
 		}
 	}
-	if d := r.wait(1, 7*time.Second); d < 7*time.Second || d > 8*time.Second {
+	if d := r.delay(1, 7*time.Second); d < 7*time.Second || d > 8*time.Second {
 		t.Errorf("Retry-After of 7 s is waited for %v", d)
 	}
-	if d := r.wait(1, time.Hour); d > 21*time.Second {
+	if d := r.delay(1, time.Hour); d > 21*time.Second {
 		t.Errorf("Retry-After of an hour is waited for %v", d)
 	}
 }

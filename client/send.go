@@ -15,12 +15,12 @@ import (
 	"time"
 )
 
-// send sends a request whose answer has no body that matters.
+// send sends the request and discards the response body.
 func (r *request) send(ctx context.Context) error {
 	return r.do(ctx, func(*http.Response, []byte) error { return nil })
 }
 
-// sendFor sends a request and reads its answer.
+// sendFor sends r and decodes the JSON response.
 func sendFor[T any](ctx context.Context, r *request) (*T, error) {
 	into := new(T)
 	err := r.do(ctx, func(_ *http.Response, body []byte) error {
@@ -35,12 +35,12 @@ func sendFor[T any](ctx context.Context, r *request) (*T, error) {
 	return into, nil
 }
 
-// sendForOpt sends a request whose answer may be that there is nothing.
+// sendForOpt is like sendFor but returns an empty Opt for 204 No Content.
 func sendForOpt[T any](ctx context.Context, r *request) (Opt[T], error) {
 	var into Opt[T]
-	err := r.do(ctx, func(answer *http.Response, body []byte) error {
+	err := r.do(ctx, func(resp *http.Response, body []byte) error {
 		into = Opt[T]{}
-		if answer.StatusCode == http.StatusNoContent {
+		if resp.StatusCode == http.StatusNoContent {
 			return nil
 		}
 		into.set = true
@@ -60,7 +60,7 @@ func sendForList[T any](ctx context.Context, r *request) ([]T, error) {
 	return *list, nil
 }
 
-// bytes sends a request and takes its answer as it is.
+// bytes sends the request and returns the raw response body.
 func (r *request) bytes(ctx context.Context) ([]byte, error) {
 	var content []byte
 	err := r.do(ctx, func(_ *http.Response, body []byte) error {
@@ -72,9 +72,9 @@ func (r *request) bytes(ctx context.Context) ([]byte, error) {
 
 func (r *request) bytesOrNothing(ctx context.Context) (Opt[[]byte], error) {
 	var content Opt[[]byte]
-	err := r.do(ctx, func(answer *http.Response, body []byte) error {
+	err := r.do(ctx, func(resp *http.Response, body []byte) error {
 		content = Opt[[]byte]{}
-		if answer.StatusCode != http.StatusNoContent {
+		if resp.StatusCode != http.StatusNoContent {
 			content = Some(bytes.Clone(body))
 		}
 		return nil
@@ -82,18 +82,18 @@ func (r *request) bytesOrNothing(ctx context.Context) (Opt[[]byte], error) {
 	return content, err
 }
 
-// Download is a file that is read while it arrives. Close must be called.
+// Download is a streamed file. The caller must close it.
 type Download struct {
 	io.ReadCloser
 	ContentType string
-	Size        int64 // in bytes; -1 when the cluster does not say
+	Size        int64 // in bytes; -1 if unknown
 }
 
-// download sends a request and hands over the body of its answer unread.
+// download sends the request and returns the response body as a stream.
 func (r *request) download(ctx context.Context) (*Download, error) {
 	var file *Download
-	r.stream = func(answer *http.Response, done func()) {
-		file = &Download{ReadCloser: &stream{answer.Body, ctx, r, done}, ContentType: answer.Header.Get("Content-Type"), Size: answer.ContentLength}
+	r.stream = func(resp *http.Response, done func()) {
+		file = &Download{ReadCloser: &downloadBody{resp.Body, ctx, r, done}, ContentType: resp.Header.Get("Content-Type"), Size: resp.ContentLength}
 	}
 	if err := r.do(ctx, nil); err != nil {
 		return nil, err
@@ -101,42 +101,41 @@ func (r *request) download(ctx context.Context) (*Download, error) {
 	return file, nil
 }
 
-// stream is the body of a download: what breaks while it is read says of which operation it was.
-type stream struct {
+// downloadBody wraps read errors in a TransportError.
+type downloadBody struct {
 	io.ReadCloser
 	ctx     context.Context // of the call
 	request *request
 	done    func()
 }
 
-func (s *stream) Read(p []byte) (int, error) {
+func (s *downloadBody) Read(p []byte) (int, error) {
 	n, err := s.ReadCloser.Read(p)
 	if err != nil && err != io.EOF {
-		err = s.request.transport(s.ctx, err, true, 1)
+		err = s.request.transportError(s.ctx, err, true, 1)
 	}
 	return n, err
 }
 
-func (s *stream) Close() error {
+func (s *downloadBody) Close() error {
 	defer s.done()
 	return s.ReadCloser.Close()
 }
 
-// do sends a request as often as its failures and the options allow. consume reads the body of a success; it may be called
-// again only after an attempt that failed.
+// do sends the request with retries. consume decodes a successful response.
 func (r *request) do(ctx context.Context, consume func(*http.Response, []byte) error) error {
 	if r.err != nil {
 		return &RequestError{Operation: r.op.id, Subject: r.subject, Err: r.err, phrase: r.op.phrase}
 	}
 	c := r.client
-	if !c.begin() {
-		return r.transport(ctx, ErrClosed, false, 0)
+	if !c.beginCall() {
+		return r.transportError(ctx, ErrClosed, false, 0)
 	}
 	ended := false
 	end := func() {
 		if !ended {
 			ended = true
-			c.calling.Done()
+			c.inFlight.Done()
 		}
 	}
 	defer func() {
@@ -152,205 +151,205 @@ func (r *request) do(ctx context.Context, consume func(*http.Response, []byte) e
 			finish(status, attempts, nil)
 			return nil
 		}
-		r.maySent = r.maySent || mayHaveBeenExecuted(err)
-		delay := r.options.retry.wait(attempts, retryAfter(headerOf(err), c.now()))
-		if attempts >= r.options.retry.Attempts || !r.repeatable(err) || !hasTime(ctx, delay) || !c.budget.withdraw() {
+		r.maybeExecuted = r.maybeExecuted || mayHaveBeenExecuted(err)
+		delay := r.options.retry.delay(attempts, retryAfter(headerOf(err), c.now()))
+		if attempts >= r.options.retry.Attempts || !r.isRetryable(err) || !hasTime(ctx, delay) || !c.budget.withdraw() {
 			finish(status, attempts, err)
 			return err
 		}
-		c.retrying(ctx, r, attempts, delay, err)
-		if stopped := wait(ctx, c.closed, delay); stopped != nil {
+		c.notifyRetry(ctx, r, attempts, delay, err)
+		if stopped := sleep(ctx, c.closed, delay); stopped != nil {
 			finish(status, attempts, err)
-			e := r.transport(ctx, stopped, false, attempts)
+			e := r.transportError(ctx, stopped, false, attempts)
 			e.Last = err
 			return e
 		}
 	}
 }
 
-// hasTime tells whether a context lasts longer than a wait; where it does not, its owner should know at once.
+// hasTime reports whether ctx's deadline is at least delay away.
 func hasTime(ctx context.Context, delay time.Duration) bool {
 	end, ok := ctx.Deadline()
 	return !ok || time.Until(end) >= delay
 }
 
-// mayHaveBeenExecuted tells whether a failure leaves open that the cluster did what was asked.
+// mayHaveBeenExecuted reports whether the cluster may have executed the request despite err.
 func mayHaveBeenExecuted(err error) bool {
 	var transport *TransportError
 	if errors.As(err, &transport) {
 		return transport.Sent
 	}
-	return isPassing(statusOf(err)) && !errors.Is(err, ErrBackpressure)
+	return isTransientStatus(statusOf(err)) && !errors.Is(err, ErrBackpressure)
 }
 
-// attempt sends a request once; a second time only for credentials that turned out to be stale.
+// attempt sends the request under the concurrency limit, resending it only after renewing credentials.
 func (r *request) attempt(ctx context.Context, attempts int, consume func(*http.Response, []byte) error, end func()) (int, error) {
 	c := r.client
 	release, err := c.limiter.acquire(ctx, c.closed, r.op.free && attempts == 1)
 	if err != nil {
-		return 0, r.transport(ctx, err, false, attempts-1)
+		return 0, r.transportError(ctx, err, false, attempts-1)
 	}
-	if r.asked > 0 {
-		// Who waits in the cluster for something to happen takes nobody's place: it would for as long as it waits.
+	if r.longPollTimeout > 0 {
+		// A long poll must not hold a slot while it waits.
 		release()
 	} else {
 		defer release()
 	}
 	for renewed := false; ; renewed = true {
-		status, err := r.once(ctx, attempts, consume, end, renewed)
+		status, err := r.roundTrip(ctx, attempts, consume, end, renewed)
 		if errors.Is(err, errRenewed) {
 			continue
 		}
 		switch {
 		case errors.Is(err, ErrBackpressure):
-			c.limiter.signal()
+			c.limiter.recordOverload()
 		case status != 0:
-			c.limiter.ok()
+			c.limiter.recordResponse()
 		}
 		return status, err
 	}
 }
 
-// errRenewed says that the credentials of a refused request have been replaced.
+// errRenewed signals that the credentials were renewed after a 401.
 var errRenewed = errors.New("the credentials were renewed")
 
-func (r *request) once(ctx context.Context, attempts int, consume func(*http.Response, []byte) error, end func(), renewed bool) (int, error) {
+func (r *request) roundTrip(ctx context.Context, attempts int, consume func(*http.Response, []byte) error, end func(), renewed bool) (int, error) {
 	c := r.client
 	h, abort, err := r.httpRequest()
 	defer abort()
 	if err != nil {
-		return 0, r.refuse(err)
+		return 0, r.requestError(err)
 	}
-	h.Header["Accept"], h.Header["User-Agent"] = acceptContent, c.agent
+	h.Header["Accept"], h.Header["User-Agent"] = acceptContent, c.userAgent
 	if err := c.auth.Authenticate(ctx, h); err != nil {
 		if ctx.Err() != nil {
-			return 0, r.transport(ctx, ctx.Err(), false, attempts)
+			return 0, r.transportError(ctx, ctx.Err(), false, attempts)
 		}
-		return 0, r.refuse(&credentialsError{fmt.Errorf("getting credentials: %w", err)})
+		return 0, r.requestError(&credentialsError{fmt.Errorf("getting credentials: %w", err)})
 	}
-	timed, cancel := ctx, context.CancelFunc(func() {})
-	if patience := r.patience(); patience > 0 {
-		timed, cancel = context.WithTimeoutCause(ctx, patience, fmt.Errorf("no answer within %v", patience))
+	timeoutCtx, cancel := ctx, context.CancelFunc(func() {})
+	if timeout := r.attemptTimeout(); timeout > 0 {
+		timeoutCtx, cancel = context.WithTimeoutCause(ctx, timeout, fmt.Errorf("no response within %v", timeout))
 	}
 	var begun, sent atomic.Bool
-	h = h.WithContext(httptrace.WithClientTrace(timed, &httptrace.ClientTrace{
+	h = h.WithContext(httptrace.WithClientTrace(timeoutCtx, &httptrace.ClientTrace{
 		GetConn: func(string) { begun.Store(true) }, WroteHeaders: func() { sent.Store(true) }}))
-	if r.files != nil { // net/http waits for a body that is being read, so a reader that blocks must be cut off
-		defer context.AfterFunc(timed, func() { _ = h.Body.Close() })()
+	if r.writeForm != nil { // net/http waits for a body that is being read, so a reader that blocks must be cut off
+		defer context.AfterFunc(timeoutCtx, func() { _ = h.Body.Close() })()
 	}
-	c.attempting(ctx, r, h, attempts)
-	answer, err := c.http.Do(h)
+	c.notifyAttempt(ctx, r, h, attempts)
+	resp, err := c.http.Do(h)
 	if err != nil {
 		defer cancel()
-		// A transport that does not even tell that it wants a connection tells nothing of what it sent either.
-		return 0, r.broken(ctx, timed, err, sent.Load() || !begun.Load() && ctx.Err() == nil, attempts)
+		// A custom transport may not support httptrace. Assume that it sent the request.
+		return 0, r.connectionError(ctx, timeoutCtx, err, sent.Load() || !begun.Load() && ctx.Err() == nil, attempts)
 	}
-	if answer.StatusCode < 300 && r.stream != nil {
+	if resp.StatusCode < 300 && r.stream != nil {
 		r.streaming = true
-		r.stream(answer, func() { cancel(); end() })
-		return answer.StatusCode, nil
+		r.stream(resp, func() { cancel(); end() })
+		return resp.StatusCode, nil
 	}
 	defer cancel()
-	defer answer.Body.Close()
-	if answer.StatusCode == http.StatusUnauthorized && c.renew(ctx, h, renewed) && r.again() {
+	defer resp.Body.Close()
+	if resp.StatusCode == http.StatusUnauthorized && c.renew(ctx, h, renewed) && r.isReplayable() {
 		return 0, errRenewed
 	}
-	return answer.StatusCode, r.read(ctx, timed, answer, attempts, consume)
+	return resp.StatusCode, r.readResponse(ctx, timeoutCtx, resp, attempts, consume)
 }
 
 var buffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 
-// keepBuffer is the greatest buffer that is kept for the next answer.
-const keepBuffer = 1 << 20
+const maxPooledBufferSize = 1 << 20
 
-// read reads an answer as a whole and makes of it what it is.
-func (r *request) read(ctx, timed context.Context, answer *http.Response, attempts int, consume func(*http.Response, []byte) error) error {
+// readResponse passes a successful response to consume and converts any other to an error.
+func (r *request) readResponse(ctx, timeoutCtx context.Context, resp *http.Response, attempts int, consume func(*http.Response, []byte) error) error {
 	buffer := buffers.Get().(*bytes.Buffer)
 	buffer.Reset()
 	defer func() {
-		if buffer.Cap() <= keepBuffer {
+		if buffer.Cap() <= maxPooledBufferSize {
 			buffers.Put(buffer)
 		}
 	}()
-	limit := r.client.maxAnswer
-	n, err := buffer.ReadFrom(io.LimitReader(answer.Body, limit+1))
+	limit := r.client.maxResponseSize
+	n, err := buffer.ReadFrom(io.LimitReader(resp.Body, limit+1))
 	if err != nil {
-		return r.broken(ctx, timed, err, true, attempts)
+		return r.connectionError(ctx, timeoutCtx, err, true, attempts)
 	}
 	body := buffer.Bytes()
 	if n > limit {
-		return r.unexpected(answer, body, fmt.Errorf("expected at most %d bytes, found more: ask for a smaller page, or allow more with WithMaxAnswer", limit))
+		return r.unexpectedResponse(resp, body, fmt.Errorf("expected at most %d bytes, found more: ask for a smaller page, or allow more with WithMaxAnswer", limit))
 	}
-	if answer.StatusCode < 300 {
-		if strings.EqualFold(bareType(answer.Header.Get("Content-Type")), "text/html") {
-			return r.unexpected(answer, body, errors.New("expected an answer of the cluster, found a page for people: is a login or a proxy in front of it?"))
+	if resp.StatusCode < 300 {
+		if strings.EqualFold(baseMediaType(resp.Header.Get("Content-Type")), "text/html") {
+			return r.unexpectedResponse(resp, body, errors.New("expected an API response, found an HTML page: check for a login page or proxy in front of the cluster"))
 		}
-		if err := consume(answer, body); err != nil {
-			return r.unexpected(answer, body, err)
+		if err := consume(resp, body); err != nil {
+			return r.unexpectedResponse(resp, body, err)
 		}
 		return nil
 	}
-	if place := answer.Header.Get("Location"); place != "" && answer.StatusCode < 400 {
-		return r.unexpected(answer, body, fmt.Errorf("expected an answer, found a redirect to %q, which is not followed: give the client that address", redactedURL(place)))
+	if place := resp.Header.Get("Location"); place != "" && resp.StatusCode < 400 {
+		return r.unexpectedResponse(resp, body, fmt.Errorf("expected an API response, found a redirect to %q, which is not followed: give the client that address", redactedURL(place)))
 	}
-	problem, err := readProblem(answer.StatusCode, answer.Header.Get("Content-Type"), body)
+	problem, err := parseProblem(resp.StatusCode, resp.Header.Get("Content-Type"), body)
 	if err != nil {
-		return r.unexpected(answer, body, err)
+		return r.unexpectedResponse(resp, body, err)
 	}
-	failure := Failure{
-		Operation: r.op.id, Subject: r.subject, Status: answer.StatusCode, Problem: problem, Header: answer.Header, Attempts: attempts, phrase: r.op.phrase,
+	failure := APIError{
+		Operation: r.op.id, Subject: r.subject, Status: resp.StatusCode, Problem: problem, Header: resp.Header, Attempts: attempts, phrase: r.op.phrase,
 	}
-	if r.op.documents(answer.StatusCode) {
+	if r.op.documentsStatus(resp.StatusCode) {
 		return r.op.failure(failure)
 	}
 	return &UnexpectedStatusError{failure}
 }
 
-func (r *request) unexpected(answer *http.Response, body []byte, err error) error {
-	return &UnexpectedAnswerError{
-		Operation: r.op.id, Subject: r.subject, Status: answer.StatusCode, ContentType: answer.Header.Get("Content-Type"), Header: answer.Header,
+func (r *request) unexpectedResponse(resp *http.Response, body []byte, err error) error {
+	return &UnexpectedResponseError{
+		Operation: r.op.id, Subject: r.subject, Status: resp.StatusCode, ContentType: resp.Header.Get("Content-Type"), Header: resp.Header,
 		Body: bytes.Clone(body[:min(len(body), 1024)]), Err: err, phrase: r.op.phrase,
 	}
 }
 
-func (r *request) refuse(err error) error {
+func (r *request) requestError(err error) error {
 	return &RequestError{Operation: r.op.id, Subject: r.subject, Err: err, phrase: r.op.phrase}
 }
 
-// broken is a connection that failed. A form whose file cannot be read shows as a connection that failed too.
-func (r *request) broken(ctx, timed context.Context, err error, sent bool, attempts int) error {
+// connectionError wraps a failed exchange, preferring a context error as the cause. Upload read errors also arrive
+// here.
+func (r *request) connectionError(ctx, timeoutCtx context.Context, err error, sent bool, attempts int) error {
 	switch {
 	case ctx.Err() != nil:
 		err = ctx.Err()
-	case timed.Err() != nil:
-		err = fmt.Errorf("%w: %w", context.Cause(timed), errNoPatience)
+	case timeoutCtx.Err() != nil:
+		err = fmt.Errorf("%w: %w", context.Cause(timeoutCtx), errAttemptTimeout)
 	}
-	return r.transport(ctx, err, sent, attempts)
+	return r.transportError(ctx, err, sent, attempts)
 }
 
-// errNoPatience marks the end of the client's own patience, which is neither the caller's context nor an answer.
-var errNoPatience = errPatience{}
+// errAttemptTimeout distinguishes the client's per-attempt timeout from the caller's deadline.
+var errAttemptTimeout = attemptTimeoutError{}
 
-type errPatience struct{}
+type attemptTimeoutError struct{}
 
-func (errPatience) Error() string   { return "the client's own time is over" }
-func (errPatience) Timeout() bool   { return true }
-func (errPatience) Temporary() bool { return true }
+func (attemptTimeoutError) Error() string   { return "client timeout exceeded" }
+func (attemptTimeoutError) Timeout() bool   { return true }
+func (attemptTimeoutError) Temporary() bool { return true }
 
-func (r *request) transport(ctx context.Context, err error, sent bool, attempts int) *TransportError {
-	return &TransportError{Operation: r.op.id, Subject: r.subject, Sent: sent || r.maySent, Attempts: attempts, Err: err, caller: ctx.Err() != nil, phrase: r.op.phrase}
+func (r *request) transportError(ctx context.Context, err error, sent bool, attempts int) *TransportError {
+	return &TransportError{Operation: r.op.id, Subject: r.subject, Sent: sent || r.maybeExecuted, Attempts: attempts, Err: err, callerCanceled: ctx.Err() != nil, phrase: r.op.phrase}
 }
 
-// patience is how long to wait for an answer: the option's time, and never less than the request asks the cluster to wait.
-func (r *request) patience() time.Duration {
+// attemptTimeout returns the configured timeout, extended for long polls. Zero means no timeout.
+func (r *request) attemptTimeout() time.Duration {
 	if r.options.timeout <= 0 {
 		return 0
 	}
-	if r.asked > 0 {
-		return max(r.options.timeout, r.asked+waitBeyond)
+	if r.longPollTimeout > 0 {
+		return max(r.options.timeout, r.longPollTimeout+longPollMargin)
 	}
 	return r.options.timeout
 }
 
-// waitBeyond is how much longer the client waits than it asks the cluster to.
-const waitBeyond = 10 * time.Second
+// longPollMargin is added to a long poll's timeout to let the response arrive.
+const longPollMargin = 10 * time.Second

@@ -14,32 +14,32 @@ import (
 
 const defaultAddress = "http://127.0.0.1:8080"
 
-// settings is what the environment can say. A zero value is "not said".
+// settings holds the configuration from environment variables. Zero values are unset.
 type settings struct {
 	address      string // of the cluster, without /v2
-	tenant       string // of calls that name none
+	tenant       string // default tenant
 	strategy     string // NONE, BASIC or OAUTH
 	user         string
 	password     string
 	token        OAuthConfig
 	certificate  MTLS
 	policy       string // the name of a Backpressure
-	tries        Retry
+	envRetry     Retry
 	eventualPoll time.Duration
 	worker       workerSettings
-	logLevel     string // of the log where no option gives one
+	logLevel     string // applies without WithLogger
 }
 
-// String leaves out what is secret.
+// String redacts secrets.
 func (s settings) String() string {
 	return fmt.Sprintf("address %q, tenant %q, strategy %q, user %q, %v, %v, backpressure %q, retry %+v, poll %v, workers %+v",
-		s.address, s.tenant, s.strategy, s.user, s.token, s.certificate, s.policy, s.tries, s.eventualPoll, s.worker)
+		s.address, s.tenant, s.strategy, s.user, s.token, s.certificate, s.policy, s.envRetry, s.eventualPoll, s.worker)
 }
 
-// GoString leaves out what is secret.
+// GoString redacts secrets.
 func (s settings) GoString() string { return s.String() }
 
-// LogValue leaves out what is secret.
+// LogValue redacts secrets.
 func (s settings) LogValue() slog.Value { return slog.StringValue(s.String()) }
 
 type workerSettings struct {
@@ -50,10 +50,9 @@ type workerSettings struct {
 	jitter      time.Duration
 }
 
-// environment reads the settings from variables by the names that the other clients have. The error names every variable that
-// is wrong.
-func environment(lookup func(string) (string, bool)) (settings, error) {
-	v := variables{lookup: lookup}
+// readEnvironment reads the variables that Camunda's clients use. The error lists all invalid ones.
+func readEnvironment(lookup func(string) (string, bool)) (settings, error) {
+	v := envReader{lookup: lookup}
 	s := settings{
 		address:  v.address("CAMUNDA_REST_ADDRESS", "ZEEBE_REST_ADDRESS"),
 		tenant:   v.text("CAMUNDA_DEFAULT_TENANT_ID", "CAMUNDA_TENANT_ID"),
@@ -69,7 +68,7 @@ func environment(lookup func(string) (string, bool)) (settings, error) {
 			GrantType:    v.text("CAMUNDA_OAUTH_GRANT_TYPE"),
 			CacheDir:     v.text("CAMUNDA_OAUTH_CACHE_DIR"),
 			Timeout:      v.milliseconds("CAMUNDA_OAUTH_TIMEOUT_MS"),
-			RetryMax:     v.repetitions("CAMUNDA_OAUTH_RETRY_MAX"),
+			RetryMax:     v.retryCount("CAMUNDA_OAUTH_RETRY_MAX"),
 			RetryBase:    v.milliseconds("CAMUNDA_OAUTH_RETRY_BASE_DELAY_MS"),
 		},
 		certificate: MTLS{
@@ -78,7 +77,7 @@ func environment(lookup func(string) (string, bool)) (settings, error) {
 			Passphrase: v.text("CAMUNDA_MTLS_KEY_PASSPHRASE"),
 		},
 		policy: v.choice("CAMUNDA_SDK_BACKPRESSURE_PROFILE", "BALANCED", "CONSERVATIVE", "AGGRESSIVE", "LEGACY", "STRICT"),
-		tries: Retry{
+		envRetry: Retry{
 			Attempts: v.number("CAMUNDA_SDK_HTTP_RETRY_MAX_ATTEMPTS"),
 			Base:     v.milliseconds("CAMUNDA_SDK_HTTP_RETRY_BASE_DELAY_MS"),
 			Max:      v.milliseconds("CAMUNDA_SDK_HTTP_RETRY_MAX_DELAY_MS"),
@@ -96,14 +95,14 @@ func environment(lookup func(string) (string, bool)) (settings, error) {
 	return s, errors.Join(v.errs...)
 }
 
-// variables reads variables and gathers what is wrong with them. A variable that is empty is one that is not there.
-type variables struct {
+// envReader parses environment variables and collects errors. Empty variables count as unset.
+type envReader struct {
 	lookup func(string) (string, bool)
 	errs   []error
 }
 
-// find returns the first of the variables that says something, and its name.
-func (v *variables) find(names ...string) (text, name string) {
+// find returns the value and name of the first variable that is set.
+func (v *envReader) find(names ...string) (text, name string) {
 	for _, name := range names {
 		if text, ok := v.lookup(name); ok && strings.TrimSpace(text) != "" {
 			return strings.TrimSpace(text), name
@@ -112,12 +111,12 @@ func (v *variables) find(names ...string) (text, name string) {
 	return "", ""
 }
 
-func (v *variables) text(names ...string) string {
+func (v *envReader) text(names ...string) string {
 	text, _ := v.find(names...)
 	return text
 }
 
-func (v *variables) address(names ...string) string {
+func (v *envReader) address(names ...string) string {
 	text, name := v.find(names...)
 	if text == "" {
 		return ""
@@ -129,7 +128,7 @@ func (v *variables) address(names ...string) string {
 	return base
 }
 
-func (v *variables) choice(name string, choices ...string) string {
+func (v *envReader) choice(name string, choices ...string) string {
 	text, _ := v.find(name)
 	for _, c := range choices {
 		if strings.EqualFold(c, text) {
@@ -142,7 +141,7 @@ func (v *variables) choice(name string, choices ...string) string {
 	return ""
 }
 
-func (v *variables) number(name string) int {
+func (v *envReader) number(name string) int {
 	text, _ := v.find(name)
 	if text == "" {
 		return 0
@@ -155,32 +154,32 @@ func (v *variables) number(name string) int {
 	return int(n)
 }
 
-// repetitions is how often something is tried again. Where 0 is said, it is -1: never, unlike what nobody said.
-func (v *variables) repetitions(name string) int {
+// retryCount parses a number of retries. It maps an explicit 0 to -1, because 0 means unset.
+func (v *envReader) retryCount(name string) int {
 	if text, _ := v.find(name); text == "0" {
 		return -1
 	}
 	return v.number(name)
 }
 
-func (v *variables) milliseconds(name string) time.Duration {
+func (v *envReader) milliseconds(name string) time.Duration {
 	return time.Duration(v.number(name)) * time.Millisecond
 }
 
-func (v *variables) seconds(name string) time.Duration {
+func (v *envReader) seconds(name string) time.Duration {
 	text, _ := v.find(name)
 	if text == "" {
 		return 0
 	}
 	n, err := strconv.ParseFloat(text, 64)
-	if err != nil || !(n >= 0 && n <= 86400) { // NaN is neither
+	if err != nil || !(n >= 0 && n <= 86400) { // also rejects NaN
 		v.errs = append(v.errs, fmt.Errorf("%s: expected seconds from 0 to 86400, found %q", name, text))
 		return 0
 	}
 	return time.Duration(n * float64(time.Second))
 }
 
-// baseAddress takes an address with or without /v2 and gives it without.
+// baseAddress validates a cluster URL and strips its /v2 suffix.
 func baseAddress(text string) (string, error) {
 	u, err := url.Parse(text)
 	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" {
@@ -196,8 +195,8 @@ func baseAddress(text string) (string, error) {
 	return u.Scheme + "://" + u.Host + strings.TrimRight(strings.TrimSuffix(path, "/v2"), "/"), nil
 }
 
-// complete takes from the environment what no option said.
-func (s *settings) complete(e settings) {
+// mergeEnvironment copies the settings from e that no option has set.
+func (s *settings) mergeEnvironment(e settings) {
 	address, tenant := s.address, s.tenant
 	*s = e
 	if address != "" {
@@ -213,8 +212,8 @@ func (s *settings) complete(e settings) {
 
 func (s *settings) workerOptions() []WorkerOption {
 	var opts []WorkerOption
-	add := func(said bool, o WorkerOption) {
-		if said {
+	add := func(isSet bool, o WorkerOption) {
+		if isSet {
 			opts = append(opts, o)
 		}
 	}
@@ -227,17 +226,17 @@ func (s *settings) workerOptions() []WorkerOption {
 	return opts
 }
 
-// attempts is how calls are tried again: what the option does not say is what the environment says.
-func (c *config) attempts() Retry {
+// retryPolicy merges WithRetry, the environment and the defaults.
+func (c *config) retryPolicy() Retry {
 	r := c.retry
 	if r.Attempts == 0 {
-		r.Attempts = c.tries.Attempts
+		r.Attempts = c.envRetry.Attempts
 	}
 	if r.Base == 0 {
-		r.Base = c.tries.Base
+		r.Base = c.envRetry.Base
 	}
 	if r.Max == 0 {
-		r.Max = c.tries.Max
+		r.Max = c.envRetry.Max
 	}
 	return r.withDefaults()
 }
@@ -247,13 +246,13 @@ func (c *config) backpressure() (Backpressure, error) {
 	case c.pressure != nil:
 		return *c.pressure, nil
 	case c.policy != "":
-		return BackpressureNamed(c.policy)
+		return ParseBackpressure(c.policy)
 	}
 	return Balanced, nil
 }
 
-// logger is the log that an option gives, or one to w of the level that the environment names. Without either it has warnings: a worker that finds no cluster,
-// or whose jobs fail, would look like one that has nothing to do.
+// logger returns the configured logger or one that writes to w. The default level is Warn, so that a failing worker
+// does not look idle.
 func (c *config) logger(w io.Writer) *slog.Logger {
 	levels := map[string]slog.Level{
 		"ERROR": slog.LevelError, "WARN": slog.LevelWarn, "INFO": slog.LevelInfo, "DEBUG": slog.LevelDebug,
@@ -268,7 +267,7 @@ func (c *config) logger(w io.Writer) *slog.Logger {
 	return slog.New(slog.DiscardHandler)
 }
 
-// certificates is what to show to the cluster, or nil.
+// certificates returns the effective mutual TLS configuration, or nil.
 func (c *config) certificates() *MTLS {
 	if c.mtls != nil {
 		return c.mtls

@@ -37,7 +37,7 @@ func TestAddresses(t *testing.T) {
 		{"http://u:ge%heim@h", "", "@h"},
 	} {
 		for _, name := range []string{"CAMUNDA_REST_ADDRESS", "ZEEBE_REST_ADDRESS"} {
-			s, err := environment(of(map[string]string{name: c.text}))
+			s, err := readEnvironment(of(map[string]string{name: c.text}))
 			if c.wrong == "" {
 				if err != nil || s.address != c.want {
 					t.Errorf("%s=%s: %q, %v, want %q", name, c.text, s.address, err, c.want)
@@ -49,7 +49,7 @@ func TestAddresses(t *testing.T) {
 			}
 		}
 	}
-	s, err := environment(of(map[string]string{"CAMUNDA_REST_ADDRESS": "http://new", "ZEEBE_REST_ADDRESS": "http://old"}))
+	s, err := readEnvironment(of(map[string]string{"CAMUNDA_REST_ADDRESS": "http://new", "ZEEBE_REST_ADDRESS": "http://old"}))
 	if err != nil || s.address != "http://new" {
 		t.Errorf("the newer name: %q, %v", s.address, err)
 	}
@@ -72,7 +72,7 @@ func TestNumbersOfTheEnvironment(t *testing.T) {
 		{"CAMUNDA_OAUTH_RETRY_MAX", "-2", nil, nil},
 		{"CAMUNDA_SDK_LOG_LEVEL", "loud", nil, nil},
 	} {
-		s, err := environment(of(map[string]string{c.name: c.value}))
+		s, err := readEnvironment(of(map[string]string{c.name: c.value}))
 		switch {
 		case c.get == nil && (err == nil || !strings.Contains(err.Error(), c.name) || !strings.Contains(err.Error(), c.value)):
 			t.Errorf("%s=%s: want an error that names both, got %v", c.name, c.value, err)
@@ -85,19 +85,19 @@ func TestNumbersOfTheEnvironment(t *testing.T) {
 // TestTheDocumentationNamesEveryVariable compares what is read with the package's documentation, both ways.
 func TestTheDocumentationNamesEveryVariable(t *testing.T) {
 	read := map[string]bool{}
-	if _, err := environment(func(name string) (string, bool) { read[name] = true; return "", false }); err != nil {
+	if _, err := readEnvironment(func(name string) (string, bool) { read[name] = true; return "", false }); err != nil {
 		t.Fatal(err)
 	}
 	doc, err := os.ReadFile("doc.go")
 	if err != nil {
 		t.Fatal(err)
 	}
-	told := map[string]bool{}
+	callback := map[string]bool{}
 	for _, name := range regexp.MustCompile(`(CAMUNDA|ZEEBE)_[A-Z_]+`).FindAllString(string(doc), -1) {
-		told[name] = true
+		callback[name] = true
 	}
-	if !maps.Equal(read, told) || len(read) < 30 {
-		t.Errorf("read and documented variables differ:\n%v\n%v", slices.Sorted(maps.Keys(read)), slices.Sorted(maps.Keys(told)))
+	if !maps.Equal(read, callback) || len(read) < 30 {
+		t.Errorf("read and documented variables differ:\n%v\n%v", slices.Sorted(maps.Keys(read)), slices.Sorted(maps.Keys(callback)))
 	}
 }
 
@@ -107,7 +107,7 @@ func TestTheLogOfTheEnvironment(t *testing.T) {
 		least slog.Level
 		on    bool
 	}{{"", slog.LevelWarn, true}, {"silent", 0, false}, {"off", 0, false}, {"error", slog.LevelError, true}, {"debug", slog.LevelDebug, true}, {"trace", slog.LevelDebug - 4, true}} {
-		s, err := environment(of(map[string]string{"CAMUNDA_SDK_LOG_LEVEL": c.said}))
+		s, err := readEnvironment(of(map[string]string{"CAMUNDA_SDK_LOG_LEVEL": c.said}))
 		if err != nil {
 			t.Error(err)
 		}
@@ -124,7 +124,7 @@ func TestTheLogOfTheEnvironment(t *testing.T) {
 
 // TestSecretsAreNotPrinted prints everything that holds one, in every way.
 func TestSecretsAreNotPrinted(t *testing.T) {
-	s, err := environment(of(map[string]string{
+	s, err := readEnvironment(of(map[string]string{
 		"CAMUNDA_BASIC_AUTH_USERNAME": "demo", "CAMUNDA_BASIC_AUTH_PASSWORD": "geheim", "CAMUNDA_CLIENT_ID": "id", "CAMUNDA_CLIENT_SECRET": "geheim",
 		"CAMUNDA_OAUTH_URL": "http://u:geheim@h/token", "CAMUNDA_MTLS_KEY": "geheim", "CAMUNDA_MTLS_CERT": "c", "CAMUNDA_MTLS_KEY_PASSPHRASE": "geheim",
 	}))
@@ -146,8 +146,8 @@ func TestSecretsAreNotPrinted(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer withOAuth.Close()
-	_, refused := OAuth(OAuthConfig{TokenURL: "ftp://u:geheim@h"})
-	for _, v := range []any{s, &s, config{settings: s}, &config{settings: s}, s.token, &s.token, s.certificate, &s.certificate, oauth, basic, withBasic, withOAuth, refused} {
+	_, rejected := OAuth(OAuthConfig{TokenURL: "ftp://u:geheim@h"})
+	for _, v := range []any{s, &s, config{settings: s}, &config{settings: s}, s.token, &s.token, s.certificate, &s.certificate, oauth, basic, withBasic, withOAuth, rejected} {
 		var out bytes.Buffer
 		for _, verb := range []string{"%v", "%+v", "%#v", "%s"} {
 			fmt.Fprintf(&out, verb+"\n", v)
@@ -160,7 +160,7 @@ func TestSecretsAreNotPrinted(t *testing.T) {
 			}
 		}
 	}
-	if !strings.Contains(s.String(), "demo") || errors.Is(refused, nil) {
-		t.Error(s, refused)
+	if !strings.Contains(s.String(), "demo") || errors.Is(rejected, nil) {
+		t.Error(s, rejected)
 	}
 }

@@ -9,16 +9,16 @@ import (
 	"time"
 )
 
-// Opt is a value that may be missing. The zero Opt is missing; [Some] makes one that is there.
+// Opt is an optional value. The zero Opt is missing; [Some] creates a present one.
 type Opt[T any] struct {
 	value T
 	set   bool
 }
 
-// Some is a value that is there.
+// Some returns an Opt that holds value.
 func Some[T any](value T) Opt[T] { return Opt[T]{value, true} }
 
-// Get returns the value and whether it is there.
+// Get returns the value and whether it is present.
 func (o Opt[T]) Get() (T, bool) { return o.value, o.set }
 
 // Or returns the value, or fallback when it is missing.
@@ -29,7 +29,7 @@ func (o Opt[T]) Or(fallback T) T {
 	return fallback
 }
 
-// IsZero tells whether the value is missing.
+// IsZero reports whether the value is missing.
 func (o Opt[T]) IsZero() bool { return !o.set }
 
 // MarshalJSON writes the value, or null when it is missing.
@@ -51,10 +51,10 @@ func (o *Opt[T]) UnmarshalJSON(data []byte) error {
 }
 
 // String writes the value, or "-" when it is missing.
-func (o Opt[T]) String() string { return text(o.value, o.set) }
+func (o Opt[T]) String() string { return formatOptional(o.value, o.set) }
 
-// Nullable is a value that may be missing, or be null. In requests the two may differ: missing leaves something as it is,
-// null takes it away. The zero Nullable is missing.
+// Nullable is a value that may be missing or null. In an update, missing leaves a field unchanged and null clears it.
+// The zero Nullable is missing.
 type Nullable[T any] struct {
 	value T
 	state nullState
@@ -68,13 +68,13 @@ const (
 	isValue
 )
 
-// NotNull is a value that is there; Null is an explicit null.
+// NotNull returns a Nullable that holds value.
 func NotNull[T any](value T) Nullable[T] { return Nullable[T]{value, isValue} }
 
-// Null is an explicit null.
+// Null returns an explicit null.
 func Null[T any]() Nullable[T] { return Nullable[T]{state: isNullValue} }
 
-// Get returns the value and whether it is there: neither missing nor null.
+// Get returns the value and whether it is present: neither missing nor null.
 func (n Nullable[T]) Get() (T, bool) { return n.value, n.state == isValue }
 
 // Or returns the value, or fallback when it is missing or null.
@@ -85,10 +85,10 @@ func (n Nullable[T]) Or(fallback T) T {
 	return fallback
 }
 
-// IsNull tells whether the value is an explicit null.
+// IsNull reports whether the value is an explicit null.
 func (n Nullable[T]) IsNull() bool { return n.state == isNullValue }
 
-// IsZero tells whether the value is missing.
+// IsZero reports whether the value is missing.
 func (n Nullable[T]) IsZero() bool { return n.state == isMissing }
 
 // MarshalJSON writes the value or null.
@@ -110,16 +110,16 @@ func (n *Nullable[T]) UnmarshalJSON(data []byte) error {
 }
 
 // String writes the value, or "-" when there is none.
-func (n Nullable[T]) String() string { return text(n.value, n.state == isValue) }
+func (n Nullable[T]) String() string { return formatOptional(n.value, n.state == isValue) }
 
-func text(value any, there bool) string {
+func formatOptional(value any, there bool) string {
 	if !there {
 		return "-"
 	}
 	return fmt.Sprint(value)
 }
 
-// readKey reads a key that is a text or a whole number.
+// readKey decodes a key from a JSON string or integer.
 func readKey(data []byte, into *string) error {
 	if len(data) > 0 && data[0] == '"' {
 		return json.Unmarshal(data, into)
@@ -136,19 +136,19 @@ func readKey(data []byte, into *string) error {
 
 func isNull(data []byte) bool { return string(bytes.TrimSpace(data)) == "null" }
 
-// Value is any JSON value, kept as it travels: numbers keep all their digits. The zero Value is missing. [ValueOf] makes one.
+// Value is an encoded JSON value, so numbers keep their precision. The zero Value is missing. Create it with [ValueOf].
 type Value struct {
 	raw json.RawMessage
 	err error
 }
 
-// ValueOf turns a Go value into JSON as encoding/json does. What cannot be turned makes the call that sends it fail.
+// ValueOf encodes v with encoding/json. An encoding error is returned by the call that sends the value.
 func ValueOf(v any) Value {
 	raw, err := json.Marshal(v)
 	return Value{raw, err}
 }
 
-// RawValue takes JSON as it is. The bytes must not change afterwards.
+// RawValue wraps encoded JSON. The caller must not modify raw afterwards.
 func RawValue(raw []byte) Value {
 	if !json.Valid(raw) {
 		return Value{err: errors.New("expected JSON, found something else")}
@@ -156,7 +156,7 @@ func RawValue(raw []byte) Value {
 	return Value{raw: raw}
 }
 
-// Decode reads the value into what into points at, as encoding/json does.
+// Decode unmarshals the value with encoding/json.
 func (v Value) Decode(into any) error {
 	if v.err != nil {
 		return v.err
@@ -167,10 +167,10 @@ func (v Value) Decode(into any) error {
 	return json.Unmarshal(v.raw, into)
 }
 
-// Raw is the JSON, or nil when the value is missing. It must not be changed.
+// Raw returns the JSON, or nil when the value is missing. It must not be changed.
 func (v Value) Raw() json.RawMessage { return v.raw }
 
-// IsZero tells whether the value is missing.
+// IsZero reports whether the value is missing.
 func (v Value) IsZero() bool { return v.raw == nil && v.err == nil }
 
 // MarshalJSON writes the value as it is.
@@ -190,14 +190,14 @@ func (v *Value) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// String is the JSON.
+// String returns the JSON.
 func (v Value) String() string { return string(v.raw) }
 
 // Object is a JSON object of any content, such as variables or headers. The zero Object is missing. [Vars] makes one.
 type Object struct{ Value }
 
-// Vars makes an object of a map or a struct, as encoding/json does: Vars(order), or Vars(map[string]any{"orderId": 17}).
-// A nil map or pointer is the zero Object. What is no object makes the call that sends it fail.
+// Vars encodes a map or struct as a JSON object. Nil yields the zero Object. If v does not encode to an object, the
+// call that sends it fails.
 func Vars(v any) Object {
 	if v == nil {
 		return Object{}
@@ -219,7 +219,7 @@ func kindOf(raw []byte) string {
 	case raw[0] == '[':
 		return "a list"
 	case raw[0] == '"':
-		return "a text"
+		return "a string"
 	}
 	return string(raw)
 }
@@ -238,10 +238,10 @@ func (o Object) Map() (map[string]any, error) {
 	return m, d.Decode(&m)
 }
 
-// Duration is a span of time that travels as whole milliseconds: client.Duration(30 * time.Second).
+// Duration is a time.Duration encoded as whole milliseconds.
 type Duration time.Duration
 
-// MarshalJSON writes milliseconds, rounded away from zero: what is more or less than nothing does not become nothing.
+// MarshalJSON writes milliseconds, rounded away from zero so that a nonzero duration stays nonzero.
 func (d Duration) MarshalJSON() ([]byte, error) {
 	ms, rest := d/Duration(time.Millisecond), d%Duration(time.Millisecond)
 	switch {
@@ -266,7 +266,7 @@ func (d *Duration) UnmarshalJSON(data []byte) error {
 // String writes the span as time.Duration does.
 func (d Duration) String() string { return time.Duration(d).String() }
 
-// Instant is a point in time that travels as milliseconds since 1970.
+// Instant is a time encoded as Unix milliseconds.
 type Instant struct{ time.Time }
 
 // MarshalJSON writes milliseconds since 1970.
@@ -282,7 +282,7 @@ func (i *Instant) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// DateChange is what to do with a date: leave it (the zero DateChange), set it ([SetDate]) or take it away ([ClearDate]).
+// DateChange updates a date field with [SetDate] or [ClearDate]. The zero value leaves it unchanged.
 type DateChange struct {
 	to    time.Time
 	clear bool
@@ -291,13 +291,13 @@ type DateChange struct {
 // SetDate sets a date.
 func SetDate(to time.Time) DateChange { return DateChange{to: to} }
 
-// ClearDate takes a date away.
+// ClearDate clears a date.
 func ClearDate() DateChange { return DateChange{clear: true} }
 
-// IsZero tells whether the date is left as it is.
+// IsZero reports whether the date is left as it is.
 func (d DateChange) IsZero() bool { return !d.clear && d.to.IsZero() }
 
-// MarshalJSON writes the date, an empty text that clears it, or null.
+// MarshalJSON writes the date, an empty string that clears it, or null.
 func (d DateChange) MarshalJSON() ([]byte, error) {
 	switch {
 	case d.clear:

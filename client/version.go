@@ -8,8 +8,7 @@ import (
 
 const module = "github.com/tutti-io/tutti"
 
-// Version is the version of the client that the program was built with, such as "0.3.0", and "dev" where it was built from a checkout. The
-// client says it in User-Agent.
+// Version returns the client's module version, such as "0.3.0", or "dev" for a build from a checkout.
 func Version() string { return version() }
 
 var version = sync.OnceValue(func() string {

@@ -11,10 +11,10 @@ import (
 	"time"
 )
 
-// Worker does jobs of one type. [Client.NewWorker] makes one; [Worker.Run] or [Worker.Start] sets it to work.
+// Worker processes jobs of one type. Create it with [Client.NewWorker] and call [Worker.Run] or [Worker.Start].
 //
-// It asks for jobs when it has room, and asks the cluster to wait while there are none. Each job runs on a goroutine of its
-// own, at most as many as [Concurrency] allows. While a handler runs, the job's time is extended.
+// It long-polls for jobs while it has capacity and runs each in its own goroutine, up to [Concurrency]. It extends a
+// job's lock while the handler runs.
 type Worker struct {
 	client  *Client
 	jobType string
@@ -22,16 +22,16 @@ type Worker struct {
 	options workerOptions
 
 	started  atomic.Bool
-	stopping chan struct{} // closed when no more jobs are asked for
+	stopping chan struct{} // closed to stop polling
 	stopOnce sync.Once
-	done     chan struct{} // closed when all is over
+	done     chan struct{} // closed when the worker has stopped
 	abort    context.CancelCauseFunc
-	err      error // of the drain, once done is closed
+	err      error // the drain error; valid after done is closed
 
 	mu      sync.Mutex
 	running map[*Job]struct{}
-	freed   chan struct{} // has an element when a job ended
-	places  chan struct{} // has an element for each handler that runs
+	freed   chan struct{} // signaled when a job ends
+	slots   chan struct{} // semaphore for running handlers
 	jobs    sync.WaitGroup
 
 	activated, completed, failed, thrown, lost atomic.Uint64
@@ -39,12 +39,12 @@ type Worker struct {
 
 // WorkerStats counts what a worker did.
 type WorkerStats struct {
-	Running   int    // jobs whose handler runs
-	Activated uint64 // jobs that the cluster handed out
+	Running   int // jobs whose handler runs
+	Activated uint64
 	Completed uint64
-	Failed    uint64 // answered with a failure
-	Thrown    uint64 // answered with a BPMN error
-	Lost      uint64 // jobs whose answer did not arrive, or whose time was over
+	Failed    uint64 // reported as failed
+	Thrown    uint64 // ended with a BPMN error
+	Lost      uint64 // outcome not delivered, or lock expired
 }
 
 // NewWorker makes a worker for the jobs of a type. It does nothing before [Worker.Run] or [Worker.Start].
@@ -53,15 +53,15 @@ func (c *Client) NewWorker(jobType string, handler Handler, opts ...WorkerOption
 		client: c, jobType: jobType, handler: handler, options: defaultWorkerOptions(),
 		stopping: make(chan struct{}), done: make(chan struct{}), running: map[*Job]struct{}{}, freed: make(chan struct{}, 1),
 	}
-	for _, o := range append(append([]WorkerOption{}, c.defaults...), opts...) {
+	for _, o := range append(append([]WorkerOption{}, c.workerDefaults...), opts...) {
 		o(&w.options)
 	}
-	w.places = make(chan struct{}, w.options.concurrency)
+	w.slots = make(chan struct{}, w.options.concurrency)
 	return w
 }
 
-// Run works until ctx ends or the worker is closed, and returns when the jobs it has are done. Its error says how many were
-// given up after [DrainTimeout], or why it could not begin.
+// Run processes jobs until ctx is done or the worker is closed, then waits for running jobs. It returns an error if it
+// cannot start or [DrainTimeout] expires.
 func (w *Worker) Run(ctx context.Context) error {
 	if err := w.Start(ctx); err != nil {
 		return err
@@ -70,7 +70,7 @@ func (w *Worker) Run(ctx context.Context) error {
 	return w.err
 }
 
-// Start sets the worker to work and returns. The worker ends with ctx, with [Worker.Close] or with the client.
+// Start runs the worker in the background until ctx is done or the worker or client is closed.
 func (w *Worker) Start(ctx context.Context) error {
 	switch {
 	case w.jobType == "":
@@ -82,19 +82,19 @@ func (w *Worker) Start(ctx context.Context) error {
 	case w.started.Swap(true):
 		return fmt.Errorf("starting a worker for %q: it was started already", w.jobType)
 	}
-	if !w.client.employ(w) {
+	if !w.client.registerWorker(w) {
 		w.started.Store(false)
 		return fmt.Errorf("starting a worker for %q: %w", w.jobType, ErrClosed)
 	}
-	for _, told := range w.options.onStart {
-		told(w)
+	for _, callback := range w.options.onStart {
+		callback(w)
 	}
-	go w.work(ctx)
+	go w.run(ctx)
 	return nil
 }
 
-// employ counts a worker as the client's, unless that is closing.
-func (c *Client) employ(w *Worker) bool {
+// registerWorker adds w to the client. It returns false if the client is closing.
+func (c *Client) registerWorker(w *Worker) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if !c.closing {
@@ -103,10 +103,10 @@ func (c *Client) employ(w *Worker) bool {
 	return !c.closing
 }
 
-// Close takes no new jobs and returns when those it has are done, or after [DrainTimeout].
+// Close stops polling and waits up to [DrainTimeout] for running jobs.
 func (w *Worker) Close() error { return w.Shutdown(context.Background()) }
 
-// Shutdown is [Worker.Close] until ctx is done; then the handlers' contexts end.
+// Shutdown is like [Worker.Close] but cancels running handlers when ctx is done.
 func (w *Worker) Shutdown(ctx context.Context) error {
 	w.stop()
 	if !w.started.Load() {
@@ -119,23 +119,23 @@ func (w *Worker) Shutdown(ctx context.Context) error {
 		abort := w.abort
 		w.mu.Unlock()
 		if abort != nil {
-			abort(ErrDrainTime)
+			abort(ErrDrainTimeout)
 		}
 		select {
 		case <-w.done:
-		case <-time.After(abandon):
-			return fmt.Errorf("closing the worker for %q: handlers go on though their context has ended: %w", w.jobType, ErrDrainTime)
+		case <-time.After(cancelGracePeriod):
+			return fmt.Errorf("closing the worker for %q: handlers are still running after cancellation: %w", w.jobType, ErrDrainTimeout)
 		}
 	}
 	return w.err
 }
 
-// Done is closed when the worker ended.
+// Done returns a channel that is closed when the worker has stopped.
 func (w *Worker) Done() <-chan struct{} { return w.done }
 
 func (w *Worker) stop() { w.stopOnce.Do(func() { close(w.stopping) }) }
 
-// Stats counts what the worker did so far.
+// Stats returns the worker's job counters.
 func (w *Worker) Stats() WorkerStats {
 	w.mu.Lock()
 	running := len(w.running)
@@ -146,41 +146,41 @@ func (w *Worker) Stats() WorkerStats {
 	}
 }
 
-// work owns all that a worker starts: it returns when nothing of it is left.
-func (w *Worker) work(ctx context.Context) {
+// run polls until stopped, drains the jobs and waits for its goroutines.
+func (w *Worker) run(ctx context.Context) {
 	defer close(w.done)
 	defer func() {
 		w.client.mu.Lock()
 		delete(w.client.workers, w)
 		w.client.mu.Unlock()
 	}()
-	handling, abort := context.WithCancelCause(context.WithoutCancel(ctx))
+	handlerCtx, abort := context.WithCancelCause(context.WithoutCancel(ctx))
 	defer abort(nil)
 	w.mu.Lock()
 	w.abort = abort
 	w.mu.Unlock()
 	polling, stopPolling := context.WithCancel(ctx)
 	defer stopPolling()
-	var own sync.WaitGroup
-	own.Go(func() {
+	var wg sync.WaitGroup
+	wg.Go(func() {
 		select {
 		case <-w.stopping:
 		case <-polling.Done():
 		}
 		stopPolling()
 	})
-	extending, stopExtending := context.WithCancel(handling)
+	extending, stopExtending := context.WithCancel(handlerCtx)
 	if w.options.extend {
-		own.Go(func() { w.extendAll(extending) })
+		wg.Go(func() { w.extendLocks(extending) })
 	}
-	w.poll(polling, handling)
+	w.poll(polling, handlerCtx)
 	w.drain(abort)
 	stopPolling()
 	stopExtending()
-	own.Wait()
+	wg.Wait()
 }
 
-// drain waits for the handlers, at last without patience.
+// drain waits for running handlers and cancels them after the drain timeout.
 func (w *Worker) drain(abort context.CancelCauseFunc) {
 	ended := make(chan struct{})
 	go func() {
@@ -195,72 +195,72 @@ func (w *Worker) drain(abort context.CancelCauseFunc) {
 	case <-timer.C:
 	}
 	if left := w.Stats().Running; left > 0 {
-		w.err = fmt.Errorf("closing the worker for %q: %d jobs were not done within %v and are given up: %w", w.jobType, left, w.options.drain, ErrDrainTime)
+		w.err = fmt.Errorf("closing the worker for %q: %d jobs were not done within %v and are given up: %w", w.jobType, left, w.options.drain, ErrDrainTimeout)
 	}
-	abort(ErrDrainTime)
+	abort(ErrDrainTimeout)
 	select {
 	case <-ended:
-	case <-time.After(abandon): // a handler that heeds no context cannot be ended
+	case <-time.After(cancelGracePeriod): // the handler ignores its context
 	}
 }
 
-// abandon is how long a handler has to return when its context has ended, before its goroutine is left to itself.
-const abandon = 2 * time.Second
+// cancelGracePeriod is how long the worker waits for a canceled handler to return.
+const cancelGracePeriod = 2 * time.Second
 
-// begin runs a job on a goroutine of its own, when there is a place: a cluster may hand out more jobs than it was asked for. Those that wait
-// are the worker's own, and their time is extended as that of the others.
-func (w *Worker) begin(handling context.Context, result *ActivatedJobResult) {
-	job := w.take(handling, result)
+// startJob runs a job in a new goroutine once a slot is free. A cluster may return more jobs than requested; their
+// locks are extended while they wait.
+func (w *Worker) startJob(handlerCtx context.Context, result *ActivatedJobResult) {
+	job := w.trackJob(handlerCtx, result)
 	w.jobs.Go(func() {
-		defer w.end(job)
+		defer w.untrackJob(job)
 		select {
-		case w.places <- struct{}{}:
-			defer func() { <-w.places }()
-			w.do(handling, job)
-		case <-job.handling.Done():
+		case w.slots <- struct{}{}:
+			defer func() { <-w.slots }()
+			w.processJob(handlerCtx, job)
+		case <-job.ctx.Done():
 			w.lost.Add(1)
 		}
 	})
 }
 
-// take counts a job as the worker's own.
-func (w *Worker) take(handling context.Context, result *ActivatedJobResult) *Job {
+// trackJob adds an activated job to the running set.
+func (w *Worker) trackJob(handlerCtx context.Context, result *ActivatedJobResult) *Job {
 	w.activated.Add(1)
 	job := &Job{ActivatedJobResult: *result, worker: w}
-	job.handling, job.cancel = context.WithCancelCause(handling)
-	// The worker's own clock counts: the cluster's may be another.
-	job.until.Store(w.client.now().Add(w.options.timeout).UnixNano())
+	job.ctx, job.cancel = context.WithCancelCause(handlerCtx)
+	// Use the local clock, which may differ from the cluster's.
+	job.lockedUntil.Store(w.client.now().Add(w.options.timeout).UnixNano())
 	w.mu.Lock()
 	w.running[job] = struct{}{}
 	w.mu.Unlock()
 	return job
 }
 
-// do runs the handler for a job and answers. What else of the caller's runs on the way, such as OnJobError, may panic as well.
-func (w *Worker) do(handling context.Context, job *Job) {
+// processJob runs the handler and reports the outcome. It also recovers from panics in callbacks such as OnJobError.
+func (w *Worker) processJob(handlerCtx context.Context, job *Job) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			w.lost.Add(1)
-			w.panicked(handling, job, cause)
+			w.logPanic(handlerCtx, job, cause)
 		}
 	}()
-	ctx := job.handling
+	ctx := job.ctx
 	if !w.options.extend {
-		timed, stop := context.WithDeadlineCause(ctx, job.Until(), ErrJobLost)
+		timeoutCtx, stop := context.WithDeadlineCause(ctx, job.LockedUntil(), ErrJobLost)
 		defer stop()
-		ctx = timed
+		ctx = timeoutCtx
 	}
-	variables, err := w.handle(ctx, job)
-	w.settle(handling, job, variables, err)
+	variables, err := w.callHandler(ctx, job)
+	w.reportOutcome(handlerCtx, job, variables, err)
 }
 
-func (w *Worker) end(job *Job) {
+func (w *Worker) untrackJob(job *Job) {
 	job.cancel(nil)
 	w.mu.Lock()
 	delete(w.running, job)
 	w.mu.Unlock()
-	for _, told := range w.options.onEnd {
-		told(job)
+	for _, callback := range w.options.onEnd {
+		callback(job)
 	}
 	select {
 	case w.freed <- struct{}{}:
@@ -268,49 +268,49 @@ func (w *Worker) end(job *Job) {
 	}
 }
 
-// handle runs the handler. A panic is an error like any other, with its stack in the log.
-func (w *Worker) handle(ctx context.Context, job *Job) (variables Object, err error) {
+// callHandler runs the handler, converting a panic to an error and logging its stack.
+func (w *Worker) callHandler(ctx context.Context, job *Job) (variables Object, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			err = fmt.Errorf("the handler panicked: %v", cause)
-			w.panicked(ctx, job, cause)
+			w.logPanic(ctx, job, cause)
 		}
 	}()
 	return w.handler(ctx, job)
 }
 
-func (w *Worker) panicked(ctx context.Context, job *Job, cause any) {
+func (w *Worker) logPanic(ctx context.Context, job *Job, cause any) {
 	w.client.log.LogAttrs(ctx, slog.LevelError, "a handler panicked", slog.String("type", w.jobType), slog.String("job", string(job.JobKey)),
 		slog.Any("cause", cause), slog.String("stack", string(debug.Stack())))
 }
 
-// settle answers a job with what its handler returned, unless it has been answered.
-func (w *Worker) settle(ctx context.Context, job *Job, variables Object, err error) {
-	w.tell(ctx, job, err)
+// reportOutcome sends the handler's result unless the handler already reported one.
+func (w *Worker) reportOutcome(ctx context.Context, job *Job, variables Object, err error) {
+	w.notifyHandlerError(ctx, job, err)
 	if job.state.Load() != jobOpen || errors.Is(err, ErrLeaveJob) {
 		return
 	}
-	sent := w.send(ctx, job, variables, err)
-	if sent == nil {
+	sendErr := w.sendOutcome(ctx, job, variables, err)
+	if sendErr == nil {
 		return
 	}
-	if errors.Is(sent, ErrInvalid) && err == nil {
-		// What cannot be the job's result is the handler's fault, and shows where failures show.
-		sent = w.send(ctx, job, Object{}, fmt.Errorf("completing the job: %w", sent))
-		if sent == nil {
+	if errors.Is(sendErr, ErrInvalid) && err == nil {
+		// Fail the job so that operators see the invalid result.
+		sendErr = w.sendOutcome(ctx, job, Object{}, fmt.Errorf("completing the job: %w", sendErr))
+		if sendErr == nil {
 			return
 		}
 	}
 	w.lost.Add(1)
-	w.client.log.LogAttrs(ctx, slog.LevelWarn, "the answer to a job did not arrive; the cluster will hand it out again", slog.String("type", w.jobType),
-		slog.String("job", string(job.JobKey)), slog.Any("error", sent))
+	w.client.log.LogAttrs(ctx, slog.LevelWarn, "reporting the job outcome failed; the job will time out and be activated again", slog.String("type", w.jobType),
+		slog.String("job", string(job.JobKey)), slog.Any("error", sendErr))
 	if w.options.onError != nil {
-		w.options.onError(job, sent)
+		w.options.onError(job, sendErr)
 	}
 }
 
-// tell says that a handler failed, unless that is what the model expects.
-func (w *Worker) tell(ctx context.Context, job *Job, err error) {
+// notifyHandlerError passes err to OnJobError or, unless it is a BPMN error or ErrLeaveJob, logs it.
+func (w *Worker) notifyHandlerError(ctx context.Context, job *Job, err error) {
 	var thrown *BPMNError
 	switch {
 	case err == nil:
@@ -321,7 +321,7 @@ func (w *Worker) tell(ctx context.Context, job *Job, err error) {
 	}
 }
 
-func (w *Worker) send(ctx context.Context, job *Job, variables Object, err error) error {
+func (w *Worker) sendOutcome(ctx context.Context, job *Job, variables Object, err error) error {
 	var thrown *BPMNError
 	var failure *JobFailure
 	if errors.As(err, &thrown) && thrown == nil || errors.As(err, &failure) && failure == nil {
@@ -341,47 +341,47 @@ func (w *Worker) send(ctx context.Context, job *Job, variables Object, err error
 	})
 }
 
-// extendAll extends, four times in a job's time, the jobs of which less than half is left, each on a goroutine of its own: one request
-// that hangs must not cost the others their time. A handler whose job's time is over all the same is told so.
-func (w *Worker) extendAll(ctx context.Context) {
+// extendLocks extends expiring job locks four times per job timeout. Requests run concurrently, so one that hangs does
+// not delay the others. A handler whose lock is lost is canceled.
+func (w *Worker) extendLocks(ctx context.Context) {
 	pause := max(w.options.timeout/4, time.Millisecond)
 	every := time.NewTicker(pause)
 	defer every.Stop()
-	var own sync.WaitGroup
-	defer own.Wait()
+	var wg sync.WaitGroup
+	defer wg.Wait()
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-every.C:
 		}
-		for _, job := range w.expiring() {
-			own.Go(func() {
+		for _, job := range w.claimExpiringJobs() {
+			wg.Go(func() {
 				defer job.extending.Store(false)
-				w.extend(ctx, job, pause)
+				w.extendLock(ctx, job, pause)
 			})
 		}
 	}
 }
 
-func (w *Worker) extend(ctx context.Context, job *Job, patience time.Duration) {
-	timed, cancel := context.WithTimeout(ctx, patience)
+func (w *Worker) extendLock(ctx context.Context, job *Job, timeout time.Duration) {
+	timeoutCtx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	err := job.Extend(timed, w.options.timeout)
-	lost := errors.Is(err, ErrNotFound) || errors.Is(err, ErrConflict) || err != nil && w.client.now().After(job.Until())
+	err := job.Extend(timeoutCtx, w.options.timeout)
+	lost := errors.Is(err, ErrNotFound) || errors.Is(err, ErrConflict) || err != nil && w.client.now().After(job.LockedUntil())
 	if lost && job.state.Load() == jobOpen {
 		job.cancel(ErrJobLost)
 	}
 }
 
-// expiring are the jobs to extend now, those included whose answer has not arrived yet.
-func (w *Worker) expiring() []*Job {
+// claimExpiringJobs returns unreported jobs with less than half their timeout left and marks them as being extended.
+func (w *Worker) claimExpiringJobs() []*Job {
 	limit := w.client.now().Add(w.options.timeout / 2)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	var list []*Job
 	for job := range w.running {
-		if job.state.Load() != jobAnswered && job.Until().Before(limit) && !job.extending.Swap(true) {
+		if job.state.Load() != jobReported && job.LockedUntil().Before(limit) && !job.extending.Swap(true) {
 			list = append(list, job)
 		}
 	}

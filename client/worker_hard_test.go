@@ -65,7 +65,7 @@ func TestAHandlerThatHeedsNothingDoesNotHoldTheClient(t *testing.T) {
 	<-started
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Millisecond)
 	defer cancel()
-	if err := c.Shutdown(ctx); !errors.Is(err, ErrDrainTime) {
+	if err := c.Shutdown(ctx); !errors.Is(err, ErrDrainTimeout) {
 		t.Error(err)
 	}
 	if err := w.Start(t.Context()); err == nil {

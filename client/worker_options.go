@@ -41,72 +41,73 @@ func workerName() string {
 	return fmt.Sprintf("%s-%d", host, os.Getpid())
 }
 
-// Concurrency is how many jobs are done at once; 32 without it.
+// Concurrency sets the maximum number of concurrent jobs. The default is 32.
 func Concurrency(n int) WorkerOption {
 	return func(o *workerOptions) { o.concurrency = max(n, 1) }
 }
 
-// JobTimeout is for how long a job is the worker's own; a minute without it. It is extended while the handler runs.
+// JobTimeout sets how long an activated job is locked. The default is one minute. The lock is extended while the
+// handler runs.
 func JobTimeout(d time.Duration) WorkerOption {
 	return func(o *workerOptions) { o.timeout = d }
 }
 
-// WithoutExtension lets a job's time run out though its handler runs; the handler's context then ends with it.
-func WithoutExtension() WorkerOption {
+// WithoutLockExtension lets job locks expire, which cancels the handler's context.
+func WithoutLockExtension() WorkerOption {
 	return func(o *workerOptions) { o.extend = false }
 }
 
-// PollTimeout is how long the cluster holds a request for jobs open while there are none; 30 s without it.
+// PollTimeout sets the long-polling timeout. The default is 30 s.
 func PollTimeout(d time.Duration) WorkerOption {
 	return func(o *workerOptions) { o.poll = d }
 }
 
-// DrainTimeout is how long a closing worker waits for its handlers; 30 s without it.
+// DrainTimeout sets how long a closing worker waits for its handlers. The default is 30 s.
 func DrainTimeout(d time.Duration) WorkerOption {
 	return func(o *workerOptions) { o.drain = d }
 }
 
-// StartJitter is the greatest random wait before the first request, so that a fleet does not begin in step.
+// StartJitter sets the maximum random delay before the first poll, to stagger many workers.
 func StartJitter(d time.Duration) WorkerOption {
 	return func(o *workerOptions) { o.jitter = d }
 }
 
-// WorkerName is what the cluster keeps as the worker of a job; the host and process without it.
+// WorkerName sets the name recorded on activated jobs. The default is the host name and process ID.
 func WorkerName(name string) WorkerOption {
 	return func(o *workerOptions) { o.name = name }
 }
 
-// FetchVariables are the only variables that jobs come with; all that are visible without it.
+// FetchVariables restricts the variables sent with each job. The default is all visible variables.
 func FetchVariables(names ...string) WorkerOption {
 	return func(o *workerOptions) { o.fetch = names }
 }
 
-// JobTenants are the tenants whose jobs are done; the client's own without it.
+// JobTenants sets the tenants to activate jobs for. The default is the client's tenant.
 func JobTenants(ids ...string) WorkerOption {
 	return func(o *workerOptions) { o.tenants = ids }
 }
 
-// AssignedTenants does the jobs of all tenants that the worker's user or client is a member of, those included that it becomes one of later.
+// AssignedTenants activates jobs for all tenants that the caller belongs to at the time of each poll.
 func AssignedTenants() WorkerOption {
 	return func(o *workerOptions) { o.assigned = true }
 }
 
-// RetryBackOff is how long to wait before a failed job is handed out again; not at all without it.
+// RetryBackOff sets the delay before a failed job can be activated again. The default is zero.
 func RetryBackOff(d func(*Job) time.Duration) WorkerOption {
 	return func(o *workerOptions) { o.backOff = d }
 }
 
-// OnJobError is told when a handler failed, with what it returned or panicked with, and when a job's answer did not arrive. Without it the log is told.
+// OnJobError sets a callback for handler errors, panics and failures to report an outcome. By default they are logged.
 func OnJobError(f func(*Job, error)) WorkerOption {
 	return func(o *workerOptions) { o.onError = f }
 }
 
-// OnStart is told when the worker is set to work, before it asks for anything. Every function that is given is told.
+// OnStart adds a callback that runs before the worker's first poll.
 func OnStart(f func(*Worker)) WorkerOption {
 	return func(o *workerOptions) { o.onStart = append(o.onStart, f) }
 }
 
-// OnJobEnd is told when the worker is done with a job, whatever became of it. Every function that is given is told.
+// OnJobEnd adds a callback that runs after each job, regardless of its outcome.
 func OnJobEnd(f func(*Job)) WorkerOption {
 	return func(o *workerOptions) { o.onEnd = append(o.onEnd, f) }
 }

@@ -10,48 +10,49 @@ import (
 	"time"
 )
 
-// room is how many more jobs there is room for.
-func (w *Worker) room() int {
+// freeCapacity returns how many more jobs the worker can accept.
+func (w *Worker) freeCapacity() int {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.options.concurrency - len(w.running)
 }
 
-// gather is how long a worker with little room waits for more before it asks, so that a busy fleet asks seldom.
-const gather = 10 * time.Millisecond
+// capacityWait is how long a nearly full worker waits for more capacity, so that it polls less often.
+const capacityWait = 10 * time.Millisecond
 
-// awaitRoom waits for room, and a moment longer for more of it.
-func (w *Worker) awaitRoom(ctx context.Context) int {
+// awaitCapacity returns the number of jobs to request, or 0 if ctx is done. It waits for a quarter of the slots, but at
+// most capacityWait once one is free.
+func (w *Worker) awaitCapacity(ctx context.Context) int {
 	enough := max(w.options.concurrency/4, 1)
 	var late <-chan time.Time
 	for {
-		n := w.room()
+		n := w.freeCapacity()
 		if n >= enough {
 			return n
 		}
 		if n > 0 && late == nil {
-			timer := time.NewTimer(gather)
+			timer := time.NewTimer(capacityWait)
 			defer timer.Stop()
 			late = timer.C
 		}
 		select {
 		case <-w.freed:
 		case <-late:
-			return w.room()
+			return w.freeCapacity()
 		case <-ctx.Done():
 			return 0
 		}
 	}
 }
 
-// poll asks for jobs until ctx ends.
-func (w *Worker) poll(ctx, handling context.Context) {
-	if w.options.jitter > 0 && wait(ctx, w.stopping, rand.N(w.options.jitter)) != nil {
+// poll activates and starts jobs until ctx is done.
+func (w *Worker) poll(ctx, handlerCtx context.Context) {
+	if w.options.jitter > 0 && sleep(ctx, w.stopping, rand.N(w.options.jitter)) != nil {
 		return
 	}
-	idle, troubles := 0, 0
+	idle, failures := 0, 0
 	for ctx.Err() == nil {
-		n := w.awaitRoom(ctx)
+		n := w.awaitCapacity(ctx)
 		if n == 0 {
 			return
 		}
@@ -61,18 +62,18 @@ func (w *Worker) poll(ctx, handling context.Context) {
 		case err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)):
 			return
 		case err != nil:
-			troubles++
-			w.troubled(ctx, troubles, err)
+			failures++
+			w.backOffAfterError(ctx, failures, err)
 			continue
 		}
-		troubles = 0
+		failures = 0
 		for i := range jobs {
-			w.begin(handling, &jobs[i])
+			w.startJob(handlerCtx, &jobs[i])
 		}
-		// A cluster that does not hold the request open is asked more and more seldom.
-		if len(jobs) == 0 && w.client.now().Sub(start) < max(w.options.poll/4, briefPoll) {
+		// Back off if the cluster does not support long polling.
+		if len(jobs) == 0 && w.client.now().Sub(start) < max(w.options.poll/4, minLongPoll) {
 			idle++
-			if wait(ctx, w.stopping, min(50*time.Millisecond<<min(idle, 7), 5*time.Second)) != nil {
+			if sleep(ctx, w.stopping, min(50*time.Millisecond<<min(idle, 7), 5*time.Second)) != nil {
 				return
 			}
 			continue
@@ -81,63 +82,64 @@ func (w *Worker) poll(ctx, handling context.Context) {
 	}
 }
 
-// briefPoll is how long an answer without jobs must have taken for the next request to follow at once.
-const briefPoll = 20 * time.Millisecond
+// minLongPoll is the duration below which an empty poll triggers backoff.
+const minLongPoll = 20 * time.Millisecond
 
-func (w *Worker) activate(ctx context.Context, n int, patience time.Duration) ([]ActivatedJobResult, error) {
+func (w *Worker) activate(ctx context.Context, n int, timeout time.Duration) ([]ActivatedJobResult, error) {
 	body := JobActivationRequest{
 		Type: w.jobType, Worker: w.options.name, Timeout: Duration(w.options.timeout), MaxJobsToActivate: n,
-		FetchVariable: w.options.fetch, TenantIDs: w.options.tenants, RequestTimeout: Duration(patience),
+		FetchVariable: w.options.fetch, TenantIDs: w.options.tenants, RequestTimeout: Duration(timeout),
 	}
 	if w.options.assigned {
 		body.TenantIDs, body.TenantFilter = nil, TenantFilterAssigned
 	}
-	arriving, done := untilAnswered(context.WithValue(ctx, workerKey{}, w))
+	arriving, done := cancelUntilResponse(context.WithValue(ctx, workerKey{}, w))
 	defer done()
-	answer, err := w.client.ActivateJobs(arriving, body, NoRetry())
+	resp, err := w.client.ActivateJobs(arriving, body, NoRetry())
 	if err != nil {
 		return nil, err
 	}
-	return answer.Jobs, nil
+	return resp.Jobs, nil
 }
 
 type workerKey struct{}
 
-// WorkerOf is the worker that asks for jobs with a request, as its context tells [Hooks] and transports. It is nil for all other requests.
-func WorkerOf(ctx context.Context) *Worker {
+// WorkerFromContext returns the worker that sent a job activation request, or nil for other requests. It is for [Hooks]
+// and transports.
+func WorkerFromContext(ctx context.Context) *Worker {
 	w, _ := ctx.Value(workerKey{}).(*Worker)
 	return w
 }
 
-// untilAnswered is a context that ends with ctx as long as no answer arrives. One that has begun to arrive is read to its end, for the jobs
-// in it are the worker's already, and would be nobody's for all their time.
-func untilAnswered(ctx context.Context) (context.Context, context.CancelFunc) {
+// cancelUntilResponse returns a context that follows ctx's cancellation only until the first response byte. Dropping a
+// response would leave its jobs locked until they time out.
+func cancelUntilResponse(ctx context.Context) (context.Context, context.CancelFunc) {
 	inner, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	var answered atomic.Bool
+	var responded atomic.Bool
 	ended := context.AfterFunc(ctx, func() {
-		if !answered.Load() {
+		if !responded.Load() {
 			cancel()
 		}
 	})
 	trace := &httptrace.ClientTrace{
 		GetConn: func(string) {
-			answered.Store(false)
+			responded.Store(false)
 			if ctx.Err() != nil {
 				cancel()
 			}
 		},
-		GotFirstResponseByte: func() { answered.Store(true) },
+		GotFirstResponseByte: func() { responded.Store(true) },
 	}
 	return httptrace.WithClientTrace(inner, trace), func() { ended(); cancel() }
 }
 
-// troubled waits after a request for jobs that failed, longer each time.
-func (w *Worker) troubled(ctx context.Context, times int, err error) {
+// backOffAfterError logs a failed poll and sleeps with exponential backoff.
+func (w *Worker) backOffAfterError(ctx context.Context, times int, err error) {
 	level := slog.LevelWarn
 	if times > 1 {
-		level = slog.LevelDebug // once is enough until it works again
+		level = slog.LevelDebug // warn once per outage
 	}
-	w.client.log.LogAttrs(ctx, level, "asking for jobs failed; the worker goes on asking", slog.String("type", w.jobType), slog.Any("error", err))
+	w.client.log.LogAttrs(ctx, level, "job activation failed; retrying", slog.String("type", w.jobType), slog.Any("error", err))
 	limit := Retry{Base: 100 * time.Millisecond, Max: 10 * time.Second}
-	_ = wait(ctx, w.stopping, max(limit.wait(times, retryAfter(headerOf(err), w.client.now())), 20*time.Millisecond))
+	_ = sleep(ctx, w.stopping, max(limit.delay(times, retryAfter(headerOf(err), w.client.now())), 20*time.Millisecond))
 }

@@ -168,7 +168,7 @@ func TestWhatBecomesOfAJob(t *testing.T) {
 			if err := job.Fail(ctx, JobFailRequest{Retries: 7}); err != nil {
 				return Object{}, err
 			}
-			if err := job.Complete(ctx, Object{}); !errors.Is(err, ErrJobAnswered) {
+			if err := job.Complete(ctx, Object{}); !errors.Is(err, ErrJobAlreadyReported) {
 				return Object{}, fmt.Errorf("a second answer: %w", err)
 			}
 			return Object{}, nil
@@ -263,10 +263,10 @@ func TestADrainEndsHandlersThatDoNotEnd(t *testing.T) {
 		t.Fatal(err)
 	}
 	<-started
-	if err := w.Close(); !errors.Is(err, ErrDrainTime) || !strings.Contains(err.Error(), "1 jobs were not done") {
+	if err := w.Close(); !errors.Is(err, ErrDrainTimeout) || !strings.Contains(err.Error(), "1 jobs were not done") {
 		t.Error(err)
 	}
-	if err := <-cause; !errors.Is(err, ErrDrainTime) {
+	if err := <-cause; !errors.Is(err, ErrDrainTimeout) {
 		t.Errorf("the handler's context ended with %v", err)
 	}
 }
@@ -275,11 +275,11 @@ func TestAJobsTimeIsExtendedWhileItsHandlerRuns(t *testing.T) {
 	d := newDepot(t, 1)
 	c := to(t, d.URL)
 	w := c.NewWorker("charge", func(ctx context.Context, job *Job) (Object, error) {
-		first := job.Until()
+		first := job.LockedUntil()
 		for d.extended.Load() < 3 && ctx.Err() == nil {
 			time.Sleep(time.Millisecond) // the handler's own work
 		}
-		if !job.Until().After(first) {
+		if !job.LockedUntil().After(first) {
 			return Object{}, errors.New("the job's time did not move")
 		}
 		return Object{}, ctx.Err()
@@ -350,11 +350,11 @@ func TestAFleetUnderBursts(t *testing.T) {
 	}
 	d := newDepot(t, jobs)
 	start := time.Now()
-	var refused atomic.Int64
+	var rejected atomic.Int64
 	d.refuse = func() bool {
 		bad := time.Since(start)%(500*time.Millisecond) < 60*time.Millisecond
 		if bad {
-			refused.Add(1)
+			rejected.Add(1)
 		}
 		return bad
 	}
@@ -391,11 +391,11 @@ func TestAFleetUnderBursts(t *testing.T) {
 		t.Errorf("stats %+v", s)
 	}
 	perJob := float64(d.requests.Load()) / float64(jobs)
-	t.Logf("%.3f requests a job; %d of %d were refused", perJob, refused.Load(), d.requests.Load())
+	t.Logf("%.3f requests a job; %d of %d were refused", perJob, rejected.Load(), d.requests.Load())
 	if perJob > 1.3 {
 		t.Errorf("%.3f requests a job, at most 1.3 are wanted", perJob)
 	}
-	if refused.Load() == 0 {
+	if rejected.Load() == 0 {
 		t.Error("nothing was refused: the test shows nothing")
 	}
 }

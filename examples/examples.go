@@ -1,6 +1,4 @@
-// Package examples carries the example processes of this folder inside the binary. They are models like any other:
-// open them in a modeler, deploy them with curl, change them. The demo runs order.bpmn; the README walks through
-// expense.bpmn.
+// Package examples embeds the example models. They can also be opened in a modeler and deployed directly.
 package examples
 
 import "embed"

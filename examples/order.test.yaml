@@ -17,7 +17,7 @@ tests:
           never: tell-customer
           jobs: {ship-order: 1}
 
-  - name: When something is missing, the customer hears of it
+  - name: The customer is notified when an item is out of stock
     workers:
       check-stock: {complete: {inStock: false}}
     steps:
@@ -27,7 +27,7 @@ tests:
           state: completed
           path: [check-stock, tell-customer, order-declined]
 
-  - name: A shelf that cannot be reached is tried again, and then needs a hand
+  - name: A failing stock check is retried and then raises an incident
     workers:
       check-stock: [{fail: no answer}, {fail: no answer}, {fail: still no answer}, {complete: {inStock: true}}]
     steps:

@@ -14,7 +14,7 @@ func TestAnOrderThatIsRefused(t *testing.T) {
 	ship := c.OnJob("ship-order").Completes(tuttitest.Vars{"trackingNumber": "B-17"})
 
 	order := c.Start("order-approval", tuttitest.Vars{"orderId": "A-17", "amount": 5000})
-	stock.WasCalled(1).WasGiven("orderId", "A-17")
+	stock.WasCalled(1).WasCalledWith("orderId", "A-17")
 	order.WaitsOnlyAt("approve-order").Task("approve-order").HasCandidateGroups("sales").IsDueAt(c.Now().Add(48 * time.Hour))
 
 	order.Task("approve-order").Complete(tuttitest.Vars{"approved": false})

@@ -12,20 +12,20 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// ProcessCoverage tells which elements of a process were reached and which sequence flows were taken, in all tests so far. Two models that differ are two, though their
-// process has the same id.
+// ProcessCoverage records the elements and sequence flows that tests have covered. Different models with the same
+// process ID are counted separately.
 type ProcessCoverage struct {
 	ProcessID string            `json:"processId"`
 	Name      string            `json:"name,omitempty"`
 	File      string            `json:"file"`
-	Tests     int               `json:"tests"`    // that deployed the model
+	Tests     int               `json:"tests"`    // number of tests that deployed the model
 	Elements  []ElementCoverage `json:"elements"` // in the order of the model
 	Flows     []FlowCoverage    `json:"flows"`    // in the order of the model
 
 	model []byte
 }
 
-// ElementCoverage tells how often an element was reached.
+// ElementCoverage counts how often an element was reached.
 type ElementCoverage struct {
 	ID    string `json:"id"`
 	Name  string `json:"name,omitempty"`
@@ -33,7 +33,7 @@ type ElementCoverage struct {
 	Times int    `json:"times"`
 }
 
-// FlowCoverage tells how many instances took a sequence flow.
+// FlowCoverage counts how many instances took a sequence flow.
 type FlowCoverage struct {
 	ID    string `json:"id"`
 	Name  string `json:"name,omitempty"`
@@ -42,7 +42,7 @@ type FlowCoverage struct {
 	Times int    `json:"times"`
 }
 
-// Reached is how many elements were reached.
+// Reached returns how many elements were reached.
 func (p ProcessCoverage) Reached() (n int) {
 	for _, e := range p.Elements {
 		if e.Times > 0 {
@@ -52,12 +52,12 @@ func (p ProcessCoverage) Reached() (n int) {
 	return n
 }
 
-// Percent is the part of the elements that was reached, 0 to 100.
+// Percent returns the element coverage, from 0 to 100.
 func (p ProcessCoverage) Percent() float64 {
 	return 100 * float64(p.Reached()) / float64(max(len(p.Elements), 1))
 }
 
-// Missing are the ids of the elements that were not reached.
+// Missing returns the IDs of the elements that were not reached.
 func (p ProcessCoverage) Missing() (ids []string) {
 	for _, e := range p.Elements {
 		if e.Times == 0 {
@@ -67,10 +67,10 @@ func (p ProcessCoverage) Missing() (ids []string) {
 	return ids
 }
 
-// Taken is how many sequence flows were taken.
+// Taken returns how many sequence flows were taken.
 func (p ProcessCoverage) Taken() int { return len(p.Flows) - len(p.MissingFlows()) }
 
-// MissingFlows are the ids of the sequence flows that were not taken.
+// MissingFlows returns the IDs of the sequence flows that were not taken.
 func (p ProcessCoverage) MissingFlows() (ids []string) {
 	for _, f := range p.Flows {
 		if f.Times == 0 {
@@ -80,8 +80,8 @@ func (p ProcessCoverage) MissingFlows() (ids []string) {
 	return ids
 }
 
-// untried are the sequence flows not taken between elements that were reached. Where an element was not, it stands for those to and from it.
-func (p ProcessCoverage) untried() []string {
+// missedBranches returns the untaken sequence flows whose source and target were both reached.
+func (p ProcessCoverage) missedBranches() []string {
 	missing := p.Missing()
 	var ids []string
 	for _, f := range p.Flows {
@@ -92,7 +92,7 @@ func (p ProcessCoverage) untried() []string {
 	return ids
 }
 
-// coverage gathers what tests reached; it is bounded by the models that they deploy.
+// coverage accumulates results across tests, with one entry per deployed model.
 var coverage = struct {
 	sync.Mutex
 	on        bool
@@ -105,15 +105,14 @@ type modelID struct {
 	model   [sha256.Size]byte
 }
 
-// Cover has the coverage gathered from now on, for programs that run tests without [Main].
-func Cover() {
+// EnableCoverage turns on coverage collection for programs that do not use [Main].
+func EnableCoverage() {
 	coverage.Lock()
 	defer coverage.Unlock()
 	coverage.on = true
 }
 
-// Coverage is what the tests that ended so far reached, by process. It is gathered where [Main] runs the tests, after [Cover], or where the environment
-// names a folder for reports in TUTTI_COVERAGE.
+// Coverage returns the coverage of all finished tests. Collection requires [Main], [EnableCoverage] or TUTTI_COVERAGE.
 func Coverage() []ProcessCoverage {
 	coverage.Lock()
 	defer coverage.Unlock()
@@ -130,64 +129,63 @@ func Coverage() []ProcessCoverage {
 	return list
 }
 
-// cover adds to the coverage what a test reached that ends now.
-func cover(c *Cluster) {
+// recordCoverage adds a finished test's results to the coverage.
+func recordCoverage(c *Cluster) {
 	coverage.Lock()
-	on := coverage.on || os.Getenv(coverageFolder) != ""
+	on := coverage.on || os.Getenv(coverageDirEnv) != ""
 	coverage.Unlock()
 	if !on || c.t.Skipped() {
 		return
 	}
 	c.t.Helper()
-	if !c.t.Failed() { // otherwise it may be that it never comes to rest
-		c.look()
+	if !c.t.Failed() { // a failed test's cluster may never become idle
+		c.waitIfDirty()
 	}
-	times := c.passages()
-	for _, d := range all(c, "process definitions", c.own.AllProcessDefinitions(c.ctx, client.ProcessDefinitionSearchQuery{Page: client.Limit(pageSize)})) {
-		if strings.HasPrefix(d.ResourceName, standInPrefix) {
+	times := c.countVisits()
+	for _, d := range collect(c, "process definitions", c.internalClient.AllProcessDefinitions(c.ctx, client.ProcessDefinitionSearchQuery{Page: client.Limit(pageSize)})) {
+		if strings.HasPrefix(d.ResourceName, mockPrefix) {
 			continue
 		}
-		coverModel(d, c.model(d.ProcessDefinitionKey, d.ProcessDefinitionID), func(id string) int { return times[passage{d.ProcessDefinitionKey, id}] })
+		coverModel(d, c.processXML(d.ProcessDefinitionKey, d.ProcessDefinitionID), func(id string) int { return times[coverageKey{d.ProcessDefinitionKey, id}] })
 	}
 	writeReports()
 }
 
-// passage is an element or a sequence flow of a process, whose ids differ.
-type passage struct {
+// coverageKey identifies an element or sequence flow in a process definition.
+type coverageKey struct {
 	process client.ProcessDefinitionKey
 	id      string
 }
 
-// passages counts how often each element was entered, and how many instances took each sequence flow.
-func (c *Cluster) passages() map[passage]int {
+// countVisits counts the activations of each element and the instances that took each sequence flow.
+func (c *Cluster) countVisits() map[coverageKey]int {
 	c.t.Helper()
-	times := map[passage]int{}
-	for _, e := range all(c, "elements", c.own.AllElementInstances(c.ctx, client.ElementInstanceSearchQuery{Page: client.Limit(pageSize)})) {
-		times[passage{e.ProcessDefinitionKey, e.ElementID}]++
+	times := map[coverageKey]int{}
+	for _, e := range collect(c, "elements", c.internalClient.AllElementInstances(c.ctx, client.ElementInstanceSearchQuery{Page: client.Limit(pageSize)})) {
+		times[coverageKey{e.ProcessDefinitionKey, e.ElementID}]++
 	}
-	for _, i := range all(c, "process instances", c.own.AllProcessInstances(c.ctx, client.ProcessInstanceSearchQuery{Page: client.Limit(pageSize)})) {
-		taken, err := c.own.GetProcessInstanceSequenceFlows(c.ctx, i.ProcessInstanceKey)
+	for _, i := range collect(c, "process instances", c.internalClient.AllProcessInstances(c.ctx, client.ProcessInstanceSearchQuery{Page: client.Limit(pageSize)})) {
+		taken, err := c.internalClient.GetProcessInstanceSequenceFlows(c.ctx, i.ProcessInstanceKey)
 		if err != nil {
 			c.t.Fatalf("reading the sequence flows of process instance %s: %v", i.ProcessInstanceKey, err)
 		}
 		for _, f := range taken.Items {
-			times[passage{f.ProcessDefinitionKey, f.ElementID}]++
+			times[coverageKey{f.ProcessDefinitionKey, f.ElementID}]++
 		}
 	}
 	return times
 }
 
-// model is the file of a process.
-func (c *Cluster) model(key client.ProcessDefinitionKey, processID string) []byte {
+func (c *Cluster) processXML(key client.ProcessDefinitionKey, processID string) []byte {
 	c.t.Helper()
-	xml, err := c.own.GetProcessDefinitionXML(c.ctx, key)
+	xml, err := c.internalClient.GetProcessDefinitionXML(c.ctx, key)
 	if err != nil {
 		c.t.Fatalf("reading the model of process %s: %v", processID, err)
 	}
 	return xml.Or(nil)
 }
 
-// coverModel adds one test's passages through one model.
+// coverModel adds one test's visit counts to a model's coverage.
 func coverModel(d client.ProcessDefinitionResult, model []byte, times func(id string) int) {
 	id := modelID{d.ProcessDefinitionID, sha256.Sum256(model)}
 	coverage.Lock()
@@ -195,7 +193,7 @@ func coverModel(d client.ProcessDefinitionResult, model []byte, times func(id st
 	p := coverage.processes[id]
 	if p == nil {
 		p = &ProcessCoverage{ProcessID: d.ProcessDefinitionID, Name: d.Name.Or(""), File: d.ResourceName, model: model}
-		p.Elements, p.Flows = partsOf(d.ProcessDefinitionID, model)
+		p.Elements, p.Flows = coverageTargets(d.ProcessDefinitionID, model)
 		coverage.processes[id] = p
 	}
 	p.Tests++
@@ -207,11 +205,11 @@ func coverModel(d client.ProcessDefinitionResult, model []byte, times func(id st
 	}
 }
 
-// partsOf lists what can be reached and taken in a process. A multi-instance activity and what it repeats are one element.
-func partsOf(processID string, model []byte) (elements []ElementCoverage, flows []FlowCoverage) {
+// coverageTargets lists a process's elements and sequence flows. A multi-instance body and its activity count as one.
+func coverageTargets(processID string, model []byte) (elements []ElementCoverage, flows []FlowCoverage) {
 	parsed, err := bpmn.Parse(processID, model, bpmn.Options{Accepted: true})
 	if err != nil {
-		return nil, nil // the cluster has read it, so this cannot be
+		return nil, nil // unreachable: the model was deployed
 	}
 	seen := map[string]bool{}
 	for _, process := range parsed.Processes {
@@ -231,8 +229,8 @@ func partsOf(processID string, model []byte) (elements []ElementCoverage, flows 
 	return elements, flows
 }
 
-// percentOf is the coverage of several processes together, of their elements and of their sequence flows.
-func percentOf(list []ProcessCoverage) (elements, flows float64) {
+// totalCoverage returns the element and flow coverage of all processes in percent.
+func totalCoverage(list []ProcessCoverage) (elements, flows float64) {
 	var reached, taken, allElements, allFlows int
 	for _, p := range list {
 		reached, allElements = reached+p.Reached(), allElements+len(p.Elements)

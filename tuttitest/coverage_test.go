@@ -28,7 +28,7 @@ func covering(t *testing.T) {
 func TestCoverage(t *testing.T) {
 	covering(t)
 	folder := t.TempDir()
-	t.Setenv(coverageFolder, folder)
+	t.Setenv(coverageDirEnv, folder)
 	for _, amount := range []int{1, 2} {
 		t.Run("", func(t *testing.T) {
 			c := New(t)
@@ -102,7 +102,7 @@ func TestMainTellsWhatIsMissing(t *testing.T) {
 			t.Errorf("at least %v: code %d, want %d, and %q in:\n%s", tc.least, code, tc.want, tc.text, out.String())
 		}
 	}
-	t.Setenv(coverageFolder, filepath.Join("testdata", "order.bpmn", "no-folder"))
+	t.Setenv(coverageDirEnv, filepath.Join("testdata", "order.bpmn", "no-folder"))
 	var out bytes.Buffer
 	if code := run(tests(0), func(o *mainOptions) { o.output = &out }); code != 1 || !strings.Contains(out.String(), "cannot be written") {
 		t.Errorf("code %d:\n%s", code, out.String())

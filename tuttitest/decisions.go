@@ -11,41 +11,40 @@ import (
 // Decision is one evaluation of a decision, by an instance or by the test.
 type Decision struct {
 	c      *Cluster
-	i      *Instance // nil where the test asked
+	i      *Instance // nil for a standalone evaluation
 	result client.DecisionInstanceResult
 }
 
-// Decide evaluates the newest version of a decision without a process. Variables are a map or a struct, or nil for none. The test ends when
-// it cannot be evaluated.
-func (c *Cluster) Decide(decisionID string, variables any) *Decision {
+// Evaluate evaluates the latest version of a decision. variables is a map, a struct or nil. It stops the test on error.
+func (c *Cluster) Evaluate(decisionID string, variables any) *Decision {
 	c.t.Helper()
 	evaluated, err := c.client.EvaluateDecision(c.ctx, client.DecisionEvaluationByID{DecisionDefinitionID: decisionID, Variables: c.vars(variables)})
 	if err != nil {
 		c.t.Fatalf("evaluating decision %s: %v", decisionID, err)
 	}
-	return c.decision(nil, client.DecisionInstanceFilter{DecisionEvaluationKey: evaluated.DecisionEvaluationKey, DecisionDefinitionID: decisionID})
+	return c.lastDecision(nil, client.DecisionInstanceFilter{DecisionEvaluationKey: evaluated.DecisionEvaluationKey, DecisionDefinitionID: decisionID})
 }
 
-// Decided is the last evaluation of a decision by the instance. The test ends when there is none.
-func (i *Instance) Decided(decisionID string) *Decision {
+// Decision returns the instance's last evaluation of a decision. It stops the test if there is none.
+func (i *Instance) Decision(decisionID string) *Decision {
 	i.c.t.Helper()
-	d := i.c.decision(i, client.DecisionInstanceFilter{ProcessInstanceKey: i.key, DecisionDefinitionID: decisionID})
+	d := i.c.lastDecision(i, client.DecisionInstanceFilter{ProcessInstanceKey: i.key, DecisionDefinitionID: decisionID})
 	if d == nil {
-		i.c.t.Fatalf("%s: expected decision %s to have been evaluated, but it was not%s", i, decisionID, i.story())
+		i.c.t.Fatalf("%s: expected decision %s to have been evaluated, but it was not%s", i, decisionID, i.summary())
 	}
 	return d
 }
 
-// decision is the last evaluation that a filter finds, or nil.
-func (c *Cluster) decision(i *Instance, filter client.DecisionInstanceFilter) *Decision {
+// lastDecision returns the last evaluation that matches filter, or nil.
+func (c *Cluster) lastDecision(i *Instance, filter client.DecisionInstanceFilter) *Decision {
 	c.t.Helper()
-	c.look()
-	found := all(c, "decision instances", c.own.AllDecisionInstances(c.ctx, client.DecisionInstanceSearchQuery{Page: client.Limit(pageSize), Filter: filter}))
+	c.waitIfDirty()
+	found := collect(c, "decision instances", c.internalClient.AllDecisionInstances(c.ctx, client.DecisionInstanceSearchQuery{Page: client.Limit(pageSize), Filter: filter}))
 	if len(found) == 0 {
 		return nil
 	}
 	return &Decision{c, i, slices.MaxFunc(found, func(a, b client.DecisionInstanceResult) int {
-		return byKey(a.DecisionEvaluationKey, b.DecisionEvaluationKey)
+		return compareKeys(a.DecisionEvaluationKey, b.DecisionEvaluationKey)
 	})}
 }
 
@@ -60,15 +59,15 @@ func (d *Decision) fail(format string, args ...any) {
 	d.c.t.Errorf(format, args...)
 }
 
-// Result is what the cluster tells about the evaluation.
+// Result returns the decision instance.
 func (d *Decision) Result() client.DecisionInstanceResult { return d.result }
 
-// HasResult asserts what came out.
+// HasResult asserts the decision's output.
 func (d *Decision) HasResult(value any) *Decision {
 	d.c.t.Helper()
 	want, err := json.Marshal(value)
 	if err != nil {
-		d.c.t.Fatalf("the result wanted of decision %s is none that it can have: %v", d.result.DecisionDefinitionID, err)
+		d.c.t.Fatalf("encoding the expected result of decision %s: %v", d.result.DecisionDefinitionID, err)
 	}
 	if !sameJSON([]byte(d.result.Result), want) {
 		d.fail("expected the result %s, but it is %s%s", shorten(string(want)), shorten(d.result.Result), d.failure())
@@ -86,7 +85,7 @@ func (d *Decision) failure() string {
 // MatchedRules asserts which rules of the table matched, by their number from 1, in order.
 func (d *Decision) MatchedRules(numbers ...int) *Decision {
 	d.c.t.Helper()
-	whole, err := d.c.own.GetDecisionInstance(d.c.ctx, d.result.DecisionEvaluationInstanceKey)
+	whole, err := d.c.internalClient.GetDecisionInstance(d.c.ctx, d.result.DecisionEvaluationInstanceKey)
 	if err != nil {
 		d.c.t.Fatalf("reading the evaluation of decision %s: %v", d.result.DecisionDefinitionID, err)
 	}

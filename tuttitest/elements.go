@@ -8,19 +8,19 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// WaitsAt asserts that the instance is at least at these elements.
+// WaitsAt asserts that the elements are active. Others may be active too.
 func (i *Instance) WaitsAt(elementIDs ...string) *Instance {
 	i.c.t.Helper()
-	active := i.idsIn(client.ElementInstanceActive)
+	active := i.elementIDsInState(client.ElementInstanceActive)
 	for _, id := range elementIDs {
 		if !slices.Contains(active, id) {
-			i.fail("expected it to wait at %s, but it waits at %s", id, list(active))
+			i.fail("expected it to wait at %s, but it waits at %s", id, joinIDs(active))
 		}
 	}
 	return i
 }
 
-// WaitsOnlyAt asserts that the instance is at these elements and no others, however often, but for the sub-processes around them.
+// WaitsOnlyAt asserts that exactly these elements are active, ignoring duplicates and enclosing scopes.
 func (i *Instance) WaitsOnlyAt(elementIDs ...string) *Instance {
 	i.c.t.Helper()
 	var active []string
@@ -32,39 +32,39 @@ func (i *Instance) WaitsOnlyAt(elementIDs ...string) *Instance {
 	}
 	want, got := slices.Compact(slices.Sorted(slices.Values(elementIDs))), slices.Compact(slices.Sorted(slices.Values(active)))
 	if !slices.Equal(want, got) {
-		return i.fail("expected it to wait only at %s, but it waits at %s", list(want), list(got))
+		return i.fail("expected it to wait only at %s, but it waits at %s", joinIDs(want), joinIDs(got))
 	}
 	return i
 }
 
-// Passed asserts that the instance went through each of these elements, at least once.
+// Passed asserts that each element completed at least once.
 func (i *Instance) Passed(elementIDs ...string) *Instance {
 	i.c.t.Helper()
-	passed := i.idsIn(client.ElementInstanceCompleted)
+	passed := i.elementIDsInState(client.ElementInstanceCompleted)
 	for _, id := range elementIDs {
 		if !slices.Contains(passed, id) {
-			i.fail("expected it to have passed %s, but it passed %s", id, list(passed))
+			i.fail("expected it to have passed %s, but it passed %s", id, joinIDs(passed))
 		}
 	}
 	return i
 }
 
-// PassedInOrder asserts that the instance went through these elements and entered them in this order. Others may be between.
+// PassedInOrder asserts that the elements were activated in this order and completed. Others may occur between them.
 func (i *Instance) PassedInOrder(elementIDs ...string) *Instance {
 	i.c.t.Helper()
-	passed := i.idsIn(client.ElementInstanceCompleted)
+	passed := i.elementIDsInState(client.ElementInstanceCompleted)
 	rest := passed
 	for _, id := range elementIDs {
 		at := slices.Index(rest, id)
 		if at < 0 {
-			return i.fail("expected it to have passed %s in this order, but it passed %s", list(elementIDs), list(passed))
+			return i.fail("expected it to have passed %s in this order, but it passed %s", joinIDs(elementIDs), joinIDs(passed))
 		}
 		rest = rest[at+1:]
 	}
 	return i
 }
 
-// PassedTimes asserts how often the instance went through an element: of a multi-instance activity, how many instances it had.
+// PassedTimes asserts how often an element completed. Each multi-instance iteration counts once.
 func (i *Instance) PassedTimes(elementID string, times int) *Instance {
 	i.c.t.Helper()
 	got := 0
@@ -79,19 +79,19 @@ func (i *Instance) PassedTimes(elementID string, times int) *Instance {
 	return i
 }
 
-// Left asserts that each of these elements was ended before its own end: by a boundary event, an end, or a cancellation.
-func (i *Instance) Left(elementIDs ...string) *Instance {
+// HasTerminatedElements asserts that each element was terminated, for example by a boundary event or a cancellation.
+func (i *Instance) HasTerminatedElements(elementIDs ...string) *Instance {
 	i.c.t.Helper()
-	left := i.idsIn(client.ElementInstanceTerminated)
+	left := i.elementIDsInState(client.ElementInstanceTerminated)
 	for _, id := range elementIDs {
 		if !slices.Contains(left, id) {
-			i.fail("expected %s to have been ended early, but that happened to %s", id, list(left))
+			i.fail("expected %s to be terminated, but the instance terminated %s", id, joinIDs(left))
 		}
 	}
 	return i
 }
 
-// NeverReached asserts that the instance entered none of these elements, which its process must have.
+// NeverReached asserts that the elements exist in the process and were never activated.
 func (i *Instance) NeverReached(elementIDs ...string) *Instance {
 	i.c.t.Helper()
 	known := i.elementIDs()
@@ -108,14 +108,14 @@ func (i *Instance) NeverReached(elementIDs ...string) *Instance {
 	return i
 }
 
-// elementIDs are the ids of the elements of the instance's process.
+// elementIDs returns the IDs of all elements in the process.
 func (i *Instance) elementIDs() map[string]bool {
 	i.c.t.Helper()
 	r := i.result()
 	ids := i.c.models[r.ProcessDefinitionKey]
 	if ids == nil {
 		ids = map[string]bool{}
-		elements, _ := partsOf(r.ProcessDefinitionID, i.c.model(r.ProcessDefinitionKey, r.ProcessDefinitionID))
+		elements, _ := coverageTargets(r.ProcessDefinitionID, i.c.processXML(r.ProcessDefinitionKey, r.ProcessDefinitionID))
 		for _, e := range elements {
 			ids[e.ID] = true
 		}
@@ -124,8 +124,8 @@ func (i *Instance) elementIDs() map[string]bool {
 	return ids
 }
 
-// idsIn are the elements in a state, in the order in which they were entered.
-func (i *Instance) idsIn(state client.ElementInstanceState) (ids []string) {
+// elementIDsInState returns the IDs of the element instances in state, in activation order.
+func (i *Instance) elementIDsInState(state client.ElementInstanceState) (ids []string) {
 	i.c.t.Helper()
 	for _, e := range i.elements() {
 		if e.State == state {
@@ -135,7 +135,7 @@ func (i *Instance) idsIn(state client.ElementInstanceState) (ids []string) {
 	return ids
 }
 
-// isScope tells whether elements of a type wait only for what is in them.
+// isScope reports whether elements of type t contain other elements.
 func isScope(t client.ElementInstanceType) bool {
 	switch t {
 	case client.ElementInstanceTypeSubProcess, client.ElementInstanceTypeEventSubProcess, client.ElementInstanceTypeMultiInstanceBody,
@@ -145,13 +145,13 @@ func isScope(t client.ElementInstanceType) bool {
 	return false
 }
 
-// Element is one passage of an instance through an element: its last.
+// Element provides assertions on an element instance.
 type Element struct {
 	i      *Instance
 	result client.ElementInstanceResult
 }
 
-// Element is the last passage of the instance through an element. The test ends when there is none.
+// Element returns the latest instance of an element. It stops the test if there is none.
 func (i *Instance) Element(elementID string) *Element {
 	i.c.t.Helper()
 	for _, e := range slices.Backward(i.elements()) {
@@ -159,24 +159,24 @@ func (i *Instance) Element(elementID string) *Element {
 			return &Element{i, e}
 		}
 	}
-	i.c.t.Fatalf("%s: expected it to have reached %s, but it did not%s", i, elementID, i.story())
+	i.c.t.Fatalf("%s: expected it to have reached %s, but it did not%s", i, elementID, i.summary())
 	return nil
 }
 
-// Result is what the cluster tells about the element.
+// Result returns the element instance's data.
 func (e *Element) Result() client.ElementInstanceResult { return e.result }
 
-// HasVariable asserts the value of a variable that the element has for itself.
+// HasVariable asserts the value of a local variable.
 func (e *Element) HasVariable(name string, value any) *Element {
 	e.i.c.t.Helper()
-	if problem := compare(name, e.i.variablesIn(string(e.result.ElementInstanceKey)), value); problem != "" {
+	if problem := diffVariable(name, e.i.variablesIn(string(e.result.ElementInstanceKey)), value); problem != "" {
 		e.i.fail("at %s: %s", e.result.ElementID, problem)
 	}
 	return e
 }
 
-// list is some ids as a sentence has them.
-func list(ids []string) string {
+// joinIDs formats IDs for a failure message.
+func joinIDs(ids []string) string {
 	if len(ids) == 0 {
 		return "nothing"
 	}

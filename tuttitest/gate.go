@@ -5,7 +5,7 @@ import (
 	"sync"
 )
 
-// gate lets requests to a cluster in until its test ends, so that none reaches the test that has it next.
+// gate admits requests until the test ends, so that none reaches the next test that reuses the cluster.
 type gate struct {
 	mu     sync.Mutex
 	ended  context.Context // nil before the first request
@@ -29,7 +29,7 @@ func (g *gate) enter(ctx context.Context) (_ context.Context, leave func(), ok b
 	return ctx, func() { stop(); cancel(); g.inside.Done() }, true
 }
 
-// close ends the requests inside and waits for them.
+// close cancels in-flight requests and waits for them.
 func (g *gate) close() {
 	g.mu.Lock()
 	g.closed = true

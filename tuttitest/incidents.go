@@ -7,7 +7,7 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// Incident is an open incident that a test looks at.
+// Incident provides assertions and actions on an open incident.
 type Incident struct {
 	i      *Instance
 	result client.IncidentResult
@@ -25,7 +25,7 @@ func (i *Instance) HasNoIncident() *Instance {
 	return i
 }
 
-// HasIncidentAt asserts that an incident of the instance is open at an element, and gives the newest. The test ends when there is none.
+// HasIncidentAt returns the newest open incident at an element. It stops the test if there is none.
 func (i *Instance) HasIncidentAt(elementID string) *Incident {
 	i.c.t.Helper()
 	for _, incident := range slices.Backward(i.openIncidents()) {
@@ -33,15 +33,15 @@ func (i *Instance) HasIncidentAt(elementID string) *Incident {
 			return &Incident{i, incident}
 		}
 	}
-	i.c.t.Fatalf("%s: expected an incident at %s, but there is none%s", i, elementID, i.story())
+	i.c.t.Fatalf("%s: expected an incident at %s, but there is none%s", i, elementID, i.summary())
 	return nil
 }
 
-// Result is what the cluster tells about the incident.
+// Result returns the incident's data.
 func (n *Incident) Result() client.IncidentResult { return n.result }
 
-// OfType asserts what kind of failure it is.
-func (n *Incident) OfType(kind client.IncidentErrorType) *Incident {
+// HasType asserts the error type.
+func (n *Incident) HasType(kind client.IncidentErrorType) *Incident {
 	n.i.c.t.Helper()
 	if n.result.ErrorType != kind {
 		n.i.fail("incident at %s: expected the type %s, but it is %s: %s", n.result.ElementID, kind, n.result.ErrorType, n.result.ErrorMessage)
@@ -49,8 +49,8 @@ func (n *Incident) OfType(kind client.IncidentErrorType) *Incident {
 	return n
 }
 
-// Saying asserts a part of its message.
-func (n *Incident) Saying(part string) *Incident {
+// MessageContains asserts that the error message contains part.
+func (n *Incident) MessageContains(part string) *Incident {
 	n.i.c.t.Helper()
 	if !strings.Contains(n.result.ErrorMessage, part) {
 		n.i.fail("incident at %s: expected a message with %q, but it is %q", n.result.ElementID, part, n.result.ErrorMessage)
@@ -70,5 +70,5 @@ func (n *Incident) Resolve() {
 	if err := n.i.c.client.ResolveIncident(n.i.c.ctx, n.result.IncidentKey, client.IncidentResolutionRequest{}); err != nil {
 		n.i.c.t.Fatalf("resolving the incident at %s: %v", n.result.ElementID, err)
 	}
-	n.i.c.Settle()
+	n.i.c.WaitIdle()
 }

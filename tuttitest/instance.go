@@ -10,9 +10,8 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// Instance is a process instance that a test looks at. Its assertions hold or fail at once, as everything has happened by then, and
-// return the instance, so that they can be said one after the other. One that fails tells the instance's story, and the test
-// goes on.
+// Instance provides chainable assertions and actions on a process instance. A failed assertion prints a summary of the
+// instance and lets the test continue.
 type Instance struct {
 	c         *Cluster
 	key       client.ProcessInstanceKey
@@ -23,8 +22,8 @@ func (c *Cluster) instance(key client.ProcessInstanceKey, processID string) *Ins
 	return &Instance{c, key, processID}
 }
 
-// Instance is the one instance of a process, for those that a message, a signal or a timer started. The test ends when there is
-// none, or more than one.
+// Instance returns the only instance of a process, such as one started by an event. It stops the test unless there is
+// exactly one.
 func (c *Cluster) Instance(processID string) *Instance {
 	c.t.Helper()
 	list := c.Instances(processID)
@@ -34,37 +33,37 @@ func (c *Cluster) Instance(processID string) *Instance {
 	return list[0]
 }
 
-// Instances are the instances of a process, the oldest first.
+// Instances returns the instances of a process, oldest first.
 func (c *Cluster) Instances(processID string) []*Instance {
 	c.t.Helper()
-	return c.find(client.ProcessInstanceFilter{ProcessDefinitionID: client.Eq(processID)})
+	return c.findInstances(client.ProcessInstanceFilter{ProcessDefinitionID: client.Eq(processID)})
 }
 
-func (c *Cluster) find(filter client.ProcessInstanceFilter) (list []*Instance) {
+func (c *Cluster) findInstances(filter client.ProcessInstanceFilter) (list []*Instance) {
 	c.t.Helper()
-	c.look()
+	c.waitIfDirty()
 	q := client.ProcessInstanceSearchQuery{Filter: filter, Page: client.Limit(pageSize)}
-	for _, r := range all(c, "process instances", c.own.AllProcessInstances(c.ctx, q)) {
+	for _, r := range collect(c, "process instances", c.internalClient.AllProcessInstances(c.ctx, q)) {
 		list = append(list, c.instance(r.ProcessInstanceKey, r.ProcessDefinitionID))
 	}
-	slices.SortFunc(list, func(a, b *Instance) int { return byKey(a.key, b.key) })
+	slices.SortFunc(list, func(a, b *Instance) int { return compareKeys(a.key, b.key) })
 	return list
 }
 
-// Called is the one instance of a process that this instance called.
+// Called returns the child instance of the given process. It stops the test unless there is exactly one.
 func (i *Instance) Called(processID string) *Instance {
 	i.c.t.Helper()
-	list := i.c.find(client.ProcessInstanceFilter{ParentProcessInstanceKey: client.Eq(i.key), ProcessDefinitionID: client.Eq(processID)})
+	list := i.c.findInstances(client.ProcessInstanceFilter{ParentProcessInstanceKey: client.Eq(i.key), ProcessDefinitionID: client.Eq(processID)})
 	if len(list) != 1 {
-		i.c.t.Fatalf("expected %s to have called process %s once, but it did %s%s", i, processID, plural(len(list), "time", "times"), i.story())
+		i.c.t.Fatalf("expected %s to have called process %s once, but it did %s%s", i, processID, plural(len(list), "time", "times"), i.summary())
 	}
 	return list[0]
 }
 
-// In is the instance for a subtest: what fails by it fails t.
+// In returns a copy that reports failures to the subtest t.
 func (i *Instance) In(t testing.TB) *Instance { return i.c.In(t).instance(i.key, i.processID) }
 
-// Key is the instance's key.
+// Key returns the process instance key.
 func (i *Instance) Key() client.ProcessInstanceKey { return i.key }
 
 // String names the process and the key.
@@ -76,7 +75,7 @@ func (i *Instance) Cancel() {
 	if err := i.c.client.Cancel(i.c.ctx, i.key); err != nil {
 		i.c.t.Fatalf("cancelling %s: %v", i, err)
 	}
-	i.c.Settle()
+	i.c.WaitIdle()
 }
 
 // SetVariables sets variables of the instance, as an operator does before an incident is resolved.
@@ -85,36 +84,36 @@ func (i *Instance) SetVariables(variables any) *Instance {
 	if err := i.c.client.SetVariables(i.c.ctx, i.key, i.c.vars(variables)); err != nil {
 		i.c.t.Fatalf("setting variables of %s: %v", i, err)
 	}
-	i.c.Settle()
+	i.c.WaitIdle()
 	return i
 }
 
 // fail reports an assertion that does not hold.
 func (i *Instance) fail(format string, args ...any) *Instance {
 	i.c.t.Helper()
-	i.c.t.Errorf("%s: %s%s", i, fmt.Sprintf(format, args...), i.story())
+	i.c.t.Errorf("%s: %s%s", i, fmt.Sprintf(format, args...), i.summary())
 	return i
 }
 
-// IsActive asserts that the instance goes on.
+// IsActive asserts that the instance is active.
 func (i *Instance) IsActive() *Instance {
 	i.c.t.Helper()
-	return i.isIn(client.ProcessInstanceActive)
+	return i.assertState(client.ProcessInstanceActive)
 }
 
-// IsCompleted asserts that the instance came to its end.
+// IsCompleted asserts that the instance has completed.
 func (i *Instance) IsCompleted() *Instance {
 	i.c.t.Helper()
-	return i.isIn(client.ProcessInstanceCompleted)
+	return i.assertState(client.ProcessInstanceCompleted)
 }
 
-// IsTerminated asserts that the instance was cancelled, or ended by what called it.
+// IsTerminated asserts that the instance was canceled, or terminated by its parent.
 func (i *Instance) IsTerminated() *Instance {
 	i.c.t.Helper()
-	return i.isIn(client.ProcessInstanceTerminated)
+	return i.assertState(client.ProcessInstanceTerminated)
 }
 
-func (i *Instance) isIn(state client.ProcessInstanceState) *Instance {
+func (i *Instance) assertState(state client.ProcessInstanceState) *Instance {
 	i.c.t.Helper()
 	if got := i.result().State; got != state {
 		return i.fail("expected it to be %s, but it is %s", strings.ToLower(string(state)), strings.ToLower(string(got)))
@@ -122,10 +121,10 @@ func (i *Instance) isIn(state client.ProcessInstanceState) *Instance {
 	return i
 }
 
-// HasVariable asserts the value of a variable of the instance itself, as JSON has it: 5 and 5.0 are one value.
+// HasVariable asserts the value of a root-scope variable. Values are compared as JSON, so 5 equals 5.0.
 func (i *Instance) HasVariable(name string, value any) *Instance {
 	i.c.t.Helper()
-	if problem := compare(name, i.variablesIn(string(i.key)), value); problem != "" {
+	if problem := diffVariable(name, i.variablesIn(string(i.key)), value); problem != "" {
 		return i.fail("%s", problem)
 	}
 	return i
@@ -143,22 +142,22 @@ func (i *Instance) HasVariables(some Vars) *Instance {
 // HasNoVariable asserts that the instance has none of the variables.
 func (i *Instance) HasNoVariable(names ...string) *Instance {
 	i.c.t.Helper()
-	there := i.variablesIn(string(i.key))
+	variables := i.variablesIn(string(i.key))
 	for _, name := range names {
-		if value, ok := there[name]; ok {
+		if value, ok := variables[name]; ok {
 			i.fail("expected no variable %s, but it is %s", name, shorten(string(value)))
 		}
 	}
 	return i
 }
 
-// Variable reads a variable of the instance into a Go value. The test ends when there is no such variable or it does not fit.
+// Variable decodes a root-scope variable. It stops the test if the variable is missing or cannot be decoded.
 func (i *Instance) Variable(name string, into any) {
 	i.c.t.Helper()
-	there := i.variablesIn(string(i.key))
-	value, ok := there[name]
+	variables := i.variablesIn(string(i.key))
+	value, ok := variables[name]
 	if !ok {
-		i.c.t.Fatalf("%s: expected a variable %s, but there is none of that name among %s", i, name, names(there))
+		i.c.t.Fatalf("%s: expected a variable %s, but there is none of that name among %s", i, name, joinNames(variables))
 	}
 	if err := json.Unmarshal(value, into); err != nil {
 		i.c.t.Fatalf("%s: reading the variable %s, which is %s: %v", i, name, shorten(string(value)), err)
@@ -168,11 +167,11 @@ func (i *Instance) Variable(name string, into any) {
 // WaitsForMessage asserts that the instance waits for a message with a correlation key.
 func (i *Instance) WaitsForMessage(name, correlationKey string) *Instance {
 	i.c.t.Helper()
-	i.c.look()
+	i.c.waitIfDirty()
 	q := client.MessageSubscriptionSearchQuery{Page: client.Limit(pageSize), Filter: client.MessageSubscriptionFilter{
 		ProcessInstanceKey: client.Eq(i.key), MessageSubscriptionState: client.Eq(client.MessageSubscriptionCreated)}}
 	var waits []string
-	for _, s := range all(i.c, "message subscriptions", i.c.own.AllMessageSubscriptions(i.c.ctx, q)) {
+	for _, s := range collect(i.c, "message subscriptions", i.c.internalClient.AllMessageSubscriptions(i.c.ctx, q)) {
 		if s.MessageName == name && s.CorrelationKey.Or("") == correlationKey {
 			return i
 		}

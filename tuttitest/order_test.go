@@ -10,7 +10,7 @@ import (
 )
 
 // shop is a cluster with the order process, and stand-ins for all that it needs.
-func shop(t testing.TB) (c *tuttitest.Cluster, charge *tuttitest.JobStandIn) {
+func shop(t testing.TB) (c *tuttitest.Cluster, charge *tuttitest.JobMock) {
 	c = tuttitest.New(t, tuttitest.At(time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)))
 	c.Deploy("testdata/order.bpmn")
 	c.OnDecision("discount").Computes("if amount > 100 then 0.1 else 0")
@@ -22,21 +22,21 @@ func TestASmallOrder(t *testing.T) {
 	c, charge := shop(t)
 	order := c.Start("order", tuttitest.Vars{"orderId": "A-17", "amount": 50})
 	order.WaitsOnlyAt("parcel").WaitsForMessage("parcel arrived", "A-17").HasVariables(tuttitest.Vars{"paid": true, "carrier": "bike"})
-	charge.WasCalled(1).WasGiven("toPay", 50)
+	charge.WasCalled(1).WasCalledWith("toPay", 50)
 	c.Publish("parcel arrived", "A-17", tuttitest.Vars{"signedBy": "Kim"})
 	order.IsCompleted().PassedInOrder("ordered", "discount", "charge", "ship", "parcel", "delivered").NeverReached("approve", "unpaid").
 		HasVariable("signedBy", "Kim").HasNoVariable("toPay").HasNoIncident()
 	order.Called("shipping").IsCompleted()
-	order.Decided("discount").HasResult(0)
+	order.Decision("discount").HasResult(0)
 }
 
 func TestALargeOrderIsApproved(t *testing.T) {
 	c, charge := shop(t)
 	order := c.Start("order", tuttitest.Vars{"orderId": "A-18", "amount": 5000})
-	charge.WasGiven("toPay", 4500)
+	charge.WasCalledWith("toPay", 4500)
 	task := order.WaitsOnlyAt("approve").Task("approve")
 	task.IsOpen().HasName("Approve the order").HasPriority(70).HasCandidateGroups("sales", "finance").HasCandidateUsers("kim").IsAssignedTo("").
-		IsDueAt(c.Now().Add(48 * time.Hour)).IsFollowedUpAt(c.Now().Add(24 * time.Hour))
+		IsDueAt(c.Now().Add(48 * time.Hour)).HasFollowUpDate(c.Now().Add(24 * time.Hour))
 	task.Assign("kim").IsAssignedTo("kim").Complete(tuttitest.Vars{"approved": true})
 	task.IsCompleted()
 	order.WaitsAt("parcel").Passed("approve", "ship").HasVariable("approved", true)
@@ -48,13 +48,13 @@ func TestAnApprovalThatTakesTooLong(t *testing.T) {
 	c.Advance(47 * time.Hour)
 	order.IsActive().Task("approve").IsOpen()
 	c.Advance(time.Hour)
-	order.IsCompleted().Left("approve").PassedInOrder("late", "cancelled").NeverReached("ship").Task("approve").IsCanceled()
+	order.IsCompleted().HasTerminatedElements("approve").PassedInOrder("late", "cancelled").NeverReached("ship").Task("approve").IsCanceled()
 }
 
 func TestAPaymentThatIsDeclined(t *testing.T) {
 	c, _ := shop(t)
 	c.OnJob("charge").Throws("declined", nil)
-	c.Start("order", tuttitest.Vars{"orderId": "A-20", "amount": 50}).IsCompleted().Passed("refused", "unpaid").Left("charge")
+	c.Start("order", tuttitest.Vars{"orderId": "A-20", "amount": 50}).IsCompleted().Passed("refused", "unpaid").HasTerminatedElements("charge")
 }
 
 func TestAPaymentThatFails(t *testing.T) {
@@ -62,7 +62,7 @@ func TestAPaymentThatFails(t *testing.T) {
 	charge := c.OnJob("charge").Fails("no answer").Fails("still no answer").Completes(tuttitest.Vars{"paid": true})
 	order := c.Start("order", tuttitest.Vars{"orderId": "A-21", "amount": 50})
 	charge.WasCalled(2)
-	order.WaitsOnlyAt("charge").HasIncidentAt("charge").OfType(client.IncidentErrorTypeJobNoRetries).Saying("still no answer").Resolve()
+	order.WaitsOnlyAt("charge").HasIncidentAt("charge").HasType(client.IncidentErrorTypeJobNoRetries).MessageContains("still no answer").Resolve()
 	order.WaitsOnlyAt("parcel").HasNoIncident()
 	charge.WasCalled(3)
 }
@@ -76,9 +76,9 @@ func TestAPaymentDoneByHand(t *testing.T) {
 	job := order.Job("charge").HasType("charge").HasHeader("currency", "EUR").HasRetries(2)
 	job.Fail("a first try")
 	order.Job("charge").HasRetries(1).Complete(tuttitest.Vars{"paid": true})
-	order.HasIncidentAt("ship").OfType(client.IncidentErrorTypeCalledElementError)
+	order.HasIncidentAt("ship").HasType(client.IncidentErrorTypeCalledElementError)
 	order.Cancel()
-	order.IsTerminated().Left("ship")
+	order.IsTerminated().HasTerminatedElements("ship")
 }
 
 // BenchmarkProcessTests runs whole tests, as many at once as there are processors. A small one deploys a model with one service task
@@ -129,7 +129,7 @@ func largeTest(t testing.TB) {
 	c, charge := shop(t)
 	order := c.Start("order", tuttitest.Vars{"orderId": "A-18", "amount": 5000})
 	order.WaitsOnlyAt("approve").Task("approve").IsOpen().Complete(nil)
-	charge.WasCalled(1).WasGiven("toPay", 4500)
+	charge.WasCalled(1).WasCalledWith("toPay", 4500)
 	c.Advance(time.Hour)
 	c.Publish("parcel arrived", "A-18", nil)
 	order.IsCompleted().PassedInOrder("charge", "approve", "ship", "delivered").HasVariable("paid", true).HasNoIncident()

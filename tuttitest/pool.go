@@ -11,24 +11,24 @@ import (
 )
 
 const (
-	testsPerCluster = 50 // what was removed slows a store down, so it is used this often and then replaced
-	idlePerSize     = 2  // clusters that wait for the next test, for each processor and number of partitions
+	testsPerCluster = 50 // limits reuse, because deleted keys slow the store down
+	idlePerSize     = 2  // pooled clusters per CPU and partition count
 )
 
-// pool keeps the clusters of tests that ended for the tests to come: emptying one costs a tenth of opening one.
+// pool holds clusters for reuse. Purging a cluster costs a tenth of opening one.
 var pool = struct {
 	sync.Mutex
-	idle map[int][]*leased // by number of partitions
-}{idle: map[int][]*leased{}}
+	idle map[int][]*pooledCluster // by number of partitions
+}{idle: map[int][]*pooledCluster{}}
 
-// leased is a cluster that belongs to one test at a time.
-type leased struct {
+// pooledCluster is a cluster that one test uses at a time.
+type pooledCluster struct {
 	*tutti.Cluster
 	partitions int
 	used       int
 }
 
-func lease(partitions int) (*leased, error) {
+func lease(partitions int) (*pooledCluster, error) {
 	pool.Lock()
 	list := pool.idle[partitions]
 	if n := len(list); n > 0 {
@@ -43,11 +43,12 @@ func lease(partitions int) (*leased, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &leased{c, partitions, 1}, nil
+	return &pooledCluster{c, partitions, 1}, nil
 }
 
-// giveBack empties a cluster for the next test, or closes it: when it was used often, is needed no more, or cannot be emptied.
-func (l *leased) giveBack(ctx context.Context) error {
+// release purges the cluster and returns it to the pool. It closes the cluster instead if the reuse limit is reached,
+// the pool is full or purging fails.
+func (l *pooledCluster) release(ctx context.Context) error {
 	if l.used < testsPerCluster {
 		if err := l.Purge(ctx); err != nil {
 			return errors.Join(err, l.Close(ctx))
@@ -63,11 +64,11 @@ func (l *leased) giveBack(ctx context.Context) error {
 	return l.Close(ctx)
 }
 
-// closeIdle closes the clusters that wait for a test.
+// closeIdle closes all pooled clusters.
 func closeIdle() {
 	pool.Lock()
 	idle := pool.idle
-	pool.idle = map[int][]*leased{}
+	pool.idle = map[int][]*pooledCluster{}
 	pool.Unlock()
 	for _, list := range idle {
 		for _, l := range list {

@@ -18,41 +18,43 @@ import (
 	"github.com/tutti-io/tutti/internal/diagram"
 )
 
-// coverageFolder is the variable of the environment that names the folder for reports.
-const coverageFolder = "TUTTI_COVERAGE"
+// coverageDirEnv is the environment variable that sets the report directory.
+const coverageDirEnv = "TUTTI_COVERAGE"
 
 // MainOption changes what [Main] does.
 type MainOption func(*mainOptions)
 
 type mainOptions struct {
-	least    float64 // percent of the elements
-	flows    float64 // percent of the sequence flows
-	selected bool    // not all tests run
-	output   io.Writer
+	minElements float64 // percent
+	minFlows    float64 // percent
+	filtered    bool    // -run is set
+	output      io.Writer
 }
 
-// CoverAtLeast has the tests fail when fewer than percent of the elements of all processes together were reached. It asks nothing of
-// tests that are selected by -run.
-func CoverAtLeast(percent float64) MainOption { return func(o *mainOptions) { o.least = percent } }
+// CoverAtLeast fails the run if total element coverage is below percent. It is ignored with -run.
+func CoverAtLeast(percent float64) MainOption {
+	return func(o *mainOptions) { o.minElements = percent }
+}
 
-// CoverFlowsAtLeast is [CoverAtLeast] for sequence flows: those that no test takes are ways out of a gateway that nobody tried.
-func CoverFlowsAtLeast(percent float64) MainOption { return func(o *mainOptions) { o.flows = percent } }
+// CoverFlowsAtLeast is like [CoverAtLeast] for sequence flows.
+func CoverFlowsAtLeast(percent float64) MainOption {
+	return func(o *mainOptions) { o.minFlows = percent }
+}
 
-// Main runs the tests of a package, tells for each process which elements and sequence flows no test came along, and gives the code to exit with:
+// Main runs a package's tests, prints process coverage and returns the exit code:
 //
 //	func TestMain(m *testing.M) { os.Exit(tuttitest.Main(m, tuttitest.CoverAtLeast(80))) }
 //
-// Where the environment variable TUTTI_COVERAGE names a folder, the report is there too, as an HTML page with each model's
-// diagram and as JSON. Without Main these are written all the same.
+// If TUTTI_COVERAGE names a directory, HTML and JSON reports are written there, with or without Main.
 func Main(m *testing.M, opts ...MainOption) int {
 	return run(m.Run, append(opts, func(o *mainOptions) {
 		f := flag.Lookup("test.run") // known once the tests have run
-		o.selected = f != nil && f.Value.String() != ""
+		o.filtered = f != nil && f.Value.String() != ""
 	})...)
 }
 
 func run(tests func() int, opts ...MainOption) int {
-	Cover()
+	EnableCoverage()
 	code := tests()
 	closeIdle()
 	o := mainOptions{output: os.Stdout}
@@ -70,52 +72,52 @@ func run(tests func() int, opts ...MainOption) int {
 		fmt.Fprintf(o.output, "the coverage report cannot be written: %v\n", err)
 		return max(code, 1)
 	}
-	if code != 0 || o.selected {
+	if code != 0 || o.filtered {
 		return code
 	}
-	elements, flows := percentOf(list)
-	if elements < o.least {
-		fmt.Fprintf(o.output, "expected the tests to reach at least %.4g %% of all elements, but they reach %.4g %%\n", o.least, elements)
+	elements, flows := totalCoverage(list)
+	if elements < o.minElements {
+		fmt.Fprintf(o.output, "expected the tests to reach at least %.4g %% of all elements, but they reach %.4g %%\n", o.minElements, elements)
 		code = 1
 	}
-	if flows < o.flows {
-		fmt.Fprintf(o.output, "expected the tests to take at least %.4g %% of all sequence flows, but they take %.4g %%\n", o.flows, flows)
+	if flows < o.minFlows {
+		fmt.Fprintf(o.output, "expected the tests to take at least %.4g %% of all sequence flows, but they take %.4g %%\n", o.minFlows, flows)
 		code = 1
 	}
 	return code
 }
 
-// String tells in a line what was reached, and what was not.
+// String returns a one-line summary.
 func (p ProcessCoverage) String() string {
 	text := fmt.Sprintf("process %s (%s): %d of %d elements reached, %.0f %%, %d of %d sequence flows taken", p.ProcessID, p.File, p.Reached(), len(p.Elements),
 		p.Percent(), p.Taken(), len(p.Flows))
 	if missing := p.Missing(); len(missing) > 0 {
 		text += "; not reached: " + strings.Join(missing, ", ")
 	}
-	if untried := p.untried(); len(untried) > 0 {
+	if untried := p.missedBranches(); len(untried) > 0 {
 		text += "; not taken between those reached: " + strings.Join(untried, ", ")
 	}
 	return text
 }
 
-var writing sync.Mutex
+var reportMu sync.Mutex
 
-// writeReports writes the reports anew after each test, as nobody tells which is the last.
+// writeReports rewrites the reports. It runs after every test, because the last test is not known.
 func writeReports() {
-	folder := os.Getenv(coverageFolder)
-	if folder == "" {
+	dir := os.Getenv(coverageDirEnv)
+	if dir == "" {
 		return
 	}
-	writing.Lock() // an older report must not come after a newer one
-	defer writing.Unlock()
-	err := writeReport(folder, Coverage())
+	reportMu.Lock() // an older report must not come after a newer one
+	defer reportMu.Unlock()
+	err := writeReport(dir, Coverage())
 	coverage.Lock()
 	defer coverage.Unlock()
 	coverage.failed = err
 }
 
-func writeReport(folder string, list []ProcessCoverage) error {
-	if err := os.MkdirAll(folder, 0o755); err != nil {
+func writeReport(dir string, list []ProcessCoverage) error {
+	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
 	data, err := json.MarshalIndent(list, "", "  ")
@@ -126,11 +128,11 @@ func writeReport(folder string, list []ProcessCoverage) error {
 	if err != nil {
 		return err
 	}
-	name := filepath.Join(folder, reportName())
-	return errors.Join(replace(name+".json", data), replace(name+".html", page))
+	name := filepath.Join(dir, reportName())
+	return errors.Join(writeFileAtomic(name+".json", data), writeFileAtomic(name+".html", page))
 }
 
-// reportName is a name by which the reports of several packages can lie in one folder.
+// reportName derives a file name from the package directory, so that packages can share a report directory.
 func reportName() string {
 	here, err := os.Getwd()
 	if err != nil {
@@ -139,8 +141,7 @@ func reportName() string {
 	return filepath.Base(filepath.Dir(here)) + "-" + filepath.Base(here)
 }
 
-// replace writes a file so that a reader sees the old one or the new one.
-func replace(name string, data []byte) error {
+func writeFileAtomic(name string, data []byte) error {
 	f, err := os.CreateTemp(filepath.Dir(name), filepath.Base(name)+".*")
 	if err != nil {
 		return err
@@ -171,7 +172,7 @@ func render(list []ProcessCoverage) ([]byte, error) {
 		Style          template.CSS
 		Processes      []process
 	}{Style: template.CSS(diagram.Style)}
-	data.Percent, data.Flows = percentOf(list)
+	data.Percent, data.Flows = totalCoverage(list)
 	for _, p := range list {
 		data.Processes = append(data.Processes, process{p, p.diagram()})
 	}
@@ -180,16 +181,16 @@ func render(list []ProcessCoverage) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// diagram is the model's picture with what was reached, or nothing where its file has none.
+// diagram renders the model with coverage colors, or returns "" if it has no diagram.
 func (p ProcessCoverage) diagram() template.HTML {
 	type mark struct{ class, tells string }
 	marks := map[string]mark{}
-	note := func(id, tells string, times int) {
+	note := func(id, title string, times int) {
 		class := "yes"
 		if times == 0 {
 			class = "no"
 		}
-		marks[id] = mark{class, fmt.Sprintf(tells, id, times)}
+		marks[id] = mark{class, fmt.Sprintf(title, id, times)}
 	}
 	for _, e := range p.Elements {
 		note(e.ID, "%s: reached %d times", e.Times)
@@ -197,7 +198,7 @@ func (p ProcessCoverage) diagram() template.HTML {
 	for _, f := range p.Flows {
 		note(f.ID, "%s: taken by %d instances", f.Times)
 	}
-	drawn, err := diagram.Draw(p.model, func(id string) (classes, tells string) { return marks[id].class, marks[id].tells })
+	drawn, err := diagram.Draw(p.model, func(id string) (classes, title string) { return marks[id].class, marks[id].tells })
 	if err != nil {
 		return ""
 	}

@@ -20,8 +20,8 @@ func TestAnAgentThatSearchesAndAsksSomebody(t *testing.T) {
 	c.OnJob("archive")
 
 	question := c.Start("support", nil)
-	search.WasCalled(1).WasGiven("query", "refund")
-	agent.WasCalled(2).WasGiven("findings", []any{"within 30 days"})
+	search.WasCalled(1).WasCalledWith("query", "refund")
+	agent.WasCalled(2).WasCalledWith("findings", []any{"within 30 days"})
 	question.WaitsOnlyAt("reply").Task("reply").Complete(nil)
 	question.IsCompleted().PassedInOrder("agent", "answered")
 }
@@ -29,7 +29,7 @@ func TestAnAgentThatSearchesAndAsksSomebody(t *testing.T) {
 func TestAReplyThatIsProofread(t *testing.T) {
 	c := tuttitest.New(t)
 	c.Deploy("testdata/support.bpmn")
-	c.OnJob("decide").Activates("reply", nil).FinishesAtOnce()
+	c.OnJob("decide").Activates("reply", nil).FinishesImmediately()
 	c.OnJob("proofread").Denies("no greeting").Completes(nil)
 	c.OnJob("roster").Denies("on leave").Corrects(client.JobResultCorrections{Priority: client.NotNull(90)})
 	c.OnJob("archive")
@@ -61,21 +61,21 @@ func TestListenersThatNobodyWorks(t *testing.T) {
 			t.Errorf("want a story with %q, got %q", story, got.errors)
 		}
 	}
-	expect(`waits at: agent for a decision by a job of type "decide", which has no stand-in`)
+	expect(`waits at: agent for a decision by a job of type "decide", which has no mock`)
 	c.OnJob("decide").Activates("reply", nil).Finishes()
 	task := question.Task("reply")
 	task.Complete(tuttitest.Vars{"text": "Dear Ann"})
-	expect(`reply for the completing listener's job of type "proofread", which has no stand-in`)
+	expect(`reply for the completing listener's job of type "proofread", which has no mock`)
 	got := failures(t, func(inner testing.TB) { question.In(inner).Task("reply").Complete(nil) })
 	if !got.fatal || !strings.Contains(got.errors[0], "COMPLETING") {
 		t.Errorf("completing it again: %q", got.errors)
 	}
 	question.Job("reply").CompleteWith(client.JobCompletionRequest{Result: client.JobResultUserTask{Denied: client.NotNull(true)}})
 	task.IsOpen().Complete(nil)
-	c.OnJob("proofread").Breaks("the dictionary is gone").Completes(nil)
-	question.HasIncidentAt("reply").OfType(client.IncidentErrorTypeTaskListenerNoRetries).Saying("dictionary").Resolve()
+	c.OnJob("proofread").RaisesIncident("the dictionary is gone").Completes(nil)
+	question.HasIncidentAt("reply").HasType(client.IncidentErrorTypeTaskListenerNoRetries).MessageContains("dictionary").Resolve()
 	task.IsCompleted()
-	expect(`answered for the start listener's job of type "archive", which has no stand-in`)
+	expect(`answered for the start listener's job of type "archive", which has no mock`)
 	c.OnJob("archive")
 	question.IsCompleted()
 }
@@ -145,7 +145,7 @@ func TestResultsThatNoJobCanHave(t *testing.T) {
 			c.Deploy("testdata/support.bpmn")
 			c.Start("support", nil)
 			say(c)
-			c.Settle()
+			c.WaitIdle()
 		})
 		if len(got.errors) != 1 || !strings.Contains(got.errors[0], want) {
 			t.Errorf("want a message with %q, got %q", want, got.errors)

@@ -7,25 +7,24 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// Task is a user task that a test looks at and works on.
+// Task provides assertions and actions on a user task.
 type Task struct {
-	i       *Instance
-	key     client.UserTaskKey
-	id      string // of its element
-	element client.ElementInstanceKey
+	i         *Instance
+	key       client.UserTaskKey
+	elementID string
+	element   client.ElementInstanceKey
 }
 
-// Task is the oldest open user task of an element of the instance or, where none is open, the newest. The test ends when there is
-// none.
+// Task returns an element's oldest open user task, or its newest if none is open. It stops the test if there is none.
 func (i *Instance) Task(elementID string) *Task {
 	i.c.t.Helper()
-	i.c.look()
+	i.c.waitIfDirty()
 	q := client.UserTaskSearchQuery{Page: client.Limit(pageSize), Filter: client.UserTaskFilter{ProcessInstanceKey: i.key, ElementID: elementID}}
-	found := all(i.c, "user tasks", i.c.own.AllUserTasks(i.c.ctx, q))
+	found := collect(i.c, "user tasks", i.c.internalClient.AllUserTasks(i.c.ctx, q))
 	if len(found) == 0 {
-		i.c.t.Fatalf("%s: expected a user task %s, but there is none%s", i, elementID, i.story())
+		i.c.t.Fatalf("%s: expected a user task %s, but there is none%s", i, elementID, i.summary())
 	}
-	slices.SortFunc(found, func(a, b client.UserTaskResult) int { return byKey(a.UserTaskKey, b.UserTaskKey) })
+	slices.SortFunc(found, func(a, b client.UserTaskResult) int { return compareKeys(a.UserTaskKey, b.UserTaskKey) })
 	for _, task := range found {
 		if task.State == client.UserTaskCreated {
 			return &Task{i, task.UserTaskKey, elementID, task.ElementInstanceKey}
@@ -35,58 +34,58 @@ func (i *Instance) Task(elementID string) *Task {
 	return &Task{i, newest.UserTaskKey, elementID, newest.ElementInstanceKey}
 }
 
-// Key is the task's key.
+// Key returns the user task key.
 func (k *Task) Key() client.UserTaskKey { return k.key }
 
-// Result is what the cluster tells about the task now.
+// Result returns the task's current data.
 func (k *Task) Result() *client.UserTaskResult {
 	k.i.c.t.Helper()
-	k.i.c.look()
-	r, err := k.i.c.own.GetUserTask(k.i.c.ctx, k.key)
+	k.i.c.waitIfDirty()
+	r, err := k.i.c.internalClient.GetUserTask(k.i.c.ctx, k.key)
 	if err != nil {
-		k.i.c.t.Fatalf("reading user task %s: %v", k.id, err)
+		k.i.c.t.Fatalf("reading user task %s: %v", k.elementID, err)
 	}
 	return r
 }
 
-// Complete completes the task with variables, or none where they are nil. A listener's job that nobody does leaves it COMPLETING.
+// Complete completes the task. variables may be nil. An unhandled listener job leaves the task COMPLETING.
 func (k *Task) Complete(variables any) {
 	k.i.c.t.Helper()
-	k.do("completing", k.completion(variables))
+	k.mustChange("completing", k.completion(variables))
 }
 
-// Assign gives the task to a user, whoever had it before. A listener's job that nobody does leaves it ASSIGNING.
+// Assign replaces the task's assignee. An unhandled listener job leaves the task ASSIGNING.
 func (k *Task) Assign(user string) *Task {
 	k.i.c.t.Helper()
-	k.do("assigning", k.assignment(user))
+	k.mustChange("assigning", k.assignment(user))
 	return k
 }
 
 func (k *Task) fail(format string, args ...any) *Task {
 	k.i.c.t.Helper()
-	k.i.fail("user task "+k.id+": "+format, args...)
+	k.i.fail("user task "+k.elementID+": "+format, args...)
 	return k
 }
 
 // IsOpen asserts that the task waits to be done.
 func (k *Task) IsOpen() *Task {
 	k.i.c.t.Helper()
-	return k.isIn(client.UserTaskCreated)
+	return k.assertState(client.UserTaskCreated)
 }
 
 // IsCompleted asserts that the task was done.
 func (k *Task) IsCompleted() *Task {
 	k.i.c.t.Helper()
-	return k.isIn(client.UserTaskCompleted)
+	return k.assertState(client.UserTaskCompleted)
 }
 
-// IsCanceled asserts that the task was taken back by its process.
+// IsCanceled asserts that the task was canceled.
 func (k *Task) IsCanceled() *Task {
 	k.i.c.t.Helper()
-	return k.isIn(client.UserTaskCanceled)
+	return k.assertState(client.UserTaskCanceled)
 }
 
-func (k *Task) isIn(state client.UserTaskState) *Task {
+func (k *Task) assertState(state client.UserTaskState) *Task {
 	k.i.c.t.Helper()
 	if got := k.Result().State; got != state {
 		return k.fail("expected it to be %s, but it is %s", state, got)
@@ -103,7 +102,7 @@ func (k *Task) HasName(name string) *Task {
 	return k
 }
 
-// IsAssignedTo asserts who has the task; an empty name means nobody.
+// IsAssignedTo asserts the assignee. An empty user means unassigned.
 func (k *Task) IsAssignedTo(user string) *Task {
 	k.i.c.t.Helper()
 	if got := k.Result().Assignee.Or(""); got != user {
@@ -115,10 +114,10 @@ func (k *Task) IsAssignedTo(user string) *Task {
 // HasForm asserts which form the task shows, by the form's id.
 func (k *Task) HasForm(formID string) *Task {
 	k.i.c.t.Helper()
-	k.i.c.look()
-	found, err := k.i.c.own.GetUserTaskForm(k.i.c.ctx, k.key)
+	k.i.c.waitIfDirty()
+	found, err := k.i.c.internalClient.GetUserTaskForm(k.i.c.ctx, k.key)
 	if err != nil {
-		k.i.c.t.Fatalf("reading the form of user task %s: %v", k.id, err)
+		k.i.c.t.Fatalf("reading the form of user task %s: %v", k.elementID, err)
 	}
 	form, ok := found.Get()
 	switch {
@@ -139,39 +138,39 @@ func (k *Task) HasPriority(priority int) *Task {
 	return k
 }
 
-// HasCandidateGroups asserts the groups whose members may take the task, in whatever order.
+// HasCandidateGroups asserts the candidate groups, in any order.
 func (k *Task) HasCandidateGroups(groups ...string) *Task {
 	k.i.c.t.Helper()
-	return k.hasAll("candidate groups", groups, k.Result().CandidateGroups)
+	return k.assertSameItems("candidate groups", groups, k.Result().CandidateGroups)
 }
 
-// HasCandidateUsers asserts the users who may take the task, in whatever order.
+// HasCandidateUsers asserts the candidate users, in any order.
 func (k *Task) HasCandidateUsers(users ...string) *Task {
 	k.i.c.t.Helper()
-	return k.hasAll("candidate users", users, k.Result().CandidateUsers)
+	return k.assertSameItems("candidate users", users, k.Result().CandidateUsers)
 }
 
-func (k *Task) hasAll(what string, want, got []string) *Task {
+func (k *Task) assertSameItems(what string, want, got []string) *Task {
 	k.i.c.t.Helper()
 	if !slices.Equal(slices.Sorted(slices.Values(want)), slices.Sorted(slices.Values(got))) {
-		return k.fail("expected the %s %s, but there are %s", what, list(want), list(got))
+		return k.fail("expected the %s %s, but there are %s", what, joinIDs(want), joinIDs(got))
 	}
 	return k
 }
 
-// IsDueAt asserts until when the task should be done.
+// IsDueAt asserts the due date.
 func (k *Task) IsDueAt(at time.Time) *Task {
 	k.i.c.t.Helper()
-	return k.isAt("due", at, k.Result().DueDate)
+	return k.assertDate("due", at, k.Result().DueDate)
 }
 
-// IsFollowedUpAt asserts when to look at the task again.
-func (k *Task) IsFollowedUpAt(at time.Time) *Task {
+// HasFollowUpDate asserts the follow-up date.
+func (k *Task) HasFollowUpDate(at time.Time) *Task {
 	k.i.c.t.Helper()
-	return k.isAt("followed up", at, k.Result().FollowUpDate)
+	return k.assertDate("followed up", at, k.Result().FollowUpDate)
 }
 
-func (k *Task) isAt(what string, want time.Time, date client.Nullable[time.Time]) *Task {
+func (k *Task) assertDate(what string, want time.Time, date client.Nullable[time.Time]) *Task {
 	k.i.c.t.Helper()
 	got, ok := date.Get()
 	switch {

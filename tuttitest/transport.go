@@ -14,36 +14,35 @@ import (
 // transport carries requests to a cluster in the same process.
 type transport struct{ handler http.Handler }
 
-// marking notes every request, as it may change something. It does so when the answer is there, too: what the request caused may go on
-// then.
-func (s *state) marking(handler http.Handler) http.Handler {
+// markDirty wraps handler to set dirty before and after each request, whose effects may outlast the response.
+func (s *state) markDirty(handler http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		s.dirty.Store(true)
 		defer s.dirty.Store(true)
 		if strings.HasPrefix(r.URL.Path, "/v2/clock") {
-			s.clockSet(handler, w, r)
+			s.serveClockRequest(handler, w, r)
 			return
 		}
 		handler.ServeHTTP(w, r)
 	})
 }
 
-// clockSet notes where a request sets the clock. One that was reset shows the machine's time from then on.
-func (s *state) clockSet(handler http.Handler, w http.ResponseWriter, r *http.Request) {
+// serveClockRequest serves a clock request and records the new time. A reset records the system time.
+func (s *state) serveClockRequest(handler http.Handler, w http.ResponseWriter, r *http.Request) {
 	var to client.ClockPinRequest
 	body, _ := io.ReadAll(r.Body)
 	r.Body = io.NopCloser(bytes.NewReader(body))
 	if json.Unmarshal(body, &to) != nil || to.Timestamp.IsZero() {
 		to.Timestamp.Time = time.Now()
 	}
-	answer := &statusWriter{ResponseWriter: w}
-	handler.ServeHTTP(answer, r)
-	if answer.status < 300 {
-		s.set.Store(&to.Timestamp.Time)
+	resp := &statusWriter{ResponseWriter: w}
+	handler.ServeHTTP(resp, r)
+	if resp.status < 300 {
+		s.externalClock.Store(&to.Timestamp.Time)
 	}
 }
 
-// statusWriter remembers what was answered.
+// statusWriter records the response status.
 type statusWriter struct {
 	http.ResponseWriter
 	status int
@@ -77,7 +76,7 @@ func (t *transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	}, nil
 }
 
-// response gathers an answer.
+// response is an in-memory http.ResponseWriter.
 type response struct {
 	header  http.Header
 	body    bytes.Buffer
@@ -98,5 +97,5 @@ func (w *response) Write(data []byte) (int, error) {
 	return w.body.Write(data)
 }
 
-// Flush implements http.Flusher; the whole answer comes at once.
+// Flush implements http.Flusher and does nothing.
 func (w *response) Flush() {}

@@ -12,7 +12,7 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// rawVariables reads variables, each as the JSON that it is.
+// rawVariables splits an object into its encoded fields.
 func rawVariables(o client.Object) (map[string]json.RawMessage, error) {
 	raw := map[string]json.RawMessage{}
 	if o.IsZero() {
@@ -21,15 +21,15 @@ func rawVariables(o client.Object) (map[string]json.RawMessage, error) {
 	return raw, o.Decode(&raw)
 }
 
-// compare says in what a variable is other than wanted; an empty text where it is not.
-func compare(name string, there map[string]json.RawMessage, want any) string {
+// diffVariable describes how a variable differs from want, or returns "".
+func diffVariable(name string, variables map[string]json.RawMessage, want any) string {
 	text, err := json.Marshal(want)
 	if err != nil {
-		return fmt.Sprintf("the value wanted of %s is none that a variable can have: %v", name, err)
+		return fmt.Sprintf("encoding the expected value of %s: %v", name, err)
 	}
-	got, ok := there[name]
+	got, ok := variables[name]
 	if !ok {
-		return fmt.Sprintf("expected the variable %s to be %s, but there is none of that name among %s", name, shorten(string(text)), names(there))
+		return fmt.Sprintf("expected the variable %s to be %s, but there is none of that name among %s", name, shorten(string(text)), joinNames(variables))
 	}
 	if !sameJSON(got, text) {
 		return fmt.Sprintf("expected the variable %s to be %s, but it is %s", name, shorten(string(text)), shorten(string(got)))
@@ -37,7 +37,7 @@ func compare(name string, there map[string]json.RawMessage, want any) string {
 	return ""
 }
 
-func names(variables map[string]json.RawMessage) string {
+func joinNames(variables map[string]json.RawMessage) string {
 	if len(variables) == 0 {
 		return "no variables"
 	}
@@ -53,12 +53,11 @@ func shorten(text string) string {
 	return strings.ToValidUTF8(text[:most], "") + "…"
 }
 
-// sameJSON tells whether two texts of JSON are the same value: white space, the order of members and how a number is written
-// make no difference.
+// sameJSON reports whether a and b are equal, ignoring white space, field order and number format.
 func sameJSON(a, b []byte) bool {
 	x, errX := decode(a)
 	y, errY := decode(b)
-	return errX == nil && errY == nil && same(x, y)
+	return errX == nil && errY == nil && equalValues(x, y)
 }
 
 func decode(text []byte) (v any, err error) {
@@ -67,17 +66,17 @@ func decode(text []byte) (v any, err error) {
 	return v, d.Decode(&v)
 }
 
-func same(a, b any) bool {
+func equalValues(a, b any) bool {
 	switch x := a.(type) {
 	case json.Number:
 		y, ok := b.(json.Number)
 		return ok && (x == y || sameNumber(string(x), string(y)))
 	case []any:
 		y, ok := b.([]any)
-		return ok && slices.EqualFunc(x, y, same)
+		return ok && slices.EqualFunc(x, y, equalValues)
 	case map[string]any:
 		y, ok := b.(map[string]any)
-		return ok && maps.EqualFunc(x, y, same)
+		return ok && maps.EqualFunc(x, y, equalValues)
 	}
 	return a == b
 }

@@ -18,12 +18,12 @@ const rates = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/"
 func TestADecisionWithoutAProcess(t *testing.T) {
 	c := tuttitest.New(t)
 	c.DeployText("rates.dmn", rates)
-	c.Decide("rate", tuttitest.Vars{"days": 31}).HasResult(0.2).MatchedRules(1)
-	c.Decide("rate", tuttitest.Vars{"days": 2}).HasResult(0.1).MatchedRules(2)
+	c.Evaluate("rate", tuttitest.Vars{"days": 31}).HasResult(0.2).MatchedRules(1)
+	c.Evaluate("rate", tuttitest.Vars{"days": 2}).HasResult(0.1).MatchedRules(2)
 	got := failures(t, func(inner testing.TB) {
 		c := c.In(inner)
-		c.Decide("rate", tuttitest.Vars{"days": 2}).HasResult(0.2)
-		c.Decide("rates", nil)
+		c.Evaluate("rate", tuttitest.Vars{"days": 2}).HasResult(0.2)
+		c.Evaluate("rates", nil)
 	})
 	if len(got.errors) != 2 || got.errors[0] != "decision rate: expected the result 0.2, but it is 0.1" || !got.fatal || !strings.Contains(got.errors[1], "evaluating decision rates: ") {
 		t.Errorf("%q", got.errors)

@@ -13,27 +13,24 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// workers are the real ones that a test has started on the cluster's client. The kit knows when they are at rest: when none has a job, and each
-// has asked for more, and got none, since the cluster came to rest. For that a request that waits for jobs comes to the cluster as many that
-// wait a moment.
-type workers struct {
+// workerTracker detects when the real workers on the test's client are idle: none has a job, and each has had an empty
+// poll since the cluster became idle. Long polls are split into short ones to observe this.
+type workerTracker struct {
 	mu      sync.Mutex
 	changed *sync.Cond
-	round   int                    // of looking for jobs
-	idle    map[*client.Worker]int // the last round in which a worker found nothing; 0 while it has jobs or none was asked for
+	round   int                    // incremented by each waitIdle
+	idle    map[*client.Worker]int // the round of each worker's last empty poll
 }
 
-// moment is how long a worker's request waits in the cluster before it is asked anew.
-const moment = 5 * time.Millisecond
+const shortPollTimeout = 5 * time.Millisecond
 
-// unasked is how long a request waits that does not say so.
-const unasked = 10 * time.Second
+const defaultPollTimeout = 10 * time.Second
 
-// serving lets the kit see what its client asks the cluster for.
-func (s *state) serving(cluster http.Handler) http.Handler {
-	marked := s.marking(cluster)
+// interceptPolls wraps the cluster's handler to track the workers' job activation requests.
+func (s *state) interceptPolls(cluster http.Handler) http.Handler {
+	marked := s.markDirty(cluster)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		worker := client.WorkerOf(r.Context())
+		worker := client.WorkerFromContext(r.Context())
 		if worker == nil {
 			marked.ServeHTTP(w, r)
 			return
@@ -41,23 +38,23 @@ func (s *state) serving(cluster http.Handler) http.Handler {
 		body := map[string]any{}
 		text, _ := io.ReadAll(r.Body)
 		_ = json.Unmarshal(text, &body)
-		patience, _ := body["requestTimeout"].(float64)
+		timeout, _ := body["requestTimeout"].(float64)
 		r.Body = io.NopCloser(bytes.NewReader(text))
-		if patience < 0 { // it does not wait, and whoever runs it does
-			s.workers.forget(worker)
+		if timeout < 0 { // RunOnce is synchronous and needs no tracking
+			s.workers.remove(worker)
 			marked.ServeHTTP(w, r)
 			return
 		}
-		if patience == 0 {
-			patience = float64(unasked.Milliseconds())
+		if timeout == 0 {
+			timeout = float64(defaultPollTimeout.Milliseconds())
 		}
-		body["requestTimeout"] = moment.Milliseconds()
+		body["requestTimeout"] = shortPollTimeout.Milliseconds()
 		text, _ = json.Marshal(body)
-		got := s.askFor(worker, time.Duration(patience)*time.Millisecond, func() *response {
-			again, answer := r.Clone(r.Context()), &response{header: http.Header{}, status: http.StatusOK}
+		got := s.pollJobs(worker, time.Duration(timeout)*time.Millisecond, func() *response {
+			again, resp := r.Clone(r.Context()), &response{header: http.Header{}, status: http.StatusOK}
 			again.Body, again.ContentLength = io.NopCloser(bytes.NewReader(text)), int64(len(text))
-			cluster.ServeHTTP(answer, again)
-			return answer
+			cluster.ServeHTTP(resp, again)
+			return resp
 		})
 		maps.Copy(w.Header(), got.header)
 		w.WriteHeader(got.status)
@@ -65,51 +62,49 @@ func (s *state) serving(cluster http.Handler) http.Handler {
 	})
 }
 
-// askFor asks for a worker's jobs until there are some, or its patience is over. A worker that goes away is not waited for.
-func (s *state) askFor(worker *client.Worker, patience time.Duration, once func() *response) *response {
-	for end := time.Now().Add(patience); ; {
-		round := s.workers.asked()
+// pollJobs repeats a short poll until it returns jobs, fails or timeout expires.
+func (s *state) pollJobs(worker *client.Worker, timeout time.Duration, once func() *response) *response {
+	for end := time.Now().Add(timeout); ; {
+		round := s.workers.currentRound()
 		got := once()
 		var found struct{ Jobs []json.RawMessage }
 		if got.status != http.StatusOK || json.Unmarshal(got.body.Bytes(), &found) != nil || len(found.Jobs) > 0 {
 			s.dirty.Store(true)
 			return got
 		}
-		s.workers.found(worker, round)
+		s.workers.recordEmptyPoll(worker, round)
 		if time.Now().After(end) {
 			return got
 		}
 	}
 }
 
-// started notes a worker that was set to work: it counts from now on, though its first request may be long in coming on a busy machine.
-func (w *workers) started(worker *client.Worker) {
+// add is the OnStart hook. It tracks a worker before its first poll, which may be delayed.
+func (w *workerTracker) add(worker *client.Worker) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.idle[worker] = 0
 	go func() {
 		<-worker.Done()
-		w.forget(worker)
+		w.remove(worker)
 	}()
 }
 
-// forget waits no more for a worker: it has ended, or looks for jobs only now and then.
-func (w *workers) forget(worker *client.Worker) {
+// remove stops tracking a worker.
+func (w *workerTracker) remove(worker *client.Worker) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	delete(w.idle, worker)
 	w.changed.Broadcast()
 }
 
-// asked is the round in which a worker asks.
-func (w *workers) asked() int {
+func (w *workerTracker) currentRound() int {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.round
 }
 
-// found notes that there was nothing for a worker.
-func (w *workers) found(worker *client.Worker, round int) {
+func (w *workerTracker) recordEmptyPoll(worker *client.Worker, round int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if _, works := w.idle[worker]; works {
@@ -118,15 +113,15 @@ func (w *workers) found(worker *client.Worker, round int) {
 	}
 }
 
-// ended is told when a worker is done with a job.
-func (w *workers) ended(*client.Job) {
+// jobFinished is the OnJobEnd hook. It wakes waitIdle.
+func (w *workerTracker) jobFinished(*client.Job) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.changed.Broadcast()
 }
 
-// settle waits until all workers are at rest, and tells whether they are.
-func (w *workers) settle(ctx context.Context) bool {
+// waitIdle blocks until all workers are idle. It returns false if ctx is done first.
+func (w *workerTracker) waitIdle(ctx context.Context) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.round++
@@ -136,7 +131,7 @@ func (w *workers) settle(ctx context.Context) bool {
 		w.changed.Broadcast()
 	})()
 	for ctx.Err() == nil {
-		if w.atRest() {
+		if w.allIdle() {
 			return true
 		}
 		w.changed.Wait()
@@ -144,7 +139,7 @@ func (w *workers) settle(ctx context.Context) bool {
 	return false
 }
 
-func (w *workers) atRest() bool {
+func (w *workerTracker) allIdle() bool {
 	for worker, round := range w.idle {
 		if round < w.round || worker.Stats().Running > 0 {
 			return false

@@ -42,14 +42,14 @@ func TestRealWorkersAreWaitedFor(t *testing.T) {
 
 // TestWorkersThatAskInTheirOwnWay are waited for when they wait for jobs, for however long, and hold nothing up when they do not.
 func TestWorkersThatAskInTheirOwnWay(t *testing.T) {
-	for _, patience := range []time.Duration{-1, 0, time.Millisecond, time.Hour} {
+	for _, timeout := range []time.Duration{-1, 0, time.Millisecond, time.Hour} {
 		c := tuttitest.New(t)
 		c.DeployText("dinner.bpmn", dishes)
-		cook := c.Client().NewWorker("cook", func(context.Context, *client.Job) (client.Object, error) { return client.Object{}, nil }, client.PollTimeout(patience))
+		cook := c.Client().NewWorker("cook", func(context.Context, *client.Job) (client.Object, error) { return client.Object{}, nil }, client.PollTimeout(timeout))
 		if err := cook.Start(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		if dinner := c.Start("dinner", tuttitest.Vars{"dishes": []int{1}}); patience >= 0 {
+		if dinner := c.Start("dinner", tuttitest.Vars{"dishes": []int{1}}); timeout >= 0 {
 			dinner.WaitsOnlyAt("serve")
 		}
 	}

@@ -12,8 +12,8 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// Handler has a span around each job that a worker does. Where the cluster sends traces, it is part of that of the process instance: the job has the header
-// traceparent then.
+// Handler wraps next in a span for each job. If the job has a traceparent header, the span joins the process instance's
+// trace.
 func Handler(next client.Handler, opts ...Option) client.Handler {
 	o := options{tracers: otel.GetTracerProvider()}
 	for _, option := range opts {

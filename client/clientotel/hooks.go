@@ -17,7 +17,7 @@ import (
 
 const scope = "github.com/tutti-io/tutti/client"
 
-// Option changes where Hooks tells things.
+// Option configures [Hooks] and [Handler].
 type Option func(*options)
 
 type options struct {
@@ -26,13 +26,13 @@ type options struct {
 	propagator propagation.TextMapPropagator
 }
 
-// WithTracerProvider names where spans go.
+// WithTracerProvider overrides the global tracer provider.
 func WithTracerProvider(p trace.TracerProvider) Option { return func(o *options) { o.tracers = p } }
 
-// WithMeterProvider names where metrics go.
+// WithMeterProvider overrides the global meter provider.
 func WithMeterProvider(p metric.MeterProvider) Option { return func(o *options) { o.meters = p } }
 
-// WithPropagator names how the trace context is written into requests.
+// WithPropagator overrides the global trace context propagator.
 func WithPropagator(p propagation.TextMapPropagator) Option {
 	return func(o *options) { o.propagator = p }
 }
@@ -59,7 +59,7 @@ func newTelemetry(o options) *telemetry {
 	t := &telemetry{tracer: o.tracers.Tracer(scope, trace.WithInstrumentationVersion(client.Version())), propagator: o.propagator}
 	meter := o.meters.Meter(scope, metric.WithInstrumentationVersion(client.Version()))
 	var err error
-	report := func() { // an instrument whose name is refused is still one that can be called
+	report := func() { // instruments are usable even after an error
 		if err != nil {
 			otel.Handle(err)
 		}
@@ -71,7 +71,7 @@ func newTelemetry(o options) *telemetry {
 	t.retries, err = meter.Int64Counter("camunda.client.retries", metric.WithDescription("Attempts after the first."))
 	report()
 	t.limit, err = meter.Int64Gauge("camunda.client.concurrency.limit",
-		metric.WithDescription("How many calls the client allows itself at once; 0 is any number."))
+		metric.WithDescription("Maximum concurrent calls; 0 means unlimited."))
 	report()
 	return t
 }

@@ -45,7 +45,7 @@ func (s *server) startConnectors(o connector.Options) (err error) {
 			o.Reach.Own = append(o.Reach.Own, port)
 		}
 	}
-	o.Cluster, err = client.New(client.WithoutEnvironment(), client.WithAuth(client.NoAuth()), client.WithLogger(slog.Default()), client.WithMaxAnswer(1<<30),
+	o.Cluster, err = client.New(client.WithoutEnvironment(), client.WithAuth(client.NoAuth()), client.WithLogger(slog.Default()), client.WithMaxResponseSize(1<<30),
 		client.WithHTTPClient(&http.Client{Transport: local.Transport{Handler: s.cluster.Part("connectors", "connectors")}}))
 	if err != nil {
 		return err

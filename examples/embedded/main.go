@@ -1,4 +1,4 @@
-// Command embedded has a whole cluster inside: it deploys an example, does its jobs and prints how an instance ended.
+// Command embedded runs an in-process cluster, executes an example process and prints its result.
 package main
 
 import (
@@ -14,7 +14,7 @@ import (
 )
 
 func run(ctx context.Context) (err error) {
-	cluster, err := tutti.Open(tutti.Options{}) // in memory; Options.Data names a folder that outlives the program
+	cluster, err := tutti.Open(tutti.Options{}) // in memory; Options.Data sets a persistent data directory
 	if err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-// Command worker does the jobs of examples/order.bpmn until it is interrupted.
+// Command worker processes the jobs of examples/order.bpmn until it is interrupted.
 package main
 
 import (
@@ -10,7 +10,7 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// The variables that the workers read, and those that they bring.
+// Input and output variables of the job handlers.
 type (
 	order struct {
 		ID string `json:"orderId"`
@@ -24,7 +24,7 @@ type (
 )
 
 func checkStock(_ context.Context, _ *client.Job, o order) (stock, error) {
-	log.Printf("order %s: all of it is there", o.ID)
+	log.Printf("order %s: in stock", o.ID)
 	return stock{InStock: true}, nil
 }
 
@@ -34,7 +34,7 @@ func shipOrder(_ context.Context, _ *client.Job, o order) (shipment, error) {
 }
 
 func work(ctx context.Context) error {
-	c, err := client.New() // http://127.0.0.1:8080, or what CAMUNDA_REST_ADDRESS says
+	c, err := client.New() // http://127.0.0.1:8080, unless CAMUNDA_REST_ADDRESS is set
 	if err != nil {
 		return err
 	}

@@ -57,7 +57,7 @@ func TestHostileServers(t *testing.T) {
 		"/cut":            "unexpected EOF",
 	} {
 		t.Run(path, func(t *testing.T) {
-			w.in(t).asks("method = POST\nbody = secret\nreadTimeoutInSeconds = 1\nconnectionTimeoutInSeconds = 1\nurl = "+bad.URL+path, nil).HasIncidentAt("request").Saying(want)
+			w.in(t).asks("method = POST\nbody = secret\nreadTimeoutInSeconds = 1\nconnectionTimeoutInSeconds = 1\nurl = "+bad.URL+path, nil).HasIncidentAt("request").MessageContains(want)
 		})
 	}
 	t.Run("a redirect elsewhere takes no secrets along", func(t *testing.T) {
@@ -69,7 +69,7 @@ func TestHostileServers(t *testing.T) {
 		w.in(t).asks("url = "+bad.URL+"/deep\n# resultExpression = ={size: string length(response.body)}", nil).IsCompleted().HasVariable("size", 40_000)
 	})
 	t.Run("an answer that fits, but not twice", func(t *testing.T) {
-		w.in(t).asks("url = "+bad.URL+"/deep\n# resultExpression = ={a: response.body, b: response.body}", nil).HasIncidentAt("request").Saying("choose with a result expression what the process needs")
+		w.in(t).asks("url = "+bad.URL+"/deep\n# resultExpression = ={a: response.body, b: response.body}", nil).HasIncidentAt("request").MessageContains("choose with a result expression what the process needs")
 	})
 	t.Run("nobody there", func(t *testing.T) {
 		gone, err := net.Listen("tcp", "127.0.0.1:0")
@@ -77,7 +77,7 @@ func TestHostileServers(t *testing.T) {
 			t.Fatal(err)
 		}
 		_ = gone.Close()
-		w.in(t).asks("url = http://"+gone.Addr().String()+"/?key={{secrets.KEY}}", nil).HasIncidentAt("request").Saying("connection refused")
+		w.in(t).asks("url = http://"+gone.Addr().String()+"/?key={{secrets.KEY}}", nil).HasIncidentAt("request").MessageContains("connection refused")
 	})
 }
 
@@ -111,7 +111,7 @@ func TestHostsThatMayNotBeSpokenTo(t *testing.T) {
 				i.IsCompleted()
 				return
 			}
-			i.HasIncidentAt("request").Saying(c.want)
+			i.HasIncidentAt("request").MessageContains(c.want)
 		})
 	}
 }

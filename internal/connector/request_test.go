@@ -94,14 +94,14 @@ func TestWhatComesOfAnAnswer(t *testing.T) {
 		ask(t, "/unknown", `# errorExpression = =ignoreError({found: false})`).IsCompleted().Passed("end").HasVariable("found", false)
 	})
 	t.Run("a failure as the model wants it", func(t *testing.T) {
-		ask(t, "/unknown", `# errorExpression = =jobError("nobody has " + error.code, {}, 0)`).HasIncidentAt("request").Saying("nobody has 404")
+		ask(t, "/unknown", `# errorExpression = =jobError("nobody has " + error.code, {}, 0)`).HasIncidentAt("request").MessageContains("nobody has 404")
 	})
 	t.Run("an expression that is wrong", func(t *testing.T) {
-		ask(t, "/text", `# resultExpression = =5`).HasIncidentAt("request").Saying("the result expression: expected a context")
+		ask(t, "/text", `# resultExpression = =5`).HasIncidentAt("request").MessageContains("the result expression: expected a context")
 	})
 	t.Run("an incident has no secrets in it", func(t *testing.T) {
 		i := ask(t, "/broken", "authentication.type = bearer\nauthentication.token = {{secrets.TOKEN}}")
-		i.HasIncidentAt("request").Saying("answered 502 Bad Gateway")
+		i.HasIncidentAt("request").MessageContains("answered 502 Bad Gateway")
 		i.Element("request").HasVariable("error", map[string]any{"code": "502", "message": strings.TrimPrefix(other.URL, "http://") + " answered 502 Bad Gateway",
 			"variables": map[string]any{"response": map[string]any{"status": 502, "reason": "Bad Gateway", "body": map[string]any{"why": "tired of Bearer ***", "Bearer ***": 1}, "document": nil,
 				"headers": map[string]any{"X-Left": "3", "Content-Type": "text/plain; charset=utf-8", "Content-Length": "62"}}}})
@@ -145,7 +145,7 @@ func TestMistakesOfModels(t *testing.T) {
 			if want == "" {
 				want = "it names a secret in a text that comes out differently"
 			}
-			w.in(t).asks(lines, nil).HasIncidentAt("request").OfType(client.IncidentErrorTypeJobNoRetries).Saying(want)
+			w.in(t).asks(lines, nil).HasIncidentAt("request").HasType(client.IncidentErrorTypeJobNoRetries).MessageContains(want)
 		})
 	}
 }
@@ -168,5 +168,5 @@ func TestATokenFromElsewhere(t *testing.T) {
 		"authentication.oauthTokenEndpoint = " + doorman.URL + "\n# resultExpression = ={seen: response.body.headers.Authorization}\n"
 	w.asks(lines+"authentication.clientAuthentication = basicAuthHeader", nil).IsCompleted().HasVariable("seen", "Bearer true-token")
 	w.asks(lines+"authentication.clientAuthentication = credentialsBody", nil).IsCompleted().HasVariable("seen", "Bearer false-token")
-	w.asks(strings.Replace(lines, "= orders", "= others", 1), nil).HasIncidentAt("request").Saying("answered 401")
+	w.asks(strings.Replace(lines, "= orders", "= others", 1), nil).HasIncidentAt("request").MessageContains("answered 401")
 }

@@ -87,7 +87,7 @@ func (h *webhook) publication(c *call, d *disclosure) (m client.MessagePublicati
 
 // refused tells the sender what the cluster said, where the sender can do something about it.
 func (in *inbound) refused(err error) error {
-	var f *client.Failure
+	var f *client.APIError
 	switch {
 	case errors.Is(err, client.ErrBackpressure), errors.Is(err, client.ErrUnavailable):
 		return refuse(http.StatusServiceUnavailable, "RESOURCE_EXHAUSTED", "the cluster has too much to do: send it again")

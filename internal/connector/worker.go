@@ -29,7 +29,7 @@ type caller struct {
 func (c *caller) do(ctx context.Context, job *client.Job) (client.Object, error) {
 	d := &disclosure{secrets: c.secrets}
 	response, err := c.request(ctx, job, d)
-	if cause := context.Cause(ctx); errors.Is(cause, client.ErrDrainTime) || errors.Is(cause, client.ErrJobLost) {
+	if cause := context.Cause(ctx); errors.Is(cause, client.ErrDrainTimeout) || errors.Is(cause, client.ErrJobLost) {
 		return client.Object{}, client.ErrLeaveJob // the server stops, or somebody else has it
 	}
 	o := &outcome{job: job, response: response, err: err, d: d, limit: c.exchange.limit}

@@ -55,7 +55,7 @@ func (e *everybody) work() string {
 	e.begun = map[client.ElementInstanceKey]bool{}
 	ctx := e.t.Context()
 	for e.amount < enough {
-		e.c.Settle()
+		e.c.WaitIdle()
 		active := client.ProcessInstanceFilter{State: client.Eq(client.ProcessInstanceActive)}
 		found, err := e.c.Client().SearchProcessInstances(ctx, client.ProcessInstanceSearchQuery{Filter: active})
 		if err != nil {
@@ -87,7 +87,7 @@ func (e *everybody) work() string {
 
 // may counts what was done, and fails the test unless an error is of the kind that comes when something else was faster.
 func (e *everybody) may(err error) {
-	var refused *client.Failure
+	var refused *client.APIError
 	switch {
 	case err == nil:
 		e.amount++

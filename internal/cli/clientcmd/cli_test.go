@@ -44,7 +44,7 @@ func TestSessionsAtAPrompt(t *testing.T) {
 				c.Advance(after)
 				return ""
 			case "type":
-				c.Settle()
+				c.WaitIdle()
 				return p.run(t, strings.TrimSpace(d.Input))
 			}
 			d.Fatalf(t, "expected type or wait, found %q", d.Cmd)

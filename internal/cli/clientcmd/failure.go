@@ -46,7 +46,7 @@ func (s *session) explain(err error) error { return Explain(s.client, err) }
 
 // Explain says what an error of the client means to somebody at a prompt.
 func Explain(cluster *client.Client, err error) error {
-	var failure *client.Failure
+	var failure *client.APIError
 	var transport *client.TransportError
 	var already *told
 	switch {

@@ -137,7 +137,7 @@ func refused(ctx context.Context, paths []string) (files readable, err error) {
 	}
 	defer end()
 	_, err = scratch.CreateDeployment(ctx, client.CreateDeploymentRequest{Resources: resources})
-	var failure *client.Failure
+	var failure *client.APIError
 	if errors.As(err, &failure) && errors.Is(err, client.ErrInvalid) {
 		if _, problems, several := strings.Cut(failure.Problem.Detail, "\n"); several {
 			return files, &told{"there is something wrong:\n" + problems, err}

@@ -34,7 +34,7 @@ func listingCluster(t *testing.T) func(string) string {
 	p := &prompt{cluster: c, address: server.URL, other: there, profiles: "profiles.json"}
 	p.run(t, "tutti deploy p.bpmn")
 	return func(command string) string {
-		c.Settle()
+		c.WaitIdle()
 		return p.run(t, "tutti "+command)
 	}
 }

@@ -60,7 +60,7 @@ One that nobody waits for is gone, unless --keep says for how long somebody may 
 			if err != nil {
 				return err
 			}
-			result, err := s.client.Decide(ctx, args[0], values)
+			result, err := s.client.Evaluate(ctx, args[0], values)
 			if err != nil {
 				return err
 			}

@@ -71,7 +71,7 @@ func (how proving) prove(ctx context.Context, s *session, paths []string) error 
 		return err
 	}
 	if how.coverage {
-		tuttitest.Cover()
+		tuttitest.EnableCoverage()
 	}
 	results, failed, began := []testcase.Result{}, 0, time.Now()
 	for _, f := range files {

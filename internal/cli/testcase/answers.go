@@ -10,40 +10,40 @@ import (
 // answers are what a worker of a test can do with a job, by the word for it.
 var answers = []struct {
 	name string
-	read func(*object) func(*tuttitest.JobStandIn)
+	read func(*object) func(*tuttitest.JobMock)
 }{
-	{"complete", func(o *object) func(*tuttitest.JobStandIn) {
+	{"complete", func(o *object) func(*tuttitest.JobMock) {
 		variables := o.variables("complete")
-		return func(s *tuttitest.JobStandIn) { s.Completes(given(variables)) }
+		return func(s *tuttitest.JobMock) { s.Completes(given(variables)) }
 	}},
-	{"fail", func(o *object) func(*tuttitest.JobStandIn) {
+	{"fail", func(o *object) func(*tuttitest.JobMock) {
 		message := o.text("fail")
-		return func(s *tuttitest.JobStandIn) { s.Fails(message) }
+		return func(s *tuttitest.JobMock) { s.Fails(message) }
 	}},
-	{"incident", func(o *object) func(*tuttitest.JobStandIn) {
+	{"incident", func(o *object) func(*tuttitest.JobMock) {
 		message := o.text("incident")
-		return func(s *tuttitest.JobStandIn) { s.Breaks(message) }
+		return func(s *tuttitest.JobMock) { s.RaisesIncident(message) }
 	}},
-	{"throw", func(o *object) func(*tuttitest.JobStandIn) {
+	{"throw", func(o *object) func(*tuttitest.JobMock) {
 		code, variables := o.text("throw"), o.variables("variables")
-		return func(s *tuttitest.JobStandIn) { s.Throws(code, given(variables)) }
+		return func(s *tuttitest.JobMock) { s.Throws(code, given(variables)) }
 	}},
 	{"activate", readActivate},
 	{"finish", readFinish},
-	{"deny", func(o *object) func(*tuttitest.JobStandIn) {
+	{"deny", func(o *object) func(*tuttitest.JobMock) {
 		reason := o.text("deny")
-		return func(s *tuttitest.JobStandIn) { s.Denies(reason) }
+		return func(s *tuttitest.JobMock) { s.Denies(reason) }
 	}},
-	{"correct", func(o *object) func(*tuttitest.JobStandIn) {
+	{"correct", func(o *object) func(*tuttitest.JobMock) {
 		corrections := readCorrections(o, "correct")
-		return func(s *tuttitest.JobStandIn) { s.Corrects(*corrections) }
+		return func(s *tuttitest.JobMock) { s.Corrects(*corrections) }
 	}},
 }
 
 const knownAnswers = "complete, fail, throw, activate, finish, deny, correct or make an incident"
 
 // readAnswers reads what a worker answers: one thing always, or a list of things one after the other, the last for all jobs to come.
-func readAnswers(r *reader, node *yaml.Node) (list []func(*tuttitest.JobStandIn)) {
+func readAnswers(r *reader, node *yaml.Node) (list []func(*tuttitest.JobMock)) {
 	switch {
 	case !r.spend(node):
 		return nil
@@ -55,9 +55,9 @@ func readAnswers(r *reader, node *yaml.Node) (list []func(*tuttitest.JobStandIn)
 		}
 		return list
 	case node.Kind == yaml.ScalarNode && (node.Tag == "!!null" || node.Value == "complete"):
-		return []func(*tuttitest.JobStandIn){func(s *tuttitest.JobStandIn) { s.Completes(nil) }}
+		return []func(*tuttitest.JobMock){func(s *tuttitest.JobMock) { s.Completes(nil) }}
 	case node.Kind == yaml.ScalarNode && node.Value == "finish":
-		return []func(*tuttitest.JobStandIn){func(s *tuttitest.JobStandIn) { s.Finishes() }}
+		return []func(*tuttitest.JobMock){func(s *tuttitest.JobMock) { s.Finishes() }}
 	case node.Kind == yaml.ScalarNode:
 		r.problem(node, "expected a worker to %s, found %q", knownAnswers, node.Value)
 		return nil
@@ -75,10 +75,10 @@ func readAnswers(r *reader, node *yaml.Node) (list []func(*tuttitest.JobStandIn)
 }
 
 // readActivate reads the elements that the worker of an ad-hoc sub-process starts: one, or several with their variables.
-func readActivate(o *object) func(*tuttitest.JobStandIn) {
+func readActivate(o *object) func(*tuttitest.JobMock) {
 	if node := o.take("activate"); node.Kind != yaml.MappingNode {
 		element := o.need("activate")
-		return func(s *tuttitest.JobStandIn) { s.Activates(element, nil) }
+		return func(s *tuttitest.JobMock) { s.Activates(element, nil) }
 	}
 	elements := o.each("activate")
 	ids, variables := elements.names(), map[string]map[string]any{}
@@ -88,7 +88,7 @@ func readActivate(o *object) func(*tuttitest.JobStandIn) {
 	for _, id := range ids {
 		variables[id] = elements.variables(id)
 	}
-	return func(s *tuttitest.JobStandIn) {
+	return func(s *tuttitest.JobMock) {
 		s.Activates(ids[0], given(variables[ids[0]]))
 		for _, id := range ids[1:] {
 			s.AlsoActivates(id, given(variables[id]))
@@ -97,12 +97,12 @@ func readActivate(o *object) func(*tuttitest.JobStandIn) {
 }
 
 // readFinish reads how an ad-hoc sub-process is done: when what runs in it has ended, or at once.
-func readFinish(o *object) func(*tuttitest.JobStandIn) {
+func readFinish(o *object) func(*tuttitest.JobMock) {
 	switch how := o.text("finish"); how {
 	case "":
-		return func(s *tuttitest.JobStandIn) { s.Finishes() }
+		return func(s *tuttitest.JobMock) { s.Finishes() }
 	case "at once":
-		return func(s *tuttitest.JobStandIn) { s.FinishesAtOnce() }
+		return func(s *tuttitest.JobMock) { s.FinishesImmediately() }
 	default:
 		o.r.problem(o.node, "finish: expected nothing more, or \"at once\", which cancels what still runs, found %q", how)
 		return nil

@@ -71,7 +71,7 @@ func assertElements(o *object) func(*play) {
 	}
 	holds := map[string]func(*tuttitest.Instance, ...string) *tuttitest.Instance{
 		"IS_ACTIVE": (*tuttitest.Instance).WaitsAt, "IS_ACTIVE_EXACTLY": (*tuttitest.Instance).WaitsOnlyAt, "IS_COMPLETED": (*tuttitest.Instance).Passed,
-		"IS_COMPLETED_IN_ORDER": (*tuttitest.Instance).PassedInOrder, "IS_TERMINATED": (*tuttitest.Instance).Left, "IS_NOT_ACTIVATED": (*tuttitest.Instance).NeverReached,
+		"IS_COMPLETED_IN_ORDER": (*tuttitest.Instance).PassedInOrder, "IS_TERMINATED": (*tuttitest.Instance).HasTerminatedElements, "IS_NOT_ACTIVATED": (*tuttitest.Instance).NeverReached,
 		"IS_NOT_ACTIVE": nil,
 	}
 	assert, known := holds[state]
@@ -184,7 +184,7 @@ func assertDecision(o *object) func(*play) {
 	return func(p *play) {
 		d := p.asked[id]
 		if d == nil {
-			d = p.instance("").Decided(id)
+			d = p.instance("").Decision(id)
 		}
 		if hasOutput {
 			d.HasResult(output)

@@ -27,7 +27,7 @@ func readExpect(o *object) func(*play) {
 		read func(*object, string) check
 	}{
 		{"state", readState}, {"active", elementsAre((*tuttitest.Instance).WaitsOnlyAt)}, {"path", elementsAre((*tuttitest.Instance).PassedInOrder)},
-		{"terminated", elementsAre((*tuttitest.Instance).Left)}, {"never", elementsAre((*tuttitest.Instance).NeverReached)}, {"variables", readVariables},
+		{"terminated", elementsAre((*tuttitest.Instance).HasTerminatedElements)}, {"never", elementsAre((*tuttitest.Instance).NeverReached)}, {"variables", readVariables},
 		{"noVariables", elementsAre((*tuttitest.Instance).HasNoVariable)}, {"incident", readIncident}, {"message", readMessage}, {"task", readTask},
 		{"jobs", readJobs}, {"decisions", readDecisions},
 	} {
@@ -81,9 +81,9 @@ func readIncident(o *object, name string) check {
 	element, kind, message := about.need("elementId"), about.text("errorType"), about.text("errorMessage")
 	about.end()
 	return func(_ *play, i *tuttitest.Instance) {
-		incident := i.HasIncidentAt(element).Saying(message)
+		incident := i.HasIncidentAt(element).MessageContains(message)
 		if kind != "" {
-			incident.OfType(client.IncidentErrorType(kind))
+			incident.HasType(client.IncidentErrorType(kind))
 		}
 	}
 }
@@ -129,7 +129,7 @@ func taskChecks(k *object) (checks []func(*tuttitest.Task)) {
 	add("priority", func(t *tuttitest.Task) { t.HasPriority(priority) })
 	due, follow := k.time("dueDate"), k.time("followUpDate")
 	add("dueDate", func(t *tuttitest.Task) { t.IsDueAt(due) })
-	add("followUpDate", func(t *tuttitest.Task) { t.IsFollowedUpAt(follow) })
+	add("followUpDate", func(t *tuttitest.Task) { t.HasFollowUpDate(follow) })
 	return checks
 }
 
@@ -160,7 +160,7 @@ func readDecisions(o *object, name string) check {
 	slices.Sort(ids)
 	return func(_ *play, i *tuttitest.Instance) {
 		for _, id := range ids {
-			i.Decided(id).HasResult(decisions[id])
+			i.Decision(id).HasResult(decisions[id])
 		}
 	}
 }

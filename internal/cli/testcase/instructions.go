@@ -46,7 +46,7 @@ var instructions = map[string]func(*object) func(*play){
 			return func(p *play) { p.OnJob(jobType).Completes(given(variables)) }
 		}
 		return func(p *play) {
-			p.OnJob(jobType).Does(func(_ context.Context, job *client.Job) (client.Object, error) {
+			p.OnJob(jobType).Runs(func(_ context.Context, job *client.Job) (client.Object, error) {
 				example, err := p.example(job.ProcessDefinitionID, job.ElementID)
 				return client.Vars(example), err
 			})
@@ -121,7 +121,7 @@ var instructions = map[string]func(*object) func(*play){
 	},
 	"EVALUATE_DECISION": func(o *object) func(*play) {
 		id, variables := o.within("decisionDefinitionSelector").need("decisionDefinitionId"), o.variables("variables")
-		return func(p *play) { p.asked[id] = p.Decide(id, given(variables)) }
+		return func(p *play) { p.asked[id] = p.Evaluate(id, given(variables)) }
 	},
 	"INCREASE_TIME": func(o *object) func(*play) {
 		after := o.later("duration")

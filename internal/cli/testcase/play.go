@@ -13,9 +13,9 @@ type play struct {
 	*tuttitest.Cluster
 	*modelSet
 	t       *record
-	current *tuttitest.Instance              // that the test started last, or that took its last message
-	workers map[string]*tuttitest.JobStandIn // by job type
-	asked   map[string]*tuttitest.Decision   // evaluated by the test itself
+	current *tuttitest.Instance            // that the test started last, or that took its last message
+	workers map[string]*tuttitest.JobMock  // by job type
+	asked   map[string]*tuttitest.Decision // evaluated by the test itself
 }
 
 // instance is the one that a step is about: the newest of a process or, where it names none, the current one. The test ends when there is none.
@@ -61,7 +61,7 @@ func (p *play) taskAt(i *tuttitest.Instance, elementID string) bool {
 }
 
 // worker is the stand-in for a type of job. The test ends when it has none.
-func (p *play) worker(jobType string) *tuttitest.JobStandIn {
+func (p *play) worker(jobType string) *tuttitest.JobMock {
 	if p.workers[jobType] == nil {
 		p.t.Fatalf("expected the test to have a worker for jobs of type %q, but workers does not name it", jobType)
 	}

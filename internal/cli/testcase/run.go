@@ -45,7 +45,7 @@ func Run(ctx context.Context, f *File, models []string, wanted func(name string)
 
 // reason is what a cluster says of a request that it refused, without the way there.
 func reason(err error) string {
-	var failure *client.Failure
+	var failure *client.APIError
 	if errors.As(err, &failure) && failure.Problem.Detail != "" {
 		return failure.Problem.Detail
 	}
@@ -58,7 +58,7 @@ func (c Case) play(t *record, m *modelSet) error {
 	if !c.clock.IsZero() {
 		opts = append(opts, tuttitest.At(c.clock))
 	}
-	p := &play{Cluster: tuttitest.New(t, opts...), t: t, workers: map[string]*tuttitest.JobStandIn{}, modelSet: m, asked: map[string]*tuttitest.Decision{}}
+	p := &play{Cluster: tuttitest.New(t, opts...), t: t, workers: map[string]*tuttitest.JobMock{}, modelSet: m, asked: map[string]*tuttitest.Decision{}}
 	if _, err := p.Client().CreateDeployment(t.ctx, client.CreateDeploymentRequest{Resources: m.files}); err != nil {
 		return err
 	}

@@ -130,7 +130,7 @@ func readCancel(o *object) func(*play) {
 func readDecide(o *object) func(*play) {
 	id, variables := o.need("decide"), o.variables("variables")
 	check := readDecision(o)
-	return func(p *play) { check(p.Decide(id, given(variables))) }
+	return func(p *play) { check(p.Evaluate(id, given(variables))) }
 }
 
 // readDecision reads what is expected of an evaluation.

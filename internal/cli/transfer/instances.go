@@ -68,7 +68,7 @@ func (t *Transfer) Instances(ctx context.Context) error {
 			versions[i.ProcessDefinitionKey] = v
 		}
 		item.Here, err = t.instance(ctx, i, v)
-		var failure *client.Failure
+		var failure *client.APIError
 		var left stays
 		switch {
 		case errors.As(err, &left), errors.As(err, &failure):

@@ -132,7 +132,7 @@ func (t *Transfer) deploy(ctx context.Context, files []resource) error {
 		seen[r.name] = true
 	}
 	_, err := t.To.CreateDeployment(ctx, request)
-	var failure *client.Failure
+	var failure *client.APIError
 	if err != nil && !errors.As(err, &failure) {
 		return err
 	}
@@ -155,7 +155,7 @@ func (t *Transfer) deploy(ctx context.Context, files []resource) error {
 
 // reason is what a cluster says, in a line.
 func reason(err error) string {
-	var failure *client.Failure
+	var failure *client.APIError
 	if errors.As(err, &failure) && failure.Problem.Detail != "" {
 		return strings.Join(strings.Fields(failure.Problem.Detail), " ")
 	}

@@ -27,7 +27,7 @@ func copied(t *testing.T, from, to *tuttitest.Cluster) map[string]transfer.Item 
 	if err := all.Instances(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	to.Settle()
+	to.WaitIdle()
 	return told
 }
 

@@ -97,7 +97,7 @@ func (s *site) typed(o taskOperation, key, body string) answer {
 		}
 		return got
 	}
-	var failure *client.Failure
+	var failure *client.APIError
 	if !errors.As(err, &failure) || failure.Status != got.status || failure.Operation != o.id {
 		s.t.Errorf("%s answered %d, and the client says %v", o.id, got.status, err)
 		return got

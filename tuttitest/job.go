@@ -6,28 +6,28 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// Job is a job that a test does by hand, where no stand-in does.
+// Job is a job that the test handles manually instead of through a mock.
 type Job struct {
 	i      *Instance
 	result client.JobSearchResult
 }
 
-// openJob finds the jobs that are to be done.
+// openJob matches the states of unfinished jobs.
 var openJob = client.In(client.JobCreated, client.JobRetriesUpdated, client.JobTimedOut, client.JobFailed)
 
-// Job is the open job at an element of the instance, the oldest where there are several. The test ends when there is none.
+// Job returns the oldest open job at an element. It stops the test if there is none.
 func (i *Instance) Job(elementID string) *Job {
 	i.c.t.Helper()
-	i.c.look()
+	i.c.waitIfDirty()
 	q := client.JobSearchQuery{Page: client.Limit(pageSize), Filter: client.JobFilter{ProcessInstanceKey: client.Eq(i.key), ElementID: client.Eq(elementID), State: openJob}}
-	open := all(i.c, "jobs", i.c.own.AllJobs(i.c.ctx, q))
+	open := collect(i.c, "jobs", i.c.internalClient.AllJobs(i.c.ctx, q))
 	if len(open) == 0 {
-		i.c.t.Fatalf("%s: expected a job at %s, but there is none%s", i, elementID, i.story())
+		i.c.t.Fatalf("%s: expected a job at %s, but there is none%s", i, elementID, i.summary())
 	}
-	return &Job{i, slices.MinFunc(open, func(a, b client.JobSearchResult) int { return byKey(a.JobKey, b.JobKey) })}
+	return &Job{i, slices.MinFunc(open, func(a, b client.JobSearchResult) int { return compareKeys(a.JobKey, b.JobKey) })}
 }
 
-// Result is what the cluster told about the job when the test asked for it.
+// Result returns the job's data at the time of the lookup.
 func (j *Job) Result() client.JobSearchResult { return j.result }
 
 // HasType asserts the job's type.
@@ -48,7 +48,7 @@ func (j *Job) HasHeader(name, value string) *Job {
 	return j
 }
 
-// HasRetries asserts how often the job may still be tried.
+// HasRetries asserts the job's remaining retries.
 func (j *Job) HasRetries(n int) *Job {
 	j.i.c.t.Helper()
 	if j.result.Retries != n {
@@ -57,36 +57,36 @@ func (j *Job) HasRetries(n int) *Job {
 	return j
 }
 
-// Complete completes the job with variables, or none where they are nil.
+// Complete completes the job. variables may be nil.
 func (j *Job) Complete(variables any) {
 	j.i.c.t.Helper()
 	j.CompleteWith(client.JobCompletionRequest{Variables: j.i.c.vars(variables)})
 }
 
-// CompleteWith completes the job with all that the operation takes: what a task listener or the worker of an ad-hoc sub-process says.
+// CompleteWith completes the job with a full request, which may include a listener or ad-hoc sub-process result.
 func (j *Job) CompleteWith(body client.JobCompletionRequest) {
 	j.i.c.t.Helper()
-	j.done("completing", j.i.c.client.CompleteJob(j.i.c.ctx, j.result.JobKey, body))
+	j.checkAndWait("completing", j.i.c.client.CompleteJob(j.i.c.ctx, j.result.JobKey, body))
 }
 
 // Fail fails the job, with one retry less.
 func (j *Job) Fail(message string) {
 	j.i.c.t.Helper()
 	body := client.JobFailRequest{Retries: max(j.result.Retries-1, 0), ErrorMessage: message}
-	j.done("failing", j.i.c.client.FailJob(j.i.c.ctx, j.result.JobKey, body))
+	j.checkAndWait("failing", j.i.c.client.FailJob(j.i.c.ctx, j.result.JobKey, body))
 }
 
 // Throw ends the job with a BPMN error. The variables, if any, become those of the event that catches it.
 func (j *Job) Throw(code string, variables any) {
 	j.i.c.t.Helper()
 	body := client.JobErrorRequest{ErrorCode: code, Variables: j.i.c.vars(variables)}
-	j.done("throwing an error from", j.i.c.client.ThrowJobError(j.i.c.ctx, j.result.JobKey, body))
+	j.checkAndWait("throwing an error from", j.i.c.client.ThrowJobError(j.i.c.ctx, j.result.JobKey, body))
 }
 
-func (j *Job) done(what string, err error) {
+func (j *Job) checkAndWait(what string, err error) {
 	j.i.c.t.Helper()
 	if err != nil {
 		j.i.c.t.Fatalf("%s: %s the job at %s: %v", j.i, what, j.result.ElementID.Or(""), err)
 	}
-	j.i.c.Settle()
+	j.i.c.WaitIdle()
 }

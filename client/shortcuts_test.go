@@ -46,7 +46,7 @@ func TestAnOptionOfOtherOperations(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	_, err = c.SearchUserTasks(t.Context(), client.UserTaskSearchQuery{}, client.WholeValues())
+	_, err = c.SearchUserTasks(t.Context(), client.UserTaskSearchQuery{}, client.FullValues())
 	if err == nil || err.Error() != "search user tasks: not sent: expected options that this operation has, found WholeValues" {
 		t.Error(err)
 	}

@@ -9,34 +9,33 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// mostTold bounds each line of a story.
-const mostTold = 40
+// maxSummaryItems limits the items on each line of a summary.
+const maxSummaryItems = 40
 
-// story tells what happened to an instance, in some lines below the message of an assertion: the first that fails before something
-// else happens.
-func (i *Instance) story() string {
+// summary describes the instance for a failure message. It returns "" if the current state was already described.
+func (i *Instance) summary() string {
 	i.c.t.Helper()
 	v := i.view()
-	if v.told {
+	if v.summaryPrinted {
 		return ""
 	}
-	v.told = true
+	v.summaryPrinted = true
 	var b strings.Builder
 	line := func(what string, items []string) {
 		if len(items) == 0 {
 			return
 		}
 		more := ""
-		if n := len(items) - mostTold; n > 0 {
-			items, more = items[:mostTold], fmt.Sprintf(" and %d more", n)
+		if n := len(items) - maxSummaryItems; n > 0 {
+			items, more = items[:maxSummaryItems], fmt.Sprintf(" and %d more", n)
 		}
 		fmt.Fprintf(&b, "\n    %s: %s%s", what, strings.Join(items, ", "), more)
 	}
 	r := i.result()
 	fmt.Fprintf(&b, "\n    the instance is %s; the clock shows %s", strings.ToLower(string(r.State)), i.c.clock.UTC().Format("2006-01-02T15:04:05.999Z"))
-	line("passed", i.idsIn(client.ElementInstanceCompleted))
-	line("ended early", i.idsIn(client.ElementInstanceTerminated))
-	line("waits at", i.waits())
+	line("passed", i.elementIDsInState(client.ElementInstanceCompleted))
+	line("terminated", i.elementIDsInState(client.ElementInstanceTerminated))
+	line("waits at", i.waitStates())
 	for _, incident := range i.openIncidents() {
 		fmt.Fprintf(&b, "\n    incident at %s (%s): %s", incident.ElementID, incident.ErrorType, shorten(incident.ErrorMessage))
 	}
@@ -49,13 +48,12 @@ func (i *Instance) story() string {
 	return b.String()
 }
 
-// waits tells where an instance is, and for what it waits there. A scope waits for what is in it, and is told only where it has a job itself, as
-// ad-hoc sub-processes and execution listeners do.
-func (i *Instance) waits() (places []string) {
+// waitStates describes the active elements and their open jobs. Scopes are included only if they have a job.
+func (i *Instance) waitStates() (places []string) {
 	i.c.t.Helper()
 	jobs := map[client.ElementInstanceKey]client.JobSearchResult{}
 	q := client.JobSearchQuery{Page: client.Limit(pageSize), Filter: client.JobFilter{ProcessInstanceKey: client.Eq(i.key)}}
-	for _, job := range all(i.c, "jobs", i.c.own.AllJobs(i.c.ctx, q)) {
+	for _, job := range collect(i.c, "jobs", i.c.internalClient.AllJobs(i.c.ctx, q)) {
 		if !job.EndTime.IsZero() && !job.EndTime.IsNull() {
 			continue
 		}
@@ -66,19 +64,19 @@ func (i *Instance) waits() (places []string) {
 		delete(jobs, e.ElementInstanceKey)
 		switch {
 		case waits:
-			places = append(places, e.ElementID+i.c.forJob(job))
+			places = append(places, e.ElementID+i.c.describeJob(job))
 		case e.State == client.ElementInstanceActive && !isScope(e.Type):
 			places = append(places, e.ElementID)
 		}
 	}
-	for _, job := range jobs { // of listeners to the process itself, which is no element
-		places = append(places, job.ElementID.Or("")+i.c.forJob(job))
+	for _, job := range jobs { // process-level execution listeners
+		places = append(places, job.ElementID.Or("")+i.c.describeJob(job))
 	}
 	return places
 }
 
-// forJob tells what job is waited for, and whether nobody does it.
-func (c *Cluster) forJob(job client.JobSearchResult) string {
+// describeJob returns the job's kind and type and notes a missing mock.
+func (c *Cluster) describeJob(job client.JobSearchResult) string {
 	what := "a job"
 	switch job.Kind {
 	case client.JobKindTaskListener, client.JobKindExecutionListener:
@@ -87,12 +85,12 @@ func (c *Cluster) forJob(job client.JobSearchResult) string {
 		what = "a decision by a job"
 	}
 	text := fmt.Sprintf(" for %s of type %q", what, job.Type)
-	if !c.hasStandIn(job.Type) {
-		text += ", which has no stand-in"
+	if !c.hasMock(job.Type) {
+		text += ", which has no mock"
 	}
 	return text
 }
 
-func (c *Cluster) hasStandIn(jobType string) bool {
-	return slices.ContainsFunc(c.standIns, func(s *standIn) bool { return s.jobType == jobType })
+func (c *Cluster) hasMock(jobType string) bool {
+	return slices.ContainsFunc(c.mocks, func(s *jobMockState) bool { return s.jobType == jobType })
 }

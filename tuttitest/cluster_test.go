@@ -89,7 +89,7 @@ func TestStandInsForWhatIsCalled(t *testing.T) {
 	c.OnJob("charge").Completes(tuttitest.Vars{"paid": true})
 	order := c.Start("order", tuttitest.Vars{"orderId": "A", "amount": 1})
 	order.HasVariable("discount", hard)
-	order.Decided("discount").HasResult(hard)
+	order.Decision("discount").HasResult(hard)
 
 	c.OnDecision("discount").Returns(0.5)
 	order = c.Start("order", tuttitest.Vars{"orderId": "A", "amount": 1}).WaitsOnlyAt("parcel").HasVariables(hard)
@@ -97,7 +97,7 @@ func TestStandInsForWhatIsCalled(t *testing.T) {
 
 	c.OnProcess("shipping").Throws("lost")
 	order = c.Start("order", tuttitest.Vars{"orderId": "A", "amount": 1}).WaitsOnlyAt("ship")
-	order.Called("shipping").HasIncidentAt("result").OfType(client.IncidentErrorTypeUnhandledErrorEvent)
+	order.Called("shipping").HasIncidentAt("result").HasType(client.IncidentErrorTypeUnhandledErrorEvent)
 }
 
 // TestActingPastTheKit uses the client, HTTP, and goroutines. Assertions see what they did.
@@ -152,7 +152,7 @@ func TestManyJobsOfAType(t *testing.T) {
 <serviceTask id="each"><extensionElements><zeebe:taskDefinition type="each"/></extensionElements><multiInstanceLoopCharacteristics><extensionElements>
 <zeebe:loopCharacteristics inputCollection="=items" inputElement="item" outputCollection="doubled" outputElement="=result"/></extensionElements></multiInstanceLoopCharacteristics></serviceTask>
 <sequenceFlow id="b" sourceRef="each" targetRef="end"/><endEvent id="end"/></process></definitions>`)
-	each := c.OnJob("each").Does(client.Typed(func(_ context.Context, _ *client.Job, in struct{ Item int }) (map[string]any, error) {
+	each := c.OnJob("each").Runs(client.Typed(func(_ context.Context, _ *client.Job, in struct{ Item int }) (map[string]any, error) {
 		return map[string]any{"result": 2 * in.Item}, nil
 	}))
 	it := c.Start("many", tuttitest.Vars{"items": []int{1, 2, 3, 4, 5}})

@@ -17,36 +17,33 @@ import (
 	"time"
 )
 
-// File is a file to send. [FileAt] makes one of a path, [FileIn] of an embed.FS and its like, [FileOf] of bytes, [FileFrom] of a reader:
-//
-//	c.CreateDeployment(ctx, client.CreateDeploymentRequest{Resources: []client.File{client.FileAt("order.bpmn")}})
-//
-// It is read while it is sent, never as a whole, and may be read again when the call is repeated.
+// File is a file to upload. Create it with [FileAt], [FileIn], [FileOf] or [FileFrom]. Its content is streamed and is
+// reopened for each retry.
 type File struct {
 	name        string
 	contentType string
 	open        func() (io.ReadCloser, error)
-	once        bool
+	singleUse   bool
 }
 
-// FileAt is a file of the file system. Its name is the last element of its path.
+// FileAt returns the file at path, named after the last path element.
 func FileAt(path string) File {
 	return File{name: filepath.Base(path), open: func() (io.ReadCloser, error) { return os.Open(path) }}
 }
 
-// FileIn is a file of fsys, an embed.FS for example.
+// FileIn returns the named file of fsys, such as an embed.FS.
 func FileIn(fsys fs.FS, name string) File {
 	return File{name: path.Base(name), open: func() (io.ReadCloser, error) { return fsys.Open(name) }}
 }
 
-// FileOf is a file of the given content.
+// FileOf returns a file with the given content.
 func FileOf(name string, content []byte) File {
 	return File{name: name, open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(content)), nil }}
 }
 
-// FileFrom is a file that is read from r, once: the call cannot be repeated.
+// FileFrom returns a file that is read from r. A call that uploads it is never retried.
 func FileFrom(name string, r io.Reader) File {
-	return File{name: name, once: true, open: func() (io.ReadCloser, error) {
+	return File{name: name, singleUse: true, open: func() (io.ReadCloser, error) {
 		if r == nil {
 			return nil, errors.New("expected something to read from, found nil")
 		}
@@ -54,13 +51,13 @@ func FileFrom(name string, r io.Reader) File {
 	}}
 }
 
-// WithType gives the file a media type; otherwise its name's extension tells.
+// WithType sets the media type. By default it is derived from the file extension.
 func (f File) WithType(contentType string) File {
 	f.contentType = contentType
 	return f
 }
 
-// WithName gives the file another name.
+// WithName sets the file name.
 func (f File) WithName(name string) File {
 	f.name = name
 	return f
@@ -83,12 +80,13 @@ func (f File) mediaType() string {
 	return "application/octet-stream"
 }
 
-// formWriter writes the parts of a form. While checking, it only looks whether they can be written, and whether again.
+// formWriter writes a multipart form. With dryRun set it only validates the parts and determines whether they are
+// replayable.
 type formWriter struct {
-	w        *multipart.Writer
-	checking bool
-	again    bool
-	err      error
+	w          *multipart.Writer
+	dryRun     bool
+	replayable bool
+	err        error
 }
 
 func (w *formWriter) fail(err error) {
@@ -98,7 +96,7 @@ func (w *formWriter) fail(err error) {
 }
 
 func (w *formWriter) text(name, value string) {
-	if w.checking || w.err != nil {
+	if w.dryRun || w.err != nil {
 		return
 	}
 	if err := w.w.WriteField(name, value); err != nil {
@@ -115,7 +113,7 @@ func (w *formWriter) json(name string, value any) {
 		w.fail(fmt.Errorf("writing %s as JSON: %w", name, err))
 		return
 	}
-	if w.checking {
+	if w.dryRun {
 		return
 	}
 	header := textproto.MIMEHeader{}
@@ -137,8 +135,8 @@ func (w *formWriter) file(name string, f File) {
 	case strings.ContainsAny(f.contentType, "\r\n"):
 		w.fail(fmt.Errorf("expected a media type for %s, found %q", f.name, f.contentType))
 		return
-	case w.checking && f.once:
-		w.again = false
+	case w.dryRun && f.singleUse:
+		w.replayable = false
 		return
 	}
 	content, err := f.open()
@@ -147,7 +145,7 @@ func (w *formWriter) file(name string, f File) {
 		return
 	}
 	defer content.Close()
-	if w.checking {
+	if w.dryRun {
 		return
 	}
 	header := textproto.MIMEHeader{}
@@ -166,8 +164,8 @@ func (w *formWriter) part(header textproto.MIMEHeader, content io.Reader) {
 	}
 }
 
-// formStream writes a form into a pipe that a request's body is read from. Its goroutine ends when the form is written or
-// the stream is closed, whichever is first; close waits for it, but not for a reader that blocks.
+// formStream pipes a multipart form into a request body. Its goroutine exits when the form is written or the stream is
+// closed.
 type formStream struct {
 	reader      *io.PipeReader
 	contentType string
@@ -197,9 +195,9 @@ func (s *formStream) close() {
 	s.reader.CloseWithError(errFormAbandoned)
 	select {
 	case <-s.done:
-	case <-time.After(uploadLeft): // what is uploaded blocks, and no reader can be told to stop
+	case <-time.After(formCloseTimeout): // a blocked io.Reader cannot be interrupted
 	}
 }
 
-// uploadLeft is how long close waits for the content of a form that was abandoned.
-const uploadLeft = 100 * time.Millisecond
+// formCloseTimeout bounds how long close waits for the writing goroutine.
+const formCloseTimeout = 100 * time.Millisecond
