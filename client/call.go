@@ -13,7 +13,7 @@ import (
 // otherwise prefer the typed methods.
 //
 // Authentication, retries and backpressure apply as usual. An error response is returned as an
-// [*UnexpectedStatusError], which wraps a [Failure].
+// [*UnexpectedStatusError], which wraps a [APIError].
 func (c *Client) Call(ctx context.Context, method, path string, body any, opts ...CallOption) (json.RawMessage, error) {
 	reads := method == http.MethodGet || method == http.MethodPost && strings.HasSuffix(path, "/search")
 	r := c.request(&operation{id: method + " " + path, phrase: method + " " + path, method: method, path: path, safe: reads}, opts)

@@ -139,7 +139,7 @@ func WithTimeout(d time.Duration) Option {
 func WithMaxResponseSize(bytes int64) Option {
 	return func(c *config) error {
 		if bytes <= 0 {
-			return fmt.Errorf("WithMaxAnswer: expected at least one byte, found %d", bytes)
+			return fmt.Errorf("WithMaxResponseSize: expected at least one byte, found %d", bytes)
 		}
 		c.maxResponseSize = min(bytes, math.MaxInt64-1) // one extra byte is read to detect oversized bodies
 		return nil
@@ -201,7 +201,7 @@ func withQuery(option, name, value string) CallOption {
 }
 
 // FullValues disables the truncation of long values in a variable search.
-func FullValues() CallOption { return withQuery("WholeValues", "truncateValues", "false") }
+func FullValues() CallOption { return withQuery("FullValues", "truncateValues", "false") }
 
 // DocumentStore selects a document store instead of the default one.
 func DocumentStore(id string) CallOption { return withQuery("DocumentStore", "storeId", id) }

@@ -277,7 +277,7 @@ func (r *request) readResponse(ctx, timeoutCtx context.Context, resp *http.Respo
 	}
 	body := buffer.Bytes()
 	if n > limit {
-		return r.unexpectedResponse(resp, body, fmt.Errorf("expected at most %d bytes, found more: ask for a smaller page, or allow more with WithMaxAnswer", limit))
+		return r.unexpectedResponse(resp, body, fmt.Errorf("expected at most %d bytes, found more: ask for a smaller page, or allow more with WithMaxResponseSize", limit))
 	}
 	if resp.StatusCode < 300 {
 		if strings.EqualFold(baseMediaType(resp.Header.Get("Content-Type")), "text/html") {

@@ -47,7 +47,7 @@ func TestAnOptionOfOtherOperations(t *testing.T) {
 	}
 	defer c.Close()
 	_, err = c.SearchUserTasks(t.Context(), client.UserTaskSearchQuery{}, client.FullValues())
-	if err == nil || err.Error() != "search user tasks: not sent: expected options that this operation has, found WholeValues" {
+	if err == nil || err.Error() != "search user tasks: not sent: expected options that this operation has, found FullValues" {
 		t.Error(err)
 	}
 }

@@ -45,7 +45,7 @@ func (c *client) errors() *emitter {
 func (c *client) errorOf(e *emitter, op *Operation) {
 	name := c.declare(errorType(op), "the error of "+op.ID)
 	e.comment("", fmt.Sprintf("%s is what [Client.%s] fails with in the ways the contract lists. Its predicates are all of them.", name, op.GoName))
-	e.line("type %s struct{ Failure }", name)
+	e.line("type %s struct{ APIError }", name)
 	e.line("")
 	for _, status := range failures(op) {
 		i := slices.IndexFunc(predicates, func(p predicate) bool { return p.status == status })

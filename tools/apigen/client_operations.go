@@ -80,7 +80,7 @@ func (c *client) descriptor(e *emitter, op *Operation) {
 	}
 	if list := failures(op); len(list) > 0 {
 		e.line("failures: []int{%s},", numbers(list))
-		e.line("failure: func(f Failure) error { return &%s{f} },", errorType(op))
+		e.line("failure: func(f APIError) error { return &%s{f} },", errorType(op))
 	}
 	e.line("}")
 	e.line("")
