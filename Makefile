@@ -28,7 +28,7 @@ run: build ## Start a one-node cluster on 127.0.0.1:8080, its data in ./data
 cluster: build ## Start three nodes that are one cluster on this machine, at 127.0.0.1:8081 to 8083, their data in ./data-1 to ./data-3
 	@trap 'kill 0' INT TERM; for i in 1 2 3; do \
 		bin/tutti serve --data data-$$i --listen 127.0.0.1:808$$i --management 127.0.0.1:960$$i --grpc 127.0.0.1:2650$$i --partitions 3 \
-			--nodes 127.0.0.1:26511,127.0.0.1:26512,127.0.0.1:26513 --node $$((i-1)) $(ARGS) 2>&1 | awk -v n=$$((i-1)) '{ print "node " n "  " $$0; fflush() }' & \
+			--peers 127.0.0.1:26511,127.0.0.1:26512,127.0.0.1:26513 --node $$((i-1)) $(ARGS) 2>&1 | awk -v n=$$((i-1)) '{ print "node " n "  " $$0; fflush() }' & \
 	done; wait
 
 .PHONY: demo

@@ -84,7 +84,7 @@ type Options struct {
 	DeploymentLimit int64
 	// DocumentsLimit is the greatest upload of documents in bytes, all files together; 0 stands for 1 GiB.
 	DocumentsLimit int64
-	// DocumentStores are stores of documents in the object storage of others, by name, beside the cluster's own, whose name is in-memory.
+	// DocumentStores are stores of documents in the object storage of others, by name, beside the cluster's own, whose name is local.
 	DocumentStores map[string]DocumentStore
 	// DocumentStore names the store that takes documents when none is named; empty stands for the cluster's own.
 	DocumentStore string

@@ -45,7 +45,7 @@ With --check it makes none, but reads one that is there and says whether it is w
 			return err
 		},
 	}
-	c.Flags().StringVar(&url, "url", "http://"+config.Default().Management, "the server's management address")
+	c.Flags().StringVar(&url, "management-url", "http://"+config.Default().Management, "the server's management address")
 	c.Flags().BoolVar(&check, "check", false, "read the backup FILE and say whether it is whole")
 	return c
 }
@@ -79,7 +79,7 @@ func fetchBackup(ctx context.Context, url string, out io.Writer) (size int64, er
 	}
 	answer, err := http.DefaultClient.Do(request)
 	if err != nil {
-		return 0, fmt.Errorf("no server was reached, --url names its management address: %w", err)
+		return 0, fmt.Errorf("no server was reached, --management-url names its management address: %w", err)
 	}
 	defer answer.Body.Close()
 	if answer.StatusCode != http.StatusOK {

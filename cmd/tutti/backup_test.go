@@ -19,10 +19,10 @@ func TestABackupIsADataFolder(t *testing.T) {
 	}
 	management := "http://" + s.manageAt.Addr().String()
 	file := filepath.Join(t.TempDir(), "backup.tar")
-	if out, err := run(t, context.Background(), "backup", file, "--url", management); err != nil || !strings.Contains(out, "has all data") {
+	if out, err := run(t, context.Background(), "backup", file, "--management-url", management); err != nil || !strings.Contains(out, "has all data") {
 		t.Fatal(err, out)
 	}
-	if _, err := run(t, context.Background(), "backup", file, "--url", management); err == nil || !strings.Contains(err.Error(), "exists already") {
+	if _, err := run(t, context.Background(), "backup", file, "--management-url", management); err == nil || !strings.Contains(err.Error(), "exists already") {
 		t.Errorf("a second one of the same name: %v", err)
 	}
 	dir := filepath.Join(t.TempDir(), "restored")
@@ -32,7 +32,7 @@ func TestABackupIsADataFolder(t *testing.T) {
 	if out, err := run(t, context.Background(), "restore", file, "--data", dir); err != nil || !strings.Contains(out, "0 running process instances, 1 finished one,") {
 		t.Fatal(err, out)
 	}
-	if out, err := run(t, context.Background(), "check", "--data", dir); err != nil || !strings.Contains(out, "is whole: 1 partition,") {
+	if out, err := run(t, context.Background(), "verify-data", "--data", dir); err != nil || !strings.Contains(out, "is whole: 1 partition,") {
 		t.Fatal(err, out)
 	}
 	if _, err := run(t, context.Background(), "restore", file, "--data", dir); err == nil || !strings.Contains(err.Error(), "not empty") {
@@ -57,7 +57,7 @@ func TestABackupThatCannotBeMade(t *testing.T) {
 		"http://" + s.apiAt.Addr().String():    "management address",
 		"http://127.0.0.1:1":                   "no server was reached",
 	} {
-		if _, err := run(t, context.Background(), "backup", file, "--url", url); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := run(t, context.Background(), "backup", file, "--management-url", url); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: expected something with %q, got %v", url, want, err)
 		}
 	}
@@ -108,8 +108,8 @@ func TestSettingsByWhichNoBackupWouldBeThere(t *testing.T) {
 	data := filepath.Join(t.TempDir(), "data")
 	for want, args := range map[string][]string{
 		"no folder":       {"--backup-schedule", "6h"},
-		"cron expression": {"--backup-schedule", "often", "--backup-folder", t.TempDir()},
-		"data folder":     {"--backup-folder", filepath.Join(data, "backups")},
+		"cron expression": {"--backup-schedule", "often", "--backup-dir", t.TempDir()},
+		"data folder":     {"--backup-dir", filepath.Join(data, "backups")},
 	} {
 		args = append([]string{"serve", "--data", data, "--listen", "127.0.0.1:0", "--management", "127.0.0.1:0", "--grpc", "off"}, args...)
 		if _, err := run(t, t.Context(), args...); err == nil || !strings.Contains(err.Error(), want) {

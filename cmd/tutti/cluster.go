@@ -65,14 +65,14 @@ func clusterCommand() *cobra.Command {
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error { return nodesBy(c, http.MethodGet, url, "") },
 	}
-	c.PersistentFlags().StringVar(&url, "url", "http://"+config.Default().Management, "the management address of any node")
+	c.PersistentFlags().StringVar(&url, "management-url", "http://"+config.Default().Management, "the management address of any node")
 	c.AddCommand(&cobra.Command{
 		Use: "remove NODE", Short: "Remove a node for good", Example: "  tutti cluster remove 2", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return nodesBy(c, http.MethodDelete, url, "/brokers/"+args[0])
 		},
 	}, &cobra.Command{
-		Use: "move PARTITION NODE", Short: "Let another node decide for a partition", Example: "  tutti cluster move 1 2", Args: cobra.ExactArgs(2),
+		Use: "transfer-leader PARTITION NODE", Short: "Let another node decide for a partition", Example: "  tutti cluster transfer-leader 1 2", Args: cobra.ExactArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {
 			return nodesBy(c, http.MethodPost, url, "/partitions/"+args[0]+"/leader/"+args[1])
 		},
@@ -93,7 +93,7 @@ func nodesBy(c *cobra.Command, method, url, path string) error {
 		return fmt.Errorf("the server at %s: %w", url, context.Cause(ctx))
 	}
 	if err != nil {
-		return fmt.Errorf("no server was reached, --url names its management address: %w", err)
+		return fmt.Errorf("no server was reached, --management-url names its management address: %w", err)
 	}
 	defer answer.Body.Close()
 	var said struct {
@@ -153,7 +153,7 @@ be two clusters.`,
 			if err := cluster.Alone(data, slog.New(slog.NewTextHandler(os.Stderr, nil))); err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(c.OutOrStdout(), "%s is a cluster of one node now. Start it without --nodes, or with them: then it founds a new cluster, which others join with empty folders.\n", data)
+			_, err = fmt.Fprintf(c.OutOrStdout(), "%s is a cluster of one node now. Start it without --peers, or with them: then it founds a new cluster, which others join with empty folders.\n", data)
 			return err
 		},
 	}

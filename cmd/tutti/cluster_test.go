@@ -47,9 +47,9 @@ func TestOperatorsSeeAndMoveWhoDecides(t *testing.T) {
 	if t.Failed() {
 		return
 	}
-	url := "--url=http://" + servers[1].manageAt.Addr().String()
+	url := "--management-url=http://" + servers[1].manageAt.Addr().String()
 	for _, node := range []string{"0", "1"} {
-		out, err := run(t, t.Context(), "cluster", "move", "1", node, url)
+		out, err := run(t, t.Context(), "cluster", "transfer-leader", "1", node, url)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -60,7 +60,7 @@ func TestOperatorsSeeAndMoveWhoDecides(t *testing.T) {
 			}
 		}
 	}
-	if _, err := run(t, t.Context(), "cluster", "move", "1", "7", url); err == nil || !strings.Contains(err.Error(), "no node 7") {
+	if _, err := run(t, t.Context(), "cluster", "transfer-leader", "1", "7", url); err == nil || !strings.Contains(err.Error(), "no node 7") {
 		t.Errorf("a partition is given to a node that is not there: %v", err)
 	}
 	_ = servers[0].stop() // the other cannot decide anything without it
@@ -71,7 +71,7 @@ func TestOperatorsSeeAndMoveWhoDecides(t *testing.T) {
 		}
 	}
 	alone, _ := served(t, nil)
-	if out, err := run(t, t.Context(), "cluster", "--url=http://"+alone.manageAt.Addr().String()); err != nil || !strings.Contains(out, "by itself") {
+	if out, err := run(t, t.Context(), "cluster", "--management-url=http://"+alone.manageAt.Addr().String()); err != nil || !strings.Contains(out, "by itself") {
 		t.Errorf("%q, %v", out, err)
 	}
 }

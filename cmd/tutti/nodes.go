@@ -29,7 +29,7 @@ func (s *server) several(ctx context.Context) (*tutti.Several, error) {
 	if err != nil {
 		return nil, err
 	}
-	listen := func() (net.Listener, error) { return management.Listen(cmp.Or(c.NodeListen, own(self)), "nodes") }
+	listen := func() (net.Listener, error) { return management.Listen(cmp.Or(c.NodeListen, own(self)), "peers") }
 	return &tutti.Several{Nodes: nodes, Self: self, Listen: listen, Secret: c.NodeSecret, Patience: c.NodePatience, Quit: ctx.Done()}, nil
 }
 
@@ -46,7 +46,7 @@ func resolve(ctx context.Context, nodes []string) ([]string, error) {
 	defer cancel()
 	found, err := net.DefaultResolver.LookupNetIP(ctx, "ip", host)
 	if err != nil {
-		return nil, fmt.Errorf("the node %s is not found: %w; name the nodes as they reach each other, with --nodes", nodes[0], err)
+		return nil, fmt.Errorf("the node %s is not found: %w; name the nodes as they reach each other, with --peers", nodes[0], err)
 	}
 	if len(found) == 1 {
 		return nodes, nil

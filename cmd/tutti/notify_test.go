@@ -46,17 +46,17 @@ func TestTheServiceManagerHearsOfIt(t *testing.T) {
 func TestAProbeAsksForHealth(t *testing.T) {
 	s, _ := served(t, nil)
 	management := "http://" + s.manageAt.Addr().String()
-	if out, err := run(t, t.Context(), "health", "--url", management); err != nil || !strings.Contains(out, "is well") {
+	if out, err := run(t, t.Context(), "health", "--management-url", management); err != nil || !strings.Contains(out, "is well") {
 		t.Errorf("%v %s", err, out)
 	}
 	s.phase.set(stopping, s.cluster)
-	if _, err := run(t, t.Context(), "health", "--url", management); err == nil || !strings.Contains(err.Error(), "takes no requests now") {
+	if _, err := run(t, t.Context(), "health", "--management-url", management); err == nil || !strings.Contains(err.Error(), "takes no requests now") {
 		t.Errorf("a server that stops: %v", err)
 	}
-	if _, err := run(t, t.Context(), "health", "--url", "http://"+s.apiAt.Addr().String()); err == nil || !strings.Contains(err.Error(), "management address") {
+	if _, err := run(t, t.Context(), "health", "--management-url", "http://"+s.apiAt.Addr().String()); err == nil || !strings.Contains(err.Error(), "management address") {
 		t.Errorf("another address: %v", err)
 	}
-	if _, err := run(t, t.Context(), "health", "--url", "http://127.0.0.1:1"); err == nil || !strings.Contains(err.Error(), config.Default().Management) && !strings.Contains(err.Error(), "--url") {
+	if _, err := run(t, t.Context(), "health", "--management-url", "http://127.0.0.1:1"); err == nil || !strings.Contains(err.Error(), config.Default().Management) && !strings.Contains(err.Error(), "--management-url") {
 		t.Errorf("no server: %v", err)
 	}
 }

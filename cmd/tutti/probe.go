@@ -24,7 +24,7 @@ func healthCommand() *cobra.Command {
 		Long: `Ask the management address of a server how it is. The exit status is 0 when it is well and takes requests,
 and another one when it does not, with the reason: it is for probes, and for scripts that wait for a server.`,
 		Example: `  tutti health
-  until tutti health --url http://10.0.0.7:9600; do sleep 1; done`,
+  until tutti health --management-url http://10.0.0.7:9600; do sleep 1; done`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			client := http.Client{Timeout: 5 * time.Second}
@@ -34,7 +34,7 @@ and another one when it does not, with the reason: it is for probes, and for scr
 			}
 			answer, err := client.Do(request)
 			if err != nil {
-				return fmt.Errorf("no server was reached, --url names its management address: %w", err)
+				return fmt.Errorf("no server was reached, --management-url names its management address: %w", err)
 			}
 			defer answer.Body.Close()
 			var said struct {
@@ -51,7 +51,7 @@ and another one when it does not, with the reason: it is for probes, and for scr
 			return unwell(said.Status, said.Components)
 		},
 	}
-	c.Flags().StringVar(&url, "url", "http://"+config.Default().Management, "the management address of the server")
+	c.Flags().StringVar(&url, "management-url", "http://"+config.Default().Management, "the management address of the server")
 	return c
 }
 

@@ -56,12 +56,12 @@ Otherwise the folder stays as it was.`,
 
 func checkCommand() *cobra.Command {
 	c := &cobra.Command{
-		Use:   "check",
+		Use:   "verify-data",
 		Short: "Read through the data folder of a server that is stopped",
 		Long: `Read everything in the data folder of a server that is stopped, and say what is wrong with it: what
 cannot be read as it was written, gaps in the log, documents that have changed, process instances
 of which the journal and searches say different things. Nothing is changed.`,
-		Example: `  tutti check --data /var/lib/tutti`,
+		Example: `  tutti verify-data --data /var/lib/tutti`,
 		Args:    cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			dir, err := dataFolder(c)

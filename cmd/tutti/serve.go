@@ -32,7 +32,7 @@ func serveCommand() *cobra.Command {
 		Use:   "serve",
 		Short: "Start a cluster, or a node of one",
 		Long: `Start a cluster: the API on --listen, the same over gRPC on --grpc, health and metrics on --management.
-With --nodes the server is one of several that are a cluster together.
+With --peers the server is one of several that are a cluster together.
 
 Settings come from defaults, then a YAML file (--config, TUTTI_CONFIG, or ` + config.DefaultFile + ` here), then the
 environment (TUTTI_DATA and so on; the names of the original's settings are understood), then

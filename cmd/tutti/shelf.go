@@ -25,11 +25,11 @@ func (s *server) openShelf(build management.Build) error {
 	}
 	switch {
 	case folder == "" && s.backupTimes != nil:
-		return errors.New("backups are due by tutti.backup.schedule, and no folder is named for them: set tutti.backup.folder (--backup-folder)")
+		return errors.New("backups are due by tutti.backup.schedule, and no folder is named for them: set tutti.backup.dir (--backup-dir)")
 	case folder == "":
 		return nil
 	case s.cfg.Data == config.InMemory:
-		return errors.New("data in memory has no backups: leave out tutti.backup.folder, or name a data folder")
+		return errors.New("data in memory has no backups: leave out tutti.backup.dir, or name a data folder")
 	}
 	if within(s.cfg.Data, folder) {
 		return fmt.Errorf("the folder for backups, %s, lies in the data folder, and would be lost with it: name one on another disk", folder)

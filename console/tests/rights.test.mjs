@@ -10,7 +10,7 @@ const s = stage(async (s) => {
   await s.post('/process-instances', { processDefinitionId: 'order', businessId: 'R-1', variables: { orderId: 'R-1' } })
   await s.post('/users', { username: 'mia', name: 'Mia', password: 'long-enough-1' })
   await s.post('/authorizations', { ownerId: 'mia', ownerType: 'USER', resourceId: 'order', resourceType: 'PROCESS_DEFINITION', permissionTypes: ['READ_PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE'] })
-}, '--protection', 'on', '--admin', admin)
+}, '--auth', 'on', '--admin', admin)
 
 async function logIn(name) {
   await s.open('/')

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { stage } from './stage.mjs'
 
-const s = stage(undefined, '--protection', 'on')
+const s = stage(undefined, '--auth', 'on')
 const told = (status) => assert.match(s.errors.splice(0).join(), new RegExp(`status of ${status}`)) // by the browser itself
 
 test('A4 who comes to a new cluster without its link hears where that is', async () => {

@@ -22,7 +22,7 @@ const s = stage(async (s) => {
   await s.page.keyboard.press('Enter')
   await s.page.getByRole('navigation', { name: 'Areas' }).waitFor()
   s.errors.length = 0 // the browser itself tells of the 401 that led to the login
-}, '--protection', 'on', '--tenants', '--admin', admin)
+}, '--auth', 'on', '--multi-tenancy', '--admin', admin)
 
 const ids = () => s.page.locator('tr[data-row] b').allTextContents()
 

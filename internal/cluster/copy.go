@@ -113,7 +113,7 @@ func (n *nodes) mend() error {
 		}
 		if !said {
 			n.c.o.Logger.Warn("The read model of this node lacks what its journal has forgotten. It waits for a node that can give it a copy; "+
-				"--rebuild-search goes on without what had finished.", "missing", missing)
+				"--reindex goes on without what had finished.", "missing", missing)
 		}
 		select {
 		case <-time.After(n.o.Patience / 2):

@@ -38,10 +38,16 @@ func (c *Cluster) openDocuments(files vfs.FS) (err error) {
 }
 
 // OwnDocuments is the name of the store that every cluster has. Clients know it as that of a cluster to which nobody has told another.
-const OwnDocuments = "in-memory"
+const OwnDocuments = "local"
 
 // storeName is a store's name as it is compared: settings come from places that know no capitals and no dashes.
-func storeName(name string) string { return strings.ToLower(strings.ReplaceAll(name, "-", "")) }
+func storeName(name string) string {
+	name = strings.ToLower(strings.ReplaceAll(name, "-", ""))
+	if name == "inmemory" { // Camunda 8's default store ID is an alias of the built-in store
+		return OwnDocuments
+	}
+	return name
+}
 
 // openBuckets opens the stores of documents that lie elsewhere, and sees to it that there is the one which is meant when none is named.
 func (c *Cluster) openBuckets() error {

@@ -137,7 +137,7 @@ func (c *Cluster) checkNode() error {
 	}
 	id, err := readNode(c.o.Dir)
 	if err == nil && id != 0 {
-		err = fmt.Errorf("the data folder %s belongs to a node of a cluster of several: start it with --nodes as before, "+
+		err = fmt.Errorf("the data folder %s belongs to a node of a cluster of several: start it with --peers as before, "+
 			"or make it a cluster of its own with \"tutti cluster recover --alone\"", c.o.Dir)
 	}
 	return err

@@ -51,7 +51,7 @@ func (c *Cluster) lacks(n int32) (bool, error) {
 	}
 	if seen > done && !c.o.RebuildSearch {
 		return false, fmt.Errorf("the journal is older than the read model beside it: partition %d has done %d batches, and the read model has seen %d; "+
-			"restore the whole data folder from one backup, or start with --rebuild-search to go on from the journal and give up what came after it", n, done, seen)
+			"restore the whole data folder from one backup, or start with --reindex to go on from the journal and give up what came after it", n, done, seen)
 	}
 	first, err := c.journal.First(n)
 	return seen < done && (first == 0 || first > seen+1), err

@@ -165,7 +165,7 @@ func (n *nodes) spares(node uint64, s consensus.Status) error {
 	case reached <= left/2:
 		return fmt.Errorf("without it %d of %d nodes that vote would be reached, too few to decide anything: start those that are silent, or remove them first", reached, left)
 	case left < need:
-		return fmt.Errorf("without it %d nodes would vote, too few for a list of %d: start the others with the shorter list in --nodes first", left, len(n.o.Nodes))
+		return fmt.Errorf("without it %d nodes would vote, too few for a list of %d: start the others with the shorter list in --peers first", left, len(n.o.Nodes))
 	}
 	return nil
 }

@@ -30,7 +30,7 @@ func TestDefaults(t *testing.T) {
 	want := Config{
 		Data: "data", Listen: "127.0.0.1:8080", Management: "127.0.0.1:9600", GRPC: "auto:26500", MCP: true, Partitions: 1, NodePatience: 500 * time.Millisecond, Protection: Auto, Authentication: "basic", OIDC: OIDC{Skew: Duration(time.Minute)}, TLS: TLS{ClientAuth: None},
 		UpgradeCopy: true, BackupSchedule: Off, LogLevel: "info", LogFormat: "text", BodyLimit: 4 << 20, DeploymentLimit: 16 << 20, DocumentsLimit: 1 << 30,
-		RequestTimeout: 10 * time.Second, ExpressionTimeout: 5 * time.Second, ShutdownGrace: 10 * time.Second, Connectors: Connectors{SecretPrefix: "SECRET_"}, DocumentStore: "in-memory",
+		RequestTimeout: 10 * time.Second, ExpressionTimeout: 5 * time.Second, ShutdownGrace: 10 * time.Second, Connectors: Connectors{SecretPrefix: "SECRET_"}, DocumentStore: "local",
 	}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %+v\nwant %+v", got, want)
@@ -107,8 +107,8 @@ func TestNamesThatUsersAlreadyHave(t *testing.T) {
 			"CAMUNDA_CLUSTER_GLOBALLISTENERS_USERTASK_0_EVENTTYPES_0=creating", "CAMUNDA_CLUSTER_GLOBALLISTENERS_USERTASK_0_EVENTTYPES_1=updating"}, func(c *Config) {
 			c.GlobalListeners = []GlobalListener{{ID: "a", Type: "t", Events: []string{"creating", "updating"}, Retries: 3, Priority: 50}}
 		}},
-		{"a list", "tutti:\n  hosts:\n  - a.example.com\n  - b.example.com\n", nil, func(c *Config) { c.Hosts = []string{"a.example.com", "b.example.com"} }},
-		{"a list in a variable", "tutti: {hosts: ['*']}", []string{"TUTTI_HOSTS=a.example.com, b.example.com"}, func(c *Config) { c.Hosts = []string{"a.example.com", "b.example.com"} }},
+		{"a list", "tutti:\n  allowed-hosts:\n  - a.example.com\n  - b.example.com\n", nil, func(c *Config) { c.Hosts = []string{"a.example.com", "b.example.com"} }},
+		{"a list in a variable", "tutti: {allowed-hosts: ['*']}", []string{"TUTTI_ALLOWED_HOSTS=a.example.com, b.example.com"}, func(c *Config) { c.Hosts = []string{"a.example.com", "b.example.com"} }},
 		{"documents override", "tutti: {partitions: 2}\n---\ntutti: {partitions: 3}\n", nil, func(c *Config) { c.Partitions = 3 }},
 		{"profiles are left out", "tutti: {partitions: 2}\n---\nspring.config.activate.on-profile: x\ntutti: {partitions: 3}\n", nil, func(c *Config) { c.Partitions = 2 }},
 	}
@@ -180,11 +180,11 @@ func TestValuesThatCannotBeUsed(t *testing.T) {
 		{"not a number", "", []string{"TUTTI_PARTITIONS=many"}, nil, []string{"TUTTI_PARTITIONS", "1 to 1024", `"many"`}},
 		{"too many", "", nil, map[string]string{"partitions": "2000"}, []string{"--partitions", "1 to 1024"}},
 		{"no address", "", nil, map[string]string{"listen": "8080"}, []string{"--listen", "127.0.0.1:8080", `"8080"`}},
-		{"no name", "", []string{"TUTTI_HOSTS=https://a.example.com"}, nil, []string{"TUTTI_HOSTS", "tutti.example.com", `"https://a.example.com"`}},
+		{"no name", "", []string{"TUTTI_ALLOWED_HOSTS=https://a.example.com"}, nil, []string{"TUTTI_ALLOWED_HOSTS", "tutti.example.com", `"https://a.example.com"`}},
 		{"no port", "", nil, map[string]string{"listen": "localhost:http"}, []string{"0 to 65535"}},
 		{"no level", "tutti:\n  log:\n    level: loud\n", nil, nil, []string{"application.yaml:3", "tutti.log.level", `"loud"`}},
 		{"no duration", "", []string{"TUTTI_REQUEST_TIMEOUT=soon"}, nil, []string{"PT5S", `"soon"`}},
-		{"no size", "", []string{"TUTTI_LIMITS_BODY=big"}, nil, []string{"4MB", `"big"`}},
+		{"no size", "", []string{"TUTTI_MAX_BODY_SIZE=big"}, nil, []string{"4MB", `"big"`}},
 		{"protection", "", []string{"ZEEBE_GATEWAY_SECURITY_AUTHENTICATION_MODE=identity"}, nil, []string{"this version does not have"}},
 		{"a provider without a name", "", []string{"CAMUNDA_SECURITY_AUTHENTICATION_METHOD=oidc"}, nil, []string{"issuer-uri"}},
 		{"several providers", "camunda.security.authentication.providers.oidc.a.client-id: x", nil, nil, []string{"application.yaml:1", "several identity providers"}},

@@ -28,9 +28,9 @@ type DocumentStore struct {
 // documentSettings name the store that is meant where none is named. The stores themselves are a tree, which documentStore reads.
 var documentSettings = []setting{
 	{
-		name: "documents.store", flag: "document-store", fallback: "in-memory",
+		name: "documents.store", flag: "document-store", fallback: "local",
 		aliases: []string{"camunda.document.default-store-id", "document.default.store.id"},
-		usage:   `store that takes documents when none is named; "in-memory" is the cluster's own, in its data folder`,
+		usage:   `store that takes documents when none is named; "local" is the cluster's own, in its data folder`,
 		set:     text(func(c *Config) *string { return &c.DocumentStore }),
 	},
 }
@@ -102,7 +102,7 @@ func (c *Config) documentStore(k key) (taken bool, warning string, err error) {
 	case field == "kind" || field == "class":
 		word := relax(value[strings.LastIndex(value, ".")+1:])
 		if o.Kind, ok = storeKinds[word]; !ok {
-			return true, "", fmt.Errorf("expected aws, gcp, azure or in-memory, found %q", shorten(value))
+			return true, "", fmt.Errorf("expected aws, gcp, azure or local, found %q", shorten(value))
 		}
 	case field == "ttl" || field == "bucketttl":
 		if o.KeepDays, err = strconv.Atoi(value); err != nil || o.KeepDays < 0 {
@@ -136,9 +136,9 @@ func (c *Config) completeStores(env map[string]string) error {
 		}
 		c.DocumentStores[name] = o
 	}
-	if name := relax(c.DocumentStore); name != "inmemory" {
+	if name := relax(c.DocumentStore); name != "local" && name != "inmemory" {
 		if _, there := c.DocumentStores[name]; !there {
-			names := []string{"in-memory"}
+			names := []string{"local"}
 			for other := range c.DocumentStores {
 				names = append(names, other)
 			}

@@ -45,7 +45,7 @@ func TestStoresOfDocumentsThatCannotBe(t *testing.T) {
 		"tutti.documents.stores.a.bucket: b":                           "tutti.documents.stores.a.kind",
 		"tutti.documents.stores.a: {kind: aws, buckets: b}":            "expected kind, bucket",
 		"tutti.documents.stores.a: {kind: aws, bucket: b, ttl: month}": "number of days",
-		"tutti.documents: {store: b, stores.a.kind: aws}":              `a, in-memory, found "b"`,
+		"tutti.documents: {store: b, stores.a.kind: aws}":              `a, local, found "b"`,
 	} {
 		if _, _, err := load(t, yaml, nil, nil); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", yaml, err, want)

@@ -18,7 +18,7 @@ func relaxEnv(name string) string {
 }
 
 func envName(name string) string {
-	return strings.ToUpper(strings.NewReplacer("-", "", ".", "_").Replace(name))
+	return strings.ToUpper(strings.NewReplacer("-", "_", ".", "_").Replace(name))
 }
 
 func isOwn(relaxed string) bool { return strings.HasPrefix(relaxed, "tutti.") }
@@ -48,9 +48,9 @@ var known = []struct {
 	{"camunda.database", "has no effect: the read model lies in the data folder and needs no database"},
 	{"camunda.data.snapshotperiod", "has no effect: the store is durable at each answer and takes no snapshots"},
 	{"camunda.data.primarystorage", "has no effect: the store tunes itself"},
-	{"camunda.data.primarystorage.backup", "has no effect: backups are files in a folder, tutti.backup.folder, and each has everything"},
-	{"camunda.data.backup", "has no effect: backups are files in a folder, tutti.backup.folder, and each has everything"},
-	{"zeebe.broker.data.backup", "has no effect: backups are files in a folder, tutti.backup.folder, and each has everything"},
+	{"camunda.data.primarystorage.backup", "has no effect: backups are files in a folder, tutti.backup.dir, and each has everything"},
+	{"camunda.data.backup", "has no effect: backups are files in a folder, tutti.backup.dir, and each has everything"},
+	{"zeebe.broker.data.backup", "has no effect: backups are files in a folder, tutti.backup.dir, and each has everything"},
 	{"camunda.document", "has no effect: of documents there are their stores and which of them is the default"},
 	{"camunda.api.grpc", "has no effect: of the gRPC API the address and port can be set"},
 	{"camunda.api.grpc.ssl", "has no effect: the gRPC API has the certificate of the REST API, server.ssl.certificate"},

@@ -54,7 +54,7 @@ var storeSettings = []setting{
 		set:     boolean(func(c *Config) *bool { return &c.MCP }),
 	},
 	{
-		name: "hosts", flag: "hosts",
+		name: "allowed-hosts", flag: "allowed-hosts",
 		usage: `public names under which browsers and programs reach this server, separated by commas; "*" takes any`,
 		set:   hosts(func(c *Config) *[]string { return &c.Hosts }),
 	},
@@ -70,17 +70,17 @@ var storeSettings = []setting{
 		set:     number(func(c *Config) *int { return &c.Partitions }, 1, 1024),
 	},
 	{
-		name: "rebuild-search", flag: "rebuild-search", fallback: "false",
+		name: "reindex", flag: "reindex", fallback: "false",
 		usage: "build what searches see again from what runs, where a start says that it does not fit; leave it out afterwards",
 		set:   boolean(func(c *Config) *bool { return &c.RebuildSearch }),
 	},
 	{
-		name: "upgrade-copy", flag: "upgrade-copy", fallback: "true",
+		name: "backup.before-upgrade", flag: "backup-before-upgrade", fallback: "true",
 		usage: "keep a data folder of an older version as it is, in its folder before-upgrade, before its form changes",
 		set:   boolean(func(c *Config) *bool { return &c.UpgradeCopy }),
 	},
 	{
-		name: "backup.folder", flag: "backup-folder",
+		name: "backup.dir", flag: "backup-dir",
 		aliases: []string{"camunda.data.primary-storage.backup.filesystem.base-path", "camunda.data.backup.filesystem.base-path", "zeebe.broker.data.backup.filesystem.base-path"},
 		usage:   "folder for backups that are asked for at the management address or due, best on another disk; left out: none are kept",
 		set:     optional(func(c *Config) *string { return &c.BackupFolder }),
@@ -92,7 +92,7 @@ var storeSettings = []setting{
 		set:     text(func(c *Config) *string { return &c.BackupSchedule }),
 	},
 	{
-		name: "backup.age", flag: "backup-age", fallback: Off,
+		name: "backup.retention", flag: "backup-retention", fallback: Off,
 		aliases: []string{"camunda.data.primary-storage.backup.retention.window"},
 		usage:   `age at which backups are removed once there is a newer one, such as 7d; "off" keeps them`,
 		set:     duration(func(c *Config) *Duration { return (*Duration)(&c.BackupAge) }, true),
@@ -112,7 +112,7 @@ var runningSettings = []setting{
 		set:   choice(func(c *Config) *string { return &c.LogFormat }, "text", "json"),
 	},
 	{
-		name: "retention.age", flag: "retention-age", fallback: Off,
+		name: "history.retention", flag: "history-retention", fallback: Off,
 		aliases: []string{
 			"camunda.data.secondary-storage.retention.minimum-age", "camunda.database.retention.minimum-age",
 			"camunda.data.secondary-storage.rdbms.history.default-history-ttl",
@@ -133,19 +133,19 @@ var runningSettings = []setting{
 		set:   boolean(func(c *Config) *bool { return &c.GatewayDocumentOrder }),
 	},
 	{
-		name: "limits.body", flag: "limit-body", fallback: "4MB",
+		name: "max-body-size", flag: "max-body-size", fallback: "4MB",
 		aliases: []string{"camunda.cluster.network.max-message-size", "zeebe.broker.network.max-message-size"},
 		usage:   "greatest size of a JSON body",
 		set:     size(func(c *Config) *int64 { return &c.BodyLimit }),
 	},
 	{
-		name: "limits.deployment", flag: "limit-deployment", fallback: "16MB",
+		name: "max-deployment-size", flag: "max-deployment-size", fallback: "16MB",
 		aliases: []string{"spring.servlet.multipart.max-request-size"},
 		usage:   "greatest size of a deployment, all its files together",
 		set:     size(func(c *Config) *int64 { return &c.DeploymentLimit }),
 	},
 	{
-		name: "limits.documents", flag: "limit-documents", fallback: "1GB",
+		name: "max-documents-size", flag: "max-documents-size", fallback: "1GB",
 		usage: "greatest size of an upload of documents, all its files together",
 		set:   size(func(c *Config) *int64 { return &c.DocumentsLimit }),
 	},
@@ -192,6 +192,7 @@ var byName = func() map[string]func(*Config, string) error {
 	names := map[string]func(*Config, string) error{}
 	for _, s := range settings {
 		names[relax("tutti."+s.name)] = s.set
+		names[relaxEnv(envName("tutti."+s.name))] = s.set
 		for _, alias := range s.aliases {
 			names[relax(alias)] = s.set
 		}

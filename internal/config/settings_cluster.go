@@ -11,7 +11,7 @@ import (
 
 var clusterSettings = []setting{
 	{
-		name: "cluster.nodes", flag: "nodes",
+		name: "cluster.peers", flag: "peers",
 		aliases: []string{"camunda.cluster.initial-contact-points", "zeebe.broker.cluster.initial-contact-points"},
 		usage:   "addresses of all nodes, separated by commas, as they reach each other; none: this server is a cluster by itself",
 		set:     nodes,
@@ -39,12 +39,12 @@ var clusterSettings = []setting{
 		},
 	},
 	{
-		name: "cluster.secret", flag: "cluster-secret",
+		name: "cluster.secret-file", flag: "cluster-secret-file",
 		usage: "file with a secret that all nodes share, at least 32 characters; needed where they are on several machines",
 		set:   secretFile,
 	},
 	{
-		name: "cluster.patience", flag: "cluster-patience", fallback: "500ms",
+		name: "cluster.election-timeout", flag: "election-timeout", fallback: "500ms",
 		usage: "how long a node may be silent before others take over its work",
 		set: func(c *Config, value string) error {
 			d, err := time.ParseDuration(strings.TrimSpace(value))

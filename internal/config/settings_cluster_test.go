@@ -9,7 +9,7 @@ import (
 )
 
 func TestNodesAreNamedAsTheyReachEachOther(t *testing.T) {
-	c, warnings, err := load(t, "", nil, map[string]string{"nodes": "one:7000, two ,10.0.0.3:26502", "node": "1"})
+	c, warnings, err := load(t, "", nil, map[string]string{"peers": "one:7000, two ,10.0.0.3:26502", "node": "1"})
 	if err != nil || len(warnings) > 0 {
 		t.Fatal(warnings, err)
 	}
@@ -21,7 +21,7 @@ func TestNodesAreNamedAsTheyReachEachOther(t *testing.T) {
 		t.Errorf("by the original's names: %v, %q, %v", c.Nodes, c.Node, err)
 	}
 	for _, wrong := range []string{"one:two:three", ":26502", "one:0"} {
-		if _, _, err := load(t, "", nil, map[string]string{"nodes": wrong}); err == nil || !strings.Contains(err.Error(), "host:port") {
+		if _, _, err := load(t, "", nil, map[string]string{"peers": wrong}); err == nil || !strings.Contains(err.Error(), "host:port") {
 			t.Errorf("%q as nodes gives %v", wrong, err)
 		}
 	}
@@ -39,13 +39,13 @@ func TestWhereANodeListensIsAnAddress(t *testing.T) {
 
 func TestTheSecretOfNodesComesFromAFile(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "secret")
-	if _, _, err := load(t, "", nil, map[string]string{"cluster-secret": file}); err == nil {
+	if _, _, err := load(t, "", nil, map[string]string{"cluster-secret-file": file}); err == nil {
 		t.Error("a file that is not there is taken")
 	}
 	if err := os.WriteFile(file, []byte("only we know\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	c, _, err := load(t, "", nil, map[string]string{"cluster-secret": file})
+	c, _, err := load(t, "", nil, map[string]string{"cluster-secret-file": file})
 	if err != nil || !strings.Contains(string(c.NodeSecret), "only we know") {
 		t.Errorf("%q, %v", c.NodeSecret, err)
 	}

@@ -38,7 +38,7 @@ const (
 // protectionSettings say who may use the server, and how they prove who they are.
 var protectionSettings = []setting{
 	{
-		name: "protection", flag: "protection", fallback: Auto,
+		name: "auth", flag: "auth", fallback: Auto,
 		usage: "who may use the API: on lets in only who logs in, off everybody, auto everybody on this machine only",
 		set:   choice(func(c *Config) *string { return &c.Protection }, On, Off, Auto),
 	},
@@ -48,7 +48,7 @@ var protectionSettings = []setting{
 		set:   not(func(c *Config) *bool { return &c.Unrestricted }),
 	},
 	{
-		name: "tenants", flag: "tenants", fallback: "false",
+		name: "multi-tenancy", flag: "multi-tenancy", fallback: "false",
 		aliases: []string{"camunda.security.multi-tenancy.checks-enabled", "camunda.multi-tenancy.enabled", "zeebe.broker.gateway.multi-tenancy.enabled"},
 		usage:   "keep tenants apart: callers meet only what belongs to theirs, and commands name the tenant that they are for",
 		set:     tenants,
@@ -69,7 +69,7 @@ var protectionSettings = []setting{
 		set:   admin,
 	},
 	{
-		name: "authentication", flag: "authentication", fallback: "basic",
+		name: "auth-method", flag: "auth-method", fallback: "basic",
 		aliases: []string{"camunda.security.authentication.method"},
 		usage:   "who knows the callers: basic: this cluster, by their passwords; oidc: an identity provider",
 		set:     method,
@@ -77,7 +77,7 @@ var protectionSettings = []setting{
 	oidcSetting("issuer", "issuer-uri", "address of the identity provider, as its tokens name it", func(o *OIDC) *string { return &o.Issuer }),
 	oidcSetting("client-id", "client-id", "what the provider knows this cluster by", func(o *OIDC) *string { return &o.ClientID }),
 	oidcSetting("client-secret", "client-secret", "the secret that goes with it", func(o *OIDC) *string { return &o.ClientSecret }),
-	oidcSetting("redirect", "redirect-uri", "where the provider sends browsers back to; left out: /sso-callback at the address that they came by", func(o *OIDC) *string { return &o.RedirectURL }),
+	oidcSetting("redirect-uri", "redirect-uri", "where the provider sends browsers back to; left out: /sso-callback at the address that they came by", func(o *OIDC) *string { return &o.RedirectURL }),
 	oidcList("audiences", "audiences", "for whom tokens must be, one of them; left out: anybody", func(o *OIDC) *[]string { return &o.Audiences }),
 	oidcList("scope", "scope", "what a login asks for; left out: openid, profile", func(o *OIDC) *[]string { return &o.Scope }),
 	oidcSetting("username-claim", "username-claim", "claim with the name of a user, its name or a JSONPath; left out: sub", func(o *OIDC) *string { return &o.UsernameClaim }),
@@ -88,9 +88,9 @@ var protectionSettings = []setting{
 		set:   boolean(func(c *Config) *bool { return &c.OIDC.PreferUser }),
 	},
 	oidcSetting("groups-claim", "groups-claim", "claim with the groups; left out: the cluster keeps groups", func(o *OIDC) *string { return &o.GroupsClaim }),
-	oidcSetting("keys", "jwk-set-uri", "address of the provider's keys, where it does not tell it", func(o *OIDC) *string { return &o.KeysURL }),
-	oidcSetting("login", "authorization-uri", "address of the provider's login, where it does not tell it", func(o *OIDC) *string { return &o.LoginURL }),
-	oidcSetting("tokens", "token-uri", "address where the provider gives tokens, where it does not tell it", func(o *OIDC) *string { return &o.TokenURL }),
+	oidcSetting("jwk-set-uri", "jwk-set-uri", "address of the provider's keys, where it does not tell it", func(o *OIDC) *string { return &o.KeysURL }),
+	oidcSetting("authorization-uri", "authorization-uri", "address of the provider's login, where it does not tell it", func(o *OIDC) *string { return &o.LoginURL }),
+	oidcSetting("token-uri", "token-uri", "address where the provider gives tokens, where it does not tell it", func(o *OIDC) *string { return &o.TokenURL }),
 	{
 		name: "oidc.clock-skew", fallback: "60s", aliases: []string{"camunda.security.authentication.oidc.clock-skew"},
 		usage: "how far the provider's clock and this one may be apart",
@@ -107,7 +107,7 @@ var protectionSettings = []setting{
 		set:   optional(func(c *Config) *string { return &c.TLS.Key }),
 	},
 	{
-		name: "tls.clients", flag: "tls-clients", aliases: []string{"server.ssl.trust-certificate"},
+		name: "tls.client-ca", flag: "tls-client-ca", aliases: []string{"server.ssl.trust-certificate"},
 		usage: "PEM file with the certificates of those who sign the certificates of clients",
 		set:   optional(func(c *Config) *string { return &c.TLS.Clients }),
 	},

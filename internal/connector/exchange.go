@@ -82,7 +82,7 @@ func (x *exchange) ask(ctx context.Context, r *request, d *disclosure) (*answer,
 		silence.Reset(r.read)
 		n, err := io.CopyN(&body, piece, 32<<10)
 		if int64(body.Len()) > x.limit {
-			return nil, mistakef("%s answered with more than the %d bytes that fit into variables (tutti.limits.body)", out.URL.Host, x.limit)
+			return nil, mistakef("%s answered with more than the %d bytes that fit into variables (tutti.max-body-size)", out.URL.Host, x.limit)
 		}
 		if errors.Is(err, io.EOF) || err == nil && n == 0 {
 			break

@@ -47,7 +47,7 @@ func TestHostileServers(t *testing.T) {
 	})
 	w := open(t, nil)
 	for path, want := range map[string]string{
-		"/endless":        "answered with more than the 65536 bytes that fit into variables (tutti.limits.body)",
+		"/endless":        "answered with more than the 65536 bytes that fit into variables (tutti.max-body-size)",
 		"/silent":         "there was no answer in time",
 		"/loop":           "it was redirected more than 10 times",
 		"/away-with-body": "which must not get the body that was meant for",

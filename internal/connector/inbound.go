@@ -143,7 +143,7 @@ func fit(r *http.Request) error {
 }
 
 func (in *inbound) tooLong() error {
-	return refuse(http.StatusRequestEntityTooLarge, "PAYLOAD_TOO_LARGE", "expected a body of at most %d bytes (tutti.limits.body)", in.limit)
+	return refuse(http.StatusRequestEntityTooLarge, "PAYLOAD_TOO_LARGE", "expected a body of at most %d bytes (tutti.max-body-size)", in.limit)
 }
 
 // receive reads a request.

@@ -26,11 +26,11 @@ func (o *outcome) settle() (client.Object, error) {
 	var failure *client.JobFailure
 	switch {
 	case errors.As(err, &thrown) && int64(len(thrown.Variables.Raw())) > room:
-		return variables, o.fail(mistakef("the variables of the error %s are more than fit into a request (tutti.limits.body)", thrown.Code), feel.Null)
+		return variables, o.fail(mistakef("the variables of the error %s are more than fit into a request (tutti.max-body-size)", thrown.Code), feel.Null)
 	case errors.As(err, &failure) && int64(len(failure.Variables.Raw())) > room:
 		failure.Variables = client.Object{}
 	case int64(len(variables.Raw())) > room:
-		return client.Object{}, o.fail(mistakef("the result has %d bytes, more than fit into a request (tutti.limits.body): choose with a result expression what the process needs",
+		return client.Object{}, o.fail(mistakef("the result has %d bytes, more than fit into a request (tutti.max-body-size): choose with a result expression what the process needs",
 			len(variables.Raw())), feel.Null)
 	}
 	return variables, err

@@ -11,7 +11,7 @@ services:
     ports: ["127.0.0.1:8080:8080", "127.0.0.1:9600:9600", "127.0.0.1:26500:26500"]
     environment:
       # Only this machine reaches the ports above, so nobody logs in. Where others do: leave this out, and set TUTTI_ADMIN=name:password.
-      TUTTI_PROTECTION: "off"
+      TUTTI_AUTH: "off"
     volumes: ["tutti:/data"]
     stop_grace_period: 30s
     restart: unless-stopped

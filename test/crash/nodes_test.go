@@ -62,7 +62,7 @@ func (f *fleet) startMissing(t *testing.T) {
 		}
 		s := newServer(freePort(t))
 		s.cmd = exec.Command(f.binary, "serve", "--data", f.dirs[i], "--listen", strings.TrimPrefix(s.url, "http://"), "--management", "off", "--grpc", "off",
-			"--partitions", fmt.Sprint(f.partitions), "--nodes", strings.Join(f.addresses, ","), "--node", fmt.Sprint(i), "--node-listen", f.listen[i])
+			"--partitions", fmt.Sprint(f.partitions), "--peers", strings.Join(f.addresses, ","), "--node", fmt.Sprint(i), "--node-listen", f.listen[i])
 		s.begin(t)
 		_ = f.network.Process(fmt.Sprint(i), s.cmd.Process.Pid) // where that does not work, a cut holds back only what others say first
 		f.mu.Lock()

@@ -141,7 +141,7 @@ func settings(t *testing.T, objects map[string]tree) config.Config {
 			continue
 		case "TUTTI_CONFIG":
 			value = file
-		case "TUTTI_CLUSTER_SECRET":
+		case "TUTTI_CLUSTER_SECRET_FILE":
 			value = secret
 		}
 		environ = append(environ, name+"="+strings.ReplaceAll(value, "$(POD_NAME)", "orders-tutti-1"))

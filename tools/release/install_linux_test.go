@@ -127,7 +127,7 @@ func contained(t *testing.T, image *Image) {
 			t.Fatalf("the server ended: %v %s", err, line)
 		}
 	}
-	probe, said := start(append(image.Config["Healthcheck"].(map[string]any)["Test"].([]string)[1:], "--url", "http://"+management)...)
+	probe, said := start(append(image.Config["Healthcheck"].(map[string]any)["Test"].([]string)[1:], "--management-url", "http://"+management)...)
 	answer := must[[]byte](t)(io.ReadAll(said))
 	if err := probe.Wait(); err != nil {
 		t.Errorf("the container is not healthy: %v\n%s", err, answer)

@@ -53,8 +53,8 @@ One that nobody waits for is gone, unless --keep says for how long somebody may 
 			return s.done(answer, "Broadcast.")
 		},
 	}, {
-		use: "decide DECISION [NAME=VALUE…]", short: "Evaluate a decision that is deployed, and print its result", args: cobra.MinimumNArgs(1), flags: asked.flag,
-		example: "  tutti decide discount total=250",
+		use: "evaluate DECISION [NAME=VALUE…]", short: "Evaluate a decision that is deployed, and print its result", args: cobra.MinimumNArgs(1), flags: asked.flag,
+		example: "  tutti evaluate discount total=250",
 		do: func(ctx context.Context, s *session, args []string) error {
 			values, err := asked.read(s, args[1:])
 			if err != nil {

@@ -86,10 +86,10 @@ func readPublish(o *object) func(*play) {
 	m := client.MessagePublicationRequest{Name: o.need("publish"), CorrelationKey: o.text("correlationKey"), MessageID: o.text("messageId")}
 	variables := o.variables("variables")
 	var keep func(time.Time) time.Time
-	if o.has("keep") {
-		keep = o.later("keep")
+	if o.has("timeToLive") {
+		keep = o.later("timeToLive")
 	} else {
-		o.text("keep")
+		o.text("timeToLive")
 	}
 	return func(p *play) {
 		if variables != nil {

@@ -57,7 +57,7 @@ type backups struct {
 }
 
 var (
-	errNoFolder = errors.New("no folder for backups is configured: set tutti.backup.folder (--backup-folder); POST /actuator/backup answers with a backup all the same")
+	errNoFolder = errors.New("no folder for backups is configured: set tutti.backup.dir (--backup-dir); POST /actuator/backup answers with a backup all the same")
 	errNoID     = errors.New("expected a backupId, a whole number greater than 0")
 )
 

@@ -93,7 +93,7 @@ func TestWithoutAFolderForBackups(t *testing.T) {
 	call := managed(t, nil)
 	for request, want := range map[string]int{"POST backupRuntime": http.StatusBadRequest, "GET backupRuntime": http.StatusBadRequest, "GET backupHistory": http.StatusNotFound} {
 		method, path, _ := strings.Cut(request, " ")
-		if got, answer := call(method, path, `{"backupId":1}`); got != want || !strings.Contains(answer, "tutti.backup.folder") {
+		if got, answer := call(method, path, `{"backupId":1}`); got != want || !strings.Contains(answer, "tutti.backup.dir") {
 			t.Errorf("%s: %d, want %d: %s", request, got, want, answer)
 		}
 	}

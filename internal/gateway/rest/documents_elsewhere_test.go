@@ -29,7 +29,7 @@ func TestDocumentsElsewhere(t *testing.T) {
 		GET /documents/invoice?contentHash=` + hello + ` -> 200 hello
 		GET /documents/invoice?contentHash=1 -> 400 contentHash
 		GET /documents/invoice?contentHash=` + hello + `&storeId=in-memory -> 404
-		GET /documents/invoice?storeId=other -> 400 files, in-memory, missing
+		GET /documents/invoice?storeId=other -> 400 files, local, missing
 		POST /documents/other/links?contentHash=` + hello + ` -> 404
 		POST /documents/invoice/links?contentHash=` + hello + ` {"timeToLive":9223372036854775807} -> 400 timeToLive
 		POST /documents/invoice/links?contentHash=` + hello + ` {"timeToLive":999999999999} -> 400 604800000 milliseconds`)

@@ -51,7 +51,7 @@ type guard struct {
 func (g *guard) check(r *http.Request) *Problem {
 	if host := hostname(r.Host); !g.knows(host) {
 		return problemf(http.StatusForbidden, TitleForbidden, "expected an address or a known name of this server in the header Host, found %q: "+
-			"if it is a name of this server, add it to the setting tutti.hosts (--hosts, TUTTI_HOSTS)", r.Host)
+			"if it is a name of this server, add it to the setting tutti.allowed-hosts (--allowed-hosts, TUTTI_ALLOWED_HOSTS)", r.Host)
 	}
 	if g.cross.Check(r) != nil && !g.behindProxy(r) {
 		return problemf(http.StatusForbidden, TitleForbidden, "the request comes from a web page of another origin, %q, which may not command this server: "+

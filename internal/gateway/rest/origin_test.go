@@ -78,7 +78,7 @@ func TestAServerMayTakeEveryName(t *testing.T) {
 	r := httptest.NewRequest("GET", "/v2/process-definitions/1/xml", nil)
 	r.Host = "flows.bank.com"
 	server := New(Options{Handlers: handlersOfTest()})
-	if Protect(nil, server).ServeHTTP(w, r); w.Code != http.StatusForbidden || !strings.Contains(w.Body.String(), "tutti.hosts") {
+	if Protect(nil, server).ServeHTTP(w, r); w.Code != http.StatusForbidden || !strings.Contains(w.Body.String(), "tutti.allowed-hosts") {
 		t.Errorf("the refusal does not say what to do: %d %s", w.Code, w.Body)
 	}
 	w = httptest.NewRecorder()

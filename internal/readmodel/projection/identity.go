@@ -48,13 +48,13 @@ func claim(ctx context.Context, conn *sql.Conn, cluster, formerly string) error 
 			return fmt.Errorf("cannot note whose read model it is: %w", err)
 		}
 	case owner != cluster:
-		return fmt.Errorf("%w than the journal beside it: restore the whole data folder from one backup, or start with --rebuild-search, which sets it aside", ErrForeign)
+		return fmt.Errorf("%w than the journal beside it: restore the whole data folder from one backup, or start with --reindex, which sets it aside", ErrForeign)
 	}
 	return nil
 }
 
 func damaged(file string, why error) error {
-	return fmt.Errorf("%w: %s cannot be read as it was written: restore the whole data folder from a backup, or start with --rebuild-search, which sets it aside: %w", ErrDamaged, file, why)
+	return fmt.Errorf("%w: %s cannot be read as it was written: restore the whole data folder from a backup, or start with --reindex, which sets it aside: %w", ErrDamaged, file, why)
 }
 
 // Explain says in words what is wrong with the file where a query failed on it, and what to do. A damage that it shows is in Err from then on.

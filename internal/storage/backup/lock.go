@@ -28,5 +28,5 @@ func take(dir string, log *slog.Logger) (free func(), err error) {
 	case errors.As(err, new(*fs.PathError)):
 		return nil, fmt.Errorf("the folder for backups cannot be written: %w", err)
 	}
-	return nil, fmt.Errorf("another server has the folder for backups %s (%w): each needs its own, also each node of a cluster, so name another with --backup-folder", dir, err)
+	return nil, fmt.Errorf("another server has the folder for backups %s (%w): each needs its own, also each node of a cluster, so name another with --backup-dir", dir, err)
 }

@@ -155,5 +155,5 @@ func compare(n int32, instances, seen map[int64]struct{}) error {
 	if unseen+gone == 0 {
 		return nil
 	}
-	return fmt.Errorf("%w: %d process instances run that searches do not show, and %d are shown that do not run; start once with --rebuild-search", errDoubt, unseen, gone)
+	return fmt.Errorf("%w: %d process instances run that searches do not show, and %d are shown that do not run; start once with --reindex", errDoubt, unseen, gone)
 }

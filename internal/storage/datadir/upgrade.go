@@ -59,7 +59,7 @@ func Upgrade(dir string, keep bool, log *slog.Logger) error {
 	}
 	if err != nil {
 		return fmt.Errorf("the data folder %s has the form of an older version, and a copy of it cannot be kept before it is changed: %w; "+
-			"make room, or make a backup with the older program and start with --upgrade-copy=false", dir, err)
+			"make room, or make a backup with the older program and start with --backup-before-upgrade=false", dir, err)
 	}
 	log.Warn("The data folder has the form of an older version, which changes now. It was kept as it is: to go back, stop this program and start the older one on the copy. "+
 		"Remove the copy when nobody wants to go back.", "copy", kept, "copiedBytes", copied, "olderVersion", orUnknown(found.Version))

@@ -20,7 +20,7 @@ orchestration:
   # All below camunda.security: authentication, authorizations, initialization and so on, as docs/security.md has them.
   security: {}
   # Any other settings, as the tree that docs/configuration.md describes:
-  #   tutti: {retention: {age: 30d}}
+  #   tutti: {history: {retention: 30d}}
   configuration: {}
   # Variables of the environment, also by reference. The first administrator, for example:
   #   - {name: TUTTI_ADMIN, valueFrom: {secretKeyRef: {name: tutti-admin, key: login}}}

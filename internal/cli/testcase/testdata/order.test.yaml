@@ -69,7 +69,7 @@ tests:
     steps:
       - publish: parcel arrived
         correlationKey: A-21
-        keep: 1h
+        timeToLive: 1h
       - signal: closing time
       - start: order
         variables: {orderId: A-21, amount: 50}

@@ -63,9 +63,9 @@ spec:
             - {name: TUTTI_LOG_FORMAT, value: json}
             - {name: TUTTI_PARTITIONS, value: {{ $o.partitionCount | quote }}}
             {{- if $several }}
-            - {name: TUTTI_CLUSTER_NODES, value: {{ include "tutti.nodes" . | quote }}}
+            - {name: TUTTI_CLUSTER_PEERS, value: {{ include "tutti.nodes" . | quote }}}
             - {name: TUTTI_CLUSTER_NODE, value: "$(POD_NAME).{{ include "tutti.name" . }}-nodes.{{ .Release.Namespace }}.svc"}
-            - {name: TUTTI_CLUSTER_SECRET, value: /etc/tutti-nodes/secret}
+            - {name: TUTTI_CLUSTER_SECRET_FILE, value: /etc/tutti-nodes/secret}
             {{- end }}
             {{- with $o.env }}{{ toYaml . | nindent 12 }}{{ end }}
           {{- with $o.envFrom }}
