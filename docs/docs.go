@@ -2,7 +2,7 @@
 // the models that its pages speak of. README.md is the table of contents: a page that it does not name is not on the site, and a test
 // says so.
 //
-// What the pages of guides, elements, the command line, process tests and monitoring tell readers to do is done by a test, TestThePagesRun of cmd/tutti, from the top of a page to its end: in
+// What the pages of guides, elements, the command line, process tests and monitoring tell readers to do is done by a test, TestDocumentationExamples in test/cli, from the top of a page to its end: in
 // an empty folder, with a server and a shell. A block marked sh is run, one marked text right behind it is what that prints, and one
 // marked xml is a piece of the page's model. Comments above a block say what else it is, and the site shows the first three:
 //
@@ -15,7 +15,7 @@
 //	<!-- needs: java mvn -->          at the top of a page that is skipped without these programs
 //
 // Of all other pages, which speak of machines and bad days, tests know that the commands, flags and settings are there.
-// go test ./cmd/tutti -run TestThePagesRun -write puts into the pages what their commands print.
+// go test -tags integration ./test/cli -write puts into the pages what their commands print.
 package docs
 
 import "embed"

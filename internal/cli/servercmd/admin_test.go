@@ -1,0 +1,174 @@
+package servercmd
+
+import (
+	"fmt"
+	"io"
+	"log/slog"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/config"
+	"github.com/tutti-io/tutti/internal/gateway/management"
+)
+
+// ask makes a request as somebody, who is nobody without a name.
+func ask(t *testing.T, client *http.Client, method, url, body, username, password string, header ...string) (int, string) {
+	t.Helper()
+	r, err := http.NewRequest(method, url, strings.NewReader(body))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if body != "" {
+		r.Header.Set("Content-Type", "application/json")
+	}
+	if username != "" {
+		r.SetBasicAuth(username, password)
+	}
+	for i := 0; i < len(header); i += 2 {
+		r.Header.Set(header[i], header[i+1])
+	}
+	answer, err := client.Do(r)
+	if err != nil {
+		return 0, err.Error()
+	}
+	defer func() { _ = answer.Body.Close() }()
+	text, err := io.ReadAll(answer.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return answer.StatusCode, string(text)
+}
+
+// TestBeyondThisMachineUsersLogIn starts a server that others reach, three times on the same folder: the link that it shows stays the same until
+// somebody has used it.
+func TestBeyondThisMachineUsersLogIn(t *testing.T) {
+	folder := t.TempDir()
+	link := regexp.MustCompile(`http://127\.0\.0\.1:\d+/setup\?key=([A-Z2-7]{26})`)
+	key := ""
+	for round := range 3 {
+		t.Run(fmt.Sprint("start ", round+1), func(t *testing.T) {
+			s, screen := served(t, func(c *config.Config) { c.Listen, c.Data = "0.0.0.0:0", folder })
+			api := management.URL(s.apiAt.Addr()) + "/v2"
+			if status, _ := ask(t, http.DefaultClient, "GET", api+"/topology", "", "", ""); status != 401 {
+				t.Errorf("a stranger gets %d", status)
+			}
+			found := link.FindStringSubmatch(screen)
+			if (found != nil) != (round < 2) || round == 1 && found != nil && found[1] != key {
+				t.Fatalf("the link is %v, its key was %q\n%s", found, key, screen)
+			}
+			const admin = `{"username":"ada","password":"secret"}`
+			switch round {
+			case 0:
+				key = found[1]
+				if status, text := ask(t, http.DefaultClient, "POST", api+"/setup/user", admin, "", ""); status != 403 {
+					t.Errorf("a stranger becomes administrator: %d %s", status, text)
+				}
+			case 1:
+				if status, text := ask(t, http.DefaultClient, "POST", api+"/setup/user", admin, "", "", "X-Setup-Key", key); status != 201 {
+					t.Errorf("who has the key gets %d %s", status, text)
+				}
+			default:
+				if _, err := os.Stat(filepath.Join(folder, keyFile)); !os.IsNotExist(err) {
+					t.Errorf("the key stays after it was used: %v", err)
+				}
+				if status, text := ask(t, http.DefaultClient, "GET", api+"/topology", "", "ada", "secret"); status != 200 {
+					t.Errorf("the administrator gets %d %s", status, text)
+				}
+				for _, c := range []struct{ username, password, want string }{{"ada", "wrong", "username or password is wrong"}, {"", "", "needs a login"}} {
+					t.Setenv("CAMUNDA_BASIC_AUTH_USERNAME", c.username)
+					t.Setenv("CAMUNDA_BASIC_AUTH_PASSWORD", c.password)
+					if _, err := run(t, t.Context(), "status", "--address", management.URL(s.apiAt.Addr())); err == nil || !strings.Contains(err.Error(), c.want) {
+						t.Errorf("with the password %q the command line says %v, want %q", c.password, err, c.want)
+					}
+				}
+			}
+		})
+	}
+}
+
+// configured reads settings as a start does.
+func configured(t *testing.T, file string, environ ...string) config.Config {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "application.yaml")
+	if err := os.WriteFile(path, []byte(file), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	c, _, err := config.Load(config.Sources{File: path, Environ: environ})
+	if err != nil {
+		t.Fatal(err)
+	}
+	c.Data, c.Listen, c.Management = config.InMemory, "127.0.0.1:0", config.Off
+	return c
+}
+
+// TestIdentityAsConfiguration starts with people, programs and permissions that the settings name, and a second time on top of that.
+func TestIdentityAsConfiguration(t *testing.T) {
+	cfg := configured(t, `
+camunda.security:
+  authorizations.enabled: true
+  multi-tenancy.checks-enabled: true
+  initialization:
+    users:
+      - {username: demo, password: demo, name: Demo, email: demo@example.com}
+      - {username: bo, password: secret}
+    groups: [{group-id: crew, name: Crew, users: [bo]}]
+    roles: [{role-id: clerk, name: Clerk, groups: crew}]
+    mapping-rules: [{mapping-rule-id: ops, claim-name: team, claim-value: ops}]
+    tenants: [{tenant-id: north, name: North, roles: [clerk], clients: [robot]}]
+    default-roles:
+      admin.users: [demo]
+      readonly-admin.mapping-rules: [ops]
+    authorizations:
+      - {owner-type: ROLE, owner-id: clerk, resource-type: PROCESS_DEFINITION, resource-id: order, permissions: [CREATE_PROCESS_INSTANCE, READ_PROCESS_INSTANCE]}
+`, "CAMUNDA_SECURITY_INITIALIZATION_DEFAULTROLES_CONNECTORS_CLIENTS_0=robot", "CAMUNDA_SECURITY_INITIALIZATION_USERS_1_NAME=Bo")
+	cfg.Data = t.TempDir()
+	for round := range 2 {
+		t.Run(fmt.Sprint("start ", round+1), func(t *testing.T) {
+			s, _ := served(t, func(c *config.Config) { *c = cfg })
+			api := s.url() + "/v2"
+			for _, c := range []struct{ method, path, body, who, want string }{
+				{"GET", "/authentication/me", "", "demo demo", `"roles":["admin"]`},
+				{"GET", "/authentication/me", "", "bo secret", `"displayName":"Bo"`},
+				{"GET", "/authentication/me", "", "bo secret", `"groups":["crew"]`},
+				{"GET", "/authentication/me", "", "bo secret", `"tenantId":"north"`},
+				{"POST", "/roles/connectors/clients/search", "{}", "demo demo", `"clientId":"robot"`},
+				{"POST", "/roles/readonly-admin/mapping-rules/search", "{}", "demo demo", `"mappingRuleId":"ops"`},
+				{"POST", "/authorizations/search", `{"filter":{"ownerId":"clerk"}}`, "demo demo", `"totalItems":1`},
+				{"POST", "/process-instances", `{"processDefinitionId":"order","tenantId":"north"}`, "bo secret", `"title":"NOT_FOUND"`},
+				{"POST", "/process-instances", `{"processDefinitionId":"other","tenantId":"north"}`, "bo secret", `"title":"FORBIDDEN"`},
+			} {
+				username, password, _ := strings.Cut(c.who, " ")
+				if status, text := ask(t, http.DefaultClient, c.method, api+c.path, c.body, username, password); !strings.Contains(text, c.want) {
+					t.Errorf("%s: %s: want %s, got %d %s", c.who, c.path, c.want, status, text)
+				}
+			}
+		})
+	}
+}
+
+// TestMistakesInTheConfiguredIdentity stop the start, and are told together.
+func TestMistakesInTheConfiguredIdentity(t *testing.T) {
+	for file, want := range map[string][]string{
+		`camunda.security.initialization.users: [{username: "a b", password: x}, {username: bo, password: x, email: nowhere}]`:                                {"'a b'", "'nowhere'"},
+		`camunda.security.initialization.users: [{username: ada}]`:                                                                                            {"'ada'", "needs a password"},
+		`camunda.security.initialization.default-roles.admin.users: [eve]`:                                                                                    {"the user 'eve'"},
+		`camunda.security.initialization.default-roles.boss.clients: [eve]`:                                                                                   {"the role 'boss'"},
+		`camunda.security.initialization.authorizations: [{owner-type: CLIENT, owner-id: a, resource-type: MESSAGE, resource-id: "*", permissions: [CLAIM]}]`: {"CLAIM", "[CREATE READ]"},
+	} {
+		s, err := start(t.Context(), testBuild, configured(t, file), new(slog.LevelVar))
+		if err == nil {
+			t.Errorf("%s is taken", file)
+			_ = s.stop()
+			continue
+		}
+		for _, part := range want {
+			if !strings.Contains(err.Error(), part) {
+				t.Errorf("%s: want %q in %v", file, part, err)
+			}
+		}
+	}
+}

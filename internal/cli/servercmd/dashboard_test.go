@@ -1,0 +1,152 @@
+package servercmd
+
+import (
+	"encoding/json"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"go.yaml.in/yaml/v3"
+	"google.golang.org/grpc/credentials/insecure"
+
+	"github.com/tutti-io/tutti/internal/config"
+)
+
+// queries are all that the dashboard and the alarms ask of Prometheus.
+func queries(t *testing.T) (all []string) {
+	t.Helper()
+	folder := filepath.Join("..", "..", "packaging", "compose")
+	read := func(name string, decode func([]byte, any) error, into any) {
+		data, err := os.ReadFile(filepath.Join(folder, name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := decode(data, into); err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+	}
+	var board struct {
+		Panels []struct{ Targets []struct{ Expr string } }
+	}
+	read("grafana/dashboards/tutti.json", json.Unmarshal, &board)
+	for _, panel := range board.Panels {
+		for _, target := range panel.Targets {
+			all = append(all, target.Expr)
+		}
+	}
+	var alerts struct {
+		Groups []struct{ Rules []struct{ Expr string } }
+	}
+	read("alerts.yaml", yaml.Unmarshal, &alerts)
+	for _, group := range alerts.Groups {
+		for _, rule := range group.Rules {
+			all = append(all, rule.Expr)
+		}
+	}
+	return all
+}
+
+var (
+	selected = regexp.MustCompile(`\b((?:tutti|zeebe|atomix|http_server|grpc_server|process)_[a-z_]+)(?:\{([^}]*)\})?`)
+	quoted   = regexp.MustCompile("`(\\w+)`")
+	matcher  = regexp.MustCompile(`(\w+)(=~|!~|!=|=)"([^"]*)"`)
+)
+
+// matches tells whether a line of metrics is selected. Prometheus adds the label job itself.
+func matches(line, name, matchers string) bool {
+	if !strings.HasPrefix(line, name+"{") && !strings.HasPrefix(line, name+" ") {
+		return false
+	}
+	have := map[string]string{"job": "tutti"}
+	for _, label := range matcher.FindAllStringSubmatch(line, -1) {
+		have[label[1]] = label[3]
+	}
+	for _, m := range matcher.FindAllStringSubmatch(matchers, -1) {
+		value, there := have[m[1]]
+		same := value == m[3]
+		if strings.HasSuffix(m[2], "~") {
+			same = regexp.MustCompile("^(?:" + m[3] + ")$").MatchString(value)
+		}
+		if !there || same == strings.HasPrefix(m[2], "!") {
+			return false
+		}
+	}
+	return true
+}
+
+// documented compares the metrics that there are with those that docs/monitoring.md lists.
+func documented(t *testing.T, lines []string) {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("..", "..", "docs", "monitoring.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var listed []string
+	for row := range strings.Lines(string(text)) {
+		if cells := strings.Split(row, "|"); len(cells) > 4 { // the table with labels, not that of alarms
+			for _, name := range quoted.FindAllStringSubmatch(cells[1], -1) {
+				listed = append(listed, name[1])
+			}
+		}
+	}
+	var there []string
+	for _, line := range lines {
+		if words := strings.Fields(line); len(words) == 4 && words[1] == "TYPE" && !strings.HasPrefix(words[2], "go_") && !strings.HasPrefix(words[2], "process_") {
+			there = append(there, words[2])
+		}
+	}
+	slices.Sort(listed)
+	if slices.Sort(there); !slices.Equal(listed, there) {
+		t.Errorf("docs/monitoring.md lists\n%v\nand there are\n%v", listed, there)
+	}
+}
+
+// TestTheDashboardAsksForWhatThereIs compares each query of the dashboard and of the alarms with the metrics of a server that has worked: names,
+// labels and their values.
+func TestTheDashboardAsksForWhatThereIs(t *testing.T) {
+	at := freeAddress(t)
+	s, _ := served(t, func(c *config.Config) {
+		c.GRPC, c.Data, c.Nodes, c.Node, c.BackupFolder = "auto:0", t.TempDir(), []string{at}, at, t.TempDir()
+	})
+	partitions(t, s.grpcAt.Addr(), insecure.NewCredentials())
+	if out, err := run(t, t.Context(), "demo", "--address", s.url()); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	answer, err := http.Get("http://" + s.manageAt.Addr().String() + "/actuator/prometheus")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer answer.Body.Close()
+	body, err := io.ReadAll(answer.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	lines, asked := strings.Split(string(body), "\n"), 0
+	for _, query := range queries(t) {
+		for _, part := range selected.FindAllStringSubmatch(query, -1) {
+			asked++
+			if !slices.ContainsFunc(lines, func(line string) bool { return matches(line, part[1], part[2]) }) {
+				t.Errorf("the server has no %s, which is asked for by %s", part[0], query)
+			}
+		}
+	}
+	if asked < 20 {
+		t.Errorf("only %d metrics were found in the queries", asked)
+	}
+	documented(t, lines)
+	for _, line := range []string{
+		`zeebe_element_instance_events_total{action="completed",partition="1",type="PROCESS"} 1`,
+		`zeebe_job_events_total{action="completed",partition="1"}`,
+		`atomix_role{partition="1",partitionGroupName="raft-partition"} 3`,
+		`grpc_server_handled_total{grpc_code="OK",grpc_method="Topology",grpc_service="gateway_protocol.Gateway"} 1`,
+	} {
+		if !strings.Contains(string(body), line) {
+			t.Errorf("the metrics lack %s", line)
+		}
+	}
+}

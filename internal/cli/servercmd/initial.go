@@ -1,0 +1,80 @@
+package servercmd
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/config"
+)
+
+// member types by the names of lists in the settings.
+var memberTypes = []struct {
+	list string
+	of   identity.Type
+}{{"users", identity.IsUser}, {"clients", identity.IsClient}, {"mappingrules", identity.IsMappingRule}, {"groups", identity.IsGroup}, {"roles", identity.IsRole}}
+
+// kinds are the lists in the settings, in an order in which each entry leans on those before it only.
+var kinds = []string{"users", "mappingrules", "groups", "roles", "defaultroles", "tenants", "authorizations"}
+
+// entriesOf makes entries of what the settings say. A user that is known already needs no hash of a password, which takes its time.
+func entriesOf(initial []config.Initial, isKnown func(username string) bool) (entries []identity.Entry, err error) {
+	var members []identity.Entry // behind all that they join
+	for _, kind := range kinds {
+		for _, i := range initial {
+			if i.Kind != kind {
+				continue
+			}
+			switch kind {
+			case "users":
+				u := &identity.User{Username: i.Value("username"), Name: i.Value("name"), Email: i.Value("email")}
+				if !isKnown(u.Username) {
+					if i.Value("password") == "" {
+						err = errors.Join(err, fmt.Errorf("the user '%s' of camunda.security.initialization needs a password", u.Username))
+						continue
+					}
+					u.Password = identity.HashPassword(i.Value("password"))
+				}
+				entries = append(entries, u)
+			case "mappingrules":
+				id := i.Value("mappingruleid")
+				entries = append(entries, &identity.MappingRule{RuleID: id, Name: cmp.Or(i.Value("name"), id), ClaimName: i.Value("claimname"), ClaimValue: i.Value("claimvalue")})
+			case "authorizations":
+				a := &identity.Authorization{Owner: identity.Ref{Type: identity.Type(strings.ToUpper(i.Value("ownertype"))), ID: i.Value("ownerid")},
+					Resource: identity.Resource(strings.ToUpper(i.Value("resourcetype"))), ID: i.Value("resourceid"), Property: i.Value("resourcepropertyname")}
+				for _, p := range i.Values["permissions"] {
+					a.Permissions = append(a.Permissions, identity.Permission(strings.ToUpper(p)))
+				}
+				members = append(members, a)
+			default:
+				body := bodyOf(i)
+				if kind != "defaultroles" {
+					entries = append(entries, body)
+				}
+				for _, t := range memberTypes {
+					for _, id := range i.Values[t.list] {
+						members = append(members, &identity.Membership{Member: identity.Ref{Type: t.of, ID: id}, Body: body.Ref})
+					}
+				}
+			}
+		}
+	}
+	return append(entries, members...), err
+}
+
+// bodyOf is the group, role or tenant of an entry.
+func bodyOf(i config.Initial) *identity.Body {
+	types := map[string]identity.Type{"groups": identity.IsGroup, "roles": identity.IsRole, "tenants": identity.IsTenant, "defaultroles": identity.IsRole}
+	id := i.Value(strings.TrimSuffix(i.Kind, "s") + "id")
+	if i.Kind == "defaultroles" {
+		id = i.ID
+		for role := range identity.Defaults().Bodies(identity.IsRole) {
+			if strings.ReplaceAll(role.ID, "-", "") == i.ID { // the environment knows no dashes
+				id = role.ID
+			}
+		}
+	}
+	return &identity.Body{Ref: identity.Ref{Type: types[i.Kind], ID: id}, Name: cmp.Or(i.Value("name"), id), Description: i.Value("description")}
+}
