@@ -1,10 +1,8 @@
-// Package api holds the contract: the REST API of the cluster as one OpenAPI 3.0 document, which is where its routes, types
-// and checks are generated from (tools/apigen) and what the server hands out at /v2/openapi.json.
+// Package api embeds the OpenAPI 3.0 contract of the REST API. Routes, types and validation are generated from it, and
+// the server publishes it at /v2/openapi.json.
 //
-// openapi.json is assembled from the structure of the API and the sentences in prose.json; answers.json lists the
-// failures that are answered and that the API's publisher left out of it:
-//
-//	go run ./tools/apigen/cmd/assemble
+// Edit descriptions in prose.json, and error statuses that the upstream specification omits in error-statuses.json.
+// `make generate` merges both into openapi.json.
 package api
 
 import _ "embed"

@@ -10,10 +10,10 @@ import (
 )
 
 const (
-	contractFile = "../../api/openapi.json"
-	proseFile    = "../../api/prose.json"
-	answersFile  = "../../api/answers.json"
-	target       = "../../internal/gateway/contract"
+	contractFile      = "../../api/openapi.json"
+	proseFile         = "../../api/prose.json"
+	errorStatusesFile = "../../api/error-statuses.json"
+	contractDir       = "../../internal/gateway/contract"
 )
 
 func parse(t *testing.T, path string) *apigen.Node {
@@ -46,20 +46,20 @@ func TestGeneratedCodeIsFresh(t *testing.T) {
 	lines := 0
 	for _, f := range files {
 		lines += bytes.Count(f.Content, []byte{'\n'})
-		there, err := os.ReadFile(filepath.Join(target, f.Name))
+		there, err := os.ReadFile(filepath.Join(contractDir, f.Name))
 		if err != nil {
 			t.Error(err)
 			continue
 		}
 		if !bytes.Equal(there, f.Content) {
-			t.Errorf("%s is stale: run go generate ./internal/gateway/contract", f.Name)
+			t.Errorf("%s is stale: run make generate", f.Name)
 		}
 	}
 	const budget = 25_000
 	if lines > budget {
 		t.Errorf("%d lines are generated; the budget is %d", lines, budget)
 	}
-	generated, _ := filepath.Glob(filepath.Join(target, "gen_*.go"))
+	generated, _ := filepath.Glob(filepath.Join(contractDir, "gen_*.go"))
 	if len(generated) != len(files) {
 		t.Errorf("%d generated files, of which %d are still made", len(generated), len(files))
 	}
@@ -68,18 +68,18 @@ func TestGeneratedCodeIsFresh(t *testing.T) {
 func TestContractIsAssembled(t *testing.T) {
 	document := parse(t, contractFile)
 	before := document.Append(nil, "")
-	if err := apigen.Complete(document, parse(t, answersFile)); err != nil {
+	if err := apigen.AddErrorStatuses(document, parse(t, errorStatusesFile)); err != nil {
 		t.Error(err)
 	}
 	if err := apigen.Assemble(document, parse(t, proseFile)); err != nil {
 		t.Error(err)
 	}
 	if !bytes.Equal(before, document.Append(nil, "")) {
-		t.Error("api/openapi.json does not hold the sentences of api/prose.json and the failures of api/answers.json: run go run ./tools/apigen/cmd/assemble")
+		t.Error("api/openapi.json is stale: run make generate")
 	}
 }
 
-func TestAllOperationsAreThere(t *testing.T) {
+func TestOperationCount(t *testing.T) {
 	if n := len(build(t).Operations); n != 183 {
 		t.Errorf("%d operations, want 183", n)
 	}

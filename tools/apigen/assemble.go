@@ -7,23 +7,22 @@ import (
 	"strings"
 )
 
-// Assemble makes the contract's file from a structure, a document without prose or with an older one, and the prose. It also
-// puts the structure into the form that every reader of OpenAPI takes: schemas of bodies have names, what refers to
-// nothing is gone, and a key is a key of any kind that is offered. Assembling what it made changes nothing.
+// Assemble replaces the descriptions in the OpenAPI document structure by those in prose, and normalizes the document
+// for other OpenAPI tools. It is idempotent. It fails if a description is missing or unused.
 func Assemble(structure, prose *Node) error {
-	normalise(structure)
+	normalize(structure)
 	structure.Set("info", prose.Get("info"))
-	structure.Set("tags", tags(structure, prose))
-	a := assembly{prose: prose, used: map[*Node]bool{}}
-	a.operations(structure)
-	a.schemas(structure)
-	a.responses(structure)
+	structure.Set("tags", describeTags(structure, prose))
+	a := describer{prose: prose, used: map[*Node]bool{}}
+	a.describeOperations(structure)
+	a.describeSchemas(structure)
+	a.describeSharedResponses(structure)
 	return a.err()
 }
 
-// normalise names the schemas of bodies and removes references into nothing.
-func normalise(document *Node) {
-	loosen(document)
+// normalize relaxes unions of keys and gives every request and response body a named schema.
+func normalize(document *Node) {
+	relaxKeyUnions(document)
 	for _, path := range document.Get("paths").Members {
 		for _, method := range path.Value.Members {
 			op := method.Value
@@ -38,7 +37,7 @@ func normalise(document *Node) {
 	}
 }
 
-// nameContent replaces the schemas written in place by references: to a schema that is the same, or to a new one.
+// nameContent replaces the inline object schemas of a request body or response by references.
 func nameContent(document, holder *Node, name string) {
 	content := holder.Get("content")
 	if content == nil {
@@ -55,11 +54,11 @@ func nameContent(document, holder *Node, name string) {
 		if schema.Get("type").Text() != "object" {
 			continue
 		}
-		c.Value.Set("schema", reference(document, schema, name))
+		c.Value.Set("schema", referenceTo(document, schema, name))
 	}
 }
 
-// hoistItems names the objects in the lists of a schema.
+// hoistItems replaces the inline item schemas of array properties by references.
 func hoistItems(document, schema *Node, name string) {
 	if schema.Get("properties") == nil {
 		return
@@ -73,12 +72,12 @@ func hoistItems(document, schema *Node, name string) {
 		if m.Name == "sort" {
 			suffix = "Sort"
 		}
-		m.Value.Set("items", reference(document, items, name+suffix))
+		m.Value.Set("items", referenceTo(document, items, name+suffix))
 	}
 }
 
-// reference finds a schema that is the same, or adds one by the given name.
-func reference(document, schema *Node, name string) *Node {
+// referenceTo returns a reference to an existing schema equal to schema, or else adds schema under name.
+func referenceTo(document, schema *Node, name string) *Node {
 	all := document.Get("components", "schemas")
 	same := ""
 	for _, m := range all.Members {
@@ -91,15 +90,16 @@ func reference(document, schema *Node, name string) *Node {
 		all.Members = append(all.Members, Member{name, schema})
 	}
 	ref := NewObject()
-	ref.Set("$ref", NewText(schemaPrefix+same))
+	ref.Set("$ref", NewString(schemaPrefix+same))
 	return ref
 }
 
-// sameSchema compares two schemas, references followed, without regard to the order of their members and to prose.
+// sameSchema reports whether a and b are equal, following references and ignoring property order and descriptions.
 func sameSchema(document, a, b *Node) bool {
 	return bytes.Equal(canonical(document, a, 0), canonical(document, b, 0))
 }
 
+// canonical returns an encoding of n that is the same for equal schemas.
 func canonical(document, n *Node, depth int) []byte {
 	if name, ok := strings.CutPrefix(n.Get("$ref").Text(), schemaPrefix); ok && depth < 20 {
 		return canonical(document, document.Get("components", "schemas", name), depth+1)
@@ -122,13 +122,13 @@ func canonical(document, n *Node, depth int) []byte {
 	return append(b, ']')
 }
 
-// tags keeps the order of the structure and takes the sentences from the prose.
-func tags(structure, prose *Node) *Node {
+// describeTags returns the tags of structure, in order, with their descriptions from prose.
+func describeTags(structure, prose *Node) *Node {
 	list := &Node{kind: arrayNode}
 	for _, tag := range structure.Get("tags").Items {
 		name := tag.Get("name").Text()
 		n := NewObject()
-		n.Set("name", NewText(name))
+		n.Set("name", NewString(name))
 		if text := prose.Get("tags", name); text != nil {
 			n.Set("description", text)
 		}
@@ -137,19 +137,19 @@ func tags(structure, prose *Node) *Node {
 	return list
 }
 
-// assembly notes what the prose does not cover and what it has in vain.
-type assembly struct {
+// describer copies descriptions into a document and tracks those that are missing or unused.
+type describer struct {
 	prose   *Node
 	missing []string
 	used    map[*Node]bool
 }
 
-// text finds a sentence by the first of the names that has one.
-func (a *assembly) text(section string, names ...string) *Node {
+// lookup returns the description in section for the first of names that has one, or nil.
+func (a *describer) lookup(section string, names ...string) *Node {
 	var found *Node
 	for _, name := range names {
 		if n := a.prose.Get(section, name); n != nil {
-			a.used[n] = true // also what a better one hides
+			a.used[n] = true // even if a more specific one takes precedence
 			if found == nil {
 				found = n
 			}
@@ -158,104 +158,104 @@ func (a *assembly) text(section string, names ...string) *Node {
 	return found
 }
 
-func (a *assembly) miss(what string) { a.missing = append(a.missing, what) }
+func (a *describer) reportMissing(what string) { a.missing = append(a.missing, what) }
 
-func (a *assembly) err() error {
+func (a *describer) err() error {
 	if len(a.missing) > 0 {
-		return fmt.Errorf("the prose has nothing for: %q", a.missing)
+		return fmt.Errorf("prose.json lacks descriptions for: %q", a.missing)
 	}
-	var vain []string
+	var unused []string
 	for _, section := range []string{"operations", "parameters", "statuses", "schemas", "fields", "responses"} {
 		for _, m := range a.prose.Get(section).Members {
 			if !a.used[m.Value] {
-				vain = append(vain, section+" "+m.Name)
+				unused = append(unused, section+" "+m.Name)
 			}
 		}
 	}
-	if len(vain) > 0 {
-		return fmt.Errorf("the prose has sentences for what is not there: %q", vain)
+	if len(unused) > 0 {
+		return fmt.Errorf("prose.json has unused descriptions: %q", unused)
 	}
 	return nil
 }
 
-// operations gives each operation its summary and description, and each parameter its sentence.
-func (a *assembly) operations(document *Node) {
+// describeOperations sets the descriptions of all operations, their parameters and their responses.
+func (a *describer) describeOperations(document *Node) {
 	for _, path := range document.Get("paths").Members {
 		for _, method := range path.Value.Members {
 			op := method.Value
 			id := op.Get("operationId").Text()
-			texts := a.text("operations", id).Texts()
+			texts := a.lookup("operations", id).Strings()
 			if len(texts) != 2 {
-				a.miss("operation " + id)
+				a.reportMissing("operation " + id)
 				continue
 			}
 			op.Remove("description")
-			op.Prepend("description", NewText(texts[1]))
-			op.Prepend("summary", NewText(texts[0]))
+			op.Prepend("description", NewString(texts[1]))
+			op.Prepend("summary", NewString(texts[0]))
 			if params := op.Get("parameters"); params != nil {
 				for _, p := range params.Items {
-					a.parameter(id, p)
+					a.describeParameter(id, p)
 				}
 			}
 			for _, response := range op.Get("responses").Members {
-				a.response(id, response)
+				a.describeResponse(id, response)
 			}
 		}
 	}
 }
 
-func (a *assembly) parameter(operation string, p *Node) {
+func (a *describer) describeParameter(operation string, p *Node) {
 	name := p.Get("name").Text()
 	p.Remove("description")
-	text := a.text("parameters", operation+"."+name, name)
+	text := a.lookup("parameters", operation+"."+name, name)
 	if text == nil {
-		a.miss("parameter " + name)
+		a.reportMissing("parameter " + name)
 		return
 	}
 	p.Set("description", text)
 }
 
-func (a *assembly) response(operation string, response Member) {
+func (a *describer) describeResponse(operation string, response Member) {
 	if response.Value.Get("$ref") != nil {
 		return
 	}
-	text := a.text("statuses", operation+"."+response.Name, response.Name)
+	text := a.lookup("statuses", operation+"."+response.Name, response.Name)
 	if text == nil {
-		a.miss("status " + response.Name + " of " + operation)
+		a.reportMissing("status " + response.Name + " of " + operation)
 		return
 	}
 	response.Value.Remove("description")
 	response.Value.Prepend("description", text)
 }
 
-// schemas gives types their sentence, and fields where their name does not say enough: by the type and the field, or by
-// the field's name wherever it comes.
-func (a *assembly) schemas(document *Node) {
+// describeSchemas sets the descriptions of schemas and properties. A property is looked up as "Schema.property", then
+// as "property".
+func (a *describer) describeSchemas(document *Node) {
 	for _, m := range document.Get("components", "schemas").Members {
 		m.Value.Remove("description")
-		if text := a.text("schemas", m.Name); text != nil {
+		if text := a.lookup("schemas", m.Name); text != nil {
 			m.Value.Prepend("description", text)
 		}
-		a.fields(m.Name, m.Value)
+		a.describeProperties(m.Name, m.Value)
 	}
 }
 
-func (a *assembly) fields(schema string, n *Node) {
+func (a *describer) describeProperties(schema string, n *Node) {
 	if all := n.Get("allOf"); all != nil {
 		for _, part := range all.Items {
-			a.fields(schema, part)
+			a.describeProperties(schema, part)
 		}
 	}
 	if n.Get("properties") == nil {
 		return
 	}
 	for _, m := range n.Get("properties").Members {
-		text := a.text("fields", schema+"."+m.Name, m.Name)
+		text := a.lookup("fields", schema+"."+m.Name, m.Name)
 		m.Value.Remove("description")
 		if text == nil || text.Text() == "" {
 			continue
 		}
-		if m.Value.Get("$ref") != nil { // beside $ref nothing counts
+		if m.Value.Get("$ref") != nil { // OpenAPI 3.0 ignores siblings of $ref
 			target := *m.Value
 			*m.Value = Node{kind: objectNode}
 			m.Value.Set("description", text)
@@ -266,12 +266,12 @@ func (a *assembly) fields(schema string, n *Node) {
 	}
 }
 
-// responses gives the answers that operations share their sentence.
-func (a *assembly) responses(document *Node) {
+// describeSharedResponses sets the descriptions of the response components.
+func (a *describer) describeSharedResponses(document *Node) {
 	for _, m := range document.Get("components", "responses").Members {
-		text := a.text("responses", m.Name)
+		text := a.lookup("responses", m.Name)
 		if text == nil {
-			a.miss("response " + m.Name)
+			a.reportMissing("response " + m.Name)
 			continue
 		}
 		m.Value.Remove("description")

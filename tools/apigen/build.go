@@ -7,24 +7,24 @@ import (
 	"strings"
 )
 
-// Build reads a contract into a Model.
+// Build converts an OpenAPI document to a Model. It fails on unsupported schemas and on name collisions.
 func Build(document *Node) (*Model, error) {
 	m := &Model{Version: document.Get("info", "version").Text()}
-	s := &schemas{document: document, model: m, objects: map[string]*Object{}, enums: map[string]*Enum{}, keys: map[string]bool{}}
+	s := &modelBuilder{document: document, model: m, objects: map[string]*Object{}, enums: map[string]*Enum{}, keys: map[string]bool{}}
 	for _, path := range document.Get("paths").Members {
 		for _, method := range path.Value.Members {
-			op, err := s.operation(path.Name, method)
+			op, err := s.buildOperation(path.Name, method)
 			if err != nil {
 				return nil, fmt.Errorf("%s %s: %w", strings.ToUpper(method.Name), path.Name, err)
 			}
 			m.Operations = append(m.Operations, op)
 		}
 	}
-	s.mark()
-	return m, s.check()
+	s.markUsage()
+	return m, s.checkNames()
 }
 
-func (s *schemas) operation(path string, method Member) (*Operation, error) {
+func (s *modelBuilder) buildOperation(path string, method Member) (*Operation, error) {
 	n := method.Value
 	op := &Operation{
 		ID: n.Get("operationId").Text(), GoName: goName(n.Get("operationId").Text()),
@@ -32,27 +32,27 @@ func (s *schemas) operation(path string, method Member) (*Operation, error) {
 		Method: strings.ToUpper(method.Name), Path: path,
 		EventuallyConsistent: n.Get("x-eventually-consistent").Bool(), Since: n.Get("x-added-in-version").Text(),
 	}
-	if tags := n.Get("tags").Texts(); len(tags) > 0 {
+	if tags := n.Get("tags").Strings(); len(tags) > 0 {
 		op.Tag = tags[0]
 	}
 	op.StatusDocs = map[int]string{}
 	s.owner = op.GoName
 	if params := n.Get("parameters"); params != nil {
 		for _, p := range params.Items {
-			param, err := s.param(p)
+			param, err := s.buildParam(p)
 			if err != nil {
 				return nil, err
 			}
 			op.Params = append(op.Params, param)
 		}
 	}
-	if err := s.requestBody(op, n.Get("requestBody")); err != nil {
+	if err := s.setRequestBody(op, n.Get("requestBody")); err != nil {
 		return nil, err
 	}
-	return op, s.responses(op, n.Get("responses"))
+	return op, s.setResponses(op, n.Get("responses"))
 }
 
-func (s *schemas) param(p *Node) (*Param, error) {
+func (s *modelBuilder) buildParam(p *Node) (*Param, error) {
 	t, err := s.typeOf(p.Get("schema"), p.Get("name").Text())
 	if err != nil {
 		return nil, err
@@ -67,7 +67,7 @@ func (s *schemas) param(p *Node) (*Param, error) {
 	}, nil
 }
 
-func (s *schemas) requestBody(op *Operation, body *Node) error {
+func (s *modelBuilder) setRequestBody(op *Operation, body *Node) error {
 	if body == nil {
 		return nil
 	}
@@ -75,7 +75,7 @@ func (s *schemas) requestBody(op *Operation, body *Node) error {
 	for _, content := range body.Get("content").Members {
 		schema := content.Value.Get("schema")
 		if schema == nil || len(schema.Members) == 0 {
-			return nil // a body whose content does not matter is none
+			return nil // an empty schema counts as no body
 		}
 		op.BodyKind = JSONBody
 		if content.Name != "application/json" {
@@ -88,7 +88,7 @@ func (s *schemas) requestBody(op *Operation, body *Node) error {
 		if name == "" {
 			name = op.GoName + "Request"
 		}
-		o, err := s.object(name, target)
+		o, err := s.buildObject(name, target)
 		if err != nil {
 			return err
 		}
@@ -101,7 +101,7 @@ func (s *schemas) requestBody(op *Operation, body *Node) error {
 	return nil
 }
 
-func (s *schemas) responses(op *Operation, responses *Node) error {
+func (s *modelBuilder) setResponses(op *Operation, responses *Node) error {
 	for _, response := range responses.Members {
 		status, err := strconv.Atoi(response.Name)
 		if err != nil {
@@ -117,7 +117,7 @@ func (s *schemas) responses(op *Operation, responses *Node) error {
 		if content == nil || len(content.Members) == 0 || status == 204 {
 			continue
 		}
-		if err := s.result(op, content.Members[0]); err != nil {
+		if err := s.setResult(op, content.Members[0]); err != nil {
 			return err
 		}
 	}
@@ -125,15 +125,15 @@ func (s *schemas) responses(op *Operation, responses *Node) error {
 	return nil
 }
 
-// responseDoc is the sentence of a response, written in place or shared.
-func (s *schemas) responseDoc(response *Node) string {
+// responseDoc returns the description of an inline or shared response.
+func (s *modelBuilder) responseDoc(response *Node) string {
 	if name, ok := strings.CutPrefix(response.Get("$ref").Text(), "#/components/responses/"); ok {
 		response = s.document.Get("components", "responses", name)
 	}
 	return response.Get("description").Text()
 }
 
-func (s *schemas) result(op *Operation, content Member) error {
+func (s *modelBuilder) setResult(op *Operation, content Member) error {
 	schema := content.Value.Get("schema")
 	if content.Name != "application/json" || schema.Get("type").Text() == "string" {
 		op.ResultKind, op.RawType = RawResult, content.Name
@@ -145,7 +145,7 @@ func (s *schemas) result(op *Operation, content Member) error {
 		return err
 	}
 	if name == "" && target.Get("type").Text() == "object" {
-		o, err := s.object(op.GoName+"Result", target)
+		o, err := s.buildObject(op.GoName+"Result", target)
 		op.Result = &Type{Kind: ObjectKind, Object: o}
 		return err
 	}
@@ -153,8 +153,8 @@ func (s *schemas) result(op *Operation, content Member) error {
 	return err
 }
 
-// mark notes where objects are used and which are filters, and puts the objects into a lasting order.
-func (s *schemas) mark() {
+// markUsage marks objects as parts of requests, responses or filters, drops unused ones and sorts the model by name.
+func (s *modelBuilder) markUsage() {
 	inRequest, inResponse := map[*Object]bool{}, map[*Object]bool{}
 	for _, op := range s.model.Operations {
 		for _, o := range []*Object{op.Body, op.Form} {
@@ -169,7 +169,7 @@ func (s *schemas) mark() {
 		}
 		op.Result.walk(inResponse, func(o *Object) { o.InResponse = true })
 	}
-	// Variants of unions are merged, and what none refers to is not part of the API.
+	// This also drops union variants, whose fields were merged into the union.
 	s.model.Objects = slices.DeleteFunc(s.model.Objects, func(o *Object) bool { return !o.InRequest && !o.InResponse })
 	slices.SortFunc(s.model.Objects, func(a, b *Object) int { return strings.Compare(a.Name, b.Name) })
 	slices.SortFunc(s.model.Enums, func(a, b *Enum) int { return strings.Compare(a.Name, b.Name) })
@@ -180,12 +180,12 @@ func markFilter(o *Object) {
 	o.Filter, o.Closed = true, true
 }
 
-// check refuses a model whose names collide.
-func (s *schemas) check() error {
+// checkNames returns an error if two generated types would have the same name.
+func (s *modelBuilder) checkNames() error {
 	taken := map[string]string{}
 	take := func(name, what string) error {
 		if other := taken[name]; other != "" {
-			return fmt.Errorf("the name %s is wanted for %s and for %s", name, other, what)
+			return fmt.Errorf("the name %s is used by both %s and %s", name, other, what)
 		}
 		taken[name] = what
 		return nil

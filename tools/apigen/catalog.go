@@ -6,14 +6,14 @@ import (
 	"strings"
 )
 
-// Catalog emits the table of package catalog: for whoever puts requests together by name, what each operation takes.
+// Catalog generates the table of package catalog, from which the CLI builds requests.
 func Catalog(m *Model) ([]File, error) {
-	return emitAll([]part{{"gen_operations.go", func() *emitter {
+	return emitAll([]fileSpec{{"gen_operations.go", func() *emitter {
 		e := newFile("catalog")
 		e.line("var operations = [...]Operation{")
 		for _, op := range m.Operations {
 			if op.BodyKind != FormBody {
-				e.catalogued(op)
+				e.emitCatalogEntry(op)
 			}
 		}
 		e.line("}")
@@ -21,7 +21,7 @@ func Catalog(m *Model) ([]File, error) {
 	}}})
 }
 
-func (e *emitter) catalogued(op *Operation) {
+func (e *emitter) emitCatalogEntry(op *Operation) {
 	e.line("{")
 	e.line("ID: %q, Method: %q, Path: %q, Summary: %q,", op.ID, op.Method, op.Path, op.Summary)
 	var query []*Field
@@ -30,7 +30,7 @@ func (e *emitter) catalogued(op *Operation) {
 			query = append(query, &p.Field)
 		}
 	}
-	e.members("Query", query)
+	e.emitCatalogFields("Query", query)
 	if op.Body != nil {
 		members := slices.Clone(op.Body.Fields)
 		for _, f := range op.Body.Fields {
@@ -40,36 +40,36 @@ func (e *emitter) catalogued(op *Operation) {
 			case f.Type.Kind == SortKind:
 				e.line("Sort: %#v,", f.Type.Fields)
 			case op.Body.Search && f.Name == "filter":
-				e.members("Filter", f.Type.Object.Fields)
+				e.emitCatalogFields("Filter", f.Type.Object.Fields)
 			default:
 				continue
 			}
 			members = slices.DeleteFunc(members, func(m *Field) bool { return m == f })
 		}
-		e.members("Body", members)
+		e.emitCatalogFields("Body", members)
 	}
 	e.line("},")
 }
 
-func (e *emitter) members(name string, fields []*Field) {
+func (e *emitter) emitCatalogFields(name string, fields []*Field) {
 	if len(fields) == 0 {
 		return
 	}
 	e.line("%s: []Member{", name)
 	for _, f := range fields {
-		if f.Name != "changeset" { // the members of a change are given by themselves
-			e.line("%s,", catalogMember(f, ""))
+		if f.Name != "changeset" { // the fields of a changeset are flattened
+			e.line("%s,", catalogField(f, ""))
 			continue
 		}
 		for _, below := range f.Type.Object.Fields {
-			e.line("%s,", catalogMember(below, f.Name))
+			e.line("%s,", catalogField(below, f.Name))
 		}
 	}
 	e.line("},")
 }
 
-// catalogMember writes a member as text. One that holds others is JSON to who gives it.
-func catalogMember(f *Field, within string) string {
+// catalogField returns the Go literal that describes f. Nested objects get the kind JSON.
+func catalogField(f *Field, within string) string {
 	t, more := f.Type, ""
 	if t.Kind == FilterKind {
 		more = ", Filter: true"

@@ -5,45 +5,45 @@ import (
 	"strings"
 )
 
-// Client emits the files of package client: what a caller of the API needs. It differs from what the server needs where a
-// caller wants something else: keys are texts that cannot be mixed up, a choice is an interface that only its variants
-// satisfy, spans of time are durations, and every operation has an error of its own.
+// Client generates the files of package client. Unlike in the server's types, keys are distinct string types, unions
+// are sealed interfaces, time spans are durations, and every operation has its own error type.
 func Client(m *Model) ([]File, error) {
-	c := &client{model: m, roles: roles(m), names: map[string]string{}}
-	return emitAll([]part{
-		{"gen_keys.go", c.keys},
-		{"gen_enums.go", c.enums},
-		{"gen_requests.go", c.requests},
-		{"gen_results.go", c.results},
-		{"gen_sorts.go", c.sorts},
-		{"gen_errors.go", c.errors},
-		{"gen_operations.go", c.operations},
-		{"gen_pages.go", c.pages},
+	c := &clientGenerator{model: m, usageDocs: usageDocs(m), names: map[string]string{}}
+	return emitAll([]fileSpec{
+		{"gen_keys.go", c.emitKeys},
+		{"gen_enums.go", c.emitEnums},
+		{"gen_requests.go", c.emitRequestTypes},
+		{"gen_results.go", c.emitResponseTypes},
+		{"gen_sorts.go", c.emitSortFields},
+		{"gen_errors.go", c.emitErrors},
+		{"gen_operations.go", c.emitOperations},
+		{"gen_pages.go", c.emitIterators},
 	})
 }
 
-type client struct {
-	model *Model
-	roles map[*Object]string // what objects are there for
-	names map[string]string  // what each exported name stands for, to find two that want the same
+// clientGenerator holds the state of one call of Client.
+type clientGenerator struct {
+	model     *Model
+	usageDocs map[*Object]string // fallback doc comments
+	names     map[string]string  // description of each declared name, to report collisions
 }
 
-// declare refuses a name that something else has.
-func (c *client) declare(name, what string) string {
+// declare registers an exported name and returns it. It panics if the name is taken.
+func (c *clientGenerator) declare(name, what string) string {
 	if other := c.names[name]; other != "" {
-		panic(fmt.Sprintf("the name %s is wanted for %s and for %s", name, other, what))
+		panic(fmt.Sprintf("the name %s is used by both %s and %s", name, other, what))
 	}
 	c.names[name] = what
 	return name
 }
 
-// textKeys are the keys that the contract has as patterned strings, in the order they come up.
-func (c *client) textKeys() []*Named {
+// stringKeys returns the key types that the contract defines as strings with a pattern, in order of first use.
+func (c *clientGenerator) stringKeys() []*Named {
 	var list []*Named
 	seen := map[string]bool{}
 	note := func(t *Type) {
 		for ; t != nil; t = t.Elem {
-			if name := textKey(t); name != "" && !seen[name] {
+			if name := stringKeyName(t); name != "" && !seen[name] {
 				seen[name] = true
 				list = append(list, &Named{Name: name})
 			}
@@ -62,22 +62,22 @@ func (c *client) textKeys() []*Named {
 	return list
 }
 
-// textKey is the name of a key that the contract has as a patterned string, or empty.
-func textKey(t *Type) string {
+// stringKeyName returns the name of t if it is a key defined as a string with a pattern, otherwise "".
+func stringKeyName(t *Type) string {
 	if t.Kind == String && strings.HasSuffix(t.Semantic, "Key") {
 		return t.Semantic
 	}
 	return ""
 }
 
-func (c *client) keys() *emitter {
+func (c *clientGenerator) emitKeys() *emitter {
 	e := newFile("client")
-	for _, k := range append(append([]*Named{}, c.model.Keys...), c.textKeys()...) {
+	for _, k := range append(append([]*Named{}, c.model.Keys...), c.stringKeys()...) {
 		c.declare(k.Name, "a key")
-		e.comment("", sentence(k.Name, k.Doc, "identifies "+article(keySubject(k.Name))+".", true))
+		e.comment("", docSentence(k.Name, k.Doc, "identifies "+withArticle(keySubject(k.Name))+".", true))
 		e.line("type %s string", k.Name)
 		e.line("")
-		e.line("// UnmarshalJSON reads a text, or a number as clusters before 8.8 write keys.")
+		e.line("// UnmarshalJSON accepts a string, or a number as sent by Camunda before 8.8.")
 		e.line("func (k *%s) UnmarshalJSON(data []byte) error { return readKey(data, (*string)(k)) }", k.Name)
 		e.line("")
 	}
@@ -88,25 +88,25 @@ func keySubject(name string) string {
 	return phrase(strings.TrimSuffix(name, "Key"))
 }
 
-// phrase writes a name as words: "updateUserTask" is "update user task".
+// phrase splits a name into lower-case words: "updateUserTask" becomes "update user task".
 func phrase(name string) string {
-	return strings.ToLower(strings.Join(words(name), " "))
+	return strings.ToLower(strings.Join(splitWords(name), " "))
 }
 
-func article(noun string) string {
+func withArticle(noun string) string {
 	if strings.ContainsRune("aeio", rune(noun[0])) {
 		return "an " + noun
 	}
 	return "a " + noun
 }
 
-func (c *client) enums() *emitter {
+func (c *clientGenerator) emitEnums() *emitter {
 	e := newFile("client")
 	for _, enum := range c.model.Enums {
 		c.declare(enum.Name, "an enum")
-		e.comment("", c.sentence(enum.Name, enum.Doc))
+		e.comment("", c.docSentence(enum.Name, enum.Doc))
 		if enum.Doc == "" {
-			e.comment("", enum.Name+" is one of the values below; a later cluster may answer others.")
+			e.comment("", enum.Name+" is one of the values below; a newer server may return others.")
 		}
 		e.line("type %s string", enum.Name)
 		e.line("")
@@ -121,34 +121,34 @@ func (c *client) enums() *emitter {
 	return e
 }
 
-// constantPrefix leaves out of a constant's name what the value says anyway: UserTaskState has UserTaskCreated.
+// constantPrefix returns the prefix of an enum's constants: UserTaskState has UserTaskCreated.
 func constantPrefix(enum string) string {
 	return strings.TrimSuffix(strings.TrimSuffix(enum, "Enum"), "State")
 }
 
-// sortBase is the part of a search's name that says what is searched.
-func sortBase(name string) string {
+// searchedEntity strips the suffixes from the name of a search request: UserTaskSearchQuery becomes UserTask.
+func searchedEntity(name string) string {
 	for _, suffix := range []string{"Request", "Query", "Search"} {
 		name = strings.TrimSuffix(name, suffix)
 	}
 	return name
 }
 
-// sorts emits what each search can be sorted by.
-func (c *client) sorts() *emitter {
+// emitSortFields emits the sort field constants of each search.
+func (c *clientGenerator) emitSortFields() *emitter {
 	e := newFile("client")
 	for _, o := range c.model.Objects {
 		for _, f := range o.Fields {
 			if f.Type.Kind != SortKind {
 				continue
 			}
-			name := c.declare(sortBase(o.Name)+"SortField", "a sort")
-			e.line("// %s is what a %s can be sorted by.", name, o.Name)
+			name := c.declare(searchedEntity(o.Name)+"SortField", "a sort")
+			e.line("// %s is a sort field of [%s].", name, o.Name)
 			e.line("type %s string", name)
 			e.line("")
 			e.line("const (")
 			for _, field := range f.Type.Fields {
-				e.line("%s %s = %q", c.declare(sortBase(o.Name)+"SortBy"+goName(field), "a sort"), name, field)
+				e.line("%s %s = %q", c.declare(searchedEntity(o.Name)+"SortBy"+goName(field), "a sort"), name, field)
 			}
 			e.line(")")
 			e.line("")

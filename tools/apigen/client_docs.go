@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// roles says of every object what it is there for, by the operation or the object that refers to it first.
-func roles(m *Model) map[*Object]string {
+// usageDocs describes each object by the first operation or object that refers to it.
+func usageDocs(m *Model) map[*Object]string {
 	r := map[*Object]string{}
 	note := func(o *Object, format string, args ...any) {
 		if o != nil && r[o] == "" {
@@ -14,19 +14,19 @@ func roles(m *Model) map[*Object]string {
 		}
 	}
 	for _, op := range m.Operations {
-		note(op.Body, "is what to say to [Client.%s].", op.GoName)
+		note(op.Body, "is the request body of [Client.%s].", op.GoName)
 		if op.Body != nil && op.Body.Search {
-			if f := member(op.Body, "filter"); f != nil {
-				note(f.Type.Object, "is what [Client.%s] looks for: all of what is given here must hold.", op.GoName)
+			if f := findField(op.Body, "filter"); f != nil {
+				note(f.Type.Object, "is the filter of [Client.%s]. All conditions that are set must match.", op.GoName)
 			}
 		}
 		if op.Result == nil {
 			continue
 		}
-		note(op.Result.Object, "is the answer of [Client.%s].", op.GoName)
+		note(op.Result.Object, "is the response of [Client.%s].", op.GoName)
 		if op.Result.Kind == ObjectKind {
-			if items := member(op.Result.Object, "items"); items != nil && items.Type.Elem != nil {
-				note(items.Type.Elem.Object, "is one of what [Client.%s] finds.", op.GoName)
+			if items := findField(op.Result.Object, "items"); items != nil && items.Type.Elem != nil {
+				note(items.Type.Elem.Object, "is an item returned by [Client.%s].", op.GoName)
 			}
 		}
 	}
@@ -42,7 +42,7 @@ func roles(m *Model) map[*Object]string {
 					t = t.Elem
 				}
 				if t.Object != nil && r[t.Object] == "" {
-					note(t.Object, "is part of [%s]: its %s.", o.Name, f.GoName)
+					note(t.Object, "is used in [%s.%s].", o.Name, f.GoName)
 					changed = true
 				}
 			}
@@ -51,38 +51,38 @@ func roles(m *Model) map[*Object]string {
 	return r
 }
 
-// typeDoc is the comment of a type: its sentence, or what it is there for.
-func (c *client) typeDoc(o *Object) string {
-	if doc := c.sentence(o.Name, o.Doc); doc != "" {
+// typeDoc returns the doc comment of o: its description, or else its usage.
+func (c *clientGenerator) typeDoc(o *Object) string {
+	if doc := c.docSentence(o.Name, o.Doc); doc != "" {
 		return doc
 	}
-	if role := c.roles[o]; role != "" {
+	if role := c.usageDocs[o]; role != "" {
 		return o.Name + " " + role
 	}
-	return fmt.Sprintf("%s is %s.", o.Name, article(phrase(o.Name)))
+	return fmt.Sprintf("%s is %s.", o.Name, withArticle(phrase(o.Name)))
 }
 
-// joints are the words between a name and a description that begins with none that a name is.
-var joints = map[string]string{"One": "is", "Something": "is", "Changes": "holds", "Whether": "says", "From": "says", "Tells": "", "Ends": ""}
+// linkingVerbs maps the first word of a description to the verb that links it to the type's name.
+var linkingVerbs = map[string]string{"One": "is", "Changes": "holds", "Whether": "indicates"}
 
-// sentence makes one of a type's name and description, as Go's documentation has them.
-func (c *client) sentence(name, doc string) string {
+// docSentence joins a type's name and description into a Go doc comment.
+func (c *clientGenerator) docSentence(name, doc string) string {
 	first, _, _ := strings.Cut(doc, " ")
-	if joint, ok := joints[first]; ok {
-		return strings.Join(strings.Fields(name+" "+joint+" "+strings.ToLower(doc[:1])+doc[1:]), " ")
+	if verb, ok := linkingVerbs[first]; ok {
+		return strings.Join(strings.Fields(name+" "+verb+" "+strings.ToLower(doc[:1])+doc[1:]), " ")
 	}
-	return sentence(name, doc, "", false)
+	return docSentence(name, doc, "", false)
 }
 
-// unionDoc names the choices of a union.
-func (c *client) unionDoc(o *Object) string {
+// unionDoc returns a sentence that lists the variants of a union.
+func (c *clientGenerator) unionDoc(o *Object) string {
 	var names []string
 	for _, v := range o.Union.Variants {
 		names = append(names, "["+v.Object.Name+"]")
 	}
 	last := len(names) - 1
 	if last == 0 {
-		return "The only choice is " + names[0] + "."
+		return "The only variant is " + names[0] + "."
 	}
 	return "It is one of " + strings.Join(names[:last], ", ") + " or " + names[last] + "."
 }

@@ -6,64 +6,64 @@ import (
 	"strings"
 )
 
-// predicate names a status that an operation may fail with.
-type predicate struct {
-	status int
-	name   string
-	means  string
+// statusPredicate describes the method of a typed error that tests for one HTTP status.
+type statusPredicate struct {
+	status  int
+	name    string
+	meaning string
 }
 
-var predicates = []predicate{
-	{400, "IsInvalid", "the request was refused as it is"},
-	{401, "IsUnauthorized", "the cluster does not know who asks"},
-	{403, "IsForbidden", "who asks may not do this"},
-	{404, "IsNotFound", "there is nothing by this key or id"},
-	{409, "IsConflict", "the state of what is there does not allow it"},
-	{415, "IsUnsupportedMediaType", "a body of this type is not taken"},
-	{500, "IsInternal", "the cluster failed"},
-	{503, "IsUnavailable", "the cluster cannot do it now; nothing was executed"},
-	{504, "IsTimeout", "the cluster did not answer in time; whether it will be done is open"},
+var statusPredicates = []statusPredicate{
+	{400, "IsInvalid", "the request is invalid"},
+	{401, "IsUnauthorized", "the caller is not authenticated"},
+	{403, "IsForbidden", "the caller lacks permission"},
+	{404, "IsNotFound", "the entity does not exist"},
+	{409, "IsConflict", "the entity's state does not allow the operation"},
+	{415, "IsUnsupportedMediaType", "the content type is not supported"},
+	{500, "IsInternal", "an internal server error occurred"},
+	{503, "IsUnavailable", "the cluster is unavailable; nothing was executed"},
+	{504, "IsTimeout", "the cluster timed out; the outcome is unknown"},
 }
 
-// failures are the statuses that an operation is documented to fail with.
-func failures(op *Operation) []int {
+// errorStatuses returns the documented error statuses of op.
+func errorStatuses(op *Operation) []int {
 	return slices.DeleteFunc(slices.Clone(op.Statuses), func(status int) bool { return status < 400 })
 }
 
 func errorType(op *Operation) string { return op.GoName + "Error" }
 
-func (c *client) errors() *emitter {
+func (c *clientGenerator) emitErrors() *emitter {
 	e := newFile("client")
 	for _, op := range c.model.Operations {
-		if len(failures(op)) > 0 {
-			c.errorOf(e, op)
+		if len(errorStatuses(op)) > 0 {
+			c.emitErrorType(e, op)
 		}
 	}
 	return e
 }
 
-func (c *client) errorOf(e *emitter, op *Operation) {
+func (c *clientGenerator) emitErrorType(e *emitter, op *Operation) {
 	name := c.declare(errorType(op), "the error of "+op.ID)
-	e.comment("", fmt.Sprintf("%s is what [Client.%s] fails with in the ways the contract lists. Its predicates are all of them.", name, op.GoName))
+	e.comment("", fmt.Sprintf("%s is the error of [Client.%s]. It has a predicate for each documented status.", name, op.GoName))
 	e.line("type %s struct{ APIError }", name)
 	e.line("")
-	for _, status := range failures(op) {
-		i := slices.IndexFunc(predicates, func(p predicate) bool { return p.status == status })
+	for _, status := range errorStatuses(op) {
+		i := slices.IndexFunc(statusPredicates, func(p statusPredicate) bool { return p.status == status })
 		if i < 0 {
 			panic(fmt.Sprintf("%s: no name for the status %d", op.ID, status))
 		}
-		p := predicates[i]
-		e.comment("", fmt.Sprintf("%s tells that the status is %d: %s", p.name, status, statusDoc(op, p)))
+		p := statusPredicates[i]
+		e.comment("", fmt.Sprintf("%s reports whether the status is %d: %s", p.name, status, statusDoc(op, p)))
 		e.line("func (e *%s) %s() bool { return e.Status == %d }", name, p.name, status)
 		e.line("")
 	}
 }
 
-// statusDoc is what a status means for an operation, without its first capital.
-func statusDoc(op *Operation, p predicate) string {
+// statusDoc returns the meaning of a status for op, starting in lower case.
+func statusDoc(op *Operation, p statusPredicate) string {
 	doc := op.StatusDocs[p.status]
 	if doc == "" {
-		return p.means + "."
+		return p.meaning + "."
 	}
 	return strings.ToLower(doc[:1]) + doc[1:]
 }

@@ -7,18 +7,18 @@ import (
 	"strings"
 )
 
-// safe are the operations that change nothing, beside those that read the history and those that get.
-var safe = []string{"evaluateExpression"}
+// readOnlyOperations lists the operations without side effects, other than searches and GET requests.
+var readOnlyOperations = []string{"evaluateExpression"}
 
-// free are the operations that a client never holds back: they make work less.
-var free = []string{"completeJob", "failJob", "throwJobError", "updateJob"}
+// unthrottledOperations lists the operations that the client never delays, because they reduce the server's load.
+var unthrottledOperations = []string{"completeJob", "failJob", "throwJobError", "updateJob"}
 
-func (c *client) operations() *emitter {
+func (c *clientGenerator) emitOperations() *emitter {
 	e := newFile("client", "context", "net/http", "time")
 	for _, op := range c.model.Operations {
-		c.paramsType(e, op)
-		c.descriptor(e, op)
-		c.method(e, op)
+		c.emitParamsType(e, op)
+		c.emitDescriptor(e, op)
+		c.emitMethod(e, op)
 	}
 	e.line("var _ time.Time")
 	e.line("")
@@ -31,18 +31,19 @@ func (c *client) operations() *emitter {
 	return e
 }
 
-// asOptions are the parameters that an option of the call stands for, as most calls go without them: the options are written by hand, in
-// client/options.go.
-var asOptions = []string{"truncateValues", "storeId", "documentId", "contentHash"}
+// optionParams lists the rarely used query parameters that are set by hand-written call options.
+var optionParams = []string{"truncateValues", "storeId", "documentId", "contentHash"}
 
-func isOption(p *Param) bool { return !p.InPath && !p.Required && slices.Contains(asOptions, p.Name) }
+func isOption(p *Param) bool {
+	return !p.InPath && !p.Required && slices.Contains(optionParams, p.Name)
+}
 
-// queryParams are the parameters that are given beside the path and the body.
+// queryParams returns the query parameters that belong in the Params struct of op.
 func queryParams(op *Operation) []*Param {
 	return slices.DeleteFunc(slices.Clone(op.Params), func(p *Param) bool { return p.InPath || isOption(p) })
 }
 
-// queryOptions are the names of the parameters that options stand for.
+// queryOptions returns the quoted names of the query parameters that are set by call options.
 func queryOptions(op *Operation) []string {
 	var names []string
 	for _, p := range op.Params {
@@ -53,14 +54,14 @@ func queryOptions(op *Operation) []string {
 	return names
 }
 
-// paramsType emits the parameters that are no part of the path.
-func (c *client) paramsType(e *emitter, op *Operation) {
+// emitParamsType emits the struct of op's query parameters, if it has any.
+func (c *clientGenerator) emitParamsType(e *emitter, op *Operation) {
 	query := queryParams(op)
 	if len(query) == 0 {
 		return
 	}
 	name := c.declare(op.GoName+"Params", "parameters")
-	e.comment("", fmt.Sprintf("%s are the parameters of [Client.%s] beside its path and body.", name, op.GoName))
+	e.comment("", fmt.Sprintf("%s holds the query parameters of [Client.%s].", name, op.GoName))
 	e.line("type %s struct {", name)
 	for _, p := range query {
 		e.comment("\t", p.Doc)
@@ -70,16 +71,16 @@ func (c *client) paramsType(e *emitter, op *Operation) {
 	e.line("")
 }
 
-// descriptor emits what is known of an operation before it is called.
-func (c *client) descriptor(e *emitter, op *Operation) {
+// emitDescriptor emits the variable with op's static metadata.
+func (c *clientGenerator) emitDescriptor(e *emitter, op *Operation) {
 	e.line("var op%s = operation{", op.GoName)
 	e.line("id: %q, phrase: %q, method: %s, path: %q,", op.ID, phrase(op.ID), httpMethod(op.Method), op.Path)
-	e.line("safe: %t, free: %t, eventual: %t,", op.Method == "GET" || op.EventuallyConsistent || slices.Contains(safe, op.ID), slices.Contains(free, op.ID), op.EventuallyConsistent)
+	e.line("safe: %t, free: %t, eventual: %t,", op.Method == "GET" || op.EventuallyConsistent || slices.Contains(readOnlyOperations, op.ID), slices.Contains(unthrottledOperations, op.ID), op.EventuallyConsistent)
 	if names := queryOptions(op); len(names) > 0 {
 		e.line("query: []string{%s},", strings.Join(names, ", "))
 	}
-	if list := failures(op); len(list) > 0 {
-		e.line("failures: []int{%s},", numbers(list))
+	if list := errorStatuses(op); len(list) > 0 {
+		e.line("failures: []int{%s},", joinInts(list))
 		e.line("failure: func(f APIError) error { return &%s{f} },", errorType(op))
 	}
 	e.line("}")
@@ -90,8 +91,8 @@ func httpMethod(method string) string {
 	return "http.Method" + method[:1] + strings.ToLower(method[1:])
 }
 
-func (c *client) method(e *emitter, op *Operation) {
-	c.methodDoc(e, op)
+func (c *clientGenerator) emitMethod(e *emitter, op *Operation) {
+	c.emitMethodDoc(e, op)
 	var args []string
 	for _, p := range op.Params {
 		if p.InPath {
@@ -120,24 +121,24 @@ func (c *client) method(e *emitter, op *Operation) {
 		}
 	}
 	for _, p := range queryParams(op) {
-		c.query(e, p)
+		c.emitQueryParam(e, p)
 	}
 	switch {
 	case op.Body != nil:
-		c.inTenant(e, op.Body, "body")
+		c.emitDefaultTenant(e, op.Body, "body")
 		e.line("r.json(body)")
 	case op.Form != nil:
-		c.inTenant(e, op.Form, "form")
+		c.emitDefaultTenant(e, op.Form, "form")
 		e.line("r.form(form)")
 	}
-	e.line("return %s", c.send(op, result))
+	e.line("return %s", c.sendExpr(op, result))
 	e.line("}")
 	e.line("")
 }
 
-// inTenant emits that what names no tenant goes to the client's own.
-func (c *client) inTenant(e *emitter, o *Object, name string) {
-	switch tenants := member(o, "tenantIds"); {
+// emitDefaultTenant emits code that fills in the client's default tenant if the variable name has none.
+func (c *clientGenerator) emitDefaultTenant(e *emitter, o *Object, name string) {
+	switch tenants := findField(o, "tenantIds"); {
 	case hasTenant(o) && o.Union != nil:
 		e.line("if %s != nil {\n%s = %s.inTenant(c)\n}", name, name, name)
 	case hasTenant(o):
@@ -147,7 +148,7 @@ func (c *client) inTenant(e *emitter, o *Object, name string) {
 	}
 }
 
-// parameterName is a name for a Go parameter: "processInstanceKey", and "id" as it is.
+// parameterName converts a path parameter to a Go parameter name: "tenantId" becomes "tenantID".
 func parameterName(name string) string {
 	if exported := goName(name); len(name) > 2 && strings.HasSuffix(exported, "ID") {
 		return strings.TrimSuffix(name, "Id") + "ID"
@@ -155,7 +156,7 @@ func parameterName(name string) string {
 	return name
 }
 
-func (c *client) query(e *emitter, p *Param) {
+func (c *clientGenerator) emitQueryParam(e *emitter, p *Param) {
 	value := "params." + p.GoName
 	if !p.Required {
 		e.line("if %s {", map[Kind]string{String: value + ` != ""`, Bool: value}[p.Type.Kind])
@@ -168,16 +169,16 @@ func (c *client) query(e *emitter, p *Param) {
 	case Time:
 		e.line("r.queryTime(%q, %s)", p.Name, value)
 	default:
-		panic(fmt.Sprintf("query parameter %s is of a kind that is not written yet: %d", p.Name, p.Type.Kind))
+		panic(fmt.Sprintf("query parameter %s has unsupported kind %d", p.Name, p.Type.Kind))
 	}
 	if !p.Required {
 		e.line("}")
 	}
 }
 
-// resultType is the type of what a method returns beside its error, or nothing. A success that may come without a body is an
-// Opt, so that nobody is handed a nil.
-func (c *client) resultType(op *Operation) string {
+// resultType returns the Go result type of op's method, or "" if it returns only an error. An optional response body is
+// an Opt, so that a successful call never returns nil.
+func (c *clientGenerator) resultType(op *Operation) string {
 	maybe := slices.Contains(op.Success, 204) && len(op.Success) > 1
 	t := ""
 	switch {
@@ -196,7 +197,7 @@ func (c *client) resultType(op *Operation) string {
 	return t
 }
 
-func (c *client) send(op *Operation, result string) string {
+func (c *clientGenerator) sendExpr(op *Operation, result string) string {
 	switch {
 	case result == "":
 		return "r.send(ctx)"
@@ -214,49 +215,49 @@ func (c *client) send(op *Operation, result string) string {
 	return "sendForList" + "[" + strings.TrimPrefix(result, "[]") + "](ctx, r)"
 }
 
-// methodDoc says what an operation does, what it fails with, and what is to be known of its consistency.
-func (c *client) methodDoc(e *emitter, op *Operation) {
-	e.comment("", sentence(op.GoName, op.Doc, op.Summary, true))
+// emitMethodDoc emits the doc comment of op's method: description, consistency, route and errors.
+func (c *clientGenerator) emitMethodDoc(e *emitter, op *Operation) {
+	e.comment("", docSentence(op.GoName, op.Doc, op.Summary, true))
 	if op.EventuallyConsistent {
 		e.line("//")
-		e.comment("", "On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually]. Tutti does not.")
+		e.comment("", "On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.")
 	}
 	if slices.Contains(op.Success, 204) && len(op.Success) > 1 {
 		e.line("//")
-		e.comment("", "It answers nothing when the status is 204: "+statusDoc(op, predicate{204, "", "there is none"}))
+		e.comment("", "The result is unset if the status is 204: "+statusDoc(op, statusPredicate{204, "", "there is none"}))
 	}
 	e.line("//")
 	e.line("//\t%s /v2%s", op.Method, op.Path)
-	list := failures(op)
+	list := errorStatuses(op)
 	if len(list) == 0 {
 		return
 	}
 	var names []string
 	for _, status := range list {
-		i := slices.IndexFunc(predicates, func(p predicate) bool { return p.status == status })
-		names = append(names, fmt.Sprintf("%d %s", status, predicates[i].name))
+		i := slices.IndexFunc(statusPredicates, func(p statusPredicate) bool { return p.status == status })
+		names = append(names, fmt.Sprintf("%d %s", status, statusPredicates[i].name))
 	}
 	e.line("//")
-	e.comment("", fmt.Sprintf("Its own error is [*%s]: %s.", errorType(op), strings.Join(names, ", ")))
+	e.comment("", fmt.Sprintf("Documented errors have the type [*%s]: %s.", errorType(op), strings.Join(names, ", ")))
 }
 
-// pages emits, for each search, the way through all its pages.
-func (c *client) pages() *emitter {
+// emitIterators emits an iterator over all pages for each search.
+func (c *clientGenerator) emitIterators() *emitter {
 	e := newFile("client", "context", "iter")
 	for _, op := range c.model.Operations {
 		if op.Body == nil || !op.Body.Search || op.ResultKind != JSONResult || op.Result.Kind != ObjectKind {
 			continue
 		}
-		items, page := member(op.Result.Object, "items"), member(op.Body, "page")
-		if items == nil || page == nil || member(op.Result.Object, "page") == nil {
+		items, page := findField(op.Result.Object, "items"), findField(op.Body, "page")
+		if items == nil || page == nil || findField(op.Result.Object, "page") == nil {
 			continue
 		}
-		c.each(e, op, c.valueType(items.Type.Elem), pageTypes[strings.Join(page.Type.Forms, " ")])
+		c.emitIterator(e, op, c.valueType(items.Type.Elem), pageTypes[strings.Join(page.Type.PageModes, " ")])
 	}
 	return e
 }
 
-func member(o *Object, name string) *Field {
+func findField(o *Object, name string) *Field {
 	for _, f := range o.Fields {
 		if f.Name == name {
 			return f
@@ -265,13 +266,13 @@ func member(o *Object, name string) *Field {
 	return nil
 }
 
-// allName is "AllUserTasks" for "SearchUserTasks".
-func allName(op *Operation) string {
+// iteratorName returns "AllUserTasks" for "SearchUserTasks".
+func iteratorName(op *Operation) string {
 	return "All" + strings.TrimPrefix(strings.TrimPrefix(op.GoName, "Search"), "Get")
 }
 
-func (c *client) each(e *emitter, op *Operation, item, page string) {
-	e.comment("", fmt.Sprintf("%s goes through everything that [Client.%s] finds, page after page. The limit of body's page is the size of a page. The first failure is the last that is yielded.", allName(op), op.GoName))
+func (c *clientGenerator) emitIterator(e *emitter, op *Operation, item, page string) {
+	e.comment("", fmt.Sprintf("%s iterates over all pages of [Client.%s]. body.Page.Limit sets the page size. Iteration stops after the first error.", iteratorName(op), op.GoName))
 	args, pass := []string{}, []string{"ctx"}
 	for _, p := range op.Params {
 		if p.InPath {
@@ -283,7 +284,7 @@ func (c *client) each(e *emitter, op *Operation, item, page string) {
 	if len(queryParams(op)) > 0 {
 		args, pass = append(args, "params "+op.GoName+"Params"), append(pass, "params")
 	}
-	e.line("func (c *Client) %s(ctx context.Context, %s) iter.Seq2[%s, error] {", allName(op), strings.Join(append(args, "opts ...CallOption"), ", "), item)
+	e.line("func (c *Client) %s(ctx context.Context, %s) iter.Seq2[%s, error] {", iteratorName(op), strings.Join(append(args, "opts ...CallOption"), ", "), item)
 	e.line("return pagesOf(body.Page, func(page %s) ([]%s, SearchQueryPageResponse, error) {", page, item)
 	e.line("body.Page = page")
 	e.line("found, err := c.%s(%s, opts...)", op.GoName, strings.Join(pass, ", "))

@@ -8,29 +8,29 @@ import (
 	"time"
 )
 
-// durations are the members that say how long, in milliseconds; instants say when, in milliseconds since 1970.
+// Integer fields that hold a duration in milliseconds, or a Unix time in milliseconds.
 var (
-	durations = []string{"timeout", "requestTimeout", "retryBackOff", "timeToLive"}
-	instants  = []string{"ActivatedJobResult.deadline", "ClockPinRequest.timestamp"}
+	durationFields  = []string{"timeout", "requestTimeout", "retryBackOff", "timeToLive"}
+	timestampFields = []string{"ActivatedJobResult.deadline", "ClockPinRequest.timestamp"}
 )
 
-// goType is the Go type of a member's value.
-func (c *client) goType(o *Object, f *Field) string {
+// goType returns the Go type of f's value, without a wrapper for absence or null.
+func (c *clientGenerator) goType(o *Object, f *Field) string {
 	switch {
-	case f.Type.Kind == Int64 && slices.Contains(durations, f.Name):
+	case f.Type.Kind == Int64 && slices.Contains(durationFields, f.Name):
 		return "Duration"
-	case f.Type.Kind == Int64 && o != nil && slices.Contains(instants, o.Name+"."+f.Name):
+	case f.Type.Kind == Int64 && o != nil && slices.Contains(timestampFields, o.Name+"."+f.Name):
 		return "Instant"
 	case f.Type.Kind == SortKind:
-		return "[]Sort[" + sortBase(o.Name) + "SortField]"
+		return "[]Sort[" + searchedEntity(o.Name) + "SortField]"
 	}
 	return c.valueType(f.Type)
 }
 
-func (c *client) valueType(t *Type) string {
+func (c *clientGenerator) valueType(t *Type) string {
 	switch t.Kind {
 	case String:
-		if key := textKey(t); key != "" {
+		if key := stringKeyName(t); key != "" {
 			return key
 		}
 		return "string"
@@ -46,7 +46,7 @@ func (c *client) valueType(t *Type) string {
 		}
 		return "time.Time"
 	case KeyKind, EnumKind, ObjectKind:
-		return t.declared()
+		return t.declaredName()
 	case List:
 		return "[]" + c.valueType(t.Elem)
 	case Map:
@@ -58,26 +58,26 @@ func (c *client) valueType(t *Type) string {
 	case FilterKind:
 		return "Filter[" + c.valueType(t.Elem) + "]"
 	case PageKind:
-		return pageTypes[strings.Join(t.Forms, " ")]
+		return pageTypes[strings.Join(t.PageModes, " ")]
 	case Binary:
 		return "File"
 	}
 	panic(fmt.Sprintf("type of unknown kind %d", t.Kind))
 }
 
-// pageTypes are the types of paging, by the forms that a search takes.
+// pageTypes maps the pagination modes of a search to the client's page type.
 var pageTypes = map[string]string{"from after before": "Page", "from": "OffsetPage", "after": "CursorPage"}
 
-// fieldType says in the type whether a member may be missing or null. What has a value for nothing, such as a nil list or a
-// nil object, needs no more.
-func (c *client) fieldType(o *Object, f *Field) string {
+// fieldType returns the declared Go type of f. It adds a wrapper for absence or null unless the zero value expresses
+// it.
+func (c *clientGenerator) fieldType(o *Object, f *Field) string {
 	t := c.goType(o, f)
 	switch {
 	case f.Type.Kind == ObjectKind && f.Type.Object.Union == nil && !f.Type.Object.Filter && (f.Nullable || !f.Required):
 		return "*" + t
 	case !isScalar(f.Type) || t == "DateChange":
 		return t
-	case isExact(o, f) || zeroIsNothing(o, f):
+	case isExactFilter(o, f) || zeroMeansAbsent(o, f):
 		return t
 	case f.Nullable:
 		return "Nullable[" + t + "]"
@@ -87,21 +87,19 @@ func (c *client) fieldType(o *Object, f *Field) string {
 	return t
 }
 
-// isExact tells whether a search asks for a member as it is: no key and no name is empty, so that none is needed to say that
-// nothing is asked for.
-func isExact(o *Object, f *Field) bool {
+// isExactFilter reports whether f is an optional equality filter for which the empty string means no condition.
+func isExactFilter(o *Object, f *Field) bool {
 	if o == nil || !o.Filter || f.Required {
 		return false
 	}
 	return f.Type.Kind == String || f.Type.Kind == KeyKind || f.Type.Kind == EnumKind
 }
 
-// zeroIsNothing tells whether the zero value of a member that need not come says the same as its absence, so that it needs no wrapper: where
-// the contract's default is zero; and texts, keys, times, spans of time and what counts from one, of which zero is none. It does not hold
-// where a request changes something, for there an empty text may be what it is changed to; nor for what a search asks for.
-func zeroIsNothing(o *Object, f *Field) bool {
+// zeroMeansAbsent reports whether an optional request field needs no wrapper because its zero value is the default or
+// is invalid. This is not so in updates, where an empty string clears a value, or in filters.
+func zeroMeansAbsent(o *Object, f *Field) bool {
 	version := f.Type.Kind == Int32 && strings.HasSuffix(strings.ToLower(f.Name), "version")
-	if f.Required || o != nil && (o.InResponse && !o.InRequest || o.Filter && !version || isChange(o)) {
+	if f.Required || o != nil && (o.InResponse && !o.InRequest || o.Filter && !version || isUpdate(o)) {
 		return false
 	}
 	if f.Default != nil && f.Default.Scalar != nil && slices.Contains([]string{"", "0", "false"}, fmt.Sprint(f.Default.Scalar)) {
@@ -111,21 +109,22 @@ func zeroIsNothing(o *Object, f *Field) bool {
 	case String, KeyKind, EnumKind, Time:
 		return true
 	case Int32, Int64:
-		return slices.Contains(durations, f.Name) || version || f.Type.Min != nil && *f.Type.Min > 0
+		return slices.Contains(durationFields, f.Name) || version || f.Type.Min != nil && *f.Type.Min > 0
 	}
 	return false
 }
 
-// isChange tells whether an object says what something becomes.
-func isChange(o *Object) bool {
+// isUpdate reports whether o describes changes to an entity.
+func isUpdate(o *Object) bool {
 	if strings.HasSuffix(o.Name, "Changeset") || strings.HasSuffix(o.Name, "Corrections") {
 		return true
 	}
-	return strings.Contains(o.Name, "Update") && member(o, "changeset") == nil
+	return strings.Contains(o.Name, "Update") && findField(o, "changeset") == nil
 }
 
-// tag leaves out what is not there: what need not come, and lists without which a server says what it misses.
-func tag(f *Field) string {
+// jsonTag returns the struct tag of f. Nil lists, maps and unions are omitted even if required, so that the server
+// reports them as missing.
+func jsonTag(f *Field) string {
 	omit := ""
 	if !f.Required || f.Type.Kind == List || f.Type.Kind == Map || f.Type.Kind == ObjectKind && f.Type.Object.Union != nil {
 		omit = ",omitzero"
@@ -133,15 +132,15 @@ func tag(f *Field) string {
 	return fmt.Sprintf("`json:\"%s%s\"`", f.Name, omit)
 }
 
-func (c *client) requests() *emitter {
-	return c.objects(func(o *Object) bool { return o.InRequest })
+func (c *clientGenerator) emitRequestTypes() *emitter {
+	return c.emitObjects(func(o *Object) bool { return o.InRequest })
 }
 
-func (c *client) results() *emitter {
-	return c.objects(func(o *Object) bool { return !o.InRequest })
+func (c *clientGenerator) emitResponseTypes() *emitter {
+	return c.emitObjects(func(o *Object) bool { return !o.InRequest })
 }
 
-func (c *client) objects(wanted func(*Object) bool) *emitter {
+func (c *clientGenerator) emitObjects(wanted func(*Object) bool) *emitter {
 	variants := map[*Object]bool{}
 	for _, o := range c.model.Objects {
 		if wanted(o) && o.Union != nil {
@@ -155,11 +154,11 @@ func (c *client) objects(wanted func(*Object) bool) *emitter {
 		switch {
 		case !wanted(o) || variants[o]:
 		case o.Union != nil:
-			c.union(body, o)
+			c.emitUnion(body, o)
 		case c.isForm(o):
-			c.form(body, o)
+			c.emitForm(body, o)
 		default:
-			c.object(body, o)
+			c.emitStruct(body, o)
 		}
 	}
 	var imports []string
@@ -173,19 +172,19 @@ func (c *client) objects(wanted func(*Object) bool) *emitter {
 	return e
 }
 
-func (c *client) object(e *emitter, o *Object) {
+func (c *clientGenerator) emitStruct(e *emitter, o *Object) {
 	c.declare(o.Name, "an object")
 	e.comment("", c.typeDoc(o))
 	e.line("type %s struct {", o.Name)
-	c.fields(e, o, "")
+	c.emitFields(e, o, "")
 	e.line("}")
 	e.line("")
-	c.extras(e, o)
+	c.emitRequestTimeout(e, o)
 }
 
-// extras emits what the runtime asks of a body: how long it makes the cluster wait.
-func (c *client) extras(e *emitter, o *Object) {
-	f := member(o, "requestTimeout")
+// emitRequestTimeout emits the method that tells the client how long the server may hold the request.
+func (c *clientGenerator) emitRequestTimeout(e *emitter, o *Object) {
+	f := findField(o, "requestTimeout")
 	if f == nil || !o.InRequest {
 		return
 	}
@@ -193,24 +192,24 @@ func (c *client) extras(e *emitter, o *Object) {
 	e.line("")
 }
 
-func (c *client) fields(e *emitter, o *Object, discriminator string) {
+func (c *clientGenerator) emitFields(e *emitter, o *Object, discriminator string) {
 	for _, f := range o.Fields {
 		if f.Name == discriminator {
 			continue
 		}
 		e.comment("\t", clientFieldDoc(f))
-		e.line("\t%s %s %s", f.GoName, c.fieldType(o, f), tag(f))
+		e.line("\t%s %s %s", f.GoName, c.fieldType(o, f), jsonTag(f))
 	}
 }
 
 func clientFieldDoc(f *Field) string {
 	doc := f.Doc
-	if f.Type.Kind == Int64 && slices.Contains(durations, f.Name) {
+	if f.Type.Kind == Int64 && slices.Contains(durationFields, f.Name) {
 		doc = strings.TrimSuffix(doc, ", in milliseconds.") + "."
 		doc = strings.ReplaceAll(strings.ReplaceAll(doc, ", in milliseconds", ""), "..", ".")
 	}
 	if text := defaultText(f); text != "" {
-		doc = strings.TrimSpace(fmt.Sprintf("%s When it is not given: %s.", doc, text))
+		doc = strings.TrimSpace(fmt.Sprintf("%s Default: %s.", doc, text))
 	}
 	if f.Deprecated {
 		doc = strings.TrimSpace(doc + "\n\nDeprecated: only older clusters need it.")
@@ -218,13 +217,13 @@ func clientFieldDoc(f *Field) string {
 	return doc
 }
 
-// defaultText is what holds when a member is not given, or empty where that is as much as nothing.
+// defaultText formats the default value of f, or returns "" if it is the zero value.
 func defaultText(f *Field) string {
 	if f.Default == nil || f.Default.Scalar == nil {
 		return ""
 	}
 	text := fmt.Sprint(f.Default.Scalar)
-	if ms, err := strconv.Atoi(text); err == nil && slices.Contains(durations, f.Name) {
+	if ms, err := strconv.Atoi(text); err == nil && slices.Contains(durationFields, f.Name) {
 		text = (time.Duration(ms) * time.Millisecond).String()
 	}
 	if slices.Contains([]string{"0", "0s", "false"}, text) {
@@ -233,8 +232,8 @@ func defaultText(f *Field) string {
 	return text
 }
 
-// union emits an interface that only the variants satisfy, and the variants.
-func (c *client) union(e *emitter, o *Object) {
+// emitUnion emits a sealed interface and its variants.
+func (c *clientGenerator) emitUnion(e *emitter, o *Object) {
 	c.declare(o.Name, "a choice")
 	e.comment("", c.typeDoc(o)+" "+c.unionDoc(o))
 	e.line("type %s interface {", o.Name)
@@ -245,32 +244,32 @@ func (c *client) union(e *emitter, o *Object) {
 	e.line("}")
 	e.line("")
 	for _, v := range o.Union.Variants {
-		c.variant(e, o, v)
+		c.emitVariant(e, o, v)
 	}
 }
 
-func (c *client) variant(e *emitter, o *Object, v *Variant) {
+func (c *clientGenerator) emitVariant(e *emitter, o *Object, v *Variant) {
 	name := c.declare(v.Object.Name, "a variant of "+o.Name)
 	if v.Object.Doc != "" {
-		e.comment("", c.sentence(name, v.Object.Doc))
+		e.comment("", c.docSentence(name, v.Object.Doc))
 	} else {
-		e.comment("", fmt.Sprintf("%s is a choice of %s.", name, o.Name))
+		e.comment("", fmt.Sprintf("%s is a variant of %s.", name, o.Name))
 	}
 	e.line("type %s struct {", name)
-	c.fields(e, v.Object, o.Union.Discriminator)
+	c.emitFields(e, v.Object, o.Union.Discriminator)
 	e.line("}")
 	e.line("")
 	e.line("func (%s) is%s() {}", name, o.Name)
 	e.line("")
-	c.tenant(e, o, v.Object)
-	if f := member(v.Object, "requestTimeout"); f != nil {
+	c.emitVariantTenant(e, o, v.Object)
+	if f := findField(v.Object, "requestTimeout"); f != nil {
 		e.line("func (v %s) waits() time.Duration { return time.Duration(v.RequestTimeout) }", name)
 		e.line("")
 	}
 	if o.Union.Discriminator == "" {
 		return
 	}
-	e.line("// MarshalJSON writes the choice with the member that tells it from the others.")
+	e.line("// MarshalJSON encodes the variant with its discriminator field.")
 	e.line("func (v %s) MarshalJSON() ([]byte, error) {", name)
 	e.line("type plain %s", name)
 	e.line("return json.Marshal(struct {")
@@ -281,14 +280,14 @@ func (c *client) variant(e *emitter, o *Object, v *Variant) {
 	e.line("")
 }
 
-// hasTenant tells whether a body goes to the client's own tenant when it names none.
+// hasTenant reports whether the client's default tenant applies to the request body o.
 func hasTenant(o *Object) bool {
-	f := member(o, "tenantId")
+	f := findField(o, "tenantId")
 	return f != nil && !o.Search && !f.Required && f.Type.Kind == String
 }
 
-// tenant emits how a variant comes to the client's own tenant.
-func (c *client) tenant(e *emitter, union, variant *Object) {
+// emitVariantTenant emits the method that fills in the default tenant of a union variant.
+func (c *clientGenerator) emitVariantTenant(e *emitter, union, variant *Object) {
 	if !hasTenant(union) {
 		return
 	}
@@ -302,14 +301,14 @@ func (c *client) tenant(e *emitter, union, variant *Object) {
 	e.line("")
 }
 
-func (c *client) isForm(o *Object) bool {
+func (c *clientGenerator) isForm(o *Object) bool {
 	return slices.ContainsFunc(c.model.Operations, func(op *Operation) bool { return op.Form == o })
 }
 
-// form emits a body that travels as a form: its files, and the other members as parts.
-func (c *client) form(e *emitter, o *Object) {
+// emitForm emits a multipart request type and the method that writes its parts.
+func (c *clientGenerator) emitForm(e *emitter, o *Object) {
 	c.declare(o.Name, "a form")
-	e.comment("", c.typeDoc(o)+" It travels as a form, its files read while they are sent.")
+	e.comment("", c.typeDoc(o)+" It is sent as multipart/form-data; files are streamed.")
 	e.line("type %s struct {", o.Name)
 	for _, f := range o.Fields {
 		e.comment("\t", f.Doc)

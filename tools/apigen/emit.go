@@ -17,7 +17,7 @@ type File struct {
 // emitter writes the lines of a Go file.
 type emitter struct{ b bytes.Buffer }
 
-// line writes a line.
+// line writes one line, formatted as by fmt.Printf if there are args.
 func (e *emitter) line(text string, args ...any) {
 	if len(args) > 0 {
 		fmt.Fprintf(&e.b, text, args...)
@@ -48,7 +48,7 @@ func (e *emitter) comment(indent, text string) {
 	}
 }
 
-// file formats what was written.
+// file returns the written source, formatted by gofmt.
 func (e *emitter) file(name string) (File, error) {
 	content, err := format.Source(e.b.Bytes())
 	if err != nil {
@@ -76,35 +76,35 @@ func newFile(pkg string, imports ...string) *emitter {
 	return e
 }
 
-// sentence makes a doc comment's first sentence out of a name and a description: "Identifies a job" goes on after the name
-// when verb says so, and "The state of a job" after "is".
-func sentence(name, doc, otherwise string, verb bool) string {
+// docSentence joins a name and a description, or fallback if doc is empty, into a Go doc comment. If startsWithVerb is
+// set the description follows the name directly; a noun phrase follows "is".
+func docSentence(name, doc, fallback string, startsWithVerb bool) string {
 	if doc == "" {
-		doc = otherwise
+		doc = fallback
 	}
 	first, _, _ := strings.Cut(doc, " ")
 	switch {
 	case doc == "":
 		return ""
-	case verb:
+	case startsWithVerb:
 		return name + " " + strings.ToLower(doc[:1]) + doc[1:]
-	case isSubject[first]:
+	case startsNounPhrase[first]:
 		return name + " is " + strings.ToLower(doc[:1]) + doc[1:]
 	}
 	return name + ": " + doc
 }
 
-// isSubject are words that begin the description of a thing.
-var isSubject = map[string]bool{"The": true, "A": true, "An": true, "What": true, "How": true, "Who": true, "Where": true, "Which": true, "Why": true}
+// startsNounPhrase holds the words that can begin a noun phrase.
+var startsNounPhrase = map[string]bool{"The": true, "A": true, "An": true, "What": true, "How": true, "Who": true, "Where": true, "Which": true, "Why": true}
 
-// part is one file that is emitted.
-type part struct {
+// fileSpec pairs a file name with the function that emits the file.
+type fileSpec struct {
 	name string
 	emit func() *emitter
 }
 
-// emitAll emits files in order. The emitters panic with a sentence on a form that they have no code for.
-func emitAll(parts []part) (files []File, err error) {
+// emitAll emits the files in order. Emitters panic with a string on unsupported input; emitAll returns it as an error.
+func emitAll(parts []fileSpec) (files []File, err error) {
 	defer func() {
 		switch cause := recover().(type) {
 		case nil:

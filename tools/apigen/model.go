@@ -1,58 +1,59 @@
 package apigen
 
-// Model is a contract as a programmer sees it.
+// Model holds the operations and types of a contract, independent of the code generated from them.
 type Model struct {
 	Version    string
 	Operations []*Operation
-	Objects    []*Object // in the contract's order, those of operations after
+	Objects    []*Object // sorted by name
 	Keys       []*Named
 	Enums      []*Enum
 }
 
-// Named is a type that has a name and a sentence.
+// Named holds the Go name and description of a type.
 type Named struct{ Name, Doc string }
 
-// Enum is a string of a given set.
+// Enum is a string type with a fixed set of values.
 type Enum struct {
 	Named
 	Values []string
 }
 
-// Kind says what a Type is.
+// Kind classifies a Type.
 type Kind uint8
 
+// The comments name the fields of Type that apply to each kind.
 const (
-	String     Kind = iota + 1
-	Bool            // true or false
-	Int32           // a whole number
-	Int64           // a whole number
-	Time            // a date and time
-	KeyKind         // Name is a key of the model
-	EnumKind        // Enum
-	ObjectKind      // Object
-	List            // of Elem
-	Map             // from strings to Elem
-	AnyJSON         // any value
-	JSONObject      // an object of any content
-	FilterKind      // of Elem, with Operators
-	SortKind        // by Fields
-	PageKind        // with Forms
-	Binary          // bytes: a file of a form, or a body that is no JSON
+	String Kind = iota + 1
+	Bool
+	Int32
+	Int64
+	Time
+	KeyKind    // Name
+	EnumKind   // Enum
+	ObjectKind // Object
+	List       // Elem
+	Map        // Elem; keys are strings
+	AnyJSON
+	JSONObject
+	FilterKind // Elem, Operators
+	SortKind   // Fields
+	PageKind   // PageModes
+	Binary
 )
 
 // Type is the type of a field, a parameter or an element.
 type Type struct {
 	Kind      Kind
 	Name      string // of a key
-	Semantic  string // of a string that stands for something: "TenantId"; the server makes no difference
+	Semantic  string // x-semantic-type of a string, such as "TenantId"
 	Elem      *Type
 	Object    *Object
 	Enum      *Enum
 	Operators []string // of a filter: "$eq" …
 	Fields    []string // of a sort
-	Forms     []string // of a page: "from", "after", "before"
+	PageModes []string // of a page: "from", "after", "before"
 
-	// What the values must be. Lengths of lists are items, of strings characters; max 0 is unlimited.
+	// Constraints. Lengths count list items or characters; a MaxLen of 0 is unlimited.
 	Pattern        string
 	MinLen, MaxLen int
 	Min, Max       *int64
@@ -61,8 +62,8 @@ type Type struct {
 	MayBeEmpty bool
 }
 
-// declared is the name of a type that the model declares: a key, an enum or an object.
-func (t *Type) declared() string {
+// declaredName returns the Go name of a key, enum or object type.
+func (t *Type) declaredName() string {
 	switch t.Kind {
 	case EnumKind:
 		return t.Enum.Name
@@ -72,9 +73,9 @@ func (t *Type) declared() string {
 	return t.Name
 }
 
-// Field is a member of an object.
+// Field is a property of an object.
 type Field struct {
-	Name       string // on the wire
+	Name       string // in JSON
 	GoName     string
 	Doc        string
 	Type       *Type
@@ -84,34 +85,33 @@ type Field struct {
 	Default    *Node // applied when the field is absent; nil when there is none
 }
 
-// Object is a type with members.
+// Object is a struct type.
 type Object struct {
 	Named
 	Fields []*Field
-	// Closed objects refuse members that are not listed.
+	// Closed objects reject unknown fields.
 	Closed bool
-	Filter bool   // what a search may ask for
-	Search bool   // a body of a search
-	Union  *Union // of a choice of objects, whose members Fields has all of
+	Filter bool   // it is a search filter or part of one
+	Search bool   // it is the request body of a search
+	Union  *Union // set for a union of objects; Fields then holds the fields of all variants
 	// Whether the object is part of a request or of a response.
 	InRequest, InResponse bool
 }
 
-// Union says how a choice of objects is told apart: by the member Discriminator, or, when that is empty, by which of their
-// Own members come.
+// Union describes a oneOf of objects. The field named Discriminator selects the variant; without one, the fields that
+// are present do.
 type Union struct {
-	Discriminator string
-	// Needed tells whether the discriminator must come.
-	Needed   bool
-	Variants []*Variant
+	Discriminator         string
+	DiscriminatorRequired bool
+	Variants              []*Variant
 }
 
-// Variant is one choice of a Union.
+// Variant is one alternative of a Union.
 type Variant struct {
-	Value    string // of the discriminator
-	Object   *Object
-	Own      []string // the members only this variant has
-	Required []string // the members it requires and not all variants do
+	Value        string // of the discriminator
+	Object       *Object
+	UniqueFields []string // fields that no other variant has
+	Required     []string // fields that this variant requires but the union does not
 }
 
 // Param is a parameter of an operation.
@@ -120,7 +120,7 @@ type Param struct {
 	InPath bool
 }
 
-// BodyKind says how a request's body travels.
+// BodyKind is the encoding of a request body.
 type BodyKind uint8
 
 const (
@@ -129,7 +129,7 @@ const (
 	FormBody
 )
 
-// ResultKind says what a success answers.
+// ResultKind is the encoding of a successful response.
 type ResultKind uint8
 
 const (
@@ -151,14 +151,14 @@ type Operation struct {
 	Body                 *Object // of a JSONBody
 	Form                 *Object // of a FormBody
 	Statuses             []int
-	Success              []int // the statuses of success, the usual one first
+	Success              []int // success statuses, the usual one first
 	StatusDocs           map[int]string
 	ResultKind           ResultKind
 	Result               *Type // of a JSONResult: an object or a list
 	RawType              string
 }
 
-// walk visits an object and everything it is made of, each object once.
+// walk calls visit for o and each object reachable from it that is not in seen.
 func (o *Object) walk(seen map[*Object]bool, visit func(*Object)) {
 	if o == nil || seen[o] {
 		return

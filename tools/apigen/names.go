@@ -5,7 +5,7 @@ import (
 	"unicode"
 )
 
-// initialisms are written in capitals as Go does.
+// initialisms are the words that Go names spell in capitals.
 var initialisms = map[string]string{
 	"Id": "ID", "Ids": "IDs", "Xml": "XML", "Url": "URL", "Json": "JSON", "Bpmn": "BPMN", "Dmn": "DMN", "Api": "API", "Uri": "URI",
 }
@@ -13,7 +13,7 @@ var initialisms = map[string]string{
 // goName makes an exported Go name: "processDefinitionId" is ProcessDefinitionID, "$or" is Or, "BPMN_ELEMENT" is BPMNElement.
 func goName(name string) string {
 	var b strings.Builder
-	for _, word := range words(name) {
+	for _, word := range splitWords(name) {
 		if upper, ok := initialisms[word]; ok {
 			word = upper
 		}
@@ -22,8 +22,8 @@ func goName(name string) string {
 	return b.String()
 }
 
-// words cuts a name at separators and humps, each word with a capital first.
-func words(name string) []string {
+// splitWords splits a name at separators and camel-case boundaries and capitalizes each word.
+func splitWords(name string) []string {
 	var result []string
 	for _, part := range strings.FieldsFunc(name, func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) }) {
 		if part == strings.ToUpper(part) && len(part) > 1 {

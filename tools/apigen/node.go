@@ -16,7 +16,7 @@ type Node struct {
 	kind    nodeKind
 }
 
-// Member is a member of an object.
+// Member is a name and value pair of a JSON object.
 type Member struct {
 	Name  string
 	Value *Node
@@ -30,11 +30,13 @@ const (
 	arrayNode
 )
 
-// NewObject is an object without members, and NewText a string.
-func NewObject() *Node          { return &Node{kind: objectNode} }
-func NewText(text string) *Node { return &Node{Scalar: text} }
+// NewObject returns an empty JSON object.
+func NewObject() *Node { return &Node{kind: objectNode} }
 
-// Parse reads a JSON text.
+// NewString returns a JSON string.
+func NewString(text string) *Node { return &Node{Scalar: text} }
+
+// Parse decodes one JSON value.
 func Parse(data []byte) (*Node, error) {
 	d := json.NewDecoder(bytes.NewReader(data))
 	d.UseNumber()
@@ -112,13 +114,13 @@ func (n *Node) Set(name string, value *Node) {
 	n.Members = append(n.Members, Member{name, value})
 }
 
-// Prepend puts a member before the others, replacing one of its name.
+// Prepend inserts a member at the front, replacing any with the same name.
 func (n *Node) Prepend(name string, value *Node) {
 	n.Remove(name)
 	n.Members = append([]Member{{name, value}}, n.Members...)
 }
 
-// Remove takes a member away.
+// Remove deletes the named member, if present.
 func (n *Node) Remove(name string) {
 	for i := range n.Members {
 		if n.Members[i].Name == name {
@@ -128,7 +130,7 @@ func (n *Node) Remove(name string) {
 	}
 }
 
-// Text returns a string, or nothing.
+// Text returns n's value if it is a string, otherwise "".
 func (n *Node) Text() string {
 	if n == nil {
 		return ""
@@ -137,7 +139,7 @@ func (n *Node) Text() string {
 	return text
 }
 
-// Bool tells whether n is true.
+// Bool reports whether n is the value true.
 func (n *Node) Bool() bool {
 	if n == nil {
 		return false
@@ -146,7 +148,7 @@ func (n *Node) Bool() bool {
 	return b
 }
 
-// Int returns a whole number and whether n is one.
+// Int returns n's value and true if it is an integer.
 func (n *Node) Int() (int64, bool) {
 	if n == nil {
 		return 0, false
@@ -159,8 +161,8 @@ func (n *Node) Int() (int64, bool) {
 	return i, err == nil
 }
 
-// Texts returns the strings of an array.
-func (n *Node) Texts() []string {
+// Strings returns the items of an array of strings.
+func (n *Node) Strings() []string {
 	if n == nil {
 		return nil
 	}
@@ -171,10 +173,7 @@ func (n *Node) Texts() []string {
 	return texts
 }
 
-// Equal tells whether two values are the same, members in the same order.
-func (n *Node) Equal(o *Node) bool { return bytes.Equal(n.Append(nil, ""), o.Append(nil, "")) }
-
-// Append writes the value, indented by two spaces a level, short arrays of scalars on one line.
+// Append appends n to b as JSON indented by two spaces, with arrays of scalars on one line.
 func (n *Node) Append(b []byte, indent string) []byte {
 	inner := indent + "  "
 	switch {

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// object reads a named schema of an object, once.
-func (s *schemas) object(name string, schema *Node) (*Object, error) {
+// buildObject returns the Object for a named schema, building it on first use.
+func (s *modelBuilder) buildObject(name string, schema *Node) (*Object, error) {
 	if o := s.objects[name]; o != nil {
 		return o, nil
 	}
@@ -18,11 +18,11 @@ func (s *schemas) object(name string, schema *Node) (*Object, error) {
 	defer func() { s.owner = outer }()
 	s.owner = name
 	if schema.Get("oneOf") != nil {
-		return o, s.union(o, schema)
+		return o, s.buildUnion(o, schema)
 	}
 	o.Closed = isClosed(schema)
 	required := map[string]bool{}
-	if err := s.members(o, schema, required); err != nil {
+	if err := s.collectFields(o, schema, required); err != nil {
 		return nil, err
 	}
 	for _, f := range o.Fields {
@@ -37,27 +37,27 @@ func isClosed(schema *Node) bool {
 	return extra != nil && extra.Scalar == false
 }
 
-// members collects the members of a schema and of those it is made of.
-func (s *schemas) members(o *Object, schema *Node, required map[string]bool) error {
+// collectFields adds the properties of schema and its allOf parts to o, and the required names to required.
+func (s *modelBuilder) collectFields(o *Object, schema *Node, required map[string]bool) error {
 	if all := schema.Get("allOf"); all != nil {
 		for _, part := range all.Items {
 			_, part, err := s.deref(part)
 			if err != nil {
 				return err
 			}
-			if err := s.members(o, part, required); err != nil {
+			if err := s.collectFields(o, part, required); err != nil {
 				return err
 			}
 		}
 	}
-	for _, name := range schema.Get("required").Texts() {
+	for _, name := range schema.Get("required").Strings() {
 		required[name] = true
 	}
 	if schema.Get("properties") == nil {
 		return nil
 	}
 	for _, m := range schema.Get("properties").Members {
-		f, err := s.field(m)
+		f, err := s.buildField(m)
 		if err != nil {
 			return err
 		}
@@ -70,12 +70,12 @@ func (s *schemas) members(o *Object, schema *Node, required map[string]bool) err
 	return nil
 }
 
-func (s *schemas) field(m Member) (*Field, error) {
+func (s *modelBuilder) buildField(m Member) (*Field, error) {
 	t, err := s.typeOf(m.Value, m.Name)
 	if err != nil {
 		return nil, fmt.Errorf("%s.%s: %w", s.owner, m.Name, err)
 	}
-	if change := exceptions[s.owner+"."+m.Name]; change != nil {
+	if change := typeOverrides[s.owner+"."+m.Name]; change != nil {
 		t = change(t)
 	}
 	_, target, err := s.deref(m.Value)
@@ -91,8 +91,8 @@ func (s *schemas) field(m Member) (*Field, error) {
 	return f, nil
 }
 
-// union reads a choice of objects into one object of all their members.
-func (s *schemas) union(o *Object, schema *Node) error {
+// buildUnion merges the fields of all variants of a oneOf schema into o.
+func (s *modelBuilder) buildUnion(o *Object, schema *Node) error {
 	u := &Union{Discriminator: schema.Get("discriminator", "propertyName").Text()}
 	o.Union, o.Closed = u, true
 	for _, item := range schema.Get("oneOf").Items {
@@ -100,7 +100,7 @@ func (s *schemas) union(o *Object, schema *Node) error {
 		if err != nil {
 			return err
 		}
-		variant, err := s.object(name, target)
+		variant, err := s.buildObject(name, target)
 		if err != nil {
 			return err
 		}
@@ -114,12 +114,12 @@ func (s *schemas) union(o *Object, schema *Node) error {
 			}
 		}
 	}
-	s.settleUnion(o, u)
+	s.classifyUnionFields(o, u)
 	return nil
 }
 
 // variantValue finds the discriminator's value for a variant.
-func (s *schemas) variantValue(schema *Node, name string) string {
+func (s *modelBuilder) variantValue(schema *Node, name string) string {
 	mapping := schema.Get("discriminator", "mapping")
 	if mapping == nil {
 		return ""
@@ -132,8 +132,8 @@ func (s *schemas) variantValue(schema *Node, name string) string {
 	return ""
 }
 
-// settleUnion finds out which members all variants require, and what is each variant's own.
-func (s *schemas) settleUnion(o *Object, u *Union) {
+// classifyUnionFields determines which fields all variants require and which belong to a single variant.
+func (s *modelBuilder) classifyUnionFields(o *Object, u *Union) {
 	for _, f := range o.Fields {
 		var having, requiring []*Variant
 		for _, v := range u.Variants {
@@ -150,11 +150,11 @@ func (s *schemas) settleUnion(o *Object, u *Union) {
 		everywhere := len(requiring) == len(u.Variants)
 		f.Required = everywhere && f.Name != u.Discriminator
 		if f.Name == u.Discriminator {
-			u.Needed = everywhere
+			u.DiscriminatorRequired = everywhere
 			continue
 		}
 		if len(having) == 1 && len(u.Variants) > 1 {
-			having[0].Own = append(having[0].Own, f.Name)
+			having[0].UniqueFields = append(having[0].UniqueFields, f.Name)
 		}
 		if !everywhere || len(u.Variants) == 1 {
 			f.Required = false

@@ -8,32 +8,31 @@ import (
 
 const schemaPrefix = "#/components/schemas/"
 
-// schemas reads the schemas of a document into types. Objects are made once and may refer to themselves.
-type schemas struct {
+// modelBuilder converts the schemas of a document to the types of a Model. Objects may be recursive.
+type modelBuilder struct {
 	document *Node
 	model    *Model
 	objects  map[string]*Object
 	enums    map[string]*Enum
 	keys     map[string]bool
-	owner    string // the object whose field is being read, for the names of what has none
+	owner    string // name of the object being built; prefixes the names of its inline enums
 }
 
-// component finds a schema by reference.
-func (s *schemas) component(ref string) (string, *Node, error) {
+// component resolves a reference to the name and definition of a schema.
+func (s *modelBuilder) component(ref string) (string, *Node, error) {
 	name, ok := strings.CutPrefix(ref, schemaPrefix)
 	if !ok {
 		return "", nil, fmt.Errorf("reference %q does not point at a named schema", ref)
 	}
 	n := s.document.Get("components", "schemas", name)
 	if n == nil {
-		return "", nil, fmt.Errorf("reference %q points at nothing", ref)
+		return "", nil, fmt.Errorf("reference %q cannot be resolved", ref)
 	}
 	return name, n, nil
 }
 
-// deref follows a reference, or an allOf of one reference that only adds nullable and the like; name is that of the last
-// schema with one.
-func (s *schemas) deref(n *Node) (name string, schema *Node, err error) {
+// deref follows references and allOf wrappers, and returns the final schema with its name, if it has one.
+func (s *modelBuilder) deref(n *Node) (name string, schema *Node, err error) {
 	schema = n
 	for {
 		ref := schema.Get("$ref").Text()
@@ -52,7 +51,7 @@ func (s *schemas) deref(n *Node) (name string, schema *Node, err error) {
 	}
 }
 
-// isWrapper tells whether a schema is another one under conditions of its use.
+// isWrapper reports whether n is an allOf of one schema that only adds attributes such as nullable.
 func isWrapper(n *Node) bool {
 	all := n.Get("allOf")
 	return all != nil && len(all.Items) == 1 && n.Get("properties") == nil && n.Get("required") == nil &&
@@ -61,8 +60,8 @@ func isWrapper(n *Node) bool {
 
 func isKeyName(name string) bool { return strings.HasSuffix(name, "Key") && name != "LongKey" }
 
-// isKey tells whether a schema is a key: a LongKey with a meaning, or a choice of keys.
-func (s *schemas) isKey(n *Node) bool {
+// isKey reports whether n is derived from LongKey or is a union of keys.
+func (s *modelBuilder) isKey(n *Node) bool {
 	if ref := n.Get("$ref").Text(); ref != "" {
 		name, schema, err := s.component(ref)
 		return err == nil && (name == "LongKey" || s.isKey(schema))
@@ -70,7 +69,7 @@ func (s *schemas) isKey(n *Node) bool {
 	if all := n.Get("allOf"); all != nil && len(all.Items) == 1 && n.Get("properties") == nil {
 		return s.isKey(all.Items[0])
 	}
-	if choice := keyChoice(n); len(choice) > 0 {
+	if choice := keyAlternatives(n); len(choice) > 0 {
 		for _, item := range choice {
 			if !s.isKey(item) {
 				return false
@@ -81,8 +80,8 @@ func (s *schemas) isKey(n *Node) bool {
 	return false
 }
 
-// typeOf reads a schema as the type of the member called field.
-func (s *schemas) typeOf(n *Node, field string) (*Type, error) {
+// typeOf converts the schema n of the named field to a Type.
+func (s *modelBuilder) typeOf(n *Node, field string) (*Type, error) {
 	name, schema, err := s.deref(n)
 	if err != nil {
 		return nil, err
@@ -112,19 +111,19 @@ func (s *schemas) typeOf(n *Node, field string) (*Type, error) {
 	return nil, fmt.Errorf("unknown type %q", schema.Get("type").Text())
 }
 
-func (s *schemas) keyType(name string, schema *Node) (*Type, error) {
-	if name == "" { // a choice written in place: the key type that offers the same, or the only one
+func (s *modelBuilder) keyType(name string, schema *Node) (*Type, error) {
+	if name == "" { // an inline union: use its only alternative, or the named union with the same alternatives
 		var choice []string
-		for _, item := range keyChoice(schema) {
+		for _, item := range keyAlternatives(schema) {
 			choice = append(choice, item.Get("$ref").Text())
 		}
 		if len(choice) == 1 {
-			return s.typeOf(keyChoice(schema)[0], "")
+			return s.typeOf(keyAlternatives(schema)[0], "")
 		}
-		name = s.keyOfChoice(choice)
+		name = s.findKeyUnion(choice)
 	}
 	if name == "" {
-		return nil, fmt.Errorf("%s: no named key offers the choice", s.owner)
+		return nil, fmt.Errorf("%s: no named key schema has these alternatives", s.owner)
 	}
 	if !s.keys[name] {
 		s.keys[name] = true
@@ -137,11 +136,11 @@ func (s *schemas) keyType(name string, schema *Node) (*Type, error) {
 	return &Type{Kind: KeyKind, Name: s.typeName(name)}, nil
 }
 
-// keyOfChoice finds the named key that offers a choice of the same keys.
-func (s *schemas) keyOfChoice(refs []string) string {
+// findKeyUnion returns the name of the key schema whose alternatives are refs, or "".
+func (s *modelBuilder) findKeyUnion(refs []string) string {
 	slices.Sort(refs)
 	for _, m := range s.document.Get("components", "schemas").Members {
-		choice := keyChoice(m.Value)
+		choice := keyAlternatives(m.Value)
 		if choice == nil || !isKeyName(m.Name) {
 			continue
 		}
@@ -157,8 +156,8 @@ func (s *schemas) keyOfChoice(refs []string) string {
 	return ""
 }
 
-func (s *schemas) enumType(name string, schema *Node, field string) *Type {
-	values := schema.Get("enum").Texts()
+func (s *modelBuilder) enumType(name string, schema *Node, field string) *Type {
+	values := schema.Get("enum").Strings()
 	if name == "" {
 		name = s.owner + goName(field)
 		for _, suffix := range []string{"Filter", "Result", "Response"} {
@@ -167,7 +166,7 @@ func (s *schemas) enumType(name string, schema *Node, field string) *Type {
 			}
 			short := strings.TrimSuffix(s.owner, suffix) + goName(field)
 			other := s.document.Get("components", "schemas", short+"Enum")
-			if other == nil || slices.Equal(other.Get("enum").Texts(), values) {
+			if other == nil || slices.Equal(other.Get("enum").Strings(), values) {
 				name = short
 			}
 		}
@@ -213,7 +212,7 @@ func integerType(schema *Node) *Type {
 	return t
 }
 
-func (s *schemas) listType(schema *Node, field string) (*Type, error) {
+func (s *modelBuilder) listType(schema *Node, field string) (*Type, error) {
 	items := schema.Get("items")
 	if fields := s.sortFields(items); fields != nil {
 		return &Type{Kind: SortKind, Fields: fields}, nil
@@ -228,7 +227,7 @@ func (s *schemas) listType(schema *Node, field string) (*Type, error) {
 }
 
 // sortFields returns the fields that a search can be sorted by, when items are {field, order}.
-func (s *schemas) sortFields(items *Node) []string {
+func (s *modelBuilder) sortFields(items *Node) []string {
 	_, schema, err := s.deref(items)
 	if err != nil || schema.Get("properties") == nil || len(schema.Get("properties").Members) != 2 {
 		return nil
@@ -236,11 +235,11 @@ func (s *schemas) sortFields(items *Node) []string {
 	if schema.Get("properties", "order") == nil {
 		return nil
 	}
-	return schema.Get("properties", "field", "enum").Texts()
+	return schema.Get("properties", "field", "enum").Strings()
 }
 
-// typeName makes the Go name of a schema: what is an enum need not say so, unless something else has the shorter name.
-func (s *schemas) typeName(schema string) string {
+// typeName returns the Go name of a schema. It drops the suffix "Enum" unless the shorter name is taken.
+func (s *modelBuilder) typeName(schema string) string {
 	short := strings.TrimSuffix(schema, "Enum")
 	if s.document.Get("components", "schemas", short) != nil {
 		short = schema

@@ -6,38 +6,38 @@ import (
 	"strings"
 )
 
-// Server emits the files of package contract: what a server of the API needs.
+// Server generates the files of package contract: types, validating decoders, encoders and the operation table.
 func Server(m *Model) ([]File, error) {
-	s := &server{model: m, rules: map[string]string{}}
-	return emitAll([]part{
-		{"gen_names.go", s.names},
-		{"gen_types.go", s.types},
-		{"gen_decode.go", s.decoders},
-		{"gen_encode.go", s.encoders},
-		{"gen_search.go", s.searches},
-		{"gen_operations.go", s.operations},
-		{"gen_rules.go", s.ruleTable}, // last: the others find out which rules there are
+	s := &serverGenerator{model: m, rules: map[string]string{}}
+	return emitAll([]fileSpec{
+		{"gen_names.go", s.emitKeysAndEnums},
+		{"gen_types.go", s.emitStructs},
+		{"gen_decode.go", s.emitDecoders},
+		{"gen_encode.go", s.emitEncoders},
+		{"gen_search.go", s.emitSearchMethods},
+		{"gen_operations.go", s.emitOperations},
+		{"gen_rules.go", s.emitRules}, // last, because the other emitters register the rules
 	})
 }
 
-type server struct {
+// serverGenerator holds the state of one call of Server.
+type serverGenerator struct {
 	model       *Model
-	rules       map[string]string // the name of a rule by its Go expression
+	rules       map[string]string // variable name of each validation rule, by its Go expression
 	ruleNames   []string
-	rulesText   []string
-	anyOptional bool // some member of a result may be left out
+	ruleExprs   []string
+	anyOptional bool // some response has an optional field
 }
 
-// names emits keys and enums.
-func (s *server) names() *emitter {
+func (s *serverGenerator) emitKeysAndEnums() *emitter {
 	e := newFile("contract")
 	for _, k := range s.model.Keys {
-		e.comment("", sentence(k.Name, k.Doc, "is a key, a decimal string on the wire.", true))
+		e.comment("", docSentence(k.Name, k.Doc, "is a key, a decimal string on the wire.", true))
 		e.line("type %s int64", k.Name)
 		e.line("")
 	}
 	for _, enum := range s.model.Enums {
-		e.comment("", sentence(enum.Name, enum.Doc, "One of the values below.", false))
+		e.comment("", docSentence(enum.Name, enum.Doc, "One of the values below.", false))
 		e.line("type %s string", enum.Name)
 		e.line("")
 		e.line("const (")
@@ -46,18 +46,18 @@ func (s *server) names() *emitter {
 		}
 		e.line(")")
 		e.line("")
-		e.line("var %s = []string{%s}", enumTable(enum), quoted(enum.Values))
+		e.line("var %s = []string{%s}", enumValuesName(enum), joinQuoted(enum.Values))
 		e.line("")
-		e.line("// Valid tells whether the contract has the value.")
-		e.line("func (v %s) Valid() bool { return listed(%s, string(v)) }", enum.Name, enumTable(enum))
+		e.line("// Valid reports whether the contract defines the value.")
+		e.line("func (v %s) Valid() bool { return listed(%s, string(v)) }", enum.Name, enumValuesName(enum))
 		e.line("")
 	}
 	return e
 }
 
-func enumTable(e *Enum) string { return "valuesOf" + e.Name }
+func enumValuesName(e *Enum) string { return "valuesOf" + e.Name }
 
-func quoted(values []string) string {
+func joinQuoted(values []string) string {
 	var b strings.Builder
 	for i, v := range values {
 		if i > 0 {
@@ -68,15 +68,14 @@ func quoted(values []string) string {
 	return b.String()
 }
 
-// types emits the structs.
-func (s *server) types() *emitter {
+func (s *serverGenerator) emitStructs() *emitter {
 	e := newFile("contract", "time")
 	for _, o := range s.model.Objects {
-		doc := sentence(o.Name, o.Doc, "", false)
+		doc := docSentence(o.Name, o.Doc, "", false)
 		if o.Union != nil {
 			doc = strings.TrimSpace(doc + "\n" + unionDoc(o.Union))
 			if o.Doc == "" {
-				doc = o.Name + " is a choice. " + unionDoc(o.Union)
+				doc = o.Name + " is a union. " + unionDoc(o.Union)
 			}
 		}
 		e.comment("", doc)
@@ -101,7 +100,7 @@ func unionDoc(u *Union) string {
 		choices = append(choices, strings.Join(v.Required, " and "))
 	}
 	if u.Discriminator != "" {
-		return goName(u.Discriminator) + " tells which it is: " + strings.Join(choices, ", ") + "."
+		return goName(u.Discriminator) + " selects the variant: " + strings.Join(choices, ", ") + "."
 	}
 	return "It has one of: " + strings.Join(choices, ", ") + "."
 }
@@ -109,14 +108,14 @@ func unionDoc(u *Union) string {
 func fieldDoc(f *Field) string {
 	doc := f.Doc
 	if f.Deprecated {
-		// Not in Go's form for what is deprecated: a server has to fill it in all the same.
+		// Not a "Deprecated:" comment, because the server must still set the field.
 		doc = strings.TrimSpace(doc + "\nOnly for older clients.")
 	}
 	return doc
 }
 
-// goType is the Go type of a value that is there.
-func (s *server) goType(t *Type) string {
+// goType returns the Go type of t, without a wrapper for absence or null.
+func (s *serverGenerator) goType(t *Type) string {
 	switch t.Kind {
 	case String:
 		return "string"
@@ -129,7 +128,7 @@ func (s *server) goType(t *Type) string {
 	case Time:
 		return "time.Time"
 	case KeyKind, EnumKind, ObjectKind:
-		return t.declared()
+		return t.declaredName()
 	case List:
 		return "[]" + s.goType(t.Elem)
 	case Map:
@@ -148,12 +147,12 @@ func (s *server) goType(t *Type) string {
 	panic(fmt.Sprintf("type of unknown kind %d", t.Kind))
 }
 
-// isOptional tells whether a field's absence or null shows in its Go type.
+// isOptional reports whether the Go type of f must represent absence or null.
 func isOptional(f *Field) bool {
 	return f.Nullable || !f.Required && f.Default == nil
 }
 
-// isScalar tells whether a type has no value of its own that can stand for absence.
+// isScalar reports whether the Go type of t has no nil value.
 func isScalar(t *Type) bool {
 	switch t.Kind {
 	case String, Bool, Int32, Int64, Time, KeyKind, EnumKind:
@@ -162,7 +161,7 @@ func isScalar(t *Type) bool {
 	return false
 }
 
-func (s *server) fieldType(f *Field) string {
+func (s *serverGenerator) fieldType(f *Field) string {
 	t := s.goType(f.Type)
 	switch {
 	case isOptional(f) && isScalar(f.Type):
@@ -173,7 +172,7 @@ func (s *server) fieldType(f *Field) string {
 	return t
 }
 
-// patterns are the contract's patterns that have a check by hand in package contract, and what they stand for in words.
+// patterns maps a regular expression to a faster hand-written matcher in package contract and a description for errors.
 var patterns = map[string][2]string{
 	`^[\p{L}_][\p{L}\p{N}_\-\.]*$`:     {"isXMLName", "an id that begins with a letter or an underscore, followed by letters, digits, '_', '-' and '.'"},
 	`^[^\x00-\x1F\x7F-\x9F]+$`:         {"isIdentityID", "an id without control characters"},
@@ -182,8 +181,8 @@ var patterns = map[string][2]string{
 	`^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}(?:==)?|[A-Za-z0-9+/]{3}=)?$`: {"isBase64", "a text in base 64"},
 }
 
-// textRule returns the name of a rule for a string, "nil" when there is nothing to check.
-func (s *server) textRule(t *Type) string {
+// stringRule returns an expression for the validation rule of a string type, or "nil" if it has no constraints.
+func (s *serverGenerator) stringRule(t *Type) string {
 	var parts []string
 	if t.MinLen > 0 {
 		parts = append(parts, fmt.Sprintf("min: %d", t.MinLen))
@@ -198,10 +197,10 @@ func (s *server) textRule(t *Type) string {
 		}
 		parts = append(parts, "match: "+check[0], fmt.Sprintf("shape: %q", check[1]))
 	}
-	return s.rule("text", "textRule", parts)
+	return s.internRule("text", "textRule", parts)
 }
 
-func (s *server) listRule(t *Type) string {
+func (s *serverGenerator) listRule(t *Type) string {
 	var parts []string
 	if t.MinLen > 0 {
 		parts = append(parts, fmt.Sprintf("min: %d", t.MinLen))
@@ -209,11 +208,11 @@ func (s *server) listRule(t *Type) string {
 	if t.MaxLen > 0 {
 		parts = append(parts, fmt.Sprintf("max: %d", t.MaxLen))
 	}
-	return s.rule("list", "listRule", parts)
+	return s.internRule("list", "listRule", parts)
 }
 
-// rule gives a rule a name; the same rule has one.
-func (s *server) rule(prefix, goType string, parts []string) string {
+// internRule registers a validation rule once and returns an expression for its address, or "nil" if parts is empty.
+func (s *serverGenerator) internRule(prefix, goType string, parts []string) string {
 	if len(parts) == 0 {
 		return "nil"
 	}
@@ -223,20 +222,20 @@ func (s *server) rule(prefix, goType string, parts []string) string {
 		name = fmt.Sprintf("%sRule%d", prefix, len(s.ruleNames)+1)
 		s.rules[expression] = name
 		s.ruleNames = append(s.ruleNames, name)
-		s.rulesText = append(s.rulesText, expression)
+		s.ruleExprs = append(s.ruleExprs, expression)
 	}
 	return "&" + name
 }
 
-func (s *server) ruleTable() *emitter {
+func (s *serverGenerator) emitRules() *emitter {
 	var imports []string
-	if strings.Contains(strings.Join(s.rulesText, ""), "regexp.") {
+	if strings.Contains(strings.Join(s.ruleExprs, ""), "regexp.") {
 		imports = append(imports, "regexp")
 	}
 	e := newFile("contract", imports...)
 	e.line("var (")
 	for i, name := range s.ruleNames {
-		e.line("%s = %s", name, s.rulesText[i])
+		e.line("%s = %s", name, s.ruleExprs[i])
 	}
 	e.line(")")
 	return e
@@ -253,10 +252,10 @@ func numberBounds(t *Type) (string, string) {
 	if t.Max != nil {
 		high = *t.Max
 	}
-	return bound(low), bound(high)
+	return intLiteral(low), intLiteral(high)
 }
 
-func bound(n int64) string {
+func intLiteral(n int64) string {
 	switch n {
 	case math.MinInt32:
 		return "math.MinInt32"

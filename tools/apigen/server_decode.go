@@ -5,20 +5,20 @@ import (
 	"strings"
 )
 
-// decoders emits a decode method for every object of a request.
-func (s *server) decoders() *emitter {
+// emitDecoders emits a decode method for every object of a request.
+func (s *serverGenerator) emitDecoders() *emitter {
 	e := newFile("contract", "math", "time")
 	for _, o := range s.model.Objects {
 		if o.InRequest && !s.isForm(o) {
-			s.decoder(e, o)
+			s.emitDecoder(e, o)
 		}
 	}
 	e.line("var _ time.Time")
 	return e
 }
 
-// isForm tells whether an object describes a form, whose parts the handlers read.
-func (s *server) isForm(o *Object) bool {
+// isForm reports whether o is a multipart body. Handlers decode those themselves.
+func (s *serverGenerator) isForm(o *Object) bool {
 	for _, op := range s.model.Operations {
 		if op.Form == o {
 			return true
@@ -27,10 +27,10 @@ func (s *server) isForm(o *Object) bool {
 	return false
 }
 
-func membersName(o *Object) string { return "membersOf" + o.Name }
+func fieldTableName(o *Object) string { return "membersOf" + o.Name }
 
-// membersTable emits what decoding knows of an object, and returns the bits of the required members.
-func (s *server) membersTable(e *emitter, o *Object) uint64 {
+// emitFieldTable emits the decoder's metadata for o and returns the bit mask of its required fields.
+func (s *serverGenerator) emitFieldTable(e *emitter, o *Object) uint64 {
 	var names []string
 	var required uint64
 	for i, f := range o.Fields {
@@ -39,13 +39,13 @@ func (s *server) membersTable(e *emitter, o *Object) uint64 {
 			required |= 1 << uint(i)
 		}
 	}
-	e.line("var %s = members{names: []string{%s}, required: %#x, closed: %t}", membersName(o), quoted(names), required, o.Closed)
+	e.line("var %s = members{names: []string{%s}, required: %#x, closed: %t}", fieldTableName(o), joinQuoted(names), required, o.Closed)
 	e.line("")
 	return required
 }
 
-func (s *server) decoder(e *emitter, o *Object) {
-	required := s.membersTable(e, o)
+func (s *serverGenerator) emitDecoder(e *emitter, o *Object) {
+	required := s.emitFieldTable(e, o)
 	e.line("func (v *%s) decode(r *reader) {", o.Name)
 	for _, f := range o.Fields {
 		if value := s.defaultValue(f); value != "" {
@@ -57,15 +57,15 @@ func (s *server) decoder(e *emitter, o *Object) {
 	e.line("for r.next() {\nswitch string(r.name) {")
 	for i, f := range o.Fields {
 		e.line("case %q:", f.Name)
-		e.line("if %s {", s.guard(f, i))
-		s.readField(e, f)
+		e.line("if %s {", s.decodeCondition(f, i))
+		s.emitFieldDecoding(e, f)
 		e.line("}")
 	}
-	e.line("default:\nr.unknown(&%s)\n}\n}", membersName(o))
+	e.line("default:\nr.unknown(&%s)\n}\n}", fieldTableName(o))
 	if required != 0 {
-		e.line("r.complete(&%s, seen)", membersName(o))
+		e.line("r.complete(&%s, seen)", fieldTableName(o))
 	}
-	s.unionRules(e, o)
+	s.emitUnionChecks(e, o)
 	for _, f := range o.Fields {
 		if f.Type.Kind == List && f.Type.Unique {
 			e.line("unique(r, v.%s, %q)", f.GoName, f.Name)
@@ -75,7 +75,7 @@ func (s *server) decoder(e *emitter, o *Object) {
 	e.line("")
 }
 
-func (s *server) defaultValue(f *Field) string {
+func (s *serverGenerator) defaultValue(f *Field) string {
 	if f.Type.Kind == PageKind {
 		return "Page{Limit: defaultLimit}"
 	}
@@ -102,8 +102,8 @@ func (s *server) defaultValue(f *Field) string {
 	return ""
 }
 
-// guard is the condition under which a field's value is read.
-func (s *server) guard(f *Field, bit int) string {
+// decodeCondition returns the Go condition under which the value of f is decoded.
+func (s *serverGenerator) decodeCondition(f *Field, bit int) string {
 	switch {
 	case f.Nullable && isScalar(f.Type):
 		return fmt.Sprintf("r.nullable(&seen, %d, &v.%s.state)", bit, f.GoName)
@@ -113,8 +113,8 @@ func (s *server) guard(f *Field, bit int) string {
 	return fmt.Sprintf("r.optional(&seen, %d)", bit)
 }
 
-func (s *server) readField(e *emitter, f *Field) {
-	value := s.read(f.Type)
+func (s *serverGenerator) emitFieldDecoding(e *emitter, f *Field) {
+	value := s.decodeExpr(f.Type)
 	switch {
 	case f.Type.Kind == ObjectKind && isOptional(f):
 		e.line("v.%s = new(%s)", f.GoName, f.Type.Object.Name)
@@ -128,11 +128,11 @@ func (s *server) readField(e *emitter, f *Field) {
 	}
 }
 
-// read is the expression that reads a value of a type.
-func (s *server) read(t *Type) string {
+// decodeExpr returns a Go expression that decodes a value of type t.
+func (s *serverGenerator) decodeExpr(t *Type) string {
 	switch t.Kind {
 	case String:
-		return "r.string(" + s.textRule(t) + ")"
+		return "r.string(" + s.stringRule(t) + ")"
 	case Bool:
 		return "r.bool()"
 	case Int32:
@@ -149,7 +149,7 @@ func (s *server) read(t *Type) string {
 	case KeyKind:
 		return t.Name + "(r.key())"
 	case EnumKind:
-		return fmt.Sprintf("%s(r.enum(%s))", t.Enum.Name, enumTable(t.Enum))
+		return fmt.Sprintf("%s(r.enum(%s))", t.Enum.Name, enumValuesName(t.Enum))
 	case AnyJSON:
 		return "r.raw()"
 	case JSONObject:
@@ -157,29 +157,29 @@ func (s *server) read(t *Type) string {
 	case ObjectKind:
 		return "readObject[" + t.Object.Name + "](r)"
 	case List:
-		return fmt.Sprintf("readList(r, %s, %s)", s.listRule(t), s.reading(t.Elem))
+		return fmt.Sprintf("readList(r, %s, %s)", s.listRule(t), s.decodeFunc(t.Elem))
 	case FilterKind:
-		return fmt.Sprintf("readFilter(r, %s, %s)", filterOps(t.Operators), s.reading(t.Elem))
+		return fmt.Sprintf("readFilter(r, %s, %s)", filterOperatorMask(t.Operators), s.decodeFunc(t.Elem))
 	case SortKind:
-		return fmt.Sprintf("r.sort([]string{%s})", quoted(t.Fields))
+		return fmt.Sprintf("r.sort([]string{%s})", joinQuoted(t.Fields))
 	case PageKind:
-		return "r.page(" + pageForms(t.Forms) + ")"
+		return "r.page(" + pageModeMask(t.PageModes) + ")"
 	}
-	panic(fmt.Sprintf("requests had no type of kind %d so far: give package contract a way to read it", t.Kind))
+	panic(fmt.Sprintf("package contract has no decoder for kind %d", t.Kind))
 }
 
-// reading is a function that reads a value of a type.
-func (s *server) reading(t *Type) string {
+// decodeFunc returns a Go expression for a function that decodes a value of type t.
+func (s *serverGenerator) decodeFunc(t *Type) string {
 	if t.Kind == ObjectKind {
 		return "readObject[" + t.Object.Name + "]"
 	}
-	if t.Kind == String && s.textRule(t) == "nil" {
+	if t.Kind == String && s.stringRule(t) == "nil" {
 		return "readString"
 	}
-	return fmt.Sprintf("func(r *reader) %s { return %s }", s.goType(t), s.read(t))
+	return fmt.Sprintf("func(r *reader) %s { return %s }", s.goType(t), s.decodeExpr(t))
 }
 
-func filterOps(operators []string) string {
+func filterOperatorMask(operators []string) string {
 	parts := []string{"basicOps"}
 	for _, op := range operators {
 		switch op {
@@ -194,7 +194,7 @@ func filterOps(operators []string) string {
 	return strings.Join(parts, "|")
 }
 
-func pageForms(forms []string) string {
+func pageModeMask(forms []string) string {
 	var parts []string
 	for _, f := range forms {
 		parts = append(parts, "page"+goName(f))
@@ -202,8 +202,8 @@ func pageForms(forms []string) string {
 	return strings.Join(parts, "|")
 }
 
-// unionRules emits the checks that tell the variants of a choice apart.
-func (s *server) unionRules(e *emitter, o *Object) {
+// emitUnionChecks emits the code that selects and validates the variant of a union.
+func (s *serverGenerator) emitUnionChecks(e *emitter, o *Object) {
 	u := o.Union
 	if u == nil {
 		return
@@ -219,18 +219,18 @@ func (s *server) unionRules(e *emitter, o *Object) {
 				choice |= 1 << uint(bit[name])
 			}
 		}
-		e.line("r.oneOf(&%s, seen, %#x)", membersName(o), choice)
+		e.line("r.oneOf(&%s, seen, %#x)", fieldTableName(o), choice)
 		return
 	}
 	field := goName(u.Discriminator)
 	e.line("if !v.%s.IsSet() {", field)
-	if u.Needed {
+	if u.DiscriminatorRequired {
 		e.line("r.violateAt(%q, \"is required\")\nreturn\n}", u.Discriminator)
 	} else {
 		e.line("v.%s = Some(%q)", field, u.Variants[0].Value)
 		for _, v := range u.Variants[1:] {
 			var own uint64
-			for _, name := range v.Own {
+			for _, name := range v.UniqueFields {
 				own |= 1 << uint(bit[name])
 			}
 			e.line("if seen&%#x != 0 {\nv.%s = Some(%q)\n}", own, field, v.Value)
@@ -248,9 +248,9 @@ func (s *server) unionRules(e *emitter, o *Object) {
 			}
 		}
 		if needed != 0 {
-			e.line("case %q:\nr.complete(&members{names: %s.names, required: %#x}, seen)", v.Value, membersName(o), needed)
+			e.line("case %q:\nr.complete(&members{names: %s.names, required: %#x}, seen)", v.Value, fieldTableName(o), needed)
 		}
 	}
 	e.line("}")
-	e.line("r.variant(%q, v.%s.Value(), %s)", u.Discriminator, field, quoted(values))
+	e.line("r.variant(%q, v.%s.Value(), %s)", u.Discriminator, field, joinQuoted(values))
 }

@@ -2,16 +2,16 @@ package apigen
 
 import "fmt"
 
-// encoders emits an AppendJSON method for every object of a response.
-func (s *server) encoders() *emitter {
+// emitEncoders emits an AppendJSON method for every object of a response.
+func (s *serverGenerator) emitEncoders() *emitter {
 	e := newFile("contract")
 	for _, o := range s.model.Objects {
 		if o.InResponse {
-			s.encoder(e, o)
+			s.emitEncoder(e, o)
 		}
 	}
 	if s.anyOptional {
-		e.line("// appendName begins a member that may be the object's first.")
+		e.line("// appendName appends a field name, preceded by a comma unless it is the first.")
 		e.line("func appendName(b []byte, name string) []byte {")
 		e.line("if b[len(b)-1] != '{' {\nb = append(b, ',')\n}")
 		e.line("return append(append(append(b, '\"'), name...), '\"', ':')\n}")
@@ -25,15 +25,14 @@ func (s *server) encoders() *emitter {
 		e.line("type %sResult %s", op.GoName, s.goType(op.Result))
 		e.line("")
 		e.line("// AppendJSON appends the value as JSON.")
-		e.line("func (v *%sResult) AppendJSON(b []byte) []byte {\nreturn %s\n}", op.GoName, s.write(op.Result, "*v"))
+		e.line("func (v *%sResult) AppendJSON(b []byte) []byte {\nreturn %s\n}", op.GoName, s.encodeExpr(op.Result, "*v"))
 		e.line("")
 	}
 	return e
 }
 
-// encoder writes required members always, and the others when they are there. When all are required, the names are
-// written with the punctuation around them.
-func (s *server) encoder(e *emitter, o *Object) {
+// emitEncoder emits the AppendJSON method of o. Optional fields are written only if set.
+func (s *serverGenerator) emitEncoder(e *emitter, o *Object) {
 	e.line("// AppendJSON appends the value as JSON.")
 	e.line("func (v *%s) AppendJSON(b []byte) []byte {", o.Name)
 	all := true
@@ -45,14 +44,14 @@ func (s *server) encoder(e *emitter, o *Object) {
 		e.line("b = append(b, '{')")
 	}
 	for i, f := range o.Fields {
-		value := s.writeField(f)
+		value := s.encodeFieldExpr(f)
 		switch {
 		case all && i == 0:
 			e.line("b = append(b, `{%q:`...)", f.Name)
 		case all:
 			e.line("b = append(b, `,%q:`...)", f.Name)
 		case !f.Required && !f.Nullable && f.Default == nil:
-			e.line("if %s {\nb = appendName(b, %q)\nb = %s\n}", s.present(f), f.Name, value)
+			e.line("if %s {\nb = appendName(b, %q)\nb = %s\n}", s.isSetExpr(f), f.Name, value)
 			continue
 		default:
 			e.line("b = appendName(b, %q)", f.Name)
@@ -67,27 +66,27 @@ func (s *server) encoder(e *emitter, o *Object) {
 	e.line("")
 }
 
-// present is the condition under which a member that is not required is there.
-func (s *server) present(f *Field) string {
+// isSetExpr returns the Go condition under which the optional field f is set.
+func (s *serverGenerator) isSetExpr(f *Field) string {
 	if isScalar(f.Type) {
 		return "v." + f.GoName + ".IsSet()"
 	}
 	return "v." + f.GoName + " != nil"
 }
 
-func (s *server) writeField(f *Field) string {
+func (s *serverGenerator) encodeFieldExpr(f *Field) string {
 	value := "v." + f.GoName
 	if isOptional(f) && isScalar(f.Type) {
-		return fmt.Sprintf("appendOpt(b, %s, %s)", value, s.writing(f.Type))
+		return fmt.Sprintf("appendOpt(b, %s, %s)", value, s.encodeFunc(f.Type))
 	}
 	if f.Nullable && f.Type.Kind == JSONObject {
 		return "appendJSON(b, " + value + ")"
 	}
-	return s.write(f.Type, value)
+	return s.encodeExpr(f.Type, value)
 }
 
-// write is the expression that writes a value.
-func (s *server) write(t *Type, value string) string {
+// encodeExpr returns a Go expression that appends value, of type t, to the buffer b.
+func (s *serverGenerator) encodeExpr(t *Type, value string) string {
 	switch t.Kind {
 	case ObjectKind:
 		return value + ".AppendJSON(b)"
@@ -95,18 +94,18 @@ func (s *server) write(t *Type, value string) string {
 		if t.Elem.Kind == ObjectKind {
 			return "appendObjects(b, " + value + ")"
 		}
-		return fmt.Sprintf("appendList(b, %s, %s)", value, s.writing(t.Elem))
+		return fmt.Sprintf("appendList(b, %s, %s)", value, s.encodeFunc(t.Elem))
 	case Map:
 		if t.Elem.Kind == ObjectKind {
 			return fmt.Sprintf("appendMap(b, %s, func(b []byte, v %s) []byte { return v.AppendJSON(b) })", value, s.goType(t.Elem))
 		}
-		return fmt.Sprintf("appendMap(b, %s, %s)", value, s.writing(t.Elem))
+		return fmt.Sprintf("appendMap(b, %s, %s)", value, s.encodeFunc(t.Elem))
 	}
-	return fmt.Sprintf("%s(b, %s)", s.writing(t), value)
+	return fmt.Sprintf("%s(b, %s)", s.encodeFunc(t), value)
 }
 
-// writing is the function that writes a value.
-func (s *server) writing(t *Type) string {
+// encodeFunc returns the name of the function that encodes a scalar of type t.
+func (s *serverGenerator) encodeFunc(t *Type) string {
 	switch t.Kind {
 	case String, EnumKind:
 		return "appendText"

@@ -5,19 +5,19 @@ import (
 	"strings"
 )
 
-// operations emits the inputs, the handlers and the table of operations.
-func (s *server) operations() *emitter {
+// emitOperations emits the inputs, the handlers and the table of operations.
+func (s *serverGenerator) emitOperations() *emitter {
 	e := newFile("contract", "context", "mime/multipart", "time")
 	for _, op := range s.model.Operations {
-		s.input(e, op)
+		s.emitInputType(e, op)
 	}
-	s.handlers(e)
-	s.table(e)
+	s.emitHandlers(e)
+	s.emitOperationTable(e)
 	e.line("var _ time.Time")
 	return e
 }
 
-func (s *server) input(e *emitter, op *Operation) {
+func (s *serverGenerator) emitInputType(e *emitter, op *Operation) {
 	e.line("// %sInput is a request of %s.", op.GoName, op.ID)
 	e.line("type %sInput struct {", op.GoName)
 	for _, p := range op.Params {
@@ -34,7 +34,7 @@ func (s *server) input(e *emitter, op *Operation) {
 	e.line("func (in *%sInput) decode(q *Request) error {", op.GoName)
 	e.line("p := params{q: q}")
 	for _, p := range op.Params {
-		s.readParam(e, p)
+		s.emitParamDecoding(e, p)
 	}
 	switch {
 	case op.Body != nil:
@@ -54,26 +54,26 @@ func formParts(o *Object) string {
 	return strings.Join(names, ", ")
 }
 
-func (s *server) readParam(e *emitter, p *Param) {
+func (s *serverGenerator) emitParamDecoding(e *emitter, p *Param) {
 	target := "in." + p.GoName
 	if p.InPath {
 		if p.Type.Kind == KeyKind {
 			e.line("%s = %s(p.pathKey(%q))", target, p.Type.Name, p.Name)
 		} else {
-			e.line("%s = p.pathText(%q, %s)", target, p.Name, s.textRule(p.Type))
+			e.line("%s = p.pathText(%q, %s)", target, p.Name, s.stringRule(p.Type))
 		}
 		return
 	}
 	var read string
 	switch p.Type.Kind {
 	case String:
-		read = fmt.Sprintf("p.queryText(%q, %t, %s)", p.Name, p.Required, s.textRule(p.Type))
+		read = fmt.Sprintf("p.queryText(%q, %t, %s)", p.Name, p.Required, s.stringRule(p.Type))
 	case Bool:
 		read = fmt.Sprintf("p.queryBool(%q, %t)", p.Name, p.Required)
 	case Time:
 		read = fmt.Sprintf("p.queryTime(%q, %t)", p.Name, p.Required)
 	default:
-		panic(fmt.Sprintf("query parameter %s is of a kind that is not read yet: %d", p.Name, p.Type.Kind))
+		panic(fmt.Sprintf("query parameter %s has unsupported kind %d", p.Name, p.Type.Kind))
 	}
 	switch {
 	case isOptional(&p.Field):
@@ -85,8 +85,8 @@ func (s *server) readParam(e *emitter, p *Param) {
 	}
 }
 
-// resultType is the Go type of what a handler returns beside its error, or nothing.
-func (s *server) resultType(op *Operation) string {
+// resultType returns the Go result type of op's handler, or "" if it returns only an error.
+func (s *serverGenerator) resultType(op *Operation) string {
 	switch op.ResultKind {
 	case RawResult:
 		return "*Raw"
@@ -103,7 +103,7 @@ func (s *server) resultType(op *Operation) string {
 	return ""
 }
 
-// jsonSuccesses counts the statuses that come with a body.
+// jsonSuccesses counts the success statuses of op that have a response body.
 func jsonSuccesses(op *Operation) int {
 	n := 0
 	for _, status := range op.Success {
@@ -114,11 +114,11 @@ func jsonSuccesses(op *Operation) int {
 	return n
 }
 
-func (s *server) handlers(e *emitter) {
-	e.line("// Handlers holds a function for every operation. One that is nil is not built.")
+func (s *serverGenerator) emitHandlers(e *emitter) {
+	e.line("// Handlers holds a function for every operation. A nil function means not implemented.")
 	e.line("type Handlers struct {")
 	for _, op := range s.model.Operations {
-		doc := sentence(op.GoName, op.Doc, op.Summary, true)
+		doc := docSentence(op.GoName, op.Doc, op.Summary, true)
 		e.comment("\t", doc)
 		result := "error"
 		if t := s.resultType(op); t != "" {
@@ -130,7 +130,7 @@ func (s *server) handlers(e *emitter) {
 	e.line("")
 }
 
-func (s *server) table(e *emitter) {
+func (s *serverGenerator) emitOperationTable(e *emitter) {
 	e.line("// Operations are all operations of the contract, in its order.")
 	e.line("var Operations = [...]Operation{")
 	for _, op := range s.model.Operations {
@@ -143,27 +143,27 @@ func (s *server) table(e *emitter) {
 		case FormBody:
 			e.line("RequestType: %q, BodyRequired: %t,", "multipart/form-data", op.BodyRequired)
 		}
-		e.line("Statuses: []int{%s}, Success: %d, EventuallyConsistent: %t,", numbers(op.Statuses), op.Success[0], op.EventuallyConsistent)
+		e.line("Statuses: []int{%s}, Success: %d, EventuallyConsistent: %t,", joinInts(op.Statuses), op.Success[0], op.EventuallyConsistent)
 		e.line("built: func(h *Handlers) bool { return h.%s != nil },", op.GoName)
-		e.line("serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {\nreturn %s\n},", s.call(op))
+		e.line("serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {\nreturn %s\n},", s.handlerCallExpr(op))
 		e.line("},")
 	}
 	e.line("}")
 }
 
-func (s *server) call(op *Operation) string {
-	nothing := op.Success[len(op.Success)-1] == 204
+func (s *serverGenerator) handlerCallExpr(op *Operation) string {
+	allowsNoContent := op.Success[len(op.Success)-1] == 204
 	switch {
 	case op.ResultKind == RawResult:
-		return fmt.Sprintf("raw(ctx, q, %d, %t, h.%s)", op.Success[0], nothing, op.GoName)
+		return fmt.Sprintf("raw(ctx, q, %d, %t, h.%s)", op.Success[0], allowsNoContent, op.GoName)
 	case op.ResultKind == JSONResult && jsonSuccesses(op) > 1:
 		return fmt.Sprintf("resultWithStatus(ctx, q, %d, h.%s)", op.Success[0], op.GoName)
 	case op.ResultKind == JSONResult:
-		return fmt.Sprintf("result(ctx, q, %d, %t, h.%s)", op.Success[0], nothing, op.GoName)
+		return fmt.Sprintf("result(ctx, q, %d, %t, h.%s)", op.Success[0], allowsNoContent, op.GoName)
 	}
 	return fmt.Sprintf("empty(ctx, q, %d, h.%s)", op.Success[0], op.GoName)
 }
 
-func numbers(list []int) string {
+func joinInts(list []int) string {
 	return strings.Trim(strings.ReplaceAll(fmt.Sprint(list), " ", ", "), "[]")
 }

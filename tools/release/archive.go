@@ -7,31 +7,32 @@ import (
 	"compress/gzip"
 	"errors"
 	"io/fs"
+	"os"
 	"path"
 	"slices"
 	"strings"
 	"time"
 )
 
-// A File is what an archive or a package has inside. A folder has a name that ends with a slash.
+// A File is an entry of an archive or package. The name of a directory ends with a slash.
 type File struct {
-	Name  string // with slashes, without one in front
+	Name  string // relative, slash-separated
 	Mode  fs.FileMode
 	Data  []byte
-	Owner int // number of user and group; 0 is root
+	Owner int // numeric user and group id; 0 is root
 }
 
-// below puts files into a folder.
-func below(folder string, files []File) []File {
+// inDir returns copies of files with dir prepended to their names.
+func inDir(dir string, files []File) []File {
 	out := slices.Clone(files)
 	for i := range out {
-		out[i].Name = path.Join(folder, out[i].Name)
+		out[i].Name = path.Join(dir, out[i].Name)
 	}
 	return out
 }
 
-// withFolders adds the folders that the files lie in, each before what it holds: package managers want to see them.
-func withFolders(files []File) []File {
+// withParentDirs returns files, sorted by name, with an entry added for each missing parent directory.
+func withParentDirs(files []File) []File {
 	files = slices.Clone(files)
 	have := map[string]bool{}
 	for _, f := range files {
@@ -45,20 +46,20 @@ func withFolders(files []File) []File {
 			}
 		}
 	}
-	return sorted(files)
+	return sortByName(files)
 }
 
-func sorted(files []File) []File {
+func sortByName(files []File) []File {
 	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Name, b.Name) })
 	return files
 }
 
-// Tar packs files, all of the same time. The prefix stands before each name.
-func Tar(at time.Time, prefix string, files []File) ([]byte, error) {
+// Tar returns a tar archive of files, with prefix prepended to every name.
+func Tar(modTime time.Time, prefix string, files []File) ([]byte, error) {
 	var out bytes.Buffer
 	w := tar.NewWriter(&out)
 	for _, f := range files {
-		h := &tar.Header{Typeflag: tar.TypeReg, Name: prefix + f.Name, Mode: int64(f.Mode), Size: int64(len(f.Data)), ModTime: at, Uid: f.Owner, Gid: f.Owner, Format: tar.FormatUSTAR}
+		h := &tar.Header{Typeflag: tar.TypeReg, Name: prefix + f.Name, Mode: int64(f.Mode), Size: int64(len(f.Data)), ModTime: modTime, Uid: f.Owner, Gid: f.Owner, Format: tar.FormatUSTAR}
 		if strings.HasSuffix(f.Name, "/") {
 			h.Typeflag = tar.TypeDir
 		}
@@ -73,7 +74,7 @@ func Tar(at time.Time, prefix string, files []File) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// Gzip compresses, without a time or a name in its head.
+// Gzip compresses data. The header has no timestamp or file name.
 func Gzip(data []byte) ([]byte, error) {
 	var out bytes.Buffer
 	w := gzip.NewWriter(&out)
@@ -82,21 +83,21 @@ func Gzip(data []byte) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// TarGz packs files below one folder.
-func TarGz(at time.Time, folder string, files []File) ([]byte, error) {
-	packed, err := Tar(at, folder+"/", files)
+// TarGz returns a gzipped tar archive with files in the top-level directory dir.
+func TarGz(modTime time.Time, dir string, files []File) ([]byte, error) {
+	packed, err := Tar(modTime, dir+"/", files)
 	if err != nil {
 		return nil, err
 	}
 	return Gzip(packed)
 }
 
-// Zip packs files below one folder.
-func Zip(at time.Time, folder string, files []File) ([]byte, error) {
+// Zip returns a zip archive with files in the top-level directory dir.
+func Zip(modTime time.Time, dir string, files []File) ([]byte, error) {
 	var out bytes.Buffer
 	w := zip.NewWriter(&out)
 	for _, f := range files {
-		h := &zip.FileHeader{Name: folder + "/" + f.Name, Method: zip.Deflate, Modified: at}
+		h := &zip.FileHeader{Name: dir + "/" + f.Name, Method: zip.Deflate, Modified: modTime}
 		h.SetMode(f.Mode)
 		into, err := w.CreateHeader(h)
 		if err != nil {
@@ -108,4 +109,18 @@ func Zip(at time.Time, folder string, files []File) ([]byte, error) {
 	}
 	err := w.Close()
 	return out.Bytes(), err
+}
+
+// readTree returns the regular files below dir in lexical order, with relative names and mode 0644.
+func readTree(dir string) (files []File, err error) {
+	tree := os.DirFS(dir)
+	err = fs.WalkDir(tree, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		data, err := fs.ReadFile(tree, name)
+		files = append(files, File{Name: name, Mode: 0o644, Data: data})
+		return err
+	})
+	return files, err
 }

@@ -1,9 +1,6 @@
-// Package release packs what people install: archives, packages for Debian and Red Hat and their kin, container images, and beside them
-// the checksums and a list of what is inside (SBOM). It needs Go and git, no other tool and no daemon; `make release` runs it.
+// Package release builds the release artifacts: archives, deb and rpm packages, container images, the Helm chart and a
+// software bill of materials (SBOM). It needs only Go and git; `make release` runs it.
 //
-// The same commit and the same Go make the same bytes, wherever and whenever: every time in a file is the commit's, files stand in a fixed
-// order and belong to nobody in particular. So whoever doubts a published file makes it again and compares SHA256SUMS.
-//
-// It packs bytes that it is given and knows nothing of the server. What goes along with the binary stands in the folder packaging. Files are
-// not signed here: keys are not a matter of the source.
+// Artifacts are reproducible. The same commit and Go version produce the same bytes, because all timestamps are the
+// commit time and file order and ownership are fixed. Signing is left to the publisher.
 package release

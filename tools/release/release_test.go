@@ -16,12 +16,14 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"go.yaml.in/yaml/v3"
 )
 
-var moment = time.Date(2026, 12, 17, 21, 30, 0, 0, time.UTC)
+var commitTime = time.Date(2026, 12, 17, 21, 30, 0, 0, time.UTC)
 
-// program is a real binary, with Go's notes in it: that of the command that makes releases.
-func program(t *testing.T) []byte {
+// buildReleaseCommand returns a real binary with Go build information.
+func buildReleaseCommand(t *testing.T) []byte {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "release")
 	if out, err := exec.Command("go", "build", "-o", path, "./cmd/release").CombinedOutput(); err != nil {
@@ -34,8 +36,8 @@ func program(t *testing.T) []byte {
 	return data
 }
 
-var along = Along{
-	Texts:       []File{{Name: "LICENSE", Mode: 0o644, Data: []byte("Apache License\nVersion 2.0")}},
+var testExtras = Extras{
+	Documents:   []File{{Name: "LICENSE", Mode: 0o644, Data: []byte("Apache License\nVersion 2.0")}},
 	Completions: map[string]string{"bash": "b", "zsh": "z", "fish": "f", "powershell": "p"},
 	Service:     []byte("[Service]\n"),
 }
@@ -50,7 +52,7 @@ func must[T any](t *testing.T) func(T, error) T {
 	}
 }
 
-// untar reads an archive as name → content.
+// untar returns the contents of a tar archive, gzipped or not, by file name.
 func untar(t *testing.T, packed []byte) map[string]string {
 	t.Helper()
 	var in io.Reader = bytes.NewReader(packed)
@@ -66,24 +68,23 @@ func untar(t *testing.T, packed []byte) map[string]string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !h.ModTime.Equal(moment) {
-			t.Errorf("%s is of %v, want the time of the commit", h.Name, h.ModTime)
+		if !h.ModTime.Equal(commitTime) {
+			t.Errorf("%s has time %v, want the commit time", h.Name, h.ModTime)
 		}
 		files[h.Name] = string(must[[]byte](t)(io.ReadAll(r)))
 	}
 }
 
-// TestTheSameMakesTheSame packs all twice and compares the bytes.
-func TestTheSameMakesTheSame(t *testing.T) {
+func TestArtifactsAreReproducible(t *testing.T) {
 	binary := []byte(strings.Repeat("a program ", 1000))
-	source := Source{Version: "v0.2.0", At: moment}
+	source := Source{Version: "v0.2.0", CommitTime: commitTime}
 	pack := func() map[string][]byte {
-		p := NewPackage(source, "arm64", along.Installed(binary, nil))
-		image := Container(source, "arm64", binary)
-		files := along.Archive(Target{"linux", "arm64"}, binary, nil)
+		p := NewPackage(source, "arm64", testExtras.PackageFiles(binary, nil))
+		image := NewImage(source, "arm64", binary)
+		files := testExtras.ArchiveFiles(Target{"linux", "arm64"}, binary, nil)
 		return map[string][]byte{
-			"tar": must[[]byte](t)(TarGz(moment, "tutti", files)), "zip": must[[]byte](t)(Zip(moment, "tutti", files)), "deb": must[[]byte](t)(p.Deb()),
-			"rpm": must[[]byte](t)(p.RPM()), "image": must[[]byte](t)(Images(moment, "tutti", "v0.2.0", image)),
+			"tar": must[[]byte](t)(TarGz(commitTime, "tutti", files)), "zip": must[[]byte](t)(Zip(commitTime, "tutti", files)), "deb": must[[]byte](t)(p.Deb()),
+			"rpm": must[[]byte](t)(p.RPM()), "image": must[[]byte](t)(ImageArchive(commitTime, "tutti", "v0.2.0", image)),
 		}
 	}
 	first, second := pack(), pack()
@@ -94,23 +95,23 @@ func TestTheSameMakesTheSame(t *testing.T) {
 	}
 }
 
-func TestArchivesHaveWhatOneNeeds(t *testing.T) {
-	files := untar(t, must[[]byte](t)(TarGz(moment, "tutti_linux", along.Archive(Target{"linux", "amd64"}, []byte("program"), []byte("n")))))
+func TestArchiveContents(t *testing.T) {
+	files := untar(t, must[[]byte](t)(TarGz(commitTime, "tutti_linux", testExtras.ArchiveFiles(Target{"linux", "amd64"}, []byte("program"), []byte("n")))))
 	for _, name := range []string{"tutti", "LICENSE", "NOTICES.txt", "tutti.service", "completions/_tutti"} {
 		if files["tutti_linux/"+name] == "" {
 			t.Errorf("%s is not in the archive, which has %v", name, files)
 		}
 	}
-	packed := must[[]byte](t)(Zip(moment, "w", along.Archive(Target{"windows", "amd64"}, []byte("program"), []byte("n"))))
+	packed := must[[]byte](t)(Zip(commitTime, "w", testExtras.ArchiveFiles(Target{"windows", "amd64"}, []byte("program"), []byte("n"))))
 	z := must[*zip.Reader](t)(zip.NewReader(bytes.NewReader(packed), int64(len(packed))))
 	if !slices.ContainsFunc(z.File, func(f *zip.File) bool { return f.Name == "w/tutti.exe" && f.Mode()&0o100 != 0 }) {
 		t.Error("the archive for Windows has no tutti.exe")
 	}
 }
 
-// TestThePackageOfDebian reads the package with dpkg where that is there, and as the format says everywhere.
-func TestThePackageOfDebian(t *testing.T) {
-	p := NewPackage(Source{Version: "v0.2.0-rc.1-3-gabc1234", At: moment}, "amd64", along.Installed([]byte("program"), []byte("n")))
+// TestDebianPackage parses the package, and also has dpkg-deb read it if that is installed.
+func TestDebianPackage(t *testing.T) {
+	p := NewPackage(Source{Version: "v0.2.0-rc.1-3-gabc1234", CommitTime: commitTime}, "amd64", testExtras.PackageFiles([]byte("program"), []byte("n")))
 	packed := must[[]byte](t)(p.Deb())
 	parts := map[string][]byte{}
 	for rest := packed[len("!<arch>\n"):]; len(rest) > 0; {
@@ -122,13 +123,13 @@ func TestThePackageOfDebian(t *testing.T) {
 		rest = rest[min(len(rest), 60+size+size%2):]
 	}
 	if control := untar(t, parts["control.tar.gz"])["./control"]; !strings.Contains(control, "Version: 0.2.0~rc.1+3.gabc1234\n") {
-		t.Errorf("the package says of itself:\n%s", control)
+		t.Errorf("unexpected control file:\n%s", control)
 	}
 	if files := untar(t, parts["data.tar.gz"]); files["./usr/bin/tutti"] != "program" || files["./usr/lib/systemd/system/tutti.service"] == "" {
 		t.Errorf("the package has %v", files)
 	}
 	if _, err := exec.LookPath("dpkg-deb"); err != nil {
-		t.Skip("dpkg-deb is not here, which would read the package as a Debian does")
+		t.Skip("dpkg-deb is not installed")
 	}
 	file := filepath.Join(t.TempDir(), "tutti.deb")
 	if err := os.WriteFile(file, packed, 0o600); err != nil {
@@ -139,11 +140,16 @@ func TestThePackageOfDebian(t *testing.T) {
 	}
 }
 
-// TestAnImageHoldsTogether follows an image from its index to the files of each layer, by digests, as a runtime does.
-func TestAnImageHoldsTogether(t *testing.T) {
-	source := Source{Version: "v0.2.0", At: moment}
-	packed := must[[]byte](t)(Images(moment, "tutti", "v0.2.0", Container(source, "amd64", []byte("for amd64")), Container(source, "arm64", []byte("for arm64"))))
+// TestImageDigestsAndContents follows the digests from the index to the layers, as a container runtime does.
+func TestImageDigestsAndContents(t *testing.T) {
+	source := Source{Version: "v0.2.0", CommitTime: commitTime}
+	packed := must[[]byte](t)(ImageArchive(commitTime, "tutti", "v0.2.0", NewImage(source, "amd64", []byte("for amd64")), NewImage(source, "arm64", []byte("for arm64"))))
 	files := untar(t, packed)
+	type descriptor struct {
+		Digest   string
+		Size     int
+		Platform map[string]string
+	}
 	type node struct {
 		Manifests, Layers []descriptor
 		Config            descriptor
@@ -185,41 +191,40 @@ func TestAnImageHoldsTogether(t *testing.T) {
 		}
 		inside := untar(t, plain)
 		if inside["tutti"] != "for "+arch || strings.Count(inside["etc/ssl/certs/ca-certificates.crt"], "BEGIN CERTIFICATE") < 50 {
-			t.Errorf("the image for %s lacks the program or the certificates of others", arch)
+			t.Errorf("the image for %s lacks the program or the root certificates", arch)
 		}
 	}
 }
 
-// TestAListOfWhatIsInside lists what the command that makes releases is made of.
-func TestAListOfWhatIsInside(t *testing.T) {
-	binary := program(t)
-	folders := must[map[string]string](t)(Source{Folder: "."}.Folders(t.Context()))
-	modules := must[[]Module](t)(Modules(binary, folders))
-	licences := map[string]string{}
+func TestSBOMAndNotices(t *testing.T) {
+	binary := buildReleaseCommand(t)
+	dirs := must[map[string]string](t)(Source{Dir: "."}.ModuleDirs(t.Context()))
+	modules := must[[]Module](t)(GoModules(binary, dirs))
+	licenses := map[string]string{}
 	for _, m := range modules {
-		licences[m.Name] = strings.Join(m.Licences, " ")
+		licenses[m.Name] = strings.Join(m.Licenses, " ")
 	}
-	for name, want := range map[string]string{"std": "BSD-3-Clause", "github.com/google/rpmpack": "Apache-2.0", "github.com/klauspost/pgzip": "MIT"} {
-		if licences[name] != want {
-			t.Errorf("%s is under %q, want %s", name, licences[name], want)
+	for name, want := range map[string]string{"std": "BSD-3-Clause", "github.com/google/go-containerregistry": "Apache-2.0", "github.com/goreleaser/nfpm/v2": "MIT"} {
+		if licenses[name] != want {
+			t.Errorf("%s is under %q, want %s", name, licenses[name], want)
 		}
 	}
 	if notices := string(Notices(modules)); !strings.Contains(notices, "Permission is hereby granted") {
-		t.Error("the notices do not have the texts of the licences")
+		t.Error("the notices do not have the texts of the licenses")
 	}
 	var list struct {
 		BOMFormat  string
 		Components []struct{ Purl string }
 	}
-	if err := json.Unmarshal(must[[]byte](t)(SBOM("v0.2.0", moment, binary, modules)), &list); err != nil || list.BOMFormat != "CycloneDX" || len(list.Components) != len(modules) {
+	if err := json.Unmarshal(must[[]byte](t)(SBOM("v0.2.0", commitTime, binary, modules)), &list); err != nil || list.BOMFormat != "CycloneDX" || len(list.Components) != len(modules) {
 		t.Errorf("%v %+v", err, list)
 	}
-	console := must[[]Module](t)(Scripts("../.."))
-	if !slices.ContainsFunc(console, func(m Module) bool { return strings.HasPrefix(m.URL, "pkg:npm/bpmn-js@") }) {
-		t.Error("what the console is made of is not listed")
+	console := must[[]Module](t)(ConsoleModules("../.."))
+	if !slices.ContainsFunc(console, func(m Module) bool { return strings.HasPrefix(m.PackageURL, "pkg:npm/bpmn-js@") }) {
+		t.Error("the console's packages are not listed")
 	}
 	if notices := string(Notices(console)); strings.Count(notices, "Copyright") < len(console)/2 || !strings.Contains(notices, "Camunda Services GmbH") {
-		t.Error("the notices do not have what the makers of the console's parts want to be told")
+		t.Error("the notices lack the copyright lines of the console's packages")
 	}
 }
 
@@ -228,18 +233,17 @@ func TestVersionsForPackageManagers(t *testing.T) {
 		"v0.2.0": "0.2.0", "v0.2.0-rc.1": "0.2.0~rc.1", "v0.2.0-5-gabc1234": "0.2.0+5.gabc1234", "v0.2.0-dirty": "0.2.0+dirty", "a02adff": "0.0.0~20261217213000.a02adff",
 		"a02adff-dirty": "0.0.0~20261217213000.a02adff.dirty",
 	} {
-		if got := PackageVersion(version, moment); got != want {
+		if got := PackageVersion(version, commitTime); got != want {
 			t.Errorf("%s: got %s, want %s", version, got, want)
 		}
 	}
 }
 
-// TestACommitHasOneName however much of the history is there, and whatever somebody has set for their own git.
-func TestACommitHasOneName(t *testing.T) {
-	folder, names := t.TempDir(), map[string]bool{}
+func TestVersionIgnoresGitAbbreviationSetting(t *testing.T) {
+	dir, names := t.TempDir(), map[string]bool{}
 	git := func(args ...string) {
 		t.Helper()
-		c := exec.Command("git", append([]string{"-C", folder, "-c", "user.name=a", "-c", "user.email=a@b.c", "-c", "commit.gpgsign=false"}, args...)...)
+		c := exec.Command("git", append([]string{"-C", dir, "-c", "user.name=a", "-c", "user.email=a@b.c", "-c", "commit.gpgsign=false"}, args...)...)
 		if out, err := c.CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)
 		}
@@ -248,9 +252,20 @@ func TestACommitHasOneName(t *testing.T) {
 	git("commit", "--quiet", "--allow-empty", "--message", "a")
 	for _, length := range []string{"7", "12"} {
 		git("config", "core.abbrev", length)
-		names[must[Source](t)(Checkout(t.Context(), folder, false)).Version] = true
+		names[must[Source](t)(InspectCheckout(t.Context(), dir, false)).Version] = true
 	}
 	if len(names) != 1 {
 		t.Errorf("the same commit is called %v", names)
+	}
+}
+
+func TestChartVersionOfNumericCommitHash(t *testing.T) {
+	packed := must[[]byte](t)(Source{Dir: "../..", Version: "0123456789", CommitTime: commitTime}.Chart())
+	var chart map[string]any
+	if err := yaml.Unmarshal([]byte(untar(t, packed)["tutti/Chart.yaml"]), &chart); err != nil {
+		t.Fatal(err)
+	}
+	if chart["appVersion"] != "0123456789" || chart["version"] != "0.0.0-g0123456789" {
+		t.Errorf("got version %v and appVersion %v", chart["version"], chart["appVersion"])
 	}
 }

@@ -4,17 +4,20 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"debug/buildinfo"
-	"encoding/json"
 	"fmt"
 	"strings"
 	"time"
+
+	cdx "github.com/CycloneDX/cyclonedx-go"
+	"github.com/google/uuid"
 )
 
-// Modules tells what a binary is made of: what Go noted in it, and Go itself. Folders has where the sources of each lie.
-func Modules(binary []byte, folders map[string]string) ([]Module, error) {
+// GoModules returns the Go modules linked into binary, including the standard library. dirs is the result of
+// [Source.ModuleDirs].
+func GoModules(binary []byte, dirs map[string]string) ([]Module, error) {
 	info, err := buildinfo.Read(bytes.NewReader(binary))
 	if err != nil {
-		return nil, fmt.Errorf("reading what the binary is made of: %w", err)
+		return nil, fmt.Errorf("reading the binary's build information: %w", err)
 	}
 	out := []Module{{Name: "std", Version: strings.TrimPrefix(info.GoVersion, "go")}}
 	for _, d := range info.Deps {
@@ -25,59 +28,51 @@ func Modules(binary []byte, folders map[string]string) ([]Module, error) {
 	}
 	for i := range out {
 		m := &out[i]
-		m.URL = "pkg:golang/" + m.Name + "@" + strings.ReplaceAll(m.Version, "+", "%2B")
-		folder, ok := folders[m.Name]
+		m.PackageURL = "pkg:golang/" + m.Name + "@" + strings.ReplaceAll(m.Version, "+", "%2B")
+		dir, ok := dirs[m.Name]
 		if !ok {
-			return nil, fmt.Errorf("the sources of %s are not here: go mod download fetches them", m.Name)
+			return nil, fmt.Errorf("the sources of %s are missing: run go mod download", m.Name)
 		}
-		if m.Licences, m.Text, err = readLicence(folder); err != nil {
+		if m.Licenses, m.LicenseText, err = readLicense(dir); err != nil {
 			return nil, err
 		}
 	}
 	return out, nil
 }
 
-type component struct {
-	Type     string              `json:"type"`
-	Ref      string              `json:"bom-ref"`
-	Name     string              `json:"name"`
-	Version  string              `json:"version"`
-	Hashes   []map[string]string `json:"hashes,omitempty"`
-	Licences []map[string]any    `json:"licenses,omitempty"`
-	URL      string              `json:"purl"`
-}
-
-// SBOM lists what a binary is made of, in the form of CycloneDX.
-func SBOM(version string, at time.Time, binary []byte, modules []Module) ([]byte, error) {
-	sum := sha256.Sum256(binary)
-	url := "pkg:golang/github.com/tutti-io/tutti@" + version
-	main := component{Type: "application", Ref: url, Name: "tutti", Version: version, URL: url, Licences: licences([]string{"Apache-2.0"}),
-		Hashes: []map[string]string{{"alg": "SHA-256", "content": fmt.Sprintf("%x", sum)}}}
-	parts, refs := []component{}, []string{}
+// SBOM returns the software bill of materials of binary as CycloneDX 1.6 JSON.
+func SBOM(version string, created time.Time, binary []byte, modules []Module) ([]byte, error) {
+	digest := sha256.Sum256(binary)
+	application := sbomComponent(cdx.ComponentTypeApplication, Module{
+		Name: "tutti", Version: version, Licenses: []string{"Apache-2.0"},
+		PackageURL: "pkg:golang/github.com/tutti-io/tutti@" + version,
+	})
+	application.Hashes = &[]cdx.Hash{{Algorithm: cdx.HashAlgoSHA256, Value: fmt.Sprintf("%x", digest)}}
+	var libraries []cdx.Component
+	var refs []string
 	for _, m := range modules {
-		parts = append(parts, component{Type: "library", Ref: m.URL, Name: m.Name, Version: m.Version, Licences: licences(m.Licences), URL: m.URL})
-		refs = append(refs, m.URL)
+		libraries = append(libraries, sbomComponent(cdx.ComponentTypeLibrary, m))
+		refs = append(refs, m.PackageURL)
 	}
-	sum[6], sum[8] = sum[6]&0x0f|0x80, sum[8]&0x3f|0x80 // a UUID that says nothing but what it was made from
-	return json.MarshalIndent(map[string]any{
-		"bomFormat": "CycloneDX", "specVersion": "1.6", "version": 1,
-		"serialNumber": fmt.Sprintf("urn:uuid:%x-%x-%x-%x-%x", sum[:4], sum[4:6], sum[6:8], sum[8:10], sum[10:16]),
-		"metadata":     map[string]any{"timestamp": at, "component": main},
-		"components":   parts,
-		"dependencies": []any{map[string]any{"ref": url, "dependsOn": refs}},
-	}, "", " ")
+	bom := cdx.NewBOM()
+	bom.SerialNumber = uuid.NewSHA1(uuid.NameSpaceOID, digest[:]).URN() // derived, so that it is reproducible
+	bom.Metadata = &cdx.Metadata{Timestamp: created.Format(time.RFC3339), Component: &application}
+	bom.Components = &libraries
+	bom.Dependencies = &[]cdx.Dependency{{Ref: application.BOMRef, Dependencies: &refs}}
+	var out bytes.Buffer
+	err := cdx.NewBOMEncoder(&out, cdx.BOMFileFormatJSON).SetPretty(true).EncodeVersion(bom, cdx.SpecVersion1_6)
+	return out.Bytes(), err
 }
 
-// licences writes them as the form wants it: an identifier of the list, an expression of several, or just words.
-func licences(ids []string) []map[string]any {
-	all := strings.Join(ids, " AND ")
-	switch {
-	case all == "":
-		return nil
-	case strings.HasPrefix(all, "SEE "):
-		return []map[string]any{{"license": map[string]string{"name": all}}}
-	case strings.Contains(all, " "):
-		return []map[string]any{{"expression": all}}
+func sbomComponent(kind cdx.ComponentType, m Module) cdx.Component {
+	c := cdx.Component{Type: kind, BOMRef: m.PackageURL, Name: m.Name, Version: m.Version, PackageURL: m.PackageURL}
+	switch license := strings.Join(m.Licenses, " AND "); {
+	case strings.HasPrefix(license, "SEE "): // npm's "SEE LICENSE IN <file>"
+		c.Licenses = &cdx.Licenses{{License: &cdx.License{Name: license}}}
+	case strings.Contains(license, " "):
+		c.Licenses = &cdx.Licenses{{Expression: license}}
+	case license != "":
+		c.Licenses = &cdx.Licenses{{License: &cdx.License{ID: license}}}
 	}
-	return []map[string]any{{"license": map[string]string{"id": all}}}
+	return c
 }

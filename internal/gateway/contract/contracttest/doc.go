@@ -10,5 +10,5 @@
 // it is allowed, types, enums, patterns, bounds and formats hold, and there is no field that the contract does not have,
 // even where its schema is open. A failure must be a problem detail that repeats its status, and one that the contract lists
 // for the operation unless any may fail so: a defect, too much to do, a body too large. Where the API's publisher left one
-// out, api/answers.json adds it.
+// out, api/error-statuses.json adds it.
 package contracttest

@@ -1,9 +1,5 @@
-// Command assemble puts the prose of the contract into its file:
-//
-//	go run ./tools/apigen/cmd/assemble -structure api/openapi.json -prose api/prose.json -answers api/answers.json -out api/openapi.json
-//
-// The structure is the contract's file itself, or, when a new version of the API is taken over, a document of that version.
-// What the prose lacks is an error.
+// Command assemble merges the descriptions and additional error statuses into api/openapi.json. Run it in the tools
+// directory. To adopt a new API version, pass its OpenAPI document as -structure.
 package main
 
 import (
@@ -15,35 +11,35 @@ import (
 )
 
 func main() {
-	structure := flag.String("structure", "api/openapi.json", "an OpenAPI document; its prose is replaced")
-	prose := flag.String("prose", "api/prose.json", "the sentences")
-	answers := flag.String("answers", "api/answers.json", "the failures that the structure's publisher left out")
-	out := flag.String("out", "api/openapi.json", "the file to write")
+	structure := flag.String("structure", "../api/openapi.json", "an OpenAPI document; its prose is replaced")
+	prose := flag.String("prose", "../api/prose.json", "the descriptions")
+	errorStatuses := flag.String("error-statuses", "../api/error-statuses.json", "error statuses to add")
+	out := flag.String("out", "../api/openapi.json", "the file to write")
 	lenient := flag.Bool("lenient", false, "write the file even when prose is missing")
 	flag.Parse()
-	if err := run(*structure, *prose, *answers, *out, *lenient); err != nil {
+	if err := run(*structure, *prose, *errorStatuses, *out, *lenient); err != nil {
 		fmt.Fprintln(os.Stderr, "assemble:", err)
 		os.Exit(1)
 	}
 }
 
-func run(structure, prose, answers, out string, lenient bool) error {
+func run(structure, prose, errorStatuses, out string, lenient bool) error {
 	document, err := read(structure)
 	if err != nil {
 		return err
 	}
-	sentences, err := read(prose)
+	descriptions, err := read(prose)
 	if err != nil {
 		return err
 	}
-	failures, err := read(answers)
+	failures, err := read(errorStatuses)
 	if err != nil {
 		return err
 	}
-	if err := apigen.Complete(document, failures); err != nil {
+	if err := apigen.AddErrorStatuses(document, failures); err != nil {
 		return err
 	}
-	if err := apigen.Assemble(document, sentences); err != nil && !lenient {
+	if err := apigen.Assemble(document, descriptions); err != nil && !lenient {
 		return err
 	}
 	return os.WriteFile(out, append(document.Append(nil, ""), '\n'), 0o644)

@@ -1,4 +1,4 @@
-// Command generate writes the generated files of packages contract, client and catalog. It is run by go generate ./internal/gateway/contract.
+// Command generate writes the generated files of packages contract, client and catalog. Run it in the tools directory.
 package main
 
 import (
@@ -11,10 +11,10 @@ import (
 )
 
 func main() {
-	in := flag.String("contract", "../../../api/openapi.json", "the contract")
-	server := flag.String("server", ".", "the folder of package contract")
-	client := flag.String("client", "../../../client", "the folder of package client")
-	catalog := flag.String("catalog", "../../cli/catalog", "the folder of package catalog")
+	in := flag.String("contract", "../api/openapi.json", "the contract")
+	server := flag.String("server", "../internal/gateway/contract", "the directory of package contract")
+	client := flag.String("client", "../client", "the directory of package client")
+	catalog := flag.String("catalog", "../internal/cli/catalog", "the directory of package catalog")
 	flag.Parse()
 	if err := run(*in, *server, *client, *catalog); err != nil {
 		fmt.Fprintln(os.Stderr, "generate:", err)
@@ -36,15 +36,15 @@ func run(in, server, client, catalog string) error {
 		return err
 	}
 	for _, target := range []struct {
-		emit   func(*apigen.Model) ([]apigen.File, error)
-		folder string
+		emit      func(*apigen.Model) ([]apigen.File, error)
+		directory string
 	}{{apigen.Server, server}, {apigen.Client, client}, {apigen.Catalog, catalog}} {
 		files, err := target.emit(model)
 		if err != nil {
 			return err
 		}
 		for _, f := range files {
-			if err := os.WriteFile(filepath.Join(target.folder, f.Name), f.Content, 0o644); err != nil {
+			if err := os.WriteFile(filepath.Join(target.directory, f.Name), f.Content, 0o644); err != nil {
 				return err
 			}
 		}

@@ -1,5 +1,5 @@
-// Command protocol writes the Go code of a protocol buffers description: it reads the description and has the plugins that go.mod names write the
-// code. It is run by go generate ./internal/gateway/grpc/protocol.
+// Command protocol compiles a .proto file to Go without protoc, using the plugins pinned in go.mod. Run it in the tools
+// directory.
 package main
 
 import (
@@ -18,17 +18,17 @@ import (
 )
 
 func main() {
-	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "usage: protocol FILE.proto, in the folder that gets the code")
+	if len(os.Args) != 3 {
+		fmt.Fprintln(os.Stderr, "usage: protocol FILE.proto OUTPUT_DIR")
 		os.Exit(2)
 	}
-	if err := run(context.Background(), os.Args[1]); err != nil {
+	if err := run(context.Background(), os.Args[1], os.Args[2]); err != nil {
 		fmt.Fprintln(os.Stderr, "protocol:", err)
 		os.Exit(1)
 	}
 }
 
-func run(ctx context.Context, file string) error {
+func run(ctx context.Context, file, outputDir string) error {
 	name := filepath.Base(file)
 	compiler := protocompile.Compiler{Resolver: &protocompile.SourceResolver{ImportPaths: []string{filepath.Dir(file)}}, SourceInfoMode: protocompile.SourceInfoStandard}
 	files, err := compiler.Compile(ctx, name)
@@ -41,14 +41,14 @@ func run(ctx context.Context, file string) error {
 		return err
 	}
 	for _, plugin := range []string{"protoc-gen-go", "protoc-gen-go-grpc"} {
-		if err := write(ctx, plugin, request); err != nil {
+		if err := runPlugin(ctx, plugin, outputDir, request); err != nil {
 			return fmt.Errorf("%s: %w", plugin, err)
 		}
 	}
 	return nil
 }
 
-func write(ctx context.Context, plugin string, request []byte) error {
+func runPlugin(ctx context.Context, plugin, outputDir string, request []byte) error {
 	cmd := exec.CommandContext(ctx, "go", "tool", plugin)
 	cmd.Stdin, cmd.Stderr = bytes.NewReader(request), os.Stderr
 	out, err := cmd.Output()
@@ -63,7 +63,7 @@ func write(ctx context.Context, plugin string, request []byte) error {
 		return fmt.Errorf("%s", response.GetError())
 	}
 	for _, f := range response.File {
-		if err := os.WriteFile(f.GetName(), []byte(f.GetContent()), 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join(outputDir, f.GetName()), []byte(f.GetContent()), 0o644); err != nil {
 			return err
 		}
 	}

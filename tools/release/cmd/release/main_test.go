@@ -6,8 +6,7 @@ import (
 	"testing"
 )
 
-// TestAFolderThatIsNotEmpty loses what an earlier release has left there, and nothing else: somebody may have named a folder of theirs.
-func TestAFolderThatIsNotEmpty(t *testing.T) {
+func TestPrepareOutputDirKeepsUnrelatedFiles(t *testing.T) {
 	out := t.TempDir()
 	for _, name := range []string{"diary.txt", "SHA256SUMS", "tutti_v0.1.0_linux_amd64/tutti", "tutti_v0.1.0_linux_amd64.tar.gz"} {
 		if err := os.MkdirAll(filepath.Dir(filepath.Join(out, name)), 0o700); err != nil {
@@ -17,7 +16,7 @@ func TestAFolderThatIsNotEmpty(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if err := prepare(out); err != nil {
+	if err := prepareOutputDir(out); err != nil {
 		t.Fatal(err)
 	}
 	if left, err := os.ReadDir(out); err != nil || len(left) != 1 || left[0].Name() != "diary.txt" {

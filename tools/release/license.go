@@ -10,16 +10,16 @@ import (
 	"strings"
 )
 
-// A Module is something that the binary is made of, by somebody else.
+// A Module is a third-party Go module or npm package contained in the binary.
 type Module struct {
 	Name, Version string
-	URL           string   // a package URL, the name that such lists have for it
-	Licences      []string // by their SPDX identifiers; none: not recognised, read the text
-	Text          []byte   // licence and notices as its makers wrote them; nil: they are not at hand
+	PackageURL    string   // the purl that identifies it in an SBOM
+	Licenses      []string // SPDX identifiers; empty if the license was not recognized
+	LicenseText   []byte   // contents of its license and notice files, if available
 }
 
-// phrases tell licences apart, by words that no other of them has.
-var phrases = []struct{ id, text string }{
+// licensePhrases identify licenses by a distinctive phrase.
+var licensePhrases = []struct{ id, text string }{
 	{"Apache-2.0", "apache license version 2.0"},
 	{"MPL-2.0", "mozilla public license version 2.0"},
 	{"MIT", "permission is hereby granted, free of charge, to any person obtaining a copy"},
@@ -28,12 +28,12 @@ var phrases = []struct{ id, text string }{
 	{"BSD-2-Clause", "redistribution and use in source and binary forms"},
 }
 
-var blanks = regexp.MustCompile(`[\s*#/]+`)
+var licenseSeparators = regexp.MustCompile(`[\s*#/]+`)
 
-func recognise(text []byte) (ids []string) {
-	plain := strings.ToLower(blanks.ReplaceAllString(string(text), " "))
+func detectLicenses(text []byte) (ids []string) {
+	plain := strings.ToLower(licenseSeparators.ReplaceAllString(string(text), " "))
 	plain = strings.ReplaceAll(plain, "license, version", "license version")
-	for _, p := range phrases {
+	for _, p := range licensePhrases {
 		if strings.Contains(plain, p.text) && !(p.id == "BSD-2-Clause" && slices.Contains(ids, "BSD-3-Clause")) {
 			ids = append(ids, p.id)
 		}
@@ -41,26 +41,26 @@ func recognise(text []byte) (ids []string) {
 	return ids
 }
 
-var legal = regexp.MustCompile(`(?i)^(licen[cs]e|copying|notice|patents)`)
+var licenseFileName = regexp.MustCompile(`(?i)^(licen[cs]e|copying|notice|patents)`)
 
-// readLicence reads what the makers of a module say about its use, from the files at its root.
-func readLicence(folder string) (ids []string, text []byte, err error) {
-	entries, err := os.ReadDir(folder)
+// readLicense returns the SPDX identifiers and the concatenated text of the license and notice files in dir.
+func readLicense(dir string) (ids []string, text []byte, err error) {
+	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return nil, nil, err
 	}
 	var all bytes.Buffer
 	for _, e := range entries {
-		if e.IsDir() || !legal.MatchString(e.Name()) || strings.HasSuffix(e.Name(), ".go") {
+		if e.IsDir() || !licenseFileName.MatchString(e.Name()) || strings.HasSuffix(e.Name(), ".go") {
 			continue
 		}
-		data, err := os.ReadFile(filepath.Join(folder, e.Name()))
+		data, err := os.ReadFile(filepath.Join(dir, e.Name()))
 		if err != nil {
 			return nil, nil, err
 		}
 		all.Write(bytes.TrimSpace(data))
 		all.WriteString("\n\n")
-		for _, id := range recognise(data) {
+		for _, id := range detectLicenses(data) {
 			if !slices.Contains(ids, id) {
 				ids = append(ids, id)
 			}
@@ -69,8 +69,8 @@ func readLicence(folder string) (ids []string, text []byte, err error) {
 	return ids, all.Bytes(), nil
 }
 
-// Folders tells where the sources of all modules lie that a build may use, and that of Go itself as "std".
-func (s Source) Folders(ctx context.Context) (map[string]string, error) {
+// ModuleDirs returns the source directory of every downloaded module by module path, and GOROOT under "std".
+func (s Source) ModuleDirs(ctx context.Context) (map[string]string, error) {
 	list, err := s.run(ctx, nil, "go", "list", "-m", "-f", "{{.Path}}\t{{.Dir}}", "all")
 	if err != nil {
 		return nil, err
@@ -81,24 +81,24 @@ func (s Source) Folders(ctx context.Context) (map[string]string, error) {
 	}
 	out := map[string]string{"std": strings.TrimSpace(string(root))}
 	for line := range strings.Lines(string(list)) {
-		if path, folder, _ := strings.Cut(strings.TrimSpace(line), "\t"); folder != "" {
-			out[path] = folder
+		if path, dir, _ := strings.Cut(strings.TrimSpace(line), "\t"); dir != "" {
+			out[path] = dir
 		}
 	}
 	return out, nil
 }
 
-// Notices is one text with the licences of all modules, which go along with a binary.
+// Notices returns the contents of NOTICES.txt: the license texts of all modules.
 func Notices(modules []Module) []byte {
 	var out bytes.Buffer
-	out.WriteString("Tutti is made of these works of others, too. Each is under its own licence.\n")
+	out.WriteString("Tutti includes the following third-party software, each under its own license.\n")
 	for _, m := range modules {
 		out.WriteString("\n" + strings.Repeat("=", 80) + "\n" + m.Name + " " + m.Version + "\n" + strings.Repeat("=", 80) + "\n\n")
-		if len(m.Text) == 0 {
-			out.WriteString("Licence: " + strings.Join(m.Licences, ", ") + "\n")
+		if len(m.LicenseText) == 0 {
+			out.WriteString("License: " + strings.Join(m.Licenses, ", ") + "\n")
 			continue
 		}
-		out.Write(bytes.TrimSpace(m.Text))
+		out.Write(bytes.TrimSpace(m.LicenseText))
 		out.WriteByte('\n')
 	}
 	return out.Bytes()

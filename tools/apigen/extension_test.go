@@ -16,9 +16,9 @@ import (
 	"github.com/tutti-io/tutti/tools/apigen"
 )
 
-// later is what a later version of the contract may bring: a new operation with a pattern, an enum, a key, a filter and a
-// union that are new, a result with a field that may be left out, and a new field in an old object.
-const later = `{
+// contractAdditions imitates a future contract: a new operation with a new pattern, enum, key, filter and union, and an
+// optional response field.
+const contractAdditions = `{
   "paths": {"/things/{thingKey}": {"patch": {
     "operationId": "changeThing", "tags": ["Thing"], "summary": "Change a thing", "description": "Changes a thing.",
     "parameters": [
@@ -44,11 +44,10 @@ const later = `{
   }
 }`
 
-// TestALaterVersionGoesThrough generates code from the contract with additions and checks that it is correct Go together
-// with what package contract has by hand.
-func TestALaterVersionGoesThrough(t *testing.T) {
+// TestExtendedContractCompiles type-checks the generated code together with the hand-written part of package contract.
+func TestExtendedContractCompiles(t *testing.T) {
 	document := parse(t, contractFile)
-	additions, err := apigen.Parse([]byte(later))
+	additions, err := apigen.Parse([]byte(contractAdditions))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,9 +69,9 @@ func TestALaterVersionGoesThrough(t *testing.T) {
 	fset := token.NewFileSet()
 	var files []*ast.File
 	for _, f := range generated {
-		files = append(files, source(t, fset, f.Name, f.Content))
+		files = append(files, parseGoFile(t, fset, f.Name, f.Content))
 	}
-	written, _ := filepath.Glob(filepath.Join(target, "*.go"))
+	written, _ := filepath.Glob(filepath.Join(contractDir, "*.go"))
 	for _, path := range written {
 		name := filepath.Base(path)
 		if strings.HasSuffix(name, "_test.go") || strings.HasPrefix(name, "gen_") {
@@ -82,7 +81,7 @@ func TestALaterVersionGoesThrough(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		files = append(files, source(t, fset, name, content))
+		files = append(files, parseGoFile(t, fset, name, content))
 	}
 	if gobuild.Default.GOROOT == "" { // a test built with -trimpath does not know where the standard library is
 		root, err := exec.CommandContext(t.Context(), "go", "env", "GOROOT").Output()
@@ -100,7 +99,7 @@ func TestALaterVersionGoesThrough(t *testing.T) {
 	}
 }
 
-func source(t *testing.T, fset *token.FileSet, name string, content []byte) *ast.File {
+func parseGoFile(t *testing.T, fset *token.FileSet, name string, content []byte) *ast.File {
 	t.Helper()
 	f, err := parser.ParseFile(fset, name, content, parser.SkipObjectResolution)
 	if err != nil {
@@ -109,9 +108,9 @@ func source(t *testing.T, fset *token.FileSet, name string, content []byte) *ast
 	return f
 }
 
-func TestWhatIsNotKnownIsRefused(t *testing.T) {
+func TestUnsupportedSchemasAreRejected(t *testing.T) {
 	for name, c := range map[string]struct{ schema, want string }{
-		"a reference into nothing": {`{"$ref": "#/components/schemas/Nothing"}`, `reference "#/components/schemas/Nothing" points at nothing`},
+		"a reference into nothing": {`{"$ref": "#/components/schemas/Nothing"}`, `reference "#/components/schemas/Nothing" cannot be resolved`},
 		"an unknown type":          {`{"type": "number"}`, `ClockPinRequest.new: unknown type "number"`},
 		"an object without a name": {`{"type": "object", "properties": {"a": {"type": "string"}}}`, "an object without a name"},
 	} {

@@ -1,4 +1,4 @@
-package release
+package packaging
 
 import (
 	"bytes"
@@ -17,15 +17,15 @@ import (
 	"github.com/tutti-io/tutti/internal/config"
 )
 
-// A tree is a part of a YAML document.
-type tree = map[string]any
+// yamlMap is a decoded YAML mapping.
+type yamlMap = map[string]any
 
-func at(t *testing.T, v any, path ...any) any {
+func valueAt(t *testing.T, v any, path ...any) any {
 	t.Helper()
 	for _, step := range path {
 		switch step := step.(type) {
 		case string:
-			v = v.(tree)[step]
+			v = v.(yamlMap)[step]
 		case int:
 			v = v.([]any)[step]
 		}
@@ -33,10 +33,10 @@ func at(t *testing.T, v any, path ...any) any {
 	return v
 }
 
-func parsed(t *testing.T, name string, data []byte) (documents []tree) {
+func parseYAML(t *testing.T, name string, data []byte) (documents []yamlMap) {
 	t.Helper()
 	for d := yaml.NewDecoder(bytes.NewReader(data)); ; {
-		var document tree
+		var document yamlMap
 		if err := d.Decode(&document); err != nil {
 			if err.Error() == "EOF" {
 				return documents
@@ -49,8 +49,8 @@ func parsed(t *testing.T, name string, data []byte) (documents []tree) {
 	}
 }
 
-// functions are those of Helm that the chart uses, with Helm's meaning.
-func functions(all *template.Template) template.FuncMap {
+// helmFunctions implements the Helm template functions that the chart uses.
+func helmFunctions(all *template.Template) template.FuncMap {
 	toYAML := func(v any) string {
 		data, err := yaml.Marshal(v)
 		if err != nil {
@@ -76,7 +76,7 @@ func functions(all *template.Template) template.FuncMap {
 		"b64enc":       func(s string) string { return base64.StdEncoding.EncodeToString([]byte(s)) },
 		"sha256sum":    func(s string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(s))) },
 		"randAlphaNum": func(n int) string { return strings.Repeat("r", n) },
-		"lookup":       func(...string) tree { return nil },
+		"lookup":       func(...string) yamlMap { return nil },
 		"default": func(otherwise, v any) any {
 			if v == nil || reflect.ValueOf(v).IsZero() {
 				return otherwise
@@ -92,41 +92,41 @@ func functions(all *template.Template) template.FuncMap {
 	}
 }
 
-// render renders the chart as Helm does, and returns its objects by kind and name. Other values stand in change.
-func render(t *testing.T, change func(values tree)) map[string]tree {
+// render renders the chart with the values that change has modified, and returns the objects by kind and name.
+func render(t *testing.T, change func(values yamlMap)) map[string]yamlMap {
 	t.Helper()
 	root := filepath.Join("..", "..", "packaging", "helm", "tutti")
 	data, err := os.ReadFile(filepath.Join(root, "values.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	values := parsed(t, "values.yaml", data)[0]
+	values := parseYAML(t, "values.yaml", data)[0]
 	change(values)
 	all := template.New("chart").Option("missingkey=zero")
-	if _, err := all.Funcs(functions(all)).ParseGlob(filepath.Join(root, "templates", "*")); err != nil {
+	if _, err := all.Funcs(helmFunctions(all)).ParseGlob(filepath.Join(root, "templates", "*")); err != nil {
 		t.Fatal(err)
 	}
-	objects := map[string]tree{}
+	objects := map[string]yamlMap{}
 	for _, each := range all.Templates() {
 		if !strings.HasSuffix(each.Name(), ".yaml") {
 			continue
 		}
 		var out bytes.Buffer
-		if err := each.Execute(&out, tree{"Values": values, "Release": tree{"Name": "orders", "Namespace": "work", "Service": "Helm"}, "Chart": tree{"Version": "0.2.0", "AppVersion": "v0.2.0"}}); err != nil {
+		if err := each.Execute(&out, yamlMap{"Values": values, "Release": yamlMap{"Name": "orders", "Namespace": "work", "Service": "Helm"}, "Chart": yamlMap{"Version": "0.2.0", "AppVersion": "v0.2.0"}}); err != nil {
 			t.Fatal(err)
 		}
-		for _, object := range parsed(t, each.Name(), out.Bytes()) {
-			objects[fmt.Sprint(object["kind"], " ", at(t, object, "metadata", "name"))] = object
+		for _, object := range parseYAML(t, each.Name(), out.Bytes()) {
+			objects[fmt.Sprint(object["kind"], " ", valueAt(t, object, "metadata", "name"))] = object
 		}
 	}
 	return objects
 }
 
-// settings reads the environment of the chart's container, and the file that it names, as the server will.
-func settings(t *testing.T, objects map[string]tree) config.Config {
+// loadChartConfig loads the server configuration from the rendered container environment and configuration file.
+func loadChartConfig(t *testing.T, objects map[string]yamlMap) config.Config {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "tutti.yaml")
-	if err := os.WriteFile(file, []byte(at(t, objects["Secret orders-tutti"], "stringData", "tutti.yaml").(string)), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(valueAt(t, objects["Secret orders-tutti"], "stringData", "tutti.yaml").(string)), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	secret := filepath.Join(t.TempDir(), "secret")
@@ -134,8 +134,8 @@ func settings(t *testing.T, objects map[string]tree) config.Config {
 		t.Fatal(err)
 	}
 	var environ []string
-	for _, v := range at(t, objects["StatefulSet orders-tutti"], "spec", "template", "spec", "containers", 0, "env").([]any) {
-		name, value := at(t, v, "name").(string), fmt.Sprint(at(t, v, "value"))
+	for _, v := range valueAt(t, objects["StatefulSet orders-tutti"], "spec", "template", "spec", "containers", 0, "env").([]any) {
+		name, value := valueAt(t, v, "name").(string), fmt.Sprint(valueAt(t, v, "value"))
 		switch name {
 		case "POD_NAME":
 			continue
@@ -153,44 +153,35 @@ func settings(t *testing.T, objects map[string]tree) config.Config {
 	return c
 }
 
-func TestTheChartIsANode(t *testing.T) {
-	objects := render(t, func(tree) {})
-	if c := settings(t, objects); len(c.Nodes) > 0 || c.Partitions != 3 || c.Listen != ":8080" {
+func TestChartSingleNode(t *testing.T) {
+	objects := render(t, func(yamlMap) {})
+	if c := loadChartConfig(t, objects); len(c.Nodes) > 0 || c.Partitions != 3 || c.Listen != ":8080" {
 		t.Errorf("the server would start with %+v", c)
 	}
 	if len(objects) != 4 {
 		t.Errorf("got %d objects, want a stateful set, two services and the configuration", len(objects))
 	}
-	if image := at(t, objects["StatefulSet orders-tutti"], "spec", "template", "spec", "containers", 0, "image"); image != "tutti:v0.2.0" {
+	if image := valueAt(t, objects["StatefulSet orders-tutti"], "spec", "template", "spec", "containers", 0, "image"); image != "tutti:v0.2.0" {
 		t.Errorf("the image is %v", image)
 	}
 }
 
-// TestACommitThatLooksLikeANumber is a version all the same.
-func TestACommitThatLooksLikeANumber(t *testing.T) {
-	packed := must[[]byte](t)(Source{Folder: "../..", Version: "0123456789", At: moment}.Chart())
-	chart := parsed(t, "Chart.yaml", []byte(untar(t, packed)["tutti/Chart.yaml"]))[0]
-	if chart["appVersion"] != "0123456789" || chart["version"] != "0.0.0-g0123456789" {
-		t.Errorf("Helm takes no chart of version %v with the program %v", chart["version"], chart["appVersion"])
-	}
-}
-
-func TestTheChartIsACluster(t *testing.T) {
-	objects := render(t, func(values tree) {
-		values["prometheusServiceMonitor"].(tree)["enabled"] = true
-		o := values["orchestration"].(tree)
-		o["clusterSize"], o["podLabels"] = 3, tree{"team": "orders"}
-		o["security"] = tree{"authorizations": tree{"enabled": false}}
-		o["configuration"] = tree{"tutti": tree{"retention": tree{"age": "30d"}}}
-		o["env"] = []any{tree{"name": "TUTTI_ADMIN", "value": "ada:lovelace"}}
+func TestChartThreeNodes(t *testing.T) {
+	objects := render(t, func(values yamlMap) {
+		values["prometheusServiceMonitor"].(yamlMap)["enabled"] = true
+		o := values["orchestration"].(yamlMap)
+		o["clusterSize"], o["podLabels"] = 3, yamlMap{"team": "orders"}
+		o["security"] = yamlMap{"authorizations": yamlMap{"enabled": false}}
+		o["configuration"] = yamlMap{"tutti": yamlMap{"retention": yamlMap{"age": "30d"}}}
+		o["env"] = []any{yamlMap{"name": "TUTTI_ADMIN", "value": "ada:lovelace"}}
 	})
-	c := settings(t, objects)
+	c := loadChartConfig(t, objects)
 	if len(c.Nodes) != 3 || !strings.HasPrefix(c.Nodes[1], c.Node+":") || len(c.NodeSecret) == 0 || !c.Unrestricted || c.RetentionAge == 0 {
 		t.Errorf("the server would start with %+v", c)
 	}
 	set := objects["StatefulSet orders-tutti"]
-	service := at(t, set, "spec", "serviceName").(string)
-	if nodes := objects["Service "+service]; nodes == nil || at(t, nodes, "spec", "publishNotReadyAddresses") != true || !strings.Contains(c.Nodes[0], service+".work.svc") {
+	service := valueAt(t, set, "spec", "serviceName").(string)
+	if nodes := objects["Service "+service]; nodes == nil || valueAt(t, nodes, "spec", "publishNotReadyAddresses") != true || !strings.Contains(c.Nodes[0], service+".work.svc") {
 		t.Errorf("the nodes %v do not find each other by %v", c.Nodes, nodes)
 	}
 	for _, name := range []string{"Secret orders-tutti-nodes", "PodDisruptionBudget orders-tutti", "ServiceMonitor orders-tutti"} {
@@ -198,20 +189,19 @@ func TestTheChartIsACluster(t *testing.T) {
 			t.Errorf("there is no %s", name)
 		}
 	}
-	if at(t, set, "spec", "template", "metadata", "labels", "team") != "orders" {
+	if valueAt(t, set, "spec", "template", "metadata", "labels", "team") != "orders" {
 		t.Error("the pods do not have the labels that were asked for")
 	}
 }
 
-// TestOtherFilesHaveSettingsThatThereAre reads those of the compose file, the service and the image.
-func TestOtherFilesHaveSettingsThatThereAre(t *testing.T) {
+func TestComposeAndSystemdSettingsAreValid(t *testing.T) {
 	packaging := filepath.Join("..", "..", "packaging")
 	compose, err := os.ReadFile(filepath.Join(packaging, "compose", "compose.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	var environ []string
-	for name, value := range at(t, parsed(t, "compose.yaml", compose)[0], "services", "tutti", "environment").(tree) {
+	for name, value := range valueAt(t, parseYAML(t, "compose.yaml", compose)[0], "services", "tutti", "environment").(yamlMap) {
 		environ = append(environ, fmt.Sprintf("%s=%v", name, value))
 	}
 	service, err := os.ReadFile(filepath.Join(packaging, "tutti.service"))
@@ -223,8 +213,7 @@ func TestOtherFilesHaveSettingsThatThereAre(t *testing.T) {
 			environ = append(environ, strings.Fields(set)...)
 		}
 	}
-	environ = append(environ, Container(Source{}, "amd64", nil).Config["Env"].([]string)...)
-	if len(environ) < 6 {
+	if len(environ) < 3 {
 		t.Errorf("only these settings were found: %v", environ)
 	}
 	if _, warnings, err := config.Load(config.Sources{Environ: environ}); err != nil || len(warnings) > 0 {

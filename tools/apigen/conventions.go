@@ -5,10 +5,8 @@ import (
 	"strings"
 )
 
-// The forms of schema that mean one thing in this API: filters, pages.
-
-// isFilter tells whether a schema is a choice of a plain value and an object of $operators.
-func isFilter(s *schemas, schema *Node) bool {
+// isFilter reports whether schema is a union of a plain value and an object of $operators.
+func isFilter(s *modelBuilder, schema *Node) bool {
 	one := schema.Get("oneOf")
 	if one == nil || len(one.Items) != 2 {
 		return false
@@ -17,8 +15,8 @@ func isFilter(s *schemas, schema *Node) bool {
 	return len(operators) > 0 && strings.HasPrefix(operators[0].Name, "$")
 }
 
-// operators returns the members of a filter's object.
-func (s *schemas) operators(n *Node) []Member {
+// operators returns the $operator properties of a filter schema, including inherited ones.
+func (s *modelBuilder) operators(n *Node) []Member {
 	_, schema, err := s.deref(n)
 	if err != nil {
 		return nil
@@ -35,15 +33,15 @@ func (s *schemas) operators(n *Node) []Member {
 	return all
 }
 
-func (s *schemas) filterType(name string, schema *Node, field string) (*Type, error) {
+func (s *modelBuilder) filterType(name string, schema *Node, field string) (*Type, error) {
 	one := schema.Get("oneOf")
 	plain := one.Items[0]
 	if name == "BasicStringFilterProperty" && field != "" {
-		// Keys that the contract filters as strings without patterns; only a key's text can match.
+		// The contract filters some keys as plain strings, but only a valid key can match.
 		key := strings.ToUpper(field[:1]) + field[1:]
 		if n := s.document.Get("components", "schemas", key); n != nil && s.isKey(n) {
 			ref := NewObject()
-			ref.Set("$ref", NewText(schemaPrefix+key))
+			ref.Set("$ref", NewString(schemaPrefix+key))
 			plain = ref
 		}
 	}
@@ -58,11 +56,11 @@ func (s *schemas) filterType(name string, schema *Node, field string) (*Type, er
 	return t, nil
 }
 
-// pageMembers are the members that only a page has.
-var pageMembers = map[string]bool{"limit": true, "from": true, "after": true, "before": true}
+// pageProperties holds the property names of pagination schemas.
+var pageProperties = map[string]bool{"limit": true, "from": true, "after": true, "before": true}
 
-// isPage tells whether a schema is a form of paging or a choice of them.
-func isPage(s *schemas, schema *Node) bool {
+// isPage reports whether schema is a pagination schema or a union of them.
+func isPage(s *modelBuilder, schema *Node) bool {
 	if one := schema.Get("oneOf"); one != nil {
 		for _, item := range one.Items {
 			if _, form, err := s.deref(item); err != nil || !isPage(s, form) {
@@ -75,14 +73,14 @@ func isPage(s *schemas, schema *Node) bool {
 		return false
 	}
 	for _, m := range schema.Get("properties").Members {
-		if !pageMembers[m.Name] {
+		if !pageProperties[m.Name] {
 			return false
 		}
 	}
 	return schema.Get("properties", "limit") != nil
 }
 
-func pageType(s *schemas, schema *Node) *Type {
+func pageType(s *modelBuilder, schema *Node) *Type {
 	t := &Type{Kind: PageKind}
 	forms := []*Node{schema}
 	if one := schema.Get("oneOf"); one != nil {
@@ -95,16 +93,16 @@ func pageType(s *schemas, schema *Node) *Type {
 		}
 		for _, m := range form.Get("properties").Members {
 			if m.Name != "limit" {
-				t.Forms = append(t.Forms, m.Name)
+				t.PageModes = append(t.PageModes, m.Name)
 			}
 		}
 	}
 	return t
 }
 
-// exceptions are members that mean something else than their schema says.
-var exceptions = map[string]func(*Type) *Type{
-	// Typed as objects, though any JSON value is meant and taken.
+// typeOverrides corrects fields whose schema does not describe the accepted values.
+var typeOverrides = map[string]func(*Type) *Type{
+	// Declared as objects, but any JSON value is accepted.
 	"CreateClusterVariableRequest.value": anyJSON,
 	"UpdateClusterVariableRequest.value": anyJSON,
 	// An empty string clears the date.
@@ -121,8 +119,8 @@ func mayBeEmpty(t *Type) *Type {
 	return t
 }
 
-// objectType reads a schema of the type object, or a choice of objects.
-func (s *schemas) objectType(name string, schema *Node, field string) (*Type, error) {
+// objectType converts an object schema or a union of objects to a Type.
+func (s *modelBuilder) objectType(name string, schema *Node, field string) (*Type, error) {
 	if schema.Get("oneOf") == nil && schema.Get("properties") == nil {
 		if extra := schema.Get("additionalProperties"); extra != nil && extra.kind == objectNode {
 			// A map's values may be described beside additionalProperties, as an allOf of the map itself.
@@ -142,6 +140,6 @@ func (s *schemas) objectType(name string, schema *Node, field string) (*Type, er
 	if name == "" {
 		return nil, fmt.Errorf("an object without a name")
 	}
-	o, err := s.object(name, schema)
+	o, err := s.buildObject(name, schema)
 	return &Type{Kind: ObjectKind, Object: o}, err
 }

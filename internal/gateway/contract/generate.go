@@ -1,3 +1,0 @@
-package contract
-
-//go:generate go run ../../../tools/apigen/cmd/generate
