@@ -2,7 +2,7 @@
 
 package client
 
-// AuditLogActorType is what kind of actor did it.
+// AuditLogActorType is the actor type of an audit log entry.
 type AuditLogActorType string
 
 const (
@@ -12,7 +12,7 @@ const (
 	AuditLogActorTypeUser      AuditLogActorType = "USER"
 )
 
-// AuditLogCategory is which part of the work it belongs to.
+// AuditLogCategory is the category of an audit log entry.
 type AuditLogCategory string
 
 const (
@@ -21,7 +21,7 @@ const (
 	AuditLogCategoryUserTasks         AuditLogCategory = "USER_TASKS"
 )
 
-// AuditLogEntityType is what an entry of the audit log is about.
+// AuditLogEntityType is the entity type of an audit log entry.
 type AuditLogEntityType string
 
 const (
@@ -42,7 +42,7 @@ const (
 	AuditLogEntityTypeClient          AuditLogEntityType = "CLIENT"
 )
 
-// AuditLogOperationType is what was done.
+// AuditLogOperationType is the operation of an audit log entry.
 type AuditLogOperationType string
 
 const (
@@ -62,7 +62,7 @@ const (
 	AuditLogOperationTypeUpdate   AuditLogOperationType = "UPDATE"
 )
 
-// AuditLogResultEnum is how it ended.
+// AuditLogResultEnum is the result of an audited operation.
 type AuditLogResultEnum string
 
 const (
@@ -70,7 +70,7 @@ const (
 	AuditLogResultSuccess AuditLogResultEnum = "SUCCESS"
 )
 
-// BatchOperationErrorType is one of the values below; a later cluster may answer others.
+// BatchOperationErrorType is one of the values below; a newer server may return others.
 type BatchOperationErrorType string
 
 const (
@@ -78,7 +78,7 @@ const (
 	BatchOperationErrorTypeResultBufferSizeExceeded BatchOperationErrorType = "RESULT_BUFFER_SIZE_EXCEEDED"
 )
 
-// BatchOperationItemResponseState is one of the values below; a later cluster may answer others.
+// BatchOperationItemResponseState is one of the values below; a newer server may return others.
 type BatchOperationItemResponseState string
 
 const (
@@ -112,7 +112,7 @@ const (
 	BatchOperationSuspended          BatchOperationState = "SUSPENDED"
 )
 
-// BatchOperationType is what a batch operation does.
+// BatchOperationType is the type of a batch operation.
 type BatchOperationType string
 
 const (
@@ -128,7 +128,7 @@ const (
 	BatchOperationTypeUpdateVariable           BatchOperationType = "UPDATE_VARIABLE"
 )
 
-// ClusterVariableScope is who can read a cluster variable.
+// ClusterVariableScope is the scope of a cluster variable: global or tenant.
 type ClusterVariableScope string
 
 const (
@@ -136,7 +136,7 @@ const (
 	ClusterVariableScopeTenant ClusterVariableScope = "TENANT"
 )
 
-// DecisionDefinitionType is how a decision is made.
+// DecisionDefinitionType is the type of a decision's logic.
 type DecisionDefinitionType string
 
 const (
@@ -146,7 +146,7 @@ const (
 	DecisionDefinitionTypeUnknown           DecisionDefinitionType = "UNKNOWN"
 )
 
-// DecisionInstanceState is how an evaluation ended.
+// DecisionInstanceState is the outcome of a decision evaluation.
 type DecisionInstanceState string
 
 const (
@@ -156,7 +156,7 @@ const (
 	DecisionInstanceUnknown     DecisionInstanceState = "UNKNOWN"
 )
 
-// DocumentReferenceCamundaDocumentType tells a reference to a document from other objects.
+// DocumentReferenceCamundaDocumentType: Marks the object as a document reference.
 type DocumentReferenceCamundaDocumentType string
 
 const (
@@ -172,7 +172,7 @@ const (
 	ElementInstanceTerminated ElementInstanceState = "TERMINATED"
 )
 
-// ElementInstanceType is one of the values below; a later cluster may answer others.
+// ElementInstanceType is one of the values below; a newer server may return others.
 type ElementInstanceType string
 
 const (
@@ -205,7 +205,7 @@ const (
 	ElementInstanceTypeUnknown                      ElementInstanceType = "UNKNOWN"
 )
 
-// GlobalListenerSource is where a listener was defined.
+// GlobalListenerSource is the origin of a global listener: configuration or API.
 type GlobalListenerSource string
 
 const (
@@ -225,7 +225,7 @@ const (
 	GlobalTaskListenerEventTypeCanceling  GlobalTaskListenerEventType = "canceling"
 )
 
-// IncidentErrorType is what kind of failure an incident stands for.
+// IncidentErrorType is the error type of an incident.
 type IncidentErrorType string
 
 const (
@@ -258,7 +258,7 @@ const (
 	IncidentUnknown  IncidentState = "UNKNOWN"
 )
 
-// JobKind is what a job is for.
+// JobKind is the kind of a job.
 type JobKind string
 
 const (
@@ -306,7 +306,7 @@ const (
 	MessageSubscriptionMigrated   MessageSubscriptionState = "MIGRATED"
 )
 
-// OwnerType is who may do it.
+// OwnerType is the type of an authorization's owner.
 type OwnerType string
 
 const (
@@ -318,7 +318,7 @@ const (
 	OwnerTypeUnspecified OwnerType = "UNSPECIFIED"
 )
 
-// PartitionHealth is one of the values below; a later cluster may answer others.
+// PartitionHealth is one of the values below; a newer server may return others.
 type PartitionHealth string
 
 const (
@@ -327,7 +327,7 @@ const (
 	PartitionHealthDead      PartitionHealth = "dead"
 )
 
-// PartitionRole is one of the values below; a later cluster may answer others.
+// PartitionRole is one of the values below; a newer server may return others.
 type PartitionRole string
 
 const (
@@ -336,7 +336,7 @@ const (
 	PartitionRoleInactive PartitionRole = "inactive"
 )
 
-// PermissionType is what may be done.
+// PermissionType is a permission on a resource.
 type PermissionType string
 
 const (
@@ -383,7 +383,7 @@ const (
 	PermissionTypeUpdateTaskListener                           PermissionType = "UPDATE_TASK_LISTENER"
 )
 
-// ProcessDefinitionState is one of the values below; a later cluster may answer others.
+// ProcessDefinitionState is one of the values below; a newer server may return others.
 type ProcessDefinitionState string
 
 const (
@@ -400,7 +400,7 @@ const (
 	ProcessInstanceTerminated ProcessInstanceState = "TERMINATED"
 )
 
-// ResourceType is what it may be done with.
+// ResourceType is the type of resource that an authorization applies to.
 type ResourceType string
 
 const (
@@ -426,7 +426,7 @@ const (
 	ResourceTypeUserTask                       ResourceType = "USER_TASK"
 )
 
-// TenantFilterEnum says whether the tenants are those in the request or those of who asks.
+// TenantFilterEnum indicates whether to use the tenants in the request or those assigned to the caller.
 type TenantFilterEnum string
 
 const (

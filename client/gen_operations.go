@@ -15,14 +15,14 @@ var opSearchAuditLogs = operation{
 	failure:  func(f APIError) error { return &SearchAuditLogsError{f} },
 }
 
-// SearchAuditLogs finds entries of the audit log: who did what to which entity, when, and with what outcome.
+// SearchAuditLogs finds audit log entries. Each records an actor, an operation, an entity, a time and a result.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/audit-logs/search
 //
-// Its own error is [*SearchAuditLogsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchAuditLogsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) SearchAuditLogs(ctx context.Context, body AuditLogSearchQueryRequest, opts ...CallOption) (*AuditLogSearchQueryResult, error) {
 	r := c.request(&opSearchAuditLogs, opts)
 	r.json(body)
@@ -38,13 +38,12 @@ var opGetAuditLog = operation{
 
 // GetAuditLog returns one entry of the audit log.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/audit-logs/{auditLogKey}
 //
-// Its own error is [*GetAuditLogError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetAuditLogError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetAuditLog(ctx context.Context, auditLogKey AuditLogKey, opts ...CallOption) (*AuditLogResult, error) {
 	r := c.request(&opGetAuditLog, opts)
 	r.segment("auditLogKey", string(auditLogKey))
@@ -58,12 +57,11 @@ var opGetAuthentication = operation{
 	failure:  func(f APIError) error { return &GetAuthenticationError{f} },
 }
 
-// GetAuthentication returns the user whose credentials came with the request: names, groups, roles, tenants and the
-// components they may open.
+// GetAuthentication returns the authenticated user with their groups, roles, tenants and authorized components.
 //
 //	GET /v2/authentication/me
 //
-// Its own error is [*GetAuthenticationError]: 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*GetAuthenticationError]: 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
 func (c *Client) GetAuthentication(ctx context.Context, opts ...CallOption) (*CamundaUserResult, error) {
 	r := c.request(&opGetAuthentication, opts)
 	return sendFor[CamundaUserResult](ctx, r)
@@ -80,8 +78,8 @@ var opCreateAuthorization = operation{
 //
 //	POST /v2/authorizations
 //
-// Its own error is [*CreateAuthorizationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*CreateAuthorizationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) CreateAuthorization(ctx context.Context, body AuthorizationRequest, opts ...CallOption) (*AuthorizationCreateResult, error) {
 	r := c.request(&opCreateAuthorization, opts)
 	r.json(body)
@@ -97,12 +95,12 @@ var opSearchAuthorizations = operation{
 
 // SearchAuthorizations finds authorizations by owner and by resource.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/authorizations/search
 //
-// Its own error is [*SearchAuthorizationsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchAuthorizationsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) SearchAuthorizations(ctx context.Context, body AuthorizationSearchQuery, opts ...CallOption) (*AuthorizationSearchResult, error) {
 	r := c.request(&opSearchAuthorizations, opts)
 	r.json(body)
@@ -116,12 +114,12 @@ var opUpdateAuthorization = operation{
 	failure:  func(f APIError) error { return &UpdateAuthorizationError{f} },
 }
 
-// UpdateAuthorization replaces everything an authorization says; its key stays.
+// UpdateAuthorization replaces all fields of an authorization except its key.
 //
 //	PUT /v2/authorizations/{authorizationKey}
 //
-// Its own error is [*UpdateAuthorizationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UpdateAuthorizationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UpdateAuthorization(ctx context.Context, authorizationKey AuthorizationKey, body AuthorizationRequest, opts ...CallOption) error {
 	r := c.request(&opUpdateAuthorization, opts)
 	r.segment("authorizationKey", string(authorizationKey))
@@ -138,13 +136,12 @@ var opGetAuthorization = operation{
 
 // GetAuthorization returns one authorization.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/authorizations/{authorizationKey}
 //
-// Its own error is [*GetAuthorizationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetAuthorizationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetAuthorization(ctx context.Context, authorizationKey AuthorizationKey, opts ...CallOption) (*AuthorizationResult, error) {
 	r := c.request(&opGetAuthorization, opts)
 	r.segment("authorizationKey", string(authorizationKey))
@@ -158,12 +155,12 @@ var opDeleteAuthorization = operation{
 	failure:  func(f APIError) error { return &DeleteAuthorizationError{f} },
 }
 
-// DeleteAuthorization takes the permissions of an authorization away, from the next request on.
+// DeleteAuthorization deletes an authorization. It no longer applies from the next request on.
 //
 //	DELETE /v2/authorizations/{authorizationKey}
 //
-// Its own error is [*DeleteAuthorizationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*DeleteAuthorizationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) DeleteAuthorization(ctx context.Context, authorizationKey AuthorizationKey, opts ...CallOption) error {
 	r := c.request(&opDeleteAuthorization, opts)
 	r.segment("authorizationKey", string(authorizationKey))
@@ -177,14 +174,13 @@ var opSearchBatchOperationItems = operation{
 	failure:  func(f APIError) error { return &SearchBatchOperationItemsError{f} },
 }
 
-// SearchBatchOperationItems finds the single things that batch operations work through, with the outcome of each.
+// SearchBatchOperationItems finds the items of batch operations, with the outcome of each.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/batch-operation-items/search
 //
-// Its own error is [*SearchBatchOperationItemsError]: 400 IsInvalid, 401 IsUnauthorized, 500 IsInternal.
+// Documented errors have the type [*SearchBatchOperationItemsError]: 400 IsInvalid, 401 IsUnauthorized, 500 IsInternal.
 func (c *Client) SearchBatchOperationItems(ctx context.Context, body BatchOperationItemSearchQuery, opts ...CallOption) (*BatchOperationItemSearchQueryResult, error) {
 	r := c.request(&opSearchBatchOperationItems, opts)
 	r.json(body)
@@ -198,14 +194,13 @@ var opSearchBatchOperations = operation{
 	failure:  func(f APIError) error { return &SearchBatchOperationsError{f} },
 }
 
-// SearchBatchOperations finds batch operations and how far they are.
+// SearchBatchOperations finds batch operations, with their progress.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/batch-operations/search
 //
-// Its own error is [*SearchBatchOperationsError]: 400 IsInvalid, 401 IsUnauthorized, 500 IsInternal.
+// Documented errors have the type [*SearchBatchOperationsError]: 400 IsInvalid, 401 IsUnauthorized, 500 IsInternal.
 func (c *Client) SearchBatchOperations(ctx context.Context, body BatchOperationSearchQuery, opts ...CallOption) (*BatchOperationSearchQueryResult, error) {
 	r := c.request(&opSearchBatchOperations, opts)
 	r.json(body)
@@ -221,13 +216,12 @@ var opGetBatchOperation = operation{
 
 // GetBatchOperation returns one batch operation with its counts and errors.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/batch-operations/{batchOperationKey}
 //
-// Its own error is [*GetBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetBatchOperation(ctx context.Context, batchOperationKey BatchOperationKey, opts ...CallOption) (*BatchOperationResponse, error) {
 	r := c.request(&opGetBatchOperation, opts)
 	r.segment("batchOperationKey", string(batchOperationKey))
@@ -241,12 +235,12 @@ var opCancelBatchOperation = operation{
 	failure:  func(f APIError) error { return &CancelBatchOperationError{f} },
 }
 
-// CancelBatchOperation stops a batch operation for good. What it has done stays done.
+// CancelBatchOperation stops a batch operation permanently. Completed items are not rolled back.
 //
 //	POST /v2/batch-operations/{batchOperationKey}/cancellation
 //
-// Its own error is [*CancelBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal.
+// Documented errors have the type [*CancelBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) CancelBatchOperation(ctx context.Context, batchOperationKey BatchOperationKey, opts ...CallOption) error {
 	r := c.request(&opCancelBatchOperation, opts)
 	r.segment("batchOperationKey", string(batchOperationKey))
@@ -260,12 +254,12 @@ var opResumeBatchOperation = operation{
 	failure:  func(f APIError) error { return &ResumeBatchOperationError{f} },
 }
 
-// ResumeBatchOperation lets a suspended batch operation go on where it stopped.
+// ResumeBatchOperation resumes a suspended batch operation.
 //
 //	POST /v2/batch-operations/{batchOperationKey}/resumption
 //
-// Its own error is [*ResumeBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*ResumeBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) ResumeBatchOperation(ctx context.Context, batchOperationKey BatchOperationKey, opts ...CallOption) error {
 	r := c.request(&opResumeBatchOperation, opts)
 	r.segment("batchOperationKey", string(batchOperationKey))
@@ -279,12 +273,12 @@ var opSuspendBatchOperation = operation{
 	failure:  func(f APIError) error { return &SuspendBatchOperationError{f} },
 }
 
-// SuspendBatchOperation holds a batch operation until it is resumed or cancelled.
+// SuspendBatchOperation pauses a batch operation until it is resumed or canceled.
 //
 //	POST /v2/batch-operations/{batchOperationKey}/suspension
 //
-// Its own error is [*SuspendBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*SuspendBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) SuspendBatchOperation(ctx context.Context, batchOperationKey BatchOperationKey, opts ...CallOption) error {
 	r := c.request(&opSuspendBatchOperation, opts)
 	r.segment("batchOperationKey", string(batchOperationKey))
@@ -298,13 +292,12 @@ var opPinClock = operation{
 	failure:  func(f APIError) error { return &PinClockError{f} },
 }
 
-// PinClock stops the cluster's clock at a moment. Timers up to that moment fall due; after it, none does until the
-// clock moves on.
+// PinClock fixes the cluster's clock at a given time. Timers due by then fire; later ones wait until the clock changes.
 //
 //	PUT /v2/clock
 //
-// Its own error is [*PinClockError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal, 503
-// IsUnavailable.
+// Documented errors have the type [*PinClockError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal,
+// 503 IsUnavailable.
 func (c *Client) PinClock(ctx context.Context, body ClockPinRequest, opts ...CallOption) error {
 	r := c.request(&opPinClock, opts)
 	r.json(body)
@@ -318,11 +311,12 @@ var opResetClock = operation{
 	failure:  func(f APIError) error { return &ResetClockError{f} },
 }
 
-// ResetClock lets the cluster's clock follow the machine's time again.
+// ResetClock returns the cluster's clock to system time.
 //
 //	POST /v2/clock/reset
 //
-// Its own error is [*ResetClockError]: 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*ResetClockError]: 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal, 503
+// IsUnavailable.
 func (c *Client) ResetClock(ctx context.Context, opts ...CallOption) error {
 	r := c.request(&opResetClock, opts)
 	return r.send(ctx)
@@ -339,8 +333,8 @@ var opCreateGlobalClusterVariable = operation{
 //
 //	POST /v2/cluster-variables/global
 //
-// Its own error is [*CreateGlobalClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409
-// IsConflict, 500 IsInternal.
+// Documented errors have the type [*CreateGlobalClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 409 IsConflict, 500 IsInternal.
 func (c *Client) CreateGlobalClusterVariable(ctx context.Context, body CreateClusterVariableRequest, opts ...CallOption) (*ClusterVariableResult, error) {
 	r := c.request(&opCreateGlobalClusterVariable, opts)
 	r.json(body)
@@ -354,15 +348,14 @@ var opGetGlobalClusterVariable = operation{
 	failure:  func(f APIError) error { return &GetGlobalClusterVariableError{f} },
 }
 
-// GetGlobalClusterVariable returns a global variable with its whole value.
+// GetGlobalClusterVariable returns a global variable with its full value.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/cluster-variables/global/{name}
 //
-// Its own error is [*GetGlobalClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*GetGlobalClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal.
 func (c *Client) GetGlobalClusterVariable(ctx context.Context, name string, opts ...CallOption) (*ClusterVariableResult, error) {
 	r := c.request(&opGetGlobalClusterVariable, opts)
 	r.segment("name", string(name))
@@ -380,8 +373,8 @@ var opUpdateGlobalClusterVariable = operation{
 //
 //	PUT /v2/cluster-variables/global/{name}
 //
-// Its own error is [*UpdateGlobalClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*UpdateGlobalClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal.
 func (c *Client) UpdateGlobalClusterVariable(ctx context.Context, name string, body UpdateClusterVariableRequest, opts ...CallOption) (*ClusterVariableResult, error) {
 	r := c.request(&opUpdateGlobalClusterVariable, opts)
 	r.segment("name", string(name))
@@ -400,8 +393,8 @@ var opDeleteGlobalClusterVariable = operation{
 //
 //	DELETE /v2/cluster-variables/global/{name}
 //
-// Its own error is [*DeleteGlobalClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*DeleteGlobalClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal.
 func (c *Client) DeleteGlobalClusterVariable(ctx context.Context, name string, opts ...CallOption) error {
 	r := c.request(&opDeleteGlobalClusterVariable, opts)
 	r.segment("name", string(name))
@@ -416,14 +409,14 @@ var opSearchClusterVariables = operation{
 	failure:  func(f APIError) error { return &SearchClusterVariablesError{f} },
 }
 
-// SearchClusterVariables finds cluster variables, global and of tenants. Long values are cut unless asked otherwise.
+// SearchClusterVariables finds cluster variables, global and of tenants. Long values are truncated by default.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/cluster-variables/search
 //
-// Its own error is [*SearchClusterVariablesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchClusterVariablesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 500 IsInternal.
 func (c *Client) SearchClusterVariables(ctx context.Context, body ClusterVariableSearchQueryRequest, opts ...CallOption) (*ClusterVariableSearchQueryResult, error) {
 	r := c.request(&opSearchClusterVariables, opts)
 	r.json(body)
@@ -441,8 +434,8 @@ var opCreateTenantClusterVariable = operation{
 //
 //	POST /v2/cluster-variables/tenants/{tenantId}
 //
-// Its own error is [*CreateTenantClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 409 IsConflict, 500 IsInternal.
+// Documented errors have the type [*CreateTenantClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 409 IsConflict, 500 IsInternal.
 func (c *Client) CreateTenantClusterVariable(ctx context.Context, tenantID string, body CreateClusterVariableRequest, opts ...CallOption) (*ClusterVariableResult, error) {
 	r := c.request(&opCreateTenantClusterVariable, opts)
 	r.segment("tenantId", string(tenantID))
@@ -457,15 +450,14 @@ var opGetTenantClusterVariable = operation{
 	failure:  func(f APIError) error { return &GetTenantClusterVariableError{f} },
 }
 
-// GetTenantClusterVariable returns a tenant's variable with its whole value.
+// GetTenantClusterVariable returns a tenant's variable with its full value.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/cluster-variables/tenants/{tenantId}/{name}
 //
-// Its own error is [*GetTenantClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*GetTenantClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal.
 func (c *Client) GetTenantClusterVariable(ctx context.Context, tenantID string, name string, opts ...CallOption) (*ClusterVariableResult, error) {
 	r := c.request(&opGetTenantClusterVariable, opts)
 	r.segment("tenantId", string(tenantID))
@@ -484,8 +476,8 @@ var opUpdateTenantClusterVariable = operation{
 //
 //	PUT /v2/cluster-variables/tenants/{tenantId}/{name}
 //
-// Its own error is [*UpdateTenantClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*UpdateTenantClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal.
 func (c *Client) UpdateTenantClusterVariable(ctx context.Context, tenantID string, name string, body UpdateClusterVariableRequest, opts ...CallOption) (*ClusterVariableResult, error) {
 	r := c.request(&opUpdateTenantClusterVariable, opts)
 	r.segment("tenantId", string(tenantID))
@@ -505,8 +497,8 @@ var opDeleteTenantClusterVariable = operation{
 //
 //	DELETE /v2/cluster-variables/tenants/{tenantId}/{name}
 //
-// Its own error is [*DeleteTenantClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*DeleteTenantClusterVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal.
 func (c *Client) DeleteTenantClusterVariable(ctx context.Context, tenantID string, name string, opts ...CallOption) error {
 	r := c.request(&opDeleteTenantClusterVariable, opts)
 	r.segment("tenantId", string(tenantID))
@@ -526,8 +518,8 @@ var opEvaluateConditionals = operation{
 //
 //	POST /v2/conditionals/evaluation
 //
-// Its own error is [*EvaluateConditionalsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*EvaluateConditionalsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) EvaluateConditionals(ctx context.Context, body ConditionalEvaluationInstruction, opts ...CallOption) (*EvaluateConditionalResult, error) {
 	r := c.request(&opEvaluateConditionals, opts)
 	body.TenantID = c.tenant(body.TenantID)
@@ -542,15 +534,14 @@ var opSearchCorrelatedMessageSubscriptions = operation{
 	failure:  func(f APIError) error { return &SearchCorrelatedMessageSubscriptionsError{f} },
 }
 
-// SearchCorrelatedMessageSubscriptions finds the subscriptions that a message reached, one entry for each message.
+// SearchCorrelatedMessageSubscriptions finds correlated message subscriptions, with one entry per message.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/correlated-message-subscriptions/search
 //
-// Its own error is [*SearchCorrelatedMessageSubscriptionsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
-// 500 IsInternal.
+// Documented errors have the type [*SearchCorrelatedMessageSubscriptionsError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) SearchCorrelatedMessageSubscriptions(ctx context.Context, body CorrelatedMessageSubscriptionSearchQuery, opts ...CallOption) (*CorrelatedMessageSubscriptionSearchQueryResult, error) {
 	r := c.request(&opSearchCorrelatedMessageSubscriptions, opts)
 	r.json(body)
@@ -564,13 +555,13 @@ var opEvaluateDecision = operation{
 	failure:  func(f APIError) error { return &EvaluateDecisionError{f} },
 }
 
-// EvaluateDecision evaluates a deployed decision, and those it requires, with the given variables. A failing evaluation
-// is a result too: it names the decision that failed.
+// EvaluateDecision evaluates a deployed decision and its required decisions. A failed evaluation is a successful
+// response that names the failed decision.
 //
 //	POST /v2/decision-definitions/evaluation
 //
-// Its own error is [*EvaluateDecisionError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*EvaluateDecisionError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) EvaluateDecision(ctx context.Context, body DecisionEvaluationInstruction, opts ...CallOption) (*EvaluateDecisionResult, error) {
 	r := c.request(&opEvaluateDecision, opts)
 	if body != nil {
@@ -589,13 +580,12 @@ var opSearchDecisionDefinitions = operation{
 
 // SearchDecisionDefinitions finds deployed decisions in all their versions.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/decision-definitions/search
 //
-// Its own error is [*SearchDecisionDefinitionsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
-// IsInternal.
+// Documented errors have the type [*SearchDecisionDefinitionsError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) SearchDecisionDefinitions(ctx context.Context, body DecisionDefinitionSearchQuery, opts ...CallOption) (*DecisionDefinitionSearchQueryResult, error) {
 	r := c.request(&opSearchDecisionDefinitions, opts)
 	r.json(body)
@@ -611,13 +601,12 @@ var opGetDecisionDefinition = operation{
 
 // GetDecisionDefinition returns one version of a decision.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/decision-definitions/{decisionDefinitionKey}
 //
-// Its own error is [*GetDecisionDefinitionError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal.
+// Documented errors have the type [*GetDecisionDefinitionError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal.
 func (c *Client) GetDecisionDefinition(ctx context.Context, decisionDefinitionKey DecisionDefinitionKey, opts ...CallOption) (*DecisionDefinitionResult, error) {
 	r := c.request(&opGetDecisionDefinition, opts)
 	r.segment("decisionDefinitionKey", string(decisionDefinitionKey))
@@ -633,13 +622,12 @@ var opGetDecisionDefinitionXML = operation{
 
 // GetDecisionDefinitionXML returns the DMN file that the decision was deployed with.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/decision-definitions/{decisionDefinitionKey}/xml
 //
-// Its own error is [*GetDecisionDefinitionXMLError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*GetDecisionDefinitionXMLError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal.
 func (c *Client) GetDecisionDefinitionXML(ctx context.Context, decisionDefinitionKey DecisionDefinitionKey, opts ...CallOption) ([]byte, error) {
 	r := c.request(&opGetDecisionDefinitionXML, opts)
 	r.segment("decisionDefinitionKey", string(decisionDefinitionKey))
@@ -653,14 +641,14 @@ var opSearchDecisionInstances = operation{
 	failure:  func(f APIError) error { return &SearchDecisionInstancesError{f} },
 }
 
-// SearchDecisionInstances finds evaluations of decisions, of processes and of requests alike.
+// SearchDecisionInstances finds decision evaluations, whether started by a process or by the API.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/decision-instances/search
 //
-// Its own error is [*SearchDecisionInstancesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchDecisionInstancesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 500 IsInternal.
 func (c *Client) SearchDecisionInstances(ctx context.Context, body DecisionInstanceSearchQuery, opts ...CallOption) (*DecisionInstanceSearchQueryResult, error) {
 	r := c.request(&opSearchDecisionInstances, opts)
 	r.json(body)
@@ -676,13 +664,12 @@ var opGetDecisionInstance = operation{
 
 // GetDecisionInstance returns one evaluation with its inputs and the rules that matched.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/decision-instances/{decisionEvaluationInstanceKey}
 //
-// Its own error is [*GetDecisionInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetDecisionInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetDecisionInstance(ctx context.Context, decisionEvaluationInstanceKey DecisionEvaluationInstanceKey, opts ...CallOption) (*DecisionInstanceGetQueryResult, error) {
 	r := c.request(&opGetDecisionInstance, opts)
 	r.segment("decisionEvaluationInstanceKey", string(decisionEvaluationInstanceKey))
@@ -700,8 +687,8 @@ var opDeleteDecisionInstance = operation{
 //
 //	POST /v2/decision-instances/{decisionEvaluationKey}/deletion
 //
-// Its own error is [*DeleteDecisionInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*DeleteDecisionInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) DeleteDecisionInstance(ctx context.Context, decisionEvaluationKey DecisionEvaluationKey, body CancelProcessInstanceRequest, opts ...CallOption) error {
 	r := c.request(&opDeleteDecisionInstance, opts)
 	r.segment("decisionEvaluationKey", string(decisionEvaluationKey))
@@ -716,13 +703,13 @@ var opDeleteDecisionInstancesBatchOperation = operation{
 	failure:  func(f APIError) error { return &DeleteDecisionInstancesBatchOperationError{f} },
 }
 
-// DeleteDecisionInstancesBatchOperation starts a batch operation that removes the history of all evaluations the filter
-// finds.
+// DeleteDecisionInstancesBatchOperation starts a batch operation that removes the history of all evaluations that match
+// the filter.
 //
 //	POST /v2/decision-instances/deletion
 //
-// Its own error is [*DeleteDecisionInstancesBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
-// 500 IsInternal.
+// Documented errors have the type [*DeleteDecisionInstancesBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) DeleteDecisionInstancesBatchOperation(ctx context.Context, body DecisionInstanceDeletionBatchOperationRequest, opts ...CallOption) (*BatchOperationCreatedResult, error) {
 	r := c.request(&opDeleteDecisionInstancesBatchOperation, opts)
 	r.json(body)
@@ -736,15 +723,14 @@ var opSearchDecisionRequirements = operation{
 	failure:  func(f APIError) error { return &SearchDecisionRequirementsError{f} },
 }
 
-// SearchDecisionRequirements finds deployed DMN files, each a graph of decisions.
+// SearchDecisionRequirements finds deployed DMN files, each a decision requirements graph.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/decision-requirements/search
 //
-// Its own error is [*SearchDecisionRequirementsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
-// IsInternal.
+// Documented errors have the type [*SearchDecisionRequirementsError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) SearchDecisionRequirements(ctx context.Context, body DecisionRequirementsSearchQuery, opts ...CallOption) (*DecisionRequirementsSearchQueryResult, error) {
 	r := c.request(&opSearchDecisionRequirements, opts)
 	r.json(body)
@@ -758,15 +744,14 @@ var opGetDecisionRequirements = operation{
 	failure:  func(f APIError) error { return &GetDecisionRequirementsError{f} },
 }
 
-// GetDecisionRequirements returns one version of a graph of decisions.
+// GetDecisionRequirements returns one version of a decision requirements graph.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/decision-requirements/{decisionRequirementsKey}
 //
-// Its own error is [*GetDecisionRequirementsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal.
+// Documented errors have the type [*GetDecisionRequirementsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal.
 func (c *Client) GetDecisionRequirements(ctx context.Context, decisionRequirementsKey DecisionRequirementsKey, opts ...CallOption) (*DecisionRequirementsResult, error) {
 	r := c.request(&opGetDecisionRequirements, opts)
 	r.segment("decisionRequirementsKey", string(decisionRequirementsKey))
@@ -782,13 +767,12 @@ var opGetDecisionRequirementsXML = operation{
 
 // GetDecisionRequirementsXML returns the DMN file as it was deployed.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/decision-requirements/{decisionRequirementsKey}/xml
 //
-// Its own error is [*GetDecisionRequirementsXMLError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*GetDecisionRequirementsXMLError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal.
 func (c *Client) GetDecisionRequirementsXML(ctx context.Context, decisionRequirementsKey DecisionRequirementsKey, opts ...CallOption) ([]byte, error) {
 	r := c.request(&opGetDecisionRequirementsXML, opts)
 	r.segment("decisionRequirementsKey", string(decisionRequirementsKey))
@@ -802,12 +786,12 @@ var opCreateDeployment = operation{
 	failure:  func(f APIError) error { return &CreateDeploymentError{f} },
 }
 
-// CreateDeployment deploys processes, decisions, forms and other files together: all of them or none. A file that is
-// the same as its latest version keeps that version. Everything wrong with any file is listed at once.
+// CreateDeployment deploys processes, decisions, forms and other resources atomically. Redeploying unchanged files
+// creates no new versions. A rejection lists all errors in all files.
 //
 //	POST /v2/deployments
 //
-// Its own error is [*CreateDeploymentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 415
+// Documented errors have the type [*CreateDeploymentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 415
 // IsUnsupportedMediaType, 503 IsUnavailable.
 func (c *Client) CreateDeployment(ctx context.Context, form CreateDeploymentRequest, opts ...CallOption) (*DeploymentResult, error) {
 	r := c.request(&opCreateDeployment, opts)
@@ -828,8 +812,8 @@ var opCreateDocument = operation{
 //
 //	POST /v2/documents
 //
-// Its own error is [*CreateDocumentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409 IsConflict, 415
-// IsUnsupportedMediaType.
+// Documented errors have the type [*CreateDocumentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409
+// IsConflict, 415 IsUnsupportedMediaType.
 func (c *Client) CreateDocument(ctx context.Context, form CreateDocumentRequest, opts ...CallOption) (*DocumentReference, error) {
 	r := c.request(&opCreateDocument, opts)
 	r.form(form)
@@ -844,11 +828,11 @@ var opCreateDocuments = operation{
 	failure:  func(f APIError) error { return &CreateDocumentsError{f} },
 }
 
-// CreateDocuments stores several files. Those that cannot be stored are listed beside those that were.
+// CreateDocuments stores several files. The response lists the successes and the failures.
 //
 //	POST /v2/documents/batch
 //
-// Its own error is [*CreateDocumentsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 415
+// Documented errors have the type [*CreateDocumentsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 415
 // IsUnsupportedMediaType.
 func (c *Client) CreateDocuments(ctx context.Context, form CreateDocumentsRequest, opts ...CallOption) (*DocumentCreationBatchResponse, error) {
 	r := c.request(&opCreateDocuments, opts)
@@ -868,8 +852,8 @@ var opGetDocument = operation{
 //
 //	GET /v2/documents/{documentId}
 //
-// Its own error is [*GetDocumentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetDocumentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetDocument(ctx context.Context, documentID string, opts ...CallOption) (*Download, error) {
 	r := c.request(&opGetDocument, opts)
 	r.segment("documentId", string(documentID))
@@ -884,12 +868,12 @@ var opDeleteDocument = operation{
 	failure:  func(f APIError) error { return &DeleteDocumentError{f} },
 }
 
-// DeleteDocument removes a stored file. References to it lead nowhere afterwards.
+// DeleteDocument deletes a stored file. References to it become invalid.
 //
 //	DELETE /v2/documents/{documentId}
 //
-// Its own error is [*DeleteDocumentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*DeleteDocumentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) DeleteDocument(ctx context.Context, documentID string, opts ...CallOption) error {
 	r := c.request(&opDeleteDocument, opts)
 	r.segment("documentId", string(documentID))
@@ -908,7 +892,8 @@ var opCreateDocumentLink = operation{
 //
 //	POST /v2/documents/{documentId}/links
 //
-// Its own error is [*CreateDocumentLinkError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound.
+// Documented errors have the type [*CreateDocumentLinkError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound.
 func (c *Client) CreateDocumentLink(ctx context.Context, documentID string, body DocumentLinkRequest, opts ...CallOption) (*DocumentLink, error) {
 	r := c.request(&opCreateDocumentLink, opts)
 	r.segment("documentId", string(documentID))
@@ -927,8 +912,8 @@ var opActivateAdHocSubProcessActivities = operation{
 //
 //	POST /v2/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation
 //
-// Its own error is [*ActivateAdHocSubProcessActivitiesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*ActivateAdHocSubProcessActivitiesError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) ActivateAdHocSubProcessActivities(ctx context.Context, adHocSubProcessInstanceKey ElementInstanceKey, body AdHocSubProcessActivateActivitiesInstruction, opts ...CallOption) error {
 	r := c.request(&opActivateAdHocSubProcessActivities, opts)
 	r.segment("adHocSubProcessInstanceKey", string(adHocSubProcessInstanceKey))
@@ -943,14 +928,14 @@ var opSearchElementInstances = operation{
 	failure:  func(f APIError) error { return &SearchElementInstancesError{f} },
 }
 
-// SearchElementInstances finds the activities, events and gateways that process instances went through or stand at.
+// SearchElementInstances finds active and finished instances of activities, events and gateways.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/element-instances/search
 //
-// Its own error is [*SearchElementInstancesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchElementInstancesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 500 IsInternal.
 func (c *Client) SearchElementInstances(ctx context.Context, body ElementInstanceSearchQuery, opts ...CallOption) (*ElementInstanceSearchQueryResult, error) {
 	r := c.request(&opSearchElementInstances, opts)
 	r.json(body)
@@ -966,13 +951,12 @@ var opGetElementInstance = operation{
 
 // GetElementInstance returns one element instance.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/element-instances/{elementInstanceKey}
 //
-// Its own error is [*GetElementInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetElementInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetElementInstance(ctx context.Context, elementInstanceKey ElementInstanceKey, opts ...CallOption) (*ElementInstanceResult, error) {
 	r := c.request(&opGetElementInstance, opts)
 	r.segment("elementInstanceKey", string(elementInstanceKey))
@@ -989,13 +973,12 @@ var opSearchElementInstanceIncidents = operation{
 // SearchElementInstanceIncidents finds incidents of an element instance and of everything that runs inside it, called
 // processes included.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/element-instances/{elementInstanceKey}/incidents/search
 //
-// Its own error is [*SearchElementInstanceIncidentsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*SearchElementInstanceIncidentsError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal.
 func (c *Client) SearchElementInstanceIncidents(ctx context.Context, elementInstanceKey ElementInstanceKey, body IncidentSearchQuery, opts ...CallOption) (*IncidentSearchQueryResult, error) {
 	r := c.request(&opSearchElementInstanceIncidents, opts)
 	r.segment("elementInstanceKey", string(elementInstanceKey))
@@ -1010,13 +993,13 @@ var opCreateElementInstanceVariables = operation{
 	failure:  func(f APIError) error { return &CreateElementInstanceVariablesError{f} },
 }
 
-// CreateElementInstanceVariables creates or changes variables. Each goes to the nearest scope that has it, else to the
-// process; with local set, to the element itself.
+// CreateElementInstanceVariables creates or updates variables. Each is written to the nearest scope that defines it, or
+// else to the process instance. With local set, all are written to the given scope.
 //
 //	PUT /v2/element-instances/{elementInstanceKey}/variables
 //
-// Its own error is [*CreateElementInstanceVariablesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
+// Documented errors have the type [*CreateElementInstanceVariablesError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
 func (c *Client) CreateElementInstanceVariables(ctx context.Context, elementInstanceKey ElementInstanceKey, body SetVariableRequest, opts ...CallOption) error {
 	r := c.request(&opCreateElementInstanceVariables, opts)
 	r.segment("elementInstanceKey", string(elementInstanceKey))
@@ -1036,7 +1019,8 @@ var opEvaluateExpression = operation{
 //
 //	POST /v2/expression/evaluation
 //
-// Its own error is [*EvaluateExpressionError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*EvaluateExpressionError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) EvaluateExpression(ctx context.Context, body ExpressionEvaluationRequest, opts ...CallOption) (*ExpressionEvaluationResult, error) {
 	r := c.request(&opEvaluateExpression, opts)
 	body.TenantID = c.tenant(body.TenantID)
@@ -1055,8 +1039,8 @@ var opCreateGlobalTaskListener = operation{
 //
 //	POST /v2/global-task-listeners
 //
-// Its own error is [*CreateGlobalTaskListenerError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*CreateGlobalTaskListenerError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) CreateGlobalTaskListener(ctx context.Context, body CreateGlobalTaskListenerRequest, opts ...CallOption) (*GlobalTaskListenerResult, error) {
 	r := c.request(&opCreateGlobalTaskListener, opts)
 	r.json(body)
@@ -1072,13 +1056,12 @@ var opGetGlobalTaskListener = operation{
 
 // GetGlobalTaskListener returns one global task listener.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/global-task-listeners/{id}
 //
-// Its own error is [*GetGlobalTaskListenerError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal.
+// Documented errors have the type [*GetGlobalTaskListenerError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal.
 func (c *Client) GetGlobalTaskListener(ctx context.Context, id string, opts ...CallOption) (*GlobalTaskListenerResult, error) {
 	r := c.request(&opGetGlobalTaskListener, opts)
 	r.segment("id", string(id))
@@ -1092,13 +1075,12 @@ var opUpdateGlobalTaskListener = operation{
 	failure:  func(f APIError) error { return &UpdateGlobalTaskListenerError{f} },
 }
 
-// UpdateGlobalTaskListener replaces what a global task listener says. Listeners that come from the configuration cannot
-// be changed.
+// UpdateGlobalTaskListener replaces a global task listener. Listeners defined in the configuration cannot be updated.
 //
 //	PUT /v2/global-task-listeners/{id}
 //
-// Its own error is [*UpdateGlobalTaskListenerError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UpdateGlobalTaskListenerError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UpdateGlobalTaskListener(ctx context.Context, id string, body UpdateGlobalTaskListenerRequest, opts ...CallOption) (*GlobalTaskListenerResult, error) {
 	r := c.request(&opUpdateGlobalTaskListener, opts)
 	r.segment("id", string(id))
@@ -1113,12 +1095,12 @@ var opDeleteGlobalTaskListener = operation{
 	failure:  func(f APIError) error { return &DeleteGlobalTaskListenerError{f} },
 }
 
-// DeleteGlobalTaskListener removes a global task listener. Jobs it has created go on.
+// DeleteGlobalTaskListener deletes a global task listener. Its existing jobs remain.
 //
 //	DELETE /v2/global-task-listeners/{id}
 //
-// Its own error is [*DeleteGlobalTaskListenerError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*DeleteGlobalTaskListenerError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) DeleteGlobalTaskListener(ctx context.Context, id string, opts ...CallOption) error {
 	r := c.request(&opDeleteGlobalTaskListener, opts)
 	r.segment("id", string(id))
@@ -1134,13 +1116,12 @@ var opSearchGlobalTaskListeners = operation{
 
 // SearchGlobalTaskListeners finds the listeners of all user tasks.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/global-task-listeners/search
 //
-// Its own error is [*SearchGlobalTaskListenersError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
-// IsInternal.
+// Documented errors have the type [*SearchGlobalTaskListenersError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) SearchGlobalTaskListeners(ctx context.Context, body GlobalTaskListenerSearchQueryRequest, opts ...CallOption) (*GlobalTaskListenerSearchQueryResult, error) {
 	r := c.request(&opSearchGlobalTaskListeners, opts)
 	r.json(body)
@@ -1158,8 +1139,8 @@ var opCreateGroup = operation{
 //
 //	POST /v2/groups
 //
-// Its own error is [*CreateGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409 IsConflict, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*CreateGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409
+// IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) CreateGroup(ctx context.Context, body GroupCreateRequest, opts ...CallOption) (*GroupCreateResult, error) {
 	r := c.request(&opCreateGroup, opts)
 	r.json(body)
@@ -1175,12 +1156,12 @@ var opSearchGroups = operation{
 
 // SearchGroups finds groups by id and by name.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/groups/search
 //
-// Its own error is [*SearchGroupsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchGroupsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) SearchGroups(ctx context.Context, body GroupSearchQueryRequest, opts ...CallOption) (*GroupSearchQueryResult, error) {
 	r := c.request(&opSearchGroups, opts)
 	r.json(body)
@@ -1196,13 +1177,12 @@ var opGetGroup = operation{
 
 // GetGroup returns one group.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/groups/{groupId}
 //
-// Its own error is [*GetGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
+// 500 IsInternal.
 func (c *Client) GetGroup(ctx context.Context, groupID string, opts ...CallOption) (*GroupResult, error) {
 	r := c.request(&opGetGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1216,12 +1196,12 @@ var opUpdateGroup = operation{
 	failure:  func(f APIError) error { return &UpdateGroupError{f} },
 }
 
-// UpdateGroup changes a group's name and description.
+// UpdateGroup updates a group's name and description.
 //
 //	PUT /v2/groups/{groupId}
 //
-// Its own error is [*UpdateGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UpdateGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UpdateGroup(ctx context.Context, groupID string, body GroupUpdateRequest, opts ...CallOption) (*GroupUpdateResult, error) {
 	r := c.request(&opUpdateGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1240,8 +1220,8 @@ var opDeleteGroup = operation{
 //
 //	DELETE /v2/groups/{groupId}
 //
-// Its own error is [*DeleteGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*DeleteGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) DeleteGroup(ctx context.Context, groupID string, opts ...CallOption) error {
 	r := c.request(&opDeleteGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1257,13 +1237,12 @@ var opSearchClientsForGroup = operation{
 
 // SearchClientsForGroup finds the clients that belong to a group.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/groups/{groupId}/clients/search
 //
-// Its own error is [*SearchClientsForGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal.
+// Documented errors have the type [*SearchClientsForGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal.
 func (c *Client) SearchClientsForGroup(ctx context.Context, groupID string, body RoleClientSearchQueryRequest, opts ...CallOption) (*RoleClientSearchResult, error) {
 	r := c.request(&opSearchClientsForGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1282,8 +1261,8 @@ var opAssignClientToGroup = operation{
 //
 //	PUT /v2/groups/{groupId}/clients/{clientId}
 //
-// Its own error is [*AssignClientToGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*AssignClientToGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) AssignClientToGroup(ctx context.Context, groupID string, clientID string, opts ...CallOption) error {
 	r := c.request(&opAssignClientToGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1302,8 +1281,8 @@ var opUnassignClientFromGroup = operation{
 //
 //	DELETE /v2/groups/{groupId}/clients/{clientId}
 //
-// Its own error is [*UnassignClientFromGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UnassignClientFromGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UnassignClientFromGroup(ctx context.Context, groupID string, clientID string, opts ...CallOption) error {
 	r := c.request(&opUnassignClientFromGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1320,13 +1299,12 @@ var opSearchMappingRulesForGroup = operation{
 
 // SearchMappingRulesForGroup finds the mapping rules that belong to a group.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/groups/{groupId}/mapping-rules/search
 //
-// Its own error is [*SearchMappingRulesForGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*SearchMappingRulesForGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal.
 func (c *Client) SearchMappingRulesForGroup(ctx context.Context, groupID string, body MappingRuleSearchQueryRequest, opts ...CallOption) (*RoleMappingRuleSearchResult, error) {
 	r := c.request(&opSearchMappingRulesForGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1341,12 +1319,12 @@ var opAssignMappingRuleToGroup = operation{
 	failure:  func(f APIError) error { return &AssignMappingRuleToGroupError{f} },
 }
 
-// AssignMappingRuleToGroup makes those whose claims match the rule members of a group.
+// AssignMappingRuleToGroup makes callers whose claims match the rule members of a group.
 //
 //	PUT /v2/groups/{groupId}/mapping-rules/{mappingRuleId}
 //
-// Its own error is [*AssignMappingRuleToGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*AssignMappingRuleToGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) AssignMappingRuleToGroup(ctx context.Context, groupID string, mappingRuleID string, opts ...CallOption) error {
 	r := c.request(&opAssignMappingRuleToGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1365,8 +1343,8 @@ var opUnassignMappingRuleFromGroup = operation{
 //
 //	DELETE /v2/groups/{groupId}/mapping-rules/{mappingRuleId}
 //
-// Its own error is [*UnassignMappingRuleFromGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UnassignMappingRuleFromGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UnassignMappingRuleFromGroup(ctx context.Context, groupID string, mappingRuleID string, opts ...CallOption) error {
 	r := c.request(&opUnassignMappingRuleFromGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1383,13 +1361,12 @@ var opSearchRolesForGroup = operation{
 
 // SearchRolesForGroup finds the roles that a group has.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/groups/{groupId}/roles/search
 //
-// Its own error is [*SearchRolesForGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*SearchRolesForGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) SearchRolesForGroup(ctx context.Context, groupID string, body RoleSearchQueryRequest, opts ...CallOption) (*GroupRoleSearchResult, error) {
 	r := c.request(&opSearchRolesForGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1406,13 +1383,12 @@ var opSearchUsersForGroup = operation{
 
 // SearchUsersForGroup finds the users that belong to a group.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/groups/{groupId}/users/search
 //
-// Its own error is [*SearchUsersForGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*SearchUsersForGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) SearchUsersForGroup(ctx context.Context, groupID string, body RoleUserSearchQueryRequest, opts ...CallOption) (*RoleUserSearchResult, error) {
 	r := c.request(&opSearchUsersForGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1431,8 +1407,8 @@ var opAssignUserToGroup = operation{
 //
 //	PUT /v2/groups/{groupId}/users/{username}
 //
-// Its own error is [*AssignUserToGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*AssignUserToGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) AssignUserToGroup(ctx context.Context, groupID string, username string, opts ...CallOption) error {
 	r := c.request(&opAssignUserToGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1451,8 +1427,8 @@ var opUnassignUserFromGroup = operation{
 //
 //	DELETE /v2/groups/{groupId}/users/{username}
 //
-// Its own error is [*UnassignUserFromGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UnassignUserFromGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UnassignUserFromGroup(ctx context.Context, groupID string, username string, opts ...CallOption) error {
 	r := c.request(&opUnassignUserFromGroup, opts)
 	r.segment("groupId", string(groupID))
@@ -1467,14 +1443,14 @@ var opSearchIncidents = operation{
 	failure:  func(f APIError) error { return &SearchIncidentsError{f} },
 }
 
-// SearchIncidents finds what keeps process instances from going on, open and resolved.
+// SearchIncidents finds active and resolved incidents.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/incidents/search
 //
-// Its own error is [*SearchIncidentsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchIncidentsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) SearchIncidents(ctx context.Context, body IncidentSearchQuery, opts ...CallOption) (*IncidentSearchQueryResult, error) {
 	r := c.request(&opSearchIncidents, opts)
 	r.json(body)
@@ -1490,13 +1466,12 @@ var opGetIncident = operation{
 
 // GetIncident returns one incident.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/incidents/{incidentKey}
 //
-// Its own error is [*GetIncidentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetIncidentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetIncident(ctx context.Context, incidentKey IncidentKey, opts ...CallOption) (*IncidentResult, error) {
 	r := c.request(&opGetIncident, opts)
 	r.segment("incidentKey", string(incidentKey))
@@ -1510,13 +1485,13 @@ var opResolveIncident = operation{
 	failure:  func(f APIError) error { return &ResolveIncidentError{f} },
 }
 
-// ResolveIncident tries the failed step again. If it fails again, a new incident takes the old one's place. An incident
-// of a job without retries needs its retries raised first.
+// ResolveIncident retries the failed step, which raises a new incident if it fails again. For a job without retries,
+// update its retries first.
 //
 //	POST /v2/incidents/{incidentKey}/resolution
 //
-// Its own error is [*ResolveIncidentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*ResolveIncidentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) ResolveIncident(ctx context.Context, incidentKey IncidentKey, body IncidentResolutionRequest, opts ...CallOption) error {
 	r := c.request(&opResolveIncident, opts)
 	r.segment("incidentKey", string(incidentKey))
@@ -1533,13 +1508,12 @@ var opGetProcessInstanceStatisticsByDefinition = operation{
 
 // GetProcessInstanceStatisticsByDefinition counts the active instances that have a given error, by process definition.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/incidents/statistics/process-instances-by-definition
 //
-// Its own error is [*GetProcessInstanceStatisticsByDefinitionError]: 400 IsInvalid, 401 IsUnauthorized, 403
-// IsForbidden, 500 IsInternal.
+// Documented errors have the type [*GetProcessInstanceStatisticsByDefinitionError]: 400 IsInvalid, 401 IsUnauthorized,
+// 403 IsForbidden, 500 IsInternal.
 func (c *Client) GetProcessInstanceStatisticsByDefinition(ctx context.Context, body IncidentProcessInstanceStatisticsByDefinitionQuery, opts ...CallOption) (*IncidentProcessInstanceStatisticsByDefinitionQueryResult, error) {
 	r := c.request(&opGetProcessInstanceStatisticsByDefinition, opts)
 	r.json(body)
@@ -1555,13 +1529,12 @@ var opGetProcessInstanceStatisticsByError = operation{
 
 // GetProcessInstanceStatisticsByError counts the active instances that have an incident, by its message.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/incidents/statistics/process-instances-by-error
 //
-// Its own error is [*GetProcessInstanceStatisticsByErrorError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
-// IsInternal.
+// Documented errors have the type [*GetProcessInstanceStatisticsByErrorError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) GetProcessInstanceStatisticsByError(ctx context.Context, body IncidentProcessInstanceStatisticsByErrorQuery, opts ...CallOption) (*IncidentProcessInstanceStatisticsByErrorQueryResult, error) {
 	r := c.request(&opGetProcessInstanceStatisticsByError, opts)
 	r.json(body)
@@ -1575,13 +1548,13 @@ var opActivateJobs = operation{
 	failure:  func(f APIError) error { return &ActivateJobsError{f} },
 }
 
-// ActivateJobs hands out jobs of a type to a worker, which has them for itself until the time-out. Waits for jobs to
-// come when there are none.
+// ActivateJobs activates jobs of a type and locks them for the worker until the timeout. If there are none, it waits
+// for some (long polling).
 //
 //	POST /v2/jobs/activation
 //
-// Its own error is [*ActivateJobsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal, 503
-// IsUnavailable.
+// Documented errors have the type [*ActivateJobsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal, 503 IsUnavailable.
 func (c *Client) ActivateJobs(ctx context.Context, body JobActivationRequest, opts ...CallOption) (*JobActivationResult, error) {
 	r := c.request(&opActivateJobs, opts)
 	body.TenantIDs = c.tenants(body.TenantIDs)
@@ -1598,12 +1571,12 @@ var opSearchJobs = operation{
 
 // SearchJobs finds jobs in every state.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/jobs/search
 //
-// Its own error is [*SearchJobsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchJobsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) SearchJobs(ctx context.Context, body JobSearchQuery, opts ...CallOption) (*JobSearchQueryResult, error) {
 	r := c.request(&opSearchJobs, opts)
 	r.json(body)
@@ -1617,12 +1590,12 @@ var opUpdateJob = operation{
 	failure:  func(f APIError) error { return &UpdateJobError{f} },
 }
 
-// UpdateJob changes a job's retries, its time-out or both.
+// UpdateJob updates a job's retries, its timeout or both.
 //
 //	PATCH /v2/jobs/{jobKey}
 //
-// Its own error is [*UpdateJobError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UpdateJobError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UpdateJob(ctx context.Context, jobKey JobKey, body JobUpdateRequest, opts ...CallOption) error {
 	r := c.request(&opUpdateJob, opts)
 	r.segment("jobKey", string(jobKey))
@@ -1637,12 +1610,12 @@ var opCompleteJob = operation{
 	failure:  func(f APIError) error { return &CompleteJobError{f} },
 }
 
-// CompleteJob reports a job as done, with the variables it produced. The process goes on.
+// CompleteJob completes a job with its result variables, and continues the process instance.
 //
 //	POST /v2/jobs/{jobKey}/completion
 //
-// Its own error is [*CompleteJobError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*CompleteJobError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) CompleteJob(ctx context.Context, jobKey JobKey, body JobCompletionRequest, opts ...CallOption) error {
 	r := c.request(&opCompleteJob, opts)
 	r.segment("jobKey", string(jobKey))
@@ -1661,8 +1634,8 @@ var opThrowJobError = operation{
 //
 //	POST /v2/jobs/{jobKey}/error
 //
-// Its own error is [*ThrowJobErrorError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*ThrowJobErrorError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) ThrowJobError(ctx context.Context, jobKey JobKey, body JobErrorRequest, opts ...CallOption) error {
 	r := c.request(&opThrowJobError, opts)
 	r.segment("jobKey", string(jobKey))
@@ -1677,13 +1650,13 @@ var opFailJob = operation{
 	failure:  func(f APIError) error { return &FailJobError{f} },
 }
 
-// FailJob reports that a job could not be done. It is handed out again while it has retries, after the back-off;
-// without retries it becomes an incident.
+// FailJob reports a job as failed. With retries left it can be activated again after the backoff; otherwise an incident
+// is raised.
 //
 //	POST /v2/jobs/{jobKey}/failure
 //
-// Its own error is [*FailJobError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409 IsConflict,
-// 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*FailJobError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
+// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) FailJob(ctx context.Context, jobKey JobKey, body JobFailRequest, opts ...CallOption) error {
 	r := c.request(&opFailJob, opts)
 	r.segment("jobKey", string(jobKey))
@@ -1691,11 +1664,11 @@ func (c *Client) FailJob(ctx context.Context, jobKey JobKey, body JobFailRequest
 	return r.send(ctx)
 }
 
-// GetGlobalJobStatisticsParams are the parameters of [Client.GetGlobalJobStatistics] beside its path and body.
+// GetGlobalJobStatisticsParams holds the query parameters of [Client.GetGlobalJobStatistics].
 type GetGlobalJobStatisticsParams struct {
-	// The beginning of the span of time.
+	// The beginning of the time range.
 	From time.Time
-	// The end of the span of time.
+	// The end of the time range.
 	To time.Time
 	// Only jobs of this type.
 	JobType string
@@ -1708,14 +1681,14 @@ var opGetGlobalJobStatistics = operation{
 	failure:  func(f APIError) error { return &GetGlobalJobStatisticsError{f} },
 }
 
-// GetGlobalJobStatistics counts jobs that were created, completed and failed in a span of time.
+// GetGlobalJobStatistics counts jobs that were created, completed and failed in a time range.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/jobs/statistics/global
 //
-// Its own error is [*GetGlobalJobStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*GetGlobalJobStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 500 IsInternal.
 func (c *Client) GetGlobalJobStatistics(ctx context.Context, params GetGlobalJobStatisticsParams, opts ...CallOption) (*GlobalJobStatisticsQueryResult, error) {
 	r := c.request(&opGetGlobalJobStatistics, opts)
 	r.queryTime("from", params.From)
@@ -1733,14 +1706,14 @@ var opGetJobTypeStatistics = operation{
 	failure:  func(f APIError) error { return &GetJobTypeStatisticsError{f} },
 }
 
-// GetJobTypeStatistics counts jobs in a span of time, by type.
+// GetJobTypeStatistics counts jobs in a time range, by type.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/jobs/statistics/by-types
 //
-// Its own error is [*GetJobTypeStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*GetJobTypeStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) GetJobTypeStatistics(ctx context.Context, body JobTypeStatisticsQuery, opts ...CallOption) (*JobTypeStatisticsQueryResult, error) {
 	r := c.request(&opGetJobTypeStatistics, opts)
 	r.json(body)
@@ -1754,14 +1727,14 @@ var opGetJobWorkerStatistics = operation{
 	failure:  func(f APIError) error { return &GetJobWorkerStatisticsError{f} },
 }
 
-// GetJobWorkerStatistics counts the jobs of a type in a span of time, by worker.
+// GetJobWorkerStatistics counts the jobs of a type in a time range, by worker.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/jobs/statistics/by-workers
 //
-// Its own error is [*GetJobWorkerStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*GetJobWorkerStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 500 IsInternal.
 func (c *Client) GetJobWorkerStatistics(ctx context.Context, body JobWorkerStatisticsQuery, opts ...CallOption) (*JobWorkerStatisticsQueryResult, error) {
 	r := c.request(&opGetJobWorkerStatistics, opts)
 	r.json(body)
@@ -1775,15 +1748,14 @@ var opGetJobTimeSeriesStatistics = operation{
 	failure:  func(f APIError) error { return &GetJobTimeSeriesStatisticsError{f} },
 }
 
-// GetJobTimeSeriesStatistics counts the jobs of a type in equal slices of a span of time.
+// GetJobTimeSeriesStatistics counts the jobs of a type per time bucket.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/jobs/statistics/time-series
 //
-// Its own error is [*GetJobTimeSeriesStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
-// IsInternal.
+// Documented errors have the type [*GetJobTimeSeriesStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) GetJobTimeSeriesStatistics(ctx context.Context, body JobTimeSeriesStatisticsQuery, opts ...CallOption) (*JobTimeSeriesStatisticsQueryResult, error) {
 	r := c.request(&opGetJobTimeSeriesStatistics, opts)
 	r.json(body)
@@ -1799,12 +1771,12 @@ var opGetJobErrorStatistics = operation{
 
 // GetJobErrorStatistics counts the errors of the jobs of a type, by code and message.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/jobs/statistics/errors
 //
-// Its own error is [*GetJobErrorStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*GetJobErrorStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 500 IsInternal.
 func (c *Client) GetJobErrorStatistics(ctx context.Context, body JobErrorStatisticsQuery, opts ...CallOption) (*JobErrorStatisticsQueryResult, error) {
 	r := c.request(&opGetJobErrorStatistics, opts)
 	r.json(body)
@@ -1818,11 +1790,11 @@ var opGetLicense = operation{
 	failure:  func(f APIError) error { return &GetLicenseError{f} },
 }
 
-// GetLicense returns what license the cluster runs under.
+// GetLicense returns the cluster's license status.
 //
 //	GET /v2/license
 //
-// Its own error is [*GetLicenseError]: 500 IsInternal.
+// Documented errors have the type [*GetLicenseError]: 500 IsInternal.
 func (c *Client) GetLicense(ctx context.Context, opts ...CallOption) (*LicenseResponse, error) {
 	r := c.request(&opGetLicense, opts)
 	return sendFor[LicenseResponse](ctx, r)
@@ -1835,12 +1807,12 @@ var opCreateMappingRule = operation{
 	failure:  func(f APIError) error { return &CreateMappingRuleError{f} },
 }
 
-// CreateMappingRule creates a rule that gives memberships to those whose token has a claim of a given value.
+// CreateMappingRule creates a rule that gives memberships to callers whose token has a claim of a given value.
 //
 //	POST /v2/mapping-rules
 //
-// Its own error is [*CreateMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal.
+// Documented errors have the type [*CreateMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal.
 func (c *Client) CreateMappingRule(ctx context.Context, body MappingRuleCreateRequest, opts ...CallOption) (*MappingRuleCreateUpdateResult, error) {
 	r := c.request(&opCreateMappingRule, opts)
 	r.json(body)
@@ -1856,12 +1828,12 @@ var opSearchMappingRule = operation{
 
 // SearchMappingRule finds mapping rules by their claim and name.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/mapping-rules/search
 //
-// Its own error is [*SearchMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) SearchMappingRule(ctx context.Context, body MappingRuleSearchQueryRequest, opts ...CallOption) (*RoleMappingRuleSearchResult, error) {
 	r := c.request(&opSearchMappingRule, opts)
 	r.json(body)
@@ -1879,8 +1851,8 @@ var opUpdateMappingRule = operation{
 //
 //	PUT /v2/mapping-rules/{mappingRuleId}
 //
-// Its own error is [*UpdateMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UpdateMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UpdateMappingRule(ctx context.Context, mappingRuleID string, body MappingRuleCreateUpdateRequest, opts ...CallOption) (*MappingRuleCreateUpdateResult, error) {
 	r := c.request(&opUpdateMappingRule, opts)
 	r.segment("mappingRuleId", string(mappingRuleID))
@@ -1899,8 +1871,8 @@ var opDeleteMappingRule = operation{
 //
 //	DELETE /v2/mapping-rules/{mappingRuleId}
 //
-// Its own error is [*DeleteMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*DeleteMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) DeleteMappingRule(ctx context.Context, mappingRuleID string, opts ...CallOption) error {
 	r := c.request(&opDeleteMappingRule, opts)
 	r.segment("mappingRuleId", string(mappingRuleID))
@@ -1916,13 +1888,12 @@ var opGetMappingRule = operation{
 
 // GetMappingRule returns one mapping rule.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/mapping-rules/{mappingRuleId}
 //
-// Its own error is [*GetMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetMappingRule(ctx context.Context, mappingRuleID string, opts ...CallOption) (*MappingRuleResult, error) {
 	r := c.request(&opGetMappingRule, opts)
 	r.segment("mappingRuleId", string(mappingRuleID))
@@ -1938,13 +1909,12 @@ var opSearchMessageSubscriptions = operation{
 
 // SearchMessageSubscriptions finds where process instances and start events wait for messages.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/message-subscriptions/search
 //
-// Its own error is [*SearchMessageSubscriptionsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
-// IsInternal.
+// Documented errors have the type [*SearchMessageSubscriptionsError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) SearchMessageSubscriptions(ctx context.Context, body MessageSubscriptionSearchQuery, opts ...CallOption) (*MessageSubscriptionSearchQueryResult, error) {
 	r := c.request(&opSearchMessageSubscriptions, opts)
 	r.json(body)
@@ -1958,13 +1928,13 @@ var opCorrelateMessage = operation{
 	failure:  func(f APIError) error { return &CorrelateMessageError{f} },
 }
 
-// CorrelateMessage delivers a message now, to one waiting instance or to a start event, and says to which. A message
-// that nobody waits for is not kept.
+// CorrelateMessage correlates a message immediately to a waiting instance or a start event, and returns the instance.
+// The message is not buffered.
 //
 //	POST /v2/messages/correlation
 //
-// Its own error is [*CorrelateMessageError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*CorrelateMessageError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) CorrelateMessage(ctx context.Context, body MessageCorrelationRequest, opts ...CallOption) (*MessageCorrelationResult, error) {
 	r := c.request(&opCorrelateMessage, opts)
 	body.TenantID = c.tenant(body.TenantID)
@@ -1979,13 +1949,13 @@ var opPublishMessage = operation{
 	failure:  func(f APIError) error { return &PublishMessageError{f} },
 }
 
-// PublishMessage sends a message, which is kept for its time to live until someone waits for it. One instance of each
-// process gets it.
+// PublishMessage publishes a message, which is buffered for its time to live. It correlates to at most one instance of
+// each process.
 //
 //	POST /v2/messages/publication
 //
-// Its own error is [*PublishMessageError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409 IsConflict, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*PublishMessageError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409
+// IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) PublishMessage(ctx context.Context, body MessagePublicationRequest, opts ...CallOption) (*MessagePublicationResult, error) {
 	r := c.request(&opPublishMessage, opts)
 	body.TenantID = c.tenant(body.TenantID)
@@ -2002,13 +1972,12 @@ var opSearchProcessDefinitions = operation{
 
 // SearchProcessDefinitions finds deployed processes in all their versions.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/process-definitions/search
 //
-// Its own error is [*SearchProcessDefinitionsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
-// IsInternal.
+// Documented errors have the type [*SearchProcessDefinitionsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 500 IsInternal.
 func (c *Client) SearchProcessDefinitions(ctx context.Context, body ProcessDefinitionSearchQuery, opts ...CallOption) (*ProcessDefinitionSearchQueryResult, error) {
 	r := c.request(&opSearchProcessDefinitions, opts)
 	r.json(body)
@@ -2024,13 +1993,12 @@ var opGetProcessDefinitionMessageSubscriptionStatistics = operation{
 
 // GetProcessDefinitionMessageSubscriptionStatistics counts the open message subscriptions, by process definition.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/process-definitions/statistics/message-subscriptions
 //
-// Its own error is [*GetProcessDefinitionMessageSubscriptionStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403
-// IsForbidden, 500 IsInternal.
+// Documented errors have the type [*GetProcessDefinitionMessageSubscriptionStatisticsError]: 400 IsInvalid, 401
+// IsUnauthorized, 403 IsForbidden, 500 IsInternal.
 func (c *Client) GetProcessDefinitionMessageSubscriptionStatistics(ctx context.Context, body ProcessDefinitionMessageSubscriptionStatisticsQuery, opts ...CallOption) (*ProcessDefinitionMessageSubscriptionStatisticsQueryResult, error) {
 	r := c.request(&opGetProcessDefinitionMessageSubscriptionStatistics, opts)
 	r.json(body)
@@ -2046,13 +2014,12 @@ var opGetProcessDefinitionInstanceStatistics = operation{
 
 // GetProcessDefinitionInstanceStatistics counts the active instances of each process, all its versions together.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/process-definitions/statistics/process-instances
 //
-// Its own error is [*GetProcessDefinitionInstanceStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
-// 500 IsInternal.
+// Documented errors have the type [*GetProcessDefinitionInstanceStatisticsError]: 400 IsInvalid, 401 IsUnauthorized,
+// 403 IsForbidden, 500 IsInternal.
 func (c *Client) GetProcessDefinitionInstanceStatistics(ctx context.Context, body ProcessDefinitionInstanceStatisticsQuery, opts ...CallOption) (*ProcessDefinitionInstanceStatisticsQueryResult, error) {
 	r := c.request(&opGetProcessDefinitionInstanceStatistics, opts)
 	r.json(body)
@@ -2068,13 +2035,12 @@ var opGetProcessDefinition = operation{
 
 // GetProcessDefinition returns one version of a process.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/process-definitions/{processDefinitionKey}
 //
-// Its own error is [*GetProcessDefinitionError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal.
+// Documented errors have the type [*GetProcessDefinitionError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetProcessDefinition(ctx context.Context, processDefinitionKey ProcessDefinitionKey, opts ...CallOption) (*ProcessDefinitionResult, error) {
 	r := c.request(&opGetProcessDefinition, opts)
 	r.segment("processDefinitionKey", string(processDefinitionKey))
@@ -2090,15 +2056,14 @@ var opGetStartProcessForm = operation{
 
 // GetStartProcessForm returns the form of a process's start event, or nothing when it has none.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
-// It answers nothing when the status is 204: the process has no start form.
+// The result is unset if the status is 204: the process has no start form.
 //
 //	GET /v2/process-definitions/{processDefinitionKey}/form
 //
-// Its own error is [*GetStartProcessFormError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetStartProcessFormError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetStartProcessForm(ctx context.Context, processDefinitionKey ProcessDefinitionKey, opts ...CallOption) (Opt[FormResult], error) {
 	r := c.request(&opGetStartProcessForm, opts)
 	r.segment("processDefinitionKey", string(processDefinitionKey))
@@ -2112,16 +2077,14 @@ var opGetProcessDefinitionStatistics = operation{
 	failure:  func(f APIError) error { return &GetProcessDefinitionStatisticsError{f} },
 }
 
-// GetProcessDefinitionStatistics counts active, completed, cancelled and failing instances at each element of a
-// process.
+// GetProcessDefinitionStatistics counts active, completed, canceled and failing instances at each element of a process.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/process-definitions/{processDefinitionKey}/statistics/element-instances
 //
-// Its own error is [*GetProcessDefinitionStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
-// IsInternal.
+// Documented errors have the type [*GetProcessDefinitionStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) GetProcessDefinitionStatistics(ctx context.Context, processDefinitionKey ProcessDefinitionKey, body ProcessDefinitionElementStatisticsQuery, opts ...CallOption) (*ProcessDefinitionElementStatisticsQueryResult, error) {
 	r := c.request(&opGetProcessDefinitionStatistics, opts)
 	r.segment("processDefinitionKey", string(processDefinitionKey))
@@ -2138,15 +2101,14 @@ var opGetProcessDefinitionXML = operation{
 
 // GetProcessDefinitionXML returns the BPMN file that the process was deployed with.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
-// It answers nothing when the status is 204: there is no file of this definition.
+// The result is unset if the status is 204: there is no file of this definition.
 //
 //	GET /v2/process-definitions/{processDefinitionKey}/xml
 //
-// Its own error is [*GetProcessDefinitionXMLError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal.
+// Documented errors have the type [*GetProcessDefinitionXMLError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal.
 func (c *Client) GetProcessDefinitionXML(ctx context.Context, processDefinitionKey ProcessDefinitionKey, opts ...CallOption) (Opt[[]byte], error) {
 	r := c.request(&opGetProcessDefinitionXML, opts)
 	r.segment("processDefinitionKey", string(processDefinitionKey))
@@ -2162,13 +2124,12 @@ var opGetProcessDefinitionInstanceVersionStatistics = operation{
 
 // GetProcessDefinitionInstanceVersionStatistics counts the active instances of one process, by its versions.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/process-definitions/statistics/process-instances-by-version
 //
-// Its own error is [*GetProcessDefinitionInstanceVersionStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403
-// IsForbidden, 500 IsInternal.
+// Documented errors have the type [*GetProcessDefinitionInstanceVersionStatisticsError]: 400 IsInvalid, 401
+// IsUnauthorized, 403 IsForbidden, 500 IsInternal.
 func (c *Client) GetProcessDefinitionInstanceVersionStatistics(ctx context.Context, body ProcessDefinitionInstanceVersionStatisticsQuery, opts ...CallOption) (*ProcessDefinitionInstanceVersionStatisticsQueryResult, error) {
 	r := c.request(&opGetProcessDefinitionInstanceVersionStatistics, opts)
 	r.json(body)
@@ -2182,13 +2143,13 @@ var opCreateProcessInstance = operation{
 	failure:  func(f APIError) error { return &CreateProcessInstanceError{f} },
 }
 
-// CreateProcessInstance starts an instance of a process, chosen by id, and version if wanted, or by key. With
-// awaitCompletion the answer comes when the instance has ended, with its variables.
+// CreateProcessInstance starts a process instance by definition key, or by process id and optional version. With
+// awaitCompletion it responds when the instance has completed, with its variables.
 //
 //	POST /v2/process-instances
 //
-// Its own error is [*CreateProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 409 IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
+// Documented errors have the type [*CreateProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
 func (c *Client) CreateProcessInstance(ctx context.Context, body ProcessInstanceCreationInstruction, opts ...CallOption) (*CreateProcessInstanceResult, error) {
 	r := c.request(&opCreateProcessInstance, opts)
 	if body != nil {
@@ -2205,12 +2166,13 @@ var opCancelProcessInstancesBatchOperation = operation{
 	failure:  func(f APIError) error { return &CancelProcessInstancesBatchOperationError{f} },
 }
 
-// CancelProcessInstancesBatchOperation starts a batch operation that cancels all active instances the filter finds.
+// CancelProcessInstancesBatchOperation starts a batch operation that cancels all active instances that match the
+// filter.
 //
 //	POST /v2/process-instances/cancellation
 //
-// Its own error is [*CancelProcessInstancesBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
-// 500 IsInternal.
+// Documented errors have the type [*CancelProcessInstancesBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) CancelProcessInstancesBatchOperation(ctx context.Context, body ProcessInstanceCancellationBatchOperationRequest, opts ...CallOption) (*BatchOperationCreatedResult, error) {
 	r := c.request(&opCancelProcessInstancesBatchOperation, opts)
 	r.json(body)
@@ -2224,13 +2186,13 @@ var opDeleteProcessInstancesBatchOperation = operation{
 	failure:  func(f APIError) error { return &DeleteProcessInstancesBatchOperationError{f} },
 }
 
-// DeleteProcessInstancesBatchOperation starts a batch operation that removes the history of all ended instances the
-// filter finds.
+// DeleteProcessInstancesBatchOperation starts a batch operation that removes the history of all finished instances that
+// match the filter.
 //
 //	POST /v2/process-instances/deletion
 //
-// Its own error is [*DeleteProcessInstancesBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
-// 500 IsInternal.
+// Documented errors have the type [*DeleteProcessInstancesBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) DeleteProcessInstancesBatchOperation(ctx context.Context, body ProcessInstanceDeletionBatchOperationRequest, opts ...CallOption) (*BatchOperationCreatedResult, error) {
 	r := c.request(&opDeleteProcessInstancesBatchOperation, opts)
 	r.json(body)
@@ -2244,13 +2206,13 @@ var opResolveIncidentsBatchOperation = operation{
 	failure:  func(f APIError) error { return &ResolveIncidentsBatchOperationError{f} },
 }
 
-// ResolveIncidentsBatchOperation starts a batch operation that resolves the incidents of all instances the filter
-// finds.
+// ResolveIncidentsBatchOperation starts a batch operation that resolves the incidents of all instances that match the
+// filter.
 //
 //	POST /v2/process-instances/incident-resolution
 //
-// Its own error is [*ResolveIncidentsBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
-// IsInternal.
+// Documented errors have the type [*ResolveIncidentsBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) ResolveIncidentsBatchOperation(ctx context.Context, body ProcessInstanceIncidentResolutionBatchOperationRequest, opts ...CallOption) (*BatchOperationCreatedResult, error) {
 	r := c.request(&opResolveIncidentsBatchOperation, opts)
 	r.json(body)
@@ -2264,13 +2226,13 @@ var opMigrateProcessInstancesBatchOperation = operation{
 	failure:  func(f APIError) error { return &MigrateProcessInstancesBatchOperationError{f} },
 }
 
-// MigrateProcessInstancesBatchOperation starts a batch operation that moves all instances the filter finds to another
-// definition, by one plan.
+// MigrateProcessInstancesBatchOperation starts a batch operation that moves all instances that match the filter to
+// another definition, by one plan.
 //
 //	POST /v2/process-instances/migration
 //
-// Its own error is [*MigrateProcessInstancesBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
-// 500 IsInternal.
+// Documented errors have the type [*MigrateProcessInstancesBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) MigrateProcessInstancesBatchOperation(ctx context.Context, body ProcessInstanceMigrationBatchOperationRequest, opts ...CallOption) (*BatchOperationCreatedResult, error) {
 	r := c.request(&opMigrateProcessInstancesBatchOperation, opts)
 	r.json(body)
@@ -2284,13 +2246,13 @@ var opModifyProcessInstancesBatchOperation = operation{
 	failure:  func(f APIError) error { return &ModifyProcessInstancesBatchOperationError{f} },
 }
 
-// ModifyProcessInstancesBatchOperation starts a batch operation that moves the tokens of all instances the filter finds
-// from elements to others.
+// ModifyProcessInstancesBatchOperation starts a batch operation that moves tokens between elements in all matching
+// instances.
 //
 //	POST /v2/process-instances/modification
 //
-// Its own error is [*ModifyProcessInstancesBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
-// 500 IsInternal.
+// Documented errors have the type [*ModifyProcessInstancesBatchOperationError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) ModifyProcessInstancesBatchOperation(ctx context.Context, body ProcessInstanceModificationBatchOperationRequest, opts ...CallOption) (*BatchOperationCreatedResult, error) {
 	r := c.request(&opModifyProcessInstancesBatchOperation, opts)
 	r.json(body)
@@ -2304,14 +2266,14 @@ var opSearchProcessInstances = operation{
 	failure:  func(f APIError) error { return &SearchProcessInstancesError{f} },
 }
 
-// SearchProcessInstances finds process instances, running and ended.
+// SearchProcessInstances finds process instances, active and finished.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/process-instances/search
 //
-// Its own error is [*SearchProcessInstancesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchProcessInstancesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 500 IsInternal.
 func (c *Client) SearchProcessInstances(ctx context.Context, body ProcessInstanceSearchQuery, opts ...CallOption) (*ProcessInstanceSearchQueryResult, error) {
 	r := c.request(&opSearchProcessInstances, opts)
 	r.json(body)
@@ -2327,13 +2289,12 @@ var opGetProcessInstance = operation{
 
 // GetProcessInstance returns one process instance.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/process-instances/{processInstanceKey}
 //
-// Its own error is [*GetProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetProcessInstance(ctx context.Context, processInstanceKey ProcessInstanceKey, opts ...CallOption) (*ProcessInstanceResult, error) {
 	r := c.request(&opGetProcessInstance, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
@@ -2347,15 +2308,14 @@ var opGetProcessInstanceCallHierarchy = operation{
 	failure:  func(f APIError) error { return &GetProcessInstanceCallHierarchyError{f} },
 }
 
-// GetProcessInstanceCallHierarchy returns the chain of instances that led to this one, from the root down.
+// GetProcessInstanceCallHierarchy returns the call hierarchy of an instance, starting at the root instance.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/process-instances/{processInstanceKey}/call-hierarchy
 //
-// Its own error is [*GetProcessInstanceCallHierarchyError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*GetProcessInstanceCallHierarchyError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal.
 func (c *Client) GetProcessInstanceCallHierarchy(ctx context.Context, processInstanceKey ProcessInstanceKey, opts ...CallOption) ([]ProcessInstanceCallHierarchyEntry, error) {
 	r := c.request(&opGetProcessInstanceCallHierarchy, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
@@ -2369,13 +2329,12 @@ var opCancelProcessInstance = operation{
 	failure:  func(f APIError) error { return &CancelProcessInstanceError{f} },
 }
 
-// CancelProcessInstance ends an instance and everything in it, called instances included. Only a root instance can be
-// cancelled.
+// CancelProcessInstance terminates a root process instance, including its child instances.
 //
 //	POST /v2/process-instances/{processInstanceKey}/cancellation
 //
-// Its own error is [*CancelProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
+// Documented errors have the type [*CancelProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
 func (c *Client) CancelProcessInstance(ctx context.Context, processInstanceKey ProcessInstanceKey, body CancelProcessInstanceRequest, opts ...CallOption) error {
 	r := c.request(&opCancelProcessInstance, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
@@ -2390,12 +2349,12 @@ var opDeleteProcessInstance = operation{
 	failure:  func(f APIError) error { return &DeleteProcessInstanceError{f} },
 }
 
-// DeleteProcessInstance removes the history of an ended instance.
+// DeleteProcessInstance removes the history of an finished instance.
 //
 //	POST /v2/process-instances/{processInstanceKey}/deletion
 //
-// Its own error is [*DeleteProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*DeleteProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) DeleteProcessInstance(ctx context.Context, processInstanceKey ProcessInstanceKey, body CancelProcessInstanceRequest, opts ...CallOption) error {
 	r := c.request(&opDeleteProcessInstance, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
@@ -2414,8 +2373,8 @@ var opResolveProcessInstanceIncidents = operation{
 //
 //	POST /v2/process-instances/{processInstanceKey}/incident-resolution
 //
-// Its own error is [*ResolveProcessInstanceIncidentsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*ResolveProcessInstanceIncidentsError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) ResolveProcessInstanceIncidents(ctx context.Context, processInstanceKey ProcessInstanceKey, opts ...CallOption) (*BatchOperationCreatedResult, error) {
 	r := c.request(&opResolveProcessInstanceIncidents, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
@@ -2431,13 +2390,12 @@ var opSearchProcessInstanceIncidents = operation{
 
 // SearchProcessInstanceIncidents finds incidents of an instance and of the instances it called.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/process-instances/{processInstanceKey}/incidents/search
 //
-// Its own error is [*SearchProcessInstanceIncidentsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*SearchProcessInstanceIncidentsError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal.
 func (c *Client) SearchProcessInstanceIncidents(ctx context.Context, processInstanceKey ProcessInstanceKey, body IncidentSearchQuery, opts ...CallOption) (*IncidentSearchQueryResult, error) {
 	r := c.request(&opSearchProcessInstanceIncidents, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
@@ -2456,8 +2414,8 @@ var opMigrateProcessInstance = operation{
 //
 //	POST /v2/process-instances/{processInstanceKey}/migration
 //
-// Its own error is [*MigrateProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*MigrateProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) MigrateProcessInstance(ctx context.Context, processInstanceKey ProcessInstanceKey, body ProcessInstanceMigrationInstruction, opts ...CallOption) error {
 	r := c.request(&opMigrateProcessInstance, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
@@ -2477,8 +2435,8 @@ var opModifyProcessInstance = operation{
 //
 //	POST /v2/process-instances/{processInstanceKey}/modification
 //
-// Its own error is [*ModifyProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*ModifyProcessInstanceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) ModifyProcessInstance(ctx context.Context, processInstanceKey ProcessInstanceKey, body ProcessInstanceModificationInstruction, opts ...CallOption) error {
 	r := c.request(&opModifyProcessInstance, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
@@ -2493,15 +2451,14 @@ var opGetProcessInstanceSequenceFlows = operation{
 	failure:  func(f APIError) error { return &GetProcessInstanceSequenceFlowsError{f} },
 }
 
-// GetProcessInstanceSequenceFlows returns every sequence flow that an instance went along.
+// GetProcessInstanceSequenceFlows returns the sequence flows that an instance has taken.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/process-instances/{processInstanceKey}/sequence-flows
 //
-// Its own error is [*GetProcessInstanceSequenceFlowsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
-// IsInternal.
+// Documented errors have the type [*GetProcessInstanceSequenceFlowsError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) GetProcessInstanceSequenceFlows(ctx context.Context, processInstanceKey ProcessInstanceKey, opts ...CallOption) (*ProcessInstanceSequenceFlowsQueryResult, error) {
 	r := c.request(&opGetProcessInstanceSequenceFlows, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
@@ -2515,16 +2472,15 @@ var opGetProcessInstanceStatistics = operation{
 	failure:  func(f APIError) error { return &GetProcessInstanceStatisticsError{f} },
 }
 
-// GetProcessInstanceStatistics counts active, completed, cancelled and failing element instances of one process
+// GetProcessInstanceStatistics counts active, completed, canceled and failing element instances of one process
 // instance.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/process-instances/{processInstanceKey}/statistics/element-instances
 //
-// Its own error is [*GetProcessInstanceStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
-// IsInternal.
+// Documented errors have the type [*GetProcessInstanceStatisticsError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 500 IsInternal.
 func (c *Client) GetProcessInstanceStatistics(ctx context.Context, processInstanceKey ProcessInstanceKey, opts ...CallOption) (*ProcessInstanceElementStatisticsQueryResult, error) {
 	r := c.request(&opGetProcessInstanceStatistics, opts)
 	r.segment("processInstanceKey", string(processInstanceKey))
@@ -2538,12 +2494,12 @@ var opGetResource = operation{
 	failure:  func(f APIError) error { return &GetResourceError{f} },
 }
 
-// GetResource returns what is known of a deployed file that is neither process, decision nor form.
+// GetResource returns the metadata of a deployed resource other than a process, decision or form.
 //
 //	GET /v2/resources/{resourceKey}
 //
-// Its own error is [*GetResourceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetResourceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetResource(ctx context.Context, resourceKey ResourceKey, opts ...CallOption) (*ResourceResult, error) {
 	r := c.request(&opGetResource, opts)
 	r.segment("resourceKey", string(resourceKey))
@@ -2561,8 +2517,8 @@ var opGetResourceContent = operation{
 //
 //	GET /v2/resources/{resourceKey}/content
 //
-// Its own error is [*GetResourceContentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetResourceContentError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetResourceContent(ctx context.Context, resourceKey ResourceKey, opts ...CallOption) ([]byte, error) {
 	r := c.request(&opGetResourceContent, opts)
 	r.segment("resourceKey", string(resourceKey))
@@ -2581,8 +2537,8 @@ var opDeleteResource = operation{
 //
 //	POST /v2/resources/{resourceKey}/deletion
 //
-// Its own error is [*DeleteResourceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*DeleteResourceError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) DeleteResource(ctx context.Context, resourceKey ResourceKey, body DeleteResourceRequest, opts ...CallOption) (*DeleteResourceResponse, error) {
 	r := c.request(&opDeleteResource, opts)
 	r.segment("resourceKey", string(resourceKey))
@@ -2597,12 +2553,12 @@ var opCreateRole = operation{
 	failure:  func(f APIError) error { return &CreateRoleError{f} },
 }
 
-// CreateRole creates a role that nobody has yet.
+// CreateRole creates a role without members.
 //
 //	POST /v2/roles
 //
-// Its own error is [*CreateRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409 IsConflict, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*CreateRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409
+// IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) CreateRole(ctx context.Context, body RoleCreateRequest, opts ...CallOption) (*RoleCreateResult, error) {
 	r := c.request(&opCreateRole, opts)
 	r.json(body)
@@ -2618,12 +2574,12 @@ var opSearchRoles = operation{
 
 // SearchRoles finds roles by id and by name.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/roles/search
 //
-// Its own error is [*SearchRolesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchRolesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) SearchRoles(ctx context.Context, body RoleSearchQueryRequest, opts ...CallOption) (*RoleSearchQueryResult, error) {
 	r := c.request(&opSearchRoles, opts)
 	r.json(body)
@@ -2639,12 +2595,12 @@ var opGetRole = operation{
 
 // GetRole returns one role.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/roles/{roleId}
 //
-// Its own error is [*GetRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500 IsInternal.
+// Documented errors have the type [*GetRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
+// 500 IsInternal.
 func (c *Client) GetRole(ctx context.Context, roleID string, opts ...CallOption) (*RoleResult, error) {
 	r := c.request(&opGetRole, opts)
 	r.segment("roleId", string(roleID))
@@ -2658,12 +2614,12 @@ var opUpdateRole = operation{
 	failure:  func(f APIError) error { return &UpdateRoleError{f} },
 }
 
-// UpdateRole changes a role's name and description.
+// UpdateRole updates a role's name and description.
 //
 //	PUT /v2/roles/{roleId}
 //
-// Its own error is [*UpdateRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UpdateRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UpdateRole(ctx context.Context, roleID string, body RoleUpdateRequest, opts ...CallOption) (*RoleUpdateResult, error) {
 	r := c.request(&opUpdateRole, opts)
 	r.segment("roleId", string(roleID))
@@ -2682,8 +2638,8 @@ var opDeleteRole = operation{
 //
 //	DELETE /v2/roles/{roleId}
 //
-// Its own error is [*DeleteRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*DeleteRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) DeleteRole(ctx context.Context, roleID string, opts ...CallOption) error {
 	r := c.request(&opDeleteRole, opts)
 	r.segment("roleId", string(roleID))
@@ -2699,13 +2655,12 @@ var opSearchClientsForRole = operation{
 
 // SearchClientsForRole finds the clients that have a role.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/roles/{roleId}/clients/search
 //
-// Its own error is [*SearchClientsForRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal.
+// Documented errors have the type [*SearchClientsForRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) SearchClientsForRole(ctx context.Context, roleID string, body RoleClientSearchQueryRequest, opts ...CallOption) (*RoleClientSearchResult, error) {
 	r := c.request(&opSearchClientsForRole, opts)
 	r.segment("roleId", string(roleID))
@@ -2720,12 +2675,12 @@ var opAssignRoleToClient = operation{
 	failure:  func(f APIError) error { return &AssignRoleToClientError{f} },
 }
 
-// AssignRoleToClient gives a client the permissions of a role.
+// AssignRoleToClient assigns a role to a client.
 //
 //	PUT /v2/roles/{roleId}/clients/{clientId}
 //
-// Its own error is [*AssignRoleToClientError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*AssignRoleToClientError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) AssignRoleToClient(ctx context.Context, roleID string, clientID string, opts ...CallOption) error {
 	r := c.request(&opAssignRoleToClient, opts)
 	r.segment("roleId", string(roleID))
@@ -2740,12 +2695,12 @@ var opUnassignRoleFromClient = operation{
 	failure:  func(f APIError) error { return &UnassignRoleFromClientError{f} },
 }
 
-// UnassignRoleFromClient takes the permissions of a role from a client.
+// UnassignRoleFromClient revokes a role from a client.
 //
 //	DELETE /v2/roles/{roleId}/clients/{clientId}
 //
-// Its own error is [*UnassignRoleFromClientError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UnassignRoleFromClientError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UnassignRoleFromClient(ctx context.Context, roleID string, clientID string, opts ...CallOption) error {
 	r := c.request(&opUnassignRoleFromClient, opts)
 	r.segment("roleId", string(roleID))
@@ -2762,13 +2717,12 @@ var opSearchGroupsForRole = operation{
 
 // SearchGroupsForRole finds the groups that have a role.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/roles/{roleId}/groups/search
 //
-// Its own error is [*SearchGroupsForRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*SearchGroupsForRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) SearchGroupsForRole(ctx context.Context, roleID string, body RoleGroupSearchQueryRequest, opts ...CallOption) (*RoleGroupSearchResult, error) {
 	r := c.request(&opSearchGroupsForRole, opts)
 	r.segment("roleId", string(roleID))
@@ -2783,12 +2737,12 @@ var opAssignRoleToGroup = operation{
 	failure:  func(f APIError) error { return &AssignRoleToGroupError{f} },
 }
 
-// AssignRoleToGroup gives the members of a group the permissions of a role.
+// AssignRoleToGroup assigns a role to the members of a group.
 //
 //	PUT /v2/roles/{roleId}/groups/{groupId}
 //
-// Its own error is [*AssignRoleToGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*AssignRoleToGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) AssignRoleToGroup(ctx context.Context, roleID string, groupID string, opts ...CallOption) error {
 	r := c.request(&opAssignRoleToGroup, opts)
 	r.segment("roleId", string(roleID))
@@ -2803,12 +2757,12 @@ var opUnassignRoleFromGroup = operation{
 	failure:  func(f APIError) error { return &UnassignRoleFromGroupError{f} },
 }
 
-// UnassignRoleFromGroup takes the permissions of a role from the members of a group.
+// UnassignRoleFromGroup revokes a role from the members of a group.
 //
 //	DELETE /v2/roles/{roleId}/groups/{groupId}
 //
-// Its own error is [*UnassignRoleFromGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UnassignRoleFromGroupError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UnassignRoleFromGroup(ctx context.Context, roleID string, groupID string, opts ...CallOption) error {
 	r := c.request(&opUnassignRoleFromGroup, opts)
 	r.segment("roleId", string(roleID))
@@ -2825,13 +2779,12 @@ var opSearchMappingRulesForRole = operation{
 
 // SearchMappingRulesForRole finds the mapping rules that give a role.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/roles/{roleId}/mapping-rules/search
 //
-// Its own error is [*SearchMappingRulesForRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*SearchMappingRulesForRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal.
 func (c *Client) SearchMappingRulesForRole(ctx context.Context, roleID string, body MappingRuleSearchQueryRequest, opts ...CallOption) (*RoleMappingRuleSearchResult, error) {
 	r := c.request(&opSearchMappingRulesForRole, opts)
 	r.segment("roleId", string(roleID))
@@ -2846,12 +2799,12 @@ var opAssignRoleToMappingRule = operation{
 	failure:  func(f APIError) error { return &AssignRoleToMappingRuleError{f} },
 }
 
-// AssignRoleToMappingRule gives those whose claims match the rule the permissions of a role.
+// AssignRoleToMappingRule assigns a role to callers whose claims match the rule.
 //
 //	PUT /v2/roles/{roleId}/mapping-rules/{mappingRuleId}
 //
-// Its own error is [*AssignRoleToMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*AssignRoleToMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) AssignRoleToMappingRule(ctx context.Context, roleID string, mappingRuleID string, opts ...CallOption) error {
 	r := c.request(&opAssignRoleToMappingRule, opts)
 	r.segment("roleId", string(roleID))
@@ -2866,12 +2819,12 @@ var opUnassignRoleFromMappingRule = operation{
 	failure:  func(f APIError) error { return &UnassignRoleFromMappingRuleError{f} },
 }
 
-// UnassignRoleFromMappingRule takes the permissions of a role from those whose claims match the rule.
+// UnassignRoleFromMappingRule revokes a role from callers whose claims match the rule.
 //
 //	DELETE /v2/roles/{roleId}/mapping-rules/{mappingRuleId}
 //
-// Its own error is [*UnassignRoleFromMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UnassignRoleFromMappingRuleError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UnassignRoleFromMappingRule(ctx context.Context, roleID string, mappingRuleID string, opts ...CallOption) error {
 	r := c.request(&opUnassignRoleFromMappingRule, opts)
 	r.segment("roleId", string(roleID))
@@ -2888,13 +2841,12 @@ var opSearchUsersForRole = operation{
 
 // SearchUsersForRole finds the users that have a role.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/roles/{roleId}/users/search
 //
-// Its own error is [*SearchUsersForRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*SearchUsersForRoleError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) SearchUsersForRole(ctx context.Context, roleID string, body RoleUserSearchQueryRequest, opts ...CallOption) (*RoleUserSearchResult, error) {
 	r := c.request(&opSearchUsersForRole, opts)
 	r.segment("roleId", string(roleID))
@@ -2909,12 +2861,12 @@ var opAssignRoleToUser = operation{
 	failure:  func(f APIError) error { return &AssignRoleToUserError{f} },
 }
 
-// AssignRoleToUser gives a user the permissions of a role.
+// AssignRoleToUser assigns a role to a user.
 //
 //	PUT /v2/roles/{roleId}/users/{username}
 //
-// Its own error is [*AssignRoleToUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*AssignRoleToUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) AssignRoleToUser(ctx context.Context, roleID string, username string, opts ...CallOption) error {
 	r := c.request(&opAssignRoleToUser, opts)
 	r.segment("roleId", string(roleID))
@@ -2929,12 +2881,12 @@ var opUnassignRoleFromUser = operation{
 	failure:  func(f APIError) error { return &UnassignRoleFromUserError{f} },
 }
 
-// UnassignRoleFromUser takes the permissions of a role from a user.
+// UnassignRoleFromUser revokes a role from a user.
 //
 //	DELETE /v2/roles/{roleId}/users/{username}
 //
-// Its own error is [*UnassignRoleFromUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UnassignRoleFromUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UnassignRoleFromUser(ctx context.Context, roleID string, username string, opts ...CallOption) error {
 	r := c.request(&opUnassignRoleFromUser, opts)
 	r.segment("roleId", string(roleID))
@@ -2949,11 +2901,12 @@ var opCreateAdminUser = operation{
 	failure:  func(f APIError) error { return &CreateAdminUserError{f} },
 }
 
-// CreateAdminUser creates a user with the role of an administrator, as long as there is none.
+// CreateAdminUser creates a user with the admin role, if no administrator exists yet.
 //
 //	POST /v2/setup/user
 //
-// Its own error is [*CreateAdminUserError]: 400 IsInvalid, 403 IsForbidden, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*CreateAdminUserError]: 400 IsInvalid, 403 IsForbidden, 500 IsInternal, 503
+// IsUnavailable.
 func (c *Client) CreateAdminUser(ctx context.Context, body UserRequest, opts ...CallOption) (*UserCreateResult, error) {
 	r := c.request(&opCreateAdminUser, opts)
 	r.json(body)
@@ -2967,12 +2920,12 @@ var opBroadcastSignal = operation{
 	failure:  func(f APIError) error { return &BroadcastSignalError{f} },
 }
 
-// BroadcastSignal sends a signal to everyone who waits for it at this moment, start events included. It is not kept.
+// BroadcastSignal triggers all current subscriptions to a signal, including start events. Signals are not buffered.
 //
 //	POST /v2/signals/broadcast
 //
-// Its own error is [*BroadcastSignalError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*BroadcastSignalError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) BroadcastSignal(ctx context.Context, body SignalBroadcastRequest, opts ...CallOption) (*SignalBroadcastResult, error) {
 	r := c.request(&opBroadcastSignal, opts)
 	body.TenantID = c.tenant(body.TenantID)
@@ -2987,21 +2940,21 @@ var opGetStatus = operation{
 	failure:  func(f APIError) error { return &GetStatusError{f} },
 }
 
-// GetStatus answers with success while at least one partition can process commands.
+// GetStatus succeeds if at least one partition can process commands.
 //
 //	GET /v2/status
 //
-// Its own error is [*GetStatusError]: 503 IsUnavailable.
+// Documented errors have the type [*GetStatusError]: 503 IsUnavailable.
 func (c *Client) GetStatus(ctx context.Context, opts ...CallOption) error {
 	r := c.request(&opGetStatus, opts)
 	return r.send(ctx)
 }
 
-// GetUsageMetricsParams are the parameters of [Client.GetUsageMetrics] beside its path and body.
+// GetUsageMetricsParams holds the query parameters of [Client.GetUsageMetrics].
 type GetUsageMetricsParams struct {
-	// The beginning of the span of time.
+	// The beginning of the time range.
 	StartTime time.Time
-	// The end of the span of time.
+	// The end of the time range.
 	EndTime time.Time
 	// Only the metrics of this tenant.
 	TenantID string
@@ -3016,15 +2969,14 @@ var opGetUsageMetrics = operation{
 	failure:  func(f APIError) error { return &GetUsageMetricsError{f} },
 }
 
-// GetUsageMetrics counts process instances, evaluated decisions and assignees in a span of time, in all and by tenant
-// if wanted.
+// GetUsageMetrics counts process instances, decision evaluations and assignees in a time range, optionally by tenant.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/system/usage-metrics
 //
-// Its own error is [*GetUsageMetricsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*GetUsageMetricsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) GetUsageMetrics(ctx context.Context, params GetUsageMetricsParams, opts ...CallOption) (*UsageMetricsResponse, error) {
 	r := c.request(&opGetUsageMetrics, opts)
 	r.queryTime("startTime", params.StartTime)
@@ -3045,11 +2997,11 @@ var opGetSystemConfiguration = operation{
 	failure:  func(f APIError) error { return &GetSystemConfigurationError{f} },
 }
 
-// GetSystemConfiguration returns the settings that clients may want to know.
+// GetSystemConfiguration returns the server settings that are relevant to clients.
 //
 //	GET /v2/system/configuration
 //
-// Its own error is [*GetSystemConfigurationError]: 401 IsUnauthorized, 500 IsInternal.
+// Documented errors have the type [*GetSystemConfigurationError]: 401 IsUnauthorized, 500 IsInternal.
 func (c *Client) GetSystemConfiguration(ctx context.Context, opts ...CallOption) (*SystemConfigurationResponse, error) {
 	r := c.request(&opGetSystemConfiguration, opts)
 	return sendFor[SystemConfigurationResponse](ctx, r)
@@ -3066,8 +3018,8 @@ var opCreateTenant = operation{
 //
 //	POST /v2/tenants
 //
-// Its own error is [*CreateTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*CreateTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) CreateTenant(ctx context.Context, body TenantCreateRequest, opts ...CallOption) (*TenantCreateResult, error) {
 	r := c.request(&opCreateTenant, opts)
 	r.json(body)
@@ -3083,13 +3035,12 @@ var opSearchTenants = operation{
 
 // SearchTenants finds tenants by id and by name.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/tenants/search
 //
-// Its own error is [*SearchTenantsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*SearchTenantsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) SearchTenants(ctx context.Context, body TenantSearchQueryRequest, opts ...CallOption) (*TenantSearchQueryResult, error) {
 	r := c.request(&opSearchTenants, opts)
 	r.json(body)
@@ -3105,13 +3056,12 @@ var opGetTenant = operation{
 
 // GetTenant returns one tenant.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/tenants/{tenantId}
 //
-// Its own error is [*GetTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetTenant(ctx context.Context, tenantID string, opts ...CallOption) (*TenantResult, error) {
 	r := c.request(&opGetTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3125,12 +3075,12 @@ var opUpdateTenant = operation{
 	failure:  func(f APIError) error { return &UpdateTenantError{f} },
 }
 
-// UpdateTenant changes a tenant's name and description.
+// UpdateTenant updates a tenant's name and description.
 //
 //	PUT /v2/tenants/{tenantId}
 //
-// Its own error is [*UpdateTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UpdateTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UpdateTenant(ctx context.Context, tenantID string, body TenantUpdateRequest, opts ...CallOption) (*TenantUpdateResult, error) {
 	r := c.request(&opUpdateTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3149,8 +3099,8 @@ var opDeleteTenant = operation{
 //
 //	DELETE /v2/tenants/{tenantId}
 //
-// Its own error is [*DeleteTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*DeleteTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) DeleteTenant(ctx context.Context, tenantID string, opts ...CallOption) error {
 	r := c.request(&opDeleteTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3166,12 +3116,11 @@ var opSearchClientsForTenant = operation{
 
 // SearchClientsForTenant finds the clients that belong to a tenant.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/tenants/{tenantId}/clients/search
 //
-// Its own error is [*SearchClientsForTenantError]: 400 IsInvalid, 401 IsUnauthorized.
+// Documented errors have the type [*SearchClientsForTenantError]: 400 IsInvalid, 401 IsUnauthorized.
 func (c *Client) SearchClientsForTenant(ctx context.Context, tenantID string, body TenantClientSearchQueryRequest, opts ...CallOption) (*RoleClientSearchResult, error) {
 	r := c.request(&opSearchClientsForTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3186,12 +3135,12 @@ var opAssignClientToTenant = operation{
 	failure:  func(f APIError) error { return &AssignClientToTenantError{f} },
 }
 
-// AssignClientToTenant lets a client work with what belongs to a tenant.
+// AssignClientToTenant grants a client access to a tenant.
 //
 //	PUT /v2/tenants/{tenantId}/clients/{clientId}
 //
-// Its own error is [*AssignClientToTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*AssignClientToTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) AssignClientToTenant(ctx context.Context, tenantID string, clientID string, opts ...CallOption) error {
 	r := c.request(&opAssignClientToTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3206,12 +3155,12 @@ var opUnassignClientFromTenant = operation{
 	failure:  func(f APIError) error { return &UnassignClientFromTenantError{f} },
 }
 
-// UnassignClientFromTenant ends a client's access to what belongs to a tenant.
+// UnassignClientFromTenant revokes a client's access to a tenant.
 //
 //	DELETE /v2/tenants/{tenantId}/clients/{clientId}
 //
-// Its own error is [*UnassignClientFromTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UnassignClientFromTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UnassignClientFromTenant(ctx context.Context, tenantID string, clientID string, opts ...CallOption) error {
 	r := c.request(&opUnassignClientFromTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3228,12 +3177,11 @@ var opSearchGroupIDsForTenant = operation{
 
 // SearchGroupIDsForTenant finds the groups that belong to a tenant.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/tenants/{tenantId}/groups/search
 //
-// Its own error is [*SearchGroupIDsForTenantError]: 400 IsInvalid, 401 IsUnauthorized.
+// Documented errors have the type [*SearchGroupIDsForTenantError]: 400 IsInvalid, 401 IsUnauthorized.
 func (c *Client) SearchGroupIDsForTenant(ctx context.Context, tenantID string, body TenantGroupSearchQueryRequest, opts ...CallOption) (*TenantGroupSearchResult, error) {
 	r := c.request(&opSearchGroupIDsForTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3248,12 +3196,12 @@ var opAssignGroupToTenant = operation{
 	failure:  func(f APIError) error { return &AssignGroupToTenantError{f} },
 }
 
-// AssignGroupToTenant lets the members of a group work with what belongs to a tenant.
+// AssignGroupToTenant grants the members of a group access to a tenant.
 //
 //	PUT /v2/tenants/{tenantId}/groups/{groupId}
 //
-// Its own error is [*AssignGroupToTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*AssignGroupToTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) AssignGroupToTenant(ctx context.Context, tenantID string, groupID string, opts ...CallOption) error {
 	r := c.request(&opAssignGroupToTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3268,12 +3216,12 @@ var opUnassignGroupFromTenant = operation{
 	failure:  func(f APIError) error { return &UnassignGroupFromTenantError{f} },
 }
 
-// UnassignGroupFromTenant ends a group's access to what belongs to a tenant.
+// UnassignGroupFromTenant revokes a group's access to a tenant.
 //
 //	DELETE /v2/tenants/{tenantId}/groups/{groupId}
 //
-// Its own error is [*UnassignGroupFromTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UnassignGroupFromTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UnassignGroupFromTenant(ctx context.Context, tenantID string, groupID string, opts ...CallOption) error {
 	r := c.request(&opUnassignGroupFromTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3290,12 +3238,11 @@ var opSearchMappingRulesForTenant = operation{
 
 // SearchMappingRulesForTenant finds the mapping rules that belong to a tenant.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/tenants/{tenantId}/mapping-rules/search
 //
-// Its own error is [*SearchMappingRulesForTenantError]: 400 IsInvalid, 401 IsUnauthorized.
+// Documented errors have the type [*SearchMappingRulesForTenantError]: 400 IsInvalid, 401 IsUnauthorized.
 func (c *Client) SearchMappingRulesForTenant(ctx context.Context, tenantID string, body MappingRuleSearchQueryRequest, opts ...CallOption) (*RoleMappingRuleSearchResult, error) {
 	r := c.request(&opSearchMappingRulesForTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3310,12 +3257,12 @@ var opAssignMappingRuleToTenant = operation{
 	failure:  func(f APIError) error { return &AssignMappingRuleToTenantError{f} },
 }
 
-// AssignMappingRuleToTenant lets those whose claims match the rule work with what belongs to a tenant.
+// AssignMappingRuleToTenant grants callers whose claims match the rule access to a tenant.
 //
 //	PUT /v2/tenants/{tenantId}/mapping-rules/{mappingRuleId}
 //
-// Its own error is [*AssignMappingRuleToTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*AssignMappingRuleToTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) AssignMappingRuleToTenant(ctx context.Context, tenantID string, mappingRuleID string, opts ...CallOption) error {
 	r := c.request(&opAssignMappingRuleToTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3330,12 +3277,12 @@ var opUnassignMappingRuleFromTenant = operation{
 	failure:  func(f APIError) error { return &UnassignMappingRuleFromTenantError{f} },
 }
 
-// UnassignMappingRuleFromTenant ends a mapping rule's access to what belongs to a tenant.
+// UnassignMappingRuleFromTenant revokes a mapping rule's access to a tenant.
 //
 //	DELETE /v2/tenants/{tenantId}/mapping-rules/{mappingRuleId}
 //
-// Its own error is [*UnassignMappingRuleFromTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UnassignMappingRuleFromTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UnassignMappingRuleFromTenant(ctx context.Context, tenantID string, mappingRuleID string, opts ...CallOption) error {
 	r := c.request(&opUnassignMappingRuleFromTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3352,12 +3299,11 @@ var opSearchRolesForTenant = operation{
 
 // SearchRolesForTenant finds the roles that belong to a tenant.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/tenants/{tenantId}/roles/search
 //
-// Its own error is [*SearchRolesForTenantError]: 400 IsInvalid, 401 IsUnauthorized.
+// Documented errors have the type [*SearchRolesForTenantError]: 400 IsInvalid, 401 IsUnauthorized.
 func (c *Client) SearchRolesForTenant(ctx context.Context, tenantID string, body RoleSearchQueryRequest, opts ...CallOption) (*GroupRoleSearchResult, error) {
 	r := c.request(&opSearchRolesForTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3372,12 +3318,12 @@ var opAssignRoleToTenant = operation{
 	failure:  func(f APIError) error { return &AssignRoleToTenantError{f} },
 }
 
-// AssignRoleToTenant lets those who have a role work with what belongs to a tenant.
+// AssignRoleToTenant grants the members of a role access to a tenant.
 //
 //	PUT /v2/tenants/{tenantId}/roles/{roleId}
 //
-// Its own error is [*AssignRoleToTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*AssignRoleToTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) AssignRoleToTenant(ctx context.Context, tenantID string, roleID string, opts ...CallOption) error {
 	r := c.request(&opAssignRoleToTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3392,12 +3338,12 @@ var opUnassignRoleFromTenant = operation{
 	failure:  func(f APIError) error { return &UnassignRoleFromTenantError{f} },
 }
 
-// UnassignRoleFromTenant ends a role's access to what belongs to a tenant.
+// UnassignRoleFromTenant revokes a role's access to a tenant.
 //
 //	DELETE /v2/tenants/{tenantId}/roles/{roleId}
 //
-// Its own error is [*UnassignRoleFromTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UnassignRoleFromTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UnassignRoleFromTenant(ctx context.Context, tenantID string, roleID string, opts ...CallOption) error {
 	r := c.request(&opUnassignRoleFromTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3414,12 +3360,11 @@ var opSearchUsersForTenant = operation{
 
 // SearchUsersForTenant finds the users that belong to a tenant.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/tenants/{tenantId}/users/search
 //
-// Its own error is [*SearchUsersForTenantError]: 400 IsInvalid, 401 IsUnauthorized.
+// Documented errors have the type [*SearchUsersForTenantError]: 400 IsInvalid, 401 IsUnauthorized.
 func (c *Client) SearchUsersForTenant(ctx context.Context, tenantID string, body TenantUserSearchQueryRequest, opts ...CallOption) (*RoleUserSearchResult, error) {
 	r := c.request(&opSearchUsersForTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3434,12 +3379,12 @@ var opAssignUserToTenant = operation{
 	failure:  func(f APIError) error { return &AssignUserToTenantError{f} },
 }
 
-// AssignUserToTenant lets a user work with what belongs to a tenant.
+// AssignUserToTenant grants a user access to a tenant.
 //
 //	PUT /v2/tenants/{tenantId}/users/{username}
 //
-// Its own error is [*AssignUserToTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*AssignUserToTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) AssignUserToTenant(ctx context.Context, tenantID string, username string, opts ...CallOption) error {
 	r := c.request(&opAssignUserToTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3454,12 +3399,12 @@ var opUnassignUserFromTenant = operation{
 	failure:  func(f APIError) error { return &UnassignUserFromTenantError{f} },
 }
 
-// UnassignUserFromTenant ends a user's access to what belongs to a tenant.
+// UnassignUserFromTenant revokes a user's access to a tenant.
 //
 //	DELETE /v2/tenants/{tenantId}/users/{username}
 //
-// Its own error is [*UnassignUserFromTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UnassignUserFromTenantError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UnassignUserFromTenant(ctx context.Context, tenantID string, username string, opts ...CallOption) error {
 	r := c.request(&opUnassignUserFromTenant, opts)
 	r.segment("tenantId", string(tenantID))
@@ -3478,7 +3423,7 @@ var opGetTopology = operation{
 //
 //	GET /v2/topology
 //
-// Its own error is [*GetTopologyError]: 401 IsUnauthorized, 500 IsInternal.
+// Documented errors have the type [*GetTopologyError]: 401 IsUnauthorized, 500 IsInternal.
 func (c *Client) GetTopology(ctx context.Context, opts ...CallOption) (*TopologyResponse, error) {
 	r := c.request(&opGetTopology, opts)
 	return sendFor[TopologyResponse](ctx, r)
@@ -3495,8 +3440,8 @@ var opCreateUser = operation{
 //
 //	POST /v2/users
 //
-// Its own error is [*CreateUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409 IsConflict, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*CreateUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 409
+// IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) CreateUser(ctx context.Context, body UserRequest, opts ...CallOption) (*UserCreateResult, error) {
 	r := c.request(&opCreateUser, opts)
 	r.json(body)
@@ -3512,12 +3457,12 @@ var opSearchUsers = operation{
 
 // SearchUsers finds users by username, name and email address.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/users/search
 //
-// Its own error is [*SearchUsersError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchUsersError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) SearchUsers(ctx context.Context, body UserSearchQueryRequest, opts ...CallOption) (*UserSearchResult, error) {
 	r := c.request(&opSearchUsers, opts)
 	r.json(body)
@@ -3533,12 +3478,12 @@ var opGetUser = operation{
 
 // GetUser returns one user.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/users/{username}
 //
-// Its own error is [*GetUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500 IsInternal.
+// Documented errors have the type [*GetUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
+// 500 IsInternal.
 func (c *Client) GetUser(ctx context.Context, username string, opts ...CallOption) (*UserResult, error) {
 	r := c.request(&opGetUser, opts)
 	r.segment("username", string(username))
@@ -3552,12 +3497,12 @@ var opUpdateUser = operation{
 	failure:  func(f APIError) error { return &UpdateUserError{f} },
 }
 
-// UpdateUser changes a user's name, email address and, when one is given, password.
+// UpdateUser updates a user's name, email address and, when one is given, password.
 //
 //	PUT /v2/users/{username}
 //
-// Its own error is [*UpdateUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*UpdateUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) UpdateUser(ctx context.Context, username string, body UserUpdateRequest, opts ...CallOption) (*UserResult, error) {
 	r := c.request(&opUpdateUser, opts)
 	r.segment("username", string(username))
@@ -3576,8 +3521,8 @@ var opDeleteUser = operation{
 //
 //	DELETE /v2/users/{username}
 //
-// Its own error is [*DeleteUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable.
+// Documented errors have the type [*DeleteUserError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable.
 func (c *Client) DeleteUser(ctx context.Context, username string, opts ...CallOption) error {
 	r := c.request(&opDeleteUser, opts)
 	r.segment("username", string(username))
@@ -3591,14 +3536,14 @@ var opSearchUserTasks = operation{
 	failure:  func(f APIError) error { return &SearchUserTasksError{f} },
 }
 
-// SearchUserTasks finds user tasks by state, people, dates, process and variables.
+// SearchUserTasks finds user tasks by state, assignee, candidates, dates, process and variables.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/user-tasks/search
 //
-// Its own error is [*SearchUserTasksError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchUserTasksError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) SearchUserTasks(ctx context.Context, body UserTaskSearchQuery, opts ...CallOption) (*UserTaskSearchQueryResult, error) {
 	r := c.request(&opSearchUserTasks, opts)
 	r.json(body)
@@ -3614,13 +3559,12 @@ var opGetUserTask = operation{
 
 // GetUserTask returns one user task.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/user-tasks/{userTaskKey}
 //
-// Its own error is [*GetUserTaskError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetUserTaskError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetUserTask(ctx context.Context, userTaskKey UserTaskKey, opts ...CallOption) (*UserTaskResult, error) {
 	r := c.request(&opGetUserTask, opts)
 	r.segment("userTaskKey", string(userTaskKey))
@@ -3634,13 +3578,13 @@ var opUpdateUserTask = operation{
 	failure:  func(f APIError) error { return &UpdateUserTaskError{f} },
 }
 
-// UpdateUserTask changes a task's candidates, dates and priority. What the changeset leaves out stays; an empty value
-// clears. Listeners of the task may refuse.
+// UpdateUserTask updates a user task's candidates, dates and priority. Omitted fields are unchanged, and an empty value
+// clears a field. A task listener can deny the update.
 //
 //	PATCH /v2/user-tasks/{userTaskKey}
 //
-// Its own error is [*UpdateUserTaskError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
+// Documented errors have the type [*UpdateUserTaskError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
 func (c *Client) UpdateUserTask(ctx context.Context, userTaskKey UserTaskKey, body UserTaskUpdateRequest, opts ...CallOption) error {
 	r := c.request(&opUpdateUserTask, opts)
 	r.segment("userTaskKey", string(userTaskKey))
@@ -3655,12 +3599,12 @@ var opUnassignUserTask = operation{
 	failure:  func(f APIError) error { return &UnassignUserTaskError{f} },
 }
 
-// UnassignUserTask takes a task from its assignee.
+// UnassignUserTask removes the assignee of a user task.
 //
 //	DELETE /v2/user-tasks/{userTaskKey}/assignee
 //
-// Its own error is [*UnassignUserTaskError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
+// Documented errors have the type [*UnassignUserTaskError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
 func (c *Client) UnassignUserTask(ctx context.Context, userTaskKey UserTaskKey, opts ...CallOption) error {
 	r := c.request(&opUnassignUserTask, opts)
 	r.segment("userTaskKey", string(userTaskKey))
@@ -3674,12 +3618,12 @@ var opAssignUserTask = operation{
 	failure:  func(f APIError) error { return &AssignUserTaskError{f} },
 }
 
-// AssignUserTask gives a task to an assignee, also when it has one, unless overriding is not allowed.
+// AssignUserTask assigns a user task. It replaces an existing assignee unless allowOverride is false.
 //
 //	POST /v2/user-tasks/{userTaskKey}/assignment
 //
-// Its own error is [*AssignUserTaskError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
+// Documented errors have the type [*AssignUserTaskError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
 func (c *Client) AssignUserTask(ctx context.Context, userTaskKey UserTaskKey, body UserTaskAssignmentRequest, opts ...CallOption) error {
 	r := c.request(&opAssignUserTask, opts)
 	r.segment("userTaskKey", string(userTaskKey))
@@ -3694,15 +3638,14 @@ var opSearchUserTaskAuditLogs = operation{
 	failure:  func(f APIError) error { return &SearchUserTaskAuditLogsError{f} },
 }
 
-// SearchUserTaskAuditLogs finds what was done to one user task, by whom and when.
+// SearchUserTaskAuditLogs finds the audit log entries of one user task.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/user-tasks/{userTaskKey}/audit-logs/search
 //
-// Its own error is [*SearchUserTaskAuditLogsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal.
+// Documented errors have the type [*SearchUserTaskAuditLogsError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal.
 func (c *Client) SearchUserTaskAuditLogs(ctx context.Context, userTaskKey UserTaskKey, body UserTaskAuditLogSearchQueryRequest, opts ...CallOption) (*AuditLogSearchQueryResult, error) {
 	r := c.request(&opSearchUserTaskAuditLogs, opts)
 	r.segment("userTaskKey", string(userTaskKey))
@@ -3717,12 +3660,12 @@ var opCompleteUserTask = operation{
 	failure:  func(f APIError) error { return &CompleteUserTaskError{f} },
 }
 
-// CompleteUserTask reports a task as done, with the variables it produced. The process goes on.
+// CompleteUserTask completes a user task with its result variables, and continues the process instance.
 //
 //	POST /v2/user-tasks/{userTaskKey}/completion
 //
-// Its own error is [*CompleteUserTaskError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 409
-// IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
+// Documented errors have the type [*CompleteUserTaskError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 409 IsConflict, 500 IsInternal, 503 IsUnavailable, 504 IsTimeout.
 func (c *Client) CompleteUserTask(ctx context.Context, userTaskKey UserTaskKey, body UserTaskCompletionRequest, opts ...CallOption) error {
 	r := c.request(&opCompleteUserTask, opts)
 	r.segment("userTaskKey", string(userTaskKey))
@@ -3740,13 +3683,12 @@ var opSearchUserTaskEffectiveVariables = operation{
 
 // SearchUserTaskEffectiveVariables finds the variables a task sees, each name once with the value of the nearest scope.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/user-tasks/{userTaskKey}/effective-variables/search
 //
-// Its own error is [*SearchUserTaskEffectiveVariablesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
-// IsNotFound, 500 IsInternal.
+// Documented errors have the type [*SearchUserTaskEffectiveVariablesError]: 400 IsInvalid, 401 IsUnauthorized, 403
+// IsForbidden, 404 IsNotFound, 500 IsInternal.
 func (c *Client) SearchUserTaskEffectiveVariables(ctx context.Context, userTaskKey UserTaskKey, body UserTaskEffectiveVariableSearchQueryRequest, opts ...CallOption) (*VariableSearchQueryResult, error) {
 	r := c.request(&opSearchUserTaskEffectiveVariables, opts)
 	r.segment("userTaskKey", string(userTaskKey))
@@ -3763,15 +3705,14 @@ var opGetUserTaskForm = operation{
 
 // GetUserTaskForm returns the form of a task, or nothing when it has none.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
-// It answers nothing when the status is 204: the task has no form.
+// The result is unset if the status is 204: the task has no form.
 //
 //	GET /v2/user-tasks/{userTaskKey}/form
 //
-// Its own error is [*GetUserTaskFormError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetUserTaskFormError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetUserTaskForm(ctx context.Context, userTaskKey UserTaskKey, opts ...CallOption) (Opt[FormResult], error) {
 	r := c.request(&opGetUserTaskForm, opts)
 	r.segment("userTaskKey", string(userTaskKey))
@@ -3788,13 +3729,12 @@ var opSearchUserTaskVariables = operation{
 
 // SearchUserTaskVariables finds the variables of a task and of all the scopes around it.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/user-tasks/{userTaskKey}/variables/search
 //
-// Its own error is [*SearchUserTaskVariablesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound,
-// 500 IsInternal.
+// Documented errors have the type [*SearchUserTaskVariablesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden,
+// 404 IsNotFound, 500 IsInternal.
 func (c *Client) SearchUserTaskVariables(ctx context.Context, userTaskKey UserTaskKey, body UserTaskVariableSearchQueryRequest, opts ...CallOption) (*VariableSearchQueryResult, error) {
 	r := c.request(&opSearchUserTaskVariables, opts)
 	r.segment("userTaskKey", string(userTaskKey))
@@ -3810,14 +3750,14 @@ var opSearchVariables = operation{
 	failure:  func(f APIError) error { return &SearchVariablesError{f} },
 }
 
-// SearchVariables finds variables of process instances. Long values are cut unless asked otherwise.
+// SearchVariables finds variables of process instances. Long values are truncated by default.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	POST /v2/variables/search
 //
-// Its own error is [*SearchVariablesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500 IsInternal.
+// Documented errors have the type [*SearchVariablesError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 500
+// IsInternal.
 func (c *Client) SearchVariables(ctx context.Context, body VariableSearchQuery, opts ...CallOption) (*VariableSearchQueryResult, error) {
 	r := c.request(&opSearchVariables, opts)
 	r.json(body)
@@ -3831,15 +3771,14 @@ var opGetVariable = operation{
 	failure:  func(f APIError) error { return &GetVariableError{f} },
 }
 
-// GetVariable returns a variable with its whole value.
+// GetVariable returns a variable with its full value.
 //
-// On a cluster that keeps its searches apart from its engine, it may lag behind what was just done: see [Eventually].
-// Tutti does not.
+// On Camunda 8 the result is eventually consistent; see [Eventually]. On Tutti it is consistent.
 //
 //	GET /v2/variables/{variableKey}
 //
-// Its own error is [*GetVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404 IsNotFound, 500
-// IsInternal.
+// Documented errors have the type [*GetVariableError]: 400 IsInvalid, 401 IsUnauthorized, 403 IsForbidden, 404
+// IsNotFound, 500 IsInternal.
 func (c *Client) GetVariable(ctx context.Context, variableKey VariableKey, opts ...CallOption) (*VariableResult, error) {
 	r := c.request(&opGetVariable, opts)
 	r.segment("variableKey", string(variableKey))

@@ -7,8 +7,8 @@ import (
 	"iter"
 )
 
-// AllAuditLogs goes through everything that [Client.SearchAuditLogs] finds, page after page. The limit of body's page
-// is the size of a page. The first failure is the last that is yielded.
+// AllAuditLogs iterates over all pages of [Client.SearchAuditLogs]. body.Page.Limit sets the page size. Iteration stops
+// after the first error.
 func (c *Client) AllAuditLogs(ctx context.Context, body AuditLogSearchQueryRequest, opts ...CallOption) iter.Seq2[AuditLogResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]AuditLogResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -20,8 +20,8 @@ func (c *Client) AllAuditLogs(ctx context.Context, body AuditLogSearchQueryReque
 	})
 }
 
-// AllAuthorizations goes through everything that [Client.SearchAuthorizations] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllAuthorizations iterates over all pages of [Client.SearchAuthorizations]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllAuthorizations(ctx context.Context, body AuthorizationSearchQuery, opts ...CallOption) iter.Seq2[AuthorizationResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]AuthorizationResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -33,8 +33,8 @@ func (c *Client) AllAuthorizations(ctx context.Context, body AuthorizationSearch
 	})
 }
 
-// AllBatchOperationItems goes through everything that [Client.SearchBatchOperationItems] finds, page after page. The
-// limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllBatchOperationItems iterates over all pages of [Client.SearchBatchOperationItems]. body.Page.Limit sets the page
+// size. Iteration stops after the first error.
 func (c *Client) AllBatchOperationItems(ctx context.Context, body BatchOperationItemSearchQuery, opts ...CallOption) iter.Seq2[BatchOperationItemResponse, error] {
 	return pagesOf(body.Page, func(page Page) ([]BatchOperationItemResponse, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -46,8 +46,8 @@ func (c *Client) AllBatchOperationItems(ctx context.Context, body BatchOperation
 	})
 }
 
-// AllBatchOperations goes through everything that [Client.SearchBatchOperations] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllBatchOperations iterates over all pages of [Client.SearchBatchOperations]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllBatchOperations(ctx context.Context, body BatchOperationSearchQuery, opts ...CallOption) iter.Seq2[BatchOperationResponse, error] {
 	return pagesOf(body.Page, func(page Page) ([]BatchOperationResponse, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -59,8 +59,8 @@ func (c *Client) AllBatchOperations(ctx context.Context, body BatchOperationSear
 	})
 }
 
-// AllClusterVariables goes through everything that [Client.SearchClusterVariables] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllClusterVariables iterates over all pages of [Client.SearchClusterVariables]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllClusterVariables(ctx context.Context, body ClusterVariableSearchQueryRequest, opts ...CallOption) iter.Seq2[ClusterVariableSearchResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]ClusterVariableSearchResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -72,8 +72,8 @@ func (c *Client) AllClusterVariables(ctx context.Context, body ClusterVariableSe
 	})
 }
 
-// AllCorrelatedMessageSubscriptions goes through everything that [Client.SearchCorrelatedMessageSubscriptions] finds,
-// page after page. The limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllCorrelatedMessageSubscriptions iterates over all pages of [Client.SearchCorrelatedMessageSubscriptions].
+// body.Page.Limit sets the page size. Iteration stops after the first error.
 func (c *Client) AllCorrelatedMessageSubscriptions(ctx context.Context, body CorrelatedMessageSubscriptionSearchQuery, opts ...CallOption) iter.Seq2[CorrelatedMessageSubscriptionResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]CorrelatedMessageSubscriptionResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -85,8 +85,8 @@ func (c *Client) AllCorrelatedMessageSubscriptions(ctx context.Context, body Cor
 	})
 }
 
-// AllDecisionDefinitions goes through everything that [Client.SearchDecisionDefinitions] finds, page after page. The
-// limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllDecisionDefinitions iterates over all pages of [Client.SearchDecisionDefinitions]. body.Page.Limit sets the page
+// size. Iteration stops after the first error.
 func (c *Client) AllDecisionDefinitions(ctx context.Context, body DecisionDefinitionSearchQuery, opts ...CallOption) iter.Seq2[DecisionDefinitionResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]DecisionDefinitionResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -98,8 +98,8 @@ func (c *Client) AllDecisionDefinitions(ctx context.Context, body DecisionDefini
 	})
 }
 
-// AllDecisionInstances goes through everything that [Client.SearchDecisionInstances] finds, page after page. The limit
-// of body's page is the size of a page. The first failure is the last that is yielded.
+// AllDecisionInstances iterates over all pages of [Client.SearchDecisionInstances]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllDecisionInstances(ctx context.Context, body DecisionInstanceSearchQuery, opts ...CallOption) iter.Seq2[DecisionInstanceResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]DecisionInstanceResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -111,8 +111,8 @@ func (c *Client) AllDecisionInstances(ctx context.Context, body DecisionInstance
 	})
 }
 
-// AllDecisionRequirements goes through everything that [Client.SearchDecisionRequirements] finds, page after page. The
-// limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllDecisionRequirements iterates over all pages of [Client.SearchDecisionRequirements]. body.Page.Limit sets the page
+// size. Iteration stops after the first error.
 func (c *Client) AllDecisionRequirements(ctx context.Context, body DecisionRequirementsSearchQuery, opts ...CallOption) iter.Seq2[DecisionRequirementsResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]DecisionRequirementsResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -124,8 +124,8 @@ func (c *Client) AllDecisionRequirements(ctx context.Context, body DecisionRequi
 	})
 }
 
-// AllElementInstances goes through everything that [Client.SearchElementInstances] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllElementInstances iterates over all pages of [Client.SearchElementInstances]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllElementInstances(ctx context.Context, body ElementInstanceSearchQuery, opts ...CallOption) iter.Seq2[ElementInstanceResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]ElementInstanceResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -137,8 +137,8 @@ func (c *Client) AllElementInstances(ctx context.Context, body ElementInstanceSe
 	})
 }
 
-// AllElementInstanceIncidents goes through everything that [Client.SearchElementInstanceIncidents] finds, page after
-// page. The limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllElementInstanceIncidents iterates over all pages of [Client.SearchElementInstanceIncidents]. body.Page.Limit sets
+// the page size. Iteration stops after the first error.
 func (c *Client) AllElementInstanceIncidents(ctx context.Context, elementInstanceKey ElementInstanceKey, body IncidentSearchQuery, opts ...CallOption) iter.Seq2[IncidentResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]IncidentResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -150,8 +150,8 @@ func (c *Client) AllElementInstanceIncidents(ctx context.Context, elementInstanc
 	})
 }
 
-// AllGlobalTaskListeners goes through everything that [Client.SearchGlobalTaskListeners] finds, page after page. The
-// limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllGlobalTaskListeners iterates over all pages of [Client.SearchGlobalTaskListeners]. body.Page.Limit sets the page
+// size. Iteration stops after the first error.
 func (c *Client) AllGlobalTaskListeners(ctx context.Context, body GlobalTaskListenerSearchQueryRequest, opts ...CallOption) iter.Seq2[GlobalTaskListenerResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]GlobalTaskListenerResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -163,8 +163,8 @@ func (c *Client) AllGlobalTaskListeners(ctx context.Context, body GlobalTaskList
 	})
 }
 
-// AllGroups goes through everything that [Client.SearchGroups] finds, page after page. The limit of body's page is the
-// size of a page. The first failure is the last that is yielded.
+// AllGroups iterates over all pages of [Client.SearchGroups]. body.Page.Limit sets the page size. Iteration stops after
+// the first error.
 func (c *Client) AllGroups(ctx context.Context, body GroupSearchQueryRequest, opts ...CallOption) iter.Seq2[GroupResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]GroupResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -176,8 +176,8 @@ func (c *Client) AllGroups(ctx context.Context, body GroupSearchQueryRequest, op
 	})
 }
 
-// AllClientsForGroup goes through everything that [Client.SearchClientsForGroup] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllClientsForGroup iterates over all pages of [Client.SearchClientsForGroup]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllClientsForGroup(ctx context.Context, groupID string, body RoleClientSearchQueryRequest, opts ...CallOption) iter.Seq2[RoleClientResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]RoleClientResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -189,8 +189,8 @@ func (c *Client) AllClientsForGroup(ctx context.Context, groupID string, body Ro
 	})
 }
 
-// AllMappingRulesForGroup goes through everything that [Client.SearchMappingRulesForGroup] finds, page after page. The
-// limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllMappingRulesForGroup iterates over all pages of [Client.SearchMappingRulesForGroup]. body.Page.Limit sets the page
+// size. Iteration stops after the first error.
 func (c *Client) AllMappingRulesForGroup(ctx context.Context, groupID string, body MappingRuleSearchQueryRequest, opts ...CallOption) iter.Seq2[MappingRuleResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]MappingRuleResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -202,8 +202,8 @@ func (c *Client) AllMappingRulesForGroup(ctx context.Context, groupID string, bo
 	})
 }
 
-// AllRolesForGroup goes through everything that [Client.SearchRolesForGroup] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllRolesForGroup iterates over all pages of [Client.SearchRolesForGroup]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllRolesForGroup(ctx context.Context, groupID string, body RoleSearchQueryRequest, opts ...CallOption) iter.Seq2[RoleResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]RoleResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -215,8 +215,8 @@ func (c *Client) AllRolesForGroup(ctx context.Context, groupID string, body Role
 	})
 }
 
-// AllUsersForGroup goes through everything that [Client.SearchUsersForGroup] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllUsersForGroup iterates over all pages of [Client.SearchUsersForGroup]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllUsersForGroup(ctx context.Context, groupID string, body RoleUserSearchQueryRequest, opts ...CallOption) iter.Seq2[RoleUserResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]RoleUserResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -228,8 +228,8 @@ func (c *Client) AllUsersForGroup(ctx context.Context, groupID string, body Role
 	})
 }
 
-// AllIncidents goes through everything that [Client.SearchIncidents] finds, page after page. The limit of body's page
-// is the size of a page. The first failure is the last that is yielded.
+// AllIncidents iterates over all pages of [Client.SearchIncidents]. body.Page.Limit sets the page size. Iteration stops
+// after the first error.
 func (c *Client) AllIncidents(ctx context.Context, body IncidentSearchQuery, opts ...CallOption) iter.Seq2[IncidentResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]IncidentResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -241,9 +241,9 @@ func (c *Client) AllIncidents(ctx context.Context, body IncidentSearchQuery, opt
 	})
 }
 
-// AllProcessInstanceStatisticsByDefinition goes through everything that
-// [Client.GetProcessInstanceStatisticsByDefinition] finds, page after page. The limit of body's page is the size of a
-// page. The first failure is the last that is yielded.
+// AllProcessInstanceStatisticsByDefinition iterates over all pages of
+// [Client.GetProcessInstanceStatisticsByDefinition]. body.Page.Limit sets the page size. Iteration stops after the
+// first error.
 func (c *Client) AllProcessInstanceStatisticsByDefinition(ctx context.Context, body IncidentProcessInstanceStatisticsByDefinitionQuery, opts ...CallOption) iter.Seq2[IncidentProcessInstanceStatisticsByDefinitionResult, error] {
 	return pagesOf(body.Page, func(page OffsetPage) ([]IncidentProcessInstanceStatisticsByDefinitionResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -255,8 +255,8 @@ func (c *Client) AllProcessInstanceStatisticsByDefinition(ctx context.Context, b
 	})
 }
 
-// AllProcessInstanceStatisticsByError goes through everything that [Client.GetProcessInstanceStatisticsByError] finds,
-// page after page. The limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllProcessInstanceStatisticsByError iterates over all pages of [Client.GetProcessInstanceStatisticsByError].
+// body.Page.Limit sets the page size. Iteration stops after the first error.
 func (c *Client) AllProcessInstanceStatisticsByError(ctx context.Context, body IncidentProcessInstanceStatisticsByErrorQuery, opts ...CallOption) iter.Seq2[IncidentProcessInstanceStatisticsByErrorResult, error] {
 	return pagesOf(body.Page, func(page OffsetPage) ([]IncidentProcessInstanceStatisticsByErrorResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -268,8 +268,8 @@ func (c *Client) AllProcessInstanceStatisticsByError(ctx context.Context, body I
 	})
 }
 
-// AllJobs goes through everything that [Client.SearchJobs] finds, page after page. The limit of body's page is the size
-// of a page. The first failure is the last that is yielded.
+// AllJobs iterates over all pages of [Client.SearchJobs]. body.Page.Limit sets the page size. Iteration stops after the
+// first error.
 func (c *Client) AllJobs(ctx context.Context, body JobSearchQuery, opts ...CallOption) iter.Seq2[JobSearchResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]JobSearchResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -281,8 +281,8 @@ func (c *Client) AllJobs(ctx context.Context, body JobSearchQuery, opts ...CallO
 	})
 }
 
-// AllJobTypeStatistics goes through everything that [Client.GetJobTypeStatistics] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllJobTypeStatistics iterates over all pages of [Client.GetJobTypeStatistics]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllJobTypeStatistics(ctx context.Context, body JobTypeStatisticsQuery, opts ...CallOption) iter.Seq2[JobTypeStatisticsItem, error] {
 	return pagesOf(body.Page, func(page CursorPage) ([]JobTypeStatisticsItem, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -294,8 +294,8 @@ func (c *Client) AllJobTypeStatistics(ctx context.Context, body JobTypeStatistic
 	})
 }
 
-// AllJobWorkerStatistics goes through everything that [Client.GetJobWorkerStatistics] finds, page after page. The limit
-// of body's page is the size of a page. The first failure is the last that is yielded.
+// AllJobWorkerStatistics iterates over all pages of [Client.GetJobWorkerStatistics]. body.Page.Limit sets the page
+// size. Iteration stops after the first error.
 func (c *Client) AllJobWorkerStatistics(ctx context.Context, body JobWorkerStatisticsQuery, opts ...CallOption) iter.Seq2[JobWorkerStatisticsItem, error] {
 	return pagesOf(body.Page, func(page CursorPage) ([]JobWorkerStatisticsItem, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -307,8 +307,8 @@ func (c *Client) AllJobWorkerStatistics(ctx context.Context, body JobWorkerStati
 	})
 }
 
-// AllJobTimeSeriesStatistics goes through everything that [Client.GetJobTimeSeriesStatistics] finds, page after page.
-// The limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllJobTimeSeriesStatistics iterates over all pages of [Client.GetJobTimeSeriesStatistics]. body.Page.Limit sets the
+// page size. Iteration stops after the first error.
 func (c *Client) AllJobTimeSeriesStatistics(ctx context.Context, body JobTimeSeriesStatisticsQuery, opts ...CallOption) iter.Seq2[JobTimeSeriesStatisticsItem, error] {
 	return pagesOf(body.Page, func(page CursorPage) ([]JobTimeSeriesStatisticsItem, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -320,8 +320,8 @@ func (c *Client) AllJobTimeSeriesStatistics(ctx context.Context, body JobTimeSer
 	})
 }
 
-// AllJobErrorStatistics goes through everything that [Client.GetJobErrorStatistics] finds, page after page. The limit
-// of body's page is the size of a page. The first failure is the last that is yielded.
+// AllJobErrorStatistics iterates over all pages of [Client.GetJobErrorStatistics]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllJobErrorStatistics(ctx context.Context, body JobErrorStatisticsQuery, opts ...CallOption) iter.Seq2[JobErrorStatisticsItem, error] {
 	return pagesOf(body.Page, func(page CursorPage) ([]JobErrorStatisticsItem, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -333,8 +333,8 @@ func (c *Client) AllJobErrorStatistics(ctx context.Context, body JobErrorStatist
 	})
 }
 
-// AllMappingRule goes through everything that [Client.SearchMappingRule] finds, page after page. The limit of body's
-// page is the size of a page. The first failure is the last that is yielded.
+// AllMappingRule iterates over all pages of [Client.SearchMappingRule]. body.Page.Limit sets the page size. Iteration
+// stops after the first error.
 func (c *Client) AllMappingRule(ctx context.Context, body MappingRuleSearchQueryRequest, opts ...CallOption) iter.Seq2[MappingRuleResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]MappingRuleResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -346,8 +346,8 @@ func (c *Client) AllMappingRule(ctx context.Context, body MappingRuleSearchQuery
 	})
 }
 
-// AllMessageSubscriptions goes through everything that [Client.SearchMessageSubscriptions] finds, page after page. The
-// limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllMessageSubscriptions iterates over all pages of [Client.SearchMessageSubscriptions]. body.Page.Limit sets the page
+// size. Iteration stops after the first error.
 func (c *Client) AllMessageSubscriptions(ctx context.Context, body MessageSubscriptionSearchQuery, opts ...CallOption) iter.Seq2[MessageSubscriptionResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]MessageSubscriptionResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -359,8 +359,8 @@ func (c *Client) AllMessageSubscriptions(ctx context.Context, body MessageSubscr
 	})
 }
 
-// AllProcessDefinitions goes through everything that [Client.SearchProcessDefinitions] finds, page after page. The
-// limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllProcessDefinitions iterates over all pages of [Client.SearchProcessDefinitions]. body.Page.Limit sets the page
+// size. Iteration stops after the first error.
 func (c *Client) AllProcessDefinitions(ctx context.Context, body ProcessDefinitionSearchQuery, opts ...CallOption) iter.Seq2[ProcessDefinitionResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]ProcessDefinitionResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -372,9 +372,9 @@ func (c *Client) AllProcessDefinitions(ctx context.Context, body ProcessDefiniti
 	})
 }
 
-// AllProcessDefinitionMessageSubscriptionStatistics goes through everything that
-// [Client.GetProcessDefinitionMessageSubscriptionStatistics] finds, page after page. The limit of body's page is the
-// size of a page. The first failure is the last that is yielded.
+// AllProcessDefinitionMessageSubscriptionStatistics iterates over all pages of
+// [Client.GetProcessDefinitionMessageSubscriptionStatistics]. body.Page.Limit sets the page size. Iteration stops after
+// the first error.
 func (c *Client) AllProcessDefinitionMessageSubscriptionStatistics(ctx context.Context, body ProcessDefinitionMessageSubscriptionStatisticsQuery, opts ...CallOption) iter.Seq2[ProcessDefinitionMessageSubscriptionStatisticsResult, error] {
 	return pagesOf(body.Page, func(page CursorPage) ([]ProcessDefinitionMessageSubscriptionStatisticsResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -386,9 +386,8 @@ func (c *Client) AllProcessDefinitionMessageSubscriptionStatistics(ctx context.C
 	})
 }
 
-// AllProcessDefinitionInstanceStatistics goes through everything that [Client.GetProcessDefinitionInstanceStatistics]
-// finds, page after page. The limit of body's page is the size of a page. The first failure is the last that is
-// yielded.
+// AllProcessDefinitionInstanceStatistics iterates over all pages of [Client.GetProcessDefinitionInstanceStatistics].
+// body.Page.Limit sets the page size. Iteration stops after the first error.
 func (c *Client) AllProcessDefinitionInstanceStatistics(ctx context.Context, body ProcessDefinitionInstanceStatisticsQuery, opts ...CallOption) iter.Seq2[ProcessDefinitionInstanceStatisticsResult, error] {
 	return pagesOf(body.Page, func(page OffsetPage) ([]ProcessDefinitionInstanceStatisticsResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -400,9 +399,9 @@ func (c *Client) AllProcessDefinitionInstanceStatistics(ctx context.Context, bod
 	})
 }
 
-// AllProcessDefinitionInstanceVersionStatistics goes through everything that
-// [Client.GetProcessDefinitionInstanceVersionStatistics] finds, page after page. The limit of body's page is the size
-// of a page. The first failure is the last that is yielded.
+// AllProcessDefinitionInstanceVersionStatistics iterates over all pages of
+// [Client.GetProcessDefinitionInstanceVersionStatistics]. body.Page.Limit sets the page size. Iteration stops after the
+// first error.
 func (c *Client) AllProcessDefinitionInstanceVersionStatistics(ctx context.Context, body ProcessDefinitionInstanceVersionStatisticsQuery, opts ...CallOption) iter.Seq2[ProcessDefinitionInstanceVersionStatisticsResult, error] {
 	return pagesOf(body.Page, func(page OffsetPage) ([]ProcessDefinitionInstanceVersionStatisticsResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -414,8 +413,8 @@ func (c *Client) AllProcessDefinitionInstanceVersionStatistics(ctx context.Conte
 	})
 }
 
-// AllProcessInstances goes through everything that [Client.SearchProcessInstances] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllProcessInstances iterates over all pages of [Client.SearchProcessInstances]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllProcessInstances(ctx context.Context, body ProcessInstanceSearchQuery, opts ...CallOption) iter.Seq2[ProcessInstanceResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]ProcessInstanceResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -427,8 +426,8 @@ func (c *Client) AllProcessInstances(ctx context.Context, body ProcessInstanceSe
 	})
 }
 
-// AllProcessInstanceIncidents goes through everything that [Client.SearchProcessInstanceIncidents] finds, page after
-// page. The limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllProcessInstanceIncidents iterates over all pages of [Client.SearchProcessInstanceIncidents]. body.Page.Limit sets
+// the page size. Iteration stops after the first error.
 func (c *Client) AllProcessInstanceIncidents(ctx context.Context, processInstanceKey ProcessInstanceKey, body IncidentSearchQuery, opts ...CallOption) iter.Seq2[IncidentResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]IncidentResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -440,8 +439,8 @@ func (c *Client) AllProcessInstanceIncidents(ctx context.Context, processInstanc
 	})
 }
 
-// AllRoles goes through everything that [Client.SearchRoles] finds, page after page. The limit of body's page is the
-// size of a page. The first failure is the last that is yielded.
+// AllRoles iterates over all pages of [Client.SearchRoles]. body.Page.Limit sets the page size. Iteration stops after
+// the first error.
 func (c *Client) AllRoles(ctx context.Context, body RoleSearchQueryRequest, opts ...CallOption) iter.Seq2[RoleResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]RoleResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -453,8 +452,8 @@ func (c *Client) AllRoles(ctx context.Context, body RoleSearchQueryRequest, opts
 	})
 }
 
-// AllClientsForRole goes through everything that [Client.SearchClientsForRole] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllClientsForRole iterates over all pages of [Client.SearchClientsForRole]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllClientsForRole(ctx context.Context, roleID string, body RoleClientSearchQueryRequest, opts ...CallOption) iter.Seq2[RoleClientResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]RoleClientResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -466,8 +465,8 @@ func (c *Client) AllClientsForRole(ctx context.Context, roleID string, body Role
 	})
 }
 
-// AllGroupsForRole goes through everything that [Client.SearchGroupsForRole] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllGroupsForRole iterates over all pages of [Client.SearchGroupsForRole]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllGroupsForRole(ctx context.Context, roleID string, body RoleGroupSearchQueryRequest, opts ...CallOption) iter.Seq2[RoleGroupResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]RoleGroupResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -479,8 +478,8 @@ func (c *Client) AllGroupsForRole(ctx context.Context, roleID string, body RoleG
 	})
 }
 
-// AllMappingRulesForRole goes through everything that [Client.SearchMappingRulesForRole] finds, page after page. The
-// limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllMappingRulesForRole iterates over all pages of [Client.SearchMappingRulesForRole]. body.Page.Limit sets the page
+// size. Iteration stops after the first error.
 func (c *Client) AllMappingRulesForRole(ctx context.Context, roleID string, body MappingRuleSearchQueryRequest, opts ...CallOption) iter.Seq2[MappingRuleResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]MappingRuleResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -492,8 +491,8 @@ func (c *Client) AllMappingRulesForRole(ctx context.Context, roleID string, body
 	})
 }
 
-// AllUsersForRole goes through everything that [Client.SearchUsersForRole] finds, page after page. The limit of body's
-// page is the size of a page. The first failure is the last that is yielded.
+// AllUsersForRole iterates over all pages of [Client.SearchUsersForRole]. body.Page.Limit sets the page size. Iteration
+// stops after the first error.
 func (c *Client) AllUsersForRole(ctx context.Context, roleID string, body RoleUserSearchQueryRequest, opts ...CallOption) iter.Seq2[RoleUserResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]RoleUserResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -505,8 +504,8 @@ func (c *Client) AllUsersForRole(ctx context.Context, roleID string, body RoleUs
 	})
 }
 
-// AllTenants goes through everything that [Client.SearchTenants] finds, page after page. The limit of body's page is
-// the size of a page. The first failure is the last that is yielded.
+// AllTenants iterates over all pages of [Client.SearchTenants]. body.Page.Limit sets the page size. Iteration stops
+// after the first error.
 func (c *Client) AllTenants(ctx context.Context, body TenantSearchQueryRequest, opts ...CallOption) iter.Seq2[TenantResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]TenantResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -518,8 +517,8 @@ func (c *Client) AllTenants(ctx context.Context, body TenantSearchQueryRequest, 
 	})
 }
 
-// AllClientsForTenant goes through everything that [Client.SearchClientsForTenant] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllClientsForTenant iterates over all pages of [Client.SearchClientsForTenant]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllClientsForTenant(ctx context.Context, tenantID string, body TenantClientSearchQueryRequest, opts ...CallOption) iter.Seq2[RoleClientResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]RoleClientResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -531,8 +530,8 @@ func (c *Client) AllClientsForTenant(ctx context.Context, tenantID string, body 
 	})
 }
 
-// AllGroupIDsForTenant goes through everything that [Client.SearchGroupIDsForTenant] finds, page after page. The limit
-// of body's page is the size of a page. The first failure is the last that is yielded.
+// AllGroupIDsForTenant iterates over all pages of [Client.SearchGroupIDsForTenant]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllGroupIDsForTenant(ctx context.Context, tenantID string, body TenantGroupSearchQueryRequest, opts ...CallOption) iter.Seq2[TenantGroupResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]TenantGroupResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -544,8 +543,8 @@ func (c *Client) AllGroupIDsForTenant(ctx context.Context, tenantID string, body
 	})
 }
 
-// AllMappingRulesForTenant goes through everything that [Client.SearchMappingRulesForTenant] finds, page after page.
-// The limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllMappingRulesForTenant iterates over all pages of [Client.SearchMappingRulesForTenant]. body.Page.Limit sets the
+// page size. Iteration stops after the first error.
 func (c *Client) AllMappingRulesForTenant(ctx context.Context, tenantID string, body MappingRuleSearchQueryRequest, opts ...CallOption) iter.Seq2[MappingRuleResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]MappingRuleResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -557,8 +556,8 @@ func (c *Client) AllMappingRulesForTenant(ctx context.Context, tenantID string, 
 	})
 }
 
-// AllRolesForTenant goes through everything that [Client.SearchRolesForTenant] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllRolesForTenant iterates over all pages of [Client.SearchRolesForTenant]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllRolesForTenant(ctx context.Context, tenantID string, body RoleSearchQueryRequest, opts ...CallOption) iter.Seq2[RoleResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]RoleResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -570,8 +569,8 @@ func (c *Client) AllRolesForTenant(ctx context.Context, tenantID string, body Ro
 	})
 }
 
-// AllUsersForTenant goes through everything that [Client.SearchUsersForTenant] finds, page after page. The limit of
-// body's page is the size of a page. The first failure is the last that is yielded.
+// AllUsersForTenant iterates over all pages of [Client.SearchUsersForTenant]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllUsersForTenant(ctx context.Context, tenantID string, body TenantUserSearchQueryRequest, opts ...CallOption) iter.Seq2[RoleUserResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]RoleUserResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -583,8 +582,8 @@ func (c *Client) AllUsersForTenant(ctx context.Context, tenantID string, body Te
 	})
 }
 
-// AllUsers goes through everything that [Client.SearchUsers] finds, page after page. The limit of body's page is the
-// size of a page. The first failure is the last that is yielded.
+// AllUsers iterates over all pages of [Client.SearchUsers]. body.Page.Limit sets the page size. Iteration stops after
+// the first error.
 func (c *Client) AllUsers(ctx context.Context, body UserSearchQueryRequest, opts ...CallOption) iter.Seq2[UserResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]UserResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -596,8 +595,8 @@ func (c *Client) AllUsers(ctx context.Context, body UserSearchQueryRequest, opts
 	})
 }
 
-// AllUserTasks goes through everything that [Client.SearchUserTasks] finds, page after page. The limit of body's page
-// is the size of a page. The first failure is the last that is yielded.
+// AllUserTasks iterates over all pages of [Client.SearchUserTasks]. body.Page.Limit sets the page size. Iteration stops
+// after the first error.
 func (c *Client) AllUserTasks(ctx context.Context, body UserTaskSearchQuery, opts ...CallOption) iter.Seq2[UserTaskResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]UserTaskResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -609,8 +608,8 @@ func (c *Client) AllUserTasks(ctx context.Context, body UserTaskSearchQuery, opt
 	})
 }
 
-// AllUserTaskAuditLogs goes through everything that [Client.SearchUserTaskAuditLogs] finds, page after page. The limit
-// of body's page is the size of a page. The first failure is the last that is yielded.
+// AllUserTaskAuditLogs iterates over all pages of [Client.SearchUserTaskAuditLogs]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllUserTaskAuditLogs(ctx context.Context, userTaskKey UserTaskKey, body UserTaskAuditLogSearchQueryRequest, opts ...CallOption) iter.Seq2[AuditLogResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]AuditLogResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -622,8 +621,8 @@ func (c *Client) AllUserTaskAuditLogs(ctx context.Context, userTaskKey UserTaskK
 	})
 }
 
-// AllUserTaskEffectiveVariables goes through everything that [Client.SearchUserTaskEffectiveVariables] finds, page
-// after page. The limit of body's page is the size of a page. The first failure is the last that is yielded.
+// AllUserTaskEffectiveVariables iterates over all pages of [Client.SearchUserTaskEffectiveVariables]. body.Page.Limit
+// sets the page size. Iteration stops after the first error.
 func (c *Client) AllUserTaskEffectiveVariables(ctx context.Context, userTaskKey UserTaskKey, body UserTaskEffectiveVariableSearchQueryRequest, opts ...CallOption) iter.Seq2[VariableSearchResult, error] {
 	return pagesOf(body.Page, func(page OffsetPage) ([]VariableSearchResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -635,8 +634,8 @@ func (c *Client) AllUserTaskEffectiveVariables(ctx context.Context, userTaskKey 
 	})
 }
 
-// AllUserTaskVariables goes through everything that [Client.SearchUserTaskVariables] finds, page after page. The limit
-// of body's page is the size of a page. The first failure is the last that is yielded.
+// AllUserTaskVariables iterates over all pages of [Client.SearchUserTaskVariables]. body.Page.Limit sets the page size.
+// Iteration stops after the first error.
 func (c *Client) AllUserTaskVariables(ctx context.Context, userTaskKey UserTaskKey, body UserTaskVariableSearchQueryRequest, opts ...CallOption) iter.Seq2[VariableSearchResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]VariableSearchResult, SearchQueryPageResponse, error) {
 		body.Page = page
@@ -648,8 +647,8 @@ func (c *Client) AllUserTaskVariables(ctx context.Context, userTaskKey UserTaskK
 	})
 }
 
-// AllVariables goes through everything that [Client.SearchVariables] finds, page after page. The limit of body's page
-// is the size of a page. The first failure is the last that is yielded.
+// AllVariables iterates over all pages of [Client.SearchVariables]. body.Page.Limit sets the page size. Iteration stops
+// after the first error.
 func (c *Client) AllVariables(ctx context.Context, body VariableSearchQuery, opts ...CallOption) iter.Seq2[VariableSearchResult, error] {
 	return pagesOf(body.Page, func(page Page) ([]VariableSearchResult, SearchQueryPageResponse, error) {
 		body.Page = page

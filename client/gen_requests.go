@@ -7,14 +7,14 @@ import (
 	"time"
 )
 
-// AdHocSubProcessActivateActivitiesInstruction is what to say to [Client.ActivateAdHocSubProcessActivities].
+// AdHocSubProcessActivateActivitiesInstruction is the request body of [Client.ActivateAdHocSubProcessActivities].
 type AdHocSubProcessActivateActivitiesInstruction struct {
 	Elements []AdHocSubProcessActivateActivityReference `json:"elements,omitzero"`
-	// Whether to end what runs in the sub-process before.
+	// Whether to terminate the active elements of the sub-process first.
 	CancelRemainingInstances bool `json:"cancelRemainingInstances,omitzero"`
 }
 
-// AdHocSubProcessActivateActivityReference is part of [AdHocSubProcessActivateActivitiesInstruction]: its Elements.
+// AdHocSubProcessActivateActivityReference is used in [AdHocSubProcessActivateActivitiesInstruction.Elements].
 type AdHocSubProcessActivateActivityReference struct {
 	ElementID string `json:"elementId"`
 	Variables Object `json:"variables,omitzero"`
@@ -27,7 +27,7 @@ type AncestorScopeInstruction interface {
 	isAncestorScopeInstruction()
 }
 
-// DirectAncestorKeyInstruction is a choice of AncestorScopeInstruction.
+// DirectAncestorKeyInstruction is a variant of AncestorScopeInstruction.
 type DirectAncestorKeyInstruction struct {
 	// The scope in which to activate, when there may be several.
 	AncestorElementInstanceKey ElementInstanceKey `json:"ancestorElementInstanceKey"`
@@ -35,7 +35,7 @@ type DirectAncestorKeyInstruction struct {
 
 func (DirectAncestorKeyInstruction) isAncestorScopeInstruction() {}
 
-// MarshalJSON writes the choice with the member that tells it from the others.
+// MarshalJSON encodes the variant with its discriminator field.
 func (v DirectAncestorKeyInstruction) MarshalJSON() ([]byte, error) {
 	type plain DirectAncestorKeyInstruction
 	return json.Marshal(struct {
@@ -44,13 +44,13 @@ func (v DirectAncestorKeyInstruction) MarshalJSON() ([]byte, error) {
 	}{"direct", plain(v)})
 }
 
-// InferredAncestorKeyInstruction is a choice of AncestorScopeInstruction.
+// InferredAncestorKeyInstruction is a variant of AncestorScopeInstruction.
 type InferredAncestorKeyInstruction struct {
 }
 
 func (InferredAncestorKeyInstruction) isAncestorScopeInstruction() {}
 
-// MarshalJSON writes the choice with the member that tells it from the others.
+// MarshalJSON encodes the variant with its discriminator field.
 func (v InferredAncestorKeyInstruction) MarshalJSON() ([]byte, error) {
 	type plain InferredAncestorKeyInstruction
 	return json.Marshal(struct {
@@ -59,13 +59,13 @@ func (v InferredAncestorKeyInstruction) MarshalJSON() ([]byte, error) {
 	}{"inferred", plain(v)})
 }
 
-// UseSourceParentKeyInstruction is a choice of AncestorScopeInstruction.
+// UseSourceParentKeyInstruction is a variant of AncestorScopeInstruction.
 type UseSourceParentKeyInstruction struct {
 }
 
 func (UseSourceParentKeyInstruction) isAncestorScopeInstruction() {}
 
-// MarshalJSON writes the choice with the member that tells it from the others.
+// MarshalJSON encodes the variant with its discriminator field.
 func (v UseSourceParentKeyInstruction) MarshalJSON() ([]byte, error) {
 	type plain UseSourceParentKeyInstruction
 	return json.Marshal(struct {
@@ -74,7 +74,7 @@ func (v UseSourceParentKeyInstruction) MarshalJSON() ([]byte, error) {
 	}{"sourceParent", plain(v)})
 }
 
-// AuditLogFilter is what [Client.SearchAuditLogs] looks for: all of what is given here must hold.
+// AuditLogFilter is the filter of [Client.SearchAuditLogs]. All conditions that are set must match.
 type AuditLogFilter struct {
 	AuditLogKey          Filter[AuditLogKey]           `json:"auditLogKey,omitzero"`
 	ProcessDefinitionKey Filter[ProcessDefinitionKey]  `json:"processDefinitionKey,omitzero"`
@@ -83,12 +83,12 @@ type AuditLogFilter struct {
 	OperationType        Filter[AuditLogOperationType] `json:"operationType,omitzero"`
 	Result               Filter[AuditLogResultEnum]    `json:"result,omitzero"`
 	Timestamp            Filter[time.Time]             `json:"timestamp,omitzero"`
-	// Who did it: a username or a client id.
+	// The username or client id of the actor.
 	ActorID   Filter[string]            `json:"actorId,omitzero"`
 	ActorType Filter[AuditLogActorType] `json:"actorType,omitzero"`
 	// The element of an agent that acted.
 	AgentElementID Filter[string] `json:"agentElementId,omitzero"`
-	// What it was done to.
+	// The key or id of the affected entity.
 	EntityKey               Filter[AuditLogEntityKey]       `json:"entityKey,omitzero"`
 	EntityType              Filter[AuditLogEntityType]      `json:"entityType,omitzero"`
 	TenantID                Filter[string]                  `json:"tenantId,omitzero"`
@@ -105,22 +105,22 @@ type AuditLogFilter struct {
 	DecisionDefinitionID    Filter[string]                  `json:"decisionDefinitionId,omitzero"`
 	DecisionDefinitionKey   Filter[DecisionDefinitionKey]   `json:"decisionDefinitionKey,omitzero"`
 	DecisionEvaluationKey   Filter[DecisionEvaluationKey]   `json:"decisionEvaluationKey,omitzero"`
-	// What else it concerned.
+	// The key or id of a related entity.
 	RelatedEntityKey  Filter[AuditLogEntityKey]  `json:"relatedEntityKey,omitzero"`
 	RelatedEntityType Filter[AuditLogEntityType] `json:"relatedEntityType,omitzero"`
 	EntityDescription Filter[string]             `json:"entityDescription,omitzero"`
 }
 
-// AuditLogSearchQueryRequest is what to say to [Client.SearchAuditLogs].
+// AuditLogSearchQueryRequest is the request body of [Client.SearchAuditLogs].
 type AuditLogSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[AuditLogSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter AuditLogFilter `json:"filter,omitzero"`
 }
 
-// AuthorizationFilter is what [Client.SearchAuthorizations] looks for: all of what is given here must hold.
+// AuthorizationFilter is the filter of [Client.SearchAuthorizations]. All conditions that are set must match.
 type AuthorizationFilter struct {
 	// The username, or the id of the client, role, group or mapping rule.
 	OwnerID               string       `json:"ownerId,omitzero"`
@@ -130,13 +130,13 @@ type AuthorizationFilter struct {
 	ResourceType          ResourceType `json:"resourceType,omitzero"`
 }
 
-// AuthorizationRequest is who may do what with a resource, named by its id or by one of its properties. It is one of
+// AuthorizationRequest is a grant of permissions on resources, selected by id or by property. It is one of
 // [AuthorizationIDBasedRequest] or [AuthorizationPropertyBasedRequest].
 type AuthorizationRequest interface {
 	isAuthorizationRequest()
 }
 
-// AuthorizationIDBasedRequest is a choice of AuthorizationRequest.
+// AuthorizationIDBasedRequest is a variant of AuthorizationRequest.
 type AuthorizationIDBasedRequest struct {
 	// The username, or the id of the client, role, group or mapping rule.
 	OwnerID   string    `json:"ownerId"`
@@ -149,12 +149,12 @@ type AuthorizationIDBasedRequest struct {
 
 func (AuthorizationIDBasedRequest) isAuthorizationRequest() {}
 
-// AuthorizationPropertyBasedRequest is a choice of AuthorizationRequest.
+// AuthorizationPropertyBasedRequest is a variant of AuthorizationRequest.
 type AuthorizationPropertyBasedRequest struct {
 	// The username, or the id of the client, role, group or mapping rule.
 	OwnerID   string    `json:"ownerId"`
 	OwnerType OwnerType `json:"ownerType"`
-	// The property by which resources are meant, instead of by id.
+	// The property that selects the resources, instead of an id.
 	ResourcePropertyName string           `json:"resourcePropertyName"`
 	ResourceType         ResourceType     `json:"resourceType"`
 	PermissionTypes      []PermissionType `json:"permissionTypes,omitzero"`
@@ -162,21 +162,21 @@ type AuthorizationPropertyBasedRequest struct {
 
 func (AuthorizationPropertyBasedRequest) isAuthorizationRequest() {}
 
-// AuthorizationSearchQuery is what to say to [Client.SearchAuthorizations].
+// AuthorizationSearchQuery is the request body of [Client.SearchAuthorizations].
 type AuthorizationSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[AuthorizationSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter AuthorizationFilter `json:"filter,omitzero"`
 }
 
-// BaseProcessInstanceFilterFields is part of [ProcessDefinitionStatisticsFilter]: its Or.
+// BaseProcessInstanceFilterFields is used in [ProcessDefinitionStatisticsFilter.Or].
 type BaseProcessInstanceFilterFields struct {
 	StartDate Filter[time.Time]            `json:"startDate,omitzero"`
 	EndDate   Filter[time.Time]            `json:"endDate,omitzero"`
 	State     Filter[ProcessInstanceState] `json:"state,omitzero"`
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident        Opt[bool]                     `json:"hasIncident,omitzero"`
 	TenantID           Filter[string]                `json:"tenantId,omitzero"`
 	Variables          []VariableValueFilterProperty `json:"variables,omitzero"`
@@ -203,17 +203,17 @@ type BaseProcessInstanceFilterFields struct {
 	BusinessID            Filter[string] `json:"businessId,omitzero"`
 }
 
-// BatchOperationFilter is what [Client.SearchBatchOperations] looks for: all of what is given here must hold.
+// BatchOperationFilter is the filter of [Client.SearchBatchOperations]. All conditions that are set must match.
 type BatchOperationFilter struct {
 	BatchOperationKey Filter[string]              `json:"batchOperationKey,omitzero"`
 	OperationType     Filter[BatchOperationType]  `json:"operationType,omitzero"`
 	State             Filter[BatchOperationState] `json:"state,omitzero"`
 	ActorType         AuditLogActorType           `json:"actorType,omitzero"`
-	// Who did it: a username or a client id.
+	// The username or client id of the actor.
 	ActorID Filter[string] `json:"actorId,omitzero"`
 }
 
-// BatchOperationItemFilter is what [Client.SearchBatchOperationItems] looks for: all of what is given here must hold.
+// BatchOperationItemFilter is the filter of [Client.SearchBatchOperationItems]. All conditions that are set must match.
 type BatchOperationItemFilter struct {
 	BatchOperationKey  Filter[string]                  `json:"batchOperationKey,omitzero"`
 	ItemKey            Filter[string]                  `json:"itemKey,omitzero"`
@@ -222,81 +222,81 @@ type BatchOperationItemFilter struct {
 	OperationType      Filter[BatchOperationType]      `json:"operationType,omitzero"`
 }
 
-// BatchOperationItemSearchQuery is what to say to [Client.SearchBatchOperationItems].
+// BatchOperationItemSearchQuery is the request body of [Client.SearchBatchOperationItems].
 type BatchOperationItemSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[BatchOperationItemSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter BatchOperationItemFilter `json:"filter,omitzero"`
 }
 
-// BatchOperationSearchQuery is what to say to [Client.SearchBatchOperations].
+// BatchOperationSearchQuery is the request body of [Client.SearchBatchOperations].
 type BatchOperationSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[BatchOperationSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter BatchOperationFilter `json:"filter,omitzero"`
 }
 
-// CancelProcessInstanceRequest is what to say to [Client.DeleteDecisionInstance].
+// CancelProcessInstanceRequest is the request body of [Client.DeleteDecisionInstance].
 type CancelProcessInstanceRequest struct {
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
-// Changeset holds changes to a task. What is absent or null stays; an empty value clears.
+// Changeset holds changes to a user task. Omitted or null fields are unchanged; an empty value clears a field.
 type Changeset struct {
-	// Until when the task should be done.
+	// When the task is due.
 	DueDate DateChange `json:"dueDate,omitzero"`
 	// When to look at the task again.
 	FollowUpDate DateChange `json:"followUpDate,omitzero"`
-	// The users who may take the task.
+	// The users who may claim the task.
 	CandidateUsers []string `json:"candidateUsers,omitzero"`
-	// The groups whose members may take the task.
+	// The groups whose members may claim the task.
 	CandidateGroups []string `json:"candidateGroups,omitzero"`
-	// From 0 to 100; the higher, the more urgent. When it is not given: 50.
+	// From 0 to 100; the higher, the more urgent. Default: 50.
 	Priority Nullable[int] `json:"priority,omitzero"`
 }
 
-// ClockPinRequest is what to say to [Client.PinClock].
+// ClockPinRequest is the request body of [Client.PinClock].
 type ClockPinRequest struct {
-	// The moment, in milliseconds since 1970.
+	// The time, in Unix milliseconds.
 	Timestamp Instant `json:"timestamp"`
 }
 
-// ClusterVariableSearchQueryFilterRequest is what [Client.SearchClusterVariables] looks for: all of what is given here
-// must hold.
+// ClusterVariableSearchQueryFilterRequest is the filter of [Client.SearchClusterVariables]. All conditions that are set
+// must match.
 type ClusterVariableSearchQueryFilterRequest struct {
 	Name     Filter[string]               `json:"name,omitzero"`
 	Value    Filter[string]               `json:"value,omitzero"`
 	Scope    Filter[ClusterVariableScope] `json:"scope,omitzero"`
 	TenantID Filter[string]               `json:"tenantId,omitzero"`
-	// Whether the value was cut; the whole of it comes by key.
+	// Whether the value was truncated. Get the variable to read the full value.
 	IsTruncated Opt[bool] `json:"isTruncated,omitzero"`
 }
 
-// ClusterVariableSearchQueryRequest is what to say to [Client.SearchClusterVariables].
+// ClusterVariableSearchQueryRequest is the request body of [Client.SearchClusterVariables].
 type ClusterVariableSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[ClusterVariableSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ClusterVariableSearchQueryFilterRequest `json:"filter,omitzero"`
 }
 
-// ConditionalEvaluationInstruction is what to say to [Client.EvaluateConditionals].
+// ConditionalEvaluationInstruction is the request body of [Client.EvaluateConditionals].
 type ConditionalEvaluationInstruction struct {
 	TenantID             string               `json:"tenantId,omitzero"`
 	ProcessDefinitionKey ProcessDefinitionKey `json:"processDefinitionKey,omitzero"`
 	Variables            Object               `json:"variables"`
 }
 
-// CorrelatedMessageSubscriptionFilter is what [Client.SearchCorrelatedMessageSubscriptions] looks for: all of what is
-// given here must hold.
+// CorrelatedMessageSubscriptionFilter is the filter of [Client.SearchCorrelatedMessageSubscriptions]. All conditions
+// that are set must match.
 type CorrelatedMessageSubscriptionFilter struct {
-	// The value by which messages find the instance that waits.
+	// The value that matches a message to a subscription.
 	CorrelationKey     Filter[string]             `json:"correlationKey,omitzero"`
 	CorrelationTime    Filter[time.Time]          `json:"correlationTime,omitzero"`
 	ElementID          Filter[string]             `json:"elementId,omitzero"`
@@ -312,23 +312,23 @@ type CorrelatedMessageSubscriptionFilter struct {
 	TenantID             Filter[string]                 `json:"tenantId,omitzero"`
 }
 
-// CorrelatedMessageSubscriptionSearchQuery is what to say to [Client.SearchCorrelatedMessageSubscriptions].
+// CorrelatedMessageSubscriptionSearchQuery is the request body of [Client.SearchCorrelatedMessageSubscriptions].
 type CorrelatedMessageSubscriptionSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[CorrelatedMessageSubscriptionSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter CorrelatedMessageSubscriptionFilter `json:"filter,omitzero"`
 }
 
-// CreateClusterVariableRequest is what to say to [Client.CreateGlobalClusterVariable].
+// CreateClusterVariableRequest is the request body of [Client.CreateGlobalClusterVariable].
 type CreateClusterVariableRequest struct {
 	Name string `json:"name"`
 	// Any JSON value.
 	Value Value `json:"value"`
 }
 
-// CreateDeploymentRequest is a create deployment request. It travels as a form, its files read while they are sent.
+// CreateDeploymentRequest is a create deployment request. It is sent as multipart/form-data; files are streamed.
 type CreateDeploymentRequest struct {
 	// The files, each with its name.
 	Resources []File
@@ -344,11 +344,11 @@ func (r CreateDeploymentRequest) parts(w *formWriter) {
 	}
 }
 
-// CreateDocumentRequest is a create document request. It travels as a form, its files read while they are sent.
+// CreateDocumentRequest is a create document request. It is sent as multipart/form-data; files are streamed.
 type CreateDocumentRequest struct {
 	// The file.
 	File File
-	// What to keep with the file.
+	// The metadata of the file.
 	Metadata *DocumentMetadata
 }
 
@@ -359,11 +359,11 @@ func (r CreateDocumentRequest) parts(w *formWriter) {
 	}
 }
 
-// CreateDocumentsRequest is a create documents request. It travels as a form, its files read while they are sent.
+// CreateDocumentsRequest is a create documents request. It is sent as multipart/form-data; files are streamed.
 type CreateDocumentsRequest struct {
 	// The files.
 	Files []File
-	// What to keep with each file, in the order of the files.
+	// The metadata of each file, in the order of the files.
 	MetadataList []DocumentMetadata
 }
 
@@ -376,7 +376,7 @@ func (r CreateDocumentsRequest) parts(w *formWriter) {
 	}
 }
 
-// CreateGlobalTaskListenerRequest is what to say to [Client.CreateGlobalTaskListener].
+// CreateGlobalTaskListenerRequest is the request body of [Client.CreateGlobalTaskListener].
 type CreateGlobalTaskListenerRequest struct {
 	// The type of the jobs.
 	Type string `json:"type"`
@@ -391,7 +391,7 @@ type CreateGlobalTaskListenerRequest struct {
 	ID         string                        `json:"id"`
 }
 
-// DecisionDefinitionFilter is what [Client.SearchDecisionDefinitions] looks for: all of what is given here must hold.
+// DecisionDefinitionFilter is the filter of [Client.SearchDecisionDefinitions]. All conditions that are set must match.
 type DecisionDefinitionFilter struct {
 	DecisionDefinitionID string `json:"decisionDefinitionId,omitzero"`
 	Name                 string `json:"name,omitzero"`
@@ -406,23 +406,23 @@ type DecisionDefinitionFilter struct {
 	DecisionRequirementsVersion int                     `json:"decisionRequirementsVersion,omitzero"`
 }
 
-// DecisionDefinitionSearchQuery is what to say to [Client.SearchDecisionDefinitions].
+// DecisionDefinitionSearchQuery is the request body of [Client.SearchDecisionDefinitions].
 type DecisionDefinitionSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[DecisionDefinitionSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter DecisionDefinitionFilter `json:"filter,omitzero"`
 }
 
-// DecisionEvaluationInstruction is which decision to evaluate, by id or by key. It is one of [DecisionEvaluationByID]
-// or [DecisionEvaluationByKey].
+// DecisionEvaluationInstruction is a request to evaluate a decision, by id or key. It is one of
+// [DecisionEvaluationByID] or [DecisionEvaluationByKey].
 type DecisionEvaluationInstruction interface {
 	isDecisionEvaluationInstruction()
 	inTenant(*Client) DecisionEvaluationInstruction
 }
 
-// DecisionEvaluationByID is a choice of DecisionEvaluationInstruction.
+// DecisionEvaluationByID is a variant of DecisionEvaluationInstruction.
 type DecisionEvaluationByID struct {
 	DecisionDefinitionID string `json:"decisionDefinitionId"`
 	Variables            Object `json:"variables,omitzero"`
@@ -436,7 +436,7 @@ func (v DecisionEvaluationByID) inTenant(c *Client) DecisionEvaluationInstructio
 	return v
 }
 
-// DecisionEvaluationByKey is a choice of DecisionEvaluationInstruction.
+// DecisionEvaluationByKey is a variant of DecisionEvaluationInstruction.
 type DecisionEvaluationByKey struct {
 	DecisionDefinitionKey DecisionDefinitionKey `json:"decisionDefinitionKey"`
 	Variables             Object                `json:"variables,omitzero"`
@@ -450,15 +450,15 @@ func (v DecisionEvaluationByKey) inTenant(c *Client) DecisionEvaluationInstructi
 	return v
 }
 
-// DecisionInstanceDeletionBatchOperationRequest is what to say to [Client.DeleteDecisionInstancesBatchOperation].
+// DecisionInstanceDeletionBatchOperationRequest is the request body of [Client.DeleteDecisionInstancesBatchOperation].
 type DecisionInstanceDeletionBatchOperationRequest struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter DecisionInstanceFilter `json:"filter"`
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
-// DecisionInstanceFilter is what [Client.SearchDecisionInstances] looks for: all of what is given here must hold.
+// DecisionInstanceFilter is the filter of [Client.SearchDecisionInstances]. All conditions that are set must match.
 type DecisionInstanceFilter struct {
 	DecisionEvaluationInstanceKey Filter[DecisionEvaluationInstanceKey] `json:"decisionEvaluationInstanceKey,omitzero"`
 	State                         Filter[DecisionInstanceState]         `json:"state,omitzero"`
@@ -478,17 +478,17 @@ type DecisionInstanceFilter struct {
 	DecisionRequirementsKey       Filter[DecisionRequirementsKey]       `json:"decisionRequirementsKey,omitzero"`
 }
 
-// DecisionInstanceSearchQuery is what to say to [Client.SearchDecisionInstances].
+// DecisionInstanceSearchQuery is the request body of [Client.SearchDecisionInstances].
 type DecisionInstanceSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[DecisionInstanceSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter DecisionInstanceFilter `json:"filter,omitzero"`
 }
 
-// DecisionRequirementsFilter is what [Client.SearchDecisionRequirements] looks for: all of what is given here must
-// hold.
+// DecisionRequirementsFilter is the filter of [Client.SearchDecisionRequirements]. All conditions that are set must
+// match.
 type DecisionRequirementsFilter struct {
 	DecisionRequirementsName string                  `json:"decisionRequirementsName,omitzero"`
 	DecisionRequirementsID   string                  `json:"decisionRequirementsId,omitzero"`
@@ -498,26 +498,26 @@ type DecisionRequirementsFilter struct {
 	ResourceName             string                  `json:"resourceName,omitzero"`
 }
 
-// DecisionRequirementsSearchQuery is what to say to [Client.SearchDecisionRequirements].
+// DecisionRequirementsSearchQuery is the request body of [Client.SearchDecisionRequirements].
 type DecisionRequirementsSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[DecisionRequirementsSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter DecisionRequirementsFilter `json:"filter,omitzero"`
 }
 
-// DeleteResourceRequest is what to say to [Client.DeleteResource].
+// DeleteResourceRequest is the request body of [Client.DeleteResource].
 type DeleteResourceRequest struct {
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 	// Whether to remove the history of the instances as well.
 	DeleteHistory bool `json:"deleteHistory,omitzero"`
 }
 
-// DocumentLinkRequest is what to say to [Client.CreateDocumentLink].
+// DocumentLinkRequest is the request body of [Client.CreateDocumentLink].
 type DocumentLinkRequest struct {
-	// For how long the link is good. When it is not given: 1h0m0s.
+	// How long the link is valid. Default: 1h0m0s.
 	TimeToLive Duration `json:"timeToLive,omitzero"`
 }
 
@@ -531,18 +531,18 @@ type DocumentMetadata struct {
 	Size                Opt[int64]         `json:"size,omitzero"`
 	ProcessDefinitionID string             `json:"processDefinitionId,omitzero"`
 	ProcessInstanceKey  ProcessInstanceKey `json:"processInstanceKey,omitzero"`
-	// Whatever the uploader wants to keep with the file.
+	// Caller-defined metadata of the file.
 	CustomProperties Object `json:"customProperties,omitzero"`
 }
 
-// ElementInstanceFilter is what [Client.SearchElementInstances] looks for: all of what is given here must hold.
+// ElementInstanceFilter is the filter of [Client.SearchElementInstances]. All conditions that are set must match.
 type ElementInstanceFilter struct {
 	ProcessDefinitionID string                       `json:"processDefinitionId,omitzero"`
 	State               Filter[ElementInstanceState] `json:"state,omitzero"`
 	Type                ElementInstanceType          `json:"type,omitzero"`
 	ElementID           string                       `json:"elementId,omitzero"`
 	ElementName         string                       `json:"elementName,omitzero"`
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident          Opt[bool]            `json:"hasIncident,omitzero"`
 	TenantID             string               `json:"tenantId,omitzero"`
 	ElementInstanceKey   ElementInstanceKey   `json:"elementInstanceKey,omitzero"`
@@ -555,16 +555,16 @@ type ElementInstanceFilter struct {
 	ElementInstanceScopeKey ScopeKey `json:"elementInstanceScopeKey,omitzero"`
 }
 
-// ElementInstanceSearchQuery is what to say to [Client.SearchElementInstances].
+// ElementInstanceSearchQuery is the request body of [Client.SearchElementInstances].
 type ElementInstanceSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[ElementInstanceSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ElementInstanceFilter `json:"filter,omitzero"`
 }
 
-// ExpressionEvaluationRequest is what to say to [Client.EvaluateExpression].
+// ExpressionEvaluationRequest is the request body of [Client.EvaluateExpression].
 type ExpressionEvaluationRequest struct {
 	// A FEEL expression if it starts with =. Otherwise it is a literal number or string.
 	Expression string `json:"expression"`
@@ -572,8 +572,8 @@ type ExpressionEvaluationRequest struct {
 	Variables  Object `json:"variables,omitzero"`
 }
 
-// GlobalTaskListenerSearchQueryFilterRequest is what [Client.SearchGlobalTaskListeners] looks for: all of what is given
-// here must hold.
+// GlobalTaskListenerSearchQueryFilterRequest is the filter of [Client.SearchGlobalTaskListeners]. All conditions that
+// are set must match.
 type GlobalTaskListenerSearchQueryFilterRequest struct {
 	ID      Filter[string] `json:"id,omitzero"`
 	Type    Filter[string] `json:"type,omitzero"`
@@ -586,44 +586,44 @@ type GlobalTaskListenerSearchQueryFilterRequest struct {
 	Source         Filter[GlobalListenerSource] `json:"source,omitzero"`
 }
 
-// GlobalTaskListenerSearchQueryRequest is what to say to [Client.SearchGlobalTaskListeners].
+// GlobalTaskListenerSearchQueryRequest is the request body of [Client.SearchGlobalTaskListeners].
 type GlobalTaskListenerSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[GlobalTaskListenerSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter GlobalTaskListenerSearchQueryFilterRequest `json:"filter,omitzero"`
 }
 
-// GroupCreateRequest is what to say to [Client.CreateGroup].
+// GroupCreateRequest is the request body of [Client.CreateGroup].
 type GroupCreateRequest struct {
 	GroupID     string `json:"groupId"`
 	Name        string `json:"name"`
 	Description string `json:"description,omitzero"`
 }
 
-// GroupFilter is what [Client.SearchGroups] looks for: all of what is given here must hold.
+// GroupFilter is the filter of [Client.SearchGroups]. All conditions that are set must match.
 type GroupFilter struct {
 	GroupID Filter[string] `json:"groupId,omitzero"`
 	Name    string         `json:"name,omitzero"`
 }
 
-// GroupSearchQueryRequest is what to say to [Client.SearchGroups].
+// GroupSearchQueryRequest is the request body of [Client.SearchGroups].
 type GroupSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[GroupSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter GroupFilter `json:"filter,omitzero"`
 }
 
-// GroupUpdateRequest is what to say to [Client.UpdateGroup].
+// GroupUpdateRequest is the request body of [Client.UpdateGroup].
 type GroupUpdateRequest struct {
 	Name        string      `json:"name"`
 	Description Opt[string] `json:"description,omitzero"`
 }
 
-// IncidentFilter is what [Client.SearchElementInstanceIncidents] looks for: all of what is given here must hold.
+// IncidentFilter is the filter of [Client.SearchElementInstanceIncidents]. All conditions that are set must match.
 type IncidentFilter struct {
 	ProcessDefinitionID  Filter[string]               `json:"processDefinitionId,omitzero"`
 	ErrorType            Filter[IncidentErrorType]    `json:"errorType,omitzero"`
@@ -639,61 +639,61 @@ type IncidentFilter struct {
 	JobKey               Filter[JobKey]               `json:"jobKey,omitzero"`
 }
 
-// IncidentProcessInstanceStatisticsByDefinitionFilter is what [Client.GetProcessInstanceStatisticsByDefinition] looks
-// for: all of what is given here must hold.
+// IncidentProcessInstanceStatisticsByDefinitionFilter is the filter of
+// [Client.GetProcessInstanceStatisticsByDefinition]. All conditions that are set must match.
 type IncidentProcessInstanceStatisticsByDefinitionFilter struct {
-	// A number that stands for the error message.
+	// A hash of the error message.
 	ErrorHashCode int `json:"errorHashCode"`
 }
 
-// IncidentProcessInstanceStatisticsByDefinitionQuery is what to say to
+// IncidentProcessInstanceStatisticsByDefinitionQuery is the request body of
 // [Client.GetProcessInstanceStatisticsByDefinition].
 type IncidentProcessInstanceStatisticsByDefinitionQuery struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter IncidentProcessInstanceStatisticsByDefinitionFilter `json:"filter"`
 	Page   OffsetPage                                          `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[IncidentProcessInstanceStatisticsByDefinitionSortField] `json:"sort,omitzero"`
 }
 
-// IncidentProcessInstanceStatisticsByErrorQuery is what to say to [Client.GetProcessInstanceStatisticsByError].
+// IncidentProcessInstanceStatisticsByErrorQuery is the request body of [Client.GetProcessInstanceStatisticsByError].
 type IncidentProcessInstanceStatisticsByErrorQuery struct {
 	Page OffsetPage `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[IncidentProcessInstanceStatisticsByErrorSortField] `json:"sort,omitzero"`
 }
 
-// IncidentResolutionRequest is what to say to [Client.ResolveIncident].
+// IncidentResolutionRequest is the request body of [Client.ResolveIncident].
 type IncidentResolutionRequest struct {
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
-// IncidentSearchQuery is what to say to [Client.SearchElementInstanceIncidents].
+// IncidentSearchQuery is the request body of [Client.SearchElementInstanceIncidents].
 type IncidentSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[IncidentSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter IncidentFilter `json:"filter,omitzero"`
 }
 
-// JobActivationRequest is what to say to [Client.ActivateJobs].
+// JobActivationRequest is the request body of [Client.ActivateJobs].
 type JobActivationRequest struct {
 	Type string `json:"type"`
-	// The name of the worker, for those who look at the jobs later.
+	// The name of the worker, shown in searches and statistics.
 	Worker string `json:"worker,omitzero"`
-	// For how long the jobs are the worker's own.
+	// How long the jobs are locked for the worker.
 	Timeout Duration `json:"timeout"`
-	// How many jobs at most.
+	// The maximum number of jobs to return.
 	MaxJobsToActivate int `json:"maxJobsToActivate"`
-	// The variables to hand out with the jobs; all that are visible when absent.
+	// The variables to return with each job; all visible variables if omitted.
 	FetchVariable []string `json:"fetchVariable,omitzero"`
 	// How long to wait for jobs when there are none. Zero: the server's default; negative: not at all.
 	RequestTimeout Duration `json:"requestTimeout,omitzero"`
-	// Whose jobs to hand out.
+	// The tenants whose jobs to activate.
 	TenantIDs []string `json:"tenantIds,omitzero"`
-	// When it is not given: PROVIDED.
+	// Default: PROVIDED.
 	TenantFilter TenantFilterEnum `json:"tenantFilter,omitzero"`
 }
 
@@ -702,18 +702,18 @@ func (v JobActivationRequest) waits() time.Duration { return time.Duration(v.Req
 // JobChangeset holds changes to a job; at least one is needed.
 type JobChangeset struct {
 	Retries Nullable[int] `json:"retries,omitzero"`
-	// The time from now until the job is handed out again.
+	// The new lock duration from now.
 	Timeout Nullable[Duration] `json:"timeout,omitzero"`
 }
 
-// JobCompletionRequest is what to say to [Client.CompleteJob].
+// JobCompletionRequest is the request body of [Client.CompleteJob].
 type JobCompletionRequest struct {
-	// What the job produced.
+	// The result variables of the job.
 	Variables Object    `json:"variables,omitzero"`
 	Result    JobResult `json:"result,omitzero"`
 }
 
-// JobErrorRequest is what to say to [Client.ThrowJobError].
+// JobErrorRequest is the request body of [Client.ThrowJobError].
 type JobErrorRequest struct {
 	// The code by which the error is caught.
 	ErrorCode    string `json:"errorCode"`
@@ -722,7 +722,7 @@ type JobErrorRequest struct {
 	Variables Object `json:"variables,omitzero"`
 }
 
-// JobErrorStatisticsFilter is what [Client.GetJobErrorStatistics] looks for: all of what is given here must hold.
+// JobErrorStatisticsFilter is the filter of [Client.GetJobErrorStatistics]. All conditions that are set must match.
 type JobErrorStatisticsFilter struct {
 	From         time.Time      `json:"from"`
 	To           time.Time      `json:"to"`
@@ -731,29 +731,29 @@ type JobErrorStatisticsFilter struct {
 	ErrorMessage Filter[string] `json:"errorMessage,omitzero"`
 }
 
-// JobErrorStatisticsQuery is what to say to [Client.GetJobErrorStatistics].
+// JobErrorStatisticsQuery is the request body of [Client.GetJobErrorStatistics].
 type JobErrorStatisticsQuery struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter JobErrorStatisticsFilter `json:"filter"`
 	Page   CursorPage               `json:"page,omitzero"`
 }
 
-// JobFailRequest is what to say to [Client.FailJob].
+// JobFailRequest is the request body of [Client.FailJob].
 type JobFailRequest struct {
-	// How often the job may still be tried. Zero makes an incident.
+	// The remaining retries. Zero raises an incident.
 	Retries      int    `json:"retries,omitzero"`
 	ErrorMessage string `json:"errorMessage,omitzero"`
-	// How long to wait before the job is handed out again.
+	// The delay before the job can be activated again.
 	RetryBackOff Duration `json:"retryBackOff,omitzero"`
 	// Variables to set at the job's element.
 	Variables Object `json:"variables,omitzero"`
 }
 
-// JobFilter is what [Client.SearchJobs] looks for: all of what is given here must hold.
+// JobFilter is the filter of [Client.SearchJobs]. All conditions that are set must match.
 type JobFilter struct {
-	// Until when the job is the worker's own.
+	// When the worker's lock on the job expires.
 	Deadline Filter[time.Time] `json:"deadline,omitzero"`
-	// Why the listener refused.
+	// The listener's reason for denying.
 	DeniedReason       Filter[string]             `json:"deniedReason,omitzero"`
 	ElementID          Filter[string]             `json:"elementId,omitzero"`
 	ElementInstanceKey Filter[ElementInstanceKey] `json:"elementInstanceKey,omitzero"`
@@ -762,7 +762,7 @@ type JobFilter struct {
 	ErrorMessage       Filter[string]             `json:"errorMessage,omitzero"`
 	// Whether the job failed before and may be tried again.
 	HasFailedWithRetriesLeft Opt[bool] `json:"hasFailedWithRetriesLeft,omitzero"`
-	// Whether a task listener refused.
+	// Whether a task listener denied the transition.
 	IsDenied             Nullable[bool]               `json:"isDenied,omitzero"`
 	JobKey               Filter[JobKey]               `json:"jobKey,omitzero"`
 	Kind                 Filter[JobKind]              `json:"kind,omitzero"`
@@ -779,7 +779,7 @@ type JobFilter struct {
 	LastUpdateTime       Filter[time.Time]            `json:"lastUpdateTime,omitzero"`
 }
 
-// JobResult is what a listener's or an ad-hoc sub-process's job says beside its variables. It is one of
+// JobResult is the additional result of a task listener job or an ad-hoc sub-process job. It is one of
 // [JobResultUserTask] or [JobResultAdHocSubProcess].
 type JobResult interface {
 	isJobResult()
@@ -787,16 +787,16 @@ type JobResult interface {
 
 // JobResultUserTask is the result of a task listener's job.
 type JobResultUserTask struct {
-	// Whether the listener refuses what is about to happen to the task.
+	// Whether the listener denies the transition of the user task.
 	Denied Nullable[bool] `json:"denied,omitzero"`
-	// Why the listener refused.
+	// The listener's reason for denying.
 	DeniedReason string                `json:"deniedReason,omitzero"`
 	Corrections  *JobResultCorrections `json:"corrections,omitzero"`
 }
 
 func (JobResultUserTask) isJobResult() {}
 
-// MarshalJSON writes the choice with the member that tells it from the others.
+// MarshalJSON encodes the variant with its discriminator field.
 func (v JobResultUserTask) MarshalJSON() ([]byte, error) {
 	type plain JobResultUserTask
 	return json.Marshal(struct {
@@ -810,13 +810,13 @@ type JobResultAdHocSubProcess struct {
 	ActivateElements []JobResultActivateElement `json:"activateElements,omitzero"`
 	// Whether the sub-process is done.
 	IsCompletionConditionFulfilled bool `json:"isCompletionConditionFulfilled,omitzero"`
-	// Whether to end what still runs in the sub-process.
+	// Whether to terminate the active elements of the sub-process.
 	IsCancelRemainingInstances bool `json:"isCancelRemainingInstances,omitzero"`
 }
 
 func (JobResultAdHocSubProcess) isJobResult() {}
 
-// MarshalJSON writes the choice with the member that tells it from the others.
+// MarshalJSON encodes the variant with its discriminator field.
 func (v JobResultAdHocSubProcess) MarshalJSON() ([]byte, error) {
 	type plain JobResultAdHocSubProcess
 	return json.Marshal(struct {
@@ -825,91 +825,92 @@ func (v JobResultAdHocSubProcess) MarshalJSON() ([]byte, error) {
 	}{"adHocSubProcess", plain(v)})
 }
 
-// JobResultActivateElement is part of [JobResult]: its ActivateElements.
+// JobResultActivateElement is used in [JobResult.ActivateElements].
 type JobResultActivateElement struct {
 	ElementID string `json:"elementId,omitzero"`
 	Variables Object `json:"variables,omitzero"`
 }
 
-// JobResultCorrections holds changes a listener makes to the task. What is absent stays; an empty value clears.
+// JobResultCorrections holds changes that a listener makes to a user task. Omitted fields are unchanged; an empty value
+// clears a field.
 type JobResultCorrections struct {
 	Assignee Nullable[string] `json:"assignee,omitzero"`
-	// Until when the task should be done.
+	// When the task is due.
 	DueDate DateChange `json:"dueDate,omitzero"`
 	// When to look at the task again.
 	FollowUpDate DateChange `json:"followUpDate,omitzero"`
-	// The users who may take the task.
+	// The users who may claim the task.
 	CandidateUsers []string `json:"candidateUsers,omitzero"`
-	// The groups whose members may take the task.
+	// The groups whose members may claim the task.
 	CandidateGroups []string `json:"candidateGroups,omitzero"`
 	// From 0 to 100; the higher, the more urgent.
 	Priority Nullable[int] `json:"priority,omitzero"`
 }
 
-// JobSearchQuery is what to say to [Client.SearchJobs].
+// JobSearchQuery is the request body of [Client.SearchJobs].
 type JobSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[JobSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter JobFilter `json:"filter,omitzero"`
 }
 
-// JobTimeSeriesStatisticsFilter is what [Client.GetJobTimeSeriesStatistics] looks for: all of what is given here must
-// hold.
+// JobTimeSeriesStatisticsFilter is the filter of [Client.GetJobTimeSeriesStatistics]. All conditions that are set must
+// match.
 type JobTimeSeriesStatisticsFilter struct {
 	From    time.Time `json:"from"`
 	To      time.Time `json:"to"`
 	JobType string    `json:"jobType"`
-	// The length of a slice, as an ISO 8601 duration.
+	// The length of a time bucket, as an ISO 8601 duration.
 	Resolution string `json:"resolution,omitzero"`
 }
 
-// JobTimeSeriesStatisticsQuery is what to say to [Client.GetJobTimeSeriesStatistics].
+// JobTimeSeriesStatisticsQuery is the request body of [Client.GetJobTimeSeriesStatistics].
 type JobTimeSeriesStatisticsQuery struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter JobTimeSeriesStatisticsFilter `json:"filter"`
 	Page   CursorPage                    `json:"page,omitzero"`
 }
 
-// JobTypeStatisticsFilter is what [Client.GetJobTypeStatistics] looks for: all of what is given here must hold.
+// JobTypeStatisticsFilter is the filter of [Client.GetJobTypeStatistics]. All conditions that are set must match.
 type JobTypeStatisticsFilter struct {
 	From    time.Time      `json:"from"`
 	To      time.Time      `json:"to"`
 	JobType Filter[string] `json:"jobType,omitzero"`
 }
 
-// JobTypeStatisticsQuery is what to say to [Client.GetJobTypeStatistics].
+// JobTypeStatisticsQuery is the request body of [Client.GetJobTypeStatistics].
 type JobTypeStatisticsQuery struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter JobTypeStatisticsFilter `json:"filter,omitzero"`
 	Page   CursorPage              `json:"page,omitzero"`
 }
 
-// JobUpdateRequest is what to say to [Client.UpdateJob].
+// JobUpdateRequest is the request body of [Client.UpdateJob].
 type JobUpdateRequest struct {
 	Changeset JobChangeset `json:"changeset"`
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
-// JobWorkerStatisticsFilter is what [Client.GetJobWorkerStatistics] looks for: all of what is given here must hold.
+// JobWorkerStatisticsFilter is the filter of [Client.GetJobWorkerStatistics]. All conditions that are set must match.
 type JobWorkerStatisticsFilter struct {
 	From    time.Time `json:"from"`
 	To      time.Time `json:"to"`
 	JobType string    `json:"jobType"`
 }
 
-// JobWorkerStatisticsQuery is what to say to [Client.GetJobWorkerStatistics].
+// JobWorkerStatisticsQuery is the request body of [Client.GetJobWorkerStatistics].
 type JobWorkerStatisticsQuery struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter JobWorkerStatisticsFilter `json:"filter"`
 	Page   CursorPage                `json:"page,omitzero"`
 }
 
-// MappingRuleCreateRequest is what to say to [Client.CreateMappingRule].
+// MappingRuleCreateRequest is the request body of [Client.CreateMappingRule].
 type MappingRuleCreateRequest struct {
-	// The claim of the token that counts.
+	// The name of the token claim.
 	ClaimName string `json:"claimName"`
 	// The value the claim must have.
 	ClaimValue    string `json:"claimValue"`
@@ -917,18 +918,18 @@ type MappingRuleCreateRequest struct {
 	MappingRuleID string `json:"mappingRuleId"`
 }
 
-// MappingRuleCreateUpdateRequest is what to say to [Client.UpdateMappingRule].
+// MappingRuleCreateUpdateRequest is the request body of [Client.UpdateMappingRule].
 type MappingRuleCreateUpdateRequest struct {
-	// The claim of the token that counts.
+	// The name of the token claim.
 	ClaimName string `json:"claimName"`
 	// The value the claim must have.
 	ClaimValue string `json:"claimValue"`
 	Name       string `json:"name"`
 }
 
-// MappingRuleFilter is what [Client.SearchMappingRulesForGroup] looks for: all of what is given here must hold.
+// MappingRuleFilter is the filter of [Client.SearchMappingRulesForGroup]. All conditions that are set must match.
 type MappingRuleFilter struct {
-	// The claim of the token that counts.
+	// The name of the token claim.
 	ClaimName string `json:"claimName,omitzero"`
 	// The value the claim must have.
 	ClaimValue    string `json:"claimValue,omitzero"`
@@ -936,38 +937,39 @@ type MappingRuleFilter struct {
 	MappingRuleID string `json:"mappingRuleId,omitzero"`
 }
 
-// MappingRuleSearchQueryRequest is what to say to [Client.SearchMappingRulesForGroup].
+// MappingRuleSearchQueryRequest is the request body of [Client.SearchMappingRulesForGroup].
 type MappingRuleSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[MappingRuleSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter MappingRuleFilter `json:"filter,omitzero"`
 }
 
-// MessageCorrelationRequest is what to say to [Client.CorrelateMessage].
+// MessageCorrelationRequest is the request body of [Client.CorrelateMessage].
 type MessageCorrelationRequest struct {
 	Name string `json:"name"`
-	// The value by which messages find the instance that waits.
+	// The value that matches a message to a subscription.
 	CorrelationKey string `json:"correlationKey,omitzero"`
 	Variables      Object `json:"variables,omitzero"`
 	TenantID       string `json:"tenantId,omitzero"`
 }
 
-// MessagePublicationRequest is what to say to [Client.PublishMessage].
+// MessagePublicationRequest is the request body of [Client.PublishMessage].
 type MessagePublicationRequest struct {
 	Name string `json:"name"`
-	// The value by which messages find the instance that waits.
+	// The value that matches a message to a subscription.
 	CorrelationKey string `json:"correlationKey,omitzero"`
-	// For how long the message is kept.
+	// How long the message is buffered.
 	TimeToLive Duration `json:"timeToLive,omitzero"`
-	// A name that keeps the same message from being published twice while it is kept.
+	// A unique id. A duplicate is rejected while this message is buffered.
 	MessageID string `json:"messageId,omitzero"`
 	Variables Object `json:"variables,omitzero"`
 	TenantID  string `json:"tenantId,omitzero"`
 }
 
-// MessageSubscriptionFilter is what [Client.SearchMessageSubscriptions] looks for: all of what is given here must hold.
+// MessageSubscriptionFilter is the filter of [Client.SearchMessageSubscriptions]. All conditions that are set must
+// match.
 type MessageSubscriptionFilter struct {
 	MessageSubscriptionKey   Filter[MessageSubscriptionKey]   `json:"messageSubscriptionKey,omitzero"`
 	ProcessDefinitionKey     Filter[ProcessDefinitionKey]     `json:"processDefinitionKey,omitzero"`
@@ -978,48 +980,48 @@ type MessageSubscriptionFilter struct {
 	MessageSubscriptionState Filter[MessageSubscriptionState] `json:"messageSubscriptionState,omitzero"`
 	LastUpdatedDate          Filter[time.Time]                `json:"lastUpdatedDate,omitzero"`
 	MessageName              Filter[string]                   `json:"messageName,omitzero"`
-	// The value by which messages find the instance that waits.
+	// The value that matches a message to a subscription.
 	CorrelationKey Filter[string] `json:"correlationKey,omitzero"`
 	TenantID       Filter[string] `json:"tenantId,omitzero"`
 }
 
-// MessageSubscriptionSearchQuery is what to say to [Client.SearchMessageSubscriptions].
+// MessageSubscriptionSearchQuery is the request body of [Client.SearchMessageSubscriptions].
 type MessageSubscriptionSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[MessageSubscriptionSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter MessageSubscriptionFilter `json:"filter,omitzero"`
 }
 
-// MigrateProcessInstanceMappingInstruction is part of [ProcessInstanceMigrationInstruction]: its MappingInstructions.
+// MigrateProcessInstanceMappingInstruction is used in [ProcessInstanceMigrationInstruction.MappingInstructions].
 type MigrateProcessInstanceMappingInstruction struct {
 	SourceElementID string `json:"sourceElementId"`
 	TargetElementID string `json:"targetElementId"`
 }
 
-// ModifyProcessInstanceVariableInstruction is part of [ProcessInstanceModificationMoveInstruction]: its
-// VariableInstructions.
+// ModifyProcessInstanceVariableInstruction is used in
+// [ProcessInstanceModificationMoveInstruction.VariableInstructions].
 type ModifyProcessInstanceVariableInstruction struct {
 	Variables Object `json:"variables"`
 	// The element at which to set the variables; the process when empty.
 	ScopeID string `json:"scopeId,omitzero"`
 }
 
-// ProcessDefinitionElementStatisticsQuery is what to say to [Client.GetProcessDefinitionStatistics].
+// ProcessDefinitionElementStatisticsQuery is the request body of [Client.GetProcessDefinitionStatistics].
 type ProcessDefinitionElementStatisticsQuery struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessDefinitionStatisticsFilter `json:"filter,omitzero"`
 }
 
-// ProcessDefinitionFilter is what [Client.SearchProcessDefinitions] looks for: all of what is given here must hold.
+// ProcessDefinitionFilter is the filter of [Client.SearchProcessDefinitions]. All conditions that are set must match.
 type ProcessDefinitionFilter struct {
 	Name Filter[string] `json:"name,omitzero"`
 	// Only the latest version of each.
 	IsLatestVersion Opt[bool] `json:"isLatestVersion,omitzero"`
 	ResourceName    string    `json:"resourceName,omitzero"`
 	Version         int       `json:"version,omitzero"`
-	// The version's name in the model.
+	// The version tag from the model.
 	VersionTag           string               `json:"versionTag,omitzero"`
 	ProcessDefinitionID  Filter[string]       `json:"processDefinitionId,omitzero"`
 	TenantID             string               `json:"tenantId,omitzero"`
@@ -1029,53 +1031,53 @@ type ProcessDefinitionFilter struct {
 	State        ProcessDefinitionState `json:"state,omitzero"`
 }
 
-// ProcessDefinitionInstanceStatisticsQuery is what to say to [Client.GetProcessDefinitionInstanceStatistics].
+// ProcessDefinitionInstanceStatisticsQuery is the request body of [Client.GetProcessDefinitionInstanceStatistics].
 type ProcessDefinitionInstanceStatisticsQuery struct {
 	Page OffsetPage `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[ProcessDefinitionInstanceStatisticsSortField] `json:"sort,omitzero"`
 }
 
-// ProcessDefinitionInstanceVersionStatisticsFilter is what [Client.GetProcessDefinitionInstanceVersionStatistics] looks
-// for: all of what is given here must hold.
+// ProcessDefinitionInstanceVersionStatisticsFilter is the filter of
+// [Client.GetProcessDefinitionInstanceVersionStatistics]. All conditions that are set must match.
 type ProcessDefinitionInstanceVersionStatisticsFilter struct {
 	ProcessDefinitionID string `json:"processDefinitionId"`
 	TenantID            string `json:"tenantId,omitzero"`
 }
 
-// ProcessDefinitionInstanceVersionStatisticsQuery is what to say to
+// ProcessDefinitionInstanceVersionStatisticsQuery is the request body of
 // [Client.GetProcessDefinitionInstanceVersionStatistics].
 type ProcessDefinitionInstanceVersionStatisticsQuery struct {
 	Page OffsetPage `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[ProcessDefinitionInstanceVersionStatisticsSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessDefinitionInstanceVersionStatisticsFilter `json:"filter"`
 }
 
-// ProcessDefinitionMessageSubscriptionStatisticsQuery is what to say to
+// ProcessDefinitionMessageSubscriptionStatisticsQuery is the request body of
 // [Client.GetProcessDefinitionMessageSubscriptionStatistics].
 type ProcessDefinitionMessageSubscriptionStatisticsQuery struct {
 	Page CursorPage `json:"page,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter MessageSubscriptionFilter `json:"filter,omitzero"`
 }
 
-// ProcessDefinitionSearchQuery is what to say to [Client.SearchProcessDefinitions].
+// ProcessDefinitionSearchQuery is the request body of [Client.SearchProcessDefinitions].
 type ProcessDefinitionSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[ProcessDefinitionSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessDefinitionFilter `json:"filter,omitzero"`
 }
 
-// ProcessDefinitionStatisticsFilter is part of [ProcessDefinitionElementStatisticsQuery]: its Filter.
+// ProcessDefinitionStatisticsFilter is used in [ProcessDefinitionElementStatisticsQuery.Filter].
 type ProcessDefinitionStatisticsFilter struct {
 	StartDate Filter[time.Time]            `json:"startDate,omitzero"`
 	EndDate   Filter[time.Time]            `json:"endDate,omitzero"`
 	State     Filter[ProcessInstanceState] `json:"state,omitzero"`
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident        Opt[bool]                     `json:"hasIncident,omitzero"`
 	TenantID           Filter[string]                `json:"tenantId,omitzero"`
 	Variables          []VariableValueFilterProperty `json:"variables,omitzero"`
@@ -1100,43 +1102,44 @@ type ProcessDefinitionStatisticsFilter struct {
 	IncidentErrorHashCode Filter[int]    `json:"incidentErrorHashCode,omitzero"`
 	Tags                  []string       `json:"tags,omitzero"`
 	BusinessID            Filter[string] `json:"businessId,omitzero"`
-	// Groups of conditions, of which at least one must hold, beside the conditions outside.
+	// Alternative filters. At least one must match, in addition to the other conditions.
 	Or []BaseProcessInstanceFilterFields `json:"$or,omitzero"`
 }
 
-// ProcessInstanceCancellationBatchOperationRequest is what to say to [Client.CancelProcessInstancesBatchOperation].
+// ProcessInstanceCancellationBatchOperationRequest is the request body of
+// [Client.CancelProcessInstancesBatchOperation].
 type ProcessInstanceCancellationBatchOperationRequest struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter `json:"filter"`
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
-// ProcessInstanceCreationInstruction is what to start, by the id of a process or by the key of one of its versions. It
-// is one of [ProcessInstanceCreationInstructionByKey] or [ProcessInstanceCreationInstructionByID].
+// ProcessInstanceCreationInstruction is a request to start a process instance, by process id or definition key. It is
+// one of [ProcessInstanceCreationInstructionByKey] or [ProcessInstanceCreationInstructionByID].
 type ProcessInstanceCreationInstruction interface {
 	isProcessInstanceCreationInstruction()
 	inTenant(*Client) ProcessInstanceCreationInstruction
 }
 
-// ProcessInstanceCreationInstructionByKey is a choice of ProcessInstanceCreationInstruction.
+// ProcessInstanceCreationInstructionByKey is a variant of ProcessInstanceCreationInstruction.
 type ProcessInstanceCreationInstructionByKey struct {
 	ProcessDefinitionKey ProcessDefinitionKey `json:"processDefinitionKey"`
-	// Of no account: the key names the version. When it is not given: -1.
+	// Ignored, because the key determines the version. Default: -1.
 	ProcessDefinitionVersion int    `json:"processDefinitionVersion,omitzero"`
 	Variables                Object `json:"variables,omitzero"`
 	// Elements to start at, instead of the none start event.
 	StartInstructions []ProcessInstanceCreationStartInstruction `json:"startInstructions,omitzero"`
-	// Things to do while the instance runs.
+	// Instructions that apply while the instance runs.
 	RuntimeInstructions []ProcessInstanceCreationRuntimeInstruction `json:"runtimeInstructions,omitzero"`
 	TenantID            string                                      `json:"tenantId,omitzero"`
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
-	// Whether to answer only when the instance has ended.
+	// Whether to respond only when the instance has completed.
 	AwaitCompletion bool `json:"awaitCompletion,omitzero"`
-	// How long to wait for an answer. Zero: the server's default.
+	// How long to wait for the response. Zero selects the server's default.
 	RequestTimeout Duration `json:"requestTimeout,omitzero"`
-	// The variables to return when awaiting; all of the root scope when absent.
+	// The variables to return when awaiting; all of the root scope if omitted.
 	FetchVariables []string `json:"fetchVariables,omitzero"`
 	Tags           []string `json:"tags,omitzero"`
 	BusinessID     string   `json:"businessId,omitzero"`
@@ -1153,24 +1156,24 @@ func (v ProcessInstanceCreationInstructionByKey) waits() time.Duration {
 	return time.Duration(v.RequestTimeout)
 }
 
-// ProcessInstanceCreationInstructionByID is a choice of ProcessInstanceCreationInstruction.
+// ProcessInstanceCreationInstructionByID is a variant of ProcessInstanceCreationInstruction.
 type ProcessInstanceCreationInstructionByID struct {
 	ProcessDefinitionID string `json:"processDefinitionId"`
-	// The version to start; -1 is the latest. When it is not given: -1.
+	// The version to start; -1 is the latest. Default: -1.
 	ProcessDefinitionVersion int    `json:"processDefinitionVersion,omitzero"`
 	Variables                Object `json:"variables,omitzero"`
 	TenantID                 string `json:"tenantId,omitzero"`
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 	// Elements to start at, instead of the none start event.
 	StartInstructions []ProcessInstanceCreationStartInstruction `json:"startInstructions,omitzero"`
-	// Things to do while the instance runs.
+	// Instructions that apply while the instance runs.
 	RuntimeInstructions []ProcessInstanceCreationRuntimeInstruction `json:"runtimeInstructions,omitzero"`
-	// Whether to answer only when the instance has ended.
+	// Whether to respond only when the instance has completed.
 	AwaitCompletion bool `json:"awaitCompletion,omitzero"`
-	// The variables to return when awaiting; all of the root scope when absent.
+	// The variables to return when awaiting; all of the root scope if omitted.
 	FetchVariables []string `json:"fetchVariables,omitzero"`
-	// How long to wait for an answer. Zero: the server's default.
+	// How long to wait for the response. Zero selects the server's default.
 	RequestTimeout Duration `json:"requestTimeout,omitzero"`
 	Tags           []string `json:"tags,omitzero"`
 	BusinessID     string   `json:"businessId,omitzero"`
@@ -1187,13 +1190,13 @@ func (v ProcessInstanceCreationInstructionByID) waits() time.Duration {
 	return time.Duration(v.RequestTimeout)
 }
 
-// ProcessInstanceCreationRuntimeInstruction is something to do while the instance runs. The only choice is
+// ProcessInstanceCreationRuntimeInstruction is an instruction that applies while the instance runs. The only variant is
 // [ProcessInstanceCreationTerminateInstruction].
 type ProcessInstanceCreationRuntimeInstruction interface {
 	isProcessInstanceCreationRuntimeInstruction()
 }
 
-// ProcessInstanceCreationTerminateInstruction ends the instance once an element has ended.
+// ProcessInstanceCreationTerminateInstruction is an instruction to terminate the instance after an element has ended.
 type ProcessInstanceCreationTerminateInstruction struct {
 	// The element after which the instance ends.
 	AfterElementID string `json:"afterElementId"`
@@ -1201,7 +1204,7 @@ type ProcessInstanceCreationTerminateInstruction struct {
 
 func (ProcessInstanceCreationTerminateInstruction) isProcessInstanceCreationRuntimeInstruction() {}
 
-// MarshalJSON writes the choice with the member that tells it from the others.
+// MarshalJSON encodes the variant with its discriminator field.
 func (v ProcessInstanceCreationTerminateInstruction) MarshalJSON() ([]byte, error) {
 	type plain ProcessInstanceCreationTerminateInstruction
 	return json.Marshal(struct {
@@ -1215,20 +1218,20 @@ type ProcessInstanceCreationStartInstruction struct {
 	ElementID string `json:"elementId"`
 }
 
-// ProcessInstanceDeletionBatchOperationRequest is what to say to [Client.DeleteProcessInstancesBatchOperation].
+// ProcessInstanceDeletionBatchOperationRequest is the request body of [Client.DeleteProcessInstancesBatchOperation].
 type ProcessInstanceDeletionBatchOperationRequest struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter `json:"filter"`
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
-// ProcessInstanceFilter is what [Client.SearchProcessInstances] looks for: all of what is given here must hold.
+// ProcessInstanceFilter is the filter of [Client.SearchProcessInstances]. All conditions that are set must match.
 type ProcessInstanceFilter struct {
 	StartDate Filter[time.Time]            `json:"startDate,omitzero"`
 	EndDate   Filter[time.Time]            `json:"endDate,omitzero"`
 	State     Filter[ProcessInstanceState] `json:"state,omitzero"`
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident        Opt[bool]                     `json:"hasIncident,omitzero"`
 	TenantID           Filter[string]                `json:"tenantId,omitzero"`
 	Variables          []VariableValueFilterProperty `json:"variables,omitzero"`
@@ -1258,16 +1261,16 @@ type ProcessInstanceFilter struct {
 	ProcessDefinitionVersion    Filter[int]                  `json:"processDefinitionVersion,omitzero"`
 	ProcessDefinitionVersionTag Filter[string]               `json:"processDefinitionVersionTag,omitzero"`
 	ProcessDefinitionKey        Filter[ProcessDefinitionKey] `json:"processDefinitionKey,omitzero"`
-	// Groups of conditions, of which at least one must hold, beside the conditions outside.
+	// Alternative filters. At least one must match, in addition to the other conditions.
 	Or []ProcessInstanceFilterFields `json:"$or,omitzero"`
 }
 
-// ProcessInstanceFilterFields is part of [ProcessInstanceFilter]: its Or.
+// ProcessInstanceFilterFields is used in [ProcessInstanceFilter.Or].
 type ProcessInstanceFilterFields struct {
 	StartDate Filter[time.Time]            `json:"startDate,omitzero"`
 	EndDate   Filter[time.Time]            `json:"endDate,omitzero"`
 	State     Filter[ProcessInstanceState] `json:"state,omitzero"`
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident        Opt[bool]                     `json:"hasIncident,omitzero"`
 	TenantID           Filter[string]                `json:"tenantId,omitzero"`
 	Variables          []VariableValueFilterProperty `json:"variables,omitzero"`
@@ -1299,42 +1302,42 @@ type ProcessInstanceFilterFields struct {
 	ProcessDefinitionKey        Filter[ProcessDefinitionKey] `json:"processDefinitionKey,omitzero"`
 }
 
-// ProcessInstanceIncidentResolutionBatchOperationRequest is what to say to [Client.ResolveIncidentsBatchOperation].
+// ProcessInstanceIncidentResolutionBatchOperationRequest is the request body of
+// [Client.ResolveIncidentsBatchOperation].
 type ProcessInstanceIncidentResolutionBatchOperationRequest struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter `json:"filter"`
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
-// ProcessInstanceMigrationBatchOperationPlan is part of [ProcessInstanceMigrationBatchOperationRequest]: its
-// MigrationPlan.
+// ProcessInstanceMigrationBatchOperationPlan is used in [ProcessInstanceMigrationBatchOperationRequest.MigrationPlan].
 type ProcessInstanceMigrationBatchOperationPlan struct {
 	TargetProcessDefinitionKey ProcessDefinitionKey `json:"targetProcessDefinitionKey"`
-	// Which element of the old definition becomes which of the new.
+	// The mapping from source elements to target elements.
 	MappingInstructions []MigrateProcessInstanceMappingInstruction `json:"mappingInstructions,omitzero"`
 }
 
-// ProcessInstanceMigrationBatchOperationRequest is what to say to [Client.MigrateProcessInstancesBatchOperation].
+// ProcessInstanceMigrationBatchOperationRequest is the request body of [Client.MigrateProcessInstancesBatchOperation].
 type ProcessInstanceMigrationBatchOperationRequest struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter        ProcessInstanceFilter                      `json:"filter"`
 	MigrationPlan ProcessInstanceMigrationBatchOperationPlan `json:"migrationPlan"`
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
-// ProcessInstanceMigrationInstruction is what to say to [Client.MigrateProcessInstance].
+// ProcessInstanceMigrationInstruction is the request body of [Client.MigrateProcessInstance].
 type ProcessInstanceMigrationInstruction struct {
 	TargetProcessDefinitionKey ProcessDefinitionKey `json:"targetProcessDefinitionKey"`
-	// Which element of the old definition becomes which of the new.
+	// The mapping from source elements to target elements.
 	MappingInstructions []MigrateProcessInstanceMappingInstruction `json:"mappingInstructions,omitzero"`
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
-// ProcessInstanceModificationActivateInstruction is part of [ProcessInstanceModificationInstruction]: its
-// ActivateInstructions.
+// ProcessInstanceModificationActivateInstruction is used in
+// [ProcessInstanceModificationInstruction.ActivateInstructions].
 type ProcessInstanceModificationActivateInstruction struct {
 	ElementID            string                                     `json:"elementId"`
 	VariableInstructions []ModifyProcessInstanceVariableInstruction `json:"variableInstructions,omitzero"`
@@ -1342,36 +1345,37 @@ type ProcessInstanceModificationActivateInstruction struct {
 	AncestorElementInstanceKey ElementInstanceKey `json:"ancestorElementInstanceKey,omitzero"`
 }
 
-// ProcessInstanceModificationBatchOperationRequest is what to say to [Client.ModifyProcessInstancesBatchOperation].
+// ProcessInstanceModificationBatchOperationRequest is the request body of
+// [Client.ModifyProcessInstancesBatchOperation].
 type ProcessInstanceModificationBatchOperationRequest struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter `json:"filter"`
-	// What to move.
+	// The tokens to move.
 	MoveInstructions []ProcessInstanceModificationMoveBatchOperationInstruction `json:"moveInstructions,omitzero"`
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
-// ProcessInstanceModificationInstruction is what to say to [Client.ModifyProcessInstance].
+// ProcessInstanceModificationInstruction is the request body of [Client.ModifyProcessInstance].
 type ProcessInstanceModificationInstruction struct {
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
-	// What to activate.
+	// The elements to activate.
 	ActivateInstructions []ProcessInstanceModificationActivateInstruction `json:"activateInstructions,omitzero"`
-	// What to move.
+	// The tokens to move.
 	MoveInstructions []ProcessInstanceModificationMoveInstruction `json:"moveInstructions,omitzero"`
-	// What to end.
+	// The element instances to terminate.
 	TerminateInstructions []ProcessInstanceModificationTerminateInstruction `json:"terminateInstructions,omitzero"`
 }
 
-// ProcessInstanceModificationMoveBatchOperationInstruction is part of
-// [ProcessInstanceModificationBatchOperationRequest]: its MoveInstructions.
+// ProcessInstanceModificationMoveBatchOperationInstruction is used in
+// [ProcessInstanceModificationBatchOperationRequest.MoveInstructions].
 type ProcessInstanceModificationMoveBatchOperationInstruction struct {
 	SourceElementID string `json:"sourceElementId"`
 	TargetElementID string `json:"targetElementId"`
 }
 
-// ProcessInstanceModificationMoveInstruction is part of [ProcessInstanceModificationInstruction]: its MoveInstructions.
+// ProcessInstanceModificationMoveInstruction is used in [ProcessInstanceModificationInstruction.MoveInstructions].
 type ProcessInstanceModificationMoveInstruction struct {
 	SourceElementInstruction SourceElementInstruction                   `json:"sourceElementInstruction,omitzero"`
 	TargetElementID          string                                     `json:"targetElementId"`
@@ -1379,13 +1383,14 @@ type ProcessInstanceModificationMoveInstruction struct {
 	VariableInstructions     []ModifyProcessInstanceVariableInstruction `json:"variableInstructions,omitzero"`
 }
 
-// ProcessInstanceModificationTerminateInstruction is what to end: all instances of an element, or one. It is one of
-// [ProcessInstanceModificationTerminateByIDInstruction] or [ProcessInstanceModificationTerminateByKeyInstruction].
+// ProcessInstanceModificationTerminateInstruction is an instruction to terminate one or all instances of an element. It
+// is one of [ProcessInstanceModificationTerminateByIDInstruction] or
+// [ProcessInstanceModificationTerminateByKeyInstruction].
 type ProcessInstanceModificationTerminateInstruction interface {
 	isProcessInstanceModificationTerminateInstruction()
 }
 
-// ProcessInstanceModificationTerminateByIDInstruction is a choice of ProcessInstanceModificationTerminateInstruction.
+// ProcessInstanceModificationTerminateByIDInstruction is a variant of ProcessInstanceModificationTerminateInstruction.
 type ProcessInstanceModificationTerminateByIDInstruction struct {
 	ElementID string `json:"elementId"`
 }
@@ -1393,7 +1398,7 @@ type ProcessInstanceModificationTerminateByIDInstruction struct {
 func (ProcessInstanceModificationTerminateByIDInstruction) isProcessInstanceModificationTerminateInstruction() {
 }
 
-// ProcessInstanceModificationTerminateByKeyInstruction is a choice of ProcessInstanceModificationTerminateInstruction.
+// ProcessInstanceModificationTerminateByKeyInstruction is a variant of ProcessInstanceModificationTerminateInstruction.
 type ProcessInstanceModificationTerminateByKeyInstruction struct {
 	ElementInstanceKey ElementInstanceKey `json:"elementInstanceKey"`
 }
@@ -1401,94 +1406,94 @@ type ProcessInstanceModificationTerminateByKeyInstruction struct {
 func (ProcessInstanceModificationTerminateByKeyInstruction) isProcessInstanceModificationTerminateInstruction() {
 }
 
-// ProcessInstanceSearchQuery is what to say to [Client.SearchProcessInstances].
+// ProcessInstanceSearchQuery is the request body of [Client.SearchProcessInstances].
 type ProcessInstanceSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[ProcessInstanceSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter `json:"filter,omitzero"`
 }
 
-// RoleClientSearchQueryRequest is what to say to [Client.SearchClientsForGroup].
+// RoleClientSearchQueryRequest is the request body of [Client.SearchClientsForGroup].
 type RoleClientSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[RoleClientSortField] `json:"sort,omitzero"`
 }
 
-// RoleCreateRequest is what to say to [Client.CreateRole].
+// RoleCreateRequest is the request body of [Client.CreateRole].
 type RoleCreateRequest struct {
 	RoleID      string `json:"roleId"`
 	Name        string `json:"name"`
 	Description string `json:"description,omitzero"`
 }
 
-// RoleFilter is what [Client.SearchRolesForGroup] looks for: all of what is given here must hold.
+// RoleFilter is the filter of [Client.SearchRolesForGroup]. All conditions that are set must match.
 type RoleFilter struct {
 	RoleID string `json:"roleId,omitzero"`
 	Name   string `json:"name,omitzero"`
 }
 
-// RoleGroupSearchQueryRequest is what to say to [Client.SearchGroupsForRole].
+// RoleGroupSearchQueryRequest is the request body of [Client.SearchGroupsForRole].
 type RoleGroupSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[RoleGroupSortField] `json:"sort,omitzero"`
 }
 
-// RoleSearchQueryRequest is what to say to [Client.SearchRolesForGroup].
+// RoleSearchQueryRequest is the request body of [Client.SearchRolesForGroup].
 type RoleSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[RoleSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter RoleFilter `json:"filter,omitzero"`
 }
 
-// RoleUpdateRequest is what to say to [Client.UpdateRole].
+// RoleUpdateRequest is the request body of [Client.UpdateRole].
 type RoleUpdateRequest struct {
 	Name        string      `json:"name"`
 	Description Opt[string] `json:"description,omitzero"`
 }
 
-// RoleUserSearchQueryRequest is what to say to [Client.SearchUsersForGroup].
+// RoleUserSearchQueryRequest is the request body of [Client.SearchUsersForGroup].
 type RoleUserSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[RoleUserSortField] `json:"sort,omitzero"`
 }
 
-// SetVariableRequest is what to say to [Client.CreateElementInstanceVariables].
+// SetVariableRequest is the request body of [Client.CreateElementInstanceVariables].
 type SetVariableRequest struct {
 	Variables Object `json:"variables"`
-	// Whether the variables stay at this element, instead of going up to the scope that has them.
+	// Whether to write the variables to this scope without propagating them.
 	Local bool `json:"local,omitzero"`
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference int64 `json:"operationReference,omitzero"`
 }
 
-// SignalBroadcastRequest is what to say to [Client.BroadcastSignal].
+// SignalBroadcastRequest is the request body of [Client.BroadcastSignal].
 type SignalBroadcastRequest struct {
 	SignalName string `json:"signalName"`
 	Variables  Object `json:"variables,omitzero"`
 	TenantID   string `json:"tenantId,omitzero"`
 }
 
-// SourceElementInstruction says from where to move: all instances of an element, or one. It is one of
+// SourceElementInstruction is the source of a move: one or all instances of an element. It is one of
 // [SourceElementIDInstruction] or [SourceElementInstanceKeyInstruction].
 type SourceElementInstruction interface {
 	isSourceElementInstruction()
 }
 
-// SourceElementIDInstruction is a choice of SourceElementInstruction.
+// SourceElementIDInstruction is a variant of SourceElementInstruction.
 type SourceElementIDInstruction struct {
 	SourceElementID string `json:"sourceElementId"`
 }
 
 func (SourceElementIDInstruction) isSourceElementInstruction() {}
 
-// MarshalJSON writes the choice with the member that tells it from the others.
+// MarshalJSON encodes the variant with its discriminator field.
 func (v SourceElementIDInstruction) MarshalJSON() ([]byte, error) {
 	type plain SourceElementIDInstruction
 	return json.Marshal(struct {
@@ -1497,14 +1502,14 @@ func (v SourceElementIDInstruction) MarshalJSON() ([]byte, error) {
 	}{"byId", plain(v)})
 }
 
-// SourceElementInstanceKeyInstruction is a choice of SourceElementInstruction.
+// SourceElementInstanceKeyInstruction is a variant of SourceElementInstruction.
 type SourceElementInstanceKeyInstruction struct {
 	SourceElementInstanceKey ElementInstanceKey `json:"sourceElementInstanceKey"`
 }
 
 func (SourceElementInstanceKeyInstruction) isSourceElementInstruction() {}
 
-// MarshalJSON writes the choice with the member that tells it from the others.
+// MarshalJSON encodes the variant with its discriminator field.
 func (v SourceElementInstanceKeyInstruction) MarshalJSON() ([]byte, error) {
 	type plain SourceElementInstanceKeyInstruction
 	return json.Marshal(struct {
@@ -1513,62 +1518,62 @@ func (v SourceElementInstanceKeyInstruction) MarshalJSON() ([]byte, error) {
 	}{"byKey", plain(v)})
 }
 
-// TenantClientSearchQueryRequest is what to say to [Client.SearchClientsForTenant].
+// TenantClientSearchQueryRequest is the request body of [Client.SearchClientsForTenant].
 type TenantClientSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[TenantClientSortField] `json:"sort,omitzero"`
 }
 
-// TenantCreateRequest is what to say to [Client.CreateTenant].
+// TenantCreateRequest is the request body of [Client.CreateTenant].
 type TenantCreateRequest struct {
 	TenantID    string `json:"tenantId"`
 	Name        string `json:"name"`
 	Description string `json:"description,omitzero"`
 }
 
-// TenantFilter is what [Client.SearchTenants] looks for: all of what is given here must hold.
+// TenantFilter is the filter of [Client.SearchTenants]. All conditions that are set must match.
 type TenantFilter struct {
 	TenantID string `json:"tenantId,omitzero"`
 	Name     string `json:"name,omitzero"`
 }
 
-// TenantGroupSearchQueryRequest is what to say to [Client.SearchGroupIDsForTenant].
+// TenantGroupSearchQueryRequest is the request body of [Client.SearchGroupIDsForTenant].
 type TenantGroupSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[TenantGroupSortField] `json:"sort,omitzero"`
 }
 
-// TenantSearchQueryRequest is what to say to [Client.SearchTenants].
+// TenantSearchQueryRequest is the request body of [Client.SearchTenants].
 type TenantSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[TenantSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter TenantFilter `json:"filter,omitzero"`
 }
 
-// TenantUpdateRequest is what to say to [Client.UpdateTenant].
+// TenantUpdateRequest is the request body of [Client.UpdateTenant].
 type TenantUpdateRequest struct {
 	Name        string      `json:"name"`
 	Description Opt[string] `json:"description,omitzero"`
 }
 
-// TenantUserSearchQueryRequest is what to say to [Client.SearchUsersForTenant].
+// TenantUserSearchQueryRequest is the request body of [Client.SearchUsersForTenant].
 type TenantUserSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[TenantUserSortField] `json:"sort,omitzero"`
 }
 
-// UpdateClusterVariableRequest is what to say to [Client.UpdateGlobalClusterVariable].
+// UpdateClusterVariableRequest is the request body of [Client.UpdateGlobalClusterVariable].
 type UpdateClusterVariableRequest struct {
 	// Any JSON value.
 	Value Value `json:"value"`
 }
 
-// UpdateGlobalTaskListenerRequest is what to say to [Client.UpdateGlobalTaskListener].
+// UpdateGlobalTaskListenerRequest is the request body of [Client.UpdateGlobalTaskListener].
 type UpdateGlobalTaskListenerRequest struct {
 	// The type of the jobs.
 	Type string `json:"type"`
@@ -1582,14 +1587,14 @@ type UpdateGlobalTaskListenerRequest struct {
 	EventTypes []GlobalTaskListenerEventType `json:"eventTypes,omitzero"`
 }
 
-// UserFilter is what [Client.SearchUsers] looks for: all of what is given here must hold.
+// UserFilter is the filter of [Client.SearchUsers]. All conditions that are set must match.
 type UserFilter struct {
 	Username Filter[string] `json:"username,omitzero"`
 	Name     Filter[string] `json:"name,omitzero"`
 	Email    Filter[string] `json:"email,omitzero"`
 }
 
-// UserRequest is what to say to [Client.CreateAdminUser].
+// UserRequest is the request body of [Client.CreateAdminUser].
 type UserRequest struct {
 	Password string `json:"password"`
 	Username string `json:"username"`
@@ -1597,69 +1602,69 @@ type UserRequest struct {
 	Email    string `json:"email,omitzero"`
 }
 
-// UserSearchQueryRequest is what to say to [Client.SearchUsers].
+// UserSearchQueryRequest is the request body of [Client.SearchUsers].
 type UserSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[UserSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter UserFilter `json:"filter,omitzero"`
 }
 
-// UserTaskAssignmentRequest is what to say to [Client.AssignUserTask].
+// UserTaskAssignmentRequest is the request body of [Client.AssignUserTask].
 type UserTaskAssignmentRequest struct {
 	Assignee string `json:"assignee,omitzero"`
-	// Whether the task may be taken from its present assignee; it may unless this is false.
+	// Whether to replace an existing assignee. The default is true.
 	AllowOverride Nullable[bool] `json:"allowOverride,omitzero"`
-	// A name for what is done, which listeners see.
+	// A custom action name that is passed to task listeners.
 	Action string `json:"action,omitzero"`
 }
 
-// UserTaskAuditLogFilter is what [Client.SearchUserTaskAuditLogs] looks for: all of what is given here must hold.
+// UserTaskAuditLogFilter is the filter of [Client.SearchUserTaskAuditLogs]. All conditions that are set must match.
 type UserTaskAuditLogFilter struct {
 	OperationType Filter[AuditLogOperationType] `json:"operationType,omitzero"`
 	Result        Filter[AuditLogResultEnum]    `json:"result,omitzero"`
 	Timestamp     Filter[time.Time]             `json:"timestamp,omitzero"`
 	ActorType     Filter[AuditLogActorType]     `json:"actorType,omitzero"`
-	// Who did it: a username or a client id.
+	// The username or client id of the actor.
 	ActorID Filter[string] `json:"actorId,omitzero"`
 }
 
-// UserTaskAuditLogSearchQueryRequest is what to say to [Client.SearchUserTaskAuditLogs].
+// UserTaskAuditLogSearchQueryRequest is the request body of [Client.SearchUserTaskAuditLogs].
 type UserTaskAuditLogSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[UserTaskAuditLogSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter UserTaskAuditLogFilter `json:"filter,omitzero"`
 }
 
-// UserTaskCompletionRequest is what to say to [Client.CompleteUserTask].
+// UserTaskCompletionRequest is the request body of [Client.CompleteUserTask].
 type UserTaskCompletionRequest struct {
 	Variables Object `json:"variables,omitzero"`
-	// A name for what is done, which listeners see.
+	// A custom action name that is passed to task listeners.
 	Action string `json:"action,omitzero"`
 }
 
-// UserTaskEffectiveVariableSearchQueryRequest is what to say to [Client.SearchUserTaskEffectiveVariables].
+// UserTaskEffectiveVariableSearchQueryRequest is the request body of [Client.SearchUserTaskEffectiveVariables].
 type UserTaskEffectiveVariableSearchQueryRequest struct {
 	Page OffsetPage `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[UserTaskEffectiveVariableSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter UserTaskVariableFilter `json:"filter,omitzero"`
 }
 
-// UserTaskFilter is what [Client.SearchUserTasks] looks for: all of what is given here must hold.
+// UserTaskFilter is the filter of [Client.SearchUserTasks]. All conditions that are set must match.
 type UserTaskFilter struct {
 	State     Filter[UserTaskState] `json:"state,omitzero"`
 	Assignee  Filter[string]        `json:"assignee,omitzero"`
 	Priority  Filter[int]           `json:"priority,omitzero"`
 	ElementID string                `json:"elementId,omitzero"`
 	Name      Filter[string]        `json:"name,omitzero"`
-	// A group whose members may take the task.
+	// A group whose members may claim the task.
 	CandidateGroup Filter[string] `json:"candidateGroup,omitzero"`
-	// A user who may take the task.
+	// A user who may claim the task.
 	CandidateUser       Filter[string]    `json:"candidateUser,omitzero"`
 	TenantID            Filter[string]    `json:"tenantId,omitzero"`
 	ProcessDefinitionID string            `json:"processDefinitionId,omitzero"`
@@ -1667,11 +1672,11 @@ type UserTaskFilter struct {
 	CompletionDate      Filter[time.Time] `json:"completionDate,omitzero"`
 	// When to look at the task again.
 	FollowUpDate Filter[time.Time] `json:"followUpDate,omitzero"`
-	// Until when the task should be done.
+	// When the task is due.
 	DueDate Filter[time.Time] `json:"dueDate,omitzero"`
-	// Variables of the process's scope that must have a value.
+	// Conditions on variables of the process instance.
 	ProcessInstanceVariables []VariableValueFilterProperty `json:"processInstanceVariables,omitzero"`
-	// Variables of the task's scope that must have a value.
+	// Conditions on local variables of the task.
 	LocalVariables       []VariableValueFilterProperty `json:"localVariables,omitzero"`
 	UserTaskKey          UserTaskKey                   `json:"userTaskKey,omitzero"`
 	ProcessDefinitionKey ProcessDefinitionKey          `json:"processDefinitionKey,omitzero"`
@@ -1680,67 +1685,67 @@ type UserTaskFilter struct {
 	Tags                 []string                      `json:"tags,omitzero"`
 }
 
-// UserTaskSearchQuery is what to say to [Client.SearchUserTasks].
+// UserTaskSearchQuery is the request body of [Client.SearchUserTasks].
 type UserTaskSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[UserTaskSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter UserTaskFilter `json:"filter,omitzero"`
 }
 
-// UserTaskUpdateRequest is what to say to [Client.UpdateUserTask].
+// UserTaskUpdateRequest is the request body of [Client.UpdateUserTask].
 type UserTaskUpdateRequest struct {
 	Changeset *Changeset `json:"changeset,omitzero"`
-	// A name for what is done, which listeners see.
+	// A custom action name that is passed to task listeners.
 	Action string `json:"action,omitzero"`
 }
 
-// UserTaskVariableFilter is what [Client.SearchUserTaskEffectiveVariables] looks for: all of what is given here must
-// hold.
+// UserTaskVariableFilter is the filter of [Client.SearchUserTaskEffectiveVariables]. All conditions that are set must
+// match.
 type UserTaskVariableFilter struct {
 	Name Filter[string] `json:"name,omitzero"`
 }
 
-// UserTaskVariableSearchQueryRequest is what to say to [Client.SearchUserTaskVariables].
+// UserTaskVariableSearchQueryRequest is the request body of [Client.SearchUserTaskVariables].
 type UserTaskVariableSearchQueryRequest struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[UserTaskVariableSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter UserTaskVariableFilter `json:"filter,omitzero"`
 }
 
-// UserUpdateRequest is what to say to [Client.UpdateUser].
+// UserUpdateRequest is the request body of [Client.UpdateUser].
 type UserUpdateRequest struct {
 	Password Opt[string] `json:"password,omitzero"`
 	Name     Opt[string] `json:"name,omitzero"`
 	Email    Opt[string] `json:"email,omitzero"`
 }
 
-// VariableFilter is what [Client.SearchVariables] looks for: all of what is given here must hold.
+// VariableFilter is the filter of [Client.SearchVariables]. All conditions that are set must match.
 type VariableFilter struct {
 	Name     Filter[string] `json:"name,omitzero"`
 	Value    Filter[string] `json:"value,omitzero"`
 	TenantID string         `json:"tenantId,omitzero"`
-	// Whether the value was cut; the whole of it comes by key.
+	// Whether the value was truncated. Get the variable to read the full value.
 	IsTruncated Opt[bool]           `json:"isTruncated,omitzero"`
 	VariableKey Filter[VariableKey] `json:"variableKey,omitzero"`
-	// Where the variable is kept: at the process instance or at an element instance.
+	// The process instance or element instance that holds the variable.
 	ScopeKey           Filter[ScopeKey]           `json:"scopeKey,omitzero"`
 	ProcessInstanceKey Filter[ProcessInstanceKey] `json:"processInstanceKey,omitzero"`
 }
 
-// VariableSearchQuery is what to say to [Client.SearchVariables].
+// VariableSearchQuery is the request body of [Client.SearchVariables].
 type VariableSearchQuery struct {
 	Page Page `json:"page,omitzero"`
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []Sort[VariableSortField] `json:"sort,omitzero"`
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter VariableFilter `json:"filter,omitzero"`
 }
 
-// VariableValueFilterProperty is a variable that must have a value. Values compare as JSON text: a string has its
+// VariableValueFilterProperty is a condition on a variable. Values are compared as JSON text, so strings include their
 // quotes.
 type VariableValueFilterProperty struct {
 	Name  string         `json:"name"`

@@ -6,17 +6,17 @@ import (
 	"time"
 )
 
-// ActivatedJobResult is part of [JobActivationResult]: its Jobs.
+// ActivatedJobResult is used in [JobActivationResult.Jobs].
 type ActivatedJobResult struct {
 	Type                     string `json:"type"`
 	ProcessDefinitionID      string `json:"processDefinitionId"`
 	ProcessDefinitionVersion int    `json:"processDefinitionVersion"`
 	ElementID                string `json:"elementId"`
-	// The headers of the element's model.
+	// The task headers defined in the model.
 	CustomHeaders Object `json:"customHeaders"`
 	Worker        string `json:"worker"`
 	Retries       int    `json:"retries"`
-	// Until when the job is the worker's own, in milliseconds since 1970.
+	// When the worker's lock on the job expires, in Unix milliseconds.
 	Deadline             Instant              `json:"deadline"`
 	Variables            Object               `json:"variables"`
 	TenantID             string               `json:"tenantId"`
@@ -28,21 +28,21 @@ type ActivatedJobResult struct {
 	ListenerEventType    JobListenerEventType `json:"listenerEventType"`
 	UserTask             *UserTaskProperties  `json:"userTask"`
 	Tags                 []string             `json:"tags,omitzero"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 }
 
-// AuditLogResult is one of what [Client.SearchAuditLogs] finds.
+// AuditLogResult is an item returned by [Client.SearchAuditLogs].
 type AuditLogResult struct {
 	AuditLogKey AuditLogKey `json:"auditLogKey"`
-	// What it was done to.
+	// The key or id of the affected entity.
 	EntityKey          AuditLogEntityKey            `json:"entityKey"`
 	EntityType         AuditLogEntityType           `json:"entityType"`
 	OperationType      AuditLogOperationType        `json:"operationType"`
 	BatchOperationKey  Nullable[BatchOperationKey]  `json:"batchOperationKey"`
 	BatchOperationType Nullable[BatchOperationType] `json:"batchOperationType"`
 	Timestamp          time.Time                    `json:"timestamp"`
-	// Who did it: a username or a client id.
+	// The username or client id of the actor.
 	ActorID   Nullable[string]            `json:"actorId"`
 	ActorType Nullable[AuditLogActorType] `json:"actorType"`
 	// The element of an agent that acted.
@@ -53,7 +53,7 @@ type AuditLogResult struct {
 	ProcessDefinitionID  Nullable[string]               `json:"processDefinitionId"`
 	ProcessDefinitionKey Nullable[ProcessDefinitionKey] `json:"processDefinitionKey"`
 	ProcessInstanceKey   Nullable[ProcessInstanceKey]   `json:"processInstanceKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey  Nullable[ProcessInstanceKey]      `json:"rootProcessInstanceKey"`
 	ElementInstanceKey      Nullable[ElementInstanceKey]      `json:"elementInstanceKey"`
 	JobKey                  Nullable[JobKey]                  `json:"jobKey"`
@@ -66,24 +66,24 @@ type AuditLogResult struct {
 	DeploymentKey           Nullable[DeploymentKey]           `json:"deploymentKey"`
 	FormKey                 Nullable[FormKey]                 `json:"formKey"`
 	ResourceKey             Nullable[ResourceKey]             `json:"resourceKey"`
-	// What else it concerned.
+	// The key or id of a related entity.
 	RelatedEntityKey  Nullable[AuditLogEntityKey]  `json:"relatedEntityKey"`
 	RelatedEntityType Nullable[AuditLogEntityType] `json:"relatedEntityType"`
 	EntityDescription Nullable[string]             `json:"entityDescription"`
 }
 
-// AuditLogSearchQueryResult is the answer of [Client.SearchAuditLogs].
+// AuditLogSearchQueryResult is the response of [Client.SearchAuditLogs].
 type AuditLogSearchQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []AuditLogResult        `json:"items,omitzero"`
 }
 
-// AuthorizationCreateResult is the answer of [Client.CreateAuthorization].
+// AuthorizationCreateResult is the response of [Client.CreateAuthorization].
 type AuthorizationCreateResult struct {
 	AuthorizationKey AuthorizationKey `json:"authorizationKey"`
 }
 
-// AuthorizationResult is one of what [Client.SearchAuthorizations] finds.
+// AuthorizationResult is an item returned by [Client.SearchAuthorizations].
 type AuthorizationResult struct {
 	// The username, or the id of the client, role, group or mapping rule.
 	OwnerID      string       `json:"ownerId"`
@@ -91,25 +91,25 @@ type AuthorizationResult struct {
 	ResourceType ResourceType `json:"resourceType"`
 	// The id of a resource, or * for all.
 	ResourceID Nullable[string] `json:"resourceId"`
-	// The property by which resources are meant, instead of by id.
+	// The property that selects the resources, instead of an id.
 	ResourcePropertyName Nullable[string] `json:"resourcePropertyName"`
 	PermissionTypes      []PermissionType `json:"permissionTypes,omitzero"`
 	AuthorizationKey     AuthorizationKey `json:"authorizationKey"`
 }
 
-// AuthorizationSearchResult is the answer of [Client.SearchAuthorizations].
+// AuthorizationSearchResult is the response of [Client.SearchAuthorizations].
 type AuthorizationSearchResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []AuthorizationResult   `json:"items,omitzero"`
 }
 
-// BatchOperationCreatedResult is the answer of [Client.DeleteDecisionInstancesBatchOperation].
+// BatchOperationCreatedResult is the response of [Client.DeleteDecisionInstancesBatchOperation].
 type BatchOperationCreatedResult struct {
 	BatchOperationKey  BatchOperationKey  `json:"batchOperationKey"`
 	BatchOperationType BatchOperationType `json:"batchOperationType"`
 }
 
-// BatchOperationError is part of [BatchOperationResponse]: its Errors.
+// BatchOperationError is used in [BatchOperationResponse.Errors].
 type BatchOperationError struct {
 	// The number of the partition, from 1.
 	PartitionID int                     `json:"partitionId"`
@@ -117,26 +117,26 @@ type BatchOperationError struct {
 	Message     string                  `json:"message"`
 }
 
-// BatchOperationItemResponse is one of what [Client.SearchBatchOperationItems] finds.
+// BatchOperationItemResponse is an item returned by [Client.SearchBatchOperationItems].
 type BatchOperationItemResponse struct {
 	OperationType      BatchOperationType `json:"operationType"`
 	BatchOperationKey  BatchOperationKey  `json:"batchOperationKey"`
 	ItemKey            string             `json:"itemKey"`
 	ProcessInstanceKey ProcessInstanceKey `json:"processInstanceKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey]    `json:"rootProcessInstanceKey"`
 	State                  BatchOperationItemResponseState `json:"state"`
 	ProcessedDate          Nullable[time.Time]             `json:"processedDate"`
 	ErrorMessage           Nullable[string]                `json:"errorMessage"`
 }
 
-// BatchOperationItemSearchQueryResult is the answer of [Client.SearchBatchOperationItems].
+// BatchOperationItemSearchQueryResult is the response of [Client.SearchBatchOperationItems].
 type BatchOperationItemSearchQueryResult struct {
 	Page  SearchQueryPageResponse      `json:"page"`
 	Items []BatchOperationItemResponse `json:"items,omitzero"`
 }
 
-// BatchOperationResponse is one of what [Client.SearchBatchOperations] finds.
+// BatchOperationResponse is an item returned by [Client.SearchBatchOperations].
 type BatchOperationResponse struct {
 	BatchOperationKey  BatchOperationKey           `json:"batchOperationKey"`
 	State              BatchOperationState         `json:"state"`
@@ -144,22 +144,22 @@ type BatchOperationResponse struct {
 	StartDate          Nullable[time.Time]         `json:"startDate"`
 	EndDate            Nullable[time.Time]         `json:"endDate"`
 	ActorType          Nullable[AuditLogActorType] `json:"actorType"`
-	// Who did it: a username or a client id.
+	// The username or client id of the actor.
 	ActorID                  Nullable[string] `json:"actorId"`
 	OperationsTotalCount     int              `json:"operationsTotalCount"`
 	OperationsFailedCount    int              `json:"operationsFailedCount"`
 	OperationsCompletedCount int              `json:"operationsCompletedCount"`
-	// What went wrong with the operation as a whole.
+	// Errors of the batch operation as a whole.
 	Errors []BatchOperationError `json:"errors,omitzero"`
 }
 
-// BatchOperationSearchQueryResult is the answer of [Client.SearchBatchOperations].
+// BatchOperationSearchQueryResult is the response of [Client.SearchBatchOperations].
 type BatchOperationSearchQueryResult struct {
 	Page  SearchQueryPageResponse  `json:"page"`
 	Items []BatchOperationResponse `json:"items,omitzero"`
 }
 
-// BrokerInfo is part of [TopologyResponse]: its Brokers.
+// BrokerInfo is used in [TopologyResponse.Brokers].
 type BrokerInfo struct {
 	NodeID     int         `json:"nodeId"`
 	Host       string      `json:"host"`
@@ -168,7 +168,7 @@ type BrokerInfo struct {
 	Version    string      `json:"version"`
 }
 
-// CamundaUserResult is the answer of [Client.GetAuthentication].
+// CamundaUserResult is the response of [Client.GetAuthentication].
 type CamundaUserResult struct {
 	Username    string           `json:"username"`
 	DisplayName Nullable[string] `json:"displayName"`
@@ -186,7 +186,7 @@ type CamundaUserResult struct {
 	CanLogout bool `json:"canLogout"`
 }
 
-// ClusterVariableResult is the answer of [Client.CreateGlobalClusterVariable].
+// ClusterVariableResult is the response of [Client.CreateGlobalClusterVariable].
 type ClusterVariableResult struct {
 	Name     string               `json:"name"`
 	Scope    ClusterVariableScope `json:"scope"`
@@ -195,26 +195,26 @@ type ClusterVariableResult struct {
 	Value string `json:"value"`
 }
 
-// ClusterVariableSearchQueryResult is the answer of [Client.SearchClusterVariables].
+// ClusterVariableSearchQueryResult is the response of [Client.SearchClusterVariables].
 type ClusterVariableSearchQueryResult struct {
 	Page  SearchQueryPageResponse       `json:"page"`
 	Items []ClusterVariableSearchResult `json:"items,omitzero"`
 }
 
-// ClusterVariableSearchResult is one of what [Client.SearchClusterVariables] finds.
+// ClusterVariableSearchResult is an item returned by [Client.SearchClusterVariables].
 type ClusterVariableSearchResult struct {
 	Name     string               `json:"name"`
 	Scope    ClusterVariableScope `json:"scope"`
 	TenantID Nullable[string]     `json:"tenantId"`
-	// The value as JSON text, perhaps cut.
+	// The value as JSON text, possibly truncated.
 	Value string `json:"value"`
-	// Whether the value was cut; the whole of it comes by key.
+	// Whether the value was truncated. Get the variable to read the full value.
 	IsTruncated bool `json:"isTruncated"`
 }
 
-// CorrelatedMessageSubscriptionResult is one of what [Client.SearchCorrelatedMessageSubscriptions] finds.
+// CorrelatedMessageSubscriptionResult is an item returned by [Client.SearchCorrelatedMessageSubscriptions].
 type CorrelatedMessageSubscriptionResult struct {
-	// The value by which messages find the instance that waits.
+	// The value that matches a message to a subscription.
 	CorrelationKey     Nullable[string]             `json:"correlationKey"`
 	CorrelationTime    time.Time                    `json:"correlationTime"`
 	ElementID          string                       `json:"elementId"`
@@ -226,19 +226,19 @@ type CorrelatedMessageSubscriptionResult struct {
 	ProcessDefinitionID  string               `json:"processDefinitionId"`
 	ProcessDefinitionKey ProcessDefinitionKey `json:"processDefinitionKey"`
 	ProcessInstanceKey   ProcessInstanceKey   `json:"processInstanceKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	SubscriptionKey        MessageSubscriptionKey       `json:"subscriptionKey"`
 	TenantID               string                       `json:"tenantId"`
 }
 
-// CorrelatedMessageSubscriptionSearchQueryResult is the answer of [Client.SearchCorrelatedMessageSubscriptions].
+// CorrelatedMessageSubscriptionSearchQueryResult is the response of [Client.SearchCorrelatedMessageSubscriptions].
 type CorrelatedMessageSubscriptionSearchQueryResult struct {
 	Page  SearchQueryPageResponse               `json:"page"`
 	Items []CorrelatedMessageSubscriptionResult `json:"items,omitzero"`
 }
 
-// CreateProcessInstanceResult is the answer of [Client.CreateProcessInstance].
+// CreateProcessInstanceResult is the response of [Client.CreateProcessInstance].
 type CreateProcessInstanceResult struct {
 	ProcessDefinitionID      string `json:"processDefinitionId"`
 	ProcessDefinitionVersion int    `json:"processDefinitionVersion"`
@@ -251,7 +251,7 @@ type CreateProcessInstanceResult struct {
 	BusinessID           Nullable[string]     `json:"businessId"`
 }
 
-// DecisionDefinitionResult is one of what [Client.SearchDecisionDefinitions] finds.
+// DecisionDefinitionResult is an item returned by [Client.SearchDecisionDefinitions].
 type DecisionDefinitionResult struct {
 	DecisionDefinitionID        string                  `json:"decisionDefinitionId"`
 	DecisionDefinitionKey       DecisionDefinitionKey   `json:"decisionDefinitionKey"`
@@ -264,13 +264,13 @@ type DecisionDefinitionResult struct {
 	Version                     int                     `json:"version"`
 }
 
-// DecisionDefinitionSearchQueryResult is the answer of [Client.SearchDecisionDefinitions].
+// DecisionDefinitionSearchQueryResult is the response of [Client.SearchDecisionDefinitions].
 type DecisionDefinitionSearchQueryResult struct {
 	Page  SearchQueryPageResponse    `json:"page"`
 	Items []DecisionDefinitionResult `json:"items,omitzero"`
 }
 
-// DecisionInstanceGetQueryResult is the answer of [Client.GetDecisionInstance].
+// DecisionInstanceGetQueryResult is the response of [Client.GetDecisionInstance].
 type DecisionInstanceGetQueryResult struct {
 	DecisionDefinitionID          string                         `json:"decisionDefinitionId"`
 	DecisionDefinitionKey         DecisionDefinitionKey          `json:"decisionDefinitionKey"`
@@ -286,7 +286,7 @@ type DecisionInstanceGetQueryResult struct {
 	ProcessInstanceKey            Nullable[ProcessInstanceKey]   `json:"processInstanceKey"`
 	Result                        string                         `json:"result"`
 	RootDecisionDefinitionKey     DecisionDefinitionKey          `json:"rootDecisionDefinitionKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	State                  DecisionInstanceState        `json:"state"`
 	TenantID               string                       `json:"tenantId"`
@@ -294,7 +294,7 @@ type DecisionInstanceGetQueryResult struct {
 	MatchedRules           []MatchedDecisionRuleItem    `json:"matchedRules,omitzero"`
 }
 
-// DecisionInstanceResult is one of what [Client.SearchDecisionInstances] finds.
+// DecisionInstanceResult is an item returned by [Client.SearchDecisionInstances].
 type DecisionInstanceResult struct {
 	DecisionDefinitionID          string                         `json:"decisionDefinitionId"`
 	DecisionDefinitionKey         DecisionDefinitionKey          `json:"decisionDefinitionKey"`
@@ -310,19 +310,19 @@ type DecisionInstanceResult struct {
 	ProcessInstanceKey            Nullable[ProcessInstanceKey]   `json:"processInstanceKey"`
 	Result                        string                         `json:"result"`
 	RootDecisionDefinitionKey     DecisionDefinitionKey          `json:"rootDecisionDefinitionKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	State                  DecisionInstanceState        `json:"state"`
 	TenantID               string                       `json:"tenantId"`
 }
 
-// DecisionInstanceSearchQueryResult is the answer of [Client.SearchDecisionInstances].
+// DecisionInstanceSearchQueryResult is the response of [Client.SearchDecisionInstances].
 type DecisionInstanceSearchQueryResult struct {
 	Page  SearchQueryPageResponse  `json:"page"`
 	Items []DecisionInstanceResult `json:"items,omitzero"`
 }
 
-// DecisionRequirementsResult is one of what [Client.SearchDecisionRequirements] finds.
+// DecisionRequirementsResult is an item returned by [Client.SearchDecisionRequirements].
 type DecisionRequirementsResult struct {
 	DecisionRequirementsID   string                  `json:"decisionRequirementsId"`
 	DecisionRequirementsKey  DecisionRequirementsKey `json:"decisionRequirementsKey"`
@@ -332,19 +332,19 @@ type DecisionRequirementsResult struct {
 	Version                  int                     `json:"version"`
 }
 
-// DecisionRequirementsSearchQueryResult is the answer of [Client.SearchDecisionRequirements].
+// DecisionRequirementsSearchQueryResult is the response of [Client.SearchDecisionRequirements].
 type DecisionRequirementsSearchQueryResult struct {
 	Page  SearchQueryPageResponse      `json:"page"`
 	Items []DecisionRequirementsResult `json:"items,omitzero"`
 }
 
-// DeleteResourceResponse is the answer of [Client.DeleteResource].
+// DeleteResourceResponse is the response of [Client.DeleteResource].
 type DeleteResourceResponse struct {
 	ResourceKey    ResourceKey                  `json:"resourceKey"`
 	BatchOperation *BatchOperationCreatedResult `json:"batchOperation"`
 }
 
-// DeploymentDecisionRequirementsResult is part of [DeploymentMetadataResult]: its DecisionRequirements.
+// DeploymentDecisionRequirementsResult is used in [DeploymentMetadataResult.DecisionRequirements].
 type DeploymentDecisionRequirementsResult struct {
 	DecisionRequirementsID   string                  `json:"decisionRequirementsId"`
 	DecisionRequirementsName string                  `json:"decisionRequirementsName"`
@@ -354,7 +354,7 @@ type DeploymentDecisionRequirementsResult struct {
 	DecisionRequirementsKey  DecisionRequirementsKey `json:"decisionRequirementsKey"`
 }
 
-// DeploymentDecisionResult is part of [DeploymentMetadataResult]: its DecisionDefinition.
+// DeploymentDecisionResult is used in [DeploymentMetadataResult.DecisionDefinition].
 type DeploymentDecisionResult struct {
 	DecisionDefinitionID    string                  `json:"decisionDefinitionId"`
 	Version                 int                     `json:"version"`
@@ -365,7 +365,7 @@ type DeploymentDecisionResult struct {
 	DecisionRequirementsKey DecisionRequirementsKey `json:"decisionRequirementsKey"`
 }
 
-// DeploymentFormResult is part of [DeploymentMetadataResult]: its Form.
+// DeploymentFormResult is used in [DeploymentMetadataResult.Form].
 type DeploymentFormResult struct {
 	FormID       string  `json:"formId"`
 	Version      int     `json:"version"`
@@ -374,7 +374,7 @@ type DeploymentFormResult struct {
 	FormKey      FormKey `json:"formKey"`
 }
 
-// DeploymentMetadataResult is one deployed thing: exactly one of the fields is set.
+// DeploymentMetadataResult is one deployed resource. Exactly one field is set.
 type DeploymentMetadataResult struct {
 	ProcessDefinition    *DeploymentProcessResult              `json:"processDefinition"`
 	DecisionDefinition   *DeploymentDecisionResult             `json:"decisionDefinition"`
@@ -384,7 +384,7 @@ type DeploymentMetadataResult struct {
 	Resource *DeploymentResourceResult `json:"resource"`
 }
 
-// DeploymentProcessResult is part of [DeploymentMetadataResult]: its ProcessDefinition.
+// DeploymentProcessResult is used in [DeploymentMetadataResult.ProcessDefinition].
 type DeploymentProcessResult struct {
 	ProcessDefinitionID      string               `json:"processDefinitionId"`
 	ProcessDefinitionVersion int                  `json:"processDefinitionVersion"`
@@ -393,7 +393,7 @@ type DeploymentProcessResult struct {
 	ProcessDefinitionKey     ProcessDefinitionKey `json:"processDefinitionKey"`
 }
 
-// DeploymentResourceResult is part of [DeploymentMetadataResult]: its Resource.
+// DeploymentResourceResult is used in [DeploymentMetadataResult.Resource].
 type DeploymentResourceResult struct {
 	// The id of a resource, or * for all.
 	ResourceID   string      `json:"resourceId"`
@@ -403,21 +403,21 @@ type DeploymentResourceResult struct {
 	ResourceKey  ResourceKey `json:"resourceKey"`
 }
 
-// DeploymentResult is the answer of [Client.CreateDeployment].
+// DeploymentResult is the response of [Client.CreateDeployment].
 type DeploymentResult struct {
 	DeploymentKey DeploymentKey `json:"deploymentKey"`
 	TenantID      string        `json:"tenantId"`
-	// What was deployed, one entry for each thing.
+	// The deployed resources.
 	Deployments []DeploymentMetadataResult `json:"deployments,omitzero"`
 }
 
-// DocumentCreationBatchResponse is the answer of [Client.CreateDocuments].
+// DocumentCreationBatchResponse is the response of [Client.CreateDocuments].
 type DocumentCreationBatchResponse struct {
 	FailedDocuments  []DocumentCreationFailureDetail `json:"failedDocuments,omitzero"`
 	CreatedDocuments []DocumentReference             `json:"createdDocuments,omitzero"`
 }
 
-// DocumentCreationFailureDetail is part of [DocumentCreationBatchResponse]: its FailedDocuments.
+// DocumentCreationFailureDetail is used in [DocumentCreationBatchResponse.FailedDocuments].
 type DocumentCreationFailureDetail struct {
 	FileName string `json:"fileName"`
 	Status   int    `json:"status"`
@@ -425,14 +425,14 @@ type DocumentCreationFailureDetail struct {
 	Detail   string `json:"detail"`
 }
 
-// DocumentLink is the answer of [Client.CreateDocumentLink].
+// DocumentLink is the response of [Client.CreateDocumentLink].
 type DocumentLink struct {
 	URL string `json:"url"`
 	// When it stops being available; never when null.
 	ExpiresAt time.Time `json:"expiresAt"`
 }
 
-// DocumentMetadataResponse is part of [DocumentReference]: its Metadata.
+// DocumentMetadataResponse is used in [DocumentReference.Metadata].
 type DocumentMetadataResponse struct {
 	ContentType string `json:"contentType"`
 	FileName    string `json:"fileName"`
@@ -442,13 +442,13 @@ type DocumentMetadataResponse struct {
 	Size                int64                        `json:"size"`
 	ProcessDefinitionID Nullable[string]             `json:"processDefinitionId"`
 	ProcessInstanceKey  Nullable[ProcessInstanceKey] `json:"processInstanceKey"`
-	// Whatever the uploader wants to keep with the file.
+	// Caller-defined metadata of the file.
 	CustomProperties Object `json:"customProperties"`
 }
 
-// DocumentReference is the answer of [Client.CreateDocument].
+// DocumentReference is the response of [Client.CreateDocument].
 type DocumentReference struct {
-	// Tells a reference to a document from other objects.
+	// Marks the object as a document reference.
 	CamundaDocumentType DocumentReferenceCamundaDocumentType `json:"camunda.document.type"`
 	// The store that has the file.
 	StoreID    string `json:"storeId"`
@@ -458,7 +458,7 @@ type DocumentReference struct {
 	Metadata    DocumentMetadataResponse `json:"metadata"`
 }
 
-// ElementInstanceResult is one of what [Client.SearchElementInstances] finds.
+// ElementInstanceResult is an item returned by [Client.SearchElementInstances].
 type ElementInstanceResult struct {
 	ProcessDefinitionID string               `json:"processDefinitionId"`
 	StartDate           time.Time            `json:"startDate"`
@@ -467,31 +467,31 @@ type ElementInstanceResult struct {
 	ElementName         string               `json:"elementName"`
 	Type                ElementInstanceType  `json:"type"`
 	State               ElementInstanceState `json:"state"`
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident        bool               `json:"hasIncident"`
 	TenantID           string             `json:"tenantId"`
 	ElementInstanceKey ElementInstanceKey `json:"elementInstanceKey"`
 	ProcessInstanceKey ProcessInstanceKey `json:"processInstanceKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	ProcessDefinitionKey   ProcessDefinitionKey         `json:"processDefinitionKey"`
 	IncidentKey            Nullable[IncidentKey]        `json:"incidentKey"`
 }
 
-// ElementInstanceSearchQueryResult is the answer of [Client.SearchElementInstances].
+// ElementInstanceSearchQueryResult is the response of [Client.SearchElementInstances].
 type ElementInstanceSearchQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []ElementInstanceResult `json:"items,omitzero"`
 }
 
-// EvaluateConditionalResult is the answer of [Client.EvaluateConditionals].
+// EvaluateConditionalResult is the response of [Client.EvaluateConditionals].
 type EvaluateConditionalResult struct {
 	ConditionalEvaluationKey ConditionalEvaluationKey   `json:"conditionalEvaluationKey"`
 	TenantID                 string                     `json:"tenantId"`
 	ProcessInstances         []ProcessInstanceReference `json:"processInstances,omitzero"`
 }
 
-// EvaluateDecisionResult is the answer of [Client.EvaluateDecision].
+// EvaluateDecisionResult is the response of [Client.EvaluateDecision].
 type EvaluateDecisionResult struct {
 	DecisionDefinitionID      string                `json:"decisionDefinitionId"`
 	DecisionDefinitionKey     DecisionDefinitionKey `json:"decisionDefinitionKey"`
@@ -512,14 +512,14 @@ type EvaluateDecisionResult struct {
 	TenantID string `json:"tenantId"`
 }
 
-// EvaluatedDecisionInputItem is part of [DecisionInstanceGetQueryResult]: its EvaluatedInputs.
+// EvaluatedDecisionInputItem is used in [DecisionInstanceGetQueryResult.EvaluatedInputs].
 type EvaluatedDecisionInputItem struct {
 	InputID    string `json:"inputId"`
 	InputName  string `json:"inputName"`
 	InputValue string `json:"inputValue"`
 }
 
-// EvaluatedDecisionOutputItem is part of [MatchedDecisionRuleItem]: its EvaluatedOutputs.
+// EvaluatedDecisionOutputItem is used in [MatchedDecisionRuleItem.EvaluatedOutputs].
 type EvaluatedDecisionOutputItem struct {
 	OutputID    string           `json:"outputId"`
 	OutputName  string           `json:"outputName"`
@@ -529,7 +529,7 @@ type EvaluatedDecisionOutputItem struct {
 	RuleIndex Nullable[int] `json:"ruleIndex"`
 }
 
-// EvaluatedDecisionResult is part of [EvaluateDecisionResult]: its EvaluatedDecisions.
+// EvaluatedDecisionResult is used in [EvaluateDecisionResult.EvaluatedDecisions].
 type EvaluatedDecisionResult struct {
 	DecisionDefinitionID      string `json:"decisionDefinitionId"`
 	DecisionDefinitionName    string `json:"decisionDefinitionName"`
@@ -544,21 +544,21 @@ type EvaluatedDecisionResult struct {
 	DecisionEvaluationInstanceKey DecisionEvaluationInstanceKey `json:"decisionEvaluationInstanceKey"`
 }
 
-// ExpressionEvaluationResult is the answer of [Client.EvaluateExpression].
+// ExpressionEvaluationResult is the response of [Client.EvaluateExpression].
 type ExpressionEvaluationResult struct {
 	// A FEEL expression if it starts with =. Otherwise it is a literal number or string.
 	Expression string `json:"expression"`
 	Result     Value  `json:"result"`
-	// What the evaluation had to overlook.
+	// The warnings of the evaluation.
 	Warnings []ExpressionEvaluationWarningItem `json:"warnings,omitzero"`
 }
 
-// ExpressionEvaluationWarningItem is part of [ExpressionEvaluationResult]: its Warnings.
+// ExpressionEvaluationWarningItem is used in [ExpressionEvaluationResult.Warnings].
 type ExpressionEvaluationWarningItem struct {
 	Message string `json:"message"`
 }
 
-// FormResult is the answer of [Client.GetStartProcessForm].
+// FormResult is the response of [Client.GetStartProcessForm].
 type FormResult struct {
 	TenantID string `json:"tenantId"`
 	FormID   string `json:"formId"`
@@ -568,16 +568,16 @@ type FormResult struct {
 	FormKey FormKey `json:"formKey"`
 }
 
-// GlobalJobStatisticsQueryResult is the answer of [Client.GetGlobalJobStatistics].
+// GlobalJobStatisticsQueryResult is the response of [Client.GetGlobalJobStatistics].
 type GlobalJobStatisticsQueryResult struct {
 	Created   StatusMetric `json:"created"`
 	Completed StatusMetric `json:"completed"`
 	Failed    StatusMetric `json:"failed"`
-	// Whether counts are missing, because there were too many names to count by.
+	// Whether counts are missing because a cardinality limit was reached.
 	IsIncomplete bool `json:"isIncomplete"`
 }
 
-// GlobalTaskListenerResult is the answer of [Client.CreateGlobalTaskListener].
+// GlobalTaskListenerResult is the response of [Client.CreateGlobalTaskListener].
 type GlobalTaskListenerResult struct {
 	// The type of the jobs.
 	Type string `json:"type"`
@@ -593,54 +593,54 @@ type GlobalTaskListenerResult struct {
 	Source     GlobalListenerSource          `json:"source"`
 }
 
-// GlobalTaskListenerSearchQueryResult is the answer of [Client.SearchGlobalTaskListeners].
+// GlobalTaskListenerSearchQueryResult is the response of [Client.SearchGlobalTaskListeners].
 type GlobalTaskListenerSearchQueryResult struct {
 	Page  SearchQueryPageResponse    `json:"page"`
 	Items []GlobalTaskListenerResult `json:"items,omitzero"`
 }
 
-// GroupCreateResult is the answer of [Client.CreateGroup].
+// GroupCreateResult is the response of [Client.CreateGroup].
 type GroupCreateResult struct {
 	GroupID     string           `json:"groupId"`
 	Name        string           `json:"name"`
 	Description Nullable[string] `json:"description"`
 }
 
-// GroupResult is one of what [Client.SearchGroups] finds.
+// GroupResult is an item returned by [Client.SearchGroups].
 type GroupResult struct {
 	Name        string           `json:"name"`
 	GroupID     string           `json:"groupId"`
 	Description Nullable[string] `json:"description"`
 }
 
-// GroupRoleSearchResult is the answer of [Client.SearchRolesForGroup].
+// GroupRoleSearchResult is the response of [Client.SearchRolesForGroup].
 type GroupRoleSearchResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []RoleResult            `json:"items,omitzero"`
 }
 
-// GroupSearchQueryResult is the answer of [Client.SearchGroups].
+// GroupSearchQueryResult is the response of [Client.SearchGroups].
 type GroupSearchQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []GroupResult           `json:"items,omitzero"`
 }
 
-// GroupUpdateResult is the answer of [Client.UpdateGroup].
+// GroupUpdateResult is the response of [Client.UpdateGroup].
 type GroupUpdateResult struct {
 	GroupID     string           `json:"groupId"`
 	Name        string           `json:"name"`
 	Description Nullable[string] `json:"description"`
 }
 
-// IncidentProcessInstanceStatisticsByDefinitionQueryResult is the answer of
+// IncidentProcessInstanceStatisticsByDefinitionQueryResult is the response of
 // [Client.GetProcessInstanceStatisticsByDefinition].
 type IncidentProcessInstanceStatisticsByDefinitionQueryResult struct {
 	Page  SearchQueryPageResponse                               `json:"page"`
 	Items []IncidentProcessInstanceStatisticsByDefinitionResult `json:"items,omitzero"`
 }
 
-// IncidentProcessInstanceStatisticsByDefinitionResult is one of what [Client.GetProcessInstanceStatisticsByDefinition]
-// finds.
+// IncidentProcessInstanceStatisticsByDefinitionResult is an item returned by
+// [Client.GetProcessInstanceStatisticsByDefinition].
 type IncidentProcessInstanceStatisticsByDefinitionResult struct {
 	ProcessDefinitionID           string               `json:"processDefinitionId"`
 	ProcessDefinitionKey          ProcessDefinitionKey `json:"processDefinitionKey"`
@@ -650,21 +650,21 @@ type IncidentProcessInstanceStatisticsByDefinitionResult struct {
 	ActiveInstancesWithErrorCount int64                `json:"activeInstancesWithErrorCount"`
 }
 
-// IncidentProcessInstanceStatisticsByErrorQueryResult is the answer of [Client.GetProcessInstanceStatisticsByError].
+// IncidentProcessInstanceStatisticsByErrorQueryResult is the response of [Client.GetProcessInstanceStatisticsByError].
 type IncidentProcessInstanceStatisticsByErrorQueryResult struct {
 	Page  SearchQueryPageResponse                          `json:"page"`
 	Items []IncidentProcessInstanceStatisticsByErrorResult `json:"items,omitzero"`
 }
 
-// IncidentProcessInstanceStatisticsByErrorResult is one of what [Client.GetProcessInstanceStatisticsByError] finds.
+// IncidentProcessInstanceStatisticsByErrorResult is an item returned by [Client.GetProcessInstanceStatisticsByError].
 type IncidentProcessInstanceStatisticsByErrorResult struct {
-	// A number that stands for the error message.
+	// A hash of the error message.
 	ErrorHashCode                 int    `json:"errorHashCode"`
 	ErrorMessage                  string `json:"errorMessage"`
 	ActiveInstancesWithErrorCount int64  `json:"activeInstancesWithErrorCount"`
 }
 
-// IncidentResult is one of what [Client.SearchElementInstanceIncidents] finds.
+// IncidentResult is an item returned by [Client.SearchElementInstanceIncidents].
 type IncidentResult struct {
 	ProcessDefinitionID  string               `json:"processDefinitionId"`
 	ErrorType            IncidentErrorType    `json:"errorType"`
@@ -676,38 +676,38 @@ type IncidentResult struct {
 	IncidentKey          IncidentKey          `json:"incidentKey"`
 	ProcessDefinitionKey ProcessDefinitionKey `json:"processDefinitionKey"`
 	ProcessInstanceKey   ProcessInstanceKey   `json:"processInstanceKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	ElementInstanceKey     ElementInstanceKey           `json:"elementInstanceKey"`
 	JobKey                 Nullable[JobKey]             `json:"jobKey"`
 }
 
-// IncidentSearchQueryResult is the answer of [Client.SearchElementInstanceIncidents].
+// IncidentSearchQueryResult is the response of [Client.SearchElementInstanceIncidents].
 type IncidentSearchQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []IncidentResult        `json:"items,omitzero"`
 }
 
-// JobActivationResult is the answer of [Client.ActivateJobs].
+// JobActivationResult is the response of [Client.ActivateJobs].
 type JobActivationResult struct {
 	Jobs []ActivatedJobResult `json:"jobs,omitzero"`
 }
 
-// JobErrorStatisticsItem is one of what [Client.GetJobErrorStatistics] finds.
+// JobErrorStatisticsItem is an item returned by [Client.GetJobErrorStatistics].
 type JobErrorStatisticsItem struct {
 	ErrorCode    string `json:"errorCode"`
 	ErrorMessage string `json:"errorMessage"`
-	// How many workers there were.
+	// The number of distinct workers.
 	Workers int `json:"workers"`
 }
 
-// JobErrorStatisticsQueryResult is the answer of [Client.GetJobErrorStatistics].
+// JobErrorStatisticsQueryResult is the response of [Client.GetJobErrorStatistics].
 type JobErrorStatisticsQueryResult struct {
 	Page  SearchQueryPageResponse  `json:"page"`
 	Items []JobErrorStatisticsItem `json:"items,omitzero"`
 }
 
-// JobMetricsConfigurationResponse is part of [SystemConfigurationResponse]: its JobMetrics.
+// JobMetricsConfigurationResponse is used in [SystemConfigurationResponse.JobMetrics].
 type JobMetricsConfigurationResponse struct {
 	Enabled bool `json:"enabled"`
 	// How often counts are written, as an ISO 8601 duration.
@@ -718,19 +718,19 @@ type JobMetricsConfigurationResponse struct {
 	MaxUniqueKeys       int    `json:"maxUniqueKeys"`
 }
 
-// JobSearchQueryResult is the answer of [Client.SearchJobs].
+// JobSearchQueryResult is the response of [Client.SearchJobs].
 type JobSearchQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []JobSearchResult       `json:"items,omitzero"`
 }
 
-// JobSearchResult is one of what [Client.SearchJobs] finds.
+// JobSearchResult is an item returned by [Client.SearchJobs].
 type JobSearchResult struct {
-	// The headers of the element's model.
+	// The task headers defined in the model.
 	CustomHeaders map[string]string `json:"customHeaders,omitzero"`
-	// Until when the job is the worker's own.
+	// When the worker's lock on the job expires.
 	Deadline Nullable[time.Time] `json:"deadline"`
-	// Why the listener refused.
+	// The listener's reason for denying.
 	DeniedReason       Nullable[string]    `json:"deniedReason"`
 	ElementID          Nullable[string]    `json:"elementId"`
 	ElementInstanceKey ElementInstanceKey  `json:"elementInstanceKey"`
@@ -739,7 +739,7 @@ type JobSearchResult struct {
 	ErrorMessage       Nullable[string]    `json:"errorMessage"`
 	// Whether the job failed before and may be tried again.
 	HasFailedWithRetriesLeft bool `json:"hasFailedWithRetriesLeft"`
-	// Whether a task listener refused.
+	// Whether a task listener denied the transition.
 	IsDenied             Nullable[bool]       `json:"isDenied"`
 	JobKey               JobKey               `json:"jobKey"`
 	Kind                 JobKind              `json:"kind"`
@@ -747,7 +747,7 @@ type JobSearchResult struct {
 	ProcessDefinitionID  string               `json:"processDefinitionId"`
 	ProcessDefinitionKey ProcessDefinitionKey `json:"processDefinitionKey"`
 	ProcessInstanceKey   ProcessInstanceKey   `json:"processInstanceKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	Retries                int                          `json:"retries"`
 	State                  JobState                     `json:"state"`
@@ -758,7 +758,7 @@ type JobSearchResult struct {
 	LastUpdateTime         Nullable[time.Time]          `json:"lastUpdateTime"`
 }
 
-// JobTimeSeriesStatisticsItem is one of what [Client.GetJobTimeSeriesStatistics] finds.
+// JobTimeSeriesStatisticsItem is an item returned by [Client.GetJobTimeSeriesStatistics].
 type JobTimeSeriesStatisticsItem struct {
 	Time      time.Time    `json:"time"`
 	Created   StatusMetric `json:"created"`
@@ -766,29 +766,29 @@ type JobTimeSeriesStatisticsItem struct {
 	Failed    StatusMetric `json:"failed"`
 }
 
-// JobTimeSeriesStatisticsQueryResult is the answer of [Client.GetJobTimeSeriesStatistics].
+// JobTimeSeriesStatisticsQueryResult is the response of [Client.GetJobTimeSeriesStatistics].
 type JobTimeSeriesStatisticsQueryResult struct {
 	Page  SearchQueryPageResponse       `json:"page"`
 	Items []JobTimeSeriesStatisticsItem `json:"items,omitzero"`
 }
 
-// JobTypeStatisticsItem is one of what [Client.GetJobTypeStatistics] finds.
+// JobTypeStatisticsItem is an item returned by [Client.GetJobTypeStatistics].
 type JobTypeStatisticsItem struct {
 	JobType   string       `json:"jobType"`
 	Created   StatusMetric `json:"created"`
 	Completed StatusMetric `json:"completed"`
 	Failed    StatusMetric `json:"failed"`
-	// How many workers there were.
+	// The number of distinct workers.
 	Workers int `json:"workers"`
 }
 
-// JobTypeStatisticsQueryResult is the answer of [Client.GetJobTypeStatistics].
+// JobTypeStatisticsQueryResult is the response of [Client.GetJobTypeStatistics].
 type JobTypeStatisticsQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []JobTypeStatisticsItem `json:"items,omitzero"`
 }
 
-// JobWorkerStatisticsItem is one of what [Client.GetJobWorkerStatistics] finds.
+// JobWorkerStatisticsItem is an item returned by [Client.GetJobWorkerStatistics].
 type JobWorkerStatisticsItem struct {
 	Worker    string       `json:"worker"`
 	Created   StatusMetric `json:"created"`
@@ -796,13 +796,13 @@ type JobWorkerStatisticsItem struct {
 	Failed    StatusMetric `json:"failed"`
 }
 
-// JobWorkerStatisticsQueryResult is the answer of [Client.GetJobWorkerStatistics].
+// JobWorkerStatisticsQueryResult is the response of [Client.GetJobWorkerStatistics].
 type JobWorkerStatisticsQueryResult struct {
 	Page  SearchQueryPageResponse   `json:"page"`
 	Items []JobWorkerStatisticsItem `json:"items,omitzero"`
 }
 
-// LicenseResponse is the answer of [Client.GetLicense].
+// LicenseResponse is the response of [Client.GetLicense].
 type LicenseResponse struct {
 	ValidLicense bool   `json:"validLicense"`
 	LicenseType  string `json:"licenseType"`
@@ -811,9 +811,9 @@ type LicenseResponse struct {
 	ExpiresAt Nullable[time.Time] `json:"expiresAt"`
 }
 
-// MappingRuleCreateUpdateResult is the answer of [Client.CreateMappingRule].
+// MappingRuleCreateUpdateResult is the response of [Client.CreateMappingRule].
 type MappingRuleCreateUpdateResult struct {
-	// The claim of the token that counts.
+	// The name of the token claim.
 	ClaimName string `json:"claimName"`
 	// The value the claim must have.
 	ClaimValue    string `json:"claimValue"`
@@ -821,9 +821,9 @@ type MappingRuleCreateUpdateResult struct {
 	MappingRuleID string `json:"mappingRuleId"`
 }
 
-// MappingRuleResult is one of what [Client.SearchMappingRulesForGroup] finds.
+// MappingRuleResult is an item returned by [Client.SearchMappingRulesForGroup].
 type MappingRuleResult struct {
-	// The claim of the token that counts.
+	// The name of the token claim.
 	ClaimName string `json:"claimName"`
 	// The value the claim must have.
 	ClaimValue    string `json:"claimValue"`
@@ -831,7 +831,7 @@ type MappingRuleResult struct {
 	MappingRuleID string `json:"mappingRuleId"`
 }
 
-// MatchedDecisionRuleItem is part of [DecisionInstanceGetQueryResult]: its MatchedRules.
+// MatchedDecisionRuleItem is used in [DecisionInstanceGetQueryResult.MatchedRules].
 type MatchedDecisionRuleItem struct {
 	RuleID string `json:"ruleId"`
 	// The position of the rule in its table, from 1.
@@ -839,44 +839,44 @@ type MatchedDecisionRuleItem struct {
 	EvaluatedOutputs []EvaluatedDecisionOutputItem `json:"evaluatedOutputs,omitzero"`
 }
 
-// MessageCorrelationResult is the answer of [Client.CorrelateMessage].
+// MessageCorrelationResult is the response of [Client.CorrelateMessage].
 type MessageCorrelationResult struct {
 	TenantID           string             `json:"tenantId"`
 	MessageKey         MessageKey         `json:"messageKey"`
 	ProcessInstanceKey ProcessInstanceKey `json:"processInstanceKey"`
 }
 
-// MessagePublicationResult is the answer of [Client.PublishMessage].
+// MessagePublicationResult is the response of [Client.PublishMessage].
 type MessagePublicationResult struct {
 	TenantID   string     `json:"tenantId"`
 	MessageKey MessageKey `json:"messageKey"`
 }
 
-// MessageSubscriptionResult is one of what [Client.SearchMessageSubscriptions] finds.
+// MessageSubscriptionResult is an item returned by [Client.SearchMessageSubscriptions].
 type MessageSubscriptionResult struct {
 	MessageSubscriptionKey MessageSubscriptionKey         `json:"messageSubscriptionKey"`
 	ProcessDefinitionID    string                         `json:"processDefinitionId"`
 	ProcessDefinitionKey   Nullable[ProcessDefinitionKey] `json:"processDefinitionKey"`
 	ProcessInstanceKey     Nullable[ProcessInstanceKey]   `json:"processInstanceKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey   Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	ElementID                string                       `json:"elementId"`
 	ElementInstanceKey       Nullable[ElementInstanceKey] `json:"elementInstanceKey"`
 	MessageSubscriptionState MessageSubscriptionState     `json:"messageSubscriptionState"`
 	LastUpdatedDate          time.Time                    `json:"lastUpdatedDate"`
 	MessageName              string                       `json:"messageName"`
-	// The value by which messages find the instance that waits.
+	// The value that matches a message to a subscription.
 	CorrelationKey Nullable[string] `json:"correlationKey"`
 	TenantID       string           `json:"tenantId"`
 }
 
-// MessageSubscriptionSearchQueryResult is the answer of [Client.SearchMessageSubscriptions].
+// MessageSubscriptionSearchQueryResult is the response of [Client.SearchMessageSubscriptions].
 type MessageSubscriptionSearchQueryResult struct {
 	Page  SearchQueryPageResponse     `json:"page"`
 	Items []MessageSubscriptionResult `json:"items,omitzero"`
 }
 
-// Partition is part of [BrokerInfo]: its Partitions.
+// Partition is used in [BrokerInfo.Partitions].
 type Partition struct {
 	// The number of the partition, from 1.
 	PartitionID int             `json:"partitionId"`
@@ -884,18 +884,18 @@ type Partition struct {
 	Health      PartitionHealth `json:"health"`
 }
 
-// ProcessDefinitionElementStatisticsQueryResult is the answer of [Client.GetProcessDefinitionStatistics].
+// ProcessDefinitionElementStatisticsQueryResult is the response of [Client.GetProcessDefinitionStatistics].
 type ProcessDefinitionElementStatisticsQueryResult struct {
 	Items []ProcessElementStatisticsResult `json:"items,omitzero"`
 }
 
-// ProcessDefinitionInstanceStatisticsQueryResult is the answer of [Client.GetProcessDefinitionInstanceStatistics].
+// ProcessDefinitionInstanceStatisticsQueryResult is the response of [Client.GetProcessDefinitionInstanceStatistics].
 type ProcessDefinitionInstanceStatisticsQueryResult struct {
 	Page  SearchQueryPageResponse                     `json:"page"`
 	Items []ProcessDefinitionInstanceStatisticsResult `json:"items,omitzero"`
 }
 
-// ProcessDefinitionInstanceStatisticsResult is one of what [Client.GetProcessDefinitionInstanceStatistics] finds.
+// ProcessDefinitionInstanceStatisticsResult is an item returned by [Client.GetProcessDefinitionInstanceStatistics].
 type ProcessDefinitionInstanceStatisticsResult struct {
 	ProcessDefinitionID                 string           `json:"processDefinitionId"`
 	TenantID                            string           `json:"tenantId"`
@@ -905,15 +905,15 @@ type ProcessDefinitionInstanceStatisticsResult struct {
 	ActiveInstancesWithIncidentCount    int64            `json:"activeInstancesWithIncidentCount"`
 }
 
-// ProcessDefinitionInstanceVersionStatisticsQueryResult is the answer of
+// ProcessDefinitionInstanceVersionStatisticsQueryResult is the response of
 // [Client.GetProcessDefinitionInstanceVersionStatistics].
 type ProcessDefinitionInstanceVersionStatisticsQueryResult struct {
 	Page  SearchQueryPageResponse                            `json:"page"`
 	Items []ProcessDefinitionInstanceVersionStatisticsResult `json:"items,omitzero"`
 }
 
-// ProcessDefinitionInstanceVersionStatisticsResult is one of what
-// [Client.GetProcessDefinitionInstanceVersionStatistics] finds.
+// ProcessDefinitionInstanceVersionStatisticsResult is an item returned by
+// [Client.GetProcessDefinitionInstanceVersionStatistics].
 type ProcessDefinitionInstanceVersionStatisticsResult struct {
 	ProcessDefinitionID                 string               `json:"processDefinitionId"`
 	ProcessDefinitionKey                ProcessDefinitionKey `json:"processDefinitionKey"`
@@ -924,15 +924,15 @@ type ProcessDefinitionInstanceVersionStatisticsResult struct {
 	ActiveInstancesWithoutIncidentCount int64                `json:"activeInstancesWithoutIncidentCount"`
 }
 
-// ProcessDefinitionMessageSubscriptionStatisticsQueryResult is the answer of
+// ProcessDefinitionMessageSubscriptionStatisticsQueryResult is the response of
 // [Client.GetProcessDefinitionMessageSubscriptionStatistics].
 type ProcessDefinitionMessageSubscriptionStatisticsQueryResult struct {
 	Page  SearchQueryPageResponse                                `json:"page"`
 	Items []ProcessDefinitionMessageSubscriptionStatisticsResult `json:"items,omitzero"`
 }
 
-// ProcessDefinitionMessageSubscriptionStatisticsResult is one of what
-// [Client.GetProcessDefinitionMessageSubscriptionStatistics] finds.
+// ProcessDefinitionMessageSubscriptionStatisticsResult is an item returned by
+// [Client.GetProcessDefinitionMessageSubscriptionStatistics].
 type ProcessDefinitionMessageSubscriptionStatisticsResult struct {
 	ProcessDefinitionID                     string               `json:"processDefinitionId"`
 	TenantID                                string               `json:"tenantId"`
@@ -941,12 +941,12 @@ type ProcessDefinitionMessageSubscriptionStatisticsResult struct {
 	ActiveSubscriptions                     int64                `json:"activeSubscriptions"`
 }
 
-// ProcessDefinitionResult is one of what [Client.SearchProcessDefinitions] finds.
+// ProcessDefinitionResult is an item returned by [Client.SearchProcessDefinitions].
 type ProcessDefinitionResult struct {
 	Name         Nullable[string] `json:"name"`
 	ResourceName string           `json:"resourceName"`
 	Version      int              `json:"version"`
-	// The version's name in the model.
+	// The version tag from the model.
 	VersionTag           Nullable[string]     `json:"versionTag"`
 	ProcessDefinitionID  string               `json:"processDefinitionId"`
 	TenantID             string               `json:"tenantId"`
@@ -956,13 +956,13 @@ type ProcessDefinitionResult struct {
 	State        ProcessDefinitionState `json:"state"`
 }
 
-// ProcessDefinitionSearchQueryResult is the answer of [Client.SearchProcessDefinitions].
+// ProcessDefinitionSearchQueryResult is the response of [Client.SearchProcessDefinitions].
 type ProcessDefinitionSearchQueryResult struct {
 	Page  SearchQueryPageResponse   `json:"page"`
 	Items []ProcessDefinitionResult `json:"items,omitzero"`
 }
 
-// ProcessElementStatisticsResult is one of what [Client.GetProcessDefinitionStatistics] finds.
+// ProcessElementStatisticsResult is an item returned by [Client.GetProcessDefinitionStatistics].
 type ProcessElementStatisticsResult struct {
 	ElementID string `json:"elementId"`
 	Active    int64  `json:"active"`
@@ -978,18 +978,18 @@ type ProcessInstanceCallHierarchyEntry struct {
 	ProcessDefinitionName string               `json:"processDefinitionName"`
 }
 
-// ProcessInstanceElementStatisticsQueryResult is the answer of [Client.GetProcessInstanceStatistics].
+// ProcessInstanceElementStatisticsQueryResult is the response of [Client.GetProcessInstanceStatistics].
 type ProcessInstanceElementStatisticsQueryResult struct {
 	Items []ProcessElementStatisticsResult `json:"items,omitzero"`
 }
 
-// ProcessInstanceReference is part of [EvaluateConditionalResult]: its ProcessInstances.
+// ProcessInstanceReference is used in [EvaluateConditionalResult.ProcessInstances].
 type ProcessInstanceReference struct {
 	ProcessDefinitionKey ProcessDefinitionKey `json:"processDefinitionKey"`
 	ProcessInstanceKey   ProcessInstanceKey   `json:"processInstanceKey"`
 }
 
-// ProcessInstanceResult is one of what [Client.SearchProcessInstances] finds.
+// ProcessInstanceResult is an item returned by [Client.SearchProcessInstances].
 type ProcessInstanceResult struct {
 	ProcessDefinitionID         string               `json:"processDefinitionId"`
 	ProcessDefinitionName       Nullable[string]     `json:"processDefinitionName"`
@@ -998,7 +998,7 @@ type ProcessInstanceResult struct {
 	StartDate                   time.Time            `json:"startDate"`
 	EndDate                     Nullable[time.Time]  `json:"endDate"`
 	State                       ProcessInstanceState `json:"state"`
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident          bool                 `json:"hasIncident"`
 	TenantID             string               `json:"tenantId"`
 	ProcessInstanceKey   ProcessInstanceKey   `json:"processInstanceKey"`
@@ -1007,23 +1007,23 @@ type ProcessInstanceResult struct {
 	ParentProcessInstanceKey Nullable[ProcessInstanceKey] `json:"parentProcessInstanceKey"`
 	// The call activity that called this one.
 	ParentElementInstanceKey Nullable[ElementInstanceKey] `json:"parentElementInstanceKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	Tags                   []string                     `json:"tags,omitzero"`
 	BusinessID             Nullable[string]             `json:"businessId"`
 }
 
-// ProcessInstanceSearchQueryResult is the answer of [Client.SearchProcessInstances].
+// ProcessInstanceSearchQueryResult is the response of [Client.SearchProcessInstances].
 type ProcessInstanceSearchQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []ProcessInstanceResult `json:"items,omitzero"`
 }
 
-// ProcessInstanceSequenceFlowResult is one of what [Client.GetProcessInstanceSequenceFlows] finds.
+// ProcessInstanceSequenceFlowResult is an item returned by [Client.GetProcessInstanceSequenceFlows].
 type ProcessInstanceSequenceFlowResult struct {
 	SequenceFlowID     string             `json:"sequenceFlowId"`
 	ProcessInstanceKey ProcessInstanceKey `json:"processInstanceKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	ProcessDefinitionKey   ProcessDefinitionKey         `json:"processDefinitionKey"`
 	ProcessDefinitionID    string                       `json:"processDefinitionId"`
@@ -1031,16 +1031,16 @@ type ProcessInstanceSequenceFlowResult struct {
 	TenantID               string                       `json:"tenantId"`
 }
 
-// ProcessInstanceSequenceFlowsQueryResult is the answer of [Client.GetProcessInstanceSequenceFlows].
+// ProcessInstanceSequenceFlowsQueryResult is the response of [Client.GetProcessInstanceSequenceFlows].
 type ProcessInstanceSequenceFlowsQueryResult struct {
 	Items []ProcessInstanceSequenceFlowResult `json:"items,omitzero"`
 }
 
-// ResourceResult is the answer of [Client.GetResource].
+// ResourceResult is the response of [Client.GetResource].
 type ResourceResult struct {
 	ResourceName string `json:"resourceName"`
 	Version      int    `json:"version"`
-	// The version's name in the model.
+	// The version tag from the model.
 	VersionTag Nullable[string] `json:"versionTag"`
 	// The id of a resource, or * for all.
 	ResourceID  string      `json:"resourceId"`
@@ -1048,85 +1048,85 @@ type ResourceResult struct {
 	ResourceKey ResourceKey `json:"resourceKey"`
 }
 
-// RoleClientResult is one of what [Client.SearchClientsForGroup] finds.
+// RoleClientResult is an item returned by [Client.SearchClientsForGroup].
 type RoleClientResult struct {
 	ClientID string `json:"clientId"`
 }
 
-// RoleClientSearchResult is the answer of [Client.SearchClientsForGroup].
+// RoleClientSearchResult is the response of [Client.SearchClientsForGroup].
 type RoleClientSearchResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []RoleClientResult      `json:"items,omitzero"`
 }
 
-// RoleCreateResult is the answer of [Client.CreateRole].
+// RoleCreateResult is the response of [Client.CreateRole].
 type RoleCreateResult struct {
 	RoleID      string           `json:"roleId"`
 	Name        string           `json:"name"`
 	Description Nullable[string] `json:"description"`
 }
 
-// RoleGroupResult is one of what [Client.SearchGroupsForRole] finds.
+// RoleGroupResult is an item returned by [Client.SearchGroupsForRole].
 type RoleGroupResult struct {
 	GroupID string `json:"groupId"`
 }
 
-// RoleGroupSearchResult is the answer of [Client.SearchGroupsForRole].
+// RoleGroupSearchResult is the response of [Client.SearchGroupsForRole].
 type RoleGroupSearchResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []RoleGroupResult       `json:"items,omitzero"`
 }
 
-// RoleMappingRuleSearchResult is the answer of [Client.SearchMappingRulesForGroup].
+// RoleMappingRuleSearchResult is the response of [Client.SearchMappingRulesForGroup].
 type RoleMappingRuleSearchResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []MappingRuleResult     `json:"items,omitzero"`
 }
 
-// RoleResult is one of what [Client.SearchRolesForGroup] finds.
+// RoleResult is an item returned by [Client.SearchRolesForGroup].
 type RoleResult struct {
 	Name        string           `json:"name"`
 	RoleID      string           `json:"roleId"`
 	Description Nullable[string] `json:"description"`
 }
 
-// RoleSearchQueryResult is the answer of [Client.SearchRoles].
+// RoleSearchQueryResult is the response of [Client.SearchRoles].
 type RoleSearchQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []RoleResult            `json:"items,omitzero"`
 }
 
-// RoleUpdateResult is the answer of [Client.UpdateRole].
+// RoleUpdateResult is the response of [Client.UpdateRole].
 type RoleUpdateResult struct {
 	Name        string           `json:"name"`
 	Description Nullable[string] `json:"description"`
 	RoleID      string           `json:"roleId"`
 }
 
-// RoleUserResult is one of what [Client.SearchUsersForGroup] finds.
+// RoleUserResult is an item returned by [Client.SearchUsersForGroup].
 type RoleUserResult struct {
 	Username string `json:"username"`
 }
 
-// RoleUserSearchResult is the answer of [Client.SearchUsersForGroup].
+// RoleUserSearchResult is the response of [Client.SearchUsersForGroup].
 type RoleUserSearchResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []RoleUserResult        `json:"items,omitzero"`
 }
 
-// SearchQueryPageResponse is what part of the result this is.
+// SearchQueryPageResponse is the total count and the cursors of a result page.
 type SearchQueryPageResponse struct {
-	// How many items there are in all, up to a bound.
+	// The number of matching items, capped at a limit.
 	TotalItems int64 `json:"totalItems"`
-	// Whether there are more than totalItems says.
+	// Whether totalItems was capped.
 	HasMoreTotalItems bool `json:"hasMoreTotalItems"`
-	// Where this page begins, for asking for the one before; null when it is empty.
+	// The cursor for requesting the previous page; null if this page is empty.
 	StartCursor Nullable[string] `json:"startCursor"`
-	// Where this page ends, for asking for the one after; null when it is empty.
+	// The cursor for requesting the next page; null if this page is empty.
 	EndCursor Nullable[string] `json:"endCursor"`
 }
 
-// SignalBroadcastResult is the answer of [Client.BroadcastSignal].
+// SignalBroadcastResult is the response of [Client.BroadcastSignal].
 type SignalBroadcastResult struct {
 	TenantID  string    `json:"tenantId"`
 	SignalKey SignalKey `json:"signalKey"`
@@ -1138,56 +1138,56 @@ type StatusMetric struct {
 	LastUpdatedAt Nullable[time.Time] `json:"lastUpdatedAt"`
 }
 
-// SystemConfigurationResponse is the answer of [Client.GetSystemConfiguration].
+// SystemConfigurationResponse is the response of [Client.GetSystemConfiguration].
 type SystemConfigurationResponse struct {
 	JobMetrics JobMetricsConfigurationResponse `json:"jobMetrics"`
 }
 
-// TenantCreateResult is the answer of [Client.CreateTenant].
+// TenantCreateResult is the response of [Client.CreateTenant].
 type TenantCreateResult struct {
 	TenantID    string           `json:"tenantId"`
 	Name        string           `json:"name"`
 	Description Nullable[string] `json:"description"`
 }
 
-// TenantGroupResult is one of what [Client.SearchGroupIDsForTenant] finds.
+// TenantGroupResult is an item returned by [Client.SearchGroupIDsForTenant].
 type TenantGroupResult struct {
 	GroupID string `json:"groupId"`
 }
 
-// TenantGroupSearchResult is the answer of [Client.SearchGroupIDsForTenant].
+// TenantGroupSearchResult is the response of [Client.SearchGroupIDsForTenant].
 type TenantGroupSearchResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []TenantGroupResult     `json:"items,omitzero"`
 }
 
-// TenantResult is one of what [Client.SearchTenants] finds.
+// TenantResult is an item returned by [Client.SearchTenants].
 type TenantResult struct {
 	Name        string           `json:"name"`
 	TenantID    string           `json:"tenantId"`
 	Description Nullable[string] `json:"description"`
 }
 
-// TenantSearchQueryResult is the answer of [Client.SearchTenants].
+// TenantSearchQueryResult is the response of [Client.SearchTenants].
 type TenantSearchQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []TenantResult          `json:"items,omitzero"`
 }
 
-// TenantUpdateResult is the answer of [Client.UpdateTenant].
+// TenantUpdateResult is the response of [Client.UpdateTenant].
 type TenantUpdateResult struct {
 	TenantID    string           `json:"tenantId"`
 	Name        string           `json:"name"`
 	Description Nullable[string] `json:"description"`
 }
 
-// TopologyResponse is the answer of [Client.GetTopology].
+// TopologyResponse is the response of [Client.GetTopology].
 type TopologyResponse struct {
 	Brokers         []BrokerInfo     `json:"brokers,omitzero"`
 	ClusterID       Nullable[string] `json:"clusterId"`
 	ClusterSize     int              `json:"clusterSize"`
 	PartitionsCount int              `json:"partitionsCount"`
-	// On how many nodes each partition is kept.
+	// The number of replicas of each partition.
 	ReplicationFactor int `json:"replicationFactor"`
 	// The version of the server.
 	GatewayVersion string `json:"gatewayVersion"`
@@ -1195,7 +1195,7 @@ type TopologyResponse struct {
 	LastCompletedChangeID string `json:"lastCompletedChangeId"`
 }
 
-// UsageMetricsResponse is the answer of [Client.GetUsageMetrics].
+// UsageMetricsResponse is the response of [Client.GetUsageMetrics].
 type UsageMetricsResponse struct {
 	ProcessInstances  int64 `json:"processInstances"`
 	DecisionInstances int64 `json:"decisionInstances"`
@@ -1205,45 +1205,45 @@ type UsageMetricsResponse struct {
 	Tenants       map[string]UsageMetricsResponseItem `json:"tenants,omitzero"`
 }
 
-// UsageMetricsResponseItem is part of [UsageMetricsResponse]: its Tenants.
+// UsageMetricsResponseItem is used in [UsageMetricsResponse.Tenants].
 type UsageMetricsResponseItem struct {
 	ProcessInstances  int64 `json:"processInstances"`
 	DecisionInstances int64 `json:"decisionInstances"`
 	Assignees         int64 `json:"assignees"`
 }
 
-// UserCreateResult is the answer of [Client.CreateAdminUser].
+// UserCreateResult is the response of [Client.CreateAdminUser].
 type UserCreateResult struct {
 	Username string           `json:"username"`
 	Name     Nullable[string] `json:"name"`
 	Email    Nullable[string] `json:"email"`
 }
 
-// UserResult is one of what [Client.SearchUsers] finds.
+// UserResult is an item returned by [Client.SearchUsers].
 type UserResult struct {
 	Username string           `json:"username"`
 	Name     Nullable[string] `json:"name"`
 	Email    Nullable[string] `json:"email"`
 }
 
-// UserSearchResult is the answer of [Client.SearchUsers].
+// UserSearchResult is the response of [Client.SearchUsers].
 type UserSearchResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []UserResult            `json:"items,omitzero"`
 }
 
-// UserTaskProperties is part of [ActivatedJobResult]: its UserTask.
+// UserTaskProperties is used in [ActivatedJobResult.UserTask].
 type UserTaskProperties struct {
-	// A name for what is done, which listeners see.
+	// A custom action name that is passed to task listeners.
 	Action   string           `json:"action"`
 	Assignee Nullable[string] `json:"assignee"`
-	// The groups whose members may take the task.
+	// The groups whose members may claim the task.
 	CandidateGroups []string `json:"candidateGroups,omitzero"`
-	// The users who may take the task.
+	// The users who may claim the task.
 	CandidateUsers []string `json:"candidateUsers,omitzero"`
-	// The names of what the event changes.
+	// The names of the attributes that the transition changes.
 	ChangedAttributes []string `json:"changedAttributes,omitzero"`
-	// Until when the task should be done.
+	// When the task is due.
 	DueDate Nullable[string] `json:"dueDate"`
 	// When to look at the task again.
 	FollowUpDate Nullable[string]  `json:"followUpDate"`
@@ -1253,80 +1253,80 @@ type UserTaskProperties struct {
 	UserTaskKey Nullable[UserTaskKey] `json:"userTaskKey"`
 }
 
-// UserTaskResult is one of what [Client.SearchUserTasks] finds.
+// UserTaskResult is an item returned by [Client.SearchUserTasks].
 type UserTaskResult struct {
 	Name      Nullable[string] `json:"name"`
 	State     UserTaskState    `json:"state"`
 	Assignee  Nullable[string] `json:"assignee"`
 	ElementID string           `json:"elementId"`
-	// The groups whose members may take the task.
+	// The groups whose members may claim the task.
 	CandidateGroups []string `json:"candidateGroups,omitzero"`
-	// The users who may take the task.
+	// The users who may claim the task.
 	CandidateUsers      []string            `json:"candidateUsers,omitzero"`
 	ProcessDefinitionID string              `json:"processDefinitionId"`
 	CreationDate        time.Time           `json:"creationDate"`
 	CompletionDate      Nullable[time.Time] `json:"completionDate"`
 	// When to look at the task again.
 	FollowUpDate Nullable[time.Time] `json:"followUpDate"`
-	// Until when the task should be done.
+	// When the task is due.
 	DueDate  Nullable[time.Time] `json:"dueDate"`
 	TenantID string              `json:"tenantId"`
-	// A form that is kept elsewhere, as the model names it.
+	// The model's reference to an external form.
 	ExternalFormReference    Nullable[string] `json:"externalFormReference"`
 	ProcessDefinitionVersion int              `json:"processDefinitionVersion"`
-	// The headers of the element's model.
+	// The task headers defined in the model.
 	CustomHeaders map[string]string `json:"customHeaders,omitzero"`
-	// From 0 to 100; the higher, the more urgent. When it is not given: 50.
+	// From 0 to 100; the higher, the more urgent. Default: 50.
 	Priority             int                  `json:"priority"`
 	UserTaskKey          UserTaskKey          `json:"userTaskKey"`
 	ElementInstanceKey   ElementInstanceKey   `json:"elementInstanceKey"`
 	ProcessName          Nullable[string]     `json:"processName"`
 	ProcessDefinitionKey ProcessDefinitionKey `json:"processDefinitionKey"`
 	ProcessInstanceKey   ProcessInstanceKey   `json:"processInstanceKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	FormKey                Nullable[FormKey]            `json:"formKey"`
 	Tags                   []string                     `json:"tags,omitzero"`
 }
 
-// UserTaskSearchQueryResult is the answer of [Client.SearchUserTasks].
+// UserTaskSearchQueryResult is the response of [Client.SearchUserTasks].
 type UserTaskSearchQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []UserTaskResult        `json:"items,omitzero"`
 }
 
-// VariableResult is the answer of [Client.GetVariable].
+// VariableResult is the response of [Client.GetVariable].
 type VariableResult struct {
 	Name        string      `json:"name"`
 	TenantID    string      `json:"tenantId"`
 	VariableKey VariableKey `json:"variableKey"`
-	// Where the variable is kept: at the process instance or at an element instance.
+	// The process instance or element instance that holds the variable.
 	ScopeKey           ScopeKey           `json:"scopeKey"`
 	ProcessInstanceKey ProcessInstanceKey `json:"processInstanceKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
 	// The value as JSON text.
 	Value string `json:"value"`
 }
 
-// VariableSearchQueryResult is the answer of [Client.SearchUserTaskEffectiveVariables].
+// VariableSearchQueryResult is the response of [Client.SearchUserTaskEffectiveVariables].
 type VariableSearchQueryResult struct {
 	Page  SearchQueryPageResponse `json:"page"`
 	Items []VariableSearchResult  `json:"items,omitzero"`
 }
 
-// VariableSearchResult is one of what [Client.SearchUserTaskEffectiveVariables] finds.
+// VariableSearchResult is an item returned by [Client.SearchUserTaskEffectiveVariables].
 type VariableSearchResult struct {
 	Name        string      `json:"name"`
 	TenantID    string      `json:"tenantId"`
 	VariableKey VariableKey `json:"variableKey"`
-	// Where the variable is kept: at the process instance or at an element instance.
+	// The process instance or element instance that holds the variable.
 	ScopeKey           ScopeKey           `json:"scopeKey"`
 	ProcessInstanceKey ProcessInstanceKey `json:"processInstanceKey"`
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Nullable[ProcessInstanceKey] `json:"rootProcessInstanceKey"`
-	// The value as JSON text, perhaps cut.
+	// The value as JSON text, possibly truncated.
 	Value string `json:"value"`
-	// Whether the value was cut; the whole of it comes by key.
+	// Whether the value was truncated. Get the variable to read the full value.
 	IsTruncated bool `json:"isTruncated"`
 }

@@ -2,7 +2,7 @@
 
 package client
 
-// AuditLogSortField is what a AuditLogSearchQueryRequest can be sorted by.
+// AuditLogSortField is a sort field of [AuditLogSearchQueryRequest].
 type AuditLogSortField string
 
 const (
@@ -31,7 +31,7 @@ const (
 	AuditLogSortByUserTaskKey             AuditLogSortField = "userTaskKey"
 )
 
-// AuthorizationSortField is what a AuthorizationSearchQuery can be sorted by.
+// AuthorizationSortField is a sort field of [AuthorizationSearchQuery].
 type AuthorizationSortField string
 
 const (
@@ -42,7 +42,7 @@ const (
 	AuthorizationSortByResourceType         AuthorizationSortField = "resourceType"
 )
 
-// BatchOperationItemSortField is what a BatchOperationItemSearchQuery can be sorted by.
+// BatchOperationItemSortField is a sort field of [BatchOperationItemSearchQuery].
 type BatchOperationItemSortField string
 
 const (
@@ -53,7 +53,7 @@ const (
 	BatchOperationItemSortByState              BatchOperationItemSortField = "state"
 )
 
-// BatchOperationSortField is what a BatchOperationSearchQuery can be sorted by.
+// BatchOperationSortField is a sort field of [BatchOperationSearchQuery].
 type BatchOperationSortField string
 
 const (
@@ -66,7 +66,7 @@ const (
 	BatchOperationSortByActorID           BatchOperationSortField = "actorId"
 )
 
-// ClusterVariableSortField is what a ClusterVariableSearchQueryRequest can be sorted by.
+// ClusterVariableSortField is a sort field of [ClusterVariableSearchQueryRequest].
 type ClusterVariableSortField string
 
 const (
@@ -76,7 +76,7 @@ const (
 	ClusterVariableSortByScope    ClusterVariableSortField = "scope"
 )
 
-// CorrelatedMessageSubscriptionSortField is what a CorrelatedMessageSubscriptionSearchQuery can be sorted by.
+// CorrelatedMessageSubscriptionSortField is a sort field of [CorrelatedMessageSubscriptionSearchQuery].
 type CorrelatedMessageSubscriptionSortField string
 
 const (
@@ -94,7 +94,7 @@ const (
 	CorrelatedMessageSubscriptionSortByTenantID             CorrelatedMessageSubscriptionSortField = "tenantId"
 )
 
-// DecisionDefinitionSortField is what a DecisionDefinitionSearchQuery can be sorted by.
+// DecisionDefinitionSortField is a sort field of [DecisionDefinitionSearchQuery].
 type DecisionDefinitionSortField string
 
 const (
@@ -109,7 +109,7 @@ const (
 	DecisionDefinitionSortByTenantID                    DecisionDefinitionSortField = "tenantId"
 )
 
-// DecisionInstanceSortField is what a DecisionInstanceSearchQuery can be sorted by.
+// DecisionInstanceSortField is a sort field of [DecisionInstanceSearchQuery].
 type DecisionInstanceSortField string
 
 const (
@@ -130,7 +130,7 @@ const (
 	DecisionInstanceSortByTenantID                      DecisionInstanceSortField = "tenantId"
 )
 
-// DecisionRequirementsSortField is what a DecisionRequirementsSearchQuery can be sorted by.
+// DecisionRequirementsSortField is a sort field of [DecisionRequirementsSearchQuery].
 type DecisionRequirementsSortField string
 
 const (
@@ -141,7 +141,7 @@ const (
 	DecisionRequirementsSortByTenantID                 DecisionRequirementsSortField = "tenantId"
 )
 
-// ElementInstanceSortField is what a ElementInstanceSearchQuery can be sorted by.
+// ElementInstanceSortField is a sort field of [ElementInstanceSearchQuery].
 type ElementInstanceSortField string
 
 const (
@@ -159,7 +159,7 @@ const (
 	ElementInstanceSortByTenantID             ElementInstanceSortField = "tenantId"
 )
 
-// GlobalTaskListenerSortField is what a GlobalTaskListenerSearchQueryRequest can be sorted by.
+// GlobalTaskListenerSortField is a sort field of [GlobalTaskListenerSearchQueryRequest].
 type GlobalTaskListenerSortField string
 
 const (
@@ -170,7 +170,7 @@ const (
 	GlobalTaskListenerSortBySource         GlobalTaskListenerSortField = "source"
 )
 
-// GroupSortField is what a GroupSearchQueryRequest can be sorted by.
+// GroupSortField is a sort field of [GroupSearchQueryRequest].
 type GroupSortField string
 
 const (
@@ -178,7 +178,7 @@ const (
 	GroupSortByGroupID GroupSortField = "groupId"
 )
 
-// IncidentProcessInstanceStatisticsByDefinitionSortField is what a IncidentProcessInstanceStatisticsByDefinitionQuery can be sorted by.
+// IncidentProcessInstanceStatisticsByDefinitionSortField is a sort field of [IncidentProcessInstanceStatisticsByDefinitionQuery].
 type IncidentProcessInstanceStatisticsByDefinitionSortField string
 
 const (
@@ -187,7 +187,7 @@ const (
 	IncidentProcessInstanceStatisticsByDefinitionSortByTenantID                      IncidentProcessInstanceStatisticsByDefinitionSortField = "tenantId"
 )
 
-// IncidentProcessInstanceStatisticsByErrorSortField is what a IncidentProcessInstanceStatisticsByErrorQuery can be sorted by.
+// IncidentProcessInstanceStatisticsByErrorSortField is a sort field of [IncidentProcessInstanceStatisticsByErrorQuery].
 type IncidentProcessInstanceStatisticsByErrorSortField string
 
 const (
@@ -195,7 +195,7 @@ const (
 	IncidentProcessInstanceStatisticsByErrorSortByActiveInstancesWithErrorCount IncidentProcessInstanceStatisticsByErrorSortField = "activeInstancesWithErrorCount"
 )
 
-// IncidentSortField is what a IncidentSearchQuery can be sorted by.
+// IncidentSortField is a sort field of [IncidentSearchQuery].
 type IncidentSortField string
 
 const (
@@ -212,7 +212,7 @@ const (
 	IncidentSortByTenantID             IncidentSortField = "tenantId"
 )
 
-// JobSortField is what a JobSearchQuery can be sorted by.
+// JobSortField is a sort field of [JobSearchQuery].
 type JobSortField string
 
 const (
@@ -238,7 +238,7 @@ const (
 	JobSortByWorker                   JobSortField = "worker"
 )
 
-// MappingRuleSortField is what a MappingRuleSearchQueryRequest can be sorted by.
+// MappingRuleSortField is a sort field of [MappingRuleSearchQueryRequest].
 type MappingRuleSortField string
 
 const (
@@ -248,7 +248,7 @@ const (
 	MappingRuleSortByName          MappingRuleSortField = "name"
 )
 
-// MessageSubscriptionSortField is what a MessageSubscriptionSearchQuery can be sorted by.
+// MessageSubscriptionSortField is a sort field of [MessageSubscriptionSearchQuery].
 type MessageSubscriptionSortField string
 
 const (
@@ -264,7 +264,7 @@ const (
 	MessageSubscriptionSortByTenantID                 MessageSubscriptionSortField = "tenantId"
 )
 
-// ProcessDefinitionInstanceStatisticsSortField is what a ProcessDefinitionInstanceStatisticsQuery can be sorted by.
+// ProcessDefinitionInstanceStatisticsSortField is a sort field of [ProcessDefinitionInstanceStatisticsQuery].
 type ProcessDefinitionInstanceStatisticsSortField string
 
 const (
@@ -273,7 +273,7 @@ const (
 	ProcessDefinitionInstanceStatisticsSortByActiveInstancesWithoutIncidentCount ProcessDefinitionInstanceStatisticsSortField = "activeInstancesWithoutIncidentCount"
 )
 
-// ProcessDefinitionInstanceVersionStatisticsSortField is what a ProcessDefinitionInstanceVersionStatisticsQuery can be sorted by.
+// ProcessDefinitionInstanceVersionStatisticsSortField is a sort field of [ProcessDefinitionInstanceVersionStatisticsQuery].
 type ProcessDefinitionInstanceVersionStatisticsSortField string
 
 const (
@@ -285,7 +285,7 @@ const (
 	ProcessDefinitionInstanceVersionStatisticsSortByActiveInstancesWithoutIncidentCount ProcessDefinitionInstanceVersionStatisticsSortField = "activeInstancesWithoutIncidentCount"
 )
 
-// ProcessDefinitionSortField is what a ProcessDefinitionSearchQuery can be sorted by.
+// ProcessDefinitionSortField is a sort field of [ProcessDefinitionSearchQuery].
 type ProcessDefinitionSortField string
 
 const (
@@ -298,7 +298,7 @@ const (
 	ProcessDefinitionSortByTenantID             ProcessDefinitionSortField = "tenantId"
 )
 
-// ProcessInstanceSortField is what a ProcessInstanceSearchQuery can be sorted by.
+// ProcessInstanceSortField is a sort field of [ProcessInstanceSearchQuery].
 type ProcessInstanceSortField string
 
 const (
@@ -318,21 +318,21 @@ const (
 	ProcessInstanceSortByBusinessID                  ProcessInstanceSortField = "businessId"
 )
 
-// RoleClientSortField is what a RoleClientSearchQueryRequest can be sorted by.
+// RoleClientSortField is a sort field of [RoleClientSearchQueryRequest].
 type RoleClientSortField string
 
 const (
 	RoleClientSortByClientID RoleClientSortField = "clientId"
 )
 
-// RoleGroupSortField is what a RoleGroupSearchQueryRequest can be sorted by.
+// RoleGroupSortField is a sort field of [RoleGroupSearchQueryRequest].
 type RoleGroupSortField string
 
 const (
 	RoleGroupSortByGroupID RoleGroupSortField = "groupId"
 )
 
-// RoleSortField is what a RoleSearchQueryRequest can be sorted by.
+// RoleSortField is a sort field of [RoleSearchQueryRequest].
 type RoleSortField string
 
 const (
@@ -340,28 +340,28 @@ const (
 	RoleSortByRoleID RoleSortField = "roleId"
 )
 
-// RoleUserSortField is what a RoleUserSearchQueryRequest can be sorted by.
+// RoleUserSortField is a sort field of [RoleUserSearchQueryRequest].
 type RoleUserSortField string
 
 const (
 	RoleUserSortByUsername RoleUserSortField = "username"
 )
 
-// TenantClientSortField is what a TenantClientSearchQueryRequest can be sorted by.
+// TenantClientSortField is a sort field of [TenantClientSearchQueryRequest].
 type TenantClientSortField string
 
 const (
 	TenantClientSortByClientID TenantClientSortField = "clientId"
 )
 
-// TenantGroupSortField is what a TenantGroupSearchQueryRequest can be sorted by.
+// TenantGroupSortField is a sort field of [TenantGroupSearchQueryRequest].
 type TenantGroupSortField string
 
 const (
 	TenantGroupSortByGroupID TenantGroupSortField = "groupId"
 )
 
-// TenantSortField is what a TenantSearchQueryRequest can be sorted by.
+// TenantSortField is a sort field of [TenantSearchQueryRequest].
 type TenantSortField string
 
 const (
@@ -370,14 +370,14 @@ const (
 	TenantSortByTenantID TenantSortField = "tenantId"
 )
 
-// TenantUserSortField is what a TenantUserSearchQueryRequest can be sorted by.
+// TenantUserSortField is a sort field of [TenantUserSearchQueryRequest].
 type TenantUserSortField string
 
 const (
 	TenantUserSortByUsername TenantUserSortField = "username"
 )
 
-// UserSortField is what a UserSearchQueryRequest can be sorted by.
+// UserSortField is a sort field of [UserSearchQueryRequest].
 type UserSortField string
 
 const (
@@ -386,7 +386,7 @@ const (
 	UserSortByEmail    UserSortField = "email"
 )
 
-// UserTaskAuditLogSortField is what a UserTaskAuditLogSearchQueryRequest can be sorted by.
+// UserTaskAuditLogSortField is a sort field of [UserTaskAuditLogSearchQueryRequest].
 type UserTaskAuditLogSortField string
 
 const (
@@ -415,7 +415,7 @@ const (
 	UserTaskAuditLogSortByUserTaskKey             UserTaskAuditLogSortField = "userTaskKey"
 )
 
-// UserTaskEffectiveVariableSortField is what a UserTaskEffectiveVariableSearchQueryRequest can be sorted by.
+// UserTaskEffectiveVariableSortField is a sort field of [UserTaskEffectiveVariableSearchQueryRequest].
 type UserTaskEffectiveVariableSortField string
 
 const (
@@ -427,7 +427,7 @@ const (
 	UserTaskEffectiveVariableSortByProcessInstanceKey UserTaskEffectiveVariableSortField = "processInstanceKey"
 )
 
-// UserTaskSortField is what a UserTaskSearchQuery can be sorted by.
+// UserTaskSortField is a sort field of [UserTaskSearchQuery].
 type UserTaskSortField string
 
 const (
@@ -439,7 +439,7 @@ const (
 	UserTaskSortByName           UserTaskSortField = "name"
 )
 
-// UserTaskVariableSortField is what a UserTaskVariableSearchQueryRequest can be sorted by.
+// UserTaskVariableSortField is a sort field of [UserTaskVariableSearchQueryRequest].
 type UserTaskVariableSortField string
 
 const (
@@ -451,7 +451,7 @@ const (
 	UserTaskVariableSortByProcessInstanceKey UserTaskVariableSortField = "processInstanceKey"
 )
 
-// VariableSortField is what a VariableSearchQuery can be sorted by.
+// VariableSortField is a sort field of [VariableSearchQuery].
 type VariableSortField string
 
 const (

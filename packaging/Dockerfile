@@ -1,4 +1,4 @@
-# For those who build images this way: docker build -f packaging/Dockerfile -t tutti .
+# Usage: docker build -f packaging/Dockerfile -t tutti .
 # make release makes the same image without Docker, for two architectures.
 FROM golang:1.26 AS build
 WORKDIR /src

@@ -1,4 +1,4 @@
-# Tutti with Prometheus and Grafana, on this machine and for nobody else:
+# Tutti with Prometheus and Grafana, reachable on loopback only:
 #
 #   docker compose -f packaging/compose/compose.yaml up
 #
@@ -10,7 +10,7 @@ services:
     build: {context: ../.., dockerfile: packaging/Dockerfile}
     ports: ["127.0.0.1:8080:8080", "127.0.0.1:9600:9600", "127.0.0.1:26500:26500"]
     environment:
-      # Only this machine reaches the ports above, so nobody logs in. Where others do: leave this out, and set TUTTI_ADMIN=name:password.
+      # Authentication is off. Before exposing the ports, remove this and set TUTTI_ADMIN=name:password.
       TUTTI_AUTH: "off"
     volumes: ["tutti:/data"]
     stop_grace_period: 30s

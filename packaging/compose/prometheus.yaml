@@ -5,7 +5,7 @@ scrape_configs:
   - job_name: tutti
     metrics_path: /actuator/prometheus
     static_configs:
-      # Each node has its own figures: name them all.
+      # Metrics are per node: list every node.
       - targets: ["tutti:9600"]
-        # Dashboards made for the original choose by these.
+        # Dashboards for Camunda 8 select by these labels.
         labels: {namespace: tutti, pod: tutti-0}

@@ -6,11 +6,10 @@ import (
 	"testing"
 )
 
-// readsThrough are the only files that ask the read model's database anything. What goes through them is seen through the rights of
-// a caller, so a new read cannot forget them.
-var readsThrough = []string{"internal/readmodel/search/reader.go", "internal/readmodel/search/prepared.go"}
+// queryFiles lists the only files that may query the read model's database. They apply the caller's authorizations.
+var queryFiles = []string{"internal/readmodel/search/reader.go", "internal/readmodel/search/prepared.go"}
 
-func TestNobodyReadsRoundTheRights(t *testing.T) {
+func TestQueriesApplyAuthorizations(t *testing.T) {
 	found := 0
 	for _, s := range sources(t) {
 		if s.test || s.pkg == "internal/readmodel/projection" {
@@ -22,20 +21,20 @@ func TestNobodyReadsRoundTheRights(t *testing.T) {
 				return true
 			}
 			method, ok := call.Fun.(*ast.SelectorExpr)
-			asks := []string{"Readers"}
+			queryMethods := []string{"Readers"}
 			if s.pkg == "internal/readmodel/search" {
-				asks = append(asks, "BeginTx", "QueryContext", "QueryRowContext", "PrepareContext", "StmtContext")
+				queryMethods = append(queryMethods, "BeginTx", "QueryContext", "QueryRowContext", "PrepareContext", "StmtContext")
 			}
-			if !ok || !slices.Contains(asks, method.Sel.Name) {
+			if !ok || !slices.Contains(queryMethods, method.Sel.Name) {
 				return true
 			}
-			if found++; !slices.Contains(readsThrough, s.path) {
-				t.Errorf("%s:%d: %s: read through a method of search.View, which knows what its caller may see", s.path, s.line(node), method.Sel.Name)
+			if found++; !slices.Contains(queryFiles, s.path) {
+				t.Errorf("%s:%d: %s: read through a method of search.View, which applies authorizations", s.path, s.line(node), method.Sel.Name)
 			}
 			return true
 		})
 	}
 	if found < 4 {
-		t.Errorf("found only %d places where the database is asked: the names have changed", found)
+		t.Errorf("found only %d database calls: the names have changed", found)
 	}
 }

@@ -21,7 +21,7 @@ const (
 // A source is one Go file of the module.
 type source struct {
 	path      string // relative to the module's root, with slashes
-	pkg       string // the folder, "" for the root package
+	pkg       string // directory; "" for the root package
 	lines     int
 	test      bool
 	generated bool
@@ -29,7 +29,7 @@ type source struct {
 	file      *ast.File
 }
 
-// sources reads every Go file of the module. Folders that Go itself ignores are left out, as are modules within.
+// sources parses every Go file of the module, skipping nested modules and directories that Go ignores.
 func sources(t *testing.T) []source {
 	t.Helper()
 	var all []source
@@ -38,13 +38,13 @@ func sources(t *testing.T) []source {
 			return err
 		}
 		if entry.IsDir() {
-			if path != moduleRoot && ignored(path, entry.Name()) {
+			if path != moduleRoot && isIgnoredDir(path, entry.Name()) {
 				return filepath.SkipDir
 			}
 			return nil
 		}
 		if filepath.Ext(path) == ".go" {
-			all = append(all, read(t, path))
+			all = append(all, parseSource(t, path))
 		}
 		return nil
 	})
@@ -57,7 +57,7 @@ func sources(t *testing.T) []source {
 	return all
 }
 
-func ignored(path, name string) bool {
+func isIgnoredDir(path, name string) bool {
 	switch name {
 	case "testdata", "node_modules", "bin", "data", "target":
 		return true
@@ -69,7 +69,7 @@ func ignored(path, name string) bool {
 	return err == nil
 }
 
-func read(t *testing.T, path string) source {
+func parseSource(t *testing.T, path string) source {
 	t.Helper()
 	text, err := os.ReadFile(path)
 	if err != nil {

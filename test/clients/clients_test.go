@@ -1,3 +1,5 @@
+//go:build integration
+
 package clients
 
 import (
@@ -59,8 +61,8 @@ func serveGRPC(t *testing.T) string {
 	return at.Addr().String()
 }
 
-// need skips a test, loudly, when a program is missing.
-func need(t *testing.T, programs ...string) {
+// requirePrograms skips the test if one of the programs is not installed.
+func requirePrograms(t *testing.T, programs ...string) {
 	t.Helper()
 	if testing.Short() {
 		t.Skip("installs and runs public clients")
@@ -86,8 +88,8 @@ func run(t *testing.T, dir string, env []string, name string, args ...string) st
 	return string(out)
 }
 
-// copyOf copies a client's project to a folder of the test, where it may install what it needs.
-func copyOf(t *testing.T, project string) string {
+// copyProject copies a client's project to a temporary directory, where it can install its dependencies.
+func copyProject(t *testing.T, project string) string {
 	t.Helper()
 	dir := t.TempDir()
 	err := filepath.WalkDir(project, func(path string, d os.DirEntry, err error) error {
@@ -113,7 +115,7 @@ func copyOf(t *testing.T, project string) string {
 	return dir
 }
 
-func model(t *testing.T) string {
+func parcelModel(t *testing.T) string {
 	t.Helper()
 	path, err := filepath.Abs("testdata/parcel.bpmn")
 	if err != nil {
@@ -122,8 +124,8 @@ func model(t *testing.T) string {
 	return path
 }
 
-// world is the folder of the models that the tests of the REST API use.
-func world(t *testing.T) string {
+// restModelsDir returns the directory of the models that the REST API tests use.
+func restModelsDir(t *testing.T) string {
 	t.Helper()
 	path, err := filepath.Abs("../../internal/gateway/rest/testdata/world")
 	if err != nil {
@@ -132,55 +134,56 @@ func world(t *testing.T) string {
 	return path
 }
 
-func passed(t *testing.T, out string) {
+func expectPassed(t *testing.T, out string) {
 	t.Helper()
 	if !strings.Contains(out, "all steps passed") {
-		t.Fatalf("the client did not come to its end:\n%s", out)
+		t.Fatalf("the client did not finish:\n%s", out)
 	}
 	t.Log(out)
 }
 
 func TestJavaScriptClient(t *testing.T) {
-	need(t, "node", "npm")
-	dir := copyOf(t, "javascript")
+	requirePrograms(t, "node", "npm")
+	dir := copyProject(t, "javascript")
 	run(t, dir, nil, "npm", "ci", "--no-audit", "--no-fund", "--loglevel=error")
-	// The client's own checks are set to find anything unknown in answers. Its checks of requests stay off: they cut the
-	// cursor out of a page.
-	for program, models := range map[string]string{"check.mjs": model(t), "operations.mjs": world(t)} {
+	// Response validation is at its strictest. Request validation is off, because it strips page cursors.
+	for program, models := range map[string]string{"check.mjs": parcelModel(t), "operations.mjs": restModelsDir(t)} {
 		t.Run(program, func(t *testing.T) {
-			passed(t, run(t, dir, []string{"CAMUNDA_REST_ADDRESS=" + serve(t), "CAMUNDA_AUTH_STRATEGY=NONE", "CAMUNDA_SDK_VALIDATION=res:fanatical"},
+			expectPassed(t, run(t, dir, []string{"CAMUNDA_REST_ADDRESS=" + serve(t), "CAMUNDA_AUTH_STRATEGY=NONE", "CAMUNDA_SDK_VALIDATION=res:fanatical"},
 				"node", program, models))
 		})
 	}
-	t.Run("grpc.mjs", func(t *testing.T) { passed(t, run(t, dir, nil, "node", "grpc.mjs", serveGRPC(t), model(t))) })
+	t.Run("grpc.mjs", func(t *testing.T) {
+		expectPassed(t, run(t, dir, nil, "node", "grpc.mjs", serveGRPC(t), parcelModel(t)))
+	})
 }
 
 func TestPythonClient(t *testing.T) {
-	need(t, "python3")
-	dir := copyOf(t, "python")
+	requirePrograms(t, "python3")
+	dir := copyProject(t, "python")
 	run(t, dir, nil, "python3", "-m", "venv", "own")
 	python := filepath.Join(dir, "own", "bin", "python")
 	run(t, dir, nil, python, "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "-r", "requirements.txt")
-	passed(t, run(t, dir, nil, python, "check.py", serveGRPC(t), model(t)))
-	passed(t, run(t, dir, []string{"CAMUNDA_REST_ADDRESS=" + serve(t), "CAMUNDA_AUTH_STRATEGY=NONE"}, python, "orchestration.py", model(t)))
+	expectPassed(t, run(t, dir, nil, python, "check.py", serveGRPC(t), parcelModel(t)))
+	expectPassed(t, run(t, dir, []string{"CAMUNDA_REST_ADDRESS=" + serve(t), "CAMUNDA_AUTH_STRATEGY=NONE"}, python, "orchestration.py", parcelModel(t)))
 }
 
 func TestGoClient(t *testing.T) {
-	need(t, "go")
-	dir := copyOf(t, "testdata/go")
-	for _, name := range []string{"main.go", "go.mod", "go.sum"} { // which here would be a module within this one
+	requirePrograms(t, "go")
+	dir := copyProject(t, "testdata/go")
+	for _, name := range []string{"main.go", "go.mod", "go.sum"} { // stored under other names to avoid a nested module
 		if err := os.Rename(filepath.Join(dir, name+".text"), filepath.Join(dir, name)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	run(t, dir, nil, "go", "build", "-o", "check", ".")
-	passed(t, run(t, dir, nil, filepath.Join(dir, "check"), serveGRPC(t), model(t)))
+	expectPassed(t, run(t, dir, nil, filepath.Join(dir, "check"), serveGRPC(t), parcelModel(t)))
 }
 
 func TestJavaClient(t *testing.T) {
-	need(t, "java", "mvn")
-	dir := copyOf(t, "java")
+	requirePrograms(t, "java", "mvn")
+	dir := copyProject(t, "java")
 	run(t, dir, nil, "mvn", "-q", "-B", "compile")
-	passed(t, run(t, dir, nil, "mvn", "-q", "-B", "exec:java", "-Dexec.args="+serve(t)+" "+model(t)+" "+filepath.Join(world(t), "rating.dmn")))
-	passed(t, run(t, dir, nil, "mvn", "-q", "-B", "exec:java", "-Dexec.mainClass=Grpc", "-Dexec.args=http://"+serveGRPC(t)+" "+model(t)))
+	expectPassed(t, run(t, dir, nil, "mvn", "-q", "-B", "exec:java", "-Dexec.args="+serve(t)+" "+parcelModel(t)+" "+filepath.Join(restModelsDir(t), "rating.dmn")))
+	expectPassed(t, run(t, dir, nil, "mvn", "-q", "-B", "exec:java", "-Dexec.mainClass=Grpc", "-Dexec.args=http://"+serveGRPC(t)+" "+parcelModel(t)))
 }

@@ -1,3 +1,5 @@
+//go:build integration
+
 package clients
 
 import (
@@ -20,8 +22,8 @@ import (
 
 const password = "correct horse"
 
-// guarded opens a cluster that lets in who logs in.
-func guarded(t *testing.T, o tutti.Options) string {
+// serveWithAuth starts a cluster that requires authentication, with the administrator "robot", and returns its URL.
+func serveWithAuth(t *testing.T, o tutti.Options) string {
 	t.Helper()
 	o.Partitions, o.Protected = 2, true
 	c, err := tutti.Open(o)
@@ -47,14 +49,14 @@ func guarded(t *testing.T, o tutti.Options) string {
 	return server.URL
 }
 
-// tokens gives tokens for client credentials, as an identity provider does, and counts them.
-func tokens(t *testing.T) (provider *mockoidc.MockOIDC, address string, given *atomic.Int64) {
+// serveTokens starts an identity provider for the client credentials grant and counts the tokens it issues.
+func serveTokens(t *testing.T) (provider *mockoidc.MockOIDC, address string, issued *atomic.Int64) {
 	t.Helper()
 	provider, err := mockoidc.Run()
 	if err != nil {
 		t.Fatal(err)
 	}
-	given = new(atomic.Int64)
+	issued = new(atomic.Int64)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		id, secret, ok := r.BasicAuth()
 		if !ok {
@@ -64,7 +66,7 @@ func tokens(t *testing.T) (provider *mockoidc.MockOIDC, address string, given *a
 			http.Error(w, `{"error":"invalid_client"}`, http.StatusUnauthorized)
 			return
 		}
-		given.Add(1)
+		issued.Add(1)
 		token, err := provider.Keypair.SignJWT(jwt.MapClaims{"iss": provider.Issuer(), "sub": "service", "client_id": id, "aud": r.FormValue("audience"), "exp": time.Now().Add(time.Hour).Unix()})
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusInternalServerError)
@@ -74,46 +76,46 @@ func tokens(t *testing.T) (provider *mockoidc.MockOIDC, address string, given *a
 		_ = json.NewEncoder(w).Encode(map[string]any{"access_token": token, "token_type": "Bearer", "expires_in": 3600})
 	}))
 	t.Cleanup(func() { server.Close(); _ = provider.Shutdown() })
-	return provider, server.URL + "/token", given
+	return provider, server.URL + "/token", issued
 }
 
-// credentials are the ways in which public clients log in, by the variables that they read.
-func credentials(t *testing.T) map[string][]string {
+// authEnvironments starts one cluster per authentication method and returns the clients' environment variables for
+// each.
+func authEnvironments(t *testing.T) map[string][]string {
 	t.Helper()
-	provider, address, given := tokens(t)
+	provider, address, issued := serveTokens(t)
 	t.Cleanup(func() {
-		if !t.Failed() && !t.Skipped() && given.Load() == 0 {
-			t.Error("nobody asked for a token")
+		if !t.Failed() && !t.Skipped() && issued.Load() == 0 {
+			t.Error("no token was requested")
 		}
 	})
 	return map[string][]string{
-		"basic": {"CAMUNDA_REST_ADDRESS=" + guarded(t, tutti.Options{}), "CAMUNDA_AUTH_STRATEGY=BASIC",
+		"basic": {"CAMUNDA_REST_ADDRESS=" + serveWithAuth(t, tutti.Options{}), "CAMUNDA_AUTH_STRATEGY=BASIC",
 			"CAMUNDA_BASIC_AUTH_USERNAME=robot", "CAMUNDA_BASIC_AUTH_PASSWORD=" + password},
-		"tokens": {"CAMUNDA_REST_ADDRESS=" + guarded(t, tutti.Options{OIDC: &tutti.OIDC{Issuer: provider.Issuer(), ClientClaim: "client_id", Audiences: []string{"tutti"}}}),
+		"tokens": {"CAMUNDA_REST_ADDRESS=" + serveWithAuth(t, tutti.Options{OIDC: &tutti.OIDC{Issuer: provider.Issuer(), ClientClaim: "client_id", Audiences: []string{"tutti"}}}),
 			"CAMUNDA_AUTH_STRATEGY=OAUTH", "CAMUNDA_CLIENT_ID=robot", "CAMUNDA_CLIENT_SECRET=" + password, "CAMUNDA_OAUTH_URL=" + address,
 			"CAMUNDA_TOKEN_AUDIENCE=tutti", "CAMUNDA_AUTHORIZATION_SERVER_URL=" + address},
 	}
 }
 
-// TestClientsLogIn lets the public clients do their work on clusters that know them by a password or by a token.
 func TestClientsLogIn(t *testing.T) {
 	t.Run("JavaScript", func(t *testing.T) {
-		need(t, "node", "npm")
-		dir := copyOf(t, "javascript")
+		requirePrograms(t, "node", "npm")
+		dir := copyProject(t, "javascript")
 		run(t, dir, nil, "npm", "ci", "--no-audit", "--no-fund", "--loglevel=error")
-		for name, env := range credentials(t) {
-			t.Run(name, func(t *testing.T) { passed(t, run(t, dir, env, "node", "check.mjs", model(t))) })
+		for name, env := range authEnvironments(t) {
+			t.Run(name, func(t *testing.T) { expectPassed(t, run(t, dir, env, "node", "check.mjs", parcelModel(t))) })
 		}
 	})
 	t.Run("Java", func(t *testing.T) {
-		need(t, "java", "mvn")
-		dir := copyOf(t, "java")
+		requirePrograms(t, "java", "mvn")
+		dir := copyProject(t, "java")
 		run(t, dir, nil, "mvn", "-q", "-B", "compile")
-		for name, env := range credentials(t) {
+		for name, env := range authEnvironments(t) {
 			_, address, _ := strings.Cut(env[0], "=")
-			env = append(env, "CAMUNDA_CLIENT_CONFIG_PATH="+filepath.Join(t.TempDir(), "tokens")) // where it keeps tokens
+			env = append(env, "CAMUNDA_CLIENT_CONFIG_PATH="+filepath.Join(t.TempDir(), "tokens")) // token cache
 			t.Run(name, func(t *testing.T) {
-				passed(t, run(t, dir, env, "mvn", "-q", "-B", "exec:java", "-Dexec.args="+address+" "+model(t)+" "+filepath.Join(world(t), "rating.dmn")))
+				expectPassed(t, run(t, dir, env, "mvn", "-q", "-B", "exec:java", "-Dexec.args="+address+" "+parcelModel(t)+" "+filepath.Join(restModelsDir(t), "rating.dmn")))
 			})
 		}
 	})

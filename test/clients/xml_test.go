@@ -1,3 +1,5 @@
+//go:build integration
+
 package clients
 
 import (
@@ -10,11 +12,11 @@ import (
 	"github.com/tutti-io/tutti/internal/xmlread"
 )
 
-// element is one element of an XML file that is changed and written again; prefixes stay as they are.
+// element is an editable XML element that preserves namespace prefixes.
 type element struct {
 	prefix, name string
 	attrs        []xml.Attr
-	children     []any // *element, or text that is written as it is
+	children     []any // *element or escaped text
 	parent       *element
 }
 
@@ -52,7 +54,7 @@ func parseXML(data []byte) (*element, error) {
 
 func escape(s string) string {
 	var b strings.Builder
-	_ = xml.EscapeText(&b, []byte(s)) // a strings.Builder takes everything
+	_ = xml.EscapeText(&b, []byte(s)) // writing to a strings.Builder cannot fail
 	return b.String()
 }
 

@@ -1,12 +1,8 @@
-// Package crash kills a real server at random moments, under load, and checks that nothing it acknowledged was lost.
+// Package crash kills real server processes under load and checks that no acknowledged command is lost.
 //
-// Each round starts the binary on the data folder of the round before, loads it with mixed work from several clients
-// (instances, jobs, user tasks, messages, timers, deployments, cancellations), kills it with SIGKILL, starts it again and
-// compares: every effect that a client got a success for must be in the state, which a command shows, and in the searches.
-// What was not answered may or may not have happened; what was refused must not.
+// Each round runs a mixed workload, kills the server with SIGKILL, restarts it on the same data directory, and compares
+// its state with a ledger of acknowledged commands. A command without a response may or may not have taken effect.
+// Cluster tests also inject network faults and check linearizability.
 //
-// Package cable, below this one, is for several servers: a network between them that a test can cut, delay and slow down.
-//
-// The ledger (ledger.go) is the independent memory of what was promised. The package holds tests only; how many rounds they run
-// is set with -crash.rounds.
+// The tests need the build tag "integration". -crash.rounds sets their length.
 package crash

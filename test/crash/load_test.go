@@ -1,3 +1,5 @@
+//go:build integration
+
 package crash
 
 import (
@@ -11,7 +13,7 @@ import (
 	"time"
 )
 
-// model is a process of one waiting element, in the shape that the wait needs.
+// model returns a process whose only element between start and end is wait.
 func model(id, wait, definitions string) string {
 	return `<?xml version="1.0" encoding="UTF-8"?>
 <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d_` + id + `" targetNamespace="t">
@@ -36,8 +38,8 @@ var models = map[string]string{
 	"straight": model("straight", `<manualTask id="wait">`+flows+`</manualTask>`, ""),
 }
 
-// load is what the clients of one round do until the server is killed.
-type load struct {
+// workload is the client activity of one round.
+type workload struct {
 	s      *server
 	l      *ledger
 	errs   chan error
@@ -45,24 +47,23 @@ type load struct {
 	round  int
 	stop   chan struct{}
 
-	persist bool // clients go on after a request without an answer: others of the cluster may answer
+	ignoreConnectionErrors bool // continue after a connection error, because other nodes may respond
 }
 
-// begin lets all clients of a round begin.
-func (w *load) begin(clients *sync.WaitGroup, random *rand.Rand) {
+func (w *workload) startClients(clients *sync.WaitGroup, random *rand.Rand) {
 	for range 4 {
-		w.run(clients, random.Uint64(), starts)
+		w.run(clients, random.Uint64(), createInstance)
 	}
 	for range 2 {
-		w.run(clients, random.Uint64(), works)
+		w.run(clients, random.Uint64(), completeJobs)
 	}
-	w.run(clients, random.Uint64(), tends)
+	w.run(clients, random.Uint64(), completeUserTasks)
 }
 
-func (w *load) run(wg *sync.WaitGroup, seed uint64, each func(*load, *rand.Rand) bool) {
+func (w *workload) run(wg *sync.WaitGroup, seed uint64, each func(*workload, *rand.Rand) bool) {
 	wg.Go(func() {
 		random := rand.New(rand.NewPCG(seed, 1))
-		for each(w, random) || w.persist {
+		for each(w, random) || w.ignoreConnectionErrors {
 			select {
 			case <-w.stop:
 				return
@@ -72,7 +73,7 @@ func (w *load) run(wg *sync.WaitGroup, seed uint64, each func(*load, *rand.Rand)
 	})
 }
 
-func (w *load) fail(format string, args ...any) bool {
+func (w *workload) fail(format string, args ...any) bool {
 	select {
 	case w.errs <- fmt.Errorf(format, args...):
 	default:
@@ -80,29 +81,30 @@ func (w *load) fail(format string, args ...any) bool {
 	return false
 }
 
-// refused tells whether an answer is one that a client has to expect under load.
-func refused(status int) bool {
+// isTransient reports whether status is to be expected under load.
+func isTransient(status int) bool {
 	return status == http.StatusServiceUnavailable || status == http.StatusGatewayTimeout
 }
 
-// starts creates instances of all kinds, cancels some, and publishes the messages that others wait for.
-func starts(w *load, random *rand.Rand) bool {
+// createInstance starts a random process, and sometimes cancels it, publishes its message or deploys a model. Like the
+// other actions, it reports whether the client should continue.
+func createInstance(w *workload, random *rand.Rand) bool {
 	kinds := []string{"job", "task", "message", "timer", "straight"}
 	kind := kinds[random.IntN(len(kinds))]
 	order := fmt.Sprintf("order-%d", w.orders.Add(1))
-	status, answer, err := w.s.call(http.MethodPost, "/v2/process-instances",
+	status, result, err := w.s.call(http.MethodPost, "/v2/process-instances",
 		map[string]any{"processDefinitionId": kind, "variables": map[string]any{"order": order}})
 	switch {
-	case err != nil || refused(status):
-		w.l.unanswered(kind)
+	case err != nil || isTransient(status):
+		w.l.recordNoResponse(kind)
 		return err == nil
 	case status != http.StatusOK:
-		return w.fail("create %s: status %d, %v", kind, status, answer)
+		return w.fail("create %s: status %d, %v", kind, status, result)
 	}
-	key := answer["processInstanceKey"].(string)
-	w.l.created(key, kind, order)
+	key := result["processInstanceKey"].(string)
+	w.l.recordCreation(key, kind, order)
 	if kind == "straight" {
-		if err := w.l.ended(key, kind, "completed"); err != nil {
+		if err := w.l.recordEnd(key, kind, "completed"); err != nil {
 			return w.fail("%v", err)
 		}
 	}
@@ -110,78 +112,77 @@ func starts(w *load, random *rand.Rand) bool {
 	case kind == "message":
 		return w.publish(order)
 	case kind != "straight" && kind != "timer" && random.IntN(20) == 0:
-		return w.end(http.MethodPost, "/v2/process-instances/"+key+"/cancellation", nil, key, kind, "terminated")
+		return w.endInstance(http.MethodPost, "/v2/process-instances/"+key+"/cancellation", nil, key, kind, "terminated")
 	case random.IntN(200) == 0:
 		return w.deploy(random)
 	}
 	return true
 }
 
-// end sends a command that ends an instance, and notes what is known of it.
-func (w *load) end(method, path string, body any, key, process, how string) bool {
-	status, answer, err := w.s.call(method, path, body)
+// endInstance sends a command that ends an instance and records the outcome.
+func (w *workload) endInstance(method, path string, body any, key, process, how string) bool {
+	status, result, err := w.s.call(method, path, body)
 	switch {
-	case err != nil || refused(status):
-		w.l.doubtful(key, process)
+	case err != nil || isTransient(status):
+		w.l.recordPossibleEnd(key, process)
 		return err == nil
 	case status == http.StatusNotFound || status == http.StatusConflict: // another client, or an unanswered command, was first
 		return true
 	case status != http.StatusNoContent:
-		return w.fail("%s %s: status %d, %v", method, path, status, answer)
+		return w.fail("%s %s: status %d, %v", method, path, status, result)
 	}
-	if err := w.l.ended(key, process, how); err != nil {
+	if err := w.l.recordEnd(key, process, how); err != nil {
 		return w.fail("%v", err)
 	}
 	return true
 }
 
-// publish sends the message of an order. It is buffered for an hour, so it stays known, by its id, when the instance is gone.
-func (w *load) publish(order string) bool {
-	status, answer, err := w.s.call(http.MethodPost, "/v2/messages/publication", map[string]any{"name": "paid", "correlationKey": order,
+// publish publishes the message of an order. It is buffered for an hour, so its id can be checked later.
+func (w *workload) publish(order string) bool {
+	status, result, err := w.s.call(http.MethodPost, "/v2/messages/publication", map[string]any{"name": "paid", "correlationKey": order,
 		"messageId": order, "timeToLive": 3_600_000, "variables": map[string]any{"paid": true}})
 	switch {
-	case err != nil || refused(status):
+	case err != nil || isTransient(status):
 		return err == nil
 	case status != http.StatusOK:
-		return w.fail("publish %s: status %d, %v", order, status, answer)
+		return w.fail("publish %s: status %d, %v", order, status, result)
 	}
-	w.l.note(w.l.messages, order)
+	w.l.addTo(w.l.messages, order)
 	return true
 }
 
-func (w *load) deploy(random *rand.Rand) bool {
+func (w *workload) deploy(random *rand.Rand) bool {
 	id := fmt.Sprintf("extra-%d-%d", w.round, random.IntN(1_000_000))
-	status, answer, err := w.s.deploy(id+".bpmn", strings.ReplaceAll(models["straight"], `id="straight"`, `id="`+id+`"`))
+	status, result, err := w.s.deploy(id+".bpmn", strings.ReplaceAll(models["straight"], `id="straight"`, `id="`+id+`"`))
 	switch {
-	case err != nil || refused(status):
+	case err != nil || isTransient(status):
 		return err == nil
 	case status != http.StatusOK:
-		return w.fail("deploy: status %d, %v", status, answer)
+		return w.fail("deploy: status %d, %v", status, result)
 	}
-	w.l.note(w.l.deployed, id)
+	w.l.addTo(w.l.deployed, id)
 	return true
 }
 
-// works completes jobs.
-func works(w *load, random *rand.Rand) bool {
-	status, answer, err := w.s.call(http.MethodPost, "/v2/jobs/activation",
+func completeJobs(w *workload, random *rand.Rand) bool {
+	status, result, err := w.s.call(http.MethodPost, "/v2/jobs/activation",
 		map[string]any{"type": "work", "timeout": 1000, "maxJobsToActivate": 1 + random.IntN(16), "requestTimeout": 200})
 	switch {
-	case err != nil || refused(status):
+	case err != nil || isTransient(status):
 		return err == nil
 	case status != http.StatusOK:
-		return w.fail("activate: status %d, %v", status, answer)
+		return w.fail("activate: status %d, %v", status, result)
 	}
-	for _, j := range answer["jobs"].([]any) {
+	for _, j := range result["jobs"].([]any) {
 		job := j.(map[string]any)
 		path := "/v2/jobs/" + job["jobKey"].(string)
-		if random.IntN(10) == 0 { // a worker that fails: the job comes back
+		if random.IntN(10) == 0 { // fail some jobs so that they are retried
 			if _, _, err := w.s.call(http.MethodPost, path+"/failure", map[string]any{"retries": 3, "errorMessage": "try again"}); err != nil {
 				return false
 			}
 			continue
 		}
-		if !w.end(http.MethodPost, path+"/completion", map[string]any{"variables": map[string]any{"worked": true}},
+		if !w.endInstance(http.MethodPost, path+"/completion", map[string]any{"variables": map[string]any{"worked": true}},
 			job["processInstanceKey"].(string), "job", "completed") {
 			return false
 		}
@@ -189,19 +190,18 @@ func works(w *load, random *rand.Rand) bool {
 	return true
 }
 
-// tends completes user tasks that a search finds.
-func tends(w *load, random *rand.Rand) bool {
-	status, answer, err := w.s.call(http.MethodPost, "/v2/user-tasks/search",
+func completeUserTasks(w *workload, random *rand.Rand) bool {
+	status, result, err := w.s.call(http.MethodPost, "/v2/user-tasks/search",
 		map[string]any{"filter": map[string]any{"state": "CREATED"}, "page": map[string]any{"limit": 10}})
 	switch {
-	case err != nil || refused(status):
+	case err != nil || isTransient(status):
 		return err == nil
 	case status != http.StatusOK:
-		return w.fail("search user tasks: status %d, %v", status, answer)
+		return w.fail("search user tasks: status %d, %v", status, result)
 	}
-	for _, i := range answer["items"].([]any) {
+	for _, i := range result["items"].([]any) {
 		task := i.(map[string]any)
-		if !w.end(http.MethodPost, "/v2/user-tasks/"+task["userTaskKey"].(string)+"/completion", map[string]any{},
+		if !w.endInstance(http.MethodPost, "/v2/user-tasks/"+task["userTaskKey"].(string)+"/completion", map[string]any{},
 			task["processInstanceKey"].(string), "task", "completed") {
 			return false
 		}
@@ -212,8 +212,8 @@ func tends(w *load, random *rand.Rand) bool {
 func deployAll(t *testing.T, s *server) {
 	t.Helper()
 	for name, content := range models {
-		if status, answer, err := s.deploy(name+".bpmn", content); err != nil || status != http.StatusOK {
-			t.Fatalf("deploy %s: %v, status %d, %v\n%s", name, err, status, answer, s.log.String())
+		if status, result, err := s.deploy(name+".bpmn", content); err != nil || status != http.StatusOK {
+			t.Fatalf("deploy %s: %v, status %d, %v\n%s", name, err, status, result, s.log.String())
 		}
 	}
 }

@@ -1,3 +1,5 @@
+//go:build integration
+
 package crash
 
 import (
@@ -19,11 +21,11 @@ import (
 	"time"
 )
 
-// buildServer builds the binary once.
+// buildServer returns the path of the server binary, building it unless -crash.binary is set.
 func buildServer(t *testing.T) string {
 	t.Helper()
-	if *built != "" {
-		return *built
+	if *serverBinary != "" {
+		return *serverBinary
 	}
 	out := filepath.Join(t.TempDir(), "tutti")
 	cmd := exec.Command("go", "build", "-o", out, "github.com/tutti-io/tutti/cmd/tutti")
@@ -34,7 +36,7 @@ func buildServer(t *testing.T) string {
 	return out
 }
 
-// server is one run of the binary.
+// server is a server process and a client for it.
 type server struct {
 	cmd  *exec.Cmd
 	url  string
@@ -58,18 +60,18 @@ func freePort(t *testing.T) string {
 	return l.Addr().String()
 }
 
-// start runs the binary on a data folder and waits until it answers.
+// start runs the binary on a data directory and waits until it is ready.
 func start(t *testing.T, binary, data string, partitions int) *server {
 	t.Helper()
 	address := freePort(t)
 	s := newServer(address)
 	s.cmd = exec.Command(binary, "serve", "--data", data, "--listen", address, "--management", "off", "--partitions", fmt.Sprint(partitions))
-	s.begin(t)
-	s.await(t, 30*time.Second)
+	s.startProcess(t)
+	s.waitUntilReady(t, 30*time.Second)
 	return s
 }
 
-func (s *server) begin(t *testing.T) {
+func (s *server) startProcess(t *testing.T) {
 	t.Helper()
 	s.cmd.Stdout, s.cmd.Stderr = &s.log, &s.log
 	if err := s.cmd.Start(); err != nil {
@@ -77,10 +79,9 @@ func (s *server) begin(t *testing.T) {
 	}
 }
 
-// await waits until the server answers.
-func (s *server) await(t *testing.T, patience time.Duration) {
+func (s *server) waitUntilReady(t *testing.T, timeout time.Duration) {
 	t.Helper()
-	deadline := time.Now().Add(patience)
+	deadline := time.Now().Add(timeout)
 	for {
 		status, _, err := s.call(http.MethodGet, "/v2/status", nil)
 		if err == nil && status == http.StatusNoContent {
@@ -90,18 +91,18 @@ func (s *server) await(t *testing.T, patience time.Duration) {
 			_ = s.cmd.Process.Kill()
 			t.Fatalf("the server does not come up (%v, status %d):\n%s", err, status, s.log.String())
 		}
-		waitABit()
+		pollDelay()
 	}
 }
 
-// waitABit paces the only loop that has nothing to wait for: a server that does not listen yet.
-func waitABit() {
+// pollDelay paces the polling of a server that is not listening yet.
+func pollDelay() {
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Millisecond)
 	defer cancel()
 	<-ctx.Done()
 }
 
-// kill ends the server as a power cut would: nothing of it runs on.
+// kill sends SIGKILL and waits for the process to exit.
 func (s *server) kill(t *testing.T) {
 	t.Helper()
 	if err := s.cmd.Process.Signal(syscall.SIGKILL); err != nil {
@@ -122,7 +123,7 @@ func (s *server) address() string {
 	return s.url
 }
 
-// call sends a request; an error means that there was no answer.
+// call sends a JSON request. An error means that no response arrived.
 func (s *server) call(method, path string, body any) (int, map[string]any, error) {
 	var send io.Reader
 	if body != nil {
@@ -152,11 +153,11 @@ func (s *server) send(request *http.Request) (int, map[string]any, error) {
 	if err != nil {
 		return 0, nil, err
 	}
-	var answer map[string]any
-	if len(raw) > 0 && json.Unmarshal(raw, &answer) != nil {
+	var result map[string]any
+	if len(raw) > 0 && json.Unmarshal(raw, &result) != nil {
 		return 0, nil, fmt.Errorf("the answer is no JSON object: %.200s", raw)
 	}
-	return response.StatusCode, answer, nil
+	return response.StatusCode, result, nil
 }
 
 // deploy sends one file.
@@ -178,12 +179,12 @@ func (s *server) deploy(name, content string) (int, map[string]any, error) {
 	return s.send(request)
 }
 
-// total is how many items a search finds.
+// total returns the number of items that match a search.
 func (s *server) total(t *testing.T, path string, filter map[string]any) int {
 	t.Helper()
-	status, answer, err := s.call(http.MethodPost, path, map[string]any{"filter": filter, "page": map[string]any{"limit": 1}})
+	status, result, err := s.call(http.MethodPost, path, map[string]any{"filter": filter, "page": map[string]any{"limit": 1}})
 	if err != nil || status != http.StatusOK {
-		t.Fatalf("search %s %v: %v, status %d, %v", path, filter, err, status, answer)
+		t.Fatalf("search %s %v: %v, status %d, %v", path, filter, err, status, result)
 	}
-	return int(answer["page"].(map[string]any)["totalItems"].(float64))
+	return int(result["page"].(map[string]any)["totalItems"].(float64))
 }

@@ -1,3 +1,5 @@
+//go:build integration
+
 package install
 
 import (
@@ -8,8 +10,8 @@ import (
 	"testing"
 )
 
-// A release is made in a repository that has nothing but what the script touches, and whose tests are over at once.
-func TestMakingARelease(t *testing.T) {
+// TestTagScript runs .ci/tag in a minimal repository.
+func TestTagScript(t *testing.T) {
 	if _, err := exec.LookPath("bash"); err != nil {
 		t.Skip("SKIPPED: there is no bash here to make a release with")
 	}
@@ -17,10 +19,10 @@ func TestMakingARelease(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	folder := t.TempDir()
+	dir := t.TempDir()
 	write := func(name, text string) {
 		t.Helper()
-		path := filepath.Join(folder, name)
+		path := filepath.Join(dir, name)
 		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 			t.Fatal(err)
 		}
@@ -31,7 +33,7 @@ func TestMakingARelease(t *testing.T) {
 	do := func(name string, args ...string) string {
 		t.Helper()
 		cmd := exec.Command(name, args...)
-		cmd.Dir = folder
+		cmd.Dir = dir
 		out, _ := cmd.CombinedOutput()
 		return string(out)
 	}
@@ -57,8 +59,8 @@ func TestMakingARelease(t *testing.T) {
 	write("CHANGELOG.md", "# Changelog\n\n## Unreleased\n\n- It sings.\n\n## 0.1.0 - 2026-01-01\n\n- It runs.\n")
 	commit()
 	expect("v0.2.0", "tested\nv0.2.0 is tagged here")
-	expect("v0.2.0", "is there already")
-	text, err := os.ReadFile(filepath.Join(folder, "CHANGELOG.md"))
+	expect("v0.2.0", "already exists")
+	text, err := os.ReadFile(filepath.Join(dir, "CHANGELOG.md"))
 	if err != nil || !strings.Contains(string(text), "## Unreleased\n\n## 0.2.0 - 20") || !strings.Contains(string(text), "\n\n- It sings.\n\n## 0.1.0") {
 		t.Errorf("%v: the changelog reads\n%s", err, text)
 	}

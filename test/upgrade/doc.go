@@ -1,11 +1,9 @@
-// Package upgrade keeps a data folder of each released version, and a test that opens them with the present one.
+// Package upgrade tests that data directories of earlier versions still open.
 //
-// Each archive under testdata holds a folder that was closed while an instance of waiting.bpmn waited at everything that it can wait at,
-// another had finished, and a message was kept for later. The test opens it, finds all of that, and brings the instance to its end.
+// Each archive in testdata holds an instance that waits at every kind of wait state, a finished instance and a buffered
+// message. The test completes the instance. Archives in testdata/unsupported must be refused.
 //
-//	go test ./test/upgrade -make 0.1    writes testdata/0.1.zip with the present version
+//	go test ./test/upgrade -make 0.1   # writes testdata/0.1.zip
 //
-// A release adds its folder and never changes those of others: whoever changes what lies on disk has to read what lies there. Before the
-// first release there is one, "next", which is recreated when the storage format changes. The archives under
-// testdata/unsupported have formats that must be refused.
+// Archives of releases never change. The archive "next" is recreated when the unreleased storage format changes.
 package upgrade

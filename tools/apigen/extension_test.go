@@ -90,6 +90,7 @@ func TestExtendedContractCompiles(t *testing.T) {
 		}
 		gobuild.Default.GOROOT = strings.TrimSpace(string(root))
 	}
+	t.Chdir(contractDir) // imports resolve in the main module
 	check := types.Config{Importer: importer.ForCompiler(fset, "source", nil), Error: func(err error) { t.Error(err) }}
 	pkg, _ := check.Check("contract", fset, files, nil)
 	for _, name := range []string{"ThingKey", "ThingKindVeryLarge", "ThingFilter", "Shape", "ChangeThingInput"} {

@@ -15,10 +15,10 @@ var operations = [...]Operation{
 			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ASSIGN", "CANCEL", "COMPLETE", "CREATE", "DELETE", "EVALUATE", "MIGRATE", "MODIFY", "RESOLVE", "RESUME", "SUSPEND", "UNASSIGN", "UNKNOWN", "UPDATE"}},
 			{Name: "result", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"FAIL", "SUCCESS"}},
 			{Name: "timestamp", Kind: Time, Doc: "", Filter: true},
-			{Name: "actorId", Kind: Text, Doc: "Who did it: a username or a client id.", Filter: true, Like: true},
+			{Name: "actorId", Kind: Text, Doc: "The username or client id of the actor.", Filter: true, Like: true},
 			{Name: "actorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ANONYMOUS", "CLIENT", "UNKNOWN", "USER"}},
 			{Name: "agentElementId", Kind: Text, Doc: "The element of an agent that acted.", Filter: true, Like: true},
-			{Name: "entityKey", Kind: Text, Doc: "What it was done to.", Filter: true},
+			{Name: "entityKey", Kind: Text, Doc: "The key or id of the affected entity.", Filter: true},
 			{Name: "entityType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AUTHORIZATION", "BATCH", "DECISION", "GROUP", "INCIDENT", "JOB", "MAPPING_RULE", "PROCESS_INSTANCE", "RESOURCE", "ROLE", "TENANT", "USER", "USER_TASK", "VARIABLE", "CLIENT"}},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "category", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADMIN", "DEPLOYED_RESOURCES", "USER_TASKS"}},
@@ -34,7 +34,7 @@ var operations = [...]Operation{
 			{Name: "decisionDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "decisionDefinitionKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "decisionEvaluationKey", Kind: Text, Doc: "", Filter: true},
-			{Name: "relatedEntityKey", Kind: Text, Doc: "What else it concerned.", Filter: true},
+			{Name: "relatedEntityKey", Kind: Text, Doc: "The key or id of a related entity.", Filter: true},
 			{Name: "relatedEntityType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AUTHORIZATION", "BATCH", "DECISION", "GROUP", "INCIDENT", "JOB", "MAPPING_RULE", "PROCESS_INSTANCE", "RESOURCE", "ROLE", "TENANT", "USER", "USER_TASK", "VARIABLE", "CLIENT"}},
 			{Name: "entityDescription", Kind: Text, Doc: "", Filter: true, Like: true},
 		},
@@ -43,7 +43,7 @@ var operations = [...]Operation{
 		ID: "getAuditLog", Method: "GET", Path: "/audit-logs/{auditLogKey}", Summary: "Get an audit log entry",
 	},
 	{
-		ID: "getAuthentication", Method: "GET", Path: "/authentication/me", Summary: "Get who is asking",
+		ID: "getAuthentication", Method: "GET", Path: "/authentication/me", Summary: "Get the current user",
 	},
 	{
 		ID: "createAuthorization", Method: "POST", Path: "/authorizations", Summary: "Create an authorization",
@@ -53,7 +53,7 @@ var operations = [...]Operation{
 			{Name: "resourceId", Kind: Text, Doc: "The id of a resource, or * for all."},
 			{Name: "resourceType", Kind: Text, Doc: "", Choices: []string{"AUDIT_LOG", "AUTHORIZATION", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SYSTEM", "TENANT", "USER", "USER_TASK"}, Required: true},
 			{Name: "permissionTypes", Kind: Text, Doc: "", List: true, Choices: []string{"ACCESS", "CANCEL_PROCESS_INSTANCE", "CLAIM", "CLAIM_USER_TASK", "COMPLETE", "COMPLETE_USER_TASK", "CREATE", "CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT", "CREATE_DECISION_INSTANCE", "CREATE_PROCESS_INSTANCE", "CREATE_TASK_LISTENER", "DELETE", "DELETE_DECISION_INSTANCE", "DELETE_DRD", "DELETE_FORM", "DELETE_PROCESS", "DELETE_PROCESS_INSTANCE", "DELETE_RESOURCE", "DELETE_TASK_LISTENER", "EVALUATE", "MODIFY_PROCESS_INSTANCE", "READ", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ_JOB_METRIC", "READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USAGE_METRIC", "READ_USER_TASK", "READ_TASK_LISTENER", "UPDATE", "UPDATE_PROCESS_INSTANCE", "UPDATE_USER_TASK", "UPDATE_TASK_LISTENER"}, Required: true},
-			{Name: "resourcePropertyName", Kind: Text, Doc: "The property by which resources are meant, instead of by id."},
+			{Name: "resourcePropertyName", Kind: Text, Doc: "The property that selects the resources, instead of an id."},
 		},
 	},
 	{
@@ -76,7 +76,7 @@ var operations = [...]Operation{
 			{Name: "resourceId", Kind: Text, Doc: "The id of a resource, or * for all."},
 			{Name: "resourceType", Kind: Text, Doc: "", Choices: []string{"AUDIT_LOG", "AUTHORIZATION", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SYSTEM", "TENANT", "USER", "USER_TASK"}, Required: true},
 			{Name: "permissionTypes", Kind: Text, Doc: "", List: true, Choices: []string{"ACCESS", "CANCEL_PROCESS_INSTANCE", "CLAIM", "CLAIM_USER_TASK", "COMPLETE", "COMPLETE_USER_TASK", "CREATE", "CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT", "CREATE_DECISION_INSTANCE", "CREATE_PROCESS_INSTANCE", "CREATE_TASK_LISTENER", "DELETE", "DELETE_DECISION_INSTANCE", "DELETE_DRD", "DELETE_FORM", "DELETE_PROCESS", "DELETE_PROCESS_INSTANCE", "DELETE_RESOURCE", "DELETE_TASK_LISTENER", "EVALUATE", "MODIFY_PROCESS_INSTANCE", "READ", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ_JOB_METRIC", "READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USAGE_METRIC", "READ_USER_TASK", "READ_TASK_LISTENER", "UPDATE", "UPDATE_PROCESS_INSTANCE", "UPDATE_USER_TASK", "UPDATE_TASK_LISTENER"}, Required: true},
-			{Name: "resourcePropertyName", Kind: Text, Doc: "The property by which resources are meant, instead of by id."},
+			{Name: "resourcePropertyName", Kind: Text, Doc: "The property that selects the resources, instead of an id."},
 		},
 	},
 	{
@@ -106,7 +106,7 @@ var operations = [...]Operation{
 			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "UPDATE_VARIABLE"}},
 			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "CANCELED", "COMPLETED", "CREATED", "FAILED", "PARTIALLY_COMPLETED", "SUSPENDED"}},
 			{Name: "actorType", Kind: Text, Doc: "", Choices: []string{"ANONYMOUS", "CLIENT", "UNKNOWN", "USER"}},
-			{Name: "actorId", Kind: Text, Doc: "Who did it: a username or a client id.", Filter: true, Like: true},
+			{Name: "actorId", Kind: Text, Doc: "The username or client id of the actor.", Filter: true, Like: true},
 		},
 	},
 	{
@@ -124,7 +124,7 @@ var operations = [...]Operation{
 	{
 		ID: "pinClock", Method: "PUT", Path: "/clock", Summary: "Pin the clock",
 		Body: []Member{
-			{Name: "timestamp", Kind: Number, Doc: "The moment, in milliseconds since 1970.", Required: true},
+			{Name: "timestamp", Kind: Number, Doc: "The time, in Unix milliseconds.", Required: true},
 		},
 	},
 	{
@@ -141,7 +141,7 @@ var operations = [...]Operation{
 		ID: "getGlobalClusterVariable", Method: "GET", Path: "/cluster-variables/global/{name}", Summary: "Get a global cluster variable",
 	},
 	{
-		ID: "updateGlobalClusterVariable", Method: "PUT", Path: "/cluster-variables/global/{name}", Summary: "Change a global cluster variable",
+		ID: "updateGlobalClusterVariable", Method: "PUT", Path: "/cluster-variables/global/{name}", Summary: "Update a global cluster variable",
 		Body: []Member{
 			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
 		},
@@ -152,7 +152,7 @@ var operations = [...]Operation{
 	{
 		ID: "searchClusterVariables", Method: "POST", Path: "/cluster-variables/search", Summary: "Search cluster variables",
 		Query: []Member{
-			{Name: "truncateValues", Kind: Flag, Doc: "Whether long values are cut, which isTruncated then tells; they are unless this is false."},
+			{Name: "truncateValues", Kind: Flag, Doc: "Whether to truncate long values and set isTruncated. The default is true."},
 		},
 		Paged: true,
 		Sort:  []string{"name", "value", "tenantId", "scope"},
@@ -161,7 +161,7 @@ var operations = [...]Operation{
 			{Name: "value", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "scope", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"GLOBAL", "TENANT"}},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
-			{Name: "isTruncated", Kind: Flag, Doc: "Whether the value was cut; the whole of it comes by key."},
+			{Name: "isTruncated", Kind: Flag, Doc: "Whether the value was truncated. Get the variable to read the full value."},
 		},
 	},
 	{
@@ -175,7 +175,7 @@ var operations = [...]Operation{
 		ID: "getTenantClusterVariable", Method: "GET", Path: "/cluster-variables/tenants/{tenantId}/{name}", Summary: "Get a cluster variable of a tenant",
 	},
 	{
-		ID: "updateTenantClusterVariable", Method: "PUT", Path: "/cluster-variables/tenants/{tenantId}/{name}", Summary: "Change a cluster variable of a tenant",
+		ID: "updateTenantClusterVariable", Method: "PUT", Path: "/cluster-variables/tenants/{tenantId}/{name}", Summary: "Update a cluster variable of a tenant",
 		Body: []Member{
 			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
 		},
@@ -196,7 +196,7 @@ var operations = [...]Operation{
 		Paged: true,
 		Sort:  []string{"correlationKey", "correlationTime", "elementId", "elementInstanceKey", "messageKey", "messageName", "partitionId", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "subscriptionKey", "tenantId"},
 		Filter: []Member{
-			{Name: "correlationKey", Kind: Text, Doc: "The value by which messages find the instance that waits.", Filter: true, Like: true},
+			{Name: "correlationKey", Kind: Text, Doc: "The value that matches a message to a subscription.", Filter: true, Like: true},
 			{Name: "correlationTime", Kind: Time, Doc: "", Filter: true},
 			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
@@ -271,14 +271,14 @@ var operations = [...]Operation{
 	{
 		ID: "deleteDecisionInstance", Method: "POST", Path: "/decision-instances/{decisionEvaluationKey}/deletion", Summary: "Delete a decision instance",
 		Body: []Member{
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "deleteDecisionInstancesBatchOperation", Method: "POST", Path: "/decision-instances/deletion", Summary: "Delete decision instances in a batch",
 		Body: []Member{
-			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
@@ -303,31 +303,31 @@ var operations = [...]Operation{
 	{
 		ID: "getDocument", Method: "GET", Path: "/documents/{documentId}", Summary: "Download a document",
 		Query: []Member{
-			{Name: "storeId", Kind: Text, Doc: "The store that has the file; the default store when absent."},
-			{Name: "contentHash", Kind: Text, Doc: "The hash of the content, as the reference has it; a document that does not match is not handed out."},
+			{Name: "storeId", Kind: Text, Doc: "The store that has the file; the default store if omitted."},
+			{Name: "contentHash", Kind: Text, Doc: "The content hash from the document reference. It must match the document."},
 		},
 	},
 	{
 		ID: "deleteDocument", Method: "DELETE", Path: "/documents/{documentId}", Summary: "Delete a document",
 		Query: []Member{
-			{Name: "storeId", Kind: Text, Doc: "The store that has the file; the default store when absent."},
+			{Name: "storeId", Kind: Text, Doc: "The store that has the file; the default store if omitted."},
 		},
 	},
 	{
 		ID: "createDocumentLink", Method: "POST", Path: "/documents/{documentId}/links", Summary: "Create a link to a document",
 		Query: []Member{
-			{Name: "storeId", Kind: Text, Doc: "The store that has the file; the default store when absent."},
-			{Name: "contentHash", Kind: Text, Doc: "The hash of the content, as the reference has it; a document that does not match is not handed out."},
+			{Name: "storeId", Kind: Text, Doc: "The store that has the file; the default store if omitted."},
+			{Name: "contentHash", Kind: Text, Doc: "The content hash from the document reference. It must match the document."},
 		},
 		Body: []Member{
-			{Name: "timeToLive", Kind: Number, Doc: "For how long the link is good, in milliseconds."},
+			{Name: "timeToLive", Kind: Number, Doc: "How long the link is valid, in milliseconds."},
 		},
 	},
 	{
 		ID: "activateAdHocSubProcessActivities", Method: "POST", Path: "/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation", Summary: "Activate elements of an ad-hoc sub-process",
 		Body: []Member{
 			{Name: "elements", Kind: JSON, Doc: "", Required: true},
-			{Name: "cancelRemainingInstances", Kind: Flag, Doc: "Whether to end what runs in the sub-process before."},
+			{Name: "cancelRemainingInstances", Kind: Flag, Doc: "Whether to terminate the active elements of the sub-process first."},
 		},
 	},
 	{
@@ -340,7 +340,7 @@ var operations = [...]Operation{
 			{Name: "type", Kind: Text, Doc: "", Choices: []string{"UNSPECIFIED", "PROCESS", "SUB_PROCESS", "EVENT_SUB_PROCESS", "AD_HOC_SUB_PROCESS", "AD_HOC_SUB_PROCESS_INNER_INSTANCE", "START_EVENT", "INTERMEDIATE_CATCH_EVENT", "INTERMEDIATE_THROW_EVENT", "BOUNDARY_EVENT", "END_EVENT", "SERVICE_TASK", "RECEIVE_TASK", "USER_TASK", "MANUAL_TASK", "TASK", "EXCLUSIVE_GATEWAY", "INCLUSIVE_GATEWAY", "PARALLEL_GATEWAY", "EVENT_BASED_GATEWAY", "SEQUENCE_FLOW", "MULTI_INSTANCE_BODY", "CALL_ACTIVITY", "BUSINESS_RULE_TASK", "SCRIPT_TASK", "SEND_TASK", "UNKNOWN"}},
 			{Name: "elementId", Kind: Text, Doc: ""},
 			{Name: "elementName", Kind: Text, Doc: ""},
-			{Name: "hasIncident", Kind: Flag, Doc: "Whether an incident keeps it from going on."},
+			{Name: "hasIncident", Kind: Flag, Doc: "Whether it has an active incident."},
 			{Name: "tenantId", Kind: Text, Doc: ""},
 			{Name: "elementInstanceKey", Kind: Text, Doc: ""},
 			{Name: "processInstanceKey", Kind: Text, Doc: ""},
@@ -377,8 +377,8 @@ var operations = [...]Operation{
 		ID: "createElementInstanceVariables", Method: "PUT", Path: "/element-instances/{elementInstanceKey}/variables", Summary: "Set variables of an element instance",
 		Body: []Member{
 			{Name: "variables", Kind: JSON, Doc: "", Required: true},
-			{Name: "local", Kind: Flag, Doc: "Whether the variables stay at this element, instead of going up to the scope that has them."},
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "local", Kind: Flag, Doc: "Whether to write the variables to this scope without propagating them."},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
@@ -404,7 +404,7 @@ var operations = [...]Operation{
 		ID: "getGlobalTaskListener", Method: "GET", Path: "/global-task-listeners/{id}", Summary: "Get a global task listener",
 	},
 	{
-		ID: "updateGlobalTaskListener", Method: "PUT", Path: "/global-task-listeners/{id}", Summary: "Change a global task listener",
+		ID: "updateGlobalTaskListener", Method: "PUT", Path: "/global-task-listeners/{id}", Summary: "Update a global task listener",
 		Body: []Member{
 			{Name: "type", Kind: Text, Doc: "The type of the jobs.", Required: true},
 			{Name: "retries", Kind: Number, Doc: "How often a job may be tried."},
@@ -451,7 +451,7 @@ var operations = [...]Operation{
 		ID: "getGroup", Method: "GET", Path: "/groups/{groupId}", Summary: "Get a group",
 	},
 	{
-		ID: "updateGroup", Method: "PUT", Path: "/groups/{groupId}", Summary: "Change a group",
+		ID: "updateGroup", Method: "PUT", Path: "/groups/{groupId}", Summary: "Update a group",
 		Body: []Member{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "description", Kind: Text, Doc: ""},
@@ -476,7 +476,7 @@ var operations = [...]Operation{
 		Paged: true,
 		Sort:  []string{"mappingRuleId", "claimName", "claimValue", "name"},
 		Filter: []Member{
-			{Name: "claimName", Kind: Text, Doc: "The claim of the token that counts."},
+			{Name: "claimName", Kind: Text, Doc: "The name of the token claim."},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
 			{Name: "name", Kind: Text, Doc: ""},
 			{Name: "mappingRuleId", Kind: Text, Doc: ""},
@@ -533,13 +533,13 @@ var operations = [...]Operation{
 	{
 		ID: "resolveIncident", Method: "POST", Path: "/incidents/{incidentKey}/resolution", Summary: "Resolve an incident",
 		Body: []Member{
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "getProcessInstanceStatisticsByDefinition", Method: "POST", Path: "/incidents/statistics/process-instances-by-definition", Summary: "Count instances with an error by definition",
 		Filter: []Member{
-			{Name: "errorHashCode", Kind: Number, Doc: "A number that stands for the error message.", Required: true},
+			{Name: "errorHashCode", Kind: Number, Doc: "A hash of the error message.", Required: true},
 		},
 		Paged: true,
 		Sort:  []string{"activeInstancesWithErrorCount", "processDefinitionKey", "tenantId"},
@@ -553,12 +553,12 @@ var operations = [...]Operation{
 		ID: "activateJobs", Method: "POST", Path: "/jobs/activation", Summary: "Activate jobs",
 		Body: []Member{
 			{Name: "type", Kind: Text, Doc: "", Required: true},
-			{Name: "worker", Kind: Text, Doc: "The name of the worker, for those who look at the jobs later."},
-			{Name: "timeout", Kind: Number, Doc: "For how long the jobs are the worker's own, in milliseconds.", Required: true},
-			{Name: "maxJobsToActivate", Kind: Number, Doc: "How many jobs at most.", Required: true},
-			{Name: "fetchVariable", Kind: Text, Doc: "The variables to hand out with the jobs; all that are visible when absent.", List: true},
+			{Name: "worker", Kind: Text, Doc: "The name of the worker, shown in searches and statistics."},
+			{Name: "timeout", Kind: Number, Doc: "How long the jobs are locked for the worker, in milliseconds.", Required: true},
+			{Name: "maxJobsToActivate", Kind: Number, Doc: "The maximum number of jobs to return.", Required: true},
+			{Name: "fetchVariable", Kind: Text, Doc: "The variables to return with each job; all visible variables if omitted.", List: true},
 			{Name: "requestTimeout", Kind: Number, Doc: "How long to wait for jobs when there are none, in milliseconds. Zero: the server's default; negative: not at all."},
-			{Name: "tenantIds", Kind: Text, Doc: "Whose jobs to hand out.", List: true},
+			{Name: "tenantIds", Kind: Text, Doc: "The tenants whose jobs to activate.", List: true},
 			{Name: "tenantFilter", Kind: Text, Doc: "", Choices: []string{"PROVIDED", "ASSIGNED"}},
 		},
 	},
@@ -567,15 +567,15 @@ var operations = [...]Operation{
 		Paged: true,
 		Sort:  []string{"deadline", "deniedReason", "elementId", "elementInstanceKey", "endTime", "errorCode", "errorMessage", "hasFailedWithRetriesLeft", "isDenied", "jobKey", "kind", "listenerEventType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "retries", "state", "tenantId", "type", "worker"},
 		Filter: []Member{
-			{Name: "deadline", Kind: Time, Doc: "Until when the job is the worker's own.", Filter: true},
-			{Name: "deniedReason", Kind: Text, Doc: "Why the listener refused.", Filter: true, Like: true},
+			{Name: "deadline", Kind: Time, Doc: "When the worker's lock on the job expires.", Filter: true},
+			{Name: "deniedReason", Kind: Text, Doc: "The listener's reason for denying.", Filter: true, Like: true},
 			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "elementInstanceKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "endTime", Kind: Time, Doc: "", Filter: true},
 			{Name: "errorCode", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "hasFailedWithRetriesLeft", Kind: Flag, Doc: "Whether the job failed before and may be tried again."},
-			{Name: "isDenied", Kind: Flag, Doc: "Whether a task listener refused."},
+			{Name: "isDenied", Kind: Flag, Doc: "Whether a task listener denied the transition."},
 			{Name: "jobKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "kind", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"BPMN_ELEMENT", "EXECUTION_LISTENER", "TASK_LISTENER", "AD_HOC_SUB_PROCESS"}},
 			{Name: "listenerEventType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ASSIGNING", "CANCELING", "COMPLETING", "CREATING", "END", "START", "UNSPECIFIED", "UPDATING"}},
@@ -592,17 +592,17 @@ var operations = [...]Operation{
 		},
 	},
 	{
-		ID: "updateJob", Method: "PATCH", Path: "/jobs/{jobKey}", Summary: "Change a job",
+		ID: "updateJob", Method: "PATCH", Path: "/jobs/{jobKey}", Summary: "Update a job",
 		Body: []Member{
 			{Name: "retries", Kind: Number, Doc: "", Within: "changeset"},
-			{Name: "timeout", Kind: Number, Doc: "The time from now until the job is handed out again, in milliseconds.", Within: "changeset"},
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "timeout", Kind: Number, Doc: "The new lock duration from now, in milliseconds.", Within: "changeset"},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "completeJob", Method: "POST", Path: "/jobs/{jobKey}/completion", Summary: "Complete a job",
 		Body: []Member{
-			{Name: "variables", Kind: JSON, Doc: "What the job produced."},
+			{Name: "variables", Kind: JSON, Doc: "The result variables of the job."},
 			{Name: "result", Kind: JSON, Doc: ""},
 		},
 	},
@@ -617,17 +617,17 @@ var operations = [...]Operation{
 	{
 		ID: "failJob", Method: "POST", Path: "/jobs/{jobKey}/failure", Summary: "Fail a job",
 		Body: []Member{
-			{Name: "retries", Kind: Number, Doc: "How often the job may still be tried. Zero makes an incident."},
+			{Name: "retries", Kind: Number, Doc: "The remaining retries. Zero raises an incident."},
 			{Name: "errorMessage", Kind: Text, Doc: ""},
-			{Name: "retryBackOff", Kind: Number, Doc: "How long to wait before the job is handed out again, in milliseconds."},
+			{Name: "retryBackOff", Kind: Number, Doc: "The delay before the job can be activated again, in milliseconds."},
 			{Name: "variables", Kind: JSON, Doc: "Variables to set at the job's element."},
 		},
 	},
 	{
 		ID: "getGlobalJobStatistics", Method: "GET", Path: "/jobs/statistics/global", Summary: "Count jobs",
 		Query: []Member{
-			{Name: "from", Kind: Time, Doc: "The beginning of the span of time.", Required: true},
-			{Name: "to", Kind: Time, Doc: "The end of the span of time.", Required: true},
+			{Name: "from", Kind: Time, Doc: "The beginning of the time range.", Required: true},
+			{Name: "to", Kind: Time, Doc: "The end of the time range.", Required: true},
 			{Name: "jobType", Kind: Text, Doc: "Only jobs of this type."},
 		},
 	},
@@ -655,7 +655,7 @@ var operations = [...]Operation{
 			{Name: "from", Kind: Time, Doc: "", Required: true},
 			{Name: "to", Kind: Time, Doc: "", Required: true},
 			{Name: "jobType", Kind: Text, Doc: "", Required: true},
-			{Name: "resolution", Kind: Text, Doc: "The length of a slice, as an ISO 8601 duration."},
+			{Name: "resolution", Kind: Text, Doc: "The length of a time bucket, as an ISO 8601 duration."},
 		},
 		Paged: true,
 	},
@@ -676,7 +676,7 @@ var operations = [...]Operation{
 	{
 		ID: "createMappingRule", Method: "POST", Path: "/mapping-rules", Summary: "Create a mapping rule",
 		Body: []Member{
-			{Name: "claimName", Kind: Text, Doc: "The claim of the token that counts.", Required: true},
+			{Name: "claimName", Kind: Text, Doc: "The name of the token claim.", Required: true},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have.", Required: true},
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "mappingRuleId", Kind: Text, Doc: "", Required: true},
@@ -687,16 +687,16 @@ var operations = [...]Operation{
 		Paged: true,
 		Sort:  []string{"mappingRuleId", "claimName", "claimValue", "name"},
 		Filter: []Member{
-			{Name: "claimName", Kind: Text, Doc: "The claim of the token that counts."},
+			{Name: "claimName", Kind: Text, Doc: "The name of the token claim."},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
 			{Name: "name", Kind: Text, Doc: ""},
 			{Name: "mappingRuleId", Kind: Text, Doc: ""},
 		},
 	},
 	{
-		ID: "updateMappingRule", Method: "PUT", Path: "/mapping-rules/{mappingRuleId}", Summary: "Change a mapping rule",
+		ID: "updateMappingRule", Method: "PUT", Path: "/mapping-rules/{mappingRuleId}", Summary: "Update a mapping rule",
 		Body: []Member{
-			{Name: "claimName", Kind: Text, Doc: "The claim of the token that counts.", Required: true},
+			{Name: "claimName", Kind: Text, Doc: "The name of the token claim.", Required: true},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have.", Required: true},
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 		},
@@ -721,7 +721,7 @@ var operations = [...]Operation{
 			{Name: "messageSubscriptionState", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"CORRELATED", "CREATED", "DELETED", "MIGRATED"}},
 			{Name: "lastUpdatedDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "messageName", Kind: Text, Doc: "", Filter: true, Like: true},
-			{Name: "correlationKey", Kind: Text, Doc: "The value by which messages find the instance that waits.", Filter: true, Like: true},
+			{Name: "correlationKey", Kind: Text, Doc: "The value that matches a message to a subscription.", Filter: true, Like: true},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
 		},
 	},
@@ -729,7 +729,7 @@ var operations = [...]Operation{
 		ID: "correlateMessage", Method: "POST", Path: "/messages/correlation", Summary: "Correlate a message",
 		Body: []Member{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
-			{Name: "correlationKey", Kind: Text, Doc: "The value by which messages find the instance that waits."},
+			{Name: "correlationKey", Kind: Text, Doc: "The value that matches a message to a subscription."},
 			{Name: "variables", Kind: JSON, Doc: ""},
 			{Name: "tenantId", Kind: Text, Doc: ""},
 		},
@@ -738,9 +738,9 @@ var operations = [...]Operation{
 		ID: "publishMessage", Method: "POST", Path: "/messages/publication", Summary: "Publish a message",
 		Body: []Member{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
-			{Name: "correlationKey", Kind: Text, Doc: "The value by which messages find the instance that waits."},
-			{Name: "timeToLive", Kind: Number, Doc: "For how long the message is kept, in milliseconds."},
-			{Name: "messageId", Kind: Text, Doc: "A name that keeps the same message from being published twice while it is kept."},
+			{Name: "correlationKey", Kind: Text, Doc: "The value that matches a message to a subscription."},
+			{Name: "timeToLive", Kind: Number, Doc: "How long the message is buffered, in milliseconds."},
+			{Name: "messageId", Kind: Text, Doc: "A unique id. A duplicate is rejected while this message is buffered."},
 			{Name: "variables", Kind: JSON, Doc: ""},
 			{Name: "tenantId", Kind: Text, Doc: ""},
 		},
@@ -754,7 +754,7 @@ var operations = [...]Operation{
 			{Name: "isLatestVersion", Kind: Flag, Doc: "Only the latest version of each."},
 			{Name: "resourceName", Kind: Text, Doc: ""},
 			{Name: "version", Kind: Number, Doc: ""},
-			{Name: "versionTag", Kind: Text, Doc: "The version's name in the model."},
+			{Name: "versionTag", Kind: Text, Doc: "The version tag from the model."},
 			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "tenantId", Kind: Text, Doc: ""},
 			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
@@ -775,7 +775,7 @@ var operations = [...]Operation{
 			{Name: "messageSubscriptionState", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"CORRELATED", "CREATED", "DELETED", "MIGRATED"}},
 			{Name: "lastUpdatedDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "messageName", Kind: Text, Doc: "", Filter: true, Like: true},
-			{Name: "correlationKey", Kind: Text, Doc: "The value by which messages find the instance that waits.", Filter: true, Like: true},
+			{Name: "correlationKey", Kind: Text, Doc: "The value that matches a message to a subscription.", Filter: true, Like: true},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
 		},
 	},
@@ -793,7 +793,7 @@ var operations = [...]Operation{
 	{
 		ID: "getProcessDefinitionStatistics", Method: "POST", Path: "/process-definitions/{processDefinitionKey}/statistics/element-instances", Summary: "Count element instances of a definition",
 		Body: []Member{
-			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold."},
+			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match."},
 		},
 	},
 	{
@@ -812,15 +812,15 @@ var operations = [...]Operation{
 		ID: "createProcessInstance", Method: "POST", Path: "/process-instances", Summary: "Create a process instance",
 		Body: []Member{
 			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
-			{Name: "processDefinitionVersion", Kind: Number, Doc: "Of no account: the key names the version."},
+			{Name: "processDefinitionVersion", Kind: Number, Doc: "Ignored, because the key determines the version."},
 			{Name: "variables", Kind: JSON, Doc: ""},
 			{Name: "startInstructions", Kind: JSON, Doc: "Elements to start at, instead of the none start event."},
-			{Name: "runtimeInstructions", Kind: JSON, Doc: "Things to do while the instance runs."},
+			{Name: "runtimeInstructions", Kind: JSON, Doc: "Instructions that apply while the instance runs."},
 			{Name: "tenantId", Kind: Text, Doc: ""},
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
-			{Name: "awaitCompletion", Kind: Flag, Doc: "Whether to answer only when the instance has ended."},
-			{Name: "requestTimeout", Kind: Number, Doc: "How long to wait for an answer, in milliseconds. Zero: the server's default."},
-			{Name: "fetchVariables", Kind: Text, Doc: "The variables to return when awaiting; all of the root scope when absent.", List: true},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "awaitCompletion", Kind: Flag, Doc: "Whether to respond only when the instance has completed."},
+			{Name: "requestTimeout", Kind: Number, Doc: "How long to wait for the response, in milliseconds. Zero selects the server's default."},
+			{Name: "fetchVariables", Kind: Text, Doc: "The variables to return when awaiting; all of the root scope if omitted.", List: true},
 			{Name: "tags", Kind: Text, Doc: "", List: true},
 			{Name: "businessId", Kind: Text, Doc: ""},
 			{Name: "processDefinitionId", Kind: Text, Doc: ""},
@@ -829,38 +829,38 @@ var operations = [...]Operation{
 	{
 		ID: "cancelProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/cancellation", Summary: "Cancel process instances in a batch",
 		Body: []Member{
-			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "deleteProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/deletion", Summary: "Delete process instances in a batch",
 		Body: []Member{
-			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "resolveIncidentsBatchOperation", Method: "POST", Path: "/process-instances/incident-resolution", Summary: "Resolve incidents in a batch",
 		Body: []Member{
-			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "migrateProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/migration", Summary: "Migrate process instances in a batch",
 		Body: []Member{
-			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold.", Required: true},
+			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
 			{Name: "migrationPlan", Kind: JSON, Doc: "", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "modifyProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/modification", Summary: "Modify process instances in a batch",
 		Body: []Member{
-			{Name: "filter", Kind: JSON, Doc: "What is searched for; all conditions must hold.", Required: true},
-			{Name: "moveInstructions", Kind: JSON, Doc: "What to move.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
+			{Name: "moveInstructions", Kind: JSON, Doc: "The tokens to move.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
@@ -871,7 +871,7 @@ var operations = [...]Operation{
 			{Name: "startDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "endDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "COMPLETED", "TERMINATED"}},
-			{Name: "hasIncident", Kind: Flag, Doc: "Whether an incident keeps it from going on."},
+			{Name: "hasIncident", Kind: Flag, Doc: "Whether it has an active incident."},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "variables", Kind: JSON, Doc: ""},
 			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
@@ -892,7 +892,7 @@ var operations = [...]Operation{
 			{Name: "processDefinitionVersion", Kind: Number, Doc: "", Filter: true},
 			{Name: "processDefinitionVersionTag", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
-			{Name: "$or", Kind: JSON, Doc: "Groups of conditions, of which at least one must hold, beside the conditions outside."},
+			{Name: "$or", Kind: JSON, Doc: "Alternative filters. At least one must match, in addition to the other conditions."},
 		},
 	},
 	{
@@ -904,13 +904,13 @@ var operations = [...]Operation{
 	{
 		ID: "cancelProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/cancellation", Summary: "Cancel a process instance",
 		Body: []Member{
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "deleteProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/deletion", Summary: "Delete a process instance",
 		Body: []Member{
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
@@ -939,17 +939,17 @@ var operations = [...]Operation{
 		ID: "migrateProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/migration", Summary: "Migrate a process instance",
 		Body: []Member{
 			{Name: "targetProcessDefinitionKey", Kind: Text, Doc: "", Required: true},
-			{Name: "mappingInstructions", Kind: JSON, Doc: "Which element of the old definition becomes which of the new.", Required: true},
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "mappingInstructions", Kind: JSON, Doc: "The mapping from source elements to target elements.", Required: true},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "modifyProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/modification", Summary: "Modify a process instance",
 		Body: []Member{
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
-			{Name: "activateInstructions", Kind: JSON, Doc: "What to activate."},
-			{Name: "moveInstructions", Kind: JSON, Doc: "What to move."},
-			{Name: "terminateInstructions", Kind: JSON, Doc: "What to end."},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
+			{Name: "activateInstructions", Kind: JSON, Doc: "The elements to activate."},
+			{Name: "moveInstructions", Kind: JSON, Doc: "The tokens to move."},
+			{Name: "terminateInstructions", Kind: JSON, Doc: "The element instances to terminate."},
 		},
 	},
 	{
@@ -967,7 +967,7 @@ var operations = [...]Operation{
 	{
 		ID: "deleteResource", Method: "POST", Path: "/resources/{resourceKey}/deletion", Summary: "Delete a resource",
 		Body: []Member{
-			{Name: "operationReference", Kind: Number, Doc: "A number of the caller's choice, to find in the records what the request caused."},
+			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 			{Name: "deleteHistory", Kind: Flag, Doc: "Whether to remove the history of the instances as well."},
 		},
 	},
@@ -992,7 +992,7 @@ var operations = [...]Operation{
 		ID: "getRole", Method: "GET", Path: "/roles/{roleId}", Summary: "Get a role",
 	},
 	{
-		ID: "updateRole", Method: "PUT", Path: "/roles/{roleId}", Summary: "Change a role",
+		ID: "updateRole", Method: "PUT", Path: "/roles/{roleId}", Summary: "Update a role",
 		Body: []Member{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "description", Kind: Text, Doc: ""},
@@ -1007,10 +1007,10 @@ var operations = [...]Operation{
 		Sort:  []string{"clientId"},
 	},
 	{
-		ID: "assignRoleToClient", Method: "PUT", Path: "/roles/{roleId}/clients/{clientId}", Summary: "Give a role to a client",
+		ID: "assignRoleToClient", Method: "PUT", Path: "/roles/{roleId}/clients/{clientId}", Summary: "Assign a role to a client",
 	},
 	{
-		ID: "unassignRoleFromClient", Method: "DELETE", Path: "/roles/{roleId}/clients/{clientId}", Summary: "Take a role from a client",
+		ID: "unassignRoleFromClient", Method: "DELETE", Path: "/roles/{roleId}/clients/{clientId}", Summary: "Unassign a role from a client",
 	},
 	{
 		ID: "searchGroupsForRole", Method: "POST", Path: "/roles/{roleId}/groups/search", Summary: "Search groups of a role",
@@ -1018,27 +1018,27 @@ var operations = [...]Operation{
 		Sort:  []string{"groupId"},
 	},
 	{
-		ID: "assignRoleToGroup", Method: "PUT", Path: "/roles/{roleId}/groups/{groupId}", Summary: "Give a role to a group",
+		ID: "assignRoleToGroup", Method: "PUT", Path: "/roles/{roleId}/groups/{groupId}", Summary: "Assign a role to a group",
 	},
 	{
-		ID: "unassignRoleFromGroup", Method: "DELETE", Path: "/roles/{roleId}/groups/{groupId}", Summary: "Take a role from a group",
+		ID: "unassignRoleFromGroup", Method: "DELETE", Path: "/roles/{roleId}/groups/{groupId}", Summary: "Unassign a role from a group",
 	},
 	{
 		ID: "searchMappingRulesForRole", Method: "POST", Path: "/roles/{roleId}/mapping-rules/search", Summary: "Search mapping rules of a role",
 		Paged: true,
 		Sort:  []string{"mappingRuleId", "claimName", "claimValue", "name"},
 		Filter: []Member{
-			{Name: "claimName", Kind: Text, Doc: "The claim of the token that counts."},
+			{Name: "claimName", Kind: Text, Doc: "The name of the token claim."},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
 			{Name: "name", Kind: Text, Doc: ""},
 			{Name: "mappingRuleId", Kind: Text, Doc: ""},
 		},
 	},
 	{
-		ID: "assignRoleToMappingRule", Method: "PUT", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}", Summary: "Give a role to a mapping rule",
+		ID: "assignRoleToMappingRule", Method: "PUT", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}", Summary: "Assign a role to a mapping rule",
 	},
 	{
-		ID: "unassignRoleFromMappingRule", Method: "DELETE", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}", Summary: "Take a role from a mapping rule",
+		ID: "unassignRoleFromMappingRule", Method: "DELETE", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}", Summary: "Unassign a role from a mapping rule",
 	},
 	{
 		ID: "searchUsersForRole", Method: "POST", Path: "/roles/{roleId}/users/search", Summary: "Search users of a role",
@@ -1046,10 +1046,10 @@ var operations = [...]Operation{
 		Sort:  []string{"username"},
 	},
 	{
-		ID: "assignRoleToUser", Method: "PUT", Path: "/roles/{roleId}/users/{username}", Summary: "Give a role to a user",
+		ID: "assignRoleToUser", Method: "PUT", Path: "/roles/{roleId}/users/{username}", Summary: "Assign a role to a user",
 	},
 	{
-		ID: "unassignRoleFromUser", Method: "DELETE", Path: "/roles/{roleId}/users/{username}", Summary: "Take a role from a user",
+		ID: "unassignRoleFromUser", Method: "DELETE", Path: "/roles/{roleId}/users/{username}", Summary: "Unassign a role from a user",
 	},
 	{
 		ID: "createAdminUser", Method: "POST", Path: "/setup/user", Summary: "Create the first administrator",
@@ -1074,8 +1074,8 @@ var operations = [...]Operation{
 	{
 		ID: "getUsageMetrics", Method: "GET", Path: "/system/usage-metrics", Summary: "Get usage metrics",
 		Query: []Member{
-			{Name: "startTime", Kind: Time, Doc: "The beginning of the span of time.", Required: true},
-			{Name: "endTime", Kind: Time, Doc: "The end of the span of time.", Required: true},
+			{Name: "startTime", Kind: Time, Doc: "The beginning of the time range.", Required: true},
+			{Name: "endTime", Kind: Time, Doc: "The end of the time range.", Required: true},
 			{Name: "tenantId", Kind: Text, Doc: "Only the metrics of this tenant."},
 			{Name: "withTenants", Kind: Flag, Doc: "Whether to count by tenant as well."},
 		},
@@ -1104,7 +1104,7 @@ var operations = [...]Operation{
 		ID: "getTenant", Method: "GET", Path: "/tenants/{tenantId}", Summary: "Get a tenant",
 	},
 	{
-		ID: "updateTenant", Method: "PUT", Path: "/tenants/{tenantId}", Summary: "Change a tenant",
+		ID: "updateTenant", Method: "PUT", Path: "/tenants/{tenantId}", Summary: "Update a tenant",
 		Body: []Member{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "description", Kind: Text, Doc: ""},
@@ -1140,7 +1140,7 @@ var operations = [...]Operation{
 		Paged: true,
 		Sort:  []string{"mappingRuleId", "claimName", "claimValue", "name"},
 		Filter: []Member{
-			{Name: "claimName", Kind: Text, Doc: "The claim of the token that counts."},
+			{Name: "claimName", Kind: Text, Doc: "The name of the token claim."},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
 			{Name: "name", Kind: Text, Doc: ""},
 			{Name: "mappingRuleId", Kind: Text, Doc: ""},
@@ -1204,7 +1204,7 @@ var operations = [...]Operation{
 		ID: "getUser", Method: "GET", Path: "/users/{username}", Summary: "Get a user",
 	},
 	{
-		ID: "updateUser", Method: "PUT", Path: "/users/{username}", Summary: "Change a user",
+		ID: "updateUser", Method: "PUT", Path: "/users/{username}", Summary: "Update a user",
 		Body: []Member{
 			{Name: "password", Kind: Text, Doc: ""},
 			{Name: "name", Kind: Text, Doc: ""},
@@ -1224,16 +1224,16 @@ var operations = [...]Operation{
 			{Name: "priority", Kind: Number, Doc: "", Filter: true},
 			{Name: "elementId", Kind: Text, Doc: ""},
 			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
-			{Name: "candidateGroup", Kind: Text, Doc: "A group whose members may take the task.", Filter: true, Like: true},
-			{Name: "candidateUser", Kind: Text, Doc: "A user who may take the task.", Filter: true, Like: true},
+			{Name: "candidateGroup", Kind: Text, Doc: "A group whose members may claim the task.", Filter: true, Like: true},
+			{Name: "candidateUser", Kind: Text, Doc: "A user who may claim the task.", Filter: true, Like: true},
 			{Name: "tenantId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "processDefinitionId", Kind: Text, Doc: ""},
 			{Name: "creationDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "completionDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "followUpDate", Kind: Time, Doc: "When to look at the task again.", Filter: true},
-			{Name: "dueDate", Kind: Time, Doc: "Until when the task should be done.", Filter: true},
-			{Name: "processInstanceVariables", Kind: JSON, Doc: "Variables of the process's scope that must have a value."},
-			{Name: "localVariables", Kind: JSON, Doc: "Variables of the task's scope that must have a value."},
+			{Name: "dueDate", Kind: Time, Doc: "When the task is due.", Filter: true},
+			{Name: "processInstanceVariables", Kind: JSON, Doc: "Conditions on variables of the process instance."},
+			{Name: "localVariables", Kind: JSON, Doc: "Conditions on local variables of the task."},
 			{Name: "userTaskKey", Kind: Text, Doc: ""},
 			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
 			{Name: "processInstanceKey", Kind: Text, Doc: ""},
@@ -1245,14 +1245,14 @@ var operations = [...]Operation{
 		ID: "getUserTask", Method: "GET", Path: "/user-tasks/{userTaskKey}", Summary: "Get a user task",
 	},
 	{
-		ID: "updateUserTask", Method: "PATCH", Path: "/user-tasks/{userTaskKey}", Summary: "Change a user task",
+		ID: "updateUserTask", Method: "PATCH", Path: "/user-tasks/{userTaskKey}", Summary: "Update a user task",
 		Body: []Member{
-			{Name: "dueDate", Kind: Time, Doc: "Until when the task should be done.", Within: "changeset"},
+			{Name: "dueDate", Kind: Time, Doc: "When the task is due.", Within: "changeset"},
 			{Name: "followUpDate", Kind: Time, Doc: "When to look at the task again.", Within: "changeset"},
-			{Name: "candidateUsers", Kind: Text, Doc: "The users who may take the task.", List: true, Within: "changeset"},
-			{Name: "candidateGroups", Kind: Text, Doc: "The groups whose members may take the task.", List: true, Within: "changeset"},
+			{Name: "candidateUsers", Kind: Text, Doc: "The users who may claim the task.", List: true, Within: "changeset"},
+			{Name: "candidateGroups", Kind: Text, Doc: "The groups whose members may claim the task.", List: true, Within: "changeset"},
 			{Name: "priority", Kind: Number, Doc: "From 0 to 100; the higher, the more urgent.", Within: "changeset"},
-			{Name: "action", Kind: Text, Doc: "A name for what is done, which listeners see."},
+			{Name: "action", Kind: Text, Doc: "A custom action name that is passed to task listeners."},
 		},
 	},
 	{
@@ -1262,8 +1262,8 @@ var operations = [...]Operation{
 		ID: "assignUserTask", Method: "POST", Path: "/user-tasks/{userTaskKey}/assignment", Summary: "Assign a user task",
 		Body: []Member{
 			{Name: "assignee", Kind: Text, Doc: ""},
-			{Name: "allowOverride", Kind: Flag, Doc: "Whether the task may be taken from its present assignee; it may unless this is false."},
-			{Name: "action", Kind: Text, Doc: "A name for what is done, which listeners see."},
+			{Name: "allowOverride", Kind: Flag, Doc: "Whether to replace an existing assignee. The default is true."},
+			{Name: "action", Kind: Text, Doc: "A custom action name that is passed to task listeners."},
 		},
 	},
 	{
@@ -1275,20 +1275,20 @@ var operations = [...]Operation{
 			{Name: "result", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"FAIL", "SUCCESS"}},
 			{Name: "timestamp", Kind: Time, Doc: "", Filter: true},
 			{Name: "actorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ANONYMOUS", "CLIENT", "UNKNOWN", "USER"}},
-			{Name: "actorId", Kind: Text, Doc: "Who did it: a username or a client id.", Filter: true, Like: true},
+			{Name: "actorId", Kind: Text, Doc: "The username or client id of the actor.", Filter: true, Like: true},
 		},
 	},
 	{
 		ID: "completeUserTask", Method: "POST", Path: "/user-tasks/{userTaskKey}/completion", Summary: "Complete a user task",
 		Body: []Member{
 			{Name: "variables", Kind: JSON, Doc: ""},
-			{Name: "action", Kind: Text, Doc: "A name for what is done, which listeners see."},
+			{Name: "action", Kind: Text, Doc: "A custom action name that is passed to task listeners."},
 		},
 	},
 	{
 		ID: "searchUserTaskEffectiveVariables", Method: "POST", Path: "/user-tasks/{userTaskKey}/effective-variables/search", Summary: "Search the effective variables of a user task",
 		Query: []Member{
-			{Name: "truncateValues", Kind: Flag, Doc: "Whether long values are cut, which isTruncated then tells; they are unless this is false."},
+			{Name: "truncateValues", Kind: Flag, Doc: "Whether to truncate long values and set isTruncated. The default is true."},
 		},
 		Paged: true,
 		Sort:  []string{"value", "name", "tenantId", "variableKey", "scopeKey", "processInstanceKey"},
@@ -1302,7 +1302,7 @@ var operations = [...]Operation{
 	{
 		ID: "searchUserTaskVariables", Method: "POST", Path: "/user-tasks/{userTaskKey}/variables/search", Summary: "Search the variables of a user task",
 		Query: []Member{
-			{Name: "truncateValues", Kind: Flag, Doc: "Whether long values are cut, which isTruncated then tells; they are unless this is false."},
+			{Name: "truncateValues", Kind: Flag, Doc: "Whether to truncate long values and set isTruncated. The default is true."},
 		},
 		Paged: true,
 		Sort:  []string{"value", "name", "tenantId", "variableKey", "scopeKey", "processInstanceKey"},
@@ -1313,7 +1313,7 @@ var operations = [...]Operation{
 	{
 		ID: "searchVariables", Method: "POST", Path: "/variables/search", Summary: "Search variables",
 		Query: []Member{
-			{Name: "truncateValues", Kind: Flag, Doc: "Whether long values are cut, which isTruncated then tells; they are unless this is false."},
+			{Name: "truncateValues", Kind: Flag, Doc: "Whether to truncate long values and set isTruncated. The default is true."},
 		},
 		Paged: true,
 		Sort:  []string{"value", "name", "tenantId", "variableKey", "scopeKey", "processInstanceKey"},
@@ -1321,9 +1321,9 @@ var operations = [...]Operation{
 			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "value", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "tenantId", Kind: Text, Doc: ""},
-			{Name: "isTruncated", Kind: Flag, Doc: "Whether the value was cut; the whole of it comes by key."},
+			{Name: "isTruncated", Kind: Flag, Doc: "Whether the value was truncated. Get the variable to read the full value."},
 			{Name: "variableKey", Kind: Text, Doc: "", Filter: true},
-			{Name: "scopeKey", Kind: Text, Doc: "Where the variable is kept: at the process instance or at an element instance.", Filter: true},
+			{Name: "scopeKey", Kind: Text, Doc: "The process instance or element instance that holds the variable.", Filter: true},
 			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
 		},
 	},

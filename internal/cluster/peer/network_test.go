@@ -10,13 +10,13 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/tutti-io/tutti/internal/cluster/peer"
-	"github.com/tutti-io/tutti/test/crash/cable"
+	"github.com/tutti-io/tutti/test/crash/faultnet"
 )
 
 // distant puts a network in front of the nodes that there are.
-func (w *world) distant() *cable.Network {
+func (w *world) distant() *faultnet.Network {
 	w.t.Helper()
-	n := cable.New()
+	n := faultnet.New()
 	w.t.Cleanup(n.Close)
 	for id, address := range w.addresses {
 		there, err := n.Join(string(rune('a'+id-1)), address)
@@ -33,7 +33,7 @@ func patience(d time.Duration) func(*peer.Options) {
 }
 
 // fallSilent cuts b off and returns when a has noticed: the connection stands, nobody says that it does not, and the call has no end of its own.
-func fallSilent(t *testing.T, n *cable.Network, a *node, b string, begun chan bool) {
+func fallSilent(t *testing.T, n *faultnet.Network, a *node, b string, begun chan bool) {
 	t.Helper()
 	go func() {
 		<-begun
@@ -90,7 +90,7 @@ func TestHeartbeatsPassWhatIsLargeOnASlowNetwork(t *testing.T) {
 	a, b := w.open(1), w.open(2)
 	n := w.distant()
 	beat(t, a, 1, b, 2)
-	n.Set("", "b", cable.Link{Rate: 2 << 20})
+	n.Set("", "b", faultnet.Link{Rate: 2 << 20})
 	a.Send([]*raftpb.Message{message(1, 2, raftpb.MsgApp, string(make([]byte, 1<<20))), message(1, 2, raftpb.MsgVote, "")})
 	for {
 		if m := <-b.messages; m.GetType() == raftpb.MsgApp {
@@ -113,7 +113,7 @@ func TestALargeBodyOnASlowNetworkIsNoSilence(t *testing.T) {
 	a := w.open(1, patience(400*time.Millisecond))
 	w.open(2, patience(400*time.Millisecond))
 	n := w.distant()
-	n.Set("", "b", cable.Link{Rate: 2 << 20, Delay: 20 * time.Millisecond})
+	n.Set("", "b", faultnet.Link{Rate: 2 << 20, Delay: 20 * time.Millisecond})
 	answer, err := a.Call(t.Context(), w.addresses[2], "size", make([]byte, 2<<20))
 	if err != nil || string(answer) != "2097152" {
 		t.Errorf("got %q, %v", answer, err)

@@ -14,7 +14,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/cluster/consensus"
 	"github.com/tutti-io/tutti/internal/cluster/peer"
-	"github.com/tutti-io/tutti/test/crash/cable"
+	"github.com/tutti-io/tutti/test/crash/faultnet"
 )
 
 // book is a state that writes down each line of the log once.
@@ -78,7 +78,7 @@ type voter struct {
 // TestRaftAgreesThroughCuts has three nodes agree over real connections, and cuts off the one that leads, again and again.
 func TestRaftAgreesThroughCuts(t *testing.T) {
 	t.Parallel()
-	w, n := newWorld(t), cable.New()
+	w, n := newWorld(t), faultnet.New()
 	t.Cleanup(n.Close)
 	const size = 3
 	// Everybody has an address of its own for everybody else, as all are one process and the network could not tell them apart.

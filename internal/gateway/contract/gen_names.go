@@ -20,7 +20,7 @@ type DecisionEvaluationKey int64
 // DecisionInstanceKey identifies an evaluation of decisions.
 type DecisionInstanceKey int64
 
-// DecisionRequirementsKey identifies a version of a graph of decisions.
+// DecisionRequirementsKey identifies a version of a decision requirements graph.
 type DecisionRequirementsKey int64
 
 // DeploymentKey identifies a deployment.
@@ -50,7 +50,7 @@ type ProcessDefinitionKey int64
 // ProcessInstanceKey identifies a process instance.
 type ProcessInstanceKey int64
 
-// ResourceKey identifies a deployed process, graph of decisions, form or file.
+// ResourceKey identifies a deployed process, decision requirements graph, form or file.
 type ResourceKey int64
 
 // ScopeKey identifies a scope of variables: a process instance or an element instance.
@@ -65,7 +65,7 @@ type UserTaskKey int64
 // VariableKey identifies a variable.
 type VariableKey int64
 
-// AuditLogActorType is what kind of actor did it.
+// AuditLogActorType is the actor type of an audit log entry.
 type AuditLogActorType string
 
 const (
@@ -77,10 +77,10 @@ const (
 
 var valuesOfAuditLogActorType = []string{"ANONYMOUS", "CLIENT", "UNKNOWN", "USER"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v AuditLogActorType) Valid() bool { return listed(valuesOfAuditLogActorType, string(v)) }
 
-// AuditLogCategory is which part of the work it belongs to.
+// AuditLogCategory is the category of an audit log entry.
 type AuditLogCategory string
 
 const (
@@ -91,10 +91,10 @@ const (
 
 var valuesOfAuditLogCategory = []string{"ADMIN", "DEPLOYED_RESOURCES", "USER_TASKS"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v AuditLogCategory) Valid() bool { return listed(valuesOfAuditLogCategory, string(v)) }
 
-// AuditLogEntityType is what an entry of the audit log is about.
+// AuditLogEntityType is the entity type of an audit log entry.
 type AuditLogEntityType string
 
 const (
@@ -117,10 +117,10 @@ const (
 
 var valuesOfAuditLogEntityType = []string{"AUTHORIZATION", "BATCH", "DECISION", "GROUP", "INCIDENT", "JOB", "MAPPING_RULE", "PROCESS_INSTANCE", "RESOURCE", "ROLE", "TENANT", "USER", "USER_TASK", "VARIABLE", "CLIENT"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v AuditLogEntityType) Valid() bool { return listed(valuesOfAuditLogEntityType, string(v)) }
 
-// AuditLogOperationType is what was done.
+// AuditLogOperationType is the operation of an audit log entry.
 type AuditLogOperationType string
 
 const (
@@ -142,10 +142,10 @@ const (
 
 var valuesOfAuditLogOperationType = []string{"ASSIGN", "CANCEL", "COMPLETE", "CREATE", "DELETE", "EVALUATE", "MIGRATE", "MODIFY", "RESOLVE", "RESUME", "SUSPEND", "UNASSIGN", "UNKNOWN", "UPDATE"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v AuditLogOperationType) Valid() bool { return listed(valuesOfAuditLogOperationType, string(v)) }
 
-// AuditLogResultEnum is how it ended.
+// AuditLogResultEnum is the result of an audited operation.
 type AuditLogResultEnum string
 
 const (
@@ -155,7 +155,7 @@ const (
 
 var valuesOfAuditLogResultEnum = []string{"FAIL", "SUCCESS"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v AuditLogResultEnum) Valid() bool { return listed(valuesOfAuditLogResultEnum, string(v)) }
 
 // BatchOperationErrorType: One of the values below.
@@ -168,7 +168,7 @@ const (
 
 var valuesOfBatchOperationErrorType = []string{"QUERY_FAILED", "RESULT_BUFFER_SIZE_EXCEEDED"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v BatchOperationErrorType) Valid() bool {
 	return listed(valuesOfBatchOperationErrorType, string(v))
 }
@@ -186,7 +186,7 @@ const (
 
 var valuesOfBatchOperationItemResponseState = []string{"ACTIVE", "COMPLETED", "SKIPPED", "CANCELED", "FAILED"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v BatchOperationItemResponseState) Valid() bool {
 	return listed(valuesOfBatchOperationItemResponseState, string(v))
 }
@@ -203,7 +203,7 @@ const (
 
 var valuesOfBatchOperationItemState = []string{"ACTIVE", "COMPLETED", "CANCELED", "FAILED"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v BatchOperationItemState) Valid() bool {
 	return listed(valuesOfBatchOperationItemState, string(v))
 }
@@ -223,10 +223,10 @@ const (
 
 var valuesOfBatchOperationState = []string{"ACTIVE", "CANCELED", "COMPLETED", "CREATED", "FAILED", "PARTIALLY_COMPLETED", "SUSPENDED"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v BatchOperationState) Valid() bool { return listed(valuesOfBatchOperationState, string(v)) }
 
-// BatchOperationType is what a batch operation does.
+// BatchOperationType is the type of a batch operation.
 type BatchOperationType string
 
 const (
@@ -244,10 +244,10 @@ const (
 
 var valuesOfBatchOperationType = []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "UPDATE_VARIABLE"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v BatchOperationType) Valid() bool { return listed(valuesOfBatchOperationType, string(v)) }
 
-// ClusterVariableScope is who can read a cluster variable.
+// ClusterVariableScope is the scope of a cluster variable: global or tenant.
 type ClusterVariableScope string
 
 const (
@@ -257,10 +257,10 @@ const (
 
 var valuesOfClusterVariableScope = []string{"GLOBAL", "TENANT"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v ClusterVariableScope) Valid() bool { return listed(valuesOfClusterVariableScope, string(v)) }
 
-// DecisionDefinitionType is how a decision is made.
+// DecisionDefinitionType is the type of a decision's logic.
 type DecisionDefinitionType string
 
 const (
@@ -272,12 +272,12 @@ const (
 
 var valuesOfDecisionDefinitionType = []string{"DECISION_TABLE", "LITERAL_EXPRESSION", "UNSPECIFIED", "UNKNOWN"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v DecisionDefinitionType) Valid() bool {
 	return listed(valuesOfDecisionDefinitionType, string(v))
 }
 
-// DecisionInstanceState is how an evaluation ended.
+// DecisionInstanceState is the outcome of a decision evaluation.
 type DecisionInstanceState string
 
 const (
@@ -289,10 +289,10 @@ const (
 
 var valuesOfDecisionInstanceState = []string{"EVALUATED", "FAILED", "UNSPECIFIED", "UNKNOWN"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v DecisionInstanceState) Valid() bool { return listed(valuesOfDecisionInstanceState, string(v)) }
 
-// DocumentReferenceCamundaDocumentType: Tells a reference to a document from other objects.
+// DocumentReferenceCamundaDocumentType: Marks the object as a document reference.
 type DocumentReferenceCamundaDocumentType string
 
 const (
@@ -301,7 +301,7 @@ const (
 
 var valuesOfDocumentReferenceCamundaDocumentType = []string{"camunda"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v DocumentReferenceCamundaDocumentType) Valid() bool {
 	return listed(valuesOfDocumentReferenceCamundaDocumentType, string(v))
 }
@@ -317,7 +317,7 @@ const (
 
 var valuesOfElementInstanceState = []string{"ACTIVE", "COMPLETED", "TERMINATED"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v ElementInstanceState) Valid() bool { return listed(valuesOfElementInstanceState, string(v)) }
 
 // ElementInstanceType: One of the values below.
@@ -355,10 +355,10 @@ const (
 
 var valuesOfElementInstanceType = []string{"UNSPECIFIED", "PROCESS", "SUB_PROCESS", "EVENT_SUB_PROCESS", "AD_HOC_SUB_PROCESS", "AD_HOC_SUB_PROCESS_INNER_INSTANCE", "START_EVENT", "INTERMEDIATE_CATCH_EVENT", "INTERMEDIATE_THROW_EVENT", "BOUNDARY_EVENT", "END_EVENT", "SERVICE_TASK", "RECEIVE_TASK", "USER_TASK", "MANUAL_TASK", "TASK", "EXCLUSIVE_GATEWAY", "INCLUSIVE_GATEWAY", "PARALLEL_GATEWAY", "EVENT_BASED_GATEWAY", "SEQUENCE_FLOW", "MULTI_INSTANCE_BODY", "CALL_ACTIVITY", "BUSINESS_RULE_TASK", "SCRIPT_TASK", "SEND_TASK", "UNKNOWN"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v ElementInstanceType) Valid() bool { return listed(valuesOfElementInstanceType, string(v)) }
 
-// GlobalListenerSource is where a listener was defined.
+// GlobalListenerSource is the origin of a global listener: configuration or API.
 type GlobalListenerSource string
 
 const (
@@ -368,7 +368,7 @@ const (
 
 var valuesOfGlobalListenerSource = []string{"CONFIGURATION", "API"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v GlobalListenerSource) Valid() bool { return listed(valuesOfGlobalListenerSource, string(v)) }
 
 // GlobalTaskListenerEventType is the event of a task that a listener is for.
@@ -385,12 +385,12 @@ const (
 
 var valuesOfGlobalTaskListenerEventType = []string{"all", "creating", "assigning", "updating", "completing", "canceling"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v GlobalTaskListenerEventType) Valid() bool {
 	return listed(valuesOfGlobalTaskListenerEventType, string(v))
 }
 
-// IncidentErrorType is what kind of failure an incident stands for.
+// IncidentErrorType is the error type of an incident.
 type IncidentErrorType string
 
 const (
@@ -414,7 +414,7 @@ const (
 
 var valuesOfIncidentErrorType = []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v IncidentErrorType) Valid() bool { return listed(valuesOfIncidentErrorType, string(v)) }
 
 // IncidentState is the state of an incident.
@@ -430,10 +430,10 @@ const (
 
 var valuesOfIncidentState = []string{"ACTIVE", "MIGRATED", "PENDING", "RESOLVED", "UNKNOWN"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v IncidentState) Valid() bool { return listed(valuesOfIncidentState, string(v)) }
 
-// JobKind is what a job is for.
+// JobKind is the kind of a job.
 type JobKind string
 
 const (
@@ -445,7 +445,7 @@ const (
 
 var valuesOfJobKind = []string{"BPMN_ELEMENT", "EXECUTION_LISTENER", "TASK_LISTENER", "AD_HOC_SUB_PROCESS"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v JobKind) Valid() bool { return listed(valuesOfJobKind, string(v)) }
 
 // JobListenerEventType is the event a listener's job is for.
@@ -464,7 +464,7 @@ const (
 
 var valuesOfJobListenerEventType = []string{"ASSIGNING", "CANCELING", "COMPLETING", "CREATING", "END", "START", "UNSPECIFIED", "UPDATING"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v JobListenerEventType) Valid() bool { return listed(valuesOfJobListenerEventType, string(v)) }
 
 // JobState is the state of a job.
@@ -483,7 +483,7 @@ const (
 
 var valuesOfJobState = []string{"CANCELED", "COMPLETED", "CREATED", "ERROR_THROWN", "FAILED", "MIGRATED", "RETRIES_UPDATED", "TIMED_OUT"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v JobState) Valid() bool { return listed(valuesOfJobState, string(v)) }
 
 // MessageSubscriptionState is the state of a message subscription.
@@ -498,12 +498,12 @@ const (
 
 var valuesOfMessageSubscriptionState = []string{"CORRELATED", "CREATED", "DELETED", "MIGRATED"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v MessageSubscriptionState) Valid() bool {
 	return listed(valuesOfMessageSubscriptionState, string(v))
 }
 
-// OwnerType is who may do it.
+// OwnerType is the type of an authorization's owner.
 type OwnerType string
 
 const (
@@ -517,7 +517,7 @@ const (
 
 var valuesOfOwnerType = []string{"USER", "CLIENT", "ROLE", "GROUP", "MAPPING_RULE", "UNSPECIFIED"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v OwnerType) Valid() bool { return listed(valuesOfOwnerType, string(v)) }
 
 // PartitionHealth: One of the values below.
@@ -531,7 +531,7 @@ const (
 
 var valuesOfPartitionHealth = []string{"healthy", "unhealthy", "dead"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v PartitionHealth) Valid() bool { return listed(valuesOfPartitionHealth, string(v)) }
 
 // PartitionRole: One of the values below.
@@ -545,10 +545,10 @@ const (
 
 var valuesOfPartitionRole = []string{"leader", "follower", "inactive"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v PartitionRole) Valid() bool { return listed(valuesOfPartitionRole, string(v)) }
 
-// PermissionType is what may be done.
+// PermissionType is a permission on a resource.
 type PermissionType string
 
 const (
@@ -597,7 +597,7 @@ const (
 
 var valuesOfPermissionType = []string{"ACCESS", "CANCEL_PROCESS_INSTANCE", "CLAIM", "CLAIM_USER_TASK", "COMPLETE", "COMPLETE_USER_TASK", "CREATE", "CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT", "CREATE_DECISION_INSTANCE", "CREATE_PROCESS_INSTANCE", "CREATE_TASK_LISTENER", "DELETE", "DELETE_DECISION_INSTANCE", "DELETE_DRD", "DELETE_FORM", "DELETE_PROCESS", "DELETE_PROCESS_INSTANCE", "DELETE_RESOURCE", "DELETE_TASK_LISTENER", "EVALUATE", "MODIFY_PROCESS_INSTANCE", "READ", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ_JOB_METRIC", "READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USAGE_METRIC", "READ_USER_TASK", "READ_TASK_LISTENER", "UPDATE", "UPDATE_PROCESS_INSTANCE", "UPDATE_USER_TASK", "UPDATE_TASK_LISTENER"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v PermissionType) Valid() bool { return listed(valuesOfPermissionType, string(v)) }
 
 // ProcessDefinitionState: One of the values below.
@@ -610,7 +610,7 @@ const (
 
 var valuesOfProcessDefinitionState = []string{"ACTIVE", "DELETED"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v ProcessDefinitionState) Valid() bool {
 	return listed(valuesOfProcessDefinitionState, string(v))
 }
@@ -626,10 +626,10 @@ const (
 
 var valuesOfProcessInstanceState = []string{"ACTIVE", "COMPLETED", "TERMINATED"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v ProcessInstanceState) Valid() bool { return listed(valuesOfProcessInstanceState, string(v)) }
 
-// ResourceType is what it may be done with.
+// ResourceType is the type of resource that an authorization applies to.
 type ResourceType string
 
 const (
@@ -657,10 +657,10 @@ const (
 
 var valuesOfResourceType = []string{"AUDIT_LOG", "AUTHORIZATION", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SYSTEM", "TENANT", "USER", "USER_TASK"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v ResourceType) Valid() bool { return listed(valuesOfResourceType, string(v)) }
 
-// TenantFilterEnum: Whether the tenants are those in the request or those of who asks.
+// TenantFilterEnum: Whether to use the tenants in the request or those assigned to the caller.
 type TenantFilterEnum string
 
 const (
@@ -670,7 +670,7 @@ const (
 
 var valuesOfTenantFilterEnum = []string{"PROVIDED", "ASSIGNED"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v TenantFilterEnum) Valid() bool { return listed(valuesOfTenantFilterEnum, string(v)) }
 
 // UserTaskState is the state of a user task. Those that end in -ING last until its listeners are done.
@@ -690,5 +690,5 @@ const (
 
 var valuesOfUserTaskState = []string{"CREATING", "CREATED", "ASSIGNING", "UPDATING", "COMPLETING", "COMPLETED", "CANCELING", "CANCELED", "FAILED"}
 
-// Valid tells whether the contract has the value.
+// Valid reports whether the contract defines the value.
 func (v UserTaskState) Valid() bool { return listed(valuesOfUserTaskState, string(v)) }

@@ -2189,55 +2189,53 @@ func (in *GetVariableInput) decode(q *Request) error {
 	return p.err()
 }
 
-// Handlers holds a function for every operation. One that is nil is not built.
+// Handlers holds a function for every operation. A nil function means not implemented.
 type Handlers struct {
-	// SearchAuditLogs finds entries of the audit log: who did what to which entity, when, and with what outcome.
+	// SearchAuditLogs finds audit log entries. Each records an actor, an operation, an entity, a time and a result.
 	SearchAuditLogs func(ctx context.Context, in *SearchAuditLogsInput) (*AuditLogSearchQueryResult, error)
 	// GetAuditLog returns one entry of the audit log.
 	GetAuditLog func(ctx context.Context, in *GetAuditLogInput) (*AuditLogResult, error)
-	// GetAuthentication returns the user whose credentials came with the request: names, groups, roles, tenants and the
-	// components they may open.
+	// GetAuthentication returns the authenticated user with their groups, roles, tenants and authorized components.
 	GetAuthentication func(ctx context.Context, in *GetAuthenticationInput) (*CamundaUserResult, error)
 	// CreateAuthorization grants an owner permissions on a resource, or on all resources that share a property.
 	CreateAuthorization func(ctx context.Context, in *CreateAuthorizationInput) (*AuthorizationCreateResult, error)
 	// SearchAuthorizations finds authorizations by owner and by resource.
 	SearchAuthorizations func(ctx context.Context, in *SearchAuthorizationsInput) (*AuthorizationSearchResult, error)
-	// UpdateAuthorization replaces everything an authorization says; its key stays.
+	// UpdateAuthorization replaces all fields of an authorization except its key.
 	UpdateAuthorization func(ctx context.Context, in *UpdateAuthorizationInput) error
 	// GetAuthorization returns one authorization.
 	GetAuthorization func(ctx context.Context, in *GetAuthorizationInput) (*AuthorizationResult, error)
-	// DeleteAuthorization takes the permissions of an authorization away, from the next request on.
+	// DeleteAuthorization deletes an authorization. It no longer applies from the next request on.
 	DeleteAuthorization func(ctx context.Context, in *DeleteAuthorizationInput) error
-	// SearchBatchOperationItems finds the single things that batch operations work through, with the outcome of each.
+	// SearchBatchOperationItems finds the items of batch operations, with the outcome of each.
 	SearchBatchOperationItems func(ctx context.Context, in *SearchBatchOperationItemsInput) (*BatchOperationItemSearchQueryResult, error)
-	// SearchBatchOperations finds batch operations and how far they are.
+	// SearchBatchOperations finds batch operations, with their progress.
 	SearchBatchOperations func(ctx context.Context, in *SearchBatchOperationsInput) (*BatchOperationSearchQueryResult, error)
 	// GetBatchOperation returns one batch operation with its counts and errors.
 	GetBatchOperation func(ctx context.Context, in *GetBatchOperationInput) (*BatchOperationResponse, error)
-	// CancelBatchOperation stops a batch operation for good. What it has done stays done.
+	// CancelBatchOperation stops a batch operation permanently. Completed items are not rolled back.
 	CancelBatchOperation func(ctx context.Context, in *CancelBatchOperationInput) error
-	// ResumeBatchOperation lets a suspended batch operation go on where it stopped.
+	// ResumeBatchOperation resumes a suspended batch operation.
 	ResumeBatchOperation func(ctx context.Context, in *ResumeBatchOperationInput) error
-	// SuspendBatchOperation holds a batch operation until it is resumed or cancelled.
+	// SuspendBatchOperation pauses a batch operation until it is resumed or canceled.
 	SuspendBatchOperation func(ctx context.Context, in *SuspendBatchOperationInput) error
-	// PinClock stops the cluster's clock at a moment. Timers up to that moment fall due; after it, none does until the
-	// clock moves on.
+	// PinClock fixes the cluster's clock at a given time. Timers due by then fire; later ones wait until the clock changes.
 	PinClock func(ctx context.Context, in *PinClockInput) error
-	// ResetClock lets the cluster's clock follow the machine's time again.
+	// ResetClock returns the cluster's clock to system time.
 	ResetClock func(ctx context.Context, in *ResetClockInput) error
 	// CreateGlobalClusterVariable creates a variable that every process of the cluster can read.
 	CreateGlobalClusterVariable func(ctx context.Context, in *CreateGlobalClusterVariableInput) (*ClusterVariableResult, error)
-	// GetGlobalClusterVariable returns a global variable with its whole value.
+	// GetGlobalClusterVariable returns a global variable with its full value.
 	GetGlobalClusterVariable func(ctx context.Context, in *GetGlobalClusterVariableInput) (*ClusterVariableResult, error)
 	// UpdateGlobalClusterVariable replaces the value of a global variable. Expressions evaluated from now on see it.
 	UpdateGlobalClusterVariable func(ctx context.Context, in *UpdateGlobalClusterVariableInput) (*ClusterVariableResult, error)
 	// DeleteGlobalClusterVariable removes a global variable.
 	DeleteGlobalClusterVariable func(ctx context.Context, in *DeleteGlobalClusterVariableInput) error
-	// SearchClusterVariables finds cluster variables, global and of tenants. Long values are cut unless asked otherwise.
+	// SearchClusterVariables finds cluster variables, global and of tenants. Long values are truncated by default.
 	SearchClusterVariables func(ctx context.Context, in *SearchClusterVariablesInput) (*ClusterVariableSearchQueryResult, error)
 	// CreateTenantClusterVariable creates a variable that every process of one tenant can read.
 	CreateTenantClusterVariable func(ctx context.Context, in *CreateTenantClusterVariableInput) (*ClusterVariableResult, error)
-	// GetTenantClusterVariable returns a tenant's variable with its whole value.
+	// GetTenantClusterVariable returns a tenant's variable with its full value.
 	GetTenantClusterVariable func(ctx context.Context, in *GetTenantClusterVariableInput) (*ClusterVariableResult, error)
 	// UpdateTenantClusterVariable replaces the value of a tenant's variable.
 	UpdateTenantClusterVariable func(ctx context.Context, in *UpdateTenantClusterVariableInput) (*ClusterVariableResult, error)
@@ -2246,10 +2244,10 @@ type Handlers struct {
 	// EvaluateConditionals evaluates the conditions of start events with the given variables and starts an instance for
 	// each that is true.
 	EvaluateConditionals func(ctx context.Context, in *EvaluateConditionalsInput) (*EvaluateConditionalResult, error)
-	// SearchCorrelatedMessageSubscriptions finds the subscriptions that a message reached, one entry for each message.
+	// SearchCorrelatedMessageSubscriptions finds correlated message subscriptions, with one entry per message.
 	SearchCorrelatedMessageSubscriptions func(ctx context.Context, in *SearchCorrelatedMessageSubscriptionsInput) (*CorrelatedMessageSubscriptionSearchQueryResult, error)
-	// EvaluateDecision evaluates a deployed decision, and those it requires, with the given variables. A failing evaluation
-	// is a result too: it names the decision that failed.
+	// EvaluateDecision evaluates a deployed decision and its required decisions. A failed evaluation is a successful
+	// response that names the failed decision.
 	EvaluateDecision func(ctx context.Context, in *EvaluateDecisionInput) (*EvaluateDecisionResult, error)
 	// SearchDecisionDefinitions finds deployed decisions in all their versions.
 	SearchDecisionDefinitions func(ctx context.Context, in *SearchDecisionDefinitionsInput) (*DecisionDefinitionSearchQueryResult, error)
@@ -2257,45 +2255,45 @@ type Handlers struct {
 	GetDecisionDefinition func(ctx context.Context, in *GetDecisionDefinitionInput) (*DecisionDefinitionResult, error)
 	// GetDecisionDefinitionXML returns the DMN file that the decision was deployed with.
 	GetDecisionDefinitionXML func(ctx context.Context, in *GetDecisionDefinitionXMLInput) (*Raw, error)
-	// SearchDecisionInstances finds evaluations of decisions, of processes and of requests alike.
+	// SearchDecisionInstances finds decision evaluations, whether started by a process or by the API.
 	SearchDecisionInstances func(ctx context.Context, in *SearchDecisionInstancesInput) (*DecisionInstanceSearchQueryResult, error)
 	// GetDecisionInstance returns one evaluation with its inputs and the rules that matched.
 	GetDecisionInstance func(ctx context.Context, in *GetDecisionInstanceInput) (*DecisionInstanceGetQueryResult, error)
 	// DeleteDecisionInstance removes the history of one evaluation.
 	DeleteDecisionInstance func(ctx context.Context, in *DeleteDecisionInstanceInput) error
-	// DeleteDecisionInstancesBatchOperation starts a batch operation that removes the history of all evaluations the filter
-	// finds.
+	// DeleteDecisionInstancesBatchOperation starts a batch operation that removes the history of all evaluations that match
+	// the filter.
 	DeleteDecisionInstancesBatchOperation func(ctx context.Context, in *DeleteDecisionInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
-	// SearchDecisionRequirements finds deployed DMN files, each a graph of decisions.
+	// SearchDecisionRequirements finds deployed DMN files, each a decision requirements graph.
 	SearchDecisionRequirements func(ctx context.Context, in *SearchDecisionRequirementsInput) (*DecisionRequirementsSearchQueryResult, error)
-	// GetDecisionRequirements returns one version of a graph of decisions.
+	// GetDecisionRequirements returns one version of a decision requirements graph.
 	GetDecisionRequirements func(ctx context.Context, in *GetDecisionRequirementsInput) (*DecisionRequirementsResult, error)
 	// GetDecisionRequirementsXML returns the DMN file as it was deployed.
 	GetDecisionRequirementsXML func(ctx context.Context, in *GetDecisionRequirementsXMLInput) (*Raw, error)
-	// CreateDeployment deploys processes, decisions, forms and other files together: all of them or none. A file that is
-	// the same as its latest version keeps that version. Everything wrong with any file is listed at once.
+	// CreateDeployment deploys processes, decisions, forms and other resources atomically. Redeploying unchanged files
+	// creates no new versions. A rejection lists all errors in all files.
 	CreateDeployment func(ctx context.Context, in *CreateDeploymentInput) (*DeploymentResult, error)
 	// CreateDocument stores a file and returns a reference to it, to be kept in a variable.
 	CreateDocument func(ctx context.Context, in *CreateDocumentInput) (*DocumentReference, error)
-	// CreateDocuments stores several files. Those that cannot be stored are listed beside those that were.
+	// CreateDocuments stores several files. The response lists the successes and the failures.
 	CreateDocuments func(ctx context.Context, in *CreateDocumentsInput) (*WithStatus[DocumentCreationBatchResponse], error)
 	// GetDocument returns the content of a stored file.
 	GetDocument func(ctx context.Context, in *GetDocumentInput) (*Raw, error)
-	// DeleteDocument removes a stored file. References to it lead nowhere afterwards.
+	// DeleteDocument deletes a stored file. References to it become invalid.
 	DeleteDocument func(ctx context.Context, in *DeleteDocumentInput) error
 	// CreateDocumentLink makes a link that lets anyone who has it download the file until it expires.
 	CreateDocumentLink func(ctx context.Context, in *CreateDocumentLinkInput) (*DocumentLink, error)
 	// ActivateAdHocSubProcessActivities starts elements inside a running ad-hoc sub-process, each with its own variables.
 	ActivateAdHocSubProcessActivities func(ctx context.Context, in *ActivateAdHocSubProcessActivitiesInput) error
-	// SearchElementInstances finds the activities, events and gateways that process instances went through or stand at.
+	// SearchElementInstances finds active and finished instances of activities, events and gateways.
 	SearchElementInstances func(ctx context.Context, in *SearchElementInstancesInput) (*ElementInstanceSearchQueryResult, error)
 	// GetElementInstance returns one element instance.
 	GetElementInstance func(ctx context.Context, in *GetElementInstanceInput) (*ElementInstanceResult, error)
 	// SearchElementInstanceIncidents finds incidents of an element instance and of everything that runs inside it, called
 	// processes included.
 	SearchElementInstanceIncidents func(ctx context.Context, in *SearchElementInstanceIncidentsInput) (*IncidentSearchQueryResult, error)
-	// CreateElementInstanceVariables creates or changes variables. Each goes to the nearest scope that has it, else to the
-	// process; with local set, to the element itself.
+	// CreateElementInstanceVariables creates or updates variables. Each is written to the nearest scope that defines it, or
+	// else to the process instance. With local set, all are written to the given scope.
 	CreateElementInstanceVariables func(ctx context.Context, in *CreateElementInstanceVariablesInput) error
 	// EvaluateExpression evaluates a FEEL expression with the given variables and the cluster variables of the tenant.
 	// Nothing is changed.
@@ -2304,10 +2302,9 @@ type Handlers struct {
 	CreateGlobalTaskListener func(ctx context.Context, in *CreateGlobalTaskListenerInput) (*GlobalTaskListenerResult, error)
 	// GetGlobalTaskListener returns one global task listener.
 	GetGlobalTaskListener func(ctx context.Context, in *GetGlobalTaskListenerInput) (*GlobalTaskListenerResult, error)
-	// UpdateGlobalTaskListener replaces what a global task listener says. Listeners that come from the configuration cannot
-	// be changed.
+	// UpdateGlobalTaskListener replaces a global task listener. Listeners defined in the configuration cannot be updated.
 	UpdateGlobalTaskListener func(ctx context.Context, in *UpdateGlobalTaskListenerInput) (*GlobalTaskListenerResult, error)
-	// DeleteGlobalTaskListener removes a global task listener. Jobs it has created go on.
+	// DeleteGlobalTaskListener deletes a global task listener. Its existing jobs remain.
 	DeleteGlobalTaskListener func(ctx context.Context, in *DeleteGlobalTaskListenerInput) error
 	// SearchGlobalTaskListeners finds the listeners of all user tasks.
 	SearchGlobalTaskListeners func(ctx context.Context, in *SearchGlobalTaskListenersInput) (*GlobalTaskListenerSearchQueryResult, error)
@@ -2317,7 +2314,7 @@ type Handlers struct {
 	SearchGroups func(ctx context.Context, in *SearchGroupsInput) (*GroupSearchQueryResult, error)
 	// GetGroup returns one group.
 	GetGroup func(ctx context.Context, in *GetGroupInput) (*GroupResult, error)
-	// UpdateGroup changes a group's name and description.
+	// UpdateGroup updates a group's name and description.
 	UpdateGroup func(ctx context.Context, in *UpdateGroupInput) (*GroupUpdateResult, error)
 	// DeleteGroup removes a group, its memberships and its authorizations.
 	DeleteGroup func(ctx context.Context, in *DeleteGroupInput) error
@@ -2329,7 +2326,7 @@ type Handlers struct {
 	UnassignClientFromGroup func(ctx context.Context, in *UnassignClientFromGroupInput) error
 	// SearchMappingRulesForGroup finds the mapping rules that belong to a group.
 	SearchMappingRulesForGroup func(ctx context.Context, in *SearchMappingRulesForGroupInput) (*RoleMappingRuleSearchResult, error)
-	// AssignMappingRuleToGroup makes those whose claims match the rule members of a group.
+	// AssignMappingRuleToGroup makes callers whose claims match the rule members of a group.
 	AssignMappingRuleToGroup func(ctx context.Context, in *AssignMappingRuleToGroupInput) error
 	// UnassignMappingRuleFromGroup ends a mapping rule's membership in a group.
 	UnassignMappingRuleFromGroup func(ctx context.Context, in *UnassignMappingRuleFromGroupInput) error
@@ -2341,44 +2338,44 @@ type Handlers struct {
 	AssignUserToGroup func(ctx context.Context, in *AssignUserToGroupInput) error
 	// UnassignUserFromGroup ends a user's membership in a group.
 	UnassignUserFromGroup func(ctx context.Context, in *UnassignUserFromGroupInput) error
-	// SearchIncidents finds what keeps process instances from going on, open and resolved.
+	// SearchIncidents finds active and resolved incidents.
 	SearchIncidents func(ctx context.Context, in *SearchIncidentsInput) (*IncidentSearchQueryResult, error)
 	// GetIncident returns one incident.
 	GetIncident func(ctx context.Context, in *GetIncidentInput) (*IncidentResult, error)
-	// ResolveIncident tries the failed step again. If it fails again, a new incident takes the old one's place. An incident
-	// of a job without retries needs its retries raised first.
+	// ResolveIncident retries the failed step, which raises a new incident if it fails again. For a job without retries,
+	// update its retries first.
 	ResolveIncident func(ctx context.Context, in *ResolveIncidentInput) error
 	// GetProcessInstanceStatisticsByDefinition counts the active instances that have a given error, by process definition.
 	GetProcessInstanceStatisticsByDefinition func(ctx context.Context, in *GetProcessInstanceStatisticsByDefinitionInput) (*IncidentProcessInstanceStatisticsByDefinitionQueryResult, error)
 	// GetProcessInstanceStatisticsByError counts the active instances that have an incident, by its message.
 	GetProcessInstanceStatisticsByError func(ctx context.Context, in *GetProcessInstanceStatisticsByErrorInput) (*IncidentProcessInstanceStatisticsByErrorQueryResult, error)
-	// ActivateJobs hands out jobs of a type to a worker, which has them for itself until the time-out. Waits for jobs to
-	// come when there are none.
+	// ActivateJobs activates jobs of a type and locks them for the worker until the timeout. If there are none, it waits
+	// for some (long polling).
 	ActivateJobs func(ctx context.Context, in *ActivateJobsInput) (*JobActivationResult, error)
 	// SearchJobs finds jobs in every state.
 	SearchJobs func(ctx context.Context, in *SearchJobsInput) (*JobSearchQueryResult, error)
-	// UpdateJob changes a job's retries, its time-out or both.
+	// UpdateJob updates a job's retries, its timeout or both.
 	UpdateJob func(ctx context.Context, in *UpdateJobInput) error
-	// CompleteJob reports a job as done, with the variables it produced. The process goes on.
+	// CompleteJob completes a job with its result variables, and continues the process instance.
 	CompleteJob func(ctx context.Context, in *CompleteJobInput) error
 	// ThrowJobError raises a BPMN error at the job's element. An error that nothing catches becomes an incident.
 	ThrowJobError func(ctx context.Context, in *ThrowJobErrorInput) error
-	// FailJob reports that a job could not be done. It is handed out again while it has retries, after the back-off;
-	// without retries it becomes an incident.
+	// FailJob reports a job as failed. With retries left it can be activated again after the backoff; otherwise an incident
+	// is raised.
 	FailJob func(ctx context.Context, in *FailJobInput) error
-	// GetGlobalJobStatistics counts jobs that were created, completed and failed in a span of time.
+	// GetGlobalJobStatistics counts jobs that were created, completed and failed in a time range.
 	GetGlobalJobStatistics func(ctx context.Context, in *GetGlobalJobStatisticsInput) (*GlobalJobStatisticsQueryResult, error)
-	// GetJobTypeStatistics counts jobs in a span of time, by type.
+	// GetJobTypeStatistics counts jobs in a time range, by type.
 	GetJobTypeStatistics func(ctx context.Context, in *GetJobTypeStatisticsInput) (*JobTypeStatisticsQueryResult, error)
-	// GetJobWorkerStatistics counts the jobs of a type in a span of time, by worker.
+	// GetJobWorkerStatistics counts the jobs of a type in a time range, by worker.
 	GetJobWorkerStatistics func(ctx context.Context, in *GetJobWorkerStatisticsInput) (*JobWorkerStatisticsQueryResult, error)
-	// GetJobTimeSeriesStatistics counts the jobs of a type in equal slices of a span of time.
+	// GetJobTimeSeriesStatistics counts the jobs of a type per time bucket.
 	GetJobTimeSeriesStatistics func(ctx context.Context, in *GetJobTimeSeriesStatisticsInput) (*JobTimeSeriesStatisticsQueryResult, error)
 	// GetJobErrorStatistics counts the errors of the jobs of a type, by code and message.
 	GetJobErrorStatistics func(ctx context.Context, in *GetJobErrorStatisticsInput) (*JobErrorStatisticsQueryResult, error)
-	// GetLicense returns what license the cluster runs under.
+	// GetLicense returns the cluster's license status.
 	GetLicense func(ctx context.Context, in *GetLicenseInput) (*LicenseResponse, error)
-	// CreateMappingRule creates a rule that gives memberships to those whose token has a claim of a given value.
+	// CreateMappingRule creates a rule that gives memberships to callers whose token has a claim of a given value.
 	CreateMappingRule func(ctx context.Context, in *CreateMappingRuleInput) (*MappingRuleCreateUpdateResult, error)
 	// SearchMappingRule finds mapping rules by their claim and name.
 	SearchMappingRule func(ctx context.Context, in *SearchMappingRuleInput) (*RoleMappingRuleSearchResult, error)
@@ -2390,11 +2387,11 @@ type Handlers struct {
 	GetMappingRule func(ctx context.Context, in *GetMappingRuleInput) (*MappingRuleResult, error)
 	// SearchMessageSubscriptions finds where process instances and start events wait for messages.
 	SearchMessageSubscriptions func(ctx context.Context, in *SearchMessageSubscriptionsInput) (*MessageSubscriptionSearchQueryResult, error)
-	// CorrelateMessage delivers a message now, to one waiting instance or to a start event, and says to which. A message
-	// that nobody waits for is not kept.
+	// CorrelateMessage correlates a message immediately to a waiting instance or a start event, and returns the instance.
+	// The message is not buffered.
 	CorrelateMessage func(ctx context.Context, in *CorrelateMessageInput) (*MessageCorrelationResult, error)
-	// PublishMessage sends a message, which is kept for its time to live until someone waits for it. One instance of each
-	// process gets it.
+	// PublishMessage publishes a message, which is buffered for its time to live. It correlates to at most one instance of
+	// each process.
 	PublishMessage func(ctx context.Context, in *PublishMessageInput) (*MessagePublicationResult, error)
 	// SearchProcessDefinitions finds deployed processes in all their versions.
 	SearchProcessDefinitions func(ctx context.Context, in *SearchProcessDefinitionsInput) (*ProcessDefinitionSearchQueryResult, error)
@@ -2406,40 +2403,39 @@ type Handlers struct {
 	GetProcessDefinition func(ctx context.Context, in *GetProcessDefinitionInput) (*ProcessDefinitionResult, error)
 	// GetStartProcessForm returns the form of a process's start event, or nothing when it has none.
 	GetStartProcessForm func(ctx context.Context, in *GetStartProcessFormInput) (*FormResult, error)
-	// GetProcessDefinitionStatistics counts active, completed, cancelled and failing instances at each element of a
-	// process.
+	// GetProcessDefinitionStatistics counts active, completed, canceled and failing instances at each element of a process.
 	GetProcessDefinitionStatistics func(ctx context.Context, in *GetProcessDefinitionStatisticsInput) (*ProcessDefinitionElementStatisticsQueryResult, error)
 	// GetProcessDefinitionXML returns the BPMN file that the process was deployed with.
 	GetProcessDefinitionXML func(ctx context.Context, in *GetProcessDefinitionXMLInput) (*Raw, error)
 	// GetProcessDefinitionInstanceVersionStatistics counts the active instances of one process, by its versions.
 	GetProcessDefinitionInstanceVersionStatistics func(ctx context.Context, in *GetProcessDefinitionInstanceVersionStatisticsInput) (*ProcessDefinitionInstanceVersionStatisticsQueryResult, error)
-	// CreateProcessInstance starts an instance of a process, chosen by id, and version if wanted, or by key. With
-	// awaitCompletion the answer comes when the instance has ended, with its variables.
+	// CreateProcessInstance starts a process instance by definition key, or by process id and optional version. With
+	// awaitCompletion it responds when the instance has completed, with its variables.
 	CreateProcessInstance func(ctx context.Context, in *CreateProcessInstanceInput) (*CreateProcessInstanceResult, error)
-	// CancelProcessInstancesBatchOperation starts a batch operation that cancels all active instances the filter finds.
+	// CancelProcessInstancesBatchOperation starts a batch operation that cancels all active instances that match the
+	// filter.
 	CancelProcessInstancesBatchOperation func(ctx context.Context, in *CancelProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
-	// DeleteProcessInstancesBatchOperation starts a batch operation that removes the history of all ended instances the
-	// filter finds.
+	// DeleteProcessInstancesBatchOperation starts a batch operation that removes the history of all finished instances that
+	// match the filter.
 	DeleteProcessInstancesBatchOperation func(ctx context.Context, in *DeleteProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
-	// ResolveIncidentsBatchOperation starts a batch operation that resolves the incidents of all instances the filter
-	// finds.
+	// ResolveIncidentsBatchOperation starts a batch operation that resolves the incidents of all instances that match the
+	// filter.
 	ResolveIncidentsBatchOperation func(ctx context.Context, in *ResolveIncidentsBatchOperationInput) (*BatchOperationCreatedResult, error)
-	// MigrateProcessInstancesBatchOperation starts a batch operation that moves all instances the filter finds to another
-	// definition, by one plan.
+	// MigrateProcessInstancesBatchOperation starts a batch operation that moves all instances that match the filter to
+	// another definition, by one plan.
 	MigrateProcessInstancesBatchOperation func(ctx context.Context, in *MigrateProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
-	// ModifyProcessInstancesBatchOperation starts a batch operation that moves the tokens of all instances the filter finds
-	// from elements to others.
+	// ModifyProcessInstancesBatchOperation starts a batch operation that moves tokens between elements in all matching
+	// instances.
 	ModifyProcessInstancesBatchOperation func(ctx context.Context, in *ModifyProcessInstancesBatchOperationInput) (*BatchOperationCreatedResult, error)
-	// SearchProcessInstances finds process instances, running and ended.
+	// SearchProcessInstances finds process instances, active and finished.
 	SearchProcessInstances func(ctx context.Context, in *SearchProcessInstancesInput) (*ProcessInstanceSearchQueryResult, error)
 	// GetProcessInstance returns one process instance.
 	GetProcessInstance func(ctx context.Context, in *GetProcessInstanceInput) (*ProcessInstanceResult, error)
-	// GetProcessInstanceCallHierarchy returns the chain of instances that led to this one, from the root down.
+	// GetProcessInstanceCallHierarchy returns the call hierarchy of an instance, starting at the root instance.
 	GetProcessInstanceCallHierarchy func(ctx context.Context, in *GetProcessInstanceCallHierarchyInput) (*GetProcessInstanceCallHierarchyResult, error)
-	// CancelProcessInstance ends an instance and everything in it, called instances included. Only a root instance can be
-	// cancelled.
+	// CancelProcessInstance terminates a root process instance, including its child instances.
 	CancelProcessInstance func(ctx context.Context, in *CancelProcessInstanceInput) error
-	// DeleteProcessInstance removes the history of an ended instance.
+	// DeleteProcessInstance removes the history of an finished instance.
 	DeleteProcessInstance func(ctx context.Context, in *DeleteProcessInstanceInput) error
 	// ResolveProcessInstanceIncidents starts a batch operation that resolves all incidents of one instance.
 	ResolveProcessInstanceIncidents func(ctx context.Context, in *ResolveProcessInstanceIncidentsInput) (*BatchOperationCreatedResult, error)
@@ -2450,62 +2446,61 @@ type Handlers struct {
 	// ModifyProcessInstance activates, moves and terminates elements of a running instance in one step. Everything is
 	// checked before anything happens.
 	ModifyProcessInstance func(ctx context.Context, in *ModifyProcessInstanceInput) error
-	// GetProcessInstanceSequenceFlows returns every sequence flow that an instance went along.
+	// GetProcessInstanceSequenceFlows returns the sequence flows that an instance has taken.
 	GetProcessInstanceSequenceFlows func(ctx context.Context, in *GetProcessInstanceSequenceFlowsInput) (*ProcessInstanceSequenceFlowsQueryResult, error)
-	// GetProcessInstanceStatistics counts active, completed, cancelled and failing element instances of one process
+	// GetProcessInstanceStatistics counts active, completed, canceled and failing element instances of one process
 	// instance.
 	GetProcessInstanceStatistics func(ctx context.Context, in *GetProcessInstanceStatisticsInput) (*ProcessInstanceElementStatisticsQueryResult, error)
-	// GetResource returns what is known of a deployed file that is neither process, decision nor form.
+	// GetResource returns the metadata of a deployed resource other than a process, decision or form.
 	GetResource func(ctx context.Context, in *GetResourceInput) (*ResourceResult, error)
 	// GetResourceContent returns a deployed file as it was sent.
 	GetResourceContent func(ctx context.Context, in *GetResourceContentInput) (*Raw, error)
 	// DeleteResource removes a deployed process, decision graph, form or file. The version before it becomes the latest
 	// again.
 	DeleteResource func(ctx context.Context, in *DeleteResourceInput) (*DeleteResourceResponse, error)
-	// CreateRole creates a role that nobody has yet.
+	// CreateRole creates a role without members.
 	CreateRole func(ctx context.Context, in *CreateRoleInput) (*RoleCreateResult, error)
 	// SearchRoles finds roles by id and by name.
 	SearchRoles func(ctx context.Context, in *SearchRolesInput) (*RoleSearchQueryResult, error)
 	// GetRole returns one role.
 	GetRole func(ctx context.Context, in *GetRoleInput) (*RoleResult, error)
-	// UpdateRole changes a role's name and description.
+	// UpdateRole updates a role's name and description.
 	UpdateRole func(ctx context.Context, in *UpdateRoleInput) (*RoleUpdateResult, error)
 	// DeleteRole removes a role, its memberships and its authorizations.
 	DeleteRole func(ctx context.Context, in *DeleteRoleInput) error
 	// SearchClientsForRole finds the clients that have a role.
 	SearchClientsForRole func(ctx context.Context, in *SearchClientsForRoleInput) (*RoleClientSearchResult, error)
-	// AssignRoleToClient gives a client the permissions of a role.
+	// AssignRoleToClient assigns a role to a client.
 	AssignRoleToClient func(ctx context.Context, in *AssignRoleToClientInput) error
-	// UnassignRoleFromClient takes the permissions of a role from a client.
+	// UnassignRoleFromClient revokes a role from a client.
 	UnassignRoleFromClient func(ctx context.Context, in *UnassignRoleFromClientInput) error
 	// SearchGroupsForRole finds the groups that have a role.
 	SearchGroupsForRole func(ctx context.Context, in *SearchGroupsForRoleInput) (*RoleGroupSearchResult, error)
-	// AssignRoleToGroup gives the members of a group the permissions of a role.
+	// AssignRoleToGroup assigns a role to the members of a group.
 	AssignRoleToGroup func(ctx context.Context, in *AssignRoleToGroupInput) error
-	// UnassignRoleFromGroup takes the permissions of a role from the members of a group.
+	// UnassignRoleFromGroup revokes a role from the members of a group.
 	UnassignRoleFromGroup func(ctx context.Context, in *UnassignRoleFromGroupInput) error
 	// SearchMappingRulesForRole finds the mapping rules that give a role.
 	SearchMappingRulesForRole func(ctx context.Context, in *SearchMappingRulesForRoleInput) (*RoleMappingRuleSearchResult, error)
-	// AssignRoleToMappingRule gives those whose claims match the rule the permissions of a role.
+	// AssignRoleToMappingRule assigns a role to callers whose claims match the rule.
 	AssignRoleToMappingRule func(ctx context.Context, in *AssignRoleToMappingRuleInput) error
-	// UnassignRoleFromMappingRule takes the permissions of a role from those whose claims match the rule.
+	// UnassignRoleFromMappingRule revokes a role from callers whose claims match the rule.
 	UnassignRoleFromMappingRule func(ctx context.Context, in *UnassignRoleFromMappingRuleInput) error
 	// SearchUsersForRole finds the users that have a role.
 	SearchUsersForRole func(ctx context.Context, in *SearchUsersForRoleInput) (*RoleUserSearchResult, error)
-	// AssignRoleToUser gives a user the permissions of a role.
+	// AssignRoleToUser assigns a role to a user.
 	AssignRoleToUser func(ctx context.Context, in *AssignRoleToUserInput) error
-	// UnassignRoleFromUser takes the permissions of a role from a user.
+	// UnassignRoleFromUser revokes a role from a user.
 	UnassignRoleFromUser func(ctx context.Context, in *UnassignRoleFromUserInput) error
-	// CreateAdminUser creates a user with the role of an administrator, as long as there is none.
+	// CreateAdminUser creates a user with the admin role, if no administrator exists yet.
 	CreateAdminUser func(ctx context.Context, in *CreateAdminUserInput) (*UserCreateResult, error)
-	// BroadcastSignal sends a signal to everyone who waits for it at this moment, start events included. It is not kept.
+	// BroadcastSignal triggers all current subscriptions to a signal, including start events. Signals are not buffered.
 	BroadcastSignal func(ctx context.Context, in *BroadcastSignalInput) (*SignalBroadcastResult, error)
-	// GetStatus answers with success while at least one partition can process commands.
+	// GetStatus succeeds if at least one partition can process commands.
 	GetStatus func(ctx context.Context, in *GetStatusInput) error
-	// GetUsageMetrics counts process instances, evaluated decisions and assignees in a span of time, in all and by tenant
-	// if wanted.
+	// GetUsageMetrics counts process instances, decision evaluations and assignees in a time range, optionally by tenant.
 	GetUsageMetrics func(ctx context.Context, in *GetUsageMetricsInput) (*UsageMetricsResponse, error)
-	// GetSystemConfiguration returns the settings that clients may want to know.
+	// GetSystemConfiguration returns the server settings that are relevant to clients.
 	GetSystemConfiguration func(ctx context.Context, in *GetSystemConfigurationInput) (*SystemConfigurationResponse, error)
 	// CreateTenant creates a tenant without members.
 	CreateTenant func(ctx context.Context, in *CreateTenantInput) (*TenantCreateResult, error)
@@ -2513,39 +2508,39 @@ type Handlers struct {
 	SearchTenants func(ctx context.Context, in *SearchTenantsInput) (*TenantSearchQueryResult, error)
 	// GetTenant returns one tenant.
 	GetTenant func(ctx context.Context, in *GetTenantInput) (*TenantResult, error)
-	// UpdateTenant changes a tenant's name and description.
+	// UpdateTenant updates a tenant's name and description.
 	UpdateTenant func(ctx context.Context, in *UpdateTenantInput) (*TenantUpdateResult, error)
 	// DeleteTenant removes a tenant and its memberships. Its processes and their instances stay.
 	DeleteTenant func(ctx context.Context, in *DeleteTenantInput) error
 	// SearchClientsForTenant finds the clients that belong to a tenant.
 	SearchClientsForTenant func(ctx context.Context, in *SearchClientsForTenantInput) (*RoleClientSearchResult, error)
-	// AssignClientToTenant lets a client work with what belongs to a tenant.
+	// AssignClientToTenant grants a client access to a tenant.
 	AssignClientToTenant func(ctx context.Context, in *AssignClientToTenantInput) error
-	// UnassignClientFromTenant ends a client's access to what belongs to a tenant.
+	// UnassignClientFromTenant revokes a client's access to a tenant.
 	UnassignClientFromTenant func(ctx context.Context, in *UnassignClientFromTenantInput) error
 	// SearchGroupIDsForTenant finds the groups that belong to a tenant.
 	SearchGroupIDsForTenant func(ctx context.Context, in *SearchGroupIDsForTenantInput) (*TenantGroupSearchResult, error)
-	// AssignGroupToTenant lets the members of a group work with what belongs to a tenant.
+	// AssignGroupToTenant grants the members of a group access to a tenant.
 	AssignGroupToTenant func(ctx context.Context, in *AssignGroupToTenantInput) error
-	// UnassignGroupFromTenant ends a group's access to what belongs to a tenant.
+	// UnassignGroupFromTenant revokes a group's access to a tenant.
 	UnassignGroupFromTenant func(ctx context.Context, in *UnassignGroupFromTenantInput) error
 	// SearchMappingRulesForTenant finds the mapping rules that belong to a tenant.
 	SearchMappingRulesForTenant func(ctx context.Context, in *SearchMappingRulesForTenantInput) (*RoleMappingRuleSearchResult, error)
-	// AssignMappingRuleToTenant lets those whose claims match the rule work with what belongs to a tenant.
+	// AssignMappingRuleToTenant grants callers whose claims match the rule access to a tenant.
 	AssignMappingRuleToTenant func(ctx context.Context, in *AssignMappingRuleToTenantInput) error
-	// UnassignMappingRuleFromTenant ends a mapping rule's access to what belongs to a tenant.
+	// UnassignMappingRuleFromTenant revokes a mapping rule's access to a tenant.
 	UnassignMappingRuleFromTenant func(ctx context.Context, in *UnassignMappingRuleFromTenantInput) error
 	// SearchRolesForTenant finds the roles that belong to a tenant.
 	SearchRolesForTenant func(ctx context.Context, in *SearchRolesForTenantInput) (*GroupRoleSearchResult, error)
-	// AssignRoleToTenant lets those who have a role work with what belongs to a tenant.
+	// AssignRoleToTenant grants the members of a role access to a tenant.
 	AssignRoleToTenant func(ctx context.Context, in *AssignRoleToTenantInput) error
-	// UnassignRoleFromTenant ends a role's access to what belongs to a tenant.
+	// UnassignRoleFromTenant revokes a role's access to a tenant.
 	UnassignRoleFromTenant func(ctx context.Context, in *UnassignRoleFromTenantInput) error
 	// SearchUsersForTenant finds the users that belong to a tenant.
 	SearchUsersForTenant func(ctx context.Context, in *SearchUsersForTenantInput) (*RoleUserSearchResult, error)
-	// AssignUserToTenant lets a user work with what belongs to a tenant.
+	// AssignUserToTenant grants a user access to a tenant.
 	AssignUserToTenant func(ctx context.Context, in *AssignUserToTenantInput) error
-	// UnassignUserFromTenant ends a user's access to what belongs to a tenant.
+	// UnassignUserFromTenant revokes a user's access to a tenant.
 	UnassignUserFromTenant func(ctx context.Context, in *UnassignUserFromTenantInput) error
 	// GetTopology returns the nodes of the cluster and which partitions each of them has.
 	GetTopology func(ctx context.Context, in *GetTopologyInput) (*TopologyResponse, error)
@@ -2555,24 +2550,24 @@ type Handlers struct {
 	SearchUsers func(ctx context.Context, in *SearchUsersInput) (*UserSearchResult, error)
 	// GetUser returns one user.
 	GetUser func(ctx context.Context, in *GetUserInput) (*UserResult, error)
-	// UpdateUser changes a user's name, email address and, when one is given, password.
+	// UpdateUser updates a user's name, email address and, when one is given, password.
 	UpdateUser func(ctx context.Context, in *UpdateUserInput) (*UserResult, error)
 	// DeleteUser removes a user, the memberships and the authorizations.
 	DeleteUser func(ctx context.Context, in *DeleteUserInput) error
-	// SearchUserTasks finds user tasks by state, people, dates, process and variables.
+	// SearchUserTasks finds user tasks by state, assignee, candidates, dates, process and variables.
 	SearchUserTasks func(ctx context.Context, in *SearchUserTasksInput) (*UserTaskSearchQueryResult, error)
 	// GetUserTask returns one user task.
 	GetUserTask func(ctx context.Context, in *GetUserTaskInput) (*UserTaskResult, error)
-	// UpdateUserTask changes a task's candidates, dates and priority. What the changeset leaves out stays; an empty value
-	// clears. Listeners of the task may refuse.
+	// UpdateUserTask updates a user task's candidates, dates and priority. Omitted fields are unchanged, and an empty value
+	// clears a field. A task listener can deny the update.
 	UpdateUserTask func(ctx context.Context, in *UpdateUserTaskInput) error
-	// UnassignUserTask takes a task from its assignee.
+	// UnassignUserTask removes the assignee of a user task.
 	UnassignUserTask func(ctx context.Context, in *UnassignUserTaskInput) error
-	// AssignUserTask gives a task to an assignee, also when it has one, unless overriding is not allowed.
+	// AssignUserTask assigns a user task. It replaces an existing assignee unless allowOverride is false.
 	AssignUserTask func(ctx context.Context, in *AssignUserTaskInput) error
-	// SearchUserTaskAuditLogs finds what was done to one user task, by whom and when.
+	// SearchUserTaskAuditLogs finds the audit log entries of one user task.
 	SearchUserTaskAuditLogs func(ctx context.Context, in *SearchUserTaskAuditLogsInput) (*AuditLogSearchQueryResult, error)
-	// CompleteUserTask reports a task as done, with the variables it produced. The process goes on.
+	// CompleteUserTask completes a user task with its result variables, and continues the process instance.
 	CompleteUserTask func(ctx context.Context, in *CompleteUserTaskInput) error
 	// SearchUserTaskEffectiveVariables finds the variables a task sees, each name once with the value of the nearest scope.
 	SearchUserTaskEffectiveVariables func(ctx context.Context, in *SearchUserTaskEffectiveVariablesInput) (*VariableSearchQueryResult, error)
@@ -2580,9 +2575,9 @@ type Handlers struct {
 	GetUserTaskForm func(ctx context.Context, in *GetUserTaskFormInput) (*FormResult, error)
 	// SearchUserTaskVariables finds the variables of a task and of all the scopes around it.
 	SearchUserTaskVariables func(ctx context.Context, in *SearchUserTaskVariablesInput) (*VariableSearchQueryResult, error)
-	// SearchVariables finds variables of process instances. Long values are cut unless asked otherwise.
+	// SearchVariables finds variables of process instances. Long values are truncated by default.
 	SearchVariables func(ctx context.Context, in *SearchVariablesInput) (*VariableSearchQueryResult, error)
-	// GetVariable returns a variable with its whole value.
+	// GetVariable returns a variable with its full value.
 	GetVariable func(ctx context.Context, in *GetVariableInput) (*VariableResult, error)
 }
 
@@ -2609,7 +2604,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "getAuthentication", Method: "GET", Path: "/authentication/me",
-		Tag: "Authentication", Summary: "Get who is asking", Since: "8.8",
+		Tag: "Authentication", Summary: "Get the current user", Since: "8.8",
 		Statuses: []int{200, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.GetAuthentication != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
@@ -2760,7 +2755,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "updateGlobalClusterVariable", Method: "PUT", Path: "/cluster-variables/global/{name}",
-		Tag: "Cluster Variable", Summary: "Change a global cluster variable", Since: "8.9",
+		Tag: "Cluster Variable", Summary: "Update a global cluster variable", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UpdateGlobalClusterVariable != nil },
@@ -2808,7 +2803,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "updateTenantClusterVariable", Method: "PUT", Path: "/cluster-variables/tenants/{tenantId}/{name}",
-		Tag: "Cluster Variable", Summary: "Change a cluster variable of a tenant", Since: "8.9",
+		Tag: "Cluster Variable", Summary: "Update a cluster variable of a tenant", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UpdateTenantClusterVariable != nil },
@@ -3088,7 +3083,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "updateGlobalTaskListener", Method: "PUT", Path: "/global-task-listeners/{id}",
-		Tag: "Global listener", Summary: "Change a global task listener", Since: "8.9",
+		Tag: "Global listener", Summary: "Update a global task listener", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UpdateGlobalTaskListener != nil },
@@ -3146,7 +3141,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "updateGroup", Method: "PUT", Path: "/groups/{groupId}",
-		Tag: "Group", Summary: "Change a group", Since: "8.8",
+		Tag: "Group", Summary: "Update a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UpdateGroup != nil },
@@ -3328,7 +3323,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "updateJob", Method: "PATCH", Path: "/jobs/{jobKey}",
-		Tag: "Job", Summary: "Change a job", Since: "8.6",
+		Tag: "Job", Summary: "Update a job", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UpdateJob != nil },
@@ -3446,7 +3441,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "updateMappingRule", Method: "PUT", Path: "/mapping-rules/{mappingRuleId}",
-		Tag: "Mapping rule", Summary: "Change a mapping rule", Since: "8.8",
+		Tag: "Mapping rule", Summary: "Update a mapping rule", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UpdateMappingRule != nil },
@@ -3803,7 +3798,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "updateRole", Method: "PUT", Path: "/roles/{roleId}",
-		Tag: "Role", Summary: "Change a role", Since: "8.8",
+		Tag: "Role", Summary: "Update a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UpdateRole != nil },
@@ -3832,7 +3827,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "assignRoleToClient", Method: "PUT", Path: "/roles/{roleId}/clients/{clientId}",
-		Tag: "Role", Summary: "Give a role to a client", Since: "8.8",
+		Tag: "Role", Summary: "Assign a role to a client", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.AssignRoleToClient != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
@@ -3841,7 +3836,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "unassignRoleFromClient", Method: "DELETE", Path: "/roles/{roleId}/clients/{clientId}",
-		Tag: "Role", Summary: "Take a role from a client", Since: "8.8",
+		Tag: "Role", Summary: "Unassign a role from a client", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UnassignRoleFromClient != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
@@ -3860,7 +3855,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "assignRoleToGroup", Method: "PUT", Path: "/roles/{roleId}/groups/{groupId}",
-		Tag: "Role", Summary: "Give a role to a group", Since: "8.8",
+		Tag: "Role", Summary: "Assign a role to a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.AssignRoleToGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
@@ -3869,7 +3864,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "unassignRoleFromGroup", Method: "DELETE", Path: "/roles/{roleId}/groups/{groupId}",
-		Tag: "Role", Summary: "Take a role from a group", Since: "8.8",
+		Tag: "Role", Summary: "Unassign a role from a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UnassignRoleFromGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
@@ -3888,7 +3883,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "assignRoleToMappingRule", Method: "PUT", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}",
-		Tag: "Role", Summary: "Give a role to a mapping rule", Since: "8.8",
+		Tag: "Role", Summary: "Assign a role to a mapping rule", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.AssignRoleToMappingRule != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
@@ -3897,7 +3892,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "unassignRoleFromMappingRule", Method: "DELETE", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}",
-		Tag: "Role", Summary: "Take a role from a mapping rule", Since: "8.8",
+		Tag: "Role", Summary: "Unassign a role from a mapping rule", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UnassignRoleFromMappingRule != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
@@ -3916,7 +3911,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "assignRoleToUser", Method: "PUT", Path: "/roles/{roleId}/users/{username}",
-		Tag: "Role", Summary: "Give a role to a user", Since: "8.8",
+		Tag: "Role", Summary: "Assign a role to a user", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.AssignRoleToUser != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
@@ -3925,7 +3920,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "unassignRoleFromUser", Method: "DELETE", Path: "/roles/{roleId}/users/{username}",
-		Tag: "Role", Summary: "Take a role from a user", Since: "8.8",
+		Tag: "Role", Summary: "Unassign a role from a user", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UnassignRoleFromUser != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
@@ -4010,7 +4005,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "updateTenant", Method: "PUT", Path: "/tenants/{tenantId}",
-		Tag: "Tenant", Summary: "Change a tenant", Since: "8.8",
+		Tag: "Tenant", Summary: "Update a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UpdateTenant != nil },
@@ -4207,7 +4202,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "updateUser", Method: "PUT", Path: "/users/{username}",
-		Tag: "User", Summary: "Change a user", Since: "8.8",
+		Tag: "User", Summary: "Update a user", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UpdateUser != nil },
@@ -4245,7 +4240,7 @@ var Operations = [...]Operation{
 	},
 	{
 		ID: "updateUserTask", Method: "PATCH", Path: "/user-tasks/{userTaskKey}",
-		Tag: "User task", Summary: "Change a user task", Since: "8.5",
+		Tag: "User task", Summary: "Update a user task", Since: "8.5",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
 		built: func(h *Handlers) bool { return h.UpdateUserTask != nil },

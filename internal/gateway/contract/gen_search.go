@@ -2,7 +2,7 @@
 
 package contract
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *AuditLogFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "auditLogKey", v.AuditLogKey, numberValue[AuditLogKey])
@@ -37,7 +37,7 @@ func (v *AuditLogFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *AuthorizationFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "ownerId", v.OwnerID, textValue[string])
@@ -48,7 +48,7 @@ func (v *AuthorizationFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *BaseProcessInstanceFilterFields) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "startDate", v.StartDate, timeValue)
@@ -73,7 +73,7 @@ func (v *BaseProcessInstanceFilterFields) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *BatchOperationFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, textValue[string])
@@ -84,7 +84,7 @@ func (v *BatchOperationFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *BatchOperationItemFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, textValue[string])
@@ -95,7 +95,7 @@ func (v *BatchOperationItemFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *ClusterVariableSearchQueryFilterRequest) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "name", v.Name, textValue[string])
@@ -106,7 +106,7 @@ func (v *ClusterVariableSearchQueryFilterRequest) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *CorrelatedMessageSubscriptionFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "correlationKey", v.CorrelationKey, textValue[string])
@@ -124,7 +124,7 @@ func (v *CorrelatedMessageSubscriptionFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *DecisionDefinitionFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "decisionDefinitionId", v.DecisionDefinitionID, textValue[string])
@@ -140,7 +140,7 @@ func (v *DecisionDefinitionFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *DecisionInstanceFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "decisionEvaluationInstanceKey", v.DecisionEvaluationInstanceKey, textValue[string])
@@ -162,7 +162,7 @@ func (v *DecisionInstanceFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *DecisionRequirementsFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "decisionRequirementsName", v.DecisionRequirementsName, textValue[string])
@@ -174,7 +174,7 @@ func (v *DecisionRequirementsFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *ElementInstanceFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "processDefinitionId", v.ProcessDefinitionID, textValue[string])
@@ -194,7 +194,7 @@ func (v *ElementInstanceFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *GlobalTaskListenerSearchQueryFilterRequest) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "id", v.ID, textValue[string])
@@ -209,7 +209,7 @@ func (v *GlobalTaskListenerSearchQueryFilterRequest) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *GroupFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "groupId", v.GroupID, textValue[string])
@@ -217,7 +217,7 @@ func (v *GroupFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *IncidentFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, textValue[string])
@@ -235,14 +235,14 @@ func (v *IncidentFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *IncidentProcessInstanceStatisticsByDefinitionFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "errorHashCode", Some(v.ErrorHashCode), numberValue[int32])
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *JobErrorStatisticsFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "from", Some(v.From), timeValue)
@@ -253,7 +253,7 @@ func (v *JobErrorStatisticsFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *JobFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "deadline", v.Deadline, timeValue)
@@ -281,7 +281,7 @@ func (v *JobFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *JobTimeSeriesStatisticsFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "from", Some(v.From), timeValue)
@@ -291,7 +291,7 @@ func (v *JobTimeSeriesStatisticsFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *JobTypeStatisticsFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "from", Some(v.From), timeValue)
@@ -300,7 +300,7 @@ func (v *JobTypeStatisticsFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *JobWorkerStatisticsFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "from", Some(v.From), timeValue)
@@ -309,7 +309,7 @@ func (v *JobWorkerStatisticsFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *MappingRuleFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "claimName", v.ClaimName, textValue[string])
@@ -319,7 +319,7 @@ func (v *MappingRuleFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *MessageSubscriptionFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "messageSubscriptionKey", v.MessageSubscriptionKey, numberValue[MessageSubscriptionKey])
@@ -336,7 +336,7 @@ func (v *MessageSubscriptionFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *ProcessDefinitionFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "name", v.Name, textValue[string])
@@ -352,7 +352,7 @@ func (v *ProcessDefinitionFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *ProcessDefinitionInstanceVersionStatisticsFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "processDefinitionId", Some(v.ProcessDefinitionID), textValue[string])
@@ -360,7 +360,7 @@ func (v *ProcessDefinitionInstanceVersionStatisticsFilter) Conditions() []Condit
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *ProcessDefinitionStatisticsFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "startDate", v.StartDate, timeValue)
@@ -392,7 +392,7 @@ func (v *ProcessDefinitionStatisticsFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *ProcessInstanceFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "startDate", v.StartDate, timeValue)
@@ -429,7 +429,7 @@ func (v *ProcessInstanceFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *ProcessInstanceFilterFields) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "startDate", v.StartDate, timeValue)
@@ -459,7 +459,7 @@ func (v *ProcessInstanceFilterFields) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *RoleFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "roleId", v.RoleID, textValue[string])
@@ -467,7 +467,7 @@ func (v *RoleFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *TenantFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "tenantId", v.TenantID, textValue[string])
@@ -475,7 +475,7 @@ func (v *TenantFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *UserFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "username", v.Username, textValue[string])
@@ -484,7 +484,7 @@ func (v *UserFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *UserTaskAuditLogFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "operationType", v.OperationType, textValue[AuditLogOperationType])
@@ -495,7 +495,7 @@ func (v *UserTaskAuditLogFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *UserTaskFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "state", v.State, textValue[UserTaskState])
@@ -521,14 +521,14 @@ func (v *UserTaskFilter) Conditions() []Condition {
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *UserTaskVariableFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "name", v.Name, textValue[string])
 	return c
 }
 
-// Conditions are what the filter asks, all of which must hold.
+// Conditions returns the filter's conditions, all of which must match.
 func (v *VariableFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "name", v.Name, textValue[string])
@@ -541,13 +541,13 @@ func (v *VariableFilter) Conditions() []Condition {
 	return c
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *AuditLogSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *AuditLogSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *AuditLogSearchQueryRequest) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -555,13 +555,13 @@ func (v *AuditLogSearchQueryRequest) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *AuthorizationSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *AuthorizationSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *AuthorizationSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -569,13 +569,13 @@ func (v *AuthorizationSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *BatchOperationItemSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *BatchOperationItemSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *BatchOperationItemSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -583,13 +583,13 @@ func (v *BatchOperationItemSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *BatchOperationSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *BatchOperationSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *BatchOperationSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -597,13 +597,13 @@ func (v *BatchOperationSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *ClusterVariableSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *ClusterVariableSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *ClusterVariableSearchQueryRequest) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -611,13 +611,13 @@ func (v *ClusterVariableSearchQueryRequest) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *CorrelatedMessageSubscriptionSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *CorrelatedMessageSubscriptionSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *CorrelatedMessageSubscriptionSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -625,13 +625,13 @@ func (v *CorrelatedMessageSubscriptionSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *DecisionDefinitionSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *DecisionDefinitionSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *DecisionDefinitionSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -639,13 +639,13 @@ func (v *DecisionDefinitionSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *DecisionInstanceSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *DecisionInstanceSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *DecisionInstanceSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -653,13 +653,13 @@ func (v *DecisionInstanceSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *DecisionRequirementsSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *DecisionRequirementsSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *DecisionRequirementsSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -667,13 +667,13 @@ func (v *DecisionRequirementsSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *ElementInstanceSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *ElementInstanceSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *ElementInstanceSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -681,13 +681,13 @@ func (v *ElementInstanceSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *GlobalTaskListenerSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *GlobalTaskListenerSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *GlobalTaskListenerSearchQueryRequest) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -695,13 +695,13 @@ func (v *GlobalTaskListenerSearchQueryRequest) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *GroupSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *GroupSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *GroupSearchQueryRequest) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -709,35 +709,35 @@ func (v *GroupSearchQueryRequest) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *IncidentProcessInstanceStatisticsByDefinitionQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *IncidentProcessInstanceStatisticsByDefinitionQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *IncidentProcessInstanceStatisticsByDefinitionQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *IncidentProcessInstanceStatisticsByErrorQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *IncidentProcessInstanceStatisticsByErrorQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *IncidentProcessInstanceStatisticsByErrorQuery) Conditions() []Condition {
 	return nil
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *IncidentSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *IncidentSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *IncidentSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -745,24 +745,24 @@ func (v *IncidentSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *JobErrorStatisticsQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *JobErrorStatisticsQuery) Sorting() []SortField { return nil }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *JobErrorStatisticsQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *JobSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *JobSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *JobSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -770,24 +770,24 @@ func (v *JobSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *JobTimeSeriesStatisticsQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *JobTimeSeriesStatisticsQuery) Sorting() []SortField { return nil }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *JobTimeSeriesStatisticsQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *JobTypeStatisticsQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *JobTypeStatisticsQuery) Sorting() []SortField { return nil }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *JobTypeStatisticsQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -795,24 +795,24 @@ func (v *JobTypeStatisticsQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *JobWorkerStatisticsQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *JobWorkerStatisticsQuery) Sorting() []SortField { return nil }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *JobWorkerStatisticsQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *MappingRuleSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *MappingRuleSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *MappingRuleSearchQueryRequest) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -820,13 +820,13 @@ func (v *MappingRuleSearchQueryRequest) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *MessageSubscriptionSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *MessageSubscriptionSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *MessageSubscriptionSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -834,35 +834,35 @@ func (v *MessageSubscriptionSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *ProcessDefinitionInstanceStatisticsQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *ProcessDefinitionInstanceStatisticsQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *ProcessDefinitionInstanceStatisticsQuery) Conditions() []Condition {
 	return nil
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *ProcessDefinitionInstanceVersionStatisticsQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *ProcessDefinitionInstanceVersionStatisticsQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *ProcessDefinitionInstanceVersionStatisticsQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *ProcessDefinitionMessageSubscriptionStatisticsQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *ProcessDefinitionMessageSubscriptionStatisticsQuery) Sorting() []SortField { return nil }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *ProcessDefinitionMessageSubscriptionStatisticsQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -870,13 +870,13 @@ func (v *ProcessDefinitionMessageSubscriptionStatisticsQuery) Conditions() []Con
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *ProcessDefinitionSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *ProcessDefinitionSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *ProcessDefinitionSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -884,13 +884,13 @@ func (v *ProcessDefinitionSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *ProcessInstanceSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *ProcessInstanceSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *ProcessInstanceSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -898,35 +898,35 @@ func (v *ProcessInstanceSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *RoleClientSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *RoleClientSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *RoleClientSearchQueryRequest) Conditions() []Condition {
 	return nil
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *RoleGroupSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *RoleGroupSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *RoleGroupSearchQueryRequest) Conditions() []Condition {
 	return nil
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *RoleSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *RoleSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *RoleSearchQueryRequest) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -934,46 +934,46 @@ func (v *RoleSearchQueryRequest) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *RoleUserSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *RoleUserSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *RoleUserSearchQueryRequest) Conditions() []Condition {
 	return nil
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *TenantClientSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *TenantClientSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *TenantClientSearchQueryRequest) Conditions() []Condition {
 	return nil
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *TenantGroupSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *TenantGroupSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *TenantGroupSearchQueryRequest) Conditions() []Condition {
 	return nil
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *TenantSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *TenantSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *TenantSearchQueryRequest) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -981,24 +981,24 @@ func (v *TenantSearchQueryRequest) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *TenantUserSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *TenantUserSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *TenantUserSearchQueryRequest) Conditions() []Condition {
 	return nil
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *UserSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *UserSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *UserSearchQueryRequest) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -1006,13 +1006,13 @@ func (v *UserSearchQueryRequest) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *UserTaskAuditLogSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *UserTaskAuditLogSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *UserTaskAuditLogSearchQueryRequest) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -1020,13 +1020,13 @@ func (v *UserTaskAuditLogSearchQueryRequest) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *UserTaskEffectiveVariableSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *UserTaskEffectiveVariableSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *UserTaskEffectiveVariableSearchQueryRequest) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -1034,13 +1034,13 @@ func (v *UserTaskEffectiveVariableSearchQueryRequest) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *UserTaskSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *UserTaskSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *UserTaskSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -1048,13 +1048,13 @@ func (v *UserTaskSearchQuery) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *UserTaskVariableSearchQueryRequest) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *UserTaskVariableSearchQueryRequest) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *UserTaskVariableSearchQueryRequest) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil
@@ -1062,13 +1062,13 @@ func (v *UserTaskVariableSearchQueryRequest) Conditions() []Condition {
 	return v.Filter.Conditions()
 }
 
-// Paging is the part of the result that is wanted.
+// Paging returns the requested page.
 func (v *VariableSearchQuery) Paging() Page { return v.Page.paging() }
 
-// Sorting is the order that is wanted; none is any order that lasts.
+// Sorting returns the requested order; empty means any stable order.
 func (v *VariableSearchQuery) Sorting() []SortField { return v.Sort }
 
-// Conditions are what the search asks, all of which must hold.
+// Conditions returns the search's conditions, all of which must match.
 func (v *VariableSearchQuery) Conditions() []Condition {
 	if v.Filter == nil {
 		return nil

@@ -11,11 +11,11 @@ type ActivatedJobResult struct {
 	ProcessDefinitionID      string
 	ProcessDefinitionVersion int32
 	ElementID                string
-	// The headers of the element's model.
+	// The task headers defined in the model.
 	CustomHeaders JSON
 	Worker        string
 	Retries       int32
-	// Until when the job is the worker's own, in milliseconds since 1970.
+	// When the worker's lock on the job expires, in Unix milliseconds.
 	Deadline             int64
 	Variables            JSON
 	TenantID             string
@@ -27,13 +27,13 @@ type ActivatedJobResult struct {
 	ListenerEventType    JobListenerEventType
 	UserTask             *UserTaskProperties
 	Tags                 []string
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 }
 
 type AdHocSubProcessActivateActivitiesInstruction struct {
 	Elements []AdHocSubProcessActivateActivityReference
-	// Whether to end what runs in the sub-process before.
+	// Whether to terminate the active elements of the sub-process first.
 	CancelRemainingInstances bool
 }
 
@@ -44,7 +44,7 @@ type AdHocSubProcessActivateActivityReference struct {
 
 // AncestorScopeInstruction is the scope in which to activate, when there may be several: a given one, the source's
 // parent, or whichever can be inferred.
-// AncestorScopeType tells which it is: "direct", "inferred", "sourceParent".
+// AncestorScopeType selects the variant: "direct", "inferred", "sourceParent".
 type AncestorScopeInstruction struct {
 	AncestorScopeType Opt[string]
 	// The scope in which to activate, when there may be several.
@@ -59,12 +59,12 @@ type AuditLogFilter struct {
 	OperationType        Filter[AuditLogOperationType]
 	Result               Filter[AuditLogResultEnum]
 	Timestamp            Filter[time.Time]
-	// Who did it: a username or a client id.
+	// The username or client id of the actor.
 	ActorID   Filter[string]
 	ActorType Filter[AuditLogActorType]
 	// The element of an agent that acted.
 	AgentElementID Filter[string]
-	// What it was done to.
+	// The key or id of the affected entity.
 	EntityKey               Filter[string]
 	EntityType              Filter[AuditLogEntityType]
 	TenantID                Filter[string]
@@ -81,7 +81,7 @@ type AuditLogFilter struct {
 	DecisionDefinitionID    Filter[string]
 	DecisionDefinitionKey   Filter[DecisionDefinitionKey]
 	DecisionEvaluationKey   Filter[DecisionEvaluationKey]
-	// What else it concerned.
+	// The key or id of a related entity.
 	RelatedEntityKey  Filter[string]
 	RelatedEntityType Filter[AuditLogEntityType]
 	EntityDescription Filter[string]
@@ -89,14 +89,14 @@ type AuditLogFilter struct {
 
 type AuditLogResult struct {
 	AuditLogKey AuditLogKey
-	// What it was done to.
+	// The key or id of the affected entity.
 	EntityKey          string
 	EntityType         AuditLogEntityType
 	OperationType      AuditLogOperationType
 	BatchOperationKey  Opt[string]
 	BatchOperationType Opt[BatchOperationType]
 	Timestamp          time.Time
-	// Who did it: a username or a client id.
+	// The username or client id of the actor.
 	ActorID   Opt[string]
 	ActorType Opt[AuditLogActorType]
 	// The element of an agent that acted.
@@ -107,7 +107,7 @@ type AuditLogResult struct {
 	ProcessDefinitionID  Opt[string]
 	ProcessDefinitionKey Opt[ProcessDefinitionKey]
 	ProcessInstanceKey   Opt[ProcessInstanceKey]
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey  Opt[ProcessInstanceKey]
 	ElementInstanceKey      Opt[ElementInstanceKey]
 	JobKey                  Opt[JobKey]
@@ -120,7 +120,7 @@ type AuditLogResult struct {
 	DeploymentKey           Opt[DeploymentKey]
 	FormKey                 Opt[FormKey]
 	ResourceKey             Opt[ResourceKey]
-	// What else it concerned.
+	// The key or id of a related entity.
 	RelatedEntityKey  Opt[string]
 	RelatedEntityType Opt[AuditLogEntityType]
 	EntityDescription Opt[string]
@@ -128,9 +128,9 @@ type AuditLogResult struct {
 
 type AuditLogSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *AuditLogFilter
 }
 
@@ -152,7 +152,7 @@ type AuthorizationFilter struct {
 	ResourceType          Opt[ResourceType]
 }
 
-// AuthorizationRequest is who may do what with a resource, named by its id or by one of its properties.
+// AuthorizationRequest is a grant of permissions on resources, selected by id or by property.
 // It has one of: resourceId, resourcePropertyName.
 type AuthorizationRequest struct {
 	// The username, or the id of the client, role, group or mapping rule.
@@ -162,7 +162,7 @@ type AuthorizationRequest struct {
 	ResourceID      Opt[string]
 	ResourceType    ResourceType
 	PermissionTypes []PermissionType
-	// The property by which resources are meant, instead of by id.
+	// The property that selects the resources, instead of an id.
 	ResourcePropertyName Opt[string]
 }
 
@@ -173,7 +173,7 @@ type AuthorizationResult struct {
 	ResourceType ResourceType
 	// The id of a resource, or * for all.
 	ResourceID Opt[string]
-	// The property by which resources are meant, instead of by id.
+	// The property that selects the resources, instead of an id.
 	ResourcePropertyName Opt[string]
 	PermissionTypes      []PermissionType
 	AuthorizationKey     AuthorizationKey
@@ -181,9 +181,9 @@ type AuthorizationResult struct {
 
 type AuthorizationSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *AuthorizationFilter
 }
 
@@ -196,7 +196,7 @@ type BaseProcessInstanceFilterFields struct {
 	StartDate Filter[time.Time]
 	EndDate   Filter[time.Time]
 	State     Filter[ProcessInstanceState]
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident        Opt[bool]
 	TenantID           Filter[string]
 	Variables          []VariableValueFilterProperty
@@ -240,7 +240,7 @@ type BatchOperationFilter struct {
 	OperationType     Filter[BatchOperationType]
 	State             Filter[BatchOperationState]
 	ActorType         Opt[AuditLogActorType]
-	// Who did it: a username or a client id.
+	// The username or client id of the actor.
 	ActorID Filter[string]
 }
 
@@ -257,7 +257,7 @@ type BatchOperationItemResponse struct {
 	BatchOperationKey  string
 	ItemKey            string
 	ProcessInstanceKey ProcessInstanceKey
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	State                  BatchOperationItemResponseState
 	ProcessedDate          Opt[time.Time]
@@ -266,9 +266,9 @@ type BatchOperationItemResponse struct {
 
 type BatchOperationItemSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *BatchOperationItemFilter
 }
 
@@ -284,20 +284,20 @@ type BatchOperationResponse struct {
 	StartDate          Opt[time.Time]
 	EndDate            Opt[time.Time]
 	ActorType          Opt[AuditLogActorType]
-	// Who did it: a username or a client id.
+	// The username or client id of the actor.
 	ActorID                  Opt[string]
 	OperationsTotalCount     int32
 	OperationsFailedCount    int32
 	OperationsCompletedCount int32
-	// What went wrong with the operation as a whole.
+	// Errors of the batch operation as a whole.
 	Errors []BatchOperationError
 }
 
 type BatchOperationSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *BatchOperationFilter
 }
 
@@ -332,26 +332,26 @@ type CamundaUserResult struct {
 }
 
 type CancelProcessInstanceRequest struct {
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
 }
 
-// Changeset: Changes to a task. What is absent or null stays; an empty value clears.
+// Changeset: Changes to a user task. Omitted or null fields are unchanged; an empty value clears a field.
 type Changeset struct {
-	// Until when the task should be done.
+	// When the task is due.
 	DueDate Opt[time.Time]
 	// When to look at the task again.
 	FollowUpDate Opt[time.Time]
-	// The users who may take the task.
+	// The users who may claim the task.
 	CandidateUsers []string
-	// The groups whose members may take the task.
+	// The groups whose members may claim the task.
 	CandidateGroups []string
 	// From 0 to 100; the higher, the more urgent.
 	Priority Opt[int32]
 }
 
 type ClockPinRequest struct {
-	// The moment, in milliseconds since 1970.
+	// The time, in Unix milliseconds.
 	Timestamp int64
 }
 
@@ -368,15 +368,15 @@ type ClusterVariableSearchQueryFilterRequest struct {
 	Value    Filter[string]
 	Scope    Filter[ClusterVariableScope]
 	TenantID Filter[string]
-	// Whether the value was cut; the whole of it comes by key.
+	// Whether the value was truncated. Get the variable to read the full value.
 	IsTruncated Opt[bool]
 }
 
 type ClusterVariableSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *ClusterVariableSearchQueryFilterRequest
 }
 
@@ -389,9 +389,9 @@ type ClusterVariableSearchResult struct {
 	Name     string
 	Scope    ClusterVariableScope
 	TenantID Opt[string]
-	// The value as JSON text, perhaps cut.
+	// The value as JSON text, possibly truncated.
 	Value string
-	// Whether the value was cut; the whole of it comes by key.
+	// Whether the value was truncated. Get the variable to read the full value.
 	IsTruncated bool
 }
 
@@ -402,7 +402,7 @@ type ConditionalEvaluationInstruction struct {
 }
 
 type CorrelatedMessageSubscriptionFilter struct {
-	// The value by which messages find the instance that waits.
+	// The value that matches a message to a subscription.
 	CorrelationKey     Filter[string]
 	CorrelationTime    Filter[time.Time]
 	ElementID          Filter[string]
@@ -419,7 +419,7 @@ type CorrelatedMessageSubscriptionFilter struct {
 }
 
 type CorrelatedMessageSubscriptionResult struct {
-	// The value by which messages find the instance that waits.
+	// The value that matches a message to a subscription.
 	CorrelationKey     Opt[string]
 	CorrelationTime    time.Time
 	ElementID          string
@@ -431,7 +431,7 @@ type CorrelatedMessageSubscriptionResult struct {
 	ProcessDefinitionID  string
 	ProcessDefinitionKey ProcessDefinitionKey
 	ProcessInstanceKey   ProcessInstanceKey
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	SubscriptionKey        MessageSubscriptionKey
 	TenantID               string
@@ -439,9 +439,9 @@ type CorrelatedMessageSubscriptionResult struct {
 
 type CorrelatedMessageSubscriptionSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *CorrelatedMessageSubscriptionFilter
 }
 
@@ -465,14 +465,14 @@ type CreateDeploymentRequest struct {
 type CreateDocumentRequest struct {
 	// The file.
 	File []byte
-	// What to keep with the file.
+	// The metadata of the file.
 	Metadata *DocumentMetadata
 }
 
 type CreateDocumentsRequest struct {
 	// The files.
 	Files [][]byte
-	// What to keep with each file, in the order of the files.
+	// The metadata of each file, in the order of the files.
 	MetadataList []DocumentMetadata
 }
 
@@ -530,9 +530,9 @@ type DecisionDefinitionResult struct {
 
 type DecisionDefinitionSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *DecisionDefinitionFilter
 }
 
@@ -541,7 +541,7 @@ type DecisionDefinitionSearchQueryResult struct {
 	Items []DecisionDefinitionResult
 }
 
-// DecisionEvaluationInstruction is which decision to evaluate, by id or by key.
+// DecisionEvaluationInstruction is a request to evaluate a decision, by id or key.
 // It has one of: decisionDefinitionId, decisionDefinitionKey.
 type DecisionEvaluationInstruction struct {
 	DecisionDefinitionID  Opt[string]
@@ -551,9 +551,9 @@ type DecisionEvaluationInstruction struct {
 }
 
 type DecisionInstanceDeletionBatchOperationRequest struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter DecisionInstanceFilter
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
 }
 
@@ -591,7 +591,7 @@ type DecisionInstanceGetQueryResult struct {
 	ProcessInstanceKey            Opt[ProcessInstanceKey]
 	Result                        string
 	RootDecisionDefinitionKey     DecisionDefinitionKey
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	State                  DecisionInstanceState
 	TenantID               string
@@ -614,7 +614,7 @@ type DecisionInstanceResult struct {
 	ProcessInstanceKey            Opt[ProcessInstanceKey]
 	Result                        string
 	RootDecisionDefinitionKey     DecisionDefinitionKey
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	State                  DecisionInstanceState
 	TenantID               string
@@ -622,9 +622,9 @@ type DecisionInstanceResult struct {
 
 type DecisionInstanceSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *DecisionInstanceFilter
 }
 
@@ -653,9 +653,9 @@ type DecisionRequirementsResult struct {
 
 type DecisionRequirementsSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *DecisionRequirementsFilter
 }
 
@@ -665,7 +665,7 @@ type DecisionRequirementsSearchQueryResult struct {
 }
 
 type DeleteResourceRequest struct {
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
 	// Whether to remove the history of the instances as well.
 	DeleteHistory bool
@@ -703,7 +703,7 @@ type DeploymentFormResult struct {
 	FormKey      FormKey
 }
 
-// DeploymentMetadataResult: One deployed thing: exactly one of the fields is set.
+// DeploymentMetadataResult: One deployed resource. Exactly one field is set.
 type DeploymentMetadataResult struct {
 	ProcessDefinition    *DeploymentProcessResult
 	DecisionDefinition   *DeploymentDecisionResult
@@ -733,7 +733,7 @@ type DeploymentResourceResult struct {
 type DeploymentResult struct {
 	DeploymentKey DeploymentKey
 	TenantID      string
-	// What was deployed, one entry for each thing.
+	// The deployed resources.
 	Deployments []DeploymentMetadataResult
 }
 
@@ -756,7 +756,7 @@ type DocumentLink struct {
 }
 
 type DocumentLinkRequest struct {
-	// For how long the link is good, in milliseconds.
+	// How long the link is valid, in milliseconds.
 	TimeToLive int64
 }
 
@@ -769,7 +769,7 @@ type DocumentMetadata struct {
 	Size                Opt[int64]
 	ProcessDefinitionID Opt[string]
 	ProcessInstanceKey  Opt[ProcessInstanceKey]
-	// Whatever the uploader wants to keep with the file.
+	// Caller-defined metadata of the file.
 	CustomProperties JSON
 }
 
@@ -782,12 +782,12 @@ type DocumentMetadataResponse struct {
 	Size                int64
 	ProcessDefinitionID Opt[string]
 	ProcessInstanceKey  Opt[ProcessInstanceKey]
-	// Whatever the uploader wants to keep with the file.
+	// Caller-defined metadata of the file.
 	CustomProperties JSON
 }
 
 type DocumentReference struct {
-	// Tells a reference to a document from other objects.
+	// Marks the object as a document reference.
 	CamundaDocumentType DocumentReferenceCamundaDocumentType
 	// The store that has the file.
 	StoreID    string
@@ -803,7 +803,7 @@ type ElementInstanceFilter struct {
 	Type                Opt[ElementInstanceType]
 	ElementID           Opt[string]
 	ElementName         Opt[string]
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident          Opt[bool]
 	TenantID             Opt[string]
 	ElementInstanceKey   Opt[ElementInstanceKey]
@@ -824,12 +824,12 @@ type ElementInstanceResult struct {
 	ElementName         string
 	Type                ElementInstanceType
 	State               ElementInstanceState
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident        bool
 	TenantID           string
 	ElementInstanceKey ElementInstanceKey
 	ProcessInstanceKey ProcessInstanceKey
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	ProcessDefinitionKey   ProcessDefinitionKey
 	IncidentKey            Opt[IncidentKey]
@@ -837,9 +837,9 @@ type ElementInstanceResult struct {
 
 type ElementInstanceSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *ElementInstanceFilter
 }
 
@@ -914,7 +914,7 @@ type ExpressionEvaluationResult struct {
 	// A FEEL expression if it starts with =. Otherwise it is a literal number or string.
 	Expression string
 	Result     JSON
-	// What the evaluation had to overlook.
+	// The warnings of the evaluation.
 	Warnings []ExpressionEvaluationWarningItem
 }
 
@@ -935,7 +935,7 @@ type GlobalJobStatisticsQueryResult struct {
 	Created   StatusMetric
 	Completed StatusMetric
 	Failed    StatusMetric
-	// Whether counts are missing, because there were too many names to count by.
+	// Whether counts are missing because a cardinality limit was reached.
 	IsIncomplete bool
 }
 
@@ -968,9 +968,9 @@ type GlobalTaskListenerSearchQueryFilterRequest struct {
 
 type GlobalTaskListenerSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *GlobalTaskListenerSearchQueryFilterRequest
 }
 
@@ -1009,9 +1009,9 @@ type GroupRoleSearchResult struct {
 
 type GroupSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *GroupFilter
 }
 
@@ -1047,15 +1047,15 @@ type IncidentFilter struct {
 }
 
 type IncidentProcessInstanceStatisticsByDefinitionFilter struct {
-	// A number that stands for the error message.
+	// A hash of the error message.
 	ErrorHashCode int32
 }
 
 type IncidentProcessInstanceStatisticsByDefinitionQuery struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter IncidentProcessInstanceStatisticsByDefinitionFilter
 	Page   Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
 }
 
@@ -1075,7 +1075,7 @@ type IncidentProcessInstanceStatisticsByDefinitionResult struct {
 
 type IncidentProcessInstanceStatisticsByErrorQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
 }
 
@@ -1085,14 +1085,14 @@ type IncidentProcessInstanceStatisticsByErrorQueryResult struct {
 }
 
 type IncidentProcessInstanceStatisticsByErrorResult struct {
-	// A number that stands for the error message.
+	// A hash of the error message.
 	ErrorHashCode                 int32
 	ErrorMessage                  string
 	ActiveInstancesWithErrorCount int64
 }
 
 type IncidentResolutionRequest struct {
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
 }
 
@@ -1107,7 +1107,7 @@ type IncidentResult struct {
 	IncidentKey          IncidentKey
 	ProcessDefinitionKey ProcessDefinitionKey
 	ProcessInstanceKey   ProcessInstanceKey
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	ElementInstanceKey     ElementInstanceKey
 	JobKey                 Opt[JobKey]
@@ -1115,9 +1115,9 @@ type IncidentResult struct {
 
 type IncidentSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *IncidentFilter
 }
 
@@ -1128,17 +1128,17 @@ type IncidentSearchQueryResult struct {
 
 type JobActivationRequest struct {
 	Type string
-	// The name of the worker, for those who look at the jobs later.
+	// The name of the worker, shown in searches and statistics.
 	Worker Opt[string]
-	// For how long the jobs are the worker's own, in milliseconds.
+	// How long the jobs are locked for the worker, in milliseconds.
 	Timeout int64
-	// How many jobs at most.
+	// The maximum number of jobs to return.
 	MaxJobsToActivate int32
-	// The variables to hand out with the jobs; all that are visible when absent.
+	// The variables to return with each job; all visible variables if omitted.
 	FetchVariable []string
 	// How long to wait for jobs when there are none, in milliseconds. Zero: the server's default; negative: not at all.
 	RequestTimeout Opt[int64]
-	// Whose jobs to hand out.
+	// The tenants whose jobs to activate.
 	TenantIDs    []string
 	TenantFilter TenantFilterEnum
 }
@@ -1150,12 +1150,12 @@ type JobActivationResult struct {
 // JobChangeset: Changes to a job; at least one is needed.
 type JobChangeset struct {
 	Retries Opt[int32]
-	// The time from now until the job is handed out again, in milliseconds.
+	// The new lock duration from now, in milliseconds.
 	Timeout Opt[int64]
 }
 
 type JobCompletionRequest struct {
-	// What the job produced.
+	// The result variables of the job.
 	Variables JSON
 	Result    *JobResult
 }
@@ -1179,12 +1179,12 @@ type JobErrorStatisticsFilter struct {
 type JobErrorStatisticsItem struct {
 	ErrorCode    string
 	ErrorMessage string
-	// How many workers there were.
+	// The number of distinct workers.
 	Workers int32
 }
 
 type JobErrorStatisticsQuery struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter JobErrorStatisticsFilter
 	Page   Page
 }
@@ -1195,19 +1195,19 @@ type JobErrorStatisticsQueryResult struct {
 }
 
 type JobFailRequest struct {
-	// How often the job may still be tried. Zero makes an incident.
+	// The remaining retries. Zero raises an incident.
 	Retries      int32
 	ErrorMessage Opt[string]
-	// How long to wait before the job is handed out again, in milliseconds.
+	// The delay before the job can be activated again, in milliseconds.
 	RetryBackOff int64
 	// Variables to set at the job's element.
 	Variables JSON
 }
 
 type JobFilter struct {
-	// Until when the job is the worker's own.
+	// When the worker's lock on the job expires.
 	Deadline Filter[time.Time]
-	// Why the listener refused.
+	// The listener's reason for denying.
 	DeniedReason       Filter[string]
 	ElementID          Filter[string]
 	ElementInstanceKey Filter[ElementInstanceKey]
@@ -1216,7 +1216,7 @@ type JobFilter struct {
 	ErrorMessage       Filter[string]
 	// Whether the job failed before and may be tried again.
 	HasFailedWithRetriesLeft Opt[bool]
-	// Whether a task listener refused.
+	// Whether a task listener denied the transition.
 	IsDenied             Opt[bool]
 	JobKey               Filter[JobKey]
 	Kind                 Filter[JobKind]
@@ -1243,19 +1243,19 @@ type JobMetricsConfigurationResponse struct {
 	MaxUniqueKeys       int32
 }
 
-// JobResult is what a listener's or an ad-hoc sub-process's job says beside its variables.
-// Type tells which it is: "userTask", "adHocSubProcess".
+// JobResult is the additional result of a task listener job or an ad-hoc sub-process job.
+// Type selects the variant: "userTask", "adHocSubProcess".
 type JobResult struct {
-	// Whether the listener refuses what is about to happen to the task.
+	// Whether the listener denies the transition of the user task.
 	Denied Opt[bool]
-	// Why the listener refused.
+	// The listener's reason for denying.
 	DeniedReason     Opt[string]
 	Corrections      *JobResultCorrections
 	Type             Opt[string]
 	ActivateElements []JobResultActivateElement
 	// Whether the sub-process is done.
 	IsCompletionConditionFulfilled bool
-	// Whether to end what still runs in the sub-process.
+	// Whether to terminate the active elements of the sub-process.
 	IsCancelRemainingInstances bool
 }
 
@@ -1264,16 +1264,17 @@ type JobResultActivateElement struct {
 	Variables JSON
 }
 
-// JobResultCorrections: Changes a listener makes to the task. What is absent stays; an empty value clears.
+// JobResultCorrections: Changes that a listener makes to a user task. Omitted fields are unchanged; an empty value
+// clears a field.
 type JobResultCorrections struct {
 	Assignee Opt[string]
-	// Until when the task should be done.
+	// When the task is due.
 	DueDate Opt[time.Time]
 	// When to look at the task again.
 	FollowUpDate Opt[time.Time]
-	// The users who may take the task.
+	// The users who may claim the task.
 	CandidateUsers []string
-	// The groups whose members may take the task.
+	// The groups whose members may claim the task.
 	CandidateGroups []string
 	// From 0 to 100; the higher, the more urgent.
 	Priority Opt[int32]
@@ -1281,9 +1282,9 @@ type JobResultCorrections struct {
 
 type JobSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *JobFilter
 }
 
@@ -1293,11 +1294,11 @@ type JobSearchQueryResult struct {
 }
 
 type JobSearchResult struct {
-	// The headers of the element's model.
+	// The task headers defined in the model.
 	CustomHeaders map[string]string
-	// Until when the job is the worker's own.
+	// When the worker's lock on the job expires.
 	Deadline Opt[time.Time]
-	// Why the listener refused.
+	// The listener's reason for denying.
 	DeniedReason       Opt[string]
 	ElementID          Opt[string]
 	ElementInstanceKey ElementInstanceKey
@@ -1306,7 +1307,7 @@ type JobSearchResult struct {
 	ErrorMessage       Opt[string]
 	// Whether the job failed before and may be tried again.
 	HasFailedWithRetriesLeft bool
-	// Whether a task listener refused.
+	// Whether a task listener denied the transition.
 	IsDenied             Opt[bool]
 	JobKey               JobKey
 	Kind                 JobKind
@@ -1314,7 +1315,7 @@ type JobSearchResult struct {
 	ProcessDefinitionID  string
 	ProcessDefinitionKey ProcessDefinitionKey
 	ProcessInstanceKey   ProcessInstanceKey
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	Retries                int32
 	State                  JobState
@@ -1329,7 +1330,7 @@ type JobTimeSeriesStatisticsFilter struct {
 	From    time.Time
 	To      time.Time
 	JobType string
-	// The length of a slice, as an ISO 8601 duration.
+	// The length of a time bucket, as an ISO 8601 duration.
 	Resolution Opt[string]
 }
 
@@ -1341,7 +1342,7 @@ type JobTimeSeriesStatisticsItem struct {
 }
 
 type JobTimeSeriesStatisticsQuery struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter JobTimeSeriesStatisticsFilter
 	Page   Page
 }
@@ -1362,12 +1363,12 @@ type JobTypeStatisticsItem struct {
 	Created   StatusMetric
 	Completed StatusMetric
 	Failed    StatusMetric
-	// How many workers there were.
+	// The number of distinct workers.
 	Workers int32
 }
 
 type JobTypeStatisticsQuery struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *JobTypeStatisticsFilter
 	Page   Page
 }
@@ -1379,7 +1380,7 @@ type JobTypeStatisticsQueryResult struct {
 
 type JobUpdateRequest struct {
 	Changeset JobChangeset
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
 }
 
@@ -1397,7 +1398,7 @@ type JobWorkerStatisticsItem struct {
 }
 
 type JobWorkerStatisticsQuery struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter JobWorkerStatisticsFilter
 	Page   Page
 }
@@ -1416,7 +1417,7 @@ type LicenseResponse struct {
 }
 
 type MappingRuleCreateRequest struct {
-	// The claim of the token that counts.
+	// The name of the token claim.
 	ClaimName string
 	// The value the claim must have.
 	ClaimValue    string
@@ -1425,7 +1426,7 @@ type MappingRuleCreateRequest struct {
 }
 
 type MappingRuleCreateUpdateRequest struct {
-	// The claim of the token that counts.
+	// The name of the token claim.
 	ClaimName string
 	// The value the claim must have.
 	ClaimValue string
@@ -1433,7 +1434,7 @@ type MappingRuleCreateUpdateRequest struct {
 }
 
 type MappingRuleCreateUpdateResult struct {
-	// The claim of the token that counts.
+	// The name of the token claim.
 	ClaimName string
 	// The value the claim must have.
 	ClaimValue    string
@@ -1442,7 +1443,7 @@ type MappingRuleCreateUpdateResult struct {
 }
 
 type MappingRuleFilter struct {
-	// The claim of the token that counts.
+	// The name of the token claim.
 	ClaimName Opt[string]
 	// The value the claim must have.
 	ClaimValue    Opt[string]
@@ -1451,7 +1452,7 @@ type MappingRuleFilter struct {
 }
 
 type MappingRuleResult struct {
-	// The claim of the token that counts.
+	// The name of the token claim.
 	ClaimName string
 	// The value the claim must have.
 	ClaimValue    string
@@ -1461,9 +1462,9 @@ type MappingRuleResult struct {
 
 type MappingRuleSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *MappingRuleFilter
 }
 
@@ -1476,7 +1477,7 @@ type MatchedDecisionRuleItem struct {
 
 type MessageCorrelationRequest struct {
 	Name string
-	// The value by which messages find the instance that waits.
+	// The value that matches a message to a subscription.
 	CorrelationKey string
 	Variables      JSON
 	TenantID       Opt[string]
@@ -1490,11 +1491,11 @@ type MessageCorrelationResult struct {
 
 type MessagePublicationRequest struct {
 	Name string
-	// The value by which messages find the instance that waits.
+	// The value that matches a message to a subscription.
 	CorrelationKey string
-	// For how long the message is kept, in milliseconds.
+	// How long the message is buffered, in milliseconds.
 	TimeToLive int64
-	// A name that keeps the same message from being published twice while it is kept.
+	// A unique id. A duplicate is rejected while this message is buffered.
 	MessageID Opt[string]
 	Variables JSON
 	TenantID  Opt[string]
@@ -1515,7 +1516,7 @@ type MessageSubscriptionFilter struct {
 	MessageSubscriptionState Filter[MessageSubscriptionState]
 	LastUpdatedDate          Filter[time.Time]
 	MessageName              Filter[string]
-	// The value by which messages find the instance that waits.
+	// The value that matches a message to a subscription.
 	CorrelationKey Filter[string]
 	TenantID       Filter[string]
 }
@@ -1525,23 +1526,23 @@ type MessageSubscriptionResult struct {
 	ProcessDefinitionID    string
 	ProcessDefinitionKey   Opt[ProcessDefinitionKey]
 	ProcessInstanceKey     Opt[ProcessInstanceKey]
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey   Opt[ProcessInstanceKey]
 	ElementID                string
 	ElementInstanceKey       Opt[ElementInstanceKey]
 	MessageSubscriptionState MessageSubscriptionState
 	LastUpdatedDate          time.Time
 	MessageName              string
-	// The value by which messages find the instance that waits.
+	// The value that matches a message to a subscription.
 	CorrelationKey Opt[string]
 	TenantID       string
 }
 
 type MessageSubscriptionSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *MessageSubscriptionFilter
 }
 
@@ -1569,7 +1570,7 @@ type Partition struct {
 }
 
 type ProcessDefinitionElementStatisticsQuery struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *ProcessDefinitionStatisticsFilter
 }
 
@@ -1583,7 +1584,7 @@ type ProcessDefinitionFilter struct {
 	IsLatestVersion Opt[bool]
 	ResourceName    Opt[string]
 	Version         Opt[int32]
-	// The version's name in the model.
+	// The version tag from the model.
 	VersionTag           Opt[string]
 	ProcessDefinitionID  Filter[string]
 	TenantID             Opt[string]
@@ -1595,7 +1596,7 @@ type ProcessDefinitionFilter struct {
 
 type ProcessDefinitionInstanceStatisticsQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
 }
 
@@ -1620,9 +1621,9 @@ type ProcessDefinitionInstanceVersionStatisticsFilter struct {
 
 type ProcessDefinitionInstanceVersionStatisticsQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessDefinitionInstanceVersionStatisticsFilter
 }
 
@@ -1643,7 +1644,7 @@ type ProcessDefinitionInstanceVersionStatisticsResult struct {
 
 type ProcessDefinitionMessageSubscriptionStatisticsQuery struct {
 	Page Page
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *MessageSubscriptionFilter
 }
 
@@ -1664,7 +1665,7 @@ type ProcessDefinitionResult struct {
 	Name         Opt[string]
 	ResourceName string
 	Version      int32
-	// The version's name in the model.
+	// The version tag from the model.
 	VersionTag           Opt[string]
 	ProcessDefinitionID  string
 	TenantID             string
@@ -1676,9 +1677,9 @@ type ProcessDefinitionResult struct {
 
 type ProcessDefinitionSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *ProcessDefinitionFilter
 }
 
@@ -1691,7 +1692,7 @@ type ProcessDefinitionStatisticsFilter struct {
 	StartDate Filter[time.Time]
 	EndDate   Filter[time.Time]
 	State     Filter[ProcessInstanceState]
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident        Opt[bool]
 	TenantID           Filter[string]
 	Variables          []VariableValueFilterProperty
@@ -1716,7 +1717,7 @@ type ProcessDefinitionStatisticsFilter struct {
 	IncidentErrorHashCode Filter[int32]
 	Tags                  []string
 	BusinessID            Filter[string]
-	// Groups of conditions, of which at least one must hold, beside the conditions outside.
+	// Alternative filters. At least one must match, in addition to the other conditions.
 	Or []BaseProcessInstanceFilterFields
 }
 
@@ -1735,39 +1736,39 @@ type ProcessInstanceCallHierarchyEntry struct {
 }
 
 type ProcessInstanceCancellationBatchOperationRequest struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
 }
 
-// ProcessInstanceCreationInstruction is what to start, by the id of a process or by the key of one of its versions.
+// ProcessInstanceCreationInstruction is a request to start a process instance, by process id or definition key.
 // It has one of: processDefinitionKey, processDefinitionId.
 type ProcessInstanceCreationInstruction struct {
 	ProcessDefinitionKey Opt[ProcessDefinitionKey]
-	// Of no account: the key names the version.
+	// Ignored, because the key determines the version.
 	ProcessDefinitionVersion int32
 	Variables                JSON
 	// Elements to start at, instead of the none start event.
 	StartInstructions []ProcessInstanceCreationStartInstruction
-	// Things to do while the instance runs.
+	// Instructions that apply while the instance runs.
 	RuntimeInstructions []ProcessInstanceCreationRuntimeInstruction
 	TenantID            Opt[string]
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
-	// Whether to answer only when the instance has ended.
+	// Whether to respond only when the instance has completed.
 	AwaitCompletion bool
-	// How long to wait for an answer, in milliseconds. Zero: the server's default.
+	// How long to wait for the response, in milliseconds. Zero selects the server's default.
 	RequestTimeout int64
-	// The variables to return when awaiting; all of the root scope when absent.
+	// The variables to return when awaiting; all of the root scope if omitted.
 	FetchVariables      []string
 	Tags                []string
 	BusinessID          Opt[string]
 	ProcessDefinitionID Opt[string]
 }
 
-// ProcessInstanceCreationRuntimeInstruction: Something to do while the instance runs.
-// Type tells which it is: "TERMINATE_PROCESS_INSTANCE".
+// ProcessInstanceCreationRuntimeInstruction is an instruction that applies while the instance runs.
+// Type selects the variant: "TERMINATE_PROCESS_INSTANCE".
 type ProcessInstanceCreationRuntimeInstruction struct {
 	Type Opt[string]
 	// The element after which the instance ends.
@@ -1780,9 +1781,9 @@ type ProcessInstanceCreationStartInstruction struct {
 }
 
 type ProcessInstanceDeletionBatchOperationRequest struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
 }
 
@@ -1794,7 +1795,7 @@ type ProcessInstanceFilter struct {
 	StartDate Filter[time.Time]
 	EndDate   Filter[time.Time]
 	State     Filter[ProcessInstanceState]
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident        Opt[bool]
 	TenantID           Filter[string]
 	Variables          []VariableValueFilterProperty
@@ -1824,7 +1825,7 @@ type ProcessInstanceFilter struct {
 	ProcessDefinitionVersion    Filter[int32]
 	ProcessDefinitionVersionTag Filter[string]
 	ProcessDefinitionKey        Filter[ProcessDefinitionKey]
-	// Groups of conditions, of which at least one must hold, beside the conditions outside.
+	// Alternative filters. At least one must match, in addition to the other conditions.
 	Or []ProcessInstanceFilterFields
 }
 
@@ -1832,7 +1833,7 @@ type ProcessInstanceFilterFields struct {
 	StartDate Filter[time.Time]
 	EndDate   Filter[time.Time]
 	State     Filter[ProcessInstanceState]
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident        Opt[bool]
 	TenantID           Filter[string]
 	Variables          []VariableValueFilterProperty
@@ -1865,31 +1866,31 @@ type ProcessInstanceFilterFields struct {
 }
 
 type ProcessInstanceIncidentResolutionBatchOperationRequest struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
 }
 
 type ProcessInstanceMigrationBatchOperationPlan struct {
 	TargetProcessDefinitionKey ProcessDefinitionKey
-	// Which element of the old definition becomes which of the new.
+	// The mapping from source elements to target elements.
 	MappingInstructions []MigrateProcessInstanceMappingInstruction
 }
 
 type ProcessInstanceMigrationBatchOperationRequest struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter        ProcessInstanceFilter
 	MigrationPlan ProcessInstanceMigrationBatchOperationPlan
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
 }
 
 type ProcessInstanceMigrationInstruction struct {
 	TargetProcessDefinitionKey ProcessDefinitionKey
-	// Which element of the old definition becomes which of the new.
+	// The mapping from source elements to target elements.
 	MappingInstructions []MigrateProcessInstanceMappingInstruction
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
 }
 
@@ -1901,22 +1902,22 @@ type ProcessInstanceModificationActivateInstruction struct {
 }
 
 type ProcessInstanceModificationBatchOperationRequest struct {
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter ProcessInstanceFilter
-	// What to move.
+	// The tokens to move.
 	MoveInstructions []ProcessInstanceModificationMoveBatchOperationInstruction
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
 }
 
 type ProcessInstanceModificationInstruction struct {
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
-	// What to activate.
+	// The elements to activate.
 	ActivateInstructions []ProcessInstanceModificationActivateInstruction
-	// What to move.
+	// The tokens to move.
 	MoveInstructions []ProcessInstanceModificationMoveInstruction
-	// What to end.
+	// The element instances to terminate.
 	TerminateInstructions []ProcessInstanceModificationTerminateInstruction
 }
 
@@ -1932,7 +1933,7 @@ type ProcessInstanceModificationMoveInstruction struct {
 	VariableInstructions     []ModifyProcessInstanceVariableInstruction
 }
 
-// ProcessInstanceModificationTerminateInstruction is what to end: all instances of an element, or one.
+// ProcessInstanceModificationTerminateInstruction is an instruction to terminate one or all instances of an element.
 // It has one of: elementId, elementInstanceKey.
 type ProcessInstanceModificationTerminateInstruction struct {
 	ElementID          Opt[string]
@@ -1952,7 +1953,7 @@ type ProcessInstanceResult struct {
 	StartDate                   time.Time
 	EndDate                     Opt[time.Time]
 	State                       ProcessInstanceState
-	// Whether an incident keeps it from going on.
+	// Whether it has an active incident.
 	HasIncident          bool
 	TenantID             string
 	ProcessInstanceKey   ProcessInstanceKey
@@ -1961,7 +1962,7 @@ type ProcessInstanceResult struct {
 	ParentProcessInstanceKey Opt[ProcessInstanceKey]
 	// The call activity that called this one.
 	ParentElementInstanceKey Opt[ElementInstanceKey]
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	Tags                   []string
 	BusinessID             Opt[string]
@@ -1969,9 +1970,9 @@ type ProcessInstanceResult struct {
 
 type ProcessInstanceSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *ProcessInstanceFilter
 }
 
@@ -1983,7 +1984,7 @@ type ProcessInstanceSearchQueryResult struct {
 type ProcessInstanceSequenceFlowResult struct {
 	SequenceFlowID     string
 	ProcessInstanceKey ProcessInstanceKey
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	ProcessDefinitionKey   ProcessDefinitionKey
 	ProcessDefinitionID    string
@@ -1998,7 +1999,7 @@ type ProcessInstanceSequenceFlowsQueryResult struct {
 type ResourceResult struct {
 	ResourceName string
 	Version      int32
-	// The version's name in the model.
+	// The version tag from the model.
 	VersionTag Opt[string]
 	// The id of a resource, or * for all.
 	ResourceID  string
@@ -2012,7 +2013,7 @@ type RoleClientResult struct {
 
 type RoleClientSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
 }
 
@@ -2044,7 +2045,7 @@ type RoleGroupResult struct {
 
 type RoleGroupSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
 }
 
@@ -2066,9 +2067,9 @@ type RoleResult struct {
 
 type RoleSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *RoleFilter
 }
 
@@ -2094,7 +2095,7 @@ type RoleUserResult struct {
 
 type RoleUserSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
 }
 
@@ -2103,23 +2104,23 @@ type RoleUserSearchResult struct {
 	Items []RoleUserResult
 }
 
-// SearchQueryPageResponse is what part of the result this is.
+// SearchQueryPageResponse is the total count and the cursors of a result page.
 type SearchQueryPageResponse struct {
-	// How many items there are in all, up to a bound.
+	// The number of matching items, capped at a limit.
 	TotalItems int64
-	// Whether there are more than totalItems says.
+	// Whether totalItems was capped.
 	HasMoreTotalItems bool
-	// Where this page begins, for asking for the one before; null when it is empty.
+	// The cursor for requesting the previous page; null if this page is empty.
 	StartCursor Opt[string]
-	// Where this page ends, for asking for the one after; null when it is empty.
+	// The cursor for requesting the next page; null if this page is empty.
 	EndCursor Opt[string]
 }
 
 type SetVariableRequest struct {
 	Variables JSON
-	// Whether the variables stay at this element, instead of going up to the scope that has them.
+	// Whether to write the variables to this scope without propagating them.
 	Local bool
-	// A number of the caller's choice, to find in the records what the request caused.
+	// A caller-defined number for tracing the effects of the request.
 	OperationReference Opt[int64]
 }
 
@@ -2134,8 +2135,8 @@ type SignalBroadcastResult struct {
 	SignalKey SignalKey
 }
 
-// SourceElementInstruction: From where to move: all instances of an element, or one.
-// SourceType tells which it is: "byId", "byKey".
+// SourceElementInstruction is the source of a move: one or all instances of an element.
+// SourceType selects the variant: "byId", "byKey".
 type SourceElementInstruction struct {
 	SourceType               Opt[string]
 	SourceElementID          Opt[string]
@@ -2154,7 +2155,7 @@ type SystemConfigurationResponse struct {
 
 type TenantClientSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
 }
 
@@ -2181,7 +2182,7 @@ type TenantGroupResult struct {
 
 type TenantGroupSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
 }
 
@@ -2198,9 +2199,9 @@ type TenantResult struct {
 
 type TenantSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *TenantFilter
 }
 
@@ -2222,7 +2223,7 @@ type TenantUpdateResult struct {
 
 type TenantUserSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
 }
 
@@ -2231,7 +2232,7 @@ type TopologyResponse struct {
 	ClusterID       Opt[string]
 	ClusterSize     int32
 	PartitionsCount int32
-	// On how many nodes each partition is kept.
+	// The number of replicas of each partition.
 	ReplicationFactor int32
 	// The version of the server.
 	GatewayVersion string
@@ -2299,9 +2300,9 @@ type UserResult struct {
 
 type UserSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *UserFilter
 }
 
@@ -2312,9 +2313,9 @@ type UserSearchResult struct {
 
 type UserTaskAssignmentRequest struct {
 	Assignee Opt[string]
-	// Whether the task may be taken from its present assignee; it may unless this is false.
+	// Whether to replace an existing assignee. The default is true.
 	AllowOverride Opt[bool]
-	// A name for what is done, which listeners see.
+	// A custom action name that is passed to task listeners.
 	Action Opt[string]
 }
 
@@ -2323,29 +2324,29 @@ type UserTaskAuditLogFilter struct {
 	Result        Filter[AuditLogResultEnum]
 	Timestamp     Filter[time.Time]
 	ActorType     Filter[AuditLogActorType]
-	// Who did it: a username or a client id.
+	// The username or client id of the actor.
 	ActorID Filter[string]
 }
 
 type UserTaskAuditLogSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *UserTaskAuditLogFilter
 }
 
 type UserTaskCompletionRequest struct {
 	Variables JSON
-	// A name for what is done, which listeners see.
+	// A custom action name that is passed to task listeners.
 	Action Opt[string]
 }
 
 type UserTaskEffectiveVariableSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *UserTaskVariableFilter
 }
 
@@ -2355,9 +2356,9 @@ type UserTaskFilter struct {
 	Priority  Filter[int32]
 	ElementID Opt[string]
 	Name      Filter[string]
-	// A group whose members may take the task.
+	// A group whose members may claim the task.
 	CandidateGroup Filter[string]
-	// A user who may take the task.
+	// A user who may claim the task.
 	CandidateUser       Filter[string]
 	TenantID            Filter[string]
 	ProcessDefinitionID Opt[string]
@@ -2365,11 +2366,11 @@ type UserTaskFilter struct {
 	CompletionDate      Filter[time.Time]
 	// When to look at the task again.
 	FollowUpDate Filter[time.Time]
-	// Until when the task should be done.
+	// When the task is due.
 	DueDate Filter[time.Time]
-	// Variables of the process's scope that must have a value.
+	// Conditions on variables of the process instance.
 	ProcessInstanceVariables []VariableValueFilterProperty
-	// Variables of the task's scope that must have a value.
+	// Conditions on local variables of the task.
 	LocalVariables       []VariableValueFilterProperty
 	UserTaskKey          Opt[UserTaskKey]
 	ProcessDefinitionKey Opt[ProcessDefinitionKey]
@@ -2379,16 +2380,16 @@ type UserTaskFilter struct {
 }
 
 type UserTaskProperties struct {
-	// A name for what is done, which listeners see.
+	// A custom action name that is passed to task listeners.
 	Action   string
 	Assignee Opt[string]
-	// The groups whose members may take the task.
+	// The groups whose members may claim the task.
 	CandidateGroups []string
-	// The users who may take the task.
+	// The users who may claim the task.
 	CandidateUsers []string
-	// The names of what the event changes.
+	// The names of the attributes that the transition changes.
 	ChangedAttributes []string
-	// Until when the task should be done.
+	// When the task is due.
 	DueDate Opt[string]
 	// When to look at the task again.
 	FollowUpDate Opt[string]
@@ -2403,22 +2404,22 @@ type UserTaskResult struct {
 	State     UserTaskState
 	Assignee  Opt[string]
 	ElementID string
-	// The groups whose members may take the task.
+	// The groups whose members may claim the task.
 	CandidateGroups []string
-	// The users who may take the task.
+	// The users who may claim the task.
 	CandidateUsers      []string
 	ProcessDefinitionID string
 	CreationDate        time.Time
 	CompletionDate      Opt[time.Time]
 	// When to look at the task again.
 	FollowUpDate Opt[time.Time]
-	// Until when the task should be done.
+	// When the task is due.
 	DueDate  Opt[time.Time]
 	TenantID string
-	// A form that is kept elsewhere, as the model names it.
+	// The model's reference to an external form.
 	ExternalFormReference    Opt[string]
 	ProcessDefinitionVersion int32
-	// The headers of the element's model.
+	// The task headers defined in the model.
 	CustomHeaders map[string]string
 	// From 0 to 100; the higher, the more urgent.
 	Priority             int32
@@ -2427,7 +2428,7 @@ type UserTaskResult struct {
 	ProcessName          Opt[string]
 	ProcessDefinitionKey ProcessDefinitionKey
 	ProcessInstanceKey   ProcessInstanceKey
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	FormKey                Opt[FormKey]
 	Tags                   []string
@@ -2435,9 +2436,9 @@ type UserTaskResult struct {
 
 type UserTaskSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *UserTaskFilter
 }
 
@@ -2448,7 +2449,7 @@ type UserTaskSearchQueryResult struct {
 
 type UserTaskUpdateRequest struct {
 	Changeset *Changeset
-	// A name for what is done, which listeners see.
+	// A custom action name that is passed to task listeners.
 	Action Opt[string]
 }
 
@@ -2458,9 +2459,9 @@ type UserTaskVariableFilter struct {
 
 type UserTaskVariableSearchQueryRequest struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *UserTaskVariableFilter
 }
 
@@ -2474,10 +2475,10 @@ type VariableFilter struct {
 	Name     Filter[string]
 	Value    Filter[string]
 	TenantID Opt[string]
-	// Whether the value was cut; the whole of it comes by key.
+	// Whether the value was truncated. Get the variable to read the full value.
 	IsTruncated Opt[bool]
 	VariableKey Filter[VariableKey]
-	// Where the variable is kept: at the process instance or at an element instance.
+	// The process instance or element instance that holds the variable.
 	ScopeKey           Filter[ScopeKey]
 	ProcessInstanceKey Filter[ProcessInstanceKey]
 }
@@ -2486,10 +2487,10 @@ type VariableResult struct {
 	Name        string
 	TenantID    string
 	VariableKey VariableKey
-	// Where the variable is kept: at the process instance or at an element instance.
+	// The process instance or element instance that holds the variable.
 	ScopeKey           ScopeKey
 	ProcessInstanceKey ProcessInstanceKey
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
 	// The value as JSON text.
 	Value string
@@ -2497,9 +2498,9 @@ type VariableResult struct {
 
 type VariableSearchQuery struct {
 	Page Page
-	// By what to sort, the most important first.
+	// The sort criteria, in order of precedence.
 	Sort []SortField
-	// What is searched for; all conditions must hold.
+	// The search conditions, all of which must match.
 	Filter *VariableFilter
 }
 
@@ -2512,18 +2513,18 @@ type VariableSearchResult struct {
 	Name        string
 	TenantID    string
 	VariableKey VariableKey
-	// Where the variable is kept: at the process instance or at an element instance.
+	// The process instance or element instance that holds the variable.
 	ScopeKey           ScopeKey
 	ProcessInstanceKey ProcessInstanceKey
-	// The instance at the top of the chain of calls; null where it is not known.
+	// The root instance of the call hierarchy; null if unknown.
 	RootProcessInstanceKey Opt[ProcessInstanceKey]
-	// The value as JSON text, perhaps cut.
+	// The value as JSON text, possibly truncated.
 	Value string
-	// Whether the value was cut; the whole of it comes by key.
+	// Whether the value was truncated. Get the variable to read the full value.
 	IsTruncated bool
 }
 
-// VariableValueFilterProperty is a variable that must have a value. Values compare as JSON text: a string has its
+// VariableValueFilterProperty is a condition on a variable. Values are compared as JSON text, so strings include their
 // quotes.
 type VariableValueFilterProperty struct {
 	Name  string

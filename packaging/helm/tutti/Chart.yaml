@@ -1,8 +1,8 @@
 apiVersion: v2
 name: tutti
-description: Runs BPMN processes behind the Orchestration Cluster REST API, on one node or several
+description: Workflow engine for BPMN and DMN, compatible with Camunda 8
 type: application
-# make release puts the version of the release in the place of both.
+# make release fills in both versions.
 version: 0.0.0
 appVersion: "unreleased"
 kubeVersion: ">=1.28.0-0"

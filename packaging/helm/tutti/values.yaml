@@ -1,28 +1,28 @@
-# Where names are those of the Camunda chart, they mean the same here, so that values can be taken over.
+# Values named as in the Camunda chart have the same meaning.
 orchestration:
   image:
-    # No registry has the image yet: load the one of a release and push it to yours.
+    # The image is not published yet: push the image of a release to your registry.
     registry: ""
     repository: tutti
-    tag: "" # none: the version of this chart
+    tag: "" # defaults to the version of this chart
     pullPolicy: IfNotPresent
     pullSecrets: []
 
-  # 1, or 3 and more, of which most must be there. Each holds everything.
+  # 1, or at least 3. A majority must be available. Every node stores all data.
   clusterSize: 1
-  # Fixed once there is data; at least as many as nodes, so that all have something to decide.
+  # Cannot change after the first start. Use at least one partition per node.
   partitionCount: 3
-  # What nodes show each other. Without a name the chart makes a secret once and keeps it.
+  # The Secret that nodes authenticate each other with. Generated once if no name is given.
   clusterSecret:
     existingSecret: ""
     existingSecretKey: secret
 
-  # All below camunda.security: authentication, authorizations, initialization and so on, as docs/security.md has them.
+  # The settings below camunda.security; see docs/security.md.
   security: {}
   # Any other settings, as the tree that docs/configuration.md describes:
   #   tutti: {history: {retention: 30d}}
   configuration: {}
-  # Variables of the environment, also by reference. The first administrator, for example:
+  # Environment variables. The first administrator, for example:
   #   - {name: TUTTI_ADMIN, valueFrom: {secretKeyRef: {name: tutti-admin, key: login}}}
   env: []
   envFrom: []

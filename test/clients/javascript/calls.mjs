@@ -1,4 +1,4 @@
-// What the parts of operations.mjs call the server with.
+// Helpers for calling operations.
 import assert from 'node:assert/strict';
 import createCamundaClient from '@camunda8/orchestration-cluster-api';
 
@@ -14,9 +14,13 @@ export const call = (name, input) => {
 // refused calls an operation that has to fail with a status.
 export const refused = async (status, name, input) => {
   called.add(name);
-  await assert.rejects(() => camunda[name](input, { ...now, retry: false }), (e) => e.status === status, `${name} should answer ${status}`);
+  await assert.rejects(
+    () => camunda[name](input, { ...now, retry: false }),
+    (e) => e.status === status,
+    `${name} should answer ${status}`,
+  );
 };
-// found calls a search that has to find so many things, and returns the first.
+// Runs a search, checks the number of results and returns the first.
 export const found = async (count, name, input) => {
   const { items } = await call(name, input);
   assert.equal(items.length, count, `${name} ${JSON.stringify(input)}`);

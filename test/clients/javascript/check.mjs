@@ -1,11 +1,9 @@
-// Goes through the story of doc.go with the public JavaScript client. The server's address comes from CAMUNDA_REST_ADDRESS.
+// Runs the parcel scenario against CAMUNDA_REST_ADDRESS.
 import assert from 'node:assert/strict';
-import createCamundaClient, {
-  ProcessDefinitionId, ProcessInstanceKey,
-} from '@camunda8/orchestration-cluster-api';
+import createCamundaClient, { ProcessDefinitionId, ProcessInstanceKey } from '@camunda8/orchestration-cluster-api';
 
 const camunda = createCamundaClient();
-// The client may poll where other clusters lag behind; here the first look must succeed.
+// Reads are consistent, so the first attempt must succeed without polling.
 const now = { consistency: { waitUpToMs: 0 } };
 const step = (text) => console.log(`ok ${text}`);
 const parcel = ProcessDefinitionId.assumeExists('parcel');
@@ -22,17 +20,23 @@ step('deploy');
 let failures = 0;
 const seen = new Map();
 let wake;
-const worked = (key) => new Promise((resolve) => {
-  if (seen.has(key)) resolve(); else wake = { key, resolve };
-});
+const worked = (key) =>
+  new Promise((resolve) => {
+    if (seen.has(key)) resolve();
+    else wake = { key, resolve };
+  });
 const worker = camunda.createJobWorker({
-  jobType: 'pack', maxParallelJobs: 4, jobTimeoutMs: 30_000, pollIntervalMs: 10,
+  jobType: 'pack',
+  maxParallelJobs: 4,
+  jobTimeoutMs: 30_000,
+  pollIntervalMs: 10,
   jobHandler: async (job) => {
     assert.equal(job.customHeaders.box, 'small');
     const key = job.processInstanceKey;
-    const receipt = job.variables.breaks && failures++ === 0
-      ? await job.fail({ errorMessage: 'the box is torn', retries: 0 })
-      : await job.complete({ packed: true });
+    const receipt =
+      job.variables.breaks && failures++ === 0
+        ? await job.fail({ errorMessage: 'the box is torn', retries: 0 })
+        : await job.complete({ packed: true });
     seen.set(`${key}/${failures}`, true);
     seen.set(key, true);
     if (wake?.key === key) wake.resolve();
@@ -41,14 +45,19 @@ const worker = camunda.createJobWorker({
 });
 
 const created = await camunda.createProcessInstance({
-  processDefinitionId: parcel, variables: { parcelId: 'js-1', breaks: true }, tags: ['kind:check'],
+  processDefinitionId: parcel,
+  variables: { parcelId: 'js-1', breaks: true },
+  tags: ['kind:check'],
 });
 await worked(created.processInstanceKey);
 step('create, and a job that fails');
 
-const incidents = await camunda.searchIncidents({
-  filter: { processInstanceKey: created.processInstanceKey, state: 'ACTIVE' },
-}, now);
+const incidents = await camunda.searchIncidents(
+  {
+    filter: { processInstanceKey: created.processInstanceKey, state: 'ACTIVE' },
+  },
+  now,
+);
 assert.equal(incidents.items.length, 1);
 assert.equal(incidents.items[0].errorType, 'JOB_NO_RETRIES');
 assert.match(incidents.items[0].errorMessage, /torn/);
@@ -59,9 +68,12 @@ await camunda.resolveIncident({ incidentKey: incidents.items[0].incidentKey });
 await again;
 step('resolve the incident');
 
-const tasks = await camunda.searchUserTasks({
-  filter: { processInstanceKey: created.processInstanceKey, state: 'CREATED', candidateGroup: 'shipping' },
-}, now);
+const tasks = await camunda.searchUserTasks(
+  {
+    filter: { processInstanceKey: created.processInstanceKey, state: 'CREATED', candidateGroup: 'shipping' },
+  },
+  now,
+);
 assert.equal(tasks.items.length, 1);
 const task = tasks.items[0];
 assert.equal(task.name, 'Check the address');
@@ -80,7 +92,10 @@ await assert.rejects(
 step('a second completion is refused');
 
 const message = await camunda.publishMessage({
-  name: 'parcel arrived', correlationKey: 'js-1', timeToLive: 60_000, variables: { door: 'back' },
+  name: 'parcel arrived',
+  correlationKey: 'js-1',
+  timeToLive: 60_000,
+  variables: { door: 'back' },
 });
 assert.ok(message.messageKey);
 const done = await camunda.getProcessInstance({ processInstanceKey: created.processInstanceKey }, now);
@@ -88,27 +103,42 @@ assert.equal(done.state, 'COMPLETED');
 assert.deepEqual(done.tags, ['kind:check']);
 step('publish the message');
 
-const variables = await camunda.searchVariables({
-  filter: { processInstanceKey: created.processInstanceKey, name: { $in: ['door', 'address', 'packed'] } },
-  sort: [{ field: 'name', order: 'DESC' }],
-}, now);
-assert.deepEqual(variables.items.map((v) => [v.name, v.value]),
-  [['packed', 'true'], ['door', '"back"'], ['address', '"fine"']]);
+const variables = await camunda.searchVariables(
+  {
+    filter: { processInstanceKey: created.processInstanceKey, name: { $in: ['door', 'address', 'packed'] } },
+    sort: [{ field: 'name', order: 'DESC' }],
+  },
+  now,
+);
+assert.deepEqual(
+  variables.items.map((v) => [v.name, v.value]),
+  [
+    ['packed', 'true'],
+    ['door', '"back"'],
+    ['address', '"fine"'],
+  ],
+);
 step('search variables');
 
 const keys = [];
 for (let i = 0; i < 7; i++) {
-  const one = await camunda.createProcessInstance({ processDefinitionId: parcel, variables: { parcelId: `js-many-${i}` } });
+  const one = await camunda.createProcessInstance({
+    processDefinitionId: parcel,
+    variables: { parcelId: `js-many-${i}` },
+  });
   keys.push(one.processInstanceKey);
 }
 const found = [];
 let after;
 do {
-  const page = await camunda.searchProcessInstances({
-    filter: { processInstanceKey: { $in: keys }, state: { $neq: 'TERMINATED' } },
-    sort: [{ field: 'processInstanceKey', order: 'DESC' }],
-    page: after ? { limit: 3, after } : { limit: 3 },
-  }, now);
+  const page = await camunda.searchProcessInstances(
+    {
+      filter: { processInstanceKey: { $in: keys }, state: { $neq: 'TERMINATED' } },
+      sort: [{ field: 'processInstanceKey', order: 'DESC' }],
+      page: after ? { limit: 3, after } : { limit: 3 },
+    },
+    now,
+  );
   assert.equal(page.page.totalItems, 7);
   found.push(...page.items.map((i) => i.processInstanceKey));
   after = page.items.length === 3 ? page.page.endCursor : undefined;

@@ -1,4 +1,4 @@
-// Works parcels with the public Node client for gRPC; arguments are the address and the model.
+// Runs a job worker over gRPC. Arguments: address, BPMN file.
 import assert from 'node:assert/strict';
 import zeebe from 'zeebe-node';
 
@@ -31,7 +31,10 @@ for (let i = 0; i < 20; i++) {
 await done;
 console.log('ok 20 jobs, each of which fails once');
 
-await assert.rejects(() => client.createProcessInstance({ bpmnProcessId: 'missing', variables: {} }), (e) => e.code === 5);
+await assert.rejects(
+  () => client.createProcessInstance({ bpmnProcessId: 'missing', variables: {} }),
+  (e) => e.code === 5,
+);
 await client.publishMessage({ name: 'parcel arrived', correlationKey: 'nobody', variables: {}, timeToLive: 1000 });
 console.log('ok a refusal and a message');
 await client.close();

@@ -1,10 +1,11 @@
-// The operations that change running instances, one by one and many at once, and those on documents, global listeners and counts.
+// Modification, migration, batch operations, documents, global listeners and statistics.
 import assert from 'node:assert/strict';
 import { call, found, refused } from './calls.mjs';
 
-const start = async (processDefinitionId) => (await call('createProcessInstance', { processDefinitionId })).processInstanceKey;
+const start = async (processDefinitionId) =>
+  (await call('createProcessInstance', { processDefinitionId })).processInstanceKey;
 
-// ended waits until a batch operation has come to its end.
+// Waits until a batch operation has finished.
 async function ended({ batchOperationKey }) {
   for (;;) {
     const operation = await call('getBatchOperation', { batchOperationKey });
@@ -19,12 +20,21 @@ export async function changes(definition) {
   await call('modifyProcessInstance', { processInstanceKey, activateInstructions: [{ elementId: 'task' }] });
   await found(2, 'searchUserTasks', { filter: { processInstanceKey, state: 'CREATED' } });
   const mappingInstructions = [{ sourceElementId: 'task', targetElementId: 'task' }];
-  await call('migrateProcessInstance', { processInstanceKey, targetProcessDefinitionKey: definition.plain, mappingInstructions });
+  await call('migrateProcessInstance', {
+    processInstanceKey,
+    targetProcessDefinitionKey: definition.plain,
+    mappingInstructions,
+  });
   assert.equal((await call('getProcessInstanceSequenceFlows', { processInstanceKey })).items.length, 1);
 
   const filter = { processInstanceKey };
   const plan = { targetProcessDefinitionKey: definition.plain, mappingInstructions };
-  await ended(await call('modifyProcessInstancesBatchOperation', { filter, moveInstructions: [{ sourceElementId: 'task', targetElementId: 'task' }] }));
+  await ended(
+    await call('modifyProcessInstancesBatchOperation', {
+      filter,
+      moveInstructions: [{ sourceElementId: 'task', targetElementId: 'task' }],
+    }),
+  );
   await ended(await call('migrateProcessInstancesBatchOperation', { filter, migrationPlan: plan }));
   await ended(await call('resolveIncidentsBatchOperation', { filter }));
   const cancelled = await ended(await call('cancelProcessInstancesBatchOperation', { filter }));
@@ -37,11 +47,18 @@ export async function changes(definition) {
   }
   await call('deleteProcessInstance', { processInstanceKey });
   await refused(404, 'getProcessInstance', { processInstanceKey });
-  await ended(await call('deleteProcessInstancesBatchOperation', { filter: { processDefinitionId: 'plain', state: 'COMPLETED' } }));
+  await ended(
+    await call('deleteProcessInstancesBatchOperation', {
+      filter: { processDefinitionId: 'plain', state: 'COMPLETED' },
+    }),
+  );
 
   await start('agent');
   const inside = await found(1, 'searchElementInstances', { filter: { elementId: 'tools' } });
-  await call('activateAdHocSubProcessActivities', { adHocSubProcessInstanceKey: inside.elementInstanceKey, elements: [{ elementId: 'ask' }] });
+  await call('activateAdHocSubProcessActivities', {
+    adHocSubProcessInstanceKey: inside.elementInstanceKey,
+    elements: [{ elementId: 'ask' }],
+  });
   await found(1, 'searchElementInstances', { filter: { elementId: 'ask' } });
   assert.deepEqual((await call('evaluateConditionals', { variables: { level: 3 } })).processInstances, []);
 }
@@ -73,5 +90,8 @@ export async function metrics() {
   await found(2, 'getJobWorkerStatistics', { filter });
   await call('getJobTimeSeriesStatistics', { filter: { ...filter, resolution: 'PT1H' } });
   assert.equal((await found(1, 'getJobErrorStatistics', { filter })).errorCode, 'BROKEN');
-  assert.ok((await call('getUsageMetrics', { startTime: from, endTime: to, withTenants: true })).tenants['<default>'].processInstances >= 5);
+  assert.ok(
+    (await call('getUsageMetrics', { startTime: from, endTime: to, withTenants: true })).tenants['<default>']
+      .processInstances >= 5,
+  );
 }

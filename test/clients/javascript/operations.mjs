@@ -1,12 +1,22 @@
-// Calls every operation, once at least, with the public JavaScript client, whose own checks look at each answer. The argument is a
-// folder of models; the server's address comes from CAMUNDA_REST_ADDRESS.
+// Calls every operation at CAMUNDA_REST_ADDRESS, with response validation. Argument: a directory of models.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { call, called, camunda, found, refused } from './calls.mjs';
 import { changes, documents, listeners, metrics } from './instances.mjs';
-import { people } from './people.mjs';
+import { people } from './identity.mjs';
 
-const models = ['onboarding.bpmn', 'payment.bpmn', 'shipping.bpmn', 'picking.bpmn', 'plain.bpmn', 'agent.bpmn', 'rating.dmn', 'hire.form', 'review.form', 'robot.rpa'];
+const models = [
+  'onboarding.bpmn',
+  'payment.bpmn',
+  'shipping.bpmn',
+  'picking.bpmn',
+  'plain.bpmn',
+  'agent.bpmn',
+  'rating.dmn',
+  'hire.form',
+  'review.form',
+  'robot.rpa',
+];
 const deployed = await camunda.deployResourcesFromFiles(models.map((name) => join(process.argv[2], name)));
 const definition = Object.fromEntries(deployed.processes.map((p) => [p.processDefinitionId, p.processDefinitionKey]));
 
@@ -35,8 +45,20 @@ async function clusterVariables() {
 }
 
 async function jobsAndIncidents() {
-  const { processInstanceKey } = await call('createProcessInstance', { processDefinitionId: 'shipping', variables: { what: 'lamp' } });
-  const next = async () => (await call('activateJobs', { type: 'take', worker: 'w', timeout: 60_000, maxJobsToActivate: 1, requestTimeout: 1000 })).jobs[0];
+  const { processInstanceKey } = await call('createProcessInstance', {
+    processDefinitionId: 'shipping',
+    variables: { what: 'lamp' },
+  });
+  const next = async () =>
+    (
+      await call('activateJobs', {
+        type: 'take',
+        worker: 'w',
+        timeout: 60_000,
+        maxJobsToActivate: 1,
+        requestTimeout: 1000,
+      })
+    ).jobs[0];
   const { jobKey } = await next();
   await call('updateJob', { jobKey, changeset: { timeout: 90_000 } });
   await call('failJob', { jobKey, retries: 0, errorMessage: 'no lamp' });
@@ -57,14 +79,23 @@ async function jobsAndIncidents() {
 }
 
 async function messagesAndDecisions() {
-  const { processInstanceKey } = await call('createProcessInstance', { processDefinitionKey: definition.payment, variables: { order: 'A-1', amount: 120 } });
+  const { processInstanceKey } = await call('createProcessInstance', {
+    processDefinitionKey: definition.payment,
+    variables: { order: 'A-1', amount: 120 },
+  });
   await found(1, 'searchMessageSubscriptions', { filter: { processInstanceKey } });
   await call('getProcessDefinitionMessageSubscriptionStatistics', {});
-  assert.equal((await call('correlateMessage', { name: 'paid', correlationKey: 'A-1' })).processInstanceKey, processInstanceKey);
+  assert.equal(
+    (await call('correlateMessage', { name: 'paid', correlationKey: 'A-1' })).processInstanceKey,
+    processInstanceKey,
+  );
   await found(1, 'searchCorrelatedMessageSubscriptions', { filter: { processInstanceKey } });
   await call('publishMessage', { name: 'paid', correlationKey: 'A-2', timeToLive: 1000 });
   await call('broadcastSignal', { signalName: 'alarm' });
-  const { decisionEvaluationKey } = await call('evaluateDecision', { decisionDefinitionId: 'rate', variables: { amount: 3 } });
+  const { decisionEvaluationKey } = await call('evaluateDecision', {
+    decisionDefinitionId: 'rate',
+    variables: { amount: 3 },
+  });
   const alone = await found(1, 'searchDecisionInstances', { filter: { decisionEvaluationKey } });
   assert.equal(alone.processInstanceKey, '-1');
   await call('getDecisionInstance', { decisionEvaluationInstanceKey: alone.decisionEvaluationInstanceKey });
@@ -80,7 +111,11 @@ async function messagesAndDecisions() {
 }
 
 async function userTasks() {
-  const { processInstanceKey } = await call('createProcessInstance', { processDefinitionId: 'onboarding', variables: { person: 'Ada' }, businessId: 'B-1' });
+  const { processInstanceKey } = await call('createProcessInstance', {
+    processDefinitionId: 'onboarding',
+    variables: { person: 'Ada' },
+    businessId: 'B-1',
+  });
   await call('createElementInstanceVariables', { elementInstanceKey: processInstanceKey, variables: { extra: [1] } });
   const variable = await found(1, 'searchVariables', { filter: { name: 'extra' } });
   assert.equal((await call('getVariable', { variableKey: variable.variableKey })).value, '[1]');
@@ -104,7 +139,10 @@ async function definitions() {
   const { processInstanceKey } = await call('createProcessInstance', { processDefinitionId: 'plain' });
   await found(6, 'searchProcessDefinitions', {});
   await call('getProcessDefinition', { processDefinitionKey: definition.onboarding });
-  assert.match(await call('getProcessDefinitionXml', { processDefinitionKey: definition.onboarding }), /<bpmn:process id="onboarding"/);
+  assert.match(
+    await call('getProcessDefinitionXml', { processDefinitionKey: definition.onboarding }),
+    /<bpmn:process id="onboarding"/,
+  );
   assert.equal((await call('getStartProcessForm', { processDefinitionKey: definition.onboarding })).formId, 'hire');
   await found(2, 'getProcessDefinitionStatistics', { processDefinitionKey: definition.plain });
   await found(6, 'getProcessDefinitionInstanceStatistics', {});
@@ -119,13 +157,28 @@ async function definitions() {
   await refused(404, 'getResource', { resourceKey });
 }
 
-for (const part of [cluster, clusterVariables, jobsAndIncidents, messagesAndDecisions, userTasks, changes, documents, listeners, people, metrics, definitions]) {
+for (const part of [
+  cluster,
+  clusterVariables,
+  jobsAndIncidents,
+  messagesAndDecisions,
+  userTasks,
+  changes,
+  documents,
+  listeners,
+  people,
+  metrics,
+  definitions,
+]) {
   await part(definition);
   console.log(`ok ${part.name}`);
 }
 const contract = await (await fetch(`${process.env.CAMUNDA_REST_ADDRESS}/v2/openapi.json`)).json();
 const tried = new Set([...called, 'createDeployment'].map((name) => name.toLowerCase()));
-const left = Object.values(contract.paths).flatMap(Object.values).map((o) => o.operationId).filter((id) => id && !tried.has(id.toLowerCase()));
+const left = Object.values(contract.paths)
+  .flatMap(Object.values)
+  .map((o) => o.operationId)
+  .filter((id) => id && !tried.has(id.toLowerCase()));
 assert.deepEqual(left, [], 'operations that were not called');
 console.log(`${tried.size} operations, all steps passed`);
 process.exit(0);

@@ -1,4 +1,4 @@
-"""Works parcels with the public Python client for gRPC; arguments are the address and the model."""
+"""Runs a job worker over gRPC. Arguments: address, BPMN file."""
 import asyncio
 import sys
 

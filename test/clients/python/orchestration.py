@@ -1,4 +1,4 @@
-"""Goes through the story of doc.go with the official Python client for REST; the argument is the model. The server's address comes from CAMUNDA_REST_ADDRESS."""
+"""Runs the parcel scenario against CAMUNDA_REST_ADDRESS. Argument: BPMN file."""
 import sys
 
 import camunda_orchestration_sdk as sdk

@@ -1,4 +1,4 @@
-# A secret, as the settings may have passwords of users and of identity providers.
+# A Secret, because the settings can contain passwords and client secrets.
 apiVersion: v1
 kind: Secret
 metadata:

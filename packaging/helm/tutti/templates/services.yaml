@@ -14,7 +14,7 @@ spec:
     - {name: http, port: {{ $service.httpPort }}, targetPort: http}
     - {name: grpc, port: {{ $service.grpcPort }}, targetPort: grpc}
 ---
-# For the nodes among each other, who have to find those that are not ready yet, and for metrics, which every node has its own of.
+# Headless service for peer discovery, including unready nodes, and for per-node metrics.
 apiVersion: v1
 kind: Service
 metadata:

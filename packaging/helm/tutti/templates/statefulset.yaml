@@ -8,7 +8,7 @@ metadata:
 spec:
   replicas: {{ $o.clusterSize }}
   serviceName: {{ include "tutti.name" . }}-nodes
-  # All at once: the first start waits until all nodes have been reached. An upgrade still takes one after the other.
+  # Bootstrapping needs all nodes. Upgrades are still rolling.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {{- include "tutti.selector" . | nindent 6 }}
@@ -18,7 +18,7 @@ spec:
         {{- include "tutti.labels" . | nindent 8 }}
         {{- with $o.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
       annotations:
-        # Other settings start the servers again.
+        # Restarts the pods when the configuration changes.
         checksum/configuration: {{ toYaml (list $o.configuration $o.security) | sha256sum }}
         {{- with $o.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
@@ -38,7 +38,7 @@ spec:
       {{- if $o.affinity }}
       affinity: {{- toYaml $o.affinity | nindent 8 }}
       {{- else if $several }}
-      # Nodes on one machine would die together.
+      # Spread the pods over hosts.
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -76,7 +76,7 @@ spec:
             - {name: grpc, containerPort: 26500}
             - {name: management, containerPort: 9600}
             - {name: nodes, containerPort: 26502}
-          # A start may take an hour: after an upgrade of much data, or while other nodes are awaited.
+          # Allow an hour for large upgrades and for waiting for peers.
           startupProbe: {httpGet: {path: /actuator/health/startup, port: management}, periodSeconds: 2, failureThreshold: 1800}
           readinessProbe: {httpGet: {path: /actuator/health/readiness, port: management}, periodSeconds: 5, timeoutSeconds: 2}
           livenessProbe: {httpGet: {path: /actuator/health/liveness, port: management}, periodSeconds: 10, timeoutSeconds: 5}

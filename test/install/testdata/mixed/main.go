@@ -8,6 +8,6 @@ import (
 
 func main() {
 	c, _ := client.New()
-	var job client.JobKey = "1" // which is no user task
+	var job client.JobKey = "1"
 	_ = c.UpdateUserTask(context.Background(), job, client.UserTaskUpdateRequest{})
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Goes through the story of doc.go with the public Java client over REST: arguments are the address, the model and a decision. */
+/** Runs the parcel scenario over REST. Arguments: address, BPMN file, DMN file. */
 public final class Check {
   private static final BlockingQueue<String> WORKED = new LinkedBlockingQueue<>();
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Works parcels with the public Java client over gRPC, its worker on a job stream: arguments are the address and the model. */
+/** Runs a streaming job worker over gRPC. Arguments: address, BPMN file. */
 public final class Grpc {
   public static void main(String[] args) throws Exception {
     try (CamundaClient client = CamundaClient.newClientBuilder()

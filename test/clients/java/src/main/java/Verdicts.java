@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prints what the client's own model library finds wrong with each file of a folder: its name, a tab, and the problems in one line. */
+/** Validates each model in a directory and prints its name, a tab and its errors. */
 public class Verdicts {
   public static void main(String[] args) throws Exception {
     try (var files = Files.newDirectoryStream(Path.of(args[0]))) {

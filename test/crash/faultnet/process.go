@@ -1,4 +1,4 @@
-package cable
+package faultnet
 
 import (
 	"bufio"
@@ -10,10 +10,9 @@ import (
 	"strings"
 )
 
-// Process tells which process a name stands for, after each start of it: so the network knows who opens a connection, although all processes have the
-// same addresses of each other. Needs Linux.
-func (n *Network) Process(name string, pid int) error {
-	if _, err := sockets(pid); err != nil {
+// RegisterProcess attributes connections opened by pid to name. Call it after each restart. It requires Linux.
+func (n *Network) RegisterProcess(name string, pid int) error {
+	if _, err := socketInodes(pid); err != nil {
 		return fmt.Errorf("connections can be told apart by process on Linux only: %w", err)
 	}
 	n.mu.Lock()
@@ -27,8 +26,8 @@ func (n *Network) Process(name string, pid int) error {
 	return nil
 }
 
-// owner finds who opened a connection that came in.
-func (n *Network) owner(conn net.Conn) string {
+// clientName returns the name of the process that opened conn, or "".
+func (n *Network) clientName(conn net.Conn) string {
 	n.mu.Lock()
 	processes := make(map[int]string, len(n.processes))
 	for pid, name := range n.processes {
@@ -37,23 +36,23 @@ func (n *Network) owner(conn net.Conn) string {
 	n.mu.Unlock()
 	for pid, name := range processes {
 		inode := inodeOf(pid, conn.RemoteAddr().(*net.TCPAddr).Port, conn.LocalAddr().(*net.TCPAddr).Port)
-		if open, err := sockets(pid); err == nil && inode != "" && open[inode] {
+		if open, err := socketInodes(pid); err == nil && inode != "" && open[inode] {
 			return name
 		}
 	}
 	return ""
 }
 
-// sockets are the inodes of those that a process has open.
-func sockets(pid int) (map[string]bool, error) {
-	folder := filepath.Join("/proc", strconv.Itoa(pid), "fd")
-	entries, err := os.ReadDir(folder)
+// socketInodes returns the inodes of a process's open sockets.
+func socketInodes(pid int) (map[string]bool, error) {
+	dir := filepath.Join("/proc", strconv.Itoa(pid), "fd")
+	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return nil, err
 	}
 	open := map[string]bool{}
 	for _, e := range entries {
-		target, err := os.Readlink(filepath.Join(folder, e.Name()))
+		target, err := os.Readlink(filepath.Join(dir, e.Name()))
 		if inode, ok := strings.CutPrefix(target, "socket:["); err == nil && ok {
 			open[strings.TrimSuffix(inode, "]")] = true
 		}
@@ -61,7 +60,7 @@ func sockets(pid int) (map[string]bool, error) {
 	return open, nil
 }
 
-// inodeOf finds the socket between two ports in the table of the network that a process is in.
+// inodeOf returns the inode of the socket between two ports in the network namespace of pid, or "".
 func inodeOf(pid, local, remote int) string {
 	for _, table := range []string{"tcp", "tcp6"} {
 		file, err := os.Open(filepath.Join("/proc", strconv.Itoa(pid), "net", table))

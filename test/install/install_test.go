@@ -1,3 +1,5 @@
+//go:build integration
+
 package install
 
 import (
@@ -10,8 +12,7 @@ import (
 	"testing"
 )
 
-// What a user does first, in the order of the README: install the binary, call it from a program, test a process, embed the cluster.
-func TestEverythingWorksFromOutsideOfTheRepository(t *testing.T) {
+func TestInstallAndImport(t *testing.T) {
 	if testing.Short() {
 		t.Skip("SKIPPED for -short: nothing was built outside of the repository")
 	}
@@ -21,35 +22,35 @@ func TestEverythingWorksFromOutsideOfTheRepository(t *testing.T) {
 			t.Fatalf("%v\n%s", err, out)
 		}
 		r.environment = append(r.environment, "CAMUNDA_REST_ADDRESS="+serve(t, r.binary()))
-		aProgramWithTheClient(t, r)
+		testClientProgram(t, r)
 	})
-	t.Run("a program that takes one key for another", func(t *testing.T) {
-		out, err := r.run(r.program(t, "mixed/main.go", module+"/client"), "vet", ".")
+	t.Run("mixing key types does not compile", func(t *testing.T) {
+		out, err := r.run(r.newModule(t, "mixed/main.go", module+"/client"), "vet", ".")
 		if err == nil || !strings.Contains(out, "cannot use job (variable of string type client.JobKey) as client.UserTaskKey value") {
 			t.Errorf("%v: %s", err, out)
 		}
 	})
-	t.Run("a program with a cluster inside", func(t *testing.T) {
-		out, err := r.run(r.program(t, "embed/main.go", module), "run", ".")
+	t.Run("embedded cluster", func(t *testing.T) {
+		out, err := r.run(r.newModule(t, "embed/main.go", module), "run", ".")
 		if err != nil || !strings.HasPrefix(out, `200 OK {`) || !strings.Contains(out, `"partitionsCount":1`) {
 			t.Errorf("%v: %s", err, out)
 		}
 	})
 	t.Run("a test of a process", func(t *testing.T) {
-		if out, err := r.run(r.program(t, "tested/order_test.go", module+"/tuttitest"), "test", "."); err != nil {
+		if out, err := r.run(r.newModule(t, "tested/order_test.go", module+"/tuttitest"), "test", "."); err != nil {
 			t.Errorf("%v: %s", err, out)
 		}
 	})
 }
 
-// aProgramWithTheClient builds the client and nothing else of this module, or of anybody's.
-func aProgramWithTheClient(t *testing.T, r release) {
-	folder := r.program(t, "client/main.go", module+"/client")
-	out, err := r.run(folder, "run", ".")
+// testClientProgram runs a program that uses package client, and checks that it has no other dependency.
+func testClientProgram(t *testing.T, r release) {
+	dir := r.newModule(t, "client/main.go", module+"/client")
+	out, err := r.run(dir, "run", ".")
 	if err != nil || strings.Count(out, "\n") != 1 || !strings.HasPrefix(out, "404 NOT_FOUND update user task 2251799999999999: 404 NOT_FOUND: ") {
 		t.Errorf("%v: it prints %q", err, out)
 	}
-	built, err := r.run(folder, "list", "-deps", "-f", "{{if not .Standard}}{{.ImportPath}}{{end}}", ".")
+	built, err := r.run(dir, "list", "-deps", "-f", "{{if not .Standard}}{{.ImportPath}}{{end}}", ".")
 	if err != nil || strings.Join(strings.Fields(built), " ") != module+"/client example.com/program" {
 		t.Errorf("%v: the program builds %s", err, built)
 	}
@@ -57,14 +58,14 @@ func aProgramWithTheClient(t *testing.T, r release) {
 
 func (r release) binary() string {
 	for _, setting := range r.environment {
-		if folder, ok := strings.CutPrefix(setting, "GOBIN="); ok {
-			return filepath.Join(folder, "tutti")
+		if dir, ok := strings.CutPrefix(setting, "GOBIN="); ok {
+			return filepath.Join(dir, "tutti")
 		}
 	}
 	return ""
 }
 
-// serve starts the binary and tells its address.
+// serve starts the binary and returns its address.
 func serve(t *testing.T, binary string) string {
 	t.Helper()
 	server := exec.Command(binary, "serve", "--data", "memory", "--listen", "127.0.0.1:0", "--management", "off", "--log-format", "json")

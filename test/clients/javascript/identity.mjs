@@ -1,15 +1,24 @@
-// The operations on users, groups, roles, tenants, mapping rules and what they may do.
+// Users, groups, roles, tenants, mapping rules and authorizations.
 import assert from 'node:assert/strict';
 import { call, found, refused } from './calls.mjs';
 
-// plural is how searches for members name the kinds of them.
+// The plural of each member type, as used in operation names.
 const plural = { User: 'Users', Client: 'Clients', MappingRule: 'MappingRules', Group: 'Groups', Role: 'Roles' };
-const idOf = { User: { username: 'ada' }, Client: { clientId: 'shop' }, MappingRule: { mappingRuleId: 'staff' }, Group: { groupId: 'it' }, Role: { roleId: 'clerk' } };
+const idOf = {
+  User: { username: 'ada' },
+  Client: { clientId: 'shop' },
+  MappingRule: { mappingRuleId: 'staff' },
+  Group: { groupId: 'it' },
+  Role: { roleId: 'clerk' },
+};
 
-// members puts one of each kind into a group, role or tenant, finds it there and takes it out again.
+// Assigns, finds and unassigns one member of each type.
 async function members(of, id, kinds) {
   for (const kind of kinds) {
-    const [assign, unassign] = of === 'Role' ? [`assignRoleTo${kind}`, `unassignRoleFrom${kind}`] : [`assign${kind}To${of}`, `unassign${kind}From${of}`];
+    const [assign, unassign] =
+      of === 'Role'
+        ? [`assignRoleTo${kind}`, `unassignRoleFrom${kind}`]
+        : [`assign${kind}To${of}`, `unassign${kind}From${of}`];
     const search = of === 'Tenant' && kind === 'Group' ? 'searchGroupIdsForTenant' : `search${plural[kind]}For${of}`;
     await call(assign, { ...id, ...idOf[kind] });
     await found(1, search, id);
@@ -43,14 +52,22 @@ export async function people() {
   await call('assignRoleToGroup', { roleId: 'clerk', groupId: 'it' });
   await found(1, 'searchRolesForGroup', { groupId: 'it' });
 
-  const given = { ownerId: 'ada', ownerType: 'USER', resourceId: '*', resourceType: 'MESSAGE', permissionTypes: ['CREATE'] };
+  const given = {
+    ownerId: 'ada',
+    ownerType: 'USER',
+    resourceId: '*',
+    resourceType: 'MESSAGE',
+    permissionTypes: ['CREATE'],
+  };
   const { authorizationKey } = await call('createAuthorization', given);
   await call('updateAuthorization', { authorizationKey, ...given, resourceId: 'paid' });
   assert.equal((await call('getAuthorization', { authorizationKey })).resourceId, 'paid');
   await found(1, 'searchAuthorizations', { filter: { ownerId: 'ada', ownerType: 'USER' } });
   await call('deleteAuthorization', { authorizationKey });
 
-  const { auditLogKey } = await found(1, 'searchAuditLogs', { filter: { entityType: 'USER', operationType: 'UPDATE' } });
+  const { auditLogKey } = await found(1, 'searchAuditLogs', {
+    filter: { entityType: 'USER', operationType: 'UPDATE' },
+  });
   await call('getAuditLog', { auditLogKey });
   for (const [kind, [id, name]] of Object.entries(bodies)) {
     await call(`delete${kind}`, { [name]: id });

@@ -1,3 +1,5 @@
+//go:build integration
+
 package clients
 
 import (
@@ -7,22 +9,21 @@ import (
 	"strings"
 )
 
-// ready gives a model what it lacks to run, as somebody would who takes a drawing to a cluster: processes become executable, tasks get
-// the type of a job, events their names and times, gateways their conditions, and what nothing leads to a start event. What is there
-// stays: what the model's author drew wrong stays wrong.
-func ready(data []byte) (string, error) {
+// makeExecutable adds what a drawing needs to run: job types, event names, timer definitions, conditions and start
+// events. It does not correct modeling errors.
+func makeExecutable(data []byte) (string, error) {
 	root, err := parseXML(data)
 	if err != nil {
 		return "", err
 	}
-	m := &readying{root: root}
+	m := &modelCompleter{root: root}
 	zeebe := xml.Attr{Name: xml.Name{Space: "xmlns", Local: "zeebe"}, Value: "http://camunda.org/schema/zeebe/1.0"}
 	if !slices.Contains(root.attrs, zeebe) {
 		root.attrs = append(root.attrs, zeebe)
 	}
 	root.each(func(e *element) {
 		if e.prefix == root.prefix {
-			m.element(e)
+			m.complete(e)
 		}
 	})
 	if p := root.first("process"); p != nil {
@@ -36,79 +37,79 @@ func ready(data []byte) (string, error) {
 	return b.String(), nil
 }
 
-type readying struct {
+type modelCompleter struct {
 	root  *element
-	added []*element // further elements of the file: messages, signals, errors, escalations
+	added []*element // new root elements: messages, signals, errors and escalations
 }
 
-// child makes an element of BPMN.
-func (m *readying) child(name string, text string) *element {
+// newElement returns an element in the BPMN namespace.
+func (m *modelCompleter) newElement(name string, text string) *element {
 	return &element{prefix: m.root.prefix, name: name, children: []any{escape(text)}}
 }
 
-func (m *readying) element(e *element) {
+func (m *modelCompleter) complete(e *element) {
 	switch e.name {
 	case "process":
 		e.set("isExecutable", "true")
-		m.start(e)
+		m.ensureStartEvent(e)
 	case "subProcess":
 		if e.attr("triggeredByEvent") != "true" {
-			m.start(e)
+			m.ensureStartEvent(e)
 		}
 	case "boundaryEvent":
 		if !slices.ContainsFunc(e.elements(""), func(x *element) bool { return strings.HasSuffix(x.name, "EventDefinition") }) {
-			timer := m.child("timerEventDefinition", "")
+			timer := m.newElement("timerEventDefinition", "")
 			timer.parent = e
 			e.children = append(e.children, timer)
 		}
 	case "task":
 		e.name = "serviceTask"
-		m.element(e)
+		m.complete(e)
 	case "serviceTask", "sendTask", "businessRuleTask", "scriptTask":
-		if !slices.ContainsFunc([]string{"taskDefinition", "calledDecision", "script"}, func(name string) bool { return m.has(e, name) }) {
-			m.extend(e, "taskDefinition", "type", "work")
+		if !slices.ContainsFunc([]string{"taskDefinition", "calledDecision", "script"}, func(name string) bool { return m.hasExtension(e, name) }) {
+			m.addExtension(e, "taskDefinition", "type", "work")
 		}
 	case "callActivity":
-		if !m.has(e, "calledElement") {
-			m.extend(e, "calledElement", "processId", "called")
+		if !m.hasExtension(e, "calledElement") {
+			m.addExtension(e, "calledElement", "processId", "called")
 		}
 	case "multiInstanceLoopCharacteristics":
-		if !m.has(e, "loopCharacteristics") {
-			m.extend(e, "loopCharacteristics", "inputCollection", "=[1, 2]")
+		if !m.hasExtension(e, "loopCharacteristics") {
+			m.addExtension(e, "loopCharacteristics", "inputCollection", "=[1, 2]")
 		}
-		m.expression(e.first("completionCondition"), "=false")
+		m.ensureFEEL(e.first("completionCondition"), "=false")
 	case "message":
-		m.name(e)
-		if !m.has(e, "subscription") {
-			m.extend(e, "subscription", "correlationKey", `="key"`)
+		m.ensureName(e)
+		if !m.hasExtension(e, "subscription") {
+			m.addExtension(e, "subscription", "correlationKey", `="key"`)
 		}
 	case "signal":
-		m.name(e)
+		m.ensureName(e)
 	case "error", "escalation":
 		if e.attr(e.name+"Code") == "" {
 			e.set(e.name+"Code", "code-"+e.attr("id"))
 		}
 	case "receiveTask":
-		m.refer(e, "message")
+		m.ensureReference(e, "message")
 	case "messageEventDefinition", "signalEventDefinition", "errorEventDefinition", "escalationEventDefinition":
-		m.event(e)
+		m.completeEvent(e)
 	case "linkEventDefinition":
-		m.name(e)
+		m.ensureName(e)
 	case "timerEventDefinition":
-		m.timer(e)
+		m.completeTimer(e)
 	case "conditionalEventDefinition":
-		m.expression(e.first("condition"), "=go")
+		m.ensureFEEL(e.first("condition"), "=go")
 	case "sequenceFlow":
-		m.flow(e)
+		m.ensureCondition(e)
 	}
 }
 
-// nodes are what a token can be at; those of these names need something that leads to them.
-var nodes = strings.Fields(`task userTask manualTask serviceTask sendTask receiveTask businessRuleTask scriptTask callActivity subProcess adHocSubProcess
+// flowNodeNames lists the elements that need an incoming sequence flow.
+var flowNodeNames = strings.Fields(`task userTask manualTask serviceTask sendTask receiveTask businessRuleTask scriptTask callActivity subProcess adHocSubProcess
 	exclusiveGateway inclusiveGateway parallelGateway eventBasedGateway intermediateCatchEvent intermediateThrowEvent endEvent`)
 
-// start gives a scope without start event one, with flows to all that nothing leads to.
-func (m *readying) start(scope *element) {
+// ensureStartEvent adds a start event to a scope without one, connected to every node without incoming flows.
+func (m *modelCompleter) ensureStartEvent(scope *element) {
 	if scope.first("startEvent") != nil {
 		return
 	}
@@ -117,15 +118,15 @@ func (m *readying) start(scope *element) {
 		reached[f.attr("targetRef")] = true
 	}
 	id := "start-" + scope.attr("id")
-	start := m.child("startEvent", "")
+	start := m.newElement("startEvent", "")
 	start.set("id", id)
 	added := []any{start}
 	for _, e := range scope.elements("") {
-		if !slices.Contains(nodes, e.name) || reached[e.attr("id")] || e.attr("id") == "" || e.attr("triggeredByEvent") == "true" ||
+		if !slices.Contains(flowNodeNames, e.name) || reached[e.attr("id")] || e.attr("id") == "" || e.attr("triggeredByEvent") == "true" ||
 			e.attr("isForCompensation") == "true" || e.first("linkEventDefinition") != nil {
 			continue
 		}
-		flow := m.child("sequenceFlow", "")
+		flow := m.newElement("sequenceFlow", "")
 		flow.set("id", fmt.Sprintf("%s-%d", id, len(added)))
 		flow.set("sourceRef", id)
 		flow.set("targetRef", e.attr("id"))
@@ -144,22 +145,22 @@ func (m *readying) start(scope *element) {
 	scope.children = slices.Insert(scope.children, at, added...)
 }
 
-func (m *readying) name(e *element) {
+func (m *modelCompleter) ensureName(e *element) {
 	if e.attr("name") == "" {
 		e.set("name", "name-"+e.attr("id"))
 	}
 }
 
-// has tells whether an element has an extension of the cluster's.
-func (m *readying) has(e *element, name string) bool {
+// hasExtension reports whether e has the named zeebe extension element.
+func (m *modelCompleter) hasExtension(e *element, name string) bool {
 	ext := e.first("extensionElements")
 	return ext != nil && slices.ContainsFunc(ext.elements(name), func(x *element) bool { return x.prefix == "zeebe" })
 }
 
-func (m *readying) extend(e *element, name, attr, value string) {
+func (m *modelCompleter) addExtension(e *element, name, attr, value string) {
 	ext := e.first("extensionElements")
 	if ext == nil {
-		ext = m.child("extensionElements", "")
+		ext = m.newElement("extensionElements", "")
 		at := 0
 		if docs := e.elements("documentation"); len(docs) > 0 {
 			at = slices.Index(e.children, any(docs[len(docs)-1])) + 1
@@ -171,38 +172,38 @@ func (m *readying) extend(e *element, name, attr, value string) {
 	ext.children = append(ext.children, x)
 }
 
-// expression replaces what is no FEEL, as expressions of other engines are not.
-func (m *readying) expression(e *element, otherwise string) {
+// ensureFEEL replaces the content of e unless it is a FEEL expression.
+func (m *modelCompleter) ensureFEEL(e *element, otherwise string) {
 	if e != nil && !strings.HasPrefix(e.text(), "=") {
 		e.children = []any{escape(otherwise)}
 	}
 }
 
-func (m *readying) event(e *element) {
+func (m *modelCompleter) completeEvent(e *element) {
 	what := strings.TrimSuffix(e.name, "EventDefinition")
 	throwing := e.parent != nil && (e.parent.name == "endEvent" || e.parent.name == "intermediateThrowEvent")
-	if what == "message" && throwing && !m.has(e.parent, "taskDefinition") {
-		m.extend(e.parent, "taskDefinition", "type", "work")
+	if what == "message" && throwing && !m.hasExtension(e.parent, "taskDefinition") {
+		m.addExtension(e.parent, "taskDefinition", "type", "work")
 	}
 	if throwing || what == "message" || what == "signal" {
-		m.refer(e, what)
+		m.ensureReference(e, what)
 	}
 }
 
-// refer gives an element that names no message, signal, error or escalation one of its own.
-func (m *readying) refer(e *element, what string) {
+// ensureReference adds a message, signal, error or escalation for an element that refers to none.
+func (m *modelCompleter) ensureReference(e *element, what string) {
 	if e.attr(what+"Ref") != "" {
 		return
 	}
 	id := fmt.Sprintf("added-%s-%d", what, len(m.added))
-	to := m.child(what, "")
+	to := m.newElement(what, "")
 	to.set("id", id)
 	m.added = append(m.added, to)
-	m.element(to)
+	m.complete(to)
 	e.set(what+"Ref", id)
 }
 
-func (m *readying) timer(e *element) {
+func (m *modelCompleter) completeTimer(e *element) {
 	for _, name := range []string{"timeDate", "timeDuration", "timeCycle"} {
 		if t := e.first(name); t != nil {
 			if text := t.text(); text == "" || strings.Contains(text, "{") {
@@ -215,13 +216,13 @@ func (m *readying) timer(e *element) {
 	if e.parent.name == "startEvent" && e.parent.parent.attr("triggeredByEvent") != "true" {
 		name, text = "timeCycle", "R2/PT1H"
 	}
-	e.children = append(e.children, m.child(name, text))
+	e.children = append(e.children, m.newElement(name, text))
 }
 
-// flow gives a flow out of a gateway that decides a condition where it needs one.
-func (m *readying) flow(e *element) {
+// ensureCondition adds a condition to a sequence flow whose gateway requires one.
+func (m *modelCompleter) ensureCondition(e *element) {
 	condition := e.first("conditionExpression")
-	m.expression(condition, "=true")
+	m.ensureFEEL(condition, "=true")
 	if condition != nil || e.parent == nil {
 		return
 	}
@@ -233,7 +234,7 @@ func (m *readying) flow(e *element) {
 	}
 	for _, from := range slices.Concat(e.parent.elements("exclusiveGateway"), e.parent.elements("inclusiveGateway")) {
 		if from.attr("id") == e.attr("sourceRef") && out > 1 && from.attr("default") != e.attr("id") {
-			e.children = append(e.children, m.child("conditionExpression", "=true"))
+			e.children = append(e.children, m.newElement("conditionExpression", "=true"))
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package cable_test
+package faultnet_test
 
 import (
 	"bufio"
@@ -12,11 +12,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/tutti-io/tutti/test/crash/cable"
+	"github.com/tutti-io/tutti/test/crash/faultnet"
 )
 
-// echo joins a server to the network that sends back what it gets, and returns its address there.
-func echo(t *testing.T, n *cable.Network, name string) string {
+// echo adds an echo server to the network and returns its proxy address.
+func echo(t *testing.T, n *faultnet.Network, name string) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -42,65 +42,65 @@ func echo(t *testing.T, n *cable.Network, name string) string {
 	return address
 }
 
-func newNetwork(t *testing.T) *cable.Network {
-	n := cable.New()
+func newNetwork(t *testing.T) *faultnet.Network {
+	n := faultnet.New()
 	t.Cleanup(n.Close)
 	return n
 }
 
-// talk is a connection on which each line comes back.
-type talk struct {
+// lineConn is a connection that exchanges lines of text.
+type lineConn struct {
 	net.Conn
 	in *bufio.Reader
 }
 
-func dial(t *testing.T, address string) talk {
+func dial(t *testing.T, address string) lineConn {
 	t.Helper()
 	conn, err := net.Dial("tcp", address)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = conn.Close() })
-	return talk{conn, bufio.NewReader(conn)}
+	return lineConn{conn, bufio.NewReader(conn)}
 }
 
-func (c talk) say(t *testing.T, line string) {
+func (c lineConn) send(t *testing.T, line string) {
 	t.Helper()
 	if _, err := io.WriteString(c, line+"\n"); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func (c talk) hear(t *testing.T, line string) {
+func (c lineConn) expect(t *testing.T, line string) {
 	t.Helper()
 	if got, err := c.in.ReadString('\n'); err != nil || got != line+"\n" {
-		t.Fatalf("heard %q, %v, want %q", got, err, line)
+		t.Fatalf("received %q, %v, want %q", got, err, line)
 	}
 }
 
-func TestACutHoldsEverythingBackUntilItHeals(t *testing.T) {
+func TestSplitDelaysDataUntilHeal(t *testing.T) {
 	n := newNetwork(t)
 	a, b := echo(t, n, "a"), echo(t, n, "b")
 	before, other := dial(t, a), dial(t, b)
-	before.say(t, "one")
-	before.hear(t, "one")
+	before.send(t, "one")
+	before.expect(t, "one")
 	n.Split("a")
-	before.say(t, "two")
+	before.send(t, "two")
 	var healed atomic.Bool
 	done := make(chan bool)
 	go func() {
 		defer close(done)
-		before.hear(t, "two")
+		before.expect(t, "two")
 		during := dial(t, a)
-		during.say(t, "three")
-		during.hear(t, "three")
+		during.send(t, "three")
+		during.expect(t, "three")
 		if !healed.Load() {
 			t.Error("something came through a cut")
 		}
 	}()
-	for range 100 { // the others do not notice
-		other.say(t, "hello")
-		other.hear(t, "hello")
+	for range 100 { // other links are unaffected
+		other.send(t, "hello")
+		other.expect(t, "hello")
 	}
 	healed.Store(true)
 	n.Heal()
@@ -124,20 +124,20 @@ func TestOneDirectionCanBeCut(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer conn.Close()
-	inside := talk{conn, bufio.NewReader(conn)}
-	n.Set("a", "", cable.Link{Cut: true})
-	inside.say(t, "can you hear me?")
-	outside.say(t, "hello?")
-	inside.hear(t, "hello?")
+	inside := lineConn{conn, bufio.NewReader(conn)}
+	n.Set("a", "", faultnet.Link{Cut: true})
+	inside.send(t, "can you hear me?")
+	outside.send(t, "hello?")
+	inside.expect(t, "hello?")
 	n.Heal()
-	outside.hear(t, "can you hear me?")
+	outside.expect(t, "can you hear me?")
 }
 
-func TestWhatIsDelayedComesLaterAndWhole(t *testing.T) {
+func TestSlowLinkDeliversAllData(t *testing.T) {
 	n := newNetwork(t)
 	address := echo(t, n, "a")
 	c := dial(t, address)
-	n.Set("", "a", cable.Link{Delay: 30 * time.Millisecond, Loss: 0.01, Rate: 10 << 20})
+	n.Set("", "a", faultnet.Link{Delay: 30 * time.Millisecond, Loss: 0.01, Rate: 10 << 20})
 	began := time.Now()
 	sent := bytes.Repeat([]byte("0123456789abcdef"), 1<<16)
 	go func() { _, _ = c.Write(sent) }()
@@ -154,21 +154,21 @@ func TestBreakingEndsConnections(t *testing.T) {
 	n := newNetwork(t)
 	address := echo(t, n, "a")
 	c := dial(t, address)
-	c.say(t, "one")
-	c.hear(t, "one")
+	c.send(t, "one")
+	c.expect(t, "one")
 	n.Break("a", "")
 	if _, err := c.in.ReadByte(); !errors.Is(err, syscall.ECONNRESET) {
 		t.Errorf("got %v, want a reset", err)
 	}
 	c = dial(t, address)
-	c.say(t, "two")
-	c.hear(t, "two")
+	c.send(t, "two")
+	c.expect(t, "two")
 }
 
-func TestWhoEndsAndWhoIsNotThere(t *testing.T) {
+func TestHalfCloseAndRefusedConnection(t *testing.T) {
 	n := newNetwork(t)
 	c := dial(t, echo(t, n, "a"))
-	c.say(t, "last words")
+	c.send(t, "last words")
 	if err := c.Conn.(*net.TCPConn).CloseWrite(); err != nil {
 		t.Fatal(err)
 	}
@@ -180,31 +180,31 @@ func TestWhoEndsAndWhoIsNotThere(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = l.Close()
-	nobody, err := n.Join("b", l.Addr().String())
+	unreachable, err := n.Join("b", l.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
-	conn, err := net.Dial("tcp", nobody)
-	if err == nil { // it takes a moment to find out
+	conn, err := net.Dial("tcp", unreachable)
+	if err == nil { // the proxy accepts before it dials
 		_, err = conn.Read(make([]byte, 1))
 	}
 	if err == nil {
-		t.Error("somebody answered where nobody listens")
+		t.Error("read succeeded although no server listens")
 	}
 }
 
 func TestConnectionsAreKnownByTheirProcess(t *testing.T) {
 	n := newNetwork(t)
 	address := echo(t, n, "a")
-	if err := n.Process("b", os.Getpid()); err != nil {
+	if err := n.RegisterProcess("b", os.Getpid()); err != nil {
 		t.Skip(err)
 	}
 	c := dial(t, address)
-	c.say(t, "one")
-	c.hear(t, "one")
-	n.Break("a", "") // somebody else
-	c.say(t, "two")
-	c.hear(t, "two")
+	c.send(t, "one")
+	c.expect(t, "one")
+	n.Break("a", "") // a different link
+	c.send(t, "two")
+	c.expect(t, "two")
 	n.Break("a", "b")
 	if _, err := c.in.ReadByte(); err == nil {
 		t.Error("the connection of the process b was not found")

@@ -19,9 +19,9 @@ import (
 	"github.com/tutti-io/tutti"
 )
 
-var making = flag.String("make", "", "make a data folder with this program and write it to testdata under this name")
+var fixtureName = flag.String("make", "", "make a data directory with this program and write it to testdata under this name")
 
-// api is a cluster's REST API: what clients of all versions have in common.
+// api calls a cluster's REST API, which is stable across versions.
 type api struct {
 	t       *testing.T
 	cluster *tutti.Cluster
@@ -43,14 +43,14 @@ func (a api) close() {
 	}
 }
 
-func (a api) settle() {
+func (a api) waitIdle() {
 	a.t.Helper()
 	if _, err := a.cluster.Settle(a.t.Context()); err != nil {
 		a.t.Fatal(err)
 	}
 }
 
-func (a api) send(r *http.Request) (answer map[string]any) {
+func (a api) send(r *http.Request) (response map[string]any) {
 	a.t.Helper()
 	w := httptest.NewRecorder()
 	a.cluster.Handler().ServeHTTP(w, r)
@@ -58,12 +58,12 @@ func (a api) send(r *http.Request) (answer map[string]any) {
 		a.t.Fatalf("%s %s: %d %s\n%s", r.Method, r.URL, w.Code, w.Body, advice)
 	}
 	if w.Body.Len() > 0 {
-		if err := json.Unmarshal(w.Body.Bytes(), &answer); err != nil {
+		if err := json.Unmarshal(w.Body.Bytes(), &response); err != nil {
 			a.t.Fatal(err)
 		}
 	}
-	a.settle()
-	return answer
+	a.waitIdle()
+	return response
 }
 
 func (a api) call(method, path, body string, args ...any) map[string]any {
@@ -100,8 +100,8 @@ func (a api) deploy(files ...string) {
 	a.send(r)
 }
 
-// jobs hands out the jobs of a type, at most so many, and returns their keys.
-func (a api) jobs(kind string, most int) (keys []string) {
+// activateJobs returns the keys of the activated jobs.
+func (a api) activateJobs(kind string, most int) (keys []string) {
 	a.t.Helper()
 	out := a.call("POST", "/jobs/activation", `{"type":%q,"worker":"test","timeout":60000,"maxJobsToActivate":%d,"requestTimeout":-1}`, kind, most)
 	for _, j := range out["jobs"].([]any) {
@@ -110,10 +110,10 @@ func (a api) jobs(kind string, most int) (keys []string) {
 	return keys
 }
 
-// work completes jobs of type work until there are none.
-func (a api) work() (done int) {
+// completeJobs completes all jobs of type "work" and returns their number.
+func (a api) completeJobs() (done int) {
 	a.t.Helper()
-	for keys := a.jobs("work", 10); len(keys) > 0; keys = a.jobs("work", 10) {
+	for keys := a.activateJobs("work", 10); len(keys) > 0; keys = a.activateJobs("work", 10) {
 		for _, key := range keys {
 			a.call("POST", "/jobs/"+key+"/completion", `{}`)
 			done++
@@ -123,36 +123,36 @@ func (a api) work() (done int) {
 }
 
 const (
-	worldStart = `{"timestamp":1924992000000}` // 2031-01-01
-	worldEnd   = `{"timestamp":1925251200000}` // three days later
-	advice     = "The present version cannot use a data folder of an earlier one. If that was released, its folder must go on working: read what lies there. " +
+	clockAtStart = `{"timestamp":1924992000000}` // 2031-01-01
+	clockAtEnd   = `{"timestamp":1925251200000}` // three days later
+	advice       = "This version cannot use an earlier data directory. Released formats must stay readable. " +
 		"Before the first release: raise journal.Format and journal's oldest, so that it is refused, and go test ./test/upgrade -make next"
 )
 
-// TestMake writes a folder for the versions to come.
-func TestMake(t *testing.T) {
-	if *making == "" {
-		t.Skip("with -make NAME it writes a data folder")
+// TestWriteFixture writes the archive named by -make.
+func TestWriteFixture(t *testing.T) {
+	if *fixtureName == "" {
+		t.Skip("with -make NAME it writes a data directory")
 	}
 	dir := t.TempDir()
 	a := open(t, dir)
-	a.call("PUT", "/clock", worldStart)
+	a.call("PUT", "/clock", clockAtStart)
 	a.call("POST", "/cluster-variables/global", `{"name":"rate","value":17}`)
 	a.deploy("waiting.bpmn", "rate.dmn")
 	a.call("POST", "/process-instances", `{"processDefinitionId":"called","variables":{"order":"A-1"}}`)
-	a.work()
+	a.completeJobs()
 	a.call("POST", "/process-instances", `{"processDefinitionId":"waiting","variables":{"order":"A-17","price":120.50},"tags":["kept"]}`)
-	for _, key := range a.jobs("failing", 1) {
+	for _, key := range a.activateJobs("failing", 1) {
 		a.call("POST", "/jobs/"+key+"/failure", `{"retries":0,"errorMessage":"The shop is closed."}`)
 	}
 	a.call("POST", "/messages/publication", `{"name":"paid","correlationKey":"A-18","timeToLive":%d}`, (100 * 24 * time.Hour).Milliseconds())
 	a.close()
-	if err := pack(filepath.Join("testdata", *making+".zip"), dir); err != nil {
+	if err := zipDir(filepath.Join("testdata", *fixtureName+".zip"), dir); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func pack(file, dir string) error {
+func zipDir(file, dir string) error {
 	var out bytes.Buffer
 	archive := zip.NewWriter(&out)
 	if err := archive.AddFS(os.DirFS(dir)); err != nil {
@@ -164,11 +164,10 @@ func pack(file, dir string) error {
 	return os.WriteFile(file, out.Bytes(), 0o644)
 }
 
-// TestFoldersOfEarlierVersionsOpen opens every folder that is kept, and brings what waits in it to its end.
-func TestFoldersOfEarlierVersionsOpen(t *testing.T) {
+func TestEarlierDataDirectoriesOpen(t *testing.T) {
 	files, err := filepath.Glob("testdata/*.zip")
 	if err != nil || len(files) == 0 {
-		t.Fatalf("no folder is kept: %v", err)
+		t.Fatalf("no fixtures: %v", err)
 	}
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".zip"), func(t *testing.T) {
@@ -183,12 +182,12 @@ func TestFoldersOfEarlierVersionsOpen(t *testing.T) {
 			}
 			a := open(t, dir)
 			defer a.close()
-			finish(a)
+			verifyAndComplete(a)
 		})
 	}
 }
 
-func finish(a api) {
+func verifyAndComplete(a api) {
 	t := a.t
 	if finished := a.list("/process-instances", `{"state":"COMPLETED"}`, "processDefinitionId"); len(finished) != 1 || finished[0] != "called" {
 		t.Errorf("finished instances: %v, want one of called", finished)
@@ -196,7 +195,8 @@ func finish(a api) {
 	if values := a.list("/variables", `{"name":"price"}`, "value"); len(values) == 0 || values[0] != "120.50" {
 		t.Errorf("the price is %v, want 120.50", values)
 	}
-	a.call("POST", "/process-instances", `{"processDefinitionId":"later","variables":{"order":"A-18"}}`) // takes the message that was kept
+	// consumes the buffered message
+	a.call("POST", "/process-instances", `{"processDefinitionId":"later","variables":{"order":"A-18"}}`)
 	instance := a.list("/process-instances", `{"processDefinitionId":"waiting"}`, "processInstanceKey")[0]
 	a.call("PUT", "/element-instances/"+instance+"/variables", `{"variables":{"ready":true}}`)
 	for _, key := range a.list("/jobs", `{"type":"failing"}`, "jobKey") {
@@ -205,10 +205,10 @@ func finish(a api) {
 	for _, key := range a.list("/incidents", `{"state":"ACTIVE"}`, "incidentKey") {
 		a.call("POST", "/incidents/"+key+"/resolution", `{}`)
 	}
-	for _, key := range a.jobs("failing", 1) {
+	for _, key := range a.activateJobs("failing", 1) {
 		a.call("POST", "/jobs/"+key+"/completion", `{}`)
 	}
-	if done := a.work(); done != 9 {
+	if done := a.completeJobs(); done != 9 {
 		t.Errorf("%d jobs were done, want 9", done)
 	}
 	for _, key := range a.list("/user-tasks", `{"assignee":"grace","state":"CREATED"}`, "userTaskKey") {
@@ -216,7 +216,7 @@ func finish(a api) {
 	}
 	a.call("POST", "/messages/publication", `{"name":"paid","correlationKey":"A-17"}`)
 	a.call("POST", "/signals/broadcast", `{"signalName":"go"}`)
-	a.call("PUT", "/clock", worldEnd)
+	a.call("PUT", "/clock", clockAtEnd)
 	for _, id := range a.list("/process-instances", `{"state":"ACTIVE"}`, "processDefinitionId") {
 		at := a.list("/element-instances", `{"state":"ACTIVE"}`, "elementId")
 		t.Errorf("an instance of %s has not ended; active are %v\n%s", id, at, advice)

@@ -1,17 +1,13 @@
-// Package cable is the network between processes of a test: everything that they send each other over TCP goes through it, and the test can cut, delay,
-// slow down and disturb it, for each direction between two of them.
+// Package faultnet is a TCP proxy that injects network faults between the processes of a test, per direction. As on a
+// real TCP connection, bytes are delayed but never lost or changed.
 //
-// It knows nothing of what travels. Bytes are never lost or changed, as TCP sees to that between real machines too: what a network loses, TCP sends
-// again, so that it comes later, and what a cut holds back comes when the cut has healed, unless somebody has given up by then.
-//
-//	n := cable.New()
+//	n := faultnet.New()
 //	defer n.Close()
-//	address, err := n.Join("n1", "127.0.0.1:26502") // the others are told this address of n1
-//	err = n.Process("n1", cmd.Process.Pid)          // who opens connections from there
-//	n.Split("n1")                                   // nobody hears n1 any more, and it hears nobody
-//	n.Set("n2", "n3", cable.Link{Delay: 100 * time.Millisecond})
+//	address, err := n.Join("n1", "127.0.0.1:26502") // give this address to the other nodes
+//	err = n.RegisterProcess("n1", cmd.Process.Pid)  // attributes outgoing connections to n1
+//	n.Split("n1")                                   // isolates n1
 //	n.Heal()
-package cable
+package faultnet
 
 import (
 	"context"
@@ -22,20 +18,20 @@ import (
 	"time"
 )
 
-// Link is how bytes travel from one process to another. The zero Link is as fast as the machine.
+// Link holds the faults of one direction between two processes. The zero Link has none.
 type Link struct {
-	Cut   bool          // nothing arrives until this has changed
-	Delay time.Duration // everything comes so much later
-	Loss  float64       // the part of all pieces that is lost at first, and comes with what is behind it when TCP has noticed: 200 ms later
-	Rate  int           // bytes a second; 0: no bound
+	Cut   bool          // holds back all data
+	Delay time.Duration // added latency
+	Loss  float64       // fraction of chunks that are delayed by a retransmission
+	Rate  int           // bytes per second; 0 is unlimited
 }
 
-// again is how long TCP waits at least before it sends something again.
-const again = 200 * time.Millisecond
+// retransmissionDelay is TCP's minimum retransmission timeout.
+const retransmissionDelay = 200 * time.Millisecond
 
 type direction struct{ from, to string }
 
-// Network connects processes, which it knows by names that the test gives them. Whoever is not known has the empty name.
+// Network connects named processes. Unregistered processes have the empty name.
 type Network struct {
 	ctx     context.Context
 	stop    context.CancelFunc
@@ -49,14 +45,14 @@ type Network struct {
 	open      map[*connection]struct{}
 }
 
-// New makes a network in which everything is whole.
+// New returns a network without faults.
 func New() *Network {
 	n := &Network{names: []string{""}, processes: map[int]string{}, links: map[direction]Link{}, changed: make(chan struct{}), open: map[*connection]struct{}{}}
 	n.ctx, n.stop = context.WithCancel(context.Background())
 	return n
 }
 
-// Join takes in who listens at an address, or will, and returns the address at which others reach it through the network.
+// Join starts a proxy for the named server at address and returns the proxy's address.
 func (n *Network) Join(name, address string) (string, error) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -80,12 +76,12 @@ func (n *Network) Join(name, address string) (string, error) {
 	return listener.Addr().String(), nil
 }
 
-// Set changes one direction, for connections that there are and for new ones.
+// Set sets the faults of one direction, for existing and new connections.
 func (n *Network) Set(from, to string, l Link) {
 	n.change(func() { n.links[direction{from, to}] = l })
 }
 
-// Split cuts the named off from everybody else, in both directions. Among themselves nothing changes.
+// Split partitions the network into the named processes and all others.
 func (n *Network) Split(names ...string) {
 	n.change(func() {
 		for _, a := range n.names {
@@ -98,7 +94,7 @@ func (n *Network) Split(names ...string) {
 	})
 }
 
-// Heal makes all links whole again.
+// Heal removes all faults.
 func (n *Network) Heal() { n.change(func() { clear(n.links) }) }
 
 func (n *Network) change(how func()) {
@@ -109,7 +105,7 @@ func (n *Network) change(how func()) {
 	n.changed = make(chan struct{})
 }
 
-// Break ends all connections between two, as a router does that starts anew. New ones can be made at once.
+// Break resets all connections between a and b. New connections are unaffected.
 func (n *Network) Break(a, b string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -120,14 +116,14 @@ func (n *Network) Break(a, b string) {
 	}
 }
 
-// Close ends all connections and waits until nothing of the network is left.
+// Close closes all connections and waits for the network's goroutines.
 func (n *Network) Close() {
 	n.stop()
 	n.running.Wait()
 }
 
-// pass waits until something that was sent at a time arrives. false: the network, or the connection, is gone.
-func (n *Network) pass(ctx context.Context, d direction, sent time.Time, size int) bool {
+// waitForDelivery blocks until size bytes sent at the given time would arrive. It returns false if ctx ends first.
+func (n *Network) waitForDelivery(ctx context.Context, d direction, sent time.Time, size int) bool {
 	unlucky := rand.Float64()
 	for {
 		n.mu.Lock()
@@ -138,9 +134,9 @@ func (n *Network) pass(ctx context.Context, d direction, sent time.Time, size in
 			wait = max(wait, 0) + time.Duration(size)*time.Second/time.Duration(l.Rate)
 		}
 		if unlucky < l.Loss {
-			wait += again
+			wait += retransmissionDelay
 		}
-		var arrives <-chan time.Time // never, when it is cut
+		var arrives <-chan time.Time // nil while the link is cut
 		if !l.Cut {
 			if wait <= 0 {
 				return ctx.Err() == nil

@@ -1,3 +1,5 @@
+//go:build integration
+
 package install
 
 import (
@@ -13,30 +15,30 @@ import (
 const (
 	root    = "../.." // of the repository
 	module  = "github.com/tutti-io/tutti"
-	version = "v0.0.1" // always the same, so that the build cache knows what did not change
+	version = "v0.0.1" // constant, so that the build cache is reused
 )
 
-// A release is this checkout as the go tool finds it elsewhere.
+// A release is an environment in which the go command resolves this module to the checkout.
 type release struct {
 	environment []string
 }
 
-// newRelease publishes the files of this checkout to nobody but the tests.
+// newRelease publishes the checkout to a temporary module proxy.
 func newRelease(t *testing.T) release {
 	t.Helper()
-	folder := t.TempDir()
-	proxy, cache := filepath.Join(folder, "proxy"), filepath.Join(folder, "modules")
+	dir := t.TempDir()
+	proxy, cache := filepath.Join(dir, "proxy"), filepath.Join(dir, "modules")
 	publish(t, filepath.Join(proxy, filepath.FromSlash(module), "@v"))
-	known := settings(t, "GOMODCACHE", "GOPROXY", "GOSUMDB")
-	// The module cache that there is, but for this module: nothing of a test stays in it.
-	share(t, known[0], cache, "github.com", "tutti-io")
-	share(t, filepath.Join(known[0], "cache", "download"), filepath.Join(cache, "cache", "download"), "github.com", "tutti-io")
+	known := goEnv(t, "GOMODCACHE", "GOPROXY", "GOSUMDB")
+	// Reuse the module cache for all other modules, without adding this one to it.
+	linkTree(t, known[0], cache, "github.com", "tutti-io")
+	linkTree(t, filepath.Join(known[0], "cache", "download"), filepath.Join(cache, "cache", "download"), "github.com", "tutti-io")
 	return release{append(os.Environ(),
-		"GOWORK=off", "GOFLAGS=-trimpath -modcacherw", "GOMODCACHE="+cache, "GOBIN="+filepath.Join(folder, "bin"),
+		"GOWORK=off", "GOFLAGS=-trimpath -modcacherw", "GOMODCACHE="+cache, "GOBIN="+filepath.Join(dir, "bin"),
 		"GOPROXY=file://"+filepath.ToSlash(proxy)+","+known[1], "GONOSUMDB="+module, "GOSUMDB="+known[2])}
 }
 
-func settings(t *testing.T, names ...string) []string {
+func goEnv(t *testing.T, names ...string) []string {
 	t.Helper()
 	out, err := exec.Command("go", append([]string{"env"}, names...)...).Output()
 	if err != nil {
@@ -45,8 +47,8 @@ func settings(t *testing.T, names ...string) []string {
 	return strings.Split(string(out), "\n")
 }
 
-// publish writes the files of the checkout, committed or not, as a version of the module.
-func publish(t *testing.T, folder string) {
+// publish writes the checkout, including uncommitted files but not the nested tools module, as a module version.
+func publish(t *testing.T, dir string) {
 	t.Helper()
 	list := exec.Command("git", "ls-files", "--cached", "--others", "--exclude-standard", "-z")
 	list.Dir = root
@@ -57,16 +59,19 @@ func publish(t *testing.T, folder string) {
 	if err != nil {
 		t.Fatal("asking git which files belong to this checkout:", err)
 	}
-	if err := os.MkdirAll(folder, 0o700); err != nil {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	archive, err := os.Create(filepath.Join(folder, version+".zip"))
+	archive, err := os.Create(filepath.Join(dir, version+".zip"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer archive.Close()
 	w := zip.NewWriter(archive)
 	for _, name := range strings.Split(strings.Trim(string(names), "\x00"), "\x00") {
+		if strings.HasPrefix(name, "tools/") {
+			continue
+		}
 		text, err := os.ReadFile(filepath.Join(root, filepath.FromSlash(name)))
 		if os.IsNotExist(err) {
 			continue // deleted, and not committed yet
@@ -90,14 +95,14 @@ func publish(t *testing.T, folder string) {
 		t.Fatal(err)
 	}
 	for name, text := range map[string]string{"list": version, version + ".info": fmt.Sprintf(`{"Version": %q}`, version), version + ".mod": string(requirements)} {
-		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
 }
 
-// share makes a folder with links to all that another one has, but for what lies at except.
-func share(t *testing.T, from, to string, except ...string) {
+// linkTree fills the directory to with symlinks to the entries of from, leaving out the path except.
+func linkTree(t *testing.T, from, to string, except ...string) {
 	t.Helper()
 	if err := os.MkdirAll(to, 0o700); err != nil {
 		t.Fatal(err)
@@ -118,32 +123,32 @@ func share(t *testing.T, from, to string, except ...string) {
 			}
 		}
 	}
-	share(t, filepath.Join(from, except[0]), filepath.Join(to, except[0]), except[1:]...)
+	linkTree(t, filepath.Join(from, except[0]), filepath.Join(to, except[0]), except[1:]...)
 }
 
-// run runs the go tool in a folder, as somebody who has nothing but the release.
-func (r release) run(folder string, args ...string) (string, error) {
+// run runs the go command in dir.
+func (r release) run(dir string, args ...string) (string, error) {
 	cmd := exec.Command("go", args...)
-	cmd.Dir, cmd.Env = folder, r.environment
+	cmd.Dir, cmd.Env = dir, r.environment
 	out, err := cmd.CombinedOutput()
 	return string(out), err
 }
 
-// program makes a module with a file of testdata in it, and gets what that imports.
-func (r release) program(t *testing.T, file string, packages ...string) string {
+// newModule creates a module from a file in testdata, adds packages to it and returns its directory.
+func (r release) newModule(t *testing.T, file string, packages ...string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("testdata", file))
 	if err != nil {
 		t.Fatal(err)
 	}
-	folder := t.TempDir()
-	if err := os.WriteFile(filepath.Join(folder, filepath.Base(file)), text, 0o600); err != nil {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, filepath.Base(file)), text, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	for _, args := range [][]string{{"mod", "init", "example.com/program"}, append([]string{"get"}, packages...)} {
-		if out, err := r.run(folder, args...); err != nil {
+		if out, err := r.run(dir, args...); err != nil {
 			t.Fatalf("go %s: %v\n%s", strings.Join(args, " "), err, out)
 		}
 	}
-	return folder
+	return dir
 }

@@ -15,8 +15,8 @@ var (
 	scenario = regexp.MustCompile("`([a-z]+/[a-z_]+)`")
 )
 
-// TestPagesNameWhatIsThere keeps the documentation from pointing at files and tests that have moved.
-func TestPagesNameWhatIsThere(t *testing.T) {
+// TestDocumentationReferencesResolve keeps the documentation from pointing at files and tests that have moved.
+func TestDocumentationReferencesResolve(t *testing.T) {
 	tests := map[string]bool{}
 	for _, s := range sources(t) {
 		for _, decl := range s.file.Decls {
