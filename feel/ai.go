@@ -1,11 +1,12 @@
 package feel
 
-// AIParameter is a value that an expression expects from a language model: a call of fromAi in it. Agents build their tools' signatures of these.
+// AIParameter describes a fromAi call: a value that a language model supplies. Agents derive tool signatures from
+// these.
 type AIParameter struct {
 	Name        string // the reference as it is written, such as toolCall.city
-	Description Value  // a text, or null; so is Type
+	Description Value  // Description and Type are strings or null
 	Type        Value
-	Schema      Value // a context, or null; so is Options
+	Schema      Value // Schema and Options are contexts or null
 	Options     Value
 }
 
@@ -25,14 +26,14 @@ func (e *Expression) AIParameters() []AIParameter {
 		if args["value"] == nil {
 			continue
 		}
-		out = append(out, AIParameter{Name: (&Expression{tree: args["value"]}).String(), Description: constantNode(args["description"]),
-			Type: constantNode(args["type"]), Schema: constantNode(args["schema"]), Options: constantNode(args["options"])})
+		out = append(out, AIParameter{Name: (&Expression{tree: args["value"]}).String(), Description: constantValue(args["description"]),
+			Type: constantValue(args["type"]), Schema: constantValue(args["schema"]), Options: constantValue(args["options"])})
 	}
 	return out
 }
 
-// constantNode is the value of a part that needs nothing from outside, else null.
-func constantNode(n node) Value {
+// constantValue evaluates n if it is constant, and returns null otherwise.
+func constantValue(n node) Value {
 	if n == nil {
 		return Null
 	}

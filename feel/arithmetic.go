@@ -8,51 +8,51 @@ import (
 	"github.com/cockroachdb/apd/v3"
 )
 
-// Each operation on numbers gives false when the result is no number: a division by zero, or an exponent beyond ±1000.
+// The operations in this file return false on division by zero or an exponent beyond ±1000.
 
 func addNumbers(a, b Value) (Value, bool) {
-	if a.small() && b.small() {
+	if a.isSmall() && b.isSmall() {
 		if a.aux == b.aux {
 			if s := a.n + b.n; (s > a.n) == (b.n > 0) {
 				return scaled(s, a.aux), true
 			}
-		} else if x, y, scale, ok := align(a, b); ok {
+		} else if x, y, scale, ok := alignScales(a, b); ok {
 			if s := x + y; (s > x) == (y > 0) {
 				return scaled(s, scale), true
 			}
 		}
 	}
-	return viaDecimals(a, b, decimals.Add)
+	return applyDecimalOp(a, b, decimalContext.Add)
 }
 
 func subtractNumbers(a, b Value) (Value, bool) {
-	if b.small() && b.n != math.MinInt64 {
+	if b.isSmall() && b.n != math.MinInt64 {
 		return addNumbers(a, scaled(-b.n, b.aux))
 	}
-	return viaDecimals(a, b, decimals.Sub)
+	return applyDecimalOp(a, b, decimalContext.Sub)
 }
 
 func multiplyNumbers(a, b Value) (Value, bool) {
-	if a.small() && b.small() && a.aux+b.aux <= maxScale {
+	if a.isSmall() && b.isSmall() && a.aux+b.aux <= maxScale {
 		if p, ok := multiply64(a.n, b.n); ok {
 			return scaled(p, a.aux+b.aux), true
 		}
 	}
-	return viaDecimals(a, b, decimals.Mul)
+	return applyDecimalOp(a, b, decimalContext.Mul)
 }
 
 func divideNumbers(a, b Value) (Value, bool) {
 	if b.sign() == 0 {
 		return Null, false
 	}
-	if a.small() && b.small() && a.aux >= b.aux && a.n != math.MinInt64 && a.n%b.n == 0 {
+	if a.isSmall() && b.isSmall() && a.aux >= b.aux && a.n != math.MinInt64 && a.n%b.n == 0 {
 		return scaled(a.n/b.n, a.aux-b.aux), true
 	}
 	x, y := a.decimal(new(apd.Decimal)), b.decimal(new(apd.Decimal))
-	return quotient(&decimals, x, y)
+	return quotient(&decimalContext, x, y)
 }
 
-// quotient divides. An exact result has the fewest digits, but as many behind the point as the dividend has more than the divisor.
+// quotient returns x/y. An exact result drops trailing zeros down to the scale of x minus the scale of y.
 func quotient(c *apd.Context, x, y *apd.Decimal) (Value, bool) {
 	q := new(apd.Decimal)
 	flags, err := c.Quo(q, x, y)
@@ -80,13 +80,13 @@ func trimZeros(d *apd.Decimal, ideal int32) {
 		d.Set(&reduced)
 		return
 	}
-	c := decimals.WithPrecision(uint32(d.NumDigits()) + 1)
+	c := decimalContext.WithPrecision(uint32(d.NumDigits()) + 1)
 	if _, err := c.Quantize(&reduced, d, ideal); err == nil {
 		d.Set(&reduced)
 	}
 }
 
-func viaDecimals(a, b Value, op func(d, x, y *apd.Decimal) (apd.Condition, error)) (Value, bool) {
+func applyDecimalOp(a, b Value, op func(d, x, y *apd.Decimal) (apd.Condition, error)) (Value, bool) {
 	var x, y apd.Decimal
 	d := new(apd.Decimal)
 	if _, err := op(d, a.decimal(&x), b.decimal(&y)); err != nil || d.Form != apd.Finite {
@@ -96,7 +96,7 @@ func viaDecimals(a, b Value, op func(d, x, y *apd.Decimal) (apd.Condition, error
 }
 
 func negateNumber(a Value) Value {
-	if a.small() && a.n != math.MinInt64 {
+	if a.isSmall() && a.n != math.MinInt64 {
 		return scaled(-a.n, a.aux)
 	}
 	d := new(apd.Decimal)
@@ -111,12 +111,12 @@ func absNumber(a Value) Value {
 	return a
 }
 
-// moduloNumbers is the remainder with the sign of the divisor.
+// moduloNumbers returns the remainder with the sign of the divisor.
 func moduloNumbers(a, b Value) (Value, bool) {
 	if b.sign() == 0 {
 		return Null, false
 	}
-	if a.small() && b.small() && a.aux == 0 && b.aux == 0 && b.n != -1 {
+	if a.isSmall() && b.isSmall() && a.aux == 0 && b.aux == 0 && b.n != -1 {
 		r := a.n % b.n
 		if r != 0 && (r < 0) != (b.n < 0) {
 			r += b.n
@@ -135,7 +135,7 @@ func moduloNumbers(a, b Value) (Value, bool) {
 
 func remainder(a, b Value) (Value, bool) {
 	x, y := a.decimal(new(apd.Decimal)), b.decimal(new(apd.Decimal))
-	c := decimals.WithPrecision(precision + 2*maxExponent)
+	c := decimalContext.WithPrecision(precision + 2*maxExponent)
 	d := new(apd.Decimal)
 	if _, err := c.Rem(d, x, y); err != nil || d.Form != apd.Finite {
 		return Null, false
@@ -143,17 +143,16 @@ func remainder(a, b Value) (Value, bool) {
 	return number(d), true
 }
 
-// powerNumbers raises a to b. A whole b is exact to 34 digits, by the algorithm of ANSI X3.274; any other is computed in binary
-// floating point.
+// powerNumbers raises a to the power b. An integer b gives 34 digits (ANSI X3.274); any other b uses float64.
 func powerNumbers(a, b Value) (Value, bool) {
-	if !b.whole() {
+	if !b.isInteger() {
 		f := power(a.float64(), b.float64())
 		if math.IsNaN(f) || math.IsInf(f, 0) {
 			return Null, false
 		}
 		return Float(f), true
 	}
-	n, ok := b.wholeInt64()
+	n, ok := b.exactInt64()
 	if !ok || n > 999_999_999 || n < -999_999_999 {
 		return Null, false
 	}
@@ -161,7 +160,7 @@ func powerNumbers(a, b Value) (Value, bool) {
 		return Int(1), true
 	}
 	magnitude := uint32(max(n, -n))
-	c := decimals.WithPrecision(precision + uint32(len(strconv.FormatUint(uint64(magnitude), 10))) + 1)
+	c := decimalContext.WithPrecision(precision + uint32(len(strconv.FormatUint(uint64(magnitude), 10))) + 1)
 	acc := apd.New(1, 0)
 	x := a.decimal(new(apd.Decimal))
 	for i := bits.Len32(magnitude) - 1; i >= 0; i-- {
@@ -189,16 +188,16 @@ func powerNumbers(a, b Value) (Value, bool) {
 		acc = v.decimal(new(apd.Decimal))
 	}
 	d := new(apd.Decimal)
-	if _, err := decimals.Round(d, acc); err != nil {
+	if _, err := decimalContext.Round(d, acc); err != nil {
 		return Null, false
 	}
 	return number(d), true
 }
 
-// roundNumber rounds to digits behind the point (before it, if negative).
+// roundNumber rounds a to the given number of decimal places, which may be negative.
 func roundNumber(a Value, digits int64, mode apd.Rounder) (Value, bool) {
 	if digits > maxExponent {
-		return a, true // it has no digits there
+		return a, true // nothing to round
 	}
 	if digits < -maxExponent {
 		return Null, false
@@ -207,7 +206,7 @@ func roundNumber(a Value, digits int64, mode apd.Rounder) (Value, bool) {
 	dropped := -digits - int64(x.Exponent)
 	d := new(apd.Decimal)
 	if dropped <= 0 {
-		c := decimals.WithPrecision(uint32(x.NumDigits()-dropped) + 1)
+		c := decimalContext.WithPrecision(uint32(x.NumDigits()-dropped) + 1)
 		if _, err := c.Quantize(d, x, int32(-digits)); err != nil || d.Form != apd.Finite {
 			return Null, false
 		}
@@ -215,7 +214,7 @@ func roundNumber(a Value, digits int64, mode apd.Rounder) (Value, bool) {
 	}
 	d.Negative, d.Exponent = x.Negative, int32(-digits)
 	if dropped > x.NumDigits()+1 {
-		dropped = x.NumDigits() + 1 // all digits go, and what is left is less than half a unit
+		dropped = x.NumDigits() + 1 // the value is below half a unit either way
 	}
 	unit := new(apd.BigInt).Exp(apd.NewBigInt(10), apd.NewBigInt(dropped), nil)
 	rest := new(apd.BigInt)
@@ -226,7 +225,8 @@ func roundNumber(a Value, digits int64, mode apd.Rounder) (Value, bool) {
 	return number(d), true
 }
 
-// roundsUp tells whether a magnitude goes up when digits are dropped. rest is 0 when they are all zeros, half compares them with half a unit.
+// roundsUp reports whether dropping digits increments the magnitude. rest is 0 if the dropped digits are all zero; half
+// compares them with half a unit.
 func roundsUp(mode apd.Rounder, negative, odd bool, rest, half int) bool {
 	switch mode {
 	case apd.RoundUp:
@@ -246,11 +246,11 @@ func roundsUp(mode apd.Rounder, negative, odd bool, rest, half int) bool {
 }
 
 func compareNumbers(a, b Value) int {
-	if a.small() && b.small() {
+	if a.isSmall() && b.isSmall() {
 		x, y := a.n, b.n
 		ok := true
 		if a.aux != b.aux {
-			x, y, _, ok = align(a, b)
+			x, y, _, ok = alignScales(a, b)
 		}
 		if ok {
 			switch {
@@ -266,8 +266,8 @@ func compareNumbers(a, b Value) int {
 	return a.decimal(&x).Cmp(b.decimal(&y))
 }
 
-// align gives both numbers the larger of their scales.
-func align(a, b Value) (x, y int64, scale uint32, ok bool) {
+// alignScales returns the coefficients of a and b at their larger scale. ok is false on overflow.
+func alignScales(a, b Value) (x, y int64, scale uint32, ok bool) {
 	if a.aux < b.aux {
 		x, ok = multiply64(a.n, pow10[b.aux-a.aux])
 		return x, b.n, b.aux, ok
@@ -287,9 +287,9 @@ func multiply64(a, b int64) (int64, bool) {
 	return p, true
 }
 
-// truncated gives the whole part as the JVM narrows it to 32 bits, where a position or a count is wanted.
-func (v Value) truncated() int {
-	if v.small() {
+// truncateInt32 returns the low 32 bits of the integer part, as Java does for positions and counts.
+func (v Value) truncateInt32() int {
+	if v.isSmall() {
 		n := v.n
 		if v.aux > 0 {
 			n /= pow10[v.aux]
@@ -301,7 +301,7 @@ func (v Value) truncated() int {
 	if d.Exponent > 64 {
 		return 0 // the lower 32 bits of 10^65 are zeros
 	}
-	c := decimals.WithPrecision(uint32(d.NumDigits()) + 65)
+	c := decimalContext.WithPrecision(uint32(d.NumDigits()) + 65)
 	c.Rounding = apd.RoundDown
 	if _, err := c.Quantize(&whole, d, 0); err != nil {
 		return 0
@@ -320,7 +320,7 @@ func (v Value) truncated() int {
 func (v Value) numberText() string { return string(v.appendNumber(nil)) }
 
 func (v Value) appendNumber(dst []byte) []byte {
-	if v.small() && v.aux == 0 {
+	if v.isSmall() && v.aux == 0 {
 		return strconv.AppendInt(dst, v.n, 10)
 	}
 	var zero apd.Decimal

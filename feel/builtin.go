@@ -6,27 +6,27 @@ import (
 	"github.com/cockroachdb/apd/v3"
 )
 
-// builtin is a function of the language.
+// builtin is one overload of a built-in function.
 type builtin struct {
 	params   []string
-	types    string // of the arguments, one letter each, as accepts has them
+	types    string // one letter per argument; see accepts
 	variadic bool   // the last parameter is a list of all further arguments
-	impure   bool   // the result is not a matter of the arguments alone
+	impure   bool   // depends on the clock or randomness
 	call     func(ev *evaluation, args []Value) Value
 }
 
 func (b *builtin) invoke(ev *evaluation, args []Value) Value {
 	for i := range b.types {
 		if i >= len(args) || !accepts(b.types[i], args[i]) {
-			return illegal(args)
+			return invalidArguments(args)
 		}
-		ev.step(args[i].effort())
+		ev.chargeSteps(args[i].scanCost())
 	}
 	return b.call(ev, args)
 }
 
-// effort is the steps it takes to go over a string or a long number once.
-func (v Value) effort() int {
+// scanCost returns the steps charged for reading a string or big decimal once.
+func (v Value) scanCost() int {
 	switch r := v.ref.(type) {
 	case string:
 		return len(r) >> 6
@@ -36,8 +36,9 @@ func (v Value) effort() int {
 	return 0
 }
 
-const decimalSteps = 4 // of an operation on numbers that do not fit 64 bits
+const decimalSteps = 4 // cost of an operation on big decimals
 
+// accepts reports whether v has the type that letter denotes. '*' accepts any type.
 func accepts(letter byte, v Value) bool {
 	switch letter {
 	case 's':
@@ -60,17 +61,17 @@ func accepts(letter byte, v Value) bool {
 	return true
 }
 
-func illegal(args []Value) Value {
+func invalidArguments(args []Value) Value {
 	texts := make([]string, len(args))
 	for i, a := range args {
-		texts[i] = "'" + brief(a) + "'"
+		texts[i] = "'" + abbreviate(a) + "'"
 	}
 	return failuref("it does not take %s", strings.Join(texts, ", "))
 }
 
 var builtins map[string][]builtin
 
-func define(groups ...map[string][]builtin) {
+func registerBuiltins(groups ...map[string][]builtin) {
 	builtins = map[string][]builtin{}
 	for _, g := range groups {
 		for name, list := range g {
@@ -80,11 +81,11 @@ func define(groups ...map[string][]builtin) {
 }
 
 func init() {
-	define(booleanFunctions, stringFunctions, patternFunctions, numberFunctions, listFunctions, listStatistics, contextFunctions,
-		conversionFunctions, temporalFunctions, rangeFunctions, clusterFunctions)
+	registerBuiltins(booleanFunctions, stringFunctions, patternFunctions, numberFunctions, listFunctions, listStatistics, contextFunctions,
+		conversionFunctions, temporalFunctions, rangeFunctions, camundaFunctions)
 }
 
-// fn shortens the tables of functions: parameters separated by commas, types, function.
+// fn declares a built-in function. params is a comma-separated list of names.
 func fn(params, types string, call func(ev *evaluation, args []Value) Value) builtin {
 	b := builtin{types: types, call: call}
 	if params != "" {
@@ -115,7 +116,7 @@ var booleanFunctions = map[string][]builtin{
 		fn("value,condition,cause", "***", func(_ *evaluation, a []Value) Value {
 			cause, ok := a[2].AsString()
 			if !ok {
-				cause = brief(a[2])
+				cause = abbreviate(a[2])
 			}
 			return assert(a[0], a[1], cause)
 		}),
@@ -124,41 +125,41 @@ var booleanFunctions = map[string][]builtin{
 
 func assert(v, condition Value, cause string) Value {
 	if condition.kind != KindBoolean || condition.n == 0 {
-		panic(stop{&AssertError{cause}})
+		panic(abort{&AssertError{cause}})
 	}
 	return v
 }
 
-// Functions that the cluster adds to the language.
-var clusterFunctions = map[string][]builtin{
+// camundaFunctions are Camunda 8's extensions for timers and AI agents.
+var camundaFunctions = map[string][]builtin{
 	"cycle": {
 		fn("interval", "*", func(ev *evaluation, a []Value) Value { return cycle(ev, Null, a[0]) }),
 		fn("repetitions,interval", "**", func(ev *evaluation, a []Value) Value { return cycle(ev, a[0], a[1]) }),
 	},
 	"fromAi": {
-		fn("value", "*", first), fn("value,description", "**", first), fn("value,description,type", "***", first),
-		fn("value,description,type,schema", "****", first), fn("value,description,type,schema,options", "*****", first),
+		fn("value", "*", firstArgument), fn("value,description", "**", firstArgument), fn("value,description,type", "***", firstArgument),
+		fn("value,description,type,schema", "****", firstArgument), fn("value,description,type,schema,options", "*****", firstArgument),
 	},
 }
 
-func first(_ *evaluation, a []Value) Value { return a[0] }
+func firstArgument(_ *evaluation, a []Value) Value { return a[0] }
 
 func cycle(ev *evaluation, repetitions, interval Value) Value {
 	if !interval.isDuration() {
-		return failuref("it expects a duration as the interval, but found '%s'", brief(interval))
+		return failuref("it expects a duration as the interval, but found '%s'", abbreviate(interval))
 	}
 	text := []byte("R")
 	switch repetitions.kind {
 	case KindNumber:
-		n, ok := wholePart(repetitions)
+		n, ok := integerPart(repetitions)
 		if !ok {
-			return failuref("it expects fewer repetitions than '%s'", brief(repetitions))
+			return failuref("it expects fewer repetitions than '%s'", abbreviate(repetitions))
 		}
 		text = Int(n).appendNumber(text)
 	case KindNull:
 	default:
-		return failuref("it expects a number of repetitions, but found '%s'", brief(repetitions))
+		return failuref("it expects a number of repetitions, but found '%s'", abbreviate(repetitions))
 	}
 	text = append(text, '/')
-	return ev.text(string(interval.appendTemporal(text, formJSON)))
+	return ev.newString(string(interval.appendTemporal(text, formJSON)))
 }

@@ -18,28 +18,28 @@ func getEntries(ev *evaluation, a []Value) Value {
 		if v.kind == KindFunction {
 			continue
 		}
-		ev.step(1)
-		ev.produce(3 * valueSize)
+		ev.chargeSteps(1)
+		ev.chargeBytes(3 * valueSize)
 		out = append(out, NewContext(Entry{"key", String(k)}, Entry{"value", v}))
 	}
-	return ev.list(out)
+	return ev.newList(out)
 }
 
-// variable gives an entry that is no function.
-func (v Value) variable(key string) Value {
+// dataEntry returns a context entry, or null if it is missing or a function.
+func (v Value) dataEntry(key string) Value {
 	if e, _ := v.Get(key); e.kind != KindFunction {
 		return e
 	}
 	return Null
 }
 
-// getValue takes the name of an entry, or a list of names that lead to one.
+// getValue implements get value() for a key or a path of keys.
 func getValue(ev *evaluation, a []Value) Value {
 	if a[1].kind == KindString {
-		return a[0].variable(a[1].text())
+		return a[0].dataEntry(a[1].text())
 	}
 	if a[1].kind != KindList {
-		return illegal(a)
+		return invalidArguments(a)
 	}
 	keys := a[1].items()
 	if len(keys) == 0 {
@@ -47,11 +47,11 @@ func getValue(ev *evaluation, a []Value) Value {
 	}
 	v := a[0]
 	for _, k := range keys {
-		ev.step(1)
+		ev.chargeSteps(1)
 		if k.kind != KindString {
 			return Null
 		}
-		v = v.variable(k.text())
+		v = v.dataEntry(k.text())
 	}
 	return v
 }
@@ -64,7 +64,7 @@ func contextPut(ev *evaluation, a []Value) Value {
 		keys := a[1].items()
 		for _, k := range keys {
 			if k.kind != KindString {
-				return illegal(a)
+				return invalidArguments(a)
 			}
 		}
 		if len(keys) == 0 {
@@ -72,18 +72,18 @@ func contextPut(ev *evaluation, a []Value) Value {
 		}
 		return ev.put(a[0], keys, a[2])
 	}
-	return illegal(a)
+	return invalidArguments(a)
 }
 
-// put sets an entry, and the contexts that lead to it.
+// put returns c with the entry at the path keys set to v, creating nested contexts as needed.
 func (ev *evaluation) put(c Value, keys []Value, v Value) Value {
 	ev.enter(1)
 	defer ev.leave(1)
-	ev.step(c.Len())
-	ev.produce((c.Len() + 1) * (valueSize + 16))
+	ev.chargeSteps(c.Len())
+	ev.chargeBytes((c.Len() + 1) * (valueSize + 16))
 	key := keys[0].text()
 	if len(keys) > 1 {
-		v = ev.put(c.variable(key), keys[1:], v)
+		v = ev.put(c.dataEntry(key), keys[1:], v)
 	}
 	return c.With(key, v)
 }
@@ -94,22 +94,22 @@ func contextMerge(ev *evaluation, a []Value) Value {
 		if c.kind != KindContext {
 			return Null
 		}
-		ev.step(c.Len())
-		ev.produce(c.Len() * (valueSize + 16))
+		ev.chargeSteps(c.Len())
+		ev.chargeBytes(c.Len() * (valueSize + 16))
 		b.putAll(c)
 	}
 	return b.value()
 }
 
-// contextOf makes a context of a list of contexts with the entries `key` and `value`.
+// contextOf returns a context of a list of contexts with the entries `key` and `value`.
 func contextOf(ev *evaluation, a []Value) Value {
 	if a[0].kind != KindList {
 		return Null
 	}
 	b := newContextBuilder(len(a[0].items()))
 	for _, e := range a[0].items() {
-		ev.step(1)
-		ev.produce(valueSize + 16)
+		ev.chargeSteps(1)
+		ev.chargeBytes(valueSize + 16)
 		key, _ := e.Get("key")
 		value, ok := e.Get("value")
 		if key.kind != KindString || !ok {

@@ -1,6 +1,6 @@
 package feel
 
-// distinct keeps the first of equal items.
+// distinct removes duplicates, keeping the first occurrence.
 func (ev *evaluation) distinct(list []Value) Value {
 	var out []Value
 	seen := newValueSet(ev, len(list))
@@ -9,10 +9,10 @@ func (ev *evaluation) distinct(list []Value) Value {
 			out = append(out, v)
 		}
 	}
-	return ev.list(out)
+	return ev.newList(out)
 }
 
-// duplicates keeps the first of those items that have an equal one.
+// duplicates returns the first occurrence of each repeated item.
 func (ev *evaluation) duplicates(list []Value) Value {
 	seen := newValueSet(ev, len(list))
 	counts := make([]int, 0, len(list))
@@ -29,10 +29,10 @@ func (ev *evaluation) duplicates(list []Value) Value {
 			out = append(out, seen.values[i])
 		}
 	}
-	return ev.list(out)
+	return ev.newList(out)
 }
 
-// valueSet finds equal values without comparing each with each: those that may be equal have equal hashes.
+// valueSet is a hash set that uses FEEL equality.
 type valueSet struct {
 	ev     *evaluation
 	values []Value
@@ -43,15 +43,15 @@ func newValueSet(ev *evaluation, size int) *valueSet {
 	return &valueSet{ev: ev, byHash: make(map[uint64][]int, size)}
 }
 
-// add gives the index of the equal value that is there, or adds the value (index -1).
+// add inserts v and returns -1, or returns the index of an equal value.
 func (s *valueSet) add(v Value) (index int, fresh bool) {
 	h := s.ev.hash(v, 3)
 	for _, i := range s.byHash[h] {
-		if s.ev.identical(s.values[i], v) {
+		if s.ev.isEqual(s.values[i], v) {
 			return i, false
 		}
 	}
-	s.ev.step(4)
+	s.ev.chargeSteps(4)
 	s.byHash[h] = append(s.byHash[h], len(s.values))
 	s.values = append(s.values, v)
 	return -1, true
@@ -59,23 +59,23 @@ func (s *valueSet) add(v Value) (index int, fresh bool) {
 
 const hashPrime = 0x100000001b3
 
-// hash is equal for equal values. It looks so many levels deep into lists.
+// hash returns a hash consistent with FEEL equality, descending at most depth levels into lists.
 func (ev *evaluation) hash(v Value, depth int) uint64 {
 	h := uint64(v.kind)*hashPrime + 14695981039346656037
 	switch v.kind {
 	case KindNumber:
-		if n, ok := v.wholeInt64(); ok {
+		if n, ok := v.exactInt64(); ok {
 			return (h ^ uint64(n)) * hashPrime
 		}
 		return hashText(h, string(appendFloat(nil, v.float64())))
 	case KindString:
-		ev.step(len(v.text()) >> 6)
+		ev.chargeSteps(len(v.text()) >> 6)
 		return hashText(h, v.text())
 	case KindList:
 		items := v.items()
 		h = (h ^ uint64(len(items))) * hashPrime
 		if depth > 0 {
-			ev.step(len(items))
+			ev.chargeSteps(len(items))
 			for _, x := range items {
 				h = (h ^ ev.hash(x, depth-1)) * hashPrime
 			}

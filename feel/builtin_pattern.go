@@ -21,8 +21,8 @@ var patternFunctions = map[string][]builtin{
 	"extract": {fn("input,pattern", "ss", extract)},
 }
 
-// Patterns are mostly constants of an expression: the last compiled ones are kept.
-var patterns struct {
+// patternCache holds compiled regular expressions. It is cleared when full.
+var patternCache struct {
 	sync.RWMutex
 	compiled map[patternKey]*pattern.Pattern
 }
@@ -33,9 +33,9 @@ type patternKey struct {
 }
 
 const (
-	maxPatterns       = 256
-	maxPatternToKeep  = 1000
-	patternStepsPerKB = 200
+	maxCachedPatterns      = 256
+	maxCachedPatternLength = 1000
+	patternStepsPerKB      = 200
 )
 
 func compilePattern(ev *evaluation, src, flags string) (*pattern.Pattern, error) {
@@ -45,10 +45,10 @@ func compilePattern(ev *evaluation, src, flags string) (*pattern.Pattern, error)
 			key.flags |= f
 		}
 	}
-	patterns.RLock()
-	p := patterns.compiled[key]
-	patterns.RUnlock()
-	ev.step(patternStepsPerKB * (len(src)/1024 + 1))
+	patternCache.RLock()
+	p := patternCache.compiled[key]
+	patternCache.RUnlock()
+	ev.chargeSteps(patternStepsPerKB * (len(src)/1024 + 1))
 	if p != nil {
 		return p, nil
 	}
@@ -56,19 +56,19 @@ func compilePattern(ev *evaluation, src, flags string) (*pattern.Pattern, error)
 	if err != nil {
 		return nil, err
 	}
-	if len(src) <= maxPatternToKeep {
-		patterns.Lock()
-		if patterns.compiled == nil || len(patterns.compiled) >= maxPatterns {
-			patterns.compiled = map[patternKey]*pattern.Pattern{}
+	if len(src) <= maxCachedPatternLength {
+		patternCache.Lock()
+		if patternCache.compiled == nil || len(patternCache.compiled) >= maxCachedPatterns {
+			patternCache.compiled = map[patternKey]*pattern.Pattern{}
 		}
-		patterns.compiled[key] = p
-		patterns.Unlock()
+		patternCache.compiled[key] = p
+		patternCache.Unlock()
 	}
 	return p, nil
 }
 
 func invalidPattern(p Value, err error) Value {
-	return failuref("the pattern '%s' is invalid: %v", brief(p), err)
+	return failuref("the pattern '%s' is invalid: %v", abbreviate(p), err)
 }
 
 func matches(ev *evaluation, input, src Value, flags string) Value {
@@ -76,17 +76,17 @@ func matches(ev *evaluation, input, src Value, flags string) Value {
 	if err != nil {
 		return invalidPattern(src, err)
 	}
-	return Bool(p.Find(input.text(), 0, ev.step) != nil)
+	return Bool(p.Find(input.text(), 0, ev.chargeSteps) != nil)
 }
 
-// eachMatch goes through the matches of a pattern, one behind the other.
+// eachMatch calls do for each non-overlapping match.
 func eachMatch(ev *evaluation, p *pattern.Pattern, input string, do func(at []int) error) error {
 	for from := 0; from <= len(input); {
-		at := p.Find(input, from, ev.step)
+		at := p.Find(input, from, ev.chargeSteps)
 		if at == nil {
 			return nil
 		}
-		ev.step(1)
+		ev.chargeSteps(1)
 		if err := do(at); err != nil {
 			return err
 		}
@@ -114,27 +114,27 @@ func replace(ev *evaluation, a []Value, flags string) Value {
 		out = append(out, input[end:at[0]]...)
 		var err error
 		out, err = expand(out, p, replacement, input, at)
-		ev.produce(len(out) - size)
+		ev.chargeBytes(len(out) - size)
 		end = at[1]
 		return err
 	})
 	if err != nil {
-		return failuref("the replacement '%s' is invalid: %v", brief(a[2]), err)
+		return failuref("the replacement '%s' is invalid: %v", abbreviate(a[2]), err)
 	}
-	return ev.text(string(append(out, input[end:]...)))
+	return ev.newString(string(append(out, input[end:]...)))
 }
 
 type replacementError string
 
 func (e replacementError) Error() string { return string(e) }
 
-// expand writes a replacement: $1 and ${name} stand for groups, a backslash makes the character behind it literal.
+// expand appends replacement, substituting groups for $1 and ${name}. A backslash escapes the next character.
 func expand(out []byte, p *pattern.Pattern, replacement, input string, at []int) ([]byte, error) {
 	for i := 0; i < len(replacement); i++ {
 		switch replacement[i] {
 		case '\\':
 			if i++; i == len(replacement) {
-				return out, replacementError("there is nothing behind its last backslash")
+				return out, replacementError("it ends with a backslash")
 			}
 			out = append(out, replacement[i])
 		case '$':
@@ -153,7 +153,7 @@ func expand(out []byte, p *pattern.Pattern, replacement, input string, at []int)
 	return out, nil
 }
 
-// groupReference reads what stands behind a dollar sign, and gives its length.
+// groupReference parses the group number or name after a dollar sign.
 func groupReference(p *pattern.Pattern, s string) (group, size int, err error) {
 	if strings.HasPrefix(s, "{") {
 		name, _, found := strings.Cut(s[1:], "}")
@@ -172,7 +172,7 @@ func groupReference(p *pattern.Pattern, s string) (group, size int, err error) {
 		size++
 	}
 	if size == 0 {
-		return 0, 0, replacementError("a dollar sign stands before the number or name of a group; the sign itself is written \\$")
+		return 0, 0, replacementError("expected a group number or name after $; write a literal dollar sign as \\$")
 	}
 	if group > p.Groups() {
 		return 0, 0, replacementError("there is no group " + strconv.Itoa(group))
@@ -189,7 +189,7 @@ func split(ev *evaluation, a []Value) Value {
 	var out []Value
 	end := 0
 	add := func(from, to int) {
-		ev.produce(2 * valueSize)
+		ev.chargeBytes(2 * valueSize)
 		out = append(out, String(input[from:to]))
 	}
 	err = eachMatch(ev, p, input, func(at []int) error {
@@ -214,7 +214,7 @@ func extract(ev *evaluation, a []Value) Value {
 	input := a[0].text()
 	var out []Value
 	err = eachMatch(ev, p, input, func(at []int) error {
-		ev.produce(2 * valueSize)
+		ev.chargeBytes(2 * valueSize)
 		out = append(out, String(input[at[0]:at[1]]))
 		return nil
 	})

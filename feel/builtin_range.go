@@ -1,34 +1,34 @@
 package feel
 
-// Relations between points and ranges, by Allen. A point is any value that has an order.
+// This file implements Allen's interval relations for points and ranges.
 
 var rangeFunctions = map[string][]builtin{
-	"before":          onPointsAndRanges(before, "point1,point2", "point,range", "range,point", "range1,range2"),
-	"after":           onPointsAndRanges(flip(before), "point1,point2", "point,range", "range,point", "range1,range2"),
-	"meets":           onPointsAndRanges(ranges(meets), "range1,range2"),
-	"met by":          onPointsAndRanges(flip(ranges(meets)), "range1,range2"),
-	"overlaps":        onPointsAndRanges(ranges(overlaps), "range1,range2"),
-	"overlaps before": onPointsAndRanges(ranges(overlapsBefore), "range1,range2"),
-	"overlaps after":  onPointsAndRanges(flip(ranges(overlapsBefore)), "range1,range2"),
-	"finishes":        onPointsAndRanges(finishes, "point,range", "range1,range2"),
-	"finished by":     onPointsAndRanges(flip(finishes), "range,point", "range1,range2"),
-	"includes":        onPointsAndRanges(includes, "range,point", "range1,range2"),
-	"during":          onPointsAndRanges(flip(includes), "point,range", "range1,range2"),
-	"starts":          onPointsAndRanges(starts, "point,range", "range1,range2"),
-	"started by":      onPointsAndRanges(flip(starts), "range,point", "range1,range2"),
-	"coincides":       onPointsAndRanges(coincides, "point1,point2", "range1,range2"),
+	"before":          relationOverloads(before, "point1,point2", "point,range", "range,point", "range1,range2"),
+	"after":           relationOverloads(flip(before), "point1,point2", "point,range", "range,point", "range1,range2"),
+	"meets":           relationOverloads(rangeRelation(meets), "range1,range2"),
+	"met by":          relationOverloads(flip(rangeRelation(meets)), "range1,range2"),
+	"overlaps":        relationOverloads(rangeRelation(overlaps), "range1,range2"),
+	"overlaps before": relationOverloads(rangeRelation(overlapsBefore), "range1,range2"),
+	"overlaps after":  relationOverloads(flip(rangeRelation(overlapsBefore)), "range1,range2"),
+	"finishes":        relationOverloads(finishes, "point,range", "range1,range2"),
+	"finished by":     relationOverloads(flip(finishes), "range,point", "range1,range2"),
+	"includes":        relationOverloads(includes, "range,point", "range1,range2"),
+	"during":          relationOverloads(flip(includes), "point,range", "range1,range2"),
+	"starts":          relationOverloads(starts, "point,range", "range1,range2"),
+	"started by":      relationOverloads(flip(starts), "range,point", "range1,range2"),
+	"coincides":       relationOverloads(coincides, "point1,point2", "range1,range2"),
 }
 
-// A relation tells whether it holds between two points or ranges. ok is false when it is not defined for them.
+// A relation reports whether it holds between two points or ranges. ok is false when it is not defined for them.
 type relation func(a, b Value) (holds, ok bool)
 
-func onPointsAndRanges(r relation, params ...string) []builtin {
+func relationOverloads(r relation, params ...string) []builtin {
 	list := make([]builtin, len(params))
 	for i, p := range params {
 		list[i] = fn(p, "**", func(_ *evaluation, a []Value) Value {
 			holds, ok := r(a[0], a[1])
 			if !ok {
-				return illegal(a)
+				return invalidArguments(a)
 			}
 			return Bool(holds)
 		})
@@ -38,11 +38,11 @@ func onPointsAndRanges(r relation, params ...string) []builtin {
 
 func flip(r relation) relation { return func(a, b Value) (bool, bool) { return r(b, a) } }
 
-func ranges(r func(a, b *rangeData) bool) relation {
+func rangeRelation(r func(a, b *rangeData) bool) relation {
 	return func(a, b Value) (bool, bool) {
 		x, ok1 := a.ref.(*rangeData)
 		y, ok2 := b.ref.(*rangeData)
-		if !ok1 || !ok2 || x.start.class() != y.start.class() {
+		if !ok1 || !ok2 || x.start.comparisonClass() != y.start.comparisonClass() {
 			return false, false
 		}
 		return r(x, y), true
@@ -55,22 +55,22 @@ func order(a, b Value) int {
 	return c
 }
 
-// interval sees a point as the closed range of just that point.
+// interval returns v as a range, treating a point p as [p..p].
 func interval(v Value) (r *rangeData, isRange, ok bool) {
 	if r, ok := v.ref.(*rangeData); ok {
 		return r, true, true
 	}
-	return &rangeData{v, v, true, true}, false, v.ordered() && v.kind != KindString
+	return &rangeData{v, v, true, true}, false, v.isOrdered() && v.kind != KindString
 }
 
-func both(a, b Value) (x, y *rangeData, aIsRange, bIsRange, ok bool) {
+func asIntervals(a, b Value) (x, y *rangeData, aIsRange, bIsRange, ok bool) {
 	x, aIsRange, ok1 := interval(a)
 	y, bIsRange, ok2 := interval(b)
-	return x, y, aIsRange, bIsRange, ok1 && ok2 && x.start.class() == y.start.class()
+	return x, y, aIsRange, bIsRange, ok1 && ok2 && x.start.comparisonClass() == y.start.comparisonClass()
 }
 
 func before(a, b Value) (bool, bool) {
-	x, y, _, _, ok := both(a, b)
+	x, y, _, _, ok := asIntervals(a, b)
 	if !ok {
 		return false, false
 	}
@@ -93,7 +93,7 @@ func overlapsBefore(x, y *rangeData) bool {
 }
 
 func finishes(a, b Value) (bool, bool) {
-	x, y, isRange, ok2, ok := both(a, b)
+	x, y, isRange, ok2, ok := asIntervals(a, b)
 	if !ok || !ok2 {
 		return false, false
 	}
@@ -105,7 +105,7 @@ func finishes(a, b Value) (bool, bool) {
 }
 
 func starts(a, b Value) (bool, bool) {
-	x, y, isRange, ok2, ok := both(a, b)
+	x, y, isRange, ok2, ok := asIntervals(a, b)
 	if !ok || !ok2 {
 		return false, false
 	}
@@ -117,19 +117,19 @@ func starts(a, b Value) (bool, bool) {
 }
 
 func includes(a, b Value) (bool, bool) {
-	x, y, isRange, ofRange, ok := both(a, b)
+	x, y, isRange, ofRange, ok := asIntervals(a, b)
 	if !ok || !isRange {
 		return false, false
 	}
 	s, e := order(x.start, y.start), order(x.end, y.end)
 	if !ofRange {
-		return s < 0 && e > 0 || s == 0 && x.startClosed || e == 0 && x.endClosed, true // so even when the range ends before it starts
+		return s < 0 && e > 0 || s == 0 && x.startClosed || e == 0 && x.endClosed, true // also for reversed ranges
 	}
 	return (s < 0 || s == 0 && (x.startClosed || !y.startClosed)) && (e > 0 || e == 0 && (x.endClosed || !y.endClosed)), true
 }
 
 func coincides(a, b Value) (bool, bool) {
-	x, y, aIsRange, bIsRange, ok := both(a, b)
+	x, y, aIsRange, bIsRange, ok := asIntervals(a, b)
 	if !ok || aIsRange != bIsRange {
 		return false, false
 	}

@@ -8,27 +8,27 @@ import (
 var listStatistics = map[string][]builtin{
 	"min":     {variadic(fn("list", "l", func(ev *evaluation, a []Value) Value { return extreme(ev, a[0], -1) }))},
 	"max":     {variadic(fn("list", "l", func(ev *evaluation, a []Value) Value { return extreme(ev, a[0], 1) }))},
-	"sum":     {variadic(fn("list", "l", overNumbers(total)))},
-	"product": {variadic(fn("list", "l", overNumbers(product)))},
-	"mean":    {variadic(fn("list", "l", overNumbers(mean)))},
-	"median":  {variadic(fn("list", "l", overNumbers(median)))},
-	"stddev":  {variadic(fn("list", "l", overNumbers(deviation)))},
+	"sum":     {variadic(fn("list", "l", numericAggregate(total)))},
+	"product": {variadic(fn("list", "l", numericAggregate(product)))},
+	"mean":    {variadic(fn("list", "l", numericAggregate(mean)))},
+	"median":  {variadic(fn("list", "l", numericAggregate(median)))},
+	"stddev":  {variadic(fn("list", "l", numericAggregate(stddev)))},
 	"mode": {variadic(fn("list", "l", func(ev *evaluation, a []Value) Value {
 		if len(a[0].items()) == 0 {
 			return List()
 		}
-		return overNumbers(mode)(ev, a)
+		return numericAggregate(mode)(ev, a)
 	}))},
-	"all": {variadic(fn("list", "l", all))}, "and": {variadic(fn("list", "l", all))},
-	"any": {variadic(fn("list", "l", some))}, "or": {variadic(fn("list", "l", some))},
+	"all": {variadic(fn("list", "l", allTrue))}, "and": {variadic(fn("list", "l", allTrue))},
+	"any": {variadic(fn("list", "l", anyTrue))}, "or": {variadic(fn("list", "l", anyTrue))},
 }
 
-func all(ev *evaluation, a []Value) Value  { return decide(ev, a[0].items(), valueTrue) }
-func some(ev *evaluation, a []Value) Value { return decide(ev, a[0].items(), valueFalse) }
+func allTrue(ev *evaluation, a []Value) Value { return foldBooleans(ev, a[0].items(), valueTrue) }
+func anyTrue(ev *evaluation, a []Value) Value { return foldBooleans(ev, a[0].items(), valueFalse) }
 
-// decide is and/or over a list: null in place of what is no boolean, unless another item decides.
-func decide(ev *evaluation, list []Value, neutral Value) Value {
-	ev.step(len(list))
+// foldBooleans applies three-valued and (neutral true) or or (neutral false). Non-booleans count as null.
+func foldBooleans(ev *evaluation, list []Value, neutral Value) Value {
+	ev.chargeSteps(len(list))
 	state := neutral
 	for _, v := range list {
 		switch {
@@ -41,13 +41,13 @@ func decide(ev *evaluation, list []Value, neutral Value) Value {
 	return state
 }
 
-// extreme finds the least (-1) or greatest (1) item; of equal ones the first.
+// extreme returns the first minimum (wanted -1) or maximum (wanted 1) of list.
 func extreme(ev *evaluation, list Value, wanted int) Value {
 	items := list.items()
 	if len(items) == 0 {
 		return Null
 	}
-	ev.step(len(items))
+	ev.chargeSteps(len(items))
 	if len(items) == 1 && ev.hasOrder(items[0]) {
 		return items[0]
 	}
@@ -55,7 +55,7 @@ func extreme(ev *evaluation, list Value, wanted int) Value {
 	for _, v := range items {
 		order, ok := Compare(v, best)
 		if !ok {
-			return failuref("'%s' has items that cannot be compared", brief(list))
+			return failuref("'%s' has items that cannot be compared", abbreviate(list))
 		}
 		if order == wanted {
 			best = v
@@ -64,29 +64,29 @@ func extreme(ev *evaluation, list Value, wanted int) Value {
 	return best
 }
 
-// hasOrder tells whether a value is of a type with an order, or a list of values of one such type.
+// hasOrder reports whether a value is of a type with an order, or a list of values of one such type.
 func (ev *evaluation) hasOrder(v Value) bool {
 	if v.kind != KindList || len(v.items()) == 0 {
-		return v.ordered()
+		return v.isOrdered()
 	}
 	head := v.items()[0]
-	ev.step(v.Len())
+	ev.chargeSteps(v.Len())
 	for _, x := range v.items() {
-		if x.class() != head.class() {
+		if x.comparisonClass() != head.comparisonClass() {
 			return false
 		}
 	}
 	return ev.hasOrder(head)
 }
 
-// overNumbers is a function over a list of numbers: null for an empty one.
-func overNumbers(compute func(ev *evaluation, list []Value) (Value, bool)) func(*evaluation, []Value) Value {
+// numericAggregate wraps compute as a built-in over a list of numbers. An empty list yields null.
+func numericAggregate(compute func(ev *evaluation, list []Value) (Value, bool)) func(*evaluation, []Value) Value {
 	return func(ev *evaluation, a []Value) Value {
 		list := a[0].items()
-		ev.step(len(list))
+		ev.chargeSteps(len(list))
 		for _, v := range list {
 			if v.kind != KindNumber {
-				return failuref("it expects numbers, but found '%s'", brief(v))
+				return failuref("it expects numbers, but found '%s'", abbreviate(v))
 			}
 		}
 		if len(list) == 0 {
@@ -94,7 +94,7 @@ func overNumbers(compute func(ev *evaluation, list []Value) (Value, bool)) func(
 		}
 		v, ok := compute(ev, list)
 		if !ok {
-			return failuref("for '%s' it is not defined", brief(a[0]))
+			return failuref("for '%s' it is not defined", abbreviate(a[0]))
 		}
 		return v
 	}
@@ -138,15 +138,15 @@ func median(ev *evaluation, list []Value) (Value, bool) {
 }
 
 func sortedNumbers(ev *evaluation, list []Value) []Value {
-	ev.step(4 * len(list))
-	ev.produce(valueSize * len(list))
+	ev.chargeSteps(4 * len(list))
+	ev.chargeBytes(valueSize * len(list))
 	sorted := slices.Clone(list)
 	slices.SortStableFunc(sorted, compareNumbers)
 	return sorted
 }
 
-// deviation is the standard deviation of a sample; its last step is a square root in binary floating point.
-func deviation(ev *evaluation, list []Value) (Value, bool) {
+// stddev returns the sample standard deviation. The square root uses float64.
+func stddev(ev *evaluation, list []Value) (Value, bool) {
 	if len(list) < 2 {
 		return Null, false
 	}
@@ -154,7 +154,7 @@ func deviation(ev *evaluation, list []Value) (Value, bool) {
 	if !ok {
 		return Null, false
 	}
-	ev.step(8 * len(list))
+	ev.chargeSteps(8 * len(list))
 	sum := Int(0)
 	for _, v := range list {
 		d, ok1 := subtractNumbers(v, m)
@@ -178,7 +178,7 @@ func mode(ev *evaluation, list []Value) (Value, bool) {
 	sorted := sortedNumbers(ev, list)
 	var modes []Value
 	most, count := 0, 0
-	var first Value // of those equal to the current one
+	var first Value // first of the current run of equal values
 	for i, v := range sorted {
 		if i > 0 && compareNumbers(v, sorted[i-1]) == 0 {
 			count++
@@ -192,5 +192,5 @@ func mode(ev *evaluation, list []Value) (Value, bool) {
 			modes = append(modes, first)
 		}
 	}
-	return ev.list(modes), true
+	return ev.newList(modes), true
 }

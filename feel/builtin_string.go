@@ -16,46 +16,46 @@ import (
 
 var stringFunctions = map[string][]builtin{
 	"substring": {
-		fn("string,start position", "sn", func(ev *evaluation, a []Value) Value { return substring(ev, a[0].text(), a[1].truncated(), nil) }),
+		fn("string,start position", "sn", func(ev *evaluation, a []Value) Value { return substring(ev, a[0].text(), a[1].truncateInt32(), nil) }),
 		fn("string,start position,length", "snn", func(ev *evaluation, a []Value) Value {
-			length := a[2].truncated()
-			return substring(ev, a[0].text(), a[1].truncated(), &length)
+			length := a[2].truncateInt32()
+			return substring(ev, a[0].text(), a[1].truncateInt32(), &length)
 		}),
 	},
-	"string length": {fn("string", "s", func(_ *evaluation, a []Value) Value { return Int(int64(unitCount(a[0].text()))) })},
-	"upper case":    {fn("string", "s", func(ev *evaluation, a []Value) Value { return ev.text(upperCase(a[0].text())) })},
-	"lower case":    {fn("string", "s", func(ev *evaluation, a []Value) Value { return ev.text(lowerCase(a[0].text())) })},
+	"string length": {fn("string", "s", func(_ *evaluation, a []Value) Value { return Int(int64(utf16Length(a[0].text()))) })},
+	"upper case":    {fn("string", "s", func(ev *evaluation, a []Value) Value { return ev.newString(upperCase(a[0].text())) })},
+	"lower case":    {fn("string", "s", func(ev *evaluation, a []Value) Value { return ev.newString(lowerCase(a[0].text())) })},
 	"substring before": {fn("string,match", "ss", func(ev *evaluation, a []Value) Value {
 		before, _, found := strings.Cut(a[0].text(), a[1].text())
 		if !found {
 			before = ""
 		}
-		return ev.text(before)
+		return ev.newString(before)
 	})},
 	"substring after": {fn("string,match", "ss", func(ev *evaluation, a []Value) Value {
 		_, after, _ := strings.Cut(a[0].text(), a[1].text())
-		return ev.text(after)
+		return ev.newString(after)
 	})},
-	"contains":    {fn("string,match", "ss", textTest(strings.Contains))},
-	"starts with": {fn("string,match", "ss", textTest(strings.HasPrefix))},
-	"ends with":   {fn("string,match", "ss", textTest(strings.HasSuffix))},
+	"contains":    {fn("string,match", "ss", stringPredicate(strings.Contains))},
+	"starts with": {fn("string,match", "ss", stringPredicate(strings.HasPrefix))},
+	"ends with":   {fn("string,match", "ss", stringPredicate(strings.HasSuffix))},
 	"trim": {fn("string", "s", func(ev *evaluation, a []Value) Value {
-		return ev.text(strings.TrimFunc(a[0].text(), func(r rune) bool { return r <= ' ' }))
+		return ev.newString(strings.TrimFunc(a[0].text(), func(r rune) bool { return r <= ' ' }))
 	})},
 	"is blank": {fn("string", "s", func(_ *evaluation, a []Value) Value { return Bool(isBlank(a[0].text())) })},
 	"to base64": {fn("value", "s", func(ev *evaluation, a []Value) Value {
-		return ev.text(base64.StdEncoding.EncodeToString([]byte(a[0].text())))
+		return ev.newString(base64.StdEncoding.EncodeToString([]byte(a[0].text())))
 	})},
-	"uuid": {impure(fn("", "", func(ev *evaluation, _ []Value) Value { return ev.text(ev.uuid()) }))},
+	"uuid": {impure(fn("", "", func(ev *evaluation, _ []Value) Value { return ev.newString(ev.uuid()) }))},
 }
 
-func textTest(test func(s, match string) bool) func(*evaluation, []Value) Value {
+func stringPredicate(test func(s, match string) bool) func(*evaluation, []Value) Value {
 	return func(ev *evaluation, a []Value) Value {
 		return Bool(test(a[0].text(), a[1].text()))
 	}
 }
 
-func unitCount(s string) int {
+func utf16Length(s string) int {
 	n := 0
 	for i := 0; i < len(s); i++ {
 		if c := s[i]; c < 0x80 || c >= 0xC0 {
@@ -68,9 +68,9 @@ func unitCount(s string) int {
 	return n
 }
 
-// substring takes from a position, counted from 1 or, if negative, from the end; 0 is the end.
+// substring implements substring(). position is 1-based; zero and negative values count from the end.
 func substring(ev *evaluation, s string, position int, length *int) Value {
-	size := unitCount(s)
+	size := utf16Length(s)
 	start := position - 1
 	if position <= 0 {
 		start = size + position
@@ -85,16 +85,16 @@ func substring(ev *evaluation, s string, position int, length *int) Value {
 	if size == len(s) {
 		return String(s[start:end])
 	}
-	ev.step(len(s) >> 3)
+	ev.chargeSteps(len(s) >> 3)
 	units := utf16.Encode([]rune(s))[start:end]
 	var b strings.Builder
 	for _, r := range utf16.Decode(units) {
 		if r == utf8.RuneError {
-			r = '?' // half a character
+			r = '?' // unpaired surrogate
 		}
 		b.WriteRune(r)
 	}
-	return ev.text(b.String())
+	return ev.newString(b.String())
 }
 
 func upperCase(s string) string {
@@ -129,11 +129,11 @@ func isBlank(s string) bool {
 	return true
 }
 
-// chance gives the next 64 random bits (SplitMix64).
-func (ev *evaluation) chance() uint64 {
+// nextRandom returns 64 random bits (SplitMix64).
+func (ev *evaluation) nextRandom() uint64 {
 	if !ev.randomKnown {
 		if ev.random = ev.env.Seed; ev.random == 0 {
-			ev.random = machineSeed()
+			ev.random = randomSeed()
 		}
 		ev.randomKnown = true
 	}
@@ -144,11 +144,11 @@ func (ev *evaluation) chance() uint64 {
 	return z ^ z>>31
 }
 
-// uuid makes a UUID of version 7: the time, then chance.
+// uuid returns a version 7 UUID.
 func (ev *evaluation) uuid() string {
 	var u [16]byte
-	binary.BigEndian.PutUint64(u[:8], uint64(ev.nowMillis())<<16|ev.chance()&0xFFFF)
-	binary.BigEndian.PutUint64(u[8:], ev.chance())
+	binary.BigEndian.PutUint64(u[:8], uint64(ev.nowMillis())<<16|ev.nextRandom()&0xFFFF)
+	binary.BigEndian.PutUint64(u[8:], ev.nextRandom())
 	u[6] = u[6]&0x0F | 0x70
 	u[8] = u[8]&0x3F | 0x80
 	var text [36]byte

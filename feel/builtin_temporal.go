@@ -7,8 +7,8 @@ var months = [...]string{
 }
 
 var temporalFunctions = map[string][]builtin{
-	"now":   {impure(fn("", "", func(ev *evaluation, _ []Value) Value { return ev.clock() }))},
-	"today": {impure(fn("", "", func(ev *evaluation, _ []Value) Value { return date(ev.clock().localDay()) }))},
+	"now":   {impure(fn("", "", func(ev *evaluation, _ []Value) Value { return ev.currentDateTime() }))},
+	"today": {impure(fn("", "", func(ev *evaluation, _ []Value) Value { return date(ev.currentDateTime().localDay()) }))},
 	"day of year": {fn("date", "d", func(_ *evaluation, a []Value) Value {
 		return Int(int64(dayOfYear(a[0].localDay())))
 	})},
@@ -16,20 +16,20 @@ var temporalFunctions = map[string][]builtin{
 		return String(weekdays[weekday(a[0].localDay())-1])
 	})},
 	"month of year": {fn("date", "d", func(_ *evaluation, a []Value) Value {
-		_, month, _ := civil(a[0].localDay())
+		_, month, _ := civilDate(a[0].localDay())
 		return String(months[month-1])
 	})},
 	"week of year": {fn("date", "d", func(_ *evaluation, a []Value) Value {
 		return Int(int64(isoWeek(a[0].localDay())))
 	})},
 	"last day of month": {fn("date", "d", func(_ *evaluation, a []Value) Value {
-		year, month, _ := civil(a[0].localDay())
-		return date(dayOf(year, month, monthLength(year, month)))
+		year, month, _ := civilDate(a[0].localDay())
+		return date(epochDay(year, month, monthLength(year, month)))
 	})},
 }
 
-// clock is the current date-time in the zone of the environment; UTC if there is no such zone.
-func (ev *evaluation) clock() Value {
+// currentDateTime returns the time in the environment's zone, or in UTC if the zone is unknown.
+func (ev *evaluation) currentDateTime() Value {
 	v, ok := DateTimeOf(ev.nowMillis(), ev.env.Zone)
 	if !ok {
 		v, _ = DateTimeOf(ev.nowMillis(), "")

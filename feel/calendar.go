@@ -19,8 +19,8 @@ func floorDiv(a, b int64) int64 {
 
 func floorMod(a, b int64) int64 { return a - floorDiv(a, b)*b }
 
-// dayOf counts the days from 1970-01-01 to a date. Month and day may be any that exist.
-func dayOf(year int64, month, day int) int64 {
+// epochDay returns the number of days from 1970-01-01 to a valid date.
+func epochDay(year int64, month, day int) int64 {
 	y := year
 	if month <= 2 {
 		y--
@@ -31,8 +31,8 @@ func dayOf(year int64, month, day int) int64 {
 	return era*146_097 + yearOfEra*365 + yearOfEra/4 - yearOfEra/100 + dayOfYear - 719_468
 }
 
-// civil is the date of a day.
-func civil(day int64) (year int64, month, dayOfMonth int) {
+// civilDate returns the inverse of epochDay.
+func civilDate(day int64) (year int64, month, dayOfMonth int) {
 	z := day + 719_468
 	era := floorDiv(z, 146_097)
 	dayOfEra := z - era*146_097
@@ -71,33 +71,33 @@ func validDate(year int64, month, day int) bool {
 }
 
 var (
-	minDay = dayOf(-maxYear, 1, 1)
-	maxDay = dayOf(maxYear, 12, 31)
+	minDay = epochDay(-maxYear, 1, 1)
+	maxDay = epochDay(maxYear, 12, 31)
 )
 
-// addMonths moves a day by months; a day that the month does not have becomes its last.
+// addMonths adds months to an epoch day, clamping to the end of the month.
 func addMonths(day, months int64) (int64, bool) {
 	if months > 12*2*maxYear || months < -12*2*maxYear {
 		return 0, false
 	}
-	year, month, dayOfMonth := civil(day)
+	year, month, dayOfMonth := civilDate(day)
 	total := year*12 + int64(month-1) + months
 	year, month = floorDiv(total, 12), int(floorMod(total, 12))+1
 	if year < -maxYear || year > maxYear {
 		return 0, false
 	}
-	return dayOf(year, month, min(dayOfMonth, monthLength(year, month))), true
+	return epochDay(year, month, min(dayOfMonth, monthLength(year, month))), true
 }
 
 // weekday is 1 on Mondays and 7 on Sundays.
 func weekday(day int64) int { return int(floorMod(day+3, 7)) + 1 }
 
 func dayOfYear(day int64) int {
-	year, _, _ := civil(day)
-	return int(day-dayOf(year, 1, 1)) + 1
+	year, _, _ := civilDate(day)
+	return int(day-epochDay(year, 1, 1)) + 1
 }
 
-// isoWeek is the number of the week that the day belongs to: weeks begin on Monday, the first has the year's first Thursday.
+// isoWeek returns the number of the week that the day belongs to: weeks begin on Monday, the first has the year's first Thursday.
 func isoWeek(day int64) int {
 	thursday := day - int64(weekday(day)) + 4
 	return (dayOfYear(thursday)-1)/7 + 1

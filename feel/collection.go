@@ -2,14 +2,14 @@ package feel
 
 import "strconv"
 
-// listData is a list whose items are there.
+// listData is a decoded list.
 type listData struct{ items []Value }
 
-// contextData is a context whose entries are there, in the order they were first named.
+// contextData is a decoded context with its entries in insertion order.
 type contextData struct {
 	keys   []string
 	values []Value
-	index  map[string]int // nil while a scan of the keys is as fast
+	index  map[string]int // nil for up to scanLimit keys
 }
 
 // Entry is one entry of a context.
@@ -18,7 +18,7 @@ type Entry struct {
 	Value Value
 }
 
-// NewContext makes a context of entries in this order. A later entry of the same name takes the place of an earlier one.
+// NewContext returns a context of entries in this order. A later entry of the same name takes the place of an earlier one.
 func NewContext(entries ...Entry) Value {
 	b := newContextBuilder(len(entries))
 	for _, e := range entries {
@@ -27,7 +27,7 @@ func NewContext(entries ...Entry) Value {
 	return b.value()
 }
 
-// With gives a context with one entry more, or another value for an entry it has. Anything but a context counts as empty.
+// With returns a copy of the context with key set to entry. A non-context value counts as empty.
 func (v Value) With(key string, entry Value) Value {
 	b := newContextBuilder(v.Len() + 1)
 	b.putAll(v)
@@ -35,7 +35,7 @@ func (v Value) With(key string, entry Value) Value {
 	return b.value()
 }
 
-const scanLimit = 8 // up to so many keys a scan beats a map
+const scanLimit = 8 // largest context that is searched linearly
 
 type contextBuilder struct{ c *contextData }
 
@@ -92,7 +92,7 @@ func (c *contextData) get(key string) (Value, bool) {
 	return Null, false
 }
 
-// items gives the items of a list, decoding them first when they are still JSON.
+// items returns the items of a list, decoding them first when they are still JSON.
 func (v Value) items() []Value {
 	switch r := v.ref.(type) {
 	case *listData:
@@ -105,7 +105,7 @@ func (v Value) items() []Value {
 
 var emptyContext = &contextData{}
 
-// context gives the entries of a context, decoding them first when they are still JSON.
+// context returns the entries of a context, decoding them first when they are still JSON.
 func (v Value) context() *contextData {
 	switch r := v.ref.(type) {
 	case *contextData:
@@ -116,7 +116,7 @@ func (v Value) context() *contextData {
 	return emptyContext
 }
 
-// entry gives an entry of a context, decoding no more than is needed for it.
+// entry returns an entry of a context, decoding no more than is needed for it.
 func (v Value) entry(key string) (Value, bool) {
 	switch r := v.ref.(type) {
 	case *contextData:
@@ -133,12 +133,12 @@ type rangeData struct {
 	startClosed, endClosed bool
 }
 
-// Range makes a range from start to end, each end belonging to it (closed) or not.
+// Range returns the range from start to end. A closed end is inclusive.
 func Range(start, end Value, startClosed, endClosed bool) Value {
 	return Value{kind: KindRange, ref: &rangeData{start, end, startClosed, endClosed}}
 }
 
-// AsRange gives the ends of a range, if it is one.
+// AsRange returns the ends of a range, if it is one.
 func (v Value) AsRange() (start, end Value, startClosed, endClosed, ok bool) {
 	r, ok := v.ref.(*rangeData)
 	if !ok {
@@ -147,7 +147,7 @@ func (v Value) AsRange() (start, end Value, startClosed, endClosed, ok bool) {
 	return r.start, r.end, r.startClosed, r.endClosed, true
 }
 
-// Function is something an expression can call: a FEEL function, or one the host gives (see Environment.Functions).
+// Function is a function defined in FEEL or provided by the host through Environment.Functions.
 type Function struct {
 	Name string
 	// Params names the parameters in their order, for calls with named arguments; its length is the number of arguments taken.
@@ -155,12 +155,12 @@ type Function struct {
 	// Call computes the result from one value for each parameter. A failure becomes null with a warning.
 	Call func(args []Value) (Value, error)
 
-	body  *functionCode // what FEEL functions have instead of Call
-	outer *frame
-	home  *home
+	body    *functionCode // set instead of Call for functions defined in FEEL
+	outer   *frame
+	globals *globalScope
 }
 
-// NewFunction makes a function value that Go code answers.
+// NewFunction returns a function value implemented in Go.
 func NewFunction(name string, params []string, call func(args []Value) (Value, error)) Value {
 	return Value{kind: KindFunction, ref: &Function{Name: name, Params: params, Call: call}}
 }

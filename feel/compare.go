@@ -5,8 +5,8 @@ import (
 	"unicode/utf8"
 )
 
-// class tells apart what FEEL does not compare: kinds, and local from zoned times.
-func (v Value) class() uint8 {
+// comparisonClass groups comparable values: by kind, with local and zoned times kept apart.
+func (v Value) comparisonClass() uint8 {
 	c := uint8(v.kind) << 1
 	if (v.kind == KindTime || v.kind == KindDateTime) && v.ref != nil {
 		c |= 1
@@ -14,7 +14,7 @@ func (v Value) class() uint8 {
 	return c
 }
 
-func (v Value) ordered() bool {
+func (v Value) isOrdered() bool {
 	switch v.kind {
 	case KindNumber, KindString, KindDate, KindTime, KindDateTime, KindDayTimeDuration, KindYearMonthDuration:
 		return true
@@ -28,7 +28,7 @@ func Compare(a, b Value) (order int, ok bool) {
 	if a.kind == KindNumber && b.kind == KindNumber {
 		return compareNumbers(a, b), true
 	}
-	if !a.ordered() || a.class() != b.class() {
+	if !a.isOrdered() || a.comparisonClass() != b.comparisonClass() {
 		return 0, false
 	}
 	switch a.kind {
@@ -45,7 +45,7 @@ func Compare(a, b Value) (order int, ok bool) {
 	return cmp.Compare(a.n, b.n), true
 }
 
-// compareZones orders date-times of one instant: by what the clock shows, then by the name of the zone.
+// compareZones orders date-times of the same instant by local time, then by zone name.
 func compareZones(a, b Value) int {
 	return cmp.Or(cmp.Compare(a.localSecond(), b.localSecond()), cmp.Compare(zoneID(a.zone()), zoneID(b.zone())))
 }
@@ -57,7 +57,7 @@ func zoneID(z *zone) string {
 	return string(appendOffset(nil, z.offset))
 }
 
-// compareUTF16 orders strings by their UTF-16 code units, as the JVM does. That differs from the order of bytes only behind U+D800.
+// compareUTF16 orders strings by their UTF-16 code units, as the JVM does. That differs from the order of bytes only above U+D800.
 func compareUTF16(a, b string) int {
 	const block = 64
 	i := 0
@@ -76,39 +76,39 @@ func compareUTF16(a, b string) int {
 		}
 		x, _ := utf8.DecodeRuneInString(a[i:])
 		y, _ := utf8.DecodeRuneInString(b[i:])
-		return cmp.Compare(firstUnit(x), firstUnit(y))
+		return cmp.Compare(firstUTF16Unit(x), firstUTF16Unit(y))
 	}
 	return cmp.Compare(len(a), len(b))
 }
 
-func firstUnit(r rune) rune {
+func firstUTF16Unit(r rune) rune {
 	if r > 0xFFFF {
 		return 0xD800 + (r-0x10000)>>10
 	}
 	return r
 }
 
-// Equal tells whether two values are equal as FEEL has it: numbers by value, lists and contexts by what they hold, date-times only in the same zone.
-// Values that FEEL cannot compare are not equal.
+// Equal reports whether a and b are equal in FEEL. Numbers compare by value, lists and contexts by content. Date-times
+// must share a zone. Incomparable values are unequal.
 func Equal(a, b Value) bool {
 	c := comparer{budget: 1 << 40}
 	eq, _ := c.equal(a, b)
 	return eq
 }
 
-// comparer compares step by step, so that an evaluation can count what that costs.
+// comparer tests deep equality within a step budget.
 type comparer struct {
 	budget int64
 	depth  int
 }
 
-// equal gives the equality of two values, and whether they can be compared at all.
+// equal reports whether a and b are equal and whether they are comparable.
 func (c *comparer) equal(a, b Value) (eq, comparable bool) {
 	c.budget--
 	if a.kind == KindNull || b.kind == KindNull {
 		return a.kind == b.kind, true
 	}
-	if a.class() != b.class() || c.budget < 0 {
+	if a.comparisonClass() != b.comparisonClass() || c.budget < 0 {
 		return false, false
 	}
 	switch a.kind {

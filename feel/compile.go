@@ -1,35 +1,56 @@
 package feel
 
-// A compiled node is a closure that computes the node's value.
-type code func(ev *evaluation, f *frame) Value
+// evalFunc is a compiled syntax node. It computes the node's value in frame f.
+type evalFunc func(ev *evaluation, f *frame) Value
 
-// compiler turns a syntax tree into closures. It knows at each node which names are in scope, so that local variables are found by index.
+// compiler translates a syntax tree into closures and resolves names to indexes. For example,
+//
+//	for x in prices return x * rate
+//
+// parses to an iterationNode over a refNode (prices) whose body is a chainNode (x * rate). It compiles as follows:
+//
+//   - No scope declares prices, so it becomes global 0.
+//   - The loop opens a scope with the names x and partial. In the body, x resolves to index 0 of the current frame and
+//     rate becomes global 1.
+//   - The body has three nodes, so each iteration costs four steps.
+//
+// The body's closure is equivalent to:
+//
+//	func(ev *evaluation, f *frame) Value {
+//		rate, _ := ev.global(1) // calls Variables.Lookup at most once per evaluation
+//		return ev.calculate(opMultiply, f.vars[0], rate)
+//	}
+//
+// At run time the loop allocates one frame, stores each price in vars[0] and calls the closure.
+//
+// Some names cannot be resolved statically. In orders[amount > 5], amount may be an entry of the item or a global, so
+// the closure tries each candidate from the innermost scope outward.
 type compiler struct {
-	scope   *scope
-	names   []string
-	globals map[string]int
-	nodes   int // compiled so far; what a loop charges for each turn is the difference
-	level   int // of nodes within nodes,
-	highest int // and how deep that went
-	impure  bool
-	fromAI  []*callNode
+	scope    *scope
+	names    []string
+	globals  map[string]int
+	nodes    int // number compiled so far; determines step costs
+	depth    int // current nesting depth
+	maxDepth int
+	impure   bool
+	fromAI   []*callNode
 }
 
-// scope is what the compiler knows of one frame.
+// scope is the compile-time counterpart of a frame.
 type scope struct {
-	outer *scope
-	kind  scopeKind
-	names []string
-	plain []bool // of scopeEntries: which are no functions for sure
-	maybe bool   // of a scopeItem: the code also runs once without an item
+	outer         *scope
+	kind          scopeKind
+	names         []string
+	neverFunction []bool // per name, for scopeEntries
+	itemOptional  bool   // for scopeItem: the filter also runs once without an item
 }
 
 type scopeKind uint8
 
 const (
-	scopeLocals  scopeKind = iota // parameters and iterators: variables, but nothing to call
-	scopeEntries                  // entries of a context literal: those that are functions can be called, and are no variables
-	scopeItem                     // an item in a filter: its entries, not known before, and `item`
+	scopeLocals  scopeKind = iota // parameters and loop variables; not callable
+	scopeEntries                  // context literal entries; functions are callable but not readable
+	scopeItem                     // a filter's `item` and its entries, known only at run time
 )
 
 func (s *scope) find(name string) int {
@@ -41,36 +62,36 @@ func (s *scope) find(name string) int {
 	return -1
 }
 
-// within compiles inside of a new scope.
-func (c *compiler) within(kind scopeKind, names []string, compile func(s *scope)) {
+// withScope calls compile inside a new scope.
+func (c *compiler) withScope(kind scopeKind, names []string, compile func(s *scope)) {
 	s := &scope{outer: c.scope, kind: kind, names: names}
 	c.scope = s
 	compile(s)
 	c.scope = s.outer
 }
 
-func (c *compiler) compile(n node) code {
+func (c *compiler) compile(n node) evalFunc {
 	c.nodes++
-	c.level++
-	c.highest = max(c.highest, c.level)
+	c.depth++
+	c.maxDepth = max(c.maxDepth, c.depth)
 	k := c.node(n)
-	c.level--
+	c.depth--
 	return k
 }
 
-// cost is how many nodes compile compiled, for the budget of loops.
-func (c *compiler) costOf(compile func() code) (code, int) {
+// compileWithCost returns the result of compile and the steps to charge each time it runs.
+func (c *compiler) compileWithCost(compile func() evalFunc) (evalFunc, int) {
 	before := c.nodes
 	k := compile()
 	return k, c.nodes - before + 1
 }
 
-func (c *compiler) node(n node) code {
+func (c *compiler) node(n node) evalFunc {
 	switch n := n.(type) {
 	case *literalNode:
 		return constant(n.value)
 	case *inputNode:
-		return readSymbol
+		return readPlaceholder
 	case *listNode:
 		return c.list(n)
 	case *contextNode:
@@ -97,7 +118,7 @@ func (c *compiler) node(n node) code {
 	return c.operation(n)
 }
 
-func (c *compiler) operation(n node) code {
+func (c *compiler) operation(n node) evalFunc {
 	switch n := n.(type) {
 	case *chainNode:
 		return c.chain(n)
@@ -116,35 +137,35 @@ func (c *compiler) operation(n node) code {
 	case *inputRangeNode:
 		return inputRangeCode(c.compile(n.r.start), c.compile(n.r.end), n.r.startClosed, n.r.endClosed)
 	case *unaryTestNode:
-		return unaryTestCode(c.compile(n.x), readsSymbol(n.x))
+		return unaryTestCode(c.compile(n.x), usesPlaceholder(n.x))
 	case *oneOfNode:
-		return anyCode(c.all(n.tests))
+		return anyCode(c.compileAll(n.tests))
 	case *notNode:
 		return notCode(c.compile(n.x))
 	}
 	return constant(failure("the expression contains what cannot be evaluated"))
 }
 
-func (c *compiler) all(nodes []node) []code {
-	codes := make([]code, len(nodes))
+func (c *compiler) compileAll(nodes []node) []evalFunc {
+	codes := make([]evalFunc, len(nodes))
 	for i, n := range nodes {
 		codes[i] = c.compile(n)
 	}
 	return codes
 }
 
-func constant(v Value) code { return func(*evaluation, *frame) Value { return v } }
+func constant(v Value) evalFunc { return func(*evaluation, *frame) Value { return v } }
 
-func readSymbol(ev *evaluation, _ *frame) Value {
-	if !ev.hasSymbol {
+func readPlaceholder(ev *evaluation, _ *frame) Value {
+	if !ev.hasPlaceholder {
 		return fatal("`?` stands for the input of a unary test, and there is none here")
 	}
-	ev.symbolUsed = true
-	return ev.symbol
+	ev.placeholderUsed = true
+	return ev.placeholder
 }
 
-func (c *compiler) list(n *listNode) code {
-	items := c.all(n.items)
+func (c *compiler) list(n *listNode) evalFunc {
+	items := c.compileAll(n.items)
 	if len(items) == 0 {
 		return constant(List())
 	}
@@ -157,25 +178,25 @@ func (c *compiler) list(n *listNode) code {
 			}
 			values[i] = v
 		}
-		return ev.list(values)
+		return ev.newList(values)
 	}
 }
 
-func (c *compiler) context(n *contextNode) code {
+func (c *compiler) context(n *contextNode) evalFunc {
 	if len(n.entries) == 0 {
 		return constant(NewContext())
 	}
-	values := make([]code, len(n.entries))
-	c.within(scopeEntries, nil, func(s *scope) {
+	values := make([]evalFunc, len(n.entries))
+	c.withScope(scopeEntries, nil, func(s *scope) {
 		for i, e := range n.entries {
 			values[i] = c.compile(e.value)
 			s.names = append(s.names, e.key)
-			s.plain = append(s.plain, !mayBeFunction(e.value))
+			s.neverFunction = append(s.neverFunction, !mayBeFunction(e.value))
 		}
 	})
 	entries := n.entries
 	return func(ev *evaluation, outer *frame) Value {
-		ev.produce(contextSize + (valueSize+16)*len(values))
+		ev.chargeBytes(contextSize + (valueSize+16)*len(values))
 		f := newFrame(outer, len(values))
 		b := newContextBuilder(len(values))
 		for i, k := range values {
@@ -190,9 +211,9 @@ func (c *compiler) context(n *contextNode) code {
 	}
 }
 
-const contextSize = 150 // of a context without entries, and its frame
+const contextSize = 150 // bytes charged for an empty context and its frame
 
-// mayBeFunction tells whether a node may give a function.
+// mayBeFunction reports whether a node may give a function.
 func mayBeFunction(n node) bool {
 	switch n := n.(type) {
 	case *functionNode, *callNode, *filterNode:
@@ -203,7 +224,7 @@ func mayBeFunction(n node) bool {
 	return false
 }
 
-func (c *compiler) rangeOf(n *rangeNode) code {
+func (c *compiler) rangeOf(n *rangeNode) evalFunc {
 	start, end := c.compile(n.start), c.compile(n.end)
 	startClosed, endClosed := n.startClosed, n.endClosed
 	return func(ev *evaluation, f *frame) Value {
@@ -215,16 +236,16 @@ func (c *compiler) rangeOf(n *rangeNode) code {
 		if b.failed() {
 			return b
 		}
-		if !a.ordered() || a.kind == KindString || a.class() != b.class() {
-			ev.warn(InvalidType, "A range goes between two numbers, dates, times or durations of one type, but found '%s' and '%s'.", brief(a), brief(b))
-			return failuref("the range from '%s' to '%s' cannot be", brief(a), brief(b))
+		if !a.isOrdered() || a.kind == KindString || a.comparisonClass() != b.comparisonClass() {
+			ev.warn(InvalidType, "A range goes between two numbers, dates, times or durations of one type, but found '%s' and '%s'.", abbreviate(a), abbreviate(b))
+			return failuref("the range from '%s' to '%s' is invalid", abbreviate(a), abbreviate(b))
 		}
-		ev.produce(2 * valueSize)
+		ev.chargeBytes(2 * valueSize)
 		return Range(a, b, startClosed, endClosed)
 	}
 }
 
-func (c *compiler) ifThenElse(n *ifNode) code {
+func (c *compiler) ifThenElse(n *ifNode) evalFunc {
 	condition, then, otherwise := c.compile(n.condition), c.compile(n.then), c.compile(n.otherwise)
 	return func(ev *evaluation, f *frame) Value {
 		v := condition(ev, f)
@@ -232,7 +253,7 @@ func (c *compiler) ifThenElse(n *ifNode) code {
 			if v.fatal() {
 				return v
 			}
-			ev.mistyped(KindBoolean, v)
+			ev.typeMismatch(KindBoolean, v)
 			return otherwise(ev, f)
 		}
 		if v.n != 0 {

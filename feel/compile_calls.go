@@ -8,33 +8,33 @@ import (
 
 // functionCode is a FEEL function, compiled.
 type functionCode struct {
-	body   code
-	height int // of nodes in nodes
+	body   evalFunc
+	height int // depth of the body's syntax tree
 	cost   int
 }
 
-func (c *compiler) function(n *functionNode) code {
+func (c *compiler) function(n *functionNode) evalFunc {
 	if n.external != nil {
 		return constant(NewFunction("external", n.params, func([]Value) (Value, error) {
 			return Null, errExternal
 		}))
 	}
 	fc := &functionCode{}
-	outerHighest := c.highest
-	c.highest = c.level
-	level := c.level
-	c.within(scopeLocals, n.params, func(*scope) {
-		fc.body, fc.cost = c.costOf(func() code { return c.compile(n.body) })
+	outerHighest := c.maxDepth
+	c.maxDepth = c.depth
+	level := c.depth
+	c.withScope(scopeLocals, n.params, func(*scope) {
+		fc.body, fc.cost = c.compileWithCost(func() evalFunc { return c.compile(n.body) })
 	})
-	fc.height = c.highest - level + 2
-	c.highest = max(outerHighest, c.highest)
+	fc.height = c.maxDepth - level + 2
+	c.maxDepth = max(outerHighest, c.maxDepth)
 	params := n.params
 	return func(ev *evaluation, f *frame) Value {
-		ev.produce(valueSize)
-		if ev.home == nil {
-			ev.home = &home{ev.vars, ev.names}
+		ev.chargeBytes(valueSize)
+		if ev.globals == nil {
+			ev.globals = &globalScope{ev.vars, ev.names}
 		}
-		return Value{kind: KindFunction, ref: &Function{Params: params, body: fc, outer: f, home: ev.home}}
+		return Value{kind: KindFunction, ref: &Function{Params: params, body: fc, outer: f, globals: ev.globals}}
 	}
 }
 
@@ -52,27 +52,27 @@ const callSteps = 4
 func (f *Function) invoke(ev *evaluation, args []Value) Value {
 	if f.body == nil {
 		ev.enter(1)
-		ev.lend()
+		ev.saveBudget()
 		v, err := f.Call(slices.Clone(args))
-		ev.reclaim()
+		ev.loadBudget()
 		ev.leave(1)
 		if err != nil {
 			var limit *LimitError
 			if errors.As(err, &limit) {
-				panic(stop{err})
+				panic(abort{err})
 			}
 			return failure(err.Error())
 		}
 		return v
 	}
-	if f.home != ev.home {
-		vars, names, slots, here := ev.vars, ev.names, ev.slots, ev.home
-		ev.vars, ev.names, ev.home = f.home.vars, f.home.names, f.home
+	if f.globals != ev.globals {
+		vars, names, slots, here := ev.vars, ev.names, ev.slots, ev.globals
+		ev.vars, ev.names, ev.globals = f.globals.vars, f.globals.names, f.globals
 		ev.slots = make([]slot, len(ev.names))
-		defer func() { ev.vars, ev.names, ev.slots, ev.home = vars, names, slots, here }()
+		defer func() { ev.vars, ev.names, ev.slots, ev.globals = vars, names, slots, here }()
 	}
 	ev.enter(f.body.height)
-	ev.step(f.body.cost + callSteps)
+	ev.chargeSteps(f.body.cost + callSteps)
 	inner := newFrame(f.outer, len(f.Params))
 	copy(inner.vars, args)
 	v := f.body.body(ev, inner)
@@ -80,30 +80,30 @@ func (f *Function) invoke(ev *evaluation, args []Value) Value {
 	return v
 }
 
-// invocation is a call as it is written.
+// invocation is a compiled call site.
 type invocation struct {
 	name  string
-	args  []code
+	args  []evalFunc
 	named []namedArgument
 }
 
 type namedArgument struct {
 	name  string
-	value code
+	value evalFunc
 }
 
-func (c *compiler) call(n *callNode) code {
-	in := &invocation{name: n.name, args: c.all(n.args)}
+func (c *compiler) call(n *callNode) evalFunc {
+	in := &invocation{name: n.name, args: c.compileAll(n.args)}
 	for _, e := range n.named {
 		in.named = append(in.named, namedArgument{e.key, c.compile(e.value)})
 	}
 	if n.receiver != nil {
-		return in.on(c.ref(&refNode{n.receiver}))
+		return in.compileQualified(c.ref(&refNode{n.receiver}))
 	}
 	if n.name == "fromAi" {
 		c.fromAI = append(c.fromAI, n)
 	}
-	list, _ := c.callable(n.name)
+	list, _ := c.functionCandidates(n.name)
 	standard := in.builtin()
 	if standard != nil && standard.impure {
 		c.impure = true
@@ -126,7 +126,7 @@ func (c *compiler) call(n *callNode) code {
 		default:
 			fn, _ := ev.global(global)
 			if in.matching(fn) == nil {
-				return in.missing(ev).orNull()
+				return in.functionNotFound(ev).orNull()
 			}
 			v = in.invoke(ev, f, in.matching(fn))
 		}
@@ -145,8 +145,8 @@ func hostFunction(f *Function) Value {
 	return Value{kind: KindFunction, ref: f}
 }
 
-// callable lists the places in scope that may have a function of that name.
-func (c *compiler) callable(name string) (list []candidate, sure bool) {
+// functionCandidates lists the frame slots that may hold a function called name.
+func (c *compiler) functionCandidates(name string) (list []candidate, sure bool) {
 	hops := 0
 	for s := c.scope; s != nil; s = s.outer {
 		switch s.kind {
@@ -164,7 +164,7 @@ func (c *compiler) callable(name string) (list []candidate, sure bool) {
 
 func (in *invocation) fromScope(list []candidate, f *frame) *Function {
 	for _, at := range list {
-		v := up(f, at.hops).vars[at.index]
+		v := outerFrame(f, at.hops).vars[at.index]
 		if at.kind == scopeItem {
 			v, _ = v.Get(in.name)
 		}
@@ -175,7 +175,7 @@ func (in *invocation) fromScope(list []candidate, f *frame) *Function {
 	return nil
 }
 
-// matching gives the function if the call fits it.
+// matching returns v's function if its parameters match the call, or nil.
 func (in *invocation) matching(v Value) *Function {
 	fn, ok := v.ref.(*Function)
 	if !ok || in.named == nil && len(fn.Params) != len(in.args) {
@@ -189,8 +189,8 @@ func (in *invocation) matching(v Value) *Function {
 	return fn
 }
 
-// missing warns that there is no such function, and is the failure.
-func (in *invocation) missing(ev *evaluation) Value {
+// functionNotFound records a warning and returns a failure.
+func (in *invocation) functionNotFound(ev *evaluation) Value {
 	if in.named != nil {
 		names := make([]string, len(in.named))
 		for i, a := range in.named {
@@ -203,17 +203,17 @@ func (in *invocation) missing(ev *evaluation) Value {
 	return failuref("no function has the name '%s' and these parameters", in.name)
 }
 
-// on is the call of a function that is an entry of a context.
-func (in *invocation) on(receiver code) code {
+// compileQualified compiles a call of a context entry, such as a.f(x).
+func (in *invocation) compileQualified(receiver evalFunc) evalFunc {
 	return func(ev *evaluation, f *frame) Value {
 		v := receiver(ev, f)
 		if v.kind != KindContext {
-			return ev.mistyped(KindContext, v)
+			return ev.typeMismatch(KindContext, v)
 		}
 		entry, _ := v.Get(in.name)
 		fn := in.matching(entry)
 		if fn == nil {
-			return in.missing(ev)
+			return in.functionNotFound(ev)
 		}
 		return in.invoke(ev, f, fn)
 	}
@@ -262,7 +262,7 @@ func firstFailure(args []Value) Value {
 	return first
 }
 
-// builtin finds the built-in function that the call fits.
+// builtin returns the built-in overload that matches the call, or nil.
 func (in *invocation) builtin() *builtin {
 	for i := range builtins[in.name] {
 		b := &builtins[in.name][i]
@@ -297,21 +297,21 @@ func (in *invocation) invokeBuiltin(ev *evaluation, f *frame, b *builtin) Value 
 			ev.args = append(ev.args, v)
 		}
 		if b.variadic {
-			ev.gather(start, len(b.params)-1)
+			ev.packVariadic(start, len(b.params)-1)
 		}
 	}
 	args := ev.args[start:len(ev.args):len(ev.args)]
 	v := firstFailure(args)
 	if !v.failed() {
-		ev.step(1)
+		ev.chargeSteps(1)
 		v = b.invoke(ev, args)
 	}
 	ev.args = ev.args[:start]
 	return v
 }
 
-// gather makes one list of all arguments behind the first fixed ones, unless there is just one, which is a list already.
-func (ev *evaluation) gather(start, fixed int) {
+// packVariadic replaces the arguments after the fixed ones with one list. A sole list argument is kept as is.
+func (ev *evaluation) packVariadic(start, fixed int) {
 	rest := ev.args[start+fixed:]
 	if fixed == 0 && len(rest) == 1 && rest[0].kind == KindList {
 		return
@@ -320,5 +320,5 @@ func (ev *evaluation) gather(start, fixed int) {
 		return
 	}
 	items := slices.Clone(rest)
-	ev.args = append(ev.args[:start+fixed], ev.list(items))
+	ev.args = append(ev.args[:start+fixed], ev.newList(items))
 }

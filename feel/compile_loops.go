@@ -2,67 +2,67 @@ package feel
 
 import "math"
 
-func (c *compiler) iteration(n *iterationNode) code {
-	lists := make([]code, len(n.over))
+func (c *compiler) iteration(n *iterationNode) evalFunc {
+	lists := make([]evalFunc, len(n.over))
 	names := make([]string, len(n.over), len(n.over)+1)
 	for i, it := range n.over {
 		lists[i] = c.compile(it.list)
-		if !contains(names[:i], it.name) { // of two iterators with one name the first counts
+		if !contains(names[:i], it.name) { // the first of two variables with the same name wins
 			names[i] = it.name
 		}
 	}
 	if n.kind == iterateFor {
 		names = append(names, partialName)
 	}
-	var inner code
+	var inner evalFunc
 	var cost int
-	c.within(scopeLocals, names, func(*scope) {
-		inner, cost = c.costOf(func() code { return c.compile(n.inner) })
+	c.withScope(scopeLocals, names, func(*scope) {
+		inner, cost = c.compileWithCost(func() evalFunc { return c.compile(n.inner) })
 	})
-	l := &loop{kind: n.kind, lists: lists, inner: inner, cost: cost, size: len(names), fresh: hasFunction(n.inner)}
+	l := &loop{kind: n.kind, lists: lists, inner: inner, cost: cost, size: len(names), capturesFrame: definesFunction(n.inner)}
 	return l.run
 }
 
-// loop goes through the product of lists, the last the fastest.
+// loop iterates over the Cartesian product of lists. The last list varies fastest.
 type loop struct {
-	kind  iterationKind
-	lists []code
-	inner code
-	cost  int
-	size  int
-	fresh bool // a function may keep the frame, so each turn needs its own
+	kind          iterationKind
+	lists         []evalFunc
+	inner         evalFunc
+	cost          int
+	size          int
+	capturesFrame bool // the body defines a closure, so each iteration needs its own frame
 }
 
 func (l *loop) run(ev *evaluation, outer *frame) Value {
 	items := make([][]Value, len(l.lists))
-	turns := int64(1)
+	iterations := int64(1)
 	failed := Null
 	for i, k := range l.lists {
 		v := k(ev, outer)
 		if v.kind != KindList {
-			if v = ev.mistyped(KindList, v); !failed.failed() {
+			if v = ev.typeMismatch(KindList, v); !failed.failed() {
 				failed = v
 			}
 			continue
 		}
 		items[i] = v.items()
-		if p, ok := multiply64(turns, int64(len(items[i]))); ok {
-			turns = p
+		if p, ok := multiply64(iterations, int64(len(items[i]))); ok {
+			iterations = p
 		} else {
-			turns = math.MaxInt64
+			iterations = math.MaxInt64
 		}
 	}
 	if failed.failed() {
 		return failed.orNull()
 	}
-	t := turn{l: l, items: items, at: make([]int, len(items)), f: newFrame(outer, l.size)}
+	t := loopCursor{l: l, items: items, at: make([]int, len(items)), f: newFrame(outer, l.size)}
 	if l.kind == iterateFor {
-		return t.collect(ev, turns)
+		return t.collect(ev, iterations)
 	}
 	neutral := Bool(l.kind == iterateEvery)
 	state := neutral
-	for ; turns > 0; turns-- {
-		state = ev.join(state, t.next(ev), neutral)
+	for ; iterations > 0; iterations-- {
+		state = ev.combineBoolean(state, t.next(ev), neutral)
 		if state.kind != KindNull && (state.fatal() || state.n != neutral.n) {
 			return state
 		}
@@ -70,17 +70,17 @@ func (l *loop) run(ev *evaluation, outer *frame) Value {
 	return state
 }
 
-// turn is where a loop is.
-type turn struct {
+// loopCursor is the position of a running loop.
+type loopCursor struct {
 	l     *loop
 	items [][]Value
 	at    []int
 	f     *frame
 }
 
-func (t *turn) next(ev *evaluation) Value {
-	ev.step(t.l.cost)
-	if t.l.fresh {
+func (t *loopCursor) next(ev *evaluation) Value {
+	ev.chargeSteps(t.l.cost)
+	if t.l.capturesFrame {
 		f := newFrame(t.f.outer, t.l.size)
 		copy(f.vars, t.f.vars)
 		t.f = f
@@ -97,47 +97,47 @@ func (t *turn) next(ev *evaluation) Value {
 	return t.l.inner(ev, t.f)
 }
 
-func (t *turn) collect(ev *evaluation, turns int64) Value {
-	results := make([]Value, 0, min(turns, 1024))
+func (t *loopCursor) collect(ev *evaluation, iterations int64) Value {
+	results := make([]Value, 0, min(iterations, 1024))
 	partial := len(t.items)
-	for ; turns > 0; turns-- {
+	for ; iterations > 0; iterations-- {
 		t.f.vars[partial] = List(results[:len(results):len(results)]...)
 		v := t.next(ev)
 		if v.fatal() {
 			return v
 		}
-		ev.produce(valueSize)
+		ev.chargeBytes(valueSize)
 		results = append(results, v.orNull())
 	}
 	return List(results...)
 }
 
-// span is the list of whole steps from one number to another.
-func (c *compiler) span(n *spanNode) code {
+// span compiles an iteration range such as 1..3 into a list.
+func (c *compiler) span(n *spanNode) evalFunc {
 	start, end := c.compile(n.start), c.compile(n.end)
 	return func(ev *evaluation, f *frame) Value {
 		a, b := start(ev, f), end(ev, f)
 		if a.kind != KindNumber {
-			return ev.mistyped(KindNumber, a)
+			return ev.typeMismatch(KindNumber, a)
 		}
 		if b.kind != KindNumber {
-			return ev.mistyped(KindNumber, b)
+			return ev.typeMismatch(KindNumber, b)
 		}
-		if a.small() && b.small() && a.aux == 0 && b.aux == 0 {
-			return ev.wholeSpan(a.n, b.n)
+		if a.isSmall() && b.isSmall() && a.aux == 0 && b.aux == 0 {
+			return ev.integerSpan(a.n, b.n)
 		}
 		return ev.span(a, b)
 	}
 }
 
-func (ev *evaluation) wholeSpan(from, to int64) Value {
+func (ev *evaluation) integerSpan(from, to int64) Value {
 	distance := uint64(to - from)
 	if to < from {
 		distance = uint64(from - to)
 	}
 	size := int(min(distance, math.MaxInt32)) + 1
-	ev.produce(size * valueSize)
-	ev.step(size)
+	ev.chargeBytes(size * valueSize)
+	ev.chargeSteps(size)
 	items := make([]Value, size)
 	by := int64(1)
 	if to < from {
@@ -159,34 +159,34 @@ func (ev *evaluation) span(a, b Value) Value {
 		if order := compareNumbers(v, b); order != 0 && order > 0 == (by.n > 0) {
 			break
 		}
-		ev.step(1 + v.effort())
-		ev.produce(valueSize)
+		ev.chargeSteps(1 + v.scanCost())
+		ev.chargeBytes(valueSize)
 		items = append(items, v)
 	}
 	return List(items...)
 }
 
-func (c *compiler) filter(n *filterNode) code {
+func (c *compiler) filter(n *filterNode) evalFunc {
 	list := c.compile(n.x)
 	if index, ok := constantIndex(n.filter); ok {
 		return func(ev *evaluation, f *frame) Value {
 			v := list(ev, f)
 			if v.kind != KindList {
-				return ev.mistyped(KindList, v).orNull()
+				return ev.typeMismatch(KindList, v).orNull()
 			}
 			return itemAt(v.items(), index)
 		}
 	}
-	tryIndex := !asksEachItem(n.filter)
-	s := &selection{fresh: hasFunction(n.filter)}
-	c.within(scopeItem, []string{itemName}, func(sc *scope) {
-		sc.maybe = tryIndex
-		s.filter, s.cost = c.costOf(func() code { return c.compile(n.filter) })
+	tryIndex := !isItemPredicate(n.filter)
+	s := &listFilter{capturesFrame: definesFunction(n.filter)}
+	c.withScope(scopeItem, []string{itemName}, func(sc *scope) {
+		sc.itemOptional = tryIndex
+		s.filter, s.cost = c.compileWithCost(func() evalFunc { return c.compile(n.filter) })
 	})
 	return func(ev *evaluation, f *frame) Value {
 		v := list(ev, f)
 		if v.kind != KindList {
-			return ev.mistyped(KindList, v).orNull()
+			return ev.typeMismatch(KindList, v).orNull()
 		}
 		if tryIndex {
 			without := newFrame(f, 1)
@@ -195,12 +195,13 @@ func (c *compiler) filter(n *filterNode) code {
 				return itemAt(v.items(), index)
 			}
 		}
-		return s.of(ev, f, v.items())
+		return s.apply(ev, f, v.items())
 	}
 }
 
-// asksEachItem tells which filters are about the item from the start. Others are computed once without it, for they may give an index.
-func asksEachItem(n node) bool {
+// isItemPredicate reports whether a filter is always evaluated per item. Other filters first run without an item,
+// because they may yield an index.
+func isItemPredicate(n node) bool {
 	switch n := n.(type) {
 	case *comparisonNode:
 		return n.op != opNotEqual
@@ -229,19 +230,19 @@ func (l *literalNode) asNumber(ok bool) (Value, bool) {
 	return l.value, true
 }
 
-// selection picks the items for which a filter holds, or the one it gives the index of.
-type selection struct {
-	filter code
-	cost   int
-	fresh  bool
+// listFilter is a compiled filter that selects items by predicate or index.
+type listFilter struct {
+	filter        evalFunc
+	cost          int
+	capturesFrame bool
 }
 
-func (s *selection) of(ev *evaluation, outer *frame, items []Value) Value {
+func (s *listFilter) apply(ev *evaluation, outer *frame, items []Value) Value {
 	var out []Value
 	f := newFrame(outer, 1)
 	for i, x := range items {
-		ev.step(s.cost)
-		if s.fresh && i > 0 {
+		ev.chargeSteps(s.cost)
+		if s.capturesFrame && i > 0 {
 			f = newFrame(outer, 1)
 		}
 		f.vars[0] = x
@@ -254,29 +255,29 @@ func (s *selection) of(ev *evaluation, outer *frame, items []Value) Value {
 		case i == 0 && v.kind == KindNumber:
 			return itemAt(items, v)
 		case v.kind == KindBoolean && v.n != 0:
-			ev.produce(valueSize)
+			ev.chargeBytes(valueSize)
 			out = append(out, x)
 		}
 	}
 	return List(out...)
 }
 
-// itemAt gives the item at an index from 1, or from the end if it is negative; null beyond.
+// itemAt returns the item at a 1-based or negative index, or null if it is out of range.
 func itemAt(items []Value, index Value) Value {
-	n, ok := wholePart(index)
+	n, ok := integerPart(index)
 	if !ok {
 		return Null
 	}
 	if index.sign() > 0 {
 		if index, ok := subtractNumbers(index, Int(1)); ok {
-			n, _ = wholePart(index)
+			n, _ = integerPart(index)
 			if index.sign() < 0 {
 				return Null
 			}
 		}
 	} else {
 		index, ok = addNumbers(Int(int64(len(items))), index)
-		n, _ = wholePart(index)
+		n, _ = integerPart(index)
 		if !ok || index.sign() < 0 {
 			return Null
 		}
@@ -287,8 +288,8 @@ func itemAt(items []Value, index Value) Value {
 	return items[n]
 }
 
-// hasFunction tells whether a function is defined inside a node, which may then outlive the frame it is defined in.
-func hasFunction(n node) bool {
+// definesFunction reports whether n contains a function literal, which may capture its frame.
+func definesFunction(n node) bool {
 	found := false
 	visit(n, func(n node) bool {
 		if _, ok := n.(*functionNode); ok {
@@ -299,7 +300,7 @@ func hasFunction(n node) bool {
 	return found
 }
 
-// visit walks over a node and those within, as long as the function says so.
+// visit walks the tree in preorder. It skips a node's children if see returns false.
 func visit(n node, see func(node) bool) {
 	if n == nil || !see(n) {
 		return

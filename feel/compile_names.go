@@ -2,27 +2,27 @@ package feel
 
 import "strings"
 
-// candidate is one place where the value of a name may be.
+// candidate is a frame slot that may hold a name's value.
 type candidate struct {
-	hops  int // frames outwards
-	index int // in the frame; of a scopeItem: that of the item
+	hops  int // number of frames to go outward
+	index int // slot in the frame; for scopeItem, the item's slot
 	kind  scopeKind
 }
 
-// candidates lists where a name may be, innermost first. sure is true when the last always has it.
-func (c *compiler) candidates(name string) (list []candidate, sure bool) {
+// candidates lists the slots that may hold name, innermost first. resolved is true if the last one always does.
+func (c *compiler) candidates(name string) (list []candidate, resolved bool) {
 	hops := 0
 	for s := c.scope; s != nil; s = s.outer {
 		i := s.find(name)
 		switch {
 		case s.kind == scopeItem:
 			list = append(list, candidate{hops, 0, scopeItem})
-			if i >= 0 && !s.maybe {
+			if i >= 0 && !s.itemOptional {
 				return list, true
 			}
 		case i >= 0:
 			list = append(list, candidate{hops, i, s.kind})
-			if s.kind == scopeLocals || s.plain[i] {
+			if s.kind == scopeLocals || s.neverFunction[i] {
 				return list, true
 			}
 		}
@@ -41,14 +41,14 @@ func (c *compiler) globalIndex(name string) int {
 	return i
 }
 
-func up(f *frame, hops int) *frame {
+func outerFrame(f *frame, hops int) *frame {
 	for ; hops > 0; hops-- {
 		f = f.outer
 	}
 	return f
 }
 
-func (c *compiler) ref(n *refNode) code {
+func (c *compiler) ref(n *refNode) evalFunc {
 	head := c.variable(n.names[0])
 	keys := n.names[1:]
 	if len(keys) == 0 {
@@ -58,7 +58,7 @@ func (c *compiler) ref(n *refNode) code {
 		before := len(ev.warnings)
 		v := head(ev, f)
 		if v.kind == KindNull && len(ev.warnings) > before {
-			return v // that there is no such variable has been said
+			return v // the missing variable was already reported
 		}
 		for _, key := range keys {
 			if v.kind == KindContext {
@@ -73,13 +73,13 @@ func (c *compiler) ref(n *refNode) code {
 	}
 }
 
-func (c *compiler) variable(name string) code {
-	list, sure := c.candidates(name)
-	if sure && len(list) == 1 && list[0].kind != scopeItem {
+func (c *compiler) variable(name string) evalFunc {
+	list, resolved := c.candidates(name)
+	if resolved && len(list) == 1 && list[0].kind != scopeItem {
 		return localCode(list[0].hops, list[0].index)
 	}
 	outermost := constant(Null)
-	if !sure {
+	if !resolved {
 		outermost = c.global(name)
 	}
 	if len(list) == 0 {
@@ -95,9 +95,9 @@ func (c *compiler) variable(name string) code {
 	}
 }
 
-// read gives the value of a name at a place, if it is there.
+// read returns the value of name in the candidate slot, if present.
 func (at candidate) read(f *frame, name string) (Value, bool) {
-	v := up(f, at.hops).vars[at.index]
+	v := outerFrame(f, at.hops).vars[at.index]
 	switch at.kind {
 	case scopeLocals:
 		return v, true
@@ -112,7 +112,7 @@ func (at candidate) read(f *frame, name string) (Value, bool) {
 	return v, name == itemName && !v.failed()
 }
 
-// noItem stands where the item of a filter will be, while the filter is computed once without.
+// noItem fills the item slot while a filter is evaluated as an index.
 var noItem = failure("there is no item")
 
 const (
@@ -120,17 +120,17 @@ const (
 	partialName = "partial"
 )
 
-func localCode(hops, index int) code {
+func localCode(hops, index int) evalFunc {
 	switch hops {
 	case 0:
 		return func(_ *evaluation, f *frame) Value { return f.vars[index] }
 	case 1:
 		return func(_ *evaluation, f *frame) Value { return f.outer.vars[index] }
 	}
-	return func(_ *evaluation, f *frame) Value { return up(f, hops).vars[index] }
+	return func(_ *evaluation, f *frame) Value { return outerFrame(f, hops).vars[index] }
 }
 
-func (c *compiler) global(name string) code {
+func (c *compiler) global(name string) evalFunc {
 	if name == inputName {
 		return func(ev *evaluation, _ *frame) Value {
 			v, _ := ev.implicitInput()
@@ -148,7 +148,7 @@ func (c *compiler) global(name string) code {
 }
 
 // pathCode reads an entry of a context, of each context in a list, or a property.
-func pathCode(x code, key string) code {
+func pathCode(x evalFunc, key string) evalFunc {
 	return func(ev *evaluation, f *frame) Value {
 		v := x(ev, f)
 		if v.kind == KindContext {
@@ -179,20 +179,20 @@ func (ev *evaluation) path(v Value, key string) Value {
 	if p, ok := v.property(key); ok {
 		return p
 	}
-	ev.warn(NoPropertyFound, "The value '%s' has no property '%s'. It has: %s.", brief(v), key, orNone(strings.Join(v.propertyNames(), ", ")))
+	ev.warn(NoPropertyFound, "The value '%s' has no property '%s'. It has: %s.", abbreviate(v), key, orNone(strings.Join(v.propertyNames(), ", ")))
 	return Null
 }
 
 func (ev *evaluation) pathOfItems(v Value, key string) Value {
 	items := v.items()
 	ev.enter(1)
-	ev.step(len(items))
+	ev.chargeSteps(len(items))
 	out := make([]Value, len(items))
 	for i, x := range items {
 		out[i] = ev.path(x, key)
 	}
 	ev.leave(1)
-	return ev.list(out)
+	return ev.newList(out)
 }
 
 func orNone(s string) string {
@@ -202,12 +202,12 @@ func orNone(s string) string {
 	return s
 }
 
-const maxKeysTold = 10
+const maxKeysInWarning = 10
 
 func availableKeys(c *contextData) string {
 	var keys []string
 	for i, k := range c.keys {
-		if len(keys) > maxKeysTold {
+		if len(keys) > maxKeysInWarning {
 			break
 		}
 		if c.values[i].kind != KindFunction {
@@ -218,8 +218,8 @@ func availableKeys(c *contextData) string {
 		return "It is empty."
 	}
 	more := ""
-	if len(keys) > maxKeysTold {
-		keys, more = keys[:maxKeysTold], ", …"
+	if len(keys) > maxKeysInWarning {
+		keys, more = keys[:maxKeysInWarning], ", …"
 	}
 	return "It has: '" + strings.Join(keys, "', '") + "'" + more + "."
 }

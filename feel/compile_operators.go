@@ -2,8 +2,8 @@ package feel
 
 import "math/bits"
 
-func (c *compiler) chain(n *chainNode) code {
-	codes := make([]code, 0, len(n.links)+1)
+func (c *compiler) chain(n *chainNode) evalFunc {
+	codes := make([]evalFunc, 0, len(n.links)+1)
 	codes = append(codes, c.compile(n.first))
 	for _, l := range n.links {
 		codes = append(codes, c.compile(l.x))
@@ -28,20 +28,20 @@ func (c *compiler) chain(n *chainNode) code {
 	}
 }
 
-// allCode is `and`: false as soon as one is false, null when one is no boolean.
-func allCode(codes []code) code {
+// allCode compiles a short-circuit, three-valued `and`.
+func allCode(codes []evalFunc) evalFunc {
 	return func(ev *evaluation, f *frame) Value { return ev.fold(codes, f, valueTrue) }
 }
 
-// anyCode is `or`: true as soon as one is true, null when one is no boolean.
-func anyCode(codes []code) code {
+// anyCode compiles a short-circuit, three-valued `or`.
+func anyCode(codes []evalFunc) evalFunc {
 	return func(ev *evaluation, f *frame) Value { return ev.fold(codes, f, valueFalse) }
 }
 
-func (ev *evaluation) fold(codes []code, f *frame, neutral Value) Value {
+func (ev *evaluation) fold(codes []evalFunc, f *frame, neutral Value) Value {
 	state := neutral
 	for _, k := range codes {
-		state = ev.join(state, k(ev, f), neutral)
+		state = ev.combineBoolean(state, k(ev, f), neutral)
 		if state.kind != KindNull && (state.fatal() || state.n != neutral.n) {
 			return state
 		}
@@ -49,8 +49,8 @@ func (ev *evaluation) fold(codes []code, f *frame, neutral Value) Value {
 	return state
 }
 
-// join is one step of and/or: state is neutral or null, and stays null unless v decides.
-func (ev *evaluation) join(state, v, neutral Value) Value {
+// combineBoolean applies one step of a three-valued and/or. state is neutral or null.
+func (ev *evaluation) combineBoolean(state, v, neutral Value) Value {
 	if v.kind == KindBoolean {
 		if state.kind == KindNull && v.n == neutral.n {
 			return Null
@@ -61,12 +61,12 @@ func (ev *evaluation) join(state, v, neutral Value) Value {
 		return v
 	}
 	if state.kind != KindNull {
-		ev.mistyped(KindBoolean, v)
+		ev.typeMismatch(KindBoolean, v)
 	}
 	return Null
 }
 
-func notCode(x code) code {
+func notCode(x evalFunc) evalFunc {
 	return func(ev *evaluation, f *frame) Value { return ev.not(x(ev, f)) }
 }
 
@@ -77,25 +77,25 @@ func (ev *evaluation) not(v Value) Value {
 	if v.fatal() {
 		return v
 	}
-	ev.mistyped(KindBoolean, v)
+	ev.typeMismatch(KindBoolean, v)
 	return Null
 }
 
-func negateCode(x code) code {
+func negateCode(x evalFunc) evalFunc {
 	return func(ev *evaluation, f *frame) Value {
 		v := x(ev, f)
 		if v.kind != KindNumber {
-			return ev.mistyped(KindNumber, v).orNull()
+			return ev.typeMismatch(KindNumber, v).orNull()
 		}
 		return negateNumber(v)
 	}
 }
 
-func (c *compiler) comparison(n *comparisonNode) code {
+func (c *compiler) comparison(n *comparisonNode) evalFunc {
 	x := c.compile(n.x)
 	y := c.compile(n.y)
 	op := n.op
-	if l, ok := n.y.(*literalNode); ok && l.value.kind == KindNumber && l.value.small() {
+	if l, ok := n.y.(*literalNode); ok && l.value.kind == KindNumber && l.value.isSmall() {
 		return compareWithConstant(op, x, l.value)
 	}
 	switch op {
@@ -107,12 +107,12 @@ func (c *compiler) comparison(n *comparisonNode) code {
 	return func(ev *evaluation, f *frame) Value { return ev.compare(op, x(ev, f), y(ev, f)) }
 }
 
-// compareWithConstant is comparison with a number that is known beforehand.
-func compareWithConstant(op operator, x code, y Value) code {
+// compareWithConstant returns the fast path for comparing with a number literal.
+func compareWithConstant(op operator, x evalFunc, y Value) evalFunc {
 	return func(ev *evaluation, f *frame) Value {
 		v := x(ev, f)
 		if v.kind == KindNumber {
-			return Bool(holds(op, compareNumbers(v, y)))
+			return Bool(orderSatisfies(op, compareNumbers(v, y)))
 		}
 		switch op {
 		case opEqual:
@@ -124,7 +124,7 @@ func compareWithConstant(op operator, x code, y Value) code {
 	}
 }
 
-func holds(op operator, order int) bool {
+func orderSatisfies(op operator, order int) bool {
 	switch op {
 	case opEqual:
 		return order == 0
@@ -140,7 +140,7 @@ func holds(op operator, order int) bool {
 	return order >= 0
 }
 
-// equal is `=`: null and a warning for what cannot be compared.
+// equal implements `=`. Incomparable values yield null and a warning.
 func (ev *evaluation) equal(a, b Value) Value {
 	if a.kind == KindString && b.kind == KindString {
 		x, y := a.text(), b.text()
@@ -148,7 +148,7 @@ func (ev *evaluation) equal(a, b Value) Value {
 			return valueFalse
 		}
 		if len(x) > longText {
-			ev.step(len(x) >> 8)
+			ev.chargeSteps(len(x) >> 8)
 		}
 		return Bool(x == y)
 	}
@@ -158,9 +158,9 @@ func (ev *evaluation) equal(a, b Value) Value {
 	if b.failed() {
 		return b
 	}
-	eq, ok := ev.same(a, b)
+	eq, ok := ev.deepEqual(a, b)
 	if !ok {
-		ev.warn(NotComparable, "Can't compare '%s' with '%s'.", brief(a), brief(b))
+		ev.warn(NotComparable, "Can't compare '%s' with '%s'.", abbreviate(a), abbreviate(b))
 		return Null
 	}
 	return Bool(eq)
@@ -168,11 +168,11 @@ func (ev *evaluation) equal(a, b Value) Value {
 
 const longText = 256
 
-// same compares two values and takes what that costs from the budget.
-func (ev *evaluation) same(a, b Value) (eq, ok bool) {
+// deepEqual compares two values and charges the budget. ok is false if they are incomparable.
+func (ev *evaluation) deepEqual(a, b Value) (eq, ok bool) {
 	c := comparer{budget: ev.steps}
 	eq, ok = c.equal(a, b)
-	ev.step(int(ev.steps-c.budget) - 1)
+	ev.chargeSteps(int(ev.steps-c.budget) - 1)
 	return eq, ok
 }
 
@@ -184,29 +184,29 @@ func (ev *evaluation) compare(op operator, a, b Value) Value {
 		return b
 	}
 	if a.ref != nil && b.ref != nil {
-		ev.step(min(a.effort(), b.effort()))
+		ev.chargeSteps(min(a.scanCost(), b.scanCost()))
 	}
 	order, ok := Compare(a, b)
 	if !ok {
-		ev.warn(NotComparable, "Can't compare '%s' with '%s'.", brief(a), brief(b))
+		ev.warn(NotComparable, "Can't compare '%s' with '%s'.", abbreviate(a), abbreviate(b))
 		return Null
 	}
-	return Bool(holds(op, order))
+	return Bool(orderSatisfies(op, order))
 }
 
-func (c *compiler) between(n *betweenNode) code {
+func (c *compiler) between(n *betweenNode) evalFunc {
 	x := c.compile(n.x)
 	low, high := c.compile(n.low), c.compile(n.high)
 	return func(ev *evaluation, f *frame) Value {
-		state := ev.join(valueTrue, ev.compare(opGreaterOrEqual, x(ev, f), low(ev, f)), valueTrue)
+		state := ev.combineBoolean(valueTrue, ev.compare(opGreaterOrEqual, x(ev, f), low(ev, f)), valueTrue)
 		if state.fatal() || state.kind == KindBoolean && state.n == 0 {
 			return state
 		}
-		return ev.join(state, ev.compare(opLessOrEqual, x(ev, f), high(ev, f)), valueTrue)
+		return ev.combineBoolean(state, ev.compare(opLessOrEqual, x(ev, f), high(ev, f)), valueTrue)
 	}
 }
 
-func instanceOfCode(x code, name string) code {
+func instanceOfCode(x evalFunc, name string) evalFunc {
 	switch name {
 	case "date time":
 		name = "date and time"
@@ -227,18 +227,18 @@ func instanceOfCode(x code, name string) code {
 	}
 }
 
-// calculate computes one arithmetic operation: null and a warning when it cannot.
+// calculate applies an arithmetic operator. Invalid operands yield null and a warning.
 func (ev *evaluation) calculate(op operator, a, b Value) Value {
 	if a.kind == KindNumber && b.kind == KindNumber {
 		if a.ref != nil || b.ref != nil {
-			ev.step(a.effort() + b.effort())
+			ev.chargeSteps(a.scanCost() + b.scanCost())
 		}
 		if op == opPower {
-			ev.step(powerSteps + powerSteps/4*bits.Len32(uint32(b.truncated())))
+			ev.chargeSteps(powerSteps + powerSteps/4*bits.Len32(uint32(b.truncateInt32())))
 		}
 		if v, ok := numberOperation(op, a, b); ok {
 			if v.ref != nil {
-				ev.step(decimalSteps)
+				ev.chargeSteps(decimalSteps)
 			}
 			return v
 		}
@@ -253,18 +253,18 @@ func (ev *evaluation) calculate(op operator, a, b Value) Value {
 	switch {
 	case a.kind == KindNumber && b.kind == KindNumber: // tried before
 	case a.kind == KindString && b.kind == KindString && op == opAdd:
-		ev.produce(len(a.text()) + len(b.text()))
+		ev.chargeBytes(len(a.text()) + len(b.text()))
 		return String(a.text() + b.text())
 	case op == opPower:
 		if a.kind == KindNumber {
 			a = b
 		}
-		return ev.mistyped(KindNumber, a).orNull()
+		return ev.typeMismatch(KindNumber, a).orNull()
 	default:
 		v, ok = temporalOperation(op, a, b)
 	}
 	if !ok {
-		ev.warn(InvalidType, cannotTexts[op], brief(a), brief(b))
+		ev.warn(InvalidType, operandErrorFormats[op], abbreviate(a), abbreviate(b))
 		return Null
 	}
 	return v
@@ -272,7 +272,7 @@ func (ev *evaluation) calculate(op operator, a, b Value) Value {
 
 const powerSteps = 100
 
-var cannotTexts = map[operator]string{
+var operandErrorFormats = map[operator]string{
 	opAdd:      "Can't add to '%s' the value '%s'.",
 	opSubtract: "Can't subtract from '%s' the value '%s'.",
 	opMultiply: "Can't multiply '%s' by '%s'.",
@@ -315,8 +315,8 @@ func temporalOperation(op operator, a, b Value) (Value, bool) {
 			}
 			return addTemporal(a, minus)
 		}
-		if a.isTemporal() && a.class() == b.class() {
-			return between(b, a)
+		if a.isTemporal() && a.comparisonClass() == b.comparisonClass() {
+			return durationBetween(b, a)
 		}
 	case opMultiply:
 		if a.kind == KindNumber {

@@ -8,24 +8,24 @@ import (
 
 // evaluation is the state of one run of an expression.
 type evaluation struct {
-	vars  Variables
-	env   *Environment
-	names []string // of the variables, by index
-	slots []slot   // their values, once looked up
-	home  *home    // names and vars, for the functions made here; nil while there are none
+	vars    Variables
+	env     *Environment
+	names   []string     // global variable names
+	slots   []slot       // their values, once looked up
+	globals *globalScope // captured by function literals; created on demand
 
-	input, symbol       Value // the implicit input, and what `?` stands for
-	hasInput, hasSymbol bool
-	symbolUsed          bool // `?` was read
+	input, placeholder       Value // the implicit input and the value of `?`
+	hasInput, hasPlaceholder bool
+	placeholderUsed          bool
 
 	warnings []Warning
 	args     []Value // a stack of arguments
 
-	steps, bytes  int64 // what is left
-	pause         int64 // below so many steps left, look at the clock
+	steps, bytes  int64 // remaining
+	checkAt       int64 // remaining steps at which the limits are next checked
 	calls, height int
 	limits        Limits
-	budget        *Budget // what the above are drawn from, and go back to; nil: the evaluation has its own
+	budget        *Budget // shared budget, or nil
 	deadline      time.Time
 	now           int64 // milliseconds, once read
 	nowKnown      bool
@@ -33,6 +33,7 @@ type evaluation struct {
 	randomKnown   bool
 }
 
+// slot caches the lookup of a global variable.
 type slot struct {
 	value Value
 	state slotState
@@ -41,28 +42,28 @@ type slot struct {
 type slotState uint8
 
 const (
-	slotUnasked slotState = iota
+	slotUnresolved slotState = iota
 	slotAbsent
 	slotFound
 )
 
-// home is where a function was made: another evaluation that calls it looks its variables up there.
-type home struct {
+// globalScope is the set of globals that a function captures, so that another evaluation can call it.
+type globalScope struct {
 	vars  Variables
 	names []string
 }
 
 // frame holds the values of the names of one scope.
 type frame struct {
-	outer *frame
-	vars  []Value
-	few   [2]Value // what vars points to when that is enough
+	outer  *frame
+	vars   []Value
+	inline [2]Value // backs vars in small frames
 }
 
 func newFrame(outer *frame, size int) *frame {
 	f := &frame{outer: outer}
-	if size <= len(f.few) {
-		f.vars = f.few[:size]
+	if size <= len(f.inline) {
+		f.vars = f.inline[:size]
 	} else {
 		f.vars = make([]Value, size)
 	}
@@ -70,9 +71,9 @@ func newFrame(outer *frame, size int) *frame {
 }
 
 const (
-	maxWarnings  = 1000   // and the first of each kind after them
-	maxHeight    = 50_000 // of Go calls, in nodes
-	stepsPerLook = 20_000 // between two looks at the clock
+	maxWarnings        = 1000   // beyond this, only the first warning of each type is kept
+	maxHeight          = 50_000 // limits Go stack depth, counted in syntax nodes
+	stepsPerClockCheck = 20_000
 )
 
 var evaluations = sync.Pool{New: func() any { return new(evaluation) }}
@@ -95,14 +96,14 @@ func startEvaluation(e *Expression, vars Variables, env *Environment) *evaluatio
 		ev.input, ev.hasInput = *env.Input, true
 	}
 	if env.Budget != nil {
-		ev.borrow(env.Budget)
+		ev.attachBudget(env.Budget)
 		return ev
 	}
 	ev.limits = env.Limits.orDefaults()
 	ev.steps, ev.bytes = ev.limits.Steps, ev.limits.Bytes
-	ev.pause = -1
+	ev.checkAt = -1
 	if ev.limits.Time > 0 {
-		ev.pause = max(ev.steps-stepsPerLook, -1)
+		ev.checkAt = max(ev.steps-stepsPerClockCheck, -1)
 	}
 	return ev
 }
@@ -125,7 +126,7 @@ func (l Limits) orDefaults() Limits {
 	return l
 }
 
-// release gives the state back, without anything that belongs to the run.
+// release resets the evaluation and returns it to the pool.
 func (ev *evaluation) release() {
 	slots, args := ev.slots, ev.args[:cap(ev.args)]
 	clear(slots)
@@ -137,20 +138,20 @@ func (ev *evaluation) release() {
 	evaluations.Put(ev)
 }
 
-// stop unwinds an evaluation that cannot go on. It is recovered in Expression.Evaluate and never leaves the package.
-type stop struct{ err error }
+// abort is the panic value that ends an evaluation. Expression.Evaluate recovers it.
+type abort struct{ err error }
 
-// step takes steps from the budget.
-func (ev *evaluation) step(n int) {
+// chargeSteps uses n steps and aborts if the step or time limit is exceeded.
+func (ev *evaluation) chargeSteps(n int) {
 	ev.steps -= int64(n)
-	if ev.steps <= ev.pause {
-		ev.look()
+	if ev.steps <= ev.checkAt {
+		ev.checkLimits()
 	}
 }
 
-func (ev *evaluation) look() {
+func (ev *evaluation) checkLimits() {
 	if ev.steps < 0 {
-		panic(stop{&LimitError{Limit: "steps", Max: ev.limits.Steps}})
+		panic(abort{&LimitError{Limit: "steps", Max: ev.limits.Steps}})
 	}
 	if ev.limits.Time <= 0 {
 		return
@@ -159,30 +160,30 @@ func (ev *evaluation) look() {
 	if ev.deadline.IsZero() {
 		ev.deadline = now.Add(ev.limits.Time)
 	} else if now.After(ev.deadline) {
-		panic(stop{&LimitError{Limit: "time", Max: ev.limits.Time.Milliseconds()}})
+		panic(abort{&LimitError{Limit: "time", Max: ev.limits.Time.Milliseconds()}})
 	}
-	ev.pause = max(ev.steps-stepsPerLook, -1)
+	ev.checkAt = max(ev.steps-stepsPerClockCheck, -1)
 }
 
-// produce takes bytes from the budget.
-func (ev *evaluation) produce(n int) {
+// chargeBytes uses n bytes and aborts if the limit is exceeded.
+func (ev *evaluation) chargeBytes(n int) {
 	ev.bytes -= int64(n)
 	if ev.bytes < 0 {
-		panic(stop{&LimitError{Limit: "bytes", Max: ev.limits.Bytes}})
+		panic(abort{&LimitError{Limit: "bytes", Max: ev.limits.Bytes}})
 	}
 }
 
 const valueSize = 32
 
-// list makes a list of new items and takes their size from the budget.
-func (ev *evaluation) list(items []Value) Value {
-	ev.produce(valueSize * len(items))
+// newList returns a list and charges its size.
+func (ev *evaluation) newList(items []Value) Value {
+	ev.chargeBytes(valueSize * len(items))
 	return List(items...)
 }
 
-// text makes a string and takes its size from the budget.
-func (ev *evaluation) text(s string) Value {
-	ev.produce(len(s))
+// newString returns a string and charges its size.
+func (ev *evaluation) newString(s string) Value {
+	ev.chargeBytes(len(s))
 	return String(s)
 }
 
@@ -191,7 +192,7 @@ func (ev *evaluation) enter(height int) {
 	ev.calls++
 	ev.height += height
 	if ev.calls > ev.limits.Depth || ev.height > maxHeight {
-		panic(stop{&LimitError{Limit: "depth", Max: int64(ev.limits.Depth)}})
+		panic(abort{&LimitError{Limit: "depth", Max: int64(ev.limits.Depth)}})
 	}
 }
 
@@ -211,16 +212,14 @@ func (ev *evaluation) warn(t WarningType, format string, args ...any) {
 	ev.warnings = append(ev.warnings, Warning{t, fmt.Sprintf(format, args...)})
 }
 
-// Failures: values that say why there is none.
-
-// failure makes a failed value. Whoever makes it has warned or lets the call of a function do so.
+// failure returns an internal error value. The caller, or the enclosing function call, records the warning.
 func failure(message string) Value { return Value{kind: kindFailure, ref: message} }
 
 func failuref(format string, args ...any) Value { return failure(fmt.Sprintf(format, args...)) }
 
 const fatalFlag = 1
 
-// fatal is a failure that no construct turns into null.
+// fatal returns a failure that no construct turns into null.
 func fatal(message string) Value { return Value{kind: kindFailure, aux: fatalFlag, ref: message} }
 
 func (v Value) failed() bool { return v.kind == kindFailure }
@@ -234,25 +233,25 @@ func (v Value) orNull() Value {
 	return v
 }
 
-// mistyped warns of a value of the wrong type, and is the failure.
-func (ev *evaluation) mistyped(expected Kind, found Value) Value {
+// typeMismatch records an InvalidType warning and returns a failure.
+func (ev *evaluation) typeMismatch(expected Kind, found Value) Value {
 	if found.failed() {
 		return found
 	}
-	ev.warn(InvalidType, "Expected a %s, but found '%s'.", expected, brief(found))
-	return failuref("expected a %s, but found '%s'", expected, brief(found))
+	ev.warn(InvalidType, "Expected a %s, but found '%s'.", expected, abbreviate(found))
+	return failuref("expected a %s, but found '%s'", expected, abbreviate(found))
 }
 
-// global gives a variable of the caller.
+// global returns global variable i, looking it up on first use.
 func (ev *evaluation) global(i int) (Value, bool) {
 	s := &ev.slots[i]
-	if s.state == slotUnasked {
-		ev.lend()
+	if s.state == slotUnresolved {
+		ev.saveBudget()
 		v, ok := ev.vars.Lookup(ev.names[i])
 		if !ok && ev.env.Fallback != nil {
 			v, ok = ev.env.Fallback.Lookup(ev.names[i])
 		}
-		ev.reclaim()
+		ev.loadBudget()
 		if s = &ev.slots[i]; ok {
 			s.value, s.state = v, slotFound
 		} else {
@@ -264,7 +263,7 @@ func (ev *evaluation) global(i int) (Value, bool) {
 
 const inputName = "cellInput"
 
-// implicitInput gives the value that unary tests are about.
+// implicitInput returns the input value of unary tests.
 func (ev *evaluation) implicitInput() (Value, bool) {
 	if ev.hasInput {
 		return ev.input, true

@@ -5,19 +5,19 @@ type Expression struct {
 	source  string
 	tree    node
 	unary   bool
-	code    code
+	code    evalFunc
 	names   []string // of variables, in the order they first appear
 	nodes   int
-	impure  bool // it asks for the time or for chance
+	impure  bool // depends on the clock or randomness
 	literal *Value
 	fromAI  []*callNode // calls of fromAi in it
 }
 
-// Parse reads an expression, written without a leading "=". The error is a *ParseError.
+// Parse parses an expression, written without a leading "=". The error is a *ParseError.
 func Parse(src string) (*Expression, error) { return newExpression(src, false) }
 
-// ParseUnaryTests reads unary tests, as the input entries of decision tables have them: `> 5, [10..20]`, `not("a","b")`, `-`. They evaluate to
-// true, false or null for the input that Environment.Input gives. The error is a *ParseError.
+// ParseUnaryTests parses a decision table input entry, such as `> 5, [10..20]`, `not("a","b")` or `-`. It evaluates to
+// true, false or null for Environment.Input. The error is a *ParseError.
 func ParseUnaryTests(src string) (*Expression, error) { return newExpression(src, true) }
 
 func newExpression(src string, unary bool) (*Expression, error) {
@@ -43,8 +43,8 @@ func (e *Expression) compile() {
 	}
 }
 
-// Evaluate computes the expression. vars and env may be nil. The warnings tell why parts became null. err is a *LimitError, an *AssertError or an
-// *EvaluationError; everything else that goes wrong is null and a warning.
+// Evaluate computes the expression. vars and env may be nil. The error is a *LimitError, *AssertError or
+// *EvaluationError; other problems yield null and a warning.
 func (e *Expression) Evaluate(vars Variables, env *Environment) (Value, []Warning, error) {
 	if e.literal != nil {
 		return *e.literal, nil, nil
@@ -53,7 +53,7 @@ func (e *Expression) Evaluate(vars Variables, env *Environment) (Value, []Warnin
 	calls, height := ev.calls, ev.height
 	v, err := ev.run(e)
 	warnings := ev.warnings
-	ev.settle(calls, height)
+	ev.detachBudget(calls, height)
 	ev.release()
 	return v, warnings, err
 }
@@ -61,33 +61,32 @@ func (e *Expression) Evaluate(vars Variables, env *Environment) (Value, []Warnin
 func (ev *evaluation) run(e *Expression) (v Value, err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			s, ok := r.(stop)
+			s, ok := r.(abort)
 			if !ok {
 				panic(r)
 			}
 			v, err = Null, s.err
 		}
 	}()
-	ev.step(e.nodes)
+	ev.chargeSteps(e.nodes)
 	v = e.code(ev, nil)
 	if v.failed() {
 		message, _ := v.ref.(string)
 		return Null, &EvaluationError{Message: message}
 	}
 	if v.kind == KindList || v.kind == KindContext {
-		ev.weigh(v)
+		ev.checkSize(v)
 	}
 	return v, nil
 }
 
-// Variables lists the names that the expression takes from its Variables, in the order they first appear. They belong to the expression: do not
-// change them.
+// Variables returns the names of the free variables in order of appearance. The caller must not modify the slice.
 func (e *Expression) Variables() []string { return e.names }
 
-// Source is the text the expression was parsed from.
+// Source returns the text the expression was parsed from.
 func (e *Expression) Source() string { return e.source }
 
-// Constant gives the value of an expression that needs neither variables nor clock nor chance, and causes no warning.
+// Constant returns the expression's value if it uses no variables, clock or randomness and causes no warning.
 func (e *Expression) Constant() (Value, bool) {
 	if len(e.names) > 0 || e.impure || e.unary {
 		return Null, false

@@ -14,11 +14,11 @@ import (
 	"github.com/cockroachdb/apd/v3"
 )
 
-// jsonData is a list or context that is still JSON. It is decoded one level deep when something looks inside.
+// jsonData is a JSON array or object that is decoded one level deep on first access.
 type jsonData struct {
 	raw     []byte
 	decoded atomic.Pointer[decodedJSON]
-	looks   atomic.Int32 // for single entries
+	scans   atomic.Int32 // number of lookups before decoding
 }
 
 type decodedJSON struct {
@@ -28,8 +28,8 @@ type decodedJSON struct {
 
 var errJSON = errors.New("expected a JSON value")
 
-// FromJSON makes a value of JSON: objects become contexts, arrays lists. It keeps raw, which must not change afterwards, and decodes
-// objects and arrays only as far as they are looked into. Numbers keep all their digits.
+// FromJSON converts JSON to a value, decoding objects and arrays lazily and preserving number precision. The caller
+// must not modify raw afterwards.
 func FromJSON(raw []byte) (Value, error) {
 	raw = trimSpace(raw)
 	if len(raw) == 0 {
@@ -37,13 +37,13 @@ func FromJSON(raw []byte) (Value, error) {
 	}
 	if c := raw[0]; c == '{' || c == '[' {
 		if !json.Valid(raw) {
-			return Null, fmt.Errorf("%w, found %d bytes that are none", errJSON, len(raw))
+			return Null, fmt.Errorf("%w, found %d bytes of invalid JSON", errJSON, len(raw))
 		}
 	}
 	return scalarOrLazy(raw)
 }
 
-// TrustedJSON is FromJSON for bytes known to be valid JSON: it does not look at them twice. What is invalid after all reads as null.
+// TrustedJSON is like FromJSON but skips validation. Invalid parts read as null.
 func TrustedJSON(raw []byte) Value {
 	v, err := scalarOrLazy(trimSpace(raw))
 	if err != nil {
@@ -96,12 +96,12 @@ func jsonString(raw []byte) (Value, error) {
 		case c == '\\' || c < ' ' || c >= 0x80 || c == '"':
 			var s string
 			if err := json.Unmarshal(raw, &s); err != nil {
-				return Null, fmt.Errorf("%w, found a string that is none", errJSON)
+				return Null, fmt.Errorf("%w, found an invalid string", errJSON)
 			}
 			return String(s), nil
 		}
 	}
-	return Null, fmt.Errorf("%w, found a string without an end", errJSON)
+	return Null, fmt.Errorf("%w, found an unterminated string", errJSON)
 }
 
 func jsonNumber(raw []byte) (Value, error) {
@@ -121,7 +121,8 @@ func jsonNumber(raw []byte) (Value, error) {
 	return v, nil
 }
 
-// decimalFromJSON makes a number of n × 10^-scale with as many zeros behind the point as the JVM reads: it takes such numbers for doubles.
+// decimalFromJSON returns n × 10^-scale with the trailing zeros that Java produces when it reads the number as a
+// double.
 func decimalFromJSON(n int64, scale uint32) Value {
 	for scale > 1 && n%10 == 0 {
 		n, scale = n/10, scale-1
@@ -142,10 +143,10 @@ func leadingZero(raw []byte) bool {
 	return len(raw) > 1 && raw[0] == '0' && raw[1] != '.'
 }
 
-func (j *jsonData) list() *listData       { return j.open().list }
-func (j *jsonData) context() *contextData { return j.open().context }
+func (j *jsonData) list() *listData       { return j.decode().list }
+func (j *jsonData) context() *contextData { return j.decode().context }
 
-func (j *jsonData) open() *decodedJSON {
+func (j *jsonData) decode() *decodedJSON {
 	if d := j.decoded.Load(); d != nil {
 		return d
 	}
@@ -155,18 +156,18 @@ func (j *jsonData) open() *decodedJSON {
 	} else {
 		d.context = jsonEntries(j.raw)
 	}
-	j.decoded.Store(d) // a race decodes twice, to the same
+	j.decoded.Store(d) // concurrent decodes produce the same result
 	return d
 }
 
-const looksWorthDecoding = 3
+const maxScansBeforeDecode = 3
 
-// entry finds one entry. The first times it only searches the text for it.
+// entry looks up key. The first few lookups scan the JSON without decoding it.
 func (j *jsonData) entry(key string) (Value, bool) {
 	if d := j.decoded.Load(); d != nil {
 		return d.context.get(key)
 	}
-	if j.looks.Add(1) > looksWorthDecoding {
+	if j.scans.Add(1) > maxScansBeforeDecode {
 		return j.context().get(key)
 	}
 	raw := j.raw
@@ -181,7 +182,7 @@ func (j *jsonData) entry(key string) (Value, bool) {
 		i = skipSpace(raw, i+1)
 		valueEnd := skipValue(raw, i)
 		if same {
-			found, start, end = true, i, valueEnd // the last of that name counts
+			found, start, end = true, i, valueEnd // the last duplicate wins
 		}
 		i = skipSpace(raw, valueEnd)
 		if i < len(raw) && raw[i] == ',' {
@@ -206,13 +207,13 @@ func sameKey(raw []byte, key string) bool {
 	return err == nil && k.text() == key
 }
 
-// jsonItems reads the items of a list. The first ones tell about how many there are.
+// jsonItems splits an array into items. It estimates the capacity from the first few.
 func jsonItems(raw []byte) []Value {
-	const first, most = 16, 1 << 16
+	const sampleSize, maxGrowth = 16, 1 << 16
 	var items []Value
 	for i := skipSpace(raw, 1); i < len(raw) && raw[i] != ']'; {
-		if len(items) == first {
-			items = slices.Grow(items, min(first*(len(raw)-i)/i+1, most))
+		if len(items) == sampleSize {
+			items = slices.Grow(items, min(sampleSize*(len(raw)-i)/i+1, maxGrowth))
 		}
 		end := skipValue(raw, i)
 		items = append(items, TrustedJSON(raw[i:end]))
@@ -254,7 +255,7 @@ func skipSpace(raw []byte, i int) int {
 	return i
 }
 
-// skipValue gives the index behind the valid JSON value that begins at i.
+// skipValue returns the index after the valid JSON value that begins at i.
 func skipValue(raw []byte, i int) int {
 	depth := 0
 	for i < len(raw) {
@@ -289,7 +290,7 @@ func skipValue(raw []byte, i int) int {
 	return len(raw)
 }
 
-// FromGo makes a value of nil, bool, string, any integer or float type, json.Number, json.RawMessage, *apd.Decimal, Value, []any,
+// FromGo returns a value of nil, bool, string, any integer or float type, json.Number, json.RawMessage, *apd.Decimal, Value, []any,
 // []string, []Value, map[string]any (entries in the order of their names) and what these contain.
 func FromGo(x any) (Value, error) {
 	return fromGo(x, 0)
@@ -342,7 +343,7 @@ func fromGo(x any, depth int) (Value, error) {
 
 func floatFromGo(f float64) (Value, error) {
 	if math.IsInf(f, 0) || math.IsNaN(f) {
-		return Null, fmt.Errorf("%v is no decimal number", f)
+		return Null, fmt.Errorf("%v is not a finite number", f)
 	}
 	return Float(f), nil
 }

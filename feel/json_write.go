@@ -8,7 +8,7 @@ import (
 	"github.com/cockroachdb/apd/v3"
 )
 
-const maxPlainDigits = 100 // larger whole numbers leave as 1.2E+345, which is as exact
+const maxPlainDigits = 100 // longer integers use exact scientific notation
 
 // AppendJSON appends the value as JSON. Whole numbers are exact, others the nearest double. Temporal values are strings: "2024-01-01",
 // "10:15:30", "2020-01-01T10:00:00+01:00[Europe/Berlin]", "P1DT12H". Functions and ranges are null, and left out of contexts.
@@ -68,13 +68,13 @@ func (v Value) appendJSONContext(dst []byte) []byte {
 }
 
 func (v Value) appendJSONNumber(dst []byte) []byte {
-	if v.small() && v.aux == 0 {
+	if v.isSmall() && v.aux == 0 {
 		return strconv.AppendInt(dst, v.n, 10)
 	}
-	if n, ok := v.wholeInt64(); ok {
+	if n, ok := v.exactInt64(); ok {
 		return strconv.AppendInt(dst, n, 10)
 	}
-	if v.whole() {
+	if v.isInteger() {
 		d := v.decimal(nil)
 		if d.NumDigits()+int64(d.Exponent) <= maxPlainDigits {
 			var r apd.Decimal
@@ -84,7 +84,7 @@ func (v Value) appendJSONNumber(dst []byte) []byte {
 		return d.Append(dst, 'E')
 	}
 	f := v.float64()
-	if math.IsInf(f, 0) { // beyond what doubles hold, and yet with a fraction
+	if math.IsInf(f, 0) { // outside the float64 range
 		return v.decimal(nil).Append(dst, 'E')
 	}
 	return appendFloat(dst, f)

@@ -1,6 +1,6 @@
 package feel
 
-// Kind is what sort of value a Value is.
+// Kind is the type of a Value.
 type Kind uint8
 
 // The kinds of FEEL values. Local and zoned times are both KindTime, local and zoned date-times both KindDateTime.
@@ -19,8 +19,8 @@ const (
 	KindRange
 	KindFunction
 
-	// kindFailure marks a failed sub-evaluation inside the evaluator. It poisons what is computed from it until a construct
-	// turns it into null, and never leaves this package.
+	// kindFailure marks a failed subexpression. It propagates until a construct converts it to null, and never leaves this
+	// package.
 	kindFailure
 )
 
@@ -31,7 +31,7 @@ var kindNames = [...]string{
 	KindFunction: "function", kindFailure: "error",
 }
 
-// String is the name FEEL has for the kind, as `instance of` takes it.
+// String returns the FEEL type name, as used by `instance of`.
 func (k Kind) String() string {
 	if int(k) < len(kindNames) {
 		return kindNames[k]
@@ -45,9 +45,8 @@ var typeNames = [...]string{
 	KindContext: "OBJECT", KindRange: "UNKNOWN", KindFunction: "UNKNOWN",
 }
 
-// TypeName is the name that incident texts and the expression API have for the value's type: "STRING", "NUMBER", "BOOLEAN",
-// "ARRAY", "OBJECT", "DURATION", "PERIOD", "DATE", "DATE_TIME", "NULL", and "UNKNOWN" for what has no type of its own there: times,
-// functions and ranges.
+// TypeName returns the type name used in incidents and the API: "STRING", "NUMBER", "BOOLEAN", "ARRAY", "OBJECT",
+// "DURATION", "PERIOD", "DATE", "DATE_TIME" or "NULL". Times, functions and ranges are "UNKNOWN".
 func (v Value) TypeName() string {
 	if int(v.kind) < len(typeNames) {
 		return typeNames[v.kind]

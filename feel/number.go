@@ -13,7 +13,7 @@ import (
 // Numbers have 34 significant digits, rounded half to even, as java.math's DECIMAL128. A number keeps the digits after its point
 // (1.50 is not written 1.5), which shows in string() but in no comparison.
 
-const roomForSigns = 16 // so that what is written can be read: a point, signs, an exponent
+const maxNonDigits = 16 // allowance for signs, the decimal point and the exponent
 
 const (
 	precision   = 34
@@ -22,7 +22,7 @@ const (
 	maxDigits   = 1000 // of a number that is read
 )
 
-var decimals = apd.Context{
+var decimalContext = apd.Context{
 	Precision: precision, MaxExponent: maxExponent, MinExponent: -maxExponent, Rounding: apd.RoundHalfEven,
 	Traps: apd.InvalidOperation | apd.DivisionByZero | apd.DivisionUndefined | apd.Overflow | apd.Underflow | apd.Subnormal,
 }
@@ -31,12 +31,13 @@ var pow10 = [maxScale + 1]int64{
 	1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18,
 }
 
+// scaled returns the number n × 10^-scale.
 func scaled(n int64, scale uint32) Value { return Value{kind: KindNumber, n: n, aux: scale} }
 
-// small tells whether a number is held in 64 bits.
-func (v Value) small() bool { return v.ref == nil }
+// isSmall reports whether the number is stored inline in 64 bits.
+func (v Value) isSmall() bool { return v.ref == nil }
 
-// decimal gives the number as a decimal, which may be d or the number's own: do not change it.
+// decimal returns the number as a decimal, using d as storage if needed. The caller must not modify the result.
 func (v Value) decimal(d *apd.Decimal) *apd.Decimal {
 	if big, ok := v.ref.(*apd.Decimal); ok {
 		return big
@@ -45,7 +46,7 @@ func (v Value) decimal(d *apd.Decimal) *apd.Decimal {
 	return d
 }
 
-// number makes a value of a decimal, which it may keep. The decimal is finite.
+// number wraps a finite decimal and takes ownership of it.
 func number(d *apd.Decimal) Value {
 	if d.Exponent <= 0 && d.Exponent >= -maxScale && d.Coeff.IsInt64() {
 		n := d.Coeff.Int64()
@@ -67,7 +68,7 @@ func ParseNumber(s string) (Value, error) {
 	if n, scale, ok := parseSmall(s); ok {
 		return scaled(n, scale), nil
 	}
-	if len(s) == 0 || strings.ContainsAny(s, "iInN_") || len(s) > maxDigits+roomForSigns {
+	if len(s) == 0 || strings.ContainsAny(s, "iInN_") || len(s) > maxDigits+maxNonDigits {
 		return Null, errNumber
 	}
 	d, _, err := apd.NewFromString(s)
@@ -110,7 +111,7 @@ func parseSmall[T string | []byte](s T) (n int64, scale uint32, ok bool) {
 	return n, scale, true
 }
 
-// Float makes a number of a float, by its shortest decimal form. Infinities and NaN are no numbers: they give null.
+// Float converts f using its shortest decimal form. Infinities and NaN yield null.
 func Float(f float64) Value {
 	if math.IsInf(f, 0) || math.IsNaN(f) {
 		return Null
@@ -133,7 +134,7 @@ func Float(f float64) Value {
 	return fromDigits(negative, digits, exponent)
 }
 
-// fromDigits makes a number of d.ddd × 10^exponent. Floats keep as many digits as Java writes: at least one behind the point.
+// fromDigits returns a number of d.ddd × 10^exponent. Floats keep as many digits as Java writes: at least one after the point.
 func fromDigits(negative bool, digits []byte, exponent int) Value {
 	fraction := len(digits) - 1 - exponent
 	if exponent >= -3 && exponent < 7 {
@@ -157,7 +158,7 @@ func fromDigits(negative bool, digits []byte, exponent int) Value {
 	return number(apd.New(n, int32(-fraction)))
 }
 
-// Decimal makes a number of a decimal. Infinities and NaN give null.
+// Decimal returns a number of a decimal. Infinities and NaN give null.
 func Decimal(d *apd.Decimal) Value {
 	if d.Form != apd.Finite {
 		return Null
@@ -166,7 +167,7 @@ func Decimal(d *apd.Decimal) Value {
 }
 
 func (v Value) float64() float64 {
-	if v.small() {
+	if v.isSmall() {
 		if v.aux == 0 {
 			return float64(v.n)
 		}
@@ -181,9 +182,9 @@ func (v Value) float64() float64 {
 	return f
 }
 
-// wholeInt64 gives the number if it is whole and fits.
-func (v Value) wholeInt64() (int64, bool) {
-	if v.small() {
+// exactInt64 returns the number if it is an integer that fits int64.
+func (v Value) exactInt64() (int64, bool) {
+	if v.isSmall() {
 		if v.aux == 0 {
 			return v.n, true
 		}
@@ -198,9 +199,9 @@ func (v Value) wholeInt64() (int64, bool) {
 	return n, err == nil
 }
 
-// whole tells whether the number has no fraction.
-func (v Value) whole() bool {
-	if v.small() {
+// isInteger reports whether the number has no fraction.
+func (v Value) isInteger() bool {
+	if v.isSmall() {
 		return v.aux == 0 || v.n%pow10[v.aux] == 0
 	}
 	d := v.decimal(nil)
@@ -212,9 +213,9 @@ func (v Value) whole() bool {
 	return r.Exponent >= 0
 }
 
-// sign gives -1, 0 or 1.
+// sign returns -1, 0 or 1.
 func (v Value) sign() int {
-	if v.small() {
+	if v.isSmall() {
 		switch {
 		case v.n < 0:
 			return -1

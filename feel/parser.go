@@ -7,30 +7,29 @@ import (
 	"unicode/utf8"
 )
 
-// The parser reads characters, not tokens: whether `date and time` is one name or an operator between two depends on what follows. Each
-// function tries one rule at the current position; it either consumes what it recognised, or gives false and leaves the position where it was.
-// Alternatives are tried in order and the first that fits counts, as in a parsing expression grammar. What can be tried twice at one place is
-// remembered, which keeps the effort linear.
+// The parser is a scannerless packrat parser: whether `date and time` is one name or a conjunction depends on what
+// follows. Each method tries one rule and either consumes a match or returns false. Alternatives are tried in order.
+// Memoization keeps parsing linear.
 
 const (
 	maxNesting      = 500       // of expressions within expressions
 	maxSourceLength = 256 << 10 // bytes
-	maxPostfixes    = 1000      // of .name and [filter] behind one value
+	maxPostfixes    = 1000      // chained .name and [filter] suffixes
 )
 
 type parser struct {
 	src      string
 	pos      int
 	nesting  int
-	work     int // values tried
-	seen     map[place]finding
-	far      int // the furthest position at which something was missed,
+	work     int // number of terminals tried
+	memo     map[memoKey]memoEntry
+	failPos  int // the furthest position at which a rule failed
 	expected []string
-	quiet    int         // > 0: misses are not worth telling
-	refusal  *ParseError // ends the parsing at once
+	quiet    int         // when positive, failures are not recorded
+	fatalErr *ParseError // stops parsing
 }
 
-const worthRemembering = 8 // values: less is as quickly read again
+const minMemoWork = 8 // rules that try fewer terminals are not memoized
 
 type rule uint8
 
@@ -40,12 +39,12 @@ const (
 	ruleValue
 )
 
-type place struct {
+type memoKey struct {
 	rule rule
 	pos  int
 }
 
-type finding struct {
+type memoEntry struct {
 	n   node
 	end int
 	ok  bool
@@ -54,22 +53,22 @@ type finding struct {
 func parse(src string, start func(*parser) (node, bool)) (node, error) {
 	p := &parser{src: src}
 	if len(src) > maxSourceLength {
-		p.refuse(fmt.Sprintf("an expression of at most %d bytes", maxSourceLength))
-		return nil, p.refusal
+		p.abort(fmt.Sprintf("an expression of at most %d bytes", maxSourceLength))
+		return nil, p.fatalErr
 	}
 	if !utf8.ValidString(src) {
 		p.pos = invalidByte(src)
-		p.refuse("text in UTF-8")
-		return nil, p.refusal
+		p.abort("text in UTF-8")
+		return nil, p.fatalErr
 	}
-	p.space()
+	p.skipSpace()
 	n, ok := start(p)
 	if ok {
-		p.space()
-		if p.pos == len(src) && p.refusal == nil {
+		p.skipSpace()
+		if p.pos == len(src) && p.fatalErr == nil {
 			return n, nil
 		}
-		p.miss("an operator", "the end")
+		p.noteExpected("an operator", "the end")
 	}
 	return nil, p.failure()
 }
@@ -85,10 +84,10 @@ func invalidByte(s string) int {
 	return len(s)
 }
 
-// remember tries a rule, at each position once.
-func (p *parser) remember(r rule, try func(*parser) (node, bool)) (node, bool) {
-	at := place{r, p.pos}
-	if f, ok := p.seen[at]; ok {
+// memoize applies a rule and caches its result by position.
+func (p *parser) memoize(r rule, try func(*parser) (node, bool)) (node, bool) {
+	at := memoKey{r, p.pos}
+	if f, ok := p.memo[at]; ok {
 		if f.ok {
 			p.pos = f.end
 		}
@@ -99,23 +98,23 @@ func (p *parser) remember(r rule, try func(*parser) (node, bool)) (node, bool) {
 	if !ok {
 		p.pos = at.pos
 	}
-	if p.work-work < worthRemembering {
+	if p.work-work < minMemoWork {
 		return n, ok
 	}
-	if p.seen == nil {
-		p.seen = make(map[place]finding, 8)
+	if p.memo == nil {
+		p.memo = make(map[memoKey]memoEntry, 8)
 	}
-	p.seen[at] = finding{n, p.pos, ok}
+	p.memo[at] = memoEntry{n, p.pos, ok}
 	return n, ok
 }
 
-// miss notes what would have been right at the position.
-func (p *parser) miss(what ...string) {
-	if p.quiet > 0 || p.pos < p.far {
+// noteExpected records, for the error message, the tokens that would have matched here.
+func (p *parser) noteExpected(what ...string) {
+	if p.quiet > 0 || p.pos < p.failPos {
 		return
 	}
-	if p.pos > p.far {
-		p.far, p.expected = p.pos, p.expected[:0]
+	if p.pos > p.failPos {
+		p.failPos, p.expected = p.pos, p.expected[:0]
 	}
 	for _, w := range what {
 		if !contains(p.expected, w) {
@@ -133,17 +132,17 @@ func contains(list []string, s string) bool {
 	return false
 }
 
-// refuse ends the parsing for a reason that is no matter of syntax.
-func (p *parser) refuse(expected string) {
-	if p.refusal == nil {
-		p.refusal = p.errorAt(p.pos, expected)
+// abort stops parsing because of a limit or invalid encoding.
+func (p *parser) abort(expected string) {
+	if p.fatalErr == nil {
+		p.fatalErr = p.errorAt(p.pos, expected)
 		p.pos = len(p.src)
 	}
 }
 
 func (p *parser) failure() *ParseError {
-	if p.refusal != nil {
-		return p.refusal
+	if p.fatalErr != nil {
+		return p.fatalErr
 	}
 	if len(p.expected) == 0 {
 		p.expected = []string{"a value"}
@@ -155,7 +154,7 @@ func (p *parser) failure() *ParseError {
 	if last := len(p.expected) - 1; last > 0 {
 		what = strings.Join(p.expected[:last], ", ") + " or " + p.expected[last]
 	}
-	return p.errorAt(p.far, what)
+	return p.errorAt(p.failPos, what)
 }
 
 func (p *parser) errorAt(pos int, expected string) *ParseError {
@@ -176,25 +175,25 @@ func (p *parser) errorAt(pos int, expected string) *ParseError {
 	return &ParseError{Line: line, Column: 1 + utf8.RuneCountInString(before), Expected: expected, Found: found}
 }
 
-// token consumes text if it stands here.
+// token consumes text if it is next in the input.
 func (p *parser) token(text string) bool {
 	if strings.HasPrefix(p.src[p.pos:], text) {
 		p.pos += len(text)
 		return true
 	}
-	p.miss(quote(text))
+	p.noteExpected(quote(text))
 	return false
 }
 
-// next consumes text if it stands here or behind white space, and the white space behind it.
-func (p *parser) next(text string) bool {
+// accept consumes text and the white space around it.
+func (p *parser) accept(text string) bool {
 	start := p.pos
-	p.space()
+	p.skipSpace()
 	if !p.token(text) {
 		p.pos = start
 		return false
 	}
-	p.space()
+	p.skipSpace()
 	return true
 }
 
@@ -205,8 +204,8 @@ func (p *parser) peek() byte {
 	return 0
 }
 
-// space skips white space and comments.
-func (p *parser) space() {
+// skipSpace skips white space and comments.
+func (p *parser) skipSpace() {
 	for p.pos < len(p.src) {
 		c := p.src[p.pos]
 		switch {

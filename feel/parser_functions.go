@@ -5,7 +5,7 @@ import "strings"
 // call = name ( arguments )
 func (p *parser) call() (node, bool) {
 	names, ok := p.functionName()
-	if !ok || !p.quietly(func() bool { return p.next("(") }) {
+	if !ok || !p.quietly(func() bool { return p.accept("(") }) {
 		return nil, false
 	}
 	last := len(names) - 1
@@ -16,7 +16,7 @@ func (p *parser) call() (node, bool) {
 	if p.peek() != ')' && !p.arguments(n) {
 		return nil, false
 	}
-	return n, p.closing(")")
+	return n, p.acceptClosing(")")
 }
 
 func (p *parser) functionName() ([]string, bool) {
@@ -47,7 +47,7 @@ func (p *parser) arguments(n *callNode) bool {
 			return false
 		}
 		n.args = append(n.args, x)
-		if !p.next(",") {
+		if !p.accept(",") {
 			return true
 		}
 	}
@@ -59,7 +59,7 @@ func (p *parser) namedArguments(n *callNode) bool {
 		var name string
 		ok := p.quietly(func() (ok bool) {
 			name, ok = p.parameterName()
-			return ok && p.next(":")
+			return ok && p.accept(":")
 		})
 		var x node
 		if ok {
@@ -70,7 +70,7 @@ func (p *parser) namedArguments(n *callNode) bool {
 			return false
 		}
 		n.named = append(n.named, entryNode{name, x})
-		if !p.next(",") {
+		if !p.accept(",") {
 			return true
 		}
 	}
@@ -89,23 +89,23 @@ func (p *parser) interval() (*rangeNode, bool) {
 	start := p.pos
 	c := p.peek()
 	if c != '(' && c != '[' && c != ']' {
-		p.miss("a value")
+		p.noteExpected("a value")
 		return nil, false
 	}
 	p.pos++
-	p.space()
+	p.skipSpace()
 	r := &rangeNode{startClosed: c == '['}
 	var ok bool
-	if r.start, ok = p.arithmetic(); ok && p.next("..") {
+	if r.start, ok = p.arithmetic(); ok && p.accept("..") {
 		if r.end, ok = p.arithmetic(); ok {
-			p.space()
+			p.skipSpace()
 			c := p.peek()
 			if c == ')' || c == '[' || c == ']' {
 				p.pos++
 				r.endClosed = c == ']'
 				return r, true
 			}
-			p.miss(`"]"`, `")"`)
+			p.noteExpected(`"]"`, `")"`)
 		}
 	}
 	p.pos = start
@@ -114,7 +114,7 @@ func (p *parser) interval() (*rangeNode, bool) {
 
 // function = function ( parameters ) body
 func (p *parser) function() (node, bool) {
-	if !strings.HasPrefix(p.src[p.pos:], "function") || !p.next("function") || !p.next("(") {
+	if !strings.HasPrefix(p.src[p.pos:], "function") || !p.accept("function") || !p.accept("(") {
 		return nil, false
 	}
 	n := &functionNode{}
@@ -124,11 +124,11 @@ func (p *parser) function() (node, bool) {
 			return nil, false
 		}
 		n.params = append(n.params, name)
-		if !p.next(",") {
+		if !p.accept(",") {
 			break
 		}
 	}
-	if !p.next(")") {
+	if !p.accept(")") {
 		return nil, false
 	}
 	start := p.pos
@@ -143,18 +143,18 @@ func (p *parser) function() (node, bool) {
 
 // external = external { java: { class: "…", method signature: "name(types)" } }
 func (p *parser) external(n *functionNode) bool {
-	if !p.next("external") || !p.next("{") || !p.next("java") || !p.next(":") || !p.next("{") || !p.next("class") || !p.next(":") {
+	if !p.accept("external") || !p.accept("{") || !p.accept("java") || !p.accept(":") || !p.accept("{") || !p.accept("class") || !p.accept(":") {
 		return false
 	}
 	class, ok := p.rawString()
-	if !ok || !p.next(",") || !p.next("method signature") || !p.next(":") {
+	if !ok || !p.accept(",") || !p.accept("method signature") || !p.accept(":") {
 		return false
 	}
 	e := &externalNode{class: class}
-	if !p.next(`"`) {
+	if !p.accept(`"`) {
 		return false
 	}
-	if e.method, ok = p.name(); !ok || !p.next("(") {
+	if e.method, ok = p.name(); !ok || !p.accept("(") {
 		return false
 	}
 	for p.peek() != ')' {
@@ -163,19 +163,19 @@ func (p *parser) external(n *functionNode) bool {
 			return false
 		}
 		e.types = append(e.types, joinNames(t))
-		if !p.next(",") {
+		if !p.accept(",") {
 			break
 		}
 	}
 	n.external = e
-	return p.next(")") && p.next(`"`) && p.next("}") && p.closing("}")
+	return p.accept(")") && p.accept(`"`) && p.accept("}") && p.acceptClosing("}")
 }
 
 // unaryTests = not ( tests ) | tests | -
 func (p *parser) unaryTests() (node, bool) {
 	start := p.pos
-	if p.quietly(func() bool { return p.next("not") && p.next("(") }) {
-		if x, ok := p.tests(); ok && p.closing(")") {
+	if p.quietly(func() bool { return p.accept("not") && p.accept("(") }) {
+		if x, ok := p.tests(); ok && p.acceptClosing(")") {
 			return &notNode{x}, true
 		}
 	}
@@ -198,7 +198,7 @@ func (p *parser) tests() (node, bool) {
 	tests := []node{first}
 	for {
 		start := p.pos
-		if !p.next(",") {
+		if !p.accept(",") {
 			break
 		}
 		t, ok := p.test()
@@ -219,7 +219,7 @@ func (p *parser) test() (node, bool) {
 	start := p.pos
 	if c := p.peek(); c == 't' || c == 'f' {
 		if n, ok := p.keywordLiteral(); ok {
-			p.space()
+			p.skipSpace()
 			if p.pos == len(p.src) {
 				return &inputTestNode{opEqual, n}, true
 			}
@@ -240,7 +240,7 @@ func (p *parser) inputTest() (node, bool) {
 	if c := p.peek(); c == '<' || c == '>' {
 		for _, op := range comparisonOperators[:4] {
 			if p.operatorToken(op.String()) {
-				p.space()
+				p.skipSpace()
 				x, ok := p.arithmetic()
 				if !ok {
 					p.pos = start

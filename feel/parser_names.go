@@ -28,7 +28,7 @@ func isNamePart(r rune) bool {
 	return !isSpace(r) && (isNameStart(r) || r < 0x10000 && (r <= 0x9F || unicode.In(r, unicode.Nd, unicode.Mn, unicode.Mc, unicode.Cf)))
 }
 
-// identifierEnd gives the index behind the identifier at i, or i.
+// identifierEnd returns the index after the identifier at i, or i.
 func (p *parser) identifierEnd(i int) int {
 	start := i
 	for i < len(p.src) {
@@ -50,7 +50,7 @@ func (p *parser) identifierEnd(i int) int {
 func (p *parser) identifier() (string, bool) {
 	end := p.identifierEnd(p.pos)
 	if end == p.pos {
-		p.miss("a name")
+		p.noteExpected("a name")
 		return "", false
 	}
 	s := p.src[p.pos:end]
@@ -72,11 +72,11 @@ func (p *parser) spacedIdentifier() (string, bool) {
 		if next == end {
 			break
 		}
-		behind := p.identifierEnd(next)
-		if behind == next {
+		after := p.identifierEnd(next)
+		if after == next {
 			break
 		}
-		end = behind
+		end = after
 		words++
 	}
 	if words == 0 {
@@ -93,7 +93,7 @@ func (p *parser) name() (string, bool) {
 	}
 	i := strings.IndexByte(p.src[p.pos+1:], '`')
 	if i <= 0 {
-		p.miss("a name between backticks")
+		p.noteExpected("a name between backticks")
 		return "", false
 	}
 	s := p.src[p.pos+1 : p.pos+1+i]
@@ -101,7 +101,7 @@ func (p *parser) name() (string, bool) {
 	return s, true
 }
 
-// property reads what can stand behind a point.
+// property parses the name after a dot.
 func (p *parser) property() (string, bool) {
 	const spaced = "time offset"
 	if strings.HasPrefix(p.src[p.pos:], spaced) {
@@ -119,7 +119,7 @@ func (p *parser) qualifiedName() ([]string, bool) {
 	names := []string{first}
 	for len(names) < maxPostfixes {
 		start := p.pos
-		if !p.quietly(func() bool { return p.next(".") }) {
+		if !p.quietly(func() bool { return p.accept(".") }) {
 			break
 		}
 		n, ok := p.property()
@@ -132,6 +132,7 @@ func (p *parser) qualifiedName() ([]string, bool) {
 	return names, true
 }
 
+// quietly runs try without recording expected tokens.
 func (p *parser) quietly(try func() bool) bool {
 	p.quiet++
 	ok := try()
@@ -147,10 +148,10 @@ func (p *parser) parameterName() (string, bool) {
 	return p.name()
 }
 
-// rawString reads what stands between double quotes, escapes and all.
+// rawString parses a string literal without unescaping it.
 func (p *parser) rawString() (string, bool) {
 	if p.peek() != '"' {
-		p.miss("a string")
+		p.noteExpected("a string")
 		return "", false
 	}
 	for i := p.pos + 1; i < len(p.src); i++ {
@@ -165,16 +166,16 @@ func (p *parser) rawString() (string, bool) {
 	}
 	start := p.pos
 	p.pos = len(p.src)
-	p.miss(`the closing quote of the string`)
+	p.noteExpected(`the closing quote of the string`)
 	p.pos = start
 	return "", false
 }
 
-// escapes are the characters that mean another one behind a backslash.
+// escapes maps the character after a backslash to its value.
 var escapes = map[byte]byte{'n': '\n', 'r': '\r', 't': '\t', 'b': '\b', 'f': '\f', '\'': '\'', '"': '"'}
 
-// unescape reads the text of a string. Two backslashes are one, and one before a letter of escapes is that character, but only where it stands
-// alone: behind others it is a backslash, so that `\\\"` has two of them and the quote.
+// unescape decodes a string literal. Two backslashes become one. An escape applies only after a single backslash, so
+// `\\\"` yields two backslashes and a quote.
 func unescape(s string) string {
 	if strings.IndexByte(s, '\\') < 0 {
 		return s
@@ -201,14 +202,14 @@ func unescape(s string) string {
 	return string(out)
 }
 
-// entryKey reads the name of a context's entry: anything without the symbols that structure a context, or a string.
+// entryKey parses a context key: a string, a backticked name or text without delimiters.
 func (p *parser) entryKey() (string, bool) {
 	start, end := p.pos, p.pos
 	for p.pos < len(p.src) && !strings.ContainsRune("\"{}:,[]`", rune(p.src[p.pos])) {
 		_, size := utf8.DecodeRuneInString(p.src[p.pos:])
 		p.pos += size
 		end = p.pos
-		p.space()
+		p.skipSpace()
 	}
 	if end > start {
 		p.pos = end
@@ -221,6 +222,6 @@ func (p *parser) entryKey() (string, bool) {
 	case '"':
 		return p.rawString()
 	}
-	p.miss("the name of an entry")
+	p.noteExpected("the name of an entry")
 	return "", false
 }

@@ -5,13 +5,13 @@ import "fmt"
 // expression = if | for | some | every | disjunction
 func (p *parser) expression() (node, bool) {
 	if p.nesting >= maxNesting {
-		p.refuse(fmt.Sprintf("expressions nested at most %d deep", maxNesting))
+		p.abort(fmt.Sprintf("expressions nested at most %d deep", maxNesting))
 	}
-	if p.refusal != nil {
+	if p.fatalErr != nil {
 		return nil, false
 	}
 	p.nesting++
-	n, ok := p.remember(ruleExpression, (*parser).anyExpression)
+	n, ok := p.memoize(ruleExpression, (*parser).anyExpression)
 	p.nesting--
 	return n, ok
 }
@@ -41,15 +41,15 @@ func (p *parser) anyExpression() (node, bool) {
 }
 
 func (p *parser) ifThenElse() (node, bool) {
-	if !p.next("if") {
+	if !p.accept("if") {
 		return nil, false
 	}
 	condition, ok := p.expression()
-	if !ok || !p.next("then") {
+	if !ok || !p.accept("then") {
 		return nil, false
 	}
 	then, ok := p.expression()
-	if !ok || !p.next("else") {
+	if !ok || !p.accept("else") {
 		return nil, false
 	}
 	otherwise, ok := p.expression()
@@ -57,7 +57,7 @@ func (p *parser) ifThenElse() (node, bool) {
 }
 
 func (p *parser) iteration(kind iterationKind, begin, before string) (node, bool) {
-	if !p.next(begin) {
+	if !p.accept(begin) {
 		return nil, false
 	}
 	n := &iterationNode{kind: kind}
@@ -67,11 +67,11 @@ func (p *parser) iteration(kind iterationKind, begin, before string) (node, bool
 			return nil, false
 		}
 		n.over = append(n.over, it)
-		if !p.next(",") {
+		if !p.accept(",") {
 			break
 		}
 	}
-	if !p.next(before) {
+	if !p.accept(before) {
 		return nil, false
 	}
 	var ok bool
@@ -81,7 +81,7 @@ func (p *parser) iteration(kind iterationKind, begin, before string) (node, bool
 
 func (p *parser) iterator() (iterator, bool) {
 	name, ok := p.name()
-	if !ok || !p.next("in") {
+	if !ok || !p.accept("in") {
 		return iterator{}, false
 	}
 	if span, ok := p.span(); ok {
@@ -93,7 +93,7 @@ func (p *parser) iterator() (iterator, bool) {
 
 func (p *parser) span() (node, bool) {
 	start := p.pos
-	if from, ok := p.arithmetic(); ok && p.next("..") {
+	if from, ok := p.arithmetic(); ok && p.accept("..") {
 		if to, ok := p.arithmetic(); ok {
 			return &spanNode{from, to}, true
 		}
@@ -111,10 +111,10 @@ func (p *parser) chain(operand func(*parser) (node, bool), operator func(*parser
 	var links []link
 	for {
 		start := p.pos
-		p.space()
+		p.skipSpace()
 		op, ok := operator(p)
 		if ok {
-			p.space()
+			p.skipSpace()
 			if x, ok := operand(p); ok {
 				links = append(links, link{op, x})
 				continue
@@ -137,7 +137,7 @@ func (p *parser) conjunction() (node, bool) {
 	return p.chain((*parser).comparison, func(p *parser) (operator, bool) { return opAnd, p.operatorToken("and") })
 }
 
-func (p *parser) arithmetic() (node, bool) { return p.remember(ruleArithmetic, (*parser).sum) }
+func (p *parser) arithmetic() (node, bool) { return p.memoize(ruleArithmetic, (*parser).sum) }
 
 func (p *parser) sum() (node, bool) {
 	return p.chain((*parser).product, func(p *parser) (operator, bool) {
@@ -161,13 +161,13 @@ func (p *parser) power() (node, bool) {
 	return p.chain((*parser).negation, func(p *parser) (operator, bool) { return opPower, p.operatorToken("**") })
 }
 
-// operatorToken is token for operators, which "an operator" stands for in messages.
+// operatorToken is like token but reports "an operator" as expected.
 func (p *parser) operatorToken(text string) bool {
 	p.quiet++
 	ok := p.token(text)
 	p.quiet--
 	if !ok {
-		p.miss("an operator")
+		p.noteExpected("an operator")
 	}
 	return ok
 }
@@ -178,7 +178,7 @@ func (p *parser) negation() (node, bool) {
 	}
 	start := p.pos
 	p.pos++
-	p.space()
+	p.skipSpace()
 	x, ok := p.value()
 	if !ok {
 		p.pos = start
@@ -194,8 +194,8 @@ func (p *parser) comparison() (node, bool) {
 		return p.inputTest()
 	}
 	end := p.pos
-	p.space()
-	if n, ok := p.compared(x); ok {
+	p.skipSpace()
+	if n, ok := p.comparisonSuffix(x); ok {
 		return n, true
 	}
 	p.pos = end
@@ -204,13 +204,13 @@ func (p *parser) comparison() (node, bool) {
 
 var comparisonOperators = []operator{opLessOrEqual, opGreaterOrEqual, opLess, opGreater, opNotEqual, opEqual}
 
-func (p *parser) compared(x node) (node, bool) {
+func (p *parser) comparisonSuffix(x node) (node, bool) {
 	start := p.pos
 	switch c := p.peek(); c {
 	case '<', '>', '=', '!':
 		for _, op := range comparisonOperators {
 			if p.operatorToken(op.String()) {
-				p.space()
+				p.skipSpace()
 				y, ok := p.arithmetic()
 				return &comparisonNode{op, x, y}, ok
 			}
@@ -226,16 +226,16 @@ func (p *parser) compared(x node) (node, bool) {
 		p.pos = start
 		return p.in(x)
 	}
-	p.miss("an operator")
+	p.noteExpected("an operator")
 	return nil, false
 }
 
 func (p *parser) between(x node) (node, bool) {
-	if !p.next("between") {
+	if !p.accept("between") {
 		return nil, false
 	}
 	low, ok := p.arithmetic()
-	if !ok || !p.next("and") {
+	if !ok || !p.accept("and") {
 		return nil, false
 	}
 	high, ok := p.arithmetic()
@@ -245,7 +245,7 @@ func (p *parser) between(x node) (node, bool) {
 var spacedTypeNames = []string{"years and months duration", "days and time duration", "date and time", "function"}
 
 func (p *parser) instanceOf(x node) (node, bool) {
-	if !p.next("instance") || !p.next("of") {
+	if !p.accept("instance") || !p.accept("of") {
 		return nil, false
 	}
 	for _, t := range spacedTypeNames {
@@ -255,21 +255,21 @@ func (p *parser) instanceOf(x node) (node, bool) {
 	}
 	names, ok := p.qualifiedName()
 	if !ok {
-		p.miss("the name of a type")
+		p.noteExpected("the name of a type")
 		return nil, false
 	}
 	return &instanceOfNode{x, joinNames(names)}, true
 }
 
 func (p *parser) in(x node) (node, bool) {
-	if !p.next("in") {
+	if !p.accept("in") {
 		return nil, false
 	}
 	start := p.pos
 	if p.peek() == '(' {
 		p.pos++
-		p.space()
-		if test, ok := p.tests(); ok && p.closing(")") {
+		p.skipSpace()
+		if test, ok := p.tests(); ok && p.acceptClosing(")") {
 			return &inNode{x, test}, true
 		}
 		p.pos = start

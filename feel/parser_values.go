@@ -6,7 +6,7 @@ import (
 )
 
 // value = terminal { .name | [filter] }
-func (p *parser) value() (node, bool) { return p.remember(ruleValue, (*parser).anyValue) }
+func (p *parser) value() (node, bool) { return p.memoize(ruleValue, (*parser).anyValue) }
 
 func (p *parser) anyValue() (node, bool) {
 	x, ok := p.terminal()
@@ -15,28 +15,28 @@ func (p *parser) anyValue() (node, bool) {
 	}
 	for i := 0; ; i++ {
 		if i > maxPostfixes {
-			p.refuse(fmt.Sprintf("at most %d names and filters behind one value", maxPostfixes))
+			p.abort(fmt.Sprintf("at most %d names and filters after one value", maxPostfixes))
 			return nil, false
 		}
 		end := p.pos
-		p.space()
+		p.skipSpace()
 		switch p.peek() {
 		case '.':
 			p.pos++
-			p.space()
+			p.skipSpace()
 			if key, ok := p.property(); ok {
 				x = &pathNode{x, key}
 				continue
 			}
 		case '[':
 			p.pos++
-			p.space()
-			if filter, ok := p.expression(); ok && p.next("]") {
+			p.skipSpace()
+			if filter, ok := p.expression(); ok && p.accept("]") {
 				x = &filterNode{x, filter}
 				continue
 			}
 		default:
-			p.miss("an operator")
+			p.noteExpected("an operator")
 		}
 		p.pos = end
 		return x, true
@@ -50,7 +50,7 @@ func (p *parser) terminal() (node, bool) {
 	c := p.peek()
 	switch {
 	case c == '(':
-		return p.parenthesised()
+		return p.parenthesized()
 	case c == '"':
 		s, ok := p.rawString()
 		return &literalNode{value: String(unescape(s))}, ok
@@ -65,7 +65,7 @@ func (p *parser) terminal() (node, bool) {
 		return &inputNode{}, true
 	case c == '@':
 		p.pos++
-		p.space()
+		p.skipSpace()
 		s, ok := p.rawString()
 		if !ok {
 			p.pos = start
@@ -79,7 +79,7 @@ func (p *parser) terminal() (node, bool) {
 		}
 		p.pos = start
 	}
-	p.miss("a value")
+	p.noteExpected("a value")
 	return nil, false
 }
 
@@ -91,21 +91,21 @@ func init() {
 	}
 }
 
-func (p *parser) parenthesised() (node, bool) {
+func (p *parser) parenthesized() (node, bool) {
 	start := p.pos
 	p.pos++
-	p.space()
-	if n, ok := p.expression(); ok && p.closing(")") {
+	p.skipSpace()
+	if n, ok := p.expression(); ok && p.acceptClosing(")") {
 		return n, true
 	}
 	p.pos = start
 	return nil, false
 }
 
-// closing is next without the white space behind.
-func (p *parser) closing(text string) bool {
+// acceptClosing is like accept but leaves trailing white space.
+func (p *parser) acceptClosing(text string) bool {
 	start := p.pos
-	p.space()
+	p.skipSpace()
 	if p.token(text) {
 		return true
 	}
@@ -142,13 +142,13 @@ func (p *parser) number() (node, bool) {
 		digits = true
 	}
 	if !digits {
-		p.miss("a value")
+		p.noteExpected("a value")
 		return nil, false
 	}
 	text := p.src[p.pos:i]
 	v, err := ParseNumber(text)
 	if err != nil {
-		p.refuse("a number of fewer digits")
+		p.abort("a number of fewer digits")
 		return nil, false
 	}
 	p.pos = i
@@ -162,8 +162,8 @@ func (p *parser) temporal() (node, bool) {
 		}
 		start := p.pos
 		p.pos += len(kind)
-		if p.quietly(func() bool { return p.next("(") && p.peek() == '"' }) {
-			if s, ok := p.rawString(); ok && p.closing(")") {
+		if p.quietly(func() bool { return p.accept("(") && p.peek() == '"' }) {
+			if s, ok := p.rawString(); ok && p.acceptClosing(")") {
 				return temporalLiteral(kind, s), true
 			}
 		}
@@ -173,7 +173,7 @@ func (p *parser) temporal() (node, bool) {
 	return nil, false
 }
 
-// temporalLiteral reads the text of a temporal value once. Text that is none stays a call, which complains when it is evaluated.
+// temporalLiteral converts a temporal literal at parse time. An invalid literal becomes null.
 func temporalLiteral(kind, text string) node {
 	v, ok := parseTemporalLiteral(kind, text)
 	if !ok {
@@ -192,7 +192,7 @@ func temporalSource(kind, text string) string {
 func (p *parser) list() (node, bool) {
 	start := p.pos
 	p.pos++
-	p.space()
+	p.skipSpace()
 	n := &listNode{}
 	for {
 		item, ok := p.expression()
@@ -204,11 +204,11 @@ func (p *parser) list() (node, bool) {
 			return nil, false
 		}
 		n.items = append(n.items, item)
-		if !p.next(",") {
+		if !p.accept(",") {
 			break
 		}
 	}
-	if !p.closing("]") {
+	if !p.acceptClosing("]") {
 		p.pos = start
 		return nil, false
 	}
@@ -218,11 +218,11 @@ func (p *parser) list() (node, bool) {
 func (p *parser) contextLiteral() (node, bool) {
 	start := p.pos
 	p.pos++
-	p.space()
+	p.skipSpace()
 	n := &contextNode{}
 	for p.peek() != '}' {
 		key, ok := p.entryKey()
-		if !ok || !p.next(":") {
+		if !ok || !p.accept(":") {
 			p.pos = start
 			return nil, false
 		}
@@ -232,16 +232,16 @@ func (p *parser) contextLiteral() (node, bool) {
 			return nil, false
 		}
 		n.entries = append(n.entries, entryNode{key, x})
-		if !p.next(",") {
+		if !p.accept(",") {
 			break
 		}
 		if p.peek() == '}' {
-			p.miss("the name of an entry")
+			p.noteExpected("the name of an entry")
 			p.pos = start
 			return nil, false
 		}
 	}
-	if !p.closing("}") {
+	if !p.acceptClosing("}") {
 		p.pos = start
 		return nil, false
 	}

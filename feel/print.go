@@ -4,13 +4,13 @@ import (
 	"strings"
 )
 
-// printer writes a syntax tree as an expression. Levels are the precedences of the grammar: what binds weaker than its place asks for gets parentheses.
+// printer formats a syntax tree, adding parentheses where precedence requires them.
 type printer struct{ strings.Builder }
 
-type level uint8
+type precedence uint8
 
 const (
-	levelLowest level = iota // if, for, some, every, function
+	levelLowest precedence = iota // if, for, some, every, function
 	levelOr
 	levelAnd
 	levelComparison
@@ -19,7 +19,7 @@ const (
 	levelPower
 	levelNegation
 	levelValue
-	levelAtom // nothing has it: always in parentheses
+	levelAtom // forces parentheses
 )
 
 func (p *printer) text(parts ...string) {
@@ -28,17 +28,17 @@ func (p *printer) text(parts ...string) {
 	}
 }
 
-func (p *printer) node(n node, at level) {
-	if levelOf(n) < at {
+func (p *printer) node(n node, at precedence) {
+	if precedenceOf(n) < at {
 		p.text("(")
-		p.bare(n)
+		p.unparenthesized(n)
 		p.text(")")
 		return
 	}
-	p.bare(n)
+	p.unparenthesized(n)
 }
 
-func levelOf(n node) level {
+func precedenceOf(n node) precedence {
 	switch n := n.(type) {
 	case *ifNode, *iterationNode:
 		return levelLowest
@@ -46,7 +46,7 @@ func levelOf(n node) level {
 		return operandLevel(n.links[0].op) - 1
 	case *instanceOfNode:
 		if beginsTypeName[n.name] {
-			return levelAnd // an `and` behind it would be part of the name
+			return levelAnd // a following `and` would be read as part of the name
 		}
 		return levelComparison
 	case *comparisonNode, *betweenNode, *inNode, *inputTestNode, *inputRangeNode:
@@ -54,7 +54,7 @@ func levelOf(n node) level {
 	case *negateNode:
 		return levelNegation
 	case *functionNode:
-		return levelLowest // its body goes on as far as it can
+		return levelLowest // the body extends as far right as possible
 	case *literalNode:
 		if n.text == "" && n.value.kind == KindNumber && n.value.sign() < 0 {
 			return levelNegation
@@ -63,8 +63,8 @@ func levelOf(n node) level {
 	return levelValue
 }
 
-// operandLevel is what the operands of a chain must bind at least.
-func operandLevel(op operator) level {
+// operandLevel returns the minimum precedence of op's operands.
+func operandLevel(op operator) precedence {
 	switch op {
 	case opOr:
 		return levelAnd
@@ -78,7 +78,7 @@ func operandLevel(op operator) level {
 	return levelNegation
 }
 
-func (p *printer) bare(n node) {
+func (p *printer) unparenthesized(n node) {
 	switch n := n.(type) {
 	case *literalNode:
 		p.literal(n)
@@ -156,8 +156,8 @@ func (p *printer) operation(n node) {
 	}
 }
 
-// endsInBoolean tells whether the last thing in a node is a boolean that is compared with the input because the text ends behind it. Parentheses around
-// would make it another test; as there were none in the source, none are needed.
+// endsInBoolean reports whether n ends with a boolean literal that is compared with the input. That reading applies
+// only at the end of the source, so parentheses would change it.
 func endsInBoolean(n node) bool {
 	for {
 		switch t := n.(type) {
@@ -238,7 +238,7 @@ func (p *printer) iteration(n *iterationNode) {
 		}
 		p.text(printedName(it.name), " in ")
 		if _, ok := it.list.(*spanNode); ok {
-			p.bare(it.list)
+			p.unparenthesized(it.list)
 		} else {
 			p.node(it.list, levelValue)
 		}
@@ -260,20 +260,20 @@ func (p *printer) literal(n *literalNode) {
 	}
 }
 
-// escape writes a text so that unescape reads it. What stands behind a backslash cannot be escaped: a quote there takes one
-// backslash less before it, and other characters stand as they are.
+// escape returns the inverse of unescape. A character after a backslash cannot be escaped, so a quote there reuses that
+// backslash and other characters are written literally.
 func escape(s string) string {
 	var out strings.Builder
 	for i := 0; i < len(s); i++ {
-		behind := i > 0 && s[i-1] == '\\'
+		after := i > 0 && s[i-1] == '\\'
 		switch c := s[i]; {
-		case c == '\\' && i+1 < len(s) && s[i+1] == '"' && behind:
+		case c == '\\' && i+1 < len(s) && s[i+1] == '"' && after:
 			out.WriteByte(c)
 		case c == '\\':
 			out.WriteString(`\\`)
-		case c == '"' && !behind:
+		case c == '"' && !after:
 			out.WriteString(`\"`)
-		case behind || strings.IndexByte("\n\r\t\b\f", c) < 0:
+		case after || strings.IndexByte("\n\r\t\b\f", c) < 0:
 			out.WriteByte(c)
 		default:
 			out.WriteByte('\\')
@@ -285,7 +285,7 @@ func escape(s string) string {
 
 // plainNumber writes a number without exponent.
 func plainNumber(v Value) string {
-	if v.small() && v.aux == 0 {
+	if v.isSmall() && v.aux == 0 {
 		return v.numberText()
 	}
 	d, _ := v.AsNumber()
@@ -361,18 +361,17 @@ func (p *printer) call(n *callNode) {
 	p.text(")")
 }
 
-// argument writes an argument of a call. There [1..5] is a range; a test of the input that looks the same keeps the parentheses that
-// it was written in.
+// argument writes a call argument. A range test needs parentheses there to differ from a range value.
 func (p *printer) argument(n node) {
-	if testsRange(n) {
+	if isRangeTest(n) {
 		p.node(n, levelAtom)
 		return
 	}
 	p.node(n, levelLowest)
 }
 
-// testsRange tells whether a node is written as nothing but a range that the input is tested against.
-func testsRange(n node) bool {
+// isRangeTest reports whether n consists of a single range test.
+func isRangeTest(n node) bool {
 	for {
 		switch t := n.(type) {
 		case *inputRangeNode:
@@ -411,13 +410,13 @@ func isIdentifier(s string) bool {
 	return s != "" && q.identifierEnd(0) == len(s)
 }
 
-// beginsFunctionName has the variables that an `and` behind them would make the name of a function: date and time(…).
+// beginsFunctionName holds names that a following `and` or `or` would turn into a function name, such as date and time.
 var beginsFunctionName = map[string]bool{"date": true, "years": true, "get": true}
 
-// beginsTypeName has the types that are the beginning of others: date and time, days and time duration.
+// beginsTypeName holds the first words of multi-word type names.
 var beginsTypeName = map[string]bool{"date": true, "years": true, "days": true}
 
-// keywords may be names, unlike reserved words, but where one stands decides what it is.
+// keywords are contextual: unlike reserved words, they may be used as names.
 var keywords = map[string]bool{"if": true, "for": true, "some": true, "every": true, "between": true, "instance": true, "of": true, "not": true, "external": true}
 
 // printedName writes a name, in backticks if it needs them.

@@ -27,7 +27,7 @@ func (v Value) propertyNames() []string {
 	return nil
 }
 
-// property gives a property of a temporal value or range.
+// property returns a property of a temporal value or range.
 func (v Value) property(name string) (Value, bool) {
 	switch v.kind {
 	case KindDate:
@@ -55,7 +55,7 @@ func (v Value) property(name string) (Value, bool) {
 }
 
 func dateProperty(day int64, name string) (Value, bool) {
-	year, month, dayOfMonth := civil(day)
+	year, month, dayOfMonth := civilDate(day)
 	switch name {
 	case "year":
 		return Int(year), true
@@ -96,7 +96,7 @@ func (v Value) timeProperty(nanos int64, name string) (Value, bool) {
 	return Null, false
 }
 
-// durationProperty gives a part of a duration, as full units: the parts of a negative one are negative.
+// durationProperty returns a part of a duration, as full units: the parts of a negative one are negative.
 func (v Value) durationProperty(name string) (Value, bool) {
 	switch name {
 	case "days":

@@ -7,7 +7,7 @@ type node interface{}
 type (
 	literalNode struct {
 		value Value
-		text  string // how to print it, when that is not what the value says
+		text  string // source form, if it cannot be derived from value
 	}
 	inputNode   struct{} // the `?`
 	listNode    struct{ items []node }
@@ -27,7 +27,7 @@ type (
 		operand node
 	}
 	inputRangeNode struct{ r *rangeNode }
-	unaryTestNode  struct{ x node } // an expression that is either about the input or compared with it
+	unaryTestNode  struct{ x node } // an expression used as a unary test
 	oneOfNode      struct{ tests []node }
 	notNode        struct{ x node } // not(…) as a unary test
 
@@ -61,7 +61,7 @@ type (
 		name string
 		list node
 	}
-	spanNode struct{ start, end node } // 1..3 behind `for x in`
+	spanNode struct{ start, end node } // the 1..3 in `for x in 1..3`
 
 	refNode  struct{ names []string }
 	pathNode struct {
@@ -120,7 +120,7 @@ const (
 	iterateEvery
 )
 
-// children lists the nodes right within a node.
+// children returns the direct children of n.
 func children(n node) []node {
 	switch n := n.(type) {
 	case *listNode:

@@ -7,7 +7,7 @@ import (
 	"github.com/cockroachdb/apd/v3"
 )
 
-// Millis is the instant of a date-time, date or local date-time (both read as UTC) in milliseconds since 1970, rounded down. ok is false for
+// Millis returns the instant of a date-time, date or local date-time (both read as UTC) in milliseconds since 1970, rounded down. ok is false for
 // anything else, and beyond what 64 bits hold.
 func (v Value) Millis() (int64, bool) {
 	switch v.kind {
@@ -40,7 +40,7 @@ func (v Value) AddToMillis(millis int64) (sum int64, ok bool) {
 	return 0, false
 }
 
-// DateTimeOf makes a date-time of an instant in milliseconds since 1970, in a time zone such as "Europe/Berlin" ("" is UTC).
+// DateTimeOf returns a date-time of an instant in milliseconds since 1970, in a time zone such as "Europe/Berlin" ("" is UTC).
 func DateTimeOf(millis int64, zoneName string) (Value, bool) {
 	if zoneName == "" {
 		zoneName = "UTC"
@@ -69,13 +69,13 @@ func dayTime(seconds int64, nanos uint32) Value {
 
 func yearMonth(months int64) Value { return Value{kind: KindYearMonthDuration, n: months} }
 
-// zone gives the time zone of a time or date-time, nil if it is local.
+// zone returns the time zone of a time or date-time, nil if it is local.
 func (v Value) zone() *zone {
 	z, _ := v.ref.(*zone)
 	return z
 }
 
-// localSecond is what the clock of a date-time's own zone shows, in seconds since 1970.
+// localSecond returns a date-time's wall-clock time in seconds since 1970.
 func (v Value) localSecond() int64 {
 	if z := v.zone(); z != nil {
 		return v.n + int64(z.offsetAt(v.n))
@@ -83,7 +83,7 @@ func (v Value) localSecond() int64 {
 	return v.n
 }
 
-// localDay is the day that a date or date-time falls on where it is.
+// localDay returns the epoch day of a date or date-time in its own zone.
 func (v Value) localDay() int64 {
 	if v.kind == KindDate {
 		return v.n
@@ -91,13 +91,13 @@ func (v Value) localDay() int64 {
 	return floorDiv(v.localSecond(), secondsPerDay)
 }
 
-// nanoOfDay is the time of day that a date-time has where it is.
+// nanoOfDay returns a date-time's wall-clock time of day.
 func (v Value) nanoOfDay() int64 {
 	return floorMod(v.localSecond(), secondsPerDay)*nanosPerSecond + int64(v.aux)
 }
 
-// at puts a time of day, local or zoned, on a day.
-func at(day int64, t Value) Value {
+// combineDateTime returns the date-time for a time of day on an epoch day.
+func combineDateTime(day int64, t Value) Value {
 	second := day*secondsPerDay + t.n/nanosPerSecond
 	nanos := uint32(t.n % nanosPerSecond)
 	if z := t.zone(); z != nil {
@@ -106,7 +106,7 @@ func at(day int64, t Value) Value {
 	return localDateTime(second, nanos)
 }
 
-// utcNanos orders zoned times.
+// utcNanos returns a time of day adjusted to UTC.
 func (v Value) utcNanos() int64 {
 	if z := v.zone(); z != nil {
 		return v.n - int64(z.offset)*nanosPerSecond
@@ -170,7 +170,7 @@ func addPeriod(v, p Value) (Value, bool) {
 			return localDateTime(second, v.aux), ok
 		}
 		if offset := int64(local - v.n); int64(z.offsetAt(second-offset)) == offset {
-			return zonedDateTime(second-offset, v.aux, z), ok // where a time exists twice, the offset stays
+			return zonedDateTime(second-offset, v.aux, z), ok // keep the offset in a DST overlap
 		}
 		return zonedDateTime(z.instant(second), v.aux, z), ok
 	case KindYearMonthDuration:
@@ -195,15 +195,15 @@ func negateDuration(d Value) (Value, bool) {
 	return dayTime(-d.n-1, nanosPerSecond-d.aux), true
 }
 
-// between is the duration from a to b, which are of one class.
-func between(a, b Value) (Value, bool) {
+// durationBetween returns b minus a, which must be comparable.
+func durationBetween(a, b Value) (Value, bool) {
 	switch a.kind {
 	case KindDate:
 		return dayTime((b.n-a.n)*secondsPerDay, 0), true
 	case KindTime:
 		d := b.utcNanos() - a.utcNanos()
 		if a.zone() != nil && d < 0 {
-			d = -d // zoned times have only a distance
+			d = -d // the difference of zoned times is absolute
 		}
 		return dayTime(floorDiv(d, nanosPerSecond), uint32(floorMod(d, nanosPerSecond))), true
 	}
@@ -214,7 +214,7 @@ func between(a, b Value) (Value, bool) {
 	return addDuration(dayTime(b.n, b.aux), minus)
 }
 
-// millis of a duration, rounded down.
+// durationMillis returns a duration in milliseconds, rounded down.
 func (v Value) durationMillis() (int64, bool) {
 	if v.n > math.MaxInt64/1000-1 || v.n < math.MinInt64/1000+1 {
 		return 0, false
@@ -224,7 +224,7 @@ func (v Value) durationMillis() (int64, bool) {
 
 // multiplyDuration multiplies by the whole part of a number.
 func multiplyDuration(d, by Value) (Value, bool) {
-	n, ok := wholePart(by)
+	n, ok := integerPart(by)
 	if !ok {
 		return Null, false
 	}
@@ -247,16 +247,16 @@ func multiplyDuration(d, by Value) (Value, bool) {
 	return addDuration(dayTime(s, 0), extra)
 }
 
-// wholePart is the number without its fraction, if that fits 64 bits.
-func wholePart(v Value) (int64, bool) {
-	if v.small() {
+// integerPart truncates v and reports whether the result fits int64.
+func integerPart(v Value) (int64, bool) {
+	if v.isSmall() {
 		return v.n / pow10[v.aux], true
 	}
 	w, ok := roundNumber(v, 0, apd.RoundDown)
 	if !ok {
 		return 0, false
 	}
-	return w.wholeInt64()
+	return w.exactInt64()
 }
 
 // divideDuration divides a duration by a number, to whole months or milliseconds, or by a duration of its kind, to a whole number.
@@ -287,7 +287,7 @@ func divideDuration(d, by Value) (Value, bool) {
 	if !ok {
 		return Null, false
 	}
-	n, ok = wholePart(q)
+	n, ok = integerPart(q)
 	if d.kind == KindYearMonthDuration {
 		return yearMonth(n), ok && n <= maxMonths && n >= -maxMonths
 	}

@@ -5,17 +5,17 @@ import (
 	"strings"
 )
 
-// form is where the text of a temporal value goes: the two differ, as they do on the JVM.
-type form uint8
+// temporalFormat selects one of the two formats that Camunda 8 uses for temporal values.
+type temporalFormat uint8
 
 const (
-	formText form = iota // string(), messages
-	formJSON             // results
+	formText temporalFormat = iota // string(), messages
+	formJSON                       // results
 )
 
 func (v Value) temporalText() string { return string(v.appendTemporal(nil, formJSON)) }
 
-func (v Value) appendTemporal(dst []byte, f form) []byte {
+func (v Value) appendTemporal(dst []byte, f temporalFormat) []byte {
 	switch v.kind {
 	case KindDate:
 		return appendDate(dst, v.n, true)
@@ -33,7 +33,7 @@ func (v Value) appendTemporal(dst []byte, f form) []byte {
 
 // appendDate writes YYYY-MM-DD; years of more than four digits may get a plus sign.
 func appendDate(dst []byte, day int64, plus bool) []byte {
-	year, month, dayOfMonth := civil(day)
+	year, month, dayOfMonth := civilDate(day)
 	if year < 0 {
 		dst, year = append(dst, '-'), -year
 	} else if year > 9999 && plus {
@@ -42,25 +42,25 @@ func appendDate(dst []byte, day int64, plus bool) []byte {
 	digits := strconv.FormatInt(year, 10)
 	dst = append(dst, "0000"[min(len(digits), 4):]...)
 	dst = append(dst, digits...)
-	dst = appendTwo(append(dst, '-'), month)
-	return appendTwo(append(dst, '-'), dayOfMonth)
+	dst = appendTwoDigits(append(dst, '-'), month)
+	return appendTwoDigits(append(dst, '-'), dayOfMonth)
 }
 
 // appendClock writes HH:MM:SS and as many digits of the fraction as there are.
 func appendClock(dst []byte, nanos int64) []byte {
 	dst = appendMinutes(dst, nanos)
 	seconds := nanos / nanosPerSecond
-	dst = appendTwo(append(dst, ':'), int(seconds%60))
+	dst = appendTwoDigits(append(dst, ':'), int(seconds%60))
 	return appendFraction(dst, nanos%nanosPerSecond, 1)
 }
 
 func appendMinutes(dst []byte, nanos int64) []byte {
 	minutes := int(nanos / nanosPerSecond / 60)
-	dst = appendTwo(dst, minutes/60)
-	return appendTwo(append(dst, ':'), minutes%60)
+	dst = appendTwoDigits(dst, minutes/60)
+	return appendTwoDigits(append(dst, ':'), minutes%60)
 }
 
-// appendFraction writes .ddd, in groups of that many digits, without zeros at the end, or nothing.
+// appendFraction writes a nonzero fraction of a second, padded to a multiple of group digits.
 func appendFraction(dst []byte, nanos int64, group int) []byte {
 	if nanos == 0 {
 		return dst
@@ -73,12 +73,12 @@ func appendFraction(dst []byte, nanos int64, group int) []byte {
 	return append(append(dst, '.'), digits...)
 }
 
-func (v Value) appendTime(dst []byte, f form) []byte {
+func (v Value) appendTime(dst []byte, f temporalFormat) []byte {
 	z := v.zone()
 	if z == nil && f == formJSON {
 		dst = appendMinutes(dst, v.n)
 		if s := v.n % (60 * nanosPerSecond); s != 0 {
-			dst = appendTwo(append(dst, ':'), int(s/nanosPerSecond))
+			dst = appendTwoDigits(append(dst, ':'), int(s/nanosPerSecond))
 			dst = appendFraction(dst, s%nanosPerSecond, 3)
 		}
 		return dst
@@ -93,7 +93,7 @@ func (v Value) appendTime(dst []byte, f form) []byte {
 	return appendOffset(dst, z.offset)
 }
 
-func (v Value) appendDateTime(dst []byte, f form) []byte {
+func (v Value) appendDateTime(dst []byte, f temporalFormat) []byte {
 	z := v.zone()
 	dst = appendDate(dst, v.localDay(), f == formJSON)
 	dst = appendClock(append(dst, 'T'), v.nanoOfDay())
@@ -122,7 +122,7 @@ func (v Value) appendYearMonth(dst []byte) []byte {
 	return appendUnit(dst, months%12, 'M')
 }
 
-// appendDayTime leaves out fractions of seconds.
+// appendDayTime writes a days and time duration without fractional seconds.
 func (v Value) appendDayTime(dst []byte) []byte {
 	seconds := uint64(v.n)
 	if v.n < 0 {

@@ -13,8 +13,8 @@ func ParseDuration(s string) (Value, bool) {
 	return parseDayTime(s)
 }
 
-// ParseDateTime reads a date-time: "2024-01-01T10:00:00", with "Z", "+01:00", "+01:00[Europe/Berlin]" or "@Europe/Berlin" behind it, or a mere date,
-// whose midnight it is.
+// ParseDateTime parses "2024-01-01T10:00:00", optionally followed by "Z", "+01:00", "+01:00[Europe/Berlin]" or
+// "@Europe/Berlin". A plain date means midnight.
 func ParseDateTime(s string) (Value, bool) {
 	if day, ok := parseDay(s); ok {
 		return localDateTime(day*secondsPerDay, 0), true
@@ -57,7 +57,7 @@ func ParseDateTime(s string) (Value, bool) {
 	return v, true
 }
 
-// namedZone reads what stands behind @ or in brackets: a region, or an offset.
+// namedZone parses the region or offset after @ or in brackets.
 func namedZone(s string) (*zone, bool) {
 	if z, ok := parseOffset(s); ok {
 		return z, true
@@ -135,7 +135,7 @@ func parseDay(s string) (int64, bool) {
 	if !ok1 || !ok2 || !validDate(year, month, day) {
 		return 0, false
 	}
-	return dayOf(year, month, day), true
+	return epochDay(year, month, day), true
 }
 
 // parseClock reads HH:MM[:SS[.fraction]] and gives the nanosecond of the day, 24:00 included, and what stands behind.
@@ -185,13 +185,13 @@ func parseYearMonth(s string) (Value, bool) {
 		letter byte
 		months int64
 	}{{'Y', 12}, {'M', 1}} {
-		n, behind, found := durationPart(rest, unit.letter)
+		n, after, found := durationPart(rest, unit.letter)
 		if found {
 			if n > math.MaxInt32 || n < -math.MaxInt32 {
 				return Null, false
 			}
 			months += n * unit.months
-			rest = behind
+			rest = after
 		}
 	}
 	return yearMonth(sign * months), rest == ""
@@ -240,19 +240,19 @@ func parseDayTime(s string) (Value, bool) {
 		ok = ok && fits
 		parts++
 	}
-	if n, behind, found := durationPart(rest, 'D'); found {
+	if n, after, found := durationPart(rest, 'D'); found {
 		add(n, secondsPerDay)
-		rest = behind
+		rest = after
 	}
 	if t, found := strings.CutPrefix(rest, "T"); found && t != "" {
 		rest = t
-		if n, behind, found := durationPart(rest, 'H'); found {
+		if n, after, found := durationPart(rest, 'H'); found {
 			add(n, 3600)
-			rest = behind
+			rest = after
 		}
-		if n, behind, found := durationPart(rest, 'M'); found {
+		if n, after, found := durationPart(rest, 'M'); found {
 			add(n, 60)
-			rest = behind
+			rest = after
 		}
 		if d, found := secondsPart(rest); found {
 			var fits bool

@@ -108,8 +108,8 @@ func (t *textWriter) rangeOf(v Value) {
 
 const maxMessageText = 120
 
-// brief writes a value for a message, cut short.
-func brief(v Value) string {
+// abbreviate formats a value for a message, shortened to maxMessageText bytes.
+func abbreviate(v Value) string {
 	t := textWriter{limit: maxMessageText}
 	t.value(v)
 	s := string(t.dst)

@@ -37,7 +37,7 @@ var (
 	valueFalse = Value{kind: KindBoolean}
 )
 
-// Bool makes a boolean.
+// Bool returns a boolean.
 func Bool(b bool) Value {
 	if b {
 		return valueTrue
@@ -45,25 +45,25 @@ func Bool(b bool) Value {
 	return valueFalse
 }
 
-// String makes a string. To turn any value into text, see Value.String.
+// String returns a string. To turn any value into text, see Value.String.
 func String(s string) Value { return Value{kind: KindString, ref: s} }
 
-// Int makes a whole number.
+// Int returns a whole number.
 func Int(i int64) Value { return Value{kind: KindNumber, n: i} }
 
-// List makes a list of the items, which it keeps: do not change them afterwards.
+// List returns a list that takes ownership of items.
 func List(items ...Value) Value { return Value{kind: KindList, ref: &listData{items: items}} }
 
-// Kind tells what sort of value it is.
+// Kind returns the value's type.
 func (v Value) Kind() Kind { return v.kind }
 
-// IsNull tells whether the value is null.
+// IsNull reports whether the value is null.
 func (v Value) IsNull() bool { return v.kind == KindNull }
 
-// AsBool gives the boolean, if it is one.
+// AsBool returns the boolean, if v has that type.
 func (v Value) AsBool() (value, ok bool) { return v.n != 0, v.kind == KindBoolean }
 
-// AsString gives the string, if it is one.
+// AsString returns the string, if v has that type.
 func (v Value) AsString() (string, bool) {
 	if v.kind != KindString {
 		return "", false
@@ -76,7 +76,7 @@ func (v Value) text() string {
 	return s
 }
 
-// AsNumber gives the number as a decimal of its own, if it is one.
+// AsNumber returns a copy of the decimal if v is a number.
 func (v Value) AsNumber() (*apd.Decimal, bool) {
 	if v.kind != KindNumber {
 		return nil, false
@@ -86,15 +86,15 @@ func (v Value) AsNumber() (*apd.Decimal, bool) {
 	return d, true
 }
 
-// Int64 gives the number when it is whole and fits 64 bits.
+// Int64 returns the number when it is whole and fits 64 bits.
 func (v Value) Int64() (int64, bool) {
 	if v.kind != KindNumber {
 		return 0, false
 	}
-	return v.wholeInt64()
+	return v.exactInt64()
 }
 
-// Float64 gives the nearest binary floating-point number, if the value is a number.
+// Float64 returns the nearest binary floating-point number, if the value is a number.
 func (v Value) Float64() (float64, bool) {
 	if v.kind != KindNumber {
 		return 0, false
@@ -102,7 +102,7 @@ func (v Value) Float64() (float64, bool) {
 	return v.float64(), true
 }
 
-// AsList gives the items, if it is a list. They belong to the list: do not change them.
+// AsList returns the items if v is a list. The caller must not modify them.
 func (v Value) AsList() ([]Value, bool) {
 	if v.kind != KindList {
 		return nil, false
@@ -110,7 +110,7 @@ func (v Value) AsList() ([]Value, bool) {
 	return v.items(), true
 }
 
-// Len is the number of items of a list, entries of a context, or 0.
+// Len returns the number of items of a list, entries of a context, or 0.
 func (v Value) Len() int {
 	switch v.kind {
 	case KindList:
@@ -121,7 +121,7 @@ func (v Value) Len() int {
 	return 0
 }
 
-// Get gives the context's entry of that name. ok is false when there is none, or when v is no context.
+// Get returns a context entry. ok is false if the key is missing or v is not a context.
 func (v Value) Get(key string) (entry Value, ok bool) {
 	if v.kind != KindContext {
 		return Null, false
@@ -129,7 +129,7 @@ func (v Value) Get(key string) (entry Value, ok bool) {
 	return v.entry(key)
 }
 
-// Entries iterates over a context's entries in their order; over nothing when v is no context.
+// Entries iterates over a context's entries in order. Other values have none.
 func (v Value) Entries() iter.Seq2[string, Value] {
 	return func(yield func(string, Value) bool) {
 		if v.kind != KindContext {
@@ -144,7 +144,7 @@ func (v Value) Entries() iter.Seq2[string, Value] {
 	}
 }
 
-// Keys lists the names of a context's entries in their order. They belong to the context: do not change them.
+// Keys returns a context's keys in order. The caller must not modify them.
 func (v Value) Keys() []string {
 	if v.kind != KindContext {
 		return nil

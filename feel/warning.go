@@ -2,7 +2,7 @@ package feel
 
 import "fmt"
 
-// WarningType says what kind of thing went wrong in an evaluation that went on with null.
+// WarningType classifies a [Warning].
 type WarningType string
 
 // The kinds of warnings.
@@ -18,7 +18,7 @@ const (
 	UnknownFailure            WarningType = "UNKNOWN"
 )
 
-// Warning tells why a part of an expression became null.
+// Warning explains why a subexpression evaluated to null.
 type Warning struct {
 	Type    WarningType
 	Message string
@@ -26,10 +26,10 @@ type Warning struct {
 
 func (w Warning) String() string { return fmt.Sprintf("[%s] %s", w.Type, w.Message) }
 
-// LimitError says that an evaluation asked for more than Limits grant.
+// LimitError reports that an evaluation exceeded its [Limits].
 type LimitError struct {
 	Limit string // "steps", "bytes", "depth" (of calls), "nesting" (of values) or "time"
-	Max   int64  // how much was granted; milliseconds for "time"
+	Max   int64  // the limit's value; milliseconds for "time"
 }
 
 func (e *LimitError) Error() string {
@@ -46,21 +46,22 @@ func (e *LimitError) Error() string {
 	return fmt.Sprintf("the evaluation took longer than the %d ms allowed", e.Max)
 }
 
-// AssertError says that assert() found its condition not met.
+// AssertError reports a failed assert().
 type AssertError struct{ Message string }
 
 func (e *AssertError) Error() string { return e.Message }
 
-// EvaluationError says that an expression failed as a whole: a function was called on what is no context, or `?` was used where there is no input.
+// EvaluationError reports a failure that does not become null, such as a qualified call on a non-context or `?` without
+// an input.
 type EvaluationError struct{ Message string }
 
 func (e *EvaluationError) Error() string { return e.Message }
 
-// ParseError says where and why text is not FEEL.
+// ParseError reports a syntax error.
 type ParseError struct {
 	Line, Column int    // from 1; the column counts characters
-	Expected     string // what would have been right there
-	Found        string // what stands there: the next few characters, or "" at the end
+	Expected     string // the tokens that are valid at this position
+	Found        string // the next few characters, or "" at the end
 }
 
 func (e *ParseError) Error() string {

@@ -11,17 +11,18 @@ import (
 type zone struct {
 	name   string // of a region; "" for an offset
 	region *time.Location
-	offset int // seconds east of UTC; of a time in a region: the standard offset of it
+	offset int // seconds east of UTC; the standard offset for a region
 }
 
 var zoneUTC = &zone{}
 
-// Times of day in a region have no date to tell their offset by: they take the standard one of 2025-01-01, on every machine the same.
+// standardOffsetsAsOf is 2025-01-01. A time of day has no date, so it uses its region's standard offset on this fixed
+// day.
 const standardOffsetsAsOf = 1_735_689_600
 
 const maxOffset = 18 * 3600
 
-var regions sync.Map // name → *zone; only zones that exist, so there are not many
+var regions sync.Map // caches *zone by name; bounded because only valid names are stored
 
 // region finds a time zone by its name: Europe/Berlin, UTC.
 func region(name string) (*zone, bool) {
@@ -43,7 +44,7 @@ func region(name string) (*zone, bool) {
 
 const zoneLetters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789/_+-"
 
-// offsetAt is the offset from UTC in seconds at an instant.
+// offsetAt returns the offset from UTC in seconds at an instant.
 func (z *zone) offsetAt(second int64) int {
 	if z.region == nil {
 		return z.offset
@@ -52,7 +53,7 @@ func (z *zone) offsetAt(second int64) int {
 	return offset
 }
 
-// standardOffset is the region's offset outside of daylight saving time, in the year of an instant.
+// standardOffset returns the region's offset outside of daylight saving time, in the year of an instant.
 func (z *zone) standardOffset(second int64) int {
 	if z.region == nil {
 		return z.offset
@@ -70,8 +71,8 @@ func (z *zone) standardOffset(second int64) int {
 	return z.offsetAt(second)
 }
 
-// instant is the second at which the clocks of the zone show local. Where clocks are set back and show it twice it is the first; where they are set
-// forward and skip it, it moves by the gap.
+// instant converts wall-clock seconds to Unix seconds. It picks the earlier instant in a DST overlap and shifts forward
+// in a gap.
 func (z *zone) instant(local int64) int64 {
 	if z.region == nil {
 		return local - int64(z.offset)
@@ -173,12 +174,12 @@ func appendOffset(dst []byte, seconds int) []byte {
 	if seconds < 0 {
 		sign, seconds = '-', -seconds
 	}
-	dst = appendTwo(append(dst, sign), seconds/3600)
-	dst = appendTwo(append(dst, ':'), seconds/60%60)
+	dst = appendTwoDigits(append(dst, sign), seconds/3600)
+	dst = appendTwoDigits(append(dst, ':'), seconds/60%60)
 	if s := seconds % 60; s != 0 {
-		dst = appendTwo(append(dst, ':'), s)
+		dst = appendTwoDigits(append(dst, ':'), s)
 	}
 	return dst
 }
 
-func appendTwo(dst []byte, n int) []byte { return append(dst, byte('0'+n/10%10), byte('0'+n%10)) }
+func appendTwoDigits(dst []byte, n int) []byte { return append(dst, byte('0'+n/10%10), byte('0'+n%10)) }

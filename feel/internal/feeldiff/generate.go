@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// kind is the type of value that an expression is made to give.
+// kind is the intended result type of a generated expression.
 type kind int
 
 const (
@@ -14,8 +14,8 @@ const (
 	text
 	boolean
 	date
-	clock // time of day
-	moment
+	timeOfDay // time of day
+	dateTime
 	duration
 	period
 	numbers
@@ -26,7 +26,7 @@ const (
 	kinds
 )
 
-// generator makes expressions that mostly are well typed; some are not, for the warnings.
+// generator produces random expressions. Some are ill-typed to exercise warnings.
 type generator struct {
 	random *rand.Rand
 	locals []local
@@ -39,7 +39,7 @@ type local struct {
 
 const (
 	maxDepth    = 4
-	wrongType   = 40 // one in so many places
+	wrongType   = 40 // inverse probability of a type error
 	missingName = 150
 )
 
@@ -48,22 +48,22 @@ func (g *generator) expression() string {
 	return g.make(kind(g.n(int(interval))), maxDepth)
 }
 
-func (g *generator) n(n int) int               { return g.random.IntN(n) }
-func (g *generator) one(list ...string) string { return list[g.n(len(list))] }
+func (g *generator) n(n int) int                { return g.random.IntN(n) }
+func (g *generator) pick(list ...string) string { return list[g.n(len(list))] }
 
-// make gives an expression of a kind.
+// make returns an expression of a kind.
 func (g *generator) make(k kind, depth int) string {
 	if g.n(wrongType) == 0 {
 		k = kind(g.n(int(interval)))
 	}
 	if g.n(missingName) == 0 {
-		return g.one("missing", "ctx.nope", "s.length", "nope.a.b", "undefined(1)", "null")
+		return g.pick("missing", "ctx.nope", "s.length", "nope.a.b", "undefined(1)", "null")
 	}
 	if depth <= 0 || g.n(5) == 0 {
 		return g.leaf(k)
 	}
 	if g.n(8) == 0 {
-		return g.anywhere(k, depth-1)
+		return g.genericExpression(k, depth-1)
 	}
 	template := templates[k][g.n(len(templates[k]))]
 	return g.fill(template, depth-1)
@@ -94,12 +94,12 @@ func (g *generator) fill(template string, depth int) string {
 }
 
 var letters = map[byte]kind{
-	'n': number, 's': text, 'b': boolean, 'd': date, 't': clock, 'm': moment, 'u': duration, 'p': period, 'N': numbers, 'S': texts, 'B': booleans, 'c': context,
+	'n': number, 's': text, 'b': boolean, 'd': date, 't': timeOfDay, 'm': dateTime, 'u': duration, 'p': period, 'N': numbers, 'S': texts, 'B': booleans, 'c': context,
 	'r': interval,
 }
 
-// anywhere makes constructs that take any kind.
-func (g *generator) anywhere(k kind, depth int) string {
+// genericExpression returns a construct that works with any kind, such as if-then-else.
+func (g *generator) genericExpression(k kind, depth int) string {
 	switch g.n(6) {
 	case 0:
 		return "if " + g.make(boolean, depth) + " then " + g.make(k, depth) + " else " + g.make(k, depth)
@@ -110,9 +110,9 @@ func (g *generator) anywhere(k kind, depth int) string {
 	case 3:
 		return "{k: " + g.make(k, depth) + "}.k"
 	case 4:
-		return "[" + g.make(k, depth) + ", " + g.make(k, depth) + "][" + g.one("1", "2", "-1") + "]"
+		return "[" + g.make(k, depth) + ", " + g.make(k, depth) + "][" + g.pick("1", "2", "-1") + "]"
 	}
-	v := g.fresh()
+	v := g.newVariable()
 	bound := kind(g.n(int(interval)))
 	source := g.make(bound, depth)
 	g.locals = append(g.locals, local{v, bound})
@@ -121,7 +121,7 @@ func (g *generator) anywhere(k kind, depth int) string {
 	return "{" + v + ": " + source + ", r: " + body + "}.r"
 }
 
-func (g *generator) fresh() string { return fmt.Sprintf("v%d", len(g.locals)) }
+func (g *generator) newVariable() string { return fmt.Sprintf("v%d", len(g.locals)) }
 
 func (g *generator) leaf(k kind) string {
 	if g.n(3) == 0 {
@@ -131,5 +131,5 @@ func (g *generator) leaf(k kind) string {
 			}
 		}
 	}
-	return g.one(leaves[k]...)
+	return g.pick(leaves[k]...)
 }

@@ -24,18 +24,18 @@ func main() {
 		return
 	}
 	g := &generator{random: rand.New(rand.NewPCG(*seed, 0x5EED))}
-	questions := make([]string, *n)
-	for i := range questions {
-		questions[i] = g.expression()
+	expressions := make([]string, *n)
+	for i := range expressions {
+		expressions[i] = g.expression()
 	}
-	answers, err := ask(*reference, questions)
+	outcomes, err := runReference(*reference, expressions)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "feeldiff:", err)
 		os.Exit(2)
 	}
 	r := newReport(*show)
-	for i, q := range questions {
-		r.add(q, answers[i], evaluate(q))
+	for i, q := range expressions {
+		r.add(q, outcomes[i], evaluate(q))
 	}
 	r.print()
 	if r.equalPercent() < *least {

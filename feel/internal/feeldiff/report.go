@@ -18,7 +18,7 @@ type report struct {
 
 func newReport(show int) *report { return &report{show: show, reasons: map[string]int{}} }
 
-// Reasons why answers differ on purpose.
+// Categories of differences. "Here" is package feel and "there" is the reference.
 const (
 	reasonWrap    = "whole numbers beyond 64 bits: exact here, wrapped around there"
 	reasonThrows  = "null and a warning here, an exception there"
@@ -32,7 +32,7 @@ const (
 
 var narrowed = map[string]bool{"DURATION": true, "PERIOD": true, "DATE": true, "DATE_TIME": true}
 
-func (r *report) add(question string, theirs, ours answer) {
+func (r *report) add(expression string, theirs, ours outcome) {
 	r.total++
 	same := theirs.Error == ours.Error && (ours.Error != "" || equal(decode(ours.Result), decode(theirs.Result)))
 	if same {
@@ -45,7 +45,7 @@ func (r *report) add(question string, theirs, ours answer) {
 			return
 		}
 		r.reasons[reasonWarning]++
-		r.tell(reasonWarning, question, theirs, ours)
+		r.printDifference(reasonWarning, expression, theirs, ours)
 		return
 	}
 	reason := reasonUnknown
@@ -54,29 +54,29 @@ func (r *report) add(question string, theirs, ours answer) {
 		reason = reasonThrows
 	case ours.Error == "fails" && strings.Contains(ours.Message, "allowed"):
 		reason = reasonLimit
-	case ours.Error == "" && theirs.Error == "" && (sameLetters(ours.Result, theirs.Result) || strings.Contains(question, "get entries(")):
+	case ours.Error == "" && theirs.Error == "" && (isPermutation(ours.Result, theirs.Result) || strings.Contains(expression, "get entries(")):
 		reason = reasonOrder
 	case ours.Error == "" && theirs.Error == "" && equal(wrap(decode(ours.Result)), decode(theirs.Result)):
 		reason = reasonWrap
-	case ours.Error == "" && theirs.Error == "" && strings.Contains(question, "remove("):
+	case ours.Error == "" && theirs.Error == "" && strings.Contains(expression, "remove("):
 		reason = reasonRemove
-	case ours.Error == "" && strings.ContainsAny(question, "*/") && narrowed[ours.Type] && theirs.Error != "parse":
+	case ours.Error == "" && strings.ContainsAny(expression, "*/") && narrowed[ours.Type] && theirs.Error != "parse":
 		reason = reasonNarrow
 	}
 	r.reasons[reason]++
 	if reason == reasonUnknown {
-		r.tell(reason, question, theirs, ours)
+		r.printDifference(reason, expression, theirs, ours)
 	}
 }
 
-func (r *report) tell(reason, question string, theirs, ours answer) {
+func (r *report) printDifference(reason, expression string, theirs, ours outcome) {
 	if r.printed++; r.printed > r.show {
 		return
 	}
-	fmt.Printf("%s\n  %s\n    ours      %s\n    reference %s\n", reason, question, ours, theirs)
+	fmt.Printf("%s\n  %s\n    ours      %s\n    reference %s\n", reason, expression, ours, theirs)
 }
 
-func (a answer) String() string {
+func (a outcome) String() string {
 	if a.Error != "" {
 		return a.Error + ": " + a.Message
 	}
@@ -93,7 +93,7 @@ func (r *report) print() {
 	}
 }
 
-// equal compares JSON values, numbers by what they are worth as doubles or as whole numbers.
+// equal compares JSON values, treating numbers as integers or doubles.
 func equal(a, b any) bool {
 	switch a := a.(type) {
 	case json.Number:
@@ -147,8 +147,8 @@ func wrap(x any) any {
 	return x
 }
 
-// sameLetters tells whether two results differ by nothing but order.
-func sameLetters(a, b []byte) bool {
+// isPermutation reports whether a and b contain the same bytes, ignoring spaces.
+func isPermutation(a, b []byte) bool {
 	letters := func(raw []byte) []byte {
 		kept := slices.DeleteFunc(slices.Clone(raw), func(c byte) bool { return c == ' ' })
 		slices.Sort(kept)

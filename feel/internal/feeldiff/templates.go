@@ -1,23 +1,23 @@
 package main
 
-// leaves are the simplest expressions of each kind; they name the variables of the questions.
+// leaves are the literals and variable references of each kind.
 var leaves = [kinds][]string{
-	number:   {"i", "j", "d", "e", "zero", "big", "0", "1", "2", "3", "10", "-1", "0.5", "2.50", "100", "1.25", "ctx.a", "ctx.deep.x", "orders[1].amount", "xs[2]", "0.1", "12345.678"},
-	text:     {"s", "t", "u", "w", "p", `"a"`, `"foo"`, `"bar"`, `"o"`, `""`, `"a\"b"`, `"x\ny"`, `"Grüße"`, "ctx.b", "names[1]", `"1.5"`, `"2024-01-31"`, `"10:00:00"`},
-	boolean:  {"b", "c", "true", "false", "i > 3", `s = "foobar"`, "n = null", "flags[1]"},
-	date:     {`date("2024-01-31")`, `date("2023-12-31")`, `date("2024-02-29")`, "date(ds)", `@"2020-05-05"`, "date(2024, 3, 1)", `date("0001-01-01")`, `date("9999-12-31")`},
-	clock:    {`time("10:15:30")`, "time(ts)", `time("23:59:59")`, `time("00:00:00")`, `time("10:00:00+02:00")`, `time("08:30:00@Europe/Berlin")`, `@"12:30:00"`, `time("10:15:30.25")`, "time(1, 2, 3)"},
-	moment:   {`date and time("2024-01-31T10:00:00")`, "date and time(dts)", "date and time(zs)", `date and time("2024-07-01T10:00:00@Europe/Berlin")`, `date and time("2024-03-31T01:30:00Z")`, `@"2021-01-01T00:00:00"`, `date and time("2020-02-29T23:59:59.999Z")`},
-	duration: {`duration("PT1H")`, `duration("P1DT2H3M4S")`, `duration("-PT90M")`, "duration(durs)", `@"P2D"`, `duration("PT0S")`, `duration("PT36H")`},
-	period:   {`duration("P1Y")`, `duration("P14M")`, `duration("-P1Y2M")`, "duration(pers)", `@"P1M"`, `duration("P0M")`},
-	numbers:  {"xs", "ys", "empty", "[1, 2, 3]", "[5]", "[]", "nested[1]", "orders.amount", "orders.id", "[3, 1, 2, 3, 1.0]", "ctx.c"},
-	texts:    {"names", `["a", "b"]`, `["foo", "bar", "foo"]`, "orders.state", "[]"},
-	booleans: {"flags", "[true, true]", "[false, null]", "[]"},
-	context:  {"ctx", "{a: 1}", `{a: 1, b: "x"}`, "{}", "orders[2]", "ctx.deep", `{"x y": 1}`},
-	interval: {"[1..5]", "(1..5)", "[3..10)", "]0..7[", "[i..10]", `[date("2024-01-01")..date("2024-12-31")]`, "[5..5]"},
+	number:    {"i", "j", "d", "e", "zero", "big", "0", "1", "2", "3", "10", "-1", "0.5", "2.50", "100", "1.25", "ctx.a", "ctx.deep.x", "orders[1].amount", "xs[2]", "0.1", "12345.678"},
+	text:      {"s", "t", "u", "w", "p", `"a"`, `"foo"`, `"bar"`, `"o"`, `""`, `"a\"b"`, `"x\ny"`, `"Grüße"`, "ctx.b", "names[1]", `"1.5"`, `"2024-01-31"`, `"10:00:00"`},
+	boolean:   {"b", "c", "true", "false", "i > 3", `s = "foobar"`, "n = null", "flags[1]"},
+	date:      {`date("2024-01-31")`, `date("2023-12-31")`, `date("2024-02-29")`, "date(ds)", `@"2020-05-05"`, "date(2024, 3, 1)", `date("0001-01-01")`, `date("9999-12-31")`},
+	timeOfDay: {`time("10:15:30")`, "time(ts)", `time("23:59:59")`, `time("00:00:00")`, `time("10:00:00+02:00")`, `time("08:30:00@Europe/Berlin")`, `@"12:30:00"`, `time("10:15:30.25")`, "time(1, 2, 3)"},
+	dateTime:  {`date and time("2024-01-31T10:00:00")`, "date and time(dts)", "date and time(zs)", `date and time("2024-07-01T10:00:00@Europe/Berlin")`, `date and time("2024-03-31T01:30:00Z")`, `@"2021-01-01T00:00:00"`, `date and time("2020-02-29T23:59:59.999Z")`},
+	duration:  {`duration("PT1H")`, `duration("P1DT2H3M4S")`, `duration("-PT90M")`, "duration(durs)", `@"P2D"`, `duration("PT0S")`, `duration("PT36H")`},
+	period:    {`duration("P1Y")`, `duration("P14M")`, `duration("-P1Y2M")`, "duration(pers)", `@"P1M"`, `duration("P0M")`},
+	numbers:   {"xs", "ys", "empty", "[1, 2, 3]", "[5]", "[]", "nested[1]", "orders.amount", "orders.id", "[3, 1, 2, 3, 1.0]", "ctx.c"},
+	texts:     {"names", `["a", "b"]`, `["foo", "bar", "foo"]`, "orders.state", "[]"},
+	booleans:  {"flags", "[true, true]", "[false, null]", "[]"},
+	context:   {"ctx", "{a: 1}", `{a: 1, b: "x"}`, "{}", "orders[2]", "ctx.deep", `{"x y": 1}`},
+	interval:  {"[1..5]", "(1..5)", "[3..10)", "]0..7[", "[i..10]", `[date("2024-01-01")..date("2024-12-31")]`, "[5..5]"},
 }
 
-// templates make larger expressions; {n} stands for an expression that gives a number, and so on by letters.
+// templates are compound expressions. {n} is a placeholder for a number; see letters.
 var templates = [kinds][]string{
 	number: {
 		"{n} + {n}", "{n} - {n}", "{n} * {n}", "{n} / {n}", "-{n}", "({n} + {n}) * {n}", "{n} ** 2", "{n} ** 3", "abs({n}) ** 0.5", "{n} - {n} - {n}", "{n} / {n} / {n}",
@@ -54,10 +54,10 @@ var templates = [kinds][]string{
 	date: {
 		"{d} + {p}", "{d} - {p}", "{d} + {u}", "{d} - {u}", "date({m})", "date({s})", "date({d})", "last day of month({d})", "last day of month({m})", "{p} + {d}", "{u} + {d}", "date({n}, {n}, {n})", "date(2024, {n}, 1)", "min({d}, {d})", "max([{d}, {d}])", "date(string({d}))",
 	},
-	clock: {
+	timeOfDay: {
 		"{t} + {u}", "{t} - {u}", "time({m})", "time({s})", "time({d})", "time(10, {n}, 0)", "time(8, 30, 0, {u})", "{u} + {t}", "time(string({t}))", "min({t}, {t})",
 	},
-	moment: {
+	dateTime: {
 		"{m} + {u}", "{m} - {u}", "{m} + {p}", "{m} - {p}", "date and time({d}, {t})", "date and time({s})", "date and time({m}, {t})", `date and time({m}, "Europe/Berlin")`, `date and time({m}, "-05:00")`, "{u} + {m}", "date and time(string({m}))", "max({m}, {m})",
 	},
 	duration: {

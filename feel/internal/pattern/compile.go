@@ -4,12 +4,12 @@ import "fmt"
 
 // Pattern is a compiled regular expression. It is immutable and safe for concurrent use.
 type Pattern struct {
-	code   []instruction
-	groups int
-	names  map[string]int
-	marks  int  // loops that must watch for turns that match nothing
-	plain  bool // no back-references, look-around, atomic groups: what failed once at a position fails always
-	first  *set // what a match begins with; nil if it may be empty or begin anyhow
+	code       []instruction
+	groups     int
+	names      map[string]int
+	marks      int  // number of loops whose body can match the empty string
+	memoizable bool // no backreferences, lookaround or atomic groups
+	first      *set // possible first characters; nil if unknown
 }
 
 type opcode uint8
@@ -20,11 +20,11 @@ const (
 	opJump
 	opSave
 	opAssert
-	opBack
-	opLook
+	opBackref
+	opLookaround
 	opAtomic
-	opMark  // remembers the position at the beginning of a loop's turn
-	opMoved // leaves the loop when the turn has matched nothing
+	opMark        // saves the position at the start of an iteration
+	opExitIfEmpty // exits the loop if the iteration consumed nothing
 	opMatch
 )
 
@@ -34,71 +34,71 @@ type instruction struct {
 	fold     bool
 	negative bool
 	behind   bool
-	x, y     int // opSplit: first and second way; opJump: x; others: slot or group
+	x, y     int // preferred and alternative targets, or a slot or group in x
 	set      *set
 	inner    []instruction
-	min, max int // opLook behind: characters
+	min, max int // lookbehind width in characters
 }
 
 const maxInstructions = 20_000
 
-// Compile reads a pattern.
+// Compile parses and compiles a regular expression.
 func Compile(src string, flags Flags) (*Pattern, error) {
 	t, p, err := parse(src, flags)
 	if err != nil {
 		return nil, err
 	}
-	c := &compiler{pattern: &Pattern{groups: p.groups, names: p.names, plain: true}}
+	c := &compiler{pattern: &Pattern{groups: p.groups, names: p.names, memoizable: true}}
 	c.emit(t)
 	c.add(instruction{op: opMatch})
 	if c.size > maxInstructions {
 		return nil, fmt.Errorf("the pattern is too large: its repetitions come to more than %d steps", maxInstructions)
 	}
 	c.pattern.code = c.code
-	if least, _ := t.width(); least > 0 {
-		c.pattern.first = beginning(t)
+	if minWidth, _ := t.width(); minWidth > 0 {
+		c.pattern.first = firstSet(t)
 	}
 	return c.pattern, nil
 }
 
-// Groups is the number of capturing groups.
+// Groups returns the number of capturing groups.
 func (p *Pattern) Groups() int { return p.groups }
 
-// Group gives the number of a named group.
+// Group returns the number of a named group.
 func (p *Pattern) Group(name string) (int, bool) {
 	n, ok := p.names[name]
 	return n, ok
 }
 
-// beginning is the set of characters a match can begin with, if that is easily told.
-func beginning(t *tree) *set {
+// firstSet returns the characters that a match can start with, or nil if unknown.
+func firstSet(t *tree) *set {
 	switch t.kind {
 	case kindSet:
 		return t.set
 	case kindConcat:
 		for _, p := range t.parts {
-			if p.kind == kindAssert || p.kind == kindLook {
+			if p.kind == kindAssert || p.kind == kindLookaround {
 				continue
 			}
-			return beginning(p)
+			return firstSet(p)
 		}
 	case kindGroup, kindAtomic:
-		return beginning(t.parts[0])
+		return firstSet(t.parts[0])
 	case kindRepeat:
 		if t.min > 0 {
-			return beginning(t.parts[0])
+			return firstSet(t.parts[0])
 		}
-	case kindEither:
+	case kindAlternation:
 		var all *set
 		for _, p := range t.parts {
-			s := beginning(p)
+			s := firstSet(p)
 			if s == nil {
 				return nil
 			}
 			if all == nil {
 				all = s
 			} else {
-				all = either(all, s)
+				all = union(all, s)
 			}
 		}
 		return all
@@ -109,11 +109,11 @@ func beginning(t *tree) *set {
 type compiler struct {
 	pattern *Pattern
 	code    []instruction
-	size    int // of all that was emitted, inner code too
+	size    int // total instructions, including subprograms
 }
 
 func (c *compiler) add(i instruction) int {
-	c.size++ // emit stops when that is too much
+	c.size++
 	c.code = append(c.code, i)
 	return len(c.code) - 1
 }
@@ -129,8 +129,8 @@ func (c *compiler) emit(t *tree) {
 		for _, p := range t.parts {
 			c.emit(p)
 		}
-	case kindEither:
-		c.either(t.parts)
+	case kindAlternation:
+		c.alternation(t.parts)
 	case kindRepeat:
 		c.repeat(t)
 	case kindGroup:
@@ -139,15 +139,15 @@ func (c *compiler) emit(t *tree) {
 		c.add(instruction{op: opSave, x: 2*t.group + 1})
 	case kindAssert:
 		c.add(instruction{op: opAssert, assert: t.assert})
-	case kindBack:
-		c.pattern.plain = false
-		c.add(instruction{op: opBack, x: t.group, fold: t.fold})
-	case kindLook, kindAtomic:
-		c.inner(t)
+	case kindBackref:
+		c.pattern.memoizable = false
+		c.add(instruction{op: opBackref, x: t.group, fold: t.fold})
+	case kindLookaround, kindAtomic:
+		c.subprogram(t)
 	}
 }
 
-func (c *compiler) either(parts []*tree) {
+func (c *compiler) alternation(parts []*tree) {
 	var jumps []int
 	for i, p := range parts {
 		if i == len(parts)-1 {
@@ -167,11 +167,11 @@ func (c *compiler) either(parts []*tree) {
 
 func (c *compiler) set(at, x, y int) { c.code[at].x, c.code[at].y = x, y }
 
-func (c *compiler) inner(t *tree) {
-	c.pattern.plain = false
+func (c *compiler) subprogram(t *tree) {
+	c.pattern.memoizable = false
 	i := instruction{op: opAtomic}
-	if t.kind == kindLook {
-		i.op, i.behind, i.negative = opLook, t.behind, t.negative
+	if t.kind == kindLookaround {
+		i.op, i.behind, i.negative = opLookaround, t.behind, t.negative
 		i.min, i.max = t.parts[0].width()
 	}
 	outer := c.code
@@ -183,7 +183,7 @@ func (c *compiler) inner(t *tree) {
 	c.add(i)
 }
 
-// repeat writes the body out as often as it must match, and as often as it may, or a loop.
+// repeat unrolls a bounded repetition and ends an unbounded one with a loop.
 func (c *compiler) repeat(t *tree) {
 	for i := 0; i < t.min && c.size <= maxInstructions; i++ {
 		c.emit(t.parts[0])
@@ -212,11 +212,11 @@ func (c *compiler) prefer(split int, second bool) {
 }
 
 func (c *compiler) loop(t *tree) {
-	least, _ := t.parts[0].width()
+	minWidth, _ := t.parts[0].width()
 	split := c.add(instruction{op: opSplit})
 	c.code[split].x = len(c.code)
 	mark := -1
-	if least == 0 {
+	if minWidth == 0 {
 		mark = c.pattern.marks
 		c.pattern.marks++
 		c.add(instruction{op: opMark, x: mark})
@@ -224,7 +224,7 @@ func (c *compiler) loop(t *tree) {
 	c.emit(t.parts[0])
 	moved := -1
 	if mark >= 0 {
-		moved = c.add(instruction{op: opMoved, x: mark})
+		moved = c.add(instruction{op: opExitIfEmpty, x: mark})
 	}
 	c.add(instruction{op: opJump, x: split})
 	c.code[split].y = len(c.code)

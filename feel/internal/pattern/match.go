@@ -6,20 +6,20 @@ import (
 
 // machine runs a pattern over an input.
 type machine struct {
-	p       *Pattern
-	input   string
-	from    int // where the search began
-	saves   []int
-	marks   []int
-	stack   []choice
-	failed  []uint64 // one bit for each instruction and position, of plain patterns
-	steps   int
-	budget  func(steps int)
-	nesting int
+	p        *Pattern
+	input    string
+	from     int // where the search began
+	captures []int
+	marks    []int
+	stack    []backtrackEntry
+	failed   []uint64 // memoization bit per instruction and position
+	steps    int
+	budget   func(steps int)
+	nesting  int
 }
 
-// choice is what to do when the way taken fails: go another, or restore a slot.
-type choice struct {
+// backtrackEntry is an alternative to try, or a slot to restore, after a failure.
+type backtrackEntry struct {
 	pc, pos int
 	slot    int8 // what kind of slot to restore: none, a save, a mark
 }
@@ -31,19 +31,19 @@ const (
 )
 
 const (
-	maxFailedBits   = 1 << 26
-	stepsPerCharge  = 1024
-	machineSpeed    = 10 // instructions to one step of the budget
-	positionsInStep = 64
+	maxFailedBits       = 1 << 26
+	stepsPerCharge      = 1024
+	instructionsPerStep = 10
+	positionsInStep     = 64
 )
 
-// Find gives the first match at or behind a position: the beginning and the end of the whole match and of each group, -1 for groups that took no part. It is nil
-// when there is none. budget is called now and then with the steps taken since; it may panic to end the search.
+// Find returns the start and end offsets of the first match at or after from and of each group, or nil. Unmatched
+// groups have -1. It periodically calls budget with the steps used; budget may panic to abort.
 func (p *Pattern) Find(input string, from int, budget func(steps int)) []int {
 	m := &machine{p: p, input: input, from: from, budget: budget}
-	m.saves = make([]int, 2*p.groups+2)
+	m.captures = make([]int, 2*p.groups+2)
 	m.marks = make([]int, p.marks)
-	for start := from; start <= len(input); start = m.behind(start) {
+	for start := from; start <= len(input); start = m.nextPos(start) {
 		m.steps++
 		if m.steps >= stepsPerCharge {
 			m.budget(m.steps / positionsInStep)
@@ -53,54 +53,54 @@ func (p *Pattern) Find(input string, from int, budget func(steps int)) []int {
 			if start == len(input) {
 				return nil
 			}
-			if r, _ := m.char(start); !p.first.contains(r) {
+			if r, _ := m.runeAt(start); !p.first.contains(r) {
 				continue
 			}
 		}
-		for i := range m.saves {
-			m.saves[i] = -1
+		for i := range m.captures {
+			m.captures[i] = -1
 		}
 		if end := m.run(p.code, start); end >= 0 {
-			m.saves[0], m.saves[1] = start, end
-			return m.saves
+			m.captures[0], m.captures[1] = start, end
+			return m.captures
 		}
 	}
 	return nil
 }
 
-func (m *machine) char(pos int) (rune, int) {
+func (m *machine) runeAt(pos int) (rune, int) {
 	if c := m.input[pos]; c < utf8.RuneSelf {
 		return rune(c), 1
 	}
 	return utf8.DecodeRuneInString(m.input[pos:])
 }
 
-func (m *machine) behind(pos int) int {
+func (m *machine) nextPos(pos int) int {
 	if pos >= len(m.input) {
 		return pos + 1
 	}
-	_, size := m.char(pos)
+	_, size := m.runeAt(pos)
 	return pos + size
 }
 
-func (m *machine) before(pos int) (rune, int) { return utf8.DecodeLastRuneInString(m.input[:pos]) }
+func (m *machine) runeBefore(pos int) (rune, int) { return utf8.DecodeLastRuneInString(m.input[:pos]) }
 
-// run executes code from a position and gives the end of its match, or -1.
+// run executes code from a position and returns the end of its match, or -1.
 func (m *machine) run(code []instruction, pos int) int {
 	bottom := len(m.stack)
 	pc := 0
 	for {
 		if m.steps++; m.steps >= stepsPerCharge {
-			m.budget(m.steps / machineSpeed)
+			m.budget(m.steps / instructionsPerStep)
 			m.steps = 0
-			m.rememberFailures()
+			m.enableMemoization()
 		}
 		i := &code[pc]
 		ok := true
 		switch i.op {
 		case opSet:
 			if ok = pos < len(m.input); ok {
-				r, size := m.char(pos)
+				r, size := m.runeAt(pos)
 				ok = i.set.contains(r)
 				pos += size
 			}
@@ -113,27 +113,27 @@ func (m *machine) run(code []instruction, pos int) int {
 				}
 				m.failed[bit>>6] |= 1 << (bit & 63)
 			}
-			m.stack = append(m.stack, choice{i.y, pos, slotNone})
+			m.stack = append(m.stack, backtrackEntry{i.y, pos, slotNone})
 			pc = i.x
 		case opJump:
 			pc = i.x
 		case opSave:
-			m.stack = append(m.stack, choice{i.x, m.saves[i.x], slotSave})
-			m.saves[i.x] = pos
+			m.stack = append(m.stack, backtrackEntry{i.x, m.captures[i.x], slotSave})
+			m.captures[i.x] = pos
 			pc++
 		case opMark:
-			m.stack = append(m.stack, choice{i.x, m.marks[i.x], slotMark})
+			m.stack = append(m.stack, backtrackEntry{i.x, m.marks[i.x], slotMark})
 			m.marks[i.x] = pos
 			pc++
-		case opMoved:
+		case opExitIfEmpty:
 			if pc++; m.marks[i.x] == pos {
 				pc = i.y
 			}
 		case opMatch:
-			m.keepSlots(bottom)
+			m.dropAlternatives(bottom)
 			return pos
 		default:
-			pos, ok = m.special(i, pos)
+			pos, ok = m.matchExtended(i, pos)
 			pc++
 		}
 		if !ok {
@@ -144,9 +144,10 @@ func (m *machine) run(code []instruction, pos int) int {
 	}
 }
 
-// rememberFailures begins to note where instructions have been, once a search turns out to be long. Where a plain pattern has been it has failed.
-func (m *machine) rememberFailures() {
-	if m.failed != nil || !m.p.plain {
+// enableMemoization starts recording visited states in a long search. For a memoizable pattern, a revisited state has
+// already failed.
+func (m *machine) enableMemoization() {
+	if m.failed != nil || !m.p.memoizable {
 		return
 	}
 	if bits := len(m.p.code) * (len(m.input) - m.from + 1); bits <= maxFailedBits {
@@ -155,14 +156,14 @@ func (m *machine) rememberFailures() {
 	}
 }
 
-// backtrack restores what was changed since the last choice.
+// backtrack restores slots up to the last alternative and returns that alternative.
 func (m *machine) backtrack(bottom int) (pc, pos int, ok bool) {
 	for len(m.stack) > bottom {
 		c := m.stack[len(m.stack)-1]
 		m.stack = m.stack[:len(m.stack)-1]
 		switch c.slot {
 		case slotSave:
-			m.saves[c.pc] = c.pos
+			m.captures[c.pc] = c.pos
 		case slotMark:
 			m.marks[c.pc] = c.pos
 		default:
@@ -172,8 +173,8 @@ func (m *machine) backtrack(bottom int) (pc, pos int, ok bool) {
 	return 0, 0, false
 }
 
-// keepSlots drops the choices above bottom, but not what is needed to restore slots when something before fails.
-func (m *machine) keepSlots(bottom int) {
+// dropAlternatives removes the alternatives above bottom but keeps the entries that restore slots.
+func (m *machine) dropAlternatives(bottom int) {
 	kept := m.stack[:bottom]
 	if m.nesting > 0 {
 		for _, c := range m.stack[bottom:] {
@@ -185,31 +186,31 @@ func (m *machine) keepSlots(bottom int) {
 	m.stack = kept
 }
 
-func (m *machine) special(i *instruction, pos int) (int, bool) {
+func (m *machine) matchExtended(i *instruction, pos int) (int, bool) {
 	switch i.op {
 	case opAssert:
-		return pos, m.holds(i.assert, pos)
-	case opBack:
-		return m.back(i, pos)
+		return pos, m.matchAssertion(i.assert, pos)
+	case opBackref:
+		return m.matchBackref(i, pos)
 	case opAtomic:
-		end := m.within(i.inner, pos)
+		end := m.runNested(i.inner, pos)
 		return max(end, 0), end >= 0
 	}
-	return pos, m.look(i, pos) != i.negative
+	return pos, m.matchLookaround(i, pos) != i.negative
 }
 
-func (m *machine) within(code []instruction, pos int) int {
+func (m *machine) runNested(code []instruction, pos int) int {
 	m.nesting++
 	end := m.run(code, pos)
 	m.nesting--
 	return end
 }
 
-func (m *machine) look(i *instruction, pos int) bool {
+func (m *machine) matchLookaround(i *instruction, pos int) bool {
 	bottom := len(m.stack)
 	found := false
 	if !i.behind {
-		found = m.within(i.inner, pos) >= 0
+		found = m.runNested(i.inner, pos) >= 0
 	} else {
 		start := pos
 		for n := 0; n <= i.max; n++ {
@@ -220,33 +221,33 @@ func (m *machine) look(i *instruction, pos int) bool {
 			if start == 0 {
 				break
 			}
-			_, size := m.before(start)
+			_, size := m.runeBefore(start)
 			start -= size
 		}
 	}
 	if i.negative {
-		for len(m.stack) > bottom { // what it captured does not count
+		for len(m.stack) > bottom { // discard its captures
 			m.backtrack(bottom)
 		}
 	}
 	return found
 }
 
-// endsAt tells whether code matches from start right up to pos. It sees only the input before pos.
+// endsAt reports whether code matches from start right up to pos. It sees only the input before pos.
 func (m *machine) endsAt(code []instruction, start, pos int) bool {
 	input := m.input
 	m.input = input[:pos]
 	ends := append(append([]instruction{}, code[:len(code)-1]...), instruction{op: opAssert, assert: assertEnd}, instruction{op: opMatch})
-	end := m.within(ends, start)
+	end := m.runNested(ends, start)
 	m.input = input
 	return end == pos
 }
 
-func (m *machine) back(i *instruction, pos int) (int, bool) {
+func (m *machine) matchBackref(i *instruction, pos int) (int, bool) {
 	if i.x > m.p.groups {
 		return pos, false // there is no such group, so it never matched
 	}
-	start, end := m.saves[2*i.x], m.saves[2*i.x+1]
+	start, end := m.captures[2*i.x], m.captures[2*i.x+1]
 	if start < 0 || end < start || len(m.input)-pos < end-start {
 		return pos, false
 	}
@@ -261,7 +262,7 @@ func (m *machine) back(i *instruction, pos int) (int, bool) {
 	return pos, true
 }
 
-func (m *machine) holds(a assertion, pos int) bool {
+func (m *machine) matchAssertion(a assertion, pos int) bool {
 	switch a {
 	case assertStart:
 		return pos == 0
@@ -270,23 +271,23 @@ func (m *machine) holds(a assertion, pos int) bool {
 	case assertSearch:
 		return pos == m.from
 	case assertLineStart:
-		return pos < len(m.input) && (pos == 0 || m.atBreak(pos)) // never at the end, not even of an empty input
+		return pos < len(m.input) && (pos == 0 || m.isAfterLineBreak(pos)) // never at the end, not even of an empty input
 	case assertLineEnd:
-		return pos == len(m.input) || m.breakAt(pos) > 0
+		return pos == len(m.input) || m.lineBreakLength(pos) > 0
 	case assertLastLine:
-		size := m.breakAt(pos)
+		size := m.lineBreakLength(pos)
 		return pos == len(m.input) || size > 0 && pos+size == len(m.input)
 	}
 	word := m.wordAt(pos) != m.wordBefore(pos)
 	return word == (a == assertWord)
 }
 
-// breakAt is the size of the line break that begins here.
-func (m *machine) breakAt(pos int) int {
+// lineBreakLength returns the length of the line break at pos, or 0.
+func (m *machine) lineBreakLength(pos int) int {
 	if pos >= len(m.input) {
 		return 0
 	}
-	r, size := m.char(pos)
+	r, size := m.runeAt(pos)
 	switch {
 	case !isBreak(r):
 		return 0
@@ -298,9 +299,8 @@ func (m *machine) breakAt(pos int) int {
 	return size
 }
 
-// atBreak tells whether a line break ends here.
-func (m *machine) atBreak(pos int) bool {
-	r, _ := m.before(pos)
+func (m *machine) isAfterLineBreak(pos int) bool {
+	r, _ := m.runeBefore(pos)
 	return isBreak(r) && !(r == '\r' && m.input[pos] == '\n')
 }
 
@@ -308,7 +308,7 @@ func (m *machine) wordAt(pos int) bool {
 	if pos >= len(m.input) {
 		return false
 	}
-	r, _ := m.char(pos)
+	r, _ := m.runeAt(pos)
 	return isWord(r)
 }
 
@@ -316,6 +316,6 @@ func (m *machine) wordBefore(pos int) bool {
 	if pos == 0 {
 		return false
 	}
-	r, _ := m.before(pos)
+	r, _ := m.runeBefore(pos)
 	return isWord(r)
 }

@@ -14,8 +14,8 @@ type Flags uint8
 const (
 	FoldCase  Flags = 1 << iota // i: ASCII letters match in both cases
 	MultiLine                   // m: ^ and $ match at each line
-	DotAll                      // s: the point matches line breaks
-	Comments                    // x: white space and #comments in the pattern count nothing
+	DotAll                      // s: the dot matches line breaks
+	Comments                    // x: ignore white space and #comments
 	unixLines                   // d: only \n is a line break
 )
 
@@ -37,7 +37,7 @@ type syntaxError string
 
 func (e syntaxError) Error() string { return string(e) }
 
-// fail leaves the parser; it is recovered in parse.
+// fail panics with a syntax error, which parse recovers.
 func (p *parser) fail(format string, args ...any) {
 	panic(syntaxError(fmt.Sprintf("position %d: ", p.pos+1) + fmt.Sprintf(format, args...)))
 }
@@ -53,7 +53,7 @@ func parse(src string, flags Flags) (t *tree, p *parser, err error) {
 			err = e
 		}
 	}()
-	t = p.either()
+	t = p.alternation()
 	if p.pos < len(src) {
 		p.fail("there is no group for this ')' to close")
 	}
@@ -73,14 +73,14 @@ func (p *parser) peek() rune {
 
 func (p *parser) next() rune {
 	if !p.more() {
-		p.fail("something is expected here, but the pattern ends")
+		p.fail("unexpected end of pattern")
 	}
 	r, size := utf8.DecodeRuneInString(p.src[p.pos:])
 	p.pos += size
 	return r
 }
 
-func (p *parser) take(s string) bool {
+func (p *parser) accept(s string) bool {
 	if strings.HasPrefix(p.src[p.pos:], s) {
 		p.pos += len(s)
 		return true
@@ -88,7 +88,7 @@ func (p *parser) take(s string) bool {
 	return false
 }
 
-// skip passes over white space and comments where they count nothing.
+// skip skips white space and comments if the Comments flag is set.
 func (p *parser) skip() {
 	if !p.has(Comments) {
 		return
@@ -107,13 +107,13 @@ func (p *parser) skip() {
 	}
 }
 
-func (p *parser) either() *tree {
+func (p *parser) alternation() *tree {
 	if p.depth++; p.depth > maxDepth {
 		p.fail("groups nest deeper than %d", maxDepth)
 	}
 	flags := p.flags
 	parts := []*tree{p.concat()}
-	for p.take("|") {
+	for p.accept("|") {
 		parts = append(parts, p.concat())
 	}
 	p.flags = flags
@@ -121,7 +121,7 @@ func (p *parser) either() *tree {
 	if len(parts) == 1 {
 		return parts[0]
 	}
-	return &tree{kind: kindEither, parts: parts}
+	return &tree{kind: kindAlternation, parts: parts}
 }
 
 func (p *parser) concat() *tree {
@@ -131,17 +131,17 @@ func (p *parser) concat() *tree {
 		if c := p.peek(); c == -1 || c == '|' || c == ')' {
 			return t
 		}
-		if p.take(`\Q`) {
+		if p.accept(`\Q`) {
 			p.quoted(t)
 			continue
 		}
 		if atom := p.atom(); atom != nil {
-			t.parts = append(t.parts, p.repeated(atom))
+			t.parts = append(t.parts, p.quantifiers(atom))
 		}
 	}
 }
 
-// quoted reads up to \E. A quantifier behind it is about its last character.
+// quoted parses literal text up to \E. A following quantifier applies to its last character.
 func (p *parser) quoted(t *tree) {
 	text, _, found := strings.Cut(p.src[p.pos:], `\E`)
 	p.pos += len(text)
@@ -152,33 +152,33 @@ func (p *parser) quoted(t *tree) {
 		t.parts = append(t.parts, p.char(r))
 	}
 	if last := len(t.parts) - 1; text != "" {
-		t.parts[last] = p.repeated(t.parts[last])
+		t.parts[last] = p.quantifiers(t.parts[last])
 	}
 }
 
-func (p *parser) char(r rune) *tree { return &tree{kind: kindSet, set: single(r, p.has(FoldCase))} }
+func (p *parser) char(r rune) *tree { return &tree{kind: kindSet, set: singleChar(r, p.has(FoldCase))} }
 
-// repeated reads the quantifiers behind an atom.
-func (p *parser) repeated(t *tree) *tree {
+// quantifiers parses the quantifiers after an atom.
+func (p *parser) quantifiers(t *tree) *tree {
 	for {
 		p.skip()
 		low, high := 0, unbounded
 		switch {
-		case p.take("*"):
-		case p.take("+"):
+		case p.accept("*"):
+		case p.accept("+"):
 			low = 1
-		case p.take("?"):
+		case p.accept("?"):
 			high = 1
-		case p.take("{"):
+		case p.accept("{"):
 			low, high = p.bounds()
 		default:
 			return t
 		}
 		t = &tree{kind: kindRepeat, parts: []*tree{t}, min: low, max: high}
 		switch {
-		case p.take("?"):
+		case p.accept("?"):
 			t.lazy = true
-		case p.take("+"):
+		case p.accept("+"):
 			t = &tree{kind: kindAtomic, parts: []*tree{t}}
 		}
 		if c := p.peek(); c == '*' || c == '+' || c == '?' {
@@ -190,13 +190,13 @@ func (p *parser) repeated(t *tree) *tree {
 func (p *parser) bounds() (low, high int) {
 	low = p.count()
 	high = low
-	if p.take(",") {
+	if p.accept(",") {
 		high = unbounded
 		if isDigit(p.peek()) {
 			high = p.count()
 		}
 	}
-	if !p.take("}") {
+	if !p.accept("}") {
 		p.fail("a repetition is written {n}, {n,} or {n,m}")
 	}
 	if high >= 0 && high < low {
@@ -225,7 +225,7 @@ func (p *parser) atom() *tree {
 	case '[':
 		return &tree{kind: kindSet, set: p.class()}
 	case '.':
-		return &tree{kind: kindSet, set: p.point()}
+		return &tree{kind: kindSet, set: p.dot()}
 	case '^':
 		if p.has(MultiLine) {
 			return &tree{kind: kindAssert, assert: assertLineStart}
@@ -250,7 +250,7 @@ func (p *parser) atom() *tree {
 	return nil
 }
 
-func (p *parser) point() *set {
+func (p *parser) dot() *set {
 	switch {
 	case p.has(DotAll):
 		return newSet(func(rune) bool { return true })
@@ -260,7 +260,7 @@ func (p *parser) point() *set {
 	return newSet(func(r rune) bool { return !isBreak(r) })
 }
 
-// property reads what stands behind \p or \P.
+// property parses the name after \p or \P.
 func (p *parser) property(negative bool) *set {
 	name := string(p.next())
 	if name == "{" {
@@ -270,17 +270,17 @@ func (p *parser) property(negative bool) *set {
 		}
 		p.pos += len(name) + 1
 	}
-	s := lookUp(name)
+	s := propertySet(name)
 	if s == nil {
 		p.fail("there is no property %q", name)
 	}
 	if negative {
-		return not(s)
+		return complement(s)
 	}
 	return s
 }
 
-func lookUp(name string) *set {
+func propertySet(name string) *set {
 	if key, value, ok := strings.Cut(name, "="); ok {
 		switch strings.ToLower(key) {
 		case "sc", "script":
@@ -290,14 +290,14 @@ func lookUp(name string) *set {
 		}
 		return nil
 	}
-	if f, ok := named[name]; ok {
+	if f, ok := namedClasses[name]; ok {
 		return newSet(f)
 	}
 	if s := categorySet(name); s != nil {
 		return s
 	}
 	if rest, ok := strings.CutPrefix(name, "Is"); ok {
-		if f, ok := binary[strings.ToUpper(rest)]; ok {
+		if f, ok := binaryProperties[strings.ToUpper(rest)]; ok {
 			return newSet(f)
 		}
 		if s := categorySet(rest); s != nil {

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// escape reads what stands behind a backslash, outside of a class.
+// escape parses an escape sequence outside a character class.
 func (p *parser) escape() *tree {
 	c := p.peek()
 	if s, ok := shorthand(c); ok {
@@ -19,16 +19,16 @@ func (p *parser) escape() *tree {
 	case 'R':
 		p.next()
 		crlf := &tree{kind: kindConcat, parts: []*tree{p.char('\r'), p.char('\n')}}
-		return &tree{kind: kindEither, parts: []*tree{crlf, {kind: kindSet, set: newSet(isVertical)}}}
+		return &tree{kind: kindAlternation, parts: []*tree{crlf, {kind: kindSet, set: newSet(isVerticalSpace)}}}
 	case 'k':
-		return p.namedBack()
+		return p.namedBackref()
 	}
 	if a, ok := assertions[c]; ok {
 		p.next()
 		return &tree{kind: kindAssert, assert: a}
 	}
 	if c >= '1' && c <= '9' {
-		return p.back()
+		return p.backref()
 	}
 	return p.char(p.escapedChar())
 }
@@ -37,8 +37,8 @@ var assertions = map[rune]assertion{
 	'A': assertStart, 'z': assertEnd, 'Z': assertLastLine, 'b': assertWord, 'B': assertNoWord, 'G': assertSearch,
 }
 
-// back reads the number of a group: as many digits as there are groups before it.
-func (p *parser) back() *tree {
+// backref parses the longest group number that refers to an earlier group.
+func (p *parser) backref() *tree {
 	n := int(p.next() - '0')
 	for isDigit(p.peek()) {
 		more := n*10 + int(p.peek()-'0')
@@ -48,12 +48,12 @@ func (p *parser) back() *tree {
 		n = more
 		p.next()
 	}
-	return &tree{kind: kindBack, group: n, fold: p.has(FoldCase)}
+	return &tree{kind: kindBackref, group: n, fold: p.has(FoldCase)}
 }
 
-func (p *parser) namedBack() *tree {
+func (p *parser) namedBackref() *tree {
 	p.next()
-	if !p.take("<") {
+	if !p.accept("<") {
 		p.fail("the name of a group is written \\k<name>")
 	}
 	name := p.groupName()
@@ -61,17 +61,17 @@ func (p *parser) namedBack() *tree {
 	if !ok {
 		p.fail("there is no group %q before this", name)
 	}
-	return &tree{kind: kindBack, group: n, fold: p.has(FoldCase)}
+	return &tree{kind: kindBackref, group: n, fold: p.has(FoldCase)}
 }
 
-// groupName reads a name up to the > behind it.
+// groupName parses a name and the closing >.
 func (p *parser) groupName() string {
 	start := p.pos
 	for isLetter(p.peek()) || isDigit(p.peek()) && p.pos > start {
 		p.next()
 	}
 	name := p.src[start:p.pos]
-	if name == "" || !p.take(">") {
+	if name == "" || !p.accept(">") {
 		p.fail("the name of a group is of letters and digits, and ends with >")
 	}
 	return name
@@ -87,7 +87,7 @@ func (p *parser) escapedChar() rune {
 	}
 	switch c {
 	case 'x':
-		if p.take("{") {
+		if p.accept("{") {
 			text, _, found := strings.Cut(p.src[p.pos:], "}")
 			n, err := strconv.ParseUint(text, 16, 32)
 			if !found || err != nil || n > 0x10FFFF {
@@ -134,41 +134,41 @@ func (p *parser) octal() rune {
 	return n
 }
 
-// group reads what stands behind an opening parenthesis. It is nil when that only sets flags.
+// group parses a group after its opening parenthesis. It returns nil if the group only sets flags.
 func (p *parser) group() *tree {
-	if !p.take("?") {
+	if !p.accept("?") {
 		p.groups++
-		return p.closed(&tree{kind: kindGroup, group: p.groups})
+		return p.groupBody(&tree{kind: kindGroup, group: p.groups})
 	}
 	switch {
-	case p.take(":"):
-		return p.closed(nil)
-	case p.take(">"):
-		return p.closed(&tree{kind: kindAtomic})
-	case p.take("="):
-		return p.closed(&tree{kind: kindLook})
-	case p.take("!"):
-		return p.closed(&tree{kind: kindLook, negative: true})
-	case p.take("<="):
-		return p.bounded(p.closed(&tree{kind: kindLook, behind: true}))
-	case p.take("<!"):
-		return p.bounded(p.closed(&tree{kind: kindLook, behind: true, negative: true}))
-	case p.take("<"):
+	case p.accept(":"):
+		return p.groupBody(nil)
+	case p.accept(">"):
+		return p.groupBody(&tree{kind: kindAtomic})
+	case p.accept("="):
+		return p.groupBody(&tree{kind: kindLookaround})
+	case p.accept("!"):
+		return p.groupBody(&tree{kind: kindLookaround, negative: true})
+	case p.accept("<="):
+		return p.requireBoundedWidth(p.groupBody(&tree{kind: kindLookaround, behind: true}))
+	case p.accept("<!"):
+		return p.requireBoundedWidth(p.groupBody(&tree{kind: kindLookaround, behind: true, negative: true}))
+	case p.accept("<"):
 		name := p.groupName()
 		if _, ok := p.names[name]; ok {
 			p.fail("there are two groups %q", name)
 		}
 		p.groups++
 		p.names[name] = p.groups
-		return p.closed(&tree{kind: kindGroup, group: p.groups})
+		return p.groupBody(&tree{kind: kindGroup, group: p.groups})
 	}
-	return p.flagged()
+	return p.flagGroup()
 }
 
-// closed reads the inside of a group and its closing parenthesis.
-func (p *parser) closed(t *tree) *tree {
-	inner := p.either()
-	if !p.take(")") {
+// groupBody parses a group's content and closing parenthesis.
+func (p *parser) groupBody(t *tree) *tree {
+	inner := p.alternation()
+	if !p.accept(")") {
 		p.fail("a ')' is expected to close the group")
 	}
 	if t == nil {
@@ -178,17 +178,17 @@ func (p *parser) closed(t *tree) *tree {
 	return t
 }
 
-func (p *parser) bounded(t *tree) *tree {
-	if _, greatest := t.parts[0].width(); greatest < 0 || greatest >= greatestWidth {
-		p.fail("what is looked behind at must have a greatest length")
+func (p *parser) requireBoundedWidth(t *tree) *tree {
+	if _, maxWidth := t.parts[0].width(); maxWidth < 0 || maxWidth >= widthLimit {
+		p.fail("a lookbehind must have a bounded length")
 	}
 	return t
 }
 
 var flagLetters = map[rune]Flags{'i': FoldCase, 'm': MultiLine, 's': DotAll, 'x': Comments, 'd': unixLines, 'u': 0, 'U': 0}
 
-// flagged reads (?flags) or (?flags:…).
-func (p *parser) flagged() *tree {
+// flagGroup parses (?flags) or (?flags:…).
+func (p *parser) flagGroup() *tree {
 	flags, off := p.flags, false
 	for {
 		switch c := p.next(); c {
@@ -200,7 +200,7 @@ func (p *parser) flagged() *tree {
 		case ':':
 			before := p.flags
 			p.flags = flags
-			t := p.closed(nil)
+			t := p.groupBody(nil)
 			p.flags = before
 			return t
 		default:
@@ -217,18 +217,18 @@ func (p *parser) flagged() *tree {
 	}
 }
 
-// class reads what stands behind an opening bracket.
+// class parses a character class after its opening bracket.
 func (p *parser) class() *set {
 	if p.depth++; p.depth > maxDepth {
 		p.fail("classes nest deeper than %d", maxDepth)
 	}
-	negative := p.take("^")
+	negative := p.accept("^")
 	var all, part *set
 	add := func(s *set) {
 		if part == nil {
 			part = s
 		} else {
-			part = either(part, s)
+			part = union(part, s)
 		}
 	}
 	for first := true; ; first = false {
@@ -239,12 +239,12 @@ func (p *parser) class() *set {
 		case p.peek() == ']' && !first:
 			p.next()
 			p.depth--
-			return finish(all, part, negative)
-		case p.take("&&"):
+			return finishClass(all, part, negative)
+		case p.accept("&&"):
 			if part != nil {
-				all, part = meet(all, part), nil
+				all, part = intersectOptional(all, part), nil
 			}
-		case p.take("["):
+		case p.accept("["):
 			add(p.class())
 		default:
 			add(p.classItem())
@@ -252,30 +252,30 @@ func (p *parser) class() *set {
 	}
 }
 
-func meet(a, b *set) *set {
+func intersectOptional(a, b *set) *set {
 	if a == nil {
 		return b
 	}
 	if b == nil {
 		return a
 	}
-	return common(a, b)
+	return intersection(a, b)
 }
 
-func finish(all, part *set, negative bool) *set {
-	s := meet(all, part)
+func finishClass(all, part *set, negative bool) *set {
+	s := intersectOptional(all, part)
 	if s == nil {
 		s = newSet(func(rune) bool { return false })
 	}
 	if negative {
-		return not(s)
+		return complement(s)
 	}
 	return s
 }
 
 // classItem reads a character, a range or a shorthand.
 func (p *parser) classItem() *set {
-	if p.take(`\Q`) {
+	if p.accept(`\Q`) {
 		text, _, found := strings.Cut(p.src[p.pos:], `\E`)
 		p.pos += len(text)
 		if found {
@@ -289,17 +289,17 @@ func (p *parser) classItem() *set {
 	}
 	rest := p.src[p.pos:]
 	if !strings.HasPrefix(rest, "-") || strings.HasPrefix(rest, "-]") || strings.HasPrefix(rest, "-[") || strings.HasPrefix(rest, "-&&") {
-		return single(from, p.has(FoldCase))
+		return singleChar(from, p.has(FoldCase))
 	}
 	p.next()
 	to, s := p.classChar()
 	if s != nil {
-		return either(either(single(from, p.has(FoldCase)), single('-', false)), s)
+		return union(union(singleChar(from, p.has(FoldCase)), singleChar('-', false)), s)
 	}
 	if to < from {
 		p.fail("the range %c-%c ends before it begins", from, to)
 	}
-	return span(from, to, p.has(FoldCase))
+	return charRange(from, to, p.has(FoldCase))
 }
 
 func (p *parser) classChar() (rune, *set) {

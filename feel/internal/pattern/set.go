@@ -6,7 +6,7 @@ import (
 
 // set is a set of characters.
 type set struct {
-	ascii [2]uint64 // the first 128, with folding and negation done
+	ascii [2]uint64 // bitmap of has for ASCII
 	has   func(r rune) bool
 }
 
@@ -27,24 +27,24 @@ func (s *set) contains(r rune) bool {
 	return s.has(r)
 }
 
-func single(c rune, fold bool) *set {
+func singleChar(c rune, fold bool) *set {
 	if fold && isLetter(c) {
 		return newSet(func(r rune) bool { return r == c || r == c^0x20 })
 	}
 	return newSet(func(r rune) bool { return r == c })
 }
 
-func span(from, to rune, fold bool) *set {
+func charRange(from, to rune, fold bool) *set {
 	return newSet(func(r rune) bool {
 		return r >= from && r <= to || fold && isLetter(r) && r^0x20 >= from && r^0x20 <= to
 	})
 }
 
-func not(s *set) *set { return newSet(func(r rune) bool { return !s.contains(r) }) }
-func either(a, b *set) *set {
+func complement(s *set) *set { return newSet(func(r rune) bool { return !s.contains(r) }) }
+func union(a, b *set) *set {
 	return newSet(func(r rune) bool { return a.contains(r) || b.contains(r) })
 }
-func common(a, b *set) *set {
+func intersection(a, b *set) *set {
 	return newSet(func(r rune) bool { return a.contains(r) && b.contains(r) })
 }
 func table(t *unicode.RangeTable) *set {
@@ -57,37 +57,37 @@ func isWord(r rune) bool   { return isLetter(r) || isDigit(r) || r == '_' }
 func isBreak(r rune) bool  { return r == '\n' || r == '\r' || r == 0x85 || r == 0x2028 || r == 0x2029 }
 func isSpace(r rune) bool  { return r == ' ' || r >= '\t' && r <= '\r' }
 
-func isHorizontal(r rune) bool {
+func isHorizontalSpace(r rune) bool {
 	return r == ' ' || r == '\t' || r == 0xA0 || r == 0x1680 || r == 0x180E || r >= 0x2000 && r <= 0x200A || r == 0x202F || r == 0x205F || r == 0x3000
 }
 
-func isVertical(r rune) bool {
+func isVerticalSpace(r rune) bool {
 	return r >= '\n' && r <= '\r' || r == 0x85 || r == 0x2028 || r == 0x2029
 }
 
-// shorthand is the set of \d, \w and their like.
+// shorthand returns the set of \d, \w and their like.
 func shorthand(c rune) (*set, bool) {
 	switch c {
 	case 'd':
 		return newSet(isDigit), true
 	case 'D':
-		return not(newSet(isDigit)), true
+		return complement(newSet(isDigit)), true
 	case 'w':
 		return newSet(isWord), true
 	case 'W':
-		return not(newSet(isWord)), true
+		return complement(newSet(isWord)), true
 	case 's':
 		return newSet(isSpace), true
 	case 'S':
-		return not(newSet(isSpace)), true
+		return complement(newSet(isSpace)), true
 	case 'h':
-		return newSet(isHorizontal), true
+		return newSet(isHorizontalSpace), true
 	case 'H':
-		return not(newSet(isHorizontal)), true
+		return complement(newSet(isHorizontalSpace)), true
 	case 'v':
-		return newSet(isVertical), true
+		return newSet(isVerticalSpace), true
 	case 'V':
-		return not(newSet(isVertical)), true
+		return complement(newSet(isVerticalSpace)), true
 	}
 	return nil, false
 }
@@ -96,7 +96,7 @@ func isPunct(r rune) bool {
 	return r >= '!' && r <= '/' || r >= ':' && r <= '@' || r >= '[' && r <= '`' || r >= '{' && r <= '~'
 }
 
-var named = map[string]func(r rune) bool{
+var namedClasses = map[string]func(r rune) bool{
 	"Lower":      func(r rune) bool { return r >= 'a' && r <= 'z' },
 	"Upper":      func(r rune) bool { return r >= 'A' && r <= 'Z' },
 	"ASCII":      func(r rune) bool { return r < 128 },
@@ -128,9 +128,9 @@ var named = map[string]func(r rune) bool{
 	"javaLetterOrDigit": func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) },
 }
 
-// binary are the properties that take the prefix Is.
-var binary = map[string]func(r rune) bool{
-	"ALPHABETIC": named["Alphabetic"], "LETTER": unicode.IsLetter, "LOWERCASE": unicode.IsLower, "UPPERCASE": unicode.IsUpper, "TITLECASE": unicode.IsTitle,
+// binaryProperties are the Unicode properties written with the prefix Is.
+var binaryProperties = map[string]func(r rune) bool{
+	"ALPHABETIC": namedClasses["Alphabetic"], "LETTER": unicode.IsLetter, "LOWERCASE": unicode.IsLower, "UPPERCASE": unicode.IsUpper, "TITLECASE": unicode.IsTitle,
 	"PUNCTUATION": unicode.IsPunct, "CONTROL": unicode.IsControl, "DIGIT": unicode.IsDigit, "WHITE_SPACE": unicode.IsSpace, "WHITESPACE": unicode.IsSpace,
 	"IDEOGRAPHIC": func(r rune) bool { return unicode.Is(unicode.Ideographic, r) },
 	"HEX_DIGIT":   func(r rune) bool { return unicode.Is(unicode.Hex_Digit, r) },

@@ -5,15 +5,15 @@ package pattern
 type kind uint8
 
 const (
-	kindEmpty  kind = iota
-	kindSet         // one character of a set
-	kindConcat      // one after the other
-	kindEither      // the first that fits
+	kindEmpty kind = iota
+	kindSet        // one character of a set
+	kindConcat
+	kindAlternation
 	kindRepeat
 	kindGroup  // capturing
 	kindAtomic // (?>…) and possessive quantifiers
-	kindLook
-	kindBack   // what a group matched
+	kindLookaround
+	kindBackref
 	kindAssert // ^ $ \b …
 )
 
@@ -21,13 +21,13 @@ type tree struct {
 	kind     kind
 	set      *set
 	parts    []*tree
-	min, max int // of kindRepeat; max -1 has no end
+	min, max int // for kindRepeat; max may be unbounded
 	lazy     bool
-	group    int  // kindGroup, kindBack
-	behind   bool // kindLook
+	group    int  // kindGroup, kindBackref
+	behind   bool // kindLookaround
 	negative bool
 	assert   assertion
-	fold     bool // kindBack: letters match in both cases
+	fold     bool // kindBackref: letters match in both cases
 }
 
 type assertion uint8
@@ -45,49 +45,49 @@ const (
 
 const unbounded = -1
 
-// width gives the least and greatest number of characters that a tree matches; greatest is -1 when there is none.
-func (t *tree) width() (least, greatest int) {
+// width returns the minimum and maximum match length in characters. The maximum may be unbounded.
+func (t *tree) width() (minWidth, maxWidth int) {
 	switch t.kind {
 	case kindSet:
 		return 1, 1
 	case kindConcat:
 		for _, p := range t.parts {
 			a, b := p.width()
-			least = capWidth(least + a)
-			if greatest >= 0 {
-				if greatest = capWidth(greatest + b); b < 0 {
-					greatest = unbounded
+			minWidth = capWidth(minWidth + a)
+			if maxWidth >= 0 {
+				if maxWidth = capWidth(maxWidth + b); b < 0 {
+					maxWidth = unbounded
 				}
 			}
 		}
-		return least, greatest
-	case kindEither:
-		least, greatest = t.parts[0].width()
+		return minWidth, maxWidth
+	case kindAlternation:
+		minWidth, maxWidth = t.parts[0].width()
 		for _, p := range t.parts[1:] {
 			a, b := p.width()
-			least = min(least, a)
-			if b < 0 || greatest < 0 {
-				greatest = unbounded
+			minWidth = min(minWidth, a)
+			if b < 0 || maxWidth < 0 {
+				maxWidth = unbounded
 			} else {
-				greatest = max(greatest, b)
+				maxWidth = max(maxWidth, b)
 			}
 		}
-		return least, greatest
+		return minWidth, maxWidth
 	case kindRepeat:
 		a, b := t.parts[0].width()
-		least = capWidth(a * t.min)
+		minWidth = capWidth(a * t.min)
 		if t.max < 0 || b < 0 {
-			return least, unbounded
+			return minWidth, unbounded
 		}
-		return least, capWidth(b * t.max)
+		return minWidth, capWidth(b * t.max)
 	case kindGroup, kindAtomic:
 		return t.parts[0].width()
-	case kindBack:
+	case kindBackref:
 		return 0, unbounded
 	}
 	return 0, 0
 }
 
-const greatestWidth = 1 << 20
+const widthLimit = 1 << 20
 
-func capWidth(n int) int { return min(n, greatestWidth) }
+func capWidth(n int) int { return min(n, widthLimit) }

@@ -1,8 +1,8 @@
 package feel
 
-// Tests of an input value: unary tests, and what stands behind `in`.
+// This file compiles unary tests and the right side of `in`.
 
-func inCode(x, test code) code {
+func inCode(x, test evalFunc) evalFunc {
 	return func(ev *evaluation, f *frame) Value {
 		v := x(ev, f)
 		if v.failed() {
@@ -16,7 +16,7 @@ func inCode(x, test code) code {
 	}
 }
 
-func inputTestCode(op operator, operand code) code {
+func inputTestCode(op operator, operand evalFunc) evalFunc {
 	return func(ev *evaluation, f *frame) Value {
 		input, _ := ev.implicitInput()
 		v := operand(ev, f)
@@ -27,7 +27,7 @@ func inputTestCode(op operator, operand code) code {
 	}
 }
 
-func inputRangeCode(start, end code, startClosed, endClosed bool) code {
+func inputRangeCode(start, end evalFunc, startClosed, endClosed bool) evalFunc {
 	lower, upper := opGreater, opLess
 	if startClosed {
 		lower = opGreaterOrEqual
@@ -41,52 +41,52 @@ func inputRangeCode(start, end code, startClosed, endClosed bool) code {
 		x, ok1 := Compare(input, a)
 		y, ok2 := Compare(input, b)
 		if !ok1 || !ok2 {
-			ev.warn(NotComparable, "Can't compare '%s' with '%s' and '%s'.", brief(input), brief(a), brief(b))
+			ev.warn(NotComparable, "Can't compare '%s' with '%s' and '%s'.", abbreviate(input), abbreviate(a), abbreviate(b))
 			return Null
 		}
-		return Bool(holds(lower, x) && holds(upper, y))
+		return Bool(orderSatisfies(lower, x) && orderSatisfies(upper, y))
 	}
 }
 
-// unaryTestCode is an expression as a test. With `?` in it, it is about the input and says true or false. Without, the test holds when it is true,
-// equals the input, or is a list that contains it.
-func unaryTestCode(x code, readsSymbol bool) code {
+// unaryTestCode compiles an expression used as a unary test. If it reads `?`, its boolean value is the result.
+// Otherwise the test passes if the value is true, equals the input or is a list that contains it.
+func unaryTestCode(x evalFunc, hasPlaceholder bool) evalFunc {
 	return func(ev *evaluation, f *frame) Value {
 		input, _ := ev.implicitInput()
-		if !readsSymbol || ev.hasSymbol {
-			return ev.tested(input, x(ev, f))
+		if !hasPlaceholder || ev.hasPlaceholder {
+			return ev.testResult(input, x(ev, f))
 		}
-		used := ev.symbolUsed
-		ev.symbol, ev.hasSymbol, ev.symbolUsed = input, true, false
+		used := ev.placeholderUsed
+		ev.placeholder, ev.hasPlaceholder, ev.placeholderUsed = input, true, false
 		v := x(ev, f)
-		about := ev.symbolUsed
-		ev.symbol, ev.hasSymbol, ev.symbolUsed = Null, false, used
-		if about && v.kind != KindBoolean && !v.fatal() {
+		usedPlaceholder := ev.placeholderUsed
+		ev.placeholder, ev.hasPlaceholder, ev.placeholderUsed = Null, false, used
+		if usedPlaceholder && v.kind != KindBoolean && !v.fatal() {
 			return Null
 		}
-		if about {
+		if usedPlaceholder {
 			return v
 		}
-		return ev.tested(input, v)
+		return ev.testResult(input, v)
 	}
 }
 
-func (ev *evaluation) tested(input, v Value) Value {
+func (ev *evaluation) testResult(input, v Value) Value {
 	if v.fatal() || v.kind == KindBoolean && v.n != 0 {
 		return v
 	}
-	return ev.fits(input, v)
+	return ev.matchesInput(input, v)
 }
 
-// readsSymbol tells whether an expression has a `?` of its own, not one of tests within.
-func readsSymbol(n node) bool {
+// usesPlaceholder reports whether n contains `?` outside nested tests.
+func usesPlaceholder(n node) bool {
 	found := false
 	visit(n, func(n node) bool {
 		switch n := n.(type) {
 		case *inputNode:
 			found = true
 		case *inNode:
-			found = found || readsSymbol(n.x)
+			found = found || usesPlaceholder(n.x)
 			return false
 		}
 		return !found
@@ -94,12 +94,12 @@ func readsSymbol(n node) bool {
 	return found
 }
 
-// fits tells whether an expression's value is or contains the input.
-func (ev *evaluation) fits(input, v Value) Value {
+// matchesInput returns whether v equals or contains input.
+func (ev *evaluation) matchesInput(input, v Value) Value {
 	if v.kind == KindList {
 		for _, x := range v.items() {
-			ev.step(1)
-			if eq, _ := ev.same(x, input); eq {
+			ev.chargeSteps(1)
+			if eq, _ := ev.deepEqual(x, input); eq {
 				return valueTrue
 			}
 		}

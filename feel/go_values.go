@@ -58,7 +58,7 @@ func contextFromGo[T any](m map[string]T, depth int) (Value, error) {
 	return b.value(), nil
 }
 
-// Go gives the value as plain Go: nil, bool, string, int64 or json.Number, []any, map[string]any. Temporal values become the text they have in
+// Go returns the value as plain Go: nil, bool, string, int64 or json.Number, []any, map[string]any. Temporal values become the text they have in
 // JSON; functions and ranges become nil.
 func (v Value) Go() any {
 	switch v.kind {
@@ -67,7 +67,7 @@ func (v Value) Go() any {
 	case KindString:
 		return v.text()
 	case KindNumber:
-		if n, ok := v.wholeInt64(); ok {
+		if n, ok := v.exactInt64(); ok {
 			return n
 		}
 		return json.Number(v.numberText())

@@ -15,7 +15,7 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// variables are what every expression may use; the generator knows their types.
+// variables are available to every generated expression.
 const variables = `{
  "i": 7, "j": -3, "big": 1234567890123, "d": 2.75, "e": -0.125, "zero": 0,
  "s": "foobar", "t": "Hello World", "u": "", "w": "äöü €", "p": "a-b-c",
@@ -27,17 +27,17 @@ const variables = `{
  "ds": "2024-02-29", "ts": "10:15:30", "dts": "2024-02-29T10:15:30", "zs": "2024-02-29T10:15:30+01:00", "durs": "PT1H30M", "pers": "P1Y2M"
 }`
 
-// answer is what an expression gave.
-type answer struct {
+// outcome is the result of evaluating one expression.
+type outcome struct {
 	Result   json.RawMessage
 	Type     string
-	Warnings []string // their kinds, each once, in order
+	Warnings []string // sorted, distinct warning types
 	Error    string   // "parse", "assert", "fails", "throws"
 	Message  string
 }
 
-// ask has the reference answer all questions.
-func ask(reference string, questions []string) ([]answer, error) {
+// runReference evaluates the expressions with the reference program.
+func runReference(reference string, expressions []string) ([]outcome, error) {
 	cmd := exec.Command(reference)
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()
@@ -51,42 +51,42 @@ func ask(reference string, questions []string) ([]answer, error) {
 	if err := cmd.Start(); err != nil {
 		return nil, err
 	}
-	go send(in, questions)
-	answers := make([]answer, len(questions))
+	go writeRequests(in, expressions)
+	outcomes := make([]outcome, len(expressions))
 	got := 0
 	lines := bufio.NewScanner(out)
 	lines.Buffer(nil, 64<<20)
 	for lines.Scan() {
-		id, a, err := read(lines.Bytes())
+		id, a, err := parseOutcome(lines.Bytes())
 		if err != nil {
 			return nil, err
 		}
-		answers[id] = a
+		outcomes[id] = a
 		got++
 	}
 	if err := cmd.Wait(); err != nil {
 		return nil, err
 	}
-	if got != len(questions) {
-		return nil, fmt.Errorf("the reference answered %d of %d questions", got, len(questions))
+	if got != len(expressions) {
+		return nil, fmt.Errorf("the reference evaluated %d of %d expressions", got, len(expressions))
 	}
-	return answers, nil
+	return outcomes, nil
 }
 
-func send(in io.WriteCloser, questions []string) {
+func writeRequests(in io.WriteCloser, expressions []string) {
 	defer in.Close()
 	w := bufio.NewWriter(in)
 	defer w.Flush()
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)
-	for i, q := range questions {
+	for i, q := range expressions {
 		if enc.Encode(map[string]any{"id": i, "expression": "=" + q, "variables": json.RawMessage(variables)}) != nil {
-			return // the reference has ended; that shows on the other side
+			return // the reader reports the early exit
 		}
 	}
 }
 
-func read(line []byte) (int, answer, error) {
+func parseOutcome(line []byte) (int, outcome, error) {
 	var r struct {
 		ID       int
 		Result   json.RawMessage
@@ -96,9 +96,9 @@ func read(line []byte) (int, answer, error) {
 		Crash    string
 	}
 	if err := json.Unmarshal(line, &r); err != nil {
-		return 0, answer{}, fmt.Errorf("the reference said %.200q: %w", line, err)
+		return 0, outcome{}, fmt.Errorf("the reference said %.200q: %w", line, err)
 	}
-	a := answer{Result: r.Result, Type: r.Type, Message: r.Error + r.Crash}
+	a := outcome{Result: r.Result, Type: r.Type, Message: r.Error + r.Crash}
 	for _, w := range r.Warnings {
 		a.Warnings = append(a.Warnings, w.Type)
 	}
@@ -126,8 +126,8 @@ var vars = func() feel.Variables {
 	return feel.VariablesOf(v)
 }()
 
-// evaluate is our answer.
-func evaluate(src string) answer {
+// evaluate evaluates src with package feel.
+func evaluate(src string) outcome {
 	defer func() {
 		if r := recover(); r != nil {
 			fmt.Println("PANIC in", src)
@@ -136,10 +136,10 @@ func evaluate(src string) answer {
 	}()
 	e, err := feel.Parse(src)
 	if err != nil {
-		return answer{Error: "parse", Message: err.Error()}
+		return outcome{Error: "parse", Message: err.Error()}
 	}
 	v, warnings, err := e.Evaluate(vars, nil)
-	var a answer
+	var a outcome
 	for _, w := range warnings {
 		a.Warnings = append(a.Warnings, string(w.Type))
 	}
