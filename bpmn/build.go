@@ -26,13 +26,13 @@ var elementTypeOf = map[string]ElementType{
 	"callActivity":           CallActivity,
 }
 
-// inexecutable are flow elements of BPMN that have no execution semantics here.
-var inexecutable = map[string]bool{
+// unsupportedElements are BPMN flow elements that cannot be executed.
+var unsupportedElements = map[string]bool{
 	"transaction": true, "complexGateway": true, "choreographyTask": true, "subChoreography": true, "callChoreography": true,
 	"implicitThrowEvent": true,
 }
 
-// processBuilder builds one process. nodes runs beside p.Elements: the XML an element comes from.
+// processBuilder builds one process and remembers the XML node of each element and flow.
 type processBuilder struct {
 	*builder
 	root  *node
@@ -49,28 +49,28 @@ func (b *builder) process(n *node) *Process {
 	}
 	pb := &processBuilder{builder: b, root: n, p: p}
 	if p.ID == "" {
-		b.add(n, "the process has no id")
+		b.addf(n, "the process has no id")
 	}
-	p.Root = pb.element(n, ProcessType, nil)
-	pb.collect()
-	pb.connect()
-	pb.attach()
+	p.Root = pb.addElement(n, ProcessType, nil)
+	pb.collectElements()
+	pb.connectFlows()
+	pb.attachBoundariesAndDefaults()
 	for i, e := range p.Elements {
-		pb.detail(e, pb.nodes[i])
+		pb.readAttributes(e, pb.nodes[i])
 	}
-	pb.starts()
-	pb.links()
-	pb.compensation()
-	before := len(b.list)
-	pb.check()
-	if b.opts.Accepted {
-		b.list = b.list[:before]
+	pb.resolveStartEvents()
+	pb.resolveLinks()
+	pb.resolveCompensation()
+	before := len(b.Problems)
+	pb.validate()
+	if b.opts.SkipValidation {
+		b.Problems = b.Problems[:before]
 	}
 	return p
 }
 
-// element makes one element and enters it.
-func (pb *processBuilder) element(n *node, t ElementType, scope *Element) *Element {
+// addElement creates an element and registers it in the process and its scope.
+func (pb *processBuilder) addElement(n *node, t ElementType, scope *Element) *Element {
 	e := &Element{
 		Index: len(pb.p.Elements), Process: pb.p, ID: n.attr("id"), Name: n.attr("name"), Type: t, Line: n.line, xmlName: n.name, Scope: scope, Interrupting: true,
 	}
@@ -93,18 +93,18 @@ func (pb *processBuilder) element(n *node, t ElementType, scope *Element) *Eleme
 	return e
 }
 
-// collect makes elements and flows of everything inside the process, in document order.
-func (pb *processBuilder) collect() {
+// collectElements creates the process's elements and flows in document order.
+func (pb *processBuilder) collectElements() {
 	for n := pb.root.first; n != nil; {
 		if n.space != spaceBPMN {
-			n = n.after(pb.root)
+			n = n.skipSubtree(pb.root)
 			continue
 		}
 		scope := n.parent.inner
 		t, known := elementTypeOf[n.name]
 		switch {
 		case known && scope != nil:
-			pb.node(n, t, scope)
+			pb.addFlowNode(n, t, scope)
 		case n.name == "sequenceFlow" && scope != nil:
 			f := &Flow{Index: len(pb.p.Flows), ID: n.attr("id"), Name: n.attr("name")}
 			pb.p.Flows = append(pb.p.Flows, f)
@@ -112,61 +112,61 @@ func (pb *processBuilder) collect() {
 			if f.ID != "" {
 				pb.p.flowByID[f.ID] = f
 			} else {
-				pb.add(n, "the sequence flow has no id")
+				pb.addf(n, "the sequence flow has no id")
 			}
-		case inexecutable[n.name]:
-			pb.add(n, "elements of type '%s' are not supported; model it with supported elements", n.name)
-			n = n.after(pb.root)
+		case unsupportedElements[n.name]:
+			pb.addf(n, "elements of type '%s' are not supported; model it with supported elements", n.name)
+			n = n.skipSubtree(pb.root)
 			continue
 		}
-		n = n.following(pb.root)
+		n = n.nextInPreorder(pb.root)
 	}
 }
 
-// node makes the element of a flow node, with its multi-instance body around it or its inner instance in it.
-func (pb *processBuilder) node(n *node, t ElementType, scope *Element) {
+// addFlowNode creates a flow node's element, plus its multi-instance body or ad-hoc inner instance.
+func (pb *processBuilder) addFlowNode(n *node, t ElementType, scope *Element) {
 	if !scope.Type.IsScope() {
-		pb.add(n, "<%s> may not stand inside <%s>", n.name, n.parent.name)
+		pb.addf(n, "<%s> is not allowed inside <%s>", n.name, n.parent.name)
 		return
 	}
 	if n.attr("id") == "" {
-		pb.add(n, "the element has no id")
+		pb.addf(n, "the element has no id")
 	}
-	if t == SubProcess && isTrue(n, "triggeredByEvent", false) {
+	if t == SubProcess && boolAttr(n, "triggeredByEvent", false) {
 		t = EventSubProcess
-		if scope.Type == AdHocInnerInstance { // it waits once for the whole, not for each activity that was started
+		if scope.Type == AdHocInnerInstance { // subscribe once per ad-hoc sub-process, not per activated element
 			scope = scope.Scope
 		}
 	}
 	if loop := n.child("multiInstanceLoopCharacteristics"); loop != nil && t != EventSubProcess && (t.IsActivity()) {
-		body := pb.element(n, MultiInstanceBody, scope)
-		inner := pb.element(n, t, body)
+		body := pb.addElement(n, MultiInstanceBody, scope)
+		inner := pb.addElement(n, t, body)
 		body.Inner = inner
 	} else {
-		pb.element(n, t, scope)
+		pb.addElement(n, t, scope)
 	}
 	e := n.inner
 	if t == EventSubProcess {
 		scope.EventSubProcesses = append(scope.EventSubProcesses, e)
 	}
 	if t == AdHocSubProcess {
-		instance := pb.element(n, AdHocInnerInstance, e)
+		instance := pb.addElement(n, AdHocInnerInstance, e)
 		instance.ID, instance.Name = e.ID+"#innerInstance", ""
 		pb.p.byID[instance.ID] = instance
 		e.Inner = instance
 	}
 }
 
-// connect resolves the ends of the sequence flows.
-func (pb *processBuilder) connect() {
+// connectFlows resolves the source and target of each sequence flow.
+func (pb *processBuilder) connectFlows() {
 	for i, f := range pb.p.Flows {
 		n := pb.flows[i]
-		f.Source, f.Target = pb.end(n, "sourceRef"), pb.end(n, "targetRef")
+		f.Source, f.Target = pb.flowEndpoint(n, "sourceRef"), pb.flowEndpoint(n, "targetRef")
 		if f.Source == nil || f.Target == nil {
 			continue
 		}
 		if f.Source.Scope != f.Target.Scope {
-			pb.add(n, "the flow leads from '%s' to '%s' across the border of a sub-process; source and target must be in the same scope", f.Source.ID, f.Target.ID)
+			pb.addf(n, "the flow leads from '%s' to '%s' across a sub-process boundary; source and target must be in the same scope", f.Source.ID, f.Target.ID)
 		}
 		f.Source.Outgoing = append(f.Source.Outgoing, f)
 		f.Target.Incoming = append(f.Target.Incoming, f)
@@ -179,27 +179,27 @@ func (pb *processBuilder) connect() {
 func (pb *processBuilder) condition(f *Flow, n, c *node) {
 	src := c.content()
 	if src == "" {
-		pb.add(n, "the condition is empty; expected an expression, which begins with '='")
+		pb.addf(n, "the condition is empty; expected an expression, which begins with '='")
 		return
 	}
-	x := pb.expression(n, "the condition", src, computed)
+	x := pb.expression(n, "the condition", src, feelOnly)
 	f.Condition = &x
 }
 
-func (pb *processBuilder) end(n *node, attr string) *Element {
+func (pb *processBuilder) flowEndpoint(n *node, attr string) *Element {
 	ref := n.attr(attr)
 	if ref == "" {
-		pb.add(n, "%s must be present and not empty", attr)
+		pb.addf(n, "%s must be present and not empty", attr)
 		return nil
 	}
 	e := pb.refElement(ref)
 	if e == nil {
-		pb.add(n, "%s names '%s', which is no element of this process that a flow can join", attr, clip(ref))
+		pb.addf(n, "%s names '%s', which is not a flow node of this process", attr, clip(ref))
 	}
 	return e
 }
 
-// refElement finds the flow node of this process that a reference means, nil when there is none.
+// refElement resolves a reference to a flow node of this process, or returns nil.
 func (pb *processBuilder) refElement(ref string) *Element {
 	n := pb.refNode(ref)
 	if n == nil || n.process != pb.root || n == pb.root {
@@ -208,8 +208,7 @@ func (pb *processBuilder) refElement(ref string) *Element {
 	return n.outer
 }
 
-// refNode finds what a reference means. References are qualified names; the prefix says nothing here, since imports
-// of other files are not followed.
+// refNode resolves an ID reference. A namespace prefix is ignored because imports are not supported.
 func (b *builder) refNode(ref string) *node {
 	ref = strings.TrimSpace(ref)
 	if n := b.doc.ids[ref]; n != nil {
@@ -221,18 +220,18 @@ func (b *builder) refNode(ref string) *node {
 	return nil
 }
 
-// attach joins boundary events to their activities and default flows to their gateways.
-func (pb *processBuilder) attach() {
+// attachBoundariesAndDefaults links boundary events to activities and default flows to their sources.
+func (pb *processBuilder) attachBoundariesAndDefaults() {
 	for i, e := range pb.p.Elements {
 		n := pb.nodes[i]
 		if e.Type == BoundaryEvent {
-			e.Interrupting = isTrue(n, "cancelActivity", true)
+			e.Interrupting = boolAttr(n, "cancelActivity", true)
 			host := pb.refElement(n.attr("attachedToRef"))
 			switch {
 			case host == nil || !host.Type.IsActivity():
-				pb.add(n, "a boundary event must be attached to an activity; attachedToRef is '%s'", clip(n.attr("attachedToRef")))
+				pb.addf(n, "a boundary event must be attached to an activity; attachedToRef is '%s'", clip(n.attr("attachedToRef")))
 			case host.Scope != e.Scope:
-				pb.add(n, "the activity '%s' that the boundary event is attached to is in another scope", host.ID)
+				pb.addf(n, "the activity '%s' that the boundary event is attached to is in another scope", host.ID)
 			default:
 				e.AttachedTo = host
 				host.Boundaries = append(host.Boundaries, e)
@@ -251,5 +250,5 @@ func (pb *processBuilder) defaultFlow(e *Element, n *node, ref string) {
 			return
 		}
 	}
-	pb.add(n, "the default flow '%s' does not start here", clip(ref))
+	pb.addf(n, "the default flow '%s' does not start here", clip(ref))
 }

@@ -10,9 +10,9 @@ import (
 	"testing"
 )
 
-var rewrite = flag.Bool("rewrite", false, "write what is found as what is expected")
+var rewrite = flag.Bool("rewrite", false, "update the expected results")
 
-// modelCase is a case of testdata/cases: a model or a part of one, then what becomes of it.
+// modelCase is a model from testdata/cases with its expected validation result.
 type modelCase struct {
 	name, xml, want string
 }
@@ -36,7 +36,7 @@ func readCases(t testing.TB, file string) []modelCase {
 	return out
 }
 
-// wholeFile wraps what is not a whole file. The first line stays the first.
+// wholeFile wraps a fragment in <definitions> without changing its line numbers.
 func wholeFile(xml string) []byte {
 	if strings.HasPrefix(xml, "<definitions") || strings.HasPrefix(xml, "<?xml") {
 		return []byte(xml)
@@ -46,7 +46,7 @@ func wholeFile(xml string) []byte {
 		xml + "\n</definitions>")
 }
 
-// unparsable cuts the words of the expression language's own package, which are its business.
+// unparsable matches FEEL's error text, which package feel tests.
 var unparsable = regexp.MustCompile(`(?s)cannot be parsed: .*`)
 
 func TestCases(t *testing.T) {
@@ -63,9 +63,9 @@ func TestCases(t *testing.T) {
 				if _, err := Parse("case.bpmn", wholeFile(c.xml), Options{}); err != nil {
 					var bad *InvalidError
 					if !errors.As(err, &bad) {
-						t.Fatalf("%s: %T is no InvalidError", c.name, err)
+						t.Fatalf("%s: %T is not an InvalidError", c.name, err)
 					}
-					got = "refused"
+					got = "rejected"
 					for _, p := range bad.Problems {
 						got += "\n" + unparsable.ReplaceAllString(p.String(), "cannot be parsed: …")
 					}

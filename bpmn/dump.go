@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// Dump describes the process as text, an element a line, indented by scope. It is made for tests and for people who want to
-// see what was understood; its form may change.
+// Dump returns an indented description of the process for tests and debugging. The format is not stable.
 func (p *Process) Dump() string {
 	d := &dumper{}
 	d.line(0, "process %s%s%s", p.ID, quoted(p.Name), optional("version tag", p.VersionTag))
@@ -44,9 +43,9 @@ func optional(what, s string) string {
 	return ", " + what + " " + s
 }
 
-func computedText(what string, x Expression) string { return optional(what, x.Source) }
+func optionalExpression(what string, x Expression) string { return optional(what, x.Source) }
 
-func boundText(b Binding, tag string) string {
+func bindingText(b Binding, tag string) string {
 	switch b {
 	case BindingDeployment:
 		return ", bound to its deployment"
@@ -97,17 +96,17 @@ func (d *dumper) element(e *Element) {
 func (d *dumper) event(depth int, e *Element) {
 	switch {
 	case e.Message != nil:
-		d.line(depth, "message %s%s", e.Message.NameExpr.Source, computedText("key", e.Message.CorrelationKey))
+		d.line(depth, "message %s%s", e.Message.NameExpr.Source, optionalExpression("key", e.Message.CorrelationKey))
 		if p := e.Message.Publish; p != nil {
-			d.line(depth, "publish%s%s%s", computedText("key", p.CorrelationKey), computedText("id", p.MessageID), computedText("time to live", p.TimeToLive))
+			d.line(depth, "publish%s%s%s", optionalExpression("key", p.CorrelationKey), optionalExpression("id", p.MessageID), optionalExpression("time to live", p.TimeToLive))
 		}
 	case e.Signal != nil:
 		d.line(depth, "signal %s", e.Signal.Name.Source)
-	case e.Error != nil && e.Error.Any():
+	case e.Error != nil && e.Error.CatchesAll():
 		d.line(depth, "any error")
 	case e.Error != nil:
 		d.line(depth, "error %s", e.Error.Code.Source)
-	case e.Escalation != nil && e.Escalation.Any():
+	case e.Escalation != nil && e.Escalation.CatchesAll():
 		d.line(depth, "any escalation")
 	case e.Escalation != nil:
 		d.line(depth, "escalation %s", e.Escalation.Code.Source)
@@ -128,14 +127,14 @@ func (d *dumper) event(depth int, e *Element) {
 
 func (d *dumper) work(depth int, e *Element) {
 	if j := e.Job; j != nil {
-		d.line(depth, "job %s%s%s", j.Type.Source, computedText("retries", j.Retries), computedText("priority", j.Priority))
+		d.line(depth, "job %s%s%s", j.Type.Source, optionalExpression("retries", j.Retries), optionalExpression("priority", j.Priority))
 		for _, h := range j.Headers {
 			d.line(depth, "header %s = %q", h.Key, h.Value)
 		}
 	}
 	if u := e.UserTask; u != nil {
-		d.line(depth, "user task, native %t%s%s%s%s%s%s", u.Native, computedText("assignee", u.Assignee), computedText("groups", u.CandidateGroups),
-			computedText("users", u.CandidateUsers), computedText("due", u.DueDate), computedText("follow-up", u.FollowUpDate), computedText("priority", u.Priority))
+		d.line(depth, "user task, native %t%s%s%s%s%s%s", u.Native, optionalExpression("assignee", u.Assignee), optionalExpression("groups", u.CandidateGroups),
+			optionalExpression("users", u.CandidateUsers), optionalExpression("due", u.DueDate), optionalExpression("follow-up", u.FollowUpDate), optionalExpression("priority", u.Priority))
 		if u.Form != nil {
 			d.line(depth, "form %s", formText(u.Form))
 		}
@@ -149,18 +148,18 @@ func (d *dumper) work(depth int, e *Element) {
 		d.line(depth, "script %s into %s", s.Expr.Source, s.ResultVariable)
 	}
 	if c := e.Decision; c != nil {
-		d.line(depth, "decision %s into %s%s", c.ID.Source, c.ResultVariable, boundText(c.Binding, c.VersionTag))
+		d.line(depth, "decision %s into %s%s", c.ID.Source, c.ResultVariable, bindingText(c.Binding, c.VersionTag))
 	}
 	if c := e.Called; c != nil {
-		d.line(depth, "call %s, all variables in %t, out %t%s", c.ProcessID.Source, c.PropagateAllParent, c.PropagateAllChild, boundText(c.Binding, c.VersionTag))
+		d.line(depth, "call %s, all variables in %t, out %t%s", c.ProcessID.Source, c.PropagateAllParent, c.PropagateAllChild, bindingText(c.Binding, c.VersionTag))
 	}
 	if a := e.AdHoc; a != nil {
 		var ids []string
 		for _, x := range a.Activities {
 			ids = append(ids, x.ID)
 		}
-		d.line(depth, "ad-hoc [%s]%s%s, cancel remaining %t%s%s", strings.Join(ids, " "), computedText("active", a.ActiveElements),
-			computedText("until", a.CompletionCondition), a.CancelRemaining, optional("output collection", a.OutputCollection), computedText("output element", a.OutputElement))
+		d.line(depth, "ad-hoc [%s]%s%s, cancel remaining %t%s%s", strings.Join(ids, " "), optionalExpression("active", a.ActiveElements),
+			optionalExpression("until", a.CompletionCondition), a.CancelRemaining, optional("output collection", a.OutputCollection), optionalExpression("output element", a.OutputElement))
 	}
 	if l := e.Loop; l != nil {
 		how := "parallel"
@@ -168,7 +167,7 @@ func (d *dumper) work(depth int, e *Element) {
 			how = "sequential"
 		}
 		d.line(depth, "%s over %s%s%s%s%s", how, l.InputCollection.Source, optional("input element", l.InputElement),
-			optional("output collection", l.OutputCollection), computedText("output element", l.OutputElement), computedText("until", l.CompletionCondition))
+			optional("output collection", l.OutputCollection), optionalExpression("output element", l.OutputElement), optionalExpression("until", l.CompletionCondition))
 	}
 }
 
@@ -180,13 +179,13 @@ func (d *dumper) extras(depth int, e *Element) {
 		d.line(depth, "output %s = %s", strings.Join(m.Target, "."), m.Source.Source)
 	}
 	for _, l := range e.Listeners {
-		d.line(depth, "listener %s %s%s", l.Event, l.Type.Source, computedText("retries", l.Retries))
+		d.line(depth, "listener %s %s%s", l.Event, l.Type.Source, optionalExpression("retries", l.Retries))
 	}
 	for _, l := range e.TaskListeners {
-		d.line(depth, "task listener %s %s%s", l.Event, l.Type.Source, computedText("retries", l.Retries))
+		d.line(depth, "task listener %s %s%s", l.Event, l.Type.Source, optionalExpression("retries", l.Retries))
 	}
 	for _, r := range e.Resources {
-		d.line(depth, "resource %s of type %s as %s%s", r.ResourceID.Source, r.ResourceType, r.LinkName, boundText(r.Binding, r.VersionTag))
+		d.line(depth, "resource %s of type %s as %s%s", r.ResourceID.Source, r.ResourceType, r.LinkName, bindingText(r.Binding, r.VersionTag))
 	}
 	for _, p := range e.Properties {
 		d.line(depth, "property %s = %q", p.Name, p.Value)
@@ -196,7 +195,7 @@ func (d *dumper) extras(depth int, e *Element) {
 func formText(f *Form) string {
 	switch {
 	case !f.ID.IsZero():
-		return "id " + f.ID.Source + boundText(f.Binding, f.VersionTag)
+		return "id " + f.ID.Source + bindingText(f.Binding, f.VersionTag)
 	case f.Key != "":
 		return "key " + f.Key
 	}

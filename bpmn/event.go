@@ -18,8 +18,8 @@ var eventTypeOf = map[string]EventType{
 	"conditionalEventDefinition": ConditionalEvent,
 }
 
-// event reads an event's definition, or the message of a receive or send task.
-func (pb *processBuilder) event(e *Element, n *node) {
+// readEvent reads an event's definition, or the message of a receive or send task.
+func (pb *processBuilder) readEvent(e *Element, n *node) {
 	switch e.Type {
 	case ReceiveTask:
 		e.Event = MessageEvent
@@ -29,9 +29,9 @@ func (pb *processBuilder) event(e *Element, n *node) {
 		pb.throwMessage(e, n, n)
 		return
 	}
-	def := pb.definition(e, n)
+	def := pb.eventDefinition(e, n)
 	if e.Type == StartEvent {
-		e.Interrupting = isTrue(n, "isInterrupting", true)
+		e.Interrupting = boolAttr(n, "isInterrupting", true)
 		pb.startForm(e, n)
 	}
 	if def == nil {
@@ -56,27 +56,27 @@ func (pb *processBuilder) event(e *Element, n *node) {
 	case LinkEvent:
 		e.Link = &Link{Name: strings.TrimSpace(def.attr("name"))}
 		if e.Link.Name == "" {
-			pb.add(def, "the link's name must be present and not empty")
+			pb.addf(def, "the link's name must be present and not empty")
 		}
 	case CompensationEvent:
-		if isFalse := !isTrue(def, "waitForCompletion", true); isFalse && throws {
-			pb.add(def, "waitForCompletion is false, which is not supported; the event always waits")
+		if isFalse := !boolAttr(def, "waitForCompletion", true); isFalse && throws {
+			pb.addf(def, "waitForCompletion is false, which is not supported; the event always waits")
 		}
 	case ConditionalEvent:
 		e.Condition = pb.conditional(def)
 	}
 }
 
-// definition finds the one event definition of an event; nil for none events and where it cannot be used. References to definitions that
-// events share are passed over.
-func (pb *processBuilder) definition(e *Element, n *node) *node {
+// eventDefinition returns an event's definition, or nil if it has none or an invalid one. eventDefinitionRef is
+// ignored.
+func (pb *processBuilder) eventDefinition(e *Element, n *node) *node {
 	var def *node
 	for c := n.first; c != nil; c = c.next {
 		if c.space != spaceBPMN || !strings.HasSuffix(c.name, "EventDefinition") {
 			continue
 		}
 		if def != nil {
-			pb.add(n, "the event has more than one event definition; only one is supported")
+			pb.addf(n, "the event has more than one event definition; only one is supported")
 			return nil
 		}
 		def = c
@@ -86,7 +86,7 @@ func (pb *processBuilder) definition(e *Element, n *node) *node {
 	}
 	t, ok := eventTypeOf[def.name]
 	if !ok {
-		pb.add(n, "events with <%s> are not supported", def.name)
+		pb.addf(n, "events with <%s> are not supported", def.name)
 		return nil
 	}
 	e.Event = t
@@ -100,8 +100,8 @@ func (pb *processBuilder) startForm(e *Element, n *node) {
 	}
 }
 
-// ref finds the root element of the given kind that an attribute names; a problem when it is missing.
-func (pb *processBuilder) ref(at *node, attr, kind string) *node {
+// requiredRef resolves attr to a root element of the given kind, or reports a problem.
+func (pb *processBuilder) requiredRef(at *node, attr, kind string) *node {
 	r := pb.refNode(at.attr(attr))
 	if r == nil || !r.is(kind) {
 		article := "a"
@@ -109,9 +109,9 @@ func (pb *processBuilder) ref(at *node, attr, kind string) *node {
 			article = "an"
 		}
 		if at.attr(attr) == "" {
-			pb.add(at, "it must refer to %s %s: %s is missing", article, kind, attr)
+			pb.addf(at, "it must refer to %s %s: %s is missing", article, kind, attr)
 		} else {
-			pb.add(at, "it must refer to %s %s: %s is '%s', which the file does not hold", article, kind, attr, clip(at.attr(attr)))
+			pb.addf(at, "it must refer to %s %s: %s is '%s', which the file does not define", article, kind, attr, clip(at.attr(attr)))
 		}
 		return nil
 	}
@@ -120,12 +120,12 @@ func (pb *processBuilder) ref(at *node, attr, kind string) *node {
 
 // message reads the message that a catching event or task waits for; at holds messageRef.
 func (pb *processBuilder) message(e *Element, n, at *node) *Message {
-	r := pb.ref(at, "messageRef", "message")
+	r := pb.requiredRef(at, "messageRef", "message")
 	if r == nil {
 		return nil
 	}
 	m := &Message{ID: r.attr("id"), Name: r.attr("name")}
-	m.NameExpr = pb.required(r, "the message's name", m.Name, either)
+	m.NameExpr = pb.requiredExpression(r, "the message's name", m.Name, staticOrFEEL)
 	pb.checkLength(r, "the message's name", m.NameExpr)
 	pb.checkExtensions(r)
 	if e.Type == StartEvent && e.Scope == pb.p.Root {
@@ -133,10 +133,10 @@ func (pb *processBuilder) message(e *Element, n, at *node) *Message {
 	}
 	sub := extension(r, "subscription")
 	if sub == nil {
-		pb.add(r, "the message is waited for by '%s', so it needs zeebe:subscription with a correlationKey in its extension elements", e.ID)
+		pb.addf(r, "the message is waited for by '%s', so it needs zeebe:subscription with a correlationKey in its extension elements", e.ID)
 		return m
 	}
-	m.CorrelationKey = pb.required(sub, "correlationKey", sub.attr("correlationKey"), computed)
+	m.CorrelationKey = pb.requiredExpression(sub, "correlationKey", sub.attr("correlationKey"), feelOnly)
 	return m
 }
 
@@ -145,73 +145,73 @@ func (pb *processBuilder) throwMessage(e *Element, n, at *node) {
 	e.Job = pb.job(n)
 	pub := extension(at, "publishMessage")
 	if (pub == nil) == (e.Job == nil) {
-		pb.add(n, "it needs exactly one of zeebe:taskDefinition (a job) and zeebe:publishMessage, which of an event stands in the messageEventDefinition")
+		pb.addf(n, "it needs exactly one of zeebe:taskDefinition (a job) and zeebe:publishMessage, which for an event belongs in the messageEventDefinition")
 	}
 	if pub == nil {
 		if r := pb.refNode(at.attr("messageRef")); r != nil && r.is("message") {
-			pb.required(r, "the message's name", r.attr("name"), either)
+			pb.requiredExpression(r, "the message's name", r.attr("name"), staticOrFEEL)
 		}
 		return
 	}
 	e.Event = MessageEvent
 	m := &Message{}
-	if r := pb.ref(at, "messageRef", "message"); r != nil {
+	if r := pb.requiredRef(at, "messageRef", "message"); r != nil {
 		m.ID, m.Name = r.attr("id"), r.attr("name")
-		m.NameExpr = pb.required(r, "the message's name", m.Name, either)
+		m.NameExpr = pb.requiredExpression(r, "the message's name", m.Name, staticOrFEEL)
 	}
 	m.Publish = &Publish{
-		CorrelationKey: pb.required(pub, "correlationKey", pub.attr("correlationKey"), either),
-		MessageID:      pb.expression(pub, "messageId", pub.attr("messageId"), either),
-		TimeToLive:     pb.expression(pub, "timeToLive", pub.attr("timeToLive"), either),
+		CorrelationKey: pb.requiredExpression(pub, "correlationKey", pub.attr("correlationKey"), staticOrFEEL),
+		MessageID:      pb.expression(pub, "messageId", pub.attr("messageId"), staticOrFEEL),
+		TimeToLive:     pb.expression(pub, "timeToLive", pub.attr("timeToLive"), staticOrFEEL),
 	}
 	if ttl := m.Publish.TimeToLive; ttl.Static {
 		if _, err := schedule.ParseDuration(ttl.Source); err != nil {
-			pb.add(pub, "timeToLive: %v", err)
+			pb.addf(pub, "timeToLive: %v", err)
 		}
 	}
 	e.Message = m
 }
 
 func (pb *processBuilder) signal(e *Element, def *node) *Signal {
-	r := pb.ref(def, "signalRef", "signal")
+	r := pb.requiredRef(def, "signalRef", "signal")
 	if r == nil {
 		return nil
 	}
-	s := &Signal{ID: r.attr("id"), Name: pb.required(r, "the signal's name", r.attr("name"), either)}
+	s := &Signal{ID: r.attr("id"), Name: pb.requiredExpression(r, "the signal's name", r.attr("name"), staticOrFEEL)}
 	pb.checkLength(r, "the signal's name", s.Name)
 	return s
 }
 
-// errorRef reads an error event. A catching event may do without error: it then catches every one.
+// errorRef reads an error event definition. A catch event without a reference catches all errors.
 func (pb *processBuilder) errorRef(def *node, throws bool) *ErrorRef {
 	if !throws && pb.refNode(def.attr("errorRef")) == nil {
 		return &ErrorRef{}
 	}
-	r := pb.ref(def, "errorRef", "error")
+	r := pb.requiredRef(def, "errorRef", "error")
 	if r == nil {
 		return nil
 	}
 	out := &ErrorRef{ID: r.attr("id"), Name: r.attr("name")}
 	out.Code = pb.code(r, "the error's errorCode", r.attr("errorCode"), throws)
 	if !throws && !out.Code.Static && !out.Code.IsZero() {
-		pb.add(def, "the event catches an error, so its errorCode may not be an expression, but it is '%s'", clip(out.Code.Source))
+		pb.addf(def, "the event catches an error, so its errorCode may not be an expression, but it is '%s'", clip(out.Code.Source))
 	}
 	return out
 }
 
-// escalation reads an escalation event. A catching event may do without escalation: it then catches every one.
+// escalation reads an escalation event definition. A catch event without a reference catches all escalations.
 func (pb *processBuilder) escalation(def *node, throws bool) *Escalation {
 	if !throws && pb.refNode(def.attr("escalationRef")) == nil {
 		return &Escalation{}
 	}
-	r := pb.ref(def, "escalationRef", "escalation")
+	r := pb.requiredRef(def, "escalationRef", "escalation")
 	if r == nil {
 		return nil
 	}
 	out := &Escalation{ID: r.attr("id"), Name: r.attr("name")}
 	out.Code = pb.code(r, "the escalation's escalationCode", r.attr("escalationCode"), throws)
 	if !throws && !out.Code.Static && !out.Code.IsZero() {
-		pb.add(def, "the event catches an escalation, so its escalationCode may not be an expression, but it is '%s'", clip(out.Code.Source))
+		pb.addf(def, "the event catches an escalation, so its escalationCode may not be an expression, but it is '%s'", clip(out.Code.Source))
 	}
 	return out
 }
@@ -219,18 +219,18 @@ func (pb *processBuilder) escalation(def *node, throws bool) *Escalation {
 // code reads an error or escalation code, which a throwing event must have.
 func (pb *processBuilder) code(n *node, what, src string, throws bool) Expression {
 	if throws {
-		return pb.required(n, what, src, either)
+		return pb.requiredExpression(n, what, src, staticOrFEEL)
 	}
-	return pb.expression(n, what, src, either)
+	return pb.expression(n, what, src, staticOrFEEL)
 }
 
 func (pb *processBuilder) conditional(def *node) *Condition {
 	out := &Condition{OnCreate: true, OnUpdate: true}
 	c := def.child("condition")
 	if c == nil || c.content() == "" {
-		pb.add(def, "the event needs a condition: an expression, which begins with '='")
+		pb.addf(def, "the event needs a condition: an expression, which begins with '='")
 	} else {
-		out.Expr = pb.expression(def, "the condition", c.content(), computed)
+		out.Expr = pb.expression(def, "the condition", c.content(), feelOnly)
 		if out.Expr.Parsed != nil {
 			out.Variables = out.Expr.Parsed.Variables()
 		}
@@ -251,7 +251,7 @@ func (pb *processBuilder) conditional(def *node) *Condition {
 		case "update":
 			out.OnUpdate = true
 		default:
-			pb.add(f, "variableEvents holds '%s'; expected create, update or both", clip(ev))
+			pb.addf(f, "variableEvents contains '%s'; expected create, update or both", clip(ev))
 		}
 	}
 	return out

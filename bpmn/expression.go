@@ -2,44 +2,44 @@ package bpmn
 
 import "github.com/tutti-io/tutti/feel"
 
-// form says how a value of the model may be written.
-type form uint8
+// valueSyntax is the syntax that an attribute allows.
+type valueSyntax uint8
 
 const (
-	either   form = iota // text, or '=' and an expression
-	computed             // '=' and an expression only
+	staticOrFEEL valueSyntax = iota
+	feelOnly
 )
 
-// expression reads a value of the model. what names it in problems, such as "type". An empty src gives the zero
-// Expression without complaint: whether the value must be there is the caller's question.
-func (b *builder) expression(n *node, what, src string, f form) Expression {
+// expression parses a static value or FEEL expression. what names the attribute in problems. An empty src yields the
+// zero Expression.
+func (b *builder) expression(n *node, what, src string, f valueSyntax) Expression {
 	if src == "" {
 		return Expression{}
 	}
 	if isJUEL(src) {
 		b.reportJUEL(n, what, src, f)
-		return Expression{Source: src, Static: !isComputed(src)}
+		return Expression{Source: src, Static: !isFEEL(src)}
 	}
-	if !isComputed(src) {
-		if f == computed {
-			b.add(n, "%s is the static value '%s'; expected an expression, which begins with '=' (such as '=%s')", what, clip(src), clip(src))
+	if !isFEEL(src) {
+		if f == feelOnly {
+			b.addf(n, "%s is the static value '%s'; expected an expression, which begins with '=' (such as '=%s')", what, clip(src), clip(src))
 		}
 		return Expression{Source: src, Static: true}
 	}
 	parsed, err := feel.Parse(src[1:])
 	if err != nil {
-		b.add(n, "%s: the expression '%s' cannot be parsed: %v", what, clip(src), err)
+		b.addf(n, "%s: the expression '%s' cannot be parsed: %v", what, clip(src), err)
 	}
 	return Expression{Source: src, Parsed: parsed}
 }
 
-// required is like expression but complains when the value is missing.
-func (b *builder) required(n *node, what, src string, f form) Expression {
+// requiredExpression is like expression but reports a problem if src is empty.
+func (b *builder) requiredExpression(n *node, what, src string, f valueSyntax) Expression {
 	if src == "" {
-		b.add(n, "%s must be present and not empty", what)
+		b.addf(n, "%s must be present and not empty", what)
 	}
 	return b.expression(n, what, src, f)
 }
 
-// isComputed reports whether a value is an expression. A lone '=' is text.
-func isComputed(src string) bool { return len(src) > 1 && src[0] == '=' }
+// isFEEL reports whether src is an expression. A lone '=' is a static value.
+func isFEEL(src string) bool { return len(src) > 1 && src[0] == '=' }

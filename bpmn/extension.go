@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// single are the zeebe elements that may stand once in an element's extensions.
-var single = map[string]bool{
+// singletonExtensions are the zeebe elements that may occur only once per element.
+var singletonExtensions = map[string]bool{
 	"taskDefinition": true, "ioMapping": true, "taskHeaders": true, "assignmentDefinition": true, "taskSchedule": true, "priorityDefinition": true,
 	"formDefinition": true, "userTask": true, "script": true, "calledDecision": true, "calledElement": true, "loopCharacteristics": true,
 	"subscription": true, "publishMessage": true, "executionListeners": true, "taskListeners": true, "adHoc": true, "versionTag": true,
@@ -21,21 +21,21 @@ func extension(n *node, name string) *node {
 	return nil
 }
 
-// checkExtensions refuses what stands twice in n's extensions.
+// checkExtensions rejects duplicate singleton extensions.
 func (b *builder) checkExtensions(n *node) {
 	ext := n.child("extensionElements")
 	if ext == nil {
 		return
 	}
 	for c := ext.first; c != nil; c = c.next {
-		if c.space == spaceZeebe && single[c.name] && ext.childIn(spaceZeebe, c.name) != c {
-			b.add(c, "the element stands twice in the extensions; only one is allowed")
+		if c.space == spaceZeebe && singletonExtensions[c.name] && ext.childIn(spaceZeebe, c.name) != c {
+			b.addf(c, "the element occurs twice in the extensions; only one is allowed")
 		}
 	}
 }
 
-// children calls f for the zeebe children of that name.
-func children(n *node, name string, f func(c *node)) {
+// eachZeebeChild calls f for each zeebe child of n with the given name.
+func eachZeebeChild(n *node, name string, f func(c *node)) {
 	if n == nil {
 		return
 	}
@@ -46,19 +46,19 @@ func children(n *node, name string, f func(c *node)) {
 	}
 }
 
-// job reads zeebe:taskDefinition and what belongs to it; nil without.
+// job reads the task definition, headers and priority. It returns nil without zeebe:taskDefinition.
 func (b *builder) job(n *node) *Job {
 	def := extension(n, "taskDefinition")
 	if def == nil {
 		return nil
 	}
 	j := &Job{
-		Type:    b.required(def, "type", def.attr("type"), either),
+		Type:    b.requiredExpression(def, "type", def.attr("type"), staticOrFEEL),
 		Retries: b.retries(def),
 		Headers: b.headers(n),
 	}
 	if p := extension(n, "jobPriorityDefinition"); p != nil {
-		j.Priority = b.expression(p, "priority", p.attr("priority"), either)
+		j.Priority = b.expression(p, "priority", p.attr("priority"), staticOrFEEL)
 	}
 	b.checkLength(def, "type", j.Type)
 	return j
@@ -67,14 +67,14 @@ func (b *builder) job(n *node) *Job {
 // retries reads the retries of a job or listener: a whole number or an expression.
 func (b *builder) retries(n *node) Expression {
 	src := n.attr("retries")
-	x := b.expression(n, "retries", src, either)
-	if x.Static && !isWhole(src) {
-		b.add(n, "retries is '%s'; expected a whole number or an expression, which begins with '='", clip(src))
+	x := b.expression(n, "retries", src, staticOrFEEL)
+	if x.Static && !isInteger(src) {
+		b.addf(n, "retries is '%s'; expected a whole number or an expression, which begins with '='", clip(src))
 	}
 	return x
 }
 
-func isWhole(s string) bool {
+func isInteger(s string) bool {
 	s = strings.TrimPrefix(s, "-")
 	return s != "" && len(s) <= 9 && strings.Trim(s, "0123456789") == ""
 }
@@ -84,18 +84,18 @@ const maxNameLength = 32_768
 
 func (b *builder) checkLength(n *node, what string, x Expression) {
 	if x.Static && len(x.Source) > maxNameLength {
-		b.add(n, "%s has %d bytes; at most %d are accepted", what, len(x.Source), maxNameLength)
+		b.addf(n, "%s has %d bytes; at most %d are accepted", what, len(x.Source), maxNameLength)
 	}
 }
 
-// headers reads the custom headers. Those without key or value say nothing and are left out.
+// headers reads the custom headers, skipping those with an empty key or value.
 func (b *builder) headers(n *node) []Header {
 	var out []Header
 	seen := map[string]bool{}
-	children(extension(n, "taskHeaders"), "header", func(c *node) {
+	eachZeebeChild(extension(n, "taskHeaders"), "header", func(c *node) {
 		h := Header{c.attr("key"), c.attr("value")}
 		if seen[h.Key] && h.Key != "" {
-			b.add(c, "the header '%s' is given twice", clip(h.Key))
+			b.addf(c, "the header '%s' is given twice", clip(h.Key))
 		}
 		seen[h.Key] = true
 		if h.Key != "" && h.Value != "" {
@@ -107,17 +107,17 @@ func (b *builder) headers(n *node) []Header {
 
 func properties(n *node) []Property {
 	var out []Property
-	children(extension(n, "properties"), "property", func(c *node) {
+	eachZeebeChild(extension(n, "properties"), "property", func(c *node) {
 		out = append(out, Property{c.attr("name"), c.attr("value")})
 	})
 	return out
 }
 
-// targetPattern is what a mapping's target looks like: names joined by dots.
+// targetPattern matches a valid mapping target: names joined by dots.
 var targetPattern = regexp.MustCompile(`^[a-zA-Z_][a-zA-Z0-9_]*(\.[a-zA-Z_][a-zA-Z0-9_]*)*$`)
 
-// reserved are the names that expressions could not read.
-var reserved = map[string]bool{
+// reservedNames are FEEL keywords, which cannot be mapping targets.
+var reservedNames = map[string]bool{
 	"null": true, "true": true, "false": true, "function": true, "if": true, "then": true, "else": true, "for": true, "between": true,
 	"instance": true, "of": true,
 }
@@ -126,22 +126,22 @@ var reserved = map[string]bool{
 func (b *builder) mappings(n *node, name string) []Mapping {
 	var out []Mapping
 	source := b.expression
-	f := either
+	f := staticOrFEEL
 	if name == "output" {
-		source, f = b.required, computed
+		source, f = b.requiredExpression, feelOnly
 	}
-	children(extension(n, "ioMapping"), name, func(c *node) {
+	eachZeebeChild(extension(n, "ioMapping"), name, func(c *node) {
 		m := Mapping{
 			Source:    source(c, "source", c.attr("source"), f),
 			RawTarget: c.attr("target"),
 		}
 		switch {
 		case m.RawTarget == "":
-			b.add(c, "target must be present and not empty")
+			b.addf(c, "target must be present and not empty")
 		case !targetPattern.MatchString(m.RawTarget):
-			b.add(c, "target is '%s'; expected a variable name or names joined by dots, of letters, digits and '_', not beginning with a digit", clip(m.RawTarget))
-		case reserved[m.RawTarget]:
-			b.add(c, "target is '%s', a word that expressions keep for themselves; choose another name", m.RawTarget)
+			b.addf(c, "target is '%s'; expected a variable name or names joined by dots, of letters, digits and '_', not beginning with a digit", clip(m.RawTarget))
+		case reservedNames[m.RawTarget]:
+			b.addf(c, "target is '%s', a reserved word in FEEL; choose another name", m.RawTarget)
 		default:
 			m.Target = strings.Split(m.RawTarget, ".")
 		}
@@ -153,7 +153,7 @@ func (b *builder) mappings(n *node, name string) []Mapping {
 // listeners reads the execution listeners of the given kinds.
 func (b *builder) listeners(n *node, want func(ListenerEvent) bool) []Listener {
 	var out []Listener
-	children(extension(n, "executionListeners"), "executionListener", func(c *node) {
+	eachZeebeChild(extension(n, "executionListeners"), "executionListener", func(c *node) {
 		l := Listener{Headers: nil}
 		switch c.attr("eventType") {
 		case "start":
@@ -163,18 +163,18 @@ func (b *builder) listeners(n *node, want func(ListenerEvent) bool) []Listener {
 		case "beforeAll":
 			l.Event = ListenerBeforeAll
 		default:
-			b.add(c, "eventType is '%s'; expected start or end, or beforeAll on a multi-instance activity", clip(c.attr("eventType")))
+			b.addf(c, "eventType is '%s'; expected start or end, or beforeAll on a multi-instance activity", clip(c.attr("eventType")))
 			return
 		}
 		if !want(l.Event) {
 			return
 		}
-		l.Type = b.required(c, "type", c.attr("type"), either)
+		l.Type = b.requiredExpression(c, "type", c.attr("type"), staticOrFEEL)
 		l.Retries = b.retries(c)
 		b.checkLength(c, "type", l.Type)
 		for _, other := range out {
 			if other.Event == l.Event && other.Type.Source == l.Type.Source {
-				b.add(c, "there are two %s listeners of the type '%s'; each combination must be unique", l.Event, clip(l.Type.Source))
+				b.addf(c, "there are two %s listeners of the type '%s'; each combination must be unique", l.Event, clip(l.Type.Source))
 			}
 		}
 		out = append(out, l)
@@ -190,13 +190,13 @@ var taskListenerEvents = map[string]TaskListenerEvent{
 
 func (b *builder) taskListeners(n *node) []TaskListener {
 	var out []TaskListener
-	children(extension(n, "taskListeners"), "taskListener", func(c *node) {
+	eachZeebeChild(extension(n, "taskListeners"), "taskListener", func(c *node) {
 		event, ok := taskListenerEvents[c.attr("eventType")]
 		if !ok {
-			b.add(c, "eventType is '%s'; expected creating, assigning, updating, completing or canceling", clip(c.attr("eventType")))
+			b.addf(c, "eventType is '%s'; expected creating, assigning, updating, completing or canceling", clip(c.attr("eventType")))
 			return
 		}
-		l := TaskListener{Event: event, Type: b.required(c, "type", c.attr("type"), either), Retries: b.retries(c)}
+		l := TaskListener{Event: event, Type: b.requiredExpression(c, "type", c.attr("type"), staticOrFEEL), Retries: b.retries(c)}
 		b.checkLength(c, "type", l.Type)
 		out = append(out, l)
 	})
@@ -207,7 +207,7 @@ func (b *builder) taskListeners(n *node) []TaskListener {
 func (b *builder) binding(n *node) (Binding, string) {
 	tag := n.attr("versionTag")
 	if tag != "" && n.attr("bindingType") != "versionTag" {
-		b.add(n, "versionTag is '%s', which has a meaning only with bindingType=\"versionTag\"", clip(tag))
+		b.addf(n, "versionTag is '%s', which has a meaning only with bindingType=\"versionTag\"", clip(tag))
 	}
 	switch v := n.attr("bindingType"); v {
 	case "", "latest":
@@ -216,25 +216,25 @@ func (b *builder) binding(n *node) (Binding, string) {
 		return BindingDeployment, ""
 	case "versionTag":
 		if tag == "" {
-			b.add(n, "bindingType is versionTag, so versionTag must be present and not empty")
+			b.addf(n, "bindingType is versionTag, so versionTag must be present and not empty")
 		}
 		return BindingVersionTag, tag
 	default:
-		b.add(n, "bindingType is '%s'; expected latest, deployment or versionTag", clip(v))
+		b.addf(n, "bindingType is '%s'; expected latest, deployment or versionTag", clip(v))
 		return BindingLatest, ""
 	}
 }
 
 func (b *builder) linkedResources(n *node) []LinkedResource {
 	var out []LinkedResource
-	children(extension(n, "linkedResources"), "linkedResource", func(c *node) {
+	eachZeebeChild(extension(n, "linkedResources"), "linkedResource", func(c *node) {
 		r := LinkedResource{
-			ResourceID:   b.required(c, "resourceId", c.attr("resourceId"), either),
+			ResourceID:   b.requiredExpression(c, "resourceId", c.attr("resourceId"), staticOrFEEL),
 			ResourceType: c.attr("resourceType"),
 			LinkName:     c.attr("linkName"),
 		}
 		if r.ResourceType == "" {
-			b.add(c, "resourceType must be present and not empty")
+			b.addf(c, "resourceType must be present and not empty")
 		}
 		// Unlike elsewhere, a tag without binding and a binding without tag are accepted here: such models exist and run.
 		r.VersionTag = c.attr("versionTag")
@@ -245,7 +245,7 @@ func (b *builder) linkedResources(n *node) []LinkedResource {
 		case "versionTag":
 			r.Binding = BindingVersionTag
 		default:
-			b.add(c, "bindingType is '%s'; expected latest, deployment or versionTag", clip(v))
+			b.addf(c, "bindingType is '%s'; expected latest, deployment or versionTag", clip(v))
 		}
 		out = append(out, r)
 	})

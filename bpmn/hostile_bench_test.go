@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// What the most expensive files within the size limit cost.
+// BenchmarkHostile measures the most expensive files within the size limit.
 func BenchmarkHostile(b *testing.B) {
 	fill := func(unit string) string { return head + strings.Repeat(unit, (4<<20-1000)/len(unit)) }
 	var spaces strings.Builder

@@ -27,7 +27,7 @@ func executable(data []byte) []byte {
 	})
 }
 
-// Our verdict on each model is that of the system whose models these people run.
+// TestMIWG checks that Tutti accepts the same MIWG models as Camunda 8.
 func TestMIWG(t *testing.T) {
 	raw, err := os.ReadFile(filepath.Join(miwg, "reference-verdicts.json"))
 	if err != nil {

@@ -1,6 +1,6 @@
 package bpmn
 
-// Definitions is one BPMN file, checked. It is immutable and may be shared between goroutines.
+// Definitions is a parsed and validated BPMN file. It is immutable and safe for concurrent use.
 type Definitions struct {
 	File      string     // the resource name given to Parse
 	ID        string     // id of bpmn:definitions
@@ -8,8 +8,8 @@ type Definitions struct {
 	Warnings  []Problem  // parts of the file that are accepted but have no effect
 }
 
-// Process is one executable process. Elements and Flows are arenas: an element's Index is its place in
-// Elements and stays the same for the same XML and parser. Whoever stores it keeps Numbers with it.
+// Process is an executable process. Element and flow indexes are stable for the same XML and parser version. Callers
+// that persist them must also store the [IndexTable].
 type Process struct {
 	ID, Name   string
 	VersionTag string
@@ -30,8 +30,7 @@ type Process struct {
 	flowByID map[string]*Flow
 }
 
-// ByID finds an element by its XML id. For an activity that is carried out many times it is the
-// multi-instance body; the activity itself is its Inner. Nil when there is none.
+// ByID returns the element with an XML ID, or nil. For a multi-instance activity it returns the body.
 func (p *Process) ByID(id string) *Element { return p.byID[id] }
 
 // FlowByID finds a sequence flow by its XML id, or nil.
@@ -40,7 +39,7 @@ func (p *Process) FlowByID(id string) *Flow { return p.flowByID[id] }
 // Element is a node of the process: the process itself, an activity, an event or a gateway. Fields that do not
 // apply to its type are zero.
 type Element struct {
-	Index         int // place in Process.Elements
+	Index         int // position in Process.Elements
 	Process       *Process
 	ID, Name      string
 	Documentation string
@@ -94,23 +93,23 @@ type Element struct {
 
 // Flow is a sequence flow.
 type Flow struct {
-	Index          int // place in Process.Flows
+	Index          int // position in Process.Flows
 	ID, Name       string
-	Source, Target *Element    // bodies, where the activity has one
+	Source, Target *Element    // the body, for multi-instance activities
 	Condition      *Expression // nil when it is taken unconditionally
 }
 
-// Expression is a value of the model that may be computed. The zero value means "not given".
+// Expression is a static value or a FEEL expression. The zero value means unset.
 type Expression struct {
 	Source string // as written, the leading '=' included
 	Static bool   // written without '=': Source is the value itself
 	Parsed *FEEL  // nil when static or not given
 }
 
-// IsZero reports whether nothing was written.
+// IsZero reports whether the value is unset.
 func (x Expression) IsZero() bool { return x.Source == "" }
 
-// Message is what a message event waits for or publishes.
+// Message is the message that an event or task receives or publishes.
 type Message struct {
 	ID, Name       string     // of the bpmn:message element; Name as written
 	NameExpr       Expression // the name, possibly computed
@@ -125,7 +124,7 @@ type Publish struct {
 	TimeToLive     Expression // an ISO-8601 duration; zero value means none
 }
 
-// Signal is what a signal event waits for or broadcasts.
+// Signal is the signal that an event catches or broadcasts.
 type Signal struct {
 	ID   string
 	Name Expression
@@ -137,8 +136,8 @@ type ErrorRef struct {
 	Code     Expression // of a catch event always static
 }
 
-// Any reports whether a catch event takes every error.
-func (r *ErrorRef) Any() bool { return r.Code.IsZero() }
+// CatchesAll reports whether a catch event matches every error code.
+func (r *ErrorRef) CatchesAll() bool { return r.Code.IsZero() }
 
 // Escalation is the escalation an event throws or catches; without code a catch event takes every one.
 type Escalation struct {
@@ -146,20 +145,20 @@ type Escalation struct {
 	Code     Expression
 }
 
-// Any reports whether a catch event takes every escalation.
-func (r *Escalation) Any() bool { return r.Code.IsZero() }
+// CatchesAll reports whether a catch event matches every escalation code.
+func (r *Escalation) CatchesAll() bool { return r.Code.IsZero() }
 
-// Timer says when a timer event fires.
+// Timer is a timer event definition.
 type Timer struct {
 	Kind TimerKind
 	Expr Expression
 }
 
-// Condition is what a conditional event waits for.
+// Condition is a conditional event definition.
 type Condition struct {
 	Expr Expression
-	// Variables are those that the condition reads, whose changes make it be evaluated again; without any, all changes in reach do. The
-	// names that a model may list beside the condition do not count.
+	// Variables are the names that Expr reads. Changing one re-evaluates the condition; if there are none, any visible
+	// change does. The model's variableNames filter is ignored.
 	Variables []string
 	// OnCreate and OnUpdate limit the kinds of change; both true when not limited.
 	OnCreate, OnUpdate bool

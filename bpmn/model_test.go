@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// checkSound holds a finished process against what every user of the model relies on.
-func checkSound(t testing.TB, p *Process) {
+// checkInvariants verifies the structural invariants of a parsed process.
+func checkInvariants(t testing.TB, p *Process) {
 	t.Helper()
 	if p.ID == "" || p.Root != p.Elements[0] || p.Root.Scope != nil {
 		t.Fatalf("process %q has no proper root", p.ID)
@@ -23,7 +23,7 @@ func checkSound(t testing.TB, p *Process) {
 		case p.ByID(e.ID) != e && e.Scope.Inner != e:
 			t.Fatalf("element %q is not found by its id", e.ID)
 		case e.Type == BoundaryEvent && e.AttachedTo == nil:
-			t.Fatalf("boundary event %q hangs in the air", e.ID)
+			t.Fatalf("boundary event %q is not attached", e.ID)
 		case e.Type == MultiInstanceBody && (e.Inner == nil || e.Loop == nil):
 			t.Fatalf("multi-instance body %q is empty", e.ID)
 		case (e.Type == SubProcess || e.Type == EventSubProcess) && e.Start == nil:
@@ -67,12 +67,11 @@ func TestAcceptedModelsAreSound(t *testing.T) {
 			continue
 		}
 		for _, p := range defs.Processes {
-			checkSound(t, p)
+			checkInvariants(t, p)
 		}
 	}
 }
 
-// What is understood of whole models, as text.
 func TestDump(t *testing.T) {
 	files, err := filepath.Glob("testdata/models/*.bpmn")
 	if err != nil || len(files) == 0 {
@@ -90,7 +89,7 @@ func TestDump(t *testing.T) {
 		}
 		var got strings.Builder
 		for _, p := range defs.Processes {
-			checkSound(t, p)
+			checkInvariants(t, p)
 			got.WriteString(p.Dump())
 		}
 		golden := filepath.Join("testdata/models", strings.TrimSuffix(filepath.Base(file), ".bpmn")+".txt")
@@ -106,8 +105,7 @@ func TestDump(t *testing.T) {
 	}
 }
 
-// The examples that ship with the project can run.
-func TestExamples(t *testing.T) {
+func TestExamplesAreValid(t *testing.T) {
 	files, err := filepath.Glob("../examples/*.bpmn")
 	if err != nil || len(files) < 2 {
 		t.Fatal("examples are missing", err)
@@ -123,7 +121,7 @@ func TestExamples(t *testing.T) {
 			continue
 		}
 		for _, p := range defs.Processes {
-			checkSound(t, p)
+			checkInvariants(t, p)
 			if p.NoneStart == nil {
 				t.Errorf("%s cannot be started by hand", file)
 			}
@@ -131,7 +129,6 @@ func TestExamples(t *testing.T) {
 	}
 }
 
-// What a file needs from its own deployment.
 func TestDeploymentReferences(t *testing.T) {
 	defs, err := Parse("p.bpmn", wholeFile(`<process id="p" isExecutable="true"><startEvent id="s"/>
 <callActivity id="c"><extensionElements><zeebe:calledElement processId="q" bindingType="deployment"/></extensionElements></callActivity>
@@ -146,28 +143,26 @@ func TestDeploymentReferences(t *testing.T) {
 	for _, r := range defs.DeploymentReferences() {
 		got.WriteString(r.Problem("p.bpmn").String() + "\n")
 	}
-	const want = `line 2, callActivity 'c': it is bound to its own deployment, but that holds no process with the id 'q'; deploy both together
-line 5, businessRuleTask 'b': it is bound to its own deployment, but that holds no decision with the id 'd'; deploy both together
-line 6, userTask 'u': it is bound to its own deployment, but that holds no form with the id 'f'; deploy both together
+	const want = `line 2, callActivity 'c': it is bound to its own deployment, which contains no process with the id 'q'; deploy both together
+line 5, businessRuleTask 'b': it is bound to its own deployment, which contains no decision with the id 'd'; deploy both together
+line 6, userTask 'u': it is bound to its own deployment, which contains no form with the id 'f'; deploy both together
 `
 	if got.String() != want {
 		t.Errorf("got %s", got.String())
 	}
 }
 
-// A model that was accepted once is read again even if a rule came since.
-func TestAccepted(t *testing.T) {
+func TestSkipValidation(t *testing.T) {
 	xml := wholeFile(`<process id="p" isExecutable="true"><startEvent id="s"/><manualTask id="m"/><sequenceFlow id="f" sourceRef="m" targetRef="m"/></process>`)
 	if _, err := Parse("p.bpmn", xml, Options{}); err == nil {
 		t.Error("the loop is accepted")
 	}
-	if _, err := Parse("p.bpmn", xml, Options{Accepted: true}); err != nil {
+	if _, err := Parse("p.bpmn", xml, Options{SkipValidation: true}); err != nil {
 		t.Error(err)
 	}
 }
 
-// The caller's word on what it can execute becomes problems of the model.
-func TestUnsupported(t *testing.T) {
+func TestUnsupportedElementsAreReported(t *testing.T) {
 	xml := wholeFile(`<process id="p" isExecutable="true"><startEvent id="s"/>
 <inclusiveGateway id="g"/><adHocSubProcess id="ah"><manualTask id="m"/></adHocSubProcess></process>`)
 	_, err := Parse("p.bpmn", xml, Options{Supported: func(e *Element) (bool, string) {

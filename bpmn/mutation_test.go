@@ -13,8 +13,7 @@ var (
 	elementPattern   = regexp.MustCompile(`<([\w:]+)(?: [^<>]*)?>`)
 )
 
-// mutants gives variants of a model, each wrong in one place: an element left out, an attribute left out or given
-// another value.
+// mutants returns variants of a model that each remove an element or change an attribute.
 func mutants(xml string) []string {
 	var out []string
 	for _, at := range attributePattern.FindAllStringIndex(xml, -1) {
@@ -29,14 +28,14 @@ func mutants(xml string) []string {
 			continue
 		}
 		end := "</" + xml[at[2]:at[3]] + ">"
-		if n := strings.Index(xml[at[1]:], end); n >= 0 { // of nested elements the outer one is left unclosed, which is a case as well
+		if n := strings.Index(xml[at[1]:], end); n >= 0 { // nested elements yield malformed XML, also a useful case
 			out = append(out, xml[:at[0]]+xml[at[1]+n+len(end):], xml[:at[1]]+xml[at[1]+n:])
 		}
 	}
 	return out
 }
 
-// Whatever is wrong with a model, it is either refused with reasons or sound.
+// TestMutations checks that every mutant is rejected with problems or satisfies the invariants.
 func TestMutations(t *testing.T) {
 	data, err := os.ReadFile("testdata/models/everything.bpmn")
 	if err != nil {
@@ -55,7 +54,7 @@ func TestMutations(t *testing.T) {
 		}
 		accepted++
 		for _, p := range defs.Processes {
-			checkSound(t, p)
+			checkInvariants(t, p)
 		}
 	}
 	if len(all) < 2000 || accepted < len(all)/10 || accepted > len(all)*9/10 {

@@ -2,15 +2,15 @@ package bpmn
 
 import "bytes"
 
-// space is an XML namespace this package knows.
-type space uint8
+// namespace identifies an XML namespace.
+type namespace uint8
 
 const (
-	spaceNone  space = iota // no namespace: BPMN's own attributes
-	spaceBPMN               // bpmn:
-	spaceZeebe              // zeebe:
-	spaceXSI                // xsi:
-	spaceOther              // anything else: diagrams, other vendors
+	spaceNone  namespace = iota // no namespace: BPMN's own attributes
+	spaceBPMN                   // bpmn:
+	spaceZeebe                  // zeebe:
+	spaceXSI                    // xsi:
+	spaceOther                  // anything else: diagrams, other vendors
 )
 
 const (
@@ -19,7 +19,7 @@ const (
 	uriXSI   = "http://www.w3.org/2001/XMLSchema-instance"
 )
 
-func spaceOf(uri string) space {
+func namespaceOf(uri string) namespace {
 	switch uri {
 	case "":
 		return spaceNone
@@ -35,7 +35,7 @@ func spaceOf(uri string) space {
 
 // node is one XML element. Elements of foreign namespaces are counted and checked but not kept.
 type node struct {
-	space               space
+	space               namespace
 	name                string
 	attrs               []attr
 	text                []byte
@@ -43,17 +43,18 @@ type node struct {
 	parent, first, last *node
 	next                *node // sibling
 	process             *node // the bpmn:process around it, itself included
-	// Set while building: the element made of this node that flows join, and the one that holds its content.
+	// outer is the element that flows connect to, and inner is the scope of the node's children. They differ for
+	// multi-instance activities and ad-hoc sub-processes.
 	outer, inner *Element
 }
 
 type attr struct {
-	space space
+	space namespace
 	name  string
 	value string
 }
 
-// attr gives the value of an attribute without namespace, "" when it is not there.
+// attr returns the value of an attribute without namespace, "" when it is not there.
 func (n *node) attr(name string) string {
 	v, _ := n.lookup(name)
 	return v
@@ -74,7 +75,7 @@ func (n *node) is(name string) bool { return n.space == spaceBPMN && n.name == n
 // child finds the first child of that name in the BPMN namespace.
 func (n *node) child(name string) *node { return n.childIn(spaceBPMN, name) }
 
-func (n *node) childIn(s space, name string) *node {
+func (n *node) childIn(s namespace, name string) *node {
 	for c := n.first; c != nil; c = c.next {
 		if c.space == s && c.name == name {
 			return c
@@ -83,20 +84,19 @@ func (n *node) childIn(s space, name string) *node {
 	return nil
 }
 
-// content is the text directly inside n without the white space around it.
+// content returns the text directly inside n without the white space around it.
 func (n *node) content() string { return string(bytes.TrimSpace(n.text)) }
 
-// following is the next node of a walk over the tree below root in document order, nil at its end. A loop over it
-// needs no recursion however deep the tree is.
-func (n *node) following(root *node) *node {
+// nextInPreorder returns the next node below root in document order, or nil.
+func (n *node) nextInPreorder(root *node) *node {
 	if n.first != nil {
 		return n.first
 	}
-	return n.after(root)
+	return n.skipSubtree(root)
 }
 
-// after is like following but skips what is inside n.
-func (n *node) after(root *node) *node {
+// skipSubtree is like nextInPreorder but skips n's descendants.
+func (n *node) skipSubtree(root *node) *node {
 	for n != root {
 		if n.next != nil {
 			return n.next

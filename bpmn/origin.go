@@ -41,14 +41,14 @@ func (d *document) detectOrigin(e *xmlread.Element) {
 func (d *document) checkForeignExtension(uri, name string) {
 	if engine := otherEngines[uri]; engine != "" {
 		d.origin.otherEngine = engine
-		d.warnings.add(d.current, "the %s extension '%s' has no effect", engine, clip(name))
+		d.warnings.addf(d.current, "the %s extension '%s' has no effect", engine, clip(name))
 	}
 }
 
-// explainOrigin names the other engine for which a refused file was written, if there is one.
+// explainOrigin names the other engine for which a rejected file was written, if there is one.
 func (b *builder) explainOrigin() {
-	if o := b.doc.origin; len(b.list) > 0 && o.otherEngine != "" && !o.isCamunda8 {
-		b.list = append(b.list, Problem{Message: "the model was written for " + o.otherEngine +
+	if o := b.doc.origin; len(b.Problems) > 0 && o.otherEngine != "" && !o.isCamunda8 {
+		b.Problems = append(b.Problems, Problem{Message: "the model was written for " + o.otherEngine +
 			"; convert it to a Camunda 8 model, with zeebe: extensions and FEEL expressions"})
 	}
 }
@@ -59,11 +59,11 @@ func isJUEL(src string) bool {
 	return (strings.HasPrefix(src, "${") || strings.HasPrefix(src, "#{")) && strings.HasSuffix(src, "}")
 }
 
-// reportJUEL refuses a JUEL expression where FEEL is required, and warns where it is valid as literal text.
-func (b *builder) reportJUEL(n *node, what, src string, f form) {
-	report := b.doc.warnings.add
-	if f == computed || isComputed(src) {
-		report = b.add
+// reportJUEL rejects a JUEL expression where FEEL is required, and warns where it is valid as literal text.
+func (b *builder) reportJUEL(n *node, what, src string, f valueSyntax) {
+	report := b.doc.warnings.addf
+	if f == feelOnly || isFEEL(src) {
+		report = b.addf
 	}
 	report(n, "%s is '%s', a JUEL expression as in Camunda 7 and Flowable, which is not evaluated; "+
 		"rewrite it in FEEL, where '${a == b}' becomes '=a = b'", what, clip(src))

@@ -3,74 +3,74 @@ package bpmn
 import (
 	"errors"
 
+	"github.com/tutti-io/tutti/internal/diagnostic"
 	"github.com/tutti-io/tutti/internal/xmlread"
 )
 
-// Options bound what Parse accepts. The zero value means the defaults.
+// Options configures [Parse]. The zero value selects the defaults.
 type Options struct {
 	MaxBytes int // of the XML; 0 means 4 MiB
-	// Supported, when given, says which elements the caller can execute. An element it refuses is a problem of
-	// the model; the reason completes the sentence "… cannot be executed yet" and may be empty.
+	// Supported optionally reports whether the caller can execute an element. An unsupported element becomes a problem
+	// that includes reason.
 	Supported func(e *Element) (ok bool, reason string)
-	// Accepted says that the file was accepted before, by this or an older version: it is only read, and the rules
-	// are not held against it again. A stored model stays readable when a later version learns a new rule.
-	Accepted bool
+	// SkipValidation disables the semantic checks and warnings. Set it for already deployed files, so that they stay
+	// readable when a later version adds a rule.
+	SkipValidation bool
 }
 
-// Parse reads one BPMN file. name is what the file is called in problems. The error is an *InvalidError
-// that holds every reason why the file cannot run.
+// Parse parses and validates a BPMN file. name identifies the file in problems. The error is an *InvalidError.
 func Parse(name string, data []byte, opts Options) (*Definitions, error) {
-	b := &builder{problems: problems{file: name}, opts: opts}
+	b := &builder{problems: problems{diagnostic.Collector{File: name}}, opts: opts}
 	doc, err := readXML(data, opts.MaxBytes)
 	if err != nil {
-		b.refuseFile(err)
-		return nil, b.err()
+		b.addReadError(err)
+		return nil, b.Err()
 	}
 	b.doc = doc
-	b.list = append(b.list, doc.problems...)
+	b.Problems = append(b.Problems, doc.problems...)
 	if !doc.root.is("definitions") {
-		b.add(doc.root, "the root element is <%s>; expected definitions in the namespace %s", doc.root.name, uriBPMN)
-		return nil, b.err()
+		b.addf(doc.root, "the root element is <%s>; expected definitions in the namespace %s", doc.root.name, uriBPMN)
+		return nil, b.Err()
 	}
 	b.checkNames()
 	d := &Definitions{File: name, ID: doc.root.attr("id")}
 	for n := doc.root.first; n != nil; n = n.next {
-		if n.is("process") && isTrue(n, "isExecutable", false) {
+		if n.is("process") && boolAttr(n, "isExecutable", false) {
 			d.Processes = append(d.Processes, b.process(n))
 		}
 	}
 	if len(d.Processes) == 0 {
-		b.add(nil, "the file holds no executable process; at least one process must have isExecutable=\"true\"")
+		b.addf(nil, "the file contains no executable process; at least one process must have isExecutable=\"true\"")
 	}
 	b.explainOrigin()
-	if err := b.err(); err != nil {
+	if err := b.Err(); err != nil {
 		return nil, err
 	}
-	if !opts.Accepted {
+	if !opts.SkipValidation {
 		d.Warnings = b.collectWarnings()
 	}
 	return d, nil
 }
 
-func (b *builder) refuseFile(err error) {
+func (b *builder) addReadError(err error) {
 	var bad *xmlread.Error
 	if errors.As(err, &bad) {
-		b.list = append(b.list, Problem{Line: bad.Line, Message: bad.Message})
+		b.Problems = append(b.Problems, Problem{Line: bad.Line, Message: bad.Message})
 		return
 	}
-	b.list = append(b.list, Problem{Message: err.Error()})
+	b.Problems = append(b.Problems, Problem{Message: err.Error()})
 }
 
-// builder makes processes out of a document. It goes on after a problem, so that all of them are found; what it
-// has built is thrown away when there was one.
+// builder builds processes from a document. It continues after a problem in order to find all of them; the result is
+// then discarded.
 type builder struct {
 	problems
 	doc  *document
 	opts Options
 }
 
-// isTrue reads an XML boolean; anything else than true, 1, false and 0 is what is not given.
-func isTrue(n *node, name string, otherwise bool) bool {
+// boolAttr returns a boolean attribute, or otherwise if it is missing or invalid.
+func boolAttr(n *node, name string, otherwise bool) bool {
 	switch n.attr(name) {
 	case "true", "1":
 		return true

@@ -2,96 +2,42 @@ package bpmn
 
 import (
 	"fmt"
-	"sort"
-	"strings"
+
+	"github.com/tutti-io/tutti/internal/diagnostic"
 )
 
-// Problem is one reason why a model cannot run.
-type Problem struct {
-	File        string
-	ElementID   string // of the element or, where it has no id, of the nearest one around it; "" for the file
-	ElementType string // local name of the XML element, such as "serviceTask"; "" for the file
-	Line        int    // from 1; 0 when unknown
-	Message     string
-}
+// Problem is an error or warning with its location. Packages bpmn and dmn share this type.
+type Problem = diagnostic.Problem
 
-// String gives one line: where, then why.
-func (p Problem) String() string {
-	switch {
-	case p.ElementType == "":
-		return at(p.Line) + p.Message
-	case p.ElementID == "":
-		return fmt.Sprintf("%s<%s>: %s", at(p.Line), p.ElementType, p.Message)
-	}
-	return fmt.Sprintf("%s%s '%s': %s", at(p.Line), p.ElementType, clip(p.ElementID), p.Message)
-}
+// InvalidError lists the problems of a rejected file. Packages bpmn and dmn share this type.
+type InvalidError = diagnostic.InvalidError
 
-func at(line int) string {
-	if line == 0 {
-		return ""
-	}
-	return fmt.Sprintf("line %d, ", line)
-}
+// problems collects problems located at XML nodes.
+type problems struct{ diagnostic.Collector }
 
-// maxProblems bounds the answer to a file that is wrong everywhere.
-const maxProblems = 200
-
-// InvalidError says why a file was refused; it holds every reason at once, in document order.
-type InvalidError struct {
-	File     string
-	Problems []Problem
-	More     int // how many further problems were left out
-}
-
-// Error lists the problems under the file's name, one a line.
-func (e *InvalidError) Error() string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "'%s':", e.File)
-	for _, p := range e.Problems {
-		b.WriteString("\n- ")
-		b.WriteString(p.String())
-	}
-	if e.More > 0 {
-		fmt.Fprintf(&b, "\n- and %d more", e.More)
-	}
-	return b.String()
-}
-
-// problems collects what is wrong with a file.
-type problems struct {
-	file string
-	list []Problem
-	more int // how many were not kept
-}
-
-// maxKept bounds the problems that are kept until they are sorted and cut to maxProblems.
-const maxKept = 5 * maxProblems
-
-// add enters a problem at n. Elements without id are named by their own type and the nearest id around them.
-func (p *problems) add(n *node, format string, args ...any) {
-	if len(p.list) >= maxKept {
-		p.more++
-		return
-	}
-	at := Problem{File: p.file, Message: fmt.Sprintf(format, args...)}
-	if n != nil {
-		at.ElementType, at.Line = n.name, n.line
-		for m := n; m != nil; m = m.parent {
-			if id := m.attr("id"); id != "" && m.space == spaceBPMN {
-				at.ElementID = id
-				if m != n {
-					at.ElementType = m.name
-					at.Message = within(m, n) + ": " + at.Message
+// addf records a problem at n, or at the file if n is nil. The problem names the nearest enclosing element with an ID.
+func (p *problems) addf(n *node, format string, args ...any) {
+	p.Add(func() Problem {
+		at := Problem{Message: fmt.Sprintf(format, args...)}
+		if n != nil {
+			at.ElementType, at.Line = n.name, n.line
+			for m := n; m != nil; m = m.parent {
+				if id := m.attr("id"); id != "" && m.space == spaceBPMN {
+					at.ElementID = id
+					if m != n {
+						at.ElementType = m.name
+						at.Message = relativePath(m, n) + ": " + at.Message
+					}
+					break
 				}
-				break
 			}
 		}
-	}
-	p.list = append(p.list, at)
+		return at
+	})
 }
 
-// within names n as seen from the element around it that carries the id.
-func within(outer, n *node) string {
+// relativePath returns the path from outer to its descendant n.
+func relativePath(outer, n *node) string {
 	name := n.name
 	if n.space == spaceZeebe {
 		name = "zeebe:" + name
@@ -102,25 +48,4 @@ func within(outer, n *node) string {
 		}
 	}
 	return name
-}
-
-// err gives the collected problems as an error, nil when there are none.
-func (p *problems) err() error {
-	if len(p.list) == 0 {
-		return nil
-	}
-	sort.SliceStable(p.list, func(i, j int) bool { return p.list[i].Line < p.list[j].Line })
-	e := &InvalidError{File: p.file, More: p.more}
-	for i := range p.list {
-		p.list[i].File = p.file
-		if i > 0 && p.list[i] == p.list[i-1] {
-			continue
-		}
-		if len(e.Problems) == maxProblems {
-			e.More++
-			continue
-		}
-		e.Problems = append(e.Problems, p.list[i])
-	}
-	return e
 }

@@ -1,6 +1,6 @@
 package bpmn
 
-// ReferenceKind says what a reference of an element leads to.
+// ReferenceKind is the type of resource that an element references.
 type ReferenceKind uint8
 
 const (
@@ -10,7 +10,7 @@ const (
 	ReferenceResource
 )
 
-// String gives process, decision, form or resource.
+// String returns process, decision, form or resource.
 func (k ReferenceKind) String() string {
 	switch k {
 	case ReferenceDecision:
@@ -23,15 +23,15 @@ func (k ReferenceKind) String() string {
 	return "process"
 }
 
-// Reference is an element's use of something that is deployed on its own.
+// Reference points from an element to another deployed resource.
 type Reference struct {
 	Element *Element // the process's root for its start form
 	Kind    ReferenceKind
 	ID      string
 }
 
-// DeploymentReferences lists what must be in the same deployment as this file: every reference with the binding
-// "deployment" whose id is not computed. Whether it is there is the caller's to check; Reference.Problem says when it is not.
+// DeploymentReferences returns the references with deployment binding and a static ID. The caller must check that the
+// deployment contains their targets.
 func (d *Definitions) DeploymentReferences() []Reference { return d.deploymentReferences(false) }
 
 // HasDeploymentBinding reports whether any reference has the binding "deployment", even one with a computed id.
@@ -66,12 +66,12 @@ func (d *Definitions) deploymentReferences(includeComputed bool) []Reference {
 	return out
 }
 
-// Problem says that what r refers to is not in the deployment.
+// Problem returns the problem to report if r's target is missing from the deployment.
 func (r Reference) Problem(file string) Problem {
-	return r.Element.Problem(file, "it is bound to its own deployment, but that holds no "+r.Kind.String()+" with the id '"+clip(r.ID)+"'; deploy both together")
+	return r.Element.Problem(file, "it is bound to its own deployment, which contains no "+r.Kind.String()+" with the id '"+clip(r.ID)+"'; deploy both together")
 }
 
-// Problem makes a problem at e, for rules that a caller of this package has.
+// Problem returns a problem located at e, for the caller's own validation rules.
 func (e *Element) Problem(file, message string) Problem {
 	return Problem{File: file, ElementID: e.ID, ElementType: e.xmlName, Line: e.Line, Message: message}
 }

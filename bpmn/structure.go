@@ -2,8 +2,8 @@ package bpmn
 
 import "strings"
 
-// starts finds the start events of every scope.
-func (pb *processBuilder) starts() {
+// resolveStartEvents finds and validates the start events of every scope.
+func (pb *processBuilder) resolveStartEvents() {
 	for i, e := range pb.p.Elements {
 		if !e.Type.IsScope() || e.Type == MultiInstanceBody || e.Type == AdHocSubProcess {
 			continue
@@ -16,14 +16,14 @@ func (pb *processBuilder) starts() {
 		}
 		switch e.Type {
 		case ProcessType:
-			pb.processStarts(found)
+			pb.resolveProcessStarts(found)
 		case AdHocInnerInstance:
 			for _, c := range found {
-				pb.add(pb.nodes[c.Index], "an ad-hoc sub-process may not hold start events")
+				pb.addf(pb.nodes[c.Index], "an ad-hoc sub-process may not contain start events")
 			}
 		default:
 			if len(found) != 1 {
-				pb.add(pb.nodes[i], "a sub-process must have exactly one start event, found %d", len(found))
+				pb.addf(pb.nodes[i], "a sub-process must have exactly one start event, found %d", len(found))
 			}
 			if len(found) > 0 {
 				e.Start = found[0]
@@ -32,9 +32,9 @@ func (pb *processBuilder) starts() {
 	}
 }
 
-func (pb *processBuilder) processStarts(found []*Element) {
+func (pb *processBuilder) resolveProcessStarts(found []*Element) {
 	if len(found) == 0 {
-		pb.add(pb.root, "the process must have at least one start event")
+		pb.addf(pb.root, "the process must have at least one start event")
 	}
 	messages, signals, conditions := map[string]*Element{}, map[string]*Element{}, map[string]*Element{}
 	unique := func(seen map[string]*Element, e *Element, what, key string) {
@@ -42,7 +42,7 @@ func (pb *processBuilder) processStarts(found []*Element) {
 			return
 		}
 		if other := seen[key]; other != nil {
-			pb.add(pb.nodes[e.Index], "the start events '%s' and '%s' have the same %s '%s'; one start event only may have it", other.ID, e.ID, what, clip(key))
+			pb.addf(pb.nodes[e.Index], "the start events '%s' and '%s' have the same %s '%s'; one start event only may have it", other.ID, e.ID, what, clip(key))
 			return
 		}
 		seen[key] = e
@@ -52,25 +52,25 @@ func (pb *processBuilder) processStarts(found []*Element) {
 		switch e.Event {
 		case NoEvent:
 			if pb.p.NoneStart != nil {
-				pb.add(n, "the process has more than one none start event; '%s' is one already", pb.p.NoneStart.ID)
+				pb.addf(n, "the process has more than one none start event; '%s' is one already", pb.p.NoneStart.ID)
 				continue
 			}
 			pb.p.NoneStart = e
 		case MessageEvent:
 			pb.p.MessageStarts = append(pb.p.MessageStarts, e)
 			if e.Message != nil {
-				pb.constant(n, "the message's name", &e.Message.NameExpr)
+				pb.foldConstant(n, "the message's name", &e.Message.NameExpr)
 				unique(messages, e, "message", e.Message.NameExpr.Source)
 			}
 		case TimerEvent:
 			pb.p.TimerStarts = append(pb.p.TimerStarts, e)
 			if e.Timer != nil {
-				pb.withoutVariables(n, "the timer's "+e.Timer.Kind.String(), e.Timer.Expr)
+				pb.requireNoVariables(n, "the timer's "+e.Timer.Kind.String(), e.Timer.Expr)
 			}
 		case SignalEvent:
 			pb.p.SignalStarts = append(pb.p.SignalStarts, e)
 			if e.Signal != nil {
-				pb.constant(n, "the signal's name", &e.Signal.Name)
+				pb.foldConstant(n, "the signal's name", &e.Signal.Name)
 				unique(signals, e, "signal", e.Signal.Name.Source)
 			}
 		case ConditionalEvent:
@@ -82,33 +82,32 @@ func (pb *processBuilder) processStarts(found []*Element) {
 	}
 }
 
-// constant requires that an expression can be computed without variables: the names that start events wait for are
-// needed at deployment, before there is an instance.
-func (pb *processBuilder) constant(n *node, what string, x *Expression) {
+// foldConstant replaces x with its constant value or reports a problem. Start events subscribe at deployment, when no
+// variables exist.
+func (pb *processBuilder) foldConstant(n *node, what string, x *Expression) {
 	if x.Static || x.Parsed == nil {
 		return
 	}
-	text, why := constantText(x.Parsed)
-	if why != "" {
-		pb.add(n, "%s is the expression '%s', which %s; at a start event of a process it must be a constant text", what, clip(x.Source), why)
+	text, reason := constantString(x.Parsed)
+	if reason != "" {
+		pb.addf(n, "%s is the expression '%s', which %s; at a start event of a process it must be a constant string", what, clip(x.Source), reason)
 		return
 	}
 	*x = Expression{Source: text, Static: true}
 }
 
-// withoutVariables requires that an expression reads no variable of a process: timers of start events are set at
-// deployment.
-func (pb *processBuilder) withoutVariables(n *node, what string, x Expression) {
+// requireNoVariables reports a problem if x reads a process variable. Start timers are scheduled at deployment.
+func (pb *processBuilder) requireNoVariables(n *node, what string, x Expression) {
 	if x.Parsed == nil {
 		return
 	}
 	for _, name := range variablesOf(x.Parsed) {
-		pb.add(n, "%s is the expression '%s', which reads the variable '%s'; at a start event of a process there are no variables", what, clip(x.Source), clip(name))
+		pb.addf(n, "%s is the expression '%s', which reads the variable '%s'; at a start event of a process there are no variables", what, clip(x.Source), clip(name))
 	}
 }
 
-// links joins throwing link events to the catching one of the same name in the same scope.
-func (pb *processBuilder) links() {
+// resolveLinks connects each link throw event to the catch event of the same name and scope.
+func (pb *processBuilder) resolveLinks() {
 	type key struct {
 		scope *Element
 		name  string
@@ -120,7 +119,7 @@ func (pb *processBuilder) links() {
 		}
 		k := key{e.Scope, e.Link.Name}
 		if other := catches[k]; other != nil {
-			pb.add(pb.nodes[e.Index], "the link '%s' is caught twice in this scope, first by '%s'; only one catch event may have the name", clip(e.Link.Name), other.ID)
+			pb.addf(pb.nodes[e.Index], "the link '%s' is caught twice in this scope, first by '%s'; only one catch event may have the name", clip(e.Link.Name), other.ID)
 			continue
 		}
 		catches[k] = e
@@ -131,14 +130,14 @@ func (pb *processBuilder) links() {
 		}
 		e.Link.Target = catches[key{e.Scope, e.Link.Name}]
 		if e.Link.Target == nil {
-			pb.add(pb.nodes[e.Index], "no catch event of the link '%s' is in this scope", clip(e.Link.Name))
+			pb.addf(pb.nodes[e.Index], "no catch event of the link '%s' is in this scope", clip(e.Link.Name))
 		}
 	}
 }
 
-// compensation joins compensation boundary events to their handlers and throwing events to their activities.
-func (pb *processBuilder) compensation() {
-	for n := pb.root.first; n != nil; n = n.following(pb.root) {
+// resolveCompensation connects compensation boundary events to handlers, and throw events to activities.
+func (pb *processBuilder) resolveCompensation() {
+	for n := pb.root.first; n != nil; n = n.nextInPreorder(pb.root) {
 		if !n.is("association") {
 			continue
 		}
@@ -154,16 +153,16 @@ func (pb *processBuilder) compensation() {
 		def := pb.nodes[i].child("compensateEventDefinition")
 		if ref := strings.TrimSpace(def.attr("activityRef")); ref != "" {
 			e.Compensate = pb.refElement(ref)
-			pb.compensated(e, def, ref)
+			pb.checkCompensationTarget(e, def, ref)
 		}
 	}
 }
 
-// compensated checks the activity that a compensation event names.
-func (pb *processBuilder) compensated(e *Element, def *node, ref string) {
+// checkCompensationTarget validates a compensation event's activityRef.
+func (pb *processBuilder) checkCompensationTarget(e *Element, def *node, ref string) {
 	a := e.Compensate
 	if a == nil || !a.Type.IsActivity() {
-		pb.add(def, "activityRef is '%s', which is no activity of this process", clip(ref))
+		pb.addf(def, "activityRef is '%s', which is not an activity of this process", clip(ref))
 		return
 	}
 	handled := a.Type == SubProcess || a.Type == AdHocSubProcess || a.Inner != nil && a.Inner.Type == SubProcess
@@ -171,13 +170,13 @@ func (pb *processBuilder) compensated(e *Element, def *node, ref string) {
 		handled = handled || b.Event == CompensationEvent
 	}
 	if !handled {
-		pb.add(def, "the activity '%s' cannot be compensated: it is no sub-process and has no compensation boundary event", a.ID)
+		pb.addf(def, "the activity '%s' cannot be compensated: it is not a sub-process and has no compensation boundary event", a.ID)
 	}
 	scope := e.Scope
 	if scope.Type == EventSubProcess && a.Scope != scope {
 		scope = scope.Scope
 	}
 	if a.Scope != scope {
-		pb.add(def, "the activity '%s' is in another scope than the event", a.ID)
+		pb.addf(def, "the activity '%s' is in another scope than the event", a.ID)
 	}
 }

@@ -25,12 +25,12 @@ func (pb *processBuilder) timer(e *Element, def *node) *Timer {
 		given++
 	}
 	if given != 1 {
-		pb.add(def, "a timer needs exactly one of timeDuration, timeDate and timeCycle, found %d", given)
+		pb.addf(def, "a timer needs exactly one of timeDuration, timeDate and timeCycle, found %d", given)
 		return t
 	}
-	pb.timerKind(e, def, t.Kind)
+	pb.checkTimerKind(e, def, t.Kind)
 	what := "the timer's " + t.Kind.String()
-	t.Expr = pb.required(def, what, src, either)
+	t.Expr = pb.requiredExpression(def, what, src, staticOrFEEL)
 	if !t.Expr.Static {
 		return t
 	}
@@ -44,25 +44,25 @@ func (pb *processBuilder) timer(e *Element, def *node) *Timer {
 		_, err = schedule.ParseDuration(src)
 	}
 	if err != nil {
-		pb.add(def, "%s: %v", what, err)
+		pb.addf(def, "%s: %v", what, err)
 	}
 	return t
 }
 
-// timerKind refuses kinds that the event cannot use.
-func (pb *processBuilder) timerKind(e *Element, def *node, k TimerKind) {
+// checkTimerKind rejects a cycle on an event that fires only once.
+func (pb *processBuilder) checkTimerKind(e *Element, def *node, k TimerKind) {
 	switch {
 	case e.Type == IntermediateCatchEvent && k == TimerCycle:
-		pb.add(def, "an intermediate timer event fires once, so it needs timeDuration or timeDate, not timeCycle")
+		pb.addf(def, "an intermediate timer event fires once, so it needs timeDuration or timeDate, not timeCycle")
 	case e.Type == BoundaryEvent && e.Interrupting && k == TimerCycle:
-		pb.add(def, "an interrupting timer event fires once, so it needs timeDuration or timeDate, not timeCycle")
+		pb.addf(def, "an interrupting timer event fires once, so it needs timeDuration or timeDate, not timeCycle")
 	case e.Type == StartEvent && e.Scope.Type == EventSubProcess && e.Interrupting && k == TimerCycle:
-		pb.add(def, "an interrupting timer event fires once, so it needs timeDuration or timeDate, not timeCycle")
+		pb.addf(def, "an interrupting timer event fires once, so it needs timeDuration or timeDate, not timeCycle")
 	}
 }
 
-func (b *builder) staticDate(n *node, what, text string) {
+func (b *builder) checkStaticDate(n *node, what, text string) {
 	if _, err := schedule.ParseDate(text); err != nil {
-		b.add(n, "%s: %v", what, err)
+		b.addf(n, "%s: %v", what, err)
 	}
 }

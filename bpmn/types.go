@@ -1,7 +1,6 @@
 package bpmn
 
-// ElementType says what an element is. It is the shape of the element, not of its event: a boundary
-// event is a BoundaryEvent whatever it waits for (see Element.Event).
+// ElementType is the BPMN type of an element. An event's trigger is its [EventType].
 type ElementType uint8
 
 // The element types, in the order of the API's names.
@@ -11,8 +10,7 @@ const (
 	SubProcess
 	EventSubProcess
 	AdHocSubProcess
-	// AdHocInnerInstance is the scope that one started activity of an ad-hoc sub-process and the path
-	// behind it run in. It has no XML of its own.
+	// AdHocInnerInstance is the synthetic scope of one activated element of an ad-hoc sub-process and its successors.
 	AdHocInnerInstance
 	// MultiInstanceBody wraps an activity that is carried out many times. It shares its ID with the
 	// activity, owns the flows, boundary events and the loop, and holds the activity in Inner.
@@ -38,8 +36,8 @@ const (
 	elementTypes
 )
 
-// ElementTypes is how many element types there are: all are less than it.
-const ElementTypes = int(elementTypes)
+// NumElementTypes is the number of element types.
+const NumElementTypes = int(elementTypes)
 
 var elementTypeNames = [elementTypes]string{
 	Unspecified:            "UNSPECIFIED",
@@ -69,7 +67,7 @@ var elementTypeNames = [elementTypes]string{
 	CallActivity:           "CALL_ACTIVITY",
 }
 
-// String gives the name the API uses, such as "SERVICE_TASK".
+// String returns the name the API uses, such as "SERVICE_TASK".
 func (t ElementType) String() string {
 	if t < elementTypes {
 		return elementTypeNames[t]
@@ -99,7 +97,7 @@ func (t ElementType) IsEvent() bool { return t >= StartEvent && t <= BoundaryEve
 // IsScope reports whether elements of this type contain others.
 func (t ElementType) IsScope() bool { return t >= ProcessType && t <= MultiInstanceBody }
 
-// EventType says what an event waits for or causes.
+// EventType is the type of an event definition.
 type EventType uint8
 
 // The event types. A receive task is MessageEvent, as is a send task that publishes.
@@ -123,7 +121,7 @@ var eventTypeNames = [eventTypes]string{
 	CompensationEvent: "COMPENSATION", ConditionalEvent: "CONDITIONAL",
 }
 
-// String gives the upper-case name, such as "MESSAGE"; "NONE" for an event without definition.
+// String returns the upper-case name, such as "MESSAGE"; "NONE" for an event without definition.
 func (t EventType) String() string {
 	if t < eventTypes {
 		return eventTypeNames[t]
@@ -131,7 +129,7 @@ func (t EventType) String() string {
 	return "NONE"
 }
 
-// Binding says which version of a called process, decision, form or resource is meant.
+// Binding selects the version of a referenced process, decision, form or resource.
 type Binding uint8
 
 const (
@@ -140,7 +138,7 @@ const (
 	BindingVersionTag                // the newest version that carries the tag
 )
 
-// String gives the XML's word: latest, deployment or versionTag.
+// String returns the attribute value: latest, deployment or versionTag.
 func (b Binding) String() string {
 	switch b {
 	case BindingDeployment:
@@ -151,7 +149,7 @@ func (b Binding) String() string {
 	return "latest"
 }
 
-// TimerKind says how a timer's expression is to be read.
+// TimerKind is the format of a timer's value.
 type TimerKind uint8
 
 const (
@@ -160,7 +158,7 @@ const (
 	TimerCycle                     // an ISO-8601 repeating interval or a cron expression
 )
 
-// String gives duration, date or cycle.
+// String returns duration, date or cycle.
 func (k TimerKind) String() string {
 	switch k {
 	case TimerDate:

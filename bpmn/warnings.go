@@ -47,32 +47,29 @@ func (b *builder) collectWarnings() []Problem {
 	root, warnings := b.doc.root, &b.doc.warnings
 	for n := root.first; n != nil; {
 		if n.space == spaceZeebe && !checkZeebeElement(n, warnings) {
-			n = n.after(root)
+			n = n.skipSubtree(root)
 		} else {
-			n = n.following(root)
+			n = n.nextInPreorder(root)
 		}
 	}
-	for i := range warnings.list {
-		warnings.list[i].File = b.file
-	}
-	slices.SortStableFunc(warnings.list, func(x, y Problem) int { return x.Line - y.Line })
-	return slices.Compact(warnings.list)
+	warnings.File = b.File
+	return warnings.Sorted()
 }
 
 // checkZeebeElement warns about the unknown parts of a zeebe: element and reports whether the element itself is valid.
 func checkZeebeElement(n *node, warnings *problems) bool {
 	known, ok := zeebeElements[n.name]
 	if !ok {
-		warnings.add(n, "the extension is unknown and has no effect; check its spelling")
+		warnings.addf(n, "the extension is unknown and has no effect; check its spelling")
 		return false
 	}
 	if parent := cmp.Or(known.parent, "extensionElements"); n.parent.name != parent {
-		warnings.add(n, "the extension has no effect here; move it into <%s>", parent)
+		warnings.addf(n, "the extension has no effect here; move it into <%s>", parent)
 		return false
 	}
 	for _, a := range n.attrs {
 		if a.space == spaceNone && a.name != "id" && !slices.Contains(strings.Fields(known.attributes), a.name) {
-			warnings.add(n, "the attribute '%s' is unknown and has no effect; check its spelling", clip(a.name))
+			warnings.addf(n, "the attribute '%s' is unknown and has no effect; check its spelling", clip(a.name))
 		}
 	}
 	return true

@@ -3,6 +3,7 @@ package bpmn
 import (
 	"fmt"
 
+	"github.com/tutti-io/tutti/internal/diagnostic"
 	"github.com/tutti-io/tutti/internal/xmlread"
 )
 
@@ -11,7 +12,7 @@ const (
 	maxIDBytes      = 32_768
 )
 
-// document is a file that is well-formed and within the limits. It builds itself while it is read.
+// document is a parsed XML tree. It implements xmlread.Builder.
 type document struct {
 	root     *node
 	ids      map[string]*node
@@ -35,12 +36,12 @@ func readXML(data []byte, maxBytes int) (*document, error) {
 	return doc, nil
 }
 
-// Begin implements xmlread.Builder. It wants the elements of BPMN and of Zeebe's extensions.
+// Begin implements xmlread.Builder. It keeps BPMN and zeebe elements.
 func (d *document) Begin(e *xmlread.Element) (bool, error) {
-	defer d.detectOrigin(e) // after keep, so that warnings name the new element
-	s := spaceOf(e.Space)
+	defer d.detectOrigin(e) // after appendNode, so that warnings name the new element
+	s := namespaceOf(e.Space)
 	if s == spaceBPMN || s == spaceZeebe {
-		d.keep(s, e)
+		d.appendNode(s, e)
 		return true, nil
 	}
 	if e.Root {
@@ -55,8 +56,8 @@ func (d *document) Text(text []byte, _ int) { d.current.text = append(d.current.
 // End implements xmlread.Builder.
 func (d *document) End() { d.current = d.current.parent }
 
-// keep makes a node of the element and hangs it into the tree.
-func (d *document) keep(s space, e *xmlread.Element) {
+// appendNode adds e to the tree and makes it the current node.
+func (d *document) appendNode(s namespace, e *xmlread.Element) {
 	if len(d.nodes) == 0 {
 		d.nodes = make([]node, 64)
 	}
@@ -80,7 +81,7 @@ func (d *document) keep(s space, e *xmlread.Element) {
 	d.current = n
 	if s == spaceBPMN {
 		if id, ok := n.lookup("id"); ok {
-			d.identify(n, id)
+			d.registerID(n, id)
 		}
 	}
 }
@@ -88,7 +89,7 @@ func (d *document) keep(s space, e *xmlread.Element) {
 // attributesOf keeps the attributes of the namespaces that this package reads.
 func attributesOf(e *xmlread.Element) (out []attr) {
 	for i, a := range e.Attributes {
-		if s := spaceOf(a.Space); s == spaceNone || s == spaceZeebe || s == spaceXSI {
+		if s := namespaceOf(a.Space); s == spaceNone || s == spaceZeebe || s == spaceXSI {
 			if out == nil {
 				out = make([]attr, 0, len(e.Attributes)-i)
 			}
@@ -98,24 +99,24 @@ func attributesOf(e *xmlread.Element) (out []attr) {
 	return out
 }
 
-// identify enters the node's id. Ids are unique over the whole file, diagrams apart.
-func (d *document) identify(n *node, id string) {
+// registerID validates and records a node's ID. IDs must be unique in a file, except in diagrams.
+func (d *document) registerID(n *node, id string) {
 	if first, dup := d.ids[id]; dup {
-		if len(d.problems) >= maxKept {
+		if len(d.problems) >= diagnostic.MaxCollected {
 			return
 		}
 		d.problems = append(d.problems, Problem{ElementID: id, ElementType: n.name, Line: n.line,
 			Message: fmt.Sprintf("the id '%s' is used twice, first by <%s> in line %d; ids must be unique in a file", clip(id), first.name, first.line)})
 		return
 	}
-	if msg := badID(id); msg != "" {
+	if msg := validateID(id); msg != "" {
 		d.problems = append(d.problems, Problem{ElementID: id, ElementType: n.name, Line: n.line, Message: msg})
 	}
 	d.ids[id] = n
 }
 
-// badID says what is wrong with an id, or "". An id is a name as XML has it, without colon.
-func badID(id string) string {
+// validateID returns the reason why id is not an XML NCName, or "".
+func validateID(id string) string {
 	if id == "" {
 		return "the id is empty"
 	}

@@ -5,13 +5,14 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/tutti-io/tutti/internal/diagnostic"
 )
 
 const head = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="defs" targetNamespace="t">`
 const body = `<process id="p" isExecutable="true"><startEvent id="s"/></process></definitions>`
 
-// Every hostile or broken file is refused with a text that says why.
-func TestHostileXML(t *testing.T) {
+func TestHostileXMLIsRejected(t *testing.T) {
 	deep := strings.Repeat("<subProcess>", 100_000)
 	attributes := strings.Builder{}
 	for i := range 200_000 {
@@ -42,7 +43,7 @@ func TestHostileXML(t *testing.T) {
 		{"undeclared attribute prefix", head + `<process id="p" foo:bar="1"/></definitions>`, "prefix of the attribute foo:bar is not declared"},
 		{"prefix out of its scope", head + `<process id="p"><x:a xmlns:x="urn:x"/><x:b/></process></definitions>`, "prefix of <x:b> is not declared"},
 		{"prefix undeclared again", head + `<process id="p"><x:a xmlns:x=""/></process></definitions>`, "not allowed"},
-		{"xml prefix bound anew", head + `<process xmlns:xml="urn:x" id="p"/></definitions>`, "not allowed"},
+		{"xml prefix rebound", head + `<process xmlns:xml="urn:x" id="p"/></definitions>`, "not allowed"},
 		{"xmlns bound", head + `<process xmlns:xmlns="urn:x" id="p"/></definitions>`, "not allowed"},
 		{"attribute twice", head + `<process id="p" name="a" name="b"/></definitions>`, "attribute name twice"},
 		{"attribute twice among many", head + `<process ` + attributes.String()[:1000] + ` a1=""/></definitions>`, "attribute"},
@@ -53,7 +54,7 @@ func TestHostileXML(t *testing.T) {
 		{"unknown entity", head + `<documentation>&nbsp;</documentation>` + body, "not well-formed"},
 		{"character outside of XML", head + "<documentation>\x01</documentation>" + body, "not well-formed"},
 		{"bad character reference", head + "<documentation>&#0;</documentation>" + body, "not well-formed"},
-		{"invalid UTF-8", head + "\n<documentation>\xff</documentation>" + body, "line 2, the file is not valid UTF-8"},
+		{"invalid UTF-8", head + "\n<documentation>\xff</documentation>" + body, "line 2: the file is not valid UTF-8"},
 		{"UTF-16", "\xff\xfe<\x00a\x00/\x00>\x00", "the root element is <a>"},
 		{"UTF-16 without mark", "\x00<\x00a\x00/\x00>", "the root element is <a>"},
 		{"unknown encoding", `<?xml version="1.0" encoding="EBCDIC"?>` + head + body, "declares the encoding 'EBCDIC'"},
@@ -80,8 +81,7 @@ func TestHostileXML(t *testing.T) {
 	}
 }
 
-// Unusual files that are all right.
-func TestReadableXML(t *testing.T) {
+func TestUnusualXMLIsAccepted(t *testing.T) {
 	latin := "<?xml version='1.0' encoding='ISO-8859-1'?>" + head + `<process id="p" name="Pr` + "\xfc" + `fung" isExecutable="true"><startEvent id="s"/></process></definitions>`
 	for _, c := range []struct{ name, xml, process string }{
 		{"byte order mark", "\xef\xbb\xbf" + head + body, ""},
@@ -104,7 +104,7 @@ func TestReadableXML(t *testing.T) {
 	}
 }
 
-// Wide models that are within the limits are refused or accepted without effort growing out of proportion.
+// TestWideModels checks that very large invalid models produce bounded errors.
 func TestWideModels(t *testing.T) {
 	var loop, boundaries strings.Builder
 	const n = 20_000
@@ -123,7 +123,7 @@ func TestWideModels(t *testing.T) {
 		var bad *InvalidError
 		if !errors.As(err, &bad) {
 			t.Errorf("%s: %v", name, err)
-		} else if len(err.Error()) > 100_000 || len(bad.Problems) > maxProblems {
+		} else if len(err.Error()) > 100_000 || len(bad.Problems) > diagnostic.MaxReported {
 			t.Errorf("%s: the refusal has %d bytes", name, len(err.Error()))
 		}
 	}
@@ -147,7 +147,7 @@ func FuzzParse(f *testing.F) {
 			return
 		}
 		for _, p := range defs.Processes {
-			checkSound(t, p)
+			checkInvariants(t, p)
 		}
 	})
 }

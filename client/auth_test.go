@@ -17,18 +17,18 @@ import (
 	"time"
 )
 
-// issuer gives out numbered tokens for client "worker" with secret "s3cret".
+// issuer is a token server that issues numbered tokens to client "worker" with secret "s3cret".
 type issuer struct {
 	*httptest.Server
-	asked atomic.Int32
-	life  int
-	fail  func(w http.ResponseWriter, n int32) bool
+	requests atomic.Int32
+	lifetime int
+	fail     func(w http.ResponseWriter, n int32) bool
 }
 
 func newIssuer(t *testing.T) *issuer {
-	i := &issuer{life: 3600, fail: func(http.ResponseWriter, int32) bool { return false }}
+	i := &issuer{lifetime: 3600, fail: func(http.ResponseWriter, int32) bool { return false }}
 	i.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		n := i.asked.Add(1)
+		n := i.requests.Add(1)
 		if i.fail(w, n) {
 			return
 		}
@@ -37,7 +37,7 @@ func newIssuer(t *testing.T) *issuer {
 			fmt.Fprint(w, `{"error":"invalid_client","error_description":"no such client"}`)
 			return
 		}
-		fmt.Fprintf(w, `{"access_token":"token-%d-%s","expires_in":%d,"token_type":"Bearer"}`, n, r.FormValue("audience"), i.life)
+		fmt.Fprintf(w, `{"access_token":"token-%d-%s","expires_in":%d,"token_type":"Bearer"}`, n, r.FormValue("audience"), i.lifetime)
 	}))
 	t.Cleanup(i.Close)
 	return i
@@ -47,8 +47,8 @@ func (i *issuer) config() OAuthConfig {
 	return OAuthConfig{TokenURL: i.URL, ClientID: "worker", ClientSecret: "s3cret", Audience: "cluster", RetryBase: time.Millisecond}
 }
 
-// guarded is a cluster that takes what accept says and notes what it saw.
-func guarded(t *testing.T, accept func(authorization string) bool) (address string, seen func() []string) {
+// authServer starts a server that records Authorization headers and responds with 401 unless accept returns true.
+func authServer(t *testing.T, accept func(authorization string) bool) (address string, seen func() []string) {
 	var mu sync.Mutex
 	var all []string
 	address = serve(t, func(w http.ResponseWriter, r *http.Request) {
@@ -68,9 +68,9 @@ func guarded(t *testing.T, accept func(authorization string) bool) (address stri
 	}
 }
 
-func anybody(string) bool { return true }
+func acceptAll(string) bool { return true }
 
-func TestHowCredentialsAreChosen(t *testing.T) {
+func TestAuthenticatorSelection(t *testing.T) {
 	i := newIssuer(t)
 	oauth := map[string]string{"CAMUNDA_CLIENT_ID": "worker", "CAMUNDA_CLIENT_SECRET": "s3cret", "CAMUNDA_OAUTH_URL": i.URL, "CAMUNDA_TOKEN_AUDIENCE": "a"}
 	old := map[string]string{"ZEEBE_CLIENT_ID": "worker", "ZEEBE_CLIENT_SECRET": "s3cret", "ZEEBE_AUTHORIZATION_SERVER_URL": i.URL, "ZEEBE_TOKEN_AUDIENCE": "a"}
@@ -100,7 +100,7 @@ func TestHowCredentialsAreChosen(t *testing.T) {
 			return nil
 		}))}, "Own thing"},
 	} {
-		address, seen := guarded(t, anybody)
+		address, seen := authServer(t, acceptAll)
 		lookup := func(name string) (string, bool) {
 			if name == "CAMUNDA_REST_ADDRESS" {
 				return address + "/v2/", true
@@ -123,7 +123,7 @@ func TestHowCredentialsAreChosen(t *testing.T) {
 	}
 }
 
-func TestWhatIsWrongWithTheEnvironmentIsToldAtOnce(t *testing.T) {
+func TestNewReportsAllInvalidSettings(t *testing.T) {
 	wrong := map[string]string{
 		"CAMUNDA_REST_ADDRESS": "localhost:8080", "CAMUNDA_AUTH_STRATEGY": "KERBEROS", "CAMUNDA_WORKER_TIMEOUT": "1m",
 		"CAMUNDA_SDK_BACKPRESSURE_PROFILE": "BRAVE", "CAMUNDA_WORKER_STARTUP_JITTER_MAX_SECONDS": "-1", "CAMUNDA_SDK_HTTP_RETRY_MAX_ATTEMPTS": "0",
@@ -150,14 +150,14 @@ func TestWhatIsWrongWithTheEnvironmentIsToldAtOnce(t *testing.T) {
 	}
 }
 
-func TestSettingsOfTheEnvironment(t *testing.T) {
-	said := map[string]string{
+func TestEnvironmentSettings(t *testing.T) {
+	env := map[string]string{
 		"ZEEBE_REST_ADDRESS": "https://h:1/prefix/v2/", "CAMUNDA_DEFAULT_TENANT_ID": "red", "CAMUNDA_SDK_BACKPRESSURE_PROFILE": "strict",
 		"CAMUNDA_SDK_HTTP_RETRY_MAX_ATTEMPTS": "7", "CAMUNDA_SDK_HTTP_RETRY_BASE_DELAY_MS": "5", "CAMUNDA_WORKER_MAX_CONCURRENT_JOBS": "9",
 		"CAMUNDA_WORKER_TIMEOUT": "1500", "CAMUNDA_WORKER_NAME": "w", "CAMUNDA_SDK_EVENTUAL_POLL_DEFAULT_MS": "50", "CAMUNDA_WORKER_REQUEST_TIMEOUT": "2000",
 		"CAMUNDA_WORKER_STARTUP_JITTER_MAX_SECONDS": "0.5",
 	}
-	c, err := New(WithEnvironment(func(name string) (string, bool) { v, ok := said[name]; return v, ok }), WithTenant("blue"))
+	c, err := New(WithEnvironment(func(name string) (string, bool) { v, ok := env[name]; return v, ok }), WithTenant("blue"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -175,10 +175,10 @@ func TestSettingsOfTheEnvironment(t *testing.T) {
 	}
 }
 
-func TestATokenIsAskedForOnce(t *testing.T) {
+func TestConcurrentCallsShareTokenRequest(t *testing.T) {
 	i := newIssuer(t)
-	address, seen := guarded(t, anybody)
-	c := to(t, address, WithOAuth(i.config()))
+	address, seen := authServer(t, acceptAll)
+	c := newTestClient(t, address, WithOAuth(i.config()))
 	var all sync.WaitGroup
 	for range 200 {
 		all.Go(func() {
@@ -188,18 +188,18 @@ func TestATokenIsAskedForOnce(t *testing.T) {
 		})
 	}
 	all.Wait()
-	if i.asked.Load() != 1 || len(seen()) != 200 || seen()[0] != "Bearer token-1-cluster" {
-		t.Errorf("%d requests for a token, %d calls, the first with %q", i.asked.Load(), len(seen()), seen()[0])
+	if i.requests.Load() != 1 || len(seen()) != 200 || seen()[0] != "Bearer token-1-cluster" {
+		t.Errorf("%d requests for a token, %d calls, the first with %q", i.requests.Load(), len(seen()), seen()[0])
 	}
 }
 
-func TestATokenIsReplacedEarly(t *testing.T) {
+func TestTokenIsRefreshedBeforeExpiry(t *testing.T) {
 	for _, c := range []struct {
 		life         int
 		still, other time.Duration
 	}{{3600, 3414 * time.Second, 3416 * time.Second}, {100, 64 * time.Second, 66 * time.Second}, {20, 9 * time.Second, 11 * time.Second}} {
 		i := newIssuer(t)
-		i.life = c.life
+		i.lifetime = c.life
 		now := time.Unix(1_000_000, 0)
 		o := i.config()
 		o.now = func() time.Time { return now }
@@ -215,41 +215,41 @@ func TestATokenIsReplacedEarly(t *testing.T) {
 			if err := a.Authenticate(t.Context(), httptest.NewRequest("GET", "/", nil)); err != nil {
 				t.Fatal(err)
 			}
-			replaced(a.(*tokenSource))
-			if i.asked.Load() != step.asked {
-				t.Errorf("a token of %d s: %d requests after %v, want %d", c.life, i.asked.Load(), step.after, step.asked)
+			waitForRefresh(a.(*tokenSource))
+			if i.requests.Load() != step.asked {
+				t.Errorf("a token of %d s: %d requests after %v, want %d", c.life, i.requests.Load(), step.after, step.asked)
 			}
 		}
 	}
 }
 
-func TestARefusedTokenIsReplacedOnce(t *testing.T) {
+func TestRejectedTokenIsRenewedOnce(t *testing.T) {
 	i := newIssuer(t)
-	address, seen := guarded(t, func(a string) bool { return a == "Bearer token-2-cluster" })
-	c := to(t, address, WithOAuth(i.config()))
+	address, seen := authServer(t, func(a string) bool { return a == "Bearer token-2-cluster" })
+	c := newTestClient(t, address, WithOAuth(i.config()))
 	if _, err := c.GetTopology(t.Context()); err != nil {
 		t.Error(err)
 	}
-	if len(seen()) != 2 || i.asked.Load() != 2 {
+	if len(seen()) != 2 || i.requests.Load() != 2 {
 		t.Errorf("the cluster saw %q", seen())
 	}
-	address, seen = guarded(t, func(string) bool { return false })
-	_, err := to(t, address, WithOAuth(i.config())).GetTopology(t.Context())
+	address, seen = authServer(t, func(string) bool { return false })
+	_, err := newTestClient(t, address, WithOAuth(i.config())).GetTopology(t.Context())
 	checkIs(t, err, []error{ErrUnauthorized}, nil)
 	if len(seen()) != 2 {
-		t.Errorf("a cluster that knows nobody was asked %d times, want 2", len(seen()))
+		t.Errorf("got %d requests with all tokens rejected, want 2", len(seen()))
 	}
 }
 
-func TestTokensThatAreNotToBeHad(t *testing.T) {
-	address, seen := guarded(t, anybody)
+func TestTokenRequestFailures(t *testing.T) {
+	address, seen := authServer(t, acceptAll)
 	wrong := newIssuer(t)
 	config := wrong.config()
 	config.ClientSecret = "guess"
-	err := to(t, address, WithOAuth(config)).UpdateUserTask(t.Context(), key, UserTaskUpdateRequest{})
+	err := newTestClient(t, address, WithOAuth(config)).UpdateUserTask(t.Context(), key, UserTaskUpdateRequest{})
 	var auth *AuthError
-	if !errors.As(err, &auth) || auth.Status != 401 || auth.Code != "invalid_client" || wrong.asked.Load() != 1 || strings.Contains(err.Error(), "guess") {
-		t.Errorf("%T: %v after %d requests", err, err, wrong.asked.Load())
+	if !errors.As(err, &auth) || auth.Status != 401 || auth.Code != "invalid_client" || wrong.requests.Load() != 1 || strings.Contains(err.Error(), "guess") {
+		t.Errorf("%T: %v after %d requests", err, err, wrong.requests.Load())
 	}
 	checkIs(t, err, []error{ErrNotSent}, []error{ErrInvalid, ErrNetwork})
 
@@ -260,12 +260,12 @@ func TestTokensThatAreNotToBeHad(t *testing.T) {
 		}
 		return n <= 3
 	}
-	if _, err := to(t, address, WithOAuth(down.config())).GetTopology(t.Context()); err != nil || down.asked.Load() != 4 {
-		t.Errorf("a token server that was down: %v after %d requests", err, down.asked.Load())
+	if _, err := newTestClient(t, address, WithOAuth(down.config())).GetTopology(t.Context()); err != nil || down.requests.Load() != 4 {
+		t.Errorf("a token server that was down: %v after %d requests", err, down.requests.Load())
 	}
 	odd := newIssuer(t)
 	odd.fail = func(w http.ResponseWriter, n int32) bool { fmt.Fprint(w, "hello"); return true }
-	if _, err := to(t, address, WithOAuth(odd.config())).GetTopology(t.Context()); !errors.As(err, &auth) || !strings.Contains(err.Error(), "access_token") {
+	if _, err := newTestClient(t, address, WithOAuth(odd.config())).GetTopology(t.Context()); !errors.As(err, &auth) || !strings.Contains(err.Error(), "access_token") {
 		t.Error(err)
 	}
 	if len(seen()) != 1 {
@@ -273,8 +273,7 @@ func TestTokensThatAreNotToBeHad(t *testing.T) {
 	}
 }
 
-// TestARequestForATokenEndsWithItsLastCall cancels the only call that waits.
-func TestARequestForATokenEndsWithItsLastCall(t *testing.T) {
+func TestTokenRequestIsCanceledWithLastWaiter(t *testing.T) {
 	i := newIssuer(t)
 	arrived, ended := make(chan struct{}), make(chan struct{})
 	i.Config.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -283,33 +282,33 @@ func TestARequestForATokenEndsWithItsLastCall(t *testing.T) {
 		<-r.Context().Done()
 		close(ended)
 	})
-	address, _ := guarded(t, anybody)
+	address, _ := authServer(t, acceptAll)
 	ctx, cancel := context.WithCancel(t.Context())
 	go func() {
 		<-arrived
 		cancel()
 	}()
-	_, err := to(t, address, WithOAuth(i.config())).GetTopology(ctx)
+	_, err := newTestClient(t, address, WithOAuth(i.config())).GetTopology(ctx)
 	checkIs(t, err, []error{context.Canceled, ErrNotSent}, nil)
 	<-ended
 }
 
-func TestTokensAreKeptInAFolder(t *testing.T) {
-	i, folder := newIssuer(t), t.TempDir()
+func TestTokenCache(t *testing.T) {
+	i, dir := newIssuer(t), t.TempDir()
 	config := i.config()
-	config.CacheDir = folder
-	address, _ := guarded(t, func(a string) bool { return a != "Bearer token-1-cluster" || i.asked.Load() == 1 })
+	config.CacheDir = dir
+	address, _ := authServer(t, func(a string) bool { return a != "Bearer token-1-cluster" || i.requests.Load() == 1 })
 	ask := func() {
 		t.Helper()
-		if _, err := to(t, address, WithOAuth(config)).GetTopology(t.Context()); err != nil {
+		if _, err := newTestClient(t, address, WithOAuth(config)).GetTopology(t.Context()); err != nil {
 			t.Error(err)
 		}
 	}
 	ask()
 	ask()
-	files, _ := filepath.Glob(filepath.Join(folder, "*"))
-	if i.asked.Load() != 1 || len(files) != 1 {
-		t.Fatalf("%d requests for a token by two clients, files %v", i.asked.Load(), files)
+	files, _ := filepath.Glob(filepath.Join(dir, "*"))
+	if i.requests.Load() != 1 || len(files) != 1 {
+		t.Fatalf("%d requests for a token by two clients, files %v", i.requests.Load(), files)
 	}
 	if info, err := os.Stat(files[0]); err != nil || info.Mode().Perm() != 0o600 {
 		t.Error(info.Mode(), err)
@@ -318,12 +317,12 @@ func TestTokensAreKeptInAFolder(t *testing.T) {
 		t.Fatal(err)
 	}
 	ask()
-	if i.asked.Load() != 2 {
-		t.Errorf("%d requests after the file broke, want 2", i.asked.Load())
+	if i.requests.Load() != 2 {
+		t.Errorf("%d requests after the file broke, want 2", i.requests.Load())
 	}
 }
 
-func TestAKeyInAnyForm(t *testing.T) {
+func TestPrivateKeyFormats(t *testing.T) {
 	read := func(name string) []byte { return keyFile(t, name) }
 	for _, name := range []string{"plain.pem", "old.pem", "pkcs8-aes128.pem", "pkcs8-aes192.pem", "pkcs8-aes256.pem"} {
 		m := MTLS{CertFile: "testdata/keys/cert.pem", Key: read(name), Passphrase: "secret"}
@@ -369,16 +368,16 @@ func TestMutualTLS(t *testing.T) {
 	t.Cleanup(server.Close)
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 	m := MTLS{CertFile: "testdata/keys/cert.pem", KeyFile: "testdata/keys/pkcs8-aes256.pem", Passphrase: "secret", CA: ca}
-	if _, err := to(t, server.URL, WithMTLS(m)).GetTopology(t.Context()); err != nil {
+	if _, err := newTestClient(t, server.URL, WithMTLS(m)).GetTopology(t.Context()); err != nil {
 		t.Error(err)
 	}
 	variables := map[string]string{"CAMUNDA_MTLS_CERT_PATH": "testdata/keys/cert.pem", "CAMUNDA_MTLS_KEY_PATH": "testdata/keys/old.pem",
 		"CAMUNDA_MTLS_KEY_PASSPHRASE": "secret", "CAMUNDA_MTLS_CA": string(ca)}
-	c := to(t, server.URL, WithEnvironment(func(name string) (string, bool) { v, ok := variables[name]; return v, ok }))
+	c := newTestClient(t, server.URL, WithEnvironment(func(name string) (string, bool) { v, ok := variables[name]; return v, ok }))
 	if _, err := c.GetTopology(t.Context()); err != nil {
 		t.Error(err)
 	}
-	if _, err := to(t, server.URL).GetTopology(t.Context()); !errors.Is(err, ErrNetwork) || !errors.Is(err, ErrNotSent) {
+	if _, err := newTestClient(t, server.URL).GetTopology(t.Context()); !errors.Is(err, ErrNetwork) || !errors.Is(err, ErrNotSent) {
 		t.Errorf("without trust: %v", err)
 	}
 }

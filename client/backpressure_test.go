@@ -10,19 +10,19 @@ import (
 	"time"
 )
 
-// clocked is a limiter whose clock the test moves.
-type clocked struct {
+// testLimiter is a limiter with a fake clock.
+type testLimiter struct {
 	*limiter
 	at time.Time
 }
 
-func limited(policy Backpressure) *clocked {
-	c := &clocked{at: time.Unix(1_000_000, 0)}
+func newTestLimiter(policy Backpressure) *testLimiter {
+	c := &testLimiter{at: time.Unix(1_000_000, 0)}
 	c.limiter = newLimiter(policy, func() time.Time { return c.at }, nil)
 	return c
 }
 
-func (c *clocked) after(d time.Duration) Load {
+func (c *testLimiter) after(d time.Duration) Load {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.at = c.at.Add(d)
@@ -30,15 +30,15 @@ func (c *clocked) after(d time.Duration) Load {
 	return c.load()
 }
 
-func (c *clocked) want(t *testing.T, what string, severity Severity, limit int) {
+func (c *testLimiter) want(t *testing.T, what string, severity Severity, limit int) {
 	t.Helper()
 	if l := c.after(0); l.Severity != severity || l.Limit != limit {
 		t.Errorf("%s: %v with a limit of %d, want %v with %d", what, l.Severity, l.Limit, severity, limit)
 	}
 }
 
-func TestTheLimitFallsWithSignalsAndGrowsBackStepByStep(t *testing.T) {
-	l := limited(Balanced)
+func TestLimitFallsAndRecovers(t *testing.T) {
+	l := newTestLimiter(Balanced)
 	l.want(t, "at first", Healthy, 0)
 	l.recordOverload()
 	l.want(t, "the first signal", Soft, 16)
@@ -61,8 +61,8 @@ func TestTheLimitFallsWithSignalsAndGrowsBackStepByStep(t *testing.T) {
 	l.want(t, "half a minute of health", Healthy, 0)
 }
 
-func TestAtTheFloorCallsAreSpaced(t *testing.T) {
-	l := limited(Balanced)
+func TestCallsAreDelayedAtMinimumLimit(t *testing.T) {
+	l := newTestLimiter(Balanced)
 	for range 12 {
 		l.recordOverload()
 	}
@@ -87,7 +87,7 @@ func TestPolicies(t *testing.T) {
 		policy               Backpressure
 		before, after, floor int
 	}{{Balanced, 0, 16, 1}, {Conservative, 0, 12, 1}, {Aggressive, 0, 24, 2}, {Legacy, 0, 0, 0}, {Strict, 16, 9, 1}} {
-		l := limited(c.policy)
+		l := newTestLimiter(c.policy)
 		if got := l.after(0).Limit; got != c.before {
 			t.Errorf("%v: the limit is %d before any signal, want %d", c.policy, got, c.before)
 		}
@@ -114,9 +114,7 @@ func TestPolicies(t *testing.T) {
 	}
 }
 
-// TestPlacesGoRoundWithoutBeingLost has many goroutines take and give back places, some of which lose patience, while signals
-// come in. At the end every place is back.
-func TestPlacesGoRoundWithoutBeingLost(t *testing.T) {
+func TestLimiterDoesNotLeakSlots(t *testing.T) {
 	l := newLimiter(Balanced, time.Now, nil)
 	l.recordOverload()
 	var most, now atomic.Int64
@@ -149,12 +147,12 @@ func TestPlacesGoRoundWithoutBeingLost(t *testing.T) {
 		t.Errorf("at the end %+v", load)
 	}
 	if most.Load() > 16 {
-		t.Errorf("%d calls were under way at once; the limit is 16", most.Load())
+		t.Errorf("%d calls were in flight at once; the limit is 16", most.Load())
 	}
 }
 
-func TestTheQueueIsBounded(t *testing.T) {
-	l := limited(Balanced)
+func TestLimiterQueueIsBounded(t *testing.T) {
+	l := newTestLimiter(Balanced)
 	for range 50 {
 		l.recordOverload()
 	}
@@ -173,7 +171,7 @@ func TestTheQueueIsBounded(t *testing.T) {
 		})
 	}
 	for l.after(0).Waiting < maxWaiters {
-		runtime.Gosched() // they are on their way
+		runtime.Gosched()
 	}
 	if _, err := l.acquire(t.Context(), closed, false); !errors.Is(err, ErrQueueFull) {
 		t.Errorf("one more than the queue holds: %v", err)

@@ -9,8 +9,7 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// TestACallOfOnesOwn asks for operations by path, one that there is and some that cannot be.
-func TestACallOfOnesOwn(t *testing.T) {
+func TestRawCall(t *testing.T) {
 	c, err := client.New()
 	if err != nil {
 		t.Fatal(err)
@@ -22,7 +21,7 @@ func TestACallOfOnesOwn(t *testing.T) {
 	}
 	var failure *client.APIError
 	if _, err := c.Call(t.Context(), http.MethodGet, "/process-instances/17", nil); !errors.Is(err, client.ErrNotFound) || !errors.As(err, &failure) {
-		t.Errorf("%v, want a failure that says there is none", err)
+		t.Errorf("%v, want ErrNotFound", err)
 	}
 	if _, err := c.Call(t.Context(), http.MethodGet, "topology", nil); err == nil || !strings.Contains(err.Error(), "/topology") {
 		t.Errorf("%v, want that the path is explained", err)

@@ -44,7 +44,7 @@ func TestEventually(t *testing.T) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			reads := 0
-			client := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+			client := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 				reads++
 				c.answer(w, reads)
 			}))
@@ -66,7 +66,7 @@ func TestEventually(t *testing.T) {
 
 func TestEventuallyEndsWithItsContext(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
-	client := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+	client := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		cancel()
 		problem(w, 404, "NOT_FOUND", "not yet")
 	}))
@@ -76,17 +76,16 @@ func TestEventuallyEndsWithItsContext(t *testing.T) {
 	}
 }
 
-// TestHooksAndTheLogSeeEverything follows a call that needs two attempts.
-func TestHooksAndTheLogSeeEverything(t *testing.T) {
-	var callback []string
-	note := func(format string, args ...any) { callback = append(callback, fmt.Sprintf(format, args...)) }
-	asked := 0
+func TestHooksAndLogReportRetries(t *testing.T) {
+	var events []string
+	note := func(format string, args ...any) { events = append(events, fmt.Sprintf(format, args...)) }
+	requests := 0
 	address := serve(t, func(w http.ResponseWriter, r *http.Request) {
-		asked++
-		if r.Header.Get("traceparent") != fmt.Sprint("attempt-", asked) {
+		requests++
+		if r.Header.Get("traceparent") != fmt.Sprint("attempt-", requests) {
 			t.Errorf("traceparent %q", r.Header.Get("traceparent"))
 		}
-		if asked == 1 {
+		if requests == 1 {
 			problem(w, 503, resourceExhausted, "later")
 			return
 		}
@@ -109,7 +108,7 @@ func TestHooksAndTheLogSeeEverything(t *testing.T) {
 	}
 	var log strings.Builder
 	logger := slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelDebug}))
-	c := to(t, address, quick, WithHooks(hooks), WithHooks(Hooks{}), WithLogger(logger))
+	c := newTestClient(t, address, fastRetries, WithHooks(hooks), WithHooks(Hooks{}), WithLogger(logger))
 	if err := c.UnassignUserTask(t.Context(), key); err != nil {
 		t.Fatal(err)
 	}
@@ -117,10 +116,10 @@ func TestHooksAndTheLogSeeEverything(t *testing.T) {
 		"begin unassignUserTask DELETE /user-tasks/{userTaskKey}/assignee 2251799813685281", "attempt 1 in mine", "load soft 16", "again 1 true",
 		"attempt 2 in mine", "end 204 2 <nil>",
 	}
-	if fmt.Sprint(callback) != fmt.Sprint(want) {
-		t.Errorf("told\n%s\nwant\n%s", strings.Join(callback, "\n"), strings.Join(want, "\n"))
+	if fmt.Sprint(events) != fmt.Sprint(want) {
+		t.Errorf("got\n%s\nwant\n%s", strings.Join(events, "\n"), strings.Join(want, "\n"))
 	}
-	for _, text := range []string{"operation=unassignUserTask", "attempts=2", "trying again", "severity=soft"} {
+	for _, text := range []string{"operation=unassignUserTask", "attempts=2", "retrying request", "severity=soft"} {
 		if !strings.Contains(log.String(), text) {
 			t.Errorf("the log does not say %q:\n%s", text, log.String())
 		}

@@ -28,7 +28,7 @@ func deploy(ctx context.Context) *client.Client {
 	return c
 }
 
-// From a model to an instance that has ended: what most programs do, and how.
+// This example deploys a model, starts an instance and runs it to completion.
 func Example() {
 	ctx := context.Background()
 	c, err := client.New()
@@ -85,7 +85,7 @@ func ExampleNew() {
 	// Output: partitions: 1
 }
 
-// Every operation has an error of its own, with a predicate for every status that it can fail with.
+// Each operation has an error type with a predicate for every documented status.
 func ExampleUpdateUserTaskError() {
 	ctx := context.Background()
 	c, err := client.New()
@@ -101,7 +101,7 @@ func ExampleUpdateUserTaskError() {
 	// Output: 404 NOT_FOUND true false
 }
 
-// A deployment takes all its files or none. Here they are embedded in the program.
+// This example deploys embedded files atomically.
 func ExampleClient_DeployFS() {
 	ctx := context.Background()
 	c, err := client.New()
@@ -126,7 +126,7 @@ func ExampleClient_DeployFS() {
 	// decision discount
 }
 
-// A worker does the jobs of one type. Variables are read into Go types, and what the handler returns becomes variables.
+// This worker uses Go types for its input and output variables.
 func ExampleClient_NewWorker() {
 	ctx := context.Background()
 	c := deploy(ctx)
@@ -160,7 +160,7 @@ func ExampleClient_NewWorker() {
 	// Output: paid 17
 }
 
-// A search has typed filters; All… goes through every page.
+// This example iterates over all pages of a filtered search.
 func ExampleClient_AllUserTasks() {
 	ctx := context.Background()
 	c := deploy(ctx)
@@ -186,7 +186,7 @@ func ExampleClient_AllUserTasks() {
 	// Output: Look at the offer for [sales]
 }
 
-// A task is assigned, changed and completed by its key. The message that the process waits for afterwards is published.
+// This example assigns, updates and completes a task, then publishes a message.
 func ExampleClient_CompleteUserTask() {
 	ctx := context.Background()
 	c := deploy(ctx)
@@ -219,7 +219,7 @@ func ExampleClient_CompleteUserTask() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	// On a cluster that reads its writes, as Tutti does, the first read finds the instance at its end.
+	// Tutti reads its own writes, so the first read succeeds.
 	instance, err := client.Eventually(ctx, c, func(ctx context.Context) (*client.ProcessInstanceResult, error) {
 		return c.GetProcessInstance(ctx, started.ProcessInstanceKey)
 	}, func(p *client.ProcessInstanceResult) bool { return p.State == client.ProcessInstanceCompleted })
@@ -230,8 +230,8 @@ func ExampleClient_CompleteUserTask() {
 	// Output: COMPLETED
 }
 
-// A decision is evaluated without a process.
-func ExampleClient_Decide() {
+// This example evaluates a decision without a process.
+func ExampleClient_Evaluate() {
 	ctx := context.Background()
 	c := deploy(ctx)
 	defer c.Close()
@@ -243,7 +243,7 @@ func ExampleClient_Decide() {
 	// Output: discount: 10
 }
 
-// What went wrong for good waits as an incident until somebody mends it.
+// This example fixes the cause of an incident and resolves it.
 func ExampleClient_Resolve() {
 	ctx := context.Background()
 	c := deploy(ctx)
@@ -259,7 +259,7 @@ func ExampleClient_Resolve() {
 	incident := found.Items[0]
 	fmt.Println(incident.ErrorType, "at", incident.ElementID)
 
-	// The type of the job is made of a variable that nobody has set.
+	// The job type expression needs the missing variable shop.
 	err = errors.Join(
 		c.SetVariables(ctx, started.ProcessInstanceKey, map[string]any{"shop": "toys"}),
 		c.Resolve(ctx, incident.IncidentKey),
@@ -277,7 +277,7 @@ func ExampleClient_Resolve() {
 	// charge-toys
 }
 
-// An instance that is no longer wanted is cancelled; the second time there is none.
+// Canceling an instance a second time fails with 404.
 func ExampleClient_Cancel() {
 	ctx := context.Background()
 	c := deploy(ctx)
@@ -295,7 +295,7 @@ func ExampleClient_Cancel() {
 	// true
 }
 
-// Jobs can be asked for and answered without a worker.
+// This example activates and completes jobs without a worker.
 func ExampleClient_ActivateJobs() {
 	ctx := context.Background()
 	c := deploy(ctx)
@@ -316,7 +316,7 @@ func ExampleClient_ActivateJobs() {
 	// Output: charge <nil>
 }
 
-// Hooks see every call and every request: the places for a span and its header.
+// Hooks can start a span for each call and propagate it in each request.
 func ExampleHooks() {
 	var calls atomic.Int64
 	c, err := client.New(client.WithHooks(client.Hooks{

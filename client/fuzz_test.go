@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// FuzzAnswers has a cluster answer anything. A call returns a result or an error that says what came, and never both or neither.
-func FuzzAnswers(f *testing.F) {
+// FuzzResponses checks that any response yields either a result or a typed error.
+func FuzzResponses(f *testing.F) {
 	f.Add(200, "application/json", `{"userTaskKey":"1","priority":50,"creationDate":"2026-01-01T00:00:00Z"}`)
 	f.Add(404, "application/problem+json", `{"title":"NOT_FOUND","status":404,"detail":"no"}`)
 	f.Add(503, "application/problem+json; charset=utf-8", `{"title":"RESOURCE_EXHAUSTED"}`)
@@ -46,7 +46,6 @@ type roundTrip func(*http.Request) (*http.Response, error)
 
 func (f roundTrip) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
-// FuzzEncryptedKeys opens anything as an encrypted key.
 func FuzzEncryptedKeys(f *testing.F) {
 	for _, name := range []string{"pkcs8-aes128.pem", "pkcs8-aes256.pem", "old.pem", "scrypt.pem"} {
 		f.Add(keyFile(f, name), "secret")
@@ -56,7 +55,6 @@ func FuzzEncryptedKeys(f *testing.F) {
 	})
 }
 
-// FuzzSettings reads anything as the environment.
 func FuzzSettings(f *testing.F) {
 	f.Add("CAMUNDA_REST_ADDRESS", "http://[::1]:80/v2", "CAMUNDA_WORKER_TIMEOUT", "99999999999")
 	f.Fuzz(func(t *testing.T, name1, value1, name2, value2 string) {

@@ -12,20 +12,20 @@ import (
 	"testing"
 )
 
-// TestMain starts a real server and names it in the environment, where the examples' clients find it.
+// TestMain starts a server for the examples and sets CAMUNDA_REST_ADDRESS.
 func TestMain(m *testing.M) { os.Exit(run(m)) }
 
 func run(m *testing.M) int {
 	flag.Parse()
 	if f := flag.Lookup("test.fuzzworker"); f != nil && f.Value.String() == "true" {
-		return m.Run() // which asks no server
+		return m.Run() // fuzz workers need no server
 	}
-	folder, err := os.MkdirTemp("", "tutti-client-")
+	dir, err := os.MkdirTemp("", "tutti-client-")
 	if err != nil {
 		panic(err)
 	}
-	defer os.RemoveAll(folder)
-	stop, err := startServer(folder)
+	defer os.RemoveAll(dir)
+	stop, err := startServer(dir)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "starting a server for the examples:", err)
 		return 1
@@ -34,8 +34,8 @@ func run(m *testing.M) int {
 	return m.Run()
 }
 
-func startServer(folder string) (stop func(), err error) {
-	binary := filepath.Join(folder, "tutti")
+func startServer(dir string) (stop func(), err error) {
+	binary := filepath.Join(dir, "tutti")
 	build := exec.Command("go", "build", "-o", binary, "github.com/tutti-io/tutti/cmd/tutti")
 	if out, err := build.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("building it: %w\n%s", err, out)
@@ -63,5 +63,5 @@ func startServer(folder string) (stop func(), err error) {
 		}
 	}
 	stop()
-	return nil, fmt.Errorf("it ended without a word: %w", lines.Err())
+	return nil, fmt.Errorf("the server exited before logging its address: %w", lines.Err())
 }

@@ -15,11 +15,10 @@ import (
 	"testing"
 )
 
-// The typed-error matrix: every operation of the contract, with every status that the contract lists for it, against a
-// server that answers just that.
+// These tests check the typed error of every documented status of every operation.
 
-// listed reads from the contract itself, not from what is generated, which statuses an operation may fail with.
-func listed(t *testing.T) map[string][]int {
+// documentedStatuses reads each operation's error statuses from the OpenAPI specification.
+func documentedStatuses(t *testing.T) map[string][]int {
 	t.Helper()
 	data, err := os.ReadFile("../api/openapi.json")
 	if err != nil {
@@ -49,7 +48,7 @@ func listed(t *testing.T) map[string][]int {
 	return all
 }
 
-// choices gives a value of every interface that a method takes as its body.
+// choices holds a sample value for each union request type.
 var choices = map[reflect.Type]any{
 	reflect.TypeFor[AuthorizationRequest]():               AuthorizationIDBasedRequest{ResourceID: "*"},
 	reflect.TypeFor[DecisionEvaluationInstruction]():      DecisionEvaluationByID{DecisionDefinitionID: "dish"},
@@ -102,8 +101,8 @@ func methodName(op *operation) string {
 	return strings.ToUpper(name[:1]) + name[1:]
 }
 
-// answering is a server that answers one status with a problem detail.
-func answering(t *testing.T, status *int) *Client {
+// clientFailingWith returns a client whose server responds with *status and a problem detail.
+func clientFailingWith(t *testing.T, status *int) *Client {
 	t.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/problem+json")
@@ -111,11 +110,11 @@ func answering(t *testing.T, status *int) *Client {
 		fmt.Fprintf(w, `{"type":"about:blank","title":"TITLE_%d","status":%d,"detail":"what was expected, what was found","instance":%q}`, *status, *status, r.URL.Path)
 	}))
 	t.Cleanup(server.Close)
-	return to(t, server.URL)
+	return newTestClient(t, server.URL)
 }
 
-// to makes a client of a server that tries nothing twice.
-func to(t *testing.T, address string, opts ...Option) *Client {
+// newTestClient returns a client with retries disabled.
+func newTestClient(t *testing.T, address string, opts ...Option) *Client {
 	t.Helper()
 	c, err := New(append([]Option{WithoutEnvironment(), WithAddress(address), WithRetry(Retry{Attempts: 1})}, opts...)...)
 	if err != nil {
@@ -129,10 +128,10 @@ func to(t *testing.T, address string, opts ...Option) *Client {
 	return c
 }
 
-func TestEveryStatusOfEveryOperationIsItsOwnError(t *testing.T) {
-	contract := listed(t)
+func TestEveryDocumentedStatusHasTypedError(t *testing.T) {
+	contract := documentedStatuses(t)
 	var status int
-	c := answering(t, &status)
+	c := clientFailingWith(t, &status)
 	cells := 0
 	for _, op := range operations {
 		statuses, ok := contract[op.id]
@@ -159,7 +158,7 @@ func TestEveryStatusOfEveryOperationIsItsOwnError(t *testing.T) {
 	t.Logf("%d operations, %d documented failures", len(operations), cells)
 }
 
-// errorOf is the error type of an operation, as a pointer.
+// errorOf returns the error type of an operation, as a pointer.
 func errorOf(op *operation) reflect.Type { return reflect.TypeOf(op.failure(APIError{})) }
 
 func checkTyped(t *testing.T, op *operation, status int, err error) {
@@ -204,7 +203,7 @@ var predicateStatus = map[string]int{
 	"IsInternal": 500, "IsUnavailable": 503, "IsTimeout": 504,
 }
 
-// checkPredicates wants exactly the predicates of the statuses that the contract lists.
+// checkPredicates checks that op's error has predicates for exactly the given statuses.
 func checkPredicates(t *testing.T, op *operation, statuses []int) {
 	t.Helper()
 	if op.failure == nil {
@@ -226,8 +225,7 @@ func checkPredicates(t *testing.T, op *operation, statuses []int) {
 	}
 }
 
-// TestEverySuccessIsRead answers an empty success of every kind.
-func TestEverySuccessIsRead(t *testing.T) {
+func TestEveryOperationDecodesSuccess(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		if strings.HasSuffix(r.URL.Path, "call-hierarchy") {
@@ -237,10 +235,10 @@ func TestEverySuccessIsRead(t *testing.T) {
 		fmt.Fprint(w, "{}")
 	}))
 	t.Cleanup(server.Close)
-	c := to(t, server.URL)
+	c := newTestClient(t, server.URL)
 	for _, op := range operations {
 		if op.id == "getDocument" {
-			continue // whose file somebody has to close: TestDocumentsStream
+			continue // covered by TestDocumentsStream
 		}
 		if err := callByName(t, c, methodName(op)); err != nil {
 			t.Errorf("%s: %v", op.id, err)

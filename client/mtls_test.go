@@ -60,9 +60,8 @@ func (a authority) sign(t *testing.T, public crypto.PublicKey) []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
 }
 
-// TestCertificatesThatAClusterVerifies shows certificates with keys of every kind to a server that trusts one authority. The
-// same server gives the token, which is asked for over the same certificate.
-func TestCertificatesThatAClusterVerifies(t *testing.T) {
+// TestClientCertificateKeyTypes also checks that token requests use the client certificate.
+func TestClientCertificateKeyTypes(t *testing.T) {
 	trusted := newAuthority(t)
 	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/token" {
@@ -107,15 +106,14 @@ func TestCertificatesThatAClusterVerifies(t *testing.T) {
 	} {
 		m := MTLS{Cert: c.by.sign(t, c.public), Key: pem.EncodeToMemory(&pem.Block{Type: c.kind, Bytes: c.der}), CA: ca}
 		tokens := OAuthConfig{TokenURL: server.URL + "/token", ClientID: "a", ClientSecret: "b", RetryMax: -1}
-		_, err := to(t, server.URL, WithMTLS(m), WithOAuth(tokens)).GetTopology(t.Context())
+		_, err := newTestClient(t, server.URL, WithMTLS(m), WithOAuth(tokens)).GetTopology(t.Context())
 		if (err != nil) != c.refused {
 			t.Errorf("%s: %v, want a refusal: %v", c.name, err, c.refused)
 		}
 	}
 }
 
-// TestTextComesBeforeFiles names files that are not there beside the text, and alone.
-func TestTextComesBeforeFiles(t *testing.T) {
+func TestInlinePEMOverridesFiles(t *testing.T) {
 	missing := filepath.Join(t.TempDir(), "missing.pem")
 	m := MTLS{CertFile: missing, KeyFile: missing, CAFile: missing, Cert: keyFile(t, "cert.pem"), Key: keyFile(t, "plain.pem"), CA: keyFile(t, "cert.pem")}
 	if c, err := m.tlsConfig(); err != nil || len(c.Certificates) != 1 || c.RootCAs == nil || c.MinVersion != tls.VersionTLS12 {
@@ -126,12 +124,11 @@ func TestTextComesBeforeFiles(t *testing.T) {
 		t.Error(err)
 	}
 	if _, err := (MTLS{CA: []byte("no PEM")}).tlsConfig(); err == nil {
-		t.Error("trust in nobody that can be read is taken")
+		t.Error("an invalid CA was accepted")
 	}
 }
 
-// TestTLSOptionsComeBeforeTheEnvironment names certificates in the environment that are not there, and an option that makes them unneeded.
-func TestTLSOptionsComeBeforeTheEnvironment(t *testing.T) {
+func TestTLSOptionOverridesEnvironment(t *testing.T) {
 	t.Setenv("CAMUNDA_MTLS_CERT_PATH", "/missing.pem")
 	t.Setenv("CAMUNDA_MTLS_KEY_PATH", "/missing.pem")
 	c, err := New(WithTLS(&tls.Config{ServerName: "cluster"}))

@@ -17,10 +17,10 @@ import (
 	"time"
 )
 
-// endless is a reader of n bytes that are never all in memory.
-type endless struct{ left int64 }
+// generatedReader produces left bytes without storing them.
+type generatedReader struct{ left int64 }
 
-func (e *endless) Read(p []byte) (int, error) {
+func (e *generatedReader) Read(p []byte) (int, error) {
 	if e.left == 0 {
 		return 0, io.EOF
 	}
@@ -35,11 +35,11 @@ func (e *endless) Read(p []byte) (int, error) {
 func TestDocumentsStream(t *testing.T) {
 	const size = 64 << 20
 	sum := sha256.New()
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		if r.Method == http.MethodGet {
 			w.Header().Set("Content-Type", "video/mp4")
 			w.Header().Set("Content-Length", fmt.Sprint(size))
-			_, _ = io.Copy(w, &endless{size})
+			_, _ = io.Copy(w, &generatedReader{size})
 			return
 		}
 		reader, err := r.MultipartReader()
@@ -72,13 +72,13 @@ func TestDocumentsStream(t *testing.T) {
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	document, err := c.CreateDocument(t.Context(), CreateDocumentRequest{
-		File: FileFrom("film.mp4", &endless{size}).WithType("video/mp4"), Metadata: &DocumentMetadata{FileName: "the film"},
+		File: FileFrom("film.mp4", &generatedReader{size}).WithType("video/mp4"), Metadata: &DocumentMetadata{FileName: "the film"},
 	}, DocumentStore("s"), WithDocumentID("a/b"))
 	if err != nil || document.DocumentID != "a/b" {
 		t.Fatal(document, err)
 	}
 	want := sha256.New()
-	_, _ = io.Copy(want, &endless{size})
+	_, _ = io.Copy(want, &generatedReader{size})
 	if string(sum.Sum(nil)) != string(want.Sum(nil)) {
 		t.Error("what arrived is not what was sent")
 	}
@@ -99,8 +99,8 @@ func TestDocumentsStream(t *testing.T) {
 	}
 }
 
-func TestADownloadThatBreaks(t *testing.T) {
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+func TestTruncatedDownload(t *testing.T) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Length", "1000")
 		fmt.Fprint(w, "half of it")
 	}))
@@ -116,8 +116,8 @@ func TestADownloadThatBreaks(t *testing.T) {
 	}
 }
 
-func TestADocumentThatIsNotThere(t *testing.T) {
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) { problem(w, 404, "NOT_FOUND", "no such document") }))
+func TestDocumentNotFound(t *testing.T) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) { problem(w, 404, "NOT_FOUND", "no such document") }))
 	_, err := c.GetDocument(t.Context(), "a")
 	var typed *GetDocumentError
 	if !errors.As(err, &typed) || !typed.IsNotFound() {
@@ -125,10 +125,9 @@ func TestADocumentThatIsNotThere(t *testing.T) {
 	}
 }
 
-// TestFilesOfADeployment looks at the form that arrives.
-func TestFilesOfADeployment(t *testing.T) {
+func TestDeploymentFormParts(t *testing.T) {
 	var got []string
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		got = nil
 		_, params, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
 		if err != nil {
@@ -165,9 +164,8 @@ func TestFilesOfADeployment(t *testing.T) {
 	}
 }
 
-// TestFilesThatCannotBeSent name what is wrong before anything is sent.
-func TestFilesThatCannotBeSent(t *testing.T) {
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) }))
+func TestInvalidFilesAreRejected(t *testing.T) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) }))
 	for text, file := range map[string]File{
 		"found nil":             FileFrom("a.txt", nil),
 		"expected a media type": FileOf("a.txt", []byte("a")).WithType("text/plain\r\nX: y"),
@@ -179,9 +177,8 @@ func TestFilesThatCannotBeSent(t *testing.T) {
 	}
 }
 
-// TestAnUploadThatBlocksEndsWithItsContext uploads what nobody writes.
-func TestAnUploadThatBlocksEndsWithItsContext(t *testing.T) {
-	c := to(t, serve(t, func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) }))
+func TestBlockedUploadIsCanceled(t *testing.T) {
+	c := newTestClient(t, serve(t, func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) }))
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()
 	reader, writer := io.Pipe()
@@ -192,9 +189,8 @@ func TestAnUploadThatBlocksEndsWithItsContext(t *testing.T) {
 	}
 }
 
-// TestADownloadEndsWithItsContext cancels a call whose answer is being read: that is the caller's doing, and no network's.
-func TestADownloadEndsWithItsContext(t *testing.T) {
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+func TestCanceledDownloadIsNotNetworkError(t *testing.T) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		fmt.Fprint(w, "begin")
 		w.(http.Flusher).Flush()
 		<-r.Context().Done()

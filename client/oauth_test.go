@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// timedSource is a source of tokens with a clock that the test sets, and what it puts on a request.
+// timedSource returns a token source, a function that sets its clock and one that returns its Authorization header.
 func timedSource(t *testing.T, o OAuthConfig) (source *tokenSource, at func(time.Duration), ask func() (string, error)) {
 	t.Helper()
 	start, after := time.Unix(1_000_000, 0), atomic.Int64{}
@@ -27,8 +27,8 @@ func timedSource(t *testing.T, o OAuthConfig) (source *tokenSource, at func(time
 	}
 }
 
-// replaced waits until no token is asked for any more.
-func replaced(s *tokenSource) {
+// waitForRefresh blocks until the in-flight token request ends.
+func waitForRefresh(s *tokenSource) {
 	s.mu.Lock()
 	f := s.flight
 	s.mu.Unlock()
@@ -37,9 +37,7 @@ func replaced(s *tokenSource) {
 	}
 }
 
-// TestATokenServerThatIsDownCostsLittle has the server answer once and then no more. The token is used to its end, and asked
-// for anew only now and then.
-func TestATokenServerThatIsDownCostsLittle(t *testing.T) {
+func TestTokenRefreshBacksOffDuringOutage(t *testing.T) {
 	i := newIssuer(t)
 	i.fail = func(w http.ResponseWriter, n int32) bool {
 		if n > 1 {
@@ -61,15 +59,14 @@ func TestATokenServerThatIsDownCostsLittle(t *testing.T) {
 	} {
 		at(step.after)
 		got, err := ask()
-		replaced(source)
-		if (err != nil) != step.fails || i.asked.Load() != step.asked || !step.fails && got != "Bearer token-1-cluster" {
-			t.Errorf("after %v: %q, %v, %d requests, want %d", step.after, got, err, i.asked.Load(), step.asked)
+		waitForRefresh(source)
+		if (err != nil) != step.fails || i.requests.Load() != step.asked || !step.fails && got != "Bearer token-1-cluster" {
+			t.Errorf("after %v: %q, %v, %d requests, want %d", step.after, got, err, i.requests.Load(), step.asked)
 		}
 	}
 }
 
-// TestCallsGoOnWhileATokenIsReplaced holds the answer with the second token back. No call waits for it, for the first one is good still.
-func TestCallsGoOnWhileATokenIsReplaced(t *testing.T) {
+func TestRefreshDoesNotBlockCalls(t *testing.T) {
 	i := newIssuer(t)
 	release := make(chan struct{})
 	i.fail = func(_ http.ResponseWriter, n int32) bool {
@@ -89,14 +86,13 @@ func TestCallsGoOnWhileATokenIsReplaced(t *testing.T) {
 		}
 	}
 	close(release)
-	replaced(source)
-	if got, _ := ask(); got != "Bearer token-2-cluster" || i.asked.Load() != 2 {
-		t.Errorf("then: %q after %d requests", got, i.asked.Load())
+	waitForRefresh(source)
+	if got, _ := ask(); got != "Bearer token-2-cluster" || i.requests.Load() != 2 {
+		t.Errorf("then: %q after %d requests", got, i.requests.Load())
 	}
 }
 
-// TestOnlyTheCurrentTokenIsDropped refuses tokens in the order in which slow calls come back.
-func TestOnlyTheCurrentTokenIsDropped(t *testing.T) {
+func TestRenewIgnoresStaleToken(t *testing.T) {
 	i := newIssuer(t)
 	s, _, ask := timedSource(t, i.config())
 	refuse := func(authorization string) {
@@ -118,8 +114,7 @@ func TestOnlyTheCurrentTokenIsDropped(t *testing.T) {
 	}
 }
 
-// TestAnswersOfTokenServers has the server say all kinds of things.
-func TestAnswersOfTokenServers(t *testing.T) {
+func TestTokenServerResponses(t *testing.T) {
 	var elsewhere atomic.Int32
 	other := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		elsewhere.Add(1)
@@ -146,9 +141,9 @@ func TestAnswersOfTokenServers(t *testing.T) {
 		{"the secret told back", 400, `{"error":"invalid_scope","error_description":"s3cret is no scope"}`, "", "400 invalid_scope: [secret] is no scope", 1},
 		{"a long story", 400, `{"error":"x","error_description":"` + strings.Repeat("ä", 10000) + `"}`, "", "ä...", 1},
 	} {
-		var asked atomic.Int32
+		var requests atomic.Int32
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			asked.Add(1)
+			requests.Add(1)
 			w.Header().Set("Location", other.URL)
 			w.WriteHeader(c.status)
 			fmt.Fprint(w, c.body)
@@ -156,8 +151,8 @@ func TestAnswersOfTokenServers(t *testing.T) {
 		_, _, ask := timedSource(t, OAuthConfig{TokenURL: server.URL, ClientID: "worker", ClientSecret: "s3cret", RetryMax: 2, RetryBase: time.Millisecond})
 		got, err := ask()
 		server.Close()
-		if got != c.want || (err == nil) != (c.text == "") || asked.Load() != c.asked {
-			t.Errorf("%s: %q, %v after %d requests, want %q after %d", c.name, got, err, asked.Load(), c.want, c.asked)
+		if got != c.want || (err == nil) != (c.text == "") || requests.Load() != c.asked {
+			t.Errorf("%s: %q, %v after %d requests, want %q after %d", c.name, got, err, requests.Load(), c.want, c.asked)
 		}
 		var auth *AuthError
 		if err != nil && (!errors.As(err, &auth) || !strings.Contains(err.Error(), c.text) || strings.Contains(err.Error(), "s3cret") || len(err.Error()) > 700) {

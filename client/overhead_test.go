@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// canned answers every request at once, so that what is measured is what happens around the network.
+// canned is a transport with a fixed response, for measuring client overhead.
 type canned struct {
 	status int
 	body   string
@@ -26,8 +26,8 @@ func (c canned) RoundTrip(r *http.Request) (*http.Response, error) {
 const cannedTask = `{"userTaskKey":"2251799813685281","name":"Review","state":"CREATED","assignee":"demo","elementId":"review","candidateGroups":["sales"],"candidateUsers":[],
 "processDefinitionId":"order","creationDate":"2026-05-06T07:08:09.123Z","tenantId":"<default>","priority":50,"customHeaders":{}}`
 
-// plain is what a program does that has net/http and encoding/json alone.
-func plain(c *http.Client) func() error {
+// baselineCall returns the request with only net/http and encoding/json.
+func baselineCall(c *http.Client) func() error {
 	return func() error {
 		r, err := http.NewRequest(http.MethodGet, "http://cluster/v2/user-tasks/2251799813685281", nil)
 		if err != nil {
@@ -70,7 +70,7 @@ func measure(b *testing.B, call func() error) {
 
 func BenchmarkGetUserTask(b *testing.B) {
 	h := &http.Client{Transport: canned{200, cannedTask}}
-	b.Run("net/http and encoding/json", func(b *testing.B) { measure(b, plain(h)) })
+	b.Run("net/http and encoding/json", func(b *testing.B) { measure(b, baselineCall(h)) })
 	b.Run("client", func(b *testing.B) { measure(b, typed(b, h)) })
 }
 
@@ -107,8 +107,8 @@ func BenchmarkCompleteJob(b *testing.B) {
 	})
 }
 
-// TestACallAllocatesLittle bounds what a call allocates beyond net/http and encoding/json.
-func TestACallAllocatesLittle(t *testing.T) {
+// TestCallAllocations bounds a call's allocations beyond the baseline.
+func TestCallAllocations(t *testing.T) {
 	h := &http.Client{Transport: canned{200, cannedTask}}
 	count := func(call func() error) float64 {
 		return testing.AllocsPerRun(200, func() {
@@ -117,7 +117,7 @@ func TestACallAllocatesLittle(t *testing.T) {
 			}
 		})
 	}
-	with, without := count(typed(t, h)), count(plain(h))
+	with, without := count(typed(t, h)), count(baselineCall(h))
 	t.Logf("%.0f allocations, of which %.0f are net/http's and encoding/json's", with, without)
 	if with-without > 30 {
 		t.Errorf("%.0f allocations more than net/http and encoding/json make, at most 30 are wanted", with-without)

@@ -8,10 +8,10 @@ import (
 	"testing"
 )
 
-// catalogue answers searches over n numbers, by cursor or by offset, a page at a time.
-func catalogue(t *testing.T, n int, pages *int) *Client {
+// pagedClient returns a client whose server has n search results and counts requests in pages.
+func pagedClient(t *testing.T, n int, pages *int) *Client {
 	t.Helper()
-	return to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+	return newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		*pages++
 		var body struct {
 			Page struct {
@@ -40,7 +40,7 @@ func catalogue(t *testing.T, n int, pages *int) *Client {
 	}))
 }
 
-func TestAllGoesThroughThePages(t *testing.T) {
+func TestAllIteratesOverPages(t *testing.T) {
 	for _, c := range []struct {
 		n     int
 		page  Page
@@ -50,7 +50,7 @@ func TestAllGoesThroughThePages(t *testing.T) {
 		{0, Page{}, 0, 1}, {250, Page{}, 250, 4}, {25, Limit(10), 25, 3}, {30, Limit(10), 30, 4}, {25, From(5, 10), 20, 3}, {1, Limit(1), 1, 2},
 	} {
 		pages, seen := 0, 0
-		for task, err := range catalogue(t, c.n, &pages).AllUserTasks(t.Context(), UserTaskSearchQuery{Page: c.page}) {
+		for task, err := range pagedClient(t, c.n, &pages).AllUserTasks(t.Context(), UserTaskSearchQuery{Page: c.page}) {
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -65,9 +65,9 @@ func TestAllGoesThroughThePages(t *testing.T) {
 	}
 }
 
-func TestAllStopsWhenAskedTo(t *testing.T) {
+func TestAllStopsOnBreak(t *testing.T) {
 	pages := 0
-	for range catalogue(t, 1000, &pages).AllUserTasks(t.Context(), UserTaskSearchQuery{Page: Limit(10)}) {
+	for range pagedClient(t, 1000, &pages).AllUserTasks(t.Context(), UserTaskSearchQuery{Page: Limit(10)}) {
 		break
 	}
 	if pages != 1 {
@@ -77,7 +77,7 @@ func TestAllStopsWhenAskedTo(t *testing.T) {
 
 func TestAllByOffsetAndByCursorOnly(t *testing.T) {
 	pages, seen := 0, 0
-	for _, err := range catalogue(t, 25, &pages).AllJobTypeStatistics(t.Context(), JobTypeStatisticsQuery{Page: CursorAfter("", 10)}) {
+	for _, err := range pagedClient(t, 25, &pages).AllJobTypeStatistics(t.Context(), JobTypeStatisticsQuery{Page: CursorAfter("", 10)}) {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -87,7 +87,7 @@ func TestAllByOffsetAndByCursorOnly(t *testing.T) {
 		t.Errorf("by cursor: %d items in %d pages", seen, pages)
 	}
 	pages, seen = 0, 0
-	for _, err := range catalogue(t, 25, &pages).AllProcessDefinitionInstanceStatistics(t.Context(), ProcessDefinitionInstanceStatisticsQuery{Page: OffsetFrom(0, 10)}) {
+	for _, err := range pagedClient(t, 25, &pages).AllProcessDefinitionInstanceStatistics(t.Context(), ProcessDefinitionInstanceStatisticsQuery{Page: OffsetFrom(0, 10)}) {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -98,8 +98,8 @@ func TestAllByOffsetAndByCursorOnly(t *testing.T) {
 	}
 }
 
-func TestAllEndsWithAFailure(t *testing.T) {
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) { problem(w, 403, "FORBIDDEN", "not you") }))
+func TestAllStopsOnError(t *testing.T) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) { problem(w, 403, "FORBIDDEN", "not you") }))
 	yields := 0
 	for _, err := range c.AllUserTasks(t.Context(), UserTaskSearchQuery{}) {
 		yields++
@@ -110,8 +110,7 @@ func TestAllEndsWithAFailure(t *testing.T) {
 	}
 }
 
-// TestAllGoesOnWhereAClusterGivesLess has a cluster that gives two items a page, whatever it is asked for.
-func TestAllGoesOnWhereAClusterGivesLess(t *testing.T) {
+func TestAllContinuesAfterShortPage(t *testing.T) {
 	given := 0
 	url := serve(t, func(w http.ResponseWriter, _ *http.Request) {
 		items := `[]`
@@ -122,7 +121,7 @@ func TestAllGoesOnWhereAClusterGivesLess(t *testing.T) {
 		fmt.Fprintf(w, `{"items":%s,"page":{"totalItems":10,"hasMoreTotalItems":false,"endCursor":"%d"}}`, items, given)
 	})
 	seen := 0
-	for _, err := range to(t, url).AllUserTasks(t.Context(), UserTaskSearchQuery{Page: Limit(100)}) {
+	for _, err := range newTestClient(t, url).AllUserTasks(t.Context(), UserTaskSearchQuery{Page: Limit(100)}) {
 		if err != nil {
 			t.Fatal(err)
 		}

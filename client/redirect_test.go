@@ -11,7 +11,6 @@ import (
 	"time"
 )
 
-// TestRedirectsAreNotFollowed has a cluster that sends its callers elsewhere. Neither requests nor credentials go there.
 func TestRedirectsAreNotFollowed(t *testing.T) {
 	elsewhere := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		t.Errorf("%s %s arrives with %q", r.Method, r.URL, r.Header.Get("Authorization"))
@@ -22,10 +21,10 @@ func TestRedirectsAreNotFollowed(t *testing.T) {
 			w.Header().Set("Location", elsewhere.URL+"/login")
 			w.WriteHeader(status)
 		})
-		for _, cl := range []*Client{to(t, address, WithAuth(BasicAuth("a", "b"))), to(t, address, WithHTTPClient(&http.Client{}))} {
+		for _, cl := range []*Client{newTestClient(t, address, WithAuth(BasicAuth("a", "b"))), newTestClient(t, address, WithHTTPClient(&http.Client{}))} {
 			_, command := cl.CreateProcessInstance(t.Context(), ProcessInstanceCreationInstructionByID{ProcessDefinitionID: "p"})
-			_, question := cl.GetTopology(t.Context())
-			for _, err := range []error{command, question, cl.CompleteJob(t.Context(), "17", JobCompletionRequest{})} {
+			_, query := cl.GetTopology(t.Context())
+			for _, err := range []error{command, query, cl.CompleteJob(t.Context(), "17", JobCompletionRequest{})} {
 				var resp *UnexpectedResponseError
 				if !errors.As(err, &resp) || !strings.Contains(err.Error(), elsewhere.URL+"/login") {
 					t.Errorf("%d: %v", status, err)
@@ -35,32 +34,29 @@ func TestRedirectsAreNotFollowed(t *testing.T) {
 	}
 }
 
-// TestAPageForPeopleIsNoSuccess has a login in front of the cluster that answers everything with 200.
-func TestAPageForPeopleIsNoSuccess(t *testing.T) {
-	cl := to(t, serve(t, func(w http.ResponseWriter, _ *http.Request) {
+func TestHTMLResponseIsAnError(t *testing.T) {
+	cl := newTestClient(t, serve(t, func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		fmt.Fprint(w, "<html>who are you?</html>")
 	}))
 	_, xml := cl.GetProcessDefinitionXML(t.Context(), "17")
 	for _, err := range []error{cl.CompleteJob(t.Context(), "17", JobCompletionRequest{}), xml} {
-		if err == nil || !strings.Contains(err.Error(), "a page for people") {
+		if err == nil || !strings.Contains(err.Error(), "an HTML page") {
 			t.Error(err)
 		}
 	}
 }
 
-// TestAResultThatIsNull is none.
-func TestAResultThatIsNull(t *testing.T) {
-	topology, err := to(t, serve(t, func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, " null\n") })).GetTopology(t.Context())
+func TestNullResultIsAnError(t *testing.T) {
+	topology, err := newTestClient(t, serve(t, func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, " null\n") })).GetTopology(t.Context())
 	var resp *UnexpectedResponseError
 	if topology != nil || !errors.As(err, &resp) || !strings.Contains(err.Error(), "found null") {
 		t.Errorf("%v, %v", topology, err)
 	}
 }
 
-// TestAWaitThatIsTooLongForTheCallerEndsAtOnce has a cluster that asks for a pause longer than the caller has time.
-func TestAWaitThatIsTooLongForTheCallerEndsAtOnce(t *testing.T) {
-	cl := to(t, serve(t, func(w http.ResponseWriter, _ *http.Request) {
+func TestRetryAfterBeyondDeadlineFailsImmediately(t *testing.T) {
+	cl := newTestClient(t, serve(t, func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Retry-After", "3600")
 		problem(w, 429, "TOO_MANY_REQUESTS", "later")
 	}))
@@ -72,16 +68,15 @@ func TestAWaitThatIsTooLongForTheCallerEndsAtOnce(t *testing.T) {
 	}
 }
 
-// silent is a transport that tells nothing of what it does.
-type silent struct{}
+// untracedTransport does not support httptrace.
+type untracedTransport struct{}
 
-func (silent) RoundTrip(r *http.Request) (*http.Response, error) {
+func (untracedTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	return http.DefaultTransport.RoundTrip(r.WithContext(context.WithoutCancel(context.Background())))
 }
 
-// TestWhatIsNotKnownMayHaveBeenSent breaks the connection behind a transport that tells nothing, and after an attempt that may have been
-// executed has nobody listening any more.
-func TestWhatIsNotKnownMayHaveBeenSent(t *testing.T) {
+// TestPossiblySentRequestIsNotErrNotSent covers a transport without tracing and a failed retry after a sent attempt.
+func TestPossiblySentRequestIsNotErrNotSent(t *testing.T) {
 	calls := 0
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		calls++
@@ -89,12 +84,12 @@ func TestWhatIsNotKnownMayHaveBeenSent(t *testing.T) {
 		_ = connection.Close()
 	}))
 	t.Cleanup(server.Close)
-	_, err := to(t, server.URL, WithHTTPClient(&http.Client{Transport: silent{}})).PublishMessage(t.Context(), MessagePublicationRequest{Name: "m"})
+	_, err := newTestClient(t, server.URL, WithHTTPClient(&http.Client{Transport: untracedTransport{}})).PublishMessage(t.Context(), MessagePublicationRequest{Name: "m"})
 	if calls != 1 || errors.Is(err, ErrNotSent) || !errors.Is(err, ErrNetwork) {
 		t.Errorf("%d calls, %v", calls, err)
 	}
 
-	cl := to(t, server.URL, WithRetry(Retry{Base: time.Millisecond}), WithHooks(Hooks{
+	cl := newTestClient(t, server.URL, WithRetry(Retry{Base: time.Millisecond}), WithHooks(Hooks{
 		Retry: func(context.Context, Call, int, time.Duration, error) { _ = server.Listener.Close() }}))
 	_, err = cl.PublishMessage(t.Context(), MessagePublicationRequest{Name: "m"}, Idempotent())
 	if calls != 2 || errors.Is(err, ErrNotSent) {

@@ -10,11 +10,10 @@ import (
 	"time"
 )
 
-// A cluster that refuses every token, such as one that expects another audience, is asked again with a new one now and then, not each time.
-func TestACallThatNoTokenHelpsCostsNoToken(t *testing.T) {
+func TestRenewalBacksOffWhenAllTokensAreRejected(t *testing.T) {
 	i := newIssuer(t)
-	address, _ := guarded(t, func(string) bool { return false })
-	c := to(t, address, WithOAuth(i.config()))
+	address, _ := authServer(t, func(string) bool { return false })
+	c := newTestClient(t, address, WithOAuth(i.config()))
 	var after atomic.Int64
 	start := time.Unix(1_000_000, 0)
 	c.now = func() time.Time { return start.Add(time.Duration(after.Load())) }
@@ -27,14 +26,13 @@ func TestACallThatNoTokenHelpsCostsNoToken(t *testing.T) {
 			_, err := c.GetTopology(t.Context())
 			checkIs(t, err, []error{ErrUnauthorized}, nil)
 		}
-		if i.asked.Load() != step.asked {
-			t.Errorf("after %v: %d requests for a token, want %d", step.after, i.asked.Load(), step.asked)
+		if i.requests.Load() != step.asked {
+			t.Errorf("after %v: %d requests for a token, want %d", step.after, i.requests.Load(), step.asked)
 		}
 	}
 }
 
-// A call that has little time goes with the token that is good still, though another is being asked for.
-func TestACallDoesNotWaitForATokenItDoesNotNeed(t *testing.T) {
+func TestValidTokenIsUsedDuringRefresh(t *testing.T) {
 	i := newIssuer(t)
 	silent := make(chan struct{})
 	defer close(silent)
@@ -50,17 +48,17 @@ func TestACallDoesNotWaitForATokenItDoesNotNeed(t *testing.T) {
 	}
 	at(3500 * time.Second)
 	over, cancel := context.WithCancel(t.Context())
-	cancel() // no time at all
+	cancel()
 	if got, err := source.get(over); err != nil || got.Access != "token-1-cluster" {
 		t.Errorf("%v, %v", got, err)
 	}
 	source.cancelRefresh()
 	if source.flight != nil {
-		t.Error("a request for a token goes on that nobody waits for, though the client has ended")
+		t.Error("the background refresh was not canceled")
 	}
 }
 
-func TestADamagedTokenFileIsNoToken(t *testing.T) {
+func TestCorruptTokenCacheIsIgnored(t *testing.T) {
 	for _, text := range []string{
 		`{"accessToken":"a\u0000b","refresh":"2099-01-01T00:00:00Z","expires":"2099-01-01T00:00:00Z"}`,
 		`{"accessToken":"a\nb","refresh":"2099-01-01T00:00:00Z","expires":"2099-01-01T00:00:00Z"}`,

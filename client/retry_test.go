@@ -12,10 +12,9 @@ import (
 	"time"
 )
 
-// quick tries again without a wait that a test would notice.
-var quick = WithRetry(Retry{Attempts: 3, Base: time.Millisecond, Max: 2 * time.Millisecond})
+var fastRetries = WithRetry(Retry{Attempts: 3, Base: time.Millisecond, Max: 2 * time.Millisecond})
 
-func TestWhatIsSentAgain(t *testing.T) {
+func TestRetryableFailures(t *testing.T) {
 	busy := func(w http.ResponseWriter) { problem(w, 503, resourceExhausted, "later") }
 	read := func(ctx context.Context, c *Client) error {
 		_, err := c.SearchUserTasks(ctx, UserTaskSearchQuery{})
@@ -30,7 +29,7 @@ func TestWhatIsSentAgain(t *testing.T) {
 		call func(context.Context, *Client) error
 		want int32
 	}{
-		{"a write that was refused for want of capacity", busy, write, 3},
+		{"a write rejected by backpressure", busy, write, 3},
 		{"a write that a proxy refused with 429", func(w http.ResponseWriter) { w.WriteHeader(429) }, write, 3},
 		{"a write whose connection broke", func(w http.ResponseWriter) { panic(http.ErrAbortHandler) }, write, 1},
 		{"a write that timed out in the cluster", func(w http.ResponseWriter) { problem(w, 504, "DEADLINE_EXCEEDED", "slow") }, write, 1},
@@ -60,30 +59,30 @@ func TestWhatIsSentAgain(t *testing.T) {
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
-			var asked atomic.Int32
+			var requests atomic.Int32
 			address := serve(t, func(w http.ResponseWriter, r *http.Request) {
 				io.Copy(io.Discard, r.Body)
-				asked.Add(1)
+				requests.Add(1)
 				c.fail(w)
 			})
-			client := to(t, address, quick)
+			client := newTestClient(t, address, fastRetries)
 			if err := c.call(t.Context(), client); err == nil {
 				t.Error("no error")
-			} else if c.want > 1 && !strings.Contains(err.Error(), fmt.Sprintf("%d attempts", c.want)) && !strings.Contains(err.Error(), "body that is not") {
+			} else if c.want > 1 && !strings.Contains(err.Error(), fmt.Sprintf("%d attempts", c.want)) && !strings.Contains(err.Error(), "unexpected body") {
 				t.Errorf("%q does not say how often it was tried", err)
 			}
-			if asked.Load() != c.want {
-				t.Errorf("asked %d times, want %d", asked.Load(), c.want)
+			if requests.Load() != c.want {
+				t.Errorf("asked %d times, want %d", requests.Load(), c.want)
 			}
 		})
 	}
 }
 
-func TestASecondAttemptSucceeds(t *testing.T) {
-	var asked atomic.Int32
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+func TestRetryResendsBody(t *testing.T) {
+	var requests atomic.Int32
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
-		if asked.Add(1) == 1 {
+		if requests.Add(1) == 1 {
 			w.Header().Set("Retry-After", "0")
 			problem(w, 503, resourceExhausted, "later")
 			return
@@ -92,7 +91,7 @@ func TestASecondAttemptSucceeds(t *testing.T) {
 			t.Errorf("the second body is %s", body)
 		}
 		w.WriteHeader(204)
-	}), quick)
+	}), fastRetries)
 	if err := c.AssignUserTask(t.Context(), key, UserTaskAssignmentRequest{Assignee: "demo"}); err != nil {
 		t.Error(err)
 	}
@@ -101,10 +100,9 @@ func TestASecondAttemptSucceeds(t *testing.T) {
 	}
 }
 
-// TestTheContextEndsWhileWaiting keeps what the cluster said last beside that the context ended.
-func TestTheContextEndsWhileWaiting(t *testing.T) {
+func TestCanceledRetryKeepsLastError(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Retry-After", "3600")
 		problem(w, 503, resourceExhausted, "later")
 	}), WithRetry(Retry{Attempts: 5, Max: time.Minute}), WithHooks(Hooks{
@@ -118,7 +116,7 @@ func TestTheContextEndsWhileWaiting(t *testing.T) {
 	}
 }
 
-func TestWaits(t *testing.T) {
+func TestRetryDelays(t *testing.T) {
 	r := Retry{Base: 100 * time.Millisecond, Max: 2 * time.Second}.withDefaults()
 	limits := []time.Duration{100, 200, 400, 800, 1600, 2000, 2000}
 	for attempts, limit := range limits {
@@ -154,18 +152,18 @@ func TestRetryAfter(t *testing.T) {
 	}
 }
 
-// TestTheBudget lets a client that only fails send ten requests more than calls, and one more for five calls.
-func TestTheBudget(t *testing.T) {
-	var asked atomic.Int32
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
-		asked.Add(1)
+// TestRetryBudget expects ten initial retries plus one per five calls.
+func TestRetryBudget(t *testing.T) {
+	var requests atomic.Int32
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+		requests.Add(1)
 		problem(w, 503, resourceExhausted, "later")
 	}), WithRetry(Retry{Attempts: 3, Base: time.Microsecond, Max: time.Microsecond}), WithBackpressure(Legacy))
 	const calls = 200
 	for range calls {
 		_ = c.AssignUserTask(t.Context(), key, UserTaskAssignmentRequest{})
 	}
-	if extra := asked.Load() - calls; extra < 45 || extra > 50 {
+	if extra := requests.Load() - calls; extra < 45 || extra > 50 {
 		t.Errorf("%d requests more than calls, want ten and a fifth of %d", extra, calls)
 	}
 }

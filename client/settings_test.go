@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-func of(values map[string]string) func(string) (string, bool) {
+func lookupIn(values map[string]string) func(string) (string, bool) {
 	return func(name string) (string, bool) { v, ok := values[name]; return v, ok }
 }
 
@@ -37,7 +37,7 @@ func TestAddresses(t *testing.T) {
 		{"http://u:ge%heim@h", "", "@h"},
 	} {
 		for _, name := range []string{"CAMUNDA_REST_ADDRESS", "ZEEBE_REST_ADDRESS"} {
-			s, err := readEnvironment(of(map[string]string{name: c.text}))
+			s, err := readEnvironment(lookupIn(map[string]string{name: c.text}))
 			if c.wrong == "" {
 				if err != nil || s.address != c.want {
 					t.Errorf("%s=%s: %q, %v, want %q", name, c.text, s.address, err, c.want)
@@ -49,13 +49,13 @@ func TestAddresses(t *testing.T) {
 			}
 		}
 	}
-	s, err := readEnvironment(of(map[string]string{"CAMUNDA_REST_ADDRESS": "http://new", "ZEEBE_REST_ADDRESS": "http://old"}))
+	s, err := readEnvironment(lookupIn(map[string]string{"CAMUNDA_REST_ADDRESS": "http://new", "ZEEBE_REST_ADDRESS": "http://old"}))
 	if err != nil || s.address != "http://new" {
 		t.Errorf("the newer name: %q, %v", s.address, err)
 	}
 }
 
-func TestNumbersOfTheEnvironment(t *testing.T) {
+func TestNumericEnvironmentVariables(t *testing.T) {
 	for _, c := range []struct {
 		name, value string
 		get         func(settings) any
@@ -72,7 +72,7 @@ func TestNumbersOfTheEnvironment(t *testing.T) {
 		{"CAMUNDA_OAUTH_RETRY_MAX", "-2", nil, nil},
 		{"CAMUNDA_SDK_LOG_LEVEL", "loud", nil, nil},
 	} {
-		s, err := readEnvironment(of(map[string]string{c.name: c.value}))
+		s, err := readEnvironment(lookupIn(map[string]string{c.name: c.value}))
 		switch {
 		case c.get == nil && (err == nil || !strings.Contains(err.Error(), c.name) || !strings.Contains(err.Error(), c.value)):
 			t.Errorf("%s=%s: want an error that names both, got %v", c.name, c.value, err)
@@ -82,8 +82,7 @@ func TestNumbersOfTheEnvironment(t *testing.T) {
 	}
 }
 
-// TestTheDocumentationNamesEveryVariable compares what is read with the package's documentation, both ways.
-func TestTheDocumentationNamesEveryVariable(t *testing.T) {
+func TestEveryEnvironmentVariableIsDocumented(t *testing.T) {
 	read := map[string]bool{}
 	if _, err := readEnvironment(func(name string) (string, bool) { read[name] = true; return "", false }); err != nil {
 		t.Fatal(err)
@@ -92,22 +91,22 @@ func TestTheDocumentationNamesEveryVariable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	callback := map[string]bool{}
+	documented := map[string]bool{}
 	for _, name := range regexp.MustCompile(`(CAMUNDA|ZEEBE)_[A-Z_]+`).FindAllString(string(doc), -1) {
-		callback[name] = true
+		documented[name] = true
 	}
-	if !maps.Equal(read, callback) || len(read) < 30 {
-		t.Errorf("read and documented variables differ:\n%v\n%v", slices.Sorted(maps.Keys(read)), slices.Sorted(maps.Keys(callback)))
+	if !maps.Equal(read, documented) || len(read) < 30 {
+		t.Errorf("read and documented variables differ:\n%v\n%v", slices.Sorted(maps.Keys(read)), slices.Sorted(maps.Keys(documented)))
 	}
 }
 
-func TestTheLogOfTheEnvironment(t *testing.T) {
+func TestLogLevelFromEnvironment(t *testing.T) {
 	for _, c := range []struct {
 		said  string
 		least slog.Level
 		on    bool
 	}{{"", slog.LevelWarn, true}, {"silent", 0, false}, {"off", 0, false}, {"error", slog.LevelError, true}, {"debug", slog.LevelDebug, true}, {"trace", slog.LevelDebug - 4, true}} {
-		s, err := readEnvironment(of(map[string]string{"CAMUNDA_SDK_LOG_LEVEL": c.said}))
+		s, err := readEnvironment(lookupIn(map[string]string{"CAMUNDA_SDK_LOG_LEVEL": c.said}))
 		if err != nil {
 			t.Error(err)
 		}
@@ -122,9 +121,8 @@ func TestTheLogOfTheEnvironment(t *testing.T) {
 	}
 }
 
-// TestSecretsAreNotPrinted prints everything that holds one, in every way.
 func TestSecretsAreNotPrinted(t *testing.T) {
-	s, err := readEnvironment(of(map[string]string{
+	s, err := readEnvironment(lookupIn(map[string]string{
 		"CAMUNDA_BASIC_AUTH_USERNAME": "demo", "CAMUNDA_BASIC_AUTH_PASSWORD": "geheim", "CAMUNDA_CLIENT_ID": "id", "CAMUNDA_CLIENT_SECRET": "geheim",
 		"CAMUNDA_OAUTH_URL": "http://u:geheim@h/token", "CAMUNDA_MTLS_KEY": "geheim", "CAMUNDA_MTLS_CERT": "c", "CAMUNDA_MTLS_KEY_PASSPHRASE": "geheim",
 	}))

@@ -7,8 +7,7 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// A job whose last try failed holds its instance up with an incident. Resolving that gives it another try.
-func TestResolvingTheIncidentOfAJob(t *testing.T) {
+func TestResolveGrantsJobRetry(t *testing.T) {
 	ctx := t.Context()
 	c := deploy(ctx)
 	defer c.Close()
@@ -39,8 +38,7 @@ func TestResolvingTheIncidentOfAJob(t *testing.T) {
 	}
 }
 
-// An option that is no parameter of an operation is refused, instead of having no effect.
-func TestAnOptionOfOtherOperations(t *testing.T) {
+func TestUnsupportedCallOptionIsRejected(t *testing.T) {
 	c, err := client.New()
 	if err != nil {
 		t.Fatal(err)

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-func TestHowRequestsTravel(t *testing.T) {
+func TestRequestEncoding(t *testing.T) {
 	at := time.Date(2026, 5, 6, 7, 8, 9, 0, time.UTC)
 	cases := []struct {
 		body any
@@ -54,12 +54,12 @@ func TestHowRequestsTravel(t *testing.T) {
 			continue
 		}
 		if string(data) != c.want {
-			t.Errorf("%T travels as\n%s, want\n%s", c.body, data, c.want)
+			t.Errorf("%T encodes as\n%s, want\n%s", c.body, data, c.want)
 		}
 	}
 }
 
-func TestHowResultsAreRead(t *testing.T) {
+func TestResponseDecoding(t *testing.T) {
 	var task UserTaskResult
 	text := `{"userTaskKey":"17","assignee":null,"name":"Pay","state":"LATER","priority":50,"candidateGroups":["sales"],"creationDate":"2026-05-06T07:08:09.123Z","dueDate":null,
 		"customHeaders":{"a":"b"},"unknown":{"x":1}}`
@@ -92,7 +92,7 @@ func TestHowResultsAreRead(t *testing.T) {
 	}
 }
 
-func TestKeysAreTextsAndWereNumbers(t *testing.T) {
+func TestKeysDecodeFromStringsAndNumbers(t *testing.T) {
 	for text, want := range map[string]string{`"17"`: "17", `2251799813685249`: "2251799813685249", `-1`: "-1", `null`: "", `true`: "!", `1.5`: "!", `{}`: "!"} {
 		var got struct{ UserTaskKey UserTaskKey }
 		err := json.Unmarshal([]byte(`{"userTaskKey":`+text+`}`), &got)
@@ -102,7 +102,7 @@ func TestKeysAreTextsAndWereNumbers(t *testing.T) {
 	}
 }
 
-func TestMissingAndNullAreTwoThings(t *testing.T) {
+func TestMissingDiffersFromNull(t *testing.T) {
 	var missing, null, set Nullable[int]
 	if err := json.Unmarshal([]byte("null"), &null); err != nil {
 		t.Fatal(err)

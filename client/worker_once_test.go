@@ -8,10 +8,9 @@ import (
 	"testing"
 )
 
-// TestRunningOnceDoesWhatThereIs has five jobs for a worker that takes two at a time.
-func TestRunningOnceDoesWhatThereIs(t *testing.T) {
-	d := newDepot(t, 5)
-	c := to(t, d.URL)
+func TestRunOnceProcessesAvailableJobs(t *testing.T) {
+	d := newJobServer(t, 5)
+	c := newTestClient(t, d.URL)
 	atOnce := 0
 	w := c.NewWorker("charge", func(_ context.Context, job *Job) (Object, error) {
 		atOnce++
@@ -31,18 +30,17 @@ func TestRunningOnceDoesWhatThereIs(t *testing.T) {
 	}
 }
 
-// TestRunningOnceEnds looks at what is left when a handler ends the context, the goroutine or panics.
-func TestRunningOnceEnds(t *testing.T) {
-	d := newDepot(t, 3)
-	c := to(t, d.URL)
+func TestRunOnceHandlesFailures(t *testing.T) {
+	d := newJobServer(t, 3)
+	c := newTestClient(t, d.URL)
 	ctx, cancel := context.WithCancel(t.Context())
 	w := c.NewWorker("charge", func(context.Context, *Job) (Object, error) { cancel(); return Object{}, ErrLeaveJob }, Concurrency(3))
 	if n, err := w.RunOnce(ctx); n != 1 || !errors.Is(err, context.Canceled) || w.Stats().Running != 0 {
 		t.Errorf("%d jobs, %v, %+v", n, err, w.Stats())
 	}
 
-	d = newDepot(t, 1)
-	w = to(t, d.URL).NewWorker("charge", func(context.Context, *Job) (Object, error) { panic("oh") })
+	d = newJobServer(t, 1)
+	w = newTestClient(t, d.URL).NewWorker("charge", func(context.Context, *Job) (Object, error) { panic("oh") })
 	if n, err := w.RunOnce(t.Context()); n != 1 || err != nil || w.Stats() != (WorkerStats{Activated: 1, Failed: 1}) {
 		t.Errorf("%d jobs, %v, %+v", n, err, w.Stats())
 	}
@@ -56,10 +54,10 @@ func TestRunningOnceEnds(t *testing.T) {
 	}
 }
 
-// TestRunningOnceOutlivesAHandlerThatEndsItsGoroutine is what t.FailNow in a handler does.
-func TestRunningOnceOutlivesAHandlerThatEndsItsGoroutine(t *testing.T) {
-	d := newDepot(t, 2)
-	w := to(t, d.URL).NewWorker("charge", func(context.Context, *Job) (Object, error) { runtime.Goexit(); return Object{}, nil }, Concurrency(2))
+// TestRunOnceCleansUpAfterGoexit simulates t.FailNow in a handler.
+func TestRunOnceCleansUpAfterGoexit(t *testing.T) {
+	d := newJobServer(t, 2)
+	w := newTestClient(t, d.URL).NewWorker("charge", func(context.Context, *Job) (Object, error) { runtime.Goexit(); return Object{}, nil }, Concurrency(2))
 	returned := false
 	var own sync.WaitGroup
 	own.Go(func() {
@@ -68,6 +66,6 @@ func TestRunningOnceOutlivesAHandlerThatEndsItsGoroutine(t *testing.T) {
 	})
 	own.Wait()
 	if returned || w.Stats().Running != 0 {
-		t.Errorf("returned: %v, %d jobs are still the worker's own", returned, w.Stats().Running)
+		t.Errorf("returned: %v, %d jobs are still tracked", returned, w.Stats().Running)
 	}
 }

@@ -14,12 +14,11 @@ import (
 	"time"
 )
 
-// A cluster that hands out twenty jobs to a worker that asked for two gets them all done, two at a time.
-func TestMoreJobsThanWereAskedFor(t *testing.T) {
+func TestSurplusJobsRespectConcurrency(t *testing.T) {
 	const jobs = 20
 	var handed atomic.Bool
 	done := make(chan string, jobs)
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		if !strings.HasSuffix(r.URL.Path, "/activation") {
 			done <- r.URL.Path
 			w.WriteHeader(204)
@@ -59,10 +58,9 @@ func TestMoreJobsThanWereAskedFor(t *testing.T) {
 	}
 }
 
-// A worker is closed when the answer with its jobs has begun to arrive. Nobody else would get them before their time is over, so it does them.
-func TestJobsThatArriveWhileAWorkerCloses(t *testing.T) {
+func TestClosingWorkerProcessesArrivingJobs(t *testing.T) {
 	begun, closing, done := make(chan struct{}), make(chan struct{}), make(chan string, 1)
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		if !strings.HasSuffix(r.URL.Path, "/activation") {
 			var body json.RawMessage
 			_ = json.NewDecoder(r.Body).Decode(&body)
@@ -91,6 +89,6 @@ func TestJobsThatArriveWhileAWorkerCloses(t *testing.T) {
 			t.Errorf("the job was answered with %s", path)
 		}
 	default:
-		t.Error("the job is nobody's")
+		t.Error("the job was dropped")
 	}
 }

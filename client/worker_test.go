@@ -17,21 +17,21 @@ import (
 	"time"
 )
 
-// depot is a small server of jobs. It takes one answer for each job, and may say for a while that it has too much to do.
-type depot struct {
+// jobServer is a fake job API. It accepts one outcome per job and can simulate overload.
+type jobServer struct {
 	*httptest.Server
-	mu       sync.Mutex
-	open     []string // keys of jobs to hand out
-	out      map[string]bool
-	answers  map[string][]string // by job: the last part of the path and the body
-	requests atomic.Int64
-	extended atomic.Int64
-	refuse   func() bool
-	arrived  chan struct{} // closed and made anew when an answer arrives
+	mu         sync.Mutex
+	open       []string // keys of jobs to hand out
+	activated  map[string]bool
+	outcomes   map[string][]string // by job key: the last path segment and the body
+	requests   atomic.Int64
+	extended   atomic.Int64
+	overloaded func() bool
+	arrived    chan struct{} // closed and replaced on each outcome
 }
 
-func newDepot(t *testing.T, jobs int) *depot {
-	d := &depot{out: map[string]bool{}, answers: map[string][]string{}, refuse: func() bool { return false }, arrived: make(chan struct{})}
+func newJobServer(t *testing.T, jobs int) *jobServer {
+	d := &jobServer{activated: map[string]bool{}, outcomes: map[string][]string{}, overloaded: func() bool { return false }, arrived: make(chan struct{})}
 	for i := range jobs {
 		d.open = append(d.open, fmt.Sprint(1000+i))
 	}
@@ -40,9 +40,9 @@ func newDepot(t *testing.T, jobs int) *depot {
 	return d
 }
 
-func (d *depot) serve(w http.ResponseWriter, r *http.Request) {
+func (d *jobServer) serve(w http.ResponseWriter, r *http.Request) {
 	d.requests.Add(1)
-	if d.refuse() {
+	if d.overloaded() {
 		problem(w, 503, resourceExhausted, "too much to do")
 		return
 	}
@@ -56,11 +56,11 @@ func (d *depot) serve(w http.ResponseWriter, r *http.Request) {
 		d.extended.Add(1)
 		w.WriteHeader(204)
 	default:
-		d.answer(w, parts[3], parts[4], string(body))
+		d.recordOutcome(w, parts[3], parts[4], string(body))
 	}
 }
 
-func (d *depot) activate(w http.ResponseWriter, r *http.Request, body []byte) {
+func (d *jobServer) activate(w http.ResponseWriter, r *http.Request, body []byte) {
 	var ask struct {
 		MaxJobsToActivate int
 		RequestTimeout    int64
@@ -72,7 +72,7 @@ func (d *depot) activate(w http.ResponseWriter, r *http.Request, body []byte) {
 		n := min(ask.MaxJobsToActivate, len(d.open))
 		jobs := make([]map[string]any, 0, n)
 		for _, k := range d.open[:n] {
-			d.out[k] = true
+			d.activated[k] = true
 			jobs = append(jobs, map[string]any{"jobKey": k, "retries": 3, "variables": map[string]any{"n": 17}, "customHeaders": map[string]any{}})
 		}
 		d.open = d.open[n:]
@@ -89,11 +89,11 @@ func (d *depot) activate(w http.ResponseWriter, r *http.Request, body []byte) {
 	}
 }
 
-func (d *depot) answer(w http.ResponseWriter, job, what, body string) {
+func (d *jobServer) recordOutcome(w http.ResponseWriter, job, what, body string) {
 	d.mu.Lock()
-	known := d.out[job]
-	delete(d.out, job)
-	d.answers[job] = append(d.answers[job], what+" "+body)
+	known := d.activated[job]
+	delete(d.activated, job)
+	d.outcomes[job] = append(d.outcomes[job], what+" "+body)
 	close(d.arrived)
 	d.arrived = make(chan struct{})
 	d.mu.Unlock()
@@ -104,12 +104,12 @@ func (d *depot) answer(w http.ResponseWriter, job, what, body string) {
 	w.WriteHeader(204)
 }
 
-// await waits until n jobs have been answered.
-func (d *depot) await(t *testing.T, n int) {
+// await blocks until n jobs have an outcome.
+func (d *jobServer) await(t *testing.T, n int) {
 	t.Helper()
 	for {
 		d.mu.Lock()
-		arrived, have := d.arrived, len(d.answers)
+		arrived, have := d.arrived, len(d.outcomes)
 		d.mu.Unlock()
 		if have >= n {
 			return
@@ -122,17 +122,17 @@ func (d *depot) await(t *testing.T, n int) {
 	}
 }
 
-func (d *depot) only(t *testing.T) string {
+func (d *jobServer) onlyOutcome(t *testing.T) string {
 	t.Helper()
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if len(d.answers) != 1 || len(d.answers["1000"]) != 1 {
-		t.Fatalf("answers %v, want one", d.answers)
+	if len(d.outcomes) != 1 || len(d.outcomes["1000"]) != 1 {
+		t.Fatalf("answers %v, want one", d.outcomes)
 	}
-	return d.answers["1000"][0]
+	return d.outcomes["1000"][0]
 }
 
-func TestWhatBecomesOfAJob(t *testing.T) {
+func TestJobOutcomes(t *testing.T) {
 	cases := []struct {
 		name    string
 		handler Handler
@@ -179,8 +179,8 @@ func TestWhatBecomesOfAJob(t *testing.T) {
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
-			d := newDepot(t, 1)
-			w := to(t, d.URL).NewWorker("charge", c.handler, c.opts...)
+			d := newJobServer(t, 1)
+			w := newTestClient(t, d.URL).NewWorker("charge", c.handler, c.opts...)
 			if err := w.Start(t.Context()); err != nil {
 				t.Fatal(err)
 			}
@@ -188,7 +188,7 @@ func TestWhatBecomesOfAJob(t *testing.T) {
 			if err := w.Close(); err != nil {
 				t.Error(err)
 			}
-			if got := d.only(t); got != c.want {
+			if got := d.onlyOutcome(t); got != c.want {
 				t.Errorf("answered %s\nwant     %s", got, c.want)
 			}
 			if got := w.Stats(); got != c.stats {
@@ -198,16 +198,15 @@ func TestWhatBecomesOfAJob(t *testing.T) {
 	}
 }
 
-// TestAFailureIsNotSilent in the log, unless the program is told itself, or the model expects it.
-func TestAFailureIsNotSilent(t *testing.T) {
+func TestUnhandledJobErrorsAreLogged(t *testing.T) {
 	quiet := OnJobError(func(*Job, error) {})
 	for _, c := range []struct {
 		err  error
 		opts []WorkerOption
 		said bool
 	}{{errors.New("no money"), nil, true}, {errors.New("no money"), []WorkerOption{quiet}, false}, {&BPMNError{Code: "NO_MONEY"}, nil, false}, {nil, nil, false}} {
-		d, log := newDepot(t, 1), &bytes.Buffer{}
-		w := to(t, d.URL, WithLogger(slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn})))).
+		d, log := newJobServer(t, 1), &bytes.Buffer{}
+		w := newTestClient(t, d.URL, WithLogger(slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn})))).
 			NewWorker("charge", func(context.Context, *Job) (Object, error) { return Object{}, c.err }, c.opts...)
 		if err := w.Start(t.Context()); err != nil {
 			t.Fatal(err)
@@ -222,12 +221,12 @@ func TestAFailureIsNotSilent(t *testing.T) {
 	}
 }
 
-func TestAWorkerIsBoundedAndDrains(t *testing.T) {
-	d := newDepot(t, 40)
+func TestWorkerLimitsConcurrencyAndDrains(t *testing.T) {
+	d := newJobServer(t, 40)
 	var now, most atomic.Int64
 	started, release := make(chan struct{}, 40), make(chan struct{})
 	ctx, cancel := context.WithCancel(t.Context())
-	w := to(t, d.URL).NewWorker("charge", func(ctx context.Context, _ *Job) (Object, error) {
+	w := newTestClient(t, d.URL).NewWorker("charge", func(ctx context.Context, _ *Job) (Object, error) {
 		most.Store(max(most.Load(), now.Add(1)))
 		started <- struct{}{}
 		<-release
@@ -239,7 +238,7 @@ func TestAWorkerIsBoundedAndDrains(t *testing.T) {
 	for range 8 {
 		<-started
 	}
-	cancel() // the handlers go on, and their contexts with them
+	cancel() // does not cancel running handlers
 	close(release)
 	if err := <-ended; err != nil {
 		t.Error(err)
@@ -249,11 +248,11 @@ func TestAWorkerIsBoundedAndDrains(t *testing.T) {
 	}
 }
 
-func TestADrainEndsHandlersThatDoNotEnd(t *testing.T) {
-	d := newDepot(t, 1)
+func TestDrainTimeoutCancelsHandlers(t *testing.T) {
+	d := newJobServer(t, 1)
 	started := make(chan struct{})
 	cause := make(chan error, 1)
-	w := to(t, d.URL).NewWorker("charge", func(ctx context.Context, _ *Job) (Object, error) {
+	w := newTestClient(t, d.URL).NewWorker("charge", func(ctx context.Context, _ *Job) (Object, error) {
 		close(started)
 		<-ctx.Done()
 		cause <- context.Cause(ctx)
@@ -271,9 +270,9 @@ func TestADrainEndsHandlersThatDoNotEnd(t *testing.T) {
 	}
 }
 
-func TestAJobsTimeIsExtendedWhileItsHandlerRuns(t *testing.T) {
-	d := newDepot(t, 1)
-	c := to(t, d.URL)
+func TestJobLockIsExtended(t *testing.T) {
+	d := newJobServer(t, 1)
+	c := newTestClient(t, d.URL)
 	w := c.NewWorker("charge", func(ctx context.Context, job *Job) (Object, error) {
 		first := job.LockedUntil()
 		for d.extended.Load() < 3 && ctx.Err() == nil {
@@ -291,13 +290,13 @@ func TestAJobsTimeIsExtendedWhileItsHandlerRuns(t *testing.T) {
 	if err := w.Close(); err != nil {
 		t.Error(err)
 	}
-	if got := d.only(t); got != "completion {}" {
+	if got := d.onlyOutcome(t); got != "completion {}" {
 		t.Error(got)
 	}
 }
 
 func TestClosingTheClientDrainsItsWorkers(t *testing.T) {
-	d := newDepot(t, 1)
+	d := newJobServer(t, 1)
 	c, err := New(WithoutEnvironment(), WithAddress(d.URL))
 	if err != nil {
 		t.Fatal(err)
@@ -316,22 +315,21 @@ func TestClosingTheClientDrainsItsWorkers(t *testing.T) {
 	if err := c.Close(); err != nil {
 		t.Error(err)
 	}
-	if got := d.only(t); got != "completion {}" {
+	if got := d.onlyOutcome(t); got != "completion {}" {
 		t.Error(got)
 	}
 }
 
-// TestWorkersThatWaitTakeNobodysPlace has more workers wait for jobs than calls are allowed at once, and another call go by.
-func TestWorkersThatWaitTakeNobodysPlace(t *testing.T) {
-	d := newDepot(t, 0)
-	c := to(t, d.URL, WithBackpressure(Strict))
+func TestLongPollsDoNotHoldLimiterSlots(t *testing.T) {
+	d := newJobServer(t, 0)
+	c := newTestClient(t, d.URL, WithBackpressure(Strict))
 	for i := range 40 {
 		if err := c.NewWorker(fmt.Sprint(i), func(context.Context, *Job) (Object, error) { return Object{}, nil }).Start(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for d.requests.Load() < 40 {
-		runtime.Gosched() // they are on their way
+		runtime.Gosched()
 	}
 	if err := c.FailJob(t.Context(), "1", JobFailRequest{}); !errors.Is(err, ErrNotFound) {
 		t.Error(err)
@@ -341,17 +339,17 @@ func TestWorkersThatWaitTakeNobodysPlace(t *testing.T) {
 	}
 }
 
-// TestAFleetUnderBursts has 200 goroutines do jobs of a cluster that for a tenth of the time has too much to do. Every job is
-// completed once, and the fleet does not make the bad moments worse: at most 1.3 requests a job, those for new jobs included.
-func TestAFleetUnderBursts(t *testing.T) {
+// TestWorkerUnderOverloadBursts checks that 200 handlers complete each job once, with at most 1.3 requests per job,
+// while the server is overloaded about a tenth of the time.
+func TestWorkerUnderOverloadBursts(t *testing.T) {
 	jobs := 20_000
 	if testing.Short() {
 		jobs = 2_000
 	}
-	d := newDepot(t, jobs)
+	d := newJobServer(t, jobs)
 	start := time.Now()
 	var rejected atomic.Int64
-	d.refuse = func() bool {
+	d.overloaded = func() bool {
 		bad := time.Since(start)%(500*time.Millisecond) < 60*time.Millisecond
 		if bad {
 			rejected.Add(1)
@@ -382,9 +380,9 @@ func TestAFleetUnderBursts(t *testing.T) {
 			t.Fatalf("job %d was done %d times", i, n)
 		}
 	}
-	for job, answers := range d.answers {
-		if len(answers) != 1 || answers[0] != "completion {}" {
-			t.Fatalf("job %s was answered %q", job, answers)
+	for job, outcomes := range d.outcomes {
+		if len(outcomes) != 1 || outcomes[0] != "completion {}" {
+			t.Fatalf("job %s was answered %q", job, outcomes)
 		}
 	}
 	if s := w.Stats(); s.Completed != uint64(jobs) || s.Lost != 0 {

@@ -7,8 +7,8 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// TestBeyondTheCluster evaluates logic that a cluster refuses. The answers are those of the DMN standard.
-func TestBeyondTheCluster(t *testing.T) {
+// TestLogicBeyondCamunda checks logic that Camunda 8 rejects against the DMN standard.
+func TestLogicBeyondCamunda(t *testing.T) {
 	// L(…) in a model is a literal expression.
 	for _, c := range []struct{ name, body, vars, want string }{
 		{"conditional", `<conditional><if>L(x > 1)</if><then>L("big")</then><else>L("small")</else></conditional>`, `{"x":2}`, `"big"`},

@@ -6,46 +6,45 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/diagnostic"
 	"github.com/tutti-io/tutti/internal/xmlread"
 )
 
-// Parse reads one DMN file. name is what the file is called in problems. The error is an *InvalidError that holds every reason why the file
-// cannot be used.
+// Parse parses and compiles a DMN file. name identifies the file in problems. The error is an *InvalidError.
 func Parse(name string, data []byte) (*Requirements, error) {
-	b := &builder{problems: problems{file: name}, expressions: map[string]parsed{}, tests: map[string]parsed{},
-		decisions: map[*node]*Decision{}, known: map[*node]*knowledge{}, models: map[string]*node{}, imports: map[string]bool{}}
+	b := &builder{problems: problems{diagnostic.Collector{File: name}}, expressions: map[string]parseResult{}, tests: map[string]parseResult{},
+		decisions: map[*node]*Decision{}, invocables: map[*node]*invocable{}, models: map[string]*node{}, imports: map[string]bool{}}
 	doc, err := readXML(data)
 	if err != nil {
 		var bad *xmlread.Error
 		errors.As(err, &bad)
-		b.list = append(b.list, Problem{File: name, Line: bad.Line, Message: bad.Message})
-		return nil, b.err()
+		b.Problems = append(b.Problems, Problem{File: name, Line: bad.Line, Message: bad.Message})
+		return nil, b.Err()
 	}
-	b.doc, b.warnings.file = doc, name
+	b.doc, b.warnings.File = doc, name
 	model := b.model()
-	if err := b.err(); err != nil {
+	if err := b.Err(); err != nil {
 		return nil, err
 	}
-	model.Warnings = b.warnings.list
+	model.Warnings = b.warnings.Sorted()
 	return model, nil
 }
 
-// builder makes Requirements out of a document. It goes on after a problem, so that all of them are found; what it has built is
-// thrown away when there was one.
+// builder compiles a document. It continues after a problem in order to find all of them; the result is then discarded.
 type builder struct {
 	problems
 	warnings    problems
 	doc         *document
-	expressions map[string]parsed // each distinct text is parsed once
-	tests       map[string]parsed
+	expressions map[string]parseResult // each distinct text is parsed once
+	tests       map[string]parseResult
 	decisions   map[*node]*Decision
-	known       map[*node]*knowledge
+	invocables  map[*node]*invocable
 	models      map[string]*node // business knowledge models and decision services by name, the first of each
 	imports     map[string]bool  // namespaces of imported models
-	scope       []string         // names that boxed expressions around the current one define
+	scope       []string         // names defined by the enclosing boxed expressions
 }
 
-type parsed struct {
+type parseResult struct {
 	expr *feel.Expression
 	err  error
 }
@@ -54,13 +53,13 @@ func (b *builder) model() *Requirements {
 	root := b.doc.root
 	m := &Requirements{ID: root.attr("id"), Name: root.attr("name"), Namespace: root.attr("namespace"), Version: b.doc.version, byID: map[string]*Decision{}}
 	if m.Name == "" {
-		b.add(root, "", "the definitions have no name; add name=\"…\"")
+		b.addf(root, "", "the definitions have no name; add name=\"…\"")
 	}
 	if m.ID == "" {
 		m.ID = m.Name
 	}
 	for _, n := range b.doc.dups {
-		b.add(n, "", "the id '%s' is used twice, first in line %d; ids must be unique in a file", clip(n.attr("id")), b.doc.ids[n.attr("id")].line)
+		b.addf(n, "", "the id '%s' is used twice, first in line %d; ids must be unique in a file", clip(n.attr("id")), b.doc.ids[n.attr("id")].line)
 	}
 	for _, n := range root.children {
 		name := n.attr("name")
@@ -71,7 +70,7 @@ func (b *builder) model() *Requirements {
 			b.models[name] = n
 		}
 	}
-	nodes := root.all("decision")
+	nodes := root.childrenNamed("decision")
 	for _, n := range nodes {
 		d := b.declare(n)
 		m.decisions = append(m.decisions, d)
@@ -79,29 +78,29 @@ func (b *builder) model() *Requirements {
 			m.byID[d.ID] = d
 		}
 	}
-	if b.cyclic(nodes, requiredDecisions, "decisions") || b.cyclic(root.all("businessKnowledgeModel"), requiredKnowledge, "business knowledge models") {
-		return nil // what follows walks the requirements
+	if b.reportCycles(nodes, requiredDecisions, "decisions") || b.reportCycles(root.childrenNamed("businessKnowledgeModel"), requiredKnowledge, "business knowledge models") {
+		return nil // the steps below need an acyclic graph
 	}
 	for _, n := range nodes {
-		b.decision(n, b.decisions[n])
+		b.compileDecision(n, b.decisions[n])
 	}
 	return m
 }
 
-// declare makes the decision without its logic, so that others can point at it.
+// declare creates a decision without its logic, so that other decisions can reference it.
 func (b *builder) declare(n *node) *Decision {
 	d := &Decision{ID: n.attr("id"), Name: n.attr("name")}
 	if d.Name == "" {
-		b.add(n, "", "the decision has no name; add name=\"…\"")
+		b.addf(n, "", "the decision has no name; add name=\"…\"")
 	}
 	if d.ID == "" {
 		d.ID = d.Name
 	}
-	d.result = d.ID
+	d.resultName = d.ID
 	if v := n.child("variable"); v != nil {
-		d.result, d.resultType = v.attr("name"), v.attr("typeRef")
-		if d.result == "" {
-			b.add(v, "variable", "the variable of the decision has no name; add name=\"…\"")
+		d.resultName, d.resultType = v.attr("name"), v.attr("typeRef")
+		if d.resultName == "" {
+			b.addf(v, "variable", "the variable of the decision has no name; add name=\"…\"")
 		}
 	}
 	if ext := n.child("extensionElements"); ext != nil {
@@ -115,28 +114,28 @@ func (b *builder) declare(n *node) *Decision {
 	return d
 }
 
-// decision adds requirements and logic.
-func (b *builder) decision(n *node, d *Decision) {
-	for _, r := range n.all("informationRequirement") {
+// compileDecision adds the requirements and logic to a declared decision.
+func (b *builder) compileDecision(n *node, d *Decision) {
+	for _, r := range n.childrenNamed("informationRequirement") {
 		if ref := r.child("requiredDecision"); ref != nil {
-			if to := b.follow(ref, "decision"); to != nil {
+			if to := b.resolveHref(ref, "decision"); to != nil {
 				other := b.decisions[to]
 				d.requires = append(d.requires, other)
 				other.shared, other.required = other.required, true
 			}
 		}
 	}
-	d.knows = b.knowledge(n)
+	d.invocables = b.requiredInvocables(n)
 	b.scope = b.scope[:0]
 	for _, r := range d.requires {
-		b.scope = append(b.scope, r.result)
+		b.scope = append(b.scope, r.resultName)
 	}
-	for _, k := range d.knows {
+	for _, k := range d.invocables {
 		b.scope = append(b.scope, k.name)
 	}
-	body := boxed(n)
+	body := boxedChild(n)
 	if body == nil {
-		b.add(n, "", "the decision has no logic; expected a decision table, a literal expression or another boxed expression")
+		b.addf(n, "", "the decision has no logic; expected a decision table, a literal expression or another boxed expression")
 		return
 	}
 	if d.logic = b.logic(body, ""); d.logic != nil {
@@ -144,45 +143,45 @@ func (b *builder) decision(n *node, d *Decision) {
 	}
 }
 
-// follow finds the element that a reference such as <requiredDecision href="#id"/> means.
-func (b *builder) follow(ref *node, kinds ...string) *node {
+// resolveHref returns the element that ref's href points to, or reports a problem.
+func (b *builder) resolveHref(ref *node, kinds ...string) *node {
 	href := ref.attr("href")
 	prefix, id, ok := strings.Cut(href, "#")
 	if !ok {
-		b.add(ref, ref.name, "the reference '%s' is no reference; expected href=\"#id\" of an element of this file", clip(href))
+		b.addf(ref, ref.name, "the reference '%s' is invalid; expected href=\"#id\" of an element of this file", clip(href))
 		return nil
 	}
 	to := b.doc.ids[id]
 	switch {
 	case to == nil && b.imports[prefix]:
-		b.add(ref, ref.name, "'%s' is an element of an imported model; imports are not read: put all decisions that belong together into one file", clip(href))
+		b.addf(ref, ref.name, "'%s' is an element of an imported model; imports are not read: put all decisions that belong together into one file", clip(href))
 	case to == nil:
-		b.add(ref, ref.name, "'%s' refers to an element that this file does not have", clip(href))
+		b.addf(ref, ref.name, "'%s' refers to an element that this file does not have", clip(href))
 	case to.parent != b.doc.root || !slices.Contains(kinds, to.name) || to.space != spaceDMN:
-		b.add(ref, ref.name, "'%s' refers to a %s; expected a %s", clip(href), to.name, strings.Join(kinds, " or "))
+		b.addf(ref, ref.name, "'%s' refers to a %s; expected a %s", clip(href), to.name, strings.Join(kinds, " or "))
 	default:
 		return to
 	}
 	return nil
 }
 
-// requiredDecisions and requiredKnowledge give the references out of an element, for the search for cycles.
+// requiredDecisions returns n's requiredDecision references.
 func requiredDecisions(n *node) (refs []*node) {
-	for _, r := range n.all("informationRequirement") {
-		refs = append(refs, r.all("requiredDecision")...)
+	for _, r := range n.childrenNamed("informationRequirement") {
+		refs = append(refs, r.childrenNamed("requiredDecision")...)
 	}
 	return refs
 }
 
 func requiredKnowledge(n *node) (refs []*node) {
-	for _, r := range n.all("knowledgeRequirement") {
-		refs = append(refs, r.all("requiredKnowledge")...)
+	for _, r := range n.childrenNamed("knowledgeRequirement") {
+		refs = append(refs, r.childrenNamed("requiredKnowledge")...)
 	}
 	return refs
 }
 
-// cyclic reports requirements that lead back to where they began. It keeps its own stack: a chain may be long.
-func (b *builder) cyclic(nodes []*node, refs func(*node) []*node, what string) (found bool) {
+// reportCycles records a problem for each requirement cycle. It is iterative because chains may be long.
+func (b *builder) reportCycles(nodes []*node, refs func(*node) []*node, what string) (found bool) {
 	type step struct {
 		n    *node
 		next []*node
@@ -210,7 +209,7 @@ func (b *builder) cyclic(nodes []*node, refs func(*node) []*node, what string) (
 			}
 			switch state[to] {
 			case open:
-				b.add(ref, "", "the requirements of the %s go in a circle: it requires '%s', which requires it", what, clip(id))
+				b.addf(ref, "", "the requirements of the %s form a cycle: it requires '%s', which requires it", what, clip(id))
 				found = true
 			case 0:
 				state[to] = open
@@ -221,25 +220,26 @@ func (b *builder) cyclic(nodes []*node, refs func(*node) []*node, what string) (
 	return found
 }
 
-// knowledge compiles what an element's knowledge requirements point at. Models that nothing requires are not looked at, as in a cluster.
-func (b *builder) knowledge(n *node) (out []*knowledge) {
+// requiredInvocables compiles the targets of n's knowledge requirements. As in Camunda 8, unreferenced models are not
+// validated.
+func (b *builder) requiredInvocables(n *node) (out []*invocable) {
 	for _, ref := range requiredKnowledge(n) {
-		if to := b.follow(ref, "businessKnowledgeModel", "decisionService"); to != nil {
-			out = append(out, b.know(to))
+		if to := b.resolveHref(ref, "businessKnowledgeModel", "decisionService"); to != nil {
+			out = append(out, b.compileInvocable(to))
 		}
 	}
 	return out
 }
 
-func (b *builder) know(n *node) *knowledge {
-	if k := b.known[n]; k != nil {
+func (b *builder) compileInvocable(n *node) *invocable {
+	if k := b.invocables[n]; k != nil {
 		return k
 	}
-	k := &knowledge{id: n.attr("id"), name: n.attr("name")}
+	k := &invocable{id: n.attr("id"), name: n.attr("name")}
 	if k.name == "" {
-		b.add(n, "", "the %s has no name; add name=\"…\"", n.name)
+		b.addf(n, "", "the %s has no name; add name=\"…\"", n.name)
 	}
-	b.known[n] = k
+	b.invocables[n] = k
 	outer := b.scope
 	defer func() { b.scope = outer }()
 	b.scope = nil
@@ -247,13 +247,13 @@ func (b *builder) know(n *node) *knowledge {
 		b.service(n, k)
 		return k
 	}
-	k.knows = b.knowledge(n)
-	for _, known := range k.knows {
+	k.invocables = b.requiredInvocables(n)
+	for _, known := range k.invocables {
 		b.scope = append(b.scope, known.name)
 	}
 	if f := n.child("encapsulatedLogic"); f != nil {
 		k.params = b.params(f, "encapsulated logic")
-		if body := b.body(f, "encapsulated logic"); body != nil {
+		if body := b.requiredBody(f, "encapsulated logic"); body != nil {
 			k.logic = b.logic(body, "")
 		}
 	}
@@ -261,26 +261,26 @@ func (b *builder) know(n *node) *knowledge {
 }
 
 // service compiles a decision service. Its parameters are its input data and then its input decisions.
-func (b *builder) service(n *node, k *knowledge) {
+func (b *builder) service(n *node, k *invocable) {
 	s := &service{}
-	for _, ref := range n.all("inputData") {
-		if to := b.follow(ref, "inputData"); to != nil {
+	for _, ref := range n.childrenNamed("inputData") {
+		if to := b.resolveHref(ref, "inputData"); to != nil {
 			k.params = append(k.params, param{name: variableName(to)})
 		}
 	}
-	for _, ref := range n.all("inputDecision") {
-		if to := b.follow(ref, "decision"); to != nil {
+	for _, ref := range n.childrenNamed("inputDecision") {
+		if to := b.resolveHref(ref, "decision"); to != nil {
 			s.inputs = append(s.inputs, b.decisions[to])
-			k.params = append(k.params, param{name: b.decisions[to].result})
+			k.params = append(k.params, param{name: b.decisions[to].resultName})
 		}
 	}
-	for _, ref := range n.all("outputDecision") {
-		if to := b.follow(ref, "decision"); to != nil {
+	for _, ref := range n.childrenNamed("outputDecision") {
+		if to := b.resolveHref(ref, "decision"); to != nil {
 			s.outputs = append(s.outputs, b.decisions[to])
 		}
 	}
 	if len(s.outputs) == 0 {
-		b.add(n, "", "the decision service has no output decision")
+		b.addf(n, "", "the decision service has no output decision")
 	}
 	k.logic = s
 }

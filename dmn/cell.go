@@ -6,22 +6,22 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// simple is what the index understands of a cell: alternatives of one kind of value. Everything else stays with feel.
-type simple struct {
+// simpleTest is an indexable input entry: a list of literals and ranges of one kind.
+type simpleTest struct {
 	kind   feel.Kind // of string, number, boolean, date, null
 	equals []feel.Value
 	ranges []bounds
 }
 
-// bounds is a range of numbers or dates; a nil end is open.
+// bounds is a range of numbers or dates. A nil end is unbounded.
 type bounds struct {
 	from, to             *feel.Value
 	fromClosed, toClosed bool
 }
 
-// simpleTests reads cells such as `"a", "b"`, `42`, `true`, `null`, `> 5`, `[1..10), 20`, `< date("2026-01-01")`.
-func simpleTests(text string) (simple, bool) {
-	var s simple
+// parseSimpleTest parses entries such as `"a", "b"`, `null`, `> 5`, `[1..10), 20` or `< date("2026-01-01")`.
+func parseSimpleTest(text string) (simpleTest, bool) {
+	var s simpleTest
 	in := scanner{rest: text}
 	for {
 		kind, ok := in.test(&s)
@@ -29,11 +29,11 @@ func simpleTests(text string) (simple, bool) {
 			return s, false
 		}
 		s.kind = kind
-		in.blank()
+		in.skipSpace()
 		if in.rest == "" {
 			return s, true
 		}
-		if !in.take(",") {
+		if !in.accept(",") {
 			return s, false
 		}
 	}
@@ -42,11 +42,11 @@ func simpleTests(text string) (simple, bool) {
 // scanner reads the text of a cell from left to right.
 type scanner struct{ rest string }
 
-func (in *scanner) blank() { in.rest = strings.TrimLeft(in.rest, " \t\r\n") }
+func (in *scanner) skipSpace() { in.rest = strings.TrimLeft(in.rest, " \t\r\n") }
 
-// take skips blanks and, when it comes next, the token.
-func (in *scanner) take(token string) bool {
-	in.blank()
+// accept skips white space and consumes token if it is next.
+func (in *scanner) accept(token string) bool {
+	in.skipSpace()
 	rest, ok := strings.CutPrefix(in.rest, token)
 	if ok {
 		in.rest = rest
@@ -54,10 +54,10 @@ func (in *scanner) take(token string) bool {
 	return ok
 }
 
-// test reads one alternative into s and tells what kind of value it takes.
-func (in *scanner) test(s *simple) (feel.Kind, bool) {
+// test parses one alternative into s and returns its kind.
+func (in *scanner) test(s *simpleTest) (feel.Kind, bool) {
 	for _, op := range []string{"<=", ">=", "<", ">"} {
-		if !in.take(op) {
+		if !in.accept(op) {
 			continue
 		}
 		v, ok := in.orderable()
@@ -71,8 +71,8 @@ func (in *scanner) test(s *simple) (feel.Kind, bool) {
 		return v.Kind(), ok
 	}
 	for _, start := range []string{"[", "(", "]"} {
-		if in.take(start) {
-			return in.between(s, start == "[")
+		if in.accept(start) {
+			return in.rangeTail(s, start == "[")
 		}
 	}
 	v, ok := in.value()
@@ -80,13 +80,13 @@ func (in *scanner) test(s *simple) (feel.Kind, bool) {
 	return v.Kind(), ok
 }
 
-// between reads the rest of a range.
-func (in *scanner) between(s *simple, fromClosed bool) (feel.Kind, bool) {
+// rangeTail parses a range after its opening bracket.
+func (in *scanner) rangeTail(s *simpleTest, fromClosed bool) (feel.Kind, bool) {
 	from, ok1 := in.orderable()
-	dots := in.take("..")
+	dots := in.accept("..")
 	to, ok2 := in.orderable()
-	toClosed := in.take("]")
-	if !toClosed && !in.take(")") && !in.take("[") || !ok1 || !ok2 || !dots || from.Kind() != to.Kind() {
+	toClosed := in.accept("]")
+	if !toClosed && !in.accept(")") && !in.accept("[") || !ok1 || !ok2 || !dots || from.Kind() != to.Kind() {
 		return 0, false
 	}
 	s.ranges = append(s.ranges, bounds{&from, &to, fromClosed, toClosed})
@@ -101,26 +101,25 @@ func (in *scanner) orderable() (feel.Value, bool) {
 
 // value reads a literal.
 func (in *scanner) value() (feel.Value, bool) {
-	in.blank()
+	in.skipSpace()
 	switch {
 	case in.rest == "":
 		return feel.Null, false
 	case in.rest[0] == '"':
 		return in.text()
-	case in.take("true"):
-		return feel.Bool(true), in.ends()
-	case in.take("false"):
-		return feel.Bool(false), in.ends()
-	case in.take("null"):
-		return feel.Null, in.ends()
-	case in.take("date(\""):
+	case in.accept("true"):
+		return feel.Bool(true), in.atWordEnd()
+	case in.accept("false"):
+		return feel.Bool(false), in.atWordEnd()
+	case in.accept("null"):
+		return feel.Null, in.atWordEnd()
+	case in.accept("date(\""):
 		return in.date()
 	}
 	return in.number()
 }
 
-// ends tells whether a word ends here.
-func (in *scanner) ends() bool {
+func (in *scanner) atWordEnd() bool {
 	return in.rest == "" || strings.IndexByte(" \t\r\n,", in.rest[0]) >= 0
 }
 
@@ -135,7 +134,7 @@ func (in *scanner) text() (feel.Value, bool) {
 	return v, true
 }
 
-// date reads what stands after `date("`; FEEL itself reads the date.
+// date parses a date literal after `date("`.
 func (in *scanner) date() (feel.Value, bool) {
 	text, rest, ok := strings.Cut(in.rest, "\")")
 	if !ok || len(text) > 20 || strings.ContainsAny(text, "\"\\") {

@@ -54,7 +54,7 @@ type tckValue struct {
 	} `xml:"list"`
 }
 
-// json gives the value as a client would send it: dates, times and durations as text.
+// json returns the value as a client would send it: dates, times and durations as text.
 func (v tckValue) json() any {
 	switch {
 	case v.List != nil:
@@ -88,32 +88,32 @@ func (v tckValue) json() any {
 	return temporal{kind, strings.TrimSpace(text)}
 }
 
-// temporal is a date, time or duration; it travels as text.
+// temporal is a date, time or duration, encoded as a JSON string.
 type temporal struct{ kind, text string }
 
 func (t temporal) MarshalJSON() ([]byte, error) { return json.Marshal(t.text) }
 
-// agrees compares what was expected with what came as JSON. The kit writes irrational numbers with eight decimals.
-func agrees(want, got any) bool {
+// matchesExpected compares JSON values to eight decimal places, the TCK's precision.
+func matchesExpected(want, got any) bool {
 	switch w := want.(type) {
 	case nil:
 		return got == nil
 	case []any:
 		g, ok := got.([]any)
 		for i := 0; ok && i < len(w) && len(w) == len(g); i++ {
-			ok = agrees(w[i], g[i])
+			ok = matchesExpected(w[i], g[i])
 		}
 		return ok && len(w) == len(g)
 	case map[string]any:
 		g, ok := got.(map[string]any)
 		for k, x := range w {
 			y, has := g[k]
-			ok = ok && has && agrees(x, y)
+			ok = ok && has && matchesExpected(x, y)
 		}
 		return ok && len(w) == len(g)
 	case json.Number:
 		g, ok := got.(json.Number)
-		return ok && near(string(w), string(g))
+		return ok && approximatelyEqual(string(w), string(g))
 	case temporal:
 		g, ok := got.(string)
 		return ok && (g == w.text || sameInstant(w.kind, w.text, g))
@@ -121,7 +121,7 @@ func agrees(want, got any) bool {
 	return want == got
 }
 
-func near(a, b string) bool {
+func approximatelyEqual(a, b string) bool {
 	x, ok1 := new(big.Rat).SetString(a)
 	y, ok2 := new(big.Rat).SetString(b)
 	if !ok1 || !ok2 {
@@ -189,8 +189,8 @@ func parts(t *testing.T, model []byte) (out []*part) {
 	}
 }
 
-// needed cuts a model down to one decision and what it requires: the kit's files hold many decisions, some of which no cluster can read.
-func needed(model []byte, all []*part, decision *part) []byte {
+// pruneModel keeps one decision and its requirements, because TCK files also contain unsupported decisions.
+func pruneModel(model []byte, all []*part, decision *part) []byte {
 	keep := map[*part]bool{decision: true}
 	for todo := []*part{decision}; len(todo) > 0; todo = todo[1:] {
 		for _, ref := range todo[0].refs {
@@ -213,14 +213,14 @@ func needed(model []byte, all []*part, decision *part) []byte {
 	return append(out, model[at:]...)
 }
 
-// tckOutcome is what became of one expected result.
+// tckOutcome is the verdict for one expected result.
 type tckOutcome struct {
 	key, name string // file, case/result
 	pass      bool
 	why       string
 }
 
-// run evaluates all results of one file of test cases.
+// runTCK evaluates all test cases of one file.
 func runTCK(t *testing.T, key, path string) (out []tckOutcome) {
 	data, err := os.ReadFile(path)
 	if err != nil {
@@ -254,7 +254,7 @@ func checkTCK(models map[string]*Requirements, model []byte, all []*part, c tckC
 			return false, "no such decision"
 		}
 		var err error
-		if m, err = Parse("model.dmn", needed(model, all, all[i])); err != nil {
+		if m, err = Parse("model.dmn", pruneModel(model, all, all[i])); err != nil {
 			return false, err.Error()
 		}
 		models[want.Name] = m
@@ -287,14 +287,14 @@ func checkTCK(models map[string]*Requirements, model []byte, all []*part, c tckC
 	if err := dec.Decode(&got); err != nil {
 		return false, err.Error()
 	}
-	if !agrees(want.Expected.json(), got) {
+	if !matchesExpected(want.Expected.json(), got) {
 		expected, _ := json.Marshal(want.Expected.json())
 		return false, fmt.Sprintf("expected %s, got %s %s", expected, res.Output.AppendJSON(nil), res.Failure)
 	}
 	return true, ""
 }
 
-// TestConformance runs the kit: what a JVM cluster passes must pass; of the rest it counts. With -v it lists every result that does not pass.
+// TestConformance runs the TCK. Cases that Camunda 8 passes must pass; the others are counted and listed with -v.
 func TestConformance(t *testing.T) {
 	data, err := os.ReadFile(filepath.Join(tckPath, "reference-passing.json"))
 	if err != nil {

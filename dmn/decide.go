@@ -6,63 +6,63 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// decide evaluates what a decision requires and then the decision. A decision that was done before is not evaluated again, but its trace is
-// written again, as a cluster does.
-func (r *run) decide(d *Decision) (feel.Value, error) {
-	if o, ok := r.done[d]; ok {
-		return r.again(o)
+// evalDecision evaluates d after its required decisions. A cached result is reused, but its trace entries are repeated,
+// as in Camunda 8.
+func (r *run) evalDecision(d *Decision) (feel.Value, error) {
+	if o, ok := r.cache[d]; ok {
+		return r.replayTrace(o)
 	}
 	if err := r.enter(); err != nil {
-		return feel.Null, &failure{d.ID, err}
+		return feel.Null, &decisionError{d.ID, err}
 	}
 	defer r.leave()
 	from := len(r.evaluated)
-	v, err := r.decideOnce(d)
+	v, err := r.evalUncached(d)
 	if !d.shared {
 		return v, err
 	}
-	if r.done == nil {
-		r.done = map[*Decision]outcome{}
+	if r.cache == nil {
+		r.cache = map[*Decision]cachedResult{}
 	}
-	r.done[d] = outcome{v, err, from, len(r.evaluated)}
+	r.cache[d] = cachedResult{v, err, from, len(r.evaluated)}
 	return v, err
 }
 
-func (r *run) again(o outcome) (feel.Value, error) {
+func (r *run) replayTrace(o cachedResult) (feel.Value, error) {
 	for i := o.from; i < o.to; i++ {
-		if err := r.note(r.evaluated[i]); err != nil {
+		if err := r.appendTrace(r.evaluated[i]); err != nil {
 			return feel.Null, err
 		}
 	}
 	return o.value, o.err
 }
 
-func (r *run) decideOnce(d *Decision) (feel.Value, error) {
-	s := newScope(r.root, len(d.requires)+len(d.knows))
+func (r *run) evalUncached(d *Decision) (feel.Value, error) {
+	s := newScope(r.root, len(d.requires)+len(d.invocables))
 	for _, required := range d.requires {
-		v, err := r.decide(required)
+		v, err := r.evalDecision(required)
 		if err != nil {
 			return feel.Null, err
 		}
-		s.put(required.result, v)
+		s.put(required.resultName, v)
 	}
-	r.putFunctions(s, d.knows)
-	v, err := r.traced(d.logic, s, EvaluatedDecision{ID: d.ID, Name: d.Name, Type: d.Type})
+	r.putFunctions(s, d.invocables)
+	v, err := r.evalTraced(d.logic, s, EvaluatedDecision{ID: d.ID, Name: d.Name, Type: d.Type})
 	if err == nil {
 		err = checkType(v, d.resultType)
 	}
 	if err != nil {
-		return feel.Null, &failure{d.ID, err}
+		return feel.Null, &decisionError{d.ID, err}
 	}
 	return v, nil
 }
 
-// traced evaluates logic and writes the entry down, with null as output after a failure.
-func (r *run) traced(l logic, s *scope, entry EvaluatedDecision) (feel.Value, error) {
+// evalTraced evaluates l and appends entry to the trace, with a null output on failure.
+func (r *run) evalTraced(l logic, s *scope, entry EvaluatedDecision) (feel.Value, error) {
 	var v feel.Value
 	var err error
 	if t, ok := l.(*table); ok {
-		v, err = t.decide(r, s, &entry)
+		v, err = t.evalWithTrace(r, s, &entry)
 	} else {
 		v, err = l.eval(r, s)
 	}
@@ -73,13 +73,13 @@ func (r *run) traced(l logic, s *scope, entry EvaluatedDecision) (feel.Value, er
 	if c, ok := l.(*boxedContext); ok && c.result == nil {
 		entry.Output = withoutFunctions(v)
 	}
-	if full := r.note(entry); full != nil && err == nil {
+	if full := r.appendTrace(entry); full != nil && err == nil {
 		err = full
 	}
 	return v, err
 }
 
-// withoutFunctions gives a context with null in place of functions, as a cluster shows it.
+// withoutFunctions replaces a context's functions with null, as Camunda 8 does.
 func withoutFunctions(v feel.Value) feel.Value {
 	entries := make([]feel.Entry, 0, v.Len())
 	found := false
@@ -95,7 +95,7 @@ func withoutFunctions(v feel.Value) feel.Value {
 	return feel.NewContext(entries...)
 }
 
-func (r *run) putFunctions(s *scope, knows []*knowledge) {
+func (r *run) putFunctions(s *scope, knows []*invocable) {
 	for _, k := range knows {
 		if k.logic != nil {
 			r.putFunction(s, k.name, r.function(k))
@@ -103,22 +103,22 @@ func (r *run) putFunctions(s *scope, knows []*knowledge) {
 	}
 }
 
-// function is a business knowledge model as a value. It sees the variables of the run, what it requires itself and its parameters, but no
-// decisions.
-func (r *run) function(k *knowledge) *feel.Function {
+// function returns k as a function. Its scope has the run's variables, its own requirements and its parameters, but no
+// decision results.
+func (r *run) function(k *invocable) *feel.Function {
 	if f, ok := r.functions[k]; ok {
 		return f
 	}
 	f := &feel.Function{Name: k.name, Params: paramNames(k.params), Call: func(args []feel.Value) (feel.Value, error) {
-		s := newScope(r.root, len(k.knows)+len(args))
-		r.putFunctions(s, k.knows)
-		if err := bind(s, k.params, args); err != nil {
+		s := newScope(r.root, len(k.invocables)+len(args))
+		r.putFunctions(s, k.invocables)
+		if err := bindArguments(s, k.params, args); err != nil {
 			return feel.Null, err
 		}
 		return r.invoke(k, s)
 	}}
 	if r.functions == nil {
-		r.functions = map[*knowledge]*feel.Function{}
+		r.functions = map[*invocable]*feel.Function{}
 	}
 	r.functions[k] = f
 	return f
@@ -132,46 +132,46 @@ func paramNames(params []param) []string {
 	return names
 }
 
-func bind(s *scope, params []param, args []feel.Value) error {
+func bindArguments(s *scope, params []param, args []feel.Value) error {
 	for i, p := range params {
 		if i >= len(args) {
-			return failed("no value is given for the parameter '%s'", p.name)
+			return evalErrorf("no value is given for the parameter '%s'", p.name)
 		}
 		if err := checkType(args[i], p.typeRef); err != nil {
-			return failed("parameter '%s': %w", p.name, err)
+			return evalErrorf("parameter '%s': %w", p.name, err)
 		}
 		s.put(p.name, args[i])
 	}
 	return nil
 }
 
-func (r *run) invoke(k *knowledge, s *scope) (feel.Value, error) {
+func (r *run) invoke(k *invocable, s *scope) (feel.Value, error) {
 	if err := r.enter(); err != nil {
 		return feel.Null, err
 	}
 	defer r.leave()
-	return r.traced(k.logic, s, EvaluatedDecision{ID: k.id, Name: k.name, Type: k.logic.kind()})
+	return r.evalTraced(k.logic, s, EvaluatedDecision{ID: k.id, Name: k.name, Type: k.logic.kind()})
 }
 
-// eval of an invocation: unlike a function called by an expression, the model sees everything that its caller sees.
+// eval invokes the target. Unlike with a FEEL call, the target inherits the caller's scope.
 func (i *invocation) eval(r *run, s *scope) (feel.Value, error) {
 	if i.target.logic == nil {
-		return feel.Null, failed("the business knowledge model '%s' has no logic", i.target.name)
+		return feel.Null, evalErrorf("the business knowledge model '%s' has no logic", i.target.name)
 	}
-	inner := newScope(s, len(i.bindings)+len(i.target.knows))
+	inner := newScope(s, len(i.bindings)+len(i.target.invocables))
 	if err := evalInto(r, s, inner, i.bindings); err != nil {
 		return feel.Null, err
 	}
 	for _, p := range i.target.params {
 		v, ok := inner.Lookup(p.name)
 		if !ok {
-			return feel.Null, failed("no value is given for the parameter '%s' of '%s'", p.name, i.target.name)
+			return feel.Null, evalErrorf("no value is given for the parameter '%s' of '%s'", p.name, i.target.name)
 		}
 		if err := checkType(v, p.typeRef); err != nil {
-			return feel.Null, failed("parameter '%s' of '%s': %w", p.name, i.target.name, err)
+			return feel.Null, evalErrorf("parameter '%s' of '%s': %w", p.name, i.target.name, err)
 		}
 	}
-	r.putFunctions(inner, i.target.knows)
+	r.putFunctions(inner, i.target.invocables)
 	return r.invoke(i.target, inner)
 }
 
@@ -192,19 +192,19 @@ func (c *call) eval(r *run, s *scope) (feel.Value, error) {
 	if err := evalInto(r, s, inner, c.bindings); err != nil {
 		return feel.Null, err
 	}
-	return r.feel(c.expr, inner, nil)
+	return r.evalFEEL(c.expr, inner, nil)
 }
 
 func (f *function) eval(r *run, s *scope) (feel.Value, error) {
-	made := f.in(r, s)
+	made := f.closure(r, s)
 	return feel.NewFunction("", made.Params, made.Call), nil
 }
 
-// in makes the function in a scope, which must not change any more.
-func (f *function) in(r *run, s *scope) *feel.Function {
+// closure binds f to s, which must not change afterwards.
+func (f *function) closure(r *run, s *scope) *feel.Function {
 	return &feel.Function{Params: paramNames(f.params), Call: func(args []feel.Value) (feel.Value, error) {
 		inner := newScope(s, len(args))
-		if err := bind(inner, f.params, args); err != nil {
+		if err := bindArguments(inner, f.params, args); err != nil {
 			return feel.Null, err
 		}
 		if err := r.enter(); err != nil {
@@ -215,21 +215,21 @@ func (f *function) in(r *run, s *scope) *feel.Function {
 	}}
 }
 
-// eval of a decision service: its output decisions, with the input decisions' results as given.
+// eval evaluates the output decisions, taking the input decisions' results from s.
 func (v *service) eval(r *run, s *scope) (feel.Value, error) {
-	inner := r.run(s)
-	inner.done = make(map[*Decision]outcome, len(v.inputs))
+	inner := r.newRun(s)
+	inner.cache = make(map[*Decision]cachedResult, len(v.inputs))
 	for _, in := range v.inputs {
-		given, _ := s.Lookup(in.result)
-		inner.done[in] = outcome{value: given}
+		given, _ := s.Lookup(in.resultName)
+		inner.cache[in] = cachedResult{value: given}
 	}
 	entries := make([]feel.Entry, len(v.outputs))
 	for i, out := range v.outputs {
-		value, err := inner.decide(out)
+		value, err := inner.evalDecision(out)
 		if err != nil {
 			return feel.Null, err
 		}
-		entries[i] = feel.Entry{Key: out.result, Value: value}
+		entries[i] = feel.Entry{Key: out.resultName, Value: value}
 	}
 	if len(entries) == 1 {
 		return entries[0].Value, nil
@@ -237,7 +237,7 @@ func (v *service) eval(r *run, s *scope) (feel.Value, error) {
 	return feel.NewContext(entries...), nil
 }
 
-// basicTypes are the result types that are checked, by the kinds of values they allow. Others are not known here and allow everything.
+// basicTypes maps the type references that are checked to their value kinds. Other types accept any value.
 var basicTypes = map[string][]feel.Kind{
 	"string": {feel.KindString}, "number": {feel.KindNumber}, "boolean": {feel.KindBoolean}, "time": {feel.KindTime}, "date": {feel.KindDate},
 	"dateTime": {feel.KindDateTime}, "dayTimeDuration": {feel.KindDayTimeDuration}, "yearMonthDuration": {feel.KindYearMonthDuration},
@@ -251,5 +251,5 @@ func checkType(v feel.Value, typeRef string) error {
 	if !known || v.IsNull() || slices.Contains(kinds, v.Kind()) {
 		return nil
 	}
-	return failed("expected a value of type '%s', found %s, which is a %s", typeRef, clip(v.String()), v.Kind())
+	return evalErrorf("expected a value of type '%s', found %s, which is a %s", typeRef, clip(v.String()), v.Kind())
 }

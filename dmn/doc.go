@@ -1,31 +1,26 @@
-// Package dmn reads DMN 1.1 to 1.5 files and evaluates their decisions the way a Camunda 8.9 cluster does.
+// Package dmn parses DMN 1.1 to 1.5 files and evaluates their decisions with the semantics of Camunda 8.9.
 //
 //	model, err := dmn.Parse("dish.dmn", data)
-//	result, err := model.Evaluate("dish", feel.VariablesMap{"season": feel.String("Winter"), "guests": feel.Int(4)}, nil)
+//	vars := feel.VariablesMap{"season": feel.String("Winter"), "guests": feel.Int(4)}
+//	result, err := model.Evaluate("dish", vars, nil)
 //	fmt.Println(result.Output) // "Roastbeef"
 //
-// # How it works
+// # Implementation
 //
-// Parse reads the XML into nodes (xml.go), follows the requirements and compiles the logic of every decision (build*.go): FEEL is parsed
-// once, each distinct text once a file; a decision table of more than a few rules gets an index over its simple unary tests
-// (index.go). What Parse gives is immutable and may be evaluated by many goroutines at once.
+// [Parse] reads the XML (xml.go), compiles each decision (build.go) and indexes large decision tables (index.go). The
+// result is immutable and safe for concurrent use. [Requirements.Evaluate] evaluates required decisions first and
+// records a trace of inputs, matched rules and outputs (run.go).
 //
-// Evaluate makes a run (run.go): it evaluates the decisions required first, then the one asked for, and writes down for each what it saw and
-// gave. Business knowledge models are functions of the run that made them.
+// # Guarantees
 //
-// # What holds
+//   - An invalid file is rejected with all of its problems and their locations. Cyclic requirements are invalid.
+//   - A failed evaluation returns a [Result] with the failure and the trace so far. It does not panic.
+//   - Indexing never changes a table's result.
+//   - feel.Limits bound the whole evaluation, including recursion.
 //
-//   - A file is accepted whole or refused with all of its problems, each with decision, cell and line. Nothing that was accepted
-//     fails later for its form.
-//   - A decision that cannot be evaluated is a Result with Failure, FailedDecisionID and what was evaluated until then, never a panic.
-//   - The indexed and the plain way through a decision table give the same answer: a property test compares them.
-//   - One evaluation stays within feel.Limits as a whole: steps, nesting and time are counted over all expressions of the run. Cyclic
-//     requirements are refused; recursion through function values ends by the limit.
+// # Differences from the standard
 //
-// # What it is not
-//
-// Not the standard to the letter, where Camunda differs: data types of item definitions and allowed values are not checked, only the result type of a
-// decision and the types of parameters are, when they name a basic FEEL type; names with spaces need backticks in expressions. Boxed
-// conditionals, filters, iterations, decision services and function definitions with boxed bodies work although a cluster refuses them.
-// Models imported from other files are not read.
+// As in Camunda 8, only basic FEEL types of results and parameters are checked, not item definitions or allowed values,
+// and names with spaces need backticks. Imports are not supported. Boxed conditionals, filters, iterations, decision
+// services and functions with boxed bodies are supported, although Camunda 8 rejects them.
 package dmn

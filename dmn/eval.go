@@ -2,14 +2,14 @@ package dmn
 
 import "github.com/tutti-io/tutti/feel"
 
-func (l *literal) eval(r *run, s *scope) (feel.Value, error) { return r.feel(l.expr, s, nil) }
+func (l *literal) eval(r *run, s *scope) (feel.Value, error) { return r.evalFEEL(l.expr, s, nil) }
 
 func (c *boxedContext) eval(r *run, s *scope) (feel.Value, error) {
 	inner := newScope(s, len(c.entries))
 	for _, e := range c.entries {
 		before := inner.snapshot() // functions see the entries before them, not those after
 		if f, ok := e.logic.(*function); ok {
-			r.putFunction(inner, e.name, f.in(r, before))
+			r.putFunction(inner, e.name, f.closure(r, before))
 			continue
 		}
 		v, err := e.logic.eval(r, before)
@@ -72,8 +72,8 @@ func (c *conditional) eval(r *run, s *scope) (feel.Value, error) {
 	return c.otherwise.eval(r, s)
 }
 
-// each evaluates body for the items of a list until it says stop. ok is false when in is no list.
-func each(r *run, s *scope, in logic, body func(item feel.Value) (stop bool, err error)) (ok bool, err error) {
+// forEachItem evaluates in and calls body for each item until it returns stop. ok is false if the value is not a list.
+func forEachItem(r *run, s *scope, in logic, body func(item feel.Value) (stop bool, err error)) (ok bool, err error) {
 	list, err := in.eval(r, s)
 	if err != nil {
 		return false, err
@@ -93,11 +93,11 @@ func each(r *run, s *scope, in logic, body func(item feel.Value) (stop bool, err
 
 func (f *filter) eval(r *run, s *scope) (feel.Value, error) {
 	kept := []feel.Value{}
-	var at, place int64
+	var at, position int64
 	var found feel.Value
-	unclear := false
-	ok, err := each(r, s, f.in, func(item feel.Value) (bool, error) {
-		place++
+	invalid := false
+	ok, err := forEachItem(r, s, f.in, func(item feel.Value) (bool, error) {
+		position++
 		inner := newScope(s, item.Len()+1)
 		inner.put("item", item)
 		for k, v := range item.Entries() {
@@ -111,18 +111,18 @@ func (f *filter) eval(r *run, s *scope) (feel.Value, error) {
 			return false, err
 		}
 		if n, is := v.Int64(); is {
-			if at = n; n == place {
+			if at = n; n == position {
 				found = item
 			}
 		} else {
-			unclear = unclear || !v.IsNull()
+			invalid = invalid || !v.IsNull()
 		}
 		return false, err
 	})
 	switch {
-	case err != nil || !ok || unclear:
+	case err != nil || !ok || invalid:
 		return feel.Null, err
-	case at < 0: // places are counted from the end
+	case at < 0: // a negative index counts from the end
 		list, err := f.in.eval(r, s)
 		if items, _ := list.AsList(); err == nil && -at <= int64(len(items)) {
 			return items[int64(len(items))+at], nil
@@ -136,7 +136,7 @@ func (f *filter) eval(r *run, s *scope) (feel.Value, error) {
 
 func (l *iteration) eval(r *run, s *scope) (feel.Value, error) {
 	done := []feel.Value{}
-	ok, err := each(r, s, l.in, func(item feel.Value) (bool, error) {
+	ok, err := forEachItem(r, s, l.in, func(item feel.Value) (bool, error) {
 		inner := newScope(s, 2)
 		inner.put("partial", feel.List(done[:len(done):len(done)]...))
 		inner.put(l.variable, item)
@@ -152,7 +152,7 @@ func (l *iteration) eval(r *run, s *scope) (feel.Value, error) {
 
 func (q *quantifier) eval(r *run, s *scope) (feel.Value, error) {
 	result := feel.Bool(q.every)
-	ok, err := each(r, s, q.in, func(item feel.Value) (bool, error) {
+	ok, err := forEachItem(r, s, q.in, func(item feel.Value) (bool, error) {
 		inner := newScope(s, 1)
 		inner.put(q.variable, item)
 		v, err := q.tests.eval(r, inner)

@@ -9,17 +9,17 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// madeUpRuleID names a rule that has no id of its own; the same every time.
-func madeUpRuleID(owner string, index int) string { return fmt.Sprintf("%s-rule-%d", owner, index) }
+// generatedRuleID returns a stable ID for a rule without one.
+func generatedRuleID(owner string, index int) string { return fmt.Sprintf("%s-rule-%d", owner, index) }
 
-// outputsOf is the outputs of one matched rule, by output.
-type outputsOf []feel.Value
+// ruleOutputs holds a matched rule's value for each output column.
+type ruleOutputs []feel.Value
 
-// decide evaluates the table and notes inputs and matched rules in trace, unless that is nil.
-func (t *table) decide(r *run, s *scope, trace *EvaluatedDecision) (feel.Value, error) {
+// evalWithTrace evaluates the table and records inputs and matched rules in trace, which may be nil.
+func (t *table) evalWithTrace(r *run, s *scope, trace *EvaluatedDecision) (feel.Value, error) {
 	inputs := make([]feel.Value, len(t.inputs))
 	for i := range t.inputs {
-		v, err := r.feel(t.inputs[i].expr, s, nil)
+		v, err := r.evalFEEL(t.inputs[i].expr, s, nil)
 		if err != nil {
 			return feel.Null, err
 		}
@@ -35,31 +35,31 @@ func (t *table) decide(r *run, s *scope, trace *EvaluatedDecision) (feel.Value, 
 		return feel.Null, err
 	}
 	if len(matched) == 0 {
-		return t.standard(r, s)
+		return t.defaultResult(r, s)
 	}
-	if t.hit == "FIRST" {
+	if t.hitPolicy == "FIRST" {
 		matched = matched[:1]
 	}
-	hits, err := t.outputsOf(r, s, matched)
+	hits, err := t.evalOutputs(r, s, matched)
 	if err != nil {
 		return feel.Null, err
 	}
 	if trace != nil {
-		t.note(trace, matched, hits)
+		t.traceRules(trace, matched, hits)
 	}
-	return t.apply(r, hits)
+	return t.applyHitPolicy(r, hits)
 }
 
-func (t *table) eval(r *run, s *scope) (feel.Value, error) { return t.decide(r, s, nil) }
+func (t *table) eval(r *run, s *scope) (feel.Value, error) { return t.evalWithTrace(r, s, nil) }
 
-// match gives the rules that hold, counted from 0, in their order.
+// match returns the zero-based indexes of the matching rules in order.
 func (t *table) match(r *run, s *scope, inputs []feel.Value) ([]int, error) {
-	if t.index != nil && !r.plain {
+	if t.index != nil && !r.noIndex {
 		return t.index.match(t, r, s, inputs)
 	}
 	var matched []int
 	for i := range t.rules {
-		ok, err := t.holds(r, s, i, inputs)
+		ok, err := t.ruleMatches(r, s, i, inputs)
 		if err != nil {
 			return nil, err
 		}
@@ -70,34 +70,34 @@ func (t *table) match(r *run, s *scope, inputs []feel.Value) ([]int, error) {
 	return matched, nil
 }
 
-// holds tests one rule, cell by cell.
-func (t *table) holds(r *run, s *scope, rule int, inputs []feel.Value) (bool, error) {
+// ruleMatches reports whether all input entries of a rule match.
+func (t *table) ruleMatches(r *run, s *scope, rule int, inputs []feel.Value) (bool, error) {
 	for i, cell := range t.rules[rule].cells {
-		if ok, err := r.test(cell, s, &inputs[i]); err != nil || !ok {
+		if ok, err := r.cellMatches(cell, s, &inputs[i]); err != nil || !ok {
 			return false, err
 		}
 	}
 	return true, nil
 }
 
-// standard is the result when no rule holds: the default outputs, or null.
-func (t *table) standard(r *run, s *scope) (feel.Value, error) {
+// defaultResult returns the default outputs, or null if there are none.
+func (t *table) defaultResult(r *run, s *scope) (feel.Value, error) {
 	var entries []feel.Entry
 	for _, out := range t.outputs {
-		if out.standard == nil {
+		if out.defaultEntry == nil {
 			continue
 		}
-		v, err := r.feel(out.standard, s, nil)
+		v, err := r.evalFEEL(out.defaultEntry, s, nil)
 		if err != nil {
 			return feel.Null, err
 		}
 		entries = append(entries, feel.Entry{Key: out.key, Value: v})
 	}
-	return compound(entries), nil
+	return combineOutputs(entries), nil
 }
 
-// compound is null of no entry, the value of a single one and a context of more.
-func compound(entries []feel.Entry) feel.Value {
+// combineOutputs returns null for no entries, the value for one, and a context for several.
+func combineOutputs(entries []feel.Entry) feel.Value {
 	switch len(entries) {
 	case 0:
 		return feel.Null
@@ -111,12 +111,12 @@ func compound(entries []feel.Entry) feel.Value {
 	return c
 }
 
-func (t *table) outputsOf(r *run, s *scope, matched []int) ([]outputsOf, error) {
-	hits := make([]outputsOf, len(matched))
+func (t *table) evalOutputs(r *run, s *scope, matched []int) ([]ruleOutputs, error) {
+	hits := make([]ruleOutputs, len(matched))
 	for i, m := range matched {
-		hits[i] = make(outputsOf, len(t.rules[m].outputs))
+		hits[i] = make(ruleOutputs, len(t.rules[m].outputs))
 		for j, e := range t.rules[m].outputs {
-			v, err := r.feel(e, s, nil)
+			v, err := r.evalFEEL(e, s, nil)
 			if err != nil {
 				return nil, err
 			}
@@ -126,7 +126,7 @@ func (t *table) outputsOf(r *run, s *scope, matched []int) ([]outputsOf, error) 
 	return hits, nil
 }
 
-func (t *table) note(trace *EvaluatedDecision, matched []int, hits []outputsOf) {
+func (t *table) traceRules(trace *EvaluatedDecision, matched []int, hits []ruleOutputs) {
 	for i, m := range matched {
 		rule := MatchedRule{ID: t.rules[m].id, Index: m + 1}
 		for j, v := range hits[i] {
@@ -136,23 +136,23 @@ func (t *table) note(trace *EvaluatedDecision, matched []int, hits []outputsOf) 
 	}
 }
 
-// apply makes the result out of the outputs of the rules that hold, at least one.
-func (t *table) apply(r *run, hits []outputsOf) (feel.Value, error) {
-	switch t.hit {
+// applyHitPolicy computes the result from one or more matched rules.
+func (t *table) applyHitPolicy(r *run, hits []ruleOutputs) (feel.Value, error) {
+	switch t.hitPolicy {
 	case "UNIQUE":
 		if len(hits) > 1 {
-			return feel.Null, failed("%d rules hold, but hit policy UNIQUE allows one: %s", len(hits), t.list(hits))
+			return feel.Null, evalErrorf("%d rules match, but hit policy UNIQUE allows one: %s", len(hits), t.describeHits(hits))
 		}
 	case "ANY":
 		for _, h := range hits[1:] {
-			if !slices.EqualFunc(h, hits[0], same) {
-				return feel.Null, failed("the rules that hold give different outputs, but hit policy ANY wants them equal: %s", t.list(hits))
+			if !slices.EqualFunc(h, hits[0], equalOutputs) {
+				return feel.Null, evalErrorf("the matching rules have different outputs, but hit policy ANY requires equal outputs: %s", t.describeHits(hits))
 			}
 		}
 	case "PRIORITY":
-		t.rank(hits)
+		t.sortByPriority(hits)
 	case "OUTPUT ORDER":
-		t.rank(hits)
+		t.sortByPriority(hits)
 		return t.results(hits), nil
 	case "RULE ORDER":
 		return t.results(hits), nil
@@ -162,12 +162,12 @@ func (t *table) apply(r *run, hits []outputsOf) (feel.Value, error) {
 	return t.result(hits[0]), nil
 }
 
-// same is equality as ANY takes it: nulls are equal, and values of different kinds are not.
-func same(a, b feel.Value) bool {
+// equalOutputs compares outputs for hit policy ANY. Nulls are equal; values of different kinds are not.
+func equalOutputs(a, b feel.Value) bool {
 	return a.IsNull() && b.IsNull() || a.Kind() == b.Kind() && feel.Equal(a, b)
 }
 
-func (t *table) result(h outputsOf) feel.Value {
+func (t *table) result(h ruleOutputs) feel.Value {
 	if len(h) == 1 {
 		return h[0]
 	}
@@ -175,10 +175,10 @@ func (t *table) result(h outputsOf) feel.Value {
 	for i, v := range h {
 		entries[i] = feel.Entry{Key: t.outputs[i].key, Value: v}
 	}
-	return compound(entries)
+	return combineOutputs(entries)
 }
 
-func (t *table) results(hits []outputsOf) feel.Value {
+func (t *table) results(hits []ruleOutputs) feel.Value {
 	items := make([]feel.Value, len(hits))
 	for i, h := range hits {
 		items[i] = t.result(h)
@@ -186,8 +186,8 @@ func (t *table) results(hits []outputsOf) feel.Value {
 	return feel.List(items...)
 }
 
-// list shows outputs in a failure.
-func (t *table) list(hits []outputsOf) string {
+// describeHits formats the first few outputs for an error message.
+func (t *table) describeHits(hits []ruleOutputs) string {
 	const most = 5
 	var parts []string
 	for i, h := range hits {
@@ -209,7 +209,7 @@ var aggregate = func() map[string]*feel.Expression {
 	return out
 }()
 
-func (t *table) collect(r *run, hits []outputsOf) (feel.Value, error) {
+func (t *table) collect(r *run, hits []ruleOutputs) (feel.Value, error) {
 	switch t.agg {
 	case "":
 		return t.results(hits), nil
@@ -220,21 +220,21 @@ func (t *table) collect(r *run, hits []outputsOf) (feel.Value, error) {
 	items, _ := outputs.AsList()
 	for _, v := range items {
 		if v.Kind() != feel.KindNumber {
-			return feel.Null, failed("%s wants numbers, found %s", t.agg, clip(v.String()))
+			return feel.Null, evalErrorf("%s requires numbers, found %s", t.agg, clip(v.String()))
 		}
 	}
 	s := newScope(nil, 1)
 	s.put("outputs", outputs)
-	return r.feel(aggregate[t.agg], s, nil)
+	return r.evalFEEL(aggregate[t.agg], s, nil)
 }
 
-// rank sorts outputs by the order of the output values. As in a cluster the places are compared as text, one output after the other:
-// place 10 comes before place 2, and values that are not listed, or neither text nor number, come last.
-func (t *table) rank(hits []outputsOf) {
-	slices.SortStableFunc(hits, func(a, b outputsOf) int { return strings.Compare(t.place(a), t.place(b)) })
+// sortByPriority sorts hits by the position of their outputs in the output values. As in Camunda 8, positions are
+// compared as strings, so 10 precedes 2, and unlisted values come last.
+func (t *table) sortByPriority(hits []ruleOutputs) {
+	slices.SortStableFunc(hits, func(a, b ruleOutputs) int { return strings.Compare(t.priorityKey(a), t.priorityKey(b)) })
 }
 
-func (t *table) place(h outputsOf) string {
+func (t *table) priorityKey(h ruleOutputs) string {
 	var b strings.Builder
 	for i, v := range h {
 		text, ok := v.AsString()

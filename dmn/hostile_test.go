@@ -9,10 +9,10 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// small is an environment with little to spend, the same every time.
-var small = &feel.Environment{NowMillis: 1, Seed: 1, Limits: feel.Limits{Steps: 20_000, Bytes: 1 << 20, Time: -1}}
+// tightLimits is a deterministic environment with low limits.
+var tightLimits = &feel.Environment{NowMillis: 1, Seed: 1, Limits: feel.Limits{Steps: 20_000, Bytes: 1 << 20, Time: -1}}
 
-// TestHostileModels evaluates models made to run forever or to eat memory: each ends with a failure that names the limit.
+// TestHostileModels checks that models with unbounded time or memory use fail with a limit error.
 func TestHostileModels(t *testing.T) {
 	literal := func(src string) string { return "<literalExpression><text>" + src + "</text></literalExpression>" }
 	decision := func(id, inside string) string {
@@ -68,7 +68,7 @@ func TestHostileModels(t *testing.T) {
 				t.Fatal(err)
 			}
 			started := time.Now()
-			for _, env := range []*feel.Environment{small, {Limits: feel.Limits{Time: 300 * time.Millisecond}}} {
+			for _, env := range []*feel.Environment{tightLimits, {Limits: feel.Limits{Time: 300 * time.Millisecond}}} {
 				res, err := m.Evaluate("d", nil, env)
 				late := env.Limits.Time > 0 && err == nil && strings.Contains(res.Failure, "took longer") // a busy machine
 				if err != nil || res.Failure == "" || !late && !strings.Contains(res.Failure, c.limit) {
@@ -80,7 +80,7 @@ func TestHostileModels(t *testing.T) {
 	}
 }
 
-// TestWideModels reads and evaluates models that are as large as the reader allows; their work must not grow with the square of it.
+// TestWideModels exercises very large models, which would expose quadratic behavior.
 func TestWideModels(t *testing.T) {
 	var functions, invocations, imports strings.Builder
 	for i := range 15_000 {

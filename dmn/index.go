@@ -11,36 +11,35 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// indexFrom is the number of rules from which an index pays.
-const indexFrom = 12
+const minRulesForIndex = 12
 
-// index finds the rules of a table that may hold without testing each: one set of rules for each input, intersected. Equality with literals is looked up
-// in a map, ranges of numbers and dates in a tree of segments; cells that are neither are tested one by one, for the rules that are left.
+// index finds a table's matching rules by intersecting one candidate set per input. Literals are looked up in a map and
+// ranges in a segment tree. Other entries are evaluated for the remaining candidates.
 //
-// Rules with a cell that may fail (it calls a function, and functions can assert) are tested the plain way, all of them: whether such a cell is reached
-// must not depend on the cells after it.
+// Rules with an entry that may fail, such as a call of assert, are never indexed: whether that entry is evaluated must
+// not depend on later columns.
 type index struct {
-	columns []column
-	indexed bitset // rules the columns answer for
-	careful []int  // the others, in their order
-	scratch sync.Pool
+	columns   []column
+	indexed   bitset // rules covered by the columns
+	unindexed []int  // the other rules, in order
+	scratch   sync.Pool
 }
 
 // column is the index of one input.
 type column struct {
-	always bitset // rules that accept everything, or whose cell must be tested
-	tested bitset // the latter
-	equal  map[literalKey][]int32
-	spans  map[feel.Kind]*segments
+	always    bitset // rules that are candidates for every input
+	needsEval bitset // the subset whose entry must be evaluated
+	equal     map[literalKey][]int32
+	spans     map[feel.Kind]*segmentTree
 }
 
-// literalKey identifies a literal among those that FEEL takes for equal.
+// literalKey is a map key that is identical for values that are equal in FEEL.
 type literalKey struct {
 	kind feel.Kind
 	text string
 }
 
-// keyOf gives the key of a value. ok is false for kinds that no simple test compares with.
+// keyOf returns the key of a value. ok is false for kinds that no simple test compares with.
 func keyOf(v feel.Value) (k literalKey, ok bool) {
 	k.kind = v.Kind()
 	switch k.kind {
@@ -67,15 +66,16 @@ func keyOf(v feel.Value) (k literalKey, ok bool) {
 	return k, true
 }
 
-// buildIndex makes the index of a table out of the texts of its cells, nil when the table is small or has no cell to look up.
+// buildIndex indexes a table from the source of its input entries. It returns nil if the table is small or has no
+// indexable entry.
 func buildIndex(t *table, texts [][]string) *index {
-	if len(t.rules) < indexFrom {
+	if len(t.rules) < minRulesForIndex {
 		return nil
 	}
 	x := &index{columns: make([]column, len(t.inputs)), indexed: newBitset(len(t.rules))}
 	for i, cells := range texts {
 		if slices.ContainsFunc(cells, mayFail) {
-			x.careful = append(x.careful, i)
+			x.unindexed = append(x.unindexed, i)
 		} else {
 			x.indexed.set(i)
 		}
@@ -90,12 +90,12 @@ func buildIndex(t *table, texts [][]string) *index {
 	return x
 }
 
-// build indexes the cells of column c and tells whether one of them can be looked up.
+// build indexes the cells of column c and reports whether one of them can be looked up.
 func (col *column) build(x *index, texts [][]string, c int) (useful bool) {
-	col.always, col.tested = newBitset(len(texts)), newBitset(len(texts))
+	col.always, col.needsEval = newBitset(len(texts)), newBitset(len(texts))
 	col.equal = map[literalKey][]int32{}
-	spans := map[feel.Kind]*segmentsBuilder{}
-	known := map[string]*simple{} // nil: not simple
+	spans := map[feel.Kind]*segmentTreeBuilder{}
+	known := map[string]*simpleTest{} // nil: not simple
 	for rule, cells := range texts {
 		if !x.indexed.has(rule) {
 			continue
@@ -110,42 +110,42 @@ func (col *column) build(x *index, texts [][]string, c int) (useful bool) {
 		}
 		s, seen := known[text]
 		if !seen {
-			if tests, ok := simpleTests(text); ok {
+			if tests, ok := parseSimpleTest(text); ok {
 				s = &tests
 			}
 			known[text] = s
 		}
 		if s == nil {
 			col.always.set(rule)
-			col.tested.set(rule)
+			col.needsEval.set(rule)
 			continue
 		}
 		useful = true
 		col.add(int32(rule), s, spans)
 	}
-	col.spans = map[feel.Kind]*segments{}
+	col.spans = map[feel.Kind]*segmentTree{}
 	for kind, b := range spans {
 		col.spans[kind] = b.build()
 	}
 	return useful
 }
 
-func (col *column) add(rule int32, s *simple, spans map[feel.Kind]*segmentsBuilder) {
+func (col *column) add(rule int32, s *simpleTest, spans map[feel.Kind]*segmentTreeBuilder) {
 	for _, v := range s.equals {
 		k, _ := keyOf(v)
 		col.equal[k] = append(col.equal[k], rule)
 	}
 	for _, b := range s.ranges {
 		if spans[s.kind] == nil {
-			spans[s.kind] = &segmentsBuilder{}
+			spans[s.kind] = &segmentTreeBuilder{}
 		}
 		spans[s.kind].add(rule, b)
 	}
 }
 
-// mayFail tells whether a cell that is not simple calls a function: a name, or what stands in backticks, before a parenthesis.
+// mayFail conservatively reports whether an entry calls a function.
 func mayFail(text string) bool {
-	if _, ok := simpleTests(text); ok {
+	if _, ok := parseSimpleTest(text); ok {
 		return false
 	}
 	for i := 1; i < len(text); i++ {
@@ -160,34 +160,34 @@ func mayFail(text string) bool {
 			return true
 		}
 	}
-	return strings.Contains(text, "//") || strings.Contains(text, "/*") // comments may stand between
+	return strings.Contains(text, "//") || strings.Contains(text, "/*") // a comment may hide a call
 }
 
 func isAlphanumeric(c byte) bool {
 	return c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
 }
 
-// match does what table.match does without an index.
+// match returns the indexed equivalent of table.match.
 func (x *index) match(t *table, r *run, s *scope, inputs []feel.Value) ([]int, error) {
 	pair, _ := x.scratch.Get().(*[2]bitset)
 	if pair == nil {
 		pair = &[2]bitset{newBitset(len(t.rules)), newBitset(len(t.rules))}
 	}
 	defer x.scratch.Put(pair)
-	left, column := pair[0], pair[1]
-	copy(left, x.indexed)
+	candidates, column := pair[0], pair[1]
+	copy(candidates, x.indexed)
 	for c := range x.columns {
 		x.columns[c].find(inputs[c], column)
-		for i := range left {
-			left[i] &= column[i]
+		for i := range candidates {
+			candidates[i] &= column[i]
 		}
 	}
-	matched, err := x.test(t, r, s, left, inputs)
-	if err != nil || len(x.careful) == 0 {
+	matched, err := x.filterCandidates(t, r, s, candidates, inputs)
+	if err != nil || len(x.unindexed) == 0 {
 		return matched, err
 	}
-	for _, rule := range x.careful {
-		ok, err := t.holds(r, s, rule, inputs)
+	for _, rule := range x.unindexed {
+		ok, err := t.ruleMatches(r, s, rule, inputs)
 		if err != nil {
 			return nil, err
 		}
@@ -199,23 +199,23 @@ func (x *index) match(t *table, r *run, s *scope, inputs []feel.Value) ([]int, e
 	return matched, nil
 }
 
-// test lists the rules that are left, after testing the cells that could not be looked up.
-func (x *index) test(t *table, r *run, s *scope, left bitset, inputs []feel.Value) ([]int, error) {
+// filterCandidates returns the candidates whose non-indexable entries also match.
+func (x *index) filterCandidates(t *table, r *run, s *scope, candidates bitset, inputs []feel.Value) ([]int, error) {
 	var matched []int
-	for word, w := range left {
+	for word, w := range candidates {
 		for ; w != 0; w &= w - 1 {
 			rule := word*64 + bits.TrailingZeros64(w)
-			holds := true
-			for c := 0; c < len(t.rules[rule].cells) && holds; c++ {
-				if !x.columns[c].tested.has(rule) {
+			matches := true
+			for c := 0; c < len(t.rules[rule].cells) && matches; c++ {
+				if !x.columns[c].needsEval.has(rule) {
 					continue
 				}
 				var err error
-				if holds, err = r.test(t.rules[rule].cells[c], s, &inputs[c]); err != nil {
+				if matches, err = r.cellMatches(t.rules[rule].cells[c], s, &inputs[c]); err != nil {
 					return nil, err
 				}
 			}
-			if holds {
+			if matches {
 				matched = append(matched, rule)
 			}
 		}
@@ -244,26 +244,26 @@ func newBitset(n int) bitset { return make(bitset, (n+63)/64) }
 func (b bitset) set(i int)      { b[i/64] |= 1 << (i % 64) }
 func (b bitset) has(i int) bool { return b[i/64]&(1<<(i%64)) != 0 }
 
-// segments answers which ranges hold a value. The ends of all ranges cut the line into segments: before the first end, the first end, between it and the
-// second, and so on. A range covers neighbouring segments, and is kept at the few nodes of a binary tree over the segments that make it up.
-type segments struct {
+// segmentTree finds the ranges that contain a value. Its leaves alternate between the gaps around the sorted range ends
+// and the ends themselves. Each range is stored at the O(log n) nodes that cover its leaves.
+type segmentTree struct {
 	ends   []feel.Value
 	leaves int
 	nodes  [][]int32 // the root is 1, the children of n are 2n and 2n+1
 }
 
-// segmentsBuilder collects ranges.
-type segmentsBuilder struct {
+// segmentTreeBuilder collects ranges.
+type segmentTreeBuilder struct {
 	rules  []int32
 	ranges []bounds
 }
 
-func (b *segmentsBuilder) add(rule int32, r bounds) {
+func (b *segmentTreeBuilder) add(rule int32, r bounds) {
 	b.rules, b.ranges = append(b.rules, rule), append(b.ranges, r)
 }
 
-func (b *segmentsBuilder) build() *segments {
-	s := &segments{}
+func (b *segmentTreeBuilder) build() *segmentTree {
+	s := &segmentTree{}
 	for _, r := range b.ranges {
 		for _, end := range []*feel.Value{r.from, r.to} {
 			if end != nil {
@@ -278,22 +278,22 @@ func (b *segmentsBuilder) build() *segments {
 	for i, r := range b.ranges {
 		low, high := 0, s.leaves-1
 		if r.from != nil {
-			if low = s.place(*r.from); !r.fromClosed {
+			if low = s.leafOf(*r.from); !r.fromClosed {
 				low++
 			}
 		}
 		if r.to != nil {
-			if high = s.place(*r.to); !r.toClosed {
+			if high = s.leafOf(*r.to); !r.toClosed {
 				high--
 			}
 		}
-		s.cover(low, high, b.rules[i])
+		s.insert(low, high, b.rules[i])
 	}
 	return s
 }
 
-// cover enters a rule for the segments from low to high; for none when high is below low.
-func (s *segments) cover(low, high int, rule int32) {
+// insert adds a rule for the leaves low to high, inclusive.
+func (s *segmentTree) insert(low, high int, rule int32) {
 	for l, h := low+s.leaves, high+s.leaves+1; l < h; l, h = l/2, h/2 {
 		if l&1 == 1 {
 			s.nodes[l] = append(s.nodes[l], rule)
@@ -306,8 +306,8 @@ func (s *segments) cover(low, high int, rule int32) {
 	}
 }
 
-// place finds the segment of a value.
-func (s *segments) place(v feel.Value) int {
+// leafOf returns the leaf that contains v.
+func (s *segmentTree) leafOf(v feel.Value) int {
 	i, exact := sort.Find(len(s.ends), func(i int) int { return compare(v, s.ends[i]) })
 	if exact {
 		return 2*i + 1
@@ -315,8 +315,8 @@ func (s *segments) place(v feel.Value) int {
 	return 2 * i
 }
 
-func (s *segments) find(v feel.Value, out bitset) {
-	for n := s.place(v) + s.leaves; n > 0; n /= 2 {
+func (s *segmentTree) find(v feel.Value, out bitset) {
+	for n := s.leafOf(v) + s.leaves; n > 0; n /= 2 {
 		for _, rule := range s.nodes[n] {
 			out.set(int(rule))
 		}

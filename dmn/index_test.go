@@ -35,7 +35,7 @@ func tableXML(hit string, inputs int, rules [][]string) []byte {
 // pick chooses one of the given.
 func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
 
-// randomCell writes a cell: mostly simple, of a few values, so that hits are frequent; sometimes one that cannot be looked up or that fails.
+// randomCell returns an input entry from a small domain, so that matches are frequent. Some are not indexable or fail.
 func randomCell(r *rand.Rand) string {
 	number := func() string {
 		return pick(r, "-1", "0", "1", "1.0", "1.5", "2", "3", "10", "9007199254740993", "0.10")
@@ -96,8 +96,7 @@ func randomValue(r *rand.Rand) feel.Value {
 	return v
 }
 
-// TestIndexAnswersLikeThePlainWay evaluates random tables with and without their index.
-func TestIndexAnswersLikeThePlainWay(t *testing.T) {
+func TestIndexMatchesLinearScan(t *testing.T) {
 	tables := 400
 	if testing.Short() {
 		tables = 60
@@ -106,7 +105,7 @@ func TestIndexAnswersLikeThePlainWay(t *testing.T) {
 	for seed := range tables {
 		r := rand.New(rand.NewPCG(uint64(seed), 1))
 		inputs := 1 + r.IntN(3)
-		rules := make([][]string, indexFrom+r.IntN(150))
+		rules := make([][]string, minRulesForIndex+r.IntN(150))
 		for i := range rules {
 			rules[i] = make([]string, inputs+pick(r, 0, 0, 0, -1))
 			for c := range rules[i] {
@@ -163,7 +162,7 @@ func TestSimpleTests(t *testing.T) {
 		"12345678901234567890123456789012345678901234567890": "",
 	} {
 		got := ""
-		if s, ok := simpleTests(text); ok {
+		if s, ok := parseSimpleTest(text); ok {
 			got = fmt.Sprintf("%s %d %d", s.kind, len(s.equals), len(s.ranges))
 		}
 		if got != want {
@@ -175,7 +174,7 @@ func TestSimpleTests(t *testing.T) {
 func TestSegments(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 7))
 	for range 300 {
-		b := &segmentsBuilder{}
+		b := &segmentTreeBuilder{}
 		var all []bounds
 		for i := range 1 + r.IntN(20) {
 			var rg bounds

@@ -2,7 +2,7 @@ package dmn
 
 import "github.com/tutti-io/tutti/feel"
 
-// Requirements is one DMN file: its decisions and what they require of each other. It is immutable and safe for concurrent use.
+// Requirements is a compiled DMN file: a decision requirements graph. It is immutable and safe for concurrent use.
 type Requirements struct {
 	ID        string // of the definitions element; its name where it has no id
 	Name      string
@@ -22,16 +22,16 @@ type Decision struct {
 	VersionTag string // as zeebe:versionTag gives it, or ""
 	Type       string // of its logic: one of the Type constants
 
-	result     string // the name its result has in decisions that require it
+	resultName string // the variable name that dependent decisions use
 	resultType string
 	requires   []*Decision
-	shared     bool // more than one decision requires it, so its outcome is worth keeping
+	shared     bool // required by several decisions, so its result is cached
 	required   bool
-	knows      []*knowledge
+	invocables []*invocable
 	logic      logic
 }
 
-// What kind of logic a decision or business knowledge model has.
+// The types of decision logic.
 const (
 	TypeDecisionTable     = "DECISION_TABLE"
 	TypeLiteralExpression = "LITERAL_EXPRESSION"
@@ -39,7 +39,7 @@ const (
 	TypeInvocation        = "INVOCATION"
 	TypeList              = "LIST"
 	TypeRelation          = "RELATION"
-	// The cluster has no name for these, because it refuses them.
+	// Camunda 8 does not support the following types.
 	TypeFunction        = "FUNCTION_DEFINITION"
 	TypeConditional     = "CONDITIONAL"
 	TypeFilter          = "FILTER"
@@ -68,12 +68,12 @@ type logic interface {
 	eval(r *run, s *scope) (feel.Value, error)
 }
 
-// knowledge is what can be invoked: a business knowledge model or a decision service.
-type knowledge struct {
-	id, name string
-	params   []param
-	knows    []*knowledge
-	logic    logic // nil when the model has none: then there is nothing to call
+// invocable is a business knowledge model or a decision service.
+type invocable struct {
+	id, name   string
+	params     []param
+	invocables []*invocable
+	logic      logic // nil if the model has no body
 }
 
 type param struct{ name, typeRef string }
@@ -81,7 +81,8 @@ type param struct{ name, typeRef string }
 // literal is one FEEL expression.
 type literal struct{ expr *feel.Expression }
 
-// boxedContext names values, each of which sees those before it. With a result, that is its value; else a context of the entries is.
+// boxedContext is a list of named values, each of which can read the earlier ones. Its value is result, if set, or a
+// context of the entries.
 type boxedContext struct {
 	entries []namedLogic
 	result  logic
@@ -102,7 +103,7 @@ type relation struct {
 
 // invocation calls a business knowledge model with named arguments.
 type invocation struct {
-	target   *knowledge
+	target   *invocable
 	bindings []namedLogic
 }
 
@@ -112,7 +113,7 @@ type call struct {
 	bindings []namedLogic
 }
 
-// function is a function definition: a value that remembers the scope it was made in.
+// function is a boxed function definition. It evaluates to a closure.
 type function struct {
 	params []param
 	body   logic
@@ -123,20 +124,20 @@ type conditional struct{ test, then, otherwise logic }
 // filter keeps the items of a list that match; inside, `item` and the entries of the item are in scope.
 type filter struct{ in, match logic }
 
-// iteration gives one value for each item of a list; `partial` is the list of those before.
+// iteration is a boxed for loop. `partial` holds the results so far.
 type iteration struct {
 	variable string
 	in, body logic
 }
 
-// quantifier tells whether some or every item of a list satisfies a test.
+// quantifier is a boxed some or every expression.
 type quantifier struct {
 	variable  string
 	every     bool
 	in, tests logic
 }
 
-// service is a decision service: output decisions evaluated with the input decisions' results given.
+// service is a decision service. The caller supplies the results of its input decisions.
 type service struct {
 	inputs  []*Decision
 	outputs []*Decision

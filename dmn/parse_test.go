@@ -6,9 +6,11 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/tutti-io/tutti/internal/diagnostic"
 )
 
-// TestProblems checks that a broken file is refused with all of its problems, each with its place.
+// TestProblems checks that an invalid file reports all problems with their locations.
 func TestProblems(t *testing.T) {
 	literal := func(src string) string { return "<literalExpression><text>" + src + "</text></literalExpression>" }
 	decision := func(id, inside string) string {
@@ -16,7 +18,7 @@ func TestProblems(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name, file string
-		want       []string // each is part of the problem of that place in the list
+		want       []string // a substring of each problem, in order
 	}{
 		{"cells and expressions", string(wrap(`
 <decision id="dish" name="Dish"><decisionTable>
@@ -46,10 +48,10 @@ func TestProblems(t *testing.T) {
 <informationRequirement><requiredDecision href="#in"/></informationRequirement>
 <knowledgeRequirement><requiredKnowledge href="d"/></knowledgeRequirement>`+literal("1")) + `<inputData id="in" name="in"/>`)), []string{
 			"line 2, 'd', requiredDecision: '#gone' refers to an element that this file does not have", "line 3, 'd', requiredDecision: 'http://other#there' is an element of an imported model",
-			"line 4, 'd', requiredDecision: '#in' refers to a inputData; expected a decision", "line 5, 'd', requiredKnowledge: the reference 'd' is no reference"}},
+			"line 4, 'd', requiredDecision: '#in' refers to a inputData; expected a decision", "line 5, 'd', requiredKnowledge: the reference 'd' is invalid"}},
 		{"circles", string(wrap(decision("a", `<informationRequirement><requiredDecision href="#b"/></informationRequirement>`+literal("1")) +
 			decision("b", `<informationRequirement><requiredDecision href="#a"/></informationRequirement>`+literal("1")))), []string{
-			"'b': the requirements of the decisions go in a circle: it requires 'a', which requires it"}},
+			"'b': the requirements of the decisions form a cycle: it requires 'a', which requires it"}},
 		{"tables", string(wrap(decision("d", `<decisionTable hitPolicy="BEST" aggregation="AVG"><input/></decisionTable>`))), []string{
 			"the hit policy 'BEST' is not known", "the aggregation 'AVG' is not known", "the table has no output", "input 1: the input has no input expression"}},
 		{"names", string(wrap(`<decision id="d"><variable/>` + literal("1") + "</decision>" + decision("d", literal("2")))), []string{
@@ -62,7 +64,7 @@ func TestProblems(t *testing.T) {
 		{"entity", string(wrap(decision("d", literal("&x;")))), []string{"line 1: the XML is not well-formed"}},
 		{"not DMN", `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"/>`, []string{"the root element is <definitions> of the namespace 'http://www.omg.org/spec/BPMN"}},
 		{"no namespace", `<definitions/>`, []string{"expected <definitions> of DMN 1.1 to 1.5"}},
-		{"empty", "", []string{"the file holds no XML element"}},
+		{"empty", "", []string{"the file contains no XML element"}},
 		{"cut off", string(wrap("<decision>"))[:400-150], []string{"the XML is not well-formed"}},
 		{"unclosed", `<definitions xmlns="` + dmn13 + `" name="x"><decision>`, []string{"line 1: the file ends inside <decision>"}},
 		{"crossed", `<definitions xmlns="` + dmn13 + `" name="x"><decision></definitions>`, []string{"</definitions> found where </decision> was expected"}},
@@ -105,12 +107,12 @@ func TestManyProblemsAreCutOff(t *testing.T) {
 		fmt.Fprintf(&b, `<decision id="d%d" name="d"><literalExpression><text>%d +</text></literalExpression></decision>`, i, i)
 	}
 	var invalid *InvalidError
-	if _, err := Parse("x", wrap(b.String())); !errors.As(err, &invalid) || len(invalid.Problems) != maxProblems || invalid.More != 100 {
+	if _, err := Parse("x", wrap(b.String())); !errors.As(err, &invalid) || len(invalid.Problems) != diagnostic.MaxReported || invalid.More != 100 {
 		t.Errorf("got %d problems and %d more", len(invalid.Problems), invalid.More)
 	}
 }
 
-func TestModelFacts(t *testing.T) {
+func TestModelMetadata(t *testing.T) {
 	m, err := Parse("x", []byte(`<?xml version="1.0" encoding="ISO-8859-1"?><d:definitions xmlns:d="https://www.omg.org/spec/DMN/20230324/MODEL/" xmlns:z="http://camunda.org/schema/zeebe/1.0"
  xmlns:o="urn:other" id="m" name="Gr`+"\xfc"+`n" namespace="urn:m"><o:x><d:decision/></o:x><d:decision id="a" name="A" o:id="b"><d:extensionElements><z:versionTag value="v1"/></d:extensionElements>
  <d:informationRequirement><d:requiredDecision href="#b"/></d:informationRequirement><d:list/></d:decision>
@@ -148,8 +150,8 @@ func FuzzParse(f *testing.F) {
 			if i == 20 {
 				break
 			}
-			indexed, _ := m.evaluate(d.ID, nil, small, false)
-			plain, _ := m.evaluate(d.ID, nil, small, true)
+			indexed, _ := m.evaluate(d.ID, nil, tightLimits, false)
+			plain, _ := m.evaluate(d.ID, nil, tightLimits, true)
 			if indexed.Failure == "" && plain.Failure == "" && describe(indexed) != describe(plain) {
 				t.Errorf("with the index %s\nwithout %s", describe(indexed), describe(plain))
 			}

@@ -17,7 +17,7 @@ const (
 	dmn13 = "https://www.omg.org/spec/DMN/20191111/MODEL/"
 )
 
-// wrap makes a file of what stands inside the definitions.
+// wrap encloses body in <definitions>.
 func wrap(body string) []byte { return []byte(fmt.Sprintf(head, dmn13) + body + "</definitions>") }
 
 // refCase is one case of testdata/reference.txt.
@@ -67,7 +67,7 @@ func referenceCases(t *testing.T) (out []refCase) {
 	return out
 }
 
-// entry is the form in which the data has a traced decision.
+// entry is a trace entry in the reference data.
 type entry struct {
 	ID     string          `json:"id"`
 	Name   string          `json:"name"`
@@ -95,7 +95,7 @@ func plain(raw []byte) any {
 	return v
 }
 
-// flatten turns a traced decision into something that can be compared and read.
+// flatten formats e for comparison.
 func (e entry) flatten() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s|%s|%s|%v", e.ID, e.Name, e.Type, plain(e.Output))
@@ -130,7 +130,7 @@ func flattenOurs(d EvaluatedDecision) string {
 	return text
 }
 
-// TestReference compares answers and traces with those of a JVM cluster.
+// TestReference compares results and traces with recordings from Camunda 8's DMN engine.
 func TestReference(t *testing.T) {
 	for _, c := range referenceCases(t) {
 		t.Run(c.name, func(t *testing.T) {

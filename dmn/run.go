@@ -7,14 +7,14 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// Result is what an evaluation gave.
+// Result is the outcome and trace of an evaluation.
 type Result struct {
 	Output feel.Value // null after a failure
-	// Failure says why the decision could not be evaluated; "" when it could.
+	// Failure is the error message, or "" on success.
 	Failure          string
-	FailedDecisionID string // the decision that failed: the one asked for, or one that it requires
-	// Evaluated lists every decision and business knowledge model in the order in which they were done, the one asked for last. What two
-	// decisions require is there twice.
+	FailedDecisionID string // the requested decision or one that it requires
+	// Evaluated lists the decisions and business knowledge models in order of completion. A decision that is required
+	// twice appears twice.
 	Evaluated []EvaluatedDecision
 }
 
@@ -32,7 +32,7 @@ type EvaluatedInput struct {
 	Value    feel.Value
 }
 
-// MatchedRule is a rule that held. Index counts from 1.
+// MatchedRule is a rule whose input entries matched. Index starts at 1.
 type MatchedRule struct {
 	ID      string
 	Index   int
@@ -45,7 +45,7 @@ type EvaluatedOutput struct {
 	Value    feel.Value
 }
 
-// UnknownDecisionError says that a file has no such decision.
+// UnknownDecisionError reports that a file has no decision with the requested ID.
 type UnknownDecisionError struct{ File, ID string }
 
 func (e *UnknownDecisionError) Error() string {
@@ -58,19 +58,19 @@ func (m *Requirements) Evaluate(decisionID string, vars feel.Variables, env *fee
 	return m.evaluate(decisionID, vars, env, false)
 }
 
-func (m *Requirements) evaluate(decisionID string, vars feel.Variables, env *feel.Environment, plain bool) (*Result, error) {
+func (m *Requirements) evaluate(decisionID string, vars feel.Variables, env *feel.Environment, noIndex bool) (*Result, error) {
 	d, ok := m.byID[decisionID]
 	if !ok {
 		return nil, &UnknownDecisionError{m.Name, decisionID}
 	}
 	r := newRun(vars, env)
-	r.plain = plain
+	r.noIndex = noIndex
 	out := &Result{}
-	v, err := r.decide(d)
+	v, err := r.evalDecision(d)
 	out.Evaluated = r.evaluated
 	if err != nil {
 		out.Failure, out.FailedDecisionID = err.Error(), d.ID
-		var failure *failure
+		var failure *decisionError
 		if errors.As(err, &failure) {
 			out.FailedDecisionID = failure.decision
 		}
@@ -83,36 +83,36 @@ func (m *Requirements) evaluate(decisionID string, vars feel.Variables, env *fee
 	return out, nil
 }
 
-// failure is why a decision could not be evaluated.
-type failure struct {
+// decisionError attributes an error to a decision.
+type decisionError struct {
 	decision string
 	err      error
 }
 
-func (f *failure) Error() string { return f.err.Error() }
-func (f *failure) Unwrap() error { return f.err }
+func (f *decisionError) Error() string { return f.err.Error() }
+func (f *decisionError) Unwrap() error { return f.err }
 
-func failed(format string, args ...any) error { return fmt.Errorf(format, args...) }
+func evalErrorf(format string, args ...any) error { return fmt.Errorf(format, args...) }
 
-// What a decision may spend, with all that it requires, where the environment does not say: some times what one expression
-// may, as a table has many. A table of 10,000 rules that cannot be indexed needs some 100,000 steps.
+// Default limits for a decision and its requirements. They exceed those of one expression: an unindexed table of 10,000
+// rules needs about 100,000 steps.
 const (
 	defaultSteps    = 5_000_000
-	evaluationSteps = 4 // for each expression and each call, beside its own
+	evaluationSteps = 4 // overhead charged per expression and call
 	defaultBytes    = 64 << 20
 	maxEvaluated    = 100_000   // entries of the trace
 	maxTraced       = 1_000_000 // inputs and outputs in it
 )
 
-// purse is what one evaluation may still spend, however many runs it is made of.
-type purse struct {
-	budget  *feel.Budget
-	env     feel.Environment
-	input   feel.Environment // env with an input, for unary tests
-	current *scope           // of the expression under way
-	fatal   error            // the limit that was exceeded; nothing goes on after it
-	found   bool             // a function of the model was put into a scope
-	plain   bool             // decision tables without their index, to compare with
+// evalState is the budget and trace that all runs of one evaluation share.
+type evalState struct {
+	budget            *feel.Budget
+	env               feel.Environment
+	input             feel.Environment // env with an input, for unary tests
+	current           *scope           // scope of the running expression
+	limitErr          error            // once set, all further evaluation fails
+	hasModelFunctions bool
+	noIndex           bool // bypasses table indexes in tests
 
 	evaluated []EvaluatedDecision
 	traced    int // inputs and outputs in evaluated
@@ -120,21 +120,21 @@ type purse struct {
 
 // run evaluates decisions over one set of variables. Decision services make runs inside a run.
 type run struct {
-	*purse
+	*evalState
 	root      *scope
-	done      map[*Decision]outcome // made when needed, as the next
-	functions map[*knowledge]*feel.Function
+	cache     map[*Decision]cachedResult // allocated on demand
+	functions map[*invocable]*feel.Function
 }
 
-// outcome is a decision done, and its part of the trace.
-type outcome struct {
+// cachedResult is a decision's result and its range in the trace.
+type cachedResult struct {
 	value    feel.Value
 	err      error
 	from, to int
 }
 
 func newRun(vars feel.Variables, env *feel.Environment) *run {
-	p := &purse{}
+	p := &evalState{}
 	if env != nil {
 		p.env = *env
 	}
@@ -150,13 +150,13 @@ func newRun(vars feel.Variables, env *feel.Environment) *run {
 	}
 	p.budget, p.env.Input = p.env.Budget, nil
 	p.input = p.env
-	return p.run(newScope(&remembered{from: vars}, 0))
+	return p.newRun(newScope(&cachedVariables{from: vars}, 0))
 }
 
-func (p *purse) run(root *scope) *run { return &run{purse: p, root: root} }
+func (p *evalState) newRun(root *scope) *run { return &run{evalState: p, root: root} }
 
-// feel evaluates an expression; input is the implicit input of unary tests or nil.
-func (r *run) feel(e *feel.Expression, s *scope, input *feel.Value) (feel.Value, error) {
+// evalFEEL evaluates an expression. input is the input of unary tests, or nil.
+func (r *run) evalFEEL(e *feel.Expression, s *scope, input *feel.Value) (feel.Value, error) {
 	if err := r.step(); err != nil {
 		return feel.Null, err
 	}
@@ -168,20 +168,20 @@ func (r *run) feel(e *feel.Expression, s *scope, input *feel.Value) (feel.Value,
 	r.current = s
 	v, _, err := e.Evaluate(s, env)
 	r.current = outer
-	r.input.Input = before // a function called on the way may have tested other inputs
-	if err != nil || r.fatal != nil {
-		return feel.Null, r.stopped(err)
+	r.input.Input = before // restore after nested evaluations
+	if err != nil || r.limitErr != nil {
+		return feel.Null, r.preferLimitError(err)
 	}
 	return v, nil
 }
 
-// putFunction adds a function of the model to a scope. From the first one on, expressions look for functions there before the built-in ones.
-func (p *purse) putFunction(s *scope, name string, f *feel.Function) {
+// putFunction adds a model function to s. Model functions override built-in functions.
+func (p *evalState) putFunction(s *scope, name string, f *feel.Function) {
 	s.putFunction(name, f)
-	if p.found {
+	if p.hasModelFunctions {
 		return
 	}
-	p.found = true
+	p.hasModelFunctions = true
 	hosts := p.env.Functions
 	p.env.Functions = func(name string, args int) *feel.Function {
 		if f := p.current.function(name, args); f != nil || hosts == nil {
@@ -192,67 +192,67 @@ func (p *purse) putFunction(s *scope, name string, f *feel.Function) {
 	p.input.Functions = p.env.Functions
 }
 
-// stopped is why an evaluation ended. A limit that a function called on the way met counts even where the expression went on without it.
-func (p *purse) stopped(err error) error {
+// preferLimitError returns the first limit error of the evaluation, even from a nested call, or else err.
+func (p *evalState) preferLimitError(err error) error {
 	var limit *feel.LimitError
-	if p.fatal == nil && errors.As(err, &limit) {
-		p.fatal = err
+	if p.limitErr == nil && errors.As(err, &limit) {
+		p.limitErr = err
 	}
-	if p.fatal != nil {
-		return p.fatal
+	if p.limitErr != nil {
+		return p.limitErr
 	}
 	return err
 }
 
-// test evaluates a cell; a cell without expression accepts everything.
-func (r *run) test(cell *feel.Expression, s *scope, input *feel.Value) (bool, error) {
+// cellMatches evaluates an input entry. A nil entry matches everything.
+func (r *run) cellMatches(cell *feel.Expression, s *scope, input *feel.Value) (bool, error) {
 	if cell == nil {
 		return true, nil
 	}
-	v, err := r.feel(cell, s, input)
+	v, err := r.evalFEEL(cell, s, input)
 	ok, _ := v.AsBool()
 	return ok, err
 }
 
 // step charges one evaluation.
-func (p *purse) step() error {
-	if p.fatal != nil {
-		return p.fatal
+func (p *evalState) step() error {
+	if p.limitErr != nil {
+		return p.limitErr
 	}
-	return p.spent(p.budget.Step(evaluationSteps))
+	return p.recordLimitError(p.budget.Step(evaluationSteps))
 }
 
-// spent notes that a limit was exceeded.
-func (p *purse) spent(err error) error {
+// recordLimitError stores err, if it is not nil, and returns it.
+func (p *evalState) recordLimitError(err error) error {
 	if err != nil {
-		p.fatal = err
+		p.limitErr = err
 	}
 	return err
 }
 
-// enter begins something that may nest; leave ends it.
-func (p *purse) enter() error {
+// enter increments the call depth, and leave decrements it.
+func (p *evalState) enter() error {
 	if err := p.step(); err != nil {
 		return err
 	}
-	return p.spent(p.budget.Enter())
+	return p.recordLimitError(p.budget.Enter())
 }
 
-func (p *purse) leave() { p.budget.Leave() }
+func (p *evalState) leave() { p.budget.Leave() }
 
-// note writes an entry of the trace.
-func (p *purse) note(d EvaluatedDecision) error {
+// appendTrace adds an entry to the trace, or fails if the trace is too large.
+func (p *evalState) appendTrace(d EvaluatedDecision) error {
 	p.traced += len(d.Inputs)
 	for i := range d.Rules {
 		p.traced += len(d.Rules[i].Outputs)
 	}
 	if p.traced > maxTraced {
-		p.fatal = failed("the decision tables that were evaluated have more than %d inputs and outputs in all; check the requirements and recursion", maxTraced)
-		return p.fatal
+		p.limitErr = evalErrorf("the decision tables that were evaluated have more than %d inputs and outputs in all; check the requirements and recursion", maxTraced)
+		return p.limitErr
 	}
 	if len(p.evaluated) >= maxEvaluated {
-		p.fatal = failed("more than %d decisions and business knowledge models were evaluated; check the requirements and recursion", maxEvaluated)
-		return p.fatal
+		p.limitErr = evalErrorf("more than %d decisions and business knowledge models were evaluated; check the requirements and recursion", maxEvaluated)
+		return p.limitErr
 	}
 	p.evaluated = append(p.evaluated, d)
 	return nil

@@ -2,8 +2,7 @@ package dmn
 
 import "github.com/tutti-io/tutti/feel"
 
-// scope is the variables that an expression sees: its own, then those of the scope around it. Functions keep a snapshot of the scope
-// they were made in, so entries are only ever appended.
+// scope is a lexical scope. It is append-only, because closures hold snapshots of it.
 type scope struct {
 	own   *entries // shared with snapshots
 	n     int      // how many of the entries belong to this scope
@@ -11,10 +10,10 @@ type scope struct {
 }
 
 type entries struct {
-	names  []string
-	values []feel.Value
-	last   map[string]int // place of the newest entry of that name; nil while a scan is as fast
-	before []int          // place of the entry of the same name before, or -1; kept along with last
+	names    []string
+	values   []feel.Value
+	last     map[string]int // index of the newest entry per name; nil for up to scanLimit entries
+	shadowed []int          // per entry, the previous index with the same name, or -1
 
 	functions map[int]*feel.Function // of the entries that are functions of the model
 }
@@ -35,7 +34,7 @@ func (s *scope) put(name string, v feel.Value) {
 	s.n = len(s.own.names)
 }
 
-// putFunction adds a function. Unlike a function that an expression made, it comes before a built-in function of its name.
+// putFunction adds a model function, which overrides a built-in function of the same name.
 func (s *scope) putFunction(name string, f *feel.Function) {
 	s.put(name, feel.NewFunction(name, f.Params, f.Call))
 	if s.own.functions == nil {
@@ -44,7 +43,7 @@ func (s *scope) putFunction(name string, f *feel.Function) {
 	s.own.functions[s.n-1] = f
 }
 
-// function finds a function of the model that takes so many arguments.
+// function returns the model function with this name and argument count, or nil.
 func (s *scope) function(name string, args int) *feel.Function {
 	for outer := true; outer; s, outer = s.outer.(*scope) {
 		if i := s.own.find(name, s.n); i >= 0 {
@@ -62,24 +61,24 @@ func (e *entries) put(name string, v feel.Value) {
 	n := len(e.names)
 	switch {
 	case e.last != nil:
-		e.enter(n-1, name)
+		e.addToIndex(n-1, name)
 	case n > scanLimit:
 		e.last = make(map[string]int, 2*n)
 		for i, n := range e.names {
-			e.enter(i, n)
+			e.addToIndex(i, n)
 		}
 	}
 }
 
-func (e *entries) enter(i int, name string) {
+func (e *entries) addToIndex(i int, name string) {
 	p, ok := e.last[name]
 	if !ok {
 		p = -1
 	}
-	e.before, e.last[name] = append(e.before, p), i
+	e.shadowed, e.last[name] = append(e.shadowed, p), i
 }
 
-// snapshot is the scope as it is now, whatever is put into s later.
+// snapshot returns a view of s that excludes later entries.
 func (s *scope) snapshot() *scope {
 	frozen := *s
 	return &frozen
@@ -110,19 +109,19 @@ func (e *entries) find(name string, n int) int {
 		return -1
 	}
 	for i >= n {
-		i = e.before[i]
+		i = e.shadowed[i]
 	}
 	return i
 }
 
-// remembered asks the caller's variables for each name once.
-type remembered struct {
+// cachedVariables looks up each of the caller's variables at most once.
+type cachedVariables struct {
 	from    feel.Variables
 	found   entries
 	missing map[string]bool
 }
 
-func (m *remembered) Lookup(name string) (feel.Value, bool) {
+func (m *cachedVariables) Lookup(name string) (feel.Value, bool) {
 	if m.from == nil || m.missing[name] {
 		return feel.Null, false
 	}

@@ -8,12 +8,12 @@ import (
 
 // table is a compiled decision table.
 type table struct {
-	hit     string // hit policy, "UNIQUE" when the file says nothing
-	agg     string // aggregation of COLLECT, or ""
-	inputs  []tableInput
-	outputs []tableOutput
-	rules   []rule
-	index   *index // nil for small tables
+	hitPolicy string // defaults to "UNIQUE"
+	agg       string // aggregation of COLLECT, or ""
+	inputs    []tableInput
+	outputs   []tableOutput
+	rules     []rule
+	index     *index // nil for small tables
 }
 
 type tableInput struct {
@@ -22,15 +22,15 @@ type tableInput struct {
 }
 
 type tableOutput struct {
-	id, name string         // what the trace calls it
-	key      string         // what a context of several outputs calls it
-	rank     map[string]int // the order of its values, for PRIORITY and OUTPUT ORDER
-	standard *feel.Expression
+	id, name     string         // shown in the trace
+	key          string         // entry name in a multi-output result
+	rank         map[string]int // the order of its values, for PRIORITY and OUTPUT ORDER
+	defaultEntry *feel.Expression
 }
 
 type rule struct {
 	id      string
-	cells   []*feel.Expression // one a input; nil accepts everything
+	cells   []*feel.Expression // one per input; nil matches everything
 	outputs []*feel.Expression
 }
 
@@ -39,36 +39,36 @@ var hitPolicies = map[string]bool{"UNIQUE": true, "FIRST": true, "ANY": true, "P
 var aggregations = map[string]bool{"": true, "SUM": true, "MIN": true, "MAX": true, "COUNT": true}
 
 func (b *builder) table(n *node, at string) logic {
-	at = within(at, "decision table")
-	t := &table{hit: n.attr("hitPolicy"), agg: n.attr("aggregation")}
-	if t.hit == "" {
-		t.hit = "UNIQUE"
+	at = subLocation(at, "decision table")
+	t := &table{hitPolicy: n.attr("hitPolicy"), agg: n.attr("aggregation")}
+	if t.hitPolicy == "" {
+		t.hitPolicy = "UNIQUE"
 	}
-	if !hitPolicies[t.hit] {
-		b.add(n, at, "the hit policy '%s' is not known; expected UNIQUE, FIRST, ANY, PRIORITY, RULE ORDER, OUTPUT ORDER or COLLECT", clip(t.hit))
+	if !hitPolicies[t.hitPolicy] {
+		b.addf(n, at, "the hit policy '%s' is not known; expected UNIQUE, FIRST, ANY, PRIORITY, RULE ORDER, OUTPUT ORDER or COLLECT", clip(t.hitPolicy))
 	}
 	if !aggregations[t.agg] {
-		b.add(n, at, "the aggregation '%s' is not known; expected SUM, MIN, MAX or COUNT", clip(t.agg))
+		b.addf(n, at, "the aggregation '%s' is not known; expected SUM, MIN, MAX or COUNT", clip(t.agg))
 	}
-	outputs := n.all("output")
+	outputs := n.childrenNamed("output")
 	switch {
 	case len(outputs) == 0:
-		b.add(n, at, "the table has no output")
-	case len(outputs) > 1 && t.hit == "COLLECT" && t.agg != "":
-		b.add(n, at, "the table has %d outputs; hit policy COLLECT with aggregation %s takes one", len(outputs), t.agg)
+		b.addf(n, at, "the table has no output")
+	case len(outputs) > 1 && t.hitPolicy == "COLLECT" && t.agg != "":
+		b.addf(n, at, "the table has %d outputs; hit policy COLLECT with aggregation %s takes one", len(outputs), t.agg)
 	}
-	for i, in := range n.all("input") {
-		t.inputs = append(t.inputs, b.input(in, within(at, "input %d", i+1)))
+	for i, in := range n.childrenNamed("input") {
+		t.inputs = append(t.inputs, b.input(in, subLocation(at, "input %d", i+1)))
 	}
 	for i, out := range outputs {
-		t.outputs = append(t.outputs, b.output(out, len(outputs), within(at, "output %d", i+1)))
+		t.outputs = append(t.outputs, b.output(out, len(outputs), subLocation(at, "output %d", i+1)))
 	}
 	owner := ownerID(n)
 	var texts [][]string
-	for i, r := range n.all("rule") {
-		rule, cells := b.rule(r, t, within(at, "rule %d", i+1))
+	for i, r := range n.childrenNamed("rule") {
+		rule, cells := b.rule(r, t, subLocation(at, "rule %d", i+1))
 		if rule.id == "" {
-			rule.id = madeUpRuleID(owner, i+1)
+			rule.id = generatedRuleID(owner, i+1)
 		}
 		t.rules, texts = append(t.rules, rule), append(texts, cells)
 	}
@@ -80,7 +80,7 @@ func (b *builder) input(n *node, at string) tableInput {
 	in := tableInput{id: n.attr("id"), name: n.attr("label")}
 	e := n.child("inputExpression")
 	if e == nil {
-		b.add(n, at, "the input has no input expression")
+		b.addf(n, at, "the input has no input expression")
 		return in
 	}
 	if in.name == "" {
@@ -100,7 +100,7 @@ func (b *builder) output(n *node, count int, at string) tableOutput {
 		out.name = out.key
 	}
 	if out.key == "" && count > 1 {
-		b.add(n, at, "the output has no name; tables of several outputs name each of them")
+		b.addf(n, at, "the output has no name; tables of several outputs name each of them")
 	}
 	if v := n.child("outputValues"); v != nil {
 		text, _ := source(v)
@@ -110,7 +110,7 @@ func (b *builder) output(n *node, count int, at string) tableOutput {
 		}
 	}
 	if d := n.child("defaultOutputEntry"); d != nil {
-		out.standard = b.expression(d, at+", default output entry")
+		out.defaultEntry = b.expression(d, at+", default output entry")
 	}
 	return out
 }
@@ -118,22 +118,22 @@ func (b *builder) output(n *node, count int, at string) tableOutput {
 // unquote takes the quotes from a list of output values.
 var unquote = strings.NewReplacer(`"`, "", "'", "")
 
-// rule compiles a rule and gives the texts of its cells too, from which the index is made.
+// rule compiles a rule and also returns the source of its input entries for the index.
 func (b *builder) rule(n *node, t *table, at string) (rule, []string) {
 	r := rule{id: n.attr("id")}
 	var texts []string
-	for i, c := range n.all("inputEntry") {
+	for i, c := range n.childrenNamed("inputEntry") {
 		if i == len(t.inputs) {
-			break // as in a cluster, cells without an input count for nothing
+			break // Camunda 8 also ignores surplus entries
 		}
 		text, expr := b.cell(c, t, i, at)
 		texts, r.cells = append(texts, text), append(r.cells, expr)
 	}
-	for i, c := range n.all("outputEntry") {
+	for i, c := range n.childrenNamed("outputEntry") {
 		if i == len(t.outputs) {
 			break
 		}
-		here := within(at, "output entry %d", i+1)
+		here := subLocation(at, "output entry %d", i+1)
 		if t.outputs[i].name != "" {
 			here += " (" + clip(t.outputs[i].name) + ")"
 		}
@@ -147,11 +147,11 @@ func (b *builder) cell(n *node, t *table, i int, at string) (string, *feel.Expre
 	if text == "" || text == "-" {
 		return "", nil
 	}
-	here := within(at, "input entry %d", i+1)
+	here := subLocation(at, "input entry %d", i+1)
 	if t.inputs[i].name != "" {
 		here += " (" + clip(t.inputs[i].name) + ")"
 	}
-	tests := b.feel(n, here, b.tests, feel.ParseUnaryTests)
+	tests := b.parseFEEL(n, here, b.tests, feel.ParseUnaryTests)
 	b.warnUnquotedWord(n, here, text, tests)
 	return text, tests
 }

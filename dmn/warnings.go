@@ -4,12 +4,13 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/diagnostic"
 )
 
 // warnUnquotedWord warns about an input entry such as `gold`, `gold, silver` or `not(gold)`. FEEL reads the word as a
 // variable, which is null if it is missing and then equals every missing input.
 func (b *builder) warnUnquotedWord(n *node, at, text string, tests *feel.Expression) {
-	if tests == nil || len(b.warnings.list) >= maxProblems {
+	if tests == nil || len(b.warnings.Problems) >= diagnostic.MaxReported {
 		return
 	}
 	undeclared := map[string]bool{}
@@ -21,7 +22,7 @@ func (b *builder) warnUnquotedWord(n *node, at, text string, tests *feel.Express
 	}
 	for word := range strings.SplitSeq(text, ",") {
 		if word = strings.TrimSpace(word); undeclared[word] {
-			b.warnings.add(n, at, "%s is read as a variable, which equals every missing input if it is not set; "+
+			b.warnings.addf(n, at, "%s is read as a variable, which equals every missing input if it is not set; "+
 				"write %[1]q to compare with text", clip(word))
 			return
 		}

@@ -11,7 +11,7 @@ const (
 	uriZeebe = "http://camunda.org/schema/zeebe/1.0"
 )
 
-// versions gives the DMN version that a model namespace stands for.
+// versions maps model namespaces to DMN versions.
 var versions = map[string]string{
 	"http://www.omg.org/spec/DMN/20151101/dmn.xsd":   "1.1",
 	"http://www.omg.org/spec/DMN/20151101/dmn11.xsd": "1.1",
@@ -21,18 +21,18 @@ var versions = map[string]string{
 	"https://www.omg.org/spec/DMN/20230324/MODEL/":   "1.5",
 }
 
-// space is an XML namespace this package reads; elements of others are checked and dropped.
-type space uint8
+// namespace identifies an XML namespace.
+type namespace uint8
 
 const (
-	spaceOther space = iota
+	spaceOther namespace = iota
 	spaceDMN
 	spaceZeebe
 )
 
 // node is one XML element of a namespace this package reads.
 type node struct {
-	space    space
+	space    namespace
 	name     string
 	attrs    []xmlread.Attribute // those without a namespace
 	text     []byte
@@ -42,7 +42,7 @@ type node struct {
 	children []*node
 }
 
-// attr gives the value of an attribute without namespace, "" when it is not there.
+// attr returns the value of an attribute without namespace, "" when it is not there.
 func (n *node) attr(name string) string {
 	for i := range n.attrs {
 		if n.attrs[i].Name == name {
@@ -65,8 +65,8 @@ func (n *node) child(name string) *node {
 	return nil
 }
 
-// all lists the children of that name in the DMN namespace.
-func (n *node) all(name string) (out []*node) {
+// childrenNamed returns the children with the given name in the DMN namespace.
+func (n *node) childrenNamed(name string) (out []*node) {
 	for _, c := range n.children {
 		if c.is(name) {
 			out = append(out, c)
@@ -75,12 +75,12 @@ func (n *node) all(name string) (out []*node) {
 	return out
 }
 
-// document is a file that is well-formed and within the limits. It builds itself while it is read.
+// document is a parsed XML tree. It implements xmlread.Builder.
 type document struct {
 	root    *node
 	version string // of DMN
 	ids     map[string]*node
-	dups    []*node // elements whose id another had before
+	dups    []*node // elements with a duplicate ID
 
 	declared map[string]bool // names that the file declares as variables or reads in input expressions
 
@@ -96,7 +96,7 @@ func readXML(data []byte) (*document, error) {
 	return doc, nil
 }
 
-// Begin implements xmlread.Builder. It wants the elements of DMN and of Zeebe's extensions.
+// Begin implements xmlread.Builder. It keeps DMN and zeebe elements.
 func (d *document) Begin(e *xmlread.Element) (bool, error) {
 	s := spaceOther
 	if versions[e.Space] != "" {
@@ -114,7 +114,7 @@ func (d *document) Begin(e *xmlread.Element) (bool, error) {
 	if s == spaceOther {
 		return false, nil
 	}
-	d.keep(s, e)
+	d.appendNode(s, e)
 	d.declareVariable(d.current)
 	return true, nil
 }
@@ -130,8 +130,8 @@ func (d *document) Text(text []byte, line int) {
 // End implements xmlread.Builder.
 func (d *document) End() { d.current = d.current.parent }
 
-// keep makes a node of the element and hangs it into the tree.
-func (d *document) keep(s space, e *xmlread.Element) {
+// appendNode adds e to the tree and makes it the current node.
+func (d *document) appendNode(s namespace, e *xmlread.Element) {
 	n := &node{space: s, name: e.Name, line: e.Line, parent: d.current}
 	for _, a := range e.Attributes {
 		if a.Space == "" {

@@ -7,7 +7,6 @@ import (
 	"github.com/tutti-io/tutti/bpmn"
 )
 
-// What ships as an example can be run.
 func TestEveryExampleIsExecutable(t *testing.T) {
 	names, err := fs.Glob(Files, "*.bpmn")
 	if err != nil || len(names) == 0 {

@@ -7,7 +7,7 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-func TestAnOrderThatIsRefused(t *testing.T) {
+func TestRejectedOrderIsNotShipped(t *testing.T) {
 	c := tuttitest.New(t)
 	c.Deploy("approval.bpmn")
 	stock := c.OnJob("check-stock").Completes(nil)

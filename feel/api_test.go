@@ -31,7 +31,7 @@ func mustEvaluate(t testing.TB, src string, vars feel.Variables, env *feel.Envir
 	return v
 }
 
-func TestParseErrorsSayWhere(t *testing.T) {
+func TestParseErrorPositions(t *testing.T) {
 	for _, c := range []struct {
 		src          string
 		line, column int
@@ -58,7 +58,7 @@ func TestParseErrorsSayWhere(t *testing.T) {
 	}
 }
 
-func TestVariablesAreThoseOfTheCaller(t *testing.T) {
+func TestFreeVariables(t *testing.T) {
 	for src, want := range map[string][]string{
 		"a + b * a":             {"a", "b"},
 		"x.y.z[item.k > limit]": {"x", "limit"},
@@ -74,7 +74,7 @@ func TestVariablesAreThoseOfTheCaller(t *testing.T) {
 	}
 }
 
-func TestOnlyVariablesThatAreReachedAreAsked(t *testing.T) {
+func TestVariablesAreLookedUpLazily(t *testing.T) {
 	asked := map[string]int{}
 	vars := feel.VariablesFunc(func(name string) (feel.Value, bool) {
 		asked[name]++
@@ -94,7 +94,7 @@ func TestConstants(t *testing.T) {
 	}
 }
 
-func TestSameInputsSameResult(t *testing.T) {
+func TestEvaluationIsDeterministic(t *testing.T) {
 	env := &feel.Environment{NowMillis: 1_700_000_000_123, Zone: "Europe/Berlin", Seed: 42}
 	e := mustParse(t, "[now(), today(), uuid(), random number(), uuid()]")
 	first, _, _ := e.Evaluate(nil, env)
@@ -187,7 +187,7 @@ func TestUnaryTests(t *testing.T) {
 	}
 }
 
-func TestValuesGoThroughJSONAndGo(t *testing.T) {
+func TestValuesRoundTrip(t *testing.T) {
 	for _, text := range []string{
 		"null", "true", "0", "-1", "9223372036854775807", "-9223372036854775808", "123456789012345678901234567890", "1.5", "-0.001", "1e-7", `"a\"\\\nä😀"`, "[]", "{}",
 		`[1,[2,{"a":null}],"x"]`, `{"b":1,"a":[true],"":{"c":2.25}}`,
@@ -247,7 +247,7 @@ func TestTimeInMilliseconds(t *testing.T) {
 	}
 }
 
-func TestNoWayOut(t *testing.T) {
+func TestExternalFunctionsDoNotRun(t *testing.T) {
 	for _, src := range []string{
 		`function() external {java: {class: "java.lang.Runtime", method signature: "getRuntime()"}}`,
 		`{f: function(x) external {java: {class: "java.lang.System", method signature: "exit(int)"}}, r: f(1)}.r`,
@@ -258,8 +258,7 @@ func TestNoWayOut(t *testing.T) {
 	}
 }
 
-// TestLongNumbersComeBack writes numbers of about as many digits as are accepted to JSON, and reads them. Whole ones keep every digit.
-func TestLongNumbersComeBack(t *testing.T) {
+func TestLongNumbersRoundTrip(t *testing.T) {
 	for _, digits := range []int{100, 101, 990, 994, 999, 1000, 1001, 1020} {
 		for _, s := range []string{
 			strings.Repeat("9", digits), "-" + strings.Repeat("9", digits), "0." + strings.Repeat("9", digits), strings.Repeat("9", digits-1) + ".9",

@@ -20,8 +20,8 @@ func evaluate(t *testing.T, source string, env *feel.Environment) (feel.Value, e
 	return v, err
 }
 
-// limit is the name of the limit that an error is about, or what else it is.
-func limit(err error) string {
+// exceededLimit formats a LimitError's name and value, or any other error.
+func exceededLimit(err error) string {
 	var l *feel.LimitError
 	if errors.As(err, &l) {
 		return fmt.Sprint(l.Limit, " ", l.Max)
@@ -33,7 +33,7 @@ func TestEvaluationsShareABudget(t *testing.T) {
 	for _, c := range []struct {
 		limits feel.Limits
 		source string
-		times  int // how often it goes well
+		times  int // expected number of successful evaluations
 		limit  string
 	}{
 		{feel.Limits{Steps: 1000, Time: -1}, "count(for i in 1..90 return i)", 3, "steps 1000"},
@@ -47,17 +47,16 @@ func TestEvaluationsShareABudget(t *testing.T) {
 				break
 			}
 		}
-		if times != c.times || limit(err) != c.limit {
-			t.Errorf("%s went well %d times, then %s; want %d times and %s", c.source, times, limit(err), c.times, c.limit)
+		if times != c.times || exceededLimit(err) != c.limit {
+			t.Errorf("%s went well %d times, then %s; want %d times and %s", c.source, times, exceededLimit(err), c.times, c.limit)
 		}
-		if _, err := evaluate(t, "1 + 1", env); c.limits.Steps > 0 && limit(err) != c.limit {
+		if _, err := evaluate(t, "1 + 1", env); c.limits.Steps > 0 && exceededLimit(err) != c.limit {
 			t.Errorf("after the end of the budget: %v", err)
 		}
 	}
 }
 
-// TestAFunctionOfTheHostDrawsFromTheCallersBudget has functions of the host evaluate expressions while an expression waits.
-func TestAFunctionOfTheHostDrawsFromTheCallersBudget(t *testing.T) {
+func TestHostFunctionSharesBudget(t *testing.T) {
 	env := &feel.Environment{Budget: feel.NewBudget(feel.Limits{Steps: 10_000, Depth: 50, Time: -1})}
 	env.Functions = func(name string, args int) *feel.Function {
 		source := map[string]string{"work": "count(for i in 1..1000 return i)", "again": "again()", "shallow": "1", "broken": `assert(1, 1 = 2)`}[name]
@@ -69,15 +68,15 @@ func TestAFunctionOfTheHostDrawsFromTheCallersBudget(t *testing.T) {
 	if v, err := evaluate(t, "work()", env); err != nil || v.String() != "1000" {
 		t.Errorf("%v, %v", v, err)
 	}
-	if _, err := evaluate(t, "for i in 1..1000 return work()", env); limit(err) != "steps 10000" {
+	if _, err := evaluate(t, "for i in 1..1000 return work()", env); exceededLimit(err) != "steps 10000" {
 		t.Errorf("a loop of work: %v", err)
 	}
 	env.Budget = feel.NewBudget(feel.Limits{Depth: 50, Time: -1})
-	if _, err := evaluate(t, "again()", env); limit(err) != "depth 50" {
+	if _, err := evaluate(t, "again()", env); exceededLimit(err) != "depth 50" {
 		t.Errorf("recursion through the host: %v", err)
 	}
 	env.Budget = feel.NewBudget(feel.Limits{Depth: 50, Time: -1})
-	for range 200 { // calls are over, however they ended
+	for range 200 { // failed calls must restore the call depth
 		_, _ = evaluate(t, "[shallow(), broken()]", env)
 	}
 	if v, err := evaluate(t, "shallow()", env); err != nil || v.String() != "1" {
@@ -85,18 +84,18 @@ func TestAFunctionOfTheHostDrawsFromTheCallersBudget(t *testing.T) {
 	}
 }
 
-func TestTheHostsOwnWork(t *testing.T) {
+func TestBudgetStepAndEnter(t *testing.T) {
 	b := feel.NewBudget(feel.Limits{Steps: 10, Depth: 2, Time: -1})
 	if err := b.Step(10); err != nil {
 		t.Error(err)
 	}
-	if err := b.Step(1); limit(err) != "steps 10" {
+	if err := b.Step(1); exceededLimit(err) != "steps 10" {
 		t.Error(err)
 	}
 	if err := errors.Join(b.Enter(), b.Enter()); err != nil {
 		t.Error(err)
 	}
-	if err := b.Enter(); limit(err) != "depth 2" {
+	if err := b.Enter(); exceededLimit(err) != "depth 2" {
 		t.Error(err)
 	}
 	b.Leave()
@@ -105,8 +104,7 @@ func TestTheHostsOwnWork(t *testing.T) {
 	}
 }
 
-// TestManySmallEvaluationsMeetTheClock never takes so many steps in one evaluation that it looks at the clock by itself.
-func TestManySmallEvaluationsMeetTheClock(t *testing.T) {
+func TestTimeLimitSpansSmallEvaluations(t *testing.T) {
 	env := &feel.Environment{Budget: feel.NewBudget(feel.Limits{Steps: 1 << 50, Bytes: 1 << 50, Time: time.Millisecond})}
 	e, err := feel.Parse("count(for i in 1..100 return i)")
 	if err != nil {
@@ -117,7 +115,7 @@ func TestManySmallEvaluationsMeetTheClock(t *testing.T) {
 			break
 		}
 	}
-	if limit(err) != "time 1" {
+	if exceededLimit(err) != "time 1" {
 		t.Error(err)
 	}
 }

@@ -16,13 +16,13 @@ func seed(f *testing.F) {
 	}
 	var t testing.T
 	for _, file := range files {
-		for _, q := range readQuestions(&t, file) {
+		for _, q := range readReferenceCases(&t, file) {
 			f.Add(q.Expression)
 		}
 	}
 }
 
-// FuzzParse: whatever parses is printed as an expression that parses to the same.
+// FuzzParse checks that printing and reparsing an expression is stable.
 func FuzzParse(f *testing.F) {
 	seed(f)
 	f.Fuzz(func(t *testing.T, src string) {
@@ -54,7 +54,7 @@ var fuzzVariables = `{"a": 1, "b": "text", "c": [1, 2, {"d": null}], "x": {"y": 
 
 var fuzzLimits = feel.Limits{Steps: 100_000, Bytes: 1 << 20, Depth: 100, Time: -1}
 
-// FuzzEvaluate: evaluation ends, its result is JSON that reads back as the same JSON, and the printed expression gives the same.
+// FuzzEvaluate checks that evaluation terminates, yields valid JSON and is unchanged by printing and reparsing.
 func FuzzEvaluate(f *testing.F) {
 	seed(f)
 	variables, err := feel.FromJSON([]byte(fuzzVariables))
@@ -103,7 +103,7 @@ func checkJSON(t *testing.T, src, result string) {
 	}
 }
 
-// walk looks into everything, which decodes it.
+// walk forces v to be decoded completely.
 func walk(v feel.Value) {
 	items, _ := v.AsList()
 	for _, x := range items {
@@ -114,7 +114,7 @@ func walk(v feel.Value) {
 	}
 }
 
-// FuzzJSON: what reads as JSON is written as JSON, whole or taken apart.
+// FuzzJSON checks that accepted JSON is written back as valid JSON.
 func FuzzJSON(f *testing.F) {
 	for _, s := range []string{`{"a": [1, 2.50, -0, 1e3, 1E-7, null, true], "b\u00e9\n": "\ud83d\ude00"}`, `[`, `{"a":1,"a":2}`, `12345678901234567890.5e-3`, `"\ud800"`, ` [ ] `, `{"":{}}`} {
 		f.Add([]byte(s))
@@ -137,7 +137,7 @@ func FuzzJSON(f *testing.F) {
 func TestPrinting(t *testing.T) {
 	files, _ := filepath.Glob("testdata/reference/*.jsonl")
 	for _, file := range files {
-		for _, q := range readQuestions(t, file) {
+		for _, q := range readReferenceCases(t, file) {
 			checkPrinting(t, q.Expression, feel.Parse)
 			checkPrinting(t, q.Expression, feel.ParseUnaryTests)
 		}

@@ -14,16 +14,16 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// An outcome is what evaluating an expression gives. Of warnings, the kinds count.
+// outcome is the result, type name and warning types of an evaluation.
 type outcome struct {
 	Result   json.RawMessage `json:"result"`
 	Type     string          `json:"type"`
 	Warnings []string        `json:"warnings"`
-	Error    string          `json:"error"` // "parse", "assert", "fails": refused; "throws": refused by an exception
+	Error    string          `json:"error"` // "parse", "assert", "fails", or "throws" for a Java exception
 }
 
-// A question is an expression with the answer of the reference engine, and with ours where we mean to differ: why says the reason.
-type question struct {
+// referenceCase is an expression with the reference engine's outcome. Ours and Why document an intended difference.
+type referenceCase struct {
 	Expression string          `json:"expression"`
 	Variables  json.RawMessage `json:"variables"`
 	outcome
@@ -31,33 +31,32 @@ type question struct {
 	Ours *outcome `json:"ours"`
 }
 
-// TestReferenceAnswers compares values, names of types and kinds of warnings with those recorded from the reference engine.
-func TestReferenceAnswers(t *testing.T) {
+func TestMatchesReferenceEngine(t *testing.T) {
 	files, err := filepath.Glob("testdata/reference/*.jsonl")
 	if err != nil || len(files) == 0 {
 		t.Fatal("there are no recorded answers", err)
 	}
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
-			for _, q := range readQuestions(t, file) {
+			for _, q := range readReferenceCases(t, file) {
 				q.check(t)
 			}
 		})
 	}
 }
 
-func readQuestions(t *testing.T, file string) []question {
+func readReferenceCases(t *testing.T, file string) []referenceCase {
 	t.Helper()
 	f, err := os.Open(file)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer f.Close()
-	var all []question
+	var all []referenceCase
 	lines := bufio.NewScanner(f)
 	lines.Buffer(nil, 1<<20)
 	for lines.Scan() {
-		var q question
+		var q referenceCase
 		if err := json.Unmarshal(lines.Bytes(), &q); err != nil {
 			t.Fatalf("%s: %v", lines.Text(), err)
 		}
@@ -66,9 +65,9 @@ func readQuestions(t *testing.T, file string) []question {
 	return all
 }
 
-func (q question) check(t *testing.T) {
+func (q referenceCase) check(t *testing.T) {
 	t.Helper()
-	got := answer(t, q.Expression, q.Variables)
+	got := evaluateOutcome(t, q.Expression, q.Variables)
 	want := q.outcome
 	if q.Ours != nil {
 		want = *q.Ours
@@ -96,7 +95,7 @@ func asBytes(list []string) [][]byte {
 	return out
 }
 
-func answer(t *testing.T, src string, variables []byte) outcome {
+func evaluateOutcome(t *testing.T, src string, variables []byte) outcome {
 	t.Helper()
 	var vars feel.Value
 	if variables != nil {
@@ -141,11 +140,11 @@ func decodeJSON(raw []byte) any {
 	if err := d.Decode(&x); err != nil {
 		return err.Error()
 	}
-	return plain(x)
+	return normalizeNumbers(x)
 }
 
-// plain makes numbers comparable: whole ones exactly, others as floats.
-func plain(x any) any {
+// normalizeNumbers makes integers compare exactly and other numbers as floats.
+func normalizeNumbers(x any) any {
 	switch x := x.(type) {
 	case json.Number:
 		if v, err := feel.ParseNumber(x.String()); err == nil {
@@ -156,11 +155,11 @@ func plain(x any) any {
 		}
 	case []any:
 		for i := range x {
-			x[i] = plain(x[i])
+			x[i] = normalizeNumbers(x[i])
 		}
 	case map[string]any:
 		for k := range x {
-			x[k] = plain(x[k])
+			x[k] = normalizeNumbers(x[k])
 		}
 	}
 	return x

@@ -71,7 +71,7 @@ func ParseDate(s string) (Value, bool) {
 	return date(day), ok
 }
 
-// ParseTime reads a time of day: "10:15:30", "10:15", with "Z", "+01:00" or "@Europe/Berlin" behind it.
+// ParseTime reads a time of day: "10:15:30", "10:15", with "Z", "+01:00" or "@Europe/Berlin" after it.
 func ParseTime(s string) (Value, bool) {
 	nanos, rest, ok := parseClock(strings.TrimPrefix(s, "T"))
 	if !ok {
@@ -138,7 +138,7 @@ func parseDay(s string) (int64, bool) {
 	return epochDay(year, month, day), true
 }
 
-// parseClock reads HH:MM[:SS[.fraction]] and gives the nanosecond of the day, 24:00 included, and what stands behind.
+// parseClock reads HH:MM[:SS[.fraction]] and returns the nanosecond of the day, up to 24:00, and the rest.
 func parseClock(s string) (nanos int64, rest string, ok bool) {
 	hour, ok1 := twoDigits(s)
 	if !ok1 || len(s) < 5 || s[2] != ':' {

@@ -10,9 +10,8 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// TestUnaryAnswers compares unary tests with what a decision table of the reference engine answered: for which of the inputs the rule matched, and for
-// which it failed. The variable x2 is 2, x the input.
-func TestUnaryAnswers(t *testing.T) {
+// TestUnaryTestsMatchReferenceEngine compares against recorded decision table results. x is the input and x2 is 2.
+func TestUnaryTestsMatchReferenceEngine(t *testing.T) {
 	f, err := os.Open("testdata/unary_tests.jsonl")
 	if err != nil {
 		t.Fatal(err)
@@ -22,7 +21,7 @@ func TestUnaryAnswers(t *testing.T) {
 		var c struct {
 			Test                 string
 			Match, Error, Inputs []json.RawMessage
-			Parse                bool // it must not
+			Parse                bool // a parse error is expected
 		}
 		if err := json.Unmarshal(lines.Bytes(), &c); err != nil {
 			t.Fatal(err)
@@ -40,14 +39,14 @@ func TestUnaryAnswers(t *testing.T) {
 			case slices.ContainsFunc(c.Error, same):
 				want = "error"
 			}
-			if got := unaryAnswer(t, e, input); got != want {
+			if got := unaryOutcome(t, e, input); got != want {
 				t.Errorf("%s on %s: %s, expected %s", c.Test, input, got, want)
 			}
 		}
 	}
 }
 
-func unaryAnswer(t *testing.T, e *feel.Expression, input []byte) string {
+func unaryOutcome(t *testing.T, e *feel.Expression, input []byte) string {
 	t.Helper()
 	v, err := feel.FromJSON(input)
 	if err != nil {
@@ -63,8 +62,8 @@ func unaryAnswer(t *testing.T, e *feel.Expression, input []byte) string {
 	return "none"
 }
 
-// TestTheInputInsideListsAndContexts is where the reference loses what `?` stands for: there these tests match nothing, or null.
-func TestTheInputInsideListsAndContexts(t *testing.T) {
+// TestPlaceholderInListsAndContexts covers an intended difference: the reference engine loses `?` there.
+func TestPlaceholderInListsAndContexts(t *testing.T) {
 	for test, input := range map[string]string{
 		"count([?]) = 1": "3", "count([?])": "1", "[?] = [3]": "3", "max(?, 1) = 3": "3", "sum([?, 0]) = 3": "3", "{x: ?}.x = 3": "3",
 		"{a: ? > 1}.a": "3", "some i in [?] satisfies i = 3": "3", "list contains([?], 3)": "3", "[1, ?][1] = 1": `"a"`,
@@ -75,9 +74,9 @@ func TestTheInputInsideListsAndContexts(t *testing.T) {
 		}
 		want := "match"
 		if test == "count([?])" {
-			want = "none" // with a `?` in it, a test says true or false, and this one says a number
+			want = "none" // a test with `?` must return a boolean
 		}
-		if got := unaryAnswer(t, e, []byte(input)); got != want {
+		if got := unaryOutcome(t, e, []byte(input)); got != want {
 			t.Errorf("%s on %s: %s, want %s", test, input, got, want)
 		}
 	}

@@ -17,8 +17,7 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-// TestATestSeesNothingOfAnother fills clusters in tests that run at the same time, and looks into each at its beginning.
-func TestATestSeesNothingOfAnother(t *testing.T) {
+func TestParallelTestsAreIsolated(t *testing.T) {
 	for i := range 60 {
 		t.Run(fmt.Sprint(i), func(t *testing.T) {
 			t.Parallel()
@@ -55,9 +54,7 @@ const steps = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" 
 <sequenceFlow id="f" sourceRef="last" targetRef="half"/><sequenceFlow id="g" sourceRef="half" targetRef="end"/>
 <userTask id="last"><extensionElements><zeebe:userTask/></extensionElements></userTask><endEvent id="end"/></process></definitions>`
 
-// TestTheClockGoesThroughWhatIsDue moves the clock by hours at once. What becomes due happens at its own time: the job after an
-// hour is made when the hour is over, and what follows counts from then.
-func TestTheClockGoesThroughWhatIsDue(t *testing.T) {
+func TestAdvanceFiresTimersAtTheirDueTimes(t *testing.T) {
 	start := time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)
 	c := tuttitest.New(t, tuttitest.At(start))
 	c.DeployText("steps.bpmn", steps)
@@ -79,8 +76,7 @@ func TestTheClockGoesThroughWhatIsDue(t *testing.T) {
 	it.IsCompleted()
 }
 
-// TestStandInsForWhatIsCalled has a called process end with an error, and one with values that are hard to write in a model.
-func TestStandInsForWhatIsCalled(t *testing.T) {
+func TestProcessAndDecisionMocks(t *testing.T) {
 	hard := tuttitest.Vars{"text": "a <b> & \"c\"\n\\ é ' end", "big": 1e30, "small": 1.5e-7, "many": []any{1, nil, true, map[string]any{"deep er": "x"}}, "nothing": nil}
 	c := tuttitest.New(t)
 	c.Deploy("testdata/order.bpmn")
@@ -100,8 +96,7 @@ func TestStandInsForWhatIsCalled(t *testing.T) {
 	order.Called("shipping").HasIncidentAt("result").HasType(client.IncidentErrorTypeUnhandledErrorEvent)
 }
 
-// TestActingPastTheKit uses the client, HTTP, and goroutines. Assertions see what they did.
-func TestActingPastTheKit(t *testing.T) {
+func TestAssertionsSeeDirectAPICalls(t *testing.T) {
 	c, charge := shop(t)
 	ctx := t.Context()
 	if _, err := c.Client().CreateProcessInstance(ctx, client.ProcessInstanceCreationInstructionByID{ProcessDefinitionID: "order",
@@ -144,8 +139,7 @@ func TestActingPastTheKit(t *testing.T) {
 	}
 }
 
-// TestManyJobsOfAType has a multi-instance task, whose jobs the stand-in does one after the other.
-func TestManyJobsOfAType(t *testing.T) {
+func TestMockHandlesMultiInstanceJobs(t *testing.T) {
 	c := tuttitest.New(t, tuttitest.Partitions(3))
 	c.DeployText("many.bpmn", `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
 <process id="many" isExecutable="true"><startEvent id="start"/><sequenceFlow id="a" sourceRef="start" targetRef="each"/>
@@ -160,8 +154,7 @@ func TestManyJobsOfAType(t *testing.T) {
 	each.WasCalled(5)
 }
 
-// TestJobsThatWaitedForTheirStandIn makes the stand-in after the jobs, and another in its place.
-func TestJobsThatWaitedForTheirStandIn(t *testing.T) {
+func TestMockHandlesExistingJobsAndCanBeReplaced(t *testing.T) {
 	c := tuttitest.New(t)
 	c.Deploy("testdata/order.bpmn")
 	c.OnDecision("discount").Returns(0)
@@ -174,7 +167,7 @@ func TestJobsThatWaitedForTheirStandIn(t *testing.T) {
 	first.WasCalled(1)
 }
 
-func TestDeployingAFolder(t *testing.T) {
+func TestDeployFS(t *testing.T) {
 	model, err := os.ReadFile("testdata/order.bpmn")
 	if err != nil {
 		t.Fatal(err)

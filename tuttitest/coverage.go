@@ -207,7 +207,7 @@ func coverModel(d client.ProcessDefinitionResult, model []byte, times func(id st
 
 // coverageTargets lists a process's elements and sequence flows. A multi-instance body and its activity count as one.
 func coverageTargets(processID string, model []byte) (elements []ElementCoverage, flows []FlowCoverage) {
-	parsed, err := bpmn.Parse(processID, model, bpmn.Options{Accepted: true})
+	parsed, err := bpmn.Parse(processID, model, bpmn.Options{SkipValidation: true})
 	if err != nil {
 		return nil, nil // unreachable: the model was deployed
 	}

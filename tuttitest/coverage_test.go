@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// resetCoverage forgets what was gathered and says whether to gather.
+// resetCoverage clears the coverage and enables or disables collection.
 func resetCoverage(on bool) {
 	coverage.Lock()
 	defer coverage.Unlock()
@@ -18,17 +18,17 @@ func resetCoverage(on bool) {
 	clear(coverage.processes)
 }
 
-// covering gathers coverage for one test of the kit, and forgets it afterwards.
-func covering(t *testing.T) {
+// withCoverage enables coverage for the duration of t.
+func withCoverage(t *testing.T) {
 	resetCoverage(true)
 	t.Cleanup(func() { resetCoverage(false) })
 }
 
 // TestCoverage runs two tests of the order process, which both leave out the same elements.
 func TestCoverage(t *testing.T) {
-	covering(t)
-	folder := t.TempDir()
-	t.Setenv(coverageDirEnv, folder)
+	withCoverage(t)
+	dir := t.TempDir()
+	t.Setenv(coverageDirEnv, dir)
 	for _, amount := range []int{1, 2} {
 		t.Run("", func(t *testing.T) {
 			c := New(t)
@@ -40,7 +40,7 @@ func TestCoverage(t *testing.T) {
 		})
 	}
 	got := Coverage()
-	if len(got) != 1 { // what the kit itself deploys does not count
+	if len(got) != 1 { // mock models are excluded
 		t.Fatalf("%+v", got)
 	}
 	p := got[0]
@@ -56,11 +56,11 @@ func TestCoverage(t *testing.T) {
 		t.Errorf("both orders were small: %+v", p.Flows)
 	}
 
-	entries, err := os.ReadDir(folder)
+	entries, err := os.ReadDir(dir)
 	if err != nil || len(entries) != 2 {
 		t.Fatalf("%v, %v", entries, err)
 	}
-	name := filepath.Join(folder, strings.TrimSuffix(entries[0].Name(), filepath.Ext(entries[0].Name())))
+	name := filepath.Join(dir, strings.TrimSuffix(entries[0].Name(), filepath.Ext(entries[0].Name())))
 	var read []ProcessCoverage
 	data, err := os.ReadFile(name + ".json")
 	if err == nil {
@@ -75,9 +75,8 @@ func TestCoverage(t *testing.T) {
 	}
 }
 
-// TestMainTellsWhatIsMissing runs a package's tests by Main, with and without a least part.
-func TestMainTellsWhatIsMissing(t *testing.T) {
-	covering(t)
+func TestMainReportsAndEnforcesCoverage(t *testing.T) {
+	withCoverage(t)
 	tests := func(code int) func() int {
 		return func() int {
 			t.Run("", func(t *testing.T) {
@@ -109,9 +108,8 @@ func TestMainTellsWhatIsMissing(t *testing.T) {
 	}
 }
 
-// TestAWayThatNobodyTried has a large order only, which is shipped as a small one would be.
-func TestAWayThatNobodyTried(t *testing.T) {
-	covering(t)
+func TestMainReportsMissedBranch(t *testing.T) {
+	withCoverage(t)
 	tests := func() int {
 		t.Run("", func(t *testing.T) {
 			c := New(t)
@@ -131,13 +129,12 @@ func TestAWayThatNobodyTried(t *testing.T) {
 	}
 }
 
-// TestTheDiagram draws a model that has diagram interchange.
-func TestTheDiagram(t *testing.T) {
+func TestCoverageDiagram(t *testing.T) {
 	model, err := os.ReadFile("../examples/approval.bpmn")
 	if err != nil {
 		t.Fatal(err)
 	}
-	covering(t)
+	withCoverage(t)
 	t.Run("", func(t *testing.T) {
 		c := New(t)
 		c.DeployText("approval.bpmn", string(model))

@@ -14,34 +14,33 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-// told is a test whose failures are kept instead of reported.
-type told struct {
+// recordingT records failures instead of reporting them.
+type recordingT struct {
 	testing.TB
 	errors []string
 	fatal  bool
 }
 
-func (t *told) Errorf(format string, args ...any) {
+func (t *recordingT) Errorf(format string, args ...any) {
 	t.errors = append(t.errors, fmt.Sprintf(format, args...))
 }
 
-func (t *told) Fatalf(format string, args ...any) {
+func (t *recordingT) Fatalf(format string, args ...any) {
 	t.Errorf(format, args...)
 	t.fatal = true
 	runtime.Goexit()
 }
 
-// failures runs a test that should fail, on a goroutine of its own so that it can end it.
-func failures(t *testing.T, test func(t testing.TB)) *told {
-	inner := &told{TB: t}
+// captureFailures runs test in its own goroutine, which Fatalf may exit.
+func captureFailures(t *testing.T, test func(t testing.TB)) *recordingT {
+	inner := &recordingT{TB: t}
 	var done sync.WaitGroup
 	done.Go(func() { test(inner) })
 	done.Wait()
 	return inner
 }
 
-// TestAssertionsThatDoNotHold says of one instance, which waits for an approval, what is not so.
-func TestAssertionsThatDoNotHold(t *testing.T) {
+func TestAssertionFailureMessages(t *testing.T) {
 	for _, tc := range []struct {
 		name  string
 		say   func(c *tuttitest.Cluster, order *tuttitest.Instance, charge *tuttitest.JobMock)
@@ -126,10 +125,10 @@ func TestAssertionsThatDoNotHold(t *testing.T) {
 		{"variables that are none", func(c *tuttitest.Cluster, _ *tuttitest.Instance, _ *tuttitest.JobMock) { c.Start("order", 17) }, "the variables:", true},
 		{"a value that is none", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.HasVariable("paid", func() {})
-		}, "is none that a variable can have", false},
+		}, "encoding the expected value of paid", false},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			got := failures(t, func(t testing.TB) {
+			got := captureFailures(t, func(t testing.TB) {
 				c, charge := shop(t)
 				order := c.Start("order", tuttitest.Vars{"orderId": "A-18", "amount": 5000})
 				tc.say(c, order, charge)
@@ -141,9 +140,8 @@ func TestAssertionsThatDoNotHold(t *testing.T) {
 	}
 }
 
-// TestTheStoryOfAFailure is what a failed assertion tells below its message.
-func TestTheStoryOfAFailure(t *testing.T) {
-	got := failures(t, func(t testing.TB) {
+func TestFailureIncludesInstanceSummary(t *testing.T) {
+	got := captureFailures(t, func(t testing.TB) {
 		c := tuttitest.New(t, tuttitest.At(time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)))
 		c.Deploy("testdata/order.bpmn")
 		c.OnDecision("discount").Returns(0)
@@ -167,41 +165,39 @@ func TestTheStoryOfAFailure(t *testing.T) {
 	}
 }
 
-const circle = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
-<process id="circle" isExecutable="true"><startEvent id="start"/><sequenceFlow id="a" sourceRef="start" targetRef="again"/>
+const loop = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
+<process id="loop" isExecutable="true"><startEvent id="start"/><sequenceFlow id="a" sourceRef="start" targetRef="again"/>
 <serviceTask id="again"><extensionElements><zeebe:taskDefinition type="again"/></extensionElements></serviceTask>
 <sequenceFlow id="b" sourceRef="again" targetRef="again"/></process></definitions>`
 
-// TestACircleEndsTheTest has a process that asks for one job after the other, for ever.
-func TestACircleEndsTheTest(t *testing.T) {
-	got := failures(t, func(t testing.TB) {
+func TestInfiniteLoopFailsTest(t *testing.T) {
+	got := captureFailures(t, func(t testing.TB) {
 		c := tuttitest.New(t, tuttitest.MaxJobs(500))
-		c.DeployText("circle.bpmn", circle)
+		c.DeployText("loop.bpmn", loop)
 		c.OnJob("again")
-		c.Start("circle", nil)
+		c.Start("loop", nil)
 	})
 	if len(got.errors) != 1 || !got.fatal || !strings.Contains(got.errors[0], `more than 500 jobs, the last of type "again"`) {
 		t.Errorf("%q", got.errors)
 	}
 }
 
-// TestAnAnswerThatIsRefusedEndsTheTest has a handler whose result cannot be one.
-func TestAnAnswerThatIsRefusedEndsTheTest(t *testing.T) {
-	got := failures(t, func(t testing.TB) {
+func TestHandlerFailuresRaiseIncidents(t *testing.T) {
+	got := captureFailures(t, func(t testing.TB) {
 		c := tuttitest.New(t)
-		c.DeployText("circle.bpmn", circle)
+		c.DeployText("loop.bpmn", loop)
 		c.OnJob("again").Runs(func(context.Context, *client.Job) (client.Object, error) { return client.Vars([]int{1}), nil })
-		c.Start("circle", nil).HasNoIncident()
+		c.Start("loop", nil).HasNoIncident()
 	})
 	if len(got.errors) == 0 {
-		t.Error("nothing is told")
+		t.Error("no failure was reported")
 	}
 	var failed error = errors.New("mine")
-	got = failures(t, func(t testing.TB) {
+	got = captureFailures(t, func(t testing.TB) {
 		c := tuttitest.New(t)
-		c.DeployText("circle.bpmn", circle)
+		c.DeployText("loop.bpmn", loop)
 		c.OnJob("again").Runs(func(context.Context, *client.Job) (client.Object, error) { return client.Object{}, failed })
-		c.Start("circle", nil).HasIncidentAt("again").MessageContains("mine")
+		c.Start("loop", nil).HasIncidentAt("again").MessageContains("mine")
 	})
 	if len(got.errors) != 0 {
 		t.Errorf("a handler's error is an outcome: %q", got.errors)

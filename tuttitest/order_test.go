@@ -9,7 +9,7 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-// shop is a cluster with the order process, and stand-ins for all that it needs.
+// shop returns a cluster with the order process and its mocks.
 func shop(t testing.TB) (c *tuttitest.Cluster, charge *tuttitest.JobMock) {
 	c = tuttitest.New(t, tuttitest.At(time.Date(2026, 3, 2, 9, 0, 0, 0, time.UTC)))
 	c.Deploy("testdata/order.bpmn")
@@ -18,7 +18,7 @@ func shop(t testing.TB) (c *tuttitest.Cluster, charge *tuttitest.JobMock) {
 	return c, c.OnJob("charge").Completes(tuttitest.Vars{"paid": true})
 }
 
-func TestASmallOrder(t *testing.T) {
+func TestSmallOrderNeedsNoApproval(t *testing.T) {
 	c, charge := shop(t)
 	order := c.Start("order", tuttitest.Vars{"orderId": "A-17", "amount": 50})
 	order.WaitsOnlyAt("parcel").WaitsForMessage("parcel arrived", "A-17").HasVariables(tuttitest.Vars{"paid": true, "carrier": "bike"})
@@ -30,7 +30,7 @@ func TestASmallOrder(t *testing.T) {
 	order.Decision("discount").HasResult(0)
 }
 
-func TestALargeOrderIsApproved(t *testing.T) {
+func TestLargeOrderIsApproved(t *testing.T) {
 	c, charge := shop(t)
 	order := c.Start("order", tuttitest.Vars{"orderId": "A-18", "amount": 5000})
 	charge.WasCalledWith("toPay", 4500)
@@ -42,7 +42,7 @@ func TestALargeOrderIsApproved(t *testing.T) {
 	order.WaitsAt("parcel").Passed("approve", "ship").HasVariable("approved", true)
 }
 
-func TestAnApprovalThatTakesTooLong(t *testing.T) {
+func TestApprovalTimesOut(t *testing.T) {
 	c, _ := shop(t)
 	order := c.Start("order", tuttitest.Vars{"orderId": "A-19", "amount": 5000})
 	c.Advance(47 * time.Hour)
@@ -51,13 +51,13 @@ func TestAnApprovalThatTakesTooLong(t *testing.T) {
 	order.IsCompleted().HasTerminatedElements("approve").PassedInOrder("late", "cancelled").NeverReached("ship").Task("approve").IsCanceled()
 }
 
-func TestAPaymentThatIsDeclined(t *testing.T) {
+func TestPaymentIsDeclined(t *testing.T) {
 	c, _ := shop(t)
 	c.OnJob("charge").Throws("declined", nil)
 	c.Start("order", tuttitest.Vars{"orderId": "A-20", "amount": 50}).IsCompleted().Passed("refused", "unpaid").HasTerminatedElements("charge")
 }
 
-func TestAPaymentThatFails(t *testing.T) {
+func TestFailedPaymentRaisesIncident(t *testing.T) {
 	c, _ := shop(t)
 	charge := c.OnJob("charge").Fails("no answer").Fails("still no answer").Completes(tuttitest.Vars{"paid": true})
 	order := c.Start("order", tuttitest.Vars{"orderId": "A-21", "amount": 50})
@@ -67,7 +67,7 @@ func TestAPaymentThatFails(t *testing.T) {
 	charge.WasCalled(3)
 }
 
-func TestAPaymentDoneByHand(t *testing.T) {
+func TestManualJobCompletion(t *testing.T) {
 	c := tuttitest.New(t)
 	c.Deploy("testdata/order.bpmn")
 	c.OnDecision("discount").Returns(0.25)
@@ -89,7 +89,7 @@ func BenchmarkProcessTests(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			b.RunParallel(func(pb *testing.PB) {
 				for pb.Next() {
-					whole(b, test)
+					runWithCleanup(b, test)
 				}
 			})
 			b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "tests/s")
@@ -97,16 +97,16 @@ func BenchmarkProcessTests(b *testing.B) {
 	}
 }
 
-// one is a test within a benchmark: what it wants cleaned up is cleaned up at its end.
-type one struct {
+// benchmarkT collects the cleanup functions of one benchmark iteration.
+type benchmarkT struct {
 	testing.TB
 	cleanups []func()
 }
 
-func (o *one) Cleanup(f func()) { o.cleanups = append(o.cleanups, f) }
+func (o *benchmarkT) Cleanup(f func()) { o.cleanups = append(o.cleanups, f) }
 
-func whole(b *testing.B, test func(testing.TB)) {
-	t := &one{TB: b}
+func runWithCleanup(b *testing.B, test func(testing.TB)) {
+	t := &benchmarkT{TB: b}
 	defer func() {
 		for _, f := range slices.Backward(t.cleanups) {
 			f()

@@ -11,7 +11,7 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-func TestAnAgentThatSearchesAndAsksSomebody(t *testing.T) {
+func TestAgentSearchesAndReplies(t *testing.T) {
 	c := tuttitest.New(t)
 	c.Deploy("testdata/support.bpmn")
 	agent := c.OnJob("decide").Activates("search", tuttitest.Vars{"query": "refund"}).AlsoActivates("reply", nil).Completes(nil).Finishes()
@@ -26,7 +26,7 @@ func TestAnAgentThatSearchesAndAsksSomebody(t *testing.T) {
 	question.IsCompleted().PassedInOrder("agent", "answered")
 }
 
-func TestAReplyThatIsProofread(t *testing.T) {
+func TestListenersDenyAndCorrect(t *testing.T) {
 	c := tuttitest.New(t)
 	c.Deploy("testdata/support.bpmn")
 	c.OnJob("decide").Activates("reply", nil).FinishesImmediately()
@@ -40,7 +40,7 @@ func TestAReplyThatIsProofread(t *testing.T) {
 	question.IsCompleted()
 }
 
-func TestAQuestionThatIsOverdue(t *testing.T) {
+func TestOverdueQuestionStartsProcess(t *testing.T) {
 	c := tuttitest.New(t)
 	c.Deploy("testdata/support.bpmn")
 	if started := c.EvaluateConditions(tuttitest.Vars{"daysOpen": 3}); len(started) != 0 {
@@ -49,16 +49,15 @@ func TestAQuestionThatIsOverdue(t *testing.T) {
 	c.EvaluateConditions(tuttitest.Vars{"daysOpen": 8})[0].Passed("overdue").WaitsOnlyAt("agent").HasVariable("daysOpen", 8)
 }
 
-// TestListenersThatNobodyWorks leaves out one stand-in after the other: what was under way waits, says for what, and goes on when there is one.
-func TestListenersThatNobodyWorks(t *testing.T) {
+func TestUnhandledListenersWaitForMocks(t *testing.T) {
 	c := tuttitest.New(t)
 	c.Deploy("testdata/support.bpmn")
 	question := c.Start("support", nil)
-	expect := func(story string) {
+	expect := func(summary string) {
 		t.Helper()
-		got := failures(t, func(inner testing.TB) { question.In(inner).IsCompleted() })
-		if len(got.errors) != 1 || !strings.Contains(got.errors[0], story) {
-			t.Errorf("want a story with %q, got %q", story, got.errors)
+		got := captureFailures(t, func(inner testing.TB) { question.In(inner).IsCompleted() })
+		if len(got.errors) != 1 || !strings.Contains(got.errors[0], summary) {
+			t.Errorf("want a summary with %q, got %q", summary, got.errors)
 		}
 	}
 	expect(`waits at: agent for a decision by a job of type "decide", which has no mock`)
@@ -66,7 +65,7 @@ func TestListenersThatNobodyWorks(t *testing.T) {
 	task := question.Task("reply")
 	task.Complete(tuttitest.Vars{"text": "Dear Ann"})
 	expect(`reply for the completing listener's job of type "proofread", which has no mock`)
-	got := failures(t, func(inner testing.TB) { question.In(inner).Task("reply").Complete(nil) })
+	got := captureFailures(t, func(inner testing.TB) { question.In(inner).Task("reply").Complete(nil) })
 	if !got.fatal || !strings.Contains(got.errors[0], "COMPLETING") {
 		t.Errorf("completing it again: %q", got.errors)
 	}
@@ -87,14 +86,13 @@ const listened = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODE
 <zeebe:taskListener eventType="completing" type="second"/><zeebe:taskListener eventType="canceling" type="cancel"/></zeebe:taskListeners></extensionElements></userTask>
 <sequenceFlow id="b" sourceRef="task" targetRef="end"/><endEvent id="end"/></process></definitions>`
 
-// TestListenersBesideRealWorkers has a listener to the process itself, two to one completion, of which a real worker is one, and one to a cancellation.
-func TestListenersBesideRealWorkers(t *testing.T) {
+func TestListenersWithRealWorkers(t *testing.T) {
 	c := tuttitest.New(t)
 	c.DeployText("listened.bpmn", listened)
 	it := c.Start("listened", nil)
-	got := failures(t, func(inner testing.TB) { it.In(inner).WaitsAt("task") })
+	got := captureFailures(t, func(inner testing.TB) { it.In(inner).WaitsAt("task") })
 	if want := `listened for the start listener's job of type "begin"`; len(got.errors) != 1 || !strings.Contains(got.errors[0], want) {
-		t.Errorf("want a story with %q, got %q", want, got.errors)
+		t.Errorf("want a summary with %q, got %q", want, got.errors)
 	}
 	c.OnJob("begin").Completes(tuttitest.Vars{"by": "listener"})
 	first := c.Client().NewWorker("first", func(context.Context, *client.Job) (client.Object, error) { return client.Object{}, nil })
@@ -113,8 +111,7 @@ func TestListenersBesideRealWorkers(t *testing.T) {
 	it.IsTerminated()
 }
 
-// TestAwaitingACompletion needs the stand-in while the request waits.
-func TestAwaitingACompletion(t *testing.T) {
+func TestMocksRunWhileAwaitingCompletion(t *testing.T) {
 	c := tuttitest.New(t)
 	c.Deploy("testdata/support.bpmn")
 	c.OnJob("decide").Finishes()
@@ -122,25 +119,24 @@ func TestAwaitingACompletion(t *testing.T) {
 	c.StartWith(client.ProcessInstanceCreationInstructionByID{ProcessDefinitionID: "support", AwaitCompletion: true}).IsCompleted()
 }
 
-// TestResultsThatNoJobCanHave end the test, and say why.
-func TestResultsThatNoJobCanHave(t *testing.T) {
+func TestInvalidJobResultsFailTest(t *testing.T) {
 	for want, say := range map[string]func(c *tuttitest.Cluster){
 		"'dance'": func(c *tuttitest.Cluster) { c.OnJob("decide").Activates("dance", nil) },
 		"must be of Activates": func(c *tuttitest.Cluster) {
 			c.OnJob("decide").Activates("search", nil).Finishes().AlsoActivates("reply", nil)
 		},
-		"nobody denied it": func(c *tuttitest.Cluster) {
+		"but it succeeded": func(c *tuttitest.Cluster) {
 			c.OnJob("decide").Activates("reply", nil).Completes(nil)
 			c.OnJob("proofread")
 			c.Instance("support").Task("reply").CannotComplete(nil, "typo")
 		},
-		"which nobody does": func(c *tuttitest.Cluster) {
+		"has no worker or mock": func(c *tuttitest.Cluster) {
 			c.OnJob("decide").Activates("reply", nil).Completes(nil)
 			c.Instance("support").Task("reply").CannotAssign("kim", "on leave")
 		},
 		"for jobs of the kind TASK_LISTENER, but the one at agent is of the kind AD_HOC_SUB_PROCESS": func(c *tuttitest.Cluster) { c.OnJob("decide").Denies("no") },
 	} {
-		got := failures(t, func(inner testing.TB) {
+		got := captureFailures(t, func(inner testing.TB) {
 			c := tuttitest.New(inner)
 			c.Deploy("testdata/support.bpmn")
 			c.Start("support", nil)
@@ -153,8 +149,8 @@ func TestResultsThatNoJobCanHave(t *testing.T) {
 	}
 }
 
-// TestTheProgramsOfThePage compares docs/testing.md with the tests that it shows.
-func TestTheProgramsOfThePage(t *testing.T) {
+// TestDocumentationSnippets compares docs/testing.md with the tests that it shows.
+func TestDocumentationSnippets(t *testing.T) {
 	page, err := os.ReadFile("../docs/testing.md")
 	if err != nil {
 		t.Fatal(err)

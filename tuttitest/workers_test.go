@@ -17,9 +17,7 @@ const dishes = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
 <serviceTask id="serve"><extensionElements><zeebe:taskDefinition type="serve"/></extensionElements></serviceTask>
 <sequenceFlow id="c" sourceRef="serve" targetRef="end"/><endEvent id="end"/></process></definitions>`
 
-// TestRealWorkersAreWaitedFor has one cook for twenty dishes, and somebody who serves them. Their handlers take their time, and the test waits
-// for nothing.
-func TestRealWorkersAreWaitedFor(t *testing.T) {
+func TestWaitIdleWaitsForRealWorkers(t *testing.T) {
 	c := tuttitest.New(t)
 	c.DeployText("dinner.bpmn", dishes)
 	slow := func(context.Context, *client.Job) (client.Object, error) {
@@ -40,8 +38,7 @@ func TestRealWorkersAreWaitedFor(t *testing.T) {
 	c.Instances("dinner")[3].IsCompleted()
 }
 
-// TestWorkersThatAskInTheirOwnWay are waited for when they wait for jobs, for however long, and hold nothing up when they do not.
-func TestWorkersThatAskInTheirOwnWay(t *testing.T) {
+func TestWaitIdleWithAnyPollTimeout(t *testing.T) {
 	for _, timeout := range []time.Duration{-1, 0, time.Millisecond, time.Hour} {
 		c := tuttitest.New(t)
 		c.DeployText("dinner.bpmn", dishes)
@@ -55,8 +52,7 @@ func TestWorkersThatAskInTheirOwnWay(t *testing.T) {
 	}
 }
 
-// TestAWorkerThatWasClosed is waited for no more.
-func TestAWorkerThatWasClosed(t *testing.T) {
+func TestWaitIdleIgnoresClosedWorker(t *testing.T) {
 	c := tuttitest.New(t)
 	c.DeployText("dinner.bpmn", dishes)
 	cook := c.Client().NewWorker("cook", func(context.Context, *client.Job) (client.Object, error) { return client.Object{}, nil })

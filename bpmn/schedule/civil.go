@@ -15,7 +15,7 @@ func floorDiv(a, b int64) int64 {
 	return q
 }
 
-// dayNumber counts days since 1970-01-01 (the algorithm over 400-year eras of which every one has 146,097 days).
+// dayNumber returns the days since 1970-01-01, using 400-year eras of 146,097 days.
 func (c civil) dayNumber() int64 {
 	y := c.year
 	if c.month <= 2 {
@@ -28,7 +28,7 @@ func (c civil) dayNumber() int64 {
 	return era*146097 + yearOfEra*365 + yearOfEra/4 - yearOfEra/100 + dayOfYear - 719468
 }
 
-// civilOf is the inverse of dayNumber.
+// civilOf returns the inverse of dayNumber.
 func civilOf(days int64) civil {
 	days += 719468
 	era := floorDiv(days, 146097)
@@ -43,12 +43,12 @@ func civilOf(days int64) civil {
 	return c
 }
 
-// weekday of a day number, Sunday being 0.
+// weekday returns the day of the week of a day number. Sunday is 0.
 func weekday(days int64) int { return int(((days+4)%7 + 7) % 7) }
 
 func isLeap(year int64) bool { return year%4 == 0 && (year%100 != 0 || year%400 == 0) }
 
-// monthDays is the number of days of a month.
+// monthDays returns the number of days of a month.
 func monthDays(year int64, month int) int {
 	switch month {
 	case 4, 6, 9, 11:
@@ -62,7 +62,7 @@ func monthDays(year int64, month int) int {
 	return 31
 }
 
-// addMonths moves by months and keeps the day within the month.
+// addMonths adds n months, clamping to the end of the month.
 func (c civil) addMonths(n int64) civil {
 	total := c.year*12 + int64(c.month-1) + n
 	out := civil{year: floorDiv(total, 12), day: c.day}

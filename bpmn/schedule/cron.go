@@ -27,7 +27,7 @@ type Cron struct {
 type dayRule struct {
 	kind dayKind
 	bits uint64 // plainDays: days 1..31, plainWeekdays: 0..6
-	n    int    // the kind's number
+	n    int    // see dayKind
 	day  int    // the weekday of lastWeekday and nthWeekday
 }
 
@@ -48,10 +48,10 @@ var macros = map[string]string{
 	"@daily": "0 0 0 * * *", "@midnight": "0 0 0 * * *", "@hourly": "0 0 * * * *",
 }
 
-var monthNames = names("JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC", 1)
-var weekdayNames = names("SUN MON TUE WED THU FRI SAT", 0)
+var monthNames = numberNames("JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC", 1)
+var weekdayNames = numberNames("SUN MON TUE WED THU FRI SAT", 0)
 
-func names(list string, first int) map[string]int {
+func numberNames(list string, first int) map[string]int {
 	m := map[string]int{}
 	for i, name := range strings.Fields(list) {
 		m[name] = i + first
@@ -59,11 +59,11 @@ func names(list string, first int) map[string]int {
 	return m
 }
 
-// field is what a cron field may hold.
+// field describes the valid values of a cron field.
 type field struct {
-	name        string
-	least, most int
-	names       map[string]int
+	name     string
+	min, max int
+	names    map[string]int
 }
 
 var (
@@ -98,64 +98,64 @@ func ParseCron(text string) (*Cron, error) {
 	if len(f) != 6 {
 		return nil, invalid(kind, text, "it has %d fields; expected six: second, minute, hour, day of month, month, day of week", len(f))
 	}
-	var why string
+	var reason string
 	plain := func(i int, fd field, out *uint64) {
-		if why == "" {
-			*out, why = fd.parse(f[i])
+		if reason == "" {
+			*out, reason = fd.parse(f[i])
 		}
 	}
 	plain(0, secondField, &c.seconds)
 	plain(1, minuteField, &c.minutes)
 	plain(2, hourField, &c.hours)
 	plain(4, monthField, &c.months)
-	if why == "" {
-		c.days, why = parseDays(f[3])
+	if reason == "" {
+		c.days, reason = parseDays(f[3])
 	}
-	if why == "" {
-		c.weekdays, why = parseWeekdays(f[5])
+	if reason == "" {
+		c.weekdays, reason = parseWeekdays(f[5])
 	}
-	if why != "" {
-		return nil, invalid(kind, text, "%s", why)
+	if reason != "" {
+		return nil, invalid(kind, text, "%s", reason)
 	}
 	return c, nil
 }
 
-// parse reads a field of plain values into a set of bits. The second result says what is wrong, if anything.
+// parse converts a field to a bit set. The second result is an error message, or "".
 func (fd field) parse(text string) (uint64, string) {
 	var set uint64
 	for _, part := range strings.Split(text, ",") {
-		b, why := fd.part(part)
-		if why != "" {
-			return 0, why
+		b, reason := fd.parsePart(part)
+		if reason != "" {
+			return 0, reason
 		}
 		set |= b
 	}
 	return set, ""
 }
 
-func (fd field) wrong(part, expected string) string {
+func (fd field) invalidPart(part, expected string) string {
 	return "the field " + fd.name + " holds '" + part + "'; expected " + expected
 }
 
-// part reads one entry of a list: a value or range, and a step.
-func (fd field) part(part string) (uint64, string) {
+// parsePart parses one list entry: a value or range with an optional step.
+func (fd field) parsePart(part string) (uint64, string) {
 	span, stepText, stepped := strings.Cut(part, "/")
-	from, to := fd.least, fd.most
-	if fd.week() {
+	from, to := fd.min, fd.max
+	if fd.isWeekday() {
 		to = 6 // every weekday once
 	}
 	if span != "*" {
 		first, last, ranged := strings.Cut(span, "-")
 		var ok bool
 		if from, ok = fd.value(first); !ok {
-			return 0, fd.wrong(part, fd.bounds())
+			return 0, fd.invalidPart(part, fd.rangeText())
 		}
 		switch {
 		case ranged:
 			if to, ok = fd.value(last); !ok {
-				return 0, fd.wrong(part, fd.bounds())
+				return 0, fd.invalidPart(part, fd.rangeText())
 			}
-			if fd.week() && from > to {
+			if fd.isWeekday() && from > to {
 				to += 7 // over the week's end, such as FRI-MON
 			}
 		case !stepped:
@@ -163,19 +163,19 @@ func (fd field) part(part string) (uint64, string) {
 		}
 	}
 	if from > to {
-		return 0, fd.wrong(part, "a range from the smaller to the larger value")
+		return 0, fd.invalidPart(part, "a range from the smaller to the larger value")
 	}
 	step := 1
 	if stepped {
 		n, err := strconv.Atoi(stepText)
-		if err != nil || n < 1 || n > fd.most {
-			return 0, fd.wrong(part, "a step from 1 to "+strconv.Itoa(fd.most))
+		if err != nil || n < 1 || n > fd.max {
+			return 0, fd.invalidPart(part, "a step from 1 to "+strconv.Itoa(fd.max))
 		}
 		step = n
 	}
 	var set uint64
 	for v := from; v <= to; v += step {
-		if fd.week() {
+		if fd.isWeekday() {
 			set |= 1 << (v % 7)
 			continue
 		}
@@ -184,11 +184,11 @@ func (fd field) part(part string) (uint64, string) {
 	return set, ""
 }
 
-// week reports whether the field counts weekdays, where 0 and 7 are the same.
-func (fd field) week() bool { return fd.most == 7 }
+// isWeekday reports whether fd is the day-of-week field, in which 0 and 7 are both Sunday.
+func (fd field) isWeekday() bool { return fd.max == 7 }
 
-func (fd field) bounds() string {
-	return "a value from " + strconv.Itoa(fd.least) + " to " + strconv.Itoa(fd.most)
+func (fd field) rangeText() string {
+	return "a value from " + strconv.Itoa(fd.min) + " to " + strconv.Itoa(fd.max)
 }
 
 func (fd field) value(text string) (int, bool) {
@@ -199,7 +199,7 @@ func (fd field) value(text string) (int, bool) {
 		return 0, false
 	}
 	v, err := strconv.Atoi(text)
-	return v, err == nil && v >= fd.least && v <= fd.most
+	return v, err == nil && v >= fd.min && v <= fd.max
 }
 
 func parseDays(text string) ([]dayRule, string) {
@@ -218,19 +218,19 @@ func parseDays(text string) ([]dayRule, string) {
 		case strings.HasPrefix(up, "L-"):
 			n, err := strconv.Atoi(up[2:])
 			if err != nil || n < 0 || n > 30 {
-				return nil, dayField.wrong(part, "L- and a number of days from 0 to 30")
+				return nil, dayField.invalidPart(part, "L- and a number of days from 0 to 30")
 			}
 			rules = append(rules, dayRule{kind: lastDay, n: n})
 		case strings.HasSuffix(up, "W"):
 			n, ok := dayField.value(up[:len(up)-1])
 			if !ok {
-				return nil, dayField.wrong(part, "a day from 1 to 31 before the W")
+				return nil, dayField.invalidPart(part, "a day from 1 to 31 before the W")
 			}
 			rules = append(rules, dayRule{kind: nearestWorkday, n: n})
 		default:
-			b, why := dayField.part(part)
-			if why != "" {
-				return nil, why
+			b, reason := dayField.parsePart(part)
+			if reason != "" {
+				return nil, reason
 			}
 			plain.bits |= b
 		}
@@ -255,19 +255,19 @@ func parseWeekdays(text string) ([]dayRule, string) {
 			d, ok := weekdayField.value(name)
 			n, err := strconv.Atoi(nth)
 			if !ok || err != nil || n < 1 || n > 5 {
-				return nil, weekdayField.wrong(part, "a weekday, # and a number from 1 to 5, such as MON#1")
+				return nil, weekdayField.invalidPart(part, "a weekday, # and a number from 1 to 5, such as MON#1")
 			}
 			rules = append(rules, dayRule{kind: nthWeekday, day: d % 7, n: n})
 		case len(up) > 1 && strings.HasSuffix(up, "L"):
 			d, ok := weekdayField.value(up[:len(up)-1])
 			if !ok {
-				return nil, weekdayField.wrong(part, "a weekday before the L, such as FRIL")
+				return nil, weekdayField.invalidPart(part, "a weekday before the L, such as FRIL")
 			}
 			rules = append(rules, dayRule{kind: lastWeekday, day: d % 7})
 		default:
-			b, why := weekdayField.part(part)
-			if why != "" {
-				return nil, why
+			b, reason := weekdayField.parsePart(part)
+			if reason != "" {
+				return nil, reason
 			}
 			plain.bits |= b
 		}
@@ -319,7 +319,7 @@ func (c *Cron) nextLocal(after int64) (local int64, ok bool) {
 			continue
 		}
 		if matches(c.days, date, number) && matches(c.weekdays, date, number) {
-			if s, ok := c.inDay(int(inDay)); ok {
+			if s, ok := c.nextSecondOfDay(int(inDay)); ok {
 				return number*day + int64(s)*second, true
 			}
 		}
@@ -329,8 +329,8 @@ func (c *Cron) nextLocal(after int64) (local int64, ok bool) {
 	return 0, false
 }
 
-// inDay finds the first matching second of the day that is not before from.
-func (c *Cron) inDay(from int) (int, bool) {
+// nextSecondOfDay returns the first matching second of the day at or after from.
+func (c *Cron) nextSecondOfDay(from int) (int, bool) {
 	h, m, s := from/3600, from/60%60, from%60
 	for {
 		nh, ok := nextBit(c.hours, h)
@@ -382,17 +382,17 @@ func (r dayRule) matches(date civil, number int64) bool {
 	case lastDay:
 		return date.day == last-r.n
 	case lastWorkday:
-		return date.day == nearest(date, number, last)
+		return date.day == closestWorkday(date, number, last)
 	case nearestWorkday:
-		return r.n <= last && date.day == nearest(date, number, r.n)
+		return r.n <= last && date.day == closestWorkday(date, number, r.n)
 	case lastWeekday:
 		return weekday(number) == r.day && date.day+7 > last
 	}
 	return weekday(number) == r.day && (date.day+6)/7 == r.n
 }
 
-// nearest gives the day from Monday to Friday that is nearest to day n of date's month, without leaving the month.
-func nearest(date civil, number int64, n int) int {
+// closestWorkday returns the Monday to Friday that is closest to day n within date's month.
+func closestWorkday(date civil, number int64, n int) int {
 	last := monthDays(date.year, date.month)
 	switch weekday(number + int64(n-date.day)) {
 	case 6: // Saturday

@@ -43,7 +43,7 @@ func ParseCycle(text string) (Cycle, error) {
 	if count := parts[0][1:]; count != "" {
 		n, err := strconv.Atoi(count)
 		if err != nil || n < Forever || n > 1<<31-1 {
-			return Cycle{}, invalid(kind, text, "the count '%s' is no whole number", count)
+			return Cycle{}, invalid(kind, text, "the count '%s' is not an integer", count)
 		}
 		c.Repetitions = n
 	}
@@ -65,8 +65,8 @@ func ParseCycle(text string) (Cycle, error) {
 	return c, nil
 }
 
-// First gives the first firing for a timer that is made at now: the start date, or now when that is past; without
-// start date one interval from now. Not ok when the cycle never fires.
+// First returns the first firing of a timer created at now: the later of the start date and now or, without a start
+// date, one interval from now. ok is false if the cycle never fires.
 func (c Cycle) First(now int64) (at int64, ok bool) {
 	if c.HasStart {
 		return max(c.Start, now), true

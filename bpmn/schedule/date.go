@@ -41,16 +41,16 @@ func parseZonedDate(text string) (int64, zone, error) {
 	month := p.digits(2, 1, 12)
 	p.literal("-")
 	dayOfMonth := p.digits(2, 1, 31)
-	if !p.take('T') {
+	if !p.accept('T') {
 		p.literal("t")
 	}
 	h := p.digits(2, 0, 23)
 	p.literal(":")
 	m := p.digits(2, 0, 59)
 	var s, milli int64
-	if p.take(':') {
+	if p.accept(':') {
 		s = p.digits(2, 0, 59)
-		if p.take('.') || p.take(',') {
+		if p.accept('.') || p.accept(',') {
 			milli = p.fraction()
 		}
 	}
@@ -79,13 +79,13 @@ func parseZonedDate(text string) (int64, zone, error) {
 	return z.toInstant(local), z, nil
 }
 
-// scanner takes fixed forms off the front of a text; ok turns false at the first that does not fit.
+// scanner parses fixed formats. ok becomes false at the first mismatch.
 type scanner struct {
 	rest string
 	ok   bool
 }
 
-func (p *scanner) take(c byte) bool {
+func (p *scanner) accept(c byte) bool {
 	if p.ok && p.rest != "" && p.rest[0] == c {
 		p.rest = p.rest[1:]
 		return true
@@ -101,8 +101,8 @@ func (p *scanner) literal(s string) {
 	p.rest = p.rest[len(s):]
 }
 
-// digits takes exactly n digits whose value is within the bounds.
-func (p *scanner) digits(n int, least, most int64) int64 {
+// digits scans exactly n digits whose value is within the bounds.
+func (p *scanner) digits(n int, lowest, highest int64) int64 {
 	if !p.ok || len(p.rest) < n {
 		p.ok = false
 		return 0
@@ -116,22 +116,22 @@ func (p *scanner) digits(n int, least, most int64) int64 {
 		v = v*10 + int64(c-'0')
 	}
 	p.rest = p.rest[n:]
-	p.ok = v >= least && v <= most
+	p.ok = v >= lowest && v <= highest
 	return v
 }
 
-// year takes four digits, or with a sign five at most.
+// year scans four digits, or with a sign five at most.
 func (p *scanner) year() int64 {
 	sign, width := int64(1), 4
-	if p.take('-') {
+	if p.accept('-') {
 		sign = -1
-	} else if p.take('+') {
+	} else if p.accept('+') {
 		width = 5
 	}
 	return sign * p.digits(width, 0, MaxYears-1)
 }
 
-// fraction takes up to nine digits of a second and gives milliseconds.
+// fraction scans up to nine digits of a second and returns milliseconds.
 func (p *scanner) fraction() int64 {
 	var milli int64
 	scale, n := int64(100), 0
@@ -144,21 +144,21 @@ func (p *scanner) fraction() int64 {
 	return milli
 }
 
-// offset takes Z or hours, minutes and seconds east of UTC and gives milliseconds.
+// offset scans Z or hours, minutes and seconds east of UTC and returns milliseconds.
 func (p *scanner) offset() int64 {
-	if p.take('Z') || p.take('z') {
+	if p.accept('Z') || p.accept('z') {
 		return 0
 	}
 	sign := int64(1)
-	if p.take('-') {
+	if p.accept('-') {
 		sign = -1
 	} else {
 		p.literal("+")
 	}
 	at := p.digits(2, 0, 18) * hour
-	if p.take(':') {
+	if p.accept(':') {
 		at += p.digits(2, 0, 59) * minute
-		if p.take(':') {
+		if p.accept(':') {
 			at += p.digits(2, 0, 59) * second
 		}
 	}
@@ -167,12 +167,12 @@ func (p *scanner) offset() int64 {
 
 // zoneSuffix scans the end of a date-time: an offset, an offset followed by [name], or @name.
 func (p *scanner) zoneSuffix() (offset int64, hasOffset bool, name string) {
-	if p.take('@') {
+	if p.accept('@') {
 		name, p.rest, p.ok = p.rest, "", p.rest != ""
 		return 0, false, name
 	}
 	offset = p.offset()
-	if p.take('[') {
+	if p.accept('[') {
 		name, p.rest, p.ok = strings.Cut(p.rest, "]")
 		p.ok = p.ok && name != ""
 	}

@@ -1,14 +1,10 @@
-// Package schedule reckons when timers fire. It knows ISO-8601 durations and dates, repeating intervals and cron
-// expressions as they are written in timer events, and answers with instants.
+// Package schedule computes when timers fire, from ISO 8601 durations, dates, repeating intervals and cron expressions.
 //
-// Instants are Unix milliseconds (int64, UTC); they are given and returned, never read from a clock: every
-// function is pure, so whoever owns the clock may turn it. Calendar arithmetic (months, years, cron fields)
-// uses the proleptic Gregorian calendar, in the cycle's time zone or else in UTC.
-// Adding months keeps the day of the month where it
-// exists and takes the month's last day otherwise: 31 January plus one month is 28 or 29 February.
+// Instants are Unix milliseconds. No function reads the clock. Calendar arithmetic uses the proleptic Gregorian
+// calendar in the cycle's time zone, or UTC. Adding months clamps the day: January 31 plus one month is February 28 or
+// 29.
 //
-// Everything read from text is bounded: a duration holds at most MaxYears years, texts at most 1,000 bytes,
-// and a search for a cron match ends after a century without one.
+// Input is limited to 1,000 bytes, durations to [MaxYears] and the search for a cron match to a century.
 package schedule
 
 import "fmt"
@@ -32,5 +28,5 @@ func invalid(kind, text, format string, args ...any) error {
 	if len(text) > 200 {
 		text = text[:200] + "…"
 	}
-	return fmt.Errorf("'%s' is no %s: %s", text, kind, fmt.Sprintf(format, args...))
+	return fmt.Errorf("'%s' is not a valid %s: %s", text, kind, fmt.Sprintf(format, args...))
 }

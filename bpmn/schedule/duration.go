@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Duration is a span of time: calendar months and an exact part. The zero value is no time at all.
+// Duration is a number of calendar months plus an exact length of time.
 type Duration struct {
 	Months int64 // years count as twelve
 	Millis int64 // weeks, days (of 24 hours) and smaller units
@@ -20,8 +20,7 @@ func (d Duration) Positive() bool {
 	return !d.IsZero() && d.Months >= 0 && d.Millis >= 0
 }
 
-// AddTo gives the instant that is d after from: first the months, then the exact part. Not ok when that is beyond
-// MaxYears from 1970.
+// AddTo returns from plus d, adding the months first. ok is false beyond MaxYears from 1970.
 func (d Duration) AddTo(from int64) (at int64, ok bool) {
 	if from > maxMillis || from < -maxMillis {
 		return 0, false
@@ -66,12 +65,12 @@ func ParseDuration(text string) (Duration, error) {
 	for rest != "" {
 		if rest[0] == 'T' || rest[0] == 't' {
 			if len(units) > 0 && units[0].time || len(rest) == 1 {
-				return Duration{}, invalid(kind, text, "a T must stand once, before hours, minutes or seconds")
+				return Duration{}, invalid(kind, text, "T must occur once, before hours, minutes or seconds")
 			}
 			rest, units = rest[1:], timeUnits
 			continue
 		}
-		q, n := number(rest)
+		q, n := parseQuantity(rest)
 		if n == 0 || n == len(rest) {
 			return Duration{}, invalid(kind, text, "expected a number and a unit, found '%s'", rest)
 		}
@@ -82,21 +81,21 @@ func ParseDuration(text string) (Duration, error) {
 		if q.fraction != 0 && units[u].millis != second {
 			return Duration{}, invalid(kind, text, "only seconds may have a fraction")
 		}
-		if !d.grow(q, units[u], sign) {
+		if !d.add(q, units[u], sign) {
 			return Duration{}, invalid(kind, text, "it is longer than %d years", MaxYears)
 		}
-		rest, units = rest[n+1:], after(units, u)
+		rest, units = rest[n+1:], unitsAfter(units, u)
 		parts++
 	}
 	if parts == 0 {
-		return Duration{}, invalid(kind, text, "it holds no amount of time, such as PT0S")
+		return Duration{}, invalid(kind, text, "it needs at least one component, as in PT0S")
 	}
 	return d, nil
 }
 
 type unit struct {
 	letter byte
-	time   bool // stands after the T
+	time   bool // follows the T
 	months int64
 	millis int64
 }
@@ -118,8 +117,8 @@ func unitIndex(units []unit, letter byte) int {
 	return -1
 }
 
-// after leaves the units that may follow; the last entry is a mark that keeps the part known.
-func after(units []unit, i int) []unit { return units[i+1:] }
+// unitsAfter returns the units that may follow units[i]. A final sentinel identifies the date or time part.
+func unitsAfter(units []unit, i int) []unit { return units[i+1:] }
 
 // quantity is a decimal number of a duration.
 type quantity struct {
@@ -127,8 +126,8 @@ type quantity struct {
 	fraction int64 // thousandths, of the same sign
 }
 
-// number reads a decimal number with sign from the start of s and says how many bytes it took; 0 when there is none.
-func number(s string) (quantity, int) {
+// parseQuantity parses a signed decimal at the start of s and returns its length, or 0.
+func parseQuantity(s string) (quantity, int) {
 	i, sign := 0, int64(1)
 	if s[0] == '-' || s[0] == '+' {
 		if s[0] == '-' {
@@ -140,7 +139,7 @@ func number(s string) (quantity, int) {
 	var q quantity
 	for ; i < len(s) && s[i] >= '0' && s[i] <= '9'; i++ {
 		if q.whole > math.MaxInt64/100 {
-			q.whole = math.MaxInt64 / 100 // too large for every unit; grow refuses it
+			q.whole = math.MaxInt64 / 100 // saturate; add rejects this value
 			continue
 		}
 		q.whole = q.whole*10 + int64(s[i]-'0')
@@ -160,8 +159,8 @@ func number(s string) (quantity, int) {
 	return q, i
 }
 
-// grow adds a quantity of a unit; false when it becomes too long.
-func (d *Duration) grow(q quantity, u unit, sign int64) bool {
+// add adds q units to d. It returns false if d exceeds MaxYears.
+func (d *Duration) add(q quantity, u unit, sign int64) bool {
 	const maxMonths = MaxYears * 12
 	if u.months != 0 {
 		if q.whole > maxMonths/u.months || q.whole < -maxMonths/u.months {

@@ -76,7 +76,7 @@ func TestCron(t *testing.T) {
 	}
 }
 
-func TestCronRefused(t *testing.T) {
+func TestInvalidCronIsRejected(t *testing.T) {
 	for _, text := range []string{
 		"", "* * * * *", "* * * * * * *", "60 * * * * *", "* 60 * * * *", "* * 24 * * *", "* * * 0 * *", "* * * 32 * *", "* * * * 0 *",
 		"* * * * 13 *", "* * * * * 8", "0 0 22-2 * * *", "0 0 0 ? ? ?", "? * * * * *", "*/0 * * * * *", "-1 * * * * *", "1- * * * * *",
@@ -89,8 +89,7 @@ func TestCronRefused(t *testing.T) {
 	}
 }
 
-// Every instant Next gives must match field by field, and nothing between may match.
-func TestCronAgainstSearch(t *testing.T) {
+func TestCronMatchesBruteForceSearch(t *testing.T) {
 	crons := []string{"0 */7 3-5 * * *", "30 0 12 1,15 * *", "0 0 0 LW * ?", "0 0 6 ? * TUE#3", "0 0 6 ? * SATL", "0 0 0 15W * ?", "0 0 0 L-2 2 ?"}
 	random := rand.New(rand.NewSource(1))
 	for _, text := range crons {
@@ -233,8 +232,7 @@ func TestCycle(t *testing.T) {
 	}
 }
 
-// A cycle that is late does not fire once for everything it missed.
-func TestCycleAfter(t *testing.T) {
+func TestLateCycleSkipsMissedFirings(t *testing.T) {
 	const due = "2026-11-23T10:00:00Z"
 	for _, c := range []struct{ text, now, want string }{
 		{"R3/PT1M", "2026-11-23T10:00:00.1Z", "2026-11-23T10:01:00Z"},
@@ -256,8 +254,7 @@ func TestCycleAfter(t *testing.T) {
 	}
 }
 
-// The calendar agrees with the standard library's.
-func TestCivil(t *testing.T) {
+func TestCalendarMatchesStandardLibrary(t *testing.T) {
 	random := rand.New(rand.NewSource(1))
 	for range 200_000 {
 		days := random.Int63n(4_000_000) - 2_000_000

@@ -20,7 +20,7 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// cluster answers a user task with 404, the status with 204, and the topology with 429 once.
+// cluster is a fake API: 404 for user tasks, 204 for the status, and one 429 for the topology.
 type cluster struct {
 	*httptest.Server
 	mu      sync.Mutex
@@ -151,7 +151,6 @@ func checkMetrics(t *testing.T, reader metric.Reader) {
 	}
 }
 
-// TestWithoutProviders uses the ones that do nothing.
 func TestWithoutProviders(t *testing.T) {
 	server := newCluster(t)
 	c, err := client.New(client.WithoutEnvironment(), client.WithAddress(server.URL), client.WithHooks(Hooks()))

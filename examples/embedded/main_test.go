@@ -1,6 +1,6 @@
 package main
 
-// The program runs as it stands; its output is in order of the variables' names.
+// The variables are printed in name order.
 func Example() {
 	main()
 	// Output: The order ended with {"check-stock":"done","orderId":"A-17","ship-order":"done"}

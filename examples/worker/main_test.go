@@ -10,7 +10,7 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-func TestTheWorkerDoesAnOrder(t *testing.T) {
+func TestWorkerCompletesOrder(t *testing.T) {
 	cluster, err := tutti.Open(tutti.Options{})
 	if err != nil {
 		t.Fatal(err)

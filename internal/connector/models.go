@@ -54,7 +54,7 @@ func readModel(ctx context.Context, cluster *client.Client, key client.ProcessDe
 		return nil, err
 	}
 	text, _ := answer.Get()
-	file, err := bpmn.Parse(process, text, bpmn.Options{Accepted: true, MaxBytes: len(text)})
+	file, err := bpmn.Parse(process, text, bpmn.Options{SkipValidation: true, MaxBytes: len(text)})
 	if err != nil {
 		return nil, fmt.Errorf("reading the model of %s: %w", process, err)
 	}

@@ -10,8 +10,7 @@ import (
 	"github.com/tutti-io/tutti/docs"
 )
 
-// TestModelsOfTheDocumentation draws each and looks for the names of all its elements in the picture.
-func TestModelsOfTheDocumentation(t *testing.T) {
+func TestDrawLabelsAllElements(t *testing.T) {
 	for _, folder := range []string{"elements", "guides"} {
 		names, err := fs.Glob(docs.Files, folder+"/*.bpmn")
 		if err != nil || len(names) == 0 {
@@ -27,7 +26,7 @@ func TestModelsOfTheDocumentation(t *testing.T) {
 				t.Errorf("%s: %v", name, err)
 			}
 			shown := texts(t, drawn)
-			p, err := readPlan(model)
+			p, err := parseLayout(model)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -40,8 +39,7 @@ func TestModelsOfTheDocumentation(t *testing.T) {
 	}
 }
 
-// TestAPool has a frame around what is in it, which does not lie on it, and says of an element what it is told to.
-func TestAPool(t *testing.T) {
+func TestDrawPoolAndTooltip(t *testing.T) {
 	const model = `<definitions><collaboration><participant id="shop" name="The shop"/></collaboration><process id="p"><task id="pack" name="Pack"/></process>
 <BPMNDiagram><BPMNPlane><BPMNShape bpmnElement="pack"><Bounds x="80" y="30" width="100" height="80"/></BPMNShape>
 <BPMNShape bpmnElement="shop"><Bounds x="0" y="0" width="300" height="140"/></BPMNShape></BPMNPlane></BPMNDiagram></definitions>`
@@ -62,7 +60,7 @@ func TestAPool(t *testing.T) {
 	}
 }
 
-// texts are those of a picture in their order, which must be XML.
+// texts parses the SVG and returns its text content.
 func texts(t *testing.T, drawn string) string {
 	t.Helper()
 	var all []string

@@ -63,7 +63,7 @@ func (b *Batch) deployProcesses(c *Deploy, f *File, renew bool, in *install, out
 	r := b.newResource(c, f, in.Key)
 	in.Resources = append(in.Resources, r)
 	for _, p := range f.processes.Processes {
-		numbers := state.Numbers(p.Numbers())
+		numbers := state.Numbers(p.IndexTable())
 		d := &state.Definition{Checksum: f.checksum, Numbers: codec.Encode(&numbers), ProcessDefinition: record.ProcessDefinition{Key: b.newKey(), ID: p.ID, Name: p.Name,
 			Version: b.tx.NextVersion(c.Tenant, "process", p.ID), VersionTag: p.VersionTag, ResourceName: f.Name, ResourceKey: r.Key,
 			DeploymentKey: in.Key, TenantID: c.Tenant, State: stateActive, Latest: true, DeployedAt: b.now}}

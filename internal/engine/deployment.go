@@ -184,7 +184,7 @@ func readModel(def *state.Definition, file *state.Resource) (*model, error) {
 	if file == nil {
 		return nil, fmt.Errorf("definition %d has no file %d", def.Key, def.ResourceKey)
 	}
-	d, err := bpmn.Parse(file.Name, file.Content, bpmn.Options{Supported: supported, Accepted: true})
+	d, err := bpmn.Parse(file.Name, file.Content, bpmn.Options{Supported: supported, SkipValidation: true})
 	if err != nil {
 		return nil, fmt.Errorf("definition %d cannot be read any more: %w", def.Key, err)
 	}
@@ -196,7 +196,7 @@ func readModel(def *state.Definition, file *state.Resource) (*model, error) {
 		if err != nil {
 			return nil, err
 		}
-		if err := p.Renumber(bpmn.Numbers(numbers)); err != nil {
+		if err := p.RestoreIndexes(bpmn.IndexTable(numbers)); err != nil {
 			return nil, fmt.Errorf("definition %d: %w", def.Key, err)
 		}
 		return &model{def: def, process: p}, nil

@@ -102,9 +102,9 @@ func catchersOf(n *node) []*bpmn.Element {
 // catches is the code that an event catches, or that it catches all.
 func catches(el *bpmn.Element) (code string, all bool) {
 	if el.Event == bpmn.EscalationEvent {
-		return el.Escalation.Code.Source, el.Escalation.Any()
+		return el.Escalation.Code.Source, el.Escalation.CatchesAll()
 	}
-	return el.Error.Code.Source, el.Error.Any()
+	return el.Error.Code.Source, el.Error.CatchesAll()
 }
 
 func uncaught(code, message string, known []string, job int64) *failure {

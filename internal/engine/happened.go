@@ -4,7 +4,7 @@ import "github.com/tutti-io/tutti/bpmn"
 
 // Happened is how often what happened in a batch, by kinds of which there are few. It is not kept anywhere.
 type Happened struct {
-	Elements  [bpmn.ElementTypes][len(ElementActions)]int64 // process instances too, as elements of type ProcessType
+	Elements  [bpmn.NumElementTypes][len(ElementActions)]int64 // process instances too, as elements of type ProcessType
 	Jobs      [len(JobActions)]int64
 	Incidents [len(IncidentActions)]int64
 }

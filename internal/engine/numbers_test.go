@@ -23,10 +23,10 @@ j -> end e`)
 		t.Fatal(refused)
 	}
 	process := file.processes.Processes[0]
-	otherwise := process.Numbers()
+	otherwise := process.IndexTable()
 	slices.Reverse(otherwise.Elements[1:])
 	slices.Reverse(otherwise.Flows)
-	if err := process.Renumber(otherwise); err != nil {
+	if err := process.RestoreIndexes(otherwise); err != nil {
 		t.Fatal(err)
 	}
 	w.send(1, deploy, &CreateInstance{ProcessID: "p", Version: -1})

@@ -1,11 +1,7 @@
-// Package xmlread reads files of XML that strangers write, for the packages that make models of them.
+// Package xmlread is a streaming reader for untrusted XML.
 //
-// It gives a Builder the elements that it wants, with namespaces resolved, and refuses what is not well-formed, document type
-// declarations and entities, and whatever is larger, deeper or wider than its limits. These hold before anything is built, so that a
-// hostile file costs one pass over its bytes. The first reason why a file cannot be read is its error, with the line.
+// It passes elements with resolved namespaces to a [Builder]. It rejects malformed XML, document type declarations,
+// entities and files that exceed its limits, and reports the first error with its line.
 //
-// Tags are matched and prefixes resolved here: the raw tokens of encoding/xml are neither matched nor resolved, and its cooked
-// ones accept prefixes that nobody declared.
-//
-// It knows no vocabulary and keeps no tree: what is wrong with a model is its Builder's matter.
+// It matches tags and resolves prefixes itself, because encoding/xml accepts undeclared prefixes.
 package xmlread

@@ -5,8 +5,8 @@ import (
 	"unicode/utf8"
 )
 
-// declare enters the namespace declarations among the attributes.
-func (r *reader) declare(t xml.StartElement) error {
+// declareNamespaces binds the prefixes that t declares.
+func (r *reader) declareNamespaces(t xml.StartElement) error {
 	for i := range t.Attr {
 		a := &t.Attr[i]
 		switch {
@@ -31,7 +31,7 @@ func (r *reader) bind(prefix, uri string) {
 	r.bound[prefix] = uri
 }
 
-// unbind takes back the declarations of an element that ends.
+// unbind restores the bindings that a closing element replaced.
 func (r *reader) unbind(to int) {
 	for len(r.undo) > to {
 		last := r.undo[len(r.undo)-1]
@@ -40,14 +40,14 @@ func (r *reader) unbind(to int) {
 	}
 }
 
-// resolve finds what a prefix stands for.
+// resolve returns the namespace URI of a prefix.
 func (r *reader) resolve(prefix string) (string, bool) {
 	uri := r.bound[prefix]
 	return uri, uri != "" || prefix == ""
 }
 
-// attributes checks every attribute, also of elements that are not wanted, and resolves its prefix.
-func (r *reader) attributes(t xml.StartElement) error {
+// readAttributes validates and resolves t's attributes, even for skipped elements.
+func (r *reader) readAttributes(t xml.StartElement) error {
 	r.element.Attributes = r.element.Attributes[:0]
 	var seen map[xml.Name]bool
 	if len(t.Attr) > fewAttributes {
@@ -55,17 +55,17 @@ func (r *reader) attributes(t xml.StartElement) error {
 	}
 	for i := range t.Attr {
 		a := &t.Attr[i]
-		if twice(t.Attr, i, seen) {
+		if isDuplicate(t.Attr, i, seen) {
 			return r.fail("<%s> has the attribute %s twice", rawName(t.Name), rawName(a.Name))
 		}
 		if isDeclaration(a.Name) {
 			continue
 		}
 		uri := ""
-		if a.Name.Space != "" { // the default namespace is not that of attributes
+		if a.Name.Space != "" { // the default namespace does not apply to attributes
 			var ok bool
 			if uri, ok = r.resolve(a.Name.Space); !ok {
-				return r.fail("the prefix of the attribute %s is not declared; add %s", rawName(a.Name), declaration(a.Name.Space))
+				return r.fail("the prefix of the attribute %s is not declared; add %s", rawName(a.Name), suggestedDeclaration(a.Name.Space))
 			}
 		}
 		r.element.Attributes = append(r.element.Attributes, Attribute{uri, a.Name.Local, a.Value})
@@ -73,15 +73,15 @@ func (r *reader) attributes(t xml.StartElement) error {
 	return nil
 }
 
-// customary are the namespaces that models have by these prefixes.
-var customary = map[string]string{
+// wellKnownPrefixes maps the usual prefixes in models to their namespaces.
+var wellKnownPrefixes = map[string]string{
 	"bpmn": "http://www.omg.org/spec/BPMN/20100524/MODEL", "bpmndi": "http://www.omg.org/spec/BPMN/20100524/DI", "dc": "http://www.omg.org/spec/DD/20100524/DC",
 	"di": "http://www.omg.org/spec/DD/20100524/DI", "xsi": "http://www.w3.org/2001/XMLSchema-instance", "zeebe": "http://camunda.org/schema/zeebe/1.0",
 }
 
-// declaration is what is missing where a prefix is not declared.
-func declaration(prefix string) string {
-	uri := customary[prefix]
+// suggestedDeclaration returns the xmlns attribute that would declare prefix.
+func suggestedDeclaration(prefix string) string {
+	uri := wellKnownPrefixes[prefix]
 	if uri == "" {
 		uri = "…"
 	}
@@ -91,8 +91,8 @@ func declaration(prefix string) string {
 // fewAttributes is the number up to which comparing all pairs is cheaper than a set.
 const fewAttributes = 12
 
-// twice reports whether the attribute at i came before; seen is nil for few attributes.
-func twice(attrs []xml.Attr, i int, seen map[xml.Name]bool) bool {
+// isDuplicate reports whether attrs[i] repeats an earlier name. seen is nil for short lists.
+func isDuplicate(attrs []xml.Attr, i int, seen map[xml.Name]bool) bool {
 	name := attrs[i].Name
 	if seen != nil {
 		before := seen[name]

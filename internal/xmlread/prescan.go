@@ -5,9 +5,8 @@ import (
 	"fmt"
 )
 
-// checkTags looks over the raw text for a tag with more attributes than are accepted. The tokens of encoding/xml hold a whole tag, so
-// a file that is one tag of a million attributes would cost a hundred times its size before it could be refused;
-// this costs one pass without memory. Text that is not well-formed is left to the reader.
+// checkTags rejects tags with too many attributes, without allocating. encoding/xml buffers a whole tag, which can take
+// a hundred times its size in memory. Other errors are left to the reader.
 func checkTags(data []byte) error {
 	for pos := 0; pos < len(data); {
 		open := bytes.IndexByte(data[pos:], '<')
@@ -34,7 +33,7 @@ func checkTags(data []byte) error {
 	return nil
 }
 
-// skipPast gives the length of data up to the end of the mark, all of it when the mark is missing.
+// skipPast returns the length of data up to the end of the mark, all of it when the mark is missing.
 func skipPast(data []byte, mark string) int {
 	if i := bytes.Index(data, []byte(mark)); i >= 0 {
 		return i + len(mark)
@@ -42,7 +41,7 @@ func skipPast(data []byte, mark string) int {
 	return len(data)
 }
 
-// tagLength gives the length of the tag that data begins with and the number of its quoted values. It stops early when
+// tagLength returns the length of the tag that data begins with and the number of its quoted values. It stops early when
 // there are too many.
 func tagLength(data []byte) (length, values int) {
 	for i := 1; i < len(data); i++ {

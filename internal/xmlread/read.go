@@ -8,7 +8,7 @@ import (
 	"io"
 )
 
-// What a file may have at most.
+// Limits per file.
 const (
 	maxDepth      = 200
 	maxElements   = 100_000
@@ -42,13 +42,13 @@ type Element struct {
 // Attribute is an attribute of an element.
 type Attribute struct{ Space, Name, Value string }
 
-// Builder is told what a file holds.
+// Builder receives the content of a file.
 type Builder interface {
-	// Begin is told of an element, unless it is inside of one that was not wanted. Its error, if any, ends the reading.
+	// Begin is called for each start tag. Returning false skips the element and its content; an error stops reading.
 	Begin(e *Element) (wanted bool, err error)
-	// Text is told of text directly inside the innermost element that was wanted, and of the line where it begins.
+	// Text is called with the current element's character data and its first line.
 	Text(text []byte, line int)
-	// End is told of the end of the innermost element that was wanted.
+	// End is called for the end tag of each element that was not skipped.
 	End()
 }
 
@@ -58,7 +58,7 @@ type reader struct {
 	open     []openElement
 	bound    map[string]string // prefix to namespace; the empty prefix is the default namespace
 	undo     []binding
-	skipping int // how many of the open elements are not wanted
+	skipping int // depth inside a skipped element
 	elements int
 	done     bool // the root element was closed
 	element  Element
@@ -69,11 +69,11 @@ type openElement struct {
 	undo int // length of reader.undo before this element
 }
 
-// binding is what a prefix stood for before a declaration changed it; an empty uri means nothing.
+// binding is a prefix's previous namespace. An empty uri means unbound.
 type binding struct{ prefix, uri string }
 
-// Read reads a whole file of at most maxBytes. expected names the root element, for a file that has none. The error is an *Error, or
-// what the builder gave.
+// Read parses a file of at most maxBytes. expected describes the root element in error messages. It returns an *Error
+// or the builder's error.
 func Read(data []byte, maxBytes int, expected string, b Builder) error {
 	if len(data) > maxBytes {
 		return &Error{0, fmt.Sprintf("the file has %d bytes; at most %d are accepted", len(data), maxBytes)}
@@ -103,7 +103,7 @@ func Read(data []byte, maxBytes int, expected string, b Builder) error {
 	case len(r.open) > 0:
 		return r.fail("the file ends inside <%s>; its end tag is missing", rawName(r.open[len(r.open)-1].name))
 	case !r.done:
-		return r.fail("the file holds no XML element; expected %s", expected)
+		return r.fail("the file contains no XML element; expected %s", expected)
 	}
 	return nil
 }
@@ -145,18 +145,18 @@ func (r *reader) token(tok xml.Token) error {
 }
 
 func (r *reader) start(t xml.StartElement) error {
-	if err := r.bounded(t); err != nil {
+	if err := r.checkLimits(t); err != nil {
 		return err
 	}
 	r.open = append(r.open, openElement{t.Name, len(r.undo)})
-	if err := r.declare(t); err != nil {
+	if err := r.declareNamespaces(t); err != nil {
 		return err
 	}
 	uri, ok := r.resolve(t.Name.Space)
 	if !ok {
-		return r.fail("the prefix of <%s> is not declared; add %s", rawName(t.Name), declaration(t.Name.Space))
+		return r.fail("the prefix of <%s> is not declared; add %s", rawName(t.Name), suggestedDeclaration(t.Name.Space))
 	}
-	if err := r.attributes(t); err != nil {
+	if err := r.readAttributes(t); err != nil {
 		return err
 	}
 	if r.skipping == 0 {
@@ -171,7 +171,7 @@ func (r *reader) start(t xml.StartElement) error {
 	return nil
 }
 
-func (r *reader) bounded(t xml.StartElement) error {
+func (r *reader) checkLimits(t xml.StartElement) error {
 	r.elements++
 	switch {
 	case r.done:

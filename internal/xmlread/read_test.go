@@ -9,10 +9,10 @@ import (
 	"unicode/utf16"
 )
 
-// notes writes down what a builder is told. It wants what is in the namespace "a" or in none.
-type notes struct{ strings.Builder }
+// recordingBuilder logs its calls. It keeps elements in namespace "a" or without a namespace.
+type recordingBuilder struct{ strings.Builder }
 
-func (n *notes) Begin(e *Element) (bool, error) {
+func (n *recordingBuilder) Begin(e *Element) (bool, error) {
 	if e.Name == "stop" {
 		return false, &Error{e.Line, "stopped"}
 	}
@@ -25,12 +25,12 @@ func (n *notes) Begin(e *Element) (bool, error) {
 	return wanted, nil
 }
 
-func (n *notes) Text(text []byte, line int) { fmt.Fprintf(n, "%d%q ", line, text) }
+func (n *recordingBuilder) Text(text []byte, line int) { fmt.Fprintf(n, "%d%q ", line, text) }
 
-func (n *notes) End() { n.WriteString("/ ") }
+func (n *recordingBuilder) End() { n.WriteString("/ ") }
 
 func TestRead(t *testing.T) {
-	for _, c := range []struct{ file, told string }{
+	for _, c := range []struct{ file, want string }{
 		{`<x/>`, `1<|x>true / `},
 		{`<?xml version="1.0"?><!-- c --><x xmlns="a" k="1"><y>t</y></x>`, `1<a|x |k=1>true 1<a|y>true 1"t" / / `},
 		{"<p:x xmlns:p='a' p:k='1'\n l='&lt;'>u\nv<![CDATA[<w>]]></p:x>", "2<a|x a|k=1 |l=<>true 2\"u\\nv\" 3\"<w>\" / "},
@@ -48,20 +48,20 @@ func TestRead(t *testing.T) {
 		{"<?xml version='1.1'?><x>a\u0085b</x>", `1<|x>true 1"a\nb" / `},
 		{`<x xml:lang="de"/>`, `1<|x ` + XML + `|lang=de>true / `},
 	} {
-		var n notes
-		if err := Read([]byte(c.file), 1000, "x", &n); err != nil || n.String() != c.told {
-			t.Errorf("%s\ntold %s, %v\nwant %s", c.file, n.String(), err, c.told)
+		var n recordingBuilder
+		if err := Read([]byte(c.file), 1000, "x", &n); err != nil || n.String() != c.want {
+			t.Errorf("%s\ngot %s, %v\nwant %s", c.file, n.String(), err, c.want)
 		}
 	}
 }
 
-func TestFilesThatCannotBeRead(t *testing.T) {
+func TestReadRejectsInvalidFiles(t *testing.T) {
 	for _, c := range []struct {
 		file string
 		line int
 		want string
 	}{
-		{"", 1, "holds no XML element; expected <root>"},
+		{"", 1, "contains no XML element; expected <root>"},
 		{strings.Repeat(" ", 2_000_001), 0, "has 2000001 bytes; at most 2000000"},
 		{"<x>\n<y></x>", 2, "</x> found where </y> was expected"},
 		{"<x>\n", 2, "ends inside <x>"},
@@ -88,7 +88,7 @@ func TestFilesThatCannotBeRead(t *testing.T) {
 		{"<?xml version='1.0' encoding='Shift_JIS'?>\n<x>\x93</x>", 2, "not valid Shift_JIS"},
 		{"<x>\n\xff</x>", 2, "not valid UTF-8"},
 	} {
-		err := Read([]byte(c.file), 2_000_000, "<root>", &notes{})
+		err := Read([]byte(c.file), 2_000_000, "<root>", &recordingBuilder{})
 		var bad *Error
 		if !errors.As(err, &bad) || bad.Line != c.line || !strings.Contains(bad.Message, c.want) {
 			t.Errorf("%.60q: %v, want line %d: %s", c.file, err, c.line, c.want)
@@ -101,7 +101,7 @@ func FuzzRead(f *testing.F) {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, file []byte) {
-		var n notes
+		var n recordingBuilder
 		err := Read(file, 1<<20, "x", &n)
 		var bad *Error
 		if err != nil && !errors.As(err, &bad) {
@@ -133,7 +133,7 @@ func TestWideEncodings(t *testing.T) {
 				utf16.Encode([]rune(mark + fmt.Sprintf(file, "UTF-16"))), []rune(mark + fmt.Sprintf(file, "UTF-32")),
 			} {
 				data, _ := binary.Append(nil, order, units)
-				err := Read(data, 1000, "x", &notes{})
+				err := Read(data, 1000, "x", &recordingBuilder{})
 				if got := UTF8(data); err != nil || string(got) != fmt.Sprintf(file, "UTF-8") {
 					t.Errorf("%T, %s, mark %q: got %q, error %v", units, order, mark, got, err)
 				}

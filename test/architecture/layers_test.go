@@ -10,6 +10,7 @@ import (
 // a higher one. A folder below a listed one belongs to it: its parts may import each other as Go allows.
 var layers = [][]string{
 	{"api", "docs", "internal/storage/disk", "internal/jsontext", "internal/xmlread"},
+	{"internal/diagnostic"},
 	{"feel", "internal/storage/codec", "internal/gateway/contract", "tools/apigen", "internal/storage/backup", "internal/cli/catalog", "internal/config", "internal/cluster/consensus", "internal/diagram", "internal/gateway/memory", "internal/cluster/peer", "tools/release", "test/architecture", "examples"},
 	{"bpmn", "dmn", "client", "internal/codectest", "internal/gateway/local", "internal/gateway/management"},
 	{"internal/engine/record", "internal/auth/identity", "internal/auth/oidc", "client/clientotel"},
@@ -29,8 +30,8 @@ var layers = [][]string{
 // the client knows the contract and not the server.
 var closed = map[string][]string{
 	"feel":                        {"internal/jsontext"},
-	"bpmn":                        {"feel", "internal/xmlread"},
-	"dmn":                         {"feel", "internal/xmlread"},
+	"bpmn":                        {"feel", "internal/diagnostic", "internal/xmlread"},
+	"dmn":                         {"feel", "internal/diagnostic", "internal/xmlread"},
 	"client":                      {},
 	"client/clientotel":           {"client"},
 	"tools/apigen":                {},
@@ -38,6 +39,7 @@ var closed = map[string][]string{
 	"internal/config":             {},
 	"internal/connector":          {"client", "bpmn", "feel", "internal/auth/oidc"},
 	"internal/cluster/consensus":  {"internal/storage/disk"},
+	"internal/diagnostic":         {"internal/xmlread"},
 	"internal/diagram":            {"internal/xmlread"},
 	"internal/gateway/management": {"internal/storage/backup"},
 	"internal/cluster/peer":       {},

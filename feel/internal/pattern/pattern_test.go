@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// match says where a pattern matches first: the groups' texts, "-" for those that took no part; nil when it does not match.
+// match returns the groups of the first match, with "-" for unmatched groups, or nil.
 func match(t *testing.T, src, input string, flags Flags) []string {
 	t.Helper()
 	p, err := Compile(src, flags)
@@ -83,7 +83,7 @@ func TestInvalidPatterns(t *testing.T) {
 	}
 }
 
-// FuzzPattern: any pattern ends on any input, and where Go's package reads a pattern the same way, both find the same.
+// FuzzPattern checks termination, and agreement with package regexp on the shared syntax.
 func FuzzPattern(f *testing.F) {
 	for _, c := range []string{`a(b)?c`, `(a|ab)(c|bcd)`, `[a-c]+?d*`, `(a*)*b`, `\d{1,3}`, `(?:x|y)+z`, `a+b|c`} {
 		f.Add(c, "abcd12xyz")

@@ -106,7 +106,7 @@ func uncaughtError(c *checked) {
 
 func caught(e *bpmn.Element) bool {
 	catches := func(by *bpmn.Element) bool {
-		return by != nil && by.Event == bpmn.ErrorEvent && (by.Error.Any() || by.Error.Code.Source == e.Error.Code.Source)
+		return by != nil && by.Event == bpmn.ErrorEvent && (by.Error.CatchesAll() || by.Error.Code.Source == e.Error.Code.Source)
 	}
 	for scope := e.Scope; scope != nil; scope = scope.Scope {
 		for _, sub := range scope.EventSubProcesses {

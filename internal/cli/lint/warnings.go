@@ -40,7 +40,7 @@ func FindInDecisions(models []*dmn.Requirements, leftOut []string) (found []Find
 	}
 	for _, model := range models {
 		for _, w := range model.Warnings {
-			found = append(found, Finding{w.File, w.Line, w.DecisionID, unquotedWord.Name, w.Element + ": " + w.Message})
+			found = append(found, Finding{w.File, w.Line, w.ElementID, unquotedWord.Name, w.Part + ": " + w.Message})
 		}
 	}
 	return found

@@ -109,7 +109,7 @@ func (t *Transfer) version(ctx context.Context, of client.ProcessInstanceResult)
 		if string(here.Or(nil)) != string(there.Or(nil)) {
 			continue
 		}
-		model, err := bpmn.Parse(p.ResourceName, here.Or(nil), bpmn.Options{Accepted: true})
+		model, err := bpmn.Parse(p.ResourceName, here.Or(nil), bpmn.Options{SkipValidation: true})
 		if err != nil {
 			return nil, err
 		}

@@ -102,7 +102,7 @@ func (t *Transfer) missing(all []resource) {
 		}
 	}
 	for _, r := range all {
-		model, err := bpmn.Parse(r.name, r.text, bpmn.Options{Accepted: true})
+		model, err := bpmn.Parse(r.name, r.text, bpmn.Options{SkipValidation: true})
 		if r.Kind != "process" || !r.latest || err != nil {
 			continue
 		}

@@ -12,8 +12,7 @@ import (
 	"time"
 )
 
-// TestHandlersThatReturnNilsOfAType returns errors that are nil pointers, and results that are nil maps.
-func TestHandlersThatReturnNilsOfAType(t *testing.T) {
+func TestHandlerReturnsTypedNil(t *testing.T) {
 	for name, c := range map[string]struct {
 		handler Handler
 		want    string
@@ -24,30 +23,28 @@ func TestHandlersThatReturnNilsOfAType(t *testing.T) {
 			return nil, nil
 		}), "completion {}"},
 	} {
-		d := newDepot(t, 1)
-		w := to(t, d.URL).NewWorker("charge", c.handler)
+		d := newJobServer(t, 1)
+		w := newTestClient(t, d.URL).NewWorker("charge", c.handler)
 		if n, err := w.RunOnce(t.Context()); n != 1 || err != nil {
 			t.Errorf("%s: %d, %v", name, n, err)
 		}
-		if got := d.only(t); !strings.HasPrefix(got, c.want) {
+		if got := d.onlyOutcome(t); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
 		}
 	}
 }
 
-// TestAPanicOfOnJobErrorCostsOneJob lets what is told of failures panic.
-func TestAPanicOfOnJobErrorCostsOneJob(t *testing.T) {
-	d := newDepot(t, 2)
-	w := to(t, d.URL).NewWorker("charge", func(context.Context, *Job) (Object, error) { return Object{}, errors.New("no") },
+func TestWorkerSurvivesPanicInOnJobError(t *testing.T) {
+	d := newJobServer(t, 2)
+	w := newTestClient(t, d.URL).NewWorker("charge", func(context.Context, *Job) (Object, error) { return Object{}, errors.New("no") },
 		OnJobError(func(*Job, error) { panic("oh") }))
 	if n, err := w.RunOnce(t.Context()); n != 2 || err != nil || w.Stats().Lost != 2 {
 		t.Errorf("%d, %v, %+v", n, err, w.Stats())
 	}
 }
 
-// TestAHandlerThatHeedsNothingDoesNotHoldTheClient closes worker and client while a handler goes on for ever.
-func TestAHandlerThatHeedsNothingDoesNotHoldTheClient(t *testing.T) {
-	d := newDepot(t, 1)
+func TestStuckHandlerDoesNotBlockShutdown(t *testing.T) {
+	d := newJobServer(t, 1)
 	c, err := New(WithoutEnvironment(), WithAddress(d.URL))
 	if err != nil {
 		t.Fatal(err)
@@ -80,12 +77,11 @@ func TestAHandlerThatHeedsNothingDoesNotHoldTheClient(t *testing.T) {
 	}
 }
 
-// TestAnExtensionThatHangsCostsOneJob has a cluster that does not answer the first job's extension. The other jobs keep their time.
-func TestAnExtensionThatHangsCostsOneJob(t *testing.T) {
+func TestHangingLockExtensionAffectsOnlyItsJob(t *testing.T) {
 	var second atomic.Int32
 	first := make(chan struct{})
 	url := serve(t, func(w http.ResponseWriter, r *http.Request) {
-		_, _ = io.Copy(io.Discard, r.Body) // only then does the server see that the caller has gone
+		_, _ = io.Copy(io.Discard, r.Body) // lets the server detect a disconnect
 		switch {
 		case strings.HasSuffix(r.URL.Path, "/activation"):
 			fmt.Fprint(w, `{"jobs":[{"jobKey":"1","retries":3},{"jobKey":"2","retries":3}]}`)
@@ -98,7 +94,7 @@ func TestAnExtensionThatHangsCostsOneJob(t *testing.T) {
 			w.WriteHeader(204)
 		}
 	})
-	w := to(t, url).NewWorker("charge", func(ctx context.Context, job *Job) (Object, error) {
+	w := newTestClient(t, url).NewWorker("charge", func(ctx context.Context, job *Job) (Object, error) {
 		if job.JobKey == "1" {
 			<-ctx.Done()
 			if !errors.Is(context.Cause(ctx), ErrJobLost) {
@@ -125,8 +121,7 @@ func TestAnExtensionThatHangsCostsOneJob(t *testing.T) {
 	}
 }
 
-// TestAnAnswerIsRepeatedUntilItArrives answers a job while a proxy in front of the cluster fails for a while.
-func TestAnAnswerIsRepeatedUntilItArrives(t *testing.T) {
+func TestJobOutcomeIsRetried(t *testing.T) {
 	var tries atomic.Int32
 	url := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		if strings.HasSuffix(r.URL.Path, "/activation") {
@@ -138,9 +133,9 @@ func TestAnAnswerIsRepeatedUntilItArrives(t *testing.T) {
 			w.WriteHeader([]int{502, 503, 504}[n-1])
 			return
 		}
-		problem(w, 404, "NOT_FOUND", "no such job") // one of them had arrived
+		problem(w, 404, "NOT_FOUND", "no such job") // an earlier attempt was executed
 	})
-	w := to(t, url, WithRetry(Retry{Base: time.Millisecond, Max: time.Millisecond})).NewWorker("charge",
+	w := newTestClient(t, url, WithRetry(Retry{Base: time.Millisecond, Max: time.Millisecond})).NewWorker("charge",
 		func(context.Context, *Job) (Object, error) { return Object{}, nil }, Concurrency(1))
 	if n, err := w.RunOnce(t.Context()); n != 1 || err != nil || tries.Load() != 4 {
 		t.Errorf("%d jobs, %v, %d tries, %+v", n, err, tries.Load(), w.Stats())

@@ -13,8 +13,6 @@ import (
 	"time"
 )
 
-// What else can come back than the contract says. Each comes out as what it is.
-
 const key = UserTaskKey("2251799813685281")
 
 func serve(t *testing.T, handler http.HandlerFunc) string {
@@ -30,7 +28,7 @@ func problem(w http.ResponseWriter, status int, title, detail string) {
 	fmt.Fprintf(w, `{"type":"about:blank","title":%q,"status":%d,"detail":%q,"instance":"/v2"}`, title, status, detail)
 }
 
-func TestWhatIsNoDocumentedFailure(t *testing.T) {
+func TestUndocumentedErrorResponses(t *testing.T) {
 	cases := []struct {
 		name    string
 		handler http.HandlerFunc
@@ -49,7 +47,7 @@ func TestWhatIsNoDocumentedFailure(t *testing.T) {
 			w.Header().Set("Content-Type", "application/json")
 			w.WriteHeader(400)
 			fmt.Fprint(w, `{"message":"no"}`)
-		}, nil, []error{ErrInvalid}, "without its members"},
+		}, nil, []error{ErrInvalid}, "without title, detail or status"},
 		{"a failure whose JSON ends early", func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Type", "application/problem+json")
 			w.WriteHeader(400)
@@ -57,7 +55,7 @@ func TestWhatIsNoDocumentedFailure(t *testing.T) {
 		}, nil, []error{ErrInvalid}, "expected a problem detail"},
 		{"a problem with a status that is not listed", func(w http.ResponseWriter, r *http.Request) { problem(w, 401, "UNAUTHORIZED", "who are you") },
 			[]error{ErrUnauthorized}, []error{ErrNotFound}, "update user task 2251799813685281: 401 UNAUTHORIZED: who are you"},
-		{"a refusal for want of capacity", func(w http.ResponseWriter, r *http.Request) { problem(w, 503, resourceExhausted, "later") },
+		{"overload", func(w http.ResponseWriter, r *http.Request) { problem(w, 503, resourceExhausted, "later") },
 			[]error{ErrBackpressure, ErrUnavailable}, nil, "503 RESOURCE_EXHAUSTED: later"},
 		{"another 503", func(w http.ResponseWriter, r *http.Request) { problem(w, 503, "UNAVAILABLE", "no leader") },
 			[]error{ErrUnavailable}, []error{ErrBackpressure}, "503 UNAVAILABLE"},
@@ -66,7 +64,7 @@ func TestWhatIsNoDocumentedFailure(t *testing.T) {
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
-			err := to(t, serve(t, c.handler)).UpdateUserTask(t.Context(), key, UserTaskUpdateRequest{})
+			err := newTestClient(t, serve(t, c.handler)).UpdateUserTask(t.Context(), key, UserTaskUpdateRequest{})
 			if err == nil {
 				t.Fatal("no error")
 			}
@@ -92,8 +90,8 @@ func checkIs(t *testing.T, err error, is, isNot []error) {
 	}
 }
 
-func TestASuccessThatCannotBeRead(t *testing.T) {
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, `{"items": 17}`) }))
+func TestUndecodableResponse(t *testing.T) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, `{"items": 17}`) }))
 	_, err := c.SearchUserTasks(t.Context(), UserTaskSearchQuery{})
 	var unexpected *UnexpectedResponseError
 	if !errors.As(err, &unexpected) || unexpected.Status != 200 || !strings.Contains(string(unexpected.Body), "17") {
@@ -101,19 +99,18 @@ func TestASuccessThatCannotBeRead(t *testing.T) {
 	}
 }
 
-func TestAnAnswerThatIsTooLong(t *testing.T) {
+func TestOversizedResponse(t *testing.T) {
 	address := serve(t, func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, strings.Repeat(" ", 5000)) })
-	_, err := to(t, address, WithMaxResponseSize(1000)).GetTopology(t.Context())
+	_, err := newTestClient(t, address, WithMaxResponseSize(1000)).GetTopology(t.Context())
 	var unexpected *UnexpectedResponseError
 	if !errors.As(err, &unexpected) || !strings.Contains(err.Error(), "at most 1000 bytes") {
 		t.Errorf("%T: %v", err, err)
 	}
 }
 
-// TestATruncatedBody promises more than it sends, in a success and in a failure.
-func TestATruncatedBody(t *testing.T) {
+func TestTruncatedResponse(t *testing.T) {
 	for _, status := range []int{200, 404} {
-		c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+		c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Type", "application/problem+json")
 			w.Header().Set("Content-Length", "1000")
 			w.WriteHeader(status)
@@ -127,14 +124,14 @@ func TestATruncatedBody(t *testing.T) {
 	}
 }
 
-func TestNobodyListens(t *testing.T) {
+func TestConnectionRefused(t *testing.T) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	address := "http://" + listener.Addr().String()
 	listener.Close()
-	err = to(t, address).UpdateUserTask(t.Context(), key, UserTaskUpdateRequest{})
+	err = newTestClient(t, address).UpdateUserTask(t.Context(), key, UserTaskUpdateRequest{})
 	var transport *TransportError
 	if !errors.As(err, &transport) || transport.Sent {
 		t.Errorf("%T: %v", err, err)
@@ -145,8 +142,8 @@ func TestNobodyListens(t *testing.T) {
 	}
 }
 
-func TestAConnectionThatBreaks(t *testing.T) {
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) { panic(http.ErrAbortHandler) }))
+func TestBrokenConnection(t *testing.T) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) { panic(http.ErrAbortHandler) }))
 	err := c.UpdateUserTask(t.Context(), key, UserTaskUpdateRequest{})
 	checkIs(t, err, []error{ErrNetwork}, []error{ErrNotSent})
 	var transport *TransportError
@@ -155,9 +152,9 @@ func TestAConnectionThatBreaks(t *testing.T) {
 	}
 }
 
-func TestACancelledContext(t *testing.T) {
+func TestCanceledContext(t *testing.T) {
 	arrived := make(chan struct{})
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		io.Copy(io.Discard, r.Body)
 		close(arrived)
 		<-r.Context().Done()
@@ -174,10 +171,10 @@ func TestACancelledContext(t *testing.T) {
 	checkIs(t, err, []error{context.Canceled, ErrNotSent}, []error{ErrNetwork})
 }
 
-func TestADeadlineAndThePatienceOfTheClientAreTwoThings(t *testing.T) {
+func TestDeadlineDiffersFromAttemptTimeout(t *testing.T) {
 	done := make(chan struct{})
 	t.Cleanup(func() { close(done) })
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		select {
 		case <-r.Context().Done():
 		case <-done:
@@ -190,13 +187,13 @@ func TestADeadlineAndThePatienceOfTheClientAreTwoThings(t *testing.T) {
 
 	_, err = c.GetTopology(t.Context(), Timeout(20*time.Millisecond))
 	checkIs(t, err, []error{ErrNetwork}, []error{context.DeadlineExceeded, context.Canceled})
-	if !strings.Contains(err.Error(), "no answer within 20ms") {
+	if !strings.Contains(err.Error(), "no response within 20ms") {
 		t.Error(err)
 	}
 }
 
-func TestWhatIsNeverSent(t *testing.T) {
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) { t.Errorf("%s was asked for", r.URL) }))
+func TestInvalidRequestsAreNotSent(t *testing.T) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) { t.Errorf("%s was asked for", r.URL) }))
 	cases := map[string]error{
 		"expected a value for userTaskKey": c.UpdateUserTask(t.Context(), "", UserTaskUpdateRequest{}),
 		"which is no part of a path":       c.DeleteTenant(t.Context(), ".."),
@@ -225,7 +222,7 @@ func TestWhatIsNeverSent(t *testing.T) {
 	}
 }
 
-func TestAClosedClient(t *testing.T) {
+func TestClosedClientRejectsCalls(t *testing.T) {
 	c, err := New(WithoutEnvironment())
 	if err != nil {
 		t.Fatal(err)
@@ -240,9 +237,8 @@ func TestAClosedClient(t *testing.T) {
 	}
 }
 
-// TestKeysAreEscaped sends an id that would be two parts of a path.
 func TestKeysAreEscaped(t *testing.T) {
-	c := to(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
 		if got := r.URL.EscapedPath(); got != "/v2/groups/a%2Fb%20%3Fc/users/ä%25" && got != "/v2/groups/a%2Fb%20%3Fc/users/%C3%A4%25" {
 			t.Errorf("path %s", got)
 		}

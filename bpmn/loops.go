@@ -2,8 +2,8 @@ package bpmn
 
 import "strings"
 
-// passesThrough reports whether a token that enters e goes on within the same step, having waited for nothing and changed nothing. A cycle
-// of such elements would never end, as its gateways decide the same each time. A sub-process passes through where a way inside it does.
+// passesThrough reports whether a token can pass e without waiting or changing variables. A cycle of such elements
+// never ends, because its gateways always make the same choice.
 func passesThrough(e *Element) bool {
 	if len(e.Outputs) > 0 || len(e.Listeners) > 0 || e.Loop != nil && e.Loop.OutputCollection != "" {
 		return false
@@ -12,7 +12,7 @@ func passesThrough(e *Element) bool {
 	case ManualTask, UndefinedTask, ExclusiveGateway, ParallelGateway, InclusiveGateway:
 		return true
 	case IntermediateThrowEvent:
-		return e.Event == NoEvent || e.Event == LinkEvent // others may set off what changes variables
+		return e.Event == NoEvent || e.Event == LinkEvent // other events may indirectly change variables
 	case IntermediateCatchEvent:
 		return e.Event == LinkEvent
 	case SubProcess:
@@ -27,13 +27,11 @@ func passesThrough(e *Element) bool {
 	return false
 }
 
-// maxShown bounds how many elements of a cycle a problem names.
-const maxShown = 30
+const maxCycleElementsShown = 30
 
-// checkStraightThrough finds cycles of elements that all pass through. It runs Tarjan's strongly connected components
-// with a stack of its own; each component is reported once, by one of its cycles.
-func (pb *processBuilder) checkStraightThrough() {
-	g := passGraph{p: pb.p, number: make([]int, len(pb.p.Elements)), low: make([]int, len(pb.p.Elements)), member: make([]bool, len(pb.p.Elements))}
+// checkInfiniteLoops reports one cycle for each strongly connected component of pass-through elements.
+func (pb *processBuilder) checkInfiniteLoops() {
+	g := cycleFinder{p: pb.p, number: make([]int, len(pb.p.Elements)), low: make([]int, len(pb.p.Elements)), onStack: make([]bool, len(pb.p.Elements))}
 	for _, e := range pb.p.Elements {
 		if passesThrough(e) && g.number[e.Index] == 0 {
 			g.visit(e)
@@ -41,28 +39,28 @@ func (pb *processBuilder) checkStraightThrough() {
 	}
 	for _, cycle := range g.cycles {
 		var path []string
-		for _, e := range cycle[:min(len(cycle), maxShown)] {
+		for _, e := range cycle[:min(len(cycle), maxCycleElementsShown)] {
 			path = append(path, clip(e.ID))
 		}
-		if len(cycle) > maxShown {
+		if len(cycle) > maxCycleElementsShown {
 			path = append(path, "…")
 		}
 		path = append(path, clip(cycle[0].ID))
-		pb.add(pb.root, "the process holds a loop that would never end, as nothing in it waits or changes a variable: %s; put something into it that does", strings.Join(path, " > "))
+		pb.addf(pb.root, "the process contains a loop that would never end, as nothing in it waits or changes a variable: %s; add a wait state or a variable change", strings.Join(path, " > "))
 	}
 }
 
-// passGraph walks the elements that pass through along their flows and links.
-type passGraph struct {
+// cycleFinder runs Tarjan's algorithm iteratively over the pass-through elements.
+type cycleFinder struct {
 	p           *Process
 	number, low []int // by element index; number 0 means not seen
-	member      []bool
+	onStack     []bool
 	count       int
 	stack       []*Element
 	cycles      [][]*Element
 }
 
-// successors are the elements that pass through and that a token reaches next.
+// successors returns the elements that pass through and that a token reaches next.
 func successors(e *Element) []*Element {
 	switch {
 	case e.Type == MultiInstanceBody && e.Inner.Type == SubProcess:
@@ -73,7 +71,7 @@ func successors(e *Element) []*Element {
 	var out []*Element
 	from := e
 	for len(from.Outgoing) == 0 && from.Link == nil && (from.Scope.Type == SubProcess || from.Scope.Type == MultiInstanceBody) {
-		from = from.Scope // the way ends here, and with it the sub-process
+		from = from.Scope // the path ends, which completes the sub-process
 	}
 	for _, f := range from.Outgoing {
 		if f.Target != nil && passesThrough(f.Target) {
@@ -86,21 +84,21 @@ func successors(e *Element) []*Element {
 	return out
 }
 
-type passFrame struct {
+type dfsFrame struct {
 	e    *Element
 	next []*Element
 }
 
-func (g *passGraph) enter(e *Element) passFrame {
+func (g *cycleFinder) enter(e *Element) dfsFrame {
 	g.count++
 	g.number[e.Index], g.low[e.Index] = g.count, g.count
 	g.stack = append(g.stack, e)
-	g.member[e.Index] = true
-	return passFrame{e, successors(e)}
+	g.onStack[e.Index] = true
+	return dfsFrame{e, successors(e)}
 }
 
-func (g *passGraph) visit(root *Element) {
-	frames := []passFrame{g.enter(root)}
+func (g *cycleFinder) visit(root *Element) {
+	frames := []dfsFrame{g.enter(root)}
 	for len(frames) > 0 {
 		top := &frames[len(frames)-1]
 		e := top.e
@@ -109,7 +107,7 @@ func (g *passGraph) visit(root *Element) {
 			top.next = top.next[1:]
 			if g.number[s.Index] == 0 {
 				frames = append(frames, g.enter(s))
-			} else if g.member[s.Index] {
+			} else if g.onStack[s.Index] {
 				g.low[e.Index] = min(g.low[e.Index], g.number[s.Index])
 			}
 			continue
@@ -120,18 +118,18 @@ func (g *passGraph) visit(root *Element) {
 			g.low[parent.Index] = min(g.low[parent.Index], g.low[e.Index])
 		}
 		if g.low[e.Index] == g.number[e.Index] {
-			g.component(e)
+			g.popComponent(e)
 		}
 	}
 }
 
-// component takes a finished component off the stack and keeps one cycle of it.
-func (g *passGraph) component(e *Element) {
+// popComponent removes a finished component from the stack and records one of its cycles.
+func (g *cycleFinder) popComponent(e *Element) {
 	in := map[*Element]bool{}
 	for {
 		last := g.stack[len(g.stack)-1]
 		g.stack = g.stack[:len(g.stack)-1]
-		g.member[last.Index] = false
+		g.onStack[last.Index] = false
 		in[last] = true
 		if last == e {
 			break
@@ -142,7 +140,7 @@ func (g *passGraph) component(e *Element) {
 	}
 }
 
-// shortestCycle finds the shortest way from e back to e inside a component, nil when it is no cycle.
+// shortestCycle returns the shortest cycle through e within a component, or nil.
 func shortestCycle(e *Element, in map[*Element]bool) []*Element {
 	from := map[*Element]*Element{}
 	for queue := []*Element{e}; len(queue) > 0; queue = queue[1:] {

@@ -2,27 +2,25 @@ package bpmn
 
 import "strings"
 
-// checkNames refuses elements in BPMN's namespace that BPMN does not know, most of them misspelt, inside
-// the parts of the file that are read.
+// checkNames rejects unknown elements in the BPMN namespace, which are usually misspellings.
 func (b *builder) checkNames() {
 	root := b.doc.root
 	for n := root.first; n != nil; {
 		if n.space != spaceBPMN {
-			n = n.after(root)
+			n = n.skipSubtree(root)
 			continue
 		}
 		if !knownElements[n.name] {
-			b.add(n, "<%s> is no element of BPMN 2.0", clip(n.name))
+			b.addf(n, "<%s> is not an element of BPMN 2.0", clip(n.name))
 		}
-		if n.process != nil && isTrue(n.process, "isExecutable", false) {
+		if n.process != nil && boolAttr(n.process, "isExecutable", false) {
 			b.checkAttributes(n)
 		}
-		n = n.following(root)
+		n = n.nextInPreorder(root)
 	}
 }
 
-// checkAttributes refuses attributes that BPMN does not know for an element which is executed: a misspelt one would
-// otherwise be passed over and change what the model does.
+// checkAttributes rejects unknown attributes of executable elements, so that a misspelling is not silently ignored.
 func (b *builder) checkAttributes(n *node) {
 	allowed, ok := knownAttributes[n.name]
 	if !ok {
@@ -30,7 +28,7 @@ func (b *builder) checkAttributes(n *node) {
 	}
 	for _, a := range n.attrs {
 		if a.space == spaceNone && !strings.Contains(allowed, " "+a.name+" ") {
-			b.add(n, "<%s> has the attribute '%s', which BPMN 2.0 does not know there", n.name, clip(a.name))
+			b.addf(n, "<%s> has the attribute '%s', which BPMN 2.0 does not allow there", n.name, clip(a.name))
 		}
 	}
 }

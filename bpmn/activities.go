@@ -2,7 +2,7 @@ package bpmn
 
 // Job describes the work that a job worker does for an element.
 type Job struct {
-	Type     Expression // text
+	Type     Expression // a string
 	Retries  Expression // an integer; zero value means 3
 	Priority Expression // an integer; zero value means the default
 	Headers  []Header
@@ -14,12 +14,12 @@ type Header struct{ Key, Value string }
 // Property is one entry of zeebe:properties, kept for tools that show models.
 type Property struct{ Name, Value string }
 
-// UserTask describes a user task. Without Native its work is a job of type "io.camunda.zeebe:userTask",
+// UserTask describes a user task. Without Native its work is a job of type "io.camunda.zeebe:readUserTask",
 // which Element.Job then holds as well.
 type UserTask struct {
 	Native          bool
 	Assignee        Expression
-	CandidateGroups Expression // static: comma-separated; computed: a list of text
+	CandidateGroups Expression // static: comma-separated; computed: a list of strings
 	CandidateUsers  Expression
 	DueDate         Expression
 	FollowUpDate    Expression
@@ -28,7 +28,7 @@ type UserTask struct {
 	Headers         []Header
 }
 
-// Form says which form belongs to a user task or start event; exactly one of ID, Key and ExternalReference is given.
+// Form is the form of a user task or start event. Exactly one of ID, Key and ExternalReference is set.
 type Form struct {
 	ID                Expression // a deployed form
 	Binding           Binding
@@ -43,7 +43,7 @@ type Script struct {
 	ResultVariable string
 }
 
-// CalledDecision is what a business rule task evaluates.
+// CalledDecision references the decision that a business rule task evaluates.
 type CalledDecision struct {
 	ID             Expression
 	Binding        Binding
@@ -51,7 +51,7 @@ type CalledDecision struct {
 	ResultVariable string
 }
 
-// CalledElement is what a call activity starts.
+// CalledElement references the process that a call activity starts.
 type CalledElement struct {
 	ProcessID          Expression
 	Binding            Binding
@@ -60,7 +60,7 @@ type CalledElement struct {
 	PropagateAllChild  bool
 }
 
-// LinkedResource is a deployed resource that a job worker is told about.
+// LinkedResource references a deployed resource that is passed to a job worker.
 type LinkedResource struct {
 	ResourceID   Expression
 	ResourceType string
@@ -69,8 +69,8 @@ type LinkedResource struct {
 	VersionTag   string
 }
 
-// Mapping is one input or output mapping. Target names a variable, or with more than one segment
-// a place inside it. A static source is text, whatever it looks like; an input without source sets null.
+// Mapping is an input or output mapping. Target is a variable name followed by an optional path. A static source is
+// always a string; an input without a source sets null.
 type Mapping struct {
 	Source    Expression
 	Target    []string
@@ -87,16 +87,14 @@ type MultiInstance struct {
 	CompletionCondition Expression // a boolean; zero value means never
 }
 
-// AdHoc holds what is particular to an ad-hoc sub-process. With a job worker implementation the
-// element's Job is set and ActiveElements is not used.
+// AdHoc configures an ad-hoc sub-process. If Element.Job is set, a worker controls it and ActiveElements is unused.
 type AdHoc struct {
 	ActiveElements      Expression // a list of element ids
 	CompletionCondition Expression
 	CancelRemaining     bool
 	OutputCollection    string
 	OutputElement       Expression
-	// Activities are the elements that can be started by id: those without incoming flow that are no
-	// event sub-process and no boundary event.
+	// Activities can be activated by ID. They have no incoming flow and exclude event sub-processes and boundary events.
 	Activities []*Element
 }
 
@@ -109,7 +107,7 @@ const (
 	ListenerBeforeAll // once, before the first instance of a multi-instance activity
 )
 
-// String gives the XML's word: start, end or beforeAll.
+// String returns the attribute value: start, end or beforeAll.
 func (e ListenerEvent) String() string {
 	switch e {
 	case ListenerEnd:
@@ -141,7 +139,7 @@ const (
 
 var taskListenerNames = [...]string{"creating", "assigning", "updating", "completing", "canceling"}
 
-// String gives the XML's word, such as "creating".
+// String returns the attribute value, such as "creating".
 func (e TaskListenerEvent) String() string {
 	if int(e) < len(taskListenerNames) {
 		return taskListenerNames[e]

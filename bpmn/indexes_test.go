@@ -8,9 +8,8 @@ import (
 	"testing"
 )
 
-// TestNumbersOutliveTheParser renumbers every example as if the parser that gave the numbers had come upon everything in the opposite
-// order, and wants each place to stand for what it stood for then.
-func TestNumbersOutliveTheParser(t *testing.T) {
+// TestRestoreIndexes simulates an older parser that indexed elements and flows in reverse order.
+func TestRestoreIndexes(t *testing.T) {
 	files, _ := filepath.Glob("../examples/*.bpmn")
 	more, _ := filepath.Glob("testdata/models/*.bpmn")
 	processes := 0
@@ -19,19 +18,19 @@ func TestNumbersOutliveTheParser(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		d, err := Parse(file, content, Options{Accepted: true})
+		d, err := Parse(file, content, Options{SkipValidation: true})
 		if err != nil {
-			continue // an example of an error
+			continue // intentionally invalid
 		}
 		for _, p := range d.Processes {
 			processes++
-			before := p.Numbers()
+			before := p.IndexTable()
 			slices.Reverse(before.Elements[1:])
 			slices.Reverse(before.Flows)
-			if err := p.Renumber(before); err != nil {
+			if err := p.RestoreIndexes(before); err != nil {
 				t.Fatal(err)
 			}
-			if after := p.Numbers(); !reflect.DeepEqual(before, after) {
+			if after := p.IndexTable(); !reflect.DeepEqual(before, after) {
 				t.Errorf("%s: wanted\n%v, got\n%v", p.ID, before, after)
 			}
 			for i, e := range p.Elements {
@@ -40,8 +39,8 @@ func TestNumbersOutliveTheParser(t *testing.T) {
 				}
 			}
 			before.Elements = append(before.Elements, "gone")
-			if err := p.Renumber(before); err == nil {
-				t.Errorf("%s: an element that is gone was not missed", p.ID)
+			if err := p.RestoreIndexes(before); err == nil {
+				t.Errorf("%s: no error for a missing element", p.ID)
 			}
 		}
 	}

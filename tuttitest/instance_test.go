@@ -15,8 +15,7 @@ const reviews = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL
 <zeebe:loopCharacteristics inputCollection="=people" inputElement="person"/></extensionElements></multiInstanceLoopCharacteristics></userTask>
 <sequenceFlow id="b" sourceRef="review" targetRef="end"/><endEvent id="end"/></process></definitions>`
 
-// TestAnElementWithSeveralInstances has three people review something. The body around the reviews is none of them.
-func TestAnElementWithSeveralInstances(t *testing.T) {
+func TestMultiInstanceAssertionsExcludeBody(t *testing.T) {
 	c := tuttitest.New(t)
 	c.DeployText("reviews.bpmn", reviews)
 	it := c.Start("reviews", tuttitest.Vars{"people": []string{"a", "b", "c"}}).WaitsOnlyAt("review")
@@ -29,12 +28,11 @@ func TestAnElementWithSeveralInstances(t *testing.T) {
 	it.IsCompleted().PassedTimes("review", 3).Task("review").IsCompleted()
 }
 
-// TestAnIncidentOfWhatWasCalled is one of the caller too, and what stands in the way can be mended.
-func TestAnIncidentOfWhatWasCalled(t *testing.T) {
+func TestChildIncidentCountsForParent(t *testing.T) {
 	c, _ := shop(t)
 	c.OnProcess("shipping").Throws("lost")
 	order := c.Start("order", tuttitest.Vars{"orderId": "A", "amount": 1})
-	got := failures(t, func(inner testing.TB) {
+	got := captureFailures(t, func(inner testing.TB) {
 		c := tuttitest.New(inner)
 		c.Deploy("testdata/order.bpmn")
 		c.OnDecision("discount").Computes("= 0")
@@ -49,8 +47,7 @@ func TestAnIncidentOfWhatWasCalled(t *testing.T) {
 	order.SetVariables(tuttitest.Vars{"note": "lost"}).HasVariable("note", "lost")
 }
 
-// TestAHandlerEndsWithItsTest talks to a cluster through a server that outlives the test that the cluster belonged to.
-func TestAHandlerEndsWithItsTest(t *testing.T) {
+func TestHandlerRejectsRequestsAfterTest(t *testing.T) {
 	var server *httptest.Server
 	polled := make(chan int, 1)
 	post := func(path, body string) int {
@@ -74,7 +71,7 @@ func TestAHandlerEndsWithItsTest(t *testing.T) {
 		}()
 	})
 	defer server.Close()
-	if got := <-polled; got != 200 && got != 503 { // ended with its test, or came too late for it
+	if got := <-polled; got != 200 && got != 503 { // canceled by the test's end, or sent after it
 		t.Errorf("a request that waited: %d", got)
 	}
 	if got := post("/v2/process-instances", `{"processDefinitionId":"reviews"}`); got != 503 {

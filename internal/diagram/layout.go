@@ -11,14 +11,14 @@ import (
 	"github.com/tutti-io/tutti/internal/xmlread"
 )
 
-// An element is what a drawing has to know of something in a model.
+// element holds the properties of a BPMN element that affect its rendering.
 type element struct {
-	kind, name string
-	event      string // the event definition, such as "timer"; empty: none
-	gentle     bool   // does not interrupt
-	throws     bool
-	triggered  bool   // an event sub-process
-	loop       string // "parallel" or "sequential"
+	kind, name      string
+	event           string // the event definition, such as "timer"; empty: none
+	nonInterrupting bool
+	throws          bool
+	triggered       bool   // an event sub-process
+	loop            string // "parallel" or "sequential"
 }
 
 type bounds struct {
@@ -28,9 +28,9 @@ type bounds struct {
 	H float64 `xml:"height,attr"`
 }
 
-func (b bounds) middle() (x, y float64) { return b.X + b.W/2, b.Y + b.H/2 }
+func (b bounds) center() (x, y float64) { return b.X + b.W/2, b.Y + b.H/2 }
 
-// shape and edge are the places of elements and flows, as a modeler has written them.
+// shape is the position of an element, from its BPMNShape.
 type shape struct {
 	Element  string  `xml:"bpmnElement,attr"`
 	Expanded string  `xml:"isExpanded,attr"`
@@ -47,16 +47,16 @@ type edge struct {
 	Label *bounds `xml:"BPMNLabel>Bounds"`
 }
 
-type plan struct {
+type layout struct {
 	elements map[string]*element
 	defaults map[string]bool // flows that are taken when no condition is true
 	Shapes   []shape         `xml:"BPMNDiagram>BPMNPlane>BPMNShape"`
 	Edges    []edge          `xml:"BPMNDiagram>BPMNPlane>BPMNEdge"`
 }
 
-func readPlan(model []byte) (*plan, error) {
+func parseLayout(model []byte) (*layout, error) {
 	model = xmlread.UTF8(model)
-	p := &plan{elements: map[string]*element{}, defaults: map[string]bool{}}
+	p := &layout{elements: map[string]*element{}, defaults: map[string]bool{}}
 	if err := xml.Unmarshal(model, p); err != nil {
 		return nil, err
 	}
@@ -64,7 +64,7 @@ func readPlan(model []byte) (*plan, error) {
 		return nil, errors.New("expected a model with a diagram, found none")
 	}
 	d := xml.NewDecoder(bytes.NewReader(model))
-	var open []*element // nil stands for what is no element of the drawing
+	var open []*element // nil for XML elements that are not drawn
 	for {
 		token, err := d.Token()
 		if errors.Is(err, io.EOF) {
@@ -75,32 +75,32 @@ func readPlan(model []byte) (*plan, error) {
 		}
 		switch t := token.(type) {
 		case xml.StartElement:
-			open = append(open, p.enter(t, open))
+			open = append(open, p.addElement(t, open))
 		case xml.EndElement:
 			open = open[:len(open)-1]
 		}
 	}
 }
 
-// enter notes an element, or what one says of the element around it.
-func (p *plan) enter(t xml.StartElement, open []*element) *element {
+// addElement records a drawable element, or applies an event definition or loop marker to its parent.
+func (p *layout) addElement(t xml.StartElement, open []*element) *element {
 	a := map[string]string{}
 	for _, attribute := range t.Attr {
 		a[attribute.Name.Local] = attribute.Value
 	}
 	kind := t.Name.Local
-	var around *element
+	var parent *element
 	if len(open) > 0 {
-		around = open[len(open)-1]
+		parent = open[len(open)-1]
 	}
-	if definition, found := strings.CutSuffix(kind, "EventDefinition"); found && around != nil {
-		around.event = definition
+	if definition, found := strings.CutSuffix(kind, "EventDefinition"); found && parent != nil {
+		parent.event = definition
 		return nil
 	}
-	if kind == "multiInstanceLoopCharacteristics" && around != nil {
-		around.loop = "parallel"
+	if kind == "multiInstanceLoopCharacteristics" && parent != nil {
+		parent.loop = "parallel"
 		if a["isSequential"] == "true" {
-			around.loop = "sequential"
+			parent.loop = "sequential"
 		}
 		return nil
 	}
@@ -109,15 +109,15 @@ func (p *plan) enter(t xml.StartElement, open []*element) *element {
 	}
 	e := &element{kind: kind, name: a["name"], triggered: a["triggeredByEvent"] == "true"}
 	p.defaults[a["default"]] = true
-	e.gentle = a["cancelActivity"] == "false" || a["isInterrupting"] == "false"
+	e.nonInterrupting = a["cancelActivity"] == "false" || a["isInterrupting"] == "false"
 	e.throws = kind == "endEvent" || kind == "intermediateThrowEvent"
 	p.elements[a["id"]] = e
 	return e
 }
 
-// frame is the view of a drawing: all that is in it and some room around.
-func (p *plan) frame() (x, y, w, h float64) {
-	const room = 12
+// viewBox returns the diagram's bounding box with a margin.
+func (p *layout) viewBox() (x, y, w, h float64) {
+	const margin = 12
 	left, top, right, bottom := 1e9, 1e9, -1e9, -1e9
 	grow := func(b bounds) {
 		left, top, right, bottom = min(left, b.X), min(top, b.Y), max(right, b.X+b.W), max(bottom, b.Y+b.H)
@@ -133,7 +133,7 @@ func (p *plan) frame() (x, y, w, h float64) {
 			grow(bounds{X: point.X, Y: point.Y})
 		}
 	}
-	return left - room, top - room, right - left + 2*room, bottom - top + 2*room
+	return left - margin, top - margin, right - left + 2*margin, bottom - top + 2*margin
 }
 
-func number(f float64) string { return strconv.FormatFloat(f, 'f', -1, 64) }
+func coord(f float64) string { return strconv.FormatFloat(f, 'f', -1, 64) }

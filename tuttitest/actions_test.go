@@ -14,13 +14,12 @@ const rates = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/"
 <rule id="r1"><inputEntry id="a1"><text>&gt; 30</text></inputEntry><outputEntry id="b1"><text>0.2</text></outputEntry></rule>
 <rule id="r2"><inputEntry id="a2"><text>-</text></inputEntry><outputEntry id="b2"><text>0.1</text></outputEntry></rule></decisionTable></decision></definitions>`
 
-// TestADecisionWithoutAProcess asks for a result and for the rules that gave it.
-func TestADecisionWithoutAProcess(t *testing.T) {
+func TestStandaloneDecision(t *testing.T) {
 	c := tuttitest.New(t)
 	c.DeployText("rates.dmn", rates)
 	c.Evaluate("rate", tuttitest.Vars{"days": 31}).HasResult(0.2).MatchedRules(1)
 	c.Evaluate("rate", tuttitest.Vars{"days": 2}).HasResult(0.1).MatchedRules(2)
-	got := failures(t, func(inner testing.TB) {
+	got := captureFailures(t, func(inner testing.TB) {
 		c := c.In(inner)
 		c.Evaluate("rate", tuttitest.Vars{"days": 2}).HasResult(0.2)
 		c.Evaluate("rates", nil)
@@ -37,14 +36,13 @@ const contract = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODE
 <sequenceFlow id="b" sourceRef="fill" targetRef="signed"/><intermediateCatchEvent id="signed"><messageEventDefinition id="md" messageRef="m"/></intermediateCatchEvent>
 <sequenceFlow id="c" sourceRef="signed" targetRef="end"/><endEvent id="end"/></process></definitions>`
 
-// TestAMessageThatMustBeTaken shows a form, too.
-func TestAMessageThatMustBeTaken(t *testing.T) {
+func TestCorrelateAndHasForm(t *testing.T) {
 	c := tuttitest.New(t)
 	c.DeployText("terms.form", `{"id": "terms", "type": "default", "components": []}`)
 	c.DeployText("contract.bpmn", contract)
 	it := c.Start("contract", tuttitest.Vars{"number": "C-1"})
 	it.Task("fill").HasForm("terms").Complete(nil)
-	got := failures(t, func(inner testing.TB) {
+	got := captureFailures(t, func(inner testing.TB) {
 		it.In(inner).Task("fill").HasForm("conditions")
 		c.In(inner).Correlate("signed", "C-2", nil)
 	})
@@ -57,25 +55,23 @@ func TestAMessageThatMustBeTaken(t *testing.T) {
 	it.IsCompleted().HasVariable("by", "eva")
 }
 
-// TestSubtestsThatShareACluster go on with one instance, each with its own failures.
-func TestSubtestsThatShareACluster(t *testing.T) {
+func TestSubtestsShareCluster(t *testing.T) {
 	c := tuttitest.New(t)
 	c.DeployText("reviews.bpmn", reviews)
 	it := c.Start("reviews", tuttitest.Vars{"people": []string{"a"}})
 	ship := c.OnJob("ship")
-	got := failures(t, func(inner testing.TB) {
+	got := captureFailures(t, func(inner testing.TB) {
 		it.In(inner).IsCompleted()
 		ship.In(inner).WasCalled(1)
 	})
 	if len(got.errors) != 2 {
-		t.Errorf("the subtest was told %q", got.errors)
+		t.Errorf("the subtest reported %q", got.errors)
 	}
 	t.Run("a review", func(t *testing.T) { it.In(t).Task("review").Complete(nil) })
 	t.Run("its end", func(t *testing.T) { c.In(t).Instance("reviews").IsCompleted() })
 }
 
-// TestAClockThatWasSetPastTheKit shows the same to everybody, and stands still again.
-func TestAClockThatWasSetPastTheKit(t *testing.T) {
+func TestClockSetThroughAPIIsAdopted(t *testing.T) {
 	c := tuttitest.New(t)
 	then := time.Date(2031, 5, 6, 7, 8, 9, 10e6, time.UTC)
 	if err := c.Client().PinClock(t.Context(), client.ClockPinRequest{Timestamp: client.Instant{Time: then}}); err != nil {
