@@ -2,7 +2,7 @@ package bpmn
 
 import "strings"
 
-// elementTypeOf maps XML names to types. Event sub-processes and multi-instance bodies are told apart later.
+// elementTypeOf maps XML names to types. Event sub-processes and multi-instance bodies are detected later.
 var elementTypeOf = map[string]ElementType{
 	"subProcess":             SubProcess,
 	"adHocSubProcess":        AdHocSubProcess,

@@ -278,3 +278,12 @@ func TestLongNumbersRoundTrip(t *testing.T) {
 		}
 	}
 }
+
+// TestLongNonASCIIString would run for hours if decoding were quadratic.
+func TestLongNonASCIIString(t *testing.T) {
+	want := strings.Repeat("ä", 2<<20)
+	v, err := feel.FromJSON([]byte(`"` + want + `"`))
+	if got, _ := v.AsString(); err != nil || got != want {
+		t.Errorf("got %d bytes, %v; want %d bytes", len(got), err, len(want))
+	}
+}

@@ -88,11 +88,13 @@ func trimSpace(raw []byte) []byte {
 func isJSONSpace(c byte) bool { return c == ' ' || c == '\n' || c == '\t' || c == '\r' }
 
 func jsonString(raw []byte) (Value, error) {
+	validUTF8 := false // checked at the first non-ASCII byte
 	for i := 1; i < len(raw); i++ {
 		switch c := raw[i]; {
 		case c == '"' && i == len(raw)-1:
 			return String(string(raw[1:i])), nil
-		case c >= 0x80 && utf8.Valid(raw): // as most text is
+		case c >= 0x80 && (validUTF8 || utf8.Valid(raw)):
+			validUTF8 = true
 		case c == '\\' || c < ' ' || c >= 0x80 || c == '"':
 			var s string
 			if err := json.Unmarshal(raw, &s); err != nil {

@@ -51,7 +51,7 @@ func Compile(src string, flags Flags) (*Pattern, error) {
 	c := &compiler{pattern: &Pattern{groups: p.groups, names: p.names, memoizable: true}}
 	c.emit(t)
 	c.add(instruction{op: opMatch})
-	if c.size > maxInstructions {
+	if c.isTooLarge() {
 		return nil, fmt.Errorf("the pattern is too large: its repetitions come to more than %d steps", maxInstructions)
 	}
 	c.pattern.code = c.code
@@ -110,6 +110,13 @@ type compiler struct {
 	pattern *Pattern
 	code    []instruction
 	size    int // total instructions, including subprograms
+	visits  int // calls of emit
+}
+
+// isTooLarge reports whether compilation must stop. It also limits visits, because repeating an empty group takes
+// time without adding instructions.
+func (c *compiler) isTooLarge() bool {
+	return c.size > maxInstructions || c.visits > 10*maxInstructions
 }
 
 func (c *compiler) add(i instruction) int {
@@ -119,7 +126,8 @@ func (c *compiler) add(i instruction) int {
 }
 
 func (c *compiler) emit(t *tree) {
-	if c.size > maxInstructions {
+	c.visits++
+	if c.isTooLarge() {
 		return
 	}
 	switch t.kind {
@@ -185,7 +193,7 @@ func (c *compiler) subprogram(t *tree) {
 
 // repeat unrolls a bounded repetition and ends an unbounded one with a loop.
 func (c *compiler) repeat(t *tree) {
-	for i := 0; i < t.min && c.size <= maxInstructions; i++ {
+	for i := 0; i < t.min && !c.isTooLarge(); i++ {
 		c.emit(t.parts[0])
 	}
 	if t.max < 0 {
@@ -193,7 +201,7 @@ func (c *compiler) repeat(t *tree) {
 		return
 	}
 	var splits []int
-	for i := t.min; i < t.max && c.size <= maxInstructions; i++ {
+	for i := t.min; i < t.max && !c.isTooLarge(); i++ {
 		splits = append(splits, c.add(instruction{op: opSplit}))
 		c.code[splits[len(splits)-1]].x = len(c.code)
 		c.emit(t.parts[0])

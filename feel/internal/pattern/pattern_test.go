@@ -122,3 +122,10 @@ func FuzzPattern(f *testing.F) {
 		}
 	})
 }
+
+func TestRepeatedEmptyGroupIsBounded(t *testing.T) {
+	_, err := Compile(`(?:(?:){1000000000}){1000000000}`, 0)
+	if err == nil || !strings.Contains(err.Error(), "too large") {
+		t.Errorf("got %v, want a size error", err)
+	}
+}
