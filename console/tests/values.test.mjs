@@ -24,6 +24,12 @@ const complete = () => submit(/completion/, () => button('Complete').click())
 const setVariables = (key, variables) => s.call('PUT', `/element-instances/${key}/variables`, { variables })
 const draftContains = (text) => s.page.waitForFunction((text) => JSON.stringify(localStorage).includes(text), text)
 
+async function completeStaleForm() {
+  await button('Complete').click()
+  await s.page.getByText('Review the updated form').waitFor()
+  await s.rest()
+}
+
 async function openTask(process, values) {
   const key = await start(process, values)
   await s.open(`/tasks/${(await taskOf(key)).userTaskKey}`)
@@ -71,6 +77,7 @@ for (const reload of [true, false]) {
     await setVariables(key, { amount: 777, day: '2026-02-02' })
     await s.page.getByText('Variables changed since').waitFor()
     if (reload) await s.page.reload()
+    else await completeStaleForm()
     await complete()
     const expected = { amount: '777', day: '"2026-02-02"', comment: '"edited"', approved: 'false' }
     assert.deepEqual(await variables(key), expected)
@@ -162,4 +169,66 @@ test('no source file uses the built-in JSON functions, which round numbers', () 
   const offenders = readdirSync(root, { recursive: true }).filter((file) =>
     /\.tsx?$/.test(file) && /JSON\.(parse|stringify)\(|\.json\(\)/.test(readFileSync(new URL(file, root), 'utf8')))
   assert.deepEqual(offenders, [])
+})
+
+async function openForm(id, fields, values) {
+  await s.deploy(model(id, userTask(id, 'assignee="ada"')), form(id, { comment: 'textfield', ...fields }))
+  const key = await openTask(id, JSON.stringify(values))
+  await field('comment').fill('ok')
+  return key
+}
+
+async function assertVariables(key, expected) {
+  const actual = Object.entries(await variables(key)).map(([name, json]) => [name, JSON.parse(json)])
+  assert.deepEqual(Object.fromEntries(actual), { comment: 'ok', ...expected })
+}
+
+const rows = { type: 'dynamiclist', path: 'rows', isRepeating: true, allowAddRemove: true, components: [{ id: 'n', type: 'number', key: 'n', label: 'n' }] }
+const removeFirstRow = () => s.page.locator('.fjs-repeat-row-remove').first().dispatchEvent('click')
+
+test('unedited fields keep their values and types', async () => {
+  const values = { order: { id: 7, customer: 'Ada' }, rows: [{ sku: 'A', n: 1 }, { sku: 'B' }], zip: 10115, empty: null, plan: 'legacy', size: 'legacy', sizes: ['s'], at: '2030-01-01T10:07:33Z' }
+  const key = await openForm('unedited', {
+    'order.customer': 'textfield', 'order.note': 'textfield', rows, zip: 'textfield', empty: 'textfield',
+    plan: { type: 'select', values: [{ label: 'a', value: 'a' }] },
+    size: { type: 'radio', valuesExpression: '=sizes' },
+    at: { type: 'datetime', subtype: 'datetime', dateLabel: 'date', timeLabel: 'time', timeSerializingFormat: 'utc_offset', use24h: true, timeInterval: 15 },
+  }, values)
+  for (const name of ['date', 'time', 'zip', 'empty']) await field(name).focus()
+  await complete()
+  await assertVariables(key, values)
+})
+
+for (const reload of [false, true]) {
+  test(`edits are merged into objects and list rows ${reload ? 'after' : 'without'} a reload`, async () => {
+    const key = await openForm('merged', { 'order.customer': 'textfield', rows }, { order: { id: 7, customer: 'Ada' }, rows: [{ sku: 'A', n: 1 }, { sku: 'B', n: 2 }, { sku: 'C', n: '3' }] })
+    await field('order.customer').fill('Grace')
+    await field('n').nth(1).fill('2222')
+    await draftContains(':2222')
+    await removeFirstRow()
+    await button('Add').click()
+    await field('n').nth(2).fill('4444')
+    await draftContains(':4444')
+    if (reload) await s.page.reload()
+    await complete()
+    await assertVariables(key, { order: { id: 7, customer: 'Grace' }, rows: [{ sku: 'B', n: 2222 }, { sku: 'C', n: '3' }, { n: 4444 }] })
+  })
+}
+
+test('removing the last row submits an empty list', async () => {
+  const key = await openForm('emptied', { rows }, { rows: [{ n: 1 }] })
+  await removeFirstRow()
+  await complete()
+  await assertVariables(key, { rows: [] })
+})
+
+test('a changed variable requires a review and recomputes expressions', async () => {
+  const total = { type: 'expression', expression: '=qty * 10', computeOn: 'change' }
+  const key = await openForm('computed', { qty: 'number', total }, { qty: 1 })
+  await setVariables(key, { qty: 5 })
+  await completeStaleForm()
+  assert.equal((await taskOf(key)).state, 'CREATED')
+  await setVariables(key, { unrelated: 1 })
+  await complete()
+  await assertVariables(key, { qty: 5, total: 50, unrelated: 1 })
 })

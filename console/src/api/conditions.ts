@@ -164,3 +164,11 @@ export function withState(filter: InstanceFilter, name: string): InstanceFilter 
   const common = statesOf(states[name])!.filter((state) => statesOf(filter)?.includes(state) ?? true)
   return common.length ? ({ ...filter, ...states[name], state: anyOf(common) } as InstanceFilter) : undefined
 }
+
+// exactErrorFilter matches instances with an incident that has exactly this message. errorMessage alone also matches
+// longer messages. The API's hash code is Java's String.hashCode.
+export function exactErrorFilter(errorMessage: string): InstanceFilter {
+  let hash = 0
+  for (let i = 0; i < errorMessage.length; i++) hash = (Math.imul(hash, 31) + errorMessage.charCodeAt(i)) | 0
+  return { errorMessage, incidentErrorHashCode: hash }
+}

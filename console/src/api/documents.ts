@@ -4,7 +4,6 @@ import { mapScalars, toJson } from './json'
 type Reference = Schemas['DocumentReference']
 
 const isReference = (value: unknown) => !!value && typeof value === 'object' && 'camunda.document.type' in value
-const isReferences = (value: unknown): value is Reference[] => Array.isArray(value) && value.length > 0 && value.every(isReference)
 
 // documentsIn finds the documents that variables name.
 export const documentsIn = (variables: Record<string, unknown>) => Object.values(variables).flat().filter(isReference) as Reference[]
@@ -28,7 +27,7 @@ async function store(file: File): Promise<Reference> {
 
 // withDocuments is what a form gives, with the files that were chosen as documents of the cluster: a form names them by keys of its own. Where
 // nothing was chosen, the documents that were there before stay.
-export async function withDocuments(data: Record<string, unknown>, files: Map<string, File[]>, before: Record<string, unknown>) {
+export async function withDocuments(data: Record<string, unknown>, files: Map<string, File[]>) {
   const text = toJson(data)
   const documents = new Map<string, Reference[]>()
   for (const [key, chosen] of files) {
@@ -36,6 +35,5 @@ export async function withDocuments(data: Record<string, unknown>, files: Map<st
     documents.set(key, [])
     for (const file of chosen) documents.get(key)!.push(await store(file))
   }
-  const place = (value: unknown) => mapScalars(value, (scalar) => documents.get(scalar as string) ?? scalar)
-  return Object.fromEntries(Object.entries(data).filter(([name, value]) => value !== null || !isReferences(before[name])).map(([name, value]) => [name, place(value)]))
+  return mapScalars(data, (scalar) => documents.get(scalar as string) ?? scalar) as Record<string, unknown>
 }

@@ -1,3 +1,4 @@
+import { exactErrorFilter } from '../../api/conditions'
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { can } from '../../api/facts'
@@ -109,7 +110,7 @@ function Trouble({ message, instances, first: main }: { message: string; instanc
       <b className="count">{count(instances)}</b>
       <span className="acts">
         {isJob && instances > 1 && canRetryAll() ? (
-          <button className={main ? 'btn main' : 'btn'} onClick={() => confirmRetryAll({ errorMessage: message })}>
+          <button className={main ? 'btn main' : 'btn'} onClick={() => confirmRetryAll(exactErrorFilter(message))}>
             Retry all {count(instances)}
           </button>
         ) : instances > 1 ? (

@@ -1,3 +1,4 @@
+import { exactErrorFilter } from '../../api/conditions'
 import { useLocation, useSearch } from 'wouter'
 import type { Incident } from '../../api/incidents'
 import { useAsk } from '../../api/query'
@@ -25,7 +26,7 @@ export default function Incidents() {
           <h1>Incidents</h1>
           <span className="grow" />
           {!!found?.page.totalItems && canRetryAll() && (
-            <button className="btn main" onClick={() => confirmRetryAll({ errorMessage: chosen })}>
+            <button className="btn main" onClick={() => confirmRetryAll(chosen === undefined ? {} : exactErrorFilter(chosen))}>
               Retry {chosen === undefined ? 'all' : 'these'} {count(found.page.totalItems)}
               {found.page.hasMoreTotalItems && '+'}
             </button>

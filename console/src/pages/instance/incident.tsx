@@ -1,3 +1,4 @@
+import { exactErrorFilter } from '../../api/conditions'
 import { can } from '../../api/facts'
 import { type Incident, canRetry, retry } from '../../api/incidents'
 import type { Model } from '../../api/model'
@@ -28,7 +29,7 @@ export function IncidentCard({ incident, others, noun, model, name, onPlan }: In
     },
   }).data?.items[0]
   const again = useAct(() => retry(incident), 'Trying again.')
-  const retryAll = () => confirmRetryAll({ ...alike, hasElementInstanceIncident: true }, noun)
+  const retryAll = () => confirmRetryAll({ ...alike, ...exactErrorFilter(errorMessage), hasElementInstanceIncident: true }, noun)
   const next = model?.flows.filter((f) => f.from === incident.elementId)
   const isJob = incident.errorType.endsWith('NO_RETRIES')
   return (

@@ -1,6 +1,8 @@
 import '@bpmn-io/form-js-viewer/dist/assets/form-js.css'
 import { type Ref, useEffect, useImperativeHandle, useRef, useState } from 'react'
 import { type Variable, valuesByName } from '../../api/variables'
+import { parseJson } from '../../api/json'
+import { changedInputs } from './formedits'
 import { FormSession } from './formsession'
 
 // FormHandle is what a task asks of its form, whichever kind it is.
@@ -25,7 +27,9 @@ export function Form({ ref, task, schema, variables, loadVariables, readOnly, on
   const session = useRef<FormSession>(undefined)
   const [failure, setFailure] = useState('')
   const [shown, setShown] = useState(variables) // live updates must not interrupt typing
-  const changed = variables.filter((v) => shown.find((old) => old.name === v.name)?.value !== v.value)
+  const [droppedLists, setDroppedLists] = useState<string[]>([])
+  const changedSinceShown = (current: Variable[]) => changedInputs(parseJson(schema), valuesByName(shown), valuesByName(current))
+  const changed = changedSinceShown(variables)
 
   useEffect(() => {
     if (readOnly && changed.length) setShown(variables)
@@ -33,6 +37,7 @@ export function Form({ ref, task, schema, variables, loadVariables, readOnly, on
   useEffect(() => {
     const opened = new FormSession(container.current!, valuesByName(shown), task && `draft-${task}`)
     session.current = opened
+    setDroppedLists(opened.edits.droppedLists.map((path) => path.join('.')))
     opened.viewer.setProperty('readOnly', readOnly)
     opened.open(schema, () => onKept(Date.now())).catch((e: Error) => setFailure(e.message))
     return () => (opened.close(), setFailure(''))
@@ -40,7 +45,13 @@ export function Form({ ref, task, schema, variables, loadVariables, readOnly, on
   useEffect(() => session.current?.viewer.setProperty('readOnly', readOnly), [readOnly])
   useImperativeHandle(ref, () => ({
     async result() {
-      if (!failure) return session.current?.submit(loadVariables && (() => loadVariables().then(valuesByName)))
+      const result = failure ? undefined : await session.current?.submit()
+      if (!result || !loadVariables) return result
+      const current = await loadVariables()
+      const stale = changedSinceShown(current)
+      if (!stale.length) return result
+      setShown(current) // reruns expressions, conditions and validation
+      throw new Error(`The task was not completed because variables changed: ${stale.join(', ')}. ` + 'Review the updated form, select any files again, and complete the task.')
     },
     forget: () => session.current?.discardDraft(),
   }))
@@ -48,10 +59,10 @@ export function Form({ ref, task, schema, variables, loadVariables, readOnly, on
     <>
       {failure && <p className="refused">The form cannot be shown: {failure}</p>}
       <div className="task-form" ref={container} />
+      {droppedLists.length > 0 && <p role="alert">Your edits to {droppedLists.join(', ')} were discarded because the list changed on the server.</p>}
       {!readOnly && changed.length > 0 && (
         <p role="status">
-          Variables changed since you opened this form: {changed.map((v) => v.name).join(', ')}. Fields that you did
-          not edit keep the new values.{' '}
+          Variables changed since you opened this form: {changed.join(', ')}.{' '}
           <button className="link" onClick={() => setShown(variables)}>Reload form</button>
         </p>
       )}

@@ -36,14 +36,14 @@ export function numberRestorer(source: unknown) {
     const isAmbiguous = originals.has(shown) && toJson(originals.get(shown)) !== toJson(scalar)
     originals.set(shown, isAmbiguous ? shown : scalar)
   })
-  return (field: Field, value: unknown, original: unknown, isInList: boolean): unknown => {
+  return (field: Field, value: unknown, original: unknown): unknown => {
     if (field.serializeToString || field.type === 'textfield' || field.type === 'textarea') {
       return isLosslessNumber(original) && value === String(toFormValue(original)) ? original.value : value
     }
     if (field.type === 'number' && typeof value === 'string' && isNumber(value)) return parseNumber(value)
-    if (original !== undefined && toJson(toFormValue(original)) === toJson(value)) return original
-    if (field.type === 'number' && !isInList) return value
-    // The value was copied: it is an option, the result of an expression, or in a list row that moved.
+    if (field.type === 'expression' && original !== undefined && toJson(toFormValue(original)) === toJson(value)) return original
+    if (field.type === 'number') return value
+    // The value was copied: it is an option or the result of an expression.
     return mapScalars(value, (scalar) => originals.get(scalar) ?? scalar)
   }
 }
