@@ -23,7 +23,7 @@ var layers = [][]string{
 	{""}, // package tutti, the module's root
 	{"tuttitest", "internal/cli/bench", "internal/cli/demo", "test/install", "test/cli", "test/clients", "test/crash", "test/upgrade"},
 	{"internal/cli"},
-	{"cmd/tutti", "examples/worker", "examples/embedded"},
+	{"cmd/tutti", "examples/worker", "examples/usertask", "examples/embedded"},
 }
 
 // closed narrows what some packages may import of this module, beyond their layer: the languages are usable alone, and

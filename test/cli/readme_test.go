@@ -1,0 +1,16 @@
+//go:build integration
+
+package cli
+
+import (
+	"os"
+	"testing"
+)
+
+func TestREADMECommands(t *testing.T) {
+	readme, err := os.ReadFile("../../README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	newReader(t, buildBinary(t)).follow(t, "../README.md", string(readme))
+}
