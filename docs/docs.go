@@ -1,26 +1,25 @@
-// Package docs carries the documentation of this folder inside the binary, so that a server can show it (internal/gateway/docsite) and hand out
-// the models that its pages speak of. README.md is the table of contents: a page that it does not name is not on the site, and a test
-// says so.
+// Package docs embeds the documentation, which the server publishes at /docs. README.md is the table of contents and
+// must list every page.
 //
-// What the pages of guides, elements, the command line, process tests and monitoring tell readers to do is done by a test, TestDocumentationExamples in test/cli, from the top of a page to its end: in
-// an empty folder, with a server and a shell. A block marked sh is run, one marked text right behind it is what that prints, and one
-// marked xml is a piece of the page's model. Comments above a block say what else it is, and the site shows the first three:
+// test/cli runs the guides, the element pages and some reference pages from top to bottom against a server. An sh
+// block is executed, a text block after it is the expected output, and an xml block must occur in the page's model.
+// A comment above a block changes how it is treated:
 //
-//	<!-- file: main.go -->            a file to save
-//	<!-- another terminal -->         runs beside the rest until the page ends
-//	<!-- start: {"amount": 5} -->     above a link to a model: the variables of the instance that a click starts
-//	<!-- again until: some words -->  a reader repeats it until it prints that, as the other terminal is at work
-//	<!-- refused -->                  it fails, and that is the point
-//	<!-- not run: the reason -->
-//	<!-- needs: java mvn -->          at the top of a page that is skipped without these programs
+//	<!-- file: main.go -->            save the block as a file
+//	<!-- another terminal -->         run it in the background until the page ends
+//	<!-- start: {"amount": 5} -->     above a model link: the variables for its start button
+//	<!-- again until: some words -->  repeat it until it prints these words
+//	<!-- refused -->                  expect it to fail
+//	<!-- not run: the reason -->      skip it
+//	<!-- needs: java mvn -->          at the top of a page: skip the page without these programs
 //
-// Of all other pages, which speak of machines and bad days, tests know that the commands, flags and settings are there.
-// go test -tags integration ./test/cli -write puts into the pages what their commands print.
+// For other pages, tests check only that the commands, flags and settings exist.
+// `go test -tags integration ./test/cli -write` updates the expected output.
 package docs
 
 import "embed"
 
-// Files holds the pages, models and pictures by their paths below this folder.
+// Files holds the pages, models and pictures by relative path.
 //
 //go:embed *.md elements guides pictures
 var Files embed.FS
