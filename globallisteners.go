@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
@@ -26,9 +26,9 @@ type GlobalListener struct {
 // configureListeners makes the global listeners what the options say. What cannot be is left out and told: a cluster that does not start for it would help
 // nobody.
 func (c *Cluster) configureListeners() {
-	cmd := &engine.ConfigureListeners{}
+	cmd := &globaltables.ConfigureListeners{}
 	for _, l := range c.options.GlobalListeners {
-		one := engine.NewGlobalListener(l.ID, l.Type, l.Events)
+		one := globaltables.NewGlobalListener(l.ID, l.Type, l.Events)
 		if l.Retries != 0 {
 			one.Retries = int32(l.Retries)
 		}

@@ -19,6 +19,7 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/oidc"
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/console"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
@@ -254,7 +255,7 @@ func (c *Cluster) MakeAdmin(ctx context.Context, username, password string) (mad
 	if c.HasAdmin() {
 		return false, nil
 	}
-	_, err = c.inner.Execute(ctx, identity.Principal{}, &engine.CreateAdmin{User: identity.User{Username: username, Password: identity.HashPassword(password)}})
+	_, err = c.inner.Execute(ctx, identity.Principal{}, &globaltables.CreateAdmin{User: identity.User{Username: username, Password: identity.HashPassword(password)}})
 	var refused *engine.Rejection
 	if errors.As(err, &refused) && refused.Code == engine.Forbidden {
 		return false, nil
@@ -266,9 +267,9 @@ func (c *Cluster) MakeAdmin(ctx context.Context, username, password string) (mad
 // just being lost it tries again until ctx is done: done twice, it is the same.
 func (c *Cluster) Introduce(ctx context.Context, entries ...identity.Entry) error {
 	for {
-		_, err := c.inner.Execute(ctx, identity.Principal{}, &engine.Introduce{Entries: entries, Elsewhere: c.api.Elsewhere()})
+		_, err := c.inner.Execute(ctx, identity.Principal{}, &globaltables.SeedIdentity{Entries: entries, ExternalTypes: c.api.Elsewhere()})
 		var refused *engine.Rejection
-		if !errors.As(err, &refused) || refused.Code != engine.Exhausted && refused.Code != engine.TooLate {
+		if !errors.As(err, &refused) || refused.Code != engine.ResourceExhausted && refused.Code != engine.DeadlineExceeded {
 			return err
 		}
 		select {

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
 
 // TestABackupHasWhatOtherNodesHaveAnswered asks a node for one that has not heard of everything yet.
@@ -22,7 +22,7 @@ func TestABackupHasWhatOtherNodesHaveAnswered(t *testing.T) {
 	behind := f.nodes[(owner+1)%3]
 	behind.polls.mu.Lock() // who tells of new jobs waits for it
 	for _, name := range []string{"ada", "bob"} {
-		do(t, f.nodes[owner], &engine.ChangeUser{Change: engine.Create, User: identity.User{Username: name, Password: []byte("x")}})
+		do(t, f.nodes[owner], &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: name, Password: []byte("x")}})
 	}
 	var archive bytes.Buffer
 	ended := make(chan error, 1)

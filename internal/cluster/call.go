@@ -24,7 +24,7 @@ const (
 
 // ask gives a command to another node.
 func (n *nodes) ask(ctx context.Context, node uint64, number int32, who identity.Principal, cmd engine.Command) (any, error) {
-	name, bytes, err := encodeValue(commands, cmd)
+	name, bytes, err := encodeValue(commandTypes, cmd)
 	if err != nil {
 		return nil, err
 	}
@@ -51,7 +51,7 @@ func (n *nodes) call(ctx context.Context, node uint64, name string, body []byte)
 	case errors.As(err, &refusal):
 		return nil, fmt.Errorf("another node of the cluster failed on this: %w", err)
 	}
-	return nil, &engine.Rejection{Code: engine.TooLate, Message: "The node that works on the command did not answer in time, or was lost meanwhile. " +
+	return nil, &engine.Rejection{Code: engine.DeadlineExceeded, Message: "The node that works on the command did not answer in time, or was lost meanwhile. " +
 		"The command may be executed or not: look at the result before sending it again."}
 }
 
@@ -64,7 +64,7 @@ func (n *nodes) command(ctx context.Context, from uint64, body []byte) ([]byte, 
 	if err := reading.Unmarshal(body, &a); err != nil {
 		return nil, err
 	}
-	cmd, err := decodeValue(commands, a.Name, a.Command)
+	cmd, err := decodeValue(commandTypes, a.Name, a.Command)
 	if refused := (*engine.Rejection)(nil); errors.As(err, &refused) {
 		return packAnswer(nil, refused)
 	}

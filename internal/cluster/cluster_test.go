@@ -11,6 +11,8 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
@@ -23,17 +25,17 @@ func openIn(t testing.TB, dir string, partitions int32) *Cluster {
 	return c
 }
 
-func deploy(t testing.TB, c *Cluster, file string) *engine.Deployed {
+func deploy(t testing.TB, c *Cluster, file string) *deployment.Deployed {
 	t.Helper()
 	content, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd, refused := engine.Prepare("", []*engine.File{{Name: file, Content: content}})
+	cmd, refused := deployment.Prepare("", []*deployment.File{{Name: file, Content: content}})
 	if refused != nil {
 		t.Fatal(refused)
 	}
-	return do(t, c, cmd).(*engine.Deployed)
+	return do(t, c, cmd).(*deployment.Deployed)
 }
 
 func create(t testing.TB, c *Cluster, process string) int64 {
@@ -93,11 +95,11 @@ const rateDecision = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/
 func TestClusterVariablesSurviveReopening(t *testing.T) {
 	dir := t.TempDir()
 	c := openIn(t, dir, 3)
-	deployment, refused := engine.Prepare("", []*engine.File{{Name: "rate.dmn", Content: []byte(rateDecision)}})
+	deployment, refused := deployment.Prepare("", []*deployment.File{{Name: "rate.dmn", Content: []byte(rateDecision)}})
 	if refused != nil {
 		t.Fatal(refused)
 	}
-	for _, cmd := range []engine.Command{deployment, &engine.ChangeClusterVariable{Change: engine.Create, Name: "rate", Value: []byte("17")}} {
+	for _, cmd := range []engine.Command{deployment, &globaltables.ChangeClusterVariable{Change: globaltables.Create, Name: "rate", Value: []byte("17")}} {
 		do(t, c, cmd)
 	}
 	if err := c.Close(); err != nil {
@@ -168,7 +170,7 @@ func TestAMessageThatLeadsNowhere(t *testing.T) {
 		t.Fatal(err)
 	}
 	var aside int64
-	if err := c.journal.View(1, func(tx *state.Tx) { aside = int64(tx.Meta().Aside) }); err != nil || aside != 3 {
+	if err := c.journal.View(1, func(tx *state.Tx) { aside = int64(tx.Meta().DeadLetters) }); err != nil || aside != 3 {
 		t.Errorf("%d messages lie aside, want 3; %v", aside, err)
 	}
 }

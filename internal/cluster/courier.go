@@ -48,7 +48,7 @@ func (k *courier) add(errand func()) {
 // start, or soon where the partition may be on another node then: it is in the outbox.
 func (k *courier) deliver(m state.Outgoing) {
 	if m.To < 1 || int(m.To) > len(k.c.partitions) {
-		k.answer(&engine.Confirm{To: m.To, Seq: m.Seq, Returned: m.Payload})
+		k.answer(&engine.Acknowledge{To: m.To, Seq: m.Seq, Returned: m.Payload})
 		return
 	}
 	to := k.c.partitions[m.To-1].here.Load()
@@ -61,7 +61,7 @@ func (k *courier) deliver(m state.Outgoing) {
 			k.retry()
 			return
 		}
-		k.add(func() { k.answer(&engine.Confirm{To: m.To, Seq: m.Seq}) })
+		k.add(func() { k.answer(&engine.Acknowledge{To: m.To, Seq: m.Seq}) })
 	})
 	if err != nil {
 		k.c.o.Logger.Debug("message between partitions waits", "from", k.from, "to", m.To, "error", err)
@@ -105,7 +105,7 @@ func (k *courier) carry(ctx context.Context, to int32) {
 			return
 		}
 		for _, m := range portion {
-			k.add(func() { k.answer(&engine.Confirm{To: to, Seq: m.Seq}) })
+			k.add(func() { k.answer(&engine.Acknowledge{To: to, Seq: m.Seq}) })
 		}
 	}
 }
@@ -146,12 +146,12 @@ func (k *courier) retry() {
 		k.again = false
 		k.mu.Unlock()
 		if k.c.partitions[k.from-1].here.Load() != nil {
-			_ = k.c.journal.View(k.from, func(tx *state.Tx) { k.outgoing(tx.Unconfirmed()) }) // a store that fails says so elsewhere
+			_ = k.c.journal.View(k.from, func(tx *state.Tx) { k.outgoing(tx.Outbox.Pending()) }) // a store that fails says so elsewhere
 		}
 	})
 }
 
-func (k *courier) answer(c *engine.Confirm) {
+func (k *courier) answer(c *engine.Acknowledge) {
 	if from := k.c.partitions[k.from-1].here.Load(); from != nil { // else who decides for it now asks again
 		_ = from.Send(c, func(any, error) {})
 	}

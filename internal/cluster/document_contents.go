@@ -62,7 +62,7 @@ func (s *sharedDocuments) spread(ctx context.Context, about *document.Document) 
 	var failed []error
 	for open := len(others); missing > 0; open-- {
 		if open < missing {
-			return &engine.Rejection{Code: engine.Exhausted, Message: fmt.Sprintf(
+			return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf(
 				"The document was not stored, as too few nodes of the cluster could take it. Send it again when more of them are back. (%v)", errors.Join(failed...))}
 		}
 		select {
@@ -73,7 +73,7 @@ func (s *sharedDocuments) spread(ctx context.Context, about *document.Document) 
 				failed = append(failed, err)
 			}
 		case <-ctx.Done():
-			return &engine.Rejection{Code: engine.Exhausted, Message: "The document was not stored, as the other nodes of the cluster did not take it in time. Send it again."}
+			return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The document was not stored, as the other nodes of the cluster did not take it in time. Send it again."}
 		}
 	}
 	return nil
@@ -113,7 +113,7 @@ func (s *sharedDocuments) bring(ctx context.Context, about *document.Document, f
 	came := s.coming.DoChan(about.Upload+" "+about.ID, func() (any, error) {
 		done := make(chan error, 1)
 		if !s.n.c.Behind(func(ctx context.Context) { done <- s.fetch(ctx, about, from) }) {
-			return nil, &engine.Rejection{Code: engine.Exhausted, Message: "This node is stopping. Ask another one."}
+			return nil, &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node is stopping. Ask another one."}
 		}
 		return nil, <-done
 	})
@@ -146,7 +146,7 @@ func (s *sharedDocuments) fetch(ctx context.Context, about *document.Document, f
 		}
 		why = append(why, err)
 	}
-	return &engine.Rejection{Code: engine.Exhausted, Message: fmt.Sprintf("The content of the document lies on nodes of the cluster that are not reached at present. "+
+	return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf("The content of the document lies on nodes of the cluster that are not reached at present. "+
 		"Ask again when they are back. (%v)", errors.Join(why...))}
 }
 

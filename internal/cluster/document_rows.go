@@ -97,7 +97,7 @@ func (s *sharedDocuments) keep(ctx context.Context, draft *document.Draft, about
 	if err == nil {
 		err = s.change(ctx, &about, free)
 	}
-	if refused := (*engine.Rejection)(nil); err != nil && !(errors.As(err, &refused) && refused.Code == engine.TooLate) { // else there may be a document
+	if refused := (*engine.Rejection)(nil); err != nil && !(errors.As(err, &refused) && refused.Code == engine.DeadlineExceeded) { // else there may be a document
 		_ = s.n.c.documents.Unstage(&about) // or it is cleared away later
 	}
 	if err != nil {
@@ -170,7 +170,7 @@ func (s *sharedDocuments) propose(ctx context.Context, name string, before, text
 		case <-ctx.Done():
 		case <-s.n.c.stop:
 		}
-		return false, &engine.Rejection{Code: engine.TooLate, Message: "The nodes of the cluster did not agree in time on what was asked of the document. " +
+		return false, &engine.Rejection{Code: engine.DeadlineExceeded, Message: "The nodes of the cluster did not agree in time on what was asked of the document. " +
 			"It may be done or not: look whether the document is there before sending it again."}
 	}
 }

@@ -185,7 +185,7 @@ func TestADocumentIsRefusedWhenMostNodesAreAway(t *testing.T) {
 		t.Fatal(err)
 	}
 	refused := (*engine.Rejection)(nil)
-	if _, err = f.nodes[2].Documents().Keep(t.Context(), draft, document.Document{ID: "a"}); !errors.As(err, &refused) || refused.Code != engine.Exhausted {
+	if _, err = f.nodes[2].Documents().Keep(t.Context(), draft, document.Document{ID: "a"}); !errors.As(err, &refused) || refused.Code != engine.ResourceExhausted {
 		t.Errorf("it is answered with %v", err)
 	}
 	if err := f.nodes[2].Decides(); err == nil || f.nodes[2].Err() != nil {

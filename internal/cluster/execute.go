@@ -7,6 +7,8 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
+	"github.com/tutti-io/tutti/internal/engine/commands"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
@@ -25,8 +27,8 @@ func (c *Cluster) Several() (several, first bool) {
 }
 
 // BatchSearches are the batch operations of which not all items are known.
-func (c *Cluster) BatchSearches() (all []engine.BatchSearch, err error) {
-	err = c.journal.View(1, func(tx *state.Tx) { all = engine.BatchSearches(tx) })
+func (c *Cluster) BatchSearches() (all []batchop.PendingSearch, err error) {
+	err = c.journal.View(1, func(tx *state.Tx) { all = batchop.PendingSearches(tx) })
 	return all, err
 }
 
@@ -35,22 +37,22 @@ func (c *Cluster) BatchSearches() (all []engine.BatchSearch, err error) {
 // command. A refusal is an *engine.Rejection; when ctx ends first the command may still be executed.
 func (c *Cluster) Execute(ctx context.Context, who identity.Principal, cmd engine.Command) (answer any, err error) {
 	caller := engine.Caller{Principal: who, Access: c.Access(who)}
-	switch route := engine.TraitsOf(cmd).Route; route.To {
-	case engine.Anywhere:
+	switch route := commands.TraitsOf(cmd).Route; route.To {
+	case commands.AnyPartition:
 		return c.inTurn().Do(ctx, caller, cmd)
-	case engine.ByKey:
+	case commands.ByKey:
 		p, err := c.owner(route.Key)
 		if err != nil {
 			return nil, err
 		}
 		return p.Do(ctx, caller, cmd)
-	case engine.ByCorrelation:
-		return c.partitions[engine.CorrelationPartition(route.Text, c.o.Partitions)-1].Do(ctx, caller, cmd)
-	case engine.First:
+	case commands.ByCorrelation:
+		return c.partitions[engine.CorrelationPartition(route.CorrelationKey, c.o.Partitions)-1].Do(ctx, caller, cmd)
+	case commands.FirstPartition:
 		return c.partitions[0].Do(ctx, caller, cmd)
-	case engine.Everywhere:
+	case commands.AllPartitions:
 		return c.executeOnAll(ctx, caller, cmd)
-	case engine.Gather:
+	case commands.Gather:
 		if jobs, ok := cmd.(*engine.ActivateJobs); ok {
 			return c.activateJobs(ctx, caller, jobs)
 		}

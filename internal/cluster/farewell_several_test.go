@@ -95,7 +95,7 @@ func TestCommandsThatANodeHasTakenAreCarriedOut(t *testing.T) {
 					ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 					_, err := c.Execute(ctx, identity.Principal{}, &engine.CreateInstance{ProcessID: "one-task", Version: -1})
 					cancel()
-					if busy := (*engine.Rejection)(nil); errors.As(err, &busy) && busy.Code == engine.Exhausted {
+					if busy := (*engine.Rejection)(nil); errors.As(err, &busy) && busy.Code == engine.ResourceExhausted {
 						continue // a slow machine has too many of them
 					}
 					if err != nil {
@@ -139,7 +139,7 @@ func TestAllStopTogether(t *testing.T) {
 				switch {
 				case err == nil:
 					done.Add(1)
-				case errors.As(err, &refused) && refused.Code == engine.TooLate:
+				case errors.As(err, &refused) && refused.Code == engine.DeadlineExceeded:
 					perhaps.Add(1)
 				case errors.Is(err, ErrStopped):
 					return

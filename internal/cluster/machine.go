@@ -89,14 +89,14 @@ func (m machine) Restore(ctx context.Context, from uint64, at *raftpb.SnapshotMe
 
 // news is what a batch tells all nodes beside what it writes.
 type news struct {
-	Work        []engine.Work // jobs that workers may activate
-	People      bool          // what is known of people and programs has changed
-	Owed, Turns int64         // how far the round of those with stored steps has come
+	Work        []engine.JobQueue // jobs that workers may activate
+	People      bool              // what is known of people and programs has changed
+	Owed, Turns int64             // how far the round of those with stored steps has come
 }
 
 // Fields visits the fields.
 func (n *news) Fields(c *codec.Codec) {
-	codec.Slice(c, &n.Work, func(c *codec.Codec, w *engine.Work) {
+	codec.Slice(c, &n.Work, func(c *codec.Codec, w *engine.JobQueue) {
 		c.String(&w.Tenant)
 		c.String(&w.Type)
 	})
@@ -106,7 +106,7 @@ func (n *news) Fields(c *codec.Codec) {
 }
 
 func note(out *engine.Outcome, round bool) []byte {
-	n := news{Work: out.Work, People: out.Identity != nil, Owed: out.Owed, Turns: out.Served}
+	n := news{Work: out.AvailableJobs, People: out.Identity != nil, Owed: out.LastTicket, Turns: out.ServedBefore}
 	if round {
 		n.Owed = 0
 	}

@@ -13,14 +13,14 @@ var errTooFew = errors.New("too few nodes reach each other to decide anything: s
 // Majority says why the cluster cannot decide anything at present; nil: it can.
 func (n *nodes) Majority() error {
 	if err := n.Err(); errors.Is(err, ErrReopen) {
-		return &engine.Rejection{Code: engine.Exhausted, Message: "This node is being brought up to the others; the command was not executed. Send it again."}
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node is being brought up to the others; the command was not executed. Send it again."}
 	} else if errors.Is(err, ErrRemoved) {
-		return &engine.Rejection{Code: engine.Exhausted, Message: "This node was removed from its cluster; the command was not executed. Send it to another node."}
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node was removed from its cluster; the command was not executed. Send it to another node."}
 	} else if err != nil {
-		return &engine.Rejection{Code: engine.Exhausted, Message: "This node has failed and must be started again, its log tells why; the command was not executed. Send it to another node."}
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node has failed and must be started again, its log tells why; the command was not executed. Send it to another node."}
 	}
 	if log := n.log.Load(); log != nil && log.Status().Lost {
-		return &engine.Rejection{Code: engine.Exhausted, Message: "Too few nodes of the cluster reach each other to decide anything; " +
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "Too few nodes of the cluster reach each other to decide anything; " +
 			"the command was not executed. Send it again when more of them are back."}
 	}
 	return nil

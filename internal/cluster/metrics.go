@@ -119,7 +119,7 @@ const (
 )
 
 // happened shows what the engine did. Elements of types that never occurred are left out.
-func happened(count func(*prometheus.Desc, int64, ...string), h engine.Happened, partition string) {
+func happened(count func(*prometheus.Desc, int64, ...string), h engine.Counts, partition string) {
 	for t, actions := range h.Elements {
 		if actions == [len(engine.ElementActions)]int64{} && bpmn.ElementType(t) != bpmn.ProcessType {
 			continue

@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/migration"
+	"github.com/tutti-io/tutti/internal/engine/modification"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
@@ -35,12 +37,12 @@ func BenchmarkNeighbourOfAGiant(b *testing.B) {
 		giant := start(b, c.partitions[0], "giant", `{"items":[`+strings.Repeat("1,", 49_999)+`1]}`)
 		small(b, c, "opening", func() bool { return atRest(c) })
 		began := time.Now()
-		do(b, c, &engine.ModifyInstance{Key: giant, Activate: []engine.Activation{{ElementID: "e"}}})
+		do(b, c, &modification.ModifyInstance{Key: giant, Activate: []modification.Activation{{ElementID: "e"}}})
 		b.ReportMetric(float64(time.Since(began).Microseconds())/1000, "ms-modifying")
 		next := deployProcess(b, c, "giant", "<!-- the same -->"+wide)
 		migrated, began := make(chan any, 1), time.Now()
 		go func() {
-			migrated <- do(b, c, &engine.MigrateInstance{Key: giant, Target: next.Processes[0].Key, Mapping: []engine.Mapped{{From: "a", To: "a"}, {From: "e", To: "e"}}})
+			migrated <- do(b, c, &migration.MigrateInstance{Key: giant, Target: next.Processes[0].Key, Mapping: []migration.Mapping{{From: "a", To: "a"}, {From: "e", To: "e"}}})
 		}()
 		small(b, c, "migrating", func() bool { return len(migrated) > 0 })
 		b.ReportMetric(time.Since(began).Seconds(), "s-migrated")
@@ -168,7 +170,7 @@ func small(b *testing.B, c *Cluster, when string, done func() bool) {
 // atRest tells that no instance waits for a turn.
 func atRest(c *Cluster) bool {
 	waits := false
-	if err := c.journal.View(1, func(tx *state.Tx) { _, _, waits = tx.NextTurn(0, math.MaxInt64) }); err != nil {
+	if err := c.journal.View(1, func(tx *state.Tx) { _, _, waits = tx.Queues.NextTicket(0, math.MaxInt64) }); err != nil {
 		panic(fmt.Sprint("the state cannot be read: ", err))
 	}
 	return !waits

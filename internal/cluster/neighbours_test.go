@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
@@ -31,13 +32,13 @@ const (
 )
 
 // deployProcess deploys a process with a body between its start and its end.
-func deployProcess(t testing.TB, c *Cluster, id, body string) *engine.Deployed {
+func deployProcess(t testing.TB, c *Cluster, id, body string) *deployment.Deployed {
 	t.Helper()
-	cmd, refused := engine.Prepare("", []*engine.File{{Name: id + ".bpmn", Content: []byte(fmt.Sprintf(head, id) + body + foot)}})
+	cmd, refused := deployment.Prepare("", []*deployment.File{{Name: id + ".bpmn", Content: []byte(fmt.Sprintf(head, id) + body + foot)}})
 	if refused != nil {
 		t.Fatal(refused)
 	}
-	return do(t, c, cmd).(*engine.Deployed)
+	return do(t, c, cmd).(*deployment.Deployed)
 }
 
 func start(t testing.TB, p *seat, process, vars string) int64 {
@@ -64,7 +65,7 @@ func damage(t *testing.T, dir string, definitions map[int32]int64) {
 	for number, key := range definitions {
 		b := j.Begin()
 		tx := state.NewTx(b, number)
-		tx.DeleteDefinition(tx.Definition(key))
+		tx.Deployments.DeleteDefinition(tx.Deployments.Definition(key))
 		m := tx.Meta()
 		m.Position++
 		tx.SetMeta(&m)
@@ -168,11 +169,11 @@ func TestAStoppedInstanceStopsNoOther(t *testing.T) {
 	dir := t.TempDir()
 	c := openIn(t, dir, 1)
 	deploy(t, c, "testdata/one-task.bpmn")
-	rates, refused := engine.Prepare("", []*engine.File{{Name: "rate.dmn", Content: []byte(rateDecision)}})
+	rates, refused := deployment.Prepare("", []*deployment.File{{Name: "rate.dmn", Content: []byte(rateDecision)}})
 	if refused != nil {
 		t.Fatal(refused)
 	}
-	decision := do(t, c, rates).(*engine.Deployed).Decisions[0].Key
+	decision := do(t, c, rates).(*deployment.Deployed).Decisions[0].Key
 	deployProcess(t, c, "decides", decides)
 	if err := c.Close(); err != nil {
 		t.Fatal(err)
@@ -183,7 +184,7 @@ func TestAStoppedInstanceStopsNoOther(t *testing.T) {
 	}
 	b := j.Begin()
 	tx := state.NewTx(b, 1)
-	tx.DeleteResource(tx.Resource(tx.Decision(decision).ResourceKey)) // it cannot be read any more
+	tx.Deployments.DeleteResource(tx.Deployments.Resource(tx.Deployments.Decision(decision).ResourceKey)) // it cannot be read any more
 	m := tx.Meta()
 	m.Position++
 	tx.SetMeta(&m)

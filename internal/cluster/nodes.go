@@ -225,7 +225,7 @@ func (n *nodes) confirm(number int32, epoch int64) error {
 		return partition.ErrStopped
 	}
 	if err != nil {
-		return &engine.Rejection{Code: engine.Exhausted, Message: "The cluster could not confirm the answer, as too few of its nodes reach each other; nothing was executed. Send the command again."}
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The cluster could not confirm the answer, as too few of its nodes reach each other; nothing was executed. Send the command again."}
 	}
 	if n.c.journal.Owner(number).Epoch != epoch {
 		return partition.ErrStopped

@@ -15,7 +15,7 @@ func TestOpenFailsIfIdentityDataIsUnreadable(t *testing.T) {
 	b := c.journal.Begin()
 	tx := state.NewTx(b, 1)
 	id := identity.RowID(&identity.User{Username: "ada"})
-	tx.Replicate(&state.Row{Table: state.Identity, ID: id, Value: []byte{0xff}})
+	tx.ApplyRow(&state.Row{Table: state.Identity, ID: id, Value: []byte{0xff}})
 	if err := b.Apply(1, tx.Meta().Position, 1, nil); err != nil {
 		t.Fatal(err)
 	}

@@ -175,7 +175,7 @@ func (n *nodes) current(ctx context.Context) error {
 	}
 	index, err := n.log.Load().ReadIndex(ctx)
 	if errors.Is(err, consensus.ErrNoLeader) {
-		return &engine.Rejection{Code: engine.Exhausted, Message: "Too few nodes of the cluster reach each other to tell what is true now. Ask again when more of them are back."}
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "Too few nodes of the cluster reach each other to tell what is true now. Ask again when more of them are back."}
 	}
 	if err == nil {
 		err = n.come.wait(ctx, index)

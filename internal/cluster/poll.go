@@ -26,7 +26,7 @@ const calm = time.Second
 // the other, so that however many wait, they do not all ask at once.
 type polls struct {
 	mu      sync.Mutex
-	waiting map[engine.Work]*queue
+	waiting map[engine.JobQueue]*queue
 	count   int
 	tickets int64
 }
@@ -44,7 +44,7 @@ type poll struct {
 	who    identity.Principal   // who gave the command
 	taken  bool                 // a partition does it, together with what has put jobs on offer
 	given  chan given           // what came of that
-	wants  []engine.Work
+	wants  []engine.JobQueue
 	seen   []int64 // of each queue's news when it entered
 	ticket int64
 	news   int64 // what woke it is for those who had a ticket up to this one; who comes later has looked already
@@ -58,7 +58,7 @@ type given struct {
 
 // takers are the first who wait for each kind of work, for a partition that has just put some on offer. They get it in the same batch, and nobody has to be
 // woken and to ask.
-func (c *Cluster) takers(work []engine.Work) (all []partition.Taker) {
+func (c *Cluster) takers(work []engine.JobQueue) (all []partition.Taker) {
 	for _, it := range c.polls.take(work) {
 		all = append(all, partition.Taker{Caller: engine.Caller{Principal: it.who, Access: c.Access(it.who)}, Jobs: it.cmd, Reply: func(v any, err error) {
 			jobs, _ := v.(*engine.Activated)
@@ -68,7 +68,7 @@ func (c *Cluster) takers(work []engine.Work) (all []partition.Taker) {
 	return all
 }
 
-func (p *polls) take(work []engine.Work) (all []*poll) {
+func (p *polls) take(work []engine.JobQueue) (all []*poll) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, w := range work {
@@ -94,7 +94,7 @@ func (p *polls) rest(it *poll, who identity.Principal, cmd *engine.ActivateJobs)
 }
 
 // announce wakes a poll for each kind of work.
-func (p *polls) announce(work []engine.Work) {
+func (p *polls) announce(work []engine.JobQueue) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, w := range work {
@@ -107,7 +107,7 @@ func (p *polls) announce(work []engine.Work) {
 }
 
 // wake wakes the first that waits for a kind of work, if the news is for it.
-func (p *polls) wake(w engine.Work, news int64) {
+func (p *polls) wake(w engine.JobQueue, news int64) {
 	if q := p.waiting[w]; q != nil && q.polls[0].ticket <= news {
 		first := q.polls[0]
 		p.drop(first)
@@ -117,14 +117,14 @@ func (p *polls) wake(w engine.Work, news int64) {
 }
 
 // enter lets a poll wait; nil when there are too many.
-func (p *polls) enter(wants []engine.Work) *poll {
+func (p *polls) enter(wants []engine.JobQueue) *poll {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.count >= maxPolls {
 		return nil
 	}
 	if p.waiting == nil {
-		p.waiting = map[engine.Work]*queue{}
+		p.waiting = map[engine.JobQueue]*queue{}
 	}
 	p.tickets++
 	it := &poll{woken: make(chan struct{}), given: make(chan given, 1), wants: wants, ticket: p.tickets}
@@ -153,7 +153,7 @@ func (p *polls) nothing(it *poll) {
 }
 
 // idle tells whether it is known that there is no work, so that nobody has to ask.
-func (p *polls) idle(wants []engine.Work) bool {
+func (p *polls) idle(wants []engine.JobQueue) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, w := range wants {
@@ -239,9 +239,9 @@ func (c *Cluster) awaitJobs(ctx context.Context, caller engine.Caller, cmd *engi
 		return c.activateNow(ctx, caller, cmd)
 	}
 	began := time.Now()
-	var wants []engine.Work
+	var wants []engine.JobQueue
 	for _, t := range cmd.Tenants {
-		wants = append(wants, engine.Work{Tenant: t, Type: cmd.Type})
+		wants = append(wants, engine.JobQueue{Tenant: t, Type: cmd.Type})
 	}
 	over := time.NewTimer(time.Duration(cmd.Wait) * time.Millisecond)
 	defer over.Stop()
@@ -296,11 +296,11 @@ func (c *Cluster) endWait(it *poll) *engine.Activated {
 }
 
 // activateSoon asks for jobs for somebody who can wait: a crowd that comes at once is not refused for being one.
-func (c *Cluster) activateSoon(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs, wants []engine.Work, began time.Time) (*engine.Activated, error) {
+func (c *Cluster) activateSoon(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs, wants []engine.JobQueue, began time.Time) (*engine.Activated, error) {
 	for {
 		out, err := c.activateNow(ctx, caller, cmd)
 		var refused *engine.Rejection
-		if !errors.As(err, &refused) || refused.Code != engine.Exhausted && refused.Code != engine.TooLate || time.Since(began) > min(time.Duration(cmd.Wait)*time.Millisecond, crowded) {
+		if !errors.As(err, &refused) || refused.Code != engine.ResourceExhausted && refused.Code != engine.DeadlineExceeded || time.Since(began) > min(time.Duration(cmd.Wait)*time.Millisecond, crowded) {
 			return out, err
 		}
 		select {
@@ -362,6 +362,6 @@ func (c *Cluster) moreFor(cmd *engine.ActivateJobs) {
 	c.polls.mu.Lock()
 	defer c.polls.mu.Unlock()
 	for _, t := range cmd.Tenants {
-		c.polls.wake(engine.Work{Tenant: t, Type: cmd.Type}, c.polls.tickets)
+		c.polls.wake(engine.JobQueue{Tenant: t, Type: cmd.Type}, c.polls.tickets)
 	}
 }

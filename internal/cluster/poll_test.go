@@ -10,6 +10,8 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
 
 // TestJobsOfPollsThatBreakOff come free at once: a worker goes away at the very moment at which a job comes for it, again and again, and the next
@@ -68,20 +70,20 @@ func TestNewsOfAJobFindsWhoMayWorkOnIt(t *testing.T) {
 		}
 		return v
 	}
-	must("", &engine.CreateAdmin{User: identity.User{Username: "ada", Password: []byte("hash")}})
+	must("", &globaltables.CreateAdmin{User: identity.User{Username: "ada", Password: []byte("hash")}})
 	may := func(name, process string) int64 {
-		v := must("ada", &engine.ChangeAuthorization{Change: engine.Create, Authorization: identity.Authorization{Owner: as(name).Ref, Resource: "PROCESS_DEFINITION", ID: process,
+		v := must("ada", &globaltables.ChangeAuthorization{Change: globaltables.Create, Authorization: identity.Authorization{Owner: as(name).Ref, Resource: "PROCESS_DEFINITION", ID: process,
 			Permissions: []identity.Permission{"UPDATE_PROCESS_INSTANCE"}}})
 		return v.(*identity.Authorization).Key
 	}
 	for _, name := range []string{"other", "former", "worker"} {
-		must("ada", &engine.ChangeUser{Change: engine.Create, User: identity.User{Username: name, Password: []byte("hash")}})
+		must("ada", &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: name, Password: []byte("hash")}})
 	}
 	content, err := os.ReadFile("testdata/one-task.bpmn")
 	if err != nil {
 		t.Fatal(err)
 	}
-	deployment, refused := engine.Prepare("", []*engine.File{{Name: "one-task.bpmn", Content: content}})
+	deployment, refused := deployment.Prepare("", []*deployment.File{{Name: "one-task.bpmn", Content: content}})
 	if refused != nil {
 		t.Fatal(refused)
 	}
@@ -109,7 +111,7 @@ func TestNewsOfAJobFindsWhoMayWorkOnIt(t *testing.T) {
 		waits("other")
 	}
 	waits("former")
-	must("ada", &engine.ChangeAuthorization{Change: engine.Delete, Authorization: identity.Authorization{Key: right}})
+	must("ada", &globaltables.ChangeAuthorization{Change: globaltables.Delete, Authorization: identity.Authorization{Key: right}})
 	waits("worker")
 	must("ada", &engine.CreateInstance{ProcessID: "one-task", Version: -1})
 	if who := <-got; who != "worker" {
@@ -164,7 +166,7 @@ func resting(c *Cluster) (n int) {
 // TestWhoWaitsDoesNotAskAgain where somebody has just asked in vain, until there is news.
 func TestWhoWaitsDoesNotAskAgain(t *testing.T) {
 	var p polls
-	wants := []engine.Work{{Tenant: "a", Type: "work"}, {Tenant: "b", Type: "work"}}
+	wants := []engine.JobQueue{{Tenant: "a", Type: "work"}, {Tenant: "b", Type: "work"}}
 	if p.idle(wants) {
 		t.Error("nobody has asked, and yet it is known that there is nothing")
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/commands"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
@@ -86,7 +87,7 @@ func (c *Cluster) rebuild() error {
 
 func (c *Cluster) retell(n int32, portion func([]record.Record) error) (err error) {
 	failed := c.journal.View(n, func(tx *state.Tx) {
-		err = engine.New(engine.Options{Partition: n, Partitions: c.o.Partitions}).Retell(tx, portion)
+		err = commands.NewEngine(engine.Options{Partition: n, Partitions: c.o.Partitions}).Reemit(tx, portion)
 	})
 	return errors.Join(failed, err)
 }

@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
@@ -71,11 +73,11 @@ func busy(t *testing.T, dir string) *Cluster {
 	c := openIn(t, dir, 2)
 	deploy(t, c, "testdata/one-task.bpmn")
 	deploy(t, c, "testdata/paid.bpmn")
-	rates, refused := engine.Prepare("", []*engine.File{{Name: "rate.dmn", Content: []byte(rateDecision)}})
+	rates, refused := deployment.Prepare("", []*deployment.File{{Name: "rate.dmn", Content: []byte(rateDecision)}})
 	if refused != nil {
 		t.Fatal(refused)
 	}
-	for _, cmd := range []engine.Command{rates, &engine.ChangeClusterVariable{Change: engine.Create, Name: "rate", Value: []byte("17")}} {
+	for _, cmd := range []engine.Command{rates, &globaltables.ChangeClusterVariable{Change: globaltables.Create, Name: "rate", Value: []byte("17")}} {
 		if _, err := c.partitions[0].Do(context.Background(), engine.Caller{}, cmd); err != nil {
 			t.Fatal(err)
 		}

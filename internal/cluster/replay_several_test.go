@@ -10,7 +10,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster/consensus"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
@@ -26,7 +26,7 @@ func TestTheLogLeadsToTheSameStore(t *testing.T) {
 			f.create(i, 4)
 			create(t, c, "paid")
 			work(t, c, 2, 0)
-			do(t, c, &engine.ChangeUser{Change: engine.Create, User: identity.User{Username: fmt.Sprintf("ada%d-%d", i, f.total(i)), Password: []byte("x")}})
+			do(t, c, &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: fmt.Sprintf("ada%d-%d", i, f.total(i)), Password: []byte("x")}})
 		}
 	}
 	live()

@@ -25,10 +25,10 @@ func (c *Cluster) full(lane partition.Lane) error {
 	switch {
 	case lane == partition.Internal:
 	case c.room.None():
-		return &engine.Rejection{Code: engine.Exhausted, Message: "The disk of the data folder is full, and nothing can be written: " +
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The disk of the data folder is full, and nothing can be written: " +
 			"the command was not executed. It can be sent again once there is room."}
 	case c.room.Short() && lane == partition.Starting:
-		return &engine.Rejection{Code: engine.Exhausted, Message: fmt.Sprintf("The disk of the data folder is nearly full (%s): new work is refused, "+
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf("The disk of the data folder is nearly full (%s): new work is refused, "+
 			"work that is under way can be finished, and what is not needed deleted. The command was not executed. It can be sent again once there is room.", c.room)}
 	}
 	return nil

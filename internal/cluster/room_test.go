@@ -45,7 +45,7 @@ func (d *sharedDisk) MaybeError(op errorfs.Op) error {
 
 func isExhausted(err error) bool {
 	var r *engine.Rejection
-	return errors.As(err, &r) && r.Code == engine.Exhausted
+	return errors.As(err, &r) && r.Code == engine.ResourceExhausted
 }
 
 // until tries a command until its outcome is the one that is waited for.

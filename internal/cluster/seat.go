@@ -90,7 +90,7 @@ func (s *seat) find(ctx context.Context, here func(*partition.Partition) (any, e
 		select {
 		case <-time.After(20 * time.Millisecond):
 		case <-ctx.Done():
-			return nil, &engine.Rejection{Code: engine.Exhausted, Message: fmt.Sprintf(
+			return nil, &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf(
 				"No node could take commands for partition %d in the time that the request allows; the command was not executed. Send it again.", s.number)}
 		case <-s.c.nodes.part.Done():
 			return nil, partition.ErrStopped

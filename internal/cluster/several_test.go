@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
@@ -365,7 +365,7 @@ func TestWhatANodeHoldsIsCurrent(t *testing.T) {
 	behind := f.nodes[(owner+1)%3]
 	behind.polls.mu.Lock() // who tells of new jobs waits for it
 	for _, name := range []string{"ada", "bob"} {
-		do(t, f.nodes[owner], &engine.ChangeUser{Change: engine.Create, User: identity.User{Username: name, Password: []byte("x")}})
+		do(t, f.nodes[owner], &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: name, Password: []byte("x")}})
 	}
 	short, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 	defer cancel()

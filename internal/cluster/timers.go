@@ -39,11 +39,11 @@ func (c *Cluster) Timers(of ...int64) (found []Timer, err error) {
 }
 
 func elementsOf(tx *state.Tx, definition int64) []string {
-	def := tx.Definition(definition)
+	def := tx.Deployments.Definition(definition)
 	if def == nil {
 		return nil
 	}
-	numbers, err := def.Names()
+	numbers, err := def.Indexes()
 	if err != nil {
 		return nil
 	}

@@ -45,13 +45,13 @@ func (c *Cluster) Settle(ctx context.Context) (Rest, error) {
 // settle waits until a partition is at rest by itself, and adds how it is then.
 func (c *Cluster) settle(ctx context.Context, p *seat, rest *Rest) (position int64, err error) {
 	for {
-		v, err := p.Do(ctx, engine.Caller{}, &engine.Rest{})
+		v, err := p.Do(ctx, engine.Caller{}, &engine.CheckIdle{})
 		if err != nil {
 			return 0, err
 		}
-		r := v.(*engine.Rested)
+		r := v.(*engine.IdleStatus)
 		rest.NewJobs = rest.NewJobs || r.NewJobs
-		if r.AtRest {
+		if r.IsIdle {
 			if r.NextDue != 0 && (rest.NextDue == 0 || r.NextDue < rest.NextDue) {
 				rest.NextDue = r.NextDue
 			}

@@ -10,6 +10,10 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
+	"github.com/tutti-io/tutti/internal/engine/commands"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/codec"
@@ -47,12 +51,12 @@ type answered struct {
 
 // replies are the types that commands are answered with, beside nothing.
 var replies = named(reflect.TypeFor[int64](), reflect.TypeFor[[]string](), reflect.TypeFor[[]byte](),
-	reflect.TypeFor[*engine.Created](), reflect.TypeFor[*engine.Deployed](), reflect.TypeFor[*engine.Published](), reflect.TypeFor[*engine.Correlated](),
-	reflect.TypeFor[*engine.Broadcasted](), reflect.TypeFor[*engine.Evaluated](), reflect.TypeFor[*engine.Activated](), reflect.TypeFor[*engine.Rested](), reflect.TypeFor[*engine.Resolved](),
-	reflect.TypeFor[*engine.Ticked](), reflect.TypeFor[*engine.Conditioned](), reflect.TypeFor[*state.GlobalListener](), reflect.TypeFor[*record.ClusterVariable](),
+	reflect.TypeFor[*engine.Created](), reflect.TypeFor[*deployment.Deployed](), reflect.TypeFor[*engine.Published](), reflect.TypeFor[*engine.Correlated](),
+	reflect.TypeFor[*engine.SignalBroadcast](), reflect.TypeFor[*engine.Evaluated](), reflect.TypeFor[*engine.Activated](), reflect.TypeFor[*engine.IdleStatus](), reflect.TypeFor[*batchop.IncidentsResolved](),
+	reflect.TypeFor[*engine.Ticked](), reflect.TypeFor[*engine.ConditionalsEvaluated](), reflect.TypeFor[*state.GlobalListener](), reflect.TypeFor[*record.ClusterVariable](),
 	reflect.TypeFor[*identity.User](), reflect.TypeFor[*identity.Body](), reflect.TypeFor[*identity.MappingRule](), reflect.TypeFor[*identity.Authorization]())
 
-var commands = named(engine.Commands()...)
+var commandTypes = named(commands.Types()...)
 
 func named(types ...reflect.Type) map[string]reflect.Type {
 	all := make(map[string]reflect.Type, len(types))
@@ -69,10 +73,10 @@ func encodeValue(known map[string]reflect.Type, v any) (name string, bytes []byt
 		return "", nil, fmt.Errorf("%s cannot travel between nodes", name)
 	}
 	switch c := v.(type) {
-	case *engine.Deploy:
+	case *deployment.Deploy:
 		v = shipment{Tenant: c.Tenant, Files: c.Files}
-	case *engine.Introduce:
-		v = introduction{Entries: rowsOf(c.Entries), Elsewhere: c.Elsewhere}
+	case *globaltables.SeedIdentity:
+		v = introduction{Entries: rowsOf(c.Entries), Elsewhere: c.ExternalTypes}
 	}
 	bytes, err = writing.Marshal(v)
 	return name, bytes, err
@@ -85,9 +89,9 @@ func decodeValue(known map[string]reflect.Type, name string, bytes []byte) (any,
 		return nil, fmt.Errorf("another node speaks of %q, which this version does not know", name)
 	}
 	switch t {
-	case reflect.TypeFor[*engine.Deploy]():
+	case reflect.TypeFor[*deployment.Deploy]():
 		return commandOf[shipment](bytes)
-	case reflect.TypeFor[*engine.Introduce]():
+	case reflect.TypeFor[*globaltables.SeedIdentity]():
 		return commandOf[introduction](bytes)
 	}
 	v := reflect.New(t)
@@ -108,11 +112,11 @@ func commandOf[T interface {
 // shipment is a deployment on its way: the files are read again where they arrive.
 type shipment struct {
 	Tenant string
-	Files  []*engine.File
+	Files  []*deployment.File
 }
 
 func (s shipment) command() (engine.Command, error) {
-	d, refused := engine.Prepare(s.Tenant, s.Files)
+	d, refused := deployment.Prepare(s.Tenant, s.Files)
 	if refused != nil {
 		return nil, refused
 	}
@@ -136,7 +140,7 @@ func rowsOf(entries []identity.Entry) []row {
 }
 
 func (i introduction) command() (engine.Command, error) {
-	c := &engine.Introduce{Elsewhere: i.Elsewhere}
+	c := &globaltables.SeedIdentity{ExternalTypes: i.Elsewhere}
 	for _, r := range i.Entries {
 		e, err := identity.Read(r.ID, r.Value)
 		if err != nil {

@@ -1,9 +1,11 @@
-package engine
+package engine_test
 
 import (
 	"math/rand/v2"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
@@ -11,20 +13,20 @@ import (
 func TestWhatIsStartedInTheirPlaceOutlivesTheRest(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "ad-hoc")
 	part := n.parts[0]
-	part.e.stepLimit = 50
+	part.e.Tuning().StepLimit = 50
 	xml, err := modelXML("process p\nstart s -> adhoc h active=\"=for i in 1..1500 return \\\"a\\\"\" done=\"=false\" {\nservice a type=a\nservice b type=b\nservice c type=c\n} -> end e")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, refused, err := n.deploy(&File{Name: "p.bpmn", Content: []byte(xml)}); err != nil || refused != nil {
-		t.Fatal(err, refused)
+	if _, rejection, err := n.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
 	key := n.start("p", `{}`)
 	for range 5 { // some of them have not begun yet
 		n.tickOne()
 	}
 	adHoc := part.tx().Children(key)[0]
-	for _, c := range []*ActivateActivities{{Activities: []Activity{{ElementID: "b"}}, CancelRest: true}, {Activities: []Activity{{ElementID: "c"}}}} {
+	for _, c := range []*engine.ActivateActivities{{Activities: []engine.Activity{{ElementID: "b"}}, CancelRemaining: true}, {Activities: []engine.Activity{{ElementID: "c"}}}} {
 		c.AdHoc = adHoc
 		if r := n.replies[n.send(1, c)[0]]; r.refused != nil {
 			t.Fatal(r.refused)

@@ -8,105 +8,106 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// Activity is one activity of an ad-hoc sub-process to start, with variables of its own.
+// Activity is an element to activate in an ad-hoc sub-process.
 type Activity struct {
 	ElementID string
-	Variables []byte // a document
+	Variables []byte // JSON object of local variables
 }
 
-// ActivateActivities starts activities of an ad-hoc sub-process: all of them, or on any error none.
+// ActivateActivities activates elements of an ad-hoc sub-process, either all or none.
 type ActivateActivities struct {
-	AdHoc      int64 // element instance
-	Activities []Activity
-	CancelRest bool // what is active in it ends
+	AdHoc           int64 // element instance key of the sub-process
+	Activities      []Activity
+	CancelRemaining bool // terminate the currently active children
 }
 
-func (c *ActivateActivities) size() (bytes int) {
+// Size returns the total size of the variables in bytes.
+func (c *ActivateActivities) Size() (bytes int) {
 	for _, a := range c.Activities {
 		bytes += len(a.Variables)
 	}
 	return bytes
 }
 
-func (c *ActivateActivities) execute(b *Batch, _ Call) (any, *Rejection) {
-	n, r := b.open(c.AdHoc)
+// Execute implements Command.
+func (c *ActivateActivities) Execute(tx *Tx, _ Call) (any, *Rejection) {
+	n, r := tx.Instances.ForCommand(c.AdHoc)
 	if r != nil {
 		return nil, r
 	}
-	if n == nil || n.el.Type != bpmn.AdHocSubProcess || n.inst.Stage != state.Work || closed(n) {
-		return nil, reject(NotFound, "No ad-hoc sub-process with key %d is active.", c.AdHoc)
+	if n == nil || n.Element.Type != bpmn.AdHocSubProcess || n.Instance.Stage != state.Work || IsClosing(n) {
+		return nil, Reject(NotFound, "No ad-hoc sub-process with key %d is active.", c.AdHoc)
 	}
 	if len(c.Activities) == 0 {
-		return nil, reject(InvalidArgument, "The field 'elements' must name at least one activity to start, but is empty.")
+		return nil, Reject(InvalidArgument, "The field 'elements' must name at least one activity to start, but is empty.")
 	}
-	els, r := adHocActivities(n, c.Activities)
+	els, r := resolveAdHocActivities(n, c.Activities)
 	if r != nil {
 		return nil, r
 	}
-	b.enterAll(n, els, c.Activities, c.CancelRest)
+	startAdHocActivities(tx, n, els, c.Activities, c.CancelRemaining)
 	return nil, nil
 }
 
-// adHocActivities finds the activities that somebody wants to start.
-func adHocActivities(n *node, wanted []Activity) ([]*bpmn.Element, *Rejection) {
-	if n.inst.Fulfilled && len(wanted) > 0 {
-		return nil, reject(InvalidArgument, "Nothing more can be started in ad-hoc sub-process %d: its completion condition is fulfilled.", n.inst.Key)
+// resolveAdHocActivities looks up the requested activities and checks that n can activate them.
+func resolveAdHocActivities(n *Node, wanted []Activity) ([]*bpmn.Element, *Rejection) {
+	if n.Instance.Fulfilled && len(wanted) > 0 {
+		return nil, Reject(InvalidArgument, "Nothing more can be started in ad-hoc sub-process %d: its completion condition is fulfilled.", n.Instance.Key)
 	}
-	if n.inst.Interrupted {
-		return nil, reject(InvalidArgument,
-			"Ad-hoc sub-process %d cannot activate elements: an event sub-process has interrupted it.", n.inst.Key)
+	if n.Instance.Interrupted {
+		return nil, Reject(InvalidArgument,
+			"Ad-hoc sub-process %d cannot activate elements: an event sub-process has interrupted it.", n.Instance.Key)
 	}
 	var out []*bpmn.Element
 	var unknown []string
-	for _, w := range wanted { // one may come several times: a language model asks the same tool two things at once
-		el := activity(n.el.AdHoc, w.ElementID)
+	for _, w := range wanted { // duplicates are allowed: an agent may call a tool twice in parallel
+		el := findAdHocActivity(n.Element.AdHoc, w.ElementID)
 		if el == nil {
 			unknown = append(unknown, "'"+w.ElementID+"'")
 		}
 		out = append(out, el)
 	}
 	if unknown != nil {
-		return nil, reject(NotFound, "Ad-hoc sub-process '%s' (%d) has no activity that could be started with the id %s.", n.el.ID, n.inst.Key, strings.Join(unknown, ", "))
+		return nil, Reject(NotFound, "Ad-hoc sub-process '%s' (%d) has no activity that could be started with the id %s.", n.Element.ID, n.Instance.Key, strings.Join(unknown, ", "))
 	}
 	return out, nil
 }
 
-func (b *Batch) enterAll(n *node, els []*bpmn.Element, with []Activity, cancelRest bool) {
-	if cancelRest {
-		b.push(n.inst.Root, step{Op: opReplace, Key: n.inst.Key}) // behind what is only about to begin
+func startAdHocActivities(tx *Tx, n *Node, els []*bpmn.Element, with []Activity, cancelRemaining bool) {
+	if cancelRemaining {
+		tx.Schedule(n.Instance.Root, Step{Op: opTerminateExisting, Key: n.Instance.Key}) // runs after pending activations, so it covers them
 	}
 	for i, el := range els {
-		b.enterAdHoc(n, el, with[i].Variables)
+		startAdHocActivity(tx, n, el, with[i].Variables)
 	}
 }
 
-// AdHocResult is what the worker of an ad-hoc sub-process says of what comes next.
+// AdHocResult is the result of the job of an ad-hoc sub-process.
 type AdHocResult struct {
-	Activate   []Activity
-	Fulfilled  bool // nothing more comes
-	CancelRest bool // what is active ends
+	Activate        []Activity
+	Fulfilled       bool // the completion condition is fulfilled
+	CancelRemaining bool // terminate the currently active children
 }
 
-// completeAdHocJob does what the worker of an ad-hoc sub-process has decided. The job's variables go up from the
-// sub-process, as those of any job.
-func (c *CompleteJob) completeAdHocJob(b *Batch, n *node, j *record.Job) *Rejection {
+// completeAdHocJob completes the job of an ad-hoc sub-process, propagates its variables and applies its result.
+func (c *CompleteJob) completeAdHocJob(tx *Tx, n *Node, j *record.Job) *Rejection {
 	r := c.AdHoc
 	if r == nil {
 		r = &AdHocResult{}
 	}
 	if r.Fulfilled && len(r.Activate) > 0 {
-		return reject(InvalidArgument, "Job %d cannot fulfil the completion condition of ad-hoc sub-process '%s' and start activities at once. Leave out one of them.", j.Key, n.el.ID)
+		return Reject(InvalidArgument, "Job %d cannot fulfil the completion condition of ad-hoc sub-process '%s' and start activities at once. Leave out one of them.", j.Key, n.Element.ID)
 	}
-	els, refused := adHocActivities(n, r.Activate)
-	if refused != nil {
-		return refused
+	els, rejection := resolveAdHocActivities(n, r.Activate)
+	if rejection != nil {
+		return rejection
 	}
-	b.endJob(n, j, jobCompleted)
-	b.propagate(n, c.Variables)
+	tx.Jobs.finish(n, j, jobCompleted)
+	tx.Variables.propagate(n, c.Variables)
 	if r.Fulfilled {
-		b.fulfil(n, r.CancelRest, 0)
+		fulfillAdHoc(tx, n, r.CancelRemaining, 0)
 		return nil
 	}
-	b.enterAll(n, els, r.Activate, r.CancelRest)
+	startAdHocActivities(tx, n, els, r.Activate, r.CancelRemaining)
 	return nil
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// PublishMessage makes a message known: it starts and continues what waits for it, and is buffered for its time to live.
+// PublishMessage correlates a message to matching subscriptions and start events, and buffers it for its time to live.
 type PublishMessage struct {
 	Name           string
 	CorrelationKey string
@@ -16,60 +16,61 @@ type PublishMessage struct {
 	Tenant         string
 }
 
-// Published answers PublishMessage.
+// Published is the response to PublishMessage.
 type Published struct {
 	Key    int64
 	Tenant string
 }
 
-func (c *PublishMessage) execute(b *Batch, _ Call) (any, *Rejection) {
-	tenant := tenantOr(c.Tenant)
-	if c.ID != "" && b.tx.MessageIDTaken(tenant, c.Name, c.CorrelationKey, c.ID) {
-		return nil, reject(AlreadyExists, "A message with id '%s', name '%s' and correlation key '%s' is still buffered. "+
+// Execute implements Command.
+func (c *PublishMessage) Execute(tx *Tx, _ Call) (any, *Rejection) {
+	tenant := TenantOrDefault(c.Tenant)
+	if c.ID != "" && tx.State.Messages.HasID(tenant, c.Name, c.CorrelationKey, c.ID) {
+		return nil, Reject(AlreadyExists, "A message with id '%s', name '%s' and correlation key '%s' is still buffered. "+
 			"Message ids are unique while a message lives.", c.ID, c.Name, c.CorrelationKey)
 	}
-	m := &state.Message{Key: b.newKey(), Name: c.Name, CorrelationKey: c.CorrelationKey, ID: c.ID, Tenant: tenant,
-		Variables: c.Variables, ExpiresAt: b.now + c.TimeToLive}
+	m := &state.Message{Key: tx.NewKey(), Name: c.Name, CorrelationKey: c.CorrelationKey, ID: c.ID, Tenant: tenant,
+		Variables: c.Variables, ExpiresAt: tx.now + c.TimeToLive}
 	if c.TimeToLive > 0 {
-		b.tx.PutMessage(m)
-		b.dueAt(m.ExpiresAt)
+		tx.State.Messages.Put(m)
+		noteDueTime(tx, m.ExpiresAt)
 	}
-	b.startByMessage(m, b.sendToWaiting(m, 0, nil))
+	startByMessage(tx, m, deliverToSubscribers(tx, m, 0, nil))
 	if c.TimeToLive > 0 && len(m.PendingStarts) > 0 {
-		b.tx.PutMessage(m)
+		tx.State.Messages.Put(m)
 	}
 	return &Published{m.Key, tenant}, nil
 }
 
-// sendToWaiting gives a message to one waiting instance of each process that is not in reached yet, and returns the list with these.
-// The first of them answers the request.
-func (b *Batch) sendToWaiting(m *state.Message, request uint64, reached []string) []string {
-	for _, s := range b.tx.OpenSubs(m.Tenant, m.Name, m.CorrelationKey) {
+// deliverToSubscribers delivers m to one waiting instance of each process that is not in reached, and returns reached
+// extended by those process ids. The first delivery responds to request.
+func deliverToSubscribers(tx *Tx, m *state.Message, request uint64, reached []string) []string {
+	for _, s := range tx.State.Subscriptions.IdlePerProcess(m.Tenant, m.Name, m.CorrelationKey) {
 		if slices.Contains(reached, s.ProcessID) {
 			continue
 		}
 		reached = append(reached, s.ProcessID)
-		b.deliver(s, m, request)
+		deliverMessage(tx, s, m, request)
 		request = 0
 	}
 	return reached
 }
 
-// startByMessage starts the processes that a message starts and that are not in reached yet. It returns the first new instance,
-// and the list with the processes. It records skipped processes in m.PendingStarts.
-func (b *Batch) startByMessage(m *state.Message, reached []string) (first int64, all []string) {
-	for _, s := range b.tx.MessageStarts(m.Tenant, m.Name) {
-		model := b.readable(s.Definition)
+// startByMessage starts the processes that have a start event for m and are not in reached. It returns the first new
+// instance and the extended list, and records skipped processes in m.PendingStarts.
+func startByMessage(tx *Tx, m *state.Message, reached []string) (first int64, all []string) {
+	for _, s := range tx.State.Subscriptions.MessageStarts(m.Tenant, m.Name) {
+		model := tx.Definitions.ReadableModel(s.Definition)
 		if model == nil {
 			continue
 		}
-		if slices.Contains(reached, model.def.ID) ||
-			m.CorrelationKey != "" && b.tx.StartLocked(m.Tenant, model.def.ID, m.CorrelationKey) {
-			m.PendingStarts = append(m.PendingStarts, model.def.ID)
+		if slices.Contains(reached, model.Definition.ID) ||
+			m.CorrelationKey != "" && tx.State.Messages.IsStartLocked(m.Tenant, model.Definition.ID, m.CorrelationKey) {
+			m.PendingStarts = append(m.PendingStarts, model.Definition.ID)
 			continue
 		}
-		reached = append(reached, model.def.ID)
-		key := b.startAt(model, s.Element, m)
+		reached = append(reached, model.Definition.ID)
+		key := startAtMessageEvent(tx, model, s.Element, m)
 		if first == 0 {
 			first = key
 		}
@@ -77,58 +78,58 @@ func (b *Batch) startByMessage(m *state.Message, reached []string) (first int64,
 	return first, reached
 }
 
-// startAt makes a process instance that begins at a message start event.
-func (b *Batch) startAt(model *model, element int32, m *state.Message) int64 {
-	b.markReached(m, model.def.ID)
-	p := &state.Process{Tenant: m.Tenant, ProcessID: model.def.ID, MessageName: m.Name, CorrelationKey: m.CorrelationKey, StartedBy: m.Key}
-	n := b.createInstance(model, p, 0)
+// startAtMessageEvent creates a process instance at a message start event and returns its key.
+func startAtMessageEvent(tx *Tx, model *Model, element int32, m *state.Message) int64 {
+	markCorrelated(tx, m, model.Definition.ID)
+	p := &state.Process{Tenant: m.Tenant, ProcessID: model.Definition.ID, MessageName: m.Name, CorrelationKey: m.CorrelationKey, StartedBy: m.Key}
+	n := tx.Lifecycle.createInstance(model, p, 0)
 	if m.CorrelationKey != "" {
-		b.tx.LockStart(m.Tenant, model.def.ID, m.CorrelationKey, n.inst.Key)
+		tx.State.Messages.LockStart(m.Tenant, model.Definition.ID, m.CorrelationKey, n.Instance.Key)
 	}
-	b.startProcess(n, state.Start{Element: element, Variables: m.Variables})
-	return n.inst.Key
+	tx.Lifecycle.startProcess(n, state.Start{Element: element, Variables: m.Variables})
+	return n.Instance.Key
 }
 
-// unlockStart lets the oldest buffered message of an ended instance's correlation key start another: a message of any name that
-// starts the newest version of the process.
-func (b *Batch) unlockStart(p *state.Process, ended *model) {
-	b.tx.UnlockStart(p.Tenant, p.ProcessID, p.CorrelationKey)
-	model := b.readable(b.newestKey(p.Tenant, p.ProcessID))
+// releaseStartLock releases the correlation key of an ended instance. The oldest buffered message that was blocked by
+// it then starts the latest version of the process.
+func releaseStartLock(tx *Tx, p *state.Process, ended *Model) {
+	tx.State.Messages.UnlockStart(p.Tenant, p.ProcessID, p.CorrelationKey)
+	model := tx.Definitions.ReadableModel(tx.Definitions.latestKey(p.Tenant, p.ProcessID))
 	if model == nil {
 		return
 	}
 	after := int64(0)
-	if model.def.Key == ended.def.Key { // another version may start by messages that the ended one did not know
+	if model.Definition.Key == ended.Definition.Key { // another version may have start events for older messages
 		after = p.StartedBy
 	}
 	isPending := func(m *state.Message) bool { return slices.Contains(m.PendingStarts, p.ProcessID) }
 	var next *state.Message
 	var element int32
-	for _, el := range model.process.MessageStarts {
-		name, f := b.evaluateText(el.Message.NameExpr, documentVariables(nil))
+	for _, el := range model.Process.MessageStarts {
+		name, f := tx.Expressions.evaluateString(el.Message.NameExpr, JSONVariables(nil))
 		if f != nil {
 			continue
 		}
-		m := b.oldestBuffered(p.Tenant, name, p.CorrelationKey, p.ProcessID, after, isPending)
+		m := oldestBuffered(tx, p.Tenant, name, p.CorrelationKey, p.ProcessID, after, isPending)
 		if m != nil && (next == nil || m.Key < next.Key) {
 			next, element = m, int32(el.Index)
 		}
 	}
 	if next != nil {
-		b.startAt(model, element, next)
+		startAtMessageEvent(tx, model, element, next)
 	}
 }
 
 // oldestBuffered returns the oldest buffered message with a key above after that has not been correlated to the process
 // and passes the optional filter. It returns nil if there is none.
-func (b *Batch) oldestBuffered(
-	tenant, name, correlationKey, processID string, after int64, filter func(*state.Message) bool,
+func oldestBuffered(
+	tx *Tx, tenant, name, correlationKey, processID string, after int64, filter func(*state.Message) bool,
 ) (oldest *state.Message) {
-	b.tx.EachBuffered(tenant, name, correlationKey, after, func(key int64) bool {
-		if b.tx.Reached(key, processID) { // most of them, where an instance waits for one after the other
+	tx.State.Messages.Each(tenant, name, correlationKey, after, func(key int64) bool {
+		if tx.State.Messages.IsCorrelated(key, processID) { // checked first because it avoids decoding the message
 			return true
 		}
-		if m := b.tx.Message(key); m != nil && m.ExpiresAt > b.now && (filter == nil || filter(m)) {
+		if m := tx.State.Messages.Get(key); m != nil && m.ExpiresAt > tx.now && (filter == nil || filter(m)) {
 			oldest = m
 		}
 		return oldest == nil
@@ -136,7 +137,7 @@ func (b *Batch) oldestBuffered(
 	return oldest
 }
 
-// CorrelateMessage gives a message to what waits for it now, and tells what that was. It is never buffered.
+// CorrelateMessage correlates a message immediately, without buffering. It is rejected if nothing subscribes to it.
 type CorrelateMessage struct {
 	Name           string
 	CorrelationKey string
@@ -144,45 +145,46 @@ type CorrelateMessage struct {
 	Tenant         string
 }
 
-// Correlated answers CorrelateMessage.
+// Correlated is the response to CorrelateMessage.
 type Correlated struct {
 	Message         int64
 	ProcessInstance int64
 	Tenant          string
 }
 
-func (c *CorrelateMessage) execute(b *Batch, call Call) (any, *Rejection) {
-	m := &state.Message{Name: c.Name, CorrelationKey: c.CorrelationKey, Tenant: tenantOr(c.Tenant), Variables: c.Variables}
-	if !b.correlatable(m) {
-		return nil, noSubscription(c.Name, c.CorrelationKey)
+// Execute implements Command.
+func (c *CorrelateMessage) Execute(tx *Tx, call Call) (any, *Rejection) {
+	m := &state.Message{Name: c.Name, CorrelationKey: c.CorrelationKey, Tenant: TenantOrDefault(c.Tenant), Variables: c.Variables}
+	if !canCorrelate(tx, m) {
+		return nil, rejectNoSubscription(c.Name, c.CorrelationKey)
 	}
-	m.Key = b.newKey()
-	started, reached := b.startByMessage(m, nil)
+	m.Key = tx.NewKey()
+	started, reached := startByMessage(tx, m, nil)
 	request := call.Request
 	if started != 0 {
-		request = 0 // a new instance answers before one that waited
+		request = 0 // the response names a new instance in preference to a waiting one
 	}
-	b.sendToWaiting(m, request, reached)
+	deliverToSubscribers(tx, m, request, reached)
 	if started != 0 {
 		return &Correlated{m.Key, started, m.Tenant}, nil
 	}
 	return deferred, nil
 }
 
-// correlatable tells whether anything would take a message.
-func (b *Batch) correlatable(m *state.Message) bool {
-	for _, s := range b.tx.MessageStarts(m.Tenant, m.Name) {
-		if model := b.readable(s.Definition); model != nil &&
-			(m.CorrelationKey == "" || !b.tx.StartLocked(m.Tenant, model.def.ID, m.CorrelationKey)) {
+// canCorrelate reports whether a subscription or an unlocked start event matches m.
+func canCorrelate(tx *Tx, m *state.Message) bool {
+	for _, s := range tx.State.Subscriptions.MessageStarts(m.Tenant, m.Name) {
+		if model := tx.Definitions.ReadableModel(s.Definition); model != nil &&
+			(m.CorrelationKey == "" || !tx.State.Messages.IsStartLocked(m.Tenant, model.Definition.ID, m.CorrelationKey)) {
 			return true
 		}
 	}
-	return len(b.tx.OpenSubs(m.Tenant, m.Name, m.CorrelationKey)) > 0
+	return len(tx.State.Subscriptions.IdlePerProcess(m.Tenant, m.Name, m.CorrelationKey)) > 0
 }
 
-// expire removes a message whose time is over.
-func (b *Batch) expire(key int64) {
-	if m := b.tx.Message(key); m != nil {
-		b.tx.DeleteMessage(m)
+// expireMessage deletes a buffered message whose time to live has passed.
+func expireMessage(tx *Tx, key int64) {
+	if m := tx.State.Messages.Get(key); m != nil {
+		tx.State.Messages.Delete(m)
 	}
 }

@@ -1,35 +1,37 @@
 package engine
 
 import (
+	"cmp"
+
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// openTask finds a user task that a command may change.
-func (b *Batch) openTask(key int64, doing string) (*node, *state.UserTask, *Rejection) {
-	t := b.tx.UserTask(key)
+// forCommand returns a user task that a command may change, with its element instance. verb is used in rejections.
+func (ut *UserTasks) forCommand(key int64, verb string) (*Node, *state.UserTask, *Rejection) {
+	t := ut.tx.State.UserTask(key)
 	if t == nil {
-		return nil, nil, reject(NotFound, "User task %d cannot be %s: no such task is open. It does not exist, or was completed or cancelled.", key, doing)
+		return nil, nil, Reject(NotFound, "User task %d cannot be %s: no such task is open. It does not exist, or was completed or cancelled.", key, verb)
 	}
 	if t.State != taskCreated {
-		return nil, nil, taskState(t, doing)
+		return nil, nil, rejectTaskState(t, verb)
 	}
-	n, r := b.open(t.ElementInstance)
+	n, r := ut.tx.Instances.ForCommand(t.ElementInstance)
 	if r != nil {
 		return nil, nil, r
 	}
-	if n == nil || n.inst.Stage == state.Terminate || b.ending(n.inst) {
-		return nil, nil, reject(NotFound, "User task %d cannot be %s: its element instance %d has ended.", key, doing, t.ElementInstance)
+	if n == nil || n.Instance.Stage == state.Terminate || ut.tx.Instances.isTerminationPending(n.Instance) {
+		return nil, nil, Reject(NotFound, "User task %d cannot be %s: its element instance %d has ended.", key, verb, t.ElementInstance)
 	}
 	return n, t, nil
 }
 
-func taskState(t *state.UserTask, doing string) *Rejection {
-	return reject(InvalidState, "User task %d cannot be %s: it is in state '%s', but state '%s' was expected.", t.Key, doing, t.State, taskCreated)
+func rejectTaskState(t *state.UserTask, verb string) *Rejection {
+	return Reject(InvalidState, "User task %d cannot be %s: it is in state '%s', but state '%s' was expected.", t.Key, verb, t.State, taskCreated)
 }
 
-// AssignTask gives a user task to a person. Without AllowOverride only a task that has no assignee is given.
+// AssignTask assigns a user task. Without AllowOverride it is rejected if the task has another assignee.
 type AssignTask struct {
 	Key           int64
 	Assignee      string
@@ -37,39 +39,42 @@ type AssignTask struct {
 	Action        string
 }
 
-// needs tells which permissions count: claiming, which takes a task from nobody, is allowed to more people.
-func (c *AssignTask) needs() []identity.Permission {
+// RequiredPermissions returns the permissions that allow overriding an assignee. For a claim it returns nil, which
+// accepts any permission of the operation.
+func (c *AssignTask) RequiredPermissions() []identity.Permission {
 	if c.AllowOverride {
 		return []identity.Permission{"UPDATE_USER_TASK", "UPDATE"}
 	}
 	return nil
 }
 
-func (c *AssignTask) execute(b *Batch, call Call) (any, *Rejection) {
-	n, t, r := b.openTask(c.Key, "assigned")
+// Execute implements Command.
+func (c *AssignTask) Execute(tx *Tx, call Call) (any, *Rejection) {
+	n, t, r := tx.UserTasks.forCommand(c.Key, "assigned")
 	if r != nil {
 		return nil, r
 	}
 	if !c.AllowOverride && t.Assignee != "" && t.Assignee != c.Assignee {
-		return nil, reject(InvalidState, "User task %d cannot be assigned to '%s': it is in state '%s' and assigned to '%s' already, but a task "+
+		return nil, Reject(InvalidState, "User task %d cannot be assigned to '%s': it is in state '%s' and assigned to '%s' already, but a task "+
 			"without assignee was expected. Unassign it first, or allow the override.", c.Key, c.Assignee, t.State, t.Assignee)
 	}
-	tr := &state.Transition{Will: t.UserTask, Request: call.Request}
-	tr.Will.Assignee, tr.Will.Action = c.Assignee, orElse(c.Action, "assign")
-	return b.change(n, t, bpmn.TaskAssigning, tr), nil
+	tr := &state.Transition{Target: t.UserTask, Request: call.Request}
+	tr.Target.Assignee, tr.Target.Action = c.Assignee, cmp.Or(c.Action, "assign")
+	return tx.UserTasks.beginTransition(n, t, bpmn.TaskAssigning, tr), nil
 }
 
-// UnassignTask takes a user task away from its assignee.
+// UnassignTask removes the assignee of a user task.
 type UnassignTask struct{ Key int64 }
 
-func (c *UnassignTask) execute(b *Batch, call Call) (any, *Rejection) {
-	n, t, r := b.openTask(c.Key, "unassigned")
+// Execute implements Command.
+func (c *UnassignTask) Execute(tx *Tx, call Call) (any, *Rejection) {
+	n, t, r := tx.UserTasks.forCommand(c.Key, "unassigned")
 	if r != nil {
 		return nil, r
 	}
-	tr := &state.Transition{Will: t.UserTask, Request: call.Request}
-	tr.Will.Assignee, tr.Will.Action = "", "unassign"
-	return b.change(n, t, bpmn.TaskAssigning, tr), nil
+	tr := &state.Transition{Target: t.UserTask, Request: call.Request}
+	tr.Target.Assignee, tr.Target.Action = "", "unassign"
+	return tx.UserTasks.beginTransition(n, t, bpmn.TaskAssigning, tr), nil
 }
 
 // UpdateTask changes attributes of a user task.
@@ -79,37 +84,39 @@ type UpdateTask struct {
 	Action string
 }
 
-func (c *UpdateTask) execute(b *Batch, call Call) (any, *Rejection) {
-	n, t, r := b.openTask(c.Key, "updated")
+// Execute implements Command.
+func (c *UpdateTask) Execute(tx *Tx, call Call) (any, *Rejection) {
+	n, t, r := tx.UserTasks.forCommand(c.Key, "updated")
 	if r != nil {
 		return nil, r
 	}
 	if c.TaskChange == (TaskChange{}) && c.Action == "" {
-		return nil, reject(InvalidArgument, "The field 'changeset' must change at least one of candidateGroups, candidateUsers, dueDate, followUpDate and priority "+
+		return nil, Reject(InvalidArgument, "The field 'changeset' must change at least one of candidateGroups, candidateUsers, dueDate, followUpDate and priority "+
 			"of user task %d, or the request must have an action, but there is neither.", c.Key)
 	}
-	if r := c.check(c.Key); r != nil {
+	if r := c.validate(c.Key); r != nil {
 		return nil, r
 	}
-	tr := &state.Transition{Will: t.UserTask, Request: call.Request}
-	b.applyTaskChange(&c.TaskChange, &tr.Will)
-	tr.Will.Action = orElse(c.Action, "update")
-	return b.change(n, t, bpmn.TaskUpdating, tr), nil
+	tr := &state.Transition{Target: t.UserTask, Request: call.Request}
+	tx.UserTasks.applyChange(&c.TaskChange, &tr.Target)
+	tr.Target.Action = cmp.Or(c.Action, "update")
+	return tx.UserTasks.beginTransition(n, t, bpmn.TaskUpdating, tr), nil
 }
 
-// CompleteTask ends a user task well: its element completes with the variables.
+// CompleteTask completes a user task and passes its variables to the element.
 type CompleteTask struct {
 	Key       int64
 	Variables []byte
 	Action    string
 }
 
-func (c *CompleteTask) execute(b *Batch, call Call) (any, *Rejection) {
-	n, t, r := b.openTask(c.Key, "completed")
+// Execute implements Command.
+func (c *CompleteTask) Execute(tx *Tx, call Call) (any, *Rejection) {
+	n, t, r := tx.UserTasks.forCommand(c.Key, "completed")
 	if r != nil {
 		return nil, r
 	}
-	tr := &state.Transition{Will: t.UserTask, Variables: c.Variables, Request: call.Request}
-	tr.Will.Action = orElse(c.Action, "complete")
-	return b.change(n, t, bpmn.TaskCompleting, tr), nil
+	tr := &state.Transition{Target: t.UserTask, Variables: c.Variables, Request: call.Request}
+	tr.Target.Action = cmp.Or(c.Action, "complete")
+	return tx.UserTasks.beginTransition(n, t, bpmn.TaskCompleting, tr), nil
 }

@@ -10,11 +10,12 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// An activity with a compensation boundary event is noted in its scope when it completes. A compensation event runs the handlers of what was noted, all
-// at once, and waits for them. A sub-process that completes hands its notes up, with its variables as they were; one that is ended drops them.
+// When an activity with a compensation boundary event completes, its scope stores a state.Compensable. A compensation
+// throw event starts the handlers of these records in parallel and waits for them. A completing sub-process passes its
+// records to its parent with a snapshot of its variables; a terminated one discards them.
 
-// compensationOf is the compensation boundary event of an activity, nil when it has none.
-func compensationOf(el *bpmn.Element) *bpmn.Element {
+// CompensationBoundary returns the compensation boundary event of an activity, or nil.
+func CompensationBoundary(el *bpmn.Element) *bpmn.Element {
 	for _, b := range el.Boundaries {
 		if b.Event == bpmn.CompensationEvent {
 			return b
@@ -23,128 +24,114 @@ func compensationOf(el *bpmn.Element) *bpmn.Element {
 	return nil
 }
 
-// toUndo lists what has completed in an activity that completes, each with the variables that it would be undone with.
-func (b *Batch) toUndo(n *node) ([]*state.Done, *failure) {
-	if !n.inst.Done {
+// nestedCompensables returns the compensation records inside the completing scope n, with n's local variables added.
+func nestedCompensables(tx *Tx, n *Node) ([]*state.Compensable, *Failure) {
+	if !n.Instance.HasCompensables {
 		return nil, nil
 	}
-	locals, f := b.localVariables(n)
+	locals, f := tx.Variables.locals(n)
 	if f != nil {
 		return nil, f
 	}
-	all, bytes := b.tx.DoneIn(n.inst.Key), 0
+	all, bytes := tx.State.Compensables(n.Instance.Key), 0
 	for _, d := range all {
-		if bytes += len(locals) + len(d.Locals); bytes > maxDocument {
-			return nil, tooHeavy(fmt.Sprintf("The variables of '%s' are kept for each of the %d activities in it that may be undone, and together they", n.el.ID, len(all)))
+		if bytes += len(locals) + len(d.Locals); bytes > maxPayloadBytes {
+			return nil, payloadTooLarge(fmt.Sprintf("The variables of '%s' are kept for each of the %d activities in it that may be undone, and together they", n.Element.ID, len(all)))
 		}
 	}
 	for _, d := range all {
-		d.Activity, d.Locals = int32(n.el.Index), overDocument(locals, d.Locals)
+		d.Activity, d.Locals = int32(n.Element.Index), MergeObjects(locals, d.Locals)
 	}
 	return all, nil
 }
 
-// noteDone notes an activity that completes, and what has completed in it.
-func (b *Batch) noteDone(scope, n *node, inside []*state.Done) {
+// recordCompensables stores in scope the compensation records from inside n, and one for n if it has a handler.
+func recordCompensables(tx *Tx, scope, n *Node, inside []*state.Compensable) {
 	for _, d := range inside {
-		b.written += len(d.Locals)
-		b.tx.PutDone(scope.inst.Key, d)
+		tx.Scheduler.bytesWritten += len(d.Locals)
+		tx.State.PutCompensable(scope.Instance.Key, d)
 	}
-	event := compensationOf(n.el)
+	event := CompensationBoundary(n.Element)
 	if event != nil {
-		b.tx.PutDone(scope.inst.Key, &state.Done{Number: b.newKey(), Boundary: int32(event.Index), Activity: int32(n.el.Index)})
+		tx.State.PutCompensable(scope.Instance.Key, &state.Compensable{Number: tx.NewKey(), Boundary: int32(event.Index), Activity: int32(n.Element.Index)})
 	}
-	if (event != nil || n.inst.Done) && !scope.inst.Done {
-		scope.inst.Done = true
-		b.put(scope.inst)
-	}
-}
-
-// overDocument puts the variables of one document over those of another.
-func overDocument(under, over []byte) []byte {
-	if len(over) == 0 {
-		return under
-	}
-	doc := []byte{'{'}
-	hidden := documentVariables(over)
-	eachEntry(under, func(name string, value []byte) {
-		if _, found := hidden.Lookup(name); !found {
-			doc = append(appendName(doc, name), value...)
-		}
-	})
-	eachEntry(over, func(name string, value []byte) { doc = append(appendName(doc, name), value...) })
-	return append(doc, '}')
-}
-
-func (b *Batch) forgetDone(n *node) {
-	for _, d := range b.tx.DoneIn(n.inst.Key) {
-		b.tx.DeleteDone(n.inst.Key, d.Number)
+	if (event != nil || n.Instance.HasCompensables) && !scope.Instance.HasCompensables {
+		scope.Instance.HasCompensables = true
+		tx.Instances.MarkDirty(scope.Instance)
 	}
 }
 
-// compensate starts the handlers of what a compensation event asks for. What is still active is not undone, nor what has completed in it. It returns true when there
-// are any handlers.
-func (b *Batch) compensate(n *node) bool {
-	scope := b.parent(n)
-	n.inst.Left = b.startHandlers(n, scope)
-	if scope.el.Type == bpmn.EventSubProcess {
-		n.inst.Left += b.startHandlers(n, b.parent(scope))
+func deleteCompensables(tx *Tx, n *Node) {
+	for _, d := range tx.State.Compensables(n.Instance.Key) {
+		tx.State.DeleteCompensable(n.Instance.Key, d.Number)
 	}
-	b.put(n.inst)
-	return n.inst.Left > 0
+}
+
+// compensate starts the handlers that the throw event n invokes, and reports whether there are any. Activities that are
+// still active, and everything inside them, are not compensated.
+func compensate(tx *Tx, n *Node) bool {
+	scope := tx.Instances.Parent(n)
+	n.Instance.Remaining = startHandlers(tx, n, scope)
+	if scope.Element.Type == bpmn.EventSubProcess {
+		n.Instance.Remaining += startHandlers(tx, n, tx.Instances.Parent(scope))
+	}
+	tx.Instances.MarkDirty(n.Instance)
+	return n.Instance.Remaining > 0
 }
 
 // startHandlers activates the handlers that the throw event n invokes in one scope, and returns their number.
-func (b *Batch) startHandlers(n, scope *node) int32 {
-	all := slices.DeleteFunc(b.tx.DoneIn(scope.inst.Key), func(d *state.Done) bool { return n.el.Compensate != nil && int(d.Activity) != n.el.Compensate.Index })
-	slices.SortFunc(all, func(x, y *state.Done) int { return cmp.Compare(x.Number, y.Number) })
+func startHandlers(tx *Tx, n, scope *Node) int32 {
+	all := slices.DeleteFunc(tx.State.Compensables(scope.Instance.Key), func(d *state.Compensable) bool {
+		return n.Element.Compensate != nil && int(d.Activity) != n.Element.Compensate.Index
+	})
+	slices.SortFunc(all, func(x, y *state.Compensable) int { return cmp.Compare(x.Number, y.Number) })
 	for _, d := range all {
-		b.tx.DeleteDone(scope.inst.Key, d.Number)
-		event := n.m.process.Elements[d.Boundary]
-		b.tellPassed(scope, event)
-		scope.inst.Tokens++
-		b.put(scope.inst)
-		b.push(n.inst.Root, step{Op: opActivate, Key: scope.inst.Key, Element: int32(event.Handler.Index), Data: d.Locals, At: n.inst.Key})
+		tx.State.DeleteCompensable(scope.Instance.Key, d.Number)
+		event := n.Model.Process.Elements[d.Boundary]
+		tx.Records.emitInstantEvent(scope, event)
+		scope.Instance.Tokens++
+		tx.Instances.MarkDirty(scope.Instance)
+		tx.Schedule(n.Instance.Root, Step{Op: OpActivate, Key: scope.Instance.Key, Element: int32(event.Handler.Index), Data: d.Locals, At: n.Instance.Key})
 	}
 	return int32(len(all))
 }
 
 // terminateOuterHandlers terminates the handlers that the throw event n invoked outside its event sub-process.
 // Handlers in the event's own scope are terminated with that scope.
-func (b *Batch) terminateOuterHandlers(n *node) {
-	if n.inst.Left == 0 || n.el.Scope.Type != bpmn.EventSubProcess {
+func terminateOuterHandlers(tx *Tx, n *Node) {
+	if n.Instance.Remaining == 0 || n.Element.Scope.Type != bpmn.EventSubProcess {
 		return
 	}
-	outer := b.parent(b.parent(n))
-	if closed(outer) {
+	outer := tx.Instances.Parent(tx.Instances.Parent(n))
+	if IsClosing(outer) {
 		return
 	}
-	for _, key := range b.children(outer.inst.Key) {
-		if b.instance(key).Compensates == n.inst.Key {
-			b.push(n.inst.Root, step{Op: opTerminate, Key: key})
+	for _, key := range tx.Instances.Children(outer.Instance.Key) {
+		if tx.Instances.Get(key).Compensates == n.Instance.Key {
+			tx.Schedule(n.Instance.Root, Step{Op: OpTerminate, Key: key})
 		}
 	}
 }
 
-// tellPassed gives the read model an event that happens without any life of its own.
-func (b *Batch) tellPassed(scope *node, el *bpmn.Element) {
-	r := &record.ElementInstance{Key: b.newKey(), DefinitionKey: scope.m.def.Key, DefinitionID: scope.m.def.ID, ProcessInstance: scope.inst.Process,
-		RootInstance: scope.inst.Root, ScopeKey: scope.inst.Key, ElementID: el.ID, ElementName: orElse(el.Name, el.ID), Type: el.Type.String(),
-		State: stateCompleted, StartedAt: b.now, EndedAt: b.now, TenantID: scope.m.def.TenantID}
-	b.countElement(el, elementActivated)
-	b.countElement(el, elementCompleted)
-	b.emit(r)
+// emitInstantEvent emits a completed element instance for an event that is never stored in the state.
+func (rs *Records) emitInstantEvent(scope *Node, el *bpmn.Element) {
+	r := &record.ElementInstance{Key: rs.tx.NewKey(), DefinitionKey: scope.Model.Definition.Key, DefinitionID: scope.Model.Definition.ID, ProcessInstance: scope.Instance.Process,
+		RootInstance: scope.Instance.Root, ScopeKey: scope.Instance.Key, ElementID: el.ID, ElementName: cmp.Or(el.Name, el.ID), Type: el.Type.String(),
+		State: stateCompleted, StartedAt: rs.tx.now, EndedAt: rs.tx.now, TenantID: scope.Model.Definition.TenantID}
+	rs.tx.metrics.countElement(el, elementActivated)
+	rs.tx.metrics.countElement(el, elementCompleted)
+	rs.tx.Emit(r)
 }
 
-// handled tells a compensation event that one of its handlers has ended.
-func (b *Batch) handled(event int64) {
-	n := b.node(event)
-	if n == nil || n.inst.Stage != state.Work {
+// finishCompensationHandler counts an ended handler, and completes the throw event after the last one.
+func finishCompensationHandler(tx *Tx, event int64) {
+	n := tx.Instances.Node(event)
+	if n == nil || n.Instance.Stage != state.Work {
 		return
 	}
-	n.inst.Left--
-	b.put(n.inst)
-	if n.inst.Left == 0 {
-		b.push(n.inst.Root, step{Op: opComplete, Key: event})
+	n.Instance.Remaining--
+	tx.Instances.MarkDirty(n.Instance)
+	if n.Instance.Remaining == 0 {
+		tx.Schedule(n.Instance.Root, Step{Op: opComplete, Key: event})
 	}
 }

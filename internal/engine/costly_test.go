@@ -1,32 +1,35 @@
-package engine
+package engine_test
 
 import (
 	"math/rand/v2"
 	"testing"
+
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 )
 
 // Whoever comes with many instances of long expressions is served at once: a process that was costly once waits for its turn.
 func TestCostlyStepsLetOthersGoFirst(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "costly")
 	part := n.parts[0]
-	part.e.stepLimit = maxSteps
+	part.e.Tuning().StepLimit = engine.MaxCommandSteps
 	xml, err := modelXML("process heavy\nstart hs -> script ha expr=\"=count(for i in 1..(if cheap then 1 else 30000) return i)\" result=r -> service hb type=heavy -> end he")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, refused, err := n.deploy(&File{Name: "heavy.bpmn", Content: []byte(xml)}); err != nil || refused != nil {
-		t.Fatal(err, refused)
+	if _, rejection, err := n.deploy(&deployment.File{Name: "heavy.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
-	create := func(b *Batch, process, vars string) {
-		b.Process(&CreateInstance{ProcessID: process, Version: -1, Variables: []byte(vars)}, Call{})
+	create := func(tx *engine.Tx, process, vars string) {
+		tx.Process(&engine.CreateInstance{ProcessID: process, Version: -1, Variables: []byte(vars)}, engine.Call{})
 	}
 	jobs := func() int { return len(takePicture(part).jobs) }
-	n.batch(part, func(b *Batch) {
-		b.Crowd()
+	n.batch(part, func(tx *engine.Tx) {
+		tx.Scheduler.SetContended()
 		for range 20 {
-			create(b, "heavy", `{"cheap":false}`)
+			create(tx, "heavy", `{"cheap":false}`)
 		}
-		create(b, "good", `{}`)
+		create(tx, "good", `{}`)
 	})
 	if got := jobs(); got != 1 { // the first costly one has taught the engine, and waits now as well
 		t.Errorf("a batch with 20 costly instances and a good one has led to %d jobs, want that of the good one", got)
@@ -36,21 +39,21 @@ func TestCostlyStepsLetOthersGoFirst(t *testing.T) {
 		if rounds == 100 {
 			t.Fatalf("after %d rounds there are %d jobs, want 21", rounds, jobs())
 		}
-		n.batch(part, func(b *Batch) {
-			b.Within(func() bool { return false })
-			b.Round()
+		n.batch(part, func(tx *engine.Tx) {
+			tx.Scheduler.LimitTime(func() bool { return false })
+			tx.RunRound()
 		})
 	}
 	if rounds < 19 {
 		t.Errorf("19 costly steps were done in %d rounds: somebody has waited for several", rounds)
 	}
-	for range costlyFor { // it is cheap from now on
-		n.batch(part, func(b *Batch) { create(b, "heavy", `{"cheap":true}`) })
+	for range engine.ExpensivePenalty { // it is cheap from now on
+		n.batch(part, func(tx *engine.Tx) { create(tx, "heavy", `{"cheap":true}`) })
 	}
 	before := jobs()
-	n.batch(part, func(b *Batch) {
-		b.Crowd()
-		create(b, "heavy", `{"cheap":true}`)
+	n.batch(part, func(tx *engine.Tx) {
+		tx.Scheduler.SetContended()
+		create(tx, "heavy", `{"cheap":true}`)
 	})
 	if jobs() != before+1 {
 		t.Error("a process that is costly no longer still has to wait")
@@ -61,25 +64,25 @@ func TestCostlyStepsLetOthersGoFirst(t *testing.T) {
 func TestCostlyWorkEndsWhileSpaceIsSpared(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "costly")
 	part := n.parts[0]
-	part.e.stepLimit = maxSteps
+	part.e.Tuning().StepLimit = engine.MaxCommandSteps
 	xml, err := modelXML("process heavy\nstart hs -> script ha expr=\"=count(for i in 1..30000 return i)\" result=r -> service hb type=heavy -> end he")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, refused, err := n.deploy(&File{Name: "heavy.bpmn", Content: []byte(xml)}); err != nil || refused != nil {
-		t.Fatal(err, refused)
+	if _, rejection, err := n.deploy(&deployment.File{Name: "heavy.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
 	key := n.start("heavy", `{}`)
-	n.batch(part, func(b *Batch) {
-		b.Crowd()
-		b.Process(&CompleteJob{Key: n.jobOf(key)}, Call{})
+	n.batch(part, func(tx *engine.Tx) {
+		tx.Scheduler.SetContended()
+		tx.Process(&engine.CompleteJob{Key: n.jobOf(key)}, engine.Call{})
 	})
 	if !n.lives(key) {
 		t.Fatal("it did not have to wait")
 	}
-	n.batch(part, func(b *Batch) {
-		b.Spare()
-		b.Round()
+	n.batch(part, func(tx *engine.Tx) {
+		tx.Scheduler.SetLowOnSpace()
+		tx.RunRound()
 	})
 	if n.lives(key) {
 		t.Error("its last job was completed, but it has not ended, and keeps its space")

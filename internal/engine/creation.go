@@ -5,7 +5,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// Created answers CreateInstance: at once, or with Await when the instance has completed.
+// Created is the response to CreateInstance.
 type Created struct {
 	Key           int64
 	DefinitionKey int64
@@ -13,113 +13,114 @@ type Created struct {
 	Version       int32
 	Tenant        string
 	Tags          []string
-	Business      string
-	Variables     []byte // a document; nil: {}
+	BusinessID    string
+	Variables     []byte // JSON object; nil unless the result was awaited
 }
 
-func createdReply(n *node, p *state.Process) *Created {
-	return &Created{Key: n.inst.Key, DefinitionKey: n.m.def.Key, ProcessID: n.m.def.ID, Version: n.m.def.Version,
-		Tenant: p.Tenant, Tags: p.Tags, Business: p.Business}
+func createdReply(n *Node, p *state.Process) *Created {
+	return &Created{Key: n.Instance.Key, DefinitionKey: n.Model.Definition.Key, ProcessID: n.Model.Definition.ID, Version: n.Model.Definition.Version,
+		Tenant: p.Tenant, Tags: p.Tags, BusinessID: p.BusinessID}
 }
 
-// createInstance makes a process instance without any token.
-func (b *Batch) createInstance(m *model, p *state.Process, root int64) *node {
-	p.Key = b.newKey()
+// createInstance creates a process instance without tokens. root is 0 unless a call activity creates it.
+func (lc *Lifecycle) createInstance(m *Model, p *state.Process, root int64) *Node {
+	p.Key = lc.tx.NewKey()
 	if root == 0 {
 		root = p.Key
-		b.usage(p.Tenant).ProcessInstances++
-		if p.Business != "" {
-			b.tx.HoldBusinessID(p.Tenant, p.ProcessID, p.Business, p.Key)
+		lc.tx.metrics.usage(p.Tenant).ProcessInstances++
+		if p.BusinessID != "" {
+			lc.tx.State.AddBusinessID(p.Tenant, p.ProcessID, p.BusinessID, p.Key)
 		}
 	}
-	inst := &state.Instance{Key: p.Key, Process: p.Key, Root: root, Definition: m.def.Key, Stage: state.Work, StartedAt: b.now}
-	b.add(inst)
-	b.putProcess(p)
-	b.tx.AddToDefinition(m.def.Key, p.Key)
-	n := &node{inst, m.process.Root, m}
-	b.countElement(n.el, elementActivated)
-	b.tellProcess(n, p, stateActive, 0)
+	inst := &state.Instance{Key: p.Key, Process: p.Key, Root: root, Definition: m.Definition.Key, Stage: state.Work, StartedAt: lc.tx.now}
+	lc.tx.Instances.add(inst)
+	lc.tx.Instances.PutProcess(p)
+	lc.tx.State.AddToDefinition(m.Definition.Key, p.Key)
+	n := &Node{inst, m.Process.Root, m}
+	lc.tx.metrics.countElement(n.Element, elementActivated)
+	lc.tx.Records.emitProcessInstance(n, p, StateActive, 0)
 	return n
 }
 
-// startElement puts the first token of a scope on an element.
-func (b *Batch) startElement(scope *node, element int32, vars []byte) {
-	scope.inst.Tokens++
-	b.put(scope.inst)
-	b.push(scope.inst.Root, step{Op: opActivate, Key: scope.inst.Key, Element: element, Data: vars})
+// startElement adds a token to a scope and schedules the activation of an element.
+func (lc *Lifecycle) startElement(scope *Node, element int32, vars []byte) {
+	scope.Instance.Tokens++
+	lc.tx.Instances.MarkDirty(scope.Instance)
+	lc.tx.Schedule(scope.Instance.Root, Step{Op: OpActivate, Key: scope.Instance.Key, Element: element, Data: vars})
 }
 
-// startInside starts at an element, opening the sub-processes around it that are not open yet.
-func (b *Batch) startInside(root *node, el *bpmn.Element) {
+// startNested starts an element, first creating missing instances of the sub-processes around it.
+func (lc *Lifecycle) startNested(root *Node, el *bpmn.Element) {
 	var path []*bpmn.Element
 	for s := el.Scope; s.Scope != nil; s = s.Scope {
 		path = append(path, s)
 	}
 	scope := root
 	for i := len(path) - 1; i >= 0; i-- {
-		if startsNewInnerInstance(path[i], el) {
-			scope = b.makeScope(scope, path[i], nil)
+		if StartsNewInnerInstance(path[i], el) {
+			scope = lc.CreateScope(scope, path[i], nil)
 		} else {
-			scope = b.openScope(scope, path[i])
+			scope = lc.findOrCreateScope(scope, path[i])
 		}
 	}
-	b.startElement(scope, int32(el.Index), nil)
+	lc.startElement(scope, int32(el.Index), nil)
 }
 
-// openScope finds or makes the instance of a sub-process, without starting its own start event.
-func (b *Batch) openScope(parent *node, el *bpmn.Element) *node {
-	for _, key := range b.children(parent.inst.Key) {
-		if n := b.node(key); n.el == el && takesTokens(n) {
+// findOrCreateScope returns an active instance of the sub-process el in parent, creating one if necessary.
+func (lc *Lifecycle) findOrCreateScope(parent *Node, el *bpmn.Element) *Node {
+	for _, key := range lc.tx.Instances.Children(parent.Instance.Key) {
+		if n := lc.tx.Instances.Node(key); n.Element == el && AcceptsTokens(n) {
 			return n
 		}
 	}
-	return b.makeScope(parent, el, nil)
+	return lc.CreateScope(parent, el, nil)
 }
 
-// makeScope creates an active instance of el with the local variables vars, without running its start event.
-func (b *Batch) makeScope(parent *node, el *bpmn.Element, vars []byte) *node {
-	parent.inst.Tokens++
-	b.put(parent.inst)
-	inst := &state.Instance{Key: b.newKey(), Process: parent.inst.Process, Root: parent.inst.Root,
-		Definition: parent.inst.Definition, Element: int32(el.Index), Scope: parent.inst.Key, Stage: state.Work, StartedAt: b.now}
-	b.add(inst)
-	n := &node{inst, el, parent.m}
-	b.countElement(n.el, elementActivated)
-	b.tell(n, stateActive)
-	b.initAdHocVariables(n)
-	b.setLocals(n, vars)
-	b.waitInScope(n)
+// CreateScope creates an active instance of el with the local variables vars, without running its start event.
+func (lc *Lifecycle) CreateScope(parent *Node, el *bpmn.Element, vars []byte) *Node {
+	parent.Instance.Tokens++
+	lc.tx.Instances.MarkDirty(parent.Instance)
+	inst := &state.Instance{Key: lc.tx.NewKey(), Process: parent.Instance.Process, Root: parent.Instance.Root,
+		Definition: parent.Instance.Definition, Element: int32(el.Index), Scope: parent.Instance.Key, Stage: state.Work, StartedAt: lc.tx.now}
+	lc.tx.Instances.add(inst)
+	n := &Node{inst, el, parent.Model}
+	lc.tx.metrics.countElement(n.Element, elementActivated)
+	lc.tx.Records.EmitInstance(n, StateActive)
+	initAdHocVariables(lc.tx, n)
+	lc.tx.Variables.SetLocals(n, vars)
+	lc.subscribeScope(n)
 	return n
 }
 
-// waitInScope opens what a scope waits for that was not begun by its start event. That it can be done was checked (checkStarts).
-func (b *Batch) waitInScope(n *node) {
-	if catches, f := b.evaluateCatches(n); f == nil {
-		b.openCatches(n, catches)
+// subscribeScope opens the subscriptions of a scope that skipped its start event. The command has already checked that
+// they can be evaluated.
+func (lc *Lifecycle) subscribeScope(n *Node) {
+	if catches, f := lc.tx.Subscriptions.evaluateAll(n); f == nil {
+		lc.tx.Subscriptions.Open(n, catches)
 	}
 }
 
-// endsAfter tells whether the process instance was created to end after this element.
-func (b *Batch) endsAfter(n *node) bool {
-	p := b.process(n.inst.Process)
+// terminatesAfter reports whether a runtime instruction terminates the process instance after the element of n.
+func (lc *Lifecycle) terminatesAfter(n *Node) bool {
+	p := lc.tx.Instances.Process(n.Instance.Process)
 	for _, el := range p.TerminateAfter {
-		if el == n.inst.Element {
+		if el == n.Instance.Element {
 			return true
 		}
 	}
 	return false
 }
 
-// answerWaiting answers who awaits the completion of a process instance.
-func (b *Batch) answerWaiting(n *node, p *state.Process, how string) {
+// replyWithResult responds to a CreateInstance that awaits the end of the process instance.
+func replyWithResult(tx *Tx, n *Node, p *state.Process, finalState string) {
 	if p.Request == 0 {
 		return
 	}
-	if how != stateCompleted {
-		b.reply(p.Request, nil, reject(InvalidState, "Process instance %d was terminated before it completed.", p.Key))
+	if finalState != stateCompleted {
+		tx.Reply(p.Request, nil, Reject(InvalidState, "Process instance %d was terminated before it completed.", p.Key))
 		return
 	}
 	reply := createdReply(n, p)
-	reply.Variables = n.inst.TriggerVars
-	b.reply(p.Request, reply, nil)
+	reply.Variables = n.Instance.Payload
+	tx.Reply(p.Request, reply, nil)
 }

@@ -1,44 +1,55 @@
-// Package engine is the state machine that runs processes: what happens to a partition's state when a command comes.
+// Package engine is the state machine that executes BPMN processes on one partition.
 //
-// It is a function of (state, now, command). A Batch reads and writes state through a transaction and collects what must
-// happen outside in an Outcome: records for the read model, replies, letters to other partitions, job types that
-// have new work. It performs nothing of that itself. It knows no clock, no goroutine, no randomness and no I/O (a test
-// forbids the imports), so the same commands give the same outcome, in a test as on a busy cluster.
+// The engine is a deterministic function of the state, the time and a command. A [Tx] reads and writes the state and
+// collects all side effects in an [Outcome]: records for the read model, replies, inter-partition messages and newly
+// available jobs. The engine uses no clock, goroutines, randomness or I/O, so a test can replay any execution.
 //
-// How an element lives: its instance stores the stage it has reached, and goes on from there after a wait, an incident or a restart
-// (stages.go). What a stage has done is never done again.
+// # Example
 //
-//	Inputs ─► StartListeners ─► Begin ─► Work ─► Outputs ─► EndListeners ─► Leave ─► gone
-//	   └─────────────┴────────────┴───────┴─────────┴─────────────┴───────────┴────► Terminate ─► gone
+// A worker completes the job of the process "start -> service task -> end":
 //
-// How work is shared: a command checks, writes what its answer promises, and pushes steps; only steps move instances, and each is short
-// (steps.go). What a command causes runs at once, first in, first out, so parallel paths go forward side by side, in the order of the original: of several
-// flows, the one that stands last in the file first. What finds no time in the command's slice is stored under its root process instance, and those with
-// stored steps take turns (turns.go). So an instance that goes round for ever, or that has 50,000 elements, costs its neighbours a slice.
+//	e := commands.NewEngine(engine.Options{Partition: 1, Partitions: 1})
+//	tx := e.Begin(state.NewTx(kv, 1), nowMillis)
+//	tx.Process(&engine.CompleteJob{Key: jobKey}, engine.Call{Request: 7})
+//	outcome := tx.End()
 //
-// A failure on the way (an expression, a mapping, a condition, a missing process …) becomes an incident on the element. A panic, which is a defect of
-// ours, stops the one root process instance it belongs to (panics.go).
+// Process does the following:
 //
-// The words:
+//  1. [CompleteJob.Execute] validates the command, deletes the job and schedules an opComplete [Step] for the task.
+//  2. The [Scheduler] runs that step. [Lifecycle] applies the task's output mappings, removes its element instance and
+//     schedules [OpTakeFlow] for the outgoing sequence flow.
+//  3. That step activates the end event. It has no work, so another opComplete step completes it.
+//  4. The process instance has no tokens left, so a last opComplete step completes it.
 //
-//	word        means                                                        stored in         ended by
-//	root        the process instance that nobody called; owner of its steps  instance          its last token, or cancel
-//	step        one move, bounded in time                                    memory, or queue  perform
-//	turn        an owner's slice; a round is everybody's                     turn              1,000 steps, or time
-//	stage       how far an element instance has come                         instance          the next one
-//	token       a reason for a scope to stay: a child, a flow taken, a wait  counted in scope  tokenGone
-//	catch       an event that an instance waits for                          subscriptions     closeCatches
-//	letter      what a partition tells another or itself                     outbox, or queue  the confirmation
-//	stopped     a root on which the engine panicked                          stopped           cancel
-//	aside       a letter, due thing or step that nobody could handle         aside             an operator
+// The outcome holds the final records of the job, the task, the end event and the process instance, and the reply to
+// request 7. The partition commits kv and only then sends the reply.
 //
-// What an element is stands in its file (element_*.go), which registers its kind. Adding one is adding its file and a scenario under
-// testdata. A family of commands is a file too (command_*.go).
+// # Lifecycle
 //
-// Invariants:
-//   - A command is refused before it has written anything.
-//   - In each scope: Tokens = element instances in it + tokens waiting at joins + tokens on their way in steps. Resting - 1 counts the first two.
-//   - Steps of one root are done in the order in which they were pushed.
-//   - When a process instance ends, nothing of it stays in the state.
-//   - Letters between partitions are handled once (letters.go).
+// An element instance stores its stage and resumes there after a wait state, an incident or a restart:
+//
+//	Inputs ─► StartListeners ─► Begin ─► Work ─► Outputs ─► EndListeners ─► Leave ─► removed
+//	   └─────────────┴────────────┴───────┴─────────┴─────────────┴───────────┴────► Terminate ─► removed
+//
+// The behavior of each element type is in an element_*.go file. A [Failure], such as an invalid expression result,
+// becomes an incident. A panic stops only the root process instance that caused it (recovery.go).
+//
+// # Scheduling
+//
+// A step is one short state transition. Its owner is usually the root process instance, the top of a hierarchy of call
+// activities. Steps run first in, first out, so parallel branches advance alternately. Steps that do not fit into the
+// time slice of their command are stored in their owner's queue and run in later rounds (scheduler_round.go).
+//
+// # Packages
+//
+// This package imports state and record. The packages audit, deployment, globaltables, modification, migration and
+// batchop build on it, and package commands connects them through [Extensions].
+//
+// # Invariants
+//
+//   - A command is rejected before it changes the state.
+//   - The tokens of a scope are its children, the tokens at its joins and the tokens in scheduled steps.
+//   - The steps of one owner run in the order in which they were scheduled.
+//   - An ended process instance leaves nothing in the state.
+//   - An inter-partition message takes effect exactly once (outbox.go).
 package engine

@@ -4,50 +4,38 @@ import (
 	"fmt"
 
 	"github.com/tutti-io/tutti/bpmn"
-	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 func init() {
-	register(bpmn.BusinessRuleTask, kind{behavior: businessRuleTask{}})
+	register(bpmn.BusinessRuleTask, elementKind{behavior: businessRuleTask{}})
 }
 
-// businessRuleTask evaluates a decision into its result variable; without one it is a job for a worker.
+// businessRuleTask evaluates a called decision into the result variable, or creates a job if it calls none.
 type businessRuleTask struct{ jobTask }
 
-func (t businessRuleTask) begin(b *Batch, n *node) (bool, *failure) {
-	called := n.el.Decision
+func (t businessRuleTask) begin(tx *Tx, n *Node) (bool, *Failure) {
+	called := n.Element.Decision
 	if called == nil {
-		return t.jobTask.begin(b, n)
+		return t.jobTask.begin(tx, n)
 	}
-	vars := scopeVariables{b, n.inst.Key}
-	id, f := b.evaluateText(called.ID, vars)
+	vars := tx.Variables.InScope(n.Instance.Key)
+	id, f := tx.Expressions.evaluateString(called.ID, vars)
 	if f != nil {
 		return false, f
 	}
-	d := b.boundDecision(n, id)
+	d := tx.Definitions.boundDecision(n, id)
 	if d == nil {
-		return false, &failure{Type: "CALLED_DECISION_ERROR", Message: fmt.Sprintf(
+		return false, &Failure{Type: "CALLED_DECISION_ERROR", Message: fmt.Sprintf(
 			"Business rule task '%s' evaluates decision '%s'%s, but no such decision is deployed. Deploy it and resolve the incident.",
-			n.el.ID, id, bindingText(called.Binding, called.VersionTag))}
+			n.Element.ID, id, describeBinding(called.Binding, called.VersionTag))}
 	}
-	e := b.evaluateDecision(d, vars, n)
+	e := evaluateDecision(tx, d, vars, n)
 	if e.Failure != "" {
-		return false, &failure{Type: "DECISION_EVALUATION_ERROR", Message: fmt.Sprintf(
+		return false, &Failure{Type: "DECISION_EVALUATION_ERROR", Message: fmt.Sprintf(
 			"Decision '%s' could not be evaluated: %s", e.FailedDecision, e.Failure)}
 	}
 	doc := append(appendName([]byte{'{'}, called.ResultVariable), e.Output...)
-	n.inst.TriggerVars = append(doc, '}')
-	b.put(n.inst)
+	n.Instance.Payload = append(doc, '}')
+	tx.Instances.MarkDirty(n.Instance)
 	return false, nil
-}
-
-func (b *Batch) boundDecision(n *node, id string) *state.Decision {
-	tenant := n.m.def.TenantID
-	switch n.el.Decision.Binding {
-	case bpmn.BindingVersionTag:
-		return b.tx.DecisionTagged(tenant, id, n.el.Decision.VersionTag)
-	case bpmn.BindingDeployment:
-		return b.decisionOfDeployment(tenant, id, n.m.def.DeploymentKey)
-	}
-	return b.tx.DecisionVersion(tenant, id, -1)
 }

@@ -9,99 +9,78 @@ import (
 )
 
 func init() {
-	register(bpmn.CallActivity, kind{behavior: callActivity{}})
+	register(bpmn.CallActivity, elementKind{behavior: callActivity{}})
 }
 
 const calledElementError = "CALLED_ELEMENT_ERROR"
 
 // callActivity runs an instance of another process and waits for its end.
-type callActivity struct{ passing }
+type callActivity struct{ passThrough }
 
-func (callActivity) begin(b *Batch, n *node) (bool, *failure) {
-	call := n.el.Called
-	own := scopeVariables{b, n.inst.Key}
-	id, f := b.evaluateText(call.ProcessID, own)
+func (callActivity) begin(tx *Tx, n *Node) (bool, *Failure) {
+	call := n.Element.Called
+	own := tx.Variables.InScope(n.Instance.Key)
+	id, f := tx.Expressions.evaluateString(call.ProcessID, own)
 	if f != nil {
 		return false, f
 	}
-	m, f := b.calledModel(n, id)
+	m, f := calledModel(tx, n, id)
 	if f != nil {
 		return false, f
 	}
-	parent := b.process(n.inst.Process)
+	parent := tx.Instances.Process(n.Instance.Process)
 	if parent.Depth+1 > maxCallDepth {
-		return false, &failure{Type: calledElementError, Message: fmt.Sprintf(
+		return false, &Failure{Type: calledElementError, Message: fmt.Sprintf(
 			"Call activity '%s' would be call number %d above one another; at most %d are allowed. Is process '%s' calling itself without end?",
-			n.el.ID, parent.Depth+1, maxCallDepth, id)}
+			n.Element.ID, parent.Depth+1, maxCallDepth, id)}
 	}
-	vars, f := b.variablesForChild(n)
+	vars, f := variablesForChild(tx, n)
 	if f != nil {
 		return false, f
 	}
-	p := &state.Process{Parent: n.inst.Process, ParentElement: n.inst.Key, Depth: parent.Depth + 1,
-		Tenant: parent.Tenant, ProcessID: m.def.ID, Tags: parent.Tags}
-	child := b.createInstance(m, p, n.inst.Root)
-	n.inst.Called = child.inst.Key
-	b.put(n.inst)
-	eachEntry(vars, func(name string, value []byte) {
-		b.writeVariable(child, name, nil, state.Variable{Value: value, Origin: state.OriginParentProcess})
+	p := &state.Process{Parent: n.Instance.Process, ParentElement: n.Instance.Key, Depth: parent.Depth + 1,
+		Tenant: parent.Tenant, ProcessID: m.Definition.ID, Tags: parent.Tags}
+	child := tx.Lifecycle.createInstance(m, p, n.Instance.Root)
+	n.Instance.Called = child.Instance.Key
+	tx.Instances.MarkDirty(n.Instance)
+	EachField(vars, func(name string, value []byte) {
+		tx.Variables.write(child, name, nil, state.Variable{Value: value, Origin: state.OriginParentProcess})
 	})
-	b.startProcess(child, state.Start{Element: int32(m.process.NoneStart.Index)})
+	tx.Lifecycle.startProcess(child, state.Start{Element: int32(m.Process.NoneStart.Index)})
 	return true, nil
 }
 
-// calledModel finds the process to call.
-func (b *Batch) calledModel(n *node, id string) (*model, *failure) {
-	def := b.boundDefinition(n, id)
+// calledModel returns the process that the call activity n starts.
+func calledModel(tx *Tx, n *Node, id string) (*Model, *Failure) {
+	def := tx.Definitions.boundProcess(n, id)
 	if def == nil {
-		return nil, &failure{Type: calledElementError, Message: fmt.Sprintf(
+		return nil, &Failure{Type: calledElementError, Message: fmt.Sprintf(
 			"Call activity '%s' calls process '%s'%s, but no such process is deployed. Deploy it and resolve the incident.",
-			n.el.ID, id, bindingText(n.el.Called.Binding, n.el.Called.VersionTag))}
+			n.Element.ID, id, describeBinding(n.Element.Called.Binding, n.Element.Called.VersionTag))}
 	}
-	m := b.readable(def.Key)
+	m := tx.Definitions.ReadableModel(def.Key)
 	if m == nil {
-		return nil, &failure{Type: calledElementError, Message: fmt.Sprintf(
-			"Call activity '%s' calls process '%s', whose version %d cannot be read any more. Deploy the process anew and resolve the incident.", n.el.ID, id, def.Version)}
+		return nil, &Failure{Type: calledElementError, Message: fmt.Sprintf(
+			"Call activity '%s' calls process '%s', whose version %d cannot be read any more. Deploy the process anew and resolve the incident.", n.Element.ID, id, def.Version)}
 	}
-	if m.process.NoneStart == nil {
-		return nil, &failure{Type: calledElementError, Message: fmt.Sprintf(
-			"Call activity '%s' calls process '%s', which has no none start event. Only a process with one can be called.", n.el.ID, id)}
+	if m.Process.NoneStart == nil {
+		return nil, &Failure{Type: calledElementError, Message: fmt.Sprintf(
+			"Call activity '%s' calls process '%s', which has no none start event. Only a process with one can be called.", n.Element.ID, id)}
 	}
 	return m, nil
 }
 
-func (b *Batch) boundDefinition(n *node, id string) *state.Definition {
-	tenant := n.m.def.TenantID
-	switch n.el.Called.Binding {
-	case bpmn.BindingVersionTag:
-		return b.tx.DefinitionTagged(tenant, id, n.el.Called.VersionTag)
-	case bpmn.BindingDeployment:
-		return b.definitionOfDeployment(tenant, id, n.m.def.DeploymentKey)
+// variablesForChild returns the initial variables of the called process: all visible ones, or only the mapped inputs.
+func variablesForChild(tx *Tx, n *Node) ([]byte, *Failure) {
+	if n.Element.Called.PropagateAllParent {
+		return tx.Variables.visible(n.Instance.Key, nil)
 	}
-	return b.tx.DefinitionVersion(tenant, id, -1)
+	return tx.Variables.locals(n)
 }
 
-func bindingText(binding bpmn.Binding, tag string) string {
-	switch binding {
-	case bpmn.BindingVersionTag:
-		return fmt.Sprintf(" with version tag '%s'", tag)
-	case bpmn.BindingDeployment:
-		return " of its own deployment"
-	}
-	return ""
-}
-
-// variablesForChild is what the called process starts with: everything visible, or what the input mappings made.
-func (b *Batch) variablesForChild(n *node) ([]byte, *failure) {
-	if n.el.Called.PropagateAllParent {
-		return b.visible(n.inst.Key, nil)
-	}
-	return b.localVariables(n)
-}
-
-func (callActivity) terminate(b *Batch, n *node) bool {
-	if n.inst.Called != 0 {
-		b.push(n.inst.Root, step{Op: opTerminate, Key: n.inst.Called, Loop: n.howToEnd()})
+func (callActivity) terminate(tx *Tx, n *Node) bool {
+	if n.Instance.Called != 0 {
+		tx.Schedule(n.Instance.Root, Step{Op: OpTerminate, Key: n.Instance.Called, Loop: n.terminationFlag()})
 		return false
 	}
 	return true
@@ -114,22 +93,22 @@ func wantsResult(el *bpmn.Element) bool {
 		(el.Called.PropagateAllChild || len(el.Outputs) > 0 || slices.ContainsFunc(el.Listeners, isEndListener))
 }
 
-// childEnded takes a called process instance's end up in the call activity.
-func (b *Batch) childEnded(child *node, p *state.Process, how string) {
-	n := b.node(p.ParentElement)
+// onCalledInstanceEnded continues the call activity whose child process instance has ended.
+func onCalledInstanceEnded(tx *Tx, child *Node, p *state.Process, finalState string) {
+	n := tx.Instances.Node(p.ParentElement)
 	if n == nil {
 		return
 	}
-	n.inst.Called = 0
-	b.put(n.inst)
+	n.Instance.Called = 0
+	tx.Instances.MarkDirty(n.Instance)
 	switch {
-	case n.inst.Stage == state.Terminate:
-		b.terminated(n)
-	case how == stateCompleted:
-		n.inst.TriggerVars = child.inst.TriggerVars
-		b.push(n.inst.Root, step{Op: opComplete, Key: n.inst.Key})
-	default: // a child ends only with its call activity; of this one a modification has left nothing, and so of what waits for it
-		b.countModification(n)
-		b.push(n.inst.Root, step{Op: opTerminate, Key: n.inst.Key, Loop: child.howToEnd()})
+	case n.Instance.Stage == state.Terminate:
+		tx.Lifecycle.finishTermination(n)
+	case finalState == stateCompleted:
+		n.Instance.Payload = child.Instance.Payload
+		tx.Schedule(n.Instance.Root, Step{Op: opComplete, Key: n.Instance.Key})
+	default: // a modification emptied the child, so the call activity is terminated too
+		tx.Lifecycle.CountModification(n)
+		tx.Schedule(n.Instance.Root, Step{Op: OpTerminate, Key: n.Instance.Key, Loop: child.terminationFlag()})
 	}
 }

@@ -1,36 +1,34 @@
 package engine
 
-import (
-	"github.com/tutti-io/tutti/bpmn"
-)
+import "github.com/tutti-io/tutti/bpmn"
 
 func init() {
-	register(bpmn.IntermediateCatchEvent, kind{behavior: catchEvent{},
-		events: events(bpmn.MessageEvent, bpmn.TimerEvent, bpmn.SignalEvent, bpmn.LinkEvent, bpmn.ConditionalEvent)})
-	register(bpmn.ReceiveTask, kind{behavior: catchEvent{}})
-	register(bpmn.EventBasedGateway, kind{behavior: eventGateway{}, ignoresMappings: true})
+	register(bpmn.IntermediateCatchEvent, elementKind{behavior: catchEvent{},
+		events: eventSet(bpmn.MessageEvent, bpmn.TimerEvent, bpmn.SignalEvent, bpmn.LinkEvent, bpmn.ConditionalEvent)})
+	register(bpmn.ReceiveTask, elementKind{behavior: catchEvent{}})
+	register(bpmn.EventBasedGateway, elementKind{behavior: eventGateway{}, ignoresMappings: true})
 }
 
-// catchEvent waits for its message, timer or signal; what it waits for is opened with the boundary events' (catch.go).
-type catchEvent struct{ passing }
+// catchEvent is the behavior of intermediate catch events and receive tasks. Subscriptions triggers them.
+type catchEvent struct{ passThrough }
 
-func (catchEvent) begin(_ *Batch, n *node) (bool, *failure) {
-	return !n.el.AfterEventGateway && n.el.Event != bpmn.LinkEvent, nil // what its gateway or link waited for has happened
+func (catchEvent) begin(_ *Tx, n *Node) (bool, *Failure) {
+	return !n.Element.AfterEventGateway && n.Element.Event != bpmn.LinkEvent, nil // otherwise the event has already occurred
 }
 
-func (catchEvent) awaits(el *bpmn.Element) []*bpmn.Element {
+func (catchEvent) ownEvents(el *bpmn.Element) []*bpmn.Element {
 	if el.AfterEventGateway || el.Event == bpmn.LinkEvent {
 		return nil
 	}
 	return []*bpmn.Element{el}
 }
 
-// eventGateway waits for the events behind it; the first that happens takes its token over.
-type eventGateway struct{ passing }
+// eventGateway waits for the events that follow it. The first to occur takes over its token.
+type eventGateway struct{ passThrough }
 
-func (eventGateway) begin(*Batch, *node) (bool, *failure) { return true, nil }
+func (eventGateway) begin(*Tx, *Node) (bool, *Failure) { return true, nil }
 
-func (eventGateway) awaits(el *bpmn.Element) []*bpmn.Element {
+func (eventGateway) ownEvents(el *bpmn.Element) []*bpmn.Element {
 	out := make([]*bpmn.Element, 0, len(el.Outgoing)+len(el.Boundaries))
 	for _, f := range el.Outgoing {
 		out = append(out, f.Target)

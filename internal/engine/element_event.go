@@ -1,30 +1,28 @@
 package engine
 
-import (
-	"github.com/tutti-io/tutti/bpmn"
-)
+import "github.com/tutti-io/tutti/bpmn"
 
 func init() {
-	register(bpmn.StartEvent, kind{behavior: startEvent{}, ignoresInputs: always,
-		takesEvent: func(el *bpmn.Element) bool { return !startsEventSubProcess(el) },
-		events: events(bpmn.NoEvent, bpmn.MessageEvent, bpmn.TimerEvent, bpmn.SignalEvent,
-			bpmn.ConditionalEvent, bpmn.ErrorEvent, bpmn.EscalationEvent)}) // the last two of event sub-processes
-	register(bpmn.BoundaryEvent, kind{behavior: passing{}, ignoresInputs: always, takesEvent: always,
-		events: events(bpmn.MessageEvent, bpmn.TimerEvent, bpmn.ErrorEvent, bpmn.SignalEvent, bpmn.EscalationEvent, bpmn.CompensationEvent,
+	register(bpmn.StartEvent, elementKind{behavior: startEvent{}, ignoresInputs: always,
+		storesPayload: func(el *bpmn.Element) bool { return !startsEventSubProcess(el) },
+		events: eventSet(bpmn.NoEvent, bpmn.MessageEvent, bpmn.TimerEvent, bpmn.SignalEvent,
+			// errors and escalations only start event sub-processes
+			bpmn.ConditionalEvent, bpmn.ErrorEvent, bpmn.EscalationEvent)})
+	register(bpmn.BoundaryEvent, elementKind{behavior: passThrough{}, ignoresInputs: always, storesPayload: always,
+		events: eventSet(bpmn.MessageEvent, bpmn.TimerEvent, bpmn.ErrorEvent, bpmn.SignalEvent, bpmn.EscalationEvent, bpmn.CompensationEvent,
 			bpmn.ConditionalEvent)})
 }
 
-// startEvent opens what the scope that it starts waits for: its boundary events and event sub-processes. Their
-// expressions see the variables that the start event brought.
-type startEvent struct{ passing }
+// startEvent opens the subscriptions of its scope when it completes, so that their expressions see its payload.
+type startEvent struct{ passThrough }
 
-func (startEvent) leave(b *Batch, n *node) ([]*bpmn.Flow, *failure) {
-	if scope := b.parent(n); !scope.inst.Catches && len(catchable(scope.el)) > 0 {
-		catches, f := b.evaluateCatches(scope)
+func (startEvent) leave(tx *Tx, n *Node) ([]*bpmn.Flow, *Failure) {
+	if scope := tx.Instances.Parent(n); !scope.Instance.HasSubscriptions && len(CatchEvents(scope.Element)) > 0 {
+		catches, f := tx.Subscriptions.evaluateAll(scope)
 		if f != nil {
 			return nil, f
 		}
-		b.openCatches(scope, catches)
+		tx.Subscriptions.Open(scope, catches)
 	}
-	return n.el.Outgoing, nil
+	return n.Element.Outgoing, nil
 }

@@ -5,35 +5,35 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// An event sub-process waits while its scope is active: its start event is one of the events that the scope's instance waits
-// for. Interrupting, it takes the place of everything else in the scope, once; otherwise it runs beside it, any number of times.
+// A scope subscribes to the start events of its event sub-processes. An interrupting one terminates the scope's other
+// children and runs at most once. A non-interrupting one runs in parallel, any number of times.
 
-// startsEventSubProcess tells whether an event is the start of an event sub-process, for the scope that waits for it.
+// startsEventSubProcess reports whether el is the start event of an event sub-process.
 func startsEventSubProcess(el *bpmn.Element) bool {
 	return el.Type == bpmn.StartEvent && el.Scope.Type == bpmn.EventSubProcess
 }
 
-// startEventSubProcess lets the start event of an event sub-process happen in its scope.
-func (b *Batch) startEventSubProcess(scope *node, start *bpmn.Element, vars []byte) {
+// startEventSubProcess triggers an event sub-process of scope with the payload vars.
+func startEventSubProcess(tx *Tx, scope *Node, start *bpmn.Element, vars []byte) {
 	element := int32(start.Scope.Index)
 	if !start.Interrupting {
-		scope.inst.Tokens++
-		b.put(scope.inst)
-		b.push(scope.inst.Root, step{Op: opActivate, Key: scope.inst.Key, Element: element, Data: vars})
+		scope.Instance.Tokens++
+		tx.Instances.MarkDirty(scope.Instance)
+		tx.Schedule(scope.Instance.Root, Step{Op: OpActivate, Key: scope.Instance.Key, Element: element, Data: vars})
 		return
 	}
-	scope.inst.Interrupted = true
-	scope.inst.Triggered, scope.inst.TriggerVars = element+1, vars
-	b.put(scope.inst)
-	b.cancelJob(scope) // the job of an ad-hoc sub-process
-	b.closeSome(scope, startsEventSubProcess)
-	b.drainScope(scope, 0)
-	if scope.inst.Tokens == 0 {
-		b.startInterruption(scope)
+	scope.Instance.Interrupted = true
+	scope.Instance.Triggered, scope.Instance.Payload = element+1, vars
+	tx.Instances.MarkDirty(scope.Instance)
+	tx.Jobs.Cancel(scope) // the job of an ad-hoc sub-process
+	tx.Subscriptions.CloseMatching(scope, startsEventSubProcess)
+	tx.Lifecycle.drainScope(scope, 0)
+	if scope.Instance.Tokens == 0 {
+		tx.Lifecycle.startInterruption(scope)
 	}
 }
 
-// takesEventSubProcess tells whether a scope can still take such an event.
-func takesEventSubProcess(scope *node) bool {
-	return scope.inst.Stage == state.Work && !scope.inst.Interrupted && !scope.inst.Draining
+// canStartEventSubProcess reports whether a scope is active and has not been interrupted.
+func canStartEventSubProcess(scope *Node) bool {
+	return scope.Instance.Stage == state.Work && !scope.Instance.Interrupted && !scope.Instance.Draining
 }

@@ -7,22 +7,22 @@ import (
 )
 
 func init() {
-	register(bpmn.InclusiveGateway, kind{behavior: inclusiveGateway{}, choosesOnEntry: true, ignoresMappings: true})
+	register(bpmn.InclusiveGateway, elementKind{behavior: inclusiveGateway{}, completesInline: true, ignoresMappings: true})
 }
 
-// inclusiveGateway takes every flow whose condition is true, and the default flow only when none is. As a join it waits while
-// anything active in its scope can still reach it over a flow that brought no token yet.
-type inclusiveGateway struct{ passing }
+// inclusiveGateway takes every flow whose condition is true, or else the default flow. As a join it waits while an
+// active element of its scope can still reach an incoming flow that has no token.
+type inclusiveGateway struct{ passThrough }
 
-func (inclusiveGateway) leave(b *Batch, n *node) ([]*bpmn.Flow, *failure) {
+func (inclusiveGateway) leave(tx *Tx, n *Node) ([]*bpmn.Flow, *Failure) {
 	var taken []*bpmn.Flow
-	vars := scopeVariables{b, n.inst.Key}
-	for _, f := range n.el.Outgoing {
-		if f == n.el.Default {
+	vars := tx.Variables.InScope(n.Instance.Key)
+	for _, f := range n.Element.Outgoing {
+		if f == n.Element.Default {
 			continue
 		}
 		if f.Condition != nil {
-			ok, fail := b.evaluateBool(*f.Condition, vars)
+			ok, fail := tx.Expressions.evaluateBool(*f.Condition, vars)
 			if fail != nil {
 				return nil, fail
 			}
@@ -33,33 +33,33 @@ func (inclusiveGateway) leave(b *Batch, n *node) ([]*bpmn.Flow, *failure) {
 		taken = append(taken, f)
 	}
 	switch {
-	case len(taken) > 0 || len(n.el.Outgoing) == 0:
+	case len(taken) > 0 || len(n.Element.Outgoing) == 0:
 		return taken, nil
-	case n.el.Default != nil:
-		return []*bpmn.Flow{n.el.Default}, nil
+	case n.Element.Default != nil:
+		return []*bpmn.Flow{n.Element.Default}, nil
 	}
-	return nil, &failure{Type: conditionError, Message: fmt.Sprintf(
+	return nil, &Failure{Type: conditionError, Message: fmt.Sprintf(
 		"None of the %d outgoing flows of gateway '%s' can be taken: every condition is false and there is no default flow. "+
-			"Change the variables that the conditions read and resolve the incident.", len(n.el.Outgoing), n.el.ID)}
+			"Change the variables that the conditions read and resolve the incident.", len(n.Element.Outgoing), n.Element.ID)}
 }
 
-// waitAtInclusive keeps a token at an inclusive join; settle decides when it goes on.
-func (b *Batch) waitAtInclusive(scope *node, f *bpmn.Flow) {
+// waitAtInclusiveJoin parks a token at an inclusive join until checkInclusiveJoins releases it.
+func waitAtInclusiveJoin(tx *Tx, scope *Node, f *bpmn.Flow) {
 	gateway := int32(f.Target.Index)
-	tokens := b.tx.JoinTokens(scope.inst.Key, gateway, int32(f.Index)) + 1
-	b.tx.SetJoinTokens(scope.inst.Key, gateway, int32(f.Index), tokens)
-	if gateway < b.e.joinsFrom[scope.inst.Key] {
-		b.e.joinsFrom[scope.inst.Key] = gateway
+	tokens := tx.State.Joins.Tokens(scope.Instance.Key, gateway, int32(f.Index)) + 1
+	tx.State.Joins.SetTokens(scope.Instance.Key, gateway, int32(f.Index), tokens)
+	if gateway < tx.engine.firstWaitingJoin[scope.Instance.Key] {
+		tx.engine.firstWaitingJoin[scope.Instance.Key] = gateway
 	}
-	scope.inst.Joining++
-	b.rest(scope.inst, +1)
-	b.put(scope.inst)
-	b.moved(scope)
+	scope.Instance.Joining++
+	tx.Instances.addResting(scope.Instance, +1)
+	tx.Instances.MarkDirty(scope.Instance)
+	scheduleJoinCheck(tx, scope)
 }
 
-// moved notes that a token of a scope has moved, which may be what an inclusive join waited for.
-func (b *Batch) moved(scope *node) {
-	if scope.inst.Joining > 0 {
-		b.push(scope.inst.Root, step{Op: opSettle, Key: scope.inst.Key})
+// scheduleJoinCheck schedules checkInclusiveJoins after a token has moved, if the scope has waiting joins.
+func scheduleJoinCheck(tx *Tx, scope *Node) {
+	if scope.Instance.Joining > 0 {
+		tx.Schedule(scope.Instance.Root, Step{Op: OpCheckJoins, Key: scope.Instance.Key})
 	}
 }

@@ -9,52 +9,51 @@ import (
 )
 
 func init() {
-	register(bpmn.SendTask, kind{behavior: messageThrow{}})
+	register(bpmn.SendTask, elementKind{behavior: messageThrow{}})
 }
 
-// messageThrow is a send task or a throwing message event: it publishes its message, or is a job for a worker.
+// messageThrow is the behavior of send tasks and message throw events. It publishes the message or creates a job.
 type messageThrow struct{ jobTask }
 
-func (t messageThrow) begin(b *Batch, n *node) (bool, *failure) {
-	if n.el.Message == nil || n.el.Message.Publish == nil {
-		return t.jobTask.begin(b, n)
+func (t messageThrow) begin(tx *Tx, n *Node) (bool, *Failure) {
+	if n.Element.Message == nil || n.Element.Message.Publish == nil {
+		return t.jobTask.begin(tx, n)
 	}
-	m, f := b.preparePublication(n)
+	m, f := preparePublication(tx, n)
 	if f != nil {
 		return false, f
 	}
-	b.send(b.partitionOf(m.CorrelationKey), m)
+	tx.Send(tx.Subscriptions.partitionOf(m.CorrelationKey), m)
 	return false, nil
 }
 
-// preparePublication evaluates what an element publishes. The message carries the element's own variables, which its input
-// mappings make.
-func (b *Batch) preparePublication(n *node) (*publication, *failure) {
-	vars, p := scopeVariables{b, n.inst.Key}, n.el.Message.Publish
-	own, f := b.localVariables(n)
+// preparePublication evaluates the message that n publishes. Its payload is the local variables of n.
+func preparePublication(tx *Tx, n *Node) (*publication, *Failure) {
+	vars, p := tx.Variables.InScope(n.Instance.Key), n.Element.Message.Publish
+	own, f := tx.Variables.locals(n)
 	if f != nil {
 		return nil, f
 	}
-	m := &publication{Tenant: n.m.def.TenantID, Variables: own}
-	if m.Name, f = b.evaluateText(n.el.Message.NameExpr, vars); f != nil {
+	m := &publication{Tenant: n.Model.Definition.TenantID, Variables: own}
+	if m.Name, f = tx.Expressions.evaluateString(n.Element.Message.NameExpr, vars); f != nil {
 		return nil, f
 	}
-	if m.CorrelationKey, f = b.correlationKey(p.CorrelationKey, vars); f != nil {
+	if m.CorrelationKey, f = tx.Expressions.evaluateCorrelationKey(p.CorrelationKey, vars); f != nil {
 		return nil, f
 	}
-	if m.ID, f = b.evaluateOptionalText(p.MessageID, vars); f != nil {
+	if m.ID, f = tx.Expressions.evaluateOptionalString(p.MessageID, vars); f != nil {
 		return nil, f
 	}
-	m.TimeToLive, f = b.timeToLive(p.TimeToLive, vars)
+	m.TimeToLive, f = tx.Expressions.evaluateTimeToLive(p.TimeToLive, vars)
 	return m, f
 }
 
-// timeToLive computes how long a message is kept, in milliseconds.
-func (b *Batch) timeToLive(e bpmn.Expression, vars scopeVariables) (int64, *failure) {
+// evaluateTimeToLive evaluates a message's time to live, in milliseconds.
+func (ex *Expressions) evaluateTimeToLive(e bpmn.Expression, vars ScopeVariables) (int64, *Failure) {
 	if e.IsZero() {
 		return 0, nil
 	}
-	r, f := b.evaluate(e, vars)
+	r, f := ex.evaluate(e, vars)
 	if f != nil {
 		return 0, f
 	}
@@ -64,18 +63,18 @@ func (b *Batch) timeToLive(e bpmn.Expression, vars scopeVariables) (int64, *fail
 	}
 	d, err := schedule.ParseDuration(text)
 	if err != nil {
-		return 0, &failure{Type: extractValueError, Message: fmt.Sprintf(
-			"The time to live '%s' must give a duration, but gave '%s': %v.", e.Source, text, err) + describe(r.warnings)}
+		return 0, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
+			"The time to live '%s' must give a duration, but gave '%s': %v.", e.Source, text, err) + formatWarnings(r.warnings)}
 	}
-	end, ok := d.AddTo(b.now)
-	if !ok || end < b.now {
-		return 0, &failure{Type: extractValueError, Message: fmt.Sprintf(
+	end, ok := d.AddTo(ex.tx.now)
+	if !ok || end < ex.tx.now {
+		return 0, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
 			"The time to live '%s' must lead to a time that the clock can hold and not back, but gave '%s'.", e.Source, text)}
 	}
-	return end - b.now, nil
+	return end - ex.tx.now, nil
 }
 
-// publication is a message that an element publishes, on its way to where messages of its correlation key live.
+// publication carries a BPMN message published by an element to the partition of its correlation key.
 type publication struct {
 	Name           string
 	CorrelationKey string
@@ -85,9 +84,8 @@ type publication struct {
 	Variables      []byte
 }
 
-func (*publication) kind() byte { return kindPublication }
+func (*publication) Kind() byte { return kindPublication }
 
-// Fields visits the fields.
 func (m *publication) Fields(c *codec.Codec) {
 	c.String(&m.Name)
 	c.String(&m.CorrelationKey)
@@ -97,9 +95,9 @@ func (m *publication) Fields(c *codec.Codec) {
 	c.Bytes(&m.Variables)
 }
 
-// handle publishes the message, unless one with its id is there already.
-func (m *publication) handle(b *Batch, _ int32) {
+// Handle publishes the message, unless a message with the same id is buffered.
+func (m *publication) Handle(tx *Tx, _ int32) {
 	p := &PublishMessage{Name: m.Name, CorrelationKey: m.CorrelationKey, ID: m.ID, TimeToLive: m.TimeToLive,
 		Variables: m.Variables, Tenant: m.Tenant}
-	_, _ = p.execute(b, Call{})
+	_, _ = p.Execute(tx, Call{})
 }

@@ -1,38 +1,36 @@
 package engine
 
-import (
-	"github.com/tutti-io/tutti/bpmn"
-)
+import "github.com/tutti-io/tutti/bpmn"
 
 func init() {
-	register(bpmn.ParallelGateway, kind{behavior: passing{}, ignoresMappings: true})
+	register(bpmn.ParallelGateway, elementKind{behavior: passThrough{}, ignoresMappings: true})
 }
 
-// join lets a token arrive at a joining parallel gateway. It returns true when the last flow was waiting for it: then
-// one token of each flow becomes the one that goes on.
-func (b *Batch) join(scope *node, f *bpmn.Flow) bool {
+// joinParallel adds the token on f to a parallel join and reports whether the join fires. Firing merges one token of
+// each incoming flow into one.
+func joinParallel(tx *Tx, scope *Node, f *bpmn.Flow) bool {
 	gateway := int32(f.Target.Index)
-	tokens := b.tx.JoinTokens(scope.inst.Key, gateway, int32(f.Index)) + 1
+	tokens := tx.State.Joins.Tokens(scope.Instance.Key, gateway, int32(f.Index)) + 1
 	complete := tokens == 1
 	for _, in := range f.Target.Incoming {
 		if in != f && complete {
-			complete = b.tx.JoinTokens(scope.inst.Key, gateway, int32(in.Index)) > 0
+			complete = tx.State.Joins.Tokens(scope.Instance.Key, gateway, int32(in.Index)) > 0
 		}
 	}
 	if !complete {
-		b.tx.SetJoinTokens(scope.inst.Key, gateway, int32(f.Index), tokens)
-		b.rest(scope.inst, +1)
+		tx.State.Joins.SetTokens(scope.Instance.Key, gateway, int32(f.Index), tokens)
+		tx.Instances.addResting(scope.Instance, +1)
 		return false
 	}
 	for _, in := range f.Target.Incoming {
 		if in != f {
-			left := b.tx.JoinTokens(scope.inst.Key, gateway, int32(in.Index)) - 1
-			b.tx.SetJoinTokens(scope.inst.Key, gateway, int32(in.Index), left)
+			left := tx.State.Joins.Tokens(scope.Instance.Key, gateway, int32(in.Index)) - 1
+			tx.State.Joins.SetTokens(scope.Instance.Key, gateway, int32(in.Index), left)
 		}
 	}
 	others := int32(len(f.Target.Incoming)) - 1
-	scope.inst.Tokens -= others
-	b.rest(scope.inst, -others)
-	b.put(scope.inst)
+	scope.Instance.Tokens -= others
+	tx.Instances.addResting(scope.Instance, -others)
+	tx.Instances.MarkDirty(scope.Instance)
 	return true
 }

@@ -1,11 +1,9 @@
 package engine
 
-import (
-	"github.com/tutti-io/tutti/bpmn"
-)
+import "github.com/tutti-io/tutti/bpmn"
 
-// Tasks without work are passed.
+// Manual and undefined tasks complete immediately.
 func init() {
-	register(bpmn.ManualTask, kind{behavior: passing{}, ignoresMappings: true})
-	register(bpmn.UndefinedTask, kind{behavior: passing{}, ignoresMappings: true})
+	register(bpmn.ManualTask, elementKind{behavior: passThrough{}, ignoresMappings: true})
+	register(bpmn.UndefinedTask, elementKind{behavior: passThrough{}, ignoresMappings: true})
 }

@@ -6,77 +6,77 @@ import (
 )
 
 func init() {
-	register(bpmn.ProcessType, kind{behavior: process{}, scope: true, startsInside: true})
+	register(bpmn.ProcessType, elementKind{behavior: processRoot{}, isScope: true, SubscribesAfterStart: true})
 }
 
-// process is what a process instance does: it gets its first tokens from what made it, and ends without any.
-type process struct{ passing }
+// processRoot is the behavior of the process element itself.
+type processRoot struct{ passThrough }
 
-func (process) begin(b *Batch, n *node) (bool, *failure) {
-	p := b.process(n.inst.Key)
-	b.place(n, p.Starts)
+func (processRoot) begin(tx *Tx, n *Node) (bool, *Failure) {
+	p := tx.Instances.Process(n.Instance.Key)
+	tx.Lifecycle.placeInitialTokens(n, p.Starts)
 	p.Starts = nil
-	b.putProcess(p)
+	tx.Instances.PutProcess(p)
 	return true, nil
 }
 
-// startProcess begins a process instance at elements, behind its start listeners.
-func (b *Batch) startProcess(n *node, starts ...state.Start) {
-	if len(n.el.Listeners) == 0 {
-		b.place(n, starts)
+// startProcess starts a process instance at the given elements, after its start listeners.
+func (lc *Lifecycle) startProcess(n *Node, starts ...state.Start) {
+	if len(n.Element.Listeners) == 0 {
+		lc.placeInitialTokens(n, starts)
 		return
 	}
-	p := b.process(n.inst.Key)
+	p := lc.tx.Instances.Process(n.Instance.Key)
 	p.Starts = starts
-	b.putProcess(p)
-	b.enter(n, state.StartListeners)
-	b.push(n.inst.Root, step{Op: opRun, Key: n.inst.Key})
+	lc.tx.Instances.PutProcess(p)
+	lc.enterStage(n, state.StartListeners)
+	lc.tx.Schedule(n.Instance.Root, Step{Op: opResume, Key: n.Instance.Key})
 }
 
-// place puts a token on each element at which a process instance begins. What the process waits for opens behind its start event; where it begins
-// elsewhere, here.
-func (b *Batch) place(n *node, starts []state.Start) {
+// placeInitialTokens activates the elements at which a process instance starts. If one is not a start event of the
+// process, it also opens the subscriptions of the process.
+func (lc *Lifecycle) placeInitialTokens(n *Node, starts []state.Start) {
 	waits := false
 	for _, s := range starts {
-		el := n.m.process.Elements[s.Element]
-		if el.Type == bpmn.StartEvent && el.Scope == n.el {
-			b.startElement(n, s.Element, s.Variables)
+		el := n.Model.Process.Elements[s.Element]
+		if el.Type == bpmn.StartEvent && el.Scope == n.Element {
+			lc.startElement(n, s.Element, s.Variables)
 			continue
 		}
 		if !waits {
 			waits = true
-			b.waitInScope(n)
+			lc.subscribeScope(n)
 		}
-		b.startInside(n, el)
+		lc.startNested(n, el)
 	}
 }
 
-// collectResult keeps the variables of a process instance that completes for who waits for them, as they go with it.
-func (b *Batch) collectResult(n *node) (f *failure) {
-	p := b.process(n.inst.Key)
+// captureProcessResult saves the variables of a completing process instance for an awaiting client or call activity.
+func captureProcessResult(tx *Tx, n *Node) (f *Failure) {
+	p := tx.Instances.Process(n.Instance.Key)
 	if p.Request != 0 {
-		n.inst.TriggerVars, f = b.visible(n.inst.Key, p.Fetch)
-	} else if caller := b.node(p.ParentElement); caller != nil && wantsResult(caller.el) {
-		n.inst.TriggerVars, f = b.localVariables(n)
+		n.Instance.Payload, f = tx.Variables.visible(n.Instance.Key, p.Fetch)
+	} else if caller := tx.Instances.Node(p.ParentElement); caller != nil && wantsResult(caller.Element) {
+		n.Instance.Payload, f = tx.Variables.locals(n)
 	}
 	return f
 }
 
-// processEnded follows the end of a process instance: who waits for it is answered, the caller goes on.
-func (b *Batch) processEnded(n *node, how string) {
-	p := b.process(n.inst.Key)
-	b.tx.DeleteProcess(p.Key)
-	if p.Business != "" && p.Parent == 0 {
-		b.tx.FreeBusinessID(p.Tenant, p.ProcessID, p.Business, p.Key)
+// onProcessEnded releases what an ended process instance holds and notifies the awaiting client or call activity.
+func onProcessEnded(tx *Tx, n *Node, finalState string) {
+	p := tx.Instances.Process(n.Instance.Key)
+	tx.State.DeleteProcess(p.Key)
+	if p.BusinessID != "" && p.Parent == 0 {
+		tx.State.RemoveBusinessID(p.Tenant, p.ProcessID, p.BusinessID, p.Key)
 	}
-	delete(b.processes, p.Key)
-	b.tx.RemoveFromDefinition(n.m.def.Key, p.Key)
-	b.definitionUnused(n.m.def)
-	b.answerWaiting(n, p, how)
+	delete(tx.Instances.processes, p.Key)
+	tx.State.RemoveFromDefinition(n.Model.Definition.Key, p.Key)
+	tx.Definitions.ReleaseIfUnused(n.Model.Definition)
+	replyWithResult(tx, n, p, finalState)
 	if p.CorrelationKey != "" {
-		b.unlockStart(p, n.m)
+		releaseStartLock(tx, p, n.Model)
 	}
 	if p.ParentElement != 0 {
-		b.childEnded(n, p, how)
+		onCalledInstanceEnded(tx, n, p, finalState)
 	}
 }

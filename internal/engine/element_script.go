@@ -3,22 +3,22 @@ package engine
 import "github.com/tutti-io/tutti/bpmn"
 
 func init() {
-	register(bpmn.ScriptTask, kind{behavior: scriptTask{}})
+	register(bpmn.ScriptTask, elementKind{behavior: scriptTask{}})
 }
 
-// scriptTask evaluates its expression into its result variable; without one it is a job for a worker.
+// scriptTask evaluates its expression into the result variable, or creates a job if it has no expression.
 type scriptTask struct{ jobTask }
 
-func (t scriptTask) begin(b *Batch, n *node) (bool, *failure) {
-	if n.el.Script == nil {
-		return t.jobTask.begin(b, n)
+func (t scriptTask) begin(tx *Tx, n *Node) (bool, *Failure) {
+	if n.Element.Script == nil {
+		return t.jobTask.begin(tx, n)
 	}
-	r, f := b.evaluate(n.el.Script.Expr, scopeVariables{b, n.inst.Key})
+	r, f := tx.Expressions.evaluate(n.Element.Script.Expr, tx.Variables.InScope(n.Instance.Key))
 	if f != nil {
 		return false, f
 	}
-	doc := append(appendName([]byte{'{'}, n.el.Script.ResultVariable), r.AppendJSON(nil)...)
-	n.inst.TriggerVars = append(doc, '}')
-	b.put(n.inst)
+	doc := append(appendName([]byte{'{'}, n.Element.Script.ResultVariable), r.AppendJSON(nil)...)
+	n.Instance.Payload = append(doc, '}')
+	tx.Instances.MarkDirty(n.Instance)
 	return false, nil
 }

@@ -1,21 +1,19 @@
 package engine
 
-import (
-	"github.com/tutti-io/tutti/bpmn"
-)
+import "github.com/tutti-io/tutti/bpmn"
 
 func init() {
-	register(bpmn.SubProcess, kind{behavior: container{}, scope: true, startsInside: true})
-	register(bpmn.EventSubProcess, kind{behavior: container{}, scope: true, startsInside: true})
+	register(bpmn.SubProcess, elementKind{behavior: subProcess{}, isScope: true, SubscribesAfterStart: true})
+	register(bpmn.EventSubProcess, elementKind{behavior: subProcess{}, isScope: true, SubscribesAfterStart: true})
 }
 
-// container is what an embedded sub-process does: hold tokens, and complete without them.
-type container struct{ passing }
+// subProcess is the behavior of embedded and event sub-processes.
+type subProcess struct{ passThrough }
 
-func (container) begin(b *Batch, n *node) (bool, *failure) {
-	n.inst.Tokens = 1
-	b.put(n.inst)
-	b.push(n.inst.Root, step{Op: opActivate, Key: n.inst.Key, Element: int32(n.el.Start.Index), Data: n.inst.TriggerVars})
-	n.inst.TriggerVars = nil // of an event sub-process: they belong to its start event
+func (subProcess) begin(tx *Tx, n *Node) (bool, *Failure) {
+	n.Instance.Tokens = 1
+	tx.Instances.MarkDirty(n.Instance)
+	tx.Schedule(n.Instance.Root, Step{Op: OpActivate, Key: n.Instance.Key, Element: int32(n.Element.Start.Index), Data: n.Instance.Payload})
+	n.Instance.Payload = nil // the payload of an event sub-process belongs to its start event
 	return true, nil
 }

@@ -1,69 +1,67 @@
 package engine
 
-import (
-	"github.com/tutti-io/tutti/bpmn"
-)
+import "github.com/tutti-io/tutti/bpmn"
 
 func init() {
-	register(bpmn.IntermediateThrowEvent, kind{behavior: throwEvent{}, ignoresInputs: publishesNothing,
-		events: events(bpmn.NoEvent, bpmn.MessageEvent, bpmn.SignalEvent, bpmn.EscalationEvent, bpmn.LinkEvent, bpmn.CompensationEvent)})
-	register(bpmn.EndEvent, kind{behavior: endEvent{}, ignoresInputs: publishesNothing,
-		events: events(bpmn.NoEvent, bpmn.TerminateEvent, bpmn.ErrorEvent, bpmn.MessageEvent, bpmn.SignalEvent, bpmn.EscalationEvent, bpmn.CompensationEvent)})
+	register(bpmn.IntermediateThrowEvent, elementKind{behavior: throwEvent{}, ignoresInputs: hasNoPayload,
+		events: eventSet(bpmn.NoEvent, bpmn.MessageEvent, bpmn.SignalEvent, bpmn.EscalationEvent, bpmn.LinkEvent, bpmn.CompensationEvent)})
+	register(bpmn.EndEvent, elementKind{behavior: endEvent{}, ignoresInputs: hasNoPayload,
+		events: eventSet(bpmn.NoEvent, bpmn.TerminateEvent, bpmn.ErrorEvent, bpmn.MessageEvent, bpmn.SignalEvent, bpmn.EscalationEvent, bpmn.CompensationEvent)})
 }
 
-// publishesNothing tells whether an event throws nothing that carries variables.
-func publishesNothing(el *bpmn.Element) bool {
+// hasNoPayload reports whether a throw event sends no variables.
+func hasNoPayload(el *bpmn.Element) bool {
 	return el.Event != bpmn.MessageEvent && el.Event != bpmn.SignalEvent
 }
 
-// throwEvent passes, after it has thrown what it has to throw.
+// throwEvent is the behavior of intermediate throw events.
 type throwEvent struct{ messageThrow }
 
-func (t throwEvent) begin(b *Batch, n *node) (bool, *failure) {
-	switch n.el.Event {
+func (t throwEvent) begin(tx *Tx, n *Node) (bool, *Failure) {
+	switch n.Element.Event {
 	case bpmn.MessageEvent:
-		return t.messageThrow.begin(b, n)
+		return t.messageThrow.begin(tx, n)
 	case bpmn.SignalEvent:
-		return false, b.throwSignal(n)
+		return false, throwSignal(tx, n)
 	case bpmn.EscalationEvent:
-		return b.throwEscalation(n)
+		return throwEscalation(tx, n)
 	case bpmn.CompensationEvent:
-		return b.compensate(n), nil
+		return compensate(tx, n), nil
 	}
 	return false, nil
 }
 
-func (throwEvent) leave(b *Batch, n *node) ([]*bpmn.Flow, *failure) {
-	if n.el.Event == bpmn.LinkEvent {
-		scope := b.parent(n)
-		scope.inst.Tokens++
-		b.put(scope.inst)
-		b.push(n.inst.Root, step{Op: opActivate, Key: scope.inst.Key, Element: int32(n.el.Link.Target.Index)})
+func (throwEvent) leave(tx *Tx, n *Node) ([]*bpmn.Flow, *Failure) {
+	if n.Element.Event == bpmn.LinkEvent {
+		scope := tx.Instances.Parent(n)
+		scope.Instance.Tokens++
+		tx.Instances.MarkDirty(scope.Instance)
+		tx.Schedule(n.Instance.Root, Step{Op: OpActivate, Key: scope.Instance.Key, Element: int32(n.Element.Link.Target.Index)})
 		return nil, nil
 	}
-	return n.el.Outgoing, nil
+	return n.Element.Outgoing, nil
 }
 
-func (t throwEvent) terminate(b *Batch, n *node) bool {
-	if n.el.Event == bpmn.CompensationEvent && !n.inst.Unasked { // a modification terminates only its own targets
-		b.terminateOuterHandlers(n)
+func (t throwEvent) terminate(tx *Tx, n *Node) bool {
+	if n.Element.Event == bpmn.CompensationEvent && !n.Instance.Forced { // a modification terminates only its own targets
+		terminateOuterHandlers(tx, n)
 	}
-	return t.messageThrow.terminate(b, n)
+	return t.messageThrow.terminate(tx, n)
 }
 
-// endEvent ends a path: quietly, by throwing an error, or by ending everything else in its scope.
+// endEvent extends throwEvent with error and terminate end events.
 type endEvent struct{ throwEvent }
 
-func (e endEvent) begin(b *Batch, n *node) (bool, *failure) {
-	if n.el.Event == bpmn.ErrorEvent {
-		return b.throwFrom(n)
+func (e endEvent) begin(tx *Tx, n *Node) (bool, *Failure) {
+	if n.Element.Event == bpmn.ErrorEvent {
+		return throwEndEventError(tx, n)
 	}
-	return e.throwEvent.begin(b, n)
+	return e.throwEvent.begin(tx, n)
 }
 
-func (endEvent) leave(b *Batch, n *node) ([]*bpmn.Flow, *failure) {
-	if n.el.Event == bpmn.TerminateEvent {
-		b.drainScope(b.parent(n), n.inst.Key)
+func (endEvent) leave(tx *Tx, n *Node) ([]*bpmn.Flow, *Failure) {
+	if n.Element.Event == bpmn.TerminateEvent {
+		tx.Lifecycle.drainScope(tx.Instances.Parent(n), n.Instance.Key)
 	}
 	return nil, nil
 }

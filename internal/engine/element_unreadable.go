@@ -1,18 +1,18 @@
 package engine
 
-// A model that cannot be read any more is a defect, of ours or of the disk. Nothing can go on by it, but its instances can be ended: the state
-// says what belongs to each of them, and their numbers still have names.
+// A bug or disk corruption can make a deployed model unparsable. Its instances cannot continue, but they can be
+// canceled, because the state records everything that belongs to them.
 
 func init() {
-	register(unreadableType, kind{behavior: unreadable{}, scope: true})
+	register(unreadableType, elementKind{behavior: unreadable{}, isScope: true})
 }
 
-// unreadable ends whatever an element instance may have been, and asks nobody.
-type unreadable struct{ passing }
+// unreadable is the behavior of placeholder elements. It terminates any kind of element without running listeners.
+type unreadable struct{ passThrough }
 
-func (unreadable) terminate(b *Batch, n *node) bool {
-	n.inst.Unasked = true
-	multiInstance{}.terminate(b, n)
-	userTask{}.terminate(b, n)
-	return callActivity{}.terminate(b, n)
+func (unreadable) terminate(tx *Tx, n *Node) bool {
+	n.Instance.Forced = true
+	multiInstance{}.terminate(tx, n)
+	userTask{}.terminate(tx, n)
+	return callActivity{}.terminate(tx, n)
 }

@@ -7,6 +7,5 @@ import (
 )
 
 func TestNestedStructsCanGainFields(t *testing.T) {
-	codectest.CheckNested(t, new(batchPlan), new(install), new(sweep), new(signalReach), new(varChanges),
-		new(trek), new(row), new(replica))
+	codectest.CheckNested(t, new(signalProgress), new(changeSet), new(stepRow))
 }

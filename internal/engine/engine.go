@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"fmt"
 	"math"
 
 	"github.com/tutti-io/tutti/bpmn"
@@ -12,26 +11,26 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// Limits that keep one command, one batch and one engine bounded.
+// Limits that bound the time and memory of a command, a transaction and an engine.
 const (
-	maxSteps        = 10_000  // steps of one command before the rest is stored and takes turns
-	maxTurn         = 1_000   // steps of one turn
-	maxPiece        = 256     // of something wide, in one step
-	maxPieceBytes   = 8 << 20 // of what that brings along
-	maxCachedModels = 1_000   // parsed models kept in memory, if they are small (parsed.go)
-	maxCallDepth    = 1_000   // call activities above one another
-	maxInstructions = 1_000   // of one command: all are checked and followed before anybody else's turn
-	maxAtOnce       = 1_000   // element instances that one modification or migration deals with itself; steps reach more
-	maxMessageBytes = 10_000  // of a job's or incident's error message
-	maxDuePerBatch  = 100     // due things handled in one batch
+	maxCommandSteps    = 10_000  // steps that a command runs before the rest is queued
+	maxSliceSteps      = 1_000   // steps in one time slice
+	MaxChunk           = 256     // element instances or subscriptions that one step processes
+	maxChunkBytes      = 8 << 20 // total payload of the steps that one step schedules
+	maxCacheEntries    = 1_000   // entries in each in-memory cache
+	maxCallDepth       = 1_000   // nesting depth of call activities
+	maxInstructions    = 1_000   // start or modification instructions in one command
+	MaxInlineInstances = 1_000   // element instances that a modification or migration handles within its command
+	maxMessageBytes    = 10_000  // length of a job's or incident's error message
+	maxDuePerTick      = 100     // due entries that one Tick processes
 )
 
-// Options describes an engine.
+// Options configures an Engine.
 type Options struct {
-	Partition  int32       // this one, from 1
-	Partitions int32       // how many there are
-	Limits     feel.Limits // of one expression
-	// UniqueBusinessIDs refuses a process instance while another one of the process has its business id.
+	Partition  int32       // number of this partition, starting at 1
+	Partitions int32       // number of partitions in the cluster
+	Limits     feel.Limits // evaluation limits, shared by all expressions of a step
+	// UniqueBusinessIDs rejects a new process instance while an active instance of the process has its business id.
 	UniqueBusinessIDs bool
 	// IDPattern restricts the ids of new users, groups, roles, tenants and mapping rules.
 	IDPattern identity.IDPattern
@@ -40,134 +39,115 @@ type Options struct {
 	GatewayDocumentOrder bool
 }
 
-// Engine decides for one partition. It holds nothing but caches: everything that matters is in the state.
+// Engine executes the commands of one partition. It holds only configuration and caches; all durable data is in the
+// partition's state. It must not be used concurrently.
 type Engine struct {
-	opts      Options
-	models    parsed[*model]            // by the key of their definition
-	decisions parsed[*dmn.Requirements] // by the key of their file
-	newest    map[string]int64          // definition by tenant and process id
-	shared    map[string]feel.Value     // what expressions see of the cluster variables, by tenant
-	directory *identity.Directory       // nil: to be read
-	listeners []*state.GlobalListener   // nil: to be read
-	offered   map[Work]int64            // no job of this kind on offer has a smaller key
-	had       map[state.Wanted]int64    // a process has had all kept messages up to this one
-	dueFrom   int64                     // nothing is due earlier
-	upstreams upstreams                 // from where tokens can come to inclusive joins
-	passed    map[passedBy]int64        // nobody up to this key can come to an inclusive join (settle.go)
-	joinsFrom map[int64]int32           // nobody waits at an inclusive join of this scope before this gateway (settle.go)
-	costly    map[any]int               // process definitions and decisions that take long (costly.go)
-	newJobs   bool                      // some became available since Rest was asked; perhaps in a batch that was thrown away
+	opts       Options
+	extensions Extensions
+	tuning     tuning
 
-	firstPlace  int64 // nobody has an earlier place in the first row of the round
-	costlyPlace int64 // nor in that of the costly
-	lastPlace   int64 // nor in the last, but for those who were passed over
-	passedOver  bool
+	models           modelCache[*Model]                // by process definition key
+	decisions        modelCache[*dmn.Requirements]     // by resource key
+	latestVersions   map[string]int64                  // definition key by tenant and process id
+	clusterVariables map[string]feel.Value             // value of the "camunda" variable by tenant
+	directory        *identity.Directory               // nil until loaded
+	listeners        []*state.GlobalListener           // nil until loaded
+	firstActivatable map[JobQueue]int64                // lower bound of the keys of activatable jobs
+	correlatedUpTo   map[state.CorrelationTarget]int64 // buffered messages up to this key are correlated
+	earliestDue      int64                             // lower bound of all due times
+	upstreams        upstreamCache                     // reachability sets of inclusive joins
+	joinCursors      map[joinCursorKey]int64           // children up to this key cannot reach the join
+	firstWaitingJoin map[int64]int32                   // by scope: lowest gateway that may hold tokens
+	expensive        map[any]int                       // remaining penalty by definition or decision
+	newJobs          bool                              // jobs became activatable since the last CheckIdle
 
-	stepLimit int                 // maxSteps; a test lowers it to see work stored
-	maxHops   int32               // maxHops; a test lowers it
-	atOnce    int                 // maxAtOnce, of a migration; a test lowers it
-	piece     int                 // maxPiece, of a look for joins or conditions; a test lowers it
-	disturb   func(step)          // a test's way to make the engine panic; nil in a server
-	observe   func(record.Record) // a test's view of every record in the order it is made; nil in a server
+	foregroundCursor int64 // lowest ticket that may be waiting in the foreground lane
+	expensiveCursor  int64 // the same for the expensive lane
+	backgroundCursor int64 // the same for the background lane, ignoring skipped queues
+	hasSkipped       bool
 }
 
-// New returns the engine of a partition.
-func New(o Options) *Engine {
+// tuning holds the limits and hooks that tests override.
+type tuning struct {
+	StepLimit   int                 // defaults to maxCommandSteps
+	MaxHops     int32               // defaults to maxHops
+	InlineLimit int                 // for migrations; defaults to MaxInlineInstances
+	ScanChunk   int                 // for scans of joins and conditions; defaults to MaxChunk
+	BeforeStep  func(Step)          // optional; may panic to simulate a bug
+	OnEmit      func(record.Record) // optional; sees every record, including those that are later replaced
+}
+
+// New returns the engine of a partition. Callers normally use commands.NewEngine, which supplies the extensions.
+func New(o Options, extensions Extensions) *Engine {
 	if o.Partitions < 1 {
 		o.Partitions = 1
 	}
-	e := &Engine{opts: o, newest: map[string]int64{}, shared: map[string]feel.Value{}, offered: map[Work]int64{}, had: map[state.Wanted]int64{}, costly: map[any]int{}, passed: map[passedBy]int64{},
-		joinsFrom: map[int64]int32{}, upstreams: upstreams{found: map[upstreamOf]*upstream{}}, stepLimit: maxSteps, maxHops: maxHops, atOnce: maxAtOnce, piece: maxPiece}
-	e.Forget()
+	e := &Engine{
+		opts:             o,
+		extensions:       extensions,
+		tuning:           tuning{StepLimit: maxCommandSteps, MaxHops: maxHops, InlineLimit: MaxInlineInstances, ScanChunk: MaxChunk},
+		latestVersions:   map[string]int64{},
+		clusterVariables: map[string]feel.Value{},
+		firstActivatable: map[JobQueue]int64{},
+		correlatedUpTo:   map[state.CorrelationTarget]int64{},
+		expensive:        map[any]int{},
+		joinCursors:      map[joinCursorKey]int64{},
+		firstWaitingJoin: map[int64]int32{},
+		upstreams:        upstreamCache{sets: map[upstreamKey]*upstreamSet{}},
+	}
+	e.ResetCaches()
 	return e
 }
 
-// model is a deployed process with its parsed model.
-type model struct {
-	def     *state.Definition
-	process *bpmn.Process
-	problem error // why it cannot be read; then it has the names of its elements only
-	// The names of the variables at whose creation or change conditional events look; "" when one looks at all. Nil: to be found.
+// Model is a process definition with its parsed BPMN process.
+type Model struct {
+	Definition *state.Definition
+	Process    *bpmn.Process
+	parseErr   error // if set, Process contains only the ids of the elements
+	// onCreate and onUpdate hold the variable names whose creation or update conditional events watch; "" matches all
+	// names. They are nil until first used.
 	onCreate, onUpdate map[string]bool
 }
 
-// Forget empties the caches; for a batch that is thrown away, as they may hold what was never stored.
-func (e *Engine) Forget() {
-	e.models.forget()
-	e.decisions.forget()
-	clear(e.had)
-	clear(e.newest)
-	clear(e.shared)
+// ResetCaches empties all caches. Call it after discarding a transaction, because they may hold uncommitted data.
+func (e *Engine) ResetCaches() {
+	e.models.reset()
+	e.decisions.reset()
+	clear(e.correlatedUpTo)
+	clear(e.latestVersions)
+	clear(e.clusterVariables)
 	e.directory, e.listeners = nil, nil
-	clear(e.offered)
-	clear(e.passed)
-	clear(e.joinsFrom)
-	clear(e.upstreams.found)
+	clear(e.firstActivatable)
+	clear(e.joinCursors)
+	clear(e.firstWaitingJoin)
+	clear(e.upstreams.sets)
 	e.upstreams.size = 0
-	e.dueFrom, e.firstPlace, e.costlyPlace, e.lastPlace = math.MinInt64, 0, costlyRow, lastRow
+	e.earliestDue, e.foregroundCursor, e.expensiveCursor, e.backgroundCursor = math.MinInt64, 0, expensiveLane, backgroundLane
 }
 
-// Reply answers one command.
+// Reply is the response to one command.
 type Reply struct {
-	Request uint64
-	Value   any
-	Refused *Rejection // nil: accepted
+	Request   uint64
+	Value     any
+	Rejection *Rejection // nil if the command was accepted
 }
 
-// Work names jobs that became available for activation.
-type Work struct{ Tenant, Type string }
+// JobQueue identifies the activatable jobs of one tenant and job type.
+type JobQueue struct{ Tenant, Type string }
 
-// Outcome is what a batch wants done once it is durable.
+// Outcome lists the side effects of a transaction. The partition performs them once the transaction is durable.
 type Outcome struct {
-	Records  []record.Record
-	Replies  []Reply
-	Outgoing []state.Outgoing
-	Work     []Work
-	Identity *identity.Directory // as it is from now on; nil: as it was
-	NextDue  int64               // Unix milliseconds of the next due thing that the batch added; 0: none
-	Position int64               // of the batch; 0: it changed nothing
-	Waiting  bool                // stored steps wait for a turn
-	Owed     int64               // last place in the round that the batch gave out; 0: none
-	Served   int64               // all places before this have had their turn
-	Stopped  []int64             // root process instances on which the engine failed
-	Aside    []string            // what nobody could handle
-	Happened Happened            // for whoever watches the server
-}
-
-// Rejection is a refusal of a command: nothing was changed.
-type Rejection struct {
-	Code      Code
-	Message   string
-	elsewhere bool // what is said not to be there belongs to another tenant, whose audit log tells of the attempt
-}
-
-// Code is the kind of a refusal, as it appears in a ProblemDetail's title.
-type Code string
-
-// The kinds of refusals.
-const (
-	InvalidArgument Code = "INVALID_ARGUMENT"
-	NotFound        Code = "NOT_FOUND"
-	InvalidState    Code = "INVALID_STATE"
-	AlreadyExists   Code = "ALREADY_EXISTS"
-	ProcessingError Code = "PROCESSING_ERROR"
-	Exhausted       Code = "RESOURCE_EXHAUSTED"
-	TooLate         Code = "DEADLINE_EXCEEDED"
-	Forbidden       Code = "FORBIDDEN"
-)
-
-func (r *Rejection) Error() string { return string(r.Code) + ": " + r.Message }
-
-func reject(code Code, format string, args ...any) *Rejection {
-	return &Rejection{Code: code, Message: fmt.Sprintf(format, args...)}
-}
-
-// DefaultTenant is the tenant of everything that names none.
-const DefaultTenant = "<default>"
-
-func tenantOr(t string) string {
-	if t == "" {
-		return DefaultTenant
-	}
-	return t
+	Records        []record.Record
+	Replies        []Reply
+	Outgoing       []state.Outgoing
+	AvailableJobs  []JobQueue
+	Identity       *identity.Directory // the new directory, or nil if it is unchanged
+	NextDue        int64               // earliest due time added, in Unix milliseconds; 0 if none
+	Position       int64               // position of the transaction; 0 if it changed nothing
+	HasQueuedSteps bool                // another scheduling round is needed
+	LastTicket     int64               // last scheduler ticket that the transaction issued; 0 if none
+	ServedBefore   int64               // all foreground tickets below this one have had a time slice
+	Stopped        []int64             // root process instances stopped after a panic
+	Alarms         []string            // descriptions of dead letters and other unprocessable work
+	Counts         Counts              // for monitoring
 }

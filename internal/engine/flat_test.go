@@ -1,9 +1,11 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
 	"math/rand/v2"
 	"testing"
+
+	"github.com/tutti-io/tutti/internal/engine"
 )
 
 // What a command reads does not grow with what others have left behind or wait for.
@@ -11,7 +13,7 @@ import (
 // TestACallReadsNoOlderVersions: the newest version was looked for by going through all.
 func TestACallReadsNoOlderVersions(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "versions")
-	n.parts[0].e.stepLimit = maxSteps
+	n.parts[0].e.Tuning().StepLimit = engine.MaxCommandSteps
 	n.deployed("process caller\nstart cs -> call cc process=called -> end ce")
 	reads := map[int]int{}
 	for version := range 201 {
@@ -19,8 +21,10 @@ func TestACallReadsNoOlderVersions(t *testing.T) {
 		if version%200 > 0 {
 			continue
 		}
-		n.parts[0].e.Forget() // as after a start
-		_, reads[version] = n.longestStep(func(b *Batch) { b.Process(&CreateInstance{ProcessID: "caller", Version: -1}, Call{}) })
+		n.parts[0].e.ResetCaches() // as after a start
+		_, reads[version] = n.longestStep(func(tx *engine.Tx) {
+			tx.Process(&engine.CreateInstance{ProcessID: "caller", Version: -1}, engine.Call{})
+		})
 	}
 	if reads[200] > reads[0]+20 {
 		t.Errorf("a call reads %d rows where there is one version, and %d where there are 201", reads[0], reads[200])
@@ -30,7 +34,7 @@ func TestACallReadsNoOlderVersions(t *testing.T) {
 // TestAMessageReadsNobodyItDoesNotReach: one instance of each process gets it, and all who waited were read for that.
 func TestAMessageReadsNobodyItDoesNotReach(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "waiting")
-	n.parts[0].e.stepLimit = maxSteps
+	n.parts[0].e.Tuning().StepLimit = engine.MaxCommandSteps
 	n.deployed("process waits\nstart ws -> catch wc message=go key=\"=1\" -> end we")
 	reads := map[int]int{}
 	for _, waiting := range []int{5, 300} {
@@ -41,7 +45,9 @@ func TestAMessageReadsNobodyItDoesNotReach(t *testing.T) {
 			t.Fatal(err)
 		}
 		before := countProcesses(n.world)
-		_, reads[waiting] = n.longestStep(func(b *Batch) { b.Process(&PublishMessage{Name: "go", CorrelationKey: "1"}, Call{}) })
+		_, reads[waiting] = n.longestStep(func(tx *engine.Tx) {
+			tx.Process(&engine.PublishMessage{Name: "go", CorrelationKey: "1"}, engine.Call{})
+		})
 		if err := n.settle(); err != nil {
 			t.Fatal(err)
 		}

@@ -1,36 +1,13 @@
-package engine
+package engine_test
 
 import (
-	"bytes"
-	"encoding/json"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
-
-// FuzzDocument walks over anything that calls itself a document: it ends, stays inside, and reads a valid object as the JSON
-// package does.
-func FuzzDocument(f *testing.F) {
-	for _, seed := range []string{`{}`, `{"a":1}`, ` { "a" : [1,{"b":"}"}] , "\u00e9" : "x\"" } `, `{"a":1,"a":2}`, `{"a"`, `{"a":`, `{"a":"`, `{"a":1,}`, `[`, `{"a":}`, `{"":null}`, `{"a\\":1}`} {
-		f.Add([]byte(seed))
-	}
-	f.Fuzz(func(t *testing.T, doc []byte) {
-		got := map[string]string{}
-		eachEntry(doc, func(name string, value []byte) { got[name] = string(value) })
-		var want map[string]json.RawMessage
-		if !json.Valid(doc) || json.Unmarshal(doc, &want) != nil {
-			return
-		}
-		if len(got) != len(want) {
-			t.Fatalf("%q has %d entries, found %d", doc, len(want), len(got))
-		}
-		for name, v := range want {
-			if !bytes.Equal([]byte(got[name]), v) {
-				t.Fatalf("%q: %q is %q, found %q", doc, name, v, got[name])
-			}
-		}
-	})
-}
 
 // fuzzWorld is a world in which something of everything is there.
 func fuzzWorld(t testing.TB) *world {
@@ -45,11 +22,11 @@ start g signal=sig -> merge`)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, refused, err := w.deploy(&File{Name: "p.bpmn", Content: []byte(xml)}); refused != nil || err != nil {
-		t.Fatal(refused, err)
+	if _, rejection, err := w.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); rejection != nil || err != nil {
+		t.Fatal(rejection, err)
 	}
-	w.send(1, &CreateInstance{ProcessID: "p"})
-	w.send(2, &CreateInstance{ProcessID: "p"})
+	w.send(1, &engine.CreateInstance{ProcessID: "p"})
+	w.send(2, &engine.CreateInstance{ProcessID: "p"})
 	if err := w.settle(); err != nil {
 		t.Fatal(err)
 	}
@@ -64,20 +41,20 @@ func FuzzReceive(f *testing.F) {
 	for _, s := range pic.subs {
 		sub = s
 	}
-	for _, m := range []letter{&openSubscription{state.MessageSub{Key: 1, Name: "m", CorrelationKey: "k", Instance: sub.Instance, Partition: 2}},
-		&openSubscription{state.MessageSub{Key: 1, Name: "m", Partition: 77}},
-		&closeSubscription{sub.Key}, &deliver{Key: sub.Key, Instance: sub.Instance, Element: sub.Element, Message: 1},
-		&deliver{Key: 1, Instance: 2, Element: -1}, &delivered{Key: sub.Key}, &undeliverable{Key: sub.Key, Message: 3}, &done{1},
-		&replica{1, []state.Row{state.ClusterVariableRow("", "v", &state.ClusterVariable{}), {Table: 1, Value: []byte("no meta")}}},
-		&signalLetter{Name: "sig", Tenant: DefaultTenant}, &uninstall{Key: 1, Resource: 2}, &install{Key: 3, Definitions: []*state.Definition{{}}},
-		&publication{Name: "m", CorrelationKey: "k1", TimeToLive: 1}, &publication{Name: "m", TimeToLive: -1 << 62}} {
-		f.Add(encodeLetter(m))
+	for _, m := range []engine.PartitionMessage{&engine.OpenSubscription{MessageSub: state.MessageSub{Key: 1, Name: "m", CorrelationKey: "k", Instance: sub.Instance, Partition: 2}},
+		&engine.OpenSubscription{MessageSub: state.MessageSub{Key: 1, Name: "m", Partition: 77}},
+		&engine.CloseSubscription{Key: sub.Key}, &engine.Delivery{Key: sub.Key, Instance: sub.Instance, Element: sub.Element, Message: 1},
+		&engine.Delivery{Key: 1, Instance: 2, Element: -1}, &engine.DeliveryAccepted{Key: sub.Key}, &engine.DeliveryRejected{Key: sub.Key, Message: 3}, &engine.DistributionAck{Key: 1},
+		&globaltables.Replication{Key: 1, Rows: []state.Row{state.ClusterVariableRow("", "v", &state.ClusterVariable{}), {Table: 1, Value: []byte("no meta")}}},
+		&engine.SignalMessage{Name: "sig", Tenant: engine.DefaultTenant}, &deployment.Uninstall{Key: 1, Resource: 2}, &deployment.Install{Key: 3, Definitions: []*state.Definition{{}}},
+		&engine.Publication{Name: "m", CorrelationKey: "k1", TimeToLive: 1}, &engine.Publication{Name: "m", TimeToLive: -1 << 62}} {
+		f.Add(engine.EncodeMessage(m))
 	}
 	f.Fuzz(func(t *testing.T, payload []byte) {
 		w := fuzzWorld(t)
 		w.lazy = true
-		seq := w.part(2).tx().Taken(1) + 1
-		w.send(2, &Receive{From: 1, Seq: seq, Payload: payload})
-		w.send(2, &Tick{})
+		seq := w.part(2).tx().Outbox.LastReceived(1) + 1
+		w.send(2, &engine.Receive{From: 1, Seq: seq, Payload: payload})
+		w.send(2, &engine.Tick{})
 	})
 }

@@ -1,10 +1,12 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
@@ -14,7 +16,7 @@ import (
 func grow(t *testing.T, w *world, key int64, megabytes int) {
 	t.Helper()
 	for i := range megabytes {
-		w.send(1, &SetVariables{Scope: key, Variables: fmt.Appendf(nil, `{"v%d":"%s"}`, i, strings.Repeat("x", 1<<20))})
+		w.send(1, &engine.SetVariables{Scope: key, Variables: fmt.Appendf(nil, `{"v%d":"%s"}`, i, strings.Repeat("x", 1<<20))})
 	}
 	if err := w.settle(); err != nil {
 		t.Fatal(err)
@@ -50,14 +52,14 @@ func TestWhatIsTooHeavyIsAnIncident(t *testing.T) {
 		w, incidents := heavyWorld(t, behind)
 		key := startP(t, w, 1)
 		grow(t, w, key, 33)
-		w.send(1, &PublishMessage{Name: "go", CorrelationKey: "1"})
+		w.send(1, &engine.PublishMessage{Name: "go", CorrelationKey: "1"})
 		if err := w.settle(); err != nil {
 			t.Fatal(err)
 		}
 		if len(*incidents) != 1 || (*incidents)[0] != want {
 			t.Errorf("the incidents are %v, want %s", *incidents, want)
 		}
-		w.send(1, &CancelInstance{Key: key})
+		w.send(1, &engine.CancelInstance{Key: key})
 		if err := w.settle(); err != nil || countProcesses(w) != 0 {
 			t.Errorf("the instance is still there: %v", err)
 		}
@@ -72,7 +74,7 @@ func TestAHeavySignalComesInPieces(t *testing.T) {
 	for range waiting {
 		startP(t, w, 1)
 	}
-	w.send(1, &BroadcastSignal{Name: "sig", Variables: []byte(`{"v":"` + strings.Repeat("x", 2<<20) + `"}`)})
+	w.send(1, &engine.BroadcastSignal{Name: "sig", Variables: []byte(`{"v":"` + strings.Repeat("x", 2<<20) + `"}`)})
 	if left := countProcesses(w); left < waiting/2 {
 		t.Errorf("%d instances took 2 MB each in one batch", waiting-left)
 	}
@@ -86,16 +88,16 @@ func TestJobsThatNobodyCanHaveDoNotHoldUpOthers(t *testing.T) {
 	w := newWorld(1)
 	deployText(t, w, `process p
 start s -> service a type=work each="=items" -> end e`)
-	id := w.send(1, &CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1,2,3,4,5,6,7,8,9,10]}`)})[0]
+	id := w.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1,2,3,4,5,6,7,8,9,10]}`)})[0]
 	if err := w.settle(); err != nil {
 		t.Fatal(err)
 	}
-	grow(t, w, w.replies[id].value.(*Created).Key, 5)
+	grow(t, w, w.replies[id].value.(*engine.Created).Key, 5)
 	startP(t, w, 1)
-	w.send(1, &CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1]}`)})
-	var from *Sought
+	w.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1]}`)})
+	var from *engine.JobCursor
 	for asked := 1; ; asked++ {
-		r := w.replies[w.send(1, &ActivateJobs{Type: "work", Worker: "w", Timeout: 60_000, Max: 1, From: from})[0]].value.(*Activated)
+		r := w.replies[w.send(1, &engine.ActivateJobs{Type: "work", Worker: "w", Timeout: 60_000, Max: 1, From: from})[0]].value.(*engine.Activated)
 		if len(r.Jobs) == 1 {
 			if asked == 1 {
 				t.Error("one command looked at 50 MB")
@@ -114,19 +116,19 @@ func TestManyIncidentsAreResolvedInPieces(t *testing.T) {
 	deployText(t, w, `process p
 start s -> service a type="=kind" each="=for i in 1..500 return i" -> end e`)
 	key := startP(t, w, 1)
-	w.send(1, &SetVariables{Scope: key, Variables: []byte(`{"kind":"work"}`)})
+	w.send(1, &engine.SetVariables{Scope: key, Variables: []byte(`{"kind":"work"}`)})
 	if err := w.settle(); err != nil {
 		t.Fatal(err)
 	}
-	var before *Resolved
-	for pieces := 1; ; pieces++ {
-		before = w.replies[w.send(1, &ResolveIncidentsOf{ProcessInstance: key, Before: before})[0]].value.(*Resolved)
+	var before *batchop.IncidentsResolved
+	for chunks := 1; ; chunks++ {
+		before = w.replies[w.send(1, &batchop.ResolveInstanceIncidents{ProcessInstance: key, Previous: before})[0]].value.(*batchop.IncidentsResolved)
 		if err := w.settle(); err != nil {
 			t.Fatal(err)
 		}
 		if before.Last == 0 {
-			if o := before.Operation; o.Total != 500 || o.Completed != 500 || pieces < 2 {
-				t.Errorf("after %d pieces the operation is %+v, want 500 resolved in several", pieces, o)
+			if o := before.Operation; o.Total != 500 || o.Completed != 500 || chunks < 2 {
+				t.Errorf("after %d pieces the operation is %+v, want 500 resolved in several", chunks, o)
 			}
 			return
 		}

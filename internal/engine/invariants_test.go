@@ -1,10 +1,11 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
 	"strings"
 
 	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/codec"
@@ -86,8 +87,8 @@ func takePicture(p *worldPart) *picture {
 
 // countStored counts the tokens on their way in steps that are stored.
 func (s *picture) countStored(data []byte) {
-	for _, step := range decodeSteps(data) {
-		if step.Op == opActivate || step.Op == opTake {
+	for _, step := range engine.DecodeSteps(data) {
+		if step.Op == engine.OpActivate || step.Op == engine.OpTakeFlow {
 			s.tokens[step.Key]++
 		}
 	}
@@ -99,10 +100,10 @@ func (w *world) check(p *worldPart) {
 	complain := func(format string, args ...any) {
 		w.broken = append(w.broken, fmt.Sprintf("partition %d: ", p.number)+fmt.Sprintf(format, args...))
 	}
-	b := p.e.Begin(p.tx(), w.now)
+	tx := p.e.Begin(p.tx(), w.now)
 	for key, i := range s.instances {
-		n := b.node(key)
-		name := n.el.ID
+		n := tx.Instances.Node(key)
+		name := n.Element.ID
 		if i.Tokens != s.tokens[key] {
 			complain("%s (%d) counts %d tokens, but %d are there", name, key, i.Tokens, s.tokens[key])
 		}
@@ -168,7 +169,7 @@ func (s *picture) checkOwners(complain func(string, ...any)) {
 	}
 	own := func(instance int64, element int32, what string) {
 		i := s.instances[instance]
-		if i == nil || !i.Catches {
+		if i == nil || !i.HasSubscriptions {
 			complain("a %s has no element instance (%d, %+v) that waits", what, instance, i)
 		} else if i.Element == element {
 			s.waits[instance] = true
@@ -261,13 +262,13 @@ func (w *world) checkSettled() {
 			}
 			delete(messageSubs, sub.Key)
 		}
-		b := p.e.Begin(p.tx(), w.now)
+		tx := p.e.Begin(p.tx(), w.now)
 		for key, i := range s.instances {
-			if n := b.node(key); !s.stopped[i.Root] && !s.waitsFor(n) && !w.untouched(n) {
-				complain("%s (%d) is stuck in stage %s (%d)", n.el.ID, key, i.Stage, i.Stage)
+			if n := tx.Instances.Node(key); !s.stopped[i.Root] && !s.waitsFor(n) && !w.untouched(n) {
+				complain("%s (%d) is stuck in stage %s (%d)", n.Element.ID, key, i.Stage, i.Stage)
 			}
 		}
-		s.checkJoins(b, complain)
+		s.checkJoins(tx, complain)
 		w.checkReadModel(s, complain)
 	}
 	for key, m := range messageSubs {
@@ -277,18 +278,18 @@ func (w *world) checkSettled() {
 }
 
 // untouched tells whether an instance is an ad-hoc sub-process in which nothing was started yet: it waits for somebody who does.
-func (w *world) untouched(n *node) bool {
+func (w *world) untouched(n *engine.Node) bool {
 	for _, r := range w.readModel {
-		if i, ok := r.(*record.ElementInstance); ok && i.ScopeKey == n.inst.Key {
+		if i, ok := r.(*record.ElementInstance); ok && i.ScopeKey == n.Instance.Key {
 			return false
 		}
 	}
-	return n.el.Type == bpmn.AdHocSubProcess && n.inst.Stage == state.Work
+	return n.Element.Type == bpmn.AdHocSubProcess && n.Instance.Stage == state.Work
 }
 
 // waitsFor tells whether an instance waits for something that can come.
-func (s *picture) waitsFor(n *node) bool {
-	i := n.inst
+func (s *picture) waitsFor(n *engine.Node) bool {
+	i := n.Instance
 	switch {
 	case i.Incident != 0 || i.Job != 0:
 		return true
@@ -296,41 +297,41 @@ func (s *picture) waitsFor(n *node) bool {
 		return i.Tokens > 0 || i.Called != 0
 	case i.Stage != state.Work:
 		return false
-	case isScope(n.el):
-		return i.Tokens > 0 || n.el.Type == bpmn.AdHocSubProcess && !adHocDone(n)
+	case engine.IsScope(n.Element):
+		return i.Tokens > 0 || n.Element.Type == bpmn.AdHocSubProcess && !engine.IsAdHocDone(n)
 	}
-	return i.UserTask != 0 || i.Called != 0 || n.el.Event == bpmn.CompensationEvent && i.Left > 0 || s.waits[i.Key] || n.el.Type == bpmn.EventBasedGateway && i.Catches
+	return i.UserTask != 0 || i.Called != 0 || n.Element.Event == bpmn.CompensationEvent && i.Remaining > 0 || s.waits[i.Key] || n.Element.Type == bpmn.EventBasedGateway && i.HasSubscriptions
 }
 
 // checkReadModel checks that all that is in the state is in the read model.
 func (w *world) checkReadModel(s *picture, complain func(string, ...any)) {
 	for key, i := range s.instances {
 		if i.Scope == 0 {
-			r, ok := w.readModel[recordID{record.KindProcessInstance, key}].(*record.ProcessInstance)
-			if !ok || r.State != stateActive || r.HasIncident != (i.Incidents > 0) {
+			r, ok := w.readModel[entityID{record.KindProcessInstance, key}].(*record.ProcessInstance)
+			if !ok || r.State != engine.StateActive || r.HasIncident != (i.Incidents > 0) {
 				complain("process instance %d is shown as %+v", key, r)
 			}
 			continue
 		}
-		r, ok := w.readModel[recordID{record.KindElementInstance, key}].(*record.ElementInstance)
-		if !ok || r.State != stateActive || r.HasIncident != (i.Incidents > 0) || r.IncidentKey != i.Incident || r.ScopeKey != i.Scope {
+		r, ok := w.readModel[entityID{record.KindElementInstance, key}].(*record.ElementInstance)
+		if !ok || r.State != engine.StateActive || r.HasIncident != (i.Incidents > 0) || r.IncidentKey != i.Incident || r.ScopeKey != i.Scope {
 			complain("element instance %d is shown as %+v", key, r)
 		}
 	}
 	for key, v := range s.variables {
-		r, ok := w.readModel[recordID{record.KindVariable, key}].(*record.Variable)
+		r, ok := w.readModel[entityID{record.KindVariable, key}].(*record.Variable)
 		if !ok || string(r.Value) != string(v.Value) {
 			complain("variable %d is shown as %+v, but is %s", key, r, v.Value)
 		}
 	}
 	for key, j := range s.jobs {
-		r, ok := w.readModel[recordID{record.KindJob, key}].(*record.Job)
+		r, ok := w.readModel[entityID{record.KindJob, key}].(*record.Job)
 		if !ok || r.Retries != j.Retries || r.EndedAt != 0 {
 			complain("job %d is shown as %+v", key, r)
 		}
 	}
 	for key, t := range s.tasks {
-		r, ok := w.readModel[recordID{record.KindUserTask, key}].(*record.UserTask)
+		r, ok := w.readModel[entityID{record.KindUserTask, key}].(*record.UserTask)
 		if !ok || string(codec.Encode(r)) != string(codec.Encode(&t.UserTask)) {
 			complain("user task %d is shown as %+v", key, r)
 		}
@@ -340,14 +341,14 @@ func (w *world) checkReadModel(s *picture, complain func(string, ...any)) {
 // checkReadModelLive checks that what the read model shows as open is in the state.
 func (w *world) checkReadModelLive(all []*picture) {
 	for id, r := range w.readModel {
-		open, s := false, all[PartitionOf(id.key)-1]
+		open, s := false, all[engine.PartitionOf(id.key)-1]
 		switch r := r.(type) {
 		case *record.ProcessInstance:
-			open = r.State == stateActive && s.instances[id.key] == nil
+			open = r.State == engine.StateActive && s.instances[id.key] == nil
 		case *record.ElementInstance:
-			open = r.State == stateActive && s.instances[id.key] == nil
+			open = r.State == engine.StateActive && s.instances[id.key] == nil
 		case *record.Incident:
-			open = (r.State == stateActive) != (s.incidents[id.key] != nil)
+			open = (r.State == engine.StateActive) != (s.incidents[id.key] != nil)
 		case *record.Job:
 			open = (r.EndedAt == 0) != (s.jobs[id.key] != nil)
 		case *record.UserTask:

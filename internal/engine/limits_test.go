@@ -1,9 +1,10 @@
-package engine
+package engine_test
 
 import (
 	"strings"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
@@ -19,13 +20,13 @@ func TestCallsAboveOneAnotherEnd(t *testing.T) {
 		}
 	}
 	first := startP(t, w, 1)
-	if n := countProcesses(w); n != maxCallDepth+1 {
-		t.Errorf("%d instances are there, want the first and %d that were called", n, maxCallDepth)
+	if n := countProcesses(w); n != engine.MaxCallDepth+1 {
+		t.Errorf("%d instances are there, want the first and %d that were called", n, engine.MaxCallDepth)
 	}
-	if len(incidents) != 1 || incidents[0].ErrorType != calledElementError || !strings.Contains(incidents[0].Message, "call number 1001 above one another") {
+	if len(incidents) != 1 || incidents[0].ErrorType != engine.CalledElementError || !strings.Contains(incidents[0].Message, "call number 1001 above one another") {
 		t.Errorf("the incidents are %+v, want one of the call that is too many", incidents)
 	}
-	w.send(1, &CancelInstance{Key: first})
+	w.send(1, &engine.CancelInstance{Key: first})
 	if err := w.settle(); err != nil {
 		t.Fatal(err)
 	}
@@ -37,11 +38,11 @@ func TestCallsAboveOneAnotherEnd(t *testing.T) {
 // startP starts the process that a test has deployed, on a partition, and gives its key when it has gone as far as it can.
 func startP(t *testing.T, w *world, partition int32) int64 {
 	t.Helper()
-	id := w.send(partition, &CreateInstance{ProcessID: "p", Version: -1})[0]
+	id := w.send(partition, &engine.CreateInstance{ProcessID: "p", Version: -1})[0]
 	if err := w.settle(); err != nil {
 		t.Fatal(err)
 	}
-	return w.replies[id].value.(*Created).Key
+	return w.replies[id].value.(*engine.Created).Key
 }
 
 func countProcesses(w *world) (n int) {
@@ -61,7 +62,7 @@ func TestKeysTellTheirPartition(t *testing.T) {
 		last := int64(p) << 51
 		for range 3 {
 			key := startP(t, w, p)
-			if key <= last || key>>51 != int64(p) || PartitionOf(key) != p {
+			if key <= last || key>>51 != int64(p) || engine.PartitionOf(key) != p {
 				t.Errorf("partition %d gave the key %d after %d", p, key, last)
 			}
 			last = key
@@ -80,18 +81,18 @@ func TestLongErrorMessagesAreCut(t *testing.T) {
 			job = j
 		}
 	})
-	var told *record.Incident
+	var snapshot *record.Incident
 	w.observed = func(r record.Record) {
 		if i, ok := r.(*record.Incident); ok {
-			told = i
+			snapshot = i
 		}
 	}
-	w.send(1, &FailJob{Key: job.Key, Message: strings.Repeat("é", 10_000)})
+	w.send(1, &engine.FailJob{Key: job.Key, Message: strings.Repeat("é", 10_000)})
 	if err := w.settle(); err != nil {
 		t.Fatal(err)
 	}
-	if told == nil || len(told.Message) > maxMessageBytes+len("...") || !strings.HasSuffix(told.Message, "é...") {
-		t.Errorf("the incident is %+.100v, want one with a message that was cut", told)
+	if snapshot == nil || len(snapshot.Message) > engine.MaxMessageBytes+len("...") || !strings.HasSuffix(snapshot.Message, "é...") {
+		t.Errorf("the incident is %+.100v, want one with a message that was cut", snapshot)
 	}
 }
 
@@ -100,23 +101,23 @@ func TestWhatIsBeingCancelledTakesNoWork(t *testing.T) {
 	for _, kind := range []string{"service u type=work", "user u"} {
 		w := newWorld(1)
 		deployText(t, w, "process p\nstart s -> sub q {\nstart x -> "+kind+" -> end y\n} -> end e")
-		w.part(1).e.stepLimit = 1 // each step has a batch of its own
+		w.part(1).e.Tuning().StepLimit = 1 // each step has a batch of its own
 		key := startP(t, w, 1)
-		var complete Command
+		var complete engine.Command
 		w.part(1).tx().Inspect(func(e state.Entry) {
 			switch v := e.Value.(type) {
 			case *record.Job:
-				complete = &CompleteJob{Key: v.Key}
+				complete = &engine.CompleteJob{Key: v.Key}
 			case *state.UserTask:
-				complete = &CompleteTask{Key: v.Key}
+				complete = &engine.CompleteTask{Key: v.Key}
 			}
 		})
-		w.send(1, &CancelInstance{Key: key})
+		w.send(1, &engine.CancelInstance{Key: key})
 		done := w.send(1, complete)[0]
 		if err := w.settle(); err != nil {
 			t.Fatal(err)
 		}
-		if r := w.replies[done].refused; r == nil || r.Code != NotFound {
+		if r := w.replies[done].refused; r == nil || r.Code != engine.NotFound {
 			t.Errorf("%s: completing it says %v, want that it has ended", kind, r)
 		}
 		if n := countProcesses(w); n != 0 {

@@ -10,121 +10,121 @@ import (
 
 // applyInputs evaluates the input mappings in model order and stores the results as local variables of n.
 // If a mapping fails, no variable is written.
-func (b *Batch) applyInputs(n *node) *failure {
-	if !hasInputMappings(n.el) {
+func (vs *Variables) applyInputs(n *Node) *Failure {
+	if !hasInputMappings(n.Element) {
 		return nil
 	}
-	return b.mapInputs(n, n.el.Inputs, scopeVariables{b, n.inst.Key})
+	return vs.mapInputs(n, n.Element.Inputs, vs.InScope(n.Instance.Key))
 }
 
 // reapplyInputs evaluates the input mappings again when an activation is retried, so that the element sees variables
 // that were corrected in outer scopes. A target that an operator or a start listener has changed keeps its value.
-func (b *Batch) reapplyInputs(n *node) *failure {
-	if !hasInputMappings(n.el) {
+func (vs *Variables) reapplyInputs(n *Node) *Failure {
+	if !hasInputMappings(n.Element) {
 		return nil
 	}
 	var mappings []bpmn.Mapping
-	for _, m := range n.el.Inputs {
-		if v := b.tx.Variable(n.inst.Key, m.Target[0]); v == nil || v.Origin == state.OriginInputMapping {
+	for _, m := range n.Element.Inputs {
+		if v := vs.tx.State.Variable(n.Instance.Key, m.Target[0]); v == nil || v.Origin == state.OriginInputMapping {
 			mappings = append(mappings, m)
 		}
 	}
-	return b.mapInputs(n, mappings, variablesBeforeInputs{scopeVariables{b, n.inst.Key}})
+	return vs.mapInputs(n, mappings, variablesBeforeInputs{vs.InScope(n.Instance.Key)})
 }
 
-func (b *Batch) mapInputs(n *node, mappings []bpmn.Mapping, source tenantVariables) *failure {
+func (vs *Variables) mapInputs(n *Node, mappings []bpmn.Mapping, source tenantVariables) *Failure {
 	results := mappingResults{tenantVariables: source}
-	if f := b.evaluateMappings(mappings, &results); f != nil {
+	if f := vs.evaluateMappings(mappings, &results); f != nil {
 		return f
 	}
 	return results.each(func(name string, value []byte) {
-		old := b.localVariable(n, name)
+		old := vs.local(n, name)
 		next := state.Variable{Value: value, Origin: state.OriginInputMapping}
 		if old != nil {
 			next.BeforeMapping = bytes.Clone(old.UnmappedValue())
 		}
-		b.writeVariable(n, name, old, next)
+		vs.write(n, name, old, next)
 	})
 }
 
 // variablesBeforeInputs is the view of an element's variables without the results of its input mappings.
-type variablesBeforeInputs struct{ scopeVariables }
+type variablesBeforeInputs struct{ ScopeVariables }
 
 // Lookup implements feel.Variables.
 func (s variablesBeforeInputs) Lookup(name string) (feel.Value, bool) {
-	if v := s.b.tx.Variable(s.scope, name); v != nil && len(v.UnmappedValue()) > 0 {
+	if v := s.tx.State.Variable(s.scope, name); v != nil && len(v.UnmappedValue()) > 0 {
 		return feel.TrustedJSON(v.UnmappedValue()), true
 	}
-	return scopeVariables{s.b, s.b.instance(s.scope).Scope}.Lookup(name)
+	return s.tx.Variables.InScope(s.tx.Instances.Get(s.scope).Scope).Lookup(name)
 }
 
 // hasInputMappings reports whether el has input mappings that apply. As in Camunda 8, they are ignored on elements that
 // do no work of their own.
 func hasInputMappings(el *bpmn.Element) bool {
-	k := kindOf(el)
+	k := KindOf(el)
 	return len(el.Inputs) > 0 && !k.ignoresMappings && (k.ignoresInputs == nil || !k.ignoresInputs(el))
 }
 
 // takesEventVariables reports whether the payload of the triggering event is stored in local variables of el before it
 // is propagated.
 func takesEventVariables(el *bpmn.Element) bool {
-	k := kindOf(el)
-	return k.takesEvent != nil && k.takesEvent(el)
+	k := KindOf(el)
+	return k.storesPayload != nil && k.storesPayload(el)
 }
 
 // applyOutputs merges the result of n (from its job, user task, message or called process) into the process instance.
 // With output mappings the result stays local and only the mapped variables are propagated.
-func (b *Batch) applyOutputs(n *node) *failure {
-	result := n.inst.TriggerVars
-	n.inst.TriggerVars = nil
+func (vs *Variables) applyOutputs(n *Node) *Failure {
+	result := n.Instance.Payload
+	n.Instance.Payload = nil
 	switch {
-	case len(n.el.Outputs) > 0 && !kindOf(n.el).ignoresMappings:
-		b.setLocals(n, result)
-		return b.mapOutputs(n)
-	case takesEventVariables(n.el):
-		if n.inst.Locals && n.el.Event != bpmn.ErrorEvent { // an error's variables stay local unless they are mapped
-			own, f := b.localVariables(n)
+	case len(n.Element.Outputs) > 0 && !KindOf(n.Element).ignoresMappings:
+		vs.SetLocals(n, result)
+		return vs.mapOutputs(n)
+	case takesEventVariables(n.Element):
+		if n.Instance.HasLocals && n.Element.Event != bpmn.ErrorEvent { // an error's variables stay local unless they are mapped
+			own, f := vs.locals(n)
 			if f != nil {
 				return f
 			}
-			b.propagate(b.parent(n), own)
+			vs.propagate(vs.tx.Instances.Parent(n), own)
 		}
-	case n.el.Called != nil && !n.el.Called.PropagateAllChild:
-		b.setLocals(n, result) // for the end listeners
+	case n.Element.Called != nil && !n.Element.Called.PropagateAllChild:
+		vs.SetLocals(n, result) // for the end listeners
 	default:
-		b.propagate(n, result)
+		vs.propagate(n, result)
 	}
 	return nil
 }
 
-func (b *Batch) mapOutputs(n *node) *failure {
-	target := b.outputScope(n)
+func (vs *Variables) mapOutputs(n *Node) *Failure {
+	target := vs.outputScope(n)
 	results := mappingResults{
-		tenantVariables: scopeVariables{b, n.inst.Key},
-		mergeInto:       scopeVariables{b, target.inst.Key},
+		tenantVariables: vs.InScope(n.Instance.Key),
+		mergeInto:       vs.InScope(target.Instance.Key),
 	}
-	if f := b.evaluateMappings(n.el.Outputs, &results); f != nil {
+	if f := vs.evaluateMappings(n.Element.Outputs, &results); f != nil {
 		return f
 	}
-	return results.each(func(name string, value []byte) { b.setNearest(target, name, value) })
+	return results.each(func(name string, value []byte) { vs.setNearest(target, name, value) })
 }
 
 // outputScope returns the scope at which the propagation of n's output mappings and end listener variables starts.
 // This is the parent scope, except for a process instance, which has none, and for an inner instance of a
 // multi-instance activity, which holds the output element variable.
-func (b *Batch) outputScope(n *node) *node {
-	if n.el.Scope == nil || n.el.Scope.Type == bpmn.MultiInstanceBody {
+func (vs *Variables) outputScope(n *Node) *Node {
+	if n.Element.Scope == nil || n.Element.Scope.Type == bpmn.MultiInstanceBody {
 		return n
 	}
-	return b.parent(n)
+	return vs.tx.Instances.Parent(n)
 }
 
-func (b *Batch) evaluateMappings(mappings []bpmn.Mapping, results *mappingResults) *failure {
+func (vs *Variables) evaluateMappings(mappings []bpmn.Mapping, results *mappingResults) *Failure {
 	results.byName = make(map[string]mappingResult, len(mappings))
 	for i := range mappings {
 		m := &mappings[i]
 		results.currentTarget = m.Target[0]
-		r, f := b.evaluate(m.Source, results)
+		r, f := vs.tx.Expressions.evaluate(m.Source, results)
 		if f != nil {
 			f.Type = ioMappingError
 			return f
@@ -137,7 +137,7 @@ func (b *Batch) evaluateMappings(mappings []bpmn.Mapping, results *mappingResult
 // tenantVariables are variables that belong to a tenant, which selects the visible cluster variables.
 type tenantVariables interface {
 	feel.Variables
-	tenanted
+	tenantScoped
 }
 
 // mappingResults collects the results of a list of mappings and makes them visible to the mappings that follow.
@@ -186,12 +186,12 @@ func (m *mappingResults) assign(path []string, value feel.Value) {
 }
 
 // each calls visit with the JSON of every result. If the results are too large together, it visits none.
-func (m *mappingResults) each(visit func(name string, value []byte)) *failure {
+func (m *mappingResults) each(visit func(name string, value []byte)) *Failure {
 	values, size := make([][]byte, len(m.order)), 0
 	for i, name := range m.order {
 		values[i] = m.byName[name].value.AppendJSON(nil)
-		if size += len(values[i]); size > maxDocument {
-			return tooHeavy("The results of the mappings")
+		if size += len(values[i]); size > maxPayloadBytes {
+			return payloadTooLarge("The results of the mappings")
 		}
 	}
 	for i, name := range m.order {

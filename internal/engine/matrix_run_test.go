@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"encoding/json"
@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
@@ -29,14 +31,14 @@ func newMatrixRun(t *testing.T, c matrixCase) *matrixRun {
 }
 
 // deployVersion deploys the model. A new comment makes a new, otherwise identical version.
-func (r *matrixRun) deployVersion(comment string) *Deployed {
+func (r *matrixRun) deployVersion(comment string) *deployment.Deployed {
 	xml, err := modelXML(r.c.model())
 	if err != nil {
 		r.t.Fatal(err)
 	}
 	deployed, rejection, err := r.deploy(
-		&File{Name: "p.bpmn", Content: []byte(xml + "<!-- " + comment + " -->")},
-		&File{Name: "d.dmn", Content: []byte(matrixDecision)})
+		&deployment.File{Name: "p.bpmn", Content: []byte(xml + "<!-- " + comment + " -->")},
+		&deployment.File{Name: "d.dmn", Content: []byte(matrixDecision)})
 	if err != nil || rejection != nil {
 		r.t.Fatalf("deploying %s: %v, %v", r.c.model(), err, rejection)
 	}
@@ -44,7 +46,7 @@ func (r *matrixRun) deployVersion(comment string) *Deployed {
 }
 
 // execute runs a command that must succeed, and everything that follows from it.
-func (r *matrixRun) execute(cmd Command) any {
+func (r *matrixRun) execute(cmd engine.Command) any {
 	r.t.Helper()
 	request := r.send(1, cmd)[0]
 	if err := r.settle(); err != nil {
@@ -73,16 +75,16 @@ func (r *matrixRun) decode(doc []byte) (v any) {
 
 // start creates the process instance and completes the parallel branch.
 func (r *matrixRun) start(variables object) {
-	r.instance = r.execute(&CreateInstance{ProcessID: "p", Variables: r.encode(variables)}).(*Created).Key
-	side := r.execute(&ActivateJobs{Type: "side", Max: 1, Timeout: 1000}).(*Activated).Jobs[0]
-	r.execute(&CompleteJob{Key: side.Key, Variables: []byte(`{"other":"new"}`)})
+	r.instance = r.execute(&engine.CreateInstance{ProcessID: "p", Variables: r.encode(variables)}).(*engine.Created).Key
+	side := r.execute(&engine.ActivateJobs{Type: "side", Max: 1, Timeout: 1000}).(*engine.Activated).Jobs[0]
+	r.execute(&engine.CompleteJob{Key: side.Key, Variables: []byte(`{"other":"new"}`)})
 }
 
 // reader returns a batch for reading the current state.
-func (r *matrixRun) reader() *Batch { return r.part(1).e.Begin(r.part(1).tx(), r.now) }
+func (r *matrixRun) reader() *engine.Tx { return r.part(1).e.Begin(r.part(1).tx(), r.now) }
 
 func (r *matrixRun) visibleVariables(elementInstance int64) object {
-	doc, f := r.reader().visible(elementInstance, nil)
+	doc, f := engine.VisibleVariables(r.reader(), elementInstance)
 	if f != nil {
 		r.t.Fatal(f)
 	}
@@ -106,7 +108,7 @@ func (r *matrixRun) completeJob(job *record.Job) {
 	if r.beforeEachJob != nil {
 		r.beforeEachJob(job.Key)
 	}
-	cmd := &CompleteJob{Key: job.Key}
+	cmd := &engine.CompleteJob{Key: job.Key}
 	switch job.Type {
 	case "before":
 		cmd.Variables = []byte(`{"bonus":1000}`)
@@ -115,7 +117,7 @@ func (r *matrixRun) completeJob(job *record.Job) {
 	case "probe":
 		r.probed = r.visibleVariables(job.ElementInstance)
 		if r.c.scope.name == "adHoc" {
-			delete(r.probed, adHocElements)
+			delete(r.probed, engine.AdHocElements)
 		}
 	default:
 		cmd.Variables = r.calculate(job.ElementInstance)
@@ -136,10 +138,10 @@ func (r *matrixRun) completeNewestTask() bool {
 		r.completeJob(newestOf(open.jobs))
 	case len(open.tasks) > 0:
 		task := newestOf(open.tasks)
-		r.execute(&CompleteTask{Key: task.Key, Variables: r.calculate(task.ElementInstance)})
+		r.execute(&engine.CompleteTask{Key: task.Key, Variables: r.calculate(task.ElementInstance)})
 	case len(open.subs) > 0:
 		sub := open.subs[len(open.subs)-1]
-		r.execute(&PublishMessage{Name: sub.Name, CorrelationKey: sub.CorrelationKey, Variables: r.calculate(sub.Instance)})
+		r.execute(&engine.PublishMessage{Name: sub.Name, CorrelationKey: sub.CorrelationKey, Variables: r.calculate(sub.Instance)})
 	default:
 		return false
 	}

@@ -1,10 +1,12 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
 	"maps"
 	"strings"
 	"testing"
+
+	"github.com/tutti-io/tutti/internal/engine"
 )
 
 // The matrix runs one calculation through every combination of activity type, loop, mappings, listeners and enclosing
@@ -173,7 +175,7 @@ func (c matrixCase) expected() matrixOutcome {
 	if c.scope.name != "localVariables" {
 		maps.Copy(final, written)
 	}
-	return matrixOutcome{stateCompleted, final, probed}
+	return matrixOutcome{engine.StateCompleted, final, probed}
 }
 
 func TestMatrix(t *testing.T) {

@@ -1,10 +1,13 @@
-package engine
+package engine_test
 
 import (
 	"reflect"
 	"slices"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
+	"github.com/tutti-io/tutti/internal/engine/migration"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
@@ -15,9 +18,9 @@ func TestKeptMessagesAreLookedAtOnce(t *testing.T) {
 	deployText(t, w, `process p
 start s -> service a type=a -> end e
 boundary b on a message=m key="=k" non-interrupting -> end be`)
-	w.send(1, &CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"k":"x"}`)})
+	w.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"k":"x"}`)})
 	for range 3 {
-		id := w.send(1, &PublishMessage{Name: "m", CorrelationKey: "x", TimeToLive: 3_600_000})[0]
+		id := w.send(1, &engine.PublishMessage{Name: "m", CorrelationKey: "x", TimeToLive: 3_600_000})[0]
 		if err := w.settle(); err != nil {
 			t.Fatal(err)
 		}
@@ -27,7 +30,7 @@ boundary b on a message=m key="=k" non-interrupting -> end be`)
 				sub = s
 			}
 		})
-		if published, ok := w.replies[id].value.(*Published); !ok || sub == nil || sub.Message != 0 || sub.After != published.Key {
+		if published, ok := w.replies[id].value.(*engine.Published); !ok || sub == nil || sub.Message != 0 || sub.After != published.Key {
 			t.Fatalf("the answer is %+v, the subscription %+v", w.replies[id], sub)
 		}
 	}
@@ -46,8 +49,8 @@ start s -> exclusive g -> catch c message=m key="=k" -> g`)
 	}
 	var sent []int64
 	publish := func() {
-		id := w.send(1, &PublishMessage{Name: "m", CorrelationKey: "x", TimeToLive: 3_600_000})[0]
-		sent = append(sent, w.replies[id].value.(*Published).Key)
+		id := w.send(1, &engine.PublishMessage{Name: "m", CorrelationKey: "x", TimeToLive: 3_600_000})[0]
+		sent = append(sent, w.replies[id].value.(*engine.Published).Key)
 	}
 	settle := func() {
 		if err := w.settle(); err != nil {
@@ -55,8 +58,8 @@ start s -> exclusive g -> catch c message=m key="=k" -> g`)
 		}
 	}
 	start := func() int64 {
-		id := w.send(1, &CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"k":"x"}`)})[0]
-		return w.replies[id].value.(*Created).Key
+		id := w.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"k":"x"}`)})[0]
+		return w.replies[id].value.(*engine.Created).Key
 	}
 	first := start()
 	settle()
@@ -64,7 +67,7 @@ start s -> exclusive g -> catch c message=m key="=k" -> g`)
 	publish()
 	settle()
 	publish() // on its way when the instance is cancelled
-	w.send(1, &CancelInstance{Key: first})
+	w.send(1, &engine.CancelInstance{Key: first})
 	settle()
 	publish()
 	start()
@@ -86,9 +89,9 @@ start s -> catch c message=m key="=k" -> end e`)
 		if err != nil {
 			t.Fatal(err)
 		}
-		d, refused, err := w.deploy(&File{Name: id + ".bpmn", Content: []byte(xml)})
-		if err != nil || refused != nil {
-			t.Fatal(err, refused)
+		d, rejection, err := w.deploy(&deployment.File{Name: id + ".bpmn", Content: []byte(xml)})
+		if err != nil || rejection != nil {
+			t.Fatal(err, rejection)
 		}
 		target = d.Processes[0].Key
 	}
@@ -98,7 +101,7 @@ start s -> catch c message=m key="=k" -> end e`)
 			taken[c.ProcessInstance] = append(taken[c.ProcessInstance], c.MessageKey)
 		}
 	}
-	do := func(c Command) any {
+	do := func(c engine.Command) any {
 		id := w.send(1, c)[0]
 		if err := w.settle(); err != nil || w.replies[id].refused != nil {
 			t.Fatal(err, w.replies[id].refused)
@@ -106,18 +109,18 @@ start s -> catch c message=m key="=k" -> end e`)
 		return w.replies[id].value
 	}
 	start := func(process string) int64 {
-		return do(&CreateInstance{ProcessID: process, Version: -1, Variables: []byte(`{"k":"x"}`)}).(*Created).Key
+		return do(&engine.CreateInstance{ProcessID: process, Version: -1, Variables: []byte(`{"k":"x"}`)}).(*engine.Created).Key
 	}
 	publish := func() int64 {
-		return do(&PublishMessage{Name: "m", CorrelationKey: "x", TimeToLive: 3_600_000}).(*Published).Key
+		return do(&engine.PublishMessage{Name: "m", CorrelationKey: "x", TimeToLive: 3_600_000}).(*engine.Published).Key
 	}
 	first := start("p")
-	kept := publish()
+	buffered := publish()
 	moved := start("p")
-	do(&MigrateInstance{Key: moved, Target: target, Mapping: []Mapped{{"c", "c"}}})
+	do(&migration.MigrateInstance{Key: moved, Target: target, Mapping: []migration.Mapping{{From: "c", To: "c"}}})
 	second := publish()
 	next := start("q")
-	if want := map[int64][]int64{first: {kept}, moved: {second}, next: {kept}}; !reflect.DeepEqual(taken, want) {
+	if want := map[int64][]int64{first: {buffered}, moved: {second}, next: {buffered}}; !reflect.DeepEqual(taken, want) {
 		t.Errorf("instances took %v, expected %v", taken, want)
 	}
 }

@@ -1,10 +1,14 @@
-package engine
+package engine_test
 
 import (
 	"flag"
 	"testing"
 
 	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/commands"
+	"github.com/tutti-io/tutti/internal/engine/migration"
+	"github.com/tutti-io/tutti/internal/engine/modification"
 )
 
 // The metamorphic tests disturb or restructure the cases of the matrix in ways that must not change their outcome.
@@ -37,8 +41,8 @@ func TestMetamorphicRestart(t *testing.T) {
 		r := newMatrixRun(t, c)
 		r.beforeEachTask = func() {
 			p := r.part(1)
-			p.kv, p.e = p.kv.Clone(), New(p.e.opts)
-			p.e.stepLimit = 1
+			p.kv, p.e = p.kv.Clone(), commands.NewEngine(*p.e.Options())
+			p.e.Tuning().StepLimit = 1
 		}
 		r.beforeEachTask()
 		r.start(matrixStartVariables())
@@ -57,8 +61,8 @@ func TestMetamorphicMigration(t *testing.T) {
 		}
 		r.beforeEachTask = func() {
 			for _, key := range sortedKeys(takePicture(r.part(1)).processes) {
-				m := r.reader().node(key).m
-				r.execute(&MigrateInstance{Key: key, Target: otherVersion[m.def.Key], Mapping: identityMapping(m.process)})
+				m := r.reader().Instances.Node(key).Model
+				r.execute(&migration.MigrateInstance{Key: key, Target: otherVersion[m.Definition.Key], Mapping: identityMapping(m.Process)})
 			}
 		}
 		r.start(matrixStartVariables())
@@ -66,10 +70,10 @@ func TestMetamorphicMigration(t *testing.T) {
 	})
 }
 
-func identityMapping(p *bpmn.Process) (mapping []Mapped) {
+func identityMapping(p *bpmn.Process) (mapping []migration.Mapping) {
 	for _, el := range p.Elements {
 		if el.Scope != nil && el.Scope.Inner != el {
-			mapping = append(mapping, Mapped{From: el.ID, To: el.ID})
+			mapping = append(mapping, migration.Mapping{From: el.ID, To: el.ID})
 		}
 	}
 	return mapping
@@ -79,9 +83,9 @@ func TestMetamorphicJobIncident(t *testing.T) {
 	forSampledCases(t, func(t *testing.T, c matrixCase) {
 		r := newMatrixRun(t, c)
 		r.beforeEachJob = func(key int64) {
-			r.execute(&FailJob{Key: key})
-			r.execute(&UpdateJob{Key: key, Retries: new(int32(1))})
-			r.execute(&ResolveIncident{Key: newestOf(takePicture(r.part(1)).incidents).Key})
+			r.execute(&engine.FailJob{Key: key})
+			r.execute(&engine.UpdateJob{Key: key, Retries: new(int32(1))})
+			r.execute(&engine.ResolveIncident{Key: newestOf(takePicture(r.part(1)).incidents).Key})
 		}
 		r.start(matrixStartVariables())
 		r.finishAndExpect(c.expected())
@@ -93,7 +97,7 @@ func (r *matrixRun) startWithIncidents() {
 	variables := matrixStartVariables()
 	variables["base"], variables["offset"] = nil, nil
 	r.start(variables)
-	for _, listener := range r.execute(&ActivateJobs{Type: "before", Max: 3, Timeout: 1000}).(*Activated).Jobs {
+	for _, listener := range r.execute(&engine.ActivateJobs{Type: "before", Max: 3, Timeout: 1000}).(*engine.Activated).Jobs {
 		r.completeJob(listener.Job)
 	}
 	if len(takePicture(r.part(1)).incidents) == 0 {
@@ -106,9 +110,9 @@ func TestMetamorphicActivationIncident(t *testing.T) {
 		r := newMatrixRun(t, c)
 		r.startWithIncidents()
 		incidents := takePicture(r.part(1)).incidents
-		r.execute(&SetVariables{Scope: newestOf(incidents).ProcessInstance, Variables: []byte(`{"base":200,"offset":0}`)})
+		r.execute(&engine.SetVariables{Scope: newestOf(incidents).ProcessInstance, Variables: []byte(`{"base":200,"offset":0}`)})
 		for _, key := range sortedKeys(incidents) {
-			r.execute(&ResolveIncident{Key: key})
+			r.execute(&engine.ResolveIncident{Key: key})
 		}
 		r.finishAndExpect(c.expected())
 	})
@@ -118,9 +122,9 @@ func TestMetamorphicActivationIncident(t *testing.T) {
 // the instance completes without its results.
 func TestMetamorphicSkip(t *testing.T) {
 	forSampledCases(t, func(t *testing.T, c matrixCase) {
-		for _, stepLimit := range []int{maxSteps, 1} {
+		for _, stepLimit := range []int{engine.MaxCommandSteps, 1} {
 			r := newMatrixRun(t, c)
-			r.part(1).e.stepLimit = stepLimit
+			r.part(1).e.Tuning().StepLimit = stepLimit
 			want := matrixStartVariables()
 			if c.activity.name == "script" || c.activity.name == "rule" { // only an incident makes these wait
 				r.startWithIncidents()
@@ -130,13 +134,13 @@ func TestMetamorphicSkip(t *testing.T) {
 			}
 			want["other"] = "new"
 			for _, key := range sortedKeys(takePicture(r.part(1)).instances) {
-				if n := r.reader().node(key); n.el.ID == "a" {
-					move := Movement{From: Termination{ElementID: "a"}, To: Activation{ElementID: "last"}, Beside: true}
-					r.execute(&ModifyInstance{Key: n.inst.Process, Move: []Movement{move}})
+				if n := r.reader().Instances.Node(key); n.Element.ID == "a" {
+					move := modification.Movement{From: modification.Termination{ElementID: "a"}, To: modification.Activation{ElementID: "last"}, UseSourceScope: true}
+					r.execute(&modification.ModifyInstance{Key: n.Instance.Process, Move: []modification.Movement{move}})
 					break
 				}
 			}
-			r.finishAndExpect(matrixOutcome{State: stateCompleted, Variables: want})
+			r.finishAndExpect(matrixOutcome{State: engine.StateCompleted, Variables: want})
 		}
 	})
 }

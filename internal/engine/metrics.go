@@ -7,12 +7,31 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// What happened is counted here, as records tell only what came of it: a job that failed twice within a batch has one.
+// metrics counts events as they occur. Records cannot be used for this, because a transaction keeps only the last
+// record of each entity.
+type metrics struct {
+	tx     *Tx
+	record record.Metrics
+}
 
-// jobStates are the states that a job has after each of JobActions; activating leaves it with the one that it had.
+// Counts holds the number of lifecycle events in a transaction, for monitoring. It is not stored.
+type Counts struct {
+	Elements  [bpmn.NumElementTypes][len(ElementActions)]int64 // process instances count as ProcessType
+	Jobs      [len(JobActions)]int64
+	Incidents [len(IncidentActions)]int64
+}
+
+// Metric labels for the indexes of the arrays in Counts.
+var (
+	ElementActions  = [...]string{"activated", "completed", "terminated"}
+	JobActions      = [...]string{"created", "activated", "completed", "failed", "error thrown", "timed out", "canceled"}
+	IncidentActions = [...]string{"created", "resolved"}
+)
+
+// jobStates holds the job state that results from each of JobActions. Activation does not change the state.
 var jobStates = [len(JobActions)]string{jobCreated, "", jobCompleted, jobFailed, jobErrorThrown, jobTimedOut, jobCanceled}
 
-const jobActivated = 1 // of JobActions
+const jobActivated = 1 // index into JobActions
 
 const (
 	elementActivated = iota
@@ -20,43 +39,43 @@ const (
 	elementTerminated
 )
 
-// countElement counts what happened to an element. Those whose model cannot be read have no type.
-func (b *Batch) countElement(el *bpmn.Element, action int) {
+// countElement counts one of ElementActions for el.
+func (ms *metrics) countElement(el *bpmn.Element, action int) {
 	t := el.Type
 	if t == unreadableType {
 		t = bpmn.Unspecified
 	}
-	b.out.Happened.Elements[t][action]++
+	ms.tx.out.Counts.Elements[t][action]++
 }
 
-// countEnd counts an element that ended, by the state that it has then.
-func (b *Batch) countEnd(el *bpmn.Element, st string) {
+// countEnd counts an element that ended in the given state.
+func (ms *metrics) countEnd(el *bpmn.Element, st string) {
 	if st == stateCompleted {
-		b.countElement(el, elementCompleted)
+		ms.countElement(el, elementCompleted)
 		return
 	}
-	b.countElement(el, elementTerminated)
+	ms.countElement(el, elementTerminated)
 }
 
-// countJob counts what happened to a job; st is the state that the job got by it.
-func (b *Batch) countJob(j *record.Job, st string) {
-	b.out.Happened.Jobs[slices.Index(jobStates[:], st)]++
-	if st == jobCanceled { // statistics of the API know no such
+// countJob counts the transition of a job to the given state.
+func (ms *metrics) countJob(j *record.Job, st string) {
+	ms.tx.out.Counts.Jobs[slices.Index(jobStates[:], st)]++
+	if st == jobCanceled { // the API's job statistics have no count of canceled jobs
 		return
 	}
 	worker := j.Worker
 	if st == jobCreated {
 		worker = ""
 	}
-	all := b.metrics.Jobs
+	all := ms.record.Jobs
 	i := slices.IndexFunc(all, func(m record.JobMetrics) bool {
 		return m.Type == j.Type && m.Worker == worker && m.TenantID == j.TenantID
 	})
 	if i < 0 {
 		i = len(all)
-		b.metrics.Jobs = append(all, record.JobMetrics{TenantID: j.TenantID, Type: j.Type, Worker: worker})
+		ms.record.Jobs = append(all, record.JobMetrics{TenantID: j.TenantID, Type: j.Type, Worker: worker})
 	}
-	switch m := &b.metrics.Jobs[i]; st {
+	switch m := &ms.record.Jobs[i]; st {
 	case jobCreated:
 		m.Created++
 	case jobCompleted:
@@ -66,29 +85,29 @@ func (b *Batch) countJob(j *record.Job, st string) {
 	}
 }
 
-// usage is what a tenant did in this batch, to be added to.
-func (b *Batch) usage(tenant string) *record.UsageMetrics {
-	for i := range b.metrics.Usage {
-		if b.metrics.Usage[i].TenantID == tenant {
-			return &b.metrics.Usage[i]
+// usage returns the tenant's usage counters of this transaction, creating them if necessary.
+func (ms *metrics) usage(tenant string) *record.UsageMetrics {
+	for i := range ms.record.Usage {
+		if ms.record.Usage[i].TenantID == tenant {
+			return &ms.record.Usage[i]
 		}
 	}
-	b.metrics.Usage = append(b.metrics.Usage, record.UsageMetrics{TenantID: tenant})
-	return &b.metrics.Usage[len(b.metrics.Usage)-1]
+	ms.record.Usage = append(ms.record.Usage, record.UsageMetrics{TenantID: tenant})
+	return &ms.record.Usage[len(ms.record.Usage)-1]
 }
 
-// countAssignee notes that somebody got a user task.
-func (b *Batch) countAssignee(tenant, who string) {
-	if u := b.usage(tenant); !slices.Contains(u.Assignees, who) {
-		u.Assignees = append(u.Assignees, who)
+// countAssignee records that a user was assigned a task.
+func (ms *metrics) countAssignee(tenant, assignee string) {
+	if u := ms.usage(tenant); !slices.Contains(u.Assignees, assignee) {
+		u.Assignees = append(u.Assignees, assignee)
 	}
 }
 
-// tellMetrics gives the read model what the batch has counted.
-func (b *Batch) tellMetrics() {
-	if len(b.metrics.Jobs)+len(b.metrics.Usage) > 0 {
-		told := b.metrics // a pointer into the batch would keep all of it
-		told.Key, told.At = Key(b.e.opts.Partition, b.meta.Position+1), b.now
-		b.out.Records = append(b.out.Records, &told)
+// emit sends the transaction's job and usage metrics to the read model.
+func (ms *metrics) emit() {
+	if len(ms.record.Jobs)+len(ms.record.Usage) > 0 {
+		snapshot := ms.record // copy, so that the record does not keep the Tx alive
+		snapshot.Key, snapshot.At = Key(ms.tx.engine.opts.Partition, ms.tx.meta.Position+1), ms.tx.now
+		ms.tx.out.Records = append(ms.tx.out.Records, &snapshot)
 	}
 }

@@ -1,35 +1,41 @@
-package engine
+package engine_test
 
 import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
+	"github.com/tutti-io/tutti/internal/engine/migration"
+	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
 // An instance that goes round without ever waiting has tokens on their way at any moment. They go with it to a definition that has a way out.
 func TestAnInstanceThatGoesRoundCanBeMigrated(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "migration")
-	n.parts[0].e.maxHops = maxHops
+	n.parts[0].e.Tuning().MaxHops = engine.MaxHops
 	key := n.start("round", `{}`)
 	xml, err := modelXML("process round\nstart rs2 -> exclusive rm -> call rc process=nothing -> exclusive rg\nrg -> [=false] rm\nrg -> [default] end re")
 	if err != nil {
 		t.Fatal(err)
 	}
-	d, refused, err := n.deployNow(&File{Name: "out.bpmn", Content: []byte(xml)})
-	if err != nil || refused != nil {
-		t.Fatal(err, refused)
+	d, rejection, err := n.deployNow(&deployment.File{Name: "out.bpmn", Content: []byte(xml)})
+	if err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
 	for range 7 {
 		n.tickOne()
 	}
-	if n.parts[0].tx().Meta().Waiting == 0 || !n.lives(key) {
+	if n.parts[0].tx().Meta().WaitingQueues == 0 || !n.lives(key) {
 		t.Fatal("it does not go round")
 	}
-	migrate := &MigrateInstance{Key: key, Target: d.Processes[0].Key}
+	migrate := &migration.MigrateInstance{Key: key, Target: d.Processes[0].Key}
 	if r := n.replies[n.send(1, migrate)[0]]; r.refused == nil {
 		t.Error("without a mapping it was migrated")
 	}
-	migrate.Mapping = []Mapped{{"rm", "rm"}, {"rc", "rc"}, {"rg", "rg"}}
+	migrate.Mapping = []migration.Mapping{{From: "rm", To: "rm"}, {From: "rc", To: "rc"}, {From: "rg", To: "rg"}}
 	if r := n.replies[n.send(1, migrate)[0]]; r.refused != nil {
 		t.Fatal(r.refused)
 	}
@@ -45,9 +51,9 @@ func TestMigratingInTheMidstChangesNoResult(t *testing.T) {
 	for at := range 80 {
 		n, stop := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "migration"), at/2
 		part := n.parts[0]
-		part.e.stepLimit = 1
+		part.e.Tuning().StepLimit = 1
 		if at%2 == 1 { // piece by piece
-			part.e.atOnce = 1
+			part.e.Tuning().InlineLimit = 1
 		}
 		model := `
 process p
@@ -59,31 +65,31 @@ f -> adhoc h active="=[\"b\",\"c\"]" gather=got result="=q" {
   script c expr="=7" result=q
 } -> inclusive i -> j
 boundary bu on u timer=PT1H -> end late`
-		if _, refused, err := n.deployNow(fileOf(t, "p.bpmn", model)); err != nil || refused != nil {
-			t.Fatal(err, refused)
+		if _, rejection, err := n.deployNow(fileOf(t, "p.bpmn", model)); err != nil || rejection != nil {
+			t.Fatal(err, rejection)
 		}
 		key := n.start("p", `{}`)
 		for range stop {
 			n.tickOne()
 		}
-		if part.tx().Meta().Waiting > 0 {
+		if part.tx().Meta().WaitingQueues > 0 {
 			midst++
 		}
-		d, refused, err := n.deployNow(fileOf(t, "p.bpmn", strings.Replace(model, "process p", "process p name=Another", 1)))
-		if err != nil || refused != nil {
-			t.Fatal(err, refused)
+		d, rejection, err := n.deployNow(fileOf(t, "p.bpmn", strings.Replace(model, "process p", "process p name=Another", 1)))
+		if err != nil || rejection != nil {
+			t.Fatal(err, rejection)
 		}
-		migrate := &MigrateInstance{Key: key, Target: d.Processes[0].Key}
+		migrate := &migration.MigrateInstance{Key: key, Target: d.Processes[0].Key}
 		for _, id := range []string{"f", "u", "us", "x", "ue", "j", "last", "e", "h", "b", "c", "i", "bu"} {
-			migrate.Mapping = append(migrate.Mapping, Mapped{id, id})
+			migrate.Mapping = append(migrate.Mapping, migration.Mapping{From: id, To: id})
 		}
 		id := n.send(1, migrate)[0]
 		n.check(part)
 		if err := n.settle(); err != nil {
 			t.Fatal(err)
 		}
-		if r, answered := n.replies[id]; !answered || r.refused != nil {
-			t.Fatalf("after %d turns: answered: %t, %v", stop, answered, r.refused)
+		if r, responded := n.replies[id]; !responded || r.refused != nil {
+			t.Fatalf("after %d turns: answered: %t, %v", stop, responded, r.refused)
 		}
 		out, got := part.tx().Variable(key, "out"), part.tx().Variable(key, "got")
 		if n.jobOf(key) == 0 || out == nil || string(out.Value) != "[10,20,30]" || got == nil || string(got.Value) != "[7,7]" {
@@ -103,26 +109,26 @@ func TestAThrownErrorOutlivesAMigration(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "error")
 	part := n.parts[0]
 	model := "process p\nstart s -> service a type=a -> end e\nboundary b on a error=E -> service late type=late -> end le"
-	if _, refused, err := n.deployNow(fileOf(t, "p.bpmn", model)); err != nil || refused != nil {
-		t.Fatal(err, refused)
+	if _, rejection, err := n.deployNow(fileOf(t, "p.bpmn", model)); err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
 	key := n.start("p", `{}`)
 	if err := n.settle(); err != nil {
 		t.Fatal(err)
 	}
-	d, refused, err := n.deployNow(fileOf(t, "p.bpmn", strings.Replace(model, "start s ->", "start s -> manual first ->", 1)))
-	if err != nil || refused != nil {
-		t.Fatal(err, refused)
+	d, rejection, err := n.deployNow(fileOf(t, "p.bpmn", strings.Replace(model, "start s ->", "start s -> manual first ->", 1)))
+	if err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
-	n.batch(part, func(b *Batch) {
-		b.Within(func() bool { return false })
-		b.Process(&ThrowError{Key: n.jobOf(key), Code: "E"}, Call{})
+	n.batch(part, func(tx *engine.Tx) {
+		tx.Scheduler.LimitTime(func() bool { return false })
+		tx.Process(&engine.ThrowError{Key: n.jobOf(key), Code: "E"}, engine.Call{})
 	})
-	migrate := &MigrateInstance{Key: key, Target: d.Processes[0].Key, Mapping: []Mapped{{"a", "a"}}}
+	migrate := &migration.MigrateInstance{Key: key, Target: d.Processes[0].Key, Mapping: []migration.Mapping{{From: "a", To: "a"}}}
 	if r := n.replies[n.send(1, migrate)[0]]; r.refused == nil || !strings.Contains(r.refused.Message, "'b'") {
 		t.Errorf("without a mapping of the event the answer is %v", r.refused)
 	}
-	migrate.Mapping = append(migrate.Mapping, Mapped{"b", "b"})
+	migrate.Mapping = append(migrate.Mapping, migration.Mapping{From: "b", To: "b"})
 	if r := n.replies[n.send(1, migrate)[0]]; r.refused != nil {
 		t.Error(r.refused)
 	}
@@ -135,28 +141,28 @@ func TestAThrownErrorOutlivesAMigration(t *testing.T) {
 func TestASignalAndAMigrationInOneTurn(t *testing.T) {
 	w := newWorld(2)
 	w.lazy = true
-	deploy := func(model string) *Deployed {
-		d, refused, err := w.deploy(fileOf(t, "p.bpmn", model))
-		if err != nil || refused != nil {
-			t.Fatal(err, refused)
+	deploy := func(model string) *deployment.Deployed {
+		d, rejection, err := w.deploy(fileOf(t, "p.bpmn", model))
+		if err != nil || rejection != nil {
+			t.Fatal(err, rejection)
 		}
 		return d
 	}
 	const model = "process p\nstart s -> service a type=a -> end e\nboundary b on a signal=sig -> service late type=late -> end le"
 	deploy(model)
 	part := w.part(2)
-	key := w.replies[w.send(2, &CreateInstance{ProcessID: "p", Version: -1})[0]].value.(*Created).Key
+	key := w.replies[w.send(2, &engine.CreateInstance{ProcessID: "p", Version: -1})[0]].value.(*engine.Created).Key
 	d := deploy(strings.Replace(model, "start s ->", "start s -> service x0 type=x -> service x1 type=x -> service x2 type=x ->", 1))
-	taken := part.tx().Taken(1)
-	w.batch(part, func(b *Batch) {
-		b.Within(func() bool { return false })
-		for i, l := range []letter{&signalLetter{Key: Key(1, 1<<40), Name: "sig", Tenant: DefaultTenant},
-			&workItem{Batch: 1, Key: 2, Type: BatchMigrate, Item: key, Plan: encodePlan(&CreateBatch{Target: d.Processes[0].Key, Pairs: []Mapped{{"a", "a"}, {"b", "b"}}})}} {
-			b.Process(&Receive{From: 1, Seq: taken + 1 + int64(i), Payload: encodeLetter(l)}, Call{})
+	taken := part.tx().Outbox.LastReceived(1)
+	w.batch(part, func(tx *engine.Tx) {
+		tx.Scheduler.LimitTime(func() bool { return false })
+		for i, l := range []engine.PartitionMessage{&engine.SignalMessage{Key: engine.Key(1, 1<<40), Name: "sig", Tenant: engine.DefaultTenant},
+			&batchop.ItemRequest{Batch: 1, Key: 2, Type: record.BatchMigrate, Item: key, Plan: batchop.EncodePlan(&batchop.Create{Target: d.Processes[0].Key, Mappings: []migration.Mapping{{From: "a", To: "a"}, {From: "b", To: "b"}}})}} {
+			tx.Process(&engine.Receive{From: 1, Seq: taken + 1 + int64(i), Payload: engine.EncodeMessage(l)}, engine.Call{})
 		}
 	})
 	for range 5 {
-		w.batch(part, (*Batch).Round)
+		w.batch(part, (*engine.Tx).RunRound)
 	}
 	if got := jobsOf(part); got != "map[late:1]" || len(w.broken) > 0 {
 		t.Errorf("jobs %s, want the one behind the signal; %v", got, w.broken)
@@ -168,25 +174,25 @@ func TestACommandBehindAForgottenEvent(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "forgotten")
 	part := n.parts[0]
 	model := "process p\nstart s -> service a type=a -> end e"
-	if _, refused, err := n.deployNow(fileOf(t, "p.bpmn", model+"\nboundary b on a signal=sig -> service late type=late -> end le")); err != nil || refused != nil {
-		t.Fatal(err, refused)
+	if _, rejection, err := n.deployNow(fileOf(t, "p.bpmn", model+"\nboundary b on a signal=sig -> service late type=late -> end le")); err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
 	key := n.start("p", `{}`)
 	if err := n.settle(); err != nil {
 		t.Fatal(err)
 	}
-	d, refused, err := n.deployNow(fileOf(t, "p.bpmn", model))
-	if err != nil || refused != nil {
-		t.Fatal(err, refused)
+	d, rejection, err := n.deployNow(fileOf(t, "p.bpmn", model))
+	if err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
-	n.batch(part, func(b *Batch) {
-		b.Within(func() bool { return false })
-		b.Process(&BroadcastSignal{Name: "sig"}, Call{})
+	n.batch(part, func(tx *engine.Tx) {
+		tx.Scheduler.LimitTime(func() bool { return false })
+		tx.Process(&engine.BroadcastSignal{Name: "sig"}, engine.Call{})
 	})
-	for part.tx().Queue(key).First == 0 && part.tx().Meta().Waiting > 0 {
-		n.batch(part, func(b *Batch) { b.Within(func() bool { return false }); b.Round() })
+	for part.tx().Queues.Header(key).First == 0 && part.tx().Meta().WaitingQueues > 0 {
+		n.batch(part, func(tx *engine.Tx) { tx.Scheduler.LimitTime(func() bool { return false }); tx.RunRound() })
 	}
-	for _, c := range []Command{&MigrateInstance{Key: key, Target: d.Processes[0].Key, Mapping: []Mapped{{"a", "a"}}}, &SetVariables{Scope: key, Variables: []byte(`{"x":1}`)}} {
+	for _, c := range []engine.Command{&migration.MigrateInstance{Key: key, Target: d.Processes[0].Key, Mapping: []migration.Mapping{{From: "a", To: "a"}}}, &engine.SetVariables{Scope: key, Variables: []byte(`{"x":1}`)}} {
 		if r := n.replies[n.send(1, c)[0]]; r.refused != nil {
 			t.Errorf("%T: %v", c, r.refused)
 		}

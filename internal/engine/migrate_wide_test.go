@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
@@ -6,6 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/commands"
+	"github.com/tutti-io/tutti/internal/engine/migration"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
@@ -32,45 +35,47 @@ start s -> manual first -> exclusive x -> sub v each="=for i in 1..7 return i" a
 // interlude happens in the midst of a migration.
 type interlude struct {
 	name string
-	cmd  func(n *neighbourhood, root int64) Command
+	cmd  func(n *neighbourhood, root int64) engine.Command
 	want string // the jobs afterwards
 }
 
 var interludes = []interlude{
 	{"nothing", nil, "map[b:7]"},
-	{"a restart", func(n *neighbourhood, _ int64) Command {
+	{"a restart", func(n *neighbourhood, _ int64) engine.Command {
 		old := n.parts[0].e
-		n.parts[0].e = New(old.opts)
-		n.parts[0].e.stepLimit, n.parts[0].e.atOnce = old.stepLimit, old.atOnce
+		n.parts[0].e = commands.NewEngine(*old.Options())
+		n.parts[0].e.Tuning().StepLimit, n.parts[0].e.Tuning().InlineLimit = old.Tuning().StepLimit, old.Tuning().InlineLimit
 		return nil
 	}, "map[b:7]"},
-	{"a signal", func(*neighbourhood, int64) Command { return &BroadcastSignal{Name: "boom"} }, "map[b:7 by:7]"},
-	{"a minute", func(n *neighbourhood, _ int64) Command { n.now += 60_000; return &Tick{} }, "map[bq:7]"},
-	{"a message", func(*neighbourhood, int64) Command { return &PublishMessage{Name: "m", CorrelationKey: "5"} }, "map[b:6 bp:1]"},
-	{"a worker", func(n *neighbourhood, _ int64) Command {
-		return &CompleteJob{Key: anyKey(rand.New(rand.NewPCG(9, 9)), takePicture(n.parts[0]).jobs), Variables: []byte(`{"r":1}`)}
+	{"a signal", func(*neighbourhood, int64) engine.Command { return &engine.BroadcastSignal{Name: "boom"} }, "map[b:7 by:7]"},
+	{"a minute", func(n *neighbourhood, _ int64) engine.Command { n.now += 60_000; return &engine.Tick{} }, "map[bq:7]"},
+	{"a message", func(*neighbourhood, int64) engine.Command {
+		return &engine.PublishMessage{Name: "m", CorrelationKey: "5"}
+	}, "map[b:6 bp:1]"},
+	{"a worker", func(n *neighbourhood, _ int64) engine.Command {
+		return &engine.CompleteJob{Key: anyKey(rand.New(rand.NewPCG(9, 9)), takePicture(n.parts[0]).jobs), Variables: []byte(`{"r":1}`)}
 	}, "map[b:6]"},
-	{"an end", func(_ *neighbourhood, root int64) Command { return &CancelInstance{Key: root} }, "map[]"},
+	{"an end", func(_ *neighbourhood, root int64) engine.Command { return &engine.CancelInstance{Key: root} }, "map[]"},
 }
 
 // toMigrate starts a process instance whose jobs wait, and says how it is to be migrated.
-func (n *neighbourhood) toMigrate() (int64, *MigrateInstance) {
+func (n *neighbourhood) toMigrate() (int64, *migration.MigrateInstance) {
 	n.t.Helper()
-	if _, refused, err := n.deployNow(fileOf(n.t, "w.bpmn", wideToMigrate)); err != nil || refused != nil {
-		n.t.Fatal(err, refused)
+	if _, rejection, err := n.deployNow(fileOf(n.t, "w.bpmn", wideToMigrate)); err != nil || rejection != nil {
+		n.t.Fatal(err, rejection)
 	}
 	key := n.start("w", `{"r":0}`)
 	if err := n.settle(); err != nil {
 		n.t.Fatal(err)
 	}
-	d, refused, err := n.deployNow(fileOf(n.t, "w.bpmn", widelyMigrated))
-	if err != nil || refused != nil {
-		n.t.Fatal(err, refused)
+	d, rejection, err := n.deployNow(fileOf(n.t, "w.bpmn", widelyMigrated))
+	if err != nil || rejection != nil {
+		n.t.Fatal(err, rejection)
 	}
-	c := &MigrateInstance{Key: key, Target: d.Processes[0].Key}
+	c := &migration.MigrateInstance{Key: key, Target: d.Processes[0].Key}
 	for _, m := range strings.Fields("u>v a>b as>bs at>bt am>bm z>zz") {
 		from, to, _ := strings.Cut(m, ">")
-		c.Mapping = append(c.Mapping, Mapped{from, to})
+		c.Mapping = append(c.Mapping, migration.Mapping{From: from, To: to})
 	}
 	return key, c
 }
@@ -78,24 +83,24 @@ func (n *neighbourhood) toMigrate() (int64, *MigrateInstance) {
 // At whatever point of a migration something else happens, it is as if that had come behind it.
 func TestWhatComesDuringAWideMigration(t *testing.T) {
 	for _, one := range interludes {
-		refused, before, amid := 0, 0, 0
+		rejection, before, amid := 0, 0, 0
 		for at := 0; ; at++ {
 			n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), one.name)
 			part := n.parts[0]
 			key, migrate := n.toMigrate()
-			part.e.stepLimit, part.e.atOnce = 1, 2
+			part.e.Tuning().StepLimit, part.e.Tuning().InlineLimit = 1, 2
 			id := n.send(1, migrate)[0]
 			for range at {
 				n.tickOne()
 			}
 			_, over := n.replies[id]
-			if s := part.e.Begin(part.tx(), n.now).migrating(key); s != nil && loadOf[trek](s).Moving {
+			if s := part.e.Begin(part.tx(), n.now).Scheduler.ActiveMigration(key); s != nil && engine.PayloadOf[migration.Progress](s).Moving {
 				amid++
 			} else if s != nil {
 				before++
 			}
 			if !over {
-				if r := n.replies[n.send(1, &SetVariables{Scope: key, Variables: []byte(`{"r":2}`)})[0]]; r.refused == nil || r.refused.Code != InvalidState {
+				if r := n.replies[n.send(1, &engine.SetVariables{Scope: key, Variables: []byte(`{"r":2}`)})[0]]; r.refused == nil || r.refused.Code != engine.InvalidState {
 					t.Fatalf("%s after %d turns: a variable can be set: %v", one.name, at, r.refused)
 				}
 			}
@@ -110,15 +115,15 @@ func TestWhatComesDuringAWideMigration(t *testing.T) {
 			if err := n.settle(); err != nil {
 				t.Fatal(err)
 			}
-			r, answered := n.replies[id]
+			r, responded := n.replies[id]
 			if r.refused != nil {
-				refused++
+				rejection++
 			}
-			if told := n.audits("MIGRATE"); told != 1 && r.refused == nil || told != 0 && r.refused != nil {
-				t.Errorf("%s after %d turns: the audit log tells of %d migrations", one.name, at, told)
+			if snapshot := n.audits("MIGRATE"); snapshot != 1 && r.refused == nil || snapshot != 0 && r.refused != nil {
+				t.Errorf("%s after %d turns: the audit log tells of %d migrations", one.name, at, snapshot)
 			}
-			if got := jobsOf(part); got != one.want || !answered || r.refused != nil && one.want != "map[]" {
-				t.Fatalf("%s after %d turns: answered: %t, %v; jobs %s, want %s", one.name, at, answered, r.refused, got, one.want)
+			if got := jobsOf(part); got != one.want || !responded || r.refused != nil && one.want != "map[]" {
+				t.Fatalf("%s after %d turns: answered: %t, %v; jobs %s, want %s", one.name, at, responded, r.refused, got, one.want)
 			}
 			part.tx().Inspect(func(e state.Entry) {
 				if i, ok := e.Value.(*state.Instance); ok && i.Definition != migrate.Target {
@@ -133,8 +138,8 @@ func TestWhatComesDuringAWideMigration(t *testing.T) {
 				break
 			}
 		}
-		if before < 5 || amid < 5 || (refused > 0) != (one.want == "map[]") {
-			t.Errorf("%s came %d times before everything was checked and %d times behind that; %d migrations were refused", one.name, before, amid, refused)
+		if before < 5 || amid < 5 || (rejection > 0) != (one.want == "map[]") {
+			t.Errorf("%s came %d times before everything was checked and %d times behind that; %d migrations were refused", one.name, before, amid, rejection)
 		}
 	}
 }
@@ -143,7 +148,7 @@ func TestWhatComesDuringAWideMigration(t *testing.T) {
 func TestAWideMigrationIsRefusedWhole(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "refusal")
 	part := n.parts[0]
-	part.e.atOnce = 2
+	part.e.Tuning().InlineLimit = 2
 	key, migrate := n.toMigrate()
 	before := fmt.Sprint(takePicture(part).instances[key])
 	migrate.Mapping = migrate.Mapping[:1]
@@ -178,7 +183,7 @@ func TestAWideMigrationOutlivesAPanic(t *testing.T) {
 		n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "panic")
 		part := n.parts[0]
 		key, migrate := n.toMigrate()
-		part.e.stepLimit, part.e.atOnce = 1, 2
+		part.e.Tuning().StepLimit, part.e.Tuning().InlineLimit = 1, 2
 		id := n.send(1, migrate)[0]
 		for range at {
 			n.tickOne()
@@ -186,18 +191,18 @@ func TestAWideMigrationOutlivesAPanic(t *testing.T) {
 		if _, over := n.replies[id]; over {
 			t.Fatalf("after %d turns it is over", at)
 		}
-		part.e.disturb = func(s step) {
-			if s.Op == opMigrate {
+		part.e.Tuning().BeforeStep = func(s engine.Step) {
+			if s.Op == engine.OpMigrate {
 				panic("a defect")
 			}
 		}
 		if err := n.settle(); err != nil {
 			t.Fatal(err)
 		}
-		if r := n.replies[id]; r.refused == nil || !part.tx().Stopped(key) {
+		if r := n.replies[id]; r.refused == nil || !part.tx().Queues.IsStopped(key) {
 			t.Errorf("after %d turns: the answer is %+v", at, r)
 		}
-		n.send(1, &CancelInstance{Key: key})
+		n.send(1, &engine.CancelInstance{Key: key})
 		if err := n.settle(); err != nil || n.lives(key) || len(n.broken) > 0 {
 			t.Errorf("after %d turns: it cannot be cancelled: %v %v", at, err, n.broken)
 		}

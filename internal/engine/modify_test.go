@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
@@ -7,6 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/migration"
+	"github.com/tutti-io/tutti/internal/engine/modification"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
@@ -26,24 +29,24 @@ func jobsOf(p *worldPart) string {
 func TestAModificationReachesThousands(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "modification")
 	part := n.parts[0]
-	part.e.stepLimit = 200
-	if _, refused, err := n.deployNow(fileOf(t, "w.bpmn", `process w
+	part.e.Tuning().StepLimit = 200
+	if _, rejection, err := n.deployNow(fileOf(t, "w.bpmn", `process w
 start s -> sub u each="=for i in 1..2500 return i" {
   start us -> service a type=a -> service b type=b -> end ue
 } -> service z type=z -> end e
-boundary t on u timer=PT1H non-interrupting -> service y type=y -> end te`)); err != nil || refused != nil {
-		t.Fatal(err, refused)
+boundary t on u timer=PT1H non-interrupting -> service y type=y -> end te`)); err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
 	key := n.start("w", `{}`)
 	for _, c := range []struct {
-		cmd  ModifyInstance
+		cmd  modification.ModifyInstance
 		want string
 	}{
-		{ModifyInstance{}, "map[a:2500]"},
-		{ModifyInstance{Move: []Movement{{From: Termination{ElementID: "a"}, To: Activation{ElementID: "b"}, Beside: true}}}, "map[b:2500]"},
-		{ModifyInstance{Move: []Movement{{From: Termination{ElementID: "b"}, To: Activation{ElementID: "us"}, Beside: true}}}, "map[b:2500]"}, // refused
-		{ModifyInstance{Move: []Movement{{From: Termination{ElementID: "b"}, To: Activation{ElementID: "b"}, Beside: true}}}, "map[b:2500]"},
-		{ModifyInstance{Activate: []Activation{{ElementID: "z"}}, Terminate: []Termination{{ElementID: "b"}}}, "map[z:1]"},
+		{modification.ModifyInstance{}, "map[a:2500]"},
+		{modification.ModifyInstance{Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, To: modification.Activation{ElementID: "b"}, UseSourceScope: true}}}, "map[b:2500]"},
+		{modification.ModifyInstance{Move: []modification.Movement{{From: modification.Termination{ElementID: "b"}, To: modification.Activation{ElementID: "us"}, UseSourceScope: true}}}, "map[b:2500]"}, // refused
+		{modification.ModifyInstance{Move: []modification.Movement{{From: modification.Termination{ElementID: "b"}, To: modification.Activation{ElementID: "b"}, UseSourceScope: true}}}, "map[b:2500]"},
+		{modification.ModifyInstance{Activate: []modification.Activation{{ElementID: "z"}}, Terminate: []modification.Termination{{ElementID: "b"}}}, "map[z:1]"},
 	} {
 		c.cmd.Key = key
 		if err := n.settle(); err != nil {
@@ -65,18 +68,18 @@ boundary t on u timer=PT1H non-interrupting -> service y type=y -> end te`)); er
 
 // A process that was called cannot be emptied, however much is in it: who called it would seem to have completed. What leaves something of it can be ended.
 func TestACalledProcessIsNotEmptied(t *testing.T) {
-	for _, many := range []int{5, maxAtOnce + 100} {
-		for beside, refused := range map[string]bool{"": true, "\nf -> service b type=b -> end be": false} {
+	for _, many := range []int{5, engine.MaxInlineInstances + 100} {
+		for sibling, rejection := range map[string]bool{"": true, "\nf -> service b type=b -> end be": false} {
 			n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "emptied")
 			part := n.parts[0]
-			part.e.stepLimit = maxSteps
-			if _, refused, err := n.deployNow(fileOf(t, "w.bpmn", fmt.Sprintf(`process outer
+			part.e.Tuning().StepLimit = engine.MaxCommandSteps
+			if _, rejection, err := n.deployNow(fileOf(t, "w.bpmn", fmt.Sprintf(`process outer
 start os -> call k process=inner -> service after type=after -> end oe
 process inner
 start s -> parallel f -> sub u each="=for i in 1..%d return i" {
   start us -> service a type=a -> end ue
-} -> end e%s`, many, beside))); err != nil || refused != nil {
-				t.Fatal(err, refused)
+} -> end e%s`, many, sibling))); err != nil || rejection != nil {
+				t.Fatal(err, rejection)
 			}
 			outer := n.start("outer", `{}`)
 			if err := n.settle(); err != nil {
@@ -88,16 +91,16 @@ start s -> parallel f -> sub u each="=for i in 1..%d return i" {
 					inner = key
 				}
 			}
-			r := n.replies[n.send(1, &ModifyInstance{Key: inner, Terminate: []Termination{{ElementID: "a"}}})[0]]
+			r := n.replies[n.send(1, &modification.ModifyInstance{Key: inner, Terminate: []modification.Termination{{ElementID: "a"}}})[0]]
 			if err := n.settle(); err != nil {
 				t.Fatal(err)
 			}
 			want := fmt.Sprintf("map[a:%d]", many)
-			if !refused {
+			if !rejection {
 				want = "map[b:1]"
 			}
-			if got := jobsOf(part); (r.refused != nil) != refused || !n.lives(outer) || got != want {
-				t.Errorf("%d beside %q: %v; the caller lives: %t; jobs %s, want %s", many, beside, r.refused, n.lives(outer), got, want)
+			if got := jobsOf(part); (r.refused != nil) != rejection || !n.lives(outer) || got != want {
+				t.Errorf("%d beside %q: %v; the caller lives: %t; jobs %s, want %s", many, sibling, r.refused, n.lives(outer), got, want)
 			}
 		}
 	}
@@ -107,13 +110,13 @@ start s -> parallel f -> sub u each="=for i in 1..%d return i" {
 func TestACalledProcessThatIsEmptiedAllTheSame(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "emptied")
 	part := n.parts[0]
-	part.e.stepLimit = maxSteps
-	if _, refused, err := n.deployNow(fileOf(t, "w.bpmn", `process outer
+	part.e.Tuning().StepLimit = engine.MaxCommandSteps
+	if _, rejection, err := n.deployNow(fileOf(t, "w.bpmn", `process outer
 start os -> call k process=inner -> service after type=after -> end oe
 process inner
 start s -> parallel f -> service a type=a -> end e
-f -> service b type=b -> end be`)); err != nil || refused != nil {
-		t.Fatal(err, refused)
+f -> service b type=b -> end be`)); err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
 	outer := n.start("outer", `{}`)
 	if err := n.settle(); err != nil {
@@ -123,27 +126,27 @@ f -> service b type=b -> end be`)); err != nil || refused != nil {
 	for _, j := range takePicture(part).jobs {
 		inner = j.ProcessInstance
 	}
-	n.batch(part, func(b *Batch) {
-		b.Within(func() bool { return false })
-		b.Process(&ModifyInstance{Key: inner, Terminate: []Termination{{ElementID: "a"}}}, Call{Request: 90001})
-		b.Process(&ModifyInstance{Key: inner, Terminate: []Termination{{ElementID: "b"}}}, Call{Request: 90002})
+	n.batch(part, func(tx *engine.Tx) {
+		tx.Scheduler.LimitTime(func() bool { return false })
+		tx.Process(&modification.ModifyInstance{Key: inner, Terminate: []modification.Termination{{ElementID: "a"}}}, engine.Call{Request: 90001})
+		tx.Process(&modification.ModifyInstance{Key: inner, Terminate: []modification.Termination{{ElementID: "b"}}}, engine.Call{Request: 90002})
 	})
 	if err := n.settle(); err != nil {
 		t.Fatal(err)
 	}
-	told := n.readModel[recordID{record.KindProcessInstance, outer}].(*record.ProcessInstance).State
-	if one, other := n.replies[90001].refused, n.replies[90002].refused; one != nil || other != nil || n.lives(outer) || told != stateTerminated {
-		t.Errorf("the modifications: %v, %v; the caller lives: %t, and is told as %s", one, other, n.lives(outer), told)
+	snapshot := n.readModel[entityID{record.KindProcessInstance, outer}].(*record.ProcessInstance).State
+	if one, other := n.replies[90001].refused, n.replies[90002].refused; one != nil || other != nil || n.lives(outer) || snapshot != engine.StateTerminated {
+		t.Errorf("the modifications: %v, %v; the caller lives: %t, and is told as %s", one, other, n.lives(outer), snapshot)
 	}
 }
 
 // wideToModify starts a process instance with 1,100 scopes, in each of which a job waits.
 func (n *neighbourhood) wideToModify() (key int64, model string) {
 	n.t.Helper()
-	n.parts[0].e.stepLimit = maxSteps
+	n.parts[0].e.Tuning().StepLimit = engine.MaxCommandSteps
 	model = "process w\nstart s -> sub u each=\"=for i in 1..1100 return i\" {\n  start us -> service a type=a -> service b type=b -> end ue\n} -> end e"
-	if _, refused, err := n.deployNow(fileOf(n.t, "w.bpmn", model)); err != nil || refused != nil {
-		n.t.Fatal(err, refused)
+	if _, rejection, err := n.deployNow(fileOf(n.t, "w.bpmn", model)); err != nil || rejection != nil {
+		n.t.Fatal(err, rejection)
 	}
 	key = n.start("w", `{}`)
 	if err := n.settle(); err != nil {
@@ -157,16 +160,16 @@ func TestAMigrationAmidAModification(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "modification")
 	part := n.parts[0]
 	key, model := n.wideToModify()
-	d, refused, err := n.deployNow(fileOf(t, "w.bpmn", strings.NewReplacer("service a ", "service a2 ", "service b ", "service b2 ").Replace(model)))
-	if err != nil || refused != nil {
-		t.Fatal(err, refused)
+	d, rejection, err := n.deployNow(fileOf(t, "w.bpmn", strings.NewReplacer("service a ", "service a2 ", "service b ", "service b2 ").Replace(model)))
+	if err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
-	n.batch(part, func(b *Batch) {
-		b.Within(func() bool { return false })
-		b.Process(&ModifyInstance{Key: key, Move: []Movement{{From: Termination{ElementID: "a"}, Beside: true,
-			To: Activation{ElementID: "b", Variables: []ScopedVariables{{ScopeID: "b", Variables: []byte(`{"x":1}`)}}}}}}, Call{Request: 90001})
+	n.batch(part, func(tx *engine.Tx) {
+		tx.Scheduler.LimitTime(func() bool { return false })
+		tx.Process(&modification.ModifyInstance{Key: key, Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, UseSourceScope: true,
+			To: modification.Activation{ElementID: "b", Variables: []modification.ScopedVariables{{ScopeID: "b", Variables: []byte(`{"x":1}`)}}}}}}, engine.Call{Request: 90001})
 	})
-	id := n.send(1, &MigrateInstance{Key: key, Target: d.Processes[0].Key, Mapping: []Mapped{{"u", "u"}, {"a", "a2"}, {"b", "b2"}}})[0]
+	id := n.send(1, &migration.MigrateInstance{Key: key, Target: d.Processes[0].Key, Mapping: []migration.Mapping{{From: "u", To: "u"}, {From: "a", To: "a2"}, {From: "b", To: "b2"}}})[0]
 	if err := n.settle(); err != nil {
 		t.Fatal(err)
 	}
@@ -180,21 +183,21 @@ func TestAWideModificationStoresItsVariablesOnce(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "modification")
 	part := n.parts[0]
 	key, _ := n.wideToModify()
-	part.e.stepLimit = 20
+	part.e.Tuning().StepLimit = 20
 	vars := []byte(`{"x":"` + strings.Repeat("x", 50_000) + `"}`)
-	n.send(1, &ModifyInstance{Key: key, Move: []Movement{{From: Termination{ElementID: "a"}, Beside: true,
-		To: Activation{ElementID: "b", Variables: []ScopedVariables{{ScopeID: "b", Variables: vars}}}}}})
+	n.send(1, &modification.ModifyInstance{Key: key, Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, UseSourceScope: true,
+		To: modification.Activation{ElementID: "b", Variables: []modification.ScopedVariables{{ScopeID: "b", Variables: vars}}}}}})
 	most := 0
-	for part.tx().Meta().Waiting > 0 {
-		size, q := 0, part.tx().Queue(key)
+	for part.tx().Meta().WaitingQueues > 0 {
+		size, q := 0, part.tx().Queues.Header(key)
 		for row := q.First; row != 0 && row <= q.Last; row++ {
-			size += len(part.tx().Steps(key, row))
+			size += len(part.tx().Queues.Steps(key, row))
 		}
 		most = max(most, size)
 		n.tickOne()
 	}
-	if got := jobsOf(part); got != "map[b:1100]" || most < len(vars) || most > 2*maxSwept {
-		t.Errorf("jobs %s; at most %d bytes of steps were stored, want no more than %d", got, most, 2*maxSwept)
+	if got := jobsOf(part); got != "map[b:1100]" || most < len(vars) || most > 2*modification.MaxStepVariableBytes {
+		t.Errorf("jobs %s; at most %d bytes of steps were stored, want no more than %d", got, most, 2*modification.MaxStepVariableBytes)
 	}
 }
 
@@ -204,15 +207,15 @@ func TestMovingThousandsIntoOneScope(t *testing.T) {
 	for _, many := range []int{1500, 3000} {
 		n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "modification")
 		part := n.parts[0]
-		part.e.stepLimit = maxSteps
-		if _, refused, err := n.deployNow(fileOf(t, "w.bpmn", "process w\nstart s -> service a type=a -> sub v {\n  start vs -> service b type=b -> end ve\n} -> end e")); err != nil || refused != nil {
-			t.Fatal(err, refused)
+		part.e.Tuning().StepLimit = engine.MaxCommandSteps
+		if _, rejection, err := n.deployNow(fileOf(t, "w.bpmn", "process w\nstart s -> service a type=a -> sub v {\n  start vs -> service b type=b -> end ve\n} -> end e")); err != nil || rejection != nil {
+			t.Fatal(err, rejection)
 		}
 		key := n.start("w", `{}`)
 		for range many / 500 {
-			c := &ModifyInstance{Key: key}
+			c := &modification.ModifyInstance{Key: key}
 			for range 500 {
-				c.Activate = append(c.Activate, Activation{ElementID: "a"})
+				c.Activate = append(c.Activate, modification.Activation{ElementID: "a"})
 			}
 			n.send(1, c)
 		}
@@ -221,7 +224,7 @@ func TestMovingThousandsIntoOneScope(t *testing.T) {
 		}
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
-		n.send(1, &ModifyInstance{Key: key, Move: []Movement{{From: Termination{ElementID: "a"}, To: Activation{ElementID: "b"}}}})
+		n.send(1, &modification.ModifyInstance{Key: key, Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, To: modification.Activation{ElementID: "b"}}}})
 		if err := n.settle(); err != nil {
 			t.Fatal(err)
 		}

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"errors"
@@ -8,6 +8,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
+	"github.com/tutti-io/tutti/internal/engine/modification"
 )
 
 // Neighbours that harm others wherever work is shared: one goes round without a wait, one is wide, one loops over a long list, one carries much along, and in
@@ -66,33 +70,33 @@ func newNeighbourhood(t *testing.T, r *rand.Rand, name string) *neighbourhood {
 	w := newWorld(1)
 	w.lazy = true
 	e := w.parts[0].e
-	e.stepLimit, e.maxHops = []int{3, 10, 50, 1000}[r.IntN(4)], 3000
-	if _, refused, err := w.deploy(fileOf(t, "m.bpmn", hostileModels[1:])); err != nil || refused != nil {
-		t.Fatal(err, refused)
+	e.Tuning().StepLimit, e.Tuning().MaxHops = []int{3, 10, 50, 1000}[r.IntN(4)], 3000
+	if _, rejection, err := w.deploy(fileOf(t, "m.bpmn", hostileModels[1:])); err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
 	return &neighbourhood{w, t, name}
 }
 
-func fileOf(t *testing.T, name, model string) *File {
+func fileOf(t *testing.T, name, model string) *deployment.File {
 	t.Helper()
 	xml, err := modelXML(model)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &File{Name: name, Content: []byte(xml)}
+	return &deployment.File{Name: name, Content: []byte(xml)}
 }
 
 // deployNow deploys on the one partition, and lets nothing else happen meanwhile.
-func (n *neighbourhood) deployNow(file *File) (*Deployed, *Rejection, error) {
-	cmd, refused := Prepare("", []*File{file})
-	if refused != nil {
-		return nil, refused, nil
+func (n *neighbourhood) deployNow(file *deployment.File) (*deployment.Deployed, *engine.Rejection, error) {
+	cmd, rejection := deployment.Prepare("", []*deployment.File{file})
+	if rejection != nil {
+		return nil, rejection, nil
 	}
 	r := n.replies[n.send(1, cmd)[0]]
 	if r.refused != nil {
 		return nil, r.refused, nil
 	}
-	d, ok := r.value.(*Deployed)
+	d, ok := r.value.(*deployment.Deployed)
 	if !ok {
 		return nil, nil, errors.New("the deployment was not answered")
 	}
@@ -100,11 +104,11 @@ func (n *neighbourhood) deployNow(file *File) (*Deployed, *Rejection, error) {
 }
 
 func (n *neighbourhood) start(process, vars string) int64 {
-	id := n.send(1, &CreateInstance{ProcessID: process, Version: -1, Variables: []byte(vars)})[0]
+	id := n.send(1, &engine.CreateInstance{ProcessID: process, Version: -1, Variables: []byte(vars)})[0]
 	if r := n.replies[id]; r.refused != nil {
 		n.t.Fatalf("%s: %s cannot be started: %v", n.name, process, r.refused)
 	}
-	return n.replies[id].value.(*Created).Key
+	return n.replies[id].value.(*engine.Created).Key
 }
 
 // soon is how many turns a short instance may take from one wait to the next, whatever its neighbours do.
@@ -124,7 +128,7 @@ func (n *neighbourhood) within(what string, happened func() bool) {
 // jobOf finds the open job of a process instance.
 func (n *neighbourhood) jobOf(instance int64) (key int64) {
 	tx := n.parts[0].tx()
-	for _, child := range tx.ChildrenFrom(instance, 0, math.MaxInt) {
+	for _, child := range tx.ChildrenAfter(instance, 0, math.MaxInt) {
 		if i := tx.Instance(child); i.Job != 0 {
 			key = i.Job
 		}
@@ -139,7 +143,7 @@ func (n *neighbourhood) aGoodOne() {
 	n.t.Helper()
 	key := n.start("good", `{}`)
 	n.within("a good instance has no job", func() bool { return n.jobOf(key) != 0 })
-	n.send(1, &CompleteJob{Key: n.jobOf(key)})
+	n.send(1, &engine.CompleteJob{Key: n.jobOf(key)})
 	n.within("it has not completed its job", func() bool { return n.jobOf(key) == 0 && n.hasTimer(key) })
 	n.now += 5000
 	n.within("its timer has not let it end", func() bool { return !n.lives(key) })
@@ -147,7 +151,7 @@ func (n *neighbourhood) aGoodOne() {
 
 func (n *neighbourhood) hasTimer(instance int64) bool {
 	tx := n.parts[0].tx()
-	return slices.ContainsFunc(tx.ChildrenFrom(instance, 0, math.MaxInt), func(child int64) bool { return len(tx.TimersOf(child)) > 0 })
+	return slices.ContainsFunc(tx.ChildrenAfter(instance, 0, math.MaxInt), func(child int64) bool { return len(tx.TimersOf(child)) > 0 })
 }
 
 // Whatever some instances do, every other one ends in time. Cancelling works on each, and leaves nothing.
@@ -158,8 +162,8 @@ func TestOthersEndInTime(t *testing.T) {
 		n.deployed(joiningModel(60))
 		bad := map[int64]bool{}
 		if seed%2 == 1 { // those that are bad make the engine panic as well, at one kind of step
-			at := []op{opActivate, opTake, opComplete, opItems, opEvent}[r.IntN(5)]
-			n.parts[0].e.disturb = func(s step) {
+			at := []engine.Op{engine.OpActivate, engine.OpTakeFlow, engine.OpComplete, engine.OpStartItems, engine.OpEvent}[r.IntN(5)]
+			n.parts[0].e.Tuning().BeforeStep = func(s engine.Step) {
 				if s.Op == at && bad[s.Root] {
 					panic("a defect")
 				}
@@ -173,7 +177,7 @@ func TestOthersEndInTime(t *testing.T) {
 		}
 		n.check(n.parts[0])
 		for _, key := range sortedKeys(bad) { // as fast as any other command
-			n.send(1, &CancelInstance{Key: key})
+			n.send(1, &engine.CancelInstance{Key: key})
 		}
 		n.aGoodOne()
 		left, err := n.clear()
@@ -194,7 +198,7 @@ func TestOthersEndInTimeBesideThousandsOfItems(t *testing.T) {
 	const items, done = 10_000, 3_000
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "items")
 	part := n.parts[0]
-	part.e.stepLimit = 1000
+	part.e.Tuning().StepLimit = 1000
 	key := n.start("wide", fmt.Sprintf(`{"n":%d}`, items))
 	n.aGoodOne()
 	if err := n.settle(); err != nil {
@@ -205,12 +209,12 @@ func TestOthersEndInTimeBesideThousandsOfItems(t *testing.T) {
 		t.Fatalf("there are %d jobs, want %d", len(jobs), items)
 	}
 	for i, job := range jobs[:done] {
-		n.send(1, &CompleteJob{Key: job})
+		n.send(1, &engine.CompleteJob{Key: job})
 		if i%500 == 0 {
 			n.aGoodOne()
 		}
 	}
-	n.send(1, &CancelInstance{Key: key})
+	n.send(1, &engine.CancelInstance{Key: key})
 	n.aGoodOne()
 	left, err := n.clear()
 	if err != nil || len(left) > 0 {
@@ -238,33 +242,33 @@ func TestMultiplyingInstancesLeaveOthersTheirTurn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, refused, err := n.deploy(&File{Name: "boom.bpmn", Content: []byte(xml)}); err != nil || refused != nil {
-		t.Fatal(err, refused)
+	if _, rejection, err := n.deploy(&deployment.File{Name: "boom.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
 	part := n.parts[0]
 	shortRound := func() {
 		steps := 0
-		n.batch(part, func(b *Batch) {
-			b.Within(func() bool { steps++; return steps < 20 })
-			b.Round()
+		n.batch(part, func(tx *engine.Tx) {
+			tx.Scheduler.LimitTime(func() bool { steps++; return steps < 20 })
+			tx.RunRound()
 		})
 	}
-	n.batch(part, func(b *Batch) {
-		b.Within(func() bool { return false })
-		b.Process(&BroadcastSignal{Name: "boom"}, Call{})
+	n.batch(part, func(tx *engine.Tx) {
+		tx.Scheduler.LimitTime(func() bool { return false })
+		tx.Process(&engine.BroadcastSignal{Name: "boom"}, engine.Call{})
 	})
 	for range 100 {
 		shortRound()
 	}
-	if waiting := part.tx().Meta().Waiting; waiting < 100 {
+	if waiting := part.tx().Meta().WaitingQueues; waiting < 100 {
 		t.Fatalf("only %d wait for a turn: nothing multiplies", waiting)
 	}
 
 	steps := 0
-	part.e.disturb = func(step) { steps++ }
-	n.batch(part, func(b *Batch) {
-		b.Within(func() bool { return false })
-		b.Process(&CreateInstance{ProcessID: "good", Version: -1}, Call{})
+	part.e.Tuning().BeforeStep = func(engine.Step) { steps++ }
+	n.batch(part, func(tx *engine.Tx) {
+		tx.Scheduler.LimitTime(func() bool { return false })
+		tx.Process(&engine.CreateInstance{ProcessID: "good", Version: -1}, engine.Call{})
 	})
 	if steps != 0 {
 		t.Errorf("a command without any time has taken %d steps", steps)
@@ -283,12 +287,12 @@ func TestNobodyGrowsWhileSpaceIsSpared(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "sparing")
 	part := n.parts[0]
 	round := func(spare bool) (steps int) {
-		part.e.disturb = func(step) { steps++ }
-		n.batch(part, func(b *Batch) {
+		part.e.Tuning().BeforeStep = func(engine.Step) { steps++ }
+		n.batch(part, func(tx *engine.Tx) {
 			if spare {
-				b.Spare()
+				tx.Scheduler.SetLowOnSpace()
 			}
-			b.Round()
+			tx.RunRound()
 		})
 		return steps
 	}
@@ -299,7 +303,7 @@ func TestNobodyGrowsWhileSpaceIsSpared(t *testing.T) {
 	if steps := round(true); steps != 0 {
 		t.Errorf("those who go round took %d steps while space was spared", steps)
 	}
-	n.send(1, &CancelInstance{Key: ended})
+	n.send(1, &engine.CancelInstance{Key: ended})
 	for range 5 {
 		round(true)
 	}
@@ -314,12 +318,12 @@ func TestNobodyGrowsWhileSpaceIsSpared(t *testing.T) {
 // A command with more instructions than can be followed at once is refused before anything has happened.
 func TestInstructionsAreBounded(t *testing.T) {
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "instructions")
-	key, many := n.start("good", `{}`), maxInstructions+1
-	for _, c := range []Command{
-		&ModifyInstance{Key: key, Activate: slices.Repeat([]Activation{{ElementID: "ga"}}, many)},
-		&CreateInstance{ProcessID: "good", Version: -1, Start: slices.Repeat([]string{"ga"}, many)},
+	key, many := n.start("good", `{}`), engine.MaxInstructions+1
+	for _, c := range []engine.Command{
+		&modification.ModifyInstance{Key: key, Activate: slices.Repeat([]modification.Activation{{ElementID: "ga"}}, many)},
+		&engine.CreateInstance{ProcessID: "good", Version: -1, Start: slices.Repeat([]string{"ga"}, many)},
 	} {
-		if r := n.replies[n.send(1, c)[0]].refused; r == nil || r.Code != InvalidArgument {
+		if r := n.replies[n.send(1, c)[0]].refused; r == nil || r.Code != engine.InvalidArgument {
 			t.Errorf("%T with %d instructions: %v", c, many, r)
 		}
 	}

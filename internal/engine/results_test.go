@@ -1,9 +1,11 @@
-package engine
+package engine_test
 
 import (
 	"strings"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
@@ -19,15 +21,15 @@ start s -> script a expr="=it" result=r each="=items" as=it collect=out value="=
 	for _, n := range []int{500, 4000} {
 		w := newWorld(1)
 		w.lazy = true
-		if _, refused, err := w.deploy(&File{Name: "p.bpmn", Content: []byte(xml)}); err != nil || refused != nil {
-			t.Fatal(err, refused)
+		if _, rejection, err := w.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+			t.Fatal(err, rejection)
 		}
 		w.observed = func(r record.Record) {
 			if v, ok := r.(*record.Variable); ok && v.Name == "out" {
 				written[n] += len(v.Value)
 			}
 		}
-		w.send(1, &CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1` + strings.Repeat(",1", n-1) + `]}`)})
+		w.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1` + strings.Repeat(",1", n-1) + `]}`)})
 		if err := w.settle(); err != nil {
 			t.Fatal(err)
 		}

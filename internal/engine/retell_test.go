@@ -1,9 +1,11 @@
-package engine
+package engine_test
 
 import (
 	"bytes"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/commands"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
@@ -27,11 +29,11 @@ func TestWhatLivesIsRetoldAsItWasTold(t *testing.T) {
 
 func compareRetold(t *testing.T, seed uint64, w *world) int {
 	t.Helper()
-	retold := map[recordID]record.Record{}
+	retold := map[entityID]record.Record{}
 	for _, p := range w.parts {
-		err := New(p.e.opts).Retell(p.tx(), func(records []record.Record) error {
+		err := commands.NewEngine(*p.e.Options()).Reemit(p.tx(), func(records []record.Record) error {
 			for _, r := range records {
-				retold[recordID{r.Kind(), r.RecordKey()}] = r
+				retold[entityID{r.Kind(), r.RecordKey()}] = r
 			}
 			return nil
 		})
@@ -40,13 +42,13 @@ func compareRetold(t *testing.T, seed uint64, w *world) int {
 		}
 	}
 	for id, r := range retold {
-		if told := w.readModel[id]; told == nil || !bytes.Equal(shown(r), shown(told)) {
-			t.Errorf("seed %d: told\n%T %+v, retold\n%+v", seed, told, told, r)
+		if snapshot := w.readModel[id]; snapshot == nil || !bytes.Equal(shown(r), shown(snapshot)) {
+			t.Errorf("seed %d: told\n%T %+v, retold\n%+v", seed, snapshot, snapshot, r)
 			return 0
 		}
 	}
 	for id, r := range w.readModel {
-		deleted := w.readModel[recordID{record.KindDeletion, id.key}] != nil
+		deleted := w.readModel[entityID{record.KindDeletion, id.key}] != nil
 		if retold[id] == nil && !deleted && alive(r) {
 			t.Errorf("seed %d: not retold: %T %+v", seed, r, r)
 			return 0
@@ -80,7 +82,7 @@ func alive(r record.Record) bool {
 	case *record.MessageSubscription:
 		return r.State == "CREATED"
 	case *record.ProcessDefinition:
-		return r.State != stateDeleted
+		return r.State != engine.StateDeleted
 	case *record.ClusterVariable:
 		return true
 	}

@@ -1,6 +1,7 @@
-package engine
+package engine_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"reflect"
@@ -35,7 +36,7 @@ func (s *scenario) evaluateAssertion(kind, argument, output string) (got string,
 	case "active", "jobs", "incidents":
 		items := s.listOpen(kind)
 		slices.Sort(items)
-		got = orElse(strings.Join(items, " "), "none")
+		got = cmp.Or(strings.Join(items, " "), "none")
 		return got, got == strings.Join(slices.Sorted(strings.FieldsSeq(argument)), " ")
 	case "completed", "terminated":
 		for _, label := range strings.Split(argument, " ") {
@@ -59,7 +60,7 @@ func (s *scenario) evaluateAssertion(kind, argument, output string) (got string,
 		got = linesWithPrefix(output, "= ")
 		return got, strings.Contains(got, argument)
 	case "task":
-		got = s.shown[recordID{new(record.UserTask).Kind(), s.keys["task:"+subject]}]
+		got = s.shown[entityID{new(record.UserTask).Kind(), s.keys["task:"+subject]}]
 		fields := slices.DeleteFunc(strings.Fields(got), func(f string) bool { return strings.HasPrefix(f, "action=") })
 		return got, strings.Join(fields, " ") == "task "+argument
 	}
@@ -79,12 +80,12 @@ func linesWithPrefix(text, prefix string) string {
 // listOpen lists the innermost active elements, the types of open jobs, or the active incidents.
 func (s *scenario) listOpen(kind string) (items []string) {
 	for _, p := range s.parts {
-		b, pic := p.e.Begin(p.tx(), s.now), takePicture(p)
+		tx, pic := p.e.Begin(p.tx(), s.now), takePicture(p)
 		switch kind {
 		case "active":
 			p.tx().Inspect(func(e state.Entry) {
 				if i, ok := e.Value.(*state.Instance); ok && i.Called == 0 && len(p.tx().Children(i.Key)) == 0 {
-					items = append(items, b.node(i.Key).el.ID)
+					items = append(items, tx.Instances.Node(i.Key).Element.ID)
 				}
 			})
 		case "jobs":
@@ -101,10 +102,10 @@ func (s *scenario) listOpen(kind string) (items []string) {
 }
 
 func (s *scenario) lifecycleState(key int64) string {
-	if r, ok := s.readModel[recordID{new(record.ProcessInstance).Kind(), key}].(*record.ProcessInstance); ok {
+	if r, ok := s.readModel[entityID{new(record.ProcessInstance).Kind(), key}].(*record.ProcessInstance); ok {
 		return r.State
 	}
-	if r, ok := s.readModel[recordID{new(record.ElementInstance).Kind(), key}].(*record.ElementInstance); ok {
+	if r, ok := s.readModel[entityID{new(record.ElementInstance).Kind(), key}].(*record.ElementInstance); ok {
 		return r.State
 	}
 	return "never activated"

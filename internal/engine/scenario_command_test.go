@@ -1,12 +1,20 @@
-package engine
+package engine_test
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/cockroachdb/datadriven"
+
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
+	"github.com/tutti-io/tutti/internal/engine/migration"
+	"github.com/tutti-io/tutti/internal/engine/modification"
 )
 
 // arguments reads a command's words: the first without value is its subject.
@@ -45,9 +53,9 @@ func (a *arguments) list(name string) []string {
 	return out
 }
 
-func (a *arguments) int(name string, absent int64) int64 {
+func (a *arguments) int(name string, fallback int64) int64 {
 	if !a.has(name) {
-		return absent
+		return fallback
 	}
 	n, err := strconv.ParseInt(a.text(name), 10, 64)
 	if err != nil {
@@ -94,7 +102,7 @@ func (s *scenario) command(d *datadriven.TestData) (string, error) {
 }
 
 // ask sends a command and gives its answer, or keeps the request until there is one.
-func (s *scenario) ask(partition int32, cmds ...Command) (string, error) {
+func (s *scenario) ask(partition int32, cmds ...engine.Command) (string, error) {
 	ids := s.send(partition, cmds...)
 	if err := s.settle(); err != nil {
 		return "", err
@@ -115,7 +123,7 @@ func (s *scenario) ask(partition int32, cmds ...Command) (string, error) {
 
 // deployFiles deploys the models of the input: one file, or several after lines of the form `--- name`.
 func (s *scenario) deployFiles(a *arguments) (string, error) {
-	var files []*File
+	var files []*deployment.File
 	name := "model.bpmn"
 	if a.has("file") {
 		name = a.text("file")
@@ -136,13 +144,13 @@ func (s *scenario) deployFiles(a *arguments) (string, error) {
 			}
 			content = xml
 		}
-		files = append(files, &File{Name: name, Content: []byte(content)})
+		files = append(files, &deployment.File{Name: name, Content: []byte(content)})
 	}
-	d, refused, err := s.deploy(files...)
+	d, rejection, err := s.deploy(files...)
 	if err != nil {
 		return "", err
 	}
-	return s.answer(worldReply{d, refused}), nil
+	return s.answer(worldReply{d, rejection}), nil
 }
 
 // key finds what a command is about, and its partition.
@@ -157,72 +165,72 @@ func (s *scenario) key(prefix, label string) (int64, int32) {
 		}
 		return 1, 1
 	}
-	return key, PartitionOf(key)
+	return key, engine.PartitionOf(key)
 }
 
-func (s *scenario) parse(name string, a *arguments) (int32, Command, error) {
+func (s *scenario) parse(name string, a *arguments) (int32, engine.Command, error) {
 	switch name {
 	case "create":
 		return s.parseCreate(a)
 	case "publish":
-		return CorrelationPartition(a.text("key"), int32(len(s.parts))), &PublishMessage{Name: a.subject, CorrelationKey: a.text("key"),
+		return engine.CorrelationPartition(a.text("key"), int32(len(s.parts))), &engine.PublishMessage{Name: a.subject, CorrelationKey: a.text("key"),
 			ID: a.text("id"), TimeToLive: a.millis("ttl"), Variables: a.input}, nil
 	case "correlate":
-		return CorrelationPartition(a.text("key"), int32(len(s.parts))), &CorrelateMessage{Name: a.subject, CorrelationKey: a.text("key"), Variables: a.input}, nil
+		return engine.CorrelationPartition(a.text("key"), int32(len(s.parts))), &engine.CorrelateMessage{Name: a.subject, CorrelationKey: a.text("key"), Variables: a.input}, nil
 	case "signal":
-		return 1, &BroadcastSignal{Name: a.subject, Variables: a.input}, nil
+		return 1, &engine.BroadcastSignal{Name: a.subject, Variables: a.input}, nil
 	case "activate":
-		cmd := &ActivateJobs{Type: a.subject, Worker: "w", Timeout: 60_000, Max: int(a.int("max", 10)), Fetch: a.list("fetch")}
+		cmd := &engine.ActivateJobs{Type: a.subject, Worker: "w", Timeout: 60_000, Max: int(a.int("max", 10)), Fetch: a.list("fetch")}
 		if a.has("timeout") {
 			cmd.Timeout = a.millis("timeout")
 		}
 		return int32(a.int("on", 1)), cmd, nil
 	case "pin":
 		at, err := time.Parse(time.RFC3339, a.subject)
-		return int32(a.int("on", 1)), &PinClock{At: at.UnixMilli()}, err
+		return int32(a.int("on", 1)), &engine.PinClock{At: at.UnixMilli()}, err
 	case "reset-clock":
-		return int32(a.int("on", 1)), &ResetClock{}, nil
+		return int32(a.int("on", 1)), &engine.ResetClock{}, nil
 	case "cancel":
 		key, p := s.key("", a.subject)
-		return p, &CancelInstance{Key: key}, nil
+		return p, &engine.CancelInstance{Key: key}, nil
 	case "set":
 		key, p := s.key("", a.subject)
-		return p, &SetVariables{Scope: key, Variables: a.input, Local: a.has("local")}, nil
+		return p, &engine.SetVariables{Scope: key, Variables: a.input, Local: a.has("local")}, nil
 	case "resolve":
 		key, p := s.key("incident:", a.subject)
-		return p, &ResolveIncident{Key: key}, nil
+		return p, &engine.ResolveIncident{Key: key}, nil
 	case "resolve-all":
 		key, p := s.key("", a.subject)
-		return p, &ResolveIncidentsOf{ProcessInstance: key}, nil
+		return p, &batchop.ResolveInstanceIncidents{ProcessInstance: key}, nil
 	case "delete":
 		key, _ := s.key("", a.subject+":v"+a.text("version"))
-		return 1, &DeleteResource{Key: key}, nil
+		return 1, &deployment.DeleteResource{Key: key}, nil
 	case "share", "reshare", "unshare":
-		change := map[string]Change{"share": Create, "reshare": Update, "unshare": Delete}[name]
-		return 1, &ChangeClusterVariable{Change: change, Tenant: a.text("tenant"), Name: a.subject, Value: a.input}, nil
+		change := map[string]globaltables.Change{"share": globaltables.Create, "reshare": globaltables.Update, "unshare": globaltables.Delete}[name]
+		return 1, &globaltables.ChangeClusterVariable{Change: change, Tenant: a.text("tenant"), Name: a.subject, Value: a.input}, nil
 	case "modify":
 		key, p := s.key("", a.subject)
 		return p, s.modification(key, a), nil
 	case "migrate":
 		key, p := s.key("", a.subject)
 		target, _ := s.key("", a.text("to"))
-		cmd := &MigrateInstance{Key: key, Target: target}
+		cmd := &migration.MigrateInstance{Key: key, Target: target}
 		for _, m := range a.list("map") {
 			from, to, _ := strings.Cut(m, ">")
-			cmd.Mapping = append(cmd.Mapping, Mapped{from, orElse(to, from)})
+			cmd.Mapping = append(cmd.Mapping, migration.Mapping{From: from, To: cmp.Or(to, from)})
 		}
 		return p, cmd, nil
 	case "conditionals":
-		return 1, &EvaluateConditionals{Variables: a.input}, nil
+		return 1, &engine.EvaluateConditionals{Variables: a.input}, nil
 	case "evaluate":
-		return 1, &EvaluateDecision{ID: a.subject, Variables: a.input}, nil
+		return 1, &engine.EvaluateDecision{ID: a.subject, Variables: a.input}, nil
 	}
 	return s.parseWork(name, a)
 }
 
-func (s *scenario) parseCreate(a *arguments) (int32, Command, error) {
-	cmd := &CreateInstance{ProcessID: a.subject, Version: int32(a.int("version", -1)), Variables: a.input, Start: a.list("start"),
-		TerminateAfter: a.list("after"), Await: a.has("await"), Fetch: a.list("fetch"), Tags: a.list("tags"), Business: a.text("business")}
+func (s *scenario) parseCreate(a *arguments) (int32, engine.Command, error) {
+	cmd := &engine.CreateInstance{ProcessID: a.subject, Version: int32(a.int("version", -1)), Variables: a.input, Start: a.list("start"),
+		TerminateAfter: a.list("after"), Await: a.has("await"), Fetch: a.list("fetch"), Tags: a.list("tags"), BusinessID: a.text("business")}
 	if a.has("bykey") {
 		cmd.DefinitionKey, _ = s.key("", a.subject+":v"+a.text("bykey"))
 	}
@@ -230,7 +238,7 @@ func (s *scenario) parseCreate(a *arguments) (int32, Command, error) {
 }
 
 // parseWork reads the commands on jobs and user tasks.
-func (s *scenario) parseWork(name string, a *arguments) (int32, Command, error) {
+func (s *scenario) parseWork(name string, a *arguments) (int32, engine.Command, error) {
 	prefix := "job:"
 	switch name {
 	case "start":
@@ -241,19 +249,19 @@ func (s *scenario) parseWork(name string, a *arguments) (int32, Command, error) 
 	key, p := s.key(prefix, a.subject)
 	switch name {
 	case "complete":
-		cmd := &CompleteJob{Key: key, Variables: a.input, Task: taskResult(a)}
+		cmd := &engine.CompleteJob{Key: key, Variables: a.input, Task: taskResult(a)}
 		if a.has("start") || a.has("fulfilled") || a.has("cancel-rest") {
-			cmd.AdHoc = &AdHocResult{Activate: activities(a), Fulfilled: a.has("fulfilled"), CancelRest: a.has("cancel-rest")}
+			cmd.AdHoc = &engine.AdHocResult{Activate: activities(a), Fulfilled: a.has("fulfilled"), CancelRemaining: a.has("cancel-rest")}
 		}
 		return p, cmd, nil
 	case "start":
-		return p, &ActivateActivities{AdHoc: key, Activities: activities(a), CancelRest: a.has("cancel-rest")}, nil
+		return p, &engine.ActivateActivities{AdHoc: key, Activities: activities(a), CancelRemaining: a.has("cancel-rest")}, nil
 	case "fail":
-		return p, &FailJob{Key: key, Retries: int32(a.int("retries", 0)), Message: a.text("message"), Backoff: a.millis("backoff"), Variables: a.input}, nil
+		return p, &engine.FailJob{Key: key, Retries: int32(a.int("retries", 0)), Message: a.text("message"), Backoff: a.millis("backoff"), Variables: a.input}, nil
 	case "throw":
-		return p, &ThrowError{Key: key, Code: a.text("code"), Message: a.text("message"), Variables: a.input}, nil
+		return p, &engine.ThrowError{Key: key, Code: a.text("code"), Message: a.text("message"), Variables: a.input}, nil
 	case "update":
-		cmd := &UpdateJob{Key: key}
+		cmd := &engine.UpdateJob{Key: key}
 		if a.has("retries") {
 			n := int32(a.int("retries", 0))
 			cmd.Retries = &n
@@ -264,42 +272,42 @@ func (s *scenario) parseWork(name string, a *arguments) (int32, Command, error) 
 		}
 		return p, cmd, nil
 	case "assign":
-		return p, &AssignTask{Key: key, Assignee: a.text("to"), AllowOverride: !a.has("no-override"), Action: a.text("action")}, nil
+		return p, &engine.AssignTask{Key: key, Assignee: a.text("to"), AllowOverride: !a.has("no-override"), Action: a.text("action")}, nil
 	case "unassign":
-		return p, &UnassignTask{Key: key}, nil
+		return p, &engine.UnassignTask{Key: key}, nil
 	case "complete-task":
-		return p, &CompleteTask{Key: key, Variables: a.input, Action: a.text("action")}, nil
+		return p, &engine.CompleteTask{Key: key, Variables: a.input, Action: a.text("action")}, nil
 	case "update-task":
-		return p, &UpdateTask{Key: key, TaskChange: taskChange(a), Action: a.text("action")}, nil
+		return p, &engine.UpdateTask{Key: key, TaskChange: taskChange(a), Action: a.text("action")}, nil
 	}
 	return 0, nil, fmt.Errorf("unknown command %q", name)
 }
 
 // activities reads start=a,b; the input is what each of them gets.
-func activities(a *arguments) (out []Activity) {
+func activities(a *arguments) (out []engine.Activity) {
 	for _, id := range a.list("start") {
-		out = append(out, Activity{ElementID: id, Variables: a.input})
+		out = append(out, engine.Activity{ElementID: id, Variables: a.input})
 	}
 	return out
 }
 
 // modification reads start=a, end=b, move=a>b, in=scope, and beside; the input is what the started elements get as their own.
-func (s *scenario) modification(key int64, a *arguments) *ModifyInstance {
-	cmd := &ModifyInstance{Key: key}
+func (s *scenario) modification(key int64, a *arguments) *modification.ModifyInstance {
+	cmd := &modification.ModifyInstance{Key: key}
 	in, _ := s.key("", a.text("in"))
 	if !a.has("in") {
 		in = 0
 	}
-	from := func(name string) Termination {
+	from := func(name string) modification.Termination {
 		if k := s.keys[name]; k != 0 && strings.Contains(name, "/") {
-			return Termination{Instance: k}
+			return modification.Termination{Instance: k}
 		}
-		return Termination{ElementID: name}
+		return modification.Termination{ElementID: name}
 	}
-	to := func(id string) Activation {
-		t := Activation{ElementID: id, Ancestor: in}
+	to := func(id string) modification.Activation {
+		t := modification.Activation{ElementID: id, Ancestor: in}
 		if a.input != nil {
-			t.Variables = []ScopedVariables{{ScopeID: a.text("scope"), Variables: a.input}}
+			t.Variables = []modification.ScopedVariables{{ScopeID: a.text("scope"), Variables: a.input}}
 		}
 		return t
 	}
@@ -311,23 +319,23 @@ func (s *scenario) modification(key int64, a *arguments) *ModifyInstance {
 	}
 	for _, m := range a.list("move") {
 		source, target, _ := strings.Cut(m, ">")
-		cmd.Move = append(cmd.Move, Movement{From: from(source), To: to(target), Beside: a.has("beside")})
+		cmd.Move = append(cmd.Move, modification.Movement{From: from(source), To: to(target), UseSourceScope: a.has("beside")})
 	}
 	return cmd
 }
 
-func taskResult(a *arguments) *TaskResult {
-	r := &TaskResult{Denied: a.has("deny"), Reason: a.text("deny")}
-	if c := taskChange(a); c != (TaskChange{}) {
+func taskResult(a *arguments) *engine.TaskResult {
+	r := &engine.TaskResult{Denied: a.has("deny"), Reason: a.text("deny")}
+	if c := taskChange(a); c != (engine.TaskChange{}) {
 		r.Corrections = &c
 	}
-	if *r == (TaskResult{}) {
+	if *r == (engine.TaskResult{}) {
 		return nil
 	}
 	return r
 }
 
-func taskChange(a *arguments) (c TaskChange) {
+func taskChange(a *arguments) (c engine.TaskChange) {
 	texts := func(name string) *[]string {
 		if !a.has(name) {
 			return nil

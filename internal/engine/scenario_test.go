@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
@@ -10,6 +10,8 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
@@ -72,19 +74,19 @@ type scenario struct {
 	labels    map[int64]string
 	keys      map[string]int64 // by label; the newest of jobs, tasks and incidents by "job:" and element label
 	used      map[string]int
-	shown     map[recordID]string
+	shown     map[entityID]string
 	events    []string
 	pending   []uint64 // requests that wait for an answer
 }
 
 func (s *scenario) reset(partitions int32) {
 	s.world = newWorld(partitions)
-	s.labels, s.keys, s.used, s.shown = map[int64]string{}, map[string]int64{}, map[string]int{}, map[recordID]string{}
+	s.labels, s.keys, s.used, s.shown = map[int64]string{}, map[string]int64{}, map[string]int{}, map[entityID]string{}
 	s.events, s.pending = nil, nil
 	s.observed = s.see
 	if s.stepLimit > 0 {
 		for _, p := range s.parts {
-			p.e.stepLimit = s.stepLimit
+			p.e.Tuning().StepLimit = s.stepLimit
 		}
 	}
 }
@@ -130,7 +132,7 @@ func (s *scenario) run(t *testing.T, d *datadriven.TestData) string {
 	if d.Cmd == "world" {
 		return s.world_(t, d)
 	}
-	answer, err := s.command(d)
+	response, err := s.command(d)
 	if err == nil {
 		err = s.settle()
 	}
@@ -144,8 +146,8 @@ func (s *scenario) run(t *testing.T, d *datadriven.TestData) string {
 		out.WriteString(e + "\n")
 	}
 	s.events = nil
-	if answer != "" {
-		out.WriteString(answer + "\n")
+	if response != "" {
+		out.WriteString(response + "\n")
 	}
 	s.flushPending(&out)
 	return nameKeys(out.String(), s.labels)
@@ -179,7 +181,7 @@ func (s *scenario) world_(t *testing.T, d *datadriven.TestData) string {
 		limit := 0
 		d.ScanArgs(t, "steps", &limit)
 		for _, p := range s.parts {
-			p.e.stepLimit = limit
+			p.e.Tuning().StepLimit = limit
 		}
 	}
 	return ""
@@ -191,12 +193,12 @@ func (s *scenario) answer(r worldReply) string {
 		return "! " + oneLine(r.refused.Error())
 	}
 	switch v := r.value.(type) {
-	case *Created:
+	case *engine.Created:
 		if v.Variables != nil {
 			return fmt.Sprintf("= %s %s", s.labels[v.Key], v.Variables)
 		}
 		return "= " + s.labels[v.Key]
-	case *Activated:
+	case *engine.Activated:
 		var out []string
 		for _, j := range v.Jobs {
 			text := fmt.Sprintf("= job %s %s retries=%d", s.labels[j.ElementInstance], j.Variables, j.Retries)
@@ -209,26 +211,26 @@ func (s *scenario) answer(r worldReply) string {
 			return "= no jobs"
 		}
 		return strings.Join(out, "\n")
-	case *Conditioned:
+	case *engine.ConditionalsEvaluated:
 		var out []string
 		for _, c := range v.Started {
 			out = append(out, "= "+s.labels[c.Key])
 		}
 		return strings.Join(out, "\n")
-	case *Correlated:
+	case *engine.Correlated:
 		return "= " + s.labels[v.ProcessInstance]
-	case *Evaluated:
+	case *engine.Evaluated:
 		if v.Failure != "" {
 			return "= failed at " + v.FailedDecision + ": " + oneLine(v.Failure)
 		}
 		return "= " + string(v.Output)
-	case *Deployed:
+	case *deployment.Deployed:
 		return s.deployed(v)
 	}
 	return ""
 }
 
-func (s *scenario) deployed(d *Deployed) string {
+func (s *scenario) deployed(d *deployment.Deployed) string {
 	var out []string
 	add := func(key int64, id string, version int32) {
 		name := id + ":v" + strconv.Itoa(int(version))
@@ -256,7 +258,7 @@ func (s *scenario) deployed(d *Deployed) string {
 // see writes down what a record tells, once.
 func (s *scenario) see(r record.Record) {
 	text := s.describe(r)
-	id := recordID{r.Kind(), r.RecordKey()}
+	id := entityID{r.Kind(), r.RecordKey()}
 	if text == "" || s.shown[id] == text {
 		return
 	}
@@ -268,7 +270,7 @@ func (s *scenario) see(r record.Record) {
 	s.events = append(s.events, text)
 }
 
-var lifeWords = map[string]string{stateActive: "activated", stateCompleted: "completed", stateTerminated: "terminated"}
+var lifeWords = map[string]string{engine.StateActive: "activated", engine.StateCompleted: "completed", engine.StateTerminated: "terminated"}
 
 func (s *scenario) describe(r record.Record) string {
 	switch r := r.(type) {
@@ -281,7 +283,7 @@ func (s *scenario) describe(r record.Record) string {
 	case *record.Incident:
 		el := s.labels[r.ElementInstance]
 		s.labels[r.Key], s.keys["incident:"+el] = "incident of "+el, r.Key
-		if r.State == stateResolved {
+		if r.State == engine.StateResolved {
 			return "resolved incident of " + el
 		}
 		return fmt.Sprintf("incident %s %s: %s", el, r.ErrorType, oneLine(r.Message))
@@ -299,7 +301,7 @@ func (s *scenario) describe(r record.Record) string {
 	case *record.DecisionInstance:
 		return fmt.Sprintf("decision %s %s %s", r.DefinitionID, r.State, r.Result)
 	case *record.ProcessDefinition:
-		if r.State == stateDeleted {
+		if r.State == engine.StateDeleted {
 			return fmt.Sprintf("deleted %s:v%d", r.ID, r.Version)
 		}
 	}
@@ -314,7 +316,7 @@ func (s *scenario) describeJob(r *record.Job) string {
 		text += fmt.Sprintf(" priority=%d", r.Priority)
 	}
 	for _, h := range r.Headers {
-		if r.JobKind != kindTaskJob || !strings.HasPrefix(h.Name, taskHeader) { // who activates a listener's job sees them
+		if r.JobKind != engine.KindTaskJob || !strings.HasPrefix(h.Name, engine.TaskHeaderPrefix) { // who activates a listener's job sees them
 			text += fmt.Sprintf(" %s=%s", h.Name, h.Value)
 		}
 	}
@@ -343,11 +345,11 @@ func (s *scenario) dump() string {
 	var out strings.Builder
 	for _, p := range s.parts {
 		pic := takePicture(p)
-		b := p.e.Begin(p.tx(), s.now)
+		tx := p.e.Begin(p.tx(), s.now)
 		var write func(key int64, depth int)
 		write = func(key int64, depth int) {
-			n := b.node(key)
-			fmt.Fprintf(&out, "%s%s %s", strings.Repeat("  ", depth), s.labels[key], n.inst.Stage)
+			n := tx.Instances.Node(key)
+			fmt.Fprintf(&out, "%s%s %s", strings.Repeat("  ", depth), s.labels[key], n.Instance.Stage)
 			s.dumpWaits(&out, n, pic)
 			p.tx().EachVariable(key, func(name string, v *state.Variable) bool {
 				fmt.Fprintf(&out, " %s=%s", name, v.Value)
@@ -357,8 +359,8 @@ func (s *scenario) dump() string {
 			for _, child := range p.tx().Children(key) {
 				write(child, depth+1)
 			}
-			if n.inst.Called != 0 {
-				write(n.inst.Called, depth+1)
+			if n.Instance.Called != 0 {
+				write(n.Instance.Called, depth+1)
 			}
 		}
 		p.tx().Inspect(func(e state.Entry) {
@@ -378,9 +380,9 @@ func (s *scenario) dump() string {
 	return strings.TrimSuffix(out.String(), "\n")
 }
 
-func (s *scenario) dumpWaits(out *strings.Builder, n *node, pic *picture) {
-	i := n.inst
-	if isScope(n.el) {
+func (s *scenario) dumpWaits(out *strings.Builder, n *engine.Node, pic *picture) {
+	i := n.Instance
+	if engine.IsScope(n.Element) {
 		fmt.Fprintf(out, " tokens=%d", i.Tokens)
 	}
 	if i.Incidents > 0 {
@@ -395,7 +397,7 @@ func (s *scenario) dumpWaits(out *strings.Builder, n *node, pic *picture) {
 	if t := pic.tasks[i.UserTask]; t != nil {
 		fmt.Fprintf(out, " task=%s", t.State)
 	}
-	for _, el := range n.m.process.Elements {
+	for _, el := range n.Model.Process.Elements {
 		for _, t := range pic.timers {
 			if t.Instance == i.Key && t.Element == int32(el.Index) {
 				fmt.Fprintf(out, " timer(%s in %s)", el.ID, time.Duration(t.DueAt-s.now)*time.Millisecond)

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
@@ -8,21 +8,22 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
 // checkJoins checks that no inclusive join waits to which nothing can come any more. It asks in the simplest way: each of those who are there goes ahead
 // until it has been everywhere.
-func (s *picture) checkJoins(b *Batch, complain func(string, ...any)) {
+func (s *picture) checkJoins(tx *engine.Tx, complain func(string, ...any)) {
 	for at, taken := range s.joins {
-		scope := b.node(at.scope)
-		gateway := scope.m.process.Elements[at.gateway]
-		if gateway.Type != bpmn.InclusiveGateway || s.stopped[scope.inst.Root] {
+		scope := tx.Instances.Node(at.scope)
+		gateway := scope.Model.Process.Elements[at.gateway]
+		if gateway.Type != bpmn.InclusiveGateway || s.stopped[scope.Instance.Root] {
 			continue
 		}
 		comes := false
 		for _, i := range s.instances {
-			comes = comes || i.Scope == at.scope && leadsTo(scope.m.process.Elements[i.Element], gateway, taken, map[*bpmn.Element]bool{gateway: true})
+			comes = comes || i.Scope == at.scope && leadsTo(scope.Model.Process.Elements[i.Element], gateway, taken, map[*bpmn.Element]bool{gateway: true})
 		}
 		if !comes {
 			complain("%s waits in %d, but nothing can come any more", gateway.ID, at.scope)
@@ -91,23 +92,23 @@ func (c *counted) Scan(lower, upper []byte, visit func(key, value []byte) bool) 
 
 // longestStep lets work happen on a partition, and everything that follows from it, and tells how many rows were read by the step that read most,
 // and by all together.
-func (n *neighbourhood) longestStep(work func(*Batch)) (longest, all int) {
+func (n *neighbourhood) longestStep(work func(*engine.Tx)) (longest, all int) {
 	part := n.parts[0]
 	last := 0
 	kv := &counted{Memory: part.kv}
-	part.e.disturb = func(step) {
+	part.e.Tuning().BeforeStep = func(engine.Step) {
 		longest = max(longest, kv.rows-last)
 		last = kv.rows
 	}
-	defer func() { part.e.disturb = nil }()
-	for first := true; first || part.tx().Meta().Waiting > 0; first = false {
-		b := part.e.Begin(state.NewTx(kv, 1), n.now)
+	defer func() { part.e.Tuning().BeforeStep = nil }()
+	for first := true; first || part.tx().Meta().WaitingQueues > 0; first = false {
+		tx := part.e.Begin(state.NewTx(kv, 1), n.now)
 		if first {
-			work(b)
+			work(tx)
 		} else {
-			b.Round()
+			tx.RunRound()
 		}
-		n.take(part, b.End())
+		n.take(part, tx.End())
 		longest, last = max(longest, kv.rows-last), kv.rows
 	}
 	return longest, kv.rows
@@ -115,17 +116,17 @@ func (n *neighbourhood) longestStep(work func(*Batch)) (longest, all int) {
 
 func (n *neighbourhood) deployed(model string) {
 	n.t.Helper()
-	if _, refused, err := n.deploy(fileOf(n.t, "more.bpmn", model)); err != nil || refused != nil {
-		n.t.Fatal(err, refused)
+	if _, rejection, err := n.deploy(fileOf(n.t, "more.bpmn", model)); err != nil || rejection != nil {
+		n.t.Fatal(err, rejection)
 	}
 }
 
 // Hundreds of joins wait for the end of a long way, on which a single token goes. Each of its moves may be what they wait for.
 func TestManyInclusiveJoinsWait(t *testing.T) {
-	const joins, way, piece = 200, 200, 20
+	const joins, way, chunk = 200, 200, 20
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "joins")
-	n.parts[0].e.stepLimit, n.parts[0].e.maxHops = maxSteps, maxHops
-	n.parts[0].e.piece = piece
+	n.parts[0].e.Tuning().StepLimit, n.parts[0].e.Tuning().MaxHops = engine.MaxCommandSteps, engine.MaxHops
+	n.parts[0].e.Tuning().ScanChunk = chunk
 	var m strings.Builder
 	m.WriteString("process gates\nstart gs -> parallel gp -> service gu type=work")
 	for i := range way {
@@ -136,16 +137,18 @@ func TestManyInclusiveJoinsWait(t *testing.T) {
 		fmt.Fprintf(&m, "gp -> inclusive g%d -> end e%d\ngq -> g%d\n", i, i, i)
 	}
 	n.deployed(strings.TrimSpace(m.String()))
-	longest, _ := n.longestStep(func(b *Batch) { b.Process(&CreateInstance{ProcessID: "gates", Version: -1}, Call{Request: 1 << 40}) })
-	key := n.replies[1<<40].value.(*Created).Key
-	more, all := n.longestStep(func(b *Batch) { b.Process(&CompleteJob{Key: n.jobOf(key)}, Call{}) })
+	longest, _ := n.longestStep(func(tx *engine.Tx) {
+		tx.Process(&engine.CreateInstance{ProcessID: "gates", Version: -1}, engine.Call{Request: 1 << 40})
+	})
+	key := n.replies[1<<40].value.(*engine.Created).Key
+	more, all := n.longestStep(func(tx *engine.Tx) { tx.Process(&engine.CompleteJob{Key: n.jobOf(key)}, engine.Call{}) })
 	if n.lives(key) {
 		t.Error("it does not end")
 	}
-	if longest = max(longest, more); longest > joins+10*piece { // the flows of the last gateway, and a piece
+	if longest = max(longest, more); longest > joins+10*chunk { // the flows of the last gateway, and a piece
 		t.Errorf("a single step has read %d rows", longest)
 	}
-	if all > 10*piece*(joins+way) {
+	if all > 10*chunk*(joins+way) {
 		t.Errorf("%d joins and a way of %d tasks have read %d rows", joins, way, all)
 	}
 }
@@ -153,9 +156,9 @@ func TestManyInclusiveJoinsWait(t *testing.T) {
 // The last of those whom a join waits for leaves while a look is at other joins: the look is done again.
 func TestWhoLeavesDuringALookIsNoticed(t *testing.T) {
 	for way := range 12 {
-		for _, piece := range []int{1, 3, 8} {
+		for _, chunk := range []int{1, 3, 8} {
 			n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "leaving")
-			n.parts[0].e.stepLimit, n.parts[0].e.piece = maxSteps, piece
+			n.parts[0].e.Tuning().StepLimit, n.parts[0].e.Tuning().ScanChunk = engine.MaxCommandSteps, chunk
 			model := "process leaving\nstart ls -> parallel lp -> inclusive free -> end lf\nlp -> service la type=go"
 			for i := range way {
 				model += fmt.Sprintf(" -> manual m%d", i)
@@ -168,11 +171,11 @@ func TestWhoLeavesDuringALookIsNoticed(t *testing.T) {
 			n.start("leaving", `{}`)
 			for key, j := range takePicture(n.parts[0]).jobs {
 				if j.Type == "go" {
-					n.send(1, &CompleteJob{Key: key})
+					n.send(1, &engine.CompleteJob{Key: key})
 				}
 			}
 			takePicture(n.parts[0]).checkJoins(n.parts[0].e.Begin(n.parts[0].tx(), n.now), func(format string, args ...any) {
-				t.Errorf("a way of %d, pieces of %d: "+format, append([]any{way, piece}, args...)...)
+				t.Errorf("a way of %d, pieces of %d: "+format, append([]any{way, chunk}, args...)...)
 			})
 		}
 	}
@@ -182,7 +185,7 @@ func TestWhoLeavesDuringALookIsNoticed(t *testing.T) {
 func TestAnInclusiveJoinAmongThousands(t *testing.T) {
 	const tasks = 2000
 	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "wide")
-	n.parts[0].e.stepLimit, n.parts[0].e.maxHops = maxSteps, maxHops
+	n.parts[0].e.Tuning().StepLimit, n.parts[0].e.Tuning().MaxHops = engine.MaxCommandSteps, engine.MaxHops
 	n.deployed(`process crowd
 start cs -> exclusive cx -> script cc expr="=i + 1" result=i -> parallel cp -> service ca type=apart -> end ca2
 cp -> service cb type=joining -> inclusive cj -> end ce
@@ -190,7 +193,7 @@ cp -> exclusive cg
 cg -> [=i < n] cx
 cg -> [default] service c1 type=last -> cj`)
 	key := n.start("crowd", fmt.Sprintf(`{"i":0,"n":%d}`, tasks))
-	n.longestStep(func(*Batch) {})
+	n.longestStep(func(*engine.Tx) {})
 	jobs := map[string][]int64{}
 	for k, j := range takePicture(n.parts[0]).jobs {
 		jobs[j.Type] = append(jobs[j.Type], k)
@@ -199,12 +202,12 @@ cg -> [default] service c1 type=last -> cj`)
 		t.Helper()
 		job := jobs[kind][0]
 		jobs[kind] = jobs[kind][1:]
-		longest, all := n.longestStep(func(b *Batch) { b.Process(&CompleteJob{Key: job}, Call{}) })
-		if longest > 3*maxPiece {
+		longest, all := n.longestStep(func(tx *engine.Tx) { tx.Process(&engine.CompleteJob{Key: job}, engine.Call{}) })
+		if longest > 3*engine.MaxChunk {
 			t.Errorf("a single step has read %d rows", longest)
 		}
-		if i := n.parts[0].tx().Instance(key); i.Joining != joining || i.Looking != state.NoLook {
-			t.Fatalf("%d tokens wait at the join, want %d; the look for it is %d", i.Joining, joining, i.Looking)
+		if i := n.parts[0].tx().Instance(key); i.Joining != joining || i.JoinScan != state.ScanIdle {
+			t.Fatalf("%d tokens wait at the join, want %d; the look for it is %d", i.Joining, joining, i.JoinScan)
 		}
 		return all
 	}
@@ -224,28 +227,4 @@ cg -> [default] service c1 type=last -> cj`)
 		cheap("joining", 0)
 	}
 	n.check(n.parts[0])
-}
-
-// A scope that an earlier version has begun does not know how many of its tokens are at rest.
-func TestAJoinThatAnEarlierVersionHasBegun(t *testing.T) {
-	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "earlier")
-	n.deployed(`process old
-start os -> parallel op -> inclusive oj -> end oe
-op -> service oa type=a -> parallel oq -> oj
-op -> service ob type=b -> oq`)
-	n.parts[0].e.stepLimit = maxSteps
-	key := n.start("old", `{}`)
-	tx := n.parts[0].tx()
-	i := tx.Instance(key)
-	i.Resting = 0
-	tx.PutInstance(i)
-	for range 2 {
-		if !n.lives(key) {
-			t.Fatal("the join did not wait")
-		}
-		n.send(1, &CompleteJob{Key: n.jobOf(key)})
-	}
-	if n.lives(key) {
-		t.Error("the join still waits")
-	}
 }

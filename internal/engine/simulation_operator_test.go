@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"fmt"
@@ -8,34 +8,40 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
+	"github.com/tutti-io/tutti/internal/engine/commands"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
+	"github.com/tutti-io/tutti/internal/engine/migration"
+	"github.com/tutti-io/tutti/internal/engine/modification"
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
 // operate does what operators do: to many instances at once, to all user tasks, to what all partitions hold.
-func (s *simulation) operate() Command {
+func (s *simulation) operate() engine.Command {
 	switch s.r.IntN(9) {
 	case 0, 8:
-		l := NewGlobalListener(fmt.Sprintf("l%d", s.r.IntN(2)), fmt.Sprintf("work%d", s.r.IntN(2)), []string{[]string{AllEvents, "creating", "assigning", "updating", "completing", "canceling"}[s.r.IntN(6)]})
+		l := globaltables.NewGlobalListener(fmt.Sprintf("l%d", s.r.IntN(2)), fmt.Sprintf("work%d", s.r.IntN(2)), []string{[]string{engine.AllEvents, "creating", "assigning", "updating", "completing", "canceling"}[s.r.IntN(6)]})
 		l.After = s.r.IntN(2) == 0
-		return &ChangeGlobalListener{Change: Change(1 + s.r.IntN(3)), Listener: l}
+		return &globaltables.ChangeGlobalListener{Change: globaltables.Change(1 + s.r.IntN(3)), Listener: l}
 	case 1:
-		return &EvaluateConditionals{Variables: s.vars()}
+		return &engine.EvaluateConditionals{Variables: s.vars()}
 	case 2, 3:
-		return &ChangeClusterVariable{Change: Change(1 + s.r.IntN(3)), Tenant: []string{"", DefaultTenant}[s.r.IntN(2)],
+		return &globaltables.ChangeClusterVariable{Change: globaltables.Change(1 + s.r.IntN(3)), Tenant: []string{"", engine.DefaultTenant}[s.r.IntN(2)],
 			Name: []string{"x", "y"}[s.r.IntN(2)], Value: []byte(fmt.Sprint(s.r.IntN(4)))}
 	case 4, 5:
 		if n := len(s.batches); n > 0 {
 			key := s.batches[n-1]
-			return []Command{&SuspendBatch{Key: key}, &ResumeBatch{Key: key}, &CancelBatch{Key: key}}[s.r.IntN(3)]
+			return []engine.Command{&batchop.Suspend{Key: key}, &batchop.Resume{Key: key}, &batchop.Cancel{Key: key}}[s.r.IntN(3)]
 		}
 	}
 	return s.batch()
 }
 
 // batch makes a batch operation and returns the command that gives it things to work on, all over the cluster.
-func (s *simulation) batch() Command {
-	c := &CreateBatch{Type: []string{BatchCancel, BatchResolve, BatchMigrate, BatchModify, BatchDelete}[s.r.IntN(5)]}
-	add := &AddItems{}
+func (s *simulation) batch() engine.Command {
+	c := &batchop.Create{Type: []string{record.BatchCancel, record.BatchResolve, record.BatchMigrate, record.BatchModify, record.BatchDelete}[s.r.IntN(5)]}
+	add := &batchop.AddItems{}
 	for _, p := range s.w.parts {
 		pic := takePicture(p)
 		for _, key := range sortedKeys(pic.processes) {
@@ -43,24 +49,24 @@ func (s *simulation) batch() Command {
 				continue
 			}
 			switch c.Type {
-			case BatchMigrate:
+			case record.BatchMigrate:
 				if m := s.migrate(pic, key); c.Target == 0 {
-					c.Target, c.Pairs = m.Target, m.Mapping
+					c.Target, c.Mappings = m.Target, m.Mapping
 				}
-			case BatchModify:
-				c.Pairs = append(c.Pairs[:0], Mapped{s.element(pic, key), s.element(pic, key)})
+			case record.BatchModify:
+				c.Mappings = append(c.Mappings[:0], migration.Mapping{From: s.element(pic, key), To: s.element(pic, key)})
 			}
-			add.Items = append(add.Items, BatchThing{Key: key, ProcessInstance: key, DefinitionID: pic.processes[key].ProcessID})
+			add.Items = append(add.Items, batchop.Item{Key: key, ProcessInstance: key, DefinitionID: pic.processes[key].ProcessID})
 		}
-		if c.Type == BatchResolve {
+		if c.Type == record.BatchResolve {
 			add.Items = nil
 			for _, key := range sortedKeys(pic.incidents) {
-				add.Items = append(add.Items, BatchThing{Key: key, ProcessInstance: pic.incidents[key].ProcessInstance})
+				add.Items = append(add.Items, batchop.Item{Key: key, ProcessInstance: pic.incidents[key].ProcessInstance})
 			}
 		}
 	}
-	if c.Type == BatchMigrate && len(c.Pairs) == 0 {
-		c.Pairs = []Mapped{{"missing", "missing"}} // an empty plan is rejected
+	if c.Type == record.BatchMigrate && len(c.Mappings) == 0 {
+		c.Mappings = []migration.Mapping{{From: "missing", To: "missing"}} // an empty plan is rejected
 	}
 	key, ok := s.w.replies[s.send(1, c)[0]].value.(int64)
 	if !ok {
@@ -68,36 +74,36 @@ func (s *simulation) batch() Command {
 	}
 	add.Batch, s.batches = key, append(s.batches, key)
 	if s.r.IntN(3) == 0 {
-		s.send(1, &SuspendBatch{Key: key})
+		s.send(1, &batchop.Suspend{Key: key})
 	}
 	switch s.r.IntN(10) {
 	case 0:
-		return &AbandonBatch{Key: key}
+		return &batchop.Abandon{Key: key}
 	case 1: // nobody says that these were all
-		add.Rest = []byte("more")
+		add.Cursor = []byte("more")
 	}
 	return add
 }
 
 // taskCommand is what people do to a user task.
-func (s *simulation) taskCommand(key int64) Command {
+func (s *simulation) taskCommand(key int64) engine.Command {
 	switch s.r.IntN(6) {
 	case 0:
-		return &AssignTask{Key: key, Assignee: "a", AllowOverride: s.r.IntN(2) == 0}
+		return &engine.AssignTask{Key: key, Assignee: "a", AllowOverride: s.r.IntN(2) == 0}
 	case 1:
-		return &UnassignTask{Key: key}
+		return &engine.UnassignTask{Key: key}
 	case 2:
 		priority := int32(s.r.IntN(100))
-		return &UpdateTask{Key: key, TaskChange: TaskChange{Priority: &priority}}
+		return &engine.UpdateTask{Key: key, TaskChange: engine.TaskChange{Priority: &priority}}
 	}
-	return &CompleteTask{Key: key, Variables: s.vars()}
+	return &engine.CompleteTask{Key: key, Variables: s.vars()}
 }
 
 // ended are some process instances of a partition that have ended.
 func (s *simulation) ended(partition int32) (keys []int64) {
 	for _, id := range s.w.order {
 		i, ok := s.w.readModel[id].(*record.ProcessInstance)
-		if ok && PartitionOf(i.Key) == partition && i.State != stateActive && s.r.IntN(3) == 0 {
+		if ok && engine.PartitionOf(i.Key) == partition && i.State != engine.StateActive && s.r.IntN(3) == 0 {
 			keys = append(keys, i.Key)
 		}
 	}
@@ -110,23 +116,23 @@ func (s *simulation) element(pic *picture, instance int64) string {
 	if i == nil || s.r.IntN(8) == 0 {
 		return fmt.Sprintf("a%d", 1+s.r.IntN(25))
 	}
-	e := s.w.part(PartitionOf(instance))
-	elements := e.e.Begin(e.tx(), s.w.now).model(i.Definition).process.Elements
+	e := s.w.part(engine.PartitionOf(instance))
+	elements := e.e.Begin(e.tx(), s.w.now).Definitions.Model(i.Definition).Process.Elements
 	return elements[s.r.IntN(len(elements))].ID
 }
 
 // elementOf is the element of an instance; nil when it has ended since it was seen.
 func (s *simulation) elementOf(key int64) *bpmn.Element {
-	e := s.w.part(PartitionOf(key))
-	if n := e.e.Begin(e.tx(), s.w.now).node(key); n != nil {
-		return n.el
+	e := s.w.part(engine.PartitionOf(key))
+	if n := e.e.Begin(e.tx(), s.w.now).Instances.Node(key); n != nil {
+		return n.Element
 	}
 	return nil
 }
 
 // modify starts, ends or moves elements.
-func (s *simulation) modify(pic *picture, key int64) *ModifyInstance {
-	c := &ModifyInstance{Key: key}
+func (s *simulation) modify(pic *picture, key int64) *modification.ModifyInstance {
+	c := &modification.ModifyInstance{Key: key}
 	id := func() string { return s.element(pic, key) }
 	live := id()
 	for _, k := range sortedKeys(pic.instances) {
@@ -138,23 +144,23 @@ func (s *simulation) modify(pic *picture, key int64) *ModifyInstance {
 	}
 	switch s.r.IntN(3) {
 	case 0:
-		c.Activate = []Activation{{ElementID: id(), Variables: []ScopedVariables{{Variables: s.vars()}}}}
+		c.Activate = []modification.Activation{{ElementID: id(), Variables: []modification.ScopedVariables{{Variables: s.vars()}}}}
 	case 1:
-		c.Terminate = []Termination{{ElementID: live}}
+		c.Terminate = []modification.Termination{{ElementID: live}}
 	case 2:
-		c.Move = []Movement{{From: Termination{ElementID: live}, To: Activation{ElementID: id()}, Beside: s.r.IntN(2) == 0}}
+		c.Move = []modification.Movement{{From: modification.Termination{ElementID: live}, To: modification.Activation{ElementID: id()}, UseSourceScope: s.r.IntN(2) == 0}}
 	}
 	return c
 }
 
 // activate starts activities in an ad-hoc sub-process, where there is one.
-func (s *simulation) activate(pic *picture) *ActivateActivities {
-	c := &ActivateActivities{Activities: s.activities(), CancelRest: s.r.IntN(3) == 0}
+func (s *simulation) activate(pic *picture) *engine.ActivateActivities {
+	c := &engine.ActivateActivities{Activities: s.activities(), CancelRemaining: s.r.IntN(3) == 0}
 	for _, key := range sortedKeys(pic.instances) {
 		if el := s.elementOf(key); el != nil && el.AdHoc != nil && (c.AdHoc == 0 || s.r.IntN(2) == 0) {
 			c.AdHoc = key
 			if s.r.IntN(4) > 0 {
-				c.Activities = []Activity{{ElementID: el.AdHoc.Activities[s.r.IntN(len(el.AdHoc.Activities))].ID, Variables: s.vars()}}
+				c.Activities = []engine.Activity{{ElementID: el.AdHoc.Activities[s.r.IntN(len(el.AdHoc.Activities))].ID, Variables: s.vars()}}
 			}
 		}
 	}
@@ -167,7 +173,7 @@ func (s *simulation) checkBatches() {
 		if o, ok := r.(*record.BatchOperation); ok && (o.EndedAt == 0 || o.State == "COMPLETED" && o.Total != o.Completed+o.Failed) {
 			s.failf("batch operation %+v has not ended well", o)
 		}
-		if i, ok := r.(*record.BatchItem); ok && i.State == batchActive {
+		if i, ok := r.(*record.BatchItem); ok && i.State == record.BatchActive {
 			s.failf("item %+v of a batch operation has not ended", i)
 		}
 	}
@@ -181,12 +187,12 @@ func (s *simulation) disturbed() {
 	}
 	s.model += hostileModels
 	s.processes = append(s.processes, "round", "wide", "long")
-	at := []op{opActivate, opTake, opComplete, opItems, opEvent}[s.r.IntN(5)]
+	at := []engine.Op{engine.OpActivate, engine.OpTakeFlow, engine.OpComplete, engine.OpStartItems, engine.OpEvent}[s.r.IntN(5)]
 	fails := s.r.IntN(2) == 0
 	for _, p := range s.w.parts {
-		p.e.maxHops = 60
+		p.e.Tuning().MaxHops = 60
 		if fails {
-			p.e.disturb = func(s step) {
+			p.e.Tuning().BeforeStep = func(s engine.Step) {
 				if s.Op == at && s.Root%3 == 0 {
 					panic("a defect")
 				}
@@ -198,22 +204,25 @@ func (s *simulation) disturbed() {
 // reached is what simulations did, over all of them: commands that were accepted, elements that were entered, incidents that were raised.
 type reached map[string]int
 
-func (s *simulation) count(command string) { s.reached[strings.TrimPrefix(command, "*engine.")]++ }
+func (s *simulation) count(command string) { s.reached[command[strings.IndexByte(command, '.')+1:]]++ }
 
 // elsewhere are operations that simulations leave to other tests: those of people, of decisions, and of clocks.
 var elsewhere = regexp.MustCompile(`^(CreateAdmin|Change(User|Body|Membership|MappingRule|Authorization)|.*Decision.*|PinClock|ResetClock)$`)
 
 // complete tells which operations of the API and which elements no simulation reached.
 func (r reached) complete(t *testing.T) {
-	for _, cmd := range samples() {
-		name := reflect.TypeOf(cmd).Elem().Name()
-		if r[name] == 0 && TraitsOf(cmd).Operation != "" && !elsewhere.MatchString(name) {
+	for _, commandType := range commands.Types() {
+		name, cmd := commandType.Elem().Name(), reflect.New(commandType.Elem()).Interface().(engine.Command)
+		if c, ok := cmd.(*batchop.Create); ok {
+			c.Type = record.BatchCancel // its operation depends on the type
+		}
+		if r[name] == 0 && commands.TraitsOf(cmd).Operation != "" && !elsewhere.MatchString(name) {
 			t.Errorf("no simulation has done %s", name)
 		}
 	}
-	for i, k := range kinds {
+	for i := range 256 {
 		at := bpmn.ElementType(i)
-		if k != nil && r[at.String()] == 0 && at != unreadableType && at != bpmn.ProcessType { // processes are told as instances of their own
+		if engine.SupportsType(i) && r[at.String()] == 0 && at != engine.UnreadableType && at != bpmn.ProcessType { // processes are told as instances of their own
 			t.Errorf("no simulation has entered an element of type %s", at)
 		}
 	}

@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"crypto/sha256"
@@ -12,6 +12,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
+	"github.com/tutti-io/tutti/internal/engine/migration"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/codec"
@@ -114,9 +118,9 @@ func newSimulation(seed uint64) *simulation {
 		s.w.shuffle = rand.New(rand.NewPCG(seed, 8))
 	}
 	s.w.duplicate = r.IntN(3) == 0
-	limit := []int{1, 2, 5, 20, maxSteps}[r.IntN(5)]
+	limit := []int{1, 2, 5, 20, engine.MaxCommandSteps}[r.IntN(5)]
 	for _, p := range s.w.parts {
-		p.e.stepLimit, p.e.atOnce, p.e.piece = limit, []int{1, 3, maxAtOnce}[seed%3], []int{1, 2, maxPiece}[seed/3%3]
+		p.e.Tuning().StepLimit, p.e.Tuning().InlineLimit, p.e.Tuning().ScanChunk = limit, []int{1, 3, engine.MaxInlineInstances}[seed%3], []int{1, 2, engine.MaxChunk}[seed/3%3]
 	}
 	s.model, s.processes = randomModels(r)
 	s.disturbed()
@@ -159,18 +163,18 @@ func (s *simulation) deploy() {
 		s.failf("bad model: %v\n%s", err, text)
 		return
 	}
-	cmd, refused := Prepare("", []*File{{Name: "m.bpmn", Content: []byte(xml)}})
-	if refused != nil {
-		s.failf("the model is refused: %v\n%s", refused, text)
+	cmd, rejection := deployment.Prepare("", []*deployment.File{{Name: "m.bpmn", Content: []byte(xml)}})
+	if rejection != nil {
+		s.failf("the model is refused: %v\n%s", rejection, text)
 		return
 	}
 	s.send(1, cmd)
 }
 
-func (s *simulation) send(partition int32, cmds ...Command) []uint64 {
+func (s *simulation) send(partition int32, cmds ...engine.Command) []uint64 {
 	if s.log != nil {
 		for _, c := range cmds {
-			if _, ok := c.(*Deploy); !ok {
+			if _, ok := c.(*deployment.Deploy); !ok {
 				s.log("to partition %d: %T %+v", partition, c, c)
 			}
 		}
@@ -203,7 +207,7 @@ func (s *simulation) step() {
 		s.delete()
 	default:
 		pic := takePicture(p)
-		var batch []Command
+		var batch []engine.Command
 		for range 1 + s.r.IntN(4) {
 			partition, cmd := s.command(p.number, pic)
 			if partition == p.number {
@@ -227,7 +231,7 @@ func (s *simulation) delete() {
 		}
 	})
 	if len(keys) > 2 && s.r.IntN(4) == 0 {
-		s.send(1, &DeleteResource{Key: keys[s.r.IntN(len(keys))]})
+		s.send(1, &deployment.DeleteResource{Key: keys[s.r.IntN(len(keys))]})
 	}
 }
 
@@ -246,7 +250,7 @@ func (s *simulation) vars() []byte {
 }
 
 // command makes a random command, mostly on something that is there.
-func (s *simulation) command(partition int32, pic *picture) (int32, Command) {
+func (s *simulation) command(partition int32, pic *picture) (int32, engine.Command) {
 	kind := s.r.IntN(9)
 	if s.restless && s.r.IntN(2) == 0 {
 		kind = 8
@@ -261,27 +265,27 @@ func (s *simulation) command(partition int32, pic *picture) (int32, Command) {
 		return partition, s.taskCommand(key)
 	case 6:
 		key := fmt.Sprintf("k%d", s.r.IntN(3))
-		to := CorrelationPartition(key, int32(len(s.w.parts)))
+		to := engine.CorrelationPartition(key, int32(len(s.w.parts)))
 		name := []string{"m0", "m1", "m2", "begin", "em0", "em1", "em2"}[s.r.IntN(7)]
 		if s.r.IntN(3) == 0 {
-			return to, &CorrelateMessage{Name: name, CorrelationKey: key, Variables: s.vars()}
+			return to, &engine.CorrelateMessage{Name: name, CorrelationKey: key, Variables: s.vars()}
 		}
-		return to, &PublishMessage{Name: name, CorrelationKey: key, ID: []string{"", "i0"}[s.r.IntN(2)], TimeToLive: int64(s.r.IntN(3) * 10_000), Variables: s.vars()}
+		return to, &engine.PublishMessage{Name: name, CorrelationKey: key, ID: []string{"", "i0"}[s.r.IntN(2)], TimeToLive: int64(s.r.IntN(3) * 10_000), Variables: s.vars()}
 	case 7:
 		key := anyKey(s.r, pic.incidents)
 		if i := pic.incidents[key]; i != nil && i.JobKey != 0 {
 			n := int32(2)
-			s.send(partition, &UpdateJob{Key: i.JobKey, Retries: &n})
+			s.send(partition, &engine.UpdateJob{Key: i.JobKey, Retries: &n})
 		} else if i != nil {
-			s.send(partition, &SetVariables{Scope: i.ProcessInstance, Variables: []byte(`{"v":1,"k":"k1"}`)})
+			s.send(partition, &engine.SetVariables{Scope: i.ProcessInstance, Variables: []byte(`{"v":1,"k":"k1"}`)})
 		}
-		return partition, &ResolveIncident{Key: key}
+		return partition, &engine.ResolveIncident{Key: key}
 	}
 	switch s.r.IntN(10) {
 	case 9:
 		return 1, s.operate()
 	case 8:
-		return partition, &ForgetInstances{Keys: s.ended(partition)}
+		return partition, &engine.DeleteInstanceHistory{Keys: s.ended(partition)}
 	case 6:
 		return partition, s.modify(pic, anyKey(s.r, pic.processes))
 	case 7:
@@ -289,19 +293,19 @@ func (s *simulation) command(partition int32, pic *picture) (int32, Command) {
 	case 5:
 		return 1, s.operate()
 	case 0:
-		return partition, &CancelInstance{Key: anyKey(s.r, pic.processes)}
+		return partition, &engine.CancelInstance{Key: anyKey(s.r, pic.processes)}
 	case 1:
-		return 1, &BroadcastSignal{Name: fmt.Sprintf("%s%d", []string{"sig", "go", "es"}[s.r.IntN(3)], s.r.IntN(2)), Variables: s.vars()}
+		return 1, &engine.BroadcastSignal{Name: fmt.Sprintf("%s%d", []string{"sig", "go", "es"}[s.r.IntN(3)], s.r.IntN(2)), Variables: s.vars()}
 	case 3:
 		return partition, s.activate(pic)
 	case 2:
-		return partition, &ResolveIncidentsOf{ProcessInstance: anyKey(s.r, pic.processes)}
+		return partition, &batchop.ResolveInstanceIncidents{ProcessInstance: anyKey(s.r, pic.processes)}
 	}
-	return partition, &SetVariables{Scope: anyKey(s.r, pic.instances), Variables: s.vars(), Local: s.r.IntN(2) == 0}
+	return partition, &engine.SetVariables{Scope: anyKey(s.r, pic.instances), Variables: s.vars(), Local: s.r.IntN(2) == 0}
 }
 
-func (s *simulation) create() *CreateInstance {
-	c := &CreateInstance{ProcessID: s.processes[s.r.IntN(len(s.processes))], Version: -1, Variables: s.vars(), Await: s.r.IntN(4) == 0}
+func (s *simulation) create() *engine.CreateInstance {
+	c := &engine.CreateInstance{ProcessID: s.processes[s.r.IntN(len(s.processes))], Version: -1, Variables: s.vars(), Await: s.r.IntN(4) == 0}
 	for s.r.IntN(6) == 0 {
 		c.Start = append(c.Start, fmt.Sprintf("%s%d", []string{"a", "u", "g", "e", "t", "j"}[s.r.IntN(6)], 1+s.r.IntN(25)))
 	}
@@ -311,57 +315,57 @@ func (s *simulation) create() *CreateInstance {
 	return c
 }
 
-func (s *simulation) jobCommand(key int64) Command {
+func (s *simulation) jobCommand(key int64) engine.Command {
 	switch s.r.IntN(8) {
 	case 0:
-		return &FailJob{Key: key, Retries: int32(s.r.IntN(3)), Backoff: int64(s.r.IntN(2) * 5000), Message: "no", Variables: s.vars()}
+		return &engine.FailJob{Key: key, Retries: int32(s.r.IntN(3)), Backoff: int64(s.r.IntN(2) * 5000), Message: "no", Variables: s.vars()}
 	case 1:
-		return &ThrowError{Key: key, Code: fmt.Sprintf("E%d", s.r.IntN(3)), Variables: s.vars()}
+		return &engine.ThrowError{Key: key, Code: fmt.Sprintf("E%d", s.r.IntN(3)), Variables: s.vars()}
 	case 2:
 		n, timeout := int32(s.r.IntN(3)), int64(s.r.IntN(9000))
-		return &UpdateJob{Key: key, Retries: &n, Timeout: []*int64{nil, &timeout}[s.r.IntN(2)]}
+		return &engine.UpdateJob{Key: key, Retries: &n, Timeout: []*int64{nil, &timeout}[s.r.IntN(2)]}
 	case 3:
-		return &ActivateJobs{Type: fmt.Sprintf("work%d", s.r.IntN(2)), Timeout: 8000, Max: 1 + s.r.IntN(5), Worker: "w"}
+		return &engine.ActivateJobs{Type: fmt.Sprintf("work%d", s.r.IntN(2)), Timeout: 8000, Max: 1 + s.r.IntN(5), Worker: "w"}
 	}
-	c := &CompleteJob{Key: key, Variables: s.vars()}
+	c := &engine.CompleteJob{Key: key, Variables: s.vars()}
 	if s.r.IntN(4) == 0 {
 		priority := int32(s.r.IntN(100))
-		c.Task = []*TaskResult{{Denied: true, Reason: "no"}, {Corrections: &TaskChange{Priority: &priority}}}[s.r.IntN(2)]
+		c.Task = []*engine.TaskResult{{Denied: true, Reason: "no"}, {Corrections: &engine.TaskChange{Priority: &priority}}}[s.r.IntN(2)]
 	}
 	if s.r.IntN(3) == 0 {
-		c.AdHoc = &AdHocResult{Activate: s.activities(), CancelRest: s.r.IntN(3) == 0}
+		c.AdHoc = &engine.AdHocResult{Activate: s.activities(), CancelRemaining: s.r.IntN(3) == 0}
 		c.AdHoc.Fulfilled = len(c.AdHoc.Activate) == 0
 	}
 	return c
 }
 
 // migrate moves an instance to another version of its process, which has the same elements.
-func (s *simulation) migrate(pic *picture, key int64) *MigrateInstance {
-	c := &MigrateInstance{Key: key}
+func (s *simulation) migrate(pic *picture, key int64) *migration.MigrateInstance {
+	c := &migration.MigrateInstance{Key: key}
 	p := pic.processes[key]
 	if p == nil {
 		return c
 	}
-	e := s.w.part(PartitionOf(key))
-	d := e.tx().DefinitionVersion(p.Tenant, p.ProcessID, -1)
+	e := s.w.part(engine.PartitionOf(key))
+	d := e.tx().Deployments.DefinitionVersion(p.Tenant, p.ProcessID, -1)
 	if d == nil {
 		return c
 	}
 	c.Target = d.Key
-	b := e.e.Begin(e.tx(), s.w.now)
-	target := b.model(d.Key).process
-	for _, el := range b.model(pic.instances[key].Definition).process.Elements {
+	tx := e.e.Begin(e.tx(), s.w.now)
+	target := tx.Definitions.Model(d.Key).Process
+	for _, el := range tx.Definitions.Model(pic.instances[key].Definition).Process.Elements {
 		if el.Scope != nil && el.Scope.Inner != el {
-			c.Mapping = append(c.Mapping, Mapped{el.ID, counterpart(target, el.ID)})
+			c.Mapping = append(c.Mapping, migration.Mapping{From: el.ID, To: counterpart(target, el.ID)})
 		}
 	}
 	return c
 }
 
 // activities names activities that an ad-hoc sub-process may have.
-func (s *simulation) activities() (out []Activity) {
+func (s *simulation) activities() (out []engine.Activity) {
 	for range s.r.IntN(3) {
-		out = append(out, Activity{ElementID: fmt.Sprintf("%s%d", []string{"a", "u"}[s.r.IntN(2)], 1+s.r.IntN(30)), Variables: s.vars()})
+		out = append(out, engine.Activity{ElementID: fmt.Sprintf("%s%d", []string{"a", "u"}[s.r.IntN(2)], 1+s.r.IntN(30)), Variables: s.vars()})
 	}
 	return out
 }
@@ -369,7 +373,7 @@ func (s *simulation) activities() (out []Activity) {
 // anyKey picks a key of a map in a way that depends on nothing but the seed; sometimes one that is not there.
 func anyKey[T any](r *rand.Rand, from map[int64]T) int64 {
 	if len(from) == 0 || r.IntN(30) == 0 {
-		return int64(1+r.IntN(3))<<keyBits + int64(r.IntN(400))
+		return int64(1+r.IntN(3))<<engine.KeyBits + int64(r.IntN(400))
 	}
 	keys := sortedKeys(from)
 	return keys[r.IntN(len(keys))]
@@ -403,16 +407,16 @@ func (s *simulation) rest() {
 // finish works off what there is for a while, then cancels the rest; nothing may be left.
 func (s *simulation) finish() {
 	for _, key := range s.batches {
-		s.send(1, &ResumeBatch{Key: key})
+		s.send(1, &batchop.Resume{Key: key})
 	}
 	for round := 0; round < 8 && len(s.w.live()) > 0 && len(s.w.broken) == 0; round++ {
 		for _, p := range s.w.parts {
 			pic := takePicture(p)
 			for _, key := range sortedKeys(pic.jobs) {
-				s.send(p.number, &CompleteJob{Key: key, Variables: []byte(`{"again":false,"v":2,"k":"k1"}`)})
+				s.send(p.number, &engine.CompleteJob{Key: key, Variables: []byte(`{"again":false,"v":2,"k":"k1"}`)})
 			}
 			for _, key := range sortedKeys(pic.tasks) {
-				s.send(p.number, &CompleteTask{Key: key})
+				s.send(p.number, &engine.CompleteTask{Key: key})
 			}
 		}
 		s.rest()
@@ -423,8 +427,8 @@ func (s *simulation) finish() {
 	if len(s.w.broken) > 0 {
 		return
 	}
-	for _, search := range BatchSearches(s.w.parts[0].tx()) { // for whose items nobody looks any more
-		s.send(1, &AbandonBatch{Key: search.Batch})
+	for _, search := range batchop.PendingSearches(s.w.parts[0].tx()) { // for whose items nobody looks any more
+		s.send(1, &batchop.Abandon{Key: search.Batch})
 	}
 	left, err := s.w.clear()
 	if err != nil {

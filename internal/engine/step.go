@@ -1,73 +1,72 @@
 package engine
 
-import (
-	"github.com/tutti-io/tutti/internal/storage/codec"
-)
+import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// op is what a step does. The numbers are on disk, in steps that are stored.
-type op byte
+// Op is the operation of a Step. The numbers are stored.
+type Op byte
 
+// Operations. The comments refer to the fields of Step.
 const (
-	opActivate  op = 1  // bring the element Element to life in the scope Key
-	opTake      op = 2  // the token on the flow Flow arrives, in the scope Key
-	opRun       op = 3  // the instance Key goes on from its stage
-	opComplete  op = 4  // the instance Key has done its work
-	opTerminate op = 5  // end the instance Key before its work is done
-	opLetter    op = 6  // take a letter from the partition Key
-	opEvent     op = 7  // the event Element, which the instance Key waits for, happens
-	opSettle    op = 8  // see whether an inclusive join in the scope Key can go on
-	opTimer     op = 9  // a timer has gone off
-	opEmpty     op = 10 // end what is inside the scope Key, from the child after At on
-	opItems     op = 11 // begin the next items of the multi-instance body Key, from number At on
-	opForget    op = 12 // drop the items that the multi-instance body Key did not begin
-	opSignal    op = 13 // a signal reaches the next who wait for it
-	opTask      op = 14 // the transition of the instance Key's user task goes on
-	opCondition op = 15 // conditional events look, at what changed or as the instance Key has begun to wait
-	opBatch     op = 16 // the batch operation Key goes on
-	opReplace   op = 17 // end what was inside the scope Key when this began, from the child after At on
-	opSweep     op = 18 // an instruction reaches the next instances of its element in the process instance Key
-	opMigrate   op = 19 // the migration of the process instance Key goes on
+	OpActivate          Op = 1  // activate Element in the scope Key
+	OpTakeFlow          Op = 2  // move the token on Flow to its target in the scope Key
+	opResume            Op = 3  // continue the element instance Key from its stage
+	opComplete          Op = 4  // complete the element instance Key
+	OpTerminate         Op = 5  // terminate the element instance Key
+	opMessage           Op = 6  // handle an inter-partition message from partition Key
+	OpEvent             Op = 7  // trigger the event Element of the element instance Key
+	OpCheckJoins        Op = 8  // look for an inclusive join that can fire in the scope Key
+	OpTimer             Op = 9  // trigger the timer in the payload
+	opTerminateChildren Op = 10 // terminate the children of the scope Key with keys above At
+	opStartItems        Op = 11 // start the items of the multi-instance body Key from number At
+	opDropItems         Op = 12 // delete the unstarted items of the multi-instance body Key
+	opSignal            Op = 13 // deliver a signal to the next chunk of subscriptions
+	OpTask              Op = 14 // continue the user task transition of the element instance Key
+	OpCondition         Op = 15 // evaluate the new conditional event Element of Key, or those affected by changes
+	OpBatchOperation    Op = 16 // continue the batch operation Key
+	opTerminateExisting Op = 17 // like opTerminateChildren, but spare children created after its first step
+	OpModify            Op = 18 // continue a bulk modification of the process instance Key
+	OpMigrate           Op = 19 // continue the migration of the process instance Key
 )
 
-// step is one move of the state machine. Steps are the only way in which instances move, and each of them is short.
-type step struct {
-	Op      op
+// Step is one short transition of the state machine and the unit of scheduling. Op defines the meaning of the fields.
+type Step struct {
+	Op      Op
 	Key     int64
 	Element int32
 	Flow    int32
 	Data    []byte
-	Loop    int32 // of an inner instance to activate: its number, from 1; or one of the marks below
-	Root    int64 // whose step it is: a root process instance; 0: the partition itself; negative: the letters of that root
-	Hops    int32 // how many steps led here in a row, without a wait
-	At      int64 // how far work has come that takes several steps
+	Loop    int32 // loop counter of the inner instance to activate, starting at 1, or one of the flags below
+	Root    int64 // owner: a root process instance, its negated key for messages that it sent, or 0 for the partition
+	Hops    int32 // number of consecutive steps since the last wait state
+	At      int64 // cursor of multi-step work; when activating a compensation handler, the throw event
 
-	load codec.Fields // what Data holds, while the step is in memory
+	Payload codec.Fields // decoded form of Data, until the step is queued
 }
 
-// loadOf is what a step brings along, read where the step was stored.
-func loadOf[T any, P interface {
+// PayloadOf returns the payload of s, decoding it if the step was queued.
+func PayloadOf[T any, P interface {
 	*T
 	codec.Fields
-}](s *step) P {
-	if load, ok := s.load.(P); ok {
-		return load
+}](s *Step) P {
+	if payload, ok := s.Payload.(P); ok {
+		return payload
 	}
-	load := P(new(T))
-	if err := codec.Decode(s.Data, load); err != nil {
+	payload := P(new(T))
+	if err := codec.Decode(s.Data, payload); err != nil {
 		panic(err)
 	}
-	return load
+	return payload
 }
 
-// What Loop says where there is no loop.
+// Flags in Step.Loop.
 const (
-	ownVariables = -1 // Data are variables that the new instance has of its own
-	lookGoesOn   = -3 // for a join that can go on: Element is the next gateway, At is how far what could come to it was looked at
-	unasked      = -2 // of what is ended: no listener is asked, nor waited for; a scope that is emptied by this ends too
+	FlagLocalVariables = -1 // Data holds local variables of the new element instance
+	flagResumeJoinScan = -3 // resume a join scan at the gateway Element, after the child At
+	FlagForced         = -2 // terminate without listeners, and also terminate a scope that becomes empty
 )
 
-// Fields visits the fields.
-func (s *step) Fields(c *codec.Codec) {
+// Fields implements codec.Fields.
+func (s *Step) Fields(c *codec.Codec) {
 	c.Byte((*byte)(&s.Op))
 	c.Int64(&s.Key)
 	c.Int32(&s.Element)
@@ -77,10 +76,4 @@ func (s *step) Fields(c *codec.Codec) {
 	c.Int64(&s.Root)
 	c.Int32(&s.Hops)
 	c.Int64(&s.At)
-}
-
-// push adds a step of an owner behind what is on its way.
-func (b *Batch) push(root int64, s step) {
-	s.Root, s.Hops = root, b.hops+1
-	b.queue = append(b.queue, s)
 }

@@ -9,99 +9,100 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// plan is when an evaluated timer fires first, and how it goes on.
-type plan struct {
+// timerSpec is an evaluated timer definition.
+type timerSpec struct {
 	due     int64
-	repeats int32  // how often it fires in all, -1 without end
-	cycle   string // what repeats; empty: it fires once
+	repeats int32  // total number of firings; -1 for unlimited
+	cycle   string // cycle expression; empty if the timer fires once
 }
 
-// evaluateTimer computes when a timer event fires.
-func (b *Batch) evaluateTimer(t *bpmn.Timer, vars feel.Variables) (plan, *failure) {
-	r, f := b.evaluate(t.Expr, vars)
+// evaluateTimer evaluates a timer definition relative to the current time.
+func (ex *Expressions) evaluateTimer(t *bpmn.Timer, vars feel.Variables) (timerSpec, *Failure) {
+	r, f := ex.evaluate(t.Expr, vars)
 	if f != nil {
-		return plan{}, f
+		return timerSpec{}, f
 	}
 	text, ok := r.AsString()
-	if !ok { // durations and date-times have a text form; whatever else there is will not be accepted
+	if !ok { // use the ISO 8601 form of durations and date-times; other types fail to parse
 		text = unquote(r.AppendJSON(nil))
 	}
-	p, err := b.planTimer(t.Kind, text)
+	p, err := parseTimer(ex.tx, t.Kind, text)
 	if err != nil {
-		return plan{}, &failure{Type: extractValueError, Message: fmt.Sprintf(
-			"The timer expression '%s' must give a %s, but gave '%s': %v.", t.Expr.Source, t.Kind, text, err) + describe(r.warnings)}
+		return timerSpec{}, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
+			"The timer expression '%s' must give a %s, but gave '%s': %v.", t.Expr.Source, t.Kind, text, err) + formatWarnings(r.warnings)}
 	}
 	return p, nil
 }
 
-func (b *Batch) planTimer(kind bpmn.TimerKind, text string) (plan, error) {
+func parseTimer(tx *Tx, kind bpmn.TimerKind, text string) (timerSpec, error) {
 	switch kind {
 	case bpmn.TimerDuration:
 		d, err := schedule.ParseDuration(text)
 		if err != nil {
-			return plan{}, err
+			return timerSpec{}, err
 		}
-		due, ok := d.AddTo(b.now)
+		due, ok := d.AddTo(tx.now)
 		if !ok {
-			return plan{}, fmt.Errorf("it leads beyond what the clock can hold")
+			return timerSpec{}, fmt.Errorf("it leads beyond what the clock can hold")
 		}
-		return plan{due: due, repeats: 1}, nil
+		return timerSpec{due: due, repeats: 1}, nil
 	case bpmn.TimerDate:
 		at, err := schedule.ParseDate(text)
-		return plan{due: max(at, b.now), repeats: 1}, err // a date that has passed is now
+		return timerSpec{due: max(at, tx.now), repeats: 1}, err // a past date fires immediately
 	}
 	c, err := schedule.ParseCycle(text)
 	if err != nil {
-		return plan{}, err
+		return timerSpec{}, err
 	}
-	due, ok := c.First(b.now)
+	due, ok := c.First(tx.now)
 	if !ok {
-		return plan{}, fmt.Errorf("it never fires after now")
+		return timerSpec{}, fmt.Errorf("it never fires after now")
 	}
-	return plan{due: due, repeats: int32(c.Repetitions), cycle: text}, nil
+	return timerSpec{due: due, repeats: int32(c.Repetitions), cycle: text}, nil
 }
 
-// startTimer starts a timer.
-func (b *Batch) startTimer(t *state.Timer) {
-	b.tx.PutTimer(t)
-	b.dueAt(t.DueAt)
+// startTimer stores t and schedules its firing.
+func startTimer(tx *Tx, t *state.Timer) {
+	tx.State.PutTimer(t)
+	noteDueTime(tx, t.DueAt)
 }
 
-// goOff lets a timer's event happen, and starts the timer again when it repeats.
-func (b *Batch) goOff(s *step) {
-	t := loadOf[state.Timer](s)
+// triggerTimer triggers the event of the timer in s and reschedules a cycle.
+func triggerTimer(tx *Tx, s *Step) {
+	t := PayloadOf[state.Timer](s)
 	if t.Instance == 0 {
-		b.fireStart(t)
+		triggerStartTimer(tx, t)
 		return
 	}
-	n := b.node(t.Instance)
+	n := tx.Instances.Node(t.Instance)
 	if n == nil {
 		return
 	}
-	el := n.m.process.Elements[t.Element]
-	if b.trigger(n, t.Element, nil) && el != n.el && !el.Interrupting {
-		b.repeat(t)
+	el := n.Model.Process.Elements[t.Element]
+	if tx.Subscriptions.trigger(n, t.Element, nil) && el != n.Element && !el.Interrupting {
+		rescheduleTimer(tx, t)
 	}
 }
 
-// fireStart starts an instance, unless the process cannot be read any more. Its timer goes on all the same, as the file may be mended.
-func (b *Batch) fireStart(t *state.Timer) {
-	m := b.findModel(t.Definition)
+// triggerStartTimer starts a process instance. If the model cannot be parsed it raises an alarm but keeps the cycle
+// running, because the file may be repaired.
+func triggerStartTimer(tx *Tx, t *state.Timer) {
+	m := tx.Definitions.modelOrPlaceholder(t.Definition)
 	if m == nil {
 		return
 	}
-	if m.problem != nil {
-		b.alarm(fmt.Sprintf("a timer that starts the process '%s': %v", m.def.ID, m.problem))
-		b.repeat(t)
+	if m.parseErr != nil {
+		raiseAlarm(tx, fmt.Sprintf("a timer that starts the process '%s': %v", m.Definition.ID, m.parseErr))
+		rescheduleTimer(tx, t)
 		return
 	}
-	n := b.createInstance(m, &state.Process{Tenant: m.def.TenantID, ProcessID: m.def.ID}, 0)
-	b.startProcess(n, state.Start{Element: t.Element})
-	b.repeat(t)
+	n := tx.Lifecycle.createInstance(m, &state.Process{Tenant: m.Definition.TenantID, ProcessID: m.Definition.ID}, 0)
+	tx.Lifecycle.startProcess(n, state.Start{Element: t.Element})
+	rescheduleTimer(tx, t)
 }
 
-// repeat schedules the next firing of a timer cycle. Missed periods are skipped and use up no repetitions.
-func (b *Batch) repeat(t *state.Timer) {
+// rescheduleTimer schedules the next firing of a timer cycle. Missed periods are skipped and use up no repetitions.
+func rescheduleTimer(tx *Tx, t *state.Timer) {
 	if t.Cycle == "" || t.Repeats == 0 || t.Repeats == 1 {
 		return
 	}
@@ -109,14 +110,14 @@ func (b *Batch) repeat(t *state.Timer) {
 	if err != nil {
 		return
 	}
-	next, ok := c.After(t.DueAt, b.now)
+	next, ok := c.After(t.DueAt, tx.now)
 	if !ok {
 		return
 	}
 	again := *t
-	again.Key, again.DueAt = b.newKey(), next
+	again.Key, again.DueAt = tx.NewKey(), next
 	if again.Repeats > 0 {
 		again.Repeats--
 	}
-	b.startTimer(&again)
+	startTimer(tx, &again)
 }

@@ -10,181 +10,184 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// A token is a reason for a scope to stay: an element instance in it, a flow that was taken, a wait at a join. A scope counts its tokens,
-// and completes without them.
+// A scope counts its tokens: its child element instances, tokens on sequence flows and tokens waiting at joins. It
+// completes when the count reaches zero.
 
-// maxHops is how many steps may follow one another without a wait before somebody has to look at it.
+// maxHops is the number of consecutive steps without a wait state after which an incident is raised.
 const maxHops = 1_000_000
 
-func endless(n *node, limit int32) *failure {
-	return &failure{Type: "UNKNOWN", Message: fmt.Sprintf("Element '%s' was reached after more than %d steps in a row without any wait. Does the process go round for ever? "+
-		"Resolve the incident to let it take as many again, or cancel the process instance.", n.el.ID, limit)}
+func endlessLoopFailure(n *Node, limit int32) *Failure {
+	return &Failure{Type: "UNKNOWN", Message: fmt.Sprintf("Element '%s' was reached after more than %d steps in a row without any wait. Does the process go round for ever? "+
+		"Resolve the incident to let it take as many again, or cancel the process instance.", n.Element.ID, limit)}
 }
 
-// activate brings an element to life in a scope. The token that does so is already counted there.
-func (b *Batch) activate(scope *node, s step) {
-	isOrphanedHandler := s.At != 0 && b.instance(s.At) == nil
-	if closed(scope) || isOrphanedHandler {
-		if s.At != 0 { // a compensation handler: its event waits for it
-			b.handled(s.At)
+// activate creates and runs an element instance in scope. Its token must already be counted there.
+func (lc *Lifecycle) activate(scope *Node, s Step) {
+	isOrphanedHandler := s.At != 0 && lc.tx.Instances.Get(s.At) == nil
+	if IsClosing(scope) || isOrphanedHandler {
+		if s.At != 0 { // the throw event waits for this compensation handler
+			finishCompensationHandler(lc.tx, s.At)
 		}
-		b.tokenGone(scope)
+		lc.consumeToken(scope)
 		return
 	}
-	inst := &state.Instance{Key: b.newKey(), Process: scope.inst.Process, Root: scope.inst.Root,
-		Definition: scope.inst.Definition, Element: s.Element, Scope: scope.inst.Key, Stage: state.Inputs,
-		StartedAt: b.now, FlowIn: s.Flow, Loop: max(s.Loop, 0), TriggerVars: s.Data}
-	b.add(inst)
-	n := &node{inst, scope.m.process.Elements[s.Element], scope.m}
-	b.countElement(n.el, elementActivated)
-	b.tell(n, stateActive)
+	inst := &state.Instance{Key: lc.tx.NewKey(), Process: scope.Instance.Process, Root: scope.Instance.Root,
+		Definition: scope.Instance.Definition, Element: s.Element, Scope: scope.Instance.Key, Stage: state.Inputs,
+		StartedAt: lc.tx.now, FlowIn: s.Flow, Loop: max(s.Loop, 0), Payload: s.Data}
+	lc.tx.Instances.add(inst)
+	n := &Node{inst, scope.Model.Process.Elements[s.Element], scope.Model}
+	lc.tx.metrics.countElement(n.Element, elementActivated)
+	lc.tx.Records.EmitInstance(n, StateActive)
 	switch {
 	case s.Loop > 0:
-		inst.TriggerVars = nil
-		b.beginLoop(scope, n, s.Data)
-	case s.Loop == ownVariables:
-		inst.TriggerVars = nil
-		b.setLocals(n, s.Data)
-	case s.At != 0: // a compensation handler sees the variables that there were
-		inst.TriggerVars, inst.Compensates = nil, s.At
-		b.setLocals(n, s.Data)
+		inst.Payload = nil
+		initLoopVariables(lc.tx, scope, n, s.Data)
+	case s.Loop == FlagLocalVariables:
+		inst.Payload = nil
+		lc.tx.Variables.SetLocals(n, s.Data)
+	case s.At != 0: // a compensation handler gets the snapshot of the variables
+		inst.Payload, inst.Compensates = nil, s.At
+		lc.tx.Variables.SetLocals(n, s.Data)
 	}
-	if s.Hops > b.e.maxHops {
-		b.raise(n, endless(n, b.e.maxHops))
+	if s.Hops > lc.tx.engine.tuning.MaxHops {
+		lc.tx.Incidents.Raise(n, endlessLoopFailure(n, lc.tx.engine.tuning.MaxHops))
 	} else {
-		b.run(n)
+		lc.run(n)
 	}
-	b.moved(scope)
+	scheduleJoinCheck(lc.tx, scope)
 }
 
-// arrive lets the token on a flow enter the flow's target.
-func (b *Batch) arrive(scope *node, s step) {
-	if closed(scope) {
-		b.tokenGone(scope)
+// takeFlow moves the token on a sequence flow into the flow's target.
+func (lc *Lifecycle) takeFlow(scope *Node, s Step) {
+	if IsClosing(scope) {
+		lc.consumeToken(scope)
 		return
 	}
-	f := scope.m.process.Flows[s.Flow]
+	f := scope.Model.Process.Flows[s.Flow]
 	joins := len(f.Target.Incoming) > 1
 	switch {
-	case joins && f.Target.Type == bpmn.ParallelGateway && scope.el.Type == bpmn.AdHocInnerInstance && joinsActivities(f.Target):
-		b.joinOutside(scope, f)
-	case joins && f.Target.Type == bpmn.ParallelGateway && !b.join(scope, f):
-		b.moved(scope)
+	case joins && f.Target.Type == bpmn.ParallelGateway && scope.Element.Type == bpmn.AdHocInnerInstance && joinsSeparateActivities(f.Target):
+		joinAcrossInnerInstances(lc.tx, scope, f)
+	case joins && f.Target.Type == bpmn.ParallelGateway && !joinParallel(lc.tx, scope, f):
+		scheduleJoinCheck(lc.tx, scope)
 	case joins && f.Target.Type == bpmn.InclusiveGateway:
-		b.waitAtInclusive(scope, f)
+		waitAtInclusiveJoin(lc.tx, scope, f)
 	default:
 		s.Element, s.Flow = int32(f.Target.Index), s.Flow+1
-		b.activate(scope, s)
+		lc.activate(scope, s)
 	}
 }
 
-// moveOn puts a token on each flow and takes the completed element's own token away. As in the original, the flow that
-// stands last in the file is taken first.
-func (b *Batch) moveOn(n *node, flows []*bpmn.Flow) {
-	scope := b.parent(n)
-	ends := b.endsAfter(n)
-	if ends && len(flows) > 0 { // before any token of it arrives
-		b.push(n.inst.Root, step{Op: opTerminate, Key: n.inst.Process})
+// passTokens replaces the token of a completed element by one token on each flow. As in Camunda 8, the last flow in the
+// file is taken first.
+func (lc *Lifecycle) passTokens(n *Node, flows []*bpmn.Flow) {
+	scope := lc.tx.Instances.Parent(n)
+	ends := lc.terminatesAfter(n)
+	if ends && len(flows) > 0 { // terminate before any of the tokens arrives
+		lc.tx.Schedule(n.Instance.Root, Step{Op: OpTerminate, Key: n.Instance.Process})
 	}
 	for _, f := range slices.Backward(flows) {
-		b.push(n.inst.Root, step{Op: opTake, Key: scope.inst.Key, Flow: int32(f.Index)})
+		lc.tx.Schedule(n.Instance.Root, Step{Op: OpTakeFlow, Key: scope.Instance.Key, Flow: int32(f.Index)})
 	}
-	scope.inst.Tokens += int32(len(flows))
-	scope.inst.ModificationsAtProgress = b.process(n.inst.Process).Modifications
-	b.put(scope.inst)
-	b.tokenGone(scope)
-	if ends && len(flows) == 0 { // what completes by this completes
-		b.push(n.inst.Root, step{Op: opTerminate, Key: n.inst.Process})
+	scope.Instance.Tokens += int32(len(flows))
+	scope.Instance.ModificationsAtProgress = lc.tx.Instances.Process(n.Instance.Process).Modifications
+	lc.tx.Instances.MarkDirty(scope.Instance)
+	lc.consumeToken(scope)
+	if ends && len(flows) == 0 { // a scope that this element completes does so first
+		lc.tx.Schedule(n.Instance.Root, Step{Op: OpTerminate, Key: n.Instance.Process})
 	}
 }
 
-// tokenGone takes one token out of a scope, which ends the scope when it was the last.
-func (b *Batch) tokenGone(scope *node) {
-	scope.inst.Tokens--
-	b.put(scope.inst)
+// consumeToken removes one token from a scope. After the last one the scope completes, terminates or starts its
+// interrupting event sub-process.
+func (lc *Lifecycle) consumeToken(scope *Node) {
+	scope.Instance.Tokens--
+	lc.tx.Instances.MarkDirty(scope.Instance)
 	switch {
-	case scope.inst.Tokens > 0:
-		b.moved(scope)
-	case scope.inst.Stage == state.Terminate:
-		b.terminated(scope)
-	case scope.inst.Triggered > 0:
-		b.startInterruption(scope)
+	case scope.Instance.Tokens > 0:
+		scheduleJoinCheck(lc.tx, scope)
+	case scope.Instance.Stage == state.Terminate:
+		lc.finishTermination(scope)
+	case scope.Instance.Triggered > 0:
+		lc.startInterruption(scope)
 	default:
-		b.push(scope.inst.Root, step{Op: opComplete, Key: scope.inst.Key})
+		lc.tx.Schedule(scope.Instance.Root, Step{Op: opComplete, Key: scope.Instance.Key})
 	}
 }
 
-// startInterruption activates the event sub-process for which a scope was emptied.
-func (b *Batch) startInterruption(scope *node) {
-	element, vars := scope.inst.Triggered-1, scope.inst.TriggerVars
-	scope.inst.Triggered, scope.inst.TriggerVars, scope.inst.Draining = 0, nil, false
-	scope.inst.Tokens = 1
-	b.put(scope.inst)
-	b.push(scope.inst.Root, step{Op: opActivate, Key: scope.inst.Key, Element: element, Data: vars})
+// startInterruption activates the interrupting event sub-process of a scope whose children have all terminated.
+func (lc *Lifecycle) startInterruption(scope *Node) {
+	element, vars := scope.Instance.Triggered-1, scope.Instance.Payload
+	scope.Instance.Triggered, scope.Instance.Payload, scope.Instance.Draining = 0, nil, false
+	scope.Instance.Tokens = 1
+	lc.tx.Instances.MarkDirty(scope.Instance)
+	lc.tx.Schedule(scope.Instance.Root, Step{Op: OpActivate, Key: scope.Instance.Key, Element: element, Data: vars})
 }
 
-// drainScope ends everything inside a scope, which then completes, or is taken over by the event that interrupted it.
-// The caller is inside the scope and leaves it by itself, or passes 0.
-func (b *Batch) drainScope(scope *node, except int64) {
-	scope.inst.Draining, scope.inst.Joining = true, 0
-	b.dropJoins(scope)
-	b.put(scope.inst)
-	b.empty(scope, 0, except)
+// drainScope terminates all children of a scope but except, which may be 0. The scope then completes or starts its
+// interrupting event sub-process.
+func (lc *Lifecycle) drainScope(scope *Node, except int64) {
+	scope.Instance.Draining, scope.Instance.Joining = true, 0
+	lc.dropJoins(scope)
+	lc.tx.Instances.MarkDirty(scope.Instance)
+	lc.terminateChildren(scope, 0, except)
 }
 
-// dropJoins takes away the tokens that wait at joins.
-func (b *Batch) dropJoins(scope *node) {
-	dropped := b.tx.DropJoins(scope.inst.Key)
-	scope.inst.Tokens -= dropped
-	b.rest(scope.inst, -dropped)
+// dropJoins removes the tokens that wait at the joins of a scope.
+func (lc *Lifecycle) dropJoins(scope *Node) {
+	dropped := lc.tx.State.Joins.Clear(scope.Instance.Key)
+	scope.Instance.Tokens -= dropped
+	lc.tx.Instances.addResting(scope.Instance, -dropped)
 }
 
-// empty ends what is inside a scope, from the child after a key on: some of it now, the rest in steps of their own.
-func (b *Batch) empty(scope *node, after, except int64) {
-	if last := b.endPiece(scope, after, math.MaxInt64, except); last != 0 {
-		b.push(scope.inst.Root, step{Op: opEmpty, Key: scope.inst.Key, At: last})
+// terminateChildren terminates the children with keys above after: one chunk now and the rest in later steps.
+func (lc *Lifecycle) terminateChildren(scope *Node, after, except int64) {
+	if last := lc.terminateChunk(scope, after, math.MaxInt64, except); last != 0 {
+		lc.tx.Schedule(scope.Instance.Root, Step{Op: opTerminateChildren, Key: scope.Instance.Key, At: last})
 	}
 }
 
-// endPiece begins to end the next of those inside a scope that are not newer than newest. It returns the last of them where there may be more.
-func (b *Batch) endPiece(scope *node, after, newest, except int64) (last int64) {
-	b.flushInstances()
-	children := b.tx.ChildrenFrom(scope.inst.Key, after, maxPiece)
+// terminateChunk schedules the termination of one chunk of children with keys in (after, newest]. It returns the last
+// key if more may follow, and otherwise 0.
+func (lc *Lifecycle) terminateChunk(scope *Node, after, newest, except int64) (last int64) {
+	lc.tx.Instances.Flush()
+	children := lc.tx.State.ChildrenAfter(scope.Instance.Key, after, MaxChunk)
 	for _, child := range children {
 		if child > newest {
 			return 0
 		}
 		if child != except {
-			b.push(scope.inst.Root, step{Op: opTerminate, Key: child, Loop: scope.howToEnd()})
+			lc.tx.Schedule(scope.Instance.Root, Step{Op: OpTerminate, Key: child, Loop: scope.terminationFlag()})
 		}
 	}
-	if len(children) < maxPiece {
+	if len(children) < MaxChunk {
 		return 0
 	}
-	return children[maxPiece-1]
+	return children[MaxChunk-1]
 }
 
-// replaced says which of those inside a scope make room for others: none that is newer.
-type replaced struct{ Newest int64 }
+// terminationBound is the payload of opTerminateExisting: the highest key to terminate.
+type terminationBound struct{ Newest int64 }
 
-// Fields visits the fields.
-func (r *replaced) Fields(c *codec.Codec) { c.Int64(&r.Newest) }
+func (r *terminationBound) Fields(c *codec.Codec) { c.Int64(&r.Newest) }
 
-// replace ends those that were inside a scope when its first step came, however many steps that takes: what is started meanwhile stays.
-func (b *Batch) replace(scope *node, s *step) {
-	if s.load == nil && s.Data == nil {
-		s.load = &replaced{Key(b.e.opts.Partition, b.meta.LastKey)}
+// terminateExisting terminates the children that existed at its first step. Children created later stay active.
+func (lc *Lifecycle) terminateExisting(scope *Node, s *Step) {
+	if s.Payload == nil && s.Data == nil {
+		s.Payload = &terminationBound{lc.tx.LastKey()}
 	}
-	r := loadOf[replaced](s)
-	if last := b.endPiece(scope, s.At, r.Newest, 0); last != 0 {
-		b.push(scope.inst.Root, step{Op: opReplace, Key: scope.inst.Key, At: last, load: r})
+	r := PayloadOf[terminationBound](s)
+	if last := lc.terminateChunk(scope, s.At, r.Newest, 0); last != 0 {
+		lc.tx.Schedule(scope.Instance.Root, Step{Op: opTerminateExisting, Key: scope.Instance.Key, At: last, Payload: r})
 	}
 }
 
-// takesTokens tells whether something can be started in a scope from outside: it was begun and is not being left.
-func takesTokens(scope *node) bool { return scope.inst.Stage == state.Work && !scope.inst.Draining }
+// AcceptsTokens reports whether a command can activate elements in a scope.
+func AcceptsTokens(scope *Node) bool {
+	return scope.Instance.Stage == state.Work && !scope.Instance.Draining
+}
 
-// closed tells whether a scope takes no tokens any more.
-func closed(scope *node) bool {
-	return scope.inst.Stage == state.Terminate || scope.inst.Draining
+// IsClosing reports whether a scope is terminating, or is terminating its children.
+func IsClosing(scope *Node) bool {
+	return scope.Instance.Stage == state.Terminate || scope.Instance.Draining
 }

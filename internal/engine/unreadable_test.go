@@ -1,10 +1,12 @@
-package engine
+package engine_test
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
@@ -35,16 +37,16 @@ func (w *world) damage(file string) { w.file(file, []byte("damaged")) }
 // file gives the content of a file, and changes it where another one is given.
 func (w *world) file(name string, content []byte) (before []byte) {
 	for _, p := range w.parts {
-		p.e.Forget()
-		p.e.disturb = func(step) {}
+		p.e.ResetCaches()
+		p.e.Tuning().BeforeStep = func(engine.Step) {}
 		p.tx().Inspect(func(e state.Entry) {
 			if r, ok := e.Value.(*state.Resource); ok && r.Name == name {
 				if before = slices.Clone(r.Content); content == nil {
 					return
 				}
 				r.Content = content
-				p.tx().PutResource(r)
-				w.batch(p, func(b *Batch) { b.tellResource(r) })
+				p.tx().Deployments.PutResource(r)
+				w.batch(p, func(tx *engine.Tx) { tx.Definitions.EmitResource(r) })
 			}
 		})
 	}
@@ -59,18 +61,18 @@ func TestAnInstanceWithoutItsModelCanBeCancelled(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, refused, err := w.deploy(&File{Name: "m.bpmn", Content: []byte(xml)}); err != nil || refused != nil {
-		t.Fatal(err, refused)
+	if _, rejection, err := w.deploy(&deployment.File{Name: "m.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
 	part := w.parts[0]
-	root := w.replies[w.send(1, &CreateInstance{ProcessID: "p", Version: -1})[0]].value.(*Created).Key
+	root := w.replies[w.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1})[0]].value.(*engine.Created).Key
 	if err := w.settle(); err != nil {
 		t.Fatal(err)
 	}
 	done := takePicture(part)
 	for _, j := range done.jobs {
 		if j.Type == "done" || j.Type == "a" && j.Key%3 == 0 { // a token waits at the join, and results for their collection
-			w.send(1, &CompleteJob{Key: j.Key})
+			w.send(1, &engine.CompleteJob{Key: j.Key})
 		}
 	}
 	if len(done.incidents) == 0 || len(done.tasks) != 2 || len(done.subs) < 2 || len(done.timers) == 0 || len(done.signals) == 0 {
@@ -79,11 +81,11 @@ func TestAnInstanceWithoutItsModelCanBeCancelled(t *testing.T) {
 
 	w.damage("m.bpmn")
 	for _, task := range done.tasks {
-		if r := w.replies[w.send(1, &CompleteTask{Key: task.Key})[0]]; r.refused == nil {
+		if r := w.replies[w.send(1, &engine.CompleteTask{Key: task.Key})[0]]; r.refused == nil {
 			t.Error("a task of it can be completed")
 		}
 	}
-	if r := w.replies[w.send(1, &CancelInstance{Key: root})[0]]; r.refused != nil {
+	if r := w.replies[w.send(1, &engine.CancelInstance{Key: root})[0]]; r.refused != nil {
 		t.Error(r.refused)
 	}
 	left, err := w.clear()
@@ -93,11 +95,11 @@ func TestAnInstanceWithoutItsModelCanBeCancelled(t *testing.T) {
 	for id, r := range w.readModel {
 		switch r := r.(type) {
 		case *record.ElementInstance:
-			if r.State == stateActive {
+			if r.State == engine.StateActive {
 				t.Errorf("the read model shows %s (%d) as active", r.ElementID, id.key)
 			}
 		case *record.ProcessInstance:
-			if r.State == stateActive {
+			if r.State == engine.StateActive {
 				t.Errorf("the read model shows %s (%d) as active", r.Definition.ID, id.key)
 			}
 		}
@@ -110,11 +112,11 @@ func TestAProcessThatCannotBeReadHarmsNoOther(t *testing.T) {
 	w := newWorld(2)
 	deploy := func(name, model string) {
 		t.Helper()
-		if _, refused, err := w.deploy(fileOf(t, name, model)); err != nil || refused != nil {
-			t.Fatal(err, refused)
+		if _, rejection, err := w.deploy(fileOf(t, name, model)); err != nil || rejection != nil {
+			t.Fatal(err, rejection)
 		}
 	}
-	do := func(c Command) {
+	do := func(c engine.Command) {
 		t.Helper()
 		for _, request := range w.send(1, c) {
 			if err := w.settle(); err != nil || w.replies[request].refused != nil {
@@ -128,20 +130,20 @@ func TestAProcessThatCannotBeReadHarmsNoOther(t *testing.T) {
 	deploy("caller.bpmn", "process caller\nstart s -> call k process=bad -> end e")
 	w.damage("bad.bpmn")
 
-	do(&BroadcastSignal{Name: "go"})
-	do(&PublishMessage{Name: "come"})
+	do(&engine.BroadcastSignal{Name: "go"})
+	do(&engine.PublishMessage{Name: "come"})
 	if got := jobsOf(w.parts[0]); got != "map[got:2]" {
 		t.Errorf("a signal and a message started %s", got)
 	}
-	do(&CreateInstance{ProcessID: "caller", Version: -1})
+	do(&engine.CreateInstance{ProcessID: "caller", Version: -1})
 	if got := takePicture(w.parts[0]).incidents; len(got) != 1 {
 		t.Errorf("who calls it has the incidents %v", got)
 	}
 	compareRetold(t, 0, w)
 
 	deploy("bad.bpmn", strings.Replace(bad, "process bad", "process bad name=Mended", 1))
-	do(&BroadcastSignal{Name: "go"})
-	do(&PublishMessage{Name: "come"})
+	do(&engine.BroadcastSignal{Name: "go"})
+	do(&engine.PublishMessage{Name: "come"})
 	if got := jobsOf(w.parts[0]); got != "map[got:4 x:2]" {
 		t.Errorf("with a mended version there are the jobs %s", got)
 	}
@@ -155,8 +157,8 @@ func TestATimerCannotStartAProcessThatCannotBeRead(t *testing.T) {
 	w.lazy = true
 	deploy := func(name, model string) {
 		t.Helper()
-		if _, refused, err := w.deploy(fileOf(t, name, model)); err != nil || refused != nil {
-			t.Fatal(err, refused)
+		if _, rejection, err := w.deploy(fileOf(t, name, model)); err != nil || rejection != nil {
+			t.Fatal(err, rejection)
 		}
 	}
 	deploy("bad.bpmn", "process bad\nstart s cycle=R/PT1M -> service x type=x -> end e")

@@ -10,96 +10,107 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// Scopes form a tree: process, sub-process, element. Reading walks up; writing with propagation goes to the nearest scope
-// upwards that has the variable, else to the process.
+// Variables reads and writes variables. Scopes form a tree with the process instance at its root, and an element
+// instance sees the nearest variable of each name on its path to the root.
+type Variables struct{ tx *Tx }
 
-// localVariable returns the variable of exactly the scope n, or nil.
-func (b *Batch) localVariable(n *node, name string) *state.Variable {
-	if !n.inst.Locals {
+// set writes a JSON object of variables to n if local is set, and otherwise propagates them.
+func (vs *Variables) set(n *Node, vars []byte, local bool) {
+	if local {
+		vs.SetLocals(n, vars)
+	} else {
+		vs.propagate(n, vars)
+	}
+}
+
+// local returns the variable of exactly the scope n, or nil.
+func (vs *Variables) local(n *Node, name string) *state.Variable {
+	if !n.Instance.HasLocals {
 		return nil
 	}
-	return b.tx.Variable(n.inst.Key, name)
+	return vs.tx.State.Variable(n.Instance.Key, name)
 }
 
-// setLocal writes a variable to exactly one scope.
-func (b *Batch) setLocal(n *node, name string, value []byte) {
-	old := b.localVariable(n, name)
+// SetLocal writes a variable to the scope n itself.
+func (vs *Variables) SetLocal(n *Node, name string, value []byte) {
+	old := vs.local(n, name)
 	// Writing the same value is no correction of a mapped input, but it is a result of a called process.
 	if old == nil || old.Origin == state.OriginParentProcess || !bytes.Equal(old.Value, value) {
-		b.writeVariable(n, name, old, state.Variable{Value: value})
+		vs.write(n, name, old, state.Variable{Value: value})
 	}
 }
 
-// writeVariable replaces old, which is nil for a new variable, by next. It assigns next's key.
-func (b *Batch) writeVariable(n *node, name string, old *state.Variable, next state.Variable) {
+// write replaces old, which is nil for a new variable, by next. It assigns next's key.
+func (vs *Variables) write(n *Node, name string, old *state.Variable, next state.Variable) {
 	if old != nil {
 		next.Key = old.Key
 	} else {
-		next.Key = b.newKey()
-		if !n.inst.Locals {
-			n.inst.Locals = true
-			b.put(n.inst)
+		next.Key = vs.tx.NewKey()
+		if !n.Instance.HasLocals {
+			n.Instance.HasLocals = true
+			vs.tx.Instances.MarkDirty(n.Instance)
 		}
 	}
 	if old == nil || !bytes.Equal(old.Value, next.Value) {
-		b.noteChange(n, name, old == nil)
-		b.tellVariable(n, name, &next)
+		vs.tx.conditions.recordChange(n, name, old == nil)
+		vs.Emit(n, name, &next)
 	}
-	b.written += len(next.Value) + len(next.BeforeMapping)
-	b.tx.PutVariable(n.inst.Key, name, &next)
+	vs.tx.Scheduler.bytesWritten += len(next.Value) + len(next.BeforeMapping)
+	vs.tx.State.PutVariable(n.Instance.Key, name, &next)
 }
 
-// tellVariable gives the read model a variable of a scope.
-func (b *Batch) tellVariable(n *node, name string, v *state.Variable) {
-	b.emit(&record.Variable{Key: v.Key, Name: name, Value: bytes.Clone(v.Value), ScopeKey: n.inst.Key,
-		ProcessInstance: n.inst.Process, RootInstance: n.inst.Root, DefinitionKey: n.inst.Definition,
-		DefinitionID: n.m.def.ID, TenantID: n.m.def.TenantID})
+// Emit sends a variable of the scope n to the read model.
+func (vs *Variables) Emit(n *Node, name string, v *state.Variable) {
+	vs.tx.Emit(&record.Variable{Key: v.Key, Name: name, Value: bytes.Clone(v.Value), ScopeKey: n.Instance.Key,
+		ProcessInstance: n.Instance.Process, RootInstance: n.Instance.Root, DefinitionKey: n.Instance.Definition,
+		DefinitionID: n.Model.Definition.ID, TenantID: n.Model.Definition.TenantID})
 }
 
-// maxFreshNames is how many variables of a new scope are told apart by walking over their names.
-const maxFreshNames = 32
+// maxLinearNames is the number of names up to which SetLocals detects duplicates by linear search.
+const maxLinearNames = 32
 
-// setLocals writes all variables of a document to one scope.
-func (b *Batch) setLocals(n *node, doc []byte) {
-	if !n.inst.Locals { // the scope is new: only a name that comes twice can be there
+// SetLocals writes all fields of a JSON object to the scope n itself.
+func (vs *Variables) SetLocals(n *Node, doc []byte) {
+	if !n.Instance.HasLocals { // in an empty scope only a duplicate name needs a lookup
 		var names []string
-		eachEntry(doc, func(name string, value []byte) {
-			if slices.Contains(names, name) || len(names) > maxFreshNames {
-				b.setLocal(n, name, value)
+		EachField(doc, func(name string, value []byte) {
+			if slices.Contains(names, name) || len(names) > maxLinearNames {
+				vs.SetLocal(n, name, value)
 				return
 			}
 			names = append(names, name)
-			b.writeVariable(n, name, nil, state.Variable{Value: value})
+			vs.write(n, name, nil, state.Variable{Value: value})
 		})
 		return
 	}
-	eachEntry(doc, func(name string, value []byte) { b.setLocal(n, name, value) })
+	EachField(doc, func(name string, value []byte) { vs.SetLocal(n, name, value) })
 }
 
-// propagate writes each variable of a document to the nearest scope, from n upwards, that has it, else to the process.
-func (b *Batch) propagate(n *node, doc []byte) {
-	eachEntry(doc, func(name string, value []byte) { b.setNearest(n, name, value) })
+// propagate calls setNearest for each field of a JSON object.
+func (vs *Variables) propagate(n *Node, doc []byte) {
+	EachField(doc, func(name string, value []byte) { vs.setNearest(n, name, value) })
 }
 
-func (b *Batch) setNearest(n *node, name string, value []byte) {
-	for n.inst.Scope != 0 && b.localVariable(n, name) == nil {
-		n = b.parent(n)
+// setNearest writes a variable to the nearest scope from n upwards that has it, or else to the process instance.
+func (vs *Variables) setNearest(n *Node, name string, value []byte) {
+	for n.Instance.Scope != 0 && vs.local(n, name) == nil {
+		n = vs.tx.Instances.Parent(n)
 	}
-	b.setLocal(n, name, value)
+	vs.SetLocal(n, name, value)
 }
 
-// lookup finds the raw value of a variable as an element instance sees it, nil when there is none.
-func (b *Batch) lookup(scope int64, name string) []byte {
+// lookup returns the JSON value of the variable visible from scope, or nil.
+func (vs *Variables) lookup(scope int64, name string) []byte {
 	for scope != 0 {
-		i := b.instance(scope)
+		i := vs.tx.Instances.Get(scope)
 		if i == nil {
 			return nil
 		}
-		if i.Locals {
-			if i.Results > 0 {
-				b.upToDate(i, name)
+		if i.HasLocals {
+			if i.BufferedOutputs > 0 {
+				vs.mergeOutputsForRead(i, name)
 			}
-			if v := b.tx.Variable(scope, name); v != nil {
+			if v := vs.tx.State.Variable(scope, name); v != nil {
 				return v.Value
 			}
 		}
@@ -108,31 +119,31 @@ func (b *Batch) lookup(scope int64, name string) []byte {
 	return nil
 }
 
-// visible is the document of all variables that an element instance sees; with names, only those.
-func (b *Batch) visible(scope int64, names []string) ([]byte, *failure) {
+// visible returns the variables visible from scope as a JSON object, restricted to names unless that is empty.
+func (vs *Variables) visible(scope int64, names []string) ([]byte, *Failure) {
 	doc := []byte{'{'}
 	if len(names) > 0 {
 		seen := map[string]bool{}
 		for _, name := range names {
-			if v := b.lookup(scope, name); v != nil && !seen[name] && len(doc) <= maxDocument {
+			if v := vs.lookup(scope, name); v != nil && !seen[name] && len(doc) <= maxPayloadBytes {
 				seen[name] = true
 				doc = append(appendName(doc, name), v...)
 			}
 		}
-		return closeDocument(doc)
+		return closePayload(doc)
 	}
 	var seen map[string]bool
 	for scope != 0 {
-		i := b.instance(scope)
+		i := vs.tx.Instances.Get(scope)
 		if i == nil {
 			break
 		}
-		if i.Locals {
-			if i.Results > 0 {
-				b.upToDate(i, "")
+		if i.HasLocals {
+			if i.BufferedOutputs > 0 {
+				vs.mergeOutputsForRead(i, "")
 			}
 			inner := i.Scope != 0
-			b.tx.EachVariable(scope, func(name string, v *state.Variable) bool {
+			vs.tx.State.EachVariable(scope, func(name string, v *state.Variable) bool {
 				if seen[name] {
 					return true
 				}
@@ -143,72 +154,76 @@ func (b *Batch) visible(scope int64, names []string) ([]byte, *failure) {
 					seen[name] = true
 				}
 				doc = append(appendName(doc, name), v.Value...)
-				return len(doc) <= maxDocument
+				return len(doc) <= maxPayloadBytes
 			})
 		}
 		scope = i.Scope
 	}
-	return closeDocument(doc)
+	return closePayload(doc)
 }
 
-// localVariables returns the variables written to the scope n as a JSON object. For a called process this excludes the
+// locals returns the variables written to the scope n as a JSON object. For a called process this excludes the
 // copies that it received from its parent and never wrote.
-func (b *Batch) localVariables(n *node) ([]byte, *failure) {
+func (vs *Variables) locals(n *Node) ([]byte, *Failure) {
 	doc := []byte{'{'}
-	if n.inst.Locals {
-		b.tx.EachVariable(n.inst.Key, func(name string, v *state.Variable) bool {
+	if n.Instance.HasLocals {
+		vs.tx.State.EachVariable(n.Instance.Key, func(name string, v *state.Variable) bool {
 			if v.Origin != state.OriginParentProcess {
 				doc = append(appendName(doc, name), v.Value...)
 			}
-			return len(doc) <= maxDocument
+			return len(doc) <= maxPayloadBytes
 		})
 	}
-	return closeDocument(doc)
+	return closePayload(doc)
 }
 
-// maxDocument bounds the variables that are taken along as one, in bytes: a step with more would take the memory of all.
-const maxDocument = 32 << 20
+// maxPayloadBytes bounds a JSON object of variables that one step builds in memory.
+const maxPayloadBytes = 32 << 20
 
-func closeDocument(doc []byte) ([]byte, *failure) {
-	if len(doc) > maxDocument {
-		return nil, tooHeavy("The variables that have to be taken along")
+// closePayload appends the closing brace to a JSON object, or fails if the object is too large.
+func closePayload(doc []byte) ([]byte, *Failure) {
+	if len(doc) > maxPayloadBytes {
+		return nil, payloadTooLarge("The variables that have to be taken along")
 	}
 	return append(doc, '}'), nil
 }
 
-func tooHeavy(what string) *failure {
-	return &failure{Type: messageSizeExceeded, Message: fmt.Sprintf(
-		"%s take more than %d MB. Make them smaller, or map only those that are needed, and resolve the incident.", what, maxDocument>>20)}
+func payloadTooLarge(subject string) *Failure {
+	return &Failure{Type: messageSizeExceeded, Message: fmt.Sprintf(
+		"%s take more than %d MB. Make them smaller, or map only those that are needed, and resolve the incident.", subject, maxPayloadBytes>>20)}
 }
 
-// scopeVariables shows an expression the variables that an element instance sees.
-type scopeVariables struct {
-	b     *Batch
+// ScopeVariables exposes the variables visible from an element instance to expressions.
+type ScopeVariables struct {
+	tx    *Tx
 	scope int64
 }
 
+// InScope returns the variables visible from an element instance.
+func (vs *Variables) InScope(scope int64) ScopeVariables { return ScopeVariables{vs.tx, scope} }
+
 // Lookup implements feel.Variables.
-func (s scopeVariables) Lookup(name string) (feel.Value, bool) {
-	raw := s.b.lookup(s.scope, name)
+func (s ScopeVariables) Lookup(name string) (feel.Value, bool) {
+	raw := s.tx.Variables.lookup(s.scope, name)
 	if raw == nil {
 		return feel.Null, false
 	}
 	return feel.TrustedJSON(raw), true
 }
 
-func (s scopeVariables) tenant() string {
-	if i := s.b.instance(s.scope); i != nil {
-		return s.b.model(i.Definition).def.TenantID
+func (s ScopeVariables) tenant() string {
+	if i := s.tx.Instances.Get(s.scope); i != nil {
+		return s.tx.Definitions.Model(i.Definition).Definition.TenantID
 	}
 	return DefaultTenant
 }
 
-// documentVariables shows an expression the variables of a document.
-type documentVariables []byte
+// JSONVariables exposes the fields of a JSON object to expressions.
+type JSONVariables []byte
 
 // Lookup implements feel.Variables.
-func (d documentVariables) Lookup(name string) (value feel.Value, found bool) {
-	eachEntry(d, func(n string, raw []byte) {
+func (d JSONVariables) Lookup(name string) (value feel.Value, found bool) {
+	EachField(d, func(n string, raw []byte) {
 		if n == name {
 			value, found = feel.TrustedJSON(raw), true
 		}
@@ -216,10 +231,10 @@ func (d documentVariables) Lookup(name string) (value feel.Value, found bool) {
 	return value, found
 }
 
-// ownedVariables are those of a document that belongs to a tenant.
-type ownedVariables struct {
-	documentVariables
-	owner string
+// tenantJSONVariables are JSONVariables with the tenant whose cluster variables are visible.
+type tenantJSONVariables struct {
+	JSONVariables
+	tenantID string
 }
 
-func (o ownedVariables) tenant() string { return o.owner }
+func (o tenantJSONVariables) tenant() string { return o.tenantID }

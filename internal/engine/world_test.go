@@ -1,4 +1,4 @@
-package engine
+package engine_test
 
 import (
 	"errors"
@@ -11,6 +11,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/commands"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
@@ -28,8 +31,8 @@ type world struct {
 	duplicate bool       // every letter comes twice
 	shuffle   *rand.Rand // letters come in any order, when not nil
 
-	readModel map[recordID]record.Record
-	order     []recordID
+	readModel map[entityID]record.Record
+	order     []entityID
 	observed  func(record.Record)
 	broken    []string // violated invariants
 	lazy      bool     // check invariants only when asked
@@ -41,7 +44,7 @@ type world struct {
 type worldPart struct {
 	number int32
 	kv     *state.Memory
-	e      *Engine
+	e      *engine.Engine
 }
 
 // envelope is a letter or a confirmation on its way.
@@ -53,17 +56,17 @@ type envelope struct {
 
 type worldReply struct {
 	value   any
-	refused *Rejection
+	refused *engine.Rejection
 }
 
 // worldStart is when the pinned clock of tests begins: 2030-01-01T00:00:00Z.
 const worldStart = 1_893_456_000_000
 
 func newWorld(partitions int32) *world {
-	w := &world{now: worldStart, replies: map[uint64]worldReply{}, held: map[uint64]any{}, readModel: map[recordID]record.Record{}}
+	w := &world{now: worldStart, replies: map[uint64]worldReply{}, held: map[uint64]any{}, readModel: map[entityID]record.Record{}}
 	for n := int32(1); n <= partitions; n++ {
-		p := &worldPart{number: n, kv: state.NewMemory(), e: New(Options{Partition: n, Partitions: partitions})}
-		p.e.observe = func(r record.Record) {
+		p := &worldPart{number: n, kv: state.NewMemory(), e: commands.NewEngine(engine.Options{Partition: n, Partitions: partitions})}
+		p.e.Tuning().OnEmit = func(r record.Record) {
 			if w.observed != nil {
 				w.observed(r)
 			}
@@ -78,70 +81,70 @@ func (w *world) part(n int32) *worldPart { return w.parts[n-1] }
 func (p *worldPart) tx() *state.Tx { return state.NewTx(p.kv, p.number) }
 
 // send executes commands in one batch of a partition and returns their request ids.
-func (w *world) send(partition int32, cmds ...Command) []uint64 {
+func (w *world) send(partition int32, cmds ...engine.Command) []uint64 {
 	ids := make([]uint64, len(cmds))
 	for i := range cmds {
 		w.lastID++
 		ids[i] = w.lastID
 	}
-	w.batch(w.part(partition), func(b *Batch) {
+	w.batch(w.part(partition), func(tx *engine.Tx) {
 		for i, c := range cmds {
-			b.Process(c, Call{Request: ids[i], Operation: TraitsOf(c).Operation})
+			tx.Process(c, engine.Call{Request: ids[i], Operation: commands.TraitsOf(c).Operation})
 		}
 	})
 	return ids
 }
 
 // batch lets the engine work on a partition, and do it again while it panics, as a partition does.
-func (w *world) batch(p *worldPart, work func(*Batch)) {
-	if p.e.disturb == nil {
-		b := p.e.Begin(p.tx(), w.now)
-		work(b)
-		w.take(p, b.End())
+func (w *world) batch(p *worldPart, work func(*engine.Tx)) {
+	if p.e.Tuning().BeforeStep == nil {
+		tx := p.e.Begin(p.tx(), w.now)
+		work(tx)
+		w.take(p, tx.End())
 		return
 	}
-	var attempts Attempts
+	var attempts engine.PanicTracker
 	for before := p.kv.Clone(); ; {
-		var b *Batch
-		out, cause := func() (out *Outcome, cause any) {
+		var tx *engine.Tx
+		out, cause := func() (out *engine.Outcome, cause any) {
 			defer func() { cause = recover() }()
-			b = p.e.Begin(p.tx(), w.now)
-			attempts.Prepare(b)
-			work(b)
-			return b.End(), nil
+			tx = p.e.Begin(p.tx(), w.now)
+			attempts.Prepare(tx)
+			work(tx)
+			return tx.End(), nil
 		}()
 		if cause == nil {
 			w.stopped += len(out.Stopped)
-			w.alarms = append(w.alarms, out.Aside...)
+			w.alarms = append(w.alarms, out.Alarms...)
 			w.take(p, out)
 			return
 		}
 		w.panics++
 		p.kv = before.Clone()
-		p.e.Forget()
-		if !attempts.Learn(b) {
+		p.e.ResetCaches()
+		if !attempts.RecordPanic(tx) {
 			panic(cause)
 		}
 	}
 }
 
 // take does what the outcome of a batch asks for.
-func (w *world) take(p *worldPart, out *Outcome) {
+func (w *world) take(p *worldPart, out *engine.Outcome) {
 	for _, r := range out.Records {
 		w.project(r)
 	}
 	for _, r := range out.Replies {
 		switch v := r.Value.(type) {
-		case HoldUntilDone:
+		case engine.HoldReply:
 			w.held[r.Request] = v.Value
 			continue
-		case Held:
+		case engine.ReleaseReply:
 			r.Value = w.held[r.Request]
 		}
 		if _, twice := w.replies[r.Request]; twice {
 			w.broken = append(w.broken, fmt.Sprintf("request %d was answered twice", r.Request))
 		}
-		w.replies[r.Request] = worldReply{r.Value, r.Refused}
+		w.replies[r.Request] = worldReply{r.Value, r.Rejection}
 	}
 	for _, o := range out.Outgoing {
 		w.wire = append(w.wire, envelope{from: p.number, to: o.To, out: o})
@@ -152,7 +155,7 @@ func (w *world) take(p *worldPart, out *Outcome) {
 }
 
 func (w *world) project(r record.Record) {
-	id := recordID{r.Kind(), r.RecordKey()}
+	id := entityID{r.Kind(), r.RecordKey()}
 	if _, ok := w.readModel[id]; !ok {
 		w.order = append(w.order, id)
 	}
@@ -179,10 +182,10 @@ func (w *world) deliverOne() bool {
 // carry gives a letter to its partition, and returns false when that cannot take it yet.
 func (w *world) carry(l envelope) bool {
 	if l.confirm {
-		w.send(l.to, &Confirm{To: l.from, Seq: l.out.Seq})
+		w.send(l.to, &engine.Acknowledge{To: l.from, Seq: l.out.Seq})
 		return true
 	}
-	id := w.send(l.to, &Receive{From: l.from, Seq: l.out.Seq, Payload: l.out.Payload})[0]
+	id := w.send(l.to, &engine.Receive{From: l.from, Seq: l.out.Seq, Payload: l.out.Payload})[0]
 	if w.replies[id].refused != nil { // it came before one that was sent earlier: it comes again
 		w.wire = append(w.wire, l)
 		return false
@@ -213,10 +216,10 @@ func (w *world) tickOne() bool {
 			return false
 		})
 		if due {
-			w.send(p.number, &Tick{})
+			w.send(p.number, &engine.Tick{})
 		}
-		if p.tx().Meta().Waiting > 0 {
-			w.batch(p, (*Batch).Round)
+		if p.tx().Meta().WaitingQueues > 0 {
+			w.batch(p, (*engine.Tx).RunRound)
 			due = true
 		}
 		if due {
@@ -261,14 +264,14 @@ func deployText(t *testing.T, w *world, text string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, refused, err := w.deploy(&File{Name: "p.bpmn", Content: []byte(xml)}); err != nil || refused != nil {
-		t.Fatal(err, refused)
+	if _, rejection, err := w.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+		t.Fatal(err, rejection)
 	}
 }
 
 // deploy makes files known to all partitions.
-func (w *world) deploy(files ...*File) (*Deployed, *Rejection, error) {
-	cmd, r := Prepare("", files)
+func (w *world) deploy(files ...*deployment.File) (*deployment.Deployed, *engine.Rejection, error) {
+	cmd, r := deployment.Prepare("", files)
 	if r != nil {
 		return nil, r, nil
 	}
@@ -280,7 +283,7 @@ func (w *world) deploy(files ...*File) (*Deployed, *Rejection, error) {
 	if !ok {
 		return nil, nil, errors.New("the deployment was not answered")
 	}
-	d, _ := reply.value.(*Deployed)
+	d, _ := reply.value.(*deployment.Deployed)
 	return d, reply.refused, nil
 }
 
@@ -303,16 +306,16 @@ func (w *world) clear() ([]string, error) {
 	}
 	for round, live := 0, w.live(); len(live) > 0 && round < 1000; round, live = round+1, w.live() { // an end may start another by a message
 		for _, key := range live {
-			w.send(PartitionOf(key), &CancelInstance{Key: key})
+			w.send(engine.PartitionOf(key), &engine.CancelInstance{Key: key})
 		}
 		for _, p := range w.parts { // canceling listeners hold up the end
 			pic := takePicture(p)
 			for _, key := range sortedKeys(pic.incidents) {
 				retries := int32(1)
-				w.send(p.number, &UpdateJob{Key: pic.incidents[key].JobKey, Retries: &retries}, &ResolveIncident{Key: key})
+				w.send(p.number, &engine.UpdateJob{Key: pic.incidents[key].JobKey, Retries: &retries}, &engine.ResolveIncident{Key: key})
 			}
 			for _, key := range sortedKeys(pic.jobs) {
-				w.send(p.number, &CompleteJob{Key: key})
+				w.send(p.number, &engine.CompleteJob{Key: key})
 			}
 		}
 		if err := w.settle(); err != nil {
@@ -362,7 +365,7 @@ func (w *world) leftovers(p *worldPart) (left []string) {
 		case "message-by-name", "message-by-id":
 			return // checked with their messages
 		case "message-reached":
-			if tx.Message(e.Number(0)) != nil {
+			if tx.Messages.Get(e.Number(0)) != nil {
 				return
 			}
 		case "timer-by-element":
@@ -374,7 +377,7 @@ func (w *world) leftovers(p *worldPart) (left []string) {
 			if len(e.Key) == 17 {
 				key = state.Entry{Key: e.Key[9:]}.Number(0)
 			}
-			if t := tx.Timer(key); t != nil && t.Instance == 0 || tx.Message(key) != nil {
+			if t := tx.Timer(key); t != nil && t.Instance == 0 || tx.Messages.Get(key) != nil {
 				return
 			}
 		}
@@ -404,3 +407,9 @@ func nameKeys(text string, labels map[int64]string) string {
 func oneLine(s string) string { return strings.ReplaceAll(s, "\n", " | ") }
 
 func sortedKeys[T any](m map[int64]T) []int64 { return slices.Sorted(maps.Keys(m)) }
+
+// entityID identifies an entity of the read model.
+type entityID struct {
+	kind record.Kind
+	key  int64
+}

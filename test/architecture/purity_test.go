@@ -8,7 +8,7 @@ import (
 )
 
 // pure are the packages that decide. What they decide may depend on their arguments only.
-var pure = []string{"internal/engine", "internal/engine/state", "internal/engine/record", "internal/storage/codec"}
+var pure = []string{"internal/engine", "internal/storage/codec"}
 
 // impure are the imports through which a clock, the outside world, chance or concurrency would come in. An entry stands
 // for everything below it as well.
@@ -18,6 +18,9 @@ func TestTheEngineIsPure(t *testing.T) {
 	seen := map[string]bool{}
 	for _, s := range sources(t) {
 		home, _ := home(s.pkg)
+		if strings.HasPrefix(s.pkg, "internal/engine/") {
+			home = "internal/engine" // includes all packages below it
+		}
 		if s.test || !slices.Contains(pure, home) {
 			continue
 		}

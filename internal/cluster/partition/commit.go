@@ -85,9 +85,9 @@ func (p *Partition) release(c *commit) error {
 	p.stats.Records.Add(int64(len(c.out.Records)))
 	p.position.Store(c.out.Position)
 	if c.round {
-		p.turned.Note(0, c.out.Served)
+		p.turned.Note(0, c.out.ServedBefore)
 	} else {
-		p.turned.Note(c.out.Owed, c.out.Served)
+		p.turned.Note(c.out.LastTicket, c.out.ServedBefore)
 	}
 	if c.out.Identity != nil && p.o.People != nil {
 		p.o.People(c.out.Identity)
@@ -95,8 +95,8 @@ func (p *Partition) release(c *commit) error {
 	if len(c.out.Outgoing) > 0 && p.o.Deliver != nil {
 		p.o.Deliver(c.out.Outgoing)
 	}
-	if len(c.out.Work) > 0 && p.o.Work != nil {
-		p.o.Work(c.out.Work)
+	if len(c.out.AvailableJobs) > 0 && p.o.Work != nil {
+		p.o.Work(c.out.AvailableJobs)
 	}
 	return nil
 }

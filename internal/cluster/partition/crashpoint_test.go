@@ -19,6 +19,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/journal"
@@ -80,7 +81,7 @@ func begin(fs vfs.FS) (*run, error) {
 	}
 	p, err := Open(Options{Number: 1, Partitions: 1, Journal: j, Now: func() int64 { return 1_000_000 }, Logger: slog.New(slog.DiscardHandler),
 		Feed: func(int64, []record.Record) error { return nil }, Lag: func() time.Duration { return 0 },
-		Deliver: func([]state.Outgoing) {}, Work: func([]engine.Work) {}, People: func(*identity.Directory) {}})
+		Deliver: func([]state.Outgoing) {}, Work: func([]engine.JobQueue) {}, People: func(*identity.Directory) {}})
 	if err != nil {
 		return nil, errors.Join(err, j.Close())
 	}
@@ -104,7 +105,7 @@ func script(r *run, p *promises) error {
 	if err != nil {
 		return err
 	}
-	deploy, refused := engine.Prepare("", []*engine.File{{Name: "one-task.bpmn", Content: content}})
+	deploy, refused := deployment.Prepare("", []*deployment.File{{Name: "one-task.bpmn", Content: content}})
 	if refused != nil {
 		return refused
 	}
@@ -171,7 +172,7 @@ func check(fs vfs.FS, p *promises) error {
 			}
 		}
 		for _, id := range p.messages {
-			if !tx.MessageIDTaken(engine.DefaultTenant, "news", id, id) {
+			if !tx.Messages.HasID(engine.DefaultTenant, "news", id, id) {
 				problems = append(problems, fmt.Errorf("message %s is gone", id))
 			}
 		}

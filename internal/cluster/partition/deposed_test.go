@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
@@ -72,7 +73,7 @@ func TestADeposedOwnerDoesNotSayThatNothingHappened(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	deploy, refused := engine.Prepare("", []*engine.File{{Name: "one-task.bpmn", Content: content}})
+	deploy, refused := deployment.Prepare("", []*deployment.File{{Name: "one-task.bpmn", Content: content}})
 	if refused != nil {
 		t.Fatal(refused)
 	}
@@ -99,7 +100,7 @@ func TestADeposedOwnerDoesNotSayThatNothingHappened(t *testing.T) {
 		t.Errorf("expected to be told that the job was not completed, got %v", err)
 	}
 	var said *engine.Rejection
-	if err := <-created; !errors.As(err, &said) || said.Code != engine.TooLate {
+	if err := <-created; !errors.As(err, &said) || said.Code != engine.DeadlineExceeded {
 		t.Errorf("expected to be told that it is not known what became of the instance, got %v", err)
 	}
 }

@@ -30,7 +30,7 @@ func TestCallersThatGoLeaveNothing(t *testing.T) {
 				} else {
 					go cancel()
 				}
-				_, err := p.Do(ctx, engine.Caller{}, &engine.Rest{})
+				_, err := p.Do(ctx, engine.Caller{}, &engine.CheckIdle{})
 				var refused *engine.Rejection
 				if err != nil && !errors.As(err, &refused) { // too late, or too much at once
 					t.Error(err)
@@ -62,7 +62,7 @@ func TestACommandThatNobodyWaitsForIsNotExecuted(t *testing.T) {
 	p := r.partition
 	reply := func(any, error) {}
 	gone := &request{cmd: &engine.PinClock{At: 1}, lane: Finishing, size: 10, reply: reply}
-	waits := &request{cmd: &engine.Rest{}, lane: Finishing, reply: reply}
+	waits := &request{cmd: &engine.CheckIdle{}, lane: Finishing, reply: reply}
 	for _, it := range []*request{gone, waits} {
 		if !p.limiter.enter(it.lane, it.size) {
 			t.Fatal("no place")

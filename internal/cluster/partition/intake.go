@@ -153,7 +153,7 @@ func (p *Partition) admit(batch []*request) []*request {
 // setApart leaves one command in a batch that is likely to take long, behind the others. The rest of them wait for the next batches.
 func (p *Partition) setApart(batch []*request) []*request {
 	batch = slices.DeleteFunc(batch, func(r *request) bool {
-		costly := p.engine.Costly(r.cmd)
+		costly := p.engine.IsExpensive(r.cmd)
 		if costly {
 			p.apart = append(p.apart, r)
 		}

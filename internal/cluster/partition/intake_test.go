@@ -6,6 +6,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 )
 
 const longDecision = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="drg" name="Long" namespace="n">
@@ -19,7 +20,7 @@ func TestCostlyDecisionsAreMadeOneByOne(t *testing.T) {
 	}
 	defer r.journal.Close()
 	defer r.partition.Close()
-	deploy, refused := engine.Prepare("", []*engine.File{{Name: "long.dmn", Content: []byte(longDecision)}})
+	deploy, refused := deployment.Prepare("", []*deployment.File{{Name: "long.dmn", Content: []byte(longDecision)}})
 	if refused != nil {
 		t.Fatal(refused)
 	}
@@ -44,7 +45,7 @@ func TestCostlyDecisionsAreMadeOneByOne(t *testing.T) {
 	for range many {
 		send("long", &engine.EvaluateDecision{ID: "long"})
 	}
-	send("short", &engine.Rest{})
+	send("short", &engine.CheckIdle{})
 	place := 0
 	for i := range many + 1 {
 		switch got := <-answers; got {

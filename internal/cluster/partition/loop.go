@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/commands"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/codec"
 	"github.com/tutti-io/tutti/internal/storage/journal"
@@ -53,7 +54,7 @@ type effort struct {
 	round    bool
 	ticked   bool // what was due has happened
 	takers   int  // who got a place in the batch as he waited for what it offers
-	attempts engine.Attempts
+	attempts engine.PanicTracker
 }
 
 // work lets the engine decide and hands the outcome to the commit goroutine.
@@ -73,14 +74,14 @@ func (p *Partition) try(e *effort) (done bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	var b *engine.Batch
+	var b *engine.Tx
 	defer func() {
 		cause := recover()
 		if cause == nil {
 			return
 		}
 		kv.Discard()
-		p.engine.Forget()
+		p.engine.ResetCaches()
 		if err = storeFailure(cause); err != nil {
 			return
 		}
@@ -89,7 +90,7 @@ func (p *Partition) try(e *effort) (done bool, err error) {
 			return
 		}
 		p.o.Logger.Error("the engine failed, which is a defect of the server", "partition", p.o.Number, "error", cause, "stack", string(debug.Stack()))
-		if b == nil || !e.attempts.Learn(b) {
+		if b == nil || !e.attempts.RecordPanic(b) {
 			err = fmt.Errorf("the engine fails again and again: %v", cause)
 		}
 	}()
@@ -117,9 +118,9 @@ func (p *Partition) now() int64 {
 }
 
 // decide executes the commands of a batch, and what is due.
-func (p *Partition) decide(e *effort, b *engine.Batch) {
+func (p *Partition) decide(e *effort, b *engine.Tx) {
 	if len(e.batch) > 1 || p.turns || p.inside() {
-		b.Crowd()
+		b.Scheduler.SetContended()
 	}
 	all := newSlice(batchTime)
 	own := len(e.batch) - e.takers
@@ -127,7 +128,7 @@ func (p *Partition) decide(e *effort, b *engine.Batch) {
 		process(b, r, min(commandTime, max(leastTime, all.rest())))
 	}
 	if e.ticked = p.nextDue != 0 && p.nextDue <= b.Now(); e.ticked {
-		b.Within(newSlice(commandTime).left)
+		b.Scheduler.LimitTime(newSlice(commandTime).left)
 		b.Process(&engine.Tick{}, engine.Call{Request: tickRequest})
 	}
 	for _, r := range e.batch[own:] { // it is done again
@@ -136,8 +137,8 @@ func (p *Partition) decide(e *effort, b *engine.Batch) {
 	p.handOut(e, b)
 }
 
-func process(b *engine.Batch, r *request, within time.Duration) {
-	b.Within(newSlice(within).left)
+func process(b *engine.Tx, r *request, within time.Duration) {
+	b.Scheduler.LimitTime(newSlice(within).left)
 	call := r.call
 	call.Request = r.id
 	b.Process(r.cmd, call)
@@ -147,16 +148,16 @@ func process(b *engine.Batch, r *request, within time.Duration) {
 const maxTakers = 64
 
 // handOut gives what the batch has put on offer to those who wait for it.
-func (p *Partition) handOut(e *effort, b *engine.Batch) {
+func (p *Partition) handOut(e *effort, b *engine.Tx) {
 	for all := newSlice(commandTime); p.o.Takers != nil && e.takers < maxTakers && all.left(); {
-		offered := b.Offered()
+		offered := b.AvailableJobs()
 		takers := p.o.Takers(offered[:min(len(offered), maxTakers-e.takers)])
 		if len(takers) == 0 {
 			return
 		}
 		more := make([]*request, len(takers))
 		for i, t := range takers {
-			more[i] = &request{cmd: t.Jobs, call: engine.Call{Caller: t.Caller, Operation: engine.TraitsOf(t.Jobs).Operation}, lane: Internal, arrived: time.Now(), reply: t.Reply}
+			more[i] = &request{cmd: t.Jobs, call: engine.Call{Caller: t.Caller, Operation: commands.TraitsOf(t.Jobs).Operation}, lane: Internal, arrived: time.Now(), reply: t.Reply}
 		}
 		more = p.admit(more) // all of them first: whatever happens to one, the others are answered
 		e.batch, e.takers = append(e.batch, more...), e.takers+len(more)
@@ -167,7 +168,7 @@ func (p *Partition) handOut(e *effort, b *engine.Batch) {
 }
 
 // round gives turns to those who wait.
-func (p *Partition) round(b *engine.Batch) {
+func (p *Partition) round(b *engine.Tx) {
 	length := roundTime
 	switch {
 	case p.inside():
@@ -175,11 +176,11 @@ func (p *Partition) round(b *engine.Batch) {
 	case p.company > 0:
 		length = companyRoundTime
 	}
-	b.Within(newSlice(length).left)
+	b.Scheduler.LimitTime(newSlice(length).left)
 	if p.o.Full != nil && p.o.Full(Starting) != nil {
-		b.Spare()
+		b.Scheduler.SetLowOnSpace()
 	}
-	b.Round()
+	b.RunRound()
 }
 
 // tickRequest is the id of the partition's own question, which no caller has.
@@ -199,10 +200,10 @@ func storeFailure(cause any) error {
 }
 
 // finish applies a decided batch and passes it on.
-func (p *Partition) finish(kv *journal.Batch, b *engine.Batch, e *effort) error {
+func (p *Partition) finish(kv *journal.Batch, b *engine.Tx, e *effort) error {
 	out := b.End()
-	p.turns, p.idle = out.Waiting, e.round && out.Position == 0
-	p.pinnedAt, p.pinned = b.Pinned()
+	p.turns, p.idle = out.HasQueuedSteps, e.round && out.Position == 0
+	p.pinnedAt, p.pinned = b.PinnedTime()
 	c := &commit{out: out, round: e.round, room: make([]room, len(e.batch))}
 	for i, r := range e.batch {
 		c.room[i] = room{r.lane, r.size, r}
@@ -228,7 +229,7 @@ func (p *Partition) finish(kv *journal.Batch, b *engine.Batch, e *effort) error 
 		p.settle(c, r)
 	}
 	p.stats.Batches.Add(1)
-	p.stats.add(&out.Happened)
+	p.stats.add(&out.Counts)
 	p.report(out)
 	p.under.Add(1)
 	p.commits <- c
@@ -241,7 +242,7 @@ func (p *Partition) report(out *engine.Outcome) {
 		p.stats.Stopped.Add(1)
 		p.o.Logger.Error("a process instance is stopped, as the engine fails on it; it can be cancelled", "partition", p.o.Number, "processInstance", root)
 	}
-	for _, what := range out.Aside {
+	for _, what := range out.Alarms {
 		p.stats.Aside.Add(1)
 		p.o.Logger.Error("something was laid aside, as the engine cannot handle it; all else goes on", "partition", p.o.Number, "what", what)
 	}
@@ -258,16 +259,16 @@ func (p *Partition) settle(c *commit, r engine.Reply) {
 	if w == nil {
 		return
 	}
-	if hold, ok := r.Value.(engine.HoldUntilDone); ok {
+	if hold, ok := r.Value.(engine.HoldReply); ok {
 		w.held = hold.Value
 		return
 	}
 	delete(p.waiting, r.Request)
 	a := answer{to: w, value: r.Value}
-	if r.Refused != nil {
-		a.err = r.Refused
+	if r.Rejection != nil {
+		a.err = r.Rejection
 		p.stats.Rejected.Add(1)
-	} else if _, ok := r.Value.(engine.Held); ok {
+	} else if _, ok := r.Value.(engine.ReleaseReply); ok {
 		a.value = w.held
 	}
 	c.answers = append(c.answers, a)
@@ -315,7 +316,7 @@ func (p *Partition) fate(err error) error {
 
 // unknown tells a caller that his command may have been executed. It must not look like a refusal: many clients repeat what was refused.
 func unknown(why error) error {
-	return &engine.Rejection{Code: engine.TooLate, Message: fmt.Sprintf(
+	return &engine.Rejection{Code: engine.DeadlineExceeded, Message: fmt.Sprintf(
 		"The server stopped while the command was under way (%v). It may be executed or not: look at the result before sending it again.", why)}
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/tutti-io/tutti/feel"
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/commands"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/journal"
@@ -36,8 +37,8 @@ type Options struct {
 	Lag     func() time.Duration                                // how far the read model is behind
 	Full    func(Lane) error                                    // why commands of a lane cannot be written now; nil: they can
 	Deliver func([]state.Outgoing)                              // durable messages to other partitions
-	Work    func([]engine.Work)                                 // jobs that workers may activate
-	Takers  func([]engine.Work) []Taker                         // who waits for such jobs; the loop asks, and each is told of once. nil: nobody does
+	Work    func([]engine.JobQueue)                             // jobs that workers may activate
+	Takers  func([]engine.JobQueue) []Taker                     // who waits for such jobs; the loop asks, and each is told of once. nil: nobody does
 	People  func(*identity.Directory)                           // what is known of people and programs from now on
 
 	Epoch   int64                                        // of this owner, where nodes share the journal's log; 0: there is one node
@@ -125,7 +126,7 @@ type request struct {
 
 // Open starts a partition on what the journal holds of it.
 func Open(o Options) (*Partition, error) {
-	p := &Partition{o: o, writer: o.Journal.Writer(o.Number, o.Epoch), engine: engine.New(engine.Options{Partition: o.Number, Partitions: o.Partitions, Limits: o.Expressions, UniqueBusinessIDs: o.UniqueBusinessIDs,
+	p := &Partition{o: o, writer: o.Journal.Writer(o.Number, o.Epoch), engine: commands.NewEngine(engine.Options{Partition: o.Number, Partitions: o.Partitions, Limits: o.Expressions, UniqueBusinessIDs: o.UniqueBusinessIDs,
 		IDPattern:            o.IDPattern,
 		GatewayDocumentOrder: o.GatewayDocumentOrder}),
 		limiter: newLimiter(o.Lag), commits: make(chan *commit, pipelineDepth), stop: make(chan struct{}), landed: make(chan struct{}, 1), waiting: map[uint64]*request{}}
@@ -141,9 +142,9 @@ func Open(o Options) (*Partition, error) {
 	err := o.Journal.View(o.Number, func(tx *state.Tx) {
 		meta := tx.Meta()
 		p.position.Store(meta.Position)
-		p.pinnedAt, p.pinned, p.turns = meta.ClockPin, meta.ClockPinned, meta.Waiting > 0
+		p.pinnedAt, p.pinned, p.turns = meta.ClockPin, meta.ClockPinned, meta.WaitingQueues > 0
 		tx.EachDue(math.MinInt64, func(d state.Due) bool { p.nextDue = d.At; return false })
-		left = tx.Unconfirmed()
+		left = tx.Outbox.Pending()
 	})
 	if err != nil {
 		return nil, err
@@ -185,10 +186,10 @@ func (p *Partition) Do(ctx context.Context, caller engine.Caller, cmd engine.Com
 		err   error
 	}
 	ch := make(chan answer, 1)
-	traits := engine.TraitsOf(cmd)
+	traits := commands.TraitsOf(cmd)
 	r := &request{cmd: cmd, call: engine.Call{Caller: caller, Operation: traits.Operation}, lane: Finishing, size: traits.Size,
 		reply: func(v any, err error) { ch <- answer{v, err} }}
-	if traits.Starts {
+	if traits.StartsWork {
 		r.lane = Starting
 	}
 	if err := p.submit(r); err != nil {
@@ -211,7 +212,7 @@ func (p *Partition) Do(ctx context.Context, caller engine.Caller, cmd engine.Com
 				}
 			}()
 		}
-		return nil, &engine.Rejection{Code: engine.TooLate, Message: "The command was not finished in the time the request allows. " +
+		return nil, &engine.Rejection{Code: engine.DeadlineExceeded, Message: "The command was not finished in the time the request allows. " +
 			"It may still be executed: look at the result before sending it again."}
 	}
 }
@@ -236,7 +237,7 @@ func (p *Partition) submit(r *request) error {
 	}
 	if !p.limiter.enter(r.lane, r.size) {
 		p.stats.Refused.Add(1)
-		return &engine.Rejection{Code: engine.Exhausted, Message: fmt.Sprintf(
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf(
 			"Partition %d has more work than it can finish in time; the command was not executed. Send it again after a pause.", p.o.Number)}
 	}
 	r.arrived = time.Now()

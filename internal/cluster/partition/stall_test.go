@@ -100,7 +100,7 @@ func TestPollsEndWhileTheDiskStandsStill(t *testing.T) {
 	defer cancel()
 	_, err = r.partition.Do(ctx, engine.Caller{}, &engine.ActivateJobs{Type: "nothing", Worker: "w", Timeout: 1000, Max: 1, Tenants: []string{engine.DefaultTenant}})
 	var said *engine.Rejection
-	if !errors.As(err, &said) || said.Code != engine.TooLate {
+	if !errors.As(err, &said) || said.Code != engine.DeadlineExceeded {
 		t.Errorf("expected to be told that it took too long, got %v", err)
 	}
 }

@@ -15,7 +15,7 @@ type Stats struct {
 	Received                                      atomic.Int64 // commands from outside, the refused ones among them
 
 	mu       sync.Mutex
-	happened engine.Happened
+	happened engine.Counts
 	waits    Waits
 }
 
@@ -44,7 +44,7 @@ func (w *Waits) add(waited time.Duration) {
 }
 
 // Happened is what the engine did since the partition was opened.
-func (s *Stats) Happened() engine.Happened {
+func (s *Stats) Happened() engine.Counts {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.happened
@@ -66,7 +66,7 @@ func (s *Stats) took(batch []*request, now time.Time) {
 	}
 }
 
-func (s *Stats) add(h *engine.Happened) {
+func (s *Stats) add(h *engine.Counts) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for t := range h.Elements {

@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/journal"
@@ -33,7 +34,7 @@ func TestACommandThatComesLateIsAnswered(t *testing.T) {
 	r := justStopped(t)
 	for range 50 {
 		answered := false
-		err := r.partition.Send(&engine.Rest{}, func(any, error) { answered = true })
+		err := r.partition.Send(&engine.CheckIdle{}, func(any, error) { answered = true })
 		if err == nil && !answered {
 			t.Fatal("a command was taken and nobody answers it")
 		}
@@ -46,7 +47,7 @@ func TestAnAnswerJustInTimeCounts(t *testing.T) {
 	over, end := context.WithCancel(t.Context())
 	end()
 	for range 50 {
-		if _, err := r.partition.Do(over, engine.Caller{}, &engine.Rest{}); !errors.Is(err, ErrStopped) {
+		if _, err := r.partition.Do(over, engine.Caller{}, &engine.CheckIdle{}); !errors.Is(err, ErrStopped) {
 			t.Fatalf("expected %v, got %v", ErrStopped, err)
 		}
 	}
@@ -64,7 +65,7 @@ func TestStoppingDoesNotRefuseWhatHasBegun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	deploy, refused := engine.Prepare("", []*engine.File{{Name: "one-task.bpmn", Content: content}})
+	deploy, refused := deployment.Prepare("", []*deployment.File{{Name: "one-task.bpmn", Content: content}})
 	if refused != nil {
 		t.Fatal(refused)
 	}
@@ -75,12 +76,12 @@ func TestStoppingDoesNotRefuseWhatHasBegun(t *testing.T) {
 	if err := r.partition.Send(&engine.CreateInstance{ProcessID: "one-task", Version: -1, Await: true}, func(_ any, err error) { answer <- err }); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := r.do(&engine.Rest{}); err != nil { // behind it
+	if _, err := r.do(&engine.CheckIdle{}); err != nil { // behind it
 		t.Fatal(err)
 	}
 	_ = r.partition.Close()
 	var said *engine.Rejection
-	if err := <-answer; !errors.As(err, &said) || said.Code != engine.TooLate {
+	if err := <-answer; !errors.As(err, &said) || said.Code != engine.DeadlineExceeded {
 		t.Errorf("expected to be told that it is not known, got %v", err)
 	}
 }
@@ -94,8 +95,8 @@ func TestOldMessagesGoFirst(t *testing.T) {
 	defer j.Close()
 	b := j.Begin()
 	tx := state.NewTx(b, 1)
-	tx.Send(2, []byte("old"))
-	tx.PutMessage(&state.Message{Key: 1, Name: "over", ExpiresAt: 1})
+	tx.Outbox.Append(2, []byte("old"))
+	tx.Messages.Put(&state.Message{Key: 1, Name: "over", ExpiresAt: 1})
 	tx.SetMeta(&state.Meta{Position: 1, LastKey: 10})
 	if err := errors.Join(b.Apply(1, 1, 1, nil), b.Wait()); err != nil {
 		t.Fatal(err)
@@ -109,13 +110,13 @@ func TestOldMessagesGoFirst(t *testing.T) {
 				t.Error("what was due happened before the old message was handed over")
 			case <-time.After(50 * time.Millisecond): // it is ready to happen, and does not
 			}
-		}, Work: func([]engine.Work) {}})
+		}, Work: func([]engine.JobQueue) {}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
 	defer cancel()
-	if _, err := p.Do(ctx, engine.Caller{}, &engine.Rest{}); err != nil {
+	if _, err := p.Do(ctx, engine.Caller{}, &engine.CheckIdle{}); err != nil {
 		t.Error(err)
 	}
 	_ = p.Close()

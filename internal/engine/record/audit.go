@@ -2,7 +2,7 @@ package record
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// Audit says that somebody did something to an entity. It is written once and never changes.
+// Audit is an immutable entry of the audit log.
 type Audit struct {
 	Key             int64
 	Operation       string // ASSIGN, UNASSIGN, UPDATE, COMPLETE, …
@@ -11,9 +11,9 @@ type Audit struct {
 	Category        string // USER_TASKS, DEPLOYED_RESOURCES or ADMIN
 	Result          string // SUCCESS or FAIL
 	At              int64
-	ActorID         string // empty: not known
-	ActorType       string // USER or CLIENT; ANONYMOUS where nobody was logged in
-	Description     string // of a failure: why; else a name, or the action that the client named
+	ActorID         string // empty if unknown
+	ActorType       string // USER, CLIENT or ANONYMOUS
+	Description     string // rejection code of a failure; otherwise a name or the client's action
 	DefinitionKey   int64
 	DefinitionID    string
 	ProcessInstance int64
@@ -32,14 +32,17 @@ type Audit struct {
 	RequirementsKey int64
 	BatchKey        string
 	BatchType       string
-	RelatedType     string // of whom or what it concerned besides
+	RelatedType     string // type of a second entity involved, such as an assignee
 	RelatedKey      string
 }
 
-func (*Audit) Kind() Kind         { return KindAudit }
+// Kind implements Record.
+func (*Audit) Kind() Kind { return KindAudit }
+
+// RecordKey implements Record.
 func (r *Audit) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *Audit) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.String(&r.Operation)

@@ -2,18 +2,21 @@ package record
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// ClusterVariable is a variable that processes share.
+// ClusterVariable is a variable that all processes can read.
 type ClusterVariable struct {
 	Key      int64
 	Name     string
 	Value    []byte // JSON
-	TenantID string // empty: of all tenants
+	TenantID string // empty for a global variable
 }
 
-func (*ClusterVariable) Kind() Kind         { return KindClusterVariable }
+// Kind implements Record.
+func (*ClusterVariable) Kind() Kind { return KindClusterVariable }
+
+// RecordKey implements Record.
 func (r *ClusterVariable) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *ClusterVariable) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.String(&r.Name)

@@ -10,7 +10,7 @@ type ProcessDefinition struct {
 	Version       int32
 	VersionTag    string
 	ResourceName  string
-	ResourceKey   int64 // where the XML is
+	ResourceKey   int64 // resource that holds the XML
 	DeploymentKey int64
 	TenantID      string
 	State         string // ACTIVE or DELETED
@@ -19,10 +19,13 @@ type ProcessDefinition struct {
 	DeployedAt    int64
 }
 
-func (*ProcessDefinition) Kind() Kind         { return KindProcessDefinition }
+// Kind implements Record.
+func (*ProcessDefinition) Kind() Kind { return KindProcessDefinition }
+
+// RecordKey implements Record.
 func (r *ProcessDefinition) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *ProcessDefinition) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.String(&r.ID)
@@ -39,8 +42,8 @@ func (r *ProcessDefinition) Fields(c *codec.Codec) {
 	c.Int64(&r.DeployedAt)
 }
 
-// Resource is one deployed file. For a BPMN, DMN or form file, ResourceID is the id of what it holds (the first one, if
-// several) and the definitions point here for their text; only a file of another type is a resource of its own in the API.
+// Resource is a deployed file. Definitions and forms refer to it for their source. The API exposes only generic files
+// as resources.
 type Resource struct {
 	Key           int64
 	ID            string
@@ -54,10 +57,13 @@ type Resource struct {
 	Deleted       bool
 }
 
-func (*Resource) Kind() Kind         { return KindResource }
+// Kind implements Record.
+func (*Resource) Kind() Kind { return KindResource }
+
+// RecordKey implements Record.
 func (r *Resource) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *Resource) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.String(&r.ID)
@@ -85,10 +91,13 @@ type Form struct {
 	Deleted       bool
 }
 
-func (*Form) Kind() Kind         { return KindForm }
+// Kind implements Record.
+func (*Form) Kind() Kind { return KindForm }
+
+// RecordKey implements Record.
 func (r *Form) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *Form) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.String(&r.ID)
@@ -115,10 +124,13 @@ type DecisionRequirements struct {
 	Deleted       bool
 }
 
-func (*DecisionRequirements) Kind() Kind         { return KindDecisionRequirements }
+// Kind implements Record.
+func (*DecisionRequirements) Kind() Kind { return KindDecisionRequirements }
+
+// RecordKey implements Record.
 func (r *DecisionRequirements) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *DecisionRequirements) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.String(&r.ID)
@@ -148,10 +160,13 @@ type DecisionDefinition struct {
 	Deleted             bool
 }
 
-func (*DecisionDefinition) Kind() Kind         { return KindDecisionDefinition }
+// Kind implements Record.
+func (*DecisionDefinition) Kind() Kind { return KindDecisionDefinition }
+
+// RecordKey implements Record.
 func (r *DecisionDefinition) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *DecisionDefinition) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.String(&r.ID)
@@ -168,14 +183,14 @@ func (r *DecisionDefinition) Fields(c *codec.Codec) {
 	c.Bool(&r.Deleted)
 }
 
-// DecisionInstance is the evaluation of one decision. An evaluation of a decision with requirements makes one for each
-// decision evaluated; they share EvaluationKey, and EvaluationInstanceKey is EvaluationKey + "-" + their 1-based index.
+// DecisionInstance is the evaluation of one decision. A decision and its required decisions share EvaluationKey.
+// EvaluationInstanceKey is EvaluationKey, "-" and a 1-based index.
 type DecisionInstance struct {
-	Key                   int64 // its own key: RecordKey
+	Key                   int64 // key of this record
 	EvaluationKey         int64
 	EvaluationInstanceKey string
 	EvaluatedAt           int64
-	Failure               string // empty: it succeeded
+	Failure               string // empty on success
 	FailedDecisionID      string
 	State                 string // EVALUATED or FAILED
 	DefinitionKey         int64
@@ -183,7 +198,7 @@ type DecisionInstance struct {
 	DefinitionName        string
 	DefinitionVersion     int32
 	DefinitionType        string // DECISION_TABLE, LITERAL_EXPRESSION or UNKNOWN
-	RootDefinitionKey     int64  // of the decision that was asked for
+	RootDefinitionKey     int64  // key of the requested decision
 	RequirementsKey       int64
 	RequirementsID        string
 	ProcessDefinitionKey  int64
@@ -206,7 +221,10 @@ type DecisionRule struct {
 	Outputs []DecisionInput
 }
 
-func (*DecisionInstance) Kind() Kind         { return KindDecisionInstance }
+// Kind implements Record.
+func (*DecisionInstance) Kind() Kind { return KindDecisionInstance }
+
+// RecordKey implements Record.
 func (r *DecisionInstance) RecordKey() int64 { return r.Key }
 
 func (i *DecisionInput) fields(c *codec.Codec) {
@@ -221,7 +239,7 @@ func (u *DecisionRule) fields(c *codec.Codec) {
 	codec.Slice(c, &u.Outputs, func(c *codec.Codec, o *DecisionInput) { o.fields(c) })
 }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *DecisionInstance) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.Int64(&r.EvaluationKey)
@@ -248,17 +266,20 @@ func (r *DecisionInstance) Fields(c *codec.Codec) {
 	codec.Slice(c, &r.Rules, func(c *codec.Codec, u *DecisionRule) { u.fields(c) })
 }
 
-// Deletion says that an entity is gone from the read model too.
+// Deletion removes an entity from the read model.
 type Deletion struct {
 	Of      Kind
 	Key     int64
-	Rewrite bool // only its row goes: a record of the same batch makes it anew, with what else never changes
+	Rewrite bool // delete only the row; a record in the same batch recreates it with new immutable fields
 }
 
-func (*Deletion) Kind() Kind         { return KindDeletion }
+// Kind implements Record.
+func (*Deletion) Kind() Kind { return KindDeletion }
+
+// RecordKey implements Record.
 func (r *Deletion) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *Deletion) Fields(c *codec.Codec) {
 	c.Byte((*byte)(&r.Of))
 	c.Int64(&r.Key)

@@ -2,7 +2,7 @@ package record
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// Definition names the process definition that an entity belongs to; every instance-side record carries one.
+// Definition identifies the process definition of a process instance.
 type Definition struct {
 	Key        int64
 	ID         string
@@ -29,16 +29,19 @@ type ProcessInstance struct {
 	ParentKey     int64 // process instance whose call activity started this one
 	ParentElement int64 // that call activity's element instance
 	RootKey       int64 // top of the call hierarchy; itself for a root
-	HasIncident   bool  // here or in a called instance
+	HasIncident   bool  // in this instance or one that it called
 	TenantID      string
 	BusinessID    string
 	Tags          []string
 }
 
-func (*ProcessInstance) Kind() Kind         { return KindProcessInstance }
+// Kind implements Record.
+func (*ProcessInstance) Kind() Kind { return KindProcessInstance }
+
+// RecordKey implements Record.
 func (r *ProcessInstance) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *ProcessInstance) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.Nested(r.Definition.fields)
@@ -63,21 +66,24 @@ type ElementInstance struct {
 	RootInstance    int64
 	ScopeKey        int64 // element instance or process instance that contains it
 	ElementID       string
-	ElementName     string // the element id where the model gives no name
+	ElementName     string // defaults to the element id
 	Type            string // SERVICE_TASK, …
 	State           string // ACTIVE, COMPLETED or TERMINATED
 	StartedAt       int64
 	EndedAt         int64
-	HasIncident     bool  // here or below
-	IncidentKey     int64 // of its own active incident
+	HasIncident     bool  // in this instance or a descendant
+	IncidentKey     int64 // its own active incident
 	TenantID        string
-	Flows           string // ids of the sequence flows that it took when it completed, with spaces between
+	Flows           string // space-separated ids of the sequence flows taken on completion
 }
 
-func (*ElementInstance) Kind() Kind         { return KindElementInstance }
+// Kind implements Record.
+func (*ElementInstance) Kind() Kind { return KindElementInstance }
+
+// RecordKey implements Record.
 func (r *ElementInstance) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *ElementInstance) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.Int64(&r.DefinitionKey)
@@ -97,7 +103,7 @@ func (r *ElementInstance) Fields(c *codec.Codec) {
 	c.String(&r.Flows)
 }
 
-// Variable is the present (or, in a finished instance, last) value of a variable in a scope.
+// Variable is the latest value of a variable in a scope.
 type Variable struct {
 	Key             int64
 	Name            string
@@ -110,10 +116,13 @@ type Variable struct {
 	TenantID        string
 }
 
-func (*Variable) Kind() Kind         { return KindVariable }
+// Kind implements Record.
+func (*Variable) Kind() Kind { return KindVariable }
+
+// RecordKey implements Record.
 func (r *Variable) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *Variable) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.String(&r.Name)
@@ -126,7 +135,7 @@ func (r *Variable) Fields(c *codec.Codec) {
 	c.String(&r.TenantID)
 }
 
-// Incident is a failure that waits for a person.
+// Incident is a failure that blocks an element instance until it is resolved.
 type Incident struct {
 	Key             int64
 	DefinitionKey   int64
@@ -144,10 +153,13 @@ type Incident struct {
 	TenantID        string
 }
 
-func (*Incident) Kind() Kind         { return KindIncident }
+// Kind implements Record.
+func (*Incident) Kind() Kind { return KindIncident }
+
+// RecordKey implements Record.
 func (r *Incident) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *Incident) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.Int64(&r.DefinitionKey)
@@ -165,7 +177,7 @@ func (r *Incident) Fields(c *codec.Codec) {
 	c.String(&r.TenantID)
 }
 
-// MessageSubscription is what an element (or a message start event: no instance keys) waits for.
+// MessageSubscription is a subscription to a message. The instance keys are 0 for a start event.
 type MessageSubscription struct {
 	Key             int64
 	DefinitionKey   int64
@@ -181,10 +193,13 @@ type MessageSubscription struct {
 	TenantID        string
 }
 
-func (*MessageSubscription) Kind() Kind         { return KindMessageSubscription }
+// Kind implements Record.
+func (*MessageSubscription) Kind() Kind { return KindMessageSubscription }
+
+// RecordKey implements Record.
 func (r *MessageSubscription) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *MessageSubscription) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.Int64(&r.DefinitionKey)
@@ -200,9 +215,9 @@ func (r *MessageSubscription) Fields(c *codec.Codec) {
 	c.String(&r.TenantID)
 }
 
-// Correlation is one message that reached one subscription.
+// Correlation records that a message was correlated to a subscription.
 type Correlation struct {
-	Key             int64 // its own
+	Key             int64 // key of this record
 	SubscriptionKey int64
 	MessageKey      int64
 	MessageName     string
@@ -218,10 +233,13 @@ type Correlation struct {
 	TenantID        string
 }
 
-func (*Correlation) Kind() Kind         { return KindCorrelation }
+// Kind implements Record.
+func (*Correlation) Kind() Kind { return KindCorrelation }
+
+// RecordKey implements Record.
 func (r *Correlation) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *Correlation) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.Int64(&r.SubscriptionKey)

@@ -2,33 +2,35 @@ package record
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// Metrics are what one batch of a partition adds to the counts of what happened: those outlive jobs and instances. They describe no
-// entity, so they are added up where other records replace one another.
+// Metrics holds the job and usage counts of one transaction. Unlike other records, they are summed and not replaced.
 type Metrics struct {
-	Key   int64 // the partition's number and the batch's position, as keys are made
+	Key   int64 // combines the partition number and the position of the transaction
 	At    int64
 	Jobs  []JobMetrics
 	Usage []UsageMetrics
 }
 
-// JobMetrics count what happened to the jobs of a type and worker. Created jobs have no worker yet. A job that fails twice counts twice.
+// JobMetrics counts job events by type and worker. Creations have no worker, and each failed attempt counts.
 type JobMetrics struct {
 	TenantID, Type, Worker     string
 	Created, Completed, Failed int64
 }
 
-// UsageMetrics count what a tenant did.
+// UsageMetrics counts the usage of one tenant.
 type UsageMetrics struct {
 	TenantID          string
-	ProcessInstances  int64    // roots only
-	DecisionInstances int64    // evaluations, whatever else each needed
-	Assignees         []string // who got a user task
+	ProcessInstances  int64    // root process instances created
+	DecisionInstances int64    // evaluations, not counting required decisions
+	Assignees         []string // users who were assigned a task
 }
 
-func (*Metrics) Kind() Kind         { return KindMetrics }
+// Kind implements Record.
+func (*Metrics) Kind() Kind { return KindMetrics }
+
+// RecordKey implements Record.
 func (r *Metrics) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *Metrics) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.Int64(&r.At)

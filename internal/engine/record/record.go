@@ -1,15 +1,11 @@
-// Package record holds what the engine tells the world: one struct for each thing that a user can search for.
+// Package record defines the records that the engine emits for the read model: one struct per searchable entity.
 //
-// A record is the whole new value of one entity (a process instance, a job, a variable …), not a change of it. So the
-// read model is simple to keep right: it stores the last record of each (Kind, Key), in any number of steps, as often
-// as it likes. Records of a batch are in the order in which the engine made them.
+// A record is the complete new value of an entity, not a delta, so the read model only has to store the last record of
+// each kind and key. Records are passed to the projection as Go values. They are also written to the journal (Append,
+// DecodeAll), from which the projection catches up after a restart.
 //
-// Records travel in two ways: as Go values from the partition to the projection of the same process, and as bytes in
-// the journal (Encode, Decode) for a projection that has to catch up after a restart.
-//
-// Invariants: a (Kind, Key) never changes its kind of entity; times are Unix milliseconds in UTC, 0 where there is
-// none; a key is 0 where there is none; texts are spelled as the API spells them (states, types). It is not the
-// engine's state: what only the engine needs to go on lives in internal/engine/state.
+// Times are Unix milliseconds. Absent times and keys are 0. States and types use the names of the API. Data that only
+// the engine needs is in package state.
 package record
 
 import (
@@ -19,7 +15,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// Kind tells what a record describes. The numbers are on disk: never reuse one.
+// Kind identifies the type of a record. The numbers are stored; never reuse one.
 type Kind byte
 
 // The kinds of records.
@@ -50,7 +46,7 @@ const (
 type Record interface {
 	codec.Fields
 	Kind() Kind
-	// RecordKey is the entity's key, unique among the records of its kind.
+	// RecordKey returns the entity's key, which is unique within its kind.
 	RecordKey() int64
 }
 
@@ -101,7 +97,7 @@ func New(k Kind) Record {
 	return nil
 }
 
-// Append writes one record behind dst: kind, length, fields.
+// Append appends the kind, length and fields of r to dst.
 func Append(dst []byte, r Record) []byte {
 	dst = append(dst, byte(r.Kind()))
 	start := len(dst)
@@ -111,7 +107,7 @@ func Append(dst []byte, r Record) []byte {
 	return dst
 }
 
-// DecodeAll reads what Append wrote, record after record. A kind that this version does not know is an error.
+// DecodeAll decodes a sequence of records written by Append. An unknown kind is an error.
 func DecodeAll(data []byte) ([]Record, error) {
 	var out []Record
 	for len(data) > 0 {

@@ -12,13 +12,13 @@ func headers(c *codec.Codec, h *[]Header) {
 	})
 }
 
-// Job is work for a job worker. The engine keeps the very same struct as its state.
+// Job is a unit of work for a job worker. The engine's state stores the same struct.
 type Job struct {
 	Key               int64
 	Type              string
 	JobKind           string // BPMN_ELEMENT, EXECUTION_LISTENER, TASK_LISTENER, AD_HOC_SUB_PROCESS
 	ListenerEvent     string // UNSPECIFIED, START, END, CREATING, …
-	State             string // CREATED, COMPLETED, FAILED, ERROR_THROWN, TIMED_OUT, CANCELED, RETRIES_UPDATED (as the API has them)
+	State             string // CREATED, COMPLETED, FAILED, ERROR_THROWN, TIMED_OUT, CANCELED, RETRIES_UPDATED
 	Worker            string
 	Retries           int32
 	Priority          int32
@@ -41,17 +41,20 @@ type Job struct {
 	ElementID         string
 	TenantID          string
 	Tags              []string
-	ListenerIndex     int32 // which listener of the element this is
-	Activated         bool  // a worker holds it now
-	UserTaskKey       int64 // of a task listener's job
+	ListenerIndex     int32 // position among the listeners of the event
+	Activated         bool  // locked by a worker
+	UserTaskKey       int64 // set for task listener jobs
 	FailedRetriesLeft bool  // it failed and has retries left
-	Withheld          bool  // no worker may have it: it waits for the end of its backoff, or for its incident
+	Withheld          bool  // not activatable because of a backoff, an incident or a stopped instance
 }
 
-func (*Job) Kind() Kind         { return KindJob }
+// Kind implements Record.
+func (*Job) Kind() Kind { return KindJob }
+
+// RecordKey implements Record.
 func (r *Job) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *Job) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.String(&r.Type)
@@ -87,7 +90,7 @@ func (r *Job) Fields(c *codec.Codec) {
 	c.Bool(&r.Withheld)
 }
 
-// UserTask is work for a person. The engine keeps the very same struct as its state.
+// UserTask is a task for a person. The engine's state stores the same struct.
 type UserTask struct {
 	Key               int64
 	Name              string
@@ -116,10 +119,13 @@ type UserTask struct {
 	Tags              []string
 }
 
-func (*UserTask) Kind() Kind         { return KindUserTask }
+// Kind implements Record.
+func (*UserTask) Kind() Kind { return KindUserTask }
+
+// RecordKey implements Record.
 func (r *UserTask) RecordKey() int64 { return r.Key }
 
-// Fields visits the record's fields.
+// Fields implements codec.Fields.
 func (r *UserTask) Fields(c *codec.Codec) {
 	c.Int64(&r.Key)
 	c.String(&r.Name)

@@ -2,16 +2,16 @@ package state
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// ClusterVariable is a variable that processes share. Value is JSON as it was sent.
+// ClusterVariable is a variable that all processes can read.
 type ClusterVariable struct{ Variable }
 
-// Cluster variables are a replicated table. They belong to a tenant, or to no tenant, which is all of them.
+// Cluster variables are a replicated table. An empty tenant denotes a global variable.
 
 func clusterVariableID(dst []byte, tenant, name string) []byte {
-	return append(appendText(dst, tenant), name...)
+	return append(appendString(dst, tenant), name...)
 }
 
-// ClusterVariableRow is the row of a tenant's variable (empty: of all tenants); v is nil where it is deleted.
+// ClusterVariableRow returns the row that stores v, or that deletes the variable if v is nil.
 func ClusterVariableRow(tenant, name string, v *ClusterVariable) Row {
 	r := Row{Table: ClusterVariables, ID: clusterVariableID(nil, tenant, name), Deleted: v == nil}
 	if v != nil {
@@ -20,18 +20,18 @@ func ClusterVariableRow(tenant, name string, v *ClusterVariable) Row {
 	return r
 }
 
-// ClusterVariable reads a cluster variable, nil when the tenant (empty: all tenants) has none of that name.
+// ClusterVariable returns a cluster variable, or nil.
 func (tx *Tx) ClusterVariable(tenant, name string) *ClusterVariable {
 	v := new(ClusterVariable)
-	if !tx.get(clusterVariableID(tx.at(tableClusterVariable), tenant, name), v) {
+	if !tx.get(clusterVariableID(tx.prefix(tableClusterVariable), tenant, name), v) {
 		return nil
 	}
 	return v
 }
 
-// EachClusterVariable visits the cluster variables of a tenant (empty: of all tenants), by name.
+// EachClusterVariable visits the cluster variables of a tenant in name order until visit returns false.
 func (tx *Tx) EachClusterVariable(tenant string, visit func(name string, v *ClusterVariable) bool) {
-	prefix := appendText(tx.at(tableClusterVariable), tenant)
+	prefix := appendString(tx.prefix(tableClusterVariable), tenant)
 	start := len(prefix)
 	tx.scan(prefix, func(k, value []byte) bool {
 		v := new(ClusterVariable)

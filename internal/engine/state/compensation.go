@@ -2,36 +2,36 @@ package state
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// Done is an activity that has completed and could be compensated, noted in the scope in which that would happen.
-type Done struct {
-	Number   int64  // in the order of completion
+// Compensable records a completed activity that has a compensation handler.
+type Compensable struct {
+	Number   int64  // increases in order of completion
 	Boundary int32  // index of its compensation boundary event
-	Activity int32  // index of the activity in its scope: itself, or the sub-process that held it
-	Locals   []byte // the variables of the sub-processes that held it, as they were; a document
+	Activity int32  // index of the scope's direct child that is or contains the activity
+	Locals   []byte // JSON snapshot of the local variables of the enclosing sub-processes
 }
 
-// Fields visits the fields.
-func (d *Done) Fields(c *codec.Codec) {
+// Fields implements codec.Fields.
+func (d *Compensable) Fields(c *codec.Codec) {
 	c.Int64(&d.Number)
 	c.Int32(&d.Boundary)
 	c.Int32(&d.Activity)
 	c.Bytes(&d.Locals)
 }
 
-// PutDone notes a completed activity.
-func (tx *Tx) PutDone(scope int64, d *Done) {
-	tx.put(appendKey(appendKey(tx.at(tableDone), scope), d.Number), d)
+// PutCompensable writes a compensation record of a scope.
+func (tx *Tx) PutCompensable(scope int64, d *Compensable) {
+	tx.put(appendKey(appendKey(tx.prefix(tableCompensable), scope), d.Number), d)
 }
 
-// DeleteDone forgets it.
-func (tx *Tx) DeleteDone(scope, number int64) {
-	tx.delete(appendKey(appendKey(tx.at(tableDone), scope), number))
+// DeleteCompensable removes a compensation record of a scope.
+func (tx *Tx) DeleteCompensable(scope, number int64) {
+	tx.delete(appendKey(appendKey(tx.prefix(tableCompensable), scope), number))
 }
 
-// DoneIn lists what has completed in a scope, in the order of completion.
-func (tx *Tx) DoneIn(scope int64) (out []*Done) {
-	tx.scan(appendKey(tx.at(tableDone), scope), func(_, v []byte) bool {
-		d := new(Done)
+// Compensables returns the compensation records of a scope in order of completion.
+func (tx *Tx) Compensables(scope int64) (out []*Compensable) {
+	tx.scan(appendKey(tx.prefix(tableCompensable), scope), func(_, v []byte) bool {
+		d := new(Compensable)
 		mustDecode(v, d)
 		out = append(out, d)
 		return true

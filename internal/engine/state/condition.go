@@ -2,16 +2,16 @@ package state
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// ConditionSub is a conditional event that an element instance waits for, or with Instance 0 one that starts a process.
+// ConditionSub is a subscription to a conditional event. Process and Instance are 0 for a start event.
 type ConditionSub struct {
 	Process    int64 // process instance
 	Instance   int64 // element instance that waits
 	Element    int32
-	Definition int64 // of a start event, with its tenant
+	Definition int64 // set for a start event, as is Tenant
 	Tenant     string
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (s *ConditionSub) Fields(c *codec.Codec) {
 	c.Int64(&s.Process)
 	c.Int64(&s.Instance)
@@ -20,26 +20,26 @@ func (s *ConditionSub) Fields(c *codec.Codec) {
 	c.String(&s.Tenant)
 }
 
-func (tx *Tx) conditionKey(s *ConditionSub) []byte {
-	k := appendKey(appendKey(tx.at(tableCondition), s.Process), s.Instance)
+func (ss *Subscriptions) conditionKey(s *ConditionSub) []byte {
+	k := appendKey(appendKey(ss.tx.prefix(tableCondition), s.Process), s.Instance)
 	return appendKey(appendKey(k, s.Definition), int64(s.Element))
 }
 
-// PutConditionSub writes a subscription.
-func (tx *Tx) PutConditionSub(s *ConditionSub) { tx.put(tx.conditionKey(s), s) }
+// PutCondition writes a conditional subscription.
+func (ss *Subscriptions) PutCondition(s *ConditionSub) { ss.tx.put(ss.conditionKey(s), s) }
 
-// DeleteConditionSub removes it.
-func (tx *Tx) DeleteConditionSub(s *ConditionSub) { tx.delete(tx.conditionKey(s)) }
+// DeleteCondition removes a conditional subscription.
+func (ss *Subscriptions) DeleteCondition(s *ConditionSub) { ss.tx.delete(ss.conditionKey(s)) }
 
-// ConditionSubs lists what the element instances of a process instance wait for, oldest first; of process instance 0, what starts processes.
-func (tx *Tx) ConditionSubs(process int64) []*ConditionSub {
-	return tx.conditionSubs(appendKey(tx.at(tableCondition), process))
+// Conditions returns the conditional subscriptions of a process instance, oldest first, or those of start events for 0.
+func (ss *Subscriptions) Conditions(process int64) []*ConditionSub {
+	return ss.scanConditions(appendKey(ss.tx.prefix(tableCondition), process))
 }
 
-// ConditionSubsFrom lists at most limit of what the element instances of a process instance wait for, behind after.
-func (tx *Tx) ConditionSubsFrom(after ConditionSub, limit int) (out []*ConditionSub) {
-	lower := append(append([]byte(nil), tx.conditionKey(&after)...), 0)
-	tx.kv.Scan(lower, successor(appendKey(tx.at(tableCondition), after.Process)), func(_, v []byte) bool {
+// ConditionsAfter returns up to limit conditional subscriptions that follow after in its process instance.
+func (ss *Subscriptions) ConditionsAfter(after ConditionSub, limit int) (out []*ConditionSub) {
+	lower := append(append([]byte(nil), ss.conditionKey(&after)...), 0)
+	ss.tx.kv.Scan(lower, successor(appendKey(ss.tx.prefix(tableCondition), after.Process)), func(_, v []byte) bool {
 		s := new(ConditionSub)
 		mustDecode(v, s)
 		out = append(out, s)
@@ -48,13 +48,13 @@ func (tx *Tx) ConditionSubsFrom(after ConditionSub, limit int) (out []*Condition
 	return out
 }
 
-// ConditionSubsOf lists what an element instance waits for.
-func (tx *Tx) ConditionSubsOf(process, instance int64) []*ConditionSub {
-	return tx.conditionSubs(appendKey(appendKey(tx.at(tableCondition), process), instance))
+// ConditionsOf returns the conditional subscriptions of an element instance.
+func (ss *Subscriptions) ConditionsOf(process, instance int64) []*ConditionSub {
+	return ss.scanConditions(appendKey(appendKey(ss.tx.prefix(tableCondition), process), instance))
 }
 
-func (tx *Tx) conditionSubs(prefix []byte) (out []*ConditionSub) {
-	tx.scan(prefix, func(_, v []byte) bool {
+func (ss *Subscriptions) scanConditions(prefix []byte) (out []*ConditionSub) {
+	ss.tx.scan(prefix, func(_, v []byte) bool {
 		s := new(ConditionSub)
 		mustDecode(v, s)
 		out = append(out, s)

@@ -7,61 +7,63 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// A deployed thing has versions: of a process, a decision, a form or another resource. All four are found by key, by id
-// and version, and by id and version tag; what differs is the table.
-type versioned struct{ byKey, byVersion, byTag table }
+// Deployments stores the versions of processes, decisions and resources.
+type Deployments struct{ tx *Tx }
+
+// versionedTables are the tables of one kind of deployed entity: by key, by id and version, and by id and version tag.
+type versionedTables struct{ byKey, byVersion, byTag table }
 
 var (
-	processes = versioned{tableDefinition, tableDefinitionByVersion, tableDefinitionByTag}
-	decisions = versioned{tableDecision, tableDecisionByVersion, tableDecisionByTag}
-	resources = versioned{tableResource, tableResourceByVersion, tableResourceByTag}
+	processes = versionedTables{tableDefinition, tableDefinitionByVersion, tableDefinitionByTag}
+	decisions = versionedTables{tableDecision, tableDecisionByVersion, tableDecisionByTag}
+	resources = versionedTables{tableResource, tableResourceByVersion, tableResourceByTag}
 )
 
-// versionKey puts the newest version first, so that it is found at once however many there are.
-func (v versioned) versionKey(tx *Tx, tenant, id string, version int32) []byte {
-	return appendKey(appendText(appendText(tx.at(v.byVersion), tenant), id), int64(math.MaxInt32-version))
+// versionKey returns an index key that sorts the latest version first.
+func (v versionedTables) versionKey(tx *Tx, tenant, id string, version int32) []byte {
+	return appendKey(appendString(appendString(tx.prefix(v.byVersion), tenant), id), int64(math.MaxInt32-version))
 }
 
-func (v versioned) tagKey(tx *Tx, tenant, id, tag string) []byte {
-	return appendText(appendText(appendText(tx.at(v.byTag), tenant), id), tag)
+func (v versionedTables) tagKey(tx *Tx, tenant, id, tag string) []byte {
+	return appendString(appendString(appendString(tx.prefix(v.byTag), tenant), id), tag)
 }
 
-// reference is the value of the two indexes.
+// reference is an index value that holds the key of an entity.
 type reference struct{ Key int64 }
 
 func (r *reference) Fields(c *codec.Codec) { c.Int64(&r.Key) }
 
-func (v versioned) put(tx *Tx, key int64, tenant, id string, version int32, tag string, value codec.Fields) {
-	tx.put(appendKey(tx.at(v.byKey), key), value)
+func (v versionedTables) put(tx *Tx, key int64, tenant, id string, version int32, tag string, value codec.Fields) {
+	tx.put(appendKey(tx.prefix(v.byKey), key), value)
 	tx.put(v.versionKey(tx, tenant, id, version), &reference{key})
 	if tag != "" {
 		tx.put(v.tagKey(tx, tenant, id, tag), &reference{key})
 	}
 }
 
-func (v versioned) remove(tx *Tx, key int64, tenant, id string, version int32, tag string) {
-	tx.delete(appendKey(tx.at(v.byKey), key))
+func (v versionedTables) remove(tx *Tx, key int64, tenant, id string, version int32, tag string) {
+	tx.delete(appendKey(tx.prefix(v.byKey), key))
 	tx.delete(v.versionKey(tx, tenant, id, version))
-	if tag != "" && v.tagged(tx, tenant, id, tag) == key {
+	if tag != "" && v.keyOfTag(tx, tenant, id, tag) == key {
 		tx.delete(v.tagKey(tx, tenant, id, tag))
 	}
 }
 
-// version is the key of a version of an id, the newest for version -1; 0 when there is none.
-func (v versioned) version(tx *Tx, tenant, id string, version int32) int64 {
+// keyOfVersion returns the key of a version, with -1 for the latest, or 0 if it does not exist.
+func (v versionedTables) keyOfVersion(tx *Tx, tenant, id string, version int32) int64 {
 	var r reference
 	if version >= 0 {
 		tx.get(v.versionKey(tx, tenant, id, version), &r)
 		return r.Key
 	}
-	tx.scan(appendText(appendText(tx.at(v.byVersion), tenant), id), func(_, value []byte) bool {
+	tx.scan(appendString(appendString(tx.prefix(v.byVersion), tenant), id), func(_, value []byte) bool {
 		mustDecode(value, &r)
 		return false
 	})
 	return r.Key
 }
 
-func (v versioned) tagged(tx *Tx, tenant, id, tag string) int64 {
+func (v versionedTables) keyOfTag(tx *Tx, tenant, id, tag string) int64 {
 	var r reference
 	tx.get(v.tagKey(tx, tenant, id, tag), &r)
 	return r.Key
@@ -70,65 +72,66 @@ func (v versioned) tagged(tx *Tx, tenant, id, tag string) int64 {
 // Definition is one deployed version of a process. Its model is in the resource.
 type Definition struct {
 	record.ProcessDefinition
-	Checksum []byte // of the file: tells whether a deployment changes anything
-	Numbers  []byte // what the numbers of elements and flows stand for: Numbers, encoded, as only the parser's caller needs them
+	Checksum       []byte // checksum of the file, to detect unchanged deployments
+	EncodedIndexes []byte // ElementIndexes, decoded only when the model is parsed
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (d *Definition) Fields(c *codec.Codec) {
 	c.Nested(d.ProcessDefinition.Fields)
 	c.Bytes(&d.Checksum)
-	c.Bytes(&d.Numbers)
+	c.Bytes(&d.EncodedIndexes)
 }
 
-// Numbers are the names of a process's elements and flows in the order of the numbers that instances store.
-type Numbers struct{ Elements, Flows []string }
+// ElementIndexes lists the ids of a process's elements and flows by the indexes that instances store.
+type ElementIndexes struct{ Elements, Flows []string }
 
-// Fields visits the fields.
-func (n *Numbers) Fields(c *codec.Codec) {
+// Fields implements codec.Fields.
+func (n *ElementIndexes) Fields(c *codec.Codec) {
 	c.Strings(&n.Elements)
 	c.Strings(&n.Flows)
 }
 
-// Names decodes what the numbers of its elements and flows stand for.
-func (d *Definition) Names() (n Numbers, err error) {
-	err = codec.Decode(d.Numbers, &n)
+// Indexes decodes d.EncodedIndexes.
+func (d *Definition) Indexes() (n ElementIndexes, err error) {
+	err = codec.Decode(d.EncodedIndexes, &n)
 	return n, err
 }
 
-// Definition reads a process definition by key, nil when there is none.
-func (tx *Tx) Definition(key int64) *Definition {
+// Definition returns a process definition, or nil.
+func (ds *Deployments) Definition(key int64) *Definition {
 	d := new(Definition)
-	if key == 0 || !tx.get(appendKey(tx.at(processes.byKey), key), d) {
+	if key == 0 || !ds.tx.get(appendKey(ds.tx.prefix(processes.byKey), key), d) {
 		return nil
 	}
 	return d
 }
 
-// DefinitionVersion reads a version of a process (-1: the newest), nil when there is none.
-func (tx *Tx) DefinitionVersion(tenant, id string, version int32) *Definition {
-	return tx.Definition(processes.version(tx, tenant, id, version))
+// DefinitionVersion returns a version of a process, with -1 for the latest, or nil.
+func (ds *Deployments) DefinitionVersion(tenant, id string, version int32) *Definition {
+	return ds.Definition(processes.keyOfVersion(ds.tx, tenant, id, version))
 }
 
-// DefinitionTagged reads the newest version of a process that has a version tag, nil when there is none.
-func (tx *Tx) DefinitionTagged(tenant, id, tag string) *Definition {
-	return tx.Definition(processes.tagged(tx, tenant, id, tag))
+// DefinitionByTag returns the latest version of a process with a version tag, or nil.
+func (ds *Deployments) DefinitionByTag(tenant, id, tag string) *Definition {
+	return ds.Definition(processes.keyOfTag(ds.tx, tenant, id, tag))
 }
 
 // PutDefinition writes a process definition.
-func (tx *Tx) PutDefinition(d *Definition) {
-	processes.put(tx, d.Key, d.TenantID, d.ID, d.Version, d.VersionTag, d)
+func (ds *Deployments) PutDefinition(d *Definition) {
+	processes.put(ds.tx, d.Key, d.TenantID, d.ID, d.Version, d.VersionTag, d)
 }
 
 // DeleteDefinition removes a process definition.
-func (tx *Tx) DeleteDefinition(d *Definition) {
-	processes.remove(tx, d.Key, d.TenantID, d.ID, d.Version, d.VersionTag)
+func (ds *Deployments) DeleteDefinition(d *Definition) {
+	processes.remove(ds.tx, d.Key, d.TenantID, d.ID, d.Version, d.VersionTag)
 }
 
-// FileInUse tells whether a file has definitions that are left. They got their keys right after the file, so they are what comes next.
-func (tx *Tx) FileInUse(file int64) bool {
+// FileInUse reports whether a process definition still refers to a resource. The keys of its definitions directly
+// follow the resource's key, so only the next definition is checked.
+func (ds *Deployments) FileInUse(file int64) bool {
 	used := false
-	tx.scanFrom(tx.at(processes.byKey), file, func(_, v []byte) bool {
+	ds.tx.scanFrom(ds.tx.prefix(processes.byKey), file, func(_, v []byte) bool {
 		var next Definition
 		mustDecode(v, &next)
 		used = next.ResourceKey == file
@@ -137,48 +140,48 @@ func (tx *Tx) FileInUse(file int64) bool {
 	return used
 }
 
-// Resource is one deployed file: a form or generic resource with its id, or the text of models.
+// Resource is a deployed file.
 type Resource struct {
 	record.Resource
 	Checksum []byte
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (r *Resource) Fields(c *codec.Codec) {
 	c.Nested(r.Resource.Fields)
 	c.Bytes(&r.Checksum)
 }
 
-// Resource reads a file by key, nil when there is none.
-func (tx *Tx) Resource(key int64) *Resource {
+// Resource returns a resource, or nil.
+func (ds *Deployments) Resource(key int64) *Resource {
 	r := new(Resource)
-	if key == 0 || !tx.get(appendKey(tx.at(resources.byKey), key), r) {
+	if key == 0 || !ds.tx.get(appendKey(ds.tx.prefix(resources.byKey), key), r) {
 		return nil
 	}
 	return r
 }
 
-// resourceID keeps forms, models and other resources of the same id apart.
+// resourceID qualifies an id with its type, so that ids of different types do not collide.
 func resourceID(kind, id string) string { return kind + ":" + id }
 
-// ResourceVersion reads a version (-1: the newest) of the resource of a type and id, nil when there is none.
-func (tx *Tx) ResourceVersion(tenant, kind, id string, version int32) *Resource {
-	return tx.Resource(resources.version(tx, tenant, resourceID(kind, id), version))
+// ResourceVersion returns a version of a resource, with -1 for the latest, or nil.
+func (ds *Deployments) ResourceVersion(tenant, kind, id string, version int32) *Resource {
+	return ds.Resource(resources.keyOfVersion(ds.tx, tenant, resourceID(kind, id), version))
 }
 
-// ResourceTagged reads the resource of a type and id that has a version tag, nil when there is none.
-func (tx *Tx) ResourceTagged(tenant, kind, id, tag string) *Resource {
-	return tx.Resource(resources.tagged(tx, tenant, resourceID(kind, id), tag))
+// ResourceByTag returns the latest version of a resource with a version tag, or nil.
+func (ds *Deployments) ResourceByTag(tenant, kind, id, tag string) *Resource {
+	return ds.Resource(resources.keyOfTag(ds.tx, tenant, resourceID(kind, id), tag))
 }
 
-// PutResource writes a file.
-func (tx *Tx) PutResource(r *Resource) {
-	resources.put(tx, r.Key, r.TenantID, resourceID(r.Type, r.ID), r.Version, r.VersionTag, r)
+// PutResource writes a resource.
+func (ds *Deployments) PutResource(r *Resource) {
+	resources.put(ds.tx, r.Key, r.TenantID, resourceID(r.Type, r.ID), r.Version, r.VersionTag, r)
 }
 
-// DeleteResource removes a file.
-func (tx *Tx) DeleteResource(r *Resource) {
-	resources.remove(tx, r.Key, r.TenantID, resourceID(r.Type, r.ID), r.Version, r.VersionTag)
+// DeleteResource removes a resource.
+func (ds *Deployments) DeleteResource(r *Resource) {
+	resources.remove(ds.tx, r.Key, r.TenantID, resourceID(r.Type, r.ID), r.Version, r.VersionTag)
 }
 
 // Decision is one deployed version of a decision. Its model is in the resource of its requirements.
@@ -187,51 +190,53 @@ type Decision struct {
 	ResourceKey int64
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (d *Decision) Fields(c *codec.Codec) {
 	c.Nested(d.DecisionDefinition.Fields)
 	c.Int64(&d.ResourceKey)
 }
 
-// Decision reads a decision by key, nil when there is none.
-func (tx *Tx) Decision(key int64) *Decision {
+// Decision returns a decision definition, or nil.
+func (ds *Deployments) Decision(key int64) *Decision {
 	d := new(Decision)
-	if key == 0 || !tx.get(appendKey(tx.at(decisions.byKey), key), d) {
+	if key == 0 || !ds.tx.get(appendKey(ds.tx.prefix(decisions.byKey), key), d) {
 		return nil
 	}
 	return d
 }
 
-// DecisionVersion reads a version of a decision (-1: the newest), nil when there is none.
-func (tx *Tx) DecisionVersion(tenant, id string, version int32) *Decision {
-	return tx.Decision(decisions.version(tx, tenant, id, version))
+// DecisionVersion returns a version of a decision, with -1 for the latest, or nil.
+func (ds *Deployments) DecisionVersion(tenant, id string, version int32) *Decision {
+	return ds.Decision(decisions.keyOfVersion(ds.tx, tenant, id, version))
 }
 
-// DecisionTagged reads the decision that has a version tag, nil when there is none.
-func (tx *Tx) DecisionTagged(tenant, id, tag string) *Decision {
-	return tx.Decision(decisions.tagged(tx, tenant, id, tag))
+// DecisionByTag returns the latest version of a decision with a version tag, or nil.
+func (ds *Deployments) DecisionByTag(tenant, id, tag string) *Decision {
+	return ds.Decision(decisions.keyOfTag(ds.tx, tenant, id, tag))
 }
 
 // PutDecision writes a decision.
-func (tx *Tx) PutDecision(d *Decision) {
-	decisions.put(tx, d.Key, d.TenantID, d.ID, d.Version, d.VersionTag, d)
+func (ds *Deployments) PutDecision(d *Decision) {
+	decisions.put(ds.tx, d.Key, d.TenantID, d.ID, d.Version, d.VersionTag, d)
 }
 
 // DeleteDecision removes a decision.
-func (tx *Tx) DeleteDecision(d *Decision) {
-	decisions.remove(tx, d.Key, d.TenantID, d.ID, d.Version, d.VersionTag)
+func (ds *Deployments) DeleteDecision(d *Decision) {
+	decisions.remove(ds.tx, d.Key, d.TenantID, d.ID, d.Version, d.VersionTag)
 }
 
-// NextVersion is the version that a new deployment of an id gets: versions are never given twice, whatever was deleted.
-func (tx *Tx) NextVersion(tenant, kind, id string) int32 {
-	key := appendText(appendText(tx.at(tableVersionCounter), tenant), resourceID(kind, id))
+// NextVersion allocates the next version number of an id. Numbers are not reused after a deletion.
+func (ds *Deployments) NextVersion(tenant, kind, id string) int32 {
+	key := appendString(appendString(ds.tx.prefix(tableVersionCounter), tenant), resourceID(kind, id))
 	var n counter
-	tx.get(key, &n)
+	ds.tx.get(key, &n)
 	n.N++
-	key = appendText(appendText(tx.at(tableVersionCounter), tenant), resourceID(kind, id))
-	tx.put(key, &n)
+	key = appendString(appendString(ds.tx.prefix(tableVersionCounter), tenant), resourceID(kind, id))
+	ds.tx.put(key, &n)
 	return int32(n.N)
 }
 
-// KeepDefinition keeps a deleted definition for its running instances: by key, but under no version.
-func (tx *Tx) KeepDefinition(d *Definition) { tx.put(appendKey(tx.at(processes.byKey), d.Key), d) }
+// RetainDefinition stores a deleted definition by key only, for its running instances.
+func (ds *Deployments) RetainDefinition(d *Definition) {
+	ds.tx.put(appendKey(ds.tx.prefix(processes.byKey), d.Key), d)
+}

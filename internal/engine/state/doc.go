@@ -1,21 +1,19 @@
-// Package state is what a partition knows: the typed tables that the engine reads and writes.
+// Package state provides the typed tables that the engine reads and writes. It holds only active data; history and
+// search are the job of the read model.
 //
-// The tables lie in one ordered key-value store that all partitions of a node share. A key is
+// All partitions of a node share one ordered key-value store. A key has the form
 //
-//	partition (2 bytes) | table (1 byte) | the entity's own key
+//	partition (2 bytes) | table (1 byte) | entity key
 //
-// with numbers big-endian and texts ended by a terminator that no text contains, so that entities of one owner lie
-// side by side and in order, and an index is a table whose values are empty. Values are written by internal/storage/codec.
+// Numbers are big-endian and strings are escaped and terminated, so related entities are adjacent and sorted. Values
+// are encoded by package codec. Most indexes have empty values.
 //
-// A Tx is the view of one batch of commands: it reads its own writes, and nobody else sees them before the batch is
-// committed. It does no I/O of its own: it speaks to a KV, which internal/storage/journal implements on Pebble and the tests in
-// memory. A failing KV panics with a *StorageError and a value that cannot be decoded with codec.ErrCorrupt: no
-// command can be decided on top of either, and the partition stops.
+// A Tx reads its own writes, which are invisible to others until they are committed. It accesses a KV, implemented on
+// Pebble by package journal and in memory by Memory. A failing KV panics with a *StorageError and an undecodable value
+// with codec.ErrCorrupt, because no command can continue after either.
 //
 // Invariants:
-//   - One partition's Tx never touches another partition's keys.
-//   - Every index entry has its entity, and goes in the same method that removes the entity.
-//   - Scans are ordered by key and see the state as it was when the scan began.
-//
-// It is not the read model: finished instances are gone from here, and nothing here is made for searching.
+//   - A Tx touches only the keys of its partition.
+//   - Every index entry refers to an existing entity.
+//   - Scans are ordered by key and see the state as of their start.
 package state

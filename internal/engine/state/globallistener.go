@@ -2,21 +2,21 @@ package state
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// GlobalListeners is the table of task listeners that belong to no model.
-const GlobalListeners = Replicated(tableGlobalListener)
+// GlobalListeners is the replicated table of global task listeners.
+const GlobalListeners = ReplicatedTable(tableGlobalListener)
 
 // GlobalListener is a task listener for the user tasks of all processes.
 type GlobalListener struct {
 	ID         string
-	Type       string // of its jobs
+	Type       string // job type
 	Retries    int32
-	Priority   int32    // the higher first
-	After      bool     // behind the listeners of the model instead of before
-	Events     []string // as the API spells them; all for every one
-	Configured bool     // by the configuration, not by the API
+	Priority   int32    // higher priorities run first
+	After      bool     // run after the model's listeners instead of before them
+	Events     []string // event types as the API names them, or "all"
+	Configured bool     // defined in the server configuration, not through the API
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (l *GlobalListener) Fields(c *codec.Codec) {
 	c.String(&l.ID)
 	c.String(&l.Type)
@@ -27,7 +27,7 @@ func (l *GlobalListener) Fields(c *codec.Codec) {
 	c.Bool(&l.Configured)
 }
 
-// GlobalListenerRow is the row of one, or the end of it.
+// GlobalListenerRow returns the row that stores or deletes l.
 func GlobalListenerRow(l *GlobalListener, deleted bool) Row {
 	if deleted {
 		return Row{Table: GlobalListeners, ID: []byte(l.ID), Deleted: true}
@@ -35,7 +35,7 @@ func GlobalListenerRow(l *GlobalListener, deleted bool) Row {
 	return Row{Table: GlobalListeners, ID: []byte(l.ID), Value: codec.Encode(l)}
 }
 
-// AllGlobalListeners reads them, in the order of their ids.
+// AllGlobalListeners returns all global task listeners, ordered by id. The result is never nil.
 func (tx *Tx) AllGlobalListeners() []*GlobalListener {
 	all := []*GlobalListener{}
 	tx.EachReplicated(GlobalListeners, func(_, value []byte) {

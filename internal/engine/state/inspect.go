@@ -10,11 +10,11 @@ import (
 // Entry is one key of a partition's state with its decoded value.
 type Entry struct {
 	Table string
-	Key   []byte       // behind partition and table
+	Key   []byte       // without the partition and table prefix
 	Value codec.Fields // nil for an entry of an index
 }
 
-// Number reads the nth number of the key, for tables whose keys begin with numbers.
+// Number returns the nth number of a key that starts with numbers.
 func (e Entry) Number(n int) int64 {
 	if len(e.Key) < 8*n+8 {
 		return 0
@@ -22,8 +22,8 @@ func (e Entry) Number(n int) int64 {
 	return keyAt(e.Key, 8*n)
 }
 
-// Text splits the key behind the text that it begins with, for tables whose keys begin with one.
-func (e Entry) Text() (text string, rest []byte) {
+// CutString splits a key that starts with a string into that string and the remainder.
+func (e Entry) CutString() (text string, rest []byte) {
 	before, rest, _ := bytes.Cut(e.Key, []byte{0, 1})
 	return string(before), rest
 }
@@ -34,19 +34,19 @@ var tableNames = map[table]string{tableMeta: "meta", tableInstance: "instance", 
 	tableDefinition: "definition", tableDefinitionByVersion: "definition-by-version", tableDefinitionByTag: "definition-by-tag",
 	tableResource: "resource", tableResourceByVersion: "resource-by-version", tableResourceByTag: "resource-by-tag",
 	tableMessage: "message", tableMessageByName: "message-by-name", tableMessageByID: "message-by-id",
-	tableMessageReached: "message-reached", tableMessageSub: "message-subscription",
+	tableMessageCorrelated: "message-reached", tableMessageSub: "message-subscription",
 	tableMessageSubByName: "message-subscription-by-name", tableProcessSub: "process-subscription",
 	tableMessageStart: "message-start", tableMessageStartLock: "message-start-lock", tableSignalSub: "signal-subscription",
 	tableSignalSubByElement: "signal-subscription-by-element", tableOutbox: "outbox", tableInbox: "inbox",
-	tableDistribution: "distribution", tableQueue: "queue", tableTurn: "turn", tableStopped: "stopped", tableAside: "aside", tableLoopItem: "loop-item", tableLoopResult: "loop-result", tableTransition: "transition", tableDone: "done", tableCondition: "condition", tableBatch: "batch", tableBatchItem: "batch-item", tableBatchSearch: "batch-search", tableBusinessID: "business-id",
+	tableDistribution: "distribution", tableQueue: "queue", tableTicket: "turn", tableStopped: "stopped", tableDeadLetter: "aside", tableLoopItem: "loop-item", tableLoopResult: "loop-result", tableTransition: "transition", tableCompensable: "done", tableCondition: "condition", tableBatchOperation: "batch", tableBatchItem: "batch-item", tableBatchSearch: "batch-search", tableBusinessID: "business-id",
 	tableInstanceByDefinition: "instance-by-definition", tableDecision: "decision",
 	tableDecisionByVersion: "decision-by-version", tableDecisionByTag: "decision-by-tag", tableVersionCounter: "version-counter",
 	tableClusterVariable: "cluster-variable", tableIdentity: "identity", tableGlobalListener: "global-listener"}
 
-// Inspect visits everything that the partition knows, table by table, for tests and tools that look at the state as a
-// whole, and for a read model that is made anew. No command may depend on it.
+// Inspect visits every entry of the partition, table by table. It is meant for tests, tools and rebuilding the read
+// model; commands must not use it.
 func (tx *Tx) Inspect(visit func(Entry)) {
-	prefix := append([]byte(nil), tx.at(0)[:2]...)
+	prefix := append([]byte(nil), tx.prefix(0)[:2]...)
 	tx.kv.Scan(prefix, successor(prefix), func(k, v []byte) bool {
 		t := table(k[2])
 		e := Entry{Table: tableNames[t], Key: append([]byte(nil), k[3:]...), Value: newEntity(t, k)}
@@ -88,14 +88,14 @@ func newEntity(t table, key []byte) codec.Fields {
 		return new(MessageSub)
 	case tableGlobalListener:
 		return new(GlobalListener)
-	case tableBatch:
+	case tableBatchOperation:
 		return new(BatchOperation)
 	case tableBatchItem:
 		return new(record.BatchItem)
 	case tableCondition:
 		return new(ConditionSub)
-	case tableDone:
-		return new(Done)
+	case tableCompensable:
+		return new(Compensable)
 	case tableTransition:
 		return new(Transition)
 	case tableProcessSub:
@@ -113,7 +113,7 @@ func newEntity(t table, key []byte) codec.Fields {
 		return new(Blob)
 	case tableLoopItem:
 		return new(loopItems)
-	case tableAside, tableLoopResult, tableBatchSearch:
+	case tableDeadLetter, tableLoopResult, tableBatchSearch:
 		return new(Blob)
 	case tableOutbox:
 		if lastKey(key) != 0 {
@@ -122,5 +122,5 @@ func newEntity(t table, key []byte) codec.Fields {
 	case tableMessageStartLock:
 		return new(reference)
 	}
-	return newWork(t)
+	return newRecordEntity(t)
 }

@@ -2,23 +2,23 @@ package state
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// Stage is how far an element instance has come in its life. The numbers are on disk; there is room between them.
+// Stage is the position of an element instance in its lifecycle. The numbers are stored and leave gaps for new stages.
 type Stage byte
 
-// An element instance goes through the stages in this order, or from any of them to Terminate, and is then gone. What a stage has done is
-// never done again: a failure leaves the instance in its stage, and it goes on from there.
+// An element instance passes through the stages in this order, or moves from any of them to Terminate. After a failure
+// it resumes in the same stage.
 const (
-	Inputs         Stage = 10 // its input mappings, and the variables of the event that began it
+	Inputs         Stage = 10 // apply input mappings and store the event's payload
 	StartListeners Stage = 20
-	Begin          Stage = 30 // evaluates what it will wait for, begins its work, then waits for events
-	Work           Stage = 40 // a job, a task, an event, its children, a called instance
-	Outputs        Stage = 50 // its output mappings, or its variables go up
+	Begin          Stage = 30 // start the work and open subscriptions
+	Work           Stage = 40 // wait for a job, user task, event, children or a called instance
+	Outputs        Stage = 50 // apply output mappings or propagate the result
 	EndListeners   Stage = 60
-	Leave          Stage = 70 // its flows are chosen, its place in its scope is given up
-	Terminate      Stage = 80 // what it has is ended, then itself
+	Leave          Stage = 70 // take the outgoing flows
+	Terminate      Stage = 80 // wait for children and canceling listeners
 )
 
-// String gives the stage's name in the API's words for states of an element.
+// String returns the API's name of the lifecycle state that includes s.
 func (s Stage) String() string {
 	switch {
 	case s == 0:
@@ -33,43 +33,43 @@ func (s Stage) String() string {
 	return "TERMINATING"
 }
 
-// Instance is one live element instance; a process instance is the instance of its process's root element and has the
-// process instance's key.
+// Instance is an active element instance. A process instance is the Instance of the process element.
 type Instance struct {
-	Key         int64
-	Process     int64 // process instance
-	Root        int64 // top process instance of the call hierarchy
-	Definition  int64 // process definition
-	Element     int32 // index in the process's elements
-	Scope       int64 // containing element instance; 0 for a process instance
-	Stage       Stage
-	StartedAt   int64
-	Tokens      int32 // in a scope: children and tokens waiting at joins
-	Locals      bool  // it has variables of its own
-	Incidents   int32 // active incidents here and below
-	Incident    int64 // its own active incident
-	Job         int64 // its open job
-	UserTask    int64
-	Called      int64 // child process instance of a call activity
-	Triggered   int32 // index+1 of the boundary event or event sub-process that interrupted it
-	TriggerVars []byte
-	Interrupted bool  // the scope takes no second interrupting trigger
-	Finished    int32 // of a multi-instance body: inner instances that have completed
-	Loop        int32 // of an inner instance: its number, from 1
-	Left        int32 // of a multi-instance body: inner instances not yet made
-	FlowIn      int32 // index+1 of the sequence flow it was entered by
-	Catches     bool  // it has open subscriptions or timers
-	Joining     int32 // in a scope: tokens waiting at inclusive joins
-	Total       int32 // of a multi-instance body: how many items there are
-	Results     int32 // of a multi-instance body: results that are not in its output collection yet
-	Listener    int32 // how many listeners of this stage have run
-	Done        bool  // something has completed in it that could be compensated
-	Compensates int64 // of a compensation handler: the event that waits for it
-	Unasked     bool  // it is ended without asking its listeners: by a modification, or cancelled for the second time
-	Fulfilled   bool  // of an ad-hoc sub-process: nothing more is started in it
-	Draining    bool  // a scope whose content is being ended: it takes no tokens any more
-	Resting     int32 // in a scope: its tokens that are on no flow, plus 1; 0: not counted, as an earlier version began it
-	Looking     Look  // in a scope: whether somebody looks for an inclusive join that can go on
+	Key        int64
+	Process    int64 // process instance
+	Root       int64 // top process instance of the call hierarchy
+	Definition int64 // process definition
+	Element    int32 // index in the process's elements
+	Scope      int64 // containing element instance; 0 for a process instance
+	Stage      Stage
+	StartedAt  int64
+	Tokens     int32 // scope: children plus tokens on flows and at joins
+	HasLocals  bool  // it has local variables
+	Incidents  int32 // number of active incidents in it and its descendants
+	Incident   int64 // its own active incident
+	Job        int64 // its open job
+	UserTask   int64
+	Called     int64 // child process instance of a call activity
+	Triggered  int32 // index+1 of the boundary event or event sub-process that interrupted it
+	// Payload is the JSON object from the event, job or task that last triggered or completed the instance.
+	Payload          []byte
+	Interrupted      bool      // scope: an interrupting event sub-process has been triggered
+	Finished         int32     // multi-instance body: number of completed inner instances
+	Loop             int32     // inner instance: loop counter, starting at 1
+	Remaining        int32     // unstarted multi-instance items, or running handlers of a compensation event
+	FlowIn           int32     // index+1 of the incoming flow, or of the element that an ad-hoc inner instance starts
+	HasSubscriptions bool      // it has open subscriptions or timers
+	Joining          int32     // scope: tokens waiting at inclusive joins
+	Total            int32     // multi-instance body: size of the input collection
+	BufferedOutputs  int32     // multi-instance body: results not yet merged into the output collection
+	Listener         int32     // number of finished execution listeners of the current stage
+	HasCompensables  bool      // scope: it has compensation records
+	Compensates      int64     // compensation handler: key of the waiting throw event
+	Forced           bool      // terminated without listeners, by a modification or a second cancellation
+	Fulfilled        bool      // ad-hoc sub-process: the completion condition is fulfilled
+	Draining         bool      // scope: its children are being terminated and it accepts no tokens
+	Resting          int32     // scope: 1 + the number of tokens that are not on a flow
+	JoinScan         ScanState // scope: state of the scan for inclusive joins that can fire
 
 	// StaleInputs is set when an incident of the activation is resolved, until the input mappings are applied again.
 	StaleInputs bool
@@ -77,17 +77,17 @@ type Instance struct {
 	ModificationsAtProgress int32
 }
 
-// Look is how far a search has come that may take many steps. The numbers are on disk.
-type Look byte
+// ScanState is the state of a scope's multi-step scan of inclusive joins. The numbers are stored.
+type ScanState byte
 
-// A scope is searched once at a time, however often that is asked for meanwhile.
+// Scan states. A scope runs one scan at a time.
 const (
-	NoLook    Look = 0
-	LookOn    Look = 1
-	LookAgain Look = 2 // and once more from the beginning
+	ScanIdle    ScanState = 0
+	ScanRunning ScanState = 1
+	ScanRepeat  ScanState = 2 // running, and another scan must follow
 )
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (i *Instance) Fields(c *codec.Codec) {
 	c.Int64(&i.Key)
 	c.Int64(&i.Process)
@@ -98,98 +98,98 @@ func (i *Instance) Fields(c *codec.Codec) {
 	c.Byte((*byte)(&i.Stage))
 	c.Int64(&i.StartedAt)
 	c.Int32(&i.Tokens)
-	c.Bool(&i.Locals)
+	c.Bool(&i.HasLocals)
 	c.Int32(&i.Incidents)
 	c.Int64(&i.Incident)
 	c.Int64(&i.Job)
 	c.Int64(&i.UserTask)
 	c.Int64(&i.Called)
 	c.Int32(&i.Triggered)
-	c.Bytes(&i.TriggerVars)
+	c.Bytes(&i.Payload)
 	c.Bool(&i.Interrupted)
 	c.Int32(&i.Finished)
 	c.Int32(&i.Loop)
-	c.Int32(&i.Left)
+	c.Int32(&i.Remaining)
 	c.Int32(&i.FlowIn)
-	c.Bool(&i.Catches)
+	c.Bool(&i.HasSubscriptions)
 	c.Bool(&i.Draining)
 	c.Int32(&i.Joining)
 	c.Int32(&i.Total)
-	c.Int32(&i.Results)
+	c.Int32(&i.BufferedOutputs)
 	c.Int32(&i.Listener)
 	c.Bool(&i.Fulfilled)
-	c.Bool(&i.Done)
+	c.Bool(&i.HasCompensables)
 	c.Int64(&i.Compensates)
-	c.Bool(&i.Unasked)
+	c.Bool(&i.Forced)
 	c.Int32(&i.Resting)
-	c.Byte((*byte)(&i.Looking))
+	c.Byte((*byte)(&i.JoinScan))
 	c.Bool(&i.StaleInputs)
 	c.Int32(&i.ModificationsAtProgress)
 }
 
-// Instance reads an element instance, nil when there is none of that key.
+// Instance returns an element instance, or nil.
 func (tx *Tx) Instance(key int64) *Instance {
 	i := new(Instance)
-	if key == 0 || !tx.get(appendKey(tx.at(tableInstance), key), i) {
+	if key == 0 || !tx.get(appendKey(tx.prefix(tableInstance), key), i) {
 		return nil
 	}
 	return i
 }
 
 // PutInstance writes an element instance.
-func (tx *Tx) PutInstance(i *Instance) { tx.put(appendKey(tx.at(tableInstance), i.Key), i) }
+func (tx *Tx) PutInstance(i *Instance) { tx.put(appendKey(tx.prefix(tableInstance), i.Key), i) }
 
-// AddChild notes that a scope contains an instance.
+// AddChild adds an element instance to the index of a scope's children.
 func (tx *Tx) AddChild(scope, child int64) {
-	tx.mark(appendKey(appendKey(tx.at(tableChild), scope), child))
+	tx.putIndex(appendKey(appendKey(tx.prefix(tableChild), scope), child))
 }
 
 // Children lists the element instances inside a scope, oldest first.
 func (tx *Tx) Children(scope int64) []int64 {
 	var out []int64
-	tx.scan(appendKey(tx.at(tableChild), scope), func(k, _ []byte) bool {
+	tx.scan(appendKey(tx.prefix(tableChild), scope), func(k, _ []byte) bool {
 		out = append(out, lastKey(k))
 		return true
 	})
 	return out
 }
 
-// ChildrenFrom lists at most limit of the element instances inside a scope whose keys are greater than after, oldest first.
-func (tx *Tx) ChildrenFrom(scope, after int64, limit int) []int64 {
+// ChildrenAfter returns up to limit children of a scope with keys above after, oldest first.
+func (tx *Tx) ChildrenAfter(scope, after int64, limit int) []int64 {
 	var out []int64
-	tx.scanFrom(appendKey(tx.at(tableChild), scope), after+1, func(k, _ []byte) bool {
+	tx.scanFrom(appendKey(tx.prefix(tableChild), scope), after+1, func(k, _ []byte) bool {
 		out = append(out, lastKey(k))
 		return len(out) < limit
 	})
 	return out
 }
 
-// DeleteInstance removes an element instance and its place in its scope.
+// DeleteInstance removes an element instance and its entry in the index of children.
 func (tx *Tx) DeleteInstance(i *Instance) {
-	tx.delete(appendKey(tx.at(tableInstance), i.Key))
+	tx.delete(appendKey(tx.prefix(tableInstance), i.Key))
 	if i.Scope != 0 {
-		tx.delete(appendKey(appendKey(tx.at(tableChild), i.Scope), i.Key))
+		tx.delete(appendKey(appendKey(tx.prefix(tableChild), i.Scope), i.Key))
 	}
 }
 
-// Process is what a process instance has beyond its root element instance.
+// Process holds the data of a process instance that other element instances do not have.
 type Process struct {
 	Key            int64
 	Parent         int64 // process instance whose call activity started it
 	ParentElement  int64 // that call activity
-	Depth          int32 // call activities above it
+	Depth          int32 // nesting depth of call activities
 	Tenant         string
-	Business       string
+	BusinessID     string
 	Tags           []string
-	Request        uint64   // who waits for its completion; 0: nobody
-	Fetch          []string // variables that one wants; nil: all
-	MessageName    string   // of the message start event that made it
-	CorrelationKey string   // the lock it holds, with MessageName; empty: none
+	Request        uint64   // request that awaits the result; 0 if none
+	Fetch          []string // variables to return to Request; nil for all
+	MessageName    string   // name of the message that started it
+	CorrelationKey string   // correlation key of its message start lock; empty if none
 	ProcessID      string
-	TerminateAfter []int32 // indexes of elements after which it ends
-	StartedBy      int64   // the message that made it: it and all older ones have reached the process
-	Conditions     int32   // conditional events that its element instances wait for
-	Starts         []Start // where it begins once its start listeners have run
+	TerminateAfter []int32 // indexes of the elements after which it is terminated
+	StartedBy      int64   // key of the message that started it
+	Conditions     int32   // number of open conditional subscriptions
+	Starts         []Start // elements to activate after the start listeners
 	Modifications  int32   // number of modifications applied so far
 }
 
@@ -199,14 +199,14 @@ type Start struct {
 	Variables []byte
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (p *Process) Fields(c *codec.Codec) {
 	c.Int64(&p.Key)
 	c.Int64(&p.Parent)
 	c.Int64(&p.ParentElement)
 	c.Int32(&p.Depth)
 	c.String(&p.Tenant)
-	c.String(&p.Business)
+	c.String(&p.BusinessID)
 	c.Strings(&p.Tags)
 	c.Uint64(&p.Request)
 	c.Strings(&p.Fetch)
@@ -220,37 +220,37 @@ func (p *Process) Fields(c *codec.Codec) {
 	c.Int32(&p.Modifications)
 }
 
-// Process reads what belongs to a process instance, nil when there is none.
+// Process returns the data of a process instance, or nil.
 func (tx *Tx) Process(key int64) *Process {
 	p := new(Process)
-	if !tx.get(appendKey(tx.at(tableProcess), key), p) {
+	if !tx.get(appendKey(tx.prefix(tableProcess), key), p) {
 		return nil
 	}
 	return p
 }
 
-// PutProcess writes it.
-func (tx *Tx) PutProcess(p *Process) { tx.put(appendKey(tx.at(tableProcess), p.Key), p) }
+// PutProcess writes the data of a process instance.
+func (tx *Tx) PutProcess(p *Process) { tx.put(appendKey(tx.prefix(tableProcess), p.Key), p) }
 
-// DeleteProcess removes it.
-func (tx *Tx) DeleteProcess(key int64) { tx.delete(appendKey(tx.at(tableProcess), key)) }
+// DeleteProcess removes the data of a process instance.
+func (tx *Tx) DeleteProcess(key int64) { tx.delete(appendKey(tx.prefix(tableProcess), key)) }
 
 func (tx *Tx) businessIDKey(tenant, processID, businessID string) []byte {
 	return tx.correlationPrefix(tableBusinessID, tenant, processID, businessID)
 }
 
-// HoldBusinessID notes that an instance of a process which nobody called has a business id.
-func (tx *Tx) HoldBusinessID(tenant, processID, businessID string, instance int64) {
-	tx.mark(appendKey(tx.businessIDKey(tenant, processID, businessID), instance))
+// AddBusinessID indexes a root process instance by its business id.
+func (tx *Tx) AddBusinessID(tenant, processID, businessID string, instance int64) {
+	tx.putIndex(appendKey(tx.businessIDKey(tenant, processID, businessID), instance))
 }
 
-// FreeBusinessID forgets it.
-func (tx *Tx) FreeBusinessID(tenant, processID, businessID string, instance int64) {
+// RemoveBusinessID reverses AddBusinessID.
+func (tx *Tx) RemoveBusinessID(tenant, processID, businessID string, instance int64) {
 	tx.delete(appendKey(tx.businessIDKey(tenant, processID, businessID), instance))
 }
 
-// BusinessIDHolder is one of the instances that have a business id, 0 when there is none.
-func (tx *Tx) BusinessIDHolder(tenant, processID, businessID string) (instance int64) {
+// InstanceByBusinessID returns the key of an active instance with a business id, or 0.
+func (tx *Tx) InstanceByBusinessID(tenant, processID, businessID string) (instance int64) {
 	tx.scan(tx.businessIDKey(tenant, processID, businessID), func(k, _ []byte) bool {
 		instance = lastKey(k)
 		return false
@@ -258,88 +258,22 @@ func (tx *Tx) BusinessIDHolder(tenant, processID, businessID string) (instance i
 	return instance
 }
 
-// AddToDefinition notes that a process instance runs on a definition.
+// AddToDefinition indexes a process instance by its definition.
 func (tx *Tx) AddToDefinition(definition, instance int64) {
-	tx.mark(appendKey(appendKey(tx.at(tableInstanceByDefinition), definition), instance))
+	tx.putIndex(appendKey(appendKey(tx.prefix(tableInstanceByDefinition), definition), instance))
 }
 
-// RemoveFromDefinition forgets it.
+// RemoveFromDefinition reverses AddToDefinition.
 func (tx *Tx) RemoveFromDefinition(definition, instance int64) {
-	tx.delete(appendKey(appendKey(tx.at(tableInstanceByDefinition), definition), instance))
+	tx.delete(appendKey(appendKey(tx.prefix(tableInstanceByDefinition), definition), instance))
 }
 
-// DefinitionInUse tells whether a process instance runs on a definition.
+// DefinitionInUse reports whether a definition has active process instances.
 func (tx *Tx) DefinitionInUse(definition int64) bool {
 	used := false
-	tx.scan(appendKey(tx.at(tableInstanceByDefinition), definition), func([]byte, []byte) bool {
+	tx.scan(appendKey(tx.prefix(tableInstanceByDefinition), definition), func([]byte, []byte) bool {
 		used = true
 		return false
 	})
 	return used
-}
-
-// Join is how many tokens wait at one incoming flow of a joining gateway.
-type Join struct{ Tokens int32 }
-
-// Fields visits the field.
-func (j *Join) Fields(c *codec.Codec) { c.Int32(&j.Tokens) }
-
-func (tx *Tx) joinKey(scope int64, gateway, flow int32) []byte {
-	k := appendKey(tx.at(tableJoin), scope)
-	return appendKey(appendKey(k, int64(gateway)), int64(flow))
-}
-
-// JoinTokens reads how many tokens wait at a flow into a gateway.
-func (tx *Tx) JoinTokens(scope int64, gateway, flow int32) int32 {
-	var j Join
-	tx.get(tx.joinKey(scope, gateway, flow), &j)
-	return j.Tokens
-}
-
-// SetJoinTokens writes it.
-func (tx *Tx) SetJoinTokens(scope int64, gateway, flow, tokens int32) {
-	if k := tx.joinKey(scope, gateway, flow); tokens == 0 {
-		tx.delete(k)
-	} else {
-		tx.put(k, &Join{tokens})
-	}
-}
-
-// EachJoin visits what waits at the joins of a scope.
-func (tx *Tx) EachJoin(scope int64, visit func(gateway, flow, tokens int32)) {
-	tx.scan(appendKey(tx.at(tableJoin), scope), func(k, v []byte) bool {
-		var j Join
-		mustDecode(v, &j)
-		visit(int32(keyAt(k, 11)), int32(keyAt(k, 19)), j.Tokens)
-		return true
-	})
-}
-
-// NextJoin finds the first gateway of a scope, from a number on, where tokens wait, and the flows by which they came.
-func (tx *Tx) NextJoin(scope int64, from int32) (gateway int32, flows []int32) {
-	tx.scanFrom(appendKey(tx.at(tableJoin), scope), int64(from), func(k, _ []byte) bool {
-		at := int32(keyAt(k, 11))
-		if len(flows) > 0 && at != gateway {
-			return false
-		}
-		gateway, flows = at, append(flows, int32(keyAt(k, 19)))
-		return true
-	})
-	return gateway, flows
-}
-
-// DropJoins forgets all tokens that wait at gateways of a scope and returns how many there were.
-func (tx *Tx) DropJoins(scope int64) (dropped int32) {
-	var keys [][]byte
-	tx.scan(appendKey(tx.at(tableJoin), scope), func(k, v []byte) bool {
-		var j Join
-		mustDecode(v, &j)
-		dropped += j.Tokens
-		keys = append(keys, append([]byte(nil), k...))
-		return true
-	})
-	for _, k := range keys {
-		tx.kv.Delete(k)
-	}
-	return dropped
 }

@@ -2,59 +2,59 @@ package state
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// The items that a multi-instance body still has to begin, and the results that are not in its output collection yet, are rows of their
-// own: neither is written again when another inner instance comes or goes.
+// Loops stores the unstarted items and buffered outputs of multi-instance bodies in separate rows, so that they are not
+// rewritten for every inner instance.
+type Loops struct{ tx *Tx }
 
-// LoopPiece is how many items lie in one row: a row for each would hold up everybody where there are tens of thousands.
-const LoopPiece = 256
+// LoopChunk is the number of input items stored in one row.
+const LoopChunk = 256
 
-// loopItems are items, as JSON.
+// loopItems is one row of input items, each as JSON.
 type loopItems struct{ Items [][]byte }
 
-// Fields visits the fields.
 func (l *loopItems) Fields(c *codec.Codec) {
 	codec.Slice(c, &l.Items, func(c *codec.Codec, item *[]byte) { c.Bytes(item) })
 }
 
-// PutLoopItems keeps a piece of the items, as JSON. The first has the number from, one more than a multiple of LoopPiece.
-func (tx *Tx) PutLoopItems(body int64, from int32, items [][]byte) {
-	tx.put(appendKey(appendKey(tx.at(tableLoopItem), body), int64(from)), &loopItems{items})
+// PutItems writes a chunk of items. from is the loop counter of the first: a multiple of LoopChunk, plus 1.
+func (ls *Loops) PutItems(body int64, from int32, items [][]byte) {
+	ls.tx.put(appendKey(appendKey(ls.tx.prefix(tableLoopItem), body), int64(from)), &loopItems{items})
 }
 
-// TakeLoopItems reads a piece of the items and removes it.
-func (tx *Tx) TakeLoopItems(body int64, from int32) [][]byte {
+// TakeItems removes and returns a chunk of items.
+func (ls *Loops) TakeItems(body int64, from int32) [][]byte {
 	var l loopItems
-	key := appendKey(appendKey(tx.at(tableLoopItem), body), int64(from))
-	tx.get(key, &l)
-	tx.delete(key)
+	key := appendKey(appendKey(ls.tx.prefix(tableLoopItem), body), int64(from))
+	ls.tx.get(key, &l)
+	ls.tx.delete(key)
 	return l.Items
 }
 
-// LoopItem reads an item by its number, and removes its piece with the last one.
-func (tx *Tx) LoopItem(body int64, number int32) []byte {
-	at := (number - 1) % LoopPiece
-	key := appendKey(appendKey(tx.at(tableLoopItem), body), int64(number-at))
+// TakeItem returns the item with a loop counter, and removes its chunk if it is the last item in it.
+func (ls *Loops) TakeItem(body int64, number int32) []byte {
+	at := (number - 1) % LoopChunk
+	key := appendKey(appendKey(ls.tx.prefix(tableLoopItem), body), int64(number-at))
 	var l loopItems
-	tx.get(key, &l)
+	ls.tx.get(key, &l)
 	if int(at) == len(l.Items)-1 {
-		tx.delete(key)
+		ls.tx.delete(key)
 	}
 	return l.Items[at]
 }
 
-// DropLoopItems removes at most limit pieces of items and tells whether there may be more.
-func (tx *Tx) DropLoopItems(body int64, limit int) (more bool) {
-	return tx.dropRows(appendKey(tx.at(tableLoopItem), body), limit)
+// DropItems removes up to limit chunks and reports whether more may remain.
+func (ls *Loops) DropItems(body int64, limit int) (more bool) {
+	return ls.tx.dropRows(appendKey(ls.tx.prefix(tableLoopItem), body), limit)
 }
 
-// PutLoopResult keeps the result of an inner instance, as JSON.
-func (tx *Tx) PutLoopResult(body int64, number int32, result []byte) {
-	tx.put(appendKey(appendKey(tx.at(tableLoopResult), body), int64(number)), &Blob{result})
+// PutResult buffers the JSON output of an inner instance.
+func (ls *Loops) PutResult(body int64, number int32, result []byte) {
+	ls.tx.put(appendKey(appendKey(ls.tx.prefix(tableLoopResult), body), int64(number)), &Blob{result})
 }
 
-// EachLoopResult visits the results, by number.
-func (tx *Tx) EachLoopResult(body int64, visit func(number int32, result []byte)) {
-	tx.scan(appendKey(tx.at(tableLoopResult), body), func(k, v []byte) bool {
+// EachResult visits the buffered outputs in order of their loop counters.
+func (ls *Loops) EachResult(body int64, visit func(number int32, result []byte)) {
+	ls.tx.scan(appendKey(ls.tx.prefix(tableLoopResult), body), func(k, v []byte) bool {
 		var b Blob
 		mustDecode(v, &b)
 		visit(int32(lastKey(k)), b.Data)
@@ -62,9 +62,9 @@ func (tx *Tx) EachLoopResult(body int64, visit func(number int32, result []byte)
 	})
 }
 
-// DropLoopResults removes the results.
-func (tx *Tx) DropLoopResults(body int64) {
-	for tx.dropRows(appendKey(tx.at(tableLoopResult), body), 1000) {
+// DropResults removes all buffered outputs.
+func (ls *Loops) DropResults(body int64) {
+	for ls.tx.dropRows(appendKey(ls.tx.prefix(tableLoopResult), body), 1000) {
 	}
 }
 

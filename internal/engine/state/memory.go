@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Memory is a KV in memory, for tests and as the oracle of other KVs: sorted keys, nothing else.
+// Memory is an in-memory KV, used in tests and as the reference for other implementations.
 type Memory struct {
 	keys   []string
 	values map[string]string
@@ -15,7 +15,7 @@ type Memory struct {
 // NewMemory returns an empty store.
 func NewMemory() *Memory { return &Memory{values: map[string]string{}} }
 
-// Clone returns a copy that changes by itself.
+// Clone returns an independent copy.
 func (m *Memory) Clone() *Memory {
 	return &Memory{keys: slices.Clone(m.keys), values: maps.Clone(m.values)}
 }
@@ -66,8 +66,8 @@ func (m *Memory) Scan(lower, upper []byte, visit func(key, value []byte) bool) {
 	}
 }
 
-// Len is the number of keys.
+// Len returns the number of keys.
 func (m *Memory) Len() int { return len(m.keys) }
 
-// Keys lists all keys, for a test that asks what was left behind.
+// Keys returns all keys in order.
 func (m *Memory) Keys() []string { return slices.Clone(m.keys) }

@@ -6,41 +6,41 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// Meta is a partition's own small state, read and written once a batch.
+// Meta holds a partition's counters and clock. It is read and written once per transaction.
 type Meta struct {
-	LastKey     int64 // counter of the last key handed out
-	Position    int64 // of the last batch
-	ClockPin    int64 // Unix milliseconds the clock stands at
-	ClockPinned bool
-	Place       int64 // last place given out in the round of those with stored steps
-	Waiting     int64 // how many owners of stored steps have a place in the round
-	Stopped     int64 // how many root process instances are stopped
-	Aside       int64 // how many things lie aside that nobody could handle; also the number of the last
+	LastKey       int64 // counter of the last generated key
+	Position      int64 // position of the last transaction
+	ClockPin      int64 // pinned time in Unix milliseconds
+	ClockPinned   bool
+	LastTicket    int64 // last scheduler ticket issued
+	WaitingQueues int64 // number of step queues that hold a ticket
+	Stopped       int64 // number of stopped root process instances
+	DeadLetters   int64 // number of dead letters, which is also the id of the last
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (m *Meta) Fields(c *codec.Codec) {
 	c.Int64(&m.LastKey)
 	c.Int64(&m.Position)
 	c.Int64(&m.ClockPin)
 	c.Bool(&m.ClockPinned)
-	c.Int64(&m.Place)
-	c.Int64(&m.Waiting)
+	c.Int64(&m.LastTicket)
+	c.Int64(&m.WaitingQueues)
 	c.Int64(&m.Stopped)
-	c.Int64(&m.Aside)
+	c.Int64(&m.DeadLetters)
 }
 
-// Meta reads the partition's own state.
+// Meta returns the partition's counters and clock.
 func (tx *Tx) Meta() Meta {
 	var m Meta
-	tx.get(tx.at(tableMeta), &m)
+	tx.get(tx.prefix(tableMeta), &m)
 	return m
 }
 
-// SetMeta writes it.
-func (tx *Tx) SetMeta(m *Meta) { tx.put(tx.at(tableMeta), m) }
+// SetMeta writes the partition's counters and clock.
+func (tx *Tx) SetMeta(m *Meta) { tx.put(tx.prefix(tableMeta), m) }
 
-// The kinds of things that become due. The numbers are on disk.
+// Values of Due.Kind. The numbers are stored.
 const (
 	DueTimer   byte = 1 // a timer event; Key is the timer
 	DueJob     byte = 2 // a job's deadline has passed
@@ -48,7 +48,7 @@ const (
 	DueMessage byte = 4 // a buffered message expires
 )
 
-// Due is one thing that happens at a time.
+// Due is an entry of the index of due times.
 type Due struct {
 	At   int64 // Unix milliseconds
 	Kind byte
@@ -56,20 +56,20 @@ type Due struct {
 }
 
 func (tx *Tx) dueKey(d Due) []byte {
-	k := binary.BigEndian.AppendUint64(tx.at(tableDue), uint64(d.At)^1<<63)
+	k := binary.BigEndian.AppendUint64(tx.prefix(tableDue), uint64(d.At)^1<<63)
 	return appendKey(append(k, d.Kind), d.Key)
 }
 
-// AddDue notes that something happens at a time.
-func (tx *Tx) AddDue(d Due) { tx.mark(tx.dueKey(d)) }
+// AddDue adds an entry to the index of due times.
+func (tx *Tx) AddDue(d Due) { tx.putIndex(tx.dueKey(d)) }
 
-// RemoveDue forgets it.
+// RemoveDue removes an entry from the index of due times.
 func (tx *Tx) RemoveDue(d Due) { tx.delete(tx.dueKey(d)) }
 
-// EachDue visits what is due from a time on, earliest first. As with EachActivatable, a caller that knows that nothing is due
-// before saves walking over what was.
+// EachDue visits the entries due at or after from, earliest first, until visit returns false. A tight lower bound
+// avoids scanning tombstones.
 func (tx *Tx) EachDue(from int64, visit func(Due) bool) {
-	prefix := tx.at(tableDue)
+	prefix := tx.prefix(tableDue)
 	lower := binary.BigEndian.AppendUint64(append([]byte(nil), prefix...), uint64(from)^1<<63)
 	upper := successor(prefix)
 	tx.key = prefix[:0]
@@ -79,8 +79,8 @@ func (tx *Tx) EachDue(from int64, visit func(Due) bool) {
 	})
 }
 
-// Blob is a value that is nothing but bytes.
+// Blob is an opaque value.
 type Blob struct{ Data []byte }
 
-// Fields visits the bytes.
+// Fields implements codec.Fields.
 func (b *Blob) Fields(c *codec.Codec) { c.Bytes(&b.Data) }

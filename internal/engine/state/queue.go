@@ -2,93 +2,100 @@ package state
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// Steps of the engine that could not be taken at once are stored under their owner: a root process instance, or 0 for the partition
-// itself. Owners with stored steps take turns.
+// Queues stores the steps that wait for a time slice, grouped by owner, and the order in which the owners are served.
+type Queues struct{ tx *Tx }
 
-// Queue is where an owner's stored steps are. Rows are numbered; steps are taken from the first and added behind the last.
+// Queue is the header of an owner's queue of steps, which are stored in the rows First to Last.
 type Queue struct {
-	Place int64 // in the round; 0: none, as the owner is stopped
-	First int64 // row; 0 when there is none
-	Last  int64
+	Ticket int64 // position in the scheduling order; 0 if the owner is stopped
+	First  int64 // 0 if the queue is empty
+	Last   int64
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (q *Queue) Fields(c *codec.Codec) {
-	c.Int64(&q.Place)
+	c.Int64(&q.Ticket)
 	c.Int64(&q.First)
 	c.Int64(&q.Last)
 }
 
-func (tx *Tx) queueKey(owner, row int64) []byte {
-	return appendKey(appendKey(tx.at(tableQueue), owner), row)
+func (qs *Queues) key(owner, row int64) []byte {
+	return appendKey(appendKey(qs.tx.prefix(tableQueue), owner), row)
 }
 
-// Queue reads where an owner's steps are; without any it is zero.
-func (tx *Tx) Queue(owner int64) (q Queue) {
-	tx.get(tx.queueKey(owner, 0), &q)
+// Header returns the header of an owner's queue, which is zero if the queue is empty.
+func (qs *Queues) Header(owner int64) (q Queue) {
+	qs.tx.get(qs.key(owner, 0), &q)
 	return q
 }
 
-// SetQueue writes it; one without steps is forgotten.
-func (tx *Tx) SetQueue(owner int64, q *Queue) {
+// SetHeader writes the header of an owner's queue, or deletes it if the queue is empty.
+func (qs *Queues) SetHeader(owner int64, q *Queue) {
 	if q.First == 0 {
-		tx.delete(tx.queueKey(owner, 0))
+		qs.tx.delete(qs.key(owner, 0))
 		return
 	}
-	tx.put(tx.queueKey(owner, 0), q)
+	qs.tx.put(qs.key(owner, 0), q)
 }
 
 // PutSteps writes a row of steps.
-func (tx *Tx) PutSteps(owner, row int64, steps []byte) { tx.put(tx.queueKey(owner, row), &Blob{steps}) }
+func (qs *Queues) PutSteps(owner, row int64, steps []byte) {
+	qs.tx.put(qs.key(owner, row), &Blob{steps})
+}
 
-// Steps reads a row of steps.
-func (tx *Tx) Steps(owner, row int64) []byte {
+// Steps returns a row of steps.
+func (qs *Queues) Steps(owner, row int64) []byte {
 	var b Blob
-	tx.get(tx.queueKey(owner, row), &b)
+	qs.tx.get(qs.key(owner, row), &b)
 	return b.Data
 }
 
-// TakeSteps reads a row of steps and removes it.
-func (tx *Tx) TakeSteps(owner, row int64) []byte {
-	steps := tx.Steps(owner, row)
-	tx.delete(tx.queueKey(owner, row))
+// TakeSteps removes and returns a row of steps.
+func (qs *Queues) TakeSteps(owner, row int64) []byte {
+	steps := qs.Steps(owner, row)
+	qs.tx.delete(qs.key(owner, row))
 	return steps
 }
 
-// AddTurn gives an owner a place in the round.
-func (tx *Tx) AddTurn(place, owner int64) {
-	tx.mark(appendKey(appendKey(tx.at(tableTurn), place), owner))
+// AddTicket adds an owner to the scheduling order.
+func (qs *Queues) AddTicket(ticket, owner int64) {
+	qs.tx.putIndex(appendKey(appendKey(qs.tx.prefix(tableTicket), ticket), owner))
 }
 
-// RemoveTurn takes it away.
-func (tx *Tx) RemoveTurn(place, owner int64) {
-	tx.delete(appendKey(appendKey(tx.at(tableTurn), place), owner))
+// RemoveTicket removes an owner from the scheduling order.
+func (qs *Queues) RemoveTicket(ticket, owner int64) {
+	qs.tx.delete(appendKey(appendKey(qs.tx.prefix(tableTicket), ticket), owner))
 }
 
-// NextTurn finds the first place between two, both included, and whose it is. A caller that knows where the places are saves walking over
-// those that were there before: a store takes long to pass what was deleted from it.
-func (tx *Tx) NextTurn(from, to int64) (place, owner int64, found bool) {
-	prefix := tx.at(tableTurn)
+// NextTicket returns the lowest ticket in [from, to] and its owner. Tight bounds avoid scanning tombstones.
+func (qs *Queues) NextTicket(from, to int64) (ticket, owner int64, found bool) {
+	prefix := qs.tx.prefix(tableTicket)
 	lower := appendKey(append([]byte(nil), prefix...), from)
 	upper := successor(appendKey(append([]byte(nil), prefix...), to))
-	tx.key = prefix[:0]
-	tx.kv.Scan(lower, upper, func(k, _ []byte) bool {
-		place, owner, found = keyAt(k, 3), lastKey(k), true
+	qs.tx.key = prefix[:0]
+	qs.tx.kv.Scan(lower, upper, func(k, _ []byte) bool {
+		ticket, owner, found = keyAt(k, 3), lastKey(k), true
 		return false
 	})
-	return place, owner, found
+	return ticket, owner, found
 }
 
-// Stop marks a root process instance on which the engine failed: nothing but cancelling is possible.
-func (tx *Tx) Stop(root int64) { tx.mark(appendKey(tx.at(tableStopped), root)) }
+// MarkStopped marks a root process instance as stopped after a panic.
+func (qs *Queues) MarkStopped(root int64) {
+	qs.tx.putIndex(appendKey(qs.tx.prefix(tableStopped), root))
+}
 
-// Stopped tells whether a root process instance is stopped.
-func (tx *Tx) Stopped(root int64) bool { return tx.has(appendKey(tx.at(tableStopped), root)) }
+// IsStopped reports whether a root process instance is stopped.
+func (qs *Queues) IsStopped(root int64) bool {
+	return qs.tx.has(appendKey(qs.tx.prefix(tableStopped), root))
+}
 
-// Unstop lifts the mark.
-func (tx *Tx) Unstop(root int64) { tx.delete(appendKey(tx.at(tableStopped), root)) }
+// UnmarkStopped reverses MarkStopped.
+func (qs *Queues) UnmarkStopped(root int64) {
+	qs.tx.delete(appendKey(qs.tx.prefix(tableStopped), root))
+}
 
-// PutAside keeps what nobody could handle.
-func (tx *Tx) PutAside(number int64, what []byte) {
-	tx.put(appendKey(tx.at(tableAside), number), &Blob{what})
+// PutDeadLetter stores work that could not be processed.
+func (qs *Queues) PutDeadLetter(number int64, data []byte) {
+	qs.tx.put(appendKey(qs.tx.prefix(tableDeadLetter), number), &Blob{data})
 }

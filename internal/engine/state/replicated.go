@@ -2,24 +2,24 @@ package state
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// Replicated names a table that all partitions hold alike: the first partition decides, the others copy.
-type Replicated table
+// ReplicatedTable identifies a table that partition 1 changes and all other partitions copy.
+type ReplicatedTable table
 
 // The replicated tables.
 const (
-	ClusterVariables = Replicated(tableClusterVariable)
-	Identity         = Replicated(tableIdentity) // the rows of internal/auth/identity
+	ClusterVariables = ReplicatedTable(tableClusterVariable)
+	Identity         = ReplicatedTable(tableIdentity) // the rows of internal/auth/identity
 )
 
-// Row is a row of a replicated table as it will be.
+// Row is a write to, or a deletion from, a replicated table.
 type Row struct {
-	Table   Replicated
+	Table   ReplicatedTable
 	ID      []byte // its key within the table
-	Value   []byte // as internal/storage/codec writes the row's type
+	Value   []byte // encoded by package codec
 	Deleted bool
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (r *Row) Fields(c *codec.Codec) {
 	c.Byte((*byte)(&r.Table))
 	c.Bytes(&r.ID)
@@ -27,9 +27,9 @@ func (r *Row) Fields(c *codec.Codec) {
 	c.Bool(&r.Deleted)
 }
 
-// Replicate writes or removes a row of a replicated table.
-func (tx *Tx) Replicate(r *Row) {
-	key := append(tx.at(table(r.Table)), r.ID...)
+// ApplyRow writes or removes a row of a replicated table.
+func (tx *Tx) ApplyRow(r *Row) {
+	key := append(tx.prefix(table(r.Table)), r.ID...)
 	if r.Deleted {
 		tx.delete(key)
 		return
@@ -39,9 +39,9 @@ func (tx *Tx) Replicate(r *Row) {
 	tx.kv.Set(key, r.Value)
 }
 
-// EachReplicated visits the rows of a replicated table, in the order of their ids, which are valid only during the call, as values are.
-func (tx *Tx) EachReplicated(t Replicated, visit func(id, value []byte)) {
-	tx.scan(tx.at(table(t)), func(k, value []byte) bool {
+// EachReplicated visits the rows of a replicated table in id order. id and value are valid only during the call.
+func (tx *Tx) EachReplicated(t ReplicatedTable, visit func(id, value []byte)) {
+	tx.scan(tx.prefix(table(t)), func(k, value []byte) bool {
 		visit(k[3:], value)
 		return true
 	})

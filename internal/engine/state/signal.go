@@ -2,7 +2,7 @@ package state
 
 import "github.com/tutti-io/tutti/internal/storage/codec"
 
-// SignalSub is a catch event, or with Instance 0 a start event, that waits for a signal.
+// SignalSub is a subscription to a signal. Instance is 0 for a start event.
 type SignalSub struct {
 	Name       string
 	Tenant     string
@@ -11,7 +11,7 @@ type SignalSub struct {
 	Element    int32
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (s *SignalSub) Fields(c *codec.Codec) {
 	c.String(&s.Name)
 	c.String(&s.Tenant)
@@ -20,37 +20,37 @@ func (s *SignalSub) Fields(c *codec.Codec) {
 	c.Int32(&s.Element)
 }
 
-func (tx *Tx) signalKey(s *SignalSub) []byte {
-	k := appendText(appendText(tx.at(tableSignalSub), s.Tenant), s.Name)
+func (ss *Subscriptions) signalKey(s *SignalSub) []byte {
+	k := appendString(appendString(ss.tx.prefix(tableSignalSub), s.Tenant), s.Name)
 	return appendKey(appendKey(appendKey(k, s.Instance), s.Definition), int64(s.Element))
 }
 
-func (tx *Tx) signalElementKey(s *SignalSub) []byte {
-	k := appendKey(appendKey(tx.at(tableSignalSubByElement), s.Instance), s.Definition)
+func (ss *Subscriptions) signalElementKey(s *SignalSub) []byte {
+	k := appendKey(appendKey(ss.tx.prefix(tableSignalSubByElement), s.Instance), s.Definition)
 	return appendKey(k, int64(s.Element))
 }
 
-// PutSignalSub writes a subscription.
-func (tx *Tx) PutSignalSub(s *SignalSub) {
-	tx.put(tx.signalKey(s), s)
-	tx.put(tx.signalElementKey(s), s)
+// PutSignal writes a signal subscription.
+func (ss *Subscriptions) PutSignal(s *SignalSub) {
+	ss.tx.put(ss.signalKey(s), s)
+	ss.tx.put(ss.signalElementKey(s), s)
 }
 
-// DeleteSignalSub removes it.
-func (tx *Tx) DeleteSignalSub(s *SignalSub) {
-	tx.delete(tx.signalKey(s))
-	tx.delete(tx.signalElementKey(s))
+// DeleteSignal removes a signal subscription.
+func (ss *Subscriptions) DeleteSignal(s *SignalSub) {
+	ss.tx.delete(ss.signalKey(s))
+	ss.tx.delete(ss.signalElementKey(s))
 }
 
-// SignalSubs lists at most limit of those who wait for a signal, behind after: start events first, then catch events by age.
-func (tx *Tx) SignalSubs(tenant, name string, after SignalSub, limit int) []*SignalSub {
-	prefix := append([]byte(nil), appendText(appendText(tx.at(tableSignalSub), tenant), name)...)
+// Signals returns up to limit subscriptions to a signal that follow after: start events first, then the others by age.
+func (ss *Subscriptions) Signals(tenant, name string, after SignalSub, limit int) []*SignalSub {
+	prefix := append([]byte(nil), appendString(appendString(ss.tx.prefix(tableSignalSub), tenant), name)...)
 	lower := prefix
 	if after.Definition != 0 {
-		lower = append(append([]byte(nil), tx.signalKey(&after)...), 0)
+		lower = append(append([]byte(nil), ss.signalKey(&after)...), 0)
 	}
 	var out []*SignalSub
-	tx.kv.Scan(lower, successor(prefix), func(_, v []byte) bool {
+	ss.tx.kv.Scan(lower, successor(prefix), func(_, v []byte) bool {
 		s := new(SignalSub)
 		mustDecode(v, s)
 		out = append(out, s)
@@ -59,18 +59,18 @@ func (tx *Tx) SignalSubs(tenant, name string, after SignalSub, limit int) []*Sig
 	return out
 }
 
-// SignalSubsOf lists what an element instance, or with instance 0 a definition's start events, wait for.
-func (tx *Tx) SignalSubsOf(instance, definition int64) []*SignalSub {
-	k := appendKey(tx.at(tableSignalSubByElement), instance)
+// SignalsOf returns the signal subscriptions of an element instance or, for instance 0, of a definition's start events.
+func (ss *Subscriptions) SignalsOf(instance, definition int64) []*SignalSub {
+	k := appendKey(ss.tx.prefix(tableSignalSubByElement), instance)
 	if instance == 0 {
 		k = appendKey(k, definition)
 	}
-	return tx.signalSubs(k)
+	return ss.scanSignals(k)
 }
 
-func (tx *Tx) signalSubs(prefix []byte) []*SignalSub {
+func (ss *Subscriptions) scanSignals(prefix []byte) []*SignalSub {
 	var out []*SignalSub
-	tx.scan(prefix, func(_, v []byte) bool {
+	ss.tx.scan(prefix, func(_, v []byte) bool {
 		s := new(SignalSub)
 		mustDecode(v, s)
 		out = append(out, s)

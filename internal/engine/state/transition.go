@@ -5,29 +5,29 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// Transition is a change of a user task that is under way while its listeners run. The task itself stays as it was until the last has.
+// Transition is a change of a user task that waits for task listeners. It is applied after the last listener.
 type Transition struct {
 	Event     byte            // a bpmn.TaskListenerEvent
-	Will      record.UserTask // what the task will be, with the corrections so far
-	Variables []byte          // of a completion or an update
-	Local     bool            // whether an update's variables stay with the task
-	Listeners []TaskListener  // in their order, as they were when it began
-	Done      int32           // how many have run
-	Request   uint64          // who is answered at the end; 0: nobody
+	Target    record.UserTask // the task after the change, including corrections so far
+	Variables []byte          // variables of a completion or update
+	Local     bool            // the variables of an update are local to the task
+	Listeners []TaskListener  // in execution order, fixed at the start
+	Finished  int32           // number of completed listeners
+	Request   uint64          // request to respond to at the end; 0 if none
 	Corrected bool            // a listener has sent corrections
 }
 
-// TaskListener is one listener of a transition: of the model, or a global one.
+// TaskListener refers to a listener of the model or describes a global listener.
 type TaskListener struct {
-	Model   int32  // index+1 among the element's task listeners; 0: it is a global one
-	Type    string // of a global one
+	Model   int32  // index+1 among the element's task listeners; 0 for a global listener
+	Type    string // job type of a global listener
 	Retries int32
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (t *Transition) Fields(c *codec.Codec) {
 	c.Byte(&t.Event)
-	c.Nested(t.Will.Fields)
+	c.Nested(t.Target.Fields)
 	c.Bytes(&t.Variables)
 	c.Bool(&t.Local)
 	codec.Slice(c, &t.Listeners, func(c *codec.Codec, l *TaskListener) {
@@ -35,24 +35,24 @@ func (t *Transition) Fields(c *codec.Codec) {
 		c.String(&l.Type)
 		c.Int32(&l.Retries)
 	})
-	c.Int32(&t.Done)
+	c.Int32(&t.Finished)
 	c.Uint64(&t.Request)
 	c.Bool(&t.Corrected)
 }
 
-// Transition reads what is under way for a user task, nil when nothing is.
+// Transition returns the transition in progress for a user task, or nil.
 func (tx *Tx) Transition(task int64) *Transition {
 	t := new(Transition)
-	if !tx.get(appendKey(tx.at(tableTransition), task), t) {
+	if !tx.get(appendKey(tx.prefix(tableTransition), task), t) {
 		return nil
 	}
 	return t
 }
 
-// PutTransition writes it.
+// PutTransition writes the transition of a user task.
 func (tx *Tx) PutTransition(task int64, t *Transition) {
-	tx.put(appendKey(tx.at(tableTransition), task), t)
+	tx.put(appendKey(tx.prefix(tableTransition), task), t)
 }
 
-// DeleteTransition ends it.
-func (tx *Tx) DeleteTransition(task int64) { tx.delete(appendKey(tx.at(tableTransition), task)) }
+// DeleteTransition removes the transition of a user task.
+func (tx *Tx) DeleteTransition(task int64) { tx.delete(appendKey(tx.prefix(tableTransition), task)) }

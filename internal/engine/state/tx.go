@@ -10,7 +10,7 @@ import (
 
 // KV is one transaction on an ordered key-value store.
 type KV interface {
-	// Get calls read with the value of key, which is valid only during the call, and tells whether there was one.
+	// Get calls read with the value of key and reports whether the key exists. The value is valid only during the call.
 	Get(key []byte, read func(value []byte)) bool
 	Set(key, value []byte)
 	Delete(key []byte)
@@ -19,7 +19,7 @@ type KV interface {
 	Scan(lower, upper []byte, visit func(key, value []byte) bool)
 }
 
-// StorageError is what a KV panics with when the store fails.
+// StorageError is the value with which a KV panics when the store fails.
 type StorageError struct {
 	Op  string
 	Err error
@@ -45,7 +45,6 @@ const (
 	tableTimer                table = 9
 	tableTimerByElement       table = 10
 	tableIncident             table = 11
-	tableIncidentByElement    table = 12
 	tableUserTask             table = 13
 	tableJoin                 table = 14
 	tableDefinition           table = 15
@@ -57,7 +56,7 @@ const (
 	tableMessage              table = 21
 	tableMessageByName        table = 22
 	tableMessageByID          table = 23
-	tableMessageReached       table = 24
+	tableMessageCorrelated    table = 24
 	tableMessageSub           table = 25
 	tableMessageSubByName     table = 26
 	tableProcessSub           table = 27
@@ -77,22 +76,32 @@ const (
 	tableVersionCounter       table = 41
 	tableClusterVariable      table = 42
 	tableIdentity             table = 43
-	tableTurn                 table = 50
-	tableAside                table = 51
+	tableTicket               table = 50
+	tableDeadLetter           table = 51
 	tableLoopItem             table = 52
 	tableLoopResult           table = 53
 	tableTransition           table = 54
-	tableDone                 table = 55
+	tableCompensable          table = 55
 	tableCondition            table = 56
-	tableBatch                table = 57
+	tableBatchOperation       table = 57
 	tableBatchItem            table = 58
 	tableGlobalListener       table = 59
 	tableBatchSearch          table = 60
 	tableBusinessID           table = 61
 )
 
-// Tx is one partition's state inside one batch. It is used by one goroutine.
+// Tx is a transaction on one partition's state. It must not be copied or used concurrently.
 type Tx struct {
+	// Groups of related tables. The remaining tables are methods of Tx.
+	BatchOperations BatchOperations
+	Deployments     Deployments
+	Joins           Joins
+	Loops           Loops
+	Messages        Messages
+	Outbox          Outbox
+	Queues          Queues
+	Subscriptions   Subscriptions
+
 	kv        KV
 	partition uint16
 	key       []byte // scratch for keys
@@ -100,26 +109,36 @@ type Tx struct {
 	writes    int
 }
 
-// NewTx returns the state of a partition as kv shows it.
+// NewTx returns a transaction on the state of a partition in kv.
 func NewTx(kv KV, partition int32) *Tx {
-	return &Tx{kv: kv, partition: uint16(partition), key: make([]byte, 0, 128), value: make([]byte, 0, 1024)}
+	tx := &Tx{kv: kv, partition: uint16(partition), key: make([]byte, 0, 128), value: make([]byte, 0, 1024)}
+	tx.BatchOperations.tx = tx
+	tx.Deployments.tx = tx
+	tx.Joins.tx = tx
+	tx.Loops.tx = tx
+	tx.Messages.tx = tx
+	tx.Outbox.tx = tx
+	tx.Queues.tx = tx
+	tx.Subscriptions.tx = tx
+	return tx
 }
 
-// Partition is the partition's number, from 1.
+// Partition returns the partition number, starting at 1.
 func (tx *Tx) Partition() int32 { return int32(tx.partition) }
 
-// Writes is how many writes were made.
+// Writes returns the number of writes so far.
 func (tx *Tx) Writes() int { return tx.writes }
 
-// at starts a key in a table, in the scratch buffer.
-func (tx *Tx) at(t table) []byte {
+// prefix starts a key of table t in the scratch buffer. The next call overwrites it.
+func (tx *Tx) prefix(t table) []byte {
 	k := binary.BigEndian.AppendUint16(tx.key[:0], tx.partition)
 	return append(k, byte(t))
 }
 
 func appendKey(k []byte, v int64) []byte { return binary.BigEndian.AppendUint64(k, uint64(v)) }
 
-func appendText(k []byte, s string) []byte {
+// appendString appends s to a key with zero bytes escaped and a terminator, which preserves the sort order.
+func appendString(k []byte, s string) []byte {
 	for i := 0; i < len(s); i++ {
 		k = append(k, s[i])
 		if s[i] == 0 {
@@ -131,7 +150,7 @@ func appendText(k []byte, s string) []byte {
 
 func keyAt(k []byte, off int) int64 { return int64(binary.BigEndian.Uint64(k[off:])) }
 
-// lastKey is the number at the end of a key.
+// lastKey returns the number at the end of a key.
 func lastKey(k []byte) int64 { return keyAt(k, len(k)-8) }
 
 // get reads the entity at key into v.
@@ -152,8 +171,8 @@ func (tx *Tx) put(key []byte, v codec.Fields) {
 	tx.kv.Set(key, tx.value)
 }
 
-// mark sets a key without a value: an index entry.
-func (tx *Tx) mark(key []byte) {
+// putIndex writes a key with an empty value.
+func (tx *Tx) putIndex(key []byte) {
 	tx.writes++
 	tx.key = key[:0]
 	tx.kv.Set(key, nil)
@@ -172,7 +191,7 @@ func (tx *Tx) scan(prefix []byte, visit func(key, value []byte) bool) {
 	tx.kv.Scan(lower, successor(lower), visit)
 }
 
-// scanFrom visits the keys that begin with prefix and go on with a number that is not below from. The visitor may use the Tx.
+// scanFrom visits the keys that consist of prefix followed by a number of at least from. visit may use the Tx.
 func (tx *Tx) scanFrom(prefix []byte, from int64, visit func(key, value []byte) bool) {
 	lower := appendKey(append([]byte(nil), prefix...), from)
 	upper := successor(prefix)
@@ -180,7 +199,7 @@ func (tx *Tx) scanFrom(prefix []byte, from int64, visit func(key, value []byte) 
 	tx.kv.Scan(lower, upper, visit)
 }
 
-// successor is the smallest key behind all keys that begin with prefix.
+// successor returns the smallest key greater than all keys that start with prefix.
 func successor(prefix []byte) []byte {
 	up := append([]byte(nil), prefix...)
 	for i := len(up) - 1; i >= 0; i-- {
@@ -197,7 +216,7 @@ func mustDecode(value []byte, v codec.Fields) {
 	}
 }
 
-// Purge forgets everything of the partition but its own small state.
+// Purge deletes all data of the partition except Meta.
 func (tx *Tx) Purge() {
 	partition := binary.BigEndian.AppendUint16(nil, tx.partition)
 	meta := append(append([]byte(nil), partition...), byte(tableMeta))

@@ -32,7 +32,7 @@ func (v *Variable) UnmappedValue() []byte {
 	return v.Value
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (v *Variable) Fields(c *codec.Codec) {
 	c.Int64(&v.Key)
 	c.Bytes(&v.Value)
@@ -41,10 +41,10 @@ func (v *Variable) Fields(c *codec.Codec) {
 }
 
 func (tx *Tx) variableKey(scope int64, name string) []byte {
-	return append(appendKey(tx.at(tableVariable), scope), name...)
+	return append(appendKey(tx.prefix(tableVariable), scope), name...)
 }
 
-// Variable reads a variable of exactly this scope, nil when it has none of that name.
+// Variable returns a local variable of a scope, or nil.
 func (tx *Tx) Variable(scope int64, name string) *Variable {
 	v := new(Variable)
 	if !tx.get(tx.variableKey(scope, name), v) {
@@ -58,9 +58,9 @@ func (tx *Tx) PutVariable(scope int64, name string, v *Variable) {
 	tx.put(tx.variableKey(scope, name), v)
 }
 
-// EachVariable visits the variables of exactly this scope, by name.
+// EachVariable visits the local variables of a scope in name order until visit returns false.
 func (tx *Tx) EachVariable(scope int64, visit func(name string, v *Variable) bool) {
-	tx.scan(appendKey(tx.at(tableVariable), scope), func(k, value []byte) bool {
+	tx.scan(appendKey(tx.prefix(tableVariable), scope), func(k, value []byte) bool {
 		v := new(Variable)
 		mustDecode(value, v)
 		return visit(string(k[11:]), v)

@@ -5,75 +5,75 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// Job reads a job, nil when there is none of that key.
+// Job returns a job, or nil.
 func (tx *Tx) Job(key int64) *record.Job {
 	j := new(record.Job)
-	if !tx.get(appendKey(tx.at(tableJob), key), j) {
+	if !tx.get(appendKey(tx.prefix(tableJob), key), j) {
 		return nil
 	}
 	return j
 }
 
-// PutJob writes a job; its place among the activatable and due ones is the caller's.
-func (tx *Tx) PutJob(j *record.Job) { tx.put(appendKey(tx.at(tableJob), j.Key), j) }
+// PutJob writes a job. The caller maintains the indexes of activatable jobs and due times.
+func (tx *Tx) PutJob(j *record.Job) { tx.put(appendKey(tx.prefix(tableJob), j.Key), j) }
 
 // DeleteJob removes a job.
-func (tx *Tx) DeleteJob(key int64) { tx.delete(appendKey(tx.at(tableJob), key)) }
+func (tx *Tx) DeleteJob(key int64) { tx.delete(appendKey(tx.prefix(tableJob), key)) }
 
 func (tx *Tx) activatableKey(tenant, jobType string, key int64) []byte {
-	return appendKey(appendText(appendText(tx.at(tableActivatable), jobType), tenant), key)
+	return appendKey(appendString(appendString(tx.prefix(tableActivatable), jobType), tenant), key)
 }
 
-// AddActivatable offers a job to workers.
+// AddActivatable adds a job to the index of activatable jobs.
 func (tx *Tx) AddActivatable(j *record.Job) {
-	tx.mark(tx.activatableKey(j.TenantID, j.Type, j.Key))
+	tx.putIndex(tx.activatableKey(j.TenantID, j.Type, j.Key))
 }
 
-// RemoveActivatable takes the offer back.
+// RemoveActivatable removes a job from the index of activatable jobs.
 func (tx *Tx) RemoveActivatable(j *record.Job) {
 	tx.delete(tx.activatableKey(j.TenantID, j.Type, j.Key))
 }
 
-// EachActivatable visits the jobs on offer of a type and tenant from a key on, oldest first, without their content. A caller that
-// knows where the oldest is saves walking over the tombs of all that were taken before.
+// EachActivatable visits the keys of activatable jobs in ascending order, starting at from, until visit returns false.
+// A tight lower bound avoids scanning tombstones.
 func (tx *Tx) EachActivatable(tenant, jobType string, from int64, visit func(key int64) bool) {
-	tx.scanFrom(appendText(appendText(tx.at(tableActivatable), jobType), tenant), from, func(k, _ []byte) bool { return visit(lastKey(k)) })
+	tx.scanFrom(appendString(appendString(tx.prefix(tableActivatable), jobType), tenant), from, func(k, _ []byte) bool { return visit(lastKey(k)) })
 }
 
-// UserTask is a user task that is open.
+// UserTask is a user task that has not ended.
 type UserTask struct{ record.UserTask }
 
-// UserTask reads a user task, nil when there is none of that key.
+// UserTask returns a user task, or nil.
 func (tx *Tx) UserTask(key int64) *UserTask {
 	t := new(UserTask)
-	if !tx.get(appendKey(tx.at(tableUserTask), key), t) {
+	if !tx.get(appendKey(tx.prefix(tableUserTask), key), t) {
 		return nil
 	}
 	return t
 }
 
 // PutUserTask writes a user task.
-func (tx *Tx) PutUserTask(t *UserTask) { tx.put(appendKey(tx.at(tableUserTask), t.Key), t) }
+func (tx *Tx) PutUserTask(t *UserTask) { tx.put(appendKey(tx.prefix(tableUserTask), t.Key), t) }
 
 // DeleteUserTask removes a user task.
-func (tx *Tx) DeleteUserTask(key int64) { tx.delete(appendKey(tx.at(tableUserTask), key)) }
+func (tx *Tx) DeleteUserTask(key int64) { tx.delete(appendKey(tx.prefix(tableUserTask), key)) }
 
-// Incident reads an incident, nil when there is none of that key.
+// Incident returns an active incident, or nil.
 func (tx *Tx) Incident(key int64) *record.Incident {
 	i := new(record.Incident)
-	if !tx.get(appendKey(tx.at(tableIncident), key), i) {
+	if !tx.get(appendKey(tx.prefix(tableIncident), key), i) {
 		return nil
 	}
 	return i
 }
 
 // PutIncident writes an incident.
-func (tx *Tx) PutIncident(i *record.Incident) { tx.put(appendKey(tx.at(tableIncident), i.Key), i) }
+func (tx *Tx) PutIncident(i *record.Incident) { tx.put(appendKey(tx.prefix(tableIncident), i.Key), i) }
 
 // DeleteIncident removes an incident.
-func (tx *Tx) DeleteIncident(key int64) { tx.delete(appendKey(tx.at(tableIncident), key)) }
+func (tx *Tx) DeleteIncident(key int64) { tx.delete(appendKey(tx.prefix(tableIncident), key)) }
 
-// Timer is a timer event that waits for its time.
+// Timer is a scheduled timer event.
 type Timer struct {
 	Key        int64
 	DueAt      int64
@@ -81,11 +81,11 @@ type Timer struct {
 	Element    int32 // index of the timer event
 	Process    int64
 	Definition int64
-	Repeats    int32  // how often it still fires, -1 without end
-	Cycle      string // what a repeating timer repeats; empty: once
+	Repeats    int32  // remaining firings; -1 for unlimited
+	Cycle      string // cycle expression; empty if the timer fires once
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (t *Timer) Fields(c *codec.Codec) {
 	c.Int64(&t.Key)
 	c.Int64(&t.DueAt)
@@ -97,7 +97,7 @@ func (t *Timer) Fields(c *codec.Codec) {
 	c.String(&t.Cycle)
 }
 
-// owner is what a timer is found by: its element instance, or its definition for a start event.
+// owner returns the key that indexes t: its element instance, or the definition of a start event.
 func (t *Timer) owner() int64 {
 	if t.Instance != 0 {
 		return t.Instance
@@ -105,33 +105,33 @@ func (t *Timer) owner() int64 {
 	return t.Definition
 }
 
-// Timer reads a timer, nil when there is none of that key.
+// Timer returns a timer, or nil.
 func (tx *Tx) Timer(key int64) *Timer {
 	t := new(Timer)
-	if !tx.get(appendKey(tx.at(tableTimer), key), t) {
+	if !tx.get(appendKey(tx.prefix(tableTimer), key), t) {
 		return nil
 	}
 	return t
 }
 
-// PutTimer starts a timer.
+// PutTimer writes a timer and its index entries.
 func (tx *Tx) PutTimer(t *Timer) {
-	tx.put(appendKey(tx.at(tableTimer), t.Key), t)
-	tx.mark(appendKey(appendKey(tx.at(tableTimerByElement), t.owner()), t.Key))
+	tx.put(appendKey(tx.prefix(tableTimer), t.Key), t)
+	tx.putIndex(appendKey(appendKey(tx.prefix(tableTimerByElement), t.owner()), t.Key))
 	tx.AddDue(Due{t.DueAt, DueTimer, t.Key})
 }
 
-// DeleteTimer stops a timer.
+// DeleteTimer removes a timer and its index entries.
 func (tx *Tx) DeleteTimer(t *Timer) {
-	tx.delete(appendKey(tx.at(tableTimer), t.Key))
-	tx.delete(appendKey(appendKey(tx.at(tableTimerByElement), t.owner()), t.Key))
+	tx.delete(appendKey(tx.prefix(tableTimer), t.Key))
+	tx.delete(appendKey(appendKey(tx.prefix(tableTimerByElement), t.owner()), t.Key))
 	tx.RemoveDue(Due{t.DueAt, DueTimer, t.Key})
 }
 
 // TimersOf lists the timers of an element instance, or of a definition's start events.
 func (tx *Tx) TimersOf(owner int64) []*Timer {
 	var out []*Timer
-	tx.scan(appendKey(tx.at(tableTimerByElement), owner), func(k, _ []byte) bool {
+	tx.scan(appendKey(tx.prefix(tableTimerByElement), owner), func(k, _ []byte) bool {
 		if t := tx.Timer(lastKey(k)); t != nil {
 			out = append(out, t)
 		}
@@ -140,8 +140,8 @@ func (tx *Tx) TimersOf(owner int64) []*Timer {
 	return out
 }
 
-// newWork makes the value of a table of this file.
-func newWork(t table) codec.Fields {
+// newRecordEntity returns an empty value for a table that stores records directly, or nil.
+func newRecordEntity(t table) codec.Fields {
 	switch t {
 	case tableJob:
 		return new(record.Job)

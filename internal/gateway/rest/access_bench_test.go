@@ -7,7 +7,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
@@ -22,7 +22,7 @@ func BenchmarkRights(b *testing.B) {
 		entries = append(entries, &identity.Authorization{Owner: many, Resource: contract.ResourceTypeProcessDefinition, ID: fmt.Sprint("p", i),
 			Permissions: []identity.Permission{"READ_PROCESS_INSTANCE"}})
 	}
-	if _, err := s.cluster.Execute(b.Context(), identity.Principal{}, &engine.Introduce{Entries: entries}); err != nil {
+	if _, err := s.cluster.Execute(b.Context(), identity.Principal{}, &globaltables.SeedIdentity{Entries: entries}); err != nil {
 		b.Fatal(err)
 	}
 	api := NewAPI(s.cluster, APIOptions{Protected: true})

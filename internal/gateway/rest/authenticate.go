@@ -144,7 +144,7 @@ var filtered = func() map[string]bool {
 }()
 
 func denied(operation string, s identity.Subject) *Problem {
-	refused := engine.Denied(operation, identity.RuleOf(operation), s)
+	refused := engine.PermissionDenied(operation, identity.RuleOf(operation), s)
 	return &Problem{Status: http.StatusForbidden, Title: string(refused.Code), Detail: refused.Message}
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 )
 
 // many is how many instances the batch operation is about.
@@ -71,7 +72,7 @@ func BenchmarkBatchOverMany(b *testing.B) {
 
 // startMany starts many instances that wait.
 func startMany(b *testing.B, s *site) {
-	cmd, refused := engine.Prepare("", []*engine.File{{Name: "simple.bpmn", Content: []byte(simpleProcesses)}})
+	cmd, refused := deployment.Prepare("", []*deployment.File{{Name: "simple.bpmn", Content: []byte(simpleProcesses)}})
 	if refused != nil {
 		b.Fatal(refused)
 	}

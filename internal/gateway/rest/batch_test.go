@@ -11,6 +11,8 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
+	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
@@ -107,8 +109,8 @@ func TestABatchOperationWhoseSearchBreaksOffHasFailed(t *testing.T) {
 	instance := ada.start("plain", `{}`)
 
 	ctx, hangUp := context.WithCancel(context.WithValue(t.Context(), requestKey{}, request{who: identity.Principal{Ref: bob}}))
-	_, err := NewAPI(s.cluster, APIOptions{}).batchOf(ctx, &engine.CreateBatch{Type: engine.BatchCancel}, search.Query{Conditions: []search.Condition{is("state", "ACTIVE")}},
-		func(context.Context, search.Query, int64) ([]engine.BatchThing, string, error) {
+	_, err := NewAPI(s.cluster, APIOptions{}).batchOf(ctx, &batchop.Create{Type: record.BatchCancel}, search.Query{Conditions: []search.Condition{is("state", "ACTIVE")}},
+		func(context.Context, search.Query, int64) ([]batchop.Item, string, error) {
 			hangUp()
 			return nil, "", errors.New("the read model is gone")
 		})
@@ -146,9 +148,9 @@ func TestABatchOperationOutlivesOverload(t *testing.T) {
 	task := s.taskOf(s.start("plain", `{}`))
 	var goOn func()
 	searches := 0
-	created, err := NewAPI(s.cluster, APIOptions{}).batchOf(t.Context(), &engine.CreateBatch{Type: engine.BatchCancel}, search.Query{Conditions: []search.Condition{is("state", "ACTIVE")}},
-		func(context.Context, search.Query, int64) ([]engine.BatchThing, string, error) {
-			things := []engine.BatchThing{{Key: engine.Key(1, 1<<40)}}
+	created, err := NewAPI(s.cluster, APIOptions{}).batchOf(t.Context(), &batchop.Create{Type: record.BatchCancel}, search.Query{Conditions: []search.Condition{is("state", "ACTIVE")}},
+		func(context.Context, search.Query, int64) ([]batchop.Item, string, error) {
+			things := []batchop.Item{{Key: engine.Key(1, 1<<40)}}
 			switch searches++; searches {
 			case 1:
 				return things, "more", nil
@@ -226,10 +228,10 @@ func TestABatchOperationGoesOnLookingAfterARestart(t *testing.T) {
 
 	ctx := context.WithValue(t.Context(), requestKey{}, request{who: identity.Principal{Ref: bob}})
 	api, pages, looking := NewAPI(s.cluster, APIOptions{}), 0, make(chan struct{})
-	created, err := api.batchOf(ctx, &engine.CreateBatch{Type: engine.BatchCancel}, search.Query{Conditions: []search.Condition{is("state", "ACTIVE"), is("hasIncident", false)}},
-		func(ctx context.Context, q search.Query, newest int64) ([]engine.BatchThing, string, error) {
+	created, err := api.batchOf(ctx, &batchop.Create{Type: record.BatchCancel}, search.Query{Conditions: []search.Condition{is("state", "ACTIVE"), is("hasIncident", false)}},
+		func(ctx context.Context, q search.Query, newest int64) ([]batchop.Item, string, error) {
 			if pages++; pages == 1 {
-				return api.finder(engine.BatchCancel)(ctx, q, newest)
+				return api.finder(record.BatchCancel)(ctx, q, newest)
 			}
 			close(looking)
 			<-ctx.Done()
@@ -279,14 +281,14 @@ func TestABatchOperationIsHeldUpAndCancelled(t *testing.T) {
 		return key
 	}
 	looking, goOn, pages := make(chan struct{}), make(chan struct{}), 0
-	created, err := NewAPI(s.cluster, APIOptions{}).batchOf(t.Context(), &engine.CreateBatch{Type: engine.BatchCancel}, search.Query{Conditions: []search.Condition{is("state", "ACTIVE")}},
-		func(ctx context.Context, _ search.Query, _ int64) ([]engine.BatchThing, string, error) {
+	created, err := NewAPI(s.cluster, APIOptions{}).batchOf(t.Context(), &batchop.Create{Type: record.BatchCancel}, search.Query{Conditions: []search.Condition{is("state", "ACTIVE")}},
+		func(ctx context.Context, _ search.Query, _ int64) ([]batchop.Item, string, error) {
 			if pages++; pages == 1 {
-				return []engine.BatchThing{{Key: key(first)}}, "more", nil
+				return []batchop.Item{{Key: key(first)}}, "more", nil
 			}
 			close(looking)
 			<-goOn
-			return []engine.BatchThing{{Key: key(second)}}, "", nil
+			return []batchop.Item{{Key: key(second)}}, "", nil
 		})
 	if err != nil {
 		t.Fatal(err)

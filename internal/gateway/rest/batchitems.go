@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
@@ -41,18 +41,18 @@ type itemSearch struct {
 }
 
 // finder looks up the next things that a query finds. The end is a cursor behind them; empty: these were the last.
-type finder func(ctx context.Context, q search.Query, newest int64) (things []engine.BatchThing, end string, err error)
+type finder func(ctx context.Context, q search.Query, newest int64) (things []batchop.Item, end string, err error)
 
 // finder is how the things for a type of batch operation are found.
 func (a *API) finder(kind string) finder {
 	switch kind {
-	case engine.BatchCancel:
+	case record.BatchCancel:
 		return a.instancesFor(is("state", "ACTIVE"), search.Condition{Field: "parentProcessInstanceKey", Op: search.Exists, Values: []any{false}})
-	case engine.BatchResolve:
+	case record.BatchResolve:
 		return a.incidentsOf(a.instancesFor(is("state", "ACTIVE"), is("hasIncident", true)))
-	case engine.BatchDelete:
+	case record.BatchDelete:
 		return a.instancesFor(search.Condition{Field: "state", Op: search.In, Values: []any{"COMPLETED", "TERMINATED"}})
-	case engine.BatchDeleteDecisions:
+	case record.BatchDeleteDecisions:
 		return a.evaluations
 	}
 	return a.instancesFor(is("state", "ACTIVE"))
@@ -89,9 +89,9 @@ func (a *API) takeUpBatches(ctx context.Context) {
 			continue
 		}
 		now := map[int64]string{}
-		var still []engine.BatchSearch
+		var still []batchop.PendingSearch
 		for _, o := range open {
-			now[o.Batch] = string(o.Rest)
+			now[o.Batch] = string(o.Cursor)
 			if rest, known := before[o.Batch]; known && rest == now[o.Batch] {
 				still = append(still, o)
 			}
@@ -101,9 +101,9 @@ func (a *API) takeUpBatches(ctx context.Context) {
 	}
 }
 
-func (a *API) goOnWith(open []engine.BatchSearch) {
+func (a *API) goOnWith(open []batchop.PendingSearch) {
 	for _, o := range open {
-		s, err := restored(o.Rest)
+		s, err := restored(o.Cursor)
 		if err != nil { // nobody was told that there is such an operation, or a later version has begun it
 			a.o.Logger.Warn("the search for the items of a batch operation cannot go on", "batchOperation", o.Batch, "error", err)
 			a.cluster.Behind(func(ctx context.Context) { a.abandon(ctx, o.Batch) })
@@ -165,7 +165,7 @@ func (a *API) goOn(s *itemSearch) {
 // abandon ends a batch operation whose things cannot be found.
 func (a *API) abandon(ctx context.Context, batch int64) {
 	_ = untilItWorks(ctx, func() error {
-		_, err := do[any](ctx, a, &engine.AbandonBatch{Key: batch})
+		_, err := do[any](ctx, a, &batchop.Abandon{Key: batch})
 		return err
 	})
 }
@@ -205,14 +205,14 @@ func (a *API) findItems(ctx context.Context, s *itemSearch) error {
 	if err != nil {
 		return err
 	}
-	cmd, next := &engine.AddItems{Batch: s.batch, Page: s.Page, Items: things}, *s
+	cmd, next := &batchop.AddItems{Batch: s.batch, Page: s.Page, Items: things}, *s
 	next.Page++
 	if next.Query.Page.After = end; end != "" {
 		if next.Newest == 0 {
 			next.Newest, err = a.newestStart(ctx)
 		}
 		if err == nil {
-			cmd.Rest, err = json.Marshal(&next)
+			cmd.Cursor, err = json.Marshal(&next)
 		}
 		if err != nil {
 			return err
@@ -232,7 +232,7 @@ func (a *API) findItems(ctx context.Context, s *itemSearch) error {
 }
 
 // thingsOf finds the next things of a batch operation by a search.
-func thingsOf[R any](ctx context.Context, a *API, q search.Query, run func(context.Context, search.Query) (search.Result[R], error), thing func(*R) engine.BatchThing) ([]engine.BatchThing, string, error) {
+func thingsOf[R any](ctx context.Context, a *API, q search.Query, run func(context.Context, search.Query) (search.Result[R], error), thing func(*R) batchop.Item) ([]batchop.Item, string, error) {
 	q.Page.Limit = itemsAtOnce
 	page, things, err := found(ctx, a, q, run, thing)
 	if err != nil || len(things) < itemsAtOnce {
@@ -243,14 +243,14 @@ func thingsOf[R any](ctx context.Context, a *API, q search.Query, run func(conte
 
 // instancesFor finds process instances that also meet what the operation needs.
 func (a *API) instancesFor(needs ...search.Condition) finder {
-	return func(ctx context.Context, q search.Query, newest int64) ([]engine.BatchThing, string, error) {
+	return func(ctx context.Context, q search.Query, newest int64) ([]batchop.Item, string, error) {
 		q.Conditions = append(q.Conditions[:len(q.Conditions):len(q.Conditions)], needs...)
 		if newest != 0 {
 			q.Conditions = append(q.Conditions, search.Condition{Field: "startDate", Op: search.Lte, Values: []any{newest}})
 		}
 		q.Sort = []search.SortField{{Field: "startDate"}} // as indexes have them: a page costs the same wherever it begins
-		return thingsOf(ctx, a, q, a.view(ctx).ProcessInstances, func(r *record.ProcessInstance) engine.BatchThing {
-			return engine.BatchThing{Key: r.Key, ProcessInstance: r.Key, RootInstance: r.RootKey, TenantID: r.TenantID, DefinitionID: r.Definition.ID}
+		return thingsOf(ctx, a, q, a.view(ctx).ProcessInstances, func(r *record.ProcessInstance) batchop.Item {
+			return batchop.Item{Key: r.Key, ProcessInstance: r.Key, RootInstance: r.RootKey, TenantID: r.TenantID, DefinitionID: r.Definition.ID}
 		})
 	}
 }
@@ -265,15 +265,15 @@ func (a *API) newestStart(ctx context.Context) (int64, error) {
 }
 
 // evaluations finds decision instances.
-func (a *API) evaluations(ctx context.Context, q search.Query, _ int64) ([]engine.BatchThing, string, error) {
-	return thingsOf(ctx, a, q, a.view(ctx).DecisionInstances, func(r *record.DecisionInstance) engine.BatchThing {
-		return engine.BatchThing{Key: r.Key, ProcessInstance: r.ProcessInstanceKey, RootInstance: r.RootProcessInstance, TenantID: r.TenantID, DefinitionID: r.DefinitionID}
+func (a *API) evaluations(ctx context.Context, q search.Query, _ int64) ([]batchop.Item, string, error) {
+	return thingsOf(ctx, a, q, a.view(ctx).DecisionInstances, func(r *record.DecisionInstance) batchop.Item {
+		return batchop.Item{Key: r.Key, ProcessInstance: r.ProcessInstanceKey, RootInstance: r.RootProcessInstance, TenantID: r.TenantID, DefinitionID: r.DefinitionID}
 	})
 }
 
 // incidentsOf finds the active incidents of process instances.
 func (a *API) incidentsOf(instances finder) finder {
-	return func(ctx context.Context, q search.Query, newest int64) ([]engine.BatchThing, string, error) {
+	return func(ctx context.Context, q search.Query, newest int64) ([]batchop.Item, string, error) {
 		in, end, err := instances(ctx, q, newest)
 		if err != nil || len(in) == 0 {
 			return nil, end, err
@@ -285,14 +285,14 @@ func (a *API) incidentsOf(instances finder) finder {
 			keys = append(keys, t.Key)
 		}
 		of := search.Query{Conditions: []search.Condition{is("state", "ACTIVE"), {Field: "processInstanceKey", Op: search.In, Values: keys}}, Page: search.Page{Limit: itemsAtOnce}}
-		var things []engine.BatchThing
+		var things []batchop.Item
 		for {
 			result, err := a.view(ctx).Incidents(ctx, of)
 			if err != nil {
 				return nil, "", searchProblem(err)
 			}
 			for _, r := range result.Items {
-				things = append(things, engine.BatchThing{Key: r.Key, ProcessInstance: r.ProcessInstance, RootInstance: r.RootInstance, TenantID: r.TenantID, DefinitionID: r.DefinitionID})
+				things = append(things, batchop.Item{Key: r.Key, ProcessInstance: r.ProcessInstance, RootInstance: r.RootInstance, TenantID: r.TenantID, DefinitionID: r.DefinitionID})
 			}
 			if len(result.Items) < itemsAtOnce {
 				return things, end, nil

@@ -7,6 +7,8 @@ import (
 	"strconv"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
+	"github.com/tutti-io/tutti/internal/engine/migration"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
@@ -15,37 +17,37 @@ import (
 // batchOperations are the operations on many things at once. The first that a filter finds are known before the answer, the others behind it.
 func (a *API) batchOperations(h *contract.Handlers) {
 	h.CancelProcessInstancesBatchOperation = func(ctx context.Context, in *contract.CancelProcessInstancesBatchOperationInput) (*contract.BatchOperationCreatedResult, error) {
-		return a.batch(ctx, &engine.CreateBatch{Type: engine.BatchCancel}, instancesLike(&in.Body.Filter))
+		return a.batch(ctx, &batchop.Create{Type: record.BatchCancel}, instancesLike(&in.Body.Filter))
 	}
 	h.ResolveIncidentsBatchOperation = func(ctx context.Context, in *contract.ResolveIncidentsBatchOperationInput) (*contract.BatchOperationCreatedResult, error) {
-		return a.batch(ctx, &engine.CreateBatch{Type: engine.BatchResolve}, instancesLike(&in.Body.Filter))
+		return a.batch(ctx, &batchop.Create{Type: record.BatchResolve}, instancesLike(&in.Body.Filter))
 	}
 	h.MigrateProcessInstancesBatchOperation = func(ctx context.Context, in *contract.MigrateProcessInstancesBatchOperationInput) (*contract.BatchOperationCreatedResult, error) {
-		cmd := &engine.CreateBatch{Type: engine.BatchMigrate, Target: int64(in.Body.MigrationPlan.TargetProcessDefinitionKey)}
+		cmd := &batchop.Create{Type: record.BatchMigrate, Target: int64(in.Body.MigrationPlan.TargetProcessDefinitionKey)}
 		for _, m := range in.Body.MigrationPlan.MappingInstructions {
-			cmd.Pairs = append(cmd.Pairs, engine.Mapped{From: m.SourceElementID, To: m.TargetElementID})
+			cmd.Mappings = append(cmd.Mappings, migration.Mapping{From: m.SourceElementID, To: m.TargetElementID})
 		}
 		return a.batch(ctx, cmd, instancesLike(&in.Body.Filter))
 	}
 	h.ModifyProcessInstancesBatchOperation = func(ctx context.Context, in *contract.ModifyProcessInstancesBatchOperationInput) (*contract.BatchOperationCreatedResult, error) {
-		cmd := &engine.CreateBatch{Type: engine.BatchModify}
+		cmd := &batchop.Create{Type: record.BatchModify}
 		for _, m := range in.Body.MoveInstructions {
-			cmd.Pairs = append(cmd.Pairs, engine.Mapped{From: m.SourceElementID, To: m.TargetElementID})
+			cmd.Mappings = append(cmd.Mappings, migration.Mapping{From: m.SourceElementID, To: m.TargetElementID})
 		}
 		return a.batch(ctx, cmd, instancesLike(&in.Body.Filter))
 	}
 	h.DeleteProcessInstancesBatchOperation = func(ctx context.Context, in *contract.DeleteProcessInstancesBatchOperationInput) (*contract.BatchOperationCreatedResult, error) {
-		return a.batch(ctx, &engine.CreateBatch{Type: engine.BatchDelete}, instancesLike(&in.Body.Filter))
+		return a.batch(ctx, &batchop.Create{Type: record.BatchDelete}, instancesLike(&in.Body.Filter))
 	}
 	h.DeleteProcessInstance = a.deleteProcessInstance
 	h.SuspendBatchOperation = func(ctx context.Context, in *contract.SuspendBatchOperationInput) error {
-		return a.onBatch(ctx, in.BatchOperationKey, func(key int64) engine.Command { return &engine.SuspendBatch{Key: key} })
+		return a.onBatch(ctx, in.BatchOperationKey, func(key int64) engine.Command { return &batchop.Suspend{Key: key} })
 	}
 	h.ResumeBatchOperation = func(ctx context.Context, in *contract.ResumeBatchOperationInput) error {
-		return a.onBatch(ctx, in.BatchOperationKey, func(key int64) engine.Command { return &engine.ResumeBatch{Key: key} })
+		return a.onBatch(ctx, in.BatchOperationKey, func(key int64) engine.Command { return &batchop.Resume{Key: key} })
 	}
 	h.CancelBatchOperation = func(ctx context.Context, in *contract.CancelBatchOperationInput) error {
-		return a.onBatch(ctx, in.BatchOperationKey, func(key int64) engine.Command { return &engine.CancelBatch{Key: key} })
+		return a.onBatch(ctx, in.BatchOperationKey, func(key int64) engine.Command { return &batchop.Cancel{Key: key} })
 	}
 	h.GetBatchOperation = func(ctx context.Context, in *contract.GetBatchOperationInput) (*contract.BatchOperationResponse, error) {
 		key, err := batchKey(in.BatchOperationKey)
@@ -73,11 +75,11 @@ func instancesLike(filter *contract.ProcessInstanceFilter) search.Query {
 }
 
 // batch makes a batch operation of all that a filter finds.
-func (a *API) batch(ctx context.Context, cmd *engine.CreateBatch, q search.Query) (*contract.BatchOperationCreatedResult, error) {
+func (a *API) batch(ctx context.Context, cmd *batchop.Create, q search.Query) (*contract.BatchOperationCreatedResult, error) {
 	return a.batchOf(ctx, cmd, q, a.finder(cmd.Type))
 }
 
-func (a *API) batchOf(ctx context.Context, cmd *engine.CreateBatch, q search.Query, find finder) (*contract.BatchOperationCreatedResult, error) {
+func (a *API) batchOf(ctx context.Context, cmd *batchop.Create, q search.Query, find finder) (*contract.BatchOperationCreatedResult, error) {
 	if len(q.Conditions) == 0 && len(q.Or) == 0 {
 		return nil, invalid("filter", "must say what is meant, but has no condition; that would be everything")
 	}
@@ -100,7 +102,7 @@ func (a *API) deleteProcessInstance(ctx context.Context, in *contract.DeleteProc
 	if err != nil {
 		return err
 	}
-	_, err = do[any](ctx, a, &engine.ForgetInstances{Keys: []int64{r.Key}, ProcessID: r.Definition.ID})
+	_, err = do[any](ctx, a, &engine.DeleteInstanceHistory{Keys: []int64{r.Key}, ProcessID: r.Definition.ID})
 	return err
 }
 
@@ -120,7 +122,7 @@ func (a *API) historyOf(ctx context.Context, in *contract.DeleteResourceInput) (
 	if err == nil {
 		q := search.Query{Conditions: []search.Condition{is("processDefinitionKey", key)}}
 		return func(ctx context.Context) (*contract.BatchOperationCreatedResult, error) {
-			return a.batch(ctx, &engine.CreateBatch{Type: engine.BatchDelete, Resource: key}, q)
+			return a.batch(ctx, &batchop.Create{Type: record.BatchDelete, Resource: key}, q)
 		}, nil
 	}
 	if errors.Is(err, search.ErrNotFound) {
@@ -134,7 +136,7 @@ func (a *API) historyOf(ctx context.Context, in *contract.DeleteResourceInput) (
 	}
 	q := search.Query{Conditions: []search.Condition{is("decisionRequirementsKey", key)}}
 	return func(ctx context.Context) (*contract.BatchOperationCreatedResult, error) {
-		return a.batch(ctx, &engine.CreateBatch{Type: engine.BatchDeleteDecisions, Resource: key}, q)
+		return a.batch(ctx, &batchop.Create{Type: record.BatchDeleteDecisions, Resource: key}, q)
 	}, nil
 }
 

@@ -5,7 +5,7 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
@@ -14,23 +14,23 @@ import (
 // clusterVariables are the operations on variables that processes share. A tenant's path is that of all tenants with the tenant in it.
 func (a *API) clusterVariables(h *contract.Handlers) {
 	h.CreateGlobalClusterVariable = func(ctx context.Context, in *contract.CreateGlobalClusterVariableInput) (*contract.ClusterVariableResult, error) {
-		return a.changeClusterVariable(ctx, engine.Create, "", in.Body.Name, in.Body.Value)
+		return a.changeClusterVariable(ctx, globaltables.Create, "", in.Body.Name, in.Body.Value)
 	}
 	h.CreateTenantClusterVariable = func(ctx context.Context, in *contract.CreateTenantClusterVariableInput) (*contract.ClusterVariableResult, error) {
-		return a.changeClusterVariable(ctx, engine.Create, in.TenantID, in.Body.Name, in.Body.Value)
+		return a.changeClusterVariable(ctx, globaltables.Create, in.TenantID, in.Body.Name, in.Body.Value)
 	}
 	h.UpdateGlobalClusterVariable = func(ctx context.Context, in *contract.UpdateGlobalClusterVariableInput) (*contract.ClusterVariableResult, error) {
-		return a.changeClusterVariable(ctx, engine.Update, "", in.Name, in.Body.Value)
+		return a.changeClusterVariable(ctx, globaltables.Update, "", in.Name, in.Body.Value)
 	}
 	h.UpdateTenantClusterVariable = func(ctx context.Context, in *contract.UpdateTenantClusterVariableInput) (*contract.ClusterVariableResult, error) {
-		return a.changeClusterVariable(ctx, engine.Update, in.TenantID, in.Name, in.Body.Value)
+		return a.changeClusterVariable(ctx, globaltables.Update, in.TenantID, in.Name, in.Body.Value)
 	}
 	h.DeleteGlobalClusterVariable = func(ctx context.Context, in *contract.DeleteGlobalClusterVariableInput) error {
-		_, err := a.changeClusterVariable(ctx, engine.Delete, "", in.Name, nil)
+		_, err := a.changeClusterVariable(ctx, globaltables.Delete, "", in.Name, nil)
 		return err
 	}
 	h.DeleteTenantClusterVariable = func(ctx context.Context, in *contract.DeleteTenantClusterVariableInput) error {
-		_, err := a.changeClusterVariable(ctx, engine.Delete, in.TenantID, in.Name, nil)
+		_, err := a.changeClusterVariable(ctx, globaltables.Delete, in.TenantID, in.Name, nil)
 		return err
 	}
 	h.GetGlobalClusterVariable = func(ctx context.Context, in *contract.GetGlobalClusterVariableInput) (*contract.ClusterVariableResult, error) {
@@ -48,8 +48,8 @@ func (a *API) clusterVariables(h *contract.Handlers) {
 	}
 }
 
-func (a *API) changeClusterVariable(ctx context.Context, change engine.Change, tenant, name string, value contract.JSON) (*contract.ClusterVariableResult, error) {
-	cmd := &engine.ChangeClusterVariable{Change: change, Tenant: tenant, Name: name, Value: bytes.Clone(value)}
+func (a *API) changeClusterVariable(ctx context.Context, change globaltables.Change, tenant, name string, value contract.JSON) (*contract.ClusterVariableResult, error) {
+	cmd := &globaltables.ChangeClusterVariable{Change: change, Tenant: tenant, Name: name, Value: bytes.Clone(value)}
 	changed, err := do[*record.ClusterVariable](ctx, a, cmd)
 	if err != nil || changed == nil {
 		return nil, err

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
@@ -24,7 +25,7 @@ func (a *API) deleteDecisionInstance(ctx context.Context, in *contract.DeleteDec
 	key := int64(in.DecisionEvaluationKey)
 	q := search.Query{Conditions: []search.Condition{is("decisionEvaluationKey", key)}, Page: search.Page{Limit: forgetAtOnce}}
 	for first := true; ; first = false {
-		cmd := &engine.ForgetDecisionInstances{}
+		cmd := &engine.DeleteDecisionHistory{}
 		_, keys, err := found(ctx, a, q, a.there(ctx).DecisionInstances, func(r *record.DecisionInstance) int64 {
 			if !slices.Contains(cmd.Decisions, r.DefinitionID) {
 				cmd.Decisions = append(cmd.Decisions, r.DefinitionID)
@@ -47,5 +48,5 @@ func (a *API) deleteDecisionInstance(ctx context.Context, in *contract.DeleteDec
 // deleteDecisionInstances begins to remove all evaluations that a filter finds.
 func (a *API) deleteDecisionInstances(ctx context.Context, in *contract.DeleteDecisionInstancesBatchOperationInput) (*contract.BatchOperationCreatedResult, error) {
 	q := search.FromRequest(&contract.DecisionInstanceSearchQuery{Filter: &in.Body.Filter})
-	return a.batch(ctx, &engine.CreateBatch{Type: engine.BatchDeleteDecisions}, q)
+	return a.batch(ctx, &batchop.Create{Type: record.BatchDeleteDecisions}, q)
 }

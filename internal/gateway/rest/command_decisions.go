@@ -89,7 +89,7 @@ func (a *API) evaluateExpression(ctx context.Context, in *contract.EvaluateExpre
 	}
 	vars := feel.TrustedJSON([]byte(orEmpty(in.Body.Variables)))
 	env := &feel.Environment{NowMillis: a.cluster.Now(), Limits: feel.Limits{Time: a.o.Expression}}
-	if slices.Contains(parsed.Variables(), engine.SharedRoot) {
+	if slices.Contains(parsed.Variables(), engine.ClusterVariableRoot) {
 		tenant, err := a.expressionsTenant(ctx, in.Body.TenantID.Value())
 		if err != nil {
 			return nil, err
@@ -120,5 +120,5 @@ func (a *API) sharedVariables(ctx context.Context, tenant string) (feel.Variable
 	if err != nil {
 		return nil, searchProblem(err)
 	}
-	return feel.VariablesMap{engine.SharedRoot: engine.SharedContext(all, own)}, nil
+	return feel.VariablesMap{engine.ClusterVariableRoot: engine.ClusterVariableContext(all, own)}, nil
 }

@@ -8,7 +8,7 @@ import (
 	"mime/multipart"
 	"net/http"
 
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
@@ -22,7 +22,7 @@ func (a *API) deployments(h *contract.Handlers) {
 		if err != nil {
 			return nil, err
 		}
-		if _, err := do[any](ctx, a, &engine.DeleteResource{Key: int64(in.ResourceKey)}); err != nil {
+		if _, err := do[any](ctx, a, &deployment.DeleteResource{Key: int64(in.ResourceKey)}); err != nil {
 			return nil, err
 		}
 		out := &contract.DeleteResourceResponse{ResourceKey: in.ResourceKey}
@@ -41,11 +41,11 @@ func (a *API) createDeployment(ctx context.Context, in *contract.CreateDeploymen
 	if err := a.checkTenant(ctx, tenant); err != nil {
 		return nil, err
 	}
-	cmd, refused := engine.Prepare(tenant, files)
+	cmd, refused := deployment.Prepare(tenant, files)
 	if refused != nil {
 		return nil, problemOf(refused)
 	}
-	out, err := do[*engine.Deployed](ctx, a, cmd)
+	out, err := do[*deployment.Deployed](ctx, a, cmd)
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func (a *API) createDeployment(ctx context.Context, in *contract.CreateDeploymen
 }
 
 // readDeployment reads the parts of a deployment: files called resources, and a tenantId.
-func (a *API) readDeployment(form *multipart.Reader) (tenant string, files []*engine.File, err error) {
+func (a *API) readDeployment(form *multipart.Reader) (tenant string, files []*deployment.File, err error) {
 	left := a.o.DeploymentLimit
 	for {
 		part, err := form.NextPart()
@@ -83,7 +83,7 @@ func (a *API) readDeployment(form *multipart.Reader) (tenant string, files []*en
 			if len(files) == maxDeploymentFiles {
 				return "", nil, invalid("resources", fmt.Sprintf("may be at most %d files", maxDeploymentFiles))
 			}
-			files = append(files, &engine.File{Name: part.FileName(), Content: content})
+			files = append(files, &deployment.File{Name: part.FileName(), Content: content})
 		case "tenantId":
 			tenant = string(content)
 		default:
@@ -96,7 +96,7 @@ func (a *API) readDeployment(form *multipart.Reader) (tenant string, files []*en
 	return tenant, files, nil
 }
 
-func deploymentResult(d *engine.Deployed) *contract.DeploymentResult {
+func deploymentResult(d *deployment.Deployed) *contract.DeploymentResult {
 	out := &contract.DeploymentResult{DeploymentKey: contract.DeploymentKey(d.Key), TenantID: d.Tenant}
 	add := func(m contract.DeploymentMetadataResult) { out.Deployments = append(out.Deployments, m) }
 	for _, p := range d.Processes {

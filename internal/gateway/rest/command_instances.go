@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
+	"github.com/tutti-io/tutti/internal/engine/migration"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
@@ -24,7 +26,7 @@ func (a *API) instances(h *contract.Handlers) {
 	}
 	h.ActivateAdHocSubProcessActivities = func(ctx context.Context, in *contract.ActivateAdHocSubProcessActivitiesInput) error {
 		key := int64(in.AdHocSubProcessInstanceKey)
-		cmd := &engine.ActivateActivities{AdHoc: key, CancelRest: in.Body.CancelRemainingInstances}
+		cmd := &engine.ActivateActivities{AdHoc: key, CancelRemaining: in.Body.CancelRemainingInstances}
 		for _, e := range in.Body.Elements {
 			cmd.Activities = append(cmd.Activities, engine.Activity{ElementID: e.ElementID, Variables: document(e.Variables)})
 		}
@@ -34,9 +36,9 @@ func (a *API) instances(h *contract.Handlers) {
 	h.ModifyProcessInstance = a.modifyProcessInstance
 	h.MigrateProcessInstance = func(ctx context.Context, in *contract.MigrateProcessInstanceInput) error {
 		key := int64(in.ProcessInstanceKey)
-		cmd := &engine.MigrateInstance{Key: key, Target: int64(in.Body.TargetProcessDefinitionKey)}
+		cmd := &migration.MigrateInstance{Key: key, Target: int64(in.Body.TargetProcessDefinitionKey)}
 		for _, m := range in.Body.MappingInstructions {
-			cmd.Mapping = append(cmd.Mapping, engine.Mapped{From: m.SourceElementID, To: m.TargetElementID})
+			cmd.Mapping = append(cmd.Mapping, migration.Mapping{From: m.SourceElementID, To: m.TargetElementID})
 		}
 		_, err := do[any](ctx, a, cmd)
 		return err
@@ -46,13 +48,13 @@ func (a *API) instances(h *contract.Handlers) {
 		return err
 	}
 	h.ResolveProcessInstanceIncidents = func(ctx context.Context, in *contract.ResolveProcessInstanceIncidentsInput) (*contract.BatchOperationCreatedResult, error) {
-		cmd := &engine.ResolveIncidentsOf{ProcessInstance: int64(in.ProcessInstanceKey)}
+		cmd := &batchop.ResolveInstanceIncidents{ProcessInstance: int64(in.ProcessInstanceKey)}
 		for {
-			done, err := do[*engine.Resolved](ctx, a, cmd)
+			done, err := do[*batchop.IncidentsResolved](ctx, a, cmd)
 			if err != nil {
 				return nil, err
 			}
-			if cmd.Before = done; done.Last == 0 {
+			if cmd.Previous = done; done.Last == 0 {
 				return &contract.BatchOperationCreatedResult{BatchOperationKey: strconv.FormatInt(done.Operation.Key, 10),
 					BatchOperationType: contract.BatchOperationTypeResolveIncident}, nil
 			}
@@ -64,7 +66,7 @@ func (a *API) createProcessInstance(ctx context.Context, in *contract.CreateProc
 	body := &in.Body
 	cmd := &engine.CreateInstance{DefinitionKey: int64(body.ProcessDefinitionKey.Value()), ProcessID: body.ProcessDefinitionID.Value(),
 		Version: body.ProcessDefinitionVersion, Variables: document(body.Variables), Tenant: body.TenantID.Value(),
-		Await: body.AwaitCompletion, Fetch: body.FetchVariables, Tags: body.Tags, Business: body.BusinessID.Value()}
+		Await: body.AwaitCompletion, Fetch: body.FetchVariables, Tags: body.Tags, BusinessID: body.BusinessID.Value()}
 	for _, s := range body.StartInstructions {
 		cmd.Start = append(cmd.Start, s.ElementID)
 	}
@@ -81,5 +83,5 @@ func (a *API) createProcessInstance(ctx context.Context, in *contract.CreateProc
 	}
 	return &contract.CreateProcessInstanceResult{ProcessDefinitionID: created.ProcessID, ProcessDefinitionVersion: created.Version,
 		TenantID: created.Tenant, Variables: orEmpty(created.Variables), ProcessDefinitionKey: contract.ProcessDefinitionKey(created.DefinitionKey),
-		ProcessInstanceKey: contract.ProcessInstanceKey(created.Key), Tags: created.Tags, BusinessID: contract.NonZero(created.Business)}, nil
+		ProcessInstanceKey: contract.ProcessInstanceKey(created.Key), Tags: created.Tags, BusinessID: contract.NonZero(created.BusinessID)}, nil
 }

@@ -53,7 +53,7 @@ func adHocResult(r *contract.JobResult) *engine.AdHocResult {
 	if r == nil {
 		return nil
 	}
-	out := &engine.AdHocResult{Fulfilled: r.IsCompletionConditionFulfilled, CancelRest: r.IsCancelRemainingInstances}
+	out := &engine.AdHocResult{Fulfilled: r.IsCompletionConditionFulfilled, CancelRemaining: r.IsCancelRemainingInstances}
 	for _, e := range r.ActivateElements {
 		out.Activate = append(out.Activate, engine.Activity{ElementID: e.ElementID.Value(), Variables: document(e.Variables)})
 	}

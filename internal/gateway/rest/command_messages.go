@@ -30,7 +30,7 @@ func (a *API) messages(h *contract.Handlers) {
 			ProcessInstanceKey: contract.ProcessInstanceKey(v.ProcessInstance)}, nil
 	}
 	h.EvaluateConditionals = func(ctx context.Context, in *contract.EvaluateConditionalsInput) (*contract.EvaluateConditionalResult, error) {
-		v, err := do[*engine.Conditioned](ctx, a, &engine.EvaluateConditionals{
+		v, err := do[*engine.ConditionalsEvaluated](ctx, a, &engine.EvaluateConditionals{
 			DefinitionKey: int64(in.Body.ProcessDefinitionKey.Value()), Tenant: in.Body.TenantID.Value(), Variables: document(in.Body.Variables)})
 		if err != nil {
 			return nil, err
@@ -46,7 +46,7 @@ func (a *API) messages(h *contract.Handlers) {
 	h.BroadcastSignal = func(ctx context.Context, in *contract.BroadcastSignalInput) (*contract.SignalBroadcastResult, error) {
 		b := &in.Body
 		cmd := &engine.BroadcastSignal{Name: b.SignalName, Variables: document(b.Variables), Tenant: b.TenantID.Value()}
-		v, err := do[*engine.Broadcasted](ctx, a, cmd)
+		v, err := do[*engine.SignalBroadcast](ctx, a, cmd)
 		if err != nil {
 			return nil, err
 		}

@@ -3,30 +3,30 @@ package rest
 import (
 	"context"
 
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/modification"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
 func (a *API) modifyProcessInstance(ctx context.Context, in *contract.ModifyProcessInstanceInput) error {
 	key := int64(in.ProcessInstanceKey)
-	cmd := &engine.ModifyInstance{Key: key}
+	cmd := &modification.ModifyInstance{Key: key}
 	for i := range in.Body.ActivateInstructions {
 		s := &in.Body.ActivateInstructions[i]
-		cmd.Activate = append(cmd.Activate, engine.Activation{ElementID: s.ElementID, Ancestor: ancestor(s.AncestorElementInstanceKey),
+		cmd.Activate = append(cmd.Activate, modification.Activation{ElementID: s.ElementID, Ancestor: ancestor(s.AncestorElementInstanceKey),
 			Variables: scopedVariables(s.VariableInstructions)})
 	}
 	for i := range in.Body.MoveInstructions {
 		s := &in.Body.MoveInstructions[i]
-		m := engine.Movement{To: engine.Activation{ElementID: s.TargetElementID, Variables: scopedVariables(s.VariableInstructions)},
-			From: engine.Termination{ElementID: s.SourceElementInstruction.SourceElementID.Value(), Instance: int64(s.SourceElementInstruction.SourceElementInstanceKey.Value())}}
+		m := modification.Movement{To: modification.Activation{ElementID: s.TargetElementID, Variables: scopedVariables(s.VariableInstructions)},
+			From: modification.Termination{ElementID: s.SourceElementInstruction.SourceElementID.Value(), Instance: int64(s.SourceElementInstruction.SourceElementInstanceKey.Value())}}
 		if scope := s.AncestorScopeInstruction; scope != nil {
 			m.To.Ancestor = ancestor(scope.AncestorElementInstanceKey)
-			m.Beside = scope.AncestorScopeType.Value() == "sourceParent"
+			m.UseSourceScope = scope.AncestorScopeType.Value() == "sourceParent"
 		}
 		cmd.Move = append(cmd.Move, m)
 	}
 	for _, s := range in.Body.TerminateInstructions {
-		cmd.Terminate = append(cmd.Terminate, engine.Termination{ElementID: s.ElementID.Value(), Instance: int64(s.ElementInstanceKey.Value())})
+		cmd.Terminate = append(cmd.Terminate, modification.Termination{ElementID: s.ElementID.Value(), Instance: int64(s.ElementInstanceKey.Value())})
 	}
 	_, err := do[any](ctx, a, cmd)
 	return err
@@ -35,9 +35,9 @@ func (a *API) modifyProcessInstance(ctx context.Context, in *contract.ModifyProc
 // ancestor reads the key of a scope; clients send -1 for none.
 func ancestor(k contract.Opt[contract.ElementInstanceKey]) int64 { return max(int64(k.Value()), 0) }
 
-func scopedVariables(list []contract.ModifyProcessInstanceVariableInstruction) (out []engine.ScopedVariables) {
+func scopedVariables(list []contract.ModifyProcessInstanceVariableInstruction) (out []modification.ScopedVariables) {
 	for _, v := range list {
-		out = append(out, engine.ScopedVariables{ScopeID: v.ScopeID, Variables: document(v.Variables)})
+		out = append(out, modification.ScopedVariables{ScopeID: v.ScopeID, Variables: document(v.Variables)})
 	}
 	return out
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
@@ -19,14 +19,14 @@ const globalListener = "global task listener"
 func (a *API) globalListeners(h *contract.Handlers) {
 	h.CreateGlobalTaskListener = func(ctx context.Context, in *contract.CreateGlobalTaskListenerInput) (*contract.GlobalTaskListenerResult, error) {
 		b := &in.Body
-		return a.changeListener(ctx, engine.Create, listenerOf(b.ID, b.Type, b.EventTypes, b.Retries, b.Priority, b.AfterNonGlobal))
+		return a.changeListener(ctx, globaltables.Create, listenerOf(b.ID, b.Type, b.EventTypes, b.Retries, b.Priority, b.AfterNonGlobal))
 	}
 	h.UpdateGlobalTaskListener = func(ctx context.Context, in *contract.UpdateGlobalTaskListenerInput) (*contract.GlobalTaskListenerResult, error) {
 		b := &in.Body
-		return a.changeListener(ctx, engine.Update, listenerOf(in.ID, b.Type, b.EventTypes, b.Retries, b.Priority, b.AfterNonGlobal))
+		return a.changeListener(ctx, globaltables.Update, listenerOf(in.ID, b.Type, b.EventTypes, b.Retries, b.Priority, b.AfterNonGlobal))
 	}
 	h.DeleteGlobalTaskListener = func(ctx context.Context, in *contract.DeleteGlobalTaskListenerInput) error {
-		_, err := do[any](ctx, a, &engine.ChangeGlobalListener{Change: engine.Delete, Listener: state.GlobalListener{ID: in.ID}})
+		_, err := do[any](ctx, a, &globaltables.ChangeGlobalListener{Change: globaltables.Delete, Listener: state.GlobalListener{ID: in.ID}})
 		return err
 	}
 	h.GetGlobalTaskListener = func(ctx context.Context, in *contract.GetGlobalTaskListenerInput) (*contract.GlobalTaskListenerResult, error) {
@@ -55,7 +55,7 @@ func (a *API) globalListeners(h *contract.Handlers) {
 }
 
 func listenerOf(id, jobType string, events []contract.GlobalTaskListenerEventType, retries, priority contract.Opt[int32], after contract.Opt[bool]) state.GlobalListener {
-	l := engine.NewGlobalListener(id, jobType, nil)
+	l := globaltables.NewGlobalListener(id, jobType, nil)
 	for _, e := range events {
 		l.Events = append(l.Events, string(e))
 	}
@@ -63,8 +63,8 @@ func listenerOf(id, jobType string, events []contract.GlobalTaskListenerEventTyp
 	return l
 }
 
-func (a *API) changeListener(ctx context.Context, change engine.Change, l state.GlobalListener) (*contract.GlobalTaskListenerResult, error) {
-	kept, err := do[*state.GlobalListener](ctx, a, &engine.ChangeGlobalListener{Change: change, Listener: l})
+func (a *API) changeListener(ctx context.Context, change globaltables.Change, l state.GlobalListener) (*contract.GlobalTaskListenerResult, error) {
+	kept, err := do[*state.GlobalListener](ctx, a, &globaltables.ChangeGlobalListener{Change: change, Listener: l})
 	if err != nil {
 		return nil, err
 	}

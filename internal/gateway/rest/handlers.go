@@ -130,12 +130,12 @@ func problemOf(err error) error {
 }
 
 var statuses = map[engine.Code]int{
-	engine.InvalidArgument: http.StatusBadRequest,
-	engine.NotFound:        http.StatusNotFound,
-	engine.InvalidState:    http.StatusConflict,
-	engine.AlreadyExists:   http.StatusConflict,
-	engine.Forbidden:       http.StatusForbidden,
-	engine.ProcessingError: http.StatusInternalServerError,
-	engine.Exhausted:       http.StatusServiceUnavailable,
-	engine.TooLate:         http.StatusGatewayTimeout,
+	engine.InvalidArgument:   http.StatusBadRequest,
+	engine.NotFound:          http.StatusNotFound,
+	engine.InvalidState:      http.StatusConflict,
+	engine.AlreadyExists:     http.StatusConflict,
+	engine.Forbidden:         http.StatusForbidden,
+	engine.ProcessingError:   http.StatusInternalServerError,
+	engine.ResourceExhausted: http.StatusServiceUnavailable,
+	engine.DeadlineExceeded:  http.StatusGatewayTimeout,
 }

@@ -5,7 +5,7 @@ import (
 	"iter"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
@@ -69,7 +69,7 @@ func (a *API) users(h *contract.Handlers) {
 		if err != nil {
 			return nil, err
 		}
-		u, err := do[*identity.User](ctx, a, &engine.ChangeUser{Change: engine.Create, User: user})
+		u, err := do[*identity.User](ctx, a, &globaltables.ChangeUser{Change: globaltables.Create, User: user})
 		if err != nil {
 			return nil, err
 		}
@@ -80,7 +80,7 @@ func (a *API) users(h *contract.Handlers) {
 		if err != nil {
 			return nil, err
 		}
-		u, err := do[*identity.User](ctx, a, &engine.CreateAdmin{User: user})
+		u, err := do[*identity.User](ctx, a, &globaltables.CreateAdmin{User: user})
 		if err != nil {
 			return nil, err
 		}
@@ -91,14 +91,14 @@ func (a *API) users(h *contract.Handlers) {
 		if password := in.Body.Password.Value(); password != "" {
 			user.Password = identity.HashPassword(password)
 		}
-		u, err := do[*identity.User](ctx, a, &engine.ChangeUser{Change: engine.Update, User: user})
+		u, err := do[*identity.User](ctx, a, &globaltables.ChangeUser{Change: globaltables.Update, User: user})
 		if err != nil {
 			return nil, err
 		}
 		return showUser(u), nil
 	}
 	h.DeleteUser = func(ctx context.Context, in *contract.DeleteUserInput) error {
-		_, err := do[any](ctx, a, &engine.ChangeUser{Change: engine.Delete, User: identity.User{Username: in.Username}})
+		_, err := do[any](ctx, a, &globaltables.ChangeUser{Change: globaltables.Delete, User: identity.User{Username: in.Username}})
 		return err
 	}
 	h.GetUser = func(ctx context.Context, in *contract.GetUserInput) (*contract.UserResult, error) {

@@ -4,18 +4,18 @@ import (
 	"context"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 // changeBody creates or updates a group, role or tenant.
-func (a *API) changeBody(ctx context.Context, change engine.Change, t identity.Type, id, name string, description contract.Opt[string]) (*identity.Body, error) {
-	return do[*identity.Body](ctx, a, &engine.ChangeBody{Change: change, Body: identity.Body{Ref: identity.Ref{Type: t, ID: id}, Name: name, Description: description.Value()}})
+func (a *API) changeBody(ctx context.Context, change globaltables.Change, t identity.Type, id, name string, description contract.Opt[string]) (*identity.Body, error) {
+	return do[*identity.Body](ctx, a, &globaltables.ChangeBody{Change: change, Body: identity.Body{Ref: identity.Ref{Type: t, ID: id}, Name: name, Description: description.Value()}})
 }
 
 func (a *API) deleteBody(ctx context.Context, t identity.Type, id string) error {
-	_, err := do[any](ctx, a, &engine.ChangeBody{Change: engine.Delete, Body: identity.Body{Ref: identity.Ref{Type: t, ID: id}}})
+	_, err := do[any](ctx, a, &globaltables.ChangeBody{Change: globaltables.Delete, Body: identity.Body{Ref: identity.Ref{Type: t, ID: id}}})
 	return err
 }
 
@@ -44,14 +44,14 @@ func showTenant(b *identity.Body) contract.TenantResult {
 
 func (a *API) groups(h *contract.Handlers) {
 	h.CreateGroup = func(ctx context.Context, in *contract.CreateGroupInput) (*contract.GroupCreateResult, error) {
-		b, err := a.changeBody(ctx, engine.Create, identity.IsGroup, in.Body.GroupID, in.Body.Name, in.Body.Description)
+		b, err := a.changeBody(ctx, globaltables.Create, identity.IsGroup, in.Body.GroupID, in.Body.Name, in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
 		return &contract.GroupCreateResult{GroupID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}, nil
 	}
 	h.UpdateGroup = func(ctx context.Context, in *contract.UpdateGroupInput) (*contract.GroupUpdateResult, error) {
-		b, err := a.changeBody(ctx, engine.Update, identity.IsGroup, in.GroupID, in.Body.Name, in.Body.Description)
+		b, err := a.changeBody(ctx, globaltables.Update, identity.IsGroup, in.GroupID, in.Body.Name, in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
@@ -75,14 +75,14 @@ func (a *API) groups(h *contract.Handlers) {
 
 func (a *API) roles(h *contract.Handlers) {
 	h.CreateRole = func(ctx context.Context, in *contract.CreateRoleInput) (*contract.RoleCreateResult, error) {
-		b, err := a.changeBody(ctx, engine.Create, identity.IsRole, in.Body.RoleID, in.Body.Name, in.Body.Description)
+		b, err := a.changeBody(ctx, globaltables.Create, identity.IsRole, in.Body.RoleID, in.Body.Name, in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
 		return &contract.RoleCreateResult{RoleID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}, nil
 	}
 	h.UpdateRole = func(ctx context.Context, in *contract.UpdateRoleInput) (*contract.RoleUpdateResult, error) {
-		b, err := a.changeBody(ctx, engine.Update, identity.IsRole, in.RoleID, in.Body.Name, in.Body.Description)
+		b, err := a.changeBody(ctx, globaltables.Update, identity.IsRole, in.RoleID, in.Body.Name, in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
@@ -106,14 +106,14 @@ func (a *API) roles(h *contract.Handlers) {
 
 func (a *API) tenants(h *contract.Handlers) {
 	h.CreateTenant = func(ctx context.Context, in *contract.CreateTenantInput) (*contract.TenantCreateResult, error) {
-		b, err := a.changeBody(ctx, engine.Create, identity.IsTenant, in.Body.TenantID, in.Body.Name, in.Body.Description)
+		b, err := a.changeBody(ctx, globaltables.Create, identity.IsTenant, in.Body.TenantID, in.Body.Name, in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
 		return &contract.TenantCreateResult{TenantID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}, nil
 	}
 	h.UpdateTenant = func(ctx context.Context, in *contract.UpdateTenantInput) (*contract.TenantUpdateResult, error) {
-		b, err := a.changeBody(ctx, engine.Update, identity.IsTenant, in.TenantID, in.Body.Name, in.Body.Description)
+		b, err := a.changeBody(ctx, globaltables.Update, identity.IsTenant, in.TenantID, in.Body.Name, in.Body.Description)
 		if err != nil {
 			return nil, err
 		}

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
@@ -16,89 +16,89 @@ func (a *API) members(h *contract.Handlers) {
 	a.searchMembers(h)
 }
 
-func (a *API) changeMember(ctx context.Context, change engine.Change, member identity.Type, memberID string, body identity.Type, bodyID string) error {
-	_, err := do[any](ctx, a, &engine.ChangeMembership{Change: change, Membership: identity.Membership{
-		Member: identity.Ref{Type: member, ID: memberID}, Body: identity.Ref{Type: body, ID: bodyID}}, Elsewhere: a.Elsewhere()})
+func (a *API) changeMember(ctx context.Context, change globaltables.Change, member identity.Type, memberID string, body identity.Type, bodyID string) error {
+	_, err := do[any](ctx, a, &globaltables.ChangeMembership{Change: change, Membership: identity.Membership{
+		Member: identity.Ref{Type: member, ID: memberID}, Body: identity.Ref{Type: body, ID: bodyID}}, ExternalTypes: a.Elsewhere()})
 	return err
 }
 
 func (a *API) groupMembers(h *contract.Handlers) {
 	h.AssignUserToGroup = func(ctx context.Context, in *contract.AssignUserToGroupInput) error {
-		return a.changeMember(ctx, engine.Create, identity.IsUser, in.Username, identity.IsGroup, in.GroupID)
+		return a.changeMember(ctx, globaltables.Create, identity.IsUser, in.Username, identity.IsGroup, in.GroupID)
 	}
 	h.UnassignUserFromGroup = func(ctx context.Context, in *contract.UnassignUserFromGroupInput) error {
-		return a.changeMember(ctx, engine.Delete, identity.IsUser, in.Username, identity.IsGroup, in.GroupID)
+		return a.changeMember(ctx, globaltables.Delete, identity.IsUser, in.Username, identity.IsGroup, in.GroupID)
 	}
 	h.AssignClientToGroup = func(ctx context.Context, in *contract.AssignClientToGroupInput) error {
-		return a.changeMember(ctx, engine.Create, identity.IsClient, in.ClientID, identity.IsGroup, in.GroupID)
+		return a.changeMember(ctx, globaltables.Create, identity.IsClient, in.ClientID, identity.IsGroup, in.GroupID)
 	}
 	h.UnassignClientFromGroup = func(ctx context.Context, in *contract.UnassignClientFromGroupInput) error {
-		return a.changeMember(ctx, engine.Delete, identity.IsClient, in.ClientID, identity.IsGroup, in.GroupID)
+		return a.changeMember(ctx, globaltables.Delete, identity.IsClient, in.ClientID, identity.IsGroup, in.GroupID)
 	}
 	h.AssignMappingRuleToGroup = func(ctx context.Context, in *contract.AssignMappingRuleToGroupInput) error {
-		return a.changeMember(ctx, engine.Create, identity.IsMappingRule, in.MappingRuleID, identity.IsGroup, in.GroupID)
+		return a.changeMember(ctx, globaltables.Create, identity.IsMappingRule, in.MappingRuleID, identity.IsGroup, in.GroupID)
 	}
 	h.UnassignMappingRuleFromGroup = func(ctx context.Context, in *contract.UnassignMappingRuleFromGroupInput) error {
-		return a.changeMember(ctx, engine.Delete, identity.IsMappingRule, in.MappingRuleID, identity.IsGroup, in.GroupID)
+		return a.changeMember(ctx, globaltables.Delete, identity.IsMappingRule, in.MappingRuleID, identity.IsGroup, in.GroupID)
 	}
 }
 
 func (a *API) roleMembers(h *contract.Handlers) {
 	h.AssignRoleToUser = func(ctx context.Context, in *contract.AssignRoleToUserInput) error {
-		return a.changeMember(ctx, engine.Create, identity.IsUser, in.Username, identity.IsRole, in.RoleID)
+		return a.changeMember(ctx, globaltables.Create, identity.IsUser, in.Username, identity.IsRole, in.RoleID)
 	}
 	h.UnassignRoleFromUser = func(ctx context.Context, in *contract.UnassignRoleFromUserInput) error {
-		return a.changeMember(ctx, engine.Delete, identity.IsUser, in.Username, identity.IsRole, in.RoleID)
+		return a.changeMember(ctx, globaltables.Delete, identity.IsUser, in.Username, identity.IsRole, in.RoleID)
 	}
 	h.AssignRoleToClient = func(ctx context.Context, in *contract.AssignRoleToClientInput) error {
-		return a.changeMember(ctx, engine.Create, identity.IsClient, in.ClientID, identity.IsRole, in.RoleID)
+		return a.changeMember(ctx, globaltables.Create, identity.IsClient, in.ClientID, identity.IsRole, in.RoleID)
 	}
 	h.UnassignRoleFromClient = func(ctx context.Context, in *contract.UnassignRoleFromClientInput) error {
-		return a.changeMember(ctx, engine.Delete, identity.IsClient, in.ClientID, identity.IsRole, in.RoleID)
+		return a.changeMember(ctx, globaltables.Delete, identity.IsClient, in.ClientID, identity.IsRole, in.RoleID)
 	}
 	h.AssignRoleToGroup = func(ctx context.Context, in *contract.AssignRoleToGroupInput) error {
-		return a.changeMember(ctx, engine.Create, identity.IsGroup, in.GroupID, identity.IsRole, in.RoleID)
+		return a.changeMember(ctx, globaltables.Create, identity.IsGroup, in.GroupID, identity.IsRole, in.RoleID)
 	}
 	h.UnassignRoleFromGroup = func(ctx context.Context, in *contract.UnassignRoleFromGroupInput) error {
-		return a.changeMember(ctx, engine.Delete, identity.IsGroup, in.GroupID, identity.IsRole, in.RoleID)
+		return a.changeMember(ctx, globaltables.Delete, identity.IsGroup, in.GroupID, identity.IsRole, in.RoleID)
 	}
 	h.AssignRoleToMappingRule = func(ctx context.Context, in *contract.AssignRoleToMappingRuleInput) error {
-		return a.changeMember(ctx, engine.Create, identity.IsMappingRule, in.MappingRuleID, identity.IsRole, in.RoleID)
+		return a.changeMember(ctx, globaltables.Create, identity.IsMappingRule, in.MappingRuleID, identity.IsRole, in.RoleID)
 	}
 	h.UnassignRoleFromMappingRule = func(ctx context.Context, in *contract.UnassignRoleFromMappingRuleInput) error {
-		return a.changeMember(ctx, engine.Delete, identity.IsMappingRule, in.MappingRuleID, identity.IsRole, in.RoleID)
+		return a.changeMember(ctx, globaltables.Delete, identity.IsMappingRule, in.MappingRuleID, identity.IsRole, in.RoleID)
 	}
 }
 
 func (a *API) tenantMembers(h *contract.Handlers) {
 	h.AssignUserToTenant = func(ctx context.Context, in *contract.AssignUserToTenantInput) error {
-		return a.changeMember(ctx, engine.Create, identity.IsUser, in.Username, identity.IsTenant, in.TenantID)
+		return a.changeMember(ctx, globaltables.Create, identity.IsUser, in.Username, identity.IsTenant, in.TenantID)
 	}
 	h.UnassignUserFromTenant = func(ctx context.Context, in *contract.UnassignUserFromTenantInput) error {
-		return a.changeMember(ctx, engine.Delete, identity.IsUser, in.Username, identity.IsTenant, in.TenantID)
+		return a.changeMember(ctx, globaltables.Delete, identity.IsUser, in.Username, identity.IsTenant, in.TenantID)
 	}
 	h.AssignClientToTenant = func(ctx context.Context, in *contract.AssignClientToTenantInput) error {
-		return a.changeMember(ctx, engine.Create, identity.IsClient, in.ClientID, identity.IsTenant, in.TenantID)
+		return a.changeMember(ctx, globaltables.Create, identity.IsClient, in.ClientID, identity.IsTenant, in.TenantID)
 	}
 	h.UnassignClientFromTenant = func(ctx context.Context, in *contract.UnassignClientFromTenantInput) error {
-		return a.changeMember(ctx, engine.Delete, identity.IsClient, in.ClientID, identity.IsTenant, in.TenantID)
+		return a.changeMember(ctx, globaltables.Delete, identity.IsClient, in.ClientID, identity.IsTenant, in.TenantID)
 	}
 	h.AssignGroupToTenant = func(ctx context.Context, in *contract.AssignGroupToTenantInput) error {
-		return a.changeMember(ctx, engine.Create, identity.IsGroup, in.GroupID, identity.IsTenant, in.TenantID)
+		return a.changeMember(ctx, globaltables.Create, identity.IsGroup, in.GroupID, identity.IsTenant, in.TenantID)
 	}
 	h.UnassignGroupFromTenant = func(ctx context.Context, in *contract.UnassignGroupFromTenantInput) error {
-		return a.changeMember(ctx, engine.Delete, identity.IsGroup, in.GroupID, identity.IsTenant, in.TenantID)
+		return a.changeMember(ctx, globaltables.Delete, identity.IsGroup, in.GroupID, identity.IsTenant, in.TenantID)
 	}
 	h.AssignMappingRuleToTenant = func(ctx context.Context, in *contract.AssignMappingRuleToTenantInput) error {
-		return a.changeMember(ctx, engine.Create, identity.IsMappingRule, in.MappingRuleID, identity.IsTenant, in.TenantID)
+		return a.changeMember(ctx, globaltables.Create, identity.IsMappingRule, in.MappingRuleID, identity.IsTenant, in.TenantID)
 	}
 	h.UnassignMappingRuleFromTenant = func(ctx context.Context, in *contract.UnassignMappingRuleFromTenantInput) error {
-		return a.changeMember(ctx, engine.Delete, identity.IsMappingRule, in.MappingRuleID, identity.IsTenant, in.TenantID)
+		return a.changeMember(ctx, globaltables.Delete, identity.IsMappingRule, in.MappingRuleID, identity.IsTenant, in.TenantID)
 	}
 	h.AssignRoleToTenant = func(ctx context.Context, in *contract.AssignRoleToTenantInput) error {
-		return a.changeMember(ctx, engine.Create, identity.IsRole, in.RoleID, identity.IsTenant, in.TenantID)
+		return a.changeMember(ctx, globaltables.Create, identity.IsRole, in.RoleID, identity.IsTenant, in.TenantID)
 	}
 	h.UnassignRoleFromTenant = func(ctx context.Context, in *contract.UnassignRoleFromTenantInput) error {
-		return a.changeMember(ctx, engine.Delete, identity.IsRole, in.RoleID, identity.IsTenant, in.TenantID)
+		return a.changeMember(ctx, globaltables.Delete, identity.IsRole, in.RoleID, identity.IsTenant, in.TenantID)
 	}
 }

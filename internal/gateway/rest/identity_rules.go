@@ -6,27 +6,27 @@ import (
 	"strconv"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
 func (a *API) mappingRules(h *contract.Handlers) {
-	change := func(ctx context.Context, change engine.Change, id, name, claim, value string) (*contract.MappingRuleCreateUpdateResult, error) {
-		r, err := do[*identity.MappingRule](ctx, a, &engine.ChangeMappingRule{Change: change, Rule: identity.MappingRule{RuleID: id, Name: name, ClaimName: claim, ClaimValue: value}})
+	change := func(ctx context.Context, change globaltables.Change, id, name, claim, value string) (*contract.MappingRuleCreateUpdateResult, error) {
+		r, err := do[*identity.MappingRule](ctx, a, &globaltables.ChangeMappingRule{Change: change, Rule: identity.MappingRule{RuleID: id, Name: name, ClaimName: claim, ClaimValue: value}})
 		if err != nil {
 			return nil, err
 		}
 		return &contract.MappingRuleCreateUpdateResult{MappingRuleID: r.RuleID, Name: r.Name, ClaimName: r.ClaimName, ClaimValue: r.ClaimValue}, nil
 	}
 	h.CreateMappingRule = func(ctx context.Context, in *contract.CreateMappingRuleInput) (*contract.MappingRuleCreateUpdateResult, error) {
-		return change(ctx, engine.Create, in.Body.MappingRuleID, in.Body.Name, in.Body.ClaimName, in.Body.ClaimValue)
+		return change(ctx, globaltables.Create, in.Body.MappingRuleID, in.Body.Name, in.Body.ClaimName, in.Body.ClaimValue)
 	}
 	h.UpdateMappingRule = func(ctx context.Context, in *contract.UpdateMappingRuleInput) (*contract.MappingRuleCreateUpdateResult, error) {
-		return change(ctx, engine.Update, in.MappingRuleID, in.Body.Name, in.Body.ClaimName, in.Body.ClaimValue)
+		return change(ctx, globaltables.Update, in.MappingRuleID, in.Body.Name, in.Body.ClaimName, in.Body.ClaimValue)
 	}
 	h.DeleteMappingRule = func(ctx context.Context, in *contract.DeleteMappingRuleInput) error {
-		_, err := do[any](ctx, a, &engine.ChangeMappingRule{Change: engine.Delete, Rule: identity.MappingRule{RuleID: in.MappingRuleID}})
+		_, err := do[any](ctx, a, &globaltables.ChangeMappingRule{Change: globaltables.Delete, Rule: identity.MappingRule{RuleID: in.MappingRuleID}})
 		return err
 	}
 	h.GetMappingRule = func(ctx context.Context, in *contract.GetMappingRuleInput) (*contract.MappingRuleResult, error) {
@@ -58,18 +58,18 @@ func (a *API) searchRules(ctx context.Context, all iter.Seq[*identity.MappingRul
 
 func (a *API) authorizations(h *contract.Handlers) {
 	h.CreateAuthorization = func(ctx context.Context, in *contract.CreateAuthorizationInput) (*contract.AuthorizationCreateResult, error) {
-		made, err := do[*identity.Authorization](ctx, a, &engine.ChangeAuthorization{Change: engine.Create, Authorization: authorization(0, &in.Body), Elsewhere: a.Elsewhere()})
+		made, err := do[*identity.Authorization](ctx, a, &globaltables.ChangeAuthorization{Change: globaltables.Create, Authorization: authorization(0, &in.Body), ExternalTypes: a.Elsewhere()})
 		if err != nil {
 			return nil, err
 		}
 		return &contract.AuthorizationCreateResult{AuthorizationKey: contract.AuthorizationKey(made.Key)}, nil
 	}
 	h.UpdateAuthorization = func(ctx context.Context, in *contract.UpdateAuthorizationInput) error {
-		_, err := do[any](ctx, a, &engine.ChangeAuthorization{Change: engine.Update, Authorization: authorization(int64(in.AuthorizationKey), &in.Body), Elsewhere: a.Elsewhere()})
+		_, err := do[any](ctx, a, &globaltables.ChangeAuthorization{Change: globaltables.Update, Authorization: authorization(int64(in.AuthorizationKey), &in.Body), ExternalTypes: a.Elsewhere()})
 		return err
 	}
 	h.DeleteAuthorization = func(ctx context.Context, in *contract.DeleteAuthorizationInput) error {
-		_, err := do[any](ctx, a, &engine.ChangeAuthorization{Change: engine.Delete, Authorization: identity.Authorization{Key: int64(in.AuthorizationKey)}})
+		_, err := do[any](ctx, a, &globaltables.ChangeAuthorization{Change: globaltables.Delete, Authorization: identity.Authorization{Key: int64(in.AuthorizationKey)}})
 		return err
 	}
 	h.GetAuthorization = func(ctx context.Context, in *contract.GetAuthorizationInput) (*contract.AuthorizationResult, error) {

@@ -13,7 +13,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/auth/oidc"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
@@ -161,7 +161,7 @@ func newMatrix(t *testing.T) *matrix {
 	join(identity.IsClient, "robot", crew, clerk, north)
 	join(identity.IsGroup, "crew", clerk, north)
 	join(identity.IsRole, "clerk", north)
-	if _, err := s.cluster.Execute(t.Context(), identity.Principal{}, &engine.Introduce{Entries: entries}); err != nil {
+	if _, err := s.cluster.Execute(t.Context(), identity.Principal{}, &globaltables.SeedIdentity{Entries: entries}); err != nil {
 		t.Fatal(err)
 	}
 	return m
@@ -270,7 +270,7 @@ func (m *matrix) grants(rule identity.Rule, id string) (given []*identity.Author
 func (m *matrix) take(given []*identity.Authorization) {
 	for _, a := range given {
 		_, err := m.site.cluster.Execute(m.t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.IsUser, ID: "ada"}},
-			&engine.ChangeAuthorization{Change: engine.Delete, Authorization: *a})
+			&globaltables.ChangeAuthorization{Change: globaltables.Delete, Authorization: *a})
 		if err != nil {
 			m.t.Fatal(err)
 		}

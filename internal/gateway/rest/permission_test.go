@@ -8,7 +8,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
@@ -101,7 +101,7 @@ func TestNobodyTakesThePlaceOfTheLastAdministrator(t *testing.T) {
 func (s *site) grant(owner identity.Ref, with identity.Resource, id string, do ...identity.Permission) *identity.Authorization {
 	s.t.Helper()
 	v, err := s.cluster.Execute(s.t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.IsUser, ID: "ada"}},
-		&engine.ChangeAuthorization{Change: engine.Create, Authorization: identity.Authorization{Owner: owner, Resource: with, ID: id, Permissions: do}})
+		&globaltables.ChangeAuthorization{Change: globaltables.Create, Authorization: identity.Authorization{Owner: owner, Resource: with, ID: id, Permissions: do}})
 	if err != nil {
 		s.t.Fatal(err)
 	}

@@ -16,7 +16,7 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/auth/oidc"
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
 
 // identityProvider is one that others wrote.
@@ -58,7 +58,7 @@ func provided(t *testing.T, c oidc.Config) (*site, *mockoidc.MockOIDC, APIOption
 	}
 	o := APIOptions{Protected: true, Provider: provider}
 	s := open(t, cluster.Options{Checks: identity.Checks{Authorizations: true}}, o)
-	_, err = s.cluster.Execute(t.Context(), identity.Principal{}, &engine.Introduce{Elsewhere: []identity.Type{identity.IsUser}, Entries: []identity.Entry{
+	_, err = s.cluster.Execute(t.Context(), identity.Principal{}, &globaltables.SeedIdentity{ExternalTypes: []identity.Type{identity.IsUser}, Entries: []identity.Entry{
 		&identity.Membership{Member: identity.Ref{Type: identity.IsUser, ID: "ada"}, Body: identity.Ref{Type: identity.IsRole, ID: identity.Admin}}}})
 	if err != nil {
 		t.Fatal(err)

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/audit"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
@@ -52,7 +52,7 @@ var lastParameter = regexp.MustCompile(`.*\{(\w+)\}`)
 
 // keepRefusal puts into the audit log that somebody may not use an operation with anything. What is refused later the engine keeps itself.
 func (a *API) keepRefusal(op *contract.Operation, r *http.Request, who identity.Principal) {
-	if who.ID == "" || !engine.IsAudited(op.ID) {
+	if who.ID == "" || !audit.IsAudited(op.ID) {
 		return
 	}
 	keep, missed := a.refusals.take(who.Ref)
@@ -62,7 +62,7 @@ func (a *API) keepRefusal(op *contract.Operation, r *http.Request, who identity.
 	if !keep {
 		return
 	}
-	cmd := &engine.KeepRefusal{Refused: op.ID}
+	cmd := &audit.RecordDenial{Operation: op.ID}
 	if names := lastParameter.FindStringSubmatch(op.Path); names != nil {
 		entity := r.PathValue(names[1])
 		cmd.Entity = strings.ToValidUTF8(entity[:min(len(entity), 256)], "")

@@ -18,6 +18,7 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/auth/oidc"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
 
 const (
@@ -128,7 +129,7 @@ func (s *Sessions) find(r *http.Request) (*identity.Session, bool) {
 	if seen && now.Sub(used) > idle || now.UnixMilli()-found.Began > longest.Milliseconds() {
 		return nil, false
 	}
-	if !seen && len(s.used) >= engine.MaxSessions {
+	if !seen && len(s.used) >= globaltables.MaxSessions {
 		for id := range s.used {
 			if s.api.cluster.Directory().Session(id) == nil {
 				delete(s.used, id)
@@ -182,7 +183,7 @@ func credentials(w http.ResponseWriter, r *http.Request) (username, password str
 func (s *Sessions) enter(w http.ResponseWriter, r *http.Request, who identity.Session) *Problem {
 	token, now := rand.Text()+rand.Text(), s.now()
 	who.ID, who.Began = digest(token), now.UnixMilli()
-	if err := s.api.execute(r, identity.Principal{}, &engine.OpenSession{Session: who, Before: now.Add(-longest).UnixMilli()}); err != nil {
+	if err := s.api.execute(r, identity.Principal{}, &globaltables.OpenSession{Session: who, ExpireBefore: now.Add(-longest).UnixMilli()}); err != nil {
 		return err
 	}
 	http.SetCookie(w, cookie(r, sessionCookie, token, 0))
@@ -206,7 +207,7 @@ func (s *Sessions) logout(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if found, ok := s.find(r); ok {
-		if p := s.api.execute(r, identity.Principal{}, &engine.EndSession{ID: found.ID}); p != nil {
+		if p := s.api.execute(r, identity.Principal{}, &globaltables.EndSession{ID: found.ID}); p != nil {
 			s.refuse(w, r, p)
 			return
 		}

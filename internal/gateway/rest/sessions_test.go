@@ -13,7 +13,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
 
 // browser is somebody in front of a server with sessions, who follows no redirect by himself.
@@ -148,11 +148,11 @@ func TestSessionsHaveABound(t *testing.T) {
 	if n := open(); n != 100 {
 		t.Errorf("one user has %d sessions, want 100", n)
 	}
-	for i := range engine.MaxSessions {
+	for i := range globaltables.MaxSessions {
 		enter(fmt.Sprint(i))
 	}
-	if n := open(); n != engine.MaxSessions {
-		t.Errorf("%d sessions are open, want %d", n, engine.MaxSessions)
+	if n := open(); n != globaltables.MaxSessions {
+		t.Errorf("%d sessions are open, want %d", n, globaltables.MaxSessions)
 	}
 	sessions.now = func() time.Time { return time.Now().Add(longest + time.Minute) }
 	if enter("ada"); open() != 1 {

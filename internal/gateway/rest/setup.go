@@ -9,6 +9,7 @@ import (
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
@@ -108,7 +109,7 @@ func (s *Sessions) setup(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	user := identity.User{Username: content.Username, Password: identity.HashPassword(password)}
-	if _, err := s.api.cluster.Execute(r.Context(), identity.Principal{}, &engine.CreateAdmin{User: user}); err != nil {
+	if _, err := s.api.cluster.Execute(r.Context(), identity.Principal{}, &globaltables.CreateAdmin{User: user}); err != nil {
 		var refused *engine.Rejection
 		if content.Wrong = "That did not work: try again."; errors.As(err, &refused) {
 			content.Wrong = refused.Message

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
 
 // view is what somebody keeps, as the console knows it.
@@ -43,7 +43,7 @@ func (a *API) below(path string, next http.Handler, serve func(w http.ResponseWr
 }
 
 func (a *API) keptViews(w http.ResponseWriter, r *http.Request, who identity.Principal, name string) *Problem {
-	cmd := &engine.KeepView{View: identity.View{Owner: who.ID, Name: name}}
+	cmd := &globaltables.SaveView{View: identity.View{Owner: who.ID, Name: name}}
 	switch {
 	case r.Method == http.MethodGet && name == "":
 		all := []view{}
@@ -60,7 +60,7 @@ func (a *API) keptViews(w http.ResponseWriter, r *http.Request, who identity.Pri
 		}
 		cmd.View.Address = given.Address
 	case r.Method == http.MethodDelete && name != "":
-		cmd.Gone = true
+		cmd.Delete = true
 	default:
 		return problemf(http.StatusMethodNotAllowed, TitleMethodNotAllowed, "expected GET for all views, PUT or DELETE for one by its name")
 	}

@@ -1,0 +1,11 @@
+package batchop
+
+import (
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/codectest"
+)
+
+func TestNestedStructsCanGainFields(t *testing.T) {
+	codectest.CheckNested(t, new(itemPlan))
+}

@@ -1,0 +1,199 @@
+package commands
+
+import (
+	"cmp"
+
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/audit"
+	"github.com/tutti-io/tutti/internal/engine/batchop"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
+	"github.com/tutti-io/tutti/internal/engine/migration"
+	"github.com/tutti-io/tutti/internal/engine/modification"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
+)
+
+// entriesBefore returns the audit entries that must be read before cmd runs, because it may delete their entities.
+func entriesBefore(tx *engine.Tx, cmd engine.Command) []record.Audit {
+	switch c := cmd.(type) {
+	case *engine.AssignTask:
+		e := taskEntry(tx, c.Key, cmp.Or(c.Action, "assign"))
+		if e != nil {
+			e[0].RelatedType, e[0].RelatedKey = string(identity.IsUser), c.Assignee
+		}
+		return e
+	case *engine.UnassignTask:
+		return taskEntry(tx, c.Key, "unassign")
+	case *engine.UpdateTask:
+		return taskEntry(tx, c.Key, cmp.Or(c.Action, "update"))
+	case *engine.CompleteTask:
+		return taskEntry(tx, c.Key, cmp.Or(c.Action, "complete"))
+	case *engine.ResolveIncident:
+		return audit.IncidentEntry(tx, c.Key)
+	case *engine.CancelInstance:
+		return audit.InstanceEntry(tx, c.Key)
+	case *modification.ModifyInstance:
+		return audit.InstanceEntry(tx, c.Key)
+	case *migration.MigrateInstance:
+		return audit.InstanceEntry(tx, c.Key)
+	case *batchop.Suspend:
+		return batchOperationEntry(tx, c.Key)
+	case *batchop.Resume:
+		return batchOperationEntry(tx, c.Key)
+	case *batchop.Cancel:
+		return batchOperationEntry(tx, c.Key)
+	case *deployment.DeleteResource:
+		if d := tx.State.Deployments.Definition(c.Key); d != nil {
+			return []record.Audit{{EntityKey: audit.FormatKey(c.Key), DefinitionKey: d.Key, DefinitionID: d.ID, Description: d.Name, TenantID: d.TenantID}}
+		}
+		if r := tx.State.Deployments.Resource(c.Key); r != nil {
+			return []record.Audit{{EntityKey: audit.FormatKey(c.Key), ResourceKey: r.Key, Description: r.Name, TenantID: r.TenantID}}
+		}
+	}
+	return nil
+}
+
+func batchOperationEntry(tx *engine.Tx, key int64) []record.Audit {
+	o := tx.State.BatchOperations.Get(key)
+	if o == nil {
+		return nil
+	}
+	return []record.Audit{{EntityKey: audit.FormatKey(key), BatchKey: audit.FormatKey(key), BatchType: o.Type}}
+}
+
+func taskEntry(tx *engine.Tx, key int64, description string) []record.Audit {
+	t := tx.State.UserTask(key)
+	if t == nil {
+		return nil
+	}
+	return []record.Audit{{EntityKey: audit.FormatKey(t.Key), Description: description, DefinitionKey: t.DefinitionKey, DefinitionID: t.DefinitionID,
+		ProcessInstance: t.ProcessInstance, RootInstance: t.RootInstance, ElementInstance: t.ElementInstance, UserTaskKey: t.Key, FormKey: t.FormKey,
+		TenantID: t.TenantID}}
+}
+
+// entriesAfter returns the audit entries for entities that cmd created or changed. It created the keys above last.
+func entriesAfter(tx *engine.Tx, cmd engine.Command, response any, last int64) []record.Audit {
+	switch c := cmd.(type) {
+	case *engine.CreateInstance:
+		if created, ok := response.(*engine.Created); ok {
+			return []record.Audit{{EntityKey: audit.FormatKey(created.Key), DefinitionKey: created.DefinitionKey, DefinitionID: created.ProcessID, ProcessInstance: created.Key,
+				RootInstance: created.Key, TenantID: created.Tenant}}
+		}
+	case *engine.SetVariables:
+		return variableEntries(tx, c, last)
+	case *batchop.ResolveInstanceIncidents:
+		e := audit.InstanceEntry(tx, c.ProcessInstance)
+		if done, ok := response.(*batchop.IncidentsResolved); ok && e != nil {
+			key := audit.FormatKey(done.Operation.Key)
+			e[0].EntityKey, e[0].BatchKey, e[0].BatchType = key, key, record.BatchResolve
+		}
+		return e
+	case *engine.DeleteDecisionHistory:
+		return decisionEntries(c.Keys)
+	case *engine.DeleteInstanceHistory:
+		key := firstKey(c.Keys)
+		return []record.Audit{{EntityKey: audit.FormatKey(key), ProcessInstance: key, DefinitionID: c.ProcessID}}
+	case *batchop.Create:
+		if key, ok := response.(int64); ok {
+			return batchOperationEntry(tx, key)
+		}
+	case *deployment.Deploy:
+		if created, ok := response.(*deployment.Deployed); ok {
+			return deploymentEntries(created)
+		}
+	case *engine.EvaluateDecision:
+		if e, ok := response.(*engine.Evaluated); ok {
+			entry := record.Audit{EntityKey: audit.FormatKey(e.Key), EvaluationKey: e.Key, DecisionID: e.Decision.ID, DecisionKey: e.Decision.Key,
+				RequirementsID: e.Decision.RequirementsID, RequirementsKey: e.Decision.RequirementsKey, TenantID: e.Decision.TenantID}
+			if e.Failure != "" {
+				entry.Result = "FAIL"
+			}
+			return []record.Audit{entry}
+		}
+	}
+	return identityEntry(cmd, response)
+}
+
+// identityEntry returns the audit entry of an identity command, which has no tenant.
+func identityEntry(cmd engine.Command, response any) []record.Audit {
+	e := record.Audit{}
+	switch c := cmd.(type) {
+	case *globaltables.ChangeUser:
+		e.EntityKey = c.User.Username
+	case *globaltables.CreateAdmin:
+		e.EntityKey = c.User.Username
+	case *globaltables.ChangeBody:
+		e.EntityKey = c.Body.ID
+	case *globaltables.ChangeMembership:
+		e.EntityKey, e.RelatedType, e.RelatedKey = c.Membership.Body.ID, string(c.Membership.Member.Type), c.Membership.Member.ID
+	case *globaltables.ChangeMappingRule:
+		e.EntityKey = c.Rule.RuleID
+	case *globaltables.ChangeAuthorization:
+		e.EntityKey = audit.FormatKey(c.Authorization.Key)
+		if created, ok := response.(*identity.Authorization); ok {
+			e.EntityKey, e.RelatedType, e.RelatedKey = audit.FormatKey(created.Key), string(created.Owner.Type), created.Owner.ID
+		}
+	}
+	return []record.Audit{e}
+}
+
+// variableEntries returns one entry per variable set. Entries contain the name but never the value.
+func variableEntries(tx *engine.Tx, c *engine.SetVariables, last int64) (all []record.Audit) {
+	engine.EachField(c.Variables, func(name string, _ []byte) {
+		for _, e := range audit.InstanceEntry(tx, c.Scope) {
+			v := visibleVariable(tx, c.Scope, name)
+			if v == nil {
+				continue
+			}
+			e.EntityKey, e.Description = audit.FormatKey(v.Key), name
+			if v.Key <= last {
+				e.Operation = "UPDATE"
+			}
+			all = append(all, e)
+		}
+	})
+	return all
+}
+
+// visibleVariable returns the variable visible from scope, or nil.
+func visibleVariable(tx *engine.Tx, scope int64, name string) *state.Variable {
+	for i := tx.Instances.Get(scope); i != nil; i = tx.Instances.Get(i.Scope) {
+		if v := tx.State.Variable(i.Key, name); v != nil {
+			return v
+		}
+	}
+	return nil
+}
+
+func decisionEntries(evaluations []int64) (all []record.Audit) {
+	for _, key := range evaluations {
+		all = append(all, record.Audit{EntityKey: audit.FormatKey(key), EvaluationKey: key})
+	}
+	return all
+}
+
+// deploymentEntries returns one entry per deployed definition or resource.
+func deploymentEntries(d *deployment.Deployed) (all []record.Audit) {
+	add := func(key int64, e record.Audit) {
+		e.EntityKey, e.DeploymentKey, e.TenantID = audit.FormatKey(key), d.Key, d.Tenant
+		all = append(all, e)
+	}
+	for _, p := range d.Processes {
+		add(p.Key, record.Audit{DefinitionKey: p.Key, DefinitionID: p.ID, Description: p.ResourceName})
+	}
+	for _, r := range d.Requirements {
+		add(r.Key, record.Audit{RequirementsKey: r.Key, RequirementsID: r.ID, Description: r.ResourceName})
+	}
+	for _, r := range d.Decisions {
+		add(r.Key, record.Audit{EntityType: "DECISION", DecisionKey: r.Key, DecisionID: r.ID, RequirementsKey: r.RequirementsKey, RequirementsID: r.RequirementsID, Description: r.Name})
+	}
+	for _, f := range d.Forms {
+		add(f.Key, record.Audit{FormKey: f.Key, Description: f.ResourceName})
+	}
+	for _, r := range d.Resources {
+		add(r.Key, record.Audit{ResourceKey: r.Key, Description: r.Name})
+	}
+	return all
+}

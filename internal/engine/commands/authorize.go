@@ -1,0 +1,47 @@
+package commands
+
+import (
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/deployment"
+	"github.com/tutti-io/tutti/internal/engine/globaltables"
+)
+
+// authorize rejects a command if its caller is not a member of its tenants or lacks permission on its subjects.
+func authorize(tx *engine.Tx, cmd engine.Command, call engine.Call) *engine.Rejection {
+	if call.Caller.Access == nil || call.Operation == "" {
+		return nil
+	}
+	for _, tenant := range tenantsOf(cmd) {
+		if !call.Caller.Access.In(engine.TenantOrDefault(tenant)) {
+			return engine.Reject(engine.Forbidden, "You may not use the operation %s for the tenant '%s': you are no member of it.", call.Operation, engine.TenantOrDefault(tenant))
+		}
+	}
+	return call.Authorize(subjectsOf(tx, cmd)...)
+}
+
+// tenantsOf returns the tenants that a command names. An empty string is the default tenant.
+func tenantsOf(cmd engine.Command) []string {
+	switch c := cmd.(type) {
+	case *engine.CreateInstance:
+		return []string{c.Tenant}
+	case *engine.EvaluateConditionals:
+		return []string{c.Tenant}
+	case *engine.EvaluateDecision:
+		return []string{c.Tenant}
+	case *engine.PublishMessage:
+		return []string{c.Tenant}
+	case *engine.CorrelateMessage:
+		return []string{c.Tenant}
+	case *engine.BroadcastSignal:
+		return []string{c.Tenant}
+	case *deployment.Deploy:
+		return []string{c.Tenant}
+	case *engine.ActivateJobs:
+		return c.Tenants
+	case *globaltables.ChangeClusterVariable:
+		if c.Tenant != "" { // otherwise the variable is global
+			return []string{c.Tenant}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,52 @@
+package commands
+
+import (
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/audit"
+	"github.com/tutti-io/tutti/internal/engine/record"
+)
+
+// execute authorizes and executes a command, and writes one audit entry per affected entity in the same transaction.
+// Rejections are audited only for missing permissions, and for user tasks and incidents in the wrong state.
+func execute(tx *engine.Tx, cmd engine.Command, call engine.Call) (any, *engine.Rejection) {
+	a, isAudited := audit.Actions[call.Operation]
+	if _, creates := cmd.(*engine.CreateInstance); creates && call.Caller.ID == "" {
+		isAudited = false // anonymous creations are very frequent and add nothing to the instance's own record
+	}
+	var entries []record.Audit
+	if isAudited {
+		entries = entriesBefore(tx, cmd)
+	}
+	rejection := authorize(tx, cmd, call)
+	var value any
+	if rejection == nil {
+		last := tx.LastKey()
+		if value, rejection = cmd.Execute(tx, call); rejection == nil && isAudited && entries == nil {
+			entries = entriesAfter(tx, cmd, responseOf(value), last)
+		}
+	}
+	if d, ok := value.(engine.DeferredReply); ok && d.AuditsLater {
+		isAudited = false
+	}
+	if !isAudited || rejection != nil && !rejection.IsDenial() && (rejection.Code != engine.InvalidState || a.Category != "USER_TASKS" && a.Entity != "INCIDENT") {
+		return value, rejection
+	}
+	if entries == nil { // the entity of a forbidden command may not exist
+		entries = identityEntry(cmd, nil)
+	}
+	for i := range entries {
+		audit.Write(tx, &entries[i], a, call.Caller, rejection)
+	}
+	return value, rejection
+}
+
+// responseOf returns the response value inside a held or deferred reply.
+func responseOf(value any) any {
+	switch v := value.(type) {
+	case engine.HoldReply:
+		return v.Value
+	case engine.DeferredReply:
+		return v.Partial
+	}
+	return value
+}

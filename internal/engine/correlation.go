@@ -1,0 +1,286 @@
+package engine
+
+import (
+	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
+)
+
+// A BPMN message and the subscriptions to it are stored on the partition of their correlation key. The waiting instance
+// may be on another partition, so the two exchange inter-partition messages:
+//
+//	instance's partition                     message's partition
+//	openSubscription ──────────────────────► look for a buffered message
+//	                 ◄────────────────────── delivery
+//	deliveryAccepted or deliveryRejected ──► close, or try the next message or subscription
+//	closeSubscription ─────────────────────► delete the subscription
+//
+// A message is correlated at most once per process id. The message's partition chooses the instance.
+
+// partitionOf returns the partition of a correlation key.
+func (ss *Subscriptions) partitionOf(correlationKey string) int32 {
+	return CorrelationPartition(correlationKey, ss.tx.engine.opts.Partitions)
+}
+
+// CorrelationPartition returns the partition of a correlation key in a cluster with the given number of partitions.
+func CorrelationPartition(correlationKey string, partitions int32) int32 {
+	var h uint32
+	for i := 0; i < len(correlationKey); i++ {
+		h = 31*h + uint32(correlationKey[i])
+	}
+	return int32(h%uint32(partitions)) + 1
+}
+
+// openMessage subscribes n to a message.
+func (ss *Subscriptions) openMessage(n *Node, c *EventSpec) {
+	s := &state.ProcessSub{Key: ss.tx.NewKey(), Instance: n.Instance.Key, Element: int32(c.el.Index), Name: c.name,
+		CorrelationKey: c.key, Partition: ss.partitionOf(c.key), Interrupting: TriggersOnce(n.Element, c.el),
+		State: "CREATED", UpdatedAt: ss.tx.now}
+	ss.tx.State.Subscriptions.PutProcessSub(s)
+	ss.Emit(n, s, "CREATED")
+	ss.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &openSubscription{state.MessageSub{Key: s.Key, Name: c.name, CorrelationKey: c.key,
+		Tenant: n.Model.Definition.TenantID, ProcessID: n.Model.Definition.ID, Process: n.Instance.Process, Instance: n.Instance.Key,
+		Element: s.Element, Interrupting: s.Interrupting, Partition: ss.tx.engine.opts.Partition}})
+}
+
+// TriggersOnce reports whether host stops waiting for event after it has been triggered.
+func TriggersOnce(host, event *bpmn.Element) bool {
+	return event == host || event.Interrupting || event.AfterEventGateway
+}
+
+// closeMessage closes a message subscription on both partitions.
+func (ss *Subscriptions) closeMessage(s *state.ProcessSub) {
+	ss.tx.State.Subscriptions.DeleteProcessSub(s)
+	n := ss.tx.Instances.Node(s.Instance)
+	ss.Emit(n, s, "DELETED")
+	ss.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &closeSubscription{Key: s.Key})
+}
+
+// openSubscription creates a subscription on the message's partition.
+type openSubscription struct{ state.MessageSub }
+
+func (*openSubscription) Kind() byte { return kindOpenSubscription }
+
+func (m *openSubscription) Handle(tx *Tx, from int32) {
+	s := m.MessageSub
+	s.Partition, s.After = from, max(s.After, tx.engine.correlatedUpTo[s.Target()])
+	tx.State.Subscriptions.PutMessage(&s)
+	deliverBuffered(tx, &s)
+}
+
+// deliverBuffered delivers the oldest buffered message that has not been correlated to the process of s.
+func deliverBuffered(tx *Tx, s *state.MessageSub) {
+	if m := oldestBuffered(tx, s.Tenant, s.Name, s.CorrelationKey, s.ProcessID, s.After, nil); m != nil {
+		deliverMessage(tx, s, m, 0)
+	}
+}
+
+// deliverMessage sends m to the subscribed instance. The subscription gets no other message until the instance
+// responds.
+func deliverMessage(tx *Tx, s *state.MessageSub, m *state.Message, request uint64) {
+	markCorrelated(tx, m, s.ProcessID)
+	s.After = max(s.After, m.Key) // an idle subscription has already received all older messages
+	if !s.Moved {
+		evictIfFull(tx.engine.correlatedUpTo)
+		tx.engine.correlatedUpTo[s.Target()] = s.After
+	}
+	s.Message, s.Request, s.MessageVars = m.Key, request, m.Variables
+	tx.State.Subscriptions.PutMessage(s)
+	tx.Send(s.Partition, &delivery{Key: s.Key, Instance: s.Instance, Element: s.Element, Message: m.Key, Variables: m.Variables})
+}
+
+// markCorrelated records that m was correlated to a process. Unbuffered messages need no such record.
+func markCorrelated(tx *Tx, m *state.Message, processID string) {
+	if m.ExpiresAt > tx.now {
+		tx.State.Messages.MarkCorrelated(m.Key, processID)
+	}
+}
+
+// closeSubscription deletes a subscription on the message's partition.
+type closeSubscription struct{ Key int64 }
+
+func (*closeSubscription) Kind() byte              { return kindCloseSubscription }
+func (m *closeSubscription) Fields(c *codec.Codec) { c.Int64(&m.Key) }
+
+func (m *closeSubscription) Handle(tx *Tx, _ int32) {
+	s := tx.State.Subscriptions.Message(m.Key)
+	if s == nil {
+		return
+	}
+	if s.Message != 0 { // a delivery is in flight; its response deletes the subscription
+		s.Closed = true
+		tx.State.Subscriptions.PutMessage(s)
+		return
+	}
+	tx.State.Subscriptions.DeleteMessage(s)
+}
+
+// delivery carries a BPMN message to the subscribed element instance.
+type delivery struct {
+	Key       int64
+	Instance  int64
+	Element   int32
+	Message   int64
+	Variables []byte
+}
+
+func (*delivery) Kind() byte { return kindDelivery }
+
+func (m *delivery) Fields(c *codec.Codec) {
+	c.Int64(&m.Key)
+	c.Int64(&m.Instance)
+	c.Int32(&m.Element)
+	c.Int64(&m.Message)
+	c.Bytes(&m.Variables)
+}
+
+func (m *delivery) receiver() int64 { return m.Instance }
+
+func (m *delivery) reject(tx *Tx, from int32) {
+	tx.Send(from, &deliveryRejected{Key: m.Key, Message: m.Message})
+}
+
+// forDelivery returns the subscription that m targets, or nil. It updates m.Element if a migration has changed it.
+func (ss *Subscriptions) forDelivery(n *Node, m *delivery) *state.ProcessSub {
+	s := ss.tx.State.Subscriptions.ProcessSub(m.Instance, m.Element)
+	if n == nil || s != nil && s.Key == m.Key {
+		return s
+	}
+	for _, el := range CatchEvents(n.Element) {
+		if s := ss.tx.State.Subscriptions.ProcessSub(m.Instance, int32(el.Index)); s != nil && s.Key == m.Key {
+			m.Element = s.Element
+			return s
+		}
+	}
+	return nil
+}
+
+func (m *delivery) Handle(tx *Tx, from int32) {
+	n := tx.Instances.Node(m.Instance)
+	s := tx.Subscriptions.forDelivery(n, m)
+	if n == nil || s == nil || s.Key != m.Key {
+		m.reject(tx, from)
+		return
+	}
+	process := n.Instance.Process
+	correlation := &record.Correlation{SubscriptionKey: s.Key, MessageKey: m.Message, MessageName: s.Name,
+		CorrelationKey: s.CorrelationKey, CorrelatedAt: tx.now, Partition: tx.engine.opts.Partition,
+		DefinitionKey: n.Model.Definition.Key, DefinitionID: n.Model.Definition.ID, ProcessInstance: process, RootInstance: n.Instance.Root,
+		ElementInstance: n.Instance.Key, ElementID: n.Model.Process.Elements[m.Element].ID, TenantID: n.Model.Definition.TenantID}
+	if !tx.Subscriptions.canTrigger(n, m.Element) { // the rejection also deletes the subscription on the message's partition
+		tx.State.Subscriptions.DeleteProcessSub(s)
+		tx.Subscriptions.Emit(n, s, "DELETED")
+		m.reject(tx, from)
+		return
+	}
+	correlation.Key = tx.NewKey()
+	tx.Emit(correlation)
+	if s.Interrupting { // the response deletes it on the message's partition
+		tx.State.Subscriptions.DeleteProcessSub(s)
+	} else {
+		s.State, s.UpdatedAt = "CORRELATED", tx.now
+		tx.State.Subscriptions.PutProcessSub(s)
+	}
+	tx.Subscriptions.Emit(n, s, "CORRELATED")
+	tx.Send(from, &deliveryAccepted{Key: m.Key, Message: m.Message, Process: process, Open: !s.Interrupting})
+	tx.Subscriptions.trigger(n, m.Element, m.Variables)
+}
+
+// deliveryAccepted reports that an instance has consumed a message.
+type deliveryAccepted struct {
+	Key     int64
+	Message int64
+	Process int64
+	Open    bool // the subscription stays open for further messages
+}
+
+func (*deliveryAccepted) Kind() byte { return kindDeliveryAccepted }
+
+func (m *deliveryAccepted) Fields(c *codec.Codec) {
+	c.Int64(&m.Key)
+	c.Int64(&m.Message)
+	c.Int64(&m.Process)
+	c.Bool(&m.Open)
+}
+
+func (m *deliveryAccepted) Handle(tx *Tx, _ int32) {
+	s := tx.State.Subscriptions.Message(m.Key)
+	if s == nil {
+		return
+	}
+	tx.Reply(s.Request, &Correlated{Message: m.Message, ProcessInstance: m.Process, Tenant: s.Tenant}, nil)
+	if !m.Open || s.Closed {
+		tx.State.Subscriptions.DeleteMessage(s)
+		return
+	}
+	s.Message, s.Request, s.MessageVars = 0, 0, nil
+	tx.State.Subscriptions.PutMessage(s)
+	deliverBuffered(tx, s)
+}
+
+// deliveryRejected reports that the instance no longer waits for the message.
+type deliveryRejected struct{ Key, Message int64 }
+
+func (*deliveryRejected) Kind() byte { return kindDeliveryRejected }
+
+func (m *deliveryRejected) Fields(c *codec.Codec) { c.Int64(&m.Key); c.Int64(&m.Message) }
+
+func (m *deliveryRejected) Handle(tx *Tx, _ int32) {
+	s := tx.State.Subscriptions.Message(m.Key)
+	if s == nil {
+		return
+	}
+	tx.State.Subscriptions.DeleteMessage(s)
+	tx.State.Messages.UnmarkCorrelated(m.Message, s.ProcessID)
+	delete(tx.engine.correlatedUpTo, s.Target())
+	message := tx.State.Messages.Get(m.Message)
+	if message == nil { // not buffered: rebuild it for the other subscriptions
+		message = &state.Message{Key: m.Message, Name: s.Name, CorrelationKey: s.CorrelationKey, Tenant: s.Tenant, Variables: s.MessageVars}
+	}
+	if other := tx.State.Subscriptions.OldestIdle(s.Tenant, s.Name, s.CorrelationKey, s.ProcessID); other != nil {
+		deliverMessage(tx, other, message, s.Request)
+		return
+	}
+	tx.State.Subscriptions.EachMessage(s.Tenant, s.Name, s.CorrelationKey, s.ProcessID, func(other *state.MessageSub) {
+		if other.After >= message.Key { // make the message eligible again after their current delivery
+			other.After = message.Key - 1
+			tx.State.Subscriptions.PutMessage(other)
+		}
+	})
+	tx.Reply(s.Request, nil, rejectNoSubscription(s.Name, s.CorrelationKey))
+}
+
+func rejectNoSubscription(name, correlationKey string) *Rejection {
+	return Reject(NotFound, "Nobody waits for a message with name '%s' and correlation key '%s'. "+
+		"A correlated message is not buffered; publish it (POST /v2/messages/publication) to keep it for later.", name, correlationKey)
+}
+
+// MoveSubscription updates a subscription on the message's partition after its element instance was migrated.
+type MoveSubscription struct {
+	Key          int64
+	Element      int32
+	ProcessID    string
+	Interrupting bool
+}
+
+// Kind implements PartitionMessage.
+func (*MoveSubscription) Kind() byte { return kindMoveSubscription }
+
+// Fields implements codec.Fields.
+func (m *MoveSubscription) Fields(c *codec.Codec) {
+	c.Int64(&m.Key)
+	c.Int32(&m.Element)
+	c.String(&m.ProcessID)
+	c.Bool(&m.Interrupting)
+}
+
+// Handle implements PartitionMessage.
+func (m *MoveSubscription) Handle(tx *Tx, _ int32) {
+	if s := tx.State.Subscriptions.Message(m.Key); s != nil {
+		tx.State.Subscriptions.DeleteMessage(s)
+		s.Moved = s.Moved || s.ProcessID != m.ProcessID
+		s.Element, s.ProcessID, s.Interrupting = m.Element, m.ProcessID, m.Interrupting
+		tx.State.Subscriptions.PutMessage(s)
+	}
+}

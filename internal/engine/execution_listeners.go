@@ -1,0 +1,98 @@
+package engine
+
+import (
+	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
+)
+
+// Execution listeners are jobs that run sequentially when an element starts or ends. Instance.Listener counts the
+// finished listeners of the current stage.
+
+// Job kinds as the API names them.
+const (
+	kindElementJob   = "BPMN_ELEMENT"
+	kindExecutionJob = "EXECUTION_LISTENER"
+	kindTaskJob      = "TASK_LISTENER"
+	kindAdHocJob     = "AD_HOC_SUB_PROCESS"
+)
+
+var listenerEvents = map[bpmn.ListenerEvent]string{bpmn.ListenerStart: "START", bpmn.ListenerEnd: "END", bpmn.ListenerBeforeAll: "UNSPECIFIED"}
+
+// startNextListener creates the job of the next listener of the current stage; waits is false if all have run. As in
+// Camunda 8, all listeners of the stage run again after a job could not be created.
+func startNextListener(tx *Tx, n *Node) (waits bool, f *Failure) {
+	if len(n.Element.Listeners) == 0 {
+		return false, nil
+	}
+	if n.Instance.Job != 0 {
+		return true, nil
+	}
+	before := n.Instance.Listener
+	for i := range n.Element.Listeners {
+		l := &n.Element.Listeners[i]
+		if (l.Event == bpmn.ListenerEnd) != (n.Instance.Stage == state.EndListeners) {
+			continue
+		}
+		if before--; before >= 0 {
+			continue
+		}
+		j, f := tx.Jobs.prepare(n, &bpmn.Job{Type: l.Type, Retries: l.Retries, Headers: l.Headers})
+		if f != nil {
+			n.Instance.Listener = 0
+			tx.Instances.MarkDirty(n.Instance)
+			return false, f
+		}
+		j.JobKind, j.ListenerEvent, j.ListenerIndex = kindExecutionJob, listenerEvents[l.Event], n.Instance.Listener
+		j.Headers = mergeHeaders(elementHeaders(n.Element), j.Headers)
+		tx.Jobs.create(n, j)
+		return true, nil
+	}
+	n.Instance.Listener = 0
+	tx.Instances.MarkDirty(n.Instance)
+	return false, nil
+}
+
+// completeExecutionListener continues n after a listener's job. The variables of a start listener become local; those
+// of an end listener are propagated.
+func completeExecutionListener(tx *Tx, n *Node, vars []byte) {
+	if n.Instance.Stage == state.EndListeners {
+		tx.Variables.propagate(tx.Variables.outputScope(n), vars)
+	} else {
+		tx.Variables.SetLocals(n, vars)
+	}
+	n.Instance.Listener++
+	tx.Instances.MarkDirty(n.Instance)
+	tx.Schedule(n.Instance.Root, Step{Op: opResume, Key: n.Instance.Key})
+}
+
+// elementHeaders returns the custom headers of an element's job or user task.
+func elementHeaders(el *bpmn.Element) []bpmn.Header {
+	switch {
+	case el.UserTask != nil:
+		return el.UserTask.Headers
+	case el.Job != nil:
+		return el.Job.Headers
+	}
+	return nil
+}
+
+// mergeHeaders returns the element's headers combined with over, which takes precedence.
+func mergeHeaders(own []bpmn.Header, over []record.Header) []record.Header {
+	var out []record.Header
+	for _, h := range own {
+		if !hasHeader(over, h.Key) {
+			out = append(out, record.Header{Name: h.Key, Value: h.Value})
+		}
+	}
+	return append(out, over...)
+}
+
+func hasHeader(list []record.Header, name string) bool {
+	for _, h := range list {
+		if h.Name == name {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,55 @@
+package engine
+
+// Most tests are in package engine_test, because they need the complete engine that package commands assembles. This
+// file gives them access to internals.
+
+func (e *Engine) Options() *Options { return &e.opts }
+
+func (e *Engine) Tuning() *tuning { return &e.tuning }
+
+func VisibleVariables(tx *Tx, scope int64) ([]byte, *Failure) {
+	return tx.Variables.visible(scope, nil)
+}
+
+func MessageOf(tx *Tx, s *Step) PartitionMessage { return tx.Outbox.messageOf(s) }
+
+// SupportsType reports whether an element type is registered.
+func SupportsType(elementType int) bool { return elementKinds[elementType] != nil }
+
+const (
+	AdHocElements      = adHocElements
+	CalledElementError = calledElementError
+	ExpensivePenalty   = expensivePenalty
+	KeyBits            = keyBits
+	KindTaskJob        = kindTaskJob
+	MaxActivationBytes = maxActivationBytes
+	MaxCallDepth       = maxCallDepth
+	MaxCommandSteps    = maxCommandSteps
+	MaxHops            = maxHops
+	MaxInstructions    = maxInstructions
+	MaxMessageBytes    = maxMessageBytes
+	OpComplete         = opComplete
+	OpMessage          = opMessage
+	OpResume           = opResume
+	OpStartItems       = opStartItems
+	StateCompleted     = stateCompleted
+	StateResolved      = stateResolved
+	StateTerminated    = stateTerminated
+	TaskCreated        = taskCreated
+	UnreadableType     = unreadableType
+)
+
+type (
+	CloseSubscription = closeSubscription
+	Delivery          = delivery
+	DeliveryAccepted  = deliveryAccepted
+	DeliveryRejected  = deliveryRejected
+	OpenSubscription  = openSubscription
+	Publication       = publication
+	SignalMessage     = signalMessage
+)
+
+var (
+	EncodeMessage = encodeMessage
+	IsAdHocDone   = isAdHocDone
+)

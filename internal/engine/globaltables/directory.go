@@ -1,0 +1,109 @@
+package globaltables
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/storage/codec"
+)
+
+// changeDirectory applies identity changes on all partitions and then responds with value. With authorization enabled
+// it rejects removing the last administrator, because anyone could then create a new one.
+func changeDirectory(tx *engine.Tx, call engine.Call, value any, changes ...identity.Change) (any, *engine.Rejection) {
+	next := tx.Globals.Directory().With(changes...)
+	if call.Caller.Access != nil && slices.ContainsFunc(changes, endsMembership) && tx.Globals.Directory().HasAdmin() && !next.HasAdmin() {
+		return nil, engine.Reject(engine.InvalidState, "Nobody would be left who can administer the cluster. Make somebody else a member of the role '%s' first.", identity.Admin)
+	}
+	rows := make([]state.Row, len(changes))
+	for i, c := range changes {
+		rows[i] = state.Row{Table: state.Identity, ID: identity.RowID(c.Entry), Deleted: c.Gone}
+		if !c.Gone {
+			rows[i].Value = codec.Encode(c.Entry)
+		}
+	}
+	value, rejection := replicate(tx, call, value, rows...)
+	tx.Globals.SetDirectory(next)
+	return value, rejection
+}
+
+func endsMembership(c identity.Change) bool {
+	_, is := c.Entry.(*identity.Membership)
+	return is && c.Gone
+}
+
+// cascadeDelete returns the deletions of an entry and of its memberships, authorizations and saved views.
+func cascadeDelete(tx *engine.Tx, e identity.Entry, ref identity.Ref) []identity.Change {
+	d := tx.Globals.Directory()
+	deletions := []identity.Change{{Entry: e, Gone: true}}
+	for _, place := range d.Places(ref, "") {
+		deletions = append(deletions, identity.Change{Entry: &identity.Membership{Member: ref, Body: place}, Gone: true})
+	}
+	for _, member := range d.Members(ref, "") {
+		deletions = append(deletions, identity.Change{Entry: &identity.Membership{Member: member, Body: ref}, Gone: true})
+	}
+	for _, a := range d.Grants(ref) {
+		deletions = append(deletions, identity.Change{Entry: a, Gone: true})
+	}
+	if ref.Type == identity.IsUser {
+		for _, v := range d.Views(ref.ID) {
+			deletions = append(deletions, identity.Change{Entry: v, Gone: true})
+		}
+	}
+	return deletions
+}
+
+// exists reports whether r exists. Clients and externally managed types are not stored, so any non-empty id exists.
+func exists(d *identity.Directory, r identity.Ref, externalTypes []identity.Type) bool {
+	switch {
+	case r.Type == identity.IsClient || slices.Contains(externalTypes, r.Type):
+		return r.ID != ""
+	case r.Type == identity.IsUser:
+		return d.User(r.ID) != nil
+	case r.Type == identity.IsMappingRule:
+		return d.MappingRule(r.ID) != nil
+	}
+	return d.Body(r) != nil
+}
+
+func rejectMissing(r identity.Ref) *engine.Rejection {
+	return engine.Reject(engine.NotFound, "Expected to find the %s '%s', but there is none with this id.", displayName(r.Type), r.ID)
+}
+
+// displayName returns the name of a type for use in messages.
+func displayName(t identity.Type) string {
+	return strings.ReplaceAll(strings.ToLower(string(t)), "_", " ")
+}
+
+const maxIDLength = 256 // in characters
+
+// violations collects validation errors, so that one rejection reports all of them.
+type violations []string
+
+func (v *violations) checkID(field, id string, pattern identity.IDPattern) {
+	switch err := pattern.Check(id); {
+	case strings.TrimSpace(id) == "":
+		*v = append(*v, "'"+field+"' must not be blank")
+	case utf8.RuneCountInString(id) > maxIDLength:
+		*v = append(*v, "'"+field+"' must have at most 256 characters")
+	case err != nil:
+		*v = append(*v, "'"+field+"' "+err.Error())
+	}
+}
+
+func (v *violations) checkNotBlank(field, text string) {
+	if strings.TrimSpace(text) == "" {
+		*v = append(*v, "'"+field+"' must not be blank")
+	}
+}
+
+// rejection returns a rejection that lists the violations, or nil if there are none.
+func (v violations) rejection() *engine.Rejection {
+	if len(v) == 0 {
+		return nil
+	}
+	return engine.Reject(engine.InvalidArgument, "The request has errors: %s.", strings.Join(slices.Compact(v), "; "))
+}

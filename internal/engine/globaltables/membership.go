@@ -1,0 +1,95 @@
+package globaltables
+
+import (
+	"github.com/tutti-io/tutti/internal/auth/identity"
+	"github.com/tutti-io/tutti/internal/engine"
+)
+
+// ChangeBody creates, updates or deletes a group, role or tenant. The response is the entry, or nil after a deletion.
+type ChangeBody struct {
+	Change Change
+	Body   identity.Body
+}
+
+// operationNouns maps a type to its spelling in API operation ids.
+var operationNouns = map[identity.Type]string{identity.IsUser: "User", identity.IsClient: "Client", identity.IsGroup: "Group", identity.IsRole: "Role",
+	identity.IsTenant: "Tenant", identity.IsMappingRule: "MappingRule"}
+
+// Operation returns the API operation id of the command.
+func (c *ChangeBody) Operation() string { return c.Change.verb() + operationNouns[c.Body.Type] }
+
+// Execute implements engine.Command.
+func (c *ChangeBody) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
+	old := tx.Globals.Directory().Body(c.Body.Ref)
+	if c.Change != Create {
+		if old == nil {
+			return nil, rejectMissing(c.Body.Ref)
+		}
+		if identity.Defaults().Body(c.Body.Ref) != nil {
+			return nil, engine.Reject(engine.Forbidden, "The %s '%s' is one that every cluster has: it cannot be changed or deleted. Its members can.", displayName(c.Body.Type), c.Body.ID)
+		}
+	}
+	if c.Change == Delete {
+		return changeDirectory(tx, call, nil, cascadeDelete(tx, old, c.Body.Ref)...)
+	}
+	if r := checkBody(tx, &c.Body); r != nil {
+		return nil, r
+	}
+	if old != nil && c.Change == Create {
+		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' exists already. Update it, or choose another id.", displayName(c.Body.Type), c.Body.ID)
+	}
+	body := c.Body
+	return changeDirectory(tx, call, &body, identity.Change{Entry: &body})
+}
+
+// checkBody validates a group, role or tenant.
+func checkBody(tx *engine.Tx, body *identity.Body) *engine.Rejection {
+	var errs violations
+	if tx.Globals.Directory().Body(body.Ref) == nil { // existing ids stay valid when the pattern changes
+		errs.checkID(displayName(body.Type)+"Id", body.ID, tx.Options().IDPattern)
+	}
+	errs.checkNotBlank("name", body.Name)
+	return errs.rejection()
+}
+
+// ChangeMembership adds a member to a group, role or tenant, or removes it.
+type ChangeMembership struct {
+	Change        Change // Create or Delete
+	Membership    identity.Membership
+	ExternalTypes []identity.Type // managed by an identity provider, so assumed to exist
+}
+
+// Operation returns the API operation id of the command.
+func (c *ChangeMembership) Operation() string {
+	verb, to := "assign", "To"
+	if c.Change == Delete {
+		verb, to = "unassign", "From"
+	}
+	member, body := operationNouns[c.Membership.Member.Type], operationNouns[c.Membership.Body.Type]
+	if c.Membership.Body.Type == identity.IsRole {
+		return verb + body + to + member
+	}
+	return verb + member + to + body
+}
+
+// Execute implements engine.Command.
+func (c *ChangeMembership) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
+	m := c.Membership
+	if !exists(tx.Globals.Directory(), m.Body, nil) {
+		return nil, rejectMissing(m.Body)
+	}
+	isMember := tx.Globals.Directory().IsMember(m.Member, m.Body)
+	switch {
+	case c.Change == Delete && !isMember:
+		return nil, engine.Reject(engine.NotFound, "The %s '%s' is no member of the %s '%s'.", displayName(m.Member.Type), m.Member.ID, displayName(m.Body.Type), m.Body.ID)
+	case c.Change == Delete && identity.Defaults().IsMember(m.Member, m.Body):
+		return nil, engine.Reject(engine.Forbidden, "In every cluster the %s '%s' is a member of the %s '%s': this cannot be ended.", displayName(m.Member.Type), m.Member.ID, displayName(m.Body.Type), m.Body.ID)
+	case c.Change == Delete:
+		return changeDirectory(tx, call, nil, identity.Change{Entry: &m, Gone: true})
+	case !exists(tx.Globals.Directory(), m.Member, c.ExternalTypes):
+		return nil, rejectMissing(m.Member)
+	case isMember:
+		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' is a member of the %s '%s' already.", displayName(m.Member.Type), m.Member.ID, displayName(m.Body.Type), m.Body.ID)
+	}
+	return changeDirectory(tx, call, nil, identity.Change{Entry: &m})
+}

@@ -1,0 +1,70 @@
+package engine
+
+import (
+	"bytes"
+	"encoding/json"
+	"math/rand/v2"
+	"reflect"
+	"strings"
+	"testing"
+)
+
+// FuzzDocument walks over anything that calls itself a document: it ends, stays inside, and reads a valid object as the JSON
+// package does.
+func FuzzDocument(f *testing.F) {
+	for _, seed := range []string{`{}`, `{"a":1}`, ` { "a" : [1,{"b":"}"}] , "\u00e9" : "x\"" } `, `{"a":1,"a":2}`, `{"a"`, `{"a":`, `{"a":"`, `{"a":1,}`, `[`, `{"a":}`, `{"":null}`, `{"a\\":1}`} {
+		f.Add([]byte(seed))
+	}
+	f.Fuzz(func(t *testing.T, doc []byte) {
+		got := map[string]string{}
+		EachField(doc, func(name string, value []byte) { got[name] = string(value) })
+		var want map[string]json.RawMessage
+		if !json.Valid(doc) || json.Unmarshal(doc, &want) != nil {
+			return
+		}
+		if len(got) != len(want) {
+			t.Fatalf("%q has %d entries, found %d", doc, len(want), len(got))
+		}
+		for name, v := range want {
+			if !bytes.Equal([]byte(got[name]), v) {
+				t.Fatalf("%q: %q is %q, found %q", doc, name, v, got[name])
+			}
+		}
+	})
+}
+
+// A list with items replaced in its text is the list that decoding, replacing and encoding gives.
+func TestSplicedListsAreTheSame(t *testing.T) {
+	r := rand.New(rand.NewPCG(5, 5))
+	items := []string{`null`, `1`, `-2.5e3`, `"a"`, `""`, `"\\"`, `"\""`, `"\\\",]"`, `[]`, `[1,[2,"]"]]`, `{"a":{"b":[1,"}"]}}`, `{}`, `"ü,"`}
+	for range 2000 {
+		list, want := []string{}, []any{}
+		for range r.IntN(6) {
+			list = append(list, items[r.IntN(len(items))])
+		}
+		comma := []string{",", " , ", ",\n"}[r.IntN(3)]
+		text := "[" + strings.Repeat(" ", r.IntN(2)) + strings.Join(list, comma) + "]"
+		var places []int
+		var with []string
+		for i := range list {
+			if r.IntN(2) == 0 {
+				list[i] = items[r.IntN(len(items))]
+				places, with = append(places, i), append(with, list[i])
+			}
+		}
+		at := -1
+		got, length := replaceItems([]byte(text), func() (int, []byte) {
+			if at++; at < len(places) {
+				return places[at], []byte(with[at])
+			}
+			return -1, nil
+		})
+		var is []any
+		if err := json.Unmarshal([]byte("["+strings.Join(list, ",")+"]"), &want); err != nil {
+			t.Fatal(err)
+		}
+		if err := json.Unmarshal(got, &is); err != nil || length != len(list) || !reflect.DeepEqual(is, want) {
+			t.Fatalf("%s with %v at %v is %s of length %d: %v", text, with, places, got, length, err)
+		}
+	}
+}

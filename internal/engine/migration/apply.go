@@ -1,0 +1,236 @@
+package migration
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/internal/engine"
+	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/engine/state"
+)
+
+// apply performs a validated migration.
+func (m *plan) apply() {
+	m.moveProcess()
+	m.moveSteps()
+	for _, move := range m.moves {
+		m.move(move)
+	}
+	m.releaseSource()
+}
+
+// move migrates one element instance with everything that it owns. Its scope must be migrated first.
+func (m *plan) move(move *instanceMove) *engine.Node {
+	tx := m.tx
+	tx.Instances.BeginMigration()
+	m.moveJoins(move)
+	m.moveEvents(move)
+	inst := move.n.Instance
+	collected := collectedOutput(m.tx, move.n)
+	m.moveCompensables(move)
+	inst.Definition, inst.Element = m.to.Definition.Key, int32(move.target.Index)
+	tx.Instances.MarkDirty(inst)
+	n := &engine.Node{Instance: inst, Element: move.target, Model: m.to}
+	migrateOutput(tx, n, move.n.Element, collected)
+	if move.task != nil {
+		replaceJob(tx, n, move.task)
+	}
+	m.moveOwnedEntities(n)
+	tx.Subscriptions.Open(n, move.newEvents)
+	tx.Records.EmitInstance(n, engine.StateActive)
+	tx.Instances.EndMigration()
+	return n
+}
+
+// releaseSource removes the process instance from its source definition.
+func (m *plan) releaseSource() {
+	if m.from.Definition.Key != m.to.Definition.Key {
+		m.tx.State.RemoveFromDefinition(m.from.Definition.Key, m.root.Instance.Key)
+		m.tx.Definitions.ReleaseIfUnused(m.from.Definition)
+	}
+}
+
+// moveProcess migrates the process-level data, the message start lock and the business id.
+func (m *plan) moveProcess() {
+	tx := m.tx
+	p := tx.Instances.Process(m.root.Instance.Key)
+	if p.CorrelationKey != "" {
+		tx.State.Messages.UnlockStart(p.Tenant, p.ProcessID, p.CorrelationKey)
+		tx.State.Messages.LockStart(p.Tenant, m.to.Definition.ID, p.CorrelationKey, p.Key)
+	}
+	if p.BusinessID != "" && p.Parent == 0 {
+		tx.State.RemoveBusinessID(p.Tenant, p.ProcessID, p.BusinessID, p.Key)
+		tx.State.AddBusinessID(p.Tenant, m.to.Definition.ID, p.BusinessID, p.Key)
+	}
+	p.ProcessID = m.to.Definition.ID
+	var after []int32
+	for _, i := range p.TerminateAfter {
+		if el := m.target(m.from.Process.Elements[i]); el != nil {
+			after = append(after, int32(el.Index))
+		}
+	}
+	p.TerminateAfter, p.Starts = after, m.starts
+	tx.Instances.PutProcess(p)
+	tx.State.AddToDefinition(m.to.Definition.Key, p.Key)
+}
+
+// moveJoins migrates the tokens that wait at the joins of a scope.
+func (m *plan) moveJoins(move *instanceMove) {
+	type waiting struct{ gateway, flow, tokens int32 }
+	var all []waiting
+	m.tx.State.Joins.Each(move.n.Instance.Key, func(gateway, flow, tokens int32) { all = append(all, waiting{gateway, flow, tokens}) })
+	for _, w := range all {
+		m.tx.State.Joins.SetTokens(move.n.Instance.Key, w.gateway, w.flow, 0)
+	}
+	for _, w := range all {
+		old := move.n.Model.Process.Elements[w.gateway]
+		to := m.target(old)
+		flow := m.mapIncomingFlows(old, to)[move.n.Model.Process.Flows[w.flow]]
+		m.tx.State.Joins.SetTokens(move.n.Instance.Key, int32(to.Index), int32(flow.Index), w.tokens)
+	}
+}
+
+// mapIncomingFlows assigns a distinct incoming flow of to to each incoming flow of old. It prefers the mapped flow, then the
+// flow with the same id, then a flow from the corresponding source element.
+func (m *plan) mapIncomingFlows(old, to *bpmn.Element) map[*bpmn.Flow]*bpmn.Flow {
+	same := make(map[*bpmn.Flow]*bpmn.Flow, len(old.Incoming))
+	left := slices.Clone(to.Incoming)
+	for _, matches := range []func(f, other *bpmn.Flow) bool{
+		func(f, other *bpmn.Flow) bool { return other.ID == m.targetIDs[f.ID] },
+		func(f, other *bpmn.Flow) bool { return other.ID == f.ID },
+		func(f, other *bpmn.Flow) bool {
+			return other.Source.ID == cmp.Or(m.targetIDs[f.Source.ID], f.Source.ID)
+		},
+		func(_, _ *bpmn.Flow) bool { return true },
+	} {
+		for _, f := range old.Incoming {
+			if same[f] != nil {
+				continue
+			}
+			if at := slices.IndexFunc(left, func(other *bpmn.Flow) bool { return matches(f, other) }); at >= 0 {
+				same[f] = left[at]
+				left = slices.Delete(left, at, at+1)
+			}
+		}
+	}
+	return same
+}
+
+// moveEvents migrates the timers and subscriptions of mapped events and closes the others.
+func (m *plan) moveEvents(move *instanceMove) {
+	n := move.n
+	if !n.Instance.HasSubscriptions {
+		return
+	}
+	m.tx.Subscriptions.CloseMatching(n, func(e *bpmn.Element) bool { return move.events[e] == nil })
+	for _, t := range m.tx.State.TimersOf(n.Instance.Key) {
+		m.tx.State.DeleteTimer(t)
+		t.Element, t.Definition = int32(move.events[n.Model.Process.Elements[t.Element]].Index), m.to.Definition.Key
+		m.tx.State.PutTimer(t)
+	}
+	for _, s := range m.tx.State.Subscriptions.SignalsOf(n.Instance.Key, 0) {
+		m.tx.State.Subscriptions.DeleteSignal(s)
+		s.Element, s.Definition = int32(move.events[n.Model.Process.Elements[s.Element]].Index), m.to.Definition.Key
+		m.tx.State.Subscriptions.PutSignal(s)
+	}
+	for _, s := range m.tx.State.Subscriptions.ConditionsOf(n.Instance.Process, n.Instance.Key) {
+		m.tx.State.Subscriptions.DeleteCondition(s)
+		s.Element = int32(move.events[n.Model.Process.Elements[s.Element]].Index)
+		m.tx.State.Subscriptions.PutCondition(s)
+	}
+	var subs []*state.ProcessSub
+	for _, from := range engine.CatchEvents(n.Element) {
+		if s := m.tx.State.Subscriptions.ProcessSub(n.Instance.Key, int32(from.Index)); s != nil && from.Event == bpmn.MessageEvent {
+			subs = append(subs, s)
+		}
+	}
+	for _, s := range subs {
+		m.tx.State.Subscriptions.DeleteProcessSub(s)
+	}
+	for _, s := range subs {
+		to := move.events[n.Model.Process.Elements[s.Element]]
+		s.Element, s.Interrupting = int32(to.Index), engine.TriggersOnce(move.target, to)
+		s.State, s.UpdatedAt = "CREATED", m.tx.Now()
+		m.tx.State.Subscriptions.PutProcessSub(s)
+		m.tx.Subscriptions.Emit(&engine.Node{Instance: n.Instance, Element: move.target, Model: m.to}, s, "CREATED")
+		m.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &engine.MoveSubscription{Key: s.Key, Element: s.Element, ProcessID: m.to.Definition.ID, Interrupting: s.Interrupting})
+	}
+}
+
+// moveCompensables migrates the compensation records of a scope and drops those without a handler in the target.
+func (m *plan) moveCompensables(move *instanceMove) {
+	if !move.n.Instance.HasCompensables {
+		return
+	}
+	elements := move.n.Model.Process.Elements
+	for _, d := range m.tx.State.Compensables(move.n.Instance.Key) {
+		m.tx.State.DeleteCompensable(move.n.Instance.Key, d.Number)
+		event := m.compensationTarget(elements[d.Boundary])
+		if event == nil {
+			continue
+		}
+		for activity := event.AttachedTo; activity != nil; activity = activity.Scope {
+			if activity.Scope == move.target {
+				d.Activity, d.Boundary = int32(activity.Index), int32(event.Index)
+				m.tx.State.PutCompensable(move.n.Instance.Key, d)
+			}
+		}
+	}
+}
+
+// compensationTarget returns the target of a compensation boundary event, by its own mapping or by its activity's.
+func (m *plan) compensationTarget(event *bpmn.Element) *bpmn.Element {
+	if to := m.target(event); to != nil && to.Type == event.Type && to.Event == event.Event {
+		return to
+	}
+	if host := m.target(event.AttachedTo); host != nil {
+		return engine.CompensationBoundary(host)
+	}
+	return nil
+}
+
+// moveOwnedEntities updates the job, user task, incident and variables of the migrated instance n.
+func (m *plan) moveOwnedEntities(n *engine.Node) {
+	tx, def := m.tx, m.to.Definition
+	if j := tx.State.Job(n.Instance.Job); n.Instance.Job != 0 && j != nil {
+		j.DefinitionKey, j.DefinitionID, j.DefinitionVersion, j.ElementID = def.Key, def.ID, def.Version, n.Element.ID
+		tx.State.PutJob(j)
+		tx.Emit(j)
+	}
+	if t := tx.State.UserTask(n.Instance.UserTask); n.Instance.UserTask != 0 && t != nil {
+		move := func(t *record.UserTask) {
+			t.DefinitionKey, t.DefinitionID, t.DefinitionVersion, t.ProcessName, t.ElementID = def.Key, def.ID, def.Version, def.Name, n.Element.ID
+		}
+		move(&t.UserTask)
+		tx.State.PutUserTask(t)
+		tx.UserTasks.Emit(t)
+		if tr := tx.State.Transition(t.Key); tr != nil {
+			started := int(tr.Finished)
+			if n.Instance.Job != 0 {
+				started++
+			} else { // the next listener's job could not be created
+				tx.Incidents.Clear(n)
+			}
+			tr.Listeners = tr.Listeners[:started:started]
+			// continue with the target's listeners
+			if now := tx.UserTasks.Listeners(n.Element, bpmn.TaskListenerEvent(tr.Event)); len(now) > started {
+				tr.Listeners = append(tr.Listeners, now[started:]...)
+			}
+			move(&tr.Target)
+			tx.State.PutTransition(t.Key, tr)
+			tx.Schedule(n.Instance.Root, engine.Step{Op: engine.OpTask, Key: n.Instance.Key})
+		}
+	}
+	if i := tx.State.Incident(n.Instance.Incident); n.Instance.Incident != 0 && i != nil {
+		i.DefinitionKey, i.DefinitionID, i.ElementID = def.Key, def.ID, n.Element.ID
+		tx.State.PutIncident(i)
+		tx.Emit(i)
+	}
+	if n.Instance.HasLocals {
+		tx.State.EachVariable(n.Instance.Key, func(name string, v *state.Variable) bool {
+			tx.Variables.Emit(n, name, v)
+			return true
+		})
+	}
+}

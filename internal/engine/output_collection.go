@@ -1,0 +1,105 @@
+package engine
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/tutti-io/tutti/bpmn"
+	"github.com/tutti-io/tutti/feel"
+	"github.com/tutti-io/tutti/internal/engine/state"
+)
+
+// Rewriting the output collection of a multi-instance activity for every result would take quadratic time. Results are
+// therefore buffered in separate rows and merged when enough have accumulated or when the collection is read.
+
+// maxOutputMerges bounds how often an output collection is rewritten, not counting merges caused by reads.
+const maxOutputMerges = 64
+
+// bufferOutput evaluates and buffers the output element of a completing inner instance.
+func bufferOutput(tx *Tx, body, n *Node) *Failure {
+	loop := body.Element.Loop
+	if loop.OutputCollection == "" {
+		return nil
+	}
+	r, f := tx.Expressions.evaluate(loop.OutputElement, tx.Variables.InScope(n.Instance.Key))
+	if f != nil {
+		return f
+	}
+	tx.State.Loops.PutResult(body.Instance.Key, n.Instance.Loop, r.AppendJSON(nil))
+	body.Instance.BufferedOutputs++
+	tx.Instances.MarkDirty(body.Instance)
+	if int(body.Instance.BufferedOutputs) > int(body.Instance.Total)/maxOutputMerges {
+		return tx.Variables.MergeOutputs(body)
+	}
+	return nil
+}
+
+// MergeOutputs merges the buffered results of a multi-instance body into its output collection.
+func (vs *Variables) MergeOutputs(body *Node) *Failure {
+	name := body.Element.Loop.OutputCollection
+	if body.Instance.BufferedOutputs == 0 {
+		return nil
+	}
+	v := vs.tx.State.Variable(body.Instance.Key, name)
+	if v == nil {
+		dropBufferedOutputs(vs.tx, body)
+		return nil
+	}
+	if list := feel.TrustedJSON(v.Value); list.Kind() != feel.KindList {
+		return &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
+			"A result of '%s' cannot be put into the output collection '%s', which is no ARRAY any more but %s. Do several elements write to this variable?",
+			body.Element.ID, name, list.TypeName())}
+	}
+	var numbers []int32
+	var results [][]byte
+	vs.tx.State.Loops.EachResult(body.Instance.Key, func(number int32, result []byte) {
+		numbers, results = append(numbers, number), append(results, result)
+	})
+	at := -1
+	gathered, length := replaceItems(v.Value, func() (int, []byte) {
+		if at++; at < len(numbers) {
+			return int(numbers[at]) - 1, results[at]
+		}
+		return -1, nil
+	})
+	if last := numbers[len(numbers)-1]; int(last) > length {
+		return &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
+			"The result %d of '%s' cannot be put into the output collection '%s', which has only %d items. Do several elements write to this variable?",
+			last, body.Element.ID, name, length)}
+	}
+	dropBufferedOutputs(vs.tx, body)
+	vs.SetLocal(body, name, gathered)
+	return nil
+}
+
+func dropBufferedOutputs(tx *Tx, body *Node) {
+	if body.Instance.BufferedOutputs > 0 {
+		body.Instance.BufferedOutputs = 0
+		tx.Instances.MarkDirty(body.Instance)
+		tx.State.Loops.DropResults(body.Instance.Key)
+	}
+}
+
+// mergeOutputsForRead merges buffered results before the variable name, or all variables for "", is read.
+func (vs *Variables) mergeOutputsForRead(i *state.Instance, name string) {
+	if body := vs.tx.Instances.Node(i.Key); name == "" || name == body.Element.Loop.OutputCollection {
+		_ = vs.MergeOutputs(body) // an overwritten collection raises an incident at a later merge
+	}
+}
+
+// OutputVariableName returns the variable if e is a plain variable or a path into one (=r.total), and otherwise "".
+func OutputVariableName(e bpmn.Expression) string {
+	path := strings.Split(strings.TrimPrefix(e.Source, "="), ".")
+	for i := range path {
+		path[i] = strings.TrimSpace(path[i])
+		if strings.ContainsFunc(path[i], func(r rune) bool { return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
+			return "" // not a plain path
+		}
+	}
+	if e.Parsed == nil || !slices.Equal(e.Parsed.Variables(), path[:1]) {
+		return ""
+	}
+	return path[0]
+}
