@@ -98,7 +98,7 @@ type AdHoc struct {
 	Activities []*Element
 }
 
-// ListenerEvent says when an execution listener runs.
+// ListenerEvent is the point at which an execution listener runs.
 type ListenerEvent uint8
 
 const (
@@ -126,7 +126,7 @@ type Listener struct {
 	Headers []Header
 }
 
-// TaskListenerEvent says in which transition of a user task a task listener runs.
+// TaskListenerEvent is the user task transition that triggers a task listener.
 type TaskListenerEvent uint8
 
 const (

@@ -10,7 +10,7 @@ import (
 
 // Sentinel errors for use with errors.Is. They apply to all operations.
 var (
-	ErrInvalid              = errors.New("the request is invalid")          // 400, or refused before it was sent
+	ErrInvalid              = errors.New("the request is invalid")          // 400, or rejected before it was sent
 	ErrUnauthorized         = errors.New("authentication required")         // 401
 	ErrForbidden            = errors.New("permission denied")               // 403
 	ErrNotFound             = errors.New("not found")                       // 404

@@ -37,7 +37,7 @@ type Worker struct {
 	activated, completed, failed, thrown, lost atomic.Uint64
 }
 
-// WorkerStats counts what a worker did.
+// WorkerStats holds the job counters of a worker.
 type WorkerStats struct {
 	Running   int // jobs whose handler runs
 	Activated uint64

@@ -21,7 +21,7 @@ import (
 // coverageDirEnv is the environment variable that sets the report directory.
 const coverageDirEnv = "TUTTI_COVERAGE"
 
-// MainOption changes what [Main] does.
+// MainOption configures [Main].
 type MainOption func(*mainOptions)
 
 type mainOptions struct {
