@@ -14,23 +14,22 @@ import (
 )
 
 var (
-	shellBlocks = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
-	yamlBlocks  = regexp.MustCompile("(?ms)^```yaml\n(.*?)^```$")
-	aCommand    = regexp.MustCompile(`(?m)(?:^|[|;&(] *|xargs )tutti((?: +(?:'[^']*'|"[^"]*"|[^\s|;&)#'"]+)+)*)`)
-	apart       = strings.NewReplacer("\\\n", " ", "$(", "; ") // one command within another is two
-	aVariable   = regexp.MustCompile(`\$\{(\w+)\}`)
-	aWord       = regexp.MustCompile(`(?:'[^']*'|"[^"]*"|[^\s'"]+)+`)
+	shellBlocks        = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
+	yamlBlocks         = regexp.MustCompile("(?ms)^```yaml\n(.*?)^```$")
+	commandPattern     = regexp.MustCompile(`(?m)(?:^|[|;&(] *|xargs )tutti((?: +(?:'[^']*'|"[^"]*"|[^\s|;&)#'"]+)+)*)`)
+	shellNormalizer    = strings.NewReplacer("\\\n", " ", "$(", "; ") // separates nested commands
+	placeholderPattern = regexp.MustCompile(`\$\{(\w+)\}`)
+	argumentPattern    = regexp.MustCompile(`(?:'[^']*'|"[^"]*"|[^\s'"]+)+`)
 )
 
-// What the pages about production tell to do takes machines, certificates and bad days. So their commands are not run: each is held against the
-// commands and flags that there are.
-func TestTheCommandsOfAllPagesExist(t *testing.T) {
+// TestDocumentedCommandsParse checks the commands and flags of all pages, including those that no test can run.
+func TestDocumentedCommandsParse(t *testing.T) {
 	seen := 0
 	forEachPage(t, func(t *testing.T, page string) {
 		for _, block := range shellBlocks.FindAllStringSubmatch(page, -1) {
-			for _, found := range aCommand.FindAllStringSubmatch(apart.Replace(block[1]), -1) {
+			for _, found := range commandPattern.FindAllStringSubmatch(shellNormalizer.Replace(block[1]), -1) {
 				seen++
-				words := aWord.FindAllString(found[1], -1)
+				words := argumentPattern.FindAllString(found[1], -1)
 				c, rest, err := rootCommand(management.Build{}).Find(words)
 				if err != nil {
 					t.Errorf("tutti %s: %v", strings.Join(words, " "), err)
@@ -47,13 +46,12 @@ func TestTheCommandsOfAllPagesExist(t *testing.T) {
 	}
 }
 
-// Settings that a page shows are understood, each of them.
-func TestTheSettingsOfAllPagesAreKnown(t *testing.T) {
+func TestDocumentedSettingsAreValid(t *testing.T) {
 	seen := 0
 	forEachPage(t, func(t *testing.T, page string) {
 		for _, block := range yamlBlocks.FindAllStringSubmatch(page, -1) {
 			if !strings.HasPrefix(block[1], "tutti:") && !strings.HasPrefix(block[1], "camunda") {
-				continue // another program's
+				continue // not Tutti's configuration
 			}
 			seen++
 			file := filepath.Join(t.TempDir(), "tutti.yaml")
@@ -61,7 +59,7 @@ func TestTheSettingsOfAllPagesAreKnown(t *testing.T) {
 				t.Fatal(err)
 			}
 			var variables []string
-			for _, name := range aVariable.FindAllStringSubmatch(block[1], -1) {
+			for _, name := range placeholderPattern.FindAllStringSubmatch(block[1], -1) {
 				variables = append(variables, name[1]+"=secret")
 			}
 			_, warnings, err := config.Load(config.Sources{File: file, Environ: variables})

@@ -24,7 +24,7 @@ func run(t *testing.T, ctx context.Context, args ...string) (string, error) {
 	return out.String(), err
 }
 
-func TestTheVersionIsAFlagToo(t *testing.T) {
+func TestVersionFlag(t *testing.T) {
 	for _, args := range [][]string{{"version"}, {"--version"}} {
 		if out, err := run(t, t.Context(), args...); err != nil || !strings.HasPrefix(out, "tutti ") || strings.Count(out, "\n") != 1 {
 			t.Errorf("%v: %q %v", args, out, err)
@@ -40,7 +40,7 @@ func TestVersion(t *testing.T) {
 	}
 }
 
-func TestHelpNamesEveryCommandAndSetting(t *testing.T) {
+func TestRootHelpListsCommandsAndCommonFlags(t *testing.T) {
 	out, err := run(t, context.Background(), "--help")
 	if err != nil {
 		t.Fatal(err)
@@ -52,7 +52,7 @@ func TestHelpNamesEveryCommandAndSetting(t *testing.T) {
 	}
 }
 
-func TestACommandLineThatIsNotRightHasItsOwnStatus(t *testing.T) {
+func TestUsageErrorsExitWithStatus2(t *testing.T) {
 	for _, line := range []string{"foo", "feel eval", "feel foo", "dmn eval", "backup", "version x", "serve x", "serve --foo", "start"} {
 		if _, err := run(t, t.Context(), strings.Fields(line)...); clientcmd.ExitStatus(err) != 2 {
 			t.Errorf("tutti %s: got the status %d, want 2: %v", line, clientcmd.ExitStatus(err), err)
@@ -64,7 +64,7 @@ func TestUsageErrorsExplainTheProblem(t *testing.T) {
 	for line, want := range map[string]string{
 		"serve --prot 1": `see "tutti serve --help"`,
 		"sevre":          `unknown command "sevre"; did you mean serve?`,
-		"feel xyzzy":     `unknown command "xyzzy": "tutti feel --help" lists`,
+		"feel xyzzy":     `unknown command "xyzzy": see "tutti feel --help"`,
 		"feel eval":      `expected "tutti feel eval EXPRESSION", found 0 arguments`,
 		"version x":      `expected "tutti version", found 1 argument`,
 		"--auth maybe":   `--auth: expected on or off or auto`,

@@ -8,118 +8,118 @@ import (
 	"time"
 )
 
-// InMemory as the data folder keeps everything in memory: nothing outlives the process.
+// InMemory is the value of Config.Data that disables persistence.
 const InMemory = "memory"
 
-// Off as an address or a duration switches off what it belongs to.
+// Off is the value that disables a listener, schedule or other feature.
 const Off = "off"
 
-// On and Auto are, besides Off, what the protection of the API can be.
+// Values of Config.Auth, in addition to Off.
 const (
 	On   = "on"
 	Auto = "auto"
 )
 
-// DefaultFile is read when no other file is named and it exists in the working folder.
+// DefaultFile is read from the working directory, if it exists and no other file is specified.
 const DefaultFile = "tutti.yaml"
 
-// A Config is everything that a server can be told. The zero value is not usable: begin with Default.
+// Config holds all server settings. The zero value is invalid; use Default or Load.
 type Config struct {
-	Data           string         // folder of the store, or InMemory
+	Data           string         // data directory, or InMemory
 	Listen         string         // host:port of the API
 	Management     string         // host:port of health and metrics, or Off
-	GRPC           string         // host:port of the gRPC API, the host Auto being that of the API, or Off
-	MCP            bool           // tools for assistants beside the API
-	Hosts          []string       // names of this server besides those of its network; "*": any
-	TrustedProxies []netip.Prefix // whose word on who sent a request counts
-	Partitions     int            // 1 to 1024; fixed when the data folder is made
+	GRPC           string         // host:port of the gRPC API, or Off; the host Auto means the host of Listen
+	MCP            bool           // serve the MCP endpoint
+	AllowedHosts   []string       // additional accepted Host headers; "*" accepts any
+	TrustedProxies []netip.Prefix // proxies whose X-Forwarded-For header is trusted
+	Partitions     int            // 1 to 1024; fixed when the data directory is created
 
-	Nodes        []string      // host:port of every node of a cluster of several; none: the server is a cluster by itself
-	Node         string        // which of them this one is: an address, or a place in the list from 0; "": to be found out
-	NodeListen   string        // where this one listens for the others; "": at its address
-	NodeSecret   []byte        // what only they know
-	NodePatience time.Duration // after which a silent one loses its work
+	Peers           []string      // host:port of all nodes; empty for a single node
+	Node            string        // this node's address or index in Peers; empty to detect it
+	NodeListen      string        // bind address for peer connections; empty to derive it from Peers
+	ClusterSecret   []byte        // shared secret that authenticates peers
+	ElectionTimeout time.Duration // time after which an unreachable leader is replaced
 
-	Protection   string // On, Off, or Auto: on where others than this machine reach the API
-	Unrestricted bool   // who logs in may do everything
-	Tenants      bool   // callers meet only what belongs to their own
-	Admin        string // username:password of the first administrator; "" for none
+	Auth                  string // On, Off, or Auto: on unless the APIs listen on loopback only
+	DisableAuthorizations bool   // authenticated callers have all permissions
+	MultiTenancy          bool   // enforce tenant isolation
+	Admin                 string // username:password of the first administrator; "" for none
 
-	Authentication string // basic, oidc
-	OIDC           OIDC
-	TLS            TLS
-	Initial        []Initial // what the cluster's identity is to have
+	AuthMethod      string // basic, oidc
+	OIDC            OIDC
+	TLS             TLS
+	InitialIdentity []IdentityEntry // identity entries to create at startup
 
 	LogLevel  string // debug, info, warn, error
 	LogFormat string // text, json
 
-	RebuildSearch bool // make the read model anew from what runs
-	UpgradeCopy   bool // keep a folder of an older version before its form changes
+	Reindex             bool // rebuild the read model from the engine state
+	BackupBeforeUpgrade bool // copy the data directory before migrating its format
 
-	BackupFolder   string        // "": no backups are kept
-	BackupSchedule string        // a duration, a cron expression, or Off
-	BackupAge      time.Duration // older backups go when there is a newer one; 0 keeps them
+	BackupDir       string        // empty disables stored backups
+	BackupSchedule  string        // a duration, a cron expression, or Off
+	BackupRetention time.Duration // age at which backups other than the newest are deleted; 0 keeps them
 
-	RetentionAge      time.Duration // finished instances older than this go; 0 keeps them
-	BodyLimit         int64         // bytes of a JSON body
-	DeploymentLimit   int64         // bytes of a deployment, all its files together
-	DocumentsLimit    int64         // bytes of an upload of documents, all its files together
-	RequestTimeout    time.Duration // how long a request that waits is held open when it does not say so itself
-	ExpressionTimeout time.Duration // the last of the limits of an expression
-	ShutdownGrace     time.Duration // how long requests may end after the signal to stop
+	HistoryRetention  time.Duration // age at which finished instances are deleted; 0 keeps them
+	MaxBodySize       int64         // bytes per JSON request body
+	MaxDeploymentSize int64         // total bytes per deployment
+	MaxDocumentsSize  int64         // total bytes per document upload
+	RequestTimeout    time.Duration // default timeout of long-polling requests
+	ExpressionTimeout time.Duration // time limit for one FEEL evaluation
+	ShutdownGrace     time.Duration // time allowed for in-flight requests at shutdown
 
 	IDPattern string // for the ids of new users, groups, roles, tenants and mapping rules
 
-	UniqueBusinessIDs    bool // a process has no two active instances with one
+	UniqueBusinessIDs    bool // reject duplicate business IDs among a process's active instances
 	GatewayDocumentOrder bool // exclusive gateways take the first true flow instead of the last
 
 	Connectors Connectors
 
-	DocumentStore  string                   // the one that is meant where none is named
-	DocumentStores map[string]DocumentStore // those besides the cluster's own, by name; one without a kind is another name of that
+	DocumentStore  string                   // name of the default store
+	DocumentStores map[string]DocumentStore // additional stores by name
 
 	GlobalListeners []GlobalListener // task listeners for the user tasks of all processes
 
 	Pprof bool // profiles at /debug/pprof on the management address
 }
 
-// Default returns the settings of a server that was told nothing.
+// Default returns the default configuration.
 func Default() Config {
 	var c Config
 	for _, s := range settings {
-		if err := s.set(&c, s.fallback); err != nil {
+		if err := s.set(&c, s.defaultValue); err != nil {
 			panic(fmt.Sprintf("the default of %s: %v", s.name, err))
 		}
 	}
 	return c
 }
 
-// Sources is where the settings come from.
+// Sources holds the inputs of Load.
 type Sources struct {
 	File    string            // path of a YAML file; "" reads DefaultFile if there is one
 	Environ []string          // as os.Environ returns it
-	Flags   map[string]string // flag name → value, those given only
+	Flags   map[string]string // explicitly set flags by name
 }
 
-// A Warning tells of a key that has no effect and why.
+// Warning describes an ignored configuration key.
 type Warning struct {
-	Where string // the variable, or file:line
-	Key   string
-	Text  string
+	Source string // "environment" or file:line
+	Key    string
+	Text   string
 }
 
-func (w Warning) String() string { return fmt.Sprintf("%s: %s: %s", w.Where, w.Key, w.Text) }
+func (w Warning) String() string { return fmt.Sprintf("%s: %s: %s", w.Source, w.Key, w.Text) }
 
-// Load gathers the settings. The error names the place of the value that cannot be used and what it should be.
+// Load merges and validates the configuration. Errors include the location of the invalid value.
 func Load(from Sources) (Config, []Warning, error) {
 	c := Default()
-	env := environ(from.Environ)
+	env := parseEnviron(from.Environ)
 	file, err := fileKeys(from, env)
 	if err != nil {
 		return Config{}, nil, err
 	}
 	var warnings []Warning
-	for _, keys := range [][]key{file, unnamed(envKeys(env), file)} {
+	for _, keys := range [][]key{file, withoutPlaceholderVars(envKeys(env), file)} {
 		more, err := apply(&c, keys)
 		if err != nil {
 			return Config{}, nil, err
@@ -135,11 +135,11 @@ func Load(from Sources) (Config, []Warning, error) {
 			return Config{}, nil, fmt.Errorf("--%s: %w", s.flag, err)
 		}
 	}
-	if err := errors.Join(c.check(), c.completeStores(env)); err != nil {
+	if err := errors.Join(c.validateSecurity(), c.completeStores(env)); err != nil {
 		return Config{}, nil, err
 	}
-	c.GlobalListeners = withoutBroken(c.GlobalListeners)
-	return c, once(warnings), nil
+	c.GlobalListeners = validListeners(c.GlobalListeners)
+	return c, dedupeWarnings(warnings), nil
 }
 
 func fileKeys(from Sources, env map[string]string) ([]key, error) {
@@ -160,22 +160,21 @@ func fileKeys(from Sources, env map[string]string) ([]key, error) {
 	return parseYAML(path, text, env)
 }
 
-// A key is one value that somebody set: its place, its name as written, its relaxed name, its value.
+// key is a setting's name and value as found in the file or the environment.
 type key struct {
-	where   string
-	written string
-	relaxed string
-	value   string
-	of      []string // the variables that a file names in it by ${...}
+	source     string
+	name       string
+	normalized string
+	value      string
+	references []string // environment variables that the value references as ${NAME}
 }
 
-// apply sets what the keys say. Names of other servers go first and our own last, so that our own win within a source;
-// among equals the order of the source counts.
+// apply applies keys to c in order, with tutti.* keys last so that they override their Camunda 8 aliases.
 func apply(c *Config, keys []key) ([]Warning, error) {
 	var warnings []Warning
-	for _, own := range []bool{false, true} {
+	for _, isTutti := range []bool{false, true} {
 		for _, k := range keys {
-			if isOwn(k.relaxed) != own {
+			if isTuttiKey(k.normalized) != isTutti {
 				continue
 			}
 			warning, err := applyOne(c, k)
@@ -183,7 +182,7 @@ func apply(c *Config, keys []key) ([]Warning, error) {
 				return nil, err
 			}
 			if warning != "" {
-				warnings = append(warnings, Warning{Where: k.where, Key: k.written, Text: warning})
+				warnings = append(warnings, Warning{Source: k.source, Key: k.name, Text: warning})
 			}
 		}
 	}
@@ -191,47 +190,47 @@ func apply(c *Config, keys []key) ([]Warning, error) {
 }
 
 func applyOne(c *Config, k key) (warning string, err error) {
-	if set := lookup(k.relaxed); set != nil {
+	if set := lookupSetter(k.normalized); set != nil {
 		if err := set(c, k.value); err != nil {
-			return "", fmt.Errorf("%s: %s: %w", k.where, k.written, err)
+			return "", fmt.Errorf("%s: %s: %w", k.source, k.name, err)
 		}
 		return "", nil
 	}
-	if taken, err := c.initial(k.relaxed, k.value); taken {
+	if handled, err := c.applyIdentityKey(k.normalized, k.value); handled {
 		if err != nil {
-			return "", fmt.Errorf("%s: %s: %w", k.where, k.written, err)
+			return "", fmt.Errorf("%s: %s: %w", k.source, k.name, err)
 		}
 		return "", nil
 	}
-	if warning, ok := c.listener(k); ok {
+	if warning, ok := c.applyListenerKey(k); ok {
 		return warning, nil
 	}
-	if taken, warning, err := c.documentStore(k); taken {
+	if handled, warning, err := c.applyDocumentStoreKey(k); handled {
 		if err != nil {
-			return "", fmt.Errorf("%s: %s: %w", k.where, k.written, err)
+			return "", fmt.Errorf("%s: %s: %w", k.source, k.name, err)
 		}
 		return warning, nil
 	}
-	verdict, text := foreign(k.relaxed, k.value)
-	switch verdict {
-	case silent:
+	class, text := classifyKey(k.normalized, k.value)
+	switch class {
+	case keySilent:
 		return "", nil
-	case refused:
-		return "", fmt.Errorf("%s: %s: %s", k.where, k.written, text)
-	case noted:
+	case keyRejected:
+		return "", fmt.Errorf("%s: %s: %s", k.source, k.name, text)
+	case keyIgnored:
 		return text, nil
 	}
-	if near := nearest(k.relaxed); near != "" {
-		return fmt.Sprintf("nobody knows this key, it has no effect; the nearest known one is %s", near), nil
+	if near := closestName(k.normalized); near != "" {
+		return fmt.Sprintf("unknown key; did you mean %s?", near), nil
 	}
-	return "nobody knows this key, it has no effect", nil
+	return "unknown key", nil
 }
 
-func once(warnings []Warning) []Warning {
+func dedupeWarnings(warnings []Warning) []Warning {
 	seen := map[string]bool{}
 	var kept []Warning
 	for _, w := range warnings {
-		name := relax(w.Key)
+		name := normalize(w.Key)
 		if !seen[name] {
 			seen[name] = true
 			kept = append(kept, w)

@@ -28,8 +28,8 @@ func TestDefaults(t *testing.T) {
 		t.Fatal(warnings, err)
 	}
 	want := Config{
-		Data: "data", Listen: "127.0.0.1:8080", Management: "127.0.0.1:9600", GRPC: "auto:26500", MCP: true, Partitions: 1, NodePatience: 500 * time.Millisecond, Protection: Auto, Authentication: "basic", OIDC: OIDC{Skew: Duration(time.Minute)}, TLS: TLS{ClientAuth: None},
-		UpgradeCopy: true, BackupSchedule: Off, LogLevel: "info", LogFormat: "text", BodyLimit: 4 << 20, DeploymentLimit: 16 << 20, DocumentsLimit: 1 << 30,
+		Data: "data", Listen: "127.0.0.1:8080", Management: "127.0.0.1:9600", GRPC: "auto:26500", MCP: true, Partitions: 1, ElectionTimeout: 500 * time.Millisecond, Auth: Auto, AuthMethod: "basic", OIDC: OIDC{ClockSkew: Duration(time.Minute)}, TLS: TLS{ClientAuth: None},
+		BackupBeforeUpgrade: true, BackupSchedule: Off, LogLevel: "info", LogFormat: "text", MaxBodySize: 4 << 20, MaxDeploymentSize: 16 << 20, MaxDocumentsSize: 1 << 30,
 		RequestTimeout: 10 * time.Second, ExpressionTimeout: 5 * time.Second, ShutdownGrace: 10 * time.Second, Connectors: Connectors{SecretPrefix: "SECRET_"}, DocumentStore: "local",
 	}
 	if !reflect.DeepEqual(got, want) {
@@ -49,8 +49,7 @@ func TestLaterSourcesOverrideEarlierOnes(t *testing.T) {
 	}
 }
 
-// Each way of saying it comes to the same.
-func TestNamesThatUsersAlreadyHave(t *testing.T) {
+func TestAliasesAndRelaxedNames(t *testing.T) {
 	cases := []struct {
 		name string
 		yaml string
@@ -59,26 +58,26 @@ func TestNamesThatUsersAlreadyHave(t *testing.T) {
 	}{
 		{"server port", "", []string{"SERVER_PORT=9090"}, func(c *Config) { c.Listen = "127.0.0.1:9090" }},
 		{"a protected API", "", []string{"CAMUNDA_SECURITY_AUTHENTICATION_UNPROTECTEDAPI=false", "CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED=false"},
-			func(c *Config) { c.Protection, c.Unrestricted = On, true }},
-		{"authorizations", "camunda.security.authorizations.enabled: true", nil, func(c *Config) { c.Protection = On }},
+			func(c *Config) { c.Auth, c.DisableAuthorizations = On, true }},
+		{"authorizations", "camunda.security.authorizations.enabled: true", nil, func(c *Config) { c.Auth = On }},
 		{"an identity provider", "camunda.security.authentication: {method: oidc, oidc: {issuer-uri: 'https://login.example.com', audiences: [a, b], clock-skew: PT2M}}",
 			[]string{"CAMUNDA_SECURITY_AUTHENTICATION_OIDC_CLIENTID=tutti", "CAMUNDA_SECURITY_AUTHENTICATION_OIDC_PREFERUSERNAMECLAIM=true"}, func(c *Config) {
-				c.Protection, c.Authentication = On, "oidc"
-				c.OIDC = OIDC{Issuer: "https://login.example.com", Audiences: []string{"a", "b"}, Skew: Duration(2 * time.Minute), ClientID: "tutti", PreferUser: true}
+				c.Auth, c.AuthMethod = On, "oidc"
+				c.OIDC = OIDC{Issuer: "https://login.example.com", Audiences: []string{"a", "b"}, ClockSkew: Duration(2 * time.Minute), ClientID: "tutti", PreferUser: true}
 			}},
 		{"certificates", "server.ssl: {certificate: a.pem, certificate-private-key: a.key, trust-certificate: b.pem, client-auth: need}", nil, func(c *Config) {
-			c.TLS = TLS{Certificate: "a.pem", Key: "a.key", Clients: "b.pem", ClientAuth: Need}
+			c.TLS = TLS{Certificate: "a.pem", Key: "a.key", ClientCA: "b.pem", ClientAuth: Need}
 		}},
 		{"no certificates", "server.ssl: {enabled: false, certificate: a.pem}", nil, func(*Config) {}},
 		{"users", "camunda.security.initialization.users: [{username: demo}]", []string{"CAMUNDA_SECURITY_INITIALIZATION_USERS_0_PASSWORD=x", "CAMUNDA_SECURITY_INITIALIZATION_DEFAULTROLES_ADMIN_USERS_1=demo"}, func(c *Config) {
-			c.Initial = []Initial{{"users", "0", map[string][]string{"username": {"demo"}, "password": {"x"}}}, {"defaultroles", "admin", map[string][]string{"users": {"", "demo"}}}}
+			c.InitialIdentity = []IdentityEntry{{"users", "0", map[string][]string{"username": {"demo"}, "password": {"x"}}}, {"defaultroles", "admin", map[string][]string{"users": {"", "demo"}}}}
 		}},
 		{"proxies", "tutti.trusted-proxies: [\"::ffff:10.0.0.2\", 192.168.7.1/16]", nil, func(c *Config) {
 			c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("10.0.0.2/32"), netip.MustParsePrefix("192.168.0.0/16")}
 		}},
-		{"tenants", "", []string{"CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED=true"}, func(c *Config) { c.Protection, c.Tenants = On, true }},
-		{"an open API has no use for them", "camunda.security: {authorizations.enabled: true, authentication.unprotected-api: true}", nil,
-			func(c *Config) { c.Protection = Off }},
+		{"tenants", "", []string{"CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED=true"}, func(c *Config) { c.Auth, c.MultiTenancy = On, true }},
+		{"unprotected API overrides authorizations", "camunda.security: {authorizations.enabled: true, authentication.unprotected-api: true}", nil,
+			func(c *Config) { c.Auth = Off }},
 		{"server address and port", "server:\n  port: 9090\n  address: 0.0.0.0\n", nil, func(c *Config) { c.Listen = "0.0.0.0:9090" }},
 		{"management port", "", []string{"MANAGEMENT_SERVER_PORT=9700"}, func(c *Config) { c.Management = "127.0.0.1:9700" }},
 		{"old partition count", "", []string{"ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT=3"}, func(c *Config) { c.Partitions = 3 }},
@@ -89,11 +88,11 @@ func TestNamesThatUsersAlreadyHave(t *testing.T) {
 		{"own name wins within a source", "", []string{"TUTTI_PARTITIONS=5", "ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT=3"}, func(c *Config) { c.Partitions = 5 }},
 		{"iso duration", "", []string{"CAMUNDA_EXPRESSION_TIMEOUT=PT2.5S"}, func(c *Config) { c.ExpressionTimeout = 2500 * time.Millisecond }},
 		{"old expression timeout", "", []string{"ZEEBE_BROKER_EXPERIMENTAL_ENGINE_EXPRESSION_TIMEOUT=1s"}, func(c *Config) { c.ExpressionTimeout = time.Second }},
-		{"retention", "", []string{"CAMUNDA_DATABASE_RETENTION_MINIMUMAGE=30d"}, func(c *Config) { c.RetentionAge = 720 * time.Hour }},
+		{"retention", "", []string{"CAMUNDA_DATABASE_RETENTION_MINIMUMAGE=30d"}, func(c *Config) { c.HistoryRetention = 720 * time.Hour }},
 		{"log level", "", []string{"ZEEBE_LOG_LEVEL=WARN"}, func(c *Config) { c.LogLevel = "warn" }},
 		{"id pattern", "", []string{"CAMUNDA_SECURITY_IDVALIDATIONPATTERN=.+"}, func(c *Config) { c.IDPattern = ".+" }},
 		{"log appender", "", []string{"ZEEBE_LOG_APPENDER=Stackdriver"}, func(c *Config) { c.LogFormat = "json" }},
-		{"message size", "", []string{"ZEEBE_BROKER_NETWORK_MAXMESSAGESIZE=8MB"}, func(c *Config) { c.BodyLimit = 8 << 20 }},
+		{"message size", "", []string{"ZEEBE_BROKER_NETWORK_MAXMESSAGESIZE=8MB"}, func(c *Config) { c.MaxBodySize = 8 << 20 }},
 		{"empty variable", "", []string{"TUTTI_DATA="}, func(*Config) {}},
 		{"placeholder", "tutti: {data: \"${HOME}/x/${NOT_SET:y}\"}\n", []string{"HOME=/h"}, func(c *Config) { c.Data = "/h/x/y" }},
 		{"port of the gRPC API", "", []string{"CAMUNDA_API_GRPC_PORT=26600"}, func(c *Config) { c.GRPC = "auto:26600" }},
@@ -107,8 +106,8 @@ func TestNamesThatUsersAlreadyHave(t *testing.T) {
 			"CAMUNDA_CLUSTER_GLOBALLISTENERS_USERTASK_0_EVENTTYPES_0=creating", "CAMUNDA_CLUSTER_GLOBALLISTENERS_USERTASK_0_EVENTTYPES_1=updating"}, func(c *Config) {
 			c.GlobalListeners = []GlobalListener{{ID: "a", Type: "t", Events: []string{"creating", "updating"}, Retries: 3, Priority: 50}}
 		}},
-		{"a list", "tutti:\n  allowed-hosts:\n  - a.example.com\n  - b.example.com\n", nil, func(c *Config) { c.Hosts = []string{"a.example.com", "b.example.com"} }},
-		{"a list in a variable", "tutti: {allowed-hosts: ['*']}", []string{"TUTTI_ALLOWED_HOSTS=a.example.com, b.example.com"}, func(c *Config) { c.Hosts = []string{"a.example.com", "b.example.com"} }},
+		{"a list", "tutti:\n  allowed-hosts:\n  - a.example.com\n  - b.example.com\n", nil, func(c *Config) { c.AllowedHosts = []string{"a.example.com", "b.example.com"} }},
+		{"a list in a variable", "tutti: {allowed-hosts: ['*']}", []string{"TUTTI_ALLOWED_HOSTS=a.example.com, b.example.com"}, func(c *Config) { c.AllowedHosts = []string{"a.example.com", "b.example.com"} }},
 		{"documents override", "tutti: {partitions: 2}\n---\ntutti: {partitions: 3}\n", nil, func(c *Config) { c.Partitions = 3 }},
 		{"profiles are left out", "tutti: {partitions: 2}\n---\nspring.config.activate.on-profile: x\ntutti: {partitions: 3}\n", nil, func(c *Config) { c.Partitions = 2 }},
 	}
@@ -134,18 +133,18 @@ func TestKeysWithoutEffectAreReportedOnce(t *testing.T) {
 		env  []string
 		want []string // a part of each warning
 	}{
-		{"a slip", "", []string{"TUTTI_PARTITION=2"}, []string{"nearest known one is tutti.partitions"}},
-		{"a slip in a tree", "tutti:\n  logs:\n    level: debug\n", nil, []string{"application.yaml:3: tutti.logs.level", "tutti.log.level"}},
-		{"nothing near", "", []string{"TUTTI_QQQQQQQQQQQQQ=2"}, []string{"nobody knows this key"}},
+		{"a typo", "", []string{"TUTTI_PARTITION=2"}, []string{"did you mean tutti.partitions"}},
+		{"a typo in a tree", "tutti:\n  logs:\n    level: debug\n", nil, []string{"application.yaml:3: tutti.logs.level", "tutti.log.level"}},
+		{"nothing near", "", []string{"TUTTI_QQQQQQQQQQQQQ=2"}, []string{"unknown key"}},
 		{"known elsewhere", "", []string{"ZEEBE_BROKER_EXPORTERS_ELASTICSEARCH_CLASSNAME=x"}, []string{"needs no exporter"}},
 		{"twice the same", "tutti.foo: 1\n---\ntutti.foo: 2\n", nil, []string{"tutti.foo"}},
-		{"what clients read", "", []string{"CAMUNDA_REST_ADDRESS=x", "CAMUNDA_CLIENT_ID=x", "CAMUNDA_OAUTH_URL=x", "SERVER_SOFTWARE=x", "TUTTI_CONFIG=", "TUTTI_PROFILE=x", "TUTTI_PROFILES=x", "TUTTI_COVERAGE=x"}, nil},
-		{"what the file names", "camunda.security.authentication.oidc.client-secret: ${TUTTI_CLIENT_SECRET}", []string{"TUTTI_CLIENT_SECRET=x"}, nil},
-		{"what the file does not name", "tutti.data: ${TUTTI_PLACE:data}", []string{"TUTTI_CLIENT_SECRET=x"}, []string{"TUTTI_CLIENT_SECRET"}},
+		{"client variables", "", []string{"CAMUNDA_REST_ADDRESS=x", "CAMUNDA_CLIENT_ID=x", "CAMUNDA_OAUTH_URL=x", "SERVER_SOFTWARE=x", "TUTTI_CONFIG=", "TUTTI_PROFILE=x", "TUTTI_PROFILES=x", "TUTTI_COVERAGE=x"}, nil},
+		{"referenced variable", "camunda.security.authentication.oidc.client-secret: ${TUTTI_CLIENT_SECRET}", []string{"TUTTI_CLIENT_SECRET=x"}, nil},
+		{"unreferenced variable", "tutti.data: ${TUTTI_PLACE:data}", []string{"TUTTI_CLIENT_SECRET=x"}, []string{"TUTTI_CLIENT_SECRET"}},
 		{"security that changes nothing", "", []string{"CAMUNDA_SECURITY_AUTHENTICATION_UNPROTECTEDAPI=true", "CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED=false"}, nil},
-		{"security that is not built", "", []string{"CAMUNDA_SECURITY_HTTPHEADERS_HSTS_ENABLED=true"}, []string{"not built"}},
-		{"a global listener with a slip", "", []string{"CAMUNDA_CLUSTER_GLOBALLISTENERS_USERTASK_0_RETRIES=many"}, []string{"left out: expected a whole number"}},
-		{"a global listener without a number", "", []string{"CAMUNDA_CLUSTER_GLOBALLISTENERS_USERTASK_ID=a"}, []string{"each with its number"}},
+		{"security that is not built", "", []string{"CAMUNDA_SECURITY_HTTPHEADERS_HSTS_ENABLED=true"}, []string{"not supported"}},
+		{"a global listener with a typo", "", []string{"CAMUNDA_CLUSTER_GLOBALLISTENERS_USERTASK_0_RETRIES=many"}, []string{"ignored: expected a whole number"}},
+		{"a global listener without a number", "", []string{"CAMUNDA_CLUSTER_GLOBALLISTENERS_USERTASK_ID=a"}, []string{"indexed from 0"}},
 	}
 	for _, tc := range cases {
 		t.Run(tc.name, func(t *testing.T) {
@@ -169,7 +168,7 @@ func TestKeysWithoutEffectAreReportedOnce(t *testing.T) {
 	}
 }
 
-func TestValuesThatCannotBeUsed(t *testing.T) {
+func TestInvalidValuesAreRejected(t *testing.T) {
 	cases := []struct {
 		name  string
 		yaml  string
@@ -185,13 +184,13 @@ func TestValuesThatCannotBeUsed(t *testing.T) {
 		{"no level", "tutti:\n  log:\n    level: loud\n", nil, nil, []string{"application.yaml:3", "tutti.log.level", `"loud"`}},
 		{"no duration", "", []string{"TUTTI_REQUEST_TIMEOUT=soon"}, nil, []string{"PT5S", `"soon"`}},
 		{"no size", "", []string{"TUTTI_MAX_BODY_SIZE=big"}, nil, []string{"4MB", `"big"`}},
-		{"protection", "", []string{"ZEEBE_GATEWAY_SECURITY_AUTHENTICATION_MODE=identity"}, nil, []string{"this version does not have"}},
+		{"protection", "", []string{"ZEEBE_GATEWAY_SECURITY_AUTHENTICATION_MODE=identity"}, nil, []string{"not supported"}},
 		{"a provider without a name", "", []string{"CAMUNDA_SECURITY_AUTHENTICATION_METHOD=oidc"}, nil, []string{"issuer-uri"}},
-		{"several providers", "camunda.security.authentication.providers.oidc.a.client-id: x", nil, nil, []string{"application.yaml:1", "several identity providers"}},
+		{"several providers", "camunda.security.authentication.providers.oidc.a.client-id: x", nil, nil, []string{"application.yaml:1", "multiple identity providers"}},
 		{"a Java key store", "", []string{"SERVER_SSL_KEYSTORE=a.jks"}, nil, []string{"PEM"}},
 		{"half of a certificate", "server.ssl.certificate: a.pem", nil, nil, []string{"both a certificate and its key"}},
 		{"clients without an authority", "server.ssl: {certificate: a, certificate-private-key: b, client-auth: need}", nil, nil, []string{"trust-certificate"}},
-		{"tenants of strangers", "camunda.security: {multi-tenancy.checks-enabled: true, authentication.unprotected-api: true}", nil, nil, []string{"callers are known"}},
+		{"multi-tenancy without auth", "camunda.security: {multi-tenancy.checks-enabled: true, authentication.unprotected-api: true}", nil, nil, []string{"requires authentication"}},
 		{"a user's unknown field", "camunda.security.initialization.users: [{login: a}]", nil, nil, []string{"username", `"login"`}},
 		{"a user without a number", "camunda.security.initialization.users.ada.password: a", nil, nil, []string{"number"}},
 		{"a secret", "", []string{"TUTTI_ADMIN=hunter2"}, nil, []string{"expected username:password"}},
@@ -238,8 +237,7 @@ func TestDurationsAndSizes(t *testing.T) {
 	}
 }
 
-// Every setting is reachable by each of its names, and says what it is.
-func TestTheTableIsComplete(t *testing.T) {
+func TestSettingsTableIsComplete(t *testing.T) {
 	flags := map[string]bool{}
 	for _, s := range Settings() {
 		if s.Usage == "" || s.Flag != "" && flags[s.Flag] {
@@ -247,15 +245,15 @@ func TestTheTableIsComplete(t *testing.T) {
 		}
 		flags[s.Flag] = true
 		for _, name := range append([]string{s.Name}, s.Aliases...) {
-			if lookup(relax(name)) == nil {
+			if lookupSetter(normalize(name)) == nil {
 				t.Errorf("%s is not found by its name %s", s.Name, name)
 			}
 		}
-		if lookup(relaxEnv(s.Env)) == nil {
+		if lookupSetter(normalizeEnv(s.Env)) == nil {
 			t.Errorf("%s is not found by its variable %s", s.Name, s.Env)
 		}
 	}
-	fields := -1 // TLS.Off has a name of others only
+	fields := -1 // TLS.Off is set only by a Camunda 8 alias
 	for _, group := range []any{Config{}, OIDC{}, TLS{}, Connectors{}} {
 		fields += reflect.TypeOf(group).NumField()
 	}

@@ -18,7 +18,7 @@ const (
 
 func table() string {
 	var out strings.Builder
-	out.WriteString("\n| name | flag | variable | default | meaning | also known as |\n| --- | --- | --- | --- | --- | --- |\n")
+	out.WriteString("\n| Setting | Flag | Environment variable | Default | Description | Camunda 8 aliases |\n| --- | --- | --- | --- | --- | --- |\n")
 	for _, s := range Settings() {
 		aliases := make([]string, len(s.Aliases))
 		for i, alias := range s.Aliases {
@@ -38,7 +38,7 @@ func table() string {
 	return out.String()
 }
 
-func TestTheDocumentationListsEverySetting(t *testing.T) {
+func TestDocsListEverySetting(t *testing.T) {
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)

@@ -9,43 +9,42 @@ import (
 	"strings"
 )
 
-// DocumentStore is a store of documents that lies elsewhere: a bucket and who may use it.
+// DocumentStore configures a document store in object storage.
 type DocumentStore struct {
-	Kind   string // aws, gcp or azure; "": another name of the store that the cluster has anyway
+	Kind   string // aws, gcp or azure; empty for an alias of the built-in store
 	Bucket string
-	Prefix string // of the names of all objects
+	Prefix string // object name prefix
 
-	Endpoint string // address of the storage, where it is not the one that the kind is named after
+	Endpoint string // overrides the provider's default URL
 	Region   string // aws
 
 	AccessKey, SecretKey string // aws
-	KeyFile              string // gcp: JSON with the key of a service account
+	KeyFile              string // gcp: path of a service account key
 	Connection           string // azure: connection string of the account
 
-	KeepDays int // aws: age at which a rule of the bucket removes objects
+	KeepDays int // aws: expiration of the bucket's lifecycle rule
 }
 
-// documentSettings name the store that is meant where none is named. The stores themselves are a tree, which documentStore reads.
+// documentSettings selects the default store. applyDocumentStoreKey parses the stores themselves.
 var documentSettings = []setting{
 	{
-		name: "documents.store", flag: "document-store", fallback: "local",
+		name: "documents.store", flag: "document-store", defaultValue: "local",
 		aliases: []string{"camunda.document.default-store-id", "document.default.store.id"},
-		usage:   `store that takes documents when none is named; "local" is the cluster's own, in its data folder`,
-		set:     text(func(c *Config) *string { return &c.DocumentStore }),
+		usage:   `default document store; "local" is the built-in store in the data directory`,
+		set:     stringSetter(func(c *Config) *string { return &c.DocumentStore }),
 	},
 }
 
-// maxStores bounds the stores of documents.
-const maxStores = 100
+const maxDocumentStores = 100
 
-// storeKinds lead from the original's words for a kind of store to ours; an empty one is the store that the cluster has anyway.
+// storeKinds maps kind names and Camunda 8 provider classes to DocumentStore.Kind.
 var storeKinds = map[string]string{
 	"aws": "aws", "gcp": "gcp", "azure": "azure", "inmemory": "", "local": "",
 	"awsdocumentstoreprovider": "aws", "gcpdocumentstoreprovider": "gcp", "azureblobdocumentstoreprovider": "azure",
 	"inmemorydocumentstoreprovider": "", "localstoragedocumentstoreprovider": "",
 }
 
-// storeFields are what a store can be told, by our names and those of the original.
+// storeFields maps Tutti's and Camunda 8's property names to the string fields of a store.
 var storeFields = map[string]func(*DocumentStore) *string{
 	"bucket": bucketName, "bucketname": bucketName, "container": bucketName, "containername": bucketName,
 	"prefix": bucketPrefix, "bucketpath": bucketPrefix, "containerpath": bucketPrefix,
@@ -60,17 +59,17 @@ var storeFields = map[string]func(*DocumentStore) *string{
 func bucketName(o *DocumentStore) *string   { return &o.Bucket }
 func bucketPrefix(o *DocumentStore) *string { return &o.Prefix }
 
-// storeKey tells which store a key is about, and what it says of it. The kind is part of some names.
-func storeKey(relaxed string) (name, kind, field string, ok bool) {
-	if rest, own := strings.CutPrefix(relaxed, "tutti.documents.stores."); own {
+// parseStoreKey splits a document store key into the store's name, its kind (if the key includes it) and the field.
+func parseStoreKey(normalized string) (name, kind, field string, ok bool) {
+	if rest, isTutti := strings.CutPrefix(normalized, "tutti.documents.stores."); isTutti {
 		name, field, ok = strings.Cut(rest, ".")
 		return name, "", field, ok
 	}
-	if rest, variable := strings.CutPrefix(relaxed, "document.store."); variable { // DOCUMENT_STORE_AWS_BUCKET_PATH
+	if rest, variable := strings.CutPrefix(normalized, "document.store."); variable { // DOCUMENT_STORE_AWS_BUCKET_PATH
 		name, field, ok = strings.Cut(rest, ".")
 		return name, "", strings.ReplaceAll(field, ".", ""), ok
 	}
-	if rest, theirs := strings.CutPrefix(relaxed, "camunda.document."); theirs {
+	if rest, isCamunda := strings.CutPrefix(normalized, "camunda.document."); isCamunda {
 		kind, rest, _ = strings.Cut(rest, ".")
 		name, field, _ = strings.Cut(rest, ".")
 		_, ok = storeKinds[kind]
@@ -79,15 +78,15 @@ func storeKey(relaxed string) (name, kind, field string, ok bool) {
 	return "", "", "", false
 }
 
-// documentStore takes a key that belongs to a store of documents, and tells whether it does.
-func (c *Config) documentStore(k key) (taken bool, warning string, err error) {
-	name, kind, field, ok := storeKey(k.relaxed)
+// applyDocumentStoreKey applies k if it configures a document store, and reports whether it does.
+func (c *Config) applyDocumentStoreKey(k key) (handled bool, warning string, err error) {
+	name, kind, field, ok := parseStoreKey(k.normalized)
 	if !ok {
 		return false, "", nil
 	}
-	o, there := c.DocumentStores[name]
-	if !there && len(c.DocumentStores) == maxStores {
-		return true, "", fmt.Errorf("expected at most %d stores of documents", maxStores)
+	o, exists := c.DocumentStores[name]
+	if !exists && len(c.DocumentStores) == maxDocumentStores {
+		return true, "", fmt.Errorf("expected at most %d document stores", maxDocumentStores)
 	}
 	if c.DocumentStores == nil {
 		c.DocumentStores = map[string]DocumentStore{}
@@ -100,7 +99,7 @@ func (c *Config) documentStore(k key) (taken bool, warning string, err error) {
 	case set != nil:
 		*set(&o) = value
 	case field == "kind" || field == "class":
-		word := relax(value[strings.LastIndex(value, ".")+1:])
+		word := normalize(value[strings.LastIndex(value, ".")+1:])
 		if o.Kind, ok = storeKinds[word]; !ok {
 			return true, "", fmt.Errorf("expected aws, gcp, azure or local, found %q", shorten(value))
 		}
@@ -109,20 +108,20 @@ func (c *Config) documentStore(k key) (taken bool, warning string, err error) {
 			return true, "", fmt.Errorf("expected a number of days, found %q", shorten(value))
 		}
 	case field == "path":
-		warning = "has no effect: the cluster keeps its own documents in its data folder"
+		warning = "ignored: local documents are stored in the data directory"
 	case field == "forcepathstyle" || field == "chunkedencodingenabled":
-		warning = "has no effect: a bucket is part of the path where the store has an endpoint, and contents are sent in one piece"
-	case field == "" && kind != "": // a store without anything to say of it
-	case isOwn(k.relaxed):
+		warning = "ignored: path-style addressing is used whenever an endpoint is set, and the upload encoding is not configurable"
+	case field == "" && kind != "": // a store without properties
+	case isTuttiKey(k.normalized):
 		return true, "", fmt.Errorf("expected kind, bucket, prefix, endpoint, region, access-key, secret-key, key-file, connection-string or ttl, found %q", shorten(field))
 	default:
-		return true, "nobody knows this key, it has no effect", nil
+		return true, "unknown key", nil
 	}
 	c.DocumentStores[name] = o
 	return true, warning, nil
 }
 
-// completeStores looks in the environment for what the tools of each cloud find there, and for stores of which nobody has said the kind.
+// completeStores fills in defaults from the cloud providers' environment variables and validates the stores.
 func (c *Config) completeStores(env map[string]string) error {
 	for name, o := range c.DocumentStores {
 		switch {
@@ -132,18 +131,18 @@ func (c *Config) completeStores(env map[string]string) error {
 		case o.Kind == "gcp":
 			o.KeyFile = cmp.Or(o.KeyFile, env["GOOGLE_APPLICATION_CREDENTIALS"])
 		case o.Kind == "" && o != (DocumentStore{}):
-			return errors.New("the document store '" + name + "' has a bucket, and nothing says of what kind: expected tutti.documents.stores." + name + ".kind to be aws, gcp or azure")
+			return errors.New("the document store '" + name + "' has no kind: expected tutti.documents.stores." + name + ".kind to be aws, gcp or azure")
 		}
 		c.DocumentStores[name] = o
 	}
-	if name := relax(c.DocumentStore); name != "local" && name != "inmemory" {
-		if _, there := c.DocumentStores[name]; !there {
+	if name := normalize(c.DocumentStore); name != "local" && name != "inmemory" {
+		if _, exists := c.DocumentStores[name]; !exists {
 			names := []string{"local"}
 			for other := range c.DocumentStores {
 				names = append(names, other)
 			}
 			slices.Sort(names)
-			return fmt.Errorf("expected tutti.documents.store to be one of the stores that there are, %s, found %q", strings.Join(slices.Compact(names), ", "), c.DocumentStore)
+			return fmt.Errorf("expected tutti.documents.store to be one of %s, found %q", strings.Join(slices.Compact(names), ", "), c.DocumentStore)
 		}
 	}
 	return nil

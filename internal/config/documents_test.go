@@ -6,8 +6,7 @@ import (
 	"testing"
 )
 
-// TestStoresOfDocuments are known by our names, by the original's variables and by its properties.
-func TestStoresOfDocuments(t *testing.T) {
+func TestDocumentStoreSettings(t *testing.T) {
 	amazon := DocumentStore{Kind: "aws", Bucket: "b", Prefix: "p/", Region: "eu-central-1", KeepDays: 30}
 	for name, tc := range map[string]struct {
 		yaml string
@@ -32,14 +31,14 @@ func TestStoresOfDocuments(t *testing.T) {
 			if err != nil || len(warnings) > 0 {
 				t.Fatal(warnings, err)
 			}
-			if got, there := c.DocumentStores[relax(tc.id)]; !there || !reflect.DeepEqual(got, tc.want) || c.DocumentStore != tc.id {
+			if got, exists := c.DocumentStores[normalize(tc.id)]; !exists || !reflect.DeepEqual(got, tc.want) || c.DocumentStore != tc.id {
 				t.Errorf("got %+v, default %s", c.DocumentStores, c.DocumentStore)
 			}
 		})
 	}
 }
 
-func TestStoresOfDocumentsThatCannotBe(t *testing.T) {
+func TestInvalidDocumentStores(t *testing.T) {
 	for yaml, want := range map[string]string{
 		"tutti.documents.stores.a.kind: ftp":                           "expected aws, gcp, azure",
 		"tutti.documents.stores.a.bucket: b":                           "tutti.documents.stores.a.kind",
@@ -52,7 +51,7 @@ func TestStoresOfDocumentsThatCannotBe(t *testing.T) {
 		}
 	}
 	_, warnings, err := load(t, "", []string{"DOCUMENT_STORE_LOCAL_CLASS=a.LocalStorageDocumentStoreProvider", "DOCUMENT_STORE_LOCAL_PATH=/files"}, nil)
-	if err != nil || len(warnings) != 1 || !strings.Contains(warnings[0].Text, "data folder") {
-		t.Errorf("a folder of its own: %v, %v", warnings, err)
+	if err != nil || len(warnings) != 1 || !strings.Contains(warnings[0].Text, "data directory") {
+		t.Errorf("local store path: %v, %v", warnings, err)
 	}
 }

@@ -29,13 +29,13 @@ func readBounded(path string) ([]byte, error) {
 		return nil, err
 	}
 	if len(text) > maxFileBytes {
-		return nil, fmt.Errorf("%s is longer than 1 MB, which no configuration is: is it the right file?", path)
+		return nil, fmt.Errorf("%s exceeds the 1 MB limit for configuration files", path)
 	}
 	return text, nil
 }
 
-// parseYAML turns a file into the keys it sets. A tree and dotted names mean the same. Of several documents, separated by
-// lines of three dashes, each overrides those before it; one that is bound to a profile is left out, as there are none.
+// parseYAML flattens a YAML file into keys with dotted names. Later documents override earlier ones. Documents bound to
+// a Spring profile are skipped.
 func parseYAML(path string, text []byte, env map[string]string) ([]key, error) {
 	w := walker{path: path, env: env}
 	decoder := yaml.NewDecoder(strings.NewReader(string(text)))
@@ -53,7 +53,7 @@ func parseYAML(path string, text []byte, env map[string]string) ([]key, error) {
 			return nil, err
 		}
 		for _, k := range w.keys[before:] {
-			if k.relaxed == "spring.config.activate.onprofile" {
+			if k.normalized == "spring.config.activate.onprofile" {
 				w.keys = w.keys[:before]
 				break
 			}
@@ -61,11 +61,12 @@ func parseYAML(path string, text []byte, env map[string]string) ([]key, error) {
 	}
 }
 
+// walker flattens a YAML tree into keys.
 type walker struct {
 	path string
 	env  map[string]string
 	keys []key
-	seen int // nodes, aliases followed: a file of a few lines can stand for billions
+	seen int // nodes visited, including alias expansions, which can be exponential
 }
 
 func (w *walker) errorf(node *yaml.Node, format string, args ...any) error {
@@ -95,8 +96,8 @@ func (w *walker) walk(node *yaml.Node, name string, depth int) error {
 			}
 		}
 	case yaml.SequenceNode:
-		if w.seen += len(node.Content); len(node.Content) > 0 && w.seen <= maxNodes && !slices.ContainsFunc(node.Content, isNoScalar) {
-			return w.list(node, name)
+		if w.seen += len(node.Content); len(node.Content) > 0 && w.seen <= maxNodes && !slices.ContainsFunc(node.Content, isNotScalar) {
+			return w.addList(node, name)
 		}
 		for i, child := range node.Content {
 			if err := w.walk(child, join(name, strconv.Itoa(i)), depth+1); err != nil {
@@ -104,63 +105,63 @@ func (w *walker) walk(node *yaml.Node, name string, depth int) error {
 			}
 		}
 	case yaml.ScalarNode:
-		return w.scalar(node, name)
+		return w.addScalar(node, name)
 	}
 	return nil
 }
 
-func isNoScalar(node *yaml.Node) bool { return node.Kind != yaml.ScalarNode }
+func isNotScalar(node *yaml.Node) bool { return node.Kind != yaml.ScalarNode }
 
-// list takes a list of values for what it means elsewhere: one value with commas.
-func (w *walker) list(node *yaml.Node, name string) error {
+// addList records a list of scalars as one comma-separated value.
+func (w *walker) addList(node *yaml.Node, name string) error {
 	values := make([]string, len(node.Content))
 	for i, child := range node.Content {
 		values[i] = child.Value
 	}
-	return w.scalar(&yaml.Node{Kind: yaml.ScalarNode, Value: strings.Join(values, ","), Line: node.Line}, name)
+	return w.addScalar(&yaml.Node{Kind: yaml.ScalarNode, Value: strings.Join(values, ","), Line: node.Line}, name)
 }
 
-func (w *walker) scalar(node *yaml.Node, name string) error {
+func (w *walker) addScalar(node *yaml.Node, name string) error {
 	if node.Tag == "!!null" {
 		return nil
 	}
 	if name == "" {
 		return w.errorf(node, "expected names and values, found only %q", shorten(node.Value))
 	}
-	value, of, err := w.placeholders(node)
+	value, references, err := w.expandPlaceholders(node)
 	if err != nil {
 		return err
 	}
 	w.keys = append(w.keys, key{
-		where:   fmt.Sprintf("%s:%d", w.path, node.Line),
-		written: name,
-		relaxed: relax(name),
-		value:   value,
-		of:      of,
+		source:     fmt.Sprintf("%s:%d", w.path, node.Line),
+		name:       name,
+		normalized: normalize(name),
+		value:      value,
+		references: references,
 	})
 	return nil
 }
 
-// placeholders puts environment variables in the place of ${NAME} and ${NAME:default}. A variable that is not there
-// and has no default is an error: the value would be something that nobody wrote. It returns their names, too.
-func (w *walker) placeholders(node *yaml.Node) (text string, of []string, err error) {
+// expandPlaceholders substitutes ${NAME} and ${NAME:default} and returns the referenced names. An unset variable
+// without a default is an error.
+func (w *walker) expandPlaceholders(node *yaml.Node) (text string, references []string, err error) {
 	var out strings.Builder
 	rest := node.Value
 	for {
 		before, after, found := strings.Cut(rest, "${")
 		out.WriteString(before)
 		if !found {
-			return out.String(), of, nil
+			return out.String(), references, nil
 		}
 		inner, tail, closed := strings.Cut(after, "}")
 		if !closed {
 			return "", nil, w.errorf(node, "expected } after ${, found %q", shorten(after))
 		}
 		name, fallback, hasFallback := strings.Cut(inner, ":")
-		of = append(of, name)
+		references = append(references, name)
 		value, set := w.env[name]
 		if !set && !hasFallback {
-			return "", nil, w.errorf(node, "the environment has no %s, and ${%s} gives no default", name, name)
+			return "", nil, w.errorf(node, "environment variable %s is not set and ${%s} has no default", name, name)
 		}
 		if !set {
 			value = fallback

@@ -10,12 +10,12 @@ import (
 // A GlobalListener is a task listener for the user tasks of all processes.
 type GlobalListener struct {
 	ID, Type string
-	Events   []string // as the API spells them, "all" for every one
+	Events   []string // event types, or "all"
 	Retries  int
-	Priority int  // from 0 to 100, the higher first
-	After    bool // behind the listeners of the model
+	Priority int  // 0 to 100; higher runs first
+	After    bool // run after the model's own listeners
 
-	broken bool // a value of it could not be read
+	invalid bool // a field failed to parse
 }
 
 const (
@@ -23,24 +23,24 @@ const (
 	maxListeners    = 100
 )
 
-// listener takes a key of a global task listener: its number in the list, and what it says. It returns false for any other key. What is wrong
-// is told and stops nothing, as with the original: then this listener is left out.
-func (c *Config) listener(k key) (warning string, ok bool) {
-	if !below(k.relaxed, listenersPrefix) {
+// applyListenerKey applies k if it configures a global task listener, and reports whether it does. As in Camunda 8, an
+// invalid value only produces a warning and disables that listener.
+func (c *Config) applyListenerKey(k key) (warning string, ok bool) {
+	if !hasKeyPrefix(k.normalized, listenersPrefix) {
 		return "", false
 	}
-	number, field, _ := strings.Cut(strings.TrimPrefix(k.relaxed, listenersPrefix+"."), ".")
+	number, field, _ := strings.Cut(strings.TrimPrefix(k.normalized, listenersPrefix+"."), ".")
 	at, err := strconv.Atoi(number)
 	if err != nil || at < 0 || at >= maxListeners {
-		return fmt.Sprintf("has no effect: expected a list of at most %d listeners, each with its number from 0", maxListeners), true
+		return fmt.Sprintf("ignored: expected a list of at most %d listeners, indexed from 0", maxListeners), true
 	}
 	for len(c.GlobalListeners) <= at {
 		c.GlobalListeners = append(c.GlobalListeners, GlobalListener{Retries: 3, Priority: 50})
 	}
 	l := &c.GlobalListeners[at]
 	if err := l.set(field, k.value); err != nil {
-		l.broken = true
-		return "this listener is left out: " + err.Error(), true
+		l.invalid = true
+		return "listener ignored: " + err.Error(), true
 	}
 	return "", true
 }
@@ -74,7 +74,7 @@ func (l *GlobalListener) set(field, value string) (err error) {
 	return nil
 }
 
-// withoutBroken leaves out the listeners of which a value could not be read, and numbers that nobody gave.
-func withoutBroken(list []GlobalListener) []GlobalListener {
-	return slices.DeleteFunc(list, func(l GlobalListener) bool { return l.broken || l.ID == "" && l.Type == "" && l.Events == nil })
+// validListeners removes invalid listeners and unused list indexes.
+func validListeners(list []GlobalListener) []GlobalListener {
+	return slices.DeleteFunc(list, func(l GlobalListener) bool { return l.invalid || l.ID == "" && l.Type == "" && l.Events == nil })
 }

@@ -8,17 +8,17 @@ import (
 	"testing"
 )
 
-func TestNodesAreNamedAsTheyReachEachOther(t *testing.T) {
+func TestPeerList(t *testing.T) {
 	c, warnings, err := load(t, "", nil, map[string]string{"peers": "one:7000, two ,10.0.0.3:26502", "node": "1"})
 	if err != nil || len(warnings) > 0 {
 		t.Fatal(warnings, err)
 	}
-	if want := []string{"one:7000", "two:26502", "10.0.0.3:26502"}; !slices.Equal(c.Nodes, want) || c.Node != "1" {
-		t.Errorf("nodes are %v and this one is %q, expected %v", c.Nodes, c.Node, want)
+	if want := []string{"one:7000", "two:26502", "10.0.0.3:26502"}; !slices.Equal(c.Peers, want) || c.Node != "1" {
+		t.Errorf("nodes are %v and this one is %q, expected %v", c.Peers, c.Node, want)
 	}
 	c, _, err = load(t, "", []string{"ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS=a:26502,b:26502", "ZEEBE_BROKER_CLUSTER_NODEID=1"}, nil)
-	if err != nil || len(c.Nodes) != 2 || c.Node != "1" {
-		t.Errorf("by the original's names: %v, %q, %v", c.Nodes, c.Node, err)
+	if err != nil || len(c.Peers) != 2 || c.Node != "1" {
+		t.Errorf("with Camunda 8 names: %v, %q, %v", c.Peers, c.Node, err)
 	}
 	for _, wrong := range []string{"one:two:three", ":26502", "one:0"} {
 		if _, _, err := load(t, "", nil, map[string]string{"peers": wrong}); err == nil || !strings.Contains(err.Error(), "host:port") {
@@ -27,7 +27,7 @@ func TestNodesAreNamedAsTheyReachEachOther(t *testing.T) {
 	}
 }
 
-func TestWhereANodeListensIsAnAddress(t *testing.T) {
+func TestNodeListenRequiresHostAndPort(t *testing.T) {
 	c, _, err := load(t, "", nil, map[string]string{"node-listen": "127.0.0.1:7000"})
 	if err != nil || c.NodeListen != "127.0.0.1:7000" {
 		t.Errorf("%q, %v", c.NodeListen, err)
@@ -37,16 +37,16 @@ func TestWhereANodeListensIsAnAddress(t *testing.T) {
 	}
 }
 
-func TestTheSecretOfNodesComesFromAFile(t *testing.T) {
+func TestClusterSecretFile(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "secret")
 	if _, _, err := load(t, "", nil, map[string]string{"cluster-secret-file": file}); err == nil {
-		t.Error("a file that is not there is taken")
+		t.Error("a missing file was accepted")
 	}
 	if err := os.WriteFile(file, []byte("only we know\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	c, _, err := load(t, "", nil, map[string]string{"cluster-secret-file": file})
-	if err != nil || !strings.Contains(string(c.NodeSecret), "only we know") {
-		t.Errorf("%q, %v", c.NodeSecret, err)
+	if err != nil || !strings.Contains(string(c.ClusterSecret), "only we know") {
+		t.Errorf("%q, %v", c.ClusterSecret, err)
 	}
 }

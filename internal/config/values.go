@@ -13,10 +13,12 @@ import (
 	"time"
 )
 
-// Duration is a time.Duration, named apart so that the table reads well.
+// Duration is a time.Duration that is parsed by ParseDuration.
 type Duration time.Duration
 
-func text(field func(*Config) *string) func(*Config, string) error {
+// stringSetter returns a setter that stores a non-empty string in field. Like the other setters in this file, it
+// validates the raw value first.
+func stringSetter(field func(*Config) *string) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		if strings.TrimSpace(value) == "" {
 			return errors.New("expected a value, found none")
@@ -26,7 +28,7 @@ func text(field func(*Config) *string) func(*Config, string) error {
 	}
 }
 
-func choice(field func(*Config) *string, allowed ...string) func(*Config, string) error {
+func enumSetter(field func(*Config) *string, allowed ...string) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		value = strings.ToLower(strings.TrimSpace(value))
 		if !slices.Contains(allowed, value) {
@@ -37,8 +39,8 @@ func choice(field func(*Config) *string, allowed ...string) func(*Config, string
 	}
 }
 
-// level takes the names of slog and those that Java users write.
-func level(field func(*Config) *string) func(*Config, string) error {
+// logLevelSetter returns a setter that accepts slog and Log4j level names.
+func logLevelSetter(field func(*Config) *string) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		switch strings.ToLower(strings.TrimSpace(value)) {
 		case "debug", "trace", "all":
@@ -56,7 +58,7 @@ func level(field func(*Config) *string) func(*Config, string) error {
 	}
 }
 
-func number(field func(*Config) *int, least, most int) func(*Config, string) error {
+func intSetter(field func(*Config) *int, least, most int) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		n, err := strconv.Atoi(strings.TrimSpace(value))
 		if err != nil || n < least || n > most {
@@ -67,7 +69,7 @@ func number(field func(*Config) *int, least, most int) func(*Config, string) err
 	}
 }
 
-func boolean(field func(*Config) *bool) func(*Config, string) error {
+func boolSetter(field func(*Config) *bool) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		switch strings.ToLower(strings.TrimSpace(value)) {
 		case "true", "yes", "on", "1":
@@ -81,10 +83,10 @@ func boolean(field func(*Config) *bool) func(*Config, string) error {
 	}
 }
 
-// not is a switch whose name says the opposite of its field.
-func not(field func(*Config) *bool) func(*Config, string) error {
+// negatedBoolSetter returns a setter that stores the opposite of a boolean value.
+func negatedBoolSetter(field func(*Config) *bool) func(*Config, string) error {
 	return func(c *Config, value string) error {
-		err := boolean(field)(c, value)
+		err := boolSetter(field)(c, value)
 		if err == nil {
 			*field(c) = !*field(c)
 		}
@@ -92,7 +94,7 @@ func not(field func(*Config) *bool) func(*Config, string) error {
 	}
 }
 
-func address(field func(*Config) *string, mayBeOff bool) func(*Config, string) error {
+func addressSetter(field func(*Config) *string, mayBeOff bool) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		value = strings.TrimSpace(value)
 		if mayBeOff && strings.EqualFold(value, Off) {
@@ -111,7 +113,8 @@ func address(field func(*Config) *string, mayBeOff bool) func(*Config, string) e
 	}
 }
 
-func port(field func(*Config) *string) func(*Config, string) error {
+// portSetter returns a setter that replaces the port of an address.
+func portSetter(field func(*Config) *string) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		value = strings.TrimSpace(value)
 		if err := checkPort(value); err != nil {
@@ -126,7 +129,8 @@ func port(field func(*Config) *string) func(*Config, string) error {
 	}
 }
 
-func host(field func(*Config) *string) func(*Config, string) error {
+// hostSetter returns a setter that replaces the host of an address.
+func hostSetter(field func(*Config) *string) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		_, port, err := net.SplitHostPort(*field(c))
 		if err != nil {
@@ -137,8 +141,8 @@ func host(field func(*Config) *string) func(*Config, string) error {
 	}
 }
 
-// hosts takes names without a scheme or a port, as browsers know a server by its name.
-func hosts(field func(*Config) *[]string) func(*Config, string) error {
+// hostListSetter returns a setter for comma-separated host names without scheme or port.
+func hostListSetter(field func(*Config) *[]string) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		var names []string
 		for name := range strings.SplitSeq(value, ",") {
@@ -156,8 +160,8 @@ func hosts(field func(*Config) *[]string) func(*Config, string) error {
 	}
 }
 
-// networks takes addresses, and networks as an address and the length of its prefix.
-func networks(field func(*Config) *[]netip.Prefix) func(*Config, string) error {
+// networkListSetter returns a setter for comma-separated IP addresses and CIDR networks.
+func networkListSetter(field func(*Config) *[]netip.Prefix) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		var found []netip.Prefix
 		for text := range strings.SplitSeq(value, ",") {
@@ -181,15 +185,15 @@ func networks(field func(*Config) *[]netip.Prefix) func(*Config, string) error {
 }
 
 func checkPort(port string) error {
-	n, err := strconv.ParseUint(port, 10, 16)
+	_, err := strconv.ParseUint(port, 10, 16)
 	if err != nil {
 		return fmt.Errorf("expected a port from 0 to 65535, found %q", port)
 	}
-	_ = n
+
 	return nil
 }
 
-func size(field func(*Config) *int64) func(*Config, string) error {
+func sizeSetter(field func(*Config) *int64) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		n, err := ParseSize(value)
 		if err != nil {
@@ -203,7 +207,7 @@ func size(field func(*Config) *int64) func(*Config, string) error {
 	}
 }
 
-func duration(field func(*Config) *Duration, mayBeOff bool) func(*Config, string) error {
+func durationSetter(field func(*Config) *Duration, mayBeOff bool) func(*Config, string) error {
 	return func(c *Config, value string) error {
 		if mayBeOff && (strings.EqualFold(strings.TrimSpace(value), Off) || strings.TrimSpace(value) == "0") {
 			*field(c) = 0
@@ -214,7 +218,7 @@ func duration(field func(*Config) *Duration, mayBeOff bool) func(*Config, string
 			return err
 		}
 		if d <= 0 {
-			return fmt.Errorf("expected a duration greater than nothing, found %q", value)
+			return fmt.Errorf("expected a positive duration, found %q", value)
 		}
 		*field(c) = Duration(d)
 		return nil
@@ -223,7 +227,7 @@ func duration(field func(*Config) *Duration, mayBeOff bool) func(*Config, string
 
 var sizePattern = regexp.MustCompile(`^(?i)(\d{1,15})\s*([kmg]?)i?b?$`)
 
-// ParseSize reads a number of bytes: 1024, 4MB, 512 KiB. The units are powers of 1024 with or without the i.
+// ParseSize parses a byte size such as 1024, 4MB or 512 KiB. All units are powers of 1024.
 func ParseSize(value string) (int64, error) {
 	parts := sizePattern.FindStringSubmatch(strings.TrimSpace(value))
 	if parts == nil {
@@ -242,8 +246,7 @@ var (
 	plainPattern = regexp.MustCompile(`^(\d{1,15})\s*(ms|s|m|h|d|w)?$`)
 )
 
-// ParseDuration reads a duration in any of the forms that configuration files have: 5s, 1h30m, 30d, PT5S, P30D, and a
-// plain number of milliseconds.
+// ParseDuration parses a duration such as 5s, 1h30m, 30d, PT5S or P30D. A plain number means milliseconds.
 func ParseDuration(value string) (time.Duration, error) {
 	value = strings.TrimSpace(value)
 	if parts := plainPattern.FindStringSubmatch(strings.ToLower(value)); parts != nil {
@@ -251,12 +254,12 @@ func ParseDuration(value string) (time.Duration, error) {
 			"": time.Millisecond, "ms": time.Millisecond, "s": time.Second, "m": time.Minute,
 			"h": time.Hour, "d": 24 * time.Hour, "w": 7 * 24 * time.Hour,
 		}[parts[2]]
-		return total(value, []string{parts[1]}, []time.Duration{unit})
+		return sumDurations(value, []string{parts[1]}, []time.Duration{unit})
 	}
 	if parts := isoPattern.FindStringSubmatch(value); parts != nil && len(value) > 2 && !strings.HasSuffix(strings.ToUpper(value), "T") {
 		fraction := (parts[6] + "000000000")[:9]
 		units := []time.Duration{7 * 24 * time.Hour, 24 * time.Hour, time.Hour, time.Minute, time.Second, time.Nanosecond}
-		return total(value, append(parts[1:6:6], fraction), units)
+		return sumDurations(value, append(parts[1:6:6], fraction), units)
 	}
 	if d, err := time.ParseDuration(value); err == nil {
 		return d, nil
@@ -264,7 +267,8 @@ func ParseDuration(value string) (time.Duration, error) {
 	return 0, fmt.Errorf("expected a duration such as 5s, 30d or PT5S, found %q", value)
 }
 
-func total(value string, amounts []string, units []time.Duration) (time.Duration, error) {
+// sumDurations returns the sum of amounts[i] * units[i], or an error on overflow.
+func sumDurations(value string, amounts []string, units []time.Duration) (time.Duration, error) {
 	var sum time.Duration
 	for i, amount := range amounts {
 		if amount == "" {

@@ -25,7 +25,7 @@ var layers = [][]string{
 	{"internal/cluster"},
 	{"internal/gateway/rest", "internal/gateway/console", "internal/gateway/grpc", "internal/gateway/mcp", "internal/gateway/docsite"},
 	{""}, // package tutti, the module's root
-	{"tuttitest", "internal/cli/bench", "internal/cli/demo", "test/install", "test/cli", "test/clients", "test/crash", "test/upgrade"},
+	{"tuttitest", "internal/cli/bench", "internal/cli/demo", "test/install", "test/cli", "test/clients", "test/crash", "test/packaging", "test/upgrade"},
 	{"internal/cli"},
 	{"cmd/tutti", "examples/worker", "examples/usertask", "examples/embedded"},
 }

@@ -19,11 +19,10 @@ import (
 	"github.com/tutti-io/tutti/docs"
 )
 
-// writePages puts into the pages what their commands print, where they say something else.
+// writePages updates the expected output in the documentation instead of failing.
 var writePages = flag.Bool("write", false, "write what the documentation's commands print into its pages")
 
-// Each page of the guides and of the elements, and those of the command line, of process tests and of monitoring, is run from its top to its end, as a reader would: in an empty folder, with a server of its own.
-// docs/docs.go tells how the blocks of a page are marked.
+// TestDocumentationExamples runs the code blocks of each runnable page in order. docs/docs.go describes the markers.
 func TestDocumentationExamples(t *testing.T) {
 	if _, err := exec.LookPath("bash"); err != nil {
 		t.Skip("SKIPPED: there is no bash here, so nothing in the documentation was run")
@@ -44,31 +43,31 @@ func TestDocumentationExamples(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			newReader(t, binary).follow(t, name, string(text))
+			newPageRunner(t, binary).runPage(t, name, string(text))
 		})
 	}
 }
 
-// A reader is somebody with a folder, a server, and a page.
-type reader struct {
-	folder, notes string            // notes: what the shell printed, out of the reader's way
-	addresses     *strings.Replacer // those of the pages, by those of this reader's server
-	environment   []string
+// pageRunner executes one page in its own directory, against its own server.
+type pageRunner struct {
+	dir, scratch string            // scratch holds wrapper scripts and captured output
+	addresses    *strings.Replacer // maps the documented addresses to the test server's
+	environment  []string
 }
 
-func newReader(t *testing.T, binary string) *reader {
+func newPageRunner(t *testing.T, binary string) *pageRunner {
 	api, management := startServer(t, binary)
-	r := &reader{folder: t.TempDir(), notes: t.TempDir(), addresses: strings.NewReplacer("127.0.0.1:8080", api, "127.0.0.1:9600", management)}
+	r := &pageRunner{dir: t.TempDir(), scratch: t.TempDir(), addresses: strings.NewReplacer("127.0.0.1:8080", api, "127.0.0.1:9600", management)}
 	checkout, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.write(t, r.notes, "bin/tutti", fmt.Sprintf("#!/bin/sh\nexec '%s' \"$@\"\n", binary))
-	// A workspace takes the place of a published version, which test/install tries: there "go get" has nothing to do.
-	r.write(t, r.notes, "go.work", fmt.Sprintf("go %s\nuse %q\nuse %q\n", strings.TrimPrefix(runtime.Version(), "go"), checkout, r.folder))
-	r.write(t, r.notes, "bin/go", fmt.Sprintf("#!/bin/sh\ncase \"$1 $2\" in \"mod init\") export GOWORK=off;; \"get github.com/tutti-io/\"*) exit 0;; esac\nexec '%s' \"$@\"\n", goTool()))
-	r.environment = append(os.Environ(), "PATH="+filepath.Join(r.notes, "bin")+string(os.PathListSeparator)+os.Getenv("PATH"),
-		"GOWORK="+filepath.Join(r.notes, "go.work"), "CAMUNDA_REST_ADDRESS=http://"+api, "TUTTI_PROFILES="+filepath.Join(r.notes, "profiles.json"),
+	r.write(t, r.scratch, "bin/tutti", fmt.Sprintf("#!/bin/sh\nexec '%s' \"$@\"\n", binary))
+	// A Go workspace replaces the published module, so "go get" is skipped. test/install covers it.
+	r.write(t, r.scratch, "go.work", fmt.Sprintf("go %s\nuse %q\nuse %q\n", strings.TrimPrefix(runtime.Version(), "go"), checkout, r.dir))
+	r.write(t, r.scratch, "bin/go", fmt.Sprintf("#!/bin/sh\ncase \"$1 $2\" in \"mod init\") export GOWORK=off;; \"get github.com/tutti-io/\"*) exit 0;; esac\nexec '%s' \"$@\"\n", goTool()))
+	r.environment = append(os.Environ(), "PATH="+filepath.Join(r.scratch, "bin")+string(os.PathListSeparator)+os.Getenv("PATH"),
+		"GOWORK="+filepath.Join(r.scratch, "go.work"), "CAMUNDA_REST_ADDRESS=http://"+api, "TUTTI_PROFILES="+filepath.Join(r.scratch, "profiles.json"),
 		"PIP_NO_COMPILE=1", "PIP_DISABLE_PIP_VERSION_CHECK=1")
 	return r
 }
@@ -81,9 +80,9 @@ func goTool() string {
 	return path
 }
 
-func (r *reader) write(t *testing.T, folder, name, text string) {
+func (r *pageRunner) write(t *testing.T, dir, name, text string) {
 	t.Helper()
-	name = filepath.Join(folder, filepath.FromSlash(name))
+	name = filepath.Join(dir, filepath.FromSlash(name))
 	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
 		t.Fatal(err)
 	}
@@ -98,13 +97,13 @@ var (
 	pageMark  = regexp.MustCompile(`<!-- (file|not run|refused|another terminal|again until)(?:: (.+?))? -->`)
 )
 
-// An expected is what a page says that a block prints.
-type expected struct {
+// expectedOutput is the documented output of a code block.
+type expectedOutput struct {
 	block int
 	text  string
 }
 
-func (r *reader) follow(t *testing.T, name, page string) {
+func (r *pageRunner) runPage(t *testing.T, name, page string) {
 	t.Helper()
 	if needs := pageNeeds.FindStringSubmatch(page); needs != nil {
 		if testing.Short() {
@@ -116,18 +115,18 @@ func (r *reader) follow(t *testing.T, name, page string) {
 			}
 		}
 	}
-	script, prints := r.script(t, page)
+	script, prints := r.buildScript(t, page)
 	if script == "" {
 		return
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
 	shell := exec.CommandContext(ctx, "bash", "-c", script)
-	shell.Dir, shell.Env = r.folder, r.environment
+	shell.Dir, shell.Env = r.dir, r.environment
 	err := shell.Run()
 	if err != nil {
 		t.Errorf("%v. What the page's blocks printed:", err)
-		printed, _ := filepath.Glob(r.notes + "/*.out")
+		printed, _ := filepath.Glob(r.scratch + "/*.out")
 		for _, name := range printed {
 			text, _ := os.ReadFile(name)
 			t.Errorf("%s: %s", filepath.Base(name), text)
@@ -135,84 +134,84 @@ func (r *reader) follow(t *testing.T, name, page string) {
 		return
 	}
 	for _, e := range prints {
-		text, err := os.ReadFile(fmt.Sprintf("%s/%02d.out", r.notes, e.block))
+		text, err := os.ReadFile(fmt.Sprintf("%s/%02d.out", r.scratch, e.block))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if says(string(text), e.text) {
+		if matchesOutput(string(text), e.text) {
 			continue
 		}
 		if *writePages {
-			page = strings.Replace(page, "```text\n"+e.text+"```", "```text\n"+blanks.ReplaceAllString(string(text), "\n")+"```", 1)
+			page = strings.Replace(page, "```text\n"+e.text+"```", "```text\n"+trailingSpaces.ReplaceAllString(string(text), "\n")+"```", 1)
 			r.write(t, "../../docs", name, page)
 			continue
 		}
-		t.Errorf("the page says that this is printed:\n%s\nand it was:\n%s\ngo test -tags integration ./test/cli -write puts it there", e.text, text)
+		t.Errorf("documented output:\n%s\nactual output:\n%s\nupdate it with: go test -tags integration ./test/cli -write", e.text, text)
 	}
 }
 
-var blanks = regexp.MustCompile(` +\n`)
+var trailingSpaces = regexp.MustCompile(` +\n`)
 
-// script makes one program for the shell of a page, so that what one block sets is there in the next.
-func (r *reader) script(t *testing.T, page string) (string, []expected) {
+// buildScript converts a page to one shell script, so that its blocks share variables.
+func (r *pageRunner) buildScript(t *testing.T, page string) (string, []expectedOutput) {
 	t.Helper()
 	var out strings.Builder
-	var prints []expected
+	var prints []expectedOutput
 	ran, waits := -1, false
 	for i, block := range pageBlock.FindAllStringSubmatch(page, -1) {
 		language, text, marks := block[2], r.addresses.Replace(block[3]), map[string]string{}
 		for _, m := range pageMark.FindAllStringSubmatch(block[1], -1) {
 			marks[m[1]] = m[2]
 		}
-		_, beside := marks["another terminal"]
-		_, refused := marks["refused"]
-		file := fmt.Sprintf("%s/%02d", r.notes, i)
+		_, inBackground := marks["another terminal"]
+		_, mustFail := marks["refused"]
+		file := fmt.Sprintf("%s/%02d", r.scratch, i)
 		switch {
 		case marks["not run"] != "":
 			continue
 		case marks["file"] != "":
-			r.write(t, r.notes, fmt.Sprintf("%02d", i), text)
+			r.write(t, r.scratch, fmt.Sprintf("%02d", i), text)
 			_, _ = fmt.Fprintf(&out, "mkdir -p \"$(dirname '%s')\"; cp '%s' '%s'\n", marks["file"], file, marks["file"])
 			continue
 		case language == "text" && ran >= 0:
-			prints = append(prints, expected{ran, text})
-			if waits { // for what the other terminal says
-				_, _ = fmt.Fprintf(&out, "until grep -qF '%s' '%s/%02d.out'; do test -n \"$(jobs -r)\"; sleep 0.05; done\n", strings.TrimSpace(text), r.notes, ran)
+			prints = append(prints, expectedOutput{ran, text})
+			if waits { // for the background command's output
+				_, _ = fmt.Fprintf(&out, "until grep -qF '%s' '%s/%02d.out'; do test -n \"$(jobs -r)\"; sleep 0.05; done\n", strings.TrimSpace(text), r.scratch, ran)
 			}
 			continue
 		case language == "xml":
-			inModels(t, page, text)
+			checkSnippetInModels(t, page, text)
 			continue
 		case language != "sh":
-			t.Errorf("this block is not run, and does not say why not, in a comment above it (docs/docs.go):\n%s", text)
+			t.Errorf("this block is neither run nor marked \"not run\" (see docs/docs.go):\n%s", text)
 			continue
-		case beside:
-			r.write(t, r.notes, fmt.Sprintf("%02d", i), text)
+		case inBackground:
+			r.write(t, r.scratch, fmt.Sprintf("%02d", i), text)
 			_, _ = fmt.Fprintf(&out, "bash -e '%s' >'%s.out' 2>&1 &\n", file, file)
-		case marks["again until"] != "": // a reader looks again while somebody else is at work
+		case marks["again until"] != "": // poll while a background command makes progress
 			_, _ = fmt.Fprintf(&out, "until { %s\n} >'%s.out' 2>&1 && grep -qF '%s' '%s.out'; do test -n \"$(jobs -r)\"; sleep 0.05; done\n", text, file, marks["again until"], file)
-		case refused:
+		case mustFail:
 			_, _ = fmt.Fprintf(&out, "if { %s\n} >'%s.out' 2>&1; then echo 'expected a refusal' >>'%s.out'; exit 1; fi\n", text, file, file)
 		default:
 			_, _ = fmt.Fprintf(&out, "{ %s\n} >'%s.out' 2>&1\n", text, file)
 		}
-		ran, waits = i, beside
+		ran, waits = i, inBackground
 	}
 	if out.Len() == 0 {
 		return "", prints
 	}
-	// Other terminals are groups of processes, which end with the page.
+	// Background commands run in process groups that are killed on exit.
 	return "set -emu\ntrap 'for job in $(jobs -p); do kill -- -$job 2>/dev/null || true; done; wait' EXIT\n" + out.String(), prints
 }
 
 var modelLink = regexp.MustCompile(`\]\((?:\.\./)?([\w/-]+\.bpmn)\)`)
 
-// inModels looks for a piece of XML in the models that a page shows.
-func inModels(t *testing.T, page, piece string) {
+// checkSnippetInModels fails the test unless a model linked from the page contains the XML snippet.
+func checkSnippetInModels(t *testing.T, page, piece string) {
 	t.Helper()
 	for _, link := range modelLink.FindAllStringSubmatch(page, -1) {
-		for _, folder := range []string{"elements/", "guides/"} {
-			if model, err := fs.ReadFile(docs.Files, folder+link[1]); err == nil && says(string(model), piece) {
+		for _, dir := range []string{"elements/", "guides/"} {
+			if model, err := fs.ReadFile(docs.Files, dir+link[1]); err == nil && matchesOutput(string(model), piece) {
 				return
 			}
 		}
@@ -220,20 +219,20 @@ func inModels(t *testing.T, page, piece string) {
 	t.Errorf("none of the page's models has this:\n%s", piece)
 }
 
-// changing is what is another one each time: keys, and how long something has been.
-var changing = regexp.MustCompile(`\b2251799\d{9}\b|\b\d+(ms|s|m|h) ago\b|\bin \d+h\b`)
+// volatileOutput matches keys and relative times, which differ between runs.
+var volatileOutput = regexp.MustCompile(`\b2251799\d{9}\b|\b\d+(ms|s|m|h) ago\b|\bin \d+h\b`)
 
-// says compares what was printed with what a page shows of it. Blanks count as one, and … stands for anything.
-func says(printed, shown string) bool {
-	same := func(text string) string {
-		return strings.Join(strings.Fields(changing.ReplaceAllString(text, "#")), " ")
+// matchesOutput reports whether printed contains shown, collapsing whitespace and treating … as a wildcard.
+func matchesOutput(printed, shown string) bool {
+	normalize := func(text string) string {
+		return strings.Join(strings.Fields(volatileOutput.ReplaceAllString(text, "#")), " ")
 	}
 	var pattern strings.Builder
-	for i, part := range strings.Split(same(shown), "…") {
+	for i, part := range strings.Split(normalize(shown), "…") {
 		if i > 0 {
 			pattern.WriteString(".*?")
 		}
 		pattern.WriteString(regexp.QuoteMeta(part))
 	}
-	return regexp.MustCompile(pattern.String()).MatchString(same(printed))
+	return regexp.MustCompile(pattern.String()).MatchString(normalize(printed))
 }

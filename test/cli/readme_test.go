@@ -12,5 +12,5 @@ func TestREADMECommands(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	newReader(t, buildBinary(t)).follow(t, "../README.md", string(readme))
+	newPageRunner(t, buildBinary(t)).runPage(t, "../README.md", string(readme))
 }

@@ -155,7 +155,7 @@ func loadChartConfig(t *testing.T, objects map[string]yamlMap) config.Config {
 
 func TestChartSingleNode(t *testing.T) {
 	objects := render(t, func(yamlMap) {})
-	if c := loadChartConfig(t, objects); len(c.Nodes) > 0 || c.Partitions != 3 || c.Listen != ":8080" {
+	if c := loadChartConfig(t, objects); len(c.Peers) > 0 || c.Partitions != 3 || c.Listen != ":8080" {
 		t.Errorf("the server would start with %+v", c)
 	}
 	if len(objects) != 4 {
@@ -176,13 +176,13 @@ func TestChartThreeNodes(t *testing.T) {
 		o["env"] = []any{yamlMap{"name": "TUTTI_ADMIN", "value": "ada:lovelace"}}
 	})
 	c := loadChartConfig(t, objects)
-	if len(c.Nodes) != 3 || !strings.HasPrefix(c.Nodes[1], c.Node+":") || len(c.NodeSecret) == 0 || !c.Unrestricted || c.RetentionAge == 0 {
+	if len(c.Peers) != 3 || !strings.HasPrefix(c.Peers[1], c.Node+":") || len(c.ClusterSecret) == 0 || !c.DisableAuthorizations || c.HistoryRetention == 0 {
 		t.Errorf("the server would start with %+v", c)
 	}
 	set := objects["StatefulSet orders-tutti"]
 	service := valueAt(t, set, "spec", "serviceName").(string)
-	if nodes := objects["Service "+service]; nodes == nil || valueAt(t, nodes, "spec", "publishNotReadyAddresses") != true || !strings.Contains(c.Nodes[0], service+".work.svc") {
-		t.Errorf("the nodes %v do not find each other by %v", c.Nodes, nodes)
+	if nodes := objects["Service "+service]; nodes == nil || valueAt(t, nodes, "spec", "publishNotReadyAddresses") != true || !strings.Contains(c.Peers[0], service+".work.svc") {
+		t.Errorf("the nodes %v do not find each other by %v", c.Peers, nodes)
 	}
 	for _, name := range []string{"Secret orders-tutti-nodes", "PodDisruptionBudget orders-tutti", "ServiceMonitor orders-tutti"} {
 		if objects[name] == nil {

@@ -55,7 +55,7 @@ func (e *emitter) emitCatalogFields(name string, fields []*Field) {
 	if len(fields) == 0 {
 		return
 	}
-	e.line("%s: []Member{", name)
+	e.line("%s: []Field{", name)
 	for _, f := range fields {
 		if f.Name != "changeset" { // the fields of a changeset are flattened
 			e.line("%s,", catalogField(f, ""))

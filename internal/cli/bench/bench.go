@@ -11,23 +11,24 @@ import (
 	"time"
 )
 
-// Scenarios are the names of what can be run.
+// Scenarios lists the available scenario names.
 var Scenarios = []string{"one-task", "straight-through"}
 
-// Options is what to run.
+// Options configures Run.
 type Options struct {
-	URL         string // of the server, http only
-	PID         int    // of the server, to measure it; 0 measures from outside only
+	URL         string // server URL; HTTPS is not supported
+	PID         int    // server process ID; 0 skips resource measurement
 	Scenarios   []string
-	Duration    time.Duration // measured, for each load
-	Warmup      time.Duration // before it, not measured
-	Connections int           // that create, and as many that complete
-	Rate        float64       // creations a second; 0: as many as go
-	Backlog     int           // instances under way at most; 0: 16 a connection
-	Progress    func(string)  // told what is happening; may be nil
+	Duration    time.Duration // measurement time per load
+	Warmup      time.Duration // unmeasured time before each load
+	Connections int           // for creating instances; as many again complete jobs
+	Rate        float64       // instances per second; 0 means unlimited
+	Backlog     int           // maximum active instances; 0 means 16 per connection
+	Progress    func(string)  // receives progress messages; may be nil
 }
 
-func (o *Options) check() error {
+// validate fills in defaults and checks the options.
+func (o *Options) validate() error {
 	if len(o.Scenarios) == 0 {
 		o.Scenarios = Scenarios
 	}
@@ -43,11 +44,11 @@ func (o *Options) check() error {
 	case o.Connections < 1 || o.Connections > 10_000:
 		return fmt.Errorf("expected 1 to 10000 connections, found %d", o.Connections)
 	case o.Duration <= 0 || o.Warmup < 0:
-		return fmt.Errorf("expected a duration greater than nothing and no negative warm-up, found %v and %v", o.Duration, o.Warmup)
+		return fmt.Errorf("expected a positive duration and a non-negative warm-up, found %v and %v", o.Duration, o.Warmup)
 	case o.Rate < 0 || o.Rate > 1e6:
 		return fmt.Errorf("expected a rate from 0 to 1000000, found %v", o.Rate)
 	case o.Backlog < o.Connections:
-		return fmt.Errorf("expected a backlog of at least one instance a connection (%d), found %d", o.Connections, o.Backlog)
+		return fmt.Errorf("expected a backlog of at least one instance per connection (%d), found %d", o.Connections, o.Backlog)
 	}
 	if o.Progress == nil {
 		o.Progress = func(string) {}
@@ -55,31 +56,31 @@ func (o *Options) check() error {
 	return checkPID(o.PID)
 }
 
-// A Report is what came out.
+// Report is the result of a benchmark.
 type Report struct {
 	Server          Server           `json:"server"`
 	OneTask         *OneTask         `json:"oneTask,omitempty"`
 	StraightThrough *StraightThrough `json:"straightThrough,omitempty"`
 }
 
-// Server says what was loaded.
+// Server describes the server under test.
 type Server struct {
 	URL         string  `json:"url"`
 	Version     string  `json:"version"`
 	Partitions  int     `json:"partitions"`
-	StartMs     float64 `json:"startMs,omitempty"`         // from the start of the process to its first answer; when it was started here
-	FileSystem  string  `json:"dataFileSystem,omitempty"`  // when it was started here
+	StartMs     float64 `json:"startMs,omitempty"`         // time to first response; spawned servers only
+	FileSystem  string  `json:"dataFileSystem,omitempty"`  // spawned servers only
 	IdleBytes   int64   `json:"memoryIdleBytes,omitempty"` // resident before any load
 	LoadedBytes int64   `json:"memoryAfterBytes,omitempty"`
 }
 
-// Load is what every run of instances measures.
+// Load holds the measurements common to all scenarios.
 type Load struct {
 	Seconds     float64 `json:"seconds"`
 	Connections int     `json:"connections"`
 	Rate        float64 `json:"rate,omitempty"`
-	Refused     int64   `json:"refused"` // 503, tried again
-	Failed      int64   `json:"failed"`  // anything else than was expected
+	Refused     int64   `json:"refused"` // backpressure responses, which were retried
+	Failed      int64   `json:"failed"`  // other errors
 	FirstError  string  `json:"firstError,omitempty"`
 
 	ServerCPU    *float64 `json:"serverCpuMsPerInstance,omitempty"`
@@ -87,7 +88,7 @@ type Load struct {
 	GeneratorCPU *float64 `json:"generatorCpuMsPerInstance,omitempty"`
 }
 
-// OneTask is the load of instances with one job each.
+// OneTask is the result of the one-task scenario.
 type OneTask struct {
 	Load
 	Backlog            int     `json:"backlog"`
@@ -97,16 +98,16 @@ type OneTask struct {
 	CompletedPerSecond float64 `json:"completedPerSecond"`
 	Create             Latency `json:"create"`
 	Complete           Latency `json:"jobCompletion"`
-	Left               int64   `json:"left"` // created at any time and never handed out as a job or not completed
+	Left               int64   `json:"left"` // instances still incomplete after draining
 }
 
-// StraightThrough is the load of instances whose creator waits for their end.
+// StraightThrough is the result of the straight-through scenario.
 type StraightThrough struct {
 	One  Await `json:"oneConnection"`
 	Many Await `json:"manyConnections"`
 }
 
-// Await is one of its two runs.
+// Await is the straight-through result for one connection count.
 type Await struct {
 	Load
 	Completed          int64   `json:"completed"`
@@ -114,23 +115,23 @@ type Await struct {
 	Await              Latency `json:"awaitCompletion"`
 }
 
-// A run is one use of the package: a server, and ids that no earlier run had.
+// run is one benchmark execution. Its random ID keeps process IDs and job types apart from earlier runs.
 type run struct {
 	Options
-	to target
-	id string
+	target target
+	id     string
 }
 
-// Run loads the server and reports. An error means that there is nothing to report.
+// Run executes the selected scenarios and returns their report.
 func Run(ctx context.Context, o Options) (*Report, error) {
-	if err := o.check(); err != nil {
+	if err := o.validate(); err != nil {
 		return nil, err
 	}
 	to, err := parseTarget(o.URL)
 	if err != nil {
 		return nil, err
 	}
-	r := &run{Options: o, to: to, id: strconv.FormatUint(rand.Uint64(), 36)}
+	r := &run{Options: o, target: to, id: strconv.FormatUint(rand.Uint64(), 36)}
 	report := &Report{}
 	if report.Server, err = r.topology(ctx); err != nil {
 		return nil, err
@@ -155,37 +156,37 @@ func Run(ctx context.Context, o Options) (*Report, error) {
 }
 
 func (r *run) topology(ctx context.Context) (Server, error) {
-	c := r.to.connection()
+	c := r.target.connection()
 	defer c.close()
 	status, body, err := c.do(ctx, "GET", "/v2/topology", "", nil)
 	if err != nil {
 		return Server{}, err
 	}
 	if status != http.StatusOK {
-		return Server{}, fmt.Errorf("expected GET /v2/topology to answer 200, found %d: %.200s", status, body)
+		return Server{}, fmt.Errorf("expected GET /v2/topology to return 200, found %d: %.200s", status, body)
 	}
-	version, _ := value(body, "gatewayVersion")
-	partitions, _ := value(body, "partitionsCount")
+	version, _ := scanValue(body, "gatewayVersion")
+	partitions, _ := scanValue(body, "partitionsCount")
 	server := Server{URL: r.URL}
 	server.Version = trimQuotes(version)
 	server.Partitions, _ = strconv.Atoi(trimQuotes(partitions))
 	return server, nil
 }
 
-// deploy deploys a model and returns the key of its process definition as the server writes it.
+// deploy deploys a model and returns its process definition key as raw JSON.
 func (r *run) deploy(ctx context.Context, id string, xml []byte) ([]byte, error) {
-	c := r.to.connection()
+	c := r.target.connection()
 	defer c.close()
-	status, body, err := c.do(ctx, "POST", "/v2/deployments", "multipart/form-data; boundary="+boundary, deployment(id, xml))
+	status, body, err := c.do(ctx, "POST", "/v2/deployments", "multipart/form-data; boundary="+boundary, deploymentBody(id, xml))
 	if err != nil {
 		return nil, err
 	}
 	if status != http.StatusOK {
-		return nil, fmt.Errorf("expected POST /v2/deployments to answer 200, found %d: %.400s", status, body)
+		return nil, fmt.Errorf("expected POST /v2/deployments to return 200, found %d: %.400s", status, body)
 	}
-	definition, _ := value(body, "processDefinitionKey")
+	definition, _ := scanValue(body, "processDefinitionKey")
 	if definition == nil {
-		return nil, errors.New("expected a processDefinitionKey in the answer to a deployment, found none")
+		return nil, errors.New("expected a processDefinitionKey in the deployment response, found none")
 	}
 	return slices.Clone(definition), nil
 }

@@ -17,11 +17,10 @@ import (
 	"time"
 )
 
-// A small server with the few operations that a load needs. It writes keys as numbers or as texts, refuses some
-// requests, and knows how many instances were created and completed.
-type small struct {
+// fakeServer implements the operations that the benchmark uses and counts created and completed instances.
+type fakeServer struct {
 	textKeys    bool
-	refuseEach  int64 // every n-th request is refused; 0: none
+	refuseEach  int64 // every nth request gets 503; 0 for none
 	requests    atomic.Int64
 	mu          sync.Mutex
 	last        int64
@@ -33,7 +32,7 @@ type small struct {
 	wrong       []string
 }
 
-func (s *small) key() string {
+func (s *fakeServer) key() string {
 	s.last++
 	if s.textKeys {
 		return fmt.Sprintf("%q", fmt.Sprint(s.last))
@@ -41,7 +40,7 @@ func (s *small) key() string {
 	return fmt.Sprint(s.last)
 }
 
-func (s *small) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (s *fakeServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if s.refuseEach > 0 && s.requests.Add(1)%s.refuseEach == 0 && r.URL.Path != "/v2/topology" && r.URL.Path != "/v2/deployments" {
 		w.WriteHeader(http.StatusServiceUnavailable)
 		return
@@ -70,7 +69,7 @@ func (s *small) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func (s *small) create(w http.ResponseWriter, body []byte) {
+func (s *fakeServer) create(w http.ResponseWriter, body []byte) {
 	var request struct {
 		Key any `json:"processDefinitionKey"`
 	}
@@ -94,11 +93,11 @@ func (s *small) create(w http.ResponseWriter, body []byte) {
 	_, _ = fmt.Fprintf(w, `{"processInstanceKey":%s,"padding":%q}`, s.key(), strings.Repeat("x", rand.IntN(3000)))
 }
 
-func (s *small) activate(w http.ResponseWriter, r *http.Request) {
+func (s *fakeServer) activate(w http.ResponseWriter, r *http.Request) {
 	deadline := time.After(200 * time.Millisecond)
 	for {
 		s.mu.Lock()
-		jobs := s.waiting[:min(len(s.waiting), jobsAtATime)]
+		jobs := s.waiting[:min(len(s.waiting), jobsPerActivation)]
 		s.waiting = s.waiting[len(jobs):]
 		s.mu.Unlock()
 		if len(jobs) > 0 {
@@ -110,7 +109,7 @@ func (s *small) activate(w http.ResponseWriter, r *http.Request) {
 					out = append(out, fmt.Sprintf(`{"jobKey": %d}`, job))
 				}
 			}
-			w.(http.Flusher).Flush() // in chunks
+			w.(http.Flusher).Flush() // force chunked encoding
 			_, _ = fmt.Fprintf(w, `{"jobs":[%s]}`, strings.Join(out, ","))
 			return
 		}
@@ -125,20 +124,20 @@ func (s *small) activate(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-func TestALoadCountsWhatTheServerSaw(t *testing.T) {
+func TestReportMatchesServerCounts(t *testing.T) {
 	for _, tc := range []struct {
 		name       string
 		textKeys   bool
 		refuseEach int64
 		rate       float64
 	}{
-		{"keys as texts", true, 0, 0},
+		{"keys as strings", true, 0, 0},
 		{"keys as numbers", false, 0, 0},
 		{"some are refused", true, 7, 0},
 		{"at a rate", true, 0, 400},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			server := &small{textKeys: tc.textKeys, refuseEach: tc.refuseEach, arrived: make(chan struct{}, 1), definitions: map[string]bool{}}
+			server := &fakeServer{textKeys: tc.textKeys, refuseEach: tc.refuseEach, arrived: make(chan struct{}, 1), definitions: map[string]bool{}}
 			at := httptest.NewServer(server)
 			defer at.Close()
 			report, err := Run(context.Background(), Options{
@@ -147,16 +146,16 @@ func TestALoadCountsWhatTheServerSaw(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			check(t, server, report, tc.refuseEach > 0, tc.rate)
+			checkReport(t, server, report, tc.refuseEach > 0, tc.rate)
 		})
 	}
 }
 
-func check(t *testing.T, server *small, report *Report, refusing bool, rate float64) {
+func checkReport(t *testing.T, server *fakeServer, report *Report, refusing bool, rate float64) {
 	t.Helper()
 	one, many := report.OneTask, report.StraightThrough
 	if len(server.wrong) > 0 {
-		t.Errorf("the server was sent keys in the form of another: %s", server.wrong[0])
+		t.Errorf("the server was sent keys of the wrong JSON type: %s", server.wrong[0])
 	}
 	if one.Completed == 0 || one.Created == 0 || many.One.Completed == 0 || many.Many.Completed == 0 {
 		t.Errorf("nothing was done: %+v %+v", one, many)
@@ -170,7 +169,7 @@ func check(t *testing.T, server *small, report *Report, refusing bool, rate floa
 	if counted := one.Created + many.One.Completed + many.Many.Completed; int(counted) > server.created || one.Completed > int64(server.completed) {
 		t.Errorf("the report has more than the server: %d created of %d, %d completed of %d", counted, server.created, one.Completed, server.completed)
 	}
-	if one.Create.P50 <= 0 || one.Create.P99 < one.Create.P50 || one.Create.Most < one.Create.P99 {
+	if one.Create.P50 <= 0 || one.Create.P99 < one.Create.P50 || one.Create.Max < one.Create.P99 {
 		t.Errorf("percentiles out of order: %+v", one.Create)
 	}
 	if rate > 0 && (one.CreatedPerSecond > rate*1.2 || one.CreatedPerSecond < rate*0.5) {
@@ -184,7 +183,7 @@ func check(t *testing.T, server *small, report *Report, refusing bool, rate floa
 	}
 }
 
-// ownPID is this process where there is a /proc, so that measuring is part of the test.
+// ownPID returns this process's ID, or 0 without /proc.
 func ownPID() int {
 	if _, ok := readUsage(os.Getpid()); ok {
 		return os.Getpid()
@@ -192,15 +191,15 @@ func ownPID() int {
 	return 0
 }
 
-func TestAServerThatIsNotOneEndsTheRun(t *testing.T) {
+func TestRunRejectsInvalidTargetsAndOptions(t *testing.T) {
 	down := httptest.NewServer(http.NotFoundHandler())
 	defer down.Close()
 	for name, tc := range map[string]struct {
 		o    Options
 		want string
 	}{
-		"not found":     {Options{URL: down.URL}, "expected GET /v2/topology to answer 200, found 404"},
-		"nobody there":  {Options{URL: "http://127.0.0.1:1"}, "no server answers at 127.0.0.1:1"},
+		"not found":     {Options{URL: down.URL}, "expected GET /v2/topology to return 200, found 404"},
+		"unreachable":   {Options{URL: "http://127.0.0.1:1"}, "cannot connect to 127.0.0.1:1"},
 		"not http":      {Options{URL: "https://example.org"}, "expected a URL such as"},
 		"no scenario":   {Options{URL: down.URL, Scenarios: []string{"x"}}, "expected a scenario of"},
 		"no process":    {Options{URL: down.URL, PID: 1 << 30}, "there is no process"},
@@ -215,11 +214,13 @@ func TestAServerThatIsNotOneEndsTheRun(t *testing.T) {
 
 func TestHistogramIsWithinThreePercent(t *testing.T) {
 	for range 2000 {
-		d := time.Duration(rand.Int64N(1<<rand.IntN(40))) * time.Microsecond
-		i := bucket(uint64(d / time.Microsecond))
-		got := middle(i)
+		d := time.Duration(rand.Int64N(1<<rand.IntN(37))) * time.Microsecond
+		var h histogram
+		h.add(d)
+		h.add(maxTrackedLatency)
+		got := h.quantile(0.5)
 		if diff := float64(got-d) / float64(max(d, 1)); diff > 0.032 || diff < -0.032 {
-			t.Fatalf("%v stands for %v in bucket %d: off by %.3f", got, d, i, diff)
+			t.Fatalf("got %v, want %v: off by %.3f", got, d, diff)
 		}
 	}
 	var h histogram
@@ -233,15 +234,14 @@ func TestHistogramIsWithinThreePercent(t *testing.T) {
 	}
 }
 
-// Whatever a server answers, reading it ends and does not panic.
-func FuzzAnswer(f *testing.F) {
+func FuzzReadResponse(f *testing.F) {
 	f.Add("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}")
 	f.Add("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n")
 	f.Add("HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n")
-	f.Fuzz(func(t *testing.T, answer string) {
-		c := &connection{reader: bufio.NewReader(strings.NewReader(answer))}
-		if _, err := c.read(); err == nil {
-			keys(nil, c.body, "jobKey")
+	f.Fuzz(func(t *testing.T, response string) {
+		c := &connection{reader: bufio.NewReader(strings.NewReader(response))}
+		if _, err := c.readResponse(); err == nil {
+			appendValues(nil, c.body, "jobKey")
 		}
 	})
 }

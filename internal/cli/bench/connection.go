@@ -15,17 +15,17 @@ import (
 )
 
 const (
-	dialTimeout   = 5 * time.Second
-	answerTimeout = 60 * time.Second
-	maxHeaders    = 100
-	maxBody       = 64 << 20
+	dialTimeout     = 5 * time.Second
+	responseTimeout = 60 * time.Second
+	maxHeaders      = 100
+	maxBody         = 64 << 20
 )
 
-// A target is a server to load.
+// target is the parsed URL of the server under test.
 type target struct {
 	address string // host:port to connect to
-	host    string // of the Host header
-	prefix  string // of all paths
+	host    string // Host header
+	prefix  string // path prefix
 }
 
 func parseTarget(text string) (target, error) {
@@ -40,17 +40,17 @@ func parseTarget(text string) (target, error) {
 	return target{address: address, host: u.Host, prefix: strings.TrimSuffix(strings.TrimSuffix(u.Path, "/"), "/v2")}, nil
 }
 
-// A connection sends one request at a time over one TCP connection that is kept. It is for one goroutine. After a
-// failure it is opened anew with the next request.
+// connection is a minimal keep-alive HTTP/1.1 client that reconnects after a failure. It is not safe for concurrent
+// use.
 type connection struct {
-	to     target
+	target target
 	conn   net.Conn
 	reader *bufio.Reader
 	out    []byte
 	body   []byte
 }
 
-func (t target) connection() *connection { return &connection{to: t} }
+func (t target) connection() *connection { return &connection{target: t} }
 
 func (c *connection) close() {
 	if c.conn != nil {
@@ -59,30 +59,29 @@ func (c *connection) close() {
 	}
 }
 
-// do sends a request and returns the status and the body of its answer, which is valid until the next call. When ctx
-// ends, so does the request.
+// do sends a request and returns the response's status and body. The body is valid until the next call.
 func (c *connection) do(ctx context.Context, method, path, contentType string, body []byte) (int, []byte, error) {
 	if err := c.open(ctx); err != nil {
 		return 0, nil, err
 	}
 	c.out = append(c.out[:0], method...)
 	c.out = append(c.out, ' ')
-	c.out = append(append(c.out, c.to.prefix...), path...)
-	c.out = append(append(c.out, " HTTP/1.1\r\nHost: "...), c.to.host...)
+	c.out = append(append(c.out, c.target.prefix...), path...)
+	c.out = append(append(c.out, " HTTP/1.1\r\nHost: "...), c.target.host...)
 	c.out = append(c.out, "\r\nAccept: application/json\r\n"...)
 	if contentType != "" {
 		c.out = append(append(append(c.out, "Content-Type: "...), contentType...), "\r\n"...)
 		c.out = append(strconv.AppendInt(append(c.out, "Content-Length: "...), int64(len(body)), 10), "\r\n"...)
 	}
 	c.out = append(append(c.out, "\r\n"...), body...)
-	_ = c.conn.SetDeadline(time.Now().Add(answerTimeout))
+	_ = c.conn.SetDeadline(time.Now().Add(responseTimeout))
 	conn := c.conn
 	stop := context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Unix(1, 0)) })
 	defer stop()
 	_, err := c.conn.Write(c.out)
 	var status int
 	if err == nil {
-		status, err = c.read()
+		status, err = c.readResponse()
 	}
 	if err != nil {
 		c.close()
@@ -99,9 +98,9 @@ func (c *connection) open(ctx context.Context) error {
 		return nil
 	}
 	dialer := net.Dialer{Timeout: dialTimeout}
-	conn, err := dialer.DialContext(ctx, "tcp", c.to.address)
+	conn, err := dialer.DialContext(ctx, "tcp", c.target.address)
 	if err != nil {
-		return fmt.Errorf("no server answers at %s: %w", c.to.address, err)
+		return fmt.Errorf("cannot connect to %s: %w", c.target.address, err)
 	}
 	c.conn = conn
 	if c.reader == nil {
@@ -112,21 +111,20 @@ func (c *connection) open(ctx context.Context) error {
 	return nil
 }
 
-// read takes one answer from the connection: HTTP/1.1 with a length or in chunks, which is all that servers send
-// to a client that asked for neither compression nor an upgrade.
-func (c *connection) read() (int, error) {
-	line, err := c.line()
+// readResponse reads a response with a Content-Length or chunked body into c.body and returns its status.
+func (c *connection) readResponse() (int, error) {
+	line, err := c.readLine()
 	if err != nil {
 		return 0, err
 	}
 	if len(line) < 12 || !bytes.HasPrefix(line, []byte("HTTP/1.")) {
-		return 0, fmt.Errorf("expected an HTTP/1.1 answer, found %q", line)
+		return 0, fmt.Errorf("expected an HTTP/1.1 response, found %q", line)
 	}
 	status, err := strconv.Atoi(string(line[9:12]))
 	if err != nil {
 		return 0, fmt.Errorf("expected a status, found %q", line[9:12])
 	}
-	length, chunked, last, err := c.headers()
+	length, chunked, mustClose, err := c.readHeaders()
 	if err != nil {
 		return 0, err
 	}
@@ -134,27 +132,27 @@ func (c *connection) read() (int, error) {
 	switch {
 	case status == 204 || status == 304:
 	case chunked:
-		err = c.chunks()
+		err = c.readChunks()
 	case length >= 0:
-		err = c.take(length)
+		err = c.readBody(length)
 	default:
-		err = errors.New("expected the answer to tell its length, found none")
+		err = errors.New("the response has neither Content-Length nor chunked encoding")
 	}
-	if last && err == nil {
+	if mustClose && err == nil {
 		c.close()
 	}
 	return status, err
 }
 
-func (c *connection) headers() (length int, chunked, last bool, err error) {
+func (c *connection) readHeaders() (length int, chunked, mustClose bool, err error) {
 	length = -1
 	for range maxHeaders {
-		line, err := c.line()
+		line, err := c.readLine()
 		if err != nil {
 			return 0, false, false, err
 		}
 		if len(line) == 0 {
-			return length, chunked, last, nil
+			return length, chunked, mustClose, nil
 		}
 		name, value, _ := bytes.Cut(line, []byte(":"))
 		value = bytes.TrimSpace(value)
@@ -166,15 +164,15 @@ func (c *connection) headers() (length int, chunked, last bool, err error) {
 		case bytes.EqualFold(name, []byte("Transfer-Encoding")):
 			chunked = bytes.EqualFold(value, []byte("chunked"))
 		case bytes.EqualFold(name, []byte("Connection")):
-			last = bytes.EqualFold(value, []byte("close"))
+			mustClose = bytes.EqualFold(value, []byte("close"))
 		}
 	}
 	return 0, false, false, fmt.Errorf("expected at most %d headers", maxHeaders)
 }
 
-func (c *connection) chunks() error {
+func (c *connection) readChunks() error {
 	for {
-		line, err := c.line()
+		line, err := c.readLine()
 		if err != nil {
 			return err
 		}
@@ -183,10 +181,10 @@ func (c *connection) chunks() error {
 		if err != nil {
 			return fmt.Errorf("expected the size of a chunk, found %q", line)
 		}
-		if err := c.take(int(size)); err != nil {
+		if err := c.readBody(int(size)); err != nil {
 			return err
 		}
-		if line, err = c.line(); err != nil || len(line) > 0 {
+		if line, err = c.readLine(); err != nil || len(line) > 0 {
 			return errors.Join(err, errors.New("expected the end of a chunk"))
 		}
 		if size == 0 {
@@ -195,10 +193,10 @@ func (c *connection) chunks() error {
 	}
 }
 
-// take appends n bytes to the body.
-func (c *connection) take(n int) error {
+// readBody appends the next n bytes to c.body.
+func (c *connection) readBody(n int) error {
 	if len(c.body)+n > maxBody {
-		return fmt.Errorf("expected an answer of at most %d bytes", maxBody)
+		return fmt.Errorf("expected a response of at most %d bytes", maxBody)
 	}
 	start := len(c.body)
 	if cap(c.body) < start+n {
@@ -209,7 +207,7 @@ func (c *connection) take(n int) error {
 	return err
 }
 
-func (c *connection) line() ([]byte, error) {
+func (c *connection) readLine() ([]byte, error) {
 	line, err := c.reader.ReadSlice('\n')
 	if err != nil {
 		return nil, err

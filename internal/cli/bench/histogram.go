@@ -1,70 +1,51 @@
 package bench
 
 import (
-	"math/bits"
 	"time"
+
+	"github.com/HdrHistogram/hdrhistogram-go"
 )
 
-// A histogram counts durations in buckets that grow with them, 32 to each doubling, so that a percentile is within
-// 3 % of the truth from 1 µs to hours. It is for one goroutine; merge brings several together.
+// maxTrackedLatency caps the values that percentiles are computed from. The reported maximum is exact.
+const maxTrackedLatency = 24 * time.Hour
+
+// histogram records latencies with 1% precision. The zero value is empty. It is not safe for concurrent use.
 type histogram struct {
-	count   int64
-	longest time.Duration
-	buckets [64 * 32]int64
+	micros *hdrhistogram.Histogram
+	max    time.Duration
 }
 
-func bucket(us uint64) int {
-	if us < 32 {
-		return int(us)
+// values returns the underlying histogram, allocating it on first use.
+func (h *histogram) values() *hdrhistogram.Histogram {
+	if h.micros == nil {
+		h.micros = hdrhistogram.New(1, maxTrackedLatency.Microseconds(), 2)
 	}
-	shift := bits.Len64(us) - 6
-	return (shift+1)*32 + int(us>>shift) - 32
-}
-
-// middle is the duration that a bucket stands for.
-func middle(i int) time.Duration {
-	if i < 32 {
-		return time.Duration(i) * time.Microsecond
-	}
-	shift := i/32 - 1
-	low := uint64(i%32+32) << shift
-	return time.Duration(low+(uint64(1)<<shift)/2) * time.Microsecond
+	return h.micros
 }
 
 func (h *histogram) add(d time.Duration) {
-	h.count++
-	h.longest = max(h.longest, d)
-	h.buckets[bucket(uint64(max(d, 0)/time.Microsecond))]++
+	h.max = max(h.max, d)
+	_ = h.values().RecordValue(min(max(d, 0), maxTrackedLatency).Microseconds()) // fails only out of range
 }
 
 func (h *histogram) merge(other *histogram) {
-	h.count += other.count
-	h.longest = max(h.longest, other.longest)
-	for i, n := range other.buckets {
-		h.buckets[i] += n
-	}
+	h.max = max(h.max, other.max)
+	h.values().Merge(other.values())
 }
 
-// quantile returns the duration that a share q of all was no longer than.
+// quantile returns the latency at quantile q, from 0 to 1.
 func (h *histogram) quantile(q float64) time.Duration {
-	rank := int64(q*float64(h.count) + 0.5)
-	var seen int64
-	for i, n := range h.buckets {
-		if seen += n; n > 0 && seen >= rank {
-			return min(middle(i), h.longest)
-		}
-	}
-	return h.longest
+	return min(time.Duration(h.values().ValueAtPercentile(100*q))*time.Microsecond, h.max)
 }
 
-// Latency is what a report says about durations, in milliseconds.
+// Latency summarizes request latencies in milliseconds.
 type Latency struct {
-	P50  float64 `json:"p50Ms"`
-	P99  float64 `json:"p99Ms"`
-	Most float64 `json:"maxMs"`
+	P50 float64 `json:"p50Ms"`
+	P99 float64 `json:"p99Ms"`
+	Max float64 `json:"maxMs"`
 }
 
 func (h *histogram) latency() Latency {
 	ms := func(d time.Duration) float64 { return round(float64(d)/float64(time.Millisecond), 3) }
-	return Latency{P50: ms(h.quantile(0.50)), P99: ms(h.quantile(0.99)), Most: ms(h.longest)}
+	return Latency{P50: ms(h.quantile(0.50)), P99: ms(h.quantile(0.99)), Max: ms(h.max)}
 }

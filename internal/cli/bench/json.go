@@ -5,10 +5,9 @@ import (
 	"math"
 )
 
-// value finds the value of a key and returns it as it stands, quotes included: servers before 8.7 write keys as
-// numbers, later ones as texts, and each wants them back in its own way. It looks at no structure, which is enough for
-// answers that hold nothing of which we did not decide ourselves. The rest is what follows the value.
-func value(body []byte, key string) (found, rest []byte) {
+// scanValue returns the raw JSON of the first field named key, and the input after it. It ignores nesting. Quotes are
+// kept, because servers before 8.7 use numeric keys and expect them back in that form.
+func scanValue(body []byte, key string) (found, rest []byte) {
 	quoted := `"` + key + `"`
 	at := bytes.Index(body, []byte(quoted))
 	if at < 0 {
@@ -29,10 +28,10 @@ func value(body []byte, key string) (found, rest []byte) {
 	return body[:end], body[end:]
 }
 
-// keys finds all values of a key, without quotes.
-func keys(into [][]byte, body []byte, key string) [][]byte {
+// appendValues appends the unquoted value of every field named key.
+func appendValues(into [][]byte, body []byte, key string) [][]byte {
 	for {
-		found, rest := value(body, key)
+		found, rest := scanValue(body, key)
 		if found == nil {
 			return into
 		}

@@ -10,34 +10,34 @@ import (
 )
 
 const (
-	activators   = 2  // connections that wait for jobs
-	jobsAtATime  = 64 // that one activation asks for
-	longPoll     = 5 * time.Second
-	drainTimeout = 15 * time.Second // to work off what is under way at the end
+	activators        = 2 // connections that poll for jobs
+	jobsPerActivation = 64
+	longPoll          = 5 * time.Second
+	drainTimeout      = 15 * time.Second // for completing the remaining jobs
 )
 
-// taskLoad is one load of instances with a job.
+// taskLoad is the state of the one-task scenario.
 type taskLoad struct {
 	*run
 	w       *window
 	id      string
-	create  []byte         // body of a creation
-	slots   chan struct{}  // one is held by every instance under way
-	jobs    chan []byte    // keys of jobs that wait to be completed
-	created atomic.Int64   // ever
-	done    atomic.Int64   // ever
-	working sync.WaitGroup // activators and completers
+	create  []byte         // request body that creates an instance
+	slots   chan struct{}  // semaphore that limits active instances
+	jobs    chan []byte    // keys of activated jobs
+	created atomic.Int64   // including warm-up
+	done    atomic.Int64   // including warm-up and draining
+	working sync.WaitGroup // job completion goroutines
 }
 
-// tally is what one goroutine measured.
+// tally holds one goroutine's count and latencies.
 type tally struct {
 	count   int64
 	latency histogram
 }
 
 func (r *run) oneTask(ctx context.Context) (*OneTask, error) {
-	l := &taskLoad{run: r, id: "bench-one-task-" + r.id, slots: make(chan struct{}, r.Backlog), jobs: make(chan []byte, 2*jobsAtATime)}
-	definition, err := r.deploy(ctx, l.id, oneTask(l.id))
+	l := &taskLoad{run: r, id: "bench-one-task-" + r.id, slots: make(chan struct{}, r.Backlog), jobs: make(chan []byte, 2*jobsPerActivation)}
+	definition, err := r.deploy(ctx, l.id, oneTaskModel(l.id))
 	if err != nil {
 		return nil, err
 	}
@@ -46,14 +46,14 @@ func (r *run) oneTask(ctx context.Context) (*OneTask, error) {
 
 	working, stop := context.WithCancel(ctx)
 	defer stop()
-	l.w = r.window(stop, r.Rate)
-	used := r.meter(working, l.w)
+	l.w = r.newWindow(stop, r.Rate)
+	usagePerInstance := r.measureUsage(working, l.w)
 	completed := make([]tally, r.Connections)
 	activating := l.startWorkers(working, completed)
 	created := make([]tally, r.Connections)
 	var creating sync.WaitGroup
 	for i := range created {
-		creating.Go(func() { l.creator(working, &created[i]) })
+		creating.Go(func() { l.createInstances(working, &created[i]) })
 	}
 	creating.Wait()
 	l.drain(working)
@@ -61,28 +61,28 @@ func (r *run) oneTask(ctx context.Context) (*OneTask, error) {
 	activating.Wait()
 	close(l.jobs)
 	l.working.Wait()
-	if err := l.w.broken(ctx); err != nil {
+	if err := l.w.abortError(ctx); err != nil {
 		return nil, err
 	}
-	return l.report(created, completed, used), nil
+	return l.report(created, completed, usagePerInstance), nil
 }
 
 func (l *taskLoad) startWorkers(ctx context.Context, completed []tally) *sync.WaitGroup {
 	var activating sync.WaitGroup
 	for range activators {
-		activating.Go(func() { l.activator(ctx) })
+		activating.Go(func() { l.activateJobs(ctx) })
 	}
 	for i := range completed {
-		l.working.Go(func() { l.completer(ctx, &completed[i]) })
+		l.working.Go(func() { l.completeJobs(ctx, &completed[i]) })
 	}
 	return &activating
 }
 
-func (l *taskLoad) report(created, completed []tally, used func(int64) (cpu, own *float64, written *int64)) *OneTask {
-	in, out := sum(created), sum(completed)
+func (l *taskLoad) report(created, completed []tally, usagePerInstance func(int64) (cpu, generator *float64, written *int64)) *OneTask {
+	in, out := mergeTallies(created), mergeTallies(completed)
 	seconds := l.Duration.Seconds()
 	return &OneTask{
-		Load:             l.load(l.w, l.Connections, l.Rate, used, out.count),
+		Load:             l.summarize(l.w, l.Connections, l.Rate, usagePerInstance, out.count),
 		Backlog:          l.Backlog,
 		Created:          in.count,
 		Completed:        out.count,
@@ -92,7 +92,7 @@ func (l *taskLoad) report(created, completed []tally, used func(int64) (cpu, own
 	}
 }
 
-func sum(tallies []tally) *tally {
+func mergeTallies(tallies []tally) *tally {
 	all := &tally{}
 	for i := range tallies {
 		all.count += tallies[i].count
@@ -101,14 +101,14 @@ func sum(tallies []tally) *tally {
 	return all
 }
 
-// creator creates instances until the time is up. A slot is taken for each and given back by whoever completes a job.
-func (l *taskLoad) creator(ctx context.Context, t *tally) {
-	c := l.to.connection()
+// createInstances creates instances until the window ends. Each acquires a slot, which completeJobs releases.
+func (l *taskLoad) createInstances(ctx context.Context, t *tally) {
+	c := l.target.connection()
 	defer c.close()
 	timeUp, cancel := context.WithDeadline(ctx, l.w.to)
 	defer cancel()
 	for {
-		due, more := l.w.next(ctx, l.Warmup)
+		due, more := l.w.waitForNext(ctx, l.Warmup)
 		if !more {
 			return
 		}
@@ -118,33 +118,33 @@ func (l *taskLoad) creator(ctx context.Context, t *tally) {
 			return
 		}
 		if l.w.interval == 0 {
-			due = time.Now() // waiting for a slot is the closed loop, not the server's answer
+			due = time.Now() // waiting for a slot is not server latency
 		}
 		if _, ok := l.w.send(ctx, c, "/v2/process-instances", l.create, http.StatusOK); !ok {
 			<-l.slots
 			continue
 		}
 		l.created.Add(1)
-		if now := time.Now(); l.w.holds(now) {
+		if now := time.Now(); l.w.contains(now) {
 			t.count++
 			t.latency.add(now.Sub(due))
 		}
 	}
 }
 
-func (l *taskLoad) activator(ctx context.Context) {
-	c := l.to.connection()
+func (l *taskLoad) activateJobs(ctx context.Context) {
+	c := l.target.connection()
 	defer c.close()
 	body := fmt.Appendf(nil, `{"type":%q,"worker":"bench","timeout":60000,"maxJobsToActivate":%d,"requestTimeout":%d}`,
-		l.id, jobsAtATime, longPoll.Milliseconds())
+		l.id, jobsPerActivation, longPoll.Milliseconds())
 	var found [][]byte
 	for ctx.Err() == nil {
-		answer, ok := l.w.send(ctx, c, "/v2/jobs/activation", body, http.StatusOK)
+		response, ok := l.w.send(ctx, c, "/v2/jobs/activation", body, http.StatusOK)
 		if !ok {
 			continue
 		}
-		if found = keys(found[:0], answer, "jobKey"); len(found) == 0 {
-			found = keys(found, answer, "key")
+		if found = appendValues(found[:0], response, "jobKey"); len(found) == 0 {
+			found = appendValues(found, response, "key")
 		}
 		for _, key := range found {
 			select {
@@ -156,31 +156,31 @@ func (l *taskLoad) activator(ctx context.Context) {
 	}
 }
 
-func (l *taskLoad) completer(ctx context.Context, t *tally) {
-	c := l.to.connection()
+func (l *taskLoad) completeJobs(ctx context.Context, t *tally) {
+	c := l.target.connection()
 	defer c.close()
 	body := []byte(`{"variables":{"approved":true,"rate":4}}`)
 	for key := range l.jobs {
-		begun := time.Now()
+		startedAt := time.Now()
 		if _, ok := l.w.send(ctx, c, "/v2/jobs/"+string(key)+"/completion", body, http.StatusNoContent); !ok {
 			continue
 		}
 		l.done.Add(1)
 		select {
 		case <-l.slots:
-		default: // its creation was taken for failed, and gave the slot back
+		default: // the creation appeared to fail and already released its slot
 		}
-		if now := time.Now(); l.w.holds(now) {
+		if now := time.Now(); l.w.contains(now) {
 			t.count++
-			t.latency.add(now.Sub(begun))
+			t.latency.add(now.Sub(startedAt))
 		}
 	}
 }
 
-// drain lets what was created be completed.
+// drain waits up to drainTimeout for all created instances to complete.
 func (l *taskLoad) drain(ctx context.Context) {
-	l.Progress("one-task: working off what is under way")
+	l.Progress("one-task: draining remaining jobs")
 	until := time.Now().Add(drainTimeout)
-	for l.done.Load() < l.created.Load() && time.Now().Before(until) && wait(ctx, 5*time.Millisecond) {
+	for l.done.Load() < l.created.Load() && time.Now().Before(until) && sleep(ctx, 5*time.Millisecond) {
 	}
 }

@@ -10,23 +10,23 @@ import (
 	"time"
 )
 
-// clockTick is the unit of times in /proc/PID/stat. Linux has told 100 a second to programs since ever.
+// clockTick is the unit of CPU time in /proc/PID/stat (USER_HZ is 100).
 const clockTick = 10 * time.Millisecond
 
-// usage is what a process has used since it began.
+// usage is the resource usage of an operating system process.
 type usage struct {
-	cpu     time.Duration // in its own code and the kernel's, all threads
-	written int64         // bytes it caused to be sent to storage
-	memory  int64         // bytes resident now
+	cpu     time.Duration // cumulative user and system time
+	written int64         // cumulative bytes written to storage
+	memory  int64         // resident bytes
 }
 
-// readUsage reads /proc/PID. A pid of 0 and a machine without /proc have no usage.
+// readUsage reads /proc/PID. It returns false if pid is 0 or /proc is unavailable.
 func readUsage(pid int) (usage, bool) {
 	if pid == 0 {
 		return usage{}, false
 	}
-	folder := filepath.Join("/proc", strconv.Itoa(pid))
-	stat, err := os.ReadFile(filepath.Join(folder, "stat"))
+	dir := filepath.Join("/proc", strconv.Itoa(pid))
+	stat, err := os.ReadFile(filepath.Join(dir, "stat"))
 	if err != nil {
 		return usage{}, false
 	}
@@ -38,13 +38,13 @@ func readUsage(pid int) (usage, bool) {
 	user, _ := strconv.ParseInt(fields[11], 10, 64)
 	system, _ := strconv.ParseInt(fields[12], 10, 64)
 	u := usage{cpu: time.Duration(user+system) * clockTick}
-	u.written = field(filepath.Join(folder, "io"), "write_bytes:")
-	u.memory = field(filepath.Join(folder, "status"), "VmRSS:") << 10
+	u.written = readProcField(filepath.Join(dir, "io"), "write_bytes:")
+	u.memory = readProcField(filepath.Join(dir, "status"), "VmRSS:") << 10
 	return u, true
 }
 
-// field returns the number that follows a name in a file of names and numbers, 0 without one.
-func field(path, name string) int64 {
+// readProcField returns the number after name in a /proc file, or 0 if it is missing.
+func readProcField(path, name string) int64 {
 	text, err := os.ReadFile(path)
 	if err != nil {
 		return 0
@@ -60,7 +60,7 @@ func field(path, name string) int64 {
 	return 0
 }
 
-// checkPID says what is wrong with a process that was asked to be measured.
+// checkPID returns an error if pid is set but cannot be measured.
 func checkPID(pid int) error {
 	if pid == 0 {
 		return nil
@@ -71,13 +71,13 @@ func checkPID(pid int) error {
 	return nil
 }
 
-// fileSystem names the kind of file system that a folder lies on: figures from one in memory are worth nothing.
-func fileSystem(folder string) string {
+// fileSystemType returns the type of dir's file system. Reports include it because tmpfs makes syncs free.
+func fileSystemType(dir string) string {
 	mounts, err := os.ReadFile("/proc/mounts")
 	if err != nil {
 		return ""
 	}
-	folder, err = filepath.Abs(folder)
+	dir, err = filepath.Abs(dir)
 	if err != nil {
 		return ""
 	}
@@ -88,7 +88,7 @@ func fileSystem(folder string) string {
 			continue
 		}
 		at := strings.TrimSuffix(parts[1], "/")
-		if folder == at || strings.HasPrefix(folder, at+"/") {
+		if dir == at || strings.HasPrefix(dir, at+"/") {
 			longest, kind = len(parts[1]), parts[2]
 		}
 	}

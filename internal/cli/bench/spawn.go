@@ -15,33 +15,33 @@ import (
 	"time"
 )
 
-// Spawned is a server of our own, in a process of its own, that lives as long as a benchmark.
+// Spawned is a Tutti server that runs as a child process for a benchmark.
 type Spawned struct {
-	URL        string
-	PID        int
-	Start      time.Duration // from the start of the process to its first answer
-	FileSystem string
+	URL         string
+	PID         int
+	StartupTime time.Duration // time to first response
+	FileSystem  string
 
-	cmd    *exec.Cmd
-	folder string // to remove; "" when it was given
-	ended  chan error
+	cmd     *exec.Cmd
+	tempDir string // temporary directory; empty for in-memory storage
+	exited  chan error
 }
 
-// startTimeout bounds the wait for the first answer.
+// startTimeout bounds the wait for the first response.
 const startTimeout = 30 * time.Second
 
-// Spawn starts a server: the binary with `serve` and a data folder of its own below parent, or in memory when
-// parent is "memory". Its log goes to log. Stop must be called.
+// Spawn runs "binary serve" with a temporary data directory under parent, or in memory if parent is "memory". The
+// caller must call Stop.
 func Spawn(ctx context.Context, binary, parent string, partitions int, log io.Writer) (*Spawned, error) {
-	s := &Spawned{ended: make(chan error, 1)}
+	s := &Spawned{exited: make(chan error, 1)}
 	data := parent
 	if parent != "memory" {
-		folder, err := os.MkdirTemp(parent, "tutti-bench-")
+		dir, err := os.MkdirTemp(parent, "tutti-bench-")
 		if err != nil {
-			return nil, fmt.Errorf("making a data folder: %w", err)
+			return nil, fmt.Errorf("creating the data directory: %w", err)
 		}
-		s.folder, data = folder, filepath.Join(folder, "data")
-		s.FileSystem = fileSystem(folder)
+		s.tempDir, data = dir, filepath.Join(dir, "data")
+		s.FileSystem = fileSystemType(dir)
 	}
 	s.cmd = exec.Command(binary, "serve", "--data", data, "--listen", "127.0.0.1:0", "--management", "off",
 		"--log-format", "json", "--partitions", fmt.Sprint(partitions))
@@ -49,34 +49,34 @@ func Spawn(ctx context.Context, binary, parent string, partitions int, log io.Wr
 	if err != nil {
 		return nil, err
 	}
-	began := time.Now()
+	startedAt := time.Now()
 	if err := s.cmd.Start(); err != nil {
-		return nil, errors.Join(fmt.Errorf("starting %s: %w", binary, err), s.clean())
+		return nil, errors.Join(fmt.Errorf("starting %s: %w", binary, err), s.removeData())
 	}
 	s.PID = s.cmd.Process.Pid
 	ready := make(chan string, 1)
 	go func() {
-		follow(stderr, log, ready)
-		s.ended <- s.cmd.Wait()
+		forwardLog(stderr, log, ready)
+		s.exited <- s.cmd.Wait()
 	}()
-	if err := s.await(ctx, ready); err != nil {
+	if err := s.waitReady(ctx, ready); err != nil {
 		return nil, errors.Join(err, s.Stop())
 	}
-	s.Start = time.Since(began)
+	s.StartupTime = time.Since(startedAt)
 	return s, nil
 }
 
-// follow copies the log, and sends on ready the address that the server tells in it.
-func follow(stderr io.Reader, log io.Writer, ready chan<- string) {
+// forwardLog copies the server's log and sends the API address from it on ready.
+func forwardLog(stderr io.Reader, log io.Writer, ready chan<- string) {
 	lines := bufio.NewScanner(stderr)
 	lines.Buffer(nil, 1<<20)
-	told := false
+	reported := false
 	for lines.Scan() {
 		var line struct {
 			API string `json:"api"`
 		}
-		if !told && json.Unmarshal(lines.Bytes(), &line) == nil && line.API != "" {
-			told = true
+		if !reported && json.Unmarshal(lines.Bytes(), &line) == nil && line.API != "" {
+			reported = true
 			ready <- line.API
 			continue
 		}
@@ -85,15 +85,15 @@ func follow(stderr io.Reader, log io.Writer, ready chan<- string) {
 	_, _ = io.Copy(io.Discard, stderr)
 }
 
-// await waits for the server's address and for its first answer there.
-func (s *Spawned) await(ctx context.Context, ready <-chan string) error {
+// waitReady waits until the server has logged its address and responds there.
+func (s *Spawned) waitReady(ctx context.Context, ready <-chan string) error {
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
 	select {
 	case s.URL = <-ready:
-	case err := <-s.ended:
-		s.ended <- err
-		return fmt.Errorf("the server ended before it was ready: %w", err)
+	case err := <-s.exited:
+		s.exited <- err
+		return fmt.Errorf("the server exited before it was ready: %w", err)
 	case <-ctx.Done():
 		return fmt.Errorf("the server was not ready within %v", startTimeout)
 	}
@@ -110,31 +110,31 @@ func (s *Spawned) await(ctx context.Context, ready <-chan string) error {
 			return nil
 		}
 		last = fmt.Sprintf("%d %.200s %v", status, body, err)
-		wait(ctx, time.Millisecond)
+		sleep(ctx, time.Millisecond)
 	}
-	return fmt.Errorf("the server did not answer GET /v2/topology with 200 within %v; it answered %s", startTimeout, last)
+	return fmt.Errorf("GET /v2/topology did not return 200 within %v; last response: %s", startTimeout, last)
 }
 
-// Stop ends the server and removes its data.
+// Stop terminates the server and removes its data.
 func (s *Spawned) Stop() error {
-	// A Ctrl-C goes to both processes; the server's end is waited for, and the data removed, all the same.
+	// Ignore Ctrl-C until the cleanup has finished.
 	signal.Ignore(os.Interrupt)
 	defer signal.Reset(os.Interrupt)
 	if err := s.cmd.Process.Signal(syscall.SIGTERM); err != nil {
 		_ = s.cmd.Process.Kill()
 	}
 	select {
-	case <-s.ended:
+	case <-s.exited:
 	case <-time.After(20 * time.Second):
 		_ = s.cmd.Process.Kill()
-		<-s.ended
+		<-s.exited
 	}
-	return s.clean()
+	return s.removeData()
 }
 
-func (s *Spawned) clean() error {
-	if s.folder == "" {
+func (s *Spawned) removeData() error {
+	if s.tempDir == "" {
 		return nil
 	}
-	return os.RemoveAll(s.folder)
+	return os.RemoveAll(s.tempDir)
 }

@@ -1,4 +1,4 @@
-// Package browser shows an address in the browser of whoever sits at this machine. It does not wait for it.
+// Package browser opens URLs in the user's default browser.
 package browser
 
 import (
@@ -7,7 +7,7 @@ import (
 	"runtime"
 )
 
-// Open shows an address. The error says that this machine has no browser that can be found.
+// Open launches the browser without waiting for it to exit.
 func Open(address string) error {
 	name, args := "xdg-open", []string{address}
 	switch runtime.GOOS {
@@ -18,7 +18,7 @@ func Open(address string) error {
 	}
 	command := exec.Command(name, args...)
 	if err := command.Start(); err != nil {
-		return fmt.Errorf("no browser could be opened, go to %s yourself: %w", address, err)
+		return fmt.Errorf("cannot launch a browser; open %s manually: %w", address, err)
 	}
 	go func() { _ = command.Wait() }()
 	return nil

@@ -1,51 +1,50 @@
-// Package catalog is the table of the API's operations with what each takes: the parameters of its path and query, the members of its
-// body, and of a search what it can be asked for and sorted by. It is for those who put requests together by name, as the command
-// line does of flags; programs have package client, which has a type for everything.
+// Package catalog describes the API's operations and their parameters, so that the CLI can derive commands and flags
+// from them. Go programs should use the typed package client instead.
 //
-// The table is generated from api/openapi.json (tools/apigen) and made of constants, so that a program which holds it starts as fast as one
-// that does not. Operations that take files are not in it.
+// tools/apigen generates the table from api/openapi.json as static data, so it adds no startup time. It omits file
+// uploads.
 package catalog
 
 import "strings"
 
-// Operation is an operation of the API.
+// Operation describes an API operation.
 type Operation struct {
 	ID, Method string
-	Path       string // below /v2, with {names}
+	Path       string // relative to /v2, with {parameters}
 	Summary    string
-	Query      []Member // of the address
-	Body       []Member // of the JSON sent, but for what a search has
-	Filter     []Member // of a search
-	Sort       []string // by what a search can be sorted
-	Paged      bool     // it answers in pages
+	Query      []Field  // query parameters
+	Body       []Field  // JSON body fields, except a search's filter, sort and page
+	Filter     []Field  // search filter fields
+	Sort       []string // sortable fields
+	Paged      bool     // the response is paginated
 }
 
-// Kind is what a member's value is.
+// Kind is the type of a field's value.
 type Kind uint8
 
-// The kinds of values.
+// Field kinds.
 const (
 	Text Kind = iota
 	Number
 	Flag // true or false
 	Time
-	JSON // an object, a list of such, or any value
+	JSON // an object, a list of objects, or any value
 )
 
-// Member is something that an operation takes by name.
-type Member struct {
+// Field describes a query parameter, body field or filter field.
+type Field struct {
 	Name     string
 	Kind     Kind
 	Doc      string
-	Choices  []string // that a Text has
-	List     bool     // of several values
-	Filter   bool     // takes operators beside a value
-	Like     bool     // of which one is a pattern
+	Choices  []string // enum values
+	List     bool     // the value is an array
+	Filter   bool     // accepts filter operators
+	Like     bool     // accepts the $like operator
 	Required bool
-	Within   string // the member of the body that it is a member of, or empty
+	Within   string // name of the enclosing body field, if nested
 }
 
-// ByID finds an operation, or returns nil.
+// ByID returns the operation with the given ID, or nil.
 func ByID(id string) *Operation {
 	for i := range operations {
 		if operations[i].ID == id {
@@ -55,8 +54,8 @@ func ByID(id string) *Operation {
 	return nil
 }
 
-// Params are the names in the path, in their order.
-func (o *Operation) Params() (names []string) {
+// PathParams returns the names of the path parameters in order.
+func (o *Operation) PathParams() (names []string) {
 	for _, part := range strings.Split(o.Path, "/") {
 		if name, ok := strings.CutPrefix(part, "{"); ok {
 			names = append(names, strings.TrimSuffix(name, "}"))

@@ -7,7 +7,7 @@ var operations = [...]Operation{
 		ID: "searchAuditLogs", Method: "POST", Path: "/audit-logs/search", Summary: "Search the audit log",
 		Paged: true,
 		Sort:  []string{"actorId", "actorType", "auditLogKey", "batchOperationKey", "batchOperationType", "category", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "decisionRequirementsId", "decisionRequirementsKey", "elementInstanceKey", "entityKey", "entityType", "jobKey", "operationType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "result", "tenantId", "timestamp", "userTaskKey"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "auditLogKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
@@ -47,7 +47,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "createAuthorization", Method: "POST", Path: "/authorizations", Summary: "Create an authorization",
-		Body: []Member{
+		Body: []Field{
 			{Name: "ownerId", Kind: Text, Doc: "The username, or the id of the client, role, group or mapping rule.", Required: true},
 			{Name: "ownerType", Kind: Text, Doc: "", Choices: []string{"USER", "CLIENT", "ROLE", "GROUP", "MAPPING_RULE", "UNSPECIFIED"}, Required: true},
 			{Name: "resourceId", Kind: Text, Doc: "The id of a resource, or * for all."},
@@ -60,7 +60,7 @@ var operations = [...]Operation{
 		ID: "searchAuthorizations", Method: "POST", Path: "/authorizations/search", Summary: "Search authorizations",
 		Paged: true,
 		Sort:  []string{"ownerId", "ownerType", "resourceId", "resourcePropertyName", "resourceType"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "ownerId", Kind: Text, Doc: "The username, or the id of the client, role, group or mapping rule."},
 			{Name: "ownerType", Kind: Text, Doc: "", Choices: []string{"USER", "CLIENT", "ROLE", "GROUP", "MAPPING_RULE", "UNSPECIFIED"}},
 			{Name: "resourceIds", Kind: Text, Doc: "", List: true},
@@ -70,7 +70,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "updateAuthorization", Method: "PUT", Path: "/authorizations/{authorizationKey}", Summary: "Replace an authorization",
-		Body: []Member{
+		Body: []Field{
 			{Name: "ownerId", Kind: Text, Doc: "The username, or the id of the client, role, group or mapping rule.", Required: true},
 			{Name: "ownerType", Kind: Text, Doc: "", Choices: []string{"USER", "CLIENT", "ROLE", "GROUP", "MAPPING_RULE", "UNSPECIFIED"}, Required: true},
 			{Name: "resourceId", Kind: Text, Doc: "The id of a resource, or * for all."},
@@ -89,7 +89,7 @@ var operations = [...]Operation{
 		ID: "searchBatchOperationItems", Method: "POST", Path: "/batch-operation-items/search", Summary: "Search items of batch operations",
 		Paged: true,
 		Sort:  []string{"batchOperationKey", "itemKey", "processInstanceKey", "processedDate", "state"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "batchOperationKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "itemKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "processInstanceKey", Kind: Text, Doc: "", Filter: true},
@@ -101,7 +101,7 @@ var operations = [...]Operation{
 		ID: "searchBatchOperations", Method: "POST", Path: "/batch-operations/search", Summary: "Search batch operations",
 		Paged: true,
 		Sort:  []string{"batchOperationKey", "operationType", "state", "startDate", "endDate", "actorType", "actorId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "batchOperationKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "UPDATE_VARIABLE"}},
 			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "CANCELED", "COMPLETED", "CREATED", "FAILED", "PARTIALLY_COMPLETED", "SUSPENDED"}},
@@ -123,7 +123,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "pinClock", Method: "PUT", Path: "/clock", Summary: "Pin the clock",
-		Body: []Member{
+		Body: []Field{
 			{Name: "timestamp", Kind: Number, Doc: "The time, in Unix milliseconds.", Required: true},
 		},
 	},
@@ -132,7 +132,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "createGlobalClusterVariable", Method: "POST", Path: "/cluster-variables/global", Summary: "Create a global cluster variable",
-		Body: []Member{
+		Body: []Field{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
 		},
@@ -142,7 +142,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "updateGlobalClusterVariable", Method: "PUT", Path: "/cluster-variables/global/{name}", Summary: "Update a global cluster variable",
-		Body: []Member{
+		Body: []Field{
 			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
 		},
 	},
@@ -151,12 +151,12 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "searchClusterVariables", Method: "POST", Path: "/cluster-variables/search", Summary: "Search cluster variables",
-		Query: []Member{
+		Query: []Field{
 			{Name: "truncateValues", Kind: Flag, Doc: "Whether to truncate long values and set isTruncated. The default is true."},
 		},
 		Paged: true,
 		Sort:  []string{"name", "value", "tenantId", "scope"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "value", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "scope", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"GLOBAL", "TENANT"}},
@@ -166,7 +166,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "createTenantClusterVariable", Method: "POST", Path: "/cluster-variables/tenants/{tenantId}", Summary: "Create a cluster variable of a tenant",
-		Body: []Member{
+		Body: []Field{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
 		},
@@ -176,7 +176,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "updateTenantClusterVariable", Method: "PUT", Path: "/cluster-variables/tenants/{tenantId}/{name}", Summary: "Update a cluster variable of a tenant",
-		Body: []Member{
+		Body: []Field{
 			{Name: "value", Kind: JSON, Doc: "Any JSON value.", Required: true},
 		},
 	},
@@ -185,7 +185,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "evaluateConditionals", Method: "POST", Path: "/conditionals/evaluation", Summary: "Evaluate conditional start events",
-		Body: []Member{
+		Body: []Field{
 			{Name: "tenantId", Kind: Text, Doc: ""},
 			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
 			{Name: "variables", Kind: JSON, Doc: "", Required: true},
@@ -195,7 +195,7 @@ var operations = [...]Operation{
 		ID: "searchCorrelatedMessageSubscriptions", Method: "POST", Path: "/correlated-message-subscriptions/search", Summary: "Search correlated message subscriptions",
 		Paged: true,
 		Sort:  []string{"correlationKey", "correlationTime", "elementId", "elementInstanceKey", "messageKey", "messageName", "partitionId", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "subscriptionKey", "tenantId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "correlationKey", Kind: Text, Doc: "The value that matches a message to a subscription.", Filter: true, Like: true},
 			{Name: "correlationTime", Kind: Time, Doc: "", Filter: true},
 			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
@@ -212,7 +212,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "evaluateDecision", Method: "POST", Path: "/decision-definitions/evaluation", Summary: "Evaluate a decision",
-		Body: []Member{
+		Body: []Field{
 			{Name: "decisionDefinitionId", Kind: Text, Doc: ""},
 			{Name: "variables", Kind: JSON, Doc: ""},
 			{Name: "tenantId", Kind: Text, Doc: ""},
@@ -223,7 +223,7 @@ var operations = [...]Operation{
 		ID: "searchDecisionDefinitions", Method: "POST", Path: "/decision-definitions/search", Summary: "Search decision definitions",
 		Paged: true,
 		Sort:  []string{"decisionDefinitionKey", "decisionDefinitionId", "name", "version", "decisionRequirementsId", "decisionRequirementsKey", "decisionRequirementsName", "decisionRequirementsVersion", "tenantId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "decisionDefinitionId", Kind: Text, Doc: ""},
 			{Name: "name", Kind: Text, Doc: ""},
 			{Name: "isLatestVersion", Kind: Flag, Doc: "Only the latest version of each."},
@@ -246,7 +246,7 @@ var operations = [...]Operation{
 		ID: "searchDecisionInstances", Method: "POST", Path: "/decision-instances/search", Summary: "Search decision instances",
 		Paged: true,
 		Sort:  []string{"decisionDefinitionId", "decisionDefinitionKey", "decisionDefinitionName", "decisionDefinitionType", "decisionDefinitionVersion", "decisionEvaluationInstanceKey", "decisionEvaluationKey", "elementInstanceKey", "evaluationDate", "evaluationFailure", "processDefinitionKey", "processInstanceKey", "rootDecisionDefinitionKey", "state", "tenantId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "decisionEvaluationInstanceKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"EVALUATED", "FAILED", "UNSPECIFIED", "UNKNOWN"}},
 			{Name: "evaluationFailure", Kind: Text, Doc: ""},
@@ -270,13 +270,13 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "deleteDecisionInstance", Method: "POST", Path: "/decision-instances/{decisionEvaluationKey}/deletion", Summary: "Delete a decision instance",
-		Body: []Member{
+		Body: []Field{
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "deleteDecisionInstancesBatchOperation", Method: "POST", Path: "/decision-instances/deletion", Summary: "Delete decision instances in a batch",
-		Body: []Member{
+		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
@@ -285,7 +285,7 @@ var operations = [...]Operation{
 		ID: "searchDecisionRequirements", Method: "POST", Path: "/decision-requirements/search", Summary: "Search decision requirements",
 		Paged: true,
 		Sort:  []string{"decisionRequirementsKey", "decisionRequirementsName", "version", "decisionRequirementsId", "tenantId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "decisionRequirementsName", Kind: Text, Doc: ""},
 			{Name: "decisionRequirementsId", Kind: Text, Doc: ""},
 			{Name: "decisionRequirementsKey", Kind: Text, Doc: ""},
@@ -302,30 +302,30 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "getDocument", Method: "GET", Path: "/documents/{documentId}", Summary: "Download a document",
-		Query: []Member{
+		Query: []Field{
 			{Name: "storeId", Kind: Text, Doc: "The store that has the file; the default store if omitted."},
 			{Name: "contentHash", Kind: Text, Doc: "The content hash from the document reference. It must match the document."},
 		},
 	},
 	{
 		ID: "deleteDocument", Method: "DELETE", Path: "/documents/{documentId}", Summary: "Delete a document",
-		Query: []Member{
+		Query: []Field{
 			{Name: "storeId", Kind: Text, Doc: "The store that has the file; the default store if omitted."},
 		},
 	},
 	{
 		ID: "createDocumentLink", Method: "POST", Path: "/documents/{documentId}/links", Summary: "Create a link to a document",
-		Query: []Member{
+		Query: []Field{
 			{Name: "storeId", Kind: Text, Doc: "The store that has the file; the default store if omitted."},
 			{Name: "contentHash", Kind: Text, Doc: "The content hash from the document reference. It must match the document."},
 		},
-		Body: []Member{
+		Body: []Field{
 			{Name: "timeToLive", Kind: Number, Doc: "How long the link is valid, in milliseconds."},
 		},
 	},
 	{
 		ID: "activateAdHocSubProcessActivities", Method: "POST", Path: "/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation", Summary: "Activate elements of an ad-hoc sub-process",
-		Body: []Member{
+		Body: []Field{
 			{Name: "elements", Kind: JSON, Doc: "", Required: true},
 			{Name: "cancelRemainingInstances", Kind: Flag, Doc: "Whether to terminate the active elements of the sub-process first."},
 		},
@@ -334,7 +334,7 @@ var operations = [...]Operation{
 		ID: "searchElementInstances", Method: "POST", Path: "/element-instances/search", Summary: "Search element instances",
 		Paged: true,
 		Sort:  []string{"elementInstanceKey", "processInstanceKey", "processDefinitionKey", "processDefinitionId", "startDate", "endDate", "elementId", "elementName", "type", "state", "incidentKey", "tenantId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "processDefinitionId", Kind: Text, Doc: ""},
 			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "COMPLETED", "TERMINATED"}},
 			{Name: "type", Kind: Text, Doc: "", Choices: []string{"UNSPECIFIED", "PROCESS", "SUB_PROCESS", "EVENT_SUB_PROCESS", "AD_HOC_SUB_PROCESS", "AD_HOC_SUB_PROCESS_INNER_INSTANCE", "START_EVENT", "INTERMEDIATE_CATCH_EVENT", "INTERMEDIATE_THROW_EVENT", "BOUNDARY_EVENT", "END_EVENT", "SERVICE_TASK", "RECEIVE_TASK", "USER_TASK", "MANUAL_TASK", "TASK", "EXCLUSIVE_GATEWAY", "INCLUSIVE_GATEWAY", "PARALLEL_GATEWAY", "EVENT_BASED_GATEWAY", "SEQUENCE_FLOW", "MULTI_INSTANCE_BODY", "CALL_ACTIVITY", "BUSINESS_RULE_TASK", "SCRIPT_TASK", "SEND_TASK", "UNKNOWN"}},
@@ -358,7 +358,7 @@ var operations = [...]Operation{
 		ID: "searchElementInstanceIncidents", Method: "POST", Path: "/element-instances/{elementInstanceKey}/incidents/search", Summary: "Search incidents of an element instance",
 		Paged: true,
 		Sort:  []string{"incidentKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "errorType", "elementId", "elementInstanceKey", "creationTime", "state", "jobKey", "tenantId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "errorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}},
 			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
@@ -375,7 +375,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "createElementInstanceVariables", Method: "PUT", Path: "/element-instances/{elementInstanceKey}/variables", Summary: "Set variables of an element instance",
-		Body: []Member{
+		Body: []Field{
 			{Name: "variables", Kind: JSON, Doc: "", Required: true},
 			{Name: "local", Kind: Flag, Doc: "Whether to write the variables to this scope without propagating them."},
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
@@ -383,7 +383,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "evaluateExpression", Method: "POST", Path: "/expression/evaluation", Summary: "Evaluate an expression",
-		Body: []Member{
+		Body: []Field{
 			{Name: "expression", Kind: Text, Doc: "A FEEL expression if it starts with =. Otherwise it is a literal number or string.", Required: true},
 			{Name: "tenantId", Kind: Text, Doc: ""},
 			{Name: "variables", Kind: JSON, Doc: ""},
@@ -391,7 +391,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "createGlobalTaskListener", Method: "POST", Path: "/global-task-listeners", Summary: "Create a global task listener",
-		Body: []Member{
+		Body: []Field{
 			{Name: "type", Kind: Text, Doc: "The type of the jobs.", Required: true},
 			{Name: "retries", Kind: Number, Doc: "How often a job may be tried."},
 			{Name: "afterNonGlobal", Kind: Flag, Doc: "Whether the listener runs after those of the task's model, instead of before."},
@@ -405,7 +405,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "updateGlobalTaskListener", Method: "PUT", Path: "/global-task-listeners/{id}", Summary: "Update a global task listener",
-		Body: []Member{
+		Body: []Field{
 			{Name: "type", Kind: Text, Doc: "The type of the jobs.", Required: true},
 			{Name: "retries", Kind: Number, Doc: "How often a job may be tried."},
 			{Name: "afterNonGlobal", Kind: Flag, Doc: "Whether the listener runs after those of the task's model, instead of before."},
@@ -420,7 +420,7 @@ var operations = [...]Operation{
 		ID: "searchGlobalTaskListeners", Method: "POST", Path: "/global-task-listeners/search", Summary: "Search global task listeners",
 		Paged: true,
 		Sort:  []string{"id", "type", "afterNonGlobal", "priority", "source"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "id", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "type", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "retries", Kind: Number, Doc: "", Filter: true},
@@ -432,7 +432,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "createGroup", Method: "POST", Path: "/groups", Summary: "Create a group",
-		Body: []Member{
+		Body: []Field{
 			{Name: "groupId", Kind: Text, Doc: "", Required: true},
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "description", Kind: Text, Doc: ""},
@@ -442,7 +442,7 @@ var operations = [...]Operation{
 		ID: "searchGroups", Method: "POST", Path: "/groups/search", Summary: "Search groups",
 		Paged: true,
 		Sort:  []string{"name", "groupId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "groupId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "name", Kind: Text, Doc: ""},
 		},
@@ -452,7 +452,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "updateGroup", Method: "PUT", Path: "/groups/{groupId}", Summary: "Update a group",
-		Body: []Member{
+		Body: []Field{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "description", Kind: Text, Doc: ""},
 		},
@@ -475,7 +475,7 @@ var operations = [...]Operation{
 		ID: "searchMappingRulesForGroup", Method: "POST", Path: "/groups/{groupId}/mapping-rules/search", Summary: "Search mapping rules of a group",
 		Paged: true,
 		Sort:  []string{"mappingRuleId", "claimName", "claimValue", "name"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "claimName", Kind: Text, Doc: "The name of the token claim."},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
 			{Name: "name", Kind: Text, Doc: ""},
@@ -492,7 +492,7 @@ var operations = [...]Operation{
 		ID: "searchRolesForGroup", Method: "POST", Path: "/groups/{groupId}/roles/search", Summary: "Search roles of a group",
 		Paged: true,
 		Sort:  []string{"name", "roleId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "roleId", Kind: Text, Doc: ""},
 			{Name: "name", Kind: Text, Doc: ""},
 		},
@@ -512,7 +512,7 @@ var operations = [...]Operation{
 		ID: "searchIncidents", Method: "POST", Path: "/incidents/search", Summary: "Search incidents",
 		Paged: true,
 		Sort:  []string{"incidentKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "errorType", "elementId", "elementInstanceKey", "creationTime", "state", "jobKey", "tenantId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "errorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}},
 			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
@@ -532,13 +532,13 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "resolveIncident", Method: "POST", Path: "/incidents/{incidentKey}/resolution", Summary: "Resolve an incident",
-		Body: []Member{
+		Body: []Field{
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "getProcessInstanceStatisticsByDefinition", Method: "POST", Path: "/incidents/statistics/process-instances-by-definition", Summary: "Count instances with an error by definition",
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "errorHashCode", Kind: Number, Doc: "A hash of the error message.", Required: true},
 		},
 		Paged: true,
@@ -551,7 +551,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "activateJobs", Method: "POST", Path: "/jobs/activation", Summary: "Activate jobs",
-		Body: []Member{
+		Body: []Field{
 			{Name: "type", Kind: Text, Doc: "", Required: true},
 			{Name: "worker", Kind: Text, Doc: "The name of the worker, shown in searches and statistics."},
 			{Name: "timeout", Kind: Number, Doc: "How long the jobs are locked for the worker, in milliseconds.", Required: true},
@@ -566,7 +566,7 @@ var operations = [...]Operation{
 		ID: "searchJobs", Method: "POST", Path: "/jobs/search", Summary: "Search jobs",
 		Paged: true,
 		Sort:  []string{"deadline", "deniedReason", "elementId", "elementInstanceKey", "endTime", "errorCode", "errorMessage", "hasFailedWithRetriesLeft", "isDenied", "jobKey", "kind", "listenerEventType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "retries", "state", "tenantId", "type", "worker"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "deadline", Kind: Time, Doc: "When the worker's lock on the job expires.", Filter: true},
 			{Name: "deniedReason", Kind: Text, Doc: "The listener's reason for denying.", Filter: true, Like: true},
 			{Name: "elementId", Kind: Text, Doc: "", Filter: true, Like: true},
@@ -593,7 +593,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "updateJob", Method: "PATCH", Path: "/jobs/{jobKey}", Summary: "Update a job",
-		Body: []Member{
+		Body: []Field{
 			{Name: "retries", Kind: Number, Doc: "", Within: "changeset"},
 			{Name: "timeout", Kind: Number, Doc: "The new lock duration from now, in milliseconds.", Within: "changeset"},
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
@@ -601,14 +601,14 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "completeJob", Method: "POST", Path: "/jobs/{jobKey}/completion", Summary: "Complete a job",
-		Body: []Member{
+		Body: []Field{
 			{Name: "variables", Kind: JSON, Doc: "The result variables of the job."},
 			{Name: "result", Kind: JSON, Doc: ""},
 		},
 	},
 	{
 		ID: "throwJobError", Method: "POST", Path: "/jobs/{jobKey}/error", Summary: "Throw an error for a job",
-		Body: []Member{
+		Body: []Field{
 			{Name: "errorCode", Kind: Text, Doc: "The code by which the error is caught.", Required: true},
 			{Name: "errorMessage", Kind: Text, Doc: ""},
 			{Name: "variables", Kind: JSON, Doc: "Variables to set where the error is caught."},
@@ -616,7 +616,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "failJob", Method: "POST", Path: "/jobs/{jobKey}/failure", Summary: "Fail a job",
-		Body: []Member{
+		Body: []Field{
 			{Name: "retries", Kind: Number, Doc: "The remaining retries. Zero raises an incident."},
 			{Name: "errorMessage", Kind: Text, Doc: ""},
 			{Name: "retryBackOff", Kind: Number, Doc: "The delay before the job can be activated again, in milliseconds."},
@@ -625,7 +625,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "getGlobalJobStatistics", Method: "GET", Path: "/jobs/statistics/global", Summary: "Count jobs",
-		Query: []Member{
+		Query: []Field{
 			{Name: "from", Kind: Time, Doc: "The beginning of the time range.", Required: true},
 			{Name: "to", Kind: Time, Doc: "The end of the time range.", Required: true},
 			{Name: "jobType", Kind: Text, Doc: "Only jobs of this type."},
@@ -633,7 +633,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "getJobTypeStatistics", Method: "POST", Path: "/jobs/statistics/by-types", Summary: "Count jobs by type",
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "from", Kind: Time, Doc: "", Required: true},
 			{Name: "to", Kind: Time, Doc: "", Required: true},
 			{Name: "jobType", Kind: Text, Doc: "", Filter: true, Like: true},
@@ -642,7 +642,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "getJobWorkerStatistics", Method: "POST", Path: "/jobs/statistics/by-workers", Summary: "Count jobs by worker",
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "from", Kind: Time, Doc: "", Required: true},
 			{Name: "to", Kind: Time, Doc: "", Required: true},
 			{Name: "jobType", Kind: Text, Doc: "", Required: true},
@@ -651,7 +651,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "getJobTimeSeriesStatistics", Method: "POST", Path: "/jobs/statistics/time-series", Summary: "Count jobs over time",
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "from", Kind: Time, Doc: "", Required: true},
 			{Name: "to", Kind: Time, Doc: "", Required: true},
 			{Name: "jobType", Kind: Text, Doc: "", Required: true},
@@ -661,7 +661,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "getJobErrorStatistics", Method: "POST", Path: "/jobs/statistics/errors", Summary: "Count errors of jobs",
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "from", Kind: Time, Doc: "", Required: true},
 			{Name: "to", Kind: Time, Doc: "", Required: true},
 			{Name: "jobType", Kind: Text, Doc: "", Required: true},
@@ -675,7 +675,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "createMappingRule", Method: "POST", Path: "/mapping-rules", Summary: "Create a mapping rule",
-		Body: []Member{
+		Body: []Field{
 			{Name: "claimName", Kind: Text, Doc: "The name of the token claim.", Required: true},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have.", Required: true},
 			{Name: "name", Kind: Text, Doc: "", Required: true},
@@ -686,7 +686,7 @@ var operations = [...]Operation{
 		ID: "searchMappingRule", Method: "POST", Path: "/mapping-rules/search", Summary: "Search mapping rules",
 		Paged: true,
 		Sort:  []string{"mappingRuleId", "claimName", "claimValue", "name"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "claimName", Kind: Text, Doc: "The name of the token claim."},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
 			{Name: "name", Kind: Text, Doc: ""},
@@ -695,7 +695,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "updateMappingRule", Method: "PUT", Path: "/mapping-rules/{mappingRuleId}", Summary: "Update a mapping rule",
-		Body: []Member{
+		Body: []Field{
 			{Name: "claimName", Kind: Text, Doc: "The name of the token claim.", Required: true},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have.", Required: true},
 			{Name: "name", Kind: Text, Doc: "", Required: true},
@@ -711,7 +711,7 @@ var operations = [...]Operation{
 		ID: "searchMessageSubscriptions", Method: "POST", Path: "/message-subscriptions/search", Summary: "Search message subscriptions",
 		Paged: true,
 		Sort:  []string{"messageSubscriptionKey", "processDefinitionId", "processInstanceKey", "elementId", "elementInstanceKey", "messageSubscriptionState", "lastUpdatedDate", "messageName", "correlationKey", "tenantId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "messageSubscriptionKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
@@ -727,7 +727,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "correlateMessage", Method: "POST", Path: "/messages/correlation", Summary: "Correlate a message",
-		Body: []Member{
+		Body: []Field{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "correlationKey", Kind: Text, Doc: "The value that matches a message to a subscription."},
 			{Name: "variables", Kind: JSON, Doc: ""},
@@ -736,7 +736,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "publishMessage", Method: "POST", Path: "/messages/publication", Summary: "Publish a message",
-		Body: []Member{
+		Body: []Field{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "correlationKey", Kind: Text, Doc: "The value that matches a message to a subscription."},
 			{Name: "timeToLive", Kind: Number, Doc: "How long the message is buffered, in milliseconds."},
@@ -749,7 +749,7 @@ var operations = [...]Operation{
 		ID: "searchProcessDefinitions", Method: "POST", Path: "/process-definitions/search", Summary: "Search process definitions",
 		Paged: true,
 		Sort:  []string{"processDefinitionKey", "name", "resourceName", "version", "versionTag", "processDefinitionId", "tenantId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "isLatestVersion", Kind: Flag, Doc: "Only the latest version of each."},
 			{Name: "resourceName", Kind: Text, Doc: ""},
@@ -765,7 +765,7 @@ var operations = [...]Operation{
 	{
 		ID: "getProcessDefinitionMessageSubscriptionStatistics", Method: "POST", Path: "/process-definitions/statistics/message-subscriptions", Summary: "Count message subscriptions by definition",
 		Paged: true,
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "messageSubscriptionKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "processDefinitionKey", Kind: Text, Doc: "", Filter: true},
 			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
@@ -792,7 +792,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "getProcessDefinitionStatistics", Method: "POST", Path: "/process-definitions/{processDefinitionKey}/statistics/element-instances", Summary: "Count element instances of a definition",
-		Body: []Member{
+		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match."},
 		},
 	},
@@ -803,14 +803,14 @@ var operations = [...]Operation{
 		ID: "getProcessDefinitionInstanceVersionStatistics", Method: "POST", Path: "/process-definitions/statistics/process-instances-by-version", Summary: "Count instances by version",
 		Paged: true,
 		Sort:  []string{"processDefinitionId", "processDefinitionKey", "processDefinitionName", "processDefinitionVersion", "activeInstancesWithIncidentCount", "activeInstancesWithoutIncidentCount"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "processDefinitionId", Kind: Text, Doc: "", Required: true},
 			{Name: "tenantId", Kind: Text, Doc: ""},
 		},
 	},
 	{
 		ID: "createProcessInstance", Method: "POST", Path: "/process-instances", Summary: "Create a process instance",
-		Body: []Member{
+		Body: []Field{
 			{Name: "processDefinitionKey", Kind: Text, Doc: ""},
 			{Name: "processDefinitionVersion", Kind: Number, Doc: "Ignored, because the key determines the version."},
 			{Name: "variables", Kind: JSON, Doc: ""},
@@ -828,28 +828,28 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "cancelProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/cancellation", Summary: "Cancel process instances in a batch",
-		Body: []Member{
+		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "deleteProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/deletion", Summary: "Delete process instances in a batch",
-		Body: []Member{
+		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "resolveIncidentsBatchOperation", Method: "POST", Path: "/process-instances/incident-resolution", Summary: "Resolve incidents in a batch",
-		Body: []Member{
+		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "migrateProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/migration", Summary: "Migrate process instances in a batch",
-		Body: []Member{
+		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
 			{Name: "migrationPlan", Kind: JSON, Doc: "", Required: true},
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
@@ -857,7 +857,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "modifyProcessInstancesBatchOperation", Method: "POST", Path: "/process-instances/modification", Summary: "Modify process instances in a batch",
-		Body: []Member{
+		Body: []Field{
 			{Name: "filter", Kind: JSON, Doc: "The search conditions, all of which must match.", Required: true},
 			{Name: "moveInstructions", Kind: JSON, Doc: "The tokens to move.", Required: true},
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
@@ -867,7 +867,7 @@ var operations = [...]Operation{
 		ID: "searchProcessInstances", Method: "POST", Path: "/process-instances/search", Summary: "Search process instances",
 		Paged: true,
 		Sort:  []string{"processInstanceKey", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey", "parentProcessInstanceKey", "parentElementInstanceKey", "startDate", "endDate", "state", "hasIncident", "tenantId", "businessId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "startDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "endDate", Kind: Time, Doc: "", Filter: true},
 			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ACTIVE", "COMPLETED", "TERMINATED"}},
@@ -903,13 +903,13 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "cancelProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/cancellation", Summary: "Cancel a process instance",
-		Body: []Member{
+		Body: []Field{
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
 	{
 		ID: "deleteProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/deletion", Summary: "Delete a process instance",
-		Body: []Member{
+		Body: []Field{
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 		},
 	},
@@ -920,7 +920,7 @@ var operations = [...]Operation{
 		ID: "searchProcessInstanceIncidents", Method: "POST", Path: "/process-instances/{processInstanceKey}/incidents/search", Summary: "Search incidents of a process instance",
 		Paged: true,
 		Sort:  []string{"incidentKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "errorType", "elementId", "elementInstanceKey", "creationTime", "state", "jobKey", "tenantId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "processDefinitionId", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "errorType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}},
 			{Name: "errorMessage", Kind: Text, Doc: "", Filter: true, Like: true},
@@ -937,7 +937,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "migrateProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/migration", Summary: "Migrate a process instance",
-		Body: []Member{
+		Body: []Field{
 			{Name: "targetProcessDefinitionKey", Kind: Text, Doc: "", Required: true},
 			{Name: "mappingInstructions", Kind: JSON, Doc: "The mapping from source elements to target elements.", Required: true},
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
@@ -945,7 +945,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "modifyProcessInstance", Method: "POST", Path: "/process-instances/{processInstanceKey}/modification", Summary: "Modify a process instance",
-		Body: []Member{
+		Body: []Field{
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 			{Name: "activateInstructions", Kind: JSON, Doc: "The elements to activate."},
 			{Name: "moveInstructions", Kind: JSON, Doc: "The tokens to move."},
@@ -966,14 +966,14 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "deleteResource", Method: "POST", Path: "/resources/{resourceKey}/deletion", Summary: "Delete a resource",
-		Body: []Member{
+		Body: []Field{
 			{Name: "operationReference", Kind: Number, Doc: "A caller-defined number for tracing the effects of the request."},
 			{Name: "deleteHistory", Kind: Flag, Doc: "Whether to remove the history of the instances as well."},
 		},
 	},
 	{
 		ID: "createRole", Method: "POST", Path: "/roles", Summary: "Create a role",
-		Body: []Member{
+		Body: []Field{
 			{Name: "roleId", Kind: Text, Doc: "", Required: true},
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "description", Kind: Text, Doc: ""},
@@ -983,7 +983,7 @@ var operations = [...]Operation{
 		ID: "searchRoles", Method: "POST", Path: "/roles/search", Summary: "Search roles",
 		Paged: true,
 		Sort:  []string{"name", "roleId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "roleId", Kind: Text, Doc: ""},
 			{Name: "name", Kind: Text, Doc: ""},
 		},
@@ -993,7 +993,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "updateRole", Method: "PUT", Path: "/roles/{roleId}", Summary: "Update a role",
-		Body: []Member{
+		Body: []Field{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "description", Kind: Text, Doc: ""},
 		},
@@ -1027,7 +1027,7 @@ var operations = [...]Operation{
 		ID: "searchMappingRulesForRole", Method: "POST", Path: "/roles/{roleId}/mapping-rules/search", Summary: "Search mapping rules of a role",
 		Paged: true,
 		Sort:  []string{"mappingRuleId", "claimName", "claimValue", "name"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "claimName", Kind: Text, Doc: "The name of the token claim."},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
 			{Name: "name", Kind: Text, Doc: ""},
@@ -1053,7 +1053,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "createAdminUser", Method: "POST", Path: "/setup/user", Summary: "Create the first administrator",
-		Body: []Member{
+		Body: []Field{
 			{Name: "password", Kind: Text, Doc: "", Required: true},
 			{Name: "username", Kind: Text, Doc: "", Required: true},
 			{Name: "name", Kind: Text, Doc: ""},
@@ -1062,7 +1062,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "broadcastSignal", Method: "POST", Path: "/signals/broadcast", Summary: "Broadcast a signal",
-		Body: []Member{
+		Body: []Field{
 			{Name: "signalName", Kind: Text, Doc: "", Required: true},
 			{Name: "variables", Kind: JSON, Doc: ""},
 			{Name: "tenantId", Kind: Text, Doc: ""},
@@ -1073,7 +1073,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "getUsageMetrics", Method: "GET", Path: "/system/usage-metrics", Summary: "Get usage metrics",
-		Query: []Member{
+		Query: []Field{
 			{Name: "startTime", Kind: Time, Doc: "The beginning of the time range.", Required: true},
 			{Name: "endTime", Kind: Time, Doc: "The end of the time range.", Required: true},
 			{Name: "tenantId", Kind: Text, Doc: "Only the metrics of this tenant."},
@@ -1085,7 +1085,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "createTenant", Method: "POST", Path: "/tenants", Summary: "Create a tenant",
-		Body: []Member{
+		Body: []Field{
 			{Name: "tenantId", Kind: Text, Doc: "", Required: true},
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "description", Kind: Text, Doc: ""},
@@ -1095,7 +1095,7 @@ var operations = [...]Operation{
 		ID: "searchTenants", Method: "POST", Path: "/tenants/search", Summary: "Search tenants",
 		Paged: true,
 		Sort:  []string{"key", "name", "tenantId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "tenantId", Kind: Text, Doc: ""},
 			{Name: "name", Kind: Text, Doc: ""},
 		},
@@ -1105,7 +1105,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "updateTenant", Method: "PUT", Path: "/tenants/{tenantId}", Summary: "Update a tenant",
-		Body: []Member{
+		Body: []Field{
 			{Name: "name", Kind: Text, Doc: "", Required: true},
 			{Name: "description", Kind: Text, Doc: ""},
 		},
@@ -1139,7 +1139,7 @@ var operations = [...]Operation{
 		ID: "searchMappingRulesForTenant", Method: "POST", Path: "/tenants/{tenantId}/mapping-rules/search", Summary: "Search mapping rules of a tenant",
 		Paged: true,
 		Sort:  []string{"mappingRuleId", "claimName", "claimValue", "name"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "claimName", Kind: Text, Doc: "The name of the token claim."},
 			{Name: "claimValue", Kind: Text, Doc: "The value the claim must have."},
 			{Name: "name", Kind: Text, Doc: ""},
@@ -1156,7 +1156,7 @@ var operations = [...]Operation{
 		ID: "searchRolesForTenant", Method: "POST", Path: "/tenants/{tenantId}/roles/search", Summary: "Search roles of a tenant",
 		Paged: true,
 		Sort:  []string{"name", "roleId"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "roleId", Kind: Text, Doc: ""},
 			{Name: "name", Kind: Text, Doc: ""},
 		},
@@ -1183,7 +1183,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "createUser", Method: "POST", Path: "/users", Summary: "Create a user",
-		Body: []Member{
+		Body: []Field{
 			{Name: "password", Kind: Text, Doc: "", Required: true},
 			{Name: "username", Kind: Text, Doc: "", Required: true},
 			{Name: "name", Kind: Text, Doc: ""},
@@ -1194,7 +1194,7 @@ var operations = [...]Operation{
 		ID: "searchUsers", Method: "POST", Path: "/users/search", Summary: "Search users",
 		Paged: true,
 		Sort:  []string{"username", "name", "email"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "username", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "email", Kind: Text, Doc: "", Filter: true, Like: true},
@@ -1205,7 +1205,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "updateUser", Method: "PUT", Path: "/users/{username}", Summary: "Update a user",
-		Body: []Member{
+		Body: []Field{
 			{Name: "password", Kind: Text, Doc: ""},
 			{Name: "name", Kind: Text, Doc: ""},
 			{Name: "email", Kind: Text, Doc: ""},
@@ -1218,7 +1218,7 @@ var operations = [...]Operation{
 		ID: "searchUserTasks", Method: "POST", Path: "/user-tasks/search", Summary: "Search user tasks",
 		Paged: true,
 		Sort:  []string{"creationDate", "completionDate", "followUpDate", "dueDate", "priority", "name"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "state", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"CREATING", "CREATED", "ASSIGNING", "UPDATING", "COMPLETING", "COMPLETED", "CANCELING", "CANCELED", "FAILED"}},
 			{Name: "assignee", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "priority", Kind: Number, Doc: "", Filter: true},
@@ -1246,7 +1246,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "updateUserTask", Method: "PATCH", Path: "/user-tasks/{userTaskKey}", Summary: "Update a user task",
-		Body: []Member{
+		Body: []Field{
 			{Name: "dueDate", Kind: Time, Doc: "When the task is due.", Within: "changeset"},
 			{Name: "followUpDate", Kind: Time, Doc: "When to look at the task again.", Within: "changeset"},
 			{Name: "candidateUsers", Kind: Text, Doc: "The users who may claim the task.", List: true, Within: "changeset"},
@@ -1260,7 +1260,7 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "assignUserTask", Method: "POST", Path: "/user-tasks/{userTaskKey}/assignment", Summary: "Assign a user task",
-		Body: []Member{
+		Body: []Field{
 			{Name: "assignee", Kind: Text, Doc: ""},
 			{Name: "allowOverride", Kind: Flag, Doc: "Whether to replace an existing assignee. The default is true."},
 			{Name: "action", Kind: Text, Doc: "A custom action name that is passed to task listeners."},
@@ -1270,7 +1270,7 @@ var operations = [...]Operation{
 		ID: "searchUserTaskAuditLogs", Method: "POST", Path: "/user-tasks/{userTaskKey}/audit-logs/search", Summary: "Search the audit log of a user task",
 		Paged: true,
 		Sort:  []string{"actorId", "actorType", "auditLogKey", "batchOperationKey", "batchOperationType", "category", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "decisionRequirementsId", "decisionRequirementsKey", "elementInstanceKey", "entityKey", "entityType", "jobKey", "operationType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "result", "tenantId", "timestamp", "userTaskKey"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "operationType", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"ASSIGN", "CANCEL", "COMPLETE", "CREATE", "DELETE", "EVALUATE", "MIGRATE", "MODIFY", "RESOLVE", "RESUME", "SUSPEND", "UNASSIGN", "UNKNOWN", "UPDATE"}},
 			{Name: "result", Kind: Text, Doc: "", Filter: true, Like: true, Choices: []string{"FAIL", "SUCCESS"}},
 			{Name: "timestamp", Kind: Time, Doc: "", Filter: true},
@@ -1280,19 +1280,19 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "completeUserTask", Method: "POST", Path: "/user-tasks/{userTaskKey}/completion", Summary: "Complete a user task",
-		Body: []Member{
+		Body: []Field{
 			{Name: "variables", Kind: JSON, Doc: ""},
 			{Name: "action", Kind: Text, Doc: "A custom action name that is passed to task listeners."},
 		},
 	},
 	{
 		ID: "searchUserTaskEffectiveVariables", Method: "POST", Path: "/user-tasks/{userTaskKey}/effective-variables/search", Summary: "Search the effective variables of a user task",
-		Query: []Member{
+		Query: []Field{
 			{Name: "truncateValues", Kind: Flag, Doc: "Whether to truncate long values and set isTruncated. The default is true."},
 		},
 		Paged: true,
 		Sort:  []string{"value", "name", "tenantId", "variableKey", "scopeKey", "processInstanceKey"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
 		},
 	},
@@ -1301,23 +1301,23 @@ var operations = [...]Operation{
 	},
 	{
 		ID: "searchUserTaskVariables", Method: "POST", Path: "/user-tasks/{userTaskKey}/variables/search", Summary: "Search the variables of a user task",
-		Query: []Member{
+		Query: []Field{
 			{Name: "truncateValues", Kind: Flag, Doc: "Whether to truncate long values and set isTruncated. The default is true."},
 		},
 		Paged: true,
 		Sort:  []string{"value", "name", "tenantId", "variableKey", "scopeKey", "processInstanceKey"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
 		},
 	},
 	{
 		ID: "searchVariables", Method: "POST", Path: "/variables/search", Summary: "Search variables",
-		Query: []Member{
+		Query: []Field{
 			{Name: "truncateValues", Kind: Flag, Doc: "Whether to truncate long values and set isTruncated. The default is true."},
 		},
 		Paged: true,
 		Sort:  []string{"value", "name", "tenantId", "variableKey", "scopeKey", "processInstanceKey"},
-		Filter: []Member{
+		Filter: []Field{
 			{Name: "name", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "value", Kind: Text, Doc: "", Filter: true, Like: true},
 			{Name: "tenantId", Kind: Text, Doc: ""},

@@ -20,20 +20,20 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-// TestSessionsAtAPrompt reads what somebody types and what comes back from the files of testdata, and compares. Keys are numbered in the order
-// in which they show up: where the output says <3>, what is typed afterwards may say $3. go test ./internal/cli/clientcmd -rewrite writes the files anew.
-func TestSessionsAtAPrompt(t *testing.T) {
-	t.Chdir("../../../examples") // the models are there
+// TestTranscripts runs the command lines in testdata and compares their output. Keys are numbered in order of
+// appearance: a key printed as <3> can be passed to later commands as $3. Use -rewrite to update the files.
+func TestTranscripts(t *testing.T) {
+	t.Chdir("../../../examples")
 	datadriven.Walk(t, "../internal/cli/clientcmd/testdata", func(t *testing.T, path string) {
 		if filepath.Ext(path) != ".txt" {
-			return // a model
+			return
 		}
 		c := tuttitest.New(t, tuttitest.At(time.Date(2026, 5, 6, 7, 8, 9, 0, time.UTC)))
 		server := httptest.NewServer(c.Handler())
 		defer server.Close()
 		other := httptest.NewServer(tuttitest.New(t).Handler())
 		defer other.Close()
-		p := &prompt{cluster: c, address: server.URL, other: other.URL, profiles: filepath.Join(t.TempDir(), "profiles.json")}
+		p := &testShell{cluster: c, address: server.URL, other: other.URL, profiles: filepath.Join(t.TempDir(), "profiles.json")}
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			switch d.Cmd {
 			case "wait":
@@ -53,61 +53,62 @@ func TestSessionsAtAPrompt(t *testing.T) {
 	})
 }
 
-// prompt is a shell that knows one program.
-type prompt struct {
+// testShell runs tutti command lines in-process and normalizes their output.
+type testShell struct {
 	cluster  *tuttitest.Cluster
 	address  string
 	other    string // the address of a second cluster
-	profiles string // the file with them
+	profiles string // path of the profiles file
 	keys     []string
 }
 
-// The addresses that the texts have in the place of the servers'.
+// Transcripts use these placeholders for the test servers' addresses.
 const (
-	here  = "http://127.0.0.1:8080"
-	there = "http://old.example.com"
+	targetAddress = "http://127.0.0.1:8080"
+	sourceAddress = "http://old.example.com"
 )
 
-func (p *prompt) environment(name string) (string, bool) {
+func (p *testShell) environment(name string) (string, bool) {
 	value, ok := map[string]string{"CAMUNDA_REST_ADDRESS": p.address, "TUTTI_PROFILES": p.profiles}[name]
 	return value, ok
 }
 
 var (
-	aKey    = regexp.MustCompile(`\b2251\d{12}\b( {2,})?`)
-	aNumber = regexp.MustCompile(`\$(\d+)`)
-	aWhile  = regexp.MustCompile(`(passed in |"took": )[\d.]+m?s?`)
-	blanks  = regexp.MustCompile(` +\n`)
+	keyPattern      = regexp.MustCompile(`\b2251\d{12}\b( {2,})?`)
+	keyReference    = regexp.MustCompile(`\$(\d+)`)
+	durationPattern = regexp.MustCompile(`(passed in |"took": )[\d.]+m?s?`)
+	trailingSpaces  = regexp.MustCompile(` +\n`)
 )
 
-func (p *prompt) run(t *testing.T, line string) string {
-	words := split(aNumber.ReplaceAllStringFunc(line, func(number string) string {
+func (p *testShell) run(t *testing.T, line string) string {
+	positional := splitArgs(keyReference.ReplaceAllStringFunc(line, func(number string) string {
 		var n int
 		if _, err := fmt.Sscanf(number, "$%d", &n); err != nil || n < 1 || n > len(p.keys) {
-			return number // which no command takes for a key
+			return number // not a valid key, so the command fails
 		}
 		return p.keys[n-1]
 	}))
-	for i := range words {
-		words[i] = strings.NewReplacer(here, p.address, there, p.other).Replace(words[i])
+	for i := range positional {
+		positional[i] = strings.NewReplacer(targetAddress, p.address, sourceAddress, p.other).Replace(positional[i])
 	}
 	program := &cobra.Command{Use: "tutti", SilenceUsage: true, SilenceErrors: true}
 	now := time.Now
 	if p.cluster != nil {
 		now = p.cluster.Now
 	}
-	addTo(program, world{now, p.environment})
+	addTo(program, system{now, p.environment})
 	var out bytes.Buffer
-	program.SetArgs(words[1:])
+	program.SetArgs(positional[1:])
 	program.SetOut(&out)
 	program.SetErr(&out)
 	program.SetIn(strings.NewReader(`{"from": "the standard input"}`))
 	if err := program.ExecuteContext(t.Context()); err != nil {
 		fmt.Fprintf(&out, "tutti: %v\n[status %d]\n", err, ExitStatus(err))
 	}
-	text := strings.ReplaceAll(out.String(), p.address+"  ", here+strings.Repeat(" ", 2+len(p.address)-len(here))) // tables keep their shape
-	text = strings.NewReplacer(p.address, here, p.other, there).Replace(text)
-	text = aKey.ReplaceAllStringFunc(text, func(found string) string {
+	// Preserve column alignment.
+	text := strings.ReplaceAll(out.String(), p.address+"  ", targetAddress+strings.Repeat(" ", 2+len(p.address)-len(targetAddress)))
+	text = strings.NewReplacer(p.address, targetAddress, p.other, sourceAddress).Replace(text)
+	text = keyPattern.ReplaceAllStringFunc(text, func(found string) string {
 		key := strings.TrimSpace(found)
 		n := slices.Index(p.keys, key) + 1
 		if n == 0 {
@@ -117,13 +118,13 @@ func (p *prompt) run(t *testing.T, line string) string {
 		if found == key {
 			return fmt.Sprintf("<%d>", n)
 		}
-		return fmt.Sprintf("%-*s", len(found), fmt.Sprintf("<%d>", n)) // as above
+		return fmt.Sprintf("%-*s", len(found), fmt.Sprintf("<%d>", n)) // preserve column alignment
 	})
-	return blanks.ReplaceAllString(aWhile.ReplaceAllString(text, "${1}…"), "\n")
+	return trailingSpaces.ReplaceAllString(durationPattern.ReplaceAllString(text, "${1}…"), "\n")
 }
 
-// split takes a line apart as a shell does: at blanks that stand in no quotes.
-func split(line string) (words []string) {
+// splitArgs splits a line at spaces outside single quotes.
+func splitArgs(line string) (positional []string) {
 	var word strings.Builder
 	quoted, open := false, false
 	for _, r := range line + " " {
@@ -132,7 +133,7 @@ func split(line string) (words []string) {
 			quoted, open = !quoted, true
 		case r == ' ' && !quoted:
 			if open {
-				words = append(words, word.String())
+				positional = append(positional, word.String())
 			}
 			word.Reset()
 			open = false
@@ -141,77 +142,73 @@ func split(line string) (words []string) {
 			open = true
 		}
 	}
-	return words
+	return positional
 }
 
-// TestAFolderToBeginWith makes one, and runs the tests that it has.
-func TestAFolderToBeginWith(t *testing.T) {
+func TestInitCreatesPassingTests(t *testing.T) {
 	t.Chdir(t.TempDir())
-	p := &prompt{address: here, other: there}
-	if said := p.run(t, "tutti init first"); !strings.Contains(said, "cd first") {
-		t.Errorf("it said\n%s", said)
+	p := &testShell{address: targetAddress, other: sourceAddress}
+	if output := p.run(t, "tutti init first"); !strings.Contains(output, "cd first") {
+		t.Errorf("unexpected output:\n%s", output)
 	}
-	if said := p.run(t, "tutti test first"); !strings.Contains(said, "3 tests passed") {
-		t.Errorf("it said\n%s", said)
+	if output := p.run(t, "tutti test first"); !strings.Contains(output, "3 tests passed") {
+		t.Errorf("unexpected output:\n%s", output)
 	}
 }
 
-// TestThePageShowsTheExample holds the page against the file that it shows.
-func TestThePageShowsTheExample(t *testing.T) {
+func TestDocsMatchExampleTestFile(t *testing.T) {
 	page, err := os.ReadFile("../../../docs/process-tests.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	example, err := os.ReadFile("../../../examples/order.test.yaml")
 	if err != nil || !strings.Contains(string(page), "```yaml\n"+string(example)+"```") {
-		t.Errorf("docs/process-tests.md shows another text than examples/order.test.yaml: copy the file there (%v)", err)
+		t.Errorf("docs/process-tests.md differs from examples/order.test.yaml: copy the file there (%v)", err)
 	}
 }
 
-// TestTextsThatCommandATerminal are shown without what does.
-func TestTextsThatCommandATerminal(t *testing.T) {
-	var told bytes.Buffer
-	s := &session{aside: &told, out: &told}
-	s.say("%s", "a\tb\n\x1b]0;mine\x07")
-	s.tellItem(transfer.Item{Kind: "process", ID: "\x1b[2Jorder"})
-	if want := "a\tb\n ]0;mine \ncopied   process  [2Jorder\n"; told.String() != want {
-		t.Errorf("%q, want %q", told.String(), want)
+func TestOutputStripsEscapeSequences(t *testing.T) {
+	var output bytes.Buffer
+	s := &session{errOut: &output, out: &output}
+	s.logf("%s", "a\tb\n\x1b]0;mine\x07")
+	s.printImportItem(transfer.Item{Kind: "process", ID: "\x1b[2Jorder"})
+	if want := "a\tb\n ]0;mine \ncopied   process  [2Jorder\n"; output.String() != want {
+		t.Errorf("%q, want %q", output.String(), want)
 	}
 }
 
-func TestModelsInFolders(t *testing.T) {
-	folder := t.TempDir()
+func TestFindModelsSkipsHiddenFiles(t *testing.T) {
+	dir := t.TempDir()
 	for _, name := range []string{"a.bpmn", "b/c.dmn", "b/notes.txt", ".git/d.bpmn", "b/._c.dmn"} {
-		if err := os.MkdirAll(filepath.Dir(filepath.Join(folder, name)), 0o700); err != nil {
+		if err := os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		if err := os.WriteFile(filepath.Join(folder, name), nil, 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
-	found, err := modelsAt(folder)
-	if want := []string{filepath.Join(folder, "a.bpmn"), filepath.Join(folder, "b", "c.dmn")}; err != nil || strings.Join(found, " ") != strings.Join(want, " ") {
+	found, err := findModels(dir)
+	if want := []string{filepath.Join(dir, "a.bpmn"), filepath.Join(dir, "b", "c.dmn")}; err != nil || strings.Join(found, " ") != strings.Join(want, " ") {
 		t.Errorf("%v, %v, want %v", found, err, want)
 	}
-	if _, err := modelsAt(filepath.Join(folder, ".git", "..", "b", "..", "..", filepath.Base(folder), "b")); err != nil {
+	if _, err := findModels(filepath.Join(dir, ".git", "..", "b", "..", "..", filepath.Base(dir), "b")); err != nil {
 		t.Error(err)
 	}
 }
 
-// TestThePageListsEveryCommand looks for each command, and in its own help for an explanation of every flag.
-func TestThePageListsEveryCommand(t *testing.T) {
+func TestCommandsAndFlagsAreDocumented(t *testing.T) {
 	page, err := os.ReadFile("../../../docs/command-line.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, v := range verbs() {
+	for _, v := range allCommands() {
 		name, _, _ := strings.Cut(v.use, " ")
 		if !strings.Contains(string(page), "`tutti "+name) {
-			t.Errorf("docs/command-line.md does not tell of tutti %s", name)
+			t.Errorf("docs/command-line.md does not mention tutti %s", name)
 		}
-		v.command(world{}).Flags().VisitAll(func(f *pflag.Flag) {
+		v.cobraCommand(system{}).Flags().VisitAll(func(f *pflag.Flag) {
 			if f.Usage == "" {
-				t.Errorf("tutti %s --%s: nothing says what it does", name, f.Name)
+				t.Errorf("tutti %s --%s has no help text", name, f.Name)
 			}
 		})
 	}

@@ -1,14 +1,12 @@
-// Package clientcmd is the command line for people who work with a cluster: deploy models, start instances, see where they are, do tasks and jobs,
-// mend incidents. It is a client like any other, on top of package client, and works with every cluster that has the API.
+// Package clientcmd implements the commands that deploy models and work with instances, tasks, jobs and incidents. They
+// use package client, so they work with any server of the Orchestration Cluster API. It also has the offline commands
+// init, lint and test.
 //
-// What holds for all its commands:
-//
-//   - The cluster is the one that --address or CAMUNDA_REST_ADDRESS names, and who asks is what the variables of package client say.
-//   - What a command found or did goes to the standard output: a table or a sentence for people, the API's own JSON with --json, nothing but
-//     keys with --quiet. Whatever else there is to say goes to the standard error output, so that either can be piped.
-//   - Variables are words such as amount=120.5: what reads as JSON is taken as JSON, everything else as text. --variables takes an object,
-//     or @file, or @- for the standard input.
-//   - An error says what was expected, what was found and what to do, and the exit status tells its kind: see [ExitStatus].
-//
-// A command is a verb, one value that says all of it: its words, its flags, what it does, and how its arguments are completed in a shell.
+// Each command is declared as a commandSpec and follows these conventions:
+//   - The address and credentials come from --address, a profile, or the environment variables of package client.
+//   - Results go to standard output: text by default, the API's JSON with --json, only keys with --quiet. All other
+//     messages go to standard error.
+//   - Variables are NAME=VALUE arguments; a value is JSON if it parses as JSON, and a string otherwise. --variables
+//     takes a JSON object, @FILE, or @- for standard input.
+//   - The exit status identifies the kind of error; see [ExitStatus].
 package clientcmd

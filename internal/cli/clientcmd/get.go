@@ -11,34 +11,34 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// get shows whatever has a key.
-func get(ctx context.Context, s *session, key string) error {
-	for _, look := range []func(context.Context, *session, string) error{getInstance, getTask, getIncident, getJob} {
-		if err := look(ctx, s, key); !errors.Is(err, client.ErrNotFound) {
+// getByKey prints the process instance, user task, incident or job with the given key.
+func getByKey(ctx context.Context, s *session, key string) error {
+	for _, lookup := range []func(context.Context, *session, string) error{getInstance, getTask, getIncident, getJob} {
+		if err := lookup(ctx, s, key); !errors.Is(err, client.ErrNotFound) {
 			return err
 		}
 	}
-	return &told{fmt.Sprintf("nothing has the key %s: no process instance, user task, job or incident", key), client.ErrNotFound}
+	return &displayError{fmt.Sprintf("no process instance, user task, job or incident has the key %s", key), client.ErrNotFound}
 }
 
 func getTask(ctx context.Context, s *session, key string) error {
 	t, err := s.client.GetUserTask(ctx, client.UserTaskKey(key))
 	if err != nil || s.json {
-		return s.orPrint(t, err)
+		return s.printJSONUnlessError(t, err)
 	}
-	return s.facts([][2]any{
-		{"user task", t.Name.Or(t.ElementID)}, {"state", word(t.State)}, {"for", owner(*t)}, {"priority", t.Priority}, {"created", s.age(t.CreationDate)},
-		{"due", s.when(t.DueDate)}, {"process", t.ProcessDefinitionID}, {"instance", t.ProcessInstanceKey},
+	return s.printDetails([][2]any{
+		{"user task", t.Name.Or(t.ElementID)}, {"state", formatEnum(t.State)}, {"assignee/candidates", assigneeOrCandidates(*t)}, {"priority", t.Priority}, {"created", s.relativeTime(t.CreationDate)},
+		{"due", s.optionalRelativeTime(t.DueDate)}, {"process", t.ProcessDefinitionID}, {"instance", t.ProcessInstanceKey},
 	})
 }
 
 func getIncident(ctx context.Context, s *session, key string) error {
 	i, err := s.client.GetIncident(ctx, client.IncidentKey(key))
 	if err != nil || s.json {
-		return s.orPrint(i, err)
+		return s.printJSONUnlessError(i, err)
 	}
-	return s.facts([][2]any{
-		{"incident", word(i.ErrorType)}, {"state", word(i.State)}, {"since", s.age(i.CreationTime)}, {"why", i.ErrorMessage}, {"element", i.ElementID},
+	return s.printDetails([][2]any{
+		{"incident", formatEnum(i.ErrorType)}, {"state", formatEnum(i.State)}, {"created", s.relativeTime(i.CreationTime)}, {"error", i.ErrorMessage}, {"element", i.ElementID},
 		{"job", i.JobKey}, {"process", i.ProcessDefinitionID}, {"instance", i.ProcessInstanceKey},
 	})
 }
@@ -53,31 +53,31 @@ func getJob(ctx context.Context, s *session, key string) error {
 	}
 	j := found.Items[0]
 	if s.json {
-		return s.print(j)
+		return s.printJSON(j)
 	}
-	return s.facts([][2]any{
-		{"job", j.Type}, {"state", word(j.State)}, {"retries", j.Retries}, {"error", j.ErrorMessage}, {"element", j.ElementID},
+	return s.printDetails([][2]any{
+		{"job", j.Type}, {"state", formatEnum(j.State)}, {"retries", j.Retries}, {"error", j.ErrorMessage}, {"element", j.ElementID},
 		{"process", j.ProcessDefinitionID}, {"instance", j.ProcessInstanceKey},
 	})
 }
 
-// instance is what is shown of a process instance, with --json as the members of one object.
-type instance struct {
-	Instance  *client.ProcessInstanceResult  `json:"processInstance"`
-	Waits     []client.ElementInstanceResult `json:"activeElementInstances"`
-	Incidents []client.IncidentResult        `json:"incidents"`
-	Variables map[string]json.RawMessage     `json:"variables"`
+// instanceDetails is the output of "tutti get" for a process instance.
+type instanceDetails struct {
+	Instance       *client.ProcessInstanceResult  `json:"processInstance"`
+	ActiveElements []client.ElementInstanceResult `json:"activeElementInstances"`
+	Incidents      []client.IncidentResult        `json:"incidents"`
+	Variables      map[string]json.RawMessage     `json:"variables"`
 }
 
 func getInstance(ctx context.Context, s *session, key string) error {
-	var i instance
+	var i instanceDetails
 	var err error
 	if i.Instance, err = s.client.GetProcessInstance(ctx, client.ProcessInstanceKey(key)); err != nil {
 		return err
 	}
 	active := client.ElementInstanceSearchQuery{Filter: client.ElementInstanceFilter{
 		ProcessInstanceKey: i.Instance.ProcessInstanceKey, State: client.Eq(client.ElementInstanceActive)}}
-	i.Waits, _, err = collect(s.client.AllElementInstances(ctx, active), 0)
+	i.ActiveElements, _, err = collect(s.client.AllElementInstances(ctx, active), 0)
 	if err != nil {
 		return err
 	}
@@ -93,26 +93,27 @@ func getInstance(ctx context.Context, s *session, key string) error {
 		return err
 	}
 	if s.json {
-		return s.print(i)
+		return s.printJSON(i)
 	}
-	return s.facts(i.facts(s))
+	return s.printDetails(i.rows(s))
 }
 
-func (i instance) facts(s *session) [][2]any {
-	facts := [][2]any{
+// rows returns the label and value of each line of text output.
+func (i instanceDetails) rows(s *session) [][2]any {
+	rows := [][2]any{
 		{"instance", i.Instance.ProcessInstanceKey}, {"process", fmt.Sprintf("%s, version %d", i.Instance.ProcessDefinitionID, i.Instance.ProcessDefinitionVersion)},
-		{"state", stateOf(*i.Instance)}, {"started", s.age(i.Instance.StartDate)}, {"ended", s.when(i.Instance.EndDate)}, {"called by", i.Instance.ParentProcessInstanceKey},
+		{"state", displayState(*i.Instance)}, {"started", s.relativeTime(i.Instance.StartDate)}, {"finished", s.optionalRelativeTime(i.Instance.EndDate)}, {"parent", i.Instance.ParentProcessInstanceKey},
 	}
-	for _, e := range i.Waits {
+	for _, e := range i.ActiveElements {
 		if e.Type != client.ElementInstanceTypeProcess {
-			facts = append(facts, [2]any{"waits at", fmt.Sprintf("%s (%s), %s", e.ElementID, word(e.Type), s.age(e.StartDate))})
+			rows = append(rows, [2]any{"active at", fmt.Sprintf("%s (%s), %s", e.ElementID, formatEnum(e.Type), s.relativeTime(e.StartDate))})
 		}
 	}
 	for _, incident := range i.Incidents {
-		facts = append(facts, [2]any{"incident", fmt.Sprintf("%s at %s: %s", incident.IncidentKey, incident.ElementID, incident.ErrorMessage)})
+		rows = append(rows, [2]any{"incident", fmt.Sprintf("%s at %s: %s", incident.IncidentKey, incident.ElementID, incident.ErrorMessage)})
 	}
 	for _, name := range slices.Sorted(maps.Keys(i.Variables)) {
-		facts = append(facts, [2]any{"variable", short(name + " = " + string(i.Variables[name]))})
+		rows = append(rows, [2]any{"variable", truncateCell(name + " = " + string(i.Variables[name]))})
 	}
-	return facts
+	return rows
 }

@@ -12,26 +12,29 @@ import (
 	"github.com/tutti-io/tutti/internal/cli/transfer"
 )
 
-func importVerb() verb {
+func importCommand() commandSpec {
 	var instances, versions bool
-	return verb{
-		use: "import CLUSTER", short: "Copy models, and what runs, from another cluster", args: cobra.ExactArgs(1), complete: profileNames, keys: true, goesOn: true,
-		long: `Copy the models, decisions and forms of another cluster, which is a profile or an address, and with --instances its process instances as well. Nothing is
-changed there.
+	return commandSpec{
+		use: "import CLUSTER", short: "Import models and active instances from another cluster", args: cobra.ExactArgs(1), suggest: suggestProfileNames, printsKeys: true, noDryRun: true,
+		long: `Copy processes, decisions and forms from another cluster, given as a profile name or an address.
+The source cluster is not modified. Running the command again imports only new items.
 
-An instance begins here where it waits there, with its variables, tags, business id and assignees; timers begin to run anew, and jobs have all their retries. It goes on there, too:
-stop the workers there before, and cancel there what came along. --quiet prints the keys for that. Doing it again brings what is new, and nothing twice.
+With --instances, each active process instance is restarted here at its current elements, with
+its variables, tags, business ID and assignees. Timers restart and job retries are reset. The
+source instances keep running: stop their workers first, and cancel them afterwards using the
+keys that --quiet prints.
 
-What the API does not hand out stays behind: history, users and what they may do, documents, messages that are kept for later, and forms that neither a start event
-nor an open task shows. So do instances that are inside of multi-instance, ad-hoc or event sub-processes or have called others, and those of which a branch waits to be joined. Each is
-told with the reason.`,
+History, users, authorizations, documents and buffered messages are not imported. Forms are
+imported only if a start event or an open user task uses them. An instance is skipped and
+reported if it is inside a multi-instance activity, an ad-hoc or event sub-process or a call
+activity, or if it waits at a joining gateway.`,
 		example: "  tutti import http://old.example.com:8080\n  tutti import old --instances --quiet | xargs tutti cancel --profile old",
 		flags: func(f *pflag.FlagSet) {
-			f.BoolVar(&instances, "instances", false, "copy the process instances that run, with the versions that they need")
-			f.BoolVar(&versions, "all-versions", false, "copy every version of the processes, so that their numbers stay the same where none was deleted")
+			f.BoolVar(&instances, "instances", false, "also import active process instances and the versions they use")
+			f.BoolVar(&versions, "all-versions", false, "import all process versions, which preserves version numbers unless some were deleted")
 		},
-		do: func(ctx context.Context, s *session, args []string) error {
-			from, err := s.other(ctx, args[0])
+		run: func(ctx context.Context, s *session, args []string) error {
+			from, err := s.connectSource(ctx, args[0])
 			if err != nil {
 				return err
 			}
@@ -40,80 +43,81 @@ told with the reason.`,
 				return Explain(from, err)
 			}
 			var items []transfer.Item
-			t := transfer.Transfer{From: from, To: s.client, Told: func(i transfer.Item) {
+			t := transfer.Transfer{From: from, To: s.client, OnItem: func(i transfer.Item) {
 				items = append(items, i)
-				s.tellItem(i)
+				s.printImportItem(i)
 			}}
 			needed := map[client.ProcessDefinitionKey]bool{}
 			if instances {
-				if needed, err = t.Needed(ctx); err != nil {
+				if needed, err = t.VersionsInUse(ctx); err != nil {
 					return err
 				}
 			}
-			err = t.Models(ctx, func(p client.ProcessDefinitionResult) bool { return versions || needed[p.ProcessDefinitionKey] })
+			err = t.CopyModels(ctx, func(p client.ProcessDefinitionResult) bool { return versions || needed[p.ProcessDefinitionKey] })
 			if err == nil && instances {
-				err = t.Instances(ctx)
+				err = t.CopyInstances(ctx)
 			}
 			if err != nil {
 				return err
 			}
-			return s.imported(items)
+			return s.printImportSummary(items)
 		},
 	}
 }
 
-// other is a client of a cluster that is not the one that the command works with. An address gets no credentials: those of the environment are for another.
-func (s *session) other(ctx context.Context, name string) (*client.Client, error) {
+// connectSource returns a client for the source cluster, given as a profile name or an address. An address gets no
+// credentials, because those in the environment belong to the target cluster.
+func (s *session) connectSource(ctx context.Context, name string) (*client.Client, error) {
 	environment := func(string) (string, bool) { return "", false }
 	address := name
 	if !strings.Contains(name, "://") {
 		var err error
-		if environment, err = s.chosen(ctx, name, ""); err != nil {
+		if environment, err = s.resolveProfile(ctx, name, ""); err != nil {
 			return nil, err
 		}
 		address = ""
 	}
 	from, err := connect(address, environment)
-	if err == nil && from.Address() == s.cluster() {
+	if err == nil && from.Address() == s.clusterAddress() {
 		_ = from.Close()
-		return nil, misused("expected another cluster, found the one to copy into, %s: --address or --profile names that", s.cluster())
+		return nil, usageErrorf("source and target are both %s: select the target with --address or --profile", s.clusterAddress())
 	}
 	return from, err
 }
 
-func (s *session) tellItem(i transfer.Item) {
+func (s *session) printImportItem(i transfer.Item) {
 	i.ID = oneLine(i.ID)
 	switch {
 	case s.json:
-	case s.quiet && i.Here != "":
+	case s.quiet && i.TargetKey != "":
 		fmt.Fprintln(s.out, i.Key)
-	case i.Left != "":
-		s.say("left     %s %s: %s", i.Kind, strings.TrimSpace(i.ID+" "+i.Key), i.Left)
+	case i.SkipReason != "":
+		s.logf("skipped  %s %s: %s", i.Kind, strings.TrimSpace(i.ID+" "+i.Key), i.SkipReason)
 	case s.quiet:
-	case i.Here != "":
-		fmt.Fprintf(s.out, "copied   %s %s %s: here it is %s\n", i.Kind, i.ID, i.Key, i.Here)
+	case i.TargetKey != "":
+		fmt.Fprintf(s.out, "copied   %s %s %s as %s\n", i.Kind, i.ID, i.Key, i.TargetKey)
 	default:
 		fmt.Fprintf(s.out, "copied   %s %s\n", i.Kind, i.ID)
 	}
 }
 
-func (s *session) imported(items []transfer.Item) error {
-	left := 0
+func (s *session) printImportSummary(items []transfer.Item) error {
+	skipped := 0
 	for _, i := range items {
-		if i.Left != "" {
-			left++
+		if i.SkipReason != "" {
+			skipped++
 		}
 	}
 	if s.json {
-		return s.print(append([]transfer.Item{}, items...))
+		return s.printJSON(append([]transfer.Item{}, items...))
 	}
 	switch {
 	case len(items) == 0:
-		s.say("Nothing to copy: what the other cluster has is here.")
-	case left > 0:
-		s.say("%s copied, %d left.", count(len(items)-left, "thing"), left)
+		s.logf("Nothing to import: the target is up to date.")
+	case skipped > 0:
+		s.logf("%s copied, %d skipped.", countOf(len(items)-skipped, "item"), skipped)
 	default:
-		s.say("%s copied.", count(len(items), "thing"))
+		s.logf("%s copied.", countOf(len(items), "item"))
 	}
 	return nil
 }

@@ -12,14 +12,14 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-func incidentVerbs() []verb {
-	var shown listing
-	return []verb{{
-		use: "incidents [PROCESS]", short: "List what keeps instances from going on", keys: true, args: cobra.MaximumNArgs(1), complete: processIDs,
-		flags: func(f *pflag.FlagSet) { shown.flags(f, "those that are resolved, too") },
-		do: func(ctx context.Context, s *session, args []string) error {
+func incidentCommands() []commandSpec {
+	var listFlags listing
+	return []commandSpec{{
+		use: "incidents [PROCESS]", short: "List incidents", printsKeys: true, args: cobra.MaximumNArgs(1), suggest: suggestProcessIDs,
+		flags: func(f *pflag.FlagSet) { listFlags.flags(f, "include resolved incidents") },
+		run: func(ctx context.Context, s *session, args []string) error {
 			filter := client.IncidentFilter{}
-			if !shown.all {
+			if !listFlags.all {
 				filter.State = client.In(client.IncidentActive, client.IncidentPending)
 			}
 			if len(args) == 1 {
@@ -28,47 +28,48 @@ func incidentVerbs() []verb {
 			found := s.client.AllIncidents(ctx, client.IncidentSearchQuery{Filter: filter, Sort: []client.Sort[client.IncidentSortField]{
 				client.Desc(client.IncidentSortByCreationTime)}})
 			found = requireProcess(ctx, s, cmp.Or(args...), found)
-			return list(s, shown, "No incidents.", found, "KEY INSTANCE PROCESS ELEMENT SINCE WHY", func(i client.IncidentResult) []any {
-				return []any{i.IncidentKey, i.ProcessInstanceKey, i.ProcessDefinitionID, i.ElementID, s.age(i.CreationTime), i.ErrorMessage}
+			return list(s, listFlags, "No incidents.", found, "KEY INSTANCE PROCESS ELEMENT CREATED ERROR", func(i client.IncidentResult) []any {
+				return []any{i.IncidentKey, i.ProcessInstanceKey, i.ProcessDefinitionID, i.ElementID, s.relativeTime(i.CreationTime), i.ErrorMessage}
 			})
 		},
 	}, {
-		use: "resolve KEY…", short: "Let go on what incidents hold up", args: cobra.MinimumNArgs(1),
-		long: `Resolve an incident, or all of a process instance, when what caused it has been mended: what stood still is tried
-again. A job without retries gets one.`,
-		do: func(ctx context.Context, s *session, args []string) error {
-			return s.each(args, func(key string) error { return resolve(ctx, s, key) })
+		use: "resolve KEY…", short: "Resolve incidents", args: cobra.MinimumNArgs(1),
+		long: `Resolve an incident, or all incidents of a process instance, after fixing the cause. The failed
+step is retried. A job without retries gets one.`,
+		run: func(ctx context.Context, s *session, args []string) error {
+			return s.forEachKey(args, func(key string) error { return resolveByKey(ctx, s, key) })
 		},
 	}}
 }
 
-func resolve(ctx context.Context, s *session, key string) error {
+// resolveByKey resolves the incident with the given key, or all incidents of the process instance with that key.
+func resolveByKey(ctx context.Context, s *session, key string) error {
 	err := s.client.Resolve(ctx, client.IncidentKey(key))
 	if err == nil {
-		return s.done(map[string]string{"incidentKey": key}, "Resolved %s.", key)
+		return s.printOutcome(map[string]string{"incidentKey": key}, "Resolved %s.", key)
 	}
 	if !errors.Is(err, client.ErrNotFound) {
 		return err
 	}
-	found, unknown := openIncidents(ctx, s, client.ProcessInstanceKey(key))
-	if errors.Is(unknown, client.ErrNotFound) {
-		return &told{fmt.Sprintf("there is no open incident and no process instance %s: \"tutti incidents\" lists them", key), err}
+	found, searchErr := openIncidents(ctx, s, client.ProcessInstanceKey(key))
+	if errors.Is(searchErr, client.ErrNotFound) {
+		return &displayError{fmt.Sprintf(`no open incident or process instance has the key %s: see "tutti incidents"`, key), err}
 	}
-	if unknown != nil {
-		return unknown
+	if searchErr != nil {
+		return searchErr
 	}
 	if len(found) == 0 {
-		return s.done([]string{}, "%s has no incidents.", key)
+		return s.printOutcome([]string{}, "%s has no incidents.", key)
 	}
-	return s.each(keysOf(found), func(key string) error {
+	return s.forEachKey(incidentKeys(found), func(key string) error {
 		if err := s.client.Resolve(ctx, client.IncidentKey(key)); err != nil {
 			return err
 		}
-		return s.done(map[string]string{"incidentKey": key}, "Resolved %s.", key)
+		return s.printOutcome(map[string]string{"incidentKey": key}, "Resolved %s.", key)
 	})
 }
 
-func keysOf(incidents []client.IncidentResult) (keys []string) {
+func incidentKeys(incidents []client.IncidentResult) (keys []string) {
 	for _, i := range incidents {
 		keys = append(keys, string(i.IncidentKey))
 	}

@@ -14,44 +14,44 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-func instanceVerbs() []verb {
-	var given variables
-	var shown listing
-	how := client.ProcessInstanceCreationInstructionByID{}
-	return []verb{{
-		use: "start PROCESS [NAME=VALUE…]", short: "Start an instance of a process", aliases: []string{"run"}, keys: true,
-		long: `Start an instance of the latest version of a process, with variables: what reads as JSON is taken as JSON,
-and everything else as text. A file, such as order.bpmn, is deployed first, and its process is started.`,
+func instanceCommands() []commandSpec {
+	var vars variablesFlag
+	var listFlags listing
+	creation := client.ProcessInstanceCreationInstructionByID{}
+	return []commandSpec{{
+		use: "start PROCESS [NAME=VALUE…]", short: "Start a process instance", aliases: []string{"run"}, printsKeys: true,
+		long: `Start an instance of the latest version of a process. Variable values are parsed as JSON if
+possible, and are strings otherwise. If PROCESS is a .bpmn file, it is deployed first.`,
 		example: "  tutti start expense employee=Ada amount=120.50\n  tutti run order.bpmn orderId=A-1\n  tutti start expense --variables @expense.json --wait",
-		args:    cobra.MinimumNArgs(1), complete: processIDs,
+		args:    cobra.MinimumNArgs(1), suggest: suggestProcessIDs,
 		flags: func(f *pflag.FlagSet) {
-			given.flag(f)
-			f.IntVar(&how.ProcessDefinitionVersion, "version", 0, "the version to start, where it is not the latest")
-			f.StringVar(&how.TenantID, "tenant", "", "the tenant whose process it is")
-			f.StringSliceVar(&how.Tags, "tag", nil, "a tag of the instance")
-			f.BoolVarP(&how.AwaitCompletion, "wait", "w", false, "wait until it has ended, and print its variables")
+			vars.declare(f)
+			f.IntVar(&creation.ProcessDefinitionVersion, "version", 0, "process version (default: latest)")
+			f.StringVar(&creation.TenantID, "tenant", "", "tenant ID")
+			f.StringSliceVar(&creation.Tags, "tag", nil, "tag to add to the instance (repeatable)")
+			f.BoolVarP(&creation.AwaitCompletion, "wait", "w", false, "wait for the instance to complete and print its variables")
 		},
-		do: func(ctx context.Context, s *session, args []string) (err error) {
-			how.ProcessDefinitionID = args[0]
-			if how.Variables, err = given.read(s, args[1:]); err != nil {
+		run: func(ctx context.Context, s *session, args []string) (err error) {
+			creation.ProcessDefinitionID = args[0]
+			if creation.Variables, err = vars.read(s, args[1:]); err != nil {
 				return err
 			}
 			if filepath.Ext(args[0]) == ".bpmn" {
-				if how.ProcessDefinitionID, err = deployed(ctx, s, args[0], how.TenantID); err != nil {
+				if creation.ProcessDefinitionID, err = deployProcess(ctx, s, args[0], creation.TenantID); err != nil {
 					return err
 				}
 			}
-			return start(ctx, s, how)
+			return startInstance(ctx, s, creation)
 		},
 	}, {
-		use: "ps [PROCESS]", short: "List process instances, the newest first", aliases: []string{"instances"}, keys: true,
-		long:    "List the process instances that run, or those of one process, the newest first.",
+		use: "ps [PROCESS]", short: "List process instances", aliases: []string{"instances"}, printsKeys: true,
+		long:    `List active process instances, newest first, optionally filtered by process ID.`,
 		example: "  tutti ps\n  tutti ps expense --all\n  tutti ps --quiet expense | xargs tutti cancel",
-		args:    cobra.MaximumNArgs(1), complete: processIDs,
-		flags: func(f *pflag.FlagSet) { shown.flags(f, "those that have ended, too") },
-		do: func(ctx context.Context, s *session, args []string) error {
+		args:    cobra.MaximumNArgs(1), suggest: suggestProcessIDs,
+		flags: func(f *pflag.FlagSet) { listFlags.flags(f, "include finished instances") },
+		run: func(ctx context.Context, s *session, args []string) error {
 			filter := client.ProcessInstanceFilter{}
-			if !shown.all {
+			if !listFlags.all {
 				filter.State = client.Eq(client.ProcessInstanceActive)
 			}
 			if len(args) == 1 {
@@ -60,70 +60,70 @@ and everything else as text. A file, such as order.bpmn, is deployed first, and 
 			found := s.client.AllProcessInstances(ctx, client.ProcessInstanceSearchQuery{Filter: filter, Sort: []client.Sort[client.ProcessInstanceSortField]{
 				client.Desc(client.ProcessInstanceSortByStartDate)}})
 			found = requireProcess(ctx, s, cmp.Or(args...), found)
-			return list(s, shown, "No process instances.", found, "KEY PROCESS VERSION STATE STARTED", func(i client.ProcessInstanceResult) []any {
-				return []any{i.ProcessInstanceKey, i.ProcessDefinitionID, i.ProcessDefinitionVersion, stateOf(i), s.age(i.StartDate)}
+			return list(s, listFlags, "No process instances.", found, "KEY PROCESS VERSION STATE STARTED", func(i client.ProcessInstanceResult) []any {
+				return []any{i.ProcessInstanceKey, i.ProcessDefinitionID, i.ProcessDefinitionVersion, displayState(i), s.relativeTime(i.StartDate)}
 			})
 		},
 	}}
 }
 
-// changeVerbs are what one does to an instance that runs.
-func changeVerbs() []verb {
-	var set variables
-	return []verb{{
-		use: "set INSTANCE NAME=VALUE…", short: "Set variables of a process instance", args: cobra.MinimumNArgs(1), complete: running,
-		flags: set.flag,
-		do: func(ctx context.Context, s *session, args []string) error {
+// instanceUpdateCommands returns the commands that modify active instances.
+func instanceUpdateCommands() []commandSpec {
+	var set variablesFlag
+	return []commandSpec{{
+		use: "set INSTANCE NAME=VALUE…", short: "Set variables of a process instance", args: cobra.MinimumNArgs(1), suggest: suggestInstanceKeys,
+		flags: set.declare,
+		run: func(ctx context.Context, s *session, args []string) error {
 			values, err := set.read(s, args[1:])
 			if err != nil {
 				return err
 			}
 			if values.IsZero() {
-				return misused("expected variables such as amount=5, found none")
+				return usageErrorf("expected variables such as amount=5, found none")
 			}
 			if err := s.client.SetVariables(ctx, client.ProcessInstanceKey(args[0]), values); err != nil {
 				return err
 			}
-			return s.done(values, "Set.")
+			return s.printOutcome(values, "Variables set.")
 		},
 	}, {
-		use: "cancel INSTANCE…", short: "End process instances with everything that runs in them", args: cobra.MinimumNArgs(1), complete: running,
-		do: func(ctx context.Context, s *session, args []string) error {
-			return s.each(args, func(key string) error {
+		use: "cancel INSTANCE…", short: "Cancel process instances", args: cobra.MinimumNArgs(1), suggest: suggestInstanceKeys,
+		run: func(ctx context.Context, s *session, args []string) error {
+			return s.forEachKey(args, func(key string) error {
 				if err := s.client.Cancel(ctx, client.ProcessInstanceKey(key)); err != nil {
 					return err
 				}
-				return s.done(map[string]string{"processInstanceKey": key}, "Cancelled %s.", key)
+				return s.printOutcome(map[string]string{"processInstanceKey": key}, "Canceled %s.", key)
 			})
 		},
 	}}
 }
 
-// deployed deploys a model and gives the id of its process, the first where it has several.
-func deployed(ctx context.Context, s *session, path, tenant string) (string, error) {
-	resources, err := resourcesAt([]string{path})
+// deployProcess deploys a BPMN file and returns the ID of its first process.
+func deployProcess(ctx context.Context, s *session, path, tenant string) (string, error) {
+	resources, err := findResources([]string{path})
 	if err != nil {
 		return "", err
 	}
-	answer, err := s.client.CreateDeployment(ctx, client.CreateDeploymentRequest{TenantID: tenant, Resources: resources})
+	response, err := s.client.CreateDeployment(ctx, client.CreateDeploymentRequest{TenantID: tenant, Resources: resources})
 	if err != nil {
 		return "", err
 	}
-	for _, d := range answer.Deployments {
+	for _, d := range response.Deployments {
 		if d.ProcessDefinition != nil {
 			return d.ProcessDefinition.ProcessDefinitionID, nil
 		}
 	}
-	return "", misused("expected a process in %s, found none", path)
+	return "", usageErrorf("expected a process in %s, found none", path)
 }
 
-func start(ctx context.Context, s *session, how client.ProcessInstanceCreationInstructionByID) error {
-	started, err := s.client.CreateProcessInstance(ctx, how)
+func startInstance(ctx context.Context, s *session, creation client.ProcessInstanceCreationInstructionByID) error {
+	started, err := s.client.CreateProcessInstance(ctx, creation)
 	if errors.Is(err, client.ErrNotFound) {
-		if ids := processIDs(ctx, s, nil); len(ids) > 0 {
-			return &told{fmt.Sprintf("there is no process %q: deployed are %s", how.ProcessDefinitionID, strings.Join(ids, ", ")), err}
+		if ids := suggestProcessIDs(ctx, s, nil); len(ids) > 0 {
+			return &displayError{fmt.Sprintf("process %q not found; deployed processes: %s", creation.ProcessDefinitionID, strings.Join(ids, ", ")), err}
 		}
-		return &told{fmt.Sprintf("there is no process %q, and no other: \"tutti deploy\" brings some", how.ProcessDefinitionID), err}
+		return &displayError{fmt.Sprintf(`process %q not found: deploy it with "tutti deploy"`, creation.ProcessDefinitionID), err}
 	}
 	switch {
 	case err != nil:
@@ -131,14 +131,14 @@ func start(ctx context.Context, s *session, how client.ProcessInstanceCreationIn
 	case s.quiet:
 		_, err = fmt.Fprintln(s.out, started.ProcessInstanceKey)
 		return err
-	case how.AwaitCompletion && !s.json:
-		return s.print(started.Variables)
+	case creation.AwaitCompletion && !s.json:
+		return s.printJSON(started.Variables)
 	}
-	return s.done(started, "Started %s, version %d: %s", started.ProcessDefinitionID, started.ProcessDefinitionVersion, started.ProcessInstanceKey)
+	return s.printOutcome(started, "Started %s, version %d: %s", started.ProcessDefinitionID, started.ProcessDefinitionVersion, started.ProcessInstanceKey)
 }
 
-// running completes the key of an instance, the newest first.
-func running(ctx context.Context, s *session, _ []string) (keys []string) {
+// suggestInstanceKeys returns shell completions for active instances, newest first.
+func suggestInstanceKeys(ctx context.Context, s *session, _ []string) (keys []string) {
 	found, err := s.client.SearchProcessInstances(ctx, client.ProcessInstanceSearchQuery{
 		Filter: client.ProcessInstanceFilter{State: client.Eq(client.ProcessInstanceActive)}, Page: client.Limit(20),
 		Sort: []client.Sort[client.ProcessInstanceSortField]{client.Desc(client.ProcessInstanceSortByStartDate)}})
@@ -146,20 +146,20 @@ func running(ctx context.Context, s *session, _ []string) (keys []string) {
 		return nil
 	}
 	for _, i := range found.Items {
-		keys = append(keys, fmt.Sprintf("%s\t%s, %s", i.ProcessInstanceKey, i.ProcessDefinitionID, s.age(i.StartDate)))
+		keys = append(keys, fmt.Sprintf("%s\t%s, %s", i.ProcessInstanceKey, i.ProcessDefinitionID, s.relativeTime(i.StartDate)))
 	}
 	return keys
 }
 
-func stateOf(i client.ProcessInstanceResult) string {
+func displayState(i client.ProcessInstanceResult) string {
 	if i.HasIncident {
 		return "incident"
 	}
-	return word(i.State)
+	return formatEnum(i.State)
 }
 
-// each does something for every key, whatever becomes of the others, and tells what went wrong.
-func (s *session) each(keys []string, do func(key string) error) error {
+// forEachKey calls do for every key, even after a failure, and joins the errors.
+func (s *session) forEachKey(keys []string, do func(key string) error) error {
 	var errs []error
 	for _, key := range keys {
 		if err := do(key); err != nil {

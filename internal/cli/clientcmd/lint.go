@@ -21,51 +21,52 @@ import (
 	"github.com/tutti-io/tutti/internal/cli/lint"
 )
 
-func lintVerb() verb {
-	var how linting
-	return verb{
-		use: "lint [FILE…]", short: "Say what is wrong with models, and what is seldom meant, without a cluster", local: true,
-		long: `Check models as deploying them does, all problems of all files at once, with their lines, and then for what is legal and seldom
-meant: ways that wait for ever, work that is done twice, errors that nobody catches. Nothing is deployed, and no cluster is asked. The status is 1 when a cluster
-would refuse something, and with --strict when there is anything to say.`,
+func lintCommand() commandSpec {
+	var opts lintOptions
+	return commandSpec{
+		use: "lint [FILE…]", short: "Check models for errors and warnings", offline: true,
+		long: `Validate models as a deployment would, then warn about likely mistakes such as deadlocks,
+unjoined parallel branches and uncaught errors. No server is needed.
+
+The exit status is 1 if there are errors, or with --strict if there are warnings.`,
 		example: "  tutti lint models/\n  tutti lint order.bpmn --strict --skip label-required\n  tutti lint --explain deadlock\n  tutti lint --rules",
 		flags: func(f *pflag.FlagSet) {
-			f.StringVar(&how.explain, "explain", "", "explain a rule, and check nothing")
-			f.BoolVar(&how.rules, "rules", false, "list the rules, and check nothing")
-			f.StringSliceVar(&how.skip, "skip", nil, "rules to leave out")
-			f.BoolVar(&how.strict, "strict", false, "fail for what is seldom meant, too")
+			f.StringVar(&opts.explain, "explain", "", "explain a rule and exit")
+			f.BoolVar(&opts.rules, "rules", false, "list the rules and exit")
+			f.StringSliceVar(&opts.skip, "skip", nil, "rules to skip")
+			f.BoolVar(&opts.strict, "strict", false, "treat warnings as errors")
 		},
-		do: how.lint,
+		run: opts.lint,
 	}
 }
 
-// linting is what "tutti lint" is asked for.
-type linting struct {
+// lintOptions holds the flags of "tutti lint".
+type lintOptions struct {
 	explain       string
 	rules, strict bool
 	skip          []string
 }
 
-func (how *linting) lint(ctx context.Context, s *session, paths []string) error {
+func (opts *lintOptions) lint(ctx context.Context, s *session, paths []string) error {
 	switch {
-	case how.explain != "":
-		return explainRule(s, how.explain)
-	case how.rules:
-		return table(s, lint.Rules, "RULE SAYS", func(r lint.Rule) []any { return []any{r.Name, r.Title} })
+	case opts.explain != "":
+		return explainRule(s, opts.explain)
+	case opts.rules:
+		return printTable(s, lint.Rules, "RULE DESCRIPTION", func(r lint.Rule) []any { return []any{r.Name, r.Title} })
 	}
-	paths = orHere(paths)
-	for _, name := range how.skip {
-		if lint.Named(name) == nil {
-			return noRule(name)
+	paths = orCurrentDir(paths)
+	for _, name := range opts.skip {
+		if lint.RuleByName(name) == nil {
+			return unknownRuleError(name)
 		}
 	}
-	files, err := refused(ctx, paths)
+	files, err := validateAndParse(ctx, paths)
 	if err != nil {
 		return err
 	}
-	found := append(lint.Find(files.models, how.skip), lint.FindInDecisions(files.decisions, how.skip)...)
+	found := append(lint.Find(files.models, opts.skip), lint.FindInDecisions(files.decisions, opts.skip)...)
 	if s.json {
-		err = s.print(append([]lint.Finding{}, found...))
+		err = s.printJSON(append([]lint.Finding{}, found...))
 	}
 	for _, f := range found {
 		if !s.json {
@@ -73,37 +74,37 @@ func (how *linting) lint(ctx context.Context, s *session, paths []string) error 
 		}
 	}
 	switch {
-	case len(found) > 0 && how.strict:
-		return errors.Join(err, fmt.Errorf("%s: \"tutti lint --explain %s\" tells more", count(len(found), "warning"), found[0].Rule))
+	case len(found) > 0 && opts.strict:
+		return errors.Join(err, fmt.Errorf(`%s: see "tutti lint --explain %s"`, countOf(len(found), "warning"), found[0].Rule))
 	case len(found) > 0:
-		s.say("%s, and nothing that a cluster refuses: \"tutti lint --explain %s\" tells more.", count(len(found), "warning"), found[0].Rule)
+		s.logf(`%s, no errors. See "tutti lint --explain %s".`, countOf(len(found), "warning"), found[0].Rule)
 	case !s.json:
-		return s.done(nil, "%s, and nothing is wrong.", count(files.all, "file"))
+		return s.printOutcome(nil, "%s checked, no problems found.", countOf(files.fileCount, "file"))
 	}
 	return err
 }
 
 func explainRule(s *session, name string) error {
-	rule := lint.Named(name)
+	rule := lint.RuleByName(name)
 	if rule == nil {
-		return noRule(name)
+		return unknownRuleError(name)
 	}
-	return s.done(rule, "%s: %s.\n\n%s", rule.Name, rule.Title, rule.Why)
+	return s.printOutcome(rule, "%s: %s.\n\n%s", rule.Name, rule.Title, rule.Why)
 }
 
-func noRule(name string) error {
-	return misused("there is no rule %q: \"tutti lint --rules\" lists them", name)
+func unknownRuleError(name string) error {
+	return usageErrorf(`unknown rule %q: see "tutti lint --rules"`, name)
 }
 
-// readable are files that a cluster takes.
-type readable struct {
-	all       int
+// lintInput holds the parsed models that passed deployment validation.
+type lintInput struct {
+	fileCount int
 	models    []*bpmn.Definitions
 	decisions []*dmn.Requirements
 }
 
 // parse adds a file if it is a BPMN or DMN model.
-func (r *readable) parse(file string) error {
+func (r *lintInput) parse(file string) error {
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return err
@@ -125,30 +126,30 @@ func (r *readable) parse(file string) error {
 	return nil
 }
 
-// refused deploys files to a cluster in memory that nobody else sees: what that refuses, every cluster of this version refuses.
-func refused(ctx context.Context, paths []string) (files readable, err error) {
-	resources, err := resourcesAt(paths)
+// validateAndParse validates the files by deploying them to a temporary cluster, then parses them for linting.
+func validateAndParse(ctx context.Context, paths []string) (files lintInput, err error) {
+	resources, err := findResources(paths)
 	if err != nil {
 		return files, err
 	}
-	scratch, end, err := inMemory()
+	scratch, cleanup, err := startScratchCluster()
 	if err != nil {
 		return files, err
 	}
-	defer end()
+	defer cleanup()
 	_, err = scratch.CreateDeployment(ctx, client.CreateDeploymentRequest{Resources: resources})
 	var failure *client.APIError
 	if errors.As(err, &failure) && errors.Is(err, client.ErrInvalid) {
 		if _, problems, several := strings.Cut(failure.Problem.Detail, "\n"); several {
-			return files, &told{"there is something wrong:\n" + problems, err}
+			return files, &displayError{"validation failed:\n" + problems, err}
 		}
 	}
 	if err != nil {
 		return files, err
 	}
-	files.all = len(resources)
+	files.fileCount = len(resources)
 	for _, path := range paths {
-		found, err := modelsAt(path)
+		found, err := findModels(path)
 		if err != nil {
 			return files, err
 		}
@@ -161,19 +162,19 @@ func refused(ctx context.Context, paths []string) (files readable, err error) {
 	return files, nil
 }
 
-// inMemory opens a cluster that is gone when end is called, and a client of it.
-func inMemory() (c *client.Client, end func(), err error) {
+// startScratchCluster starts an in-memory cluster and returns a client and a function that shuts both down.
+func startScratchCluster() (c *client.Client, cleanup func(), err error) {
 	cluster, err := tutti.Open(tutti.Options{Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		return nil, nil, err
 	}
-	at, err := net.Listen("tcp", "127.0.0.1:0")
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return nil, nil, errors.Join(err, cluster.Close(context.Background()))
 	}
 	server := &http.Server{Handler: cluster.Handler(), ReadHeaderTimeout: time.Minute}
-	go func() { _ = server.Serve(at) }()
-	c, err = client.New(client.WithoutEnvironment(), client.WithAddress("http://"+at.Addr().String()))
+	go func() { _ = server.Serve(listener) }()
+	c, err = client.New(client.WithoutEnvironment(), client.WithAddress("http://"+listener.Addr().String()))
 	return c, func() {
 		_ = c.Close()
 		_ = server.Close()

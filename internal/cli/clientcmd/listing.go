@@ -57,7 +57,7 @@ func collect[T any](found iter.Seq2[T, error], limit uint) (items []T, hasMore b
 func list[T any](
 	s *session, l listing, none string, found iter.Seq2[T, error], headings string, cells func(T) []any,
 ) error {
-	return printResults(s, l, none, found, func(items []T) error { return table(s, items, headings, cells) })
+	return printResults(s, l, none, found, func(items []T) error { return printTable(s, items, headings, cells) })
 }
 
 func printResults[T any](s *session, l listing, none string, found iter.Seq2[T, error], asTable func([]T) error) error {
@@ -66,14 +66,14 @@ func printResults[T any](s *session, l listing, none string, found iter.Seq2[T, 
 	case err != nil:
 		return err
 	case s.json:
-		err = s.print(items)
+		err = s.printJSON(items)
 	case len(items) == 0:
-		s.remark("%s", none)
+		s.hintf("%s", none)
 	default:
 		err = asTable(items)
 	}
 	if err == nil && hasMore {
-		s.remark("Output is limited to %s. Use --limit 0 to list all.", count(len(items), "result"))
+		s.hintf("Output is limited to %s. Use --limit 0 to list all.", countOf(len(items), "result"))
 	}
 	return err
 }
@@ -95,7 +95,7 @@ func requireProcess[T any](ctx context.Context, s *session, id string, found ite
 			Filter: client.ProcessDefinitionFilter{ProcessDefinitionID: client.Eq(id)}, Page: client.Limit(1)})
 		if err == nil && len(definitions.Items) == 0 {
 			const format = `process %q is not deployed, or you lack permission to read it: see "tutti processes"`
-			err = &told{fmt.Sprintf(format, id), client.ErrNotFound}
+			err = &displayError{fmt.Sprintf(format, id), client.ErrNotFound}
 		}
 		if err != nil {
 			var zero T

@@ -31,7 +31,7 @@ func listingCluster(t *testing.T) func(string) string {
 	c := tuttitest.New(t)
 	server := httptest.NewServer(c.Handler())
 	t.Cleanup(server.Close)
-	p := &prompt{cluster: c, address: server.URL, other: there, profiles: "profiles.json"}
+	p := &testShell{cluster: c, address: server.URL, other: sourceAddress, profiles: "profiles.json"}
 	p.run(t, "tutti deploy p.bpmn")
 	return func(command string) string {
 		c.WaitIdle()

@@ -12,44 +12,44 @@ import (
 	"github.com/tutti-io/tutti/internal/cli/catalog"
 )
 
-// membership is who or what can be given to whom: a role to a user, a user to a group.
-type membership struct {
-	verb  string
-	below verb
+// nestedCommand is a subcommand with the name of its parent command.
+type nestedCommand struct {
+	parent string
+	spec   commandSpec
 }
 
-// way is to give or to take.
-type way struct{ verb, word, does string }
+// assignDirection holds the words that differ between the assign and unassign commands.
+type assignDirection struct{ verb, preposition, title string }
 
-// memberships are the commands for all that can belong to something, such as "assign role admin --to-user ada".
-func memberships() (list []membership) {
-	for _, way := range []way{{"assign", "to", "Assign"}, {"unassign", "from", "Unassign"}} {
-		for _, what := range []string{"role", "user", "group", "mapping-rule", "client"} {
-			if targets := targetsOf(way.verb, what, way.word); len(targets) > 0 {
-				list = append(list, membership{way.verb, membershipVerb(way, what, targets)})
+// membershipCommands returns the assign and unassign subcommands, such as "assign role admin --to-user ada".
+func membershipCommands() (list []nestedCommand) {
+	for _, direction := range []assignDirection{{"assign", "to", "Assign"}, {"unassign", "from", "Unassign"}} {
+		for _, noun := range []string{"role", "user", "group", "mapping-rule", "client"} {
+			if targets := membershipOperations(direction.verb, noun, direction.preposition); len(targets) > 0 {
+				list = append(list, nestedCommand{direction.verb, membershipCommand(direction, noun, targets)})
 			}
 		}
 	}
 	return list
 }
 
-// targetsOf finds the operations by the names of flags: "to-user" is assignRoleToUser.
-func targetsOf(verb, what, word string) map[string]*catalog.Operation {
+// membershipOperations maps flag names to API operations, such as "to-user" to assignRoleToUser.
+func membershipOperations(verb, noun, preposition string) map[string]*catalog.Operation {
 	targets := map[string]*catalog.Operation{}
-	for _, whom := range []string{"user", "group", "mapping-rule", "client", "tenant"} {
-		if op := catalog.ByID(camel(verb + "-" + what + "-" + word + "-" + whom)); op != nil {
-			targets[word+"-"+whom] = op
+	for _, target := range []string{"user", "group", "mapping-rule", "client", "tenant"} {
+		if op := catalog.ByID(camelCase(verb + "-" + noun + "-" + preposition + "-" + target)); op != nil {
+			targets[preposition+"-"+target] = op
 		}
 	}
 	return targets
 }
 
-// whomOf lists the targets as a sentence has them: "a group or a tenant".
-func whomOf(targets map[string]*catalog.Operation) string {
+// describeTargets lists the target types for help text, such as "a group or a tenant".
+func describeTargets(targets map[string]*catalog.Operation) string {
 	var all []string
 	for _, flag := range slices.Sorted(maps.Keys(targets)) {
 		_, target, _ := strings.Cut(flag, "-")
-		all = append(all, article(strings.ReplaceAll(target, "-", " ")))
+		all = append(all, withArticle(strings.ReplaceAll(target, "-", " ")))
 	}
 	last := len(all) - 1
 	if last == 0 {
@@ -58,27 +58,27 @@ func whomOf(targets map[string]*catalog.Operation) string {
 	return strings.Join(all[:last], ", ") + " or " + all[last]
 }
 
-func membershipVerb(way way, what string, targets map[string]*catalog.Operation) verb {
-	word := way.word
-	whom := map[string]*string{}
-	return verb{
-		use: what + " ID", short: way.does + " " + article(spaced(camel(what))) + " " + word + " " + whomOf(targets), aliases: []string{what + "s"}, args: cobra.ExactArgs(1),
+func membershipCommand(direction assignDirection, noun string, targets map[string]*catalog.Operation) commandSpec {
+	preposition := direction.preposition
+	targetIDs := map[string]*string{}
+	return commandSpec{
+		use: noun + " ID", short: direction.title + " " + withArticle(splitCamelCase(camelCase(noun))) + " " + preposition + " " + describeTargets(targets), aliases: []string{noun + "s"}, args: cobra.ExactArgs(1),
 		flags: func(f *pflag.FlagSet) {
 			for flag := range targets {
-				whom[flag] = f.String(flag, "", word+" which "+strings.ReplaceAll(strings.TrimPrefix(flag, word+"-"), "-", " "))
+				targetIDs[flag] = f.String(flag, "", "ID of the "+strings.ReplaceAll(strings.TrimPrefix(flag, preposition+"-"), "-", " "))
 			}
 		},
-		do: func(ctx context.Context, s *session, args []string) error {
+		run: func(ctx context.Context, s *session, args []string) error {
 			done := false
 			for flag, op := range targets {
-				if *whom[flag] == "" {
+				if *targetIDs[flag] == "" {
 					continue
 				}
-				ids := []string{args[0], *whom[flag]}
-				if first := op.Params()[0]; !strings.HasPrefix(first, camel(what)) && (what != "user" || first != "username") {
+				ids := []string{args[0], *targetIDs[flag]}
+				if first := op.PathParams()[0]; !strings.HasPrefix(first, camelCase(noun)) && (noun != "user" || first != "username") {
 					ids[0], ids[1] = ids[1], ids[0] // the path begins with the target
 				}
-				q, err := newRequest(s, op, &members{}, nil, ids, nil)
+				q, err := newRequest(s, op, &fieldFlags{}, nil, ids, nil)
 				if err != nil {
 					return err
 				}
@@ -88,9 +88,9 @@ func membershipVerb(way way, what string, targets map[string]*catalog.Operation)
 				done = true
 			}
 			if !done {
-				return misused("expected whom to %s it %s, such as --%s-user ada, found nobody: \"tutti %s %s --help\" lists the others", strings.ToLower(way.does), word, word, way.verb, what)
+				return usageErrorf(`missing the target to %s %s, such as --%s-user ada: see "tutti %s %s --help"`, strings.ToLower(direction.title), preposition, preposition, direction.verb, noun)
 			}
-			return s.done(struct{}{}, "Done.")
+			return s.printOutcome(struct{}{}, "Done.")
 		},
 	}
 }

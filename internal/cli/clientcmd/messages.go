@@ -12,51 +12,51 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-func messageVerbs() []verb {
-	var carried, sent, asked variables
-	var keep time.Duration
-	var must bool
+func messageCommands() []commandSpec {
+	var messageVars, signalVars, decisionVars variablesFlag
+	var timeToLive time.Duration
+	var mustCorrelate bool
 	message := client.MessagePublicationRequest{}
-	return []verb{{
-		use: "publish MESSAGE [CORRELATION-KEY] [NAME=VALUE…]", short: "Send a message to the instance that waits for it", args: cobra.MinimumNArgs(1),
-		long: `Send a message to the instance that waits for it under the correlation key, or to the process that it starts.
-One that nobody waits for is gone, unless --keep says for how long somebody may come for it.`,
+	return []commandSpec{{
+		use: "publish MESSAGE [CORRELATION-KEY] [NAME=VALUE…]", short: "Publish a message", args: cobra.MinimumNArgs(1),
+		long: `Publish a message. It is correlated to instances that wait for it with the correlation key, or
+to a message start event. Without a match it is discarded, unless --keep buffers it.`,
 		example: "  tutti publish payment A-17 paid=true\n  tutti publish payment A-17 --keep 1h",
 		flags: func(f *pflag.FlagSet) {
-			carried.flag(f)
-			f.DurationVar(&keep, "keep", 0, "for how long to keep it for who comes later")
-			f.BoolVar(&must, "must-correlate", false, "fail when nobody waits for it")
-			f.StringVar(&message.MessageID, "id", "", "an id, under which the same message is taken once")
+			messageVars.declare(f)
+			f.DurationVar(&timeToLive, "keep", 0, "time to live: how long to buffer the message")
+			f.BoolVar(&mustCorrelate, "must-correlate", false, "fail if no subscription matches")
+			f.StringVar(&message.MessageID, "id", "", "message ID, for deduplication")
 		},
-		do: func(ctx context.Context, s *session, args []string) (err error) {
+		run: func(ctx context.Context, s *session, args []string) (err error) {
 			message.Name, args = args[0], args[1:]
-			if len(args) > 0 && !isVariable(args[0]) {
+			if len(args) > 0 && !isAssignment(args[0]) {
 				message.CorrelationKey, args = args[0], args[1:]
 			}
-			if message.Variables, err = carried.read(s, args); err != nil {
+			if message.Variables, err = messageVars.read(s, args); err != nil {
 				return err
 			}
-			message.TimeToLive = client.Duration(keep)
-			return publish(ctx, s, message, must)
+			message.TimeToLive = client.Duration(timeToLive)
+			return publish(ctx, s, message, mustCorrelate)
 		},
 	}, {
-		use: "signal NAME [NAME=VALUE…]", short: "Broadcast a signal to all who wait for it", args: cobra.MinimumNArgs(1), flags: sent.flag,
-		do: func(ctx context.Context, s *session, args []string) error {
-			values, err := sent.read(s, args[1:])
+		use: "signal NAME [NAME=VALUE…]", short: "Broadcast a signal", args: cobra.MinimumNArgs(1), flags: signalVars.declare,
+		run: func(ctx context.Context, s *session, args []string) error {
+			values, err := signalVars.read(s, args[1:])
 			if err != nil {
 				return err
 			}
-			answer, err := s.client.BroadcastSignal(ctx, client.SignalBroadcastRequest{SignalName: args[0], Variables: values})
+			response, err := s.client.BroadcastSignal(ctx, client.SignalBroadcastRequest{SignalName: args[0], Variables: values})
 			if err != nil {
 				return err
 			}
-			return s.done(answer, "Broadcast.")
+			return s.printOutcome(response, "Broadcast.")
 		},
 	}, {
-		use: "evaluate DECISION [NAME=VALUE…]", short: "Evaluate a decision that is deployed, and print its result", args: cobra.MinimumNArgs(1), flags: asked.flag,
+		use: "evaluate DECISION [NAME=VALUE…]", short: "Evaluate a deployed decision", args: cobra.MinimumNArgs(1), flags: decisionVars.declare,
 		example: "  tutti evaluate discount total=250",
-		do: func(ctx context.Context, s *session, args []string) error {
-			values, err := asked.read(s, args[1:])
+		run: func(ctx context.Context, s *session, args []string) error {
+			values, err := decisionVars.read(s, args[1:])
 			if err != nil {
 				return err
 			}
@@ -64,25 +64,25 @@ One that nobody waits for is gone, unless --keep says for how long somebody may 
 			if err != nil {
 				return err
 			}
-			return s.print(result)
+			return s.printJSON(result)
 		},
 	}}
 }
 
-func publish(ctx context.Context, s *session, m client.MessagePublicationRequest, must bool) error {
-	if !must {
-		answer, err := s.client.PublishMessage(ctx, m)
+func publish(ctx context.Context, s *session, m client.MessagePublicationRequest, mustCorrelate bool) error {
+	if !mustCorrelate {
+		response, err := s.client.PublishMessage(ctx, m)
 		if err != nil {
 			return err
 		}
-		return s.done(answer, "Published.")
+		return s.printOutcome(response, "Published.")
 	}
-	taken, err := s.client.Correlate(ctx, m.Name, m.CorrelationKey, m.Variables)
+	correlation, err := s.client.Correlate(ctx, m.Name, m.CorrelationKey, m.Variables)
 	if errors.Is(err, client.ErrNotFound) {
-		return &told{fmt.Sprintf("nobody waits for the message %q with the correlation key %q", m.Name, m.CorrelationKey), err}
+		return &displayError{fmt.Sprintf("no subscription for message %q with correlation key %q", m.Name, m.CorrelationKey), err}
 	}
 	if err != nil {
 		return err
 	}
-	return s.done(taken, "%s took it.", taken.ProcessInstanceKey)
+	return s.printOutcome(correlation, "Correlated to process instance %s.", correlation.ProcessInstanceKey)
 }

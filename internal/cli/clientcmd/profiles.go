@@ -11,33 +11,33 @@ import (
 	"github.com/tutti-io/tutti/internal/cli/profile"
 )
 
-// profiles opens the file with the clusters that have names.
-func (w world) profiles() (*profile.Store, error) {
-	return profile.Open(w.variable("TUTTI_PROFILES"))
+func (w system) openProfiles() (*profile.Store, error) {
+	return profile.Open(w.getenv("TUTTI_PROFILES"))
 }
 
-// variable is what a variable of the environment says, or nothing.
-func (w world) variable(name string) string {
-	if value, ok := w.environment(name); ok {
+// getenv returns the value of an environment variable, or "" if it is not set.
+func (w system) getenv(name string) string {
+	if value, ok := w.lookupEnv(name); ok {
 		return value
 	}
 	return ""
 }
 
-// chosen is the environment with the profile that counts: the one that is named, or the one in use where nothing else names a cluster.
-func (w world) chosen(ctx context.Context, name, address string) (func(string) (string, bool), error) {
+// resolveProfile returns an environment lookup with the selected profile applied. The precedence is: name or address,
+// TUTTI_PROFILE, an address in the environment, the current profile.
+func (w system) resolveProfile(ctx context.Context, name, address string) (func(string) (string, bool), error) {
 	switch {
-	case name != "" && address != "": // the password of one would go to the other
-		return nil, misused("expected --profile or --address, found both: a profile has an address of its own")
+	case name != "" && address != "": // the profile's credentials must not go to another address
+		return nil, usageErrorf("--profile and --address cannot be combined: a profile includes an address")
 	case address != "":
-		return w.environment, nil
+		return w.lookupEnv, nil
 	case name == "":
-		name = w.variable("TUTTI_PROFILE")
+		name = w.getenv("TUTTI_PROFILE")
 	}
-	if name == "" && (w.variable("CAMUNDA_REST_ADDRESS") != "" || w.variable("ZEEBE_REST_ADDRESS") != "") {
-		return w.environment, nil
+	if name == "" && (w.getenv("CAMUNDA_REST_ADDRESS") != "" || w.getenv("ZEEBE_REST_ADDRESS") != "") {
+		return w.lookupEnv, nil
 	}
-	store, err := w.profiles()
+	store, err := w.openProfiles()
 	if err != nil {
 		return nil, err
 	}
@@ -45,108 +45,112 @@ func (w world) chosen(ctx context.Context, name, address string) (func(string) (
 		name = store.Current
 	}
 	if name == "" {
-		return w.environment, nil
+		return w.lookupEnv, nil
 	}
 	p, err := store.Get(name)
 	if err != nil {
 		return nil, &usageError{err}
 	}
-	return p.Environment(ctx, w.environment)
+	return p.Environment(ctx, w.lookupEnv)
 }
 
-func profileVerb() verb {
-	return verb{
-		use: "profile", short: "Keep clusters under names, with who you are there",
-		long: `Keep clusters under names. The one in use is asked where neither --profile, --address nor the environment names another.
-They are in a file that only you can read, in your own configuration folder or where TUTTI_PROFILES says.`,
-		below: []verb{listProfiles(), addProfile(), useProfile(), removeProfile()},
+func profileCommand() commandSpec {
+	return commandSpec{
+		use: "profile", short: "Manage connection profiles",
+		long: `A profile stores a cluster's address and credentials under a name. Commands use the current
+profile unless --profile, --address or the environment selects another cluster.
+
+Profiles are saved in a file that only you can read, in the user configuration directory or at
+TUTTI_PROFILES.`,
+		subcommands: []commandSpec{listProfilesCommand(), addProfileCommand(), useProfileCommand(), removeProfileCommand()},
 	}
 }
 
-// profilesAsResource are the same commands in the order of words that others have: "add profile" for "profile add".
-func profilesAsResource() (list []membership) {
-	for _, v := range profileVerb().below {
+// profileAliasCommands returns the profile commands in verb-first order, such as "add profile" for "profile add".
+func profileAliasCommands() (list []nestedCommand) {
+	for _, v := range profileCommand().subcommands {
 		name := v.name()
 		v.use = "profile" + strings.TrimPrefix(v.use, name)
 		v.aliases = []string{"profiles"}
-		list = append(list, membership{name, v})
+		list = append(list, nestedCommand{name, v})
 	}
 	return list
 }
 
-func listProfiles() verb {
-	return verb{
-		use: "list", short: "List the profiles", args: cobra.NoArgs, local: true,
-		do: func(_ context.Context, s *session, _ []string) error {
-			store, err := s.profiles()
+func listProfilesCommand() commandSpec {
+	return commandSpec{
+		use: "list", short: "List profiles", args: cobra.NoArgs, offline: true,
+		run: func(_ context.Context, s *session, _ []string) error {
+			store, err := s.openProfiles()
 			if err != nil {
 				return err
 			}
-			type shown struct {
-				Name    string `json:"name"`
-				Address string `json:"address"`
-				Who     string `json:"who,omitempty"`
-				Tenant  string `json:"tenant,omitempty"`
-				InUse   bool   `json:"inUse"`
+			type row struct {
+				Name      string `json:"name"`
+				Address   string `json:"address"`
+				Principal string `json:"principal,omitempty"`
+				Tenant    string `json:"tenant,omitempty"`
+				InUse     bool   `json:"inUse"`
 			}
-			list := []shown{}
+			list := []row{}
 			for _, name := range store.Names() {
 				p := store.Profiles[name]
-				list = append(list, shown{name, p.Address, p.Who(), p.Tenant, name == store.Current})
+				list = append(list, row{name, p.Address, p.Principal(), p.Tenant, name == store.Current})
 			}
 			if s.json {
-				return s.print(list)
+				return s.printJSON(list)
 			}
 			if len(list) == 0 {
-				s.say(`No profiles: "tutti profile add" makes one.`)
+				s.logf(`No profiles. Create one with "tutti profile add".`)
 				return nil
 			}
-			return table(s, list, "PROFILE ADDRESS WHO TENANT USED", func(p shown) []any {
+			return printTable(s, list, "PROFILE ADDRESS USER/CLIENT TENANT CURRENT", func(p row) []any {
 				mark := ""
 				if p.InUse {
 					mark = "yes"
 				}
-				return []any{p.Name, p.Address, p.Who, p.Tenant, mark}
+				return []any{p.Name, p.Address, p.Principal, p.Tenant, mark}
 			})
 		},
 	}
 }
 
-func addProfile() verb {
+func addProfileCommand() commandSpec {
 	var p profile.Profile
-	return verb{
-		use: "add NAME ADDRESS", short: "Add a profile, or change it", args: cobra.ExactArgs(2), local: true,
-		long: `Add a cluster under a name. The password of --username, or the secret of --client-id, is asked for and kept in the file; with
---secret-command nothing is kept, and the first line that the command prints is it, each time.`,
+	return commandSpec{
+		use: "add NAME ADDRESS", short: "Add or replace a profile", args: cobra.ExactArgs(2), offline: true,
+		long: `Add or replace a profile. With --username or --client-id, the command prompts for the password
+or client secret and stores it. With --secret-command, no secret is stored: that command runs on
+each use, and its first line of output is the secret.`,
 		example: "  tutti profile add local http://127.0.0.1:8080\n  tutti profile add live https://cluster.example.com --username ada --secret-command 'pass show cluster'",
 		flags: func(f *pflag.FlagSet) {
-			f.StringVar(&p.Username, "username", "", "the user who asks")
-			f.StringVar(&p.ClientID, "client-id", "", "the client that asks, with tokens of --token-url")
-			f.StringVar(&p.TokenURL, "token-url", "", "where the client gets its tokens")
-			f.StringVar(&p.Audience, "audience", "", "for whom the tokens are")
-			f.StringVar(&p.Scope, "scope", "", "the scope of the tokens")
-			f.StringVar(&p.Tenant, "tenant", "", "the tenant, where a command can name one and does not")
-			f.StringVar(&p.SecretCommand, "secret-command", "", "a command that prints the password, or the client's secret")
+			f.StringVar(&p.Username, "username", "", "username for basic authentication")
+			f.StringVar(&p.ClientID, "client-id", "", "OAuth client ID; requires --token-url")
+			f.StringVar(&p.TokenURL, "token-url", "", "OAuth token endpoint")
+			f.StringVar(&p.Audience, "audience", "", "OAuth token audience")
+			f.StringVar(&p.Scope, "scope", "", "OAuth scope")
+			f.StringVar(&p.Tenant, "tenant", "", "default tenant ID")
+			f.StringVar(&p.SecretCommand, "secret-command", "", "command that prints the password or client secret")
 		},
-		do: func(_ context.Context, s *session, args []string) error {
+		run: func(_ context.Context, s *session, args []string) error {
 			checked, err := client.New(client.WithoutEnvironment(), client.WithAddress(args[1]))
 			if err != nil {
-				return misused("%s", strings.TrimPrefix(err.Error(), "WithAddress: "))
+				return usageErrorf("%s", strings.TrimPrefix(err.Error(), "WithAddress: "))
 			}
 			p.Address = checked.Address()
 			_ = checked.Close()
 			switch {
 			case p.Username != "" && p.ClientID != "":
-				return misused("expected --username or --client-id, found both: a profile is one or the other")
+				return usageErrorf("--username and --client-id cannot be combined")
 			case p.ClientID != "" && p.TokenURL == "":
-				return misused("expected --token-url beside --client-id, found none: tokens come from there")
+				return usageErrorf("--client-id requires --token-url")
 			}
-			store, err := s.profiles()
+			store, err := s.openProfiles()
 			if err != nil {
 				return err
 			}
-			if p.Who() != "" && p.SecretCommand == "" {
-				secret, err := s.ask("password of " + p.Who())
+			if p.Principal() != "" && p.SecretCommand == "" {
+				secret, err := s.promptSecret("password for " + p.Principal())
 				if err != nil {
 					return err
 				}
@@ -156,23 +160,23 @@ func addProfile() verb {
 				return err
 			}
 			if store.Current != args[0] {
-				return s.done(map[string]string{"name": args[0]}, "Added %s: \"tutti profile use %s\" makes it the one that is asked.", args[0], args[0])
+				return s.printOutcome(map[string]string{"name": args[0]}, `Added %s. Switch to it with "tutti profile use %s".`, args[0], args[0])
 			}
-			return s.done(map[string]string{"name": args[0]}, "Added %s, which is the one that is asked.", args[0])
+			return s.printOutcome(map[string]string{"name": args[0]}, "Added %s as the current profile.", args[0])
 		},
 	}
 }
 
-func useProfile() verb {
+func useProfileCommand() commandSpec {
 	var none bool
-	return verb{
-		use: "use NAME", short: "Choose the profile that is asked", args: cobra.MaximumNArgs(1), local: true, complete: profileNames,
-		flags: func(f *pflag.FlagSet) { f.BoolVar(&none, "none", false, "use none, as at the beginning") },
-		do: func(_ context.Context, s *session, args []string) error {
+	return commandSpec{
+		use: "use NAME", short: "Set the current profile", args: cobra.MaximumNArgs(1), offline: true, suggest: suggestProfileNames,
+		flags: func(f *pflag.FlagSet) { f.BoolVar(&none, "none", false, "unset the current profile") },
+		run: func(_ context.Context, s *session, args []string) error {
 			if none == (len(args) == 1) {
-				return misused("expected the name of a profile, or --none")
+				return usageErrorf("expected the name of a profile, or --none")
 			}
-			store, err := s.profiles()
+			store, err := s.openProfiles()
 			if err != nil {
 				return err
 			}
@@ -181,31 +185,31 @@ func useProfile() verb {
 				return &usageError{err}
 			}
 			if none {
-				return s.done(struct{}{}, "No profile is in use.")
+				return s.printOutcome(struct{}{}, "No profile is in use.")
 			}
-			return s.done(map[string]string{"name": name}, "%s is the one that is asked: %s", name, store.Profiles[name].Address)
+			return s.printOutcome(map[string]string{"name": name}, "Using profile %s: %s", name, store.Profiles[name].Address)
 		},
 	}
 }
 
-func removeProfile() verb {
-	return verb{
-		use: "remove NAME", short: "Forget a profile", args: cobra.ExactArgs(1), local: true, complete: profileNames,
-		do: func(_ context.Context, s *session, args []string) error {
-			store, err := s.profiles()
+func removeProfileCommand() commandSpec {
+	return commandSpec{
+		use: "remove NAME", short: "Remove a profile", args: cobra.ExactArgs(1), offline: true, suggest: suggestProfileNames,
+		run: func(_ context.Context, s *session, args []string) error {
+			store, err := s.openProfiles()
 			if err != nil {
 				return err
 			}
 			if err := store.Remove(args[0]); err != nil {
 				return &usageError{err}
 			}
-			return s.done(map[string]string{"name": args[0]}, "Removed %s.", args[0])
+			return s.printOutcome(map[string]string{"name": args[0]}, "Removed %s.", args[0])
 		},
 	}
 }
 
-func profileNames(_ context.Context, s *session, args []string) []string {
-	store, err := s.profiles()
+func suggestProfileNames(_ context.Context, s *session, args []string) []string {
+	store, err := s.openProfiles()
 	if err != nil || len(args) > 0 {
 		return nil
 	}

@@ -9,20 +9,20 @@ import (
 	"github.com/tutti-io/tutti/internal/cli/catalog"
 )
 
-// resource is a kind of thing that the API has, by the names that people know. What can be done to it, and with what, follows from the
-// operations of the catalog: to list process instances is searchProcessInstances.
+// resource is an API resource type. Its commands are derived from operation IDs in the catalog: "list process-instance"
+// calls searchProcessInstances.
 type resource struct {
-	name    string   // "process-instance"
-	aliases []string // beside the plural
-	columns string   // of a table, as member=HEADING; the first identifies it
-	as      string   // the name in the operations' ids, where it is another one
+	name          string   // "process-instance"
+	aliases       []string // in addition to the plural
+	columns       string   // default table columns as field=HEADING; the first is the key
+	operationName string   // the name used in operation IDs, if different
 }
 
 var resources = []resource{
 	{"process-instance", []string{"pi"}, "processInstanceKey=KEY processDefinitionId=PROCESS processDefinitionVersion=VERSION state=STATE hasIncident=INCIDENT startDate=STARTED", ""},
 	{"process-definition", []string{"pd"}, "processDefinitionKey=KEY processDefinitionId=PROCESS version=VERSION name=NAME resourceName=FILE tenantId=TENANT", ""},
 	{"user-task", []string{"ut"}, "userTaskKey=KEY name=TASK processDefinitionId=PROCESS state=STATE assignee=ASSIGNEE candidateGroups=GROUPS creationDate=CREATED", ""},
-	{"incident", []string{"inc"}, "incidentKey=KEY processInstanceKey=INSTANCE processDefinitionId=PROCESS elementId=ELEMENT state=STATE creationTime=SINCE errorMessage=WHY", ""},
+	{"incident", []string{"inc"}, "incidentKey=KEY processInstanceKey=INSTANCE processDefinitionId=PROCESS elementId=ELEMENT state=STATE creationTime=CREATED errorMessage=ERROR", ""},
 	{"job", nil, "jobKey=KEY type=TYPE processDefinitionId=PROCESS elementId=ELEMENT state=STATE retries=RETRIES", ""},
 	{"element-instance", []string{"ei"}, "elementInstanceKey=KEY elementId=ELEMENT type=TYPE state=STATE processInstanceKey=INSTANCE startDate=STARTED", ""},
 	{"variable", []string{"var", "vars"}, "variableKey=KEY name=NAME value=VALUE processInstanceKey=INSTANCE scopeKey=SCOPE", ""},
@@ -30,15 +30,15 @@ var resources = []resource{
 	{"decision-requirements", []string{"dr"}, "decisionRequirementsKey=KEY decisionRequirementsId=MODEL version=VERSION resourceName=FILE tenantId=TENANT", ""},
 	{"decision-instance", []string{"di"}, "decisionEvaluationInstanceKey=KEY decisionDefinitionId=DECISION state=STATE processInstanceKey=INSTANCE evaluationDate=EVALUATED", ""},
 	{"message-subscription", []string{"ms"}, "messageSubscriptionKey=KEY messageName=MESSAGE correlationKey=CORRELATION processInstanceKey=INSTANCE elementId=ELEMENT messageSubscriptionState=STATE", ""},
-	{"batch-operation", []string{"bo"}, "batchOperationKey=KEY batchOperationType=TYPE state=STATE operationsTotalCount=ALL operationsCompletedCount=DONE operationsFailedCount=FAILED", ""},
-	{"audit-log", []string{"al"}, "auditLogKey=KEY timestamp=WHEN actorId=WHO operationType=DID entityType=TO entityKey=ENTITY result=RESULT", ""},
+	{"batch-operation", []string{"bo"}, "batchOperationKey=KEY batchOperationType=TYPE state=STATE operationsTotalCount=TOTAL operationsCompletedCount=COMPLETED operationsFailedCount=FAILED", ""},
+	{"audit-log", []string{"al"}, "auditLogKey=KEY timestamp=TIME actorId=ACTOR operationType=OPERATION entityType=TYPE entityKey=ENTITY result=RESULT", ""},
 	{"cluster-variable", []string{"cv"}, "name=NAME value=VALUE scope=SCOPE tenantId=TENANT", "GlobalClusterVariable"},
 	{"user", nil, "username=USERNAME name=NAME email=EMAIL", ""},
 	{"role", nil, "roleId=ROLE name=NAME description=DESCRIPTION", ""},
 	{"group", nil, "groupId=GROUP name=NAME description=DESCRIPTION", ""},
 	{"tenant", nil, "tenantId=TENANT name=NAME description=DESCRIPTION", ""},
 	{"mapping-rule", []string{"mr"}, "mappingRuleId=RULE name=NAME claimName=CLAIM claimValue=VALUE", ""},
-	{"authorization", []string{"auth"}, "authorizationKey=KEY ownerType=OWNER ownerId=ID resourceType=RESOURCE resourceId=WHICH permissionTypes=PERMISSIONS", ""},
+	{"authorization", []string{"auth"}, "authorizationKey=KEY ownerType=OWNER-TYPE ownerId=OWNER resourceType=RESOURCE-TYPE resourceId=RESOURCE permissionTypes=PERMISSIONS", ""},
 	{"resource", nil, "resourceKey=KEY resourceId=ID version=VERSION resourceName=FILE tenantId=TENANT", ""},
 	{"topology", nil, "", ""},
 	{"form", nil, "", ""},
@@ -46,24 +46,24 @@ var resources = []resource{
 	{"message", []string{"msg"}, "", ""},
 }
 
-// operation is what a verb does to a resource, or nil.
+// operation returns the API operation for a verb such as "get", or nil.
 func (r resource) operation(verb string) *catalog.Operation {
-	one := cmp.Or(r.as, camel(r.name))
+	one := cmp.Or(r.operationName, camelCase(r.name))
 	name := strings.ToUpper(one[:1]) + one[1:]
 	if verb == "search" {
-		name = camel("-" + r.name)
+		name = camelCase("-" + r.name)
 	}
 	return cmp.Or(catalog.ByID(verb+name+"s"), catalog.ByID(verb+name))
 }
 
-// key is the member that identifies one of them.
-func (r resource) key() string {
+// keyField returns the name of the field that identifies a resource.
+func (r resource) keyField() string {
 	key, _, _ := strings.Cut(r.columns, "=")
 	return key
 }
 
-// names are all by which people call the resource, but for the first.
-func (r resource) names() []string {
+// commandAliases returns the resource's abbreviations and its plural.
+func (r resource) commandAliases() []string {
 	if strings.HasSuffix(r.name, "s") || r.name == "topology" {
 		return r.aliases
 	}
@@ -76,14 +76,15 @@ func resourceNamed(name string) resource {
 			return r
 		}
 	}
-	panic("there is no resource " + name)
+	panic("unknown resource " + name)
 }
 
-// action is a verb that fits some resources only: the operation, and which members stand as words behind those of its path.
+// action maps a resource-specific command to an API operation.
 type action struct {
 	verb, resource, operation string
-	words                     []string
-	preset                    map[string]any // what is sent where no flag says another thing
+	// body fields passed as arguments after the path parameters
+	positional []string
+	preset     map[string]any // default body fields
 }
 
 var actions = []action{
@@ -104,11 +105,11 @@ var actions = []action{
 	{"delete", "decision-requirements", "deleteResource", nil, nil},
 }
 
-// generalVerbs do to every resource what its operations allow.
-var generalVerbs = []struct{ verb, operation string }{{"list", "search"}, {"get", "get"}, {"create", "create"}, {"update", "update"}, {"delete", "delete"}}
+// crudVerbs maps the commands that all resources can have to their operation ID prefixes.
+var crudVerbs = []struct{ verb, operation string }{{"list", "search"}, {"get", "get"}, {"create", "create"}, {"update", "update"}, {"delete", "delete"}}
 
-// camel writes "process-instance" as "processInstance".
-func camel(name string) string {
+// camelCase converts "process-instance" to "processInstance".
+func camelCase(name string) string {
 	var b strings.Builder
 	up := false
 	for _, r := range name {
@@ -124,8 +125,8 @@ func camel(name string) string {
 	return b.String()
 }
 
-// spaced writes "processInstanceKey" as "process instance key".
-func spaced(name string) string {
+// splitCamelCase converts "processInstanceKey" to "process instance key".
+func splitCamelCase(name string) string {
 	var b strings.Builder
 	for i, r := range name {
 		if unicode.IsUpper(r) && i > 0 {

@@ -10,12 +10,12 @@ import (
 	"github.com/tutti-io/tutti/internal/cli/catalog"
 )
 
-// ask asks for something secret: at a terminal without showing what is typed, otherwise it is the first line of the standard input.
-func (s *session) ask(what string) (string, error) {
+// promptSecret reads a secret from the terminal without echo, or else from the first line of standard input.
+func (s *session) promptSecret(noun string) (string, error) {
 	if f, ok := s.in.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
-		fmt.Fprintf(s.aside, "%s: ", what)
+		fmt.Fprintf(s.errOut, "%s: ", noun)
 		secret, err := term.ReadPassword(int(f.Fd()))
-		fmt.Fprintln(s.aside)
+		fmt.Fprintln(s.errOut)
 		if err != nil {
 			return "", err
 		}
@@ -24,16 +24,16 @@ func (s *session) ask(what string) (string, error) {
 	lines := bufio.NewScanner(s.in)
 	lines.Scan()
 	if lines.Text() == "" {
-		return "", misused("expected the %s at the terminal or on the standard input, found nothing", what)
+		return "", usageErrorf("expected the %s at the terminal or on the standard input, found nothing", noun)
 	}
 	return lines.Text(), nil
 }
 
-// fillPassword asks for the password where an operation needs one and no flag gave it: what stands on a command line, others can read.
+// fillPassword prompts for a required password that no flag set. Flags are visible to other local users.
 func (s *session) fillPassword(op *catalog.Operation, body map[string]any) (err error) {
 	for _, m := range op.Body {
 		if m.Name == "password" && m.Required && body["password"] == nil {
-			body["password"], err = s.ask("password")
+			body["password"], err = s.promptSecret("password")
 		}
 	}
 	return err

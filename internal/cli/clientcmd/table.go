@@ -13,7 +13,8 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-func table[T any](s *session, items []T, headings string, cells func(T) []any) error {
+// printTable prints one row per item, or only the first column with --quiet. Headings are separated by spaces.
+func printTable[T any](s *session, items []T, headings string, cells func(T) []any) error {
 	var b bytes.Buffer
 	w := tabwriter.NewWriter(&b, 0, 0, 3, ' ', 0)
 	if !s.quiet {
@@ -22,7 +23,7 @@ func table[T any](s *session, items []T, headings string, cells func(T) []any) e
 	for _, item := range items {
 		texts := []string{}
 		for _, cell := range cells(item) {
-			texts = append(texts, short(fmt.Sprint(cell)))
+			texts = append(texts, truncateCell(fmt.Sprint(cell)))
 		}
 		if s.quiet {
 			texts = texts[:1]
@@ -32,7 +33,7 @@ func table[T any](s *session, items []T, headings string, cells func(T) []any) e
 	if err := w.Flush(); err != nil {
 		return err
 	}
-	for line := range bytes.Lines(b.Bytes()) { // a cell without a text leaves blanks at the end
+	for line := range bytes.Lines(b.Bytes()) { // empty cells leave trailing spaces
 		if _, err := fmt.Fprintf(s.out, "%s\n", bytes.TrimRight(line, " \n")); err != nil {
 			return err
 		}
@@ -40,11 +41,12 @@ func table[T any](s *session, items []T, headings string, cells func(T) []any) e
 	return nil
 }
 
-// widest is the longest text in a cell.
-const widest = 80
+// maxCellWidth is the width, in characters, at which table cells are truncated.
+const maxCellWidth = 80
 
-// visible is a text without what commands a terminal, as clusters and models may have anything in theirs.
-func visible(text string) string {
+// sanitize replaces control characters other than newline and tab, so that untrusted text cannot send escape sequences
+// to the terminal.
+func sanitize(text string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) && r != '\n' && r != '\t' {
 			return ' '
@@ -53,6 +55,7 @@ func visible(text string) string {
 	}, text)
 }
 
+// oneLine replaces all control characters, including newlines, with spaces.
 func oneLine(text string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) {
@@ -62,17 +65,17 @@ func oneLine(text string) string {
 	}, text)
 }
 
-// short is a text as it fits into a cell: one line, and no more of it than helps.
-func short(text string) string {
+// truncateCell returns text as one line of at most maxCellWidth characters.
+func truncateCell(text string) string {
 	text = oneLine(text)
-	if utf8.RuneCountInString(text) <= widest {
+	if utf8.RuneCountInString(text) <= maxCellWidth {
 		return text
 	}
-	return string([]rune(text)[:widest-1]) + "…"
+	return string([]rune(text)[:maxCellWidth-1]) + "…"
 }
 
-// age is how long ago something was, or how long it is until then, as one says it.
-func (s *session) age(at time.Time) string {
+// relativeTime formats a time as "5m ago" or "in 2h".
+func (s *session) relativeTime(at time.Time) string {
 	d, format := s.now().Sub(at), "%d%s ago"
 	if d < 0 {
 		d, format = -d, "in %d%s"
@@ -88,14 +91,14 @@ func (s *session) age(at time.Time) string {
 	return fmt.Sprintf(format, int(d.Hours()/24), "d")
 }
 
-// word is a constant of the API as a word: "USER_TASK" is "user task".
-func word[T ~string](constant T) string {
+// formatEnum converts "USER_TASK" to "user task".
+func formatEnum[T ~string](constant T) string {
 	return strings.ToLower(strings.ReplaceAll(string(constant), "_", " "))
 }
 
-// facts prints what is known of one thing, a line each. What has no value is left out.
-func (s *session) facts(facts [][2]any) error {
-	known := slices.DeleteFunc(facts, func(f [2]any) bool { return fmt.Sprint(f[1]) == "-" })
+// printDetails prints label and value pairs, one per line. It omits unset values and repeated labels.
+func (s *session) printDetails(rows [][2]any) error {
+	known := slices.DeleteFunc(rows, func(f [2]any) bool { return fmt.Sprint(f[1]) == "-" })
 	w := tabwriter.NewWriter(s.out, 0, 0, 3, ' ', 0)
 	for i, f := range known {
 		name := f[0]
@@ -107,17 +110,17 @@ func (s *session) facts(facts [][2]any) error {
 	return w.Flush()
 }
 
-// when is a time that may not be.
-func (s *session) when(at client.Nullable[time.Time]) string {
+// optionalRelativeTime is like relativeTime but returns "-" for null.
+func (s *session) optionalRelativeTime(at client.Nullable[time.Time]) string {
 	if t, ok := at.Get(); ok {
-		return s.age(t)
+		return s.relativeTime(t)
 	}
 	return "-"
 }
 
-func (s *session) orPrint(v any, err error) error {
+func (s *session) printJSONUnlessError(v any, err error) error {
 	if err != nil {
 		return err
 	}
-	return s.print(v)
+	return s.printJSON(v)
 }

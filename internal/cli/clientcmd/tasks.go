@@ -12,22 +12,22 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-func taskVerbs() []verb {
-	var result variables
-	var shown listing
+func taskCommands() []commandSpec {
+	var result variablesFlag
+	var listFlags listing
 	var assignee, group, process string
-	return []verb{{
-		use: "tasks", short: "List the user tasks that wait for somebody", keys: true, args: cobra.NoArgs,
+	return []commandSpec{{
+		use: "tasks", short: "List open user tasks", printsKeys: true, args: cobra.NoArgs,
 		example: "  tutti tasks --group accounting\n  tutti tasks --assignee ada --json",
 		flags: func(f *pflag.FlagSet) {
-			shown.flags(f, "those that are done, too")
-			f.StringVar(&assignee, "assignee", "", "only those of this user")
-			f.StringVar(&group, "group", "", "only those that this group may take")
-			f.StringVar(&process, "process", "", "only those of this process")
+			listFlags.flags(f, "include finished tasks")
+			f.StringVar(&assignee, "assignee", "", "filter by assignee")
+			f.StringVar(&group, "group", "", "filter by candidate group")
+			f.StringVar(&process, "process", "", "filter by process ID")
 		},
-		do: func(ctx context.Context, s *session, _ []string) error {
+		run: func(ctx context.Context, s *session, _ []string) error {
 			filter := client.UserTaskFilter{ProcessDefinitionID: process}
-			if !shown.all {
+			if !listFlags.all {
 				filter.State = client.Eq(client.UserTaskCreated)
 			}
 			if assignee != "" {
@@ -39,74 +39,73 @@ func taskVerbs() []verb {
 			found := s.client.AllUserTasks(ctx, client.UserTaskSearchQuery{Filter: filter, Sort: []client.Sort[client.UserTaskSortField]{
 				client.Desc(client.UserTaskSortByPriority), client.Asc(client.UserTaskSortByCreationDate)}})
 			// Task workers cannot read process definitions, so an empty list is not an error for them.
-			if process != "" && !s.dry && len(processIDs(ctx, s, nil)) > 0 {
+			if process != "" && !s.dryRun && len(suggestProcessIDs(ctx, s, nil)) > 0 {
 				found = requireProcess(ctx, s, process, found)
 			}
-			some := false
-			err := list(s, shown, "No user tasks.", found, "KEY TASK PROCESS STATE FOR CREATED", func(t client.UserTaskResult) []any {
-				some = true
-				return []any{t.UserTaskKey, t.Name.Or(t.ElementID), t.ProcessDefinitionID, word(t.State), owner(t), s.age(t.CreationDate)}
+			hasTasks := false
+			err := list(s, listFlags, "No user tasks.", found, "KEY TASK PROCESS STATE ASSIGNEE/CANDIDATES CREATED", func(t client.UserTaskResult) []any {
+				hasTasks = true
+				return []any{t.UserTaskKey, t.Name.Or(t.ElementID), t.ProcessDefinitionID, formatEnum(t.State), assigneeOrCandidates(t), s.relativeTime(t.CreationDate)}
 			})
-			if err != nil || some || s.json {
+			if err != nil || hasTasks || s.json {
 				return err
 			}
-			return tellOlder(ctx, s, process)
+			return hintJobBasedTask(ctx, s, process)
 		},
 	}, {
-		use: "assign TASK USER", short: "Give a user task to somebody", args: cobra.ExactArgs(2), complete: openWork(false),
-		do: func(ctx context.Context, s *session, args []string) error {
+		use: "assign TASK USER", short: "Assign a user task", args: cobra.ExactArgs(2), suggest: suggestTaskKeys(false),
+		run: func(ctx context.Context, s *session, args []string) error {
 			if err := s.client.Assign(ctx, client.UserTaskKey(args[0]), args[1]); err != nil {
 				return err
 			}
-			return s.done(map[string]string{"userTaskKey": args[0], "assignee": args[1]}, "Assigned %s to %s.", args[0], args[1])
+			return s.printOutcome(map[string]string{"userTaskKey": args[0], "assignee": args[1]}, "Assigned %s to %s.", args[0], args[1])
 		},
 	}, {
-		use: "complete KEY [NAME=VALUE…]", short: "Complete a user task or a job", args: cobra.MinimumNArgs(1), complete: openWork(true),
-		long:    "Complete what has the key, a user task or a job, with variables as its result.",
+		use: "complete KEY [NAME=VALUE…]", short: "Complete a user task or a job", args: cobra.MinimumNArgs(1), suggest: suggestTaskKeys(true),
+		long:    `Complete the user task or job with the given key, optionally setting variables.`,
 		example: "  tutti complete 2251799813685291 approved=true",
-		flags:   result.flag,
-		do: func(ctx context.Context, s *session, args []string) error {
-			if strings.Contains(args[0], "=") { // as when $(tutti tasks --quiet) has found none
-				return misused("expected the key of a user task or a job, and then variables, found %q: \"tutti tasks\" and \"tutti jobs\" list the keys", args[0])
+		flags:   result.declare,
+		run: func(ctx context.Context, s *session, args []string) error {
+			if strings.Contains(args[0], "=") { // for example, $(tutti tasks --quiet) was empty
+				return usageErrorf(`expected a user task or job key before the variables, found %q: see "tutti tasks" and "tutti jobs"`, args[0])
 			}
 			values, err := result.read(s, args[1:])
 			if err != nil {
 				return err
 			}
-			return complete(ctx, s, args[0], values)
+			return completeTaskOrJob(ctx, s, args[0], values)
 		},
 	}}
 }
 
-// tellOlder says where a task is that somebody misses in the list: without <zeebe:userTask/> in its model it is a job.
-func tellOlder(ctx context.Context, s *session, process string) error {
-	filter := client.JobFilter{Type: client.Eq("io.camunda.zeebe:userTask"), State: waitingJobs}
+// hintJobBasedTask explains an empty task list if a user task without <zeebe:userTask/> is waiting as a job.
+func hintJobBasedTask(ctx context.Context, s *session, process string) error {
+	filter := client.JobFilter{Type: client.Eq("io.camunda.zeebe:userTask"), State: openJobStates}
 	if process != "" {
 		filter.ProcessDefinitionID = client.Eq(process)
 	}
 	found, err := s.client.SearchJobs(ctx, client.JobSearchQuery{Filter: filter, Page: client.Limit(1)})
 	if err == nil && len(found.Items) > 0 {
 		job := found.Items[0]
-		s.remark("But %s of %s waits as the job %s, as its model has no <zeebe:userTask/>.", job.ElementID, job.ProcessDefinitionID, job.JobKey)
+		s.hintf("Note: %s in process %s has no <zeebe:userTask/>, so it is waiting as job %s.", job.ElementID, job.ProcessDefinitionID, job.JobKey)
 	}
 	return err
 }
 
-// owner is who has a task or, where it is nobody's, who may take it.
-func owner(t client.UserTaskResult) string {
+func assigneeOrCandidates(t client.UserTaskResult) string {
 	if user := t.Assignee.Or(""); user != "" {
 		return user
 	}
-	if may := append(append([]string{}, t.CandidateGroups...), t.CandidateUsers...); len(may) > 0 {
-		return "any of " + strings.Join(may, ", ")
+	if candidates := append(append([]string{}, t.CandidateGroups...), t.CandidateUsers...); len(candidates) > 0 {
+		return "any of " + strings.Join(candidates, ", ")
 	}
-	return "anybody"
+	return "unassigned"
 }
 
-func complete(ctx context.Context, s *session, key string, values client.Object) error {
+func completeTaskOrJob(ctx context.Context, s *session, key string, values client.Object) error {
 	err := s.client.CompleteTask(ctx, client.UserTaskKey(key), values)
 	if err == nil {
-		return s.done(map[string]string{"userTaskKey": key}, "Completed the user task.")
+		return s.printOutcome(map[string]string{"userTaskKey": key}, "Completed the user task.")
 	}
 	if !errors.Is(err, client.ErrNotFound) {
 		return err
@@ -114,15 +113,15 @@ func complete(ctx context.Context, s *session, key string, values client.Object)
 	err = s.client.CompleteJob(ctx, client.JobKey(key), client.JobCompletionRequest{Variables: values})
 	switch {
 	case errors.Is(err, client.ErrNotFound):
-		return &told{fmt.Sprintf("there is no open user task and no job %s: \"tutti tasks\" and \"tutti jobs\" list them", key), err}
+		return &displayError{fmt.Sprintf(`no open user task or job has the key %s: see "tutti tasks" and "tutti jobs"`, key), err}
 	case err != nil:
 		return err
 	}
-	return s.done(map[string]string{"jobKey": key}, "Completed the job.")
+	return s.printOutcome(map[string]string{"jobKey": key}, "Completed the job.")
 }
 
-// openWork completes the key of a user task, or of a job.
-func openWork(jobs bool) func(context.Context, *session, []string) []string {
+// suggestTaskKeys returns a shell completion function for open user tasks and, optionally, jobs.
+func suggestTaskKeys(includeJobs bool) func(context.Context, *session, []string) []string {
 	return func(ctx context.Context, s *session, args []string) (keys []string) {
 		if len(args) > 0 {
 			return nil
@@ -132,10 +131,10 @@ func openWork(jobs bool) func(context.Context, *session, []string) []string {
 				keys = append(keys, fmt.Sprintf("%s\t%s of %s", t.UserTaskKey, t.Name.Or(t.ElementID), t.ProcessDefinitionID))
 			}
 		}
-		if !jobs {
+		if !includeJobs {
 			return keys
 		}
-		if found, err := s.client.SearchJobs(ctx, client.JobSearchQuery{Filter: client.JobFilter{State: waitingJobs}, Page: client.Limit(20)}); err == nil {
+		if found, err := s.client.SearchJobs(ctx, client.JobSearchQuery{Filter: client.JobFilter{State: openJobStates}, Page: client.Limit(20)}); err == nil {
 			for _, j := range found.Items {
 				keys = append(keys, fmt.Sprintf("%s\tjob %s of %s", j.JobKey, j.Type, j.ProcessDefinitionID))
 			}

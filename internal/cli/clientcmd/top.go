@@ -13,22 +13,23 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-func topVerb() verb {
+func topCommand() commandSpec {
 	var every time.Duration
 	var once bool
-	return verb{
-		goesOn: true, use: "top", short: "Watch how many instances of each process run", args: cobra.NoArgs,
-		long: "Show how many instances of each process run, and how many an incident holds up, the busiest first, with how many jobs and tasks wait, again and again.",
+	return commandSpec{
+		noDryRun: true, use: "top", short: "Show live instance counts per process", args: cobra.NoArgs,
+		long: `Continuously show the active instances and incidents of each process, and the numbers of open
+jobs and user tasks.`,
 		flags: func(f *pflag.FlagSet) {
-			f.DurationVar(&every, "every", 2*time.Second, "how often")
-			f.BoolVar(&once, "once", false, "show it once, and end")
+			f.DurationVar(&every, "every", 2*time.Second, "refresh interval")
+			f.BoolVar(&once, "once", false, "print once and exit")
 		},
-		do: func(ctx context.Context, s *session, _ []string) error {
+		run: func(ctx context.Context, s *session, _ []string) error {
 			for {
-				busy, err := busiest(ctx, s)
-				waits := ""
+				busy, err := processStatistics(ctx, s)
+				summary := ""
 				if err == nil && !s.json {
-					waits, err = waiting(ctx, s)
+					summary, err = backlogSummary(ctx, s)
 				}
 				switch {
 				case ctx.Err() != nil:
@@ -36,14 +37,14 @@ func topVerb() verb {
 				case err != nil:
 					return err
 				case s.json:
-					err = s.print(busy)
+					err = s.printJSON(busy)
 				default:
 					if !once {
-						_, _ = s.out.Write([]byte("\x1b[H\x1b[2J")) // an empty screen
+						_, _ = s.out.Write([]byte("\x1b[H\x1b[2J")) // clear the screen
 					}
-					_, _ = fmt.Fprintf(s.out, "%s\n\n", waits)
-					err = table(s, busy, "PROCESS RUNNING INCIDENTS NAME", func(p client.ProcessDefinitionInstanceStatisticsResult) []any {
-						return []any{p.ProcessDefinitionID, alive(p), p.ActiveInstancesWithIncidentCount, p.LatestProcessDefinitionName}
+					_, _ = fmt.Fprintf(s.out, "%s\n\n", summary)
+					err = printTable(s, busy, "PROCESS ACTIVE INCIDENTS NAME", func(p client.ProcessDefinitionInstanceStatisticsResult) []any {
+						return []any{p.ProcessDefinitionID, activeCount(p), p.ActiveInstancesWithIncidentCount, p.LatestProcessDefinitionName}
 					})
 				}
 				if err != nil || once {
@@ -59,9 +60,9 @@ func topVerb() verb {
 	}
 }
 
-// waiting tells how much work waits for somebody.
-func waiting(ctx context.Context, s *session) (string, error) {
-	jobs, err := s.client.SearchJobs(ctx, client.JobSearchQuery{Filter: client.JobFilter{State: waitingJobs}, Page: client.Limit(1)})
+// backlogSummary returns a line with the numbers of open jobs and user tasks.
+func backlogSummary(ctx context.Context, s *session) (string, error) {
+	jobs, err := s.client.SearchJobs(ctx, client.JobSearchQuery{Filter: client.JobFilter{State: openJobStates}, Page: client.Limit(1)})
 	if err != nil {
 		return "", err
 	}
@@ -69,23 +70,24 @@ func waiting(ctx context.Context, s *session) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return fmt.Sprintf("%s: %s for workers, %s for people", s.cluster(), total(jobs.Page, "job"), total(tasks.Page, "task")), nil
+	return fmt.Sprintf("%s: %s, %s", s.clusterAddress(), formatTotal(jobs.Page, "open job"), formatTotal(tasks.Page, "open user task")), nil
 }
 
-// total is how many a search finds; the cluster counts up to a bound.
-func total(page client.SearchQueryPageResponse, what string) string {
+// formatTotal formats a search's total count, which the server may have capped.
+func formatTotal(page client.SearchQueryPageResponse, noun string) string {
 	if page.HasMoreTotalItems {
-		return fmt.Sprintf("more than %s", count(int(page.TotalItems), what))
+		return fmt.Sprintf("more than %s", countOf(int(page.TotalItems), noun))
 	}
-	return count(int(page.TotalItems), what)
+	return countOf(int(page.TotalItems), noun)
 }
 
-// alive counts all that run, those with an incident included.
-func alive(p client.ProcessDefinitionInstanceStatisticsResult) int64 {
+// activeCount returns the number of active instances, with or without incidents.
+func activeCount(p client.ProcessDefinitionInstanceStatisticsResult) int64 {
 	return p.ActiveInstancesWithIncidentCount + p.ActiveInstancesWithoutIncidentCount
 }
 
-func busiest(ctx context.Context, s *session) ([]client.ProcessDefinitionInstanceStatisticsResult, error) {
+// processStatistics returns instance counts per process, most active first.
+func processStatistics(ctx context.Context, s *session) ([]client.ProcessDefinitionInstanceStatisticsResult, error) {
 	found := []client.ProcessDefinitionInstanceStatisticsResult{}
 	for p, err := range s.client.AllProcessDefinitionInstanceStatistics(ctx, client.ProcessDefinitionInstanceStatisticsQuery{}) {
 		if err != nil {
@@ -94,7 +96,7 @@ func busiest(ctx context.Context, s *session) ([]client.ProcessDefinitionInstanc
 		found = append(found, p)
 	}
 	slices.SortStableFunc(found, func(a, b client.ProcessDefinitionInstanceStatisticsResult) int {
-		return cmp.Or(cmp.Compare(alive(b), alive(a)), cmp.Compare(a.ProcessDefinitionID, b.ProcessDefinitionID))
+		return cmp.Or(cmp.Compare(activeCount(b), activeCount(a)), cmp.Compare(a.ProcessDefinitionID, b.ProcessDefinitionID))
 	})
 	return found, nil
 }

@@ -7,47 +7,47 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// usageError is a command line that is not right.
+// usageError marks an invalid command line (exit status 2).
 type usageError struct{ err error }
 
 func (e *usageError) Error() string { return e.err.Error() }
 func (e *usageError) Unwrap() error { return e.err }
 
-func misused(format string, args ...any) error { return &usageError{fmt.Errorf(format, args...)} }
+func usageErrorf(format string, args ...any) error { return &usageError{fmt.Errorf(format, args...)} }
 
-// strict lets a command and those below it say what they expect where they are called in another way.
-func strict(c *cobra.Command) {
+// enforceUsage makes c and its subcommands return a usageError for invalid arguments.
+func enforceUsage(c *cobra.Command) {
 	if !c.HasSubCommands() {
-		c.Args = expected(c.Args)
+		c.Args = withUsageHint(c.Args)
 		return
 	}
-	c.Args = known
-	if !c.Runnable() { // else nobody looks at the arguments
+	c.Args = rejectUnknownCommand
+	if !c.Runnable() { // cobra validates the arguments of runnable commands only
 		c.RunE = func(c *cobra.Command, _ []string) error { return c.Help() }
 	}
-	for _, below := range c.Commands() {
-		strict(below)
+	for _, subcommand := range c.Commands() {
+		enforceUsage(subcommand)
 	}
 }
 
-// expected says how a command is called when its arguments are not right.
-func expected(right cobra.PositionalArgs) cobra.PositionalArgs {
+// withUsageHint wraps an argument validator so that its error shows the expected usage.
+func withUsageHint(validate cobra.PositionalArgs) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
-		if right == nil || right(c, args) == nil {
+		if validate == nil || validate(c, args) == nil {
 			return nil
 		}
-		return misused("expected %q, found %s: %q tells more", c.CommandPath()+strings.TrimPrefix(c.Use, c.Name()), count(len(args), "argument"), c.CommandPath()+" --help")
+		return usageErrorf("expected %q, found %s: see %q", c.CommandPath()+strings.TrimPrefix(c.Use, c.Name()), countOf(len(args), "argument"), c.CommandPath()+" --help")
 	}
 }
 
-// known refuses what is the name of no command, and tells the nearest that there are.
-func known(c *cobra.Command, args []string) error {
+// rejectUnknownCommand treats any argument as an unknown subcommand and suggests similar names.
+func rejectUnknownCommand(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}
-	near := ":"
+	suggestion := ":"
 	if c.SuggestionsMinimumDistance = min(2, len(args[0])/2); len(c.SuggestionsFor(args[0])) > 0 {
-		near = fmt.Sprintf("; did you mean %s?", strings.Join(c.SuggestionsFor(args[0]), " or "))
+		suggestion = fmt.Sprintf("; did you mean %s?", strings.Join(c.SuggestionsFor(args[0]), " or "))
 	}
-	return misused("unknown command %q%s %q lists what there is", args[0], near, c.CommandPath()+" --help")
+	return usageErrorf("unknown command %q%s see %q", args[0], suggestion, c.CommandPath()+" --help")
 }

@@ -12,26 +12,26 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// variables are given as words, name=value, and as an object.
-type variables struct{ object string }
+// variablesFlag holds the value of --variables.
+type variablesFlag struct{ object string }
 
-func (v *variables) flag(f *pflag.FlagSet) {
+func (v *variablesFlag) declare(f *pflag.FlagSet) {
 	f.StringVar(&v.object, "variables", "", "variables as a JSON object, or @FILE, or @- for the standard input")
 }
 
-// read puts the words over the object. Without either there are none.
-func (v *variables) read(s *session, words []string) (client.Object, error) {
+// read merges --variables with NAME=VALUE arguments, which take precedence.
+func (v *variablesFlag) read(s *session, positional []string) (client.Object, error) {
 	all := map[string]json.RawMessage{}
 	if v.object != "" {
-		text, err := s.content(v.object)
+		text, err := s.readArgument(v.object)
 		if err != nil {
 			return client.Object{}, err
 		}
 		if err := json.Unmarshal(text, &all); err != nil {
-			return client.Object{}, misused("expected a JSON object in --variables, such as '{\"amount\": 5}', found %.60q", text)
+			return client.Object{}, usageErrorf("expected a JSON object in --variables, such as '{\"amount\": 5}', found %.60q", text)
 		}
 	}
-	if err := addWords(all, words); err != nil {
+	if err := parseAssignments(all, positional); err != nil {
 		return client.Object{}, err
 	}
 	if len(all) == 0 {
@@ -40,29 +40,29 @@ func (v *variables) read(s *session, words []string) (client.Object, error) {
 	return client.Vars(all), nil
 }
 
-// addWords puts words such as amount=5 among variables.
-func addWords(all map[string]json.RawMessage, words []string) error {
-	for _, word := range words {
-		name, value, ok := strings.Cut(word, "=")
+// parseAssignments adds NAME=VALUE arguments to all.
+func parseAssignments(all map[string]json.RawMessage, positional []string) error {
+	for _, arg := range positional {
+		name, value, ok := strings.Cut(arg, "=")
 		if !ok || name == "" {
-			return misused("expected a variable such as amount=5, found %q", word)
+			return usageErrorf("expected a variable such as amount=5, found %q", arg)
 		}
-		all[name] = valueOf(value)
+		all[name] = jsonOrString(value)
 	}
 	return nil
 }
 
-// valueOf takes a word as JSON where it is, and as text where not.
-func valueOf(word string) json.RawMessage {
-	if json.Valid([]byte(word)) {
-		return json.RawMessage(word)
+// jsonOrString returns arg if it is valid JSON, and otherwise encodes it as a JSON string.
+func jsonOrString(arg string) json.RawMessage {
+	if json.Valid([]byte(arg)) {
+		return json.RawMessage(arg)
 	}
-	text, _ := json.Marshal(word)
+	text, _ := json.Marshal(arg)
 	return text
 }
 
-// content is a text, or that of the file behind an @.
-func (s *session) content(text string) ([]byte, error) {
+// readArgument returns the contents of the file for "@FILE", standard input for "@-", and otherwise text itself.
+func (s *session) readArgument(text string) ([]byte, error) {
 	path, isFile := strings.CutPrefix(text, "@")
 	switch {
 	case !isFile:
@@ -77,5 +77,5 @@ func (s *session) content(text string) ([]byte, error) {
 	return content, nil
 }
 
-// isVariable tells a variable from other words.
-func isVariable(word string) bool { return strings.Contains(word, "=") }
+// isAssignment reports whether arg has the form NAME=VALUE.
+func isAssignment(arg string) bool { return strings.Contains(arg, "=") }

@@ -8,48 +8,47 @@ import (
 	"time"
 )
 
-// glance is how often watched files are looked at.
-const glance = 200 * time.Millisecond
+// watchInterval is the polling interval for file changes.
+const watchInterval = 200 * time.Millisecond
 
-// watch deploys files now and whenever one of them has changed, until it is interrupted. A model that is refused is told, and the next
-// change is another try.
-func watch(ctx context.Context, s *session, paths []string, tenant string) error {
-	if _, err := resourcesAt(paths); err != nil {
+// watchAndDeploy deploys the files now and after each change, until ctx is done.
+func watchAndDeploy(ctx context.Context, s *session, paths []string, tenant string) error {
+	if _, err := findResources(paths); err != nil {
 		return err
 	}
-	return onSave(ctx, s, paths, isModel, func() error { return s.explain(deploy(ctx, s, paths, tenant)) })
+	return watchFiles(ctx, s, paths, isModel, func() error { return s.explain(deploy(ctx, s, paths, tenant)) })
 }
 
-// onSave does something now and whenever a file that fits has changed, until it is interrupted. What goes wrong is told, and it goes on.
-func onSave(ctx context.Context, s *session, paths []string, fits func(file string) bool, do func() error) error {
+// watchFiles calls do now and whenever a matching file changes, until ctx is done. It prints errors and continues.
+func watchFiles(ctx context.Context, s *session, paths []string, matches func(file string) bool, do func() error) error {
 	for seen := ""; ; {
-		if found, err := stamp(paths, fits); err == nil && found != seen {
+		if found, err := fingerprint(paths, matches); err == nil && found != seen {
 			seen = found
 			switch err := do(); {
 			case ctx.Err() != nil:
 				return nil
 			case err != nil:
-				s.say("%v", err)
+				s.logf("%v", err)
 			}
-			s.say("Watching; Ctrl-C ends it.")
+			s.logf("Watching for changes. Press Ctrl-C to stop.")
 		}
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-time.After(glance):
+		case <-time.After(watchInterval):
 		}
 	}
 }
 
-// stamp is another text when a file has changed, came or went.
-func stamp(paths []string, fits func(file string) bool) (string, error) {
+// fingerprint returns a string that changes when a matching file is added, modified or removed.
+func fingerprint(paths []string, matches func(file string) bool) (string, error) {
 	var b strings.Builder
 	for _, path := range paths {
 		files := []string{path}
 		if info, err := os.Stat(path); err != nil {
 			return "", err
 		} else if info.IsDir() {
-			if files, err = filesIn(path, fits); err != nil {
+			if files, err = findFiles(path, matches); err != nil {
 				return "", err
 			}
 		}

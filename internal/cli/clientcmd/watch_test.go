@@ -16,8 +16,7 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-// TestWatchingAFolder saves a model, then one that cannot be, then a better one. What is said at each step is waited for.
-func TestWatchingAFolder(t *testing.T) {
+func TestWatchRedeploysAfterInvalidModel(t *testing.T) {
 	server := httptest.NewServer(tuttitest.New(t).Handler())
 	defer server.Close()
 	model, err := os.ReadFile("../../../examples/expense.bpmn")
@@ -34,7 +33,7 @@ func TestWatchingAFolder(t *testing.T) {
 	save(string(model))
 
 	program := &cobra.Command{Use: "tutti", SilenceUsage: true, SilenceErrors: true}
-	addTo(program, world{time.Now, func(name string) (string, bool) { return server.URL, name == "CAMUNDA_REST_ADDRESS" }})
+	addTo(program, system{time.Now, func(name string) (string, bool) { return server.URL, name == "CAMUNDA_REST_ADDRESS" }})
 	screen, out := io.Pipe()
 	program.SetArgs([]string{"deploy", "--watch", filepath.Dir(file)})
 	program.SetOut(out)
@@ -44,7 +43,7 @@ func TestWatchingAFolder(t *testing.T) {
 	go func() { ended <- program.ExecuteContext(ctx) }()
 
 	lines := bufio.NewScanner(screen)
-	said := func(want string) {
+	expectOutput := func(want string) {
 		t.Helper()
 		var all []string
 		for lines.Scan() {
@@ -53,14 +52,14 @@ func TestWatchingAFolder(t *testing.T) {
 			}
 		}
 		if text := strings.Join(all, "\n"); !strings.Contains(text, want) {
-			t.Errorf("it said\n%s\nwant %s", text, want)
+			t.Errorf("got\n%s\nwant %s", text, want)
 		}
 	}
-	said("process    expense   1")
+	expectOutput("process    expense   1")
 	save(strings.ReplaceAll(string(model), "sequenceFlow", "sequenceFlood"))
-	said("expense.bpmn")
+	expectOutput("expense.bpmn")
 	save(strings.ReplaceAll(string(model), "Approve", "Look at"))
-	said("process    expense   2")
+	expectOutput("process    expense   2")
 	interrupt()
 	if err := <-ended; err != nil {
 		t.Error(err)

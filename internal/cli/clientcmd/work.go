@@ -18,50 +18,52 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// workerVerb is "tutti work" in the words that some know: tutti worker exec --type TYPE -- COMMAND.
-func workerVerb() verb {
-	exec, jobType := workVerb(), ""
-	work, flags := exec.do, exec.flags
+// workerCommand returns "tutti worker exec --type TYPE -- COMMAND", an alternative form of "tutti work".
+func workerCommand() commandSpec {
+	exec, jobType := workCommand(), ""
+	work, flags := exec.run, exec.flags
 	exec.use, exec.example, exec.args = "exec --type TYPE -- COMMAND [ARGUMENT…]", "  tutti worker exec --type check-stock -- ./check-stock.sh", cobra.MinimumNArgs(1)
 	exec.flags = func(f *pflag.FlagSet) {
 		flags(f)
-		f.StringVar(&jobType, "type", "", "the type of the jobs to do")
+		f.StringVar(&jobType, "type", "", "job type")
 	}
-	exec.do = func(ctx context.Context, s *session, args []string) error {
+	exec.run = func(ctx context.Context, s *session, args []string) error {
 		if jobType == "" {
-			return misused("expected --type, which says what jobs to do, found none")
+			return usageErrorf("--type is required")
 		}
 		return work(ctx, s, append([]string{jobType}, args...))
 	}
-	return verb{use: "worker", short: "Do jobs with a command of the shell, as \"tutti work\" does", below: []verb{exec}}
+	return commandSpec{use: "worker", short: `Run a job worker (alternative form of "tutti work")`, subcommands: []commandSpec{exec}}
 }
 
-func workVerb() verb {
-	var atOnce int
+func workCommand() commandSpec {
+	var concurrency int
 	var once bool
-	return verb{
-		goesOn: true, use: "work TYPE -- COMMAND [ARGUMENT…]", short: "Do jobs with a command of the shell", args: cobra.MinimumNArgs(2),
-		long: `Be the worker for a type of job: run a command for each of them. It gets the job's variables as a JSON object on its
-standard input, and may print an object with variables to set. When it ends with another status than 0, the job fails with
-the last line of its standard error output, and has one retry less. TUTTI_JOB_KEY, TUTTI_JOB_TYPE, TUTTI_ELEMENT_ID,
-TUTTI_PROCESS_INSTANCE_KEY and TUTTI_RETRIES tell it more.`,
+	return commandSpec{
+		noDryRun: true, use: "work TYPE -- COMMAND [ARGUMENT…]", short: "Run a job worker that executes a command", args: cobra.MinimumNArgs(2),
+		long: `Run a command for each job of a type. The command reads the job's variables as JSON from
+standard input and may print a JSON object of variables to set. A non-zero exit status fails the
+job, uses up one retry, and reports the last line of standard error.
+
+The command's environment includes TUTTI_JOB_KEY, TUTTI_JOB_TYPE, TUTTI_ELEMENT_ID,
+TUTTI_PROCESS_INSTANCE_KEY and TUTTI_RETRIES.`,
 		example: "  tutti work check-stock -- jq '{inStock: (.quantity != null and .quantity < 10)}'\n  tutti work send-mail --concurrency 4 -- ./send-mail.sh",
 		flags: func(f *pflag.FlagSet) {
-			f.IntVar(&atOnce, "concurrency", 1, "how many jobs to do at once")
-			f.BoolVar(&once, "once", false, "do the jobs that there are now, and end")
+			f.IntVar(&concurrency, "concurrency", 1, "maximum number of concurrent jobs")
+			f.BoolVar(&once, "once", false, "process the available jobs and exit")
 		},
-		do: func(ctx context.Context, s *session, args []string) error {
-			worker := s.client.NewWorker(args[0], s.running(args[1:]), client.Concurrency(atOnce), client.OnJobError(func(job *client.Job, err error) {
-				s.say("%s: %v", job.JobKey, err)
+		run: func(ctx context.Context, s *session, args []string) error {
+			worker := s.client.NewWorker(args[0], s.commandHandler(args[1:]), client.Concurrency(concurrency), client.OnJobError(func(job *client.Job, err error) {
+				s.logf("%s: %v", job.JobKey, err)
 			}))
 			if !once {
-				s.say("Waiting for jobs of type %q at %s; Ctrl-C ends it.", args[0], s.cluster())
+				s.logf("Waiting for jobs of type %q at %s. Press Ctrl-C to stop.", args[0], s.clusterAddress())
 				return worker.Run(ctx)
 			}
 			for all := 0; ; {
 				n, err := worker.RunOnce(ctx)
 				if n == 0 && all == 0 && err == nil {
-					s.say("No jobs of type %q wait: \"tutti jobs\" lists those that there are. One that a worker has taken comes back when its time is up.", args[0])
+					s.logf(`No jobs of type %q are available: see "tutti jobs". Activated jobs become available again after their timeout.`, args[0])
 				}
 				if all += n; n == 0 || err != nil {
 					return err
@@ -71,54 +73,56 @@ TUTTI_PROCESS_INSTANCE_KEY and TUTTI_RETRIES tell it more.`,
 	}
 }
 
-// greatestResult is how much a command may print, in bytes.
-const greatestResult = 4 << 20
+// maxCommandOutput limits the output of a job's command, in bytes.
+const maxCommandOutput = 4 << 20
 
-// patience is how long what a command has started may go on printing when the command itself has ended.
-const patience = time.Second
+// outputWaitDelay is how long to keep reading after a command exits while its children hold the output open.
+const outputWaitDelay = time.Second
 
-// running makes a handler of a command. The command does not hear the Ctrl-C that ends the worker: it finishes its job.
-func (s *session) running(command []string) client.Handler {
+// commandHandler returns a job handler that runs command. Ctrl-C does not reach the command, so it finishes its job.
+func (s *session) commandHandler(command []string) client.Handler {
 	return func(ctx context.Context, job *client.Job) (client.Object, error) {
 		c := exec.CommandContext(ctx, command[0], command[1:]...)
-		apart(c)
-		c.WaitDelay = patience
+		setProcessGroup(c)
+		c.WaitDelay = outputWaitDelay
 		c.Env = append(os.Environ(), "TUTTI_JOB_KEY="+string(job.JobKey), "TUTTI_JOB_TYPE="+job.Type, "TUTTI_ELEMENT_ID="+job.ElementID,
 			"TUTTI_PROCESS_INSTANCE_KEY="+string(job.ProcessInstanceKey), fmt.Sprintf("TUTTI_RETRIES=%d", job.Retries))
-		out, complaints := &bounded{left: greatestResult}, &bounded{left: greatestResult}
-		c.Stdin, c.Stdout, c.Stderr = strings.NewReader(job.Variables.String()), out, io.MultiWriter(s.aside, complaints)
+		out, stderr := &limitedBuffer{left: maxCommandOutput}, &limitedBuffer{left: maxCommandOutput}
+		c.Stdin, c.Stdout, c.Stderr = strings.NewReader(job.Variables.String()), out, io.MultiWriter(s.errOut, stderr)
 		err := c.Run()
 		var status *exec.ExitError
 		switch {
 		case errors.As(err, &status):
-			return client.Object{}, fmt.Errorf("%s: %s", status, lastLine(complaints.String()))
-		case err != nil && !errors.Is(err, exec.ErrWaitDelay): // then it is done, and has left somebody behind who could still print
+			return client.Object{}, fmt.Errorf("%s: %s", status, lastLine(stderr.buffer.String()))
+		// ErrWaitDelay means that the command succeeded but left a child running.
+		case err != nil && !errors.Is(err, exec.ErrWaitDelay):
 			return client.Object{}, err
 		case out.left < 0:
-			return client.Object{}, fmt.Errorf("expected at most %d bytes from the command, found more", greatestResult)
+			return client.Object{}, fmt.Errorf("expected at most %d bytes from the command, found more", maxCommandOutput)
 		}
 		var result map[string]json.RawMessage
-		text := bytes.TrimSpace(out.Bytes())
+		text := bytes.TrimSpace(out.buffer.Bytes())
 		if len(text) > 0 {
 			if err := json.Unmarshal(text, &result); err != nil {
 				return client.Object{}, fmt.Errorf("expected the command to print a JSON object or nothing, found %.60q", text)
 			}
 		}
-		s.say("%s: done", job.JobKey)
+		s.logf("%s: done", job.JobKey)
 		return client.Vars(result), nil
 	}
 }
 
-// bounded keeps what is written, up to a bound.
-type bounded struct {
-	bytes.Buffer
-	left int // below zero: something is missing
+// limitedBuffer stores writes up to a limit and discards the rest.
+type limitedBuffer struct {
+	// buffer is not embedded, because io.Copy would bypass the limit through its ReadFrom.
+	buffer bytes.Buffer
+	left   int // remaining capacity in bytes; negative after an overflow
 }
 
-func (b *bounded) Write(p []byte) (int, error) {
+func (b *limitedBuffer) Write(p []byte) (int, error) {
 	if b.left >= len(p) {
 		b.left -= len(p)
-		return b.Buffer.Write(p)
+		return b.buffer.Write(p)
 	}
 	b.left = -1
 	return len(p), nil
@@ -129,5 +133,5 @@ func lastLine(text string) string {
 	if last := lines[len(lines)-1]; last != "" {
 		return last
 	}
-	return "it said nothing"
+	return "no error output"
 }

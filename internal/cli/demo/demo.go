@@ -16,20 +16,20 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// Options is what to show and where.
+// Options configures Run.
 type Options struct {
 	Cluster   *client.Client
-	Name      string // of the model's file
+	Name      string // file name of the model
 	Model     []byte
-	Variables map[string]any            // the instance is started with
-	Results   map[string]map[string]any // variables that a job type or a user task's element is completed with
+	Variables map[string]any            // start variables
+	Results   map[string]map[string]any // completion variables by job type or user task element ID
 	Out       io.Writer
-	Patience  time.Duration // to wait for the end of the instance; 0 stands for 30 s
-	Pace      time.Duration // that a job takes, so that eyes can follow
+	Timeout   time.Duration // for the instance to complete; 0 means 30 s
+	Pace      time.Duration // simulated duration of each job
 }
 
-// look is the time between two looks at the instance: short enough to seem at once, long enough to be few.
-const look = 100 * time.Millisecond
+// pollInterval is the time between progress updates.
+const pollInterval = 100 * time.Millisecond
 
 type demo struct {
 	cluster  *client.Client
@@ -38,16 +38,16 @@ type demo struct {
 	pace     time.Duration
 	failed   chan error
 
-	mu   sync.Mutex // what is printed comes from several goroutines
+	mu   sync.Mutex // guards out
 	out  io.Writer
-	seen map[client.ElementInstanceKey]string // the state that was printed
+	seen map[client.ElementInstanceKey]string // last printed state
 }
 
-// Run shows one instance from its start to its end and returns its key. The error says what the instance waits for if it
-// does not get there.
+// Run drives one instance to completion and returns its key. On timeout, the error lists its active elements and
+// incidents.
 func Run(ctx context.Context, o Options) (instance client.ProcessInstanceKey, err error) {
-	if o.Patience == 0 {
-		o.Patience = 30 * time.Second
+	if o.Timeout == 0 {
+		o.Timeout = 30 * time.Second
 	}
 	d := &demo{cluster: o.Cluster, results: o.Results, pace: o.Pace, out: o.Out, seen: map[client.ElementInstanceKey]string{}, failed: make(chan error, 1)}
 	if err := d.start(ctx, o); err != nil {
@@ -55,17 +55,17 @@ func Run(ctx context.Context, o Options) (instance client.ProcessInstanceKey, er
 	}
 	working, stop := context.WithCancel(ctx)
 	var workers sync.WaitGroup
-	for _, kind := range jobTypes(o.Model) {
-		workers.Go(func() { d.works(working, kind) })
+	for _, jobType := range jobTypes(o.Model) {
+		workers.Go(func() { d.runWorker(working, jobType) })
 	}
-	begun := time.Now()
-	err = d.follow(ctx, o.Patience)
+	startedAt := time.Now()
+	err = d.follow(ctx, o.Timeout)
 	stop()
 	workers.Wait()
 	if err != nil {
 		return d.instance, err
 	}
-	d.say("ended", "instance %s is completed, %d ms after its start", d.instance, time.Since(begun).Milliseconds())
+	d.printLine("finished", "instance %s completed in %d ms", d.instance, time.Since(startedAt).Milliseconds())
 	return d.instance, d.printVariables(ctx)
 }
 
@@ -80,37 +80,37 @@ func (d *demo) start(ctx context.Context, o Options) error {
 		if p == nil {
 			continue
 		}
-		d.say("deployed", "%s: process %q, version %d", o.Name, p.ProcessDefinitionID, p.ProcessDefinitionVersion)
+		d.printLine("deployed", "%s: process %q, version %d", o.Name, p.ProcessDefinitionID, p.ProcessDefinitionVersion)
 		started, err := d.cluster.CreateProcessInstance(ctx, client.ProcessInstanceCreationInstructionByKey{
 			ProcessDefinitionKey: p.ProcessDefinitionKey, Variables: client.Vars(o.Variables)})
 		if err != nil {
 			return err
 		}
 		d.instance = started.ProcessInstanceKey
-		d.say("started", "instance %s with %s", d.instance, compact(o.Variables))
+		d.printLine("started", "instance %s with %s", d.instance, compactJSON(o.Variables))
 		return nil
 	}
-	return fmt.Errorf("the deployment of %s was accepted and names no process", o.Name)
+	return fmt.Errorf("%s contains no process", o.Name)
 }
 
-// follow prints what is new until the instance ended.
-func (d *demo) follow(ctx context.Context, patience time.Duration) error {
-	timeUp := time.After(patience)
-	ticker := time.NewTicker(look)
+// follow prints progress and completes user tasks until the instance finishes.
+func (d *demo) follow(ctx context.Context, timeout time.Duration) error {
+	deadline := time.After(timeout)
+	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
 	for {
 		now, err := d.cluster.GetProcessInstance(ctx, d.instance)
 		if err != nil {
 			return err
 		}
-		if err := d.printMoves(ctx); err != nil {
+		if err := d.printStateChanges(ctx); err != nil {
 			return err
 		}
 		switch now.State {
 		case client.ProcessInstanceCompleted:
 			return nil
 		case client.ProcessInstanceTerminated:
-			return fmt.Errorf("instance %s was terminated by somebody else", d.instance)
+			return fmt.Errorf("instance %s was terminated", d.instance)
 		}
 		if err := d.completeUserTasks(ctx); err != nil {
 			return err
@@ -120,16 +120,16 @@ func (d *demo) follow(ctx context.Context, patience time.Duration) error {
 		case err := <-d.failed:
 			return err
 		case <-ctx.Done():
-			return errors.New("ended before the instance did")
-		case <-timeUp:
-			return d.stuck(ctx, patience)
+			return errors.New("interrupted before the instance completed")
+		case <-deadline:
+			return d.timeoutError(ctx, timeout)
 		}
 	}
 }
 
-func title(e client.ElementInstanceResult) string { return cmp.Or(e.ElementName, e.ElementID) }
+func displayName(e client.ElementInstanceResult) string { return cmp.Or(e.ElementName, e.ElementID) }
 
-// elements are the first hundred of the instance, without itself.
+// elements returns the first 100 element instances, excluding the process itself.
 func (d *demo) elements(ctx context.Context) ([]client.ElementInstanceResult, error) {
 	found, err := d.cluster.SearchElementInstances(ctx, client.ElementInstanceSearchQuery{
 		Page: client.Limit(100), Sort: []client.Sort[client.ElementInstanceSortField]{client.Asc(client.ElementInstanceSortByStartDate)},
@@ -141,11 +141,11 @@ func (d *demo) elements(ctx context.Context) ([]client.ElementInstanceResult, er
 	return slices.DeleteFunc(found.Items, func(e client.ElementInstanceResult) bool { return e.Type == client.ElementInstanceTypeProcess }), nil
 }
 
-var marks = map[client.ElementInstanceState]string{
+var stateSymbols = map[client.ElementInstanceState]string{
 	client.ElementInstanceActive: "→", client.ElementInstanceCompleted: "✓", client.ElementInstanceTerminated: "✗",
 }
 
-func (d *demo) printMoves(ctx context.Context) error {
+func (d *demo) printStateChanges(ctx context.Context) error {
 	elements, err := d.elements(ctx)
 	if err != nil {
 		return err
@@ -159,13 +159,13 @@ func (d *demo) printMoves(ctx context.Context) error {
 			continue
 		}
 		d.seen[e.ElementInstanceKey] = state
-		d.say("", "%s %-10s %s (%s)", marks[e.State], state, title(e), strings.ToLower(strings.ReplaceAll(string(e.Type), "_", " ")))
+		d.printLine("", "%s %-10s %s (%s)", stateSymbols[e.State], state, displayName(e), strings.ToLower(strings.ReplaceAll(string(e.Type), "_", " ")))
 	}
 	return nil
 }
 
-// stuck says what the instance waits for.
-func (d *demo) stuck(ctx context.Context, patience time.Duration) error {
+// timeoutError returns an error that lists the instance's active elements and incidents.
+func (d *demo) timeoutError(ctx context.Context, timeout time.Duration) error {
 	elements, err := d.elements(ctx)
 	if err != nil {
 		return err
@@ -173,10 +173,10 @@ func (d *demo) stuck(ctx context.Context, patience time.Duration) error {
 	var waiting []string
 	for _, e := range elements {
 		if e.State == client.ElementInstanceActive {
-			waiting = append(waiting, title(e))
+			waiting = append(waiting, displayName(e))
 		}
 	}
-	text := fmt.Sprintf("instance %s did not end within %v; it waits at %s", d.instance, patience, strings.Join(waiting, ", "))
+	text := fmt.Sprintf("instance %s did not complete within %v; active elements: %s", d.instance, timeout, strings.Join(waiting, ", "))
 	incidents, err := d.cluster.SearchProcessInstanceIncidents(ctx, d.instance, client.IncidentSearchQuery{Page: client.Limit(100)})
 	if err != nil {
 		return err
@@ -200,12 +200,12 @@ func (d *demo) printVariables(ctx context.Context) error {
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		all = append(all, name+" = "+string(values[name]))
 	}
-	d.say("variables", "%s", strings.Join(all, ", "))
+	d.printLine("variables", "%s", strings.Join(all, ", "))
 	return nil
 }
 
-func (d *demo) say(what, format string, args ...any) {
+func (d *demo) printLine(label, format string, args ...any) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	_, _ = fmt.Fprintf(d.out, "%-10s %s\n", what, fmt.Sprintf(format, args...))
+	_, _ = fmt.Fprintf(d.out, "%-10s %s\n", label, fmt.Sprintf(format, args...))
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/tutti-io/tutti/examples"
 )
 
-func server(t *testing.T) *client.Client {
+func startServer(t *testing.T) *client.Client {
 	t.Helper()
 	cluster, err := tutti.Open(tutti.Options{})
 	if err != nil {
@@ -38,25 +38,25 @@ func server(t *testing.T) *client.Client {
 	return c
 }
 
-func TestTheExamplesMoveToTheirEnd(t *testing.T) {
-	cluster := server(t)
+func TestExamplesRunToCompletion(t *testing.T) {
+	cluster := startServer(t)
 	for _, tc := range []struct {
 		name      string
 		variables map[string]any
 		results   map[string]map[string]any
-		want      []string // parts of what is printed, in this order
+		want      []string // substrings of the output, in order
 	}{
 		{
 			"order.bpmn", map[string]any{"orderId": "A-1"}, map[string]map[string]any{"check-stock": {"inStock": true}},
-			[]string{`process "order"`, "completed  Check stock (service task)", "completed  Order shipped", "is completed", `orderId = "A-1"`},
+			[]string{`process "order"`, "completed  Check stock (service task)", "completed  Order shipped", "completed in", `orderId = "A-1"`},
 		},
 		{
 			"order.bpmn", map[string]any{"orderId": "A-2"}, map[string]map[string]any{"check-stock": {"inStock": false}},
-			[]string{"completed  Tell the customer (service task)", "completed  Order declined", "is completed"},
+			[]string{"completed  Tell the customer (service task)", "completed  Order declined", "completed in"},
 		},
 		{
 			"expense.bpmn", map[string]any{"amount": 12}, nil,
-			[]string{`demo takes the task "Approve the expense"`, `completes "Approve the expense" with {"approved":true}`, "completed  Expense paid", "approved = true"},
+			[]string{`demo claims the task "Approve the expense"`, `completes "Approve the expense" with {"approved":true}`, "completed  Expense paid", "approved = true"},
 		},
 		{
 			"approval.bpmn", map[string]any{"orderId": "A-3", "amount": 1200}, map[string]map[string]any{"approve-order": {"approved": false}},
@@ -77,7 +77,7 @@ func TestTheExamplesMoveToTheirEnd(t *testing.T) {
 			for _, part := range tc.want {
 				_, after, found := strings.Cut(rest, part)
 				if !found {
-					t.Fatalf("%q is not there, or not in its place:\n%s", part, out.String())
+					t.Fatalf("%q is missing or out of order:\n%s", part, out.String())
 				}
 				rest = after
 			}
@@ -85,24 +85,24 @@ func TestTheExamplesMoveToTheirEnd(t *testing.T) {
 	}
 }
 
-func TestAnInstanceThatDoesNotEndSaysWhatItWaitsFor(t *testing.T) {
+func TestTimeoutReportsActiveElements(t *testing.T) {
 	model := []byte(`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="t">
   <process id="stuck" isExecutable="true">
     <startEvent id="s"/><sequenceFlow id="f" sourceRef="s" targetRef="work"/>
-    <serviceTask id="work" name="Nobody works this">
+    <serviceTask id="work" name="Blocked task">
       <extensionElements><zeebe:taskDefinition type="=missing"/></extensionElements>
     </serviceTask>
     <sequenceFlow id="g" sourceRef="work" targetRef="e"/><endEvent id="e"/>
   </process></definitions>`)
 	var out bytes.Buffer
-	_, err := Run(context.Background(), Options{Cluster: server(t), Name: "stuck.bpmn", Model: model, Out: &out, Patience: 300 * time.Millisecond})
-	if err == nil || !strings.Contains(err.Error(), "it waits at Nobody works this") || !strings.Contains(err.Error(), "incident at work") {
+	_, err := Run(context.Background(), Options{Cluster: startServer(t), Name: "stuck.bpmn", Model: model, Out: &out, Timeout: 300 * time.Millisecond})
+	if err == nil || !strings.Contains(err.Error(), "active elements: Blocked task") || !strings.Contains(err.Error(), "incident at work") {
 		t.Errorf("got %v\n%s", err, out.String())
 	}
 }
 
-func TestARefusedModelIsToldInTheServersWords(t *testing.T) {
-	_, err := Run(context.Background(), Options{Cluster: server(t), Name: "x.bpmn", Model: []byte("<nothing/>"), Out: &bytes.Buffer{}})
+func TestInvalidModelReturnsServerError(t *testing.T) {
+	_, err := Run(context.Background(), Options{Cluster: startServer(t), Name: "x.bpmn", Model: []byte("<nothing/>"), Out: &bytes.Buffer{}})
 	if err == nil || !strings.Contains(err.Error(), "400 INVALID_ARGUMENT") || !strings.Contains(err.Error(), "x.bpmn") {
 		t.Errorf("got %v", err)
 	}

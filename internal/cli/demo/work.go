@@ -13,7 +13,7 @@ import (
 	"github.com/tutti-io/tutti/internal/xmlread"
 )
 
-// jobTypes finds the types of the jobs that a model makes, in the order of the model.
+// jobTypes returns the distinct job types of a model in document order.
 func jobTypes(model []byte) []string {
 	var types []string
 	decoder := xml.NewDecoder(bytes.NewReader(xmlread.UTF8(model)))
@@ -34,20 +34,20 @@ func jobTypes(model []byte) []string {
 	}
 }
 
-// works is the worker for jobs of one type, until ctx ends.
-func (d *demo) works(ctx context.Context, kind string) {
-	result := d.results[kind]
+// runWorker completes jobs of one type until ctx is done.
+func (d *demo) runWorker(ctx context.Context, jobType string) {
+	result := d.results[jobType]
 	if result == nil {
 		result = map[string]any{}
 	}
-	worker := d.cluster.NewWorker(kind, func(ctx context.Context, job *client.Job) (client.Object, error) {
+	worker := d.cluster.NewWorker(jobType, func(ctx context.Context, job *client.Job) (client.Object, error) {
 		select {
 		case <-ctx.Done():
 			return client.Object{}, ctx.Err()
 		case <-time.After(d.pace):
 		}
 		if job.ProcessInstanceKey == d.instance {
-			d.say("worker", "job %s is done, with %s", job.Type, compact(result))
+			d.printLine("worker", "completed job %s with %s", job.Type, compactJSON(result))
 		}
 		return client.Vars(result), nil
 	}, client.WorkerName("demo"), client.OnJobError(func(_ *client.Job, err error) { d.fail(err) }))
@@ -56,7 +56,7 @@ func (d *demo) works(ctx context.Context, kind string) {
 	}
 }
 
-// fail ends the demo, if nothing else did.
+// fail aborts the demo. Only the first error is kept.
 func (d *demo) fail(err error) {
 	select {
 	case d.failed <- err:
@@ -64,7 +64,7 @@ func (d *demo) fail(err error) {
 	}
 }
 
-// completeUserTasks does what a person would: take the task, look at it, complete it.
+// completeUserTasks assigns and completes the instance's open user tasks.
 func (d *demo) completeUserTasks(ctx context.Context) error {
 	for task, err := range d.cluster.OpenTasks(ctx, client.UserTaskFilter{ProcessInstanceKey: d.instance}) {
 		if err != nil {
@@ -75,7 +75,7 @@ func (d *demo) completeUserTasks(ctx context.Context) error {
 			if err := d.cluster.Assign(ctx, task.UserTaskKey, "demo"); err != nil {
 				return err
 			}
-			d.say("person", "demo takes the task %q", name)
+			d.printLine("user", "demo claims the task %q", name)
 		}
 		result := d.results[task.ElementID]
 		if result == nil {
@@ -84,12 +84,12 @@ func (d *demo) completeUserTasks(ctx context.Context) error {
 		if err := d.cluster.CompleteTask(ctx, task.UserTaskKey, result); err != nil {
 			return err
 		}
-		d.say("person", "demo completes %q with %s", name, compact(result))
+		d.printLine("user", "demo completes %q with %s", name, compactJSON(result))
 	}
 	return nil
 }
 
-func compact(v any) string {
+func compactJSON(v any) string {
 	text, err := json.Marshal(v)
 	if err != nil {
 		return err.Error()

@@ -13,11 +13,10 @@ import (
 	"github.com/tutti-io/tutti/dmn"
 )
 
-// maxModel bounds a DMN file.
-const maxModel = 16 << 20
+const maxModelBytes = 16 << 20
 
 type dmnFlags struct {
-	world
+	contextFlags
 	decision string
 	trace    bool
 }
@@ -28,18 +27,17 @@ func dmnCommand() *cobra.Command {
 	eval := &cobra.Command{
 		Use:   "eval FILE",
 		Short: "Evaluate a decision of a DMN file and print its output as JSON",
-		Long: `Evaluate a decision of a DMN file, and those it requires, and print its output as JSON. With
---trace what was evaluated on the way is told on standard error: inputs, and the rules that
-held.`,
+		Long: `Evaluate a decision and its required decisions, and print the output as JSON. --trace prints the
+inputs and matched rules to standard error.`,
 		Example: `  tutti dmn eval discount.dmn --decision discount --vars order.json
   echo '{"amount": 120}' | tutti dmn eval discount.dmn --vars - --trace`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error { return f.eval(c, args[0]) },
 	}
 	eval.Flags().SortFlags = false
-	eval.Flags().StringVar(&f.decision, "decision", "", "id of the decision; without it the one that no other requires")
-	f.flags(eval)
-	eval.Flags().BoolVar(&f.trace, "trace", false, "tell what was evaluated on the way")
+	eval.Flags().StringVar(&f.decision, "decision", "", "decision ID (default: the only root decision)")
+	f.declare(eval)
+	eval.Flags().BoolVar(&f.trace, "trace", false, "print inputs and matched rules")
 	c.AddCommand(eval)
 	return c
 }
@@ -58,7 +56,7 @@ func (f *dmnFlags) eval(c *cobra.Command, path string) error {
 		return err
 	}
 	if f.decision == "" {
-		if f.decision, err = topDecision(model); err != nil {
+		if f.decision, err = rootDecision(model); err != nil {
 			return err
 		}
 	}
@@ -82,18 +80,18 @@ func readModel(path string) (*dmn.Requirements, error) {
 		return nil, fmt.Errorf("reading the decisions: %w", err)
 	}
 	defer file.Close()
-	text, err := io.ReadAll(io.LimitReader(file, maxModel+1))
+	text, err := io.ReadAll(io.LimitReader(file, maxModelBytes+1))
 	if err != nil {
 		return nil, fmt.Errorf("reading the decisions: %w", err)
 	}
-	if len(text) > maxModel {
-		return nil, fmt.Errorf("expected a file of at most %d bytes in %s", maxModel, path)
+	if len(text) > maxModelBytes {
+		return nil, fmt.Errorf("expected a file of at most %d bytes in %s", maxModelBytes, path)
 	}
 	return dmn.Parse(path, text)
 }
 
-// topDecision finds the decision that is meant when none is named: the only one that no other requires.
-func topDecision(model *dmn.Requirements) (string, error) {
+// rootDecision returns the ID of the only decision that no other decision requires.
+func rootDecision(model *dmn.Requirements) (string, error) {
 	required := map[string]bool{}
 	for _, d := range model.Decisions() {
 		for _, needed := range d.Requires() {
@@ -112,7 +110,7 @@ func topDecision(model *dmn.Requirements) (string, error) {
 	if len(top) == 0 {
 		return "", errors.New("the file has no decision that could be evaluated")
 	}
-	return "", fmt.Errorf("the file has several decisions that no other requires; name one with --decision: %s", strings.Join(top, ", "))
+	return "", fmt.Errorf("the file has several root decisions; select one with --decision: %s", strings.Join(top, ", "))
 }
 
 func traceDecisions(out io.Writer, evaluated []dmn.EvaluatedDecision) {

@@ -40,10 +40,10 @@ func TestFEEL(t *testing.T) {
 		"variables":        {args: []string{"--vars", file, "amount * 2"}, want: "240\n"},
 		"a unary test":     {args: []string{"--input", "120", "> 100"}, want: "true\n"},
 		"a missing one":    {args: []string{"nothing"}, want: "null\n"},
-		"not FEEL":         {args: []string{"1 +"}, fail: "cannot be read"},
+		"not FEEL":         {args: []string{"1 +"}, fail: "invalid expression"},
 		"no such file":     {args: []string{"--vars", file + "x", "1"}, fail: "no such file"},
 		"not an object":    {args: []string{"--vars", "-", "1"}, fail: "JSON"},
-		"no such zone":     {args: []string{"--zone", "Moon", "1"}, fail: "no time zone"},
+		"no such zone":     {args: []string{"--zone", "Moon", "1"}, fail: "unknown time zone"},
 		"not a time":       {args: []string{"--now", "soon", "1"}, fail: "--now"},
 		"not a JSON input": {args: []string{"--input", "{", "1"}, fail: "--input"},
 	} {

@@ -10,20 +10,20 @@ import (
 )
 
 type feelFlags struct {
-	world
+	contextFlags
 	input string
 }
 
 func feelCommand() *cobra.Command {
-	c := &cobra.Command{Use: "feel", Short: "Evaluate FEEL, the language of conditions and mappings"}
+	c := &cobra.Command{Use: "feel", Short: "Evaluate FEEL expressions"}
 	f := &feelFlags{}
 	eval := &cobra.Command{
 		Use:   "eval EXPRESSION",
 		Short: "Evaluate an expression and print its value as JSON",
-		Long: `Evaluate an expression and print its value as JSON. What made a part of it null is told on
-standard error. A leading "=", as models have it, is ignored.
+		Long: `Evaluate an expression and print its value as JSON. Warnings go to standard error. A leading "="
+is ignored.
 
-With --input the text is taken as the test of a decision table's cell, such as "> 100".`,
+With --input, the expression is a unary test, such as "> 100" in a decision table.`,
 		Example: `  tutti feel eval 'sum(for i in 1..3 return i * i)'
   tutti feel eval --vars order.json 'if amount > 100 then "manual" else "automatic"'
   echo '{"amount": 120}' | tutti feel eval --vars - 'amount * 1.19'
@@ -32,8 +32,8 @@ With --input the text is taken as the test of a decision table's cell, such as "
 		RunE: func(c *cobra.Command, args []string) error { return f.eval(c, args[0]) },
 	}
 	eval.Flags().SortFlags = false
-	f.flags(eval)
-	eval.Flags().StringVar(&f.input, "input", "", "take the text as a unary test of this JSON value")
+	f.declare(eval)
+	eval.Flags().StringVar(&f.input, "input", "", "evaluate a unary test against this JSON value")
 	c.AddCommand(eval)
 	return c
 }
@@ -61,7 +61,7 @@ func (f *feelFlags) eval(c *cobra.Command, text string) error {
 	}
 	expression, err := parse(text)
 	if err != nil {
-		return fmt.Errorf("the expression cannot be read: %w", err)
+		return fmt.Errorf("invalid expression: %w", err)
 	}
 	value, warnings, err := expression.Evaluate(vars, env)
 	for _, w := range warnings {

@@ -1,14 +1,5 @@
-// Package ignore tells which files of a folder are not to be deployed, by a file .c8ignore in it. That has a pattern a line, in the way of .gitignore:
-//
-//	# drafts, wherever they are
-//	draft-*.bpmn
-//	old/          a folder with all that is in it
-//	/local.dmn    only here, not in folders below
-//	tests/**/*.bpmn
-//	!draft-final.bpmn   but this one
-//
-// The last pattern that fits counts. Nothing below a folder that is left out comes back. Folders named node_modules or target are left out
-// unless a pattern says otherwise.
+// Package ignore reads .c8ignore files, which exclude paths from deployments and use .gitignore syntax.
+// Directories named node_modules or target are excluded unless a pattern includes them again.
 package ignore
 
 import (
@@ -17,88 +8,37 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
-	"strings"
+
+	"github.com/git-pkgs/gitignore"
 )
 
-// File is the name of the file with the patterns.
+// File is the name of the ignore file.
 const File = ".c8ignore"
 
-// Rules are the patterns of a folder.
+// Rules holds the ignore patterns of a directory.
 type Rules struct {
-	folder string
-	rules  []rule
+	dir     string
+	matcher *gitignore.Matcher
 }
 
-type rule struct {
-	fits    *regexp.Regexp
-	folders bool // it is for folders only
-	keep    bool // it takes back what an earlier one left out
-}
-
-// Read reads the rules of a folder. Without a file there are those that hold everywhere.
-func Read(folder string) (*Rules, error) {
-	text, err := os.ReadFile(filepath.Join(folder, File))
+// Read returns the default patterns plus those in dir's ignore file, if it exists. An invalid pattern is an error.
+func Read(dir string) (*Rules, error) {
+	path := filepath.Join(dir, File)
+	patterns, err := os.ReadFile(path)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("reading what to leave out: %w", err)
+		return nil, fmt.Errorf("reading the ignore file: %w", err)
 	}
-	r := &Rules{folder: folder}
-	for _, line := range append([]string{"node_modules/", "target/"}, strings.Split(string(text), "\n")...) {
-		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
-			r.rules = append(r.rules, parse(line))
-		}
+	matcher := gitignore.New("")
+	matcher.AddPatterns([]byte("node_modules/\ntarget/\n"), "")
+	matcher.AddPatternsWithSource(patterns, "", path)
+	if errs := matcher.Errors(); len(errs) > 0 {
+		return nil, errs[0]
 	}
-	return r, nil
+	return &Rules{dir: dir, matcher: matcher}, nil
 }
 
-// LeavesOut tells whether a file or folder is not to be deployed.
-func (r *Rules) LeavesOut(path string, isFolder bool) bool {
-	below, err := filepath.Rel(r.folder, path)
-	if err != nil || below == "." {
-		return false
-	}
-	below = filepath.ToSlash(below)
-	out := false
-	for _, rule := range r.rules {
-		if (isFolder || !rule.folders) && rule.fits.MatchString(below) {
-			out = !rule.keep
-		}
-	}
-	return out
-}
-
-func parse(pattern string) rule {
-	var r rule
-	pattern, r.keep = strings.CutPrefix(pattern, "!")
-	pattern, r.folders = strings.CutSuffix(pattern, "/")
-	anchored := strings.Contains(pattern, "/")
-	pattern = strings.TrimPrefix(pattern, "/")
-	var b strings.Builder
-	b.WriteString("^")
-	if !anchored {
-		b.WriteString("(.*/)?")
-	}
-	for pattern != "" {
-		n := 1
-		switch {
-		case strings.HasPrefix(pattern, "**/"):
-			b.WriteString("(.*/)?")
-			n = 3
-		case strings.HasPrefix(pattern, "**"):
-			b.WriteString(".*")
-			n = 2
-		case pattern[0] == '*':
-			b.WriteString("[^/]*")
-		case pattern[0] == '?':
-			b.WriteString("[^/]")
-		default:
-			if n = strings.IndexAny(pattern, "*?"); n < 0 {
-				n = len(pattern)
-			}
-			b.WriteString(regexp.QuoteMeta(pattern[:n]))
-		}
-		pattern = pattern[n:]
-	}
-	r.fits = regexp.MustCompile(b.String() + "$") // of quoted text and known parts, so it always compiles
-	return r
+// Excludes reports whether a path inside the directory is ignored.
+func (r *Rules) Excludes(path string, isDir bool) bool {
+	relative, err := filepath.Rel(r.dir, path)
+	return err == nil && relative != "." && r.matcher.MatchPath(filepath.ToSlash(relative), isDir)
 }

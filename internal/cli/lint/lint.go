@@ -1,8 +1,7 @@
-// Package lint finds what is legal in a model and yet seldom meant: ways that wait for ever, work that is done twice, errors that nobody catches. What a
-// cluster refuses to deploy is the business of package bpmn; only models that it takes come here.
+// Package lint warns about likely mistakes in valid models, such as deadlocks and uncaught errors. Packages bpmn and
+// dmn report the errors that prevent deployment.
 //
-// A rule is one value with its check and its explanation. The names are those of bpmnlint where a rule means the same. A rule says nothing where it is
-// not sure: one that cries wolf is worse than none.
+// Rules use bpmnlint's names where the meaning is the same. They prefer false negatives to false positives.
 package lint
 
 import (
@@ -14,16 +13,16 @@ import (
 	"github.com/tutti-io/tutti/bpmn"
 )
 
-// Rule is something that models should keep to.
+// Rule is a lint check with its documentation.
 type Rule struct {
 	Name  string `json:"name"`
-	Title string `json:"title"` // what it asks for, in a line
-	Why   string `json:"why"`   // what happens otherwise, and what to do
+	Title string `json:"title"` // one-line summary
+	Why   string `json:"why"`   // the consequence of a violation and how to fix it
 
-	check func(*checked) // nil if a parser reports the findings
+	check func(*pass) // nil if a parser reports the findings
 }
 
-// Finding is a place where a model does not keep to a rule.
+// Finding is a rule violation at a location in a model.
 type Finding struct {
 	File      string `json:"file"`
 	Line      int    `json:"line"`
@@ -32,26 +31,26 @@ type Finding struct {
 	Message   string `json:"message"`
 }
 
-// String says it in a line.
+// String formats the finding as "file:line: element: message (rule)".
 func (f Finding) String() string {
 	return fmt.Sprintf("%s:%d: %s: %s (%s)", f.File, f.Line, f.ElementID, f.Message, f.Rule)
 }
 
-// checked is a process while it is looked at.
-type checked struct {
+// pass collects the findings of one rule for one process.
+type pass struct {
 	*bpmn.Process
-	file   string
-	beside map[string]bool // ids of all processes of the files
-	rule   string
-	found  []Finding
+	file       string
+	processIDs map[string]bool // IDs of the processes in all linted files
+	rule       string
+	findings   []Finding
 }
 
-func (c *checked) add(e *bpmn.Element, format string, args ...any) {
-	c.found = append(c.found, Finding{c.file, e.Line, e.ID, c.rule, fmt.Sprintf(format, args...)})
+func (c *pass) report(e *bpmn.Element, format string, args ...any) {
+	c.findings = append(c.findings, Finding{c.file, e.Line, e.ID, c.rule, fmt.Sprintf(format, args...)})
 }
 
-// nodes are the elements that flows lead through: not the process itself, and of an activity that is carried out many times the whole.
-func (c *checked) nodes() (list []*bpmn.Element) {
+// flowNodes returns the process's flow nodes. A multi-instance activity is represented by its body.
+func (c *pass) flowNodes() (list []*bpmn.Element) {
 	for _, e := range c.Elements {
 		if e.Scope != nil && e.Scope.Type != bpmn.MultiInstanceBody && e.Type != bpmn.AdHocInnerInstance {
 			list = append(list, e)
@@ -60,22 +59,22 @@ func (c *checked) nodes() (list []*bpmn.Element) {
 	return list
 }
 
-// Find looks through models that belong together. Rules that are left out are not looked at.
-func Find(models []*bpmn.Definitions, leftOut []string) (found []Finding) {
-	beside := map[string]bool{}
+// Find lints a set of related BPMN models with all rules except the skipped ones.
+func Find(models []*bpmn.Definitions, skipped []string) (found []Finding) {
+	processIDs := map[string]bool{}
 	for _, m := range models {
 		for _, p := range m.Processes {
-			beside[p.ID] = true
+			processIDs[p.ID] = true
 		}
 	}
 	for _, m := range models {
-		found = append(found, findIgnoredExtensions(m, leftOut)...)
+		found = append(found, findIgnoredExtensions(m, skipped)...)
 		for _, p := range m.Processes {
 			for _, rule := range Rules {
-				if rule.check != nil && !slices.Contains(leftOut, rule.Name) {
-					c := &checked{Process: p, file: m.File, beside: beside, rule: rule.Name}
+				if rule.check != nil && !slices.Contains(skipped, rule.Name) {
+					c := &pass{Process: p, file: m.File, processIDs: processIDs, rule: rule.Name}
 					rule.check(c)
-					found = append(found, c.found...)
+					found = append(found, c.findings...)
 				}
 			}
 		}
@@ -84,8 +83,8 @@ func Find(models []*bpmn.Definitions, leftOut []string) (found []Finding) {
 	return found
 }
 
-// Named finds a rule, or returns nil.
-func Named(name string) *Rule {
+// RuleByName returns the named rule, or nil.
+func RuleByName(name string) *Rule {
 	for i := range Rules {
 		if Rules[i].Name == name {
 			return &Rules[i]

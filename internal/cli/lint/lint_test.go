@@ -12,11 +12,10 @@ import (
 	"github.com/tutti-io/tutti/internal/cli/lint"
 )
 
-// TestRules draws processes in words, a line for each element or path, and lists what is found. "exclusive x" is a gateway, "a > x > b" are flows, and
-// "x ? b" is one with a condition, beside which the others are the default. go test ./internal/cli/lint -rewrite writes the findings anew.
+// TestRules lints the processes in testdata/rules.txt. Use -rewrite to update the expected findings.
 func TestRules(t *testing.T) {
 	datadriven.RunTest(t, "testdata/rules.txt", func(t *testing.T, d *datadriven.TestData) string {
-		model, err := bpmn.Parse("model", []byte(drawn(d.Input)), bpmn.Options{})
+		model, err := bpmn.Parse("model", []byte(buildModel(d.Input)), bpmn.Options{})
 		if err != nil {
 			return err.Error()
 		}
@@ -31,8 +30,8 @@ func TestRules(t *testing.T) {
 	})
 }
 
-// kinds of elements, by the first word of a line.
-var kinds = map[string]string{
+// elementTemplates maps the keywords of the test notation to XML.
+var elementTemplates = map[string]string{
 	"start": "<startEvent id=%q/>", "end": "<endEvent id=%q/>", "task": "<manualTask id=%q/>", "exclusive": "<exclusiveGateway id=%q default=\"\"/>", "parallel": "<parallelGateway id=%q/>",
 	"terminate": "<endEvent id=%q><terminateEventDefinition/></endEvent>", "error": "<endEvent id=%q><errorEventDefinition errorRef=\"gone\"/></endEvent>",
 	"wait":   "<intermediateCatchEvent id=%q><timerEventDefinition><timeDuration>PT1H</timeDuration></timerEventDefinition></intermediateCatchEvent>",
@@ -42,7 +41,9 @@ var kinds = map[string]string{
 	"catches": "<boundaryEvent id=\"caught\" attachedToRef=%q><errorEventDefinition errorRef=\"gone\"/></boundaryEvent>",
 }
 
-func drawn(text string) string {
+// buildModel converts the test notation to BPMN: "exclusive x" declares a gateway, "a > x > b" declares sequence flows,
+// and "x ? b" declares a conditional flow, which makes a plain flow from x the default.
+func buildModel(text string) string {
 	var body strings.Builder
 	flows, defaults := 0, []string{}
 	for _, line := range strings.Split(text, "\n") {
@@ -51,7 +52,7 @@ func drawn(text string) string {
 		case len(words) == 1: // closes a scope
 			body.WriteString("</subProcess>")
 		case len(words) == 2:
-			fmt.Fprintf(&body, kinds[words[0]], words[1])
+			fmt.Fprintf(&body, elementTemplates[words[0]], words[1])
 		}
 		for i := 2; i < len(words); i += 2 {
 			flows++
@@ -72,15 +73,14 @@ func drawn(text string) string {
 
 func TestEveryRuleIsExplained(t *testing.T) {
 	for _, rule := range lint.Rules {
-		if rule.Title == "" || rule.Why == "" || lint.Named(rule.Name).Title != rule.Title {
+		if rule.Title == "" || rule.Why == "" || lint.RuleByName(rule.Name).Title != rule.Title {
 			t.Errorf("%s is not explained", rule.Name)
 		}
 	}
 }
 
-// TestLeavingARuleOut checks names with the rule and without it, and calls to processes that are in no file.
-func TestLeavingARuleOut(t *testing.T) {
-	text := drawn("start s\ncall c\nend e\ns > c > e")
+func TestSkippedRulesReportNothing(t *testing.T) {
+	text := buildModel("start s\ncall c\nend e\ns > c > e")
 	one, err := bpmn.Parse("one", []byte(text), bpmn.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -90,9 +90,9 @@ func TestLeavingARuleOut(t *testing.T) {
 		t.Fatal(err)
 	}
 	if found := lint.Find([]*bpmn.Definitions{one}, nil); len(found) != 1 || found[0].Rule != "label-required" {
-		t.Errorf("%v, want that the call has no name", found)
+		t.Errorf("got %v, want one label-required finding", found)
 	}
 	if found := lint.Find([]*bpmn.Definitions{one, two}, []string{"label-required"}); len(found) != 2 || found[0].Rule != "missing-process" {
-		t.Errorf("%v, want that both call a process which is not there", found)
+		t.Errorf("got %v, want two missing-process findings", found)
 	}
 }

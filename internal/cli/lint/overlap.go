@@ -17,22 +17,22 @@ const maxOverlapTrials = 5000
 var conditionToken = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|[\pL_][\pL\d_]*(?:\.[\pL_][\pL\d_]*)*|\d+(?:\.\d+)?`)
 
 // overlappingConditions reports each exclusive gateway for which it finds values that make two conditions true.
-func overlappingConditions(c *checked) {
-	for _, gateway := range c.nodes() {
+func overlappingConditions(c *pass) {
+	for _, gateway := range c.flowNodes() {
 		if gateway.Type == bpmn.ExclusiveGateway {
 			reportFirstOverlap(c, gateway)
 		}
 	}
 }
 
-func reportFirstOverlap(c *checked, gateway *bpmn.Element) {
+func reportFirstOverlap(c *pass, gateway *bpmn.Element) {
 	flows := slices.DeleteFunc(slices.Clone(gateway.Outgoing), func(f *bpmn.Flow) bool {
 		return f == gateway.Default || f.Condition == nil || f.Condition.Parsed == nil
 	})
 	for i, a := range flows {
 		for _, b := range flows[i+1:] {
 			if example, found := findOverlap(a.Condition.Parsed, b.Condition.Parsed); found {
-				c.add(gateway, "the conditions of %s and %s are both true for %s", a.ID, b.ID, example.AppendJSON(nil))
+				c.report(gateway, "the conditions of %s and %s are both true for %s", a.ID, b.ID, example.AppendJSON(nil))
 				return
 			}
 		}

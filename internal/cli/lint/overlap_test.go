@@ -22,7 +22,7 @@ func TestOverlappingConditions(t *testing.T) {
 		{`approved`, `rejected`, ""},
 	} {
 		xml := strings.NewReplacer(">=a<", ">="+html.EscapeString(c.first)+"<", ">=b<", ">="+html.EscapeString(c.second)+"<").
-			Replace(drawn("start s\nexclusive g\nend a\nend b\nend c\ns > g\ng ? a\ng ? b\ng > c"))
+			Replace(buildModel("start s\nexclusive g\nend a\nend b\nend c\ns > g\ng ? a\ng ? b\ng > c"))
 		model, err := bpmn.Parse("model", []byte(xml), bpmn.Options{})
 		if err != nil {
 			t.Fatal(err)

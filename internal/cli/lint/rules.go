@@ -6,28 +6,28 @@ import (
 	"github.com/tutti-io/tutti/bpmn"
 )
 
-// Rules are all there are, those first that save the most trouble.
+// Rules lists all rules, most important first.
 var Rules = []Rule{{
 	Name: "deadlock", Title: "A parallel gateway must not wait for a branch that was not taken",
-	Why: `An exclusive gateway takes one of its ways. Where two of them lead into a parallel gateway, that one waits for both, and so for ever:
-the instance never ends, and no incident says so.
+	Why: `An exclusive gateway takes only one outgoing sequence flow. A parallel gateway that joins two of
+those branches waits forever: the instance never completes and no incident is created.
 
-Join the ways of an exclusive gateway with an exclusive gateway, or let them lead into the next element together.`,
-	check: deadlock,
+Merge the branches with an exclusive gateway, or connect them directly to the next element.`,
+	check: checkDeadlock,
 }, {
-	Name: "fake-join", Title: "Branches that run at the same time are joined before something is done once",
-	Why: `A parallel gateway starts all its branches. Where two of them lead into a task, an event or an exclusive gateway, nothing waits for the
-other: what comes then is done once for each branch, the mail sent twice.
+	Name: "fake-join", Title: "Parallel branches are joined by a gateway",
+	Why: `If parallel branches merge at a task, an event or an exclusive gateway, they are not
+synchronized. All following elements run once per branch, so an email may be sent twice.
 
-Put a parallel gateway where the branches come together. If doing it twice is what you want, leave this rule out with --skip fake-join.`,
-	check: fakeJoin,
+Join the branches with a parallel gateway. If this is intended, use --skip fake-join.`,
+	check: checkFakeJoin,
 }, {
-	Name: "default-flow", Title: "A gateway that decides has a way for everything else",
-	Why: `When none of its conditions is true, an exclusive or inclusive gateway does not know where to go, and there is an incident. That happens on the
-day on which a variable has a value that nobody thought of, or none.
+	Name: "default-flow", Title: "A conditional gateway has a default flow",
+	Why: `If no condition of an exclusive or inclusive gateway is true, the engine creates an incident.
+This typically happens when a variable is missing or has an unexpected value.
 
-Make one of the flows the default flow. Its condition is not looked at.`,
-	check: defaultFlow,
+Mark one sequence flow as the default flow. Its condition is ignored.`,
+	check: checkDefaultFlow,
 }, {
 	Name: "overlapping-conditions", Title: "At most one condition of an exclusive gateway is true",
 	Why: `If several conditions are true, the order of the sequence flows in the file decides, and the diagram does
@@ -36,77 +36,79 @@ not show that order. Tutti takes the last such flow, as Camunda 8 does, or the f
 Make the conditions exclude each other, for example "x > 10" and "x > 5 and x <= 10".`,
 	check: overlappingConditions,
 }, {
-	Name: "uncaught-error", Title: "An error that an end event throws is caught somewhere",
-	Why: `An error goes from scope to scope until a boundary event or an event sub-process catches its code. Where none does, there is an incident at
-the end event, and the instance does not end.
+	Name: "uncaught-error", Title: "Every error thrown by an end event is caught",
+	Why: `An error propagates outward until a boundary event or an event sub-process catches its code. An
+uncaught error creates an incident at the end event.
 
-Catch it around the sub-process that it ends, or end with a none end event. An error that is meant for the process which calls this one is fine: that one has to
-catch it at its call activity.`,
-	check: uncaughtError,
+Catch the error on an enclosing sub-process, or use a none end event. Ignore this warning if a
+calling process catches the error at its call activity.`,
+	check: checkUncaughtError,
 }, ignoredExtension, unquotedWord, {
 	Name: "no-disconnected", Title: "Every element can be reached",
-	Why: `No way leads from a start event to this element, so it never runs. Mostly a sequence flow was forgotten, or ends on another
-element than it seems to.`,
-	check: disconnected,
+	Why: `No path leads from a start event to this element, so it never runs. Usually a sequence flow is
+missing or connected to the wrong element.`,
+	check: checkDisconnected,
 }, {
-	Name: "missing-process", Title: "A process that is called is among the files",
-	Why: `A call activity calls the process by its id. If there is none by the time that an instance comes there, there is an incident.
+	Name: "missing-process", Title: "Every called process is in the linted files",
+	Why: `A call activity creates an incident if the called process is not deployed.
 
-Check the id, or leave this rule out with --skip missing-process when the other process is deployed by somebody else. It looks only where several files are
-checked together.`,
-	check: missingProcess,
+Check the process ID, or use --skip missing-process if that process is deployed separately. This
+rule applies only when several processes are linted together.`,
+	check: checkMissingProcess,
 }, {
-	Name: "zeebe-user-task", Title: "Work for a person is in the list of tasks",
-	Why: `A user task without <zeebe:userTask/> among its extension elements is a job, as older models have it: a program of yours has to take jobs of
-the type io.camunda.zeebe:userTask and show them to people. No list of tasks has it, and nobody can claim it.
+	Name: "zeebe-user-task", Title: "User tasks have <zeebe:userTask/>",
+	Why: `A user task without the <zeebe:userTask/> extension creates a job of type
+io.camunda.zeebe:userTask. It does not appear in the task list and cannot be assigned.
 
-Add <zeebe:userTask/>, which modelers call "Camunda user task", or leave this rule out with --skip zeebe-user-task if you have such a program.`,
-	check: listed,
+Add <zeebe:userTask/> ("Camunda user task" in modelers), or use --skip zeebe-user-task if your
+own worker handles these jobs.`,
+	check: checkZeebeUserTask,
 }, {
 	Name: "superfluous-gateway", Title: "A gateway splits or joins",
-	Why:   `A gateway with one way in and one way out does nothing but make the reader look for a decision.`,
-	check: superfluousGateway,
+	Why: `A gateway with one incoming and one outgoing sequence flow neither splits nor joins, which
+misleads readers. Remove it.`,
+	check: checkSuperfluousGateway,
 }, {
 	Name: "no-implicit-end", Title: "A path ends with an end event",
-	Why: `A path that just stops at a task ends there, which is legal. The reader wonders whether something was forgotten, and so will you: the history
-shows no end event by which finished instances can be told apart.`,
-	check: implicitEnd,
+	Why: `A path may end without an end event, but the model then looks incomplete, and the history does
+not show the outcome of the instance. Add an end event.`,
+	check: checkImplicitEnd,
 }, {
-	Name: "label-required", Title: "What people read has a name",
-	Why: `Tasks and gateways that decide are what people talk about: in the list of tasks, in incidents, on the page of an instance. Without a name they see an
-id there.`,
-	check: label,
+	Name: "label-required", Title: "Activities and conditional gateways have names",
+	Why: `Names appear in the task list, in incidents and on instance pages. Without a name, users see
+only the element ID.`,
+	check: checkLabel,
 }}
 
-func defaultFlow(c *checked) {
-	for _, e := range c.nodes() {
+func checkDefaultFlow(c *pass) {
+	for _, e := range c.flowNodes() {
 		if e.Type != bpmn.ExclusiveGateway && e.Type != bpmn.InclusiveGateway || len(e.Outgoing) < 2 || e.Default != nil {
 			continue
 		}
-		free := false
+		hasUnconditional := false
 		for _, f := range e.Outgoing {
-			free = free || f.Condition == nil
+			hasUnconditional = hasUnconditional || f.Condition == nil
 		}
-		if !free {
-			c.add(e, "has no default flow: when no condition is true, there is an incident")
+		if !hasUnconditional {
+			c.report(e, "has no default flow: an incident is created if no condition is true")
 		}
 	}
 }
 
-func uncaughtError(c *checked) {
-	for _, e := range c.nodes() {
+func checkUncaughtError(c *pass) {
+	for _, e := range c.flowNodes() {
 		if e.Type != bpmn.EndEvent || e.Event != bpmn.ErrorEvent || !e.Error.Code.Static {
 			continue
 		}
-		if !caught(e) {
-			c.add(e, "throws the error %q, which nothing in this process catches", e.Error.Code.Source)
+		if !isErrorCaught(e) {
+			c.report(e, "throws error %q, which this process does not catch", e.Error.Code.Source)
 		}
 	}
 }
 
-func caught(e *bpmn.Element) bool {
-	catches := func(by *bpmn.Element) bool {
-		return by != nil && by.Event == bpmn.ErrorEvent && (by.Error.CatchesAll() || by.Error.Code.Source == e.Error.Code.Source)
+func isErrorCaught(e *bpmn.Element) bool {
+	catches := func(via *bpmn.Element) bool {
+		return via != nil && via.Event == bpmn.ErrorEvent && (via.Error.CatchesAll() || via.Error.Code.Source == e.Error.Code.Source)
 	}
 	for scope := e.Scope; scope != nil; scope = scope.Scope {
 		for _, sub := range scope.EventSubProcesses {
@@ -123,38 +125,38 @@ func caught(e *bpmn.Element) bool {
 	return false
 }
 
-func missingProcess(c *checked) {
-	if len(c.beside) < 2 {
+func checkMissingProcess(c *pass) {
+	if len(c.processIDs) < 2 {
 		return
 	}
 	for _, e := range c.Elements {
-		if e.Called != nil && e.Called.ProcessID.Static && !c.beside[e.Called.ProcessID.Source] {
-			c.add(e, "calls the process %q, which is in none of the files", e.Called.ProcessID.Source)
+		if e.Called != nil && e.Called.ProcessID.Static && !c.processIDs[e.Called.ProcessID.Source] {
+			c.report(e, "calls process %q, which is not in the linted files", e.Called.ProcessID.Source)
 		}
 	}
 }
 
-func listed(c *checked) {
+func checkZeebeUserTask(c *pass) {
 	for _, e := range c.Elements {
 		if e.UserTask != nil && !e.UserTask.Native {
-			c.add(e, "is a job and in no list of tasks, as it has no <zeebe:userTask/>")
+			c.report(e, "has no <zeebe:userTask/>, so it creates a job and is not in the task list")
 		}
 	}
 }
 
-func superfluousGateway(c *checked) {
-	for _, e := range c.nodes() {
+func checkSuperfluousGateway(c *pass) {
+	for _, e := range c.flowNodes() {
 		if e.Type.IsGateway() && len(e.Incoming) == 1 && len(e.Outgoing) == 1 {
-			c.add(e, "has one way in and one way out")
+			c.report(e, "has only one incoming and one outgoing sequence flow")
 		}
 	}
 }
 
-func implicitEnd(c *checked) {
-	for _, e := range c.nodes() {
+func checkImplicitEnd(c *pass) {
+	for _, e := range c.flowNodes() {
 		ends := e.Type == bpmn.EndEvent || e.Type == bpmn.EventSubProcess || e.ForCompensation || e.Link != nil || e.Handler != nil || inAdHoc(e)
 		if len(e.Outgoing) == 0 && !ends {
-			c.add(e, "is where the path stops, without an end event")
+			c.report(e, "ends a path without an end event")
 		}
 	}
 }
@@ -163,15 +165,15 @@ func inAdHoc(e *bpmn.Element) bool {
 	return e.Scope.Type == bpmn.AdHocSubProcess || e.Scope.Type == bpmn.AdHocInnerInstance
 }
 
-func label(c *checked) {
-	for _, e := range c.nodes() {
+func checkLabel(c *pass) {
+	for _, e := range c.flowNodes() {
 		name := e.Name
 		if e.Inner != nil && name == "" {
 			name = e.Inner.Name
 		}
 		decides := (e.Type == bpmn.ExclusiveGateway || e.Type == bpmn.InclusiveGateway) && len(e.Outgoing) > 1
 		if (e.Type.IsActivity() || decides) && strings.TrimSpace(name) == "" {
-			c.add(e, "has no name")
+			c.report(e, "has no name")
 		}
 	}
 }

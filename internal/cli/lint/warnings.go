@@ -23,8 +23,8 @@ matches the text, and it matches every missing input.
 Put the word in double quotes. If it is a variable, declare it as input data in the DMN file.`,
 }
 
-func findIgnoredExtensions(model *bpmn.Definitions, leftOut []string) (found []Finding) {
-	if slices.Contains(leftOut, ignoredExtension.Name) {
+func findIgnoredExtensions(model *bpmn.Definitions, skipped []string) (found []Finding) {
+	if slices.Contains(skipped, ignoredExtension.Name) {
 		return nil
 	}
 	for _, w := range model.Warnings {
@@ -33,9 +33,9 @@ func findIgnoredExtensions(model *bpmn.Definitions, leftOut []string) (found []F
 	return found
 }
 
-// FindInDecisions returns the findings in DMN files, except those of the rules in leftOut.
-func FindInDecisions(models []*dmn.Requirements, leftOut []string) (found []Finding) {
-	if slices.Contains(leftOut, unquotedWord.Name) {
+// FindInDecisions returns the findings in DMN files, except those of skipped rules.
+func FindInDecisions(models []*dmn.Requirements, skipped []string) (found []Finding) {
+	if slices.Contains(skipped, unquotedWord.Name) {
 		return nil
 	}
 	for _, model := range models {

@@ -31,7 +31,7 @@ func TestUnquotedWord(t *testing.T) {
 }
 
 func TestIgnoredExtension(t *testing.T) {
-	text := strings.Replace(drawn("start s\nperson p\nend e\ns > p > e"), "<zeebe:", "<zeebe:typo/><zeebe:", 1)
+	text := strings.Replace(buildModel("start s\nperson p\nend e\ns > p > e"), "<zeebe:", "<zeebe:typo/><zeebe:", 1)
 	model, err := bpmn.Parse("m", []byte(text), bpmn.Options{})
 	if err != nil {
 		t.Fatal(err)

@@ -1,10 +1,10 @@
-// Package profile keeps clusters under names, so that somebody who works with several says which one and not where it is and who they are
-// there. They stand in one file, profiles.json in the person's own configuration folder, which nobody else may read: a file that others can is refused.
+// Package profile stores named connection profiles: a cluster address with credentials.
 //
-// A profile speaks for itself: with one chosen, the variables of the environment that name another cluster or another user are not looked at, so that no
-// password goes to a place it is not for. Those that only say how to connect (time limits, certificates, logs) still count.
+// Profiles are saved in profiles.json in the user configuration directory. Open rejects a file that other users can
+// access. A secret is either stored in the file or read from a command, such as a password manager, on each use.
 //
-// A password or a client's secret lies in the file, or comes from a command such as a password manager's each time. Nothing here prints one.
+// A profile hides all environment variables that set an address or credentials, so that credentials never go to the
+// wrong cluster. Variables for timeouts, certificates and logging still apply.
 package profile
 
 import (
@@ -25,7 +25,7 @@ import (
 	"time"
 )
 
-// Profile is a cluster and who asks it.
+// Profile holds the address of a cluster and the credentials for it.
 type Profile struct {
 	Address       string `json:"address"`
 	Tenant        string `json:"tenant,omitempty"`
@@ -34,35 +34,35 @@ type Profile struct {
 	TokenURL      string `json:"tokenUrl,omitempty"`
 	Audience      string `json:"audience,omitempty"`
 	Scope         string `json:"scope,omitempty"`
-	Secret        Secret `json:"secret,omitempty"`        // the password, or the client's secret
-	SecretCommand string `json:"secretCommand,omitempty"` // prints it instead
+	Secret        Secret `json:"secret,omitempty"`        // password or client secret
+	SecretCommand string `json:"secretCommand,omitempty"` // shell command that prints the secret
 }
 
-// Secret is a text that no format verb prints.
+// Secret is a string that is redacted when formatted.
 type Secret string
 
-// Format keeps the text to itself.
+// Format implements fmt.Formatter by writing a placeholder.
 func (Secret) Format(f fmt.State, _ rune) { _, _ = f.Write([]byte("(secret)")) }
 
-// Who tells who asks, in a word.
-func (p Profile) Who() string { return cmp.Or(p.Username, p.ClientID) }
+// Principal returns the username or client ID.
+func (p Profile) Principal() string { return cmp.Or(p.Username, p.ClientID) }
 
-// Store is the file with all profiles.
+// Store is the profiles file. Its methods save each change immediately.
 type Store struct {
 	path string
 
-	Current  string             `json:"current,omitempty"` // the one that is used where none is named
+	Current  string             `json:"current,omitempty"` // name of the default profile
 	Profiles map[string]Profile `json:"profiles"`
 }
 
-// Open reads a file; an empty path is the person's own. Where there is none yet, there are no profiles.
+// Open reads the profiles file at path, or at the default location if path is empty. A missing file is an empty store.
 func Open(path string) (*Store, error) {
 	if path == "" {
-		own, err := os.UserConfigDir()
+		configDir, err := os.UserConfigDir()
 		if err != nil {
-			return &Store{}, nil // somebody without a home has no profiles
+			return &Store{}, nil // no home directory
 		}
-		path = filepath.Join(own, "tutti", "profiles.json")
+		path = filepath.Join(configDir, "tutti", "profiles.json")
 	}
 	s := &Store{path: path}
 	info, err := os.Stat(s.path)
@@ -73,34 +73,34 @@ func Open(path string) (*Store, error) {
 		return nil, fmt.Errorf("reading the profiles: %w", err)
 	}
 	if runtime.GOOS != "windows" && info.Mode().Perm()&0o077 != 0 {
-		return nil, fmt.Errorf("expected that only you can read %s, found the mode %04o: chmod 600 mends it", s.path, info.Mode().Perm())
+		return nil, fmt.Errorf("%s is accessible to other users (mode %04o): fix it with chmod 600", s.path, info.Mode().Perm())
 	}
 	text, err := os.ReadFile(s.path)
 	if err != nil {
 		return nil, fmt.Errorf("reading the profiles: %w", err)
 	}
 	if err := json.Unmarshal(text, s); err != nil {
-		return nil, fmt.Errorf("%s holds no profiles that can be read (%w): mend it, or remove it and add them anew", s.path, err)
+		return nil, fmt.Errorf("invalid profiles file %s (%w): fix it, or delete it and add the profiles again", s.path, err)
 	}
 	return s, nil
 }
 
-// Names are those of all profiles, sorted.
+// Names returns the sorted profile names.
 func (s *Store) Names() []string { return slices.Sorted(maps.Keys(s.Profiles)) }
 
-// Get finds a profile, or says which there are.
+// Get returns the named profile, or an error that lists the available names.
 func (s *Store) Get(name string) (Profile, error) {
 	p, ok := s.Profiles[name]
 	switch {
 	case ok:
 		return p, nil
 	case len(s.Profiles) == 0:
-		return p, fmt.Errorf("there is no profile %q, and no other: \"tutti profile add\" makes one", name)
+		return p, fmt.Errorf(`profile %q not found: create it with "tutti profile add"`, name)
 	}
-	return p, fmt.Errorf("there is no profile %q: known are %s", name, strings.Join(s.Names(), ", "))
+	return p, fmt.Errorf("profile %q not found; available profiles: %s", name, strings.Join(s.Names(), ", "))
 }
 
-// Put adds a profile, or replaces the one of that name. The first is the one that is used.
+// Put adds or replaces a profile, and makes it current if no profile is.
 func (s *Store) Put(name string, p Profile) error {
 	if s.Profiles == nil {
 		s.Profiles = map[string]Profile{}
@@ -110,7 +110,7 @@ func (s *Store) Put(name string, p Profile) error {
 	return s.save()
 }
 
-// Use makes a profile the one that is used where none is named; with an empty name none is.
+// Use sets the current profile. An empty name unsets it.
 func (s *Store) Use(name string) error {
 	if name != "" {
 		if _, err := s.Get(name); err != nil {
@@ -121,7 +121,7 @@ func (s *Store) Use(name string) error {
 	return s.save()
 }
 
-// Remove forgets a profile.
+// Remove deletes a profile.
 func (s *Store) Remove(name string) error {
 	if _, err := s.Get(name); err != nil {
 		return err
@@ -133,41 +133,41 @@ func (s *Store) Remove(name string) error {
 	return s.save()
 }
 
-// save writes the file so that it is the old one or the new one, whatever happens.
+// save replaces the file atomically.
 func (s *Store) save() error {
 	if s.path == "" {
-		return errors.New("there is no folder for your configuration: set HOME, or TUTTI_PROFILES to a file")
+		return errors.New("no user configuration directory: set HOME, or set TUTTI_PROFILES to a file path")
 	}
 	text, err := json.MarshalIndent(s, "", "  ")
 	if err != nil {
 		return err
 	}
 	if err := os.MkdirAll(filepath.Dir(s.path), 0o700); err != nil {
-		return fmt.Errorf("keeping the profiles: %w", err)
+		return fmt.Errorf("saving the profiles: %w", err)
 	}
-	f, err := os.CreateTemp(filepath.Dir(s.path), "profiles-*") // for its owner alone, as os.CreateTemp has it
+	f, err := os.CreateTemp(filepath.Dir(s.path), "profiles-*") // mode 0600
 	if err != nil {
-		return fmt.Errorf("keeping the profiles: %w", err)
+		return fmt.Errorf("saving the profiles: %w", err)
 	}
 	_, err = f.Write(append(text, '\n'))
 	if err = errors.Join(err, f.Close()); err == nil {
 		err = os.Rename(f.Name(), s.path)
 	}
 	if err != nil {
-		return errors.Join(fmt.Errorf("keeping the profiles: %w", err), os.Remove(f.Name()))
+		return errors.Join(fmt.Errorf("saving the profiles: %w", err), os.Remove(f.Name()))
 	}
 	return nil
 }
 
-// patience is how long a command may take to print a secret: somebody may have to unlock something.
-const patience = 2 * time.Minute
+// secretCommandTimeout leaves time for the user to unlock a password manager.
+const secretCommandTimeout = 2 * time.Minute
 
-// secret is the profile's secret, wherever it is kept.
-func (p Profile) secret(ctx context.Context) (string, error) {
+// resolveSecret returns the stored secret or the first line that SecretCommand prints.
+func (p Profile) resolveSecret(ctx context.Context) (string, error) {
 	if p.SecretCommand == "" {
 		return string(p.Secret), nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, secretCommandTimeout)
 	defer cancel()
 	shell := []string{"sh", "-c"}
 	if runtime.GOOS == "windows" {
@@ -177,41 +177,41 @@ func (p Profile) secret(ctx context.Context) (string, error) {
 	command := exec.CommandContext(ctx, shell[0], append(shell[1:], p.SecretCommand)...)
 	command.Stdin, command.Stdout, command.Stderr = os.Stdin, &out, os.Stderr
 	if err := command.Run(); err != nil {
-		return "", fmt.Errorf("the command for the password, %q, failed: %w", p.SecretCommand, err)
+		return "", fmt.Errorf("secret command %q failed: %w", p.SecretCommand, err)
 	}
 	first, _, _ := strings.Cut(out.String(), "\n")
 	if first = strings.TrimRight(first, "\r"); first == "" {
-		return "", fmt.Errorf("the command for the password, %q, printed nothing", p.SecretCommand)
+		return "", fmt.Errorf("secret command %q printed nothing", p.SecretCommand)
 	}
 	return first, nil
 }
 
-// Environment is the environment with the profile in the place of whatever else names a cluster or says who asks.
+// Environment wraps an environment lookup so that the address, credentials and tenant come only from the profile.
 func (p Profile) Environment(ctx context.Context, outer func(string) (string, bool)) (func(string) (string, bool), error) {
-	secret, err := p.secret(ctx)
+	secret, err := p.resolveSecret(ctx)
 	if err != nil {
 		return nil, err
 	}
-	own := map[string]string{"CAMUNDA_REST_ADDRESS": p.Address, "CAMUNDA_DEFAULT_TENANT_ID": p.Tenant}
+	overrides := map[string]string{"CAMUNDA_REST_ADDRESS": p.Address, "CAMUNDA_DEFAULT_TENANT_ID": p.Tenant}
 	if p.ClientID != "" {
-		maps.Copy(own, map[string]string{"CAMUNDA_CLIENT_ID": p.ClientID, "CAMUNDA_CLIENT_SECRET": secret, "CAMUNDA_OAUTH_URL": p.TokenURL,
+		maps.Copy(overrides, map[string]string{"CAMUNDA_CLIENT_ID": p.ClientID, "CAMUNDA_CLIENT_SECRET": secret, "CAMUNDA_OAUTH_URL": p.TokenURL,
 			"CAMUNDA_TOKEN_AUDIENCE": p.Audience, "CAMUNDA_OAUTH_SCOPE": p.Scope})
 	} else if p.Username != "" {
-		maps.Copy(own, map[string]string{"CAMUNDA_BASIC_AUTH_USERNAME": p.Username, "CAMUNDA_BASIC_AUTH_PASSWORD": secret})
+		maps.Copy(overrides, map[string]string{"CAMUNDA_BASIC_AUTH_USERNAME": p.Username, "CAMUNDA_BASIC_AUTH_PASSWORD": secret})
 	}
 	return func(name string) (string, bool) {
-		if value, ok := own[name]; ok {
+		if value, ok := overrides[name]; ok {
 			return value, true
 		}
-		if !Names(name) {
+		if !isConnectionVariable(name) {
 			return outer(name)
 		}
 		return "", false
 	}, nil
 }
 
-// Names tells whether a variable names a cluster, or says who asks.
-func Names(variable string) bool {
+// isConnectionVariable reports whether an environment variable sets an address, credentials or a tenant.
+func isConnectionVariable(variable string) bool {
 	for _, prefix := range []string{"ZEEBE_", "CAMUNDA_REST_", "CAMUNDA_AUTH_", "CAMUNDA_BASIC_", "CAMUNDA_CLIENT_", "CAMUNDA_TOKEN_", "CAMUNDA_OAUTH_URL", "CAMUNDA_OAUTH_SCOPE",
 		"CAMUNDA_DEFAULT_TENANT", "CAMUNDA_TENANT"} {
 		if strings.HasPrefix(variable, prefix) {

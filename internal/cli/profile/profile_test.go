@@ -11,7 +11,7 @@ import (
 	"github.com/tutti-io/tutti/internal/cli/profile"
 )
 
-func TestProfilesAreKeptForTheirOwner(t *testing.T) {
+func TestProfilesFileIsPrivate(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "new", "profiles.json")
 	store, err := profile.Open(path)
 	if err != nil {
@@ -34,17 +34,17 @@ func TestProfilesAreKeptForTheirOwner(t *testing.T) {
 		return
 	}
 	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o600 {
-		t.Errorf("%v, %v, want a file for its owner alone", info.Mode(), err)
+		t.Errorf("%v, %v, want mode 0600", info.Mode(), err)
 	}
 	if err := os.Chmod(path, 0o640); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := profile.Open(path); err == nil || !strings.Contains(err.Error(), "chmod 600") {
-		t.Errorf("%v, want that a file which others can read is refused", err)
+		t.Errorf("%v, want an error for a group-readable file", err)
 	}
 }
 
-func TestAFileThatHoldsNoProfiles(t *testing.T) {
+func TestOpenRejectsInvalidFile(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "profiles.json")
 	if err := os.WriteFile(path, []byte("{"), 0o600); err != nil {
 		t.Fatal(err)
@@ -54,8 +54,7 @@ func TestAFileThatHoldsNoProfiles(t *testing.T) {
 	}
 }
 
-// A profile speaks for itself: what the environment says of another cluster goes nowhere.
-func TestTheEnvironmentOfAProfile(t *testing.T) {
+func TestProfileHidesEnvironmentCredentials(t *testing.T) {
 	outer := map[string]string{"CAMUNDA_BASIC_AUTH_PASSWORD": "other", "ZEEBE_CLIENT_SECRET": "other", "CAMUNDA_MTLS_CA_PATH": "/ca.pem"}
 	lookup := func(name string) (string, bool) { value, ok := outer[name]; return value, ok }
 

@@ -14,65 +14,66 @@ import (
 	"github.com/tutti-io/tutti/internal/config"
 )
 
-// keyFile holds, in the data folder, the key of the link by which the first administrator is made.
-const keyFile = "setup-key"
+// setupKeyFile is the file in the data directory that holds the key for creating the first administrator.
+const setupKeyFile = "setup-key"
 
-// introduce sees to it that the people, programs and permissions of the settings are known, and that somebody can administer the cluster: whom the
-// settings name, or whoever has the link that is shown once. Without its key the first stranger to come could make themselves administrator.
-func (s *server) introduce() error {
+// bootstrapIdentity creates the configured users, roles and authorizations. If there is still no administrator, it
+// creates the one from --admin or, with authentication on, issues a setup key.
+func (s *server) bootstrapIdentity() error {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
-	entries, err := entriesOf(s.cfg.Initial, s.cluster.HasUser)
+	entries, err := identityEntries(s.cfg.InitialIdentity, s.cluster.HasUser)
 	if err != nil {
 		return err
 	}
 	if err := s.cluster.Introduce(ctx, entries...); err != nil {
-		return fmt.Errorf("the settings below camunda.security.initialization: %w", err)
+		return fmt.Errorf("camunda.security.initialization: %w", err)
 	}
-	username, password, given := strings.Cut(s.cfg.Admin, ":")
+	username, password, hasPassword := strings.Cut(s.cfg.Admin, ":")
 	switch {
 	case s.cluster.HasAdmin():
 		if s.cfg.Data != config.InMemory {
-			_ = os.Remove(filepath.Join(s.cfg.Data, keyFile)) // it opens nothing any more
+			_ = os.Remove(filepath.Join(s.cfg.Data, setupKeyFile)) // the key is no longer valid
 		}
 		return nil
-	case given && s.cfg.Authentication != "oidc":
+	case hasPassword && s.cfg.AuthMethod != "oidc":
 		_, err := s.cluster.MakeAdmin(ctx, username, password)
 		return err
 	case username != "":
 		return s.cluster.Introduce(ctx, &identity.Membership{Member: identity.Ref{Type: identity.IsUser, ID: username}, Body: identity.Ref{Type: identity.IsRole, ID: identity.Admin}})
-	case !s.protected:
+	case !s.authEnabled:
 		return nil
-	case s.cfg.Authentication == "oidc":
-		s.firstLogin = "nobody may administer this cluster yet: set TUTTI_ADMIN to your username at the identity provider"
+	case s.cfg.AuthMethod == "oidc":
+		s.setupHint = "no administrator exists: set TUTTI_ADMIN to your username at the identity provider"
 		return nil
 	}
-	return s.lock()
+	return s.issueSetupKey()
 }
 
-// lock makes the key without which nobody becomes the first administrator. A file keeps it, so that a restart does not change the link.
-func (s *server) lock() error {
+// issueSetupKey requires a random key for creating the first administrator, so that the first visitor cannot claim the
+// cluster. The key is stored so that the setup link survives restarts.
+func (s *server) issueSetupKey() error {
 	key := rand.Text()
 	if s.cfg.Data == config.InMemory {
 		if s.cfg.LogFormat == "json" {
-			return errors.New("a protected API whose data is in memory needs its first administrator: set TUTTI_ADMIN to username:password")
+			return errors.New("an in-memory server with authentication needs an administrator: set TUTTI_ADMIN to username:password")
 		}
 	} else {
-		file := filepath.Join(s.cfg.Data, keyFile)
-		kept, err := os.ReadFile(file)
+		file := filepath.Join(s.cfg.Data, setupKeyFile)
+		stored, err := os.ReadFile(file)
 		switch {
-		case err == nil && len(strings.TrimSpace(string(kept))) >= len(key):
-			key = strings.TrimSpace(string(kept))
+		case err == nil && len(strings.TrimSpace(string(stored))) >= len(key):
+			key = strings.TrimSpace(string(stored))
 		case err != nil && !errors.Is(err, os.ErrNotExist):
-			return fmt.Errorf("read the key for the first administrator: %w", err)
+			return fmt.Errorf("reading the setup key: %w", err)
 		default:
 			if err := os.WriteFile(file, []byte(key+"\n"), 0o600); err != nil {
-				return fmt.Errorf("keep the key for the first administrator: %w", err)
+				return fmt.Errorf("saving the setup key: %w", err)
 			}
 		}
 		s.keyFile = file
 	}
 	s.cluster.LockSetup(key)
-	s.firstLogin = s.url() + "/setup?key=" + key + "  makes the first administrator, once"
+	s.setupHint = s.url() + "/setup?key=" + key + "  (one-time link to create the administrator)"
 	return nil
 }

@@ -15,8 +15,8 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
-// ask makes a request as somebody, who is nobody without a name.
-func ask(t *testing.T, client *http.Client, method, url, body, username, password string, header ...string) (int, string) {
+// doRequest returns the response's status and body. An empty username sends no credentials.
+func doRequest(t *testing.T, client *http.Client, method, url, body, username, password string, header ...string) (int, string) {
 	t.Helper()
 	r, err := http.NewRequest(method, url, strings.NewReader(body))
 	if err != nil {
@@ -31,57 +31,55 @@ func ask(t *testing.T, client *http.Client, method, url, body, username, passwor
 	for i := 0; i < len(header); i += 2 {
 		r.Header.Set(header[i], header[i+1])
 	}
-	answer, err := client.Do(r)
+	response, err := client.Do(r)
 	if err != nil {
 		return 0, err.Error()
 	}
-	defer func() { _ = answer.Body.Close() }()
-	text, err := io.ReadAll(answer.Body)
+	defer func() { _ = response.Body.Close() }()
+	text, err := io.ReadAll(response.Body)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return answer.StatusCode, string(text)
+	return response.StatusCode, string(text)
 }
 
-// TestBeyondThisMachineUsersLogIn starts a server that others reach, three times on the same folder: the link that it shows stays the same until
-// somebody has used it.
-func TestBeyondThisMachineUsersLogIn(t *testing.T) {
-	folder := t.TempDir()
+func TestSetupLinkSurvivesRestartsUntilUsed(t *testing.T) {
+	dir := t.TempDir()
 	link := regexp.MustCompile(`http://127\.0\.0\.1:\d+/setup\?key=([A-Z2-7]{26})`)
 	key := ""
 	for round := range 3 {
 		t.Run(fmt.Sprint("start ", round+1), func(t *testing.T) {
-			s, screen := served(t, func(c *config.Config) { c.Listen, c.Data = "0.0.0.0:0", folder })
-			api := management.URL(s.apiAt.Addr()) + "/v2"
-			if status, _ := ask(t, http.DefaultClient, "GET", api+"/topology", "", "", ""); status != 401 {
-				t.Errorf("a stranger gets %d", status)
+			s, banner := startTestServer(t, func(c *config.Config) { c.Listen, c.Data = "0.0.0.0:0", dir })
+			api := management.URL(s.apiListener.Addr()) + "/v2"
+			if status, _ := doRequest(t, http.DefaultClient, "GET", api+"/topology", "", "", ""); status != 401 {
+				t.Errorf("an anonymous caller gets %d", status)
 			}
-			found := link.FindStringSubmatch(screen)
+			found := link.FindStringSubmatch(banner)
 			if (found != nil) != (round < 2) || round == 1 && found != nil && found[1] != key {
-				t.Fatalf("the link is %v, its key was %q\n%s", found, key, screen)
+				t.Fatalf("the link is %v, its key was %q\n%s", found, key, banner)
 			}
 			const admin = `{"username":"ada","password":"secret"}`
 			switch round {
 			case 0:
 				key = found[1]
-				if status, text := ask(t, http.DefaultClient, "POST", api+"/setup/user", admin, "", ""); status != 403 {
-					t.Errorf("a stranger becomes administrator: %d %s", status, text)
+				if status, text := doRequest(t, http.DefaultClient, "POST", api+"/setup/user", admin, "", ""); status != 403 {
+					t.Errorf("an anonymous caller becomes administrator: %d %s", status, text)
 				}
 			case 1:
-				if status, text := ask(t, http.DefaultClient, "POST", api+"/setup/user", admin, "", "", "X-Setup-Key", key); status != 201 {
-					t.Errorf("who has the key gets %d %s", status, text)
+				if status, text := doRequest(t, http.DefaultClient, "POST", api+"/setup/user", admin, "", "", "X-Setup-Key", key); status != 201 {
+					t.Errorf("a caller with the key gets %d %s", status, text)
 				}
 			default:
-				if _, err := os.Stat(filepath.Join(folder, keyFile)); !os.IsNotExist(err) {
+				if _, err := os.Stat(filepath.Join(dir, setupKeyFile)); !os.IsNotExist(err) {
 					t.Errorf("the key stays after it was used: %v", err)
 				}
-				if status, text := ask(t, http.DefaultClient, "GET", api+"/topology", "", "ada", "secret"); status != 200 {
+				if status, text := doRequest(t, http.DefaultClient, "GET", api+"/topology", "", "ada", "secret"); status != 200 {
 					t.Errorf("the administrator gets %d %s", status, text)
 				}
-				for _, c := range []struct{ username, password, want string }{{"ada", "wrong", "username or password is wrong"}, {"", "", "needs a login"}} {
+				for _, c := range []struct{ username, password, want string }{{"ada", "wrong", "username or password is wrong"}, {"", "", "authentication required"}} {
 					t.Setenv("CAMUNDA_BASIC_AUTH_USERNAME", c.username)
 					t.Setenv("CAMUNDA_BASIC_AUTH_PASSWORD", c.password)
-					if _, err := run(t, t.Context(), "status", "--address", management.URL(s.apiAt.Addr())); err == nil || !strings.Contains(err.Error(), c.want) {
+					if _, err := run(t, t.Context(), "status", "--address", management.URL(s.apiListener.Addr())); err == nil || !strings.Contains(err.Error(), c.want) {
 						t.Errorf("with the password %q the command line says %v, want %q", c.password, err, c.want)
 					}
 				}
@@ -90,8 +88,7 @@ func TestBeyondThisMachineUsersLogIn(t *testing.T) {
 	}
 }
 
-// configured reads settings as a start does.
-func configured(t *testing.T, file string, environ ...string) config.Config {
+func loadConfig(t *testing.T, file string, environ ...string) config.Config {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "application.yaml")
 	if err := os.WriteFile(path, []byte(file), 0o600); err != nil {
@@ -105,9 +102,8 @@ func configured(t *testing.T, file string, environ ...string) config.Config {
 	return c
 }
 
-// TestIdentityAsConfiguration starts with people, programs and permissions that the settings name, and a second time on top of that.
-func TestIdentityAsConfiguration(t *testing.T) {
-	cfg := configured(t, `
+func TestConfiguredIdentityIsCreatedIdempotently(t *testing.T) {
+	cfg := loadConfig(t, `
 camunda.security:
   authorizations.enabled: true
   multi-tenancy.checks-enabled: true
@@ -128,9 +124,9 @@ camunda.security:
 	cfg.Data = t.TempDir()
 	for round := range 2 {
 		t.Run(fmt.Sprint("start ", round+1), func(t *testing.T) {
-			s, _ := served(t, func(c *config.Config) { *c = cfg })
+			s, _ := startTestServer(t, func(c *config.Config) { *c = cfg })
 			api := s.url() + "/v2"
-			for _, c := range []struct{ method, path, body, who, want string }{
+			for _, c := range []struct{ method, path, body, login, want string }{
 				{"GET", "/authentication/me", "", "demo demo", `"roles":["admin"]`},
 				{"GET", "/authentication/me", "", "bo secret", `"displayName":"Bo"`},
 				{"GET", "/authentication/me", "", "bo secret", `"groups":["crew"]`},
@@ -141,17 +137,16 @@ camunda.security:
 				{"POST", "/process-instances", `{"processDefinitionId":"order","tenantId":"north"}`, "bo secret", `"title":"NOT_FOUND"`},
 				{"POST", "/process-instances", `{"processDefinitionId":"other","tenantId":"north"}`, "bo secret", `"title":"FORBIDDEN"`},
 			} {
-				username, password, _ := strings.Cut(c.who, " ")
-				if status, text := ask(t, http.DefaultClient, c.method, api+c.path, c.body, username, password); !strings.Contains(text, c.want) {
-					t.Errorf("%s: %s: want %s, got %d %s", c.who, c.path, c.want, status, text)
+				username, password, _ := strings.Cut(c.login, " ")
+				if status, text := doRequest(t, http.DefaultClient, c.method, api+c.path, c.body, username, password); !strings.Contains(text, c.want) {
+					t.Errorf("%s: %s: want %s, got %d %s", c.login, c.path, c.want, status, text)
 				}
 			}
 		})
 	}
 }
 
-// TestMistakesInTheConfiguredIdentity stop the start, and are told together.
-func TestMistakesInTheConfiguredIdentity(t *testing.T) {
+func TestInvalidConfiguredIdentityFailsStartup(t *testing.T) {
 	for file, want := range map[string][]string{
 		`camunda.security.initialization.users: [{username: "a b", password: x}, {username: bo, password: x, email: nowhere}]`:                                {"'a b'", "'nowhere'"},
 		`camunda.security.initialization.users: [{username: ada}]`:                                                                                            {"'ada'", "needs a password"},
@@ -159,9 +154,9 @@ func TestMistakesInTheConfiguredIdentity(t *testing.T) {
 		`camunda.security.initialization.default-roles.boss.clients: [eve]`:                                                                                   {"the role 'boss'"},
 		`camunda.security.initialization.authorizations: [{owner-type: CLIENT, owner-id: a, resource-type: MESSAGE, resource-id: "*", permissions: [CLAIM]}]`: {"CLAIM", "[CREATE READ]"},
 	} {
-		s, err := start(t.Context(), testBuild, configured(t, file), new(slog.LevelVar))
+		s, err := startServer(t.Context(), testBuild, loadConfig(t, file), new(slog.LevelVar))
 		if err == nil {
-			t.Errorf("%s is taken", file)
+			t.Errorf("%s was accepted", file)
 			_ = s.stop()
 			continue
 		}

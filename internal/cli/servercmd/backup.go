@@ -21,11 +21,11 @@ func backupCommand() *cobra.Command {
 	var check bool
 	c := &cobra.Command{
 		Use:   "backup FILE",
-		Short: "Copy the data of a running server into an archive",
-		Long: `Copy the data of a running server, as it is at one moment, into a tar archive. The server
-goes on meanwhile. "-" writes to standard output. "tutti restore" makes a data folder of it.
+		Short: "Back up a running server",
+		Long: `Write a consistent snapshot of a running server to a tar archive, without interrupting the
+server. Use "-" for standard output. Restore the archive with "tutti restore".
 
-With --check it makes none, but reads one that is there and says whether it is whole.`,
+With --check, verify an existing backup instead.`,
 		Example: `  tutti backup tutti-monday.tar
   tutti backup --check tutti-monday.tar
   tutti restore tutti-monday.tar --data restored`,
@@ -38,22 +38,22 @@ With --check it makes none, but reads one that is there and says whether it is w
 				_, err := fetchBackup(c.Context(), url, c.OutOrStdout())
 				return err
 			}
-			size, err := backupTo(c.Context(), url, args[0])
+			size, err := downloadBackup(c.Context(), url, args[0])
 			if err == nil {
-				_, err = fmt.Fprintf(c.OutOrStdout(), "%s has all data, %.1f MB.\n", args[0], float64(size)/1e6)
+				_, err = fmt.Fprintf(c.OutOrStdout(), "Backup saved to %s (%.1f MB).\n", args[0], float64(size)/1e6)
 			}
 			return err
 		},
 	}
-	c.Flags().StringVar(&url, "management-url", "http://"+config.Default().Management, "the server's management address")
-	c.Flags().BoolVar(&check, "check", false, "read the backup FILE and say whether it is whole")
+	c.Flags().StringVar(&url, "management-url", "http://"+config.Default().Management, "management URL of the server")
+	c.Flags().BoolVar(&check, "check", false, "verify the existing backup FILE")
 	return c
 }
 
-// backupTo writes to a file of another name until all is there, so that what has the name is whole.
-func backupTo(ctx context.Context, url, file string) (size int64, err error) {
+// downloadBackup saves a backup to a temporary file and renames it when complete.
+func downloadBackup(ctx context.Context, url, file string) (size int64, err error) {
 	if _, err := os.Stat(file); !errors.Is(err, fs.ErrNotExist) {
-		return 0, fmt.Errorf("%s exists already: choose another name, or remove it", file)
+		return 0, fmt.Errorf("%s already exists: choose another name or remove it", file)
 	}
 	part := file + ".part"
 	out, err := os.OpenFile(part, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
@@ -77,21 +77,21 @@ func fetchBackup(ctx context.Context, url string, out io.Writer) (size int64, er
 	if err != nil {
 		return 0, err
 	}
-	answer, err := http.DefaultClient.Do(request)
+	response, err := http.DefaultClient.Do(request)
 	if err != nil {
-		return 0, fmt.Errorf("no server was reached, --management-url names its management address: %w", err)
+		return 0, fmt.Errorf("cannot connect to the server; check --management-url: %w", err)
 	}
-	defer answer.Body.Close()
-	if answer.StatusCode != http.StatusOK {
-		var said struct{ Error string }
-		if json.NewDecoder(answer.Body).Decode(&said) != nil || said.Error == "" {
-			said.Error = "it answered " + answer.Status + "; is that the management address of this version?"
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusOK {
+		var body struct{ Error string }
+		if json.NewDecoder(response.Body).Decode(&body) != nil || body.Error == "" {
+			body.Error = "unexpected response " + response.Status + "; check that --management-url is the management address"
 		}
-		return 0, fmt.Errorf("the server gave no backup: %s", said.Error)
+		return 0, fmt.Errorf("backup failed: %s", body.Error)
 	}
-	size, err = io.Copy(out, answer.Body)
+	size, err = io.Copy(out, response.Body)
 	if err != nil {
-		return size, fmt.Errorf("the backup was cut short after %d bytes: %w", size, err)
+		return size, fmt.Errorf("backup interrupted after %d bytes: %w", size, err)
 	}
 	return size, nil
 }

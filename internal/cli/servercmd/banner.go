@@ -15,78 +15,78 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
-// announce tells that the server is ready: one screen for a person, one line for a machine.
-func (s *server) announce(out io.Writer, took time.Duration) {
+// printBanner logs that the server is ready and, unless logs are JSON, prints its addresses.
+func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 	api := s.url()
-	exposed := s.exposed()
-	slog.Info("Ready.", "api", api, "data", s.cfg.Data, "partitions", s.cfg.Partitions, "took", took.Round(time.Millisecond))
-	if exposed && !s.protected {
-		slog.Warn("The API listens beyond this machine and nothing protects it: whoever reaches it may read and change everything. "+
-			"Keep it in a closed network or put a proxy that authenticates in front.", "listen", s.apiAt.Addr().String())
+	exposed := s.isExposed()
+	slog.Info("Ready.", "api", api, "data", s.cfg.Data, "partitions", s.cfg.Partitions, "took", elapsed.Round(time.Millisecond))
+	if exposed && !s.authEnabled {
+		slog.Warn("Authentication is off and the API is reachable from other machines. "+
+			"Use --auth on, a private network or an authenticating proxy.", "listen", s.apiListener.Addr().String())
 	}
-	if s.manageAt != nil && management.Exposed(s.manageAt.Addr()) {
-		slog.Warn("The management address can be reached from other machines and nothing protects it.", "management", s.manageAt.Addr().String())
+	if s.managementListener != nil && management.Exposed(s.managementListener.Addr()) {
+		slog.Warn("The management address has no authentication and is reachable from other machines.", "management", s.managementListener.Addr().String())
 	}
 	if s.cfg.LogFormat == "json" {
-		if s.firstLogin != "" {
-			slog.Warn("Nobody may administer this cluster yet: make the first administrator at /setup?key=KEY, with the key in the file.", "file", s.keyFile)
+		if s.setupHint != "" {
+			slog.Warn("No administrator exists. Create one at /setup?key=KEY with the key from this file.", "file", s.keyFile)
 		}
-		return // the reader is a machine
+		return // keep the output machine-readable
 	}
 	rows := [][2]string{
 		{"console", api},
-		{"data", dataLine(s.cfg.Data)},
+		{"data", describeDataDir(s.cfg.Data)},
 		{"API", api + "/v2"},
-		{"contract", api + "/v2/openapi.json"},
+		{"OpenAPI spec", api + "/v2/openapi.json"},
 		{"docs", api + strings.TrimSuffix(docsite.Path, "/")},
 	}
 	if s.connectors != nil {
 		rows = append(rows, [2]string{"webhooks", api + connector.Path})
 	}
-	if s.grpcAt != nil {
-		rows = append(rows, [2]string{"gRPC", strings.TrimPrefix(management.URL(s.grpcAt.Addr()), "http://")})
+	if s.grpcListener != nil {
+		rows = append(rows, [2]string{"gRPC", strings.TrimPrefix(management.URL(s.grpcListener.Addr()), "http://")})
 	}
-	if s.manageAt != nil {
-		management := management.URL(s.manageAt.Addr())
+	if s.managementListener != nil {
+		management := management.URL(s.managementListener.Addr())
 		rows = append(rows,
 			[2]string{"health", management + "/actuator/health"},
 			[2]string{"metrics", management + "/actuator/prometheus"})
 	}
-	rows = append(rows, [2]string{"protection", s.protection(exposed)})
-	if s.cfg.Tenants {
-		rows = append(rows, [2]string{"tenants", "kept apart: callers meet only what belongs to theirs"})
+	rows = append(rows, [2]string{"auth", s.describeAuth(exposed)})
+	if s.cfg.MultiTenancy {
+		rows = append(rows, [2]string{"tenants", "multi-tenancy enabled"})
 	}
-	if s.firstLogin != "" {
-		rows = append(rows, [2]string{"first login", s.firstLogin})
+	if s.setupHint != "" {
+		rows = append(rows, [2]string{"setup", s.setupHint})
 	}
-	var screen strings.Builder
-	fmt.Fprintf(&screen, "\n  Tutti %s, ready in %.2f s\n\n", s.build.Version, took.Seconds())
+	var banner strings.Builder
+	fmt.Fprintf(&banner, "\n  Tutti %s, ready in %.2f s\n\n", s.build.Version, elapsed.Seconds())
 	for _, row := range rows {
-		fmt.Fprintf(&screen, "  %-12s %s\n", row[0], row[1])
+		fmt.Fprintf(&banner, "  %-12s %s\n", row[0], row[1])
 	}
-	who := ""
-	if s.protected {
-		who = fmt.Sprintf(" (%q says how to log in there)", "tutti help environment")
+	loginHint := ""
+	if s.authEnabled {
+		loginHint = fmt.Sprintf(" (see %q for credentials)", "tutti help environment")
 	}
-	fmt.Fprintf(&screen, "\n  See it work, from another terminal%s:\n\n      %s demo --address %s\n\n", who, self(), api)
-	_, _ = io.WriteString(out, screen.String())
+	fmt.Fprintf(&banner, "\n  Try it from another terminal%s:\n\n      %s demo --address %s\n\n", loginHint, executableName(), api)
+	_, _ = io.WriteString(out, banner.String())
 }
 
-func (s *server) protection(exposed bool) string {
+func (s *server) describeAuth(exposed bool) string {
 	switch {
-	case s.protected && s.cfg.Unrestricted:
-		return "users log in, and may do everything"
-	case s.protected:
-		return "users log in, and may do what authorizations give them"
+	case s.authEnabled && s.cfg.DisableAuthorizations:
+		return "on, without authorization checks"
+	case s.authEnabled:
+		return "on, with authorization checks"
 	case exposed:
-		return "NONE, AND OTHER MACHINES REACH IT: keep it in a closed network"
+		return "OFF AND REACHABLE FROM OTHER MACHINES: use --auth on or a private network"
 	}
-	return "none; only this machine reaches it (loopback)"
+	return "off (listening on loopback only)"
 }
 
-func dataLine(data string) string {
+func describeDataDir(data string) string {
 	if data == config.InMemory {
-		return "in memory, gone when this ends"
+		return "in memory (lost on exit)"
 	}
 	if full, err := filepath.Abs(data); err == nil {
 		return full
@@ -94,8 +94,8 @@ func dataLine(data string) string {
 	return data
 }
 
-// self is how this program was called, so that a line to paste works from the same folder.
-func self() string {
+// executableName returns the name this program was invoked by, for commands that the user can paste.
+func executableName() string {
 	name := os.Args[0]
 	if strings.ContainsAny(name, " \t'\"$") {
 		return "tutti"

@@ -26,39 +26,37 @@ func benchCommand() *cobra.Command {
 	f := &benchFlags{}
 	c := &cobra.Command{
 		Use:   "bench",
-		Short: "Load a server that has this API, and print one JSON object",
-		Long: `Load a server that has this API with processes of one task and with such that go straight
-to their end, and print one JSON object: how many were created and completed a second, how
-long requests took, what was refused, and what the server used for it.
+		Short: "Benchmark a server",
+		Long: `Run one-task and straight-through processes against a server and print a JSON report of
+throughput, latency, rejected requests and resource usage.
 
-With --spawn a server is started for it, in a process of its own with a data folder of its
-own; that one is measured from inside as well. With --url any server is loaded, and with
---pid its process on this machine is measured.`,
+--spawn starts and measures a temporary Tutti server. --url targets any server of the
+Orchestration Cluster API; add --pid to measure its resource usage on this machine.`,
 		Example: `  tutti bench --spawn --duration 30s
   tutti bench --url http://127.0.0.1:8080 --pid 4242 --connections 16
   tutti bench --spawn --scenario one-task --rate 2000`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if f.spawn && (c.Flags().Changed("url") || c.Flags().Changed("pid")) {
-				return errors.New("--spawn starts a server of its own: leave out --url and --pid")
+				return errors.New("--spawn cannot be combined with --url or --pid")
 			}
 			return f.run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
 		},
 	}
 	flags := c.Flags()
 	flags.SortFlags = false
-	flags.StringVar(&f.options.URL, "url", "http://127.0.0.1:8080", "the server to load")
-	flags.IntVar(&f.options.PID, "pid", 0, "the server's process on this machine, to measure it")
-	flags.BoolVar(&f.spawn, "spawn", false, "start a server for it, and remove it afterwards")
-	flags.StringVar(&f.data, "data", os.TempDir(), `with --spawn: where its data folder is made; "memory" needs none`)
-	flags.IntVar(&f.partitions, "partitions", 1, "with --spawn: its number of partitions")
-	flags.StringSliceVar(&f.options.Scenarios, "scenario", bench.Scenarios, "what to run")
-	flags.DurationVar(&f.options.Duration, "duration", 10*time.Second, "how long each load is measured")
-	flags.DurationVar(&f.options.Warmup, "warmup", 2*time.Second, "how long each load runs before it is measured")
-	flags.IntVar(&f.options.Connections, "connections", 32, "connections that create, and as many that complete")
-	flags.Float64Var(&f.options.Rate, "rate", 0, "creations a second; 0 creates as many as go")
-	flags.IntVar(&f.options.Backlog, "backlog", 0, "most instances under way; 0 is 16 a connection")
-	flags.BoolVar(&f.quiet, "quiet", false, "print nothing but the result")
+	flags.StringVar(&f.options.URL, "url", "http://127.0.0.1:8080", "URL of the server")
+	flags.IntVar(&f.options.PID, "pid", 0, "process ID of a local server, to measure its resource usage")
+	flags.BoolVar(&f.spawn, "spawn", false, "start a temporary server")
+	flags.StringVar(&f.data, "data", os.TempDir(), `with --spawn: parent of the temporary data directory, or "memory"`)
+	flags.IntVar(&f.partitions, "partitions", 1, "with --spawn: number of partitions")
+	flags.StringSliceVar(&f.options.Scenarios, "scenario", bench.Scenarios, "scenarios to run")
+	flags.DurationVar(&f.options.Duration, "duration", 10*time.Second, "measurement time per scenario")
+	flags.DurationVar(&f.options.Warmup, "warmup", 2*time.Second, "warm-up time per scenario")
+	flags.IntVar(&f.options.Connections, "connections", 32, "number of connections, each for creating instances and for completing jobs")
+	flags.Float64Var(&f.options.Rate, "rate", 0, "instances created per second; 0 for unlimited")
+	flags.IntVar(&f.options.Backlog, "backlog", 0, "maximum active instances; 0 for 16 per connection")
+	flags.BoolVar(&f.quiet, "quiet", false, "print only the report")
 	return c
 }
 
@@ -69,9 +67,10 @@ func (f *benchFlags) run(ctx context.Context, out, log io.Writer) (err error) {
 	f.options.Progress = func(text string) { _, _ = fmt.Fprintln(log, text) }
 	var spawned *bench.Spawned
 	if f.spawn {
-		binary, err := os.Executable()
+		var binary string
+		binary, err = os.Executable()
 		if err != nil {
-			return fmt.Errorf("finding this program, to start it as a server: %w", err)
+			return fmt.Errorf("locating the tutti executable: %w", err)
 		}
 		if spawned, err = bench.Spawn(ctx, binary, f.data, f.partitions, log); err != nil {
 			return err
@@ -84,7 +83,7 @@ func (f *benchFlags) run(ctx context.Context, out, log io.Writer) (err error) {
 		return err
 	}
 	if spawned != nil {
-		report.Server.StartMs = float64(spawned.Start.Microseconds()) / 1000
+		report.Server.StartMs = float64(spawned.StartupTime.Microseconds()) / 1000
 		report.Server.FileSystem = spawned.FileSystem
 	}
 	encoder := json.NewEncoder(out)

@@ -12,28 +12,28 @@ import (
 	"github.com/tutti-io/tutti/internal/config"
 )
 
-// renewal is how often the certificate's file is looked at: what renews it need not restart the server.
-const renewal = time.Minute
+// certificateCheckInterval is how often the certificate file is checked for changes.
+const certificateCheckInterval = time.Minute
 
-// certificates reads what the settings name; nil stands for plain HTTP.
-func certificates(c config.TLS) (*tls.Config, error) {
+// loadTLSConfig returns the server's TLS configuration, or nil if TLS is not configured.
+func loadTLSConfig(c config.TLS) (*tls.Config, error) {
 	if c.Certificate == "" {
 		return nil, nil
 	}
-	own := &certificate{config: c}
-	if err := own.read(); err != nil {
+	reloader := &certificateReloader{config: c}
+	if err := reloader.load(); err != nil {
 		return nil, err
 	}
-	out := &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: own.get}
+	out := &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: reloader.get}
 	if c.ClientAuth == config.None {
 		return out, nil
 	}
-	text, err := os.ReadFile(c.Clients)
+	text, err := os.ReadFile(c.ClientCA)
 	if err != nil {
-		return nil, fmt.Errorf("read the certificates that sign those of clients: %w", err)
+		return nil, fmt.Errorf("reading the client CA file: %w", err)
 	}
 	if out.ClientCAs = x509.NewCertPool(); !out.ClientCAs.AppendCertsFromPEM(text) {
-		return nil, fmt.Errorf("expected certificates in %s, such as begin with -----BEGIN CERTIFICATE-----, found none", c.Clients)
+		return nil, fmt.Errorf("no PEM certificates found in %s", c.ClientCA)
 	}
 	out.ClientAuth = tls.VerifyClientCertIfGiven
 	if c.ClientAuth == config.Need {
@@ -42,39 +42,39 @@ func certificates(c config.TLS) (*tls.Config, error) {
 	return out, nil
 }
 
-// certificate is that of the server, as its files say.
-type certificate struct {
-	config config.TLS
-	mu     sync.Mutex
-	now    *tls.Certificate
-	of     time.Time // when the file was written
-	looked time.Time
+// certificateReloader serves a certificate and reloads it when its file changes.
+type certificateReloader struct {
+	config    config.TLS
+	mu        sync.Mutex
+	current   *tls.Certificate
+	modTime   time.Time // of the certificate file when it was loaded
+	checkedAt time.Time
 }
 
-func (c *certificate) read() error {
+func (c *certificateReloader) load() error {
 	pair, err := tls.LoadX509KeyPair(c.config.Certificate, c.config.Key)
 	if err != nil {
 		return fmt.Errorf("read the certificate %s and its key %s: %w", c.config.Certificate, c.config.Key, err)
 	}
-	c.now, c.looked = &pair, time.Now()
+	c.current, c.checkedAt = &pair, time.Now()
 	if file, err := os.Stat(c.config.Certificate); err == nil {
-		c.of = file.ModTime()
+		c.modTime = file.ModTime()
 	}
 	return nil
 }
 
-// get goes on with the old certificate while there is no good new one.
-func (c *certificate) get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
+// get implements tls.Config.GetCertificate. It keeps the previous certificate if reloading fails.
+func (c *certificateReloader) get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if time.Since(c.looked) < renewal {
-		return c.now, nil
+	if time.Since(c.checkedAt) < certificateCheckInterval {
+		return c.current, nil
 	}
-	c.looked = time.Now()
-	if file, err := os.Stat(c.config.Certificate); err != nil || !file.ModTime().Equal(c.of) {
-		if err := c.read(); err != nil {
-			slog.Warn("The new certificate cannot be used; the old one stays.", "error", err)
+	c.checkedAt = time.Now()
+	if file, err := os.Stat(c.config.Certificate); err != nil || !file.ModTime().Equal(c.modTime) {
+		if err := c.load(); err != nil {
+			slog.Warn("Reloading the certificate failed; keeping the previous one.", "error", err)
 		}
 	}
-	return c.now, nil
+	return c.current, nil
 }

@@ -20,7 +20,7 @@ import (
 	"github.com/tutti-io/tutti/internal/config"
 )
 
-// authority signs certificates.
+// authority is a certificate authority for tests.
 type authority struct {
 	t    *testing.T
 	cert *x509.Certificate
@@ -34,7 +34,7 @@ func newAuthority(t *testing.T) *authority {
 	return a
 }
 
-// sign makes a certificate with its key, in files and for use. The first one is the authority's own.
+// sign issues a certificate and writes it and its key to files. The first call creates the self-signed CA certificate.
 func (a *authority) sign(name string, life time.Duration) (certFile, keyFile string, _ *x509.Certificate, _ *ecdsa.PrivateKey) {
 	a.t.Helper()
 	must := func(err error) {
@@ -55,8 +55,8 @@ func (a *authority) sign(name string, life time.Duration) (certFile, keyFile str
 	must(err)
 	secret, err := x509.MarshalPKCS8PrivateKey(key)
 	must(err)
-	folder := a.t.TempDir()
-	certFile, keyFile = filepath.Join(folder, name+".pem"), filepath.Join(folder, name+".key")
+	dir := a.t.TempDir()
+	certFile, keyFile = filepath.Join(dir, name+".pem"), filepath.Join(dir, name+".key")
 	must(os.WriteFile(certFile, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}), 0o600))
 	must(os.WriteFile(keyFile, pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: secret}), 0o600))
 	cert, err := x509.ParseCertificate(der)
@@ -64,7 +64,7 @@ func (a *authority) sign(name string, life time.Duration) (certFile, keyFile str
 	return certFile, keyFile, cert, key
 }
 
-// client trusts the authority, and shows a certificate if it has one.
+// client returns an HTTP client that trusts the CA and presents the given certificate, if any.
 func (a *authority) client(certFile, keyFile string) *http.Client {
 	a.t.Helper()
 	roots := x509.NewCertPool()
@@ -82,49 +82,47 @@ func (a *authority) client(certFile, keyFile string) *http.Client {
 	return &http.Client{Transport: transport}
 }
 
-// TestTLS asks servers that speak it, with and without certificates of clients.
-func TestTLS(t *testing.T) {
-	us, others := newAuthority(t), newAuthority(t)
-	server, serverKey, _, _ := us.sign("server", time.Hour)
-	good, goodKey, _, _ := us.sign("client", time.Hour)
-	over, overKey, _, _ := us.sign("over", -time.Hour)
-	foreign, foreignKey, _, _ := others.sign("client", time.Hour)
-	clients := map[string]*http.Client{"nobody": us.client("", ""), "ours": us.client(good, goodKey), "over": us.client(over, overKey), "foreign": us.client(foreign, foreignKey)}
-	for auth, welcome := range map[string]string{config.None: "nobody ours over foreign", config.Want: "nobody ours", config.Need: "ours"} {
-		s, screen := served(t, func(c *config.Config) {
+func TestTLSClientAuth(t *testing.T) {
+	ca, otherCA := newAuthority(t), newAuthority(t)
+	server, serverKey, _, _ := ca.sign("server", time.Hour)
+	good, goodKey, _, _ := ca.sign("client", time.Hour)
+	expired, expiredKey, _, _ := ca.sign("expired", -time.Hour)
+	foreign, foreignKey, _, _ := otherCA.sign("client", time.Hour)
+	clients := map[string]*http.Client{"anonymous": ca.client("", ""), "ours": ca.client(good, goodKey), "expired": ca.client(expired, expiredKey), "foreign": ca.client(foreign, foreignKey)}
+	for auth, accepted := range map[string]string{config.None: "anonymous ours expired foreign", config.Want: "anonymous ours", config.Need: "ours"} {
+		s, banner := startTestServer(t, func(c *config.Config) {
 			c.TLS = config.TLS{Certificate: server, Key: serverKey, ClientAuth: auth}
 			if auth != config.None {
-				c.TLS.Clients = us.file
+				c.TLS.ClientCA = ca.file
 			}
 		})
-		if !strings.Contains(screen, "https://127.0.0.1:") {
-			t.Errorf("the screen names no https address:\n%s", screen)
+		if !strings.Contains(banner, "https://127.0.0.1:") {
+			t.Errorf("the banner has no https address:\n%s", banner)
 		}
-		for who, client := range clients {
-			status, text := ask(t, client, "GET", s.url()+"/v2/topology", "", "", "")
-			if in := strings.Contains(" "+welcome+" ", " "+who+" "); in != (status == 200) {
-				t.Errorf("client-auth %s: %s gets %d %s", auth, who, status, text)
+		for name, client := range clients {
+			status, text := doRequest(t, client, "GET", s.url()+"/v2/topology", "", "", "")
+			if in := strings.Contains(" "+accepted+" ", " "+name+" "); in != (status == 200) {
+				t.Errorf("client-auth %s: %s gets %d %s", auth, name, status, text)
 			}
 		}
-		if status, text := ask(t, http.DefaultClient, "GET", s.url()+"/v2/topology", "", "", ""); status != 0 {
+		if status, text := doRequest(t, http.DefaultClient, "GET", s.url()+"/v2/topology", "", "", ""); status != 0 {
 			t.Errorf("a client that trusts others gets %d %s", status, text)
 		}
-		if status, _ := ask(t, http.DefaultClient, "GET", strings.Replace(s.url(), "https", "http", 1)+"/v2/topology", "", "", ""); status == 200 {
-			t.Error("it speaks plain HTTP as well")
+		if status, _ := doRequest(t, http.DefaultClient, "GET", strings.Replace(s.url(), "https", "http", 1)+"/v2/topology", "", "", ""); status == 200 {
+			t.Error("the server also accepts plain HTTP")
 		}
 	}
-	if _, err := certificates(config.TLS{Certificate: server, Key: goodKey, ClientAuth: config.None}); err == nil {
-		t.Error("a certificate is taken with the key of another")
+	if _, err := loadTLSConfig(config.TLS{Certificate: server, Key: goodKey, ClientAuth: config.None}); err == nil {
+		t.Error("a mismatched key was accepted")
 	}
 }
 
-// TestCertificatesAreRenewed writes another one into the file.
-func TestCertificatesAreRenewed(t *testing.T) {
-	us := newAuthority(t)
-	file, key, before, _ := us.sign("before", time.Hour)
-	next, nextKey, after, _ := us.sign("after", time.Hour)
-	c := &certificate{config: config.TLS{Certificate: file, Key: key}}
-	if err := c.read(); err != nil {
+func TestCertificateIsReloaded(t *testing.T) {
+	ca := newAuthority(t)
+	file, key, before, _ := ca.sign("before", time.Hour)
+	next, nextKey, after, _ := ca.sign("after", time.Hour)
+	c := &certificateReloader{config: config.TLS{Certificate: file, Key: key}}
+	if err := c.load(); err != nil {
 		t.Fatal(err)
 	}
 	served := func() string {
@@ -138,19 +136,22 @@ func TestCertificatesAreRenewed(t *testing.T) {
 		}
 		return leaf.Subject.CommonName
 	}
-	look := func() { c.looked = c.looked.Add(-renewal); c.of = c.of.Add(-time.Second) }
+	forceReload := func() {
+		c.checkedAt = c.checkedAt.Add(-certificateCheckInterval)
+		c.modTime = c.modTime.Add(-time.Second)
+	}
 	for step, want := range []*x509.Certificate{before, before, after} {
 		switch step {
-		case 1: // half of it is there
+		case 1: // new certificate, old key
 			if err := os.Rename(next, file); err != nil {
 				t.Fatal(err)
 			}
-			look()
+			forceReload()
 		case 2:
 			if err := os.Rename(nextKey, key); err != nil {
 				t.Fatal(err)
 			}
-			look()
+			forceReload()
 		}
 		if got := served(); got != want.Subject.CommonName {
 			t.Errorf("step %d: the certificate is %s", step, got)

@@ -21,8 +21,8 @@ import (
 
 // Brokers implements management.Cluster.
 func (s *server) Brokers(ctx context.Context) (all []management.Broker, problem string, err error) {
-	now, c := s.phase.get()
-	if now != serving {
+	state, c := s.lifecycle.get()
+	if state != serving {
 		return nil, "", errNotServing
 	}
 	for _, n := range c.Nodes(ctx) {
@@ -35,12 +35,12 @@ func (s *server) Brokers(ctx context.Context) (all []management.Broker, problem 
 	return all, c.Health().Components["nodes"], nil
 }
 
-var errNotServing = errors.New("the server is starting or stopping: try again when it is ready; its log tells what it waits for")
+var errNotServing = errors.New("the server is starting or stopping: retry when it is ready, or check its log")
 
 // Move implements management.Cluster.
 func (s *server) Move(ctx context.Context, partition, node int32) error {
-	now, c := s.phase.get()
-	if now != serving {
+	state, c := s.lifecycle.get()
+	if state != serving {
 		return errNotServing
 	}
 	return c.Move(ctx, partition, node)
@@ -48,8 +48,8 @@ func (s *server) Move(ctx context.Context, partition, node int32) error {
 
 // Dismiss implements management.Cluster.
 func (s *server) Dismiss(ctx context.Context, node int32) error {
-	now, c := s.phase.get()
-	if now != serving {
+	state, c := s.lifecycle.get()
+	if state != serving {
 		return errNotServing
 	}
 	return c.Dismiss(ctx, node)
@@ -59,67 +59,67 @@ func clusterCommand() *cobra.Command {
 	var url string
 	c := &cobra.Command{
 		Use:   "cluster",
-		Short: "Show and change the nodes of a cluster of several",
-		Long: `Show the nodes of a cluster of several, remove one for good, or let another decide for a partition.
-"recover" is for the day on which most of them are gone.`,
+		Short: "Show and manage cluster nodes",
+		Long: `List the nodes of a cluster, remove a node, or transfer a partition's leadership. Use "recover"
+after permanently losing a majority of the nodes.`,
 		Args: cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error { return nodesBy(c, http.MethodGet, url, "") },
+		RunE: func(c *cobra.Command, _ []string) error { return requestAndPrintNodes(c, http.MethodGet, url, "") },
 	}
-	c.PersistentFlags().StringVar(&url, "management-url", "http://"+config.Default().Management, "the management address of any node")
+	c.PersistentFlags().StringVar(&url, "management-url", "http://"+config.Default().Management, "management URL of any node")
 	c.AddCommand(&cobra.Command{
-		Use: "remove NODE", Short: "Remove a node for good", Example: "  tutti cluster remove 2", Args: cobra.ExactArgs(1),
+		Use: "remove NODE", Short: "Remove a node permanently", Example: "  tutti cluster remove 2", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			return nodesBy(c, http.MethodDelete, url, "/brokers/"+args[0])
+			return requestAndPrintNodes(c, http.MethodDelete, url, "/brokers/"+args[0])
 		},
 	}, &cobra.Command{
-		Use: "transfer-leader PARTITION NODE", Short: "Let another node decide for a partition", Example: "  tutti cluster transfer-leader 1 2", Args: cobra.ExactArgs(2),
+		Use: "transfer-leader PARTITION NODE", Short: "Transfer a partition's leadership to a node", Example: "  tutti cluster transfer-leader 1 2", Args: cobra.ExactArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {
-			return nodesBy(c, http.MethodPost, url, "/partitions/"+args[0]+"/leader/"+args[1])
+			return requestAndPrintNodes(c, http.MethodPost, url, "/partitions/"+args[0]+"/leader/"+args[1])
 		},
 	}, recoverCommand())
 	return c
 }
 
-// nodesBy sends a request about the nodes, and shows how they are then.
-func nodesBy(c *cobra.Command, method, url, path string) error {
-	ctx, cancel := context.WithTimeoutCause(c.Context(), 30*time.Second, errors.New("it did not answer within 30 s: ask another node"))
+// requestAndPrintNodes sends a request to /actuator/cluster and prints the resulting node list.
+func requestAndPrintNodes(c *cobra.Command, method, url, path string) error {
+	ctx, cancel := context.WithTimeoutCause(c.Context(), 30*time.Second, errors.New("no response within 30 s: try another node"))
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(url, "/")+"/actuator/cluster"+path, nil)
 	if err != nil {
 		return err
 	}
-	answer, err := http.DefaultClient.Do(request)
+	response, err := http.DefaultClient.Do(request)
 	if ctx.Err() != nil {
 		return fmt.Errorf("the server at %s: %w", url, context.Cause(ctx))
 	}
 	if err != nil {
-		return fmt.Errorf("no server was reached, --management-url names its management address: %w", err)
+		return fmt.Errorf("cannot connect to the server; check --management-url: %w", err)
 	}
-	defer answer.Body.Close()
-	var said struct {
+	defer response.Body.Close()
+	var body struct {
 		Error   string
 		Problem string
 		Brokers []management.Broker
 	}
-	if err := json.NewDecoder(answer.Body).Decode(&said); err != nil {
-		return fmt.Errorf("it answered %s; is that the management address of this version?", answer.Status)
+	if err := json.NewDecoder(response.Body).Decode(&body); err != nil {
+		return fmt.Errorf("unexpected response %s; check that --management-url is the management address", response.Status)
 	}
-	if said.Error != "" {
-		return errors.New(said.Error)
+	if body.Error != "" {
+		return errors.New(body.Error)
 	}
-	if len(said.Brokers) == 0 {
-		_, err := fmt.Fprintln(c.OutOrStdout(), "This server is a cluster by itself.")
+	if len(body.Brokers) == 0 {
+		_, err := fmt.Fprintln(c.OutOrStdout(), "This server is a single-node cluster.")
 		return err
 	}
 	w := tabwriter.NewWriter(c.OutOrStdout(), 0, 0, 3, ' ', 0)
-	fmt.Fprintln(w, "NODE\tSTATE\tADDRESS\tAPI\tDECIDES FOR\tBEHIND\tVERSION")
-	for _, b := range said.Brokers {
+	fmt.Fprintln(w, "NODE\tSTATE\tADDRESS\tAPI\tLEADER OF\tLAG\tVERSION")
+	for _, b := range body.Brokers {
 		fmt.Fprintf(w, "%d\t%s\t%s\t%s\t%s\t%d\t%s\n", b.ID, b.State, b.Address, b.API, strings.Trim(fmt.Sprint(b.Partitions), "[]"), b.Behind, b.Version)
 	}
-	if err := w.Flush(); err != nil || said.Problem == "" {
+	if err := w.Flush(); err != nil || body.Problem == "" {
 		return err
 	}
-	_, err = fmt.Fprintf(c.OutOrStdout(), "\nAt present the node that was asked does not work with the others: %s.\n", said.Problem)
+	_, err = fmt.Fprintf(c.OutOrStdout(), "\nThe queried node is unhealthy: %s.\n", body.Problem)
 	return err
 }
 
@@ -128,13 +128,13 @@ func recoverCommand() *cobra.Command {
 	var alone, force bool
 	c := &cobra.Command{
 		Use:   "recover",
-		Short: "Go on from one node, when most of the others are gone for good",
-		Long: `Look at the data folder of a node that does not run, and say how much it has. Do so on all nodes
-that are left; on the one with the highest term, and with the highest entry among those, "--alone" makes
-the folder a cluster of one node. Others join it with empty folders.
+		Short: "Recover from one node after losing the quorum",
+		Long: `Print the Raft term and last log entry of a stopped node. Run this on every surviving node and
+pick the one with the highest term, then the highest entry. On that node, --alone converts the
+data directory to a single-node cluster. Other nodes can then join with empty directories.
 
-What no node that is left had is lost. Never do it while most of the others could come back: there would
-be two clusters.`,
+Data that no surviving node has is lost. Never do this if a majority of the old nodes could
+return: that would create two clusters.`,
 		Example: `  tutti cluster recover --data /var/lib/tutti
   tutti cluster recover --data /var/lib/tutti --alone`,
 		Args: cobra.NoArgs,
@@ -148,17 +148,17 @@ be two clusters.`,
 				return err
 			}
 			if len(s.Answering) > 0 && !force {
-				return fmt.Errorf("other nodes still answer (%s): stop them first, or start this one again", strings.Join(s.Answering, ", "))
+				return fmt.Errorf("other nodes are still running (%s): stop them first, or restart this node", strings.Join(s.Answering, ", "))
 			}
 			if err := cluster.Alone(data, slog.New(slog.NewTextHandler(os.Stderr, nil))); err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(c.OutOrStdout(), "%s is a cluster of one node now. Start it without --peers, or with them: then it founds a new cluster, which others join with empty folders.\n", data)
+			_, err = fmt.Fprintf(c.OutOrStdout(), "%s is now a single-node cluster. Start it without --peers, or with --peers to let nodes with empty data directories join.\n", data)
 			return err
 		},
 	}
-	c.Flags().StringVar(&data, "data", config.Default().Data, "the node's data folder")
-	c.Flags().BoolVar(&alone, "alone", false, "make the folder a cluster of one node")
-	c.Flags().BoolVar(&force, "force", false, "also while others answer")
+	c.Flags().StringVar(&data, "data", config.Default().Data, "data directory of the node")
+	c.Flags().BoolVar(&alone, "alone", false, "convert the data directory to a single-node cluster")
+	c.Flags().BoolVar(&force, "force", false, "proceed even if other nodes are running")
 	return c
 }

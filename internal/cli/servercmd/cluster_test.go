@@ -20,17 +20,17 @@ func freeAddress(t *testing.T) string {
 	return l.Addr().String()
 }
 
-func TestOperatorsSeeAndMoveWhoDecides(t *testing.T) {
+func TestClusterCommandTransfersLeadership(t *testing.T) {
 	nodes := []string{freeAddress(t), freeAddress(t)}
-	folders := []string{t.TempDir(), t.TempDir()}
+	dirs := []string{t.TempDir(), t.TempDir()}
 	servers := make([]*server, 2)
 	var starting sync.WaitGroup
 	for i := range servers {
 		starting.Go(func() {
 			cfg := config.Default()
-			cfg.Data, cfg.Listen, cfg.Management, cfg.GRPC = folders[i], "127.0.0.1:0", "127.0.0.1:0", config.Off
-			cfg.Nodes, cfg.Node = nodes, nodes[i]
-			s, err := start(t.Context(), testBuild, cfg, new(slog.LevelVar))
+			cfg.Data, cfg.Listen, cfg.Management, cfg.GRPC = dirs[i], "127.0.0.1:0", "127.0.0.1:0", config.Off
+			cfg.Peers, cfg.Node = nodes, nodes[i]
+			s, err := startServer(t.Context(), testBuild, cfg, new(slog.LevelVar))
 			if err != nil {
 				t.Errorf("node %d: %v", i, err)
 				return
@@ -47,7 +47,7 @@ func TestOperatorsSeeAndMoveWhoDecides(t *testing.T) {
 	if t.Failed() {
 		return
 	}
-	url := "--management-url=http://" + servers[1].manageAt.Addr().String()
+	url := "--management-url=http://" + servers[1].managementListener.Addr().String()
 	for _, node := range []string{"0", "1"} {
 		out, err := run(t, t.Context(), "cluster", "transfer-leader", "1", node, url)
 		if err != nil {
@@ -55,44 +55,44 @@ func TestOperatorsSeeAndMoveWhoDecides(t *testing.T) {
 		}
 		for line := range strings.Lines(out) {
 			fields := strings.Fields(line)
-			if decides := len(fields) == 7; fields[0] != "NODE" && decides != (fields[0] == node) {
+			if isLeader := len(fields) == 7; fields[0] != "NODE" && isLeader != (fields[0] == node) {
 				t.Errorf("after partition 1 was given to node %s:\n%s", node, out)
 			}
 		}
 	}
 	if _, err := run(t, t.Context(), "cluster", "transfer-leader", "1", "7", url); err == nil || !strings.Contains(err.Error(), "no node 7") {
-		t.Errorf("a partition is given to a node that is not there: %v", err)
+		t.Errorf("transfer to an unknown node: %v", err)
 	}
-	_ = servers[0].stop() // the other cannot decide anything without it
+	_ = servers[0].stop() // the cluster loses its quorum
 	for out := ""; !strings.Contains(out, "too few nodes reach each other"); {
 		var err error
 		if out, err = run(t, t.Context(), "cluster", url); err != nil {
 			t.Fatal(err)
 		}
 	}
-	alone, _ := served(t, nil)
-	if out, err := run(t, t.Context(), "cluster", "--management-url=http://"+alone.manageAt.Addr().String()); err != nil || !strings.Contains(out, "by itself") {
+	alone, _ := startTestServer(t, nil)
+	if out, err := run(t, t.Context(), "cluster", "--management-url=http://"+alone.managementListener.Addr().String()); err != nil || !strings.Contains(out, "single-node") {
 		t.Errorf("%q, %v", out, err)
 	}
 }
 
-func TestWhichNodeThisIs(t *testing.T) {
+func TestFindSelf(t *testing.T) {
 	nodes := []string{"one.invalid:26502", "127.0.0.1:26502", "two.invalid:26502"}
-	for said, want := range map[string]string{"": nodes[1], "2": nodes[2], "one.invalid": nodes[0], "two.invalid:26502": nodes[2]} {
-		if got, err := which(t.Context(), nodes, said); err != nil || got != want {
-			t.Errorf("--node %q is %q, %v; expected %q", said, got, err, want)
+	for selector, want := range map[string]string{"": nodes[1], "2": nodes[2], "one.invalid": nodes[0], "two.invalid:26502": nodes[2]} {
+		if got, err := findSelf(t.Context(), nodes, selector); err != nil || got != want {
+			t.Errorf("--node %q is %q, %v; expected %q", selector, got, err, want)
 		}
 	}
-	for _, said := range []string{"3", "-1", "three"} {
-		if _, err := which(t.Context(), nodes, said); err == nil {
-			t.Errorf("--node %q is taken", said)
+	for _, selector := range []string{"3", "-1", "three"} {
+		if _, err := findSelf(t.Context(), nodes, selector); err == nil {
+			t.Errorf("--node %q was accepted", selector)
 		}
 	}
-	if _, err := which(t.Context(), []string{"127.0.0.1:1", "127.0.0.1:2"}, ""); err == nil || !strings.Contains(err.Error(), "--node") {
+	if _, err := findSelf(t.Context(), []string{"127.0.0.1:1", "127.0.0.1:2"}, ""); err == nil || !strings.Contains(err.Error(), "--node") {
 		t.Errorf("two nodes of this machine: %v", err)
 	}
 	for node, at := range map[string]string{"127.0.0.1:1": "127.0.0.1:1", "one:2": ":2", "localhost:3": "localhost:3"} {
-		if got := own(node); got != at {
+		if got := peerListenAddress(node); got != at {
 			t.Errorf("%s listens on %s, expected %s", node, got, at)
 		}
 	}

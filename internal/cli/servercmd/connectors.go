@@ -14,8 +14,8 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/local"
 )
 
-// readConnectors understands the settings of connectors before anything else is begun.
-func readConnectors(cfg config.Config) (o connector.Options, err error) {
+// connectorOptions validates the connector settings and reads the secrets.
+func connectorOptions(cfg config.Config) (o connector.Options, err error) {
 	if !cfg.Connectors.Enabled {
 		return o, nil
 	}
@@ -28,16 +28,16 @@ func readConnectors(cfg config.Config) (o connector.Options, err error) {
 	if o.Reach.Deny, err = connector.ParseHosts(cfg.Connectors.Deny); err != nil {
 		return o, fmt.Errorf("tutti.connectors.deny: %w", err)
 	}
-	o.Limit, o.Logger = cfg.BodyLimit, slog.Default()
+	o.Limit, o.Logger = cfg.MaxBodySize, slog.Default()
 	return o, nil
 }
 
-// startConnectors sets connectors to work on the cluster, as a client with the role connectors.
+// startConnectors starts the connector runtime as an in-process client with the role "connectors".
 func (s *server) startConnectors(o connector.Options) (err error) {
 	if !s.cfg.Connectors.Enabled {
 		return nil
 	}
-	for _, at := range []net.Listener{s.manageAt} {
+	for _, at := range []net.Listener{s.managementListener} {
 		if at == nil {
 			continue
 		}
@@ -54,7 +54,7 @@ func (s *server) startConnectors(o connector.Options) (err error) {
 	return err
 }
 
-// stopConnectors lets requests under way end for half of the time that there is.
+// stopConnectors waits up to half the shutdown grace period for in-flight connector requests.
 func (s *server) stopConnectors() {
 	if s.connectors == nil {
 		return
@@ -62,6 +62,6 @@ func (s *server) stopConnectors() {
 	ctx, cancel := context.WithTimeout(context.Background(), s.cfg.ShutdownGrace/2)
 	defer cancel()
 	if err := s.connectors.Close(ctx); err != nil {
-		slog.Warn("Requests of connectors were cut off; they are made again when their jobs are handed out next.", "error", err)
+		slog.Warn("Connector requests were aborted; they will be retried when their jobs are activated again.", "error", err)
 	}
 }

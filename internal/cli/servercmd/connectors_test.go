@@ -14,10 +14,10 @@ import (
 	"github.com/tutti-io/tutti/internal/config"
 )
 
-// deployed deploys a model of the guides, in which some texts are others.
-func deployed(t *testing.T, s *server, name, username, password string, changes ...string) {
+// deployGuideModel deploys a model from the guides after applying old, new replacement pairs.
+func deployGuideModel(t *testing.T, s *server, name, username, password string, changes ...string) {
 	t.Helper()
-	model, err := os.ReadFile("../../docs/guides/" + name)
+	model, err := os.ReadFile("../../../docs/guides/" + name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,14 +34,13 @@ func deployed(t *testing.T, s *server, name, username, password string, changes 
 	}
 	_, _ = io.WriteString(part, strings.NewReplacer(changes...).Replace(string(model)))
 	_ = w.Close()
-	if status, text := ask(t, http.DefaultClient, "POST", s.url()+"/v2/deployments", form.String(), username, password, "Content-Type", w.FormDataContentType()); status != 200 {
+	if status, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/deployments", form.String(), username, password, "Content-Type", w.FormDataContentType()); status != 200 {
 		t.Fatalf("deploying %s: %d %s", name, status, text)
 	}
 }
 
-// TestConnectorsOfAServer runs the model of the guide, as it stands and where users log in. There it logs in with a secret, which the log does not have.
-func TestConnectorsOfAServer(t *testing.T) {
-	log, before := &heard{}, slog.Default()
+func TestRESTConnectorRunsWithoutLoggingSecrets(t *testing.T) {
+	log, before := &syncBuffer{}, slog.Default()
 	slog.SetDefault(slog.New(slog.NewJSONHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug})))
 	t.Cleanup(func() { slog.SetDefault(before) })
 	t.Setenv("SECRET_PASSWORD", "c4nary")
@@ -50,19 +49,19 @@ func TestConnectorsOfAServer(t *testing.T) {
 		username, password string
 		login              string
 	}{
-		"as it stands":       {config.Off, "", "", `source="noAuth" target="authentication.type"`},
-		"where users log in": {config.On, "ada", "c4nary", `source="basic" target="authentication.type" /><zeebe:input source="ada" target="authentication.username" /><zeebe:input source="{{secrets.PASSWORD}}" target="authentication.password"`},
+		"auth off": {config.Off, "", "", `source="noAuth" target="authentication.type"`},
+		"auth on":  {config.On, "ada", "c4nary", `source="basic" target="authentication.type" /><zeebe:input source="ada" target="authentication.username" /><zeebe:input source="{{secrets.PASSWORD}}" target="authentication.password"`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, _ := served(t, func(cfg *config.Config) {
-				cfg.Protection, cfg.Connectors.Enabled = c.protection, true
+			s, _ := startTestServer(t, func(cfg *config.Config) {
+				cfg.Auth, cfg.Connectors.Enabled = c.protection, true
 				if c.username != "" {
 					cfg.Admin = c.username + ":" + c.password
 				}
 			})
-			_, port, _ := net.SplitHostPort(s.apiAt.Addr().String())
-			deployed(t, s, "ask.bpmn", c.username, c.password, "127.0.0.1:8080", "127.0.0.1:"+port, `source="noAuth" target="authentication.type"`, c.login)
-			status, text := ask(t, http.DefaultClient, "POST", s.url()+"/v2/process-instances", `{"processDefinitionId":"ask","awaitCompletion":true}`, c.username, c.password)
+			_, port, _ := net.SplitHostPort(s.apiListener.Addr().String())
+			deployGuideModel(t, s, "ask.bpmn", c.username, c.password, "127.0.0.1:8080", "127.0.0.1:"+port, `source="noAuth" target="authentication.type"`, c.login)
+			status, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/process-instances", `{"processDefinitionId":"ask","awaitCompletion":true}`, c.username, c.password)
 			if status != 200 || !strings.Contains(text, `"variables":{"version":"8.`) {
 				t.Errorf("the instance ends with %d %s", status, text)
 			}
@@ -73,28 +72,26 @@ func TestConnectorsOfAServer(t *testing.T) {
 	}
 }
 
-// TestWebhooksOfAServer sends a request to the model of the guide, where users log in: the model says who may come, and a web page may not.
-func TestWebhooksOfAServer(t *testing.T) {
-	s, _ := served(t, func(c *config.Config) { c.Protection, c.Admin, c.Connectors.Enabled = config.On, "ada:secret", true })
-	deployed(t, s, "hello.bpmn", "ada", "secret")
+func TestWebhookNeedsNoLoginButRejectsCrossOrigin(t *testing.T) {
+	s, _ := startTestServer(t, func(c *config.Config) { c.Auth, c.Admin, c.Connectors.Enabled = config.On, "ada:secret", true })
+	deployGuideModel(t, s, "hello.bpmn", "ada", "secret")
 	hook := s.url() + "/inbound/hello"
-	if status, text := ask(t, http.DefaultClient, "POST", hook, `{"name":"Bo"}`, "", ""); status != 202 || !strings.HasPrefix(text, `{"hello":"Bo","instance":"2`) {
-		t.Errorf("the webhook answers %d %s", status, text)
+	if status, text := doRequest(t, http.DefaultClient, "POST", hook, `{"name":"Bo"}`, "", ""); status != 202 || !strings.HasPrefix(text, `{"hello":"Bo","instance":"2`) {
+		t.Errorf("the webhook returns %d %s", status, text)
 	}
-	if status, text := ask(t, http.DefaultClient, "POST", hook, `{}`, "", "", "Origin", "http://evil.example"); status != 403 {
-		t.Errorf("a web page of others gets %d %s", status, text)
+	if status, text := doRequest(t, http.DefaultClient, "POST", hook, `{}`, "", "", "Origin", "http://evil.example"); status != 403 {
+		t.Errorf("a cross-origin request gets %d %s", status, text)
 	}
-	if _, text := ask(t, http.DefaultClient, "POST", s.url()+"/v2/user-tasks/search", `{}`, "ada", "secret"); !strings.Contains(text, `"totalItems":1`) {
+	if _, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/user-tasks/search", `{}`, "ada", "secret"); !strings.Contains(text, `"totalItems":1`) {
 		t.Errorf("after one request there are the tasks %s", text)
 	}
-	without, _ := served(t, nil)
-	if status, _ := ask(t, http.DefaultClient, "POST", without.url()+"/inbound/hello", `{}`, "", ""); status != 404 {
-		t.Errorf("a server without connectors answers %d", status)
+	without, _ := startTestServer(t, nil)
+	if status, _ := doRequest(t, http.DefaultClient, "POST", without.url()+"/inbound/hello", `{}`, "", ""); status != 404 {
+		t.Errorf("a server without connectors returns %d", status)
 	}
 }
 
-// TestConnectorsThatCannotBe stop the start with what to change.
-func TestConnectorsThatCannotBe(t *testing.T) {
+func TestInvalidConnectorSettingsFailStartup(t *testing.T) {
 	for want, change := range map[string]func(*config.Connectors){
 		"expected a file with the secrets of connectors": func(c *config.Connectors) { c.SecretsFile = "/nowhere" },
 		"tutti.connectors.allow: expected names such as": func(c *config.Connectors) { c.Allow = []string{"http://example.com"} },
@@ -103,7 +100,7 @@ func TestConnectorsThatCannotBe(t *testing.T) {
 		cfg := config.Default()
 		cfg.Data, cfg.Listen, cfg.Management, cfg.Connectors.Enabled = config.InMemory, "127.0.0.1:0", config.Off, true
 		change(&cfg.Connectors)
-		if s, err := start(t.Context(), testBuild, cfg, new(slog.LevelVar)); err == nil || !strings.Contains(err.Error(), want) {
+		if s, err := startServer(t.Context(), testBuild, cfg, new(slog.LevelVar)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("want %q, got %v", want, err)
 			if err == nil {
 				_ = s.stop()

@@ -17,12 +17,12 @@ import (
 	"github.com/tutti-io/tutti/internal/config"
 )
 
-// queries are all that the dashboard and the alarms ask of Prometheus.
-func queries(t *testing.T) (all []string) {
+// dashboardQueries returns the PromQL expressions of the Grafana dashboard and the alert rules.
+func dashboardQueries(t *testing.T) (all []string) {
 	t.Helper()
-	folder := filepath.Join("..", "..", "packaging", "compose")
+	dir := filepath.Join("..", "..", "..", "packaging", "compose")
 	read := func(name string, decode func([]byte, any) error, into any) {
-		data, err := os.ReadFile(filepath.Join(folder, name))
+		data, err := os.ReadFile(filepath.Join(dir, name))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -57,8 +57,8 @@ var (
 	matcher  = regexp.MustCompile(`(\w+)(=~|!~|!=|=)"([^"]*)"`)
 )
 
-// matches tells whether a line of metrics is selected. Prometheus adds the label job itself.
-func matches(line, name, matchers string) bool {
+// matchesSelector reports whether a metrics line matches a PromQL selector. Prometheus adds the job label.
+func matchesSelector(line, name, matchers string) bool {
 	if !strings.HasPrefix(line, name+"{") && !strings.HasPrefix(line, name+" ") {
 		return false
 	}
@@ -67,78 +67,76 @@ func matches(line, name, matchers string) bool {
 		have[label[1]] = label[3]
 	}
 	for _, m := range matcher.FindAllStringSubmatch(matchers, -1) {
-		value, there := have[m[1]]
+		value, ok := have[m[1]]
 		same := value == m[3]
 		if strings.HasSuffix(m[2], "~") {
 			same = regexp.MustCompile("^(?:" + m[3] + ")$").MatchString(value)
 		}
-		if !there || same == strings.HasPrefix(m[2], "!") {
+		if !ok || same == strings.HasPrefix(m[2], "!") {
 			return false
 		}
 	}
 	return true
 }
 
-// documented compares the metrics that there are with those that docs/monitoring.md lists.
-func documented(t *testing.T, lines []string) {
+// checkMetricsDocumented compares the exported metrics with those that docs/monitoring.md lists.
+func checkMetricsDocumented(t *testing.T, lines []string) {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "..", "docs", "monitoring.md"))
+	text, err := os.ReadFile(filepath.Join("..", "..", "..", "docs", "monitoring.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	var listed []string
 	for row := range strings.Lines(string(text)) {
-		if cells := strings.Split(row, "|"); len(cells) > 4 { // the table with labels, not that of alarms
+		if cells := strings.Split(row, "|"); len(cells) > 4 { // the metrics table, not the alerts table
 			for _, name := range quoted.FindAllStringSubmatch(cells[1], -1) {
 				listed = append(listed, name[1])
 			}
 		}
 	}
-	var there []string
+	var exported []string
 	for _, line := range lines {
 		if words := strings.Fields(line); len(words) == 4 && words[1] == "TYPE" && !strings.HasPrefix(words[2], "go_") && !strings.HasPrefix(words[2], "process_") {
-			there = append(there, words[2])
+			exported = append(exported, words[2])
 		}
 	}
 	slices.Sort(listed)
-	if slices.Sort(there); !slices.Equal(listed, there) {
-		t.Errorf("docs/monitoring.md lists\n%v\nand there are\n%v", listed, there)
+	if slices.Sort(exported); !slices.Equal(listed, exported) {
+		t.Errorf("docs/monitoring.md lists\n%v\nand there are\n%v", listed, exported)
 	}
 }
 
-// TestTheDashboardAsksForWhatThereIs compares each query of the dashboard and of the alarms with the metrics of a server that has worked: names,
-// labels and their values.
-func TestTheDashboardAsksForWhatThereIs(t *testing.T) {
+func TestDashboardQueriesMatchExportedMetrics(t *testing.T) {
 	at := freeAddress(t)
-	s, _ := served(t, func(c *config.Config) {
-		c.GRPC, c.Data, c.Nodes, c.Node, c.BackupFolder = "auto:0", t.TempDir(), []string{at}, at, t.TempDir()
+	s, _ := startTestServer(t, func(c *config.Config) {
+		c.GRPC, c.Data, c.Peers, c.Node, c.BackupDir = "auto:0", t.TempDir(), []string{at}, at, t.TempDir()
 	})
-	partitions(t, s.grpcAt.Addr(), insecure.NewCredentials())
-	if out, err := run(t, t.Context(), "demo", "--address", s.url()); err != nil {
+	grpcPartitionCount(t, s.grpcListener.Addr(), insecure.NewCredentials())
+	if out, err := run(t, t.Context(), "demo", "--pace", "0s", "--address", s.url()); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	answer, err := http.Get("http://" + s.manageAt.Addr().String() + "/actuator/prometheus")
+	response, err := http.Get("http://" + s.managementListener.Addr().String() + "/actuator/prometheus")
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer answer.Body.Close()
-	body, err := io.ReadAll(answer.Body)
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
 	if err != nil {
 		t.Fatal(err)
 	}
-	lines, asked := strings.Split(string(body), "\n"), 0
-	for _, query := range queries(t) {
+	lines, checked := strings.Split(string(body), "\n"), 0
+	for _, query := range dashboardQueries(t) {
 		for _, part := range selected.FindAllStringSubmatch(query, -1) {
-			asked++
-			if !slices.ContainsFunc(lines, func(line string) bool { return matches(line, part[1], part[2]) }) {
+			checked++
+			if !slices.ContainsFunc(lines, func(line string) bool { return matchesSelector(line, part[1], part[2]) }) {
 				t.Errorf("the server has no %s, which is asked for by %s", part[0], query)
 			}
 		}
 	}
-	if asked < 20 {
-		t.Errorf("only %d metrics were found in the queries", asked)
+	if checked < 20 {
+		t.Errorf("only %d metrics were found in the queries", checked)
 	}
-	documented(t, lines)
+	checkMetricsDocumented(t, lines)
 	for _, line := range []string{
 		`zeebe_element_instance_events_total{action="completed",partition="1",type="PROCESS"} 1`,
 		`zeebe_job_events_total{action="completed",partition="1"}`,

@@ -14,46 +14,46 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
-// listenGRPC takes the address of the gRPC API, if it is to have one. Where nobody asked for it, it stays away from an API that has any free port, and
-// from a port that is taken.
+// listenGRPC opens the gRPC listener. With the default --grpc, it skips gRPC if the port is busy or the REST API uses
+// an ephemeral port.
 func (s *server) listenGRPC() (err error) {
 	if s.cfg.GRPC == config.Off {
 		return nil
 	}
-	unasked := s.cfg.GRPC == config.Default().GRPC
+	isDefault := s.cfg.GRPC == config.Default().GRPC
 	host, port, err := net.SplitHostPort(s.cfg.GRPC)
 	if err != nil {
 		return err
 	}
-	if beside, own, err := net.SplitHostPort(s.cfg.Listen); host == config.Auto && err == nil {
-		if unasked && own == "0" {
+	if apiHost, apiPort, err := net.SplitHostPort(s.cfg.Listen); host == config.Auto && err == nil {
+		if isDefault && apiPort == "0" {
 			return nil
 		}
-		host = beside
+		host = apiHost
 	}
-	s.grpcAt, err = management.Listen(net.JoinHostPort(host, port), "grpc")
-	if err != nil && unasked {
-		slog.Warn("There is no gRPC API, as its port cannot be had.", "error", err)
+	s.grpcListener, err = management.Listen(net.JoinHostPort(host, port), "grpc")
+	if err != nil && isDefault {
+		slog.Warn("The gRPC API is disabled because its port is unavailable.", "error", err)
 		return nil
 	}
 	return err
 }
 
-// serveGRPC answers calls by the API's handler, and counts them.
+// serveGRPC serves gRPC calls through the REST handler in the background and registers their metrics.
 func (s *server) serveGRPC(handler http.Handler, metrics prometheus.Registerer) {
-	if s.grpcAt == nil {
+	if s.grpcListener == nil {
 		return
 	}
-	s.grpc = grpc.NewServer(grpc.Options{Handler: handler, TLS: s.tls, MaxMessage: s.cfg.BodyLimit, MaxDeployment: s.cfg.DeploymentLimit})
+	s.grpc = grpc.NewServer(grpc.Options{Handler: handler, TLS: s.tls, MaxMessage: s.cfg.MaxBodySize, MaxDeployment: s.cfg.MaxDeploymentSize})
 	metrics.MustRegister(s.grpc.Handled())
 	go func() {
-		if err := s.grpc.Serve(s.grpcAt); err != nil {
-			s.failed <- fmt.Errorf("serving %s: %w", s.grpcAt.Addr(), err)
+		if err := s.grpc.Serve(s.grpcListener); err != nil {
+			s.failed <- fmt.Errorf("serving %s: %w", s.grpcListener.Addr(), err)
 		}
 	}()
 }
 
-// stopGRPC lets calls end until ctx is done. The channel is closed then.
+// stopGRPC drains gRPC calls until ctx is done. The returned channel is closed when the server has stopped.
 func (s *server) stopGRPC(ctx context.Context) <-chan struct{} {
 	ended := make(chan struct{})
 	go func() {

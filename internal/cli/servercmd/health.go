@@ -7,38 +7,38 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
-// A phase is where a server is between its start and its end. Probes ask from other goroutines.
-type phase struct {
+// lifecycle publishes the server's state and cluster to the management handlers' goroutines.
+type lifecycle struct {
 	mu      sync.Mutex
-	now     step
+	state   serverState
 	cluster *tutti.Cluster
 }
 
-type step int
+type serverState int
 
 const (
-	starting step = iota
+	starting serverState = iota
 	serving
 	stopping
 )
 
-func (p *phase) set(to step, cluster *tutti.Cluster) {
+func (p *lifecycle) set(to serverState, cluster *tutti.Cluster) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.now, p.cluster = to, cluster
+	p.state, p.cluster = to, cluster
 }
 
-func (p *phase) get() (step, *tutti.Cluster) {
+func (p *lifecycle) get() (serverState, *tutti.Cluster) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.now, p.cluster
+	return p.state, p.cluster
 }
 
-// health is what probes are told. A cluster that is starting or stopping is alive and takes no requests.
+// health returns the report for health probes. A starting or stopping server is live but not ready.
 func (s *server) health() management.Report {
-	now, cluster := s.phase.get()
-	if now != serving {
-		return management.Report{Started: now == stopping, Live: true}
+	state, cluster := s.lifecycle.get()
+	if state != serving {
+		return management.Report{Started: state == stopping, Live: true}
 	}
 	health := cluster.Health()
 	report := management.Report{Started: true, Ready: health.Ready, Live: health.Live, Components: map[string]management.Component{}}

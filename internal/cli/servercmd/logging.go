@@ -7,11 +7,11 @@ import (
 	"github.com/tutti-io/tutti/internal/config"
 )
 
-// logger makes the logger that the settings ask for, and the level that can be changed while it runs.
-func logger(out io.Writer, cfg config.Config) (*slog.Logger, *slog.LevelVar) {
+// newLogger returns the configured logger and its level, which can be changed at run time.
+func newLogger(out io.Writer, cfg config.Config) (*slog.Logger, *slog.LevelVar) {
 	level := new(slog.LevelVar)
 	if err := level.UnmarshalText([]byte(cfg.LogLevel)); err != nil {
-		level.Set(slog.LevelInfo) // the settings let only slog's names through
+		level.Set(slog.LevelInfo) // unreachable: package config validates the level
 	}
 	options := &slog.HandlerOptions{Level: level}
 	if cfg.LogFormat == "json" {

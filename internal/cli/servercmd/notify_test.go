@@ -11,8 +11,7 @@ import (
 	"github.com/tutti-io/tutti/internal/config"
 )
 
-// TestTheServiceManagerHearsOfIt listens where systemd would.
-func TestTheServiceManagerHearsOfIt(t *testing.T) {
+func TestSystemdIsNotified(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("there is no such socket on Windows")
 	}
@@ -31,10 +30,10 @@ func TestTheServiceManagerHearsOfIt(t *testing.T) {
 		ended <- err
 	}()
 	for _, want := range []string{"READY=1", "STOPPING=1"} {
-		said := make([]byte, 100)
-		n, err := manager.Read(said)
-		if err != nil || string(said[:n]) != want {
-			t.Fatalf("the service manager was told %q, want %s: %v", said[:n], want, err)
+		datagram := make([]byte, 100)
+		n, err := manager.Read(datagram)
+		if err != nil || string(datagram[:n]) != want {
+			t.Fatalf("the service manager received %q, want %s: %v", datagram[:n], want, err)
 		}
 		cancel()
 	}
@@ -43,17 +42,17 @@ func TestTheServiceManagerHearsOfIt(t *testing.T) {
 	}
 }
 
-func TestAProbeAsksForHealth(t *testing.T) {
-	s, _ := served(t, nil)
-	management := "http://" + s.manageAt.Addr().String()
-	if out, err := run(t, t.Context(), "health", "--management-url", management); err != nil || !strings.Contains(out, "is well") {
+func TestHealthCommand(t *testing.T) {
+	s, _ := startTestServer(t, nil)
+	management := "http://" + s.managementListener.Addr().String()
+	if out, err := run(t, t.Context(), "health", "--management-url", management); err != nil || !strings.Contains(out, "is healthy") {
 		t.Errorf("%v %s", err, out)
 	}
-	s.phase.set(stopping, s.cluster)
-	if _, err := run(t, t.Context(), "health", "--management-url", management); err == nil || !strings.Contains(err.Error(), "takes no requests now") {
+	s.lifecycle.set(stopping, s.cluster)
+	if _, err := run(t, t.Context(), "health", "--management-url", management); err == nil || !strings.Contains(err.Error(), "not ready") {
 		t.Errorf("a server that stops: %v", err)
 	}
-	if _, err := run(t, t.Context(), "health", "--management-url", "http://"+s.apiAt.Addr().String()); err == nil || !strings.Contains(err.Error(), "management address") {
+	if _, err := run(t, t.Context(), "health", "--management-url", "http://"+s.apiListener.Addr().String()); err == nil || !strings.Contains(err.Error(), "management address") {
 		t.Errorf("another address: %v", err)
 	}
 	if _, err := run(t, t.Context(), "health", "--management-url", "http://127.0.0.1:1"); err == nil || !strings.Contains(err.Error(), config.Default().Management) && !strings.Contains(err.Error(), "--management-url") {

@@ -15,14 +15,14 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
-// healthCommand asks a server how it is. Containers without a shell or curl are probed with it.
+// healthCommand returns "tutti health", which serves as the probe in containers without curl.
 func healthCommand() *cobra.Command {
 	var url string
 	c := &cobra.Command{
 		Use:   "health",
-		Short: "Ask a server whether it is well and takes requests",
-		Long: `Ask the management address of a server how it is. The exit status is 0 when it is well and takes requests,
-and another one when it does not, with the reason: it is for probes, and for scripts that wait for a server.`,
+		Short: "Check a server's health",
+		Long: `Query a server's health endpoint. The exit status is 0 if the server is healthy and ready.
+Otherwise the command prints the reason and fails. Use it in probes and scripts.`,
 		Example: `  tutti health
   until tutti health --management-url http://10.0.0.7:9600; do sleep 1; done`,
 		Args: cobra.NoArgs,
@@ -32,30 +32,30 @@ and another one when it does not, with the reason: it is for probes, and for scr
 			if err != nil {
 				return err
 			}
-			answer, err := client.Do(request)
+			response, err := client.Do(request)
 			if err != nil {
-				return fmt.Errorf("no server was reached, --management-url names its management address: %w", err)
+				return fmt.Errorf("cannot connect to the server; check --management-url: %w", err)
 			}
-			defer answer.Body.Close()
-			var said struct {
+			defer response.Body.Close()
+			var body struct {
 				Status     management.Status
 				Components map[string]management.Component
 			}
-			if err := json.NewDecoder(answer.Body).Decode(&said); err != nil || said.Status == "" {
-				return fmt.Errorf("it answered %s and no health; is that a management address?", answer.Status)
+			if err := json.NewDecoder(response.Body).Decode(&body); err != nil || body.Status == "" {
+				return fmt.Errorf("response %s has no health status; check that --management-url is the management address", response.Status)
 			}
-			if said.Status == management.Up {
-				_, err := fmt.Fprintln(c.OutOrStdout(), "The server is well and takes requests.")
+			if body.Status == management.Up {
+				_, err := fmt.Fprintln(c.OutOrStdout(), "The server is healthy.")
 				return err
 			}
-			return unwell(said.Status, said.Components)
+			return unhealthyError(body.Status, body.Components)
 		},
 	}
-	c.Flags().StringVar(&url, "management-url", "http://"+config.Default().Management, "the management address of the server")
+	c.Flags().StringVar(&url, "management-url", "http://"+config.Default().Management, "management URL of the server")
 	return c
 }
 
-func unwell(status management.Status, components map[string]management.Component) error {
+func unhealthyError(status management.Status, components map[string]management.Component) error {
 	var problems []string
 	for name, part := range components {
 		if part.Status != management.Up {
@@ -65,9 +65,9 @@ func unwell(status management.Status, components map[string]management.Component
 	slices.Sort(problems)
 	switch {
 	case len(problems) > 0:
-		return errors.New("the server is not well: " + strings.Join(problems, "; "))
+		return errors.New("the server is unhealthy: " + strings.Join(problems, "; "))
 	case status == management.OutOfService:
-		return errors.New("the server takes no requests now: it is starting or stopping, or waits for other nodes; its log tells")
+		return errors.New("the server is not ready: it is starting, stopping or waiting for other nodes; check its log")
 	}
-	return fmt.Errorf("the server is not well: %s", status)
+	return fmt.Errorf("the server is unhealthy: %s", status)
 }

@@ -17,18 +17,17 @@ import (
 func restoreCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "restore FILE",
-		Short: "Make a data folder of a backup",
-		Long: `Make a data folder of a backup, in a folder that is empty or not there yet. "-" reads the backup
-from standard input; it may be compressed with gzip.
+		Short: "Restore a backup",
+		Long: `Restore a backup into an empty or new data directory. Use "-" for standard input. The backup may
+be gzip-compressed.
 
-The backup is unpacked beside its place and read through: its checksums, every entry of the
-journal, what searches see, documents. Only when all of that is whole it becomes the data folder.
-Otherwise the folder stays as it was.`,
+The backup is unpacked to a temporary directory, and its checksums, journal, read model and
+documents are verified. If verification fails, the data directory is left unchanged.`,
 		Example: `  tutti restore tutti-monday.tar --data restored
   tutti --data restored`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			dir, err := dataFolder(c)
+			dir, err := configuredDataDir(c)
 			if err != nil {
 				return err
 			}
@@ -41,30 +40,30 @@ Otherwise the folder stays as it was.`,
 			if err != nil {
 				return fmt.Errorf("nothing was restored: %w", err)
 			}
-			for _, doubt := range data.Doubts {
-				fmt.Fprintf(c.ErrOrStderr(), "It was like that when the backup was made: %v\n", doubt)
+			for _, warning := range data.Doubts {
+				fmt.Fprintf(c.ErrOrStderr(), "Warning (already present when the backup was taken): %v\n", warning)
 			}
 			out := c.OutOrStdout()
-			fmt.Fprintf(out, "%s holds the data %s: %s.\n", dir, takenAt(backup), describe(data))
+			fmt.Fprintf(out, "Restored %s from a backup %s: %s.\n", dir, describeBackup(backup), describeContents(data))
 			_, err = fmt.Fprintf(out, "Start with: tutti --data %s%s\n", dir, partitionsFlag(data.Partitions))
 			return err
 		},
 	}
-	addFolderFlags(c)
+	addDataDirFlags(c)
 	return c
 }
 
-func checkCommand() *cobra.Command {
+func verifyDataCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "verify-data",
-		Short: "Read through the data folder of a server that is stopped",
-		Long: `Read everything in the data folder of a server that is stopped, and say what is wrong with it: what
-cannot be read as it was written, gaps in the log, documents that have changed, process instances
-of which the journal and searches say different things. Nothing is changed.`,
+		Short: "Verify the data directory of a stopped server",
+		Long: `Check the data directory of a stopped server for corruption, gaps in the log, modified
+documents, and process instances that differ between the journal and the read model. No data is
+modified.`,
 		Example: `  tutti verify-data --data /var/lib/tutti`,
 		Args:    cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			dir, err := dataFolder(c)
+			dir, err := configuredDataDir(c)
 			if err != nil {
 				return err
 			}
@@ -72,27 +71,27 @@ of which the journal and searches say different things. Nothing is changed.`,
 			if err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(c.OutOrStdout(), "%s is whole: %s.\n", dir, describe(data))
+			_, err = fmt.Fprintf(c.OutOrStdout(), "%s is intact: %s.\n", dir, describeContents(data))
 			return err
 		},
 	}
-	addFolderFlags(c)
+	addDataDirFlags(c)
 	return c
 }
 
-func addFolderFlags(c *cobra.Command) {
-	c.Flags().String("data", config.Default().Data, "the data folder")
-	c.Flags().String("config", "", "YAML file with settings, of which the data folder counts")
+func addDataDirFlags(c *cobra.Command) {
+	c.Flags().String("data", config.Default().Data, "data directory")
+	c.Flags().String("config", "", "configuration file that sets the data directory")
 }
 
-// dataFolder is the folder that a server with the same settings would have.
-func dataFolder(c *cobra.Command) (string, error) {
-	cfg, _, err := config.Load(sources(c))
+// configuredDataDir returns the data directory that a server with the same settings would use.
+func configuredDataDir(c *cobra.Command) (string, error) {
+	cfg, _, err := config.Load(configSources(c))
 	if err != nil {
 		return "", err
 	}
 	if cfg.Data == config.InMemory {
-		return "", fmt.Errorf("the settings keep all data in memory: name a folder with --data")
+		return "", fmt.Errorf("the configuration uses in-memory storage: set a directory with --data")
 	}
 	return cfg.Data, nil
 }
@@ -104,7 +103,7 @@ func openBackup(c *cobra.Command, name string) (io.ReadCloser, error) {
 	return os.Open(name)
 }
 
-// checkBackup says what is in a backup, having read all of it.
+// checkBackup verifies a backup and prints a summary.
 func checkBackup(c *cobra.Command, name string) error {
 	from, err := openBackup(c, name)
 	if err != nil {
@@ -115,33 +114,35 @@ func checkBackup(c *cobra.Command, name string) error {
 	if err != nil {
 		return err
 	}
-	how := "all checksums are right"
+	checksums := "all checksums match"
 	if !found.Sums {
-		how = "it has no checksums, so only its end tells that nothing is missing"
+		checksums = "no checksums, so only truncation was checked"
 	}
-	_, err = fmt.Fprintf(c.OutOrStdout(), "%s is whole: data %s, %d files, %.1f MB; %s.\n", name, takenAt(found), found.Files, float64(found.Bytes)/1e6, how)
+	_, err = fmt.Fprintf(c.OutOrStdout(), "%s is intact: %s, %d files, %.1f MB; %s.\n", name, describeBackup(found), found.Files, float64(found.Bytes)/1e6, checksums)
 	return err
 }
 
-func takenAt(b tutti.BackupContent) string {
+func describeBackup(b tutti.BackupContent) string {
 	if b.TakenAt.IsZero() {
-		return "of a time that the backup does not tell"
+		return "taken at an unknown time"
 	}
-	return fmt.Sprintf("of %s, from version %s", b.TakenAt.Format(time.RFC3339), b.Version)
+	return fmt.Sprintf("taken at %s by version %s", b.TakenAt.Format(time.RFC3339), b.Version)
 }
 
-func describe(f tutti.FolderContent) string {
-	return strings.Join([]string{count(int64(f.Partitions), "partition"), count(f.Running, "running process instance"),
-		count(f.Ended, "finished one"), count(int64(f.Documents), "document")}, ", ")
+func describeContents(f tutti.FolderContent) string {
+	return strings.Join([]string{countOf(int64(f.Partitions), "partition"), countOf(f.Running, "active process instance"),
+		countOf(f.Ended, "finished instance"), countOf(int64(f.Documents), "document")}, ", ")
 }
 
-func count(n int64, what string) string {
+// countOf formats a count with its noun, such as "2 partitions".
+func countOf(n int64, noun string) string {
 	if n == 1 {
-		return "1 " + what
+		return "1 " + noun
 	}
-	return fmt.Sprintf("%d %ss", n, what)
+	return fmt.Sprintf("%d %ss", n, noun)
 }
 
+// partitionsFlag returns the flag needed to serve the restored data, or "" for the default.
 func partitionsFlag(partitions int) string {
 	if partitions == config.Default().Partitions {
 		return ""

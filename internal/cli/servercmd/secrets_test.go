@@ -17,33 +17,31 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
-// heard is a log that several goroutines write.
-type heard struct {
+// syncBuffer is a log destination that is safe for concurrent writes.
+type syncBuffer struct {
 	mu   sync.Mutex
 	text bytes.Buffer
 }
 
-func (h *heard) Write(p []byte) (int, error) {
+func (h *syncBuffer) Write(p []byte) (int, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.text.Write(p)
 }
 
-// TestSecretsStaySecret sends passwords, tokens and cookies of all kinds, right and wrong. None of them is in the log, however much that tells, in the audit log, or in
-// any file of the data folder.
-func TestSecretsStaySecret(t *testing.T) {
-	log, before := &heard{}, slog.Default()
+func TestSecretsAreNeverLoggedOrStored(t *testing.T) {
+	log, before := &syncBuffer{}, slog.Default()
 	slog.SetDefault(slog.New(slog.NewJSONHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug})))
 	t.Cleanup(func() { slog.SetDefault(before) })
-	folder := t.TempDir()
+	dir := t.TempDir()
 	secrets := []string{"c4nary-of-ada", "c4nary-of-bob", "c4nary-guessed", "c4nary-token", "c4nary-cookie", "c4nary-changed"}
-	s, screen := served(t, func(c *config.Config) {
-		c.Data, c.Protection, c.Admin, c.LogLevel = folder, config.On, "ada:"+secrets[0], "debug"
+	s, banner := startTestServer(t, func(c *config.Config) {
+		c.Data, c.Auth, c.Admin, c.LogLevel = dir, config.On, "ada:"+secrets[0], "debug"
 	})
-	at := management.URL(s.apiAt.Addr())
+	at := management.URL(s.apiListener.Addr())
 	as := func(method, path, body, password string, header ...string) string {
 		t.Helper()
-		status, text := ask(t, http.DefaultClient, method, at+path, body, "ada", password, header...)
+		status, text := doRequest(t, http.DefaultClient, method, at+path, body, "ada", password, header...)
 		return fmt.Sprint(status, " ", text)
 	}
 	as("POST", "/v2/users", `{"username":"bob","password":"`+secrets[1]+`"}`, secrets[0])
@@ -52,17 +50,17 @@ func TestSecretsStaySecret(t *testing.T) {
 	for i := range 12 {
 		as("GET", "/v2/topology", "", fmt.Sprint(secrets[2], i))
 	}
-	ask(t, http.DefaultClient, "GET", at+"/v2/topology", "", "", "", "Authorization", "Bearer "+secrets[3])
-	ask(t, http.DefaultClient, "GET", at+"/v2/topology", "", "", "", "Cookie", "tutti-session="+secrets[4])
+	doRequest(t, http.DefaultClient, "GET", at+"/v2/topology", "", "", "", "Authorization", "Bearer "+secrets[3])
+	doRequest(t, http.DefaultClient, "GET", at+"/v2/topology", "", "", "", "Cookie", "tutti-session="+secrets[4])
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	browser := &http.Client{Jar: jar}
-	if status, text := ask(t, browser, "POST", at+"/console/login", `{"username":"bob","password":"`+secrets[5]+`"}`, "", ""); status >= 300 {
+	if status, text := doRequest(t, browser, "POST", at+"/console/login", `{"username":"bob","password":"`+secrets[5]+`"}`, "", ""); status >= 300 {
 		t.Errorf("bob cannot log in: %d %s", status, text)
 	}
-	if status, text := ask(t, browser, "GET", at+"/v2/authentication/me", "", "", ""); !strings.Contains(text, "bob") {
+	if status, text := doRequest(t, browser, "GET", at+"/v2/authentication/me", "", "", ""); !strings.Contains(text, "bob") {
 		t.Errorf("bob is %d %s", status, text)
 	}
 	r, err := http.NewRequest("GET", at, nil)
@@ -79,11 +77,11 @@ func TestSecretsStaySecret(t *testing.T) {
 	if err := s.stop(); err != nil {
 		t.Fatal(err)
 	}
-	places := map[string]string{"the log": log.text.String(), "the screen": screen, "the audit log": audit}
+	places := map[string]string{"the log": log.text.String(), "the banner": banner, "the audit log": audit}
 	if !strings.Contains(places["the log"], "too many passwords") {
-		t.Errorf("the log was not heard: %.300s", places["the log"])
+		t.Errorf("the log was not captured: %.300s", places["the log"])
 	}
-	err = filepath.WalkDir(folder, func(path string, d fs.DirEntry, err error) error {
+	err = filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
 		}

@@ -30,19 +30,21 @@ import (
 func serveCommand(build management.Build) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "serve",
-		Short: "Start a cluster, or a node of one",
-		Long: `Start a cluster: the API on --listen, the same over gRPC on --grpc, health and metrics on --management.
-With --peers the server is one of several that are a cluster together.
+		Short: "Start a server",
+		Long: `Start a server with the REST API on --listen, the gRPC API on --grpc, and health checks and
+metrics on --management. With --peers, the server is a node of a multi-node cluster.
 
-Settings come from defaults, then a YAML file (--config, TUTTI_CONFIG, or ` + config.DefaultFile + ` here), then the
-environment (TUTTI_DATA and so on; the names of the original's settings are understood), then
-flags. SIGINT and SIGTERM let running requests end; a second one ends the process at once.`,
+Flags override environment variables (such as TUTTI_DATA), which override the YAML file
+(--config, TUTTI_CONFIG or ./` + config.DefaultFile + `).
+Camunda 8 setting names are also accepted.
+
+SIGINT or SIGTERM starts a graceful shutdown. A second signal exits immediately.`,
 		Example: `  tutti serve --data /var/lib/tutti
   tutti serve --data memory --listen 127.0.0.1:9090`,
 		Args: cobra.NoArgs,
 	}
 	c.Flags().SortFlags = false
-	c.Flags().String("config", "", "YAML file with settings")
+	c.Flags().String("config", "", "YAML configuration file")
 	for _, s := range config.Settings() {
 		if s.Flag == "" {
 			continue
@@ -55,23 +57,23 @@ flags. SIGINT and SIGTERM let running requests end; a second one ends the proces
 	}
 	c.Flags().Bool("open", false, "open the console in a browser")
 	c.RunE = func(c *cobra.Command, _ []string) error {
-		began := time.Now()
-		cfg, warnings, err := config.Load(sources(c))
+		startedAt := time.Now()
+		cfg, warnings, err := config.Load(configSources(c))
 		if err != nil {
 			return err
 		}
-		log, level := logger(os.Stderr, cfg)
+		log, level := newLogger(os.Stderr, cfg)
 		slog.SetDefault(log)
 		for _, w := range warnings {
-			log.Warn("A setting has no effect.", "key", w.Key, "where", w.Where, "why", w.Text)
+			log.Warn("A setting has no effect.", "key", w.Key, "source", w.Source, "reason", w.Text)
 		}
 		browse, _ := c.Flags().GetBool("open")
-		return serve(c.Context(), c.OutOrStdout(), build, cfg, level, began, browse)
+		return serve(c.Context(), c.OutOrStdout(), build, cfg, level, startedAt, browse)
 	}
 	return c
 }
 
-func sources(c *cobra.Command) config.Sources {
+func configSources(c *cobra.Command) config.Sources {
 	from := config.Sources{Environ: os.Environ(), Flags: map[string]string{}}
 	from.File, _ = c.Flags().GetString("config")
 	for _, s := range config.Settings() {
@@ -82,22 +84,22 @@ func sources(c *cobra.Command) config.Sources {
 	return from
 }
 
-// serve runs a cluster until ctx is done.
-func serve(ctx context.Context, out io.Writer, build management.Build, cfg config.Config, level *slog.LevelVar, began time.Time, browse bool) error {
+// serve runs a server until ctx is done or a listener fails.
+func serve(ctx context.Context, out io.Writer, build management.Build, cfg config.Config, level *slog.LevelVar, startedAt time.Time, browse bool) error {
 	for {
-		s, err := start(ctx, build, cfg, level)
+		s, err := startServer(ctx, build, cfg, level)
 		if errors.Is(err, cluster.ErrEndedEarly) {
-			slog.Info("Stopped before it was ready.", "why", err)
+			slog.Info("Stopped before it was ready.", "reason", err)
 			return nil
 		}
 		if err != nil {
 			return err
 		}
-		s.announce(out, time.Since(began))
-		notify("READY=1")
+		s.printBanner(out, time.Since(startedAt))
+		notifySystemd("READY=1")
 		if browse {
-			if err := browser.Open(s.url()); err != nil { // the server runs all the same
-				slog.Warn("The console is not shown.", "error", err)
+			if err := browser.Open(s.url()); err != nil {
+				slog.Warn("Opening the console failed.", "error", err)
 			}
 			browse = false
 		}
@@ -107,64 +109,65 @@ func serve(ctx context.Context, out io.Writer, build management.Build, cfg confi
 		case failure = <-s.failed:
 			slog.Error("The server stopped listening.", "error", failure)
 		case <-s.cluster.Reopen():
-			slog.Warn("This node starts again on a copy of the others' data.")
+			slog.Warn("Restarting this node from a snapshot of its peers' data.")
 			if err := s.stop(); err != nil {
 				return err
 			}
-			began = time.Now()
+			startedAt = time.Now()
 			continue
 		}
-		notify("STOPPING=1") // not above: a service that says so has to end
+		notifySystemd("STOPPING=1") // not sent on reopen, because systemd then expects the process to exit
 		return errors.Join(failure, s.stop())
 	}
 }
 
-// A server is a cluster with its two addresses.
+// server is a running cluster with its REST, gRPC and management listeners.
 type server struct {
 	build management.Build
 
-	cfg        config.Config
-	cluster    *tutti.Cluster
-	tls        *tls.Config // nil: the API speaks plain HTTP
-	api        *http.Server
-	management *http.Server
-	apiAt      net.Listener
-	manageAt   net.Listener
-	grpcAt     net.Listener // nil: there is no gRPC API
-	grpc       *grpc.Server
-	connectors *connector.Connectors // nil: they are not wanted
-	traces     *tutti.Traces         // nil: nobody wants them
-	failed     chan error
-	phase      phase
-	protected  bool
-	firstLogin string // how the first administrator comes in; empty: there is one
-	keyFile    string // where the key for that is; empty: nowhere
+	cfg                config.Config
+	cluster            *tutti.Cluster
+	tls                *tls.Config // nil without TLS
+	api                *http.Server
+	management         *http.Server
+	apiListener        net.Listener
+	managementListener net.Listener
+	grpcListener       net.Listener // nil if gRPC is off
+	grpc               *grpc.Server
+	connectors         *connector.Connectors // nil if connectors are off
+	traces             *tutti.Traces         // nil if tracing is off
+	failed             chan error
+	lifecycle          lifecycle
+	authEnabled        bool
+	setupHint          string // how to create the first administrator; empty if one exists
+	keyFile            string // path of the setup key, if stored
 
-	backupTurn  chan struct{} // has room for the one backup that may be made
-	shelf       *backup.Shelf // where backups are kept; nil: nowhere
-	backupTimes func(after time.Time) (time.Time, bool)
+	backupSlot chan struct{} // semaphore that allows one backup at a time
+	backups    *backup.Shelf // nil without --backup-dir
+	nextBackup func(after time.Time) (time.Time, bool)
 }
 
-// start takes the addresses first: a busy port is the most common mistake, and nothing should have been touched then.
-func start(ctx context.Context, build management.Build, cfg config.Config, level *slog.LevelVar) (_ *server, err error) {
-	s := &server{build: build, cfg: cfg, failed: make(chan error, 2), backupTurn: make(chan struct{}, 1)}
+// startServer opens the listeners first, so that a busy port fails before the data directory is touched. The management
+// endpoints serve probes while the cluster opens.
+func startServer(ctx context.Context, build management.Build, cfg config.Config, level *slog.LevelVar) (_ *server, err error) {
+	s := &server{build: build, cfg: cfg, failed: make(chan error, 2), backupSlot: make(chan struct{}, 1)}
 	defer func() {
 		if err != nil {
-			s.abandon()
+			s.abortStart()
 		}
 	}()
-	if s.tls, err = certificates(cfg.TLS); err != nil {
+	if s.tls, err = loadTLSConfig(cfg.TLS); err != nil {
 		return nil, err
 	}
-	connectors, err := readConnectors(cfg)
+	connectors, err := connectorOptions(cfg)
 	if err != nil {
 		return nil, err
 	}
-	if s.apiAt, err = management.Listen(cfg.Listen, "listen"); err != nil {
+	if s.apiListener, err = management.Listen(cfg.Listen, "listen"); err != nil {
 		return nil, err
 	}
 	if cfg.Management != config.Off {
-		if s.manageAt, err = management.Listen(cfg.Management, "management"); err != nil {
+		if s.managementListener, err = management.Listen(cfg.Management, "management"); err != nil {
 			return nil, err
 		}
 	}
@@ -172,19 +175,19 @@ func start(ctx context.Context, build management.Build, cfg config.Config, level
 		return nil, err
 	}
 	registry := management.NewRegistry(build)
-	if err := s.openShelf(build); err != nil {
+	if err := s.openBackupStore(build); err != nil {
 		return nil, err
 	}
-	if s.manageAt != nil {
-		s.management = management.NewServer(rest.Protect(hosts(cfg), management.Handler(management.Sources{
-			Health: management.HealthFunc(s.health), Registry: registry, Build: build, Level: level, Backup: s.backup, Shelf: s.shelf, Cluster: s, Pprof: cfg.Pprof,
+	if s.managementListener != nil {
+		s.management = management.NewServer(rest.Protect(allowedHosts(cfg), management.Handler(management.Sources{
+			Health: management.HealthFunc(s.health), Registry: registry, Build: build, Level: level, Backup: s.backup, Shelf: s.backups, Cluster: s, Pprof: cfg.Pprof,
 		})))
-		go s.run(s.management, s.manageAt)
+		go s.serveHTTP(s.management, s.managementListener)
 	}
-	s.protected = cfg.Protection == config.On || cfg.Protection == config.Auto && s.exposed()
-	o := options(cfg, build, s.apiAt.Addr().String())
-	o.Protected = s.protected
-	if o.Several, err = s.several(ctx); err != nil {
+	s.authEnabled = cfg.Auth == config.On || cfg.Auth == config.Auto && s.isExposed()
+	o := clusterOptions(cfg, build, s.apiListener.Addr().String())
+	o.Protected = s.authEnabled
+	if o.Several, err = s.peerOptions(ctx); err != nil {
 		return nil, err
 	}
 	o.Traces = s.startTraces(registry)
@@ -193,29 +196,29 @@ func start(ctx context.Context, build management.Build, cfg config.Config, level
 		return nil, err
 	}
 	s.cluster = cluster
-	if err := s.introduce(); err != nil {
+	if err := s.bootstrapIdentity(); err != nil {
 		return nil, err
 	}
 	cluster.Metrics(registry)
 	requests := management.NewRequests()
 	registry.MustRegister(requests)
-	if s.shelf != nil {
-		management.BackupMetrics(registry, s.shelf)
+	if s.backups != nil {
+		management.BackupMetrics(registry, s.backups)
 	}
 	handler := requests.Wrap(cluster.Handler())
 	if err := s.startConnectors(connectors); err != nil {
 		return nil, err
 	}
-	s.api = management.NewServer(withMore(cfg, handler, s.connectors, build))
-	s.phase.set(serving, cluster)
-	s.tendShelf()
+	s.api = management.NewServer(withExtraRoutes(cfg, handler, s.connectors, build))
+	s.lifecycle.set(serving, cluster)
+	s.startBackupSchedule()
 	s.api.TLSConfig = s.tls
-	go s.run(s.api, s.apiAt)
+	go s.serveHTTP(s.api, s.apiListener)
 	s.serveGRPC(handler, registry)
 	return s, nil
 }
 
-func options(cfg config.Config, build management.Build, address string) tutti.Options {
+func clusterOptions(cfg config.Config, build management.Build, address string) tutti.Options {
 	data := cfg.Data
 	if data == config.InMemory {
 		data = ""
@@ -230,38 +233,38 @@ func options(cfg config.Config, build management.Build, address string) tutti.Op
 	}
 	o := tutti.Options{
 		DocumentStores: stores, DocumentStore: cfg.DocumentStore,
-		Data: data, Partitions: cfg.Partitions, Logger: slog.Default(), Version: build.Version, Address: address, Hosts: hosts(cfg), TrustedProxies: cfg.TrustedProxies,
-		RetentionAge: cfg.RetentionAge, RequestTimeout: cfg.RequestTimeout, ExpressionTimeout: cfg.ExpressionTimeout,
+		Data: data, Partitions: cfg.Partitions, Logger: slog.Default(), Version: build.Version, Address: address, Hosts: allowedHosts(cfg), TrustedProxies: cfg.TrustedProxies,
+		RetentionAge: cfg.HistoryRetention, RequestTimeout: cfg.RequestTimeout, ExpressionTimeout: cfg.ExpressionTimeout,
 		IDPattern:     cfg.IDPattern,
-		RebuildSearch: cfg.RebuildSearch, NoUpgradeCopy: !cfg.UpgradeCopy, BodyLimit: cfg.BodyLimit, DeploymentLimit: cfg.DeploymentLimit, DocumentsLimit: cfg.DocumentsLimit,
-		Unrestricted: cfg.Unrestricted, Tenants: cfg.Tenants, GlobalListeners: listeners, UniqueBusinessIDs: cfg.UniqueBusinessIDs,
+		RebuildSearch: cfg.Reindex, NoUpgradeCopy: !cfg.BackupBeforeUpgrade, BodyLimit: cfg.MaxBodySize, DeploymentLimit: cfg.MaxDeploymentSize, DocumentsLimit: cfg.MaxDocumentsSize,
+		Unrestricted: cfg.DisableAuthorizations, Tenants: cfg.MultiTenancy, GlobalListeners: listeners, UniqueBusinessIDs: cfg.UniqueBusinessIDs,
 		GatewayDocumentOrder: cfg.GatewayDocumentOrder,
 	}
-	if p := cfg.OIDC; cfg.Authentication == "oidc" {
-		o.OIDC = &tutti.OIDC{Issuer: p.Issuer, KeysURL: p.KeysURL, LoginURL: p.LoginURL, TokenURL: p.TokenURL, ClientID: p.ClientID, ClientSecret: p.ClientSecret,
+	if p := cfg.OIDC; cfg.AuthMethod == "oidc" {
+		o.OIDC = &tutti.OIDC{Issuer: p.Issuer, KeysURL: p.JWKSetURL, LoginURL: p.AuthorizationURL, TokenURL: p.TokenURL, ClientID: p.ClientID, ClientSecret: p.ClientSecret,
 			RedirectURL: p.RedirectURL, Scope: p.Scope, Audiences: p.Audiences, UsernameClaim: p.UsernameClaim, ClientClaim: p.ClientClaim, GroupsClaim: p.GroupsClaim,
-			PreferUser: p.PreferUser, Skew: time.Duration(p.Skew)}
+			PreferUser: p.PreferUser, Skew: time.Duration(p.ClockSkew)}
 	}
 	return o
 }
 
-// exposed tells whether others than this machine reach the cluster.
-func (s *server) exposed() bool {
-	return management.Exposed(s.apiAt.Addr()) || s.grpcAt != nil && management.Exposed(s.grpcAt.Addr())
+// isExposed reports whether the REST or gRPC API listens on a non-loopback address.
+func (s *server) isExposed() bool {
+	return management.Exposed(s.apiListener.Addr()) || s.grpcListener != nil && management.Exposed(s.grpcListener.Addr())
 }
 
-// url is the address of the API for somebody on this machine.
+// url returns the API's base URL for local clients.
 func (s *server) url() string {
-	at := management.URL(s.apiAt.Addr())
+	at := management.URL(s.apiListener.Addr())
 	if s.tls != nil {
 		at = strings.Replace(at, "http:", "https:", 1)
 	}
 	return at
 }
 
-// hosts are the names of this server: those that were told, those it listens on and the machine's own.
-func hosts(cfg config.Config) []string {
-	names := slices.Clone(cfg.Hosts)
+// allowedHosts returns the accepted Host headers: the configured names, the listen hosts and the machine's hostname.
+func allowedHosts(cfg config.Config) []string {
+	names := slices.Clone(cfg.AllowedHosts)
 	for _, address := range []string{cfg.Listen, cfg.Management} {
 		if host, _, err := net.SplitHostPort(address); err == nil {
 			names = append(names, host)
@@ -273,32 +276,33 @@ func hosts(cfg config.Config) []string {
 	return names
 }
 
-func (s *server) run(server *http.Server, at net.Listener) {
+// serveHTTP serves until shutdown and sends any other error to s.failed.
+func (s *server) serveHTTP(server *http.Server, listener net.Listener) {
 	serve := server.Serve
 	if server.TLSConfig != nil {
-		serve = func(at net.Listener) error { return server.ServeTLS(at, "", "") }
+		serve = func(listener net.Listener) error { return server.ServeTLS(listener, "", "") }
 	}
-	if err := serve(at); !errors.Is(err, http.ErrServerClosed) {
-		s.failed <- fmt.Errorf("serving %s: %w", at.Addr(), err)
+	if err := serve(listener); !errors.Is(err, http.ErrServerClosed) {
+		s.failed <- fmt.Errorf("serving %s: %w", listener.Addr(), err)
 	}
 }
 
-// stop lets requests end, then closes the cluster, then the management address, so that probes see it all.
+// stop shuts down gracefully. It closes the management listener last, so that probes can observe the shutdown.
 func (s *server) stop() error {
-	slog.Info("Stopping: running requests may end.", "within", s.cfg.ShutdownGrace)
+	slog.Info("Stopping: waiting for in-flight requests.", "timeout", s.cfg.ShutdownGrace)
 	ctx, cancel := context.WithTimeout(context.Background(), s.cfg.ShutdownGrace)
 	defer cancel()
-	s.phase.set(stopping, s.cluster)
-	if s.shelf != nil {
-		s.shelf.Close()
+	s.lifecycle.set(stopping, s.cluster)
+	if s.backups != nil {
+		s.backups.Close()
 	}
 	s.stopConnectors()
 	calls := s.stopGRPC(ctx)
 	drained := make(chan error, 1)
 	go func() { drained <- s.api.Shutdown(ctx) }()
-	err := s.cluster.Close(ctx) // ends the requests that wait for work, which the line above waits for
+	err := s.cluster.Close(ctx) // also ends long polls, which Shutdown waits for
 	if waited := <-drained; waited != nil {
-		slog.Warn("Some requests did not end in time and were cut off.", "within", s.cfg.ShutdownGrace)
+		slog.Warn("Aborted requests that exceeded the shutdown grace period.", "timeout", s.cfg.ShutdownGrace)
 		_ = s.api.Close()
 	}
 	<-calls
@@ -313,18 +317,18 @@ func (s *server) stop() error {
 	return nil
 }
 
-// abandon undoes a start that failed.
-func (s *server) abandon() {
+// abortStart releases the listeners and background services after a failed start.
+func (s *server) abortStart() {
 	s.stopTraces(context.Background())
-	if s.shelf != nil {
-		s.shelf.Close()
+	if s.backups != nil {
+		s.backups.Close()
 	}
 	if s.management != nil {
 		_ = s.management.Close()
 	}
-	for _, at := range []net.Listener{s.apiAt, s.manageAt, s.grpcAt} {
-		if at != nil {
-			_ = at.Close()
+	for _, listener := range []net.Listener{s.apiListener, s.managementListener, s.grpcListener} {
+		if listener != nil {
+			_ = listener.Close()
 		}
 	}
 }

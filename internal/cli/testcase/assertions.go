@@ -9,20 +9,20 @@ import (
 
 type assertion = func(*tuttitest.Instance) *tuttitest.Instance
 
-func assertInstance(o *object) func(*play) {
-	i, state, incidents := readInstanceSelector(o), o.text("state"), o.text("hasActiveIncidents")
+func assertInstance(o *object) func(*execution) {
+	i, state, incidents := readInstanceSelector(o), o.string("state"), o.string("hasActiveIncidents")
 	is := map[string]assertion{"": nil, "IS_ACTIVE": (*tuttitest.Instance).IsActive, "IS_COMPLETED": (*tuttitest.Instance).IsCompleted,
 		"IS_TERMINATED": (*tuttitest.Instance).IsTerminated, "IS_CREATED": func(i *tuttitest.Instance) *tuttitest.Instance { return i }}
-	holds, known := is[state]
+	verify, known := is[state]
 	if !known {
-		o.unknownState(state)
+		o.reportUnknownState(state)
 	}
-	return func(p *play) {
+	return func(p *execution) {
 		it := i(p)
-		if holds != nil {
-			holds(it)
+		if verify != nil {
+			verify(it)
 		}
-		switch has := incidentsOf(p, it); {
+		switch has := hasIncident(p, it); {
 		case incidents == "false":
 			it.HasNoIncident()
 		case incidents == "true" && !has:
@@ -31,7 +31,7 @@ func assertInstance(o *object) func(*play) {
 	}
 }
 
-func incidentsOf(p *play, i *tuttitest.Instance) bool {
+func hasIncident(p *execution, i *tuttitest.Instance) bool {
 	it, err := p.Client().GetProcessInstance(p.t.ctx, i.Key())
 	if err != nil {
 		p.t.Fatalf("reading %s: %v", i, err)
@@ -39,20 +39,22 @@ func incidentsOf(p *play, i *tuttitest.Instance) bool {
 	return it.HasIncident
 }
 
-func (o *object) unknownState(state string) { o.r.problem(o.node, "%s has no state %q", o.what, state) }
+func (o *object) reportUnknownState(state string) {
+	o.r.errorf(o.node, "%s has no state %q", o.description, state)
+}
 
 var elementStates = map[string]client.ElementInstanceState{"IS_ACTIVE": client.ElementInstanceActive, "IS_COMPLETED": client.ElementInstanceCompleted,
 	"IS_TERMINATED": client.ElementInstanceTerminated}
 
-func assertElement(o *object) func(*play) {
-	i, element, name, times := readInstanceSelector(o), elementOf(o.within("elementSelector"), "elementName"), o.text("state"), o.number("amount", 1)
+func assertElement(o *object) func(*execution) {
+	i, element, name, times := readInstanceSelector(o), readElementRef(o.requiredObject("elementSelector"), "elementName"), o.string("state"), o.number("amount", 1)
 	state, known := elementStates[name]
 	if !known {
-		o.unknownState(name)
+		o.reportUnknownState(name)
 	}
-	return func(p *play) {
+	return func(p *execution) {
 		it, id, got := i(p), element(p), 0
-		for _, other := range p.elementsIn(it, state) {
+		for _, other := range p.elementsInState(it, state) {
 			if other == id {
 				got++
 			}
@@ -63,22 +65,22 @@ func assertElement(o *object) func(*play) {
 	}
 }
 
-func assertElements(o *object) func(*play) {
-	i, state := readInstanceSelector(o), o.text("state")
-	var elements []func(*play) string
+func assertElements(o *object) func(*execution) {
+	i, state := readInstanceSelector(o), o.string("state")
+	var elements []func(*execution) string
 	for _, node := range o.items("elementSelectors", true) {
-		elements = append(elements, elementOf(o.r.object(node, "an element selector"), "elementName"))
+		elements = append(elements, readElementRef(o.r.object(node, "an element selector"), "elementName"))
 	}
-	holds := map[string]func(*tuttitest.Instance, ...string) *tuttitest.Instance{
+	verify := map[string]func(*tuttitest.Instance, ...string) *tuttitest.Instance{
 		"IS_ACTIVE": (*tuttitest.Instance).WaitsAt, "IS_ACTIVE_EXACTLY": (*tuttitest.Instance).WaitsOnlyAt, "IS_COMPLETED": (*tuttitest.Instance).Passed,
 		"IS_COMPLETED_IN_ORDER": (*tuttitest.Instance).PassedInOrder, "IS_TERMINATED": (*tuttitest.Instance).HasTerminatedElements, "IS_NOT_ACTIVATED": (*tuttitest.Instance).NeverReached,
 		"IS_NOT_ACTIVE": nil,
 	}
-	assert, known := holds[state]
+	assert, known := verify[state]
 	if !known {
-		o.unknownState(state)
+		o.reportUnknownState(state)
 	}
-	return func(p *play) {
+	return func(p *execution) {
 		var ids []string
 		for _, element := range elements {
 			ids = append(ids, element(p))
@@ -87,17 +89,17 @@ func assertElements(o *object) func(*play) {
 			assert(i(p), ids...)
 			return
 		}
-		active := p.elementsIn(i(p), client.ElementInstanceActive)
+		active := p.elementsInState(i(p), client.ElementInstanceActive)
 		for _, id := range ids {
 			if slices.Contains(active, id) {
-				p.t.Errorf("%s: expected it not to be at %s, but it is", i(p), id)
+				p.t.Errorf("%s: expected %s not to be active", i(p), id)
 			}
 		}
 	}
 }
 
-// elementsIn are the ids of an instance's elements that are in a state, as often as they are.
-func (p *play) elementsIn(i *tuttitest.Instance, state client.ElementInstanceState) (ids []string) {
+// elementsInState returns the element ID of each element instance in the given state.
+func (p *execution) elementsInState(i *tuttitest.Instance, state client.ElementInstanceState) (ids []string) {
 	filter := client.ElementInstanceFilter{ProcessInstanceKey: i.Key(), State: client.Eq(state)}
 	for e, err := range p.Client().AllElementInstances(p.t.ctx, client.ElementInstanceSearchQuery{Filter: filter}) {
 		if err != nil {
@@ -108,13 +110,13 @@ func (p *play) elementsIn(i *tuttitest.Instance, state client.ElementInstanceSta
 	return ids
 }
 
-func assertSubscription(o *object) func(*play) {
-	i, message, state := readInstanceSelector(o), o.within("messageSelector"), o.text("state")
-	name, key, hasKey := message.need("messageName"), message.text("correlationKey"), message.has("correlationKey")
+func assertSubscription(o *object) func(*execution) {
+	i, message, state := readInstanceSelector(o), o.requiredObject("messageSelector"), o.string("state")
+	name, key, hasKey := message.requiredString("messageName"), message.string("correlationKey"), message.has("correlationKey")
 	if state != "IS_WAITING" && state != "IS_NOT_WAITING" && state != "IS_CORRELATED" {
-		o.unknownState(state)
+		o.reportUnknownState(state)
 	}
-	return func(p *play) {
+	return func(p *execution) {
 		it := i(p)
 		filter := client.MessageSubscriptionFilter{ProcessInstanceKey: client.Eq(it.Key()), MessageName: client.Eq(name), MessageSubscriptionState: client.Eq(client.MessageSubscriptionCreated)}
 		if state == "IS_CORRELATED" {
@@ -125,42 +127,42 @@ func assertSubscription(o *object) func(*play) {
 		}
 		found, err := p.Client().SearchMessageSubscriptions(p.t.ctx, client.MessageSubscriptionSearchQuery{Filter: filter, Page: client.Limit(1)})
 		if err != nil {
-			p.t.Fatalf("reading what %s waits for: %v", it, err)
+			p.t.Fatalf("reading the message subscriptions of %s: %v", it, err)
 		}
 		if is, want := len(found.Items) > 0, state != "IS_NOT_WAITING"; is != want {
-			p.t.Errorf("%s: expected %s for message %s, but that does not hold", it, state, name)
+			p.t.Errorf("%s: expected state %s for message %s", it, state, name)
 		}
 	}
 }
 
-func assertTask(o *object) func(*play) {
-	task, state, element := readTaskSelector(o), o.text("state"), o.text("elementId")
-	checks := taskChecks(o)
+func assertTask(o *object) func(*execution) {
+	task, state, element := readTaskSelector(o), o.string("state"), o.string("elementId")
+	checks := readTaskChecks(o)
 	states := map[string]client.UserTaskState{"": "", "IS_CREATED": client.UserTaskCreated, "IS_COMPLETED": client.UserTaskCompleted, "IS_CANCELED": client.UserTaskCanceled,
 		"IS_FAILED": client.UserTaskFailed}
 	want, known := states[state]
 	if !known {
-		o.unknownState(state)
+		o.reportUnknownState(state)
 	}
-	return func(p *play) {
+	return func(p *execution) {
 		it := task(p)
 		result := it.Result()
 		if want != "" && result.State != want {
 			p.t.Errorf("user task %s: expected it to be %s, but it is %s", result.ElementID, want, result.State)
 		}
 		if element != "" && result.ElementID != element {
-			p.t.Errorf("user task %s: expected it to be of the element %s", result.ElementID, element)
+			p.t.Errorf("user task %s: expected element ID %s", result.ElementID, element)
 		}
-		for _, holds := range checks {
-			holds(it)
+		for _, verify := range checks {
+			verify(it)
 		}
 	}
 }
 
-func assertVariables(o *object) func(*play) {
+func assertVariables(o *object) func(*execution) {
 	i, element := readInstanceSelector(o), readElementSelector(o, "elementSelector")
-	names, variables := o.texts("variableNames"), o.variables("variables")
-	return func(p *play) {
+	names, variables := o.strings("variableNames"), o.variables("variables")
+	return func(p *execution) {
 		it := i(p)
 		if element != nil {
 			at := it.Element(element(p))
@@ -177,12 +179,12 @@ func assertVariables(o *object) func(*play) {
 	}
 }
 
-func assertDecision(o *object) func(*play) {
-	id := o.within("decisionSelector").need("decisionDefinitionId")
-	hasOutput, output, none := o.has("output"), o.value("output"), o.flag("noMatchedRules")
-	matched, others := o.numbers("matchedRules"), o.numbers("notMatchedRules")
-	return func(p *play) {
-		d := p.asked[id]
+func assertDecision(o *object) func(*execution) {
+	id := o.requiredObject("decisionSelector").requiredString("decisionDefinitionId")
+	hasOutput, output, none := o.has("output"), o.value("output"), o.bool("noMatchedRules")
+	matched, others := o.ruleNumbers("matchedRules"), o.ruleNumbers("notMatchedRules")
+	return func(p *execution) {
+		d := p.evaluated[id]
 		if d == nil {
 			d = p.instance("").Decision(id)
 		}
@@ -205,7 +207,7 @@ func assertDecision(o *object) func(*play) {
 		}
 		for _, n := range matched {
 			if !slices.Contains(rules, n) {
-				p.t.Errorf("decision %s: expected rule %d to match, but those that did are %v", id, n, rules)
+				p.t.Errorf("decision %s: expected rule %d to match, but the matched rules are %v", id, n, rules)
 			}
 		}
 		for _, n := range others {

@@ -10,12 +10,12 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-// testCases reads the form that Camunda Process Test has. What tools add to a file beside its tests is left to them.
-func testCases(o *object) (cases []Case) {
+// readCamundaCases parses the Camunda Process Test format. It ignores unknown fields outside instructions.
+func readCamundaCases(o *object) (cases []Case) {
 	for _, node := range o.items("testCases", true) {
-		one := o.r.object(node, "a test case")
-		c := Case{Name: one.need("name"), Line: node.Line}
-		for _, node := range one.items("instructions", true) {
+		item := o.r.object(node, "a test case")
+		c := Case{Name: item.requiredString("name"), Line: node.Line}
+		for _, node := range item.items("instructions", true) {
 			c.steps = append(c.steps, readInstruction(o.r, node))
 		}
 		cases = append(cases, c)
@@ -25,121 +25,121 @@ func testCases(o *object) (cases []Case) {
 
 func readInstruction(r *reader, node *yaml.Node) step {
 	o := r.object(node, "an instruction")
-	kind := o.need("type")
+	kind := o.requiredString("type")
 	read := instructions[kind]
 	if read == nil {
-		r.problem(node, "there is no instruction %q here", kind)
+		r.errorf(node, "unsupported instruction %q", kind)
 		return step{}
 	}
-	o.what = kind
+	o.description = kind
 	s := step{node.Line, kind, read(o)}
-	o.end()
+	o.rejectUnknownFields()
 	return s
 }
 
-// instructions are those of the schema for 8.9.
-var instructions = map[string]func(*object) func(*play){
+// instructions maps the instruction types of Camunda Process Test 8.9 to their parsers.
+var instructions = map[string]func(*object) func(*execution){
 	"CREATE_PROCESS_INSTANCE": readCreate,
-	"MOCK_JOB_WORKER_COMPLETE_JOB": func(o *object) func(*play) {
-		jobType, variables := o.need("jobType"), o.variables("variables")
-		if !o.flag("useExampleData") {
-			return func(p *play) { p.OnJob(jobType).Completes(given(variables)) }
+	"MOCK_JOB_WORKER_COMPLETE_JOB": func(o *object) func(*execution) {
+		jobType, variables := o.requiredString("jobType"), o.variables("variables")
+		if !o.bool("useExampleData") {
+			return func(p *execution) { p.OnJob(jobType).Completes(orNil(variables)) }
 		}
-		return func(p *play) {
+		return func(p *execution) {
 			p.OnJob(jobType).Runs(func(_ context.Context, job *client.Job) (client.Object, error) {
 				example, err := p.example(job.ProcessDefinitionID, job.ElementID)
 				return client.Vars(example), err
 			})
 		}
 	},
-	"MOCK_JOB_WORKER_THROW_BPMN_ERROR": func(o *object) func(*play) {
-		jobType, code, variables := o.need("jobType"), o.need("errorCode"), o.variables("variables")
-		o.text("errorMessage")
-		return func(p *play) { p.OnJob(jobType).Throws(code, given(variables)) }
+	"MOCK_JOB_WORKER_THROW_BPMN_ERROR": func(o *object) func(*execution) {
+		jobType, code, variables := o.requiredString("jobType"), o.requiredString("errorCode"), o.variables("variables")
+		o.string("errorMessage")
+		return func(p *execution) { p.OnJob(jobType).Throws(code, orNil(variables)) }
 	},
-	"MOCK_CHILD_PROCESS": func(o *object) func(*play) {
-		id, variables := o.need("processDefinitionId"), o.variables("variables")
-		return func(p *play) { p.OnProcess(id).Completes(given(variables)) }
+	"MOCK_CHILD_PROCESS": func(o *object) func(*execution) {
+		id, variables := o.requiredString("processDefinitionId"), o.variables("variables")
+		return func(p *execution) { p.OnProcess(id).Completes(orNil(variables)) }
 	},
-	"MOCK_DMN_DECISION": func(o *object) func(*play) {
-		id, variables := o.need("decisionDefinitionId"), o.variables("variables")
-		return func(p *play) { p.OnDecision(id).Returns(variables) }
+	"MOCK_DMN_DECISION": func(o *object) func(*execution) {
+		id, variables := o.requiredString("decisionDefinitionId"), o.variables("variables")
+		return func(p *execution) { p.OnDecision(id).Returns(variables) }
 	},
-	"COMPLETE_USER_TASK": func(o *object) func(*play) {
-		task, variables, example := readTaskSelector(o), o.variables("variables"), o.flag("useExampleData")
-		return func(p *play) {
+	"COMPLETE_USER_TASK": func(o *object) func(*execution) {
+		task, variables, example := readTaskSelector(o), o.variables("variables"), o.bool("useExampleData")
+		return func(p *execution) {
 			k := task(p)
 			if example {
-				variables = p.exampleOf(k.Result().ProcessDefinitionID, k.Result().ElementID)
+				variables = p.mustExample(k.Result().ProcessDefinitionID, k.Result().ElementID)
 			}
-			k.Complete(given(variables))
+			k.Complete(orNil(variables))
 		}
 	},
-	"COMPLETE_JOB": func(o *object) func(*play) {
-		job, variables, example := readJobSelector(o), o.variables("variables"), o.flag("useExampleData")
-		return func(p *play) {
+	"COMPLETE_JOB": func(o *object) func(*execution) {
+		job, variables, example := readJobSelector(o), o.variables("variables"), o.bool("useExampleData")
+		return func(p *execution) {
 			j := job(p)
 			if example {
-				variables = p.exampleOf(j.Result().ProcessDefinitionID, j.Result().ElementID.Or(""))
+				variables = p.mustExample(j.Result().ProcessDefinitionID, j.Result().ElementID.Or(""))
 			}
-			j.Complete(given(variables))
+			j.Complete(orNil(variables))
 		}
 	},
-	"COMPLETE_JOB_USER_TASK_LISTENER": func(o *object) func(*play) {
-		job, result := readJobSelector(o), client.JobResultUserTask{DeniedReason: o.text("deniedReason"), Corrections: readCorrections(o, "corrections")}
-		if o.flag("denied") {
+	"COMPLETE_JOB_USER_TASK_LISTENER": func(o *object) func(*execution) {
+		job, result := readJobSelector(o), client.JobResultUserTask{DeniedReason: o.string("deniedReason"), Corrections: readCorrections(o, "corrections")}
+		if o.bool("denied") {
 			result.Denied = client.NotNull(true)
 		}
-		return func(p *play) { job(p).CompleteWith(client.JobCompletionRequest{Result: result}) }
+		return func(p *execution) { job(p).CompleteWith(client.JobCompletionRequest{Result: result}) }
 	},
 	"COMPLETE_JOB_AD_HOC_SUB_PROCESS": readCompleteAdHoc,
-	"THROW_BPMN_ERROR_FROM_JOB": func(o *object) func(*play) {
-		job, code, variables := readJobSelector(o), o.need("errorCode"), o.variables("variables")
-		o.text("errorMessage")
-		return func(p *play) { job(p).Throw(code, given(variables)) }
+	"THROW_BPMN_ERROR_FROM_JOB": func(o *object) func(*execution) {
+		job, code, variables := readJobSelector(o), o.requiredString("errorCode"), o.variables("variables")
+		o.string("errorMessage")
+		return func(p *execution) { job(p).Throw(code, orNil(variables)) }
 	},
-	"PUBLISH_MESSAGE": func(o *object) func(*play) {
-		m := client.MessagePublicationRequest{Name: o.need("name"), CorrelationKey: o.text("correlationKey"), MessageID: o.text("messageId"),
+	"PUBLISH_MESSAGE": func(o *object) func(*execution) {
+		m := client.MessagePublicationRequest{Name: o.requiredString("name"), CorrelationKey: o.string("correlationKey"), MessageID: o.string("messageId"),
 			TimeToLive: client.Duration(time.Duration(o.number("timeToLive", 0)) * time.Millisecond)}
 		variables := o.variables("variables")
-		return func(p *play) {
+		return func(p *execution) {
 			m.Variables = client.Vars(variables)
 			p.PublishWith(m)
 		}
 	},
-	"CORRELATE_MESSAGE": func(o *object) func(*play) {
-		name, key, variables := o.need("name"), o.text("correlationKey"), o.variables("variables")
-		return func(p *play) { p.Correlate(name, key, given(variables)) }
+	"CORRELATE_MESSAGE": func(o *object) func(*execution) {
+		name, key, variables := o.requiredString("name"), o.string("correlationKey"), o.variables("variables")
+		return func(p *execution) { p.Correlate(name, key, orNil(variables)) }
 	},
-	"BROADCAST_SIGNAL": func(o *object) func(*play) {
-		name, variables := o.need("signalName"), o.variables("variables")
-		return func(p *play) { p.Broadcast(name, given(variables)) }
+	"BROADCAST_SIGNAL": func(o *object) func(*execution) {
+		name, variables := o.requiredString("signalName"), o.variables("variables")
+		return func(p *execution) { p.Broadcast(name, orNil(variables)) }
 	},
-	"EVALUATE_CONDITIONAL_START_EVENT": func(o *object) func(*play) {
+	"EVALUATE_CONDITIONAL_START_EVENT": func(o *object) func(*execution) {
 		variables := o.variables("variables")
-		return func(p *play) { p.EvaluateConditions(given(variables)) }
+		return func(p *execution) { p.EvaluateConditions(orNil(variables)) }
 	},
-	"EVALUATE_DECISION": func(o *object) func(*play) {
-		id, variables := o.within("decisionDefinitionSelector").need("decisionDefinitionId"), o.variables("variables")
-		return func(p *play) { p.asked[id] = p.Evaluate(id, given(variables)) }
+	"EVALUATE_DECISION": func(o *object) func(*execution) {
+		id, variables := o.requiredObject("decisionDefinitionSelector").requiredString("decisionDefinitionId"), o.variables("variables")
+		return func(p *execution) { p.evaluated[id] = p.Evaluate(id, orNil(variables)) }
 	},
-	"INCREASE_TIME": func(o *object) func(*play) {
-		after := o.later("duration")
-		return func(p *play) { p.later(after) }
+	"INCREASE_TIME": func(o *object) func(*execution) {
+		after := o.timeOffset("duration")
+		return func(p *execution) { p.advanceClock(after) }
 	},
-	"SET_TIME": func(o *object) func(*play) {
+	"SET_TIME": func(o *object) func(*execution) {
 		at := o.time("time")
-		return func(p *play) { p.SetClock(at) }
+		return func(p *execution) { p.SetClock(at) }
 	},
-	"RESOLVE_INCIDENT": func(o *object) func(*play) {
-		s := o.within("incidentSelector")
-		element, process := s.need("elementId"), s.text("processDefinitionId")
-		return func(p *play) { p.instance(process).HasIncidentAt(element).Resolve() }
+	"RESOLVE_INCIDENT": func(o *object) func(*execution) {
+		s := o.requiredObject("incidentSelector")
+		element, process := s.requiredString("elementId"), s.string("processDefinitionId")
+		return func(p *execution) { p.instance(process).HasIncidentAt(element).Resolve() }
 	},
-	"UPDATE_VARIABLES": func(o *object) func(*play) {
+	"UPDATE_VARIABLES": func(o *object) func(*execution) {
 		i, variables := readInstanceSelector(o), o.variables("variables")
 		if element := readElementSelector(o, "elementSelector"); element != nil {
-			return func(p *play) {
+			return func(p *execution) {
 				e := i(p).Element(element(p)).Result()
 				err := p.Client().CreateElementInstanceVariables(p.t.ctx, e.ElementInstanceKey, client.SetVariableRequest{Variables: client.Vars(variables), Local: true})
 				if err != nil {
@@ -147,7 +147,7 @@ var instructions = map[string]func(*object) func(*play){
 				}
 			}
 		}
-		return func(p *play) { i(p).SetVariables(variables) }
+		return func(p *execution) { i(p).SetVariables(variables) }
 	},
 	"ASSERT_PROCESS_INSTANCE":                      assertInstance,
 	"ASSERT_ELEMENT_INSTANCE":                      assertElement,
@@ -158,71 +158,72 @@ var instructions = map[string]func(*object) func(*play){
 	"ASSERT_DECISION":                              assertDecision,
 }
 
-func readCreate(o *object) func(*play) {
-	how := client.ProcessInstanceCreationInstructionByID{ProcessDefinitionID: o.within("processDefinitionSelector").need("processDefinitionId")}
+func readCreate(o *object) func(*execution) {
+	creation := client.ProcessInstanceCreationInstructionByID{ProcessDefinitionID: o.requiredObject("processDefinitionSelector").requiredString("processDefinitionId")}
 	variables := o.variables("variables")
 	for _, node := range o.items("startInstructions", false) {
 		at := o.r.object(node, "a start instruction")
-		how.StartInstructions = append(how.StartInstructions, client.ProcessInstanceCreationStartInstruction{ElementID: at.need("elementId")})
-		at.end()
+		creation.StartInstructions = append(creation.StartInstructions, client.ProcessInstanceCreationStartInstruction{ElementID: at.requiredString("elementId")})
+		at.rejectUnknownFields()
 	}
 	for _, node := range o.items("runtimeInstructions", false) {
 		at := o.r.object(node, "a runtime instruction")
-		at.text("type") // there is one
-		how.RuntimeInstructions = append(how.RuntimeInstructions, client.ProcessInstanceCreationTerminateInstruction{AfterElementID: at.need("afterElementId")})
-		at.end()
+		at.string("type") // only one type exists
+		creation.RuntimeInstructions = append(creation.RuntimeInstructions, client.ProcessInstanceCreationTerminateInstruction{AfterElementID: at.requiredString("afterElementId")})
+		at.rejectUnknownFields()
 	}
-	return func(p *play) {
+	return func(p *execution) {
 		if variables != nil {
-			how.Variables = client.Vars(variables)
+			creation.Variables = client.Vars(variables)
 		}
-		p.current = p.StartWith(how)
+		p.current = p.StartWith(creation)
 	}
 }
 
-func readCompleteAdHoc(o *object) func(*play) {
+func readCompleteAdHoc(o *object) func(*execution) {
 	job, variables := readJobSelector(o), o.variables("variables")
-	result := client.JobResultAdHocSubProcess{IsCompletionConditionFulfilled: o.flag("completionConditionFulfilled"), IsCancelRemainingInstances: o.flag("cancelRemainingInstances")}
+	result := client.JobResultAdHocSubProcess{IsCompletionConditionFulfilled: o.bool("completionConditionFulfilled"), IsCancelRemainingInstances: o.bool("cancelRemainingInstances")}
 	for _, node := range o.items("activateElements", false) {
 		at := o.r.object(node, "an element to activate")
-		result.ActivateElements = append(result.ActivateElements, client.JobResultActivateElement{ElementID: at.need("elementId"), Variables: client.Vars(at.variables("variables"))})
-		at.end()
+		result.ActivateElements = append(result.ActivateElements, client.JobResultActivateElement{ElementID: at.requiredString("elementId"), Variables: client.Vars(at.variables("variables"))})
+		at.rejectUnknownFields()
 	}
-	return func(p *play) {
+	return func(p *execution) {
 		job(p).CompleteWith(client.JobCompletionRequest{Variables: client.Vars(variables), Result: result})
 	}
 }
 
-// within is a member that is a selector.
-func (o *object) within(name string) *object {
-	node := o.take(name)
+// requiredObject returns the named nested object and reports a problem if it is missing.
+func (o *object) requiredObject(name string) *object {
+	node := o.field(name)
 	if node == nil {
-		o.r.problem(o.node, "%s: expected a %s, found none", o.what, name)
-		return &object{r: o.r, node: o.node, what: name}
+		o.r.errorf(o.node, "%s: expected a %s, found none", o.description, name)
+		return &object{r: o.r, node: o.node, description: name}
 	}
 	return o.r.object(node, name)
 }
 
-func readInstanceSelector(o *object) func(*play) *tuttitest.Instance {
-	process := o.within("processInstanceSelector").need("processDefinitionId")
-	return func(p *play) *tuttitest.Instance { return p.instance(process) }
+func readInstanceSelector(o *object) func(*execution) *tuttitest.Instance {
+	process := o.requiredObject("processInstanceSelector").requiredString("processDefinitionId")
+	return func(p *execution) *tuttitest.Instance { return p.instance(process) }
 }
 
-// readElementSelector reads an id, or a name; nil where there is neither.
-func readElementSelector(o *object, name string) func(*play) string {
-	node := o.take(name)
+// readElementSelector parses an optional element selector. It returns nil if the field is absent.
+func readElementSelector(o *object, name string) func(*execution) string {
+	node := o.field(name)
 	if node == nil {
 		return nil
 	}
-	return elementOf(o.r.object(node, name), "elementName")
+	return readElementRef(o.r.object(node, name), "elementName")
 }
 
-func elementOf(s *object, byName string) func(*play) string {
-	id, name := s.text("elementId"), s.text(byName)
+// readElementRef parses an element ID or name and returns a function that resolves it to an ID.
+func readElementRef(s *object, byName string) func(*execution) string {
+	id, name := s.string("elementId"), s.string(byName)
 	if id == "" && name == "" {
-		s.r.problem(s.node, "expected an elementId or %s, found %s", byName, s.keys())
+		s.r.errorf(s.node, "expected an elementId or %s, found %s", byName, s.describeKeys())
 	}
-	return func(p *play) string {
+	return func(p *execution) string {
 		if id != "" {
 			return id
 		}
@@ -233,16 +234,16 @@ func elementOf(s *object, byName string) func(*play) string {
 	}
 }
 
-func readTaskSelector(o *object) func(*play) *tuttitest.Task {
-	s := o.within("userTaskSelector")
-	element, process := elementOf(s, "taskName"), s.text("processDefinitionId")
-	return func(p *play) *tuttitest.Task { return p.instance(process).Task(element(p)) }
+func readTaskSelector(o *object) func(*execution) *tuttitest.Task {
+	s := o.requiredObject("userTaskSelector")
+	element, process := readElementRef(s, "taskName"), s.string("processDefinitionId")
+	return func(p *execution) *tuttitest.Task { return p.instance(process).Task(element(p)) }
 }
 
-func readJobSelector(o *object) func(*play) *tuttitest.Job {
-	s := o.within("jobSelector")
-	jobType, element, process := s.text("jobType"), s.text("elementId"), s.text("processDefinitionId")
-	return func(p *play) *tuttitest.Job {
+func readJobSelector(o *object) func(*execution) *tuttitest.Job {
+	s := o.requiredObject("jobSelector")
+	jobType, element, process := s.string("jobType"), s.string("elementId"), s.string("processDefinitionId")
+	return func(p *execution) *tuttitest.Job {
 		i, at := p.instance(process), element
 		if at == "" {
 			filter := client.JobFilter{ProcessInstanceKey: client.Eq(i.Key()), Type: client.Eq(jobType), State: client.In(client.JobCreated, client.JobFailed, client.JobRetriesUpdated)}

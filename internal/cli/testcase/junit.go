@@ -8,42 +8,42 @@ import (
 )
 
 type (
-	suites struct {
-		XMLName xml.Name `xml:"testsuites"`
-		Suites  []*suite `xml:"testsuite"`
+	junitSuites struct {
+		XMLName xml.Name      `xml:"testsuites"`
+		Suites  []*junitSuite `xml:"testsuite"`
 	}
-	suite struct {
-		Name     string  `xml:"name,attr"`
-		Tests    int     `xml:"tests,attr"`
-		Failures int     `xml:"failures,attr"`
-		Time     float64 `xml:"time,attr"`
-		Cases    []one   `xml:"testcase"`
+	junitSuite struct {
+		Name     string      `xml:"name,attr"`
+		Tests    int         `xml:"tests,attr"`
+		Failures int         `xml:"failures,attr"`
+		Time     float64     `xml:"time,attr"`
+		Cases    []junitCase `xml:"testcase"`
 	}
-	one struct {
-		Name    string   `xml:"name,attr"`
-		Class   string   `xml:"classname,attr"`
-		Time    float64  `xml:"time,attr"`
-		Failure *failure `xml:"failure"`
+	junitCase struct {
+		Name    string        `xml:"name,attr"`
+		Class   string        `xml:"classname,attr"`
+		Time    float64       `xml:"time,attr"`
+		Failure *junitFailure `xml:"failure"`
 	}
-	failure struct {
+	junitFailure struct {
 		Message string `xml:"message,attr"`
 		Text    string `xml:",chardata"`
 	}
 )
 
-// WriteJUnit writes results in the form that build servers read, a suite for each file.
+// WriteJUnit writes results as JUnit XML, with one suite per file.
 func WriteJUnit(w io.Writer, results []Result) error {
-	var all suites
+	var all junitSuites
 	for _, r := range results {
 		if n := len(all.Suites); n == 0 || all.Suites[n-1].Name != r.File {
-			all.Suites = append(all.Suites, &suite{Name: r.File})
+			all.Suites = append(all.Suites, &junitSuite{Name: r.File})
 		}
 		s := all.Suites[len(all.Suites)-1]
-		c := one{Name: r.Name, Class: r.File, Time: r.Took.Round(time.Millisecond).Seconds()}
+		c := junitCase{Name: r.Name, Class: r.File, Time: r.Duration.Round(time.Millisecond).Seconds()}
 		s.Tests, s.Time = s.Tests+1, s.Time+c.Time
 		if len(r.Failures) > 0 {
-			first, _, _ := strings.Cut(r.Failures[0].What, "\n")
-			c.Failure = &failure{Message: first, Text: r.Text()}
+			first, _, _ := strings.Cut(r.Failures[0].Message, "\n")
+			c.Failure = &junitFailure{Message: first, Text: r.Text()}
 			s.Failures++
 		}
 		s.Cases = append(s.Cases, c)
@@ -60,11 +60,11 @@ func WriteJUnit(w io.Writer, results []Result) error {
 	return err
 }
 
-// Text tells what was not as expected, each with its place.
+// Text formats the failures with their locations.
 func (r Result) Text() string {
 	var b strings.Builder
 	for _, f := range r.Failures {
-		b.WriteString(f.Where + ", " + f.Step + ":\n  " + strings.ReplaceAll(f.What, "\n", "\n  ") + "\n")
+		b.WriteString(f.Location + ", " + f.Step + ":\n  " + strings.ReplaceAll(f.Message, "\n", "\n  ") + "\n")
 	}
 	return b.String()
 }

@@ -10,21 +10,21 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// modelSet is what the tests of a file deploy.
+// modelSet holds the models that a test file deploys.
 type modelSet struct {
 	files    []client.File
-	elements map[string]string // ids by name, of all models
-	examples map[place]string  // of results, as a modeler keeps them
+	elements map[string]string     // element IDs by name
+	examples map[elementRef]string // example output JSON
 }
 
-// place is an element of a process.
-type place struct{ process, element string }
+// elementRef identifies an element in a process.
+type elementRef struct{ process, element string }
 
-// exampleName is the property of an element in which modelers keep an example of what it results in, as JSON.
-const exampleName = "camundaModeler:exampleOutputJson"
+// exampleProperty is the property in which Camunda Modeler stores an element's example output.
+const exampleProperty = "camundaModeler:exampleOutputJson"
 
-func load(paths []string) (*modelSet, error) {
-	m := &modelSet{elements: map[string]string{}, examples: map[place]string{}}
+func loadModels(paths []string) (*modelSet, error) {
+	m := &modelSet{elements: map[string]string{}, examples: map[elementRef]string{}}
 	for _, path := range paths {
 		text, err := os.ReadFile(path)
 		if err != nil {
@@ -32,14 +32,14 @@ func load(paths []string) (*modelSet, error) {
 		}
 		m.files = append(m.files, client.FileOf(filepath.Base(path), text))
 		if filepath.Ext(path) == ".bpmn" {
-			m.read(path, text)
+			m.index(path, text)
 		}
 	}
 	return m, nil
 }
 
-// read notes what steps may ask for. A model that cannot be read is told of when it is deployed.
-func (m *modelSet) read(path string, text []byte) {
+// index records a model's element names and example outputs. Parse errors are left for the deployment to report.
+func (m *modelSet) index(path string, text []byte) {
 	model, err := bpmn.Parse(path, text, bpmn.Options{})
 	if err != nil {
 		return
@@ -50,26 +50,26 @@ func (m *modelSet) read(path string, text []byte) {
 				m.elements[e.Name] = e.ID
 			}
 			for _, p := range e.Properties {
-				if p.Name == exampleName {
-					m.examples[place{process.ID, e.ID}] = p.Value
+				if p.Name == exampleProperty {
+					m.examples[elementRef{process.ID, e.ID}] = p.Value
 				}
 			}
 		}
 	}
 }
 
-// example is what an element results in by its modeler's example; nil where the model has none.
+// example returns an element's example output, or nil if it has none.
 func (m *modelSet) example(processID, elementID string) (map[string]any, error) {
-	text := m.examples[place{processID, elementID}]
+	text := m.examples[elementRef{processID, elementID}]
 	if text == "" {
 		return nil, nil
 	}
-	members := map[string]json.RawMessage{} // numbers keep their digits
-	if err := json.Unmarshal([]byte(text), &members); err != nil {
+	fields := map[string]json.RawMessage{} // preserves number precision
+	if err := json.Unmarshal([]byte(text), &fields); err != nil {
 		return nil, fmt.Errorf("expected the example data of %s to be a JSON object, found %.40q: %w", elementID, text, err)
 	}
 	variables := map[string]any{}
-	for name, value := range members {
+	for name, value := range fields {
 		variables[name] = value
 	}
 	return variables, nil

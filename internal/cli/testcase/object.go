@@ -14,10 +14,10 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// mostValues bounds what a file may hold, with all that it repeats by reference.
-const mostValues = 100_000
+// maxValues limits the values in a file after expanding YAML aliases.
+const maxValues = 100_000
 
-// reader gathers what is wrong in a file.
+// reader collects the problems found while parsing a file.
 type reader struct {
 	path     string
 	problems []problem
@@ -25,43 +25,46 @@ type reader struct {
 }
 
 type problem struct {
-	line int
-	what string
+	line    int
+	message string
 }
 
-func (r *reader) problem(node *yaml.Node, format string, args ...any) {
+// errorf records a problem at the node's line.
+func (r *reader) errorf(node *yaml.Node, format string, args ...any) {
 	r.problems = append(r.problems, problem{node.Line, fmt.Sprintf(format, args...)})
 }
 
-// all tells of all problems in the order of the file, or is nil.
-func (r *reader) all() error {
-	slices.SortStableFunc(r.problems, func(a, b problem) int { return cmp.Or(cmp.Compare(a.line, b.line), strings.Compare(a.what, b.what)) })
+// err joins all problems in line order. It returns nil if there are none.
+func (r *reader) err() error {
+	slices.SortStableFunc(r.problems, func(a, b problem) int {
+		return cmp.Or(cmp.Compare(a.line, b.line), strings.Compare(a.message, b.message))
+	})
 	var errs []error
 	for _, p := range r.problems {
-		errs = append(errs, fmt.Errorf("%s:%d: %s", r.path, p.line, p.what))
+		errs = append(errs, fmt.Errorf("%s:%d: %s", r.path, p.line, p.message))
 	}
 	return errors.Join(errs...)
 }
 
-// spend counts a value, and tells whether that many may be.
-func (r *reader) spend(node *yaml.Node) bool {
+// countValue counts a value and reports whether the file is still within maxValues.
+func (r *reader) countValue(node *yaml.Node) bool {
 	if r.budget--; r.budget == 0 {
-		r.problem(node, "expected at most %d values, found more", mostValues)
+		r.errorf(node, "expected at most %d values, found more", maxValues)
 	}
 	return r.budget > 0
 }
 
-// object is a mapping of which members are taken by name. Those that nobody took are mistakes.
+// object is a YAML mapping with typed accessors. It tracks the requested fields to detect unknown ones.
 type object struct {
-	r       *reader
-	node    *yaml.Node
-	what    string
-	members map[string]*yaml.Node
-	known   []string
+	r           *reader
+	node        *yaml.Node
+	description string
+	fields      map[string]*yaml.Node
+	known       []string
 }
 
-func (r *reader) object(node *yaml.Node, what string) *object {
-	o := &object{r: r, node: node, what: what, members: map[string]*yaml.Node{}}
+func (r *reader) object(node *yaml.Node, description string) *object {
+	o := &object{r: r, node: node, description: description, fields: map[string]*yaml.Node{}}
 	if node.Kind == yaml.AliasNode {
 		node = node.Alias
 	}
@@ -70,24 +73,24 @@ func (r *reader) object(node *yaml.Node, what string) *object {
 		if node.Kind == yaml.SequenceNode {
 			found = "a list"
 		}
-		r.problem(node, "expected %s as names with values, found %s", what, found)
+		r.errorf(node, "expected %s to be a mapping, found %s", description, found)
 		return o
 	}
 	for i := 0; i+1 < len(node.Content); i += 2 {
 		if o.has(node.Content[i].Value) {
-			r.problem(node.Content[i], "%s is there twice", node.Content[i].Value)
+			r.errorf(node.Content[i], "duplicate field %s", node.Content[i].Value)
 		}
-		o.members[node.Content[i].Value] = node.Content[i+1]
+		o.fields[node.Content[i].Value] = node.Content[i+1]
 	}
 	return o
 }
 
-func (o *object) has(name string) bool { return o.members[name] != nil }
+func (o *object) has(name string) bool { return o.fields[name] != nil }
 
-// keys are the names of all members, as a sentence has them.
-func (o *object) keys() string {
+// describeKeys lists the field names for an error message.
+func (o *object) describeKeys() string {
 	var names []string
-	for name := range o.members {
+	for name := range o.fields {
 		names = append(names, name)
 	}
 	if len(names) == 0 {
@@ -97,49 +100,49 @@ func (o *object) keys() string {
 	return strings.Join(names, ", ")
 }
 
-// take gives a member, or nil.
-func (o *object) take(name string) *yaml.Node {
+// field marks a field as known and returns its node, or nil if it is absent.
+func (o *object) field(name string) *yaml.Node {
 	o.known = append(o.known, name)
-	node := o.members[name]
+	node := o.fields[name]
 	if node != nil && node.Kind == yaml.AliasNode {
 		return node.Alias
 	}
 	return node
 }
 
-// end tells of the members that nobody took.
-func (o *object) end() {
-	for name, node := range o.members {
+// rejectUnknownFields reports each field that no accessor requested.
+func (o *object) rejectUnknownFields() {
+	for name, node := range o.fields {
 		if !slices.Contains(o.known, name) {
-			o.r.problem(node, "%s has no %s: it has %s", o.what, name, strings.Join(o.known, ", "))
+			o.r.errorf(node, "%s: unknown field %s; expected one of %s", o.description, name, strings.Join(o.known, ", "))
 		}
 	}
 }
 
-// text is a member that is a word, or empty.
-func (o *object) text(name string) string {
-	node := o.take(name)
+// string returns a scalar field, or "" if it is absent.
+func (o *object) string(name string) string {
+	node := o.field(name)
 	if node == nil || node.Tag == "!!null" {
 		return ""
 	}
 	if node.Kind != yaml.ScalarNode {
-		o.r.problem(node, "%s: expected a text, found more than one value", name)
+		o.r.errorf(node, "%s: expected a string, found a list or mapping", name)
 	}
 	return node.Value
 }
 
-// need is a text that must be there.
-func (o *object) need(name string) string {
-	text := o.text(name)
+// requiredString returns a scalar field and reports a problem if it is empty.
+func (o *object) requiredString(name string) string {
+	text := o.string(name)
 	if text == "" {
-		o.r.problem(o.node, "%s: expected a value for %s, found none", o.what, name)
+		o.r.errorf(o.node, "%s: expected a value for %s, found none", o.description, name)
 	}
 	return text
 }
 
-// texts are several words, or one.
-func (o *object) texts(name string) (list []string) {
-	node := o.take(name)
+// strings returns a field that is a string or a list of strings.
+func (o *object) strings(name string) (list []string) {
+	node := o.field(name)
 	if node == nil {
 		return nil
 	}
@@ -152,7 +155,7 @@ func (o *object) texts(name string) (list []string) {
 	list = []string{}
 	for _, item := range node.Content {
 		if item.Kind != yaml.ScalarNode || node.Kind != yaml.SequenceNode {
-			o.r.problem(item, "%s: expected a text or a list of texts, found more", name)
+			o.r.errorf(item, "%s: expected a string or a list of strings", name)
 			return list
 		}
 		list = append(list, item.Value)
@@ -160,49 +163,49 @@ func (o *object) texts(name string) (list []string) {
 	return list
 }
 
-// items are the members of a list.
-func (o *object) items(name string, needed bool) []*yaml.Node {
-	node := o.take(name)
+// items returns the elements of a list field.
+func (o *object) items(name string, required bool) []*yaml.Node {
+	node := o.field(name)
 	switch {
-	case node == nil && needed:
-		o.r.problem(o.node, "%s: expected %s, found none", o.what, name)
+	case node == nil && required:
+		o.r.errorf(o.node, "%s: expected %s, found none", o.description, name)
 	case node != nil && node.Kind != yaml.SequenceNode:
-		o.r.problem(node, "%s: expected a list, found none", name)
+		o.r.errorf(node, "%s: expected a list, found none", name)
 	case node != nil:
 		return node.Content
 	}
 	return nil
 }
 
-func (o *object) flag(name string) bool {
-	text := o.text(name)
+func (o *object) bool(name string) bool {
+	text := o.string(name)
 	if text != "" && text != "true" && text != "false" {
-		o.r.problem(o.members[name], "%s: expected true or false, found %q", name, text)
+		o.r.errorf(o.fields[name], "%s: expected true or false, found %q", name, text)
 	}
 	return text == "true"
 }
 
 func (o *object) number(name string, fallback int) int {
-	node := o.take(name)
+	node := o.field(name)
 	if node == nil {
 		return fallback
 	}
 	var n int
 	if err := node.Decode(&n); err != nil {
-		o.r.problem(node, "%s: expected a whole number, found %q", name, node.Value)
+		o.r.errorf(node, "%s: expected a whole number, found %q", name, node.Value)
 	}
 	return n
 }
 
-// numbers are those of rules, from 1 on; nil where there is no such member.
-func (o *object) numbers(name string) (list []int) {
+// ruleNumbers returns a list of 1-based DMN rule numbers, or nil if the field is absent.
+func (o *object) ruleNumbers(name string) (list []int) {
 	if o.has(name) {
 		list = []int{}
 	}
 	for _, node := range o.items(name, false) {
 		var n int
 		if node.Decode(&n) != nil || n < 1 {
-			o.r.problem(node, "%s: expected numbers of rules from 1 on, found %q", name, node.Value)
+			o.r.errorf(node, "%s: expected rule numbers starting at 1, found %q", name, node.Value)
 		}
 		list = append(list, n)
 	}
@@ -210,7 +213,7 @@ func (o *object) numbers(name string) (list []int) {
 }
 
 func (o *object) time(name string) time.Time {
-	text := o.text(name)
+	text := o.string(name)
 	if text == "" {
 		return time.Time{}
 	}
@@ -219,13 +222,13 @@ func (o *object) time(name string) time.Time {
 			return at
 		}
 	}
-	o.r.problem(o.members[name], "%s: expected a time such as 2026-01-31T08:00:00Z, found %q", name, text)
+	o.r.errorf(o.fields[name], "%s: expected a time such as 2026-01-31T08:00:00Z, found %q", name, text)
 	return time.Time{}
 }
 
-// later reads how long to wait: 48h, 2d, or P1M as models have it.
-func (o *object) later(name string) func(time.Time) time.Time {
-	text := o.text(name)
+// timeOffset parses a duration such as 48h, 2d or P1M and returns a function that adds it to a time.
+func (o *object) timeOffset(name string) func(time.Time) time.Time {
+	text := o.string(name)
 	if d, err := time.ParseDuration(text); err == nil && d >= 0 {
 		return func(at time.Time) time.Time { return at.Add(d) }
 	}
@@ -241,36 +244,36 @@ func (o *object) later(name string) func(time.Time) time.Time {
 			}
 		}
 	}
-	o.r.problem(o.node, "%s: expected a time to pass such as 90m, 2d or P1M, found %q", name, text)
+	o.r.errorf(o.node, "%s: expected a duration such as 90m, 2d or P1M, found %q", name, text)
 	return nil
 }
 
-// value is any value as JSON has it; nil where there is none.
+// value returns a field as a JSON value, or nil if it is absent.
 func (o *object) value(name string) any {
-	node := o.take(name)
+	node := o.field(name)
 	if node == nil {
 		return nil
 	}
 	return o.r.value(node)
 }
 
-// variables are names with values; nil where there are none.
+// variables returns a mapping field as variables, or nil if it is absent.
 func (o *object) variables(name string) map[string]any {
-	node := o.take(name)
+	node := o.field(name)
 	if node == nil || node.Tag == "!!null" {
 		return nil
 	}
 	if node.Kind != yaml.MappingNode {
-		o.r.problem(node, "%s: expected variables such as {amount: 5}, found %.40q", name, node.Value)
+		o.r.errorf(node, "%s: expected variables such as {amount: 5}, found %.40q", name, node.Value)
 		return nil
 	}
-	members, _ := o.r.value(node).(map[string]any) // none where the file holds too much, which is told
-	return members
+	fields, _ := o.r.value(node).(map[string]any) // nil beyond maxValues, which is already reported
+	return fields
 }
 
-// value makes of YAML what JSON would be. Numbers keep their digits, and what looks like a date is a text.
+// value converts YAML to a JSON value. Numbers keep their precision, and dates stay strings.
 func (r *reader) value(node *yaml.Node) any {
-	if !r.spend(node) {
+	if !r.countValue(node) {
 		return nil
 	}
 	switch node.Kind {
@@ -283,11 +286,11 @@ func (r *reader) value(node *yaml.Node) any {
 		}
 		return list
 	case yaml.MappingNode:
-		members := map[string]any{}
+		fields := map[string]any{}
 		for i := 0; i+1 < len(node.Content); i += 2 {
-			members[node.Content[i].Value] = r.value(node.Content[i+1])
+			fields[node.Content[i].Value] = r.value(node.Content[i+1])
 		}
-		return members
+		return fields
 	}
 	switch node.Tag {
 	case "!!null":
@@ -298,7 +301,7 @@ func (r *reader) value(node *yaml.Node) any {
 		}
 		var v any
 		if err := node.Decode(&v); err != nil {
-			r.problem(node, "%v", err)
+			r.errorf(node, "%v", err)
 		}
 		return v
 	}

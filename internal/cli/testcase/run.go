@@ -9,18 +9,18 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-// Result is what came of a test.
+// Result is the outcome of one test.
 type Result struct {
 	File     string        `json:"file"`
 	Name     string        `json:"name"`
-	Took     time.Duration `json:"took"` // in nanoseconds
+	Duration time.Duration `json:"took"` // in nanoseconds
 	Failures []Failure     `json:"failures"`
 }
 
-// Run runs the tests of a file that are wanted, one after the other, each on an empty cluster with the models, and hands over each result
-// when it is there. Where the models cannot be deployed there is one result, which says so. The error is that of the context.
+// Run executes the selected tests of f in order, each on an empty cluster with the models, and calls done with each
+// result. A failed deployment produces a single failed result. Run returns an error only if ctx is done.
 func Run(ctx context.Context, f *File, models []string, wanted func(name string) bool, done func(Result)) error {
-	deployed, err := load(models)
+	deployed, err := loadModels(models)
 	for _, c := range f.Cases {
 		if !wanted(c.Name) {
 			continue
@@ -28,23 +28,23 @@ func Run(ctx context.Context, f *File, models []string, wanted func(name string)
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		began := time.Now()
-		t := &record{ctx: ctx, name: c.Name, path: f.Path, now: step{line: c.Line, name: "models"}}
+		startedAt := time.Now()
+		t := &recorder{ctx: ctx, name: c.Name, path: f.Path, current: step{line: c.Line, name: "models"}}
 		if err == nil {
-			t.run(func() { err = c.play(t, deployed) })
-			t.finish()
+			t.run(func() { err = c.execute(t, deployed) })
+			t.runCleanups()
 		}
 		if err != nil {
-			done(Result{f.Path, "the models", time.Since(began), []Failure{{f.Path, "models", reason(err)}}})
+			done(Result{f.Path, "the models", time.Since(startedAt), []Failure{{f.Path, "models", errorDetail(err)}}})
 			return nil
 		}
-		done(Result{f.Path, c.Name, time.Since(began), t.failures})
+		done(Result{f.Path, c.Name, time.Since(startedAt), t.failures})
 	}
 	return nil
 }
 
-// reason is what a cluster says of a request that it refused, without the way there.
-func reason(err error) string {
+// errorDetail returns an API error's detail, or else the error message.
+func errorDetail(err error) string {
 	var failure *client.APIError
 	if errors.As(err, &failure) && failure.Problem.Detail != "" {
 		return failure.Problem.Detail
@@ -52,18 +52,18 @@ func reason(err error) string {
 	return err.Error()
 }
 
-// play runs the test. The error says that the models were refused.
-func (c Case) play(t *record, m *modelSet) error {
+// execute runs the test. It returns an error only if the deployment fails.
+func (c Case) execute(t *recorder, m *modelSet) error {
 	var opts []tuttitest.Option
 	if !c.clock.IsZero() {
 		opts = append(opts, tuttitest.At(c.clock))
 	}
-	p := &play{Cluster: tuttitest.New(t, opts...), t: t, workers: map[string]*tuttitest.JobMock{}, modelSet: m, asked: map[string]*tuttitest.Decision{}}
+	p := &execution{Cluster: tuttitest.New(t, opts...), t: t, workers: map[string]*tuttitest.JobMock{}, modelSet: m, evaluated: map[string]*tuttitest.Decision{}}
 	if _, err := p.Client().CreateDeployment(t.ctx, client.CreateDeploymentRequest{Resources: m.files}); err != nil {
 		return err
 	}
 	for _, s := range c.steps {
-		t.now = s
+		t.current = s
 		s.do(p)
 	}
 	return nil

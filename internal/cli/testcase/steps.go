@@ -7,16 +7,16 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-// verbs are the steps of a test, by the word that each begins with.
-var verbs []struct {
+// stepReaders lists the step keywords of the YAML format, with their parsers.
+var stepReaders []struct {
 	name string
-	read func(*object) func(*play)
+	read func(*object) func(*execution)
 }
 
-func init() { // as reading a step looks into them
-	verbs = []struct {
+func init() {
+	stepReaders = []struct {
 		name string
-		read func(*object) func(*play)
+		read func(*object) func(*execution)
 	}{
 		{"start", readStart}, {"expect", readExpect}, {"complete", readComplete}, {"assign", readAssign}, {"throw", readThrow}, {"fail", readFail},
 		{"publish", readPublish}, {"signal", readSignal}, {"advance", readAdvance}, {"set", readSet}, {"resolve", readResolve}, {"cancel", readCancel},
@@ -24,45 +24,45 @@ func init() { // as reading a step looks into them
 	}
 }
 
-func readStart(o *object) func(*play) {
-	how := client.ProcessInstanceCreationInstructionByID{ProcessDefinitionID: o.need("start"), BusinessID: o.text("businessId"), Tags: o.texts("tags")}
+func readStart(o *object) func(*execution) {
+	creation := client.ProcessInstanceCreationInstructionByID{ProcessDefinitionID: o.requiredString("start"), BusinessID: o.string("businessId"), Tags: o.strings("tags")}
 	variables := o.variables("variables")
-	return func(p *play) {
+	return func(p *execution) {
 		if variables != nil {
-			how.Variables = client.Vars(variables)
+			creation.Variables = client.Vars(variables)
 		}
-		p.current = p.StartWith(how)
+		p.current = p.StartWith(creation)
 	}
 }
 
-// readComplete is for user tasks and jobs alike: whatever waits at the element.
-func readComplete(o *object) func(*play) {
-	element, variables, process, denied := o.need("complete"), o.variables("variables"), o.text("process"), o.text("denied")
-	return func(p *play) {
+// readComplete parses a step that completes the user task or job at an element.
+func readComplete(o *object) func(*execution) {
+	element, variables, process, denied := o.requiredString("complete"), o.variables("variables"), o.string("process"), o.string("denied")
+	return func(p *execution) {
 		i := p.instance(process)
 		if denied != "" {
-			i.Task(element).CannotComplete(given(variables), denied)
+			i.Task(element).CannotComplete(orNil(variables), denied)
 			return
 		}
-		if p.taskAt(i, element) {
-			i.Task(element).Complete(given(variables))
+		if p.hasOpenTask(i, element) {
+			i.Task(element).Complete(orNil(variables))
 			return
 		}
-		i.Job(element).Complete(given(variables))
+		i.Job(element).Complete(orNil(variables))
 	}
 }
 
-// given keeps variables that there are not from being an object that is empty.
-func given(variables map[string]any) any {
+// orNil converts a nil map to an untyped nil, which tuttitest treats as no variables.
+func orNil(variables map[string]any) any {
 	if variables == nil {
 		return nil
 	}
 	return variables
 }
 
-func readAssign(o *object) func(*play) {
-	element, user, process, denied := o.need("assign"), o.need("assignee"), o.text("process"), o.text("denied")
-	return func(p *play) {
+func readAssign(o *object) func(*execution) {
+	element, user, process, denied := o.requiredString("assign"), o.requiredString("assignee"), o.string("process"), o.string("denied")
+	return func(p *execution) {
 		task := p.instance(process).Task(element)
 		if denied != "" {
 			task.CannotAssign(user, denied)
@@ -72,70 +72,70 @@ func readAssign(o *object) func(*play) {
 	}
 }
 
-func readThrow(o *object) func(*play) {
-	element, code, variables, process := o.need("throw"), o.need("errorCode"), o.variables("variables"), o.text("process")
-	return func(p *play) { p.instance(process).Job(element).Throw(code, given(variables)) }
+func readThrow(o *object) func(*execution) {
+	element, code, variables, process := o.requiredString("throw"), o.requiredString("errorCode"), o.variables("variables"), o.string("process")
+	return func(p *execution) { p.instance(process).Job(element).Throw(code, orNil(variables)) }
 }
 
-func readFail(o *object) func(*play) {
-	element, message, process := o.need("fail"), o.text("errorMessage"), o.text("process")
-	return func(p *play) { p.instance(process).Job(element).Fail(message) }
+func readFail(o *object) func(*execution) {
+	element, message, process := o.requiredString("fail"), o.string("errorMessage"), o.string("process")
+	return func(p *execution) { p.instance(process).Job(element).Fail(message) }
 }
 
-func readPublish(o *object) func(*play) {
-	m := client.MessagePublicationRequest{Name: o.need("publish"), CorrelationKey: o.text("correlationKey"), MessageID: o.text("messageId")}
+func readPublish(o *object) func(*execution) {
+	m := client.MessagePublicationRequest{Name: o.requiredString("publish"), CorrelationKey: o.string("correlationKey"), MessageID: o.string("messageId")}
 	variables := o.variables("variables")
-	var keep func(time.Time) time.Time
+	var expiry func(time.Time) time.Time
 	if o.has("timeToLive") {
-		keep = o.later("timeToLive")
+		expiry = o.timeOffset("timeToLive")
 	} else {
-		o.text("timeToLive")
+		o.string("timeToLive")
 	}
-	return func(p *play) {
+	return func(p *execution) {
 		if variables != nil {
 			m.Variables = client.Vars(variables)
 		}
-		if keep != nil {
-			m.TimeToLive = client.Duration(keep(p.Now()).Sub(p.Now()))
+		if expiry != nil {
+			m.TimeToLive = client.Duration(expiry(p.Now()).Sub(p.Now()))
 		}
 		p.PublishWith(m)
 	}
 }
 
-func readSignal(o *object) func(*play) {
-	name, variables := o.need("signal"), o.variables("variables")
-	return func(p *play) { p.Broadcast(name, given(variables)) }
+func readSignal(o *object) func(*execution) {
+	name, variables := o.requiredString("signal"), o.variables("variables")
+	return func(p *execution) { p.Broadcast(name, orNil(variables)) }
 }
 
-func readAdvance(o *object) func(*play) {
-	after := o.later("advance")
-	return func(p *play) { p.later(after) }
+func readAdvance(o *object) func(*execution) {
+	after := o.timeOffset("advance")
+	return func(p *execution) { p.advanceClock(after) }
 }
 
-func readSet(o *object) func(*play) {
-	variables, process := o.variables("set"), o.text("process")
-	return func(p *play) { p.instance(process).SetVariables(variables) }
+func readSet(o *object) func(*execution) {
+	variables, process := o.variables("set"), o.string("process")
+	return func(p *execution) { p.instance(process).SetVariables(variables) }
 }
 
-func readResolve(o *object) func(*play) {
-	element, process := o.need("resolve"), o.text("process")
-	return func(p *play) { p.instance(process).HasIncidentAt(element).Resolve() }
+func readResolve(o *object) func(*execution) {
+	element, process := o.requiredString("resolve"), o.string("process")
+	return func(p *execution) { p.instance(process).HasIncidentAt(element).Resolve() }
 }
 
-func readCancel(o *object) func(*play) {
-	process := o.need("cancel")
-	return func(p *play) { p.instance(process).Cancel() }
+func readCancel(o *object) func(*execution) {
+	process := o.requiredString("cancel")
+	return func(p *execution) { p.instance(process).Cancel() }
 }
 
-func readDecide(o *object) func(*play) {
-	id, variables := o.need("decide"), o.variables("variables")
-	check := readDecision(o)
-	return func(p *play) { check(p.Evaluate(id, given(variables))) }
+func readDecide(o *object) func(*execution) {
+	id, variables := o.requiredString("decide"), o.variables("variables")
+	check := readDecisionChecks(o)
+	return func(p *execution) { check(p.Evaluate(id, orNil(variables))) }
 }
 
-// readDecision reads what is expected of an evaluation.
-func readDecision(o *object) func(*tuttitest.Decision) {
-	hasResult, result, rules := o.has("result"), o.value("result"), o.numbers("matchedRules")
+// readDecisionChecks parses the expected result and matched rules of an evaluation.
+func readDecisionChecks(o *object) func(*tuttitest.Decision) {
+	hasResult, result, rules := o.has("result"), o.value("result"), o.ruleNumbers("matchedRules")
 	return func(d *tuttitest.Decision) {
 		if hasResult {
 			d.HasResult(result)

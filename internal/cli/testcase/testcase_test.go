@@ -13,7 +13,7 @@ import (
 
 var models = []string{"../../../tuttitest/testdata/order.bpmn", "../../../tuttitest/testdata/support.bpmn", "../../../client/testdata/discount.dmn"}
 
-func results(t *testing.T, f *File, models []string) (all []Result) {
+func runFile(t *testing.T, f *File, models []string) (all []Result) {
 	t.Helper()
 	if err := Run(t.Context(), f, models, func(string) bool { return true }, func(r Result) { all = append(all, r) }); err != nil {
 		t.Fatal(err)
@@ -21,8 +21,7 @@ func results(t *testing.T, f *File, models []string) (all []Result) {
 	return all
 }
 
-// TestFilesOfBothForms runs tests that hold, which have every step and every expectation among them.
-func TestFilesOfBothForms(t *testing.T) {
+func TestPassingFilesInBothFormats(t *testing.T) {
 	paths, err := filepath.Glob("testdata/*.*")
 	if err != nil || len(paths) < 4 {
 		t.Fatalf("%v, %v", paths, err)
@@ -43,7 +42,7 @@ func TestFilesOfBothForms(t *testing.T) {
 				deployed = append(deployed, filepath.Join(filepath.Dir(path), model))
 			}
 		}
-		for _, r := range results(t, f, deployed) {
+		for _, r := range runFile(t, f, deployed) {
 			if len(r.Failures) > 0 {
 				t.Errorf("%s\n%s", r.Name, r.Text())
 			}
@@ -51,23 +50,23 @@ func TestFilesOfBothForms(t *testing.T) {
 	}
 }
 
-// TestWhatIsSaid reads tests that do not hold, and files that are wrong, with what is said of them. go test ./internal/cli/testcase -rewrite writes it anew.
-func TestWhatIsSaid(t *testing.T) {
+// TestFailureMessages checks the output for failing tests and invalid files. Use -rewrite to update it.
+func TestFailureMessages(t *testing.T) {
 	key := regexp.MustCompile(`\b2251\d{12}\b`)
-	datadriven.RunTest(t, "testdata/said.txt", func(t *testing.T, d *datadriven.TestData) string {
+	datadriven.RunTest(t, "testdata/failures.txt", func(t *testing.T, d *datadriven.TestData) string {
 		f, err := parse("file", []byte(d.Input))
 		if err != nil {
 			return err.Error()
 		}
 		var b strings.Builder
-		for _, r := range results(t, f, models) {
+		for _, r := range runFile(t, f, models) {
 			b.WriteString(r.Name + "\n" + r.Text())
 		}
 		return key.ReplaceAllString(b.String(), "<key>")
 	})
 }
 
-func TestAReportForBuildServers(t *testing.T) {
+func TestWriteJUnit(t *testing.T) {
 	var b bytes.Buffer
 	err := WriteJUnit(&b, []Result{{File: "a", Name: "good"}, {File: "a", Name: "b & c", Failures: []Failure{{"a:3", "expect", "1 < 2\nmore"}}}, {File: "b", Name: "good"}})
 	if err != nil {
@@ -80,8 +79,7 @@ func TestAReportForBuildServers(t *testing.T) {
 	}
 }
 
-// TestModelsThatCannotBeDeployed says so once, and not for every test.
-func TestModelsThatCannotBeDeployed(t *testing.T) {
+func TestDeploymentFailureIsReportedOnce(t *testing.T) {
 	model := filepath.Join(t.TempDir(), "a.bpmn")
 	if err := os.WriteFile(model, []byte("<a/>"), 0o600); err != nil {
 		t.Fatal(err)
@@ -91,16 +89,15 @@ func TestModelsThatCannotBeDeployed(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, path := range []string{model, model + ".not"} {
-		if all := results(t, f, []string{path}); len(all) != 1 || !strings.Contains(all[0].Text(), "a.bpmn") {
+		if all := runFile(t, f, []string{path}); len(all) != 1 || !strings.Contains(all[0].Text(), "a.bpmn") {
 			t.Errorf("%v, want one result that names the file", all)
 		}
 	}
 }
 
-// TestAnExampleThatIsNoObject is told of when a test asks for it, as modelers take any text.
-func TestAnExampleThatIsNoObject(t *testing.T) {
-	m := &modelSet{elements: map[string]string{}, examples: map[place]string{}}
-	m.read("a.bpmn", []byte(`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
+func TestExampleOutputMustBeObject(t *testing.T) {
+	m := &modelSet{elements: map[string]string{}, examples: map[elementRef]string{}}
+	m.index("a.bpmn", []byte(`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
 <process id="p" isExecutable="true"><startEvent id="s"><extensionElements><zeebe:properties><zeebe:property name="camundaModeler:exampleOutputJson" value="[1]"/></zeebe:properties></extensionElements></startEvent></process></definitions>`))
 	if _, err := m.example("p", "s"); err == nil || !strings.Contains(err.Error(), `expected the example data of s to be a JSON object, found "[1]"`) {
 		t.Errorf("%v", err)
@@ -110,15 +107,14 @@ func TestAnExampleThatIsNoObject(t *testing.T) {
 	}
 }
 
-// TestAFileThatHoldsTooMuch is refused, wherever the bound is met.
-func TestAFileThatHoldsTooMuch(t *testing.T) {
-	list := strings.Repeat("1,", mostValues)
+func TestFileWithTooManyValuesIsRejected(t *testing.T) {
+	list := strings.Repeat("1,", maxValues)
 	if _, err := parse("file", []byte("tests: [{name: a, steps: [{start: a, variables: {list: ["+list+"]}}, {start: a, variables: {b: 1}}]}]")); err == nil || !strings.Contains(err.Error(), "expected at most 100000 values") {
 		t.Errorf("%v", err)
 	}
 }
 
-func FuzzReadingAFile(f *testing.F) {
+func FuzzParse(f *testing.F) {
 	for _, path := range []string{"testdata/order.test.yaml", "testdata/cases.json"} {
 		text, err := os.ReadFile(path)
 		if err != nil {
@@ -130,7 +126,7 @@ func FuzzReadingAFile(f *testing.F) {
 	f.Add([]byte("tests: [{steps: [{expect: {incident: {}}}, {start: {}}]}]"))
 	f.Fuzz(func(t *testing.T, text []byte) {
 		if file, err := parse("file", text); err == nil && len(file.Cases) == 0 {
-			t.Error("a file without tests was taken")
+			t.Error("a file without tests was accepted")
 		}
 	})
 }

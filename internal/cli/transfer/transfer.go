@@ -1,16 +1,16 @@
-// Package transfer copies from one cluster to another what its API hands out: models, decisions and forms, and process instances as far as
-// they can begin anew where they stand. Both are any clusters with the API; nothing is changed in the one that is read.
+// Package transfer implements "tutti import": it copies processes, decisions, forms and active process instances
+// between two clusters through their APIs. It never modifies the source.
 //
-// What holds:
+//   - Older versions are deployed first, in order. The latest versions are deployed together, so that deployment
+//     bindings resolve.
+//   - A process or decision version that the target already has is skipped, because redeploying would make it the
+//     latest.
+//   - An instance restarts at its active elements with its variables, tags, business ID and assignees, or is skipped
+//     with a reason. Timers restart and job retries are reset.
+//   - A tag on each copied instance makes repeated imports idempotent.
 //
-//   - The latest versions are deployed together, so that models which bind what was deployed with them find it. Older ones come before, in their order.
-//   - An instance is taken over whole or left, with the reason. It begins at the elements where it waits, with its variables, tags, business id and assignees.
-//     Timers begin to run anew, and jobs get all their retries.
-//   - A version of a process or of decisions that is there already is not deployed again: it would be the newest then.
-//   - An instance is marked with a tag that names the instance it was made of and when that began, so that whoever copies again gets no second one, and
-//     whoever copies from two clusters, in which keys are the same, gets both. One that is there itself is not copied onto itself.
-//
-// What the API does not hand out stays: history, passwords, documents, messages that are kept for later, forms that no start event and no open task shows.
+// History, passwords, documents and buffered messages are not copied. The API exposes a form only through a start event
+// or an open user task.
 package transfer
 
 import (
@@ -27,22 +27,22 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// Transfer copies from one cluster to another.
+// Transfer copies resources from a source cluster to a target cluster.
 type Transfer struct {
 	From, To *client.Client
-	Told     func(Item) // of each thing as it is done
+	OnItem   func(Item) // called for each copied or skipped item
 }
 
-// Item is something that was copied, or left.
+// Item is the outcome for one resource or process instance.
 type Item struct {
-	Kind string `json:"kind"` // process, decisions, form or instance
-	ID   string `json:"id"`
-	Key  string `json:"key"`            // there
-	Here string `json:"here,omitempty"` // the key here, of an instance
-	Left string `json:"left,omitempty"` // why it was left
+	Kind       string `json:"kind"` // process, decisions, form or instance
+	ID         string `json:"id"`
+	Key        string `json:"key"`                  // key in the source cluster
+	TargetKey  string `json:"targetKey,omitempty"`  // set for copied instances
+	SkipReason string `json:"skipReason,omitempty"` // empty if the item was copied
 }
 
-// resource is a file of the other cluster.
+// resource is a deployable file read from the source cluster.
 type resource struct {
 	Item
 	name, tenant string
@@ -50,14 +50,14 @@ type resource struct {
 	latest       bool
 }
 
-// greatestDeployment bounds what is deployed at once, in bytes, as other clusters take no more than 4 MB.
-const greatestDeployment = 3 << 20
+// maxDeploymentBytes keeps deployments below Camunda 8's default limit of 4 MB.
+const maxDeploymentBytes = 3 << 20
 
-// Models copies the latest version of everything that is deployed, and the older ones where they are wanted.
-func (t *Transfer) Models(ctx context.Context, older func(client.ProcessDefinitionResult) bool) error {
-	all, err := t.processes(ctx, older)
+// CopyModels copies the latest version of every resource, and the older process versions that includeOlder selects.
+func (t *Transfer) CopyModels(ctx context.Context, includeOlder func(client.ProcessDefinitionResult) bool) error {
+	all, err := t.readProcesses(ctx, includeOlder)
 	if err == nil {
-		all, err = t.others(ctx, all)
+		all, err = t.appendDecisionsAndForms(ctx, all)
 	}
 	if err != nil {
 		return err
@@ -71,34 +71,34 @@ func (t *Transfer) Models(ctx context.Context, older func(client.ProcessDefiniti
 		}
 	}
 	for len(latest) > 0 {
-		var now, then []resource
+		var group, remaining []resource
 		names, size := map[string][]byte{}, 0
 		for _, r := range latest {
-			text, twice := names[r.name]
+			text, isDuplicate := names[r.name]
 			switch {
-			case twice && bytes.Equal(text, r.text): // a file with several processes
-				now = append(now, r)
-			case twice || r.tenant != latest[0].tenant || size+len(r.text) > greatestDeployment && size > 0:
-				then = append(then, r)
+			case isDuplicate && bytes.Equal(text, r.text): // a file with several processes
+				group = append(group, r)
+			case isDuplicate || r.tenant != latest[0].tenant || size+len(r.text) > maxDeploymentBytes && size > 0:
+				remaining = append(remaining, r)
 			default:
-				now, names[r.name], size = append(now, r), r.text, size+len(r.text)
+				group, names[r.name], size = append(group, r), r.text, size+len(r.text)
 			}
 		}
-		if err := t.deploy(ctx, now); err != nil {
+		if err := t.deploy(ctx, group); err != nil {
 			return err
 		}
-		latest = then
+		latest = remaining
 	}
-	t.missing(all)
+	t.reportMissingForms(all)
 	return nil
 }
 
-// missing tells of the forms that the newest models name, and that the API does not hand out.
-func (t *Transfer) missing(all []resource) {
-	told := map[string]bool{}
+// reportMissingForms reports forms that the latest processes reference but the API does not expose.
+func (t *Transfer) reportMissingForms(all []resource) {
+	reported := map[string]bool{}
 	for _, r := range all {
 		if r.Kind == "form" {
-			told[r.name] = true
+			reported[r.name] = true
 		}
 	}
 	for _, r := range all {
@@ -108,18 +108,18 @@ func (t *Transfer) missing(all []resource) {
 		}
 		for _, process := range model.Processes {
 			for _, e := range process.Elements {
-				if e.UserTask == nil || e.UserTask.Form == nil || !e.UserTask.Form.ID.Static || told[e.UserTask.Form.ID.Source+".form"] {
+				if e.UserTask == nil || e.UserTask.Form == nil || !e.UserTask.Form.ID.Static || reported[e.UserTask.Form.ID.Source+".form"] {
 					continue
 				}
 				id := e.UserTask.Form.ID.Source
-				told[id+".form"] = true
-				t.Told(Item{Kind: "form", ID: id, Left: "no open task shows it, and the API hands forms out with tasks only: deploy its file, or the task " + e.ID + " has none"})
+				reported[id+".form"] = true
+				t.OnItem(Item{Kind: "form", ID: id, SkipReason: "the API exposes only the forms of open user tasks; deploy the form file for task " + e.ID + " manually"})
 			}
 		}
 	}
 }
 
-// deploy deploys files together and, where they are refused, one by one, so that one does not keep the others away.
+// deploy deploys files together. If that is rejected, it deploys them one by one and skips the invalid ones.
 func (t *Transfer) deploy(ctx context.Context, files []resource) error {
 	request, seen := client.CreateDeploymentRequest{}, map[string]bool{}
 	if files[0].tenant != "<default>" {
@@ -146,15 +146,15 @@ func (t *Transfer) deploy(ctx context.Context, files []resource) error {
 	}
 	for _, r := range files {
 		if err != nil {
-			r.Left = reason(err)
+			r.SkipReason = errorDetail(err)
 		}
-		t.Told(r.Item)
+		t.OnItem(r.Item)
 	}
 	return nil
 }
 
-// reason is what a cluster says, in a line.
-func reason(err error) string {
+// errorDetail returns an API error's detail as one line, or else the error message.
+func errorDetail(err error) string {
 	var failure *client.APIError
 	if errors.As(err, &failure) && failure.Problem.Detail != "" {
 		return strings.Join(strings.Fields(failure.Problem.Detail), " ")
@@ -162,8 +162,8 @@ func reason(err error) string {
 	return err.Error()
 }
 
-// processes reads the models of processes, the oldest first.
-func (t *Transfer) processes(ctx context.Context, older func(client.ProcessDefinitionResult) bool) (all []resource, err error) {
+// readProcesses returns the source processes that the target lacks, oldest first, with their start forms.
+func (t *Transfer) readProcesses(ctx context.Context, includeOlder func(client.ProcessDefinitionResult) bool) (all []resource, err error) {
 	newest := map[[2]string]int{}
 	var found []client.ProcessDefinitionResult
 	query := client.ProcessDefinitionSearchQuery{Sort: []client.Sort[client.ProcessDefinitionSortField]{client.Asc(client.ProcessDefinitionSortByProcessDefinitionKey)}}
@@ -175,20 +175,20 @@ func (t *Transfer) processes(ctx context.Context, older func(client.ProcessDefin
 		id := [2]string{p.TenantID, p.ProcessDefinitionID}
 		newest[id] = max(newest[id], p.Version)
 	}
-	here, err := t.here(ctx, newest)
+	target, err := t.targetProcesses(ctx, newest)
 	if err != nil {
 		return nil, err
 	}
 	for _, p := range found {
 		latest := p.Version == newest[[2]string{p.TenantID, p.ProcessDefinitionID}]
-		if !latest && !older(p) {
+		if !latest && !includeOlder(p) {
 			continue
 		}
 		text, err := t.From.GetProcessDefinitionXML(ctx, p.ProcessDefinitionKey)
 		if err != nil {
 			return nil, err
 		}
-		if here[p.TenantID+p.ProcessDefinitionID+string(text.Or(nil))] {
+		if target[p.TenantID+p.ProcessDefinitionID+string(text.Or(nil))] {
 			continue
 		}
 		item := Item{Kind: "process", ID: fmt.Sprintf("%s, version %d", p.ProcessDefinitionID, p.Version), Key: string(p.ProcessDefinitionKey)}
@@ -197,16 +197,16 @@ func (t *Transfer) processes(ctx context.Context, older func(client.ProcessDefin
 			if err != nil {
 				return nil, err
 			}
-			all = withForm(all, form)
+			all = appendForm(all, form)
 		}
 		all = append(all, resource{item, p.ResourceName, p.TenantID, text.Or(nil), latest})
 	}
 	return all, nil
 }
 
-// here are the versions that were deployed before, by tenant, id and text: an older one that came again would be the newest.
-func (t *Transfer) here(ctx context.Context, wanted map[[2]string]int) (map[string]bool, error) {
-	here := map[string]bool{}
+// targetProcesses returns the set of wanted process versions in the target, keyed by tenant + ID + XML.
+func (t *Transfer) targetProcesses(ctx context.Context, wanted map[[2]string]int) (map[string]bool, error) {
+	target := map[string]bool{}
 	for p, err := range t.To.AllProcessDefinitions(ctx, client.ProcessDefinitionSearchQuery{}) {
 		if err != nil {
 			return nil, err
@@ -218,32 +218,32 @@ func (t *Transfer) here(ctx context.Context, wanted map[[2]string]int) (map[stri
 		if err != nil {
 			return nil, err
 		}
-		here[p.TenantID+p.ProcessDefinitionID+string(text.Or(nil))] = true
+		target[p.TenantID+p.ProcessDefinitionID+string(text.Or(nil))] = true
 	}
-	return here, nil
+	return target, nil
 }
 
-// decisionsHere is the same for decisions.
-func (t *Transfer) decisionsHere(ctx context.Context, wanted map[[2]string]client.DecisionRequirementsResult) (map[string]bool, error) {
-	here := map[string]bool{}
+// targetDecisions returns the set of wanted DMN versions in the target, keyed by tenant + ID + XML.
+func (t *Transfer) targetDecisions(ctx context.Context, wanted map[[2]string]client.DecisionRequirementsResult) (map[string]bool, error) {
+	target := map[string]bool{}
 	for d, err := range t.To.AllDecisionRequirements(ctx, client.DecisionRequirementsSearchQuery{}) {
 		if err != nil {
 			return nil, err
 		}
-		if _, there := wanted[[2]string{d.TenantID, d.DecisionRequirementsID}]; !there {
+		if _, ok := wanted[[2]string{d.TenantID, d.DecisionRequirementsID}]; !ok {
 			continue
 		}
 		text, err := t.To.GetDecisionRequirementsXML(ctx, d.DecisionRequirementsKey)
 		if err != nil {
 			return nil, err
 		}
-		here[d.TenantID+d.DecisionRequirementsID+string(text)] = true
+		target[d.TenantID+d.DecisionRequirementsID+string(text)] = true
 	}
-	return here, nil
+	return target, nil
 }
 
-// others reads decisions, and the forms of open tasks.
-func (t *Transfer) others(ctx context.Context, all []resource) ([]resource, error) {
+// appendDecisionsAndForms appends the source's latest decisions and the forms of its open user tasks.
+func (t *Transfer) appendDecisionsAndForms(ctx context.Context, all []resource) ([]resource, error) {
 	newest := map[[2]string]client.DecisionRequirementsResult{}
 	for d, err := range t.From.AllDecisionRequirements(ctx, client.DecisionRequirementsSearchQuery{}) {
 		if err != nil {
@@ -253,7 +253,7 @@ func (t *Transfer) others(ctx context.Context, all []resource) ([]resource, erro
 			newest[id] = d
 		}
 	}
-	here, err := t.decisionsHere(ctx, newest)
+	target, err := t.targetDecisions(ctx, newest)
 	if err != nil {
 		return nil, err
 	}
@@ -265,46 +265,46 @@ func (t *Transfer) others(ctx context.Context, all []resource) ([]resource, erro
 		if err != nil {
 			return nil, err
 		}
-		if here[d.TenantID+d.DecisionRequirementsID+string(text)] {
+		if target[d.TenantID+d.DecisionRequirementsID+string(text)] {
 			continue
 		}
 		item := Item{Kind: "decisions", ID: fmt.Sprintf("%s, version %d", d.DecisionRequirementsID, d.Version), Key: string(d.DecisionRequirementsKey)}
 		all = append(all, resource{item, d.ResourceName, d.TenantID, text, true})
 	}
-	asked := map[client.FormKey]bool{}
+	fetched := map[client.FormKey]bool{}
 	for task, err := range t.From.OpenTasks(ctx, client.UserTaskFilter{}) {
 		if err != nil {
 			return nil, err
 		}
 		key, ok := task.FormKey.Get()
-		if !ok || asked[key] {
+		if !ok || fetched[key] {
 			continue
 		}
-		asked[key] = true
+		fetched[key] = true
 		form, err := t.From.GetUserTaskForm(ctx, task.UserTaskKey)
 		if err != nil {
 			return nil, err
 		}
-		all = withForm(all, form)
+		all = appendForm(all, form)
 	}
 	return all, nil
 }
 
-// withForm adds a form. Of several versions the newest counts.
-func withForm(all []resource, found client.Opt[client.FormResult]) []resource {
+// appendForm appends a form, keeping only the newest version of each.
+func appendForm(all []resource, found client.Opt[client.FormResult]) []resource {
 	form, ok := found.Get()
 	if !ok {
 		return all
 	}
 	item := Item{Kind: "form", ID: fmt.Sprintf("%s, version %d", form.FormID, form.Version), Key: string(form.FormKey)}
-	made := resource{item, form.FormID + ".form", form.TenantID, []byte(form.Schema), true}
+	added := resource{item, form.FormID + ".form", form.TenantID, []byte(form.Schema), true}
 	for i, r := range all {
-		if r.Kind == "form" && r.name == made.name && r.tenant == made.tenant {
-			if len(r.Key) < len(made.Key) || len(r.Key) == len(made.Key) && r.Key < made.Key {
-				all[i] = made
+		if r.Kind == "form" && r.name == added.name && r.tenant == added.tenant {
+			if len(r.Key) < len(added.Key) || len(r.Key) == len(added.Key) && r.Key < added.Key {
+				all[i] = added
 			}
 			return all
 		}
 	}
-	return append(all, made)
+	return append(all, added)
 }

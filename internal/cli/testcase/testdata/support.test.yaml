@@ -1,4 +1,4 @@
-# Workers that decide what an ad-hoc sub-process does next, and listeners that have a say in a user task.
+# Mocks for ad-hoc sub-process workers and task listeners.
 models: ../../../../tuttitest/testdata/support.bpmn
 workers:
   search: {complete: {found: page 7}}

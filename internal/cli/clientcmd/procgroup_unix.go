@@ -7,8 +7,9 @@ import (
 	"syscall"
 )
 
-// apart gives a command a process group of its own: a terminal sends Ctrl-C to all of a group, and what is to be ended is ended with all that it has started.
-func apart(c *exec.Cmd) {
+// setProcessGroup runs c in its own process group, so that Ctrl-C at the terminal does not reach it and canceling it
+// also kills its children.
+func setProcessGroup(c *exec.Cmd) {
 	c.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	c.Cancel = func() error { return syscall.Kill(-c.Process.Pid, syscall.SIGKILL) }
 }

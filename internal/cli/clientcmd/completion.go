@@ -7,15 +7,15 @@ import (
 	"github.com/tutti-io/tutti/internal/cli/lint"
 )
 
-// completeFlags lets a shell complete the values of flags that have a few: states, profiles, rules.
-func (s *session) completeFlags(c *cobra.Command) {
+// registerFlagCompletions enables shell completion for flags that take an enum value, a profile or a lint rule.
+func (s *session) registerFlagCompletions(c *cobra.Command) {
 	c.Flags().VisitAll(func(f *pflag.Flag) {
 		var choices func() []string
-		switch value, isTyped := f.Value.(typed); {
+		switch value, isTyped := f.Value.(fieldValue); {
 		case isTyped && len(value.choices) > 0:
 			choices = func() []string { return value.choices }
 		case f.Name == "profile":
-			choices = func() []string { return profileNames(c.Context(), s, nil) }
+			choices = func() []string { return suggestProfileNames(c.Context(), s, nil) }
 		case f.Name == "explain" || f.Name == "skip":
 			choices = ruleNames
 		default:
@@ -23,7 +23,7 @@ func (s *session) completeFlags(c *cobra.Command) {
 		}
 		_ = c.RegisterFlagCompletionFunc(f.Name, func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 			return choices(), cobra.ShellCompDirectiveNoFileComp
-		}) // the flag is there, and has none yet
+		}) // cannot fail: the flag exists and has no completion yet
 	})
 }
 

@@ -11,23 +11,22 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// maxVariables bounds what is read as variables of an expression.
-const maxVariables = 64 << 20
+const maxVariablesBytes = 64 << 20
 
-// world is what an expression or a decision is evaluated in.
-type world struct {
+// contextFlags holds the flags that set the variables, time and time zone of an evaluation.
+type contextFlags struct {
 	vars string
 	now  string
 	zone string
 }
 
-func (f *world) flags(c *cobra.Command) {
+func (f *contextFlags) declare(c *cobra.Command) {
 	c.Flags().StringVar(&f.vars, "vars", "", "file with the variables as a JSON object; - reads standard input")
-	c.Flags().StringVar(&f.now, "now", "", "what now() and today() read, such as 2026-01-31T12:00:00Z")
+	c.Flags().StringVar(&f.now, "now", "", "current time for now() and today(), such as 2026-01-31T12:00:00Z")
 	c.Flags().StringVar(&f.zone, "zone", "", "time zone of now() and today(), such as Europe/Berlin")
 }
 
-func (f *world) variables(stdin io.Reader) (feel.Variables, error) {
+func (f *contextFlags) variables(stdin io.Reader) (feel.Variables, error) {
 	if f.vars == "" {
 		return feel.NoVariables, nil
 	}
@@ -40,12 +39,12 @@ func (f *world) variables(stdin io.Reader) (feel.Variables, error) {
 		defer file.Close()
 		from = file
 	}
-	text, err := io.ReadAll(io.LimitReader(from, maxVariables+1))
+	text, err := io.ReadAll(io.LimitReader(from, maxVariablesBytes+1))
 	if err != nil {
 		return nil, fmt.Errorf("reading the variables: %w", err)
 	}
-	if len(text) > maxVariables {
-		return nil, fmt.Errorf("expected variables of at most %d bytes", maxVariables)
+	if len(text) > maxVariablesBytes {
+		return nil, fmt.Errorf("expected variables of at most %d bytes", maxVariablesBytes)
 	}
 	context, err := feel.FromJSON(text)
 	if err != nil {
@@ -57,10 +56,10 @@ func (f *world) variables(stdin io.Reader) (feel.Variables, error) {
 	return feel.VariablesOf(context), nil
 }
 
-func (f *world) environment() (*feel.Environment, error) {
+func (f *contextFlags) environment() (*feel.Environment, error) {
 	env := &feel.Environment{Zone: f.zone}
 	if _, err := time.LoadLocation(f.zone); err != nil {
-		return nil, fmt.Errorf("--zone: there is no time zone %q; expected a name such as Europe/Berlin", f.zone)
+		return nil, fmt.Errorf("--zone: unknown time zone %q; expected a name such as Europe/Berlin", f.zone)
 	}
 	if f.now != "" {
 		now, err := time.Parse(time.RFC3339, f.now)

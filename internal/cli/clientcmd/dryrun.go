@@ -14,39 +14,39 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// errDry ends a command that was to show its request and not to send it.
-var errDry = errors.New("shown and not sent")
+// errDryRun stops a command after --dry-run has printed its first request.
+var errDryRun = errors.New("dry run: request not sent")
 
-// dryRun is a connection that shows what would be sent, and sends nothing.
-type dryRun struct{ s *session }
+// dryRunTransport is an http.RoundTripper that prints requests instead of sending them.
+type dryRunTransport struct{ s *session }
 
-func (d dryRun) options() []client.Option {
+func (d dryRunTransport) options() []client.Option {
 	return []client.Option{client.WithHTTPClient(&http.Client{Transport: d}), client.WithAuth(client.NoAuth()), client.WithRetry(client.Retry{Attempts: 1})}
 }
 
 // RoundTrip implements http.RoundTripper.
-func (d dryRun) RoundTrip(r *http.Request) (*http.Response, error) {
+func (d dryRunTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	var body any
 	if r.Body != nil {
 		defer r.Body.Close()
-		text, err := content(r)
+		text, err := printableBody(r)
 		if err != nil {
 			return nil, err
 		}
 		body = text
 	}
 	if d.s.json {
-		return nil, errors.Join(errDry, d.s.print(map[string]any{"method": r.Method, "url": r.URL.String(), "body": body}))
+		return nil, errors.Join(errDryRun, d.s.printJSON(map[string]any{"method": r.Method, "url": r.URL.String(), "body": body}))
 	}
 	fmt.Fprintln(d.s.out, r.Method, r.URL)
 	if body == nil {
-		return nil, errDry
+		return nil, errDryRun
 	}
-	return nil, errors.Join(errDry, d.s.print(body))
+	return nil, errors.Join(errDryRun, d.s.printJSON(body))
 }
 
-// content is what a request carries, without its secrets; of files it is their names.
-func content(r *http.Request) (any, error) {
+// printableBody returns the request body with the password redacted. For an upload it returns the file names.
+func printableBody(r *http.Request) (any, error) {
 	kind, params, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if strings.HasPrefix(kind, "multipart/") {
 		files := []string{}
@@ -71,7 +71,7 @@ func content(r *http.Request) (any, error) {
 		return string(text), nil
 	}
 	if object, ok := body.(map[string]any); ok && object["password"] != nil {
-		object["password"] = "(not shown)"
+		object["password"] = "(redacted)"
 	}
 	return body, nil
 }

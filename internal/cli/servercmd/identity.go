@@ -10,19 +10,20 @@ import (
 	"github.com/tutti-io/tutti/internal/config"
 )
 
-// member types by the names of lists in the settings.
+// memberTypes maps the member lists in the configuration to identity types.
 var memberTypes = []struct {
 	list string
 	of   identity.Type
 }{{"users", identity.IsUser}, {"clients", identity.IsClient}, {"mappingrules", identity.IsMappingRule}, {"groups", identity.IsGroup}, {"roles", identity.IsRole}}
 
-// kinds are the lists in the settings, in an order in which each entry leans on those before it only.
-var kinds = []string{"users", "mappingrules", "groups", "roles", "defaultroles", "tenants", "authorizations"}
+// initializationOrder lists the kinds of configured entries in dependency order.
+var initializationOrder = []string{"users", "mappingrules", "groups", "roles", "defaultroles", "tenants", "authorizations"}
 
-// entriesOf makes entries of what the settings say. A user that is known already needs no hash of a password, which takes its time.
-func entriesOf(initial []config.Initial, isKnown func(username string) bool) (entries []identity.Entry, err error) {
-	var members []identity.Entry // behind all that they join
-	for _, kind := range kinds {
+// identityEntries converts the configured entries to identity entries. It skips the slow password hashing for existing
+// users.
+func identityEntries(initial []config.IdentityEntry, isKnown func(username string) bool) (entries []identity.Entry, err error) {
+	var members []identity.Entry // appended last, after the entries they reference
+	for _, kind := range initializationOrder {
 		for _, i := range initial {
 			if i.Kind != kind {
 				continue
@@ -49,7 +50,7 @@ func entriesOf(initial []config.Initial, isKnown func(username string) bool) (en
 				}
 				members = append(members, a)
 			default:
-				body := bodyOf(i)
+				body := memberContainer(i)
 				if kind != "defaultroles" {
 					entries = append(entries, body)
 				}
@@ -64,14 +65,14 @@ func entriesOf(initial []config.Initial, isKnown func(username string) bool) (en
 	return append(entries, members...), err
 }
 
-// bodyOf is the group, role or tenant of an entry.
-func bodyOf(i config.Initial) *identity.Body {
+// memberContainer returns the group, role or tenant that an entry describes.
+func memberContainer(i config.IdentityEntry) *identity.Body {
 	types := map[string]identity.Type{"groups": identity.IsGroup, "roles": identity.IsRole, "tenants": identity.IsTenant, "defaultroles": identity.IsRole}
 	id := i.Value(strings.TrimSuffix(i.Kind, "s") + "id")
 	if i.Kind == "defaultroles" {
 		id = i.ID
 		for role := range identity.Defaults().Bodies(identity.IsRole) {
-			if strings.ReplaceAll(role.ID, "-", "") == i.ID { // the environment knows no dashes
+			if strings.ReplaceAll(role.ID, "-", "") == i.ID { // normalized names have no dashes
 				id = role.ID
 			}
 		}

@@ -1,4 +1,4 @@
-# Without workers, a test does their jobs itself.
+# Without mock workers, the test's steps complete the jobs.
 models: [../../../../tuttitest/testdata/order.bpmn, ../../../../client/testdata/discount.dmn]
 tests:
   - name: A payment that is tried twice

@@ -7,31 +7,31 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-// answers are what a worker of a test can do with a job, by the word for it.
-var answers = []struct {
+// mockBehaviors lists the keywords that configure a mock worker, with their parsers.
+var mockBehaviors = []struct {
 	name string
 	read func(*object) func(*tuttitest.JobMock)
 }{
 	{"complete", func(o *object) func(*tuttitest.JobMock) {
 		variables := o.variables("complete")
-		return func(s *tuttitest.JobMock) { s.Completes(given(variables)) }
+		return func(s *tuttitest.JobMock) { s.Completes(orNil(variables)) }
 	}},
 	{"fail", func(o *object) func(*tuttitest.JobMock) {
-		message := o.text("fail")
+		message := o.string("fail")
 		return func(s *tuttitest.JobMock) { s.Fails(message) }
 	}},
 	{"incident", func(o *object) func(*tuttitest.JobMock) {
-		message := o.text("incident")
+		message := o.string("incident")
 		return func(s *tuttitest.JobMock) { s.RaisesIncident(message) }
 	}},
 	{"throw", func(o *object) func(*tuttitest.JobMock) {
-		code, variables := o.text("throw"), o.variables("variables")
-		return func(s *tuttitest.JobMock) { s.Throws(code, given(variables)) }
+		code, variables := o.string("throw"), o.variables("variables")
+		return func(s *tuttitest.JobMock) { s.Throws(code, orNil(variables)) }
 	}},
 	{"activate", readActivate},
 	{"finish", readFinish},
 	{"deny", func(o *object) func(*tuttitest.JobMock) {
-		reason := o.text("deny")
+		reason := o.string("deny")
 		return func(s *tuttitest.JobMock) { s.Denies(reason) }
 	}},
 	{"correct", func(o *object) func(*tuttitest.JobMock) {
@@ -40,18 +40,18 @@ var answers = []struct {
 	}},
 }
 
-const knownAnswers = "complete, fail, throw, activate, finish, deny, correct or make an incident"
+const mockBehaviorNames = "complete, fail, throw, activate, finish, deny, correct or incident"
 
-// readAnswers reads what a worker answers: one thing always, or a list of things one after the other, the last for all jobs to come.
-func readAnswers(r *reader, node *yaml.Node) (list []func(*tuttitest.JobMock)) {
+// readMockBehaviors parses one behavior or a list. A list applies to successive jobs, and its last entry repeats.
+func readMockBehaviors(r *reader, node *yaml.Node) (list []func(*tuttitest.JobMock)) {
 	switch {
-	case !r.spend(node):
+	case !r.countValue(node):
 		return nil
 	case node.Kind == yaml.AliasNode:
-		return readAnswers(r, node.Alias)
+		return readMockBehaviors(r, node.Alias)
 	case node.Kind == yaml.SequenceNode:
-		for _, one := range node.Content {
-			list = append(list, readAnswers(r, one)...)
+		for _, item := range node.Content {
+			list = append(list, readMockBehaviors(r, item)...)
 		}
 		return list
 	case node.Kind == yaml.ScalarNode && (node.Tag == "!!null" || node.Value == "complete"):
@@ -59,65 +59,65 @@ func readAnswers(r *reader, node *yaml.Node) (list []func(*tuttitest.JobMock)) {
 	case node.Kind == yaml.ScalarNode && node.Value == "finish":
 		return []func(*tuttitest.JobMock){func(s *tuttitest.JobMock) { s.Finishes() }}
 	case node.Kind == yaml.ScalarNode:
-		r.problem(node, "expected a worker to %s, found %q", knownAnswers, node.Value)
+		r.errorf(node, "expected a mock behavior (%s), found %q", mockBehaviorNames, node.Value)
 		return nil
 	}
-	o := r.object(node, "the answer of a worker")
-	for _, a := range answers {
+	o := r.object(node, "a mock worker")
+	for _, a := range mockBehaviors {
 		if o.has(a.name) {
 			list = append(list, a.read(o))
-			o.end()
+			o.rejectUnknownFields()
 			return list
 		}
 	}
-	r.problem(node, "expected a worker to %s, found %s", knownAnswers, o.keys())
+	r.errorf(node, "expected a mock behavior (%s), found %s", mockBehaviorNames, o.describeKeys())
 	return nil
 }
 
-// readActivate reads the elements that the worker of an ad-hoc sub-process starts: one, or several with their variables.
+// readActivate parses the ad-hoc elements to activate: one ID, or a mapping from IDs to variables.
 func readActivate(o *object) func(*tuttitest.JobMock) {
-	if node := o.take("activate"); node.Kind != yaml.MappingNode {
-		element := o.need("activate")
+	if node := o.field("activate"); node.Kind != yaml.MappingNode {
+		element := o.requiredString("activate")
 		return func(s *tuttitest.JobMock) { s.Activates(element, nil) }
 	}
-	elements := o.each("activate")
-	ids, variables := elements.names(), map[string]map[string]any{}
+	elements := o.optionalObject("activate")
+	ids, variables := elements.fieldNames(), map[string]map[string]any{}
 	if len(ids) == 0 {
-		o.r.problem(o.node, "activate: expected an element, found none")
+		o.r.errorf(o.node, "activate: expected an element, found none")
 	}
 	for _, id := range ids {
 		variables[id] = elements.variables(id)
 	}
 	return func(s *tuttitest.JobMock) {
-		s.Activates(ids[0], given(variables[ids[0]]))
+		s.Activates(ids[0], orNil(variables[ids[0]]))
 		for _, id := range ids[1:] {
-			s.AlsoActivates(id, given(variables[id]))
+			s.AlsoActivates(id, orNil(variables[id]))
 		}
 	}
 }
 
-// readFinish reads how an ad-hoc sub-process is done: when what runs in it has ended, or at once.
+// readFinish parses whether an ad-hoc sub-process waits for its active elements or cancels them.
 func readFinish(o *object) func(*tuttitest.JobMock) {
-	switch how := o.text("finish"); how {
+	switch mode := o.string("finish"); mode {
 	case "":
 		return func(s *tuttitest.JobMock) { s.Finishes() }
 	case "at once":
 		return func(s *tuttitest.JobMock) { s.FinishesImmediately() }
 	default:
-		o.r.problem(o.node, "finish: expected nothing more, or \"at once\", which cancels what still runs, found %q", how)
+		o.r.errorf(o.node, `finish: expected no value, or "at once" to cancel active elements, found %q`, mode)
 		return nil
 	}
 }
 
-// readCorrections reads what a listener changes at its user task. What is not there stays, and an empty value clears.
+// readCorrections parses a task listener's corrections. Absent fields stay unchanged; empty values clear them.
 func readCorrections(o *object, name string) *client.JobResultCorrections {
-	node := o.take(name)
+	node := o.field(name)
 	if node == nil || node.Tag == "!!null" {
 		return nil
 	}
 	c, to := o.r.object(node, name), &client.JobResultCorrections{}
-	named := func(name string) bool { return c.has(name) && c.members[name].Tag != "!!null" }
-	if assignee := c.text("assignee"); named("assignee") {
+	named := func(name string) bool { return c.has(name) && c.fields[name].Tag != "!!null" }
+	if assignee := c.string("assignee"); named("assignee") {
 		to.Assignee = client.NotNull(assignee)
 	}
 	if priority := c.number("priority", 0); named("priority") {
@@ -133,7 +133,7 @@ func readCorrections(o *object, name string) *client.JobResultCorrections {
 		return client.DateChange{}
 	}
 	to.DueDate, to.FollowUpDate = date("dueDate"), date("followUpDate")
-	to.CandidateUsers, to.CandidateGroups = c.texts("candidateUsers"), c.texts("candidateGroups")
-	c.end()
+	to.CandidateUsers, to.CandidateGroups = c.strings("candidateUsers"), c.strings("candidateGroups")
+	c.rejectUnknownFields()
 	return to
 }

@@ -8,22 +8,23 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-// play is one test while it runs.
-type play struct {
+// execution is the state of one running test.
+type execution struct {
 	*tuttitest.Cluster
 	*modelSet
-	t       *record
-	current *tuttitest.Instance            // that the test started last, or that took its last message
-	workers map[string]*tuttitest.JobMock  // by job type
-	asked   map[string]*tuttitest.Decision // evaluated by the test itself
+	t         *recorder
+	current   *tuttitest.Instance            // the instance that the test started last
+	workers   map[string]*tuttitest.JobMock  // by job type
+	evaluated map[string]*tuttitest.Decision // decisions evaluated directly, by ID
 }
 
-// instance is the one that a step is about: the newest of a process or, where it names none, the current one. The test ends when there is none.
-func (p *play) instance(processID string) *tuttitest.Instance {
+// instance returns the instance that a step targets: the current one if processID is empty or matches it, otherwise the
+// newest of that process. It fails the test if there is none.
+func (p *execution) instance(processID string) *tuttitest.Instance {
 	if processID == "" && p.current != nil {
 		return p.current
 	}
-	if processID == "" { // nobody started one by name, so a message, signal or timer did
+	if processID == "" { // a message, signal or timer started the instance
 		found, err := p.Client().SearchProcessInstances(p.t.Context(), client.ProcessInstanceSearchQuery{Page: client.Limit(1),
 			Sort: []client.Sort[client.ProcessInstanceSortField]{client.Desc(client.ProcessInstanceSortByProcessInstanceKey)}})
 		if err != nil || len(found.Items) == 0 {
@@ -41,8 +42,8 @@ func (p *play) instance(processID string) *tuttitest.Instance {
 	return list[len(list)-1]
 }
 
-// exampleOf is what an element results in by its modeler's example. The test ends when that is no object.
-func (p *play) exampleOf(processID, elementID string) map[string]any {
+// mustExample returns an element's example output and fails the test if it is not a JSON object.
+func (p *execution) mustExample(processID, elementID string) map[string]any {
 	variables, err := p.example(processID, elementID)
 	if err != nil {
 		p.t.Fatalf("%v", err)
@@ -50,8 +51,8 @@ func (p *play) exampleOf(processID, elementID string) map[string]any {
 	return variables
 }
 
-// taskAt tells whether an open user task waits at an element.
-func (p *play) taskAt(i *tuttitest.Instance, elementID string) bool {
+// hasOpenTask reports whether the element has an open user task.
+func (p *execution) hasOpenTask(i *tuttitest.Instance, elementID string) bool {
 	found, err := p.Client().SearchUserTasks(p.t.Context(), client.UserTaskSearchQuery{Page: client.Limit(1), Filter: client.UserTaskFilter{
 		ProcessInstanceKey: i.Key(), ElementID: elementID, State: client.Eq(client.UserTaskCreated)}})
 	if err != nil {
@@ -60,12 +61,12 @@ func (p *play) taskAt(i *tuttitest.Instance, elementID string) bool {
 	return len(found.Items) > 0
 }
 
-// worker is the stand-in for a type of job. The test ends when it has none.
-func (p *play) worker(jobType string) *tuttitest.JobMock {
+// worker returns the mock for a job type and fails the test if there is none.
+func (p *execution) worker(jobType string) *tuttitest.JobMock {
 	if p.workers[jobType] == nil {
-		p.t.Fatalf("expected the test to have a worker for jobs of type %q, but workers does not name it", jobType)
+		p.t.Fatalf(`no mock for job type %q: add it under "workers"`, jobType)
 	}
 	return p.workers[jobType]
 }
 
-func (p *play) later(after func(time.Time) time.Time) { p.SetClock(after(p.Now())) }
+func (p *execution) advanceClock(after func(time.Time) time.Time) { p.SetClock(after(p.Now())) }

@@ -5,7 +5,7 @@ import (
 	"syscall"
 )
 
-// apart gives a command a process group of its own: a console sends Ctrl-C to all of a group.
-func apart(c *exec.Cmd) {
+// setProcessGroup runs c in its own process group, so that Ctrl-C at the console does not reach it.
+func setProcessGroup(c *exec.Cmd) {
 	c.SysProcAttr = &syscall.SysProcAttr{CreationFlags: syscall.CREATE_NEW_PROCESS_GROUP}
 }

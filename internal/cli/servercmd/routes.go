@@ -1,0 +1,32 @@
+package servercmd
+
+import (
+	"net/http"
+
+	"github.com/tutti-io/tutti/internal/config"
+	"github.com/tutti-io/tutti/internal/connector"
+	"github.com/tutti-io/tutti/internal/gateway/docsite"
+	"github.com/tutti-io/tutti/internal/gateway/management"
+	"github.com/tutti-io/tutti/internal/gateway/mcp"
+	"github.com/tutti-io/tutti/internal/gateway/rest"
+)
+
+// withExtraRoutes adds the documentation, connector webhooks and MCP server to api. Other requests bypass the mux,
+// which would redirect unclean paths instead of letting the API return 404.
+func withExtraRoutes(cfg config.Config, api http.Handler, connectors *connector.Connectors, build management.Build) http.Handler {
+	mux := http.NewServeMux()
+	mux.Handle(docsite.Path, docsite.NewHandler())
+	if connectors != nil {
+		mux.Handle(connector.Path, rest.Protect(allowedHosts(cfg), connectors.Webhooks()))
+	}
+	if cfg.MCP {
+		mux.Handle(mcp.Path, rest.Protect(allowedHosts(cfg), mcp.NewHandler(api, build.Version)))
+	}
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if _, pattern := mux.Handler(r); pattern != "" {
+			mux.ServeHTTP(w, r)
+			return
+		}
+		api.ServeHTTP(w, r)
+	})
+}
