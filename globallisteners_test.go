@@ -51,7 +51,7 @@ func TestConfiguredGlobalListenersFollowTheConfiguration(t *testing.T) {
 		ask(c, "POST", "", `{"id":"own","type":"other","eventTypes":["all"]}`)
 		ask(c, "PUT", "/audit", `{"type":"other","eventTypes":["creating"]}`)
 	})
-	for _, problem := range []string{"configured twice", "'sleeping' is no event type"} {
+	for _, problem := range []string{"configured twice", "'sleeping' is not an event type"} {
 		if !strings.Contains(log.String(), problem) {
 			t.Errorf("nobody was told that %s: %s", problem, &log)
 		}

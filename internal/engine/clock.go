@@ -26,7 +26,7 @@ type PinClock struct{ At int64 } // Unix milliseconds
 // Execute implements Command.
 func (c *PinClock) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	if c.At < 0 {
-		return nil, Reject(InvalidArgument, "The clock can be pinned to a time from 1970 on, but got %d milliseconds.", c.At)
+		return nil, Reject(InvalidArgument, "The clock cannot be pinned to a time before 1970, but the timestamp is %d milliseconds.", c.At)
 	}
 	tx.meta.ClockPin, tx.meta.ClockPinned, tx.now = c.At, true, c.At
 	return processDue(tx), nil
@@ -71,7 +71,7 @@ func processDue(tx *Tx) *Ticked {
 	for _, d := range todo {
 		tx.State.RemoveDue(d)
 		if tx.recovery.dueEntries++; beginWorkUnit(tx, workUnit{due: tx.recovery.dueEntries}) {
-			addDeadLetter(tx, fmt.Sprintf("what was due at %d: kind %d, key %d", d.At, d.Kind, d.Key), nil)
+			addDeadLetter(tx, fmt.Sprintf("the entry due at %d: kind %d, key %d", d.At, d.Kind, d.Key), nil)
 			continue
 		}
 		handleDue(tx, d)

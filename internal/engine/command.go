@@ -68,7 +68,7 @@ func (c Call) Authorize(subjects ...identity.Subject) *Rejection {
 			return PermissionDenied(c.Operation, rule, s)
 		}
 		if all, _ := access.Tenants(); !all && s.ID == "" {
-			rejection := Reject(NotFound, "The operation %s found nothing that is there for you by what it was told to look for.", c.Operation)
+			rejection := Reject(NotFound, "The operation %s found no matching entity in your tenants.", c.Operation)
 			rejection.otherTenant = tenant != ""
 			return rejection
 		}
@@ -83,7 +83,7 @@ func PermissionDenied(operation string, rule identity.Rule, s identity.Subject) 
 	case s.ID != "" && s.ID != identity.All:
 		on = fmt.Sprintf("'%s' or %s", s.ID, on)
 	case s.Only == nil && (rule.With == "PROCESS_DEFINITION" || rule.With == "DECISION_DEFINITION"): // the id is unknown
-		on = fmt.Sprintf("the id of the %s that it is about, or on '%s' for all of them", rule.With, identity.All)
+		on = fmt.Sprintf("the id of the affected %s, or on '%s' for all of them", rule.With, identity.All)
 	}
 	need := rule.Any
 	if s.Only != nil {

@@ -27,7 +27,7 @@ func (c *CreateInstance) Execute(tx *Tx, call Call) (any, *Rejection) {
 	if r != nil {
 		return nil, r
 	}
-	starts, r := c.resolveElements(model, c.Start, "start")
+	starts, r := c.resolveElements(model, c.Start, "start at")
 	if r != nil {
 		return nil, r
 	}
@@ -44,7 +44,7 @@ func (c *CreateInstance) Execute(tx *Tx, call Call) (any, *Rejection) {
 	}
 	if c.BusinessID != "" && tx.engine.opts.UniqueBusinessIDs {
 		if other := tx.State.InstanceByBusinessID(model.Definition.TenantID, model.Definition.ID, c.BusinessID); other != 0 {
-			return nil, Reject(AlreadyExists, "Process '%s' has an active instance with the business id '%s' already: %d. Another one can start when that has ended.",
+			return nil, Reject(AlreadyExists, "Process '%s' already has an active instance with the business id '%s': %d. The id can be reused after that instance has ended.",
 				model.Definition.ID, c.BusinessID, other)
 		}
 	}
@@ -104,7 +104,7 @@ func (c *CreateInstance) resolveElements(m *Model, ids []string, instruction str
 	for _, id := range ids {
 		el := m.Process.ByID(id)
 		if el == nil || el.Scope == nil {
-			return nil, Reject(InvalidArgument, "An instruction says %s element '%s', but process '%s' has no element with that id.",
+			return nil, Reject(InvalidArgument, "Cannot %s element '%s': process '%s' has no element with that id.",
 				instruction, id, m.Definition.ID)
 		}
 		out = append(out, el)
@@ -130,7 +130,7 @@ func checkStartElements(tx *Tx, m *Model, starts []*bpmn.Element, doc JSONVariab
 					m.Definition.ID, el.ID, s.ID)
 			}
 			if _, f := tx.Subscriptions.EvaluateAllWith(s, vars, vars); f != nil {
-				return Reject(InvalidArgument, "Process '%s' cannot be started at element '%s': its scope '%s' cannot wait for its events. %s",
+				return Reject(InvalidArgument, "Process '%s' cannot be started at element '%s': its scope '%s' cannot subscribe to its events. %s",
 					m.Definition.ID, el.ID, s.ID, f.Message)
 			}
 		}
@@ -149,12 +149,12 @@ func (c *CancelInstance) Execute(tx *Tx, _ Call) (any, *Rejection) {
 		return nil, Reject(NotFound, "No process instance with key %d is active: it does not exist or has ended.", c.Key)
 	}
 	if p := tx.Instances.Process(c.Key); p.Parent != 0 {
-		return nil, Reject(InvalidState, "Process instance %d was started by a call activity and cannot be cancelled alone. "+
+		return nil, Reject(InvalidState, "Process instance %d was started by a call activity and cannot be canceled directly. "+
 			"Cancel the root process instance %d instead.", c.Key, i.Root)
 	}
 	if i.Stage == state.Terminate && !tx.Scheduler.isStopped(i.Root) {
 		if tx.Scheduler.hasQueuedSteps(i.Root) {
-			return nil, Reject(InvalidState, "Process instance %d is being cancelled already.", c.Key)
+			return nil, Reject(InvalidState, "Process instance %d is already being canceled.", c.Key)
 		}
 		i.Forced = true
 	}
@@ -195,7 +195,7 @@ func (c *SetVariables) Execute(tx *Tx, call Call) (any, *Rejection) {
 // CheckInstructionCount rejects a command with more than maxInstructions instructions.
 func CheckInstructionCount(n int) *Rejection {
 	if n > maxInstructions {
-		return Reject(InvalidArgument, "A command has at most %d instructions, but this one has %d: send the others with further commands.", maxInstructions, n)
+		return Reject(InvalidArgument, "A command may have at most %d instructions, but this one has %d. Split it into several commands.", maxInstructions, n)
 	}
 	return nil
 }

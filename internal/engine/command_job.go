@@ -42,10 +42,10 @@ func (c *CompleteJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
 func (c *CompleteJob) checkKind(j *record.Job) *Rejection {
 	switch {
 	case j.JobKind != kindTaskJob && c.Task != nil && *c.Task != (TaskResult{}):
-		return Reject(InvalidArgument, "Job %d is of kind %s, but its result denies or corrects a change of a user task, as only that of a job of kind %s can. Leave that out.",
+		return Reject(InvalidArgument, "Job %d is of kind %s, but only jobs of kind %s can deny or correct a user task change. Remove the result.",
 			j.Key, j.JobKind, kindTaskJob)
 	case j.JobKind != kindAdHocJob && c.AdHoc != nil && (len(c.AdHoc.Activate) > 0 || c.AdHoc.Fulfilled || c.AdHoc.CancelRemaining):
-		return Reject(InvalidArgument, "Job %d is of kind %s, but its result says how an ad-hoc sub-process goes on, as only that of a job of kind %s can. Leave that out.",
+		return Reject(InvalidArgument, "Job %d is of kind %s, but only jobs of kind %s can control an ad-hoc sub-process. Remove the result.",
 			j.Key, j.JobKind, kindAdHocJob)
 	}
 	return nil
@@ -106,13 +106,13 @@ type UpdateJob struct {
 func (c *UpdateJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	j := tx.State.Job(c.Key)
 	if j == nil {
-		return nil, Reject(NotFound, "Job %d cannot be updated: no such job is open. It does not exist, or was finished or cancelled.", c.Key)
+		return nil, Reject(NotFound, "Job %d cannot be updated: no such job is open. It does not exist, or was finished or canceled.", c.Key)
 	}
 	if c.Retries != nil && *c.Retries < 1 {
 		return nil, Reject(InvalidArgument, "Job %d needs a positive number of retries, but got %d.", c.Key, *c.Retries)
 	}
 	if c.Timeout != nil && !j.Activated {
-		return nil, Reject(InvalidArgument, "The time-out of job %d cannot be changed: no worker has activated it.", c.Key)
+		return nil, Reject(InvalidArgument, "The timeout of job %d cannot be changed: no worker has activated it.", c.Key)
 	}
 	if c.Retries != nil {
 		j.State, j.Retries = jobRetriesUpdated, *c.Retries

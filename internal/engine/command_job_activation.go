@@ -176,7 +176,7 @@ func (js *Jobs) withholdOversized(j *record.Job, size int) {
 	js.tx.State.PutJob(j)
 	js.tx.Emit(j)
 	js.tx.Incidents.Raise(n, &Failure{Type: messageSizeExceeded, Job: j.Key, Message: fmt.Sprintf(
-		"Job %d cannot be activated: its variables take at least %d bytes, and an answer holds at most %d. "+
+		"Job %d cannot be activated: its variables take at least %d bytes, and a response is limited to %d. "+
 			"Make the variables smaller, or let the worker fetch only what it needs, and resolve the incident.",
 		j.Key, size, maxActivationBytes)})
 }

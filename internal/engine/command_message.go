@@ -27,7 +27,7 @@ func (c *PublishMessage) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	tenant := TenantOrDefault(c.Tenant)
 	if c.ID != "" && tx.State.Messages.HasID(tenant, c.Name, c.CorrelationKey, c.ID) {
 		return nil, Reject(AlreadyExists, "A message with id '%s', name '%s' and correlation key '%s' is still buffered. "+
-			"Message ids are unique while a message lives.", c.ID, c.Name, c.CorrelationKey)
+			"The id can be reused after that message has expired.", c.ID, c.Name, c.CorrelationKey)
 	}
 	m := &state.Message{Key: tx.NewKey(), Name: c.Name, CorrelationKey: c.CorrelationKey, ID: c.ID, Tenant: tenant,
 		Variables: c.Variables, ExpiresAt: tx.now + c.TimeToLive}

@@ -34,7 +34,7 @@ type Purge struct{}
 // Execute implements Command.
 func (c *Purge) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	if len(tx.Instances.dirtyKeys) > 0 {
-		return nil, Reject(InvalidState, "Expected a partition at rest, found one at work: nothing was removed.")
+		return nil, Reject(InvalidState, "The partition cannot be purged because it is not idle. Nothing was removed.")
 	}
 	tx.State.Purge()
 	tx.meta = state.Meta{LastKey: tx.meta.LastKey, Position: tx.meta.Position, LastTicket: tx.meta.LastTicket}

@@ -12,7 +12,7 @@ import (
 func (ut *UserTasks) forCommand(key int64, verb string) (*Node, *state.UserTask, *Rejection) {
 	t := ut.tx.State.UserTask(key)
 	if t == nil {
-		return nil, nil, Reject(NotFound, "User task %d cannot be %s: no such task is open. It does not exist, or was completed or cancelled.", key, verb)
+		return nil, nil, Reject(NotFound, "User task %d cannot be %s: no such task is open. It does not exist, or was completed or canceled.", key, verb)
 	}
 	if t.State != taskCreated {
 		return nil, nil, rejectTaskState(t, verb)
@@ -55,7 +55,7 @@ func (c *AssignTask) Execute(tx *Tx, call Call) (any, *Rejection) {
 		return nil, r
 	}
 	if !c.AllowOverride && t.Assignee != "" && t.Assignee != c.Assignee {
-		return nil, Reject(InvalidState, "User task %d cannot be assigned to '%s': it is in state '%s' and assigned to '%s' already, but a task "+
+		return nil, Reject(InvalidState, "User task %d cannot be assigned to '%s': it is in state '%s' and already assigned to '%s', but a task "+
 			"without assignee was expected. Unassign it first, or allow the override.", c.Key, c.Assignee, t.State, t.Assignee)
 	}
 	tr := &state.Transition{Target: t.UserTask, Request: call.Request}

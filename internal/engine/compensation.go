@@ -36,7 +36,7 @@ func nestedCompensables(tx *Tx, n *Node) ([]*state.Compensable, *Failure) {
 	all, bytes := tx.State.Compensables(n.Instance.Key), 0
 	for _, d := range all {
 		if bytes += len(locals) + len(d.Locals); bytes > maxPayloadBytes {
-			return nil, payloadTooLarge(fmt.Sprintf("The variables of '%s' are kept for each of the %d activities in it that may be undone, and together they", n.Element.ID, len(all)))
+			return nil, payloadTooLarge(fmt.Sprintf("The variable snapshots of '%s' for its %d compensable activities", n.Element.ID, len(all)))
 		}
 	}
 	for _, d := range all {

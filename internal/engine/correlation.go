@@ -252,7 +252,7 @@ func (m *deliveryRejected) Handle(tx *Tx, _ int32) {
 }
 
 func rejectNoSubscription(name, correlationKey string) *Rejection {
-	return Reject(NotFound, "Nobody waits for a message with name '%s' and correlation key '%s'. "+
+	return Reject(NotFound, "No subscription matches the message with name '%s' and correlation key '%s'. "+
 		"A correlated message is not buffered; publish it (POST /v2/messages/publication) to keep it for later.", name, correlationKey)
 }
 

@@ -89,7 +89,7 @@ func ParseModel(def *state.Definition, file *state.Resource) (*Model, error) {
 	}
 	d, err := bpmn.Parse(file.Name, file.Content, bpmn.Options{Supported: SupportsElement, SkipValidation: true})
 	if err != nil {
-		return nil, fmt.Errorf("definition %d cannot be read any more: %w", def.Key, err)
+		return nil, fmt.Errorf("definition %d cannot be parsed: %w", def.Key, err)
 	}
 	for _, p := range d.Processes {
 		if p.ID != def.ID {

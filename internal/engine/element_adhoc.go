@@ -83,7 +83,7 @@ func evaluateActiveElements(tx *Tx, n *Node) ([]*bpmn.Element, *Failure) {
 	for i, id := range ids {
 		if out[i] = findAdHocActivity(n.Element.AdHoc, id); out[i] == nil {
 			return nil, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-				"The expression '%s' must give ids of activities that ad-hoc sub-process '%s' can start, but '%s' is none.", x.Source, n.Element.ID, id)}
+				"The expression '%s' must return ids of activities that ad-hoc sub-process '%s' can activate, but '%s' is not one.", x.Source, n.Element.ID, id)}
 		}
 	}
 	return out, nil
@@ -214,7 +214,7 @@ func appendAdHocOutput(tx *Tx, n, child *Node) ([]byte, *Failure) {
 	items, ok := list.AsList()
 	if !ok {
 		return nil, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"A result of '%s' cannot be put into the output collection '%s', which is no ARRAY any more but %s. Do several elements write to this variable?",
+			"A result of '%s' cannot be added to the output collection '%s', which must be an ARRAY but is %s. Check whether another element overwrites this variable.",
 			n.Element.ID, a.OutputCollection, list.TypeName())}
 	}
 	return feel.List(append(items[:len(items):len(items)], r.Value)...).AppendJSON(nil), nil

@@ -31,7 +31,7 @@ func (callActivity) begin(tx *Tx, n *Node) (bool, *Failure) {
 	parent := tx.Instances.Process(n.Instance.Process)
 	if parent.Depth+1 > maxCallDepth {
 		return false, &Failure{Type: calledElementError, Message: fmt.Sprintf(
-			"Call activity '%s' would be call number %d above one another; at most %d are allowed. Is process '%s' calling itself without end?",
+			"Call activity '%s' would reach call depth %d, but the limit is %d. Check process '%s' for endless recursion.",
 			n.Element.ID, parent.Depth+1, maxCallDepth, id)}
 	}
 	vars, f := variablesForChild(tx, n)
@@ -61,7 +61,7 @@ func calledModel(tx *Tx, n *Node, id string) (*Model, *Failure) {
 	m := tx.Definitions.ReadableModel(def.Key)
 	if m == nil {
 		return nil, &Failure{Type: calledElementError, Message: fmt.Sprintf(
-			"Call activity '%s' calls process '%s', whose version %d cannot be read any more. Deploy the process anew and resolve the incident.", n.Element.ID, id, def.Version)}
+			"Call activity '%s' calls process '%s', whose version %d cannot be parsed. Deploy the process again and resolve the incident.", n.Element.ID, id, def.Version)}
 	}
 	if m.Process.NoneStart == nil {
 		return nil, &Failure{Type: calledElementError, Message: fmt.Sprintf(

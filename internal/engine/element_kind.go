@@ -56,10 +56,10 @@ func always(*bpmn.Element) bool { return true }
 func SupportsElement(el *bpmn.Element) (bool, string) {
 	k := KindOf(el)
 	if k == nil {
-		return false, "elements of type " + el.Type.String() + " are not run by this version"
+		return false, "elements of type " + el.Type.String() + " are not supported by this version"
 	}
 	if k.events != nil && !k.events[el.Event] {
-		return false, "a " + el.Type.String() + " of kind " + el.Event.String() + " is not run by this version"
+		return false, "a " + el.Type.String() + " of kind " + el.Event.String() + " is not supported by this version"
 	}
 	return true, ""
 }

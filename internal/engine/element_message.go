@@ -64,12 +64,12 @@ func (ex *Expressions) evaluateTimeToLive(e bpmn.Expression, vars ScopeVariables
 	d, err := schedule.ParseDuration(text)
 	if err != nil {
 		return 0, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"The time to live '%s' must give a duration, but gave '%s': %v.", e.Source, text, err) + formatWarnings(r.warnings)}
+			"The time to live '%s' must return a duration, but returned '%s': %v.", e.Source, text, err) + formatWarnings(r.warnings)}
 	}
 	end, ok := d.AddTo(ex.tx.now)
 	if !ok || end < ex.tx.now {
 		return 0, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"The time to live '%s' must lead to a time that the clock can hold and not back, but gave '%s'.", e.Source, text)}
+			"The time to live '%s' must not be negative or exceed the supported time range, but returned '%s'.", e.Source, text)}
 	}
 	return end - ex.tx.now, nil
 }

@@ -105,7 +105,7 @@ func (ut *UserTasks) Prepare(n *Node) (*state.UserTask, *Failure) {
 	}
 	if priority < 0 || priority > 100 {
 		return nil, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"The priority of user task '%s' must be from 0 to 100, but '%s' gave %d.", n.Element.ID, def.Priority.Source, priority)}
+			"The priority of user task '%s' must be from 0 to 100, but '%s' returned %d.", n.Element.ID, def.Priority.Source, priority)}
 	}
 	t.Priority = int32(priority)
 	return t, ut.resolveForm(n, t, vars)
@@ -133,7 +133,7 @@ func (ut *UserTasks) resolveForm(n *Node, t *state.UserTask, vars ScopeVariables
 	r := ut.tx.Definitions.boundResource(n.Model, record.ResourceForm, id, form.Binding, form.VersionTag)
 	if r == nil {
 		return &Failure{Type: "FORM_NOT_FOUND", Message: fmt.Sprintf(
-			"User task '%s' shows form '%s'%s, but no such form is deployed. Deploy it and resolve the incident.",
+			"User task '%s' uses form '%s'%s, but no such form is deployed. Deploy it and resolve the incident.",
 			n.Element.ID, id, describeBinding(form.Binding, form.VersionTag))}
 	}
 	t.FormKey = r.Key

@@ -22,7 +22,7 @@ func (c *ThrowError) Execute(tx *Tx, _ Call) (any, *Rejection) {
 		return nil, r
 	}
 	if j.JobKind != kindElementJob && j.JobKind != kindAdHocJob {
-		return nil, Reject(InvalidState, "Job %d cannot be ended with an error: it is of kind '%s', and a BPMN error can come from the work of an element only. Fail the job instead.", c.Key, j.JobKind)
+		return nil, Reject(InvalidState, "Job %d cannot be ended with an error: it is of kind '%s', and listener jobs cannot throw BPMN errors. Fail the job instead.", c.Key, j.JobKind)
 	}
 	j.ErrorCode, j.ErrorMessage = c.Code, TruncateMessage(c.Message)
 	catcher, host, known := findCatchEvent(tx, n, bpmn.ErrorEvent, c.Code)
@@ -115,9 +115,9 @@ func unhandledErrorFailure(code, message string, known []string, job int64) *Fai
 	}
 	text += " was thrown, but no event catches it."
 	if len(known) == 0 {
-		text += " There are no error events around it."
+		text += " No enclosing scope has an error event."
 	} else {
-		text += " The error events around it catch: " + strings.Join(known, ", ") + "."
+		text += " The enclosing error events catch: " + strings.Join(known, ", ") + "."
 	}
 	return &Failure{Type: "UNHANDLED_ERROR_EVENT", Message: text, Job: job}
 }

@@ -76,7 +76,7 @@ func formatWarnings(warnings []feel.Warning) string {
 		}
 	}
 	var s strings.Builder
-	s.WriteString(" Warnings of the evaluation:")
+	s.WriteString(" Evaluation warnings:")
 	for i, w := range distinct {
 		if i == 10 {
 			fmt.Fprintf(&s, "\n… and %d more", len(distinct)-i)
@@ -90,7 +90,7 @@ func formatWarnings(warnings []feel.Warning) string {
 // typeMismatch returns the failure for a value that does not have the expected type.
 func (r evaluation) typeMismatch(expected string) *Failure {
 	return &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-		"The expression '%s' must give %s, but gave %s.", r.source, expected, r.TypeName()) + formatWarnings(r.warnings)}
+		"The expression '%s' must return %s, but returned %s.", r.source, expected, r.TypeName()) + formatWarnings(r.warnings)}
 }
 
 // evaluateString evaluates an expression that must return a string.
@@ -174,7 +174,7 @@ func (ex *Expressions) evaluateStrings(e bpmn.Expression, vars feel.Variables) (
 	for _, item := range items {
 		s, ok := item.AsString()
 		if !ok {
-			return nil, r.typeMismatch("a list that holds nothing but STRING")
+			return nil, r.typeMismatch("an ARRAY with only STRING items")
 		}
 		out = append(out, s)
 	}
@@ -216,7 +216,7 @@ func (ex *Expressions) evaluateDate(e bpmn.Expression, vars ScopeVariables) (str
 	date, err := schedule.NormalizeDate(text)
 	if err != nil {
 		return "", &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"The expression '%s' must give a date-time with a zone, but gave '%s': %v.", e.Source, text, err)}
+			"The expression '%s' must return a date-time with a zone, but returned '%s': %v.", e.Source, text, err)}
 	}
 	return date, nil
 }

@@ -65,7 +65,7 @@ type ResolveIncident struct{ Key int64 }
 func (c *ResolveIncident) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	i := tx.State.Incident(c.Key)
 	if i == nil {
-		return nil, Reject(NotFound, "No incident with key %d is active: it does not exist or is resolved already.", c.Key)
+		return nil, Reject(NotFound, "No incident with key %d is active: it does not exist or is already resolved.", c.Key)
 	}
 	n, r := tx.Instances.ForCommand(i.ElementInstance)
 	if r != nil {

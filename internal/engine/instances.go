@@ -149,7 +149,7 @@ func (is *Instances) nodeOrPlaceholder(inst *state.Instance) *Node {
 func (is *Instances) Parent(n *Node) *Node { return is.Node(n.Instance.Scope) }
 
 func rejectStopped(root int64) *Rejection {
-	return Reject(InvalidState, "Process instance %d was stopped because the engine failed while working on it. It cannot go on; it can be cancelled.", root)
+	return Reject(InvalidState, "Process instance %d was stopped after an internal error. It can only be canceled.", root)
 }
 
 // ForCommand returns the element instance that a command targets, or nil if it has ended. It rejects the command if the
@@ -157,7 +157,7 @@ func rejectStopped(root int64) *Rejection {
 func (is *Instances) ForCommand(key int64) (*Node, *Rejection) {
 	if i := is.Get(key); i != nil && !is.tx.Scheduler.isStopped(i.Root) {
 		if s := is.tx.Scheduler.ActiveMigration(i.Root); s != nil {
-			return nil, Reject(InvalidState, "Process instance %d is just being migrated to another process definition. Try again when that is over.", s.Key)
+			return nil, Reject(InvalidState, "Process instance %d is being migrated to another process definition. Try again when the migration has finished.", s.Key)
 		}
 	}
 	return is.forCommandDuringMigration(key)

@@ -53,7 +53,7 @@ func (js *Jobs) prepare(n *Node, def *bpmn.Job) (*record.Job, *Failure) {
 	}
 	if jobType == "" {
 		return nil, &Failure{Type: ExtractValueError, Message: "The job type of '" + n.Element.ID +
-			"' must not be empty, but the expression '" + def.Type.Source + "' gave an empty text."}
+			"' must not be empty, but the expression '" + def.Type.Source + "' returned an empty string."}
 	}
 	retries, f := js.tx.Expressions.evaluateInt(def.Retries, vars, 3)
 	if f != nil {
@@ -135,7 +135,7 @@ func (js *Jobs) Cancel(n *Node) {
 func (js *Jobs) forCommand(key int64, verb string) (*Node, *record.Job, *Rejection) {
 	j := js.tx.State.Job(key)
 	if j == nil {
-		return nil, nil, Reject(NotFound, "Job %d cannot be %s: no such job is open. It does not exist, or was finished or cancelled.", key, verb)
+		return nil, nil, Reject(NotFound, "Job %d cannot be %s: no such job is open. It does not exist, or was finished or canceled.", key, verb)
 	}
 	if j.Withheld {
 		return nil, nil, Reject(InvalidState, "Job %d cannot be %s: it is in state '%s'. Expected a job that is activatable or activated.", key, verb, j.State)

@@ -23,7 +23,7 @@ func TestCallsAboveOneAnotherEnd(t *testing.T) {
 	if n := countProcesses(w); n != engine.MaxCallDepth+1 {
 		t.Errorf("%d instances are there, want the first and %d that were called", n, engine.MaxCallDepth)
 	}
-	if len(incidents) != 1 || incidents[0].ErrorType != engine.CalledElementError || !strings.Contains(incidents[0].Message, "call number 1001 above one another") {
+	if len(incidents) != 1 || incidents[0].ErrorType != engine.CalledElementError || !strings.Contains(incidents[0].Message, "call depth 1001") {
 		t.Errorf("the incidents are %+v, want one of the call that is too many", incidents)
 	}
 	w.send(1, &engine.CancelInstance{Key: first})

@@ -84,14 +84,14 @@ func encodeMessage(msg PartitionMessage) []byte { return codec.Append([]byte{msg
 // decode reverses encodeMessage.
 func (ob *Outbox) decode(data []byte) (PartitionMessage, error) {
 	if len(data) == 0 {
-		return nil, fmt.Errorf("%w: empty letter", codec.ErrCorrupt)
+		return nil, fmt.Errorf("%w: empty inter-partition message", codec.ErrCorrupt)
 	}
 	msg := newPartitionMessage(data[0])
 	if msg == nil {
 		msg = ob.tx.engine.extensions.NewMessage(data[0])
 	}
 	if msg == nil {
-		return nil, fmt.Errorf("%w: letter of unknown kind %d", codec.ErrCorrupt, data[0])
+		return nil, fmt.Errorf("%w: inter-partition message of unknown kind %d", codec.ErrCorrupt, data[0])
 	}
 	return msg, codec.Decode(data[1:], msg)
 }
@@ -154,7 +154,7 @@ type Receive struct {
 func (c *Receive) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	last := tx.State.Outbox.LastReceived(c.From)
 	if c.Seq > last+1 {
-		return nil, Reject(InvalidState, "Letter %d from partition %d came before letter %d.", c.Seq, c.From, last+1)
+		return nil, Reject(InvalidState, "Message %d from partition %d arrived before message %d.", c.Seq, c.From, last+1)
 	}
 	if c.Seq <= last {
 		return c.Seq, nil
@@ -165,7 +165,7 @@ func (c *Receive) Execute(tx *Tx, _ Call) (any, *Rejection) {
 		err = checked.Validate(tx)
 	}
 	if err != nil {
-		addDeadLetter(tx, fmt.Sprintf("letter %d from partition %d: %v", c.Seq, c.From, err), c.Payload)
+		addDeadLetter(tx, fmt.Sprintf("message %d from partition %d: %v", c.Seq, c.From, err), c.Payload)
 		return c.Seq, nil
 	}
 	tx.Outbox.scheduleHandling(msg, c.From, 0)
@@ -185,7 +185,7 @@ func (c *Acknowledge) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	if c.Returned == nil {
 		return nil, nil
 	}
-	addDeadLetter(tx, fmt.Sprintf("letter %d to partition %d, which does not exist", c.Seq, c.To), c.Returned)
+	addDeadLetter(tx, fmt.Sprintf("message %d to partition %d, which does not exist", c.Seq, c.To), c.Returned)
 	if msg, err := tx.Outbox.decode(c.Returned); err == nil {
 		tx.Outbox.reportFailure(msg, tx.engine.opts.Partition)
 	}

@@ -49,7 +49,7 @@ func (vs *Variables) MergeOutputs(body *Node) *Failure {
 	}
 	if list := feel.TrustedJSON(v.Value); list.Kind() != feel.KindList {
 		return &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"A result of '%s' cannot be put into the output collection '%s', which is no ARRAY any more but %s. Do several elements write to this variable?",
+			"A result of '%s' cannot be added to the output collection '%s', which must be an ARRAY but is %s. Check whether another element overwrites this variable.",
 			body.Element.ID, name, list.TypeName())}
 	}
 	var numbers []int32
@@ -66,7 +66,7 @@ func (vs *Variables) MergeOutputs(body *Node) *Failure {
 	})
 	if last := numbers[len(numbers)-1]; int(last) > length {
 		return &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"The result %d of '%s' cannot be put into the output collection '%s', which has only %d items. Do several elements write to this variable?",
+			"The result %d of '%s' cannot be added to the output collection '%s', which has only %d items. Check whether another element overwrites this variable.",
 			last, body.Element.ID, name, length)}
 	}
 	dropBufferedOutputs(vs.tx, body)

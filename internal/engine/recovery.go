@@ -59,14 +59,14 @@ func beginWorkUnit(tx *Tx, c workUnit) (hasFailed bool) {
 func failCommand(tx *Tx, cmd Command, call Call) {
 	if l, ok := cmd.(*Receive); ok {
 		tx.State.Outbox.SetLastReceived(l.From, l.Seq)
-		addDeadLetter(tx, "a letter from another partition", l.Payload)
+		addDeadLetter(tx, "a message from another partition", l.Payload)
 		if read, err := tx.Outbox.decode(l.Payload); err == nil {
 			tx.Outbox.reportFailure(read, l.From)
 		}
 		tx.Reply(call.Request, l.Seq, nil)
 		return
 	}
-	tx.Reply(call.Request, nil, Reject(ProcessingError, "The engine failed on this command, which is a defect of the server; its log has the details. Nothing was changed."))
+	tx.Reply(call.Request, nil, Reject(ProcessingError, "An internal error occurred while processing this command. See the server log for details. Nothing was changed."))
 }
 
 // stop stops a root process instance that caused a panic. Afterwards it can only be canceled.

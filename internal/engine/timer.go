@@ -29,7 +29,7 @@ func (ex *Expressions) evaluateTimer(t *bpmn.Timer, vars feel.Variables) (timerS
 	p, err := parseTimer(ex.tx, t.Kind, text)
 	if err != nil {
 		return timerSpec{}, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"The timer expression '%s' must give a %s, but gave '%s': %v.", t.Expr.Source, t.Kind, text, err) + formatWarnings(r.warnings)}
+			"The timer expression '%s' must return a %s, but returned '%s': %v.", t.Expr.Source, t.Kind, text, err) + formatWarnings(r.warnings)}
 	}
 	return p, nil
 }
@@ -43,7 +43,7 @@ func parseTimer(tx *Tx, kind bpmn.TimerKind, text string) (timerSpec, error) {
 		}
 		due, ok := d.AddTo(tx.now)
 		if !ok {
-			return timerSpec{}, fmt.Errorf("it leads beyond what the clock can hold")
+			return timerSpec{}, fmt.Errorf("it exceeds the supported time range")
 		}
 		return timerSpec{due: due, repeats: 1}, nil
 	case bpmn.TimerDate:
@@ -56,7 +56,7 @@ func parseTimer(tx *Tx, kind bpmn.TimerKind, text string) (timerSpec, error) {
 	}
 	due, ok := c.First(tx.now)
 	if !ok {
-		return timerSpec{}, fmt.Errorf("it never fires after now")
+		return timerSpec{}, fmt.Errorf("it has no future occurrence")
 	}
 	return timerSpec{due: due, repeats: int32(c.Repetitions), cycle: text}, nil
 }

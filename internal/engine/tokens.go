@@ -17,8 +17,8 @@ import (
 const maxHops = 1_000_000
 
 func endlessLoopFailure(n *Node, limit int32) *Failure {
-	return &Failure{Type: "UNKNOWN", Message: fmt.Sprintf("Element '%s' was reached after more than %d steps in a row without any wait. Does the process go round for ever? "+
-		"Resolve the incident to let it take as many again, or cancel the process instance.", n.Element.ID, limit)}
+	return &Failure{Type: "UNKNOWN", Message: fmt.Sprintf("Element '%s' was reached after more than %d consecutive steps without a wait state. Check the process for an endless loop. "+
+		"Resolve the incident to continue, or cancel the process instance.", n.Element.ID, limit)}
 }
 
 // activate creates and runs an element instance in scope. Its token must already be counted there.

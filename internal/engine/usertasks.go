@@ -147,13 +147,13 @@ func (c *CompleteJob) checkResult(j *record.Job, t *state.UserTask, tr *state.Tr
 	r := c.Task
 	switch {
 	case hasVariables:
-		return Reject(InvalidArgument, "Job %d of a task listener cannot be completed with variables: they would belong to no transition. Complete it without, or correct the user task.", j.Key)
+		return Reject(InvalidArgument, "Job %d of a task listener cannot be completed with variables. Remove them, or use corrections to change the user task.", j.Key)
 	case r == nil:
 		return nil
 	case r.Denied && deniableTransitions[bpmn.TaskListenerEvent(tr.Event)] == "":
 		return Reject(InvalidArgument, "Job %d cannot deny: it listens to '%s', and only assigning, updating and completing a user task can be denied.", j.Key, j.ListenerEvent)
 	case r.Denied && r.Corrections != nil:
-		return Reject(InvalidArgument, "Job %d cannot deny and correct at once: what is denied does not happen. Leave out one of them.", j.Key)
+		return Reject(InvalidArgument, "Job %d cannot both deny and correct a change. Remove one of the two.", j.Key)
 	case r.Corrections != nil && r.Corrections.Assignee != nil && t.Assignee != "" && bpmn.TaskListenerEvent(tr.Event) == bpmn.TaskCreating:
 		return Reject(InvalidArgument, "Job %d cannot correct the assignee: the model assigns user task %d to '%s' once it is created. Leave the assignee out, "+
 			"or correct it when listening to 'assigning'.", j.Key, t.Key, t.Assignee)
@@ -202,7 +202,7 @@ func (ut *UserTasks) applyListenerResult(n *Node, t *state.UserTask, tr *state.T
 func (ut *UserTasks) abortTransition(t *state.UserTask) {
 	if tr := ut.tx.State.Transition(t.Key); tr != nil {
 		ut.tx.State.DeleteTransition(t.Key)
-		ut.tx.Reply(tr.Request, nil, Reject(NotFound, "User task %d was cancelled while its listeners ran.", t.Key))
+		ut.tx.Reply(tr.Request, nil, Reject(NotFound, "User task %d was canceled while its listeners ran.", t.Key))
 	}
 }
 
@@ -214,7 +214,7 @@ func (c *TaskChange) validate(task int64) *Rejection {
 	for _, date := range []*string{c.DueDate, c.FollowUpDate} {
 		if date != nil && *date != "" {
 			if _, err := schedule.ParseDate(*date); err != nil {
-				return Reject(InvalidArgument, "User task %d cannot get the date '%s': %v.", task, *date, err)
+				return Reject(InvalidArgument, "User task %d has an invalid date '%s': %v.", task, *date, err)
 			}
 		}
 	}

@@ -183,14 +183,14 @@ const maxPayloadBytes = 32 << 20
 // closePayload appends the closing brace to a JSON object, or fails if the object is too large.
 func closePayload(doc []byte) ([]byte, *Failure) {
 	if len(doc) > maxPayloadBytes {
-		return nil, payloadTooLarge("The variables that have to be taken along")
+		return nil, payloadTooLarge("The variables to transfer")
 	}
 	return append(doc, '}'), nil
 }
 
 func payloadTooLarge(subject string) *Failure {
 	return &Failure{Type: messageSizeExceeded, Message: fmt.Sprintf(
-		"%s take more than %d MB. Make them smaller, or map only those that are needed, and resolve the incident.", subject, maxPayloadBytes>>20)}
+		"%s exceed %d MB. Make them smaller, or map only those that are needed, and resolve the incident.", subject, maxPayloadBytes>>20)}
 }
 
 // ScopeVariables exposes the variables visible from an element instance to expressions.

@@ -146,7 +146,7 @@ func (c *AddItems) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reject
 // checkItem returns the reason why an item cannot be processed, or "".
 func checkItem(tx *engine.Tx, o *state.BatchOperation, t Item, call engine.Call) string {
 	if n := engine.PartitionOf(t.Key); n < 1 || n > tx.Options().Partitions {
-		return fmt.Sprintf("Nothing has the key %d: it names partition %d, and this cluster has %d.", t.Key, n, tx.Options().Partitions)
+		return fmt.Sprintf("Key %d is invalid: it refers to partition %d, but the cluster has %d partitions.", t.Key, n, tx.Options().Partitions)
 	}
 	if rule := identity.RuleOf(itemOperations[o.Type]); call.Caller.Access != nil && !call.Caller.Access.Permits(rule, identity.Subject{ID: t.DefinitionID}) {
 		return engine.PermissionDenied(itemOperations[o.Type], rule, identity.Subject{ID: t.DefinitionID}).Error()
@@ -163,7 +163,7 @@ func findActive(tx *engine.Tx, key int64) *state.BatchOperation {
 }
 
 func rejectNotActive(key int64) *engine.Rejection {
-	return engine.Reject(engine.NotFound, "No batch operation with key %d is under way: it does not exist or has ended.", key)
+	return engine.Reject(engine.NotFound, "No batch operation with key %d is active: it does not exist or has ended.", key)
 }
 
 // save stores and emits a batch operation.

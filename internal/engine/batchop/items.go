@@ -140,7 +140,7 @@ func (m *ItemRequest) auditEntries(tx *engine.Tx) []record.Audit {
 
 // ReportFailure reports the item as failed after the message could not be handled.
 func (m *ItemRequest) ReportFailure(tx *engine.Tx, from int32) {
-	tx.Send(from, &engine.BatchItemResult{Batch: m.Batch, Key: m.Key, State: record.BatchItemFailed, Error: "The engine failed on this item, which is a defect of the server; its log has the details."})
+	tx.Send(from, &engine.BatchItemResult{Batch: m.Batch, Key: m.Key, State: record.BatchItemFailed, Error: "An internal error occurred while processing this item. See the server log for details."})
 }
 
 // prepareCommand returns the single-item command. For a job incident it first gives the job one retry if it has none.

@@ -49,7 +49,7 @@ const (
 func TraitsOf(cmd engine.Command) Traits {
 	row, ok := table[reflect.TypeOf(cmd)]
 	if !ok {
-		panic(fmt.Sprintf("%T does not stand in the table of commands", cmd))
+		panic(fmt.Sprintf("%T is missing from the command table", cmd))
 	}
 	return row.traits(cmd)
 }

@@ -31,7 +31,7 @@ func (c *Deploy) checkBindings() *engine.Rejection {
 			for _, el := range p.Elements {
 				if kind, id := deploymentBoundTarget(el); kind != "" && !has[kind+" "+id] {
 					return engine.Reject(engine.InvalidArgument, "Nothing was deployed: element '%s' of '%s' is bound to the %s '%s' of its own deployment, "+
-						"but the deployment holds none. Add its file, or choose another binding.", el.ID, f.Name, kind, id)
+						"but the deployment does not contain it. Add its file, or choose another binding.", el.ID, f.Name, kind, id)
 				}
 			}
 		}

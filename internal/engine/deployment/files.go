@@ -51,7 +51,7 @@ func Prepare(tenant string, files []*File) (*Deploy, *engine.Rejection) {
 		}
 		for _, id := range found {
 			if other, taken := ids[id]; taken {
-				problems = append(problems, fmt.Sprintf("'%s': it holds %s, which '%s' of the same deployment holds too.", f.Name, id, other))
+				problems = append(problems, fmt.Sprintf("'%s': it defines %s, which '%s' in the same deployment also defines.", f.Name, id, other))
 			}
 			ids[id] = f.Name
 		}
@@ -144,10 +144,10 @@ func readForm(f *File) (id, tag string, err error) {
 		VersionTag string `json:"versionTag"`
 	}
 	if err := json.Unmarshal(f.Content, &form); err != nil {
-		return "", "", fmt.Errorf("'%s': a form is a JSON object with an id, but this is not JSON: %v", f.Name, err)
+		return "", "", fmt.Errorf("'%s': a form must be a JSON object with an id, but the file is not valid JSON: %v", f.Name, err)
 	}
 	if form.ID == "" {
-		return "", "", fmt.Errorf("'%s': a form needs a text member \"id\", but has none", f.Name)
+		return "", "", fmt.Errorf("'%s': a form must have a string field \"id\"", f.Name)
 	}
 	return form.ID, form.VersionTag, nil
 }

@@ -26,10 +26,10 @@ func (c *ChangeAuthorization) Execute(tx *engine.Tx, call engine.Call) (any, *en
 	if c.Change != Create {
 		old := tx.Globals.Directory().Authorization(a.Key)
 		if old == nil {
-			return nil, engine.Reject(engine.NotFound, "Expected to find the authorization with the key %d, but there is none.", a.Key)
+			return nil, engine.Reject(engine.NotFound, "No authorization with key %d exists.", a.Key)
 		}
 		if identity.Defaults().Authorization(a.Key) != nil {
-			return nil, engine.Reject(engine.Forbidden, "The authorization with the key %d belongs to a role that every cluster has: it cannot be changed or deleted.", a.Key)
+			return nil, engine.Reject(engine.Forbidden, "The authorization with the key %d belongs to a built-in role and cannot be changed or deleted.", a.Key)
 		}
 		if c.Change == Delete {
 			return changeDirectory(tx, call, nil, identity.Change{Entry: old, Gone: true})
@@ -43,7 +43,7 @@ func (c *ChangeAuthorization) Execute(tx *engine.Tx, call engine.Call) (any, *en
 	}
 	for _, p := range a.Permissions {
 		if other := findDuplicateGrant(tx.Globals.Directory(), &a, p); other != nil {
-			return nil, engine.Reject(engine.AlreadyExists, "The authorization with the key %d gives the %s '%s' the permission %s on this resource already. Update it instead.",
+			return nil, engine.Reject(engine.AlreadyExists, "The authorization with the key %d already grants the %s '%s' the permission %s on this resource. Update it instead.",
 				other.Key, displayName(a.Owner.Type), a.Owner.ID, p)
 		}
 	}
@@ -80,7 +80,7 @@ func checkAuthorization(a *identity.Authorization) *engine.Rejection {
 	case a.Property == "":
 		errs.checkNotBlank("resourceId", a.ID)
 	case a.ID != "":
-		errs = append(errs, "there may be 'resourceId' or 'resourcePropertyName', but there are both")
+		errs = append(errs, "only one of 'resourceId' and 'resourcePropertyName' may be set")
 	case len(properties) == 0:
 		errs = append(errs, "'resourcePropertyName' is for user tasks only: name a resource of type "+string(a.Resource)+" by its id")
 	case !slices.Contains(properties, a.Property):
@@ -91,7 +91,7 @@ func checkAuthorization(a *identity.Authorization) *engine.Rejection {
 	}
 	for _, p := range a.Permissions {
 		if has := identity.Permissions(a.Resource); !slices.Contains(has, p) {
-			errs = append(errs, fmt.Sprintf("'permissionTypes' has %s, but resources of type %s have only %v", p, a.Resource, has))
+			errs = append(errs, fmt.Sprintf("'permissionTypes' contains %s, but resources of type %s support only %v", p, a.Resource, has))
 		}
 	}
 	return errs.rejection()

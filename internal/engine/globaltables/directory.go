@@ -16,7 +16,7 @@ import (
 func changeDirectory(tx *engine.Tx, call engine.Call, value any, changes ...identity.Change) (any, *engine.Rejection) {
 	next := tx.Globals.Directory().With(changes...)
 	if call.Caller.Access != nil && slices.ContainsFunc(changes, endsMembership) && tx.Globals.Directory().HasAdmin() && !next.HasAdmin() {
-		return nil, engine.Reject(engine.InvalidState, "Nobody would be left who can administer the cluster. Make somebody else a member of the role '%s' first.", identity.Admin)
+		return nil, engine.Reject(engine.InvalidState, "The last administrator cannot be removed. Assign the role '%s' to another user or client first.", identity.Admin)
 	}
 	rows := make([]state.Row, len(changes))
 	for i, c := range changes {
@@ -70,7 +70,7 @@ func exists(d *identity.Directory, r identity.Ref, externalTypes []identity.Type
 }
 
 func rejectMissing(r identity.Ref) *engine.Rejection {
-	return engine.Reject(engine.NotFound, "Expected to find the %s '%s', but there is none with this id.", displayName(r.Type), r.ID)
+	return engine.Reject(engine.NotFound, "The %s '%s' does not exist.", displayName(r.Type), r.ID)
 }
 
 // displayName returns the name of a type for use in messages.

@@ -49,9 +49,9 @@ func (c *ChangeGlobalListener) Execute(tx *engine.Tx, call engine.Call) (any, *e
 	case c.Change == Delete:
 		return replicate(tx, call, nil, state.GlobalListenerRow(&l, true))
 	case at >= 0 && c.Change == Create:
-		return nil, engine.Reject(engine.AlreadyExists, "The global task listener '%s' exists already. Update it, or choose another id.", l.ID)
+		return nil, engine.Reject(engine.AlreadyExists, "The global task listener '%s' already exists. Update it, or choose another id.", l.ID)
 	case at < 0 && len(all) >= maxGlobalListeners:
-		return nil, engine.Reject(engine.InvalidState, "There are %d global task listeners already, and no more are allowed: every user task runs them all. Delete one first.", len(all))
+		return nil, engine.Reject(engine.InvalidState, "The limit of %d global task listeners has been reached. Delete one first.", len(all))
 	}
 	if r := checkListener(&l); r != nil {
 		return nil, r
@@ -77,10 +77,10 @@ func (c *ConfigureListeners) Execute(tx *engine.Tx, call engine.Call) (any, *eng
 		l.Configured = true
 		r := checkListener(&l)
 		if r == nil && wanted[l.ID] {
-			r = engine.Reject(engine.AlreadyExists, "The global task listener '%s' is configured twice; the first counts.", l.ID)
+			r = engine.Reject(engine.AlreadyExists, "The global task listener '%s' is configured twice; the first definition is used.", l.ID)
 		}
 		if r == nil && existing[l.ID] == nil && len(existing) >= maxGlobalListeners {
-			r = engine.Reject(engine.InvalidState, "The global task listener '%s' is one too many: at most %d are allowed.", l.ID, maxGlobalListeners)
+			r = engine.Reject(engine.InvalidState, "The global task listener '%s' exceeds the limit of %d listeners.", l.ID, maxGlobalListeners)
 		}
 		if r != nil {
 			problems = append(problems, r.Message)
@@ -120,13 +120,13 @@ func checkListener(l *state.GlobalListener) *engine.Rejection {
 			problems = append(problems, problem)
 		}
 	}
-	add(strings.TrimSpace(l.ID) == "" || len(l.ID) > maxListenerNameBytes, "its id must not be blank, nor longer than 32768 bytes")
-	add(strings.TrimSpace(l.Type) == "" || len(l.Type) > maxListenerNameBytes, "its job type must not be blank, nor longer than 32768 bytes")
+	add(strings.TrimSpace(l.ID) == "" || len(l.ID) > maxListenerNameBytes, "its id must not be blank or longer than 32768 bytes")
+	add(strings.TrimSpace(l.Type) == "" || len(l.Type) > maxListenerNameBytes, "its job type must not be blank or longer than 32768 bytes")
 	add(l.Retries <= 0, "its retries must be more than 0")
 	add(l.Priority < 0 || l.Priority > maxPriority, "its priority must be from 0 to 100")
 	add(len(l.Events) == 0, "it must have at least one event type")
 	for _, e := range l.Events {
-		add(!slices.Contains(listenerEventTypes, e), fmt.Sprintf("'%s' is no event type; there are %s", e, strings.Join(listenerEventTypes, ", ")))
+		add(!slices.Contains(listenerEventTypes, e), fmt.Sprintf("'%s' is not an event type; valid types are %s", e, strings.Join(listenerEventTypes, ", ")))
 	}
 	if len(problems) == 0 {
 		if slices.Contains(l.Events, engine.AllEvents) {
@@ -134,5 +134,5 @@ func checkListener(l *state.GlobalListener) *engine.Rejection {
 		}
 		return nil
 	}
-	return engine.Reject(engine.InvalidArgument, "The global task listener '%s' cannot be kept: %s.", l.ID, strings.Join(problems, "; "))
+	return engine.Reject(engine.InvalidArgument, "The global task listener '%s' is invalid: %s.", l.ID, strings.Join(problems, "; "))
 }

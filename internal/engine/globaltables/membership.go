@@ -26,7 +26,7 @@ func (c *ChangeBody) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reje
 			return nil, rejectMissing(c.Body.Ref)
 		}
 		if identity.Defaults().Body(c.Body.Ref) != nil {
-			return nil, engine.Reject(engine.Forbidden, "The %s '%s' is one that every cluster has: it cannot be changed or deleted. Its members can.", displayName(c.Body.Type), c.Body.ID)
+			return nil, engine.Reject(engine.Forbidden, "The %s '%s' is built in and cannot be changed or deleted. Only its members can be changed.", displayName(c.Body.Type), c.Body.ID)
 		}
 	}
 	if c.Change == Delete {
@@ -36,7 +36,7 @@ func (c *ChangeBody) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reje
 		return nil, r
 	}
 	if old != nil && c.Change == Create {
-		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' exists already. Update it, or choose another id.", displayName(c.Body.Type), c.Body.ID)
+		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' already exists. Update it, or choose another id.", displayName(c.Body.Type), c.Body.ID)
 	}
 	body := c.Body
 	return changeDirectory(tx, call, &body, identity.Change{Entry: &body})
@@ -81,15 +81,15 @@ func (c *ChangeMembership) Execute(tx *engine.Tx, call engine.Call) (any, *engin
 	isMember := tx.Globals.Directory().IsMember(m.Member, m.Body)
 	switch {
 	case c.Change == Delete && !isMember:
-		return nil, engine.Reject(engine.NotFound, "The %s '%s' is no member of the %s '%s'.", displayName(m.Member.Type), m.Member.ID, displayName(m.Body.Type), m.Body.ID)
+		return nil, engine.Reject(engine.NotFound, "The %s '%s' is not a member of the %s '%s'.", displayName(m.Member.Type), m.Member.ID, displayName(m.Body.Type), m.Body.ID)
 	case c.Change == Delete && identity.Defaults().IsMember(m.Member, m.Body):
-		return nil, engine.Reject(engine.Forbidden, "In every cluster the %s '%s' is a member of the %s '%s': this cannot be ended.", displayName(m.Member.Type), m.Member.ID, displayName(m.Body.Type), m.Body.ID)
+		return nil, engine.Reject(engine.Forbidden, "The %s '%s' is a built-in member of the %s '%s' and cannot be removed.", displayName(m.Member.Type), m.Member.ID, displayName(m.Body.Type), m.Body.ID)
 	case c.Change == Delete:
 		return changeDirectory(tx, call, nil, identity.Change{Entry: &m, Gone: true})
 	case !exists(tx.Globals.Directory(), m.Member, c.ExternalTypes):
 		return nil, rejectMissing(m.Member)
 	case isMember:
-		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' is a member of the %s '%s' already.", displayName(m.Member.Type), m.Member.ID, displayName(m.Body.Type), m.Body.ID)
+		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' is already a member of the %s '%s'.", displayName(m.Member.Type), m.Member.ID, displayName(m.Body.Type), m.Body.ID)
 	}
 	return changeDirectory(tx, call, nil, identity.Change{Entry: &m})
 }

@@ -70,7 +70,7 @@ func prepareSeedEntry(tx *engine.Tx, d *identity.Directory, entry *identity.Entr
 		left.Key = tx.NewKey()
 		*entry, isPresent = &left, len(left.Permissions) == 0
 	default:
-		return engine.Reject(engine.InvalidArgument, "%T is no entry of the directory.", e)
+		return engine.Reject(engine.InvalidArgument, "%T is not an identity entry.", e)
 	}
 	if isPresent {
 		*entry = nil

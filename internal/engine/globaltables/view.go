@@ -28,14 +28,14 @@ func (c *SaveView) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reject
 	at := slices.IndexFunc(own, func(o *identity.View) bool { return o.Name == v.Name })
 	switch {
 	case c.Delete && at < 0:
-		return nil, engine.Reject(engine.NotFound, "Expected to find a view named '%s', but you have none.", v.Name)
+		return nil, engine.Reject(engine.NotFound, "You have no saved view named '%s'.", v.Name)
 	case c.Delete:
 	case strings.TrimSpace(v.Name) == "" || utf8.RuneCountInString(v.Name) > maxViewName || !utf8.ValidString(v.Name):
 		return nil, engine.Reject(engine.InvalidArgument, "Expected a name of 1 to %d characters for a view, found %q.", maxViewName, engine.TruncateMessage(v.Name))
 	case !identity.Local(v.Address) || len(v.Address) > maxViewAddress || !utf8.ValidString(v.Address):
 		return nil, engine.Reject(engine.InvalidArgument, "Expected the address of a view to begin with /, to stay on this server and to have at most %d bytes, found %q.", maxViewAddress, engine.TruncateMessage(v.Address))
 	case at < 0 && len(own) >= maxViews:
-		return nil, engine.Reject(engine.InvalidState, "There are %d views already: delete one before you keep another.", maxViews)
+		return nil, engine.Reject(engine.InvalidState, "You have reached the limit of %d saved views. Delete one first.", maxViews)
 	}
 	return changeDirectory(tx, call, nil, identity.Change{Entry: v, Gone: c.Delete})
 }

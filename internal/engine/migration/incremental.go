@@ -86,7 +86,7 @@ func (m *plan) scheduleNext(progress *Progress) {
 func Continue(tx *engine.Tx, s engine.Step) {
 	progress, root := engine.PayloadOf[Progress](&s), tx.Instances.Node(s.Key)
 	if !progress.Moving && tx.Instances.Get(s.Root).Stage == state.Terminate {
-		progress.respond(tx, engine.Reject(engine.NotFound, "Process instance %d was cancelled before it could be migrated.", s.Key))
+		progress.respond(tx, engine.Reject(engine.NotFound, "Process instance %d was canceled before it could be migrated.", s.Key))
 		return
 	}
 	m := newPlan(tx, root, tx.Definitions.Model(progress.From), tx.Definitions.Model(progress.To))

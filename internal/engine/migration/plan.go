@@ -186,7 +186,7 @@ func (m *plan) addSubtree(n *engine.Node) {
 // check validates the migration of one element instance and returns its move, or nil if it has no valid target.
 func (m *plan) check(n *engine.Node) *instanceMove {
 	if engine.IsClosing(n) {
-		m.addProblem("Element '%s' (%d) is being ended. Try again when it is gone.", n.Element.ID, n.Instance.Key)
+		m.addProblem("Element '%s' (%d) is terminating. Try again after it has terminated.", n.Element.ID, n.Instance.Key)
 		return nil
 	}
 	el := m.target(n.Element)
@@ -196,9 +196,9 @@ func (m *plan) check(n *engine.Node) *instanceMove {
 	m.tx.State.Joins.Each(n.Instance.Key, func(gateway, _, _ int32) {
 		old := n.Model.Process.Elements[gateway]
 		if to := m.target(old); to == nil {
-			m.addProblem("Gateway '%s' has tokens that wait for others, and no mapping.", old.ID)
+			m.addProblem("Gateway '%s' has waiting tokens and no mapping.", old.ID)
 		} else if to.Type != old.Type || len(to.Incoming) < len(old.Incoming) {
-			m.addProblem("Gateway '%s' has tokens that wait for others; it can become a gateway of its own type with at least %d incoming flows only, not '%s'.", old.ID, len(old.Incoming), to.ID)
+			m.addProblem("Gateway '%s' has waiting tokens and must be mapped to a gateway of the same type with at least %d incoming flows, not to '%s'.", old.ID, len(old.Incoming), to.ID)
 		} else {
 			m.checkFlowMappings(old, to)
 		}
@@ -211,7 +211,7 @@ func (m *plan) checkFlowMappings(old, to *bpmn.Element) {
 	targets := m.mapIncomingFlows(old, to)
 	for _, f := range old.Incoming {
 		if id, ok := m.targetIDs[f.ID]; ok && targets[f].ID != id {
-			m.addProblem("Sequence flow '%s' cannot become '%s'. Map it to an incoming flow of gateway '%s' "+
+			m.addProblem("Sequence flow '%s' cannot be mapped to '%s'. Map it to an incoming flow of gateway '%s' "+
 				"that no other flow is mapped to.", f.ID, id, to.ID)
 		}
 	}
@@ -224,7 +224,7 @@ func (m *plan) prepare(n *engine.Node, el *bpmn.Element) *instanceMove {
 	if becomesNativeTask(n, el) {
 		var f *engine.Failure
 		if move.task, f = m.taskFromJob(n, el); f != nil {
-			m.addProblem("User task '%s' cannot become '%s'. %s", n.Element.ID, el.ID, f.Message)
+			m.addProblem("User task '%s' cannot be mapped to '%s'. %s", n.Element.ID, el.ID, f.Message)
 		}
 	}
 	return move
@@ -237,13 +237,13 @@ func (m *plan) checkCompatible(n *engine.Node, el *bpmn.Element) bool {
 	case el == nil:
 		m.addProblem("Element '%s' is active and has no mapping.", old.ID)
 	case el.Type != old.Type || el.Event != old.Event:
-		m.addProblem("Element '%s' is a %s and cannot become '%s', which is a %s.", old.ID, describeKind(old), el.ID, describeKind(el))
+		m.addProblem("Element '%s' is a %s and cannot be mapped to '%s', which is a %s.", old.ID, describeKind(old), el.ID, describeKind(el))
 	case old.Scope != nil && el.Scope != m.target(old.Scope):
-		m.addProblem("Element '%s' cannot become '%s', which is in another scope.", old.ID, el.ID)
+		m.addProblem("Element '%s' cannot be mapped to '%s', which is in another scope.", old.ID, el.ID)
 	case old.UserTask != nil && old.UserTask.Native && !el.UserTask.Native:
-		m.addProblem("User task '%s' cannot become '%s', whose work is a job. Only the other way round is possible.", old.ID, el.ID)
+		m.addProblem("User task '%s' cannot be mapped to '%s', which is job-based. Only job-based user tasks can change their implementation.", old.ID, el.ID)
 	case old.Loop != nil && old.Loop.Sequential != el.Loop.Sequential:
-		m.addProblem("Multi-instance element '%s' cannot become '%s': one is sequential and the other is not.", old.ID, el.ID)
+		m.addProblem("Multi-instance element '%s' cannot be mapped to '%s': one is sequential and the other is not.", old.ID, el.ID)
 	default:
 		return true
 	}
@@ -269,11 +269,11 @@ func (m *plan) mapEvents(from, el *bpmn.Element) map[*bpmn.Element]*bpmn.Element
 		case to == nil:
 			continue // the subscription will be closed
 		case !slices.Contains(waits, to):
-			m.addProblem("Event '%s' of '%s' cannot become '%s', which is no event that '%s' waits for.", e.ID, from.ID, to.ID, el.ID)
+			m.addProblem("Event '%s' of '%s' cannot be mapped to '%s', which is not a catch event of '%s'.", e.ID, from.ID, to.ID, el.ID)
 		case to.Event != e.Event:
-			m.addProblem("Event '%s' is a %s and cannot become '%s', which is a %s.", e.ID, describeKind(e), to.ID, describeKind(to))
+			m.addProblem("Event '%s' is a %s and cannot be mapped to '%s', which is a %s.", e.ID, describeKind(e), to.ID, describeKind(to))
 		case taken[to] != nil:
-			m.addProblem("Events '%s' and '%s' cannot both become '%s'.", taken[to].ID, e.ID, to.ID)
+			m.addProblem("Events '%s' and '%s' cannot both be mapped to '%s'.", taken[to].ID, e.ID, to.ID)
 		default:
 			events[e], taken[to] = to, e
 		}
@@ -301,7 +301,7 @@ func (m *plan) planNewEvents(move *instanceMove) {
 		}
 		c, opens, f := m.tx.Subscriptions.Evaluate(e, own, vars)
 		if f != nil {
-			m.addProblem("Element '%s' cannot wait for '%s'. %s", move.target.ID, e.ID, f.Message)
+			m.addProblem("Element '%s' cannot subscribe to '%s'. %s", move.target.ID, e.ID, f.Message)
 		} else if opens {
 			move.newEvents = append(move.newEvents, c)
 		}

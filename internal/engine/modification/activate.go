@@ -15,10 +15,10 @@ func (m *plan) activationTarget(id string) *bpmn.Element {
 	case el == nil || el.Scope == nil:
 		m.addProblem("The process has no element with id '%s' that could be activated.", id)
 	case el.Type == bpmn.StartEvent || el.Type == bpmn.BoundaryEvent:
-		m.addProblem("Element '%s' cannot be activated: a %s is not supported. Choose the element behind it.", id, el.Type)
+		m.addProblem("Element '%s' cannot be activated: a %s is not supported. Choose the element that follows it.", id, el.Type)
 	case el.Type == bpmn.AdHocInnerInstance:
-		m.addProblem("Element '%s' cannot be activated: it comes with each activity that is activated in '%s'. "+
-			"Choose one of these.", id, el.Scope.ID)
+		m.addProblem("Element '%s' cannot be activated: it is created automatically for each activity of '%s'. "+
+			"Activate one of those activities.", id, el.Scope.ID)
 	case el.AfterEventGateway:
 		m.addProblem("Element '%s' cannot be activated: it follows an event-based gateway. Choose the gateway.", id)
 	default:
@@ -35,7 +35,7 @@ func (m *plan) activate(a Activation, in *engine.Node) {
 	}
 	if a.Ancestor != 0 {
 		if in = m.activeByKey(a.Ancestor); in == nil || !slices.Contains(scopesOf(el), in.Element) {
-			m.addProblem("Element '%s' cannot be activated in %d: that is no active scope around it.", el.ID, a.Ancestor)
+			m.addProblem("Element '%s' cannot be activated in %d: that is not an active enclosing scope.", el.ID, a.Ancestor)
 			return
 		}
 	}
@@ -81,7 +81,7 @@ func (m *plan) checkScopePath(el *bpmn.Element, in *engine.Node, vars []ScopedVa
 	}
 	for _, s := range scopes[slices.Index(scopes, in.Element)+1:] {
 		if s.Type == bpmn.MultiInstanceBody {
-			m.addProblem("Element '%s' cannot be activated: it is inside the multi-instance element '%s'. Name the instance of it in which to do so.", el.ID, s.ID)
+			m.addProblem("Element '%s' cannot be activated: it is inside the multi-instance element '%s'. Select an inner instance with 'ancestorElementInstanceKey'.", el.ID, s.ID)
 			return false
 		}
 		var open []*engine.Node
@@ -89,7 +89,7 @@ func (m *plan) checkScopePath(el *bpmn.Element, in *engine.Node, vars []ScopedVa
 			open = m.activeScopesIn(at, s)
 		}
 		if len(open) > 1 {
-			m.addProblem("Element '%s' cannot be activated: several instances of its scope '%s' are active. Name the one in which to do so.", el.ID, s.ID)
+			m.addProblem("Element '%s' cannot be activated: several instances of its scope '%s' are active. Select one with 'ancestorElementInstanceKey'.", el.ID, s.ID)
 			return false
 		}
 		if at = nil; len(open) == 1 {
@@ -100,7 +100,7 @@ func (m *plan) checkScopePath(el *bpmn.Element, in *engine.Node, vars []ScopedVa
 		}
 		own, outer := m.plannedVariables(in, s, vars), m.plannedVariables(in, s.Scope, vars)
 		if _, f := m.tx.Subscriptions.EvaluateAllWith(s, own, outer); f != nil {
-			m.addProblem("Element '%s' cannot be activated: its scope '%s' cannot wait for its events. %s",
+			m.addProblem("Element '%s' cannot be activated: its scope '%s' cannot subscribe to its events. %s",
 				el.ID, s.ID, f.Message)
 			return false
 		}
@@ -109,7 +109,7 @@ func (m *plan) checkScopePath(el *bpmn.Element, in *engine.Node, vars []ScopedVa
 }
 
 // plannedVariables returns the variables that an instance of scope will see once vars are set. innermost is the
-// innermost instance that exists already of scope or of a scope around it.
+// innermost instance that already exists of scope or of a scope around it.
 func (m *plan) plannedVariables(innermost *engine.Node, scope *bpmn.Element, vars []ScopedVariables) feel.Variables {
 	var doc []byte
 	for _, s := range append(scopesOf(scope), scope) {
@@ -157,7 +157,7 @@ func (m *plan) activeScopesIn(scope *engine.Node, el *bpmn.Element) []*engine.No
 
 func (m *plan) checkAcceptsTokens(el *bpmn.Element, scope *engine.Node) bool {
 	if !engine.AcceptsTokens(scope) {
-		m.addProblem("Element '%s' cannot be activated: its scope '%s' is just being entered or left. Try again when that is over.", el.ID, scope.Element.ID)
+		m.addProblem("Element '%s' cannot be activated: its scope '%s' is starting or ending. Try again later.", el.ID, scope.Element.ID)
 		return false
 	}
 	return true
@@ -166,7 +166,7 @@ func (m *plan) checkAcceptsTokens(el *bpmn.Element, scope *engine.Node) bool {
 func (m *plan) checkVariableScopes(el *bpmn.Element, vars []ScopedVariables) bool {
 	for _, v := range vars {
 		if v.ScopeID != "" && v.ScopeID != el.ID && !slices.ContainsFunc(scopesOf(el), func(s *bpmn.Element) bool { return s.ID == v.ScopeID }) {
-			m.addProblem("Variables cannot be set at '%s': it is neither '%s' nor a scope around it.", v.ScopeID, el.ID)
+			m.addProblem("Variables cannot be set at '%s': it is neither '%s' nor an enclosing scope.", v.ScopeID, el.ID)
 			return false
 		}
 	}

@@ -113,7 +113,7 @@ func (c *ModifyInstance) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rej
 		m.addInstruction(t, &BulkInstruction{})
 	}
 	if parent := tx.Instances.Process(c.Key).Parent; parent != 0 && len(m.activations) == 0 && (m.emptiesInstance() || m.bulkEmptiesInstance()) {
-		m.addProblem("Nothing would be left of it, but it was started by a call activity, which waits for it. Modify the process instance %d instead.", parent)
+		m.addProblem("The modification would terminate a process instance that a call activity started. Modify the process instance %d instead.", parent)
 	}
 	if len(m.problems) > 0 {
 		return nil, engine.Reject(engine.InvalidArgument, "Process instance %d was not modified, because of these errors:\n%s", c.Key, strings.Join(m.problems, "\n"))

@@ -20,7 +20,7 @@ func (a *API) view(ctx context.Context) *search.View {
 // tenantHeader names the one of the caller's tenants that a page is about. It leaves out what they see otherwise, and never adds anything.
 const tenantHeader = "X-Tenant"
 
-// nowhere stands for all tenants that the caller is no member of: what belongs to nobody is left.
+// nowhere stands for all tenants that the caller is not a member of: what belongs to nobody is left.
 const nowhere = " "
 
 // See is the read model as somebody may see it now, for answers that go on for long; nil: they are logged out, or may no longer come in.

@@ -11,7 +11,7 @@ import (
 func TestGlobalTaskListeners(t *testing.T) {
 	open(t, cluster.Options{Partitions: 3}, APIOptions{}).walk(`
 		POST /global-task-listeners {"id":"audit","type":"note","eventTypes":["completing","assigning"]} -> 201 "priority":50,"retries":3,"source":"API"
-		POST /global-task-listeners {"id":"audit","type":"note","eventTypes":["completing"]} -> 409 exists already
+		POST /global-task-listeners {"id":"audit","type":"note","eventTypes":["completing"]} -> 409 already exists
 		POST /global-task-listeners {"id":"first","type":"greet","eventTypes":["all","creating"],"priority":100,"retries":1,"afterNonGlobal":true} -> 201 "eventTypes":["all"]
 		POST /global-task-listeners {"id":"x","type":"note","eventTypes":["sleeping"]} -> 400 eventTypes
 		POST /global-task-listeners {"id":" ","type":"","eventTypes":[],"retries":0,"priority":101} -> 400

@@ -66,14 +66,14 @@ var identityScripts = map[string]string{
 		PUT /groups/none {"name":"x"} -> 404 NOT_FOUND
 		PUT /groups/crew/users/gil -> 204
 		PUT /groups/crew/users/gil -> 409 ALREADY_EXISTS
-		PUT /groups/crew/users/nobody -> 404 the user 'nobody'
-		PUT /groups/none/users/gil -> 404 the group 'none'
+		PUT /groups/crew/users/nobody -> 404 The user 'nobody'
+		PUT /groups/none/users/gil -> 404 The group 'none'
 		PUT /groups/crew/clients/robot -> 204
 		POST /groups/crew/users/search {} -> 200 "username":"gil"
 		POST /groups/crew/clients/search {} -> 200 "clientId":"robot"
 		POST /groups/none/users/search {} -> 200 "totalItems":0
 		DELETE /groups/crew/clients/robot -> 204
-		DELETE /groups/crew/clients/robot -> 404 no member
+		DELETE /groups/crew/clients/robot -> 404 not a member
 		POST /groups/search {"filter":{"name":"The crew"}} -> 200 "totalItems":1
 		# A group that is made again has nothing of the one before.
 		DELETE /groups/crew -> 204
@@ -127,13 +127,13 @@ var identityScripts = map[string]string{
 	"mapping rules": `
 		POST /mapping-rules {"mappingRuleId":"ops","name":"Ops","claimName":"team","claimValue":"ops"} -> 201 "claimName":"team"
 		POST /mapping-rules {"mappingRuleId":"ops","name":"Ops","claimName":"team","claimValue":"x"} -> 409 ALREADY_EXISTS
-		POST /mapping-rules {"mappingRuleId":"ops2","name":"Ops","claimName":"team","claimValue":"ops"} -> 409 'ops' has the claim 'team'
+		POST /mapping-rules {"mappingRuleId":"ops2","name":"Ops","claimName":"team","claimValue":"ops"} -> 409 'ops' already matches the claim 'team'
 		PUT /mapping-rules/ops {"name":"Ops","claimName":"team","claimValue":"operations"} -> 200 operations
 		GET /mapping-rules/ops -> 200 operations
 		GET /mapping-rules/none -> 404 NOT_FOUND
 		POST /mapping-rules/search {"filter":{"claimName":"team"}} -> 200 "totalItems":1
 		PUT /roles/connectors/mapping-rules/ops -> 204
-		PUT /roles/connectors/mapping-rules/none -> 404 the mapping rule 'none'
+		PUT /roles/connectors/mapping-rules/none -> 404 The mapping rule 'none'
 		POST /roles/connectors/mapping-rules/search {} -> 200 "mappingRuleId":"ops"
 		DELETE /mapping-rules/ops -> 204
 		POST /roles/connectors/mapping-rules/search {} -> 200 "totalItems":0
@@ -141,8 +141,8 @@ var identityScripts = map[string]string{
 	"authorizations": `
 		POST /authorizations {"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"paid","permissionTypes":["CREATE"]} -> 201 authorizationKey
 		POST /authorizations {"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"paid","permissionTypes":["READ","CREATE"]} -> 409 ALREADY_EXISTS
-		POST /authorizations {"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"paid","permissionTypes":["CLAIM"]} -> 400 have only [CREATE READ]
-		POST /authorizations {"ownerType":"USER","ownerId":"nobody","resourceType":"MESSAGE","resourceId":"paid","permissionTypes":["READ"]} -> 404 the user 'nobody'
+		POST /authorizations {"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"paid","permissionTypes":["CLAIM"]} -> 400 support only [CREATE READ]
+		POST /authorizations {"ownerType":"USER","ownerId":"nobody","resourceType":"MESSAGE","resourceId":"paid","permissionTypes":["READ"]} -> 404 The user 'nobody'
 		POST /authorizations {"ownerType":"CLIENT","ownerId":"bot","resourceType":"USER_TASK","resourcePropertyName":"assignee","permissionTypes":["READ"]} -> 201
 		POST /authorizations {"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourcePropertyName":"assignee","permissionTypes":["READ"]} -> 400 for user tasks only
 		POST /authorizations/search {"filter":{"ownerType":"CLIENT","ownerId":"bot"}} -> 200 "totalItems":2

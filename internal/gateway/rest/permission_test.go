@@ -54,7 +54,7 @@ func TestNobodyTakesThePlaceOfTheLastAdministrator(t *testing.T) {
 	s.as("ada").walk(`
 		POST /users {"username":"bo","password":"secret"} -> 201
 		POST /authorizations {"ownerType":"USER","ownerId":"bo","resourceType":"USER","resourceId":"*","permissionTypes":["DELETE"]} -> 201`)
-	s.as("bo").walk(`DELETE /users/ada -> 409 Make somebody else a member of the role 'admin' first`)
+	s.as("bo").walk(`DELETE /users/ada -> 409 The last administrator cannot be removed`)
 	s.as("ada").walk(`
 		DELETE /users/ada -> 409 INVALID_STATE
 		DELETE /roles/admin/users/ada -> 409 INVALID_STATE

@@ -65,7 +65,7 @@ func TestViewsAreKeptForEach(t *testing.T) {
 		{"ada", "PUT", "/views/" + strings.Repeat("x", 101), `{"address":"/"}`, 400, "1 to 100 characters"},
 		{"ada", "GET", "/views", "", 200, `[{"name":"Late orders","address":"/instances?state=stopped"}]`},
 		{"bob", "GET", "/views", "", 200, "[]"},
-		{"bob", "DELETE", "/views/Late%20orders", "", 404, "you have none"},
+		{"bob", "DELETE", "/views/Late%20orders", "", 404, "no saved view"},
 		{"bob", "PUT", "/views/Mine", `{"address":"/tasks"}`, 204, ""},
 		{"bob", "DELETE", "/views/Mine", "", 204, ""},
 		{"bob", "GET", "/views", "", 200, "[]"},

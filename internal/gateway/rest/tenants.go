@@ -92,7 +92,7 @@ func (a *API) expressionsTenant(ctx context.Context, id string) (string, error) 
 		id = engine.DefaultTenant
 	}
 	if access := a.cluster.Access(requestOf(ctx).who); access != nil && !access.In(id) {
-		return "", problemf(http.StatusForbidden, TitleForbidden, "you may not evaluate expressions for the tenant '%s': you are no member of it", id)
+		return "", problemf(http.StatusForbidden, TitleForbidden, "you may not evaluate expressions for the tenant '%s': you are not a member of it", id)
 	}
 	return id, nil
 }

@@ -91,24 +91,24 @@ func TestTenantsWorkSideBySide(t *testing.T) {
 	const jobs = `POST /jobs/activation {"type":"work","timeout":60000,"maxJobsToActivate":2,"requestTimeout":-1,`
 	eve.walk(`
 		POST /process-instances {"processDefinitionId":"p"} -> 400 must name a tenant
-		POST /process-instances {"processDefinitionId":"p","tenantId":"<default>"} -> 403 no member
-		POST /messages/publication {"name":"go","tenantId":"none"} -> 403 no member
+		POST /process-instances {"processDefinitionId":"p","tenantId":"<default>"} -> 403 not a member
+		POST /messages/publication {"name":"go","tenantId":"none"} -> 403 not a member
 		POST /process-instances/search {} -> 200 "totalItems":6
 		POST /process-instances/search {"filter":{"tenantId":"<default>"}} -> 200 "totalItems":0
 		POST /process-definitions/statistics/process-instances {} -> 200 "activeInstancesWithoutIncidentCount":6
-		` + jobs + `"tenantIds":["red","<default>"]} -> 403 no member
+		` + jobs + `"tenantIds":["red","<default>"]} -> 403 not a member
 		` + jobs + `"tenantIds":[]} -> 400 must name a tenant
 		` + jobs + `"tenantFilter":"ASSIGNED"} -> 200 "tenantId":"red"
 		POST /cluster-variables/tenants/red {"name":"v","value":1} -> 200
-		POST /cluster-variables/tenants/%3Cdefault%3E {"name":"v","value":1} -> 403 no member
+		POST /cluster-variables/tenants/%3Cdefault%3E {"name":"v","value":1} -> 403 not a member
 		POST /expression/evaluation {"expression":"=camunda.vars.env.v","tenantId":"red"} -> 200 "result":1
-		POST /expression/evaluation {"expression":"=camunda.vars.env.v","tenantId":"<default>"} -> 403 no member`)
+		POST /expression/evaluation {"expression":"=camunda.vars.env.v","tenantId":"<default>"} -> 403 not a member`)
 	ada.walk(`POST /users {"username":"bob","password":"secret"} -> 201`) // he may work on everything, and is a member of nothing
 	ada.grant(identity.Ref{Type: identity.IsUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, identity.All, contract.PermissionTypeUpdateProcessInstance)
 	s.as("bob").walk(jobs + `"tenantFilter":"ASSIGNED"} -> 200 {"jobs":[]}`)
 	instance := ada.must("POST", "/process-instances/search", `{}`).text("items", 0, "processInstanceKey")
 	const attempts = `POST /audit-logs/search {"filter":{"actorId":"eve","entityKey":"%s"}} -> 200 "totalItems":%d`
-	eve.walk("POST /process-instances/" + instance + "/cancellation {} -> 404 nothing that is there for you")
+	eve.walk("POST /process-instances/" + instance + "/cancellation {} -> 404 no matching entity in your tenants")
 	ada.walk(fmt.Sprintf(attempts, instance, 1))
 	eve.walk(fmt.Sprintf(attempts, instance, 0))
 	ada.walk(`
@@ -120,7 +120,7 @@ func TestTenantsWorkSideBySide(t *testing.T) {
 		` + jobs + `"tenantFilter":"ASSIGNED","tenantIds":["none"]} -> 200 "jobKey"`)
 }
 
-// TestAPageIsAboutOneTenant asks as a member of two tenants, about all, about one, and about one that they are no member of.
+// TestAPageIsAboutOneTenant asks as a member of two tenants, about all, about one, and about one that they are not a member of.
 func TestAPageIsAboutOneTenant(t *testing.T) {
 	s := strangers(t).behind(APIOptions{Protected: true, Tenants: true})
 	s.as("ada").walk(`

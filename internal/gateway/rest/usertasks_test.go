@@ -162,7 +162,7 @@ func TestUserTaskConflicts(t *testing.T) {
 			continue
 		}
 		for _, key := range ended {
-			refused(t, s.call(o, key, o.body), 404, "NOT_FOUND", key, "completed or cancelled")
+			refused(t, s.call(o, key, o.body), 404, "NOT_FOUND", key, "completed or canceled")
 		}
 	}
 }
