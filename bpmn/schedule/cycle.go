@@ -85,12 +85,9 @@ func (c Cycle) After(due, now int64) (at int64, ok bool) {
 		return c.Cron.Next(now)
 	}
 	// Counting from the start restores the day after a short month, and the time after a daylight saving gap.
-	// A cycle whose start was already past when the timer was created is not aligned with its start.
 	origin := due
 	if c.HasStart {
-		if aligned, ok := c.firstAfter(c.Start, due-1); ok && aligned == due {
-			origin = c.Start
-		}
+		origin = c.Start
 	}
 	return c.firstAfter(origin, now)
 }

@@ -89,8 +89,28 @@ func (callActivity) terminate(tx *Tx, n *Node) bool {
 // wantsResult reports whether the call activity el uses the variables that the called process wrote.
 func wantsResult(el *bpmn.Element) bool {
 	isEndListener := func(l bpmn.Listener) bool { return l.Event == bpmn.ListenerEnd }
-	return el.Called != nil &&
-		(el.Called.PropagateAllChild || len(el.Outputs) > 0 || slices.ContainsFunc(el.Listeners, isEndListener))
+	return el.Called != nil && (el.Called.PropagateAllChild || len(el.Outputs) > 0 ||
+		el.Scope.Type == bpmn.MultiInstanceBody && el.Scope.Loop.OutputCollection != "" ||
+		slices.ContainsFunc(el.Listeners, isEndListener))
+}
+
+// inheritedMappingSources returns the value of state.Instance.Inherited for a child of the call activity el.
+func inheritedMappingSources(tx *Tx, child *Node, el *bpmn.Element) ([]byte, *Failure) {
+	var names []string
+	for _, m := range el.Outputs {
+		if m.Source.Parsed == nil {
+			continue
+		}
+		for _, name := range m.Source.Parsed.Variables() {
+			if v := tx.Variables.local(child, name); v != nil && v.Origin == state.OriginParentProcess {
+				names = append(names, name)
+			}
+		}
+	}
+	if names == nil {
+		return nil, nil
+	}
+	return tx.Variables.visible(child.Instance.Key, names)
 }
 
 // onCalledInstanceEnded continues the call activity whose child process instance has ended.
@@ -105,7 +125,7 @@ func onCalledInstanceEnded(tx *Tx, child *Node, p *state.Process, finalState str
 	case n.Instance.Stage == state.Terminate:
 		tx.Lifecycle.finishTermination(n)
 	case finalState == stateCompleted:
-		n.Instance.Payload = child.Instance.Payload
+		n.Instance.Payload, n.Instance.Inherited = child.Instance.Payload, child.Instance.Inherited
 		tx.Schedule(n.Instance.Root, Step{Op: opComplete, Key: n.Instance.Key})
 	default: // a modification emptied the child, so the call activity is terminated too
 		tx.Lifecycle.CountModification(n)

@@ -57,7 +57,9 @@ func captureProcessResult(tx *Tx, n *Node) (f *Failure) {
 	if p.Request != 0 {
 		n.Instance.Payload, f = tx.Variables.visible(n.Instance.Key, p.Fetch)
 	} else if caller := tx.Instances.Node(p.ParentElement); caller != nil && wantsResult(caller.Element) {
-		n.Instance.Payload, f = tx.Variables.locals(n)
+		if n.Instance.Payload, f = tx.Variables.locals(n); f == nil {
+			n.Instance.Inherited, f = inheritedMappingSources(tx, n, caller.Element)
+		}
 	}
 	return f
 }

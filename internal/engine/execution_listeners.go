@@ -57,7 +57,7 @@ func startNextListener(tx *Tx, n *Node) (waits bool, f *Failure) {
 // of an end listener are propagated.
 func completeExecutionListener(tx *Tx, n *Node, vars []byte) {
 	if n.Instance.Stage == state.EndListeners {
-		tx.Variables.propagate(tx.Variables.outputScope(n), vars)
+		tx.Variables.propagateResult(tx.Variables.outputScope(n), vars)
 	} else {
 		tx.Variables.SetLocals(n, vars)
 	}

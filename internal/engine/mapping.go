@@ -2,6 +2,7 @@ package engine
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/tutti-io/tutti/bpmn"
 	"github.com/tutti-io/tutti/feel"
@@ -90,9 +91,9 @@ func (vs *Variables) applyOutputs(n *Node) *Failure {
 			vs.propagate(vs.tx.Instances.Parent(n), own)
 		}
 	case n.Element.Called != nil && !n.Element.Called.PropagateAllChild:
-		vs.SetLocals(n, result) // for the end listeners
+		vs.SetLocals(n, result) // for the end listeners and the output element
 	default:
-		vs.propagate(n, result)
+		vs.propagateResult(n, result)
 	}
 	return nil
 }
@@ -103,10 +104,55 @@ func (vs *Variables) mapOutputs(n *Node) *Failure {
 		tenantVariables: vs.InScope(n.Instance.Key),
 		mergeInto:       vs.InScope(target.Instance.Key),
 	}
+	if len(n.Instance.Inherited) > 0 {
+		results.tenantVariables = variablesAfterCall{vs.InScope(n.Instance.Key), n.Instance.Inherited}
+	}
 	if f := vs.evaluateMappings(n.Element.Outputs, &results); f != nil {
 		return f
 	}
-	return results.each(func(name string, value []byte) { vs.setNearest(target, name, value) })
+	if f := results.each(func(name string, value []byte) { vs.setResult(target, name, value) }); f != nil {
+		return f
+	}
+	n.Instance.Inherited = nil
+	return nil
+}
+
+// variablesAfterCall is the view that the output mappings of a call activity have: its local variables, then the
+// child's inherited copies, then the outer scopes.
+type variablesAfterCall struct {
+	ScopeVariables
+	inherited JSONVariables
+}
+
+// Lookup implements feel.Variables.
+func (s variablesAfterCall) Lookup(name string) (feel.Value, bool) {
+	if v, ok := s.inherited.Lookup(name); ok && s.tx.State.Variable(s.scope, name) == nil {
+		return v, true
+	}
+	return s.ScopeVariables.Lookup(name)
+}
+
+// propagateResult calls setResult for each field of a JSON object.
+func (vs *Variables) propagateResult(n *Node, result []byte) {
+	EachField(result, func(name string, value []byte) { vs.setResult(n, name, value) })
+}
+
+// setResult propagates a variable of the result of n. A completing multi-instance iteration also keeps a copy if its
+// output element reads the variable, because a parallel iteration may overwrite it before the output is collected.
+func (vs *Variables) setResult(n *Node, name string, value []byte) {
+	if n.Instance.Loop > 0 && n.Instance.Stage > state.Work && outputElementReads(n.Element.Scope, name) {
+		if old := vs.local(n, name); old == nil || old.Origin == state.OriginIterationCopy {
+			vs.write(n, name, old, state.Variable{Value: value, Origin: state.OriginIterationCopy})
+			n = vs.tx.Instances.Parent(n)
+		}
+	}
+	vs.setNearest(n, name, value)
+}
+
+// outputElementReads reports whether el is a multi-instance body whose output element reads a variable.
+func outputElementReads(el *bpmn.Element, name string) bool {
+	return el.Type == bpmn.MultiInstanceBody && el.Loop.OutputElement.Parsed != nil &&
+		slices.Contains(el.Loop.OutputElement.Parsed.Variables(), name)
 }
 
 // outputScope returns the scope at which the propagation of n's output mappings and end listener variables starts.

@@ -75,6 +75,9 @@ type Instance struct {
 	StaleInputs bool
 	// ModificationsAtProgress is the value that Process.Modifications had when a child of this scope last completed.
 	ModificationsAtProgress int32
+	// Inherited is a JSON object of the variables that a completed child process received and never wrote, as far as
+	// the output mappings of its call activity read them. It is kept until the mappings have been applied.
+	Inherited []byte
 }
 
 // ScanState is the state of a scope's multi-step scan of inclusive joins. The numbers are stored.
@@ -125,6 +128,7 @@ func (i *Instance) Fields(c *codec.Codec) {
 	c.Byte((*byte)(&i.JoinScan))
 	c.Bool(&i.StaleInputs)
 	c.Int32(&i.ModificationsAtProgress)
+	c.Bytes(&i.Inherited)
 }
 
 // Instance returns an element instance, or nil.

@@ -22,6 +22,9 @@ const (
 	OriginInputMapping Origin = 1
 	// OriginParentProcess marks a copy that a called process received at its start. It is not returned to the parent.
 	OriginParentProcess Origin = 2
+	// OriginIterationCopy marks the copy of a propagated result that a multi-instance iteration keeps for its output
+	// element. It does not stop the propagation of the iteration's later results.
+	OriginIterationCopy Origin = 3
 )
 
 // UnmappedValue returns the value that v would have without its scope's input mappings; empty if it would not exist.
