@@ -184,7 +184,7 @@ func (c *SetVariables) Execute(tx *Tx, call Call) (any, *Rejection) {
 		tx.Variables.set(n, c.Variables, c.Local)
 		return nil, nil
 	}
-	if t.State != taskCreated { // the variables of a user task change with it, behind its listeners
+	if t.State != taskCreated { // setting them is an update transition, with listeners
 		return nil, rejectTaskState(t, "updated")
 	}
 	tr := &state.Transition{Target: t.UserTask, Variables: c.Variables, Local: c.Local, Request: call.Request}

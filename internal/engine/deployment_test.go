@@ -9,9 +9,9 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// files counts the files that a partition keeps.
-func files(w *world) (n int) {
-	w.part(1).tx().Inspect(func(e state.Entry) {
+// countResources returns the number of resources that partition 1 stores.
+func countResources(tc *testCluster) (n int) {
+	tc.partition(1).state().Inspect(func(e state.Entry) {
 		if _, ok := e.Value.(*state.Resource); ok {
 			n++
 		}
@@ -19,16 +19,15 @@ func files(w *world) (n int) {
 	return n
 }
 
-// TestFilesGoWithTheirDefinitions deletes definitions: the file of two goes with the second, that of a running instance with the instance.
-func TestFilesGoWithTheirDefinitions(t *testing.T) {
-	w := newWorld(1)
+func TestFileIsDeletedWithLastDefinitionAndInstance(t *testing.T) {
+	tc := newTestCluster(1)
 	deploy := func(name, text string) []int64 {
 		t.Helper()
 		xml, err := modelXML(text)
 		if err != nil {
 			t.Fatal(err)
 		}
-		d, rejection, err := w.deploy(&deployment.File{Name: name, Content: []byte(xml)})
+		d, rejection, err := tc.deploy(&deployment.File{Name: name, Content: []byte(xml)})
 		if rejection != nil || err != nil {
 			t.Fatal(rejection, err)
 		}
@@ -40,7 +39,7 @@ func TestFilesGoWithTheirDefinitions(t *testing.T) {
 	}
 	two := deploy("two.bpmn", "process a\nstart as -> end ae\nprocess b\nstart bs -> end be")
 	running := deploy("running.bpmn", "process c\nstart cs -> service ct type=t -> end ce")
-	w.send(1, &engine.CreateInstance{ProcessID: "c", Version: -1})
+	tc.send(1, &engine.CreateInstance{ProcessID: "c", Version: -1})
 	for i, step := range []struct {
 		cmd  engine.Command
 		left int
@@ -48,24 +47,23 @@ func TestFilesGoWithTheirDefinitions(t *testing.T) {
 		{&deployment.DeleteResource{Key: two[0]}, 2},
 		{&deployment.DeleteResource{Key: two[1]}, 1},
 		{&deployment.DeleteResource{Key: running[0]}, 1},
-		{&engine.CancelInstance{Key: w.live()[0]}, 0},
+		{&engine.CancelInstance{Key: tc.activeRoots()[0]}, 0},
 	} {
-		w.send(1, step.cmd)
-		if err := w.settle(); err != nil {
+		tc.send(1, step.cmd)
+		if err := tc.runUntilIdle(); err != nil {
 			t.Fatal(err)
 		}
-		if left := files(w); left != step.left {
+		if left := countResources(tc); left != step.left {
 			t.Errorf("step %d: %d files are left, want %d", i, left, step.left)
 		}
 	}
-	if len(w.broken) > 0 {
-		t.Error(w.broken)
+	if len(tc.violations) > 0 {
+		t.Error(tc.violations)
 	}
 }
 
-// TestInstancesOutliveTheParser starts an instance under a parser that numbers elements and flows in the opposite order, and lets it go on
-// under the present one.
-func TestInstancesOutliveTheParser(t *testing.T) {
+// TestInstanceSurvivesChangedElementNumbering deploys with reversed indexes, as another parser version might.
+func TestInstanceSurvivesChangedElementNumbering(t *testing.T) {
 	xml, err := modelXML(`process p
 start s -> service a type=a -> parallel f
 f -> service b type=b -> parallel j
@@ -74,7 +72,7 @@ j -> end e`)
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := newWorld(1)
+	tc := newTestCluster(1)
 	file := &deployment.File{Name: "p.bpmn", Content: []byte(xml)}
 	deploy, rejection := deployment.Prepare("", []*deployment.File{file})
 	if rejection != nil {
@@ -87,20 +85,20 @@ j -> end e`)
 	if err := process.RestoreIndexes(otherwise); err != nil {
 		t.Fatal(err)
 	}
-	w.send(1, deploy, &engine.CreateInstance{ProcessID: "p", Version: -1})
+	tc.send(1, deploy, &engine.CreateInstance{ProcessID: "p", Version: -1})
 	for _, job := range []string{"a", "b", "c"} {
-		w.part(1).e.ResetCaches() // as after a start
-		id := w.send(1, &engine.ActivateJobs{Type: job, Timeout: 1000, Max: 1})[0]
-		jobs := w.replies[id].value.(*engine.Activated).Jobs
+		tc.partition(1).engine.ResetCaches() // as after a restart
+		id := tc.send(1, &engine.ActivateJobs{Type: job, Timeout: 1000, Max: 1})[0]
+		jobs := tc.replies[id].value.(*engine.Activated).Jobs
 		if len(jobs) != 1 {
 			t.Fatalf("%d jobs of type %s, want 1", len(jobs), job)
 		}
-		w.send(1, &engine.CompleteJob{Key: jobs[0].Key})
-		if err := w.settle(); err != nil {
+		tc.send(1, &engine.CompleteJob{Key: jobs[0].Key})
+		if err := tc.runUntilIdle(); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if live := w.live(); len(live) > 0 || len(w.broken) > 0 {
-		t.Errorf("instances %v have not ended; %v", live, w.broken)
+	if live := tc.activeRoots(); len(live) > 0 || len(tc.violations) > 0 {
+		t.Errorf("instances %v have not ended; %v", live, tc.violations)
 	}
 }

@@ -9,9 +9,9 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// fuzzWorld is a world in which something of everything is there.
-func fuzzWorld(t testing.TB) *world {
-	w := newWorld(2)
+// newFuzzCluster returns a cluster with jobs, subscriptions and start events.
+func newFuzzCluster(t testing.TB) *testCluster {
+	tc := newTestCluster(2)
 	xml, err := modelXML(`process p
 start s message=begin -> merge
 start n -> exclusive merge -> parallel f -> service a type=a -> end e
@@ -22,23 +22,23 @@ start g signal=sig -> merge`)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, rejection, err := w.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); rejection != nil || err != nil {
+	if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); rejection != nil || err != nil {
 		t.Fatal(rejection, err)
 	}
-	w.send(1, &engine.CreateInstance{ProcessID: "p"})
-	w.send(2, &engine.CreateInstance{ProcessID: "p"})
-	if err := w.settle(); err != nil {
+	tc.send(1, &engine.CreateInstance{ProcessID: "p"})
+	tc.send(2, &engine.CreateInstance{ProcessID: "p"})
+	if err := tc.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
-	return w
+	return tc
 }
 
-// FuzzReceive gives a partition messages from another that no partition would write. It may refuse or ignore them, but not panic.
+// FuzzReceive checks that malformed inter-partition messages do not cause a panic.
 func FuzzReceive(f *testing.F) {
-	w := fuzzWorld(f)
-	pic := takePicture(w.part(2))
+	tc := newFuzzCluster(f)
+	snap := takeSnapshot(tc.partition(2))
 	var sub *state.ProcessSub
-	for _, s := range pic.subs {
+	for _, s := range snap.subs {
 		sub = s
 	}
 	for _, m := range []engine.PartitionMessage{&engine.OpenSubscription{MessageSub: state.MessageSub{Key: 1, Name: "m", CorrelationKey: "k", Instance: sub.Instance, Partition: 2}},
@@ -51,10 +51,10 @@ func FuzzReceive(f *testing.F) {
 		f.Add(engine.EncodeMessage(m))
 	}
 	f.Fuzz(func(t *testing.T, payload []byte) {
-		w := fuzzWorld(t)
-		w.lazy = true
-		seq := w.part(2).tx().Outbox.LastReceived(1) + 1
-		w.send(2, &engine.Receive{From: 1, Seq: seq, Payload: payload})
-		w.send(2, &engine.Tick{})
+		tc := newFuzzCluster(t)
+		tc.skipChecks = true
+		seq := tc.partition(2).state().Outbox.LastReceived(1) + 1
+		tc.send(2, &engine.Receive{From: 1, Seq: seq, Payload: payload})
+		tc.send(2, &engine.Tick{})
 	})
 }

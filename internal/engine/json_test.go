@@ -9,8 +9,7 @@ import (
 	"testing"
 )
 
-// FuzzDocument walks over anything that calls itself a document: it ends, stays inside, and reads a valid object as the JSON
-// package does.
+// FuzzDocument checks that EachField never panics and agrees with encoding/json on valid objects.
 func FuzzDocument(f *testing.F) {
 	for _, seed := range []string{`{}`, `{"a":1}`, ` { "a" : [1,{"b":"}"}] , "\u00e9" : "x\"" } `, `{"a":1,"a":2}`, `{"a"`, `{"a":`, `{"a":"`, `{"a":1,}`, `[`, `{"a":}`, `{"":null}`, `{"a\\":1}`} {
 		f.Add([]byte(seed))
@@ -33,8 +32,7 @@ func FuzzDocument(f *testing.F) {
 	})
 }
 
-// A list with items replaced in its text is the list that decoding, replacing and encoding gives.
-func TestSplicedListsAreTheSame(t *testing.T) {
+func TestReplaceItemsMatchesDecoding(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 5))
 	items := []string{`null`, `1`, `-2.5e3`, `"a"`, `""`, `"\\"`, `"\""`, `"\\\",]"`, `[]`, `[1,[2,"]"]]`, `{"a":{"b":[1,"}"]}}`, `{}`, `"ü,"`}
 	for range 2000 {

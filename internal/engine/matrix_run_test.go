@@ -13,7 +13,7 @@ import (
 
 // matrixRun executes one matrixCase, acting as all of its workers and users.
 type matrixRun struct {
-	*world
+	*testCluster
 	t        *testing.T
 	c        matrixCase
 	instance int64
@@ -24,8 +24,8 @@ type matrixRun struct {
 }
 
 func newMatrixRun(t *testing.T, c matrixCase) *matrixRun {
-	r := &matrixRun{world: newWorld(1), t: t, c: c}
-	r.lazy = true
+	r := &matrixRun{testCluster: newTestCluster(1), t: t, c: c}
+	r.skipChecks = true
 	r.deployVersion("")
 	return r
 }
@@ -49,10 +49,10 @@ func (r *matrixRun) deployVersion(comment string) *deployment.Deployed {
 func (r *matrixRun) execute(cmd engine.Command) any {
 	r.t.Helper()
 	request := r.send(1, cmd)[0]
-	if err := r.settle(); err != nil {
+	if err := r.runUntilIdle(); err != nil {
 		r.t.Fatal(err)
 	}
-	if rejection := r.replies[request].refused; rejection != nil {
+	if rejection := r.replies[request].rejection; rejection != nil {
 		r.t.Fatalf("%T: %v", cmd, rejection)
 	}
 	return r.replies[request].value
@@ -80,8 +80,10 @@ func (r *matrixRun) start(variables object) {
 	r.execute(&engine.CompleteJob{Key: side.Key, Variables: []byte(`{"other":"new"}`)})
 }
 
-// reader returns a batch for reading the current state.
-func (r *matrixRun) reader() *engine.Tx { return r.part(1).e.Begin(r.part(1).tx(), r.now) }
+// reader returns a transaction for reading the current state.
+func (r *matrixRun) reader() *engine.Tx {
+	return r.partition(1).engine.Begin(r.partition(1).state(), r.now)
+}
 
 func (r *matrixRun) visibleVariables(elementInstance int64) object {
 	doc, f := engine.VisibleVariables(r.reader(), elementInstance)
@@ -131,7 +133,7 @@ func (r *matrixRun) completeNewestTask() bool {
 	if r.beforeEachTask != nil {
 		r.beforeEachTask()
 	}
-	switch open := takePicture(r.part(1)); {
+	switch open := takeSnapshot(r.partition(1)); {
 	case len(open.incidents) > 0:
 		r.t.Fatalf("unexpected incident: %+v", newestOf(open.incidents))
 	case len(open.jobs) > 0:
@@ -157,8 +159,8 @@ func (r *matrixRun) finish() matrixOutcome {
 			r.t.Fatal("the process instance does not end")
 		}
 	}
-	if left := r.leftovers(r.part(1)); len(left) > 0 || len(r.broken) > 0 {
-		r.t.Errorf("state left behind: %v; violated invariants: %v", left, r.broken)
+	if left := r.leftovers(r.partition(1)); len(left) > 0 || len(r.violations) > 0 {
+		r.t.Errorf("state left behind: %v; violated invariants: %v", left, r.violations)
 	}
 	outcome := matrixOutcome{Variables: object{}, Probed: r.probed}
 	for _, rec := range r.readModel {

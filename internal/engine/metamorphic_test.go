@@ -40,9 +40,9 @@ func TestMetamorphicRestart(t *testing.T) {
 	forSampledCases(t, func(t *testing.T, c matrixCase) {
 		r := newMatrixRun(t, c)
 		r.beforeEachTask = func() {
-			p := r.part(1)
-			p.kv, p.e = p.kv.Clone(), commands.NewEngine(*p.e.Options())
-			p.e.Tuning().StepLimit = 1
+			p := r.partition(1)
+			p.kv, p.engine = p.kv.Clone(), commands.NewEngine(*p.engine.Options())
+			p.engine.Tuning().StepLimit = 1
 		}
 		r.beforeEachTask()
 		r.start(matrixStartVariables())
@@ -60,7 +60,7 @@ func TestMetamorphicMigration(t *testing.T) {
 			otherVersion[first[i].Key], otherVersion[second[i].Key] = second[i].Key, first[i].Key
 		}
 		r.beforeEachTask = func() {
-			for _, key := range sortedKeys(takePicture(r.part(1)).processes) {
+			for _, key := range sortedKeys(takeSnapshot(r.partition(1)).processes) {
 				m := r.reader().Instances.Node(key).Model
 				r.execute(&migration.MigrateInstance{Key: key, Target: otherVersion[m.Definition.Key], Mapping: identityMapping(m.Process)})
 			}
@@ -85,7 +85,7 @@ func TestMetamorphicJobIncident(t *testing.T) {
 		r.beforeEachJob = func(key int64) {
 			r.execute(&engine.FailJob{Key: key})
 			r.execute(&engine.UpdateJob{Key: key, Retries: new(int32(1))})
-			r.execute(&engine.ResolveIncident{Key: newestOf(takePicture(r.part(1)).incidents).Key})
+			r.execute(&engine.ResolveIncident{Key: newestOf(takeSnapshot(r.partition(1)).incidents).Key})
 		}
 		r.start(matrixStartVariables())
 		r.finishAndExpect(c.expected())
@@ -100,7 +100,7 @@ func (r *matrixRun) startWithIncidents() {
 	for _, listener := range r.execute(&engine.ActivateJobs{Type: "before", Max: 3, Timeout: 1000}).(*engine.Activated).Jobs {
 		r.completeJob(listener.Job)
 	}
-	if len(takePicture(r.part(1)).incidents) == 0 {
+	if len(takeSnapshot(r.partition(1)).incidents) == 0 {
 		r.t.Fatal("the activation raised no incident")
 	}
 }
@@ -109,7 +109,7 @@ func TestMetamorphicActivationIncident(t *testing.T) {
 	forSampledCases(t, func(t *testing.T, c matrixCase) {
 		r := newMatrixRun(t, c)
 		r.startWithIncidents()
-		incidents := takePicture(r.part(1)).incidents
+		incidents := takeSnapshot(r.partition(1)).incidents
 		r.execute(&engine.SetVariables{Scope: newestOf(incidents).ProcessInstance, Variables: []byte(`{"base":200,"offset":0}`)})
 		for _, key := range sortedKeys(incidents) {
 			r.execute(&engine.ResolveIncident{Key: key})
@@ -124,7 +124,7 @@ func TestMetamorphicSkip(t *testing.T) {
 	forSampledCases(t, func(t *testing.T, c matrixCase) {
 		for _, stepLimit := range []int{engine.MaxCommandSteps, 1} {
 			r := newMatrixRun(t, c)
-			r.part(1).e.Tuning().StepLimit = stepLimit
+			r.partition(1).engine.Tuning().StepLimit = stepLimit
 			want := matrixStartVariables()
 			if c.activity.name == "script" || c.activity.name == "rule" { // only an incident makes these wait
 				r.startWithIncidents()
@@ -133,7 +133,7 @@ func TestMetamorphicSkip(t *testing.T) {
 				r.start(want)
 			}
 			want["other"] = "new"
-			for _, key := range sortedKeys(takePicture(r.part(1)).instances) {
+			for _, key := range sortedKeys(takeSnapshot(r.partition(1)).instances) {
 				if n := r.reader().Instances.Node(key); n.Element.ID == "a" {
 					move := modification.Movement{From: modification.Termination{ElementID: "a"}, To: modification.Activation{ElementID: "last"}, UseSourceScope: true}
 					r.execute(&modification.ModifyInstance{Key: n.Instance.Process, Move: []modification.Movement{move}})

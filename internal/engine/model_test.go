@@ -42,7 +42,7 @@ type modelFile struct {
 	out       strings.Builder
 }
 
-// modelXML turns the language into BPMN XML.
+// modelXML translates the model language to BPMN XML.
 func modelXML(text string) (string, error) {
 	m := &modelFile{seen: map[string]bool{}}
 	for i, line := range strings.Split(text, "\n") {
@@ -397,7 +397,7 @@ func (m *modelFile) definition(n *modelNode) {
 	}
 }
 
-// conditionalFilter says which changes of variables a conditional event looks at.
+// conditionalFilter returns the variable filter of a conditional event.
 func (n *modelNode) conditionalFilter() string {
 	if a := n.attributes("variableNames", "vars", "variableEvents", "changes"); a != "" {
 		return "<extensionElements><zeebe:conditionalFilter" + a + "/></extensionElements>"
@@ -442,7 +442,7 @@ func (m *modelFile) global(kind, value, attribute string) string {
 	return id
 }
 
-// id makes an XML name of any text.
+// id derives a valid XML id from any string.
 func (m *modelFile) id(kind, text string) string {
 	id := []byte(kind + "_")
 	for i := 0; i < len(text); i++ {

@@ -79,21 +79,21 @@ func linesWithPrefix(text, prefix string) string {
 
 // listOpen lists the innermost active elements, the types of open jobs, or the active incidents.
 func (s *scenario) listOpen(kind string) (items []string) {
-	for _, p := range s.parts {
-		tx, pic := p.e.Begin(p.tx(), s.now), takePicture(p)
+	for _, p := range s.partitions {
+		tx, snap := p.engine.Begin(p.state(), s.now), takeSnapshot(p)
 		switch kind {
 		case "active":
-			p.tx().Inspect(func(e state.Entry) {
-				if i, ok := e.Value.(*state.Instance); ok && i.Called == 0 && len(p.tx().Children(i.Key)) == 0 {
+			p.state().Inspect(func(e state.Entry) {
+				if i, ok := e.Value.(*state.Instance); ok && i.Called == 0 && len(p.state().Children(i.Key)) == 0 {
 					items = append(items, tx.Instances.Node(i.Key).Element.ID)
 				}
 			})
 		case "jobs":
-			for _, job := range pic.jobs {
+			for _, job := range snap.jobs {
 				items = append(items, job.Type)
 			}
 		case "incidents":
-			for _, incident := range pic.incidents {
+			for _, incident := range snap.incidents {
 				items = append(items, incident.ElementID+":"+incident.ErrorType)
 			}
 		}

@@ -17,7 +17,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/modification"
 )
 
-// arguments reads a command's words: the first without value is its subject.
+// arguments holds the arguments of a scenario command. A first argument without a value is the subject.
 type arguments struct {
 	subject string
 	values  map[string][]string
@@ -75,7 +75,7 @@ func (a *arguments) millis(name string) int64 {
 	return d.Milliseconds()
 }
 
-// command carries out one command of a scenario and returns its answer.
+// command executes one scenario command and returns its formatted response.
 func (s *scenario) command(d *datadriven.TestData) (string, error) {
 	a := readArguments(d)
 	switch d.Cmd {
@@ -98,13 +98,13 @@ func (s *scenario) command(d *datadriven.TestData) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return s.ask(partition, cmd)
+	return s.request(partition, cmd)
 }
 
-// ask sends a command and gives its answer, or keeps the request until there is one.
-func (s *scenario) ask(partition int32, cmds ...engine.Command) (string, error) {
+// request sends commands and returns their formatted responses. Requests without a response yet become pending.
+func (s *scenario) request(partition int32, cmds ...engine.Command) (string, error) {
 	ids := s.send(partition, cmds...)
-	if err := s.settle(); err != nil {
+	if err := s.runUntilIdle(); err != nil {
 		return "", err
 	}
 	var out []string
@@ -114,7 +114,7 @@ func (s *scenario) ask(partition int32, cmds ...engine.Command) (string, error) 
 			s.pending = append(s.pending, id)
 			continue
 		}
-		if text := s.answer(r); text != "" {
+		if text := s.formatReply(r); text != "" {
 			out = append(out, text)
 		}
 	}
@@ -150,10 +150,10 @@ func (s *scenario) deployFiles(a *arguments) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return s.answer(worldReply{d, rejection}), nil
+	return s.formatReply(testReply{d, rejection}), nil
 }
 
-// key finds what a command is about, and its partition.
+// key resolves a label to a key and its partition.
 func (s *scenario) key(prefix, label string) (int64, int32) {
 	if n, err := strconv.ParseInt(label, 10, 64); err == nil {
 		return n, 1
@@ -161,7 +161,7 @@ func (s *scenario) key(prefix, label string) (int64, int32) {
 	key := s.keys[prefix+label]
 	if key == 0 {
 		if label != "" && !strings.HasPrefix(label, "nothing") {
-			s.broken = append(s.broken, fmt.Sprintf("unknown label %q; use 'nothing' for a missing key", prefix+label))
+			s.violations = append(s.violations, fmt.Sprintf("unknown label %q; use 'nothing' for a missing key", prefix+label))
 		}
 		return 1, 1
 	}
@@ -173,10 +173,10 @@ func (s *scenario) parse(name string, a *arguments) (int32, engine.Command, erro
 	case "create":
 		return s.parseCreate(a)
 	case "publish":
-		return engine.CorrelationPartition(a.text("key"), int32(len(s.parts))), &engine.PublishMessage{Name: a.subject, CorrelationKey: a.text("key"),
+		return engine.CorrelationPartition(a.text("key"), int32(len(s.partitions))), &engine.PublishMessage{Name: a.subject, CorrelationKey: a.text("key"),
 			ID: a.text("id"), TimeToLive: a.millis("ttl"), Variables: a.input}, nil
 	case "correlate":
-		return engine.CorrelationPartition(a.text("key"), int32(len(s.parts))), &engine.CorrelateMessage{Name: a.subject, CorrelationKey: a.text("key"), Variables: a.input}, nil
+		return engine.CorrelationPartition(a.text("key"), int32(len(s.partitions))), &engine.CorrelateMessage{Name: a.subject, CorrelationKey: a.text("key"), Variables: a.input}, nil
 	case "signal":
 		return 1, &engine.BroadcastSignal{Name: a.subject, Variables: a.input}, nil
 	case "activate":
@@ -205,8 +205,8 @@ func (s *scenario) parse(name string, a *arguments) (int32, engine.Command, erro
 	case "delete":
 		key, _ := s.key("", a.subject+":v"+a.text("version"))
 		return 1, &deployment.DeleteResource{Key: key}, nil
-	case "share", "reshare", "unshare":
-		change := map[string]globaltables.Change{"share": globaltables.Create, "reshare": globaltables.Update, "unshare": globaltables.Delete}[name]
+	case "create-cluster-variable", "update-cluster-variable", "delete-cluster-variable":
+		change := map[string]globaltables.Change{"create-cluster-variable": globaltables.Create, "update-cluster-variable": globaltables.Update, "delete-cluster-variable": globaltables.Delete}[name]
 		return 1, &globaltables.ChangeClusterVariable{Change: change, Tenant: a.text("tenant"), Name: a.subject, Value: a.input}, nil
 	case "modify":
 		key, p := s.key("", a.subject)
@@ -237,7 +237,7 @@ func (s *scenario) parseCreate(a *arguments) (int32, engine.Command, error) {
 	return int32(a.int("on", 1)), cmd, nil
 }
 
-// parseWork reads the commands on jobs and user tasks.
+// parseWork parses the commands for jobs, user tasks and ad-hoc sub-processes.
 func (s *scenario) parseWork(name string, a *arguments) (int32, engine.Command, error) {
 	prefix := "job:"
 	switch name {
@@ -283,7 +283,7 @@ func (s *scenario) parseWork(name string, a *arguments) (int32, engine.Command, 
 	return 0, nil, fmt.Errorf("unknown command %q", name)
 }
 
-// activities reads start=a,b; the input is what each of them gets.
+// activities parses start=(a,b). The input holds the variables of each activity.
 func activities(a *arguments) (out []engine.Activity) {
 	for _, id := range a.list("start") {
 		out = append(out, engine.Activity{ElementID: id, Variables: a.input})
@@ -291,7 +291,7 @@ func activities(a *arguments) (out []engine.Activity) {
 	return out
 }
 
-// modification reads start=a, end=b, move=a>b, in=scope, and beside; the input is what the started elements get as their own.
+// modification parses start=a, end=b, move=a>b, in=scope and beside. The input holds the variables of the activations.
 func (s *scenario) modification(key int64, a *arguments) *modification.ModifyInstance {
 	cmd := &modification.ModifyInstance{Key: key}
 	in, _ := s.key("", a.text("in"))

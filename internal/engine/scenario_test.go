@@ -16,13 +16,11 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// TestScenarios runs the files under testdata: each command is followed by what it answered and by everything that it caused, in order.
-// Keys are written as the id of what they name. `go test -rewrite` records the results anew; the difference is the change
-// of behaviour.
+// TestScenarios runs the files in testdata, in which each command is followed by its effects and response. Keys are
+// shown as labels. The flag -rewrite records the output again.
 //
-// After each command the invariants are checked, and at the end of a file (and at each `world`) everything that lives is cancelled
-// and nothing may be left. Each scenario also runs a second time with every step put off to a batch of its own, where
-// only the invariants are checked.
+// The invariants are checked after each command. At the end of a file and at each "cluster" command, all instances are
+// canceled and no state may remain.
 func TestScenarios(t *testing.T) {
 	files, err := filepath.Glob("testdata/*/*.txt")
 	if err != nil || len(files) == 0 {
@@ -42,8 +40,8 @@ func TestScenarios(t *testing.T) {
 	}
 }
 
-// TestScenariosPutOff runs the scenarios with a limit of one step for each batch.
-func TestScenariosPutOff(t *testing.T) {
+// TestScenariosOneStepAtATime runs the scenarios with one step per transaction and checks only the invariants.
+func TestScenariosOneStepAtATime(t *testing.T) {
 	files, err := filepath.Glob("testdata/*/*.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -68,7 +66,7 @@ func TestScenariosPutOff(t *testing.T) {
 
 // scenario is the state of one file's run.
 type scenario struct {
-	*world
+	*testCluster
 	stepLimit int
 	line      string
 	labels    map[int64]string
@@ -76,43 +74,43 @@ type scenario struct {
 	used      map[string]int
 	shown     map[entityID]string
 	events    []string
-	pending   []uint64 // requests that wait for an answer
+	pending   []uint64 // requests without a response yet
 }
 
 func (s *scenario) reset(partitions int32) {
-	s.world = newWorld(partitions)
+	s.testCluster = newTestCluster(partitions)
 	s.labels, s.keys, s.used, s.shown = map[int64]string{}, map[string]int64{}, map[string]int{}, map[entityID]string{}
 	s.events, s.pending = nil, nil
-	s.observed = s.see
+	s.onRecord = s.logRecord
 	if s.stepLimit > 0 {
-		for _, p := range s.parts {
-			p.e.Tuning().StepLimit = s.stepLimit
+		for _, p := range s.partitions {
+			p.engine.Tuning().StepLimit = s.stepLimit
 		}
 	}
 }
 
-// end cancels what lives and looks at what is left.
+// end cancels all instances and reports leftover state.
 func (s *scenario) end(t *testing.T) {
 	t.Helper()
-	left, err := s.clear()
+	left, err := s.cancelAll()
 	if err != nil {
 		t.Errorf("%s: at the end: %v", s.line, err)
 	}
 	for _, l := range left {
 		t.Errorf("%s: left behind: %s", s.line, nameKeys(l, s.labels))
 	}
-	s.complain(t)
+	s.reportViolations(t)
 }
 
-func (s *scenario) complain(t *testing.T) {
+func (s *scenario) reportViolations(t *testing.T) {
 	t.Helper()
-	for _, b := range s.broken {
+	for _, b := range s.violations {
 		t.Errorf("%s: %s", s.line, nameKeys(b, s.labels))
 	}
-	s.broken = nil
+	s.violations = nil
 }
 
-// label gives an entity a readable name: its id, with a number from the second of that id on.
+// label assigns a readable name to an entity: its id, with a suffix such as "/2" for later instances.
 func (s *scenario) label(key int64, id string) string {
 	if l, ok := s.labels[key]; ok {
 		return l
@@ -129,18 +127,18 @@ func (s *scenario) label(key int64, id string) string {
 // run executes one command of a file.
 func (s *scenario) run(t *testing.T, d *datadriven.TestData) string {
 	t.Helper()
-	if d.Cmd == "world" {
-		return s.world_(t, d)
+	if d.Cmd == "cluster" {
+		return s.replaceCluster(t, d)
 	}
 	response, err := s.command(d)
 	if err == nil {
-		err = s.settle()
+		err = s.runUntilIdle()
 	}
 	if err != nil {
 		t.Fatalf("%s: %v", d.Pos, err)
 	}
-	s.checkSettled()
-	s.complain(t)
+	s.checkIdleInvariants()
+	s.reportViolations(t)
 	var out strings.Builder
 	for _, e := range s.events {
 		out.WriteString(e + "\n")
@@ -153,7 +151,7 @@ func (s *scenario) run(t *testing.T, d *datadriven.TestData) string {
 	return nameKeys(out.String(), s.labels)
 }
 
-// flushPending writes the answers that have come to requests that waited.
+// flushPending writes the responses that have arrived for pending requests.
 func (s *scenario) flushPending(out *strings.Builder) {
 	var open []uint64
 	for _, id := range s.pending {
@@ -162,14 +160,14 @@ func (s *scenario) flushPending(out *strings.Builder) {
 			open = append(open, id)
 			continue
 		}
-		if text := s.answer(r); text != "" {
+		if text := s.formatReply(r); text != "" {
 			out.WriteString(text + "\n")
 		}
 	}
 	s.pending = open
 }
 
-func (s *scenario) world_(t *testing.T, d *datadriven.TestData) string {
+func (s *scenario) replaceCluster(t *testing.T, d *datadriven.TestData) string {
 	s.end(t)
 	partitions := 1
 	if d.HasArg("partitions") {
@@ -180,17 +178,16 @@ func (s *scenario) world_(t *testing.T, d *datadriven.TestData) string {
 	if d.HasArg("steps") {
 		limit := 0
 		d.ScanArgs(t, "steps", &limit)
-		for _, p := range s.parts {
-			p.e.Tuning().StepLimit = limit
+		for _, p := range s.partitions {
+			p.engine.Tuning().StepLimit = limit
 		}
 	}
 	return ""
 }
 
-// answer writes a reply.
-func (s *scenario) answer(r worldReply) string {
-	if r.refused != nil {
-		return "! " + oneLine(r.refused.Error())
+func (s *scenario) formatReply(r testReply) string {
+	if r.rejection != nil {
+		return "! " + oneLine(r.rejection.Error())
 	}
 	switch v := r.value.(type) {
 	case *engine.Created:
@@ -225,12 +222,12 @@ func (s *scenario) answer(r worldReply) string {
 		}
 		return "= " + string(v.Output)
 	case *deployment.Deployed:
-		return s.deployed(v)
+		return s.formatDeployed(v)
 	}
 	return ""
 }
 
-func (s *scenario) deployed(d *deployment.Deployed) string {
+func (s *scenario) formatDeployed(d *deployment.Deployed) string {
 	var out []string
 	add := func(key int64, id string, version int32) {
 		name := id + ":v" + strconv.Itoa(int(version))
@@ -255,8 +252,8 @@ func (s *scenario) deployed(d *deployment.Deployed) string {
 	return strings.Join(out, "\n")
 }
 
-// see writes down what a record tells, once.
-func (s *scenario) see(r record.Record) {
+// logRecord adds a record to the output unless its description is unchanged.
+func (s *scenario) logRecord(r record.Record) {
 	text := s.describe(r)
 	id := entityID{r.Kind(), r.RecordKey()}
 	if text == "" || s.shown[id] == text {
@@ -270,14 +267,14 @@ func (s *scenario) see(r record.Record) {
 	s.events = append(s.events, text)
 }
 
-var lifeWords = map[string]string{engine.StateActive: "activated", engine.StateCompleted: "completed", engine.StateTerminated: "terminated"}
+var lifecycleVerbs = map[string]string{engine.StateActive: "activated", engine.StateCompleted: "completed", engine.StateTerminated: "terminated"}
 
 func (s *scenario) describe(r record.Record) string {
 	switch r := r.(type) {
 	case *record.ProcessInstance:
-		return lifeWords[r.State] + " " + s.label(r.Key, r.Definition.ID)
+		return lifecycleVerbs[r.State] + " " + s.label(r.Key, r.Definition.ID)
 	case *record.ElementInstance:
-		return lifeWords[r.State] + " " + s.label(r.Key, r.ElementID)
+		return lifecycleVerbs[r.State] + " " + s.label(r.Key, r.ElementID)
 	case *record.Variable:
 		return fmt.Sprintf("variable %s.%s = %s", s.labels[r.ScopeKey], r.Name, r.Value)
 	case *record.Incident:
@@ -316,7 +313,8 @@ func (s *scenario) describeJob(r *record.Job) string {
 		text += fmt.Sprintf(" priority=%d", r.Priority)
 	}
 	for _, h := range r.Headers {
-		if r.JobKind != engine.KindTaskJob || !strings.HasPrefix(h.Name, engine.TaskHeaderPrefix) { // who activates a listener's job sees them
+		// task headers are shown on activation only
+		if r.JobKind != engine.KindTaskJob || !strings.HasPrefix(h.Name, engine.TaskHeaderPrefix) {
 			text += fmt.Sprintf(" %s=%s", h.Name, h.Value)
 		}
 	}
@@ -340,34 +338,34 @@ func (s *scenario) describeTask(r *record.UserTask) string {
 	return text
 }
 
-// dump writes what lives: the tree of element instances with what they wait for.
+// dump formats the tree of active element instances and their wait states.
 func (s *scenario) dump() string {
 	var out strings.Builder
-	for _, p := range s.parts {
-		pic := takePicture(p)
-		tx := p.e.Begin(p.tx(), s.now)
+	for _, p := range s.partitions {
+		snap := takeSnapshot(p)
+		tx := p.engine.Begin(p.state(), s.now)
 		var write func(key int64, depth int)
 		write = func(key int64, depth int) {
 			n := tx.Instances.Node(key)
 			fmt.Fprintf(&out, "%s%s %s", strings.Repeat("  ", depth), s.labels[key], n.Instance.Stage)
-			s.dumpWaits(&out, n, pic)
-			p.tx().EachVariable(key, func(name string, v *state.Variable) bool {
+			s.dumpWaits(&out, n, snap)
+			p.state().EachVariable(key, func(name string, v *state.Variable) bool {
 				fmt.Fprintf(&out, " %s=%s", name, v.Value)
 				return true
 			})
 			out.WriteByte('\n')
-			for _, child := range p.tx().Children(key) {
+			for _, child := range p.state().Children(key) {
 				write(child, depth+1)
 			}
 			if n.Instance.Called != 0 {
 				write(n.Instance.Called, depth+1)
 			}
 		}
-		p.tx().Inspect(func(e state.Entry) {
+		p.state().Inspect(func(e state.Entry) {
 			switch v := e.Value.(type) {
 			case *state.Process:
 				if v.Parent == 0 {
-					if len(s.parts) > 1 {
+					if len(s.partitions) > 1 {
 						fmt.Fprintf(&out, "partition %d: ", p.number)
 					}
 					write(v.Key, 0)
@@ -380,7 +378,7 @@ func (s *scenario) dump() string {
 	return strings.TrimSuffix(out.String(), "\n")
 }
 
-func (s *scenario) dumpWaits(out *strings.Builder, n *engine.Node, pic *picture) {
+func (s *scenario) dumpWaits(out *strings.Builder, n *engine.Node, snap *stateSnapshot) {
 	i := n.Instance
 	if engine.IsScope(n.Element) {
 		fmt.Fprintf(out, " tokens=%d", i.Tokens)
@@ -388,27 +386,27 @@ func (s *scenario) dumpWaits(out *strings.Builder, n *engine.Node, pic *picture)
 	if i.Incidents > 0 {
 		fmt.Fprintf(out, " incidents=%d", i.Incidents)
 	}
-	if j := pic.jobs[i.Job]; j != nil {
+	if j := snap.jobs[i.Job]; j != nil {
 		fmt.Fprintf(out, " job=%s", j.State)
 		if j.Activated {
 			fmt.Fprintf(out, ",activated")
 		}
 	}
-	if t := pic.tasks[i.UserTask]; t != nil {
+	if t := snap.tasks[i.UserTask]; t != nil {
 		fmt.Fprintf(out, " task=%s", t.State)
 	}
 	for _, el := range n.Model.Process.Elements {
-		for _, t := range pic.timers {
+		for _, t := range snap.timers {
 			if t.Instance == i.Key && t.Element == int32(el.Index) {
 				fmt.Fprintf(out, " timer(%s in %s)", el.ID, time.Duration(t.DueAt-s.now)*time.Millisecond)
 			}
 		}
-		for _, sub := range pic.subs {
+		for _, sub := range snap.subs {
 			if sub.Instance == i.Key && sub.Element == int32(el.Index) {
 				fmt.Fprintf(out, " message(%s '%s' '%s')", el.ID, sub.Name, sub.CorrelationKey)
 			}
 		}
-		for _, sub := range pic.signals {
+		for _, sub := range snap.signals {
 			if sub.Instance == i.Key && sub.Element == int32(el.Index) {
 				fmt.Fprintf(out, " signal(%s '%s')", el.ID, sub.Name)
 			}

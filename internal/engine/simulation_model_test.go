@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// modelMaker writes random processes in the language of the tests. They are put together from blocks that have one way in and one
-// way out, so that each can end; what happens inside is up to the workload.
-type modelMaker struct {
+// modelGenerator writes random processes in the model language. It composes blocks with one entry and one exit, so that
+// every process can complete.
+type modelGenerator struct {
 	r     *rand.Rand
 	lines []string
 	ids   int
@@ -18,7 +18,7 @@ type modelMaker struct {
 
 // randomModels writes processes that call only those before them.
 func randomModels(r *rand.Rand) (text string, processes []string) {
-	m := &modelMaker{r: r}
+	m := &modelGenerator{r: r}
 	for i := 0; i < 1+r.IntN(3); i++ {
 		name := fmt.Sprintf("c%d", i)
 		m.lines = append(m.lines, "process "+name)
@@ -30,19 +30,19 @@ func randomModels(r *rand.Rand) (text string, processes []string) {
 	return strings.Join(m.lines, "\n"), processes
 }
 
-func (m *modelMaker) id(prefix string) string {
+func (m *modelGenerator) id(prefix string) string {
 	m.ids++
 	return fmt.Sprintf("%s%d", prefix, m.ids)
 }
 
-func (m *modelMaker) pick(options ...string) string { return options[m.r.IntN(len(options))] }
+func (m *modelGenerator) pick(options ...string) string { return options[m.r.IntN(len(options))] }
 
-func (m *modelMaker) line(format string, args ...any) {
+func (m *modelGenerator) line(format string, args ...any) {
 	m.lines = append(m.lines, fmt.Sprintf(format, args...))
 }
 
-// starts writes the start events of a process and returns the id behind which it goes on.
-func (m *modelMaker) starts(process string) string {
+// starts writes the start events of a process and returns the id of the element to continue from.
+func (m *modelGenerator) starts(process string) string {
 	first := m.id("s")
 	m.line("start %s", first)
 	if m.r.IntN(3) == 0 {
@@ -64,14 +64,14 @@ func (m *modelMaker) starts(process string) string {
 	return first
 }
 
-func (m *modelMaker) message() string { return fmt.Sprintf("m%d", m.r.IntN(3)) }
+func (m *modelGenerator) message() string { return fmt.Sprintf("m%d", m.r.IntN(3)) }
 
-func (m *modelMaker) correlation() string {
+func (m *modelGenerator) correlation() string {
 	return m.pick(`key="=\"k0\""`, `key="=\"k1\""`, `key="=\"k2\""`, `key="=k"`)
 }
 
 // sequence writes blocks between an element and an end.
-func (m *modelMaker) sequence(from, end string) {
+func (m *modelGenerator) sequence(from, end string) {
 	m.depth++
 	for i := 0; i < 1+m.r.IntN(3); i++ {
 		from = m.block(from)
@@ -80,8 +80,8 @@ func (m *modelMaker) sequence(from, end string) {
 	m.line("%s -> %s", from, end)
 }
 
-// block writes something behind an element and returns the id behind which it goes on.
-func (m *modelMaker) block(from string) string {
+// block writes a random block after an element and returns the id of its exit.
+func (m *modelGenerator) block(from string) string {
 	n := 14
 	if m.depth >= 4 {
 		n = 6
@@ -103,7 +103,7 @@ func (m *modelMaker) block(from string) string {
 	case 7, 8:
 		return m.fork(from)
 	case 9:
-		return m.wait(from)
+		return m.eventGateway(from)
 	case 10:
 		return m.inclusive(from)
 	}
@@ -112,10 +112,10 @@ func (m *modelMaker) block(from string) string {
 
 var mappings = []string{"", "", ` in.l="=k"`, ` in.l="=assert(v, v != null)"`, ` out.o="=v"`, ` in.l=1 out.o="=l" out.d.e="=v"`, ` out.o="=assert(v, v != null)"`}
 
-func (m *modelMaker) mapping() string { return m.pick(mappings...) }
+func (m *modelGenerator) mapping() string { return m.pick(mappings...) }
 
 // adhoc writes an ad-hoc sub-process of three activities.
-func (m *modelMaker) adhoc(from string) string {
+func (m *modelGenerator) adhoc(from string) string {
 	h, a, b, c := m.id("h"), m.id("a"), m.id("a"), m.id("u")
 	how := m.pick("", fmt.Sprintf(`active="=[\"%s\", \"%s\"]"`, a, c), fmt.Sprintf(`active="=[\"%s\"]" done="=v > 1"`, b), `type=work0 gather=out result="=v"`,
 		fmt.Sprintf(`active="=[\"%s\", \"%s\", \"%s\"]" done="=again" keep gather=out result="=v"`, a, b, c))
@@ -136,7 +136,7 @@ func (m *modelMaker) adhoc(from string) string {
 }
 
 // repeat makes one in five activities a multi-instance, and gives one in eight listeners.
-func (m *modelMaker) repeat() string {
+func (m *modelGenerator) repeat() string {
 	if m.r.IntN(8) == 0 {
 		return m.pick(" on.start=work0", " on.end=work1", " on.start=work0,work1 on.end=work0", ` on.end="=x"`)
 	}
@@ -147,7 +147,7 @@ func (m *modelMaker) repeat() string {
 		m.pick("", " sequential") + m.pick("", "", ` until="=numberOfCompletedInstances = 1"`, ` until="=again"`)
 }
 
-func (m *modelMaker) activity(from string) string {
+func (m *modelGenerator) activity(from string) string {
 	id := m.id("a")
 	switch m.r.IntN(7) {
 	case 0, 1, 2:
@@ -169,8 +169,8 @@ func (m *modelMaker) activity(from string) string {
 	return id
 }
 
-// boundaries attaches events to an activity; their paths end by themselves.
-func (m *modelMaker) boundaries(id string) {
+// boundaries attaches random boundary events to an activity, each with its own end event.
+func (m *modelGenerator) boundaries(id string) {
 	all, message, used := false, false, map[string]bool{}
 	for m.r.IntN(3) == 0 {
 		b, more := m.id("b"), m.pick("", " non-interrupting")
@@ -190,7 +190,7 @@ func (m *modelMaker) boundaries(id string) {
 		case 5:
 			event = fmt.Sprintf("signal=sig%d%s", m.r.IntN(2), more)
 		case 6:
-			if id[0] != 'u' { // only what contains others can be escalated from
+			if id[0] != 'u' { // only sub-processes can have escalation boundary events
 				continue
 			}
 			event = fmt.Sprintf("escalation=up%d%s", m.r.IntN(2), more)
@@ -223,8 +223,8 @@ func (m *modelMaker) boundaries(id string) {
 	}
 }
 
-// tail is a short path to an end.
-func (m *modelMaker) tail() string {
+// tail returns a short path to an end event.
+func (m *modelGenerator) tail() string {
 	end := "end " + m.id("end") + m.pick("", "", "", " terminate", " error=E0")
 	if m.r.IntN(2) == 0 {
 		return fmt.Sprintf("service %s type=work0 -> %s", m.id("a"), end)
@@ -232,7 +232,7 @@ func (m *modelMaker) tail() string {
 	return end
 }
 
-func (m *modelMaker) event(from string) string {
+func (m *modelGenerator) event(from string) string {
 	id := m.id("e")
 	if m.r.IntN(2) == 0 {
 		m.line("%s -> catch %s timer=PT%dS%s", from, id, m.r.IntN(50), m.pick("", ` out.o="=1"`))
@@ -244,7 +244,7 @@ func (m *modelMaker) event(from string) string {
 	return id
 }
 
-func (m *modelMaker) simple(from string) string {
+func (m *modelGenerator) simple(from string) string {
 	id := m.id("t")
 	switch m.r.IntN(8) {
 	case 7:
@@ -268,7 +268,7 @@ func (m *modelMaker) simple(from string) string {
 	return id
 }
 
-func (m *modelMaker) loop(from string) string {
+func (m *modelGenerator) loop(from string) string {
 	merge, work, gate := m.id("merge"), m.id("a"), m.id("g")
 	m.line("%s -> exclusive %s -> service %s type=work1 -> exclusive %s", from, merge, work, gate)
 	m.line("%s -> [=again = true] %s", gate, merge)
@@ -278,7 +278,7 @@ func (m *modelMaker) loop(from string) string {
 	return after
 }
 
-func (m *modelMaker) choice(from string) string {
+func (m *modelGenerator) choice(from string) string {
 	gate, merge := m.id("g"), m.id("merge")
 	m.line("%s -> exclusive %s", from, gate)
 	m.line("exclusive %s", merge)
@@ -295,7 +295,7 @@ func (m *modelMaker) choice(from string) string {
 	return merge
 }
 
-func (m *modelMaker) fork(from string) string {
+func (m *modelGenerator) fork(from string) string {
 	gate, join := m.id("f"), m.id("j")
 	m.line("%s -> parallel %s", from, gate)
 	m.line("parallel %s", join)
@@ -311,7 +311,7 @@ func (m *modelMaker) fork(from string) string {
 	return join
 }
 
-func (m *modelMaker) subprocess(from string) string {
+func (m *modelGenerator) subprocess(from string) string {
 	id, start := m.id("u"), m.id("s")
 	m.line("%s -> sub %s%s%s {", from, id, m.mapping(), m.repeat())
 	m.line("start %s", start)
@@ -323,7 +323,7 @@ func (m *modelMaker) subprocess(from string) string {
 }
 
 // eventSubprocesses adds event sub-processes to the scope that is being written.
-func (m *modelMaker) eventSubprocesses() {
+func (m *modelGenerator) eventSubprocesses() {
 	m.depth++
 	defer func() { m.depth-- }()
 	messages := map[string]bool{}
@@ -334,7 +334,7 @@ func (m *modelMaker) eventSubprocesses() {
 		case 0:
 			event = fmt.Sprintf("timer=PT%dS", 1+m.r.IntN(40))
 		case 1:
-			name := "e" + m.message() // thrown by nobody inside
+			name := "e" + m.message() // no element throws this message
 			if messages[name] {
 				continue
 			}
@@ -351,7 +351,7 @@ func (m *modelMaker) eventSubprocesses() {
 			continue
 		}
 		messages[event] = true
-		if event[0] != 'e' { // what is thrown inside it must not start it again and again
+		if event[0] != 'e' { // errors and escalations interrupt, to avoid an endless loop
 			event += m.pick("", " non-interrupting")
 		}
 		m.line("eventsub %s {", id)
@@ -361,15 +361,15 @@ func (m *modelMaker) eventSubprocesses() {
 	}
 }
 
-// wait writes an event-based gateway.
-func (m *modelMaker) wait(from string) string {
+// eventGateway writes an event-based gateway.
+func (m *modelGenerator) eventGateway(from string) string {
 	gate, merge, a, b := m.id("eg"), m.id("merge"), m.id("e"), m.id("e")
 	m.line("%s -> eventgate %s -> catch %s message=%s %s -> exclusive %s", from, gate, a, m.message(), m.correlation(), merge)
 	m.line("%s -> catch %s %s -> %s", gate, b, m.pick("timer=PT9S", "signal=sig0", "timer=PT0S"), merge)
 	return merge
 }
 
-func (m *modelMaker) inclusive(from string) string {
+func (m *modelGenerator) inclusive(from string) string {
 	gate, join := m.id("ig"), m.id("ij")
 	m.line("%s -> inclusive %s", from, gate)
 	m.line("inclusive %s", join)

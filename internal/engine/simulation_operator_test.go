@@ -17,8 +17,8 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// operate does what operators do: to many instances at once, to all user tasks, to what all partitions hold.
-func (s *simulation) operate() engine.Command {
+// operatorCommand returns a command for batch operations, global listeners, cluster variables or conditional starts.
+func (s *simulation) operatorCommand() engine.Command {
 	switch s.r.IntN(9) {
 	case 0, 8:
 		l := globaltables.NewGlobalListener(fmt.Sprintf("l%d", s.r.IntN(2)), fmt.Sprintf("work%d", s.r.IntN(2)), []string{[]string{engine.AllEvents, "creating", "assigning", "updating", "completing", "canceling"}[s.r.IntN(6)]})
@@ -35,40 +35,40 @@ func (s *simulation) operate() engine.Command {
 			return []engine.Command{&batchop.Suspend{Key: key}, &batchop.Resume{Key: key}, &batchop.Cancel{Key: key}}[s.r.IntN(3)]
 		}
 	}
-	return s.batch()
+	return s.batchOperation()
 }
 
-// batch makes a batch operation and returns the command that gives it things to work on, all over the cluster.
-func (s *simulation) batch() engine.Command {
+// batchOperation creates a batch operation and returns the command that adds its items or abandons it.
+func (s *simulation) batchOperation() engine.Command {
 	c := &batchop.Create{Type: []string{record.BatchCancel, record.BatchResolve, record.BatchMigrate, record.BatchModify, record.BatchDelete}[s.r.IntN(5)]}
 	add := &batchop.AddItems{}
-	for _, p := range s.w.parts {
-		pic := takePicture(p)
-		for _, key := range sortedKeys(pic.processes) {
+	for _, p := range s.cluster.partitions {
+		snap := takeSnapshot(p)
+		for _, key := range sortedKeys(snap.processes) {
 			if s.r.IntN(2) == 0 {
 				continue
 			}
 			switch c.Type {
 			case record.BatchMigrate:
-				if m := s.migrate(pic, key); c.Target == 0 {
+				if m := s.migrate(snap, key); c.Target == 0 {
 					c.Target, c.Mappings = m.Target, m.Mapping
 				}
 			case record.BatchModify:
-				c.Mappings = append(c.Mappings[:0], migration.Mapping{From: s.element(pic, key), To: s.element(pic, key)})
+				c.Mappings = append(c.Mappings[:0], migration.Mapping{From: s.element(snap, key), To: s.element(snap, key)})
 			}
-			add.Items = append(add.Items, batchop.Item{Key: key, ProcessInstance: key, DefinitionID: pic.processes[key].ProcessID})
+			add.Items = append(add.Items, batchop.Item{Key: key, ProcessInstance: key, DefinitionID: snap.processes[key].ProcessID})
 		}
 		if c.Type == record.BatchResolve {
 			add.Items = nil
-			for _, key := range sortedKeys(pic.incidents) {
-				add.Items = append(add.Items, batchop.Item{Key: key, ProcessInstance: pic.incidents[key].ProcessInstance})
+			for _, key := range sortedKeys(snap.incidents) {
+				add.Items = append(add.Items, batchop.Item{Key: key, ProcessInstance: snap.incidents[key].ProcessInstance})
 			}
 		}
 	}
 	if c.Type == record.BatchMigrate && len(c.Mappings) == 0 {
 		c.Mappings = []migration.Mapping{{From: "missing", To: "missing"}} // an empty plan is rejected
 	}
-	key, ok := s.w.replies[s.send(1, c)[0]].value.(int64)
+	key, ok := s.cluster.replies[s.send(1, c)[0]].value.(int64)
 	if !ok {
 		s.failf("no batch operation: %+v", c)
 	}
@@ -79,13 +79,13 @@ func (s *simulation) batch() engine.Command {
 	switch s.r.IntN(10) {
 	case 0:
 		return &batchop.Abandon{Key: key}
-	case 1: // nobody says that these were all
+	case 1: // the item search never finishes
 		add.Cursor = []byte("more")
 	}
 	return add
 }
 
-// taskCommand is what people do to a user task.
+// taskCommand returns a random command for a user task.
 func (s *simulation) taskCommand(key int64) engine.Command {
 	switch s.r.IntN(6) {
 	case 0:
@@ -99,10 +99,10 @@ func (s *simulation) taskCommand(key int64) engine.Command {
 	return &engine.CompleteTask{Key: key, Variables: s.vars()}
 }
 
-// ended are some process instances of a partition that have ended.
-func (s *simulation) ended(partition int32) (keys []int64) {
-	for _, id := range s.w.order {
-		i, ok := s.w.readModel[id].(*record.ProcessInstance)
+// endedInstances returns a random subset of a partition's ended process instances.
+func (s *simulation) endedInstances(partition int32) (keys []int64) {
+	for _, id := range s.cluster.order {
+		i, ok := s.cluster.readModel[id].(*record.ProcessInstance)
 		if ok && engine.PartitionOf(i.Key) == partition && i.State != engine.StateActive && s.r.IntN(3) == 0 {
 			keys = append(keys, i.Key)
 		}
@@ -110,33 +110,33 @@ func (s *simulation) ended(partition int32) (keys []int64) {
 	return keys
 }
 
-// element names an element of an instance's process, mostly.
-func (s *simulation) element(pic *picture, instance int64) string {
-	i := pic.instances[instance]
+// element returns a random element id, usually one from the instance's process.
+func (s *simulation) element(snap *stateSnapshot, instance int64) string {
+	i := snap.instances[instance]
 	if i == nil || s.r.IntN(8) == 0 {
 		return fmt.Sprintf("a%d", 1+s.r.IntN(25))
 	}
-	e := s.w.part(engine.PartitionOf(instance))
-	elements := e.e.Begin(e.tx(), s.w.now).Definitions.Model(i.Definition).Process.Elements
+	e := s.cluster.partition(engine.PartitionOf(instance))
+	elements := e.engine.Begin(e.state(), s.cluster.now).Definitions.Model(i.Definition).Process.Elements
 	return elements[s.r.IntN(len(elements))].ID
 }
 
-// elementOf is the element of an instance; nil when it has ended since it was seen.
+// elementOf returns the element of an instance, or nil if it has ended.
 func (s *simulation) elementOf(key int64) *bpmn.Element {
-	e := s.w.part(engine.PartitionOf(key))
-	if n := e.e.Begin(e.tx(), s.w.now).Instances.Node(key); n != nil {
+	e := s.cluster.partition(engine.PartitionOf(key))
+	if n := e.engine.Begin(e.state(), s.cluster.now).Instances.Node(key); n != nil {
 		return n.Element
 	}
 	return nil
 }
 
-// modify starts, ends or moves elements.
-func (s *simulation) modify(pic *picture, key int64) *modification.ModifyInstance {
+// modify returns a random modification.
+func (s *simulation) modify(snap *stateSnapshot, key int64) *modification.ModifyInstance {
 	c := &modification.ModifyInstance{Key: key}
-	id := func() string { return s.element(pic, key) }
+	id := func() string { return s.element(snap, key) }
 	live := id()
-	for _, k := range sortedKeys(pic.instances) {
-		if i := pic.instances[k]; i.Process == key && i.Scope != 0 && s.r.IntN(2) == 0 {
+	for _, k := range sortedKeys(snap.instances) {
+		if i := snap.instances[k]; i.Process == key && i.Scope != 0 && s.r.IntN(2) == 0 {
 			if el := s.elementOf(k); el != nil {
 				live = el.ID
 			}
@@ -153,10 +153,10 @@ func (s *simulation) modify(pic *picture, key int64) *modification.ModifyInstanc
 	return c
 }
 
-// activate starts activities in an ad-hoc sub-process, where there is one.
-func (s *simulation) activate(pic *picture) *engine.ActivateActivities {
+// activate returns a command that activates elements of a random ad-hoc sub-process.
+func (s *simulation) activate(snap *stateSnapshot) *engine.ActivateActivities {
 	c := &engine.ActivateActivities{Activities: s.activities(), CancelRemaining: s.r.IntN(3) == 0}
-	for _, key := range sortedKeys(pic.instances) {
+	for _, key := range sortedKeys(snap.instances) {
 		if el := s.elementOf(key); el != nil && el.AdHoc != nil && (c.AdHoc == 0 || s.r.IntN(2) == 0) {
 			c.AdHoc = key
 			if s.r.IntN(4) > 0 {
@@ -167,11 +167,11 @@ func (s *simulation) activate(pic *picture) *engine.ActivateActivities {
 	return c
 }
 
-// checkBatches wants every batch operation to have ended, and to have counted each of its items once.
-func (s *simulation) checkBatches() {
-	for _, r := range s.w.readModel {
+// checkBatchOperations checks that every batch operation has ended and counted each item once.
+func (s *simulation) checkBatchOperations() {
+	for _, r := range s.cluster.readModel {
 		if o, ok := r.(*record.BatchOperation); ok && (o.EndedAt == 0 || o.State == "COMPLETED" && o.Total != o.Completed+o.Failed) {
-			s.failf("batch operation %+v has not ended well", o)
+			s.failf("batch operation %+v has not ended or has wrong counts", o)
 		}
 		if i, ok := r.(*record.BatchItem); ok && i.State == record.BatchActive {
 			s.failf("item %+v of a batch operation has not ended", i)
@@ -179,56 +179,57 @@ func (s *simulation) checkBatches() {
 	}
 }
 
-// disturbed makes one in five simulations hostile: there are instances that go round for ever and others that are wide, and in half of these
-// simulations the engine panics at one kind of step of every third instance.
-func (s *simulation) disturbed() {
+// maybeAddNoise adds the noisy processes to one in five simulations. In half of those, every third instance panics at
+// one kind of step.
+func (s *simulation) maybeAddNoise() {
 	if s.r.IntN(5) > 0 {
 		return
 	}
-	s.model += hostileModels
+	s.model += noisyModels
 	s.processes = append(s.processes, "round", "wide", "long")
 	at := []engine.Op{engine.OpActivate, engine.OpTakeFlow, engine.OpComplete, engine.OpStartItems, engine.OpEvent}[s.r.IntN(5)]
 	fails := s.r.IntN(2) == 0
-	for _, p := range s.w.parts {
-		p.e.Tuning().MaxHops = 60
+	for _, p := range s.cluster.partitions {
+		p.engine.Tuning().MaxHops = 60
 		if fails {
-			p.e.Tuning().BeforeStep = func(s engine.Step) {
+			p.engine.Tuning().BeforeStep = func(s engine.Step) {
 				if s.Op == at && s.Root%3 == 0 {
-					panic("a defect")
+					panic("injected panic")
 				}
 			}
 		}
 	}
 }
 
-// reached is what simulations did, over all of them: commands that were accepted, elements that were entered, incidents that were raised.
-type reached map[string]int
+// coverage counts the accepted commands and activated element types of all simulations.
+type coverage map[string]int
 
-func (s *simulation) count(command string) { s.reached[command[strings.IndexByte(command, '.')+1:]]++ }
+func (s *simulation) count(command string) { s.coverage[command[strings.IndexByte(command, '.')+1:]]++ }
 
-// elsewhere are operations that simulations leave to other tests: those of people, of decisions, and of clocks.
-var elsewhere = regexp.MustCompile(`^(CreateAdmin|Change(User|Body|Membership|MappingRule|Authorization)|.*Decision.*|PinClock|ResetClock)$`)
+// notSimulated matches the identity, decision and clock commands, which other tests cover.
+var notSimulated = regexp.MustCompile(`^(CreateAdmin|Change(User|Body|Membership|MappingRule|Authorization)|.*Decision.*|PinClock|ResetClock)$`)
 
-// complete tells which operations of the API and which elements no simulation reached.
-func (r reached) complete(t *testing.T) {
+// checkComplete reports API commands and element types that no simulation has covered.
+func (r coverage) checkComplete(t *testing.T) {
 	for _, commandType := range commands.Types() {
 		name, cmd := commandType.Elem().Name(), reflect.New(commandType.Elem()).Interface().(engine.Command)
 		if c, ok := cmd.(*batchop.Create); ok {
 			c.Type = record.BatchCancel // its operation depends on the type
 		}
-		if r[name] == 0 && commands.TraitsOf(cmd).Operation != "" && !elsewhere.MatchString(name) {
-			t.Errorf("no simulation has done %s", name)
+		if r[name] == 0 && commands.TraitsOf(cmd).Operation != "" && !notSimulated.MatchString(name) {
+			t.Errorf("no simulation has executed %s", name)
 		}
 	}
 	for i := range 256 {
 		at := bpmn.ElementType(i)
-		if engine.SupportsType(i) && r[at.String()] == 0 && at != engine.UnreadableType && at != bpmn.ProcessType { // processes are told as instances of their own
+		// process instances have their own record kind
+		if engine.SupportsType(i) && r[at.String()] == 0 && at != engine.UnreadableType && at != bpmn.ProcessType {
 			t.Errorf("no simulation has entered an element of type %s", at)
 		}
 	}
 }
 
-// rename gives the activities of a model other ids, or their old ones back, so that a migration has something to map.
+// activityID matches the ids that alternate between versions, so that migrations have elements to map.
 var activityID = regexp.MustCompile(`\b(a\d+)\b`)
 
 func (s *simulation) renamed(text string) string {
@@ -238,7 +239,7 @@ func (s *simulation) renamed(text string) string {
 	return activityID.ReplaceAllString(text, "${1}v")
 }
 
-// counterpart finds the element of another version that took an element's place.
+// counterpart returns the id that an element has in the version p.
 func counterpart(p *bpmn.Process, id string) string {
 	for _, other := range []string{id, id + "v", strings.TrimSuffix(id, "v")} {
 		if p.ByID(other) != nil {

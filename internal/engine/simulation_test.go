@@ -26,22 +26,21 @@ var (
 	simulationTime = flag.Duration("simulate", 0, "how long to simulate; also TUTTI_SIMULATE")
 )
 
-// TestSimulation runs random processes under a random workload with random faults, each from one seed: a cluster of one to three
-// partitions, letters late and doubled, batches of any size, work put off after any number of steps, migrations at once or piece by piece, clocks that jump, workers
-// that fail, throw, deny, time out, callers that cancel, modify and migrate, one by one and by batch operations, and neighbours that go
-// round for ever or make the engine panic. The invariants hold after each batch, everything that was asked is answered once, the read model
-// agrees with the state, and in the end nothing is left.
+// TestSimulation runs random processes with a random workload and random faults, all derived from a seed. It varies the
+// number of partitions, step limits and chunk sizes; delays and duplicates inter-partition messages; and injects panics
+// and endless loops. The invariants must hold, every request must get exactly one response, the read model must match
+// the state, and no state may remain at the end.
 //
-//	go test ./internal/engine -run Simulation -seed 42      one seed again
-//	go test ./internal/engine -run Simulation -simulate 1h  many
+//	go test ./internal/engine -run Simulation -seed 42        replay one seed
+//	go test ./internal/engine -run Simulation -simulate 1h    try new seeds
 func TestSimulation(t *testing.T) {
 	if *simulationSeed != 0 {
 		s := newSimulation(*simulationSeed)
 		t.Logf("seed %d\n%s", s.seed, s.model)
-		s.w.observed = func(r record.Record) { t.Logf("%T %+v", r, r) }
+		s.cluster.onRecord = func(r record.Record) { t.Logf("%T %+v", r, r) }
 		s.log = t.Logf
 		s.run()
-		for _, b := range s.w.broken {
+		for _, b := range s.cluster.violations {
 			t.Error(b)
 		}
 		return
@@ -55,38 +54,38 @@ func TestSimulation(t *testing.T) {
 	} else if d, err := time.ParseDuration(os.Getenv("TUTTI_SIMULATE")); err == nil {
 		length = d
 	}
-	first, most := uint64(1), 400 // the same ones each time, so that a failure is the change's
+	first, most := uint64(1), 400 // fixed seeds keep regular runs reproducible
 	if length > time.Minute {
-		first, most = uint64(time.Now().UnixNano()), 1<<62 // a long run looks at new ones
+		first, most = uint64(time.Now().UnixNano()), 1<<62 // long runs try new seeds
 	}
-	runs, commands, begin, did := 0, 0, time.Now(), reached{}
+	runs, commands, begin, covered := 0, 0, time.Now(), coverage{}
 	for seed := first; time.Since(begin) < length && runs < most; seed++ {
 		s := newSimulation(seed)
-		s.reached = did
+		s.coverage = covered
 		s.run()
 		runs++
-		commands += int(s.w.lastID)
-		if len(s.w.broken) > 0 {
-			t.Errorf("seed %d: %s", seed, strings.Join(s.w.broken[:min(5, len(s.w.broken))], "\n  "))
+		commands += int(s.cluster.lastID)
+		if len(s.cluster.violations) > 0 {
+			t.Errorf("seed %d: %s", seed, strings.Join(s.cluster.violations[:min(5, len(s.cluster.violations))], "\n  "))
 			if runs > 1 && t.Failed() && seed-first > 200 {
 				break
 			}
 		}
 	}
-	t.Logf("%d simulations, %d commands; accepted and reached: %v", runs, commands, did)
+	t.Logf("%d simulations, %d commands; accepted and reached: %v", runs, commands, covered)
 	if runs >= 300 {
-		did.complete(t)
+		covered.checkComplete(t)
 	}
 }
 
-// TestSimulationIsDeterministic runs seeds twice and wants the same state, byte for byte, and the same records.
+// TestSimulationIsDeterministic runs each seed twice and compares the records byte for byte.
 func TestSimulationIsDeterministic(t *testing.T) {
 	for seed := uint64(1); seed <= 10; seed++ {
 		var sums [2]string
 		for i := range sums {
 			s := newSimulation(seed)
 			hash := sha256.New()
-			s.w.observed = func(r record.Record) { hash.Write(codec.Encode(r)) }
+			s.cluster.onRecord = func(r record.Record) { hash.Write(codec.Encode(r)) }
 			s.run()
 			sums[i] = fmt.Sprintf("%x", hash.Sum(nil))
 		}
@@ -97,39 +96,39 @@ func TestSimulationIsDeterministic(t *testing.T) {
 }
 
 type simulation struct {
-	seed      uint64
-	r         *rand.Rand
-	w         *world
-	model     string
-	processes []string
-	asked     map[uint64]string // what has to be answered
-	version   int
-	batches   []int64 // batch operations
-	restless  bool    // operators never stop changing what runs
-	reached   reached
-	log       func(string, ...any)
+	seed            uint64
+	r               *rand.Rand
+	cluster         *testCluster
+	model           string
+	processes       []string
+	pending         map[uint64]string // requests that still need a response
+	version         int
+	batches         []int64 // batch operations
+	isOperatorHeavy bool    // operator commands are more frequent
+	coverage        coverage
+	log             func(string, ...any)
 }
 
 func newSimulation(seed uint64) *simulation {
 	r := rand.New(rand.NewPCG(seed, 7))
-	s := &simulation{seed: seed, r: r, w: newWorld(1 + int32(r.IntN(3))), asked: map[uint64]string{}, reached: reached{}}
-	s.w.lazy = true
+	s := &simulation{seed: seed, r: r, cluster: newTestCluster(1 + int32(r.IntN(3))), pending: map[uint64]string{}, coverage: coverage{}}
+	s.cluster.skipChecks = true
 	if r.IntN(2) == 0 {
-		s.w.shuffle = rand.New(rand.NewPCG(seed, 8))
+		s.cluster.shuffle = rand.New(rand.NewPCG(seed, 8))
 	}
-	s.w.duplicate = r.IntN(3) == 0
+	s.cluster.duplicate = r.IntN(3) == 0
 	limit := []int{1, 2, 5, 20, engine.MaxCommandSteps}[r.IntN(5)]
-	for _, p := range s.w.parts {
-		p.e.Tuning().StepLimit, p.e.Tuning().InlineLimit, p.e.Tuning().ScanChunk = limit, []int{1, 3, engine.MaxInlineInstances}[seed%3], []int{1, 2, engine.MaxChunk}[seed/3%3]
+	for _, p := range s.cluster.partitions {
+		p.engine.Tuning().StepLimit, p.engine.Tuning().InlineLimit, p.engine.Tuning().ScanChunk = limit, []int{1, 3, engine.MaxInlineInstances}[seed%3], []int{1, 2, engine.MaxChunk}[seed/3%3]
 	}
 	s.model, s.processes = randomModels(r)
-	s.disturbed()
-	s.restless = r.IntN(3) == 0
+	s.maybeAddNoise()
+	s.isOperatorHeavy = r.IntN(3) == 0
 	return s
 }
 
 func (s *simulation) failf(format string, args ...any) {
-	s.w.broken = append(s.w.broken, fmt.Sprintf(format, args...))
+	s.cluster.violations = append(s.cluster.violations, fmt.Sprintf(format, args...))
 }
 
 func (s *simulation) run() {
@@ -142,19 +141,19 @@ func (s *simulation) run() {
 		}
 	}()
 	s.deploy()
-	for i := 0; i < 60 && len(s.w.broken) == 0; i++ {
+	for i := 0; i < 60 && len(s.cluster.violations) == 0; i++ {
 		s.step()
 		if s.r.IntN(10) == 0 {
-			s.rest()
+			s.checkWhenIdle()
 		}
 	}
 	s.finish()
 }
 
-// deploy makes the model, or a changed one, known.
+// deploy deploys the next version of the model.
 func (s *simulation) deploy() {
 	text := s.renamed(s.model)
-	if s.version > 0 { // a line that changes nothing but the file
+	if s.version > 0 { // change the file, to force a new version
 		text += fmt.Sprintf("\nprocess extra%d\nstart extra%ds -> end extra%de", s.version, s.version, s.version)
 	}
 	s.version++
@@ -165,7 +164,7 @@ func (s *simulation) deploy() {
 	}
 	cmd, rejection := deployment.Prepare("", []*deployment.File{{Name: "m.bpmn", Content: []byte(xml)}})
 	if rejection != nil {
-		s.failf("the model is refused: %v\n%s", rejection, text)
+		s.failf("the model is rejected: %v\n%s", rejection, text)
 		return
 	}
 	s.send(1, cmd)
@@ -179,26 +178,26 @@ func (s *simulation) send(partition int32, cmds ...engine.Command) []uint64 {
 			}
 		}
 	}
-	ids := s.w.send(partition, cmds...)
+	ids := s.cluster.send(partition, cmds...)
 	for i, id := range ids {
-		s.asked[id] = fmt.Sprintf("%T %+v", cmds[i], cmds[i])
+		s.pending[id] = fmt.Sprintf("%T %+v", cmds[i], cmds[i])
 	}
 	return ids
 }
 
-// step does one thing: a batch of commands, a letter, or time.
+// step performs one random action: commands, message deliveries or a clock advance.
 func (s *simulation) step() {
-	p := s.w.parts[s.r.IntN(len(s.w.parts))]
+	p := s.cluster.partitions[s.r.IntN(len(s.cluster.partitions))]
 	switch s.r.IntN(12) {
 	case 0:
-		s.w.now += int64(s.r.IntN(20_000))
-		s.w.tickOne()
+		s.cluster.now += int64(s.r.IntN(20_000))
+		s.cluster.tickOne()
 	case 1, 2:
 		for range s.r.IntN(6) {
-			s.w.deliverOne()
+			s.cluster.deliverOne()
 		}
 	case 3:
-		s.w.tickOne()
+		s.cluster.tickOne()
 	case 4:
 		if s.r.IntN(6) == 0 {
 			s.deploy()
@@ -206,10 +205,10 @@ func (s *simulation) step() {
 		}
 		s.delete()
 	default:
-		pic := takePicture(p)
+		snap := takeSnapshot(p)
 		var batch []engine.Command
 		for range 1 + s.r.IntN(4) {
-			partition, cmd := s.command(p.number, pic)
+			partition, cmd := s.command(p.number, snap)
 			if partition == p.number {
 				batch = append(batch, cmd)
 			} else {
@@ -220,12 +219,12 @@ func (s *simulation) step() {
 			s.send(p.number, batch...)
 		}
 	}
-	s.w.check(p)
+	s.cluster.checkInvariants(p)
 }
 
 func (s *simulation) delete() {
 	var keys []int64
-	s.w.part(1).tx().Inspect(func(e state.Entry) {
+	s.cluster.partition(1).state().Inspect(func(e state.Entry) {
 		if d, ok := e.Value.(*state.Definition); ok {
 			keys = append(keys, d.Key)
 		}
@@ -249,31 +248,31 @@ func (s *simulation) vars() []byte {
 	return []byte(`{"v":3,"k":"k0","d":{"f":1}}`)
 }
 
-// command makes a random command, mostly on something that is there.
-func (s *simulation) command(partition int32, pic *picture) (int32, engine.Command) {
+// command returns a random command and its partition. It usually targets an existing entity.
+func (s *simulation) command(partition int32, snap *stateSnapshot) (int32, engine.Command) {
 	kind := s.r.IntN(9)
-	if s.restless && s.r.IntN(2) == 0 {
+	if s.isOperatorHeavy && s.r.IntN(2) == 0 {
 		kind = 8
 	}
 	switch kind {
 	case 0, 1:
 		return partition, s.create()
 	case 2, 3, 4:
-		return partition, s.jobCommand(anyKey(s.r, pic.jobs))
+		return partition, s.jobCommand(anyKey(s.r, snap.jobs))
 	case 5:
-		key := anyKey(s.r, pic.tasks)
+		key := anyKey(s.r, snap.tasks)
 		return partition, s.taskCommand(key)
 	case 6:
 		key := fmt.Sprintf("k%d", s.r.IntN(3))
-		to := engine.CorrelationPartition(key, int32(len(s.w.parts)))
+		to := engine.CorrelationPartition(key, int32(len(s.cluster.partitions)))
 		name := []string{"m0", "m1", "m2", "begin", "em0", "em1", "em2"}[s.r.IntN(7)]
 		if s.r.IntN(3) == 0 {
 			return to, &engine.CorrelateMessage{Name: name, CorrelationKey: key, Variables: s.vars()}
 		}
 		return to, &engine.PublishMessage{Name: name, CorrelationKey: key, ID: []string{"", "i0"}[s.r.IntN(2)], TimeToLive: int64(s.r.IntN(3) * 10_000), Variables: s.vars()}
 	case 7:
-		key := anyKey(s.r, pic.incidents)
-		if i := pic.incidents[key]; i != nil && i.JobKey != 0 {
+		key := anyKey(s.r, snap.incidents)
+		if i := snap.incidents[key]; i != nil && i.JobKey != 0 {
 			n := int32(2)
 			s.send(partition, &engine.UpdateJob{Key: i.JobKey, Retries: &n})
 		} else if i != nil {
@@ -283,25 +282,25 @@ func (s *simulation) command(partition int32, pic *picture) (int32, engine.Comma
 	}
 	switch s.r.IntN(10) {
 	case 9:
-		return 1, s.operate()
+		return 1, s.operatorCommand()
 	case 8:
-		return partition, &engine.DeleteInstanceHistory{Keys: s.ended(partition)}
+		return partition, &engine.DeleteInstanceHistory{Keys: s.endedInstances(partition)}
 	case 6:
-		return partition, s.modify(pic, anyKey(s.r, pic.processes))
+		return partition, s.modify(snap, anyKey(s.r, snap.processes))
 	case 7:
-		return partition, s.migrate(pic, anyKey(s.r, pic.processes))
+		return partition, s.migrate(snap, anyKey(s.r, snap.processes))
 	case 5:
-		return 1, s.operate()
+		return 1, s.operatorCommand()
 	case 0:
-		return partition, &engine.CancelInstance{Key: anyKey(s.r, pic.processes)}
+		return partition, &engine.CancelInstance{Key: anyKey(s.r, snap.processes)}
 	case 1:
 		return 1, &engine.BroadcastSignal{Name: fmt.Sprintf("%s%d", []string{"sig", "go", "es"}[s.r.IntN(3)], s.r.IntN(2)), Variables: s.vars()}
 	case 3:
-		return partition, s.activate(pic)
+		return partition, s.activate(snap)
 	case 2:
-		return partition, &batchop.ResolveInstanceIncidents{ProcessInstance: anyKey(s.r, pic.processes)}
+		return partition, &batchop.ResolveInstanceIncidents{ProcessInstance: anyKey(s.r, snap.processes)}
 	}
-	return partition, &engine.SetVariables{Scope: anyKey(s.r, pic.instances), Variables: s.vars(), Local: s.r.IntN(2) == 0}
+	return partition, &engine.SetVariables{Scope: anyKey(s.r, snap.instances), Variables: s.vars(), Local: s.r.IntN(2) == 0}
 }
 
 func (s *simulation) create() *engine.CreateInstance {
@@ -339,22 +338,22 @@ func (s *simulation) jobCommand(key int64) engine.Command {
 	return c
 }
 
-// migrate moves an instance to another version of its process, which has the same elements.
-func (s *simulation) migrate(pic *picture, key int64) *migration.MigrateInstance {
+// migrate returns a migration of an instance to the latest version of its process.
+func (s *simulation) migrate(snap *stateSnapshot, key int64) *migration.MigrateInstance {
 	c := &migration.MigrateInstance{Key: key}
-	p := pic.processes[key]
+	p := snap.processes[key]
 	if p == nil {
 		return c
 	}
-	e := s.w.part(engine.PartitionOf(key))
-	d := e.tx().Deployments.DefinitionVersion(p.Tenant, p.ProcessID, -1)
+	e := s.cluster.partition(engine.PartitionOf(key))
+	d := e.state().Deployments.DefinitionVersion(p.Tenant, p.ProcessID, -1)
 	if d == nil {
 		return c
 	}
 	c.Target = d.Key
-	tx := e.e.Begin(e.tx(), s.w.now)
+	tx := e.engine.Begin(e.state(), s.cluster.now)
 	target := tx.Definitions.Model(d.Key).Process
-	for _, el := range tx.Definitions.Model(pic.instances[key].Definition).Process.Elements {
+	for _, el := range tx.Definitions.Model(snap.instances[key].Definition).Process.Elements {
 		if el.Scope != nil && el.Scope.Inner != el {
 			c.Mapping = append(c.Mapping, migration.Mapping{From: el.ID, To: counterpart(target, el.ID)})
 		}
@@ -362,7 +361,7 @@ func (s *simulation) migrate(pic *picture, key int64) *migration.MigrateInstance
 	return c
 }
 
-// activities names activities that an ad-hoc sub-process may have.
+// activities returns random activities, which may not exist.
 func (s *simulation) activities() (out []engine.Activity) {
 	for range s.r.IntN(3) {
 		out = append(out, engine.Activity{ElementID: fmt.Sprintf("%s%d", []string{"a", "u"}[s.r.IntN(2)], 1+s.r.IntN(30)), Variables: s.vars()})
@@ -370,7 +369,7 @@ func (s *simulation) activities() (out []engine.Activity) {
 	return out
 }
 
-// anyKey picks a key of a map in a way that depends on nothing but the seed; sometimes one that is not there.
+// anyKey picks a key of the map deterministically from r, and occasionally one that is absent.
 func anyKey[T any](r *rand.Rand, from map[int64]T) int64 {
 	if len(from) == 0 || r.IntN(30) == 0 {
 		return int64(1+r.IntN(3))<<engine.KeyBits + int64(r.IntN(400))
@@ -379,74 +378,74 @@ func anyKey[T any](r *rand.Rand, from map[int64]T) int64 {
 	return keys[r.IntN(len(keys))]
 }
 
-// waitsForWorker matches commands whose answer may wait for somebody's work: that of an instance, or of task listeners.
+// waitsForWorker matches commands whose response may wait for a process instance or for task listeners.
 var waitsForWorker = regexp.MustCompile(`Await:true|engine\.(CompleteTask|AssignTask|UnassignTask|UpdateTask|SetVariables) `)
 
-// rest lets everything come to rest and looks at all of it.
-func (s *simulation) rest() {
-	if err := s.w.settle(); err != nil {
+// checkWhenIdle runs until the cluster is idle and checks all invariants and responses.
+func (s *simulation) checkWhenIdle() {
+	if err := s.cluster.runUntilIdle(); err != nil {
 		s.failf("%v", err)
 		return
 	}
-	for _, p := range s.w.parts {
-		s.w.check(p)
+	for _, p := range s.cluster.partitions {
+		s.cluster.checkInvariants(p)
 	}
-	s.w.checkSettled()
-	for id, what := range s.asked {
-		if r, ok := s.w.replies[id]; ok {
-			if r.refused == nil {
+	s.cluster.checkIdleInvariants()
+	for id, what := range s.pending {
+		if r, ok := s.cluster.replies[id]; ok {
+			if r.rejection == nil {
 				s.count(what[:strings.IndexByte(what, ' ')])
 			}
-			delete(s.asked, id)
+			delete(s.pending, id)
 		} else if !waitsForWorker.MatchString(what) {
-			s.failf("no answer to %s", what)
+			s.failf("no response to %s", what)
 		}
 	}
 }
 
-// finish works off what there is for a while, then cancels the rest; nothing may be left.
+// finish completes open work for a few rounds, cancels the rest and checks that no state remains.
 func (s *simulation) finish() {
 	for _, key := range s.batches {
 		s.send(1, &batchop.Resume{Key: key})
 	}
-	for round := 0; round < 8 && len(s.w.live()) > 0 && len(s.w.broken) == 0; round++ {
-		for _, p := range s.w.parts {
-			pic := takePicture(p)
-			for _, key := range sortedKeys(pic.jobs) {
+	for round := 0; round < 8 && len(s.cluster.activeRoots()) > 0 && len(s.cluster.violations) == 0; round++ {
+		for _, p := range s.cluster.partitions {
+			snap := takeSnapshot(p)
+			for _, key := range sortedKeys(snap.jobs) {
 				s.send(p.number, &engine.CompleteJob{Key: key, Variables: []byte(`{"again":false,"v":2,"k":"k1"}`)})
 			}
-			for _, key := range sortedKeys(pic.tasks) {
+			for _, key := range sortedKeys(snap.tasks) {
 				s.send(p.number, &engine.CompleteTask{Key: key})
 			}
 		}
-		s.rest()
-		if err := s.w.advance(30_000); err != nil {
+		s.checkWhenIdle()
+		if err := s.cluster.advance(30_000); err != nil {
 			s.failf("%v", err)
 		}
 	}
-	if len(s.w.broken) > 0 {
+	if len(s.cluster.violations) > 0 {
 		return
 	}
-	for _, search := range batchop.PendingSearches(s.w.parts[0].tx()) { // for whose items nobody looks any more
+	for _, search := range batchop.PendingSearches(s.cluster.partitions[0].state()) { // unfinished item searches
 		s.send(1, &batchop.Abandon{Key: search.Batch})
 	}
-	left, err := s.w.clear()
+	left, err := s.cluster.cancelAll()
 	if err != nil {
 		s.failf("%v", err)
 	}
-	s.rest()
-	s.checkBatches()
-	for _, r := range s.w.readModel {
+	s.checkWhenIdle()
+	s.checkBatchOperations()
+	for _, r := range s.cluster.readModel {
 		if i, ok := r.(*record.ElementInstance); ok {
-			s.reached[i.Type]++
+			s.coverage[i.Type]++
 		}
 	}
 	for _, l := range left {
 		s.failf("left behind: %s", l)
 	}
-	for id, what := range s.asked {
-		if _, ok := s.w.replies[id]; !ok {
-			s.failf("never answered: %s", what)
+	for id, what := range s.pending {
+		if _, ok := s.cluster.replies[id]; !ok {
+			s.failf("no response: %s", what)
 		}
 	}
 }

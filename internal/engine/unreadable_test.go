@@ -31,68 +31,67 @@ boundary bs on k signal=s -> end latest
 process q
 start qs -> script sq expr="=assert(x, x != null)" result=r -> end qe`
 
-// damage makes the models of a file unreadable.
-func (w *world) damage(file string) { w.file(file, []byte("damaged")) }
+// corruptFile makes the models of a deployed file unparsable.
+func (tc *testCluster) corruptFile(file string) { tc.swapFile(file, []byte("damaged")) }
 
-// file gives the content of a file, and changes it where another one is given.
-func (w *world) file(name string, content []byte) (before []byte) {
-	for _, p := range w.parts {
-		p.e.ResetCaches()
-		p.e.Tuning().BeforeStep = func(engine.Step) {}
-		p.tx().Inspect(func(e state.Entry) {
+// swapFile returns the content of a deployed file and replaces it unless content is nil.
+func (tc *testCluster) swapFile(name string, content []byte) (before []byte) {
+	for _, p := range tc.partitions {
+		p.engine.ResetCaches()
+		p.engine.Tuning().BeforeStep = func(engine.Step) {}
+		p.state().Inspect(func(e state.Entry) {
 			if r, ok := e.Value.(*state.Resource); ok && r.Name == name {
 				if before = slices.Clone(r.Content); content == nil {
 					return
 				}
 				r.Content = content
-				p.tx().Deployments.PutResource(r)
-				w.batch(p, func(tx *engine.Tx) { tx.Definitions.EmitResource(r) })
+				p.state().Deployments.PutResource(r)
+				tc.transact(p, func(tx *engine.Tx) { tx.Definitions.EmitResource(r) })
 			}
 		})
 	}
 	return before
 }
 
-// An instance whose model cannot be read any more can do nothing, but it can be cancelled: nothing is left of it, and the read model has its end.
-func TestAnInstanceWithoutItsModelCanBeCancelled(t *testing.T) {
-	w := newWorld(1)
-	w.lazy = true
+func TestInstanceWithUnparsableModelCanBeCanceled(t *testing.T) {
+	tc := newTestCluster(1)
+	tc.skipChecks = true
 	xml, err := modelXML(variedModels[1:])
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, rejection, err := w.deploy(&deployment.File{Name: "m.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+	if _, rejection, err := tc.deploy(&deployment.File{Name: "m.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
 		t.Fatal(err, rejection)
 	}
-	part := w.parts[0]
-	root := w.replies[w.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1})[0]].value.(*engine.Created).Key
-	if err := w.settle(); err != nil {
+	part := tc.partitions[0]
+	root := tc.replies[tc.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1})[0]].value.(*engine.Created).Key
+	if err := tc.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
-	done := takePicture(part)
+	done := takeSnapshot(part)
 	for _, j := range done.jobs {
-		if j.Type == "done" || j.Type == "a" && j.Key%3 == 0 { // a token waits at the join, and results for their collection
-			w.send(1, &engine.CompleteJob{Key: j.Key})
+		if j.Type == "done" || j.Type == "a" && j.Key%3 == 0 { // leaves a token at the join and buffered outputs
+			tc.send(1, &engine.CompleteJob{Key: j.Key})
 		}
 	}
 	if len(done.incidents) == 0 || len(done.tasks) != 2 || len(done.subs) < 2 || len(done.timers) == 0 || len(done.signals) == 0 {
-		t.Fatalf("too little goes on: %+v", done)
+		t.Fatalf("the instance lacks some kinds of wait states: %+v", done)
 	}
 
-	w.damage("m.bpmn")
+	tc.corruptFile("m.bpmn")
 	for _, task := range done.tasks {
-		if r := w.replies[w.send(1, &engine.CompleteTask{Key: task.Key})[0]]; r.refused == nil {
-			t.Error("a task of it can be completed")
+		if r := tc.replies[tc.send(1, &engine.CompleteTask{Key: task.Key})[0]]; r.rejection == nil {
+			t.Error("a task of an unparsable model was completed")
 		}
 	}
-	if r := w.replies[w.send(1, &engine.CancelInstance{Key: root})[0]]; r.refused != nil {
-		t.Error(r.refused)
+	if r := tc.replies[tc.send(1, &engine.CancelInstance{Key: root})[0]]; r.rejection != nil {
+		t.Error(r.rejection)
 	}
-	left, err := w.clear()
+	left, err := tc.cancelAll()
 	if err != nil || len(left) > 0 {
 		t.Errorf("%v; left behind: %v", err, left)
 	}
-	for id, r := range w.readModel {
+	for id, r := range tc.readModel {
 		switch r := r.(type) {
 		case *record.ElementInstance:
 			if r.State == engine.StateActive {
@@ -106,21 +105,20 @@ func TestAnInstanceWithoutItsModelCanBeCancelled(t *testing.T) {
 	}
 }
 
-// A process that cannot be read any more starts nothing, but harms nobody: signals, messages and conditions reach the others, who calls it has an
-// incident, the read model can be made anew, and a version that can be read takes its place.
-func TestAProcessThatCannotBeReadHarmsNoOther(t *testing.T) {
-	w := newWorld(2)
+// TestUnparsableProcessDoesNotAffectOthers covers signals, messages, call activities, Reemit and redeployment.
+func TestUnparsableProcessDoesNotAffectOthers(t *testing.T) {
+	tc := newTestCluster(2)
 	deploy := func(name, model string) {
 		t.Helper()
-		if _, rejection, err := w.deploy(fileOf(t, name, model)); err != nil || rejection != nil {
+		if _, rejection, err := tc.deploy(fileOf(t, name, model)); err != nil || rejection != nil {
 			t.Fatal(err, rejection)
 		}
 	}
 	do := func(c engine.Command) {
 		t.Helper()
-		for _, request := range w.send(1, c) {
-			if err := w.settle(); err != nil || w.replies[request].refused != nil {
-				t.Error(err, w.replies[request].refused)
+		for _, request := range tc.send(1, c) {
+			if err := tc.runUntilIdle(); err != nil || tc.replies[request].rejection != nil {
+				t.Error(err, tc.replies[request].rejection)
 			}
 		}
 	}
@@ -128,56 +126,55 @@ func TestAProcessThatCannotBeReadHarmsNoOther(t *testing.T) {
 	deploy("bad.bpmn", bad)
 	deploy("ok.bpmn", "process ok\nstart s signal=go -> service got type=got -> end e\nstart m message=come -> got")
 	deploy("caller.bpmn", "process caller\nstart s -> call k process=bad -> end e")
-	w.damage("bad.bpmn")
+	tc.corruptFile("bad.bpmn")
 
 	do(&engine.BroadcastSignal{Name: "go"})
 	do(&engine.PublishMessage{Name: "come"})
-	if got := jobsOf(w.parts[0]); got != "map[got:2]" {
+	if got := jobCounts(tc.partitions[0]); got != "map[got:2]" {
 		t.Errorf("a signal and a message started %s", got)
 	}
 	do(&engine.CreateInstance{ProcessID: "caller", Version: -1})
-	if got := takePicture(w.parts[0]).incidents; len(got) != 1 {
-		t.Errorf("who calls it has the incidents %v", got)
+	if got := takeSnapshot(tc.partitions[0]).incidents; len(got) != 1 {
+		t.Errorf("the calling instance has the incidents %v", got)
 	}
-	compareRetold(t, 0, w)
+	compareReemitted(t, 0, tc)
 
-	deploy("bad.bpmn", strings.Replace(bad, "process bad", "process bad name=Mended", 1))
+	deploy("bad.bpmn", strings.Replace(bad, "process bad", "process bad name=Repaired", 1))
 	do(&engine.BroadcastSignal{Name: "go"})
 	do(&engine.PublishMessage{Name: "come"})
-	if got := jobsOf(w.parts[0]); got != "map[got:4 x:2]" {
-		t.Errorf("with a mended version there are the jobs %s", got)
+	if got := jobCounts(tc.partitions[0]); got != "map[got:4 x:2]" {
+		t.Errorf("with a repaired version there are the jobs %s", got)
 	}
-	compareRetold(t, 0, w)
+	compareReemitted(t, 0, tc)
 }
 
-// A timer that starts a process which cannot be read any more fails aloud and alone: what else is due at that time happens, and so does the next time, once the
-// file can be read again.
-func TestATimerCannotStartAProcessThatCannotBeRead(t *testing.T) {
-	w := newWorld(1)
-	w.lazy = true
+// TestStartTimerOfUnparsableProcessRaisesAlarm also checks that the cycle continues once the file is repaired.
+func TestStartTimerOfUnparsableProcessRaisesAlarm(t *testing.T) {
+	tc := newTestCluster(1)
+	tc.skipChecks = true
 	deploy := func(name, model string) {
 		t.Helper()
-		if _, rejection, err := w.deploy(fileOf(t, name, model)); err != nil || rejection != nil {
+		if _, rejection, err := tc.deploy(fileOf(t, name, model)); err != nil || rejection != nil {
 			t.Fatal(err, rejection)
 		}
 	}
 	deploy("bad.bpmn", "process bad\nstart s cycle=R/PT1M -> service x type=x -> end e")
 	deploy("ok.bpmn", "process ok\nstart s cycle=R/PT1M -> service got type=got -> end e")
-	sound := w.file("bad.bpmn", nil)
+	intact := tc.swapFile("bad.bpmn", nil)
 	minute := func(jobs string, alarms int) {
 		t.Helper()
-		w.alarms = nil
-		if err := w.advance(60_000); err != nil {
+		tc.alarms = nil
+		if err := tc.advance(60_000); err != nil {
 			t.Fatal(err)
 		}
-		if got := jobsOf(w.parts[0]); got != jobs || len(w.alarms) != alarms || alarms > 0 && !strings.Contains(w.alarms[0], "'bad'") {
-			t.Errorf("there are the jobs %s and the alarms %q, want %s and %d", got, w.alarms, jobs, alarms)
+		if got := jobCounts(tc.partitions[0]); got != jobs || len(tc.alarms) != alarms || alarms > 0 && !strings.Contains(tc.alarms[0], "'bad'") {
+			t.Errorf("there are the jobs %s and the alarms %q, want %s and %d", got, tc.alarms, jobs, alarms)
 		}
 	}
 	minute("map[got:1 x:1]", 0)
-	w.damage("bad.bpmn")
+	tc.corruptFile("bad.bpmn")
 	minute("map[got:2 x:1]", 1)
 	minute("map[got:3 x:1]", 1)
-	w.file("bad.bpmn", sound)
+	tc.swapFile("bad.bpmn", intact)
 	minute("map[got:4 x:2]", 0)
 }

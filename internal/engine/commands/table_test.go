@@ -19,11 +19,11 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// TestEveryCommandStandsInTheTable reads the package for types that can be executed, and looks each up.
-func TestEveryCommandStandsInTheTable(t *testing.T) {
-	stands := map[string]bool{}
+// TestEveryCommandIsInTable finds the types with an Execute method in the source of all engine packages.
+func TestEveryCommandIsInTable(t *testing.T) {
+	inTable := map[string]bool{}
 	for command := range table {
-		stands[command.Elem().String()] = true
+		inTable[command.Elem().String()] = true
 	}
 	var files []string
 	err := filepath.WalkDir("..", func(path string, _ os.DirEntry, err error) error {
@@ -48,8 +48,8 @@ func TestEveryCommandStandsInTheTable(t *testing.T) {
 				continue
 			}
 			found++
-			if name := file.Name.Name + "." + method.Recv.List[0].Type.(*ast.StarExpr).X.(*ast.Ident).Name; !stands[name] {
-				t.Errorf("%s: the command %s does not stand in the table of commands: give it a row in commands.go", f, name)
+			if name := file.Name.Name + "." + method.Recv.List[0].Type.(*ast.StarExpr).X.(*ast.Ident).Name; !inTable[name] {
+				t.Errorf("%s: the command %s is missing from the command table: add a row in table.go", f, name)
 			}
 		}
 	}
@@ -58,24 +58,23 @@ func TestEveryCommandStandsInTheTable(t *testing.T) {
 	}
 }
 
-// TestTheTableNamesOperationsOfTheContract asks the commands, as good as empty, what they carry out.
-func TestTheTableNamesOperationsOfTheContract(t *testing.T) {
-	for _, cmd := range samples() {
+func TestTableOperationsExistInContract(t *testing.T) {
+	for _, cmd := range sampleCommands() {
 		traits := TraitsOf(cmd)
 		if traits.Operation == "" {
 			continue
 		}
 		if !slices.ContainsFunc(contract.Operations[:], func(o contract.Operation) bool { return o.ID == traits.Operation }) {
-			t.Errorf("%T carries out %q, which is no operation of the contract", cmd, traits.Operation)
+			t.Errorf("%T has the operation %q, which is not in the contract", cmd, traits.Operation)
 		}
 		if traits.Route.To == Internal {
-			t.Errorf("%T carries out %q, but has no way in", cmd, traits.Operation)
+			t.Errorf("%T has the operation %q, but no route", cmd, traits.Operation)
 		}
 	}
 }
 
-// samples are commands for all operations that the table knows.
-func samples() (list []engine.Command) {
+// sampleCommands returns a command for every operation in the table.
+func sampleCommands() (list []engine.Command) {
 	several := map[reflect.Type]bool{}
 	add := func(commands ...engine.Command) {
 		for _, cmd := range commands {
@@ -106,21 +105,19 @@ func samples() (list []engine.Command) {
 	return list
 }
 
-// TestTheAuditLogKnowsItsOperations looks for names in its table that no command has.
-func TestTheAuditLogKnowsItsOperations(t *testing.T) {
-	carried := map[string]bool{}
-	for _, cmd := range samples() {
-		carried[TraitsOf(cmd).Operation] = true
+func TestAuditedOperationsHaveCommands(t *testing.T) {
+	hasCommand := map[string]bool{}
+	for _, cmd := range sampleCommands() {
+		hasCommand[TraitsOf(cmd).Operation] = true
 	}
 	for operation := range audit.Actions {
-		if !carried[operation] {
-			t.Errorf("the audit log keeps %s, which no command carries out", operation)
+		if !hasCommand[operation] {
+			t.Errorf("%s is audited, but no command has that operation", operation)
 		}
 	}
 }
 
-// TestCommandsTellTheirTenant gives each command that has room for one a tenant, and looks whether it is asked about.
-func TestCommandsTellTheirTenant(t *testing.T) {
+func TestTenantsOfCoversEveryTenantField(t *testing.T) {
 	found := 0
 	for command := range table {
 		cmd := reflect.New(command.Elem())
@@ -133,7 +130,7 @@ func TestCommandsTellTheirTenant(t *testing.T) {
 		}
 		found++
 		if got := tenantsOf(cmd.Interface().(engine.Command)); !slices.Equal(got, []string{"red"}) {
-			t.Errorf("%s for the tenant red is taken to be for %v", command.Elem().Name(), got)
+			t.Errorf("%s has the tenants %v, want red", command.Elem().Name(), got)
 		}
 	}
 	if found < 8 {

@@ -14,22 +14,21 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// jobsOf counts the open jobs by element.
-func jobsOf(p *worldPart) string {
+// jobCounts returns the number of jobs per element, as a formatted map.
+func jobCounts(p *testPartition) string {
 	count := map[string]int{}
-	p.tx().Inspect(func(e state.Entry) {
+	p.state().Inspect(func(e state.Entry) {
 		if i, ok := e.Value.(*state.Instance); ok && i.Job != 0 {
-			count[p.tx().Job(i.Job).ElementID]++
+			count[p.state().Job(i.Job).ElementID]++
 		}
 	})
 	return fmt.Sprint(count)
 }
 
-// Thousands of instances of an element are moved and ended like one, in pieces between which others have their turns.
-func TestAModificationReachesThousands(t *testing.T) {
-	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "modification")
-	part := n.parts[0]
-	part.e.Tuning().StepLimit = 200
+func TestBulkModificationDoesNotBlockOtherInstances(t *testing.T) {
+	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "modification")
+	part := n.partitions[0]
+	part.engine.Tuning().StepLimit = 200
 	if _, rejection, err := n.deployNow(fileOf(t, "w.bpmn", `process w
 start s -> sub u each="=for i in 1..2500 return i" {
   start us -> service a type=a -> service b type=b -> end ue
@@ -44,35 +43,35 @@ boundary t on u timer=PT1H non-interrupting -> service y type=y -> end te`)); er
 	}{
 		{modification.ModifyInstance{}, "map[a:2500]"},
 		{modification.ModifyInstance{Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, To: modification.Activation{ElementID: "b"}, UseSourceScope: true}}}, "map[b:2500]"},
-		{modification.ModifyInstance{Move: []modification.Movement{{From: modification.Termination{ElementID: "b"}, To: modification.Activation{ElementID: "us"}, UseSourceScope: true}}}, "map[b:2500]"}, // refused
+		// rejected
+		{modification.ModifyInstance{Move: []modification.Movement{{From: modification.Termination{ElementID: "b"}, To: modification.Activation{ElementID: "us"}, UseSourceScope: true}}}, "map[b:2500]"},
 		{modification.ModifyInstance{Move: []modification.Movement{{From: modification.Termination{ElementID: "b"}, To: modification.Activation{ElementID: "b"}, UseSourceScope: true}}}, "map[b:2500]"},
 		{modification.ModifyInstance{Activate: []modification.Activation{{ElementID: "z"}}, Terminate: []modification.Termination{{ElementID: "b"}}}, "map[z:1]"},
 	} {
 		c.cmd.Key = key
-		if err := n.settle(); err != nil {
+		if err := n.runUntilIdle(); err != nil {
 			t.Fatal(err)
 		}
 		n.send(1, &c.cmd)
-		n.aGoodOne()
-		if err := n.settle(); err != nil {
+		n.runShortInstance()
+		if err := n.runUntilIdle(); err != nil {
 			t.Fatal(err)
 		}
-		if got := jobsOf(part); got != c.want {
+		if got := jobCounts(part); got != c.want {
 			t.Fatalf("after %+v there are the jobs %s, want %s", c.cmd, got, c.want)
 		}
 	}
-	if left, err := n.clear(); err != nil || len(left) > 0 || len(n.broken) > 0 {
-		t.Error(err, left, n.broken)
+	if left, err := n.cancelAll(); err != nil || len(left) > 0 || len(n.violations) > 0 {
+		t.Error(err, left, n.violations)
 	}
 }
 
-// A process that was called cannot be emptied, however much is in it: who called it would seem to have completed. What leaves something of it can be ended.
-func TestACalledProcessIsNotEmptied(t *testing.T) {
+func TestModificationCannotEmptyCalledInstance(t *testing.T) {
 	for _, many := range []int{5, engine.MaxInlineInstances + 100} {
 		for sibling, rejection := range map[string]bool{"": true, "\nf -> service b type=b -> end be": false} {
-			n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "emptied")
-			part := n.parts[0]
-			part.e.Tuning().StepLimit = engine.MaxCommandSteps
+			n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "emptied")
+			part := n.partitions[0]
+			part.engine.Tuning().StepLimit = engine.MaxCommandSteps
 			if _, rejection, err := n.deployNow(fileOf(t, "w.bpmn", fmt.Sprintf(`process outer
 start os -> call k process=inner -> service after type=after -> end oe
 process inner
@@ -82,35 +81,34 @@ start s -> parallel f -> sub u each="=for i in 1..%d return i" {
 				t.Fatal(err, rejection)
 			}
 			outer := n.start("outer", `{}`)
-			if err := n.settle(); err != nil {
+			if err := n.runUntilIdle(); err != nil {
 				t.Fatal(err)
 			}
 			var inner int64
-			for key, p := range takePicture(part).processes {
+			for key, p := range takeSnapshot(part).processes {
 				if p.Parent == outer {
 					inner = key
 				}
 			}
 			r := n.replies[n.send(1, &modification.ModifyInstance{Key: inner, Terminate: []modification.Termination{{ElementID: "a"}}})[0]]
-			if err := n.settle(); err != nil {
+			if err := n.runUntilIdle(); err != nil {
 				t.Fatal(err)
 			}
 			want := fmt.Sprintf("map[a:%d]", many)
 			if !rejection {
 				want = "map[b:1]"
 			}
-			if got := jobsOf(part); (r.refused != nil) != rejection || !n.lives(outer) || got != want {
-				t.Errorf("%d beside %q: %v; the caller lives: %t; jobs %s, want %s", many, sibling, r.refused, n.lives(outer), got, want)
+			if got := jobCounts(part); (r.rejection != nil) != rejection || !n.isActive(outer) || got != want {
+				t.Errorf("%d beside %q: %v; parent active: %t; jobs %s, want %s", many, sibling, r.rejection, n.isActive(outer), got, want)
 			}
 		}
 	}
 }
 
-// Two modifications at once may each leave what the other ends. Then who called the process is told as terminated: the rest of it never ran.
-func TestACalledProcessThatIsEmptiedAllTheSame(t *testing.T) {
-	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "emptied")
-	part := n.parts[0]
-	part.e.Tuning().StepLimit = engine.MaxCommandSteps
+func TestConcurrentModificationsEmptyingChildTerminateParent(t *testing.T) {
+	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "emptied")
+	part := n.partitions[0]
+	part.engine.Tuning().StepLimit = engine.MaxCommandSteps
 	if _, rejection, err := n.deployNow(fileOf(t, "w.bpmn", `process outer
 start os -> call k process=inner -> service after type=after -> end oe
 process inner
@@ -119,95 +117,92 @@ f -> service b type=b -> end be`)); err != nil || rejection != nil {
 		t.Fatal(err, rejection)
 	}
 	outer := n.start("outer", `{}`)
-	if err := n.settle(); err != nil {
+	if err := n.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
 	var inner int64
-	for _, j := range takePicture(part).jobs {
+	for _, j := range takeSnapshot(part).jobs {
 		inner = j.ProcessInstance
 	}
-	n.batch(part, func(tx *engine.Tx) {
+	n.transact(part, func(tx *engine.Tx) {
 		tx.Scheduler.LimitTime(func() bool { return false })
 		tx.Process(&modification.ModifyInstance{Key: inner, Terminate: []modification.Termination{{ElementID: "a"}}}, engine.Call{Request: 90001})
 		tx.Process(&modification.ModifyInstance{Key: inner, Terminate: []modification.Termination{{ElementID: "b"}}}, engine.Call{Request: 90002})
 	})
-	if err := n.settle(); err != nil {
+	if err := n.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
 	snapshot := n.readModel[entityID{record.KindProcessInstance, outer}].(*record.ProcessInstance).State
-	if one, other := n.replies[90001].refused, n.replies[90002].refused; one != nil || other != nil || n.lives(outer) || snapshot != engine.StateTerminated {
-		t.Errorf("the modifications: %v, %v; the caller lives: %t, and is told as %s", one, other, n.lives(outer), snapshot)
+	if one, other := n.replies[90001].rejection, n.replies[90002].rejection; one != nil || other != nil || n.isActive(outer) || snapshot != engine.StateTerminated {
+		t.Errorf("the modifications: %v, %v; parent active: %t, state %s", one, other, n.isActive(outer), snapshot)
 	}
 }
 
-// wideToModify starts a process instance with 1,100 scopes, in each of which a job waits.
-func (n *neighbourhood) wideToModify() (key int64, model string) {
+// startLargeInstance starts a process instance with 1,100 scopes that each wait for a job.
+func (n *fixture) startLargeInstance() (key int64, model string) {
 	n.t.Helper()
-	n.parts[0].e.Tuning().StepLimit = engine.MaxCommandSteps
+	n.partitions[0].engine.Tuning().StepLimit = engine.MaxCommandSteps
 	model = "process w\nstart s -> sub u each=\"=for i in 1..1100 return i\" {\n  start us -> service a type=a -> service b type=b -> end ue\n} -> end e"
 	if _, rejection, err := n.deployNow(fileOf(n.t, "w.bpmn", model)); err != nil || rejection != nil {
 		n.t.Fatal(err, rejection)
 	}
 	key = n.start("w", `{}`)
-	if err := n.settle(); err != nil {
+	if err := n.runUntilIdle(); err != nil {
 		n.t.Fatal(err)
 	}
 	return key, model
 }
 
-// A modification that is on its way through thousands goes on behind a migration, under the new names.
-func TestAMigrationAmidAModification(t *testing.T) {
-	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "modification")
-	part := n.parts[0]
-	key, model := n.wideToModify()
+func TestBulkModificationContinuesAfterMigration(t *testing.T) {
+	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "modification")
+	part := n.partitions[0]
+	key, model := n.startLargeInstance()
 	d, rejection, err := n.deployNow(fileOf(t, "w.bpmn", strings.NewReplacer("service a ", "service a2 ", "service b ", "service b2 ").Replace(model)))
 	if err != nil || rejection != nil {
 		t.Fatal(err, rejection)
 	}
-	n.batch(part, func(tx *engine.Tx) {
+	n.transact(part, func(tx *engine.Tx) {
 		tx.Scheduler.LimitTime(func() bool { return false })
 		tx.Process(&modification.ModifyInstance{Key: key, Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, UseSourceScope: true,
 			To: modification.Activation{ElementID: "b", Variables: []modification.ScopedVariables{{ScopeID: "b", Variables: []byte(`{"x":1}`)}}}}}}, engine.Call{Request: 90001})
 	})
 	id := n.send(1, &migration.MigrateInstance{Key: key, Target: d.Processes[0].Key, Mapping: []migration.Mapping{{From: "u", To: "u"}, {From: "a", To: "a2"}, {From: "b", To: "b2"}}})[0]
-	if err := n.settle(); err != nil {
+	if err := n.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
-	if got := jobsOf(part); n.replies[90001].refused != nil || n.replies[id].refused != nil || got != "map[b2:1100]" {
-		t.Errorf("modification: %v, migration: %v; jobs %s, want all behind both", n.replies[90001].refused, n.replies[id].refused, got)
+	if got := jobCounts(part); n.replies[90001].rejection != nil || n.replies[id].rejection != nil || got != "map[b2:1100]" {
+		t.Errorf("modification: %v, migration: %v; jobs %s, want all moved and migrated", n.replies[90001].rejection, n.replies[id].rejection, got)
 	}
 }
 
-// However many instances get variables from a modification, few copies of them wait at any time.
-func TestAWideModificationStoresItsVariablesOnce(t *testing.T) {
-	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "modification")
-	part := n.parts[0]
-	key, _ := n.wideToModify()
-	part.e.Tuning().StepLimit = 20
+func TestBulkModificationBoundsQueuedVariables(t *testing.T) {
+	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "modification")
+	part := n.partitions[0]
+	key, _ := n.startLargeInstance()
+	part.engine.Tuning().StepLimit = 20
 	vars := []byte(`{"x":"` + strings.Repeat("x", 50_000) + `"}`)
 	n.send(1, &modification.ModifyInstance{Key: key, Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, UseSourceScope: true,
 		To: modification.Activation{ElementID: "b", Variables: []modification.ScopedVariables{{ScopeID: "b", Variables: vars}}}}}})
 	most := 0
-	for part.tx().Meta().WaitingQueues > 0 {
-		size, q := 0, part.tx().Queues.Header(key)
+	for part.state().Meta().WaitingQueues > 0 {
+		size, q := 0, part.state().Queues.Header(key)
 		for row := q.First; row != 0 && row <= q.Last; row++ {
-			size += len(part.tx().Queues.Steps(key, row))
+			size += len(part.state().Queues.Steps(key, row))
 		}
 		most = max(most, size)
 		n.tickOne()
 	}
-	if got := jobsOf(part); got != "map[b:1100]" || most < len(vars) || most > 2*modification.MaxStepVariableBytes {
+	if got := jobCounts(part); got != "map[b:1100]" || most < len(vars) || most > 2*modification.MaxStepVariableBytes {
 		t.Errorf("jobs %s; at most %d bytes of steps were stored, want no more than %d", got, most, 2*modification.MaxStepVariableBytes)
 	}
 }
 
-// Thousands of neighbours that are moved into a sub-process all come into one, and twice as many cost about twice as much: each of them looks at a few others.
-func TestMovingThousandsIntoOneScope(t *testing.T) {
+func TestBulkMoveIntoOneScopeIsLinear(t *testing.T) {
 	cost := map[int]uint64{}
 	for _, many := range []int{1500, 3000} {
-		n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "modification")
-		part := n.parts[0]
-		part.e.Tuning().StepLimit = engine.MaxCommandSteps
+		n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "modification")
+		part := n.partitions[0]
+		part.engine.Tuning().StepLimit = engine.MaxCommandSteps
 		if _, rejection, err := n.deployNow(fileOf(t, "w.bpmn", "process w\nstart s -> service a type=a -> sub v {\n  start vs -> service b type=b -> end ve\n} -> end e")); err != nil || rejection != nil {
 			t.Fatal(err, rejection)
 		}
@@ -219,19 +214,19 @@ func TestMovingThousandsIntoOneScope(t *testing.T) {
 			}
 			n.send(1, c)
 		}
-		if err := n.settle(); err != nil {
+		if err := n.runUntilIdle(); err != nil {
 			t.Fatal(err)
 		}
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
 		n.send(1, &modification.ModifyInstance{Key: key, Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, To: modification.Activation{ElementID: "b"}}}})
-		if err := n.settle(); err != nil {
+		if err := n.runUntilIdle(); err != nil {
 			t.Fatal(err)
 		}
 		runtime.ReadMemStats(&after)
 		cost[many] = after.Mallocs - before.Mallocs
-		if got, want := jobsOf(part), fmt.Sprintf("map[b:%d]", many+1); got != want || len(part.tx().Children(key)) != 1 {
-			t.Errorf("jobs %s in %d scopes, want %s in one", got, len(part.tx().Children(key)), want)
+		if got, want := jobCounts(part), fmt.Sprintf("map[b:%d]", many+1); got != want || len(part.state().Children(key)) != 1 {
+			t.Errorf("jobs %s in %d scopes, want %s in one", got, len(part.state().Children(key)), want)
 		}
 	}
 	if cost[3000] > 3*cost[1500] {

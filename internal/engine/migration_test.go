@@ -12,10 +12,10 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// An instance that goes round without ever waiting has tokens on their way at any moment. They go with it to a definition that has a way out.
-func TestAnInstanceThatGoesRoundCanBeMigrated(t *testing.T) {
-	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "migration")
-	n.parts[0].e.Tuning().MaxHops = engine.MaxHops
+// TestEndlessLoopCanBeMigrated migrates the tokens in queued steps to a definition that exits the loop.
+func TestEndlessLoopCanBeMigrated(t *testing.T) {
+	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "migration")
+	n.partitions[0].engine.Tuning().MaxHops = engine.MaxHops
 	key := n.start("round", `{}`)
 	xml, err := modelXML("process round\nstart rs2 -> exclusive rm -> call rc process=nothing -> exclusive rg\nrg -> [=false] rm\nrg -> [default] end re")
 	if err != nil {
@@ -28,32 +28,31 @@ func TestAnInstanceThatGoesRoundCanBeMigrated(t *testing.T) {
 	for range 7 {
 		n.tickOne()
 	}
-	if n.parts[0].tx().Meta().WaitingQueues == 0 || !n.lives(key) {
-		t.Fatal("it does not go round")
+	if n.partitions[0].state().Meta().WaitingQueues == 0 || !n.isActive(key) {
+		t.Fatal("the instance is not looping")
 	}
 	migrate := &migration.MigrateInstance{Key: key, Target: d.Processes[0].Key}
-	if r := n.replies[n.send(1, migrate)[0]]; r.refused == nil {
-		t.Error("without a mapping it was migrated")
+	if r := n.replies[n.send(1, migrate)[0]]; r.rejection == nil {
+		t.Error("a migration without mappings was accepted")
 	}
 	migrate.Mapping = []migration.Mapping{{From: "rm", To: "rm"}, {From: "rc", To: "rc"}, {From: "rg", To: "rg"}}
-	if r := n.replies[n.send(1, migrate)[0]]; r.refused != nil {
-		t.Fatal(r.refused)
+	if r := n.replies[n.send(1, migrate)[0]]; r.rejection != nil {
+		t.Fatal(r.rejection)
 	}
-	n.check(n.parts[0])
-	if err := n.settle(); err != nil || n.lives(key) || len(n.broken) > 0 {
-		t.Errorf("it has not ended: %v %v", err, n.broken)
+	n.checkInvariants(n.partitions[0])
+	if err := n.runUntilIdle(); err != nil || n.isActive(key) || len(n.violations) > 0 {
+		t.Errorf("the instance has not ended: %v %v", err, n.violations)
 	}
 }
 
-// Whatever is on its way in an instance, a migration in the midst of it changes nothing of what comes out.
-func TestMigratingInTheMidstChangesNoResult(t *testing.T) {
-	midst := 0
+func TestMigrationAtAnyStepKeepsResult(t *testing.T) {
+	withQueuedSteps := 0
 	for at := range 80 {
-		n, stop := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "migration"), at/2
-		part := n.parts[0]
-		part.e.Tuning().StepLimit = 1
-		if at%2 == 1 { // piece by piece
-			part.e.Tuning().InlineLimit = 1
+		n, stop := newFixture(t, rand.New(rand.NewPCG(1, 1)), "migration"), at/2
+		part := n.partitions[0]
+		part.engine.Tuning().StepLimit = 1
+		if at%2 == 1 { // incremental migration
+			part.engine.Tuning().InlineLimit = 1
 		}
 		model := `
 process p
@@ -72,8 +71,8 @@ boundary bu on u timer=PT1H -> end late`
 		for range stop {
 			n.tickOne()
 		}
-		if part.tx().Meta().WaitingQueues > 0 {
-			midst++
+		if part.state().Meta().WaitingQueues > 0 {
+			withQueuedSteps++
 		}
 		d, rejection, err := n.deployNow(fileOf(t, "p.bpmn", strings.Replace(model, "process p", "process p name=Another", 1)))
 		if err != nil || rejection != nil {
@@ -84,65 +83,63 @@ boundary bu on u timer=PT1H -> end late`
 			migrate.Mapping = append(migrate.Mapping, migration.Mapping{From: id, To: id})
 		}
 		id := n.send(1, migrate)[0]
-		n.check(part)
-		if err := n.settle(); err != nil {
+		n.checkInvariants(part)
+		if err := n.runUntilIdle(); err != nil {
 			t.Fatal(err)
 		}
-		if r, responded := n.replies[id]; !responded || r.refused != nil {
-			t.Fatalf("after %d turns: answered: %t, %v", stop, responded, r.refused)
+		if r, responded := n.replies[id]; !responded || r.rejection != nil {
+			t.Fatalf("after %d rounds: responded: %t, %v", stop, responded, r.rejection)
 		}
-		out, got := part.tx().Variable(key, "out"), part.tx().Variable(key, "got")
+		out, got := part.state().Variable(key, "out"), part.state().Variable(key, "got")
 		if n.jobOf(key) == 0 || out == nil || string(out.Value) != "[10,20,30]" || got == nil || string(got.Value) != "[7,7]" {
-			t.Fatalf("after %d turns: job %d, out %+v, got %+v", stop, n.jobOf(key), out, got)
+			t.Fatalf("after %d rounds: job %d, out %+v, got %+v", stop, n.jobOf(key), out, got)
 		}
-		if left, err := n.clear(); err != nil || len(left) > 0 || len(n.broken) > 0 {
-			t.Fatalf("after %d turns: %v; left %v; %v", stop, err, left, n.broken)
+		if left, err := n.cancelAll(); err != nil || len(left) > 0 || len(n.violations) > 0 {
+			t.Fatalf("after %d rounds: %v; left %v; %v", stop, err, left, n.violations)
 		}
 	}
-	if midst < 40 {
-		t.Errorf("only %d of the migrations came in the midst of something", midst)
+	if withQueuedSteps < 40 {
+		t.Errorf("only %d of the migrations ran with queued steps", withQueuedSteps)
 	}
 }
 
-// An error that was thrown and waits its turn to be caught is not lost: a migration has to say what becomes of the event that catches it.
-func TestAThrownErrorOutlivesAMigration(t *testing.T) {
-	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "error")
-	part := n.parts[0]
+func TestMigrationRequiresMappingForPendingError(t *testing.T) {
+	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "error")
+	part := n.partitions[0]
 	model := "process p\nstart s -> service a type=a -> end e\nboundary b on a error=E -> service late type=late -> end le"
 	if _, rejection, err := n.deployNow(fileOf(t, "p.bpmn", model)); err != nil || rejection != nil {
 		t.Fatal(err, rejection)
 	}
 	key := n.start("p", `{}`)
-	if err := n.settle(); err != nil {
+	if err := n.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
 	d, rejection, err := n.deployNow(fileOf(t, "p.bpmn", strings.Replace(model, "start s ->", "start s -> manual first ->", 1)))
 	if err != nil || rejection != nil {
 		t.Fatal(err, rejection)
 	}
-	n.batch(part, func(tx *engine.Tx) {
+	n.transact(part, func(tx *engine.Tx) {
 		tx.Scheduler.LimitTime(func() bool { return false })
 		tx.Process(&engine.ThrowError{Key: n.jobOf(key), Code: "E"}, engine.Call{})
 	})
 	migrate := &migration.MigrateInstance{Key: key, Target: d.Processes[0].Key, Mapping: []migration.Mapping{{From: "a", To: "a"}}}
-	if r := n.replies[n.send(1, migrate)[0]]; r.refused == nil || !strings.Contains(r.refused.Message, "'b'") {
-		t.Errorf("without a mapping of the event the answer is %v", r.refused)
+	if r := n.replies[n.send(1, migrate)[0]]; r.rejection == nil || !strings.Contains(r.rejection.Message, "'b'") {
+		t.Errorf("without a mapping of the event the response is %v", r.rejection)
 	}
 	migrate.Mapping = append(migrate.Mapping, migration.Mapping{From: "b", To: "b"})
-	if r := n.replies[n.send(1, migrate)[0]]; r.refused != nil {
-		t.Error(r.refused)
+	if r := n.replies[n.send(1, migrate)[0]]; r.rejection != nil {
+		t.Error(r.rejection)
 	}
-	if err := n.settle(); err != nil || jobsOf(part) != "map[late:1]" {
-		t.Errorf("%v; jobs %s, want the one behind the event", err, jobsOf(part))
+	if err := n.runUntilIdle(); err != nil || jobCounts(part) != "map[late:1]" {
+		t.Errorf("%v; jobs %s, want the one after the event", err, jobCounts(part))
 	}
 }
 
-// A signal and a batch operation's migration come from another partition in one turn: the event that the signal is goes with the instance.
-func TestASignalAndAMigrationInOneTurn(t *testing.T) {
-	w := newWorld(2)
-	w.lazy = true
+func TestBatchMigrationMapsSignalOfSameTimeSlice(t *testing.T) {
+	tc := newTestCluster(2)
+	tc.skipChecks = true
 	deploy := func(model string) *deployment.Deployed {
-		d, rejection, err := w.deploy(fileOf(t, "p.bpmn", model))
+		d, rejection, err := tc.deploy(fileOf(t, "p.bpmn", model))
 		if err != nil || rejection != nil {
 			t.Fatal(err, rejection)
 		}
@@ -150,11 +147,11 @@ func TestASignalAndAMigrationInOneTurn(t *testing.T) {
 	}
 	const model = "process p\nstart s -> service a type=a -> end e\nboundary b on a signal=sig -> service late type=late -> end le"
 	deploy(model)
-	part := w.part(2)
-	key := w.replies[w.send(2, &engine.CreateInstance{ProcessID: "p", Version: -1})[0]].value.(*engine.Created).Key
+	part := tc.partition(2)
+	key := tc.replies[tc.send(2, &engine.CreateInstance{ProcessID: "p", Version: -1})[0]].value.(*engine.Created).Key
 	d := deploy(strings.Replace(model, "start s ->", "start s -> service x0 type=x -> service x1 type=x -> service x2 type=x ->", 1))
-	taken := part.tx().Outbox.LastReceived(1)
-	w.batch(part, func(tx *engine.Tx) {
+	taken := part.state().Outbox.LastReceived(1)
+	tc.transact(part, func(tx *engine.Tx) {
 		tx.Scheduler.LimitTime(func() bool { return false })
 		for i, l := range []engine.PartitionMessage{&engine.SignalMessage{Key: engine.Key(1, 1<<40), Name: "sig", Tenant: engine.DefaultTenant},
 			&batchop.ItemRequest{Batch: 1, Key: 2, Type: record.BatchMigrate, Item: key, Plan: batchop.EncodePlan(&batchop.Create{Target: d.Processes[0].Key, Mappings: []migration.Mapping{{From: "a", To: "a"}, {From: "b", To: "b"}}})}} {
@@ -162,42 +159,41 @@ func TestASignalAndAMigrationInOneTurn(t *testing.T) {
 		}
 	})
 	for range 5 {
-		w.batch(part, (*engine.Tx).RunRound)
+		tc.transact(part, (*engine.Tx).RunRound)
 	}
-	if got := jobsOf(part); got != "map[late:1]" || len(w.broken) > 0 {
-		t.Errorf("jobs %s, want the one behind the signal; %v", got, w.broken)
+	if got := jobCounts(part); got != "map[late:1]" || len(tc.violations) > 0 {
+		t.Errorf("jobs %s, want the one after the signal; %v", got, tc.violations)
 	}
 }
 
-// What happened to an event that a migration closes is forgotten, and the process instance takes further commands at once.
-func TestACommandBehindAForgottenEvent(t *testing.T) {
-	n := newNeighbourhood(t, rand.New(rand.NewPCG(1, 1)), "forgotten")
-	part := n.parts[0]
+func TestCommandSucceedsAfterMigrationDropsEvent(t *testing.T) {
+	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "forgotten")
+	part := n.partitions[0]
 	model := "process p\nstart s -> service a type=a -> end e"
 	if _, rejection, err := n.deployNow(fileOf(t, "p.bpmn", model+"\nboundary b on a signal=sig -> service late type=late -> end le")); err != nil || rejection != nil {
 		t.Fatal(err, rejection)
 	}
 	key := n.start("p", `{}`)
-	if err := n.settle(); err != nil {
+	if err := n.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
 	d, rejection, err := n.deployNow(fileOf(t, "p.bpmn", model))
 	if err != nil || rejection != nil {
 		t.Fatal(err, rejection)
 	}
-	n.batch(part, func(tx *engine.Tx) {
+	n.transact(part, func(tx *engine.Tx) {
 		tx.Scheduler.LimitTime(func() bool { return false })
 		tx.Process(&engine.BroadcastSignal{Name: "sig"}, engine.Call{})
 	})
-	for part.tx().Queues.Header(key).First == 0 && part.tx().Meta().WaitingQueues > 0 {
-		n.batch(part, func(tx *engine.Tx) { tx.Scheduler.LimitTime(func() bool { return false }); tx.RunRound() })
+	for part.state().Queues.Header(key).First == 0 && part.state().Meta().WaitingQueues > 0 {
+		n.transact(part, func(tx *engine.Tx) { tx.Scheduler.LimitTime(func() bool { return false }); tx.RunRound() })
 	}
 	for _, c := range []engine.Command{&migration.MigrateInstance{Key: key, Target: d.Processes[0].Key, Mapping: []migration.Mapping{{From: "a", To: "a"}}}, &engine.SetVariables{Scope: key, Variables: []byte(`{"x":1}`)}} {
-		if r := n.replies[n.send(1, c)[0]]; r.refused != nil {
-			t.Errorf("%T: %v", c, r.refused)
+		if r := n.replies[n.send(1, c)[0]]; r.rejection != nil {
+			t.Errorf("%T: %v", c, r.rejection)
 		}
 	}
-	if err := n.settle(); err != nil || jobsOf(part) != "map[a:1]" {
-		t.Errorf("%v; jobs %s, want the one that was there", err, jobsOf(part))
+	if err := n.runUntilIdle(); err != nil || jobCounts(part) != "map[a:1]" {
+		t.Errorf("%v; jobs %s, want the original job", err, jobCounts(part))
 	}
 }

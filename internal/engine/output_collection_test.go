@@ -9,9 +9,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// TestResultsAreWrittenOnce lets loops of different lengths collect. What is written of the collection grows with its length: each result writing the whole list
-// made it grow with the square.
-func TestResultsAreWrittenOnce(t *testing.T) {
+func TestOutputCollectionWritesAreLinear(t *testing.T) {
 	xml, err := modelXML(`process p
 start s -> script a expr="=it" result=r each="=items" as=it collect=out value="=r" -> end e`)
 	if err != nil {
@@ -19,21 +17,21 @@ start s -> script a expr="=it" result=r each="=items" as=it collect=out value="=
 	}
 	written := map[int]int{}
 	for _, n := range []int{500, 4000} {
-		w := newWorld(1)
-		w.lazy = true
-		if _, rejection, err := w.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+		tc := newTestCluster(1)
+		tc.skipChecks = true
+		if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
 			t.Fatal(err, rejection)
 		}
-		w.observed = func(r record.Record) {
+		tc.onRecord = func(r record.Record) {
 			if v, ok := r.(*record.Variable); ok && v.Name == "out" {
 				written[n] += len(v.Value)
 			}
 		}
-		w.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1` + strings.Repeat(",1", n-1) + `]}`)})
-		if err := w.settle(); err != nil {
+		tc.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1` + strings.Repeat(",1", n-1) + `]}`)})
+		if err := tc.runUntilIdle(); err != nil {
 			t.Fatal(err)
 		}
-		if len(w.live()) > 0 || written[n] == 0 {
+		if len(tc.activeRoots()) > 0 || written[n] == 0 {
 			t.Fatalf("%d items: the instance has not ended, or has no results", n)
 		}
 	}

@@ -10,16 +10,15 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// TestWhatLivesIsRetoldAsItWasTold compares, in the midst of many simulations, what the read model was told of everything that lives
-// with what Retell makes of the state: the same, and nothing more or less.
-func TestWhatLivesIsRetoldAsItWasTold(t *testing.T) {
+// TestReemitMatchesReadModel compares the records of active entities after each step of many simulations.
+func TestReemitMatchesReadModel(t *testing.T) {
 	compared := 0
 	for seed := uint64(1); seed <= 60 && !t.Failed(); seed++ {
 		s := newSimulation(seed)
 		s.deploy()
 		for range 40 {
 			s.step()
-			compared += compareRetold(t, seed, s.w)
+			compared += compareReemitted(t, seed, s.cluster)
 		}
 	}
 	if compared < 1000 {
@@ -27,13 +26,13 @@ func TestWhatLivesIsRetoldAsItWasTold(t *testing.T) {
 	}
 }
 
-func compareRetold(t *testing.T, seed uint64, w *world) int {
+func compareReemitted(t *testing.T, seed uint64, tc *testCluster) int {
 	t.Helper()
-	retold := map[entityID]record.Record{}
-	for _, p := range w.parts {
-		err := commands.NewEngine(*p.e.Options()).Reemit(p.tx(), func(records []record.Record) error {
+	reemitted := map[entityID]record.Record{}
+	for _, p := range tc.partitions {
+		err := commands.NewEngine(*p.engine.Options()).Reemit(p.state(), func(records []record.Record) error {
 			for _, r := range records {
-				retold[entityID{r.Kind(), r.RecordKey()}] = r
+				reemitted[entityID{r.Kind(), r.RecordKey()}] = r
 			}
 			return nil
 		})
@@ -41,24 +40,24 @@ func compareRetold(t *testing.T, seed uint64, w *world) int {
 			t.Fatal(err)
 		}
 	}
-	for id, r := range retold {
-		if snapshot := w.readModel[id]; snapshot == nil || !bytes.Equal(shown(r), shown(snapshot)) {
-			t.Errorf("seed %d: told\n%T %+v, retold\n%+v", seed, snapshot, snapshot, r)
+	for id, r := range reemitted {
+		if snapshot := tc.readModel[id]; snapshot == nil || !bytes.Equal(searchableBytes(r), searchableBytes(snapshot)) {
+			t.Errorf("seed %d: emitted\n%T %+v, re-emitted\n%+v", seed, snapshot, snapshot, r)
 			return 0
 		}
 	}
-	for id, r := range w.readModel {
-		deleted := w.readModel[entityID{record.KindDeletion, id.key}] != nil
-		if retold[id] == nil && !deleted && alive(r) {
-			t.Errorf("seed %d: not retold: %T %+v", seed, r, r)
+	for id, r := range tc.readModel {
+		deleted := tc.readModel[entityID{record.KindDeletion, id.key}] != nil
+		if reemitted[id] == nil && !deleted && isActiveRecord(r) {
+			t.Errorf("seed %d: not re-emitted: %T %+v", seed, r, r)
 			return 0
 		}
 	}
-	return len(retold)
+	return len(reemitted)
 }
 
-// shown is what searches see of a record. That a worker took a job, or may take it again, they are not told.
-func shown(r record.Record) []byte {
+// searchableBytes encodes a record without the fields of job activation, whose changes are not emitted.
+func searchableBytes(r record.Record) []byte {
 	if j, ok := r.(*record.Job); ok {
 		seen := *j
 		seen.Worker, seen.Deadline, seen.RetryAt, seen.Activated, seen.Withheld = "", 0, 0, false, false
@@ -67,7 +66,7 @@ func shown(r record.Record) []byte {
 	return codec.Encode(r)
 }
 
-func alive(r record.Record) bool {
+func isActiveRecord(r record.Record) bool {
 	switch r := r.(type) {
 	case *record.ProcessInstance:
 		return r.EndedAt == 0

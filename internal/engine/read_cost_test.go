@@ -1,0 +1,59 @@
+package engine_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"github.com/tutti-io/tutti/internal/engine"
+)
+
+// These tests check that the rows a command reads do not grow with unrelated state.
+
+func TestCallActivityDoesNotReadOlderVersions(t *testing.T) {
+	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "versions")
+	n.partitions[0].engine.Tuning().StepLimit = engine.MaxCommandSteps
+	n.mustDeploy("process caller\nstart cs -> call cc process=called -> end ce")
+	reads := map[int]int{}
+	for version := range 201 {
+		n.mustDeploy(fmt.Sprintf("process called\nstart s -> end e%d", version))
+		if version%200 > 0 {
+			continue
+		}
+		n.partitions[0].engine.ResetCaches() // as after a restart
+		_, reads[version] = n.measureReads(func(tx *engine.Tx) {
+			tx.Process(&engine.CreateInstance{ProcessID: "caller", Version: -1}, engine.Call{})
+		})
+	}
+	if reads[200] > reads[0]+20 {
+		t.Errorf("a call reads %d rows where there is one version, and %d where there are 201", reads[0], reads[200])
+	}
+}
+
+func TestMessageReadsOneSubscriptionPerProcess(t *testing.T) {
+	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "waiting")
+	n.partitions[0].engine.Tuning().StepLimit = engine.MaxCommandSteps
+	n.mustDeploy("process waits\nstart ws -> catch wc message=go key=\"=1\" -> end we")
+	reads := map[int]int{}
+	for _, waiting := range []int{5, 300} {
+		for range waiting {
+			n.start("waits", `{}`)
+		}
+		if err := n.runUntilIdle(); err != nil {
+			t.Fatal(err)
+		}
+		before := countProcesses(n.testCluster)
+		_, reads[waiting] = n.measureReads(func(tx *engine.Tx) {
+			tx.Process(&engine.PublishMessage{Name: "go", CorrelationKey: "1"}, engine.Call{})
+		})
+		if err := n.runUntilIdle(); err != nil {
+			t.Fatal(err)
+		}
+		if left := countProcesses(n.testCluster); left != before-1 {
+			t.Errorf("%d instances waited, and %d do after one message", before, left)
+		}
+	}
+	if reads[300] > reads[5]+20 {
+		t.Errorf("a message reads %d rows where 5 wait for it, and %d where 304 do", reads[5], reads[300])
+	}
+}
