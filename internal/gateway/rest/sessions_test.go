@@ -183,7 +183,7 @@ func TestSetup(t *testing.T) {
 		[]string{"the first administrator", "POST", "/setup", "key=the-key&username=ada&password=secret", "303 /"},
 		[]string{"is logged in", "GET", "/v2/authentication/me", "", `200 "roles":["admin"]`},
 		[]string{"the link is used up", "GET", "/setup?key=the-key", "", "303 /"},
-		[]string{"for the API too", "POST", "/v2/setup/user", create, "403 administrator already", setupKeyHeader, "the-key"},
+		[]string{"for the API too", "POST", "/v2/setup/user", create, "403 already has an administrator", setupKeyHeader, "the-key"},
 	)
 }
 
