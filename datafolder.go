@@ -38,7 +38,7 @@ func CheckBackup(from io.Reader) (BackupContent, error) {
 // a cluster could not be opened on its data. What else is wrong with that was wrong when the backup was made, and is in Doubts.
 func Restore(ctx context.Context, from io.Reader, dir string) (BackupContent, FolderContent, error) {
 	done, err := datadir.Restore(ctx, from, dir)
-	return contentOf(done.Backup), folderOf(done.Found), err
+	return contentOf(done.Backup), folderOf(done.Report), err
 }
 
 // CheckFolder reads everything in a data folder that no cluster has open, and changes nothing. The error tells all that is wrong.
@@ -47,10 +47,10 @@ func CheckFolder(ctx context.Context, dir string) (FolderContent, error) {
 	return folderOf(found), err
 }
 
-func contentOf(c backup.Content) BackupContent {
-	return BackupContent{c.TakenAt, c.Version, int(c.Partitions), c.Files, c.Bytes, c.Sums}
+func contentOf(c backup.Summary) BackupContent {
+	return BackupContent{c.TakenAt, c.Version, int(c.Partitions), c.Files, c.Bytes, c.Verified}
 }
 
-func folderOf(f datadir.Found) FolderContent {
-	return FolderContent{int(f.Partitions), f.Running, f.Ended, f.Documents, f.Doubts}
+func folderOf(f datadir.Report) FolderContent {
+	return FolderContent{int(f.Partitions), f.Running, f.Ended, f.Documents, f.Warnings}
 }

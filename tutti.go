@@ -168,7 +168,7 @@ func Open(o Options) (*Cluster, error) {
 		}
 	}
 	if o.Data != "" {
-		lock, err := datadir.Take(o.Data)
+		lock, err := datadir.Lock(o.Data)
 		if err != nil {
 			return nil, err
 		}
@@ -187,7 +187,7 @@ func Open(o Options) (*Cluster, error) {
 	}
 	c.inner = inner
 	if o.Data != "" {
-		if err := datadir.Settled(o.Data, o.Version); err != nil {
+		if err := datadir.RecordFormats(o.Data, o.Version); err != nil {
 			return nil, errors.Join(err, inner.Close(), c.unlock())
 		}
 	}

@@ -8,10 +8,10 @@ import (
 
 // TestNobodyIsTakenForAnother gives callers names that look like what is remembered of others.
 func TestNobodyIsTakenForAnother(t *testing.T) {
-	user := func(id string) identity.Ref { return identity.Ref{Type: identity.IsUser, ID: id} }
+	user := func(id string) identity.Ref { return identity.Ref{Type: identity.TypeUser, ID: id} }
 	seen := map[string]identity.Principal{}
 	for _, who := range []identity.Principal{
-		{}, {Ref: user("bo")}, {Ref: identity.Ref{Type: identity.IsClient, ID: "bo"}}, {Ref: user("bo"), Rules: []string{"ops"}}, {Ref: user(`bo"r"ops`)},
+		{}, {Ref: user("bo")}, {Ref: identity.Ref{Type: identity.TypeClient, ID: "bo"}}, {Ref: user("bo"), Rules: []string{"ops"}}, {Ref: user(`bo"r"ops`)},
 		{Ref: user("bo"), Groups: &[]string{}}, {Ref: user("bo"), Groups: &[]string{"ops"}}, {Ref: user(`bo"g"ops`)}, {Ref: user("bo"), Groups: &[]string{"o", "ps"}},
 		{Ref: user("bo"), Rules: []string{"ops"}, Groups: &[]string{}}, {Ref: user("bo"), Rules: []string{`ops"g`}}, {Ref: user("bo\x00ops")},
 	} {

@@ -31,11 +31,11 @@ func (c *Cluster) branch(id journal.Identity) (journal.Identity, error) {
 	for _, dir := range left {
 		_ = os.RemoveAll(dir)
 	}
-	marker := filepath.Join(c.o.Dir, backup.AboutFile)
-	if _, err := os.Stat(marker); err != nil && !c.o.RebuildSearch || id.Formerly != "" {
+	marker := filepath.Join(c.o.Dir, backup.ManifestFile)
+	if _, err := os.Stat(marker); err != nil && !c.o.RebuildSearch || id.PreviousCluster != "" {
 		return id, nil
 	}
-	id, err := c.journal.Rename(id)
+	id, err := c.journal.BeginIDChange(id)
 	if err != nil {
 		return id, err
 	}
@@ -89,7 +89,7 @@ func (c *Cluster) layOut(ctx context.Context, documents bool) (dir string, err e
 
 // pack writes what was laid out as an archive, and removes it.
 func (c *Cluster) pack(w io.Writer, dir string) error {
-	about := backup.About{TakenAt: time.UnixMilli(c.o.Now()), Version: c.o.Version, Partitions: c.o.Partitions}
+	about := backup.Manifest{TakenAt: time.UnixMilli(c.o.Now()), Version: c.o.Version, Partitions: c.o.Partitions}
 	return errors.Join(backup.Write(w, about, os.DirFS(dir)), os.RemoveAll(dir))
 }
 

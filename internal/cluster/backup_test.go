@@ -113,7 +113,7 @@ func TestABackupUnderLoadIsOfOneMoment(t *testing.T) {
 		if err := l.c.Backup(t.Context(), &archive); err != nil {
 			t.Fatal(err)
 		}
-		if done, err := datadir.Restore(t.Context(), &archive, b.dir); err != nil || len(done.Doubts) > 0 { // it compares the state with what searches see
+		if done, err := datadir.Restore(t.Context(), &archive, b.dir); err != nil || len(done.Warnings) > 0 { // it compares the state with what searches see
 			t.Fatalf("%+v, %v", done, err)
 		}
 		backups = append(backups, b)

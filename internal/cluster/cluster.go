@@ -63,7 +63,7 @@ type Options struct {
 // Cluster is an open cluster.
 type Cluster struct {
 	o          Options
-	room       *disk.Room // nil: in memory
+	room       *disk.Monitor // nil: in memory
 	journal    *journal.Journal
 	id         string // of the journal
 	store      *projection.Store
@@ -125,7 +125,7 @@ func open(o Options) (*Cluster, error) {
 	if err != nil {
 		return nil, errors.Join(err, c.Close())
 	}
-	c.room.Wait()
+	c.room.BlockWhenFull()
 	if err := c.journal.View(1, func(tx *state.Tx) { c.people.Store(engine.ReadDirectory(tx)) }); err != nil {
 		return nil, errors.Join(err, c.Close())
 	}
@@ -208,7 +208,7 @@ func (c *Cluster) Close() error {
 		case err := <-done:
 			return err
 		case <-look.C:
-			if c.room.None() { // what waits for space would wait for ever
+			if c.room.IsFull() { // what waits for space would wait for ever
 				return fmt.Errorf("%w, so the cluster could not be closed in order; nothing that was answered is lost", disk.ErrFull)
 			}
 		}

@@ -52,7 +52,7 @@ func (n *nodes) fetch(ctx context.Context, address string) (err error) {
 	if _, err := backup.Unpack(from, arriving); err != nil {
 		return fmt.Errorf("the copy of %s did not arrive: %w", address, err)
 	}
-	for _, file := range []string{backup.AboutFile, backup.SumsFile} { // it is the same cluster, and not one that goes another way from here
+	for _, file := range []string{backup.ManifestFile, backup.SumsFile} { // it is the same cluster, and not one that goes another way from here
 		if err := os.Remove(filepath.Join(arriving, file)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}

@@ -126,7 +126,7 @@ func (s *sharedDocuments) bring(ctx context.Context, about *document.Document, f
 }
 
 func (s *sharedDocuments) fetch(ctx context.Context, about *document.Document, from uint64) error {
-	if s.n.c.documents.Holds(about) {
+	if s.n.c.documents.HasContent(about) {
 		return nil
 	}
 	sources := []uint64{from}
@@ -151,7 +151,7 @@ func (s *sharedDocuments) fetch(ctx context.Context, about *document.Document, f
 }
 
 func (s *sharedDocuments) fetchFrom(ctx context.Context, about *document.Document, node uint64) error {
-	draft, err := s.n.c.documents.Take(&pieces{ctx: ctx, n: s.n, address: s.n.address(node), next: contentOf(about)})
+	draft, err := s.n.c.documents.NewDraft(&pieces{ctx: ctx, n: s.n, address: s.n.address(node), next: contentOf(about)})
 	if err != nil {
 		return err
 	}

@@ -147,12 +147,12 @@ func (s *sharedDocuments) followOne(ctx context.Context, name string, isLogged b
 	if !row.there {
 		return s.n.c.documents.Discard(name)
 	}
-	if !s.n.c.documents.Holds(&row.Document) {
+	if !s.n.c.documents.HasContent(&row.Document) {
 		if err := s.bring(ctx, &row.Document, 0); err != nil {
 			return err
 		}
 	}
-	return s.n.c.documents.Place(&row.Document)
+	return s.n.c.documents.CommitStaged(&row.Document)
 }
 
 // quarantineDocument moves away files that no row refers to. A missing row alone does not prove a deletion.
@@ -181,7 +181,7 @@ func (s *sharedDocuments) expire() {
 	s.mu.Unlock()
 	for _, name := range due {
 		if row, err := s.read(name); err == nil && row.text != nil && !row.there {
-			p := journal.Proposal{Kind: journal.OfSwap, Name: documentRows + name, Before: row.text}
+			p := journal.Proposal{Kind: journal.KindCompareAndSwap, Name: documentRows + name, Before: row.text}
 			_ = s.n.Propose(p.Encode()) // else at the next look
 		}
 	}
@@ -202,5 +202,5 @@ func (s *sharedDocuments) clear(ctx context.Context, before time.Time) error {
 	if err := s.complete(ctx); err != nil {
 		return err
 	}
-	return s.n.c.documents.Clear(files)
+	return s.n.c.documents.RemoveStaged(files)
 }

@@ -15,14 +15,14 @@ import (
 
 // found makes rows of the documents that a cluster of one node has, when that founds one of several.
 func (s *sharedDocuments) found() error {
-	if err := s.n.c.journal.Forget(documentRows); err != nil {
+	if err := s.n.c.journal.DeleteRows(documentRows); err != nil {
 		return err
 	}
 	names, err := s.n.c.documents.Names(context.Background())
 	for _, name := range names {
 		var about *document.Document
 		var text []byte
-		if about, err = s.n.c.documents.About(name); err != nil {
+		if about, err = s.n.c.documents.Metadata(name); err != nil {
 			break
 		}
 		if text, err = json.Marshal(about); err != nil {
@@ -37,7 +37,7 @@ func (s *sharedDocuments) found() error {
 
 // keepDocuments makes of what a node of several had a folder of documents for one node, and tells how many of them were not on it.
 func keepDocuments(j *journal.Journal, dir string, logger *slog.Logger) (lost int, err error) {
-	store, err := document.Open(document.Options{FS: vfs.Default, Dir: dir, Several: true})
+	store, err := document.Open(document.Options{FS: vfs.Default, Dir: dir, Replicated: true})
 	if err != nil {
 		return 0, err
 	}
@@ -62,7 +62,7 @@ func keepDocuments(j *journal.Journal, dir string, logger *slog.Logger) (lost in
 			failed = append(failed, store.Discard(name))
 			return
 		}
-		switch err := store.Place(&about); {
+		switch err := store.CommitStaged(&about); {
 		case errors.Is(err, document.ErrNotFound):
 			lost++
 		case err != nil:

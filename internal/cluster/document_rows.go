@@ -78,7 +78,7 @@ func (s *sharedDocuments) keep(ctx context.Context, draft *document.Draft, about
 			return document.ErrExpired
 		}
 		if before.there {
-			return document.ErrTaken
+			return document.ErrExists
 		}
 		return nil
 	}
@@ -158,7 +158,7 @@ func (s *sharedDocuments) propose(ctx context.Context, name string, before, text
 	if now, err := s.read(name); err != nil || !bytes.Equal(now.text, before) { // it changed before anybody listened
 		return false, err
 	}
-	p := journal.Proposal{Kind: journal.OfSwap, Name: documentRows + name, Before: before, Note: text}
+	p := journal.Proposal{Kind: journal.KindCompareAndSwap, Name: documentRows + name, Before: before, Payload: text}
 	proposal := p.Encode()
 	for wait := repeatedAfter; ; wait = min(2*wait, 10*time.Second) {
 		_ = s.n.Propose(proposal) // else the next time
@@ -189,11 +189,11 @@ func (s *sharedDocuments) told(p *journal.Proposal) {
 	name := strings.TrimPrefix(p.Name, documentRows)
 	s.mu.Lock()
 	for _, r := range s.rivals[name] {
-		if bytes.Equal(p.Note, r.before) {
+		if bytes.Equal(p.Payload, r.before) {
 			continue // the change that led to what it has seen
 		}
 		select {
-		case r.won <- bytes.Equal(p.Note, r.text):
+		case r.won <- bytes.Equal(p.Payload, r.text):
 		default: // it knows
 		}
 	}

@@ -25,7 +25,7 @@ const documentsInMemory = 256 << 20
 
 // openDocuments opens the store of documents. Its file system is the machine's own: where the journal waits for space, a document is refused.
 func (c *Cluster) openDocuments(files vfs.FS) (err error) {
-	o := document.Options{FS: files, Dir: filepath.Join(c.o.Dir, documentsFolder), Now: c.Now, Full: c.Full, Several: c.nodes != nil}
+	o := document.Options{FS: files, Dir: filepath.Join(c.o.Dir, documentsFolder), Now: c.Now, Full: c.Full, Replicated: c.nodes != nil}
 	switch {
 	case files != nil:
 	case c.o.Dir == "":
@@ -117,7 +117,7 @@ func (c *Cluster) DocumentStores() (names []string, standard string) {
 
 // Take writes a content to the disk of this node. An error of the content's reader comes back as it is.
 func (d Documents) Take(content io.Reader) (*document.Draft, error) {
-	return d.c.documents.Take(content)
+	return d.c.documents.NewDraft(content)
 }
 
 // Keep makes a document of a draft and ends that. Size and hash are the draft's, whatever about says. When it returns, the document is safe: in its bucket, or on
@@ -129,7 +129,7 @@ func (d Documents) Keep(ctx context.Context, draft *document.Draft, about docume
 	case d.c.nodes != nil:
 		return d.c.nodes.documents.keep(ctx, draft, about)
 	}
-	return draft.Keep(about)
+	return draft.Commit(about)
 }
 
 // Open finds a document. What was opened can be read to its end, even when the document is deleted meanwhile.

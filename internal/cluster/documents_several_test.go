@@ -104,7 +104,7 @@ func TestOneOfThoseWhoUploadTheSameIDWins(t *testing.T) {
 			if err == nil && !won.CompareAndSwap(nil, &content) {
 				t.Error("two were told that the document is theirs")
 			}
-			if err != nil && !errors.Is(err, document.ErrTaken) {
+			if err != nil && !errors.Is(err, document.ErrExists) {
 				t.Error(err)
 			}
 		})
@@ -230,7 +230,7 @@ func TestDocumentWithoutRowIsQuarantined(t *testing.T) {
 		if err := f.nodes[0].Documents().Delete(t.Context(), "deleted"); err != nil {
 			t.Fatal(err)
 		}
-		if err := f.nodes[0].journal.Forget(documentRows + document.NameOf("orphan")); err != nil {
+		if err := f.nodes[0].journal.DeleteRows(documentRows + document.NameOf("orphan")); err != nil {
 			t.Fatal(err)
 		}
 		f.stop(0)

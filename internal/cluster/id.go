@@ -24,7 +24,7 @@ func (n *nodes) identify() {
 	known := n.cluster != ""
 	n.mu.RUnlock()
 	if !known {
-		p := journal.Proposal{Kind: journal.OfRow, Name: idRow, Note: []byte(n.c.id)}
+		p := journal.Proposal{Kind: journal.KindRow, Name: idRow, Payload: []byte(n.c.id)}
 		_ = n.Propose(p.Encode()) // else at the next look
 	}
 }

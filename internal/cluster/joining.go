@@ -149,7 +149,7 @@ func (c *Cluster) hasJournal() bool {
 }
 
 func (n *nodes) hello() hello {
-	h := hello{Node: n.id, Standing: *n.standing.Load(), Address: n.o.Self, First: n.o.Nodes[0] == n.o.Self, Stopping: isClosed(n.c.stop), Ended: n.ended.Load(), Full: n.c.room.Short(), Partitions: n.c.o.Partitions}
+	h := hello{Node: n.id, Standing: *n.standing.Load(), Address: n.o.Self, First: n.o.Nodes[0] == n.o.Self, Stopping: isClosed(n.c.stop), Ended: n.ended.Load(), Full: n.c.room.IsLow(), Partitions: n.c.o.Partitions}
 	if log := n.log.Load(); log != nil {
 		h.Leader = n.address(log.Status().Leader)
 	}
@@ -361,7 +361,7 @@ func (n *nodes) known(id uint64) (Node, bool) {
 
 // enter writes a node into the table of all, or out of it, and waits until it is so.
 func (n *nodes) enter(ctx context.Context, node Node, row []byte) error {
-	p := journal.Proposal{Kind: journal.OfRow, Name: nodeRow(node.ID), Note: row}
+	p := journal.Proposal{Kind: journal.KindRow, Name: nodeRow(node.ID), Payload: row}
 	for {
 		now, known := n.known(node.ID)
 		if known == (row != nil) && (!known || now == node) {

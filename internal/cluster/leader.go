@@ -25,9 +25,9 @@ func (n *nodes) repeat() {
 	for {
 		select {
 		case <-n.log.Load().Leading():
-			n.c.journal.Repeat(0) // the new leader may never have heard of it
+			n.c.journal.RetryPending(0) // the new leader may never have heard of it
 		case <-tick.C:
-			n.c.journal.Repeat(repeatedAfter)
+			n.c.journal.RetryPending(repeatedAfter)
 		case <-n.part.Done():
 			return
 		}
@@ -139,7 +139,7 @@ func (n *nodes) settleIn(whole context.Context, s consensus.Status) {
 // makeWay asks the leader to let other nodes decide while this one has no space for new work. When there is room again, this node introduces itself
 // once more, at the next look.
 func (n *nodes) makeWay(ctx context.Context, s consensus.Status) {
-	switch short := n.c.room.Short(); {
+	switch short := n.c.room.IsLow(); {
 	case !short && n.spared != 0:
 		n.spared, n.greeted = 0, 0
 	case short && n.spared != s.Term:
@@ -243,14 +243,14 @@ func (n *nodes) fit(s consensus.Status) map[uint64]int {
 // give proposes another owner. It counts only if the present one is still the one that this node knows.
 func (n *nodes) give(number int32, to uint64) {
 	owner := n.c.journal.Owner(number)
-	p := journal.Proposal{Kind: journal.OfOwner, Partition: number, Node: to, Epoch: owner.Epoch}
+	p := journal.Proposal{Kind: journal.KindOwner, Partition: number, Node: to, Epoch: owner.Epoch}
 	_ = n.Propose(p.Encode()) // else at the next look
 }
 
 // forget tells all nodes what may be forgotten, so that they do alike.
 func (n *nodes) forget(before int64) {
 	if log := n.log.Load(); log != nil && log.Status().Leader == n.id {
-		p := journal.Proposal{Kind: journal.OfWord, Name: retainWord, Note: strconv.AppendInt(nil, before, 10)}
+		p := journal.Proposal{Kind: journal.KindBroadcast, Name: retainWord, Payload: strconv.AppendInt(nil, before, 10)}
 		_ = n.Propose(p.Encode())
 	}
 }

@@ -39,7 +39,7 @@ func (n *nodes) raise() {
 		least = min(least, node.Level)
 	}
 	if least > n.c.Level() {
-		p := journal.Proposal{Kind: journal.OfRow, Name: levelRow, Note: strconv.AppendInt(nil, int64(least), 10)}
+		p := journal.Proposal{Kind: journal.KindRow, Name: levelRow, Payload: strconv.AppendInt(nil, int64(least), 10)}
 		_ = n.Propose(p.Encode()) // else at the next look
 	}
 }

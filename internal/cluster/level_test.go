@@ -18,7 +18,7 @@ func TestAnOlderProgramStaysOutOfANewerCluster(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	newer := journal.Proposal{Kind: journal.OfRow, Name: levelRow, Note: []byte("2")}
+	newer := journal.Proposal{Kind: journal.KindRow, Name: levelRow, Payload: []byte("2")}
 	for f.nodes[0].Level() != 2 {
 		_ = f.nodes[0].nodes.Propose(newer.Encode())
 		if err := f.nodes[0].Visible(t.Context()); err != nil {

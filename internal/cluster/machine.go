@@ -54,7 +54,7 @@ func commit(j *journal.Journal, entries []consensus.Entry, told func(*journal.Pr
 
 // Applied implements consensus.Machine.
 func (m machine) Applied() (index uint64, members *raftpb.ConfState, durable uint64) {
-	if mark, err := m.c.journal.Mark(); err == nil {
+	if mark, err := m.c.journal.Applied(); err == nil {
 		at := metadata(mark)
 		index, members = at.GetIndex(), at.GetConfState()
 	}
@@ -65,7 +65,7 @@ func (m machine) Applied() (index uint64, members *raftpb.ConfState, durable uin
 }
 
 // metadata is a mark as the log has it.
-func metadata(m journal.Mark) *raftpb.SnapshotMetadata {
+func metadata(m journal.AppliedState) *raftpb.SnapshotMetadata {
 	at := &raftpb.SnapshotMetadata{Index: &m.Index, Term: &m.Term}
 	if members := (&raftpb.ConfState{}); len(m.Members) > 0 && proto.Unmarshal(m.Members, members) == nil {
 		at.ConfState = members
@@ -75,7 +75,7 @@ func metadata(m journal.Mark) *raftpb.SnapshotMetadata {
 
 // Restore implements consensus.Machine. A copy cannot take the place of stores that are open, so it is laid beside them.
 func (m machine) Restore(ctx context.Context, from uint64, at *raftpb.SnapshotMetadata) error {
-	if mark, err := m.c.journal.Mark(); err != nil || mark.Index >= at.GetIndex() {
+	if mark, err := m.c.journal.Applied(); err != nil || mark.Index >= at.GetIndex() {
 		return err
 	}
 	m.c.o.Logger.Warn("This node was away for so long that the others have forgotten what it lacks. It fetches a copy of their data.")
@@ -116,16 +116,16 @@ func note(out *engine.Outcome, round bool) []byte {
 // told passes on what counts from now on.
 func (n *nodes) told(p *journal.Proposal, records []record.Record) error {
 	switch p.Kind {
-	case journal.OfBatch:
+	case journal.KindBatch:
 		return n.tellBatch(p, records)
-	case journal.OfOwner:
+	case journal.KindOwner:
 		n.c.partitions[p.Partition-1].move(p.Index, p.Epoch+1)
-	case journal.OfRow:
+	case journal.KindRow:
 		return n.load()
-	case journal.OfSwap:
+	case journal.KindCompareAndSwap:
 		n.documents.told(p)
-	case journal.OfWord:
-		if before, err := strconv.ParseInt(string(p.Note), 10, 64); p.Name == retainWord && err == nil {
+	case journal.KindBroadcast:
+		if before, err := strconv.ParseInt(string(p.Payload), 10, 64); p.Name == retainWord && err == nil {
 			n.old.Store(before)
 		}
 	}
@@ -137,7 +137,7 @@ func (n *nodes) tellBatch(p *journal.Proposal, records []record.Record) error {
 		return err
 	}
 	var what news
-	if err := codec.Decode(p.Note, &what); err != nil {
+	if err := codec.Decode(p.Payload, &what); err != nil {
 		return fmt.Errorf("what batch %d of partition %d tells: %w", p.Position, p.Partition, err)
 	}
 	n.c.partitions[p.Partition-1].turned.Note(what.Owed, what.Turns)

@@ -139,7 +139,7 @@ func writeDown(dir, name, line string) error {
 	if err = errors.Join(err, file.Sync(), file.Close()); err != nil {
 		return err
 	}
-	return disk.SyncFolder(dir)
+	return disk.SyncDir(dir)
 }
 
 // Propose implements journal.Log.

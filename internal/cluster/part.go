@@ -30,7 +30,7 @@ func (n *nodes) takePart() error {
 	if err != nil {
 		return err
 	}
-	if err := n.c.journal.Share(n, n.c.o.Partitions); err != nil {
+	if err := n.c.journal.EnableReplication(n, n.c.o.Partitions); err != nil {
 		return err
 	}
 	if err := n.load(); err != nil {
@@ -39,7 +39,7 @@ func (n *nodes) takePart() error {
 	if err := n.checkLevel(); err != nil {
 		return err
 	}
-	mark, err := n.c.journal.Mark()
+	mark, err := n.c.journal.Applied()
 	if err != nil {
 		return err
 	}
@@ -128,7 +128,7 @@ func (n *nodes) beginning() (*raftpb.SnapshotMetadata, error) {
 	if err != nil {
 		return nil, err
 	}
-	mark, err := n.c.journal.Mark()
+	mark, err := n.c.journal.Applied()
 	if err != nil {
 		return nil, err
 	}
@@ -139,17 +139,17 @@ func (n *nodes) beginning() (*raftpb.SnapshotMetadata, error) {
 	if mark.Members, err = proto.Marshal(&raftpb.ConfState{Voters: []uint64{n.id}}); err != nil {
 		return nil, err
 	}
-	if err := n.c.journal.Forget(nodeRows); err != nil {
+	if err := n.c.journal.DeleteRows(nodeRows); err != nil {
 		return nil, err
 	}
-	if err := n.c.journal.Forget(idRow); err != nil {
+	if err := n.c.journal.DeleteRows(idRow); err != nil {
 		return nil, err
 	}
 	if err := n.documents.found(); err != nil {
 		return nil, err
 	}
 	// The mark is written last: once it is stored, later starts skip the steps above.
-	return metadata(mark), n.c.journal.SetMark(mark)
+	return metadata(mark), n.c.journal.SetApplied(mark)
 }
 
 // flush makes durable from time to time what the state has, so that the log need not keep it.

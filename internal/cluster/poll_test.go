@@ -60,7 +60,7 @@ func TestNewsOfAJobFindsWhoMayWorkOnIt(t *testing.T) {
 	}
 	defer c.Close()
 	as := func(name string) identity.Principal {
-		return identity.Principal{Ref: identity.Ref{Type: identity.IsUser, ID: name}}
+		return identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: name}}
 	}
 	must := func(who string, cmd engine.Command) any {
 		t.Helper()

@@ -15,7 +15,7 @@ import (
 
 // openReadModel opens the read model of a cluster. One that cannot be its own is set aside where it is to be built again.
 func (c *Cluster) openReadModel(id journal.Identity) (err error) {
-	o := projection.Options{Dir: c.o.Dir, Cluster: id.Cluster, Formerly: id.Formerly, Logger: c.o.Logger}
+	o := projection.Options{Dir: c.o.Dir, Cluster: id.Cluster, Formerly: id.PreviousCluster, Logger: c.o.Logger}
 	c.store, err = projection.Open(o)
 	if err == nil && c.o.RebuildSearch {
 		if err = c.store.Check(context.Background()); err != nil {
@@ -33,8 +33,8 @@ func (c *Cluster) openReadModel(id journal.Identity) (err error) {
 	if err != nil {
 		return fmt.Errorf("open the read model: %w", err)
 	}
-	if id.Formerly != "" {
-		return c.journal.Renamed()
+	if id.PreviousCluster != "" {
+		return c.journal.FinishIDChange()
 	}
 	return nil
 }

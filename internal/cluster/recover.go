@@ -41,12 +41,12 @@ func Survey(dir string) (s Survivor, err error) {
 	if err := takeUpCopy(dir); err != nil { // as the next start would
 		return s, err
 	}
-	j, err := journal.Open(journal.Options{Dir: filepath.Join(dir, "journal"), Shared: true})
+	j, err := journal.Open(journal.Options{Dir: filepath.Join(dir, "journal"), Replicated: true})
 	if err != nil {
 		return s, err
 	}
 	defer func() { err = errors.Join(err, j.Close()) }()
-	mark, err := j.Mark()
+	mark, err := j.Applied()
 	if err != nil {
 		return s, err
 	}
@@ -88,19 +88,19 @@ func Alone(dir string, logger *slog.Logger) (err error) {
 	if err := takeUpCopy(dir); err != nil {
 		return err
 	}
-	j, err := journal.Open(journal.Options{Dir: filepath.Join(dir, "journal"), Shared: true, Logger: logger})
+	j, err := journal.Open(journal.Options{Dir: filepath.Join(dir, "journal"), Replicated: true, Logger: logger})
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, j.Flush(), j.Close()) }()
-	id, err := j.Identify(1)
+	id, err := j.EnsureIdentity(1)
 	if err != nil {
 		return err
 	}
-	if err := j.Share(nil, id.Partitions); err != nil {
+	if err := j.EnableReplication(nil, id.Partitions); err != nil {
 		return err
 	}
-	mark, err := j.Mark()
+	mark, err := j.Applied()
 	if err != nil {
 		return err
 	}

@@ -58,12 +58,12 @@ func TestTheLogLeadsToTheSameStore(t *testing.T) {
 // reached is how far the log had come into a node's store.
 func reached(t *testing.T, dir string) uint64 {
 	t.Helper()
-	j, err := journal.Look(filepath.Join(dir, "journal"))
+	j, err := journal.OpenReadOnly(filepath.Join(dir, "journal"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer j.Close()
-	mark, err := j.Mark()
+	mark, err := j.Applied()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,11 +79,11 @@ func replay(t *testing.T, dir string, upTo uint64) string {
 	}
 	defer log.Close()
 	store := filepath.Join(t.TempDir(), "journal")
-	j, err := journal.Open(journal.Options{Dir: store, Shared: true})
+	j, err := journal.Open(journal.Options{Dir: store, Replicated: true})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := j.Share(nil, 3); err != nil {
+	if err := j.EnableReplication(nil, 3); err != nil {
 		t.Fatal(err)
 	}
 	err = log.Each(2, func(entries []consensus.Entry) error { // the first is the cluster's founding, which nothing came before

@@ -32,7 +32,7 @@ func TestASurvivorHasWhatItHadFetched(t *testing.T) {
 	if _, err := backup.Unpack(&data, dir); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Remove(filepath.Join(dir, backup.AboutFile)); err != nil {
+	if err := os.Remove(filepath.Join(dir, backup.ManifestFile)); err != nil {
 		t.Fatal(err)
 	}
 	if err := writeDown(f.dirs[2], beginFile, joining); err != nil {

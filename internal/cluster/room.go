@@ -13,7 +13,7 @@ func (c *Cluster) watchDisk() (err error) {
 	if c.o.Dir == "" && c.o.Space == nil {
 		return nil
 	}
-	c.room, err = disk.Watch(disk.Options{Dir: c.o.Dir, FS: c.o.FS, Logger: c.o.Logger, Ask: c.o.Space})
+	c.room, err = disk.Watch(disk.Options{Dir: c.o.Dir, FS: c.o.FS, Logger: c.o.Logger, Usage: c.o.Space})
 	if err == nil {
 		c.o.FS = c.room.FS()
 	}
@@ -24,10 +24,10 @@ func (c *Cluster) watchDisk() (err error) {
 func (c *Cluster) full(lane partition.Lane) error {
 	switch {
 	case lane == partition.Internal:
-	case c.room.None():
+	case c.room.IsFull():
 		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The disk of the data folder is full, and nothing can be written: " +
 			"the command was not executed. It can be sent again once there is room."}
-	case c.room.Short() && lane == partition.Starting:
+	case c.room.IsLow() && lane == partition.Starting:
 		return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf("The disk of the data folder is nearly full (%s): new work is refused, "+
 			"work that is under way can be finished, and what is not needed deleted. The command was not executed. It can be sent again once there is room.", c.room)}
 	}
@@ -39,7 +39,7 @@ func (c *Cluster) Free() uint64 { return c.room.Free() }
 
 // Full tells how much space the disk has left when that is too little for new work; empty: there is enough.
 func (c *Cluster) Full() string {
-	if !c.room.Short() {
+	if !c.room.IsLow() {
 		return ""
 	}
 	return "the disk of the data folder is full or nearly so: " + c.room.String()

@@ -14,10 +14,10 @@ func (c *Cluster) openStores() (err error) {
 	if c.o.Dir != "" {
 		dir = filepath.Join(c.o.Dir, "journal")
 	}
-	if c.journal, err = journal.Open(journal.Options{Dir: dir, FS: c.o.FS, Logger: c.o.Logger, Shared: c.nodes != nil}); err != nil {
+	if c.journal, err = journal.Open(journal.Options{Dir: dir, FS: c.o.FS, Logger: c.o.Logger, Replicated: c.nodes != nil}); err != nil {
 		return err
 	}
-	id, err := c.journal.Identify(c.o.Partitions)
+	id, err := c.journal.EnsureIdentity(c.o.Partitions)
 	if err != nil {
 		return err
 	}

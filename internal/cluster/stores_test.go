@@ -111,7 +111,7 @@ func TestHalvesThatDoNotFitAreRefused(t *testing.T) {
 		{"the state is damaged", func(t *testing.T, dir string) {
 			goOn(t, dir) // opening brings what the log held into tables
 			scribble(t, filepath.Join(dir, "journal", "*.sst"))
-		}, journal.ErrDamaged, "from a backup"},
+		}, journal.ErrCorrupt, "from a backup"},
 		{"the log is damaged", func(t *testing.T, dir string) {
 			scribble(t, filepath.Join(dir, "journal", "*.log"))
 		}, nil, "backup"},
@@ -122,7 +122,7 @@ func TestHalvesThatDoNotFitAreRefused(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-		}, journal.ErrDamaged, "from a backup"},
+		}, journal.ErrCorrupt, "from a backup"},
 		{"the journal has lost a table", func(t *testing.T, dir string) {
 			goOn(t, dir)
 			files, _ := filepath.Glob(filepath.Join(dir, "journal", "*.sst"))
@@ -131,7 +131,7 @@ func TestHalvesThatDoNotFitAreRefused(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-		}, journal.ErrDamaged, "from a backup"},
+		}, journal.ErrCorrupt, "from a backup"},
 		{"the read model is no database", func(t *testing.T, dir string) {
 			if err := os.WriteFile(filepath.Join(dir, "read.db"), []byte(strings.Repeat("What is this? ", 1000)), 0o600); err != nil {
 				t.Fatal(err)

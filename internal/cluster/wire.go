@@ -54,7 +54,7 @@ var replies = named(reflect.TypeFor[int64](), reflect.TypeFor[[]string](), refle
 	reflect.TypeFor[*engine.Created](), reflect.TypeFor[*deployment.Deployed](), reflect.TypeFor[*engine.Published](), reflect.TypeFor[*engine.Correlated](),
 	reflect.TypeFor[*engine.SignalBroadcast](), reflect.TypeFor[*engine.Evaluated](), reflect.TypeFor[*engine.Activated](), reflect.TypeFor[*engine.IdleStatus](), reflect.TypeFor[*batchop.IncidentsResolved](),
 	reflect.TypeFor[*engine.Ticked](), reflect.TypeFor[*engine.ConditionalsEvaluated](), reflect.TypeFor[*state.GlobalListener](), reflect.TypeFor[*record.ClusterVariable](),
-	reflect.TypeFor[*identity.User](), reflect.TypeFor[*identity.Body](), reflect.TypeFor[*identity.MappingRule](), reflect.TypeFor[*identity.Authorization]())
+	reflect.TypeFor[*identity.User](), reflect.TypeFor[*identity.Container](), reflect.TypeFor[*identity.MappingRule](), reflect.TypeFor[*identity.Authorization]())
 
 var commandTypes = named(commands.Types()...)
 
@@ -142,7 +142,7 @@ func rowsOf(entries []identity.Entry) []row {
 func (i introduction) command() (engine.Command, error) {
 	c := &globaltables.SeedIdentity{ExternalTypes: i.Elsewhere}
 	for _, r := range i.Entries {
-		e, err := identity.Read(r.ID, r.Value)
+		e, err := identity.DecodeRow(r.ID, r.Value)
 		if err != nil {
 			return nil, err
 		}

@@ -61,7 +61,7 @@ func (c Call) Authorize(subjects ...identity.Subject) *Rejection {
 	access, rule := c.Caller.Access, identity.RuleOf(c.Operation)
 	for _, s := range subjects {
 		tenant := s.Tenant
-		if !access.In(tenant) {
+		if !access.HasTenant(tenant) {
 			s = identity.Subject{}
 		}
 		if !access.Permits(rule, s) {
@@ -78,12 +78,12 @@ func (c Call) Authorize(subjects ...identity.Subject) *Rejection {
 
 // PermissionDenied returns the rejection that names the permissions missing for an operation on s.
 func PermissionDenied(operation string, rule identity.Rule, s identity.Subject) *Rejection {
-	on := fmt.Sprintf("'%s' of type %s", identity.All, rule.With)
+	on := fmt.Sprintf("'%s' of type %s", identity.All, rule.Resource)
 	switch {
 	case s.ID != "" && s.ID != identity.All:
 		on = fmt.Sprintf("'%s' or %s", s.ID, on)
-	case s.Only == nil && (rule.With == "PROCESS_DEFINITION" || rule.With == "DECISION_DEFINITION"): // the id is unknown
-		on = fmt.Sprintf("the id of the affected %s, or on '%s' for all of them", rule.With, identity.All)
+	case s.Only == nil && (rule.Resource == "PROCESS_DEFINITION" || rule.Resource == "DECISION_DEFINITION"): // the id is unknown
+		on = fmt.Sprintf("the id of the affected %s, or on '%s' for all of them", rule.Resource, identity.All)
 	}
 	need := rule.Any
 	if s.Only != nil {
@@ -94,5 +94,5 @@ func PermissionDenied(operation string, rule identity.Rule, s identity.Subject) 
 
 // canWorkOn reports whether the caller may activate the jobs of a process.
 func (c Caller) canWorkOn(processID string) bool {
-	return c.Access == nil || c.Access.May("UPDATE_PROCESS_INSTANCE", "PROCESS_DEFINITION", processID)
+	return c.Access == nil || c.Access.HasPermission("UPDATE_PROCESS_INSTANCE", "PROCESS_DEFINITION", processID)
 }

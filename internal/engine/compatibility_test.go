@@ -27,7 +27,7 @@ func TestGatewayDocumentOrder(t *testing.T) {
 func TestCandidateGroupNamesAreResolved(t *testing.T) {
 	tc := newTestCluster(2)
 	for id, name := range map[string]string{"front": "Front Desk", "back": "front", "east": "Sales", "west": "Sales"} {
-		group := identity.Body{Ref: identity.Ref{Type: identity.IsGroup, ID: id}, Name: name}
+		group := identity.Container{Ref: identity.Ref{Type: identity.TypeGroup, ID: id}, Name: name}
 		tc.send(1, &globaltables.ChangeBody{Change: globaltables.Create, Body: group})
 	}
 	deployText(t, tc, `start s -> user u groups="Front Desk, Sales, unknown"`)

@@ -15,7 +15,7 @@ type Globals struct{ tx *Tx }
 func ReadDirectory(tx *state.Tx) *identity.Directory {
 	var all []identity.Change
 	tx.EachReplicated(state.Identity, func(id, value []byte) {
-		entry, err := identity.Read(id, value)
+		entry, err := identity.DecodeRow(id, value)
 		if err != nil {
 			panic(err)
 		}

@@ -41,7 +41,7 @@ func serveWithAuth(t *testing.T, o tutti.Options) string {
 	if o.OIDC == nil {
 		_, err = c.MakeAdmin(t.Context(), "robot", password)
 	} else {
-		err = c.Introduce(t.Context(), &identity.Membership{Member: identity.Ref{Type: identity.IsClient, ID: "robot"}, Body: identity.Ref{Type: identity.IsRole, ID: identity.Admin}})
+		err = c.Introduce(t.Context(), &identity.Membership{Member: identity.Ref{Type: identity.TypeClient, ID: "robot"}, Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin}})
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -6,81 +6,83 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// Principal is who calls, as its credentials tell.
+// Principal is an authenticated caller.
 type Principal struct {
 	Ref              // a user or a client
-	Rules  []string  // mapping rules that its token fulfils
-	Groups *[]string // where the token tells them; nil: those that the directory knows
-	Role   string    // that a part of this program has by itself; empty: none
+	Rules  []string  // ids of the mapping rules that match the caller's token
+	Groups *[]string // group ids from the token; nil means look them up in the directory
+	Role   string    // role of a built-in component, such as the connector runtime; empty otherwise
 }
 
-// Profile is what a principal is part of, through whatever it is in.
+// Profile lists a principal's direct and inherited memberships.
 type Profile struct {
-	Groups, Roles, Tenants []string // in order
-	owners                 []Ref    // whose authorizations count
+	Groups, Roles, Tenants []string // sorted ids
+	owners                 []Ref    // the principal first, then every owner whose authorizations it inherits
 }
 
-// Profile follows memberships: rules, then groups, then roles, then tenants, each by all before it.
+// Profile resolves the memberships of p. Groups are inherited through mapping rules, roles through both, and tenants
+// through all three.
 func (d *Directory) Profile(p Principal) *Profile {
 	out := &Profile{owners: []Ref{p.Ref}}
 	for _, id := range p.Rules {
-		out.owners = append(out.owners, Ref{IsMappingRule, id})
+		out.owners = append(out.owners, Ref{TypeMappingRule, id})
 	}
 	if p.Groups != nil {
 		out.Groups = slices.Compact(slices.Sorted(slices.Values(*p.Groups)))
 	} else {
-		out.Groups = d.reached(out.owners, IsGroup)
+		out.Groups = d.parentIDs(out.owners, TypeGroup)
 	}
-	out.add(IsGroup, out.Groups)
-	out.Roles = d.reached(out.owners, IsRole)
+	out.addOwners(TypeGroup, out.Groups)
+	out.Roles = d.parentIDs(out.owners, TypeRole)
 	if p.Role != "" && !slices.Contains(out.Roles, p.Role) {
 		out.Roles = slices.Sorted(slices.Values(append(out.Roles, p.Role)))
 	}
-	out.add(IsRole, out.Roles)
-	out.Tenants = d.reached(out.owners, IsTenant)
+	out.addOwners(TypeRole, out.Roles)
+	out.Tenants = d.parentIDs(out.owners, TypeTenant)
 	return out
 }
 
-func (p *Profile) add(t Type, ids []string) {
+func (p *Profile) addOwners(t Type, ids []string) {
 	for _, id := range ids {
 		p.owners = append(p.owners, Ref{t, id})
 	}
 }
 
-func (d *Directory) reached(members []Ref, t Type) (ids []string) {
+// parentIDs returns the sorted ids of the containers of type t that have any of the members.
+func (d *Directory) parentIDs(members []Ref, t Type) (ids []string) {
 	for _, m := range members {
-		for _, place := range d.Places(m, t) {
-			ids = append(ids, place.ID)
+		for _, container := range d.MemberOf(m, t) {
+			ids = append(ids, container.ID)
 		}
 	}
 	slices.Sort(ids)
 	return slices.Compact(ids)
 }
 
-// Checks say what limits those who use a cluster.
+// Checks selects the access checks that a cluster enforces.
 type Checks struct {
-	Authorizations bool // they may do what authorizations give them, and nothing else
-	Tenants        bool // they meet what belongs to their tenants, and nothing else
+	Authorizations bool // callers need an authorization for each operation
+	Tenants        bool // callers can access only the data of their tenants
 }
 
-// Access is what one caller may do. The zero value may do nothing, in any tenant.
+// Access holds the effective permissions of one caller. The zero value grants no permissions.
 type Access struct {
-	user    string // empty: a program
-	groups  []string
-	grants  []*Authorization
-	free    bool     // authorizations do not count
-	limited bool     // only what belongs to tenants is there
-	tenants []string // in order
+	user          string // username; empty for a client
+	groups        []string
+	grants        []*Authorization
+	unrestricted  bool     // authorization checks are disabled
+	checksTenants bool     // tenant checks are enabled
+	tenants       []string // sorted ids
 }
 
-// Access puts together what the authorizations of a principal, its groups, roles and mapping rules allow, in its tenants. It is nil, which stands for
-// everything, where nothing is checked.
+// Access collects the authorizations of a principal and of its groups, roles and mapping rules. It returns nil, which
+// means unrestricted, if all checks are disabled.
 func (d *Directory) Access(p *Profile, c Checks) *Access {
 	if c == (Checks{}) {
 		return nil
 	}
-	a := &Access{groups: p.Groups, free: !c.Authorizations, limited: c.Tenants, tenants: p.Tenants}
-	if p.owners[0].Type == IsUser {
+	a := &Access{groups: p.Groups, unrestricted: !c.Authorizations, checksTenants: c.Tenants, tenants: p.Tenants}
+	if p.owners[0].Type == TypeUser {
 		a.user = p.owners[0].ID
 	}
 	for _, owner := range p.owners {
@@ -89,71 +91,72 @@ func (d *Directory) Access(p *Profile, c Checks) *Access {
 	return a
 }
 
-// Caller is whose access it is: the username, empty for a program, and the groups.
+// Caller returns the caller's username (empty for a client) and group ids.
 func (a *Access) Caller() (username string, groups []string) { return a.user, a.groups }
 
-// Tenants are those whose things are there for the caller: all, or some.
-func (a *Access) Tenants() (all bool, ids []string) { return !a.limited, a.tenants }
+// Tenants reports whether the caller can access all tenants. If not, ids lists the accessible ones.
+func (a *Access) Tenants() (all bool, ids []string) { return !a.checksTenants, a.tenants }
 
-// In tells whether what belongs to a tenant is there for the caller. What belongs to none (an empty id) is there for everybody.
-func (a *Access) In(tenant string) bool {
-	if !a.limited || tenant == "" {
+// HasTenant reports whether the caller can access a tenant. Data without a tenant (an empty id) is always accessible.
+func (a *Access) HasTenant(tenant string) bool {
+	if !a.checksTenants || tenant == "" {
 		return true
 	}
 	_, is := slices.BinarySearch(a.tenants, tenant)
 	return is
 }
 
-// May tells whether something may be done with a resource. Where no certain one is meant, id is All.
-func (a *Access) May(do Permission, with Resource, id string) bool {
-	if a.free {
+// HasPermission reports whether the caller has a permission on a resource. Pass All as the id to require the permission
+// on every resource of the type.
+func (a *Access) HasPermission(permission Permission, resource Resource, id string) bool {
+	if a.unrestricted {
 		return true
 	}
 	for _, g := range a.grants {
-		if g.Resource == with && (g.ID == All || g.ID == id && id != "") && slices.Contains(g.Permissions, do) {
+		if g.Resource == resource && (g.ID == All || g.ID == id && id != "") && slices.Contains(g.Permissions, permission) {
 			return true
 		}
 	}
 	return false
 }
 
-// Subject is what an operation is about: a resource by its id, All where it is about no certain one. Of a user task it also tells whose it is.
-// The zero value is something that does not exist.
+// Subject is the resource that an operation acts on. ID is All if the operation has no specific resource. The zero
+// value stands for a resource that does not exist.
 type Subject struct {
 	ID     string
-	Tenant string // whose it is; empty: nobody's, or not known yet
+	Tenant string // empty if the resource has no tenant or the tenant is not known yet
 	Task   *Task
-	Only   []Permission // those of the rule that count for this one; nil: all
+	Only   []Permission // restricts which of the rule's permissions apply; nil means all
 }
 
-// Task tells whose a user task is.
+// Task holds the user task properties that property-based authorizations match.
 type Task struct {
 	Assignee        string
 	CandidateUsers  []string
 	CandidateGroups []string
 }
 
-// Permits tells whether a rule lets the caller do something with a subject. Who may do it with anything at all may learn that something does not
-// exist; others may not.
+// Permits reports whether the caller satisfies rule for s. If s does not exist, the permission on any resource of the
+// type is enough, so that such callers get 404 instead of 403.
 func (a *Access) Permits(rule Rule, s Subject) bool {
-	if rule.Open || rule.LoggedIn || a.free {
+	if rule.Public || rule.Authenticated || a.unrestricted {
 		return true
 	}
 	counts := func(p Permission) bool { return s.Only == nil || slices.Contains(s.Only, p) }
-	for _, do := range rule.Any {
-		if !counts(do) {
+	for _, permission := range rule.Any {
+		if !counts(permission) {
 			continue
 		}
-		if a.May(do, rule.With, s.ID) {
+		if a.HasPermission(permission, rule.Resource, s.ID) {
 			return true
 		}
-		if _, some := a.Which(do, rule.With); s.ID == "" && len(some) > 0 {
+		if _, some := a.PermittedIDs(permission, rule.Resource); s.ID == "" && len(some) > 0 {
 			return true
 		}
 	}
-	for _, do := range rule.Own {
-		if counts(do) && (a.May(do, contract.ResourceTypeUserTask, All) || slices.ContainsFunc(a.Own(do), func(property string) bool {
-			return s.ID == "" || s.Task != nil && a.isOwn(s.Task, property)
+	for _, permission := range rule.OnTask {
+		if counts(permission) && (a.HasPermission(permission, contract.ResourceTypeUserTask, All) || slices.ContainsFunc(a.TaskProperties(permission), func(property string) bool {
+			return s.ID == "" || s.Task != nil && a.matchesTaskProperty(s.Task, property)
 		})) {
 			return true
 		}
@@ -161,7 +164,7 @@ func (a *Access) Permits(rule Rule, s Subject) bool {
 	return false
 }
 
-func (a *Access) isOwn(t *Task, property string) bool {
+func (a *Access) matchesTaskProperty(t *Task, property string) bool {
 	switch property {
 	case "assignee":
 		return a.user != "" && t.Assignee == a.user
@@ -171,14 +174,15 @@ func (a *Access) isOwn(t *Task, property string) bool {
 	return slices.ContainsFunc(t.CandidateGroups, func(g string) bool { return slices.Contains(a.groups, g) })
 }
 
-// Which tells with which resources something may be done: with all, or with those of some ids.
-func (a *Access) Which(do Permission, with Resource) (all bool, ids []string) {
-	if a.free {
+// PermittedIDs reports whether the caller has a permission on all resources of a type. If not, ids lists the resources
+// on which it does, sorted.
+func (a *Access) PermittedIDs(permission Permission, resource Resource) (all bool, ids []string) {
+	if a.unrestricted {
 		return true, nil
 	}
 	for _, g := range a.grants {
 		switch {
-		case g.Resource != with || g.ID == "" || !slices.Contains(g.Permissions, do):
+		case g.Resource != resource || g.ID == "" || !slices.Contains(g.Permissions, permission):
 		case g.ID == All:
 			return true, nil
 		default:
@@ -189,10 +193,10 @@ func (a *Access) Which(do Permission, with Resource) (all bool, ids []string) {
 	return false, slices.Compact(ids)
 }
 
-// Own tells by which properties something may be done with user tasks.
-func (a *Access) Own(do Permission) (properties []string) {
+// TaskProperties returns the properties, such as "assignee", through which the caller has a permission on user tasks.
+func (a *Access) TaskProperties(permission Permission) (properties []string) {
 	for _, g := range a.grants {
-		if g.Resource == contract.ResourceTypeUserTask && g.Property != "" && slices.Contains(g.Permissions, do) {
+		if g.Resource == contract.ResourceTypeUserTask && g.Property != "" && slices.Contains(g.Permissions, permission) {
 			properties = append(properties, g.Property)
 		}
 	}

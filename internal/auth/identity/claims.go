@@ -7,13 +7,13 @@ import (
 	"strings"
 )
 
-// Claims are what a token says of who sends it: JSON as encoding/json reads it, numbers as json.Number.
+// Claims holds the decoded claims of a token. Numbers are json.Number values.
 type Claims map[string]any
 
-// Texts reads a claim as texts: itself, or what a list has. A path names it, which is its plain name or a JSONPath such as $['org']['groups'].
-// Where there is none, or the path cannot be read, there are no texts.
-func (c Claims) Texts(path string) (out []string) {
-	for _, v := range c.at(path) {
+// Values returns a claim's value, or the items of a list claim, as strings. path is a claim name or a JSONPath such as
+// $['org']['groups']. The result is empty if the claim is missing or the path is invalid.
+func (c Claims) Values(path string) (out []string) {
+	for _, v := range c.lookup(path) {
 		list, ok := v.([]any)
 		if !ok {
 			list = []any{v}
@@ -32,15 +32,15 @@ func (c Claims) Texts(path string) (out []string) {
 	return out
 }
 
-// Text is the first of a claim's texts.
-func (c Claims) Text(path string) string {
-	if all := c.Texts(path); len(all) > 0 {
+// Value returns the first result of Values, or "".
+func (c Claims) Value(path string) string {
+	if all := c.Values(path); len(all) > 0 {
 		return all[0]
 	}
 	return ""
 }
 
-func (c Claims) at(path string) []any {
+func (c Claims) lookup(path string) []any {
 	if v, ok := c[path]; ok {
 		return []any{v}
 	}
@@ -52,20 +52,20 @@ func (c Claims) at(path string) []any {
 	for rest != "" && len(found) > 0 {
 		var name string
 		var quoted bool
-		if name, quoted, rest, ok = step(rest); !ok {
+		if name, quoted, rest, ok = cutSegment(rest); !ok {
 			return nil
 		}
 		var next []any
 		for _, v := range found {
-			next = append(next, below(v, name, quoted)...)
+			next = append(next, selectChildren(v, name, quoted)...)
 		}
 		found = next
 	}
 	return found
 }
 
-// step takes the first step of a JSONPath: .name, ['name'], [0] or [*].
-func step(path string) (name string, quoted bool, rest string, ok bool) {
+// cutSegment splits off the first segment of a JSONPath: .name, ['name'], [0] or [*].
+func cutSegment(path string) (name string, quoted bool, rest string, ok bool) {
 	if after, dotted := strings.CutPrefix(path, "."); dotted {
 		end := strings.IndexAny(after, ".[")
 		if end < 0 {
@@ -84,7 +84,7 @@ func step(path string) (name string, quoted bool, rest string, ok bool) {
 	return name, false, rest, ok
 }
 
-func below(v any, name string, quoted bool) []any {
+func selectChildren(v any, name string, quoted bool) []any {
 	switch v := v.(type) {
 	case map[string]any:
 		if member, ok := v[name]; ok {
@@ -108,10 +108,10 @@ func below(v any, name string, quoted bool) []any {
 	return nil
 }
 
-// Fulfilled are the mapping rules that hold for a token, in order: those whose value is what the claim says, or among that.
-func (d *Directory) Fulfilled(c Claims) (rules []string) {
+// MatchingRules returns the sorted ids of the mapping rules whose claim equals or contains the rule's value.
+func (d *Directory) MatchingRules(c Claims) (rules []string) {
 	for r := range d.MappingRules() {
-		if slices.Contains(c.Texts(r.ClaimName), r.ClaimValue) {
+		if slices.Contains(c.Values(r.ClaimName), r.ClaimValue) {
 			rules = append(rules, r.RuleID)
 		}
 	}

@@ -21,7 +21,7 @@ func TestClaims(t *testing.T) {
 		"org": "", "none": "", "nothing": "", "org.groups": "", "$": "", "$.": "", "$[": "", "$['org": "", "$.org.groups[9]": "", "$.org.groups[-1]": "", "$.sub.more": "",
 		"$..sub": "", "$[?(@.a)]": "", "$['*']['a']": "star", "": "",
 	} {
-		if got := strings.Join(c.Texts(path), " "); got != want {
+		if got := strings.Join(c.Values(path), " "); got != want {
 			t.Errorf("%s: %q, want %q", path, got, want)
 		}
 	}
@@ -29,16 +29,16 @@ func TestClaims(t *testing.T) {
 		return Change{Entry: &MappingRule{RuleID: id, Name: id, ClaimName: name, ClaimValue: value}}
 	}
 	directory := new(Directory).With(rule("b", "$.org.groups", "b"), rule("admins", "admin", "true"), rule("others", "sub", "eve"), rule("level", "level", "3"))
-	if got := directory.Fulfilled(c); !slices.Equal(got, []string{"admins", "b", "level"}) {
-		t.Errorf("the token fulfils %v", got)
+	if got := directory.MatchingRules(c); !slices.Equal(got, []string{"admins", "b", "level"}) {
+		t.Errorf("matching rules = %v", got)
 	}
 }
 
-// FuzzPaths reads claims by whatever somebody wrote into a mapping rule.
+// FuzzPaths checks that no claim path causes a panic.
 func FuzzPaths(f *testing.F) {
 	for _, path := range []string{"$['a'][0].b[*]", "$.a.b", "$[", "a"} {
 		f.Add(path)
 	}
 	c := Claims{"a": []any{map[string]any{"b": []any{"x", json.Number("1")}}}}
-	f.Fuzz(func(_ *testing.T, path string) { _ = c.Texts(path) })
+	f.Fuzz(func(_ *testing.T, path string) { _ = c.Values(path) })
 }

@@ -5,66 +5,68 @@ import (
 	"slices"
 )
 
-// Directory is everything that is known at one moment. The zero value knows nothing.
+// Directory is an immutable snapshot of all identity data. The zero value is empty. Its iterators yield entries in no
+// particular order.
 type Directory struct {
 	users          table[string, *User]
-	bodies         table[Ref, *Body]
+	containers     table[Ref, *Container]
 	rules          table[string, *MappingRule]
-	places         table[Ref, []Ref] // of a member: the bodies that it is in
+	memberOf       table[Ref, []Ref] // the containers of each member
 	authorizations table[int64, *Authorization]
-	grants         table[Ref, []*Authorization] // of an owner
+	grants         table[Ref, []*Authorization] // by owner
 	sessions       table[string, *Session]
-	views          table[string, []*View] // of an owner
+	views          table[string, []*View] // by owner
 }
 
-// Change is an entry as it will be.
+// Change adds, replaces or deletes an entry.
 type Change struct {
-	Entry Entry
-	Gone  bool
+	Entry   Entry
+	Deleted bool
 }
 
-// With is the directory after some changes. What becomes of the entries that lean on one that is gone is for the caller to say.
+// With returns a copy of d with the changes applied. Deletions do not cascade: the caller must also delete dependent
+// memberships and authorizations.
 func (d *Directory) With(changes ...Change) *Directory {
 	next := *d
 	for _, c := range changes {
 		switch e := c.Entry.(type) {
 		case *User:
-			next.users = changed(next.users, e.Username, e, c.Gone)
-		case *Body:
-			next.bodies = changed(next.bodies, e.Ref, e, c.Gone)
+			next.users = setOrDelete(next.users, e.Username, e, c.Deleted)
+		case *Container:
+			next.containers = setOrDelete(next.containers, e.Ref, e, c.Deleted)
 		case *Session:
-			next.sessions = changed(next.sessions, e.ID, e, c.Gone)
+			next.sessions = setOrDelete(next.sessions, e.ID, e, c.Deleted)
 		case *View:
-			next.views = listed(next.views, e.Owner, e, c.Gone, func(v *View) bool { return v.Name == e.Name })
+			next.views = updateList(next.views, e.Owner, e, c.Deleted, func(v *View) bool { return v.Name == e.Name })
 		case *MappingRule:
-			next.rules = changed(next.rules, e.RuleID, e, c.Gone)
+			next.rules = setOrDelete(next.rules, e.RuleID, e, c.Deleted)
 		case *Membership:
-			next.places = listed(next.places, e.Member, e.Body, c.Gone, func(b Ref) bool { return b == e.Body })
+			next.memberOf = updateList(next.memberOf, e.Member, e.Container, c.Deleted, func(b Ref) bool { return b == e.Container })
 		case *Authorization:
-			if old, ok := next.authorizations.get(e.Key); ok { // its owner may be another now
-				next.grants = listed(next.grants, old.Owner, old, true, func(a *Authorization) bool { return a.Key == e.Key })
+			if old, ok := next.authorizations.get(e.Key); ok { // the owner may have changed
+				next.grants = updateList(next.grants, old.Owner, old, true, func(a *Authorization) bool { return a.Key == e.Key })
 			}
-			next.authorizations = changed(next.authorizations, e.Key, e, c.Gone)
-			if !c.Gone {
-				next.grants = listed(next.grants, e.Owner, e, false, func(a *Authorization) bool { return a.Key == e.Key })
+			next.authorizations = setOrDelete(next.authorizations, e.Key, e, c.Deleted)
+			if !c.Deleted {
+				next.grants = updateList(next.grants, e.Owner, e, false, func(a *Authorization) bool { return a.Key == e.Key })
 			}
 		}
 	}
 	return &next
 }
 
-func changed[K comparable, V any](t table[K, V], k K, v V, gone bool) table[K, V] {
-	if gone {
+func setOrDelete[K comparable, V any](t table[K, V], k K, v V, deleted bool) table[K, V] {
+	if deleted {
 		return t.without(k)
 	}
 	return t.with(k, v)
 }
 
-// listed puts an item into the list of a key or takes it out, where is tells which one it is.
-func listed[K comparable, V any](t table[K, []V], k K, v V, gone bool, is func(V) bool) table[K, []V] {
+// updateList removes the matching items from the list under k, and appends v unless it is being deleted.
+func updateList[K comparable, V any](t table[K, []V], k K, v V, deleted bool, matches func(V) bool) table[K, []V] {
 	old, _ := t.get(k)
-	list := slices.DeleteFunc(slices.Clone(old), is)
-	if !gone {
+	list := slices.DeleteFunc(slices.Clone(old), matches)
+	if !deleted {
 		list = append(list, v)
 	}
 	if len(list) == 0 {
@@ -73,28 +75,28 @@ func listed[K comparable, V any](t table[K, []V], k K, v V, gone bool, is func(V
 	return t.with(k, list)
 }
 
-// User finds a user, nil when there is none.
+// User returns the user with a username, or nil.
 func (d *Directory) User(username string) *User { u, _ := d.users.get(username); return u }
 
-// Body finds a group, role or tenant, nil when there is none.
-func (d *Directory) Body(r Ref) *Body { b, _ := d.bodies.get(r); return b }
+// Container returns a group, role or tenant, or nil.
+func (d *Directory) Container(r Ref) *Container { b, _ := d.containers.get(r); return b }
 
-// MappingRule finds a mapping rule, nil when there is none.
+// MappingRule returns the mapping rule with an id, or nil.
 func (d *Directory) MappingRule(id string) *MappingRule { r, _ := d.rules.get(id); return r }
 
-// Authorization finds an authorization, nil when there is none.
+// Authorization returns the authorization with a key, or nil.
 func (d *Directory) Authorization(key int64) *Authorization {
 	a, _ := d.authorizations.get(key)
 	return a
 }
 
-// Users visits all users, in no order.
-func (d *Directory) Users() iter.Seq[*User] { return d.users.all() }
+// Users iterates over all users.
+func (d *Directory) Users() iter.Seq[*User] { return d.users.values() }
 
-// Bodies visits all groups, roles or tenants, in no order.
-func (d *Directory) Bodies(t Type) iter.Seq[*Body] {
-	return func(yield func(*Body) bool) {
-		for b := range d.bodies.all() {
+// Containers iterates over all groups, roles or tenants, depending on t.
+func (d *Directory) Containers(t Type) iter.Seq[*Container] {
+	return func(yield func(*Container) bool) {
+		for b := range d.containers.values() {
 			if b.Type == t && !yield(b) {
 				return
 			}
@@ -102,18 +104,18 @@ func (d *Directory) Bodies(t Type) iter.Seq[*Body] {
 	}
 }
 
-// MappingRules visits all mapping rules, in no order.
-func (d *Directory) MappingRules() iter.Seq[*MappingRule] { return d.rules.all() }
+// MappingRules iterates over all mapping rules.
+func (d *Directory) MappingRules() iter.Seq[*MappingRule] { return d.rules.values() }
 
-// Authorizations visits all authorizations, in no order.
-func (d *Directory) Authorizations() iter.Seq[*Authorization] { return d.authorizations.all() }
+// Authorizations iterates over all authorizations.
+func (d *Directory) Authorizations() iter.Seq[*Authorization] { return d.authorizations.values() }
 
-// Grants are the authorizations of an owner itself.
+// Grants returns the authorizations granted directly to owner.
 func (d *Directory) Grants(owner Ref) []*Authorization { list, _ := d.grants.get(owner); return list }
 
-// Places are the bodies of a type that a member is in by itself; of all types when t is empty.
-func (d *Directory) Places(member Ref, t Type) (out []Ref) {
-	list, _ := d.places.get(member)
+// MemberOf returns the containers of type t that member belongs to directly. An empty t matches all types.
+func (d *Directory) MemberOf(member Ref, t Type) (out []Ref) {
+	list, _ := d.memberOf.get(member)
 	for _, r := range list {
 		if t == "" || r.Type == t {
 			out = append(out, r)
@@ -122,16 +124,17 @@ func (d *Directory) Places(member Ref, t Type) (out []Ref) {
 	return out
 }
 
-// IsMember tells whether a member is in a body by itself.
-func (d *Directory) IsMember(member, body Ref) bool {
-	list, _ := d.places.get(member)
-	return slices.Contains(list, body)
+// IsMember reports whether member belongs directly to container.
+func (d *Directory) IsMember(member, container Ref) bool {
+	list, _ := d.memberOf.get(member)
+	return slices.Contains(list, container)
 }
 
-// Members are the members of a type that a body has, in order; of all types when t is empty. It looks at everybody.
-func (d *Directory) Members(body Ref, t Type) (out []Ref) {
-	for member, list := range d.places.entries() {
-		if (t == "" || member.Type == t) && slices.Contains(list, body) {
+// Members returns a container's direct members of type t, sorted. An empty t matches all types. It scans all
+// memberships.
+func (d *Directory) Members(container Ref, t Type) (out []Ref) {
+	for member, list := range d.memberOf.entries() {
+		if (t == "" || member.Type == t) && slices.Contains(list, container) {
 			out = append(out, member)
 		}
 	}
@@ -139,10 +142,11 @@ func (d *Directory) Members(body Ref, t Type) (out []Ref) {
 	return out
 }
 
-// HasAdmin tells whether the role admin reaches anybody. A group that nobody is in does not count, unless it is kept elsewhere.
+// HasAdmin reports whether the admin role has a member. Empty groups do not count, but groups that an identity provider
+// manages do.
 func (d *Directory) HasAdmin() bool {
-	for _, m := range d.Members(Ref{IsRole, Admin}, "") {
-		if m.Type != IsGroup || d.Body(m) == nil || len(d.Members(m, "")) > 0 {
+	for _, m := range d.Members(Ref{TypeRole, Admin}, "") {
+		if m.Type != TypeGroup || d.Container(m) == nil || len(d.Members(m, "")) > 0 {
 			return true
 		}
 	}
@@ -155,12 +159,12 @@ func (d *Directory) ResolveGroups(idsOrNames []string) []string {
 	resolved := slices.Clone(idsOrNames)
 	var idsByName map[string][]string
 	for i, entry := range resolved {
-		if d.Body(Ref{Type: IsGroup, ID: entry}) != nil {
+		if d.Container(Ref{Type: TypeGroup, ID: entry}) != nil {
 			continue
 		}
 		if idsByName == nil {
 			idsByName = map[string][]string{}
-			for group := range d.Bodies(IsGroup) {
+			for group := range d.Containers(TypeGroup) {
 				idsByName[group.Name] = append(idsByName[group.Name], group.ID)
 			}
 		}

@@ -1,17 +1,17 @@
-// Package identity knows who may do what.
+// Package identity holds users, memberships and authorizations, and evaluates permissions.
 //
-// A Directory holds everything that the cluster was told of people and programs:
+// A Directory contains:
+//   - users, with their password hashes;
+//   - containers: groups, roles and tenants;
+//   - mapping rules, which match claims of a token;
+//   - memberships: groups contain users, clients and mapping rules; roles also contain groups; tenants also contain
+//     roles;
+//   - browser sessions and saved console views;
+//   - authorizations, which grant an owner permissions on one resource id, on a task property, or on * (all). There are
+//     no deny rules and no patterns.
 //
-//   - users, whom the cluster keeps with the hash of their password;
-//   - groups, roles and tenants, which have members;
-//   - mapping rules, which say what a claim of a token stands for;
-//   - memberships: a user, client or mapping rule is in a group; these and groups have a role; these, groups and roles are in a tenant;
-//   - sessions: somebody logged in by a browser;
-//   - authorizations: an owner may do something with a resource. There is no deny and no pattern: an id, a property, or * for all.
+// A Directory is immutable. With returns a copy that shares most of its memory with the original, so readers get a
+// consistent snapshot without locking. Directory.Access derives one caller's permissions from it.
 //
-// A Directory never changes. With returns a new one that shares nearly all with the old, so whoever holds one sees one moment, without
-// a lock, and a change counts for whoever asks next. The rows of a Directory lie in the partitions' state (Entry, Read); the package
-// itself does no I/O and knows no clock.
-//
-// An Access is what follows for one caller: whether it may do something with a resource, and with which.
+// Entries are stored as rows in each partition's state (see RowID and DecodeRow). This package does no I/O.
 package identity

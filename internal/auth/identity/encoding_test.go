@@ -7,5 +7,5 @@ import (
 )
 
 func TestNestedStructsCanGainFields(t *testing.T) {
-	codectest.CheckNested(t, new(Body), new(Membership), new(Authorization))
+	codectest.CheckNested(t, new(Container), new(Membership), new(Authorization))
 }

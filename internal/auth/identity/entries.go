@@ -8,23 +8,23 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// Entry is one thing that a directory holds.
+// Entry is an item in a Directory, such as a user or a membership.
 type Entry interface {
 	codec.Fields
-	id() string // among the entries of its type
+	id() string // unique among entries of the same type
 }
 
-// User is a person whom the cluster knows by a password.
+// User is a local user who logs in with a password.
 type User struct {
 	Username string
 	Name     string
 	Email    string
-	Password []byte // its hash
+	Password []byte // bcrypt hash
 }
 
 func (u *User) id() string { return u.Username }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (u *User) Fields(c *codec.Codec) {
 	c.String(&u.Username)
 	c.String(&u.Name)
@@ -32,20 +32,20 @@ func (u *User) Fields(c *codec.Codec) {
 	c.Bytes(&u.Password)
 }
 
-// Type is what somebody or something is, as the API spells it.
+// Type is the type of a member, owner or container, spelled as in the API.
 type Type string
 
-// The types. Groups, roles and tenants have members; all but tenants can be members.
+// Groups, roles and tenants have members. All types except tenants can be members.
 const (
-	IsUser        Type = "USER"
-	IsClient      Type = "CLIENT" // a program; nothing is stored of it
-	IsGroup       Type = "GROUP"
-	IsRole        Type = "ROLE"
-	IsTenant      Type = "TENANT"
-	IsMappingRule Type = "MAPPING_RULE"
+	TypeUser        Type = "USER"
+	TypeClient      Type = "CLIENT" // an application; clients have no entry of their own
+	TypeGroup       Type = "GROUP"
+	TypeRole        Type = "ROLE"
+	TypeTenant      Type = "TENANT"
+	TypeMappingRule Type = "MAPPING_RULE"
 )
 
-// Ref names somebody or something.
+// Ref identifies a user, client, group, role, tenant or mapping rule.
 type Ref struct {
 	Type Type
 	ID   string
@@ -62,23 +62,23 @@ func (r *Ref) fields(c *codec.Codec) {
 	c.String(&r.ID)
 }
 
-// Body is a group, a role or a tenant: what has members.
-type Body struct {
+// Container is an entry that has members: a group, role or tenant.
+type Container struct {
 	Ref
 	Name        string
 	Description string
 }
 
-func (b *Body) id() string { return b.String() }
+func (b *Container) id() string { return b.String() }
 
-// Fields visits the fields.
-func (b *Body) Fields(c *codec.Codec) {
+// Fields implements codec.Fields.
+func (b *Container) Fields(c *codec.Codec) {
 	c.Nested(b.fields)
 	c.String(&b.Name)
 	c.String(&b.Description)
 }
 
-// MappingRule says that whoever has a claim with a value in the token is what the rule is a member of, and may do what the rule may.
+// MappingRule passes its memberships and authorizations on to callers whose token has a given claim value.
 type MappingRule struct {
 	RuleID     string
 	Name       string
@@ -88,7 +88,7 @@ type MappingRule struct {
 
 func (r *MappingRule) id() string { return r.RuleID }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (r *MappingRule) Fields(c *codec.Codec) {
 	c.String(&r.RuleID)
 	c.String(&r.Name)
@@ -96,15 +96,15 @@ func (r *MappingRule) Fields(c *codec.Codec) {
 	c.String(&r.ClaimValue)
 }
 
-// Membership says that somebody is in a group or tenant or has a role.
-type Membership struct{ Member, Body Ref }
+// Membership assigns a member to a group, role or tenant.
+type Membership struct{ Member, Container Ref }
 
-func (m *Membership) id() string { return m.Body.String() + "\x00" + m.Member.String() }
+func (m *Membership) id() string { return m.Container.String() + "\x00" + m.Member.String() }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (m *Membership) Fields(c *codec.Codec) {
 	c.Nested(m.Member.fields)
-	c.Nested(m.Body.fields)
+	c.Nested(m.Container.fields)
 }
 
 // Authorization gives an owner permissions on a resource.
@@ -112,14 +112,14 @@ type Authorization struct {
 	Key         int64
 	Owner       Ref
 	Resource    Resource
-	ID          string // of the resource; All: of every one
-	Property    string // says instead of the id which resources are meant
+	ID          string // resource id, or All
+	Property    string // task property that selects the resources; used instead of ID
 	Permissions []Permission
 }
 
 func (a *Authorization) id() string { return strconv.FormatInt(a.Key, 10) }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (a *Authorization) Fields(c *codec.Codec) {
 	c.Int64(&a.Key)
 	c.Nested(a.Owner.fields)
@@ -129,10 +129,10 @@ func (a *Authorization) Fields(c *codec.Codec) {
 	codec.Slice(c, &a.Permissions, func(c *codec.Codec, p *Permission) { c.String((*string)(p)) })
 }
 
-// The first byte of a row's id says what it holds. The numbers are on disk: never reuse one.
+// The first byte of a row id is the entry type. These numbers are stored on disk and must never be reused.
 const (
 	rowUser          = 1
-	rowBody          = 2
+	rowContainer     = 2
 	rowMappingRule   = 3
 	rowMembership    = 4
 	rowAuthorization = 5
@@ -140,14 +140,14 @@ const (
 	rowView          = 7
 )
 
-// RowID is the id of an entry's row among all rows of a directory.
+// RowID returns the storage id of e, which is unique across all entry types.
 func RowID(e Entry) []byte {
 	var kind byte
 	switch e.(type) {
 	case *User:
 		kind = rowUser
-	case *Body:
-		kind = rowBody
+	case *Container:
+		kind = rowContainer
 	case *MappingRule:
 		kind = rowMappingRule
 	case *Membership:
@@ -162,17 +162,17 @@ func RowID(e Entry) []byte {
 	return append([]byte{kind}, e.id()...)
 }
 
-// Read reads the entry of a row.
-func Read(id, value []byte) (Entry, error) {
+// DecodeRow decodes a stored entry. Errors wrap codec.ErrCorrupt.
+func DecodeRow(id, value []byte) (Entry, error) {
 	if len(id) == 0 {
-		return nil, fmt.Errorf("%w: a row of the directory has no id", codec.ErrCorrupt)
+		return nil, fmt.Errorf("%w: identity row has no id", codec.ErrCorrupt)
 	}
 	var e Entry
 	switch id[0] {
 	case rowUser:
 		e = new(User)
-	case rowBody:
-		e = new(Body)
+	case rowContainer:
+		e = new(Container)
 	case rowMappingRule:
 		e = new(MappingRule)
 	case rowMembership:
@@ -184,7 +184,7 @@ func Read(id, value []byte) (Entry, error) {
 	case rowView:
 		e = new(View)
 	default:
-		return nil, fmt.Errorf("%w: the directory has a row of unknown kind %d", codec.ErrCorrupt, id[0])
+		return nil, fmt.Errorf("%w: identity row has unknown type %d", codec.ErrCorrupt, id[0])
 	}
 	return e, codec.Decode(value, e)
 }

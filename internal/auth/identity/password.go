@@ -7,25 +7,25 @@ import (
 	"golang.org/x/crypto/bcrypt"
 )
 
-// maxPassword is how many bytes of a password bcrypt looks at.
+// maxPassword is bcrypt's input limit in bytes.
 const maxPassword = 72
 
-// HashPassword is what is kept of a password. It takes some 50 ms, so that guessing takes long too.
+// HashPassword returns the bcrypt hash of a password. It deliberately takes about 50 ms.
 func HashPassword(password string) []byte {
-	hash, err := bcrypt.GenerateFromPassword(shortened(password), bcrypt.DefaultCost)
+	hash, err := bcrypt.GenerateFromPassword(bcryptInput(password), bcrypt.DefaultCost)
 	if err != nil {
-		panic(err) // the length is the only thing that could be wrong, or the machine has no chance left
+		panic(err) // the length is valid, so only the system's random source can have failed
 	}
 	return hash
 }
 
-// IsPassword tells whether a hash is that of a password. It takes as long as making one.
-func IsPassword(hash []byte, password string) bool {
-	return bcrypt.CompareHashAndPassword(hash, shortened(password)) == nil
+// VerifyPassword reports whether hash matches password. It is as slow as HashPassword.
+func VerifyPassword(hash []byte, password string) bool {
+	return bcrypt.CompareHashAndPassword(hash, bcryptInput(password)) == nil
 }
 
-// shortened makes a long password short without leaving any of it out.
-func shortened(password string) []byte {
+// bcryptInput hashes passwords that exceed bcrypt's limit, so that every byte counts.
+func bcryptInput(password string) []byte {
 	if len(password) <= maxPassword {
 		return []byte(password)
 	}

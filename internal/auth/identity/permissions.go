@@ -8,18 +8,18 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// Resource is a type of what something may be done with; Permission is what may be done.
+// Resource and Permission are short names for the API's resource and permission types.
 type (
 	Resource   = contract.ResourceType
 	Permission = contract.PermissionType
 )
 
-// All as the id of a resource means every one.
+// All is the wildcard resource id.
 const All = "*"
 
 const crud = "CREATE READ UPDATE DELETE"
 
-// permissions are those that a type of resource has.
+// permissions lists the valid permissions of each resource type.
 var permissions = func() map[Resource][]Permission {
 	m := map[Resource][]Permission{}
 	for resource, list := range map[Resource]string{
@@ -54,17 +54,16 @@ var permissions = func() map[Resource][]Permission {
 	return m
 }()
 
-// Resources are all types of resources, in order.
+// Resources returns all resource types, sorted.
 func Resources() []Resource { return slices.Sorted(maps.Keys(permissions)) }
 
-// Permissions are what may be done with a type of resource.
+// Permissions returns the valid permissions of a resource type.
 func Permissions(r Resource) []Permission { return slices.Clone(permissions[r]) }
 
-// taskProperties say which user tasks are meant, as these have no id that anybody knows beforehand: those that are assigned to the caller,
-// and those that offer themselves to the caller or one of its groups.
+// taskProperties select user tasks by their relation to the caller, because task keys are not known in advance.
 var taskProperties = []string{"assignee", "candidateUsers", "candidateGroups"}
 
-// Properties are by what a type of resource can be named instead of by id.
+// Properties returns the properties that an authorization on r can use instead of a resource id.
 func Properties(r Resource) []string {
 	if r == contract.ResourceTypeUserTask {
 		return slices.Clone(taskProperties)

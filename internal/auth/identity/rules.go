@@ -2,23 +2,23 @@ package identity
 
 import "strings"
 
-// Rule says who may ask for an operation.
+// Rule describes the permissions that an API operation requires.
 type Rule struct {
-	Open     bool     // everybody, logged in or not
-	LoggedIn bool     // everybody who is logged in
-	With     Resource // else: who may do one of Any with the resource that the operation is about,
-	Any      []Permission
-	Own      []Permission // or one of Own with the user task that it is about, by one of the task's properties
+	Public        bool     // no authentication is needed
+	Authenticated bool     // any authenticated caller is allowed
+	Resource      Resource // otherwise the caller needs one permission in Any on this resource type,
+	Any           []Permission
+	OnTask        []Permission // or one of these on the user task
 }
 
-// RuleOf finds the rule of an operation, by its name in the contract. Every operation has one.
+// RuleOf returns the rule of an operation id. Every operation in the contract has a rule.
 func RuleOf(operation string) Rule { return rules[operation] }
 
-// rules is the table of who may do what. A line names the type of a resource, the permissions of which one is enough, and the operations; what
-// is about user tasks has the same for these.
-var rules = readRules(`
-anybody who is logged in: getAuthentication getSystemConfiguration getTopology
-everybody: createAdminUser getLicense getStatus
+// rules maps operation ids to rules. Each entry has a resource type and its alternative permissions, optionally the
+// same for USER_TASK, and then the operations.
+var rules = parseRules(`
+authenticated: getAuthentication getSystemConfiguration getTopology
+public: createAdminUser getLicense getStatus
 PROCESS_DEFINITION CANCEL_PROCESS_INSTANCE: cancelProcessInstance
 PROCESS_DEFINITION CREATE_PROCESS_INSTANCE,UPDATE_PROCESS_INSTANCE: broadcastSignal correlateMessage
 PROCESS_DEFINITION CREATE_PROCESS_INSTANCE: createProcessInstance evaluateConditionals
@@ -99,22 +99,22 @@ USER UPDATE: updateUser
 USER DELETE: deleteUser
 `)
 
-func readRules(text string) map[string]Rule {
+func parseRules(text string) map[string]Rule {
 	m := map[string]Rule{}
 	var rule Rule
 	for line := range strings.Lines(text) {
-		who, operations, begins := strings.Cut(line, ":")
-		switch words := strings.Fields(who); {
-		case !begins:
+		requirement, operations, startsRule := strings.Cut(line, ":")
+		switch words := strings.Fields(requirement); {
+		case !startsRule:
 			operations = line
-		case words[0] == "everybody":
-			rule = Rule{Open: true}
-		case words[0] == "anybody":
-			rule = Rule{LoggedIn: true}
+		case words[0] == "public":
+			rule = Rule{Public: true}
+		case words[0] == "authenticated":
+			rule = Rule{Authenticated: true}
 		default:
-			rule = Rule{With: Resource(words[0]), Any: permissionList(words[1])}
+			rule = Rule{Resource: Resource(words[0]), Any: permissionList(words[1])}
 			if len(words) > 2 {
-				rule.Own = permissionList(words[3])
+				rule.OnTask = permissionList(words[3])
 			}
 		}
 		for _, operation := range strings.Fields(operations) {

@@ -8,27 +8,27 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// Session is somebody who logged in by a browser: with a password, or at an identity provider.
+// Session is a browser login, made with a password or through an identity provider.
 type Session struct {
-	ID       string // a digest of what the browser holds, which nobody else has
-	Began    int64  // Unix milliseconds
-	Username string // or the name of a program
-	Password []byte // the hash at that time: with another one the session is over
-	Token    []byte // instead of a password: the claims of the provider's token, as JSON
+	ID        string // hash of the session cookie
+	CreatedAt int64  // Unix milliseconds
+	Username  string // or client id
+	Password  []byte // password hash at login; changing the password ends the session
+	Token     []byte // for OIDC logins: the token's claims as JSON
 }
 
 func (s *Session) id() string { return s.ID }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (s *Session) Fields(c *codec.Codec) {
 	c.String(&s.ID)
-	c.Int64(&s.Began)
+	c.Int64(&s.CreatedAt)
 	c.String(&s.Username)
 	c.Bytes(&s.Password)
 	c.Bytes(&s.Token)
 }
 
-// Claims are those of the provider's token; nil where there is none.
+// Claims returns the token's claims, or nil for a password login.
 func (s *Session) Claims() (claims Claims) {
 	d := json.NewDecoder(bytes.NewReader(s.Token))
 	d.UseNumber()
@@ -38,8 +38,8 @@ func (s *Session) Claims() (claims Claims) {
 	return claims
 }
 
-// Session finds a session, nil when there is none.
+// Session returns the session with an id, or nil.
 func (d *Directory) Session(id string) *Session { s, _ := d.sessions.get(id); return s }
 
-// Sessions visits all sessions, in no order.
-func (d *Directory) Sessions() iter.Seq[*Session] { return d.sessions.all() }
+// Sessions iterates over all sessions.
+func (d *Directory) Sessions() iter.Seq[*Session] { return d.sessions.values() }

@@ -6,59 +6,59 @@ import (
 	"maps"
 )
 
-// table is a map that never changes: with copies the small part that a key falls into, and shares the rest.
+// table is an immutable sharded map. An update copies one shard and shares the others.
 type table[K comparable, V any] struct {
-	parts *[tableParts]map[K]V
-	count int
+	shards *[shardCount]map[K]V
+	count  int
 }
 
-const tableParts = 256
+const shardCount = 256
 
-var seed = maphash.MakeSeed() // where a key lies is nobody's business but this process's
+var seed = maphash.MakeSeed() // shard numbers are never stored, so the seed can be random
 
-func part[K comparable](k K) int { return int(maphash.Comparable(seed, k) % tableParts) }
+func shardOf[K comparable](k K) int { return int(maphash.Comparable(seed, k) % shardCount) }
 
 func (t table[K, V]) get(k K) (v V, ok bool) {
-	if t.parts == nil {
+	if t.shards == nil {
 		return v, false
 	}
-	v, ok = t.parts[part(k)][k]
+	v, ok = t.shards[shardOf(k)][k]
 	return v, ok
 }
 
 func (t table[K, V]) with(k K, v V) table[K, V] {
-	parts, at := new([tableParts]map[K]V), part(k)
-	if t.parts != nil {
-		*parts = *t.parts
+	shards, at := new([shardCount]map[K]V), shardOf(k)
+	if t.shards != nil {
+		*shards = *t.shards
 	}
-	if _, had := parts[at][k]; !had {
+	if _, had := shards[at][k]; !had {
 		t.count++
 	}
-	if parts[at] = maps.Clone(parts[at]); parts[at] == nil {
-		parts[at] = map[K]V{}
+	if shards[at] = maps.Clone(shards[at]); shards[at] == nil {
+		shards[at] = map[K]V{}
 	}
-	parts[at][k] = v
-	return table[K, V]{parts, t.count}
+	shards[at][k] = v
+	return table[K, V]{shards, t.count}
 }
 
 func (t table[K, V]) without(k K) table[K, V] {
 	if _, has := t.get(k); !has {
 		return t
 	}
-	parts, at := new([tableParts]map[K]V), part(k)
-	*parts = *t.parts
-	parts[at] = maps.Clone(parts[at])
-	delete(parts[at], k)
-	return table[K, V]{parts, t.count - 1}
+	shards, at := new([shardCount]map[K]V), shardOf(k)
+	*shards = *t.shards
+	shards[at] = maps.Clone(shards[at])
+	delete(shards[at], k)
+	return table[K, V]{shards, t.count - 1}
 }
 
-// entries visits all, in no order.
+// entries iterates over all keys and values in no particular order.
 func (t table[K, V]) entries() iter.Seq2[K, V] {
 	return func(yield func(K, V) bool) {
-		if t.parts == nil {
+		if t.shards == nil {
 			return
 		}
-		for _, p := range t.parts {
+		for _, p := range t.shards {
 			for k, v := range p {
 				if !yield(k, v) {
 					return
@@ -68,8 +68,8 @@ func (t table[K, V]) entries() iter.Seq2[K, V] {
 	}
 }
 
-// all visits the values, in no order.
-func (t table[K, V]) all() iter.Seq[V] {
+// values iterates over all values in no particular order.
+func (t table[K, V]) values() iter.Seq[V] {
 	return func(yield func(V) bool) {
 		for _, v := range t.entries() {
 			if !yield(v) {

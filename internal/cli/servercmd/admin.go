@@ -40,7 +40,7 @@ func (s *server) bootstrapIdentity() error {
 		_, err := s.cluster.MakeAdmin(ctx, username, password)
 		return err
 	case username != "":
-		return s.cluster.Introduce(ctx, &identity.Membership{Member: identity.Ref{Type: identity.IsUser, ID: username}, Body: identity.Ref{Type: identity.IsRole, ID: identity.Admin}})
+		return s.cluster.Introduce(ctx, &identity.Membership{Member: identity.Ref{Type: identity.TypeUser, ID: username}, Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin}})
 	case !s.authEnabled:
 		return nil
 	case s.cfg.AuthMethod == "oidc":

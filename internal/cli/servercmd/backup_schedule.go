@@ -34,8 +34,8 @@ func (s *server) openBackupStore(build management.Build) error {
 	if isInsideDir(s.cfg.Data, dir) {
 		return fmt.Errorf("backup directory %s is inside the data directory and would be lost with it: use another disk", dir)
 	}
-	s.backups, err = backup.OpenShelf(backup.Options{Dir: dir, Take: s.backup, Spare: func() uint64 { return disk.Spare(dir) },
-		Keep: s.cfg.BackupRetention, Version: build.Version, Partitions: int32(s.cfg.Partitions), Logger: slog.Default()})
+	s.backups, err = backup.OpenRepository(backup.Options{Dir: dir, WriteArchive: s.backup, Spare: func() uint64 { return disk.Spare(dir) },
+		Retention: s.cfg.BackupRetention, Version: build.Version, Partitions: int32(s.cfg.Partitions), Logger: slog.Default()})
 	return err
 }
 

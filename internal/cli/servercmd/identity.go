@@ -14,7 +14,7 @@ import (
 var memberTypes = []struct {
 	list string
 	of   identity.Type
-}{{"users", identity.IsUser}, {"clients", identity.IsClient}, {"mappingrules", identity.IsMappingRule}, {"groups", identity.IsGroup}, {"roles", identity.IsRole}}
+}{{"users", identity.TypeUser}, {"clients", identity.TypeClient}, {"mappingrules", identity.TypeMappingRule}, {"groups", identity.TypeGroup}, {"roles", identity.TypeRole}}
 
 // initializationOrder lists the kinds of configured entries in dependency order.
 var initializationOrder = []string{"users", "mappingrules", "groups", "roles", "defaultroles", "tenants", "authorizations"}
@@ -56,7 +56,7 @@ func identityEntries(initial []config.IdentityEntry, isKnown func(username strin
 				}
 				for _, t := range memberTypes {
 					for _, id := range i.Values[t.list] {
-						members = append(members, &identity.Membership{Member: identity.Ref{Type: t.of, ID: id}, Body: body.Ref})
+						members = append(members, &identity.Membership{Member: identity.Ref{Type: t.of, ID: id}, Container: body.Ref})
 					}
 				}
 			}
@@ -66,16 +66,16 @@ func identityEntries(initial []config.IdentityEntry, isKnown func(username strin
 }
 
 // memberContainer returns the group, role or tenant that an entry describes.
-func memberContainer(i config.IdentityEntry) *identity.Body {
-	types := map[string]identity.Type{"groups": identity.IsGroup, "roles": identity.IsRole, "tenants": identity.IsTenant, "defaultroles": identity.IsRole}
+func memberContainer(i config.IdentityEntry) *identity.Container {
+	types := map[string]identity.Type{"groups": identity.TypeGroup, "roles": identity.TypeRole, "tenants": identity.TypeTenant, "defaultroles": identity.TypeRole}
 	id := i.Value(strings.TrimSuffix(i.Kind, "s") + "id")
 	if i.Kind == "defaultroles" {
 		id = i.ID
-		for role := range identity.Defaults().Bodies(identity.IsRole) {
+		for role := range identity.Defaults().Containers(identity.TypeRole) {
 			if strings.ReplaceAll(role.ID, "-", "") == i.ID { // normalized names have no dashes
 				id = role.ID
 			}
 		}
 	}
-	return &identity.Body{Ref: identity.Ref{Type: types[i.Kind], ID: id}, Name: cmp.Or(i.Value("name"), id), Description: i.Value("description")}
+	return &identity.Container{Ref: identity.Ref{Type: types[i.Kind], ID: id}, Name: cmp.Or(i.Value("name"), id), Description: i.Value("description")}
 }

@@ -142,8 +142,8 @@ type server struct {
 	setupHint          string // how to create the first administrator; empty if one exists
 	keyFile            string // path of the setup key, if stored
 
-	backupSlot chan struct{} // semaphore that allows one backup at a time
-	backups    *backup.Shelf // nil without --backup-dir
+	backupSlot chan struct{}      // semaphore that allows one backup at a time
+	backups    *backup.Repository // nil without --backup-dir
 	nextBackup func(after time.Time) (time.Time, bool)
 }
 

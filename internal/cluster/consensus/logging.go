@@ -21,7 +21,7 @@ func (l storeLogger) Errorf(format string, args ...any) { l.log.Error(fmt.Sprint
 
 // Fatalf is Pebble's last word: it cannot go on, and returning would let it.
 func (l storeLogger) Fatalf(format string, args ...any) {
-	disk.EndWithout(l.on, l.dir, l.log)
+	disk.ExitIfMissing(l.on, l.dir, l.log)
 	panic(fmt.Sprintf(format, args...))
 }
 

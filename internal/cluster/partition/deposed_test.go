@@ -46,17 +46,17 @@ func (m *majority) take(proposal []byte) {
 // TestADeposedOwnerDoesNotSayThatNothingHappened loses a partition while the batch is under way that would have answered who waits for the end of an
 // instance. That it was created counts: told that it was not, the cluster would create another one.
 func TestADeposedOwnerDoesNotSayThatNothingHappened(t *testing.T) {
-	j, err := journal.Open(journal.Options{Shared: true})
+	j, err := journal.Open(journal.Options{Replicated: true})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer j.Close()
 	log := &majority{journal: j, waiting: make(chan struct{}, 10)}
-	if err := j.Share(log, 1); err != nil {
+	if err := j.EnableReplication(log, 1); err != nil {
 		t.Fatal(err)
 	}
 	owner := func(epoch int64, node uint64) {
-		p := journal.Proposal{Kind: journal.OfOwner, Partition: 1, Node: node, Epoch: epoch}
+		p := journal.Proposal{Kind: journal.KindOwner, Partition: 1, Node: node, Epoch: epoch}
 		log.mu.Lock()
 		defer log.mu.Unlock()
 		log.take(p.Encode())

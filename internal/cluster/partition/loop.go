@@ -85,8 +85,8 @@ func (p *Partition) try(e *effort) (done bool, err error) {
 		if err = storeFailure(cause); err != nil {
 			return
 		}
-		if p.writer.Deposed() { // it saw what another node does
-			err = journal.ErrDeposed
+		if p.writer.IsFenced() { // it saw what another node does
+			err = journal.ErrFenced
 			return
 		}
 		p.o.Logger.Error("the engine failed, which is a defect of the server", "partition", p.o.Number, "error", cause, "stack", string(debug.Stack()))
@@ -210,7 +210,7 @@ func (p *Partition) finish(kv *journal.Batch, b *engine.Tx, e *effort) error {
 	}
 	if out.Position != 0 {
 		if p.o.Note != nil {
-			kv.Tell(p.o.Note(out, e.round))
+			kv.SetPayload(p.o.Note(out, e.round))
 		}
 		if err := kv.Apply(p.o.Number, out.Position, b.Now(), out.Records); err != nil {
 			return err
@@ -308,7 +308,7 @@ func (p *Partition) refuseRest() {
 
 // fate tells the callers of a batch that failed what became of it.
 func (p *Partition) fate(err error) error {
-	if errors.Is(err, journal.ErrDeposed) {
+	if errors.Is(err, journal.ErrFenced) {
 		return ErrStopped
 	}
 	return unknown(p.Err())

@@ -269,7 +269,7 @@ func (p *Partition) forget(r *request) (taken bool) {
 
 // fail stops the partition after a failure of the store, or when another node has taken it over.
 func (p *Partition) fail(err error) {
-	if errors.Is(err, journal.ErrDeposed) || errors.Is(err, journal.ErrLeft) {
+	if errors.Is(err, journal.ErrFenced) || errors.Is(err, journal.ErrLeft) {
 		stopped := ErrStopped
 		p.failed.CompareAndSwap(nil, &stopped)
 		p.stopped.Do(func() { close(p.stop) })

@@ -21,7 +21,7 @@ func entriesBefore(tx *engine.Tx, cmd engine.Command) []record.Audit {
 	case *engine.AssignTask:
 		e := taskEntry(tx, c.Key, cmp.Or(c.Action, "assign"))
 		if e != nil {
-			e[0].RelatedType, e[0].RelatedKey = string(identity.IsUser), c.Assignee
+			e[0].RelatedType, e[0].RelatedKey = string(identity.TypeUser), c.Assignee
 		}
 		return e
 	case *engine.UnassignTask:
@@ -127,7 +127,7 @@ func identityEntry(cmd engine.Command, response any) []record.Audit {
 	case *globaltables.ChangeBody:
 		e.EntityKey = c.Body.ID
 	case *globaltables.ChangeMembership:
-		e.EntityKey, e.RelatedType, e.RelatedKey = c.Membership.Body.ID, string(c.Membership.Member.Type), c.Membership.Member.ID
+		e.EntityKey, e.RelatedType, e.RelatedKey = c.Membership.Container.ID, string(c.Membership.Member.Type), c.Membership.Member.ID
 	case *globaltables.ChangeMappingRule:
 		e.EntityKey = c.Rule.RuleID
 	case *globaltables.ChangeAuthorization:

@@ -232,7 +232,7 @@ var table = indexByType(
 		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}}
 	},
 		func(_ *engine.Tx, c *globaltables.ChangeMembership) []identity.Subject {
-			return subjectID(c.Membership.Body.ID)
+			return subjectID(c.Membership.Container.ID)
 		}),
 	command(func(c *globaltables.ChangeMappingRule) Traits {
 		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}}

@@ -32,7 +32,7 @@ func (c *ChangeAuthorization) Execute(tx *engine.Tx, call engine.Call) (any, *en
 			return nil, engine.Reject(engine.Forbidden, "The authorization with the key %d belongs to a built-in role and cannot be changed or deleted.", a.Key)
 		}
 		if c.Change == Delete {
-			return changeDirectory(tx, call, nil, identity.Change{Entry: old, Gone: true})
+			return changeDirectory(tx, call, nil, identity.Change{Entry: old, Deleted: true})
 		}
 	}
 	if r := checkAuthorization(&a); r != nil {
@@ -73,7 +73,7 @@ func checkAuthorization(a *identity.Authorization) *engine.Rejection {
 		errs = append(errs, "'resourceId' does not support partial wildcards, but is '"+a.ID+
 			"': use an exact id, or * for all resources")
 	}
-	if operationNouns[a.Owner.Type] == "" || a.Owner.Type == identity.IsTenant {
+	if operationNouns[a.Owner.Type] == "" || a.Owner.Type == identity.TypeTenant {
 		errs = append(errs, "'ownerType' must be one of USER, CLIENT, ROLE, GROUP and MAPPING_RULE, but is '"+string(a.Owner.Type)+"'")
 	}
 	switch properties := identity.Properties(a.Resource); {

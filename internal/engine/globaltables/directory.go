@@ -20,8 +20,8 @@ func changeDirectory(tx *engine.Tx, call engine.Call, value any, changes ...iden
 	}
 	rows := make([]state.Row, len(changes))
 	for i, c := range changes {
-		rows[i] = state.Row{Table: state.Identity, ID: identity.RowID(c.Entry), Deleted: c.Gone}
-		if !c.Gone {
+		rows[i] = state.Row{Table: state.Identity, ID: identity.RowID(c.Entry), Deleted: c.Deleted}
+		if !c.Deleted {
 			rows[i].Value = codec.Encode(c.Entry)
 		}
 	}
@@ -32,25 +32,25 @@ func changeDirectory(tx *engine.Tx, call engine.Call, value any, changes ...iden
 
 func endsMembership(c identity.Change) bool {
 	_, is := c.Entry.(*identity.Membership)
-	return is && c.Gone
+	return is && c.Deleted
 }
 
 // cascadeDelete returns the deletions of an entry and of its memberships, authorizations and saved views.
 func cascadeDelete(tx *engine.Tx, e identity.Entry, ref identity.Ref) []identity.Change {
 	d := tx.Globals.Directory()
-	deletions := []identity.Change{{Entry: e, Gone: true}}
-	for _, place := range d.Places(ref, "") {
-		deletions = append(deletions, identity.Change{Entry: &identity.Membership{Member: ref, Body: place}, Gone: true})
+	deletions := []identity.Change{{Entry: e, Deleted: true}}
+	for _, place := range d.MemberOf(ref, "") {
+		deletions = append(deletions, identity.Change{Entry: &identity.Membership{Member: ref, Container: place}, Deleted: true})
 	}
 	for _, member := range d.Members(ref, "") {
-		deletions = append(deletions, identity.Change{Entry: &identity.Membership{Member: member, Body: ref}, Gone: true})
+		deletions = append(deletions, identity.Change{Entry: &identity.Membership{Member: member, Container: ref}, Deleted: true})
 	}
 	for _, a := range d.Grants(ref) {
-		deletions = append(deletions, identity.Change{Entry: a, Gone: true})
+		deletions = append(deletions, identity.Change{Entry: a, Deleted: true})
 	}
-	if ref.Type == identity.IsUser {
+	if ref.Type == identity.TypeUser {
 		for _, v := range d.Views(ref.ID) {
-			deletions = append(deletions, identity.Change{Entry: v, Gone: true})
+			deletions = append(deletions, identity.Change{Entry: v, Deleted: true})
 		}
 	}
 	return deletions
@@ -59,14 +59,14 @@ func cascadeDelete(tx *engine.Tx, e identity.Entry, ref identity.Ref) []identity
 // exists reports whether r exists. Clients and externally managed types are not stored, so any non-empty id exists.
 func exists(d *identity.Directory, r identity.Ref, externalTypes []identity.Type) bool {
 	switch {
-	case r.Type == identity.IsClient || slices.Contains(externalTypes, r.Type):
+	case r.Type == identity.TypeClient || slices.Contains(externalTypes, r.Type):
 		return r.ID != ""
-	case r.Type == identity.IsUser:
+	case r.Type == identity.TypeUser:
 		return d.User(r.ID) != nil
-	case r.Type == identity.IsMappingRule:
+	case r.Type == identity.TypeMappingRule:
 		return d.MappingRule(r.ID) != nil
 	}
-	return d.Body(r) != nil
+	return d.Container(r) != nil
 }
 
 func rejectMissing(r identity.Ref) *engine.Rejection {

@@ -17,7 +17,7 @@ func (c *ChangeMappingRule) Operation() string { return c.Change.verb() + "Mappi
 
 // Execute implements engine.Command.
 func (c *ChangeMappingRule) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
-	rule, ref := c.Rule, identity.Ref{Type: identity.IsMappingRule, ID: c.Rule.RuleID}
+	rule, ref := c.Rule, identity.Ref{Type: identity.TypeMappingRule, ID: c.Rule.RuleID}
 	old := tx.Globals.Directory().MappingRule(rule.RuleID)
 	switch {
 	case c.Change != Create && old == nil:

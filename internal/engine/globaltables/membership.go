@@ -8,24 +8,24 @@ import (
 // ChangeBody creates, updates or deletes a group, role or tenant. The response is the entry, or nil after a deletion.
 type ChangeBody struct {
 	Change Change
-	Body   identity.Body
+	Body   identity.Container
 }
 
 // operationNouns maps a type to its spelling in API operation ids.
-var operationNouns = map[identity.Type]string{identity.IsUser: "User", identity.IsClient: "Client", identity.IsGroup: "Group", identity.IsRole: "Role",
-	identity.IsTenant: "Tenant", identity.IsMappingRule: "MappingRule"}
+var operationNouns = map[identity.Type]string{identity.TypeUser: "User", identity.TypeClient: "Client", identity.TypeGroup: "Group", identity.TypeRole: "Role",
+	identity.TypeTenant: "Tenant", identity.TypeMappingRule: "MappingRule"}
 
 // Operation returns the API operation id of the command.
 func (c *ChangeBody) Operation() string { return c.Change.verb() + operationNouns[c.Body.Type] }
 
 // Execute implements engine.Command.
 func (c *ChangeBody) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
-	old := tx.Globals.Directory().Body(c.Body.Ref)
+	old := tx.Globals.Directory().Container(c.Body.Ref)
 	if c.Change != Create {
 		if old == nil {
 			return nil, rejectMissing(c.Body.Ref)
 		}
-		if identity.Defaults().Body(c.Body.Ref) != nil {
+		if identity.Defaults().Container(c.Body.Ref) != nil {
 			return nil, engine.Reject(engine.Forbidden, "The %s '%s' is built in and cannot be changed or deleted. Only its members can be changed.", displayName(c.Body.Type), c.Body.ID)
 		}
 	}
@@ -43,9 +43,9 @@ func (c *ChangeBody) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reje
 }
 
 // checkBody validates a group, role or tenant.
-func checkBody(tx *engine.Tx, body *identity.Body) *engine.Rejection {
+func checkBody(tx *engine.Tx, body *identity.Container) *engine.Rejection {
 	var errs violations
-	if tx.Globals.Directory().Body(body.Ref) == nil { // existing ids stay valid when the pattern changes
+	if tx.Globals.Directory().Container(body.Ref) == nil { // existing ids stay valid when the pattern changes
 		errs.checkID(displayName(body.Type)+"Id", body.ID, tx.Options().IDPattern)
 	}
 	errs.checkNotBlank("name", body.Name)
@@ -65,8 +65,8 @@ func (c *ChangeMembership) Operation() string {
 	if c.Change == Delete {
 		verb, to = "unassign", "From"
 	}
-	member, body := operationNouns[c.Membership.Member.Type], operationNouns[c.Membership.Body.Type]
-	if c.Membership.Body.Type == identity.IsRole {
+	member, body := operationNouns[c.Membership.Member.Type], operationNouns[c.Membership.Container.Type]
+	if c.Membership.Container.Type == identity.TypeRole {
 		return verb + body + to + member
 	}
 	return verb + member + to + body
@@ -75,21 +75,21 @@ func (c *ChangeMembership) Operation() string {
 // Execute implements engine.Command.
 func (c *ChangeMembership) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
 	m := c.Membership
-	if !exists(tx.Globals.Directory(), m.Body, nil) {
-		return nil, rejectMissing(m.Body)
+	if !exists(tx.Globals.Directory(), m.Container, nil) {
+		return nil, rejectMissing(m.Container)
 	}
-	isMember := tx.Globals.Directory().IsMember(m.Member, m.Body)
+	isMember := tx.Globals.Directory().IsMember(m.Member, m.Container)
 	switch {
 	case c.Change == Delete && !isMember:
-		return nil, engine.Reject(engine.NotFound, "The %s '%s' is not a member of the %s '%s'.", displayName(m.Member.Type), m.Member.ID, displayName(m.Body.Type), m.Body.ID)
-	case c.Change == Delete && identity.Defaults().IsMember(m.Member, m.Body):
-		return nil, engine.Reject(engine.Forbidden, "The %s '%s' is a built-in member of the %s '%s' and cannot be removed.", displayName(m.Member.Type), m.Member.ID, displayName(m.Body.Type), m.Body.ID)
+		return nil, engine.Reject(engine.NotFound, "The %s '%s' is not a member of the %s '%s'.", displayName(m.Member.Type), m.Member.ID, displayName(m.Container.Type), m.Container.ID)
+	case c.Change == Delete && identity.Defaults().IsMember(m.Member, m.Container):
+		return nil, engine.Reject(engine.Forbidden, "The %s '%s' is a built-in member of the %s '%s' and cannot be removed.", displayName(m.Member.Type), m.Member.ID, displayName(m.Container.Type), m.Container.ID)
 	case c.Change == Delete:
-		return changeDirectory(tx, call, nil, identity.Change{Entry: &m, Gone: true})
+		return changeDirectory(tx, call, nil, identity.Change{Entry: &m, Deleted: true})
 	case !exists(tx.Globals.Directory(), m.Member, c.ExternalTypes):
 		return nil, rejectMissing(m.Member)
 	case isMember:
-		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' is already a member of the %s '%s'.", displayName(m.Member.Type), m.Member.ID, displayName(m.Body.Type), m.Body.ID)
+		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' is already a member of the %s '%s'.", displayName(m.Member.Type), m.Member.ID, displayName(m.Container.Type), m.Container.ID)
 	}
 	return changeDirectory(tx, call, nil, identity.Change{Entry: &m})
 }

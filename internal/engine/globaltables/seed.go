@@ -43,8 +43,8 @@ func prepareSeedEntry(tx *engine.Tx, d *identity.Directory, entry *identity.Entr
 		if isPresent = d.User(e.Username) != nil; !isPresent {
 			return checkUser(tx, e)
 		}
-	case *identity.Body:
-		if isPresent = d.Body(e.Ref) != nil; !isPresent {
+	case *identity.Container:
+		if isPresent = d.Container(e.Ref) != nil; !isPresent {
 			return checkBody(tx, e)
 		}
 	case *identity.MappingRule:
@@ -52,12 +52,12 @@ func prepareSeedEntry(tx *engine.Tx, d *identity.Directory, entry *identity.Entr
 			return checkMappingRule(tx, d, e)
 		}
 	case *identity.Membership:
-		for _, r := range []identity.Ref{e.Body, e.Member} {
+		for _, r := range []identity.Ref{e.Container, e.Member} {
 			if !exists(d, r, externalTypes) {
 				return rejectMissing(r)
 			}
 		}
-		isPresent = d.IsMember(e.Member, e.Body)
+		isPresent = d.IsMember(e.Member, e.Container)
 	case *identity.Authorization:
 		if r := checkAuthorization(e); r != nil {
 			return r

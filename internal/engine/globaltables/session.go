@@ -24,8 +24,8 @@ func (c *OpenSession) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rej
 	changes := []identity.Change{{Entry: &c.Session}}
 	var all, own sessionTally
 	for s := range tx.Globals.Directory().Sessions() {
-		if s.Began < c.ExpireBefore {
-			changes = append(changes, identity.Change{Entry: s, Gone: true})
+		if s.CreatedAt < c.ExpireBefore {
+			changes = append(changes, identity.Change{Entry: s, Deleted: true})
 			continue
 		}
 		if all.add(s); s.Username == c.Session.Username {
@@ -34,9 +34,9 @@ func (c *OpenSession) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rej
 	}
 	switch {
 	case own.count >= maxSessionsPerUser:
-		changes = append(changes, identity.Change{Entry: own.oldest, Gone: true})
+		changes = append(changes, identity.Change{Entry: own.oldest, Deleted: true})
 	case all.count >= MaxSessions:
-		changes = append(changes, identity.Change{Entry: all.oldest, Gone: true})
+		changes = append(changes, identity.Change{Entry: all.oldest, Deleted: true})
 	}
 	slices.SortFunc(changes[1:], func(x, y identity.Change) int {
 		return slices.Compare(identity.RowID(x.Entry), identity.RowID(y.Entry))
@@ -51,7 +51,7 @@ type sessionTally struct {
 }
 
 func (o *sessionTally) add(s *identity.Session) {
-	if o.count++; o.oldest == nil || s.Began < o.oldest.Began || s.Began == o.oldest.Began && s.ID < o.oldest.ID {
+	if o.count++; o.oldest == nil || s.CreatedAt < o.oldest.CreatedAt || s.CreatedAt == o.oldest.CreatedAt && s.ID < o.oldest.ID {
 		o.oldest = s
 	}
 }
@@ -65,5 +65,5 @@ func (c *EndSession) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reje
 	if s == nil {
 		return nil, nil
 	}
-	return changeDirectory(tx, call, nil, identity.Change{Entry: s, Gone: true})
+	return changeDirectory(tx, call, nil, identity.Change{Entry: s, Deleted: true})
 }

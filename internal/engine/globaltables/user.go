@@ -20,7 +20,7 @@ func (c *ChangeUser) Operation() string { return c.Change.verb() + "User" }
 
 // Execute implements engine.Command.
 func (c *ChangeUser) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
-	old, ref := tx.Globals.Directory().User(c.User.Username), identity.Ref{Type: identity.IsUser, ID: c.User.Username}
+	old, ref := tx.Globals.Directory().User(c.User.Username), identity.Ref{Type: identity.TypeUser, ID: c.User.Username}
 	switch {
 	case c.Change != Create && old == nil:
 		return nil, rejectMissing(ref)
@@ -63,7 +63,7 @@ type CreateAdmin struct{ User identity.User }
 
 // Execute implements engine.Command.
 func (c *CreateAdmin) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
-	user, admin := c.User, identity.Ref{Type: identity.IsRole, ID: identity.Admin}
+	user, admin := c.User, identity.Ref{Type: identity.TypeRole, ID: identity.Admin}
 	if tx.Globals.Directory().HasAdmin() {
 		return nil, engine.Reject(engine.Forbidden, "The cluster already has an administrator. Only an administrator can create more users.")
 	}
@@ -73,6 +73,6 @@ func (c *CreateAdmin) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rej
 	if tx.Globals.Directory().User(user.Username) != nil {
 		return nil, engine.Reject(engine.Forbidden, "The user '%s' already exists. Choose another username.", user.Username)
 	}
-	member := identity.Ref{Type: identity.IsUser, ID: user.Username}
-	return changeDirectory(tx, call, &user, identity.Change{Entry: &user}, identity.Change{Entry: &identity.Membership{Member: member, Body: admin}})
+	member := identity.Ref{Type: identity.TypeUser, ID: user.Username}
+	return changeDirectory(tx, call, &user, identity.Change{Entry: &user}, identity.Change{Entry: &identity.Membership{Member: member, Container: admin}})
 }

@@ -17,7 +17,7 @@ import (
 
 // shelfRoutes are the original's endpoints for backups, as operators' scripts call them. What runs and its history are backed up one by one
 // there, under the same id; here a backup has both, whichever is asked for.
-func shelfRoutes(mux *http.ServeMux, shelf *backup.Shelf) {
+func shelfRoutes(mux *http.ServeMux, shelf *backup.Repository) {
 	for path, part := range map[string]backup.Part{"backupRuntime": backup.Runtime, "backups": backup.Runtime, "backupHistory": backup.History} {
 		b := backups{shelf, part, "/actuator/" + path}
 		same := http.NewCrossOriginProtection() // a page in a browser cannot fill the disk
@@ -38,7 +38,7 @@ func shelfRoutes(mux *http.ServeMux, shelf *backup.Shelf) {
 }
 
 // BackupMetrics tells when the newest backup was made that is whole: for an alarm when there was none for too long.
-func BackupMetrics(registry prometheus.Registerer, shelf *backup.Shelf) {
+func BackupMetrics(registry prometheus.Registerer, shelf *backup.Repository) {
 	registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "tutti_last_backup_timestamp_seconds",
 		Help: "When the newest whole backup in the folder for backups was begun, in Unix time; 0: there is none.",
@@ -51,7 +51,7 @@ func BackupMetrics(registry prometheus.Registerer, shelf *backup.Shelf) {
 }
 
 type backups struct {
-	shelf *backup.Shelf // nil: no folder is configured
+	shelf *backup.Repository // nil: no folder is configured
 	part  backup.Part
 	path  string
 }
@@ -89,11 +89,11 @@ func (b backups) without(r *http.Request) int {
 
 func (b backups) status(err error) int {
 	switch {
-	case errors.Is(err, backup.ErrUnknown):
+	case errors.Is(err, backup.ErrNotFound):
 		return http.StatusNotFound
-	case errors.Is(err, backup.ErrTaken) && b.part == backup.Runtime:
+	case errors.Is(err, backup.ErrIDConflict) && b.part == backup.Runtime:
 		return http.StatusConflict
-	case errors.Is(err, backup.ErrTaken), errors.Is(err, errNoID):
+	case errors.Is(err, backup.ErrIDConflict), errors.Is(err, errNoID):
 		return http.StatusBadRequest
 	case errors.Is(err, backup.ErrBusy):
 		return http.StatusServiceUnavailable
@@ -151,7 +151,7 @@ func (b backups) remove(r *http.Request) (int, any, error) {
 	if err == nil {
 		err = b.shelf.Delete(b.part, id)
 	}
-	if errors.Is(err, backup.ErrUnknown) && b.part == backup.Runtime { // the original does not say either
+	if errors.Is(err, backup.ErrNotFound) && b.part == backup.Runtime { // the original does not say either
 		err = nil
 	}
 	return http.StatusNoContent, nil, err

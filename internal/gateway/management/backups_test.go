@@ -13,7 +13,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/backup"
 )
 
-func managed(t *testing.T, shelf *backup.Shelf) func(method, path, body string) (int, string) {
+func managed(t *testing.T, shelf *backup.Repository) func(method, path, body string) (int, string) {
 	t.Helper()
 	build := ReadBuild("1.2.3")
 	h := Handler(Sources{Health: HealthFunc(func() Report { return Report{} }), Registry: NewRegistry(build), Build: build, Level: new(slog.LevelVar), Shelf: shelf})
@@ -27,9 +27,9 @@ func managed(t *testing.T, shelf *backup.Shelf) func(method, path, body string) 
 // TestTheOriginalsEndpointsForBackups is what a script sees that was written for the original.
 func TestTheOriginalsEndpointsForBackups(t *testing.T) {
 	release := make(chan struct{})
-	shelf, err := backup.OpenShelf(backup.Options{Dir: t.TempDir(), Version: "1.2.3", Partitions: 2, Logger: slog.New(slog.DiscardHandler),
+	shelf, err := backup.OpenRepository(backup.Options{Dir: t.TempDir(), Version: "1.2.3", Partitions: 2, Logger: slog.New(slog.DiscardHandler),
 		Spare: func() uint64 { return math.MaxUint64 },
-		Take: func(_ context.Context, w io.Writer) error {
+		WriteArchive: func(_ context.Context, w io.Writer) error {
 			<-release
 			_, err := w.Write([]byte("all"))
 			return err

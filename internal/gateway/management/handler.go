@@ -18,11 +18,11 @@ type Sources struct {
 	Health   Health
 	Registry *prometheus.Registry
 	Build    Build
-	Level    *slog.LevelVar // what POST /actuator/loggers changes
-	Backup   Backup         // nil: there is none
-	Shelf    *backup.Shelf  // where backups are kept; nil: no folder was named
-	Cluster  Cluster        // nil: there is none
-	Pprof    bool           // serve /debug/pprof
+	Level    *slog.LevelVar     // what POST /actuator/loggers changes
+	Backup   Backup             // nil: there is none
+	Shelf    *backup.Repository // where backups are kept; nil: no folder was named
+	Cluster  Cluster            // nil: there is none
+	Pprof    bool               // serve /debug/pprof
 }
 
 // Handler serves the management paths.

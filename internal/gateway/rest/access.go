@@ -132,14 +132,14 @@ func searchAccess(a *identity.Access) search.Access {
 	out := search.Access{Tenants: tenantIDs(a), May: make(map[search.Permission]search.Ids, len(reads))}
 	out.User, out.Groups = a.Caller()
 	for p, r := range reads {
-		all, some := a.Which(r.do, r.with)
+		all, some := a.PermittedIDs(r.do, r.with)
 		out.May[p] = search.Ids{All: all, Some: some}
 	}
 	out.May[search.ReadBatch] = search.Ids{All: out.May[search.ReadBatch].All} // a batch operation has no name by which it could be allowed
-	if a.May(contract.PermissionTypeRead, contract.ResourceTypeUserTask, identity.All) {
+	if a.HasPermission(contract.PermissionTypeRead, contract.ResourceTypeUserTask, identity.All) {
 		out.May[search.ReadUserTask] = search.Ids{All: true}
 	}
-	for _, property := range a.Own(contract.PermissionTypeRead) {
+	for _, property := range a.TaskProperties(contract.PermissionTypeRead) {
 		switch property {
 		case "assignee":
 			out.Own.Assignee = true

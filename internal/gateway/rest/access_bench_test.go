@@ -15,9 +15,9 @@ import (
 func BenchmarkRights(b *testing.B) {
 	s := open(b, cluster.Options{Checks: identity.Checks{Authorizations: true}}, APIOptions{Protected: true})
 	hash := identity.HashPassword("secret")
-	many := identity.Ref{Type: identity.IsUser, ID: "many"}
+	many := identity.Ref{Type: identity.TypeUser, ID: "many"}
 	entries := []identity.Entry{&identity.User{Username: "ada", Password: hash}, &identity.User{Username: "many", Password: hash},
-		&identity.Membership{Member: identity.Ref{Type: identity.IsUser, ID: "ada"}, Body: identity.Ref{Type: identity.IsRole, ID: identity.Admin}}}
+		&identity.Membership{Member: identity.Ref{Type: identity.TypeUser, ID: "ada"}, Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin}}}
 	for i := range 2000 {
 		entries = append(entries, &identity.Authorization{Owner: many, Resource: contract.ResourceTypeProcessDefinition, ID: fmt.Sprint("p", i),
 			Permissions: []identity.Permission{"READ_PROCESS_INSTANCE"}})

@@ -80,7 +80,7 @@ func TestRefusalsFillNoDisk(t *testing.T) {
 	r := refusals{now: func() time.Time { return now }}
 	kept := func(who string, times int) (n, missed int) {
 		for range times {
-			keep, before := r.take(identity.Ref{Type: identity.IsUser, ID: who})
+			keep, before := r.take(identity.Ref{Type: identity.TypeUser, ID: who})
 			if missed += before; keep {
 				n++
 			}

@@ -106,7 +106,7 @@ func (a *API) enter(operation string, r *http.Request) (identity.Principal, iden
 		return who, nil, problem
 	}
 	switch access := a.cluster.Access(who); {
-	case a.o.Protected && !rule.Open && who.ID == "":
+	case a.o.Protected && !rule.Public && who.ID == "":
 		problem = a.unauthorized(a.credentials())
 	case access != nil && !filtered[operation] && !access.Permits(rule, identity.Subject{}):
 		problem = denied(operation, identity.Subject{ID: identity.All})
@@ -160,7 +160,7 @@ func (a *API) may(ctx context.Context, s identity.Subject) error {
 // authentication tells who is logged in. Nobody is not somebody without rights: clients learn from the 401 that there is nobody.
 func (a *API) authentication(ctx context.Context, _ *contract.GetAuthenticationInput) (*contract.CamundaUserResult, error) {
 	r, d := requestOf(ctx), a.cluster.Directory()
-	who, name, email := r.who, r.claims.Text("name"), r.claims.Text("email")
+	who, name, email := r.who, r.claims.Value("name"), r.claims.Value("email")
 	if user := d.User(who.ID); user != nil && r.claims == nil {
 		name, email = user.Name, user.Email
 	}
@@ -174,10 +174,10 @@ func (a *API) authentication(ctx context.Context, _ *contract.GetAuthenticationI
 	out := &contract.CamundaUserResult{Username: who.ID, DisplayName: contract.NonZero(name), Email: contract.NonZero(email),
 		Groups: profile.Groups, Roles: profile.Roles, C8Links: map[string]string{}, CanLogout: true, AuthorizedComponents: []string{identity.All}}
 	for _, id := range profile.Tenants {
-		out.Tenants = append(out.Tenants, showTenant(d.Body(identity.Ref{Type: identity.IsTenant, ID: id})))
+		out.Tenants = append(out.Tenants, showTenant(d.Container(identity.Ref{Type: identity.TypeTenant, ID: id})))
 	}
 	if access := a.cluster.Access(who); access != nil {
-		if all, ids := access.Which(contract.PermissionTypeAccess, contract.ResourceTypeComponent); !all {
+		if all, ids := access.PermittedIDs(contract.PermissionTypeAccess, contract.ResourceTypeComponent); !all {
 			out.AuthorizedComponents = ids
 		}
 	}

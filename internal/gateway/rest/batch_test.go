@@ -81,7 +81,7 @@ func TestBatchOperationsAllowNoMoreThanSingleOnes(t *testing.T) {
 	ada.walk(`POST /users {"username":"bob","password":"secret"} -> 201`)
 	ada.deploy("plain.bpmn")
 	instance := ada.start("plain", `{}`)
-	who := identity.Ref{Type: identity.IsUser, ID: "bob"}
+	who := identity.Ref{Type: identity.TypeUser, ID: "bob"}
 	s.grant(who, contract.ResourceTypeBatch, "some", "READ")
 	bob.walk(`POST /batch-operations/search {} -> 200`)
 	s.grant(who, contract.ResourceTypeBatch, identity.All, "CREATE", "READ")
@@ -102,7 +102,7 @@ func TestBatchOperationsAllowNoMoreThanSingleOnes(t *testing.T) {
 func TestABatchOperationWhoseSearchBreaksOffHasFailed(t *testing.T) {
 	s := protected(t)
 	ada := s.as("ada")
-	bob := identity.Ref{Type: identity.IsUser, ID: "bob"}
+	bob := identity.Ref{Type: identity.TypeUser, ID: "bob"}
 	ada.walk(`POST /users {"username":"bob","password":"secret"} -> 201`)
 	s.grant(bob, contract.ResourceTypeBatch, identity.All, "CREATE")
 	ada.deploy("plain.bpmn")
@@ -179,7 +179,7 @@ func TestABatchOperationTellsNothingOfWhatItsReaderMayNotSee(t *testing.T) {
 	ada.walk(`
 		POST /users {"username":"bob","password":"secret"} -> 201
 		PUT /tenants/%3Cdefault%3E/users/bob -> 204`)
-	who := identity.Ref{Type: identity.IsUser, ID: "bob"}
+	who := identity.Ref{Type: identity.TypeUser, ID: "bob"}
 	s.grant(who, contract.ResourceTypeBatch, identity.All, "READ")
 	s.grant(who, contract.ResourceTypeProcessDefinition, "plain", "READ_PROCESS_INSTANCE")
 	form := "--b\r\nContent-Disposition: form-data; name=\"tenantId\"\r\n\r\n<default>\r\n--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"a.bpmn\"\r\n\r\n" + simpleProcesses +
@@ -210,14 +210,14 @@ func TestABatchOperationGoesOnLookingAfterARestart(t *testing.T) {
 	options := cluster.Options{Dir: t.TempDir(), Partitions: 2, Checks: identity.Checks{Authorizations: true}}
 	s := open(t, options, APIOptions{Protected: true})
 	s.as("").walk(`POST /setup/user {"username":"ada","password":"secret"} -> 201 ada`)
-	ada, bob := s.as("ada"), identity.Ref{Type: identity.IsUser, ID: "bob"}
+	ada, bob := s.as("ada"), identity.Ref{Type: identity.TypeUser, ID: "bob"}
 	ada.walk(`POST /users {"username":"bob","password":"secret"} -> 201`)
 	s.grant(bob, contract.ResourceTypeBatch, identity.All, "CREATE")
 	s.grant(bob, contract.ResourceTypeProcessDefinition, "plain", "READ_PROCESS_INSTANCE", "CANCEL_PROCESS_INSTANCE")
 	ada.deploy("plain.bpmn", "agent.bpmn")
 	start := func(id string, n int) {
 		for range n {
-			if _, err := s.cluster.Execute(t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.IsUser, ID: "ada"}}, &engine.CreateInstance{ProcessID: id, Version: -1}); err != nil {
+			if _, err := s.cluster.Execute(t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "ada"}}, &engine.CreateInstance{ProcessID: id, Version: -1}); err != nil {
 				t.Fatal(err)
 			}
 		}

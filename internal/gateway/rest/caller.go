@@ -45,7 +45,7 @@ type partKey struct{}
 
 // AsPart serves a part of this program, which needs no login: it calls by its own name and may do what a role may. Nobody else may reach the handler.
 func AsPart(name, role string, next http.Handler) http.Handler {
-	who := identity.Principal{Ref: identity.Ref{Type: identity.IsClient, ID: name}, Role: role}
+	who := identity.Principal{Ref: identity.Ref{Type: identity.TypeClient, ID: name}, Role: role}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), partKey{}, who)))
 	})
@@ -62,23 +62,23 @@ func (a *API) outage(what string, err error) {
 // bearer is whom the claims of a token name. Who logged in by the browser is a person, whatever program the token was made for.
 func (a *API) bearer(claims identity.Claims, person bool) (who identity.Principal, _ identity.Claims, _ *Problem) {
 	c := a.o.Provider.Config()
-	user, client := claims.Text(c.UsernameClaim), ""
+	user, client := claims.Value(c.UsernameClaim), ""
 	if c.ClientClaim != "" && !person {
-		client = claims.Text(c.ClientClaim)
+		client = claims.Value(c.ClientClaim)
 	}
 	switch {
 	case client != "" && (user == "" || !c.PreferUser):
-		who.Ref = identity.Ref{Type: identity.IsClient, ID: client}
+		who.Ref = identity.Ref{Type: identity.TypeClient, ID: client}
 	case user != "":
-		who.Ref = identity.Ref{Type: identity.IsUser, ID: user}
+		who.Ref = identity.Ref{Type: identity.TypeUser, ID: user}
 	default:
 		return who, nil, a.unauthorized("the token names nobody: it has no claim " + c.UsernameClaim)
 	}
 	if c.GroupsClaim != "" {
-		groups := claims.Texts(c.GroupsClaim)
+		groups := claims.Values(c.GroupsClaim)
 		who.Groups = &groups
 	}
-	who.Rules = a.cluster.Directory().Fulfilled(claims)
+	who.Rules = a.cluster.Directory().MatchingRules(claims)
 	return who, claims, nil
 }
 
@@ -97,7 +97,7 @@ func (a *API) ofSession(ctx context.Context) (who identity.Principal, _ identity
 		}
 		return who, nil, a.unauthorized("the session has ended, as the password was changed: log in again")
 	}
-	return identity.Principal{Ref: identity.Ref{Type: identity.IsUser, ID: s.Username}}, nil, nil
+	return identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: s.Username}}, nil, nil
 }
 
 // unauthorized asks for the credentials that are taken here.
@@ -123,8 +123,8 @@ func (a *API) keptElsewhere(op *contract.Operation) *Problem {
 // Elsewhere are the types of members that this cluster does not know, so that each of them exists.
 func (a *API) Elsewhere() (types []identity.Type) {
 	if a.o.Provider != nil {
-		if types = append(types, identity.IsUser); a.o.Provider.Config().GroupsClaim != "" {
-			types = append(types, identity.IsGroup)
+		if types = append(types, identity.TypeUser); a.o.Provider.Config().GroupsClaim != "" {
+			types = append(types, identity.TypeGroup)
 		}
 	}
 	return types

@@ -103,13 +103,13 @@ func documentProblem(err error, id string) error {
 		return nil
 	case errors.Is(err, store.ErrNotFound):
 		return problemf(http.StatusNotFound, TitleNotFound, "there is no document '%s': it never was, was deleted, or has expired", id)
-	case errors.Is(err, store.ErrTaken):
+	case errors.Is(err, store.ErrExists):
 		return problemf(http.StatusConflict, TitleAlreadyExists, "there is a document '%s' already: delete it first, or leave documentId out to be given a new one", id)
 	case errors.Is(err, store.ErrExpired):
 		return invalid("expiresAt", "must lie in the future")
-	case errors.Is(err, store.ErrUnfit):
+	case errors.Is(err, store.ErrUnsupported):
 		return invalidText("What is asked of the document '" + id + "' cannot be done: " + err.Error() + ".")
-	case errors.Is(err, store.ErrAway):
+	case errors.Is(err, store.ErrUnavailable):
 		return &Problem{Status: http.StatusServiceUnavailable, Title: TitleResourceExhausted, Detail: "Ask again later: " + err.Error() + "."}
 	case errors.Is(err, store.ErrFull):
 		return &Problem{Status: http.StatusServiceUnavailable, Title: TitleResourceExhausted,

@@ -10,127 +10,127 @@ import (
 )
 
 // changeBody creates or updates a group, role or tenant.
-func (a *API) changeBody(ctx context.Context, change globaltables.Change, t identity.Type, id, name string, description contract.Opt[string]) (*identity.Body, error) {
-	return do[*identity.Body](ctx, a, &globaltables.ChangeBody{Change: change, Body: identity.Body{Ref: identity.Ref{Type: t, ID: id}, Name: name, Description: description.Value()}})
+func (a *API) changeBody(ctx context.Context, change globaltables.Change, t identity.Type, id, name string, description contract.Opt[string]) (*identity.Container, error) {
+	return do[*identity.Container](ctx, a, &globaltables.ChangeBody{Change: change, Body: identity.Container{Ref: identity.Ref{Type: t, ID: id}, Name: name, Description: description.Value()}})
 }
 
 func (a *API) deleteBody(ctx context.Context, t identity.Type, id string) error {
-	_, err := do[any](ctx, a, &globaltables.ChangeBody{Change: globaltables.Delete, Body: identity.Body{Ref: identity.Ref{Type: t, ID: id}}})
+	_, err := do[any](ctx, a, &globaltables.ChangeBody{Change: globaltables.Delete, Body: identity.Container{Ref: identity.Ref{Type: t, ID: id}}})
 	return err
 }
 
-func (a *API) body(ctx context.Context, what string, t identity.Type, id string) (*identity.Body, error) {
-	return named(ctx, a, what, id, func(d *identity.Directory) *identity.Body { return d.Body(identity.Ref{Type: t, ID: id}) })
+func (a *API) body(ctx context.Context, what string, t identity.Type, id string) (*identity.Container, error) {
+	return named(ctx, a, what, id, func(d *identity.Directory) *identity.Container { return d.Container(identity.Ref{Type: t, ID: id}) })
 }
 
-func idOf(b *identity.Body) string { return b.ID }
+func idOf(b *identity.Container) string { return b.ID }
 
 // bodyFields are those of a group, role or tenant, whose id has a name of its own each time.
-func bodyFields(id string) search.Texts[*identity.Body] {
-	return search.Texts[*identity.Body]{id: idOf, "name": func(b *identity.Body) string { return b.Name }}
+func bodyFields(id string) search.Texts[*identity.Container] {
+	return search.Texts[*identity.Container]{id: idOf, "name": func(b *identity.Container) string { return b.Name }}
 }
 
-func showGroup(b *identity.Body) contract.GroupResult {
+func showGroup(b *identity.Container) contract.GroupResult {
 	return contract.GroupResult{GroupID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}
 }
 
-func showRole(b *identity.Body) contract.RoleResult {
+func showRole(b *identity.Container) contract.RoleResult {
 	return contract.RoleResult{RoleID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}
 }
 
-func showTenant(b *identity.Body) contract.TenantResult {
+func showTenant(b *identity.Container) contract.TenantResult {
 	return contract.TenantResult{TenantID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}
 }
 
 func (a *API) groups(h *contract.Handlers) {
 	h.CreateGroup = func(ctx context.Context, in *contract.CreateGroupInput) (*contract.GroupCreateResult, error) {
-		b, err := a.changeBody(ctx, globaltables.Create, identity.IsGroup, in.Body.GroupID, in.Body.Name, in.Body.Description)
+		b, err := a.changeBody(ctx, globaltables.Create, identity.TypeGroup, in.Body.GroupID, in.Body.Name, in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
 		return &contract.GroupCreateResult{GroupID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}, nil
 	}
 	h.UpdateGroup = func(ctx context.Context, in *contract.UpdateGroupInput) (*contract.GroupUpdateResult, error) {
-		b, err := a.changeBody(ctx, globaltables.Update, identity.IsGroup, in.GroupID, in.Body.Name, in.Body.Description)
+		b, err := a.changeBody(ctx, globaltables.Update, identity.TypeGroup, in.GroupID, in.Body.Name, in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
 		return &contract.GroupUpdateResult{GroupID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}, nil
 	}
 	h.DeleteGroup = func(ctx context.Context, in *contract.DeleteGroupInput) error {
-		return a.deleteBody(ctx, identity.IsGroup, in.GroupID)
+		return a.deleteBody(ctx, identity.TypeGroup, in.GroupID)
 	}
 	h.GetGroup = func(ctx context.Context, in *contract.GetGroupInput) (*contract.GroupResult, error) {
-		b, err := a.body(ctx, "group", identity.IsGroup, in.GroupID)
+		b, err := a.body(ctx, "group", identity.TypeGroup, in.GroupID)
 		if err != nil {
 			return nil, err
 		}
 		return shown(showGroup)(b), nil
 	}
 	h.SearchGroups = func(ctx context.Context, in *contract.SearchGroupsInput) (*contract.GroupSearchQueryResult, error) {
-		page, items, err := listed(ctx, a, a.cluster.Directory().Bodies(identity.IsGroup), idOf, bodyFields("groupId"), &in.Body, showGroup)
+		page, items, err := listed(ctx, a, a.cluster.Directory().Containers(identity.TypeGroup), idOf, bodyFields("groupId"), &in.Body, showGroup)
 		return &contract.GroupSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
 func (a *API) roles(h *contract.Handlers) {
 	h.CreateRole = func(ctx context.Context, in *contract.CreateRoleInput) (*contract.RoleCreateResult, error) {
-		b, err := a.changeBody(ctx, globaltables.Create, identity.IsRole, in.Body.RoleID, in.Body.Name, in.Body.Description)
+		b, err := a.changeBody(ctx, globaltables.Create, identity.TypeRole, in.Body.RoleID, in.Body.Name, in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
 		return &contract.RoleCreateResult{RoleID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}, nil
 	}
 	h.UpdateRole = func(ctx context.Context, in *contract.UpdateRoleInput) (*contract.RoleUpdateResult, error) {
-		b, err := a.changeBody(ctx, globaltables.Update, identity.IsRole, in.RoleID, in.Body.Name, in.Body.Description)
+		b, err := a.changeBody(ctx, globaltables.Update, identity.TypeRole, in.RoleID, in.Body.Name, in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
 		return &contract.RoleUpdateResult{RoleID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}, nil
 	}
 	h.DeleteRole = func(ctx context.Context, in *contract.DeleteRoleInput) error {
-		return a.deleteBody(ctx, identity.IsRole, in.RoleID)
+		return a.deleteBody(ctx, identity.TypeRole, in.RoleID)
 	}
 	h.GetRole = func(ctx context.Context, in *contract.GetRoleInput) (*contract.RoleResult, error) {
-		b, err := a.body(ctx, "role", identity.IsRole, in.RoleID)
+		b, err := a.body(ctx, "role", identity.TypeRole, in.RoleID)
 		if err != nil {
 			return nil, err
 		}
 		return shown(showRole)(b), nil
 	}
 	h.SearchRoles = func(ctx context.Context, in *contract.SearchRolesInput) (*contract.RoleSearchQueryResult, error) {
-		page, items, err := listed(ctx, a, a.cluster.Directory().Bodies(identity.IsRole), idOf, bodyFields("roleId"), &in.Body, showRole)
+		page, items, err := listed(ctx, a, a.cluster.Directory().Containers(identity.TypeRole), idOf, bodyFields("roleId"), &in.Body, showRole)
 		return &contract.RoleSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
 func (a *API) tenants(h *contract.Handlers) {
 	h.CreateTenant = func(ctx context.Context, in *contract.CreateTenantInput) (*contract.TenantCreateResult, error) {
-		b, err := a.changeBody(ctx, globaltables.Create, identity.IsTenant, in.Body.TenantID, in.Body.Name, in.Body.Description)
+		b, err := a.changeBody(ctx, globaltables.Create, identity.TypeTenant, in.Body.TenantID, in.Body.Name, in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
 		return &contract.TenantCreateResult{TenantID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}, nil
 	}
 	h.UpdateTenant = func(ctx context.Context, in *contract.UpdateTenantInput) (*contract.TenantUpdateResult, error) {
-		b, err := a.changeBody(ctx, globaltables.Update, identity.IsTenant, in.TenantID, in.Body.Name, in.Body.Description)
+		b, err := a.changeBody(ctx, globaltables.Update, identity.TypeTenant, in.TenantID, in.Body.Name, in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
 		return &contract.TenantUpdateResult{TenantID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}, nil
 	}
 	h.DeleteTenant = func(ctx context.Context, in *contract.DeleteTenantInput) error {
-		return a.deleteBody(ctx, identity.IsTenant, in.TenantID)
+		return a.deleteBody(ctx, identity.TypeTenant, in.TenantID)
 	}
 	h.GetTenant = func(ctx context.Context, in *contract.GetTenantInput) (*contract.TenantResult, error) {
-		b, err := a.body(ctx, "tenant", identity.IsTenant, in.TenantID)
+		b, err := a.body(ctx, "tenant", identity.TypeTenant, in.TenantID)
 		if err != nil {
 			return nil, err
 		}
 		return shown(showTenant)(b), nil
 	}
 	h.SearchTenants = func(ctx context.Context, in *contract.SearchTenantsInput) (*contract.TenantSearchQueryResult, error) {
-		page, items, err := listed(ctx, a, a.cluster.Directory().Bodies(identity.IsTenant), idOf, bodyFields("tenantId"), &in.Body, showTenant)
+		page, items, err := listed(ctx, a, a.cluster.Directory().Containers(identity.TypeTenant), idOf, bodyFields("tenantId"), &in.Body, showTenant)
 		return &contract.TenantSearchQueryResult{Page: page, Items: items}, err
 	}
 }

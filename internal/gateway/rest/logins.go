@@ -61,7 +61,7 @@ type failures struct {
 }
 
 func newLogins(directory func() *identity.Directory, logger *slog.Logger) *logins {
-	l := &logins{directory: directory, logger: logger, now: time.Now, slots: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2)), secret: make([]byte, 32), compare: identity.IsPassword,
+	l := &logins{directory: directory, logger: logger, now: time.Now, slots: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2)), secret: make([]byte, 32), compare: identity.VerifyPassword,
 		right: map[passwordDigest]bool{}, failures: map[caller]failures{}, checks: map[attempt]chan struct{}{}, from: map[string]int{}}
 	_, _ = rand.Read(l.secret) // never fails
 	return l
@@ -78,7 +78,7 @@ func (l *logins) authenticate(r *http.Request) (who identity.Principal, _ *Probl
 	}
 	user, problem := l.login(r, username, password)
 	if problem == nil {
-		who.Ref = identity.Ref{Type: identity.IsUser, ID: user.Username}
+		who.Ref = identity.Ref{Type: identity.TypeUser, ID: user.Username}
 	}
 	return who, problem
 }

@@ -21,7 +21,7 @@ type guesser struct {
 
 func guessing(t *testing.T, s *site) *guesser {
 	g := &guesser{logins: newLogins(s.cluster.Directory, slog.New(slog.DiscardHandler)), t: t, address: "192.0.2.1:99"}
-	g.compare = func(hash []byte, password string) bool { g.hashed++; return identity.IsPassword(hash, password) }
+	g.compare = func(hash []byte, password string) bool { g.hashed++; return identity.VerifyPassword(hash, password) }
 	g.now = func() time.Time { return time.Unix(0, 0) }
 	return g
 }

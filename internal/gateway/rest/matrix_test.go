@@ -115,8 +115,8 @@ var asked = map[string]struct{ id, body string }{
 const ever = `{"from":"2020-01-01T00:00:00Z","to":"2090-01-01T00:00:00Z","jobType":"take"}`
 
 // ways are how somebody comes by a permission on everything.
-var ways = map[string]identity.Ref{"by itself": {Type: identity.IsUser, ID: "all"}, "by a role": {Type: identity.IsRole, ID: "r"}, "by a group": {Type: identity.IsGroup, ID: "g"},
-	"by a mapping rule": {Type: identity.IsMappingRule, ID: "m"}, "in another tenant": {Type: identity.IsUser, ID: "far"}}
+var ways = map[string]identity.Ref{"by itself": {Type: identity.TypeUser, ID: "all"}, "by a role": {Type: identity.TypeRole, ID: "r"}, "by a group": {Type: identity.TypeGroup, ID: "g"},
+	"by a mapping rule": {Type: identity.TypeMappingRule, ID: "m"}, "in another tenant": {Type: identity.TypeUser, ID: "far"}}
 
 func newMatrix(t *testing.T) *matrix {
 	s := checked(t, identity.Checks{Authorizations: true, Tenants: true})
@@ -135,32 +135,32 @@ func newMatrix(t *testing.T) *matrix {
 		&identity.MappingRule{RuleID: "m", Name: "M", ClaimName: "sub", ClaimValue: "ruled"}}
 	body := func(of identity.Type, id string) identity.Ref {
 		r := identity.Ref{Type: of, ID: id}
-		entries = append(entries, &identity.Body{Ref: r, Name: id})
+		entries = append(entries, &identity.Container{Ref: r, Name: id})
 		return r
 	}
 	join := func(of identity.Type, id string, to ...identity.Ref) {
 		for _, b := range to {
-			entries = append(entries, &identity.Membership{Member: identity.Ref{Type: of, ID: id}, Body: b})
+			entries = append(entries, &identity.Membership{Member: identity.Ref{Type: of, ID: id}, Container: b})
 		}
 	}
-	here := identity.Ref{Type: identity.IsTenant, ID: identity.DefaultTenant}
-	crew, clerk, north := body(identity.IsGroup, "crew"), body(identity.IsRole, "clerk"), body(identity.IsTenant, "north")
-	r, g := body(identity.IsRole, "r"), body(identity.IsGroup, "g")
+	here := identity.Ref{Type: identity.TypeTenant, ID: identity.DefaultTenant}
+	crew, clerk, north := body(identity.TypeGroup, "crew"), body(identity.TypeRole, "clerk"), body(identity.TypeTenant, "north")
+	r, g := body(identity.TypeRole, "r"), body(identity.TypeGroup, "g")
 	for _, name := range []string{"bo", "none", "other", "right", "all", "roled", "grouped", "far"} {
 		entries = append(entries, &identity.User{Username: name, Password: hash})
 		if name != "far" {
-			join(identity.IsUser, name, here)
+			join(identity.TypeUser, name, here)
 		}
 	}
-	join(identity.IsUser, "far", north)
-	join(identity.IsUser, "roled", r)
-	join(identity.IsUser, "grouped", g)
-	join(identity.IsMappingRule, "m", here)
-	join(identity.IsMappingRule, "ops", crew, clerk, north)
-	join(identity.IsUser, "bo", crew, clerk, north)
-	join(identity.IsClient, "robot", crew, clerk, north)
-	join(identity.IsGroup, "crew", clerk, north)
-	join(identity.IsRole, "clerk", north)
+	join(identity.TypeUser, "far", north)
+	join(identity.TypeUser, "roled", r)
+	join(identity.TypeUser, "grouped", g)
+	join(identity.TypeMappingRule, "m", here)
+	join(identity.TypeMappingRule, "ops", crew, clerk, north)
+	join(identity.TypeUser, "bo", crew, clerk, north)
+	join(identity.TypeClient, "robot", crew, clerk, north)
+	join(identity.TypeGroup, "crew", clerk, north)
+	join(identity.TypeRole, "clerk", north)
 	if _, err := s.cluster.Execute(t.Context(), identity.Principal{}, &globaltables.SeedIdentity{Entries: entries}); err != nil {
 		t.Fatal(err)
 	}
@@ -177,7 +177,7 @@ func (m *matrix) happen(ada *site) {
 	m.keys["agent"] = ada.must("POST", "/element-instances/search", `{"filter":{"type":"AD_HOC_SUB_PROCESS"}}`).text("items", 0, "elementInstanceKey")
 	m.keys["document"] = ada.sendAs("POST", "/documents", "multipart/form-data; boundary=b", form("file")).text("documentId")
 	m.keys["batch"] = ada.must("POST", "/process-instances/cancellation", `{"filter":{"processInstanceKey":"`+ada.start("plain", `{}`)+`"}}`).text("batchOperationKey")
-	m.keys["grant"] = fmt.Sprint(m.site.grant(identity.Ref{Type: identity.IsClient, ID: "bot"}, contract.ResourceTypeMessage, "a", "READ").Key)
+	m.keys["grant"] = fmt.Sprint(m.site.grant(identity.Ref{Type: identity.TypeClient, ID: "bot"}, contract.ResourceTypeMessage, "a", "READ").Key)
 	ada.walk(`POST /cluster-variables/global {"name":"size","value":1} -> 200
 		POST /cluster-variables/tenants/%3Cdefault%3E {"name":"size","value":1} -> 200
 		POST /global-task-listeners {"id":"watch","type":"t","eventTypes":["creating"]} -> 201`)
@@ -211,7 +211,7 @@ func (m *matrix) send(op *contract.Operation, who string) (got answer, id string
 		if strings.HasPrefix(op.Path, "/cluster-variables/tenants/") && name == "{tenantId}" {
 			return "%3Cdefault%3E"
 		}
-		if id == "" && contained(identity.RuleOf(op.ID).With, strings.Trim(name, "{}")) {
+		if id == "" && contained(identity.RuleOf(op.ID).Resource, strings.Trim(name, "{}")) {
 			id = of[1]
 		}
 		return of[0]
@@ -250,26 +250,26 @@ func (m *matrix) grants(rule identity.Rule, id string) (given []*identity.Author
 		id = identity.All
 	}
 	do := rule.Any
-	if rule.With == contract.ResourceTypeResource {
-		do = identity.Permissions(rule.With)
+	if rule.Resource == contract.ResourceTypeResource {
+		do = identity.Permissions(rule.Resource)
 	}
 	give := func(owner identity.Ref, id string) {
-		given = append(given, m.site.grant(owner, rule.With, id, do...))
-		if rule.With == contract.ResourceTypeBatch { // its items are shown to who may see what they are about
+		given = append(given, m.site.grant(owner, rule.Resource, id, do...))
+		if rule.Resource == contract.ResourceTypeBatch { // its items are shown to who may see what they are about
 			given = append(given, m.site.grant(owner, contract.ResourceTypeProcessDefinition, identity.All, "READ_PROCESS_INSTANCE"))
 		}
 	}
 	for _, owner := range ways {
 		give(owner, identity.All)
 	}
-	give(identity.Ref{Type: identity.IsUser, ID: "right"}, id)
-	give(identity.Ref{Type: identity.IsUser, ID: "other"}, "something-else")
+	give(identity.Ref{Type: identity.TypeUser, ID: "right"}, id)
+	give(identity.Ref{Type: identity.TypeUser, ID: "other"}, "something-else")
 	return given
 }
 
 func (m *matrix) take(given []*identity.Authorization) {
 	for _, a := range given {
-		_, err := m.site.cluster.Execute(m.t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.IsUser, ID: "ada"}},
+		_, err := m.site.cluster.Execute(m.t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "ada"}},
 			&globaltables.ChangeAuthorization{Change: globaltables.Delete, Authorization: *a})
 		if err != nil {
 			m.t.Fatal(err)
@@ -291,7 +291,7 @@ func TestTheMatrix(t *testing.T) {
 		for i := range contract.Operations {
 			op := &contract.Operations[i]
 			rule := identity.RuleOf(op.ID)
-			if !rule.Open && !rule.LoggedIn && rule.With == "" {
+			if !rule.Public && !rule.Authenticated && rule.Resource == "" {
 				t.Errorf("%s has no rule", op.ID)
 				continue
 			}
@@ -311,11 +311,11 @@ func TestTheMatrix(t *testing.T) {
 	text := func(a answer) string { return changing.ReplaceAllString(a.String(), "…") }
 
 	each(func(op *contract.Operation, rule identity.Rule, expect func(string, string, func(answer) bool)) {
-		if rule.Open {
+		if rule.Public {
 			return
 		}
 		expect("nobody", "without a login", status(401))
-		if rule.LoggedIn {
+		if rule.Authenticated {
 			expect("none", "with a login", status(200))
 			return
 		}
@@ -327,7 +327,7 @@ func TestTheMatrix(t *testing.T) {
 			if op.ID != "deleteResource" && op.ID != "getResource" && op.ID != "getResourceContent" || id != identity.All {
 				expect("other", "with a permission on something else", status(403))
 			}
-			if !slices.Contains(everywhere, rule.With) && !global(op) {
+			if !slices.Contains(everywhere, rule.Resource) && !global(op) {
 				expect("far", "from another tenant", func(a answer) bool { // some statistics of what is not there are empty
 					return a.status == 403 || a.status == 404 || a.status == 200 && fmt.Sprint(a.at("items")) == "[]"
 				})
@@ -355,12 +355,12 @@ func TestTheMatrix(t *testing.T) {
 		if op.Tag != "User" {
 			expect("ruled", "by a mapping rule", same(all))
 		}
-		if !slices.Contains(everywhere, rule.With) && !global(op) {
+		if !slices.Contains(everywhere, rule.Resource) && !global(op) {
 			expect("far", "from another tenant", same(nothing))
 		}
 	})
 	each(func(op *contract.Operation, rule identity.Rule, expect func(string, string, func(answer) bool)) {
-		if rule.Open || rule.LoggedIn || filtered[op.ID] {
+		if rule.Public || rule.Authenticated || filtered[op.ID] {
 			return
 		}
 		_, id := m.send(op, "nobody")

@@ -165,7 +165,7 @@ func TestMetricsNeedPermission(t *testing.T) {
 	if a := bob.must("GET", "/system/usage-metrics?"+usage, ""); fmt.Sprint(a.at("processInstances")) != "0" {
 		t.Errorf("without permission: %v", a)
 	}
-	s.grant(identity.Ref{Type: identity.IsUser, ID: "bob"}, contract.ResourceTypeSystem, identity.All, contract.PermissionTypeReadJobMetric, contract.PermissionTypeReadUsageMetric)
+	s.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeSystem, identity.All, contract.PermissionTypeReadJobMetric, contract.PermissionTypeReadUsageMetric)
 	if got := happened(bob.must("GET", "/jobs/statistics/global?"+window, "")); got != "1 0 0" {
 		t.Errorf("with permission: %s", got)
 	}

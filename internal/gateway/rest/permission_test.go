@@ -100,7 +100,7 @@ func TestNobodyTakesThePlaceOfTheLastAdministrator(t *testing.T) {
 // grant gives somebody a permission, in the way of the cluster itself.
 func (s *site) grant(owner identity.Ref, with identity.Resource, id string, do ...identity.Permission) *identity.Authorization {
 	s.t.Helper()
-	v, err := s.cluster.Execute(s.t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.IsUser, ID: "ada"}},
+	v, err := s.cluster.Execute(s.t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "ada"}},
 		&globaltables.ChangeAuthorization{Change: globaltables.Create, Authorization: identity.Authorization{Owner: owner, Resource: with, ID: id, Permissions: do}})
 	if err != nil {
 		s.t.Fatal(err)
@@ -128,7 +128,7 @@ func TestPermissionsCountByProcess(t *testing.T) {
 		POST /user-tasks/` + task + `/completion {} -> %[2]s
 		POST /process-instances/` + instance + `/cancellation {} -> %[3]s`
 	all := []identity.Permission{"CREATE_PROCESS_INSTANCE", "UPDATE_PROCESS_INSTANCE", "CANCEL_PROCESS_INSTANCE", "UPDATE_USER_TASK"}
-	who := identity.Ref{Type: identity.IsUser, ID: "bob"}
+	who := identity.Ref{Type: identity.TypeUser, ID: "bob"}
 	bob.walk(fmt.Sprintf(script, "403 on the id of", "403 on the id of", "403 on the id of"))
 	s.grant(who, contract.ResourceTypeProcessDefinition, "other", all...)
 	bob.walk(fmt.Sprintf(script, "403 'plain' or '*'", "403 'plain' or '*'", "403 'plain' or '*'"))
@@ -145,7 +145,7 @@ func TestSearchesLeaveOut(t *testing.T) {
 	ada.deploy("picking.bpmn")
 	secret, open := ada.start("plain", `{}`), ada.start("picking", `{}`)
 	task := ada.taskOf(secret)
-	bob := identity.Ref{Type: identity.IsUser, ID: "bob"}
+	bob := identity.Ref{Type: identity.TypeUser, ID: "bob"}
 	s.as("bob").walk(`
 		POST /process-instances/search {} -> 200 "totalItems":0
 		GET /process-instances/` + secret + ` -> 403`)

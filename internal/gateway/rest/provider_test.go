@@ -58,8 +58,8 @@ func provided(t *testing.T, c oidc.Config) (*site, *mockoidc.MockOIDC, APIOption
 	}
 	o := APIOptions{Protected: true, Provider: provider}
 	s := open(t, cluster.Options{Checks: identity.Checks{Authorizations: true}}, o)
-	_, err = s.cluster.Execute(t.Context(), identity.Principal{}, &globaltables.SeedIdentity{ExternalTypes: []identity.Type{identity.IsUser}, Entries: []identity.Entry{
-		&identity.Membership{Member: identity.Ref{Type: identity.IsUser, ID: "ada"}, Body: identity.Ref{Type: identity.IsRole, ID: identity.Admin}}}})
+	_, err = s.cluster.Execute(t.Context(), identity.Principal{}, &globaltables.SeedIdentity{ExternalTypes: []identity.Type{identity.TypeUser}, Entries: []identity.Entry{
+		&identity.Membership{Member: identity.Ref{Type: identity.TypeUser, ID: "ada"}, Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin}}}})
 	if err != nil {
 		t.Fatal(err)
 	}

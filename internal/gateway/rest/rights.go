@@ -42,7 +42,7 @@ func (a *API) tenantsOf(who identity.Principal) []map[string]string {
 		d := a.cluster.Directory()
 		if all, ids := access.Tenants(); !all {
 			for _, id := range ids {
-				out = append(out, map[string]string{"id": id, "name": d.Body(identity.Ref{Type: identity.IsTenant, ID: id}).Name})
+				out = append(out, map[string]string{"id": id, "name": d.Container(identity.Ref{Type: identity.TypeTenant, ID: id}).Name})
 			}
 		}
 	}

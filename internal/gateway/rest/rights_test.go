@@ -17,7 +17,7 @@ import (
 func TestRightsTellAPageWhatToLeaveOut(t *testing.T) {
 	s := protected(t)
 	s.as("ada").walk(`POST /users {"username":"bob","password":"secret"} -> 201`)
-	s.grant(identity.Ref{Type: identity.IsUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, "plain", "READ_PROCESS_INSTANCE")
+	s.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, "plain", "READ_PROCESS_INSTANCE")
 	h := NewAPI(s.cluster, APIOptions{Protected: true}).Rights("/rights", http.NotFoundHandler())
 	ask := func(who string) (status int, denied []string, seesAll bool) {
 		r := httptest.NewRequest("GET", "/rights", nil)

@@ -40,7 +40,7 @@ func (a *API) audits(ctx context.Context) (view *search.View, categories []any) 
 	if access == nil {
 		return a.everything, nil
 	}
-	all, some := access.Which(contract.PermissionTypeRead, contract.ResourceTypeAuditLog)
+	all, some := access.PermittedIDs(contract.PermissionTypeRead, contract.ResourceTypeAuditLog)
 	if !all && len(some) == 0 {
 		return a.view(ctx), nil
 	}

@@ -126,7 +126,7 @@ func (s *Sessions) find(r *http.Request) (*identity.Session, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	used, seen := s.used[found.ID]
-	if seen && now.Sub(used) > idle || now.UnixMilli()-found.Began > longest.Milliseconds() {
+	if seen && now.Sub(used) > idle || now.UnixMilli()-found.CreatedAt > longest.Milliseconds() {
 		return nil, false
 	}
 	if !seen && len(s.used) >= globaltables.MaxSessions {
@@ -182,7 +182,7 @@ func credentials(w http.ResponseWriter, r *http.Request) (username, password str
 // enter begins a session. Its name is always a new one, so nobody can have put it into the browser before.
 func (s *Sessions) enter(w http.ResponseWriter, r *http.Request, who identity.Session) *Problem {
 	token, now := rand.Text()+rand.Text(), s.now()
-	who.ID, who.Began = digest(token), now.UnixMilli()
+	who.ID, who.CreatedAt = digest(token), now.UnixMilli()
 	if err := s.api.execute(r, identity.Principal{}, &globaltables.OpenSession{Session: who, ExpireBefore: now.Add(-longest).UnixMilli()}); err != nil {
 		return err
 	}
@@ -307,7 +307,7 @@ func (s *Sessions) finish(w http.ResponseWriter, r *http.Request) {
 
 // local is an address on this server, and / for any other.
 func local(to string) string {
-	if len(to) > maxTo || !identity.Local(to) {
+	if len(to) > maxTo || !identity.IsLocalURL(to) {
 		return "/"
 	}
 	return to

@@ -52,7 +52,7 @@ func (a *API) checkTenant(ctx context.Context, id string) error {
 		}
 	case id == "":
 		return invalid("tenantId", "must name a tenant, as this server keeps tenants apart")
-	case a.cluster.Access(requestOf(ctx).who) == nil && a.cluster.Directory().Body(identity.Ref{Type: identity.IsTenant, ID: id}) == nil:
+	case a.cluster.Access(requestOf(ctx).who) == nil && a.cluster.Directory().Container(identity.Ref{Type: identity.TypeTenant, ID: id}) == nil:
 		return invalid("tenantId", fmt.Sprintf("must name a tenant that exists, but is '%s'", id))
 	}
 	return nil
@@ -69,7 +69,7 @@ func (a *API) workersTenants(ctx context.Context, r *contract.JobActivationReque
 		ids := []string{engine.DefaultTenant}
 		if a.o.Tenants {
 			ids = ids[:0]
-			for t := range a.cluster.Directory().Bodies(identity.IsTenant) {
+			for t := range a.cluster.Directory().Containers(identity.TypeTenant) {
 				ids = append(ids, t.ID)
 			}
 		}
@@ -91,7 +91,7 @@ func (a *API) expressionsTenant(ctx context.Context, id string) (string, error) 
 	if id == "" {
 		id = engine.DefaultTenant
 	}
-	if access := a.cluster.Access(requestOf(ctx).who); access != nil && !access.In(id) {
+	if access := a.cluster.Access(requestOf(ctx).who); access != nil && !access.HasTenant(id) {
 		return "", problemf(http.StatusForbidden, TitleForbidden, "you may not evaluate expressions for the tenant '%s': you are not a member of it", id)
 	}
 	return id, nil

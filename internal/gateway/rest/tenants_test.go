@@ -22,7 +22,7 @@ func strangers(t *testing.T) *site {
 		POST /tenants {"tenantId":"red","name":"Red"} -> 201
 		PUT /tenants/red/users/eve -> 204`)
 	for _, r := range identity.Resources() {
-		s.grant(identity.Ref{Type: identity.IsUser, ID: "eve"}, r, identity.All, identity.Permissions(r)...)
+		s.grant(identity.Ref{Type: identity.TypeUser, ID: "eve"}, r, identity.All, identity.Permissions(r)...)
 	}
 	return s
 }
@@ -104,7 +104,7 @@ func TestTenantsWorkSideBySide(t *testing.T) {
 		POST /expression/evaluation {"expression":"=camunda.vars.env.v","tenantId":"red"} -> 200 "result":1
 		POST /expression/evaluation {"expression":"=camunda.vars.env.v","tenantId":"<default>"} -> 403 not a member`)
 	ada.walk(`POST /users {"username":"bob","password":"secret"} -> 201`) // he may work on everything, and is a member of nothing
-	ada.grant(identity.Ref{Type: identity.IsUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, identity.All, contract.PermissionTypeUpdateProcessInstance)
+	ada.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, identity.All, contract.PermissionTypeUpdateProcessInstance)
 	s.as("bob").walk(jobs + `"tenantFilter":"ASSIGNED"} -> 200 {"jobs":[]}`)
 	instance := ada.must("POST", "/process-instances/search", `{}`).text("items", 0, "processInstanceKey")
 	const attempts = `POST /audit-logs/search {"filter":{"actorId":"eve","entityKey":"%s"}} -> 200 "totalItems":%d`

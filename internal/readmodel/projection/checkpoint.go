@@ -108,7 +108,7 @@ func (s *Store) syncLog() error {
 		return err
 	}
 	err = f.Sync()
-	return errors.Join(err, f.Close(), disk.SyncFolder(filepath.Dir(s.file)))
+	return errors.Join(err, f.Close(), disk.SyncDir(filepath.Dir(s.file)))
 }
 
 // finalCheckpoint runs after the writing goroutine has ended.

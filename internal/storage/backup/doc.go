@@ -1,14 +1,14 @@
-// Package backup knows what a backup looks like: how it is written, read, found whole or not, and how several are kept in a folder.
+// Package backup writes, verifies and unpacks backup archives, and manages a directory of backups.
 //
-// A backup is a tar archive of a data folder as it was at one moment. Two files in it are no part of that folder:
+// A backup is a tar archive of a consistent snapshot of the data directory, plus two files:
 //
-//	restored      first: when it was taken, of what and by which version, as JSON (About)
-//	SHA256SUMS    last: a checksum for every other file, as sha256sum -c reads it
+//	restored    first entry: the Manifest as JSON
+//	SHA256SUMS  last entry: checksums of all other files, in the format of sha256sum -c
 //
-// Whoever has tar and sha256sum can restore one and needs no program of ours. As the checksums come last, an archive that was cut
-// short has none. Archives of versions before there were checksums have an empty file "restored", and end as tar archives do.
+// A backup can therefore be restored with standard tools. The checksums come last so that truncation is detected. A
+// plain tar archive of a stopped server's data directory is accepted too.
 //
-// A Shelf is a folder with several backups, each with a number: what the original's endpoints for backups speak of. A backup lies there as
-// backup-7.tar, and what is known of it as backup-7.json, which is there from the moment when it was asked for. So its state outlives the
-// server, and one that the server's end has cut short is a failed one.
+// A Repository implements Camunda 8's backup endpoints. It stores backup 7 as backup-7.tar and its status as
+// backup-7.json. The status is written first, so a backup that a crash interrupts is reported as failed after the
+// restart.
 package backup

@@ -12,32 +12,33 @@ import (
 )
 
 const (
-	// AboutFile is the first file of a backup. Where it lies in a data folder, the folder was restored and has not been opened since.
-	AboutFile = "restored"
-	// SumsFile is the last file of a backup.
+	// ManifestFile is the first file of a backup. In a data directory it marks data that was restored and has not been
+	// opened yet.
+	ManifestFile = "restored"
+	// SumsFile is the last file of a backup. It lists the checksums.
 	SumsFile = "SHA256SUMS"
 )
 
-// format is the form of an archive. It rises when an older program would misread it.
+// format is the archive format version. Increment it if older versions would misread an archive.
 const format = 1
 
-// About is what a backup says of itself. Fields are only ever added.
-type About struct {
+// Manifest describes a backup. It is stored as JSON, so fields must not be renamed or removed.
+type Manifest struct {
 	Format     int       `json:"format"`
 	TakenAt    time.Time `json:"takenAt"`
-	Version    string    `json:"version,omitzero"` // of the program
+	Version    string    `json:"version,omitzero"` // Tutti version
 	Partitions int32     `json:"partitions"`
 }
 
-// Write writes the files of a data folder as a backup.
-func Write(w io.Writer, about About, files fs.FS) error {
-	about.Format, about.TakenAt = format, about.TakenAt.UTC().Truncate(time.Millisecond)
-	text, err := json.Marshal(about)
+// Write archives the files of a data directory to w.
+func Write(w io.Writer, manifest Manifest, files fs.FS) error {
+	manifest.Format, manifest.TakenAt = format, manifest.TakenAt.UTC().Truncate(time.Millisecond)
+	text, err := json.Marshal(manifest)
 	if err != nil {
 		return err
 	}
-	a := archive{Writer: tar.NewWriter(w), at: about.TakenAt}
-	if err := a.add(AboutFile, append(text, '\n')); err != nil {
+	a := archive{Writer: tar.NewWriter(w), at: manifest.TakenAt}
+	if err := a.add(ManifestFile, append(text, '\n')); err != nil {
 		return err
 	}
 	err = fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -71,8 +72,8 @@ func (a *archive) add(name string, content []byte) error {
 	return err
 }
 
-// copy adds a folder or a file. Times are rounded down to a second, which is all that an archive has: rounded to the nearest they may lie
-// ahead, of which tar warns.
+// copy adds a directory or file. Times are truncated to seconds, because tar warns about times that were rounded into
+// the future.
 func (a *archive) copy(files fs.FS, name string, entry fs.DirEntry) error {
 	info, err := entry.Info()
 	if err != nil {
@@ -83,7 +84,7 @@ func (a *archive) copy(files fs.FS, name string, entry fs.DirEntry) error {
 		return err
 	}
 	header.Name, header.ModTime = name, info.ModTime().Truncate(time.Second)
-	header.Uname, header.Gname = "", "" // whoever unpacks it owns it
+	header.Uname, header.Gname = "", "" // files belong to the user who extracts them
 	if entry.IsDir() {
 		header.Name += "/"
 		return a.WriteHeader(header)

@@ -1,21 +1,16 @@
-// Package codec is the binary form of everything Tutti keeps: state values, journal entries and messages between partitions.
+// Package codec is the internal binary encoding of state values, journal entries and inter-partition messages.
 //
-// A type describes its fields once, in a method Fields(*Codec), and that one method both writes and reads them:
+// A type lists its fields once, in a method that is used for both encoding and decoding:
 //
 //	func (p *Point) Fields(c *codec.Codec) { c.Int64(&p.X); c.Int64(&p.Y) }
 //
-// so an encoder and a decoder can never disagree about the order. There is no reflection and no schema on disk.
+// "Visiting" a field encodes or decodes it, depending on the Codec's mode. There is no reflection and no stored schema.
 //
 // Invariants:
-//   - Fields are only ever appended. Reading data that ends before a field leaves that field (and all later ones) at
-//     its zero value, which is how an older data folder opens under a newer version.
-//   - A struct inside another one is visited with Nested or Slice. Both add a length prefix, so the inner struct can
-//     gain fields too.
-//   - Reading never panics and never allocates more than the input is long, whatever the bytes are: a damaged value
-//     gives an error from Decode.
-//   - The same value always gives the same bytes.
-//
-// It is not a format for the outside: the API speaks JSON, and nothing but Tutti reads these bytes.
+//   - New fields must be appended. Fields that older data lacks keep their zero values.
+//   - An inner struct is visited with Nested or Slice. Both add a length prefix, so that it can gain fields too.
+//   - Decoding never panics, and its allocations are bounded by the input length. Corrupt data results in an error.
+//   - Encoding is deterministic.
 package codec
 
 import (
@@ -25,13 +20,13 @@ import (
 	"slices"
 )
 
-// ErrCorrupt is what Decode's error wraps when bytes are not what an encoder wrote.
-var ErrCorrupt = errors.New("stored value is damaged")
+// ErrCorrupt is wrapped by all errors from Decode.
+var ErrCorrupt = errors.New("stored value is corrupt")
 
-// Fields is a type that can be written and read.
+// Fields is implemented by types that can be encoded and decoded.
 type Fields interface{ Fields(*Codec) }
 
-// Codec visits the fields of one value, writing or reading.
+// Codec encodes or decodes the fields of one value.
 type Codec struct {
 	buf     []byte
 	reading bool
@@ -40,14 +35,14 @@ type Codec struct {
 	rewrite func(nested []byte) []byte // see EncodeRewritten
 }
 
-// Append writes v behind dst and returns the longer slice.
+// Append appends the encoding of v to dst and returns the extended slice.
 func Append(dst []byte, v Fields) []byte {
 	c := Codec{buf: dst}
 	v.Fields(&c)
 	return c.buf
 }
 
-// Encode writes v into a new slice.
+// Encode returns the encoding of v.
 func Encode(v Fields) []byte { return Append(make([]byte, 0, 128), v) }
 
 // EncodeRewritten is like Encode, but passes the bytes of each nested value through rewrite. Tests use it to produce
@@ -58,7 +53,7 @@ func EncodeRewritten(v Fields, rewrite func(nested []byte) []byte) []byte {
 	return c.buf
 }
 
-// Decode reads data into v. Strings and byte slices of v are copies, never windows into data.
+// Decode decodes data into v. v does not retain references to data.
 func Decode(data []byte, v Fields) error {
 	c := Codec{buf: data, reading: true}
 	v.Fields(&c)
@@ -68,30 +63,30 @@ func Decode(data []byte, v Fields) error {
 	return nil
 }
 
-// Reading tells whether the codec reads (true) or writes.
+// Reading reports whether c is decoding.
 func (c *Codec) Reading() bool { return c.reading }
 
-// Fail marks the value as damaged; for a Fields method that meets an impossible value while reading.
+// Fail makes Decode return an error. Fields methods call it when they decode an invalid value.
 func (c *Codec) Fail(reason string) {
 	if c.err == nil {
 		c.err = errors.New(reason)
 	}
 }
 
-// done tells that reading is over: the value ended here, or an error came before.
+// done reports whether decoding has failed or reached the end of the value.
 func (c *Codec) done() bool { return c.err != nil || c.off >= len(c.buf) }
 
 func (c *Codec) uvarint() uint64 {
 	v, n := binary.Uvarint(c.buf[c.off:])
 	if n <= 0 {
-		c.Fail("number is cut off or too long")
+		c.Fail("number is truncated or too long")
 		return 0
 	}
 	c.off += n
 	return v
 }
 
-// Uint64 visits an unsigned number; small ones take one byte.
+// Uint64 visits a uint64, encoded as a varint.
 func (c *Codec) Uint64(v *uint64) {
 	if !c.reading {
 		c.buf = binary.AppendUvarint(c.buf, *v)
@@ -100,7 +95,7 @@ func (c *Codec) Uint64(v *uint64) {
 	}
 }
 
-// Int64 visits a signed number; small ones, positive or negative, take one byte.
+// Int64 visits an int64, encoded as a zigzag varint.
 func (c *Codec) Int64(v *int64) {
 	if !c.reading {
 		c.buf = binary.AppendVarint(c.buf, *v)
@@ -110,7 +105,7 @@ func (c *Codec) Int64(v *int64) {
 	}
 }
 
-// Int32 visits a signed 32-bit number.
+// Int32 visits an int32.
 func (c *Codec) Int32(v *int32) {
 	w := int64(*v)
 	c.Int64(&w)
@@ -123,7 +118,7 @@ func (c *Codec) Int32(v *int32) {
 	}
 }
 
-// Int visits a signed number of the machine's size.
+// Int visits an int.
 func (c *Codec) Int(v *int) {
 	w := int64(*v)
 	c.Int64(&w)
@@ -142,7 +137,7 @@ func (c *Codec) Byte(v *byte) {
 	}
 }
 
-// Bool visits a truth value.
+// Bool visits a bool.
 func (c *Codec) Bool(v *bool) {
 	var b byte
 	if *v {
@@ -154,14 +149,14 @@ func (c *Codec) Bool(v *bool) {
 	}
 }
 
-// window reads a length and returns that many bytes of the input.
-func (c *Codec) window() []byte {
+// readPrefixed returns the next length-prefixed byte sequence without copying it.
+func (c *Codec) readPrefixed() []byte {
 	n := c.uvarint()
 	if c.err != nil {
 		return nil
 	}
 	if n > uint64(len(c.buf)-c.off) {
-		c.Fail("value is longer than what is left")
+		c.Fail("value is longer than the remaining data")
 		return nil
 	}
 	w := c.buf[c.off : c.off+int(n)]
@@ -169,13 +164,13 @@ func (c *Codec) window() []byte {
 	return w
 }
 
-// String visits text.
+// String visits a string.
 func (c *Codec) String(v *string) {
 	if !c.reading {
 		c.buf = binary.AppendUvarint(c.buf, uint64(len(*v)))
 		c.buf = append(c.buf, *v...)
 	} else if !c.done() {
-		*v = string(c.window())
+		*v = string(c.readPrefixed())
 	}
 }
 
@@ -185,7 +180,7 @@ func (c *Codec) Bytes(v *[]byte) {
 		c.buf = binary.AppendUvarint(c.buf, uint64(len(*v)))
 		c.buf = append(c.buf, *v...)
 	} else if !c.done() {
-		if w := c.window(); len(w) > 0 {
+		if w := c.readPrefixed(); len(w) > 0 {
 			*v = append([]byte(nil), w...)
 		} else {
 			*v = nil
@@ -193,8 +188,8 @@ func (c *Codec) Bytes(v *[]byte) {
 	}
 }
 
-// length visits the length of a list: what it returns is how many items follow. While reading it is bounded by the
-// bytes that are left, as every item takes at least one.
+// length visits a list length and returns it. A decoded length cannot exceed the remaining input, because each item
+// needs at least one byte.
 func (c *Codec) length(n int) int {
 	u := uint64(n)
 	if !c.reading {
@@ -206,7 +201,7 @@ func (c *Codec) length(n int) int {
 	}
 	u = c.uvarint()
 	if u > uint64(len(c.buf)-c.off) {
-		c.Fail("list is longer than what is left")
+		c.Fail("list is longer than the remaining data")
 		return 0
 	}
 	return int(u)
@@ -235,7 +230,7 @@ func (c *Codec) readNested(fields func(*Codec)) {
 	if c.done() {
 		return
 	}
-	size := len(c.window())
+	size := len(c.readPrefixed())
 	outer, end := c.buf, c.off
 	c.buf, c.off = outer[:end], end-size
 	fields(c)
@@ -273,7 +268,7 @@ func list[T any](c *Codec, s *[]T, item func(*Codec, *T)) {
 	}
 }
 
-// Strings visits a list of texts.
+// Strings visits a list of strings.
 func (c *Codec) Strings(v *[]string) { list(c, v, (*Codec).String) }
 
 // Int64s visits a list of numbers.

@@ -82,7 +82,7 @@ func FuzzDecode(f *testing.F) {
 		var s sample
 		if err := Decode(data, &s); err != nil {
 			if !errors.Is(err, ErrCorrupt) {
-				t.Fatalf("error of another kind: %v", err)
+				t.Fatalf("want ErrCorrupt, got: %v", err)
 			}
 			return
 		}

@@ -13,91 +13,90 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// Found is what a data folder has.
-type Found struct {
+// Report is the result of checking a data directory.
+type Report struct {
 	Partitions int32
-	Running    int64 // process instances
-	Ended      int64 // process instances that searches still find
+	Running    int64 // active process instances
+	Ended      int64 // finished process instances in the read model
 	Documents  int
-	// Doubts are what is wrong and keeps no server from starting on the folder.
-	Doubts []error
+	// Warnings are problems that do not prevent the server from starting.
+	Warnings []error
 }
 
-// Check reads everything in the data folder of a server that is stopped, and changes nothing. It finds what cannot be read as it was written,
-// gaps in the log, and process instances of which the journal and the read model say different things.
-func Check(ctx context.Context, dir string) (Found, error) {
+// Check verifies a stopped server's data directory without changing it. It detects corrupt data, gaps in the log, and
+// process instances on which the journal and the read model disagree. The error includes the warnings.
+func Check(ctx context.Context, dir string) (Report, error) {
 	if _, err := os.Stat(filepath.Join(dir, "journal")); err != nil {
-		return Found{}, fmt.Errorf("%s is no data folder, or has lost its journal: %w", dir, err)
+		return Report{}, fmt.Errorf("%s is not a data directory, or its journal is missing: %w", dir, err)
 	}
-	lock, err := Take(dir)
+	lock, err := Lock(dir)
 	if err != nil {
-		return Found{}, err
+		return Report{}, err
 	}
 	defer lock.Close()
-	found, err := look(ctx, dir)
-	return found, errors.Join(append([]error{err}, found.Doubts...)...)
+	found, err := inspect(ctx, dir)
+	return found, errors.Join(append([]error{err}, found.Warnings...)...)
 }
 
-// look checks a folder that is this process's already. What is wrong in different parts is told together. The error tells only what a start would
-// refuse.
-func look(ctx context.Context, dir string) (found Found, err error) {
-	documents, lost := document.Look(ctx, filepath.Join(dir, "documents"))
+// inspect checks a directory that the caller has locked. The error joins all problems that would prevent a start.
+func inspect(ctx context.Context, dir string) (found Report, err error) {
+	documents, documentErr := document.Verify(ctx, filepath.Join(dir, "documents"))
 	found.Documents = documents
-	if lost != nil {
-		found.Doubts = append(found.Doubts, lost)
+	if documentErr != nil {
+		found.Warnings = append(found.Warnings, documentErr)
 	}
-	seen, unread := projection.Look(ctx, dir)
+	readModel, readModelErr := projection.Look(ctx, dir)
 	if ctx.Err() != nil {
 		return found, ctx.Err()
 	}
-	j, err := journal.Look(filepath.Join(dir, "journal"))
+	j, err := journal.OpenReadOnly(filepath.Join(dir, "journal"))
 	if err != nil {
-		return found, errors.Join(err, unread)
+		return found, errors.Join(err, readModelErr)
 	}
 	defer func() { err = errors.Join(err, j.Close()) }()
-	id, form, err := j.Whose()
+	id, format, err := j.ReadIdentity()
 	if err == nil {
-		err = journal.Readable(form)
+		err = journal.CheckFormat(format)
 	}
 	if err != nil {
-		return found, errors.Join(fmt.Errorf("the journal cannot be used: %w", err), unread)
+		return found, errors.Join(fmt.Errorf("cannot use the journal: %w", err), readModelErr)
 	}
 	found.Partitions = id.Partitions
-	if seen != nil && seen.Cluster != id.Cluster && seen.Cluster != id.Formerly {
-		unread = projection.ErrForeign
-		seen = nil
+	if readModel != nil && readModel.Cluster != id.Cluster && readModel.Cluster != id.PreviousCluster {
+		readModelErr = projection.ErrForeign
+		readModel = nil
 	}
-	_, alone := os.Stat(filepath.Join(dir, nodeFile))
-	wrong := []error{unread}
+	_, nodeFileErr := os.Stat(filepath.Join(dir, nodeFile))
+	errs := []error{readModelErr}
 	for n := int32(1); n <= id.Partitions && ctx.Err() == nil; n++ {
-		running, err := partition(j, n, seen, alone == nil)
+		running, err := checkPartition(j, n, readModel, nodeFileErr == nil)
 		found.Running += running
 		switch {
-		case errors.Is(err, errDoubt):
-			found.Doubts = append(found.Doubts, fmt.Errorf("partition %d: %w", n, err))
+		case errors.Is(err, errOutOfSync):
+			found.Warnings = append(found.Warnings, fmt.Errorf("partition %d: %w", n, err))
 		case err != nil:
-			wrong = append(wrong, fmt.Errorf("partition %d: %w", n, err))
+			errs = append(errs, fmt.Errorf("partition %d: %w", n, err))
 		}
 	}
-	if seen != nil {
-		found.Ended = seen.Ended
+	if readModel != nil {
+		found.Ended = readModel.Ended
 	}
-	return found, errors.Join(append(wrong, ctx.Err(), j.Err())...)
+	return found, errors.Join(append(errs, ctx.Err(), j.Err())...)
 }
 
-// errDoubt is wrapped by what a start mends, or goes on with.
-var errDoubt = errors.New("journal and read model say different things")
+// errOutOfSync marks a problem as a warning: the server repairs or tolerates it at startup.
+var errOutOfSync = errors.New("the journal and the read model are out of sync")
 
-// nodeFile lies in the data folder of a node of several.
+// nodeFile exists only in the data directory of a cluster node.
 const nodeFile = "node"
 
-// partition reads all that a partition knows and its log, and compares both with what searches have seen, if that is known. A node of several that was
-// killed has a journal that is some batches old: the log that the nodes share gives them again.
-func partition(j *journal.Journal, n int32, seen *projection.Seen, several bool) (running int64, err error) {
-	var done int64
+// checkPartition reads a partition's state and log and compares them with the read model, if there is one. On a
+// replicated node the journal may lag after a crash, because Raft replays the missing batches.
+func checkPartition(j *journal.Journal, n int32, readModel *projection.Seen, replicated bool) (running int64, err error) {
+	var statePosition int64
 	instances := map[int64]struct{}{}
 	err = j.View(n, func(tx *state.Tx) {
-		done = tx.Meta().Position
+		statePosition = tx.Meta().Position
 		tx.Inspect(func(e state.Entry) {
 			if p, ok := e.Value.(*state.Process); ok {
 				instances[p.Key] = struct{}{}
@@ -111,43 +110,43 @@ func partition(j *journal.Journal, n int32, seen *projection.Seen, several bool)
 	last := int64(0)
 	err = j.Read(n, 0, func(e journal.Entry) error {
 		if last != 0 && e.Position != last+1 {
-			return fmt.Errorf("the log has batch %d behind batch %d", e.Position, last)
+			return fmt.Errorf("gap in the log: position %d follows position %d", e.Position, last)
 		}
-		if last = e.Position; seen != nil && last > seen.Positions[n] {
-			if last != seen.Positions[n]+1 {
-				return fmt.Errorf("%w: the read model has seen %d batches, and the log begins with batch %d; it will be built again at the next start", errDoubt, seen.Positions[n], last)
+		if last = e.Position; readModel != nil && last > readModel.Positions[n] {
+			if last != readModel.Positions[n]+1 {
+				return fmt.Errorf("%w: the read model is at position %d, but the log starts at %d; the read model will be rebuilt at the next start", errOutOfSync, readModel.Positions[n], last)
 			}
-			seen.See(e.Records)
-			seen.Positions[n] = last
+			readModel.See(e.Records)
+			readModel.Positions[n] = last
 		}
 		return nil
 	})
 	switch {
 	case err != nil:
 		return running, err
-	case last != 0 && last != done:
-		return running, fmt.Errorf("the log ends with batch %d, and the state is that of batch %d", last, done)
-	case seen == nil, several && seen.Positions[n] > done:
+	case last != 0 && last != statePosition:
+		return running, fmt.Errorf("the log ends at position %d, but the state is at position %d", last, statePosition)
+	case readModel == nil, replicated && readModel.Positions[n] > statePosition:
 		return running, nil
-	case seen.Positions[n] > done:
-		return running, fmt.Errorf("the journal is older than the read model: it has done %d batches, and the read model has seen %d", done, seen.Positions[n])
-	case seen.Positions[n] < done:
-		return running, fmt.Errorf("%w: the read model has seen %d of %d batches, and the log has forgotten the others; it will be built again at the next start", errDoubt, seen.Positions[n], done)
+	case readModel.Positions[n] > statePosition:
+		return running, fmt.Errorf("the journal is older than the read model: their positions are %d and %d", statePosition, readModel.Positions[n])
+	case readModel.Positions[n] < statePosition:
+		return running, fmt.Errorf("%w: the read model is at position %d of %d, and the log has been trimmed; the read model will be rebuilt at the next start", errOutOfSync, readModel.Positions[n], statePosition)
 	}
-	return running, compare(n, instances, seen.Running)
+	return running, compareInstances(n, instances, readModel.Running)
 }
 
-// keyBits is how many bits of a key count; the bits above are the partition.
+// keyBits is the width of a key's counter. The higher bits hold the partition id.
 const keyBits = 51
 
-func compare(n int32, instances, seen map[int64]struct{}) error {
+func compareInstances(n int32, instances, readModel map[int64]struct{}) error {
 	var unseen, gone int
 	for key := range instances {
-		if _, ok := seen[key]; !ok {
+		if _, ok := readModel[key]; !ok {
 			unseen++
 		}
 	}
-	for key := range seen {
+	for key := range readModel {
 		if _, ok := instances[key]; !ok && int32(key>>keyBits) == n {
 			gone++
 		}
@@ -155,5 +154,5 @@ func compare(n int32, instances, seen map[int64]struct{}) error {
 	if unseen+gone == 0 {
 		return nil
 	}
-	return fmt.Errorf("%w: %d process instances run that searches do not show, and %d are shown that do not run; start once with --reindex", errDoubt, unseen, gone)
+	return fmt.Errorf("%w: %d active process instances are missing from the read model, and %d are wrongly listed as active; start once with --reindex", errOutOfSync, unseen, gone)
 }

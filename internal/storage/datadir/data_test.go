@@ -17,8 +17,9 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// older returns a data directory whose read model has the previous format. It has running and finished instances.
-func older(t *testing.T) string {
+// previousFormatDir returns a data directory whose read model has the previous format. It has running and finished
+// instances.
+func previousFormatDir(t *testing.T) string {
 	t.Helper()
 	dir := unpack(t, "next.zip")
 	if err := os.RemoveAll(filepath.Join(dir, formatFile)); err != nil {
@@ -54,17 +55,17 @@ func unpack(t *testing.T, name string) (dir string) {
 	return dir
 }
 
-func archived(t *testing.T, dir string) []byte {
+func archiveDir(t *testing.T, dir string) []byte {
 	t.Helper()
 	var out bytes.Buffer
-	if err := backup.Write(&out, backup.About{Partitions: 1}, os.DirFS(dir)); err != nil {
+	if err := backup.Write(&out, backup.Manifest{Partitions: 1}, os.DirFS(dir)); err != nil {
 		t.Fatal(err)
 	}
 	return out.Bytes()
 }
 
-// names lists what is in a folder, except for the lock.
-func names(t *testing.T, dir string) string {
+// listDir returns the entries of dir, except the lock file, separated by spaces.
+func listDir(t *testing.T, dir string) string {
 	t.Helper()
 	entries, err := os.ReadDir(dir)
 	if err != nil {
@@ -92,7 +93,7 @@ func remove(t *testing.T, pattern string) {
 	}
 }
 
-func change(t *testing.T, file string, at int64) {
+func corruptFile(t *testing.T, file string, at int64) {
 	t.Helper()
 	content, err := os.ReadFile(file)
 	if err != nil {
@@ -106,73 +107,73 @@ func change(t *testing.T, file string, at int64) {
 	}
 }
 
-func TestACheckTellsWhatIsThere(t *testing.T) {
-	found, err := Check(t.Context(), older(t))
+func TestCheckCountsInstances(t *testing.T) {
+	found, err := Check(t.Context(), previousFormatDir(t))
 	if err != nil || found.Partitions != 1 || found.Running < 1 || found.Ended < 1 {
 		t.Errorf("%+v, %v", found, err)
 	}
 }
 
-func TestACheckTellsWhatIsWrong(t *testing.T) {
+func TestCheckReportsProblems(t *testing.T) {
 	for name, c := range map[string]struct {
 		spoil func(dir string)
 		want  string
 	}{
 		"no read model":        {func(dir string) { remove(t, filepath.Join(dir, "read.db*")) }, "no read model"},
-		"a damaged read model": {func(dir string) { change(t, filepath.Join(dir, "read.db"), 3*4096) }, "read model is damaged"},
-		"no journal":           {func(dir string) { remove(t, filepath.Join(dir, "journal")) }, "has lost its journal"},
+		"a damaged read model": {func(dir string) { corruptFile(t, filepath.Join(dir, "read.db"), 3*4096) }, "read model is damaged"},
+		"no journal":           {func(dir string) { remove(t, filepath.Join(dir, "journal")) }, "its journal is missing"},
 		"a damaged journal": {func(dir string) {
 			logs, _ := filepath.Glob(filepath.Join(dir, "journal", "*.log"))
 			for _, file := range logs {
-				change(t, file, 40)
+				corruptFile(t, file, 40)
 			}
 		}, "journal"},
-		"no table of contents": {func(dir string) { remove(t, filepath.Join(dir, "journal", "MANIFEST-*")) }, "journal is damaged"},
-		"another document":     {spoilDocument, "letter.txt"},
+		"no manifest":      {func(dir string) { remove(t, filepath.Join(dir, "journal", "MANIFEST-*")) }, "journal is corrupt"},
+		"corrupt document": {addCorruptDocument, "invoice.txt"},
 	} {
-		dir := older(t)
+		dir := previousFormatDir(t)
 		c.spoil(dir)
 		if found, err := Check(t.Context(), dir); err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("%s: expected something with %q, got %v (%+v)", name, c.want, err, found)
+			t.Errorf("%s: want an error containing %q, got %v (%+v)", name, c.want, err, found)
 		}
 	}
 }
 
-func TestABackupBecomesADataFolder(t *testing.T) {
+func TestRestore(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "new", "data")
-	done, err := Restore(t.Context(), bytes.NewReader(archived(t, older(t))), dir)
-	if err != nil || done.Running < 1 || !done.Backup.Sums {
+	done, err := Restore(t.Context(), bytes.NewReader(archiveDir(t, previousFormatDir(t))), dir)
+	if err != nil || done.Running < 1 || !done.Backup.Verified {
 		t.Fatalf("%+v, %v", done, err)
 	}
-	if got := names(t, dir); !strings.Contains(got, "journal") || !strings.Contains(got, "read.db") || strings.Contains(got, stagingFolder) {
-		t.Errorf("the folder has %s", got)
+	if got := listDir(t, dir); !strings.Contains(got, "journal") || !strings.Contains(got, "read.db") || strings.Contains(got, stagingDir) {
+		t.Errorf("the directory has %s", got)
 	}
-	lock, err := Take(dir)
+	lock, err := Lock(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
 	_ = lock.Close()
 }
 
-// TestABackupOfWhatWasSpoiled has a document that had changed on the disk before the backup: no reason to lose everything else too.
-func TestABackupOfWhatWasSpoiled(t *testing.T) {
-	dir := older(t)
-	spoilDocument(dir)
-	done, err := Restore(t.Context(), bytes.NewReader(archived(t, dir)), t.TempDir())
-	if err != nil || len(done.Doubts) != 1 || !strings.Contains(done.Doubts[0].Error(), "letter.txt") {
+// A document that was already corrupt when the backup was taken must not prevent the restore.
+func TestRestoreWarnsOfCorruptDocument(t *testing.T) {
+	dir := previousFormatDir(t)
+	addCorruptDocument(dir)
+	done, err := Restore(t.Context(), bytes.NewReader(archiveDir(t, dir)), t.TempDir())
+	if err != nil || len(done.Warnings) != 1 || !strings.Contains(done.Warnings[0].Error(), "invoice.txt") {
 		t.Errorf("%+v, %v", done, err)
 	}
 }
 
-func spoilDocument(dir string) {
+func addCorruptDocument(dir string) {
 	_ = os.MkdirAll(filepath.Join(dir, "documents"), 0o700)
-	_ = os.WriteFile(filepath.Join(dir, "documents", "1.json"), []byte(`{"id":"letter","fileName":"letter.txt","hash":"00"}`), 0o600)
+	_ = os.WriteFile(filepath.Join(dir, "documents", "1.json"), []byte(`{"id":"invoice","fileName":"invoice.txt","hash":"00"}`), 0o600)
 	_ = os.WriteFile(filepath.Join(dir, "documents", "1"), []byte("Dear Ada"), 0o600)
 }
 
-func TestNothingIsRestoredByHalves(t *testing.T) {
-	whole := archived(t, older(t))
-	damaged := older(t)
+func TestFailedRestoreLeavesNothing(t *testing.T) {
+	whole := archiveDir(t, previousFormatDir(t))
+	damaged := previousFormatDir(t)
 	remove(t, filepath.Join(damaged, "journal", "MANIFEST-*"))
 	cancelled, cancel := context.WithCancel(t.Context())
 	cancel()
@@ -181,134 +182,134 @@ func TestNothingIsRestoredByHalves(t *testing.T) {
 		archive []byte
 		want    string
 	}{
-		"cut short":                 {t.Context(), whole[:len(whole)/2], "cut short"},
-		"whole, but of broken data": {t.Context(), archived(t, damaged), "cannot be used"},
-		"interrupted":               {cancelled, whole, "canceled"},
+		"truncated":                     {t.Context(), whole[:len(whole)/2], "truncated"},
+		"valid archive of corrupt data": {t.Context(), archiveDir(t, damaged), "cannot be used"},
+		"interrupted":                   {cancelled, whole, "canceled"},
 	} {
 		missing, empty := filepath.Join(t.TempDir(), "data"), t.TempDir()
 		for _, dir := range []string{missing, empty} {
 			if _, err := Restore(c.ctx, bytes.NewReader(c.archive), dir); err == nil || !strings.Contains(err.Error(), c.want) {
-				t.Errorf("%s: expected something with %q, got %v", name, c.want, err)
+				t.Errorf("%s: want an error containing %q, got %v", name, c.want, err)
 			}
 		}
 		if _, err := os.Stat(missing); err == nil {
-			t.Errorf("%s: the folder that was not there is there, with %s", name, names(t, missing))
+			t.Errorf("%s: the directory was left behind with %s", name, listDir(t, missing))
 		}
-		if got := names(t, empty); got != "" {
+		if got := listDir(t, empty); got != "" {
 			t.Errorf("%s: left behind %s", name, got)
 		}
 	}
 }
 
-// TestARestoreThatWasKilled has moved the read model to its place, and not yet the journal.
-func TestARestoreThatWasKilled(t *testing.T) {
-	whole, dir := archived(t, older(t)), t.TempDir()
+// The simulated crash happens after the read model is moved into place and before the journal is.
+func TestRestoreAfterCrash(t *testing.T) {
+	whole, dir := archiveDir(t, previousFormatDir(t)), t.TempDir()
 	if _, err := Restore(t.Context(), bytes.NewReader(whole), dir); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Mkdir(filepath.Join(dir, stagingFolder), 0o700); err != nil {
+	if err := os.Mkdir(filepath.Join(dir, stagingDir), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Rename(filepath.Join(dir, "journal"), filepath.Join(dir, stagingFolder, "journal")); err != nil {
+	if err := os.Rename(filepath.Join(dir, "journal"), filepath.Join(dir, stagingDir, "journal")); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Take(dir); err == nil || !strings.Contains(err.Error(), "restore again") {
-		t.Errorf("a server would open the folder: %v", err)
+	if _, err := Lock(dir); err == nil || !strings.Contains(err.Error(), "restore again") {
+		t.Errorf("a server would open the directory: %v", err)
 	}
 	if _, err := Restore(t.Context(), bytes.NewReader(whole), dir); err != nil {
 		t.Errorf("restoring again: %v", err)
 	}
 }
 
-func TestABackupIsNeverPutOverSomething(t *testing.T) {
-	whole, used, letters := archived(t, older(t)), older(t), t.TempDir()
-	if err := os.WriteFile(filepath.Join(letters, "letter.txt"), nil, 0o600); err != nil {
+func TestRestoreNeverOverwrites(t *testing.T) {
+	whole, used, invoices := archiveDir(t, previousFormatDir(t)), previousFormatDir(t), t.TempDir()
+	if err := os.WriteFile(filepath.Join(invoices, "invoice.txt"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	open := t.TempDir()
-	lock, err := Take(open)
+	lock, err := Lock(open)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer lock.Close()
-	for dir, want := range map[string]string{used: "not empty", letters: "letter.txt", open: "another process"} {
-		before := names(t, dir)
+	for dir, want := range map[string]string{used: "not empty", invoices: "invoice.txt", open: "another process"} {
+		before := listDir(t, dir)
 		if _, err := Restore(t.Context(), bytes.NewReader(whole), dir); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("expected something with %q, got %v", want, err)
+			t.Errorf("want an error containing %q, got %v", want, err)
 		}
-		if after := names(t, dir); after != before {
-			t.Errorf("the folder had %s, and has %s", before, after)
+		if after := listDir(t, dir); after != before {
+			t.Errorf("the directory had %s, and has %s", before, after)
 		}
 	}
 }
 
-func upgraded(t *testing.T, dir string, keep bool) string {
+func runUpgrade(t *testing.T, dir string, keep bool) string {
 	t.Helper()
-	var said bytes.Buffer
-	if err := Upgrade(dir, keep, slog.New(slog.NewTextHandler(&said, nil))); err != nil {
+	var logged bytes.Buffer
+	if err := Upgrade(dir, keep, slog.New(slog.NewTextHandler(&logged, nil))); err != nil {
 		t.Fatal(err)
 	}
-	return said.String()
+	return logged.String()
 }
 
-func TestAFolderIsKeptBeforeItsFormChanges(t *testing.T) {
-	dir := older(t)
-	if said := upgraded(t, dir, true); !strings.Contains(said, keptFolder) {
-		t.Errorf("nobody is told where the copy is: %q", said)
+func TestUpgradeSavesRollbackCopy(t *testing.T) {
+	dir := previousFormatDir(t)
+	if logged := runUpgrade(t, dir, true); !strings.Contains(logged, rollbackDir) {
+		t.Errorf("the log does not name the copy: %q", logged)
 	}
-	kept := filepath.Join(dir, keptFolder)
+	kept := filepath.Join(dir, rollbackDir)
 	for _, file := range []string{"journal", "read.db"} {
 		remove(t, filepath.Join(dir, file))
 	}
 	if found, err := Check(t.Context(), kept); err != nil || found.Running < 1 {
-		t.Errorf("the copy is no data folder: %+v, %v", found, err)
+		t.Errorf("the copy is not a valid data directory: %+v, %v", found, err)
 	}
-	if j := formOf(t, kept); j != projection.Format-1 {
+	if j := readModelFormat(t, kept); j != projection.Format-1 {
 		t.Errorf("the copy has format %d, want the previous format", j)
 	}
 }
 
-func formOf(t *testing.T, dir string) int {
+func readModelFormat(t *testing.T, dir string) int {
 	t.Helper()
-	return partsOf(dir).ReadModel
+	return detectFormats(dir).ReadModel
 }
 
 // An interrupted upgrade must not replace the copy with data that already has the new format.
-func TestAnUpgradeThatWasCutShort(t *testing.T) {
-	dir := older(t)
-	if err := note(dir, forms{journal.Format, projection.Format - 1, "0.9"}); err != nil {
+func TestInterruptedUpgrade(t *testing.T) {
+	dir := previousFormatDir(t)
+	if err := writeFormats(dir, formats{journal.Format, projection.Format - 1, "0.9"}); err != nil {
 		t.Fatal(err)
 	}
-	upgraded(t, dir, true)
+	runUpgrade(t, dir, true)
 	setReadModelFormat(t, dir, projection.Format)
-	if said := upgraded(t, dir, true); !strings.Contains(said, keptFolder) {
-		t.Errorf("nobody is told that the upgrade goes on: %q", said)
+	if logged := runUpgrade(t, dir, true); !strings.Contains(logged, rollbackDir) {
+		t.Errorf("the log does not mention the resumed upgrade: %q", logged)
 	}
-	if form := formOf(t, filepath.Join(dir, keptFolder)); form != projection.Format-1 {
-		t.Errorf("the copy has format %d, want the previous format", form)
+	if format := readModelFormat(t, filepath.Join(dir, rollbackDir)); format != projection.Format-1 {
+		t.Errorf("the copy has format %d, want the previous format", format)
 	}
 }
 
-func TestAFolderOfThePresentFormIsNotCopied(t *testing.T) {
-	dir := older(t)
-	if err := Settled(dir, "1.2"); err != nil {
+func TestCurrentFormatIsNotCopied(t *testing.T) {
+	dir := previousFormatDir(t)
+	if err := RecordFormats(dir, "1.2"); err != nil {
 		t.Fatal(err)
 	}
-	if said := upgraded(t, dir, true); said != "" || strings.Contains(names(t, dir), keptFolder) {
-		t.Errorf("said %q, and the folder has %s", said, names(t, dir))
+	if logged := runUpgrade(t, dir, true); logged != "" || strings.Contains(listDir(t, dir), rollbackDir) {
+		t.Errorf("logged %q, and the directory has %s", logged, listDir(t, dir))
 	}
-	if said := upgraded(t, older(t), false); said != "" {
-		t.Errorf("a copy was made that nobody wanted: %q", said)
+	if logged := runUpgrade(t, previousFormatDir(t), false); logged != "" {
+		t.Errorf("a copy was made although it is disabled: %q", logged)
 	}
 }
 
-func TestAFolderOfANewerProgramIsLeftAlone(t *testing.T) {
-	dir := older(t)
+func TestNewerFormatIsRejected(t *testing.T) {
+	dir := previousFormatDir(t)
 	if err := os.WriteFile(filepath.Join(dir, formatFile), []byte(`{"journal":1000,"readModel":4,"version":"9.1"}`), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	err := Upgrade(dir, true, slog.New(slog.DiscardHandler))
-	if err == nil || !strings.Contains(err.Error(), "9.1") || !strings.Contains(err.Error(), keptFolder) {
+	if err == nil || !strings.Contains(err.Error(), "9.1") || !strings.Contains(err.Error(), rollbackDir) {
 		t.Errorf("expected the version that wrote it and where the copy is, got %v", err)
 	}
 }
@@ -316,13 +317,13 @@ func TestAFolderOfANewerProgramIsLeftAlone(t *testing.T) {
 func TestUnsupportedFormatIsRefused(t *testing.T) {
 	dir := unpack(t, "unsupported/format-5.zip")
 	_, checkErr := Check(t.Context(), dir)
-	_, restoreErr := Restore(t.Context(), bytes.NewReader(archived(t, dir)), t.TempDir())
+	_, restoreErr := Restore(t.Context(), bytes.NewReader(archiveDir(t, dir)), t.TempDir())
 	j, err := journal.Open(journal.Options{Dir: filepath.Join(dir, "journal"), Logger: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer j.Close()
-	_, openErr := j.Identify(1)
+	_, openErr := j.EnsureIdentity(1)
 	for action, err := range map[string]error{"check": checkErr, "restore": restoreErr, "open": openErr} {
 		if err == nil || !strings.Contains(err.Error(), "storage format 5") {
 			t.Errorf("%s: got %v, want an error that names format 5", action, err)

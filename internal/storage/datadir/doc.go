@@ -1,14 +1,10 @@
-// Package datadir knows a data folder from outside: whose it is, whether it is whole, how a backup becomes one, and how one of an older
-// version is kept before a newer program changes it.
+// Package datadir locks, checks, restores and upgrades a data directory as a whole. Its layout is:
 //
-// A folder belongs to one process at a time (Take). What lies in it is read by the packages that write it; here is only what concerns all
-// of it:
+//	journal/, read.db, documents/  the data, each managed by its own package
+//	format                         the storage format versions, checked before the data is opened
+//	before-upgrade/                a copy of the data from before the last format upgrade
+//	restore-in-progress/           a backup that is being unpacked and verified
 //
-//	journal/, read.db, documents/   the data
-//	format                          the forms that these have, as text: what a start looks at before it opens them
-//	before-upgrade/                 the data as an older version left it
-//	restore-under-way/              a backup that is being unpacked and looked through
-//
-// A backup becomes a data folder by renaming what was unpacked, the journal last. A folder without a journal is never opened, so a
-// restore that is cut short leaves nothing that could be taken for whole, and the next one begins anew.
+// Restore moves the journal into place last. Lock rejects a directory that has data but no journal, so an interrupted
+// restore is never mistaken for a complete one.
 package datadir

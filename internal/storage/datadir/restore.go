@@ -14,33 +14,33 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
-// stagingFolder lies in a data folder while a backup is restored into it.
-const stagingFolder = "restore-under-way"
+// stagingDir is the subdirectory into which a backup is unpacked.
+const stagingDir = "restore-in-progress"
 
-// Restored is what was restored.
-type Restored struct {
-	Backup backup.Content
-	Found
+// RestoreResult describes a restored backup and its data.
+type RestoreResult struct {
+	Backup backup.Summary
+	Report
 }
 
-// Restore makes a data folder of a backup. The folder must be empty or not be there. Only when the backup was found whole, and its data
-// was read through, it becomes the folder's; otherwise the folder is as it was.
-func Restore(ctx context.Context, from io.Reader, dir string) (done Restored, err error) {
-	made, err := empty(dir)
+// Restore unpacks a backup into dir, which must be empty or not exist. The data is verified before it is moved into
+// place. After an error dir is unchanged.
+func Restore(ctx context.Context, from io.Reader, dir string) (done RestoreResult, err error) {
+	created, err := ensureEmpty(dir)
 	if err != nil {
 		return done, err
 	}
-	lock, err := lock(dir)
+	lock, err := acquireLock(dir)
 	if err != nil {
 		return done, err
 	}
-	staging := filepath.Join(dir, stagingFolder)
+	staging := filepath.Join(dir, stagingDir)
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, os.RemoveAll(staging))
 		}
 		err = errors.Join(err, lock.Close())
-		if err != nil && made {
+		if err != nil && created {
 			_ = os.Remove(filepath.Join(dir, lockFile))
 			_ = os.Remove(dir)
 		}
@@ -48,51 +48,52 @@ func Restore(ctx context.Context, from io.Reader, dir string) (done Restored, er
 	if err := os.Mkdir(staging, 0o700); err != nil {
 		return done, err
 	}
-	if done.Backup, err = backup.Unpack(stopping{ctx, from}, staging); err != nil {
+	if done.Backup, err = backup.Unpack(contextReader{ctx, from}, staging); err != nil {
 		return done, err
 	}
-	if done.Found, err = look(ctx, staging); err != nil {
-		return done, fmt.Errorf("the backup was unpacked, and its data cannot be used: %w", err)
+	if done.Report, err = inspect(ctx, staging); err != nil {
+		return done, fmt.Errorf("the backup was unpacked, but its data cannot be used: %w", err)
 	}
-	return done, place(staging, dir)
+	return done, moveIntoPlace(staging, dir)
 }
 
-// empty makes the folder if need be, and removes what a restore has left that was cut short.
-func empty(dir string) (made bool, err error) {
+// ensureEmpty creates dir if necessary and removes the remains of an interrupted restore. It fails if dir has other
+// content.
+func ensureEmpty(dir string) (created bool, err error) {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		if err := os.MkdirAll(dir, 0o700); err != nil {
-			return false, fmt.Errorf("the data folder %s cannot be made: %w", dir, err)
+			return false, fmt.Errorf("cannot create the data directory %s: %w", dir, err)
 		}
 		return true, nil
 	}
 	if err != nil {
-		return false, fmt.Errorf("looking at the data folder %s: %w", dir, err)
+		return false, fmt.Errorf("cannot read the data directory %s: %w", dir, err)
 	}
 	var others []string
-	begun, whole := false, false
+	hasStaging, hasJournal := false, false
 	for _, e := range entries {
 		switch name := e.Name(); {
-		case name == stagingFolder:
-			begun = true
+		case name == stagingDir:
+			hasStaging = true
 		case name == lockFile, name == "lost+found", strings.HasPrefix(name, "."):
 		default:
 			others = append(others, name)
-			whole = whole || name == "journal"
+			hasJournal = hasJournal || name == "journal"
 		}
 	}
-	if len(others) > 0 && (whole || !begun) {
-		return false, fmt.Errorf("the folder %s is not empty (%s), and a backup is never put over something else: name another folder, or move this one away", dir, some(others))
+	if len(others) > 0 && (hasJournal || !hasStaging) {
+		return false, fmt.Errorf("the directory %s is not empty (%s), and a restore never overwrites data: choose another directory or move this one", dir, abbreviateList(others))
 	}
-	if !begun {
+	if !hasStaging {
 		return false, nil
 	}
-	lock, err := lock(dir) // another restore may be at work
+	lock, err := acquireLock(dir) // another restore may be running
 	if err != nil {
 		return false, err
 	}
 	defer lock.Close()
-	for _, name := range append(others, stagingFolder) {
+	for _, name := range append(others, stagingDir) {
 		if err := os.RemoveAll(filepath.Join(dir, name)); err != nil {
 			return false, err // the staging directory stays and marks the restore as unfinished
 		}
@@ -100,8 +101,8 @@ func empty(dir string) (made bool, err error) {
 	return false, nil
 }
 
-// place moves everything to where it belongs, the journal last: before it is there, nobody opens the folder.
-func place(staging, dir string) (err error) {
+// moveIntoPlace moves the staged files into dir. The journal goes last, because it marks the directory as complete.
+func moveIntoPlace(staging, dir string) (err error) {
 	entries, err := os.ReadDir(staging)
 	if err != nil {
 		return err
@@ -123,22 +124,22 @@ func place(staging, dir string) (err error) {
 			err = errors.Join(err, move(e.Name()))
 		}
 	}
-	if err = errors.Join(err, disk.SyncFolder(dir)); err != nil {
+	if err = errors.Join(err, disk.SyncDir(dir)); err != nil {
 		return err
 	}
 	if err := move("journal"); err != nil {
 		return err
 	}
-	return errors.Join(os.Remove(staging), disk.SyncFolder(dir))
+	return errors.Join(os.Remove(staging), disk.SyncDir(dir))
 }
 
-// stopping is a reader that ends with a context.
-type stopping struct {
+// contextReader is a reader that fails once its context is canceled.
+type contextReader struct {
 	context.Context
 	io.Reader
 }
 
-func (s stopping) Read(p []byte) (int, error) {
+func (s contextReader) Read(p []byte) (int, error) {
 	if err := s.Err(); err != nil {
 		return 0, err
 	}

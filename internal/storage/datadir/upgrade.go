@@ -19,50 +19,50 @@ import (
 )
 
 const (
-	formatFile = "format"
-	keptFolder = "before-upgrade"
+	formatFile  = "format"
+	rollbackDir = "before-upgrade"
 )
 
-// forms are the forms that the parts of a folder have. Each rises when an older program would misread the part.
-type forms struct {
+// formats is the content of the format file: the storage format version of each store.
+type formats struct {
 	Journal   int    `json:"journal"`
 	ReadModel int    `json:"readModel"`
-	Version   string `json:"version,omitzero"` // of the program that wrote it last
+	Version   string `json:"version,omitzero"` // Tutti version that last opened the directory
 }
 
-// Upgrade prepares a folder for being opened. One in which something has an older form than this program writes is kept as it is in the folder
-// before-upgrade, from which the older program can go on; keep says that it is wanted. One that a newer program has changed is refused.
-// The folder is this process's. Settled notes the forms once it was opened.
+// Upgrade prepares a locked data directory for opening. It rejects data from a newer version. If the data has an older
+// format and keep is true, it saves a copy in before-upgrade for rollback. Call RecordFormats after the stores have
+// been opened.
 func Upgrade(dir string, keep bool, log *slog.Logger) error {
-	_ = os.Remove(filepath.Join(dir, stagingFolder)) // empty, of a restore that was killed at its very end
-	found, now := formsOf(dir), present("")
+	_ = os.Remove(filepath.Join(dir, stagingDir)) // an empty one remains if a restore crashed in its last step
+	found, now := readFormats(dir), currentFormats("")
 	switch {
-	case found == forms{}:
-		return nil // a new one
+	case found == formats{}:
+		return nil // a new directory
 	case found.Journal > now.Journal || found.ReadModel > now.ReadModel:
-		return fmt.Errorf("the data folder %s was written by a newer program (%s) in a form that this one does not know: start that one, or go on from %s, "+
-			"where an upgrade leaves the data as it was before", dir, orUnknown(found.Version), filepath.Join(dir, keptFolder))
+		return fmt.Errorf("the data directory %s was written by a newer version (%s) in an unknown format: run that version, or roll back to %s, "+
+			"which holds the data from before the upgrade", dir, orUnknown(found.Version), filepath.Join(dir, rollbackDir))
 	case found.Journal == now.Journal && found.ReadModel == now.ReadModel, !keep:
 		return nil
 	}
-	kept := filepath.Join(dir, keptFolder)
-	switch parts := partsOf(dir); {
-	case parts == forms{}:
-		return nil // opening it for good says what is wrong with it
+	kept := filepath.Join(dir, rollbackDir)
+	switch parts := detectFormats(dir); {
+	case parts == formats{}:
+		return nil // opening the journal will report the problem
 	case parts.Journal != found.Journal, parts.ReadModel != 0 && parts.ReadModel != found.ReadModel:
-		log.Warn("An upgrade of the data folder was cut short, and goes on. What was kept before it stays.", "copy", kept)
+		log.Warn("Resuming an interrupted upgrade of the data directory. The existing rollback copy is kept.", "copy", kept)
 		return nil
 	}
-	copied, err := keepAsItIs(dir, log)
+	copied, err := saveRollbackCopy(dir, log)
 	if err == nil {
-		err = note(dir, found) // by which the next start knows one that was cut short
+		err = writeFormats(dir, found) // lets the next start detect an interrupted upgrade
 	}
 	if err != nil {
-		return fmt.Errorf("the data folder %s has the form of an older version, and a copy of it cannot be kept before it is changed: %w; "+
-			"make room, or make a backup with the older program and start with --backup-before-upgrade=false", dir, err)
+		return fmt.Errorf("cannot copy the data directory %s before upgrading its format: %w; "+
+			"free some disk space, or take a backup with the older version and start with --backup-before-upgrade=false", dir, err)
 	}
-	log.Warn("The data folder has the form of an older version, which changes now. It was kept as it is: to go back, stop this program and start the older one on the copy. "+
-		"Remove the copy when nobody wants to go back.", "copy", kept, "copiedBytes", copied, "olderVersion", orUnknown(found.Version))
+	log.Warn("Upgrading the format of the data directory. To roll back, stop the server and start the older version on the copy. "+
+		"Delete the copy when you no longer need it.", "copy", kept, "copiedBytes", copied, "olderVersion", orUnknown(found.Version))
 	return nil
 }
 
@@ -73,12 +73,14 @@ func orUnknown(version string) string {
 	return version
 }
 
-func present(version string) forms { return forms{journal.Format, projection.Format, version} }
+func currentFormats(version string) formats {
+	return formats{journal.Format, projection.Format, version}
+}
 
-// Settled notes that everything in a folder has the present forms.
-func Settled(dir, version string) error { return note(dir, present(version)) }
+// RecordFormats records that all stores in dir have the current formats.
+func RecordFormats(dir, version string) error { return writeFormats(dir, currentFormats(version)) }
 
-func note(dir string, f forms) error {
+func writeFormats(dir string, f formats) error {
 	text, err := json.Marshal(f)
 	if err != nil {
 		return err
@@ -88,13 +90,13 @@ func note(dir string, f forms) error {
 		return nil
 	}
 	if err := os.WriteFile(file+".new", append(text, '\n'), 0o600); err != nil {
-		return fmt.Errorf("the data folder cannot be written: %w", err)
+		return fmt.Errorf("cannot write to the data directory: %w", err)
 	}
 	return os.Rename(file+".new", file)
 }
 
-// formsOf reads the note of the last opening. A folder without one is from a version that left none, or a backup: its parts are asked, which takes a moment.
-func formsOf(dir string) (found forms) {
+// readFormats reads the format file. Without one, as after a restore, it opens the stores to detect their formats.
+func readFormats(dir string) (found formats) {
 	if _, err := os.Stat(filepath.Join(dir, "journal")); errors.Is(err, fs.ErrNotExist) {
 		return found
 	}
@@ -102,33 +104,34 @@ func formsOf(dir string) (found forms) {
 	if err == nil && json.Unmarshal(text, &found) == nil && found.Journal > 0 {
 		return found
 	}
-	if found = partsOf(dir); found.Journal > 0 && found.ReadModel == 0 {
-		found.ReadModel = projection.Format // there is none that could be misread
+	if found = detectFormats(dir); found.Journal > 0 && found.ReadModel == 0 {
+		found.ReadModel = projection.Format // a missing read model needs no upgrade
 	}
 	return found
 }
 
-// partsOf asks the parts themselves. A read model that is not there has form 0, and all is 0 where the journal cannot be used.
-func partsOf(dir string) forms {
-	j, err := journal.Look(filepath.Join(dir, "journal"))
+// detectFormats reads the formats from the stores. A missing read model has format 0. The result is zero if the journal
+// is unusable.
+func detectFormats(dir string) formats {
+	j, err := journal.OpenReadOnly(filepath.Join(dir, "journal"))
 	if err != nil {
-		return forms{}
+		return formats{}
 	}
 	defer j.Close()
-	_, form, err := j.Whose()
-	if err != nil || journal.Readable(form) != nil {
-		return forms{}
+	_, format, err := j.ReadIdentity()
+	if err != nil || journal.CheckFormat(format) != nil {
+		return formats{}
 	}
-	seen, err := projection.FormatOf(context.Background(), dir)
+	readModel, err := projection.FormatOf(context.Background(), dir)
 	if err != nil {
-		seen = 0
+		readModel = 0
 	}
-	return forms{Journal: form, ReadModel: seen}
+	return formats{Journal: format, ReadModel: readModel}
 }
 
-// keepAsItIs copies the data into the folder before-upgrade. Files that are never written again are linked, where the file system can.
-func keepAsItIs(dir string, log *slog.Logger) (copied int64, err error) {
-	kept := filepath.Join(dir, keptFolder)
+// saveRollbackCopy copies the data into before-upgrade. Immutable files are hard-linked where possible.
+func saveRollbackCopy(dir string, log *slog.Logger) (copied int64, err error) {
+	kept := filepath.Join(dir, rollbackDir)
 	part := kept + ".part"
 	if err := os.RemoveAll(part); err != nil {
 		return 0, err
@@ -138,36 +141,36 @@ func keepAsItIs(dir string, log *slog.Logger) (copied int64, err error) {
 			_ = os.RemoveAll(part)
 		}
 	}()
-	if copied, err = needs(dir); err != nil {
+	if copied, err = bytesToCopy(dir); err != nil {
 		return 0, err
 	}
 	if usage, err := vfs.Default.GetDiskUsage(dir); err == nil && usage.AvailBytes < uint64(copied)+usage.TotalBytes/20 {
-		return 0, fmt.Errorf("it takes %d MiB, and the disk has %d MiB left", copied>>20+1, usage.AvailBytes>>20)
+		return 0, fmt.Errorf("the copy needs %d MiB, and %d MiB are free", copied>>20+1, usage.AvailBytes>>20)
 	}
-	log.Info("The data folder has the form of an older version, and is copied before that changes.", "bytes", copied)
+	log.Info("Copying the data directory before upgrading its format.", "bytes", copied)
 	err = eachFile(dir, func(name string, _ fs.FileInfo) error {
 		to := filepath.Join(part, name)
 		if err := os.MkdirAll(filepath.Dir(to), 0o700); err != nil {
 			return err
 		}
-		if settled(name) {
+		if isImmutable(name) {
 			return vfs.LinkOrCopy(vfs.Default, filepath.Join(dir, name), to)
 		}
 		return vfs.Copy(vfs.Default, filepath.Join(dir, name), to)
 	})
 	if err == nil {
-		err = os.RemoveAll(kept) // of an upgrade before, or of one that did not come about: what lies here is newer
+		err = os.RemoveAll(kept) // replaces the copy from an earlier upgrade
 	}
 	if err == nil {
 		err = os.Rename(part, kept)
 	}
-	return copied, errors.Join(err, disk.SyncFolder(dir))
+	return copied, errors.Join(err, disk.SyncDir(dir))
 }
 
-// needs is how many bytes have to be copied.
-func needs(dir string) (bytes int64, err error) {
+// bytesToCopy returns the total size of the files that cannot be hard-linked.
+func bytesToCopy(dir string) (bytes int64, err error) {
 	err = eachFile(dir, func(name string, info fs.FileInfo) error {
-		if !settled(name) {
+		if !isImmutable(name) {
 			bytes += info.Size()
 		}
 		return nil
@@ -175,12 +178,12 @@ func needs(dir string) (bytes int64, err error) {
 	return bytes, err
 }
 
-// settled tells of files that are never written again: the tables of the journal and documents.
-func settled(name string) bool {
+// isImmutable reports whether a file never changes after it is written, as with documents and Pebble tables.
+func isImmutable(name string) bool {
 	return strings.HasPrefix(name, "documents") || strings.HasSuffix(name, ".sst") || strings.HasSuffix(name, ".blob")
 }
 
-// eachFile visits the files of the data, named from the folder on.
+// eachFile calls visit for each data file, with its path relative to dir.
 func eachFile(dir string, visit func(name string, info fs.FileInfo) error) error {
 	for _, part := range []string{"journal", "documents", "read.db", "read.db-wal", "setup-key"} {
 		err := filepath.WalkDir(filepath.Join(dir, part), func(path string, entry fs.DirEntry, err error) error {

@@ -1,11 +1,9 @@
-// Package disk keeps a store going while its disk is full.
+// Package disk lets the server survive a full disk.
 //
-// A Room watches how much space the disk of a folder has. It knows three states: there is space; space is short, and only work that is
-// under way should go on, as that is what makes space again; there is none, and nothing can be written. It keeps a file that takes up
-// space and is given up when others have taken the rest, so that the middle state is reached in any case.
+// A Monitor polls free space and has three states: OK; low, in which new work is rejected but running work can finish;
+// and full, in which nothing can be written. It preallocates a reserve file and deletes it when the disk is almost
+// full, so that running work can finish even if another process has filled the disk.
 //
-// FS makes a write that finds no space wait until there is some, instead of failing: a store that was refused one write of its log can
-// never be trusted again before it is opened anew, while one that waited goes on as if nothing had happened.
-//
-// Where the folder itself is taken away there is nothing to wait for, and the process ends with a sentence (gone.go).
+// Writes through Monitor.FS block until there is space. They must not fail, because Pebble cannot recover from a failed
+// write to its write-ahead log without being reopened.
 package disk

@@ -1,13 +1,12 @@
-// Package document keeps files that processes work with. Variables hold references to them; the engine never sees their content.
+// Package document stores uploaded documents in a local directory. Process variables hold only references to them.
 //
-// A document is two files in the folder of the Store: its content, and beside it, ending in .json, what is known of it. Both are named after a
-// digest of the document's id, so that an id is never a path. What is known is put in place last and removed first: a document is there when its
-// .json is, and what a crash left without one is cleared away at the next opening.
+// A document consists of a content file and a .json metadata file. Both are named after a hash of the document id, so
+// ids are never used as paths. A document exists exactly when its metadata file does: that file is written last and
+// removed first. Open deletes files that a crash left without their counterpart.
 //
-// Content comes in as a Draft, a temporary file that is hashed on its way and synced to the disk. Only Keep makes a document of it, so whoever
-// takes several together has read all of them before the first is there. A document that has expired is found by nobody from that moment on, and its
-// files go when Expire comes by.
+// An upload is first written to a Draft, a synced temporary file. Draft.Commit turns it into a document. Expired
+// documents are invisible immediately, and Expire deletes their files.
 //
-// Where several nodes have the same documents, which there are is decided elsewhere. There a content is staged first, and Place makes a document of it
-// once that is decided; so nothing of Keep, Open, Delete and Expire is used there.
+// In a replicated cluster the replicated log determines which documents exist. Each node stages the content with
+// Draft.Stage and calls CommitStaged when the log entry is committed.
 package document

@@ -14,30 +14,30 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// pieceSize is how much of a content is in memory at once.
-const pieceSize = 128 << 10
+// chunkSize is the buffer size for copying content, in bytes.
+const chunkSize = 128 << 10
 
-// Draft is a content that was taken in and belongs to no document yet. Keep or Drop ends it.
+// Draft is uploaded content that is not a document yet. The caller must call Commit, Stage or Drop.
 type Draft struct {
 	Size int64
-	Hash string // as Document has it
-	path string // empty: ended
+	Hash string // hex-encoded SHA-256
+	path string // empty after Commit, Stage or Drop
 	s    *Store
 }
 
-// Take writes a content to the disk. An error of the content's reader comes back as it is.
-func (s *Store) Take(content io.Reader) (*Draft, error) {
-	d := &Draft{s: s, path: s.path(strconv.FormatUint(s.drafts.Add(1), 10) + draftFile)}
-	f, err := s.o.FS.Create(d.path, vfs.WriteCategoryUnspecified)
+// NewDraft writes content to a temporary file. Errors from reading content are returned unwrapped.
+func (s *Store) NewDraft(content io.Reader) (*Draft, error) {
+	d := &Draft{s: s, path: s.path(strconv.FormatUint(s.drafts.Add(1), 10) + draftSuffix)}
+	f, err := s.opts.FS.Create(d.path, vfs.WriteCategoryUnspecified)
 	if err != nil {
-		return nil, unwritten(err)
+		return nil, writeError(err)
 	}
-	err = d.fill(f, content)
+	err = d.copyAndHash(f, content)
 	if err == nil {
-		err = unwritten(f.Sync())
+		err = writeError(f.Sync())
 	}
 	if closed := f.Close(); err == nil {
-		err = unwritten(closed)
+		err = writeError(closed)
 	}
 	if err != nil {
 		d.Drop()
@@ -46,21 +46,21 @@ func (s *Store) Take(content io.Reader) (*Draft, error) {
 	return d, nil
 }
 
-func (d *Draft) fill(f io.Writer, content io.Reader) error {
-	sum, piece, out := sha256.New(), make([]byte, pieceSize), bufio.NewWriterSize(f, pieceSize)
+func (d *Draft) copyAndHash(f io.Writer, content io.Reader) error {
+	sum, chunk, out := sha256.New(), make([]byte, chunkSize), bufio.NewWriterSize(f, chunkSize)
 	for {
-		n, end := content.Read(piece)
-		if err := d.s.claim(int64(n)); err != nil {
+		n, end := content.Read(chunk)
+		if err := d.s.reserve(int64(n)); err != nil {
 			return err
 		}
 		d.Size += int64(n)
-		sum.Write(piece[:n])
-		if _, err := out.Write(piece[:n]); err != nil {
-			return unwritten(err)
+		sum.Write(chunk[:n])
+		if _, err := out.Write(chunk[:n]); err != nil {
+			return writeError(err)
 		}
 		if errors.Is(end, io.EOF) {
 			d.Hash = hex.EncodeToString(sum.Sum(nil))
-			return unwritten(out.Flush())
+			return writeError(out.Flush())
 		}
 		if end != nil {
 			return end
@@ -68,118 +68,118 @@ func (d *Draft) fill(f io.Writer, content io.Reader) error {
 	}
 }
 
-// claim asks for space for more bytes.
-func (s *Store) claim(n int64) error {
-	if why := s.o.Full(); why != "" {
+// reserve accounts for n more bytes, or returns an error wrapping ErrFull.
+func (s *Store) reserve(n int64) error {
+	if why := s.opts.Full(); why != "" {
 		return fmt.Errorf("%w: %s", ErrFull, why)
 	}
-	if s.o.Capacity > 0 && s.taken.Add(n) > s.o.Capacity {
-		s.taken.Add(-n)
-		return fmt.Errorf("%w: all together may have %d MiB in a cluster in memory", ErrFull, s.o.Capacity>>20)
+	if s.opts.Capacity > 0 && s.usedBytes.Add(n) > s.opts.Capacity {
+		s.usedBytes.Add(-n)
+		return fmt.Errorf("%w: an in-memory server stores at most %d MiB in total", ErrFull, s.opts.Capacity>>20)
 	}
 	return nil
 }
 
-func (s *Store) giveBack(n int64) {
-	if s.o.Capacity > 0 {
-		s.taken.Add(-n)
+func (s *Store) release(n int64) {
+	if s.opts.Capacity > 0 {
+		s.usedBytes.Add(-n)
 	}
 }
 
-// unwritten tells a full disk from one that fails.
-func unwritten(err error) error {
+// writeError wraps err in ErrFull if the disk is full, and in ErrStorage otherwise. It returns nil for nil.
+func writeError(err error) error {
 	if errors.Is(err, syscall.ENOSPC) {
 		return fmt.Errorf("%w: the disk is full", ErrFull)
 	}
 	if err != nil {
-		return storage(err)
+		return storageError(err)
 	}
 	return nil
 }
 
-// Content reads the draft from its beginning. The draft has to stay until that is closed.
+// Content opens the draft for reading. Close the reader before committing or dropping the draft.
 func (d *Draft) Content() (io.ReadCloser, error) {
-	f, err := d.s.o.FS.Open(d.path)
+	f, err := d.s.opts.FS.Open(d.path)
 	if err != nil {
-		return nil, storage(err)
+		return nil, storageError(err)
 	}
 	return f, nil
 }
 
-// Drop removes the draft, unless a document was made of it.
+// Drop deletes the draft. It does nothing after Commit or Stage.
 func (d *Draft) Drop() {
 	if d.path != "" {
-		d.s.giveBack(d.Size)
-		_ = d.s.o.FS.Remove(d.path) // what stays is removed at the next opening
+		d.s.release(d.Size)
+		_ = d.s.opts.FS.Remove(d.path) // Open removes leftover files
 		d.path = ""
 	}
 }
 
-// Keep makes a document of the draft. Size and hash are the draft's, whatever about says. The document is on disk when Keep returns; when it
-// fails, the draft is dropped and there is no document.
-func (d *Draft) Keep(about Document) (*Document, error) {
+// Commit durably stores the draft as a document. It sets the size and hash from the draft. On failure the draft is
+// dropped.
+func (d *Draft) Commit(meta Document) (*Document, error) {
 	defer d.Drop()
-	about.Size, about.Hash = d.Size, d.Hash
-	text, err := json.Marshal(&about)
+	meta.Size, meta.Hash = d.Size, d.Hash
+	text, err := json.Marshal(&meta)
 	if err != nil {
-		return nil, storage(err)
+		return nil, storageError(err)
 	}
-	written := d.path + aboutFile + draftFile
-	if err := d.s.write(written, text); err != nil {
-		_ = d.s.o.FS.Remove(written)
+	tempPath := d.path + metadataSuffix + draftSuffix
+	if err := d.s.write(tempPath, text); err != nil {
+		_ = d.s.opts.FS.Remove(tempPath)
 		return nil, err
 	}
-	if err := d.place(written, &about); err != nil {
-		_ = d.s.o.FS.Remove(written)
+	if err := d.moveIntoPlace(tempPath, &meta); err != nil {
+		_ = d.s.opts.FS.Remove(tempPath)
 		return nil, err
 	}
-	return &about, nil
+	return &meta, nil
 }
 
 func (s *Store) write(path string, text []byte) error {
-	f, err := s.o.FS.Create(path, vfs.WriteCategoryUnspecified)
+	f, err := s.opts.FS.Create(path, vfs.WriteCategoryUnspecified)
 	if err != nil {
-		return unwritten(err)
+		return writeError(err)
 	}
 	_, err = f.Write(text)
 	if err == nil {
 		err = f.Sync()
 	}
-	return unwritten(errors.Join(err, f.Close()))
+	return writeError(errors.Join(err, f.Close()))
 }
 
-// place gives the files of a document their names, unless these are taken.
-func (d *Draft) place(written string, about *Document) error {
-	s, name := d.s, NameOf(about.ID)
+// moveIntoPlace renames the content and metadata files. It returns ErrExists if the id is in use.
+func (d *Draft) moveIntoPlace(tempPath string, meta *Document) error {
+	s, name := d.s, NameOf(meta.ID)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.expired(about.ExpiresAt) {
+	if s.expired(meta.ExpiresAt) {
 		return ErrExpired
 	}
-	switch other, err := s.about(name); {
+	switch other, err := s.readMetadata(name); {
 	case errors.Is(err, ErrNotFound):
 	case err != nil:
 		return err
 	case !s.expired(other.ExpiresAt):
-		return ErrTaken
+		return ErrExists
 	default:
 		if err := s.remove(name); err != nil {
 			return err
 		}
 	}
-	if err := s.o.FS.Rename(d.path, s.path(name)); err != nil {
-		return storage(err)
+	if err := s.opts.FS.Rename(d.path, s.path(name)); err != nil {
+		return storageError(err)
 	}
-	d.path = s.path(name) // where Drop finds it, should the rest fail
-	if err := s.o.FS.Rename(written, s.path(name+aboutFile)); err != nil {
-		return storage(err)
+	d.path = s.path(name) // so that Drop removes it if a later step fails
+	if err := s.opts.FS.Rename(tempPath, s.path(name+metadataSuffix)); err != nil {
+		return storageError(err)
 	}
 	d.path = ""
-	if about.ExpiresAt != 0 {
-		s.expires[name] = about.ExpiresAt
+	if meta.ExpiresAt != 0 {
+		s.expires[name] = meta.ExpiresAt
 	}
-	if err := s.sync(s.o.Dir); err != nil {
-		return errors.Join(unwritten(err), s.remove(name))
+	if err := s.syncDir(s.opts.Dir); err != nil {
+		return errors.Join(writeError(err), s.remove(name))
 	}
 	return nil
 }

@@ -12,25 +12,25 @@ import (
 func (s *Store) Quarantine(name string) (string, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if _, err := s.o.FS.Stat(s.path(name + aboutFile)); errors.Is(err, fs.ErrNotExist) {
+	if _, err := s.opts.FS.Stat(s.path(name + metadataSuffix)); errors.Is(err, fs.ErrNotExist) {
 		return "", nil
 	}
-	dir := s.o.Dir + "-orphaned"
-	if err := s.o.FS.MkdirAll(dir, 0o700); err != nil {
-		return "", storage(err)
+	dir := s.opts.Dir + "-orphaned"
+	if err := s.opts.FS.MkdirAll(dir, 0o700); err != nil {
+		return "", storageError(err)
 	}
 	// Link both files before removing either: after a crash, Open deletes a file whose counterpart is missing.
-	for _, file := range []string{name, name + aboutFile} {
-		target := s.o.FS.PathJoin(dir, file)
-		if err := s.o.FS.RemoveAll(target); err != nil {
-			return "", storage(err)
+	for _, file := range []string{name, name + metadataSuffix} {
+		target := s.opts.FS.PathJoin(dir, file)
+		if err := s.opts.FS.RemoveAll(target); err != nil {
+			return "", storageError(err)
 		}
-		if err := vfs.LinkOrCopy(s.o.FS, s.path(file), target); err != nil {
-			return "", storage(err)
+		if err := vfs.LinkOrCopy(s.opts.FS, s.path(file), target); err != nil {
+			return "", storageError(err)
 		}
 	}
-	if err := errors.Join(s.sync(dir), s.sync(s.o.FS.PathDir(dir))); err != nil {
-		return "", storage(err)
+	if err := errors.Join(s.syncDir(dir), s.syncDir(s.opts.FS.PathDir(dir))); err != nil {
+		return "", storageError(err)
 	}
-	return s.o.FS.PathJoin(dir, name), s.discardDocument(name)
+	return s.opts.FS.PathJoin(dir, name), s.discardDocument(name)
 }

@@ -11,80 +11,81 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// stagedFile ends the name of a content for which other nodes decide whether it becomes a document.
-const stagedFile = ".staged"
+// stagedSuffix marks content that is waiting for its entry in the replicated log.
+const stagedSuffix = ".staged"
 
-// staged is the name of a document's content until it is put in place.
-func (d *Document) staged() string { return cmp.Or(d.Upload, NameOf(d.ID)) + stagedFile }
+// stagedName returns the file name of d's staged content.
+func (d *Document) stagedName() string { return cmp.Or(d.Upload, NameOf(d.ID)) + stagedSuffix }
 
-// is tells whether two are the same document, and not one that had its id before.
-func (d *Document) is(other *Document) bool { return d.Upload == other.Upload && d.Hash == other.Hash }
-
-// Stage puts the content by for a document that may come to be. It is on disk when Stage returns, and there after a restart too, until Place makes a
-// document of it or Unstage removes it.
-func (d *Draft) Stage(about *Document) error {
-	defer d.Drop()
-	if err := d.s.o.FS.Rename(d.path, d.s.path(about.staged())); err != nil {
-		return unwritten(err)
-	}
-	d.path = ""
-	return unwritten(d.s.sync(d.s.o.Dir))
+// isSameUpload distinguishes a document from an earlier one with the same id.
+func (d *Document) isSameUpload(other *Document) bool {
+	return d.Upload == other.Upload && d.Hash == other.Hash
 }
 
-// Content opens the content of just this document, whether it is in place or staged.
-func (s *Store) Content(about *Document) (vfs.File, error) {
+// Stage durably stores the draft as staged content. It survives restarts until CommitStaged or Unstage is called.
+func (d *Draft) Stage(meta *Document) error {
+	defer d.Drop()
+	if err := d.s.opts.FS.Rename(d.path, d.s.path(meta.stagedName())); err != nil {
+		return writeError(err)
+	}
+	d.path = ""
+	return writeError(d.s.syncDir(d.s.opts.Dir))
+}
+
+// Content opens the committed or staged content of one specific upload.
+func (s *Store) Content(meta *Document) (vfs.File, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	name := about.staged()
-	if here, err := s.about(NameOf(about.ID)); err == nil && here.is(about) {
-		name = NameOf(about.ID)
+	name := meta.stagedName()
+	if current, err := s.readMetadata(NameOf(meta.ID)); err == nil && current.isSameUpload(meta) {
+		name = NameOf(meta.ID)
 	}
-	f, err := s.o.FS.Open(s.path(name))
+	f, err := s.opts.FS.Open(s.path(name))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, ErrNotFound
 	}
-	return f, unwritten(err)
+	return f, writeError(err)
 }
 
-// Holds tells whether the content of just this document is here.
-func (s *Store) Holds(about *Document) bool {
-	f, err := s.Content(about)
+// HasContent reports whether Content would succeed.
+func (s *Store) HasContent(meta *Document) bool {
+	f, err := s.Content(meta)
 	if err == nil {
-		_ = f.Close() // nothing was read
+		_ = f.Close()
 	}
 	return err == nil
 }
 
-// Place makes a document of what was staged for it. One that had its id before gives way; if it is in place already, nothing happens.
-func (s *Store) Place(about *Document) error {
-	text, err := json.Marshal(about)
+// CommitStaged turns staged content into a document, replacing an earlier one with the same id. It is idempotent.
+func (s *Store) CommitStaged(meta *Document) error {
+	text, err := json.Marshal(meta)
 	if err != nil {
-		return storage(err)
+		return storageError(err)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	name, staged := NameOf(about.ID), s.path(about.staged())
-	if here, err := s.about(name); err == nil && here.is(about) {
-		return s.discard(about.staged())
+	name, staged := NameOf(meta.ID), s.path(meta.stagedName())
+	if current, err := s.readMetadata(name); err == nil && current.isSameUpload(meta) {
+		return s.discard(meta.stagedName())
 	}
-	if _, err := s.o.FS.Stat(staged); err != nil {
+	if _, err := s.opts.FS.Stat(staged); err != nil {
 		return ErrNotFound
 	}
 	if err := s.discardDocument(name); err != nil {
 		return err
 	}
-	written := s.path(name + aboutFile + draftFile)
-	if err := s.write(written, text); err != nil {
+	tempPath := s.path(name + metadataSuffix + draftSuffix)
+	if err := s.write(tempPath, text); err != nil {
 		return err
 	}
-	// What is staged goes last: other nodes count on it.
-	if err := vfs.LinkOrCopy(s.o.FS, staged, s.path(name)); err != nil {
-		return unwritten(err)
+	// Remove the staged file last: this node has acknowledged that it holds the content.
+	if err := vfs.LinkOrCopy(s.opts.FS, staged, s.path(name)); err != nil {
+		return writeError(err)
 	}
-	if err := errors.Join(s.o.FS.Rename(written, s.path(name+aboutFile)), s.sync(s.o.Dir)); err != nil {
-		return unwritten(err)
+	if err := errors.Join(s.opts.FS.Rename(tempPath, s.path(name+metadataSuffix)), s.syncDir(s.opts.Dir)); err != nil {
+		return writeError(err)
 	}
-	return s.discard(about.staged())
+	return s.discard(meta.stagedName())
 }
 
 // Discard removes the files of a document, if there are any.
@@ -96,41 +97,41 @@ func (s *Store) Discard(name string) error {
 
 // discardDocument removes the metadata first, so that a failure never leaves a document without content.
 func (s *Store) discardDocument(name string) error {
-	if err := s.discard(name + aboutFile); err != nil {
+	if err := s.discard(name + metadataSuffix); err != nil {
 		return err
 	}
 	return s.discard(name)
 }
 
 func (s *Store) discard(file string) error {
-	if err := s.o.FS.Remove(s.path(file)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return storage(err)
+	if err := s.opts.FS.Remove(s.path(file)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return storageError(err)
 	}
 	return nil
 }
 
-// Unstage removes what was staged for a document that did not come to be.
-func (s *Store) Unstage(about *Document) error { return s.discard(about.staged()) }
+// Unstage deletes the staged content of a failed upload.
+func (s *Store) Unstage(meta *Document) error { return s.discard(meta.stagedName()) }
 
-// Staged lists files with contents that have been staged since before a time.
+// Staged returns the names of the files that were staged before the given time.
 func (s *Store) Staged(before time.Time) (files []string, err error) {
-	names, err := s.o.FS.List(s.o.Dir)
+	names, err := s.opts.FS.List(s.opts.Dir)
 	if err != nil {
-		return nil, storage(err)
+		return nil, storageError(err)
 	}
 	for _, name := range names {
-		if !strings.HasSuffix(name, stagedFile) {
+		if !strings.HasSuffix(name, stagedSuffix) {
 			continue
 		}
-		if info, err := s.o.FS.Stat(s.path(name)); err == nil && info.ModTime().Before(before) {
+		if info, err := s.opts.FS.Stat(s.path(name)); err == nil && info.ModTime().Before(before) {
 			files = append(files, name)
 		}
 	}
 	return files, nil
 }
 
-// Clear removes files that Staged has listed.
-func (s *Store) Clear(files []string) (err error) {
+// RemoveStaged deletes files returned by Staged.
+func (s *Store) RemoveStaged(files []string) (err error) {
 	for _, file := range files {
 		err = errors.Join(err, s.discard(file))
 	}

@@ -11,21 +11,21 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 )
 
-func (s *shelf) stage(t *testing.T, about *Document, content string) {
+func (s *testStore) stage(t *testing.T, meta *Document, content string) {
 	t.Helper()
-	draft, err := s.Take(strings.NewReader(content))
+	draft, err := s.NewDraft(strings.NewReader(content))
 	if err == nil {
-		about.Size, about.Hash = draft.Size, draft.Hash
-		err = draft.Stage(about)
+		meta.Size, meta.Hash = draft.Size, draft.Hash
+		err = draft.Stage(meta)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
 }
 
-func (s *shelf) content(t *testing.T, about *Document) string {
+func (s *testStore) content(t *testing.T, meta *Document) string {
 	t.Helper()
-	f, err := s.Content(about)
+	f, err := s.Content(meta)
 	if err != nil {
 		return err.Error()
 	}
@@ -37,15 +37,15 @@ func (s *shelf) content(t *testing.T, about *Document) string {
 	return string(content)
 }
 
-// TestWhatIsStagedOutlivesACrash at each of the writes that put it in place, as other nodes count on it.
-func TestWhatIsStagedOutlivesACrash(t *testing.T) {
+// The test crashes at each write of CommitStaged in turn.
+func TestStagedContentSurvivesCrash(t *testing.T) {
 	for step, done := 0, false; !done; step++ {
 		files := vfs.NewCrashableMem()
-		s := &shelf{files: files, now: 1000}
+		s := &testStore{files: files, now: 1000}
 		s.open(t)
 		older, newer := &Document{ID: "a", Upload: "1"}, &Document{ID: "a", Upload: "2"}
 		s.stage(t, older, "older")
-		if err := s.Place(older); err != nil {
+		if err := s.CommitStaged(older); err != nil {
 			t.Fatal(err)
 		}
 		s.stage(t, newer, "newer")
@@ -53,14 +53,14 @@ func TestWhatIsStagedOutlivesACrash(t *testing.T) {
 		o := s.options(errorfs.Wrap(files, errorfs.InjectorFunc(func(op errorfs.Op) error {
 			if op.Kind.ReadOrWrite() == errorfs.OpIsWrite {
 				if writes--; writes < 0 {
-					return errors.New("the machine is off")
+					return errors.New("simulated power loss")
 				}
 			}
 			return nil
 		})))
-		o.Several = true
+		o.Replicated = true
 		if failing, err := Open(o); err == nil {
-			done = failing.Place(newer) == nil
+			done = failing.CommitStaged(newer) == nil
 		}
 		o.FS = files.CrashClone(vfs.CrashCloneCfg{})
 		again, err := Open(o)
@@ -71,11 +71,11 @@ func TestWhatIsStagedOutlivesACrash(t *testing.T) {
 		if got := s.content(t, newer); got != "newer" {
 			t.Fatalf("after a crash at write %d the content is %q", step, got)
 		}
-		if err := again.Place(newer); err != nil {
+		if err := again.CommitStaged(newer); err != nil {
 			t.Fatal(err)
 		}
 		if got := s.content(t, older); got != ErrNotFound.Error() {
-			t.Errorf("the document before is still there: %q", got)
+			t.Errorf("the replaced document still exists: %q", got)
 		}
 		if names, err := o.FS.List("documents"); len(names) != 2 || err != nil {
 			t.Errorf("after a crash at write %d there are %v, %v", step, names, err)
@@ -83,14 +83,14 @@ func TestWhatIsStagedOutlivesACrash(t *testing.T) {
 	}
 }
 
-func TestWhatWasStagedForNothingIsFoundAndCleared(t *testing.T) {
-	s := newShelf(t)
+func TestRemoveAbandonedStagedFiles(t *testing.T) {
+	s := newTestStore(t)
 	s.stage(t, &Document{ID: "a", Upload: "1"}, "a")
 	if files, err := s.Staged(time.Now().Add(-time.Hour)); len(files) > 0 || err != nil {
 		t.Errorf("since an hour ago: %v, %v", files, err)
 	}
 	files, err := s.Staged(time.Now().Add(time.Hour))
-	if len(files) != 1 || err != nil || s.Clear(files) != nil || s.Holds(&Document{ID: "a", Upload: "1"}) {
+	if len(files) != 1 || err != nil || s.RemoveStaged(files) != nil || s.HasContent(&Document{ID: "a", Upload: "1"}) {
 		t.Errorf("%v, %v", files, err)
 	}
 }

@@ -15,21 +15,21 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// What can be wrong with a document. Every other error of a Store wraps ErrStorage.
+// Errors returned by document stores. ErrStorage wraps all unexpected failures.
 var (
-	ErrNotFound = errors.New("there is no such document")
-	ErrTaken    = errors.New("there is a document with this id already")
-	ErrExpired  = errors.New("the document would have expired before it was stored")
-	ErrFull     = errors.New("there is no space for documents")
-	ErrUnfit    = errors.New("the store cannot keep such a document")
-	ErrAway     = errors.New("the storage of documents is not reached at present")
-	ErrStorage  = errors.New("the storage of documents failed")
+	ErrNotFound    = errors.New("document not found")
+	ErrExists      = errors.New("a document with this id already exists")
+	ErrExpired     = errors.New("the document's expiry time is in the past")
+	ErrFull        = errors.New("there is no space for documents")
+	ErrUnsupported = errors.New("the store does not support this document")
+	ErrUnavailable = errors.New("the document store is unavailable")
+	ErrStorage     = errors.New("document store error")
 )
 
-// Document is what is known of a document. It lies on disk in this form: fields are only ever added.
+// Document is a document's metadata. It is stored as JSON, so fields must not be renamed or removed.
 type Document struct {
 	ID                  string          `json:"id"`
-	Hash                string          `json:"hash"` // SHA-256 of the content, in hexadecimal digits
+	Hash                string          `json:"hash"` // hex SHA-256 of the content
 	Size                int64           `json:"size"` // bytes
 	FileName            string          `json:"fileName"`
 	ContentType         string          `json:"contentType"`
@@ -37,121 +37,122 @@ type Document struct {
 	ProcessDefinitionID string          `json:"processDefinitionId,omitzero"`
 	ProcessInstanceKey  int64           `json:"processInstanceKey,omitzero"`
 	CustomProperties    json.RawMessage `json:"customProperties,omitzero"` // an object
-	Upload              string          `json:"upload,omitzero"`           // with several nodes: the upload that it came by, which no other has
+	// unique upload id; set only in a replicated cluster
+	Upload string `json:"upload,omitzero"`
 }
 
-// Options of a Store.
+// Options configures a Store.
 type Options struct {
 	FS  vfs.FS
-	Dir string       // made when it is not there
+	Dir string       // created if missing
 	Now func() int64 // Unix milliseconds
-	// Full says why nothing more may be written; empty: there is space.
+	// Full returns the reason for rejecting uploads, or "" if there is enough space.
 	Full func() string
-	// Capacity bounds all contents together, in bytes, where no disk does; 0: as much as fits. It counts what came in since the opening.
+	// Capacity limits the total bytes of an in-memory store. 0 means no limit.
 	Capacity int64
-	// Several says that other nodes count on what is staged here, so it stays over a restart.
-	Several bool
+	// Replicated keeps staged content across restarts.
+	Replicated bool
 }
 
-// Store keeps documents. Its methods may be called from any goroutine.
+// Store is a document store in a directory. It is safe for concurrent use.
 type Store struct {
-	o      Options
-	drafts atomic.Uint64
-	taken  atomic.Int64 // bytes of contents, where there is a capacity
+	opts      Options
+	drafts    atomic.Uint64
+	usedBytes atomic.Int64 // tracked only if Capacity is set
 
-	mu      sync.RWMutex     // held while files are put in place or removed; for reading, while they are opened
-	expires map[string]int64 // when documents expire that do, by the name of their files
-	known   bool             // expires has those too that were there at the opening
+	mu             sync.RWMutex     // write-locked to rename or remove files, read-locked to open them
+	expires        map[string]int64 // expiry in Unix milliseconds, by file name
+	expiriesLoaded bool             // expires includes the documents that existed before Open
 }
 
-// The endings of the files in the folder. A content has none.
+// File name suffixes. Content files have none.
 const (
-	aboutFile = ".json"
-	draftFile = ".new"
+	metadataSuffix = ".json"
+	draftSuffix    = ".new"
 )
 
-// Open opens the store in a folder, and removes what is no whole document.
+// Open opens a store and deletes incomplete documents.
 func Open(o Options) (*Store, error) {
-	s := &Store{o: o, expires: map[string]int64{}}
+	s := &Store{opts: o, expires: map[string]int64{}}
 	err := o.FS.MkdirAll(o.Dir, 0o700)
 	if err == nil {
-		err = s.sync(o.FS.PathDir(o.Dir))
+		err = s.syncDir(o.FS.PathDir(o.Dir))
 	}
 	if err != nil {
-		return nil, storage(err)
+		return nil, storageError(err)
 	}
 	names, err := o.FS.List(o.Dir)
 	if err != nil {
-		return nil, storage(err)
+		return nil, storageError(err)
 	}
-	there := make(map[string]bool, len(names))
+	exists := make(map[string]bool, len(names))
 	for _, name := range names {
-		there[name] = true
+		exists[name] = true
 	}
 	for _, name := range names {
-		if o.Several && strings.HasSuffix(name, stagedFile) {
+		if o.Replicated && strings.HasSuffix(name, stagedSuffix) {
 			continue
 		}
-		content, about := strings.CutSuffix(name, aboutFile)
-		if strings.HasSuffix(name, draftFile) || about && !there[content] || !about && !there[name+aboutFile] {
+		content, meta := strings.CutSuffix(name, metadataSuffix)
+		if strings.HasSuffix(name, draftSuffix) || meta && !exists[content] || !meta && !exists[name+metadataSuffix] {
 			if err := o.FS.Remove(s.path(name)); err != nil {
-				return nil, storage(err)
+				return nil, storageError(err)
 			}
 		}
 	}
 	return s, nil
 }
 
-func storage(err error) error { return fmt.Errorf("%w: %w", ErrStorage, err) }
+func storageError(err error) error { return fmt.Errorf("%w: %w", ErrStorage, err) }
 
-func (s *Store) path(name string) string { return s.o.FS.PathJoin(s.o.Dir, name) }
+func (s *Store) path(name string) string { return s.opts.FS.PathJoin(s.opts.Dir, name) }
 
-// nameOf is the name of the files of a document.
+// NameOf returns the base file name for a document id.
 func NameOf(id string) string {
 	sum := sha256.Sum256([]byte(id))
 	return hex.EncodeToString(sum[:])
 }
 
-// about reads what is known of a document, expired or not.
-func (s *Store) about(name string) (*Document, error) {
-	f, err := s.o.FS.Open(s.path(name + aboutFile))
+// readMetadata reads a document's metadata, even if it has expired.
+func (s *Store) readMetadata(name string) (*Document, error) {
+	f, err := s.opts.FS.Open(s.path(name + metadataSuffix))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, ErrNotFound
 	}
 	if err != nil {
-		return nil, storage(err)
+		return nil, storageError(err)
 	}
 	defer f.Close()
 	d := new(Document)
 	if err := json.NewDecoder(f).Decode(d); err != nil {
-		return nil, storage(fmt.Errorf("%s cannot be read: %w", s.path(name+aboutFile), err))
+		return nil, storageError(fmt.Errorf("%s cannot be read: %w", s.path(name+metadataSuffix), err))
 	}
 	return d, nil
 }
 
-func (s *Store) expired(at int64) bool { return at != 0 && at <= s.o.Now() }
+func (s *Store) expired(at int64) bool { return at != 0 && at <= s.opts.Now() }
 
-// File is a document with its content, which is read from the beginning and has to be closed.
+// File is an open document. The caller must close it.
 type File struct {
 	Document
 	io.ReadCloser
 }
 
-// Open finds a document. What was opened can be read to its end, even when the document is deleted meanwhile.
+// Open opens a document or returns ErrNotFound. The file stays readable if the document is deleted.
 func (s *Store) Open(id string) (*File, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	name := NameOf(id)
-	d, err := s.about(name)
+	d, err := s.readMetadata(name)
 	if err != nil {
 		return nil, err
 	}
 	if s.expired(d.ExpiresAt) {
 		return nil, ErrNotFound
 	}
-	content, err := s.o.FS.Open(s.path(name))
+	content, err := s.opts.FS.Open(s.path(name))
 	if err != nil {
-		return nil, storage(err)
+		return nil, storageError(err)
 	}
 	return &File{*d, content}, nil
 }
@@ -161,7 +162,7 @@ func (s *Store) Delete(id string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	name := NameOf(id)
-	d, err := s.about(name)
+	d, err := s.readMetadata(name)
 	if err != nil {
 		return err
 	}
@@ -171,30 +172,30 @@ func (s *Store) Delete(id string) error {
 	if s.expired(d.ExpiresAt) {
 		return ErrNotFound
 	}
-	if err := s.sync(s.o.Dir); err != nil {
-		return storage(err)
+	if err := s.syncDir(s.opts.Dir); err != nil {
+		return storageError(err)
 	}
 	return nil
 }
 
-// remove removes the files of a document. The lock is held.
+// remove deletes the files of a document. The caller must hold s.mu.
 func (s *Store) remove(name string) error {
-	if err := s.o.FS.Remove(s.path(name + aboutFile)); err != nil {
-		return storage(err)
+	if err := s.opts.FS.Remove(s.path(name + metadataSuffix)); err != nil {
+		return storageError(err)
 	}
 	delete(s.expires, name)
-	if info, err := s.o.FS.Stat(s.path(name)); err == nil {
-		s.giveBack(info.Size())
+	if info, err := s.opts.FS.Stat(s.path(name)); err == nil {
+		s.release(info.Size())
 	}
-	if err := s.o.FS.Remove(s.path(name)); err != nil {
-		return storage(err)
+	if err := s.opts.FS.Remove(s.path(name)); err != nil {
+		return storageError(err)
 	}
 	return nil
 }
 
-// sync makes durable which files a folder has.
-func (s *Store) sync(folder string) error {
-	dir, err := s.o.FS.OpenDir(folder)
+// syncDir makes the entries of a directory durable.
+func (s *Store) syncDir(path string) error {
+	dir, err := s.opts.FS.OpenDir(path)
 	if err != nil {
 		return err
 	}

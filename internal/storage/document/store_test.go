@@ -18,19 +18,19 @@ import (
 	"pgregory.net/rapid"
 )
 
-// shelf is a store in memory with a clock that the test moves.
-type shelf struct {
+// testStore is an in-memory store with a fake clock.
+type testStore struct {
 	*Store
 	files *vfs.MemFS
 	now   int64
 	full  string
 }
 
-func (s *shelf) options(files vfs.FS) Options {
+func (s *testStore) options(files vfs.FS) Options {
 	return Options{FS: files, Dir: "documents", Now: func() int64 { return s.now }, Full: func() string { return s.full }}
 }
 
-func (s *shelf) open(t rapid.TB) {
+func (s *testStore) open(t rapid.TB) {
 	t.Helper()
 	var err error
 	if s.Store, err = Open(s.options(s.files)); err != nil {
@@ -38,23 +38,23 @@ func (s *shelf) open(t rapid.TB) {
 	}
 }
 
-func newShelf(t rapid.TB) *shelf {
-	s := &shelf{files: vfs.NewCrashableMem(), now: 1000}
+func newTestStore(t rapid.TB) *testStore {
+	s := &testStore{files: vfs.NewCrashableMem(), now: 1000}
 	s.open(t)
 	return s
 }
 
-func (s *shelf) put(t rapid.TB, id, content string, expires int64) error {
+func (s *testStore) put(t rapid.TB, id, content string, expires int64) error {
 	t.Helper()
-	draft, err := s.Take(strings.NewReader(content))
+	draft, err := s.NewDraft(strings.NewReader(content))
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = draft.Keep(Document{ID: id, FileName: "file", ContentType: "text/plain", ExpiresAt: expires})
+	_, err = draft.Commit(Document{ID: id, FileName: "file", ContentType: "text/plain", ExpiresAt: expires})
 	return err
 }
 
-func (s *shelf) get(t rapid.TB, id string) (string, error) {
+func (s *testStore) get(t rapid.TB, id string) (string, error) {
 	t.Helper()
 	f, err := s.Open(id)
 	if err != nil {
@@ -66,21 +66,21 @@ func (s *shelf) get(t rapid.TB, id string) (string, error) {
 		t.Fatal(err)
 	}
 	if sum := sha256.Sum256(content); f.Hash != hex.EncodeToString(sum[:]) || f.Size != int64(len(content)) || f.ID != id {
-		t.Errorf("%q has %d bytes, and is said to be %+v", id, len(content), f.Document)
+		t.Errorf("%q has %d bytes, but its metadata is %+v", id, len(content), f.Document)
 	}
 	return string(content), nil
 }
 
-// TestAnythingMayHappenToDocuments does things in any order, with any ids, among them restarts and crashes, and compares with a map.
-func TestAnythingMayHappenToDocuments(t *testing.T) {
+// TestStoreMatchesModel applies random operations and crashes, and compares the store with a map.
+func TestStoreMatchesModel(t *testing.T) {
 	type kept struct {
 		content string
 		expires int64
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		s, want := newShelf(t), map[string]kept{}
+		s, want := newTestStore(t), map[string]kept{}
 		ids := rapid.OneOf(rapid.SampledFrom([]string{"a", "../a", "..", "/etc/passwd", "a.json", "1.new", "", "A"}), rapid.String())
-		there := func(id string) bool {
+		exists := func(id string) bool {
 			k, ok := want[id]
 			return ok && (k.expires == 0 || k.expires > s.now)
 		}
@@ -88,16 +88,16 @@ func TestAnythingMayHappenToDocuments(t *testing.T) {
 			"put": func(t *rapid.T) {
 				id, k := ids.Draw(t, "id"), kept{rapid.String().Draw(t, "content"), rapid.Int64Range(0, 1).Draw(t, "expires") * (s.now + 5)}
 				switch err := s.put(t, id, k.content, k.expires); {
-				case there(id) && !errors.Is(err, ErrTaken), !there(id) && err != nil:
-					t.Fatalf("putting %q, there before: %v; %v", id, there(id), err)
+				case exists(id) && !errors.Is(err, ErrExists), !exists(id) && err != nil:
+					t.Fatalf("putting %q, there before: %v; %v", id, exists(id), err)
 				case err == nil:
 					want[id] = k
 				}
 			},
 			"delete": func(t *rapid.T) {
 				id := ids.Draw(t, "id")
-				if err := s.Delete(id); there(id) != (err == nil) || err != nil && !errors.Is(err, ErrNotFound) {
-					t.Fatalf("deleting %q, there before: %v; %v", id, there(id), err)
+				if err := s.Delete(id); exists(id) != (err == nil) || err != nil && !errors.Is(err, ErrNotFound) {
+					t.Fatalf("deleting %q, there before: %v; %v", id, exists(id), err)
 				}
 				delete(want, id)
 			},
@@ -106,7 +106,7 @@ func TestAnythingMayHappenToDocuments(t *testing.T) {
 				if _, err := s.Expire(t.Context()); err != nil {
 					t.Fatal(err)
 				}
-				maps.DeleteFunc(want, func(id string, _ kept) bool { return !there(id) })
+				maps.DeleteFunc(want, func(id string, _ kept) bool { return !exists(id) })
 				if names, err := s.files.List("documents"); err != nil || len(names) != 2*len(want) {
 					t.Fatalf("%d documents have the files %v, %v", len(want), names, err)
 				}
@@ -117,47 +117,46 @@ func TestAnythingMayHappenToDocuments(t *testing.T) {
 			},
 			"": func(t *rapid.T) {
 				for id, k := range want {
-					if got, err := s.get(t, id); there(id) && (err != nil || got != k.content) || !there(id) && !errors.Is(err, ErrNotFound) {
+					if got, err := s.get(t, id); exists(id) && (err != nil || got != k.content) || !exists(id) && !errors.Is(err, ErrNotFound) {
 						t.Fatalf("%q is %q, %v, want %+v", id, got, err, k)
 					}
 				}
 				if names, err := s.files.List(""); err != nil || !slices.Equal(names, []string{"documents"}) {
-					t.Fatalf("beside the folder there are %v, %v", names, err)
+					t.Fatalf("the parent directory contains %v, %v", names, err)
 				}
 			},
 		})
 	})
 }
 
-// TestWhatIsNoDocumentLeavesNothing ends drafts in every way but a good one.
-func TestWhatIsNoDocumentLeavesNothing(t *testing.T) {
-	s := newShelf(t)
+func TestFailedDraftLeavesNoFiles(t *testing.T) {
+	s := newTestStore(t)
 	broken := errors.New("the client is gone")
-	if _, err := s.Take(io.MultiReader(strings.NewReader("half"), iotest.ErrReader(broken))); !errors.Is(err, broken) {
-		t.Errorf("a content that breaks off: %v", err)
+	if _, err := s.NewDraft(io.MultiReader(strings.NewReader("half"), iotest.ErrReader(broken))); !errors.Is(err, broken) {
+		t.Errorf("interrupted upload: %v", err)
 	}
 	s.full = "the disk is nearly full"
-	if _, err := s.Take(strings.NewReader("a")); !errors.Is(err, ErrFull) || !strings.Contains(err.Error(), s.full) {
+	if _, err := s.NewDraft(strings.NewReader("a")); !errors.Is(err, ErrFull) || !strings.Contains(err.Error(), s.full) {
 		t.Errorf("a full disk: %v", err)
 	}
 	s.full = ""
 	if err := s.put(t, "late", "a", s.now); !errors.Is(err, ErrExpired) {
-		t.Errorf("one that expires now: %v", err)
+		t.Errorf("expired document: %v", err)
 	}
-	draft, err := s.Take(strings.NewReader("a"))
+	draft, err := s.NewDraft(strings.NewReader("a"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	draft.Drop()
 	if names, err := s.files.List("documents"); len(names) > 0 || err != nil {
-		t.Errorf("there still are %v, %v", names, err)
+		t.Errorf("leftover files: %v, %v", names, err)
 	}
 }
 
-// TestADiskThatFillsUp fails at each of the writes that make a document. Either it is there whole or not at all.
-func TestADiskThatFillsUp(t *testing.T) {
+// Each write fails in turn. No partial document may remain.
+func TestFullDisk(t *testing.T) {
 	for step := int32(0); ; step++ {
-		s := &shelf{files: vfs.NewMem(), now: 1000}
+		s := &testStore{files: vfs.NewMem(), now: 1000}
 		s.open(t)
 		writes := step
 		full := errorfs.InjectorFunc(func(op errorfs.Op) error {
@@ -170,11 +169,11 @@ func TestADiskThatFillsUp(t *testing.T) {
 		})
 		var err error
 		if s.Store, err = Open(s.options(errorfs.Wrap(s.files, full))); err != nil {
-			continue // it made no folder
+			continue // creating the directory failed
 		}
-		draft, err := s.Take(bytes.NewReader(make([]byte, 3*pieceSize)))
+		draft, err := s.NewDraft(bytes.NewReader(make([]byte, 3*chunkSize)))
 		if err == nil {
-			_, err = draft.Keep(Document{ID: "a"})
+			_, err = draft.Commit(Document{ID: "a"})
 		}
 		if err == nil {
 			if step < 6 {
@@ -187,20 +186,19 @@ func TestADiskThatFillsUp(t *testing.T) {
 		}
 		writes = 1000
 		if names, err := s.files.List("documents"); len(names) > 0 || err != nil {
-			t.Errorf("after the failure of write %d there still are %v, %v", step, names, err)
+			t.Errorf("after the failure of write %d leftover files: %v, %v", step, names, err)
 		}
 	}
 }
 
-// TestTheMemoryForDocuments is bounded, and given back.
-func TestTheMemoryForDocuments(t *testing.T) {
-	s := newShelf(t)
-	s.o.Capacity = 10
+func TestCapacity(t *testing.T) {
+	s := newTestStore(t)
+	s.opts.Capacity = 10
 	for range 3 {
 		if err := s.put(t, "a", "12345678", 0); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.Take(strings.NewReader("123")); !errors.Is(err, ErrFull) {
+		if _, err := s.NewDraft(strings.NewReader("123")); !errors.Is(err, ErrFull) {
 			t.Errorf("beyond the capacity: %v", err)
 		}
 		if err := s.Delete("a"); err != nil {
@@ -209,9 +207,8 @@ func TestTheMemoryForDocuments(t *testing.T) {
 	}
 }
 
-// TestACopyOfTwoMomentsHasWhatWasThereBetweenThem deletes a document and stores another between the two.
-func TestACopyOfTwoMomentsHasWhatWasThereBetweenThem(t *testing.T) {
-	s := newShelf(t)
+func TestCopyKeepsEarlierFiles(t *testing.T) {
+	s := newTestStore(t)
 	copied := func() {
 		t.Helper()
 		if err := s.Copy(t.Context(), "copy"); err != nil {

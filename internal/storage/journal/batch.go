@@ -9,18 +9,18 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// Batch is one transaction of one partition. It is used by one goroutine up to Apply; Wait may be another's.
+// Batch is one transaction of one partition. One goroutine uses it until Apply; another may call Wait.
 type Batch struct {
-	j    *Journal
-	b    *pebble.Batch
-	w    *Writer // nil: it goes into the store by itself
-	note []byte
-	open *pending
+	j       *Journal
+	b       *pebble.Batch
+	w       *Writer // nil without replication
+	payload []byte
+	pending *pending
 }
 
 var _ state.KV = (*Batch)(nil)
 
-// Begin opens a batch on what is in the store. What is applied of it reaches this node only.
+// Begin starts a local batch, which is not replicated.
 func (j *Journal) Begin() *Batch { return &Batch{j: j, b: j.db.NewIndexedBatch()} }
 
 // Get implements state.KV.
@@ -30,11 +30,11 @@ func (b *Batch) Get(key []byte, read func([]byte)) bool {
 		return false
 	}
 	if err != nil {
-		panic(&state.StorageError{Op: "read", Err: b.j.reading("the state", err)})
+		panic(&state.StorageError{Op: "read", Err: b.j.readError("the state", err)})
 	}
 	read(v)
 	if err := closer.Close(); err != nil {
-		panic(&state.StorageError{Op: "read", Err: b.j.reading("the state", err)})
+		panic(&state.StorageError{Op: "read", Err: b.j.readError("the state", err)})
 	}
 	return true
 }
@@ -57,11 +57,11 @@ func (b *Batch) Delete(key []byte) {
 func (b *Batch) Scan(lower, upper []byte, visit func(key, value []byte) bool) {
 	it, err := b.b.NewIter(&pebble.IterOptions{LowerBound: lower, UpperBound: upper})
 	if err != nil {
-		panic(&state.StorageError{Op: "scan", Err: b.j.reading("the state", err)})
+		panic(&state.StorageError{Op: "scan", Err: b.j.readError("the state", err)})
 	}
 	defer func() {
 		if err := it.Close(); err != nil {
-			panic(&state.StorageError{Op: "scan", Err: b.j.reading("the state", err)})
+			panic(&state.StorageError{Op: "scan", Err: b.j.readError("the state", err)})
 		}
 	}()
 	for it.First(); it.Valid(); it.Next() {
@@ -71,18 +71,19 @@ func (b *Batch) Scan(lower, upper []byte, visit func(key, value []byte) bool) {
 	}
 }
 
-// Size is how many bytes the batch would write now.
+// Size returns the current size of the batch in bytes.
 func (b *Batch) Size() int {
 	if b.w != nil {
-		return b.b.Len() - b.w.closed
+		return b.b.Len() - b.w.proposedBytes
 	}
 	return b.b.Len()
 }
 
-// Tell adds what the batch means to other nodes, beside what it writes. Where there are none it goes nowhere.
-func (b *Batch) Tell(note []byte) { b.note = note }
+// SetPayload attaches data that is delivered to all nodes with the batch. It is ignored without replication.
+func (b *Batch) SetPayload(payload []byte) { b.payload = payload }
 
-// Apply closes the batch as one log entry and makes it visible, without waiting for the disk. The caller must Wait.
+// Apply appends the batch's log entry and makes its writes visible without waiting for the disk. The caller must then
+// call Wait.
 func (b *Batch) Apply(partition int32, position, timeMillis int64, records []record.Record) error {
 	size := 8
 	value := make([]byte, 8, size+len(records)*256)
@@ -102,11 +103,11 @@ func (b *Batch) Apply(partition int32, position, timeMillis int64, records []rec
 	return nil
 }
 
-// Wait returns when the batch is durable. After an error the store is broken: see the package's invariants. But ErrDeposed says only that the
-// batch counts nowhere.
+// Wait blocks until the batch is durable. ErrFenced means that the batch was discarded, and ErrLeft that its outcome is
+// unknown. After any other error the store is unusable.
 func (b *Batch) Wait() error {
 	if b.w != nil {
-		return <-b.open.done
+		return <-b.pending.done
 	}
 	if err := b.b.SyncWait(); err != nil {
 		return &state.StorageError{Op: "sync", Err: oneLine(err)}
@@ -117,7 +118,7 @@ func (b *Batch) Wait() error {
 // Discard drops a batch that was not applied.
 func (b *Batch) Discard() {
 	if b.w != nil {
-		b.w.stale = b.w.stale || b.b.Len() > b.w.closed
+		b.w.stale = b.w.stale || b.b.Len() > b.w.proposedBytes
 		return
 	}
 	_ = b.b.Close()

@@ -6,10 +6,9 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// Checkpoint puts a copy of the store as it is now into a folder that does not exist yet. Where the file system can, files are linked and
-// not copied.
+// Checkpoint writes a consistent copy of the store to dir, which must not exist. Files are hard-linked where possible.
 func (j *Journal) Checkpoint(dir string) error {
-	if j.unlogged {
+	if j.walDisabled {
 		if err := j.db.Flush(); err != nil {
 			return fmt.Errorf("copy the journal: %w", oneLine(err))
 		}

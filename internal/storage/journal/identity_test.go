@@ -14,10 +14,10 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-func TestAStoreKeepsWhoseItIs(t *testing.T) {
+func TestIdentityIsPersistent(t *testing.T) {
 	dir := t.TempDir()
 	j := open(t, dir)
-	made, err := j.Identify(3)
+	made, err := j.EnsureIdentity(3)
 	if err != nil || made.Partitions != 3 || len(made.Cluster) != 32 {
 		t.Fatalf("a new store is %+v, %v", made, err)
 	}
@@ -26,7 +26,7 @@ func TestAStoreKeepsWhoseItIs(t *testing.T) {
 	}
 	j = open(t, dir)
 	defer j.Close()
-	if again, err := j.Identify(5); err != nil || again != made {
+	if again, err := j.EnsureIdentity(5); err != nil || again != made {
 		t.Errorf("reopened it is %+v, %v; it was made as %+v", again, err, made)
 	}
 }
@@ -34,26 +34,26 @@ func TestAStoreKeepsWhoseItIs(t *testing.T) {
 func TestOtherFormatsAreRefused(t *testing.T) {
 	j := open(t, "")
 	defer j.Close()
-	if _, err := j.Identify(1); err != nil {
+	if _, err := j.EnsureIdentity(1); err != nil {
 		t.Fatal(err)
 	}
 	newer := make([]byte, 24)
 	binary.BigEndian.PutUint32(newer[4:], Format+1)
-	for want, identity := range map[string][]byte{"newer program": newer, "before the first release": newer[:4]} {
+	for want, identity := range map[string][]byte{"newer version": newer, "before the first release": newer[:4]} {
 		if err := j.db.Set(identityKey, identity, pebble.Sync); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := j.Identify(1); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("expected a sentence with %q, got %v", want, err)
+		if _, err := j.EnsureIdentity(1); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("want an error containing %q, got %v", want, err)
 		}
 	}
 }
 
-// TestDamageInTheMidstOfTheLog kills a new store that nobody else has a copy of, and damages what was acknowledged first.
-func TestDamageInTheMidstOfTheLog(t *testing.T) {
+// A copy of the open store simulates a crash. An acknowledged write in the copy is then corrupted.
+func TestCorruptWALIsDetected(t *testing.T) {
 	dir, killed := t.TempDir(), t.TempDir()
 	j := open(t, dir)
-	if _, err := j.Identify(1); err != nil {
+	if _, err := j.EnsureIdentity(1); err != nil {
 		t.Fatal(err)
 	}
 	value := bytes.Repeat([]byte("text"), 1000)
@@ -82,16 +82,15 @@ func TestDamageInTheMidstOfTheLog(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if j, err := Open(Options{Dir: killed}); !errors.Is(err, ErrDamaged) {
+	if j, err := Open(Options{Dir: killed}); !errors.Is(err, ErrCorrupt) {
 		if err == nil {
 			_ = j.Close()
 		}
-		t.Errorf("expected to be told that the journal is damaged, got %v", err)
+		t.Errorf("want ErrCorrupt, got %v", err)
 	}
 }
 
-// TestAFileThatIsCutOff says what to do about it.
-func TestAFileThatIsCutOff(t *testing.T) {
+func TestTruncatedTableIsDetected(t *testing.T) {
 	dir := t.TempDir()
 	j := open(t, dir)
 	commit(t, j, 1, 1, func(tx *state.Tx) { tx.PutVariable(1, "x", &state.Variable{Key: 1, Value: []byte("text")}) })
@@ -103,42 +102,41 @@ func TestAFileThatIsCutOff(t *testing.T) {
 	}
 	tables, err := filepath.Glob(filepath.Join(dir, "*.sst"))
 	if err != nil || len(tables) == 0 {
-		t.Fatal("nothing was written that could be cut off", err)
+		t.Fatal("no table file to truncate", err)
 	}
 	if err := os.Truncate(tables[0], 100); err != nil {
 		t.Fatal(err)
 	}
-	if j, err := Open(Options{Dir: dir}); !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), "restore") {
+	if j, err := Open(Options{Dir: dir}); !errors.Is(err, ErrCorrupt) || !strings.Contains(err.Error(), "restore") {
 		if err == nil {
 			_ = j.Close()
 		}
-		t.Errorf("expected to be told that the journal is damaged and what to do, got %v", err)
+		t.Errorf("want ErrCorrupt with advice to restore, got %v", err)
 	}
 }
 
-// TestAnOlderFormatIsRaised: a program that reads what another wrote writes in its own way from then on, which the other must know.
-func TestAnOlderFormatIsRaised(t *testing.T) {
+func TestOlderFormatIsUpgraded(t *testing.T) {
 	dir := t.TempDir()
 	j := open(t, dir)
-	if _, err := j.Identify(1); err != nil {
+	if _, err := j.EnsureIdentity(1); err != nil {
 		t.Fatal(err)
 	}
 	v, err := j.get(identityKey)
 	if err != nil {
 		t.Fatal(err)
 	}
-	binary.BigEndian.PutUint32(v[4:], oldest)
+	binary.BigEndian.PutUint32(v[4:], oldestFormat)
 	if err := j.db.Set(identityKey, v, pebble.Sync); err != nil {
 		t.Fatal(err)
 	}
-	before, err := j.Identify(1)
+	before, err := j.EnsureIdentity(1)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if v, err = j.get(identityKey); err != nil || binary.BigEndian.Uint32(v[4:]) != Format {
 		t.Errorf("the store says %v, %v, but this program writes format %d", v, err, Format)
 	}
-	if after, err := j.Identify(1); err != nil || after != before {
+	if after, err := j.EnsureIdentity(1); err != nil || after != before {
 		t.Errorf("the store was %v, and is %v, %v", before, after, err)
 	}
 	if err := j.Close(); err != nil {
@@ -146,8 +144,8 @@ func TestAnOlderFormatIsRaised(t *testing.T) {
 	}
 }
 
-// TestANewerStoreIsNotDamaged: who restored a backup because of it would lose what was acknowledged since.
-func TestANewerStoreIsNotDamaged(t *testing.T) {
+// An operator who restored a backup because of a false corruption report would lose data.
+func TestNewerStoreIsNotReportedAsCorrupt(t *testing.T) {
 	dir := t.TempDir()
 	if err := open(t, dir).Close(); err != nil {
 		t.Fatal(err)
@@ -160,7 +158,7 @@ func TestANewerStoreIsNotDamaged(t *testing.T) {
 	if err := os.Rename(last, last[:strings.LastIndexByte(last, '.')]+".099"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Open(Options{Dir: dir}); err == nil || errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), "newer program") {
-		t.Errorf("expected to be told of a newer program, got %v", err)
+	if _, err := Open(Options{Dir: dir}); err == nil || errors.Is(err, ErrCorrupt) || !strings.Contains(err.Error(), "newer version") {
+		t.Errorf("want an error about a newer version, got %v", err)
 	}
 }

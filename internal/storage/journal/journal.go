@@ -22,40 +22,39 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
-// format is the oldest on-disk format we write; raising it needs an entry in the changelog.
-const format = pebble.FormatValueSeparation
+// pebbleFormat is Pebble's on-disk format. Raising it requires a changelog entry.
+const pebbleFormat = pebble.FormatValueSeparation
 
-// The write buffers: writing stops while so many wait to be written out. Making a new one is a moment in which nothing is written: 40 ms for one of
-// 32 MiB.
+// Size and maximum number of Pebble's memtables. Allocating one stalls writes (40 ms for 32 MiB), so they are small.
 const (
 	writeBufferBytes = 8 << 20
 	writeBuffers     = 16
 )
 
-// Options says where the journal is and how much memory it may use.
+// Options configures a Journal.
 type Options struct {
-	Dir        string // empty: in memory, gone with the process
-	FS         vfs.FS // nil: the machine's, or a memory file system without Dir
-	CacheBytes int64  // blocks of what was written earlier; 0: 64 MiB. The write buffers come on top
-	// Shared says that batches will come from a log that several nodes share (Share). The store then keeps none of its own: after a crash it is
-	// some batches old, and the log gives them again.
-	Shared bool
-	Logger *slog.Logger
+	Dir        string // empty for an in-memory store
+	FS         vfs.FS // defaults to the operating system's, or to memory if Dir is empty
+	CacheBytes int64  // block cache size, excluding memtables; defaults to 64 MiB
+	// Replicated disables Pebble's write-ahead log, because the replicated log replays lost batches after a crash. See
+	// EnableReplication.
+	Replicated bool
+	Logger     *slog.Logger
 }
 
 // Journal is a node's store for all its partitions.
 type Journal struct {
-	dir      string
-	disk     vfs.FS
-	lasting  bool // on a disk
-	db       *pebble.DB
-	cache    *pebble.Cache
-	damaged  atomic.Pointer[error]
-	unlogged bool    // it keeps no log of its own
-	shared   *shared // nil: this node writes for itself
+	dir         string
+	disk        vfs.FS
+	onDisk      bool
+	db          *pebble.DB
+	cache       *pebble.Cache
+	corruption  atomic.Pointer[error]
+	walDisabled bool
+	replication *replication // nil without replication
 }
 
-// Open opens the store, making it when the folder is empty.
+// Open opens the store, creating it if the directory is empty.
 func Open(o Options) (*Journal, error) {
 	if o.CacheBytes == 0 {
 		o.CacheBytes = 64 << 20
@@ -63,31 +62,31 @@ func Open(o Options) (*Journal, error) {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
-	on, dir := o.FS, o.Dir
-	if on == nil {
-		on = vfs.Default
+	fsys, dir := o.FS, o.Dir
+	if fsys == nil {
+		fsys = vfs.Default
 		if dir == "" {
-			on = vfs.NewMem()
+			fsys = vfs.NewMem()
 		}
 	}
 	if dir == "" {
 		dir = "journal"
 	}
-	// Pebble takes the memory of its write buffers out of the cache: two of them would leave nothing of 64 MiB.
+	// Pebble charges memtables to the block cache, so add their size.
 	cache := pebble.NewCache(o.CacheBytes + writeBuffers*writeBufferBytes)
-	j := &Journal{dir: dir, disk: on, lasting: o.Dir != "", cache: cache, unlogged: o.Shared}
+	j := &Journal{dir: dir, disk: fsys, onDisk: o.Dir != "", cache: cache, walDisabled: o.Replicated}
 	opts := &pebble.Options{
-		FS: on, Cache: cache, FormatMajorVersion: format,
+		FS: fsys, Cache: cache, FormatMajorVersion: pebbleFormat,
 		MemTableSize: writeBufferBytes, MemTableStopWritesThreshold: writeBuffers,
-		L0CompactionThreshold: 4, L0StopWritesThreshold: 48, DisableWAL: o.Shared,
-		Logger: pebbleLog{o.Logger, func() { disk.EndWithout(on, dir, o.Logger) }},
-		// Without a listener Pebble ends the process. Who reads what is damaged gets an error.
-		EventListener: &pebble.EventListener{DataCorruption: func(info pebble.DataCorruptionInfo) { j.damage(info) }, BackgroundError: j.failing(o.Logger)},
+		L0CompactionThreshold: 4, L0StopWritesThreshold: 48, DisableWAL: o.Replicated,
+		Logger: pebbleLog{o.Logger, func() { disk.ExitIfMissing(fsys, dir, o.Logger) }},
+		// Without this listener Pebble exits on corruption. With it, the read returns an error.
+		EventListener: &pebble.EventListener{DataCorruption: func(info pebble.DataCorruptionInfo) { j.recordCorruption(info) }, BackgroundError: j.backgroundErrorHandler(o.Logger)},
 	}
-	// What lives briefly leaves many deletions, and Pebble would write whole tables anew for them: a third more work beside a million instances that wait.
-	// Nobody here walks over deletions again and again.
+	// Short-lived instances leave many tombstones. Compacting them eagerly costs a third more CPU with a million waiting
+	// instances, and the engine does not scan over them repeatedly.
 	opts.Experimental.TombstoneDenseCompactionThreshold = -1
-	for i := range opts.Levels { // most look-ups of a new name find nothing: say so without reading a block
+	for i := range opts.Levels { // most lookups of new keys miss; a Bloom filter avoids reading a block
 		opts.Levels[i].FilterPolicy = bloom.FilterPolicy(10)
 	}
 	if err := j.open(opts); err != nil {
@@ -97,45 +96,45 @@ func Open(o Options) (*Journal, error) {
 	return j, nil
 }
 
-// open opens Pebble and says what is wrong in words for whoever has the folder.
+// open opens Pebble and translates its errors into advice for the operator.
 func (j *Journal) open(opts *pebble.Options) (err error) {
-	if err := checkWhole(j.dir, opts.FS); err != nil {
-		return damaged(j.dir, err)
+	if err := checkManifest(j.dir, opts.FS); err != nil {
+		return corruptionError(j.dir, err)
 	}
-	if err := opts.FS.MkdirAll(j.dir, 0o700); err != nil { // nobody but the owner reads what is in it
-		return fmt.Errorf("the folder %s cannot be made: %w", j.dir, err)
+	if err := opts.FS.MkdirAll(j.dir, 0o700); err != nil {
+		return fmt.Errorf("cannot create the directory %s: %w", j.dir, err)
 	}
 	j.db, err = openStore(j.dir, opts)
 	switch {
 	case err == nil:
 		return nil
 	case errors.Is(err, syscall.EAGAIN) || errors.Is(err, syscall.EACCES) && !os.IsPermission(err):
-		return fmt.Errorf("open %s: %w: stop that process or choose another folder with --data", j.dir, ErrInUse)
+		return fmt.Errorf("open %s: %w: stop that process or choose another directory with --data", j.dir, ErrInUse)
 	case errors.Is(err, syscall.ENOSPC):
-		return fmt.Errorf("there is no space left on the disk of %s: make room and start again: %w", j.dir, oneLine(err))
-	case strings.Contains(err.Error(), "unknown format major version"): // Pebble has no other sign of it
-		return fmt.Errorf("the journal in %s was written by a newer program: open it with that (%w)", j.dir, oneLine(err))
+		return fmt.Errorf("there is no space left on the disk of %s: free some space and start again: %w", j.dir, oneLine(err))
+	case strings.Contains(err.Error(), "unknown format major version"): // Pebble has no sentinel error for this
+		return fmt.Errorf("the journal in %s was written by a newer version: open it with that version (%w)", j.dir, oneLine(err))
 	case pebble.IsCorruptionError(err), errors.Is(err, fs.ErrNotExist), errors.Is(err, io.ErrUnexpectedEOF), !errors.As(err, new(syscall.Errno)):
-		return damaged(j.dir, err) // what the system has not refused Pebble did not find as it left it
+		return corruptionError(j.dir, err) // errors that do not come from the operating system indicate corruption
 	}
 	return fmt.Errorf("open journal in %s: %w", j.dir, err)
 }
 
-// damage keeps the first sign of damage that Pebble meets while the store is open.
-func (j *Journal) damage(info pebble.DataCorruptionInfo) {
-	err := damaged(info.Path, info.Details)
-	j.damaged.CompareAndSwap(nil, &err)
+// recordCorruption saves the first corruption that Pebble reports.
+func (j *Journal) recordCorruption(info pebble.DataCorruptionInfo) {
+	err := corruptionError(info.Path, info.Details)
+	j.corruption.CompareAndSwap(nil, &err)
 }
 
-// Err tells of damage that was met since the store was opened; nil while all is well.
+// Err returns the first corruption detected since Open, or nil.
 func (j *Journal) Err() error {
-	if e := j.damaged.Load(); e != nil {
+	if e := j.corruption.Load(); e != nil {
 		return *e
 	}
 	return nil
 }
 
-// openStore opens Pebble, which panics on some failures of the disk instead of telling them.
+// openStore calls pebble.Open and converts its panics on disk failures into errors.
 func openStore(dir string, opts *pebble.Options) (db *pebble.DB, err error) {
 	defer func() {
 		cause := recover()
@@ -148,10 +147,10 @@ func openStore(dir string, opts *pebble.Options) (db *pebble.DB, err error) {
 	return pebble.Open(dir, opts)
 }
 
-// Close ends the store; batches that are not applied are lost.
+// Close closes the store. Batches that have not been applied are lost.
 func (j *Journal) Close() error {
 	var err error
-	if j.unlogged { // else the log would have to give it all again
+	if j.walDisabled { // avoids a long replay at the next start
 		err = j.db.Flush()
 	}
 	err = errors.Join(err, j.db.Close())
@@ -159,7 +158,7 @@ func (j *Journal) Close() error {
 	return err
 }
 
-// DiskBytes is what the store takes on disk now.
+// DiskBytes returns the size of the store on disk.
 func (j *Journal) DiskBytes() uint64 { return j.db.Metrics().DiskSpaceUsage() }
 
 func logKey(partition int32, position int64) []byte {
@@ -173,7 +172,7 @@ func logKey(partition int32, position int64) []byte {
 type Entry struct {
 	Partition int32
 	Position  int64
-	Time      int64 // Unix milliseconds when it was decided
+	Time      int64 // execution time in Unix milliseconds
 	Records   []record.Record
 }
 
@@ -182,17 +181,17 @@ func (j *Journal) Read(partition int32, from int64, visit func(Entry) error) err
 	it, err := j.db.NewIter(&pebble.IterOptions{
 		LowerBound: logKey(partition, from), UpperBound: logKey(partition+1, 0)})
 	if err != nil {
-		return j.reading(fmt.Sprintf("the log of partition %d", partition), err)
+		return j.readError(fmt.Sprintf("the log of partition %d", partition), err)
 	}
 	defer it.Close()
 	for it.First(); it.Valid(); it.Next() {
 		v := it.Value()
 		if len(v) < 8 {
-			return fmt.Errorf("read log of partition %d: entry %x is cut off", partition, it.Key())
+			return fmt.Errorf("read log of partition %d: entry %x is truncated", partition, it.Key())
 		}
 		records, err := record.DecodeAll(v[8:])
 		if err != nil {
-			return j.reading(fmt.Sprintf("the log of partition %d", partition), err)
+			return j.readError(fmt.Sprintf("the log of partition %d", partition), err)
 		}
 		e := Entry{Partition: partition, Position: int64(binary.BigEndian.Uint64(it.Key()[4:])),
 			Time: int64(binary.BigEndian.Uint64(v)), Records: records}
@@ -201,16 +200,16 @@ func (j *Journal) Read(partition int32, from int64, visit func(Entry) error) err
 		}
 	}
 	if err := it.Error(); err != nil {
-		return j.reading(fmt.Sprintf("the log of partition %d", partition), err)
+		return j.readError(fmt.Sprintf("the log of partition %d", partition), err)
 	}
 	return nil
 }
 
-// First is the position of the oldest entry that a partition's log still has; 0 when it has none.
+// First returns the oldest position in a partition's log, or 0 if the log is empty.
 func (j *Journal) First(partition int32) (position int64, err error) {
 	it, err := j.db.NewIter(&pebble.IterOptions{LowerBound: logKey(partition, 0), UpperBound: logKey(partition+1, 0)})
 	if err != nil {
-		return 0, j.reading(fmt.Sprintf("the log of partition %d", partition), err)
+		return 0, j.readError(fmt.Sprintf("the log of partition %d", partition), err)
 	}
 	if it.First() {
 		position = int64(binary.BigEndian.Uint64(it.Key()[4:]))
@@ -218,8 +217,8 @@ func (j *Journal) First(partition int32) (position int64, err error) {
 	return position, it.Close()
 }
 
-// Trim forgets a partition's log up to and including a position. It need not be durable: what comes back after a
-// crash is trimmed again.
+// Trim deletes a partition's log up to and including a position. It does not sync: entries that reappear after a crash
+// are trimmed again.
 func (j *Journal) Trim(partition int32, upTo int64) error {
 	err := j.db.DeleteRange(logKey(partition, 0), logKey(partition, upTo+1), pebble.NoSync)
 	if err != nil {
@@ -228,8 +227,8 @@ func (j *Journal) Trim(partition int32, upTo int64) error {
 	return nil
 }
 
-// View calls read with the durable or applied state of a partition outside of any batch. What it writes is lost. The error is the
-// store's.
+// View calls read with a partition's applied state, which may not be durable yet. Writes are discarded. Storage
+// failures are returned as errors.
 func (j *Journal) View(partition int32, read func(*state.Tx)) (err error) {
 	b := j.Begin()
 	defer b.Discard()
@@ -242,7 +241,7 @@ func (j *Journal) View(partition int32, read func(*state.Tx)) (err error) {
 		if storage := (*state.StorageError)(nil); !ok || !errors.As(failed, &storage) && !errors.Is(failed, codec.ErrCorrupt) {
 			panic(cause)
 		}
-		err = j.reading(fmt.Sprintf("the state of partition %d", partition), failed)
+		err = j.readError(fmt.Sprintf("the state of partition %d", partition), failed)
 	}()
 	read(state.NewTx(b, partition))
 	return nil

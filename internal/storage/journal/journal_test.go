@@ -28,7 +28,7 @@ func commit(t *testing.T, j *Journal, partition int32, position int64, change fu
 	}
 }
 
-func TestWhatIsWaitedForIsThereAfterReopening(t *testing.T) {
+func TestBatchesSurviveReopen(t *testing.T) {
 	dir := t.TempDir()
 	j := open(t, dir)
 	for p := int64(1); p <= 3; p++ {
@@ -79,7 +79,7 @@ func positions(t *testing.T, j *Journal, partition int32, from int64) (out []int
 	return out
 }
 
-func TestABatchSeesItsOwnWritesAndADiscardedOneLeavesNothing(t *testing.T) {
+func TestBatchIsolation(t *testing.T) {
 	j := open(t, "")
 	defer j.Close()
 	b := j.Begin()
@@ -98,11 +98,11 @@ func TestABatchSeesItsOwnWritesAndADiscardedOneLeavesNothing(t *testing.T) {
 	})
 }
 
-func TestTheSameFolderTwiceIsRefused(t *testing.T) {
+func TestOpenIsExclusive(t *testing.T) {
 	dir := t.TempDir()
 	j := open(t, dir)
 	defer j.Close()
 	if _, err := Open(Options{Dir: dir}); err == nil {
-		t.Fatal("a second opening succeeded")
+		t.Fatal("a second Open succeeded")
 	}
 }

@@ -4,43 +4,44 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// Log carries the batches of all partitions to all nodes, in one order. What it has made durable on a majority comes back through Commit.
+// Log is the replicated log that orders the batches of all partitions. Committed entries are passed to Journal.Commit.
 type Log interface {
-	// Propose returns at once. The entry comes back, perhaps more than once, or never; an error says that it surely was not taken.
+	// Propose submits an entry without waiting. The entry may be committed once, several times or never. An error means
+	// that it was definitely dropped.
 	Propose(proposal []byte) error
 }
 
-// Kind says what an entry of the log is. The numbers are on disk.
+// Kind is the type of a replicated log entry. The numbers are stored on disk.
 type Kind byte
 
-// The kinds of entries.
+// Entry kinds.
 const (
-	OfBatch Kind = 1 // a batch of a partition; it counts if its owner still is, and if it is the next
-	OfOwner Kind = 2 // another node decides for a partition from now on; Epoch is the one that it ends
-	OfRow   Kind = 3 // a row that all nodes hold alike; without a value it is removed
-	OfWord  Kind = 4 // something that is said to all nodes, and kept by none
-	OfSwap  Kind = 5 // as OfRow; it counts if the row still is what Before says, so that one of several who change it at once wins
+	KindBatch          Kind = 1 // a partition's batch; applied only with the current epoch and the next position
+	KindOwner          Kind = 2 // a change of partition leader; Epoch is the epoch that ends
+	KindRow            Kind = 3 // sets a cluster-wide row, or deletes it if Payload is nil
+	KindBroadcast      Kind = 4 // a message to all nodes that is not stored
+	KindCompareAndSwap Kind = 5 // like KindRow, but applied only if the row's value equals Before
 )
 
-// Proposal is an entry of the log, before and after it counts.
+// Proposal is an entry of the replicated log.
 type Proposal struct {
 	Kind      Kind
 	Partition int32
-	Epoch     int64  // rises with each owner of the partition
-	Position  int64  // of a batch
-	Node      uint64 // of an owner
-	Name      string // of a row or a word
-	Note      []byte // what a batch means to all nodes beside what it writes; the value of a row or a word
+	Epoch     int64  // incremented with each change of partition leader
+	Position  int64  // position of a batch
+	Node      uint64 // id of the new partition leader
+	Name      string // name of a row or broadcast
+	Payload   []byte // value of a row or broadcast, or the data from Batch.SetPayload
 
-	log   []byte // of a batch: as the partition's log has it
-	write []byte // of a batch: what it writes, in Pebble's form
+	log   []byte // a batch's entry for the partition log
+	write []byte // a batch's state changes, as a Pebble batch
 
-	Before []byte // of a swap: the value that the row had; empty: there was none
+	Before []byte // expected value for KindCompareAndSwap; empty if the row must not exist
 
-	Index uint64 // where it stands in the log; not part of what is written
+	Index uint64 // index in the replicated log; not encoded
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (p *Proposal) Fields(c *codec.Codec) {
 	c.Byte((*byte)(&p.Kind))
 	c.Int32(&p.Partition)
@@ -48,38 +49,38 @@ func (p *Proposal) Fields(c *codec.Codec) {
 	c.Int64(&p.Position)
 	c.Uint64(&p.Node)
 	c.String(&p.Name)
-	c.Bytes(&p.Note)
+	c.Bytes(&p.Payload)
 	c.Bytes(&p.log)
 	c.Bytes(&p.write)
 	c.Bytes(&p.Before)
 }
 
-// Owner is who decides for a partition.
+// Owner identifies the leader of a partition.
 type Owner struct {
-	Node  uint64 // 0: nobody yet
+	Node  uint64 // 0 if there is no leader yet
 	Epoch int64
 }
 
-// Fields visits the fields.
+// Fields implements codec.Fields.
 func (o *Owner) Fields(c *codec.Codec) {
 	c.Uint64(&o.Node)
 	c.Int64(&o.Epoch)
 }
 
-// Mark says how far the log has come into the store, and who carried it then.
-type Mark struct {
+// AppliedState identifies the last replicated log entry that was applied to the store.
+type AppliedState struct {
 	Index, Term uint64
-	Members     []byte // as the log itself writes them
+	Members     []byte // the encoded Raft membership at that entry
 }
 
-// Fields visits the fields.
-func (m *Mark) Fields(c *codec.Codec) {
+// Fields implements codec.Fields.
+func (m *AppliedState) Fields(c *codec.Codec) {
 	c.Uint64(&m.Index)
 	c.Uint64(&m.Term)
 	c.Bytes(&m.Members)
 }
 
-// Encode is the proposal as the log carries it.
+// Encode returns the bytes to pass to Log.Propose.
 func (p *Proposal) Encode() []byte {
 	return codec.Append(make([]byte, 0, 64+len(p.log)+len(p.write)), p)
 }

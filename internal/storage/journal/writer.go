@@ -13,97 +13,99 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// ErrDeposed is how a batch ends whose partition another node has taken over. It counts nowhere, and never will.
-var ErrDeposed = errors.New("another node has taken over the partition")
+// ErrFenced means that another node has become the partition leader. The batch will never be committed.
+var ErrFenced = errors.New("another node has taken over the partition")
 
-// ErrLeft is how a batch ends on a node that takes part in the log no longer. Whether it counts is not known here.
-var ErrLeft = errors.New("the node has left the cluster's work")
+// ErrLeft means that this node has stopped replicating. The batch may or may not be committed.
+var ErrLeft = errors.New("the node has stopped replicating")
 
-// overlayBytes is how long an overlay becomes before it is made anew from what is under way.
+// overlayBytes is the size above which the overlay is rebuilt from the pending batches.
 const overlayBytes = 1 << 20
 
-// Writer is the hand that decides for a partition. It is used by one goroutine.
+// Writer creates the batches of a partition leader. It is not safe for concurrent use.
 //
-// Where several nodes share a log, a batch is not in the store before a majority has it. The next one is decided on an overlay meanwhile: an
-// indexed batch of Pebble into which one after the other is written. It has every write since a point that the store has passed, and the last
-// write wins, so that overlay over store is the state with what is under way.
+// With replication, a batch reaches the store only after it is committed. So that the next batch can run before then,
+// all batches write to an overlay: one indexed Pebble batch that contains every uncommitted write. Reads see the
+// overlay on top of the store.
 type Writer struct {
 	j         *Journal
 	partition int32
 	epoch     int64
-	line      *line
+	replica   *replica
 
-	overlay *pebble.Batch
-	closed  int    // bytes of the overlay that belong to closed batches
-	count   uint32 // and their writes
-	stale   bool   // it has writes that were thrown away
+	overlay       *pebble.Batch
+	proposedBytes int    // bytes of the overlay that belong to proposed batches
+	count         uint32 // number of writes in those bytes
+	stale         bool   // the overlay contains writes of a discarded batch
 }
 
-// Writer opens the hand of a partition's owner. epoch is the one in which it is, 0 where nodes share no log.
+// Writer returns a Writer for the leader of a partition in the given epoch. The epoch is 0 without replication.
 func (j *Journal) Writer(partition int32, epoch int64) *Writer {
 	w := &Writer{j: j, partition: partition, epoch: epoch}
-	if j.shared != nil {
-		w.line = j.shared.line(partition)
+	if j.replication != nil {
+		w.replica = j.replication.replica(partition)
 	}
 	return w
 }
 
 // Begin opens a batch. Only one is open at a time.
 func (w *Writer) Begin() (*Batch, error) {
-	if w.line == nil {
+	if w.replica == nil {
 		return w.j.Begin(), nil
 	}
-	under, err := w.line.underWay(w.epoch)
+	uncommitted, err := w.replica.pendingBatches(w.epoch)
 	if err != nil {
 		return nil, err
 	}
 	size := 0
-	for _, o := range under {
+	for _, o := range uncommitted {
 		size += len(o.proposal.write)
 	}
-	if w.overlay == nil || w.stale || len(under) == 0 && w.closed > 0 || w.closed > overlayBytes+2*size {
-		if err := w.renew(under); err != nil {
+	if w.overlay == nil || w.stale || len(uncommitted) == 0 && w.proposedBytes > 0 || w.proposedBytes > overlayBytes+2*size {
+		if err := w.rebuildOverlay(uncommitted); err != nil {
 			return nil, err
 		}
 	}
 	return &Batch{j: w.j, b: w.overlay, w: w}, nil
 }
 
-// Deposed tells whether another node decides for the partition by now.
-func (w *Writer) Deposed() bool {
-	if w.line == nil {
+// IsFenced reports whether this node is no longer the partition leader.
+func (w *Writer) IsFenced() bool {
+	if w.replica == nil {
 		return false
 	}
-	_, err := w.line.underWay(w.epoch)
+	_, err := w.replica.pendingBatches(w.epoch)
 	return err != nil
 }
 
-// renew begins another overlay with what is under way.
-func (w *Writer) renew(under []*pending) error {
+// rebuildOverlay replaces the overlay with one that contains only the pending batches.
+func (w *Writer) rebuildOverlay(uncommitted []*pending) error {
 	if w.overlay != nil {
-		_ = w.overlay.Close() // it was never meant for the store
+		_ = w.overlay.Close()
 	}
 	w.overlay = w.j.db.NewIndexedBatch()
-	for _, o := range under {
-		if err := w.j.add(w.overlay, o.proposal.write); err != nil {
+	for _, o := range uncommitted {
+		if err := w.j.appendWrites(w.overlay, o.proposal.write); err != nil {
 			return err
 		}
 	}
-	w.mark()
+	w.markProposed()
 	return nil
 }
 
-func (w *Writer) mark() { w.closed, w.count, w.stale = w.overlay.Len(), w.overlay.Count(), false }
-
-// apply closes a batch and hands it to the log.
-func (w *Writer) apply(b *Batch, position int64, log []byte, records []record.Record) error {
-	b.open = &pending{records: records, done: make(chan error, 1), proposal: Proposal{Kind: OfBatch, Partition: w.partition, Epoch: w.epoch,
-		Position: position, Note: b.note, log: log, write: w.written()}}
-	w.mark()
-	return w.line.enter(b.open, w.j.shared.log)
+func (w *Writer) markProposed() {
+	w.proposedBytes, w.count, w.stale = w.overlay.Len(), w.overlay.Count(), false
 }
 
-// Close frees what the hand holds. Batches under way go on.
+// apply proposes b to the replicated log.
+func (w *Writer) apply(b *Batch, position int64, log []byte, records []record.Record) error {
+	b.pending = &pending{records: records, done: make(chan error, 1), proposal: Proposal{Kind: KindBatch, Partition: w.partition, Epoch: w.epoch,
+		Position: position, Payload: b.payload, log: log, write: w.newWrites()}}
+	w.markProposed()
+	return w.replica.propose(b.pending, w.j.replication.log)
+}
+
+// Close releases the overlay. Pending batches are not affected.
 func (w *Writer) Close() {
 	if w.overlay != nil {
 		_ = w.overlay.Close()
@@ -111,16 +113,16 @@ func (w *Writer) Close() {
 	}
 }
 
-// written is what was written into the overlay since the last batch, in Pebble's form.
-func (w *Writer) written() []byte {
+// newWrites returns the overlay's writes since the last proposal, as an encoded Pebble batch.
+func (w *Writer) newWrites() []byte {
 	whole := w.overlay.Repr()
-	bytes := make([]byte, batchrepr.HeaderLen, batchrepr.HeaderLen+len(whole)-w.closed)
+	bytes := make([]byte, batchrepr.HeaderLen, batchrepr.HeaderLen+len(whole)-w.proposedBytes)
 	batchrepr.SetCount(bytes, w.overlay.Count()-w.count)
-	return append(bytes, whole[w.closed:]...)
+	return append(bytes, whole[w.proposedBytes:]...)
 }
 
-// add puts the writes of a batch behind those of another.
-func (j *Journal) add(to *pebble.Batch, write []byte) error {
+// appendWrites appends an encoded Pebble batch to another batch.
+func (j *Journal) appendWrites(to *pebble.Batch, write []byte) error {
 	from := new(pebble.Batch)
 	err := from.SetRepr(write)
 	if err == nil {
@@ -132,81 +134,82 @@ func (j *Journal) add(to *pebble.Batch, write []byte) error {
 	return nil
 }
 
-// pending is a closed batch that a majority does not have yet, as far as this node knows.
+// pending is a batch that has been proposed and is not known to be committed.
 type pending struct {
 	proposal Proposal
 	records  []record.Record
 	sent     time.Time
-	times    int // it was sent
+	attempts int
 	done     chan error
 }
 
-// send proposes a batch; the line is locked. Where it surely was not taken it is sent again later, as one that was lost is.
+// send proposes the batch. The caller must hold the replica's lock. Errors are ignored because RetryPending sends the
+// batch again.
 func (o *pending) send(log Log) {
-	o.sent, o.times = time.Now(), o.times+1
+	o.sent, o.attempts = time.Now(), o.attempts+1
 	_ = log.Propose(o.proposal.Encode())
 }
 
-// line is what is known of a partition by the log: who decides for it, how far it has come, and what is under way.
-type line struct {
+// replica is the replication state of one partition on this node.
+type replica struct {
 	mu       sync.Mutex
 	owner    Owner
 	position int64
 	time     int64      // of the last batch, in Unix milliseconds
-	open     []*pending // in order
-	left     bool       // this node takes part no longer
+	pending  []*pending // in position order
+	left     bool       // Leave was called
 }
 
-// closedTo says why the owner of an epoch decides no longer; mu is held.
-func (l *line) closedTo(epoch int64) error {
+// checkEpoch returns ErrLeft or ErrFenced if the leader of epoch may no longer write. The caller must hold l.mu.
+func (l *replica) checkEpoch(epoch int64) error {
 	switch {
 	case l.left:
 		return ErrLeft
 	case l.owner.Epoch != epoch:
-		return ErrDeposed
+		return ErrFenced
 	}
 	return nil
 }
 
-func (l *line) underWay(epoch int64) ([]*pending, error) {
+func (l *replica) pendingBatches(epoch int64) ([]*pending, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if err := l.closedTo(epoch); err != nil {
+	if err := l.checkEpoch(epoch); err != nil {
 		return nil, err
 	}
-	return slices.Clone(l.open), nil
+	return slices.Clone(l.pending), nil
 }
 
-// enter takes a batch among those under way, and proposes it.
-func (l *line) enter(o *pending, log Log) error {
+// propose adds a batch to the pending list and sends it.
+func (l *replica) propose(o *pending, log Log) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if err := l.closedTo(o.proposal.Epoch); err != nil {
+	if err := l.checkEpoch(o.proposal.Epoch); err != nil {
 		return err
 	}
-	l.open = append(l.open, o)
+	l.pending = append(l.pending, o)
 	o.send(log)
 	return nil
 }
 
-// depose ends what is under way of an owner who was deposed: it can never count. What counted before that has landed.
-func (l *line) depose() {
+// fence fails all pending batches after a leader change. Batches committed before the change have already been removed.
+func (l *replica) fence() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for _, o := range l.open {
-		o.done <- ErrDeposed
+	for _, o := range l.pending {
+		o.done <- ErrFenced
 	}
-	l.open = nil
+	l.pending = nil
 }
 
-// land takes the batch at a position out, if it is one of this node's.
-func (l *line) land(position int64) *pending {
+// popPending removes and returns the pending batch at position, or nil if another node proposed it.
+func (l *replica) popPending(position int64) *pending {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if len(l.open) == 0 || l.open[0].proposal.Position != position {
+	if len(l.pending) == 0 || l.pending[0].proposal.Position != position {
 		return nil
 	}
-	o := l.open[0]
-	l.open = slices.Delete(l.open, 0, 1)
+	o := l.pending[0]
+	l.pending = slices.Delete(l.pending, 0, 1)
 	return o
 }

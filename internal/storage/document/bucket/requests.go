@@ -96,7 +96,7 @@ func (s *Store) ask(ctx context.Context, method, id string, header http.Header, 
 			pause *= 2
 		case <-ctx.Done():
 			cancel()
-			return nil, fmt.Errorf("%w: %w", document.ErrAway, ctx.Err())
+			return nil, fmt.Errorf("%w: %w", document.ErrUnavailable, ctx.Err())
 		}
 	}
 	if err != nil {
@@ -137,7 +137,7 @@ func (s *Store) askOnce(ctx context.Context, method, id string, header http.Head
 		err = about.Err // without the address, which is signed
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%w: the bucket '%s' does not answer: %w", document.ErrAway, s.o.Bucket, err)
+		return nil, fmt.Errorf("%w: the bucket '%s' does not answer: %w", document.ErrUnavailable, s.o.Bucket, err)
 	}
 	return answer, nil
 }
@@ -155,7 +155,7 @@ func (s *Store) refused(answer *http.Response) error {
 	case answer.StatusCode == http.StatusPreconditionFailed: // it is another document by now, which nobody has asked for
 		return document.ErrNotFound
 	case answer.StatusCode == http.StatusTooManyRequests || answer.StatusCode >= 500:
-		kind = document.ErrAway
+		kind = document.ErrUnavailable
 	}
 	text := strings.Join(strings.Fields(why.Code+" "+why.Message), " ")
 	if region := answer.Header.Get("X-Amz-Bucket-Region"); region != "" && region != s.o.Region {

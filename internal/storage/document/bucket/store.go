@@ -69,7 +69,7 @@ func (s *Store) Keep(ctx context.Context, draft *document.Draft, about document.
 		case err == nil && there.Upload == about.Upload: // it came, and only the answer was lost
 			return &about, nil
 		case err == nil && !s.expired(there):
-			return nil, document.ErrTaken
+			return nil, document.ErrExists
 		case err != nil && !errors.Is(err, document.ErrNotFound):
 			return nil, err
 		}
@@ -86,7 +86,7 @@ func (s *Store) Keep(ctx context.Context, draft *document.Draft, about document.
 		}
 		return nil, s.refused(answer)
 	}
-	return nil, document.ErrTaken
+	return nil, document.ErrExists
 }
 
 // put writes the object, if nothing but what was there before is still there. Storages that know no such condition write it all the same.
@@ -104,7 +104,7 @@ func (s *Store) put(ctx context.Context, about *document.Document, draft *docume
 // describe makes the headers of a document's object.
 func (s *Store) describe(about *document.Document) (http.Header, error) {
 	if _, fits := s.object(about.ID); !fits {
-		return nil, fmt.Errorf("%w: its id must have no empty part and none of dots between slashes, and with the prefix of the store at most %d bytes", document.ErrUnfit, longestKey)
+		return nil, fmt.Errorf("%w: its id must have no empty part and none of dots between slashes, and with the prefix of the store at most %d bytes", document.ErrUnsupported, longestKey)
 	}
 	if s.expired(about) {
 		return nil, document.ErrExpired
@@ -115,7 +115,7 @@ func (s *Store) describe(about *document.Document) (http.Header, error) {
 	}
 	known := base64.RawURLEncoding.EncodeToString(text)
 	if len(known) > mostKnown {
-		return nil, fmt.Errorf("%w: file name, custom properties and the rest of its metadata may have about %d bytes together, found %d", document.ErrUnfit, mostKnown*3/4, len(text))
+		return nil, fmt.Errorf("%w: file name, custom properties and the rest of its metadata may have about %d bytes together, found %d", document.ErrUnsupported, mostKnown*3/4, len(text))
 	}
 	header := http.Header{}
 	header.Set(s.cloud.known+"document", known)
@@ -237,7 +237,7 @@ func (s *Store) remove(ctx context.Context, id string, header http.Header) error
 // Link makes an address at which anybody can get a document for a while, but not longer than there is the document.
 func (s *Store) Link(ctx context.Context, d *document.Document, life time.Duration) (address string, until time.Time, err error) {
 	if life > s.cloud.longest {
-		return "", time.Time{}, fmt.Errorf("%w: a link of this store lasts at most %d milliseconds", document.ErrUnfit, s.cloud.longest.Milliseconds())
+		return "", time.Time{}, fmt.Errorf("%w: a link of this store lasts at most %d milliseconds", document.ErrUnsupported, s.cloud.longest.Milliseconds())
 	}
 	if d.ExpiresAt != 0 {
 		life = min(life, time.Duration(d.ExpiresAt-s.now())*time.Millisecond)

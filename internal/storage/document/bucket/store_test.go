@@ -60,7 +60,7 @@ func newFar(t *testing.T, kind string, change func(*Options)) *far {
 
 func (f *far) keep(t *testing.T, content string, about document.Document) error {
 	t.Helper()
-	draft, err := f.drafts.Take(strings.NewReader(content))
+	draft, err := f.drafts.NewDraft(strings.NewReader(content))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -99,7 +99,7 @@ func TestTheLifeOfADocument(t *testing.T) {
 			about := document.Document{ID: id, FileName: "Jahr  2026 – ü.pdf", ContentType: "application/pdf", ProcessDefinitionID: "order", ProcessInstanceKey: 1 << 51,
 				CustomProperties: json.RawMessage(`{"pages":12345678901234567890}`)}
 			if strings.HasPrefix(id, "/") {
-				if err := f.keep(t, "x", about); !errors.Is(err, document.ErrUnfit) {
+				if err := f.keep(t, "x", about); !errors.Is(err, document.ErrUnsupported) {
 					t.Errorf("%q: %v", id, err)
 				}
 				continue
@@ -107,7 +107,7 @@ func TestTheLifeOfADocument(t *testing.T) {
 			if err := f.keep(t, "content of "+id, about); err != nil {
 				t.Fatalf("%q: %v", id, err)
 			}
-			if err := f.keep(t, "another", about); !errors.Is(err, document.ErrTaken) {
+			if err := f.keep(t, "another", about); !errors.Is(err, document.ErrExists) {
 				t.Errorf("%q again: %v", id, err)
 			}
 			d, content, err := f.get(t, id)
@@ -171,7 +171,7 @@ func (f *far) follow(t *testing.T, d *document.Document, want string) {
 	if status, _, _ := get(http.MethodGet, strings.Replace(address, "orders/", "others/", 1)); status != http.StatusForbidden {
 		t.Errorf("another object by the link: %d", status)
 	}
-	if _, _, err := f.Link(t.Context(), d, 400*24*time.Hour); !errors.Is(err, document.ErrUnfit) {
+	if _, _, err := f.Link(t.Context(), d, 400*24*time.Hour); !errors.Is(err, document.ErrUnsupported) {
 		t.Errorf("a link for more than a year: %v", err)
 	}
 }
@@ -207,7 +207,7 @@ func TestOneOfManyWins(t *testing.T) {
 		var won atomic.Int32
 		var all sync.WaitGroup
 		for range 8 {
-			draft, err := f.drafts.Take(strings.NewReader("content"))
+			draft, err := f.drafts.NewDraft(strings.NewReader("content"))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -215,7 +215,7 @@ func TestOneOfManyWins(t *testing.T) {
 				switch _, err := f.Keep(t.Context(), draft, document.Document{ID: "a"}); {
 				case err == nil:
 					won.Add(1)
-				case !errors.Is(err, document.ErrTaken):
+				case !errors.Is(err, document.ErrExists):
 					t.Error(err)
 				}
 			})
@@ -267,7 +267,7 @@ func TestWhatIsWrongIsSaid(t *testing.T) {
 			f := newFar(t, kind, change)
 			_, _, reading := f.get(t, "a")
 			for what, err := range map[string]error{"at the start": f.Try(t.Context()), "writing": f.keep(t, "a", document.Document{ID: "a"}), "reading": reading} {
-				if err == nil || !strings.Contains(err.Error(), want) && what != "writing" || !errors.Is(err, document.ErrStorage) && !errors.Is(err, document.ErrAway) {
+				if err == nil || !strings.Contains(err.Error(), want) && what != "writing" || !errors.Is(err, document.ErrStorage) && !errors.Is(err, document.ErrUnavailable) {
 					t.Errorf("%s, %s: %v", want, what, err)
 				}
 				if err != nil && (strings.Contains(err.Error(), "ignature=") || strings.Contains(err.Error(), "sig=")) {
@@ -302,7 +302,7 @@ func TestAStorageThatFailsForAMoment(t *testing.T) {
 			storage.Refuse(w, http.StatusInternalServerError, "InternalError", "broken")
 			return true
 		}
-		if _, _, err := f.get(t, "a"); !errors.Is(err, document.ErrAway) {
+		if _, _, err := f.get(t, "a"); !errors.Is(err, document.ErrUnavailable) {
 			t.Error(err)
 		}
 	})
@@ -349,7 +349,7 @@ func TestWhoGoesAwayWaitsNoLonger(t *testing.T) {
 		<-r.Context().Done()
 		return true
 	}
-	if _, err := f.Open(ctx, "a"); !errors.Is(err, document.ErrAway) || !errors.Is(err, context.Canceled) {
+	if _, err := f.Open(ctx, "a"); !errors.Is(err, document.ErrUnavailable) || !errors.Is(err, context.Canceled) {
 		t.Error(err)
 	}
 }
@@ -361,7 +361,7 @@ func TestTooMuchToKnow(t *testing.T) {
 		t.Error("the storage was asked")
 		return false
 	}
-	if err := f.keep(t, "a", document.Document{ID: "a", FileName: strings.Repeat("a", 2000)}); !errors.Is(err, document.ErrUnfit) {
+	if err := f.keep(t, "a", document.Document{ID: "a", FileName: strings.Repeat("a", 2000)}); !errors.Is(err, document.ErrUnsupported) {
 		t.Error(err)
 	}
 }

@@ -9,13 +9,13 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Expire removes the documents that have expired. The first call looks at every document that was there at the opening, which takes a while where there
-// are many; when ctx ends, the next call begins that anew.
+// Expire deletes expired documents. The first call reads all metadata files; if it is canceled, the next call starts
+// over.
 func (s *Store) Expire(ctx context.Context) (removed int, err error) {
-	if err := s.learn(ctx); err != nil {
+	if err := s.loadExpiries(ctx); err != nil {
 		return 0, err
 	}
-	now := s.o.Now()
+	now := s.opts.Now()
 	s.mu.RLock()
 	var due []string
 	for name, at := range s.expires {
@@ -39,34 +39,35 @@ func (s *Store) Expire(ctx context.Context) (removed int, err error) {
 	return removed, nil
 }
 
-// expireOne takes the lock for one document only, so that others are served in between.
+// expireOne deletes one expired document. Locking per document keeps the store responsive.
 func (s *Store) expireOne(name string) (bool, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !s.expired(s.expires[name]) { // deleted meanwhile, or another by now
+	if !s.expired(s.expires[name]) { // deleted or replaced concurrently
 		return false, nil
 	}
 	return true, s.remove(name)
 }
 
-// learn finds out when the documents expire that were there at the opening.
-func (s *Store) learn(ctx context.Context) error {
-	if s.known {
+// loadExpiries reads the expiry times of existing documents, once.
+func (s *Store) loadExpiries(ctx context.Context) error {
+	if s.expiriesLoaded {
 		return nil
 	}
 	err := s.each(ctx, func(name string) error {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if d, err := s.about(name); err == nil && d.ExpiresAt != 0 { // one that cannot be read keeps no others; who asks for it is told
+		// a read error is reported when the document is requested
+		if d, err := s.readMetadata(name); err == nil && d.ExpiresAt != 0 {
 			s.expires[name] = d.ExpiresAt
 		}
 		return nil
 	})
-	s.known = err == nil
+	s.expiriesLoaded = err == nil
 	return err
 }
 
-// Names lists all documents that are in place, by the names of their files.
+// Names returns the base file names of all committed documents.
 func (s *Store) Names(ctx context.Context) (names []string, err error) {
 	err = s.each(ctx, func(name string) error {
 		names = append(names, name)
@@ -75,22 +76,22 @@ func (s *Store) Names(ctx context.Context) (names []string, err error) {
 	return names, err
 }
 
-// About tells what is known of the document whose files have this name, expired or not.
-func (s *Store) About(name string) (*Document, error) {
+// Metadata returns the metadata for a base file name, even if the document has expired.
+func (s *Store) Metadata(name string) (*Document, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	return s.about(name)
+	return s.readMetadata(name)
 }
 
 // each calls f with the name of each document, which may be deleted by then.
 func (s *Store) each(ctx context.Context, f func(name string) error) error {
-	names, err := s.o.FS.List(s.o.Dir)
+	names, err := s.opts.FS.List(s.opts.Dir)
 	if err != nil {
-		return storage(err)
+		return storageError(err)
 	}
 	for _, file := range names {
-		name, about := strings.CutSuffix(file, aboutFile)
-		if !about {
+		name, meta := strings.CutSuffix(file, metadataSuffix)
+		if !meta {
 			continue
 		}
 		if ctx.Err() != nil {
@@ -103,25 +104,25 @@ func (s *Store) each(ctx context.Context, f func(name string) error) error {
 	return nil
 }
 
-// Copy puts all documents into a folder on the same file system, for a backup. Where it can, that folder gets links, which take no space.
-// What is there from an earlier call stays: called before and after a moment, it has what was there at it.
+// Copy hard-links or copies all documents into dir for a backup. Existing files are kept, so calling it before and
+// after a snapshot includes the documents deleted or added in between.
 func (s *Store) Copy(ctx context.Context, dir string) error {
-	if err := s.o.FS.MkdirAll(dir, 0o700); err != nil {
-		return storage(err)
+	if err := s.opts.FS.MkdirAll(dir, 0o700); err != nil {
+		return storageError(err)
 	}
 	return s.each(ctx, func(name string) error {
 		s.mu.RLock()
 		defer s.mu.RUnlock()
-		for _, file := range []string{name + aboutFile, name} {
-			err := vfs.LinkOrCopy(s.o.FS, s.path(file), s.o.FS.PathJoin(dir, file))
+		for _, file := range []string{name + metadataSuffix, name} {
+			err := vfs.LinkOrCopy(s.opts.FS, s.path(file), s.opts.FS.PathJoin(dir, file))
 			if errors.Is(err, fs.ErrExist) {
 				continue
 			}
 			if errors.Is(err, fs.ErrNotExist) {
-				return nil // deleted meanwhile
+				return nil // deleted concurrently
 			}
 			if err != nil {
-				return storage(err)
+				return storageError(err)
 			}
 		}
 		return nil
