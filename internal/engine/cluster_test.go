@@ -365,7 +365,7 @@ func (tc *testCluster) leftovers(p *testPartition) (left []string) {
 			}
 		case "message-by-name", "message-by-id":
 			return // checked with their messages
-		case "message-reached":
+		case "message-correlated":
 			if tx.Messages.Get(e.Number(0)) != nil {
 				return
 			}

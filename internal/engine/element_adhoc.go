@@ -11,7 +11,7 @@ import (
 
 func init() {
 	register(bpmn.AdHocSubProcess, elementKind{behavior: adHoc{}, isScope: true, isDone: isAdHocDone, onChildCompleted: onAdHocChildCompleted})
-	register(bpmn.AdHocInnerInstance, elementKind{behavior: adHocInner{}, isScope: true, SubscribesAfterStart: true})
+	register(bpmn.AdHocInnerInstance, elementKind{behavior: adHocInner{}, isScope: true, subscribesAfterStart: true})
 }
 
 // adHoc is the behavior of ad-hoc sub-processes. An expression, a command or a job worker such as an AI agent activates

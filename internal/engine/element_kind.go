@@ -6,7 +6,7 @@ import "github.com/tutti-io/tutti/bpmn"
 type elementKind struct {
 	behavior
 	isScope              bool                     // the element contains tokens
-	SubscribesAfterStart bool                     // its start event opens its subscriptions
+	subscribesAfterStart bool                     // its start event opens its subscriptions
 	completesInline      bool                     // it completes in the step that activates it
 	ignoresMappings      bool                     // input and output mappings are not applied
 	ignoresInputs        func(*bpmn.Element) bool // optional; input mappings are not applied
@@ -45,16 +45,19 @@ var elementKinds [256]*elementKind
 
 func register(t bpmn.ElementType, k elementKind) { elementKinds[t] = &k }
 
-func KindOf(el *bpmn.Element) *elementKind { return elementKinds[el.Type] }
+func kindOf(el *bpmn.Element) *elementKind { return elementKinds[el.Type] }
+
+// SubscribesAfterStart reports whether the subscriptions of el are opened by its start event.
+func SubscribesAfterStart(el *bpmn.Element) bool { return kindOf(el).subscribesAfterStart }
 
 // IsScope reports whether instances of el contain tokens.
-func IsScope(el *bpmn.Element) bool { return KindOf(el).isScope }
+func IsScope(el *bpmn.Element) bool { return kindOf(el).isScope }
 
 func always(*bpmn.Element) bool { return true }
 
 // SupportsElement reports whether the engine can execute el, and if not, why.
 func SupportsElement(el *bpmn.Element) (bool, string) {
-	k := KindOf(el)
+	k := kindOf(el)
 	if k == nil {
 		return false, "elements of type " + el.Type.String() + " are not supported by this version"
 	}

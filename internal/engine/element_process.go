@@ -6,7 +6,7 @@ import (
 )
 
 func init() {
-	register(bpmn.ProcessType, elementKind{behavior: processRoot{}, isScope: true, SubscribesAfterStart: true})
+	register(bpmn.ProcessType, elementKind{behavior: processRoot{}, isScope: true, subscribesAfterStart: true})
 }
 
 // processRoot is the behavior of the process element itself.

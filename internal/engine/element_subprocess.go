@@ -3,8 +3,8 @@ package engine
 import "github.com/tutti-io/tutti/bpmn"
 
 func init() {
-	register(bpmn.SubProcess, elementKind{behavior: subProcess{}, isScope: true, SubscribesAfterStart: true})
-	register(bpmn.EventSubProcess, elementKind{behavior: subProcess{}, isScope: true, SubscribesAfterStart: true})
+	register(bpmn.SubProcess, elementKind{behavior: subProcess{}, isScope: true, subscribesAfterStart: true})
+	register(bpmn.EventSubProcess, elementKind{behavior: subProcess{}, isScope: true, subscribesAfterStart: true})
 }
 
 // subProcess is the behavior of embedded and event sub-processes.

@@ -220,3 +220,21 @@ func (ex *Expressions) evaluateDate(e bpmn.Expression, vars ScopeVariables) (str
 	}
 	return date, nil
 }
+
+// evaluateCorrelationKey evaluates an expression that must return a string or a number, as a string.
+func (ex *Expressions) evaluateCorrelationKey(e bpmn.Expression, vars feel.Variables) (string, *Failure) {
+	if e.IsZero() {
+		return "", nil
+	}
+	r, f := ex.evaluate(e, vars)
+	if f != nil {
+		return "", f
+	}
+	if s, ok := r.AsString(); ok {
+		return s, nil
+	}
+	if r.Kind() == feel.KindNumber {
+		return string(r.AppendJSON(nil)), nil
+	}
+	return "", r.typeMismatch("a correlation key: a STRING or a NUMBER")
+}

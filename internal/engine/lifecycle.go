@@ -95,9 +95,9 @@ func (lc *Lifecycle) initVariables(n *Node) *Failure {
 
 // begin evaluates the events that n will wait for, starts its work and then opens the subscriptions.
 func (lc *Lifecycle) begin(n *Node) (waits bool, f *Failure) {
-	k := KindOf(n.Element)
+	k := kindOf(n.Element)
 	var catches []EventSpec
-	if !k.SubscribesAfterStart { // otherwise the start event subscribes, after setting its variables
+	if !k.subscribesAfterStart { // otherwise the start event subscribes, after setting its variables
 		if catches, f = lc.tx.Subscriptions.evaluateAll(n); f != nil {
 			return false, f
 		}
@@ -122,7 +122,7 @@ func (lc *Lifecycle) begin(n *Node) (waits bool, f *Failure) {
 // canComplete reports whether n can still complete. It may have been terminated or received tokens since the step was
 // scheduled.
 func (lc *Lifecycle) canComplete(n *Node) bool {
-	k := KindOf(n.Element)
+	k := kindOf(n.Element)
 	return n.Instance.Stage == state.Work && !(k.isScope && (n.Instance.Tokens > 0 || n.Instance.Remaining > 0)) && (k.isDone == nil || k.isDone(n)) &&
 		(n.Instance.Scope == 0 || !IsClosing(lc.tx.Instances.Parent(n))) // otherwise its scope is about to terminate it
 }
@@ -135,7 +135,7 @@ func (lc *Lifecycle) complete(n *Node) {
 
 // leave chooses the outgoing flows of a completing instance, notifies its scope and removes it.
 func (lc *Lifecycle) leave(n *Node) *Failure {
-	flows, f := KindOf(n.Element).leave(lc.tx, n)
+	flows, f := kindOf(n.Element).leave(lc.tx, n)
 	if f != nil {
 		return f
 	}
@@ -146,7 +146,7 @@ func (lc *Lifecycle) leave(n *Node) *Failure {
 			return f
 		}
 		// a compensation handler is not an iteration
-		if k := KindOf(scope.Element); k.onChildCompleted != nil && n.Instance.Compensates == 0 {
+		if k := kindOf(scope.Element); k.onChildCompleted != nil && n.Instance.Compensates == 0 {
 			if f := k.onChildCompleted(lc.tx, scope, n); f != nil {
 				return f
 			}
@@ -204,13 +204,13 @@ func (lc *Lifecycle) terminate(n *Node) {
 	lc.tx.Subscriptions.closeAll(n)
 	lc.tx.Incidents.Clear(n)
 	lc.tx.Jobs.Cancel(n)
-	if KindOf(n.Element).isScope {
+	if kindOf(n.Element).isScope {
 		lc.dropJoins(n)
 	}
 	if n.Instance.Tokens > 0 {
 		lc.terminateChildren(n, 0, 0)
 	}
-	if KindOf(n.Element).terminate(lc.tx, n) && n.Instance.Tokens == 0 {
+	if kindOf(n.Element).terminate(lc.tx, n) && n.Instance.Tokens == 0 {
 		lc.finishTermination(n)
 	}
 }

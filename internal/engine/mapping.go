@@ -62,14 +62,14 @@ func (s variablesBeforeInputs) Lookup(name string) (feel.Value, bool) {
 // hasInputMappings reports whether el has input mappings that apply. As in Camunda 8, they are ignored on elements that
 // do no work of their own.
 func hasInputMappings(el *bpmn.Element) bool {
-	k := KindOf(el)
+	k := kindOf(el)
 	return len(el.Inputs) > 0 && !k.ignoresMappings && (k.ignoresInputs == nil || !k.ignoresInputs(el))
 }
 
 // takesEventVariables reports whether the payload of the triggering event is stored in local variables of el before it
 // is propagated.
 func takesEventVariables(el *bpmn.Element) bool {
-	k := KindOf(el)
+	k := kindOf(el)
 	return k.storesPayload != nil && k.storesPayload(el)
 }
 
@@ -79,7 +79,7 @@ func (vs *Variables) applyOutputs(n *Node) *Failure {
 	result := n.Instance.Payload
 	n.Instance.Payload = nil
 	switch {
-	case len(n.Element.Outputs) > 0 && !KindOf(n.Element).ignoresMappings:
+	case len(n.Element.Outputs) > 0 && !kindOf(n.Element).ignoresMappings:
 		vs.SetLocals(n, result)
 		return vs.mapOutputs(n)
 	case takesEventVariables(n.Element):

@@ -96,11 +96,6 @@ func (ob *Outbox) decode(data []byte) (PartitionMessage, error) {
 	return msg, codec.Decode(data[1:], msg)
 }
 
-// Send sends a message to a partition on behalf of the owner of the current step.
-func (tx *Tx) Send(to int32, msg PartitionMessage) {
-	tx.Outbox.SendAs(tx.Scheduler.currentOwner, to, msg)
-}
-
 // SendAs sends a message on behalf of root; messages of one sender keep their order. Local messages use a queue
 // separate from the sender's, because they must be handled even if the sender is stopped.
 func (ob *Outbox) SendAs(root int64, to int32, msg PartitionMessage) {

@@ -74,12 +74,6 @@ func (sc *Scheduler) isSliceOver() bool {
 // maxBytesWritten is the volume of variables after which a transaction stops running steps, to bound its memory.
 const maxBytesWritten = 32 << 20
 
-// Schedule appends a step of the owner root to the pending steps.
-func (tx *Tx) Schedule(root int64, s Step) {
-	s.Root, s.Hops = root, tx.Scheduler.hops+1
-	tx.Scheduler.pending = append(tx.Scheduler.pending, s)
-}
-
 // scheduleEvent schedules a step that triggers an event of i. During a migration the event is first mapped to the
 // target definition, or dropped if it has no mapping.
 func (sc *Scheduler) scheduleEvent(i *state.Instance, s Step) {
@@ -91,3 +85,10 @@ func (sc *Scheduler) scheduleEvent(i *state.Instance, s Step) {
 		sc.tx.Schedule(i.Root, s)
 	}
 }
+
+// LimitTime bounds the next command or scheduling round. Once hasTime returns false, the remaining steps are queued.
+// The caller supplies the function because the engine does not read a clock.
+func (sc *Scheduler) LimitTime(hasTime func() bool) { sc.hasTime = hasTime }
+
+// InlineLimit returns the number of element instances that a migration may process within its command.
+func (sc *Scheduler) InlineLimit() int { return sc.tx.engine.tuning.InlineLimit }

@@ -184,6 +184,3 @@ func (sc *Scheduler) QueuedRange(root int64) state.Queue {
 	sc.flush()
 	return sc.queueOf(root).header
 }
-
-// InlineLimit returns the number of element instances that a migration may process within its command.
-func (sc *Scheduler) InlineLimit() int { return sc.tx.engine.tuning.InlineLimit }

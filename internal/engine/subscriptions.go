@@ -24,7 +24,7 @@ type EventSpec struct {
 // CatchEvents returns the events that an instance of el waits for: its own, the start events of its event
 // sub-processes, and its boundary events.
 func CatchEvents(el *bpmn.Element) []*bpmn.Element {
-	own := KindOf(el).ownEvents(el)
+	own := kindOf(el).ownEvents(el)
 	for _, sub := range el.EventSubProcesses {
 		own = append(own, sub.Start)
 	}
@@ -76,24 +76,6 @@ func (ss *Subscriptions) Evaluate(el *bpmn.Element, own, keyVars feel.Variables)
 		return c, false, nil
 	}
 	return c, true, f
-}
-
-// evaluateCorrelationKey evaluates an expression that must return a string or a number, as a string.
-func (ex *Expressions) evaluateCorrelationKey(e bpmn.Expression, vars feel.Variables) (string, *Failure) {
-	if e.IsZero() {
-		return "", nil
-	}
-	r, f := ex.evaluate(e, vars)
-	if f != nil {
-		return "", f
-	}
-	if s, ok := r.AsString(); ok {
-		return s, nil
-	}
-	if r.Kind() == feel.KindNumber {
-		return string(r.AppendJSON(nil)), nil
-	}
-	return "", r.typeMismatch("a correlation key: a STRING or a NUMBER")
 }
 
 // Open subscribes n to evaluated events.

@@ -66,10 +66,6 @@ func (tx *Tx) Now() int64 { return tx.now }
 // PinnedTime returns the time at which the clock is pinned, and whether it is pinned.
 func (tx *Tx) PinnedTime() (at int64, pinned bool) { return tx.meta.ClockPin, tx.meta.ClockPinned }
 
-// LimitTime bounds the next command or scheduling round. Once hasTime returns false, the remaining steps are queued.
-// The caller supplies the function because the engine does not read a clock.
-func (sc *Scheduler) LimitTime(hasTime func() bool) { sc.hasTime = hasTime }
-
 // End writes cached changes to the state and returns the side effects. A transaction without changes does not advance
 // the position.
 func (tx *Tx) End() *Outcome {
@@ -146,3 +142,14 @@ func (tx *Tx) Process(cmd Command, call Call) {
 
 // isFirstPartition reports whether this is partition 1, which emits the records of data that all partitions share.
 func (tx *Tx) isFirstPartition() bool { return tx.Options().Partition == 1 }
+
+// Schedule appends a step of the owner root to the pending steps.
+func (tx *Tx) Schedule(root int64, s Step) {
+	s.Root, s.Hops = root, tx.Scheduler.hops+1
+	tx.Scheduler.pending = append(tx.Scheduler.pending, s)
+}
+
+// Send sends a message to a partition on behalf of the owner of the current step.
+func (tx *Tx) Send(to int32, msg PartitionMessage) {
+	tx.Outbox.SendAs(tx.Scheduler.currentOwner, to, msg)
+}

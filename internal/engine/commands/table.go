@@ -84,8 +84,7 @@ var table = indexByType(
 	}),
 	command(func(c *engine.CancelInstance) Traits {
 		return Traits{Operation: "cancelProcessInstance", Route: byKey(c.Key)}
-	},
-		func(tx *engine.Tx, c *engine.CancelInstance) []identity.Subject { return instanceSubject(tx, c.Key) }),
+	}, func(tx *engine.Tx, c *engine.CancelInstance) []identity.Subject { return instanceSubject(tx, c.Key) }),
 	command(func(c *engine.SetVariables) Traits {
 		return Traits{Operation: "createElementInstanceVariables", Route: byKey(c.Scope), Size: len(c.Variables)}
 	}, func(tx *engine.Tx, c *engine.SetVariables) []identity.Subject { return instanceSubject(tx, c.Scope) }),
@@ -96,8 +95,7 @@ var table = indexByType(
 	}),
 	command(func(c *engine.ResolveIncident) Traits {
 		return Traits{Operation: "resolveIncident", Route: byKey(c.Key)}
-	},
-		func(tx *engine.Tx, c *engine.ResolveIncident) []identity.Subject { return incidentSubject(tx, c.Key) }),
+	}, func(tx *engine.Tx, c *engine.ResolveIncident) []identity.Subject { return incidentSubject(tx, c.Key) }),
 	command(func(c *batchop.ResolveInstanceIncidents) Traits {
 		return Traits{Operation: "resolveProcessInstanceIncidents", Route: byKey(c.ProcessInstance)}
 	}, func(tx *engine.Tx, c *batchop.ResolveInstanceIncidents) []identity.Subject {
@@ -110,10 +108,9 @@ var table = indexByType(
 	}),
 	command(func(c *migration.MigrateInstance) Traits {
 		return Traits{Operation: "migrateProcessInstance", Route: byKey(c.Key)}
-	},
-		func(tx *engine.Tx, c *migration.MigrateInstance) []identity.Subject {
-			return instanceSubject(tx, c.Key)
-		}),
+	}, func(tx *engine.Tx, c *migration.MigrateInstance) []identity.Subject {
+		return instanceSubject(tx, c.Key)
+	}),
 	command(func(c *engine.DeleteInstanceHistory) Traits {
 		return Traits{Operation: "deleteProcessInstance", Route: byKey(firstKey(c.Keys)), Size: 8 * len(c.Keys)}
 	}, func(_ *engine.Tx, c *engine.DeleteInstanceHistory) []identity.Subject { return subjectID(c.ProcessID) }),
@@ -132,16 +129,13 @@ var table = indexByType(
 	command(func(*batchop.Abandon) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*batchop.Suspend) Traits {
 		return Traits{Operation: "suspendBatchOperation", Route: Route{To: FirstPartition}}
-	},
-		func(*engine.Tx, *batchop.Suspend) []identity.Subject { return wildcardSubject }),
+	}, func(*engine.Tx, *batchop.Suspend) []identity.Subject { return wildcardSubject }),
 	command(func(*batchop.Resume) Traits {
 		return Traits{Operation: "resumeBatchOperation", Route: Route{To: FirstPartition}}
-	},
-		func(*engine.Tx, *batchop.Resume) []identity.Subject { return wildcardSubject }),
+	}, func(*engine.Tx, *batchop.Resume) []identity.Subject { return wildcardSubject }),
 	command(func(*batchop.Cancel) Traits {
 		return Traits{Operation: "cancelBatchOperation", Route: Route{To: FirstPartition}}
-	},
-		func(*engine.Tx, *batchop.Cancel) []identity.Subject { return wildcardSubject }),
+	}, func(*engine.Tx, *batchop.Cancel) []identity.Subject { return wildcardSubject }),
 
 	command(func(*engine.ActivateJobs) Traits { return Traits{Operation: "activateJobs", Route: Route{To: Gather}} }, nil),
 	command(func(c *engine.CompleteJob) Traits {
@@ -185,10 +179,9 @@ var table = indexByType(
 	}, func(*engine.Tx, *deployment.Deploy) []identity.Subject { return wildcardSubject }),
 	command(func(*deployment.DeleteResource) Traits {
 		return Traits{Operation: "deleteResource", Route: Route{To: FirstPartition}}
-	},
-		func(tx *engine.Tx, c *deployment.DeleteResource) []identity.Subject {
-			return resourceSubject(tx, c.Key)
-		}),
+	}, func(tx *engine.Tx, c *deployment.DeleteResource) []identity.Subject {
+		return resourceSubject(tx, c.Key)
+	}),
 	command(func(c *engine.EvaluateDecision) Traits {
 		return Traits{Operation: "evaluateDecision", Route: Route{To: AnyPartition}, StartsWork: true, Size: len(c.Variables)}
 	}, func(tx *engine.Tx, c *engine.EvaluateDecision) []identity.Subject {
@@ -208,10 +201,9 @@ var table = indexByType(
 
 	command(func(c *globaltables.ChangeUser) Traits {
 		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}}
-	},
-		func(_ *engine.Tx, c *globaltables.ChangeUser) []identity.Subject {
-			return subjectOfChange(c.Change, c.User.Username)
-		}),
+	}, func(_ *engine.Tx, c *globaltables.ChangeUser) []identity.Subject {
+		return subjectOfChange(c.Change, c.User.Username)
+	}),
 	command(func(c *globaltables.CreateAdmin) Traits {
 		return Traits{Operation: "createAdminUser", Route: Route{To: FirstPartition}}
 	}, nil),
@@ -224,26 +216,22 @@ var table = indexByType(
 	command(func(*globaltables.SeedIdentity) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(c *globaltables.ChangeBody) Traits {
 		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}}
-	},
-		func(_ *engine.Tx, c *globaltables.ChangeBody) []identity.Subject {
-			return subjectOfChange(c.Change, c.Body.ID)
-		}),
+	}, func(_ *engine.Tx, c *globaltables.ChangeBody) []identity.Subject {
+		return subjectOfChange(c.Change, c.Body.ID)
+	}),
 	command(func(c *globaltables.ChangeMembership) Traits {
 		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}}
-	},
-		func(_ *engine.Tx, c *globaltables.ChangeMembership) []identity.Subject {
-			return subjectID(c.Membership.Container.ID)
-		}),
+	}, func(_ *engine.Tx, c *globaltables.ChangeMembership) []identity.Subject {
+		return subjectID(c.Membership.Container.ID)
+	}),
 	command(func(c *globaltables.ChangeMappingRule) Traits {
 		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}}
-	},
-		func(_ *engine.Tx, c *globaltables.ChangeMappingRule) []identity.Subject {
-			return subjectOfChange(c.Change, c.Rule.RuleID)
-		}),
+	}, func(_ *engine.Tx, c *globaltables.ChangeMappingRule) []identity.Subject {
+		return subjectOfChange(c.Change, c.Rule.RuleID)
+	}),
 	command(func(c *globaltables.ChangeAuthorization) Traits {
 		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}}
-	},
-		func(*engine.Tx, *globaltables.ChangeAuthorization) []identity.Subject { return wildcardSubject }),
+	}, func(*engine.Tx, *globaltables.ChangeAuthorization) []identity.Subject { return wildcardSubject }),
 
 	command(func(c *globaltables.ChangeGlobalListener) Traits {
 		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}, Size: len(c.Listener.ID) + len(c.Listener.Type)}
@@ -257,8 +245,7 @@ var table = indexByType(
 		func(*engine.Tx, *engine.PinClock) []identity.Subject { return wildcardSubject }),
 	command(func(*engine.ResetClock) Traits {
 		return Traits{Operation: "resetClock", Route: Route{To: AllPartitions}}
-	},
-		func(*engine.Tx, *engine.ResetClock) []identity.Subject { return wildcardSubject }),
+	}, func(*engine.Tx, *engine.ResetClock) []identity.Subject { return wildcardSubject }),
 
 	command(func(*engine.Purge) Traits { return Traits{Route: Route{To: AllPartitions}} }, nil),
 	command(func(*engine.ReturnJobs) Traits { return Traits{} }, nil),

@@ -310,7 +310,7 @@ func (m *plan) planNewEvents(move *instanceMove) {
 
 // awaitsStartEvent reports whether the start event of the scope n has yet to open the scope's subscriptions.
 func (m *plan) awaitsStartEvent(n *engine.Node) bool {
-	if !engine.KindOf(n.Element).SubscribesAfterStart {
+	if !engine.SubscribesAfterStart(n.Element) {
 		return false
 	}
 	if m.starting[n.Instance.Key] {

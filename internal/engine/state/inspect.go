@@ -28,20 +28,62 @@ func (e Entry) CutString() (text string, rest []byte) {
 	return string(before), rest
 }
 
-var tableNames = map[table]string{tableMeta: "meta", tableInstance: "instance", tableChild: "child", tableProcess: "process",
-	tableVariable: "variable", tableJob: "job", tableActivatable: "activatable", tableDue: "due", tableTimer: "timer",
-	tableTimerByElement: "timer-by-element", tableIncident: "incident", tableUserTask: "user-task", tableJoin: "join",
-	tableDefinition: "definition", tableDefinitionByVersion: "definition-by-version", tableDefinitionByTag: "definition-by-tag",
-	tableResource: "resource", tableResourceByVersion: "resource-by-version", tableResourceByTag: "resource-by-tag",
-	tableMessage: "message", tableMessageByName: "message-by-name", tableMessageByID: "message-by-id",
-	tableMessageCorrelated: "message-reached", tableMessageSub: "message-subscription",
-	tableMessageSubByName: "message-subscription-by-name", tableProcessSub: "process-subscription",
-	tableMessageStart: "message-start", tableMessageStartLock: "message-start-lock", tableSignalSub: "signal-subscription",
-	tableSignalSubByElement: "signal-subscription-by-element", tableOutbox: "outbox", tableInbox: "inbox",
-	tableDistribution: "distribution", tableQueue: "queue", tableTicket: "turn", tableStopped: "stopped", tableDeadLetter: "aside", tableLoopItem: "loop-item", tableLoopResult: "loop-result", tableTransition: "transition", tableCompensable: "done", tableCondition: "condition", tableBatchOperation: "batch", tableBatchItem: "batch-item", tableBatchSearch: "batch-search", tableBusinessID: "business-id",
-	tableInstanceByDefinition: "instance-by-definition", tableDecision: "decision",
-	tableDecisionByVersion: "decision-by-version", tableDecisionByTag: "decision-by-tag", tableVersionCounter: "version-counter",
-	tableClusterVariable: "cluster-variable", tableIdentity: "identity", tableGlobalListener: "global-listener"}
+var tableNames = map[table]string{
+	tableMeta:                 "meta",
+	tableInstance:             "instance",
+	tableChild:                "child",
+	tableProcess:              "process",
+	tableVariable:             "variable",
+	tableJob:                  "job",
+	tableActivatable:          "activatable",
+	tableDue:                  "due",
+	tableTimer:                "timer",
+	tableTimerByElement:       "timer-by-element",
+	tableIncident:             "incident",
+	tableUserTask:             "user-task",
+	tableJoin:                 "join",
+	tableDefinition:           "definition",
+	tableDefinitionByVersion:  "definition-by-version",
+	tableDefinitionByTag:      "definition-by-tag",
+	tableResource:             "resource",
+	tableResourceByVersion:    "resource-by-version",
+	tableResourceByTag:        "resource-by-tag",
+	tableMessage:              "message",
+	tableMessageByName:        "message-by-name",
+	tableMessageByID:          "message-by-id",
+	tableMessageCorrelated:    "message-correlated",
+	tableMessageSub:           "message-subscription",
+	tableMessageSubByName:     "message-subscription-by-name",
+	tableProcessSub:           "process-subscription",
+	tableMessageStart:         "message-start",
+	tableMessageStartLock:     "message-start-lock",
+	tableSignalSub:            "signal-subscription",
+	tableSignalSubByElement:   "signal-subscription-by-element",
+	tableOutbox:               "outbox",
+	tableInbox:                "inbox",
+	tableDistribution:         "distribution",
+	tableQueue:                "queue",
+	tableTicket:               "ticket",
+	tableStopped:              "stopped",
+	tableDeadLetter:           "dead-letter",
+	tableLoopItem:             "loop-item",
+	tableLoopResult:           "loop-result",
+	tableTransition:           "transition",
+	tableCompensable:          "compensable",
+	tableCondition:            "condition",
+	tableBatchOperation:       "batch",
+	tableBatchItem:            "batch-item",
+	tableBatchSearch:          "batch-search",
+	tableBusinessID:           "business-id",
+	tableInstanceByDefinition: "instance-by-definition",
+	tableDecision:             "decision",
+	tableDecisionByVersion:    "decision-by-version",
+	tableDecisionByTag:        "decision-by-tag",
+	tableVersionCounter:       "version-counter",
+	tableClusterVariable:      "cluster-variable",
+	tableIdentity:             "identity",
+	tableGlobalListener:       "global-listener",
+}
 
 // Inspect visits every entry of the partition, table by table. It is meant for tests, tools and rebuilding the read
 // model; commands must not use it.
@@ -121,6 +163,10 @@ func newEntity(t table, key []byte) codec.Fields {
 		}
 	case tableMessageStartLock:
 		return new(reference)
+	case tableJob:
+		return new(record.Job)
+	case tableIncident:
+		return new(record.Incident)
 	}
-	return newRecordEntity(t)
+	return nil
 }
