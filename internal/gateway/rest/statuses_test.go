@@ -42,7 +42,7 @@ func TestEveryOperationFailsAsListed(t *testing.T) {
 	m.site.walk(fill(t, `
 		POST /deployments {} -> 415 multipart/form-data
 		POST /process-instances/<plain-open>/deletion {} -> 409
-		POST /process-instances/<plain-open>/migration {"targetProcessDefinitionKey":"<plain>","mappingInstructions":[]} -> 409 'task' is active
+		POST /process-instances/<plain-open>/migration {"targetProcessDefinitionKey":"<plain>","mappingInstructions":[{"sourceElementId":"plain","targetElementId":"plain"}]} -> 409 'task' is active
 		POST /process-instances/<plain-open>/modification {"activateInstructions":[{"elementId":"task"}]} -> 204
 		POST /conditionals/evaluation {"processDefinitionKey":"2251799813999999","variables":{}} -> 404
 		POST /process-instances {"processDefinitionId":"plain","awaitCompletion":true,"requestTimeout":1} -> 504`, m.keys))
