@@ -28,7 +28,7 @@ func TestCandidateGroupNamesAreResolved(t *testing.T) {
 	tc := newTestCluster(2)
 	for id, name := range map[string]string{"front": "Front Desk", "back": "front", "east": "Sales", "west": "Sales"} {
 		group := identity.Container{Ref: identity.Ref{Type: identity.TypeGroup, ID: id}, Name: name}
-		tc.send(1, &globaltables.ChangeBody{Change: globaltables.Create, Body: group})
+		tc.send(1, &globaltables.ChangeContainer{Change: globaltables.Create, Container: group})
 	}
 	deployText(t, tc, `start s -> user u groups="Front Desk, Sales, unknown"`)
 	tc.send(2, &engine.CreateInstance{ProcessID: "p"})

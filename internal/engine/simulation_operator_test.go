@@ -207,7 +207,7 @@ type coverage map[string]int
 func (s *simulation) count(command string) { s.coverage[command[strings.IndexByte(command, '.')+1:]]++ }
 
 // notSimulated matches the identity, decision and clock commands, which other tests cover.
-var notSimulated = regexp.MustCompile(`^(CreateAdmin|Change(User|Body|Membership|MappingRule|Authorization)|.*Decision.*|PinClock|ResetClock)$`)
+var notSimulated = regexp.MustCompile(`^(CreateAdmin|Change(User|Container|Membership|MappingRule|Authorization)|.*Decision.*|PinClock|ResetClock)$`)
 
 // checkComplete reports API commands and element types that no simulation has covered.
 func (r coverage) checkComplete(t *testing.T) {

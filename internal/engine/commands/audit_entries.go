@@ -124,8 +124,8 @@ func identityEntry(cmd engine.Command, response any) []record.Audit {
 		e.EntityKey = c.User.Username
 	case *globaltables.CreateAdmin:
 		e.EntityKey = c.User.Username
-	case *globaltables.ChangeBody:
-		e.EntityKey = c.Body.ID
+	case *globaltables.ChangeContainer:
+		e.EntityKey = c.Container.ID
 	case *globaltables.ChangeMembership:
 		e.EntityKey, e.RelatedType, e.RelatedKey = c.Membership.Container.ID, string(c.Membership.Member.Type), c.Membership.Member.ID
 	case *globaltables.ChangeMappingRule:

@@ -214,10 +214,10 @@ var table = indexByType(
 	command(func(*globaltables.SaveView) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*audit.RecordDenial) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*globaltables.SeedIdentity) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
-	command(func(c *globaltables.ChangeBody) Traits {
+	command(func(c *globaltables.ChangeContainer) Traits {
 		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}}
-	}, func(_ *engine.Tx, c *globaltables.ChangeBody) []identity.Subject {
-		return subjectOfChange(c.Change, c.Body.ID)
+	}, func(_ *engine.Tx, c *globaltables.ChangeContainer) []identity.Subject {
+		return subjectOfChange(c.Change, c.Container.ID)
 	}),
 	command(func(c *globaltables.ChangeMembership) Traits {
 		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}}

@@ -85,11 +85,11 @@ func sampleCommands() (list []engine.Command) {
 	for _, change := range []globaltables.Change{globaltables.Create, globaltables.Update, globaltables.Delete} {
 		add(&globaltables.ChangeClusterVariable{Change: change}, &globaltables.ChangeClusterVariable{Change: change, Tenant: "here"}, &globaltables.ChangeUser{Change: change},
 			&globaltables.ChangeMappingRule{Change: change}, &globaltables.ChangeAuthorization{Change: change}, &globaltables.ChangeGlobalListener{Change: change})
-		for _, body := range []identity.Type{identity.TypeGroup, identity.TypeRole, identity.TypeTenant} {
-			add(&globaltables.ChangeBody{Change: change, Body: identity.Container{Ref: identity.Ref{Type: body}}})
+		for _, container := range []identity.Type{identity.TypeGroup, identity.TypeRole, identity.TypeTenant} {
+			add(&globaltables.ChangeContainer{Change: change, Container: identity.Container{Ref: identity.Ref{Type: container}}})
 			for _, member := range []identity.Type{identity.TypeUser, identity.TypeClient, identity.TypeMappingRule, identity.TypeGroup, identity.TypeRole} {
-				if change != globaltables.Update && body != member && (body != identity.TypeGroup || member != identity.TypeRole) {
-					add(&globaltables.ChangeMembership{Change: change, Membership: identity.Membership{Member: identity.Ref{Type: member}, Container: identity.Ref{Type: body}}, ExternalTypes: nil})
+				if change != globaltables.Update && container != member && (container != identity.TypeGroup || member != identity.TypeRole) {
+					add(&globaltables.ChangeMembership{Change: change, Membership: identity.Membership{Member: identity.Ref{Type: member}, Container: identity.Ref{Type: container}}, ExternalTypes: nil})
 				}
 			}
 		}

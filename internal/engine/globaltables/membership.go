@@ -5,10 +5,10 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// ChangeBody creates, updates or deletes a group, role or tenant. The response is the entry, or nil after a deletion.
-type ChangeBody struct {
-	Change Change
-	Body   identity.Container
+// ChangeContainer creates, updates or deletes a group, role or tenant. The response is the entry, or nil after a deletion.
+type ChangeContainer struct {
+	Change    Change
+	Container identity.Container
 }
 
 // operationNouns maps a type to its spelling in API operation ids.
@@ -16,39 +16,41 @@ var operationNouns = map[identity.Type]string{identity.TypeUser: "User", identit
 	identity.TypeTenant: "Tenant", identity.TypeMappingRule: "MappingRule"}
 
 // Operation returns the API operation id of the command.
-func (c *ChangeBody) Operation() string { return c.Change.verb() + operationNouns[c.Body.Type] }
+func (c *ChangeContainer) Operation() string {
+	return c.Change.verb() + operationNouns[c.Container.Type]
+}
 
 // Execute implements engine.Command.
-func (c *ChangeBody) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
-	old := tx.Globals.Directory().Container(c.Body.Ref)
+func (c *ChangeContainer) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
+	old := tx.Globals.Directory().Container(c.Container.Ref)
 	if c.Change != Create {
 		if old == nil {
-			return nil, rejectMissing(c.Body.Ref)
+			return nil, rejectMissing(c.Container.Ref)
 		}
-		if identity.Defaults().Container(c.Body.Ref) != nil {
-			return nil, engine.Reject(engine.Forbidden, "The %s '%s' is built in and cannot be changed or deleted. Only its members can be changed.", displayName(c.Body.Type), c.Body.ID)
+		if identity.Defaults().Container(c.Container.Ref) != nil {
+			return nil, engine.Reject(engine.Forbidden, "The %s '%s' is built in and cannot be changed or deleted. Only its members can be changed.", displayName(c.Container.Type), c.Container.ID)
 		}
 	}
 	if c.Change == Delete {
-		return changeDirectory(tx, call, nil, cascadeDelete(tx, old, c.Body.Ref)...)
+		return changeDirectory(tx, call, nil, cascadeDelete(tx, old, c.Container.Ref)...)
 	}
-	if r := checkBody(tx, &c.Body); r != nil {
+	if r := checkContainer(tx, &c.Container); r != nil {
 		return nil, r
 	}
 	if old != nil && c.Change == Create {
-		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' already exists. Update it, or choose another id.", displayName(c.Body.Type), c.Body.ID)
+		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' already exists. Update it, or choose another id.", displayName(c.Container.Type), c.Container.ID)
 	}
-	body := c.Body
-	return changeDirectory(tx, call, &body, identity.Change{Entry: &body})
+	container := c.Container
+	return changeDirectory(tx, call, &container, identity.Change{Entry: &container})
 }
 
-// checkBody validates a group, role or tenant.
-func checkBody(tx *engine.Tx, body *identity.Container) *engine.Rejection {
+// checkContainer validates a group, role or tenant.
+func checkContainer(tx *engine.Tx, container *identity.Container) *engine.Rejection {
 	var errs violations
-	if tx.Globals.Directory().Container(body.Ref) == nil { // existing ids stay valid when the pattern changes
-		errs.checkID(displayName(body.Type)+"Id", body.ID, tx.Options().IDPattern)
+	if tx.Globals.Directory().Container(container.Ref) == nil { // existing ids stay valid when the pattern changes
+		errs.checkID(displayName(container.Type)+"Id", container.ID, tx.Options().IDPattern)
 	}
-	errs.checkNotBlank("name", body.Name)
+	errs.checkNotBlank("name", container.Name)
 	return errs.rejection()
 }
 
@@ -65,11 +67,11 @@ func (c *ChangeMembership) Operation() string {
 	if c.Change == Delete {
 		verb, to = "unassign", "From"
 	}
-	member, body := operationNouns[c.Membership.Member.Type], operationNouns[c.Membership.Container.Type]
+	member, container := operationNouns[c.Membership.Member.Type], operationNouns[c.Membership.Container.Type]
 	if c.Membership.Container.Type == identity.TypeRole {
-		return verb + body + to + member
+		return verb + container + to + member
 	}
-	return verb + member + to + body
+	return verb + member + to + container
 }
 
 // Execute implements engine.Command.

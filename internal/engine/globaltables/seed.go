@@ -45,7 +45,7 @@ func prepareSeedEntry(tx *engine.Tx, d *identity.Directory, entry *identity.Entr
 		}
 	case *identity.Container:
 		if isPresent = d.Container(e.Ref) != nil; !isPresent {
-			return checkBody(tx, e)
+			return checkContainer(tx, e)
 		}
 	case *identity.MappingRule:
 		if isPresent = d.MappingRule(e.RuleID) != nil; !isPresent {

@@ -11,11 +11,11 @@ import (
 
 // changeBody creates or updates a group, role or tenant.
 func (a *API) changeBody(ctx context.Context, change globaltables.Change, t identity.Type, id, name string, description contract.Opt[string]) (*identity.Container, error) {
-	return do[*identity.Container](ctx, a, &globaltables.ChangeBody{Change: change, Body: identity.Container{Ref: identity.Ref{Type: t, ID: id}, Name: name, Description: description.Value()}})
+	return do[*identity.Container](ctx, a, &globaltables.ChangeContainer{Change: change, Container: identity.Container{Ref: identity.Ref{Type: t, ID: id}, Name: name, Description: description.Value()}})
 }
 
 func (a *API) deleteBody(ctx context.Context, t identity.Type, id string) error {
-	_, err := do[any](ctx, a, &globaltables.ChangeBody{Change: globaltables.Delete, Body: identity.Container{Ref: identity.Ref{Type: t, ID: id}}})
+	_, err := do[any](ctx, a, &globaltables.ChangeContainer{Change: globaltables.Delete, Container: identity.Container{Ref: identity.Ref{Type: t, ID: id}}})
 	return err
 }
 
