@@ -175,7 +175,7 @@ test-console: build console/node_modules ## Run the console's browser tests (nee
 
 .PHONY: pictures
 pictures: build console/node_modules ## Retake the documentation's screenshots
-	cd console && node tests/pictures.mjs ../docs/pictures
+	cd console && node tests/screenshots.mjs ../docs/pictures
 
 .PHONY: clean
 clean: ## Remove build output (never ./data)

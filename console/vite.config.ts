@@ -16,7 +16,7 @@ export default defineConfig({
     assetsInlineLimit: 0, // the policy loads fonts and pictures from this server only
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 1000,
-    rolldownOptions: { checks: { moduleLevelDirective: false } as never },
+    rolldownOptions: { checks: { moduleLevelDirective: false } },
   },
   server: { proxy: { '/v2': server, '/console': server } },
 })

@@ -1,7 +1,8 @@
-// Runs before the first paint, so that a page in the dark does not flash. The policy allows no inline script.
+// Sets the theme before the first paint to avoid a flash. The Content Security Policy forbids inline scripts.
 {
   const system = matchMedia('(prefers-color-scheme: dark)')
-  const paint = () => (document.documentElement.dataset.theme = localStorage.getItem('theme') ?? (system.matches ? 'dark' : 'light'))
+  const paint = () =>
+    (document.documentElement.dataset.theme = localStorage.getItem('theme') ?? (system.matches ? 'dark' : 'light'))
   paint()
   system.addEventListener('change', paint)
 }

@@ -1,20 +1,20 @@
-import { Component, type ReactNode, Suspense, lazy, useEffect, useRef } from 'react'
+import { Component, lazy, type ReactNode, Suspense, useEffect, useRef } from 'react'
 import { Link, Redirect, Route, Switch, useLocation, useSearch } from 'wouter'
-import { can } from './api/facts'
-import { lead } from './api/former'
-import { useLine } from './api/live'
-import { useLogin } from './api/login'
+import { useConnectionState } from './api/live-updates'
+import { can } from './api/server-info'
+import { useLoginRequired } from './api/session'
 import { useTenant } from './api/tenant'
-import { goOn } from './example/play'
-import Home from './pages/home'
+import { CommandPalette } from './components/command-palette'
+import { ConfirmationHost } from './components/confirm'
+import { FileDropZone } from './components/deploy-dialog'
+import { GlobalShortcuts } from './components/shortcuts'
+import { ActivityStrip, Timeline } from './components/timeline'
+import { Toasts } from './components/toasts'
+import { TopBar } from './components/top-bar'
+import { resumeExample } from './example/order-example'
+import { findRedirect } from './lib/redirects'
+import Dashboard from './pages/dashboard'
 import { Login } from './pages/login'
-import { Bar } from './parts/bar'
-import { ConfirmationDialog } from './parts/confirm'
-import { Drop } from './parts/deploy'
-import { Keys } from './parts/keys'
-import { Notices } from './parts/notice'
-import { Palette } from './parts/palette'
-import { Score, Strip } from './parts/score'
 
 const Processes = lazy(() => import('./pages/processes'))
 const Process = lazy(() => import('./pages/processes/process'))
@@ -23,40 +23,40 @@ const Instance = lazy(() => import('./pages/instance'))
 const Incidents = lazy(() => import('./pages/incidents'))
 const Tasks = lazy(() => import('./pages/tasks'))
 const Decisions = lazy(() => import('./pages/decisions'))
-const Models = lazy(() => import('./pages/models'))
-const EditModel = lazy(() => import('./pages/models/editor'))
+const Models = lazy(() => import('./pages/modeler'))
+const EditModel = lazy(() => import('./pages/modeler/editor'))
 const Admin = lazy(() => import('./pages/admin'))
-const Batches = lazy(() => import('./pages/batches'))
-const Batch = lazy(() => import('./pages/batches/batch'))
+const Batches = lazy(() => import('./pages/batch-operations'))
+const Batch = lazy(() => import('./pages/batch-operations/details'))
 const Evaluation = lazy(() => import('./pages/decisions/evaluation'))
 
 export function App() {
-  const locked = useLogin()
+  const isLoginRequired = useLoginRequired()
   const tenant = useTenant()
-  useEffect(() => void goOn(), [])
-  if (locked) return <Login />
+  useEffect(() => void resumeExample(), [])
+  if (isLoginRequired) return <Login />
   return (
     <>
-      <Bar />
+      <TopBar />
       <Pages key={tenant} />
-      <Drop />
-      <ConfirmationDialog />
-      <Notices />
-      <Palette />
-      <Keys />
+      <FileDropZone />
+      <ConfirmationHost />
+      <Toasts />
+      <CommandPalette />
+      <GlobalShortcuts />
     </>
   )
 }
 
 function Pages() {
-  const [here] = useLocation()
-  const now = lead(here, useSearch())
-  if (now) return <Redirect to={now} replace />
+  const [pathname] = useLocation()
+  const redirect = findRedirect(pathname, useSearch())
+  if (redirect) return <Redirect to={redirect} replace />
   return (
-    <Shield key={here.split('/')[1]}>
-      <Suspense fallback={<Waiting />}>
+    <ErrorBoundary key={pathname.split('/')[1]}>
+      <Suspense fallback={<LoadingPage />}>
         <Switch>
-          <Route path="/" component={Home} />
+          <Route path="/" component={Dashboard} />
           <Route path="/processes" component={Processes} />
           <Route path="/processes/:id" component={Process} />
           <Route path="/instances" component={Instances} />
@@ -72,56 +72,73 @@ function Pages() {
           <Route path="/decisions" component={Decisions} />
           <Route path="/decisions/instances/:key" component={Evaluation} />
           <Route>
-            <Plain title="There is no such page.">Nothing of this console has the address {here}.</Plain>
+            <MessagePage title="Page not found.">There is no page at {pathname}.</MessagePage>
           </Route>
         </Switch>
       </Suspense>
-    </Shield>
+    </ErrorBoundary>
   )
 }
 
-const Waiting = () => (
+const LoadingPage = () => (
   <>
     <main />
-    <Score><Strip /></Score>
+    <Timeline>
+      <ActivityStrip />
+    </Timeline>
   </>
 )
 
-function Plain({ title, children, way }: { title: string; children: ReactNode; way?: ReactNode }) {
+function MessagePage({ title, children, action }: { title: string; children: ReactNode; action?: ReactNode }) {
   return (
     <>
-      <main className="failed">
+      <main className="error-page">
         <h1>{title}</h1>
         <p>{children}</p>
-        {way ?? <Link className="btn" href="/">Home</Link>}
+        {action ?? (
+          <Link className="btn" href="/">
+            Dashboard
+          </Link>
+        )}
       </main>
-      <Score><Strip /></Score>
+      <Timeline>
+        <ActivityStrip />
+      </Timeline>
     </>
   )
 }
 
-// Failed says why a page is not there. When the server was away and is back, the page comes by itself.
-function Failed({ failure }: { failure: Error }) {
-  const line = useLine()
-  const away = useRef(false)
+// ErrorPage shows why a page failed. It reloads when a lost connection is restored.
+function ErrorPage({ failure }: { failure: Error }) {
+  const connection = useConnectionState()
+  const wasDisconnected = useRef(false)
   useEffect(() => {
-    if (line === 'lost') away.current = true
-    else if (away.current) location.reload()
-  }, [line])
-  const missing = /preload|import|module/i.test(failure.message) // of the page's own files
+    if (connection === 'lost') wasDisconnected.current = true
+    else if (wasDisconnected.current) location.reload()
+  }, [connection])
+  const isAssetError = /preload|import|module/i.test(failure.message)
   return (
-    <Plain title="This page could not be shown." way={<button className="btn" onClick={() => location.reload()}>Try again</button>}>
-      {missing ? 'A part of it did not come. The server may be away, or it is of another version than this page.' : failure.message}
-    </Plain>
+    <MessagePage
+      title="This page could not be shown."
+      action={
+        <button className="btn" onClick={() => location.reload()}>
+          Retry
+        </button>
+      }
+    >
+      {isAssetError
+        ? 'Part of the console failed to load. The server may be unreachable or may have been upgraded.'
+        : failure.message}
+    </MessagePage>
   )
 }
 
-// Shield keeps the frame when a page fails, and says why it did.
-class Shield extends Component<{ children: ReactNode }, { failure?: Error }> {
+// ErrorBoundary replaces a failed page with ErrorPage and keeps the navigation usable.
+class ErrorBoundary extends Component<{ children: ReactNode }, { failure?: Error }> {
   state: { failure?: Error } = {}
   static getDerivedStateFromError = (failure: Error) => ({ failure })
   render() {
     const { failure } = this.state
-    return failure ? <Failed failure={failure} /> : this.props.children
+    return failure ? <ErrorPage failure={failure} /> : this.props.children
   }
 }

@@ -1,18 +1,18 @@
 import '@fontsource-variable/hanken-grotesk/index.css'
 import '@fontsource-variable/geist-mono/index.css'
-import './look/tokens.css'
-import './look/parts.css'
+import './styles/tokens.css'
+import './styles/components.css'
 import { QueryClientProvider } from '@tanstack/react-query'
 import { createRoot } from 'react-dom/client'
+import { startLiveUpdates } from './api/live-updates'
+import { queryClient } from './api/query'
+import { loadServerInfo } from './api/server-info'
 import { App } from './app'
-import { learn } from './api/facts'
-import { listen } from './api/live'
-import { queries } from './api/query'
 
-await learn()
-listen()
+await loadServerInfo()
+startLiveUpdates()
 createRoot(document.getElementById('app')!).render(
-  <QueryClientProvider client={queries}>
+  <QueryClientProvider client={queryClient}>
     <App />
   </QueryClientProvider>,
 )

@@ -2,15 +2,15 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { stage } from './stage.mjs'
+import { setUpConsole } from './harness.mjs'
 
-const folder = mkdtempSync(join(tmpdir(), 'tutti-console-'))
-process.on('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 20 }))
-const s = stage(undefined, '--data', folder)
+const directory = mkdtempSync(join(tmpdir(), 'tutti-console-'))
+process.on('exit', () => rmSync(directory, { recursive: true, force: true, maxRetries: 20 }))
+const s = setUpConsole(undefined, '--data', directory)
 
-test('A5 the cluster says how much space the disk of its data has left', async () => {
+test('shows the free space of the data directory', async () => {
   await s.open('/admin/cluster')
-  await s.page.getByText(folder).waitFor()
-  await s.page.getByText('Free on its disk').waitFor()
+  await s.page.getByText(directory).waitFor()
+  await s.page.getByText('Free disk space').waitFor()
   await s.page.getByText(/^\d[\d.]* [MG]B/).waitFor()
 })

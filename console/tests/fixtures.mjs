@@ -2,10 +2,13 @@
 import assert from 'node:assert/strict'
 
 // model returns a process with one activity, whose ID must be "t".
-export const model = (id, activity) => [`${id}.bpmn`, `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+export const model = (id, activity) => [
+  `${id}.bpmn`,
+  `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
   xmlns:z="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="t"><process id="${id}" isExecutable="true">
   <startEvent id="s"/><sequenceFlow id="f" sourceRef="s" targetRef="t"/>${activity}
-  <sequenceFlow id="g" sourceRef="t" targetRef="e"/><endEvent id="e"/></process></definitions>`]
+  <sequenceFlow id="g" sourceRef="t" targetRef="e"/><endEvent id="e"/></process></definitions>`,
+]
 
 export const userTask = (formId, assignment = '', extra = '') => `<userTask id="t"><extensionElements><z:userTask/>
   ${formId ? `<z:formDefinition formId="${formId}"/>` : ''}${assignment && `<z:assignmentDefinition ${assignment}/>`}
@@ -13,14 +16,17 @@ export const userTask = (formId, assignment = '', extra = '') => `<userTask id="
 
 // form takes a type or the properties for each field key. The key is also the label.
 export function form(id, fields) {
-  const components = Object.entries(fields).map(([key, field], i) =>
-    ({ id: `c${i}`, label: key, ...(!field.path && { key }), ...(field.type ? field : { type: field }) }))
+  const components = Object.entries(fields).map(([key, field], i) => ({
+    id: `c${i}`,
+    label: key,
+    ...(!field.path && { key }),
+    ...(field.type ? field : { type: field }),
+  }))
   return [`${id}.form`, JSON.stringify({ id, type: 'default', schemaVersion: 18, components })]
 }
 
 export function helpers(s) {
-  const search = async (what, filter) =>
-    (await s.post(`/${what}/search`, { filter, page: { limit: 1000 } })).items
+  const search = async (what, filter) => (await s.post(`/${what}/search`, { filter, page: { limit: 1000 } })).items
   // submit performs an action and waits for the response to the request that it causes.
   async function submit(url, action, status) {
     const [response] = await Promise.all([s.page.waitForResponse(url), action()])

@@ -1,20 +1,20 @@
 import { test } from 'node:test'
-import { stage } from './stage.mjs'
+import { setUpConsole } from './harness.mjs'
 
-const s = stage()
+const s = setUpConsole()
 
-// What is administered: its page, its id, and what one fills in to make it.
-const things = [
-  ['people', 'ina', { Username: 'ina', Name: 'Ina Berg', Password: 'long-enough-1' }],
-  ['groups', 'claims', { Id: 'claims', Name: 'Claims' }],
-  ['roles', 'clerk', { Id: 'clerk', Name: 'Clerk' }],
-  ['tenants', 'north', { Id: 'north', Name: 'North' }],
-  ['mapping-rules', 'staff', { Id: 'staff', Name: 'Staff', Claim: 'team', 'Value of the claim': 'office' }],
+// Each entry holds the page, the entity ID and the form inputs.
+const entities = [
+  ['users', 'ina', { Username: 'ina', Name: 'Ina Berg', Password: 'long-enough-1' }],
+  ['groups', 'claims', { ID: 'claims', Name: 'Claims' }],
+  ['roles', 'clerk', { ID: 'clerk', Name: 'Clerk' }],
+  ['tenants', 'north', { ID: 'north', Name: 'North' }],
+  ['mapping-rules', 'staff', { ID: 'staff', Name: 'Staff', Claim: 'team', 'Claim value': 'office' }],
 ]
 const cell = (id) => s.page.getByRole('cell', { name: id, exact: true })
 
-test('A1 people, groups, roles, tenants and mapping rules are added', async () => {
-  for (const [page, id, fields] of things) {
+test('creates users, groups, roles, tenants and mapping rules', async () => {
+  for (const [page, id, fields] of entities) {
     await s.open(`/admin/${page}`)
     await s.page.getByRole('button', { name: /^Add a / }).click()
     const dialog = s.page.getByRole('dialog')
@@ -24,9 +24,17 @@ test('A1 people, groups, roles, tenants and mapping rules are added', async () =
   }
 })
 
-test('A1 members of every kind join and leave', async () => {
-  const people = ['people', 'ina'], groups = ['groups', 'claims'], roles = ['roles', 'clerk'], clients = ['clients', 'billing'], rules = ['mapping rules', 'staff']
-  for (const [page, members] of [['groups/claims', [people, clients, rules]], ['roles/clerk', [people, groups, clients, rules]], ['tenants/north', [people, groups, roles, clients, rules]]]) {
+test('adds and removes members of every kind', async () => {
+  const people = ['users', 'ina'],
+    groups = ['groups', 'claims'],
+    roles = ['roles', 'clerk'],
+    clients = ['clients', 'billing'],
+    rules = ['mapping rules', 'staff']
+  for (const [page, members] of [
+    ['groups/claims', [people, clients, rules]],
+    ['roles/clerk', [people, groups, clients, rules]],
+    ['tenants/north', [people, groups, roles, clients, rules]],
+  ]) {
     await s.open(`/admin/${page}`)
     for (const [kind, id] of members) {
       await s.page.getByLabel(`Add to ${kind}`, { exact: true }).fill(id)
@@ -39,8 +47,8 @@ test('A1 members of every kind join and leave', async () => {
   }
 })
 
-test('A1 each is deleted, after a question', async () => {
-  for (const [page, id] of things) {
+test('deletes each entity after confirmation', async () => {
+  for (const [page, id] of entities) {
     await s.open(`/admin/${page}/${id}`)
     await s.page.getByRole('button', { name: 'Delete', exact: true }).click()
     await s.page.getByRole('dialog').getByRole('button', { name: 'Delete', exact: true }).click()

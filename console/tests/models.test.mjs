@@ -1,25 +1,28 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { example, stage } from './stage.mjs'
+import { example, setUpConsole } from './harness.mjs'
 
-const s = stage(async (s) => {
+const s = setUpConsole(async (s) => {
   await s.deploy(example('order.bpmn'))
   const decision = new URL('../../internal/gateway/rest/testdata/world/rating.dmn', import.meta.url)
   await s.deploy(['rating.dmn', readFileSync(decision, 'utf8')])
 })
 
-// drop lets a file fall onto the page, as from a folder beside the browser.
+// drop simulates dropping a file on the page.
 const drop = (name, text) =>
-  s.page.evaluate(([name, text]) => {
-    const files = new DataTransfer()
-    files.items.add(new File([Array.isArray(text) ? new Uint8Array(text) : text], name))
-    window.dispatchEvent(new DragEvent('drop', { dataTransfer: files, cancelable: true }))
-  }, [name, text])
+  s.page.evaluate(
+    ([name, text]) => {
+      const files = new DataTransfer()
+      files.items.add(new File([Array.isArray(text) ? new Uint8Array(text) : text], name))
+      window.dispatchEvent(new DragEvent('drop', { dataTransfer: files, cancelable: true }))
+    },
+    [name, text],
+  )
 
-test('M1 a dropped file is compared and checked as the server would, before it is deployed', async () => {
+test('validates a dropped file and compares it with the deployed version', async () => {
   await s.open('/models')
-  await s.page.getByRole('heading', { name: 'Models' }).waitFor()
+  await s.page.getByRole('heading', { name: 'Modeler' }).waitFor()
   const [name, text] = example('order.bpmn')
   await drop(name, text)
   await s.page.getByText('the same as version 1').waitFor()
@@ -32,19 +35,19 @@ test('M1 a dropped file is compared and checked as the server would, before it i
   assert.equal(await s.page.getByRole('button', { name: 'Deploy', exact: true }).isDisabled(), true)
   const { page } = await s.post('/process-definitions/search')
   assert.equal(page.totalItems, 1, 'checking deployed something')
-  s.errors.length = 0 // the browser logs the refusal that was asked for
+  s.errors.length = 0 // the browser logs the expected request failures
 })
 
 test('a dropped file in UTF-16 is decoded', async () => {
   await s.open('/models')
-  await s.page.getByRole('heading', { name: 'Models' }).waitFor()
+  await s.page.getByRole('heading', { name: 'Modeler' }).waitFor()
   const [name, text] = example('order.bpmn')
   await drop(name, [...Buffer.from('\ufeff' + text.replace('UTF-8', 'UTF-16'), 'utf16le').swap16()])
   await s.page.getByText('becomes version 2').waitFor()
   await s.page.keyboard.press('Escape')
 })
 
-test('M2 a model is edited, and its draft stays', async () => {
+test('a model draft survives a reload', async () => {
   await s.open('/models/order')
   await s.page.locator('.djs-element[data-element-id="ship-order"]').dblclick()
   await s.page.keyboard.press('Control+a')
@@ -59,13 +62,14 @@ test('M2 a model is edited, and its draft stays', async () => {
   await s.page.getByText('version 2').first().waitFor()
 })
 
-test('M2 what was changed a moment before one leaves the editor, or deploys, is in the draft', async () => {
+test('saves pending edits before leaving or deploying', async () => {
   const ship = s.page.locator('.djs-element[data-element-id="ship-order"]')
   const rename = async (name) => {
     await ship.waitFor()
-    await s.page.evaluate(() => { // as if less time passed than the editor waits for further changes
+    await s.page.evaluate(() => {
+      // disables the autosave timer
       const real = window.setTimeout
-      window.setTimeout = (then, wait, ...rest) => (real(wait >= 700 ? () => {} : then, wait, ...rest))
+      window.setTimeout = (then, wait, ...rest) => real(wait >= 700 ? () => {} : then, wait, ...rest)
     })
     await ship.dblclick()
     await s.page.keyboard.press('Control+a')
@@ -76,7 +80,7 @@ test('M2 what was changed a moment before one leaves the editor, or deploys, is 
   await s.page.reload()
   await s.page.getByText('Left by reload').first().waitFor()
   await rename('Left by link')
-  await s.page.getByRole('link', { name: 'Models' }).first().click()
+  await s.page.getByRole('link', { name: 'Modeler' }).first().click()
   await s.page.getByText('in this browser').waitFor()
   await s.page.getByRole('link', { name: 'Order', exact: true }).click()
   await s.page.getByText('Left by link').first().waitFor()
@@ -89,100 +93,133 @@ test('M2 what was changed a moment before one leaves the editor, or deploys, is 
   await s.page.getByText('becomes version 3').waitFor()
   await s.page.getByRole('button', { name: 'Deploy', exact: true }).click()
   await s.page.getByRole('dialog', { name: 'Deployed' }).waitFor()
-  const { items: [latest] } = await s.post('/process-definitions/search', { filter: { processDefinitionId: 'order', isLatestVersion: true } })
+  const {
+    items: [latest],
+  } = await s.post('/process-definitions/search', { filter: { processDefinitionId: 'order', isLatestVersion: true } })
   const xml = await (await fetch(`${s.url}/v2/process-definitions/${latest.processDefinitionKey}/xml`)).text()
   assert.match(xml, /Deployed at once/)
 })
 
-test('M2 an expression is tried on the variables of an instance', async () => {
-  await s.post('/process-instances', { processDefinitionId: 'order', businessId: 'E-1', variables: { orderId: 'E-1', total: 120 } })
+test('evaluates an expression with instance variables', async () => {
+  await s.post('/process-instances', {
+    processDefinitionId: 'order',
+    businessId: 'E-1',
+    variables: { orderId: 'E-1', total: 120 },
+  })
   await s.open('/models/order')
-  await s.page.getByRole('button', { name: 'Try an expression' }).click()
+  await s.page.getByRole('button', { name: 'Evaluate expression' }).click()
   await s.page.getByText('E-1, started').waitFor({ state: 'attached' })
   await s.page.getByLabel('Expression', { exact: true }).fill('if total > 100 then orderId + "!" else null')
   await s.page.keyboard.press('Enter')
   await s.page.getByRole('status', { name: 'Result' }).getByText('"E-1!"').waitFor()
 })
 
-test('M2 only the answer to the last expression is shown, however late the one before comes', async () => {
+test('ignores the late response to an earlier expression', async () => {
   await s.open('/models/order')
-  await s.page.getByRole('button', { name: 'Try an expression' }).click()
+  await s.page.getByRole('button', { name: 'Evaluate expression' }).click()
   const expression = s.page.getByLabel('Expression', { exact: true })
-  let letGo, came
-  const held = new Promise((go) => (letGo = go))
-  const waits = new Promise((go) => (came = go))
-  await s.page.route('**/v2/expression/evaluation', async (route) => (came(), await held, route.continue()), { times: 1 })
+  let release, onRequest
+  const held = new Promise((resolve) => (release = resolve))
+  const waits = new Promise((resolve) => (onRequest = resolve))
+  await s.page.route(
+    '**/v2/expression/evaluation',
+    async (route) => {
+      onRequest()
+      await held
+      await route.continue()
+    },
+    {
+      times: 1,
+    },
+  )
   await expression.fill('"first"')
   await s.page.keyboard.press('Enter')
   await waits
   await expression.fill('"second"')
   await s.page.keyboard.press('Enter')
   await s.page.getByRole('status', { name: 'Result' }).getByText('"second"').waitFor()
-  letGo()
-  await s.rest()
+  release()
+  await s.waitIdle()
   await s.page.getByRole('status', { name: 'Result' }).getByText('"second"').waitFor()
 })
 
-test('M3 an instance starts with the variables of an earlier one', async () => {
+test('an instance starts with the variables of an earlier one', async () => {
   const many = Object.fromEntries(Array.from({ length: 300 }, (_, i) => [`v${i}`, i]))
-  await s.post('/process-instances', { processDefinitionId: 'order', businessId: 'A-1', variables: { ...many, orderId: 'A-1' } })
+  await s.post('/process-instances', {
+    processDefinitionId: 'order',
+    businessId: 'A-1',
+    variables: { ...many, orderId: 'A-1' },
+  })
   await s.open('/processes/order')
   await s.page.getByRole('button', { name: 'Start', exact: true }).click()
-  await s.page.getByLabel('Or those of an earlier instance').selectOption({ index: 1 })
+  await s.page.getByLabel('Copy from a previous instance').selectOption({ index: 1 })
   await s.page.waitForFunction(() => document.querySelector('dialog textarea').value.includes('A-1'))
-  assert.equal(Object.keys(JSON.parse(await s.page.getByRole('dialog').getByLabel('Variables').inputValue())).length, 301)
+  assert.equal(
+    Object.keys(JSON.parse(await s.page.getByRole('dialog').getByLabel('Variables').inputValue())).length,
+    301,
+  )
   await s.page.getByRole('button', { name: 'Start', exact: true }).last().click()
-  await s.page.getByText('What happened').waitFor()
+  await s.page.getByText('Instance history').waitFor()
 })
 
-test('M4 a draft plays in a cluster of its own, and time goes on when one says so', async () => {
+test('simulates a draft in a separate cluster with a manual clock', async () => {
   const before = (await s.post('/process-instances/search')).page.totalItems
   await s.open('/models/order')
-  await s.page.getByRole('button', { name: 'Rehearse' }).click()
+  await s.page.getByRole('button', { name: 'Simulate' }).click()
   await s.page.getByLabel('Variables, as JSON').fill('{"orderId": "A-2"}')
   await s.page.getByRole('button', { name: 'Start', exact: true }).click()
-  await s.page.getByLabel('Answer of check-stock, as JSON').fill('{"inStock": false}')
-  await s.page.getByRole('button', { name: 'One hour on' }).click()
+  await s.page.getByLabel('Result of check-stock, as JSON').fill('{"inStock": false}')
+  await s.page.getByRole('button', { name: 'Advance 1 hour' }).click()
   await s.page.getByText('now 1 h later').waitFor()
-  await s.page.getByRole('button', { name: 'Answer' }).click()
-  await s.page.getByLabel('Answer of tell-customer, as JSON').waitFor()
-  await s.page.getByRole('button', { name: 'Answer' }).click()
-  await s.page.getByText('It ended').waitFor()
-  await s.page.getByText('2 steps not reached yet').waitFor()
-  assert.equal((await s.post('/process-instances/search')).page.totalItems, before, 'the rehearsal left something')
+  await s.page.getByRole('button', { name: 'Complete job' }).click()
+  await s.page.getByLabel('Result of tell-customer, as JSON').waitFor()
+  await s.page.getByRole('button', { name: 'Complete job' }).click()
+  await s.page.getByText('Finished').waitFor()
+  await s.page.getByText('2 elements not reached yet').waitFor()
+  assert.equal(
+    (await s.post('/process-instances/search')).page.totalItems,
+    before,
+    'the simulation created a real instance',
+  )
 })
 
-test('O16 O17 a decision is tried, and the rules that held are lit', async () => {
+test('evaluates a decision and highlights the matched rules', async () => {
   await s.open('/decisions')
   await s.page.getByLabel('Variables, as JSON').fill('{"amount": 120}')
-  await s.page.getByRole('button', { name: 'Try it' }).click()
-  await s.page.getByRole('row', { name: 'Rule 1, it held' }).waitFor()
+  await s.page.getByRole('button', { name: 'Evaluate' }).click()
+  await s.page.getByRole('row', { name: 'Rule 1, matched' }).waitFor()
   await s.page.getByText('= 10', { exact: true }).waitFor()
   await s.page.locator('tr[data-row]').first().click()
   await s.page.getByRole('heading', { name: '10' }).waitFor()
-  await s.page.getByRole('row', { name: 'Rule 1, it held' }).waitFor()
+  await s.page.getByRole('row', { name: 'Rule 1, matched' }).waitFor()
   await s.page.getByRole('button', { name: 'Delete', exact: true }).click()
-  await s.page.getByRole('button', { name: 'Delete it' }).click()
-  await s.page.getByText('It was not asked yet.').waitFor()
+  await s.page.getByRole('button', { name: 'Delete decision instance' }).click()
+  await s.page.getByText('This decision has not been evaluated.').waitFor()
 })
 
-test('O16 several made decisions are deleted at once', async () => {
-  const { items: [rating] } = await s.post('/decision-definitions/search', { filter: { decisionDefinitionId: 'rate' } })
-  for (const amount of [1, 120, 130]) await s.post('/decision-definitions/evaluation', { decisionDefinitionKey: rating.decisionDefinitionKey, variables: { amount } })
+test('deletes several decision instances', async () => {
+  const {
+    items: [rating],
+  } = await s.post('/decision-definitions/search', { filter: { decisionDefinitionId: 'rate' } })
+  for (const amount of [1, 120, 130])
+    await s.post('/decision-definitions/evaluation', {
+      decisionDefinitionKey: rating.decisionDefinitionKey,
+      variables: { amount },
+    })
   await s.open(`/decisions?decision=${rating.decisionDefinitionId}`)
-  const rows = s.page.locator('.decision .wrap tr[data-row]')
+  const rows = s.page.locator('.decision .table-scroll tr[data-row]')
   for (const i of [0, 1]) await rows.nth(i).getByRole('checkbox').click()
-  await s.page.getByText('2 chosen').waitFor()
+  await s.page.getByText('2 selected').waitFor()
   await s.page.getByRole('button', { name: 'Delete', exact: true }).click()
   await s.page.getByRole('button', { name: 'Delete 2 decisions' }).click()
-  await s.page.getByRole('heading', { name: 'What it decided 1' }).waitFor()
+  await s.page.getByRole('heading', { name: 'Decision instances 1' }).waitFor()
 })
 
-test('addresses of other consoles lead to the same things', async () => {
+test('redirects Operate and Tasklist URLs', async () => {
   const [instance] = (await s.post('/process-instances/search')).items
   for (const [from, to] of [
     [`/operate/processes/${instance.processInstanceKey}`, `/instances/${instance.processInstanceKey}`],
-    ['/operate/processes?process=order&version=1&incidents=true', '/processes/order?version=1&state=stopped'],
+    ['/operate/processes?process=order&version=1&incidents=true', '/processes/order?version=1&state=incident'],
     ['/tasklist', '/tasks'],
     ['/operate', '/'],
   ]) {

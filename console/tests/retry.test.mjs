@@ -1,15 +1,20 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { helpers, model } from './fixtures.mjs'
-import { stage } from './stage.mjs'
+import { setUpConsole } from './harness.mjs'
 
-const s = stage()
+const s = setUpConsole()
 const { button, runBatch, search, start } = helpers(s)
 
 for (const page of ['dashboard', 'incidents', 'instance']) {
   test(`retrying an error on the ${page} page skips longer messages that contain it`, async () => {
-    await s.deploy(model(page, `<serviceTask id="t">
-      <extensionElements><z:taskDefinition type="${page}"/></extensionElements></serviceTask>`))
+    await s.deploy(
+      model(
+        page,
+        `<serviceTask id="t">
+      <extensionElements><z:taskDefinition type="${page}"/></extensionElements></serviceTask>`,
+      ),
+    )
     for (let i = 0; i < 3; i++) await start(page)
     const { jobs } = await s.post('/jobs/activation', { type: page, timeout: 60_000, maxJobsToActivate: 3 })
     const message = `${page} timeout 💳`
@@ -17,11 +22,18 @@ for (const page of ['dashboard', 'incidents', 'instance']) {
     for (const [i, job] of jobs.entries()) {
       await s.post(`/jobs/${job.jobKey}/failure`, { retries: 0, errorMessage: messages[i] })
     }
-    const paths = { dashboard: '/', incidents: `/incidents?reason=${encodeURIComponent(message)}`, instance: `/instances/${jobs[0].processInstanceKey}` }
+    const paths = {
+      dashboard: '/',
+      incidents: `/incidents?reason=${encodeURIComponent(message)}`,
+      instance: `/instances/${jobs[0].processInstanceKey}`,
+    }
     await s.open(paths[page])
     await button(/^Retry (all|these) 2/).click()
     await runBatch(/incident-resolution/, 'Retry 2 instances')
     const open = await search('incidents', { processDefinitionId: page, state: 'ACTIVE' })
-    assert.deepEqual(open.map((incident) => incident.errorMessage), [messages[2]])
+    assert.deepEqual(
+      open.map((incident) => incident.errorMessage),
+      [messages[2]],
+    )
   })
 }

@@ -1,24 +1,24 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { stage } from './stage.mjs'
+import { setUpConsole } from './harness.mjs'
 
-const s = stage(undefined, '--auth', 'on')
-const told = (status) => assert.match(s.errors.splice(0).join(), new RegExp(`status of ${status}`)) // by the browser itself
+const s = setUpConsole(undefined, '--auth', 'on')
+const expectLoggedStatus = (status) => assert.match(s.errors.splice(0).join(), new RegExp(`status of ${status}`))
 
-test('A4 who comes to a new cluster without its link hears where that is', async () => {
+test('setup requires the link with the correct key', async () => {
   await s.open('/processes')
   await s.page.getByRole('heading', { name: 'This cluster is new' }).waitFor()
   await s.page.getByText('Open the link that the server showed when it started').waitFor()
   assert.equal(await s.page.getByRole('alert').count(), 0)
-  told(403)
+  expectLoggedStatus(403)
   await s.open('/setup?key=GUESSED')
   await s.page.getByRole('alert').getByText('The key in this address is not the right one.').waitFor()
   assert.equal(await s.page.getByRole('textbox').count(), 0)
-  told(403)
+  expectLoggedStatus(403)
 })
 
-test('A4 the first administrator comes in by the link, with keys alone, and is known from then on', async () => {
-  const link = await s.server.told(/(\/setup\?key=\w+)/)
+test('creates the first administrator with the keyboard and logs out all tabs', async () => {
+  const link = await s.server.waitForOutput(/(\/setup\?key=\w+)/)
   await s.page.setViewportSize({ width: 390, height: 844 })
   await s.open(link)
   await s.page.getByRole('heading', { name: 'Who is in charge here?' }).waitFor()
@@ -28,21 +28,21 @@ test('A4 the first administrator comes in by the link, with keys alone, and is k
   await s.page.keyboard.type('long-enough-1')
   await s.page.keyboard.press('Enter')
   await s.page.getByRole('alert').getByText('<b>ada</b>').waitFor() // as written, never as markup
-  told(400)
+  expectLoggedStatus(400)
   await s.page.setViewportSize({ width: 1440, height: 900 })
   await s.page.getByLabel('Username').fill('ada')
   await s.page.getByLabel('Password').fill('long-enough-1')
   await s.page.keyboard.press('Enter')
-  await s.page.getByRole('heading', { name: 'Nothing runs yet.' }).waitFor()
+  await s.page.getByRole('heading', { name: 'No processes yet.' }).waitFor()
 
-  await s.open(link) // it is used up
-  await s.page.getByRole('heading', { name: 'Nothing runs yet.' }).waitFor()
+  await s.open(link) // the link works only once
+  await s.page.getByRole('heading', { name: 'No processes yet.' }).waitFor()
   const other = await s.page.context().newPage()
   await other.goto(s.url)
-  await other.getByRole('heading', { name: 'Nothing runs yet.' }).waitFor()
-  await s.page.getByRole('button', { name: 'You are ada' }).click()
+  await other.getByRole('heading', { name: 'No processes yet.' }).waitFor()
+  await s.page.getByRole('button', { name: 'User menu: ada' }).click()
   await s.page.getByRole('button', { name: 'Log out' }).click()
-  await s.page.getByRole('heading', { name: 'Who are you?' }).waitFor()
-  await other.getByRole('heading', { name: 'Who are you?' }).waitFor() // as all tabs have one session
-  told(401)
+  await s.page.getByRole('heading', { name: 'Log in' }).waitFor()
+  await other.getByRole('heading', { name: 'Log in' }).waitFor() // all tabs share one session
+  expectLoggedStatus(401)
 })

@@ -1,32 +1,47 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { example, stage } from './stage.mjs'
+import { example, setUpConsole } from './harness.mjs'
 
 const admin = 'admin:long-enough-1'
-const s = stage(async (s) => {
-  s.as = admin
-  for (const [tenantId, name] of [['north', 'North'], ['south', 'South']]) {
-    await s.post('/tenants', { tenantId, name })
-    await s.call('PUT', `/tenants/${tenantId}/users/admin`)
-    const form = new FormData()
-    const [file, text] = example('order.bpmn')
-    form.append('resources', new Blob([text]), file)
-    form.append('tenantId', tenantId)
-    await s.call('POST', '/deployments', form)
-    await s.post('/process-instances', { processDefinitionId: 'order', businessId: `from-${tenantId}`, tenantId, variables: { orderId: tenantId } })
-  }
-  await s.open('/instances')
-  await s.page.getByLabel('Username').fill('admin')
-  await s.page.getByLabel('Password').fill('long-enough-1')
-  await s.page.keyboard.press('Enter')
-  await s.page.getByRole('navigation', { name: 'Areas' }).waitFor()
-  s.errors.length = 0 // the browser itself tells of the 401 that led to the login
-}, '--auth', 'on', '--multi-tenancy', '--admin', admin)
+const s = setUpConsole(
+  async (s) => {
+    s.credentials = admin
+    for (const [tenantId, name] of [
+      ['north', 'North'],
+      ['south', 'South'],
+    ]) {
+      await s.post('/tenants', { tenantId, name })
+      await s.call('PUT', `/tenants/${tenantId}/users/admin`)
+      const form = new FormData()
+      const [file, text] = example('order.bpmn')
+      form.append('resources', new Blob([text]), file)
+      form.append('tenantId', tenantId)
+      await s.call('POST', '/deployments', form)
+      await s.post('/process-instances', {
+        processDefinitionId: 'order',
+        businessId: `from-${tenantId}`,
+        tenantId,
+        variables: { orderId: tenantId },
+      })
+    }
+    await s.open('/instances')
+    await s.page.getByLabel('Username').fill('admin')
+    await s.page.getByLabel('Password').fill('long-enough-1')
+    await s.page.keyboard.press('Enter')
+    await s.page.getByRole('navigation', { name: 'Main' }).waitFor()
+    s.errors.length = 0 // the browser logs the expected request failures
+  },
+  '--auth',
+  'on',
+  '--multi-tenancy',
+  '--admin',
+  admin,
+)
 
 const ids = () => s.page.locator('tr[data-row] b').allTextContents()
 
-test('O18 who belongs to several tenants chooses whose things the pages show', async () => {
+test('the tenant switcher filters all pages', async () => {
   await s.page.getByText('from-north').waitFor()
   await s.page.getByText('from-south').waitFor()
   await s.page.getByLabel('Tenant').selectOption('North')
@@ -39,32 +54,35 @@ test('O18 who belongs to several tenants chooses whose things the pages show', a
   await s.page.getByText('1 process', { exact: true }).waitFor()
 })
 
-test('M3 a process is started for the chosen tenant', async () => {
+test('starts a process in the selected tenant', async () => {
   await s.page.getByRole('button', { name: 'Start a process' }).click()
   await s.page.getByLabel('Variables').fill('{"orderId": "N-2"}')
   await s.page.getByRole('button', { name: 'Start', exact: true }).click()
-  await s.page.getByText(/running for/).waitFor()
+  await s.page.getByText(/active for/).waitFor()
   await s.page.getByLabel('Tenant').selectOption('South')
-  await s.page.getByText('another tenant than the chosen one').waitFor()
-  s.errors.length = 0 // the browser itself tells of the 404
+  await s.page.getByText('a different tenant').waitFor()
+  s.errors.length = 0 // the browser logs the expected request failures
   await s.page.getByLabel('Tenant').selectOption('All tenants')
-  await s.page.getByText(/running for/).waitFor()
+  await s.page.getByText(/active for/).waitFor()
 })
 
-test('M3 of two tenants with the same process one is started', async () => {
+test('starts the right process when tenants share its ID', async () => {
   await s.open('/processes')
   await s.page.getByText('2 processes', { exact: true }).waitFor()
   await s.page.getByRole('button', { name: 'Start a process' }).click()
   await s.page.getByRole('dialog').getByRole('combobox').first().selectOption('Order, south')
   await s.page.getByRole('button', { name: 'Start', exact: true }).click()
-  await s.page.getByText(/running for/).waitFor()
+  await s.page.getByText(/active for/).waitFor()
   const { items } = await s.post('/process-instances/search', { filter: { tenantId: 'south' } })
   assert.equal(items.length, 2)
 })
 
-test('O2 the score of a process is that of its tenant, though another has one of the same id', async () => {
+test('the timeline separates tenants that share a process ID', async () => {
   await s.post('/process-instances', { processDefinitionId: 'order', tenantId: 'south', variables: { orderId: 'S-3' } })
-  for (const [tenant, started] of [['north', 2], ['south', 3]]) {
+  for (const [tenant, started] of [
+    ['north', 2],
+    ['south', 3],
+  ]) {
     await s.open(`/processes/order?tenant=${tenant}`)
     await s.page.getByLabel(`In the last hour ${started} instances started`).waitFor()
   }
@@ -72,20 +90,23 @@ test('O2 the score of a process is that of its tenant, though another has one of
   await s.page.getByLabel('In the last hour 5 instances started').waitFor()
 })
 
-test('O3 a version is deleted of the tenant that it was chosen for', async () => {
+test('deletes a version only in its tenant', async () => {
   await s.open('/processes')
   await s.page.getByRole('row', { name: /order, south/ }).click()
   await s.page.getByText('from-south').waitFor()
   assert.equal(await s.page.getByText('from-north').count(), 0)
   await s.page.getByRole('button', { name: 'Delete version' }).click()
-  await s.page.getByRole('heading', { name: 'Delete version 1 of Order, of the tenant south?' }).waitFor()
+  await s.page.getByRole('heading', { name: 'Delete version 1 of Order in tenant south?' }).waitFor()
   await s.page.getByRole('button', { name: 'Delete version 1' }).click()
   await s.page.getByText('Version 1 is deleted.').waitFor()
   const { items } = await s.post('/process-definitions/search', { filter: { state: 'ACTIVE' } })
-  assert.deepEqual(items.map((d) => d.tenantId), ['north'])
+  assert.deepEqual(
+    items.map((d) => d.tenantId),
+    ['north'],
+  )
 })
 
-test('O16 each tenant has its own decision, though both have one id', async () => {
+test('separates tenants that share a decision ID', async () => {
   const rating = readFileSync(new URL('../../internal/gateway/rest/testdata/world/rating.dmn', import.meta.url), 'utf8')
   for (const tenantId of ['north', 'south']) {
     const form = new FormData()
@@ -93,21 +114,25 @@ test('O16 each tenant has its own decision, though both have one id', async () =
     form.append('tenantId', tenantId)
     await s.call('POST', '/deployments', form)
   }
-  await s.post('/decision-definitions/evaluation', { decisionDefinitionId: 'rate', tenantId: 'south', variables: { amount: 120 } })
+  await s.post('/decision-definitions/evaluation', {
+    decisionDefinitionId: 'rate',
+    tenantId: 'south',
+    variables: { amount: 120 },
+  })
   await s.open('/decisions?decision=rate&tenant=north')
-  await s.page.getByText('It was not asked yet.').waitFor()
+  await s.page.getByText('This decision has not been evaluated.').waitFor()
   await s.page.getByRole('button', { name: /^Rate.*south/ }).click()
-  await s.page.getByRole('heading', { name: 'What it decided 1' }).waitFor()
+  await s.page.getByRole('heading', { name: 'Decision instances 1' }).waitFor()
 })
 
-test('M1 M3 what is deployed or sent is for a tenant that one chooses', async () => {
+test('deployments and signals use the target tenant', async () => {
   await s.open('/processes')
-  await s.page.getByRole('button', { name: 'Send a message' }).click()
-  await s.page.getByRole('button', { name: 'A signal to all' }).click()
+  await s.page.getByRole('button', { name: 'Publish message' }).click()
+  await s.page.getByRole('button', { name: 'Signal' }).click()
   await s.page.getByLabel('Name', { exact: true }).fill('closing-time')
-  await s.page.getByLabel('For the tenant').selectOption('South')
-  await s.page.getByRole('button', { name: 'Send', exact: true }).click()
-  await s.page.getByText('closing-time is out.').waitFor()
+  await s.page.getByLabel('Target tenant').selectOption('South')
+  await s.page.getByRole('button', { name: 'Broadcast', exact: true }).click()
+  await s.page.getByText('closing-time was broadcast.').waitFor()
 
   const chooser = s.page.waitForEvent('filechooser')
   await s.page.getByRole('button', { name: 'Deploy', exact: true }).click()
@@ -115,9 +140,12 @@ test('M1 M3 what is deployed or sent is for a tenant that one chooses', async ()
   await (await chooser).setFiles({ name, mimeType: 'text/xml', buffer: Buffer.from(text) })
   await s.page.getByText('new process').waitFor()
   assert.equal(await s.page.getByRole('dialog').getByRole('button', { name: 'Deploy' }).isDisabled(), true)
-  await s.page.getByLabel('For the tenant').selectOption('North')
+  await s.page.getByLabel('Target tenant').selectOption('North')
   await s.page.getByRole('dialog').getByRole('button', { name: 'Deploy' }).click()
   await s.page.getByRole('dialog', { name: 'Deployed' }).waitFor()
   const { items } = await s.post('/process-definitions/search', { filter: { processDefinitionId: 'expense' } })
-  assert.deepEqual(items.map((d) => d.tenantId), ['north'])
+  assert.deepEqual(
+    items.map((d) => d.tenantId),
+    ['north'],
+  )
 })

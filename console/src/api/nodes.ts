@@ -1,53 +1,53 @@
 import { useQuery } from '@tanstack/react-query'
-import { refusal } from './ask'
-import { can, facts } from './facts'
-import { readJson } from './json'
-import { fromPage } from './login'
+import { readJson } from '../lib/json'
+import { readApiError } from './client'
+import { can, serverInfo } from './server-info'
+import { consoleHeaders } from './session'
 
-// Standing is how far a node of several is, which the topology does not tell.
-export interface Standing {
+// NodeStatus is the replication status of a node, which the topology API does not include.
+export interface NodeStatus {
   nodeId: number
-  address: string // for the other nodes
-  here: boolean // it answers this page
+  address: string // address for traffic between nodes
+  here: boolean // whether this node served the request
   silent: boolean
-  behind: number // entries of the cluster's log that it lacks
-  partitions: number[] // for which it decides
+  behind: number // replication lag in log entries
+  partitions: number[] // partitions that the node leads
 }
 
 const route = '/console/nodes'
 
-export const canMove = () => facts.own && can('pinClock')
+export const canTransferLeadership = () => serverInfo.hasConsoleRoutes && can('pinClock')
 
-// useNodes asks again and again while somebody looks: a node that falls silent changes nothing that the live updates tell of.
-export function useNodes(): Standing[] {
-  const { data } = useQuery<Standing[]>({
+// useNodes polls the node status, because an unreachable node causes no live update.
+export function useNodes(): NodeStatus[] {
+  const { data } = useQuery<NodeStatus[]>({
     queryKey: ['live', 'nodes'],
     queryFn: async ({ signal }) => {
-      const answer = await fetch(route, { signal, headers: fromPage })
-      return answer.ok ? readJson(answer) : []
+      const response = await fetch(route, { signal, headers: consoleHeaders })
+      return response.ok ? readJson(response) : []
     },
-    enabled: canMove(),
+    enabled: canTransferLeadership(),
     refetchInterval: 1000,
   })
   return data ?? []
 }
 
-// useRoom tells how much space the disk of the data folder has left, in bytes, and whether that is too little for new work.
-export function useRoom(): { free: number; full: boolean } | undefined {
+// useDiskSpace returns the free bytes in the data directory, and whether the server rejects new work for lack of space.
+export function useDiskSpace(): { free: number; full: boolean } | undefined {
   const { data } = useQuery<{ free: number; full: boolean }>({
     queryKey: ['live', 'room'],
     queryFn: async ({ signal }) => {
-      const answer = await fetch('/console/facts', { signal, headers: fromPage })
-      return answer.ok ? readJson(answer) : { free: 0, full: false }
+      const response = await fetch('/console/info', { signal, headers: consoleHeaders })
+      return response.ok ? readJson(response) : { free: 0, full: false }
     },
-    enabled: !!facts.data,
+    enabled: !!serverInfo.data,
     refetchInterval: 5000,
   })
   return data?.free || data?.full ? data : undefined
 }
 
-// decide lets a node decide for a partition.
-export async function decide({ node, partition }: { node: number; partition: number }) {
-  const answer = await fetch(`${route}/${node}/partitions/${partition}`, { method: 'POST', headers: fromPage })
-  if (!answer.ok) throw await refusal(answer)
+// transferLeadership makes a node the leader of a partition.
+export async function transferLeadership({ node, partition }: { node: number; partition: number }) {
+  const response = await fetch(`${route}/${node}/partitions/${partition}`, { method: 'POST', headers: consoleHeaders })
+  if (!response.ok) throw await readApiError(response)
 }

@@ -1,60 +1,67 @@
+import { keepPreviousData, QueryClient, useMutation, useQuery } from '@tanstack/react-query'
 import { useRef } from 'react'
-import { QueryClient, keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
-import { type AnswerOf, type Operation, type Question, Refusal, ask } from './ask'
-import { notify } from '../parts/notice'
+import { notify } from '../lib/toasts'
+import { ApiError, type ApiRequest, callApi, type Operation, type ResponseOf } from './client'
 
-export const queries = new QueryClient({
+export const queryClient = new QueryClient({
   defaultOptions: {
     queries: {
-      staleTime: Infinity, // live.ts says when something changed
+      staleTime: Infinity, // live-updates.ts invalidates queries
       refetchOnWindowFocus: false,
-      retry: (count, failure) => count < 3 && failure instanceof Refusal && (failure.status === 503 || failure.status === 0),
+      retry: (count, failure) =>
+        count < 3 && failure instanceof ApiError && (failure.status === 503 || failure.status === 0),
     },
   },
 })
 
 interface Options {
-  when?: boolean // false: do not ask yet
-  fixed?: boolean // the answer never changes
-  afresh?: boolean // show nothing rather than the answer to the question before
+  enabled?: boolean // false skips the request
+  immutable?: boolean // exempts the query from live updates
+  discardPrevious?: boolean // hides the previous request's data while loading
 }
 
-// useAsk asks an operation and asks again whenever the cluster changed.
-export function useAsk<O extends Operation>(operation: O, question: Question<O> = {}, { when = true, fixed = false, afresh = false }: Options = {}) {
-  return useQuery<AnswerOf<O>>({
-    queryKey: [fixed ? 'fixed' : 'live', operation, question],
-    queryFn: async ({ signal }) => (await ask(operation, question, signal)) ?? (null as unknown as AnswerOf<O>),
-    enabled: when,
-    placeholderData: afresh ? undefined : (keepPreviousData as never),
+// useApi runs a read operation and refetches it whenever the cluster's data changes.
+export function useApi<O extends Operation>(
+  operation: O,
+  request: ApiRequest<O> = {},
+  { enabled = true, immutable = false, discardPrevious = false }: Options = {},
+) {
+  return useQuery<ResponseOf<O>>({
+    queryKey: [immutable ? 'fixed' : 'live', operation, request],
+    queryFn: async ({ signal }) => (await callApi(operation, request, signal)) ?? (null as unknown as ResponseOf<O>),
+    enabled: enabled,
+    placeholderData: discardPrevious ? undefined : keepPreviousData,
   })
 }
 
-// missing tells whether what a page is about is not there, or not for its reader. A server that does not answer says nothing of that: what is known
-// stays on the page, and without it the page as a whole waits for the server.
-export function missing(failure: Error | null, known: unknown): failure is Error {
-  const away = failure instanceof Refusal && (failure.status === 0 || failure.status >= 500)
-  if (away && !known) throw failure
-  return !!failure && !away
+// isClientError reports whether a query failed permanently, as with 403 or 404. If the server is unavailable, it
+// returns false so that cached data stays visible, or throws to the error boundary if there is no cached data.
+export function isClientError(failure: Error | null, cachedData: unknown): failure is Error {
+  const isUnavailable = failure instanceof ApiError && (failure.status === 0 || failure.status >= 500)
+  if (isUnavailable && !cachedData) throw failure
+  return !!failure && !isUnavailable
 }
 
-// changed asks again for everything on the page that can change.
-export const changed = () => queries.invalidateQueries({ queryKey: ['live'] })
+export const refetchLiveQueries = () => queryClient.invalidateQueries({ queryKey: ['live'] })
 
-// useAct carries out something and then asks again, so that the page shows what it led to. A refusal is shown as it came. It acts on what
-// the page shows at that moment: the library itself takes over a new function only after the next paint, and people are faster.
-export function useAct<T = void>(act: (what: T) => Promise<unknown>, done?: string | ((what: T) => string)) {
-  const now = useRef({ act, done })
-  now.current = { act, done }
+// useCommand runs a write operation, refetches live queries and shows the outcome as a toast. The callbacks are kept in
+// a ref because react-query adopts new ones only after the next paint, which a fast click can precede.
+export function useCommand<T = void>(
+  execute: (input: T) => Promise<unknown>,
+  successMessage?: string | ((input: T) => string),
+) {
+  const latest = useRef({ execute, successMessage })
+  latest.current = { execute, successMessage }
   return useMutation({
-    mutationFn: async (what: T) => {
-      const said = now.current.done // before what it tells of is gone
-      const answer = (await now.current.act(what)) as { batchOperationKey?: string } | undefined
-      return { said, at: answer?.batchOperationKey && `/batches/${answer.batchOperationKey}` }
+    mutationFn: async (input: T) => {
+      const message = latest.current.successMessage // read before the command changes the page
+      const response = (await latest.current.execute(input)) as { batchOperationKey?: string } | undefined
+      return { message, href: response?.batchOperationKey && `/batches/${response.batchOperationKey}` }
     },
-    onSuccess: async ({ said, at }, what) => {
-      await changed()
-      if (said) notify(typeof said === 'function' ? said(what) : said, 'run', at)
+    onSuccess: async ({ message, href }, input) => {
+      await refetchLiveQueries()
+      if (message) notify(typeof message === 'function' ? message(input) : message, 'run', href)
     },
-    onError: (failure) => notify(failure.message, 'hurt'),
+    onError: (failure) => notify(failure.message, 'error'),
   })
 }

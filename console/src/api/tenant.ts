@@ -1,45 +1,48 @@
 import { useSyncExternalStore } from 'react'
-import { fromPage } from './login'
+import { createEmitter } from '../lib/emitter'
+import { consoleHeaders } from './session'
 
-// Where tenants are kept apart, who belongs to several can have the pages show one of them. The server leaves out the others, in lists, numbers and
-// batches alike. It is remembered as long as the tab is open.
+// A user with several tenants can select one per browser tab. The selection is sent as a header, and the server applies
+// it to searches, statistics and batch operations.
 export interface Tenant {
   id: string
   name: string
 }
 
-const kept = 'tenant'
+const storageKey = 'tenant'
 const header = 'X-Tenant'
-const watchers = new Set<() => void>()
-let all: Tenant[] = []
+const changes = createEmitter()
+let userTenants: Tenant[] = []
 
-export const tenants = () => all
-const chosen = () => fromPage[header] ?? ''
-export const useTenant = () => useSyncExternalStore((w) => (watchers.add(w), () => watchers.delete(w)), chosen)
+export const tenants = () => userTenants
+const selectedTenant = () => consoleHeaders[header] ?? ''
+export const useTenant = () => useSyncExternalStore(changes.subscribe, selectedTenant)
 
-// offer takes the tenants of the reader, and goes on with the one that was chosen if it is still among them.
-export function offer(found: Tenant[]) {
-  all = found
-  const before = sessionStorage.getItem(kept)
-  if (found.some((t) => t.id === before)) fromPage[header] = before!
+// setUserTenants stores the user's tenants and restores the selected tenant if it is among them.
+export function setUserTenants(results: Tenant[]) {
+  userTenants = results
+  const before = sessionStorage.getItem(storageKey)
+  if (results.some((t) => t.id === before)) consoleHeaders[header] = before!
 }
 
-// choose shows one tenant; empty: all.
-export function choose(id: string) {
-  if (id) fromPage[header] = id
-  else delete fromPage[header]
-  sessionStorage.setItem(kept, id)
-  watchers.forEach((w) => w())
+// selectTenant limits all requests to a tenant. An empty ID selects all tenants.
+export function selectTenant(id: string) {
+  if (id) consoleHeaders[header] = id
+  else delete consoleHeaders[header]
+  sessionStorage.setItem(storageKey, id)
+  changes.emit()
 }
 
-// several tells whether the pages show things of more than one tenant. Then two of them can have the same id, and each has to say whose it is.
-export const several = () => !chosen() && all.length > 1
+// showsMultipleTenants reports whether pages mix tenants, in which case definition IDs are ambiguous.
+export const showsMultipleTenants = () => !selectedTenant() && userTenants.length > 1
 
-// ofTenant is the part of an address that says whose thing it is about, where that is not clear without it.
-export const ofTenant = (id?: string, sign = '?') => (several() && id ? `${sign}tenant=${encodeURIComponent(id)}` : '')
+// tenantQuery returns the tenant parameter for a link, or an empty string if only one tenant is shown.
+export const tenantQuery = (id?: string, separator = '?') =>
+  showsMultipleTenants() && id ? `${separator}tenant=${encodeURIComponent(id)}` : ''
 
-// forTenant is what a command has to say where tenants are kept apart: whose thing it is about or, where that is not known, the chosen tenant.
-export function forTenant(own?: string): { tenantId?: string } {
-  const id = own || chosen() || (all.length === 1 ? all[0].id : '')
-  return all.length && id ? { tenantId: id } : {}
+// tenantField returns the tenantId field of a command, defaulting to the selected tenant. It is empty without multi-
+// tenancy.
+export function tenantField(tenantId?: string): { tenantId?: string } {
+  const id = tenantId || selectedTenant() || (userTenants.length === 1 ? userTenants[0].id : '')
+  return userTenants.length && id ? { tenantId: id } : {}
 }

@@ -1,20 +1,19 @@
 import { useQuery } from '@tanstack/react-query'
-import { facts } from './facts'
-import { fromServer } from './login'
+import { serverInfo } from './server-info'
+import { getConsoleJson } from './session'
 
-// Waiting is a timer that an instance waits for.
-export interface Waiting {
-  element: string // the event
-  of: string // the element that waits, or that the event is attached to or inside of; empty: the process
+export interface PendingTimer {
+  element: string // ID of the timer event
+  of: string // ID of the element that owns the timer; empty for the process
   due: number
 }
 
-// useTimers finds the timers of an instance, the next one first. The API has no search for them, so on other clusters there are none.
-export function useTimers(instance: string): Waiting[] {
-  const { data } = useQuery<Waiting[]>({
+// useTimers returns the pending timers of an instance, earliest first. The public API has no timer search.
+export function useTimers(instance: string): PendingTimer[] {
+  const { data } = useQuery<PendingTimer[]>({
     queryKey: ['live', 'timers', instance],
-    queryFn: ({ signal }) => fromServer(`/console/timers?instance=${instance}`, signal),
-    enabled: facts.own,
+    queryFn: ({ signal }) => getConsoleJson(`/console/timers?instance=${instance}`, signal),
+    enabled: serverInfo.hasConsoleRoutes,
   })
   return data ?? []
 }

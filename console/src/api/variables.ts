@@ -1,21 +1,28 @@
-import { type Schemas, ask } from './ask'
-import { parseJson } from './json'
+import { parseJson } from '../lib/json'
+import { callApi, type Schemas } from './client'
 
 const pageSize = 1000
 
-// variablesOf reads all variables that one sees in the innermost of some scopes, each at full length and as JSON. The scopes lead from the instance inwards:
-// what has the same name further in counts.
-export async function variablesOf(instance: string, scopes = [instance]): Promise<Map<string, string>> {
-  const found: { name: string; value: string; scopeKey: string }[] = []
+// loadScopeVariables returns untruncated JSON values by name. Scopes are ordered from the process instance inwards, and
+// inner variables shadow outer ones.
+export async function loadScopeVariables(instance: string, scopes = [instance]): Promise<Map<string, string>> {
+  const results: { name: string; value: string; scopeKey: string }[] = []
   for (let after: string | undefined, more = true; more; ) {
     const page = after ? { limit: pageSize, after } : { limit: pageSize }
-    const answer = await ask('searchVariables', { body: { filter: { processInstanceKey: instance, scopeKey: { $in: scopes } }, sort: [{ field: 'name', order: 'ASC' }], page } as never, query: { truncateValues: 'false' } })
-    found.push(...answer.items)
-    after = answer.page.endCursor ?? undefined
-    more = !!after && answer.items.length === pageSize
+    const response = await callApi('searchVariables', {
+      body: {
+        filter: { processInstanceKey: instance, scopeKey: { $in: scopes } },
+        sort: [{ field: 'name', order: 'ASC' }],
+        page,
+      },
+      query: { truncateValues: 'false' },
+    })
+    results.push(...response.items)
+    after = response.page.endCursor ?? undefined
+    more = !!after && response.items.length === pageSize
   }
   const depth = (v: { scopeKey: string }) => scopes.indexOf(v.scopeKey)
-  return new Map(found.sort((a, b) => depth(a) - depth(b)).map((v) => [v.name, v.value]))
+  return new Map(results.sort((a, b) => depth(a) - depth(b)).map((v) => [v.name, v.value]))
 }
 
 export type Variable = Schemas['VariableSearchResult']
@@ -29,7 +36,7 @@ export async function loadTaskVariables(userTaskKey: string, signal?: AbortSigna
   for (;;) {
     const body = { page: { from: all.length, limit: pageSize } }
     const request = { path: { userTaskKey }, query: { truncateValues: 'false' }, body }
-    const { items } = await ask('searchUserTaskEffectiveVariables', request, signal)
+    const { items } = await callApi('searchUserTaskEffectiveVariables', request, signal)
     all.push(...items)
     if (items.length < pageSize) return all
   }

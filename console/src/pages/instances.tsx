@@ -1,30 +1,42 @@
 import { useLocation, useSearch } from 'wouter'
-import { compileFilter } from '../api/conditions'
-import { address, span, spanTerm, terms, without } from '../api/filter'
-import { FilterBox, InvalidFilter } from '../parts/filter'
-import { Instances } from '../parts/instances'
-import { Score, Strip } from '../parts/score'
-import { Views } from '../parts/views'
+import { compileFilter } from '../api/instance-filter'
+import { FilterBox, InvalidFilter } from '../components/filter-box'
+import { InstanceList } from '../components/instance-list'
+import { SavedFilters } from '../components/saved-filters'
+import { ActivityStrip, Timeline } from '../components/timeline'
+import { findTimeRange, parseTerms, timeRangeTerm, urlWithTerms, withoutKinds } from '../lib/filter-terms'
 import './processes/processes.css'
 
-// All instances, of all processes.
+// AllInstances lists the instances of all processes.
 export default function AllInstances() {
-  const [here, go] = useLocation()
+  const [pathname, navigate] = useLocation()
   const search = useSearch()
-  const now = terms(search)
-  const set = (next: typeof now) => go(address(here, search, next), { replace: true })
-  const { filter, error } = compileFilter(now)
-  const tools = <div className="tools"><FilterBox terms={now} onChange={set} /><Views /></div>
+  const terms = parseTerms(search)
+  const setTerms = (next: typeof terms) => navigate(urlWithTerms(pathname, search, next), { replace: true })
+  const { filter, error } = compileFilter(terms)
+  const tools = (
+    <div className="toolbar">
+      <FilterBox terms={terms} onChange={setTerms} />
+      <SavedFilters />
+    </div>
+  )
   return (
     <>
       <main className="all-instances">
         <h1>Instances</h1>
-        {filter && <Instances filter={filter} showProcess above={tools} />}
-        {error && <InvalidFilter error={error} above={tools} />}
+        {filter && <InstanceList filter={filter} showProcess toolbar={tools} />}
+        {error && <InvalidFilter error={error} toolbar={tools} />}
       </main>
-      <Score>
-        <Strip span={span(now)} onSpan={(s) => set(s ? [...without(now, 'started'), spanTerm('started', s)] : without(now, 'started'))} />
-      </Score>
+      <Timeline>
+        <ActivityStrip
+          range={findTimeRange(terms)}
+          onRangeChange={(s) =>
+            setTerms(
+              s ? [...withoutKinds(terms, 'started'), timeRangeTerm('started', s)] : withoutKinds(terms, 'started'),
+            )
+          }
+        />
+      </Timeline>
     </>
   )
 }

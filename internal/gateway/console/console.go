@@ -51,15 +51,15 @@ func New(o Options) (*Console, error) {
 	c := &Console{o: o, files: packed, mux: http.NewServeMux(), streams: make(chan struct{}, maxStreams), leaving: make(chan struct{})}
 	c.rehearsals.open = map[string]*rehearsal{}
 	c.series.read = o.Reader.Slots
-	c.mux.HandleFunc("GET /console/facts", c.facts)
+	c.mux.HandleFunc("GET /console/info", c.facts)
 	c.mux.HandleFunc("GET /console/events", c.events)
 	c.mux.HandleFunc("GET /console/series", c.last)
 	c.mux.HandleFunc("GET /console/idle", c.idle)
 	c.mux.HandleFunc("GET /console/timers", c.timers)
 	if o.Stage != nil {
-		c.mux.HandleFunc("POST /console/rehearsals", c.rehearse)
-		c.mux.HandleFunc("/console/rehearsals/{id}", c.play)
-		c.mux.HandleFunc("/console/rehearsals/{id}/{rest...}", c.play)
+		c.mux.HandleFunc("POST /console/simulations", c.rehearse)
+		c.mux.HandleFunc("/console/simulations/{id}", c.play)
+		c.mux.HandleFunc("/console/simulations/{id}/{rest...}", c.play)
 	}
 	c.mux.Handle("/", http.HandlerFunc(c.page))
 	return c, nil

@@ -218,10 +218,10 @@ func post(t *testing.T, url, kind, body string) string {
 func TestARehearsalEndsWhenItIsTooLarge(t *testing.T) {
 	_, url := open(t)
 	var made struct{ ID string }
-	if err := json.Unmarshal([]byte(post(t, url+"/console/rehearsals", "application/json", "")), &made); err != nil {
+	if err := json.Unmarshal([]byte(post(t, url+"/console/simulations", "application/json", "")), &made); err != nil {
 		t.Fatal(err)
 	}
-	stage := url + "/console/rehearsals/" + made.ID
+	stage := url + "/console/simulations/" + made.ID
 	deploy(t, stage, `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="x">
 		<process id="called" isExecutable="true"><startEvent id="begin"/></process>
 		<process id="round" isExecutable="true">
@@ -231,7 +231,7 @@ func TestARehearsalEndsWhenItIsTooLarge(t *testing.T) {
 	post(t, stage+"/v2/process-instances", "application/json", `{"processDefinitionId":"round","variables":{"carried":"`+strings.Repeat("x", 200_000)+`"}}`)
 	status, said := 200, ""
 	for status == 200 { // it waits until the draft rests, or the rehearsal has ended
-		answer, text := get(t, stage+"/rest")
+		answer, text := get(t, stage+"/idle")
 		status, said = answer.StatusCode, text
 	}
 	if status != http.StatusGone || !strings.Contains(said, "may go round without an end") {
@@ -241,7 +241,7 @@ func TestARehearsalEndsWhenItIsTooLarge(t *testing.T) {
 		t.Errorf("the API answers with %d: %s", answer.StatusCode, problem)
 	}
 	for range 4 { // it takes nobody's place
-		post(t, url+"/console/rehearsals", "application/json", "")
+		post(t, url+"/console/simulations", "application/json", "")
 	}
 }
 
@@ -249,18 +249,18 @@ func TestARehearsalEndsWhenItIsTooLarge(t *testing.T) {
 func TestARehearsalIsAClusterOfItsOwn(t *testing.T) {
 	_, url := open(t)
 	begin := func() (int, string) {
-		answer, err := http.Post(url+"/console/rehearsals", "application/json", nil)
+		answer, err := http.Post(url+"/console/simulations", "application/json", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer answer.Body.Close()
 		var made struct{ ID string }
 		_ = json.NewDecoder(answer.Body).Decode(&made)
-		return answer.StatusCode, url + "/console/rehearsals/" + made.ID
+		return answer.StatusCode, url + "/console/simulations/" + made.ID
 	}
 	_, stage := begin()
 	deployAndStart(t, stage, 2)
-	if _, rest := get(t, stage+"/rest"); rest != `{"due":0}` {
+	if _, rest := get(t, stage+"/idle"); rest != `{"due":0}` {
 		t.Errorf("at rest it says %s", rest)
 	}
 	for at, want := range map[string]string{stage: `"totalItems":2`, url: `"totalItems":0`} {
@@ -284,7 +284,7 @@ func TestARehearsalIsAClusterOfItsOwn(t *testing.T) {
 	if answer, err := http.DefaultClient.Do(end); err != nil || answer.StatusCode != http.StatusNoContent {
 		t.Errorf("ending it: %v %v", answer, err)
 	}
-	if answer, _ := get(t, stage+"/rest"); answer.StatusCode != http.StatusNotFound {
+	if answer, _ := get(t, stage+"/idle"); answer.StatusCode != http.StatusNotFound {
 		t.Errorf("an ended rehearsal answers %d", answer.StatusCode)
 	}
 }

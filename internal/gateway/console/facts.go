@@ -7,9 +7,9 @@ type Facts struct {
 	Version    string `json:"version"`
 	Data       string `json:"data"` // the folder; empty: in memory
 	Partitions int    `json:"partitions"`
-	Rehearsals bool   `json:"rehearsals"` // drafts can play in a cluster of their own
-	Free       uint64 `json:"free"`       // bytes that the folder's disk has left
-	Full       bool   `json:"full"`       // that is too little for new work
+	Rehearsals bool   `json:"simulations"` // drafts can play in a cluster of their own
+	Free       uint64 `json:"free"`        // bytes that the folder's disk has left
+	Full       bool   `json:"full"`        // that is too little for new work
 }
 
 func (c *Console) facts(w http.ResponseWriter, _ *http.Request) {

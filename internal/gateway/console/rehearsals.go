@@ -168,17 +168,17 @@ func (c *Console) play(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	found.expiry.Reset(forgotten)
-	switch rest := strings.TrimPrefix(r.URL.Path, "/console/rehearsals/"+id); {
+	switch rest := strings.TrimPrefix(r.URL.Path, "/console/simulations/"+id); {
 	case rest == "" && r.Method == http.MethodDelete:
 		_ = c.rehearsals.end(id)
 		w.WriteHeader(http.StatusNoContent)
 	case found.full.Load():
 		refuse(w, r, http.StatusGone, tooLarge)
-	case rest == "/rest" && r.Method == http.MethodGet:
+	case rest == "/idle" && r.Method == http.MethodGet:
 		c.atRest(w, r, found)
 	case strings.HasPrefix(rest, "/v2/"):
 		r.Body = counted{r.Body, &found.received}
-		http.StripPrefix("/console/rehearsals/"+id, found.stage.Handler()).ServeHTTP(w, r)
+		http.StripPrefix("/console/simulations/"+id, found.stage.Handler()).ServeHTTP(w, r)
 	default:
 		http.NotFound(w, r)
 	}

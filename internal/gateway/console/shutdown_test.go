@@ -14,7 +14,7 @@ func TestNoSimulationOpensDuringShutdown(t *testing.T) {
 	}
 	c.Leave()
 	w := httptest.NewRecorder()
-	c.ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/console/rehearsals", nil))
+	c.ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/console/simulations", nil))
 	if w.Code != http.StatusServiceUnavailable {
 		t.Errorf("got %d %s, want 503", w.Code, w.Body)
 	}

@@ -159,7 +159,7 @@ func TestTheSearchKnowsEveryPage(t *testing.T) {
 
 // The site and the console are one house: what has a colour there has the same here.
 func TestTheColoursAreThoseOfTheConsole(t *testing.T) {
-	theirs, err := os.ReadFile("../../../console/src/look/tokens.css")
+	theirs, err := os.ReadFile("../../../console/src/styles/tokens.css")
 	if err != nil {
 		t.Fatal(err)
 	}

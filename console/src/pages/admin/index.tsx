@@ -1,50 +1,107 @@
 import type { ReactNode } from 'react'
 import { Link } from 'wouter'
-import type { Operation } from '../../api/ask'
-import { can } from '../../api/facts'
-import { useAsk } from '../../api/query'
-import { count } from '../../api/words'
-import { Score, Strip } from '../../parts/score'
+import type { Operation } from '../../api/client'
+import { useApi } from '../../api/query'
+import { can } from '../../api/server-info'
+import { ActivityStrip, Timeline } from '../../components/timeline'
+import { formatCount } from '../../lib/format'
+import { AuditLog } from './audit-log'
 import { Authorizations } from './authorizations'
 import { Cluster } from './cluster'
-import { Directory } from './directory'
-import { kinds } from './kinds'
+import { entityKinds } from './entity-kinds'
+import { EntityList } from './entity-list'
 import { Listeners } from './listeners'
-import { Log } from './log'
 import { ClusterVariables } from './variables'
 import './admin.css'
 
-const others: { path: string; name: string; needs: Operation; page: () => ReactNode; counts?: boolean }[] = [
-  { path: 'authorizations', name: 'Authorizations', needs: 'searchAuthorizations', page: Authorizations, counts: true },
-  { path: 'variables', name: 'Cluster variables', needs: 'searchClusterVariables', page: ClusterVariables, counts: true },
-  { path: 'listeners', name: 'Task listeners', needs: 'searchGlobalTaskListeners', page: Listeners, counts: true },
-  { path: 'log', name: 'Audit log', needs: 'searchAuditLogs', page: Log },
-  { path: 'cluster', name: 'Cluster', needs: 'getTopology', page: Cluster },
+const sections: { path: string; name: string; operation: Operation; page: () => ReactNode; showsCount?: boolean }[] = [
+  {
+    path: 'authorizations',
+    name: 'Authorizations',
+    operation: 'searchAuthorizations',
+    page: Authorizations,
+    showsCount: true,
+  },
+  {
+    path: 'variables',
+    name: 'Cluster variables',
+    operation: 'searchClusterVariables',
+    page: ClusterVariables,
+    showsCount: true,
+  },
+  {
+    path: 'listeners',
+    name: 'Task listeners',
+    operation: 'searchGlobalTaskListeners',
+    page: Listeners,
+    showsCount: true,
+  },
+  { path: 'log', name: 'Audit log', operation: 'searchAuditLogs', page: AuditLog },
+  { path: 'cluster', name: 'Cluster', operation: 'getTopology', page: Cluster },
 ]
 
-// Admin has who may do what, and what the cluster is made of. What the server cannot do yet is not in the menu.
+// Admin shows the administration sections that the user has permission to read.
 export default function Admin({ params }: { params: { area?: string; id?: string } }) {
-  const people = kinds.filter((k) => can(k.search))
-  const rest = others.filter((o) => can(o.needs))
-  const area = params.area ?? people[0]?.path ?? rest.find((r) => r.path === 'cluster')?.path
-  const kind = people.find((k) => k.path === area)
-  const Other = rest.find((o) => o.path === area)?.page
+  const entityPages = entityKinds.filter((k) => can(k.search))
+  const otherPages = sections.filter((o) => can(o.operation))
+  const area = params.area ?? entityPages[0]?.path ?? otherPages.find((r) => r.path === 'cluster')?.path
+  const kind = entityPages.find((k) => k.path === area)
+  const Other = otherPages.find((o) => o.path === area)?.page
   return (
     <>
       <main className="admin">
         <nav aria-label="Administration">
-          {people.map((k) => <Entry key={k.path} path={k.path} name={k.name} search={k.search} now={area} />)}
-          {people.length > 0 && <hr />}
-          {rest.map((o) => <Entry key={o.path} path={o.path} name={o.name} search={o.counts ? o.needs : undefined} now={area} />)}
+          {entityPages.map((k) => (
+            <NavEntry key={k.path} path={k.path} name={k.name} search={k.search} currentPath={area} />
+          ))}
+          {entityPages.length > 0 && <hr />}
+          {otherPages.map((o) => (
+            <NavEntry
+              key={o.path}
+              path={o.path}
+              name={o.name}
+              search={o.showsCount ? o.operation : undefined}
+              currentPath={area}
+            />
+          ))}
         </nav>
-        {kind ? <Directory key={kind.path} kind={kind} id={params.id && decodeURIComponent(params.id)} /> : Other ? <Other /> : <p className="empty"><b>There is nothing here.</b></p>}
+        {kind ? (
+          <EntityList key={kind.path} kind={kind} id={params.id && decodeURIComponent(params.id)} />
+        ) : Other ? (
+          <Other />
+        ) : (
+          <p className="empty">
+            <b>Page not found.</b>
+          </p>
+        )}
       </main>
-      <Score><Strip /></Score>
+      <Timeline>
+        <ActivityStrip />
+      </Timeline>
     </>
   )
 }
 
-function Entry({ path, name, search, now }: { path: string; name: string; search?: Operation; now?: string }) {
-  const { data } = useAsk((search ?? 'getTopology') as 'searchUsers', { body: { page: { limit: 1 } } }, { when: !!search })
-  return <Link href={`/admin/${path}`} aria-current={path === now ? 'page' : undefined}><span className="grow">{name}</span>{data && <span className="faint">{count(data.page.totalItems)}</span>}</Link>
+function NavEntry({
+  path,
+  name,
+  search,
+  currentPath,
+}: {
+  path: string
+  name: string
+  search?: Operation
+  currentPath?: string
+}) {
+  const { data } = useApi(
+    (search ?? 'getTopology') as 'searchUsers',
+    { body: { page: { limit: 1 } } },
+    { enabled: !!search },
+  )
+  return (
+    <Link href={`/admin/${path}`} aria-current={path === currentPath ? 'page' : undefined}>
+      <span className="grow">{name}</span>
+      {data && <span className="faint">{formatCount(data.page.totalItems)}</span>}
+    </Link>
+  )
 }

@@ -1,61 +1,135 @@
 import { useState } from 'react'
 import { Link, useLocation } from 'wouter'
-import { ask } from '../../api/ask'
-import { inInstance, useLogic } from '../../api/decisions'
-import { can } from '../../api/facts'
-import { missing, useAct, useAsk } from '../../api/query'
-import { ofTenant } from '../../api/tenant'
-import { at, exact } from '../../api/words'
-import { Question } from '../../parts/bulk'
-import { Score, Strip } from '../../parts/score'
-import { Table } from './table'
+import { callApi } from '../../api/client'
+import { hasProcessInstance, useDecisionLogic } from '../../api/decisions'
+import { isClientError, useApi, useCommand } from '../../api/query'
+import { can } from '../../api/server-info'
+import { tenantQuery } from '../../api/tenant'
+import { ConfirmDialog } from '../../components/confirm'
+import { ActivityStrip, Timeline } from '../../components/timeline'
+import { formatDateTime, formatFullDate } from '../../lib/format'
+import { DecisionTable } from './table'
 import './decisions.css'
 
-// Evaluation shows one decision that was made: what went in, which rules held, what came out, and what it was based on.
+// Evaluation shows a decision instance with its inputs, matched rules, result and required decisions.
 export default function Evaluation({ params }: { params: { key: string } }) {
-  const [, go] = useLocation()
+  const [, navigate] = useLocation()
   const [deleting, setDeleting] = useState(false)
-  const remove = useAct(async () => (await ask('deleteDecisionInstance', { path: { decisionEvaluationKey: data!.decisionEvaluationKey } }), go('/decisions')), 'Deleted, with those it was based on.')
-  const { data, error } = useAsk('getDecisionInstance', { path: { decisionEvaluationInstanceKey: params.key } }, { fixed: true, afresh: true })
-  const logic = useLogic(data?.decisionDefinitionKey, data?.decisionDefinitionId)
-  const others = useAsk(
+  const remove = useCommand(async () => {
+    await callApi('deleteDecisionInstance', { path: { decisionEvaluationKey: data!.decisionEvaluationKey } })
+    navigate('/decisions')
+  }, 'Decision instance deleted.')
+  const { data, error } = useApi(
+    'getDecisionInstance',
+    { path: { decisionEvaluationInstanceKey: params.key } },
+    { immutable: true, discardPrevious: true },
+  )
+  const logic = useDecisionLogic(data?.decisionDefinitionKey, data?.decisionDefinitionId)
+  const others = useApi(
     'searchDecisionInstances',
-    { body: { filter: { decisionEvaluationKey: data?.decisionEvaluationKey }, sort: [{ field: 'decisionEvaluationInstanceKey', order: 'ASC' }] } },
-    { when: !!data, afresh: true },
+    {
+      body: {
+        filter: { decisionEvaluationKey: data?.decisionEvaluationKey },
+        sort: [{ field: 'decisionEvaluationInstanceKey', order: 'ASC' }],
+      },
+    },
+    { enabled: !!data, discardPrevious: true },
   ).data?.items
-  if (missing(error, data)) return <><main className="failed"><h1>This decision is not here.</h1><p>{error.message}</p></main><Score><Strip /></Score></>
-  const outputs = data?.matchedRules.map((r) => ({ index: r.ruleIndex, outputs: r.evaluatedOutputs.map((o) => o.outputValue) }))
+  if (isClientError(error, data))
+    return (
+      <>
+        <main className="error-page">
+          <h1>Decision instance not found.</h1>
+          <p>{error.message}</p>
+        </main>
+        <Timeline>
+          <ActivityStrip />
+        </Timeline>
+      </>
+    )
+  const outputs = data?.matchedRules.map((r) => ({
+    index: r.ruleIndex,
+    outputs: r.evaluatedOutputs.map((o) => o.outputValue),
+  }))
   return (
     <>
       <main className="decisions one">
         {data && (
           <>
-            <div className="title between">
+            <div className="title flex-row">
               <div className="grow">
-                <p className="quiet"><Link href="/decisions">Decisions</Link> / <Link href={`/decisions?decision=${encodeURIComponent(data.decisionDefinitionId)}${ofTenant(data.tenantId, '&')}`}>{data.decisionDefinitionName}, version {data.decisionDefinitionVersion}</Link></p>
-                <h1 className="cut">{data.state === 'FAILED' ? <span className="hurt">{data.evaluationFailure}</span> : <span className="mono">{data.result}</span>}</h1>
-                <p className="quiet" title={exact(data.evaluationDate)}>
-                  Decided {at(data.evaluationDate)}{inInstance(data) && <> for instance <Link className="mono" href={`/instances/${data.processInstanceKey}`}>{data.processInstanceKey}</Link></>}
+                <p className="muted">
+                  <Link href="/decisions">Decisions</Link> /{' '}
+                  <Link
+                    href={
+                      `/decisions?decision=${encodeURIComponent(data.decisionDefinitionId)}` +
+                      `${tenantQuery(data.tenantId, '&')}`
+                    }
+                  >
+                    {data.decisionDefinitionName}, version {data.decisionDefinitionVersion}
+                  </Link>
+                </p>
+                <h1 className="truncate">
+                  {data.state === 'FAILED' ? (
+                    <span className="error">{data.evaluationFailure}</span>
+                  ) : (
+                    <span className="mono">{data.result}</span>
+                  )}
+                </h1>
+                <p className="muted" title={formatFullDate(data.evaluationDate)}>
+                  Evaluated {formatDateTime(data.evaluationDate)}
+                  {hasProcessInstance(data) && (
+                    <>
+                      {' '}
+                      for instance{' '}
+                      <Link className="mono" href={`/instances/${data.processInstanceKey}`}>
+                        {data.processInstanceKey}
+                      </Link>
+                    </>
+                  )}
                 </p>
               </div>
-              {can('deleteDecisionInstance') && <button className="btn danger" onClick={() => setDeleting(true)}>Delete</button>}
+              {can('deleteDecisionInstance') && (
+                <button className="btn danger" onClick={() => setDeleting(true)}>
+                  Delete
+                </button>
+              )}
             </div>
             {(others?.length ?? 0) > 1 && (
-              <nav className="seg" aria-label="Decisions on the way">
-                {others!.map((o) => <Link key={o.decisionEvaluationInstanceKey} aria-current={o.decisionEvaluationInstanceKey === params.key ? 'page' : undefined} href={`/decisions/instances/${o.decisionEvaluationInstanceKey}`}>{o.decisionDefinitionName}</Link>)}
+              <nav className="segmented" aria-label="Decisions in this evaluation">
+                {others!.map((o) => (
+                  <Link
+                    key={o.decisionEvaluationInstanceKey}
+                    aria-current={o.decisionEvaluationInstanceKey === params.key ? 'page' : undefined}
+                    href={`/decisions/instances/${o.decisionEvaluationInstanceKey}`}
+                  >
+                    {o.decisionDefinitionName}
+                  </Link>
+                ))}
               </nav>
             )}
-            <div className="sheet decision">
-              {logic ? <Table logic={logic} values={data.evaluatedInputs.map((i) => i.inputValue)} matched={outputs} /> : null}
+            <div className="card decision">
+              {logic ? (
+                <DecisionTable logic={logic} values={data.evaluatedInputs.map((i) => i.inputValue)} matched={outputs} />
+              ) : null}
             </div>
           </>
         )}
       </main>
-      <Score><Strip /></Score>
+      <Timeline>
+        <ActivityStrip />
+      </Timeline>
       {deleting && (
-        <Question title="Delete this decision?" yes="Delete it" one busy={remove.isPending} onYes={() => remove.mutate()} onClose={() => setDeleting(false)}>
-          It disappears from the history{(others?.length ?? 0) > 1 && ', with those that were made on the way'}. Nobody can bring that back.
-        </Question>
+        <ConfirmDialog
+          title="Delete this decision instance?"
+          confirmLabel="Delete decision instance"
+          busy={remove.isPending}
+          onConfirm={() => remove.mutate()}
+          onClose={() => setDeleting(false)}
+        >
+          The instance is removed from the history
+          {(others?.length ?? 0) > 1 && ', with the instances of its required decisions'}. This cannot be undone.
+        </ConfirmDialog>
       )}
     </>
   )

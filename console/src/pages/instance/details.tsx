@@ -1,88 +1,209 @@
 import { useState } from 'react'
-import { can } from '../../api/facts'
+import type { ElementInstance } from '../../api/instance-history'
 import type { Instance } from '../../api/instances'
-import type { Model } from '../../api/model'
-import { useAsk } from '../../api/query'
-import type { Step } from '../../api/story'
+import type { Model } from '../../api/process-model'
+import { useApi } from '../../api/query'
+import { can } from '../../api/server-info'
 import { useTimers } from '../../api/timers'
-import { at as moment, capital, count, exact, took, word } from '../../api/words'
-import { Expression } from '../../parts/expression'
-import { Tabs } from '../../parts/tabs'
+import { ExpressionDialog } from '../../components/expression-dialog'
+import { Tabs } from '../../components/tabs'
+import { capitalize, formatCount, formatDateTime, formatDuration, formatEnum, formatFullDate } from '../../lib/format'
+import { Mappings, TimersAndMessages } from './subscriptions'
 import { Variables } from './variables'
-import { Mappings, Waits } from './waits'
 
 interface DetailsProps {
   instance: Instance
-  at?: string // the chosen element
-  step?: Step // its last run
-  steps: Step[] // all of the instance
+  elementId?: string // the selected element
+  elementInstance?: ElementInstance // latest instance of the selected element
+  elementInstances: ElementInstance[]
   model?: Model
   name: (element: string) => string
-  onLeave: () => void
+  onDeselect: () => void
 }
 
-// Details has what belongs to the instance, or to one element of it when one is chosen.
-export function Details({ instance, at, step, steps, model, name, onLeave }: DetailsProps) {
+// Details shows the variables, jobs, subscriptions and audit log of the instance or its selected element.
+export function Details({
+  instance,
+  elementId,
+  elementInstance,
+  elementInstances,
+  model,
+  name,
+  onDeselect,
+}: DetailsProps) {
   const [tab, setTab] = useState('Variables')
   const [adding, setAdding] = useState(false)
-  const [trying, setTrying] = useState(false)
+  const [isEvaluating, setEvaluating] = useState(false)
   const key = instance.processInstanceKey
-  const jobs = useAsk('searchJobs', { body: { filter: { processInstanceKey: key, elementId: at }, sort: [{ field: 'jobKey', order: 'DESC' }], page: { limit: 100 } } }).data
-  const waits = useAsk('searchMessageSubscriptions', { body: { filter: { processInstanceKey: key, elementId: at }, page: { limit: 100 } } }).data
-  const timers = useTimers(key).filter((t) => !at || [t.of, t.element, model?.within[t.element]].includes(at))
-  const scopes = step && [key, ...around(model, steps, step), step.elementInstanceKey]
-  const log = useAsk('searchAuditLogs', { body: { filter: { processInstanceKey: key }, sort: [{ field: 'timestamp', order: 'DESC' }], page: { limit: 100 } } as never }, { when: can('searchAuditLogs') }).data
-  const tabs: Record<string, number | undefined> = { Variables: 0, Jobs: jobs?.page.totalItems, 'Waits for': timers.length + (waits?.page.totalItems ?? 0) }
-  if (can('searchAuditLogs')) tabs.Log = log?.page.totalItems
+  const jobs = useApi('searchJobs', {
+    body: {
+      filter: { processInstanceKey: key, elementId: elementId },
+      sort: [{ field: 'jobKey', order: 'DESC' }],
+      page: { limit: 100 },
+    },
+  }).data
+  const subscriptions = useApi('searchMessageSubscriptions', {
+    body: { filter: { processInstanceKey: key, elementId: elementId }, page: { limit: 100 } },
+  }).data
+  const timers = useTimers(key).filter(
+    (t) => !elementId || [t.of, t.element, model?.parents[t.element]].includes(elementId),
+  )
+  const scopes = elementInstance && [
+    key,
+    ...enclosingScopes(model, elementInstances, elementInstance),
+    elementInstance.elementInstanceKey,
+  ]
+  const log = useApi(
+    'searchAuditLogs',
+    {
+      body: {
+        filter: { processInstanceKey: key },
+        sort: [{ field: 'timestamp', order: 'DESC' }],
+        page: { limit: 100 },
+      },
+    },
+    { enabled: can('searchAuditLogs') },
+  ).data
+  const tabs: Record<string, number | undefined> = {
+    Variables: 0,
+    Jobs: jobs?.page.totalItems,
+    'Timers and messages': timers.length + (subscriptions?.page.totalItems ?? 0),
+  }
+  if (can('searchAuditLogs')) tabs['Audit log'] = log?.page.totalItems
   return (
-    <section className="sheet vars" aria-label="Details">
-      {at && (
-        <div className="chosen-step between">
-          <span className="grow cut"><b>{name(at)}</b> {step && <span className="quiet" title={exact(step.startDate)}>{word(step.type)}, {step.endDate ? `took ${took(Date.parse(step.endDate) - Date.parse(step.startDate))}` : `since ${moment(step.startDate)}`}</span>}</span>
-          <button className="btn small plain" onClick={onLeave}>Whole instance</button>
+    <section className="card details-panel" aria-label="Details">
+      {elementId && (
+        <div className="selected-element flex-row">
+          <span className="grow truncate">
+            <b>{name(elementId)}</b>{' '}
+            {elementInstance && (
+              <span className="muted" title={formatFullDate(elementInstance.startDate)}>
+                {formatEnum(elementInstance.type)},{' '}
+                {elementInstance.endDate
+                  ? 'took ' +
+                    formatDuration(Date.parse(elementInstance.endDate) - Date.parse(elementInstance.startDate))
+                  : `since ${formatDateTime(elementInstance.startDate)}`}
+              </span>
+            )}
+          </span>
+          <button className="btn small plain" onClick={onDeselect}>
+            Whole instance
+          </button>
         </div>
       )}
-      <Tabs label="Details" all={Object.keys(tabs)} chosen={tab} onChoose={setTab} write={(t) => <>{t} {!!tabs[t] && count(tabs[t])}</>}>
-        {tab === 'Variables' && (!at || step) && can('evaluateExpression') && <button title="Try an expression on them" onClick={() => setTrying(true)}>Try</button>}
-        {tab === 'Variables' && (!at || (step && !step.endDate)) && instance.state === 'ACTIVE' && can('createElementInstanceVariables') && <button onClick={() => setAdding(true)}>Add</button>}
-      </Tabs>
+      <Tabs
+        label="Details"
+        tabs={Object.keys(tabs)}
+        selected={tab}
+        onSelect={setTab}
+        renderLabel={(t) => (
+          <>
+            {t} {!!tabs[t] && formatCount(tabs[t])}
+          </>
+        )}
+      />
       <div className="body" role="tabpanel" tabIndex={0} aria-label={tab}>
-        {tab === 'Variables' && at && !step && <p className="none quiet">It has not been here.</p>}
-        {tab === 'Variables' && (!at || step) && <Variables key={step?.elementInstanceKey} instance={instance} step={at ? step : undefined} name={name} adding={adding} onAdded={() => setAdding(false)} />}
-        {tab === 'Variables' && at && model?.maps[at] && <Mappings all={model.maps[at]} />}
+        {tab === 'Variables' && elementId && !elementInstance && (
+          <p className="none muted">This element has not been activated.</p>
+        )}
+        {tab === 'Variables' && (!elementId || elementInstance) && (
+          <Variables
+            key={elementInstance?.elementInstanceKey}
+            instance={instance}
+            elementInstance={elementId ? elementInstance : undefined}
+            name={name}
+            adding={adding}
+            onAdded={() => setAdding(false)}
+          />
+        )}
+        {tab === 'Variables' && elementId && model?.mappings[elementId] && (
+          <Mappings mappings={model.mappings[elementId]} />
+        )}
         {tab === 'Jobs' && (
-          <ul className="facts">
+          <ul className="detail-list">
             {jobs?.items.map((j) => (
               <li key={j.jobKey}>
-                <b className="cut">{j.type}</b><span className={j.state === 'FAILED' || j.state === 'ERROR_THROWN' ? 'hurt' : 'quiet'}>{word(j.state)}{j.worker && ` by ${j.worker}`}</span>
-                <small>{name(j.elementId ?? '')}, {j.retries} {j.retries === 1 ? 'retry' : 'retries'} left{j.state === 'CREATED' && j.deadline ? `, taken until ${moment(j.deadline)}` : ''}{j.errorMessage && `: ${j.errorMessage}`}</small>
+                <b className="truncate">{j.type}</b>
+                <span className={j.state === 'FAILED' || j.state === 'ERROR_THROWN' ? 'error' : 'muted'}>
+                  {formatEnum(j.state)}
+                  {j.worker && ` by ${j.worker}`}
+                </span>
+                <small>
+                  {name(j.elementId ?? '')}, {j.retries} {j.retries === 1 ? 'retry' : 'retries'} left
+                  {j.state === 'CREATED' && j.deadline ? `, activated until ${formatDateTime(j.deadline)}` : ''}
+                  {j.errorMessage && `: ${j.errorMessage}`}
+                </small>
               </li>
             ))}
-            {jobs && !jobs.items.length && <li className="quiet">No worker was needed{at ? ' here' : ' yet'}.</li>}
+            {jobs && !jobs.items.length && (
+              <li className="muted">No jobs{elementId ? ' for this element' : ' yet'}.</li>
+            )}
           </ul>
         )}
-        {tab === 'Waits for' && <Waits timers={timers} messages={waits} tenant={instance.tenantId} here={!!at} name={name} />}
-        {tab === 'Log' && (
-          <ul className="facts">
+        {tab === 'Timers and messages' && (
+          <TimersAndMessages
+            timers={timers}
+            messages={subscriptions}
+            tenant={instance.tenantId}
+            isElementSelected={!!elementId}
+            name={name}
+          />
+        )}
+        {tab === 'Audit log' && (
+          <ul className="detail-list">
             {log?.items.map((l) => (
-              <li key={l.auditLogKey}><b className="cut">{capital(word(l.operationType))} {word(l.entityType)}</b><span className="quiet">{l.actorId ?? 'somebody'}</span><small title={exact(l.timestamp)}>{moment(l.timestamp)}</small></li>
+              <li key={l.auditLogKey}>
+                <b className="truncate">
+                  {capitalize(formatEnum(l.operationType))} {formatEnum(l.entityType)}
+                </b>
+                <span className="muted">{l.actorId ?? 'anonymous'}</span>
+                <small title={formatFullDate(l.timestamp)}>{formatDateTime(l.timestamp)}</small>
+              </li>
             ))}
           </ul>
         )}
       </div>
-      {trying && <Expression process={instance.processDefinitionId} instance={key} scopes={at ? scopes : undefined} where={at && name(at)} onClose={() => setTrying(false)} />}
+      {tab === 'Variables' && (!elementId || elementInstance) && (
+        <div className="variable-actions">
+          {can('evaluateExpression') && (
+            <button className="btn small plain" onClick={() => setEvaluating(true)}>
+              Evaluate expression
+            </button>
+          )}
+          {!elementInstance?.endDate && instance.state === 'ACTIVE' && can('createElementInstanceVariables') && (
+            <button className="btn small plain" onClick={() => setAdding(true)}>
+              Add variable
+            </button>
+          )}
+        </div>
+      )}
+      {isEvaluating && (
+        <ExpressionDialog
+          process={instance.processDefinitionId}
+          instance={key}
+          scopes={elementId ? scopes : undefined}
+          scopeName={elementId && name(elementId)}
+          onClose={() => setEvaluating(false)}
+        />
+      )}
     </section>
   )
 }
 
-// around gives the scopes between an instance and a step, the outermost first: the sub-processes that it runs in, and what runs each of them for many.
-function around(model: Model | undefined, steps: Step[], step: Step): string[] {
-  const before = steps.filter((s) => BigInt(s.elementInstanceKey) < BigInt(step.elementInstanceKey))
+// enclosingScopes returns the keys of the sub-processes and multi-instance bodies around an element, outermost first.
+function enclosingScopes(
+  model: Model | undefined,
+  elementInstances: ElementInstance[],
+  elementInstance: ElementInstance,
+): string[] {
+  const before = elementInstances.filter(
+    (s) => BigInt(s.elementInstanceKey) < BigInt(elementInstance.elementInstanceKey),
+  )
   const all: string[] = []
-  for (let id: string | undefined = step.elementId; id; id = model?.within[id]) {
-    const own = before.filter((s) => s.elementId === id)
-    const run = id !== step.elementId && own.findLast((s) => s.type !== 'MULTI_INSTANCE_BODY')
-    const body = own.findLast((s) => s.type === 'MULTI_INSTANCE_BODY')
+  for (let id: string | undefined = elementInstance.elementId; id; id = model?.parents[id]) {
+    const candidates = before.filter((s) => s.elementId === id)
+    const run = id !== elementInstance.elementId && candidates.findLast((s) => s.type !== 'MULTI_INSTANCE_BODY')
+    const body = candidates.findLast((s) => s.type === 'MULTI_INSTANCE_BODY')
     all.unshift(...[body, run].flatMap((s) => (s ? [s.elementInstanceKey] : [])))
   }
   return all

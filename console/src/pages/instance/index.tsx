@@ -1,116 +1,288 @@
 import { useMemo, useState } from 'react'
 import { Link, useLocation, useSearch } from 'wouter'
-import { ask } from '../../api/ask'
-import { can } from '../../api/facts'
-import { canRetry, retry } from '../../api/incidents'
-import { title, useModel } from '../../api/model'
-import { changed, missing, useAct, useAsk } from '../../api/query'
-import { ofTenant, useTenant } from '../../api/tenant'
-import { lanes, marks, useFlows, useSteps } from '../../api/story'
-import { useOthers } from '../../api/versions'
-import { capital, plural, reason, roughly, took } from '../../api/words'
-import { useActions } from '../../parts/actions'
-import { Question } from '../../parts/bulk'
-import { type Badge, Diagram } from '../../parts/diagram'
-import { Dialog } from '../../parts/dialog'
-import { notify } from '../../parts/notice'
-import { useNow } from '../../parts/now'
-import { Score } from '../../parts/score'
+import { callApi } from '../../api/client'
+import { canRetry, retryIncident } from '../../api/incidents'
+import { buildHistoryRows, diagramMarkers, useElementInstances, useTakenFlows } from '../../api/instance-history'
+import { elementName, useModel } from '../../api/process-model'
+import { isClientError, refetchLiveQueries, useApi, useCommand } from '../../api/query'
+import { can } from '../../api/server-info'
+import { tenantQuery, useTenant } from '../../api/tenant'
+import { useMigrationTargets } from '../../api/versions'
+import { ConfirmDialog } from '../../components/confirm'
+import { type Badge, Diagram } from '../../components/diagram'
+import { Dialog } from '../../components/dialog'
+import { MigrateDialog } from '../../components/migrate-dialog'
+import { usePageActions } from '../../components/page-actions'
+import { Timeline } from '../../components/timeline'
+import { capitalize, describeIncident, formatDuration, formatRoughDuration, plural } from '../../lib/format'
+import { notify } from '../../lib/toasts'
+import { useNow } from '../../lib/use-now'
 import { Details } from './details'
-import { IncidentCard } from './incident'
-import { Migrate } from './migrate'
-import { Plan, usePlan } from './modify'
-import { Story } from './story'
+import { InstanceHistory } from './history'
+import { IncidentCard } from './incident-card'
+import { ModificationPanel, useModificationPlan } from './modification'
 import './instance.css'
 
-// Instance shows one process instance: where it stands, what stopped it and the way out, and what happened.
+// InstancePage shows the diagram, incidents, details and history of a process instance.
 export default function InstancePage({ params }: { params: { key: string } }) {
   const key = params.key
-  const [here, go] = useLocation()
-  const at = new URLSearchParams(useSearch()).get('at') ?? undefined
+  const [pathname, navigate] = useLocation()
+  const elementId = new URLSearchParams(useSearch()).get('at') ?? undefined
   const [until, setUntil] = useState(Infinity)
-  const [cancelling, setCancelling] = useState(false)
+  const [isCanceling, setCanceling] = useState(false)
   const [deleting, setDeleting] = useState(false)
   const [migrating, setMigrating] = useState(false)
   const now = useNow()
   const tenant = useTenant()
 
-  const { data: instance, error } = useAsk('getProcessInstance', { path: { processInstanceKey: key } }, { afresh: true })
+  const { data: instance, error } = useApi(
+    'getProcessInstance',
+    { path: { processInstanceKey: key } },
+    { discardPrevious: true },
+  )
   const model = useModel(instance?.processDefinitionKey, instance?.processDefinitionId)
-  const steps = useSteps(key)
-  const flows = useFlows(key)
-  const incidents = useAsk('searchIncidents', { body: { filter: { processInstanceKey: key }, sort: [{ field: 'creationTime', order: 'ASC' }], page: { limit: 100 } } }, { afresh: true }).data?.items
-  const called = useAsk('searchProcessInstances', { body: { filter: { parentProcessInstanceKey: key }, sort: [{ field: 'startDate', order: 'ASC' }], page: { limit: 50 } } }, { afresh: true }).data?.items
-  const cancel = useAct(() => ask('cancelProcessInstance', { path: { processInstanceKey: key } }), () => (setCancelling(false), 'Cancelled.'))
+  const elementInstances = useElementInstances(key)
+  const flows = useTakenFlows(key)
+  const incidents = useApi(
+    'searchIncidents',
+    {
+      body: {
+        filter: { processInstanceKey: key },
+        sort: [{ field: 'creationTime', order: 'ASC' }],
+        page: { limit: 100 },
+      },
+    },
+    { discardPrevious: true },
+  ).data?.items
+  const called = useApi(
+    'searchProcessInstances',
+    {
+      body: {
+        filter: { parentProcessInstanceKey: key },
+        sort: [{ field: 'startDate', order: 'ASC' }],
+        page: { limit: 50 },
+      },
+    },
+    { discardPrevious: true },
+  ).data?.items
+  const cancel = useCommand(
+    () => callApi('cancelProcessInstance', { path: { processInstanceKey: key } }),
+    () => {
+      setCanceling(false)
+      return 'Canceled.'
+    },
+  )
 
-  const remove = useAct(async () => (await ask('deleteProcessInstance', { path: { processInstanceKey: key } }), go('/instances')), 'Deleted.')
-  const plan = usePlan(model, steps ?? [])
-  const others = useOthers(instance?.processDefinitionId, instance?.processDefinitionKey, can('migrateProcessInstance'))
+  const remove = useCommand(async () => {
+    await callApi('deleteProcessInstance', { path: { processInstanceKey: key } })
+    navigate('/instances')
+  }, 'Deleted.')
+  const plan = useModificationPlan(model, elementInstances ?? [])
+  const migrationTargets = useMigrationTargets(
+    instance?.processDefinitionId,
+    instance?.processDefinitionKey,
+    can('migrateProcessInstance'),
+  )
 
   const open = incidents?.filter((i) => i.state === 'ACTIVE') ?? []
-  const story = useMemo(() => lanes(steps ?? [], model, called ?? []), [steps, model, called])
-  const drawn = useMemo(() => marks(steps ?? [], model, incidents ?? [], until, flows), [steps, model, incidents, until, flows])
-  const badges = useMemo(() => badgesOf(story, drawn, until), [story, drawn, until])
+  const historyRows = useMemo(
+    () => buildHistoryRows(elementInstances ?? [], model, called ?? []),
+    [elementInstances, model, called],
+  )
+  const markers = useMemo(
+    () => diagramMarkers(elementInstances ?? [], model, incidents ?? [], until, flows),
+    [elementInstances, model, incidents, until, flows],
+  )
+  const badges = useMemo(() => badgesOf(historyRows, markers, until), [historyRows, markers, until])
 
   const noun = model?.noun ?? 'instance'
-  useActions(`${noun} ${instance?.businessId || key}`, instance?.state === 'ACTIVE' ? [
-    ...(canRetry() ? open : []).map((i) => ({ text: `Retry ${title(model, i.elementId)}`, note: reason(i.errorType, i.errorMessage).title, run: () => void retry(i).then(changed, (e: Error) => notify(e.message, 'hurt')) })),
-    ...(can('cancelProcessInstance') ? [{ text: `Cancel this ${noun}`, run: () => setCancelling(true) }] : []),
-  ] : [])
+  usePageActions(
+    `${noun} ${instance?.businessId || key}`,
+    instance?.state === 'ACTIVE'
+      ? [
+          ...(canRetry() ? open : []).map((i) => ({
+            text: `Retry ${elementName(model, i.elementId)}`,
+            note: describeIncident(i.errorType, i.errorMessage).title,
+            run: () => void retryIncident(i).then(refetchLiveQueries, (e: Error) => notify(e.message, 'error')),
+          })),
+          ...(can('cancelProcessInstance') ? [{ text: `Cancel this ${noun}`, run: () => setCanceling(true) }] : []),
+        ]
+      : [],
+  )
 
-  if (missing(error, instance)) {
-    return <><main className="failed"><h1>This instance is not here.</h1><p>{error.message}{tenant && ' It may belong to another tenant than the chosen one.'}</p><Link className="btn" href="/instances">All instances</Link></main><Score><div className="strip" /></Score></>
+  if (isClientError(error, instance)) {
+    return (
+      <>
+        <main className="error-page">
+          <h1>Instance not found.</h1>
+          <p>
+            {error.message}
+            {tenant && ' It may belong to a different tenant.'}
+          </p>
+          <Link className="btn" href="/instances">
+            All instances
+          </Link>
+        </main>
+        <Timeline>
+          <div className="strip" />
+        </Timeline>
+      </>
+    )
   }
-  if (!instance) return <><main className="instance" /><Score><div className="strip" /></Score></>
+  if (!instance)
+    return (
+      <>
+        <main className="instance" />
+        <Timeline>
+          <div className="strip" />
+        </Timeline>
+      </>
+    )
   const started = Date.parse(instance.startDate)
-  const life = (instance.endDate ? Date.parse(instance.endDate) : now) - started
-  const choose = (id?: string) => go(here + (id && id !== at && model?.types[id] ? `?at=${encodeURIComponent(id)}` : ''), { replace: true })
+  const duration = (instance.endDate ? Date.parse(instance.endDate) : now) - started
+  const select = (id?: string) =>
+    navigate(pathname + (id && id !== elementId && model?.types[id] ? `?at=${encodeURIComponent(id)}` : ''), {
+      replace: true,
+    })
   return (
     <>
       <main className="instance">
         <div className="title">
           <div className="grow">
-            <p className="cut">
-              <Link href="/processes">Processes</Link> / <Link href={`/processes/${encodeURIComponent(instance.processDefinitionId)}?version=${instance.processDefinitionVersion}${ofTenant(instance.tenantId, '&')}`}>{instance.processDefinitionName || instance.processDefinitionId}, version {instance.processDefinitionVersion}</Link>
-              {instance.parentProcessInstanceKey && <> / called by <Link className="mono" href={`/instances/${instance.parentProcessInstanceKey}`}>{instance.parentProcessInstanceKey}</Link></>} / <span className="mono">{key}</span>
+            <p className="truncate">
+              <Link href="/processes">Processes</Link> /{' '}
+              <Link
+                href={
+                  `/processes/${encodeURIComponent(instance.processDefinitionId)}` +
+                  `?version=${instance.processDefinitionVersion}${tenantQuery(instance.tenantId, '&')}`
+                }
+              >
+                {instance.processDefinitionName || instance.processDefinitionId}, version{' '}
+                {instance.processDefinitionVersion}
+              </Link>
+              {instance.parentProcessInstanceKey && (
+                <>
+                  {' '}
+                  / called by{' '}
+                  <Link className="mono" href={`/instances/${instance.parentProcessInstanceKey}`}>
+                    {instance.parentProcessInstanceKey}
+                  </Link>
+                </>
+              )}{' '}
+              / <span className="mono">{key}</span>
             </p>
-            <h1><span className="cut">{capital(noun)} {instance.businessId || key}</span><Life state={instance.state} stopped={open[0]?.creationTime} life={life} now={now} /></h1>
+            <h1>
+              <span className="truncate">
+                {capitalize(noun)} {instance.businessId || key}
+              </span>
+              <StateBadge state={instance.state} incidentTime={open[0]?.creationTime} duration={duration} now={now} />
+            </h1>
           </div>
-          {instance.state === 'ACTIVE' && can('modifyProcessInstance') && !plan.on && (
-            <button className="btn" onClick={() => plan.begin()}>Modify</button>
+          {instance.state === 'ACTIVE' && can('modifyProcessInstance') && !plan.isOpen && (
+            <button className="btn" onClick={() => plan.begin()}>
+              Modify
+            </button>
           )}
-          {instance.state === 'ACTIVE' && others.length > 0 && can('migrateProcessInstance') && <button className="btn" onClick={() => setMigrating(true)}>Change version</button>}
-          {instance.state !== 'ACTIVE' && can('deleteProcessInstance') && <button className="btn danger" onClick={() => setDeleting(true)}>Delete</button>}
-          {instance.state === 'ACTIVE' && can('cancelProcessInstance') && <button className="btn danger" onClick={() => setCancelling(true)}>Cancel</button>}
+          {instance.state === 'ACTIVE' && migrationTargets.length > 0 && can('migrateProcessInstance') && (
+            <button className="btn" onClick={() => setMigrating(true)}>
+              Migrate
+            </button>
+          )}
+          {instance.state !== 'ACTIVE' && can('deleteProcessInstance') && (
+            <button className="btn danger" onClick={() => setDeleting(true)}>
+              Delete
+            </button>
+          )}
+          {instance.state === 'ACTIVE' && can('cancelProcessInstance') && (
+            <button className="btn danger" onClick={() => setCanceling(true)}>
+              Cancel
+            </button>
+          )}
         </div>
-        <div className="sheet canvas">
-          {model && <Diagram xml={model.xml} label={instance.processDefinitionName || instance.processDefinitionId} marks={{ ...drawn, ...plan.marks }} badges={badges} chosen={plan.on ? plan.held : at} onChoose={plan.on ? plan.click : choose} />}
-          {until !== Infinity && <span className="pill moment">as it stood after {took(until - started)}</span>}
-        </div>
-        <div className="side">
-          {plan.on && <Plan plan={plan} instance={key} noun={noun} model={model} />}
-          {!plan.on && open.length > 0 && (
-            <IncidentCard
-              key={open[0].incidentKey} incident={open.find((i) => i.elementId === at) ?? open[0]}
-              others={open.length - 1} noun={noun} model={model} name={(id) => title(model, id)} onPlan={plan.begin}
+        <div className="card canvas">
+          {model && (
+            <Diagram
+              xml={model.xml}
+              label={instance.processDefinitionName || instance.processDefinitionId}
+              markers={{ ...markers, ...plan.markers }}
+              badges={badges}
+              selected={plan.isOpen ? plan.sourceId : elementId}
+              onSelect={plan.isOpen ? plan.click : select}
             />
           )}
-          <Details instance={instance} at={at} step={steps?.filter((s) => s.elementId === at).at(-1)} steps={steps ?? []} model={model} name={(id) => title(model, id)} onLeave={() => choose()} />
+          {until !== Infinity && <span className="pill moment">state after {formatDuration(until - started)}</span>}
+        </div>
+        <div className="side">
+          {plan.isOpen && <ModificationPanel plan={plan} instance={key} noun={noun} model={model} />}
+          {!plan.isOpen && open.length > 0 && (
+            <IncidentCard
+              key={open[0].incidentKey}
+              incident={open.find((i) => i.elementId === elementId) ?? open[0]}
+              otherIncidentCount={open.length - 1}
+              noun={noun}
+              model={model}
+              name={(id) => elementName(model, id)}
+              onPlan={plan.begin}
+            />
+          )}
+          <Details
+            instance={instance}
+            elementId={elementId}
+            elementInstance={elementInstances?.filter((s) => s.elementId === elementId).at(-1)}
+            elementInstances={elementInstances ?? []}
+            model={model}
+            name={(id) => elementName(model, id)}
+            onDeselect={() => select()}
+          />
         </div>
       </main>
-      <Story instance={instance} lanes={story} incidents={incidents ?? []} model={model} at={at} onChoose={choose} until={until} onMove={setUntil} />
-      {migrating && model && <Migrate instance={key} process={instance.processDefinitionId} definition={instance.processDefinitionKey} model={model} noun={noun} active={(steps ?? []).filter((s) => !s.endDate).map((s) => s.elementId)} onClose={() => setMigrating(false)} />}
-      {deleting && (
-        <Question title={`Delete this ${noun}?`} yes={`Delete the ${noun}`} one busy={remove.isPending} onYes={() => remove.mutate()} onClose={() => setDeleting(false)}>
-          It disappears from the history, with variables, tasks and incidents. Nobody can bring that back.
-        </Question>
+      <InstanceHistory
+        instance={instance}
+        rows={historyRows}
+        incidents={incidents ?? []}
+        model={model}
+        elementId={elementId}
+        onSelect={select}
+        until={until}
+        onSeek={setUntil}
+      />
+      {migrating && model && (
+        <MigrateDialog
+          instance={key}
+          process={instance.processDefinitionId}
+          definition={instance.processDefinitionKey}
+          model={model}
+          noun={noun}
+          active={(elementInstances ?? []).filter((s) => !s.endDate).map((s) => s.elementId)}
+          onClose={() => setMigrating(false)}
+        />
       )}
-      {cancelling && (
-        <Dialog title={`Cancel this ${noun}?`} onClose={() => setCancelling(false)}>
-          <p>It ends at once{called?.some((c) => c.state === 'ACTIVE') && `, with ${plural(called.filter((c) => c.state === 'ACTIVE').length, 'instance')} that it called`}. What was done stays in the history.</p>
-          <div className="foot">
-            <button className="btn main" disabled={cancel.isPending} onClick={() => cancel.mutate()}>Cancel the {noun}</button>
-            <button className="btn" autoFocus onClick={() => setCancelling(false)}>Keep it</button>
+      {deleting && (
+        <ConfirmDialog
+          title={`Delete this ${noun}?`}
+          confirmLabel={`Delete the ${noun}`}
+          busy={remove.isPending}
+          onConfirm={() => remove.mutate()}
+          onClose={() => setDeleting(false)}
+        >
+          The instance is removed from the history, with variables, tasks and incidents. This cannot be undone.
+        </ConfirmDialog>
+      )}
+      {isCanceling && (
+        <Dialog title={`Cancel this ${noun}?`} onClose={() => setCanceling(false)}>
+          <p>
+            The instance is terminated immediately
+            {called?.some((c) => c.state === 'ACTIVE') &&
+              `, with ${plural(called.filter((c) => c.state === 'ACTIVE').length, 'instance')} that it called`}
+            . The history is kept.
+          </p>
+          <div className="dialog-actions">
+            <button className="btn primary" disabled={cancel.isPending} onClick={() => cancel.mutate()}>
+              Cancel the {noun}
+            </button>
+            <button className="btn" autoFocus onClick={() => setCanceling(false)}>
+              Back
+            </button>
           </div>
         </Dialog>
       )}
@@ -118,20 +290,35 @@ export default function InstancePage({ params }: { params: { key: string } }) {
   )
 }
 
-function Life({ state, stopped, life, now }: { state: string; stopped?: string; life: number; now: number }) {
-  if (state === 'COMPLETED') return <span className="pill">completed in {took(life)}</span>
-  if (state === 'TERMINATED') return <span className="pill">cancelled after {took(life)}</span>
-  if (stopped) return <span className="pill hurt">stopped for {roughly(now - Date.parse(stopped))}</span>
-  return <span className="pill run">running for {roughly(life)}</span>
+function StateBadge({
+  state,
+  incidentTime,
+  duration,
+  now,
+}: {
+  state: string
+  incidentTime?: string
+  duration: number
+  now: number
+}) {
+  if (state === 'COMPLETED') return <span className="pill">completed in {formatDuration(duration)}</span>
+  if (state === 'TERMINATED') return <span className="pill">canceled after {formatDuration(duration)}</span>
+  if (incidentTime)
+    return <span className="pill error">incident for {formatRoughDuration(now - Date.parse(incidentTime))}</span>
+  return <span className="pill run">active for {formatRoughDuration(duration)}</span>
 }
 
-function badgesOf(story: ReturnType<typeof lanes>, drawn: Record<string, string>, until: number): Badge[] {
-  return story.flatMap((lane) => {
-    const times = lane.steps.filter((s) => Date.parse(s.startDate) <= until).length
+function badgesOf(
+  historyRows: ReturnType<typeof buildHistoryRows>,
+  markers: Record<string, string>,
+  until: number,
+): Badge[] {
+  return historyRows.flatMap((row) => {
+    const times = row.elementInstances.filter((s) => Date.parse(s.startDate) <= until).length
     const list: Badge[] = []
-    if (drawn[lane.id] === 'bad') list.push({ at: lane.id, text: 'stopped', tone: 'hurt' })
-    else if (drawn[lane.id] === 'on') list.push({ at: lane.id, text: 'now' })
-    if (times > 1 && !lane.type.includes('GATEWAY')) list.push({ at: lane.id, text: `${times}×`, tone: 'done' })
+    if (markers[row.id] === 'has-error') list.push({ elementId: row.id, text: 'incident', tone: 'error' })
+    else if (markers[row.id] === 'is-active') list.push({ elementId: row.id, text: 'active' })
+    if (times > 1 && !row.type.includes('GATEWAY')) list.push({ elementId: row.id, text: `${times}×`, tone: 'done' })
     return list
   })
 }

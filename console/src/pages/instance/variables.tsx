@@ -1,16 +1,16 @@
 import { useState } from 'react'
-import { ask } from '../../api/ask'
-import { can } from '../../api/facts'
+import { callApi } from '../../api/client'
+import type { ElementInstance } from '../../api/instance-history'
 import type { Instance } from '../../api/instances'
-import { parseJson, toJson } from '../../api/json'
-import { useAct, useAsk } from '../../api/query'
-import type { Step } from '../../api/story'
-import { count } from '../../api/words'
-import { Dialog } from '../../parts/dialog'
+import { useApi, useCommand } from '../../api/query'
+import { can } from '../../api/server-info'
+import { Dialog } from '../../components/dialog'
+import { formatCount } from '../../lib/format'
+import { parseJson, toJson } from '../../lib/json'
 
 interface VariablesProps {
   instance: Instance
-  step?: Step // only what is local to it
+  elementInstance?: ElementInstance // limits the list to this scope
   name: (element: string) => string
   adding: boolean
   onAdded: () => void
@@ -19,98 +19,174 @@ interface VariablesProps {
 interface Edited {
   name: string
   scope: string
-  variable?: string // its key
+  variable?: string // variable key; undefined for a new variable
 }
 
-// brief writes a value in a row: lists as their number, the rest as it is.
-function brief(value: string): string {
+// summarizeValue replaces a long array with its item count.
+function summarizeValue(value: string): string {
   if (value.startsWith('[')) {
     try {
       const list = parseJson(value) as unknown[]
       if (list.length > 2 || value.length > 60) return `[ ${list.length} items ]`
     } catch {
-      // cut off by the server
+      // The server truncated the value.
     }
   }
   return value
 }
 
-const few = 30 // one finds the wanted one among them by eye
+const searchThreshold = 30 // the search field appears above this number of variables
 
-export function Variables({ instance, step, name, adding, onAdded }: VariablesProps) {
+export function Variables({ instance, elementInstance, name, adding, onAdded }: VariablesProps) {
   const key = instance.processInstanceKey
   const [edited, setEdited] = useState<Edited>()
-  const scope = step?.elementInstanceKey ?? key
+  const scope = elementInstance?.elementInstanceKey ?? key
   const [text, setText] = useState('')
-  const own = step ? { scopeKey: scope } : { processInstanceKey: key }
-  const all = useAsk('searchVariables', { body: { filter: own, page: { limit: 1 } } }).data?.page.totalItems ?? 0
-  const part = text.trim() && { name: { $like: `*${text.trim().replace(/[\\*?]/g, '\\$&')}*` } }
-  const { data } = useAsk('searchVariables', {
-    body: { filter: { ...own, ...part }, sort: [{ field: 'name', order: 'ASC' }], page: { limit: 500 } },
+  const scopeFilter = elementInstance ? { scopeKey: scope } : { processInstanceKey: key }
+  const total =
+    useApi('searchVariables', { body: { filter: scopeFilter, page: { limit: 1 } } }).data?.page.totalItems ?? 0
+  const nameFilter = text.trim() && { name: { $like: `*${text.trim().replace(/[\\*?]/g, '\\$&')}*` } }
+  const { data } = useApi('searchVariables', {
+    body: { filter: { ...scopeFilter, ...nameFilter }, sort: [{ field: 'name', order: 'ASC' }], page: { limit: 500 } },
   })
-  const steps = useAsk('searchElementInstances', { body: { filter: { processInstanceKey: key, state: 'ACTIVE' }, page: { limit: 100 } } }).data?.items
-  const where = (s: string) => (s === key ? '' : 'in ' + name(steps?.find((x) => x.elementInstanceKey === s)?.elementId ?? 'an earlier step'))
+  const elementInstances = useApi('searchElementInstances', {
+    body: { filter: { processInstanceKey: key, state: 'ACTIVE' }, page: { limit: 100 } },
+  }).data?.items
+  const scopeLabel = (s: string) =>
+    s === key
+      ? ''
+      : 'in ' + name(elementInstances?.find((x) => x.elementInstanceKey === s)?.elementId ?? 'a finished element')
   const items = [...(data?.items ?? [])].sort((a, b) => Number(a.scopeKey !== key) - Number(b.scopeKey !== key))
   const open = adding ? { name: '', scope } : edited
   return (
     <>
-      {all > few && <input className="input find" aria-label="Find a variable" placeholder={`Find one of ${count(all)} by its name`} value={text} onInput={(e) => setText(e.currentTarget.value)} />}
+      {total > searchThreshold && (
+        <input
+          className="input find"
+          aria-label="Find a variable"
+          placeholder={`Search ${formatCount(total)} variables by name`}
+          value={text}
+          onInput={(e) => setText(e.currentTarget.value)}
+        />
+      )}
       <dl>
         {items.map((v) => (
           <div key={v.variableKey}>
-            <dt className="cut" title={v.name}>{v.name}</dt>
-            <dd className="mono cut"><button className="cut" onClick={() => setEdited({ name: v.name, scope: v.scopeKey, variable: v.variableKey })}>{brief(v.value)}</button></dd>
-            <dd><small>{!step && where(v.scopeKey)}</small></dd>
+            <dt className="truncate" title={v.name}>
+              {v.name}
+            </dt>
+            <dd className="mono truncate">
+              <button
+                className="truncate"
+                onClick={() => setEdited({ name: v.name, scope: v.scopeKey, variable: v.variableKey })}
+              >
+                {summarizeValue(v.value)}
+              </button>
+            </dd>
+            <dd>
+              <small>{!elementInstance && scopeLabel(v.scopeKey)}</small>
+            </dd>
           </div>
         ))}
       </dl>
-      {data && data.page.totalItems > items.length && <p className="none quiet">These are the first {count(items.length)}. Type a part of a name to see others.</p>}
-      {data && !items.length && <p className="none quiet">{part ? 'No variable has this in its name.' : step ? 'Nothing is local to this step.' : 'It has no variables.'}</p>}
-      {open && <Editor {...open} readOnly={instance.state !== 'ACTIVE' || !!step?.endDate || !can('createElementInstanceVariables')} onClose={() => (setEdited(undefined), onAdded())} />}
+      {data && data.page.totalItems > items.length && (
+        <p className="none muted">Showing the first {formatCount(items.length)}. Search by name to find others.</p>
+      )}
+      {data && !items.length && (
+        <p className="none muted">
+          {nameFilter ? 'No matching variables.' : elementInstance ? 'No local variables.' : 'No variables.'}
+        </p>
+      )}
+      {open && (
+        <VariableDialog
+          {...open}
+          readOnly={instance.state !== 'ACTIVE' || !!elementInstance?.endDate || !can('createElementInstanceVariables')}
+          onClose={() => {
+            setEdited(undefined)
+            onAdded()
+          }}
+        />
+      )}
     </>
   )
 }
 
-function Editor({ name, scope, variable, readOnly, onClose }: Edited & { readOnly: boolean; onClose: () => void }) {
+function VariableDialog({
+  name,
+  scope,
+  variable,
+  readOnly,
+  onClose,
+}: Edited & { readOnly: boolean; onClose: () => void }) {
   // Search results may be truncated, so only the complete value can be edited.
   const path = { variableKey: variable ?? '' }
-  const { data, error } = useAsk('getVariable', { path }, { when: !!variable, afresh: true })
+  const { data, error } = useApi('getVariable', { path }, { enabled: !!variable, discardPrevious: true })
   const isLoading = !!variable && !data
-  const whole = data?.value
-  const [called, setCalled] = useState(name)
+  const fullValue = data?.value
+  const [variableName, setVariableName] = useState(name)
   const [text, setText] = useState<string>()
-  const [wrong, setWrong] = useState('')
-  const shown = text ?? (isLoading ? '' : pretty(whole ?? '""'))
-  const save = useAct(
+  const [parseError, setParseError] = useState('')
+  const shown = text ?? (isLoading ? '' : pretty(fullValue ?? '""'))
+  const save = useCommand(
     async (json: unknown) => {
-      await ask('createElementInstanceVariables', { path: { elementInstanceKey: scope }, body: { variables: { [called]: json }, local: true } })
+      await callApi('createElementInstanceVariables', {
+        path: { elementInstanceKey: scope },
+        body: { variables: { [variableName]: json }, local: true },
+      })
       onClose()
     },
-    () => `${called} is set.`,
+    () => `${variableName} is set.`,
   )
   const submit = () => {
     try {
       save.mutate(parseJson(shown))
     } catch (failure) {
-      setWrong(`This is no JSON: ${(failure as Error).message}. A text stands in quotes.`)
+      setParseError(`Invalid JSON: ${(failure as Error).message}. Strings need double quotes.`)
     }
   }
   return (
     <Dialog title={name || 'New variable'} onClose={onClose}>
-      <form className="form" onSubmit={(e) => (e.preventDefault(), submit())}>
-        {!name && <label className="field"><span>Name</span><input className="input" required autoFocus value={called} onInput={(e) => setCalled(e.currentTarget.value)} /></label>}
+      <form
+        className="form"
+        onSubmit={(e) => {
+          e.preventDefault()
+          submit()
+        }}
+      >
+        {!name && (
+          <label className="field">
+            <span>Name</span>
+            <input
+              className="input"
+              required
+              autoFocus
+              value={variableName}
+              onInput={(e) => setVariableName(e.currentTarget.value)}
+            />
+          </label>
+        )}
         <label className="field">
           <span>Value, as JSON</span>
           <textarea
-            className="input mono" rows={12} spellCheck={false} readOnly={readOnly || isLoading}
-            value={shown} onInput={(e) => setText(e.currentTarget.value)}
+            className="input mono"
+            rows={12}
+            spellCheck={false}
+            readOnly={readOnly || isLoading}
+            value={shown}
+            onInput={(e) => setText(e.currentTarget.value)}
           />
         </label>
-        {error && <pre className="refused">{error.message}</pre>}
-        {wrong && <pre className="refused">{wrong}</pre>}
-        <div className="foot">
-          {!readOnly && <button className="btn main" type="submit" disabled={save.isPending}>Save</button>}
-          <button className="btn" type="button" onClick={onClose}>Close</button>
+        {error && <pre className="error-message">{error.message}</pre>}
+        {parseError && <pre className="error-message">{parseError}</pre>}
+        <div className="dialog-actions">
+          {!readOnly && (
+            <button className="btn primary" type="submit" disabled={save.isPending}>
+              Save
+            </button>
+          )}
+          <button className="btn" type="button" onClick={onClose}>
+            Close
+          </button>
         </div>
       </form>
     </Dialog>

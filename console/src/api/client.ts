@@ -1,0 +1,77 @@
+import { readJson, toJson } from '../lib/json'
+import type { components, operations } from './contract'
+import { routes } from './routes'
+import { consoleHeaders, requireLogin } from './session'
+
+export type Schemas = components['schemas']
+export type Operation = keyof operations & keyof typeof routes
+
+type Json<T> = T extends { content: { 'application/json': infer A } } ? A : never
+type BodyOf<O extends Operation> = operations[O] extends { requestBody?: infer B } ? Json<NonNullable<B>> : never
+type PathOf<O extends Operation> = operations[O] extends { parameters: { path: infer P } } ? P : never
+export type ResponseOf<O extends Operation> = operations[O] extends { responses: { 200: infer A } }
+  ? Json<A>
+  : undefined
+
+export interface ApiRequest<O extends Operation> {
+  path?: PathOf<O>
+  body?: BodyOf<O> | FormData
+  query?: Record<string, string>
+}
+
+// ApiError is a failed request, with the server's problem detail as its message. Status 0 means a network error.
+export class ApiError extends Error {
+  constructor(
+    readonly status: number,
+    message: string,
+    readonly title = '',
+  ) {
+    super(message)
+  }
+}
+
+// callApi calls an operation of the public API by its operation ID. Simulations pass their own base URL.
+export async function callApi<O extends Operation>(
+  operation: O,
+  request: ApiRequest<O> = {},
+  signal?: AbortSignal,
+  base = '/v2',
+): Promise<ResponseOf<O>> {
+  const [method, template] = routes[operation].split(' ') as [string, string]
+  const path = template.replace(/\{(\w+)\}/g, (_, name: string) =>
+    encodeURIComponent((request.path as Record<string, string>)[name]),
+  )
+  const isFormData = request.body instanceof FormData
+  const search = request.query ? '?' + new URLSearchParams(request.query) : ''
+  let response: Response
+  try {
+    response = await fetch(base + path + search, {
+      method,
+      signal,
+      headers:
+        isFormData || method === 'GET' ? consoleHeaders : { ...consoleHeaders, 'Content-Type': 'application/json' },
+      body: isFormData
+        ? (request.body as FormData)
+        : method === 'GET' || method === 'DELETE'
+          ? undefined
+          : toJson(request.body ?? {}),
+    })
+  } catch (failure) {
+    if (signal?.aborted) throw failure
+    throw new ApiError(0, 'The server cannot be reached.')
+  }
+  if (response.status === 401 && operation !== 'getAuthentication') requireLogin()
+  if (!response.ok) throw await readApiError(response)
+  if (response.status === 204) return undefined as ResponseOf<O>
+  const contentType = response.headers.get('Content-Type') ?? ''
+  return (contentType.includes('json') ? await readJson(response) : await response.text()) as ResponseOf<O>
+}
+
+export async function readApiError(response: Response): Promise<ApiError> {
+  try {
+    const problem = (await readJson(response)) as { detail?: string; title?: string }
+    return new ApiError(response.status, problem.detail || problem.title || response.statusText, problem.title)
+  } catch {
+    return new ApiError(response.status, `The server responded with status ${response.status}.`)
+  }
+}

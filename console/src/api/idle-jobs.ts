@@ -1,0 +1,25 @@
+import { useQuery } from '@tanstack/react-query'
+import { serverInfo } from './server-info'
+import { getConsoleJson } from './session'
+
+// IdleJobs summarizes the jobs of a type that no worker activates.
+export interface IdleJobs {
+  type: string
+  jobs: number
+  more: boolean // whether the count is a lower bound
+  since: number
+  process: string // process ID of the oldest job
+  definition: string
+  element: string
+}
+
+// useIdleJobs returns up to three job types without a worker. It polls, because jobs become idle without an event.
+export function useIdleJobs(): IdleJobs[] {
+  const { data } = useQuery<IdleJobs[]>({
+    queryKey: ['live', 'idle'],
+    queryFn: ({ signal }) => getConsoleJson('/console/idle', signal),
+    enabled: serverInfo.hasConsoleRoutes,
+    refetchInterval: 15_000,
+  })
+  return data?.slice(0, 3) ?? []
+}

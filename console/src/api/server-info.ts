@@ -1,0 +1,34 @@
+import { readJson } from '../lib/json'
+import type { Operation } from './client'
+import { consoleHeaders, requireLogin, setSessionUser } from './session'
+import { setUserTenants } from './tenant'
+
+// ServerInfo describes the server. Users without full read access, and servers other than Tutti, get the defaults.
+export interface ServerInfo {
+  version: string // empty if unknown
+  data: string
+  partitions: number
+  simulations?: boolean // whether the server can run simulations
+  hasConsoleRoutes: boolean
+}
+
+export let serverInfo: ServerInfo = { version: '', data: '', partitions: 1, hasConsoleRoutes: false }
+
+let deniedOperations = new Set<Operation>()
+
+export async function loadServerInfo() {
+  const get = async (path: string) => {
+    const response = await fetch(path, { headers: consoleHeaders }).catch(() => null)
+    if (response?.status === 401) requireLogin()
+    return response?.ok && response.headers.get('Content-Type')?.includes('json') ? readJson(response) : undefined
+  }
+  const permissions = await get('/console/rights')
+  const info = permissions?.seesAll ? await get('/console/info') : undefined
+  serverInfo = { ...serverInfo, ...info, hasConsoleRoutes: !!permissions }
+  deniedOperations = new Set(permissions?.denied ?? [])
+  if (permissions) setSessionUser(permissions.user)
+  setUserTenants(permissions?.tenants ?? [])
+}
+
+// can reports whether the user may call all the operations on at least one resource. Pages hide denied actions.
+export const can = (...operations: Operation[]) => operations.every((id) => !deniedOperations.has(id))

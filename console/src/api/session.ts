@@ -1,0 +1,64 @@
+import { useSyncExternalStore } from 'react'
+import { createEmitter } from '../lib/emitter'
+import { parseJson, readJson, toJson } from '../lib/json'
+
+// The session is stored on the server and identified by an HttpOnly cookie.
+let isLoginRequired = false
+const changes = createEmitter()
+
+export const useLoginRequired = () => useSyncExternalStore(changes.subscribe, () => isLoginRequired)
+
+export function requireLogin() {
+  isLoginRequired = true
+  changes.emit()
+}
+
+// All tabs share one session, so a tab reloads when the user changes in another tab.
+const storageKey = 'logged-in'
+let user = localStorage.getItem(storageKey) ?? ''
+window.addEventListener('storage', (e) => e.key === storageKey && (e.newValue ?? '') !== user && location.reload())
+
+// setSessionUser records the authenticated username, which is empty for an anonymous user.
+export function setSessionUser(name: string) {
+  user = name
+  if (name) localStorage.setItem(storageKey, name)
+  else localStorage.removeItem(storageKey)
+}
+
+export const isLoggedIn = () => !!user
+
+// logIn reloads the page on success. Otherwise it returns an error message.
+export async function logIn(username: string, password: string): Promise<string | undefined> {
+  const response = await fetch('/console/login', {
+    method: 'POST',
+    headers: consoleHeaders,
+    body: toJson({ username, password }),
+  }).catch(() => null)
+  if (!response) return 'The server cannot be reached.'
+  if (response.ok) {
+    setSessionUser(username)
+    return void location.reload()
+  }
+  const text = await response.text()
+  try {
+    return parseJson(text).detail
+  } catch {
+    return text
+  }
+}
+
+export async function logOut() {
+  await fetch('/console/logout', { method: 'POST', headers: consoleHeaders })
+  for (const key of Object.keys(localStorage)) if (/^(draft|model|logged)-/.test(key)) localStorage.removeItem(key)
+  location.href = '/'
+}
+
+// consoleHeaders are sent with every request. X-Requested-With prevents the browser's login prompt on a 401.
+export const consoleHeaders: Record<string, string> = { 'X-Requested-With': 'console' }
+
+// getConsoleJson fetches one of the /console/ routes, which are not part of the public API.
+export async function getConsoleJson<T>(path: string, signal: AbortSignal): Promise<T> {
+  const response = await fetch(path, { signal, headers: consoleHeaders })
+  if (!response.ok) throw new Error(await response.text())
+  return readJson(response)
+}

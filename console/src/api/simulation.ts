@@ -1,0 +1,56 @@
+import { readJson } from '../lib/json'
+import { ApiError, type ApiRequest, callApi, type Operation, type ResponseOf } from './client'
+import { deploy } from './deployments'
+import { serverInfo } from './server-info'
+import { consoleHeaders } from './session'
+
+// SimulationCluster is a temporary in-memory cluster on the server. Its clock is pinned.
+export class SimulationCluster {
+  clock = Date.now()
+  private constructor(private readonly baseUrl: string) {}
+
+  static async open(): Promise<SimulationCluster> {
+    const response = await fetch('/console/simulations', { method: 'POST', headers: consoleHeaders })
+    if (!response.ok) throw new ApiError(response.status, await response.text())
+    return new SimulationCluster(`/console/simulations/${(await readJson(response)).id}`)
+  }
+
+  readonly callApi = <O extends Operation>(operation: O, request: ApiRequest<O> = {}): Promise<ResponseOf<O>> => {
+    return callApi(operation, request, undefined, this.baseUrl + '/v2')
+  }
+
+  // setClock sets the time in Unix milliseconds, which triggers all timers that are due.
+  async setClock(to: number) {
+    this.clock = to
+    await this.callApi('pinClock', { body: { timestamp: Math.round(to) } })
+  }
+
+  // waitIdle waits until the cluster is idle and returns the due time of the next timer, if any.
+  async waitIdle(): Promise<number | undefined> {
+    const response = await fetch(this.baseUrl + '/idle', { headers: consoleHeaders })
+    if (!response.ok) throw new ApiError(response.status, await response.text())
+    return (await readJson(response)).due || undefined
+  }
+
+  close() {
+    void fetch(this.baseUrl, { method: 'DELETE', keepalive: true, headers: consoleHeaders }).catch(() => {})
+  }
+}
+
+// validateResources deploys the files to a temporary cluster and returns the rejection message, if any.
+export async function validateResources(files: File[]): Promise<string | undefined> {
+  if (!serverInfo.simulations) return
+  let cluster: SimulationCluster
+  try {
+    cluster = await SimulationCluster.open()
+  } catch {
+    return // no simulation is available; the real deployment still validates
+  }
+  try {
+    await deploy(files, cluster.callApi)
+  } catch (failure) {
+    return (failure as Error).message
+  } finally {
+    cluster.close()
+  }
+}

@@ -1,0 +1,84 @@
+import '@bpmn-io/form-js-viewer/dist/assets/form-js.css'
+import { type Ref, useEffect, useImperativeHandle, useRef, useState } from 'react'
+import { type Variable, valuesByName } from '../../api/variables'
+import { parseJson } from '../../lib/json'
+import { changedInputs } from './edits'
+import { FormSession } from './session'
+
+// FormHandle is the common interface of deployed forms and the JSON form.
+export interface FormHandle {
+  submit(): Promise<Record<string, unknown> | undefined> // undefined if validation fails
+  discardDraft(): void
+}
+
+interface FormProps {
+  ref: Ref<FormHandle>
+  draftId?: string // identifies the draft; without it no draft is read or saved
+  schema: string
+  variables: Variable[]
+  loadVariables?: () => Promise<Variable[]> // detects stale values on submission
+  readOnly: boolean
+  onDraftSaved: (time: number) => void
+}
+
+// Form displays a deployed form. Edited fields are saved in this browser until the form is submitted.
+export function Form({ ref, draftId, schema, variables, loadVariables, readOnly, onDraftSaved }: FormProps) {
+  const container = useRef<HTMLDivElement>(null)
+  const session = useRef<FormSession>(undefined)
+  const [failure, setFailure] = useState('')
+  const [shown, setShown] = useState(variables) // live updates must not interrupt typing
+  const [droppedLists, setDroppedLists] = useState<string[]>([])
+  const changedSinceShown = (current: Variable[]) =>
+    changedInputs(parseJson(schema), valuesByName(shown), valuesByName(current))
+  const changed = changedSinceShown(variables)
+
+  useEffect(() => {
+    if (readOnly && changed.length) setShown(variables)
+  }, [variables])
+  useEffect(() => {
+    const opened = new FormSession(container.current!, valuesByName(shown), draftId && `draft-${draftId}`)
+    session.current = opened
+    setDroppedLists(opened.edits.droppedLists.map((path) => path.join('.')))
+    opened.viewer.setProperty('readOnly', readOnly)
+    opened.open(schema, () => onDraftSaved(Date.now())).catch((e: Error) => setFailure(e.message))
+    return () => {
+      opened.close()
+      setFailure('')
+    }
+  }, [draftId, schema, shown])
+  useEffect(() => session.current?.viewer.setProperty('readOnly', readOnly), [readOnly])
+  useImperativeHandle(ref, () => ({
+    async submit() {
+      const result = failure ? undefined : await session.current?.submit()
+      if (!result || !loadVariables) return result
+      const current = await loadVariables()
+      const stale = changedSinceShown(current)
+      if (!stale.length) return result
+      setShown(current) // reruns expressions, conditions and validation
+      throw new Error(
+        `The task was not completed because variables changed: ${stale.join(', ')}. ` +
+          'Review the updated form, select any files again, and complete the task.',
+      )
+    },
+    discardDraft: () => session.current?.discardDraft(),
+  }))
+  return (
+    <>
+      {failure && <p className="error-message">The form cannot be shown: {failure}</p>}
+      <div className="task-form" ref={container} />
+      {droppedLists.length > 0 && (
+        <p role="alert">
+          Your edits to {droppedLists.join(', ')} were discarded because the list changed on the server.
+        </p>
+      )}
+      {!readOnly && changed.length > 0 && (
+        <p role="status">
+          Variables changed since you opened this form: {changed.join(', ')}.{' '}
+          <button className="link" onClick={() => setShown(variables)}>
+            Reload form
+          </button>
+        </p>
+      )}
+    </>
+  )
+}

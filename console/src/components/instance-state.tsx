@@ -1,0 +1,22 @@
+import type { Schemas } from '../api/client'
+
+type InstanceStateFields = Pick<Schemas['ProcessInstanceResult'], 'state' | 'hasIncident'>
+
+export const instanceStatus = ({ state, hasIncident }: InstanceStateFields): [string, string] =>
+  state === 'COMPLETED'
+    ? ['done', 'Completed']
+    : state === 'TERMINATED'
+      ? ['done', 'Canceled']
+      : hasIncident
+        ? ['error', 'Incident']
+        : ['run', 'Active']
+
+export function InstanceState({ instance }: { instance: InstanceStateFields }) {
+  const [tone, text] = instanceStatus(instance)
+  return (
+    <span className={`state ${tone}`}>
+      <i />
+      {text}
+    </span>
+  )
+}

@@ -1,0 +1,35 @@
+import type { Operation } from '../api/client'
+import { can } from '../api/server-info'
+
+const navItems: { name: string; to: string; key: string; requiresAny: Operation[]; extraPaths?: string[] }[] = [
+  { name: 'Dashboard', to: '/', key: 'h', requiresAny: [] },
+  {
+    name: 'Processes',
+    to: '/processes',
+    key: 'p',
+    requiresAny: ['searchProcessDefinitions'],
+    extraPaths: ['/instances', '/batches'],
+  },
+  { name: 'Incidents', to: '/incidents', key: 'i', requiresAny: ['searchIncidents'] },
+  { name: 'Tasks', to: '/tasks', key: 't', requiresAny: ['searchUserTasks'] },
+  { name: 'Decisions', to: '/decisions', key: 'd', requiresAny: ['searchDecisionDefinitions'] },
+  { name: 'Modeler', to: '/models', key: 'm', requiresAny: ['createDeployment'] },
+  {
+    name: 'Admin',
+    to: '/admin',
+    key: 'a',
+    requiresAny: [
+      'searchUsers',
+      'searchGroups',
+      'searchRoles',
+      'searchTenants',
+      'searchMappingRule',
+      'searchAuthorizations',
+      'searchAuditLogs',
+      'searchClusterVariables',
+      'searchGlobalTaskListeners',
+    ],
+  },
+]
+// visibleNavItems returns the navigation items that the user has permission to use.
+export const visibleNavItems = () => navItems.filter((a) => !a.requiresAny.length || a.requiresAny.some((o) => can(o)))

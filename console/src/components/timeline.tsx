@@ -1,0 +1,245 @@
+import { type PointerEvent, type ReactNode, useEffect, useState } from 'react'
+import { useLocation } from 'wouter'
+import { useConnectionState } from '../api/live-updates'
+import { type Counts, type Series, sum, sumSeries, useSeries } from '../api/series'
+import { type TimeRange, timeRangeTerm, urlWithTerms } from '../lib/filter-terms'
+import { formatCount, formatTime } from '../lib/format'
+import { useNow } from '../lib/use-now'
+
+// The timeline is the footer of every page. Started instances are bars above its axis, finished instances are bars
+// below it, and incidents are dots.
+
+const width = 960
+
+// barsPath returns an SVG path with one bar per nonzero slot. A count of max has the signed length reach.
+function barsPath(numbers: number[], line: number, reach: number, max: number, slots: number): string {
+  const slotWidth = width / slots
+  return numbers
+    .map((n, i) =>
+      n
+        ? `M${((i + 0.5) * slotWidth).toFixed(1)} ${line}` +
+          `v${(Math.sign(reach) * (2 + (Math.abs(reach) - 2) * (n / max) ** 0.8)).toFixed(1)}`
+        : '',
+    )
+    .join('')
+}
+
+export function ActivityChart({
+  counts,
+  max,
+  height,
+  slots,
+}: {
+  counts: Counts
+  max: number
+  height: number
+  slots: number
+}) {
+  const middle = height / 2 + 1
+  const slotWidth = width / slots
+  return (
+    <svg viewBox={`0 0 ${width} ${height}`} width="100%" height={height} preserveAspectRatio="none" aria-hidden="true">
+      <path d={`M0 ${middle}H${width}`} stroke="var(--frame-line)" />
+      <path
+        d={barsPath(counts.started, middle - 1, -(middle - 6), max, slots)}
+        stroke="var(--chart)"
+        strokeWidth="3.400"
+      />
+      <path
+        d={barsPath(counts.ended, middle + 1, height / 2 - 8, max, slots)}
+        stroke="var(--chart2)"
+        strokeWidth="3.400"
+      />
+      {counts.incidents.map((n, i) =>
+        n ? (
+          <ellipse
+            key={i}
+            cx={(i + 0.5) * slotWidth}
+            cy={middle}
+            rx="4.700"
+            ry="4.200"
+            fill="var(--chart-error)"
+            stroke="var(--frame)"
+            strokeWidth="1.600"
+          />
+        ) : null,
+      )}
+      <path d={`M${width - 1} 0v${height}`} stroke="var(--now)" strokeWidth="2" />
+    </svg>
+  )
+}
+
+export const maxCount = (counts: Counts[]) => Math.max(1, ...counts.flatMap((c) => [...c.started, ...c.ended]))
+
+// HourAxis labels the last hour in ten-minute intervals.
+export function HourAxis({ series }: { series: Series }) {
+  const slots = 120
+  return (
+    <svg className="hours" viewBox="0 0 960 16" width="100%" height="16" aria-hidden="true">
+      {[0, 20, 40, 60, 80, 100].map((slot) => (
+        <text key={slot} x={(slot / slots) * width} y="11">
+          {formatTime(series.from + slot * series.slot)}
+        </text>
+      ))}
+      <text x="958" y="11" textAnchor="end" className="now">
+        now
+      </text>
+    </svg>
+  )
+}
+
+export function ConnectionStatus({ name, note }: { name?: ReactNode; note?: ReactNode }) {
+  const connection = useConnectionState()
+  const now = useNow()
+  const label = { live: 'Live', polling: 'Every 5 s', lost: 'Reconnecting' }[connection]
+  return (
+    <div className={`live ${connection}`}>
+      <i />
+      <span className="truncate">{connection === 'lost' ? label : (name ?? label)}</span>
+      <span className="soft">
+        {note ?? formatTime(now) + ':' + String(new Date(now).getSeconds()).padStart(2, '0')}
+      </span>
+    </div>
+  )
+}
+
+interface ActivityStripProps {
+  process?: string // defaults to all processes
+  tenant?: string
+  range?: TimeRange // highlighted time range
+  onRangeChange?: (range: TimeRange | undefined) => void // defaults to opening the instance list
+  name?: ReactNode
+  note?: ReactNode
+  right?: ReactNode
+  end?: ReactNode
+}
+
+export function ActivityStrip({ process, tenant, name, note, right, end, range, onRangeChange }: ActivityStripProps) {
+  const [, navigate] = useLocation()
+  const series = useSeries()
+  const counts = sumSeries(series, process, tenant)
+  const begin = series.from
+  const length = series.slot * (counts.started.length || 120)
+  const show = onRangeChange ?? ((s) => s && navigate(urlWithTerms('/instances', '', [timeRangeTerm('started', s)])))
+  const { drag, ...pointer } = useDrag((a, b) => show({ from: begin + a * length, to: begin + b * length }))
+  const marked = drag ?? (range && [(range.from - begin) / length, (range.to - begin) / length])
+  useEscape(!!range && !!onRangeChange, () => onRangeChange?.(undefined))
+  const lastMinute = (numbers: number[]) => formatCount(sum(numbers.slice(-3, -1)))
+  return (
+    <div className="strip">
+      <ConnectionStatus name={name} note={note} />
+      <figure
+        {...pointer}
+        aria-label={
+          `In the last hour ${sum(counts.started)} instances started, ` +
+          `${sum(counts.ended)} finished, ${sum(counts.incidents)} incidents are open`
+        }
+      >
+        <ActivityChart counts={counts} max={maxCount([counts])} height={52} slots={counts.started.length || 120} />
+        {marked && marked[1] > 0 && (
+          <div
+            className="span"
+            style={{ left: `${100 * Math.max(0, marked[0])}%`, right: `${100 * (1 - Math.min(1, marked[1]))}%` }}
+          />
+        )}
+      </figure>
+      <div className="rates">
+        {range ? (
+          <>
+            <span>
+              <b>
+                {formatTime(range.from)} to {formatTime(range.to)}
+              </b>
+            </span>
+            <button onClick={() => onRangeChange?.(undefined)}>Esc: back to live</button>
+          </>
+        ) : (
+          (right ?? (
+            <>
+              <span>
+                <b>{lastMinute(counts.started)}</b> started/min
+              </span>
+              <span>
+                <b>{lastMinute(counts.ended)}</b> finished/min
+              </span>
+            </>
+          ))
+        )}
+        {end}
+      </div>
+    </div>
+  )
+}
+
+// useDrag tracks a horizontal drag as fractions of the element's width.
+function useDrag(done: (from: number, to: number) => void) {
+  const [drag, setDrag] = useState<[number, number]>()
+  const fraction = (e: PointerEvent<HTMLElement>) => {
+    const box = e.currentTarget.getBoundingClientRect()
+    return Math.min(1, Math.max(0, (e.clientX - box.left) / box.width))
+  }
+  const sorted = drag && ([Math.min(...drag), Math.max(...drag)] as [number, number])
+  return {
+    drag: sorted,
+    onPointerDown: (e: PointerEvent<HTMLElement>) => {
+      e.currentTarget.setPointerCapture(e.pointerId)
+      setDrag([fraction(e), fraction(e)])
+    },
+    onPointerMove: (e: PointerEvent<HTMLElement>) => drag && setDrag([drag[0], fraction(e)]),
+    onPointerUp: () => {
+      if (sorted && sorted[1] - sorted[0] > 0.004) done(...sorted)
+      setDrag(undefined)
+    },
+  }
+}
+
+export function useEscape(enabled: boolean, onEscape: () => void) {
+  useEffect(() => {
+    if (!enabled) return
+    const key = (e: KeyboardEvent) => e.key === 'Escape' && !document.querySelector('dialog[open]') && onEscape()
+    window.addEventListener('keydown', key)
+    return () => window.removeEventListener('keydown', key)
+  })
+}
+
+// isWideScreen reports whether there is enough space to expand the timeline by default.
+export const isWideScreen = () => matchMedia('(min-width: 1181px)').matches
+
+// ExpandButton expands or collapses the rows of the timeline.
+export const ExpandButton = ({
+  label,
+  open,
+  onOpen,
+}: {
+  label: string
+  open: boolean
+  onOpen: (open: boolean) => void
+}) => (
+  <button
+    className="expand-button"
+    aria-label={label}
+    aria-expanded={open}
+    title={`${open ? 'Close' : 'Open'}: ${label.toLowerCase()} (t)`}
+    onClick={() => onOpen(!open)}
+  >
+    <svg
+      width="12"
+      height="8"
+      viewBox="0 0 12 8"
+      fill="none"
+      stroke="currentColor"
+      strokeWidth="1.800"
+      strokeLinecap="round"
+      strokeLinejoin="round"
+      aria-hidden="true"
+    >
+      <path d={open ? 'm1.500 1.500 4.500 4.500 4.500-4.500' : 'm1.500 6.500 4.500-4.500 4.500 4.500'} />
+    </svg>
+  </button>
+)
+
+export const Timeline = ({ children }: { children: ReactNode }) => (
+  <footer className="timeline" aria-label="Timeline">
+    {children}
+  </footer>
+)

@@ -1,0 +1,97 @@
+import { useEffect, useRef } from 'react'
+import { Link, useLocation } from 'wouter'
+import { useApi } from '../api/query'
+import { formatCount } from '../lib/format'
+import { visibleNavItems } from './navigation'
+import { openPalette } from './page-actions'
+import { showHelp } from './shortcuts'
+import { TenantSwitcher } from './tenant-switcher'
+import { UserMenu } from './user-menu'
+
+export const Logo = () => (
+  <svg width="22" height="20" viewBox="0 0 22 20" aria-hidden="true">
+    <path d="M2.500 1v18" stroke="currentColor" strokeWidth="3" strokeLinecap="round" />
+    <path d="M7 3.500h9M7 8h13M7 12.500h6M7 17h10" stroke="#45d0b5" strokeWidth="2.400" strokeLinecap="round" />
+  </svg>
+)
+
+const SearchIcon = () => (
+  <svg
+    width="14"
+    height="14"
+    viewBox="0 0 14 14"
+    fill="none"
+    stroke="currentColor"
+    strokeWidth="1.600"
+    strokeLinecap="round"
+    aria-hidden="true"
+  >
+    <circle cx="6" cy="6" r="4.200" />
+    <path d="m9.200 9.200 3 3" />
+  </svg>
+)
+
+function NavCount({ area }: { area: string }) {
+  const incidents = useApi(
+    'searchIncidents',
+    { body: { filter: { state: 'ACTIVE' }, page: { limit: 1 } } },
+    { enabled: area === 'Incidents' },
+  )
+  const tasks = useApi(
+    'searchUserTasks',
+    { body: { filter: { state: 'CREATED' }, page: { limit: 1 } } },
+    { enabled: area === 'Tasks' },
+  )
+  const results = (area === 'Incidents' ? incidents : tasks).data?.page
+  if (!results?.totalItems) return null
+  return (
+    <span className={area === 'Incidents' ? 'n error' : 'n wait'}>
+      {formatCount(results.totalItems) + (results.hasMoreTotalItems ? '+' : '')}
+    </span>
+  )
+}
+
+export function TopBar() {
+  const [pathname] = useLocation()
+  const nav = useRef<HTMLElement>(null)
+  useEffect(() => {
+    const show = () =>
+      nav.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' })
+    const widths = new ResizeObserver(show) // links widen when their counts load
+    for (const link of nav.current!.children) widths.observe(link)
+    return () => widths.disconnect()
+  }, [pathname])
+  return (
+    <header className="top-bar">
+      <Link className="logo" href="/">
+        <Logo />
+        Tutti
+      </Link>
+      <nav aria-label="Main" ref={nav}>
+        {visibleNavItems().map(({ name, to, extraPaths: also = [] }) => {
+          const current =
+            to === '/'
+              ? pathname === '/'
+              : [to, ...also].some((path) => pathname === path || pathname.startsWith(path + '/'))
+          return (
+            <Link key={to} href={to} aria-current={current ? 'page' : undefined}>
+              {name}
+              {(name === 'Incidents' || name === 'Tasks') && <NavCount area={name} />}
+            </Link>
+          )
+        })}
+      </nav>
+      <span className="grow" />
+      <button className="palette-button" onClick={openPalette}>
+        <SearchIcon />
+        <span className="grow">Search or run a command</span>
+        <kbd aria-hidden="true">Ctrl K</kbd>
+      </button>
+      <TenantSwitcher className="tenant" />
+      <button className="avatar help" aria-label="Help" title="Help (?)" onClick={showHelp}>
+        ?
+      </button>
+      <UserMenu />
+    </header>
+  )
+}

@@ -1,0 +1,135 @@
+import { useState } from 'react'
+import { setLocalUsername, useCurrentUser } from '../api/current-user'
+import { serverInfo } from '../api/server-info'
+import { logOut } from '../api/session'
+import { setTaskNotifications, supportsTaskNotifications, useTaskNotificationsEnabled } from '../api/task-notifications'
+import { tenants } from '../api/tenant'
+import { initials } from '../lib/format'
+import { Dialog } from './dialog'
+import { docsUrl } from './shortcuts'
+import { TenantSwitcher } from './tenant-switcher'
+
+const themes = ['light', 'dark', 'system'] as const
+
+function applyTheme(theme: (typeof themes)[number]) {
+  if (theme === 'system') localStorage.removeItem('theme')
+  else localStorage.setItem('theme', theme)
+  const dark = theme === 'dark' || (theme === 'system' && matchMedia('(prefers-color-scheme: dark)').matches)
+  document.documentElement.dataset.theme = dark ? 'dark' : 'light'
+}
+
+export function UsernameForm({ onDone }: { onDone?: () => void }) {
+  const user = useCurrentUser()
+  const [name, setName] = useState(user.name)
+  return (
+    <form
+      className="flex-row"
+      onSubmit={(e) => {
+        e.preventDefault()
+        setLocalUsername(name)
+        onDone?.()
+      }}
+    >
+      <input
+        className="input grow"
+        aria-label="Username"
+        required
+        value={name}
+        onInput={(e) => setName(e.currentTarget.value)}
+      />
+      <button className="btn" type="submit">
+        Save
+      </button>
+    </form>
+  )
+}
+
+// UserMenu shows the current user and the preferences.
+export function UserMenu() {
+  const user = useCurrentUser()
+  const [open, setOpen] = useState(false)
+  const notificationsEnabled = useTaskNotificationsEnabled()
+  const [isBlocked, setBlocked] = useState(false)
+  const [theme, setTheme] = useState(localStorage.getItem('theme') ?? 'system')
+  return (
+    <>
+      <button
+        className="avatar"
+        aria-label={user.name ? `User menu: ${user.name}` : 'User menu'}
+        title={user.name || 'User menu'}
+        onClick={() => setOpen(true)}
+      >
+        {user.name ? (
+          initials(user.name)
+        ) : (
+          <svg width="13" height="13" viewBox="0 0 13 13" aria-hidden="true">
+            <circle cx="6.500" cy="4" r="2.700" fill="currentColor" />
+            <path d="M1.200 12.500c.3-3.200 2.400-4.700 5.300-4.700s5 1.500 5.300 4.700z" fill="currentColor" />
+          </svg>
+        )}
+      </button>
+      {open && (
+        <Dialog title={user.name || 'User menu'} onClose={() => setOpen(false)}>
+          {!user.isAuthenticated && (
+            <div className="field">
+              <span>Username for task assignment</span>
+              <UsernameForm onDone={() => setOpen(false)} />
+            </div>
+          )}
+          {tenants().length > 1 && (
+            <label className="field narrow">
+              <span>Tenant</span>
+              <TenantSwitcher className="input" />
+            </label>
+          )}
+          <div className="field">
+            <span>Theme</span>
+            <div className="segmented" role="group" aria-label="Theme">
+              {themes.map((t) => (
+                <button
+                  key={t}
+                  aria-pressed={t === theme}
+                  onClick={() => {
+                    applyTheme(t)
+                    setTheme(t)
+                  }}
+                >
+                  {t}
+                </button>
+              ))}
+            </div>
+          </div>
+          {supportsTaskNotifications() && (
+            <div className="field">
+              <span>New tasks</span>
+              <label className="flex-row">
+                <input
+                  type="checkbox"
+                  checked={notificationsEnabled}
+                  onChange={async (e) => setBlocked(!(await setTaskNotifications(e.currentTarget.checked)))}
+                />{' '}
+                <span className="grow">Show desktop notifications</span>
+              </label>
+              {isBlocked && <small>Notifications are blocked. Allow them in the browser's site settings.</small>}
+            </div>
+          )}
+          {user.isAuthenticated && (
+            <div>
+              <button className="btn" onClick={() => void logOut()}>
+                Log out
+              </button>
+            </div>
+          )}
+          <p className="faint flex-row">
+            <span className="grow">Tutti {serverInfo.version}</span>
+            {serverInfo.hasConsoleRoutes && (
+              <a className="link" href={docsUrl} target="_blank" rel="noopener">
+                Documentation
+              </a>
+            )}
+          </p>
+        </Dialog>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,112 @@
+// This file formats numbers, times and API constants for display.
+
+export const formatCount = (n: number) => n.toLocaleString('en')
+export const plural = (n: number, one: string, many = one + 's') => `${formatCount(n)} ${n === 1 ? one : many}`
+
+// formatBytes uses decimal units (1 kB = 1,000 bytes).
+export const formatBytes = (n: number) =>
+  n < 1e6
+    ? `${Math.ceil(n / 1000)} kB`
+    : n < 1e9
+      ? `${(n / 1e6).toFixed(n < 1e7 ? 1 : 0)} MB`
+      : `${(n / 1e9).toFixed(n < 1e10 ? 1 : 0)} GB`
+
+// formatDuration shows at most the two largest units, such as "2 h 5 m".
+export function formatDuration(ms: number): string {
+  if (ms < 1000) return `${Math.max(0, Math.round(ms))} ms`
+  const s = Math.floor(ms / 1000)
+  const [d, h, m] = [Math.floor(s / 86400), Math.floor(s / 3600) % 24, Math.floor(s / 60) % 60]
+  if (d > 9) return `${d} d`
+  if (d) return h ? `${d} d ${h} h` : `${d} d`
+  if (h) return m ? `${h} h ${m} m` : `${h} h`
+  if (m) return s % 60 ? `${m} m ${String(s % 60).padStart(2, '0')} s` : `${m} m`
+  return `${s} s`
+}
+
+// formatRoughDuration omits the seconds from durations of a minute or more.
+export const formatRoughDuration = (ms: number) =>
+  formatDuration(ms < 60_000 ? ms : ms - (ms % 60_000)).replace(/ m$/, ' min')
+
+const timeFormat = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
+const secondsFormat = new Intl.DateTimeFormat(undefined, {
+  hour: '2-digit',
+  minute: '2-digit',
+  second: '2-digit',
+  hourCycle: 'h23',
+})
+const dayFormat = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short' })
+const yearFormat = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short', year: 'numeric' })
+const fullFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'full', timeStyle: 'medium' })
+
+type DateInput = string | number | Date
+const sameDay = (a: Date, b: Date) => a.toDateString() === b.toDateString()
+
+export const formatTime = (date: DateInput) => timeFormat.format(new Date(date))
+export const formatFullDate = (date: DateInput) => fullFormat.format(new Date(date))
+
+// formatDateTime shows the time with seconds for today, and the date and time for other days.
+export function formatDateTime(date: DateInput, now = new Date()): string {
+  const d = new Date(date)
+  if (sameDay(d, now)) return secondsFormat.format(d)
+  return (d.getFullYear() === now.getFullYear() ? dayFormat : yearFormat).format(d) + ', ' + timeFormat.format(d)
+}
+
+const weekdayFormat = new Intl.DateTimeFormat(undefined, { weekday: 'long' })
+
+// formatDueDate formats a date relative to now, such as "due 5 min ago", "today 14:00" or "Friday".
+export function formatDueDate(date: DateInput, now = new Date()): string {
+  const d = new Date(date)
+  const ahead = d.getTime() - now.getTime()
+  if (ahead < 0) return `due ${formatRoughDuration(-ahead)} ago`
+  if (sameDay(d, now)) return `today ${formatTime(d)}`
+  if (ahead < 6 * 86_400_000) return weekdayFormat.format(d)
+  return dayFormat.format(d)
+}
+
+// formatEnum turns CALL_ACTIVITY into "call activity".
+export const formatEnum = (constant: string) => constant.toLowerCase().replaceAll('_', ' ')
+// capitalize converts the first letter to upper case, unless the first word looks like an identifier.
+export const capitalize = (text: string) =>
+  /^[\w-]*[.=(_A-Z][\w.]*/.test(text.split(' ')[0]) ? text : text.charAt(0).toUpperCase() + text.slice(1)
+
+const incidentTitles: Record<string, string> = {
+  JOB_NO_RETRIES: 'A job failed and has no retries left',
+  IO_MAPPING_ERROR: 'A variable mapping failed',
+  CONDITION_ERROR: 'A condition could not be evaluated',
+  EXTRACT_VALUE_ERROR: 'An expression returned an invalid value',
+  CALLED_ELEMENT_ERROR: 'The called process could not be started',
+  CALLED_DECISION_ERROR: 'The called decision could not be evaluated',
+  DECISION_EVALUATION_ERROR: 'A decision could not be evaluated',
+  UNHANDLED_ERROR_EVENT: 'Unhandled error event',
+  FORM_NOT_FOUND: 'The form of a task is not deployed',
+  MESSAGE_SIZE_EXCEEDED: 'The variables are too large to send',
+  EXECUTION_LISTENER_NO_RETRIES: 'A listener failed and has no retries left',
+  TASK_LISTENER_NO_RETRIES: 'A task listener failed and has no retries left',
+  AD_HOC_SUB_PROCESS_NO_RETRIES: 'The job of an ad-hoc sub-process has no retries left',
+  RESOURCE_NOT_FOUND: 'A referenced resource is not deployed',
+  UNKNOWN: 'Unknown error',
+  UNSPECIFIED: 'Unknown error',
+}
+
+// describeIncident splits a job's error message at its first colon into a title and details. Long messages and other
+// incident types get a standard title.
+export function describeIncident(type: string, message: string): { title: string; details: string } {
+  const text = message.trim()
+  const first = text.split('\n', 1)[0]
+  const colon = first.search(/:\s/)
+  const sentence = colon > 0 ? first.slice(0, colon) : first
+  if (type === 'JOB_NO_RETRIES' && sentence && sentence.length <= 70) {
+    return {
+      title: capitalize(sentence.replace(/[.\s]+$/, '')),
+      details: text.slice(colon > 0 ? colon + 1 : first.length).trim(),
+    }
+  }
+  return { title: incidentTitles[type] ?? capitalize(formatEnum(type)), details: text }
+}
+
+export const initials = (name: string) =>
+  name
+    .split(/[\s._@-]+/)
+    .slice(0, 2)
+    .map((n) => n.charAt(0).toUpperCase())
+    .join('') || '?'

@@ -1,0 +1,28 @@
+import { useSyncExternalStore } from 'react'
+import { createEmitter } from './emitter'
+
+// Toast is a status message. Success messages expire; errors stay until the user dismisses them.
+interface Toast {
+  id: number
+  text: string
+  href?: string // link to details
+  tone: 'run' | 'error'
+}
+
+let toasts: Toast[] = []
+let nextId = 0
+const changes = createEmitter()
+const setToasts = (updated: Toast[]) => {
+  toasts = updated
+  changes.emit()
+}
+
+export const dismissToast = (id: number) => setToasts(toasts.filter((n) => n.id !== id))
+
+export function notify(text: string, tone: Toast['tone'] = 'run', href?: string) {
+  const id = nextId++
+  setToasts([...toasts.slice(-2), { id, text, tone, href }])
+  if (tone === 'run') setTimeout(dismissToast, href ? 10000 : 5000, id)
+}
+
+export const useToasts = () => useSyncExternalStore(changes.subscribe, () => toasts)

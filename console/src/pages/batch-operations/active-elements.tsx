@@ -1,0 +1,114 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link } from 'wouter'
+import { callApi } from '../../api/client'
+import type { Instance } from '../../api/instances'
+import { elementName, useModel } from '../../api/process-model'
+import { useApi } from '../../api/query'
+import { tenantQuery } from '../../api/tenant'
+import { formatCount } from '../../lib/format'
+
+const maxVersions = 3
+
+// useVersions returns one active instance of the batch operation per process definition, up to maxVersions + 1.
+function useVersions(batch: string): Instance[] {
+  const { data } = useQuery<Instance[]>({
+    queryKey: ['live', 'versions', batch],
+    queryFn: async ({ signal }) => {
+      const results: Instance[] = []
+      while (results.length <= maxVersions) {
+        const others = results.length
+          ? { processDefinitionKey: { $notIn: results.map((i) => i.processDefinitionKey) } }
+          : {}
+        const { items } = await callApi(
+          'searchProcessInstances',
+          { body: { filter: { batchOperationKey: batch, state: 'ACTIVE', ...others }, page: { limit: 1 } } },
+          signal,
+        )
+        if (!items.length) break
+        results.push(items[0])
+      }
+      return results
+    },
+  })
+  return data ?? []
+}
+
+// ActiveElements shows the current elements of a batch operation's instances, by process version.
+export function ActiveElements({ batch }: { batch: string }) {
+  const versions = useVersions(batch)
+  if (!versions.length) return null
+  return (
+    <section className="active-elements">
+      <h2>Active instances by element</h2>
+      {versions.slice(0, maxVersions).map((i) => (
+        <Version
+          key={i.processDefinitionKey}
+          batch={batch}
+          definition={i.processDefinitionKey}
+          process={i.processDefinitionId}
+          name={i.processDefinitionName || i.processDefinitionId}
+          version={i.processDefinitionVersion}
+          tenant={i.tenantId}
+        />
+      ))}
+      {versions.length > maxVersions && (
+        <p>
+          <Link className="link" href={`/instances?batch=${batch}&state=active`}>
+            Show instances of all versions
+          </Link>
+        </p>
+      )}
+    </section>
+  )
+}
+
+interface VersionProps {
+  batch: string
+  definition: string
+  process: string
+  name: string
+  version: number
+  tenant: string
+}
+
+function Version({ batch, definition, process, name, version, tenant }: VersionProps) {
+  const model = useModel(definition, process)
+  const { data } = useApi('getProcessDefinitionStatistics', {
+    path: { processDefinitionKey: definition },
+    body: { filter: { batchOperationKey: batch } },
+  })
+  const elements = (data?.items ?? [])
+    .map((s) => ({ id: s.elementId, count: s.active + s.incidents }))
+    .filter((s) => s.count > 0)
+    .sort((a, b) => b.count - a.count)
+  const rest = elements.slice(5)
+  return (
+    <>
+      <p className="muted">
+        {name}, version {version}
+      </p>
+      <ul>
+        {elements.slice(0, 5).map((s) => (
+          <li key={s.id}>
+            <Link
+              className="truncate"
+              href={
+                `/processes/${encodeURIComponent(process)}?version=${version}` +
+                `&at=${encodeURIComponent(s.id)}&batch=${batch}${tenantQuery(tenant, '&')}`
+              }
+            >
+              {elementName(model, s.id)}
+            </Link>
+            <span>{formatCount(s.count)}</span>
+          </li>
+        ))}
+        {rest.length > 0 && (
+          <li>
+            <span>{rest.length === 1 ? '1 other element' : `${rest.length} other elements`}</span>
+            <span>{formatCount(rest.reduce((sum, s) => sum + s.count, 0))}</span>
+          </li>
+        )}
+      </ul>
+    </>
+  )
+}

@@ -1,0 +1,60 @@
+// Takes the screenshots for the documentation. Usage: screenshots.mjs DIRECTORY.
+import { chromium } from 'playwright-core'
+import { browser, sandbox, serve } from './harness.mjs'
+import { seedCluster } from './seed.mjs'
+
+const directory = process.argv[2]
+const { url, stop } = await serve()
+await seedCluster(url)
+const find = async (what, filter) => {
+  const response = await fetch(`${url}/v2/${what}/search`, {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify({ filter, page: { limit: 1000 } }),
+  })
+  return (await response.json()).items
+}
+const restocked = new Set((await find('element-instances', { elementId: 'restock' })).map((e) => e.processInstanceKey))
+const incidents = await find('incidents', { processDefinitionId: 'order-fulfilment', state: 'ACTIVE' })
+const stopped = incidents.find((i) => restocked.has(i.processInstanceKey)) ?? incidents[0] // prefers a longer history
+const [task] = await find('user-tasks', { elementId: 'pack-order', state: 'CREATED' })
+
+const b = await chromium.launch({ executablePath: browser(), args: sandbox() })
+const page = await b.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-GB' })
+const take = async (name, path, ready) => {
+  await page.goto(url + path)
+  await page.getByText(ready).first().waitFor()
+  await page.waitForTimeout(1500) // lets animations finish
+  await page.screenshot({ path: `${directory}/${name}.png` })
+}
+await take('dashboard', '/', 'open incidents')
+await take('process', '/processes/order-fulfilment?show=time', 'Duration by element')
+await take('instance', `/instances/${stopped.processInstanceKey}`, 'Retry')
+await fetch(`${url}/v2/user-tasks/${task.userTaskKey}/assignment`, {
+  method: 'POST',
+  headers: { 'Content-Type': 'application/json' },
+  body: '{"assignee": "Ines Moreau"}',
+})
+await page.evaluate(() => localStorage.setItem('me', 'Ines Moreau'))
+await take('task', `/tasks/${task.userTaskKey}`, 'What goes in')
+await page.goto(`${url}/models/order-fulfilment`)
+await page.getByRole('button', { name: 'Simulate' }).click()
+await page
+  .getByLabel('Variables, as JSON')
+  .fill('{"orderId": "A-1", "customer": {"name": "Mira Okafor", "tier": "gold"}}')
+await page.getByRole('button', { name: 'Start', exact: true }).click()
+for (const [step, response] of [
+  ['check-stock', '{"inStock": true}'],
+  ['charge-card', '{"paid": true}'],
+  ['send-invoice', '{}'],
+]) {
+  await page.getByRole('button', { name: 'Advance 1 hour' }).click()
+  const field = page.getByLabel(`Result of ${step}, as JSON`)
+  await field.fill(response)
+  await field.press('Enter')
+  await field.waitFor({ state: 'detached' })
+}
+await page.waitForTimeout(800)
+await page.screenshot({ path: `${directory}/simulation.png` })
+await b.close()
+stop()
