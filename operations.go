@@ -19,7 +19,7 @@ func (c *Cluster) Operations() []Operation {
 	list := make([]Operation, len(contract.Operations))
 	for i := range contract.Operations {
 		o := &contract.Operations[i]
-		list[i] = Operation{ID: o.ID, Method: o.Method, Path: o.Path, Tag: o.Tag, Built: o.Built(handlers)}
+		list[i] = Operation{ID: o.ID, Method: o.Method, Path: o.Path, Tag: o.Tag, Built: o.IsImplemented(handlers)}
 	}
 	return list
 }

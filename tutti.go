@@ -199,7 +199,7 @@ func Open(o Options) (*Cluster, error) {
 	if err := c.serve(); err != nil {
 		return nil, errors.Join(err, inner.Close(), c.unlock())
 	}
-	if err := c.api.GoOnWithBatches(); err != nil {
+	if err := c.api.ResumeBatchOperations(); err != nil {
 		return nil, errors.Join(err, inner.Close(), c.unlock())
 	}
 	return c, nil
@@ -210,18 +210,18 @@ func (c *Cluster) serve() (err error) {
 	o, handlers := c.options, c.api.Handlers()
 	c.console, err = console.New(console.Options{
 		Store: c.inner.Store(), Reader: search.NewReader(c.inner.Store(), o.RequestTimeout).For(search.Everything()),
-		See:    c.api.See,
+		See:    c.api.CurrentView,
 		Facts:  console.Facts{Version: o.Version, Data: o.Data, Partitions: o.Partitions},
 		Room:   func() (uint64, bool) { return c.inner.Free(), c.inner.Full() != "" },
 		Timers: c.inner.Timers,
 		Stage:  o.stage,
 		Next: rest.New(rest.Options{Handlers: handlers, MaxBody: o.BodyLimit, MaxForm: o.DeploymentLimit, MaxDocuments: o.DocumentsLimit,
-			Logger: o.Logger, Around: c.api.Around, Version: o.Version}),
+			Logger: o.Logger, Middleware: c.api.Authenticate, Version: o.Version}),
 	})
 	if err != nil {
 		return err
 	}
-	c.handler = rest.Behind(o.TrustedProxies, rest.Protect(o.Hosts, c.gate.guard(c.api.Sessions(c.api.Rights("/console/rights", c.api.Views("/console/views", c.api.Nodes("/console/nodes", c.api.Private("/console/", c.console, "/console/events", "/console/series", "/console/idle", "/console/timers"))))))))
+	c.handler = rest.TrustProxies(o.TrustedProxies, rest.Protect(o.Hosts, c.gate.guard(c.api.Sessions(c.api.Permissions("/console/rights", c.api.SavedFilters("/console/views", c.api.Nodes("/console/nodes", c.api.RequireFullAccess("/console/", c.console, "/console/events", "/console/series", "/console/idle", "/console/timers"))))))))
 	return nil
 }
 
@@ -248,7 +248,7 @@ func (c *Cluster) HasUser(username string) bool { return c.inner.Directory().Use
 
 // LockSetup sets the key by which the first administrator of a protected cluster can be made, at /setup?key=… or by createAdminUser with the header
 // X-Setup-Key. It is to be called before the handler serves. Without a key only MakeAdmin and Introduce make one.
-func (c *Cluster) LockSetup(key string) { c.api.LockSetup(key) }
+func (c *Cluster) LockSetup(key string) { c.api.SetSetupKey(key) }
 
 // MakeAdmin creates a user who may do everything, unless somebody may already. It tells whether it did.
 func (c *Cluster) MakeAdmin(ctx context.Context, username, password string) (made bool, err error) {
@@ -267,7 +267,7 @@ func (c *Cluster) MakeAdmin(ctx context.Context, username, password string) (mad
 // just being lost it tries again until ctx is done: done twice, it is the same.
 func (c *Cluster) Introduce(ctx context.Context, entries ...identity.Entry) error {
 	for {
-		_, err := c.inner.Execute(ctx, identity.Principal{}, &globaltables.SeedIdentity{Entries: entries, ExternalTypes: c.api.Elsewhere()})
+		_, err := c.inner.Execute(ctx, identity.Principal{}, &globaltables.SeedIdentity{Entries: entries, ExternalTypes: c.api.ExternalTypes()})
 		var refused *engine.Rejection
 		if !errors.As(err, &refused) || refused.Code != engine.ResourceExhausted && refused.Code != engine.DeadlineExceeded {
 			return err
@@ -300,7 +300,9 @@ func (c *Cluster) Dismiss(ctx context.Context, node int32) error { return c.inne
 func (c *Cluster) Handler() http.Handler { return c.handler }
 
 // Part is the Handler for a part of this program: it needs no login, calls by its own name, and may do what the role may. It must not be served.
-func (c *Cluster) Part(name, role string) http.Handler { return rest.AsPart(name, role, c.handler) }
+func (c *Cluster) Part(name, role string) http.Handler {
+	return rest.AsInternalClient(name, role, c.handler)
+}
 
 // Health tells how the cluster is, without waiting for anything.
 func (c *Cluster) Health() Health {

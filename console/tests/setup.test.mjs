@@ -7,12 +7,12 @@ const expectLoggedStatus = (status) => assert.match(s.errors.splice(0).join(), n
 
 test('setup requires the link with the correct key', async () => {
   await s.open('/processes')
-  await s.page.getByRole('heading', { name: 'This cluster is new' }).waitFor()
-  await s.page.getByText('Open the link that the server showed when it started').waitFor()
+  await s.page.getByRole('heading', { name: 'Setup key required' }).waitFor()
+  await s.page.getByText('open the link that the server printed at startup').waitFor()
   assert.equal(await s.page.getByRole('alert').count(), 0)
   expectLoggedStatus(403)
   await s.open('/setup?key=GUESSED')
-  await s.page.getByRole('alert').getByText('The key in this address is not the right one.').waitFor()
+  await s.page.getByRole('alert').getByText('The setup key in this URL is invalid.').waitFor()
   assert.equal(await s.page.getByRole('textbox').count(), 0)
   expectLoggedStatus(403)
 })
@@ -21,7 +21,7 @@ test('creates the first administrator with the keyboard and logs out all tabs', 
   const link = await s.server.waitForOutput(/(\/setup\?key=\w+)/)
   await s.page.setViewportSize({ width: 390, height: 844 })
   await s.open(link)
-  await s.page.getByRole('heading', { name: 'Who is in charge here?' }).waitFor()
+  await s.page.getByRole('heading', { name: 'Create the first administrator' }).waitFor()
   assert.equal(await s.page.evaluate(() => document.documentElement.scrollWidth), 390)
   await s.page.keyboard.type('<b>ada</b>') // the name has the focus
   await s.page.keyboard.press('Tab')

@@ -49,7 +49,7 @@ func (s *serverGenerator) emitKeysAndEnums() *emitter {
 		e.line("var %s = []string{%s}", enumValuesName(enum), joinQuoted(enum.Values))
 		e.line("")
 		e.line("// Valid reports whether the contract defines the value.")
-		e.line("func (v %s) Valid() bool { return listed(%s, string(v)) }", enum.Name, enumValuesName(enum))
+		e.line("func (v %s) Valid() bool { return isEnumValue(%s, string(v)) }", enum.Name, enumValuesName(enum))
 		e.line("")
 	}
 	return e
@@ -178,7 +178,7 @@ var patterns = map[string][2]string{
 	`^[^\x00-\x1F\x7F-\x9F]+$`:         {"isIdentityID", "an id without control characters"},
 	`^[A-Za-z][A-Za-z0-9_\-:.]{0,99}$`: {"isTag", "a tag that begins with a letter, followed by letters, digits, '_', '-', ':' and '.'"},
 	`^[0-9]+-[0-9]+$`:                  {"isNumberPair", "two whole numbers joined by '-'"},
-	`^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}(?:==)?|[A-Za-z0-9+/]{3}=)?$`: {"isBase64", "a text in base 64"},
+	`^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}(?:==)?|[A-Za-z0-9+/]{3}=)?$`: {"isBase64", "a base64 string"},
 }
 
 // stringRule returns an expression for the validation rule of a string type, or "nil" if it has no constraints.
@@ -197,7 +197,7 @@ func (s *serverGenerator) stringRule(t *Type) string {
 		}
 		parts = append(parts, "match: "+check[0], fmt.Sprintf("shape: %q", check[1]))
 	}
-	return s.internRule("text", "textRule", parts)
+	return s.internRule("string", "stringRule", parts)
 }
 
 func (s *serverGenerator) listRule(t *Type) string {

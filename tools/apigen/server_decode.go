@@ -27,7 +27,7 @@ func (s *serverGenerator) isForm(o *Object) bool {
 	return false
 }
 
-func fieldTableName(o *Object) string { return "membersOf" + o.Name }
+func fieldTableName(o *Object) string { return "fieldsOf" + o.Name }
 
 // emitFieldTable emits the decoder's metadata for o and returns the bit mask of its required fields.
 func (s *serverGenerator) emitFieldTable(e *emitter, o *Object) uint64 {
@@ -39,7 +39,7 @@ func (s *serverGenerator) emitFieldTable(e *emitter, o *Object) uint64 {
 			required |= 1 << uint(i)
 		}
 	}
-	e.line("var %s = members{names: []string{%s}, required: %#x, closed: %t}", fieldTableName(o), joinQuoted(names), required, o.Closed)
+	e.line("var %s = fieldTable{names: []string{%s}, required: %#x, closed: %t}", fieldTableName(o), joinQuoted(names), required, o.Closed)
 	e.line("")
 	return required
 }
@@ -52,23 +52,23 @@ func (s *serverGenerator) emitDecoder(e *emitter, o *Object) {
 			e.line("v.%s = %s", f.GoName, value)
 		}
 	}
-	e.line("if !r.object() {\nreturn\n}")
+	e.line("if !r.openObject() {\nreturn\n}")
 	e.line("var seen uint64")
-	e.line("for r.next() {\nswitch string(r.name) {")
+	e.line("for r.nextField() {\nswitch string(r.name) {")
 	for i, f := range o.Fields {
 		e.line("case %q:", f.Name)
 		e.line("if %s {", s.decodeCondition(f, i))
 		s.emitFieldDecoding(e, f)
 		e.line("}")
 	}
-	e.line("default:\nr.unknown(&%s)\n}\n}", fieldTableName(o))
+	e.line("default:\nr.skipUnknown(&%s)\n}\n}", fieldTableName(o))
 	if required != 0 {
-		e.line("r.complete(&%s, seen)", fieldTableName(o))
+		e.line("r.checkRequired(&%s, seen)", fieldTableName(o))
 	}
 	s.emitUnionChecks(e, o)
 	for _, f := range o.Fields {
 		if f.Type.Kind == List && f.Type.Unique {
-			e.line("unique(r, v.%s, %q)", f.GoName, f.Name)
+			e.line("checkUnique(r, v.%s, %q)", f.GoName, f.Name)
 		}
 	}
 	e.line("}")
@@ -219,7 +219,7 @@ func (s *serverGenerator) emitUnionChecks(e *emitter, o *Object) {
 				choice |= 1 << uint(bit[name])
 			}
 		}
-		e.line("r.oneOf(&%s, seen, %#x)", fieldTableName(o), choice)
+		e.line("r.checkOneOf(&%s, seen, %#x)", fieldTableName(o), choice)
 		return
 	}
 	field := goName(u.Discriminator)
@@ -248,9 +248,9 @@ func (s *serverGenerator) emitUnionChecks(e *emitter, o *Object) {
 			}
 		}
 		if needed != 0 {
-			e.line("case %q:\nr.complete(&members{names: %s.names, required: %#x}, seen)", v.Value, fieldTableName(o), needed)
+			e.line("case %q:\nr.checkRequired(&fieldTable{names: %s.names, required: %#x}, seen)", v.Value, fieldTableName(o), needed)
 		}
 	}
 	e.line("}")
-	e.line("r.variant(%q, v.%s.Value(), %s)", u.Discriminator, field, joinQuoted(values))
+	e.line("r.checkVariant(%q, v.%s.Value(), %s)", u.Discriminator, field, joinQuoted(values))
 }

@@ -108,7 +108,7 @@ func (s *serverGenerator) encodeExpr(t *Type, value string) string {
 func (s *serverGenerator) encodeFunc(t *Type) string {
 	switch t.Kind {
 	case String, EnumKind:
-		return "appendText"
+		return "appendString"
 	case Bool:
 		return "appendBool"
 	case Int32, Int64:

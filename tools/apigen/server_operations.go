@@ -60,14 +60,14 @@ func (s *serverGenerator) emitParamDecoding(e *emitter, p *Param) {
 		if p.Type.Kind == KeyKind {
 			e.line("%s = %s(p.pathKey(%q))", target, p.Type.Name, p.Name)
 		} else {
-			e.line("%s = p.pathText(%q, %s)", target, p.Name, s.stringRule(p.Type))
+			e.line("%s = p.pathString(%q, %s)", target, p.Name, s.stringRule(p.Type))
 		}
 		return
 	}
 	var read string
 	switch p.Type.Kind {
 	case String:
-		read = fmt.Sprintf("p.queryText(%q, %t, %s)", p.Name, p.Required, s.stringRule(p.Type))
+		read = fmt.Sprintf("p.queryString(%q, %t, %s)", p.Name, p.Required, s.stringRule(p.Type))
 	case Bool:
 		read = fmt.Sprintf("p.queryBool(%q, %t)", p.Name, p.Required)
 	case Time:
@@ -144,7 +144,7 @@ func (s *serverGenerator) emitOperationTable(e *emitter) {
 			e.line("RequestType: %q, BodyRequired: %t,", "multipart/form-data", op.BodyRequired)
 		}
 		e.line("Statuses: []int{%s}, Success: %d, EventuallyConsistent: %t,", joinInts(op.Statuses), op.Success[0], op.EventuallyConsistent)
-		e.line("built: func(h *Handlers) bool { return h.%s != nil },", op.GoName)
+		e.line("isImplemented: func(h *Handlers) bool { return h.%s != nil },", op.GoName)
 		e.line("serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {\nreturn %s\n},", s.handlerCallExpr(op))
 		e.line("},")
 	}
@@ -155,13 +155,13 @@ func (s *serverGenerator) handlerCallExpr(op *Operation) string {
 	allowsNoContent := op.Success[len(op.Success)-1] == 204
 	switch {
 	case op.ResultKind == RawResult:
-		return fmt.Sprintf("raw(ctx, q, %d, %t, h.%s)", op.Success[0], allowsNoContent, op.GoName)
+		return fmt.Sprintf("serveRaw(ctx, q, %d, %t, h.%s)", op.Success[0], allowsNoContent, op.GoName)
 	case op.ResultKind == JSONResult && jsonSuccesses(op) > 1:
-		return fmt.Sprintf("resultWithStatus(ctx, q, %d, h.%s)", op.Success[0], op.GoName)
+		return fmt.Sprintf("serveWithStatus(ctx, q, %d, h.%s)", op.Success[0], op.GoName)
 	case op.ResultKind == JSONResult:
-		return fmt.Sprintf("result(ctx, q, %d, %t, h.%s)", op.Success[0], allowsNoContent, op.GoName)
+		return fmt.Sprintf("serveJSON(ctx, q, %d, %t, h.%s)", op.Success[0], allowsNoContent, op.GoName)
 	}
-	return fmt.Sprintf("empty(ctx, q, %d, h.%s)", op.Success[0], op.GoName)
+	return fmt.Sprintf("serveEmpty(ctx, q, %d, h.%s)", op.Success[0], op.GoName)
 }
 
 func joinInts(list []int) string {

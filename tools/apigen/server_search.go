@@ -60,13 +60,13 @@ func (s *serverGenerator) emitConditions(e *emitter, o *Object) {
 func (s *serverGenerator) valueConverter(t *Type) string {
 	switch t.Kind {
 	case String, EnumKind:
-		return "textValue[" + s.goType(t) + "]"
+		return "stringValue[" + s.goType(t) + "]"
 	case Int32, Int64, KeyKind:
 		return "numberValue[" + s.goType(t) + "]"
 	case Time:
 		return "timeValue"
 	case Bool:
-		return "flagValue"
+		return "boolValue"
 	}
 	panic(fmt.Sprintf("comparing with a type of unknown kind %d", t.Kind))
 }

@@ -24,7 +24,7 @@ func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 		slog.Warn("Authentication is off and the API is reachable from other machines. "+
 			"Use --auth on, a private network or an authenticating proxy.", "listen", s.apiListener.Addr().String())
 	}
-	if s.managementListener != nil && management.Exposed(s.managementListener.Addr()) {
+	if s.managementListener != nil && management.IsExposed(s.managementListener.Addr()) {
 		slog.Warn("The management address has no authentication and is reachable from other machines.", "management", s.managementListener.Addr().String())
 	}
 	if s.cfg.LogFormat == "json" {

@@ -45,7 +45,7 @@ func (s *server) serveGRPC(handler http.Handler, metrics prometheus.Registerer) 
 		return
 	}
 	s.grpc = grpc.NewServer(grpc.Options{Handler: handler, TLS: s.tls, MaxMessage: s.cfg.MaxBodySize, MaxDeployment: s.cfg.MaxDeploymentSize})
-	metrics.MustRegister(s.grpc.Handled())
+	metrics.MustRegister(s.grpc.Metrics())
 	go func() {
 		if err := s.grpc.Serve(s.grpcListener); err != nil {
 			s.failed <- fmt.Errorf("serving %s: %w", s.grpcListener.Addr(), err)

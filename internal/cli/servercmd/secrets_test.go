@@ -78,7 +78,7 @@ func TestSecretsAreNeverLoggedOrStored(t *testing.T) {
 		t.Fatal(err)
 	}
 	places := map[string]string{"the log": log.text.String(), "the banner": banner, "the audit log": audit}
-	if !strings.Contains(places["the log"], "too many passwords") {
+	if !strings.Contains(places["the log"], "too many wrong passwords") {
 		t.Errorf("the log was not captured: %.300s", places["the log"])
 	}
 	err = filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {

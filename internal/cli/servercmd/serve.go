@@ -200,7 +200,7 @@ func startServer(ctx context.Context, build management.Build, cfg config.Config,
 		return nil, err
 	}
 	cluster.Metrics(registry)
-	requests := management.NewRequests()
+	requests := management.NewRequestMetrics()
 	registry.MustRegister(requests)
 	if s.backups != nil {
 		management.BackupMetrics(registry, s.backups)
@@ -250,7 +250,7 @@ func clusterOptions(cfg config.Config, build management.Build, address string) t
 
 // isExposed reports whether the REST or gRPC API listens on a non-loopback address.
 func (s *server) isExposed() bool {
-	return management.Exposed(s.apiListener.Addr()) || s.grpcListener != nil && management.Exposed(s.grpcListener.Addr())
+	return management.IsExposed(s.apiListener.Addr()) || s.grpcListener != nil && management.IsExposed(s.grpcListener.Addr())
 }
 
 // url returns the API's base URL for local clients.

@@ -39,7 +39,7 @@ func BenchmarkDecodeSearchProcessInstances(b *testing.B) {
 	}
 }
 
-// BenchmarkServeCompleteJob is the whole way through an operation but HTTP.
+// BenchmarkServeCompleteJob measures an operation without HTTP.
 func BenchmarkServeCompleteJob(b *testing.B) {
 	b.ReportAllocs()
 	h := &Handlers{CompleteJob: func(context.Context, *CompleteJobInput) error { return nil }}

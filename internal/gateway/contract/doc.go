@@ -1,53 +1,36 @@
-// Package contract is the REST API as Go: a type for every key, enum, request and result, the decoding and checking of requests,
-// the encoding of results, and the table of operations. Most of it is generated from api/openapi.json (gen_*.go, by
-// tools/apigen); what is written by hand is the ground the generated code stands on.
+// Package contract defines the REST API in Go: types for keys, enums, requests and results, request decoding and
+// validation, result encoding, and the table of operations. tools/apigen generates gen_*.go from api/openapi.json; the
+// other files are the runtime that the generated code calls. The package does no I/O and no authorization.
 //
 // # Writing a handler
 //
-// A server fills in Handlers, one function an operation. A handler gets its request decoded and checked and returns a result,
-// which the package encodes, or an error, which the gateway turns into a problem detail. What stays nil is not built and is
-// answered so:
+// A server sets one function per operation in Handlers. A handler receives a validated request and returns a result or
+// an error, which the gateway converts to a problem detail. A nil handler means not implemented.
 //
 //	h := &contract.Handlers{}
 //	h.CompleteJob = func(ctx context.Context, in *contract.CompleteJobInput) error {
-//		// in.JobKey is a contract.JobKey, in.Body a contract.JobCompletionRequest.
 //		return jobs.Complete(ctx, int64(in.JobKey), in.Body.Variables)
 //	}
-//	h.CreateProcessInstance = func(ctx context.Context, in *contract.CreateProcessInstanceInput) (*contract.CreateProcessInstanceResult, error) {
-//		tenant := in.Body.TenantID.Or("<default>")
-//		if key, ok := in.Body.ProcessDefinitionKey.Get(); ok { … }
-//		return &contract.CreateProcessInstanceResult{ProcessInstanceKey: key, Tags: in.Body.Tags, …}, nil
-//	}
 //
-// Searches have one shape, so that one function over tables can serve them all:
-//
-//	h.SearchJobs = func(ctx context.Context, in *contract.SearchJobsInput) (*contract.JobSearchQueryResult, error) {
-//		rows, page, err := search(ctx, jobs, &in.Body) // Paging, Sorting and Conditions of a contract.SearchRequest
-//		…
-//	}
+// Every search body implements SearchRequest, so one function can serve all searches.
 //
 // # Types
 //
-//   - Keys are int64 in Go and decimal strings on the wire; each has its own type. Zero is no key.
-//   - A field that is required, or has a default, is a plain value. A scalar that may be missing or null is an Opt: Some(v),
-//     NonZero(v), Null, o.Get, o.Or(fallback). An object that may be missing is a pointer, and a list is nil when it was not
-//     sent and empty when it was sent empty.
-//   - In a request, null for a field that is not nullable is the same as leaving it out, because clients in use send it;
-//     for a required field it is a violation.
-//   - Free-form JSON (variables) stays text (JSON): checked, numbers untouched, nil when absent. It shares memory with the
-//     body, so a body must not be changed or used again once it is decoded.
-//   - A choice of objects is one struct. By-id or by-key: exactly one of the two fields is set. With a discriminator: its
-//     field is always set after decoding.
-//   - Dates are time.Time. In a change of a task, an empty string is the zero time and clears the date.
-//   - In results nil lists are written as [], nil maps and objects of free form as {}, and every nullable field as null.
-//   - Operations that answer no JSON return a Raw; those that take a form get its *multipart.Reader.
+//   - Keys are int64 types in Go and decimal strings on the wire. Zero means no key.
+//   - A required or defaulted field is a plain value, an optional scalar is an Opt, and an optional object is a
+//     pointer. A list is nil if it was omitted.
+//   - In a request, null in an optional, non-nullable field counts as omitted, because existing clients send it.
+//   - Free-form JSON such as variables stays encoded (see JSON). It shares memory with the request body, which must not
+//     be modified or reused after decoding.
+//   - A union is one struct. Either exactly one of its alternative fields is set, or its discriminator is.
+//   - Dates are time.Time. In a user task update, an empty string decodes to the zero time and clears the date.
+//   - Results encode nil lists as [], nil maps and free-form objects as {}, and unset nullable fields as null.
+//   - Operations with a non-JSON response return Raw. Operations with a form receive a *multipart.Reader.
 //
-// # Refusing
+// # Errors
 //
-// All violations of a request are found in one pass and listed in an *Invalid, by parameter or by the field's path. What cannot be
-// read at all is a *Malformed: no JSON, no UTF-8, half a surrogate pair, nested deeper than 1,000, a name twice in an object of
-// free form, a zero character in a name. An open object ignores members it does not know; filters are always closed.
-// A handler may return an *Invalid of its own (Violate, Invalid.Add) for what the contract cannot say.
-//
-// The package does no I/O and knows neither HTTP nor the engine. Whether who asks may do what is asked is not its business.
+// A *ValidationError lists the violations of a request, found in one pass. A *SyntaxError means the body cannot be
+// parsed: invalid JSON or UTF-8, an unpaired surrogate, nesting deeper than 1,000, a duplicate name in a free-form
+// object, or U+0000 in a name. Open objects ignore unknown fields; filters are always closed. Handlers use NewViolation
+// for rules that the contract cannot express.
 package contract

@@ -5,18 +5,19 @@ import (
 	"time"
 )
 
-// Filter is what is asked of a field: all terms must hold. A plain value is a term with OpEq. No terms ask nothing.
+// Filter holds the terms that a field must all match. A plain value is one OpEq term. An empty filter matches
+// everything.
 type Filter[T any] struct{ Terms []Term[T] }
 
 // Term is one operator of a Filter with its operand.
 type Term[T any] struct {
 	Op      Op
 	Values  []T
-	Pattern string // of OpLike
-	Exists  bool   // of OpExists
+	Pattern string // for OpLike
+	Exists  bool   // for OpExists
 }
 
-// filterOps are the operators that a filter of the contract has.
+// filterOps is a bit set of the operators that a field supports.
 type filterOps uint16
 
 const (
@@ -39,7 +40,7 @@ func (f filterOps) names() string {
 	return strings.Join(names, ", ")
 }
 
-func opOf(name []byte) Op {
+func parseOp(name []byte) Op {
 	for op := OpEq; op <= lastFieldOp; op++ {
 		if opNames[op] == string(name) {
 			return op
@@ -48,22 +49,22 @@ func opOf(name []byte) Op {
 	return 0
 }
 
-// readFilter reads a filter: a plain value, or an object of operators. The object is closed whatever the contract says of it,
-// because an operator that is overlooked would widen what is found.
+// readFilter reads a plain value or an object of operators. Unknown operators are always violations, because ignoring
+// one would widen the result.
 func readFilter[T any](r *reader, ops filterOps, read func(*reader) T) Filter[T] {
 	var f Filter[T]
 	if r.peek() != '{' {
 		f.Terms = []Term[T]{{Op: OpEq, Values: []T{read(r)}}}
 		return f
 	}
-	if !r.object() {
+	if !r.openObject() {
 		return f
 	}
 	var seen uint64
-	for r.next() {
-		op := opOf(r.name)
+	for r.nextField() {
+		op := parseOp(r.name)
 		if op == 0 || !ops.has(op) {
-			r.violate("is not an operator of this field; it has " + ops.names())
+			r.violate("is not an operator of this field; supported operators: " + ops.names())
 			r.peek()
 			r.skip()
 			continue
@@ -94,20 +95,20 @@ func readTerm[T any](r *reader, op Op, read func(*reader) T) Term[T] {
 func addFilter[T any](conditions []Condition, field string, f Filter[T], value func(T) Value) []Condition {
 	for _, t := range f.Terms {
 		if (t.Op == OpIn || t.Op == OpNotIn) && len(t.Values) == 0 {
-			continue // the Java client sends an empty list with every filter, and means none
+			continue // the Java client sends empty lists with every filter
 		}
 		c := Condition{Field: field, Op: t.Op, Exists: t.Exists}
 		if t.Op == OpLike {
 			c.Values = []Value{{Kind: Text, Text: t.Pattern}}
 		} else if t.Op != OpExists {
-			c.Values = addValues(t.Values, value)
+			c.Values = convertValues(t.Values, value)
 		}
 		conditions = append(conditions, c)
 	}
 	return conditions
 }
 
-// addEqual appends the condition of a field that takes only a plain value.
+// addEqual appends the condition of a field that accepts only a plain value.
 func addEqual[T any](conditions []Condition, field string, o Opt[T], value func(T) Value) []Condition {
 	if v, ok := o.Get(); ok {
 		return append(conditions, Condition{Field: field, Op: OpEq, Values: []Value{value(v)}})
@@ -115,24 +116,24 @@ func addEqual[T any](conditions []Condition, field string, o Opt[T], value func(
 	return conditions
 }
 
-// addList appends the condition of a field that takes a list of plain values; no list asks nothing.
+// addList appends the condition of a field that accepts a list of plain values. A nil list adds none.
 func addList[T any](conditions []Condition, field string, op Op, list []T, value func(T) Value) []Condition {
 	if list == nil || op == OpHasAll && len(list) == 0 {
 		return conditions
 	}
-	return append(conditions, Condition{Field: field, Op: op, Values: addValues(list, value)})
+	return append(conditions, Condition{Field: field, Op: op, Values: convertValues(list, value)})
 }
 
 func addVariables(conditions []Condition, field string, list []VariableValueFilterProperty) []Condition {
 	for _, v := range list {
 		conditions = append(conditions, Condition{
-			Field: field, Op: OpVariable, Name: v.Name, All: addFilter(nil, "value", v.Value, textValue[string]),
+			Field: field, Op: OpVariable, Name: v.Name, All: addFilter(nil, "value", v.Value, stringValue[string]),
 		})
 	}
 	return conditions
 }
 
-func addValues[T any](list []T, value func(T) Value) []Value {
+func convertValues[T any](list []T, value func(T) Value) []Value {
 	values := make([]Value, len(list))
 	for i, v := range list {
 		values[i] = value(v)
@@ -140,7 +141,7 @@ func addValues[T any](list []T, value func(T) Value) []Value {
 	return values
 }
 
-func textValue[T ~string](v T) Value           { return Value{Kind: Text, Text: string(v)} }
+func stringValue[T ~string](v T) Value         { return Value{Kind: Text, Text: string(v)} }
 func numberValue[T ~int32 | ~int64](v T) Value { return Value{Kind: Number, Number: int64(v)} }
 func timeValue(v time.Time) Value              { return Value{Kind: Time, Time: v} }
-func flagValue(v bool) Value                   { return Value{Kind: Flag, Flag: v} }
+func boolValue(v bool) Value                   { return Value{Kind: Flag, Flag: v} }

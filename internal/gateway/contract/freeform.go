@@ -11,11 +11,11 @@ import (
 // may share memory with the request body.
 type JSON []byte
 
-// IsObject tells whether the value is an object.
+// IsObject reports whether the value is an object.
 func (j JSON) IsObject() bool { return len(j) > 0 && j[0] == '{' }
 
-// CheckJSON tells whether data is one JSON value by the rules of request bodies: valid UTF-8, no name twice in an object, no
-// half surrogate pairs, nested at most 1,000 deep. The error is *Malformed.
+// CheckJSON returns a *SyntaxError unless data is one JSON value that is valid as a request body: UTF-8, no duplicate
+// names, no unpaired surrogates, and nested at most 1,000 deep.
 func CheckJSON(data []byte) error {
 	r := reader{data: data}
 	if at, ok := firstInvalidUTF8(data); !ok {
@@ -25,14 +25,14 @@ func CheckJSON(data []byte) error {
 	}
 	r.peek()
 	r.skip()
-	r.trailing()
+	r.expectEnd()
 	if r.err != nil {
 		return r.err
 	}
 	return nil
 }
 
-// raw reads any value.
+// raw reads a value of any type and returns it as normalized JSON.
 func (r *reader) raw() JSON {
 	r.peek()
 	start := r.pos
@@ -43,43 +43,44 @@ func (r *reader) raw() JSON {
 	return jsontext.Normalize(r.data[start:r.pos:r.pos])
 }
 
-// maxVariables bounds the members of an object of any content, as each variable is a row of its own and a partition writes them at once.
+// maxVariables limits the fields of a free-form object. Each variable is one row, and a partition writes all rows
+// together.
 const maxVariables = 10_000
 
-// maxVariableName bounds their names in bytes, which are kept as keys.
+// maxVariableName limits variable names, in bytes, because they are part of storage keys.
 const maxVariableName = 32 << 10
 
-// rawObject reads an object of any content.
+// rawObject reads a free-form object and enforces the limits on variables.
 func (r *reader) rawObject() JSON {
 	if r.peek() != '{' {
 		if r.err == nil {
-			r.wrong("an object")
+			r.wrongType("an object")
 		}
 		return nil
 	}
 	object := r.raw()
-	if r.err == nil && r.members > maxVariables {
-		r.violate(fmt.Sprintf("must have at most %d members, found %d: put them into one, as a list or an object", maxVariables, r.members))
+	if r.err == nil && r.fieldCount > maxVariables {
+		r.violate(fmt.Sprintf("must have at most %d fields, found %d: group them in a list or an object", maxVariables, r.fieldCount))
 	}
-	if r.err == nil && r.longest > maxVariableName {
-		r.violate(fmt.Sprintf("must have members whose names have at most %d bytes, found one with %d", maxVariableName, r.longest))
+	if r.err == nil && r.longestName > maxVariableName {
+		r.violate(fmt.Sprintf("must have field names of at most %d bytes, found one with %d", maxVariableName, r.longestName))
 	}
 	return object
 }
 
-// skip reads over a value of any type. It recurses at most maxDepth deep.
+// skip validates and discards a value of any type. It recurses at most maxDepth deep.
 func (r *reader) skip() {
 	switch c := r.peek(); {
 	case c == '{':
 		r.skipObject()
 	case c == '[':
 		if r.enter() {
-			for r.element() {
+			for r.scanItem() {
 				r.skip()
 			}
 		}
 	case c == '"':
-		r.skipText()
+		r.skipString()
 	case c == 't':
 		r.literal("true")
 	case c == 'f':
@@ -89,21 +90,21 @@ func (r *reader) skip() {
 	case c == '-' || c >= '0' && c <= '9':
 		r.number()
 	default:
-		r.fail("expected a JSON value, found " + r.found())
+		r.fail("expected a JSON value, found " + r.describeNext())
 	}
 }
 
-func (r *reader) skipText() {
+func (r *reader) skipString() {
 	start := r.pos + 1
 	end := bytes.IndexByte(r.data[start:], '"')
 	if end >= 0 && isPlain(r.data[start:start+end]) {
 		r.pos = start + end + 1
 		return
 	}
-	r.text()
+	r.scanString()
 }
 
-// isPlain tells whether a string's content needs no second look: no escapes, no control characters.
+// isPlain reports whether a string contains neither escapes nor control characters.
 func isPlain(text []byte) bool {
 	for _, c := range text {
 		if c < ' ' || c == '\\' {
@@ -113,37 +114,37 @@ func isPlain(text []byte) bool {
 	return true
 }
 
-// manyMembers is the number of members from which a set finds doubles faster than looking through a list.
-const manyMembers = 16
+// duplicateSetThreshold is the field count from which a set finds duplicates faster than a linear scan.
+const duplicateSetThreshold = 16
 
-// skipObject reads over an object and refuses a name that comes twice: what such an object means depends on who reads it.
+// skipObject validates and discards an object. Duplicate names are errors, because parsers disagree on their meaning.
 func (r *reader) skipObject() {
 	if !r.enter() {
 		return
 	}
-	base, members, longest := len(r.keys), 0, 0
+	base, fieldCount, longest := len(r.keys), 0, 0
 	var set map[string]struct{}
-	for ; r.member(); members++ {
+	for ; r.scanField(); fieldCount++ {
 		name := r.name
 		longest = max(longest, len(name))
-		double := false
+		duplicate := false
 		if set != nil {
-			_, double = set[string(name)]
+			_, duplicate = set[string(name)]
 			set[string(name)] = struct{}{}
 		} else {
 			for _, other := range r.keys[base:] {
-				double = double || bytes.Equal(other, name)
+				duplicate = duplicate || bytes.Equal(other, name)
 			}
 			r.keys = append(r.keys, name)
-			if len(r.keys)-base == manyMembers {
-				set = make(map[string]struct{}, 2*manyMembers)
+			if len(r.keys)-base == duplicateSetThreshold {
+				set = make(map[string]struct{}, 2*duplicateSetThreshold)
 				for _, other := range r.keys[base:] {
 					set[string(other)] = struct{}{}
 				}
 			}
 		}
-		if double {
-			r.fail("the name \"" + excerpt(name) + "\" comes twice in an object")
+		if duplicate {
+			r.fail("the name \"" + excerpt(name) + "\" appears twice in an object")
 			return
 		}
 		r.skip()
@@ -151,7 +152,7 @@ func (r *reader) skipObject() {
 	if r.err == nil {
 		r.keys = r.keys[:base]
 	}
-	r.members, r.longest = members, longest
+	r.fieldCount, r.longestName = fieldCount, longest
 }
 
 // number reads a number by JSON's grammar and returns its text.
@@ -163,13 +164,13 @@ func (r *reader) number() []byte {
 	switch {
 	case r.at('0'):
 		r.pos++
-	case !r.digits():
+	case !r.skipDigits():
 		r.fail("a number needs a digit")
 		return nil
 	}
 	if r.at('.') {
 		r.pos++
-		if !r.digits() {
+		if !r.skipDigits() {
 			r.fail("a number needs a digit after its point")
 			return nil
 		}
@@ -179,7 +180,7 @@ func (r *reader) number() []byte {
 		if r.at('+') || r.at('-') {
 			r.pos++
 		}
-		if !r.digits() {
+		if !r.skipDigits() {
 			r.fail("a number needs a digit in its exponent")
 			return nil
 		}
@@ -189,7 +190,7 @@ func (r *reader) number() []byte {
 
 func (r *reader) at(c byte) bool { return r.pos < len(r.data) && r.data[r.pos] == c }
 
-func (r *reader) digits() bool {
+func (r *reader) skipDigits() bool {
 	start := r.pos
 	for r.pos < len(r.data) && r.data[r.pos] >= '0' && r.data[r.pos] <= '9' {
 		r.pos++

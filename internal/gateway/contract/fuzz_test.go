@@ -8,8 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// FuzzJSON compares the checks of free-form JSON with encoding/json, which refuses less: names that come twice, half
-// surrogate pairs, zero characters in names and bytes that are no UTF-8.
+// FuzzJSON checks that encoding/json accepts everything that the stricter CheckJSON accepts.
 func FuzzJSON(f *testing.F) {
 	for _, seed := range []string{`{"a":[1,-2.5e3,"x\n\u00e9\ud83d\ude00",true,false,null,{}]}`, `{"a":1,"a":2}`, `"\ud800"`, `01`, `1.`, `[1,]`, `{"\u0000":1}`, ` {} `, `[[[[`, "\"\xff\""} {
 		f.Add([]byte(seed))
@@ -17,23 +16,23 @@ func FuzzJSON(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte) {
 		err := CheckJSON(data)
 		if err != nil {
-			var malformed *Malformed
+			var malformed *SyntaxError
 			if !errors.As(err, &malformed) {
 				t.Fatalf("an error of the type %T", err)
 			}
 			return
 		}
 		if !json.Valid(data) || !utf8.Valid(data) {
-			t.Errorf("taken, though it is no JSON: %q", data)
+			t.Errorf("accepted invalid JSON: %q", data)
 		}
 	})
 }
 
-// FuzzDecode decodes anything as several requests: nothing may panic, and what is taken must be taken again the same.
+// FuzzDecode checks that decoding never panics, modifies its input or accepts invalid JSON.
 func FuzzDecode(f *testing.F) {
 	f.Add(createBody)
 	f.Add(searchBody)
-	for _, c := range refusals {
+	for _, c := range invalidBodies {
 		f.Add([]byte(c.body))
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
@@ -46,18 +45,18 @@ func FuzzDecode(f *testing.F) {
 			if !bytes.Equal(before, data) {
 				t.Fatal("decoding changed the body")
 			}
-			var invalid *Invalid
+			var invalid *ValidationError
 			if errors.As(err, &invalid) && (len(invalid.Violations) == 0 || len(invalid.Violations) > maxViolations) {
 				t.Errorf("%d violations", len(invalid.Violations))
 			}
 			if err == nil && !json.Valid(data) {
-				t.Errorf("taken, though it is no JSON: %q", data)
+				t.Errorf("accepted invalid JSON: %q", data)
 			}
 		}
 	})
 }
 
-// FuzzFilter decodes anything as a search and asks it for everything a search is asked for.
+// FuzzFilter checks that every accepted search has a valid page, sort and conditions.
 func FuzzFilter(f *testing.F) {
 	f.Add(searchBody)
 	f.Add([]byte(`{"filter":{"$or":[{"tags":["a"]},{}],"processInstanceKey":{"$notIn":["-1"]}},"page":{"before":"YQ=="}}`))

@@ -7,14 +7,14 @@ import (
 	"time"
 )
 
-var membersOfAdHocSubProcessActivateActivitiesInstruction = members{names: []string{"elements", "cancelRemainingInstances"}, required: 0x1, closed: false}
+var fieldsOfAdHocSubProcessActivateActivitiesInstruction = fieldTable{names: []string{"elements", "cancelRemainingInstances"}, required: 0x1, closed: false}
 
 func (v *AdHocSubProcessActivateActivitiesInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "elements":
 			if r.required(&seen, 0) {
@@ -25,20 +25,20 @@ func (v *AdHocSubProcessActivateActivitiesInstruction) decode(r *reader) {
 				v.CancelRemainingInstances = r.bool()
 			}
 		default:
-			r.unknown(&membersOfAdHocSubProcessActivateActivitiesInstruction)
+			r.skipUnknown(&fieldsOfAdHocSubProcessActivateActivitiesInstruction)
 		}
 	}
-	r.complete(&membersOfAdHocSubProcessActivateActivitiesInstruction, seen)
+	r.checkRequired(&fieldsOfAdHocSubProcessActivateActivitiesInstruction, seen)
 }
 
-var membersOfAdHocSubProcessActivateActivityReference = members{names: []string{"elementId", "variables"}, required: 0x1, closed: false}
+var fieldsOfAdHocSubProcessActivateActivityReference = fieldTable{names: []string{"elementId", "variables"}, required: 0x1, closed: false}
 
 func (v *AdHocSubProcessActivateActivityReference) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "elementId":
 			if r.required(&seen, 0) {
@@ -49,20 +49,20 @@ func (v *AdHocSubProcessActivateActivityReference) decode(r *reader) {
 				v.Variables = r.rawObject()
 			}
 		default:
-			r.unknown(&membersOfAdHocSubProcessActivateActivityReference)
+			r.skipUnknown(&fieldsOfAdHocSubProcessActivateActivityReference)
 		}
 	}
-	r.complete(&membersOfAdHocSubProcessActivateActivityReference, seen)
+	r.checkRequired(&fieldsOfAdHocSubProcessActivateActivityReference, seen)
 }
 
-var membersOfAncestorScopeInstruction = members{names: []string{"ancestorScopeType", "ancestorElementInstanceKey"}, required: 0x0, closed: false}
+var fieldsOfAncestorScopeInstruction = fieldTable{names: []string{"ancestorScopeType", "ancestorElementInstanceKey"}, required: 0x0, closed: false}
 
 func (v *AncestorScopeInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "ancestorScopeType":
 			if r.optional(&seen, 0) {
@@ -73,7 +73,7 @@ func (v *AncestorScopeInstruction) decode(r *reader) {
 				v.AncestorElementInstanceKey = Some(ElementInstanceKey(r.key()))
 			}
 		default:
-			r.unknown(&membersOfAncestorScopeInstruction)
+			r.skipUnknown(&fieldsOfAncestorScopeInstruction)
 		}
 	}
 	if !v.AncestorScopeType.IsSet() {
@@ -82,19 +82,19 @@ func (v *AncestorScopeInstruction) decode(r *reader) {
 	}
 	switch v.AncestorScopeType.Value() {
 	case "direct":
-		r.complete(&members{names: membersOfAncestorScopeInstruction.names, required: 0x2}, seen)
+		r.checkRequired(&fieldTable{names: fieldsOfAncestorScopeInstruction.names, required: 0x2}, seen)
 	}
-	r.variant("ancestorScopeType", v.AncestorScopeType.Value(), "direct", "inferred", "sourceParent")
+	r.checkVariant("ancestorScopeType", v.AncestorScopeType.Value(), "direct", "inferred", "sourceParent")
 }
 
-var membersOfAuditLogFilter = members{names: []string{"auditLogKey", "processDefinitionKey", "processInstanceKey", "elementInstanceKey", "operationType", "result", "timestamp", "actorId", "actorType", "agentElementId", "entityKey", "entityType", "tenantId", "category", "deploymentKey", "formKey", "resourceKey", "batchOperationType", "processDefinitionId", "jobKey", "userTaskKey", "decisionRequirementsId", "decisionRequirementsKey", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "relatedEntityKey", "relatedEntityType", "entityDescription"}, required: 0x0, closed: true}
+var fieldsOfAuditLogFilter = fieldTable{names: []string{"auditLogKey", "processDefinitionKey", "processInstanceKey", "elementInstanceKey", "operationType", "result", "timestamp", "actorId", "actorType", "agentElementId", "entityKey", "entityType", "tenantId", "category", "deploymentKey", "formKey", "resourceKey", "batchOperationType", "processDefinitionId", "jobKey", "userTaskKey", "decisionRequirementsId", "decisionRequirementsKey", "decisionDefinitionId", "decisionDefinitionKey", "decisionEvaluationKey", "relatedEntityKey", "relatedEntityType", "entityDescription"}, required: 0x0, closed: true}
 
 func (v *AuditLogFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "auditLogKey":
 			if r.optional(&seen, 0) {
@@ -215,20 +215,20 @@ func (v *AuditLogFilter) decode(r *reader) {
 				v.EntityDescription = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
-			r.unknown(&membersOfAuditLogFilter)
+			r.skipUnknown(&fieldsOfAuditLogFilter)
 		}
 	}
 }
 
-var membersOfAuditLogSearchQueryRequest = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfAuditLogSearchQueryRequest = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *AuditLogSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -244,19 +244,19 @@ func (v *AuditLogSearchQueryRequest) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfAuditLogSearchQueryRequest)
+			r.skipUnknown(&fieldsOfAuditLogSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfAuthorizationFilter = members{names: []string{"ownerId", "ownerType", "resourceIds", "resourcePropertyNames", "resourceType"}, required: 0x0, closed: true}
+var fieldsOfAuthorizationFilter = fieldTable{names: []string{"ownerId", "ownerType", "resourceIds", "resourcePropertyNames", "resourceType"}, required: 0x0, closed: true}
 
 func (v *AuthorizationFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "ownerId":
 			if r.optional(&seen, 0) {
@@ -279,19 +279,19 @@ func (v *AuthorizationFilter) decode(r *reader) {
 				v.ResourceType = Some(ResourceType(r.enum(valuesOfResourceType)))
 			}
 		default:
-			r.unknown(&membersOfAuthorizationFilter)
+			r.skipUnknown(&fieldsOfAuthorizationFilter)
 		}
 	}
 }
 
-var membersOfAuthorizationRequest = members{names: []string{"ownerId", "ownerType", "resourceId", "resourceType", "permissionTypes", "resourcePropertyName"}, required: 0x1b, closed: true}
+var fieldsOfAuthorizationRequest = fieldTable{names: []string{"ownerId", "ownerType", "resourceId", "resourceType", "permissionTypes", "resourcePropertyName"}, required: 0x1b, closed: true}
 
 func (v *AuthorizationRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "ownerId":
 			if r.required(&seen, 0) {
@@ -318,22 +318,22 @@ func (v *AuthorizationRequest) decode(r *reader) {
 				v.ResourcePropertyName = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfAuthorizationRequest)
+			r.skipUnknown(&fieldsOfAuthorizationRequest)
 		}
 	}
-	r.complete(&membersOfAuthorizationRequest, seen)
-	r.oneOf(&membersOfAuthorizationRequest, seen, 0x24)
+	r.checkRequired(&fieldsOfAuthorizationRequest, seen)
+	r.checkOneOf(&fieldsOfAuthorizationRequest, seen, 0x24)
 }
 
-var membersOfAuthorizationSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfAuthorizationSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *AuthorizationSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -349,19 +349,19 @@ func (v *AuthorizationSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfAuthorizationSearchQuery)
+			r.skipUnknown(&fieldsOfAuthorizationSearchQuery)
 		}
 	}
 }
 
-var membersOfBaseProcessInstanceFilterFields = members{names: []string{"startDate", "endDate", "state", "hasIncident", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId"}, required: 0x0, closed: true}
+var fieldsOfBaseProcessInstanceFilterFields = fieldTable{names: []string{"startDate", "endDate", "state", "hasIncident", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId"}, required: 0x0, closed: true}
 
 func (v *BaseProcessInstanceFilterFields) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "startDate":
 			if r.optional(&seen, 0) {
@@ -437,27 +437,27 @@ func (v *BaseProcessInstanceFilterFields) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 17) {
-				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&textRule2) })
+				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&stringRule2) })
 			}
 		case "businessId":
 			if r.optional(&seen, 18) {
 				v.BusinessID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
-			r.unknown(&membersOfBaseProcessInstanceFilterFields)
+			r.skipUnknown(&fieldsOfBaseProcessInstanceFilterFields)
 		}
 	}
-	unique(r, v.Tags, "tags")
+	checkUnique(r, v.Tags, "tags")
 }
 
-var membersOfBatchOperationFilter = members{names: []string{"batchOperationKey", "operationType", "state", "actorType", "actorId"}, required: 0x0, closed: true}
+var fieldsOfBatchOperationFilter = fieldTable{names: []string{"batchOperationKey", "operationType", "state", "actorType", "actorId"}, required: 0x0, closed: true}
 
 func (v *BatchOperationFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "batchOperationKey":
 			if r.optional(&seen, 0) {
@@ -480,19 +480,19 @@ func (v *BatchOperationFilter) decode(r *reader) {
 				v.ActorID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
-			r.unknown(&membersOfBatchOperationFilter)
+			r.skipUnknown(&fieldsOfBatchOperationFilter)
 		}
 	}
 }
 
-var membersOfBatchOperationItemFilter = members{names: []string{"batchOperationKey", "itemKey", "processInstanceKey", "state", "operationType"}, required: 0x0, closed: true}
+var fieldsOfBatchOperationItemFilter = fieldTable{names: []string{"batchOperationKey", "itemKey", "processInstanceKey", "state", "operationType"}, required: 0x0, closed: true}
 
 func (v *BatchOperationItemFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "batchOperationKey":
 			if r.optional(&seen, 0) {
@@ -517,20 +517,20 @@ func (v *BatchOperationItemFilter) decode(r *reader) {
 				v.OperationType = readFilter(r, basicOps|likeOp, func(r *reader) BatchOperationType { return BatchOperationType(r.enum(valuesOfBatchOperationType)) })
 			}
 		default:
-			r.unknown(&membersOfBatchOperationItemFilter)
+			r.skipUnknown(&fieldsOfBatchOperationItemFilter)
 		}
 	}
 }
 
-var membersOfBatchOperationItemSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfBatchOperationItemSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *BatchOperationItemSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -546,20 +546,20 @@ func (v *BatchOperationItemSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfBatchOperationItemSearchQuery)
+			r.skipUnknown(&fieldsOfBatchOperationItemSearchQuery)
 		}
 	}
 }
 
-var membersOfBatchOperationSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfBatchOperationSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *BatchOperationSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -575,38 +575,38 @@ func (v *BatchOperationSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfBatchOperationSearchQuery)
+			r.skipUnknown(&fieldsOfBatchOperationSearchQuery)
 		}
 	}
 }
 
-var membersOfCancelProcessInstanceRequest = members{names: []string{"operationReference"}, required: 0x0, closed: true}
+var fieldsOfCancelProcessInstanceRequest = fieldTable{names: []string{"operationReference"}, required: 0x0, closed: true}
 
 func (v *CancelProcessInstanceRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "operationReference":
 			if r.optional(&seen, 0) {
 				v.OperationReference = Some(r.integer(1, math.MaxInt64))
 			}
 		default:
-			r.unknown(&membersOfCancelProcessInstanceRequest)
+			r.skipUnknown(&fieldsOfCancelProcessInstanceRequest)
 		}
 	}
 }
 
-var membersOfChangeset = members{names: []string{"dueDate", "followUpDate", "candidateUsers", "candidateGroups", "priority"}, required: 0x0, closed: false}
+var fieldsOfChangeset = fieldTable{names: []string{"dueDate", "followUpDate", "candidateUsers", "candidateGroups", "priority"}, required: 0x0, closed: false}
 
 func (v *Changeset) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "dueDate":
 			if r.nullable(&seen, 0, &v.DueDate.state) {
@@ -629,39 +629,39 @@ func (v *Changeset) decode(r *reader) {
 				v.Priority = Some(r.int32(0, 100))
 			}
 		default:
-			r.unknown(&membersOfChangeset)
+			r.skipUnknown(&fieldsOfChangeset)
 		}
 	}
 }
 
-var membersOfClockPinRequest = members{names: []string{"timestamp"}, required: 0x1, closed: true}
+var fieldsOfClockPinRequest = fieldTable{names: []string{"timestamp"}, required: 0x1, closed: true}
 
 func (v *ClockPinRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "timestamp":
 			if r.required(&seen, 0) {
 				v.Timestamp = r.integer(math.MinInt64, math.MaxInt64)
 			}
 		default:
-			r.unknown(&membersOfClockPinRequest)
+			r.skipUnknown(&fieldsOfClockPinRequest)
 		}
 	}
-	r.complete(&membersOfClockPinRequest, seen)
+	r.checkRequired(&fieldsOfClockPinRequest, seen)
 }
 
-var membersOfClusterVariableSearchQueryFilterRequest = members{names: []string{"name", "value", "scope", "tenantId", "isTruncated"}, required: 0x0, closed: true}
+var fieldsOfClusterVariableSearchQueryFilterRequest = fieldTable{names: []string{"name", "value", "scope", "tenantId", "isTruncated"}, required: 0x0, closed: true}
 
 func (v *ClusterVariableSearchQueryFilterRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "name":
 			if r.optional(&seen, 0) {
@@ -686,20 +686,20 @@ func (v *ClusterVariableSearchQueryFilterRequest) decode(r *reader) {
 				v.IsTruncated = Some(r.bool())
 			}
 		default:
-			r.unknown(&membersOfClusterVariableSearchQueryFilterRequest)
+			r.skipUnknown(&fieldsOfClusterVariableSearchQueryFilterRequest)
 		}
 	}
 }
 
-var membersOfClusterVariableSearchQueryRequest = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfClusterVariableSearchQueryRequest = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *ClusterVariableSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -715,23 +715,23 @@ func (v *ClusterVariableSearchQueryRequest) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfClusterVariableSearchQueryRequest)
+			r.skipUnknown(&fieldsOfClusterVariableSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfConditionalEvaluationInstruction = members{names: []string{"tenantId", "processDefinitionKey", "variables"}, required: 0x4, closed: false}
+var fieldsOfConditionalEvaluationInstruction = fieldTable{names: []string{"tenantId", "processDefinitionKey", "variables"}, required: 0x4, closed: false}
 
 func (v *ConditionalEvaluationInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "tenantId":
 			if r.optional(&seen, 0) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		case "processDefinitionKey":
 			if r.optional(&seen, 1) {
@@ -742,20 +742,20 @@ func (v *ConditionalEvaluationInstruction) decode(r *reader) {
 				v.Variables = r.rawObject()
 			}
 		default:
-			r.unknown(&membersOfConditionalEvaluationInstruction)
+			r.skipUnknown(&fieldsOfConditionalEvaluationInstruction)
 		}
 	}
-	r.complete(&membersOfConditionalEvaluationInstruction, seen)
+	r.checkRequired(&fieldsOfConditionalEvaluationInstruction, seen)
 }
 
-var membersOfCorrelatedMessageSubscriptionFilter = members{names: []string{"correlationKey", "correlationTime", "elementId", "elementInstanceKey", "messageKey", "messageName", "partitionId", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "subscriptionKey", "tenantId"}, required: 0x0, closed: true}
+var fieldsOfCorrelatedMessageSubscriptionFilter = fieldTable{names: []string{"correlationKey", "correlationTime", "elementId", "elementInstanceKey", "messageKey", "messageName", "partitionId", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "subscriptionKey", "tenantId"}, required: 0x0, closed: true}
 
 func (v *CorrelatedMessageSubscriptionFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "correlationKey":
 			if r.optional(&seen, 0) {
@@ -806,20 +806,20 @@ func (v *CorrelatedMessageSubscriptionFilter) decode(r *reader) {
 				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
-			r.unknown(&membersOfCorrelatedMessageSubscriptionFilter)
+			r.skipUnknown(&fieldsOfCorrelatedMessageSubscriptionFilter)
 		}
 	}
 }
 
-var membersOfCorrelatedMessageSubscriptionSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfCorrelatedMessageSubscriptionSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *CorrelatedMessageSubscriptionSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -835,19 +835,19 @@ func (v *CorrelatedMessageSubscriptionSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfCorrelatedMessageSubscriptionSearchQuery)
+			r.skipUnknown(&fieldsOfCorrelatedMessageSubscriptionSearchQuery)
 		}
 	}
 }
 
-var membersOfCreateClusterVariableRequest = members{names: []string{"name", "value"}, required: 0x3, closed: false}
+var fieldsOfCreateClusterVariableRequest = fieldTable{names: []string{"name", "value"}, required: 0x3, closed: false}
 
 func (v *CreateClusterVariableRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "name":
 			if r.required(&seen, 0) {
@@ -858,20 +858,20 @@ func (v *CreateClusterVariableRequest) decode(r *reader) {
 				v.Value = r.raw()
 			}
 		default:
-			r.unknown(&membersOfCreateClusterVariableRequest)
+			r.skipUnknown(&fieldsOfCreateClusterVariableRequest)
 		}
 	}
-	r.complete(&membersOfCreateClusterVariableRequest, seen)
+	r.checkRequired(&fieldsOfCreateClusterVariableRequest, seen)
 }
 
-var membersOfCreateGlobalTaskListenerRequest = members{names: []string{"type", "retries", "afterNonGlobal", "priority", "eventTypes", "id"}, required: 0x31, closed: false}
+var fieldsOfCreateGlobalTaskListenerRequest = fieldTable{names: []string{"type", "retries", "afterNonGlobal", "priority", "eventTypes", "id"}, required: 0x31, closed: false}
 
 func (v *CreateGlobalTaskListenerRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "type":
 			if r.required(&seen, 0) {
@@ -900,24 +900,24 @@ func (v *CreateGlobalTaskListenerRequest) decode(r *reader) {
 				v.ID = r.string(nil)
 			}
 		default:
-			r.unknown(&membersOfCreateGlobalTaskListenerRequest)
+			r.skipUnknown(&fieldsOfCreateGlobalTaskListenerRequest)
 		}
 	}
-	r.complete(&membersOfCreateGlobalTaskListenerRequest, seen)
+	r.checkRequired(&fieldsOfCreateGlobalTaskListenerRequest, seen)
 }
 
-var membersOfDecisionDefinitionFilter = members{names: []string{"decisionDefinitionId", "name", "isLatestVersion", "version", "decisionRequirementsId", "tenantId", "decisionDefinitionKey", "decisionRequirementsKey", "decisionRequirementsName", "decisionRequirementsVersion"}, required: 0x0, closed: true}
+var fieldsOfDecisionDefinitionFilter = fieldTable{names: []string{"decisionDefinitionId", "name", "isLatestVersion", "version", "decisionRequirementsId", "tenantId", "decisionDefinitionKey", "decisionRequirementsKey", "decisionRequirementsName", "decisionRequirementsVersion"}, required: 0x0, closed: true}
 
 func (v *DecisionDefinitionFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "decisionDefinitionId":
 			if r.optional(&seen, 0) {
-				v.DecisionDefinitionID = Some(r.string(&textRule4))
+				v.DecisionDefinitionID = Some(r.string(&stringRule4))
 			}
 		case "name":
 			if r.optional(&seen, 1) {
@@ -937,7 +937,7 @@ func (v *DecisionDefinitionFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 5) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		case "decisionDefinitionKey":
 			if r.optional(&seen, 6) {
@@ -956,20 +956,20 @@ func (v *DecisionDefinitionFilter) decode(r *reader) {
 				v.DecisionRequirementsVersion = Some(r.int32(math.MinInt32, math.MaxInt32))
 			}
 		default:
-			r.unknown(&membersOfDecisionDefinitionFilter)
+			r.skipUnknown(&fieldsOfDecisionDefinitionFilter)
 		}
 	}
 }
 
-var membersOfDecisionDefinitionSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfDecisionDefinitionSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *DecisionDefinitionSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -985,23 +985,23 @@ func (v *DecisionDefinitionSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfDecisionDefinitionSearchQuery)
+			r.skipUnknown(&fieldsOfDecisionDefinitionSearchQuery)
 		}
 	}
 }
 
-var membersOfDecisionEvaluationInstruction = members{names: []string{"decisionDefinitionId", "variables", "tenantId", "decisionDefinitionKey"}, required: 0x0, closed: true}
+var fieldsOfDecisionEvaluationInstruction = fieldTable{names: []string{"decisionDefinitionId", "variables", "tenantId", "decisionDefinitionKey"}, required: 0x0, closed: true}
 
 func (v *DecisionEvaluationInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "decisionDefinitionId":
 			if r.optional(&seen, 0) {
-				v.DecisionDefinitionID = Some(r.string(&textRule4))
+				v.DecisionDefinitionID = Some(r.string(&stringRule4))
 			}
 		case "variables":
 			if r.optional(&seen, 1) {
@@ -1009,27 +1009,27 @@ func (v *DecisionEvaluationInstruction) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 2) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		case "decisionDefinitionKey":
 			if r.optional(&seen, 3) {
 				v.DecisionDefinitionKey = Some(DecisionDefinitionKey(r.key()))
 			}
 		default:
-			r.unknown(&membersOfDecisionEvaluationInstruction)
+			r.skipUnknown(&fieldsOfDecisionEvaluationInstruction)
 		}
 	}
-	r.oneOf(&membersOfDecisionEvaluationInstruction, seen, 0x9)
+	r.checkOneOf(&fieldsOfDecisionEvaluationInstruction, seen, 0x9)
 }
 
-var membersOfDecisionInstanceDeletionBatchOperationRequest = members{names: []string{"filter", "operationReference"}, required: 0x1, closed: true}
+var fieldsOfDecisionInstanceDeletionBatchOperationRequest = fieldTable{names: []string{"filter", "operationReference"}, required: 0x1, closed: true}
 
 func (v *DecisionInstanceDeletionBatchOperationRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "filter":
 			if r.required(&seen, 0) {
@@ -1040,24 +1040,24 @@ func (v *DecisionInstanceDeletionBatchOperationRequest) decode(r *reader) {
 				v.OperationReference = Some(r.integer(1, math.MaxInt64))
 			}
 		default:
-			r.unknown(&membersOfDecisionInstanceDeletionBatchOperationRequest)
+			r.skipUnknown(&fieldsOfDecisionInstanceDeletionBatchOperationRequest)
 		}
 	}
-	r.complete(&membersOfDecisionInstanceDeletionBatchOperationRequest, seen)
+	r.checkRequired(&fieldsOfDecisionInstanceDeletionBatchOperationRequest, seen)
 }
 
-var membersOfDecisionInstanceFilter = members{names: []string{"decisionEvaluationInstanceKey", "state", "evaluationFailure", "evaluationDate", "decisionDefinitionId", "decisionDefinitionName", "decisionDefinitionVersion", "decisionDefinitionType", "tenantId", "decisionEvaluationKey", "processDefinitionKey", "processInstanceKey", "decisionDefinitionKey", "elementInstanceKey", "rootDecisionDefinitionKey", "decisionRequirementsKey"}, required: 0x0, closed: true}
+var fieldsOfDecisionInstanceFilter = fieldTable{names: []string{"decisionEvaluationInstanceKey", "state", "evaluationFailure", "evaluationDate", "decisionDefinitionId", "decisionDefinitionName", "decisionDefinitionVersion", "decisionDefinitionType", "tenantId", "decisionEvaluationKey", "processDefinitionKey", "processInstanceKey", "decisionDefinitionKey", "elementInstanceKey", "rootDecisionDefinitionKey", "decisionRequirementsKey"}, required: 0x0, closed: true}
 
 func (v *DecisionInstanceFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "decisionEvaluationInstanceKey":
 			if r.optional(&seen, 0) {
-				v.DecisionEvaluationInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) string { return r.string(&textRule5) })
+				v.DecisionEvaluationInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) string { return r.string(&stringRule5) })
 			}
 		case "state":
 			if r.optional(&seen, 1) {
@@ -1075,7 +1075,7 @@ func (v *DecisionInstanceFilter) decode(r *reader) {
 			}
 		case "decisionDefinitionId":
 			if r.optional(&seen, 4) {
-				v.DecisionDefinitionID = Some(r.string(&textRule4))
+				v.DecisionDefinitionID = Some(r.string(&stringRule4))
 			}
 		case "decisionDefinitionName":
 			if r.optional(&seen, 5) {
@@ -1091,7 +1091,7 @@ func (v *DecisionInstanceFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 8) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		case "decisionEvaluationKey":
 			if r.optional(&seen, 9) {
@@ -1122,20 +1122,20 @@ func (v *DecisionInstanceFilter) decode(r *reader) {
 				v.DecisionRequirementsKey = readFilter(r, basicOps|notInOp, func(r *reader) DecisionRequirementsKey { return DecisionRequirementsKey(r.key()) })
 			}
 		default:
-			r.unknown(&membersOfDecisionInstanceFilter)
+			r.skipUnknown(&fieldsOfDecisionInstanceFilter)
 		}
 	}
 }
 
-var membersOfDecisionInstanceSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfDecisionInstanceSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *DecisionInstanceSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -1151,19 +1151,19 @@ func (v *DecisionInstanceSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfDecisionInstanceSearchQuery)
+			r.skipUnknown(&fieldsOfDecisionInstanceSearchQuery)
 		}
 	}
 }
 
-var membersOfDecisionRequirementsFilter = members{names: []string{"decisionRequirementsName", "decisionRequirementsId", "decisionRequirementsKey", "version", "tenantId", "resourceName"}, required: 0x0, closed: true}
+var fieldsOfDecisionRequirementsFilter = fieldTable{names: []string{"decisionRequirementsName", "decisionRequirementsId", "decisionRequirementsKey", "version", "tenantId", "resourceName"}, required: 0x0, closed: true}
 
 func (v *DecisionRequirementsFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "decisionRequirementsName":
 			if r.optional(&seen, 0) {
@@ -1183,27 +1183,27 @@ func (v *DecisionRequirementsFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 4) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		case "resourceName":
 			if r.optional(&seen, 5) {
 				v.ResourceName = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfDecisionRequirementsFilter)
+			r.skipUnknown(&fieldsOfDecisionRequirementsFilter)
 		}
 	}
 }
 
-var membersOfDecisionRequirementsSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfDecisionRequirementsSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *DecisionRequirementsSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -1219,19 +1219,19 @@ func (v *DecisionRequirementsSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfDecisionRequirementsSearchQuery)
+			r.skipUnknown(&fieldsOfDecisionRequirementsSearchQuery)
 		}
 	}
 }
 
-var membersOfDeleteResourceRequest = members{names: []string{"operationReference", "deleteHistory"}, required: 0x0, closed: true}
+var fieldsOfDeleteResourceRequest = fieldTable{names: []string{"operationReference", "deleteHistory"}, required: 0x0, closed: true}
 
 func (v *DeleteResourceRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "operationReference":
 			if r.optional(&seen, 0) {
@@ -1242,39 +1242,39 @@ func (v *DeleteResourceRequest) decode(r *reader) {
 				v.DeleteHistory = r.bool()
 			}
 		default:
-			r.unknown(&membersOfDeleteResourceRequest)
+			r.skipUnknown(&fieldsOfDeleteResourceRequest)
 		}
 	}
 }
 
-var membersOfDocumentLinkRequest = members{names: []string{"timeToLive"}, required: 0x0, closed: false}
+var fieldsOfDocumentLinkRequest = fieldTable{names: []string{"timeToLive"}, required: 0x0, closed: false}
 
 func (v *DocumentLinkRequest) decode(r *reader) {
 	v.TimeToLive = 3600000
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "timeToLive":
 			if r.optional(&seen, 0) {
 				v.TimeToLive = r.integer(math.MinInt64, math.MaxInt64)
 			}
 		default:
-			r.unknown(&membersOfDocumentLinkRequest)
+			r.skipUnknown(&fieldsOfDocumentLinkRequest)
 		}
 	}
 }
 
-var membersOfDocumentMetadata = members{names: []string{"contentType", "fileName", "expiresAt", "size", "processDefinitionId", "processInstanceKey", "customProperties"}, required: 0x0, closed: false}
+var fieldsOfDocumentMetadata = fieldTable{names: []string{"contentType", "fileName", "expiresAt", "size", "processDefinitionId", "processInstanceKey", "customProperties"}, required: 0x0, closed: false}
 
 func (v *DocumentMetadata) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "contentType":
 			if r.optional(&seen, 0) {
@@ -1294,7 +1294,7 @@ func (v *DocumentMetadata) decode(r *reader) {
 			}
 		case "processDefinitionId":
 			if r.optional(&seen, 4) {
-				v.ProcessDefinitionID = Some(r.string(&textRule4))
+				v.ProcessDefinitionID = Some(r.string(&stringRule4))
 			}
 		case "processInstanceKey":
 			if r.optional(&seen, 5) {
@@ -1305,23 +1305,23 @@ func (v *DocumentMetadata) decode(r *reader) {
 				v.CustomProperties = r.rawObject()
 			}
 		default:
-			r.unknown(&membersOfDocumentMetadata)
+			r.skipUnknown(&fieldsOfDocumentMetadata)
 		}
 	}
 }
 
-var membersOfElementInstanceFilter = members{names: []string{"processDefinitionId", "state", "type", "elementId", "elementName", "hasIncident", "tenantId", "elementInstanceKey", "processInstanceKey", "processDefinitionKey", "incidentKey", "startDate", "endDate", "elementInstanceScopeKey"}, required: 0x0, closed: true}
+var fieldsOfElementInstanceFilter = fieldTable{names: []string{"processDefinitionId", "state", "type", "elementId", "elementName", "hasIncident", "tenantId", "elementInstanceKey", "processInstanceKey", "processDefinitionKey", "incidentKey", "startDate", "endDate", "elementInstanceScopeKey"}, required: 0x0, closed: true}
 
 func (v *ElementInstanceFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "processDefinitionId":
 			if r.optional(&seen, 0) {
-				v.ProcessDefinitionID = Some(r.string(&textRule4))
+				v.ProcessDefinitionID = Some(r.string(&stringRule4))
 			}
 		case "state":
 			if r.optional(&seen, 1) {
@@ -1347,7 +1347,7 @@ func (v *ElementInstanceFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 6) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		case "elementInstanceKey":
 			if r.optional(&seen, 7) {
@@ -1378,20 +1378,20 @@ func (v *ElementInstanceFilter) decode(r *reader) {
 				v.ElementInstanceScopeKey = Some(ScopeKey(r.key()))
 			}
 		default:
-			r.unknown(&membersOfElementInstanceFilter)
+			r.skipUnknown(&fieldsOfElementInstanceFilter)
 		}
 	}
 }
 
-var membersOfElementInstanceSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfElementInstanceSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *ElementInstanceSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -1407,19 +1407,19 @@ func (v *ElementInstanceSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfElementInstanceSearchQuery)
+			r.skipUnknown(&fieldsOfElementInstanceSearchQuery)
 		}
 	}
 }
 
-var membersOfExpressionEvaluationRequest = members{names: []string{"expression", "tenantId", "variables"}, required: 0x1, closed: false}
+var fieldsOfExpressionEvaluationRequest = fieldTable{names: []string{"expression", "tenantId", "variables"}, required: 0x1, closed: false}
 
 func (v *ExpressionEvaluationRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "expression":
 			if r.required(&seen, 0) {
@@ -1434,20 +1434,20 @@ func (v *ExpressionEvaluationRequest) decode(r *reader) {
 				v.Variables = r.rawObject()
 			}
 		default:
-			r.unknown(&membersOfExpressionEvaluationRequest)
+			r.skipUnknown(&fieldsOfExpressionEvaluationRequest)
 		}
 	}
-	r.complete(&membersOfExpressionEvaluationRequest, seen)
+	r.checkRequired(&fieldsOfExpressionEvaluationRequest, seen)
 }
 
-var membersOfGlobalTaskListenerSearchQueryFilterRequest = members{names: []string{"id", "type", "retries", "eventTypes", "afterNonGlobal", "priority", "source"}, required: 0x0, closed: true}
+var fieldsOfGlobalTaskListenerSearchQueryFilterRequest = fieldTable{names: []string{"id", "type", "retries", "eventTypes", "afterNonGlobal", "priority", "source"}, required: 0x0, closed: true}
 
 func (v *GlobalTaskListenerSearchQueryFilterRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "id":
 			if r.optional(&seen, 0) {
@@ -1484,20 +1484,20 @@ func (v *GlobalTaskListenerSearchQueryFilterRequest) decode(r *reader) {
 				})
 			}
 		default:
-			r.unknown(&membersOfGlobalTaskListenerSearchQueryFilterRequest)
+			r.skipUnknown(&fieldsOfGlobalTaskListenerSearchQueryFilterRequest)
 		}
 	}
 }
 
-var membersOfGlobalTaskListenerSearchQueryRequest = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfGlobalTaskListenerSearchQueryRequest = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *GlobalTaskListenerSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -1513,19 +1513,19 @@ func (v *GlobalTaskListenerSearchQueryRequest) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfGlobalTaskListenerSearchQueryRequest)
+			r.skipUnknown(&fieldsOfGlobalTaskListenerSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfGroupCreateRequest = members{names: []string{"groupId", "name", "description"}, required: 0x3, closed: true}
+var fieldsOfGroupCreateRequest = fieldTable{names: []string{"groupId", "name", "description"}, required: 0x3, closed: true}
 
 func (v *GroupCreateRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "groupId":
 			if r.required(&seen, 0) {
@@ -1540,20 +1540,20 @@ func (v *GroupCreateRequest) decode(r *reader) {
 				v.Description = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfGroupCreateRequest)
+			r.skipUnknown(&fieldsOfGroupCreateRequest)
 		}
 	}
-	r.complete(&membersOfGroupCreateRequest, seen)
+	r.checkRequired(&fieldsOfGroupCreateRequest, seen)
 }
 
-var membersOfGroupFilter = members{names: []string{"groupId", "name"}, required: 0x0, closed: true}
+var fieldsOfGroupFilter = fieldTable{names: []string{"groupId", "name"}, required: 0x0, closed: true}
 
 func (v *GroupFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "groupId":
 			if r.optional(&seen, 0) {
@@ -1564,20 +1564,20 @@ func (v *GroupFilter) decode(r *reader) {
 				v.Name = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfGroupFilter)
+			r.skipUnknown(&fieldsOfGroupFilter)
 		}
 	}
 }
 
-var membersOfGroupSearchQueryRequest = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfGroupSearchQueryRequest = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *GroupSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -1593,19 +1593,19 @@ func (v *GroupSearchQueryRequest) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfGroupSearchQueryRequest)
+			r.skipUnknown(&fieldsOfGroupSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfGroupUpdateRequest = members{names: []string{"name", "description"}, required: 0x1, closed: false}
+var fieldsOfGroupUpdateRequest = fieldTable{names: []string{"name", "description"}, required: 0x1, closed: false}
 
 func (v *GroupUpdateRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "name":
 			if r.required(&seen, 0) {
@@ -1616,20 +1616,20 @@ func (v *GroupUpdateRequest) decode(r *reader) {
 				v.Description = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfGroupUpdateRequest)
+			r.skipUnknown(&fieldsOfGroupUpdateRequest)
 		}
 	}
-	r.complete(&membersOfGroupUpdateRequest, seen)
+	r.checkRequired(&fieldsOfGroupUpdateRequest, seen)
 }
 
-var membersOfIncidentFilter = members{names: []string{"processDefinitionId", "errorType", "errorMessage", "elementId", "creationTime", "state", "tenantId", "incidentKey", "processDefinitionKey", "processInstanceKey", "elementInstanceKey", "jobKey"}, required: 0x0, closed: true}
+var fieldsOfIncidentFilter = fieldTable{names: []string{"processDefinitionId", "errorType", "errorMessage", "elementId", "creationTime", "state", "tenantId", "incidentKey", "processDefinitionKey", "processInstanceKey", "elementInstanceKey", "jobKey"}, required: 0x0, closed: true}
 
 func (v *IncidentFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "processDefinitionId":
 			if r.optional(&seen, 0) {
@@ -1680,40 +1680,40 @@ func (v *IncidentFilter) decode(r *reader) {
 				v.JobKey = readFilter(r, basicOps|notInOp, func(r *reader) JobKey { return JobKey(r.key()) })
 			}
 		default:
-			r.unknown(&membersOfIncidentFilter)
+			r.skipUnknown(&fieldsOfIncidentFilter)
 		}
 	}
 }
 
-var membersOfIncidentProcessInstanceStatisticsByDefinitionFilter = members{names: []string{"errorHashCode"}, required: 0x1, closed: true}
+var fieldsOfIncidentProcessInstanceStatisticsByDefinitionFilter = fieldTable{names: []string{"errorHashCode"}, required: 0x1, closed: true}
 
 func (v *IncidentProcessInstanceStatisticsByDefinitionFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "errorHashCode":
 			if r.required(&seen, 0) {
 				v.ErrorHashCode = r.int32(math.MinInt32, math.MaxInt32)
 			}
 		default:
-			r.unknown(&membersOfIncidentProcessInstanceStatisticsByDefinitionFilter)
+			r.skipUnknown(&fieldsOfIncidentProcessInstanceStatisticsByDefinitionFilter)
 		}
 	}
-	r.complete(&membersOfIncidentProcessInstanceStatisticsByDefinitionFilter, seen)
+	r.checkRequired(&fieldsOfIncidentProcessInstanceStatisticsByDefinitionFilter, seen)
 }
 
-var membersOfIncidentProcessInstanceStatisticsByDefinitionQuery = members{names: []string{"filter", "page", "sort"}, required: 0x1, closed: false}
+var fieldsOfIncidentProcessInstanceStatisticsByDefinitionQuery = fieldTable{names: []string{"filter", "page", "sort"}, required: 0x1, closed: false}
 
 func (v *IncidentProcessInstanceStatisticsByDefinitionQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "filter":
 			if r.required(&seen, 0) {
@@ -1728,21 +1728,21 @@ func (v *IncidentProcessInstanceStatisticsByDefinitionQuery) decode(r *reader) {
 				v.Sort = r.sort([]string{"activeInstancesWithErrorCount", "processDefinitionKey", "tenantId"})
 			}
 		default:
-			r.unknown(&membersOfIncidentProcessInstanceStatisticsByDefinitionQuery)
+			r.skipUnknown(&fieldsOfIncidentProcessInstanceStatisticsByDefinitionQuery)
 		}
 	}
-	r.complete(&membersOfIncidentProcessInstanceStatisticsByDefinitionQuery, seen)
+	r.checkRequired(&fieldsOfIncidentProcessInstanceStatisticsByDefinitionQuery, seen)
 }
 
-var membersOfIncidentProcessInstanceStatisticsByErrorQuery = members{names: []string{"page", "sort"}, required: 0x0, closed: true}
+var fieldsOfIncidentProcessInstanceStatisticsByErrorQuery = fieldTable{names: []string{"page", "sort"}, required: 0x0, closed: true}
 
 func (v *IncidentProcessInstanceStatisticsByErrorQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -1753,39 +1753,39 @@ func (v *IncidentProcessInstanceStatisticsByErrorQuery) decode(r *reader) {
 				v.Sort = r.sort([]string{"errorMessage", "activeInstancesWithErrorCount"})
 			}
 		default:
-			r.unknown(&membersOfIncidentProcessInstanceStatisticsByErrorQuery)
+			r.skipUnknown(&fieldsOfIncidentProcessInstanceStatisticsByErrorQuery)
 		}
 	}
 }
 
-var membersOfIncidentResolutionRequest = members{names: []string{"operationReference"}, required: 0x0, closed: true}
+var fieldsOfIncidentResolutionRequest = fieldTable{names: []string{"operationReference"}, required: 0x0, closed: true}
 
 func (v *IncidentResolutionRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "operationReference":
 			if r.optional(&seen, 0) {
 				v.OperationReference = Some(r.integer(1, math.MaxInt64))
 			}
 		default:
-			r.unknown(&membersOfIncidentResolutionRequest)
+			r.skipUnknown(&fieldsOfIncidentResolutionRequest)
 		}
 	}
 }
 
-var membersOfIncidentSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfIncidentSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *IncidentSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -1801,20 +1801,20 @@ func (v *IncidentSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfIncidentSearchQuery)
+			r.skipUnknown(&fieldsOfIncidentSearchQuery)
 		}
 	}
 }
 
-var membersOfJobActivationRequest = members{names: []string{"type", "worker", "timeout", "maxJobsToActivate", "fetchVariable", "requestTimeout", "tenantIds", "tenantFilter"}, required: 0xd, closed: true}
+var fieldsOfJobActivationRequest = fieldTable{names: []string{"type", "worker", "timeout", "maxJobsToActivate", "fetchVariable", "requestTimeout", "tenantIds", "tenantFilter"}, required: 0xd, closed: true}
 
 func (v *JobActivationRequest) decode(r *reader) {
 	v.TenantFilter = TenantFilterEnumProvided
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "type":
 			if r.required(&seen, 0) {
@@ -1842,27 +1842,27 @@ func (v *JobActivationRequest) decode(r *reader) {
 			}
 		case "tenantIds":
 			if r.optional(&seen, 6) {
-				v.TenantIDs = readList(r, nil, func(r *reader) string { return r.string(&textRule3) })
+				v.TenantIDs = readList(r, nil, func(r *reader) string { return r.string(&stringRule3) })
 			}
 		case "tenantFilter":
 			if r.optional(&seen, 7) {
 				v.TenantFilter = TenantFilterEnum(r.enum(valuesOfTenantFilterEnum))
 			}
 		default:
-			r.unknown(&membersOfJobActivationRequest)
+			r.skipUnknown(&fieldsOfJobActivationRequest)
 		}
 	}
-	r.complete(&membersOfJobActivationRequest, seen)
+	r.checkRequired(&fieldsOfJobActivationRequest, seen)
 }
 
-var membersOfJobChangeset = members{names: []string{"retries", "timeout"}, required: 0x0, closed: false}
+var fieldsOfJobChangeset = fieldTable{names: []string{"retries", "timeout"}, required: 0x0, closed: false}
 
 func (v *JobChangeset) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "retries":
 			if r.nullable(&seen, 0, &v.Retries.state) {
@@ -1873,19 +1873,19 @@ func (v *JobChangeset) decode(r *reader) {
 				v.Timeout = Some(r.integer(math.MinInt64, math.MaxInt64))
 			}
 		default:
-			r.unknown(&membersOfJobChangeset)
+			r.skipUnknown(&fieldsOfJobChangeset)
 		}
 	}
 }
 
-var membersOfJobCompletionRequest = members{names: []string{"variables", "result"}, required: 0x0, closed: true}
+var fieldsOfJobCompletionRequest = fieldTable{names: []string{"variables", "result"}, required: 0x0, closed: true}
 
 func (v *JobCompletionRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "variables":
 			if r.optional(&seen, 0) {
@@ -1897,19 +1897,19 @@ func (v *JobCompletionRequest) decode(r *reader) {
 				v.Result.decode(r)
 			}
 		default:
-			r.unknown(&membersOfJobCompletionRequest)
+			r.skipUnknown(&fieldsOfJobCompletionRequest)
 		}
 	}
 }
 
-var membersOfJobErrorRequest = members{names: []string{"errorCode", "errorMessage", "variables"}, required: 0x1, closed: true}
+var fieldsOfJobErrorRequest = fieldTable{names: []string{"errorCode", "errorMessage", "variables"}, required: 0x1, closed: true}
 
 func (v *JobErrorRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "errorCode":
 			if r.required(&seen, 0) {
@@ -1924,20 +1924,20 @@ func (v *JobErrorRequest) decode(r *reader) {
 				v.Variables = r.rawObject()
 			}
 		default:
-			r.unknown(&membersOfJobErrorRequest)
+			r.skipUnknown(&fieldsOfJobErrorRequest)
 		}
 	}
-	r.complete(&membersOfJobErrorRequest, seen)
+	r.checkRequired(&fieldsOfJobErrorRequest, seen)
 }
 
-var membersOfJobErrorStatisticsFilter = members{names: []string{"from", "to", "jobType", "errorCode", "errorMessage"}, required: 0x7, closed: true}
+var fieldsOfJobErrorStatisticsFilter = fieldTable{names: []string{"from", "to", "jobType", "errorCode", "errorMessage"}, required: 0x7, closed: true}
 
 func (v *JobErrorStatisticsFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "from":
 			if r.required(&seen, 0) {
@@ -1960,21 +1960,21 @@ func (v *JobErrorStatisticsFilter) decode(r *reader) {
 				v.ErrorMessage = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
-			r.unknown(&membersOfJobErrorStatisticsFilter)
+			r.skipUnknown(&fieldsOfJobErrorStatisticsFilter)
 		}
 	}
-	r.complete(&membersOfJobErrorStatisticsFilter, seen)
+	r.checkRequired(&fieldsOfJobErrorStatisticsFilter, seen)
 }
 
-var membersOfJobErrorStatisticsQuery = members{names: []string{"filter", "page"}, required: 0x1, closed: false}
+var fieldsOfJobErrorStatisticsQuery = fieldTable{names: []string{"filter", "page"}, required: 0x1, closed: false}
 
 func (v *JobErrorStatisticsQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "filter":
 			if r.required(&seen, 0) {
@@ -1985,20 +1985,20 @@ func (v *JobErrorStatisticsQuery) decode(r *reader) {
 				v.Page = r.page(pageAfter)
 			}
 		default:
-			r.unknown(&membersOfJobErrorStatisticsQuery)
+			r.skipUnknown(&fieldsOfJobErrorStatisticsQuery)
 		}
 	}
-	r.complete(&membersOfJobErrorStatisticsQuery, seen)
+	r.checkRequired(&fieldsOfJobErrorStatisticsQuery, seen)
 }
 
-var membersOfJobFailRequest = members{names: []string{"retries", "errorMessage", "retryBackOff", "variables"}, required: 0x0, closed: true}
+var fieldsOfJobFailRequest = fieldTable{names: []string{"retries", "errorMessage", "retryBackOff", "variables"}, required: 0x0, closed: true}
 
 func (v *JobFailRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "retries":
 			if r.optional(&seen, 0) {
@@ -2017,19 +2017,19 @@ func (v *JobFailRequest) decode(r *reader) {
 				v.Variables = r.rawObject()
 			}
 		default:
-			r.unknown(&membersOfJobFailRequest)
+			r.skipUnknown(&fieldsOfJobFailRequest)
 		}
 	}
 }
 
-var membersOfJobFilter = members{names: []string{"deadline", "deniedReason", "elementId", "elementInstanceKey", "endTime", "errorCode", "errorMessage", "hasFailedWithRetriesLeft", "isDenied", "jobKey", "kind", "listenerEventType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "retries", "state", "tenantId", "type", "worker", "creationTime", "lastUpdateTime"}, required: 0x0, closed: true}
+var fieldsOfJobFilter = fieldTable{names: []string{"deadline", "deniedReason", "elementId", "elementInstanceKey", "endTime", "errorCode", "errorMessage", "hasFailedWithRetriesLeft", "isDenied", "jobKey", "kind", "listenerEventType", "processDefinitionId", "processDefinitionKey", "processInstanceKey", "retries", "state", "tenantId", "type", "worker", "creationTime", "lastUpdateTime"}, required: 0x0, closed: true}
 
 func (v *JobFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "deadline":
 			if r.optional(&seen, 0) {
@@ -2122,19 +2122,19 @@ func (v *JobFilter) decode(r *reader) {
 				v.LastUpdateTime = readFilter(r, basicOps|ordinalOps, func(r *reader) time.Time { return r.time() })
 			}
 		default:
-			r.unknown(&membersOfJobFilter)
+			r.skipUnknown(&fieldsOfJobFilter)
 		}
 	}
 }
 
-var membersOfJobResult = members{names: []string{"denied", "deniedReason", "corrections", "type", "activateElements", "isCompletionConditionFulfilled", "isCancelRemainingInstances"}, required: 0x0, closed: false}
+var fieldsOfJobResult = fieldTable{names: []string{"denied", "deniedReason", "corrections", "type", "activateElements", "isCompletionConditionFulfilled", "isCancelRemainingInstances"}, required: 0x0, closed: false}
 
 func (v *JobResult) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "denied":
 			if r.nullable(&seen, 0, &v.Denied.state) {
@@ -2166,7 +2166,7 @@ func (v *JobResult) decode(r *reader) {
 				v.IsCancelRemainingInstances = r.bool()
 			}
 		default:
-			r.unknown(&membersOfJobResult)
+			r.skipUnknown(&fieldsOfJobResult)
 		}
 	}
 	if !v.Type.IsSet() {
@@ -2177,17 +2177,17 @@ func (v *JobResult) decode(r *reader) {
 	}
 	switch v.Type.Value() {
 	}
-	r.variant("type", v.Type.Value(), "userTask", "adHocSubProcess")
+	r.checkVariant("type", v.Type.Value(), "userTask", "adHocSubProcess")
 }
 
-var membersOfJobResultActivateElement = members{names: []string{"elementId", "variables"}, required: 0x0, closed: false}
+var fieldsOfJobResultActivateElement = fieldTable{names: []string{"elementId", "variables"}, required: 0x0, closed: false}
 
 func (v *JobResultActivateElement) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "elementId":
 			if r.optional(&seen, 0) {
@@ -2198,19 +2198,19 @@ func (v *JobResultActivateElement) decode(r *reader) {
 				v.Variables = r.rawObject()
 			}
 		default:
-			r.unknown(&membersOfJobResultActivateElement)
+			r.skipUnknown(&fieldsOfJobResultActivateElement)
 		}
 	}
 }
 
-var membersOfJobResultCorrections = members{names: []string{"assignee", "dueDate", "followUpDate", "candidateUsers", "candidateGroups", "priority"}, required: 0x0, closed: false}
+var fieldsOfJobResultCorrections = fieldTable{names: []string{"assignee", "dueDate", "followUpDate", "candidateUsers", "candidateGroups", "priority"}, required: 0x0, closed: false}
 
 func (v *JobResultCorrections) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "assignee":
 			if r.nullable(&seen, 0, &v.Assignee.state) {
@@ -2237,20 +2237,20 @@ func (v *JobResultCorrections) decode(r *reader) {
 				v.Priority = Some(r.int32(0, 100))
 			}
 		default:
-			r.unknown(&membersOfJobResultCorrections)
+			r.skipUnknown(&fieldsOfJobResultCorrections)
 		}
 	}
 }
 
-var membersOfJobSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfJobSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *JobSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -2266,19 +2266,19 @@ func (v *JobSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfJobSearchQuery)
+			r.skipUnknown(&fieldsOfJobSearchQuery)
 		}
 	}
 }
 
-var membersOfJobTimeSeriesStatisticsFilter = members{names: []string{"from", "to", "jobType", "resolution"}, required: 0x7, closed: true}
+var fieldsOfJobTimeSeriesStatisticsFilter = fieldTable{names: []string{"from", "to", "jobType", "resolution"}, required: 0x7, closed: true}
 
 func (v *JobTimeSeriesStatisticsFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "from":
 			if r.required(&seen, 0) {
@@ -2297,21 +2297,21 @@ func (v *JobTimeSeriesStatisticsFilter) decode(r *reader) {
 				v.Resolution = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfJobTimeSeriesStatisticsFilter)
+			r.skipUnknown(&fieldsOfJobTimeSeriesStatisticsFilter)
 		}
 	}
-	r.complete(&membersOfJobTimeSeriesStatisticsFilter, seen)
+	r.checkRequired(&fieldsOfJobTimeSeriesStatisticsFilter, seen)
 }
 
-var membersOfJobTimeSeriesStatisticsQuery = members{names: []string{"filter", "page"}, required: 0x1, closed: false}
+var fieldsOfJobTimeSeriesStatisticsQuery = fieldTable{names: []string{"filter", "page"}, required: 0x1, closed: false}
 
 func (v *JobTimeSeriesStatisticsQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "filter":
 			if r.required(&seen, 0) {
@@ -2322,20 +2322,20 @@ func (v *JobTimeSeriesStatisticsQuery) decode(r *reader) {
 				v.Page = r.page(pageAfter)
 			}
 		default:
-			r.unknown(&membersOfJobTimeSeriesStatisticsQuery)
+			r.skipUnknown(&fieldsOfJobTimeSeriesStatisticsQuery)
 		}
 	}
-	r.complete(&membersOfJobTimeSeriesStatisticsQuery, seen)
+	r.checkRequired(&fieldsOfJobTimeSeriesStatisticsQuery, seen)
 }
 
-var membersOfJobTypeStatisticsFilter = members{names: []string{"from", "to", "jobType"}, required: 0x3, closed: true}
+var fieldsOfJobTypeStatisticsFilter = fieldTable{names: []string{"from", "to", "jobType"}, required: 0x3, closed: true}
 
 func (v *JobTypeStatisticsFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "from":
 			if r.required(&seen, 0) {
@@ -2350,21 +2350,21 @@ func (v *JobTypeStatisticsFilter) decode(r *reader) {
 				v.JobType = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
-			r.unknown(&membersOfJobTypeStatisticsFilter)
+			r.skipUnknown(&fieldsOfJobTypeStatisticsFilter)
 		}
 	}
-	r.complete(&membersOfJobTypeStatisticsFilter, seen)
+	r.checkRequired(&fieldsOfJobTypeStatisticsFilter, seen)
 }
 
-var membersOfJobTypeStatisticsQuery = members{names: []string{"filter", "page"}, required: 0x0, closed: false}
+var fieldsOfJobTypeStatisticsQuery = fieldTable{names: []string{"filter", "page"}, required: 0x0, closed: false}
 
 func (v *JobTypeStatisticsQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "filter":
 			if r.optional(&seen, 0) {
@@ -2376,19 +2376,19 @@ func (v *JobTypeStatisticsQuery) decode(r *reader) {
 				v.Page = r.page(pageAfter)
 			}
 		default:
-			r.unknown(&membersOfJobTypeStatisticsQuery)
+			r.skipUnknown(&fieldsOfJobTypeStatisticsQuery)
 		}
 	}
 }
 
-var membersOfJobUpdateRequest = members{names: []string{"changeset", "operationReference"}, required: 0x1, closed: true}
+var fieldsOfJobUpdateRequest = fieldTable{names: []string{"changeset", "operationReference"}, required: 0x1, closed: true}
 
 func (v *JobUpdateRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "changeset":
 			if r.required(&seen, 0) {
@@ -2399,20 +2399,20 @@ func (v *JobUpdateRequest) decode(r *reader) {
 				v.OperationReference = Some(r.integer(1, math.MaxInt64))
 			}
 		default:
-			r.unknown(&membersOfJobUpdateRequest)
+			r.skipUnknown(&fieldsOfJobUpdateRequest)
 		}
 	}
-	r.complete(&membersOfJobUpdateRequest, seen)
+	r.checkRequired(&fieldsOfJobUpdateRequest, seen)
 }
 
-var membersOfJobWorkerStatisticsFilter = members{names: []string{"from", "to", "jobType"}, required: 0x7, closed: true}
+var fieldsOfJobWorkerStatisticsFilter = fieldTable{names: []string{"from", "to", "jobType"}, required: 0x7, closed: true}
 
 func (v *JobWorkerStatisticsFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "from":
 			if r.required(&seen, 0) {
@@ -2427,21 +2427,21 @@ func (v *JobWorkerStatisticsFilter) decode(r *reader) {
 				v.JobType = r.string(nil)
 			}
 		default:
-			r.unknown(&membersOfJobWorkerStatisticsFilter)
+			r.skipUnknown(&fieldsOfJobWorkerStatisticsFilter)
 		}
 	}
-	r.complete(&membersOfJobWorkerStatisticsFilter, seen)
+	r.checkRequired(&fieldsOfJobWorkerStatisticsFilter, seen)
 }
 
-var membersOfJobWorkerStatisticsQuery = members{names: []string{"filter", "page"}, required: 0x1, closed: false}
+var fieldsOfJobWorkerStatisticsQuery = fieldTable{names: []string{"filter", "page"}, required: 0x1, closed: false}
 
 func (v *JobWorkerStatisticsQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "filter":
 			if r.required(&seen, 0) {
@@ -2452,20 +2452,20 @@ func (v *JobWorkerStatisticsQuery) decode(r *reader) {
 				v.Page = r.page(pageAfter)
 			}
 		default:
-			r.unknown(&membersOfJobWorkerStatisticsQuery)
+			r.skipUnknown(&fieldsOfJobWorkerStatisticsQuery)
 		}
 	}
-	r.complete(&membersOfJobWorkerStatisticsQuery, seen)
+	r.checkRequired(&fieldsOfJobWorkerStatisticsQuery, seen)
 }
 
-var membersOfMappingRuleCreateRequest = members{names: []string{"claimName", "claimValue", "name", "mappingRuleId"}, required: 0xf, closed: true}
+var fieldsOfMappingRuleCreateRequest = fieldTable{names: []string{"claimName", "claimValue", "name", "mappingRuleId"}, required: 0xf, closed: true}
 
 func (v *MappingRuleCreateRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "claimName":
 			if r.required(&seen, 0) {
@@ -2484,20 +2484,20 @@ func (v *MappingRuleCreateRequest) decode(r *reader) {
 				v.MappingRuleID = r.string(nil)
 			}
 		default:
-			r.unknown(&membersOfMappingRuleCreateRequest)
+			r.skipUnknown(&fieldsOfMappingRuleCreateRequest)
 		}
 	}
-	r.complete(&membersOfMappingRuleCreateRequest, seen)
+	r.checkRequired(&fieldsOfMappingRuleCreateRequest, seen)
 }
 
-var membersOfMappingRuleCreateUpdateRequest = members{names: []string{"claimName", "claimValue", "name"}, required: 0x7, closed: false}
+var fieldsOfMappingRuleCreateUpdateRequest = fieldTable{names: []string{"claimName", "claimValue", "name"}, required: 0x7, closed: false}
 
 func (v *MappingRuleCreateUpdateRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "claimName":
 			if r.required(&seen, 0) {
@@ -2512,20 +2512,20 @@ func (v *MappingRuleCreateUpdateRequest) decode(r *reader) {
 				v.Name = r.string(nil)
 			}
 		default:
-			r.unknown(&membersOfMappingRuleCreateUpdateRequest)
+			r.skipUnknown(&fieldsOfMappingRuleCreateUpdateRequest)
 		}
 	}
-	r.complete(&membersOfMappingRuleCreateUpdateRequest, seen)
+	r.checkRequired(&fieldsOfMappingRuleCreateUpdateRequest, seen)
 }
 
-var membersOfMappingRuleFilter = members{names: []string{"claimName", "claimValue", "name", "mappingRuleId"}, required: 0x0, closed: true}
+var fieldsOfMappingRuleFilter = fieldTable{names: []string{"claimName", "claimValue", "name", "mappingRuleId"}, required: 0x0, closed: true}
 
 func (v *MappingRuleFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "claimName":
 			if r.optional(&seen, 0) {
@@ -2544,20 +2544,20 @@ func (v *MappingRuleFilter) decode(r *reader) {
 				v.MappingRuleID = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfMappingRuleFilter)
+			r.skipUnknown(&fieldsOfMappingRuleFilter)
 		}
 	}
 }
 
-var membersOfMappingRuleSearchQueryRequest = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfMappingRuleSearchQueryRequest = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *MappingRuleSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -2573,19 +2573,19 @@ func (v *MappingRuleSearchQueryRequest) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfMappingRuleSearchQueryRequest)
+			r.skipUnknown(&fieldsOfMappingRuleSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfMessageCorrelationRequest = members{names: []string{"name", "correlationKey", "variables", "tenantId"}, required: 0x1, closed: true}
+var fieldsOfMessageCorrelationRequest = fieldTable{names: []string{"name", "correlationKey", "variables", "tenantId"}, required: 0x1, closed: true}
 
 func (v *MessageCorrelationRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "name":
 			if r.required(&seen, 0) {
@@ -2601,23 +2601,23 @@ func (v *MessageCorrelationRequest) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 3) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		default:
-			r.unknown(&membersOfMessageCorrelationRequest)
+			r.skipUnknown(&fieldsOfMessageCorrelationRequest)
 		}
 	}
-	r.complete(&membersOfMessageCorrelationRequest, seen)
+	r.checkRequired(&fieldsOfMessageCorrelationRequest, seen)
 }
 
-var membersOfMessagePublicationRequest = members{names: []string{"name", "correlationKey", "timeToLive", "messageId", "variables", "tenantId"}, required: 0x1, closed: true}
+var fieldsOfMessagePublicationRequest = fieldTable{names: []string{"name", "correlationKey", "timeToLive", "messageId", "variables", "tenantId"}, required: 0x1, closed: true}
 
 func (v *MessagePublicationRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "name":
 			if r.required(&seen, 0) {
@@ -2641,23 +2641,23 @@ func (v *MessagePublicationRequest) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 5) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		default:
-			r.unknown(&membersOfMessagePublicationRequest)
+			r.skipUnknown(&fieldsOfMessagePublicationRequest)
 		}
 	}
-	r.complete(&membersOfMessagePublicationRequest, seen)
+	r.checkRequired(&fieldsOfMessagePublicationRequest, seen)
 }
 
-var membersOfMessageSubscriptionFilter = members{names: []string{"messageSubscriptionKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "elementId", "elementInstanceKey", "messageSubscriptionState", "lastUpdatedDate", "messageName", "correlationKey", "tenantId"}, required: 0x0, closed: true}
+var fieldsOfMessageSubscriptionFilter = fieldTable{names: []string{"messageSubscriptionKey", "processDefinitionKey", "processDefinitionId", "processInstanceKey", "elementId", "elementInstanceKey", "messageSubscriptionState", "lastUpdatedDate", "messageName", "correlationKey", "tenantId"}, required: 0x0, closed: true}
 
 func (v *MessageSubscriptionFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "messageSubscriptionKey":
 			if r.optional(&seen, 0) {
@@ -2706,20 +2706,20 @@ func (v *MessageSubscriptionFilter) decode(r *reader) {
 				v.TenantID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
-			r.unknown(&membersOfMessageSubscriptionFilter)
+			r.skipUnknown(&fieldsOfMessageSubscriptionFilter)
 		}
 	}
 }
 
-var membersOfMessageSubscriptionSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfMessageSubscriptionSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *MessageSubscriptionSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -2735,19 +2735,19 @@ func (v *MessageSubscriptionSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfMessageSubscriptionSearchQuery)
+			r.skipUnknown(&fieldsOfMessageSubscriptionSearchQuery)
 		}
 	}
 }
 
-var membersOfMigrateProcessInstanceMappingInstruction = members{names: []string{"sourceElementId", "targetElementId"}, required: 0x3, closed: false}
+var fieldsOfMigrateProcessInstanceMappingInstruction = fieldTable{names: []string{"sourceElementId", "targetElementId"}, required: 0x3, closed: false}
 
 func (v *MigrateProcessInstanceMappingInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "sourceElementId":
 			if r.required(&seen, 0) {
@@ -2758,20 +2758,20 @@ func (v *MigrateProcessInstanceMappingInstruction) decode(r *reader) {
 				v.TargetElementID = r.string(nil)
 			}
 		default:
-			r.unknown(&membersOfMigrateProcessInstanceMappingInstruction)
+			r.skipUnknown(&fieldsOfMigrateProcessInstanceMappingInstruction)
 		}
 	}
-	r.complete(&membersOfMigrateProcessInstanceMappingInstruction, seen)
+	r.checkRequired(&fieldsOfMigrateProcessInstanceMappingInstruction, seen)
 }
 
-var membersOfModifyProcessInstanceVariableInstruction = members{names: []string{"variables", "scopeId"}, required: 0x1, closed: false}
+var fieldsOfModifyProcessInstanceVariableInstruction = fieldTable{names: []string{"variables", "scopeId"}, required: 0x1, closed: false}
 
 func (v *ModifyProcessInstanceVariableInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "variables":
 			if r.required(&seen, 0) {
@@ -2782,20 +2782,20 @@ func (v *ModifyProcessInstanceVariableInstruction) decode(r *reader) {
 				v.ScopeID = r.string(nil)
 			}
 		default:
-			r.unknown(&membersOfModifyProcessInstanceVariableInstruction)
+			r.skipUnknown(&fieldsOfModifyProcessInstanceVariableInstruction)
 		}
 	}
-	r.complete(&membersOfModifyProcessInstanceVariableInstruction, seen)
+	r.checkRequired(&fieldsOfModifyProcessInstanceVariableInstruction, seen)
 }
 
-var membersOfProcessDefinitionElementStatisticsQuery = members{names: []string{"filter"}, required: 0x0, closed: true}
+var fieldsOfProcessDefinitionElementStatisticsQuery = fieldTable{names: []string{"filter"}, required: 0x0, closed: true}
 
 func (v *ProcessDefinitionElementStatisticsQuery) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "filter":
 			if r.optional(&seen, 0) {
@@ -2803,19 +2803,19 @@ func (v *ProcessDefinitionElementStatisticsQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfProcessDefinitionElementStatisticsQuery)
+			r.skipUnknown(&fieldsOfProcessDefinitionElementStatisticsQuery)
 		}
 	}
 }
 
-var membersOfProcessDefinitionFilter = members{names: []string{"name", "isLatestVersion", "resourceName", "version", "versionTag", "processDefinitionId", "tenantId", "processDefinitionKey", "hasStartForm", "state"}, required: 0x0, closed: true}
+var fieldsOfProcessDefinitionFilter = fieldTable{names: []string{"name", "isLatestVersion", "resourceName", "version", "versionTag", "processDefinitionId", "tenantId", "processDefinitionKey", "hasStartForm", "state"}, required: 0x0, closed: true}
 
 func (v *ProcessDefinitionFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "name":
 			if r.optional(&seen, 0) {
@@ -2843,7 +2843,7 @@ func (v *ProcessDefinitionFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 6) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		case "processDefinitionKey":
 			if r.optional(&seen, 7) {
@@ -2858,20 +2858,20 @@ func (v *ProcessDefinitionFilter) decode(r *reader) {
 				v.State = Some(ProcessDefinitionState(r.enum(valuesOfProcessDefinitionState)))
 			}
 		default:
-			r.unknown(&membersOfProcessDefinitionFilter)
+			r.skipUnknown(&fieldsOfProcessDefinitionFilter)
 		}
 	}
 }
 
-var membersOfProcessDefinitionInstanceStatisticsQuery = members{names: []string{"page", "sort"}, required: 0x0, closed: false}
+var fieldsOfProcessDefinitionInstanceStatisticsQuery = fieldTable{names: []string{"page", "sort"}, required: 0x0, closed: false}
 
 func (v *ProcessDefinitionInstanceStatisticsQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -2882,44 +2882,44 @@ func (v *ProcessDefinitionInstanceStatisticsQuery) decode(r *reader) {
 				v.Sort = r.sort([]string{"processDefinitionId", "activeInstancesWithIncidentCount", "activeInstancesWithoutIncidentCount"})
 			}
 		default:
-			r.unknown(&membersOfProcessDefinitionInstanceStatisticsQuery)
+			r.skipUnknown(&fieldsOfProcessDefinitionInstanceStatisticsQuery)
 		}
 	}
 }
 
-var membersOfProcessDefinitionInstanceVersionStatisticsFilter = members{names: []string{"processDefinitionId", "tenantId"}, required: 0x1, closed: true}
+var fieldsOfProcessDefinitionInstanceVersionStatisticsFilter = fieldTable{names: []string{"processDefinitionId", "tenantId"}, required: 0x1, closed: true}
 
 func (v *ProcessDefinitionInstanceVersionStatisticsFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "processDefinitionId":
 			if r.required(&seen, 0) {
-				v.ProcessDefinitionID = r.string(&textRule4)
+				v.ProcessDefinitionID = r.string(&stringRule4)
 			}
 		case "tenantId":
 			if r.optional(&seen, 1) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		default:
-			r.unknown(&membersOfProcessDefinitionInstanceVersionStatisticsFilter)
+			r.skipUnknown(&fieldsOfProcessDefinitionInstanceVersionStatisticsFilter)
 		}
 	}
-	r.complete(&membersOfProcessDefinitionInstanceVersionStatisticsFilter, seen)
+	r.checkRequired(&fieldsOfProcessDefinitionInstanceVersionStatisticsFilter, seen)
 }
 
-var membersOfProcessDefinitionInstanceVersionStatisticsQuery = members{names: []string{"page", "sort", "filter"}, required: 0x4, closed: false}
+var fieldsOfProcessDefinitionInstanceVersionStatisticsQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x4, closed: false}
 
 func (v *ProcessDefinitionInstanceVersionStatisticsQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -2934,21 +2934,21 @@ func (v *ProcessDefinitionInstanceVersionStatisticsQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfProcessDefinitionInstanceVersionStatisticsQuery)
+			r.skipUnknown(&fieldsOfProcessDefinitionInstanceVersionStatisticsQuery)
 		}
 	}
-	r.complete(&membersOfProcessDefinitionInstanceVersionStatisticsQuery, seen)
+	r.checkRequired(&fieldsOfProcessDefinitionInstanceVersionStatisticsQuery, seen)
 }
 
-var membersOfProcessDefinitionMessageSubscriptionStatisticsQuery = members{names: []string{"page", "filter"}, required: 0x0, closed: false}
+var fieldsOfProcessDefinitionMessageSubscriptionStatisticsQuery = fieldTable{names: []string{"page", "filter"}, required: 0x0, closed: false}
 
 func (v *ProcessDefinitionMessageSubscriptionStatisticsQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -2960,20 +2960,20 @@ func (v *ProcessDefinitionMessageSubscriptionStatisticsQuery) decode(r *reader) 
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfProcessDefinitionMessageSubscriptionStatisticsQuery)
+			r.skipUnknown(&fieldsOfProcessDefinitionMessageSubscriptionStatisticsQuery)
 		}
 	}
 }
 
-var membersOfProcessDefinitionSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfProcessDefinitionSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *ProcessDefinitionSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -2989,19 +2989,19 @@ func (v *ProcessDefinitionSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfProcessDefinitionSearchQuery)
+			r.skipUnknown(&fieldsOfProcessDefinitionSearchQuery)
 		}
 	}
 }
 
-var membersOfProcessDefinitionStatisticsFilter = members{names: []string{"startDate", "endDate", "state", "hasIncident", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId", "$or"}, required: 0x0, closed: true}
+var fieldsOfProcessDefinitionStatisticsFilter = fieldTable{names: []string{"startDate", "endDate", "state", "hasIncident", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId", "$or"}, required: 0x0, closed: true}
 
 func (v *ProcessDefinitionStatisticsFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "startDate":
 			if r.optional(&seen, 0) {
@@ -3077,7 +3077,7 @@ func (v *ProcessDefinitionStatisticsFilter) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 17) {
-				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&textRule2) })
+				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&stringRule2) })
 			}
 		case "businessId":
 			if r.optional(&seen, 18) {
@@ -3088,20 +3088,20 @@ func (v *ProcessDefinitionStatisticsFilter) decode(r *reader) {
 				v.Or = readList(r, nil, readObject[BaseProcessInstanceFilterFields])
 			}
 		default:
-			r.unknown(&membersOfProcessDefinitionStatisticsFilter)
+			r.skipUnknown(&fieldsOfProcessDefinitionStatisticsFilter)
 		}
 	}
-	unique(r, v.Tags, "tags")
+	checkUnique(r, v.Tags, "tags")
 }
 
-var membersOfProcessInstanceCancellationBatchOperationRequest = members{names: []string{"filter", "operationReference"}, required: 0x1, closed: true}
+var fieldsOfProcessInstanceCancellationBatchOperationRequest = fieldTable{names: []string{"filter", "operationReference"}, required: 0x1, closed: true}
 
 func (v *ProcessInstanceCancellationBatchOperationRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "filter":
 			if r.required(&seen, 0) {
@@ -3112,21 +3112,21 @@ func (v *ProcessInstanceCancellationBatchOperationRequest) decode(r *reader) {
 				v.OperationReference = Some(r.integer(1, math.MaxInt64))
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceCancellationBatchOperationRequest)
+			r.skipUnknown(&fieldsOfProcessInstanceCancellationBatchOperationRequest)
 		}
 	}
-	r.complete(&membersOfProcessInstanceCancellationBatchOperationRequest, seen)
+	r.checkRequired(&fieldsOfProcessInstanceCancellationBatchOperationRequest, seen)
 }
 
-var membersOfProcessInstanceCreationInstruction = members{names: []string{"processDefinitionKey", "processDefinitionVersion", "variables", "startInstructions", "runtimeInstructions", "tenantId", "operationReference", "awaitCompletion", "requestTimeout", "fetchVariables", "tags", "businessId", "processDefinitionId"}, required: 0x0, closed: true}
+var fieldsOfProcessInstanceCreationInstruction = fieldTable{names: []string{"processDefinitionKey", "processDefinitionVersion", "variables", "startInstructions", "runtimeInstructions", "tenantId", "operationReference", "awaitCompletion", "requestTimeout", "fetchVariables", "tags", "businessId", "processDefinitionId"}, required: 0x0, closed: true}
 
 func (v *ProcessInstanceCreationInstruction) decode(r *reader) {
 	v.ProcessDefinitionVersion = -1
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "processDefinitionKey":
 			if r.optional(&seen, 0) {
@@ -3150,7 +3150,7 @@ func (v *ProcessInstanceCreationInstruction) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 5) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		case "operationReference":
 			if r.optional(&seen, 6) {
@@ -3170,32 +3170,32 @@ func (v *ProcessInstanceCreationInstruction) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 10) {
-				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&textRule2) })
+				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&stringRule2) })
 			}
 		case "businessId":
 			if r.optional(&seen, 11) {
-				v.BusinessID = Some(r.string(&textRule6))
+				v.BusinessID = Some(r.string(&stringRule6))
 			}
 		case "processDefinitionId":
 			if r.optional(&seen, 12) {
-				v.ProcessDefinitionID = Some(r.string(&textRule4))
+				v.ProcessDefinitionID = Some(r.string(&stringRule4))
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceCreationInstruction)
+			r.skipUnknown(&fieldsOfProcessInstanceCreationInstruction)
 		}
 	}
-	r.oneOf(&membersOfProcessInstanceCreationInstruction, seen, 0x1001)
-	unique(r, v.Tags, "tags")
+	r.checkOneOf(&fieldsOfProcessInstanceCreationInstruction, seen, 0x1001)
+	checkUnique(r, v.Tags, "tags")
 }
 
-var membersOfProcessInstanceCreationRuntimeInstruction = members{names: []string{"type", "afterElementId"}, required: 0x0, closed: false}
+var fieldsOfProcessInstanceCreationRuntimeInstruction = fieldTable{names: []string{"type", "afterElementId"}, required: 0x0, closed: false}
 
 func (v *ProcessInstanceCreationRuntimeInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "type":
 			if r.optional(&seen, 0) {
@@ -3206,7 +3206,7 @@ func (v *ProcessInstanceCreationRuntimeInstruction) decode(r *reader) {
 				v.AfterElementID = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceCreationRuntimeInstruction)
+			r.skipUnknown(&fieldsOfProcessInstanceCreationRuntimeInstruction)
 		}
 	}
 	if !v.Type.IsSet() {
@@ -3214,39 +3214,39 @@ func (v *ProcessInstanceCreationRuntimeInstruction) decode(r *reader) {
 	}
 	switch v.Type.Value() {
 	case "TERMINATE_PROCESS_INSTANCE":
-		r.complete(&members{names: membersOfProcessInstanceCreationRuntimeInstruction.names, required: 0x2}, seen)
+		r.checkRequired(&fieldTable{names: fieldsOfProcessInstanceCreationRuntimeInstruction.names, required: 0x2}, seen)
 	}
-	r.variant("type", v.Type.Value(), "TERMINATE_PROCESS_INSTANCE")
+	r.checkVariant("type", v.Type.Value(), "TERMINATE_PROCESS_INSTANCE")
 }
 
-var membersOfProcessInstanceCreationStartInstruction = members{names: []string{"elementId"}, required: 0x1, closed: false}
+var fieldsOfProcessInstanceCreationStartInstruction = fieldTable{names: []string{"elementId"}, required: 0x1, closed: false}
 
 func (v *ProcessInstanceCreationStartInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "elementId":
 			if r.required(&seen, 0) {
 				v.ElementID = r.string(nil)
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceCreationStartInstruction)
+			r.skipUnknown(&fieldsOfProcessInstanceCreationStartInstruction)
 		}
 	}
-	r.complete(&membersOfProcessInstanceCreationStartInstruction, seen)
+	r.checkRequired(&fieldsOfProcessInstanceCreationStartInstruction, seen)
 }
 
-var membersOfProcessInstanceDeletionBatchOperationRequest = members{names: []string{"filter", "operationReference"}, required: 0x1, closed: true}
+var fieldsOfProcessInstanceDeletionBatchOperationRequest = fieldTable{names: []string{"filter", "operationReference"}, required: 0x1, closed: true}
 
 func (v *ProcessInstanceDeletionBatchOperationRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "filter":
 			if r.required(&seen, 0) {
@@ -3257,20 +3257,20 @@ func (v *ProcessInstanceDeletionBatchOperationRequest) decode(r *reader) {
 				v.OperationReference = Some(r.integer(1, math.MaxInt64))
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceDeletionBatchOperationRequest)
+			r.skipUnknown(&fieldsOfProcessInstanceDeletionBatchOperationRequest)
 		}
 	}
-	r.complete(&membersOfProcessInstanceDeletionBatchOperationRequest, seen)
+	r.checkRequired(&fieldsOfProcessInstanceDeletionBatchOperationRequest, seen)
 }
 
-var membersOfProcessInstanceFilter = members{names: []string{"startDate", "endDate", "state", "hasIncident", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey", "$or"}, required: 0x0, closed: true}
+var fieldsOfProcessInstanceFilter = fieldTable{names: []string{"startDate", "endDate", "state", "hasIncident", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey", "$or"}, required: 0x0, closed: true}
 
 func (v *ProcessInstanceFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "startDate":
 			if r.optional(&seen, 0) {
@@ -3346,7 +3346,7 @@ func (v *ProcessInstanceFilter) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 17) {
-				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&textRule2) })
+				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&stringRule2) })
 			}
 		case "businessId":
 			if r.optional(&seen, 18) {
@@ -3377,20 +3377,20 @@ func (v *ProcessInstanceFilter) decode(r *reader) {
 				v.Or = readList(r, nil, readObject[ProcessInstanceFilterFields])
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceFilter)
+			r.skipUnknown(&fieldsOfProcessInstanceFilter)
 		}
 	}
-	unique(r, v.Tags, "tags")
+	checkUnique(r, v.Tags, "tags")
 }
 
-var membersOfProcessInstanceFilterFields = members{names: []string{"startDate", "endDate", "state", "hasIncident", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey"}, required: 0x0, closed: true}
+var fieldsOfProcessInstanceFilterFields = fieldTable{names: []string{"startDate", "endDate", "state", "hasIncident", "tenantId", "variables", "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "batchOperationId", "batchOperationKey", "errorMessage", "hasRetriesLeft", "elementInstanceState", "elementId", "hasElementInstanceIncident", "incidentErrorHashCode", "tags", "businessId", "processDefinitionId", "processDefinitionName", "processDefinitionVersion", "processDefinitionVersionTag", "processDefinitionKey"}, required: 0x0, closed: true}
 
 func (v *ProcessInstanceFilterFields) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "startDate":
 			if r.optional(&seen, 0) {
@@ -3466,7 +3466,7 @@ func (v *ProcessInstanceFilterFields) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 17) {
-				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&textRule2) })
+				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&stringRule2) })
 			}
 		case "businessId":
 			if r.optional(&seen, 18) {
@@ -3493,20 +3493,20 @@ func (v *ProcessInstanceFilterFields) decode(r *reader) {
 				v.ProcessDefinitionKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessDefinitionKey { return ProcessDefinitionKey(r.key()) })
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceFilterFields)
+			r.skipUnknown(&fieldsOfProcessInstanceFilterFields)
 		}
 	}
-	unique(r, v.Tags, "tags")
+	checkUnique(r, v.Tags, "tags")
 }
 
-var membersOfProcessInstanceIncidentResolutionBatchOperationRequest = members{names: []string{"filter", "operationReference"}, required: 0x1, closed: true}
+var fieldsOfProcessInstanceIncidentResolutionBatchOperationRequest = fieldTable{names: []string{"filter", "operationReference"}, required: 0x1, closed: true}
 
 func (v *ProcessInstanceIncidentResolutionBatchOperationRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "filter":
 			if r.required(&seen, 0) {
@@ -3517,20 +3517,20 @@ func (v *ProcessInstanceIncidentResolutionBatchOperationRequest) decode(r *reade
 				v.OperationReference = Some(r.integer(1, math.MaxInt64))
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceIncidentResolutionBatchOperationRequest)
+			r.skipUnknown(&fieldsOfProcessInstanceIncidentResolutionBatchOperationRequest)
 		}
 	}
-	r.complete(&membersOfProcessInstanceIncidentResolutionBatchOperationRequest, seen)
+	r.checkRequired(&fieldsOfProcessInstanceIncidentResolutionBatchOperationRequest, seen)
 }
 
-var membersOfProcessInstanceMigrationBatchOperationPlan = members{names: []string{"targetProcessDefinitionKey", "mappingInstructions"}, required: 0x3, closed: false}
+var fieldsOfProcessInstanceMigrationBatchOperationPlan = fieldTable{names: []string{"targetProcessDefinitionKey", "mappingInstructions"}, required: 0x3, closed: false}
 
 func (v *ProcessInstanceMigrationBatchOperationPlan) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "targetProcessDefinitionKey":
 			if r.required(&seen, 0) {
@@ -3541,20 +3541,20 @@ func (v *ProcessInstanceMigrationBatchOperationPlan) decode(r *reader) {
 				v.MappingInstructions = readList(r, nil, readObject[MigrateProcessInstanceMappingInstruction])
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceMigrationBatchOperationPlan)
+			r.skipUnknown(&fieldsOfProcessInstanceMigrationBatchOperationPlan)
 		}
 	}
-	r.complete(&membersOfProcessInstanceMigrationBatchOperationPlan, seen)
+	r.checkRequired(&fieldsOfProcessInstanceMigrationBatchOperationPlan, seen)
 }
 
-var membersOfProcessInstanceMigrationBatchOperationRequest = members{names: []string{"filter", "migrationPlan", "operationReference"}, required: 0x3, closed: true}
+var fieldsOfProcessInstanceMigrationBatchOperationRequest = fieldTable{names: []string{"filter", "migrationPlan", "operationReference"}, required: 0x3, closed: true}
 
 func (v *ProcessInstanceMigrationBatchOperationRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "filter":
 			if r.required(&seen, 0) {
@@ -3569,20 +3569,20 @@ func (v *ProcessInstanceMigrationBatchOperationRequest) decode(r *reader) {
 				v.OperationReference = Some(r.integer(1, math.MaxInt64))
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceMigrationBatchOperationRequest)
+			r.skipUnknown(&fieldsOfProcessInstanceMigrationBatchOperationRequest)
 		}
 	}
-	r.complete(&membersOfProcessInstanceMigrationBatchOperationRequest, seen)
+	r.checkRequired(&fieldsOfProcessInstanceMigrationBatchOperationRequest, seen)
 }
 
-var membersOfProcessInstanceMigrationInstruction = members{names: []string{"targetProcessDefinitionKey", "mappingInstructions", "operationReference"}, required: 0x3, closed: true}
+var fieldsOfProcessInstanceMigrationInstruction = fieldTable{names: []string{"targetProcessDefinitionKey", "mappingInstructions", "operationReference"}, required: 0x3, closed: true}
 
 func (v *ProcessInstanceMigrationInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "targetProcessDefinitionKey":
 			if r.required(&seen, 0) {
@@ -3597,20 +3597,20 @@ func (v *ProcessInstanceMigrationInstruction) decode(r *reader) {
 				v.OperationReference = Some(r.integer(1, math.MaxInt64))
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceMigrationInstruction)
+			r.skipUnknown(&fieldsOfProcessInstanceMigrationInstruction)
 		}
 	}
-	r.complete(&membersOfProcessInstanceMigrationInstruction, seen)
+	r.checkRequired(&fieldsOfProcessInstanceMigrationInstruction, seen)
 }
 
-var membersOfProcessInstanceModificationActivateInstruction = members{names: []string{"elementId", "variableInstructions", "ancestorElementInstanceKey"}, required: 0x1, closed: false}
+var fieldsOfProcessInstanceModificationActivateInstruction = fieldTable{names: []string{"elementId", "variableInstructions", "ancestorElementInstanceKey"}, required: 0x1, closed: false}
 
 func (v *ProcessInstanceModificationActivateInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "elementId":
 			if r.required(&seen, 0) {
@@ -3625,20 +3625,20 @@ func (v *ProcessInstanceModificationActivateInstruction) decode(r *reader) {
 				v.AncestorElementInstanceKey = Some(ElementInstanceKey(r.key()))
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceModificationActivateInstruction)
+			r.skipUnknown(&fieldsOfProcessInstanceModificationActivateInstruction)
 		}
 	}
-	r.complete(&membersOfProcessInstanceModificationActivateInstruction, seen)
+	r.checkRequired(&fieldsOfProcessInstanceModificationActivateInstruction, seen)
 }
 
-var membersOfProcessInstanceModificationBatchOperationRequest = members{names: []string{"filter", "moveInstructions", "operationReference"}, required: 0x3, closed: true}
+var fieldsOfProcessInstanceModificationBatchOperationRequest = fieldTable{names: []string{"filter", "moveInstructions", "operationReference"}, required: 0x3, closed: true}
 
 func (v *ProcessInstanceModificationBatchOperationRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "filter":
 			if r.required(&seen, 0) {
@@ -3653,20 +3653,20 @@ func (v *ProcessInstanceModificationBatchOperationRequest) decode(r *reader) {
 				v.OperationReference = Some(r.integer(1, math.MaxInt64))
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceModificationBatchOperationRequest)
+			r.skipUnknown(&fieldsOfProcessInstanceModificationBatchOperationRequest)
 		}
 	}
-	r.complete(&membersOfProcessInstanceModificationBatchOperationRequest, seen)
+	r.checkRequired(&fieldsOfProcessInstanceModificationBatchOperationRequest, seen)
 }
 
-var membersOfProcessInstanceModificationInstruction = members{names: []string{"operationReference", "activateInstructions", "moveInstructions", "terminateInstructions"}, required: 0x0, closed: true}
+var fieldsOfProcessInstanceModificationInstruction = fieldTable{names: []string{"operationReference", "activateInstructions", "moveInstructions", "terminateInstructions"}, required: 0x0, closed: true}
 
 func (v *ProcessInstanceModificationInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "operationReference":
 			if r.optional(&seen, 0) {
@@ -3685,19 +3685,19 @@ func (v *ProcessInstanceModificationInstruction) decode(r *reader) {
 				v.TerminateInstructions = readList(r, nil, readObject[ProcessInstanceModificationTerminateInstruction])
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceModificationInstruction)
+			r.skipUnknown(&fieldsOfProcessInstanceModificationInstruction)
 		}
 	}
 }
 
-var membersOfProcessInstanceModificationMoveBatchOperationInstruction = members{names: []string{"sourceElementId", "targetElementId"}, required: 0x3, closed: false}
+var fieldsOfProcessInstanceModificationMoveBatchOperationInstruction = fieldTable{names: []string{"sourceElementId", "targetElementId"}, required: 0x3, closed: false}
 
 func (v *ProcessInstanceModificationMoveBatchOperationInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "sourceElementId":
 			if r.required(&seen, 0) {
@@ -3708,20 +3708,20 @@ func (v *ProcessInstanceModificationMoveBatchOperationInstruction) decode(r *rea
 				v.TargetElementID = r.string(nil)
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceModificationMoveBatchOperationInstruction)
+			r.skipUnknown(&fieldsOfProcessInstanceModificationMoveBatchOperationInstruction)
 		}
 	}
-	r.complete(&membersOfProcessInstanceModificationMoveBatchOperationInstruction, seen)
+	r.checkRequired(&fieldsOfProcessInstanceModificationMoveBatchOperationInstruction, seen)
 }
 
-var membersOfProcessInstanceModificationMoveInstruction = members{names: []string{"sourceElementInstruction", "targetElementId", "ancestorScopeInstruction", "variableInstructions"}, required: 0x3, closed: false}
+var fieldsOfProcessInstanceModificationMoveInstruction = fieldTable{names: []string{"sourceElementInstruction", "targetElementId", "ancestorScopeInstruction", "variableInstructions"}, required: 0x3, closed: false}
 
 func (v *ProcessInstanceModificationMoveInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "sourceElementInstruction":
 			if r.required(&seen, 0) {
@@ -3741,20 +3741,20 @@ func (v *ProcessInstanceModificationMoveInstruction) decode(r *reader) {
 				v.VariableInstructions = readList(r, nil, readObject[ModifyProcessInstanceVariableInstruction])
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceModificationMoveInstruction)
+			r.skipUnknown(&fieldsOfProcessInstanceModificationMoveInstruction)
 		}
 	}
-	r.complete(&membersOfProcessInstanceModificationMoveInstruction, seen)
+	r.checkRequired(&fieldsOfProcessInstanceModificationMoveInstruction, seen)
 }
 
-var membersOfProcessInstanceModificationTerminateInstruction = members{names: []string{"elementId", "elementInstanceKey"}, required: 0x0, closed: false}
+var fieldsOfProcessInstanceModificationTerminateInstruction = fieldTable{names: []string{"elementId", "elementInstanceKey"}, required: 0x0, closed: false}
 
 func (v *ProcessInstanceModificationTerminateInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "elementId":
 			if r.optional(&seen, 0) {
@@ -3765,21 +3765,21 @@ func (v *ProcessInstanceModificationTerminateInstruction) decode(r *reader) {
 				v.ElementInstanceKey = Some(ElementInstanceKey(r.key()))
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceModificationTerminateInstruction)
+			r.skipUnknown(&fieldsOfProcessInstanceModificationTerminateInstruction)
 		}
 	}
-	r.oneOf(&membersOfProcessInstanceModificationTerminateInstruction, seen, 0x3)
+	r.checkOneOf(&fieldsOfProcessInstanceModificationTerminateInstruction, seen, 0x3)
 }
 
-var membersOfProcessInstanceSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfProcessInstanceSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *ProcessInstanceSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -3795,20 +3795,20 @@ func (v *ProcessInstanceSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfProcessInstanceSearchQuery)
+			r.skipUnknown(&fieldsOfProcessInstanceSearchQuery)
 		}
 	}
 }
 
-var membersOfRoleClientSearchQueryRequest = members{names: []string{"page", "sort"}, required: 0x0, closed: false}
+var fieldsOfRoleClientSearchQueryRequest = fieldTable{names: []string{"page", "sort"}, required: 0x0, closed: false}
 
 func (v *RoleClientSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -3819,19 +3819,19 @@ func (v *RoleClientSearchQueryRequest) decode(r *reader) {
 				v.Sort = r.sort([]string{"clientId"})
 			}
 		default:
-			r.unknown(&membersOfRoleClientSearchQueryRequest)
+			r.skipUnknown(&fieldsOfRoleClientSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfRoleCreateRequest = members{names: []string{"roleId", "name", "description"}, required: 0x3, closed: true}
+var fieldsOfRoleCreateRequest = fieldTable{names: []string{"roleId", "name", "description"}, required: 0x3, closed: true}
 
 func (v *RoleCreateRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "roleId":
 			if r.required(&seen, 0) {
@@ -3846,20 +3846,20 @@ func (v *RoleCreateRequest) decode(r *reader) {
 				v.Description = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfRoleCreateRequest)
+			r.skipUnknown(&fieldsOfRoleCreateRequest)
 		}
 	}
-	r.complete(&membersOfRoleCreateRequest, seen)
+	r.checkRequired(&fieldsOfRoleCreateRequest, seen)
 }
 
-var membersOfRoleFilter = members{names: []string{"roleId", "name"}, required: 0x0, closed: true}
+var fieldsOfRoleFilter = fieldTable{names: []string{"roleId", "name"}, required: 0x0, closed: true}
 
 func (v *RoleFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "roleId":
 			if r.optional(&seen, 0) {
@@ -3870,20 +3870,20 @@ func (v *RoleFilter) decode(r *reader) {
 				v.Name = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfRoleFilter)
+			r.skipUnknown(&fieldsOfRoleFilter)
 		}
 	}
 }
 
-var membersOfRoleGroupSearchQueryRequest = members{names: []string{"page", "sort"}, required: 0x0, closed: false}
+var fieldsOfRoleGroupSearchQueryRequest = fieldTable{names: []string{"page", "sort"}, required: 0x0, closed: false}
 
 func (v *RoleGroupSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -3894,20 +3894,20 @@ func (v *RoleGroupSearchQueryRequest) decode(r *reader) {
 				v.Sort = r.sort([]string{"groupId"})
 			}
 		default:
-			r.unknown(&membersOfRoleGroupSearchQueryRequest)
+			r.skipUnknown(&fieldsOfRoleGroupSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfRoleSearchQueryRequest = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfRoleSearchQueryRequest = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *RoleSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -3923,19 +3923,19 @@ func (v *RoleSearchQueryRequest) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfRoleSearchQueryRequest)
+			r.skipUnknown(&fieldsOfRoleSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfRoleUpdateRequest = members{names: []string{"name", "description"}, required: 0x1, closed: false}
+var fieldsOfRoleUpdateRequest = fieldTable{names: []string{"name", "description"}, required: 0x1, closed: false}
 
 func (v *RoleUpdateRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "name":
 			if r.required(&seen, 0) {
@@ -3946,21 +3946,21 @@ func (v *RoleUpdateRequest) decode(r *reader) {
 				v.Description = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfRoleUpdateRequest)
+			r.skipUnknown(&fieldsOfRoleUpdateRequest)
 		}
 	}
-	r.complete(&membersOfRoleUpdateRequest, seen)
+	r.checkRequired(&fieldsOfRoleUpdateRequest, seen)
 }
 
-var membersOfRoleUserSearchQueryRequest = members{names: []string{"page", "sort"}, required: 0x0, closed: false}
+var fieldsOfRoleUserSearchQueryRequest = fieldTable{names: []string{"page", "sort"}, required: 0x0, closed: false}
 
 func (v *RoleUserSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -3971,19 +3971,19 @@ func (v *RoleUserSearchQueryRequest) decode(r *reader) {
 				v.Sort = r.sort([]string{"username"})
 			}
 		default:
-			r.unknown(&membersOfRoleUserSearchQueryRequest)
+			r.skipUnknown(&fieldsOfRoleUserSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfSetVariableRequest = members{names: []string{"variables", "local", "operationReference"}, required: 0x1, closed: true}
+var fieldsOfSetVariableRequest = fieldTable{names: []string{"variables", "local", "operationReference"}, required: 0x1, closed: true}
 
 func (v *SetVariableRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "variables":
 			if r.required(&seen, 0) {
@@ -3998,20 +3998,20 @@ func (v *SetVariableRequest) decode(r *reader) {
 				v.OperationReference = Some(r.integer(1, math.MaxInt64))
 			}
 		default:
-			r.unknown(&membersOfSetVariableRequest)
+			r.skipUnknown(&fieldsOfSetVariableRequest)
 		}
 	}
-	r.complete(&membersOfSetVariableRequest, seen)
+	r.checkRequired(&fieldsOfSetVariableRequest, seen)
 }
 
-var membersOfSignalBroadcastRequest = members{names: []string{"signalName", "variables", "tenantId"}, required: 0x1, closed: true}
+var fieldsOfSignalBroadcastRequest = fieldTable{names: []string{"signalName", "variables", "tenantId"}, required: 0x1, closed: true}
 
 func (v *SignalBroadcastRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "signalName":
 			if r.required(&seen, 0) {
@@ -4023,23 +4023,23 @@ func (v *SignalBroadcastRequest) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 2) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		default:
-			r.unknown(&membersOfSignalBroadcastRequest)
+			r.skipUnknown(&fieldsOfSignalBroadcastRequest)
 		}
 	}
-	r.complete(&membersOfSignalBroadcastRequest, seen)
+	r.checkRequired(&fieldsOfSignalBroadcastRequest, seen)
 }
 
-var membersOfSourceElementInstruction = members{names: []string{"sourceType", "sourceElementId", "sourceElementInstanceKey"}, required: 0x0, closed: false}
+var fieldsOfSourceElementInstruction = fieldTable{names: []string{"sourceType", "sourceElementId", "sourceElementInstanceKey"}, required: 0x0, closed: false}
 
 func (v *SourceElementInstruction) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "sourceType":
 			if r.optional(&seen, 0) {
@@ -4054,7 +4054,7 @@ func (v *SourceElementInstruction) decode(r *reader) {
 				v.SourceElementInstanceKey = Some(ElementInstanceKey(r.key()))
 			}
 		default:
-			r.unknown(&membersOfSourceElementInstruction)
+			r.skipUnknown(&fieldsOfSourceElementInstruction)
 		}
 	}
 	if !v.SourceType.IsSet() {
@@ -4063,22 +4063,22 @@ func (v *SourceElementInstruction) decode(r *reader) {
 	}
 	switch v.SourceType.Value() {
 	case "byId":
-		r.complete(&members{names: membersOfSourceElementInstruction.names, required: 0x2}, seen)
+		r.checkRequired(&fieldTable{names: fieldsOfSourceElementInstruction.names, required: 0x2}, seen)
 	case "byKey":
-		r.complete(&members{names: membersOfSourceElementInstruction.names, required: 0x4}, seen)
+		r.checkRequired(&fieldTable{names: fieldsOfSourceElementInstruction.names, required: 0x4}, seen)
 	}
-	r.variant("sourceType", v.SourceType.Value(), "byId", "byKey")
+	r.checkVariant("sourceType", v.SourceType.Value(), "byId", "byKey")
 }
 
-var membersOfTenantClientSearchQueryRequest = members{names: []string{"page", "sort"}, required: 0x0, closed: true}
+var fieldsOfTenantClientSearchQueryRequest = fieldTable{names: []string{"page", "sort"}, required: 0x0, closed: true}
 
 func (v *TenantClientSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -4089,23 +4089,23 @@ func (v *TenantClientSearchQueryRequest) decode(r *reader) {
 				v.Sort = r.sort([]string{"clientId"})
 			}
 		default:
-			r.unknown(&membersOfTenantClientSearchQueryRequest)
+			r.skipUnknown(&fieldsOfTenantClientSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfTenantCreateRequest = members{names: []string{"tenantId", "name", "description"}, required: 0x3, closed: true}
+var fieldsOfTenantCreateRequest = fieldTable{names: []string{"tenantId", "name", "description"}, required: 0x3, closed: true}
 
 func (v *TenantCreateRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "tenantId":
 			if r.required(&seen, 0) {
-				v.TenantID = r.string(&textRule3)
+				v.TenantID = r.string(&stringRule3)
 			}
 		case "name":
 			if r.required(&seen, 1) {
@@ -4116,44 +4116,44 @@ func (v *TenantCreateRequest) decode(r *reader) {
 				v.Description = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfTenantCreateRequest)
+			r.skipUnknown(&fieldsOfTenantCreateRequest)
 		}
 	}
-	r.complete(&membersOfTenantCreateRequest, seen)
+	r.checkRequired(&fieldsOfTenantCreateRequest, seen)
 }
 
-var membersOfTenantFilter = members{names: []string{"tenantId", "name"}, required: 0x0, closed: true}
+var fieldsOfTenantFilter = fieldTable{names: []string{"tenantId", "name"}, required: 0x0, closed: true}
 
 func (v *TenantFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "tenantId":
 			if r.optional(&seen, 0) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		case "name":
 			if r.optional(&seen, 1) {
 				v.Name = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfTenantFilter)
+			r.skipUnknown(&fieldsOfTenantFilter)
 		}
 	}
 }
 
-var membersOfTenantGroupSearchQueryRequest = members{names: []string{"page", "sort"}, required: 0x0, closed: true}
+var fieldsOfTenantGroupSearchQueryRequest = fieldTable{names: []string{"page", "sort"}, required: 0x0, closed: true}
 
 func (v *TenantGroupSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -4164,20 +4164,20 @@ func (v *TenantGroupSearchQueryRequest) decode(r *reader) {
 				v.Sort = r.sort([]string{"groupId"})
 			}
 		default:
-			r.unknown(&membersOfTenantGroupSearchQueryRequest)
+			r.skipUnknown(&fieldsOfTenantGroupSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfTenantSearchQueryRequest = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfTenantSearchQueryRequest = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *TenantSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -4193,19 +4193,19 @@ func (v *TenantSearchQueryRequest) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfTenantSearchQueryRequest)
+			r.skipUnknown(&fieldsOfTenantSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfTenantUpdateRequest = members{names: []string{"name", "description"}, required: 0x1, closed: true}
+var fieldsOfTenantUpdateRequest = fieldTable{names: []string{"name", "description"}, required: 0x1, closed: true}
 
 func (v *TenantUpdateRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "name":
 			if r.required(&seen, 0) {
@@ -4216,21 +4216,21 @@ func (v *TenantUpdateRequest) decode(r *reader) {
 				v.Description = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfTenantUpdateRequest)
+			r.skipUnknown(&fieldsOfTenantUpdateRequest)
 		}
 	}
-	r.complete(&membersOfTenantUpdateRequest, seen)
+	r.checkRequired(&fieldsOfTenantUpdateRequest, seen)
 }
 
-var membersOfTenantUserSearchQueryRequest = members{names: []string{"page", "sort"}, required: 0x0, closed: true}
+var fieldsOfTenantUserSearchQueryRequest = fieldTable{names: []string{"page", "sort"}, required: 0x0, closed: true}
 
 func (v *TenantUserSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -4241,39 +4241,39 @@ func (v *TenantUserSearchQueryRequest) decode(r *reader) {
 				v.Sort = r.sort([]string{"username"})
 			}
 		default:
-			r.unknown(&membersOfTenantUserSearchQueryRequest)
+			r.skipUnknown(&fieldsOfTenantUserSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfUpdateClusterVariableRequest = members{names: []string{"value"}, required: 0x1, closed: false}
+var fieldsOfUpdateClusterVariableRequest = fieldTable{names: []string{"value"}, required: 0x1, closed: false}
 
 func (v *UpdateClusterVariableRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "value":
 			if r.required(&seen, 0) {
 				v.Value = r.raw()
 			}
 		default:
-			r.unknown(&membersOfUpdateClusterVariableRequest)
+			r.skipUnknown(&fieldsOfUpdateClusterVariableRequest)
 		}
 	}
-	r.complete(&membersOfUpdateClusterVariableRequest, seen)
+	r.checkRequired(&fieldsOfUpdateClusterVariableRequest, seen)
 }
 
-var membersOfUpdateGlobalTaskListenerRequest = members{names: []string{"type", "retries", "afterNonGlobal", "priority", "eventTypes"}, required: 0x11, closed: false}
+var fieldsOfUpdateGlobalTaskListenerRequest = fieldTable{names: []string{"type", "retries", "afterNonGlobal", "priority", "eventTypes"}, required: 0x11, closed: false}
 
 func (v *UpdateGlobalTaskListenerRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "type":
 			if r.required(&seen, 0) {
@@ -4298,20 +4298,20 @@ func (v *UpdateGlobalTaskListenerRequest) decode(r *reader) {
 				})
 			}
 		default:
-			r.unknown(&membersOfUpdateGlobalTaskListenerRequest)
+			r.skipUnknown(&fieldsOfUpdateGlobalTaskListenerRequest)
 		}
 	}
-	r.complete(&membersOfUpdateGlobalTaskListenerRequest, seen)
+	r.checkRequired(&fieldsOfUpdateGlobalTaskListenerRequest, seen)
 }
 
-var membersOfUserFilter = members{names: []string{"username", "name", "email"}, required: 0x0, closed: true}
+var fieldsOfUserFilter = fieldTable{names: []string{"username", "name", "email"}, required: 0x0, closed: true}
 
 func (v *UserFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "username":
 			if r.optional(&seen, 0) {
@@ -4326,19 +4326,19 @@ func (v *UserFilter) decode(r *reader) {
 				v.Email = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
-			r.unknown(&membersOfUserFilter)
+			r.skipUnknown(&fieldsOfUserFilter)
 		}
 	}
 }
 
-var membersOfUserRequest = members{names: []string{"password", "username", "name", "email"}, required: 0x3, closed: true}
+var fieldsOfUserRequest = fieldTable{names: []string{"password", "username", "name", "email"}, required: 0x3, closed: true}
 
 func (v *UserRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "password":
 			if r.required(&seen, 0) {
@@ -4357,21 +4357,21 @@ func (v *UserRequest) decode(r *reader) {
 				v.Email = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfUserRequest)
+			r.skipUnknown(&fieldsOfUserRequest)
 		}
 	}
-	r.complete(&membersOfUserRequest, seen)
+	r.checkRequired(&fieldsOfUserRequest, seen)
 }
 
-var membersOfUserSearchQueryRequest = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfUserSearchQueryRequest = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *UserSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -4387,19 +4387,19 @@ func (v *UserSearchQueryRequest) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfUserSearchQueryRequest)
+			r.skipUnknown(&fieldsOfUserSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfUserTaskAssignmentRequest = members{names: []string{"assignee", "allowOverride", "action"}, required: 0x0, closed: true}
+var fieldsOfUserTaskAssignmentRequest = fieldTable{names: []string{"assignee", "allowOverride", "action"}, required: 0x0, closed: true}
 
 func (v *UserTaskAssignmentRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "assignee":
 			if r.optional(&seen, 0) {
@@ -4414,19 +4414,19 @@ func (v *UserTaskAssignmentRequest) decode(r *reader) {
 				v.Action = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfUserTaskAssignmentRequest)
+			r.skipUnknown(&fieldsOfUserTaskAssignmentRequest)
 		}
 	}
 }
 
-var membersOfUserTaskAuditLogFilter = members{names: []string{"operationType", "result", "timestamp", "actorType", "actorId"}, required: 0x0, closed: true}
+var fieldsOfUserTaskAuditLogFilter = fieldTable{names: []string{"operationType", "result", "timestamp", "actorType", "actorId"}, required: 0x0, closed: true}
 
 func (v *UserTaskAuditLogFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "operationType":
 			if r.optional(&seen, 0) {
@@ -4451,20 +4451,20 @@ func (v *UserTaskAuditLogFilter) decode(r *reader) {
 				v.ActorID = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
-			r.unknown(&membersOfUserTaskAuditLogFilter)
+			r.skipUnknown(&fieldsOfUserTaskAuditLogFilter)
 		}
 	}
 }
 
-var membersOfUserTaskAuditLogSearchQueryRequest = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfUserTaskAuditLogSearchQueryRequest = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *UserTaskAuditLogSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -4480,19 +4480,19 @@ func (v *UserTaskAuditLogSearchQueryRequest) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfUserTaskAuditLogSearchQueryRequest)
+			r.skipUnknown(&fieldsOfUserTaskAuditLogSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfUserTaskCompletionRequest = members{names: []string{"variables", "action"}, required: 0x0, closed: true}
+var fieldsOfUserTaskCompletionRequest = fieldTable{names: []string{"variables", "action"}, required: 0x0, closed: true}
 
 func (v *UserTaskCompletionRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "variables":
 			if r.optional(&seen, 0) {
@@ -4503,20 +4503,20 @@ func (v *UserTaskCompletionRequest) decode(r *reader) {
 				v.Action = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfUserTaskCompletionRequest)
+			r.skipUnknown(&fieldsOfUserTaskCompletionRequest)
 		}
 	}
 }
 
-var membersOfUserTaskEffectiveVariableSearchQueryRequest = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfUserTaskEffectiveVariableSearchQueryRequest = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *UserTaskEffectiveVariableSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -4532,19 +4532,19 @@ func (v *UserTaskEffectiveVariableSearchQueryRequest) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfUserTaskEffectiveVariableSearchQueryRequest)
+			r.skipUnknown(&fieldsOfUserTaskEffectiveVariableSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfUserTaskFilter = members{names: []string{"state", "assignee", "priority", "elementId", "name", "candidateGroup", "candidateUser", "tenantId", "processDefinitionId", "creationDate", "completionDate", "followUpDate", "dueDate", "processInstanceVariables", "localVariables", "userTaskKey", "processDefinitionKey", "processInstanceKey", "elementInstanceKey", "tags"}, required: 0x0, closed: true}
+var fieldsOfUserTaskFilter = fieldTable{names: []string{"state", "assignee", "priority", "elementId", "name", "candidateGroup", "candidateUser", "tenantId", "processDefinitionId", "creationDate", "completionDate", "followUpDate", "dueDate", "processInstanceVariables", "localVariables", "userTaskKey", "processDefinitionKey", "processInstanceKey", "elementInstanceKey", "tags"}, required: 0x0, closed: true}
 
 func (v *UserTaskFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "state":
 			if r.optional(&seen, 0) {
@@ -4580,7 +4580,7 @@ func (v *UserTaskFilter) decode(r *reader) {
 			}
 		case "processDefinitionId":
 			if r.optional(&seen, 8) {
-				v.ProcessDefinitionID = Some(r.string(&textRule4))
+				v.ProcessDefinitionID = Some(r.string(&stringRule4))
 			}
 		case "creationDate":
 			if r.optional(&seen, 9) {
@@ -4624,24 +4624,24 @@ func (v *UserTaskFilter) decode(r *reader) {
 			}
 		case "tags":
 			if r.optional(&seen, 19) {
-				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&textRule2) })
+				v.Tags = readList(r, &listRule1, func(r *reader) string { return r.string(&stringRule2) })
 			}
 		default:
-			r.unknown(&membersOfUserTaskFilter)
+			r.skipUnknown(&fieldsOfUserTaskFilter)
 		}
 	}
-	unique(r, v.Tags, "tags")
+	checkUnique(r, v.Tags, "tags")
 }
 
-var membersOfUserTaskSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfUserTaskSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *UserTaskSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -4657,19 +4657,19 @@ func (v *UserTaskSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfUserTaskSearchQuery)
+			r.skipUnknown(&fieldsOfUserTaskSearchQuery)
 		}
 	}
 }
 
-var membersOfUserTaskUpdateRequest = members{names: []string{"changeset", "action"}, required: 0x0, closed: true}
+var fieldsOfUserTaskUpdateRequest = fieldTable{names: []string{"changeset", "action"}, required: 0x0, closed: true}
 
 func (v *UserTaskUpdateRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "changeset":
 			if r.optional(&seen, 0) {
@@ -4681,39 +4681,39 @@ func (v *UserTaskUpdateRequest) decode(r *reader) {
 				v.Action = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfUserTaskUpdateRequest)
+			r.skipUnknown(&fieldsOfUserTaskUpdateRequest)
 		}
 	}
 }
 
-var membersOfUserTaskVariableFilter = members{names: []string{"name"}, required: 0x0, closed: true}
+var fieldsOfUserTaskVariableFilter = fieldTable{names: []string{"name"}, required: 0x0, closed: true}
 
 func (v *UserTaskVariableFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "name":
 			if r.optional(&seen, 0) {
 				v.Name = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
-			r.unknown(&membersOfUserTaskVariableFilter)
+			r.skipUnknown(&fieldsOfUserTaskVariableFilter)
 		}
 	}
 }
 
-var membersOfUserTaskVariableSearchQueryRequest = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfUserTaskVariableSearchQueryRequest = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *UserTaskVariableSearchQueryRequest) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -4729,19 +4729,19 @@ func (v *UserTaskVariableSearchQueryRequest) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfUserTaskVariableSearchQueryRequest)
+			r.skipUnknown(&fieldsOfUserTaskVariableSearchQueryRequest)
 		}
 	}
 }
 
-var membersOfUserUpdateRequest = members{names: []string{"password", "name", "email"}, required: 0x0, closed: false}
+var fieldsOfUserUpdateRequest = fieldTable{names: []string{"password", "name", "email"}, required: 0x0, closed: false}
 
 func (v *UserUpdateRequest) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "password":
 			if r.optional(&seen, 0) {
@@ -4756,19 +4756,19 @@ func (v *UserUpdateRequest) decode(r *reader) {
 				v.Email = Some(r.string(nil))
 			}
 		default:
-			r.unknown(&membersOfUserUpdateRequest)
+			r.skipUnknown(&fieldsOfUserUpdateRequest)
 		}
 	}
 }
 
-var membersOfVariableFilter = members{names: []string{"name", "value", "tenantId", "isTruncated", "variableKey", "scopeKey", "processInstanceKey"}, required: 0x0, closed: true}
+var fieldsOfVariableFilter = fieldTable{names: []string{"name", "value", "tenantId", "isTruncated", "variableKey", "scopeKey", "processInstanceKey"}, required: 0x0, closed: true}
 
 func (v *VariableFilter) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "name":
 			if r.optional(&seen, 0) {
@@ -4780,7 +4780,7 @@ func (v *VariableFilter) decode(r *reader) {
 			}
 		case "tenantId":
 			if r.optional(&seen, 2) {
-				v.TenantID = Some(r.string(&textRule3))
+				v.TenantID = Some(r.string(&stringRule3))
 			}
 		case "isTruncated":
 			if r.optional(&seen, 3) {
@@ -4799,20 +4799,20 @@ func (v *VariableFilter) decode(r *reader) {
 				v.ProcessInstanceKey = readFilter(r, basicOps|notInOp, func(r *reader) ProcessInstanceKey { return ProcessInstanceKey(r.key()) })
 			}
 		default:
-			r.unknown(&membersOfVariableFilter)
+			r.skipUnknown(&fieldsOfVariableFilter)
 		}
 	}
 }
 
-var membersOfVariableSearchQuery = members{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
+var fieldsOfVariableSearchQuery = fieldTable{names: []string{"page", "sort", "filter"}, required: 0x0, closed: true}
 
 func (v *VariableSearchQuery) decode(r *reader) {
 	v.Page = Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "page":
 			if r.optional(&seen, 0) {
@@ -4828,19 +4828,19 @@ func (v *VariableSearchQuery) decode(r *reader) {
 				v.Filter.decode(r)
 			}
 		default:
-			r.unknown(&membersOfVariableSearchQuery)
+			r.skipUnknown(&fieldsOfVariableSearchQuery)
 		}
 	}
 }
 
-var membersOfVariableValueFilterProperty = members{names: []string{"name", "value"}, required: 0x3, closed: true}
+var fieldsOfVariableValueFilterProperty = fieldTable{names: []string{"name", "value"}, required: 0x3, closed: true}
 
 func (v *VariableValueFilterProperty) decode(r *reader) {
-	if !r.object() {
+	if !r.openObject() {
 		return
 	}
 	var seen uint64
-	for r.next() {
+	for r.nextField() {
 		switch string(r.name) {
 		case "name":
 			if r.required(&seen, 0) {
@@ -4851,10 +4851,10 @@ func (v *VariableValueFilterProperty) decode(r *reader) {
 				v.Value = readFilter(r, basicOps|notInOp|likeOp, readString)
 			}
 		default:
-			r.unknown(&membersOfVariableValueFilterProperty)
+			r.skipUnknown(&fieldsOfVariableValueFilterProperty)
 		}
 	}
-	r.complete(&membersOfVariableValueFilterProperty, seen)
+	r.checkRequired(&fieldsOfVariableValueFilterProperty, seen)
 }
 
 var _ time.Time

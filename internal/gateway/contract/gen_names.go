@@ -78,7 +78,7 @@ const (
 var valuesOfAuditLogActorType = []string{"ANONYMOUS", "CLIENT", "UNKNOWN", "USER"}
 
 // Valid reports whether the contract defines the value.
-func (v AuditLogActorType) Valid() bool { return listed(valuesOfAuditLogActorType, string(v)) }
+func (v AuditLogActorType) Valid() bool { return isEnumValue(valuesOfAuditLogActorType, string(v)) }
 
 // AuditLogCategory is the category of an audit log entry.
 type AuditLogCategory string
@@ -92,7 +92,7 @@ const (
 var valuesOfAuditLogCategory = []string{"ADMIN", "DEPLOYED_RESOURCES", "USER_TASKS"}
 
 // Valid reports whether the contract defines the value.
-func (v AuditLogCategory) Valid() bool { return listed(valuesOfAuditLogCategory, string(v)) }
+func (v AuditLogCategory) Valid() bool { return isEnumValue(valuesOfAuditLogCategory, string(v)) }
 
 // AuditLogEntityType is the entity type of an audit log entry.
 type AuditLogEntityType string
@@ -118,7 +118,7 @@ const (
 var valuesOfAuditLogEntityType = []string{"AUTHORIZATION", "BATCH", "DECISION", "GROUP", "INCIDENT", "JOB", "MAPPING_RULE", "PROCESS_INSTANCE", "RESOURCE", "ROLE", "TENANT", "USER", "USER_TASK", "VARIABLE", "CLIENT"}
 
 // Valid reports whether the contract defines the value.
-func (v AuditLogEntityType) Valid() bool { return listed(valuesOfAuditLogEntityType, string(v)) }
+func (v AuditLogEntityType) Valid() bool { return isEnumValue(valuesOfAuditLogEntityType, string(v)) }
 
 // AuditLogOperationType is the operation of an audit log entry.
 type AuditLogOperationType string
@@ -143,7 +143,9 @@ const (
 var valuesOfAuditLogOperationType = []string{"ASSIGN", "CANCEL", "COMPLETE", "CREATE", "DELETE", "EVALUATE", "MIGRATE", "MODIFY", "RESOLVE", "RESUME", "SUSPEND", "UNASSIGN", "UNKNOWN", "UPDATE"}
 
 // Valid reports whether the contract defines the value.
-func (v AuditLogOperationType) Valid() bool { return listed(valuesOfAuditLogOperationType, string(v)) }
+func (v AuditLogOperationType) Valid() bool {
+	return isEnumValue(valuesOfAuditLogOperationType, string(v))
+}
 
 // AuditLogResultEnum is the result of an audited operation.
 type AuditLogResultEnum string
@@ -156,7 +158,7 @@ const (
 var valuesOfAuditLogResultEnum = []string{"FAIL", "SUCCESS"}
 
 // Valid reports whether the contract defines the value.
-func (v AuditLogResultEnum) Valid() bool { return listed(valuesOfAuditLogResultEnum, string(v)) }
+func (v AuditLogResultEnum) Valid() bool { return isEnumValue(valuesOfAuditLogResultEnum, string(v)) }
 
 // BatchOperationErrorType: One of the values below.
 type BatchOperationErrorType string
@@ -170,7 +172,7 @@ var valuesOfBatchOperationErrorType = []string{"QUERY_FAILED", "RESULT_BUFFER_SI
 
 // Valid reports whether the contract defines the value.
 func (v BatchOperationErrorType) Valid() bool {
-	return listed(valuesOfBatchOperationErrorType, string(v))
+	return isEnumValue(valuesOfBatchOperationErrorType, string(v))
 }
 
 // BatchOperationItemResponseState: One of the values below.
@@ -188,7 +190,7 @@ var valuesOfBatchOperationItemResponseState = []string{"ACTIVE", "COMPLETED", "S
 
 // Valid reports whether the contract defines the value.
 func (v BatchOperationItemResponseState) Valid() bool {
-	return listed(valuesOfBatchOperationItemResponseState, string(v))
+	return isEnumValue(valuesOfBatchOperationItemResponseState, string(v))
 }
 
 // BatchOperationItemState is the state of an item of a batch operation.
@@ -205,7 +207,7 @@ var valuesOfBatchOperationItemState = []string{"ACTIVE", "COMPLETED", "CANCELED"
 
 // Valid reports whether the contract defines the value.
 func (v BatchOperationItemState) Valid() bool {
-	return listed(valuesOfBatchOperationItemState, string(v))
+	return isEnumValue(valuesOfBatchOperationItemState, string(v))
 }
 
 // BatchOperationState is the state of a batch operation.
@@ -224,7 +226,7 @@ const (
 var valuesOfBatchOperationState = []string{"ACTIVE", "CANCELED", "COMPLETED", "CREATED", "FAILED", "PARTIALLY_COMPLETED", "SUSPENDED"}
 
 // Valid reports whether the contract defines the value.
-func (v BatchOperationState) Valid() bool { return listed(valuesOfBatchOperationState, string(v)) }
+func (v BatchOperationState) Valid() bool { return isEnumValue(valuesOfBatchOperationState, string(v)) }
 
 // BatchOperationType is the type of a batch operation.
 type BatchOperationType string
@@ -245,7 +247,7 @@ const (
 var valuesOfBatchOperationType = []string{"ADD_VARIABLE", "CANCEL_PROCESS_INSTANCE", "DELETE_DECISION_DEFINITION", "DELETE_DECISION_INSTANCE", "DELETE_PROCESS_DEFINITION", "DELETE_PROCESS_INSTANCE", "MIGRATE_PROCESS_INSTANCE", "MODIFY_PROCESS_INSTANCE", "RESOLVE_INCIDENT", "UPDATE_VARIABLE"}
 
 // Valid reports whether the contract defines the value.
-func (v BatchOperationType) Valid() bool { return listed(valuesOfBatchOperationType, string(v)) }
+func (v BatchOperationType) Valid() bool { return isEnumValue(valuesOfBatchOperationType, string(v)) }
 
 // ClusterVariableScope is the scope of a cluster variable: global or tenant.
 type ClusterVariableScope string
@@ -258,7 +260,9 @@ const (
 var valuesOfClusterVariableScope = []string{"GLOBAL", "TENANT"}
 
 // Valid reports whether the contract defines the value.
-func (v ClusterVariableScope) Valid() bool { return listed(valuesOfClusterVariableScope, string(v)) }
+func (v ClusterVariableScope) Valid() bool {
+	return isEnumValue(valuesOfClusterVariableScope, string(v))
+}
 
 // DecisionDefinitionType is the type of a decision's logic.
 type DecisionDefinitionType string
@@ -274,7 +278,7 @@ var valuesOfDecisionDefinitionType = []string{"DECISION_TABLE", "LITERAL_EXPRESS
 
 // Valid reports whether the contract defines the value.
 func (v DecisionDefinitionType) Valid() bool {
-	return listed(valuesOfDecisionDefinitionType, string(v))
+	return isEnumValue(valuesOfDecisionDefinitionType, string(v))
 }
 
 // DecisionInstanceState is the outcome of a decision evaluation.
@@ -290,7 +294,9 @@ const (
 var valuesOfDecisionInstanceState = []string{"EVALUATED", "FAILED", "UNSPECIFIED", "UNKNOWN"}
 
 // Valid reports whether the contract defines the value.
-func (v DecisionInstanceState) Valid() bool { return listed(valuesOfDecisionInstanceState, string(v)) }
+func (v DecisionInstanceState) Valid() bool {
+	return isEnumValue(valuesOfDecisionInstanceState, string(v))
+}
 
 // DocumentReferenceCamundaDocumentType: Marks the object as a document reference.
 type DocumentReferenceCamundaDocumentType string
@@ -303,7 +309,7 @@ var valuesOfDocumentReferenceCamundaDocumentType = []string{"camunda"}
 
 // Valid reports whether the contract defines the value.
 func (v DocumentReferenceCamundaDocumentType) Valid() bool {
-	return listed(valuesOfDocumentReferenceCamundaDocumentType, string(v))
+	return isEnumValue(valuesOfDocumentReferenceCamundaDocumentType, string(v))
 }
 
 // ElementInstanceState is the state of an element instance.
@@ -318,7 +324,9 @@ const (
 var valuesOfElementInstanceState = []string{"ACTIVE", "COMPLETED", "TERMINATED"}
 
 // Valid reports whether the contract defines the value.
-func (v ElementInstanceState) Valid() bool { return listed(valuesOfElementInstanceState, string(v)) }
+func (v ElementInstanceState) Valid() bool {
+	return isEnumValue(valuesOfElementInstanceState, string(v))
+}
 
 // ElementInstanceType: One of the values below.
 type ElementInstanceType string
@@ -356,7 +364,7 @@ const (
 var valuesOfElementInstanceType = []string{"UNSPECIFIED", "PROCESS", "SUB_PROCESS", "EVENT_SUB_PROCESS", "AD_HOC_SUB_PROCESS", "AD_HOC_SUB_PROCESS_INNER_INSTANCE", "START_EVENT", "INTERMEDIATE_CATCH_EVENT", "INTERMEDIATE_THROW_EVENT", "BOUNDARY_EVENT", "END_EVENT", "SERVICE_TASK", "RECEIVE_TASK", "USER_TASK", "MANUAL_TASK", "TASK", "EXCLUSIVE_GATEWAY", "INCLUSIVE_GATEWAY", "PARALLEL_GATEWAY", "EVENT_BASED_GATEWAY", "SEQUENCE_FLOW", "MULTI_INSTANCE_BODY", "CALL_ACTIVITY", "BUSINESS_RULE_TASK", "SCRIPT_TASK", "SEND_TASK", "UNKNOWN"}
 
 // Valid reports whether the contract defines the value.
-func (v ElementInstanceType) Valid() bool { return listed(valuesOfElementInstanceType, string(v)) }
+func (v ElementInstanceType) Valid() bool { return isEnumValue(valuesOfElementInstanceType, string(v)) }
 
 // GlobalListenerSource is the origin of a global listener: configuration or API.
 type GlobalListenerSource string
@@ -369,7 +377,9 @@ const (
 var valuesOfGlobalListenerSource = []string{"CONFIGURATION", "API"}
 
 // Valid reports whether the contract defines the value.
-func (v GlobalListenerSource) Valid() bool { return listed(valuesOfGlobalListenerSource, string(v)) }
+func (v GlobalListenerSource) Valid() bool {
+	return isEnumValue(valuesOfGlobalListenerSource, string(v))
+}
 
 // GlobalTaskListenerEventType is the event of a task that a listener is for.
 type GlobalTaskListenerEventType string
@@ -387,7 +397,7 @@ var valuesOfGlobalTaskListenerEventType = []string{"all", "creating", "assigning
 
 // Valid reports whether the contract defines the value.
 func (v GlobalTaskListenerEventType) Valid() bool {
-	return listed(valuesOfGlobalTaskListenerEventType, string(v))
+	return isEnumValue(valuesOfGlobalTaskListenerEventType, string(v))
 }
 
 // IncidentErrorType is the error type of an incident.
@@ -415,7 +425,7 @@ const (
 var valuesOfIncidentErrorType = []string{"AD_HOC_SUB_PROCESS_NO_RETRIES", "CALLED_DECISION_ERROR", "CALLED_ELEMENT_ERROR", "CONDITION_ERROR", "DECISION_EVALUATION_ERROR", "EXECUTION_LISTENER_NO_RETRIES", "EXTRACT_VALUE_ERROR", "FORM_NOT_FOUND", "IO_MAPPING_ERROR", "JOB_NO_RETRIES", "MESSAGE_SIZE_EXCEEDED", "RESOURCE_NOT_FOUND", "TASK_LISTENER_NO_RETRIES", "UNHANDLED_ERROR_EVENT", "UNKNOWN", "UNSPECIFIED"}
 
 // Valid reports whether the contract defines the value.
-func (v IncidentErrorType) Valid() bool { return listed(valuesOfIncidentErrorType, string(v)) }
+func (v IncidentErrorType) Valid() bool { return isEnumValue(valuesOfIncidentErrorType, string(v)) }
 
 // IncidentState is the state of an incident.
 type IncidentState string
@@ -431,7 +441,7 @@ const (
 var valuesOfIncidentState = []string{"ACTIVE", "MIGRATED", "PENDING", "RESOLVED", "UNKNOWN"}
 
 // Valid reports whether the contract defines the value.
-func (v IncidentState) Valid() bool { return listed(valuesOfIncidentState, string(v)) }
+func (v IncidentState) Valid() bool { return isEnumValue(valuesOfIncidentState, string(v)) }
 
 // JobKind is the kind of a job.
 type JobKind string
@@ -446,7 +456,7 @@ const (
 var valuesOfJobKind = []string{"BPMN_ELEMENT", "EXECUTION_LISTENER", "TASK_LISTENER", "AD_HOC_SUB_PROCESS"}
 
 // Valid reports whether the contract defines the value.
-func (v JobKind) Valid() bool { return listed(valuesOfJobKind, string(v)) }
+func (v JobKind) Valid() bool { return isEnumValue(valuesOfJobKind, string(v)) }
 
 // JobListenerEventType is the event a listener's job is for.
 type JobListenerEventType string
@@ -465,7 +475,9 @@ const (
 var valuesOfJobListenerEventType = []string{"ASSIGNING", "CANCELING", "COMPLETING", "CREATING", "END", "START", "UNSPECIFIED", "UPDATING"}
 
 // Valid reports whether the contract defines the value.
-func (v JobListenerEventType) Valid() bool { return listed(valuesOfJobListenerEventType, string(v)) }
+func (v JobListenerEventType) Valid() bool {
+	return isEnumValue(valuesOfJobListenerEventType, string(v))
+}
 
 // JobState is the state of a job.
 type JobState string
@@ -484,7 +496,7 @@ const (
 var valuesOfJobState = []string{"CANCELED", "COMPLETED", "CREATED", "ERROR_THROWN", "FAILED", "MIGRATED", "RETRIES_UPDATED", "TIMED_OUT"}
 
 // Valid reports whether the contract defines the value.
-func (v JobState) Valid() bool { return listed(valuesOfJobState, string(v)) }
+func (v JobState) Valid() bool { return isEnumValue(valuesOfJobState, string(v)) }
 
 // MessageSubscriptionState is the state of a message subscription.
 type MessageSubscriptionState string
@@ -500,7 +512,7 @@ var valuesOfMessageSubscriptionState = []string{"CORRELATED", "CREATED", "DELETE
 
 // Valid reports whether the contract defines the value.
 func (v MessageSubscriptionState) Valid() bool {
-	return listed(valuesOfMessageSubscriptionState, string(v))
+	return isEnumValue(valuesOfMessageSubscriptionState, string(v))
 }
 
 // OwnerType is the type of an authorization's owner.
@@ -518,7 +530,7 @@ const (
 var valuesOfOwnerType = []string{"USER", "CLIENT", "ROLE", "GROUP", "MAPPING_RULE", "UNSPECIFIED"}
 
 // Valid reports whether the contract defines the value.
-func (v OwnerType) Valid() bool { return listed(valuesOfOwnerType, string(v)) }
+func (v OwnerType) Valid() bool { return isEnumValue(valuesOfOwnerType, string(v)) }
 
 // PartitionHealth: One of the values below.
 type PartitionHealth string
@@ -532,7 +544,7 @@ const (
 var valuesOfPartitionHealth = []string{"healthy", "unhealthy", "dead"}
 
 // Valid reports whether the contract defines the value.
-func (v PartitionHealth) Valid() bool { return listed(valuesOfPartitionHealth, string(v)) }
+func (v PartitionHealth) Valid() bool { return isEnumValue(valuesOfPartitionHealth, string(v)) }
 
 // PartitionRole: One of the values below.
 type PartitionRole string
@@ -546,7 +558,7 @@ const (
 var valuesOfPartitionRole = []string{"leader", "follower", "inactive"}
 
 // Valid reports whether the contract defines the value.
-func (v PartitionRole) Valid() bool { return listed(valuesOfPartitionRole, string(v)) }
+func (v PartitionRole) Valid() bool { return isEnumValue(valuesOfPartitionRole, string(v)) }
 
 // PermissionType is a permission on a resource.
 type PermissionType string
@@ -598,7 +610,7 @@ const (
 var valuesOfPermissionType = []string{"ACCESS", "CANCEL_PROCESS_INSTANCE", "CLAIM", "CLAIM_USER_TASK", "COMPLETE", "COMPLETE_USER_TASK", "CREATE", "CREATE_BATCH_OPERATION_CANCEL_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_DECISION_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_DECISION_INSTANCE", "CREATE_BATCH_OPERATION_DELETE_PROCESS_DEFINITION", "CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MIGRATE_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_MODIFY_PROCESS_INSTANCE", "CREATE_BATCH_OPERATION_RESOLVE_INCIDENT", "CREATE_DECISION_INSTANCE", "CREATE_PROCESS_INSTANCE", "CREATE_TASK_LISTENER", "DELETE", "DELETE_DECISION_INSTANCE", "DELETE_DRD", "DELETE_FORM", "DELETE_PROCESS", "DELETE_PROCESS_INSTANCE", "DELETE_RESOURCE", "DELETE_TASK_LISTENER", "EVALUATE", "MODIFY_PROCESS_INSTANCE", "READ", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ_JOB_METRIC", "READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USAGE_METRIC", "READ_USER_TASK", "READ_TASK_LISTENER", "UPDATE", "UPDATE_PROCESS_INSTANCE", "UPDATE_USER_TASK", "UPDATE_TASK_LISTENER"}
 
 // Valid reports whether the contract defines the value.
-func (v PermissionType) Valid() bool { return listed(valuesOfPermissionType, string(v)) }
+func (v PermissionType) Valid() bool { return isEnumValue(valuesOfPermissionType, string(v)) }
 
 // ProcessDefinitionState: One of the values below.
 type ProcessDefinitionState string
@@ -612,7 +624,7 @@ var valuesOfProcessDefinitionState = []string{"ACTIVE", "DELETED"}
 
 // Valid reports whether the contract defines the value.
 func (v ProcessDefinitionState) Valid() bool {
-	return listed(valuesOfProcessDefinitionState, string(v))
+	return isEnumValue(valuesOfProcessDefinitionState, string(v))
 }
 
 // ProcessInstanceState is the state of a process instance.
@@ -627,7 +639,9 @@ const (
 var valuesOfProcessInstanceState = []string{"ACTIVE", "COMPLETED", "TERMINATED"}
 
 // Valid reports whether the contract defines the value.
-func (v ProcessInstanceState) Valid() bool { return listed(valuesOfProcessInstanceState, string(v)) }
+func (v ProcessInstanceState) Valid() bool {
+	return isEnumValue(valuesOfProcessInstanceState, string(v))
+}
 
 // ResourceType is the type of resource that an authorization applies to.
 type ResourceType string
@@ -658,7 +672,7 @@ const (
 var valuesOfResourceType = []string{"AUDIT_LOG", "AUTHORIZATION", "BATCH", "CLUSTER_VARIABLE", "COMPONENT", "DECISION_DEFINITION", "DECISION_REQUIREMENTS_DEFINITION", "DOCUMENT", "EXPRESSION", "GLOBAL_LISTENER", "GROUP", "MAPPING_RULE", "MESSAGE", "PROCESS_DEFINITION", "RESOURCE", "ROLE", "SYSTEM", "TENANT", "USER", "USER_TASK"}
 
 // Valid reports whether the contract defines the value.
-func (v ResourceType) Valid() bool { return listed(valuesOfResourceType, string(v)) }
+func (v ResourceType) Valid() bool { return isEnumValue(valuesOfResourceType, string(v)) }
 
 // TenantFilterEnum: Whether to use the tenants in the request or those assigned to the caller.
 type TenantFilterEnum string
@@ -671,7 +685,7 @@ const (
 var valuesOfTenantFilterEnum = []string{"PROVIDED", "ASSIGNED"}
 
 // Valid reports whether the contract defines the value.
-func (v TenantFilterEnum) Valid() bool { return listed(valuesOfTenantFilterEnum, string(v)) }
+func (v TenantFilterEnum) Valid() bool { return isEnumValue(valuesOfTenantFilterEnum, string(v)) }
 
 // UserTaskState is the state of a user task. Those that end in -ING last until its listeners are done.
 type UserTaskState string
@@ -691,4 +705,4 @@ const (
 var valuesOfUserTaskState = []string{"CREATING", "CREATED", "ASSIGNING", "UPDATING", "COMPLETING", "COMPLETED", "CANCELING", "CANCELED", "FAILED"}
 
 // Valid reports whether the contract defines the value.
-func (v UserTaskState) Valid() bool { return listed(valuesOfUserTaskState, string(v)) }
+func (v UserTaskState) Valid() bool { return isEnumValue(valuesOfUserTaskState, string(v)) }

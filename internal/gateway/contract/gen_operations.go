@@ -125,7 +125,7 @@ type GetBatchOperationInput struct {
 
 func (in *GetBatchOperationInput) decode(q *Request) error {
 	p := params{q: q}
-	in.BatchOperationKey = p.pathText("batchOperationKey", nil)
+	in.BatchOperationKey = p.pathString("batchOperationKey", nil)
 	return p.err()
 }
 
@@ -136,7 +136,7 @@ type CancelBatchOperationInput struct {
 
 func (in *CancelBatchOperationInput) decode(q *Request) error {
 	p := params{q: q}
-	in.BatchOperationKey = p.pathText("batchOperationKey", nil)
+	in.BatchOperationKey = p.pathString("batchOperationKey", nil)
 	return p.err()
 }
 
@@ -147,7 +147,7 @@ type ResumeBatchOperationInput struct {
 
 func (in *ResumeBatchOperationInput) decode(q *Request) error {
 	p := params{q: q}
-	in.BatchOperationKey = p.pathText("batchOperationKey", nil)
+	in.BatchOperationKey = p.pathString("batchOperationKey", nil)
 	return p.err()
 }
 
@@ -158,7 +158,7 @@ type SuspendBatchOperationInput struct {
 
 func (in *SuspendBatchOperationInput) decode(q *Request) error {
 	p := params{q: q}
-	in.BatchOperationKey = p.pathText("batchOperationKey", nil)
+	in.BatchOperationKey = p.pathString("batchOperationKey", nil)
 	return p.err()
 }
 
@@ -200,7 +200,7 @@ type GetGlobalClusterVariableInput struct {
 
 func (in *GetGlobalClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Name = p.pathText("name", nil)
+	in.Name = p.pathString("name", nil)
 	return p.err()
 }
 
@@ -212,7 +212,7 @@ type UpdateGlobalClusterVariableInput struct {
 
 func (in *UpdateGlobalClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Name = p.pathText("name", nil)
+	in.Name = p.pathString("name", nil)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -224,7 +224,7 @@ type DeleteGlobalClusterVariableInput struct {
 
 func (in *DeleteGlobalClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Name = p.pathText("name", nil)
+	in.Name = p.pathString("name", nil)
 	return p.err()
 }
 
@@ -249,7 +249,7 @@ type CreateTenantClusterVariableInput struct {
 
 func (in *CreateTenantClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -262,8 +262,8 @@ type GetTenantClusterVariableInput struct {
 
 func (in *GetTenantClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.Name = p.pathText("name", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.Name = p.pathString("name", nil)
 	return p.err()
 }
 
@@ -276,8 +276,8 @@ type UpdateTenantClusterVariableInput struct {
 
 func (in *UpdateTenantClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.Name = p.pathText("name", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.Name = p.pathString("name", nil)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -290,8 +290,8 @@ type DeleteTenantClusterVariableInput struct {
 
 func (in *DeleteTenantClusterVariableInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.Name = p.pathText("name", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.Name = p.pathString("name", nil)
 	return p.err()
 }
 
@@ -379,7 +379,7 @@ type GetDecisionInstanceInput struct {
 
 func (in *GetDecisionInstanceInput) decode(q *Request) error {
 	p := params{q: q}
-	in.DecisionEvaluationInstanceKey = p.pathText("decisionEvaluationInstanceKey", &textRule5)
+	in.DecisionEvaluationInstanceKey = p.pathString("decisionEvaluationInstanceKey", &stringRule5)
 	return p.err()
 }
 
@@ -460,8 +460,8 @@ type CreateDocumentInput struct {
 
 func (in *CreateDocumentInput) decode(q *Request) error {
 	p := params{q: q}
-	in.StoreID = p.queryText("storeId", false, nil)
-	in.DocumentID = p.queryText("documentId", false, nil)
+	in.StoreID = p.queryString("storeId", false, nil)
+	in.DocumentID = p.queryString("documentId", false, nil)
 	in.Form = q.Form
 	return p.err()
 }
@@ -474,7 +474,7 @@ type CreateDocumentsInput struct {
 
 func (in *CreateDocumentsInput) decode(q *Request) error {
 	p := params{q: q}
-	in.StoreID = p.queryText("storeId", false, nil)
+	in.StoreID = p.queryString("storeId", false, nil)
 	in.Form = q.Form
 	return p.err()
 }
@@ -488,9 +488,9 @@ type GetDocumentInput struct {
 
 func (in *GetDocumentInput) decode(q *Request) error {
 	p := params{q: q}
-	in.DocumentID = p.pathText("documentId", nil)
-	in.StoreID = p.queryText("storeId", false, nil)
-	in.ContentHash = p.queryText("contentHash", false, nil)
+	in.DocumentID = p.pathString("documentId", nil)
+	in.StoreID = p.queryString("storeId", false, nil)
+	in.ContentHash = p.queryString("contentHash", false, nil)
 	return p.err()
 }
 
@@ -502,8 +502,8 @@ type DeleteDocumentInput struct {
 
 func (in *DeleteDocumentInput) decode(q *Request) error {
 	p := params{q: q}
-	in.DocumentID = p.pathText("documentId", nil)
-	in.StoreID = p.queryText("storeId", false, nil)
+	in.DocumentID = p.pathString("documentId", nil)
+	in.StoreID = p.queryString("storeId", false, nil)
 	return p.err()
 }
 
@@ -517,9 +517,9 @@ type CreateDocumentLinkInput struct {
 
 func (in *CreateDocumentLinkInput) decode(q *Request) error {
 	p := params{q: q}
-	in.DocumentID = p.pathText("documentId", nil)
-	in.StoreID = p.queryText("storeId", false, nil)
-	in.ContentHash = p.queryText("contentHash", false, nil)
+	in.DocumentID = p.pathString("documentId", nil)
+	in.StoreID = p.queryString("storeId", false, nil)
+	in.ContentHash = p.queryString("contentHash", false, nil)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -614,7 +614,7 @@ type GetGlobalTaskListenerInput struct {
 
 func (in *GetGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathText("id", nil)
+	in.ID = p.pathString("id", nil)
 	return p.err()
 }
 
@@ -626,7 +626,7 @@ type UpdateGlobalTaskListenerInput struct {
 
 func (in *UpdateGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathText("id", nil)
+	in.ID = p.pathString("id", nil)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -638,7 +638,7 @@ type DeleteGlobalTaskListenerInput struct {
 
 func (in *DeleteGlobalTaskListenerInput) decode(q *Request) error {
 	p := params{q: q}
-	in.ID = p.pathText("id", nil)
+	in.ID = p.pathString("id", nil)
 	return p.err()
 }
 
@@ -682,7 +682,7 @@ type GetGroupInput struct {
 
 func (in *GetGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
+	in.GroupID = p.pathString("groupId", nil)
 	return p.err()
 }
 
@@ -694,7 +694,7 @@ type UpdateGroupInput struct {
 
 func (in *UpdateGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
+	in.GroupID = p.pathString("groupId", nil)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -706,7 +706,7 @@ type DeleteGroupInput struct {
 
 func (in *DeleteGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
+	in.GroupID = p.pathString("groupId", nil)
 	return p.err()
 }
 
@@ -718,7 +718,7 @@ type SearchClientsForGroupInput struct {
 
 func (in *SearchClientsForGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
+	in.GroupID = p.pathString("groupId", nil)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -731,8 +731,8 @@ type AssignClientToGroupInput struct {
 
 func (in *AssignClientToGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
-	in.ClientID = p.pathText("clientId", nil)
+	in.GroupID = p.pathString("groupId", nil)
+	in.ClientID = p.pathString("clientId", nil)
 	return p.err()
 }
 
@@ -744,8 +744,8 @@ type UnassignClientFromGroupInput struct {
 
 func (in *UnassignClientFromGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
-	in.ClientID = p.pathText("clientId", nil)
+	in.GroupID = p.pathString("groupId", nil)
+	in.ClientID = p.pathString("clientId", nil)
 	return p.err()
 }
 
@@ -757,7 +757,7 @@ type SearchMappingRulesForGroupInput struct {
 
 func (in *SearchMappingRulesForGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
+	in.GroupID = p.pathString("groupId", nil)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -770,8 +770,8 @@ type AssignMappingRuleToGroupInput struct {
 
 func (in *AssignMappingRuleToGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
-	in.MappingRuleID = p.pathText("mappingRuleId", nil)
+	in.GroupID = p.pathString("groupId", nil)
+	in.MappingRuleID = p.pathString("mappingRuleId", nil)
 	return p.err()
 }
 
@@ -783,8 +783,8 @@ type UnassignMappingRuleFromGroupInput struct {
 
 func (in *UnassignMappingRuleFromGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
-	in.MappingRuleID = p.pathText("mappingRuleId", nil)
+	in.GroupID = p.pathString("groupId", nil)
+	in.MappingRuleID = p.pathString("mappingRuleId", nil)
 	return p.err()
 }
 
@@ -796,7 +796,7 @@ type SearchRolesForGroupInput struct {
 
 func (in *SearchRolesForGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
+	in.GroupID = p.pathString("groupId", nil)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -809,7 +809,7 @@ type SearchUsersForGroupInput struct {
 
 func (in *SearchUsersForGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
+	in.GroupID = p.pathString("groupId", nil)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -822,8 +822,8 @@ type AssignUserToGroupInput struct {
 
 func (in *AssignUserToGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
-	in.Username = p.pathText("username", &textRule3)
+	in.GroupID = p.pathString("groupId", nil)
+	in.Username = p.pathString("username", &stringRule3)
 	return p.err()
 }
 
@@ -835,8 +835,8 @@ type UnassignUserFromGroupInput struct {
 
 func (in *UnassignUserFromGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.GroupID = p.pathText("groupId", nil)
-	in.Username = p.pathText("username", &textRule3)
+	in.GroupID = p.pathString("groupId", nil)
+	in.Username = p.pathString("username", &stringRule3)
 	return p.err()
 }
 
@@ -982,7 +982,7 @@ func (in *GetGlobalJobStatisticsInput) decode(q *Request) error {
 	p := params{q: q}
 	in.From = p.queryTime("from", true).Value()
 	in.To = p.queryTime("to", true).Value()
-	in.JobType = p.queryText("jobType", false, nil)
+	in.JobType = p.queryString("jobType", false, nil)
 	return p.err()
 }
 
@@ -1069,7 +1069,7 @@ type UpdateMappingRuleInput struct {
 
 func (in *UpdateMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.MappingRuleID = p.pathText("mappingRuleId", nil)
+	in.MappingRuleID = p.pathString("mappingRuleId", nil)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1081,7 +1081,7 @@ type DeleteMappingRuleInput struct {
 
 func (in *DeleteMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.MappingRuleID = p.pathText("mappingRuleId", nil)
+	in.MappingRuleID = p.pathString("mappingRuleId", nil)
 	return p.err()
 }
 
@@ -1092,7 +1092,7 @@ type GetMappingRuleInput struct {
 
 func (in *GetMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.MappingRuleID = p.pathText("mappingRuleId", nil)
+	in.MappingRuleID = p.pathString("mappingRuleId", nil)
 	return p.err()
 }
 
@@ -1480,7 +1480,7 @@ type GetRoleInput struct {
 
 func (in *GetRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
+	in.RoleID = p.pathString("roleId", nil)
 	return p.err()
 }
 
@@ -1492,7 +1492,7 @@ type UpdateRoleInput struct {
 
 func (in *UpdateRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
+	in.RoleID = p.pathString("roleId", nil)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -1504,7 +1504,7 @@ type DeleteRoleInput struct {
 
 func (in *DeleteRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
+	in.RoleID = p.pathString("roleId", nil)
 	return p.err()
 }
 
@@ -1516,7 +1516,7 @@ type SearchClientsForRoleInput struct {
 
 func (in *SearchClientsForRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
+	in.RoleID = p.pathString("roleId", nil)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1529,8 +1529,8 @@ type AssignRoleToClientInput struct {
 
 func (in *AssignRoleToClientInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
-	in.ClientID = p.pathText("clientId", nil)
+	in.RoleID = p.pathString("roleId", nil)
+	in.ClientID = p.pathString("clientId", nil)
 	return p.err()
 }
 
@@ -1542,8 +1542,8 @@ type UnassignRoleFromClientInput struct {
 
 func (in *UnassignRoleFromClientInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
-	in.ClientID = p.pathText("clientId", nil)
+	in.RoleID = p.pathString("roleId", nil)
+	in.ClientID = p.pathString("clientId", nil)
 	return p.err()
 }
 
@@ -1555,7 +1555,7 @@ type SearchGroupsForRoleInput struct {
 
 func (in *SearchGroupsForRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
+	in.RoleID = p.pathString("roleId", nil)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1568,8 +1568,8 @@ type AssignRoleToGroupInput struct {
 
 func (in *AssignRoleToGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
-	in.GroupID = p.pathText("groupId", nil)
+	in.RoleID = p.pathString("roleId", nil)
+	in.GroupID = p.pathString("groupId", nil)
 	return p.err()
 }
 
@@ -1581,8 +1581,8 @@ type UnassignRoleFromGroupInput struct {
 
 func (in *UnassignRoleFromGroupInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
-	in.GroupID = p.pathText("groupId", nil)
+	in.RoleID = p.pathString("roleId", nil)
+	in.GroupID = p.pathString("groupId", nil)
 	return p.err()
 }
 
@@ -1594,7 +1594,7 @@ type SearchMappingRulesForRoleInput struct {
 
 func (in *SearchMappingRulesForRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
+	in.RoleID = p.pathString("roleId", nil)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1607,8 +1607,8 @@ type AssignRoleToMappingRuleInput struct {
 
 func (in *AssignRoleToMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
-	in.MappingRuleID = p.pathText("mappingRuleId", nil)
+	in.RoleID = p.pathString("roleId", nil)
+	in.MappingRuleID = p.pathString("mappingRuleId", nil)
 	return p.err()
 }
 
@@ -1620,8 +1620,8 @@ type UnassignRoleFromMappingRuleInput struct {
 
 func (in *UnassignRoleFromMappingRuleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
-	in.MappingRuleID = p.pathText("mappingRuleId", nil)
+	in.RoleID = p.pathString("roleId", nil)
+	in.MappingRuleID = p.pathString("mappingRuleId", nil)
 	return p.err()
 }
 
@@ -1633,7 +1633,7 @@ type SearchUsersForRoleInput struct {
 
 func (in *SearchUsersForRoleInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
+	in.RoleID = p.pathString("roleId", nil)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1646,8 +1646,8 @@ type AssignRoleToUserInput struct {
 
 func (in *AssignRoleToUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
-	in.Username = p.pathText("username", &textRule3)
+	in.RoleID = p.pathString("roleId", nil)
+	in.Username = p.pathString("username", &stringRule3)
 	return p.err()
 }
 
@@ -1659,8 +1659,8 @@ type UnassignRoleFromUserInput struct {
 
 func (in *UnassignRoleFromUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.RoleID = p.pathText("roleId", nil)
-	in.Username = p.pathText("username", &textRule3)
+	in.RoleID = p.pathString("roleId", nil)
+	in.Username = p.pathString("username", &stringRule3)
 	return p.err()
 }
 
@@ -1707,7 +1707,7 @@ func (in *GetUsageMetricsInput) decode(q *Request) error {
 	p := params{q: q}
 	in.StartTime = p.queryTime("startTime", true).Value()
 	in.EndTime = p.queryTime("endTime", true).Value()
-	in.TenantID = p.queryText("tenantId", false, &textRule3)
+	in.TenantID = p.queryString("tenantId", false, &stringRule3)
 	in.WithTenants = p.queryBool("withTenants", false).Or(false)
 	return p.err()
 }
@@ -1750,7 +1750,7 @@ type GetTenantInput struct {
 
 func (in *GetTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
 	return p.err()
 }
 
@@ -1762,7 +1762,7 @@ type UpdateTenantInput struct {
 
 func (in *UpdateTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -1774,7 +1774,7 @@ type DeleteTenantInput struct {
 
 func (in *DeleteTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
 	return p.err()
 }
 
@@ -1786,7 +1786,7 @@ type SearchClientsForTenantInput struct {
 
 func (in *SearchClientsForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1799,8 +1799,8 @@ type AssignClientToTenantInput struct {
 
 func (in *AssignClientToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.ClientID = p.pathText("clientId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.ClientID = p.pathString("clientId", nil)
 	return p.err()
 }
 
@@ -1812,8 +1812,8 @@ type UnassignClientFromTenantInput struct {
 
 func (in *UnassignClientFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.ClientID = p.pathText("clientId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.ClientID = p.pathString("clientId", nil)
 	return p.err()
 }
 
@@ -1825,7 +1825,7 @@ type SearchGroupIDsForTenantInput struct {
 
 func (in *SearchGroupIDsForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1838,8 +1838,8 @@ type AssignGroupToTenantInput struct {
 
 func (in *AssignGroupToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.GroupID = p.pathText("groupId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.GroupID = p.pathString("groupId", nil)
 	return p.err()
 }
 
@@ -1851,8 +1851,8 @@ type UnassignGroupFromTenantInput struct {
 
 func (in *UnassignGroupFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.GroupID = p.pathText("groupId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.GroupID = p.pathString("groupId", nil)
 	return p.err()
 }
 
@@ -1864,7 +1864,7 @@ type SearchMappingRulesForTenantInput struct {
 
 func (in *SearchMappingRulesForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1877,8 +1877,8 @@ type AssignMappingRuleToTenantInput struct {
 
 func (in *AssignMappingRuleToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.MappingRuleID = p.pathText("mappingRuleId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.MappingRuleID = p.pathString("mappingRuleId", nil)
 	return p.err()
 }
 
@@ -1890,8 +1890,8 @@ type UnassignMappingRuleFromTenantInput struct {
 
 func (in *UnassignMappingRuleFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.MappingRuleID = p.pathText("mappingRuleId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.MappingRuleID = p.pathString("mappingRuleId", nil)
 	return p.err()
 }
 
@@ -1903,7 +1903,7 @@ type SearchRolesForTenantInput struct {
 
 func (in *SearchRolesForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1916,8 +1916,8 @@ type AssignRoleToTenantInput struct {
 
 func (in *AssignRoleToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.RoleID = p.pathText("roleId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.RoleID = p.pathString("roleId", nil)
 	return p.err()
 }
 
@@ -1929,8 +1929,8 @@ type UnassignRoleFromTenantInput struct {
 
 func (in *UnassignRoleFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.RoleID = p.pathText("roleId", nil)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.RoleID = p.pathString("roleId", nil)
 	return p.err()
 }
 
@@ -1942,7 +1942,7 @@ type SearchUsersForTenantInput struct {
 
 func (in *SearchUsersForTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
 	p.body(&in.Body, false)
 	return p.err()
 }
@@ -1955,8 +1955,8 @@ type AssignUserToTenantInput struct {
 
 func (in *AssignUserToTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.Username = p.pathText("username", &textRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.Username = p.pathString("username", &stringRule3)
 	return p.err()
 }
 
@@ -1968,8 +1968,8 @@ type UnassignUserFromTenantInput struct {
 
 func (in *UnassignUserFromTenantInput) decode(q *Request) error {
 	p := params{q: q}
-	in.TenantID = p.pathText("tenantId", &textRule3)
-	in.Username = p.pathText("username", &textRule3)
+	in.TenantID = p.pathString("tenantId", &stringRule3)
+	in.Username = p.pathString("username", &stringRule3)
 	return p.err()
 }
 
@@ -2011,7 +2011,7 @@ type GetUserInput struct {
 
 func (in *GetUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Username = p.pathText("username", &textRule3)
+	in.Username = p.pathString("username", &stringRule3)
 	return p.err()
 }
 
@@ -2023,7 +2023,7 @@ type UpdateUserInput struct {
 
 func (in *UpdateUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Username = p.pathText("username", &textRule3)
+	in.Username = p.pathString("username", &stringRule3)
 	p.body(&in.Body, true)
 	return p.err()
 }
@@ -2035,7 +2035,7 @@ type DeleteUserInput struct {
 
 func (in *DeleteUserInput) decode(q *Request) error {
 	p := params{q: q}
-	in.Username = p.pathText("username", &textRule3)
+	in.Username = p.pathString("username", &stringRule3)
 	return p.err()
 }
 
@@ -2588,27 +2588,27 @@ var Operations = [...]Operation{
 		Tag: "Audit Log", Summary: "Search the audit log", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchAuditLogs != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchAuditLogs != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchAuditLogs)
+			return serveJSON(ctx, q, 200, false, h.SearchAuditLogs)
 		},
 	},
 	{
 		ID: "getAuditLog", Method: "GET", Path: "/audit-logs/{auditLogKey}",
 		Tag: "Audit Log", Summary: "Get an audit log entry", Since: "8.9",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetAuditLog != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetAuditLog != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetAuditLog)
+			return serveJSON(ctx, q, 200, false, h.GetAuditLog)
 		},
 	},
 	{
 		ID: "getAuthentication", Method: "GET", Path: "/authentication/me",
 		Tag: "Authentication", Summary: "Get the current user", Since: "8.8",
 		Statuses: []int{200, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.GetAuthentication != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetAuthentication != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetAuthentication)
+			return serveJSON(ctx, q, 200, false, h.GetAuthentication)
 		},
 	},
 	{
@@ -2616,9 +2616,9 @@ var Operations = [...]Operation{
 		Tag: "Authorization", Summary: "Create an authorization", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{201, 400, 401, 403, 404, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateAuthorization != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateAuthorization != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 201, false, h.CreateAuthorization)
+			return serveJSON(ctx, q, 201, false, h.CreateAuthorization)
 		},
 	},
 	{
@@ -2626,9 +2626,9 @@ var Operations = [...]Operation{
 		Tag: "Authorization", Summary: "Search authorizations", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchAuthorizations != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchAuthorizations != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchAuthorizations)
+			return serveJSON(ctx, q, 200, false, h.SearchAuthorizations)
 		},
 	},
 	{
@@ -2636,27 +2636,27 @@ var Operations = [...]Operation{
 		Tag: "Authorization", Summary: "Replace an authorization", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UpdateAuthorization != nil },
+		isImplemented: func(h *Handlers) bool { return h.UpdateAuthorization != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UpdateAuthorization)
+			return serveEmpty(ctx, q, 204, h.UpdateAuthorization)
 		},
 	},
 	{
 		ID: "getAuthorization", Method: "GET", Path: "/authorizations/{authorizationKey}",
 		Tag: "Authorization", Summary: "Get an authorization", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetAuthorization != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetAuthorization != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetAuthorization)
+			return serveJSON(ctx, q, 200, false, h.GetAuthorization)
 		},
 	},
 	{
 		ID: "deleteAuthorization", Method: "DELETE", Path: "/authorizations/{authorizationKey}",
 		Tag: "Authorization", Summary: "Delete an authorization", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteAuthorization != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteAuthorization != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.DeleteAuthorization)
+			return serveEmpty(ctx, q, 204, h.DeleteAuthorization)
 		},
 	},
 	{
@@ -2664,9 +2664,9 @@ var Operations = [...]Operation{
 		Tag: "Batch operation", Summary: "Search items of batch operations", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchBatchOperationItems != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchBatchOperationItems != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchBatchOperationItems)
+			return serveJSON(ctx, q, 200, false, h.SearchBatchOperationItems)
 		},
 	},
 	{
@@ -2674,45 +2674,45 @@ var Operations = [...]Operation{
 		Tag: "Batch operation", Summary: "Search batch operations", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchBatchOperations != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchBatchOperations != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchBatchOperations)
+			return serveJSON(ctx, q, 200, false, h.SearchBatchOperations)
 		},
 	},
 	{
 		ID: "getBatchOperation", Method: "GET", Path: "/batch-operations/{batchOperationKey}",
 		Tag: "Batch operation", Summary: "Get a batch operation", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetBatchOperation != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetBatchOperation != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetBatchOperation)
+			return serveJSON(ctx, q, 200, false, h.GetBatchOperation)
 		},
 	},
 	{
 		ID: "cancelBatchOperation", Method: "POST", Path: "/batch-operations/{batchOperationKey}/cancellation",
 		Tag: "Batch operation", Summary: "Cancel a batch operation", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CancelBatchOperation != nil },
+		isImplemented: func(h *Handlers) bool { return h.CancelBatchOperation != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.CancelBatchOperation)
+			return serveEmpty(ctx, q, 204, h.CancelBatchOperation)
 		},
 	},
 	{
 		ID: "resumeBatchOperation", Method: "POST", Path: "/batch-operations/{batchOperationKey}/resumption",
 		Tag: "Batch operation", Summary: "Resume a batch operation", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.ResumeBatchOperation != nil },
+		isImplemented: func(h *Handlers) bool { return h.ResumeBatchOperation != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.ResumeBatchOperation)
+			return serveEmpty(ctx, q, 204, h.ResumeBatchOperation)
 		},
 	},
 	{
 		ID: "suspendBatchOperation", Method: "POST", Path: "/batch-operations/{batchOperationKey}/suspension",
 		Tag: "Batch operation", Summary: "Suspend a batch operation", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.SuspendBatchOperation != nil },
+		isImplemented: func(h *Handlers) bool { return h.SuspendBatchOperation != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.SuspendBatchOperation)
+			return serveEmpty(ctx, q, 204, h.SuspendBatchOperation)
 		},
 	},
 	{
@@ -2720,18 +2720,18 @@ var Operations = [...]Operation{
 		Tag: "Clock", Summary: "Pin the clock", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.PinClock != nil },
+		isImplemented: func(h *Handlers) bool { return h.PinClock != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.PinClock)
+			return serveEmpty(ctx, q, 204, h.PinClock)
 		},
 	},
 	{
 		ID: "resetClock", Method: "POST", Path: "/clock/reset",
 		Tag: "Clock", Summary: "Reset the clock", Since: "8.6",
 		Statuses: []int{204, 401, 403, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.ResetClock != nil },
+		isImplemented: func(h *Handlers) bool { return h.ResetClock != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.ResetClock)
+			return serveEmpty(ctx, q, 204, h.ResetClock)
 		},
 	},
 	{
@@ -2739,18 +2739,18 @@ var Operations = [...]Operation{
 		Tag: "Cluster Variable", Summary: "Create a global cluster variable", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 409, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateGlobalClusterVariable != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateGlobalClusterVariable != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.CreateGlobalClusterVariable)
+			return serveJSON(ctx, q, 200, false, h.CreateGlobalClusterVariable)
 		},
 	},
 	{
 		ID: "getGlobalClusterVariable", Method: "GET", Path: "/cluster-variables/global/{name}",
 		Tag: "Cluster Variable", Summary: "Get a global cluster variable", Since: "8.9",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetGlobalClusterVariable != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetGlobalClusterVariable != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetGlobalClusterVariable)
+			return serveJSON(ctx, q, 200, false, h.GetGlobalClusterVariable)
 		},
 	},
 	{
@@ -2758,18 +2758,18 @@ var Operations = [...]Operation{
 		Tag: "Cluster Variable", Summary: "Update a global cluster variable", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UpdateGlobalClusterVariable != nil },
+		isImplemented: func(h *Handlers) bool { return h.UpdateGlobalClusterVariable != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.UpdateGlobalClusterVariable)
+			return serveJSON(ctx, q, 200, false, h.UpdateGlobalClusterVariable)
 		},
 	},
 	{
 		ID: "deleteGlobalClusterVariable", Method: "DELETE", Path: "/cluster-variables/global/{name}",
 		Tag: "Cluster Variable", Summary: "Delete a global cluster variable", Since: "8.9",
 		Statuses: []int{204, 400, 401, 403, 404, 500}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteGlobalClusterVariable != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteGlobalClusterVariable != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.DeleteGlobalClusterVariable)
+			return serveEmpty(ctx, q, 204, h.DeleteGlobalClusterVariable)
 		},
 	},
 	{
@@ -2777,9 +2777,9 @@ var Operations = [...]Operation{
 		Tag: "Cluster Variable", Summary: "Search cluster variables", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchClusterVariables != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchClusterVariables != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchClusterVariables)
+			return serveJSON(ctx, q, 200, false, h.SearchClusterVariables)
 		},
 	},
 	{
@@ -2787,18 +2787,18 @@ var Operations = [...]Operation{
 		Tag: "Cluster Variable", Summary: "Create a cluster variable of a tenant", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 409, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateTenantClusterVariable != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateTenantClusterVariable != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.CreateTenantClusterVariable)
+			return serveJSON(ctx, q, 200, false, h.CreateTenantClusterVariable)
 		},
 	},
 	{
 		ID: "getTenantClusterVariable", Method: "GET", Path: "/cluster-variables/tenants/{tenantId}/{name}",
 		Tag: "Cluster Variable", Summary: "Get a cluster variable of a tenant", Since: "8.9",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetTenantClusterVariable != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetTenantClusterVariable != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetTenantClusterVariable)
+			return serveJSON(ctx, q, 200, false, h.GetTenantClusterVariable)
 		},
 	},
 	{
@@ -2806,18 +2806,18 @@ var Operations = [...]Operation{
 		Tag: "Cluster Variable", Summary: "Update a cluster variable of a tenant", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UpdateTenantClusterVariable != nil },
+		isImplemented: func(h *Handlers) bool { return h.UpdateTenantClusterVariable != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.UpdateTenantClusterVariable)
+			return serveJSON(ctx, q, 200, false, h.UpdateTenantClusterVariable)
 		},
 	},
 	{
 		ID: "deleteTenantClusterVariable", Method: "DELETE", Path: "/cluster-variables/tenants/{tenantId}/{name}",
 		Tag: "Cluster Variable", Summary: "Delete a cluster variable of a tenant", Since: "8.9",
 		Statuses: []int{204, 400, 401, 403, 404, 500}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteTenantClusterVariable != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteTenantClusterVariable != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.DeleteTenantClusterVariable)
+			return serveEmpty(ctx, q, 204, h.DeleteTenantClusterVariable)
 		},
 	},
 	{
@@ -2825,9 +2825,9 @@ var Operations = [...]Operation{
 		Tag: "Conditional", Summary: "Evaluate conditional start events", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.EvaluateConditionals != nil },
+		isImplemented: func(h *Handlers) bool { return h.EvaluateConditionals != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.EvaluateConditionals)
+			return serveJSON(ctx, q, 200, false, h.EvaluateConditionals)
 		},
 	},
 	{
@@ -2835,9 +2835,9 @@ var Operations = [...]Operation{
 		Tag: "Message subscription", Summary: "Search correlated message subscriptions", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchCorrelatedMessageSubscriptions != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchCorrelatedMessageSubscriptions != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchCorrelatedMessageSubscriptions)
+			return serveJSON(ctx, q, 200, false, h.SearchCorrelatedMessageSubscriptions)
 		},
 	},
 	{
@@ -2845,9 +2845,9 @@ var Operations = [...]Operation{
 		Tag: "Decision definition", Summary: "Evaluate a decision", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.EvaluateDecision != nil },
+		isImplemented: func(h *Handlers) bool { return h.EvaluateDecision != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.EvaluateDecision)
+			return serveJSON(ctx, q, 200, false, h.EvaluateDecision)
 		},
 	},
 	{
@@ -2855,27 +2855,27 @@ var Operations = [...]Operation{
 		Tag: "Decision definition", Summary: "Search decision definitions", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchDecisionDefinitions != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchDecisionDefinitions != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchDecisionDefinitions)
+			return serveJSON(ctx, q, 200, false, h.SearchDecisionDefinitions)
 		},
 	},
 	{
 		ID: "getDecisionDefinition", Method: "GET", Path: "/decision-definitions/{decisionDefinitionKey}",
 		Tag: "Decision definition", Summary: "Get a decision definition", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetDecisionDefinition != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetDecisionDefinition != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetDecisionDefinition)
+			return serveJSON(ctx, q, 200, false, h.GetDecisionDefinition)
 		},
 	},
 	{
 		ID: "getDecisionDefinitionXML", Method: "GET", Path: "/decision-definitions/{decisionDefinitionKey}/xml",
 		Tag: "Decision definition", Summary: "Get the XML of a decision definition", Since: "8.6",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetDecisionDefinitionXML != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetDecisionDefinitionXML != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return raw(ctx, q, 200, false, h.GetDecisionDefinitionXML)
+			return serveRaw(ctx, q, 200, false, h.GetDecisionDefinitionXML)
 		},
 	},
 	{
@@ -2883,18 +2883,18 @@ var Operations = [...]Operation{
 		Tag: "Decision instance", Summary: "Search decision instances", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchDecisionInstances != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchDecisionInstances != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchDecisionInstances)
+			return serveJSON(ctx, q, 200, false, h.SearchDecisionInstances)
 		},
 	},
 	{
 		ID: "getDecisionInstance", Method: "GET", Path: "/decision-instances/{decisionEvaluationInstanceKey}",
 		Tag: "Decision instance", Summary: "Get a decision instance", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetDecisionInstance != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetDecisionInstance != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetDecisionInstance)
+			return serveJSON(ctx, q, 200, false, h.GetDecisionInstance)
 		},
 	},
 	{
@@ -2902,9 +2902,9 @@ var Operations = [...]Operation{
 		Tag: "Decision instance", Summary: "Delete a decision instance", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteDecisionInstance != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteDecisionInstance != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.DeleteDecisionInstance)
+			return serveEmpty(ctx, q, 204, h.DeleteDecisionInstance)
 		},
 	},
 	{
@@ -2912,9 +2912,9 @@ var Operations = [...]Operation{
 		Tag: "Decision instance", Summary: "Delete decision instances in a batch", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteDecisionInstancesBatchOperation != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteDecisionInstancesBatchOperation != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.DeleteDecisionInstancesBatchOperation)
+			return serveJSON(ctx, q, 200, false, h.DeleteDecisionInstancesBatchOperation)
 		},
 	},
 	{
@@ -2922,27 +2922,27 @@ var Operations = [...]Operation{
 		Tag: "Decision requirements", Summary: "Search decision requirements", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchDecisionRequirements != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchDecisionRequirements != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchDecisionRequirements)
+			return serveJSON(ctx, q, 200, false, h.SearchDecisionRequirements)
 		},
 	},
 	{
 		ID: "getDecisionRequirements", Method: "GET", Path: "/decision-requirements/{decisionRequirementsKey}",
 		Tag: "Decision requirements", Summary: "Get decision requirements", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetDecisionRequirements != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetDecisionRequirements != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetDecisionRequirements)
+			return serveJSON(ctx, q, 200, false, h.GetDecisionRequirements)
 		},
 	},
 	{
 		ID: "getDecisionRequirementsXML", Method: "GET", Path: "/decision-requirements/{decisionRequirementsKey}/xml",
 		Tag: "Decision requirements", Summary: "Get the XML of decision requirements", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetDecisionRequirementsXML != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetDecisionRequirementsXML != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return raw(ctx, q, 200, false, h.GetDecisionRequirementsXML)
+			return serveRaw(ctx, q, 200, false, h.GetDecisionRequirementsXML)
 		},
 	},
 	{
@@ -2950,9 +2950,9 @@ var Operations = [...]Operation{
 		Tag: "Resource", Summary: "Deploy resources", Since: "8.6",
 		RequestType: "multipart/form-data", BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 415, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateDeployment != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateDeployment != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.CreateDeployment)
+			return serveJSON(ctx, q, 200, false, h.CreateDeployment)
 		},
 	},
 	{
@@ -2960,9 +2960,9 @@ var Operations = [...]Operation{
 		Tag: "Document", Summary: "Upload a document", Since: "8.6",
 		RequestType: "multipart/form-data", BodyRequired: true,
 		Statuses: []int{201, 400, 401, 403, 409, 415}, Success: 201, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateDocument != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateDocument != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 201, false, h.CreateDocument)
+			return serveJSON(ctx, q, 201, false, h.CreateDocument)
 		},
 	},
 	{
@@ -2970,27 +2970,27 @@ var Operations = [...]Operation{
 		Tag: "Document", Summary: "Upload several documents", Since: "8.7",
 		RequestType: "multipart/form-data", BodyRequired: true,
 		Statuses: []int{201, 207, 400, 401, 403, 415}, Success: 201, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateDocuments != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateDocuments != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return resultWithStatus(ctx, q, 201, h.CreateDocuments)
+			return serveWithStatus(ctx, q, 201, h.CreateDocuments)
 		},
 	},
 	{
 		ID: "getDocument", Method: "GET", Path: "/documents/{documentId}",
 		Tag: "Document", Summary: "Download a document", Since: "8.6",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.GetDocument != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetDocument != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return raw(ctx, q, 200, false, h.GetDocument)
+			return serveRaw(ctx, q, 200, false, h.GetDocument)
 		},
 	},
 	{
 		ID: "deleteDocument", Method: "DELETE", Path: "/documents/{documentId}",
 		Tag: "Document", Summary: "Delete a document", Since: "8.6",
 		Statuses: []int{204, 400, 401, 403, 404, 500}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteDocument != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteDocument != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.DeleteDocument)
+			return serveEmpty(ctx, q, 204, h.DeleteDocument)
 		},
 	},
 	{
@@ -2998,9 +2998,9 @@ var Operations = [...]Operation{
 		Tag: "Document", Summary: "Create a link to a document", Since: "8.7",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{201, 400, 401, 403, 404}, Success: 201, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateDocumentLink != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateDocumentLink != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 201, false, h.CreateDocumentLink)
+			return serveJSON(ctx, q, 201, false, h.CreateDocumentLink)
 		},
 	},
 	{
@@ -3008,9 +3008,9 @@ var Operations = [...]Operation{
 		Tag: "Ad-hoc sub-process", Summary: "Activate elements of an ad-hoc sub-process", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.ActivateAdHocSubProcessActivities != nil },
+		isImplemented: func(h *Handlers) bool { return h.ActivateAdHocSubProcessActivities != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.ActivateAdHocSubProcessActivities)
+			return serveEmpty(ctx, q, 204, h.ActivateAdHocSubProcessActivities)
 		},
 	},
 	{
@@ -3018,18 +3018,18 @@ var Operations = [...]Operation{
 		Tag: "Element instance", Summary: "Search element instances", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchElementInstances != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchElementInstances != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchElementInstances)
+			return serveJSON(ctx, q, 200, false, h.SearchElementInstances)
 		},
 	},
 	{
 		ID: "getElementInstance", Method: "GET", Path: "/element-instances/{elementInstanceKey}",
 		Tag: "Element instance", Summary: "Get an element instance", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetElementInstance != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetElementInstance != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetElementInstance)
+			return serveJSON(ctx, q, 200, false, h.GetElementInstance)
 		},
 	},
 	{
@@ -3037,9 +3037,9 @@ var Operations = [...]Operation{
 		Tag: "Element instance", Summary: "Search incidents of an element instance", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchElementInstanceIncidents != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchElementInstanceIncidents != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchElementInstanceIncidents)
+			return serveJSON(ctx, q, 200, false, h.SearchElementInstanceIncidents)
 		},
 	},
 	{
@@ -3047,9 +3047,9 @@ var Operations = [...]Operation{
 		Tag: "Element instance", Summary: "Set variables of an element instance", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateElementInstanceVariables != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateElementInstanceVariables != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.CreateElementInstanceVariables)
+			return serveEmpty(ctx, q, 204, h.CreateElementInstanceVariables)
 		},
 	},
 	{
@@ -3057,9 +3057,9 @@ var Operations = [...]Operation{
 		Tag: "Expression", Summary: "Evaluate an expression", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.EvaluateExpression != nil },
+		isImplemented: func(h *Handlers) bool { return h.EvaluateExpression != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.EvaluateExpression)
+			return serveJSON(ctx, q, 200, false, h.EvaluateExpression)
 		},
 	},
 	{
@@ -3067,18 +3067,18 @@ var Operations = [...]Operation{
 		Tag: "Global listener", Summary: "Create a global task listener", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{201, 400, 401, 403, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateGlobalTaskListener != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateGlobalTaskListener != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 201, false, h.CreateGlobalTaskListener)
+			return serveJSON(ctx, q, 201, false, h.CreateGlobalTaskListener)
 		},
 	},
 	{
 		ID: "getGlobalTaskListener", Method: "GET", Path: "/global-task-listeners/{id}",
 		Tag: "Global listener", Summary: "Get a global task listener", Since: "8.9",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetGlobalTaskListener != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetGlobalTaskListener != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetGlobalTaskListener)
+			return serveJSON(ctx, q, 200, false, h.GetGlobalTaskListener)
 		},
 	},
 	{
@@ -3086,18 +3086,18 @@ var Operations = [...]Operation{
 		Tag: "Global listener", Summary: "Update a global task listener", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UpdateGlobalTaskListener != nil },
+		isImplemented: func(h *Handlers) bool { return h.UpdateGlobalTaskListener != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.UpdateGlobalTaskListener)
+			return serveJSON(ctx, q, 200, false, h.UpdateGlobalTaskListener)
 		},
 	},
 	{
 		ID: "deleteGlobalTaskListener", Method: "DELETE", Path: "/global-task-listeners/{id}",
 		Tag: "Global listener", Summary: "Delete a global task listener", Since: "8.9",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteGlobalTaskListener != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteGlobalTaskListener != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.DeleteGlobalTaskListener)
+			return serveEmpty(ctx, q, 204, h.DeleteGlobalTaskListener)
 		},
 	},
 	{
@@ -3105,9 +3105,9 @@ var Operations = [...]Operation{
 		Tag: "Global listener", Summary: "Search global task listeners", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchGlobalTaskListeners != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchGlobalTaskListeners != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchGlobalTaskListeners)
+			return serveJSON(ctx, q, 200, false, h.SearchGlobalTaskListeners)
 		},
 	},
 	{
@@ -3115,9 +3115,9 @@ var Operations = [...]Operation{
 		Tag: "Group", Summary: "Create a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{201, 400, 401, 403, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 201, false, h.CreateGroup)
+			return serveJSON(ctx, q, 201, false, h.CreateGroup)
 		},
 	},
 	{
@@ -3125,18 +3125,18 @@ var Operations = [...]Operation{
 		Tag: "Group", Summary: "Search groups", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchGroups != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchGroups != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchGroups)
+			return serveJSON(ctx, q, 200, false, h.SearchGroups)
 		},
 	},
 	{
 		ID: "getGroup", Method: "GET", Path: "/groups/{groupId}",
 		Tag: "Group", Summary: "Get a group", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetGroup)
+			return serveJSON(ctx, q, 200, false, h.GetGroup)
 		},
 	},
 	{
@@ -3144,18 +3144,18 @@ var Operations = [...]Operation{
 		Tag: "Group", Summary: "Update a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UpdateGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.UpdateGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.UpdateGroup)
+			return serveJSON(ctx, q, 200, false, h.UpdateGroup)
 		},
 	},
 	{
 		ID: "deleteGroup", Method: "DELETE", Path: "/groups/{groupId}",
 		Tag: "Group", Summary: "Delete a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.DeleteGroup)
+			return serveEmpty(ctx, q, 204, h.DeleteGroup)
 		},
 	},
 	{
@@ -3163,27 +3163,27 @@ var Operations = [...]Operation{
 		Tag: "Group", Summary: "Search clients of a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchClientsForGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchClientsForGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchClientsForGroup)
+			return serveJSON(ctx, q, 200, false, h.SearchClientsForGroup)
 		},
 	},
 	{
 		ID: "assignClientToGroup", Method: "PUT", Path: "/groups/{groupId}/clients/{clientId}",
 		Tag: "Group", Summary: "Add a client to a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignClientToGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignClientToGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignClientToGroup)
+			return serveEmpty(ctx, q, 204, h.AssignClientToGroup)
 		},
 	},
 	{
 		ID: "unassignClientFromGroup", Method: "DELETE", Path: "/groups/{groupId}/clients/{clientId}",
 		Tag: "Group", Summary: "Remove a client from a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignClientFromGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignClientFromGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignClientFromGroup)
+			return serveEmpty(ctx, q, 204, h.UnassignClientFromGroup)
 		},
 	},
 	{
@@ -3191,27 +3191,27 @@ var Operations = [...]Operation{
 		Tag: "Group", Summary: "Search mapping rules of a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchMappingRulesForGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchMappingRulesForGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchMappingRulesForGroup)
+			return serveJSON(ctx, q, 200, false, h.SearchMappingRulesForGroup)
 		},
 	},
 	{
 		ID: "assignMappingRuleToGroup", Method: "PUT", Path: "/groups/{groupId}/mapping-rules/{mappingRuleId}",
 		Tag: "Group", Summary: "Add a mapping rule to a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignMappingRuleToGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignMappingRuleToGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignMappingRuleToGroup)
+			return serveEmpty(ctx, q, 204, h.AssignMappingRuleToGroup)
 		},
 	},
 	{
 		ID: "unassignMappingRuleFromGroup", Method: "DELETE", Path: "/groups/{groupId}/mapping-rules/{mappingRuleId}",
 		Tag: "Group", Summary: "Remove a mapping rule from a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignMappingRuleFromGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignMappingRuleFromGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignMappingRuleFromGroup)
+			return serveEmpty(ctx, q, 204, h.UnassignMappingRuleFromGroup)
 		},
 	},
 	{
@@ -3219,9 +3219,9 @@ var Operations = [...]Operation{
 		Tag: "Group", Summary: "Search roles of a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchRolesForGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchRolesForGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchRolesForGroup)
+			return serveJSON(ctx, q, 200, false, h.SearchRolesForGroup)
 		},
 	},
 	{
@@ -3229,27 +3229,27 @@ var Operations = [...]Operation{
 		Tag: "Group", Summary: "Search users of a group", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchUsersForGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchUsersForGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchUsersForGroup)
+			return serveJSON(ctx, q, 200, false, h.SearchUsersForGroup)
 		},
 	},
 	{
 		ID: "assignUserToGroup", Method: "PUT", Path: "/groups/{groupId}/users/{username}",
 		Tag: "Group", Summary: "Add a user to a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignUserToGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignUserToGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignUserToGroup)
+			return serveEmpty(ctx, q, 204, h.AssignUserToGroup)
 		},
 	},
 	{
 		ID: "unassignUserFromGroup", Method: "DELETE", Path: "/groups/{groupId}/users/{username}",
 		Tag: "Group", Summary: "Remove a user from a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignUserFromGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignUserFromGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignUserFromGroup)
+			return serveEmpty(ctx, q, 204, h.UnassignUserFromGroup)
 		},
 	},
 	{
@@ -3257,18 +3257,18 @@ var Operations = [...]Operation{
 		Tag: "Incident", Summary: "Search incidents", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchIncidents != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchIncidents != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchIncidents)
+			return serveJSON(ctx, q, 200, false, h.SearchIncidents)
 		},
 	},
 	{
 		ID: "getIncident", Method: "GET", Path: "/incidents/{incidentKey}",
 		Tag: "Incident", Summary: "Get an incident", Since: "8.6",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetIncident != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetIncident != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetIncident)
+			return serveJSON(ctx, q, 200, false, h.GetIncident)
 		},
 	},
 	{
@@ -3276,9 +3276,9 @@ var Operations = [...]Operation{
 		Tag: "Incident", Summary: "Resolve an incident", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.ResolveIncident != nil },
+		isImplemented: func(h *Handlers) bool { return h.ResolveIncident != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.ResolveIncident)
+			return serveEmpty(ctx, q, 204, h.ResolveIncident)
 		},
 	},
 	{
@@ -3286,9 +3286,9 @@ var Operations = [...]Operation{
 		Tag: "Incident", Summary: "Count instances with an error by definition", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetProcessInstanceStatisticsByDefinition != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetProcessInstanceStatisticsByDefinition != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetProcessInstanceStatisticsByDefinition)
+			return serveJSON(ctx, q, 200, false, h.GetProcessInstanceStatisticsByDefinition)
 		},
 	},
 	{
@@ -3296,9 +3296,9 @@ var Operations = [...]Operation{
 		Tag: "Incident", Summary: "Count instances by error", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetProcessInstanceStatisticsByError != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetProcessInstanceStatisticsByError != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetProcessInstanceStatisticsByError)
+			return serveJSON(ctx, q, 200, false, h.GetProcessInstanceStatisticsByError)
 		},
 	},
 	{
@@ -3306,9 +3306,9 @@ var Operations = [...]Operation{
 		Tag: "Job", Summary: "Activate jobs", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.ActivateJobs != nil },
+		isImplemented: func(h *Handlers) bool { return h.ActivateJobs != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.ActivateJobs)
+			return serveJSON(ctx, q, 200, false, h.ActivateJobs)
 		},
 	},
 	{
@@ -3316,9 +3316,9 @@ var Operations = [...]Operation{
 		Tag: "Job", Summary: "Search jobs", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchJobs != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchJobs != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchJobs)
+			return serveJSON(ctx, q, 200, false, h.SearchJobs)
 		},
 	},
 	{
@@ -3326,9 +3326,9 @@ var Operations = [...]Operation{
 		Tag: "Job", Summary: "Update a job", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UpdateJob != nil },
+		isImplemented: func(h *Handlers) bool { return h.UpdateJob != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UpdateJob)
+			return serveEmpty(ctx, q, 204, h.UpdateJob)
 		},
 	},
 	{
@@ -3336,9 +3336,9 @@ var Operations = [...]Operation{
 		Tag: "Job", Summary: "Complete a job", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CompleteJob != nil },
+		isImplemented: func(h *Handlers) bool { return h.CompleteJob != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.CompleteJob)
+			return serveEmpty(ctx, q, 204, h.CompleteJob)
 		},
 	},
 	{
@@ -3346,9 +3346,9 @@ var Operations = [...]Operation{
 		Tag: "Job", Summary: "Throw an error for a job", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.ThrowJobError != nil },
+		isImplemented: func(h *Handlers) bool { return h.ThrowJobError != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.ThrowJobError)
+			return serveEmpty(ctx, q, 204, h.ThrowJobError)
 		},
 	},
 	{
@@ -3356,18 +3356,18 @@ var Operations = [...]Operation{
 		Tag: "Job", Summary: "Fail a job", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.FailJob != nil },
+		isImplemented: func(h *Handlers) bool { return h.FailJob != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.FailJob)
+			return serveEmpty(ctx, q, 204, h.FailJob)
 		},
 	},
 	{
 		ID: "getGlobalJobStatistics", Method: "GET", Path: "/jobs/statistics/global",
 		Tag: "Job", Summary: "Count jobs", Since: "8.9",
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetGlobalJobStatistics != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetGlobalJobStatistics != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetGlobalJobStatistics)
+			return serveJSON(ctx, q, 200, false, h.GetGlobalJobStatistics)
 		},
 	},
 	{
@@ -3375,9 +3375,9 @@ var Operations = [...]Operation{
 		Tag: "Job", Summary: "Count jobs by type", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetJobTypeStatistics != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetJobTypeStatistics != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetJobTypeStatistics)
+			return serveJSON(ctx, q, 200, false, h.GetJobTypeStatistics)
 		},
 	},
 	{
@@ -3385,9 +3385,9 @@ var Operations = [...]Operation{
 		Tag: "Job", Summary: "Count jobs by worker", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetJobWorkerStatistics != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetJobWorkerStatistics != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetJobWorkerStatistics)
+			return serveJSON(ctx, q, 200, false, h.GetJobWorkerStatistics)
 		},
 	},
 	{
@@ -3395,9 +3395,9 @@ var Operations = [...]Operation{
 		Tag: "Job", Summary: "Count jobs over time", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetJobTimeSeriesStatistics != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetJobTimeSeriesStatistics != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetJobTimeSeriesStatistics)
+			return serveJSON(ctx, q, 200, false, h.GetJobTimeSeriesStatistics)
 		},
 	},
 	{
@@ -3405,18 +3405,18 @@ var Operations = [...]Operation{
 		Tag: "Job", Summary: "Count errors of jobs", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetJobErrorStatistics != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetJobErrorStatistics != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetJobErrorStatistics)
+			return serveJSON(ctx, q, 200, false, h.GetJobErrorStatistics)
 		},
 	},
 	{
 		ID: "getLicense", Method: "GET", Path: "/license",
 		Tag: "License", Summary: "Get the license", Since: "8.6",
 		Statuses: []int{200, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.GetLicense != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetLicense != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetLicense)
+			return serveJSON(ctx, q, 200, false, h.GetLicense)
 		},
 	},
 	{
@@ -3424,9 +3424,9 @@ var Operations = [...]Operation{
 		Tag: "Mapping rule", Summary: "Create a mapping rule", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{201, 400, 401, 403, 404, 409, 500}, Success: 201, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateMappingRule != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateMappingRule != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 201, false, h.CreateMappingRule)
+			return serveJSON(ctx, q, 201, false, h.CreateMappingRule)
 		},
 	},
 	{
@@ -3434,9 +3434,9 @@ var Operations = [...]Operation{
 		Tag: "Mapping rule", Summary: "Search mapping rules", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchMappingRule != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchMappingRule != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchMappingRule)
+			return serveJSON(ctx, q, 200, false, h.SearchMappingRule)
 		},
 	},
 	{
@@ -3444,27 +3444,27 @@ var Operations = [...]Operation{
 		Tag: "Mapping rule", Summary: "Update a mapping rule", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UpdateMappingRule != nil },
+		isImplemented: func(h *Handlers) bool { return h.UpdateMappingRule != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.UpdateMappingRule)
+			return serveJSON(ctx, q, 200, false, h.UpdateMappingRule)
 		},
 	},
 	{
 		ID: "deleteMappingRule", Method: "DELETE", Path: "/mapping-rules/{mappingRuleId}",
 		Tag: "Mapping rule", Summary: "Delete a mapping rule", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteMappingRule != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteMappingRule != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.DeleteMappingRule)
+			return serveEmpty(ctx, q, 204, h.DeleteMappingRule)
 		},
 	},
 	{
 		ID: "getMappingRule", Method: "GET", Path: "/mapping-rules/{mappingRuleId}",
 		Tag: "Mapping rule", Summary: "Get a mapping rule", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetMappingRule != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetMappingRule != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetMappingRule)
+			return serveJSON(ctx, q, 200, false, h.GetMappingRule)
 		},
 	},
 	{
@@ -3472,9 +3472,9 @@ var Operations = [...]Operation{
 		Tag: "Message subscription", Summary: "Search message subscriptions", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchMessageSubscriptions != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchMessageSubscriptions != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchMessageSubscriptions)
+			return serveJSON(ctx, q, 200, false, h.SearchMessageSubscriptions)
 		},
 	},
 	{
@@ -3482,9 +3482,9 @@ var Operations = [...]Operation{
 		Tag: "Message", Summary: "Correlate a message", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CorrelateMessage != nil },
+		isImplemented: func(h *Handlers) bool { return h.CorrelateMessage != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.CorrelateMessage)
+			return serveJSON(ctx, q, 200, false, h.CorrelateMessage)
 		},
 	},
 	{
@@ -3492,9 +3492,9 @@ var Operations = [...]Operation{
 		Tag: "Message", Summary: "Publish a message", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 409, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.PublishMessage != nil },
+		isImplemented: func(h *Handlers) bool { return h.PublishMessage != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.PublishMessage)
+			return serveJSON(ctx, q, 200, false, h.PublishMessage)
 		},
 	},
 	{
@@ -3502,9 +3502,9 @@ var Operations = [...]Operation{
 		Tag: "Process definition", Summary: "Search process definitions", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchProcessDefinitions != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchProcessDefinitions != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchProcessDefinitions)
+			return serveJSON(ctx, q, 200, false, h.SearchProcessDefinitions)
 		},
 	},
 	{
@@ -3512,9 +3512,9 @@ var Operations = [...]Operation{
 		Tag: "Process definition", Summary: "Count message subscriptions by definition", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetProcessDefinitionMessageSubscriptionStatistics != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetProcessDefinitionMessageSubscriptionStatistics != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetProcessDefinitionMessageSubscriptionStatistics)
+			return serveJSON(ctx, q, 200, false, h.GetProcessDefinitionMessageSubscriptionStatistics)
 		},
 	},
 	{
@@ -3522,27 +3522,27 @@ var Operations = [...]Operation{
 		Tag: "Process definition", Summary: "Count instances by process", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetProcessDefinitionInstanceStatistics != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetProcessDefinitionInstanceStatistics != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetProcessDefinitionInstanceStatistics)
+			return serveJSON(ctx, q, 200, false, h.GetProcessDefinitionInstanceStatistics)
 		},
 	},
 	{
 		ID: "getProcessDefinition", Method: "GET", Path: "/process-definitions/{processDefinitionKey}",
 		Tag: "Process definition", Summary: "Get a process definition", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetProcessDefinition != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetProcessDefinition != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetProcessDefinition)
+			return serveJSON(ctx, q, 200, false, h.GetProcessDefinition)
 		},
 	},
 	{
 		ID: "getStartProcessForm", Method: "GET", Path: "/process-definitions/{processDefinitionKey}/form",
 		Tag: "Process definition", Summary: "Get the start form of a process", Since: "8.8",
 		Statuses: []int{200, 204, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetStartProcessForm != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetStartProcessForm != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, true, h.GetStartProcessForm)
+			return serveJSON(ctx, q, 200, true, h.GetStartProcessForm)
 		},
 	},
 	{
@@ -3550,18 +3550,18 @@ var Operations = [...]Operation{
 		Tag: "Process definition", Summary: "Count element instances of a definition", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetProcessDefinitionStatistics != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetProcessDefinitionStatistics != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetProcessDefinitionStatistics)
+			return serveJSON(ctx, q, 200, false, h.GetProcessDefinitionStatistics)
 		},
 	},
 	{
 		ID: "getProcessDefinitionXML", Method: "GET", Path: "/process-definitions/{processDefinitionKey}/xml",
 		Tag: "Process definition", Summary: "Get the XML of a process definition", Since: "8.8",
 		Statuses: []int{200, 204, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetProcessDefinitionXML != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetProcessDefinitionXML != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return raw(ctx, q, 200, true, h.GetProcessDefinitionXML)
+			return serveRaw(ctx, q, 200, true, h.GetProcessDefinitionXML)
 		},
 	},
 	{
@@ -3569,9 +3569,9 @@ var Operations = [...]Operation{
 		Tag: "Process definition", Summary: "Count instances by version", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetProcessDefinitionInstanceVersionStatistics != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetProcessDefinitionInstanceVersionStatistics != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetProcessDefinitionInstanceVersionStatistics)
+			return serveJSON(ctx, q, 200, false, h.GetProcessDefinitionInstanceVersionStatistics)
 		},
 	},
 	{
@@ -3579,9 +3579,9 @@ var Operations = [...]Operation{
 		Tag: "Process instance", Summary: "Create a process instance", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateProcessInstance != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateProcessInstance != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.CreateProcessInstance)
+			return serveJSON(ctx, q, 200, false, h.CreateProcessInstance)
 		},
 	},
 	{
@@ -3589,9 +3589,9 @@ var Operations = [...]Operation{
 		Tag: "Process instance", Summary: "Cancel process instances in a batch", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CancelProcessInstancesBatchOperation != nil },
+		isImplemented: func(h *Handlers) bool { return h.CancelProcessInstancesBatchOperation != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.CancelProcessInstancesBatchOperation)
+			return serveJSON(ctx, q, 200, false, h.CancelProcessInstancesBatchOperation)
 		},
 	},
 	{
@@ -3599,9 +3599,9 @@ var Operations = [...]Operation{
 		Tag: "Process instance", Summary: "Delete process instances in a batch", Since: "8.9",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteProcessInstancesBatchOperation != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteProcessInstancesBatchOperation != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.DeleteProcessInstancesBatchOperation)
+			return serveJSON(ctx, q, 200, false, h.DeleteProcessInstancesBatchOperation)
 		},
 	},
 	{
@@ -3609,9 +3609,9 @@ var Operations = [...]Operation{
 		Tag: "Process instance", Summary: "Resolve incidents in a batch", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.ResolveIncidentsBatchOperation != nil },
+		isImplemented: func(h *Handlers) bool { return h.ResolveIncidentsBatchOperation != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.ResolveIncidentsBatchOperation)
+			return serveJSON(ctx, q, 200, false, h.ResolveIncidentsBatchOperation)
 		},
 	},
 	{
@@ -3619,9 +3619,9 @@ var Operations = [...]Operation{
 		Tag: "Process instance", Summary: "Migrate process instances in a batch", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.MigrateProcessInstancesBatchOperation != nil },
+		isImplemented: func(h *Handlers) bool { return h.MigrateProcessInstancesBatchOperation != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.MigrateProcessInstancesBatchOperation)
+			return serveJSON(ctx, q, 200, false, h.MigrateProcessInstancesBatchOperation)
 		},
 	},
 	{
@@ -3629,9 +3629,9 @@ var Operations = [...]Operation{
 		Tag: "Process instance", Summary: "Modify process instances in a batch", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.ModifyProcessInstancesBatchOperation != nil },
+		isImplemented: func(h *Handlers) bool { return h.ModifyProcessInstancesBatchOperation != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.ModifyProcessInstancesBatchOperation)
+			return serveJSON(ctx, q, 200, false, h.ModifyProcessInstancesBatchOperation)
 		},
 	},
 	{
@@ -3639,27 +3639,27 @@ var Operations = [...]Operation{
 		Tag: "Process instance", Summary: "Search process instances", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchProcessInstances != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchProcessInstances != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchProcessInstances)
+			return serveJSON(ctx, q, 200, false, h.SearchProcessInstances)
 		},
 	},
 	{
 		ID: "getProcessInstance", Method: "GET", Path: "/process-instances/{processInstanceKey}",
 		Tag: "Process instance", Summary: "Get a process instance", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetProcessInstance != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetProcessInstance != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetProcessInstance)
+			return serveJSON(ctx, q, 200, false, h.GetProcessInstance)
 		},
 	},
 	{
 		ID: "getProcessInstanceCallHierarchy", Method: "GET", Path: "/process-instances/{processInstanceKey}/call-hierarchy",
 		Tag: "Process instance", Summary: "Get the callers of a process instance", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetProcessInstanceCallHierarchy != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetProcessInstanceCallHierarchy != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetProcessInstanceCallHierarchy)
+			return serveJSON(ctx, q, 200, false, h.GetProcessInstanceCallHierarchy)
 		},
 	},
 	{
@@ -3667,9 +3667,9 @@ var Operations = [...]Operation{
 		Tag: "Process instance", Summary: "Cancel a process instance", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CancelProcessInstance != nil },
+		isImplemented: func(h *Handlers) bool { return h.CancelProcessInstance != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.CancelProcessInstance)
+			return serveEmpty(ctx, q, 204, h.CancelProcessInstance)
 		},
 	},
 	{
@@ -3677,18 +3677,18 @@ var Operations = [...]Operation{
 		Tag: "Process instance", Summary: "Delete a process instance", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteProcessInstance != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteProcessInstance != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.DeleteProcessInstance)
+			return serveEmpty(ctx, q, 204, h.DeleteProcessInstance)
 		},
 	},
 	{
 		ID: "resolveProcessInstanceIncidents", Method: "POST", Path: "/process-instances/{processInstanceKey}/incident-resolution",
 		Tag: "Process instance", Summary: "Resolve the incidents of a process instance", Since: "8.9",
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.ResolveProcessInstanceIncidents != nil },
+		isImplemented: func(h *Handlers) bool { return h.ResolveProcessInstanceIncidents != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.ResolveProcessInstanceIncidents)
+			return serveJSON(ctx, q, 200, false, h.ResolveProcessInstanceIncidents)
 		},
 	},
 	{
@@ -3696,9 +3696,9 @@ var Operations = [...]Operation{
 		Tag: "Process instance", Summary: "Search incidents of a process instance", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchProcessInstanceIncidents != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchProcessInstanceIncidents != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchProcessInstanceIncidents)
+			return serveJSON(ctx, q, 200, false, h.SearchProcessInstanceIncidents)
 		},
 	},
 	{
@@ -3706,9 +3706,9 @@ var Operations = [...]Operation{
 		Tag: "Process instance", Summary: "Migrate a process instance", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.MigrateProcessInstance != nil },
+		isImplemented: func(h *Handlers) bool { return h.MigrateProcessInstance != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.MigrateProcessInstance)
+			return serveEmpty(ctx, q, 204, h.MigrateProcessInstance)
 		},
 	},
 	{
@@ -3716,45 +3716,45 @@ var Operations = [...]Operation{
 		Tag: "Process instance", Summary: "Modify a process instance", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.ModifyProcessInstance != nil },
+		isImplemented: func(h *Handlers) bool { return h.ModifyProcessInstance != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.ModifyProcessInstance)
+			return serveEmpty(ctx, q, 204, h.ModifyProcessInstance)
 		},
 	},
 	{
 		ID: "getProcessInstanceSequenceFlows", Method: "GET", Path: "/process-instances/{processInstanceKey}/sequence-flows",
 		Tag: "Process instance", Summary: "Get the flows an instance took", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetProcessInstanceSequenceFlows != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetProcessInstanceSequenceFlows != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetProcessInstanceSequenceFlows)
+			return serveJSON(ctx, q, 200, false, h.GetProcessInstanceSequenceFlows)
 		},
 	},
 	{
 		ID: "getProcessInstanceStatistics", Method: "GET", Path: "/process-instances/{processInstanceKey}/statistics/element-instances",
 		Tag: "Process instance", Summary: "Count element instances of an instance", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetProcessInstanceStatistics != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetProcessInstanceStatistics != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetProcessInstanceStatistics)
+			return serveJSON(ctx, q, 200, false, h.GetProcessInstanceStatistics)
 		},
 	},
 	{
 		ID: "getResource", Method: "GET", Path: "/resources/{resourceKey}",
 		Tag: "Resource", Summary: "Get a resource", Since: "8.7",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.GetResource != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetResource != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetResource)
+			return serveJSON(ctx, q, 200, false, h.GetResource)
 		},
 	},
 	{
 		ID: "getResourceContent", Method: "GET", Path: "/resources/{resourceKey}/content",
 		Tag: "Resource", Summary: "Get the content of a resource", Since: "8.7",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.GetResourceContent != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetResourceContent != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return raw(ctx, q, 200, false, h.GetResourceContent)
+			return serveRaw(ctx, q, 200, false, h.GetResourceContent)
 		},
 	},
 	{
@@ -3762,9 +3762,9 @@ var Operations = [...]Operation{
 		Tag: "Resource", Summary: "Delete a resource", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteResource != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteResource != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.DeleteResource)
+			return serveJSON(ctx, q, 200, false, h.DeleteResource)
 		},
 	},
 	{
@@ -3772,9 +3772,9 @@ var Operations = [...]Operation{
 		Tag: "Role", Summary: "Create a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{201, 400, 401, 403, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateRole != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateRole != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 201, false, h.CreateRole)
+			return serveJSON(ctx, q, 201, false, h.CreateRole)
 		},
 	},
 	{
@@ -3782,18 +3782,18 @@ var Operations = [...]Operation{
 		Tag: "Role", Summary: "Search roles", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchRoles != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchRoles != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchRoles)
+			return serveJSON(ctx, q, 200, false, h.SearchRoles)
 		},
 	},
 	{
 		ID: "getRole", Method: "GET", Path: "/roles/{roleId}",
 		Tag: "Role", Summary: "Get a role", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetRole != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetRole != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetRole)
+			return serveJSON(ctx, q, 200, false, h.GetRole)
 		},
 	},
 	{
@@ -3801,18 +3801,18 @@ var Operations = [...]Operation{
 		Tag: "Role", Summary: "Update a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UpdateRole != nil },
+		isImplemented: func(h *Handlers) bool { return h.UpdateRole != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.UpdateRole)
+			return serveJSON(ctx, q, 200, false, h.UpdateRole)
 		},
 	},
 	{
 		ID: "deleteRole", Method: "DELETE", Path: "/roles/{roleId}",
 		Tag: "Role", Summary: "Delete a role", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteRole != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteRole != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.DeleteRole)
+			return serveEmpty(ctx, q, 204, h.DeleteRole)
 		},
 	},
 	{
@@ -3820,27 +3820,27 @@ var Operations = [...]Operation{
 		Tag: "Role", Summary: "Search clients of a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchClientsForRole != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchClientsForRole != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchClientsForRole)
+			return serveJSON(ctx, q, 200, false, h.SearchClientsForRole)
 		},
 	},
 	{
 		ID: "assignRoleToClient", Method: "PUT", Path: "/roles/{roleId}/clients/{clientId}",
 		Tag: "Role", Summary: "Assign a role to a client", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignRoleToClient != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignRoleToClient != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignRoleToClient)
+			return serveEmpty(ctx, q, 204, h.AssignRoleToClient)
 		},
 	},
 	{
 		ID: "unassignRoleFromClient", Method: "DELETE", Path: "/roles/{roleId}/clients/{clientId}",
 		Tag: "Role", Summary: "Unassign a role from a client", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignRoleFromClient != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignRoleFromClient != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignRoleFromClient)
+			return serveEmpty(ctx, q, 204, h.UnassignRoleFromClient)
 		},
 	},
 	{
@@ -3848,27 +3848,27 @@ var Operations = [...]Operation{
 		Tag: "Role", Summary: "Search groups of a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchGroupsForRole != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchGroupsForRole != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchGroupsForRole)
+			return serveJSON(ctx, q, 200, false, h.SearchGroupsForRole)
 		},
 	},
 	{
 		ID: "assignRoleToGroup", Method: "PUT", Path: "/roles/{roleId}/groups/{groupId}",
 		Tag: "Role", Summary: "Assign a role to a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignRoleToGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignRoleToGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignRoleToGroup)
+			return serveEmpty(ctx, q, 204, h.AssignRoleToGroup)
 		},
 	},
 	{
 		ID: "unassignRoleFromGroup", Method: "DELETE", Path: "/roles/{roleId}/groups/{groupId}",
 		Tag: "Role", Summary: "Unassign a role from a group", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignRoleFromGroup != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignRoleFromGroup != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignRoleFromGroup)
+			return serveEmpty(ctx, q, 204, h.UnassignRoleFromGroup)
 		},
 	},
 	{
@@ -3876,27 +3876,27 @@ var Operations = [...]Operation{
 		Tag: "Role", Summary: "Search mapping rules of a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchMappingRulesForRole != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchMappingRulesForRole != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchMappingRulesForRole)
+			return serveJSON(ctx, q, 200, false, h.SearchMappingRulesForRole)
 		},
 	},
 	{
 		ID: "assignRoleToMappingRule", Method: "PUT", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}",
 		Tag: "Role", Summary: "Assign a role to a mapping rule", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignRoleToMappingRule != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignRoleToMappingRule != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignRoleToMappingRule)
+			return serveEmpty(ctx, q, 204, h.AssignRoleToMappingRule)
 		},
 	},
 	{
 		ID: "unassignRoleFromMappingRule", Method: "DELETE", Path: "/roles/{roleId}/mapping-rules/{mappingRuleId}",
 		Tag: "Role", Summary: "Unassign a role from a mapping rule", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignRoleFromMappingRule != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignRoleFromMappingRule != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignRoleFromMappingRule)
+			return serveEmpty(ctx, q, 204, h.UnassignRoleFromMappingRule)
 		},
 	},
 	{
@@ -3904,27 +3904,27 @@ var Operations = [...]Operation{
 		Tag: "Role", Summary: "Search users of a role", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchUsersForRole != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchUsersForRole != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchUsersForRole)
+			return serveJSON(ctx, q, 200, false, h.SearchUsersForRole)
 		},
 	},
 	{
 		ID: "assignRoleToUser", Method: "PUT", Path: "/roles/{roleId}/users/{username}",
 		Tag: "Role", Summary: "Assign a role to a user", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignRoleToUser != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignRoleToUser != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignRoleToUser)
+			return serveEmpty(ctx, q, 204, h.AssignRoleToUser)
 		},
 	},
 	{
 		ID: "unassignRoleFromUser", Method: "DELETE", Path: "/roles/{roleId}/users/{username}",
 		Tag: "Role", Summary: "Unassign a role from a user", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignRoleFromUser != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignRoleFromUser != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignRoleFromUser)
+			return serveEmpty(ctx, q, 204, h.UnassignRoleFromUser)
 		},
 	},
 	{
@@ -3932,9 +3932,9 @@ var Operations = [...]Operation{
 		Tag: "Setup", Summary: "Create the first administrator", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{201, 400, 403, 500, 503}, Success: 201, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateAdminUser != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateAdminUser != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 201, false, h.CreateAdminUser)
+			return serveJSON(ctx, q, 201, false, h.CreateAdminUser)
 		},
 	},
 	{
@@ -3942,36 +3942,36 @@ var Operations = [...]Operation{
 		Tag: "Signal", Summary: "Broadcast a signal", Since: "8.6",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.BroadcastSignal != nil },
+		isImplemented: func(h *Handlers) bool { return h.BroadcastSignal != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.BroadcastSignal)
+			return serveJSON(ctx, q, 200, false, h.BroadcastSignal)
 		},
 	},
 	{
 		ID: "getStatus", Method: "GET", Path: "/status",
 		Tag: "Cluster", Summary: "Get the status of the cluster", Since: "8.8",
 		Statuses: []int{204, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.GetStatus != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetStatus != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.GetStatus)
+			return serveEmpty(ctx, q, 204, h.GetStatus)
 		},
 	},
 	{
 		ID: "getUsageMetrics", Method: "GET", Path: "/system/usage-metrics",
 		Tag: "System", Summary: "Get usage metrics", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetUsageMetrics != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetUsageMetrics != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetUsageMetrics)
+			return serveJSON(ctx, q, 200, false, h.GetUsageMetrics)
 		},
 	},
 	{
 		ID: "getSystemConfiguration", Method: "GET", Path: "/system/configuration",
 		Tag: "System", Summary: "Get the configuration", Since: "8.9",
 		Statuses: []int{200, 401, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.GetSystemConfiguration != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetSystemConfiguration != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetSystemConfiguration)
+			return serveJSON(ctx, q, 200, false, h.GetSystemConfiguration)
 		},
 	},
 	{
@@ -3979,9 +3979,9 @@ var Operations = [...]Operation{
 		Tag: "Tenant", Summary: "Create a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{201, 400, 401, 403, 404, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 201, false, h.CreateTenant)
+			return serveJSON(ctx, q, 201, false, h.CreateTenant)
 		},
 	},
 	{
@@ -3989,18 +3989,18 @@ var Operations = [...]Operation{
 		Tag: "Tenant", Summary: "Search tenants", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchTenants != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchTenants != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchTenants)
+			return serveJSON(ctx, q, 200, false, h.SearchTenants)
 		},
 	},
 	{
 		ID: "getTenant", Method: "GET", Path: "/tenants/{tenantId}",
 		Tag: "Tenant", Summary: "Get a tenant", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetTenant)
+			return serveJSON(ctx, q, 200, false, h.GetTenant)
 		},
 	},
 	{
@@ -4008,18 +4008,18 @@ var Operations = [...]Operation{
 		Tag: "Tenant", Summary: "Update a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UpdateTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.UpdateTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.UpdateTenant)
+			return serveJSON(ctx, q, 200, false, h.UpdateTenant)
 		},
 	},
 	{
 		ID: "deleteTenant", Method: "DELETE", Path: "/tenants/{tenantId}",
 		Tag: "Tenant", Summary: "Delete a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.DeleteTenant)
+			return serveEmpty(ctx, q, 204, h.DeleteTenant)
 		},
 	},
 	{
@@ -4027,27 +4027,27 @@ var Operations = [...]Operation{
 		Tag: "Tenant", Summary: "Search clients of a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchClientsForTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchClientsForTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchClientsForTenant)
+			return serveJSON(ctx, q, 200, false, h.SearchClientsForTenant)
 		},
 	},
 	{
 		ID: "assignClientToTenant", Method: "PUT", Path: "/tenants/{tenantId}/clients/{clientId}",
 		Tag: "Tenant", Summary: "Add a client to a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignClientToTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignClientToTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignClientToTenant)
+			return serveEmpty(ctx, q, 204, h.AssignClientToTenant)
 		},
 	},
 	{
 		ID: "unassignClientFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/clients/{clientId}",
 		Tag: "Tenant", Summary: "Remove a client from a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignClientFromTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignClientFromTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignClientFromTenant)
+			return serveEmpty(ctx, q, 204, h.UnassignClientFromTenant)
 		},
 	},
 	{
@@ -4055,27 +4055,27 @@ var Operations = [...]Operation{
 		Tag: "Tenant", Summary: "Search groups of a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchGroupIDsForTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchGroupIDsForTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchGroupIDsForTenant)
+			return serveJSON(ctx, q, 200, false, h.SearchGroupIDsForTenant)
 		},
 	},
 	{
 		ID: "assignGroupToTenant", Method: "PUT", Path: "/tenants/{tenantId}/groups/{groupId}",
 		Tag: "Tenant", Summary: "Add a group to a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignGroupToTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignGroupToTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignGroupToTenant)
+			return serveEmpty(ctx, q, 204, h.AssignGroupToTenant)
 		},
 	},
 	{
 		ID: "unassignGroupFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/groups/{groupId}",
 		Tag: "Tenant", Summary: "Remove a group from a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignGroupFromTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignGroupFromTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignGroupFromTenant)
+			return serveEmpty(ctx, q, 204, h.UnassignGroupFromTenant)
 		},
 	},
 	{
@@ -4083,27 +4083,27 @@ var Operations = [...]Operation{
 		Tag: "Tenant", Summary: "Search mapping rules of a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchMappingRulesForTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchMappingRulesForTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchMappingRulesForTenant)
+			return serveJSON(ctx, q, 200, false, h.SearchMappingRulesForTenant)
 		},
 	},
 	{
 		ID: "assignMappingRuleToTenant", Method: "PUT", Path: "/tenants/{tenantId}/mapping-rules/{mappingRuleId}",
 		Tag: "Tenant", Summary: "Add a mapping rule to a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignMappingRuleToTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignMappingRuleToTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignMappingRuleToTenant)
+			return serveEmpty(ctx, q, 204, h.AssignMappingRuleToTenant)
 		},
 	},
 	{
 		ID: "unassignMappingRuleFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/mapping-rules/{mappingRuleId}",
 		Tag: "Tenant", Summary: "Remove a mapping rule from a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignMappingRuleFromTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignMappingRuleFromTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignMappingRuleFromTenant)
+			return serveEmpty(ctx, q, 204, h.UnassignMappingRuleFromTenant)
 		},
 	},
 	{
@@ -4111,27 +4111,27 @@ var Operations = [...]Operation{
 		Tag: "Tenant", Summary: "Search roles of a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchRolesForTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchRolesForTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchRolesForTenant)
+			return serveJSON(ctx, q, 200, false, h.SearchRolesForTenant)
 		},
 	},
 	{
 		ID: "assignRoleToTenant", Method: "PUT", Path: "/tenants/{tenantId}/roles/{roleId}",
 		Tag: "Tenant", Summary: "Add a role to a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignRoleToTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignRoleToTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignRoleToTenant)
+			return serveEmpty(ctx, q, 204, h.AssignRoleToTenant)
 		},
 	},
 	{
 		ID: "unassignRoleFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/roles/{roleId}",
 		Tag: "Tenant", Summary: "Remove a role from a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignRoleFromTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignRoleFromTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignRoleFromTenant)
+			return serveEmpty(ctx, q, 204, h.UnassignRoleFromTenant)
 		},
 	},
 	{
@@ -4139,36 +4139,36 @@ var Operations = [...]Operation{
 		Tag: "Tenant", Summary: "Search users of a tenant", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchUsersForTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchUsersForTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchUsersForTenant)
+			return serveJSON(ctx, q, 200, false, h.SearchUsersForTenant)
 		},
 	},
 	{
 		ID: "assignUserToTenant", Method: "PUT", Path: "/tenants/{tenantId}/users/{username}",
 		Tag: "Tenant", Summary: "Add a user to a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignUserToTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignUserToTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignUserToTenant)
+			return serveEmpty(ctx, q, 204, h.AssignUserToTenant)
 		},
 	},
 	{
 		ID: "unassignUserFromTenant", Method: "DELETE", Path: "/tenants/{tenantId}/users/{username}",
 		Tag: "Tenant", Summary: "Remove a user from a tenant", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignUserFromTenant != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignUserFromTenant != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignUserFromTenant)
+			return serveEmpty(ctx, q, 204, h.UnassignUserFromTenant)
 		},
 	},
 	{
 		ID: "getTopology", Method: "GET", Path: "/topology",
 		Tag: "Cluster", Summary: "Get the topology", Since: "8.5",
 		Statuses: []int{200, 401, 500}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.GetTopology != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetTopology != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetTopology)
+			return serveJSON(ctx, q, 200, false, h.GetTopology)
 		},
 	},
 	{
@@ -4176,9 +4176,9 @@ var Operations = [...]Operation{
 		Tag: "User", Summary: "Create a user", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{201, 400, 401, 403, 409, 500, 503}, Success: 201, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CreateUser != nil },
+		isImplemented: func(h *Handlers) bool { return h.CreateUser != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 201, false, h.CreateUser)
+			return serveJSON(ctx, q, 201, false, h.CreateUser)
 		},
 	},
 	{
@@ -4186,18 +4186,18 @@ var Operations = [...]Operation{
 		Tag: "User", Summary: "Search users", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchUsers != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchUsers != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchUsers)
+			return serveJSON(ctx, q, 200, false, h.SearchUsers)
 		},
 	},
 	{
 		ID: "getUser", Method: "GET", Path: "/users/{username}",
 		Tag: "User", Summary: "Get a user", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetUser != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetUser != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetUser)
+			return serveJSON(ctx, q, 200, false, h.GetUser)
 		},
 	},
 	{
@@ -4205,18 +4205,18 @@ var Operations = [...]Operation{
 		Tag: "User", Summary: "Update a user", Since: "8.8",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{200, 400, 401, 403, 404, 500, 503}, Success: 200, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UpdateUser != nil },
+		isImplemented: func(h *Handlers) bool { return h.UpdateUser != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.UpdateUser)
+			return serveJSON(ctx, q, 200, false, h.UpdateUser)
 		},
 	},
 	{
 		ID: "deleteUser", Method: "DELETE", Path: "/users/{username}",
 		Tag: "User", Summary: "Delete a user", Since: "8.8",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.DeleteUser != nil },
+		isImplemented: func(h *Handlers) bool { return h.DeleteUser != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.DeleteUser)
+			return serveEmpty(ctx, q, 204, h.DeleteUser)
 		},
 	},
 	{
@@ -4224,18 +4224,18 @@ var Operations = [...]Operation{
 		Tag: "User task", Summary: "Search user tasks", Since: "8.6",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchUserTasks != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchUserTasks != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchUserTasks)
+			return serveJSON(ctx, q, 200, false, h.SearchUserTasks)
 		},
 	},
 	{
 		ID: "getUserTask", Method: "GET", Path: "/user-tasks/{userTaskKey}",
 		Tag: "User task", Summary: "Get a user task", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetUserTask != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetUserTask != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetUserTask)
+			return serveJSON(ctx, q, 200, false, h.GetUserTask)
 		},
 	},
 	{
@@ -4243,18 +4243,18 @@ var Operations = [...]Operation{
 		Tag: "User task", Summary: "Update a user task", Since: "8.5",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UpdateUserTask != nil },
+		isImplemented: func(h *Handlers) bool { return h.UpdateUserTask != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UpdateUserTask)
+			return serveEmpty(ctx, q, 204, h.UpdateUserTask)
 		},
 	},
 	{
 		ID: "unassignUserTask", Method: "DELETE", Path: "/user-tasks/{userTaskKey}/assignee",
 		Tag: "User task", Summary: "Unassign a user task", Since: "8.5",
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.UnassignUserTask != nil },
+		isImplemented: func(h *Handlers) bool { return h.UnassignUserTask != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.UnassignUserTask)
+			return serveEmpty(ctx, q, 204, h.UnassignUserTask)
 		},
 	},
 	{
@@ -4262,9 +4262,9 @@ var Operations = [...]Operation{
 		Tag: "User task", Summary: "Assign a user task", Since: "8.5",
 		RequestType: jsonType, BodyRequired: true,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.AssignUserTask != nil },
+		isImplemented: func(h *Handlers) bool { return h.AssignUserTask != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.AssignUserTask)
+			return serveEmpty(ctx, q, 204, h.AssignUserTask)
 		},
 	},
 	{
@@ -4272,9 +4272,9 @@ var Operations = [...]Operation{
 		Tag: "User task", Summary: "Search the audit log of a user task", Since: "8.9",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchUserTaskAuditLogs != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchUserTaskAuditLogs != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchUserTaskAuditLogs)
+			return serveJSON(ctx, q, 200, false, h.SearchUserTaskAuditLogs)
 		},
 	},
 	{
@@ -4282,9 +4282,9 @@ var Operations = [...]Operation{
 		Tag: "User task", Summary: "Complete a user task", Since: "8.5",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{204, 400, 401, 403, 404, 409, 500, 503, 504}, Success: 204, EventuallyConsistent: false,
-		built: func(h *Handlers) bool { return h.CompleteUserTask != nil },
+		isImplemented: func(h *Handlers) bool { return h.CompleteUserTask != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return empty(ctx, q, 204, h.CompleteUserTask)
+			return serveEmpty(ctx, q, 204, h.CompleteUserTask)
 		},
 	},
 	{
@@ -4292,18 +4292,18 @@ var Operations = [...]Operation{
 		Tag: "User task", Summary: "Search the effective variables of a user task", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchUserTaskEffectiveVariables != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchUserTaskEffectiveVariables != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchUserTaskEffectiveVariables)
+			return serveJSON(ctx, q, 200, false, h.SearchUserTaskEffectiveVariables)
 		},
 	},
 	{
 		ID: "getUserTaskForm", Method: "GET", Path: "/user-tasks/{userTaskKey}/form",
 		Tag: "User task", Summary: "Get the form of a user task", Since: "8.8",
 		Statuses: []int{200, 204, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetUserTaskForm != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetUserTaskForm != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, true, h.GetUserTaskForm)
+			return serveJSON(ctx, q, 200, true, h.GetUserTaskForm)
 		},
 	},
 	{
@@ -4311,9 +4311,9 @@ var Operations = [...]Operation{
 		Tag: "User task", Summary: "Search the variables of a user task", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchUserTaskVariables != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchUserTaskVariables != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchUserTaskVariables)
+			return serveJSON(ctx, q, 200, false, h.SearchUserTaskVariables)
 		},
 	},
 	{
@@ -4321,18 +4321,18 @@ var Operations = [...]Operation{
 		Tag: "Variable", Summary: "Search variables", Since: "8.8",
 		RequestType: jsonType, BodyRequired: false,
 		Statuses: []int{200, 400, 401, 403, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.SearchVariables != nil },
+		isImplemented: func(h *Handlers) bool { return h.SearchVariables != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.SearchVariables)
+			return serveJSON(ctx, q, 200, false, h.SearchVariables)
 		},
 	},
 	{
 		ID: "getVariable", Method: "GET", Path: "/variables/{variableKey}",
 		Tag: "Variable", Summary: "Get a variable", Since: "8.8",
 		Statuses: []int{200, 400, 401, 403, 404, 500}, Success: 200, EventuallyConsistent: true,
-		built: func(h *Handlers) bool { return h.GetVariable != nil },
+		isImplemented: func(h *Handlers) bool { return h.GetVariable != nil },
 		serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {
-			return result(ctx, q, 200, false, h.GetVariable)
+			return serveJSON(ctx, q, 200, false, h.GetVariable)
 		},
 	},
 }

@@ -9,42 +9,42 @@ func (v *AuditLogFilter) Conditions() []Condition {
 	c = addFilter(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addFilter(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
-	c = addFilter(c, "operationType", v.OperationType, textValue[AuditLogOperationType])
-	c = addFilter(c, "result", v.Result, textValue[AuditLogResultEnum])
+	c = addFilter(c, "operationType", v.OperationType, stringValue[AuditLogOperationType])
+	c = addFilter(c, "result", v.Result, stringValue[AuditLogResultEnum])
 	c = addFilter(c, "timestamp", v.Timestamp, timeValue)
-	c = addFilter(c, "actorId", v.ActorID, textValue[string])
-	c = addFilter(c, "actorType", v.ActorType, textValue[AuditLogActorType])
-	c = addFilter(c, "agentElementId", v.AgentElementID, textValue[string])
-	c = addFilter(c, "entityKey", v.EntityKey, textValue[string])
-	c = addFilter(c, "entityType", v.EntityType, textValue[AuditLogEntityType])
-	c = addFilter(c, "tenantId", v.TenantID, textValue[string])
-	c = addFilter(c, "category", v.Category, textValue[AuditLogCategory])
+	c = addFilter(c, "actorId", v.ActorID, stringValue[string])
+	c = addFilter(c, "actorType", v.ActorType, stringValue[AuditLogActorType])
+	c = addFilter(c, "agentElementId", v.AgentElementID, stringValue[string])
+	c = addFilter(c, "entityKey", v.EntityKey, stringValue[string])
+	c = addFilter(c, "entityType", v.EntityType, stringValue[AuditLogEntityType])
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
+	c = addFilter(c, "category", v.Category, stringValue[AuditLogCategory])
 	c = addFilter(c, "deploymentKey", v.DeploymentKey, numberValue[DeploymentKey])
 	c = addFilter(c, "formKey", v.FormKey, numberValue[FormKey])
 	c = addFilter(c, "resourceKey", v.ResourceKey, numberValue[ResourceKey])
-	c = addFilter(c, "batchOperationType", v.BatchOperationType, textValue[BatchOperationType])
-	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, textValue[string])
+	c = addFilter(c, "batchOperationType", v.BatchOperationType, stringValue[BatchOperationType])
+	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
 	c = addFilter(c, "jobKey", v.JobKey, numberValue[JobKey])
 	c = addFilter(c, "userTaskKey", v.UserTaskKey, numberValue[UserTaskKey])
-	c = addFilter(c, "decisionRequirementsId", v.DecisionRequirementsID, textValue[string])
+	c = addFilter(c, "decisionRequirementsId", v.DecisionRequirementsID, stringValue[string])
 	c = addFilter(c, "decisionRequirementsKey", v.DecisionRequirementsKey, numberValue[DecisionRequirementsKey])
-	c = addFilter(c, "decisionDefinitionId", v.DecisionDefinitionID, textValue[string])
+	c = addFilter(c, "decisionDefinitionId", v.DecisionDefinitionID, stringValue[string])
 	c = addFilter(c, "decisionDefinitionKey", v.DecisionDefinitionKey, numberValue[DecisionDefinitionKey])
 	c = addFilter(c, "decisionEvaluationKey", v.DecisionEvaluationKey, numberValue[DecisionEvaluationKey])
-	c = addFilter(c, "relatedEntityKey", v.RelatedEntityKey, textValue[string])
-	c = addFilter(c, "relatedEntityType", v.RelatedEntityType, textValue[AuditLogEntityType])
-	c = addFilter(c, "entityDescription", v.EntityDescription, textValue[string])
+	c = addFilter(c, "relatedEntityKey", v.RelatedEntityKey, stringValue[string])
+	c = addFilter(c, "relatedEntityType", v.RelatedEntityType, stringValue[AuditLogEntityType])
+	c = addFilter(c, "entityDescription", v.EntityDescription, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *AuthorizationFilter) Conditions() []Condition {
 	var c []Condition
-	c = addEqual(c, "ownerId", v.OwnerID, textValue[string])
-	c = addEqual(c, "ownerType", v.OwnerType, textValue[OwnerType])
-	c = addList(c, "resourceIds", OpIn, v.ResourceIDs, textValue[string])
-	c = addList(c, "resourcePropertyNames", OpIn, v.ResourcePropertyNames, textValue[string])
-	c = addEqual(c, "resourceType", v.ResourceType, textValue[ResourceType])
+	c = addEqual(c, "ownerId", v.OwnerID, stringValue[string])
+	c = addEqual(c, "ownerType", v.OwnerType, stringValue[OwnerType])
+	c = addList(c, "resourceIds", OpIn, v.ResourceIDs, stringValue[string])
+	c = addList(c, "resourcePropertyNames", OpIn, v.ResourcePropertyNames, stringValue[string])
+	c = addEqual(c, "resourceType", v.ResourceType, stringValue[ResourceType])
 	return c
 }
 
@@ -53,89 +53,89 @@ func (v *BaseProcessInstanceFilterFields) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "startDate", v.StartDate, timeValue)
 	c = addFilter(c, "endDate", v.EndDate, timeValue)
-	c = addFilter(c, "state", v.State, textValue[ProcessInstanceState])
-	c = addEqual(c, "hasIncident", v.HasIncident, flagValue)
-	c = addFilter(c, "tenantId", v.TenantID, textValue[string])
+	c = addFilter(c, "state", v.State, stringValue[ProcessInstanceState])
+	c = addEqual(c, "hasIncident", v.HasIncident, boolValue)
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
 	c = addVariables(c, "variables", v.Variables)
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addFilter(c, "parentProcessInstanceKey", v.ParentProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addFilter(c, "parentElementInstanceKey", v.ParentElementInstanceKey, numberValue[ElementInstanceKey])
-	c = addFilter(c, "batchOperationId", v.BatchOperationID, textValue[string])
-	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, textValue[string])
-	c = addFilter(c, "errorMessage", v.ErrorMessage, textValue[string])
-	c = addEqual(c, "hasRetriesLeft", v.HasRetriesLeft, flagValue)
-	c = addFilter(c, "elementInstanceState", v.ElementInstanceState, textValue[ElementInstanceState])
-	c = addFilter(c, "elementId", v.ElementID, textValue[string])
-	c = addEqual(c, "hasElementInstanceIncident", v.HasElementInstanceIncident, flagValue)
+	c = addFilter(c, "batchOperationId", v.BatchOperationID, stringValue[string])
+	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, stringValue[string])
+	c = addFilter(c, "errorMessage", v.ErrorMessage, stringValue[string])
+	c = addEqual(c, "hasRetriesLeft", v.HasRetriesLeft, boolValue)
+	c = addFilter(c, "elementInstanceState", v.ElementInstanceState, stringValue[ElementInstanceState])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
+	c = addEqual(c, "hasElementInstanceIncident", v.HasElementInstanceIncident, boolValue)
 	c = addFilter(c, "incidentErrorHashCode", v.IncidentErrorHashCode, numberValue[int32])
-	c = addList(c, "tags", OpHasAll, v.Tags, textValue[string])
-	c = addFilter(c, "businessId", v.BusinessID, textValue[string])
+	c = addList(c, "tags", OpHasAll, v.Tags, stringValue[string])
+	c = addFilter(c, "businessId", v.BusinessID, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *BatchOperationFilter) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, textValue[string])
-	c = addFilter(c, "operationType", v.OperationType, textValue[BatchOperationType])
-	c = addFilter(c, "state", v.State, textValue[BatchOperationState])
-	c = addEqual(c, "actorType", v.ActorType, textValue[AuditLogActorType])
-	c = addFilter(c, "actorId", v.ActorID, textValue[string])
+	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, stringValue[string])
+	c = addFilter(c, "operationType", v.OperationType, stringValue[BatchOperationType])
+	c = addFilter(c, "state", v.State, stringValue[BatchOperationState])
+	c = addEqual(c, "actorType", v.ActorType, stringValue[AuditLogActorType])
+	c = addFilter(c, "actorId", v.ActorID, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *BatchOperationItemFilter) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, textValue[string])
-	c = addFilter(c, "itemKey", v.ItemKey, textValue[string])
+	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, stringValue[string])
+	c = addFilter(c, "itemKey", v.ItemKey, stringValue[string])
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
-	c = addFilter(c, "state", v.State, textValue[BatchOperationItemState])
-	c = addFilter(c, "operationType", v.OperationType, textValue[BatchOperationType])
+	c = addFilter(c, "state", v.State, stringValue[BatchOperationItemState])
+	c = addFilter(c, "operationType", v.OperationType, stringValue[BatchOperationType])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *ClusterVariableSearchQueryFilterRequest) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "name", v.Name, textValue[string])
-	c = addFilter(c, "value", v.Value, textValue[string])
-	c = addFilter(c, "scope", v.Scope, textValue[ClusterVariableScope])
-	c = addFilter(c, "tenantId", v.TenantID, textValue[string])
-	c = addEqual(c, "isTruncated", v.IsTruncated, flagValue)
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	c = addFilter(c, "value", v.Value, stringValue[string])
+	c = addFilter(c, "scope", v.Scope, stringValue[ClusterVariableScope])
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
+	c = addEqual(c, "isTruncated", v.IsTruncated, boolValue)
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *CorrelatedMessageSubscriptionFilter) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "correlationKey", v.CorrelationKey, textValue[string])
+	c = addFilter(c, "correlationKey", v.CorrelationKey, stringValue[string])
 	c = addFilter(c, "correlationTime", v.CorrelationTime, timeValue)
-	c = addFilter(c, "elementId", v.ElementID, textValue[string])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
 	c = addFilter(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
 	c = addFilter(c, "messageKey", v.MessageKey, numberValue[MessageKey])
-	c = addFilter(c, "messageName", v.MessageName, textValue[string])
+	c = addFilter(c, "messageName", v.MessageName, stringValue[string])
 	c = addFilter(c, "partitionId", v.PartitionID, numberValue[int32])
-	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, textValue[string])
+	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
 	c = addFilter(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addFilter(c, "subscriptionKey", v.SubscriptionKey, numberValue[MessageSubscriptionKey])
-	c = addFilter(c, "tenantId", v.TenantID, textValue[string])
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *DecisionDefinitionFilter) Conditions() []Condition {
 	var c []Condition
-	c = addEqual(c, "decisionDefinitionId", v.DecisionDefinitionID, textValue[string])
-	c = addEqual(c, "name", v.Name, textValue[string])
-	c = addEqual(c, "isLatestVersion", v.IsLatestVersion, flagValue)
+	c = addEqual(c, "decisionDefinitionId", v.DecisionDefinitionID, stringValue[string])
+	c = addEqual(c, "name", v.Name, stringValue[string])
+	c = addEqual(c, "isLatestVersion", v.IsLatestVersion, boolValue)
 	c = addEqual(c, "version", v.Version, numberValue[int32])
-	c = addEqual(c, "decisionRequirementsId", v.DecisionRequirementsID, textValue[string])
-	c = addEqual(c, "tenantId", v.TenantID, textValue[string])
+	c = addEqual(c, "decisionRequirementsId", v.DecisionRequirementsID, stringValue[string])
+	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
 	c = addEqual(c, "decisionDefinitionKey", v.DecisionDefinitionKey, numberValue[DecisionDefinitionKey])
 	c = addEqual(c, "decisionRequirementsKey", v.DecisionRequirementsKey, numberValue[DecisionRequirementsKey])
-	c = addEqual(c, "decisionRequirementsName", v.DecisionRequirementsName, textValue[string])
+	c = addEqual(c, "decisionRequirementsName", v.DecisionRequirementsName, stringValue[string])
 	c = addEqual(c, "decisionRequirementsVersion", v.DecisionRequirementsVersion, numberValue[int32])
 	return c
 }
@@ -143,15 +143,15 @@ func (v *DecisionDefinitionFilter) Conditions() []Condition {
 // Conditions returns the filter's conditions, all of which must match.
 func (v *DecisionInstanceFilter) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "decisionEvaluationInstanceKey", v.DecisionEvaluationInstanceKey, textValue[string])
-	c = addFilter(c, "state", v.State, textValue[DecisionInstanceState])
-	c = addEqual(c, "evaluationFailure", v.EvaluationFailure, textValue[string])
+	c = addFilter(c, "decisionEvaluationInstanceKey", v.DecisionEvaluationInstanceKey, stringValue[string])
+	c = addFilter(c, "state", v.State, stringValue[DecisionInstanceState])
+	c = addEqual(c, "evaluationFailure", v.EvaluationFailure, stringValue[string])
 	c = addFilter(c, "evaluationDate", v.EvaluationDate, timeValue)
-	c = addEqual(c, "decisionDefinitionId", v.DecisionDefinitionID, textValue[string])
-	c = addEqual(c, "decisionDefinitionName", v.DecisionDefinitionName, textValue[string])
+	c = addEqual(c, "decisionDefinitionId", v.DecisionDefinitionID, stringValue[string])
+	c = addEqual(c, "decisionDefinitionName", v.DecisionDefinitionName, stringValue[string])
 	c = addEqual(c, "decisionDefinitionVersion", v.DecisionDefinitionVersion, numberValue[int32])
-	c = addEqual(c, "decisionDefinitionType", v.DecisionDefinitionType, textValue[DecisionDefinitionType])
-	c = addEqual(c, "tenantId", v.TenantID, textValue[string])
+	c = addEqual(c, "decisionDefinitionType", v.DecisionDefinitionType, stringValue[DecisionDefinitionType])
+	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
 	c = addEqual(c, "decisionEvaluationKey", v.DecisionEvaluationKey, numberValue[DecisionEvaluationKey])
 	c = addEqual(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
 	c = addEqual(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
@@ -165,25 +165,25 @@ func (v *DecisionInstanceFilter) Conditions() []Condition {
 // Conditions returns the filter's conditions, all of which must match.
 func (v *DecisionRequirementsFilter) Conditions() []Condition {
 	var c []Condition
-	c = addEqual(c, "decisionRequirementsName", v.DecisionRequirementsName, textValue[string])
-	c = addEqual(c, "decisionRequirementsId", v.DecisionRequirementsID, textValue[string])
+	c = addEqual(c, "decisionRequirementsName", v.DecisionRequirementsName, stringValue[string])
+	c = addEqual(c, "decisionRequirementsId", v.DecisionRequirementsID, stringValue[string])
 	c = addEqual(c, "decisionRequirementsKey", v.DecisionRequirementsKey, numberValue[DecisionRequirementsKey])
 	c = addEqual(c, "version", v.Version, numberValue[int32])
-	c = addEqual(c, "tenantId", v.TenantID, textValue[string])
-	c = addEqual(c, "resourceName", v.ResourceName, textValue[string])
+	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
+	c = addEqual(c, "resourceName", v.ResourceName, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *ElementInstanceFilter) Conditions() []Condition {
 	var c []Condition
-	c = addEqual(c, "processDefinitionId", v.ProcessDefinitionID, textValue[string])
-	c = addFilter(c, "state", v.State, textValue[ElementInstanceState])
-	c = addEqual(c, "type", v.Type, textValue[ElementInstanceType])
-	c = addEqual(c, "elementId", v.ElementID, textValue[string])
-	c = addEqual(c, "elementName", v.ElementName, textValue[string])
-	c = addEqual(c, "hasIncident", v.HasIncident, flagValue)
-	c = addEqual(c, "tenantId", v.TenantID, textValue[string])
+	c = addEqual(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
+	c = addFilter(c, "state", v.State, stringValue[ElementInstanceState])
+	c = addEqual(c, "type", v.Type, stringValue[ElementInstanceType])
+	c = addEqual(c, "elementId", v.ElementID, stringValue[string])
+	c = addEqual(c, "elementName", v.ElementName, stringValue[string])
+	c = addEqual(c, "hasIncident", v.HasIncident, boolValue)
+	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
 	c = addEqual(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
 	c = addEqual(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addEqual(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
@@ -197,36 +197,36 @@ func (v *ElementInstanceFilter) Conditions() []Condition {
 // Conditions returns the filter's conditions, all of which must match.
 func (v *GlobalTaskListenerSearchQueryFilterRequest) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "id", v.ID, textValue[string])
-	c = addFilter(c, "type", v.Type, textValue[string])
+	c = addFilter(c, "id", v.ID, stringValue[string])
+	c = addFilter(c, "type", v.Type, stringValue[string])
 	c = addFilter(c, "retries", v.Retries, numberValue[int32])
 	for _, f := range v.EventTypes {
-		c = addFilter(c, "eventTypes", f, textValue[GlobalTaskListenerEventType])
+		c = addFilter(c, "eventTypes", f, stringValue[GlobalTaskListenerEventType])
 	}
-	c = addEqual(c, "afterNonGlobal", v.AfterNonGlobal, flagValue)
+	c = addEqual(c, "afterNonGlobal", v.AfterNonGlobal, boolValue)
 	c = addFilter(c, "priority", v.Priority, numberValue[int32])
-	c = addFilter(c, "source", v.Source, textValue[GlobalListenerSource])
+	c = addFilter(c, "source", v.Source, stringValue[GlobalListenerSource])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *GroupFilter) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "groupId", v.GroupID, textValue[string])
-	c = addEqual(c, "name", v.Name, textValue[string])
+	c = addFilter(c, "groupId", v.GroupID, stringValue[string])
+	c = addEqual(c, "name", v.Name, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *IncidentFilter) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, textValue[string])
-	c = addFilter(c, "errorType", v.ErrorType, textValue[IncidentErrorType])
-	c = addFilter(c, "errorMessage", v.ErrorMessage, textValue[string])
-	c = addFilter(c, "elementId", v.ElementID, textValue[string])
+	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
+	c = addFilter(c, "errorType", v.ErrorType, stringValue[IncidentErrorType])
+	c = addFilter(c, "errorMessage", v.ErrorMessage, stringValue[string])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
 	c = addFilter(c, "creationTime", v.CreationTime, timeValue)
-	c = addFilter(c, "state", v.State, textValue[IncidentState])
-	c = addFilter(c, "tenantId", v.TenantID, textValue[string])
+	c = addFilter(c, "state", v.State, stringValue[IncidentState])
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
 	c = addFilter(c, "incidentKey", v.IncidentKey, numberValue[IncidentKey])
 	c = addFilter(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
@@ -247,9 +247,9 @@ func (v *JobErrorStatisticsFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "from", Some(v.From), timeValue)
 	c = addEqual(c, "to", Some(v.To), timeValue)
-	c = addEqual(c, "jobType", Some(v.JobType), textValue[string])
-	c = addFilter(c, "errorCode", v.ErrorCode, textValue[string])
-	c = addFilter(c, "errorMessage", v.ErrorMessage, textValue[string])
+	c = addEqual(c, "jobType", Some(v.JobType), stringValue[string])
+	c = addFilter(c, "errorCode", v.ErrorCode, stringValue[string])
+	c = addFilter(c, "errorMessage", v.ErrorMessage, stringValue[string])
 	return c
 }
 
@@ -257,25 +257,25 @@ func (v *JobErrorStatisticsFilter) Conditions() []Condition {
 func (v *JobFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "deadline", v.Deadline, timeValue)
-	c = addFilter(c, "deniedReason", v.DeniedReason, textValue[string])
-	c = addFilter(c, "elementId", v.ElementID, textValue[string])
+	c = addFilter(c, "deniedReason", v.DeniedReason, stringValue[string])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
 	c = addFilter(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
 	c = addFilter(c, "endTime", v.EndTime, timeValue)
-	c = addFilter(c, "errorCode", v.ErrorCode, textValue[string])
-	c = addFilter(c, "errorMessage", v.ErrorMessage, textValue[string])
-	c = addEqual(c, "hasFailedWithRetriesLeft", v.HasFailedWithRetriesLeft, flagValue)
-	c = addEqual(c, "isDenied", v.IsDenied, flagValue)
+	c = addFilter(c, "errorCode", v.ErrorCode, stringValue[string])
+	c = addFilter(c, "errorMessage", v.ErrorMessage, stringValue[string])
+	c = addEqual(c, "hasFailedWithRetriesLeft", v.HasFailedWithRetriesLeft, boolValue)
+	c = addEqual(c, "isDenied", v.IsDenied, boolValue)
 	c = addFilter(c, "jobKey", v.JobKey, numberValue[JobKey])
-	c = addFilter(c, "kind", v.Kind, textValue[JobKind])
-	c = addFilter(c, "listenerEventType", v.ListenerEventType, textValue[JobListenerEventType])
-	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, textValue[string])
+	c = addFilter(c, "kind", v.Kind, stringValue[JobKind])
+	c = addFilter(c, "listenerEventType", v.ListenerEventType, stringValue[JobListenerEventType])
+	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
 	c = addFilter(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addFilter(c, "retries", v.Retries, numberValue[int32])
-	c = addFilter(c, "state", v.State, textValue[JobState])
-	c = addFilter(c, "tenantId", v.TenantID, textValue[string])
-	c = addFilter(c, "type", v.Type, textValue[string])
-	c = addFilter(c, "worker", v.Worker, textValue[string])
+	c = addFilter(c, "state", v.State, stringValue[JobState])
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
+	c = addFilter(c, "type", v.Type, stringValue[string])
+	c = addFilter(c, "worker", v.Worker, stringValue[string])
 	c = addFilter(c, "creationTime", v.CreationTime, timeValue)
 	c = addFilter(c, "lastUpdateTime", v.LastUpdateTime, timeValue)
 	return c
@@ -286,8 +286,8 @@ func (v *JobTimeSeriesStatisticsFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "from", Some(v.From), timeValue)
 	c = addEqual(c, "to", Some(v.To), timeValue)
-	c = addEqual(c, "jobType", Some(v.JobType), textValue[string])
-	c = addEqual(c, "resolution", v.Resolution, textValue[string])
+	c = addEqual(c, "jobType", Some(v.JobType), stringValue[string])
+	c = addEqual(c, "resolution", v.Resolution, stringValue[string])
 	return c
 }
 
@@ -296,7 +296,7 @@ func (v *JobTypeStatisticsFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "from", Some(v.From), timeValue)
 	c = addEqual(c, "to", Some(v.To), timeValue)
-	c = addFilter(c, "jobType", v.JobType, textValue[string])
+	c = addFilter(c, "jobType", v.JobType, stringValue[string])
 	return c
 }
 
@@ -305,17 +305,17 @@ func (v *JobWorkerStatisticsFilter) Conditions() []Condition {
 	var c []Condition
 	c = addEqual(c, "from", Some(v.From), timeValue)
 	c = addEqual(c, "to", Some(v.To), timeValue)
-	c = addEqual(c, "jobType", Some(v.JobType), textValue[string])
+	c = addEqual(c, "jobType", Some(v.JobType), stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *MappingRuleFilter) Conditions() []Condition {
 	var c []Condition
-	c = addEqual(c, "claimName", v.ClaimName, textValue[string])
-	c = addEqual(c, "claimValue", v.ClaimValue, textValue[string])
-	c = addEqual(c, "name", v.Name, textValue[string])
-	c = addEqual(c, "mappingRuleId", v.MappingRuleID, textValue[string])
+	c = addEqual(c, "claimName", v.ClaimName, stringValue[string])
+	c = addEqual(c, "claimValue", v.ClaimValue, stringValue[string])
+	c = addEqual(c, "name", v.Name, stringValue[string])
+	c = addEqual(c, "mappingRuleId", v.MappingRuleID, stringValue[string])
 	return c
 }
 
@@ -324,39 +324,39 @@ func (v *MessageSubscriptionFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "messageSubscriptionKey", v.MessageSubscriptionKey, numberValue[MessageSubscriptionKey])
 	c = addFilter(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
-	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, textValue[string])
+	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
-	c = addFilter(c, "elementId", v.ElementID, textValue[string])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
 	c = addFilter(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
-	c = addFilter(c, "messageSubscriptionState", v.MessageSubscriptionState, textValue[MessageSubscriptionState])
+	c = addFilter(c, "messageSubscriptionState", v.MessageSubscriptionState, stringValue[MessageSubscriptionState])
 	c = addFilter(c, "lastUpdatedDate", v.LastUpdatedDate, timeValue)
-	c = addFilter(c, "messageName", v.MessageName, textValue[string])
-	c = addFilter(c, "correlationKey", v.CorrelationKey, textValue[string])
-	c = addFilter(c, "tenantId", v.TenantID, textValue[string])
+	c = addFilter(c, "messageName", v.MessageName, stringValue[string])
+	c = addFilter(c, "correlationKey", v.CorrelationKey, stringValue[string])
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *ProcessDefinitionFilter) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "name", v.Name, textValue[string])
-	c = addEqual(c, "isLatestVersion", v.IsLatestVersion, flagValue)
-	c = addEqual(c, "resourceName", v.ResourceName, textValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	c = addEqual(c, "isLatestVersion", v.IsLatestVersion, boolValue)
+	c = addEqual(c, "resourceName", v.ResourceName, stringValue[string])
 	c = addEqual(c, "version", v.Version, numberValue[int32])
-	c = addEqual(c, "versionTag", v.VersionTag, textValue[string])
-	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, textValue[string])
-	c = addEqual(c, "tenantId", v.TenantID, textValue[string])
+	c = addEqual(c, "versionTag", v.VersionTag, stringValue[string])
+	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
+	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
 	c = addEqual(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
-	c = addEqual(c, "hasStartForm", v.HasStartForm, flagValue)
-	c = addEqual(c, "state", v.State, textValue[ProcessDefinitionState])
+	c = addEqual(c, "hasStartForm", v.HasStartForm, boolValue)
+	c = addEqual(c, "state", v.State, stringValue[ProcessDefinitionState])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *ProcessDefinitionInstanceVersionStatisticsFilter) Conditions() []Condition {
 	var c []Condition
-	c = addEqual(c, "processDefinitionId", Some(v.ProcessDefinitionID), textValue[string])
-	c = addEqual(c, "tenantId", v.TenantID, textValue[string])
+	c = addEqual(c, "processDefinitionId", Some(v.ProcessDefinitionID), stringValue[string])
+	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
 	return c
 }
 
@@ -365,23 +365,23 @@ func (v *ProcessDefinitionStatisticsFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "startDate", v.StartDate, timeValue)
 	c = addFilter(c, "endDate", v.EndDate, timeValue)
-	c = addFilter(c, "state", v.State, textValue[ProcessInstanceState])
-	c = addEqual(c, "hasIncident", v.HasIncident, flagValue)
-	c = addFilter(c, "tenantId", v.TenantID, textValue[string])
+	c = addFilter(c, "state", v.State, stringValue[ProcessInstanceState])
+	c = addEqual(c, "hasIncident", v.HasIncident, boolValue)
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
 	c = addVariables(c, "variables", v.Variables)
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addFilter(c, "parentProcessInstanceKey", v.ParentProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addFilter(c, "parentElementInstanceKey", v.ParentElementInstanceKey, numberValue[ElementInstanceKey])
-	c = addFilter(c, "batchOperationId", v.BatchOperationID, textValue[string])
-	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, textValue[string])
-	c = addFilter(c, "errorMessage", v.ErrorMessage, textValue[string])
-	c = addEqual(c, "hasRetriesLeft", v.HasRetriesLeft, flagValue)
-	c = addFilter(c, "elementInstanceState", v.ElementInstanceState, textValue[ElementInstanceState])
-	c = addFilter(c, "elementId", v.ElementID, textValue[string])
-	c = addEqual(c, "hasElementInstanceIncident", v.HasElementInstanceIncident, flagValue)
+	c = addFilter(c, "batchOperationId", v.BatchOperationID, stringValue[string])
+	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, stringValue[string])
+	c = addFilter(c, "errorMessage", v.ErrorMessage, stringValue[string])
+	c = addEqual(c, "hasRetriesLeft", v.HasRetriesLeft, boolValue)
+	c = addFilter(c, "elementInstanceState", v.ElementInstanceState, stringValue[ElementInstanceState])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
+	c = addEqual(c, "hasElementInstanceIncident", v.HasElementInstanceIncident, boolValue)
 	c = addFilter(c, "incidentErrorHashCode", v.IncidentErrorHashCode, numberValue[int32])
-	c = addList(c, "tags", OpHasAll, v.Tags, textValue[string])
-	c = addFilter(c, "businessId", v.BusinessID, textValue[string])
+	c = addList(c, "tags", OpHasAll, v.Tags, stringValue[string])
+	c = addFilter(c, "businessId", v.BusinessID, stringValue[string])
 	if len(v.Or) > 0 {
 		or := Condition{Field: "$or", Op: OpOr}
 		for i := range v.Or {
@@ -397,27 +397,27 @@ func (v *ProcessInstanceFilter) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "startDate", v.StartDate, timeValue)
 	c = addFilter(c, "endDate", v.EndDate, timeValue)
-	c = addFilter(c, "state", v.State, textValue[ProcessInstanceState])
-	c = addEqual(c, "hasIncident", v.HasIncident, flagValue)
-	c = addFilter(c, "tenantId", v.TenantID, textValue[string])
+	c = addFilter(c, "state", v.State, stringValue[ProcessInstanceState])
+	c = addEqual(c, "hasIncident", v.HasIncident, boolValue)
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
 	c = addVariables(c, "variables", v.Variables)
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addFilter(c, "parentProcessInstanceKey", v.ParentProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addFilter(c, "parentElementInstanceKey", v.ParentElementInstanceKey, numberValue[ElementInstanceKey])
-	c = addFilter(c, "batchOperationId", v.BatchOperationID, textValue[string])
-	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, textValue[string])
-	c = addFilter(c, "errorMessage", v.ErrorMessage, textValue[string])
-	c = addEqual(c, "hasRetriesLeft", v.HasRetriesLeft, flagValue)
-	c = addFilter(c, "elementInstanceState", v.ElementInstanceState, textValue[ElementInstanceState])
-	c = addFilter(c, "elementId", v.ElementID, textValue[string])
-	c = addEqual(c, "hasElementInstanceIncident", v.HasElementInstanceIncident, flagValue)
+	c = addFilter(c, "batchOperationId", v.BatchOperationID, stringValue[string])
+	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, stringValue[string])
+	c = addFilter(c, "errorMessage", v.ErrorMessage, stringValue[string])
+	c = addEqual(c, "hasRetriesLeft", v.HasRetriesLeft, boolValue)
+	c = addFilter(c, "elementInstanceState", v.ElementInstanceState, stringValue[ElementInstanceState])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
+	c = addEqual(c, "hasElementInstanceIncident", v.HasElementInstanceIncident, boolValue)
 	c = addFilter(c, "incidentErrorHashCode", v.IncidentErrorHashCode, numberValue[int32])
-	c = addList(c, "tags", OpHasAll, v.Tags, textValue[string])
-	c = addFilter(c, "businessId", v.BusinessID, textValue[string])
-	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, textValue[string])
-	c = addFilter(c, "processDefinitionName", v.ProcessDefinitionName, textValue[string])
+	c = addList(c, "tags", OpHasAll, v.Tags, stringValue[string])
+	c = addFilter(c, "businessId", v.BusinessID, stringValue[string])
+	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
+	c = addFilter(c, "processDefinitionName", v.ProcessDefinitionName, stringValue[string])
 	c = addFilter(c, "processDefinitionVersion", v.ProcessDefinitionVersion, numberValue[int32])
-	c = addFilter(c, "processDefinitionVersionTag", v.ProcessDefinitionVersionTag, textValue[string])
+	c = addFilter(c, "processDefinitionVersionTag", v.ProcessDefinitionVersionTag, stringValue[string])
 	c = addFilter(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
 	if len(v.Or) > 0 {
 		or := Condition{Field: "$or", Op: OpOr}
@@ -434,27 +434,27 @@ func (v *ProcessInstanceFilterFields) Conditions() []Condition {
 	var c []Condition
 	c = addFilter(c, "startDate", v.StartDate, timeValue)
 	c = addFilter(c, "endDate", v.EndDate, timeValue)
-	c = addFilter(c, "state", v.State, textValue[ProcessInstanceState])
-	c = addEqual(c, "hasIncident", v.HasIncident, flagValue)
-	c = addFilter(c, "tenantId", v.TenantID, textValue[string])
+	c = addFilter(c, "state", v.State, stringValue[ProcessInstanceState])
+	c = addEqual(c, "hasIncident", v.HasIncident, boolValue)
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
 	c = addVariables(c, "variables", v.Variables)
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addFilter(c, "parentProcessInstanceKey", v.ParentProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addFilter(c, "parentElementInstanceKey", v.ParentElementInstanceKey, numberValue[ElementInstanceKey])
-	c = addFilter(c, "batchOperationId", v.BatchOperationID, textValue[string])
-	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, textValue[string])
-	c = addFilter(c, "errorMessage", v.ErrorMessage, textValue[string])
-	c = addEqual(c, "hasRetriesLeft", v.HasRetriesLeft, flagValue)
-	c = addFilter(c, "elementInstanceState", v.ElementInstanceState, textValue[ElementInstanceState])
-	c = addFilter(c, "elementId", v.ElementID, textValue[string])
-	c = addEqual(c, "hasElementInstanceIncident", v.HasElementInstanceIncident, flagValue)
+	c = addFilter(c, "batchOperationId", v.BatchOperationID, stringValue[string])
+	c = addFilter(c, "batchOperationKey", v.BatchOperationKey, stringValue[string])
+	c = addFilter(c, "errorMessage", v.ErrorMessage, stringValue[string])
+	c = addEqual(c, "hasRetriesLeft", v.HasRetriesLeft, boolValue)
+	c = addFilter(c, "elementInstanceState", v.ElementInstanceState, stringValue[ElementInstanceState])
+	c = addFilter(c, "elementId", v.ElementID, stringValue[string])
+	c = addEqual(c, "hasElementInstanceIncident", v.HasElementInstanceIncident, boolValue)
 	c = addFilter(c, "incidentErrorHashCode", v.IncidentErrorHashCode, numberValue[int32])
-	c = addList(c, "tags", OpHasAll, v.Tags, textValue[string])
-	c = addFilter(c, "businessId", v.BusinessID, textValue[string])
-	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, textValue[string])
-	c = addFilter(c, "processDefinitionName", v.ProcessDefinitionName, textValue[string])
+	c = addList(c, "tags", OpHasAll, v.Tags, stringValue[string])
+	c = addFilter(c, "businessId", v.BusinessID, stringValue[string])
+	c = addFilter(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
+	c = addFilter(c, "processDefinitionName", v.ProcessDefinitionName, stringValue[string])
 	c = addFilter(c, "processDefinitionVersion", v.ProcessDefinitionVersion, numberValue[int32])
-	c = addFilter(c, "processDefinitionVersionTag", v.ProcessDefinitionVersionTag, textValue[string])
+	c = addFilter(c, "processDefinitionVersionTag", v.ProcessDefinitionVersionTag, stringValue[string])
 	c = addFilter(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
 	return c
 }
@@ -462,51 +462,51 @@ func (v *ProcessInstanceFilterFields) Conditions() []Condition {
 // Conditions returns the filter's conditions, all of which must match.
 func (v *RoleFilter) Conditions() []Condition {
 	var c []Condition
-	c = addEqual(c, "roleId", v.RoleID, textValue[string])
-	c = addEqual(c, "name", v.Name, textValue[string])
+	c = addEqual(c, "roleId", v.RoleID, stringValue[string])
+	c = addEqual(c, "name", v.Name, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *TenantFilter) Conditions() []Condition {
 	var c []Condition
-	c = addEqual(c, "tenantId", v.TenantID, textValue[string])
-	c = addEqual(c, "name", v.Name, textValue[string])
+	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
+	c = addEqual(c, "name", v.Name, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *UserFilter) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "username", v.Username, textValue[string])
-	c = addFilter(c, "name", v.Name, textValue[string])
-	c = addFilter(c, "email", v.Email, textValue[string])
+	c = addFilter(c, "username", v.Username, stringValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	c = addFilter(c, "email", v.Email, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *UserTaskAuditLogFilter) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "operationType", v.OperationType, textValue[AuditLogOperationType])
-	c = addFilter(c, "result", v.Result, textValue[AuditLogResultEnum])
+	c = addFilter(c, "operationType", v.OperationType, stringValue[AuditLogOperationType])
+	c = addFilter(c, "result", v.Result, stringValue[AuditLogResultEnum])
 	c = addFilter(c, "timestamp", v.Timestamp, timeValue)
-	c = addFilter(c, "actorType", v.ActorType, textValue[AuditLogActorType])
-	c = addFilter(c, "actorId", v.ActorID, textValue[string])
+	c = addFilter(c, "actorType", v.ActorType, stringValue[AuditLogActorType])
+	c = addFilter(c, "actorId", v.ActorID, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *UserTaskFilter) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "state", v.State, textValue[UserTaskState])
-	c = addFilter(c, "assignee", v.Assignee, textValue[string])
+	c = addFilter(c, "state", v.State, stringValue[UserTaskState])
+	c = addFilter(c, "assignee", v.Assignee, stringValue[string])
 	c = addFilter(c, "priority", v.Priority, numberValue[int32])
-	c = addEqual(c, "elementId", v.ElementID, textValue[string])
-	c = addFilter(c, "name", v.Name, textValue[string])
-	c = addFilter(c, "candidateGroup", v.CandidateGroup, textValue[string])
-	c = addFilter(c, "candidateUser", v.CandidateUser, textValue[string])
-	c = addFilter(c, "tenantId", v.TenantID, textValue[string])
-	c = addEqual(c, "processDefinitionId", v.ProcessDefinitionID, textValue[string])
+	c = addEqual(c, "elementId", v.ElementID, stringValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	c = addFilter(c, "candidateGroup", v.CandidateGroup, stringValue[string])
+	c = addFilter(c, "candidateUser", v.CandidateUser, stringValue[string])
+	c = addFilter(c, "tenantId", v.TenantID, stringValue[string])
+	c = addEqual(c, "processDefinitionId", v.ProcessDefinitionID, stringValue[string])
 	c = addFilter(c, "creationDate", v.CreationDate, timeValue)
 	c = addFilter(c, "completionDate", v.CompletionDate, timeValue)
 	c = addFilter(c, "followUpDate", v.FollowUpDate, timeValue)
@@ -517,24 +517,24 @@ func (v *UserTaskFilter) Conditions() []Condition {
 	c = addEqual(c, "processDefinitionKey", v.ProcessDefinitionKey, numberValue[ProcessDefinitionKey])
 	c = addEqual(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])
 	c = addEqual(c, "elementInstanceKey", v.ElementInstanceKey, numberValue[ElementInstanceKey])
-	c = addList(c, "tags", OpHasAll, v.Tags, textValue[string])
+	c = addList(c, "tags", OpHasAll, v.Tags, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *UserTaskVariableFilter) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "name", v.Name, textValue[string])
+	c = addFilter(c, "name", v.Name, stringValue[string])
 	return c
 }
 
 // Conditions returns the filter's conditions, all of which must match.
 func (v *VariableFilter) Conditions() []Condition {
 	var c []Condition
-	c = addFilter(c, "name", v.Name, textValue[string])
-	c = addFilter(c, "value", v.Value, textValue[string])
-	c = addEqual(c, "tenantId", v.TenantID, textValue[string])
-	c = addEqual(c, "isTruncated", v.IsTruncated, flagValue)
+	c = addFilter(c, "name", v.Name, stringValue[string])
+	c = addFilter(c, "value", v.Value, stringValue[string])
+	c = addEqual(c, "tenantId", v.TenantID, stringValue[string])
+	c = addEqual(c, "isTruncated", v.IsTruncated, boolValue)
 	c = addFilter(c, "variableKey", v.VariableKey, numberValue[VariableKey])
 	c = addFilter(c, "scopeKey", v.ScopeKey, numberValue[ScopeKey])
 	c = addFilter(c, "processInstanceKey", v.ProcessInstanceKey, numberValue[ProcessInstanceKey])

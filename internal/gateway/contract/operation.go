@@ -12,32 +12,33 @@ import (
 type Operation struct {
 	ID      string // operationId: "createProcessInstance"
 	Method  string
-	Path    string // below the API's root, in the form of a http.ServeMux pattern: "/jobs/{jobKey}/completion"
+	Path    string // http.ServeMux pattern relative to /v2: "/jobs/{jobKey}/completion"
 	Tag     string
 	Summary string
-	// RequestType is the content type of the body, or empty when the operation takes none.
+	// RequestType is the content type of the request body, or empty if there is no body.
 	RequestType  string
 	BodyRequired bool
-	Statuses     []int // that the contract lists
-	Success      int   // the status of the usual success
-	// EventuallyConsistent tells that on other clusters what was acknowledged may not show here for a while.
+	Statuses     []int // statuses listed in the contract
+	Success      int   // default success status
+	// EventuallyConsistent marks operations that query the read model. In Camunda 8 they can lag behind acknowledged
+	// commands.
 	EventuallyConsistent bool
-	Since                string // the version that brought it
+	Since                string // API version that added the operation
 
-	built func(*Handlers) bool
-	serve func(context.Context, *Handlers, *Request) (Response, error)
+	isImplemented func(*Handlers) bool
+	serve         func(context.Context, *Handlers, *Request) (Response, error)
 }
 
-// Built tells whether h has a handler for the operation.
-func (o *Operation) Built(h *Handlers) bool { return o.built(h) }
+// IsImplemented reports whether h has a handler for the operation.
+func (o *Operation) IsImplemented(h *Handlers) bool { return o.isImplemented(h) }
 
-// Serve decodes and checks the request, calls the operation's handler in h, which must be there, and encodes its result. The
-// error is *Malformed or *Invalid when the handler was not called, and the handler's own otherwise.
+// Serve decodes and validates the request, calls the operation's handler, which must be set, and encodes the result. It
+// returns a *SyntaxError, a *ValidationError or the handler's error.
 func (o *Operation) Serve(ctx context.Context, h *Handlers, q *Request) (Response, error) {
 	return o.serve(ctx, h, q)
 }
 
-// ByID finds an operation by its id, or returns nil.
+// ByID returns the operation with the given ID, or nil.
 func ByID(id string) *Operation {
 	for i := range Operations {
 		if Operations[i].ID == id {
@@ -47,33 +48,33 @@ func ByID(id string) *Operation {
 	return nil
 }
 
-// Request is a request as the transport hands it over.
+// Request is an undecoded request, independent of the transport.
 type Request struct {
-	Params interface{ PathValue(name string) string } // *http.Request is one
+	Params interface{ PathValue(name string) string } // implemented by *http.Request
 	Query  url.Values
-	Body   []byte            // read whole; what handlers keep of variables points into it
+	Body   []byte            // decoded variables point into this slice
 	Form   *multipart.Reader // for multipart/form-data
-	Buffer []byte            // optional: memory for the response's body
+	Buffer []byte            // optional buffer for the response body
 }
 
-// Response is the answer to a request that succeeded. Body or Stream, or neither.
+// Response is a successful response. At most one of Body and Stream is set.
 type Response struct {
 	Status      int
 	ContentType string
-	Header      map[string]string // additional fields
+	Header      map[string]string // additional headers
 	Body        []byte
 	Stream      io.ReadCloser // the transport closes it
 }
 
-// Raw is the result of an operation that answers something else than JSON.
+// Raw is a non-JSON result.
 type Raw struct {
 	ContentType string
 	Header      map[string]string
 	Body        []byte
-	Stream      io.ReadCloser // instead of Body, for what is large
+	Stream      io.ReadCloser // replaces Body for large content
 }
 
-// WithStatus is the result of an operation that succeeds in more than one way.
+// WithStatus is the result of an operation that has several success statuses.
 type WithStatus[T any] struct {
 	Status int
 	Body   *T
@@ -91,9 +92,9 @@ type encodable[R any] interface {
 
 const jsonType = "application/json"
 
-// result serves an operation that answers JSON. A nil result is 204 where the operation has that status.
-func result[I any, P input[I], R any, E encodable[R]](
-	ctx context.Context, q *Request, status int, orNothing bool, handle func(context.Context, *I) (*R, error),
+// serveJSON serves an operation with a JSON result. A nil result becomes 204 if allowsNoContent is set.
+func serveJSON[I any, P input[I], R any, E encodable[R]](
+	ctx context.Context, q *Request, status int, allowsNoContent bool, handle func(context.Context, *I) (*R, error),
 ) (Response, error) {
 	in := new(I)
 	if err := P(in).decode(q); err != nil {
@@ -104,13 +105,13 @@ func result[I any, P input[I], R any, E encodable[R]](
 		return Response{}, err
 	}
 	if out == nil {
-		return nothing(orNothing)
+		return noContent(allowsNoContent)
 	}
 	return Response{Status: status, ContentType: jsonType, Body: E(out).AppendJSON(q.Buffer[:0])}, nil
 }
 
-// resultWithStatus serves an operation whose handler chooses the status.
-func resultWithStatus[I any, P input[I], R any, E encodable[R]](
+// serveWithStatus serves an operation whose handler chooses the status.
+func serveWithStatus[I any, P input[I], R any, E encodable[R]](
 	ctx context.Context, q *Request, status int, handle func(context.Context, *I) (*WithStatus[R], error),
 ) (Response, error) {
 	in := new(I)
@@ -122,7 +123,7 @@ func resultWithStatus[I any, P input[I], R any, E encodable[R]](
 		return Response{}, err
 	}
 	if out == nil || out.Body == nil {
-		return nothing(false)
+		return noContent(false)
 	}
 	if out.Status != 0 {
 		status = out.Status
@@ -130,8 +131,8 @@ func resultWithStatus[I any, P input[I], R any, E encodable[R]](
 	return Response{Status: status, ContentType: jsonType, Body: E(out.Body).AppendJSON(q.Buffer[:0])}, nil
 }
 
-// empty serves an operation that answers nothing but success.
-func empty[I any, P input[I]](
+// serveEmpty serves an operation without a response body.
+func serveEmpty[I any, P input[I]](
 	ctx context.Context, q *Request, status int, handle func(context.Context, *I) error,
 ) (Response, error) {
 	in := new(I)
@@ -144,9 +145,9 @@ func empty[I any, P input[I]](
 	return Response{Status: status}, nil
 }
 
-// raw serves an operation that answers something else than JSON.
-func raw[I any, P input[I]](
-	ctx context.Context, q *Request, status int, orNothing bool, handle func(context.Context, *I) (*Raw, error),
+// serveRaw serves an operation with a non-JSON result.
+func serveRaw[I any, P input[I]](
+	ctx context.Context, q *Request, status int, allowsNoContent bool, handle func(context.Context, *I) (*Raw, error),
 ) (Response, error) {
 	in := new(I)
 	if err := P(in).decode(q); err != nil {
@@ -157,12 +158,12 @@ func raw[I any, P input[I]](
 		return Response{}, err
 	}
 	if out == nil {
-		return nothing(orNothing)
+		return noContent(allowsNoContent)
 	}
 	return Response{Status: status, ContentType: out.ContentType, Header: out.Header, Body: out.Body, Stream: out.Stream}, nil
 }
 
-func nothing(allowed bool) (Response, error) {
+func noContent(allowed bool) (Response, error) {
 	if !allowed {
 		return Response{}, fmt.Errorf("contract: the handler returned neither a result nor an error")
 	}

@@ -1,8 +1,7 @@
 package contract
 
-// Opt is a value that may be missing: absent (not sent, or not there), null (sent as null) or set. The zero Opt is absent.
-// In requests the contract's nullable fields tell null from absent; in responses both are written as null where the
-// contract asks for the field, and left out where it does not.
+// Opt is a value that is absent, null or set. The zero Opt is absent. In requests, nullable fields distinguish null
+// from absent. In responses, both are encoded as null if the field is required and omitted otherwise.
 type Opt[T any] struct {
 	value T
 	state optState
@@ -16,13 +15,13 @@ const (
 	optSet
 )
 
-// Some is a set value.
+// Some returns an Opt that is set to value.
 func Some[T any](value T) Opt[T] { return Opt[T]{value: value, state: optSet} }
 
-// Null is an explicit null.
+// Null returns an explicit null.
 func Null[T any]() Opt[T] { return Opt[T]{state: optNull} }
 
-// NonZero is value, or absent when value is the zero of its type: the key 0, the empty string.
+// NonZero returns Some(value), or an absent Opt for the zero value.
 func NonZero[T comparable](value T) Opt[T] {
 	var zero T
 	if value == zero {
@@ -45,11 +44,11 @@ func (o Opt[T]) Or(fallback T) T {
 // Value returns the value, or the zero of its type when there is none.
 func (o Opt[T]) Value() T { return o.value }
 
-// IsSet tells whether there is a value.
+// IsSet reports whether o has a value.
 func (o Opt[T]) IsSet() bool { return o.state == optSet }
 
-// IsNull tells whether null was sent.
+// IsNull reports whether o is an explicit null.
 func (o Opt[T]) IsNull() bool { return o.state == optNull }
 
-// IsAbsent tells whether nothing was sent.
+// IsAbsent reports whether the field was omitted.
 func (o Opt[T]) IsAbsent() bool { return o.state == optAbsent }

@@ -8,11 +8,11 @@ import (
 	"unicode/utf8"
 )
 
-// params reads the parts of a request and collects what is wrong with any of them.
+// params decodes the path, query and body of a request and collects their violations.
 type params struct {
 	q         *Request
-	invalid   Invalid
-	malformed *Malformed
+	invalid   ValidationError
+	malformed *SyntaxError
 }
 
 func (p *params) err() error {
@@ -22,19 +22,21 @@ func (p *params) err() error {
 	return p.invalid.Err()
 }
 
-func (p *params) violate(in Place, name, message string) {
+func (p *params) violate(in Location, name, message string) {
 	p.invalid.add(Violation{In: in, Path: name, Message: message})
 }
 
 // pathKey reads a key in the path.
-func (p *params) pathKey(name string) int64 { return p.key(InPath, name, p.q.Params.PathValue(name)) }
-
-// pathText reads a string in the path; rule may be nil.
-func (p *params) pathText(name string, rule *textRule) string {
-	return p.text(InPath, name, p.q.Params.PathValue(name), rule)
+func (p *params) pathKey(name string) int64 {
+	return p.checkKey(InPath, name, p.q.Params.PathValue(name))
 }
 
-func (p *params) key(in Place, name, text string) int64 {
+// pathString reads a string path parameter; rule may be nil.
+func (p *params) pathString(name string, rule *stringRule) string {
+	return p.checkString(InPath, name, p.q.Params.PathValue(name), rule)
+}
+
+func (p *params) checkKey(in Location, name, text string) int64 {
 	key, ok := parseKey(text)
 	if !ok {
 		p.violate(in, name, "must be "+keyShape[:strings.IndexByte(keyShape, ',')]+", found "+quote(text))
@@ -42,18 +44,18 @@ func (p *params) key(in Place, name, text string) int64 {
 	return key
 }
 
-func (p *params) text(in Place, name, text string, rule *textRule) string {
+func (p *params) checkString(in Location, name, text string, rule *stringRule) string {
 	if !utf8.ValidString(text) {
 		p.violate(in, name, "must be UTF-8")
 		return ""
 	}
-	if broken := rule.broken(text); broken != "" {
-		p.violate(in, name, broken)
+	if violation := rule.violation(text); violation != "" {
+		p.violate(in, name, violation)
 	}
 	return text
 }
 
-// query returns a query parameter; when it is required and missing, that is noted.
+// query returns a query parameter. A missing required parameter is a violation.
 func (p *params) query(name string, required bool) (string, bool) {
 	values := p.q.Query[name]
 	if len(values) == 0 || values[0] == "" && !required {
@@ -65,12 +67,12 @@ func (p *params) query(name string, required bool) (string, bool) {
 	return values[0], true
 }
 
-func (p *params) queryText(name string, required bool, rule *textRule) Opt[string] {
+func (p *params) queryString(name string, required bool, rule *stringRule) Opt[string] {
 	text, ok := p.query(name, required)
 	if !ok {
 		return Opt[string]{}
 	}
-	return Some(p.text(InQuery, name, text, rule))
+	return Some(p.checkString(InQuery, name, text, rule))
 }
 
 func (p *params) queryBool(name string, required bool) Opt[bool] {
@@ -98,24 +100,24 @@ func (p *params) queryTime(name string, required bool) Opt[time.Time] {
 	return Some(t)
 }
 
-// body reads the request's body. Where it may be left out, an absent one is an empty object.
+// body decodes the request body. A missing optional body counts as an empty object.
 func (p *params) body(v decodable, required bool) {
 	data := p.q.Body
 	if len(bytes.TrimLeft(data, " \t\r\n")) == 0 {
 		if required {
-			p.malformed = &Malformed{Message: "a JSON body is required, found none"}
+			p.malformed = &SyntaxError{Message: "a JSON body is required, found none"}
 			return
 		}
 		data = []byte("{}")
 	}
 	r := reader{data: data}
-	r.document(v)
-	if r.err != nil && r.err != tooMany {
+	r.decodeDocument(v)
+	if r.err != nil && r.err != errTooManyViolations {
 		p.malformed = r.err
 		return
 	}
 	for _, v := range r.invalid.Violations {
 		p.invalid.add(v)
 	}
-	p.invalid.More = p.invalid.More || r.invalid.More
+	p.invalid.Truncated = p.invalid.Truncated || r.invalid.Truncated
 }

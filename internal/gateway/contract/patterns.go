@@ -6,7 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// The contract's patterns, as checks by hand: each is named in the generator's table beside the pattern it stands for.
+// These functions are hand-written equivalents of the contract's regular expressions. A table in tools/apigen maps each
+// pattern to its function.
 
 // isXMLName matches ^[\p{L}_][\p{L}\p{N}_\-\.]*$, the ids of processes and decisions.
 func isXMLName(text string) bool {
@@ -41,7 +42,7 @@ func isTag(text string) bool {
 	return text != "" && len(text) <= 100
 }
 
-// isBase64 matches groups of four characters of base 64, the last one padded or cut short.
+// isBase64 matches base64 text. Double padding may be omitted.
 func isBase64(text string) bool {
 	n := len(text)
 	for n > 0 && len(text)-n < 2 && text[n-1] == '=' {
@@ -64,7 +65,7 @@ func isBase64(text string) bool {
 	return false
 }
 
-// isNumberPair matches ^[0-9]+-[0-9]+$, the keys of the parts of an evaluated decision.
+// isNumberPair matches ^[0-9]+-[0-9]+$, the format of decision evaluation instance keys.
 func isNumberPair(text string) bool {
 	dash := -1
 	for i := range len(text) {

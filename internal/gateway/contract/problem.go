@@ -3,12 +3,12 @@ package contract
 // ProblemType is the content type of a ProblemDetail.
 const ProblemType = "application/problem+json"
 
-// ProblemDetail says why a request was not served (RFC 9457).
+// ProblemDetail is the body of an error response (RFC 9457).
 type ProblemDetail struct {
 	Type     string // a URI, "about:blank" when empty
 	Title    string // the stable code, such as "NOT_FOUND"
 	Status   int32
-	Detail   string // what was expected, what was found, what to do
+	Detail   string // human-readable explanation
 	Instance string // the path of the request
 }
 
@@ -18,10 +18,10 @@ func (p *ProblemDetail) AppendJSON(b []byte) []byte {
 	if kind == "" {
 		kind = "about:blank"
 	}
-	b = appendText(append(b, `{"type":`...), kind)
-	b = appendText(append(b, `,"title":`...), p.Title)
+	b = appendString(append(b, `{"type":`...), kind)
+	b = appendString(append(b, `,"title":`...), p.Title)
 	b = appendInt(append(b, `,"status":`...), p.Status)
-	b = appendText(append(b, `,"detail":`...), p.Detail)
-	b = appendText(append(b, `,"instance":`...), p.Instance)
+	b = appendString(append(b, `,"detail":`...), p.Detail)
+	b = appendString(append(b, `,"instance":`...), p.Instance)
 	return append(b, '}')
 }

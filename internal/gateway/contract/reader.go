@@ -10,25 +10,24 @@ import (
 // maxDepth bounds how deep arrays and objects nest.
 const maxDepth = 1000
 
-// reader reads one JSON text from front to back and collects what is wrong with it. A mistake in the JSON itself sets err
-// and ends the reading: every method then returns zero values at once. A mistake against the contract is noted and the
-// value skipped, so that all of them are found in one pass.
+// reader is a single-pass JSON decoder and validator. A syntax error sets err, after which all methods return zero
+// values. A contract violation is recorded and the value skipped, so one pass finds all violations.
 type reader struct {
-	data    []byte
-	pos     int
-	depth   int
-	name    []byte // the member that next found
-	first   bool   // an object or array was just opened
-	path    []step
-	invalid Invalid
-	err     *Malformed
-	keys    [][]byte // member names of the free-form objects being skipped, innermost last
-	members int      // of the free-form object that was skipped last
-	longest int      // in bytes, of their names
+	data        []byte
+	pos         int
+	depth       int
+	name        []byte // name of the current field
+	first       bool   // an object or array was just opened
+	path        []pathSegment
+	invalid     ValidationError
+	err         *SyntaxError
+	keys        [][]byte // field names of the free-form objects being skipped, innermost last
+	fieldCount  int      // number of fields in the last skipped object
+	longestName int      // length in bytes of its longest field name
 }
 
-// step is one level of the path to the value being read: a member or an index of an array.
-type step struct {
+// pathSegment is a field name or array index in the path to the current value.
+type pathSegment struct {
 	name  []byte
 	index int
 }
@@ -36,36 +35,36 @@ type step struct {
 // decodable is a request type of the contract.
 type decodable interface{ decode(*reader) }
 
-// Decode reads and checks a JSON text against the contract. What v keeps of free-form JSON points into data, which must not
-// change any more. The error is *Malformed or *Invalid.
+// Decode parses and validates data into v. Free-form JSON in v points into data, which must not change afterwards. The
+// error is a *SyntaxError or a *ValidationError.
 func Decode(data []byte, v decodable) error {
 	r := reader{data: data}
-	r.document(v)
-	if r.err != nil && r.err != tooMany {
+	r.decodeDocument(v)
+	if r.err != nil && r.err != errTooManyViolations {
 		return r.err
 	}
 	return r.invalid.Err()
 }
 
-func (r *reader) document(v decodable) {
+func (r *reader) decodeDocument(v decodable) {
 	if at, ok := firstInvalidUTF8(r.data); !ok {
 		r.pos = at
 		r.fail("the body is not valid UTF-8")
 		return
 	}
-	r.path = make([]step, 0, 8)
+	r.path = make([]pathSegment, 0, 8)
 	if r.peek() == 'n' && r.null() {
-		// null stands for an empty object: some clients send it where they have nothing to say.
-		r.trailing()
+		// Some clients send null instead of an empty object.
+		r.expectEnd()
 		r.data, r.pos = []byte("{}"), 0
 	}
 	v.decode(r)
-	r.trailing()
+	r.expectEnd()
 }
 
-func (r *reader) trailing() {
+func (r *reader) expectEnd() {
 	if r.err == nil && r.peek() != 0 {
-		r.fail("expected the end of the body, found " + r.found())
+		r.fail("expected the end of the body, found " + r.describeNext())
 	}
 }
 
@@ -83,7 +82,7 @@ func firstInvalidUTF8(data []byte) (int, bool) {
 	return 0, true
 }
 
-// fail ends the reading: the text is no JSON.
+// fail records a syntax error at the current position and stops decoding.
 func (r *reader) fail(message string) {
 	if r.err != nil {
 		return
@@ -92,30 +91,30 @@ func (r *reader) fail(message string) {
 	before := r.data[:at]
 	line := bytes.Count(before, []byte{'\n'}) + 1
 	column := utf8.RuneCount(before[bytes.LastIndexByte(before, '\n')+1:]) + 1
-	r.err = &Malformed{Message: message, Line: line, Column: column}
+	r.err = &SyntaxError{Message: message, Line: line, Column: column}
 	r.pos = len(r.data)
 }
 
-// tooMany ends the reading of a body with more violations than are kept: to find the others would cost and help nobody.
-var tooMany = &Malformed{Message: "too many violations"}
+// errTooManyViolations stops decoding after maxViolations.
+var errTooManyViolations = &SyntaxError{Message: "too many violations"}
 
-// violate notes a violation at the current path.
-func (r *reader) violate(message string) { r.note(nil, message) }
+// violate records a violation at the current path.
+func (r *reader) violate(message string) { r.addViolation(nil, message) }
 
-func (r *reader) note(member []byte, message string) {
+func (r *reader) addViolation(field []byte, message string) {
 	if r.err != nil {
 		return
 	}
-	r.invalid.add(Violation{Path: r.where(member), Message: message})
-	if r.invalid.More {
-		r.err, r.pos = tooMany, len(r.data)
+	r.invalid.add(Violation{Path: r.formatPath(field), Message: message})
+	if r.invalid.Truncated {
+		r.err, r.pos = errTooManyViolations, len(r.data)
 	}
 }
 
-// violateAt notes a violation at a member of the object that was just read.
-func (r *reader) violateAt(member, message string) { r.note([]byte(member), message) }
+// violateAt records a violation at a field of the object that was just read.
+func (r *reader) violateAt(field, message string) { r.addViolation([]byte(field), message) }
 
-func (r *reader) where(member []byte) string {
+func (r *reader) formatPath(field []byte) string {
 	var b []byte
 	for _, s := range r.path {
 		if s.name == nil {
@@ -124,22 +123,22 @@ func (r *reader) where(member []byte) string {
 			b = append(b, ']')
 			continue
 		}
-		b = appendMember(b, s.name)
+		b = appendPathField(b, s.name)
 	}
-	if member != nil {
-		b = appendMember(b, member)
+	if field != nil {
+		b = appendPathField(b, field)
 	}
 	return string(b)
 }
 
-func appendMember(b, name []byte) []byte {
+func appendPathField(b, name []byte) []byte {
 	if len(b) > 0 {
 		b = append(b, '.')
 	}
 	return append(b, excerpt(name)...)
 }
 
-// excerpt shortens what is quoted back in a message.
+// excerpt shortens input that an error message quotes.
 func excerpt(text []byte) string {
 	const limit = 60
 	if len(text) <= limit {
@@ -160,7 +159,7 @@ func (r *reader) peek() byte {
 			r.pos++
 		default:
 			if c == 0 {
-				r.fail("a zero byte has no place in JSON")
+				r.fail("a zero byte is not allowed in JSON")
 			}
 			return c
 		}
@@ -168,8 +167,8 @@ func (r *reader) peek() byte {
 	return 0
 }
 
-// found describes what stands at the current position, for a message.
-func (r *reader) found() string {
+// describeNext describes the next token for an error message.
+func (r *reader) describeNext() string {
 	switch c := r.peek(); {
 	case c == 0:
 		return "the end of the body"
@@ -194,9 +193,9 @@ func (r *reader) found() string {
 	}
 }
 
-// wrong notes that the value at hand is of the wrong type, and skips it.
-func (r *reader) wrong(expected string) {
-	what := r.found()
+// wrongType records that the current value has the wrong type, and skips it.
+func (r *reader) wrongType(expected string) {
+	what := r.describeNext()
 	start := r.pos
 	r.skip()
 	if r.err != nil {
@@ -208,7 +207,7 @@ func (r *reader) wrong(expected string) {
 	r.violate("must be " + expected + ", found " + what)
 }
 
-// null reads a null, if there is one.
+// null consumes a null and reports whether there was one.
 func (r *reader) null() bool {
 	if r.peek() != 'n' {
 		return false
@@ -225,6 +224,7 @@ func (r *reader) literal(word string) {
 	r.pos += len(word)
 }
 
+// enter consumes an opening bracket or brace and enforces maxDepth.
 func (r *reader) enter() bool {
 	r.pos++
 	r.depth++
@@ -236,24 +236,24 @@ func (r *reader) enter() bool {
 	return true
 }
 
-// object opens an object; it notes a violation and skips the value when it is of another type. Read its members with next.
-func (r *reader) object() bool {
+// openObject starts reading an object; iterate with nextField. Any other value is a violation and is skipped.
+func (r *reader) openObject() bool {
 	if r.peek() != '{' {
 		if r.err == nil {
-			r.wrong("an object")
+			r.wrongType("an object")
 		}
 		return false
 	}
 	if !r.enter() {
 		return false
 	}
-	r.path = append(r.path, step{})
+	r.path = append(r.path, pathSegment{})
 	return true
 }
 
-// next moves to the object's next member and sets name; at the end it closes the object.
-func (r *reader) next() bool {
-	if !r.member() {
+// nextField advances to the next field and updates name and path. It returns false at the end of the object.
+func (r *reader) nextField() bool {
+	if !r.scanField() {
 		if r.err == nil {
 			r.path = r.path[:len(r.path)-1]
 		}
@@ -263,8 +263,8 @@ func (r *reader) next() bool {
 	return true
 }
 
-// member reads up to the colon after the next member's name; at the end it consumes the closing brace.
-func (r *reader) member() bool {
+// scanField consumes the next field name and colon, or the closing brace, without updating path.
+func (r *reader) scanField() bool {
 	if r.err != nil {
 		return false
 	}
@@ -277,7 +277,7 @@ func (r *reader) member() bool {
 	}
 	if !r.first {
 		if c != ',' {
-			r.fail("expected ',' or '}' after a member, found " + r.found())
+			r.fail("expected ',' or '}' after a field, found " + r.describeNext())
 			return false
 		}
 		r.pos++
@@ -285,43 +285,43 @@ func (r *reader) member() bool {
 	}
 	r.first = false
 	if c != '"' {
-		r.fail("expected a member's name in double quotes, found " + r.found())
+		r.fail("expected a field name in double quotes, found " + r.describeNext())
 		return false
 	}
-	r.name = r.text()
+	r.name = r.scanString()
 	if r.err != nil {
 		return false
 	}
 	if bytes.IndexByte(r.name, 0) >= 0 {
-		r.fail("a member's name must not contain the character U+0000")
+		r.fail("a field name must not contain the character U+0000")
 		return false
 	}
 	if r.peek() != ':' {
-		r.fail("expected ':' after a member's name, found " + r.found())
+		r.fail("expected ':' after a field name, found " + r.describeNext())
 		return false
 	}
 	r.pos++
 	return true
 }
 
-// array opens an array, as object does an object. Move through it with item.
-func (r *reader) array(expected string) bool {
+// openArray starts reading an array; iterate with nextItem. Any other value is a violation and is skipped.
+func (r *reader) openArray(expected string) bool {
 	if r.peek() != '[' {
 		if r.err == nil {
-			r.wrong(expected)
+			r.wrongType(expected)
 		}
 		return false
 	}
 	if !r.enter() {
 		return false
 	}
-	r.path = append(r.path, step{index: -1})
+	r.path = append(r.path, pathSegment{index: -1})
 	return true
 }
 
-// item moves to the array's next element; at the end it closes the array.
-func (r *reader) item() bool {
-	if !r.element() {
+// nextItem advances to the next element and updates path. It returns false at the end of the array.
+func (r *reader) nextItem() bool {
+	if !r.scanItem() {
 		if r.err == nil {
 			r.path = r.path[:len(r.path)-1]
 		}
@@ -331,8 +331,8 @@ func (r *reader) item() bool {
 	return true
 }
 
-// element moves to the next element; at the end it consumes the closing bracket.
-func (r *reader) element() bool {
+// scanItem consumes the comma before the next element, or the closing bracket, without updating path.
+func (r *reader) scanItem() bool {
 	if r.err != nil {
 		return false
 	}
@@ -345,7 +345,7 @@ func (r *reader) element() bool {
 	}
 	if !r.first {
 		if c != ',' {
-			r.fail("expected ',' or ']' after an element, found " + r.found())
+			r.fail("expected ',' or ']' after an element, found " + r.describeNext())
 			return false
 		}
 		r.pos++

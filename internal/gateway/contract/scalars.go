@@ -10,31 +10,31 @@ import (
 	"unicode/utf8"
 )
 
-// textRule says what a string must be. Lengths count characters.
-type textRule struct {
+// stringRule constrains a string. Lengths count characters.
+type stringRule struct {
 	min, max int // max 0: unlimited
 	match    func(string) bool
-	shape    string // what match accepts, in words
+	shape    string // describes the pattern in error messages
 }
 
 // listRule bounds the length of an array; max 0 is unlimited.
 type listRule struct{ min, max int }
 
-// check notes a violation of the rule and tells whether there is none.
+// check reports whether n is a valid length and records a violation if not.
 func (l *listRule) check(r *reader, n int) bool {
 	switch {
 	case n < l.min:
-		r.violate(fmt.Sprintf("must hold at least %d, found %d", l.min, n))
+		r.violate(fmt.Sprintf("must have a length of at least %d, found %d", l.min, n))
 	case l.max > 0 && n > l.max:
-		r.violate(fmt.Sprintf("must hold at most %d, found %d", l.max, n))
+		r.violate(fmt.Sprintf("must have a length of at most %d, found %d", l.max, n))
 	default:
 		return true
 	}
 	return false
 }
 
-// broken says in what a text breaks the rule, or nothing.
-func (t *textRule) broken(text string) string {
+// violation returns a message if text violates the rule, and "" otherwise.
+func (t *stringRule) violation(text string) string {
 	if strings.IndexByte(text, 0) >= 0 {
 		return "must not contain the character U+0000"
 	}
@@ -62,33 +62,33 @@ func (t *textRule) broken(text string) string {
 func quote(text string) string { return strconv.Quote(excerpt([]byte(text))) }
 
 // string reads a string; rule may be nil.
-func (r *reader) string(rule *textRule) string {
+func (r *reader) string(rule *stringRule) string {
 	if r.peek() != '"' {
 		if r.err == nil {
-			r.wrong("a string")
+			r.wrongType("a string")
 		}
 		return ""
 	}
-	text := string(r.text())
+	text := string(r.scanString())
 	if r.err != nil {
 		return ""
 	}
-	if broken := rule.broken(text); broken != "" {
-		r.violate(broken)
+	if violation := rule.violation(text); violation != "" {
+		r.violate(violation)
 		return ""
 	}
 	return text
 }
 
-// enum reads one of the given values and returns the table's own string.
+// enum reads one of values and returns that element, which avoids an allocation.
 func (r *reader) enum(values []string) string {
 	if r.peek() != '"' {
 		if r.err == nil {
-			r.wrong("one of " + strings.Join(values, ", "))
+			r.wrongType("one of " + strings.Join(values, ", "))
 		}
 		return ""
 	}
-	text := r.text()
+	text := r.scanString()
 	for _, v := range values {
 		if v == string(text) {
 			return v
@@ -102,15 +102,15 @@ func (r *reader) enum(values []string) string {
 
 const keyShape = "a key: a whole number within 64 bits, as a decimal string"
 
-// key reads a key.
+// key reads a key encoded as a decimal string.
 func (r *reader) key() int64 {
 	if r.peek() != '"' {
 		if r.err == nil {
-			r.wrong(keyShape)
+			r.wrongType(keyShape)
 		}
 		return 0
 	}
-	text := r.text()
+	text := r.scanString()
 	if r.err != nil {
 		return 0
 	}
@@ -121,7 +121,7 @@ func (r *reader) key() int64 {
 	return key
 }
 
-// parseKey reads a decimal whole number within 64 bits, of at most 25 characters.
+// parseKey parses a 64-bit decimal integer of at most 25 characters.
 func parseKey[T string | []byte](text T) (int64, bool) {
 	digits, negative := text, false
 	if len(digits) > 0 && digits[0] == '-' {
@@ -157,16 +157,16 @@ func (r *reader) bool() bool {
 		return false
 	}
 	if r.err == nil {
-		r.wrong("true or false")
+		r.wrongType("true or false")
 	}
 	return false
 }
 
-// integer reads a whole number within bounds.
+// integer reads an integer from low to high.
 func (r *reader) integer(low, high int64) int64 {
 	if c := r.peek(); c != '-' && (c < '0' || c > '9') {
 		if r.err == nil {
-			r.wrong("a whole number")
+			r.wrongType("a whole number")
 		}
 		return 0
 	}
@@ -174,9 +174,9 @@ func (r *reader) integer(low, high int64) int64 {
 	if r.err != nil {
 		return 0
 	}
-	n, ok := wholeNumber(text)
+	n, ok := parseInteger(text)
 	if !ok || n < low || n > high {
-		r.violate("must be " + numberRange(low, high) + ", found " + excerpt(text))
+		r.violate("must be " + describeRange(low, high) + ", found " + excerpt(text))
 		return 0
 	}
 	return n
@@ -184,8 +184,8 @@ func (r *reader) integer(low, high int64) int64 {
 
 func (r *reader) int32(low, high int64) int32 { return int32(r.integer(low, high)) }
 
-// wholeNumber reads a JSON number that has no fraction, however it is written: 5, 5.0 and 50e-1 are the same.
-func wholeNumber(text []byte) (int64, bool) {
+// parseInteger parses a JSON number with an integer value, such as 5, 5.0 or 50e-1.
+func parseInteger(text []byte) (int64, bool) {
 	if !bytes.ContainsAny(text, ".eE") {
 		n, err := strconv.ParseInt(string(text), 10, 64)
 		return n, err == nil
@@ -197,7 +197,7 @@ func wholeNumber(text []byte) (int64, bool) {
 	return int64(f), true
 }
 
-func numberRange(low, high int64) string {
+func describeRange(low, high int64) string {
 	switch {
 	case low == math.MinInt64 && high == math.MaxInt64:
 		return "a whole number within 64 bits"
@@ -215,11 +215,11 @@ const timeShape = `a date and time with an offset, such as "2026-01-31T09:30:00Z
 func (r *reader) time() time.Time {
 	if r.peek() != '"' {
 		if r.err == nil {
-			r.wrong(timeShape)
+			r.wrongType(timeShape)
 		}
 		return time.Time{}
 	}
-	text := r.text()
+	text := r.scanString()
 	if r.err != nil {
 		return time.Time{}
 	}
@@ -249,8 +249,8 @@ func parseTime(text string) (time.Time, bool) {
 	return time.Time{}, false
 }
 
-// listed tells whether a table holds a value.
-func listed(values []string, value string) bool {
+// isEnumValue reports whether values contains value.
+func isEnumValue(values []string, value string) bool {
 	for _, v := range values {
 		if v == value {
 			return true

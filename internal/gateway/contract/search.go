@@ -5,23 +5,23 @@ import (
 	"time"
 )
 
-// Op is what a condition asks of a field.
+// Op is a filter operator.
 type Op uint8
 
 const (
 	OpEq     Op = iota + 1 // equal to Values[0]
 	OpNeq                  // not equal to Values[0]; a field without a value is not equal
 	OpExists               // has a value (Exists true) or none (false)
-	OpIn                   // one of Values; an empty list in a request asks nothing
+	OpIn                   // one of Values; an empty list in a request is ignored
 	OpNotIn                // none of Values
-	OpLike                 // Values[0] as a pattern: * any characters, ? one, a backslash before either for itself
+	OpLike                 // matches Values[0]: * is any string, ? one character, backslash escapes
 	OpGt
 	OpGte
 	OpLt
 	OpLte
-	OpHasAll   // the field is a list and holds all of Values (tags)
-	OpVariable // there is a variable called Name for which all of All hold
-	OpOr       // at least one of the groups in Any holds; within a group all conditions do
+	OpHasAll   // the field is a list that contains all of Values (tags)
+	OpVariable // a variable called Name matches every condition in All
+	OpOr       // all conditions of at least one group in Any match
 )
 
 var opNames = [...]string{
@@ -36,7 +36,7 @@ func (o Op) String() string {
 	return "?"
 }
 
-// ValueKind says which part of a Value holds.
+// ValueKind selects the field of a Value that is set.
 type ValueKind uint8
 
 const (
@@ -55,19 +55,19 @@ type Value struct {
 	Flag   bool
 }
 
-// Condition is one condition of a search. All conditions of a search must hold.
+// Condition is one predicate of a search. A result must match all conditions.
 type Condition struct {
 	// Field is the field's name in the contract, such as "processInstanceKey"; "$or" for OpOr.
 	Field  string
 	Op     Op
 	Values []Value
-	Exists bool          // of OpExists
-	Name   string        // of OpVariable: the variable's name
-	All    []Condition   // of OpVariable: what holds for its "value"
-	Any    [][]Condition // of OpOr
+	Exists bool          // for OpExists
+	Name   string        // for OpVariable: the variable's name
+	All    []Condition   // for OpVariable: conditions on the variable's value
+	Any    [][]Condition // for OpOr
 }
 
-// SortField is one field to sort by. Field is one of those that the contract lists for the search.
+// SortField is one sort criterion. The decoder has checked that the search supports Field.
 type SortField struct {
 	Field string
 	Desc  bool
@@ -75,10 +75,10 @@ type SortField struct {
 
 // Page is the part of the result to return. At most one of From, After and Before is set.
 type Page struct {
-	From          Opt[int32]  // number of items to leave out, from 0
+	From          Opt[int32]  // number of items to skip
 	After, Before Opt[string] // a cursor of an earlier result
 	Limit         int32       // number of items to return, from 1 to 10,000, or 0 with CountOnly
-	CountOnly     bool        // a limit of 0 was asked for: no items, only their number
+	CountOnly     bool        // the request has limit 0: return only the total
 }
 
 const (
@@ -86,63 +86,63 @@ const (
 	maxLimit     = 10_000
 )
 
-// SearchRequest is what all searches have in common; every body of a search implements it, so that searching can be driven
-// by tables.
+// SearchRequest is implemented by the body of every search request.
 type SearchRequest interface {
 	Paging() Page
 	Sorting() []SortField
 	Conditions() []Condition
 }
 
-type pageForms uint8
+// pageModes is a bit set of the pagination modes that a search supports.
+type pageModes uint8
 
 const (
-	pageFrom pageForms = 1 << iota
+	pageFrom pageModes = 1 << iota
 	pageAfter
 	pageBefore
 )
 
 var (
-	pageMembers = [...]members{
+	pageFields = [...]fieldTable{
 		pageFrom:                          {names: []string{"limit", "from"}, closed: true},
 		pageAfter:                         {names: []string{"limit", "after"}, closed: true},
 		pageFrom | pageAfter | pageBefore: {names: []string{"limit", "from", "after", "before"}, closed: true},
 	}
-	cursorRule = textRule{match: isBase64, shape: "a cursor of an earlier search"}
+	cursorRule = stringRule{match: isBase64, shape: "a cursor of an earlier search"}
 )
 
-// page reads the part of the result that is wanted; the contract's forms of it are told apart by what is given.
-func (r *reader) page(forms pageForms) Page {
+// page reads a page request. The fields that are present select the pagination mode.
+func (r *reader) page(modes pageModes) Page {
 	p := Page{Limit: defaultLimit}
-	if !r.object() {
+	if !r.openObject() {
 		return p
 	}
 	var seen uint64
 	var given []string
-	for r.next() {
+	for r.nextField() {
 		switch {
 		case string(r.name) == "limit":
 			if r.optional(&seen, 0) {
 				p.Limit = r.int32(0, maxLimit)
 				p.CountOnly = p.Limit == 0
 			}
-		case string(r.name) == "from" && forms&pageFrom != 0:
+		case string(r.name) == "from" && modes&pageFrom != 0:
 			if r.optional(&seen, 1) {
 				p.From = Some(r.int32(0, 1<<31-1))
 				given = append(given, "from")
 			}
-		case string(r.name) == "after" && forms&pageAfter != 0:
+		case string(r.name) == "after" && modes&pageAfter != 0:
 			if r.optional(&seen, 2) {
 				p.After = Some(r.string(&cursorRule))
 				given = append(given, "after")
 			}
-		case string(r.name) == "before" && forms&pageBefore != 0:
+		case string(r.name) == "before" && modes&pageBefore != 0:
 			if r.optional(&seen, 3) {
 				p.Before = Some(r.string(&cursorRule))
 				given = append(given, "before")
 			}
 		default:
-			r.unknown(&pageMembers[forms])
+			r.skipUnknown(&pageFields[modes])
 		}
 	}
 	if len(given) > 1 {
@@ -159,21 +159,21 @@ func (p Page) paging() Page {
 }
 
 var (
-	sortMembers = members{names: []string{"field", "order"}, required: 1, closed: true}
-	sortOrders  = []string{"ASC", "DESC"}
-	// lowerSortOrders are taken as well: clients of earlier versions write them.
+	sortFields = fieldTable{names: []string{"field", "order"}, required: 1, closed: true}
+	sortOrders = []string{"ASC", "DESC"}
+	// lowerSortOrders includes the lower-case spellings that older clients send.
 	lowerSortOrders = []string{"ASC", "DESC", "asc", "desc"}
 )
 
-// sort reads the fields to sort by; fields are those the search can be sorted by.
+// sort reads sort criteria. Only the given fields are allowed.
 func (r *reader) sort(fields []string) []SortField {
 	return readList(r, nil, func(r *reader) SortField {
 		var s SortField
-		if !r.object() {
+		if !r.openObject() {
 			return s
 		}
 		var seen uint64
-		for r.next() {
+		for r.nextField() {
 			switch string(r.name) {
 			case "field":
 				if r.required(&seen, 0) {
@@ -184,10 +184,10 @@ func (r *reader) sort(fields []string) []SortField {
 					s.Desc = strings.EqualFold(r.enum(lowerSortOrders), sortOrders[1])
 				}
 			default:
-				r.unknown(&sortMembers)
+				r.skipUnknown(&sortFields)
 			}
 		}
-		r.complete(&sortMembers, seen)
+		r.checkRequired(&sortFields, seen)
 		return s
 	})
 }

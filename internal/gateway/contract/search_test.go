@@ -17,7 +17,7 @@ func TestSearchRequests(t *testing.T) {
 		want       []Condition
 	}{
 		{"nothing", `{}`, nil},
-		{"null is nothing", `{"filter":{"state":null,"tags":null}}`, nil},
+		{"null is ignored", `{"filter":{"state":null,"tags":null}}`, nil},
 		{"plain value", `{"filter":{"state":"ACTIVE"}}`, []Condition{{Field: "state", Op: OpEq, Values: text("ACTIVE")}}},
 		{"key", `{"filter":{"processInstanceKey":"12"}}`, []Condition{{Field: "processInstanceKey", Op: OpEq, Values: number(12)}}},
 		{"operators", `{"filter":{"processDefinitionVersion":{"$gte":1,"$lt":3},"businessId":{"$like":"a*","$exists":true}}}`, []Condition{
@@ -26,7 +26,7 @@ func TestSearchRequests(t *testing.T) {
 			{Field: "processDefinitionVersion", Op: OpGte, Values: number(1)},
 			{Field: "processDefinitionVersion", Op: OpLt, Values: number(3)},
 		}},
-		{"lists; an empty one asks nothing", `{"filter":{"processInstanceKey":{"$in":["1","2"],"$notIn":[]},"parentProcessInstanceKey":{"$in":[]}}}`, []Condition{
+		{"lists; an empty one is ignored", `{"filter":{"processInstanceKey":{"$in":["1","2"],"$notIn":[]},"parentProcessInstanceKey":{"$in":[]}}}`, []Condition{
 			{Field: "processInstanceKey", Op: OpIn, Values: []Value{number(1)[0], number(2)[0]}},
 		}},
 		{"date", `{"filter":{"startDate":{"$gt":"2026-01-31T10:30:00+01:00"}}}`, []Condition{

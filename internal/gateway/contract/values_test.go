@@ -10,8 +10,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestPatterns compares the checks by hand with the patterns they stand for.
-func TestPatterns(t *testing.T) {
+func TestPatternFunctionsMatchRegexps(t *testing.T) {
 	for pattern, check := range map[string]func(string) bool{
 		`^[\p{L}_][\p{L}\p{N}_\-\.]*$`:     isXMLName,
 		`^[^\x00-\x1F\x7F-\x9F]+$`:         isIdentityID,
@@ -30,7 +29,7 @@ func TestPatterns(t *testing.T) {
 	}
 }
 
-func TestKeys(t *testing.T) {
+func TestKeysRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		key := rapid.Int64Range(-math.MaxInt64, math.MaxInt64).Draw(t, "key")
 		text := string(appendKey(nil, JobKey(key)))
@@ -40,30 +39,30 @@ func TestKeys(t *testing.T) {
 	})
 	for _, bad := range []string{"", "-", "+1", "1.0", "0x1", " 1", "1 ", "9223372036854775808", strings.Repeat("0", 26), "1_0", "١"} {
 		if n, ok := parseKey(bad); ok {
-			t.Errorf("%q was taken as %d", bad, n)
+			t.Errorf("%q was accepted as %d", bad, n)
 		}
 	}
 }
 
-func TestTexts(t *testing.T) {
+func TestStringsRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.String().Draw(t, "text")
-		written := appendText(nil, text)
+		written := appendString(nil, text)
 		var back string
 		if err := json.Unmarshal(written, &back); err != nil || back != text {
 			t.Fatalf("%q was written as %s: %v", text, written, err)
 		}
 		r := reader{data: written}
-		if own := string(r.text()); own != text || r.err != nil {
+		if own := string(r.scanString()); own != text || r.err != nil {
 			t.Fatalf("%s was read as %q: %v", written, own, r.err)
 		}
 	})
-	if got := string(appendText(nil, "a\xffb")); got != "\"a\ufffdb\"" {
-		t.Errorf("what is no UTF-8 was written as %s", got)
+	if got := string(appendString(nil, "a\xffb")); got != "\"a\ufffdb\"" {
+		t.Errorf("invalid UTF-8 was written as %s", got)
 	}
 }
 
-func TestTimes(t *testing.T) {
+func TestParseTime(t *testing.T) {
 	for text, want := range map[string]string{
 		"2026-01-31T09:30:00Z":              "2026-01-31T09:30:00.000Z",
 		"2026-01-31T09:30:00.123456789Z":    "2026-01-31T09:30:00.123Z",
@@ -77,14 +76,14 @@ func TestTimes(t *testing.T) {
 	} {
 		at, ok := parseTime(text)
 		if ok != (want != "") {
-			t.Errorf("%s: taken %t", text, ok)
+			t.Errorf("%s: accepted %t", text, ok)
 		} else if ok && strings.Trim(string(appendTime(nil, at)), `"`) != want {
 			t.Errorf("%s was written as %s, want %s", text, appendTime(nil, at), want)
 		}
 	}
 }
 
-func TestDatesThatMayBeCleared(t *testing.T) {
+func TestEmptyStringClearsDate(t *testing.T) {
 	v, err := decodeOf[UserTaskUpdateRequest](`{"changeset":{"dueDate":"","followUpDate":null,"candidateUsers":[]}}`)
 	if err != nil {
 		t.Fatal(err)

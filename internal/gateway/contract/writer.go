@@ -20,7 +20,7 @@ func appendInt[T ~int32 | ~int64](b []byte, n T) []byte { return strconv.AppendI
 
 func appendBool(b []byte, v bool) []byte { return strconv.AppendBool(b, v) }
 
-// appendTime writes milliseconds in UTC, as the original does.
+// appendTime writes t in UTC with millisecond precision, like Camunda 8.
 func appendTime(b []byte, t time.Time) []byte {
 	b = append(b, '"')
 	b = t.UTC().AppendFormat(b, "2006-01-02T15:04:05.000Z")
@@ -43,8 +43,8 @@ func appendJSONObject(b []byte, v JSON) []byte {
 
 const hexDigits = "0123456789abcdef"
 
-// appendText writes a string. What is no UTF-8 becomes the replacement character, so that the result is always valid.
-func appendText[T ~string](b []byte, text T) []byte {
+// appendString writes a JSON string. Invalid UTF-8 is replaced with U+FFFD.
+func appendString[T ~string](b []byte, text T) []byte {
 	s := string(text)
 	b = append(b, '"')
 	start := 0
@@ -124,14 +124,14 @@ func appendObjects[T any, P interface {
 	return append(b, ']')
 }
 
-// appendMap writes an object, its members in order of their names.
+// appendMap writes an object with its fields sorted by name.
 func appendMap[T any](b []byte, m map[string]T, write func([]byte, T) []byte) []byte {
 	b = append(b, '{')
 	for i, name := range slices.Sorted(maps.Keys(m)) {
 		if i > 0 {
 			b = append(b, ',')
 		}
-		b = appendText(b, name)
+		b = appendString(b, name)
 		b = append(b, ':')
 		b = write(b, m[name])
 	}

@@ -15,33 +15,33 @@ import (
 	"github.com/tutti-io/tutti/internal/diagram"
 )
 
-// A drawer renders what looks different here than in other Markdown: code with its remarks, and models.
-type drawer struct {
+// nodeRenderer renders code blocks with captions and links to BPMN models as diagrams.
+type nodeRenderer struct {
 	pages fs.FS
 }
 
-// RegisterFuncs tells which nodes it renders.
-func (d *drawer) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
-	r.Register(ast.KindFencedCodeBlock, d.code)
+// RegisterFuncs implements renderer.NodeRenderer.
+func (d *nodeRenderer) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
+	r.Register(ast.KindFencedCodeBlock, d.renderCode)
 	r.Register(ast.KindHTMLBlock, func(util.BufWriter, []byte, ast.Node, bool) (ast.WalkStatus, error) { return ast.WalkSkipChildren, nil })
-	r.Register(ast.KindLink, d.link)
+	r.Register(ast.KindLink, d.renderLink)
 }
 
-// remark reads the comments above a block of code, or above a model, that readers should know of (docs/docs.go).
-var remark = regexp.MustCompile(`<!-- (file|another terminal|start)(?:: (.+?))? -->`)
+// directivePattern matches the HTML comments that affect how a code block or model is shown (see docs/docs.go).
+var directivePattern = regexp.MustCompile(`<!-- (file|another terminal|start)(?:: (.+?))? -->`)
 
-// remarks are those of the comment right above a block.
-func remarks(n ast.Node, source []byte) map[string]string {
+// directives returns the directives in the comment directly above a block.
+func directives(n ast.Node, source []byte) map[string]string {
 	all := map[string]string{}
 	if above, ok := n.PreviousSibling().(*ast.HTMLBlock); ok {
-		for _, found := range remark.FindAllStringSubmatch(string(above.Lines().Value(source)), -1) {
+		for _, found := range directivePattern.FindAllStringSubmatch(string(above.Lines().Value(source)), -1) {
 			all[found[1]] = found[2]
 		}
 	}
 	return all
 }
 
-func (d *drawer) code(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
+func (d *nodeRenderer) renderCode(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
 	if !entering {
 		return ast.WalkContinue, nil
 	}
@@ -52,7 +52,7 @@ func (d *drawer) code(w util.BufWriter, source []byte, n ast.Node, entering bool
 		_, _ = fmt.Fprintf(w, `<pre class="said" tabindex="0"><code>%s</code></pre>`, template.HTMLEscapeString(text))
 		return ast.WalkSkipChildren, nil
 	}
-	caption, known := "", remarks(n, source)
+	caption, known := "", directives(n, source)
 	if _, beside := known["another terminal"]; beside {
 		caption = "In another terminal"
 	}
@@ -62,16 +62,16 @@ func (d *drawer) code(w util.BufWriter, source []byte, n ast.Node, entering bool
 	if caption != "" {
 		caption = "<figcaption>" + caption + "</figcaption>"
 	}
-	_, _ = fmt.Fprintf(w, `<figure class="code">%s<pre tabindex="0"><code>%s</code></pre></figure>`, caption, tint(language, text))
+	_, _ = fmt.Fprintf(w, `<figure class="code">%s<pre tabindex="0"><code>%s</code></pre></figure>`, caption, highlightComments(language, text))
 	return ast.WalkSkipChildren, nil
 }
 
-var comments = map[string]*regexp.Regexp{
+var commentPatterns = map[string]*regexp.Regexp{
 	"sh": regexp.MustCompile(`(?m)(^|\s)(# .*)$`), "go": regexp.MustCompile(`(?m)(^|\s)(// .*)$`),
 }
 
-// tint lets comments step back. Everything else is ink.
-func tint(language, code string) string {
+// highlightComments escapes code and wraps its comments in <i> elements.
+func highlightComments(language, code string) string {
 	safe := template.HTMLEscapeString(code)
 	switch language {
 	case "yaml", "dockerfile", "ini":
@@ -79,14 +79,14 @@ func tint(language, code string) string {
 	case "js", "java":
 		language = "go"
 	}
-	if find := comments[language]; find != nil {
+	if find := commentPatterns[language]; find != nil {
 		return find.ReplaceAllString(safe, `$1<i>$2</i>`)
 	}
 	return safe
 }
 
-// link draws the model when a paragraph is a link to one and nothing else.
-func (d *drawer) link(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
+// renderLink renders a link. A paragraph that contains only a link to a BPMN file becomes a diagram.
+func (d *nodeRenderer) renderLink(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
 	to := string(n.(*ast.Link).Destination)
 	alone := path.Ext(to) == ".bpmn" && n.Parent().Kind() == ast.KindParagraph && n.PreviousSibling() == nil && n.NextSibling() == nil
 	switch {
@@ -100,7 +100,7 @@ func (d *drawer) link(w util.BufWriter, source []byte, n ast.Node, entering bool
 			return ast.WalkStop, fmt.Errorf("%s: %w", to, err)
 		}
 		start := ""
-		if variables, found := remarks(n.Parent(), source)["start"]; found {
+		if variables, found := directives(n.Parent(), source)["start"]; found {
 			start = fmt.Sprintf(` data-start="%s"`, template.HTMLEscapeString(variables))
 		}
 		_, _ = fmt.Fprintf(w, `<span class="model"%s>%s<span class="foot"><a href="%s" download>`, start, drawn, template.HTMLEscapeString(to))

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// contents is the table of contents, as docs/README.md has it: a heading of the second level begins a section, and each item of a list that
-// begins with a link is a page.
+// contents is the table of contents from docs/README.md. Each level-2 heading starts a section, and each list item that
+// starts with a link is a page.
 type contents struct {
 	sections []section
 }
@@ -22,7 +22,7 @@ type entry struct {
 	Title, Path, Source string
 }
 
-var item = regexp.MustCompile(`^- \[(.+?)\]\(([^)#]+\.md)\)`)
+var entryPattern = regexp.MustCompile(`^- \[(.+?)\]\(([^)#]+\.md)\)`)
 
 func readContents(pages fs.FS) (*contents, error) {
 	text, err := fs.ReadFile(pages, "README.md")
@@ -34,9 +34,9 @@ func readContents(pages fs.FS) (*contents, error) {
 		if name, found := strings.CutPrefix(line, "## "); found {
 			c.sections = append(c.sections, section{Name: strings.TrimSpace(name)})
 		}
-		if found := item.FindStringSubmatch(line); found != nil {
+		if found := entryPattern.FindStringSubmatch(line); found != nil {
 			last := &c.sections[len(c.sections)-1]
-			last.Entries = append(last.Entries, entry{Title: found[1], Path: address(found[2]), Source: found[2]})
+			last.Entries = append(last.Entries, entry{Title: found[1], Path: pagePath(found[2]), Source: found[2]})
 		}
 	}
 	if len(c.sections) < 2 {
@@ -45,14 +45,14 @@ func readContents(pages fs.FS) (*contents, error) {
 	return c, nil
 }
 
-func (c *contents) all() (all []entry) {
+func (c *contents) entries() (all []entry) {
 	for _, s := range c.sections {
 		all = append(all, s.Entries...)
 	}
 	return all
 }
 
-// add puts pages that have no file into the section of that name, which is made at the end when there is none.
+// add appends generated pages to the named section, creating the section if necessary.
 func (c *contents) add(name string, pages []*page) {
 	at := -1
 	for i, s := range c.sections {
@@ -68,9 +68,9 @@ func (c *contents) add(name string, pages []*page) {
 	}
 }
 
-// order tells each page where it stands.
-func (c *contents) order(pages []*page) {
-	all := c.all()
+// linkPages sets the section and the previous and next links of each page.
+func (c *contents) linkPages(pages []*page) {
+	all := c.entries()
 	at := map[string]int{}
 	for i, e := range all {
 		at[e.Path] = i

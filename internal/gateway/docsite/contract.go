@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// A contract is what the reference needs of the OpenAPI document.
+// contract is the subset of the OpenAPI document that the API reference uses.
 type contract struct {
 	Tags []struct {
 		Name, Description string
@@ -66,10 +66,10 @@ func readContract(text []byte) (*contract, error) {
 	return c, json.Unmarshal(text, c)
 }
 
-// whole resolves a reference and puts together what a schema is made of. Of several forms it has the fields of all.
-func (c *contract) whole(s schema) schema {
+// flatten resolves references and merges allOf, oneOf and anyOf. A union gets the fields of all its variants.
+func (c *contract) flatten(s schema) schema {
 	if s.Ref != "" {
-		named := c.whole(c.Components.Schemas[nameOf(s.Ref)])
+		named := c.flatten(c.Components.Schemas[refName(s.Ref)])
 		if s.Description != "" {
 			named.Description = s.Description
 		}
@@ -86,9 +86,9 @@ func (c *contract) whole(s schema) schema {
 	}
 	var required []string
 	for i, part := range parts {
-		p := c.whole(part)
+		p := c.flatten(part)
 		for name, property := range p.Properties {
-			if _, there := out.Properties[name]; !there {
+			if _, exists := out.Properties[name]; !exists {
 				out.Properties[name] = property
 			}
 		}
@@ -113,29 +113,29 @@ func (c *contract) whole(s schema) schema {
 	return out
 }
 
-func nameOf(ref string) string { return ref[strings.LastIndex(ref, "/")+1:] }
+func refName(ref string) string { return ref[strings.LastIndex(ref, "/")+1:] }
 
-// isFilter tells a condition on a field, which is a value or an object of operators.
+// isFilter reports whether s is a filter property: a value or an object of operators.
 func (c *contract) isFilter(s schema) bool {
 	for _, part := range s.AllOf {
 		if c.isFilter(part) {
 			return true
 		}
 	}
-	return strings.HasSuffix(nameOf(s.Ref), "FilterProperty")
+	return strings.HasSuffix(refName(s.Ref), "FilterProperty")
 }
 
-// kind says in a word or two what a value is.
-func (c *contract) kind(s schema) string {
+// typeLabel returns a short description of a schema's type.
+func (c *contract) typeLabel(s schema) string {
 	if c.isFilter(s) {
-		w := c.whole(s)
+		w := c.flatten(s)
 		w.Properties = nil
 		if w.Type == "object" {
 			w.Type = "string"
 		}
-		return c.kind(schema{Type: w.Type, Format: w.Format, Enum: w.Enum}) + ", or conditions"
+		return c.typeLabel(schema{Type: w.Type, Format: w.Format, Enum: w.Enum}) + ", or filter operators"
 	}
-	w := c.whole(s)
+	w := c.flatten(s)
 	switch {
 	case len(w.Enum) > 0 && len(w.Enum) <= 12:
 		var values []string
@@ -144,15 +144,15 @@ func (c *contract) kind(s schema) string {
 		}
 		return strings.Join(values, " | ")
 	case w.Type == "array" && w.Items != nil:
-		return "list of " + c.kind(*w.Items)
+		return "list of " + c.typeLabel(*w.Items)
 	case w.Type == "object" || len(w.Properties) > 0:
 		return "object"
 	case w.Format == "date-time":
-		return "time"
+		return "date-time"
 	case w.Format == "binary":
 		return "file"
 	case w.Type == "string":
-		return "text"
+		return "string"
 	case w.Type == "integer", w.Type == "number":
 		return "number"
 	case w.Type == "boolean":
@@ -161,19 +161,19 @@ func (c *contract) kind(s schema) string {
 	return "any"
 }
 
-// A field is a line of a table about a body.
+// field is one row in the table of a request or response body.
 type field struct {
 	Name, Kind, Note string
 	Required         bool
 	Depth            int
 }
 
-// deepest bounds how far fields of fields are told.
-const deepest = 3
+// maxFieldDepth limits how many levels of nested fields are listed.
+const maxFieldDepth = 3
 
-// fields lists what an object has, and what is in there.
+// fields lists the fields of an object recursively, required fields first.
 func (c *contract) fields(s schema, prefix string, depth int) (all []field) {
-	w := c.whole(s)
+	w := c.flatten(s)
 	if w.Type == "array" && w.Items != nil {
 		return c.fields(*w.Items, prefix, depth)
 	}
@@ -187,9 +187,9 @@ func (c *contract) fields(s schema, prefix string, depth int) (all []field) {
 	})
 	for _, name := range names {
 		property := w.Properties[name]
-		inner := c.whole(property)
-		all = append(all, field{Name: prefix + name, Kind: c.kind(property), Note: inner.Description, Required: slices.Contains(w.Required, name), Depth: depth})
-		if depth+1 < deepest && !c.isFilter(property) {
+		inner := c.flatten(property)
+		all = append(all, field{Name: prefix + name, Kind: c.typeLabel(property), Note: inner.Description, Required: slices.Contains(w.Required, name), Depth: depth})
+		if depth+1 < maxFieldDepth && !c.isFilter(property) {
 			all = append(all, c.fields(property, prefix+name+".", depth+1)...)
 		}
 	}

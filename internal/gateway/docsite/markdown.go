@@ -21,36 +21,36 @@ import (
 	"github.com/yuin/goldmark/util"
 )
 
-// repository is where links lead that leave the folder docs.
-const repository = "https://github.com/tutti-io/tutti/blob/main/"
+// repositoryURL is the base for links that point outside the docs directory.
+const repositoryURL = "https://github.com/tutti-io/tutti/blob/main/"
 
-// A maker makes pages of Markdown.
-type maker struct {
+// pageBuilder converts Markdown files to pages.
+type pageBuilder struct {
 	pages      fs.FS
-	operations map[string]string // where the reference has them, by their ids
+	operations map[string]string // API reference path by operation ID
 }
 
-// page renders a file. The error names every link in it that leads nowhere.
-func (m *maker) page(source string) (*page, error) {
+// buildPage renders a Markdown file. The error lists all its broken links.
+func (m *pageBuilder) buildPage(source string) (*page, error) {
 	content, err := fs.ReadFile(m.pages, source)
 	if err != nil {
-		return nil, fmt.Errorf("the table of contents names a page that is not there: %w", err)
+		return nil, fmt.Errorf("the table of contents names a page that does not exist: %w", err)
 	}
 	language := goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()),
-		goldmark.WithRendererOptions(html.WithUnsafe(), renderer.WithNodeRenderers(util.Prioritized(&drawer{m.pages}, 100))))
-	tree := language.Parser().Parse(text.NewReader(content), parser.WithContext(parser.NewContext(parser.WithIDs(ids{}))))
-	failure := m.lead(tree, source)
+		goldmark.WithRendererOptions(html.WithUnsafe(), renderer.WithNodeRenderers(util.Prioritized(&nodeRenderer{m.pages}, 100))))
+	tree := language.Parser().Parse(text.NewReader(content), parser.WithContext(parser.NewContext(parser.WithIDs(headingIDs{}))))
+	failure := m.rewriteLinks(tree, source)
 	var out bytes.Buffer
 	if err := language.Renderer().Render(&out, content, tree); err != nil {
 		return nil, fmt.Errorf("%s: %w", source, err)
 	}
-	p := &page{Path: address(source), Source: source, Body: template.HTML(finish(out.String()))}
-	p.read(tree, content)
+	p := &page{Path: pagePath(source), Source: source, Body: template.HTML(postprocess(out.String()))}
+	p.extractText(tree, content)
 	return p, failure
 }
 
-// lead turns the links of a page into addresses of the site.
-func (m *maker) lead(tree ast.Node, source string) error {
+// rewriteLinks converts the links of a page to site URLs.
+func (m *pageBuilder) rewriteLinks(tree ast.Node, source string) error {
 	var failures []error
 	_ = ast.Walk(tree, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		if !entering {
@@ -65,28 +65,28 @@ func (m *maker) lead(tree ast.Node, source string) error {
 		default:
 			return ast.WalkContinue, nil
 		}
-		place, err := m.place(path.Dir(source), string(*to))
+		target, err := m.resolveLink(path.Dir(source), string(*to))
 		if err != nil {
 			failures = append(failures, fmt.Errorf("%s: %w", source, err))
 		}
-		*to = []byte(place)
+		*to = []byte(target)
 		return ast.WalkContinue, nil
 	})
 	return errors.Join(failures...)
 }
 
-func (m *maker) place(folder, link string) (string, error) {
+func (m *pageBuilder) resolveLink(dir, link string) (string, error) {
 	if strings.HasPrefix(link, "#") || strings.Contains(link, ":") {
 		return link, nil
 	}
 	name, fragment, _ := strings.Cut(link, "#")
-	name = path.Join(folder, name)
+	name = path.Join(dir, name)
 	if fragment != "" {
 		fragment = "#" + fragment
 	}
 	if name == "../api/openapi.json" {
 		if fragment == "" {
-			return Path + reference, nil
+			return Path + referencePath, nil
 		}
 		if at, found := m.operations[fragment[1:]]; found {
 			return Path + at, nil
@@ -94,44 +94,44 @@ func (m *maker) place(folder, link string) (string, error) {
 		return "", fmt.Errorf("the contract has no operation %s", fragment[1:])
 	}
 	if outside, found := strings.CutPrefix(name, "../"); found {
-		return repository + outside + fragment, nil
+		return repositoryURL + outside + fragment, nil
 	}
 	if _, err := fs.Stat(m.pages, name); err != nil {
-		return "", fmt.Errorf("a link leads to %s, which is not there", name)
+		return "", fmt.Errorf("link target %s does not exist", name)
 	}
 	if path.Ext(name) == ".md" {
-		name = address(name)
+		name = pagePath(name)
 	}
 	return Path + name + fragment, nil
 }
 
-// read takes title, headings and text of a page out of it.
-func (p *page) read(tree ast.Node, content []byte) {
-	now := part{}
+// extractText sets the title, headings and searchable text of p.
+func (p *page) extractText(tree ast.Node, content []byte) {
+	current := textSection{}
 	for n := tree.FirstChild(); n != nil; n = n.NextSibling() {
-		words := strings.Join(strings.Fields(plain(n, content)), " ")
+		words := strings.Join(strings.Fields(plainText(n, content)), " ")
 		h, isHeading := n.(*ast.Heading)
 		switch {
 		case isHeading && h.Level == 1:
 			p.Title = words
 		case isHeading:
-			p.Parts = append(p.Parts, now)
+			p.Parts = append(p.Parts, current)
 			id, _ := h.AttributeString("id")
 			name, _ := id.([]byte)
-			now = part{id: string(name), head: words}
-			p.Heads = append(p.Heads, head{ID: string(name), Text: words, Level: h.Level})
+			current = textSection{id: string(name), head: words}
+			p.Heads = append(p.Heads, outlineEntry{ID: string(name), Text: words, Level: h.Level})
 		default:
 			if p.Lead == "" && n.Kind() == ast.KindParagraph {
 				p.Lead = words
 			}
-			now.text += words + " "
+			current.text += words + " "
 		}
 	}
-	p.Parts = append(p.Parts, now)
+	p.Parts = append(p.Parts, current)
 }
 
-// plain is what stands in a node and below it, without marks.
-func plain(n ast.Node, content []byte) string {
+// plainText returns the text of a node and its descendants without markup.
+func plainText(n ast.Node, content []byte) string {
 	var out strings.Builder
 	_ = ast.Walk(n, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		if !entering {
@@ -156,10 +156,10 @@ func plain(n ast.Node, content []byte) string {
 	return out.String()
 }
 
-// ids names headings as forges do, so that one link works in both places.
-type ids map[string]int
+// headingIDs generates the same heading anchors as GitHub, so that links work in both places.
+type headingIDs map[string]int
 
-func (all ids) Generate(value []byte, _ ast.NodeKind) []byte {
+func (all headingIDs) Generate(value []byte, _ ast.NodeKind) []byte {
 	id := strings.Map(func(r rune) rune {
 		switch {
 		case unicode.IsLetter(r), unicode.IsDigit(r), r == '-', r == '_':
@@ -176,13 +176,13 @@ func (all ids) Generate(value []byte, _ ast.NodeKind) []byte {
 	return []byte(id)
 }
 
-func (all ids) Put(value []byte) { all[string(value)]++ }
+func (all headingIDs) Put(value []byte) { all[string(value)]++ }
 
 var heading = regexp.MustCompile(`(?s)<h([23]) id="([^"]+)">(.*?)</h[23]>`)
 
-// finish puts a link to itself beside each heading, and lets wide tables scroll by themselves.
-func finish(body string) string {
-	body = heading.ReplaceAllString(body, `<h$1 id="$2">$3<a class="here" href="#$2" aria-label="Link to this part">#</a></h$1>`)
+// postprocess adds an anchor link to each heading and makes wide tables scrollable.
+func postprocess(body string) string {
+	body = heading.ReplaceAllString(body, `<h$1 id="$2">$3<a class="here" href="#$2" aria-label="Link to this section">#</a></h$1>`)
 	body = strings.ReplaceAll(body, "<table>", `<div class="wide" tabindex="0"><table>`)
 	return strings.ReplaceAll(body, "</table>", "</table></div>")
 }

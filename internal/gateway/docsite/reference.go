@@ -8,29 +8,29 @@ import (
 	"strings"
 )
 
-var referenceParts = template.Must(template.ParseFS(look, "look/reference.html"))
+var referenceTemplates = template.Must(template.ParseFS(assets, "assets/reference.html"))
 
-// An answer is what an operation may say: its status, what that means, and the fields of the body.
-type answer struct {
+// responseDoc describes one response of an operation in the API reference.
+type responseDoc struct {
 	Status, Means string
 	Fields        []field
 	Failure       bool
 }
 
-// A call is an operation as the reference shows it.
-type call struct {
+// operationDoc describes one operation in the API reference.
+type operationDoc struct {
 	operation
 	BodyKind string
 	Body     []field
-	Answers  []answer
-	Failures []answer
+	Answers  []responseDoc
+	Failures []responseDoc
 }
 
-// reference is where the pages of the contract lie, below Path.
-const reference = "api"
+// referencePath is the location of the API reference, relative to Path.
+const referencePath = "api"
 
-// addresses says where each operation is, by its id.
-func (c *contract) addresses() map[string]string {
+// operationPaths maps each operation ID to its location in the API reference.
+func (c *contract) operationPaths() map[string]string {
 	all := map[string]string{}
 	for _, o := range c.operations() {
 		all[o.ID] = tagPath(o.Tags[0]) + "#" + o.ID
@@ -39,10 +39,10 @@ func (c *contract) addresses() map[string]string {
 }
 
 func tagPath(tag string) string {
-	return reference + "/" + strings.ReplaceAll(strings.ToLower(tag), " ", "-")
+	return referencePath + "/" + strings.ReplaceAll(strings.ToLower(tag), " ", "-")
 }
 
-// operations lists all, by path and method.
+// operations returns all operations, sorted by path and method.
 func (c *contract) operations() (all []operation) {
 	for path, methods := range c.Paths {
 		for method, o := range methods {
@@ -57,51 +57,51 @@ func (c *contract) operations() (all []operation) {
 	return all
 }
 
-// pages makes one page with the list of all operations, and one for each tag.
+// pages returns an index page followed by one page per tag.
 func (c *contract) pages() ([]*page, error) {
-	byTag := map[string][]call{}
+	byTag := map[string][]operationDoc{}
 	for _, o := range c.operations() {
-		byTag[o.Tags[0]] = append(byTag[o.Tags[0]], c.call(o))
+		byTag[o.Tags[0]] = append(byTag[o.Tags[0]], c.describeOperation(o))
 	}
 	type group struct {
 		Name, Lead, Path string
-		Calls            []call
+		Calls            []operationDoc
 	}
 	var groups []group
 	var all []*page
 	for _, tag := range c.Tags {
 		g := group{tag.Name, tag.Description, Path + tagPath(tag.Name), byTag[tag.Name]}
-		p := &page{Path: tagPath(tag.Name), Title: tag.Name, Lead: tag.Description, Parts: []part{{text: tag.Description}}}
+		p := &page{Path: tagPath(tag.Name), Title: tag.Name, Lead: tag.Description, Parts: []textSection{{text: tag.Description}}}
 		for _, o := range g.Calls {
-			p.Heads = append(p.Heads, head{ID: o.ID, Text: o.Summary, Level: 2})
-			p.Parts = append(p.Parts, part{id: o.ID, head: o.Summary, text: strings.Join([]string{o.Method, o.Path, o.ID, o.Description}, " ")})
+			p.Heads = append(p.Heads, outlineEntry{ID: o.ID, Text: o.Summary, Level: 2})
+			p.Parts = append(p.Parts, textSection{id: o.ID, head: o.Summary, text: strings.Join([]string{o.Method, o.Path, o.ID, o.Description}, " ")})
 		}
 		groups, all = append(groups, g), append(all, p)
-		if err := p.fill("tag", g); err != nil {
+		if err := p.renderBody("tag", g); err != nil {
 			return nil, err
 		}
 	}
-	first := &page{Path: reference, Title: "All operations", Lead: "Every operation of the API, by what it is about."}
-	return append([]*page{first}, all...), first.fill("all", groups)
+	first := &page{Path: referencePath, Title: "All operations", Lead: "Every operation of the API, grouped by resource."}
+	return append([]*page{first}, all...), first.renderBody("all", groups)
 }
 
-func (p *page) fill(name string, data any) error {
+func (p *page) renderBody(name string, data any) error {
 	var out bytes.Buffer
-	err := referenceParts.ExecuteTemplate(&out, name, data)
+	err := referenceTemplates.ExecuteTemplate(&out, name, data)
 	p.Body = template.HTML(out.String())
 	return err
 }
 
-func (c *contract) call(o operation) call {
-	out := call{operation: o}
+func (c *contract) describeOperation(o operation) operationDoc {
+	out := operationDoc{operation: o}
 	for kind, body := range o.RequestBody.Content {
 		out.BodyKind, out.Body = kind, c.fields(body.Schema, "", 0)
 	}
 	for status, r := range o.Responses {
 		if r.Ref != "" {
-			r = c.Components.Responses[nameOf(r.Ref)]
+			r = c.Components.Responses[refName(r.Ref)]
 		}
-		a := answer{Status: status, Means: r.Description}
+		a := responseDoc{Status: status, Means: r.Description}
 		if status >= "4" {
 			out.Failures = append(out.Failures, a)
 			continue
@@ -111,7 +111,7 @@ func (c *contract) call(o operation) call {
 		}
 		out.Answers = append(out.Answers, a)
 	}
-	byStatus := func(a, b answer) int { return cmp.Compare(a.Status, b.Status) }
+	byStatus := func(a, b responseDoc) int { return cmp.Compare(a.Status, b.Status) }
 	slices.SortFunc(out.Answers, byStatus)
 	slices.SortFunc(out.Failures, byStatus)
 	return out

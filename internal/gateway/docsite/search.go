@@ -4,16 +4,16 @@ import (
 	"strings"
 )
 
-// A found is what the search finds: the part of a page below one heading. The names are short, as each stands there some thousand times.
-type found struct {
+// indexEntry is one section of a page in the search index. The JSON names are short to keep the index small.
+type indexEntry struct {
 	Page    string `json:"p"`
 	Address string `json:"a"`
 	Head    string `json:"h,omitempty"`
 	Text    string `json:"t"`
 }
 
-// searchable lists the parts of all pages, in the order of the contents.
-func searchable(pages []*page) (all []found) {
+// searchIndex returns the sections of all pages in table-of-contents order.
+func searchIndex(pages []*page) (all []indexEntry) {
 	for _, p := range pages {
 		for _, part := range p.Parts {
 			text := strings.TrimSpace(part.text)
@@ -24,7 +24,7 @@ func searchable(pages []*page) (all []found) {
 			if part.id != "" {
 				at += "#" + part.id
 			}
-			all = append(all, found{Page: p.Title, Address: at, Head: part.head, Text: text})
+			all = append(all, indexEntry{Page: p.Title, Address: at, Head: part.head, Text: text})
 		}
 	}
 	return all

@@ -13,42 +13,42 @@ import (
 	"sync"
 )
 
-// policy lets pages load what lies here and nothing else.
-const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; " +
+// contentSecurityPolicy allows only same-origin resources.
+const contentSecurityPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; " +
 	"base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
-var kinds = map[string]string{
+var contentTypes = map[string]string{
 	".html": "text/html; charset=utf-8", ".md": "text/markdown; charset=utf-8", ".css": "text/css; charset=utf-8", ".js": "text/javascript; charset=utf-8",
 	".json": "application/json", ".svg": "image/svg+xml", ".png": "image/png", ".woff2": "font/woff2", ".bpmn": "application/xml", ".dmn": "application/xml",
 	".form": "application/json",
 }
 
-// A file is ready to be sent. What is compressed already stays as it is.
+// file is a prepared response body. It is gzipped unless its format is already compressed.
 type file struct {
-	body   []byte
-	kind   string
-	tag    string
-	packed bool
+	body        []byte
+	contentType string
+	etag        string
+	isGzipped   bool
 }
 
-func newFile(ending string, text []byte) *file {
-	f := &file{body: text, kind: kinds[ending], tag: fmt.Sprintf(`"%08x"`, crc32.ChecksumIEEE(text))}
-	if f.kind == "" {
-		f.kind = "text/plain; charset=utf-8"
+func newFile(extension string, text []byte) *file {
+	f := &file{body: text, contentType: contentTypes[extension], etag: fmt.Sprintf(`"%08x"`, crc32.ChecksumIEEE(text))}
+	if f.contentType == "" {
+		f.contentType = "text/plain; charset=utf-8"
 	}
-	if ending == ".png" || ending == ".woff2" {
+	if extension == ".png" || extension == ".woff2" {
 		return f
 	}
 	var out bytes.Buffer
 	w := gzip.NewWriter(&out)
-	_, _ = w.Write(text) // a buffer takes everything
+	_, _ = w.Write(text) // writing to a buffer cannot fail
 	_ = w.Close()
-	f.body, f.packed = bytes.Clone(out.Bytes()), true
+	f.body, f.isGzipped = bytes.Clone(out.Bytes()), true
 	return f
 }
 
-// whole is made once, by whoever asks first.
-var whole = sync.OnceValues(build)
+// loadSite builds the site once, on first use.
+var loadSite = sync.OnceValues(buildSite)
 
 // NewHandler serves the site at Path.
 func NewHandler() http.Handler { return http.HandlerFunc(serve) }
@@ -56,7 +56,7 @@ func NewHandler() http.Handler { return http.HandlerFunc(serve) }
 func serve(w http.ResponseWriter, r *http.Request) {
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		w.Header().Set("Allow", "GET, HEAD")
-		http.Error(w, "The documentation can be read, with GET, and nothing else.", http.StatusMethodNotAllowed)
+		http.Error(w, "The documentation supports only GET and HEAD.", http.StatusMethodNotAllowed)
 		return
 	}
 	name := strings.TrimPrefix(r.URL.Path, Path)
@@ -64,14 +64,14 @@ func serve(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, Path, http.StatusMovedPermanently)
 		return
 	}
-	f, status, err := find(name)
+	f, status, err := findFile(name)
 	if err != nil {
-		slog.Error("The documentation could not be made.", "error", err)
-		http.Error(w, "The documentation could not be made; the log says why.", http.StatusInternalServerError)
+		slog.Error("The documentation could not be built.", "error", err)
+		http.Error(w, "The documentation could not be built; see the server log.", http.StatusInternalServerError)
 		return
 	}
 	if plain := strings.TrimSuffix(name, "/"); status == http.StatusNotFound && plain != name {
-		if _, status, _ := find(plain); status == http.StatusOK { // or a stranger's link could lead anywhere from here
+		if _, status, _ := findFile(plain); status == http.StatusOK { // existing pages only, to prevent open redirects
 			http.Redirect(w, r, Path+plain, http.StatusMovedPermanently)
 			return
 		}
@@ -79,8 +79,8 @@ func serve(w http.ResponseWriter, r *http.Request) {
 	f.send(w, r, status)
 }
 
-func find(name string) (*file, int, error) {
-	files, err := whole()
+func findFile(name string) (*file, int, error) {
+	files, err := loadSite()
 	if err != nil {
 		return nil, 0, err
 	}
@@ -94,28 +94,28 @@ func find(name string) (*file, int, error) {
 
 func (f *file) send(w http.ResponseWriter, r *http.Request, status int) {
 	h := w.Header()
-	h.Set("Content-Security-Policy", policy)
+	h.Set("Content-Security-Policy", contentSecurityPolicy)
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Referrer-Policy", "same-origin")
 	h.Set("Cache-Control", "no-cache")
 	h.Set("Vary", "Accept-Encoding")
-	h.Set("Etag", f.tag)
-	if status == http.StatusOK && r.Header.Get("If-None-Match") == f.tag {
+	h.Set("Etag", f.etag)
+	if status == http.StatusOK && r.Header.Get("If-None-Match") == f.etag {
 		w.WriteHeader(http.StatusNotModified)
 		return
 	}
-	h.Set("Content-Type", f.kind)
+	h.Set("Content-Type", f.contentType)
 	body := io.Reader(bytes.NewReader(f.body))
 	switch {
-	case !f.packed || strings.Contains(r.Header.Get("Accept-Encoding"), "gzip"):
+	case !f.isGzipped || strings.Contains(r.Header.Get("Accept-Encoding"), "gzip"):
 		h.Set("Content-Length", strconv.Itoa(len(f.body)))
-		if f.packed {
+		if f.isGzipped {
 			h.Set("Content-Encoding", "gzip")
 		}
 	default:
 		plain, err := gzip.NewReader(body)
 		if err != nil {
-			http.Error(w, "the page could not be unpacked", http.StatusInternalServerError)
+			http.Error(w, "the page could not be decompressed", http.StatusInternalServerError)
 			return
 		}
 		body = plain

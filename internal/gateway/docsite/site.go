@@ -17,39 +17,39 @@ import (
 	"github.com/tutti-io/tutti/internal/diagram"
 )
 
-// Path is where the site begins.
+// Path is the URL prefix of the site.
 const Path = "/docs/"
 
-//go:embed look
-var look embed.FS
+//go:embed assets
+var assets embed.FS
 
-var frame = template.Must(template.ParseFS(look, "look/page.html"))
+var layout = template.Must(template.ParseFS(assets, "assets/page.html"))
 
-// A page is one address of the site, before it is put into the frame.
+// page is the content of one page, without the layout.
 type page struct {
-	Path    string // below Path, without an ending; "" is the first
+	Path    string // relative to Path, without extension; "" is the home page
 	Title   string
-	Lead    string // one sentence for those who search
+	Lead    string // first paragraph, used as the description
 	Body    template.HTML
-	Heads   []head // its headings, for the list beside it
-	Parts   []part // its text, for the search
-	Section string // of the table of contents
-	Before  *entry // in the order of the contents
+	Heads   []outlineEntry // headings for the page outline
+	Parts   []textSection  // text for the search index
+	Section string         // section in the table of contents
+	Before  *entry         // neighbors in the table of contents
 	After   *entry
-	Source  string // the file it was made of, below docs; empty: the contract
+	Source  string // Markdown file relative to docs; empty for the API reference
 }
 
-// A head is a heading that links can lead to.
-type head struct {
+// outlineEntry is a heading with its anchor.
+type outlineEntry struct {
 	ID, Text string
 	Level    int
 }
 
-// A part is the text below one heading.
-type part struct{ id, head, text string }
+// textSection is the text under one heading.
+type textSection struct{ id, head, text string }
 
-// build reads the pages and says how each file of the site is made: pages, what they show, and the index of the search.
-func build() (map[string]making, error) {
+// buildSite parses all pages and returns the site's files by path.
+func buildSite() (map[string]lazyFile, error) {
 	contents, err := readContents(docs.Files)
 	if err != nil {
 		return nil, err
@@ -58,67 +58,67 @@ func build() (map[string]making, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading the contract: %w", err)
 	}
-	m := &maker{pages: docs.Files, operations: reference.addresses()}
+	m := &pageBuilder{pages: docs.Files, operations: reference.operationPaths()}
 	var pages []*page
 	var failures []error
-	for _, e := range contents.all() {
-		p, err := m.page(e.Source)
+	for _, e := range contents.entries() {
+		p, err := m.buildPage(e.Source)
 		failures = append(failures, err)
 		pages = append(pages, p)
 	}
 	if err := errors.Join(failures...); err != nil {
 		return nil, err
 	}
-	made, err := reference.pages()
+	generated, err := reference.pages()
 	if err != nil {
 		return nil, err
 	}
-	contents.add("API reference", made)
-	pages = append(pages, made...)
+	contents.add("API reference", generated)
+	pages = append(pages, generated...)
 	return assemble(contents, pages)
 }
 
-// A making makes a file when somebody asks for it first.
-type making func() (*file, error)
+// lazyFile produces a file on its first call and caches it.
+type lazyFile func() (*file, error)
 
-func when(read func() ([]byte, error), ending string) making {
+func newLazyFile(read func() ([]byte, error), extension string) lazyFile {
 	return sync.OnceValues(func() (*file, error) {
 		text, err := read()
 		if err != nil {
 			return nil, err
 		}
-		return newFile(ending, text), nil
+		return newFile(extension, text), nil
 	})
 }
 
-// assemble puts the pages into the frame and what they need beside them.
-func assemble(contents *contents, pages []*page) (map[string]making, error) {
-	files := map[string]making{}
-	contents.order(pages)
-	for _, p := range append(pages, &page{Path: "404", Title: "There is no such page", Body: lost}) {
-		files[p.Path] = when(func() ([]byte, error) { return framed(contents, p) }, ".html")
+// assemble returns the rendered pages, the static files and the search index by path.
+func assemble(contents *contents, pages []*page) (map[string]lazyFile, error) {
+	files := map[string]lazyFile{}
+	contents.linkPages(pages)
+	for _, p := range append(pages, &page{Path: "404", Title: "Page not found", Body: notFoundBody}) {
+		files[p.Path] = newLazyFile(func() ([]byte, error) { return renderLayout(contents, p) }, ".html")
 	}
-	files["look/diagram.css"] = when(func() ([]byte, error) { return []byte(diagram.Style), nil }, ".css")
-	files["look/search.json"] = when(func() ([]byte, error) { return json.Marshal(searchable(pages)) }, ".json")
-	return files, errors.Join(take(files, look, "look"), take(files, docs.Files, "."))
+	files["assets/diagram.css"] = newLazyFile(func() ([]byte, error) { return []byte(diagram.Style), nil }, ".css")
+	files["assets/search.json"] = newLazyFile(func() ([]byte, error) { return json.Marshal(searchIndex(pages)) }, ".json")
+	return files, errors.Join(addStaticFiles(files, assets, "assets"), addStaticFiles(files, docs.Files, "."))
 }
 
-const lost = `<p>Maybe it has moved. The search finds it by a word: press <kbd>/</kbd>, or choose from the contents.</p>`
+const notFoundBody = `<p>The page may have moved. Press <kbd>/</kbd> to search, or use the table of contents.</p>`
 
-// take adds the files of a folder as they are: styles, letters, pictures, models, and the pages as Markdown for those who want text.
-func take(files map[string]making, from fs.FS, folder string) error {
-	return fs.WalkDir(from, folder, func(name string, entry fs.DirEntry, err error) error {
+// addStaticFiles adds all files under dir except HTML templates.
+func addStaticFiles(files map[string]lazyFile, from fs.FS, dir string) error {
+	return fs.WalkDir(from, dir, func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || path.Ext(name) == ".html" {
 			return err
 		}
-		files[name] = when(func() ([]byte, error) { return fs.ReadFile(from, name) }, path.Ext(name))
+		files[name] = newLazyFile(func() ([]byte, error) { return fs.ReadFile(from, name) }, path.Ext(name))
 		return nil
 	})
 }
 
-func framed(contents *contents, p *page) ([]byte, error) {
+func renderLayout(contents *contents, p *page) ([]byte, error) {
 	var out bytes.Buffer
-	err := frame.Execute(&out, struct {
+	err := layout.Execute(&out, struct {
 		*page
 		Contents []section
 		Root     string
@@ -126,8 +126,8 @@ func framed(contents *contents, p *page) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// address is where a page of docs lies on the site: README.md stands for its folder.
-func address(source string) string {
+// pagePath returns the site path of a Markdown file. README.md maps to its directory.
+func pagePath(source string) string {
 	name := strings.TrimSuffix(source, ".md")
 	if path.Base(name) == "README" {
 		name = strings.TrimSuffix(strings.TrimSuffix(name, "README"), "/")

@@ -1,8 +1,11 @@
 package grpc_test
 
 import (
+	"errors"
 	"fmt"
+	"io"
 	"net/http"
+	"runtime"
 	"slices"
 	"sync"
 	"testing"
@@ -16,8 +19,8 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/grpc/protocol"
 )
 
-// BenchmarkAJobReachesItsWorker measures from the answer that an instance was created, which waits for the disk, to its job at a worker that has a stream.
-func BenchmarkAJobReachesItsWorker(b *testing.B) {
+// BenchmarkJobStreamLatency measures the time from the creation response to the job's arrival on a stream.
+func BenchmarkJobStreamLatency(b *testing.B) {
 	s := open(b, tutti.Options{Data: b.TempDir()})
 	s.deploy("automation.bpmn", "robot.rpa")
 	stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](b)(s.StreamActivatedJobs(b.Context(),
@@ -38,9 +41,9 @@ func report(b *testing.B, took []time.Duration) {
 	b.ReportMetric(float64(took[len(took)*99/100].Microseconds()), "µs-99%")
 }
 
-// BenchmarkAJobReachesItsWorkerUnderLoad measures the same while instances are created at a steady rate, whether the cluster keeps up or not, and a worker
-// completes each job at once. A job may be there before the answer; so it also measures from the request on, which has the disk in it.
-func BenchmarkAJobReachesItsWorkerUnderLoad(b *testing.B) {
+// BenchmarkJobStreamLatencyUnderLoad creates instances at a fixed rate. A job can arrive before the creation response,
+// so it also reports the latency from the request, which includes the disk write.
+func BenchmarkJobStreamLatencyUnderLoad(b *testing.B) {
 	for _, rate := range []int{100, 500, 1000} {
 		b.Run(fmt.Sprintf("%d a second", rate), func(b *testing.B) {
 			s := open(b, tutti.Options{Data: b.TempDir()})
@@ -62,7 +65,7 @@ func BenchmarkAJobReachesItsWorkerUnderLoad(b *testing.B) {
 				job := must[*protocol.ActivatedJob](b)(stream.Recv())
 				arrived[job.ProcessInstanceKey] = time.Now()
 				completing.Go(func() {
-					patiently(b, func() error {
+					retryOnBackpressure(b, func() error {
 						_, err := s.CompleteJob(b.Context(), &protocol.CompleteJobRequest{JobKey: job.Key})
 						return err
 					})
@@ -70,34 +73,34 @@ func BenchmarkAJobReachesItsWorkerUnderLoad(b *testing.B) {
 			}
 			creating.Wait()
 			completing.Wait()
-			var fromAnswer, fromRequest []time.Duration
+			var fromResponse, fromRequest []time.Duration
 			for instance, at := range arrived {
 				c, _ := creations.Load(instance)
-				fromAnswer = append(fromAnswer, max(at.Sub(c.(creation).answered), 0))
-				fromRequest = append(fromRequest, at.Sub(c.(creation).asked))
+				fromResponse = append(fromResponse, max(at.Sub(c.(creationBody).responded), 0))
+				fromRequest = append(fromRequest, at.Sub(c.(creationBody).requested))
 			}
-			report(b, fromAnswer)
+			report(b, fromResponse)
 			slices.Sort(fromRequest)
 			b.ReportMetric(float64(fromRequest[len(fromRequest)*99/100].Microseconds()), "µs-99%-from-request")
 		})
 	}
 }
 
-type creation struct{ asked, answered time.Time }
+type creationBody struct{ requested, responded time.Time }
 
-func (s *site) create(b *testing.B, creations *sync.Map) {
-	patiently(b, func() error {
-		asked := time.Now()
+func (s *testServer) create(b *testing.B, creations *sync.Map) {
+	retryOnBackpressure(b, func() error {
+		requested := time.Now()
 		instance, err := s.CreateProcessInstance(b.Context(), &protocol.CreateProcessInstanceRequest{BpmnProcessId: "automation", Version: -1})
 		if err == nil {
-			creations.Store(instance.ProcessInstanceKey, creation{asked, time.Now()})
+			creations.Store(instance.ProcessInstanceKey, creationBody{requested, time.Now()})
 		}
 		return err
 	})
 }
 
-// patiently calls again after a pause while the cluster has too much to do, as clients do.
-func patiently(b *testing.B, call func() error) {
+// retryOnBackpressure repeats call while the server returns RESOURCE_EXHAUSTED.
+func retryOnBackpressure(b *testing.B, call func() error) {
 	err := call()
 	for ; status.Code(err) == codes.ResourceExhausted; err = call() {
 		<-time.After(10 * time.Millisecond)
@@ -107,8 +110,8 @@ func patiently(b *testing.B, call func() error) {
 	}
 }
 
-// BenchmarkACall compares the way of a call that does next to nothing with that of the same REST request without any network.
-func BenchmarkACall(b *testing.B) {
+// BenchmarkCallOverhead compares a trivial gRPC call with the same in-process REST request.
+func BenchmarkCallOverhead(b *testing.B) {
 	s := open(b, tutti.Options{})
 	b.Run("gRPC", func(b *testing.B) {
 		for b.Loop() {
@@ -119,6 +122,46 @@ func BenchmarkACall(b *testing.B) {
 		for b.Loop() {
 			if w := s.rest(http.MethodGet, "/topology", ""); w.Code != http.StatusOK {
 				b.Fatal(w.Body)
+			}
+		}
+	})
+}
+
+// BenchmarkWorker runs instances with one job on disk from 32 goroutines. Each iteration creates an instance, activates
+// a job and completes it. Run it with -cpuprofile to see what the translation to REST requests costs.
+func BenchmarkWorker(b *testing.B) {
+	const variables = `{"orderId":"A-1042","amount":129.5,"customer":{"name":"Ada","region":"north"},"items":[1,2,3]}`
+	s := open(b, tutti.Options{Data: b.TempDir()})
+	s.deploy("automation.bpmn", "robot.rpa")
+	b.SetParallelism(max(1, 32/runtime.GOMAXPROCS(0)))
+	b.ResetTimer()
+	b.RunParallel(func(pb *testing.PB) {
+		for pb.Next() {
+			retryOnBackpressure(b, func() error {
+				_, err := s.CreateProcessInstance(b.Context(),
+					&protocol.CreateProcessInstanceRequest{BpmnProcessId: "automation", Version: -1, Variables: variables})
+				return err
+			})
+			var activated *protocol.ActivateJobsResponse
+			retryOnBackpressure(b, func() error {
+				stream, err := s.ActivateJobs(b.Context(), &protocol.ActivateJobsRequest{
+					Type: "camunda::RPA-Task", Worker: "w", Timeout: 3_600_000, MaxJobsToActivate: 1, RequestTimeout: 60_000})
+				if err != nil {
+					return err
+				}
+				if activated, err = stream.Recv(); err != nil {
+					return err
+				}
+				if _, err = stream.Recv(); !errors.Is(err, io.EOF) {
+					return err
+				}
+				return nil
+			})
+			for _, job := range activated.GetJobs() {
+				retryOnBackpressure(b, func() error {
+					_, err := s.CompleteJob(b.Context(), &protocol.CompleteJobRequest{JobKey: job.Key, Variables: `{"paid":true}`})
+					return err
+				})
 			}
 		}
 	})

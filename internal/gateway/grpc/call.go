@@ -18,65 +18,65 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/local"
 )
 
-// fields are the members of a JSON object. Those that are nil are left out.
+// fields is a JSON object whose nil values are omitted.
 type fields map[string]any
 
-// given is a value that the message has; a zero value stands for none.
-func given[T comparable](v T) any {
+// nonZero returns v, or nil if v is the zero value.
+func nonZero[T comparable](v T) any {
 	if v == *new(T) {
 		return nil
 	}
 	return v
 }
 
-// some is a value that the message may have.
-func some[T any](v *T) any {
+// deref returns *v, or nil if v is nil.
+func deref[T any](v *T) any {
 	if v == nil {
 		return nil
 	}
 	return *v
 }
 
-// listed is a list, unless it is empty.
-func listed[T any](v []T) any {
+// nonEmpty returns v, or nil if v is empty.
+func nonEmpty[T any](v []T) any {
 	if len(v) == 0 {
 		return nil
 	}
 	return v
 }
 
-// key is a key as the REST API has it.
-func key(k int64) string { return strconv.FormatInt(k, 10) }
+// formatKey returns a key in the REST API's decimal form.
+func formatKey(k int64) string { return strconv.FormatInt(k, 10) }
 
-// givenKey is a key, unless it is 0.
-func givenKey(k int64) any {
+// nonZeroKey returns the formatted key, or nil if k is 0.
+func nonZeroKey(k int64) any {
 	if k == 0 {
 		return nil
 	}
-	return key(k)
+	return formatKey(k)
 }
 
-// document is a JSON document that travels as text.
-func document(text string) any {
+// rawJSON returns text as embedded JSON, or nil if text is empty.
+func rawJSON(text string) any {
 	if text == "" {
 		return nil
 	}
 	return json.RawMessage(text)
 }
 
-// MarshalJSON writes the members that are there.
+// MarshalJSON encodes the non-nil fields.
 func (f fields) MarshalJSON() ([]byte, error) {
-	there := make(map[string]any, len(f))
+	present := make(map[string]any, len(f))
 	for name, value := range f {
 		if value != nil {
-			there[name] = value
+			present[name] = value
 		}
 	}
-	return plain(there)
+	return marshalJSON(present)
 }
 
-// plain writes JSON as it was given: encoding/json would write < as an escape, which texts of variables show to workers.
-func plain(v any) ([]byte, error) {
+// marshalJSON encodes v without HTML escaping.
+func marshalJSON(v any) ([]byte, error) {
 	var out bytes.Buffer
 	e := json.NewEncoder(&out)
 	e.SetEscapeHTML(false)
@@ -84,28 +84,28 @@ func plain(v any) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// do asks the REST API for an operation, and reads its answer unless that is nil.
-func (g *Gateway) do(ctx context.Context, method, path string, body fields, answer any) error {
+// call sends a JSON request to the REST handler and decodes the result into response, unless response is nil.
+func (g *Gateway) call(ctx context.Context, method, path string, body fields, response any) error {
 	var content []byte
 	if body != nil {
 		var err error
-		if content, err = plain(body); err != nil {
-			return status.Errorf(codes.InvalidArgument, "expected variables that are a JSON object, found text that cannot be read: %v", errors.Unwrap(err))
+		if content, err = marshalJSON(body); err != nil {
+			return status.Errorf(codes.InvalidArgument, "variables must be a JSON object, found invalid JSON: %v", errors.Unwrap(err))
 		}
 	}
 	return g.send(ctx, method, path, "application/json", content, func(data []byte) error {
-		if answer == nil {
+		if response == nil {
 			return nil
 		}
-		return json.Unmarshal(data, answer)
+		return json.Unmarshal(data, response)
 	})
 }
 
-// send makes a request to the REST API in the name of who called.
+// send calls the REST handler with the caller's credentials and address, and passes a successful body to accept.
 func (g *Gateway) send(ctx context.Context, method, path, contentType string, body []byte, accept func([]byte) error) error {
-	room := g.memory.Claim()
-	defer room.Release()
-	r, err := local.NewRequest(room.Carry(ctx), method, path, contentType, body)
+	reservation := g.memory.Reserve()
+	defer reservation.Release()
+	r, err := local.NewRequest(reservation.Attach(ctx), method, path, contentType, body)
 	if err != nil {
 		return status.Error(codes.Internal, err.Error())
 	}
@@ -119,25 +119,26 @@ func (g *Gateway) send(ctx context.Context, method, path, contentType string, bo
 			r.TLS = &secured.State
 		}
 	}
-	answer := &local.Answer{Accept: accept}
-	if err := answer.Ask(g.handler, r); err != nil {
+	response := &local.Response{Accept: accept}
+	if err := response.Record(g.handler, r); err != nil {
 		return status.Error(codes.Internal, err.Error())
 	}
-	return failure(ctx, answer)
+	return responseError(ctx, response)
 }
 
-// statuses are the codes of problems by their title; where that has none, by the status of HTTP.
-var statuses = map[string]codes.Code{
+// codesByTitle maps problem titles to gRPC codes.
+var codesByTitle = map[string]codes.Code{
 	"INVALID_ARGUMENT": codes.InvalidArgument, "NOT_FOUND": codes.NotFound, "INVALID_STATE": codes.FailedPrecondition, "ALREADY_EXISTS": codes.AlreadyExists,
 	"FORBIDDEN": codes.PermissionDenied, "UNAUTHORIZED": codes.Unauthenticated, "RESOURCE_EXHAUSTED": codes.ResourceExhausted, "UNAVAILABLE": codes.Unavailable,
 	"DEADLINE_EXCEEDED": codes.DeadlineExceeded, "PROCESSING_ERROR": codes.Internal, "PAYLOAD_TOO_LARGE": codes.InvalidArgument,
 }
 
-var byHTTP = map[int]codes.Code{http.StatusBadRequest: codes.InvalidArgument, http.StatusUnauthorized: codes.Unauthenticated, http.StatusForbidden: codes.PermissionDenied,
+// codesByStatus is the fallback for titles that codesByTitle lacks.
+var codesByStatus = map[int]codes.Code{http.StatusBadRequest: codes.InvalidArgument, http.StatusUnauthorized: codes.Unauthenticated, http.StatusForbidden: codes.PermissionDenied,
 	http.StatusNotFound: codes.NotFound, http.StatusServiceUnavailable: codes.Unavailable}
 
-// failure is what an answer says of what went wrong; nil when all went well.
-func failure(ctx context.Context, w *local.Answer) error {
+// responseError converts a failed REST response to a gRPC status. It returns nil on success.
+func responseError(ctx context.Context, w *local.Response) error {
 	switch {
 	case ctx.Err() != nil:
 		return status.FromContextError(ctx.Err()).Err()
@@ -148,11 +149,11 @@ func failure(ctx context.Context, w *local.Answer) error {
 	}
 	var problem struct{ Title, Detail string }
 	if err := json.Unmarshal(w.Body.Bytes(), &problem); err != nil {
-		problem.Detail = fmt.Sprintf("the REST API answered %d", w.Code)
+		problem.Detail = fmt.Sprintf("the REST API returned status %d", w.Code)
 	}
-	code, ok := statuses[problem.Title]
+	code, ok := codesByTitle[problem.Title]
 	if !ok {
-		if code, ok = byHTTP[w.Code]; !ok {
+		if code, ok = codesByStatus[w.Code]; !ok {
 			code = codes.Internal
 		}
 	}

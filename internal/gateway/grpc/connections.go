@@ -5,35 +5,35 @@ import (
 	"sync"
 )
 
-// bounded closes new connections while there are as many as there may be.
-type bounded struct {
+// limitListener closes new connections while the connection limit is reached.
+type limitListener struct {
 	net.Listener
-	places chan struct{}
+	slots chan struct{}
 }
 
 // Accept implements net.Listener.
-func (b *bounded) Accept() (net.Conn, error) {
+func (b *limitListener) Accept() (net.Conn, error) {
 	for {
 		c, err := b.Listener.Accept()
 		if err != nil {
 			return nil, err
 		}
 		select {
-		case b.places <- struct{}{}:
-			return &connection{Conn: c, leave: sync.OnceFunc(func() { <-b.places })}, nil
+		case b.slots <- struct{}{}:
+			return &limitedConn{Conn: c, release: sync.OnceFunc(func() { <-b.slots })}, nil
 		default:
 			_ = c.Close()
 		}
 	}
 }
 
-type connection struct {
+type limitedConn struct {
 	net.Conn
-	leave func()
+	release func()
 }
 
 // Close implements net.Conn.
-func (c *connection) Close() error {
-	c.leave()
+func (c *limitedConn) Close() error {
+	c.release()
 	return c.Conn.Close()
 }

@@ -15,35 +15,35 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/grpc/protocol"
 )
 
-// DeployProcess deploys models of processes; DeployResource takes its place in newer clients.
+// DeployProcess deploys BPMN models. Newer clients use DeployResource.
 func (g *Gateway) DeployProcess(ctx context.Context, r *protocol.DeployProcessRequest) (*protocol.DeployProcessResponse, error) {
 	files := make([]*protocol.Resource, len(r.Processes))
 	for i, p := range r.Processes {
 		files[i] = &protocol.Resource{Name: p.Name, Content: p.Definition}
 	}
-	deployed, err := g.deploy(ctx, files, "<default>") // the call has no word for another
+	deployed, err := g.deploy(ctx, files, "<default>") // this RPC has no tenant field
 	if err != nil {
 		return nil, err
 	}
-	out := &protocol.DeployProcessResponse{Key: number(deployed.DeploymentKey)}
+	out := &protocol.DeployProcessResponse{Key: parseKey(deployed.DeploymentKey)}
 	for _, d := range deployed.Deployments {
 		if d.ProcessDefinition != nil {
-			out.Processes = append(out.Processes, showProcess(d.ProcessDefinition))
+			out.Processes = append(out.Processes, toProcessMetadata(d.ProcessDefinition))
 		}
 	}
 	return out, nil
 }
 
-// DeployResource deploys models, decisions and forms, all or none.
+// DeployResource deploys processes, decisions and forms atomically.
 func (g *Gateway) DeployResource(ctx context.Context, r *protocol.DeployResourceRequest) (*protocol.DeployResourceResponse, error) {
 	deployed, err := g.deploy(ctx, r.Resources, r.TenantId)
 	if err != nil {
 		return nil, err
 	}
-	out := &protocol.DeployResourceResponse{Key: number(deployed.DeploymentKey), TenantId: deployed.TenantID}
+	out := &protocol.DeployResourceResponse{Key: parseKey(deployed.DeploymentKey), TenantId: deployed.TenantID}
 	for _, d := range deployed.Deployments {
-		if shown := showDeployment(&d); shown.Metadata != nil {
-			out.Deployments = append(out.Deployments, shown)
+		if converted := toDeployment(&d); converted.Metadata != nil {
+			out.Deployments = append(out.Deployments, converted)
 		}
 	}
 	return out, nil
@@ -57,7 +57,7 @@ func (g *Gateway) deploy(ctx context.Context, files []*protocol.Resource, tenant
 		if err != nil {
 			return nil, status.Error(codes.Internal, err.Error())
 		}
-		_, _ = part.Write(f.Content) // a buffer takes everything
+		_, _ = part.Write(f.Content) // writing to a buffer cannot fail
 	}
 	if tenant != "" {
 		_ = form.WriteField("tenantId", tenant)
@@ -68,37 +68,37 @@ func (g *Gateway) deploy(ctx context.Context, files []*protocol.Resource, tenant
 	return &deployed, err
 }
 
-func showProcess(p *client.DeploymentProcessResult) *protocol.ProcessMetadata {
-	return &protocol.ProcessMetadata{BpmnProcessId: p.ProcessDefinitionID, Version: int32(p.ProcessDefinitionVersion), ProcessDefinitionKey: number(p.ProcessDefinitionKey),
+func toProcessMetadata(p *client.DeploymentProcessResult) *protocol.ProcessMetadata {
+	return &protocol.ProcessMetadata{BpmnProcessId: p.ProcessDefinitionID, Version: int32(p.ProcessDefinitionVersion), ProcessDefinitionKey: parseKey(p.ProcessDefinitionKey),
 		ResourceName: p.ResourceName, TenantId: p.TenantID}
 }
 
-// showDeployment shows one thing that was deployed. The protocol has no word for other files than those of the three kinds and forms.
-func showDeployment(d *client.DeploymentMetadataResult) *protocol.Deployment {
+// toDeployment converts one deployed resource. Metadata is nil for generic resources, which the protocol lacks.
+func toDeployment(d *client.DeploymentMetadataResult) *protocol.Deployment {
 	out := &protocol.Deployment{}
 	switch {
 	case d.ProcessDefinition != nil:
-		out.Metadata = &protocol.Deployment_Process{Process: showProcess(d.ProcessDefinition)}
+		out.Metadata = &protocol.Deployment_Process{Process: toProcessMetadata(d.ProcessDefinition)}
 	case d.DecisionDefinition != nil:
 		x := d.DecisionDefinition
 		out.Metadata = &protocol.Deployment_Decision{Decision: &protocol.DecisionMetadata{DmnDecisionId: x.DecisionDefinitionID, DmnDecisionName: x.Name, Version: int32(x.Version),
-			DecisionKey: number(x.DecisionDefinitionKey), DmnDecisionRequirementsId: x.DecisionRequirementsID, DecisionRequirementsKey: number(x.DecisionRequirementsKey), TenantId: x.TenantID}}
+			DecisionKey: parseKey(x.DecisionDefinitionKey), DmnDecisionRequirementsId: x.DecisionRequirementsID, DecisionRequirementsKey: parseKey(x.DecisionRequirementsKey), TenantId: x.TenantID}}
 	case d.DecisionRequirements != nil:
 		x := d.DecisionRequirements
 		out.Metadata = &protocol.Deployment_DecisionRequirements{DecisionRequirements: &protocol.DecisionRequirementsMetadata{DmnDecisionRequirementsId: x.DecisionRequirementsID,
-			DmnDecisionRequirementsName: x.DecisionRequirementsName, Version: int32(x.Version), DecisionRequirementsKey: number(x.DecisionRequirementsKey),
+			DmnDecisionRequirementsName: x.DecisionRequirementsName, Version: int32(x.Version), DecisionRequirementsKey: parseKey(x.DecisionRequirementsKey),
 			ResourceName: x.ResourceName, TenantId: x.TenantID}}
 	case d.Form != nil:
-		out.Metadata = &protocol.Deployment_Form{Form: &protocol.FormMetadata{FormId: d.Form.FormID, Version: int32(d.Form.Version), FormKey: number(d.Form.FormKey),
+		out.Metadata = &protocol.Deployment_Form{Form: &protocol.FormMetadata{FormId: d.Form.FormID, Version: int32(d.Form.Version), FormKey: parseKey(d.Form.FormKey),
 			ResourceName: d.Form.ResourceName, TenantId: d.Form.TenantID}}
 	}
 	return out
 }
 
-// DeleteResource takes something that was deployed out of service.
+// DeleteResource deletes a deployed resource.
 func (g *Gateway) DeleteResource(ctx context.Context, r *protocol.DeleteResourceRequest) (*protocol.DeleteResourceResponse, error) {
 	var deleted client.DeleteResourceResponse
-	err := g.do(ctx, http.MethodPost, "/resources/"+key(r.ResourceKey)+"/deletion", fields{"operationReference": some(r.OperationReference), "deleteHistory": some(r.DeleteHistory)}, &deleted)
+	err := g.call(ctx, http.MethodPost, "/resources/"+formatKey(r.ResourceKey)+"/deletion", fields{"operationReference": deref(r.OperationReference), "deleteHistory": deref(r.DeleteHistory)}, &deleted)
 	out := &protocol.DeleteResourceResponse{ResourceKey: string(deleted.ResourceKey)}
 	if b := deleted.BatchOperation; b != nil {
 		out.BatchOperation = &protocol.BatchOperationCreatedResult{BatchOperationKey: string(b.BatchOperationKey), BatchOperationType: protocol.BatchOperationCreatedResult_BatchOperationTypeEnum(
@@ -107,45 +107,45 @@ func (g *Gateway) DeleteResource(ctx context.Context, r *protocol.DeleteResource
 	return out, err
 }
 
-// EvaluateDecision evaluates a decision with some variables.
+// EvaluateDecision evaluates a decision with the given variables.
 func (g *Gateway) EvaluateDecision(ctx context.Context, r *protocol.EvaluateDecisionRequest) (*protocol.EvaluateDecisionResponse, error) {
-	body := fields{"decisionDefinitionId": r.DecisionId, "variables": document(r.Variables), "tenantId": given(r.TenantId)}
+	body := fields{"decisionDefinitionId": r.DecisionId, "variables": rawJSON(r.Variables), "tenantId": nonZero(r.TenantId)}
 	if r.DecisionKey != 0 {
-		body["decisionDefinitionId"], body["decisionDefinitionKey"] = nil, key(r.DecisionKey)
+		body["decisionDefinitionId"], body["decisionDefinitionKey"] = nil, formatKey(r.DecisionKey)
 	}
 	var e client.EvaluateDecisionResult
-	err := g.do(ctx, http.MethodPost, "/decision-definitions/evaluation", body, &e)
-	out := &protocol.EvaluateDecisionResponse{DecisionKey: number(e.DecisionDefinitionKey), DecisionId: e.DecisionDefinitionID, DecisionName: e.DecisionDefinitionName,
-		DecisionVersion: int32(e.DecisionDefinitionVersion), DecisionRequirementsId: e.DecisionRequirementsID, DecisionRequirementsKey: number(e.DecisionRequirementsKey),
+	err := g.call(ctx, http.MethodPost, "/decision-definitions/evaluation", body, &e)
+	out := &protocol.EvaluateDecisionResponse{DecisionKey: parseKey(e.DecisionDefinitionKey), DecisionId: e.DecisionDefinitionID, DecisionName: e.DecisionDefinitionName,
+		DecisionVersion: int32(e.DecisionDefinitionVersion), DecisionRequirementsId: e.DecisionRequirementsID, DecisionRequirementsKey: parseKey(e.DecisionRequirementsKey),
 		DecisionOutput: e.Output, FailedDecisionId: e.FailedDecisionDefinitionID.Or(""), FailureMessage: e.FailureMessage.Or(""), TenantId: e.TenantID,
-		DecisionInstanceKey: number(e.DecisionEvaluationKey), DecisionEvaluationKey: number(e.DecisionEvaluationKey)}
+		DecisionInstanceKey: parseKey(e.DecisionEvaluationKey), DecisionEvaluationKey: parseKey(e.DecisionEvaluationKey)}
 	for i := range e.EvaluatedDecisions {
-		out.EvaluatedDecisions = append(out.EvaluatedDecisions, showEvaluated(&e.EvaluatedDecisions[i]))
+		out.EvaluatedDecisions = append(out.EvaluatedDecisions, toEvaluatedDecision(&e.EvaluatedDecisions[i]))
 	}
 	return out, err
 }
 
-func showEvaluated(d *client.EvaluatedDecisionResult) *protocol.EvaluatedDecision {
-	out := &protocol.EvaluatedDecision{DecisionKey: number(d.DecisionDefinitionKey), DecisionId: d.DecisionDefinitionID, DecisionName: d.DecisionDefinitionName,
+func toEvaluatedDecision(d *client.EvaluatedDecisionResult) *protocol.EvaluatedDecision {
+	out := &protocol.EvaluatedDecision{DecisionKey: parseKey(d.DecisionDefinitionKey), DecisionId: d.DecisionDefinitionID, DecisionName: d.DecisionDefinitionName,
 		DecisionVersion: int32(d.DecisionDefinitionVersion), DecisionType: d.DecisionDefinitionType, DecisionOutput: d.Output, TenantId: d.TenantID,
 		DecisionEvaluationInstanceKey: string(d.DecisionEvaluationInstanceKey)}
 	for _, in := range d.EvaluatedInputs {
 		out.EvaluatedInputs = append(out.EvaluatedInputs, &protocol.EvaluatedDecisionInput{InputId: in.InputID, InputName: in.InputName, InputValue: in.InputValue})
 	}
 	for _, rule := range d.MatchedRules {
-		shown := &protocol.MatchedDecisionRule{RuleId: rule.RuleID, RuleIndex: int32(rule.RuleIndex)}
+		converted := &protocol.MatchedDecisionRule{RuleId: rule.RuleID, RuleIndex: int32(rule.RuleIndex)}
 		for _, o := range rule.EvaluatedOutputs {
-			shown.EvaluatedOutputs = append(shown.EvaluatedOutputs, &protocol.EvaluatedDecisionOutput{OutputId: o.OutputID, OutputName: o.OutputName, OutputValue: o.OutputValue})
+			converted.EvaluatedOutputs = append(converted.EvaluatedOutputs, &protocol.EvaluatedDecisionOutput{OutputId: o.OutputID, OutputName: o.OutputName, OutputValue: o.OutputValue})
 		}
-		out.MatchedRules = append(out.MatchedRules, shown)
+		out.MatchedRules = append(out.MatchedRules, converted)
 	}
 	return out
 }
 
-// Topology tells of what the cluster consists.
+// Topology returns the cluster's nodes and partitions.
 func (g *Gateway) Topology(ctx context.Context, _ *protocol.TopologyRequest) (*protocol.TopologyResponse, error) {
 	var t client.TopologyResponse
-	err := g.do(ctx, http.MethodGet, "/topology", nil, &t)
+	err := g.call(ctx, http.MethodGet, "/topology", nil, &t)
 	out := &protocol.TopologyResponse{ClusterSize: int32(t.ClusterSize), PartitionsCount: int32(t.PartitionsCount), ReplicationFactor: int32(t.ReplicationFactor),
 		GatewayVersion: t.GatewayVersion, ClusterId: t.ClusterID.Or("")}
 	for _, b := range t.Brokers {

@@ -24,20 +24,20 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/grpc/protocol"
 )
 
-// site is a cluster behind the gRPC API.
-type site struct {
+// testServer is a cluster with a gRPC server and client.
+type testServer struct {
 	protocol.GatewayClient
 	t          testing.TB
 	connection *grpc.ClientConn
 	cluster    *tutti.Cluster
 }
 
-func open(t testing.TB, o tutti.Options) *site {
+func open(t testing.TB, o tutti.Options) *testServer {
 	t.Helper()
 	return openWith(t, o, gateway.Options{})
 }
 
-func openWith(t testing.TB, o tutti.Options, g gateway.Options) *site {
+func openWith(t testing.TB, o tutti.Options, g gateway.Options) *testServer {
 	t.Helper()
 	cluster, err := tutti.Open(o)
 	if err != nil {
@@ -67,10 +67,10 @@ func openWith(t testing.TB, o tutti.Options, g gateway.Options) *site {
 			t.Error(err)
 		}
 	})
-	return &site{protocol.NewGatewayClient(connection), t, connection, cluster}
+	return &testServer{protocol.NewGatewayClient(connection), t, connection, cluster}
 }
 
-// must is the answer of a call that has to succeed.
+// must returns a function that fails the test on an error and otherwise returns the response.
 func must[R any](t testing.TB) func(R, error) R {
 	return func(r R, err error) R {
 		t.Helper()
@@ -81,11 +81,11 @@ func must[R any](t testing.TB) func(R, error) R {
 	}
 }
 
-func (s *site) deploy(names ...string) map[string]int64 {
+func (s *testServer) deploy(names ...string) map[string]int64 {
 	s.t.Helper()
 	r := &protocol.DeployResourceRequest{}
 	for _, name := range names {
-		content, err := os.ReadFile(filepath.Join("../rest/testdata/world", name))
+		content, err := os.ReadFile(filepath.Join("../rest/testdata/resources", name))
 		if err != nil {
 			s.t.Fatal(err)
 		}
@@ -98,35 +98,34 @@ func (s *site) deploy(names ...string) map[string]int64 {
 	return keys
 }
 
-func (s *site) start(process, variables string) int64 {
+func (s *testServer) start(process, variables string) int64 {
 	s.t.Helper()
 	return must[*protocol.CreateProcessInstanceResponse](s.t)(s.CreateProcessInstance(s.t.Context(),
 		&protocol.CreateProcessInstanceRequest{BpmnProcessId: process, Version: -1, Variables: variables})).ProcessInstanceKey
 }
 
-// job takes one job of a type.
-func (s *site) job(kind string) *protocol.ActivatedJob {
+// activateJob activates one job of a type.
+func (s *testServer) activateJob(kind string) *protocol.ActivatedJob {
 	s.t.Helper()
 	stream := must[grpc.ServerStreamingClient[protocol.ActivateJobsResponse]](s.t)(s.ActivateJobs(s.t.Context(),
 		&protocol.ActivateJobsRequest{Type: kind, Worker: "w", Timeout: 60_000, MaxJobsToActivate: 1, RequestTimeout: 10_000}))
 	return must[*protocol.ActivateJobsResponse](s.t)(stream.Recv()).Jobs[0]
 }
 
-// want expects a refusal.
-func want(t *testing.T, err error, code codes.Code, says string) {
+// expectStatus checks the code and a substring of a gRPC error.
+func expectStatus(t *testing.T, err error, code codes.Code, substring string) {
 	t.Helper()
-	if status.Code(err) != code || !strings.Contains(err.Error(), says) {
-		t.Errorf("got %v, want %v that says %q", err, code, says)
+	if status.Code(err) != code || !strings.Contains(err.Error(), substring) {
+		t.Errorf("got %v, want %v containing %q", err, code, substring)
 	}
 }
 
-// TestTheWayOfAnOrder takes jobs, fails, updates and completes them, and resolves the incident in between.
-func TestTheWayOfAnOrder(t *testing.T) {
+func TestJobLifecycle(t *testing.T) {
 	s := open(t, tutti.Options{Partitions: 2})
 	ctx := t.Context()
 	s.deploy("shipping.bpmn", "picking.bpmn")
 	s.start("shipping", `{"what":"lamp <&>","number":12345678901234567890}`)
-	j := s.job("take")
+	j := s.activateJob("take")
 	if !strings.Contains(j.Variables, `"lamp <&>"`) || j.BpmnProcessId != "picking" || j.Worker != "w" || j.Kind != protocol.ActivatedJob_BPMN_ELEMENT || j.TenantId != "<default>" ||
 		j.ListenerEventType != protocol.ActivatedJob_UNSPECIFIED || time.Until(time.UnixMilli(j.Deadline)) <= 0 || j.CustomHeaders == "" {
 		t.Errorf("the job is %v", j)
@@ -134,21 +133,20 @@ func TestTheWayOfAnOrder(t *testing.T) {
 	must[*protocol.UpdateJobTimeoutResponse](t)(s.UpdateJobTimeout(ctx, &protocol.UpdateJobTimeoutRequest{JobKey: j.Key, Timeout: 90_000}))
 	must[*protocol.FailJobResponse](t)(s.FailJob(ctx, &protocol.FailJobRequest{JobKey: j.Key, ErrorMessage: "no lamp", Variables: `{"tried":1}`}))
 	_, err := s.CompleteJob(ctx, &protocol.CompleteJobRequest{JobKey: j.Key})
-	want(t, err, codes.FailedPrecondition, "FAILED")
+	expectStatus(t, err, codes.FailedPrecondition, "FAILED")
 	must[*protocol.UpdateJobRetriesResponse](t)(s.UpdateJobRetries(ctx, &protocol.UpdateJobRetriesRequest{JobKey: j.Key, Retries: 2}))
-	incident := s.ask("/incidents/search", "incidentKey")
+	incident := s.searchKey("/incidents/search", "incidentKey")
 	must[*protocol.ResolveIncidentResponse](t)(s.ResolveIncident(ctx, &protocol.ResolveIncidentRequest{IncidentKey: incident}))
-	if j = s.job("take"); j.Retries != 2 || !strings.Contains(j.Variables, `"tried":1`) {
+	if j = s.activateJob("take"); j.Retries != 2 || !strings.Contains(j.Variables, `"tried":1`) {
 		t.Errorf("after the incident the job is %v", j)
 	}
 	must[*protocol.SetVariablesResponse](t)(s.SetVariables(ctx, &protocol.SetVariablesRequest{ElementInstanceKey: j.ElementInstanceKey, Variables: `{"a":1}`, Local: true}))
 	must[*protocol.CompleteJobResponse](t)(s.CompleteJob(ctx, &protocol.CompleteJobRequest{JobKey: j.Key, Variables: `{"taken":true}`}))
 	_, err = s.CompleteJob(ctx, &protocol.CompleteJobRequest{JobKey: j.Key})
-	want(t, err, codes.NotFound, "no such job")
+	expectStatus(t, err, codes.NotFound, "no such job")
 }
 
-// TestInstancesAndDefinitions creates, changes and ends what there is, by the calls that have nothing to do with jobs.
-func TestInstancesAndDefinitions(t *testing.T) {
+func TestInstanceAndDefinitionCalls(t *testing.T) {
 	s := open(t, tutti.Options{})
 	ctx := t.Context()
 	keys := s.deploy("plain.bpmn", "payment.bpmn", "rating.dmn", "hire.form")
@@ -168,11 +166,11 @@ func TestInstancesAndDefinitions(t *testing.T) {
 			MappingInstructions: []*protocol.MigrateProcessInstanceRequest_MappingInstruction{{SourceElementId: "task", TargetElementId: "task"}}}}))
 	must[*protocol.CancelProcessInstanceResponse](t)(s.CancelProcessInstance(ctx, &protocol.CancelProcessInstanceRequest{ProcessInstanceKey: instance}))
 	_, err := s.CancelProcessInstance(ctx, &protocol.CancelProcessInstanceRequest{ProcessInstanceKey: instance})
-	want(t, err, codes.NotFound, "")
+	expectStatus(t, err, codes.NotFound, "")
 
 	message := must[*protocol.PublishMessageResponse](t)(s.PublishMessage(ctx, &protocol.PublishMessageRequest{Name: "paid", CorrelationKey: "A-1", TimeToLive: 60_000, MessageId: "once"}))
 	_, err = s.PublishMessage(ctx, &protocol.PublishMessageRequest{Name: "paid", CorrelationKey: "A-1", TimeToLive: 60_000, MessageId: "once"})
-	want(t, err, codes.AlreadyExists, "once")
+	expectStatus(t, err, codes.AlreadyExists, "once")
 	r := must[*protocol.CreateProcessInstanceWithResultResponse](t)(s.CreateProcessInstanceWithResult(ctx, &protocol.CreateProcessInstanceWithResultRequest{
 		Request: &protocol.CreateProcessInstanceRequest{BpmnProcessId: "payment", Variables: `{"order":"A-1","amount":120}`}, FetchVariables: []string{"order"}}))
 	if message.Key == 0 || r.Variables != `{"order":"A-1"}` {
@@ -185,7 +183,7 @@ func TestInstancesAndDefinitions(t *testing.T) {
 		t.Errorf("started %v", found)
 	}
 	must[*protocol.DeleteResourceResponse](t)(s.DeleteResource(ctx, &protocol.DeleteResourceRequest{ResourceKey: keys["plain"]}))
-	model, err := os.ReadFile("../rest/testdata/world/plain.bpmn")
+	model, err := os.ReadFile("../rest/testdata/resources/plain.bpmn")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -199,39 +197,37 @@ func TestInstancesAndDefinitions(t *testing.T) {
 	}
 }
 
-// TestListenersAndTools lets the workers of a listener and of an ad-hoc sub-process say more than that they are done.
-func TestListenersAndTools(t *testing.T) {
+func TestListenerAndAdHocJobResults(t *testing.T) {
 	s := open(t, tutti.Options{})
 	ctx := t.Context()
 	s.deploy("agent.bpmn")
 	s.start("agent", `{"found":0}`)
-	j := s.job("decide")
+	j := s.activateJob("decide")
 	yes := true
 	if j.Kind != protocol.ActivatedJob_AD_HOC_SUB_PROCESS {
 		t.Errorf("the job is %v", j)
 	}
 	must[*protocol.CompleteJobResponse](t)(s.CompleteJob(ctx, &protocol.CompleteJobRequest{JobKey: j.Key,
 		Result: &protocol.JobResult{ActivateElements: []*protocol.JobResultActivateElement{{ElementId: "ask", Variables: `{"q":1}`}}}}))
-	task := s.ask("/user-tasks/search", "userTaskKey")
+	task := s.searchKey("/user-tasks/search", "userTaskKey")
 	done := make(chan int)
 	go func() { done <- s.rest("POST", "/user-tasks/"+text(task)+"/completion", `{}`).Code }()
-	check := s.job("check")
+	check := s.activateJob("check")
 	if check.Kind != protocol.ActivatedJob_TASK_LISTENER || check.ListenerEventType != protocol.ActivatedJob_COMPLETING || check.UserTask.GetUserTaskKey() != task {
 		t.Errorf("the listener's job is %v", check)
 	}
 	must[*protocol.CompleteJobResponse](t)(s.CompleteJob(ctx, &protocol.CompleteJobRequest{JobKey: check.Key, Result: &protocol.JobResult{Denied: &yes}}))
 	if got := <-done; got != 409 {
-		t.Errorf("completing a task that the listener denied answered %d", got)
+		t.Errorf("completing a task that the listener denied returned %d", got)
 	}
 	_, err := s.ThrowError(ctx, &protocol.ThrowErrorRequest{JobKey: check.Key, ErrorCode: "X"})
-	want(t, err, codes.NotFound, "")
+	expectStatus(t, err, codes.NotFound, "")
 }
 
-// TestAStreamOfJobs gets each job as it comes, and leaves what it has not taken to others.
-func TestAStreamOfJobs(t *testing.T) {
+func TestJobStreamAppliesFlowControl(t *testing.T) {
 	s := open(t, tutti.Options{Partitions: 2})
 	s.deploy("shipping.bpmn", "picking.bpmn")
-	ctx, leave := context.WithCancel(t.Context())
+	ctx, release := context.WithCancel(t.Context())
 	stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(ctx, &protocol.StreamActivatedJobsRequest{Type: "take", Worker: "w", Timeout: 3_600_000}))
 	got := map[int64]bool{}
 	for range 20 {
@@ -239,9 +235,9 @@ func TestAStreamOfJobs(t *testing.T) {
 		got[must[*protocol.ActivatedJob](t)(stream.Recv()).Key] = true
 	}
 	if len(got) != 20 {
-		t.Errorf("20 jobs came as %d", len(got))
+		t.Errorf("got %d distinct jobs, want 20", len(got))
 	}
-	// A worker that takes nothing stops the stream: the jobs fill what lies between, and the rest is for others.
+	// A worker that stops reading fills the stream's buffers. Other workers get the remaining jobs.
 	big := `{"what":"` + strings.Repeat("x", 100_000) + `"}`
 	for range 60 {
 		s.start("shipping", big)
@@ -251,39 +247,37 @@ func TestAStreamOfJobs(t *testing.T) {
 	if first := must[*protocol.ActivateJobsResponse](t)(other.Recv()); len(first.Jobs) == 0 || len(first.Jobs) > 10 {
 		t.Errorf("another worker got %d jobs", len(first.Jobs))
 	}
-	leave()
+	release()
 	_, err := stream.Recv()
 	for err == nil {
 		_, err = stream.Recv()
 	}
-	want(t, err, codes.Canceled, "")
+	expectStatus(t, err, codes.Canceled, "")
 }
 
-// TestWhoCalls asks a protected cluster, with and without a password.
-func TestWhoCalls(t *testing.T) {
+func TestAuthenticationAndAuthorization(t *testing.T) {
 	s := open(t, tutti.Options{Protected: true})
 	if _, err := s.cluster.MakeAdmin(t.Context(), "ada", "secret"); err != nil {
 		t.Fatal(err)
 	}
 	_, err := s.Topology(t.Context(), &protocol.TopologyRequest{})
-	want(t, err, codes.Unauthenticated, "login")
+	expectStatus(t, err, codes.Unauthenticated, "requires authentication")
 	ada := metadata.AppendToOutgoingContext(t.Context(), "authorization", "Basic YWRhOnNlY3JldA==")
 	must[*protocol.TopologyResponse](t)(s.Topology(ada, &protocol.TopologyRequest{}))
-	if answer := s.rest("POST", "/users", `{"username":"bob","password":"secret"}`, "ada"); answer.Code != 201 {
-		t.Fatal(answer.Body)
+	if response := s.rest("POST", "/users", `{"username":"bob","password":"secret"}`, "ada"); response.Code != 201 {
+		t.Fatal(response.Body)
 	}
 	bob := metadata.AppendToOutgoingContext(t.Context(), "authorization", "Basic Ym9iOnNlY3JldA==")
 	_, err = s.PublishMessage(bob, &protocol.PublishMessageRequest{Name: "paid"})
-	want(t, err, codes.PermissionDenied, "MESSAGE")
+	expectStatus(t, err, codes.PermissionDenied, "MESSAGE")
 }
 
-// TestDeployingWithoutATenant is what older clients do, who have no word for it: it is for the default one.
-func TestDeployingWithoutATenant(t *testing.T) {
+func TestDeployProcessUsesDefaultTenant(t *testing.T) {
 	s := open(t, tutti.Options{Protected: true, Tenants: true})
 	if _, err := s.cluster.MakeAdmin(t.Context(), "ada", "secret"); err != nil {
 		t.Fatal(err)
 	}
-	model, err := os.ReadFile("../rest/testdata/world/plain.bpmn")
+	model, err := os.ReadFile("../rest/testdata/resources/plain.bpmn")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -294,25 +288,23 @@ func TestDeployingWithoutATenant(t *testing.T) {
 	}
 }
 
-// TestWhatCannotBeDone gets the codes that clients know.
-func TestWhatCannotBeDone(t *testing.T) {
+func TestErrorCodes(t *testing.T) {
 	s := open(t, tutti.Options{})
 	ctx := t.Context()
 	_, err := s.CreateProcessInstance(ctx, &protocol.CreateProcessInstanceRequest{BpmnProcessId: "none"})
-	want(t, err, codes.NotFound, "none")
+	expectStatus(t, err, codes.NotFound, "none")
 	_, err = s.CreateProcessInstance(ctx, &protocol.CreateProcessInstanceRequest{BpmnProcessId: "none", Variables: "{x"})
-	want(t, err, codes.InvalidArgument, "JSON")
+	expectStatus(t, err, codes.InvalidArgument, "JSON")
 	_, err = s.CreateProcessInstance(ctx, &protocol.CreateProcessInstanceRequest{BpmnProcessId: "none", Variables: "[1]"})
-	want(t, err, codes.InvalidArgument, "variables")
+	expectStatus(t, err, codes.InvalidArgument, "variables")
 	stream := must[grpc.ServerStreamingClient[protocol.ActivateJobsResponse]](t)(s.ActivateJobs(ctx, &protocol.ActivateJobsRequest{Type: "a", MaxJobsToActivate: 1}))
 	_, err = stream.Recv()
-	want(t, err, codes.InvalidArgument, "timeout")
+	expectStatus(t, err, codes.InvalidArgument, "timeout")
 	s.deploy("plain.bpmn")
 	_, err = s.CreateProcessInstanceWithResult(ctx, &protocol.CreateProcessInstanceWithResultRequest{Request: &protocol.CreateProcessInstanceRequest{BpmnProcessId: "plain"}, RequestTimeout: 1})
-	want(t, err, codes.DeadlineExceeded, "")
+	expectStatus(t, err, codes.DeadlineExceeded, "")
 }
 
-// TestHealthAndReflection answers what tools ask first.
 func TestHealthAndReflection(t *testing.T) {
 	s := open(t, tutti.Options{})
 	for _, name := range []string{"", "gateway_protocol.Gateway"} {
@@ -327,11 +319,11 @@ func TestHealthAndReflection(t *testing.T) {
 	if err := stream.Send(&grpc_reflection_v1.ServerReflectionRequest{MessageRequest: &grpc_reflection_v1.ServerReflectionRequest_ListServices{}}); err != nil {
 		t.Fatal(err)
 	}
-	answer, err := stream.Recv()
+	response, err := stream.Recv()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.ContainsFunc(answer.GetListServicesResponse().Service, func(s *grpc_reflection_v1.ServiceResponse) bool { return s.Name == "gateway_protocol.Gateway" }) {
-		t.Errorf("the services are %v", answer)
+	if !slices.ContainsFunc(response.GetListServicesResponse().Service, func(s *grpc_reflection_v1.ServiceResponse) bool { return s.Name == "gateway_protocol.Gateway" }) {
+		t.Errorf("the services are %v", response)
 	}
 }

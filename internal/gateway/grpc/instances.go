@@ -8,14 +8,14 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/grpc/protocol"
 )
 
-// creation is the request for a new process instance. A version of 0, which no process has, stands for the latest as -1 does.
-func creation(r *protocol.CreateProcessInstanceRequest) fields {
-	body := fields{"variables": document(r.GetVariables()), "tenantId": given(r.GetTenantId()), "operationReference": some(r.OperationReference),
-		"tags": listed(r.Tags), "businessId": some(r.BusinessId)}
+// creationBody builds the REST body that creates a process instance. Versions 0 and -1 both mean the latest.
+func creationBody(r *protocol.CreateProcessInstanceRequest) fields {
+	body := fields{"variables": rawJSON(r.GetVariables()), "tenantId": nonZero(r.GetTenantId()), "operationReference": deref(r.OperationReference),
+		"tags": nonEmpty(r.Tags), "businessId": deref(r.BusinessId)}
 	if r.ProcessDefinitionKey != 0 {
-		body["processDefinitionKey"] = key(r.ProcessDefinitionKey)
+		body["processDefinitionKey"] = formatKey(r.ProcessDefinitionKey)
 	} else {
-		body["processDefinitionId"], body["processDefinitionVersion"] = r.BpmnProcessId, given(r.Version)
+		body["processDefinitionId"], body["processDefinitionVersion"] = r.BpmnProcessId, nonZero(r.Version)
 	}
 	var starts, runtime []fields
 	for _, i := range r.StartInstructions {
@@ -24,81 +24,81 @@ func creation(r *protocol.CreateProcessInstanceRequest) fields {
 	for _, i := range r.RuntimeInstructions {
 		runtime = append(runtime, fields{"type": "TERMINATE_PROCESS_INSTANCE", "afterElementId": i.GetTerminate().GetAfterElementId()})
 	}
-	body["startInstructions"], body["runtimeInstructions"] = listed(starts), listed(runtime)
+	body["startInstructions"], body["runtimeInstructions"] = nonEmpty(starts), nonEmpty(runtime)
 	return body
 }
 
-// CreateProcessInstance starts a process.
+// CreateProcessInstance starts a process instance.
 func (g *Gateway) CreateProcessInstance(ctx context.Context, r *protocol.CreateProcessInstanceRequest) (*protocol.CreateProcessInstanceResponse, error) {
-	var made client.CreateProcessInstanceResult
-	err := g.do(ctx, http.MethodPost, "/process-instances", creation(r), &made)
-	return &protocol.CreateProcessInstanceResponse{ProcessDefinitionKey: number(made.ProcessDefinitionKey), BpmnProcessId: made.ProcessDefinitionID,
-		Version: int32(made.ProcessDefinitionVersion), ProcessInstanceKey: number(made.ProcessInstanceKey), TenantId: made.TenantID, Tags: made.Tags,
-		BusinessId: optional(made.BusinessID)}, err
+	var result client.CreateProcessInstanceResult
+	err := g.call(ctx, http.MethodPost, "/process-instances", creationBody(r), &result)
+	return &protocol.CreateProcessInstanceResponse{ProcessDefinitionKey: parseKey(result.ProcessDefinitionKey), BpmnProcessId: result.ProcessDefinitionID,
+		Version: int32(result.ProcessDefinitionVersion), ProcessInstanceKey: parseKey(result.ProcessInstanceKey), TenantId: result.TenantID, Tags: result.Tags,
+		BusinessId: optional(result.BusinessID)}, err
 }
 
-// CreateProcessInstanceWithResult starts a process and answers when it has come to its end.
+// CreateProcessInstanceWithResult starts a process instance and waits until it completes.
 func (g *Gateway) CreateProcessInstanceWithResult(ctx context.Context, r *protocol.CreateProcessInstanceWithResultRequest) (*protocol.CreateProcessInstanceWithResultResponse, error) {
-	body := creation(r.GetRequest())
-	body["awaitCompletion"], body["fetchVariables"], body["requestTimeout"] = true, listed(r.FetchVariables), given(r.RequestTimeout)
-	var made client.CreateProcessInstanceResult
-	err := g.do(ctx, http.MethodPost, "/process-instances", body, &made)
-	return &protocol.CreateProcessInstanceWithResultResponse{ProcessDefinitionKey: number(made.ProcessDefinitionKey), BpmnProcessId: made.ProcessDefinitionID,
-		Version: int32(made.ProcessDefinitionVersion), ProcessInstanceKey: number(made.ProcessInstanceKey), Variables: made.Variables.String(), TenantId: made.TenantID,
-		Tags: made.Tags, BusinessId: optional(made.BusinessID)}, err
+	body := creationBody(r.GetRequest())
+	body["awaitCompletion"], body["fetchVariables"], body["requestTimeout"] = true, nonEmpty(r.FetchVariables), nonZero(r.RequestTimeout)
+	var result client.CreateProcessInstanceResult
+	err := g.call(ctx, http.MethodPost, "/process-instances", body, &result)
+	return &protocol.CreateProcessInstanceWithResultResponse{ProcessDefinitionKey: parseKey(result.ProcessDefinitionKey), BpmnProcessId: result.ProcessDefinitionID,
+		Version: int32(result.ProcessDefinitionVersion), ProcessInstanceKey: parseKey(result.ProcessInstanceKey), Variables: result.Variables.String(), TenantId: result.TenantID,
+		Tags: result.Tags, BusinessId: optional(result.BusinessID)}, err
 }
 
-// CancelProcessInstance ends a process instance.
+// CancelProcessInstance cancels a process instance.
 func (g *Gateway) CancelProcessInstance(ctx context.Context, r *protocol.CancelProcessInstanceRequest) (*protocol.CancelProcessInstanceResponse, error) {
-	return &protocol.CancelProcessInstanceResponse{}, g.do(ctx, http.MethodPost, "/process-instances/"+key(r.ProcessInstanceKey)+"/cancellation",
-		fields{"operationReference": some(r.OperationReference)}, nil)
+	return &protocol.CancelProcessInstanceResponse{}, g.call(ctx, http.MethodPost, "/process-instances/"+formatKey(r.ProcessInstanceKey)+"/cancellation",
+		fields{"operationReference": deref(r.OperationReference)}, nil)
 }
 
-// SetVariables sets variables of an element instance. The answer's key is that of the element instance: setting has none of its own.
+// SetVariables sets variables of an element instance. The response key is the element instance key.
 func (g *Gateway) SetVariables(ctx context.Context, r *protocol.SetVariablesRequest) (*protocol.SetVariablesResponse, error) {
-	variables := document(r.Variables)
+	variables := rawJSON(r.Variables)
 	if variables == nil {
 		variables = fields{}
 	}
-	return &protocol.SetVariablesResponse{Key: r.ElementInstanceKey}, g.do(ctx, http.MethodPut, "/element-instances/"+key(r.ElementInstanceKey)+"/variables",
-		fields{"variables": variables, "local": r.Local, "operationReference": some(r.OperationReference)}, nil)
+	return &protocol.SetVariablesResponse{Key: r.ElementInstanceKey}, g.call(ctx, http.MethodPut, "/element-instances/"+formatKey(r.ElementInstanceKey)+"/variables",
+		fields{"variables": variables, "local": r.Local, "operationReference": deref(r.OperationReference)}, nil)
 }
 
-// ModifyProcessInstance starts and ends elements of a running process instance.
+// ModifyProcessInstance activates and terminates elements of an active process instance.
 func (g *Gateway) ModifyProcessInstance(ctx context.Context, r *protocol.ModifyProcessInstanceRequest) (*protocol.ModifyProcessInstanceResponse, error) {
 	var activate, move, terminate []fields
 	for _, i := range r.ActivateInstructions {
-		activate = append(activate, fields{"elementId": i.ElementId, "ancestorElementInstanceKey": givenKey(i.AncestorElementInstanceKey),
+		activate = append(activate, fields{"elementId": i.ElementId, "ancestorElementInstanceKey": nonZeroKey(i.AncestorElementInstanceKey),
 			"variableInstructions": variableInstructions(i.VariableInstructions)})
 	}
 	for _, i := range r.MoveInstructions {
 		move = append(move, moveInstruction(i))
 	}
 	for _, i := range r.TerminateInstructions {
-		terminate = append(terminate, fields{"elementInstanceKey": givenKey(i.ElementInstanceKey), "elementId": given(i.ElementId)})
+		terminate = append(terminate, fields{"elementInstanceKey": nonZeroKey(i.ElementInstanceKey), "elementId": nonZero(i.ElementId)})
 	}
-	return &protocol.ModifyProcessInstanceResponse{}, g.do(ctx, http.MethodPost, "/process-instances/"+key(r.ProcessInstanceKey)+"/modification",
-		fields{"activateInstructions": listed(activate), "moveInstructions": listed(move), "terminateInstructions": listed(terminate),
-			"operationReference": some(r.OperationReference)}, nil)
+	return &protocol.ModifyProcessInstanceResponse{}, g.call(ctx, http.MethodPost, "/process-instances/"+formatKey(r.ProcessInstanceKey)+"/modification",
+		fields{"activateInstructions": nonEmpty(activate), "moveInstructions": nonEmpty(move), "terminateInstructions": nonEmpty(terminate),
+			"operationReference": deref(r.OperationReference)}, nil)
 }
 
 func variableInstructions(list []*protocol.ModifyProcessInstanceRequest_VariableInstruction) any {
 	var out []fields
 	for _, i := range list {
-		out = append(out, fields{"variables": document(i.Variables), "scopeId": given(i.ScopeId)})
+		out = append(out, fields{"variables": rawJSON(i.Variables), "scopeId": nonZero(i.ScopeId)})
 	}
-	return listed(out)
+	return nonEmpty(out)
 }
 
 func moveInstruction(i *protocol.ModifyProcessInstanceRequest_MoveInstruction) fields {
 	out := fields{"targetElementId": i.TargetElementId, "variableInstructions": variableInstructions(i.VariableInstructions),
 		"sourceElementInstruction": fields{"sourceType": "byId", "sourceElementId": i.SourceElementId}}
 	if i.SourceElementInstanceKey != 0 {
-		out["sourceElementInstruction"] = fields{"sourceType": "byKey", "sourceElementInstanceKey": key(i.SourceElementInstanceKey)}
+		out["sourceElementInstruction"] = fields{"sourceType": "byKey", "sourceElementInstanceKey": formatKey(i.SourceElementInstanceKey)}
 	}
 	switch {
 	case i.AncestorElementInstanceKey != 0:
-		out["ancestorScopeInstruction"] = fields{"ancestorScopeType": "direct", "ancestorElementInstanceKey": key(i.AncestorElementInstanceKey)}
+		out["ancestorScopeInstruction"] = fields{"ancestorScopeType": "direct", "ancestorElementInstanceKey": formatKey(i.AncestorElementInstanceKey)}
 	case i.InferAncestorScopeFromSourceHierarchy:
 		out["ancestorScopeInstruction"] = fields{"ancestorScopeType": "inferred"}
 	case i.UseSourceParentKeyAsAncestorScopeKey:
@@ -107,40 +107,40 @@ func moveInstruction(i *protocol.ModifyProcessInstanceRequest_MoveInstruction) f
 	return out
 }
 
-// MigrateProcessInstance lets a process instance go on in another process definition.
+// MigrateProcessInstance moves a process instance to another process definition.
 func (g *Gateway) MigrateProcessInstance(ctx context.Context, r *protocol.MigrateProcessInstanceRequest) (*protocol.MigrateProcessInstanceResponse, error) {
 	mappings := []fields{}
 	for _, i := range r.GetMigrationPlan().GetMappingInstructions() {
 		mappings = append(mappings, fields{"sourceElementId": i.SourceElementId, "targetElementId": i.TargetElementId})
 	}
-	return &protocol.MigrateProcessInstanceResponse{}, g.do(ctx, http.MethodPost, "/process-instances/"+key(r.ProcessInstanceKey)+"/migration",
-		fields{"targetProcessDefinitionKey": key(r.GetMigrationPlan().GetTargetProcessDefinitionKey()), "mappingInstructions": mappings,
-			"operationReference": some(r.OperationReference)}, nil)
+	return &protocol.MigrateProcessInstanceResponse{}, g.call(ctx, http.MethodPost, "/process-instances/"+formatKey(r.ProcessInstanceKey)+"/migration",
+		fields{"targetProcessDefinitionKey": formatKey(r.GetMigrationPlan().GetTargetProcessDefinitionKey()), "mappingInstructions": mappings,
+			"operationReference": deref(r.OperationReference)}, nil)
 }
 
-// PublishMessage gives a message to whoever waits for it, and keeps it as long as it lives.
+// PublishMessage correlates a message to open subscriptions and buffers it for its time to live.
 func (g *Gateway) PublishMessage(ctx context.Context, r *protocol.PublishMessageRequest) (*protocol.PublishMessageResponse, error) {
 	var sent client.MessagePublicationResult
-	err := g.do(ctx, http.MethodPost, "/messages/publication", fields{"name": r.Name, "correlationKey": r.CorrelationKey, "timeToLive": given(r.TimeToLive),
-		"messageId": given(r.MessageId), "variables": document(r.Variables), "tenantId": given(r.TenantId)}, &sent)
-	return &protocol.PublishMessageResponse{Key: number(sent.MessageKey), TenantId: sent.TenantID}, err
+	err := g.call(ctx, http.MethodPost, "/messages/publication", fields{"name": r.Name, "correlationKey": r.CorrelationKey, "timeToLive": nonZero(r.TimeToLive),
+		"messageId": nonZero(r.MessageId), "variables": rawJSON(r.Variables), "tenantId": nonZero(r.TenantId)}, &sent)
+	return &protocol.PublishMessageResponse{Key: parseKey(sent.MessageKey), TenantId: sent.TenantID}, err
 }
 
-// BroadcastSignal gives a signal to all who wait for it.
+// BroadcastSignal sends a signal to all its subscriptions.
 func (g *Gateway) BroadcastSignal(ctx context.Context, r *protocol.BroadcastSignalRequest) (*protocol.BroadcastSignalResponse, error) {
 	var sent client.SignalBroadcastResult
-	err := g.do(ctx, http.MethodPost, "/signals/broadcast", fields{"signalName": r.SignalName, "variables": document(r.Variables), "tenantId": given(r.TenantId)}, &sent)
-	return &protocol.BroadcastSignalResponse{Key: number(sent.SignalKey), TenantId: sent.TenantID}, err
+	err := g.call(ctx, http.MethodPost, "/signals/broadcast", fields{"signalName": r.SignalName, "variables": rawJSON(r.Variables), "tenantId": nonZero(r.TenantId)}, &sent)
+	return &protocol.BroadcastSignalResponse{Key: parseKey(sent.SignalKey), TenantId: sent.TenantID}, err
 }
 
-// EvaluateConditional starts the processes whose conditions hold with some variables.
+// EvaluateConditional starts the processes whose conditional start events match the given variables.
 func (g *Gateway) EvaluateConditional(ctx context.Context, r *protocol.EvaluateConditionalRequest) (*protocol.EvaluateConditionalResponse, error) {
 	var found client.EvaluateConditionalResult
-	err := g.do(ctx, http.MethodPost, "/conditionals/evaluation", fields{"variables": document(r.Variables), "tenantId": given(r.TenantId),
-		"processDefinitionKey": givenKey(r.GetProcessDefinitionKey())}, &found)
-	out := &protocol.EvaluateConditionalResponse{ConditionalEvaluationKey: number(found.ConditionalEvaluationKey), TenantId: found.TenantID}
+	err := g.call(ctx, http.MethodPost, "/conditionals/evaluation", fields{"variables": rawJSON(r.Variables), "tenantId": nonZero(r.TenantId),
+		"processDefinitionKey": nonZeroKey(r.GetProcessDefinitionKey())}, &found)
+	out := &protocol.EvaluateConditionalResponse{ConditionalEvaluationKey: parseKey(found.ConditionalEvaluationKey), TenantId: found.TenantID}
 	for _, p := range found.ProcessInstances {
-		out.ProcessInstances = append(out.ProcessInstances, &protocol.ProcessInstanceReference{ProcessDefinitionKey: number(p.ProcessDefinitionKey), ProcessInstanceKey: number(p.ProcessInstanceKey)})
+		out.ProcessInstances = append(out.ProcessInstances, &protocol.ProcessInstanceReference{ProcessDefinitionKey: parseKey(p.ProcessDefinitionKey), ProcessInstanceKey: parseKey(p.ProcessInstanceKey)})
 	}
 	return out, err
 }

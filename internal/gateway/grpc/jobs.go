@@ -15,78 +15,78 @@ import (
 )
 
 const (
-	jobsAtOnce  = 32          // that a stream takes: more lie locked while the worker is busy
-	streamPoll  = 300_000     // milliseconds that a stream waits for jobs before it asks anew
-	hurry       = time.Second // an answer without jobs takes longer, as it waits for some
-	messageSize = 1 << 20     // of jobs that go together: many clients take no more than 4 MiB
+	streamActivationSize = 32          // jobs per activation; they stay locked while the worker is busy
+	streamPollMillis     = 300_000     // long-poll timeout of a stream
+	minPollInterval      = time.Second // minimum time between empty polls of a stream
+	targetMessageSize    = 1 << 20     // bytes of jobs per response; many clients accept at most 4 MiB
 )
 
-// ActivateJobs hands jobs to a worker; while there are none it waits for some.
+// ActivateJobs activates jobs for a worker, long-polling if there are none.
 func (g *Gateway) ActivateJobs(r *protocol.ActivateJobsRequest, stream protocol.Gateway_ActivateJobsServer) error {
-	body := fields{"type": r.Type, "worker": given(r.Worker), "timeout": r.Timeout, "maxJobsToActivate": r.MaxJobsToActivate, "fetchVariable": listed(r.FetchVariable),
-		"requestTimeout": given(r.RequestTimeout), "tenantIds": listed(r.TenantIds), "tenantFilter": r.TenantFilter.String()}
-	return g.activate(stream.Context(), body, func(jobs []*protocol.ActivatedJob, size int) (taken int, err error) {
-		for taken < len(jobs) && err == nil {
+	body := fields{"type": r.Type, "worker": nonZero(r.Worker), "timeout": r.Timeout, "maxJobsToActivate": r.MaxJobsToActivate, "fetchVariable": nonEmpty(r.FetchVariable),
+		"requestTimeout": nonZero(r.RequestTimeout), "tenantIds": nonEmpty(r.TenantIds), "tenantFilter": r.TenantFilter.String()}
+	return g.activate(stream.Context(), body, func(jobs []*protocol.ActivatedJob, size int) (delivered int, err error) {
+		for delivered < len(jobs) && err == nil {
 			n, bytes := 0, 0
-			for _, j := range jobs[taken:] {
-				if bytes += size/len(jobs) + len(j.Variables); n > 0 && bytes > messageSize {
+			for _, j := range jobs[delivered:] {
+				if bytes += size/len(jobs) + len(j.Variables); n > 0 && bytes > targetMessageSize {
 					break
 				}
 				n++
 			}
-			if err = stream.Send(&protocol.ActivateJobsResponse{Jobs: jobs[taken : taken+n]}); err == nil {
-				taken += n
+			if err = stream.Send(&protocol.ActivateJobsResponse{Jobs: jobs[delivered : delivered+n]}); err == nil {
+				delivered += n
 			}
 		}
-		return taken, err
+		return delivered, err
 	})
 }
 
-// StreamActivatedJobs hands jobs to a worker as they come, as fast as it takes them, until it leaves.
+// StreamActivatedJobs pushes jobs to a worker, subject to flow control, until the worker disconnects.
 func (g *Gateway) StreamActivatedJobs(r *protocol.StreamActivatedJobsRequest, stream protocol.Gateway_StreamActivatedJobsServer) error {
-	body := fields{"type": r.Type, "worker": given(r.Worker), "timeout": r.Timeout, "maxJobsToActivate": jobsAtOnce, "fetchVariable": listed(r.FetchVariable),
-		"requestTimeout": streamPoll, "tenantIds": listed(r.TenantIds), "tenantFilter": r.TenantFilter.String()}
+	body := fields{"type": r.Type, "worker": nonZero(r.Worker), "timeout": r.Timeout, "maxJobsToActivate": streamActivationSize, "fetchVariable": nonEmpty(r.FetchVariable),
+		"requestTimeout": streamPollMillis, "tenantIds": nonEmpty(r.TenantIds), "tenantFilter": r.TenantFilter.String()}
 	for {
-		began, some := time.Now(), false
-		err := g.activate(stream.Context(), body, func(jobs []*protocol.ActivatedJob, _ int) (taken int, err error) {
-			some = true
+		began, gotJobs := time.Now(), false
+		err := g.activate(stream.Context(), body, func(jobs []*protocol.ActivatedJob, _ int) (delivered int, err error) {
+			gotJobs = true
 			for _, j := range jobs {
-				if err := stream.Send(j); err != nil { // it waits while the worker takes nothing
-					return taken, err
+				if err := stream.Send(j); err != nil { // blocks while the worker is not reading
+					return delivered, err
 				}
-				taken++
+				delivered++
 			}
-			return taken, nil
+			return delivered, nil
 		})
 		if err != nil {
 			return err
 		}
-		if !some && time.Since(began) < hurry { // more wait for jobs than there may, so it was not let wait
+		if !gotJobs && time.Since(began) < minPollInterval { // The poll returned early because the limit on waiting polls is reached.
 			select {
 			case <-stream.Context().Done():
-			case <-time.After(hurry):
+			case <-time.After(minPollInterval):
 			}
 		}
 	}
 }
 
-// brokenOff says that some jobs of an answer did not reach their worker.
-type brokenOff struct {
+// deliveryError reports that only some activated jobs reached the worker.
+type deliveryError struct {
 	error
-	taken int
+	delivered int
 }
 
-// Delivered is how many did.
-func (b *brokenOff) Delivered() int { return b.taken }
+// Delivered returns the number of jobs that were sent.
+func (b *deliveryError) Delivered() int { return b.delivered }
 
-func (b *brokenOff) Unwrap() error { return b.error }
+func (b *deliveryError) Unwrap() error { return b.error }
 
-// GRPCStatus is that of the failure itself.
-func (b *brokenOff) GRPCStatus() *status.Status { return status.Convert(b.error) }
+// GRPCStatus returns the status of the underlying error.
+func (b *deliveryError) GRPCStatus() *status.Status { return status.Convert(b.error) }
 
-// activate asks for jobs and hands them on, with the size of the answer that they came in.
-func (g *Gateway) activate(ctx context.Context, body fields, hand func([]*protocol.ActivatedJob, int) (taken int, err error)) error {
-	content, err := plain(body)
+// activate activates jobs and passes them to deliver, together with the size of the REST response in bytes.
+func (g *Gateway) activate(ctx context.Context, body fields, deliver func([]*protocol.ActivatedJob, int) (delivered int, err error)) error {
+	content, err := marshalJSON(body)
 	if err != nil {
 		return status.Error(codes.InvalidArgument, err.Error())
 	}
@@ -97,22 +97,22 @@ func (g *Gateway) activate(ctx context.Context, body fields, hand func([]*protoc
 		}
 		jobs := make([]*protocol.ActivatedJob, len(found.Jobs))
 		for i := range jobs {
-			jobs[i] = showJob(&found.Jobs[i])
+			jobs[i] = toActivatedJob(&found.Jobs[i])
 		}
 		if len(jobs) == 0 {
 			return nil
 		}
-		if taken, err := hand(jobs, len(data)); err != nil {
-			return &brokenOff{err, taken}
+		if delivered, err := deliver(jobs, len(data)); err != nil {
+			return &deliveryError{err, delivered}
 		}
 		return nil
 	})
 }
 
-func showJob(j *client.ActivatedJobResult) *protocol.ActivatedJob {
-	out := &protocol.ActivatedJob{Key: number(j.JobKey), Type: j.Type, ProcessInstanceKey: number(j.ProcessInstanceKey), BpmnProcessId: j.ProcessDefinitionID,
-		ProcessDefinitionVersion: int32(j.ProcessDefinitionVersion), ProcessDefinitionKey: number(j.ProcessDefinitionKey), ElementId: j.ElementID,
-		ElementInstanceKey: number(j.ElementInstanceKey), CustomHeaders: j.CustomHeaders.String(), Worker: j.Worker, Retries: int32(j.Retries),
+func toActivatedJob(j *client.ActivatedJobResult) *protocol.ActivatedJob {
+	out := &protocol.ActivatedJob{Key: parseKey(j.JobKey), Type: j.Type, ProcessInstanceKey: parseKey(j.ProcessInstanceKey), BpmnProcessId: j.ProcessDefinitionID,
+		ProcessDefinitionVersion: int32(j.ProcessDefinitionVersion), ProcessDefinitionKey: parseKey(j.ProcessDefinitionKey), ElementId: j.ElementID,
+		ElementInstanceKey: parseKey(j.ElementInstanceKey), CustomHeaders: j.CustomHeaders.String(), Worker: j.Worker, Retries: int32(j.Retries),
 		Deadline: j.Deadline.UnixMilli(), Variables: j.Variables.String(), TenantId: j.TenantID, Tags: j.Tags,
 		Kind:              protocol.ActivatedJob_JobKind(protocol.ActivatedJob_JobKind_value[string(j.Kind)]),
 		ListenerEventType: protocol.ActivatedJob_ListenerEventType(protocol.ActivatedJob_ListenerEventType_value[string(j.ListenerEventType)])}
@@ -128,8 +128,8 @@ func showJob(j *client.ActivatedJobResult) *protocol.ActivatedJob {
 	return out
 }
 
-// number is a key as messages have it; 0 where there is none.
-func number[K ~string](k K) int64 {
+// parseKey converts a REST key to an integer. An empty key becomes 0.
+func parseKey[K ~string](k K) int64 {
 	n, _ := strconv.ParseInt(string(k), 10, 64)
 	return n
 }
@@ -143,34 +143,34 @@ func optional[T any](v client.Nullable[T]) *T {
 
 func optionalKey[K ~string](k client.Nullable[K]) *int64 {
 	if value, ok := k.Get(); ok {
-		n := number(value)
+		n := parseKey(value)
 		return &n
 	}
 	return nil
 }
 
-// CompleteJob ends a job well.
+// CompleteJob completes a job.
 func (g *Gateway) CompleteJob(ctx context.Context, r *protocol.CompleteJobRequest) (*protocol.CompleteJobResponse, error) {
-	body := fields{"variables": document(r.Variables)}
+	body := fields{"variables": rawJSON(r.Variables)}
 	if r.Result != nil {
 		body["result"] = jobResult(r.Result)
 	}
-	return &protocol.CompleteJobResponse{}, g.do(ctx, http.MethodPost, "/jobs/"+key(r.JobKey)+"/completion", body, nil)
+	return &protocol.CompleteJobResponse{}, g.call(ctx, http.MethodPost, "/jobs/"+formatKey(r.JobKey)+"/completion", body, nil)
 }
 
-// jobResult is what the job of a listener or of an ad-hoc sub-process says.
+// jobResult converts the result of a task listener job or an ad-hoc sub-process job.
 func jobResult(r *protocol.JobResult) fields {
 	if r.GetType() == "adHocSubProcess" || len(r.ActivateElements) > 0 {
 		elements := make([]fields, len(r.ActivateElements))
 		for i, e := range r.ActivateElements {
-			elements[i] = fields{"elementId": e.ElementId, "variables": document(e.Variables)}
+			elements[i] = fields{"elementId": e.ElementId, "variables": rawJSON(e.Variables)}
 		}
-		return fields{"type": "adHocSubProcess", "activateElements": elements, "isCompletionConditionFulfilled": some(r.IsCompletionConditionFulfilled),
-			"isCancelRemainingInstances": some(r.IsCancelRemainingInstances)}
+		return fields{"type": "adHocSubProcess", "activateElements": elements, "isCompletionConditionFulfilled": deref(r.IsCompletionConditionFulfilled),
+			"isCancelRemainingInstances": deref(r.IsCancelRemainingInstances)}
 	}
-	out := fields{"type": "userTask", "denied": some(r.Denied), "deniedReason": some(r.DeniedReason)}
+	out := fields{"type": "userTask", "denied": deref(r.Denied), "deniedReason": deref(r.DeniedReason)}
 	if c := r.Corrections; c != nil {
-		corrections := fields{"assignee": some(c.Assignee), "dueDate": some(c.DueDate), "followUpDate": some(c.FollowUpDate), "priority": some(c.Priority)}
+		corrections := fields{"assignee": deref(c.Assignee), "dueDate": deref(c.DueDate), "followUpDate": deref(c.FollowUpDate), "priority": deref(c.Priority)}
 		if c.CandidateUsers != nil {
 			corrections["candidateUsers"] = append([]string{}, c.CandidateUsers.Values...)
 		}
@@ -182,33 +182,33 @@ func jobResult(r *protocol.JobResult) fields {
 	return out
 }
 
-// FailJob gives a job back.
+// FailJob marks a job as failed and sets its remaining retries.
 func (g *Gateway) FailJob(ctx context.Context, r *protocol.FailJobRequest) (*protocol.FailJobResponse, error) {
-	return &protocol.FailJobResponse{}, g.do(ctx, http.MethodPost, "/jobs/"+key(r.JobKey)+"/failure", fields{"retries": r.Retries, "errorMessage": given(r.ErrorMessage),
-		"retryBackOff": given(r.RetryBackOff), "variables": document(r.Variables)}, nil)
+	return &protocol.FailJobResponse{}, g.call(ctx, http.MethodPost, "/jobs/"+formatKey(r.JobKey)+"/failure", fields{"retries": r.Retries, "errorMessage": nonZero(r.ErrorMessage),
+		"retryBackOff": nonZero(r.RetryBackOff), "variables": rawJSON(r.Variables)}, nil)
 }
 
-// ThrowError ends a job with a BPMN error.
+// ThrowError throws a BPMN error from a job.
 func (g *Gateway) ThrowError(ctx context.Context, r *protocol.ThrowErrorRequest) (*protocol.ThrowErrorResponse, error) {
-	return &protocol.ThrowErrorResponse{}, g.do(ctx, http.MethodPost, "/jobs/"+key(r.JobKey)+"/error", fields{"errorCode": r.ErrorCode, "errorMessage": given(r.ErrorMessage),
-		"variables": document(r.Variables)}, nil)
+	return &protocol.ThrowErrorResponse{}, g.call(ctx, http.MethodPost, "/jobs/"+formatKey(r.JobKey)+"/error", fields{"errorCode": r.ErrorCode, "errorMessage": nonZero(r.ErrorMessage),
+		"variables": rawJSON(r.Variables)}, nil)
 }
 
-// UpdateJobRetries says how often a job may still be tried.
+// UpdateJobRetries sets the remaining retries of a job.
 func (g *Gateway) UpdateJobRetries(ctx context.Context, r *protocol.UpdateJobRetriesRequest) (*protocol.UpdateJobRetriesResponse, error) {
 	return &protocol.UpdateJobRetriesResponse{}, g.updateJob(ctx, r.JobKey, fields{"retries": r.Retries}, r.OperationReference)
 }
 
-// UpdateJobTimeout gives a worker more time for a job, or less.
+// UpdateJobTimeout changes the deadline of an activated job.
 func (g *Gateway) UpdateJobTimeout(ctx context.Context, r *protocol.UpdateJobTimeoutRequest) (*protocol.UpdateJobTimeoutResponse, error) {
 	return &protocol.UpdateJobTimeoutResponse{}, g.updateJob(ctx, r.JobKey, fields{"timeout": r.Timeout}, r.OperationReference)
 }
 
 func (g *Gateway) updateJob(ctx context.Context, job int64, changeset fields, reference *uint64) error {
-	return g.do(ctx, http.MethodPatch, "/jobs/"+key(job), fields{"changeset": changeset, "operationReference": some(reference)}, nil)
+	return g.call(ctx, http.MethodPatch, "/jobs/"+formatKey(job), fields{"changeset": changeset, "operationReference": deref(reference)}, nil)
 }
 
-// ResolveIncident goes on where something had failed.
+// ResolveIncident resolves an incident and retries the failed step.
 func (g *Gateway) ResolveIncident(ctx context.Context, r *protocol.ResolveIncidentRequest) (*protocol.ResolveIncidentResponse, error) {
-	return &protocol.ResolveIncidentResponse{}, g.do(ctx, http.MethodPost, "/incidents/"+key(r.IncidentKey)+"/resolution", fields{"operationReference": some(r.OperationReference)}, nil)
+	return &protocol.ResolveIncidentResponse{}, g.call(ctx, http.MethodPost, "/incidents/"+formatKey(r.IncidentKey)+"/resolution", fields{"operationReference": deref(r.OperationReference)}, nil)
 }

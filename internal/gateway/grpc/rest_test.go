@@ -8,20 +8,20 @@ import (
 	"strings"
 )
 
-// rest asks the REST API of the same cluster, as somebody whose password is "secret", if anybody.
-func (s *site) rest(method, path, body string, who ...string) *httptest.ResponseRecorder {
+// rest calls the cluster's REST API, optionally as a user whose password is "secret".
+func (s *testServer) rest(method, path, body string, username ...string) *httptest.ResponseRecorder {
 	r := httptest.NewRequest(method, "http://localhost/v2"+path, strings.NewReader(body))
 	r.Header.Set("Content-Type", "application/json")
-	if len(who) > 0 {
-		r.SetBasicAuth(who[0], "secret")
+	if len(username) > 0 {
+		r.SetBasicAuth(username[0], "secret")
 	}
 	w := httptest.NewRecorder()
 	s.cluster.Handler().ServeHTTP(w, r)
 	return w
 }
 
-// ask searches for the one thing that there is, and returns its key.
-func (s *site) ask(path, name string) int64 {
+// searchKey returns the named key of a search's only result.
+func (s *testServer) searchKey(path, name string) int64 {
 	s.t.Helper()
 	w := s.rest(http.MethodPost, path, `{}`)
 	var found struct{ Items []map[string]any }

@@ -21,80 +21,81 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/memory"
 )
 
-// The bounds of what clients can ask of the server.
+// Transport limits.
 const (
-	maxConnections = 2000
-	maxStreams     = 500              // calls at a time on one connection
-	maxPoll        = 64 << 10         // bytes of a message that asks for jobs
-	windowSize     = 64 << 10         // bytes that a call sends before somebody reads them
-	allWindows     = 1 << 20          // the same of a connection, whose bytes are taken at once
-	minPing        = 10 * time.Second // between the signs of life of a client
-	headerSize     = 64 << 10
+	maxConnections       = 2000
+	maxStreams           = 500              // concurrent calls per connection
+	maxActivationRequest = 64 << 10         // bytes
+	streamWindowSize     = 64 << 10         // flow-control window per call, in bytes
+	connWindowSize       = 1 << 20          // flow-control window per connection, in bytes
+	minPingInterval      = 10 * time.Second // between a client's keepalive pings
+	headerSize           = 64 << 10
 )
 
-// signs of life are asked for, so that jobs for a worker whose machine has gone come free; who has no calls is let go.
-var signs = keepalive.ServerParameters{Time: 30 * time.Second, Timeout: 20 * time.Second, MaxConnectionIdle: 5 * time.Minute}
+// keepaliveParams detect dead workers, so that their jobs are released, and close idle connections.
+var keepaliveParams = keepalive.ServerParameters{Time: 30 * time.Second, Timeout: 20 * time.Second, MaxConnectionIdle: 5 * time.Minute}
 
-// Gateway answers the calls of the gRPC API.
+// Gateway implements the gRPC gateway service.
 type Gateway struct {
 	protocol.UnimplementedGatewayServer
 	handler http.Handler
 	memory  *memory.Budget
 }
 
-// Options of a server.
+// Options configures a Server.
 type Options struct {
-	Handler http.Handler // of the REST API, below /v2
-	TLS     *tls.Config  // nil: plain
-	// MaxMessage bounds a message that a client sends, in bytes: 4 MiB when zero. MaxDeployment bounds one with resources: 16 MiB when zero.
+	Handler http.Handler // serves the REST API under /v2
+	TLS     *tls.Config  // nil means plaintext
+	// MaxMessage limits a request message in bytes (default 4 MiB). MaxDeployment limits a deployment (default 16 MiB).
 	MaxMessage, MaxDeployment int64
-	// Memory bounds what the large messages under way take together: memory.Process when nil. What would go beyond it is refused.
+	// Memory is the budget for large messages in flight (default memory.Process). Calls that exceed it are rejected.
 	Memory *memory.Budget
-	// Patience is how long a client may take to send a message: 30 s when zero.
-	Patience time.Duration
+	// ReceiveTimeout limits how long a client may take to send a message (default 30 s).
+	ReceiveTimeout time.Duration
 }
 
-// Server is the gRPC API at an address.
+// Server serves the gRPC API on a listener.
 type Server struct {
-	inner   *grpc.Server
-	health  *health.Server
-	doors   *doors
-	handled *prometheus.CounterVec
+	inner     *grpc.Server
+	health    *health.Server
+	admission *admission
+	handled   *prometheus.CounterVec
 }
 
-// NewServer makes a server; it has reflection and the usual service for health.
+// NewServer returns a server with the gateway, health and reflection services.
 func NewServer(o Options) *Server {
 	o.MaxMessage, o.MaxDeployment = cmp.Or(o.MaxMessage, 4<<20), cmp.Or(o.MaxDeployment, 16<<20)
-	o.Patience = cmp.Or(o.Patience, 30*time.Second)
+	o.ReceiveTimeout = cmp.Or(o.ReceiveTimeout, 30*time.Second)
 	if o.Memory == nil {
 		o.Memory = memory.Process
 	}
 	gateway := &Gateway{handler: o.Handler, memory: o.Memory}
-	doors := newDoors(gateway)
+	admission := newAdmission(gateway)
 	settings := []grpc.ServerOption{
-		grpc.ForceServerCodecV2(newLeaving(o.Memory)),
-		grpc.InTapHandle(doors.endable), grpc.MaxRecvMsgSize(maxPoll), // of the services beside the gateway
-		grpc.StaticStreamWindowSize(windowSize), grpc.StaticConnWindowSize(allWindows), grpc.KeepaliveParams(signs),
+		grpc.ForceServerCodecV2(newBudgetedCodec(o.Memory)),
+		// The size limit applies to health and reflection only.
+		grpc.InTapHandle(admission.tap), grpc.MaxRecvMsgSize(maxActivationRequest),
+		grpc.StaticStreamWindowSize(streamWindowSize), grpc.StaticConnWindowSize(connWindowSize), grpc.KeepaliveParams(keepaliveParams),
 		grpc.MaxConcurrentStreams(maxStreams), grpc.MaxHeaderListSize(headerSize), grpc.ConnectionTimeout(30 * time.Second),
-		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: minPing, PermitWithoutStream: true}),
+		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: minPingInterval, PermitWithoutStream: true}),
 	}
 	if o.TLS != nil {
 		settings = append(settings, grpc.Creds(credentials.NewTLS(o.TLS)))
 	}
-	s := &Server{inner: grpc.NewServer(settings...), health: health.NewServer(), doors: doors, handled: newHandled()}
-	s.inner.RegisterService(s.service(o), gateway)
+	s := &Server{inner: grpc.NewServer(settings...), health: health.NewServer(), admission: admission, handled: newHandledCounter()}
+	s.inner.RegisterService(s.serviceDesc(o), gateway)
 	s.health.SetServingStatus(protocol.Gateway_ServiceDesc.ServiceName, grpc_health_v1.HealthCheckResponse_SERVING)
 	grpc_health_v1.RegisterHealthServer(s.inner, s.health)
 	reflection.Register(s.inner)
 	return s
 }
 
-// Serve answers calls until Stop; then it returns nil.
+// Serve accepts connections until Stop is called, and then returns nil.
 func (s *Server) Serve(at net.Listener) error {
-	return s.inner.Serve(&bounded{at, make(chan struct{}, maxConnections)})
+	return s.inner.Serve(&limitListener{at, make(chan struct{}, maxConnections)})
 }
 
-// Stop takes no new calls and lets those under way end until ctx is done.
+// Stop rejects new calls and waits for running calls. It cancels them when ctx is done.
 func (s *Server) Stop(ctx context.Context) {
 	s.health.Shutdown()
 	ended := make(chan struct{})

@@ -1,5 +1,5 @@
-// Package local asks the REST API within the process, for gateways that speak something else: what it says of rights, limits, checks and errors then
-// holds for them too. An answer is kept whole; where the request carries a claim of memory, a large one asks for its room.
+// Package local calls the REST handler in process, so that other gateways share its authorization, validation, limits
+// and errors. Responses are buffered and charged to the memory reservation in the request's context, if any.
 package local
 
 import (
@@ -14,7 +14,7 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/memory"
 )
 
-// NewRequest makes a request to the API, its path being below /v2. A body is of the kind contentType.
+// NewRequest returns an API request. The path is relative to /v2.
 func NewRequest(ctx context.Context, method, path, contentType string, body []byte) (*http.Request, error) {
 	r, err := http.NewRequestWithContext(ctx, method, "http://localhost/v2"+path, bytes.NewReader(body))
 	if err != nil {
@@ -27,46 +27,46 @@ func NewRequest(ctx context.Context, method, path, contentType string, body []by
 	return r, nil
 }
 
-// Answer takes the answer to a request.
-type Answer struct {
-	// Accept, if set, gets the body of an answer that is a success, once it is whole and while the request is still being served: when it fails the
-	// handler learns that its answer was lost.
+// Response is an http.ResponseWriter that buffers an in-process response.
+type Response struct {
+	// Accept, if set, receives the complete body of a successful response while the handler is still running. Its error is
+	// returned from Write, so the handler can detect a lost response.
 	Accept func([]byte) error
-	// Code is the status of HTTP.
+	// Code is the HTTP status.
 	Code int
-	// Body is what came, whole.
+	// Body is the complete response body.
 	Body bytes.Buffer
-	// Err is what Accept returned.
-	Err      error
-	header   http.Header
-	accepted bool
-	claim    *memory.Claim
-	pending  int // bytes that nothing was claimed for
+	// Err is the error returned by Accept.
+	Err         error
+	header      http.Header
+	accepted    bool
+	reservation *memory.Reservation
+	pending     int // bytes written but not yet reserved
 }
 
-// errCrowded is what the API learns when there is no memory for its answer.
-var errCrowded = errors.New("other large answers take the memory there is for them")
+// errMemoryExhausted is returned by Write if the response exceeds the memory budget.
+var errMemoryExhausted = errors.New("the memory budget for large responses is exhausted")
 
-// Ask has a handler answer a request. The error says that the answer broke off.
-func (a *Answer) Ask(handler http.Handler, r *http.Request) (err error) {
-	a.claim = memory.Carried(r.Context())
+// Record serves r with handler and stores the response. It returns an error if the handler aborts.
+func (a *Response) Record(handler http.Handler, r *http.Request) (err error) {
+	a.reservation = memory.FromContext(r.Context())
 	defer func() {
 		cause := recover()
 		switch {
-		case errors.Is(a.Err, errCrowded):
-			a.refuse()
-		case cause != nil: // in this way a handler says so
-			err = fmt.Errorf("the answer broke off: %v", cause)
+		case errors.Is(a.Err, errMemoryExhausted):
+			a.setMemoryProblem()
+		case cause != nil: // handlers abort a response by panicking
+			err = fmt.Errorf("the response was aborted: %v", cause)
 		}
 	}()
 	handler.ServeHTTP(a, r)
 	a.WriteHeader(http.StatusOK)
-	a.finish()
+	a.callAccept()
 	return nil
 }
 
 // Header implements http.ResponseWriter.
-func (a *Answer) Header() http.Header {
+func (a *Response) Header() http.Header {
 	if a.header == nil {
 		a.header = http.Header{}
 	}
@@ -74,43 +74,43 @@ func (a *Answer) Header() http.Header {
 }
 
 // WriteHeader implements http.ResponseWriter.
-func (a *Answer) WriteHeader(code int) {
+func (a *Response) WriteHeader(code int) {
 	if a.Code == 0 {
 		a.Code = code
 	}
 }
 
 // Write implements http.ResponseWriter.
-func (a *Answer) Write(data []byte) (int, error) {
+func (a *Response) Write(data []byte) (int, error) {
 	a.WriteHeader(http.StatusOK)
-	if a.pending += len(data); a.claim != nil && a.pending >= memory.Step {
-		if !a.claim.Grow(a.pending) {
-			a.Err = errCrowded
+	if a.pending += len(data); a.reservation != nil && a.pending >= memory.Step {
+		if !a.reservation.Grow(a.pending) {
+			a.Err = errMemoryExhausted
 			return 0, a.Err
 		}
 		a.pending = 0
 	}
 	a.Body.Write(data)
 	if a.header.Get("Content-Length") == strconv.Itoa(a.Body.Len()) {
-		a.finish()
+		a.callAccept()
 	}
 	return len(data), a.Err
 }
 
-// refuse puts a problem in the place of an answer that there is no memory for.
-func (a *Answer) refuse() {
+// setMemoryProblem replaces the response with a 503 problem detail.
+func (a *Response) setMemoryProblem() {
 	a.Code, a.Err, a.header = http.StatusServiceUnavailable, nil, nil
 	a.Body.Reset()
-	a.Body.WriteString(`{"title":"RESOURCE_EXHAUSTED","status":503,"detail":"` + errCrowded.Error() + `; try again in a moment, or ask for less at once"}`)
+	a.Body.WriteString(`{"title":"RESOURCE_EXHAUSTED","status":503,"detail":"` + errMemoryExhausted.Error() + `; retry shortly or request less data"}`)
 }
 
-func (a *Answer) finish() {
+func (a *Response) callAccept() {
 	if a.Accept != nil && a.Err == nil && !a.accepted && a.Code < 300 && a.Code != http.StatusNoContent {
 		a.accepted, a.Err = true, a.Accept(a.Body.Bytes())
 	}
 }
 
-// Transport has a handler answer the requests of a http.Client, without a network between them.
+// Transport is an http.RoundTripper that calls Handler directly.
 type Transport struct{ Handler http.Handler }
 
 // RoundTrip implements http.RoundTripper.
@@ -124,8 +124,8 @@ func (t Transport) RoundTrip(r *http.Request) (*http.Response, error) {
 		inner.Body = http.NoBody
 	}
 	defer inner.Body.Close()
-	a := &Answer{}
-	if err := a.Ask(t.Handler, inner); err != nil {
+	a := &Response{}
+	if err := a.Record(t.Handler, inner); err != nil {
 		return nil, err
 	}
 	return &http.Response{Status: http.StatusText(a.Code), StatusCode: a.Code, Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1, Header: a.Header(),

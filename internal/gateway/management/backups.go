@@ -15,21 +15,20 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/backup"
 )
 
-// shelfRoutes are the original's endpoints for backups, as operators' scripts call them. What runs and its history are backed up one by one
-// there, under the same id; here a backup has both, whichever is asked for.
-func shelfRoutes(mux *http.ServeMux, shelf *backup.Repository) {
+// storedBackupRoutes registers Camunda 8's backup endpoints. Camunda 8 backs up runtime state and history separately
+// under one ID; here either endpoint backs up both.
+func storedBackupRoutes(mux *http.ServeMux, shelf *backup.Repository) {
 	for path, part := range map[string]backup.Part{"backupRuntime": backup.Runtime, "backups": backup.Runtime, "backupHistory": backup.History} {
-		b := backups{shelf, part, "/actuator/" + path}
-		same := http.NewCrossOriginProtection() // a page in a browser cannot fill the disk
-		mux.Handle("POST "+b.path, same.Handler(b.answer(b.begin)))
-		mux.Handle("DELETE "+b.path+"/{id}", same.Handler(b.answer(b.remove)))
-		mux.Handle("GET "+b.path, b.answer(b.list))
-		mux.Handle("GET "+b.path+"/{id}", b.answer(b.get))
+		b := backupEndpoints{shelf, part, "/actuator/" + path}
+		sameOrigin := http.NewCrossOriginProtection() // keeps other sites from filling the disk
+		mux.Handle("POST "+b.path, sameOrigin.Handler(b.handler(b.create)))
+		mux.Handle("DELETE "+b.path+"/{id}", sameOrigin.Handler(b.handler(b.remove)))
+		mux.Handle("GET "+b.path, b.handler(b.list))
+		mux.Handle("GET "+b.path+"/{id}", b.handler(b.get))
 	}
-	b := backups{shelf, backup.Runtime, "/actuator/backupRuntime"}
-	mux.Handle("GET "+b.path+"/state", b.answer(b.newest))
-	// The original forgets what it has exported, and scripts keep it from that during a backup. Here a backup sees to that itself. The answer is
-	// a 200 that holds another status, as they expect it.
+	b := backupEndpoints{shelf, backup.Runtime, "/actuator/backupRuntime"}
+	mux.Handle("GET "+b.path+"/state", b.handler(b.state))
+	// Camunda 8 backup scripts pause exporting, which Tutti does not need. They expect a 200 whose body has status 204.
 	for _, path := range []string{"pause", "resume"} {
 		mux.HandleFunc("POST /actuator/exporting/"+path, func(w http.ResponseWriter, _ *http.Request) {
 			writeJSON(w, http.StatusOK, map[string]any{"status": http.StatusNoContent, "body": nil, "contentType": nil})
@@ -37,11 +36,11 @@ func shelfRoutes(mux *http.ServeMux, shelf *backup.Repository) {
 	}
 }
 
-// BackupMetrics tells when the newest backup was made that is whole: for an alarm when there was none for too long.
+// BackupMetrics registers a gauge with the start time of the latest completed backup.
 func BackupMetrics(registry prometheus.Registerer, shelf *backup.Repository) {
 	registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "tutti_last_backup_timestamp_seconds",
-		Help: "When the newest whole backup in the folder for backups was begun, in Unix time; 0: there is none.",
+		Help: "Unix time at which the latest completed backup in the backup directory started, or 0 if there is none.",
 	}, func() float64 {
 		if at := shelf.Newest(); !at.IsZero() {
 			return float64(at.Unix())
@@ -50,27 +49,29 @@ func BackupMetrics(registry prometheus.Registerer, shelf *backup.Repository) {
 	}))
 }
 
-type backups struct {
-	shelf *backup.Repository // nil: no folder is configured
+// backupEndpoints serves the runtime or the history backup API.
+type backupEndpoints struct {
+	shelf *backup.Repository // nil if no backup directory is configured
 	part  backup.Part
 	path  string
 }
 
 var (
-	errNoFolder = errors.New("no folder for backups is configured: set tutti.backup.dir (--backup-dir); POST /actuator/backup answers with a backup all the same")
-	errNoID     = errors.New("expected a backupId, a whole number greater than 0")
+	errNoBackupDir = errors.New("no backup directory is configured: set tutti.backup.dir (--backup-dir), or download a backup with POST /actuator/backup")
+	errNoID        = errors.New("expected a backupId, a whole number greater than 0")
 )
 
-func (b backups) answer(do func(*http.Request) (int, any, error)) http.Handler {
+// handler adapts an endpoint function to an http.Handler.
+func (b backupEndpoints) handler(do func(*http.Request) (int, any, error)) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if b.shelf == nil {
-			writeJSON(w, b.without(r), map[string]string{"message": errNoFolder.Error()})
+			writeJSON(w, b.unconfiguredStatus(r), map[string]string{"message": errNoBackupDir.Error()})
 			return
 		}
 		status, body, err := do(r)
 		switch {
 		case err != nil:
-			writeJSON(w, b.status(err), map[string]string{"message": err.Error()})
+			writeJSON(w, b.errorStatus(err), map[string]string{"message": err.Error()})
 		case body == nil:
 			w.WriteHeader(status)
 		default:
@@ -79,15 +80,15 @@ func (b backups) answer(do func(*http.Request) (int, any, error)) http.Handler {
 	})
 }
 
-// without is how the original says that no place for backups is configured.
-func (b backups) without(r *http.Request) int {
+// unconfiguredStatus returns the status that Camunda 8 uses when no backup store is configured.
+func (b backupEndpoints) unconfiguredStatus(r *http.Request) int {
 	if b.part == backup.History && r.Method != http.MethodPost {
 		return http.StatusNotFound
 	}
 	return http.StatusBadRequest
 }
 
-func (b backups) status(err error) int {
+func (b backupEndpoints) errorStatus(err error) int {
 	switch {
 	case errors.Is(err, backup.ErrNotFound):
 		return http.StatusNotFound
@@ -101,7 +102,7 @@ func (b backups) status(err error) int {
 	return http.StatusInternalServerError
 }
 
-func (b backups) begin(r *http.Request) (int, any, error) {
+func (b backupEndpoints) create(r *http.Request) (int, any, error) {
 	id, err := requestedID(r)
 	if err != nil {
 		return 0, nil, err
@@ -115,10 +116,10 @@ func (b backups) begin(r *http.Request) (int, any, error) {
 	if b.part == backup.History {
 		return http.StatusOK, map[string]any{"scheduledSnapshots": []string{backup.Info{ID: id}.File()}}, nil
 	}
-	return http.StatusAccepted, map[string]any{"backupId": id, "message": fmt.Sprintf("The backup %d is being made: GET %s/%d tells when it is whole.", id, b.path, id)}, nil
+	return http.StatusAccepted, map[string]any{"backupId": id, "message": fmt.Sprintf("Backup %d has started. Check its state with GET %s/%d.", id, b.path, id)}, nil
 }
 
-// requestedID reads the body, in which the id may be a number or a text. Without one the shelf gives it.
+// requestedID reads the backup ID, a number or a string, from the body. It returns 0 if the ID is omitted.
 func requestedID(r *http.Request) (int64, error) {
 	text, err := io.ReadAll(io.LimitReader(r.Body, 1<<12))
 	if err != nil || len(strings.TrimSpace(string(text))) == 0 {
@@ -146,25 +147,25 @@ func parseID(text string) (int64, error) {
 	return id, nil
 }
 
-func (b backups) remove(r *http.Request) (int, any, error) {
+func (b backupEndpoints) remove(r *http.Request) (int, any, error) {
 	id, err := parseID(r.PathValue("id"))
 	if err == nil {
 		err = b.shelf.Delete(b.part, id)
 	}
-	if errors.Is(err, backup.ErrNotFound) && b.part == backup.Runtime { // the original does not say either
+	if errors.Is(err, backup.ErrNotFound) && b.part == backup.Runtime { // Camunda 8 also ignores unknown IDs
 		err = nil
 	}
 	return http.StatusNoContent, nil, err
 }
 
-func (b backups) list(*http.Request) (int, any, error) {
-	return http.StatusOK, b.show(b.shelf.List(b.part), ""), nil
+func (b backupEndpoints) list(*http.Request) (int, any, error) {
+	return http.StatusOK, b.toResponses(b.shelf.List(b.part), ""), nil
 }
 
-// get answers with one backup, or for an id such as "17*" with all that begin so.
-func (b backups) get(r *http.Request) (int, any, error) {
+// get returns one backup or, for an ID such as "17*", all backups with that prefix.
+func (b backupEndpoints) get(r *http.Request) (int, any, error) {
 	if prefix, many := strings.CutSuffix(r.PathValue("id"), "*"); many {
-		return http.StatusOK, b.show(b.shelf.List(b.part), prefix), nil
+		return http.StatusOK, b.toResponses(b.shelf.List(b.part), prefix), nil
 	}
 	id, err := parseID(r.PathValue("id"))
 	if err != nil {
@@ -174,12 +175,11 @@ func (b backups) get(r *http.Request) (int, any, error) {
 	if err != nil {
 		return 0, nil, err
 	}
-	return http.StatusOK, b.show([]backup.Info{found}, "")[0], nil
+	return http.StatusOK, b.toResponses([]backup.Info{found}, "")[0], nil
 }
 
-// newest tells of the last backup of each partition that is whole, by which operators see that backups are made. There are no ranges: each backup is of one
-// moment.
-func (b backups) newest(*http.Request) (int, any, error) {
+// state returns the latest completed backup for each partition. Ranges are always empty, because backups are snapshots.
+func (b backupEndpoints) state(*http.Request) (int, any, error) {
 	states := []any{}
 	for _, i := range b.shelf.List(b.part) {
 		if i.State != backup.Completed {
@@ -197,30 +197,30 @@ func (b backups) newest(*http.Request) (int, any, error) {
 	return http.StatusOK, map[string]any{"checkpointStates": states, "backupStates": states, "ranges": []any{}}, nil
 }
 
-// A backupAnswer has details of partitions or, for the history, of snapshots.
-type backupAnswer struct {
+// backupResponse describes a backup, with details per partition (runtime) or per snapshot (history).
+type backupResponse struct {
 	ID      int64        `json:"backupId"`
 	State   backup.State `json:"state"`
 	Reason  *string      `json:"failureReason"`
 	Details []any        `json:"details"`
 }
 
-func (b backups) show(list []backup.Info, prefix string) []backupAnswer {
-	answers := []backupAnswer{}
+func (b backupEndpoints) toResponses(list []backup.Info, prefix string) []backupResponse {
+	responses := []backupResponse{}
 	for _, i := range list {
 		if !strings.HasPrefix(strconv.FormatInt(i.ID, 10), prefix) {
 			continue
 		}
-		a := backupAnswer{ID: i.ID, State: i.State, Details: partitionDetails(i)}
+		a := backupResponse{ID: i.ID, State: i.State, Details: partitionDetails(i)}
 		if i.Reason != "" {
 			a.Reason = &i.Reason
 		}
 		if b.part == backup.History {
 			a.Details = []any{snapshotDetail(i)}
 		}
-		answers = append(answers, a)
+		responses = append(responses, a)
 	}
-	return answers
+	return responses
 }
 
 type partitionDetail struct {

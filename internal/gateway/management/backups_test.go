@@ -13,7 +13,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/backup"
 )
 
-func managed(t *testing.T, shelf *backup.Repository) func(method, path, body string) (int, string) {
+func newBackupClient(t *testing.T, shelf *backup.Repository) func(method, path, body string) (int, string) {
 	t.Helper()
 	build := ReadBuild("1.2.3")
 	h := Handler(Sources{Health: HealthFunc(func() Report { return Report{} }), Registry: NewRegistry(build), Build: build, Level: new(slog.LevelVar), Shelf: shelf})
@@ -24,8 +24,7 @@ func managed(t *testing.T, shelf *backup.Repository) func(method, path, body str
 	}
 }
 
-// TestTheOriginalsEndpointsForBackups is what a script sees that was written for the original.
-func TestTheOriginalsEndpointsForBackups(t *testing.T) {
+func TestCamundaBackupEndpoints(t *testing.T) {
 	release := make(chan struct{})
 	shelf, err := backup.OpenRepository(backup.Options{Dir: t.TempDir(), Version: "1.2.3", Partitions: 2, Logger: slog.New(slog.DiscardHandler),
 		Spare: func() uint64 { return math.MaxUint64 },
@@ -38,24 +37,24 @@ func TestTheOriginalsEndpointsForBackups(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer shelf.Close()
-	call := managed(t, shelf)
+	call := newBackupClient(t, shelf)
 	expect := func(method, path, body string, status int, contents ...string) {
 		t.Helper()
-		got, answer := call(method, path, body)
+		got, response := call(method, path, body)
 		for _, content := range contents {
-			if !strings.Contains(answer, content) {
-				t.Errorf("%s %s: no %s in %s", method, path, content, answer)
+			if !strings.Contains(response, content) {
+				t.Errorf("%s %s: no %s in %s", method, path, content, response)
 			}
 		}
 		if got != status {
-			t.Errorf("%s %s: %d, want %d: %s", method, path, got, status, answer)
+			t.Errorf("%s %s: %d, want %d: %s", method, path, got, status, response)
 		}
 	}
 	finished := func(path string) {
 		t.Helper()
 		release <- struct{}{}
 		for {
-			if _, answer := call("GET", path, ""); !strings.Contains(answer, `"state":"IN_PROGRESS"`) {
+			if _, response := call("GET", path, ""); !strings.Contains(response, `"state":"IN_PROGRESS"`) {
 				return
 			}
 		}
@@ -89,18 +88,17 @@ func TestTheOriginalsEndpointsForBackups(t *testing.T) {
 	expect("GET", "backupHistory", "", 200, `[]`)
 }
 
-func TestWithoutAFolderForBackups(t *testing.T) {
-	call := managed(t, nil)
+func TestBackupsWithoutDirectory(t *testing.T) {
+	call := newBackupClient(t, nil)
 	for request, want := range map[string]int{"POST backupRuntime": http.StatusBadRequest, "GET backupRuntime": http.StatusBadRequest, "GET backupHistory": http.StatusNotFound} {
 		method, path, _ := strings.Cut(request, " ")
-		if got, answer := call(method, path, `{"backupId":1}`); got != want || !strings.Contains(answer, "tutti.backup.dir") {
-			t.Errorf("%s: %d, want %d: %s", request, got, want, answer)
+		if got, response := call(method, path, `{"backupId":1}`); got != want || !strings.Contains(response, "tutti.backup.dir") {
+			t.Errorf("%s: %d, want %d: %s", request, got, want, response)
 		}
 	}
 }
 
-// TestNoPageInABrowserAsksForABackup: it would take time and space.
-func TestNoPageInABrowserAsksForABackup(t *testing.T) {
+func TestCrossOriginBackupIsRejected(t *testing.T) {
 	build := ReadBuild("1.2.3")
 	h := Handler(Sources{Health: HealthFunc(func() Report { return Report{} }), Registry: NewRegistry(build), Build: build, Level: new(slog.LevelVar)})
 	r := httptest.NewRequest("POST", "/actuator/backupRuntime", nil)

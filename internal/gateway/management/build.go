@@ -5,22 +5,22 @@ import (
 	"runtime/debug"
 )
 
-// A Build says which program this is.
+// Build identifies the binary.
 type Build struct {
 	Version  string `json:"version"`
-	Revision string `json:"revision,omitempty"` // of the source, with + when it had changes
-	Time     string `json:"time,omitempty"`     // of that revision, RFC 3339
+	Revision string `json:"revision,omitempty"` // VCS revision; "+" marks uncommitted changes
+	Time     string `json:"time,omitempty"`     // commit time, RFC 3339
 	Go       string `json:"go"`
 	Platform string `json:"platform"`
 }
 
-// ReadBuild tells what the linker and the Go tool left in the binary. The version is the one that was linked in, or
-// else the one that Go knows of the module, or "development".
+// ReadBuild returns the binary's build information. The version is linked if set, else the module version, else
+// "development".
 func ReadBuild(linked string) Build {
 	build := Build{Version: linked, Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
-		return build.named("")
+		return build.withDefaultVersion("")
 	}
 	for _, setting := range info.Settings {
 		switch setting.Key {
@@ -34,10 +34,10 @@ func ReadBuild(linked string) Build {
 			}
 		}
 	}
-	return build.named(info.Main.Version)
+	return build.withDefaultVersion(info.Main.Version)
 }
 
-func (b Build) named(module string) Build {
+func (b Build) withDefaultVersion(module string) Build {
 	if b.Version == "" && module != "(devel)" {
 		b.Version = module
 	}

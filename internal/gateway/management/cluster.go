@@ -7,7 +7,7 @@ import (
 	"strconv"
 )
 
-// Broker is a node of a cluster of several, by the name that such clusters give it.
+// Broker describes a cluster node. The name follows Camunda 8's management API.
 type Broker struct {
 	ID         int32   `json:"id"`
 	State      string  `json:"state"` // ACTIVE, SILENT
@@ -15,18 +15,19 @@ type Broker struct {
 	API        string  `json:"api"`
 	Version    string  `json:"version"`
 	Partitions []int32 `json:"leads"`
-	Behind     uint64  `json:"behind"` // entries of the log that it lacks
+	Behind     uint64  `json:"behind"` // replication lag in log entries
 }
 
-// Cluster is what operators can ask of the nodes.
+// Cluster provides the cluster operations of the management API.
 type Cluster interface {
-	// Brokers are the nodes, none where the server is a cluster by itself. problem says why the one that is asked does not work with the others; empty: it does.
+	// Brokers returns the nodes, or none for a single-node server. If this node cannot work with the cluster, problem
+	// gives the reason.
 	Brokers(context.Context) (all []Broker, problem string, err error)
 	Move(ctx context.Context, partition, node int32) error
 	Dismiss(ctx context.Context, node int32) error
 }
 
-// clusterRoutes shows the nodes, removes one, and moves partitions between them.
+// clusterRoutes registers the endpoints that list nodes, remove a node and transfer partition leadership.
 func clusterRoutes(mux *http.ServeMux, c Cluster) {
 	show := func(w http.ResponseWriter, r *http.Request) {
 		brokers, problem, err := c.Brokers(r.Context())
@@ -34,11 +35,11 @@ func clusterRoutes(mux *http.ServeMux, c Cluster) {
 			writeJSON(w, http.StatusServiceUnavailable, map[string]string{"error": err.Error()})
 			return
 		}
-		answer := map[string]any{"brokers": brokers}
+		response := map[string]any{"brokers": brokers}
 		if problem != "" {
-			answer["problem"] = problem
+			response["problem"] = problem
 		}
-		writeJSON(w, http.StatusOK, answer)
+		writeJSON(w, http.StatusOK, response)
 	}
 	mux.HandleFunc("GET /actuator/cluster", show)
 	change := func(pattern string, do func(r *http.Request) error) {

@@ -8,24 +8,23 @@ import (
 )
 
 const (
-	// share is the part of the files that the process may have open which the connections of one address may take: there are three addresses, and
-	// the store needs files too.
-	share = 4
-	// maxConnections bounds them where files are not limited.
+	// fileLimitDivisor gives each of the three listeners a quarter of the open file limit; the remainder is for storage.
+	fileLimitDivisor = 4
+	// maxConnections caps the connections per listener when the file limit is very high.
 	maxConnections = 1 << 20
 )
 
-// bounded is a listener with so many connections at most. Further ones wait, unanswered, until one ends.
-type bounded struct {
+// limitListener limits concurrent connections. Additional connections wait until a slot is free.
+type limitListener struct {
 	net.Listener
-	slots  chan struct{}
-	closed chan struct{}
-	close  func() error
-	warned time.Time // of Accept, which one goroutine calls
+	slots       chan struct{}
+	closed      chan struct{}
+	close       func() error
+	lastWarning time.Time // used only by the goroutine that calls Accept
 }
 
-func bound(l net.Listener, connections int) *bounded {
-	b := &bounded{Listener: l, slots: make(chan struct{}, connections), closed: make(chan struct{})}
+func newLimitListener(l net.Listener, connections int) *limitListener {
+	b := &limitListener{Listener: l, slots: make(chan struct{}, connections), closed: make(chan struct{})}
 	b.close = sync.OnceValue(func() error {
 		close(b.closed)
 		return l.Close()
@@ -33,13 +32,13 @@ func bound(l net.Listener, connections int) *bounded {
 	return b
 }
 
-func (b *bounded) Accept() (net.Conn, error) {
+func (b *limitListener) Accept() (net.Conn, error) {
 	select {
 	case b.slots <- struct{}{}:
 	default:
-		if now := time.Now(); now.Sub(b.warned) > time.Minute {
-			b.warned = now
-			slog.Warn("There are as many connections as the limit of open files allows, and more have to wait. Raise it (ulimit -n) if they are wanted.",
+		if now := time.Now(); now.Sub(b.lastWarning) > time.Minute {
+			b.lastWarning = now
+			slog.Warn("The connection limit is reached and new connections must wait. Raise the open file limit (ulimit -n) to allow more.",
 				"address", b.Addr().String(), "connections", cap(b.slots))
 		}
 		select {
@@ -53,17 +52,17 @@ func (b *bounded) Accept() (net.Conn, error) {
 		<-b.slots
 		return nil, err
 	}
-	return &counted{Conn: c, leave: sync.OnceFunc(func() { <-b.slots })}, nil
+	return &limitedConn{Conn: c, release: sync.OnceFunc(func() { <-b.slots })}, nil
 }
 
-func (b *bounded) Close() error { return b.close() }
+func (b *limitListener) Close() error { return b.close() }
 
-type counted struct {
+type limitedConn struct {
 	net.Conn
-	leave func()
+	release func()
 }
 
-func (c *counted) Close() error {
-	defer c.leave()
+func (c *limitedConn) Close() error {
+	defer c.release()
 	return c.Conn.Close()
 }

@@ -2,5 +2,5 @@
 
 package management
 
-// openFiles is how many files this process may have open: as many as there is memory for.
-func openFiles() uint64 { return 1 << 32 }
+// openFileLimit returns a large number, because this platform has no per-process file limit.
+func openFileLimit() uint64 { return 1 << 32 }

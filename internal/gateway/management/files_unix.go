@@ -4,8 +4,8 @@ package management
 
 import "syscall"
 
-// openFiles is how many files this process may have open.
-func openFiles() uint64 {
+// openFileLimit returns the maximum number of files that the process may open.
+func openFileLimit() uint64 {
 	var limit syscall.Rlimit
 	if syscall.Getrlimit(syscall.RLIMIT_NOFILE, &limit) != nil {
 		return 1024

@@ -13,15 +13,15 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/backup"
 )
 
-// Sources is what the management address shows.
+// Sources holds the dependencies of the management endpoints.
 type Sources struct {
 	Health   Health
 	Registry *prometheus.Registry
 	Build    Build
-	Level    *slog.LevelVar     // what POST /actuator/loggers changes
-	Backup   Backup             // nil: there is none
-	Shelf    *backup.Repository // where backups are kept; nil: no folder was named
-	Cluster  Cluster            // nil: there is none
+	Level    *slog.LevelVar     // changed by POST /actuator/loggers
+	Backup   Backup             // optional
+	Shelf    *backup.Repository // stored backups; nil if no backup directory is configured
+	Cluster  Cluster            // optional
 	Pprof    bool               // serve /debug/pprof
 }
 
@@ -34,13 +34,13 @@ func Handler(from Sources) http.Handler {
 		writeJSON(w, http.StatusOK, map[string]any{"build": from.Build})
 	})
 	mux.Handle("GET /actuator/prometheus", promhttp.HandlerFor(from.Registry, promhttp.HandlerOpts{
-		// A collector that fails takes its own figures away and not everybody's.
+		// A failing collector must not hide the other collectors' metrics.
 		ErrorHandling: promhttp.ContinueOnError,
 	}))
 	if from.Backup != nil {
 		backupRoute(mux, from.Backup)
 	}
-	shelfRoutes(mux, from.Shelf)
+	storedBackupRoutes(mux, from.Shelf)
 	if from.Cluster != nil {
 		clusterRoutes(mux, from.Cluster)
 	}
@@ -51,7 +51,7 @@ func Handler(from Sources) http.Handler {
 		mux.HandleFunc("GET /debug/pprof/symbol", pprof.Symbol)
 		mux.HandleFunc("GET /debug/pprof/trace", pprof.Trace)
 	}
-	links := index(from.Pprof)
+	links := indexLinks(from.Pprof)
 	mux.HandleFunc("GET /actuator", func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, http.StatusOK, links) })
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, "/actuator", http.StatusTemporaryRedirect)
@@ -59,7 +59,7 @@ func Handler(from Sources) http.Handler {
 	return mux
 }
 
-func index(pprof bool) map[string]any {
+func indexLinks(pprof bool) map[string]any {
 	paths := []string{"health", "health/liveness", "health/readiness", "health/startup", "info", "loggers", "prometheus", "backup", "backupRuntime", "backupHistory"}
 	sort.Strings(paths)
 	links := map[string]any{"self": map[string]string{"href": "/actuator"}}
@@ -72,12 +72,12 @@ func index(pprof bool) map[string]any {
 	return map[string]any{"_links": links}
 }
 
-// NewRegistry returns a registry that already tells about the process, the Go runtime and the build.
+// NewRegistry returns a registry with process, Go runtime and build metrics.
 func NewRegistry(build Build) *prometheus.Registry {
 	registry := prometheus.NewRegistry()
 	info := prometheus.NewGauge(prometheus.GaugeOpts{
 		Name:        "tutti_build_info",
-		Help:        "Always 1; the labels say which build this is.",
+		Help:        "Always 1; the labels identify the build.",
 		ConstLabels: prometheus.Labels{"version": build.Version, "revision": build.Revision, "go": build.Go},
 	})
 	info.Set(1)

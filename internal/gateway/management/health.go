@@ -5,10 +5,10 @@ import (
 	"net/http"
 )
 
-// Status is the state of the server or a part of it, in the words that probes know.
+// Status is the health of the server or a component, as Spring Boot Actuator names it.
 type Status string
 
-// The states. OutOfService is a part that is well and not at work yet or any more, such as during start and shutdown.
+// Health statuses. OutOfService means healthy but not serving, as during startup and shutdown.
 const (
 	Up           Status = "UP"
 	Down         Status = "DOWN"
@@ -17,30 +17,30 @@ const (
 
 // A Report is the health of a server at one moment.
 type Report struct {
-	Started    bool                 // it has finished starting, once and for all
-	Ready      bool                 // it takes requests now
-	Live       bool                 // false: only a restart helps
+	Started    bool                 // startup has finished; never reverts
+	Ready      bool                 // the server accepts requests
+	Live       bool                 // false if the server needs a restart
 	Components map[string]Component // by name: "partition-1", "readModel"
 }
 
-// A Component is the health of one part.
+// Component is the health of one server component.
 type Component struct {
 	Status  Status         `json:"status"`
 	Details map[string]any `json:"details,omitempty"`
 }
 
-// Health is anything that knows how it is. It is asked by each probe and must answer at once.
+// Health supplies health reports. It is called for every probe and must not block.
 type Health interface {
 	Health() Report
 }
 
-// HealthFunc makes a function a Health.
+// HealthFunc adapts a function to the Health interface.
 type HealthFunc func() Report
 
 // Health calls the function.
 func (f HealthFunc) Health() Report { return f() }
 
-// status is the worst of all parts.
+// status returns the worst status in the report.
 func (r Report) status() Status {
 	status := Up
 	if !r.Ready {
@@ -57,7 +57,7 @@ func (r Report) status() Status {
 	return status
 }
 
-type healthAnswer struct {
+type healthResponse struct {
 	Status     Status               `json:"status"`
 	Components map[string]Component `json:"components,omitempty"`
 	Groups     []string             `json:"groups,omitempty"`
@@ -66,27 +66,27 @@ type healthAnswer struct {
 func healthRoutes(mux *http.ServeMux, health Health) {
 	mux.HandleFunc("GET /actuator/health", func(w http.ResponseWriter, _ *http.Request) {
 		report := health.Health()
-		answer := healthAnswer{Status: report.status(), Components: report.Components, Groups: []string{"liveness", "readiness", "startup"}}
-		writeJSON(w, code(answer.Status), answer)
+		response := healthResponse{Status: report.status(), Components: report.Components, Groups: []string{"liveness", "readiness", "startup"}}
+		writeJSON(w, httpStatus(response.Status), response)
 	})
 	groups := map[string]func(Report) bool{
 		"liveness":  func(r Report) bool { return r.Live },
 		"readiness": func(r Report) bool { return r.Ready },
 		"startup":   func(r Report) bool { return r.Started },
 	}
-	for name, holds := range groups {
+	for name, isUp := range groups {
 		mux.HandleFunc("GET /actuator/health/"+name, func(w http.ResponseWriter, _ *http.Request) {
 			status := Up
-			if !holds(health.Health()) {
+			if !isUp(health.Health()) {
 				status = Down
 				if name != "liveness" {
 					status = OutOfService
 				}
 			}
-			writeJSON(w, code(status), healthAnswer{Status: status})
+			writeJSON(w, httpStatus(status), healthResponse{Status: status})
 		})
 	}
-	// The probes of older deployments: an empty answer is all they look for.
+	// Legacy probe paths, which return only a status.
 	for path, group := range map[string]string{"GET /health": "liveness", "GET /ready": "readiness", "GET /startup": "startup"} {
 		mux.HandleFunc(path, func(w http.ResponseWriter, _ *http.Request) {
 			if groups[group](health.Health()) {
@@ -98,7 +98,7 @@ func healthRoutes(mux *http.ServeMux, health Health) {
 	}
 }
 
-func code(status Status) int {
+func httpStatus(status Status) int {
 	if status == Up {
 		return http.StatusOK
 	}
@@ -108,5 +108,5 @@ func code(status Status) int {
 func writeJSON(w http.ResponseWriter, status int, body any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(body) // the prober has gone away, there is nobody to tell
+	_ = json.NewEncoder(w).Encode(body) // fails only if the client has disconnected
 }

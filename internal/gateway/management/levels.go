@@ -10,30 +10,30 @@ import (
 	"strings"
 )
 
-// rootLogger is the one logger there is. The levels of its parts are not set apart.
+// rootLogger is the only logger; there are no per-component levels.
 const rootLogger = "ROOT"
 
 var levelNames = []string{"ERROR", "WARN", "INFO", "DEBUG"}
 
-type loggerAnswer struct {
+type loggerResponse struct {
 	Configured string `json:"configuredLevel"`
 	Effective  string `json:"effectiveLevel"`
 }
 
 func levelRoutes(mux *http.ServeMux, level *slog.LevelVar) {
 	start := level.Level()
-	current := func() loggerAnswer { return loggerAnswer{level.Level().String(), level.Level().String()} }
+	current := func() loggerResponse { return loggerResponse{level.Level().String(), level.Level().String()} }
 	mux.HandleFunc("GET /actuator/loggers", func(w http.ResponseWriter, _ *http.Request) {
 		writeJSON(w, http.StatusOK, map[string]any{"levels": levelNames, "loggers": map[string]any{rootLogger: current()}})
 	})
 	mux.HandleFunc("GET /actuator/loggers/{name}", func(w http.ResponseWriter, r *http.Request) {
-		if unknownLogger(w, r) {
+		if rejectUnknownLogger(w, r) {
 			return
 		}
 		writeJSON(w, http.StatusOK, current())
 	})
 	change := func(w http.ResponseWriter, r *http.Request) {
-		if r.PathValue("name") != "" && unknownLogger(w, r) {
+		if r.PathValue("name") != "" && rejectUnknownLogger(w, r) {
 			return
 		}
 		to, err := readLevel(w, r, start)
@@ -51,20 +51,21 @@ func levelRoutes(mux *http.ServeMux, level *slog.LevelVar) {
 	mux.HandleFunc("POST /actuator/loggers/{name}", change)
 }
 
-func unknownLogger(w http.ResponseWriter, r *http.Request) bool {
+// rejectUnknownLogger responds with 404 and returns true if the path names an unknown logger.
+func rejectUnknownLogger(w http.ResponseWriter, r *http.Request) bool {
 	name := r.PathValue("name")
 	if strings.EqualFold(name, rootLogger) || name == "io.camunda" {
 		return false
 	}
 	writeJSON(w, http.StatusNotFound, map[string]any{
 		"status": http.StatusNotFound, "title": "NOT_FOUND",
-		"detail": fmt.Sprintf("There is no logger %q; there is one for everything, %s.", name, rootLogger),
+		"detail": fmt.Sprintf("There is no logger %q; the only logger is %s.", name, rootLogger),
 	})
 	return true
 }
 
-// readLevel reads {"configuredLevel": "DEBUG"}. Null or nothing goes back to the level of the start. The content type
-// must be JSON: a web page of somebody else cannot send that without being asked.
+// readLevel parses {"configuredLevel": "DEBUG"}. A null or missing level restores the initial level. Requiring a JSON
+// content type forces a CORS preflight on cross-origin requests.
 func readLevel(w http.ResponseWriter, r *http.Request, start slog.Level) (slog.Level, error) {
 	kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if err != nil || kind != "application/json" && !strings.HasSuffix(kind, "+json") {

@@ -11,12 +11,13 @@ import (
 	"time"
 )
 
-// Listen opens a TCP address. Its connections cannot take all the files that the process may open. The error says what to do about it; flag is the option that chooses the address.
+// Listen opens a TCP listener with a connection limit below the open file limit. Errors mention flag, the option that
+// sets the address.
 func Listen(address, flag string) (net.Listener, error) {
 	listener, err := net.Listen("tcp", address)
 	switch {
 	case err == nil:
-		return bound(listener, int(max(1, min(openFiles()/share, maxConnections)))), nil
+		return newLimitListener(listener, int(max(1, min(openFileLimit()/fileLimitDivisor, maxConnections)))), nil
 	case errors.Is(err, syscall.EADDRINUSE):
 		return nil, fmt.Errorf("another process listens on %s already: stop it, or choose another address with --%s", address, flag)
 	case errors.Is(err, syscall.EACCES):
@@ -27,13 +28,13 @@ func Listen(address, flag string) (net.Listener, error) {
 	return nil, fmt.Errorf("listening on %s (--%s): %w", address, flag, err)
 }
 
-// NewServer returns a server that slow or silent clients cannot exhaust. Answers are not limited in time, as requests may
-// wait for work; the handler bounds that.
+// NewServer returns an HTTP server with timeouts for slow clients. It has no write timeout, because of long polling;
+// handlers set their own.
 func NewServer(handler http.Handler) *http.Server { return newServer(handler, bodyTimeout) }
 
 func newServer(handler http.Handler, bodies time.Duration) *http.Server {
 	return &http.Server{
-		Handler:           timely(handler, bodies),
+		Handler:           withBodyTimeout(handler, bodies),
 		ReadHeaderTimeout: 10 * time.Second,
 		IdleTimeout:       2 * time.Minute,
 		MaxHeaderBytes:    64 << 10,
@@ -41,13 +42,13 @@ func newServer(handler http.Handler, bodies time.Duration) *http.Server {
 	}
 }
 
-// Exposed tells whether others than this machine can reach an address.
-func Exposed(address net.Addr) bool {
+// IsExposed reports whether an address is reachable from other machines.
+func IsExposed(address net.Addr) bool {
 	at, err := netip.ParseAddrPort(address.String())
 	return err != nil || !at.Addr().Unmap().IsLoopback()
 }
 
-// URL is the address to give to a browser on this machine.
+// URL returns the URL at which a local browser reaches address.
 func URL(address net.Addr) string {
 	at, err := netip.ParseAddrPort(address.String())
 	if err != nil {

@@ -10,8 +10,7 @@ import (
 	"time"
 )
 
-// TestABodyThatDoesNotComeEndsItsConnection sends one byte of a hundred, to handlers that want the body and to one that does not.
-func TestABodyThatDoesNotComeEndsItsConnection(t *testing.T) {
+func TestStalledBodyClosesConnection(t *testing.T) {
 	for name, handler := range map[string]http.HandlerFunc{
 		"read":     func(_ http.ResponseWriter, r *http.Request) { _, _ = io.ReadAll(r.Body) },
 		"not read": func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) },
@@ -26,34 +25,33 @@ func TestABodyThatDoesNotComeEndsItsConnection(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer c.Close()
-			_ = c.SetDeadline(time.Now().Add(time.Minute)) // for a test that fails
+			_ = c.SetDeadline(time.Now().Add(time.Minute)) // keeps a failing test from hanging
 			if _, err := io.WriteString(c, "POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\nx"); err != nil {
 				t.Fatal(err)
 			}
 			if _, err := io.ReadAll(c); err != nil {
-				t.Errorf("the connection stays: %v", err)
+				t.Errorf("the connection stayed open: %v", err)
 			}
 		})
 	}
 }
 
-// deadlines notes those that a handler sets.
-type deadlines struct {
+// deadlineRecorder records the read deadlines that a handler sets.
+type deadlineRecorder struct {
 	*httptest.ResponseRecorder
 	set []time.Time
 }
 
-func (d *deadlines) SetReadDeadline(at time.Time) error {
+func (d *deadlineRecorder) SetReadDeadline(at time.Time) error {
 	d.set = append(d.set, at)
 	return nil
 }
 
-// TestWhoHasSentAllMayWait: a request that waits for work has no deadline once its body has come.
-func TestWhoHasSentAllMayWait(t *testing.T) {
-	w := &deadlines{ResponseRecorder: httptest.NewRecorder()}
+func TestDeadlineIsClearedAfterBody(t *testing.T) {
+	w := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
 	NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		if len(w.set) != 1 || w.set[0].IsZero() {
-			t.Errorf("while the body comes the deadlines are %v", w.set)
+			t.Errorf("before the body is read the deadlines are %v", w.set)
 		}
 		_, _ = io.ReadAll(r.Body)
 		if len(w.set) != 2 || !w.set[1].IsZero() {
@@ -62,22 +60,21 @@ func TestWhoHasSentAllMayWait(t *testing.T) {
 	})).Handler.ServeHTTP(w, httptest.NewRequest("POST", "/", strings.NewReader("{}")))
 }
 
-// TestConnectionsAreBounded opens two where there may be one: the second is taken when the first ends.
-func TestConnectionsAreBounded(t *testing.T) {
+func TestListenerLimitsConnections(t *testing.T) {
 	plain, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := bound(plain, 1)
-	taken := make(chan net.Conn)
+	l := newLimitListener(plain, 1)
+	accepted := make(chan net.Conn)
 	go func() {
-		defer close(taken)
+		defer close(accepted)
 		for {
 			c, err := l.Accept()
 			if err != nil {
 				return
 			}
-			taken <- c
+			accepted <- c
 		}
 	}()
 	for range 2 {
@@ -87,22 +84,22 @@ func TestConnectionsAreBounded(t *testing.T) {
 		}
 		defer c.Close()
 	}
-	first := <-taken
+	first := <-accepted
 	if len(l.slots) != 1 || cap(l.slots) != 1 {
 		t.Errorf("%d of %d connections", len(l.slots), cap(l.slots))
 	}
 	select {
-	case <-taken:
+	case <-accepted:
 		t.Error("there are two connections")
 	default:
 	}
-	_, _ = first.Close(), first.Close() // the second time counts for nothing
-	second := <-taken
+	_, _ = first.Close(), first.Close() // closing twice must free only one slot
+	second := <-accepted
 	if err := l.Close(); err != nil {
 		t.Error(err)
 	}
-	if _, open := <-taken; open {
-		t.Error("a closed listener takes a connection")
+	if _, open := <-accepted; open {
+		t.Error("a closed listener accepted a connection")
 	}
 	_ = second.Close()
 }

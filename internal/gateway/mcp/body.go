@@ -12,42 +12,43 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/memory"
 )
 
-// What one request may have.
+// Request limits.
 const (
-	bodySize    = 4 << 20 // bytes, as the REST API has it
+	maxBodySize = 4 << 20 // bytes; the same as the REST API's default
 	bodyTimeout = 30 * time.Second
 )
 
-var errCrowded = errors.New("other large requests take the memory there is for them, and nothing of this one was executed; send it again in a moment")
+var errMemoryExhausted = errors.New("the memory budget for large requests is exhausted; nothing was executed; retry shortly")
 
-// one lets requests through that ask for one thing, each with its claim of memory. The answers to many at once would all be in memory together, as
-// JSON-RPC sends them in one piece; newer versions of the protocol have no such batches either.
-func one(next http.Handler) http.Handler {
+// limitRequests applies size, time and memory limits and rejects JSON-RPC batches. All responses of a batch would be in
+// memory together, and newer MCP versions have removed batching.
+func limitRequests(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodPost {
 			next.ServeHTTP(w, r)
 			return
 		}
-		room := memory.Process.Claim()
-		defer room.Release()
-		r = r.WithContext(room.Carry(r.Context()))
+		reservation := memory.Process.Reserve()
+		defer reservation.Release()
+		r = r.WithContext(reservation.Attach(r.Context()))
 		control := http.NewResponseController(w)
 		_ = control.SetReadDeadline(time.Now().Add(bodyTimeout)) // best effort: not every transport has deadlines
-		body, err := io.ReadAll(http.MaxBytesReader(w, &memory.Reader{ReadCloser: r.Body, Claim: room, Crowded: errCrowded}, bodySize))
+		body, err := io.ReadAll(http.MaxBytesReader(w, &memory.Reader{ReadCloser: r.Body, Reservation: reservation, ExhaustedErr: errMemoryExhausted}, maxBodySize))
 		_ = control.SetReadDeadline(time.Time{})
 		var tooLarge *http.MaxBytesError
 		switch {
 		case errors.As(err, &tooLarge):
-			refuse(w, http.StatusRequestEntityTooLarge, fmt.Sprintf("the request may have at most %d bytes; send less at once", bodySize))
-		case errors.Is(err, errCrowded):
+			writeRPCError(w, http.StatusRequestEntityTooLarge, fmt.Sprintf("the request exceeds the limit of %d bytes; send a smaller request", maxBodySize))
+		case errors.Is(err, errMemoryExhausted):
 			_ = control.SetReadDeadline(time.Now().Add(bodyTimeout))
-			_, _ = io.Copy(io.Discard, io.LimitReader(r.Body, bodySize)) // a client reads no answer before it has sent everything
+			// Many clients read the response only after sending the whole body.
+			_, _ = io.Copy(io.Discard, io.LimitReader(r.Body, maxBodySize))
 			w.Header().Set("Retry-After", "1")
-			refuse(w, http.StatusServiceUnavailable, err.Error())
+			writeRPCError(w, http.StatusServiceUnavailable, err.Error())
 		case err != nil:
-			refuse(w, http.StatusBadRequest, "the request could not be read to its end: "+err.Error())
+			writeRPCError(w, http.StatusBadRequest, "the request could not be read completely: "+err.Error())
 		case bytes.HasPrefix(bytes.TrimLeft(body, " \t\r\n"), []byte("[")):
-			refuse(w, http.StatusBadRequest, "expected one call, found a list of them: send each in a request of its own")
+			writeRPCError(w, http.StatusBadRequest, "JSON-RPC batches are not supported; send one call per request")
 		default:
 			r.Body = io.NopCloser(bytes.NewReader(body))
 			next.ServeHTTP(w, r)
@@ -55,10 +56,10 @@ func one(next http.Handler) http.Handler {
 	})
 }
 
-// refuse answers with an error of JSON-RPC that belongs to no call.
-func refuse(w http.ResponseWriter, status int, why string) {
+// writeRPCError sends a JSON-RPC error without a request ID.
+func writeRPCError(w http.ResponseWriter, status int, message string) {
 	const invalidRequest = -32600
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(map[string]any{"jsonrpc": "2.0", "id": nil, "error": map[string]any{"code": invalidRequest, "message": why}})
+	_ = json.NewEncoder(w).Encode(map[string]any{"jsonrpc": "2.0", "id": nil, "error": map[string]any{"code": invalidRequest, "message": message}})
 }

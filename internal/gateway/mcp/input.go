@@ -9,43 +9,43 @@ import (
 	"strings"
 )
 
-// The pages of searches: an assistant reads every word of them.
+// Page sizes are small because results fill the model's context.
 const (
-	pageSize = 20
-	maxPage  = 100
+	defaultPageSize = 20
+	maxPageSize     = 100
 )
 
-func (t *tool) searches() bool { return strings.HasSuffix(t.operation, "/search") }
+func (t *tool) isSearch() bool { return strings.HasSuffix(t.operation, "/search") }
 
-// field is an input as the caller sees it.
+// field is one property of a tool's input schema.
 type field struct {
 	input
 	required bool
 }
 
-// all are the inputs of a tool, times by their bounds, and of searches the page.
-func (t *tool) all() (fields []field) {
+// fields returns the tool's inputs, with time ranges expanded and paging fields added for searches.
+func (t *tool) fields() (fields []field) {
 	for _, i := range t.input {
 		name, required := strings.CutSuffix(i.name, "!")
 		if time, bounds := strings.CutSuffix(name, "*"); bounds {
-			fields = append(fields, field{input{time + "From", i.kind, i.about + " Not before this time (RFC 3339)."}, false},
-				field{input{time + "To", i.kind, i.about + " Not after this time (RFC 3339)."}, false})
+			fields = append(fields, field{input{time + "From", i.kind, i.description + " Inclusive lower bound (RFC 3339)."}, false},
+				field{input{time + "To", i.kind, i.description + " Inclusive upper bound (RFC 3339)."}, false})
 			continue
 		}
-		fields = append(fields, field{input{name, i.kind, i.about}, required})
+		fields = append(fields, field{input{name, i.kind, i.description}, required})
 	}
-	if t.searches() {
-		fields = append(fields, field{input{"limit", isNumber, fmt.Sprintf("How many at most, up to %d; %d if left out.", maxPage, pageSize)}, false},
-			field{input{"after", isText, "The endCursor of the page before, for the next one."}, false})
+	if t.isSearch() {
+		fields = append(fields, field{input{"limit", typeInteger, fmt.Sprintf("Maximum number of results, up to %d. Defaults to %d.", maxPageSize, defaultPageSize)}, false},
+			field{input{"after", typeString, "The endCursor of the previous page, to fetch the next page."}, false})
 	}
 	return fields
 }
 
-// schema is that of the tool's input.
+// schema returns the JSON Schema of the tool's input.
 func (t *tool) schema() map[string]any {
 	properties, required := map[string]any{}, []string{}
-	for _, f := range t.all() {
-		properties[f.name] = map[string]any{"type": f.kind, "description": f.about}
+	for _, f := range t.fields() {
+		properties[f.name] = map[string]any{"type": f.kind, "description": f.description}
 		if f.required {
 			required = append(required, f.name)
 		}
@@ -53,51 +53,51 @@ func (t *tool) schema() map[string]any {
 	return map[string]any{"type": "object", "properties": properties, "required": required, "additionalProperties": false}
 }
 
-// request makes the request of an operation out of a tool's input.
-func (t *tool) request(arguments json.RawMessage) (method, path string, body []byte, err error) {
-	given := map[string]any{}
+// buildRequest converts tool arguments to a REST request.
+func (t *tool) buildRequest(arguments json.RawMessage) (method, path string, body []byte, err error) {
+	values := map[string]any{}
 	if len(arguments) > 0 {
 		d := json.NewDecoder(strings.NewReader(string(arguments)))
 		d.UseNumber()
-		if err := d.Decode(&given); err != nil {
+		if err := d.Decode(&values); err != nil {
 			return "", "", nil, errors.New("the input must be a JSON object")
 		}
 	}
-	fields := t.all()
-	for name, value := range given {
+	fields := t.fields()
+	for name, value := range values {
 		if value == nil {
-			delete(given, name)
+			delete(values, name)
 		} else if !slices.ContainsFunc(fields, func(f field) bool { return f.name == name }) {
-			return "", "", nil, unexpected(name, t)
+			return "", "", nil, unknownArgumentError(name, t)
 		}
 	}
 	method, path, _ = strings.Cut(t.operation, " ")
 	for _, f := range fields {
-		if n, ok := given[f.name].(json.Number); ok && f.kind == isText { // keys look like numbers
-			given[f.name] = n.String()
+		if n, ok := values[f.name].(json.Number); ok && f.kind == typeString { // models often send keys as numbers
+			values[f.name] = n.String()
 		}
-		if f.required && (given[f.name] == nil || given[f.name] == "") {
-			return "", "", nil, fmt.Errorf("%s needs a value for '%s': %s", t.name, f.name, f.about)
+		if f.required && (values[f.name] == nil || values[f.name] == "") {
+			return "", "", nil, fmt.Errorf("%s needs a value for '%s': %s", t.name, f.name, f.description)
 		}
-		if place := "{" + f.name + "}"; strings.Contains(path, place) {
-			path = strings.Replace(path, place, url.PathEscape(fmt.Sprint(given[f.name])), 1)
-			delete(given, f.name)
+		if placeholder := "{" + f.name + "}"; strings.Contains(path, placeholder) {
+			path = strings.Replace(path, placeholder, url.PathEscape(fmt.Sprint(values[f.name])), 1)
+			delete(values, f.name)
 		}
 	}
 	if method == "GET" {
 		return method, path, nil, nil
 	}
-	if t.searches() {
-		given = t.search(given)
+	if t.isSearch() {
+		values = t.buildSearch(values)
 	}
-	body, err = json.Marshal(given)
+	body, err = json.Marshal(values)
 	return method, path, body, err
 }
 
-// search makes a search of the values that are left: the page, and a filter.
-func (t *tool) search(given map[string]any) map[string]any {
-	page, filter := map[string]any{"limit": pageSize}, map[string]any{}
-	for name, value := range given {
+// buildSearch converts arguments to a search body with a filter and a page.
+func (t *tool) buildSearch(values map[string]any) map[string]any {
+	page, filter := map[string]any{"limit": defaultPageSize}, map[string]any{}
+	for name, value := range values {
 		switch {
 		case name == "limit" || name == "after":
 			page[name] = value

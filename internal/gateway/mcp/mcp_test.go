@@ -17,25 +17,25 @@ import (
 	gateway "github.com/tutti-io/tutti/internal/gateway/mcp"
 )
 
-// assistant is a client that works with a cluster by its tools.
-type assistant struct {
+// testClient is an MCP client connected to a cluster.
+type testClient struct {
 	*mcp.ClientSession
 	t       *testing.T
 	cluster *tutti.Cluster
 	url     string
 }
 
-// login sends a password with each request, if there is one.
-type login struct{ username string }
+// basicAuthTransport adds credentials to each request if username is set.
+type basicAuthTransport struct{ username string }
 
-func (l login) RoundTrip(r *http.Request) (*http.Response, error) {
+func (l basicAuthTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if l.username != "" {
 		r.SetBasicAuth(l.username, "secret")
 	}
 	return http.DefaultTransport.RoundTrip(r)
 }
 
-func open(t *testing.T, o tutti.Options, username string) *assistant {
+func open(t *testing.T, o tutti.Options, username string) *testClient {
 	t.Helper()
 	cluster, err := tutti.Open(o)
 	if err != nil {
@@ -48,7 +48,7 @@ func open(t *testing.T, o tutti.Options, username string) *assistant {
 	}
 	server := httptest.NewServer(gateway.NewHandler(cluster.Handler(), "test"))
 	client := mcp.NewClient(&mcp.Implementation{Name: "assistant", Version: "1"}, nil)
-	session, err := client.Connect(t.Context(), &mcp.StreamableClientTransport{Endpoint: server.URL + gateway.Path, HTTPClient: &http.Client{Transport: login{username}}}, nil)
+	session, err := client.Connect(t.Context(), &mcp.StreamableClientTransport{Endpoint: server.URL + gateway.Path, HTTPClient: &http.Client{Transport: basicAuthTransport{username}}}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,11 +59,11 @@ func open(t *testing.T, o tutti.Options, username string) *assistant {
 			t.Error(err)
 		}
 	})
-	return &assistant{session, t, cluster, server.URL}
+	return &testClient{session, t, cluster, server.URL}
 }
 
-// call uses a tool and returns what it says.
-func (a *assistant) call(name string, arguments map[string]any) (text string, failed bool) {
+// call invokes a tool and returns its text and error flag.
+func (a *testClient) call(name string, arguments map[string]any) (text string, failed bool) {
 	a.t.Helper()
 	r, err := a.CallTool(a.t.Context(), &mcp.CallToolParams{Name: name, Arguments: arguments})
 	if err != nil {
@@ -72,21 +72,21 @@ func (a *assistant) call(name string, arguments map[string]any) (text string, fa
 	return r.Content[0].(*mcp.TextContent).Text, r.IsError
 }
 
-// must uses a tool that has to succeed, and reads its answer.
-func (a *assistant) must(name string, arguments map[string]any) (answer map[string]any) {
+// must invokes a tool, fails the test on an error and decodes the result.
+func (a *testClient) must(name string, arguments map[string]any) (response map[string]any) {
 	a.t.Helper()
 	text, failed := a.call(name, arguments)
 	if failed {
 		a.t.Fatalf("%s %v: %s", name, arguments, text)
 	}
-	if err := json.Unmarshal([]byte(text), &answer); err != nil && strings.HasPrefix(text, "{") {
+	if err := json.Unmarshal([]byte(text), &response); err != nil && strings.HasPrefix(text, "{") {
 		a.t.Fatal(err)
 	}
-	return answer
+	return response
 }
 
-// first is the first thing that a search finds.
-func (a *assistant) first(name string, arguments map[string]any) map[string]any {
+// first returns the first result of a search tool.
+func (a *testClient) first(name string, arguments map[string]any) map[string]any {
 	a.t.Helper()
 	items, _ := a.must(name, arguments)["items"].([]any)
 	if len(items) == 0 {
@@ -95,8 +95,8 @@ func (a *assistant) first(name string, arguments map[string]any) map[string]any 
 	return items[0].(map[string]any)
 }
 
-// rest asks the REST API for what assistants cannot do.
-func (a *assistant) rest(path, contentType, body string) map[string]any {
+// rest calls a REST operation that has no tool.
+func (a *testClient) rest(path, contentType, body string) map[string]any {
 	a.t.Helper()
 	r := httptest.NewRequest(http.MethodPost, "http://localhost/v2"+path, strings.NewReader(body))
 	r.Header.Set("Content-Type", contentType)
@@ -105,16 +105,16 @@ func (a *assistant) rest(path, contentType, body string) map[string]any {
 	if w.Code >= 300 {
 		a.t.Fatalf("%s: %s", path, w.Body)
 	}
-	var answer map[string]any
-	_ = json.Unmarshal(w.Body.Bytes(), &answer) // some say nothing
-	return answer
+	var response map[string]any
+	_ = json.Unmarshal(w.Body.Bytes(), &response) // some responses have no body
+	return response
 }
 
-func (a *assistant) deploy(names ...string) {
+func (a *testClient) deploy(names ...string) {
 	a.t.Helper()
 	var form strings.Builder
 	for _, name := range names {
-		content, err := os.ReadFile("../rest/testdata/world/" + name)
+		content, err := os.ReadFile("../rest/testdata/resources/" + name)
 		if err != nil {
 			a.t.Fatal(err)
 		}
@@ -123,8 +123,7 @@ func (a *assistant) deploy(names ...string) {
 	a.rest("/deployments", "multipart/form-data; boundary=b", form.String()+"--b--\r\n")
 }
 
-// TestHelpingAStuckInstance is the conversation that the tools are for: find what is stuck, understand why, and let it go on.
-func TestHelpingAStuckInstance(t *testing.T) {
+func TestDiagnoseAndResolveIncident(t *testing.T) {
 	a := open(t, tutti.Options{Partitions: 2}, "")
 	a.deploy("shipping.bpmn", "picking.bpmn")
 	started := a.must("createProcessInstance", map[string]any{"processDefinitionId": "shipping", "variables": map[string]any{"what": "lamp"}})
@@ -135,13 +134,13 @@ func TestHelpingAStuckInstance(t *testing.T) {
 	a.rest("/jobs/"+take()+"/failure", "application/json", `{"retries":0,"errorMessage":"shelf is empty"}`)
 
 	stuck := a.first("searchProcessInstances", map[string]any{"hasIncident": true, "processDefinitionId": "picking", "startDateFrom": "2020-01-01T00:00:00Z"})
-	key := json.RawMessage(stuck["processInstanceKey"].(string)) // as a number, which assistants make of it
+	key := json.RawMessage(stuck["processInstanceKey"].(string)) // sent as a number, as models often do
 	incident := a.first("searchIncidents", map[string]any{"processInstanceKey": key, "state": "ACTIVE"})
-	if why := a.must("getIncident", map[string]any{"incidentKey": incident["incidentKey"]}); why["errorMessage"] != "shelf is empty" {
-		t.Errorf("the incident says %v", why)
+	if message := a.must("getIncident", map[string]any{"incidentKey": incident["incidentKey"]}); message["errorMessage"] != "shelf is empty" {
+		t.Errorf("the incident returned %v", message)
 	}
-	if what := a.first("searchVariables", map[string]any{"processInstanceKey": stuck["processInstanceKey"], "name": "what"}); what["value"] != `"lamp"` {
-		t.Errorf("the variable is %v", what)
+	if text := a.first("searchVariables", map[string]any{"processInstanceKey": stuck["processInstanceKey"], "name": "what"}); text["value"] != `"lamp"` {
+		t.Errorf("the variable is %v", text)
 	}
 	a.must("resolveIncident", map[string]any{"incidentKey": incident["incidentKey"]})
 	a.rest("/jobs/"+take()+"/completion", "application/json", `{}`)
@@ -149,12 +148,11 @@ func TestHelpingAStuckInstance(t *testing.T) {
 		t.Errorf("the instance that was stuck is %v", now["state"])
 	}
 	if text, failed := a.call("resolveIncident", map[string]any{"incidentKey": incident["incidentKey"]}); !failed {
-		t.Errorf("resolving it again says %s", text)
+		t.Errorf("resolving it again returned %s", text)
 	}
 }
 
-// TestEveryTool uses those that are left.
-func TestEveryTool(t *testing.T) {
+func TestDefinitionTaskAndVariableTools(t *testing.T) {
 	a := open(t, tutti.Options{}, "")
 	a.deploy("plain.bpmn")
 	list, err := a.ListTools(t.Context(), nil)
@@ -187,65 +185,61 @@ func TestEveryTool(t *testing.T) {
 	}
 }
 
-// TestWhatAnAssistantGetsWrong comes back as text that says how to do it.
-func TestWhatAnAssistantGetsWrong(t *testing.T) {
+func TestInvalidArgumentsReturnToolErrors(t *testing.T) {
 	a := open(t, tutti.Options{}, "")
 	for _, c := range []struct {
 		tool      string
 		arguments map[string]any
-		says      string
+		want      string
 	}{
 		{"getIncident", nil, "incidentKey"},
 		{"getIncident", map[string]any{"incidentKey": ""}, "needs a value for 'incidentKey'"},
 		{"getIncident", map[string]any{"incidentKey": "../topology"}, "incidentKey"},
 		{"getIncident", map[string]any{"incidentKey": "2251799813685249"}, "NOT_FOUND"},
-		{"searchIncidents", map[string]any{"colour": "red"}, "it takes state, errorType"},
+		{"searchIncidents", map[string]any{"colour": "red"}, "its arguments are state, errorType"},
 		{"searchIncidents", map[string]any{"state": "SLEEPING"}, "ACTIVE"},
 		{"createProcessInstance", map[string]any{"processDefinitionId": "none"}, "none"},
 	} {
-		if text, failed := a.call(c.tool, c.arguments); !failed || !strings.Contains(text, c.says) {
-			t.Errorf("%s %v: failed %v, says %s", c.tool, c.arguments, failed, text)
+		if text, failed := a.call(c.tool, c.arguments); !failed || !strings.Contains(text, c.want) {
+			t.Errorf("%s %v: failed %v, returned %s", c.tool, c.arguments, failed, text)
 		}
 	}
 }
 
-// TestAssistantsLogIn has the rights of who they are.
-func TestAssistantsLogIn(t *testing.T) {
+func TestAuthenticationIsRequired(t *testing.T) {
 	a := open(t, tutti.Options{Protected: true}, "ada")
 	a.must("getTopology", nil)
-	answer, err := http.Post(a.url+gateway.Path, "application/json", strings.NewReader(`{"jsonrpc":"2.0","id":1,"method":"tools/list"}`))
+	response, err := http.Post(a.url+gateway.Path, "application/json", strings.NewReader(`{"jsonrpc":"2.0","id":1,"method":"tools/list"}`))
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer answer.Body.Close()
-	if answer.StatusCode != http.StatusUnauthorized || !slices.Contains(answer.Header.Values("Www-Authenticate"), `Basic realm="tutti", charset="UTF-8"`) {
-		t.Errorf("without a login: %d %v", answer.StatusCode, answer.Header)
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusUnauthorized || !slices.Contains(response.Header.Values("Www-Authenticate"), `Basic realm="tutti", charset="UTF-8"`) {
+		t.Errorf("without a login: %d %v", response.StatusCode, response.Header)
 	}
 }
 
-// TestAssistantsNameATenant where tenants are kept apart: no process starts there without one.
-func TestAssistantsNameATenant(t *testing.T) {
+func TestCreateInstanceAcceptsTenant(t *testing.T) {
 	a := open(t, tutti.Options{Protected: true, Tenants: true}, "ada")
-	for tenant, says := range map[string]string{"<default>": "NOT_FOUND", "none": "FORBIDDEN"} {
-		if text, failed := a.call("createProcessInstance", map[string]any{"processDefinitionId": "none", "tenantId": tenant}); !failed || !strings.HasPrefix(text, says) {
-			t.Errorf("for %s: failed %v, says %s", tenant, failed, text)
+	for tenant, want := range map[string]string{"<default>": "NOT_FOUND", "none": "FORBIDDEN"} {
+		if text, failed := a.call("createProcessInstance", map[string]any{"processDefinitionId": "none", "tenantId": tenant}); !failed || !strings.HasPrefix(text, want) {
+			t.Errorf("for %s: failed %v, returned %s", tenant, failed, text)
 		}
 	}
 }
 
-// TestOneCallARequest refuses lists of calls, whose answers would be in memory together, and what is too long.
-func TestOneCallARequest(t *testing.T) {
+func TestBatchesAndLargeBodiesAreRejected(t *testing.T) {
 	a := open(t, tutti.Options{}, "")
 	call := `{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"getTopology"}}`
 	for _, c := range []struct {
 		body   string
 		status int
-		says   string
+		want   string
 	}{
 		{call, http.StatusOK, "gatewayVersion"},
-		{" \n[" + call + "," + call + "]", http.StatusBadRequest, "expected one call"},
-		{"[" + call + "]", http.StatusBadRequest, "expected one call"},
-		{call + strings.Repeat(" ", 4<<20), http.StatusRequestEntityTooLarge, "at most 4194304 bytes"},
+		{" \n[" + call + "," + call + "]", http.StatusBadRequest, "one call per request"},
+		{"[" + call + "]", http.StatusBadRequest, "one call per request"},
+		{call + strings.Repeat(" ", 4<<20), http.StatusRequestEntityTooLarge, "limit of 4194304 bytes"},
 	} {
 		r, err := http.NewRequest(http.MethodPost, a.url+gateway.Path, strings.NewReader(c.body))
 		if err != nil {
@@ -253,14 +247,14 @@ func TestOneCallARequest(t *testing.T) {
 		}
 		r.Header.Set("Content-Type", "application/json")
 		r.Header.Set("Accept", "application/json, text/event-stream")
-		answer, err := http.DefaultClient.Do(r)
+		response, err := http.DefaultClient.Do(r)
 		if err != nil {
 			t.Fatal(err)
 		}
-		said, _ := io.ReadAll(answer.Body)
-		answer.Body.Close()
-		if answer.StatusCode != c.status || !strings.Contains(string(said), c.says) {
-			t.Errorf("%.100s: %d %.300s", c.body, answer.StatusCode, said)
+		content, _ := io.ReadAll(response.Body)
+		response.Body.Close()
+		if response.StatusCode != c.status || !strings.Contains(string(content), c.want) {
+			t.Errorf("%.100s: %d %.300s", c.body, response.StatusCode, content)
 		}
 	}
 }

@@ -1,5 +1,5 @@
-// Package mcp lets assistants work with a cluster, by the Model Context Protocol over HTTP, without sessions. Each tool is an operation of the REST API
-// with a simpler input, asked for with the caller's credentials; what that refuses comes back as text, so that an assistant can do better.
+// Package mcp serves the Model Context Protocol over stateless HTTP. Each tool calls a REST operation with the caller's
+// credentials and a simplified input. API errors are returned as tool results, so that the model can correct its call.
 package mcp
 
 import (
@@ -14,93 +14,96 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/local"
 )
 
-// Path is where assistants find the tools.
+// Path is the URL path of the MCP endpoint.
 const Path = "/mcp/cluster"
 
-// from is a header that takes the address of a caller to the tools. One that a caller sends is overwritten.
-const from = "Tutti-Remote-Address"
+// remoteAddressHeader passes the caller's address to the tools. A value sent by the client is overwritten.
+const remoteAddressHeader = "Tutti-Remote-Address"
 
-// NewHandler serves the tools of a cluster; api is the handler of its REST API. Large requests and answers share the memory of the process.
+// NewHandler returns the MCP endpoint for the REST handler api. Large requests and responses use the memory.Process
+// budget.
 func NewHandler(api http.Handler, version string) http.Handler {
-	server := mcp.NewServer(&mcp.Implementation{Name: "tutti", Title: "Tutti", Version: version}, &mcp.ServerOptions{Instructions: "The tools of a cluster that runs " +
-		"BPMN processes. To help a stuck process instance: find its incident, read why, mend the cause, then resolve the incident."})
+	server := mcp.NewServer(&mcp.Implementation{Name: "tutti", Title: "Tutti", Version: version}, &mcp.ServerOptions{Instructions: "Tools for a cluster that runs " +
+		"BPMN processes. To unblock a process instance, find its incident, read the error message, fix the cause, then resolve the incident."})
 	for i := range tools {
 		t := &tools[i]
-		reads := strings.HasPrefix(t.name, "get") || strings.HasPrefix(t.name, "search")
-		server.AddTool(&mcp.Tool{Name: t.name, Description: t.about, InputSchema: t.schema(), Annotations: &mcp.ToolAnnotations{ReadOnlyHint: reads}},
+		isReadOnly := strings.HasPrefix(t.name, "get") || strings.HasPrefix(t.name, "search")
+		server.AddTool(&mcp.Tool{Name: t.name, Description: t.description, InputSchema: t.schema(), Annotations: &mcp.ToolAnnotations{ReadOnlyHint: isReadOnly}},
 			func(ctx context.Context, r *mcp.CallToolRequest) (*mcp.CallToolResult, error) {
-				return (&call{ctx, api, r.Extra.Header}).run(t, r.Params.Arguments), nil
+				return (&call{ctx, api, r.Extra.Header}).runTool(t, r.Params.Arguments), nil
 			})
 	}
-	tools := one(mcp.NewStreamableHTTPHandler(func(*http.Request) *mcp.Server { return server },
-		&mcp.StreamableHTTPOptions{Stateless: true, JSONResponse: true, DisableLocalhostProtection: true})) // who serves this protects all of its paths
+	tools := limitRequests(mcp.NewStreamableHTTPHandler(func(*http.Request) *mcp.Server { return server },
+		// The SDK's localhost protection is off because rest.Protect covers all paths.
+		&mcp.StreamableHTTPOptions{Stateless: true, JSONResponse: true, DisableLocalhostProtection: true}))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		r.Header.Set(from, r.RemoteAddr)
-		if refused := (&call{r.Context(), api, r.Header}).refused(); refused != nil {
-			for name, values := range refused.Header() {
+		r.Header.Set(remoteAddressHeader, r.RemoteAddr)
+		if rejection := (&call{r.Context(), api, r.Header}).authenticate(); rejection != nil {
+			for name, values := range rejection.Header() {
 				w.Header()[name] = values
 			}
-			w.WriteHeader(refused.Code)
-			_, _ = w.Write(refused.Body.Bytes())
+			w.WriteHeader(rejection.Code)
+			_, _ = w.Write(rejection.Body.Bytes())
 			return
 		}
 		tools.ServeHTTP(w, r)
 	})
 }
 
-// call is what a caller asks for.
+// call holds the context and headers of one MCP request.
 type call struct {
 	ctx    context.Context
 	api    http.Handler
 	header http.Header
 }
 
-// ask makes a request to the REST API in the caller's name.
-func (c *call) ask(method, path string, body []byte) (*local.Answer, error) {
+// send calls the REST handler with the caller's credentials.
+func (c *call) send(method, path string, body []byte) (*local.Response, error) {
 	r, err := local.NewRequest(c.ctx, method, path, "application/json", body)
 	if err != nil {
 		return nil, err
 	}
-	r.RemoteAddr = c.header.Get(from)
+	r.RemoteAddr = c.header.Get(remoteAddressHeader)
 	r.Header["X-Forwarded-For"] = c.header["X-Forwarded-For"]
 	for _, name := range []string{"Authorization", "Cookie"} {
 		if value := c.header.Get(name); value != "" {
 			r.Header.Set(name, value)
 		}
 	}
-	answer := &local.Answer{}
-	return answer, answer.Ask(c.api, r)
+	response := &local.Response{}
+	return response, response.Record(c.api, r)
 }
 
-// refused is the answer for somebody who has to log in first.
-func (c *call) refused() *local.Answer {
-	if answer, err := c.ask(http.MethodGet, "/topology", nil); err == nil && answer.Code == http.StatusUnauthorized {
-		return answer
+// authenticate returns the API's 401 response if the caller is not authenticated, and nil otherwise.
+func (c *call) authenticate() *local.Response {
+	if response, err := c.send(http.MethodGet, "/topology", nil); err == nil && response.Code == http.StatusUnauthorized {
+		return response
 	}
 	return nil
 }
 
-// run carries out a tool.
-func (c *call) run(t *tool, arguments json.RawMessage) *mcp.CallToolResult {
-	method, path, body, err := t.request(arguments)
+// runTool executes a tool and returns its result or error as text.
+func (c *call) runTool(t *tool, arguments json.RawMessage) *mcp.CallToolResult {
+	method, path, body, err := t.buildRequest(arguments)
 	if err != nil {
-		return said(err.Error(), true)
+		return textResult(err.Error(), true)
 	}
 	if t.name == "resolveIncident" {
-		if refusal := c.giveRetry(path); refusal != "" {
-			return said(refusal, true)
+		if failure := c.restoreJobRetry(path); failure != "" {
+			return textResult(failure, true)
 		}
 	}
-	answer, err := c.ask(method, path, body)
+	response, err := c.send(method, path, body)
 	if err != nil {
-		return said(err.Error(), true)
+		return textResult(err.Error(), true)
 	}
-	return said(text(answer), answer.Code >= 300)
+	return textResult(responseText(response), response.Code >= 300)
 }
 
-// giveRetry lets the job of an incident be tried once more: without that, resolving it would only raise it again.
-func (c *call) giveRetry(resolution string) (refusal string) {
-	answer, err := c.ask(http.MethodGet, strings.TrimSuffix(resolution, "/resolution"), nil)
+// restoreJobRetry gives the incident's job one retry if it has none, because the incident would otherwise recur. It
+// returns an error message or "".
+func (c *call) restoreJobRetry(resolution string) (failure string) {
+	response, err := c.send(http.MethodGet, strings.TrimSuffix(resolution, "/resolution"), nil)
 	if err != nil {
 		return err.Error()
 	}
@@ -108,23 +111,23 @@ func (c *call) giveRetry(resolution string) (refusal string) {
 		ErrorType string
 		JobKey    string
 	}
-	if answer.Code >= 300 || json.Unmarshal(answer.Body.Bytes(), &incident) != nil {
-		return text(answer)
+	if response.Code >= 300 || json.Unmarshal(response.Body.Bytes(), &incident) != nil {
+		return responseText(response)
 	}
 	if !strings.HasSuffix(incident.ErrorType, "NO_RETRIES") || incident.JobKey == "" {
 		return ""
 	}
-	if answer, err = c.ask(http.MethodPatch, "/jobs/"+incident.JobKey, []byte(`{"changeset":{"retries":1}}`)); err != nil {
+	if response, err = c.send(http.MethodPatch, "/jobs/"+incident.JobKey, []byte(`{"changeset":{"retries":1}}`)); err != nil {
 		return err.Error()
 	}
-	if answer.Code >= 300 {
-		return text(answer)
+	if response.Code >= 300 {
+		return responseText(response)
 	}
 	return ""
 }
 
-// text is what an answer says to an assistant.
-func text(a *local.Answer) string {
+// responseText formats a REST response as a tool result.
+func responseText(a *local.Response) string {
 	var problem struct{ Title, Detail string }
 	switch {
 	case a.Code >= 300 && json.Unmarshal(a.Body.Bytes(), &problem) == nil:
@@ -135,14 +138,14 @@ func text(a *local.Answer) string {
 	return a.Body.String()
 }
 
-func said(what string, failed bool) *mcp.CallToolResult {
-	return &mcp.CallToolResult{Content: []mcp.Content{&mcp.TextContent{Text: what}}, IsError: failed}
+func textResult(text string, failed bool) *mcp.CallToolResult {
+	return &mcp.CallToolResult{Content: []mcp.Content{&mcp.TextContent{Text: text}}, IsError: failed}
 }
 
-func unexpected(name string, t *tool) error {
+func unknownArgumentError(name string, t *tool) error {
 	var known []string
-	for _, i := range t.all() {
+	for _, i := range t.fields() {
 		known = append(known, i.name)
 	}
-	return fmt.Errorf("%s takes no '%s'; it takes %s", t.name, name, strings.Join(known, ", "))
+	return fmt.Errorf("%s has no argument '%s'; its arguments are %s", t.name, name, strings.Join(known, ", "))
 }

@@ -28,16 +28,16 @@ import (
 
 const megabyte = 1 << 20
 
-// site is a cluster with all of its gateways, and clients that are slow to read.
-type site struct {
-	t       *testing.T
-	rest    http.Handler
-	tools   http.Handler
-	workers protocol.GatewayClient
-	leave   func() error // ends the connection of the workers
+// testServer is a cluster with REST, MCP and gRPC gateways.
+type testServer struct {
+	t          *testing.T
+	rest       http.Handler
+	tools      http.Handler
+	workers    protocol.GatewayClient
+	disconnect func() error // closes the gRPC connection
 }
 
-func open(t *testing.T) *site {
+func open(t *testing.T) *testServer {
 	cluster, err := tutti.Open(tutti.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -63,32 +63,32 @@ func open(t *testing.T) *site {
 			t.Error(err)
 		}
 	})
-	return &site{t, cluster.Handler(), mcp.NewHandler(cluster.Handler(), "test"), protocol.NewGatewayClient(connection), connection.Close}
+	return &testServer{t, cluster.Handler(), mcp.NewHandler(cluster.Handler(), "test"), protocol.NewGatewayClient(connection), connection.Close}
 }
 
-// client takes the beginning of an answer, and the rest when it is told.
-type client struct {
+// slowClient blocks on the first write of a response until resume is closed.
+type slowClient struct {
 	*httptest.ResponseRecorder
-	once  sync.Once
-	began chan struct{} // closed with the first bytes
-	on    <-chan struct{}
-	ended chan struct{}
+	once   sync.Once
+	began  chan struct{} // closed on the first write
+	resume <-chan struct{}
+	ended  chan struct{}
 }
 
-func (c *client) Write(b []byte) (int, error) {
+func (c *slowClient) Write(b []byte) (int, error) {
 	c.once.Do(func() {
 		close(c.began)
-		<-c.on
+		<-c.resume
 	})
 	return c.ResponseRecorder.Write(b)
 }
 
-// ask sends a request and returns when its answer begins; the client reads on when on is closed.
-func (s *site) ask(handler http.Handler, path, contentType, body string, on <-chan struct{}) *client {
+// startRequest sends a request and returns when the response starts. The client continues when resume is closed.
+func (s *testServer) startRequest(handler http.Handler, path, contentType, body string, resume <-chan struct{}) *slowClient {
 	r := httptest.NewRequest(http.MethodPost, "http://localhost"+path, strings.NewReader(body))
 	r.Header.Set("Content-Type", contentType)
 	r.Header.Set("Accept", "application/json, text/event-stream")
-	c := &client{ResponseRecorder: httptest.NewRecorder(), began: make(chan struct{}), on: on, ended: make(chan struct{})}
+	c := &slowClient{ResponseRecorder: httptest.NewRecorder(), began: make(chan struct{}), resume: resume, ended: make(chan struct{})}
 	go func() {
 		defer close(c.ended)
 		handler.ServeHTTP(c, r)
@@ -97,19 +97,19 @@ func (s *site) ask(handler http.Handler, path, contentType, body string, on <-ch
 	return c
 }
 
-// do sends a request and returns the whole answer.
-func (s *site) do(path, contentType, body string) string {
+// do sends a request and returns the complete response body.
+func (s *testServer) do(path, contentType, body string) string {
 	s.t.Helper()
 	now := make(chan struct{})
 	close(now)
-	c := s.ask(s.rest, path, contentType, body, now)
+	c := s.startRequest(s.rest, path, contentType, body, now)
 	if <-c.ended; c.Code != http.StatusOK {
 		s.t.Fatalf("%s: %d %.300s", path, c.Code, c.Body)
 	}
 	return c.Body.String()
 }
 
-func (s *site) deploy(model string) {
+func (s *testServer) deploy(model string) {
 	s.t.Helper()
 	var form bytes.Buffer
 	w := multipart.NewWriter(&form)
@@ -127,16 +127,16 @@ const heavy = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" 
 <process id="heavy" isExecutable="true"><startEvent id="s"/><sequenceFlow id="f" sourceRef="s" targetRef="a"/>
 <serviceTask id="a"><extensionElements><zeebe:taskDefinition type="lift"/></extensionElements></serviceTask></process></definitions>`
 
-// used is what is in use of the process's memory, in MiB.
-func used() int {
+// heapMiB returns the size of the live heap.
+func heapMiB() int {
 	runtime.GC()
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
 	return int(m.HeapAlloc / megabyte)
 }
 
-// TestLargeAnswersOfAllGatewaysShareTheirMemory has workers, assistants and searches ask for values of a megabyte, which none of them reads to its end.
-func TestLargeAnswersOfAllGatewaysShareTheirMemory(t *testing.T) {
+// TestGatewaysShareMemoryBudget requests large values through all gateways with clients that stop reading.
+func TestGatewaysShareMemoryBudget(t *testing.T) {
 	s := open(t)
 	s.deploy(heavy)
 	value := strings.Repeat("x", megabyte)
@@ -145,56 +145,56 @@ func TestLargeAnswersOfAllGatewaysShareTheirMemory(t *testing.T) {
 	}
 	_, key, _ := strings.Cut(s.do("/v2/variables/search", "application/json", `{"page":{"limit":1}}`), `"variableKey":"`)
 	key, _, _ = strings.Cut(key, `"`)
-	before, on := used(), make(chan struct{})
-	look := `{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"getVariable","arguments":{"variableKey":"` + key + `"}}}`
+	before, resume := heapMiB(), make(chan struct{})
+	toolCall := `{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"getVariable","arguments":{"variableKey":"` + key + `"}}}`
 
 	var workers []grpc.ServerStreamingClient[protocol.ActivateJobsResponse]
-	var assistants, searches []*client
+	var mcpClients, searches []*slowClient
 	for range 4 {
-		workers = append(workers, s.work())
-		assistants = append(assistants, s.ask(s.tools, mcp.Path, "application/json", look, on))
+		workers = append(workers, s.startActivation())
+		mcpClients = append(mcpClients, s.startRequest(s.tools, mcp.Path, "application/json", toolCall, resume))
 	}
-	refused := 0
+	rejected := 0
 	for range 24 {
-		c := s.ask(s.rest, "/v2/variables/search?truncateValues=false", "application/json", `{"page":{"limit":3}}`, on)
+		c := s.startRequest(s.rest, "/v2/variables/search?truncateValues=false", "application/json", `{"page":{"limit":3}}`, resume)
 		if searches = append(searches, c); c.Code == http.StatusServiceUnavailable {
-			refused++
+			rejected++
 		}
 	}
-	if taken := used() - before; refused == 0 || refused == 24 || taken > 256 {
-		t.Errorf("%d of 24 searches were refused, and %d MiB are in use", refused, taken)
+	if taken := heapMiB() - before; rejected == 0 || rejected == 24 || taken > 256 {
+		t.Errorf("%d of 24 searches were rejected, and %d MiB are in use", rejected, taken)
 	}
 
-	// What is full for one gateway is full for all.
-	late := s.ask(s.tools, mcp.Path, "application/json", look, on)
-	if _, err := s.work().Recv(); status.Code(err) != codes.ResourceExhausted || !strings.Contains(err.Error(), "try again") {
-		t.Errorf("a worker that comes late: %v", err)
+	// The budget is now exhausted for the other gateways too.
+	late := s.startRequest(s.tools, mcp.Path, "application/json", toolCall, resume)
+	if _, err := s.startActivation().Recv(); status.Code(err) != codes.ResourceExhausted || !strings.Contains(err.Error(), "retry") {
+		t.Errorf("a worker after the budget is exhausted: %v", err)
 	}
 
-	close(on)
+	close(resume)
 	for _, c := range searches {
 		<-c.ended
 		if c.Code == http.StatusOK && c.Body.Len() < 3*megabyte || c.Code != http.StatusOK && (c.Header().Get("Retry-After") == "" || !strings.Contains(c.Body.String(), "RESOURCE_EXHAUSTED")) {
 			t.Errorf("a search: %d with %d bytes: %.200s", c.Code, c.Body.Len(), c.Body)
 		}
 	}
-	for _, c := range assistants {
+	for _, c := range mcpClients {
 		if <-c.ended; c.Body.Len() < megabyte {
-			t.Errorf("an assistant: %.300s", c.Body)
+			t.Errorf("an MCP client: %.300s", c.Body)
 		}
 	}
 	if <-late.ended; !strings.Contains(late.Body.String(), "RESOURCE_EXHAUSTED") {
-		t.Errorf("an assistant that comes late: %.300s", late.Body)
+		t.Errorf("an MCP client after the budget is exhausted: %.300s", late.Body)
 	}
-	for _, worker := range append(workers, s.work()) { // the job that had no room is free again
+	for _, worker := range append(workers, s.startActivation()) { // the rejected activation released its job
 		if r, err := worker.Recv(); err != nil || len(r.Jobs) != 1 || len(r.Jobs[0].Variables) < 3*megabyte {
 			t.Errorf("a worker: %v", err)
 		}
 	}
 }
 
-// work asks for a job and returns when the answer begins, of which the client takes 64 KiB before it reads.
-func (s *site) work() grpc.ServerStreamingClient[protocol.ActivateJobsResponse] {
+// startActivation activates a job and returns when the response starts. Flow control stops it after 64 KiB.
+func (s *testServer) startActivation() grpc.ServerStreamingClient[protocol.ActivateJobsResponse] {
 	s.t.Helper()
 	stream, err := s.workers.ActivateJobs(s.t.Context(), &protocol.ActivateJobsRequest{Type: "lift", Timeout: 600_000, MaxJobsToActivate: 1, RequestTimeout: -1})
 	if err == nil {
@@ -206,20 +206,20 @@ func (s *site) work() grpc.ServerStreamingClient[protocol.ActivateJobsResponse] 
 	return stream
 }
 
-// TestAWorkerThatIsGoneGivesItsMemoryBack has one that dies while a large answer is on its way to it.
-func TestAWorkerThatIsGoneGivesItsMemoryBack(t *testing.T) {
+func TestDisconnectedWorkerReleasesMemory(t *testing.T) {
 	s := open(t)
 	s.deploy(heavy)
 	s.do("/v2/process-instances", "application/json", fmt.Sprintf(`{"processDefinitionId":"heavy","variables":{"a":%q}}`, strings.Repeat("x", 3*megabyte)))
-	s.work()
-	if err := s.leave(); err != nil {
+	s.startActivation()
+	if err := s.disconnect(); err != nil {
 		t.Fatal(err)
 	}
-	all := memory.Process.Claim()
+	all := memory.Process.Reserve()
 	defer all.Release()
-	for end := time.Now().Add(20 * time.Second); !all.Grow(int(all.Longest())); runtime.GC() { // nobody gets all while others have some
+	// Reserving the whole budget succeeds only when all other reservations are released.
+	for end := time.Now().Add(20 * time.Second); !all.Grow(int(all.MaxMessageSize())); runtime.GC() {
 		if time.Now().After(end) {
-			t.Fatal("the memory is never given back")
+			t.Fatal("the memory was not released")
 		}
 	}
 }

@@ -1,8 +1,8 @@
-// Package memory shares out what large requests and answers may take together while they are under way, whichever gateway they pass. It counts and refuses;
-// it neither holds the bytes nor waits for room. What a gateway takes for small, and how it words a refusal, is its own matter.
+// Package memory limits the total memory of large requests and responses in flight across all gateways. It only does
+// the accounting: it allocates nothing and never blocks.
 //
-// A gateway that asks the REST API within the process sends its claim along (Carry): the API claims for it what it reads, and the gateway gives
-// everything back when its own answer has gone.
+// A gateway that calls the REST handler in process attaches its reservation to the context. The handler grows that
+// reservation, and the gateway releases it after sending its own response.
 package memory
 
 import (
@@ -11,84 +11,86 @@ import (
 	"sync/atomic"
 )
 
-// PerByte is what a byte of a message costs while it is under way: as it came or goes, as a value, and the room that these grow in.
+// PerByte is the memory charged per message byte: the encoded form, the decoded value and buffer growth.
 const PerByte = 3
 
-// Process is the budget of all gateways of this process, however many clusters it has: 256 MiB.
+// Process is the 256 MiB budget shared by all gateways and clusters in this process.
 var Process = NewBudget(256 << 20)
 
-// Budget is memory that messages share, in bytes.
+// Budget is an amount of memory shared by reservations.
 type Budget struct {
-	size  int64
-	taken atomic.Int64
+	size int64
+	used atomic.Int64
 }
 
-// NewBudget makes a budget of so many bytes.
+// NewBudget returns a budget of size bytes.
 func NewBudget(size int64) *Budget { return &Budget{size: size} }
 
-// Claim begins the part of one message, with nothing.
-func (b *Budget) Claim() *Claim { return &Claim{budget: b} }
+// Reserve returns an empty reservation.
+func (b *Budget) Reserve() *Reservation { return &Reservation{budget: b} }
 
-// Claim is the part of one message and of its answer.
-type Claim struct {
+// Reservation is the share of a budget held by one request and its response.
+type Reservation struct {
 	budget *Budget
 
-	mu       sync.Mutex
-	taken    int64
-	owed     bool
-	released bool
+	mu            sync.Mutex
+	used          int64
+	overcommitted bool
+	released      bool
 }
 
-// Longest is how long a message may be at all, in bytes.
-func (c *Claim) Longest() int64 { return c.budget.size / PerByte }
+// MaxMessageSize returns the size in bytes of a message that would use the whole budget.
+func (c *Reservation) MaxMessageSize() int64 { return c.budget.size / PerByte }
 
-// Fits tells whether there is room for more bytes when nobody else has any.
-func (c *Claim) Fits(bytes int) bool {
+// Fits reports whether the reservation could grow by bytes if no other reservation existed.
+func (c *Reservation) Fits(bytes int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.taken+int64(bytes)*PerByte <= c.budget.size
+	return c.used+int64(bytes)*PerByte <= c.budget.size
 }
 
-// Grow claims memory for more bytes, if there is some. Who has all of what is taken always gets it: nobody else would.
-func (c *Claim) Grow(bytes int) bool {
+// Grow reserves memory for more message bytes and reports whether it succeeded. The only non-empty reservation may
+// exceed the budget.
+func (c *Reservation) Grow(bytes int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.released {
-		return c.owed
+		return c.overcommitted
 	}
 	n := int64(bytes) * PerByte
-	if all := c.budget.taken.Add(n); all > c.budget.size && all > c.taken+n && !c.owed {
-		c.budget.taken.Add(-n)
+	if all := c.budget.used.Add(n); all > c.budget.size && all > c.used+n && !c.overcommitted {
+		c.budget.used.Add(-n)
 		return false
 	}
-	c.taken += n
+	c.used += n
 	return true
 }
 
-// Owe has everything granted from now on: a command was executed, and who gave it must learn of that. Others get less meanwhile.
-func (c *Claim) Owe() {
+// Overcommit makes all further Grow calls succeed, even beyond the budget. Use it once a command has been executed and
+// its response must be sent.
+func (c *Reservation) Overcommit() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.owed = true
+	c.overcommitted = true
 }
 
-// Release gives everything back. Who grows a claim behind that gets nothing: nobody waits for the answer any more.
-func (c *Claim) Release() {
+// Release returns all reserved memory to the budget. Later Grow calls reserve nothing.
+func (c *Reservation) Release() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.budget.taken.Add(-c.taken)
-	c.taken, c.released = 0, true
+	c.budget.used.Add(-c.used)
+	c.used, c.released = 0, true
 }
 
-type carried struct{}
+type contextKey struct{}
 
-// Carry returns a context for requests within the process whose memory belongs to the claim.
-func (c *Claim) Carry(ctx context.Context) context.Context {
-	return context.WithValue(ctx, carried{}, c)
+// Attach returns a context whose in-process requests are charged to this reservation.
+func (c *Reservation) Attach(ctx context.Context) context.Context {
+	return context.WithValue(ctx, contextKey{}, c)
 }
 
-// Carried is the claim that a request within the process came with; nil: it came from outside.
-func Carried(ctx context.Context) *Claim {
-	c, _ := ctx.Value(carried{}).(*Claim)
+// FromContext returns the reservation attached to ctx, or nil.
+func FromContext(ctx context.Context) *Reservation {
+	c, _ := ctx.Value(contextKey{}).(*Reservation)
 	return c
 }

@@ -2,24 +2,24 @@ package memory
 
 import "io"
 
-// Step is how many bytes come or go before memory is claimed for them: what is smaller asks nobody.
+// Step is the granularity of reservations in bytes. Smaller messages reserve nothing.
 const Step = 1 << 20
 
-// Reader claims memory for what is read through it.
+// Reader reserves memory for the bytes read through it.
 type Reader struct {
 	io.ReadCloser
-	Claim   *Claim
-	Crowded error // what Read returns when there is no memory
-	Refused bool  // it did
+	Reservation  *Reservation
+	ExhaustedErr error // returned by Read when the budget is exhausted
+	Rejected     bool  // Read has returned ExhaustedErr
 
-	pending int // bytes that nothing was claimed for
+	pending int // bytes read but not yet reserved
 }
 
 // Read implements io.Reader.
 func (r *Reader) Read(b []byte) (int, error) {
-	if r.Refused || r.pending >= Step && !r.Claim.Grow(r.pending) {
-		r.Refused = true
-		return 0, r.Crowded
+	if r.Rejected || r.pending >= Step && !r.Reservation.Grow(r.pending) {
+		r.Rejected = true
+		return 0, r.ExhaustedErr
 	}
 	if r.pending >= Step {
 		r.pending = 0

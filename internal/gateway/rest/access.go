@@ -11,87 +11,88 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-// view is the read model as the caller of a request may see it.
+// view returns the read model filtered by the caller's permissions and tenants.
 func (a *API) view(ctx context.Context) *search.View {
-	r := requestOf(ctx)
-	return a.viewOf(r.who, r.tenant)
+	r := requestInfoFrom(ctx)
+	return a.viewFor(r.principal, r.tenant)
 }
 
-// tenantHeader names the one of the caller's tenants that a page is about. It leaves out what they see otherwise, and never adds anything.
+// tenantHeader restricts a request to one of the caller's tenants. It can only narrow the result.
 const tenantHeader = "X-Tenant"
 
-// nowhere stands for all tenants that the caller is not a member of: what belongs to nobody is left.
-const nowhere = " "
+// noTenant replaces a requested tenant that the caller does not belong to. It leaves only rows without a tenant.
+const noTenant = " "
 
-// See is the read model as somebody may see it now, for answers that go on for long; nil: they are logged out, or may no longer come in.
-func (a *API) See(r *http.Request) *search.View {
+// CurrentView authenticates r again and returns the caller's view, or nil if the session or credentials are no longer
+// valid. Long-running responses call it repeatedly.
+func (a *API) CurrentView(r *http.Request) *search.View {
 	if s, _ := r.Context().Value(sessionKey{}).(*identity.Session); s != nil && a.cluster.Directory().Session(s.ID) == nil {
 		return nil
 	}
-	who, problem := a.somebody(r)
+	principal, problem := a.requireCaller(r)
 	if problem != nil {
 		return nil
 	}
-	return a.viewOf(who, r.Header.Get(tenantHeader))
+	return a.viewFor(principal, r.Header.Get(tenantHeader))
 }
 
-// viewOf is what somebody may see, of one of their tenants if they named it.
-func (a *API) viewOf(who identity.Principal, tenant string) *search.View {
-	access := a.cluster.Access(who)
+// viewFor returns the view of a principal, restricted to tenant unless tenant is empty.
+func (a *API) viewFor(principal identity.Principal, tenant string) *search.View {
+	access := a.cluster.Access(principal)
 	if access == nil {
-		return a.everything
+		return a.unrestricted
 	}
 	switch all, ids := access.Tenants(); {
 	case all:
 		tenant = ""
 	case tenant != "" && !slices.Contains(ids, tenant):
-		tenant = nowhere
+		tenant = noTenant
 	}
-	return a.views.of(seen{access, tenant}, func() *search.View {
-		may := searchAccess(access)
+	return a.views.getOrCreate(viewKey{access, tenant}, func() *search.View {
+		permissions := searchAccess(access)
 		if tenant != "" {
-			may.Tenants.Some = []string{"", tenant}
+			permissions.Tenants.Some = []string{"", tenant}
 		}
-		return a.reader.For(may)
+		return a.reader.For(permissions)
 	})
 }
 
-// maxViews bounds the callers whose view is remembered.
-const maxViews = 200
+// maxCachedViews limits the size of viewCache.
+const maxCachedViews = 200
 
-// views remembers what callers see. An access never changes, and there is another one when what somebody may do does.
-type views struct {
+// viewCache caches filtered views. It needs no invalidation, because a permission change creates a new identity.Access.
+type viewCache struct {
 	mu  sync.Mutex
-	all map[seen]*search.View
+	all map[viewKey]*search.View
 }
 
-// seen is what a view depends on.
-type seen struct {
+// viewKey identifies a cached view.
+type viewKey struct {
 	access *identity.Access
-	tenant string // the only one; empty: all of theirs
+	tenant string // empty means all of the caller's tenants
 }
 
-func (v *views) of(what seen, look func() *search.View) *search.View {
+func (v *viewCache) getOrCreate(key viewKey, create func() *search.View) *search.View {
 	v.mu.Lock()
-	found := v.all[what]
+	found := v.all[key]
 	v.mu.Unlock()
 	if found != nil {
 		return found
 	}
-	found = look()
+	found = create()
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	if v.all == nil || len(v.all) >= maxViews {
-		v.all = map[seen]*search.View{}
+	if v.all == nil || len(v.all) >= maxCachedViews {
+		v.all = map[viewKey]*search.View{}
 	}
-	v.all[what] = found
+	v.all[key] = found
 	return found
 }
 
-// reads are the permissions that show what lies in the read model.
-var reads = map[search.Permission]struct {
-	do   identity.Permission
-	with identity.Resource
+// readPermissions maps each search permission to its API permission and resource type.
+var readPermissions = map[search.Permission]struct {
+	permission identity.Permission
+	resource   identity.Resource
 }{
 	search.ReadProcessDefinition:    {contract.PermissionTypeReadProcessDefinition, contract.ResourceTypeProcessDefinition},
 	search.ReadProcessInstance:      {contract.PermissionTypeReadProcessInstance, contract.ResourceTypeProcessDefinition},
@@ -106,36 +107,38 @@ var reads = map[search.Permission]struct {
 	search.ReadBatch:                {contract.PermissionTypeRead, contract.ResourceTypeBatch},
 }
 
-// there has the rows of the caller's tenants, whatever it may see of them: a command that looks something up needs its own permission and no other.
-func (a *API) there(ctx context.Context) *search.View {
-	return a.within(a.cluster.Access(requestOf(ctx).who))
+// lookupView returns all rows of the caller's tenants. Commands use it for lookups, so that they need no read
+// permission.
+func (a *API) lookupView(ctx context.Context) *search.View {
+	return a.tenantView(a.cluster.Access(requestInfoFrom(ctx).principal))
 }
 
-// within is the read model of somebody's tenants, with everything in them.
-func (a *API) within(access *identity.Access) *search.View {
+// tenantView returns the read model filtered only by the tenants of access.
+func (a *API) tenantView(access *identity.Access) *search.View {
 	if access == nil {
-		return a.everything
+		return a.unrestricted
 	}
 	all := search.Everything()
 	all.Tenants = tenantIDs(access)
 	return a.reader.For(all)
 }
 
-// tenantIDs are the tenants whose rows somebody meets. What belongs to nobody is there for all.
+// tenantIDs returns the tenants whose rows are visible. Rows without a tenant are visible to all callers.
 func tenantIDs(a *identity.Access) search.Ids {
 	all, some := a.Tenants()
 	return search.Ids{All: all, Some: append([]string{""}, some...)}
 }
 
-// searchAccess says in the words of searches what somebody may do.
+// searchAccess converts a caller's permissions to search filters.
 func searchAccess(a *identity.Access) search.Access {
-	out := search.Access{Tenants: tenantIDs(a), May: make(map[search.Permission]search.Ids, len(reads))}
+	out := search.Access{Tenants: tenantIDs(a), May: make(map[search.Permission]search.Ids, len(readPermissions))}
 	out.User, out.Groups = a.Caller()
-	for p, r := range reads {
-		all, some := a.PermittedIDs(r.do, r.with)
+	for p, r := range readPermissions {
+		all, some := a.PermittedIDs(r.permission, r.resource)
 		out.May[p] = search.Ids{All: all, Some: some}
 	}
-	out.May[search.ReadBatch] = search.Ids{All: out.May[search.ReadBatch].All} // a batch operation has no name by which it could be allowed
+	// Batch operations have no resource ID, so only a wildcard grant applies.
+	out.May[search.ReadBatch] = search.Ids{All: out.May[search.ReadBatch].All}
 	if a.HasPermission(contract.PermissionTypeRead, contract.ResourceTypeUserTask, identity.All) {
 		out.May[search.ReadUserTask] = search.Ids{All: true}
 	}
@@ -152,8 +155,8 @@ func searchAccess(a *identity.Access) search.Access {
 	return out
 }
 
-// hidden refuses to show something that is there.
-func hidden(e *search.ForbiddenError) *Problem {
-	r := reads[e.Permission]
-	return problemf(http.StatusForbidden, TitleForbidden, "you may not see this: it needs the permission %s on '%s' or '%s' of type %s", r.do, e.ID, identity.All, r.with)
+// readForbidden returns the 403 problem for an entity that the caller may not read.
+func readForbidden(e *search.ForbiddenError) *Problem {
+	r := readPermissions[e.Permission]
+	return problemf(http.StatusForbidden, TitleForbidden, "access denied: reading this requires the permission %s on '%s' or '%s' of type %s", r.permission, e.ID, identity.All, r.resource)
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// BenchmarkRights asks for a process instance and for a page of them as an administrator, and as somebody with 2,000 processes of his own.
-func BenchmarkRights(b *testing.B) {
+// BenchmarkAuthorizedSearch compares an administrator with a user who has 2,000 per-process authorizations.
+func BenchmarkAuthorizedSearch(b *testing.B) {
 	s := open(b, cluster.Options{Checks: identity.Checks{Authorizations: true}}, APIOptions{Protected: true})
 	hash := identity.HashPassword("secret")
 	many := identity.Ref{Type: identity.TypeUser, ID: "many"}
@@ -26,24 +26,24 @@ func BenchmarkRights(b *testing.B) {
 		b.Fatal(err)
 	}
 	api := NewAPI(s.cluster, APIOptions{Protected: true})
-	server := New(Options{Handlers: api.Handlers(), Around: api.Around})
-	for _, who := range []string{"ada", "many"} {
-		b.Run(who, func(b *testing.B) {
+	server := New(Options{Handlers: api.Handlers(), Middleware: api.Authenticate})
+	for _, principal := range []string{"ada", "many"} {
+		b.Run(principal, func(b *testing.B) {
 			for b.Loop() {
 				r, err := http.NewRequest("POST", Base+"/process-instances/search", nil)
 				if err != nil {
 					b.Fatal(err)
 				}
-				r.SetBasicAuth(who, "secret")
-				server.ServeHTTP(discarded{}, r)
+				r.SetBasicAuth(principal, "secret")
+				server.ServeHTTP(discardWriter{}, r)
 			}
 		})
 	}
 }
 
-// discarded is an answer that nobody reads.
-type discarded struct{}
+// discardWriter is a response writer that drops its output.
+type discardWriter struct{}
 
-func (discarded) Header() http.Header         { return http.Header{} }
-func (discarded) Write(b []byte) (int, error) { return len(b), nil }
-func (discarded) WriteHeader(int)             {}
+func (discardWriter) Header() http.Header         { return http.Header{} }
+func (discardWriter) Write(b []byte) (int, error) { return len(b), nil }
+func (discardWriter) WriteHeader(int)             {}

@@ -9,14 +9,13 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
-// TestTheAuditLogTellsWhoDidWhat does one thing of each kind as somebody who is logged in, and reads the log in the order of what was done.
-func TestTheAuditLogTellsWhoDidWhat(t *testing.T) {
-	s := protected(t)
+func TestAuditLogRecordsOperationsInOrder(t *testing.T) {
+	s := openProtected(t)
 	ada := s.as("ada")
 	ada.deploy("plain.bpmn")
 	first := ada.start("plain", `{}`)
 	task, second := ada.taskOf(first), ada.start("plain", `{}`)
-	ada.walk(`
+	ada.runScript(`
 		POST /users {"username":"bob","password":"secret"} -> 201
 		POST /groups {"groupId":"crew","name":"Crew"} -> 201
 		PUT /groups/crew/users/bob -> 204
@@ -28,7 +27,7 @@ func TestTheAuditLogTellsWhoDidWhat(t *testing.T) {
 		POST /process-instances/` + second + `/cancellation {} -> 204
 		POST /groups {"groupId":"crew","name":"Crew"} -> 409
 		DELETE /groups/crew -> 204`)
-	s.as("bob").walk(`POST /user-tasks/` + task + `/completion {} -> 403`)
+	s.as("bob").runScript(`POST /user-tasks/` + task + `/completion {} -> 403`)
 
 	found := ada.send("POST", "/audit-logs/search", `{"sort":[{"field":"auditLogKey"}]}`)
 	var lines []string
@@ -65,44 +64,43 @@ bob COMPLETE USER_TASK <task> - FORBIDDEN FAIL USER_TASKS`
 	if got := strings.Join(lines, "\n"); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
-	s.as("bob").walk(`POST /audit-logs/search {} -> 200 "totalItems":0`)
-	ada.walk(`
+	s.as("bob").runScript(`POST /audit-logs/search {} -> 200 "totalItems":0`)
+	ada.runScript(`
 		POST /authorizations {"ownerType":"USER","ownerId":"bob","resourceType":"AUDIT_LOG","resourceId":"USER_TASKS","permissionTypes":["READ"]} -> 201
 		GET /audit-logs/` + found.text("items", 0, "auditLogKey") + ` -> 200 "entityType":"USER"`)
-	s.as("bob").walk(`
+	s.as("bob").runScript(`
 		POST /audit-logs/search {} -> 200 "totalItems":4
 		GET /audit-logs/` + found.text("items", 0, "auditLogKey") + ` -> 403 'ADMIN' or '*'`)
 }
 
-// TestRefusalsFillNoDisk is refused without end: some of it is kept, and others have room for theirs.
-func TestRefusalsFillNoDisk(t *testing.T) {
+func TestDenialLimiter(t *testing.T) {
 	now := time.Unix(0, 0)
-	r := refusals{now: func() time.Time { return now }}
-	kept := func(who string, times int) (n, missed int) {
+	r := denialLimiter{now: func() time.Time { return now }}
+	stored := func(principal string, times int) (n, missed int) {
 		for range times {
-			keep, before := r.take(identity.Ref{Type: identity.TypeUser, ID: who})
+			keep, before := r.allow(identity.Ref{Type: identity.TypeUser, ID: principal})
 			if missed += before; keep {
 				n++
 			}
 		}
 		return n, missed
 	}
-	if n, _ := kept("eve", 1000); n != maxRefusalsOf {
-		t.Errorf("%d of one caller are kept", n)
+	if n, _ := stored("eve", 1000); n != maxDenialsPerCaller {
+		t.Errorf("%d of one caller were audited", n)
 	}
-	if n, _ := kept("bob", 1); n != 1 {
-		t.Error("nothing is left for another")
+	if n, _ := stored("bob", 1); n != 1 {
+		t.Error("a second caller's denial was not audited")
 	}
 	all := 0
 	for i := range 100 {
-		n, _ := kept(fmt.Sprint(i), maxRefusalsOf)
+		n, _ := stored(fmt.Sprint(i), maxDenialsPerCaller)
 		all += n
 	}
-	if all != maxRefusals-maxRefusalsOf-1 {
-		t.Errorf("%d of many are kept", all)
+	if all != maxDenials-maxDenialsPerCaller-1 {
+		t.Errorf("%d of many were audited", all)
 	}
-	now = now.Add(refusalSpan)
-	if n, missed := kept("eve", 1); n != 1 || missed != 1000-maxRefusalsOf+100*maxRefusalsOf-all {
-		t.Errorf("a minute later %d are kept, and %d are said to be missing", n, missed)
+	now = now.Add(denialWindow)
+	if n, missed := stored("eve", 1); n != 1 || missed != 1000-maxDenialsPerCaller+100*maxDenialsPerCaller-all {
+		t.Errorf("a minute later %d were audited, and %d were reported as dropped", n, missed)
 	}
 }

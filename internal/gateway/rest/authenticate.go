@@ -16,70 +16,73 @@ func unauthorized(detail string) *Problem {
 	return &Problem{Status: http.StatusUnauthorized, Title: TitleUnauthorized, Detail: detail, Challenge: `Basic realm="tutti", charset="UTF-8"`}
 }
 
-// request is what is known of a request besides what it says.
-type request struct {
+// requestInfo holds the operation and the authenticated caller of a request.
+type requestInfo struct {
 	operation string
-	who       identity.Principal
-	claims    identity.Claims // of its token, if it has one
-	tenant    string          // that its answer is to be about; empty: all of the caller's
+	principal identity.Principal
+	claims    identity.Claims // token claims, if any
+	tenant    string          // value of tenantHeader; empty means all of the caller's tenants
 }
 
 type requestKey struct{}
 
-func requestOf(ctx context.Context) request {
-	r, _ := ctx.Value(requestKey{}).(request)
+func requestInfoFrom(ctx context.Context) requestInfo {
+	r, _ := ctx.Value(requestKey{}).(requestInfo)
 	return r
 }
 
-// Around lets in who may use an operation. Where the API is open, who logs in is known all the same.
-func (a *API) Around(op *contract.Operation, next http.Handler) http.Handler {
+// Authenticate wraps an operation's handler and rejects callers without valid credentials or without any permission for
+// the operation. With authentication off it still identifies callers that send credentials.
+func (a *API) Authenticate(op *contract.Operation, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if kept[op.Tag] && !a.isCurrent(w, r) {
+		if directoryTags[op.Tag] && !a.awaitCurrent(w, r) {
 			return
 		}
-		who, claims, problem := a.enter(op.ID, r)
-		if problem != nil && !kept[op.Tag] && a.cluster.Current(r.Context()) == nil { // another node may have let them in a moment ago
-			who, claims, problem = a.enter(op.ID, r)
+		principal, claims, problem := a.admit(op.ID, r)
+		// Retry after catching up: another node may just have created the user or the permission.
+		if problem != nil && !directoryTags[op.Tag] && a.cluster.Current(r.Context()) == nil {
+			principal, claims, problem = a.admit(op.ID, r)
 		}
 		if problem == nil {
-			problem = cmp.Or(a.keptElsewhere(op), a.locked(op, r))
+			problem = cmp.Or(a.rejectExternallyManaged(op), a.checkSetupKey(op, r))
 		}
 		if problem != nil {
 			if problem.Status == http.StatusForbidden {
-				a.keepRefusal(op, r, who)
+				a.auditDenial(op, r, principal)
 			}
 			WriteProblem(w, r, problem)
 			return
 		}
-		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), requestKey{}, request{op.ID, who, claims, r.Header.Get(tenantHeader)})))
+		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), requestKey{}, requestInfo{op.ID, principal, claims, r.Header.Get(tenantHeader)})))
 	})
 }
 
-// kept are the tags of operations that read what each node holds for itself, and not by a search.
-var kept = map[string]bool{"Authentication": true, "Authorization": true, "Global listener": true, "Group": true, "Mapping rule": true, "Role": true, "Tenant": true, "User": true}
+// directoryTags are the tags of operations that read the node's in-memory tables instead of the read model.
+var directoryTags = map[string]bool{"Authentication": true, "Authorization": true, "Global listener": true, "Group": true, "Mapping rule": true, "Role": true, "Tenant": true, "User": true}
 
-// isCurrent waits until this node has what others have acknowledged, or refuses the request.
-func (a *API) isCurrent(w http.ResponseWriter, r *http.Request) bool {
-	ctx, cancel := context.WithTimeout(r.Context(), a.o.RequestTimeout)
+// awaitCurrent waits until this node has applied all acknowledged changes. On failure it responds with 503 and returns
+// false.
+func (a *API) awaitCurrent(w http.ResponseWriter, r *http.Request) bool {
+	ctx, cancel := context.WithTimeout(r.Context(), a.options.RequestTimeout)
 	defer cancel()
 	err := a.cluster.Current(ctx)
 	if err != nil {
-		WriteProblem(w, r, problemf(http.StatusServiceUnavailable, "UNAVAILABLE", "this node cannot tell what is true now: %v", err))
+		WriteProblem(w, r, problemf(http.StatusServiceUnavailable, "UNAVAILABLE", "this node could not catch up with the cluster: %v", err))
 	}
 	return err == nil
 }
 
-// Private lets nobody under a path who may not see all processes of all tenants. It is for what shows them besides the API. The paths in shared are
-// for all who may come in: they look at what each may See.
-func (a *API) Private(path string, next http.Handler, shared ...string) http.Handler {
+// RequireFullAccess restricts the URLs under path to callers that may read all processes of all tenants. The paths in
+// shared require only authentication; their handlers filter with CurrentView.
+func (a *API) RequireFullAccess(path string, next http.Handler, shared ...string) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if strings.HasPrefix(r.URL.Path, path) {
-			who, problem := a.somebody(r)
-			if problem == nil && !slices.Contains(shared, r.URL.Path) && !a.seesAll(who) {
-				problem = denied("searchProcessInstances", identity.Subject{ID: identity.All})
+			principal, problem := a.requireCaller(r)
+			if problem == nil && !slices.Contains(shared, r.URL.Path) && !a.canReadAll(principal) {
+				problem = permissionDenied("searchProcessInstances", identity.Subject{ID: identity.All})
 			}
 			if problem != nil {
-				setHeaders(w.Header())
+				setSecurityHeaders(w.Header())
 				WriteProblem(w, r, problem)
 				return
 			}
@@ -88,9 +91,9 @@ func (a *API) Private(path string, next http.Handler, shared ...string) http.Han
 	})
 }
 
-// seesAll tells whether somebody may see all processes of all tenants.
-func (a *API) seesAll(who identity.Principal) bool {
-	access := a.cluster.Access(who)
+// canReadAll reports whether a principal may read all processes of all tenants.
+func (a *API) canReadAll(principal identity.Principal) bool {
+	access := a.cluster.Access(principal)
 	if access == nil {
 		return true
 	}
@@ -98,42 +101,42 @@ func (a *API) seesAll(who identity.Principal) bool {
 	return all && access.Permits(identity.RuleOf("searchProcessInstances"), identity.Subject{ID: identity.All})
 }
 
-// enter finds out who wants to use an operation, and refuses who may not use it with anything.
-func (a *API) enter(operation string, r *http.Request) (identity.Principal, identity.Claims, *Problem) {
+// admit identifies the caller and rejects the request if the caller may not use the operation on any resource.
+func (a *API) admit(operation string, r *http.Request) (identity.Principal, identity.Claims, *Problem) {
 	rule := identity.RuleOf(operation)
-	who, claims, problem := a.caller(r)
+	principal, claims, problem := a.identify(r)
 	if problem != nil {
-		return who, nil, problem
+		return principal, nil, problem
 	}
-	switch access := a.cluster.Access(who); {
-	case a.o.Protected && !rule.Public && who.ID == "":
-		problem = a.unauthorized(a.credentials())
-	case access != nil && !filtered[operation] && !access.Permits(rule, identity.Subject{}):
-		problem = denied(operation, identity.Subject{ID: identity.All})
+	switch access := a.cluster.Access(principal); {
+	case a.options.Protected && !rule.Public && principal.ID == "":
+		problem = a.unauthorized(a.credentialsHint())
+	case access != nil && !filteredOperations[operation] && !access.Permits(rule, identity.Subject{}):
+		problem = permissionDenied(operation, identity.Subject{ID: identity.All})
 	}
-	return who, claims, problem
+	return principal, claims, problem
 }
 
-// somebody finds out who asks for what every login gives, and refuses nobody where there has to be one.
-func (a *API) somebody(r *http.Request) (identity.Principal, *Problem) {
-	who, _, problem := a.caller(r)
-	if problem == nil && a.o.Protected && who.ID == "" {
-		problem = a.unauthorized(a.credentials())
+// requireCaller identifies the caller and rejects anonymous requests if authentication is enabled.
+func (a *API) requireCaller(r *http.Request) (identity.Principal, *Problem) {
+	principal, _, problem := a.identify(r)
+	if problem == nil && a.options.Protected && principal.ID == "" {
+		problem = a.unauthorized(a.credentialsHint())
 	}
-	return who, problem
+	return principal, problem
 }
 
-// credentials tells what to send.
-func (a *API) credentials() string {
-	if a.o.Provider != nil {
-		return "this operation needs a login: send a token of the identity provider with the request"
+// credentialsHint returns the 401 detail that says which credentials to send.
+func (a *API) credentialsHint() string {
+	if a.options.Provider != nil {
+		return "this operation requires authentication: send a token from the identity provider with the request"
 	}
-	return "this operation needs a login: send username and password with the request"
+	return "this operation requires authentication: send username and password with the request"
 }
 
-// filtered are the operations that give to each what they may see, to some nothing. Those that ask for what belongs to one thing refuse who may
-// not see it.
-var filtered = func() map[string]bool {
+// filteredOperations return only the items that the caller may read instead of failing with 403. Searches within a
+// single entity are not included.
+var filteredOperations = func() map[string]bool {
 	m := map[string]bool{"activateJobs": true, "getUsageMetrics": true}
 	for _, op := range contract.Operations {
 		if (strings.HasPrefix(op.ID, "search") || strings.Contains(op.ID, "Statistics")) && !strings.Contains(op.Path, "Key}") {
@@ -143,40 +146,41 @@ var filtered = func() map[string]bool {
 	return m
 }()
 
-func denied(operation string, s identity.Subject) *Problem {
-	refused := engine.PermissionDenied(operation, identity.RuleOf(operation), s)
-	return &Problem{Status: http.StatusForbidden, Title: string(refused.Code), Detail: refused.Message}
+func permissionDenied(operation string, s identity.Subject) *Problem {
+	rejection := engine.PermissionDenied(operation, identity.RuleOf(operation), s)
+	return &Problem{Status: http.StatusForbidden, Title: string(rejection.Code), Detail: rejection.Message}
 }
 
-// may refuses a request for something that its caller may not see.
-func (a *API) may(ctx context.Context, s identity.Subject) error {
-	r := requestOf(ctx)
-	if access := a.cluster.Access(r.who); access != nil && !access.Permits(identity.RuleOf(r.operation), s) {
-		return denied(r.operation, s)
+// authorize returns a 403 problem unless the caller may use the current operation on s.
+func (a *API) authorize(ctx context.Context, s identity.Subject) error {
+	r := requestInfoFrom(ctx)
+	if access := a.cluster.Access(r.principal); access != nil && !access.Permits(identity.RuleOf(r.operation), s) {
+		return permissionDenied(r.operation, s)
 	}
 	return nil
 }
 
-// authentication tells who is logged in. Nobody is not somebody without rights: clients learn from the 401 that there is nobody.
-func (a *API) authentication(ctx context.Context, _ *contract.GetAuthenticationInput) (*contract.CamundaUserResult, error) {
-	r, d := requestOf(ctx), a.cluster.Directory()
-	who, name, email := r.who, r.claims.Value("name"), r.claims.Value("email")
-	if user := d.User(who.ID); user != nil && r.claims == nil {
+// getAuthentication returns the caller's profile. Anonymous callers get 401, which clients use to detect that they are
+// logged out.
+func (a *API) getAuthentication(ctx context.Context, _ *contract.GetAuthenticationInput) (*contract.CamundaUserResult, error) {
+	r, d := requestInfoFrom(ctx), a.cluster.Directory()
+	principal, name, email := r.principal, r.claims.Value("name"), r.claims.Value("email")
+	if user := d.User(principal.ID); user != nil && r.claims == nil {
 		name, email = user.Name, user.Email
 	}
-	if who.ID == "" {
-		return nil, a.unauthorized("nobody is logged in: " + a.credentials())
+	if principal.ID == "" {
+		return nil, a.unauthorized("not logged in: " + a.credentialsHint())
 	}
 	if r.claims != nil && name == "" {
-		name = who.ID
+		name = principal.ID
 	}
-	profile := d.Profile(who)
-	out := &contract.CamundaUserResult{Username: who.ID, DisplayName: contract.NonZero(name), Email: contract.NonZero(email),
+	profile := d.Profile(principal)
+	out := &contract.CamundaUserResult{Username: principal.ID, DisplayName: contract.NonZero(name), Email: contract.NonZero(email),
 		Groups: profile.Groups, Roles: profile.Roles, C8Links: map[string]string{}, CanLogout: true, AuthorizedComponents: []string{identity.All}}
 	for _, id := range profile.Tenants {
-		out.Tenants = append(out.Tenants, showTenant(d.Container(identity.Ref{Type: identity.TypeTenant, ID: id})))
+		out.Tenants = append(out.Tenants, toTenant(d.Container(identity.Ref{Type: identity.TypeTenant, ID: id})))
 	}
-	if access := a.cluster.Access(who); access != nil {
+	if access := a.cluster.Access(principal); access != nil {
 		if all, ids := access.PermittedIDs(contract.PermissionTypeAccess, contract.ResourceTypeComponent); !all {
 			out.AuthorizedComponents = ids
 		}

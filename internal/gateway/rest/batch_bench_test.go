@@ -16,22 +16,22 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/deployment"
 )
 
-// many is how many instances the batch operation is about.
-const many = 100_000
+// benchmarkInstances is the size of the benchmarked batch operation.
+const benchmarkInstances = 100_000
 
 const simpleProcesses = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="t">
 <process id="nothing" isExecutable="true"><startEvent id="s"/></process>
 <process id="waits" isExecutable="true"><startEvent id="ws"/><sequenceFlow id="f" sourceRef="ws" targetRef="a"/>
 <serviceTask id="a"><extensionElements><zeebe:taskDefinition type="never"/></extensionElements></serviceTask></process></definitions>`
 
-// BenchmarkBatchOverMany cancels 100,000 instances by one batch operation. It tells when the operation is first seen, when it first shows progress, and
-// when it has ended, what an item costs, and how long small instances on the same partition took from their start to their end: alone, and meanwhile.
-func BenchmarkBatchOverMany(b *testing.B) {
+// BenchmarkLargeBatchOperation cancels 100,000 instances. It reports the time until the operation is visible,
+// progresses and ends, the CPU time per item, and the latency of other instances with and without the operation.
+func BenchmarkLargeBatchOperation(b *testing.B) {
 	for range b.N {
 		s := open(b, cluster.Options{Dir: b.TempDir(), Partitions: 1}, APIOptions{})
-		startMany(b, s)
+		startWaitingInstances(b, s)
 		alone := time.Now()
-		report(b, "alone", small(b, s, func() bool { return time.Since(alone) > 5*time.Second }))
+		report(b, "alone", measureLatencies(b, s, func() bool { return time.Since(alone) > 5*time.Second }))
 		began, cpu := time.Now(), processorTime()
 		var seen, moved, accepted, ended time.Duration
 		var watching sync.WaitGroup
@@ -56,25 +56,24 @@ func BenchmarkBatchOverMany(b *testing.B) {
 				case moved == 0 && done != "" && done != "0":
 					moved = now
 				}
-				time.Sleep(20 * time.Millisecond) // as a page does that somebody looks at, only more often
+				time.Sleep(20 * time.Millisecond) // polling interval
 			}
 		})
-		meanwhile := small(b, s, over.Load)
+		meanwhile := measureLatencies(b, s, over.Load)
 		watching.Wait()
 		report(b, "meanwhile", meanwhile)
 		b.ReportMetric(seen.Seconds(), "s-seen")
 		b.ReportMetric(moved.Seconds(), "s-progress")
 		b.ReportMetric(accepted.Seconds(), "s-answered")
 		b.ReportMetric(ended.Seconds(), "s-ended")
-		b.ReportMetric(float64((processorTime()-cpu).Microseconds())/many, "µs-cpu/item")
+		b.ReportMetric(float64((processorTime()-cpu).Microseconds())/benchmarkInstances, "µs-cpu/item")
 	}
 }
 
-// startMany starts many instances that wait.
-func startMany(b *testing.B, s *site) {
-	cmd, refused := deployment.Prepare("", []*deployment.File{{Name: "simple.bpmn", Content: []byte(simpleProcesses)}})
-	if refused != nil {
-		b.Fatal(refused)
+func startWaitingInstances(b *testing.B, s *testServer) {
+	cmd, rejection := deployment.Prepare("", []*deployment.File{{Name: "simple.bpmn", Content: []byte(simpleProcesses)}})
+	if rejection != nil {
+		b.Fatal(rejection)
 	}
 	if _, err := s.cluster.Execute(b.Context(), identity.Principal{}, cmd); err != nil {
 		b.Fatal(err)
@@ -82,12 +81,12 @@ func startMany(b *testing.B, s *site) {
 	var all sync.WaitGroup
 	for range 50 {
 		all.Go(func() {
-			for made := 0; made < many/50; {
+			for created := 0; created < benchmarkInstances/50; {
 				if _, err := s.cluster.Execute(b.Context(), identity.Principal{}, &engine.CreateInstance{ProcessID: "waits", Version: -1}); err != nil {
-					time.Sleep(10 * time.Millisecond) // the cluster has more than it can do
+					time.Sleep(10 * time.Millisecond) // back off under overload
 					continue
 				}
-				made++
+				created++
 			}
 		})
 	}
@@ -97,8 +96,8 @@ func startMany(b *testing.B, s *site) {
 	}
 }
 
-// small runs small instances one after the other until done says so, and gives the time that each took in milliseconds.
-func small(b *testing.B, s *site, done func() bool) (ms []float64) {
+// measureLatencies runs trivial instances until done returns true and returns their sorted durations in milliseconds.
+func measureLatencies(b *testing.B, s *testServer, done func() bool) (ms []float64) {
 	for !done() {
 		began := time.Now()
 		if _, err := s.cluster.Execute(b.Context(), identity.Principal{}, &engine.CreateInstance{ProcessID: "nothing", Version: -1, Await: true}); err != nil {
@@ -110,8 +109,7 @@ func small(b *testing.B, s *site, done func() bool) (ms []float64) {
 	return ms
 }
 
-// report tells the median, what one in a hundred exceeded, and how often in a second somebody waited for more than 50 ms: a busy machine makes that happen
-// without any batch operation, so the figures mean something beside those of an instance alone.
+// report records the median, p99 and rate of latencies over 50 ms. Compare them with the baseline of the same run.
 func report(b *testing.B, when string, ms []float64) {
 	total, long := 0.0, 0
 	for _, m := range ms {

@@ -17,64 +17,64 @@ import (
 )
 
 const (
-	// itemsAtOnce is how many items of a batch operation are looked up and handed over together.
-	itemsAtOnce = 1000
-	// pauseUnderLoad is what the search for more items leaves a cluster that has too much to do.
-	pauseUnderLoad = 250 * time.Millisecond
-	// patience is how long it is tried to find the next items.
-	patience = 5 * time.Minute
-	// standsStill is after how long without an item a search is taken for that of a node that was lost. As one that only had to wait goes on beside it,
-	// it is longer than patience.
-	standsStill = patience + time.Minute
+	// itemPageSize is the number of items that are searched and added to a batch operation at a time.
+	itemPageSize = 1000
+	// overloadRetryDelay is the pause before retrying when the cluster is overloaded.
+	overloadRetryDelay = 250 * time.Millisecond
+	// itemPageTimeout limits the retries for one page of items.
+	itemPageTimeout = 5 * time.Minute
+	// stalledSearchTimeout is the time without progress after which a search is assumed to belong to a failed node. It
+	// exceeds itemPageTimeout so that a search that is still retrying is not duplicated.
+	stalledSearchTimeout = itemPageTimeout + time.Minute
 )
 
-// itemSearch is the search for the things that a batch operation works on, some at a time. What is exported is kept with the operation, in one commit
-// with the items that were found, so that the search goes on after a restart: with the rights that who asked for it has then.
+// itemSearch is the paged search for the items of a batch operation. Its exported fields are stored with each page of
+// items, so the search resumes after a restart, with the permissions that the creator has at that time.
 type itemSearch struct {
 	Query  search.Query
 	Who    identity.Principal
-	Tenant string `json:",omitempty"` // the one that the request was about
-	Newest int64  // when the newest process instance began that was there then, in Unix milliseconds: later ones are not meant. 0: all are
-	Page   int32  // how many were handed over
+	Tenant string `json:",omitempty"` // tenant that the request was restricted to
+	Newest int64  // Newest excludes process instances that started later, in Unix milliseconds. 0 means no bound.
+	Page   int32  // number of pages added so far
 	batch  int64
-	find   finder
+	find   itemFinder
 }
 
-// finder looks up the next things that a query finds. The end is a cursor behind them; empty: these were the last.
-type finder func(ctx context.Context, q search.Query, newest int64) (things []batchop.Item, end string, err error)
+// itemFinder returns the next page of items and its end cursor, which is empty for the last page.
+type itemFinder func(ctx context.Context, q search.Query, newest int64) (items []batchop.Item, end string, err error)
 
-// finder is how the things for a type of batch operation are found.
-func (a *API) finder(kind string) finder {
+// finderFor returns the item finder for a batch operation type.
+func (bh batchHandlers) finderFor(kind string) itemFinder {
 	switch kind {
 	case record.BatchCancel:
-		return a.instancesFor(is("state", "ACTIVE"), search.Condition{Field: "parentProcessInstanceKey", Op: search.Exists, Values: []any{false}})
+		return bh.instanceFinder(equals("state", "ACTIVE"), search.Condition{Field: "parentProcessInstanceKey", Op: search.Exists, Values: []any{false}})
 	case record.BatchResolve:
-		return a.incidentsOf(a.instancesFor(is("state", "ACTIVE"), is("hasIncident", true)))
+		return bh.incidentFinder(bh.instanceFinder(equals("state", "ACTIVE"), equals("hasIncident", true)))
 	case record.BatchDelete:
-		return a.instancesFor(search.Condition{Field: "state", Op: search.In, Values: []any{"COMPLETED", "TERMINATED"}})
+		return bh.instanceFinder(search.Condition{Field: "state", Op: search.In, Values: []any{"COMPLETED", "TERMINATED"}})
 	case record.BatchDeleteDecisions:
-		return a.evaluations
+		return bh.findDecisionInstances
 	}
-	return a.instancesFor(is("state", "ACTIVE"))
+	return bh.instanceFinder(equals("state", "ACTIVE"))
 }
 
-// GoOnWithBatches looks for the items of the batch operations that a restart has come in between. It is called once, when the cluster was opened.
-// Where there are several nodes another one may be at it, so those are taken up that stand still.
-func (a *API) GoOnWithBatches() error {
+// ResumeBatchOperations resumes the item searches that a restart interrupted. Call it once after opening the cluster.
+// With several nodes, only stalled searches are resumed, because another node may still be running them.
+func (a *API) ResumeBatchOperations() error {
 	if several, _ := a.cluster.Several(); several {
-		a.cluster.Behind(a.takeUpBatches)
+		a.cluster.Behind(a.batches().adoptStalledSearches)
 		return nil
 	}
 	open, err := a.cluster.BatchSearches()
 	if err == nil {
-		a.goOnWith(open)
+		a.batches().resumeSearches(open)
 	}
 	return err
 }
 
-// takeUpBatches goes on, on the node that decides for the first partition, with the searches of nodes that were lost.
-func (a *API) takeUpBatches(ctx context.Context) {
-	tick := time.NewTicker(standsStill)
+// adoptStalledSearches periodically resumes the searches of failed nodes while this node leads the first partition.
+func (bh batchHandlers) adoptStalledSearches(ctx context.Context) {
+	tick := time.NewTicker(stalledSearchTimeout)
 	defer tick.Stop()
 	before := map[int64]string{}
 	for {
@@ -83,49 +83,49 @@ func (a *API) takeUpBatches(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-		open, err := a.cluster.BatchSearches()
-		if _, first := a.cluster.Several(); !first || err != nil {
+		open, err := bh.api.cluster.BatchSearches()
+		if _, first := bh.api.cluster.Several(); !first || err != nil {
 			clear(before)
 			continue
 		}
 		now := map[int64]string{}
-		var still []batchop.PendingSearch
+		var stalled []batchop.PendingSearch
 		for _, o := range open {
 			now[o.Batch] = string(o.Cursor)
-			if rest, known := before[o.Batch]; known && rest == now[o.Batch] {
-				still = append(still, o)
+			if cursor, known := before[o.Batch]; known && cursor == now[o.Batch] {
+				stalled = append(stalled, o)
 			}
 		}
-		a.goOnWith(still)
+		bh.resumeSearches(stalled)
 		before = now
 	}
 }
 
-func (a *API) goOnWith(open []batchop.PendingSearch) {
+func (bh batchHandlers) resumeSearches(open []batchop.PendingSearch) {
 	for _, o := range open {
-		s, err := restored(o.Cursor)
-		if err != nil { // nobody was told that there is such an operation, or a later version has begun it
-			a.o.Logger.Warn("the search for the items of a batch operation cannot go on", "batchOperation", o.Batch, "error", err)
-			a.cluster.Behind(func(ctx context.Context) { a.abandon(ctx, o.Batch) })
+		s, err := decodeItemSearch(o.Cursor)
+		if err != nil { // the creation was never acknowledged, or a newer version wrote the cursor
+			bh.api.options.Logger.Warn("The item search of a batch operation cannot be resumed.", "batchOperation", o.Batch, "error", err)
+			bh.api.cluster.Behind(func(ctx context.Context) { bh.abandon(ctx, o.Batch) })
 			continue
 		}
-		s.batch, s.find = o.Batch, a.finder(o.Type)
-		a.goOn(s)
+		s.batch, s.find = o.Batch, bh.finderFor(o.Type)
+		bh.continueSearch(s)
 	}
 }
 
-func restored(kept []byte) (*itemSearch, error) {
-	if len(kept) == 0 {
-		return nil, errors.New("the server ended before it had found any")
+func decodeItemSearch(stored []byte) (*itemSearch, error) {
+	if len(stored) == 0 {
+		return nil, errors.New("the server stopped before the first page was added")
 	}
-	s, read := &itemSearch{}, json.NewDecoder(bytes.NewReader(kept))
+	s, read := &itemSearch{}, json.NewDecoder(bytes.NewReader(stored))
 	read.DisallowUnknownFields()
 	read.UseNumber()
 	if err := read.Decode(s); err != nil {
 		return nil, err
 	}
 	if len(s.Query.Conditions) == 0 && len(s.Query.Or) == 0 {
-		return nil, errors.New("it has no condition; that would be everything")
+		return nil, errors.New("the stored query has no condition and would match everything")
 	}
 	for _, conditions := range append(s.Query.Or, s.Query.Conditions) {
 		for _, c := range conditions {
@@ -143,18 +143,18 @@ func restored(kept []byte) (*itemSearch, error) {
 	return s, nil
 }
 
-// goOn finds the rest of the items behind the answer. Where the cluster closes meanwhile, it goes on when that is open again.
-func (a *API) goOn(s *itemSearch) {
+// continueSearch adds the remaining items in the background. After a shutdown, ResumeBatchOperations continues.
+func (bh batchHandlers) continueSearch(s *itemSearch) {
 	if s.Query.Page.After == "" {
 		return
 	}
-	a.cluster.Behind(func(ctx context.Context) {
-		ctx = context.WithValue(ctx, requestKey{}, request{who: s.Who, tenant: s.Tenant})
+	bh.api.cluster.Behind(func(ctx context.Context) {
+		ctx = context.WithValue(ctx, requestKey{}, requestInfo{principal: s.Who, tenant: s.Tenant})
 		for s.Query.Page.After != "" {
-			if err := a.findItemsInTime(ctx, s); err != nil {
+			if err := bh.addNextPageWithRetry(ctx, s); err != nil {
 				if ctx.Err() == nil {
-					a.o.Logger.Warn("the search for the items of a batch operation ended early", "batchOperation", s.batch, "error", err)
-					a.abandon(ctx, s.batch)
+					bh.api.options.Logger.Warn("The item search of a batch operation failed.", "batchOperation", s.batch, "error", err)
+					bh.abandon(ctx, s.batch)
 				}
 				return
 			}
@@ -162,28 +162,28 @@ func (a *API) goOn(s *itemSearch) {
 	})
 }
 
-// abandon ends a batch operation whose things cannot be found.
-func (a *API) abandon(ctx context.Context, batch int64) {
-	_ = untilItWorks(ctx, func() error {
-		_, err := do[any](ctx, a, &batchop.Abandon{Key: batch})
+// abandon fails a batch operation whose item search cannot finish.
+func (bh batchHandlers) abandon(ctx context.Context, batch int64) {
+	_ = retryWhileUnavailable(ctx, func() error {
+		_, err := execute[any](ctx, bh.api, &batchop.Abandon{Key: batch})
 		return err
 	})
 }
 
-// findItemsInTime is findItems behind an answer that was given: when there is too much to do it tries again.
-func (a *API) findItemsInTime(ctx context.Context, s *itemSearch) (err error) {
+// addNextPageWithRetry calls addNextPage and retries for up to itemPageTimeout while the cluster is unavailable.
+func (bh batchHandlers) addNextPageWithRetry(ctx context.Context, s *itemSearch) (err error) {
 	defer func() {
-		if cause := recover(); cause != nil { // else it would end the server, and the next one
-			err = fmt.Errorf("it panicked: %v\n%s", cause, debug.Stack())
+		if cause := recover(); cause != nil { // a panic would otherwise crash the server again after each restart
+			err = fmt.Errorf("the search panicked: %v\n%s", cause, debug.Stack())
 		}
 	}()
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, itemPageTimeout)
 	defer cancel()
-	return untilItWorks(ctx, func() error { return a.findItems(ctx, s) })
+	return retryWhileUnavailable(ctx, func() error { return bh.addNextPage(ctx, s) })
 }
 
-// untilItWorks tries something again as long as the cluster cannot do it now.
-func untilItWorks(ctx context.Context, try func() error) error {
+// retryWhileUnavailable repeats try while it fails with 503 or 504, until ctx is done.
+func retryWhileUnavailable(ctx context.Context, try func() error) error {
 	for {
 		err := try()
 		var p *Problem
@@ -191,25 +191,25 @@ func untilItWorks(ctx context.Context, try func() error) error {
 			return err
 		}
 		select {
-		case <-time.After(pauseUnderLoad):
+		case <-time.After(overloadRetryDelay):
 		case <-ctx.Done():
 			return err
 		}
 	}
 }
 
-// findItems looks up the next things that a batch operation works on and hands them over; the query then stands behind them, or has no cursor
-// when these were the last.
-func (a *API) findItems(ctx context.Context, s *itemSearch) error {
-	things, end, err := s.find(ctx, s.Query, s.Newest)
+// addNextPage searches the next page of items, adds it to the batch operation and advances s. The cursor is empty after
+// the last page.
+func (bh batchHandlers) addNextPage(ctx context.Context, s *itemSearch) error {
+	items, end, err := s.find(ctx, s.Query, s.Newest)
 	if err != nil {
 		return err
 	}
-	cmd, next := &batchop.AddItems{Batch: s.batch, Page: s.Page, Items: things}, *s
+	cmd, next := &batchop.AddItems{Batch: s.batch, Page: s.Page, Items: items}, *s
 	next.Page++
 	if next.Query.Page.After = end; end != "" {
 		if next.Newest == 0 {
-			next.Newest, err = a.newestStart(ctx)
+			next.Newest, err = bh.newestStart(ctx)
 		}
 		if err == nil {
 			cmd.Cursor, err = json.Marshal(&next)
@@ -218,10 +218,11 @@ func (a *API) findItems(ctx context.Context, s *itemSearch) error {
 			return err
 		}
 	}
-	known, err := do[[]byte](ctx, a, cmd)
-	if err == nil && len(known) > 0 { // the page was known: another one's may end elsewhere, and things between the two would be left out
+	known, err := execute[[]byte](ctx, bh.api, cmd)
+	// The page had already been added and may have ended elsewhere. Continue from the stored cursor to miss no item.
+	if err == nil && len(known) > 0 {
 		var further *itemSearch
-		if further, err = restored(known); err == nil {
+		if further, err = decodeItemSearch(known); err == nil {
 			further.batch, further.find, next = s.batch, s.find, *further
 		}
 	}
@@ -231,71 +232,71 @@ func (a *API) findItems(ctx context.Context, s *itemSearch) error {
 	return err
 }
 
-// thingsOf finds the next things of a batch operation by a search.
-func thingsOf[R any](ctx context.Context, a *API, q search.Query, run func(context.Context, search.Query) (search.Result[R], error), thing func(*R) batchop.Item) ([]batchop.Item, string, error) {
-	q.Page.Limit = itemsAtOnce
-	page, things, err := found(ctx, a, q, run, thing)
-	if err != nil || len(things) < itemsAtOnce {
-		return things, "", err
+// searchItemPage runs a search and converts one page of results to items.
+func searchItemPage[R any](ctx context.Context, a *API, q search.Query, run func(context.Context, search.Query) (search.Result[R], error), toItem func(*R) batchop.Item) ([]batchop.Item, string, error) {
+	q.Page.Limit = itemPageSize
+	page, items, err := runSearch(ctx, a, q, run, toItem)
+	if err != nil || len(items) < itemPageSize {
+		return items, "", err
 	}
-	return things, page.EndCursor.Value(), nil
+	return items, page.EndCursor.Value(), nil
 }
 
-// instancesFor finds process instances that also meet what the operation needs.
-func (a *API) instancesFor(needs ...search.Condition) finder {
+// instanceFinder returns a finder for process instances that also match the given conditions.
+func (bh batchHandlers) instanceFinder(needs ...search.Condition) itemFinder {
 	return func(ctx context.Context, q search.Query, newest int64) ([]batchop.Item, string, error) {
 		q.Conditions = append(q.Conditions[:len(q.Conditions):len(q.Conditions)], needs...)
 		if newest != 0 {
 			q.Conditions = append(q.Conditions, search.Condition{Field: "startDate", Op: search.Lte, Values: []any{newest}})
 		}
-		q.Sort = []search.SortField{{Field: "startDate"}} // as indexes have them: a page costs the same wherever it begins
-		return thingsOf(ctx, a, q, a.view(ctx).ProcessInstances, func(r *record.ProcessInstance) batchop.Item {
+		q.Sort = []search.SortField{{Field: "startDate"}} // index order, so all pages cost the same
+		return searchItemPage(ctx, bh.api, q, bh.api.view(ctx).ProcessInstances, func(r *record.ProcessInstance) batchop.Item {
 			return batchop.Item{Key: r.Key, ProcessInstance: r.Key, RootInstance: r.RootKey, TenantID: r.TenantID, DefinitionID: r.Definition.ID}
 		})
 	}
 }
 
-// newestStart is when the newest process instance began. Clocks can be pinned, so that may be later than now.
-func (a *API) newestStart(ctx context.Context) (int64, error) {
-	found, err := a.everything.ProcessInstances(ctx, search.Query{Sort: []search.SortField{{Field: "startDate", Desc: true}}, Page: search.Page{Limit: 1}})
+// newestStart returns the latest start time of any process instance. With a pinned clock it can be in the future.
+func (bh batchHandlers) newestStart(ctx context.Context) (int64, error) {
+	found, err := bh.api.unrestricted.ProcessInstances(ctx, search.Query{Sort: []search.SortField{{Field: "startDate", Desc: true}}, Page: search.Page{Limit: 1}})
 	if err != nil || len(found.Items) == 0 {
 		return 0, err
 	}
 	return found.Items[0].StartedAt, nil
 }
 
-// evaluations finds decision instances.
-func (a *API) evaluations(ctx context.Context, q search.Query, _ int64) ([]batchop.Item, string, error) {
-	return thingsOf(ctx, a, q, a.view(ctx).DecisionInstances, func(r *record.DecisionInstance) batchop.Item {
+// findDecisionInstances is the item finder for decision instances.
+func (bh batchHandlers) findDecisionInstances(ctx context.Context, q search.Query, _ int64) ([]batchop.Item, string, error) {
+	return searchItemPage(ctx, bh.api, q, bh.api.view(ctx).DecisionInstances, func(r *record.DecisionInstance) batchop.Item {
 		return batchop.Item{Key: r.Key, ProcessInstance: r.ProcessInstanceKey, RootInstance: r.RootProcessInstance, TenantID: r.TenantID, DefinitionID: r.DefinitionID}
 	})
 }
 
-// incidentsOf finds the active incidents of process instances.
-func (a *API) incidentsOf(instances finder) finder {
+// incidentFinder returns a finder for the active incidents of the process instances that instances finds.
+func (bh batchHandlers) incidentFinder(instances itemFinder) itemFinder {
 	return func(ctx context.Context, q search.Query, newest int64) ([]batchop.Item, string, error) {
 		in, end, err := instances(ctx, q, newest)
 		if err != nil || len(in) == 0 {
 			return nil, end, err
 		}
-		ctx, cancel := context.WithTimeout(ctx, a.o.RequestTimeout)
+		ctx, cancel := context.WithTimeout(ctx, bh.api.options.RequestTimeout)
 		defer cancel()
 		var keys []any
 		for _, t := range in {
 			keys = append(keys, t.Key)
 		}
-		of := search.Query{Conditions: []search.Condition{is("state", "ACTIVE"), {Field: "processInstanceKey", Op: search.In, Values: keys}}, Page: search.Page{Limit: itemsAtOnce}}
-		var things []batchop.Item
+		of := search.Query{Conditions: []search.Condition{equals("state", "ACTIVE"), {Field: "processInstanceKey", Op: search.In, Values: keys}}, Page: search.Page{Limit: itemPageSize}}
+		var items []batchop.Item
 		for {
-			result, err := a.view(ctx).Incidents(ctx, of)
+			result, err := bh.api.view(ctx).Incidents(ctx, of)
 			if err != nil {
 				return nil, "", searchProblem(err)
 			}
 			for _, r := range result.Items {
-				things = append(things, batchop.Item{Key: r.Key, ProcessInstance: r.ProcessInstance, RootInstance: r.RootInstance, TenantID: r.TenantID, DefinitionID: r.DefinitionID})
+				items = append(items, batchop.Item{Key: r.Key, ProcessInstance: r.ProcessInstance, RootInstance: r.RootInstance, TenantID: r.TenantID, DefinitionID: r.DefinitionID})
 			}
-			if len(result.Items) < itemsAtOnce {
-				return things, end, nil
+			if len(result.Items) < itemPageSize {
+				return items, end, nil
 			}
 			of.Page.After = result.End
 		}

@@ -11,8 +11,8 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-// clusterVariables are the operations on variables that processes share. A tenant's path is that of all tenants with the tenant in it.
-func (a *API) clusterVariables(h *contract.Handlers) {
+// registerClusterVariables sets the handlers for global and tenant-scoped cluster variables.
+func (a *API) registerClusterVariables(h *contract.Handlers) {
 	h.CreateGlobalClusterVariable = func(ctx context.Context, in *contract.CreateGlobalClusterVariableInput) (*contract.ClusterVariableResult, error) {
 		return a.changeClusterVariable(ctx, globaltables.Create, "", in.Body.Name, in.Body.Value)
 	}
@@ -34,31 +34,31 @@ func (a *API) clusterVariables(h *contract.Handlers) {
 		return err
 	}
 	h.GetGlobalClusterVariable = func(ctx context.Context, in *contract.GetGlobalClusterVariableInput) (*contract.ClusterVariableResult, error) {
-		return a.clusterVariable(ctx, "", in.Name)
+		return a.getClusterVariable(ctx, "", in.Name)
 	}
 	h.GetTenantClusterVariable = func(ctx context.Context, in *contract.GetTenantClusterVariableInput) (*contract.ClusterVariableResult, error) {
-		return a.clusterVariable(ctx, in.TenantID, in.Name)
+		return a.getClusterVariable(ctx, in.TenantID, in.Name)
 	}
 	h.SearchClusterVariables = func(ctx context.Context, in *contract.SearchClusterVariablesInput) (*contract.ClusterVariableSearchQueryResult, error) {
 		whole := !in.TruncateValues.Or(true)
-		page, items, err := found(ctx, a, search.FromRequest(&in.Body), func(ctx context.Context, q search.Query) (search.Result[record.ClusterVariable], error) {
+		page, items, err := runSearch(ctx, a, search.FromRequest(&in.Body), func(ctx context.Context, q search.Query) (search.Result[record.ClusterVariable], error) {
 			return a.view(ctx).ClusterVariables(ctx, q, whole)
-		}, showFoundClusterVariable(whole))
+		}, clusterVariableConverter(whole))
 		return &contract.ClusterVariableSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
 func (a *API) changeClusterVariable(ctx context.Context, change globaltables.Change, tenant, name string, value contract.JSON) (*contract.ClusterVariableResult, error) {
 	cmd := &globaltables.ChangeClusterVariable{Change: change, Tenant: tenant, Name: name, Value: bytes.Clone(value)}
-	changed, err := do[*record.ClusterVariable](ctx, a, cmd)
+	changed, err := execute[*record.ClusterVariable](ctx, a, cmd)
 	if err != nil || changed == nil {
 		return nil, err
 	}
-	return showClusterVariable(changed), nil
+	return toClusterVariable(changed), nil
 }
 
-func (a *API) clusterVariable(ctx context.Context, tenant, name string) (*contract.ClusterVariableResult, error) {
-	ctx, cancel, err := a.visible(ctx)
+func (a *API) getClusterVariable(ctx context.Context, tenant, name string) (*contract.ClusterVariableResult, error) {
+	ctx, cancel, err := a.awaitReadModel(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -74,7 +74,7 @@ func (a *API) clusterVariable(ctx context.Context, tenant, name string) (*contra
 	if err != nil {
 		return nil, searchProblem(err)
 	}
-	return showClusterVariable(r), nil
+	return toClusterVariable(r), nil
 }
 
 func scopeOf(tenant string) contract.ClusterVariableScope {
@@ -84,12 +84,12 @@ func scopeOf(tenant string) contract.ClusterVariableScope {
 	return contract.ClusterVariableScopeTenant
 }
 
-func showClusterVariable(r *record.ClusterVariable) *contract.ClusterVariableResult {
+func toClusterVariable(r *record.ClusterVariable) *contract.ClusterVariableResult {
 	return &contract.ClusterVariableResult{Name: r.Name, Value: string(r.Value), Scope: scopeOf(r.TenantID), TenantID: contract.NonZero(r.TenantID)}
 }
 
-// showFoundClusterVariable shows a variable of a search, whose value is cut unless whole.
-func showFoundClusterVariable(whole bool) func(*record.ClusterVariable) contract.ClusterVariableSearchResult {
+// clusterVariableConverter returns a converter for search results that truncates long values unless whole is set.
+func clusterVariableConverter(whole bool) func(*record.ClusterVariable) contract.ClusterVariableSearchResult {
 	return func(r *record.ClusterVariable) contract.ClusterVariableSearchResult {
 		out := contract.ClusterVariableSearchResult{Name: r.Name, Scope: scopeOf(r.TenantID), TenantID: contract.NonZero(r.TenantID)}
 		if whole {

@@ -11,42 +11,42 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-// forgetAtOnce is how many decision instances one command removes.
-const forgetAtOnce = 500
+// decisionDeletionPageSize is the number of decision instances that one command deletes.
+const decisionDeletionPageSize = 500
 
-// decisionHistory are the operations that remove evaluations of decisions.
-func (a *API) decisionHistory(h *contract.Handlers) {
-	h.DeleteDecisionInstance = a.deleteDecisionInstance
-	h.DeleteDecisionInstancesBatchOperation = a.deleteDecisionInstances
+// registerDecisionHistory sets the handlers that delete decision instances.
+func (bh batchHandlers) registerDecisionHistory(h *contract.Handlers) {
+	h.DeleteDecisionInstance = bh.deleteDecisionInstance
+	h.DeleteDecisionInstancesBatchOperation = bh.deleteDecisionInstances
 }
 
-// deleteDecisionInstance removes an evaluation with all decisions that were evaluated for it, some at a time.
-func (a *API) deleteDecisionInstance(ctx context.Context, in *contract.DeleteDecisionInstanceInput) error {
+// deleteDecisionInstance deletes all decision instances of one evaluation, page by page.
+func (bh batchHandlers) deleteDecisionInstance(ctx context.Context, in *contract.DeleteDecisionInstanceInput) error {
 	key := int64(in.DecisionEvaluationKey)
-	q := search.Query{Conditions: []search.Condition{is("decisionEvaluationKey", key)}, Page: search.Page{Limit: forgetAtOnce}}
+	q := search.Query{Conditions: []search.Condition{equals("decisionEvaluationKey", key)}, Page: search.Page{Limit: decisionDeletionPageSize}}
 	for first := true; ; first = false {
 		cmd := &engine.DeleteDecisionHistory{}
-		_, keys, err := found(ctx, a, q, a.there(ctx).DecisionInstances, func(r *record.DecisionInstance) int64 {
+		_, keys, err := runSearch(ctx, bh.api, q, bh.api.lookupView(ctx).DecisionInstances, func(r *record.DecisionInstance) int64 {
 			if !slices.Contains(cmd.Decisions, r.DefinitionID) {
 				cmd.Decisions = append(cmd.Decisions, r.DefinitionID)
 			}
 			return r.Key
 		})
 		if err == nil && first && len(keys) == 0 {
-			err = searchProblem(orMissing(search.ErrNotFound, "decision evaluation", key))
+			err = searchProblem(describeNotFound(search.ErrNotFound, "decision evaluation", key))
 		}
 		if err != nil || len(keys) == 0 {
 			return err
 		}
 		cmd.Keys = keys
-		if _, err := do[any](ctx, a, cmd); err != nil {
+		if _, err := execute[any](ctx, bh.api, cmd); err != nil {
 			return err
 		}
 	}
 }
 
-// deleteDecisionInstances begins to remove all evaluations that a filter finds.
-func (a *API) deleteDecisionInstances(ctx context.Context, in *contract.DeleteDecisionInstancesBatchOperationInput) (*contract.BatchOperationCreatedResult, error) {
+// deleteDecisionInstances starts a batch operation that deletes the matching decision instances.
+func (bh batchHandlers) deleteDecisionInstances(ctx context.Context, in *contract.DeleteDecisionInstancesBatchOperationInput) (*contract.BatchOperationCreatedResult, error) {
 	q := search.FromRequest(&contract.DecisionInstanceSearchQuery{Filter: &in.Body.Filter})
-	return a.batch(ctx, &batchop.Create{Type: record.BatchDeleteDecisions}, q)
+	return bh.create(ctx, &batchop.Create{Type: record.BatchDeleteDecisions}, q)
 }

@@ -12,13 +12,13 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// decisions are the operations that evaluate decisions and expressions.
-func (a *API) decisions(h *contract.Handlers) {
+// registerEvaluations sets the handlers that evaluate decisions and expressions.
+func (a *API) registerEvaluations(h *contract.Handlers) {
 	h.EvaluateDecision = func(ctx context.Context, in *contract.EvaluateDecisionInput) (*contract.EvaluateDecisionResult, error) {
 		b := &in.Body
 		cmd := &engine.EvaluateDecision{Key: int64(b.DecisionDefinitionKey.Value()), ID: b.DecisionDefinitionID.Value(),
-			Variables: document(b.Variables), Tenant: b.TenantID.Value()}
-		v, err := do[*engine.Evaluated](ctx, a, cmd)
+			Variables: cloneVariables(b.Variables), Tenant: b.TenantID.Value()}
+		v, err := execute[*engine.Evaluated](ctx, a, cmd)
 		if err != nil {
 			return nil, err
 		}
@@ -64,16 +64,15 @@ func matchedRules(list []record.DecisionRule) []contract.MatchedDecisionRuleItem
 	return out
 }
 
-// evaluateExpression evaluates FEEL behind a "=", and takes anything else as a static value: a number where it reads as
-// one, else text.
+// evaluateExpression evaluates input that starts with "=" as FEEL. Other input is a static number or string.
 func (a *API) evaluateExpression(ctx context.Context, in *contract.EvaluateExpressionInput) (*contract.ExpressionEvaluationResult, error) {
-	if err := a.may(ctx, identity.Subject{ID: identity.All}); err != nil {
+	if err := a.authorize(ctx, identity.Subject{ID: identity.All}); err != nil {
 		return nil, err
 	}
 	source := in.Body.Expression
 	out := &contract.ExpressionEvaluationResult{Expression: source, Warnings: []contract.ExpressionEvaluationWarningItem{}}
 	if strings.TrimSpace(source) == "" {
-		return nil, invalid("expression", "must not be blank")
+		return nil, invalidField("expression", "must not be blank")
 	}
 	if !strings.HasPrefix(source, "=") {
 		if n, err := feel.ParseNumber(strings.TrimSpace(source)); err == nil {
@@ -85,22 +84,22 @@ func (a *API) evaluateExpression(ctx context.Context, in *contract.EvaluateExpre
 	}
 	parsed, err := feel.Parse(source[1:])
 	if err != nil {
-		return nil, invalidText("Failed to parse expression: " + err.Error())
+		return nil, invalidArgument("Failed to parse expression: " + err.Error())
 	}
-	vars := feel.TrustedJSON([]byte(orEmpty(in.Body.Variables)))
-	env := &feel.Environment{NowMillis: a.cluster.Now(), Limits: feel.Limits{Time: a.o.Expression}}
+	vars := feel.TrustedJSON([]byte(orEmptyObject(in.Body.Variables)))
+	env := &feel.Environment{NowMillis: a.cluster.Now(), Limits: feel.Limits{Time: a.options.Expression}}
 	if slices.Contains(parsed.Variables(), engine.ClusterVariableRoot) {
-		tenant, err := a.expressionsTenant(ctx, in.Body.TenantID.Value())
+		tenant, err := a.expressionTenant(ctx, in.Body.TenantID.Value())
 		if err != nil {
 			return nil, err
 		}
-		if env.Fallback, err = a.sharedVariables(ctx, tenant); err != nil {
+		if env.Fallback, err = a.clusterVariableScope(ctx, tenant); err != nil {
 			return nil, err
 		}
 	}
 	v, warnings, err := parsed.Evaluate(feel.VariablesOf(vars), env)
 	if err != nil {
-		return nil, invalidText("Failed to evaluate expression: " + err.Error())
+		return nil, invalidArgument("Failed to evaluate expression: " + err.Error())
 	}
 	for _, w := range warnings {
 		out.Warnings = append(out.Warnings, contract.ExpressionEvaluationWarningItem{Message: w.Message})
@@ -109,14 +108,14 @@ func (a *API) evaluateExpression(ctx context.Context, in *contract.EvaluateExpre
 	return out, nil
 }
 
-// sharedVariables shows an expression the cluster variables as a tenant sees them.
-func (a *API) sharedVariables(ctx context.Context, tenant string) (feel.Variables, error) {
-	ctx, cancel, err := a.visible(ctx)
+// clusterVariableScope returns the cluster variables of a tenant as FEEL variables.
+func (a *API) clusterVariableScope(ctx context.Context, tenant string) (feel.Variables, error) {
+	ctx, cancel, err := a.awaitReadModel(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer cancel()
-	all, own, err := a.everything.ClusterValues(ctx, tenant)
+	all, own, err := a.unrestricted.ClusterValues(ctx, tenant)
 	if err != nil {
 		return nil, searchProblem(err)
 	}

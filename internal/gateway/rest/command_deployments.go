@@ -14,15 +14,15 @@ import (
 
 const maxDeploymentFiles = 1_000
 
-// deployments are the commands that make models known and forget them.
-func (a *API) deployments(h *contract.Handlers) {
+// registerDeployments sets the handlers that deploy and delete resources.
+func (a *API) registerDeployments(h *contract.Handlers) {
 	h.CreateDeployment = a.createDeployment
 	h.DeleteResource = func(ctx context.Context, in *contract.DeleteResourceInput) (*contract.DeleteResourceResponse, error) {
-		history, err := a.historyOf(ctx, in)
+		history, err := a.batches().prepareHistoryDeletion(ctx, in)
 		if err != nil {
 			return nil, err
 		}
-		if _, err := do[any](ctx, a, &deployment.DeleteResource{Key: int64(in.ResourceKey)}); err != nil {
+		if _, err := execute[any](ctx, a, &deployment.DeleteResource{Key: int64(in.ResourceKey)}); err != nil {
 			return nil, err
 		}
 		out := &contract.DeleteResourceResponse{ResourceKey: in.ResourceKey}
@@ -41,24 +41,24 @@ func (a *API) createDeployment(ctx context.Context, in *contract.CreateDeploymen
 	if err := a.checkTenant(ctx, tenant); err != nil {
 		return nil, err
 	}
-	cmd, refused := deployment.Prepare(tenant, files)
-	if refused != nil {
-		return nil, problemOf(refused)
+	cmd, rejection := deployment.Prepare(tenant, files)
+	if rejection != nil {
+		return nil, commandProblem(rejection)
 	}
-	out, err := do[*deployment.Deployed](ctx, a, cmd)
+	out, err := execute[*deployment.Deployed](ctx, a, cmd)
 	if err != nil {
 		return nil, err
 	}
 	if warnings := cmd.Warnings(); len(warnings) > 0 { // the response has no field for them
-		a.o.Logger.Warn("A deployment has warnings. Run 'tutti lint' on its files to list them.",
+		a.options.Logger.Warn("A deployment has warnings. Run 'tutti lint' on its files to list them.",
 			"deploymentKey", out.Key, "count", len(warnings), "first", warnings[0])
 	}
 	return deploymentResult(out), nil
 }
 
-// readDeployment reads the parts of a deployment: files called resources, and a tenantId.
+// readDeployment reads the "resources" and "tenantId" parts of a deployment form.
 func (a *API) readDeployment(form *multipart.Reader) (tenant string, files []*deployment.File, err error) {
-	left := a.o.DeploymentLimit
+	remaining := a.options.DeploymentLimit
 	for {
 		part, err := form.NextPart()
 		if errors.Is(err, io.EOF) {
@@ -67,31 +67,31 @@ func (a *API) readDeployment(form *multipart.Reader) (tenant string, files []*de
 		if err != nil {
 			return "", nil, readProblem(err)
 		}
-		content, err := io.ReadAll(io.LimitReader(part, left+1))
+		content, err := io.ReadAll(io.LimitReader(part, remaining+1))
 		if err != nil {
 			return "", nil, readProblem(err)
 		}
-		if left -= int64(len(content)); left < 0 {
+		if remaining -= int64(len(content)); remaining < 0 {
 			return "", nil, &Problem{Status: http.StatusRequestEntityTooLarge, Title: "PAYLOAD_TOO_LARGE",
-				Detail: fmt.Sprintf("The files of a deployment may have %d bytes in all, and these have more. Deploy them in parts, or raise the limit in the settings.", a.o.DeploymentLimit)}
+				Detail: fmt.Sprintf("The files of a deployment exceed the total limit of %d bytes. Deploy them in parts, or raise the limit in the settings.", a.options.DeploymentLimit)}
 		}
 		switch part.FormName() {
 		case "resources":
 			if part.FileName() == "" {
-				return "", nil, invalid("resources", "must be files with names, but one has no file name")
+				return "", nil, invalidField("resources", "must be files with names, but one has no file name")
 			}
 			if len(files) == maxDeploymentFiles {
-				return "", nil, invalid("resources", fmt.Sprintf("may be at most %d files", maxDeploymentFiles))
+				return "", nil, invalidField("resources", fmt.Sprintf("may be at most %d files", maxDeploymentFiles))
 			}
 			files = append(files, &deployment.File{Name: part.FileName(), Content: content})
 		case "tenantId":
 			tenant = string(content)
 		default:
-			return "", nil, invalid(part.FormName(), "is no part of a deployment; its parts are resources and tenantId")
+			return "", nil, invalidField(part.FormName(), "is not a valid part of a deployment; expected resources and tenantId")
 		}
 	}
 	if len(files) == 0 {
-		return "", nil, invalid("resources", "must be at least one file, but there is none")
+		return "", nil, invalidField("resources", "must be at least one file, but there is none")
 	}
 	return tenant, files, nil
 }

@@ -11,26 +11,26 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// instances are the commands on process instances, element instances and incidents.
-func (a *API) instances(h *contract.Handlers) {
+// registerInstanceCommands sets the command handlers for process instances, element instances and incidents.
+func (a *API) registerInstanceCommands(h *contract.Handlers) {
 	h.CreateProcessInstance = a.createProcessInstance
 	h.CancelProcessInstance = func(ctx context.Context, in *contract.CancelProcessInstanceInput) error {
-		_, err := do[any](ctx, a, &engine.CancelInstance{Key: int64(in.ProcessInstanceKey)})
+		_, err := execute[any](ctx, a, &engine.CancelInstance{Key: int64(in.ProcessInstanceKey)})
 		return err
 	}
 	h.CreateElementInstanceVariables = func(ctx context.Context, in *contract.CreateElementInstanceVariablesInput) error {
 		key := int64(in.ElementInstanceKey)
-		doc := document(in.Body.Variables)
-		_, err := do[any](ctx, a, &engine.SetVariables{Scope: key, Variables: doc, Local: in.Body.Local})
+		doc := cloneVariables(in.Body.Variables)
+		_, err := execute[any](ctx, a, &engine.SetVariables{Scope: key, Variables: doc, Local: in.Body.Local})
 		return err
 	}
 	h.ActivateAdHocSubProcessActivities = func(ctx context.Context, in *contract.ActivateAdHocSubProcessActivitiesInput) error {
 		key := int64(in.AdHocSubProcessInstanceKey)
 		cmd := &engine.ActivateActivities{AdHoc: key, CancelRemaining: in.Body.CancelRemainingInstances}
 		for _, e := range in.Body.Elements {
-			cmd.Activities = append(cmd.Activities, engine.Activity{ElementID: e.ElementID, Variables: document(e.Variables)})
+			cmd.Activities = append(cmd.Activities, engine.Activity{ElementID: e.ElementID, Variables: cloneVariables(e.Variables)})
 		}
-		_, err := do[any](ctx, a, cmd)
+		_, err := execute[any](ctx, a, cmd)
 		return err
 	}
 	h.ModifyProcessInstance = a.modifyProcessInstance
@@ -40,17 +40,17 @@ func (a *API) instances(h *contract.Handlers) {
 		for _, m := range in.Body.MappingInstructions {
 			cmd.Mapping = append(cmd.Mapping, migration.Mapping{From: m.SourceElementID, To: m.TargetElementID})
 		}
-		_, err := do[any](ctx, a, cmd)
+		_, err := execute[any](ctx, a, cmd)
 		return err
 	}
 	h.ResolveIncident = func(ctx context.Context, in *contract.ResolveIncidentInput) error {
-		_, err := do[any](ctx, a, &engine.ResolveIncident{Key: int64(in.IncidentKey)})
+		_, err := execute[any](ctx, a, &engine.ResolveIncident{Key: int64(in.IncidentKey)})
 		return err
 	}
 	h.ResolveProcessInstanceIncidents = func(ctx context.Context, in *contract.ResolveProcessInstanceIncidentsInput) (*contract.BatchOperationCreatedResult, error) {
 		cmd := &batchop.ResolveInstanceIncidents{ProcessInstance: int64(in.ProcessInstanceKey)}
 		for {
-			done, err := do[*batchop.IncidentsResolved](ctx, a, cmd)
+			done, err := execute[*batchop.IncidentsResolved](ctx, a, cmd)
 			if err != nil {
 				return nil, err
 			}
@@ -65,7 +65,7 @@ func (a *API) instances(h *contract.Handlers) {
 func (a *API) createProcessInstance(ctx context.Context, in *contract.CreateProcessInstanceInput) (*contract.CreateProcessInstanceResult, error) {
 	body := &in.Body
 	cmd := &engine.CreateInstance{DefinitionKey: int64(body.ProcessDefinitionKey.Value()), ProcessID: body.ProcessDefinitionID.Value(),
-		Version: body.ProcessDefinitionVersion, Variables: document(body.Variables), Tenant: body.TenantID.Value(),
+		Version: body.ProcessDefinitionVersion, Variables: cloneVariables(body.Variables), Tenant: body.TenantID.Value(),
 		Await: body.AwaitCompletion, Fetch: body.FetchVariables, Tags: body.Tags, BusinessID: body.BusinessID.Value()}
 	for _, s := range body.StartInstructions {
 		cmd.Start = append(cmd.Start, s.ElementID)
@@ -73,15 +73,15 @@ func (a *API) createProcessInstance(ctx context.Context, in *contract.CreateProc
 	for _, r := range body.RuntimeInstructions {
 		cmd.TerminateAfter = append(cmd.TerminateAfter, r.AfterElementID.Value())
 	}
-	limit := a.o.RequestTimeout
+	limit := a.options.RequestTimeout
 	if body.AwaitCompletion && body.RequestTimeout > 0 {
-		limit = time.Duration(span(body.RequestTimeout)) * time.Millisecond
+		limit = time.Duration(clampMillis(body.RequestTimeout)) * time.Millisecond
 	}
-	created, err := doWithin[*engine.Created](ctx, a, limit, cmd)
+	created, err := executeWithTimeout[*engine.Created](ctx, a, limit, cmd)
 	if err != nil {
 		return nil, err
 	}
 	return &contract.CreateProcessInstanceResult{ProcessDefinitionID: created.ProcessID, ProcessDefinitionVersion: created.Version,
-		TenantID: created.Tenant, Variables: orEmpty(created.Variables), ProcessDefinitionKey: contract.ProcessDefinitionKey(created.DefinitionKey),
+		TenantID: created.Tenant, Variables: orEmptyObject(created.Variables), ProcessDefinitionKey: contract.ProcessDefinitionKey(created.DefinitionKey),
 		ProcessInstanceKey: contract.ProcessInstanceKey(created.Key), Tags: created.Tags, BusinessID: contract.NonZero(created.BusinessID)}, nil
 }

@@ -10,24 +10,24 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// jobs are the commands of job workers.
-func (a *API) jobs(h *contract.Handlers) {
+// registerJobCommands sets the handlers that job workers call.
+func (a *API) registerJobCommands(h *contract.Handlers) {
 	h.ActivateJobs = a.activateJobs
 	h.CompleteJob = func(ctx context.Context, in *contract.CompleteJobInput) error {
-		doc := document(in.Body.Variables)
-		_, err := do[any](ctx, a, &engine.CompleteJob{Key: int64(in.JobKey), Variables: doc, Task: taskResult(in.Body.Result),
+		doc := cloneVariables(in.Body.Variables)
+		_, err := execute[any](ctx, a, &engine.CompleteJob{Key: int64(in.JobKey), Variables: doc, Task: taskResult(in.Body.Result),
 			AdHoc: adHocResult(in.Body.Result)})
 		return err
 	}
 	h.FailJob = func(ctx context.Context, in *contract.FailJobInput) error {
-		doc := document(in.Body.Variables)
-		_, err := do[any](ctx, a, &engine.FailJob{Key: int64(in.JobKey), Retries: in.Body.Retries,
-			Message: in.Body.ErrorMessage.Value(), Backoff: span(in.Body.RetryBackOff), Variables: doc})
+		doc := cloneVariables(in.Body.Variables)
+		_, err := execute[any](ctx, a, &engine.FailJob{Key: int64(in.JobKey), Retries: in.Body.Retries,
+			Message: in.Body.ErrorMessage.Value(), Backoff: clampMillis(in.Body.RetryBackOff), Variables: doc})
 		return err
 	}
 	h.ThrowJobError = func(ctx context.Context, in *contract.ThrowJobErrorInput) error {
-		doc := document(in.Body.Variables)
-		_, err := do[any](ctx, a, &engine.ThrowError{Key: int64(in.JobKey), Code: in.Body.ErrorCode,
+		doc := cloneVariables(in.Body.Variables)
+		_, err := execute[any](ctx, a, &engine.ThrowError{Key: int64(in.JobKey), Code: in.Body.ErrorCode,
 			Message: in.Body.ErrorMessage.Value(), Variables: doc})
 		return err
 	}
@@ -37,30 +37,30 @@ func (a *API) jobs(h *contract.Handlers) {
 			cmd.Retries = &r
 		}
 		if t, ok := in.Body.Changeset.Timeout.Get(); ok {
-			t = span(t)
+			t = clampMillis(t)
 			cmd.Timeout = &t
 		}
 		if cmd.Retries == nil && cmd.Timeout == nil {
-			return invalid("changeset", "must change retries, timeout or both, but changes nothing")
+			return invalidField("changeset", "must change retries, timeout or both, but changes nothing")
 		}
-		_, err := do[any](ctx, a, cmd)
+		_, err := execute[any](ctx, a, cmd)
 		return err
 	}
 }
 
-// adHocResult is what the worker of an ad-hoc sub-process says, nil when it says nothing.
+// adHocResult converts the result of an ad-hoc sub-process job. It returns nil if r is nil.
 func adHocResult(r *contract.JobResult) *engine.AdHocResult {
 	if r == nil {
 		return nil
 	}
 	out := &engine.AdHocResult{Fulfilled: r.IsCompletionConditionFulfilled, CancelRemaining: r.IsCancelRemainingInstances}
 	for _, e := range r.ActivateElements {
-		out.Activate = append(out.Activate, engine.Activity{ElementID: e.ElementID.Value(), Variables: document(e.Variables)})
+		out.Activate = append(out.Activate, engine.Activity{ElementID: e.ElementID.Value(), Variables: cloneVariables(e.Variables)})
 	}
 	return out
 }
 
-// taskResult is what the worker of a task listener says, nil when it says nothing.
+// taskResult converts the result of a task listener job. It returns nil if r is nil.
 func taskResult(r *contract.JobResult) *engine.TaskResult {
 	if r == nil {
 		return nil
@@ -90,39 +90,40 @@ func taskResult(r *contract.JobResult) *engine.TaskResult {
 func (a *API) activateJobs(ctx context.Context, in *contract.ActivateJobsInput) (*contract.JobActivationResult, error) {
 	body := &in.Body
 	if body.Type == "" {
-		return nil, invalid("type", "must name a job type, but is empty")
+		return nil, invalidField("type", "must name a job type, but is empty")
 	}
 	if body.Timeout <= 0 {
-		return nil, invalid("timeout", "must be a positive number of milliseconds")
+		return nil, invalidField("timeout", "must be a positive number of milliseconds")
 	}
 	if body.MaxJobsToActivate <= 0 {
-		return nil, invalid("maxJobsToActivate", "must be a positive number")
+		return nil, invalidField("maxJobsToActivate", "must be a positive number")
 	}
-	tenants, err := a.workersTenants(ctx, body)
+	tenants, err := a.activationTenants(ctx, body)
 	if err != nil {
 		return nil, err
 	}
-	cmd := &engine.ActivateJobs{Type: body.Type, Worker: body.Worker.Value(), Timeout: span(body.Timeout), Max: int(body.MaxJobsToActivate),
-		Fetch: body.FetchVariable, Tenants: tenants, Wait: span(body.RequestTimeout.Value())}
+	cmd := &engine.ActivateJobs{Type: body.Type, Worker: body.Worker.Value(), Timeout: clampMillis(body.Timeout), Max: int(body.MaxJobsToActivate),
+		Fetch: body.FetchVariable, Tenants: tenants, Wait: clampMillis(body.RequestTimeout.Value())}
 	if cmd.Wait == 0 {
-		cmd.Wait = a.o.RequestTimeout.Milliseconds()
+		cmd.Wait = a.options.RequestTimeout.Milliseconds()
 	}
-	v, err := a.cluster.Execute(ctx, requestOf(ctx).who, cmd) // without a limit: what is activated must reach its worker
+	// No timeout applies here, because activated jobs must reach the worker.
+	v, err := a.cluster.Execute(ctx, requestInfoFrom(ctx).principal, cmd)
 	if err != nil {
-		return nil, problemOf(err)
+		return nil, commandProblem(err)
 	}
 	out := v.(*engine.Activated)
-	a.unlessDelivered(ctx, out.Jobs)
+	a.releaseIfUndelivered(ctx, out.Jobs)
 	result := &contract.JobActivationResult{Jobs: make([]contract.ActivatedJobResult, len(out.Jobs))}
 	for i := range out.Jobs {
-		a.trace(&out.Jobs[i])
-		activatedJob(&result.Jobs[i], &out.Jobs[i])
+		a.addTraceHeader(&out.Jobs[i])
+		fillActivatedJob(&result.Jobs[i], &out.Jobs[i])
 	}
 	return result, nil
 }
 
-// trace tells a worker which span its own belong to, in a header as W3C's trace context has it, unless the model has one of that name.
-func (a *API) trace(j *engine.ActivatedJob) {
+// addTraceHeader adds a W3C traceparent custom header to a job, unless the model defines that header.
+func (a *API) addTraceHeader(j *engine.ActivatedJob) {
 	parent := a.cluster.Traceparent(j.RootInstance, j.Key)
 	if parent != "" && !slices.ContainsFunc(j.Headers, func(h record.Header) bool { return h.Name == traceparent }) {
 		j.Headers = append(slices.Clone(j.Headers), record.Header{Name: traceparent, Value: parent})
@@ -131,10 +132,10 @@ func (a *API) trace(j *engine.ActivatedJob) {
 
 const traceparent = "traceparent"
 
-func activatedJob(r *contract.ActivatedJobResult, j *engine.ActivatedJob) {
+func fillActivatedJob(r *contract.ActivatedJobResult, j *engine.ActivatedJob) {
 	*r = contract.ActivatedJobResult{Type: j.Type, ProcessDefinitionID: j.DefinitionID, ProcessDefinitionVersion: j.DefinitionVersion,
-		ElementID: j.ElementID, CustomHeaders: headers(j.Headers), Worker: j.Worker, Retries: j.Retries, Deadline: j.Deadline,
-		Variables: orEmpty(j.Variables), TenantID: j.TenantID, JobKey: contract.JobKey(j.Key),
+		ElementID: j.ElementID, CustomHeaders: encodeHeaders(j.Headers), Worker: j.Worker, Retries: j.Retries, Deadline: j.Deadline,
+		Variables: orEmptyObject(j.Variables), TenantID: j.TenantID, JobKey: contract.JobKey(j.Key),
 		ProcessInstanceKey:   contract.ProcessInstanceKey(j.ProcessInstance),
 		ProcessDefinitionKey: contract.ProcessDefinitionKey(j.DefinitionKey), ElementInstanceKey: contract.ElementInstanceKey(j.ElementInstance),
 		Kind: contract.JobKind(j.JobKind), ListenerEventType: contract.JobListenerEventType(j.ListenerEvent), Tags: j.Tags,
@@ -147,8 +148,8 @@ func activatedJob(r *contract.ActivatedJobResult, j *engine.ActivatedJob) {
 	}
 }
 
-// headers writes custom headers as a JSON object, in model order.
-func headers(list []record.Header) contract.JSON {
+// encodeHeaders encodes custom headers as a JSON object, in model order.
+func encodeHeaders(list []record.Header) contract.JSON {
 	out := []byte{'{'}
 	for i, h := range list {
 		if i > 0 {

@@ -7,13 +7,13 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// messages are the commands that bring news to processes.
-func (a *API) messages(h *contract.Handlers) {
+// registerEventCommands sets the handlers for messages, signals and conditional events.
+func (a *API) registerEventCommands(h *contract.Handlers) {
 	h.PublishMessage = func(ctx context.Context, in *contract.PublishMessageInput) (*contract.MessagePublicationResult, error) {
 		b := &in.Body
-		cmd := &engine.PublishMessage{Name: b.Name, CorrelationKey: b.CorrelationKey, ID: b.MessageID.Value(), TimeToLive: span(max(b.TimeToLive, 0)),
-			Variables: document(b.Variables), Tenant: b.TenantID.Value()}
-		v, err := do[*engine.Published](ctx, a, cmd)
+		cmd := &engine.PublishMessage{Name: b.Name, CorrelationKey: b.CorrelationKey, ID: b.MessageID.Value(), TimeToLive: clampMillis(max(b.TimeToLive, 0)),
+			Variables: cloneVariables(b.Variables), Tenant: b.TenantID.Value()}
+		v, err := execute[*engine.Published](ctx, a, cmd)
 		if err != nil {
 			return nil, err
 		}
@@ -21,8 +21,8 @@ func (a *API) messages(h *contract.Handlers) {
 	}
 	h.CorrelateMessage = func(ctx context.Context, in *contract.CorrelateMessageInput) (*contract.MessageCorrelationResult, error) {
 		b := &in.Body
-		cmd := &engine.CorrelateMessage{Name: b.Name, CorrelationKey: b.CorrelationKey, Variables: document(b.Variables), Tenant: b.TenantID.Value()}
-		v, err := do[*engine.Correlated](ctx, a, cmd)
+		cmd := &engine.CorrelateMessage{Name: b.Name, CorrelationKey: b.CorrelationKey, Variables: cloneVariables(b.Variables), Tenant: b.TenantID.Value()}
+		v, err := execute[*engine.Correlated](ctx, a, cmd)
 		if err != nil {
 			return nil, err
 		}
@@ -30,8 +30,8 @@ func (a *API) messages(h *contract.Handlers) {
 			ProcessInstanceKey: contract.ProcessInstanceKey(v.ProcessInstance)}, nil
 	}
 	h.EvaluateConditionals = func(ctx context.Context, in *contract.EvaluateConditionalsInput) (*contract.EvaluateConditionalResult, error) {
-		v, err := do[*engine.ConditionalsEvaluated](ctx, a, &engine.EvaluateConditionals{
-			DefinitionKey: int64(in.Body.ProcessDefinitionKey.Value()), Tenant: in.Body.TenantID.Value(), Variables: document(in.Body.Variables)})
+		v, err := execute[*engine.ConditionalsEvaluated](ctx, a, &engine.EvaluateConditionals{
+			DefinitionKey: int64(in.Body.ProcessDefinitionKey.Value()), Tenant: in.Body.TenantID.Value(), Variables: cloneVariables(in.Body.Variables)})
 		if err != nil {
 			return nil, err
 		}
@@ -45,8 +45,8 @@ func (a *API) messages(h *contract.Handlers) {
 	}
 	h.BroadcastSignal = func(ctx context.Context, in *contract.BroadcastSignalInput) (*contract.SignalBroadcastResult, error) {
 		b := &in.Body
-		cmd := &engine.BroadcastSignal{Name: b.SignalName, Variables: document(b.Variables), Tenant: b.TenantID.Value()}
-		v, err := do[*engine.SignalBroadcast](ctx, a, cmd)
+		cmd := &engine.BroadcastSignal{Name: b.SignalName, Variables: cloneVariables(b.Variables), Tenant: b.TenantID.Value()}
+		v, err := execute[*engine.SignalBroadcast](ctx, a, cmd)
 		if err != nil {
 			return nil, err
 		}

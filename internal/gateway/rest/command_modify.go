@@ -12,7 +12,7 @@ func (a *API) modifyProcessInstance(ctx context.Context, in *contract.ModifyProc
 	cmd := &modification.ModifyInstance{Key: key}
 	for i := range in.Body.ActivateInstructions {
 		s := &in.Body.ActivateInstructions[i]
-		cmd.Activate = append(cmd.Activate, modification.Activation{ElementID: s.ElementID, Ancestor: ancestor(s.AncestorElementInstanceKey),
+		cmd.Activate = append(cmd.Activate, modification.Activation{ElementID: s.ElementID, Ancestor: ancestorKey(s.AncestorElementInstanceKey),
 			Variables: scopedVariables(s.VariableInstructions)})
 	}
 	for i := range in.Body.MoveInstructions {
@@ -20,7 +20,7 @@ func (a *API) modifyProcessInstance(ctx context.Context, in *contract.ModifyProc
 		m := modification.Movement{To: modification.Activation{ElementID: s.TargetElementID, Variables: scopedVariables(s.VariableInstructions)},
 			From: modification.Termination{ElementID: s.SourceElementInstruction.SourceElementID.Value(), Instance: int64(s.SourceElementInstruction.SourceElementInstanceKey.Value())}}
 		if scope := s.AncestorScopeInstruction; scope != nil {
-			m.To.Ancestor = ancestor(scope.AncestorElementInstanceKey)
+			m.To.Ancestor = ancestorKey(scope.AncestorElementInstanceKey)
 			m.UseSourceScope = scope.AncestorScopeType.Value() == "sourceParent"
 		}
 		cmd.Move = append(cmd.Move, m)
@@ -28,16 +28,16 @@ func (a *API) modifyProcessInstance(ctx context.Context, in *contract.ModifyProc
 	for _, s := range in.Body.TerminateInstructions {
 		cmd.Terminate = append(cmd.Terminate, modification.Termination{ElementID: s.ElementID.Value(), Instance: int64(s.ElementInstanceKey.Value())})
 	}
-	_, err := do[any](ctx, a, cmd)
+	_, err := execute[any](ctx, a, cmd)
 	return err
 }
 
-// ancestor reads the key of a scope; clients send -1 for none.
-func ancestor(k contract.Opt[contract.ElementInstanceKey]) int64 { return max(int64(k.Value()), 0) }
+// ancestorKey returns an ancestor scope key, or 0 if it is omitted. Clients send -1 for none.
+func ancestorKey(k contract.Opt[contract.ElementInstanceKey]) int64 { return max(int64(k.Value()), 0) }
 
 func scopedVariables(list []contract.ModifyProcessInstanceVariableInstruction) (out []modification.ScopedVariables) {
 	for _, v := range list {
-		out = append(out, modification.ScopedVariables{ScopeID: v.ScopeID, Variables: document(v.Variables)})
+		out = append(out, modification.ScopedVariables{ScopeID: v.ScopeID, Variables: cloneVariables(v.Variables)})
 	}
 	return out
 }

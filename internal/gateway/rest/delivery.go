@@ -7,32 +7,32 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// delivery knows what to do with jobs that were activated for a client who has not got the answer.
-type delivery struct{ lost func(delivered int) }
+// jobDelivery releases activated jobs whose response did not reach the worker.
+type jobDelivery struct{ release func(delivered int) }
 
 type deliveryKey struct{}
 
-// lends tells operations whose answers must not be lost.
-func lends(operation string) bool { return operation == "activateJobs" }
+// activatesJobs reports whether the operation's response carries activated jobs.
+func activatesJobs(operation string) bool { return operation == "activateJobs" }
 
-// unlessDelivered lets others have the jobs of an answer at once if it cannot be written.
-func (a *API) unlessDelivered(ctx context.Context, jobs []engine.ActivatedJob) {
-	if d, ok := ctx.Value(deliveryKey{}).(*delivery); ok && len(jobs) > 0 {
-		d.lost = func(delivered int) { a.cluster.ReturnJobs(jobs[min(delivered, len(jobs)):]) }
+// releaseIfUndelivered arranges for jobs to become available again if the response cannot be written.
+func (a *API) releaseIfUndelivered(ctx context.Context, jobs []engine.ActivatedJob) {
+	if d, ok := ctx.Value(deliveryKey{}).(*jobDelivery); ok && len(jobs) > 0 {
+		d.release = func(delivered int) { a.cluster.ReturnJobs(jobs[min(delivered, len(jobs)):]) }
 	}
 }
 
-// over ends a delivery. A writer that hands jobs on one by one tells by its error how many have arrived.
-func (d *delivery) over(err error) {
-	if err == nil || d.lost == nil {
+// finish releases the undelivered jobs if err is not nil. An error with a Delivered method reports a partial delivery.
+func (d *jobDelivery) finish(err error) {
+	if err == nil || d.release == nil {
 		return
 	}
 	delivered := 0
-	if some, ok := errors.AsType[interface {
+	if partial, ok := errors.AsType[interface {
 		error
 		Delivered() int
 	}](err); ok {
-		delivered = some.Delivered()
+		delivered = partial.Delivered()
 	}
-	d.lost(delivered)
+	d.release(delivered)
 }

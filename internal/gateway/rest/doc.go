@@ -1,18 +1,15 @@
-// Package rest serves the REST API over HTTP: it is the way from a http.Request to a handler of package contract and back.
+// Package rest serves the REST API as an http.Handler. Server handles HTTP; API implements the operations on a cluster.
 //
-// What happens to a request, in this order:
+// A request passes through these steps:
 //
-//  1. The path and the method choose an operation; 404 and 405 (with Allow) otherwise.
-//  2. Options.Around wraps the operation: API.Around asks who it is, and refuses who may not use the operation (authenticate.go).
-//  3. An operation without a handler answers 501.
-//  4. The content type is checked (415) and the body read within its bound (413).
-//  5. Package contract decodes and checks; what is wrong is a 400 that names every field in one line.
-//  6. The handler runs. Its error becomes a problem detail (problem.go), its panic a 500.
+//   - Protect rejects cross-origin writes and unknown host names (403).
+//   - The path and method select an operation (404, 405).
+//   - Options.Middleware, normally API.Authenticate, identifies the caller and checks permissions (401, 403).
+//   - An operation without a handler returns 501.
+//   - The content type is checked (415) and the body is read up to its limit (413).
+//   - Package contract decodes and validates the request (400).
+//   - The handler runs. An error becomes a problem detail, and a panic becomes a 500.
 //
-// In front of all that stands Protect (origin.go), which keeps web pages of others away.
-//
-// Every failure is a contract.ProblemDetail with the request's path as its instance. A handler that knows better than
-// Options.Problem returns a *Problem, which is an error.
-//
-// The package decides nothing about processes and does not listen: it is a http.Handler.
+// Every error response is a contract.ProblemDetail whose instance is the request path. A handler chooses the status by
+// returning a *Problem.
 package rest

@@ -17,12 +17,15 @@ import (
 	store "github.com/tutti-io/tutti/internal/storage/document"
 )
 
-// documents are the operations on files that variables refer to. They go past the engine, which knows the references only.
-func (a *API) documents(h *contract.Handlers) {
-	h.CreateDocument = a.createDocument
-	h.CreateDocuments = a.createDocuments
+// documentHandlers implements uploading, downloading, linking and deleting documents.
+type documentHandlers struct{ api *API }
+
+// register sets the document handlers. Documents bypass the engine, which stores only references to them.
+func (dh documentHandlers) register(h *contract.Handlers) {
+	h.CreateDocument = dh.createDocument
+	h.CreateDocuments = dh.createDocuments
 	h.GetDocument = func(ctx context.Context, in *contract.GetDocumentInput) (*contract.Raw, error) {
-		f, err := a.openDocument(ctx, in.DocumentID, in.StoreID, in.ContentHash)
+		f, err := dh.openDocument(ctx, in.DocumentID, in.StoreID, in.ContentHash)
 		if err != nil {
 			return nil, err
 		}
@@ -33,31 +36,31 @@ func (a *API) documents(h *contract.Handlers) {
 		return &contract.Raw{ContentType: f.ContentType, Header: header, Stream: f}, nil
 	}
 	h.DeleteDocument = func(ctx context.Context, in *contract.DeleteDocumentInput) error {
-		documents, err := a.documentsIn(ctx, in.StoreID)
+		documents, err := dh.openStore(ctx, in.StoreID)
 		if err != nil {
 			return err
 		}
 		return documentProblem(documents.Delete(ctx, in.DocumentID), in.DocumentID)
 	}
-	h.CreateDocumentLink = a.createDocumentLink
+	h.CreateDocumentLink = dh.createDocumentLink
 }
 
-func (a *API) createDocumentLink(ctx context.Context, in *contract.CreateDocumentLinkInput) (*contract.DocumentLink, error) {
-	f, err := a.openDocument(ctx, in.DocumentID, in.StoreID, in.ContentHash)
+func (dh documentHandlers) createDocumentLink(ctx context.Context, in *contract.CreateDocumentLinkInput) (*contract.DocumentLink, error) {
+	f, err := dh.openDocument(ctx, in.DocumentID, in.StoreID, in.ContentHash)
 	if err != nil {
 		return nil, err
 	}
 	_ = f.Close() // nothing was read
 	if in.Body.TimeToLive <= 0 || in.Body.TimeToLive > math.MaxInt64/int64(time.Millisecond) {
-		return nil, invalid("timeToLive", "must be a positive number of milliseconds, and no more than a few centuries")
+		return nil, invalidField("timeToLive", "must be a positive number of milliseconds, and no more than a few centuries")
 	}
-	documents, err := a.documentsIn(ctx, in.StoreID)
+	documents, err := dh.openStore(ctx, in.StoreID)
 	if err != nil {
 		return nil, err
 	}
 	if !documents.Links() {
 		return nil, problemf(http.StatusForbidden, TitleForbidden,
-			"the store '%s' makes no links, as its files are reached through this API only; get the document with getDocument", documents.Name)
+			"the store '%s' does not support links; download the document with getDocument", documents.Name)
 	}
 	address, until, err := documents.Link(ctx, &f.Document, time.Duration(in.Body.TimeToLive)*time.Millisecond)
 	if err != nil {
@@ -66,22 +69,22 @@ func (a *API) createDocumentLink(ctx context.Context, in *contract.CreateDocumen
 	return &contract.DocumentLink{URL: address, ExpiresAt: until}, nil
 }
 
-// documentsIn gives the documents of a store to somebody who may do with them what is asked. Without a name it is the default one.
-func (a *API) documentsIn(ctx context.Context, store contract.Opt[string]) (cluster.Documents, error) {
-	if err := a.may(ctx, identity.Subject{ID: identity.All}); err != nil {
+// openStore authorizes the request and returns the named document store, or the default store.
+func (dh documentHandlers) openStore(ctx context.Context, store contract.Opt[string]) (cluster.Documents, error) {
+	if err := dh.api.authorize(ctx, identity.Subject{ID: identity.All}); err != nil {
 		return cluster.Documents{}, err
 	}
-	documents, there := a.cluster.DocumentsIn(store.Value())
-	if !there {
-		names, standard := a.cluster.DocumentStores()
-		return cluster.Documents{}, invalidText("There is no document store '" + documents.Name + "'. There are: " + strings.Join(names, ", ") + ". When storeId is left out, " + standard + " is meant.")
+	documents, exists := dh.api.cluster.DocumentsIn(store.Value())
+	if !exists {
+		names, standard := dh.api.cluster.DocumentStores()
+		return cluster.Documents{}, invalidArgument("There is no document store '" + documents.Name + "'. Available stores: " + strings.Join(names, ", ") + ". The default is " + standard + ".")
 	}
 	return documents, nil
 }
 
-// openDocument finds a document for somebody who knows the hash of its content.
-func (a *API) openDocument(ctx context.Context, id string, storeID, hash contract.Opt[string]) (*store.File, error) {
-	documents, err := a.documentsIn(ctx, storeID)
+// openDocument opens a document after checking the content hash that the caller sent.
+func (dh documentHandlers) openDocument(ctx context.Context, id string, storeID, hash contract.Opt[string]) (*store.File, error) {
+	documents, err := dh.openStore(ctx, storeID)
 	if err != nil {
 		return nil, err
 	}
@@ -91,42 +94,42 @@ func (a *API) openDocument(ctx context.Context, id string, storeID, hash contrac
 	}
 	if hash.Value() != f.Hash {
 		_ = f.Close() // nothing was read
-		return nil, invalid("contentHash", "must be the hash that the reference to the document has, found '"+hash.Value()+"'")
+		return nil, invalidField("contentHash", "must match the hash in the document reference, found '"+hash.Value()+"'")
 	}
 	return f, nil
 }
 
-// documentProblem says what an error of the store means over HTTP.
+// documentProblem converts a document store error to a problem.
 func documentProblem(err error, id string) error {
 	switch {
 	case err == nil:
 		return nil
 	case errors.Is(err, store.ErrNotFound):
-		return problemf(http.StatusNotFound, TitleNotFound, "there is no document '%s': it never was, was deleted, or has expired", id)
+		return problemf(http.StatusNotFound, TitleNotFound, "there is no document '%s': it never existed, was deleted, or has expired", id)
 	case errors.Is(err, store.ErrExists):
-		return problemf(http.StatusConflict, TitleAlreadyExists, "there is a document '%s' already: delete it first, or leave documentId out to be given a new one", id)
+		return problemf(http.StatusConflict, TitleAlreadyExists, "the document '%s' already exists: delete it first, or omit documentId to generate an ID", id)
 	case errors.Is(err, store.ErrExpired):
-		return invalid("expiresAt", "must lie in the future")
+		return invalidField("expiresAt", "must be in the future")
 	case errors.Is(err, store.ErrUnsupported):
-		return invalidText("What is asked of the document '" + id + "' cannot be done: " + err.Error() + ".")
+		return invalidArgument("The store does not support this request for the document '" + id + "': " + err.Error() + ".")
 	case errors.Is(err, store.ErrUnavailable):
-		return &Problem{Status: http.StatusServiceUnavailable, Title: TitleResourceExhausted, Detail: "Ask again later: " + err.Error() + "."}
+		return &Problem{Status: http.StatusServiceUnavailable, Title: TitleResourceExhausted, Detail: "Retry later: " + err.Error() + "."}
 	case errors.Is(err, store.ErrFull):
 		return &Problem{Status: http.StatusServiceUnavailable, Title: TitleResourceExhausted,
-			Detail: "The document was not stored: " + err.Error() + ". It can be sent again once there is room."}
+			Detail: "The document was not stored: " + err.Error() + ". Retry when space is available."}
 	case errors.As(err, new(*engine.Rejection)), errors.Is(err, cluster.ErrStopped):
-		return problemOf(err)
+		return commandProblem(err)
 	case errors.Is(err, store.ErrStorage):
 		return problemf(http.StatusInternalServerError, TitleInternal, "%v", err)
 	}
 	return readProblem(err)
 }
 
-// reference is what variables hold of a document in a store.
-func reference(in string, d *store.Document) contract.DocumentReference {
+// toDocumentReference returns the reference to a document that clients store in variables.
+func toDocumentReference(in string, d *store.Document) contract.DocumentReference {
 	m := contract.DocumentMetadataResponse{ContentType: d.ContentType, FileName: d.FileName, Size: d.Size,
 		ProcessDefinitionID: contract.NonZero(d.ProcessDefinitionID), ProcessInstanceKey: contract.NonZero(contract.ProcessInstanceKey(d.ProcessInstanceKey)),
-		CustomProperties: orEmpty(d.CustomProperties)}
+		CustomProperties: orEmptyObject(d.CustomProperties)}
 	if d.ExpiresAt != 0 {
 		m.ExpiresAt = contract.Some(time.UnixMilli(d.ExpiresAt).UTC())
 	}

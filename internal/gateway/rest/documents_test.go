@@ -25,7 +25,7 @@ import (
 )
 
 // upload sends a form. Each part is "name: content" or "name=file name: content"; a third word after the file name is the metadata in the part's header.
-func (s *site) upload(path string, parts ...string) answer {
+func (s *testServer) upload(path string, parts ...string) testResponse {
 	s.t.Helper()
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
@@ -54,7 +54,7 @@ func (s *site) upload(path string, parts ...string) answer {
 	return s.sendAs("POST", path, form.FormDataContentType(), &body)
 }
 
-func (s *site) expect(a answer, status int, parts ...string) {
+func (s *testServer) expect(a testResponse, status int, parts ...string) {
 	s.t.Helper()
 	for _, part := range append(parts, "") {
 		if a.status != status || !strings.Contains(a.String(), part) {
@@ -67,8 +67,7 @@ func (s *site) expect(a answer, status int, parts ...string) {
 // The SHA-256 of "hello".
 const hello = "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824"
 
-// TestDocuments goes through the life of documents, with each answer that the five operations have.
-func TestDocuments(t *testing.T) {
+func TestDocumentLifecycle(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	a := s.upload("/documents?documentId=invoice&storeId=in-memory", "file=a.txt: hello")
 	s.expect(a, 201, `"documentId":"invoice"`, `"storeId":"in-memory"`, `"camunda.document.type":"camunda"`, `"contentHash":"`+hello+`"`, `"fileName":"a.txt"`,
@@ -93,10 +92,10 @@ func TestDocuments(t *testing.T) {
 	s.expect(s.upload("/documents", "file=a: 1", "metadata: "+strings.Repeat(" ", maxDocumentsMetadata+1)), 400, "bytes")
 	s.expect(s.upload("/documents", `file=a {"customProperties":{"a":"`+strings.Repeat("a", maxDocumentsMetadata)+`"}}: 1`), 400, "bytes")
 	s.expect(s.upload("/documents", "file="+strings.Repeat("a", maxDocumentsMetadata+1)+": 1"), 400, "bytes")
-	s.expect(s.upload("/documents", "files=a: 1"), 400, "its parts are file and metadata")
+	s.expect(s.upload("/documents", "files=a: 1"), 400, "expected file and metadata")
 	s.expect(s.sendAs("POST", "/documents", "multipart/form-data; boundary=b", strings.NewReader("--b\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\nhalf")), 400)
 
-	s.walk(`
+	s.runScript(`
 		POST /documents {} -> 415
 		POST /documents/batch {} -> 415
 		GET /documents/invoice?contentHash=` + hello + ` -> 200 hello
@@ -106,7 +105,7 @@ func TestDocuments(t *testing.T) {
 		GET /documents/other -> 404
 		POST /documents/invoice/links -> 400 contentHash
 		POST /documents/invoice/links?contentHash=` + hello + ` {"timeToLive":0} -> 400 timeToLive
-		POST /documents/invoice/links?contentHash=` + hello + ` -> 403 makes no links
+		POST /documents/invoice/links?contentHash=` + hello + ` -> 403 does not support links
 		POST /documents/other/links -> 404
 		DELETE /documents/invoice?storeId=other -> 400 'other'
 		DELETE /documents/invoice -> 204
@@ -114,14 +113,14 @@ func TestDocuments(t *testing.T) {
 		GET /documents/invoice?contentHash=` + hello + ` -> 404`)
 }
 
-// TestSeveralDocuments come in one request. What is wrong with one of them is told of it, what is wrong with the request keeps all away.
-func TestSeveralDocuments(t *testing.T) {
+// TestMultiDocumentUpload checks that an invalid file fails alone and an invalid request fails completely.
+func TestMultiDocumentUpload(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	a := s.upload("/documents/batch", "files=a.txt: hello", `files=b.txt {"fileName":"c.txt"}: 2`)
 	s.expect(a, 201, `"failedDocuments":[]`, `"fileName":"a.txt"`, `"fileName":"c.txt"`)
 	for i, content := range []string{"hello", "2"} {
 		d := a.at("createdDocuments", i)
-		s.expect(s.send("GET", "/documents/"+answer{body: d}.text("documentId")+"?contentHash="+answer{body: d}.text("contentHash"), ""), 200, content)
+		s.expect(s.send("GET", "/documents/"+testResponse{body: d}.text("documentId")+"?contentHash="+testResponse{body: d}.text("contentHash"), ""), 200, content)
 	}
 	past := `{"expiresAt":"2001-01-01T00:00:00Z"}`
 	a = s.upload("/documents/batch", "files=a.txt: 1", "files=b.txt: 2", "metadataList: ["+past+`,{"fileName":"z.txt"}]`)
@@ -139,8 +138,7 @@ func TestSeveralDocuments(t *testing.T) {
 	s.expect(s.upload("/documents/batch", many...), 400, "at most 1000")
 }
 
-// TestAnIDIsNoPath sends ids that mean something to file systems and to the paths of the API.
-func TestAnIDIsNoPath(t *testing.T) {
+func TestDocumentIDIsNotTreatedAsPath(t *testing.T) {
 	s := open(t, cluster.Options{Dir: t.TempDir()}, APIOptions{})
 	for _, id := range []string{"../../read.db", "/etc/passwd", "a/b", `C:\a`, "a?b#c%2F", "batch", strings.Repeat("ü", 256)} {
 		s.expect(s.upload("/documents?documentId="+url.QueryEscape(id), "file="+"x: hello"), 201)
@@ -149,7 +147,6 @@ func TestAnIDIsNoPath(t *testing.T) {
 	}
 }
 
-// TestDocumentsExpire by the clock of the cluster.
 func TestDocumentsExpire(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	expires := time.Now().Add(time.Hour).UTC()
@@ -162,8 +159,7 @@ func TestDocumentsExpire(t *testing.T) {
 	s.expect(s.send("DELETE", "/documents/a", ""), 404)
 }
 
-// TestDocumentsWithoutSpace fills the disk.
-func TestDocumentsWithoutSpace(t *testing.T) {
+func TestDocumentsOnFullDisk(t *testing.T) {
 	var free atomic.Uint64
 	free.Store(1 << 30)
 	s := open(t, cluster.Options{Dir: t.TempDir(), Space: func() (disk.Space, error) { return disk.Space{Free: free.Load(), Total: 1 << 30}, nil }}, APIOptions{})
@@ -178,17 +174,16 @@ func TestDocumentsWithoutSpace(t *testing.T) {
 	s.expect(s.send("DELETE", "/documents/a", ""), 204)
 }
 
-// TestALargeDocument comes and goes without ever being in memory, whichever store it is for.
-func TestALargeDocument(t *testing.T) {
-	s := open(t, cluster.Options{Dir: t.TempDir(), DocumentStores: map[string]bucket.Options{"files": bucketOf(storage.New(t, bucket.S3))}}, APIOptions{})
+func TestLargeDocumentIsStreamed(t *testing.T) {
+	s := open(t, cluster.Options{Dir: t.TempDir(), DocumentStores: map[string]bucket.Options{"files": bucketOptions(storage.New(t, bucket.S3))}}, APIOptions{})
 	for _, name := range []string{cluster.OwnDocuments, "files"} {
-		s.carriesLarge(t, name)
+		s.checkLargeDocument(t, name)
 	}
 }
 
-func (s *site) carriesLarge(t *testing.T, store string) {
+func (s *testServer) checkLargeDocument(t *testing.T, store string) {
 	const size = 64 << 20
-	send := func(bytes int64) answer {
+	send := func(bytes int64) testResponse {
 		r, w := io.Pipe()
 		form := multipart.NewWriter(w)
 		go func() {
@@ -220,8 +215,7 @@ func (s *site) carriesLarge(t *testing.T, store string) {
 	}
 }
 
-// TestTheLimitOfAnUpload refuses a form that is larger, whether it says so before or not.
-func TestTheLimitOfAnUpload(t *testing.T) {
+func TestUploadSizeLimit(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	server := New(Options{Handlers: NewAPI(s.cluster, APIOptions{}).Handlers(), MaxDocuments: 1000})
 	body := "--b\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n" + strings.Repeat("a", 1000) + "\r\n--b--\r\n"
@@ -239,7 +233,7 @@ func TestTheLimitOfAnUpload(t *testing.T) {
 	}
 }
 
-// FuzzUpload sends anything as a form. The answer is never a failure of the server.
+// FuzzUpload checks that no form causes a 5xx response.
 func FuzzUpload(f *testing.F) {
 	f.Add("/documents", "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a\"\r\n\r\nhello\r\n--b--\r\n")
 	f.Add("/documents?documentId=a", "--b\r\nContent-Disposition: form-data; name=\"metadata\"\r\n\r\n{\"fileName\":\"\\u0000\\n\",\"contentType\":\"a/b;c=\\u00fc\"}\r\n"+
@@ -251,7 +245,7 @@ func FuzzUpload(f *testing.F) {
 		if address, err := url.Parse(s.url + path); err != nil || !strings.HasPrefix(address.Path, Base+"/documents") {
 			t.Skip()
 		}
-		s := s.in(t)
+		s := s.forTest(t)
 		a := s.sendAs("POST", path, "multipart/form-data; boundary=b", strings.NewReader(body))
 		if a.status >= 500 {
 			t.Errorf("%v", a)

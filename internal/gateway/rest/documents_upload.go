@@ -19,28 +19,28 @@ import (
 	store "github.com/tutti-io/tutti/internal/storage/document"
 )
 
-// The bounds of an upload, besides that of its size.
+// Upload limits other than the total size.
 const (
 	maxDocuments         = 1_000   // files in one request
 	maxDocumentsMetadata = 1 << 20 // bytes of names and metadata in one request
 	maxDocumentID        = 256     // characters
 )
 
-// received is a file of an upload.
-type received struct {
-	draft       *store.Draft
-	err         error // why there is no draft
-	name, kind  string
-	ownMetadata *contract.DocumentMetadata // from the header of its part
+// uploadedFile is one file of an upload.
+type uploadedFile struct {
+	draft             *store.Draft
+	err               error // set if the draft could not be stored
+	name, contentType string
+	headerMetadata    *contract.DocumentMetadata // from the part's X-Document-Metadata header
 }
 
-// uploaded is a form with documents, read to its end.
-type uploaded struct {
-	files    []received
+// uploadForm is a completely received document form.
+type uploadForm struct {
+	files    []uploadedFile
 	metadata []contract.DocumentMetadata
 }
 
-func (u *uploaded) drop() {
+func (u *uploadForm) discard() {
 	for _, f := range u.files {
 		if f.draft != nil {
 			f.draft.Drop()
@@ -48,9 +48,9 @@ func (u *uploaded) drop() {
 	}
 }
 
-func (a *API) createDocument(ctx context.Context, in *contract.CreateDocumentInput) (out *contract.DocumentReference, err error) {
-	defer func() { finish(in.Form, err) }()
-	documents, err := a.documentsIn(ctx, in.StoreID)
+func (dh documentHandlers) createDocument(ctx context.Context, in *contract.CreateDocumentInput) (out *contract.DocumentReference, err error) {
+	defer func() { drainForm(in.Form, err) }()
+	documents, err := dh.openStore(ctx, in.StoreID)
 	if err != nil {
 		return nil, err
 	}
@@ -59,57 +59,57 @@ func (a *API) createDocument(ctx context.Context, in *contract.CreateDocumentInp
 	case !given:
 		id = uuid.NewString()
 	case id == "" || id == "." || id == ".." || utf8.RuneCountInString(id) > maxDocumentID: // dots cannot be sent in a path
-		return nil, invalid("documentId", fmt.Sprintf("must have 1 to %d characters, and not be '.' or '..'", maxDocumentID))
+		return nil, invalidField("documentId", fmt.Sprintf("must have 1 to %d characters, and not be '.' or '..'", maxDocumentID))
 	}
-	u, err := a.receive(in.Form, "file", "metadata", 1)
+	u, err := dh.receiveForm(in.Form, "file", "metadata", 1)
 	if err != nil {
 		return nil, err
 	}
-	defer u.drop()
-	d, err := a.keepDocument(ctx, documents, id, &u.files[0], u.metadataOf(0))
+	defer u.discard()
+	d, err := dh.storeDocument(ctx, documents, id, &u.files[0], u.metadataOf(0))
 	if err != nil {
 		return nil, err
 	}
-	r := reference(documents.Name, d)
+	r := toDocumentReference(documents.Name, d)
 	return &r, nil
 }
 
-func (a *API) createDocuments(ctx context.Context, in *contract.CreateDocumentsInput) (out *contract.WithStatus[contract.DocumentCreationBatchResponse], err error) {
-	defer func() { finish(in.Form, err) }()
-	documents, err := a.documentsIn(ctx, in.StoreID)
+func (dh documentHandlers) createDocuments(ctx context.Context, in *contract.CreateDocumentsInput) (out *contract.WithStatus[contract.DocumentCreationBatchResponse], err error) {
+	defer func() { drainForm(in.Form, err) }()
+	documents, err := dh.openStore(ctx, in.StoreID)
 	if err != nil {
 		return nil, err
 	}
-	u, err := a.receive(in.Form, "files", "metadataList", maxDocuments)
+	u, err := dh.receiveForm(in.Form, "files", "metadataList", maxDocuments)
 	if err != nil {
 		return nil, err
 	}
-	defer u.drop()
+	defer u.discard()
 	if len(u.metadata) > 0 && len(u.metadata) != len(u.files) {
-		return nil, invalid("metadataList", fmt.Sprintf("must have one entry for each file, found %d for %d files", len(u.metadata), len(u.files)))
+		return nil, invalidField("metadataList", fmt.Sprintf("must have one entry for each file, found %d for %d files", len(u.metadata), len(u.files)))
 	}
 	out = &contract.WithStatus[contract.DocumentCreationBatchResponse]{Status: http.StatusCreated, Body: &contract.DocumentCreationBatchResponse{}}
 	for i := range u.files {
 		f, m := &u.files[i], u.metadataOf(i)
-		d, err := a.keepDocument(ctx, documents, uuid.NewString(), f, m)
+		d, err := dh.storeDocument(ctx, documents, uuid.NewString(), f, m)
 		if err == nil {
-			out.Body.CreatedDocuments = append(out.Body.CreatedDocuments, reference(documents.Name, d))
+			out.Body.CreatedDocuments = append(out.Body.CreatedDocuments, toDocumentReference(documents.Name, d))
 			continue
 		}
-		why, known := errors.AsType[*Problem](err)
+		problem, known := errors.AsType[*Problem](err)
 		if !known {
 			return nil, err
 		}
 		out.Status = http.StatusMultiStatus
 		out.Body.FailedDocuments = append(out.Body.FailedDocuments, contract.DocumentCreationFailureDetail{FileName: cmp.Or(m.FileName.Value(), f.name),
-			Status: int32(why.Status), Title: why.Title, Detail: why.Detail})
+			Status: int32(problem.Status), Title: problem.Title, Detail: problem.Detail})
 	}
 	return out, nil
 }
 
-// finish reads what is left of a form that was refused, as many clients read no answer before they have sent everything. How long that may take
-// is bounded as for any form.
-func finish(form *multipart.Reader, err error) {
+// drainForm discards the remainder of a form if err is not nil, because many clients read the response only after
+// sending the whole body. The usual form timeouts apply.
+func drainForm(form *multipart.Reader, err error) {
 	for err != nil {
 		if _, end := form.NextPart(); end != nil {
 			return
@@ -117,26 +117,26 @@ func finish(form *multipart.Reader, err error) {
 	}
 }
 
-// receive reads a form: files go to the disk, what is said about them into memory. No document is made yet.
-func (a *API) receive(form *multipart.Reader, files, metadata string, most int) (*uploaded, error) {
-	u := &uploaded{}
-	err := a.receiveParts(u, form, files, metadata, most)
+// receiveForm writes a form's files to disk as drafts and keeps their metadata in memory.
+func (dh documentHandlers) receiveForm(form *multipart.Reader, files, metadata string, maxFiles int) (*uploadForm, error) {
+	u := &uploadForm{}
+	err := dh.receiveParts(u, form, files, metadata, maxFiles)
 	switch {
 	case err != nil:
 	case len(u.files) == 0:
-		err = invalid(files, "must be a file, but there is none")
-	case most == 1 && len(u.metadata) > 1:
-		err = invalid(metadata, "must be one object")
+		err = invalidField(files, "must be a file, but there is none")
+	case maxFiles == 1 && len(u.metadata) > 1:
+		err = invalidField(metadata, "must be one object")
 	}
 	if err != nil {
-		u.drop()
+		u.discard()
 		return nil, err
 	}
 	return u, nil
 }
 
-func (a *API) receiveParts(u *uploaded, form *multipart.Reader, files, metadata string, most int) error {
-	left := int64(maxDocumentsMetadata)
+func (dh documentHandlers) receiveParts(u *uploadForm, form *multipart.Reader, files, metadata string, maxFiles int) error {
+	remaining := int64(maxDocumentsMetadata)
 	for {
 		part, err := form.NextPart()
 		if errors.Is(err, io.EOF) {
@@ -147,14 +147,14 @@ func (a *API) receiveParts(u *uploaded, form *multipart.Reader, files, metadata 
 		}
 		switch part.FormName() {
 		case files:
-			if len(u.files) == most {
-				return invalid(files, fmt.Sprintf("may be at most %d in one request", most))
+			if len(u.files) == maxFiles {
+				return invalidField(files, fmt.Sprintf("may be at most %d in one request", maxFiles))
 			}
-			err = a.receiveFile(u, part, &left)
+			err = dh.receiveFile(u, part, &remaining)
 		case metadata:
-			err = u.readMetadata(part, &left)
+			err = u.readMetadata(part, &remaining)
 		default:
-			err = invalid(part.FormName(), "is no part of this form; its parts are "+files+" and "+metadata)
+			err = invalidField(part.FormName(), "is not a valid part of this form; expected "+files+" and "+metadata)
 		}
 		if err != nil {
 			return err
@@ -162,20 +162,21 @@ func (a *API) receiveParts(u *uploaded, form *multipart.Reader, files, metadata 
 	}
 }
 
-// receiveFile takes in one file. That the store refuses it is this file's failure; that it does not come whole is the request's.
-func (a *API) receiveFile(u *uploaded, part *multipart.Part, left *int64) error {
-	f := received{name: part.FileName(), kind: part.Header.Get("Content-Type")}
+// receiveFile stores one file as a draft. A storage error fails only this file; a read error fails the request.
+func (dh documentHandlers) receiveFile(u *uploadForm, part *multipart.Part, remaining *int64) error {
+	f := uploadedFile{name: part.FileName(), contentType: part.Header.Get("Content-Type")}
 	text := part.Header.Get("X-Document-Metadata")
-	if *left -= int64(len(f.name) + len(f.kind) + len(text)); *left < 0 { // all of it stays in memory until the last file has come
+	// Names and metadata stay in memory until the last file is received.
+	if *remaining -= int64(len(f.name) + len(f.contentType) + len(text)); *remaining < 0 {
 		return tooMuchMetadata(part.FormName())
 	}
 	if text != "" {
-		f.ownMetadata = new(contract.DocumentMetadata)
-		if err := contract.Decode([]byte(text), f.ownMetadata); err != nil {
+		f.headerMetadata = new(contract.DocumentMetadata)
+		if err := contract.Decode([]byte(text), f.headerMetadata); err != nil {
 			return unreadableMetadata("header 'X-Document-Metadata' of the file '"+f.name+"'", err)
 		}
 	}
-	f.draft, f.err = a.cluster.Documents().Take(part)
+	f.draft, f.err = dh.api.cluster.Documents().Take(part)
 	if f.err != nil && !errors.Is(f.err, store.ErrFull) && !errors.Is(f.err, store.ErrStorage) {
 		return readProblem(f.err)
 	}
@@ -184,12 +185,12 @@ func (a *API) receiveFile(u *uploaded, part *multipart.Part, left *int64) error 
 }
 
 // readMetadata reads a part with one object, or with a list of them.
-func (u *uploaded) readMetadata(part *multipart.Part, left *int64) error {
-	text, err := io.ReadAll(io.LimitReader(part, *left+1))
+func (u *uploadForm) readMetadata(part *multipart.Part, remaining *int64) error {
+	text, err := io.ReadAll(io.LimitReader(part, *remaining+1))
 	if err != nil {
 		return readProblem(err)
 	}
-	if *left -= int64(len(text)); *left < 0 {
+	if *remaining -= int64(len(text)); *remaining < 0 {
 		return tooMuchMetadata(part.FormName())
 	}
 	where := "part '" + part.FormName() + "'"
@@ -200,7 +201,7 @@ func (u *uploaded) readMetadata(part *multipart.Part, left *int64) error {
 		}
 	}
 	if len(u.metadata)+len(objects) > maxDocuments {
-		return invalid(part.FormName(), fmt.Sprintf("may have at most %d entries", maxDocuments))
+		return invalidField(part.FormName(), fmt.Sprintf("may have at most %d entries", maxDocuments))
 	}
 	for _, object := range objects {
 		var m contract.DocumentMetadata
@@ -213,41 +214,41 @@ func (u *uploaded) readMetadata(part *multipart.Part, left *int64) error {
 }
 
 func tooMuchMetadata(part string) error {
-	return invalid(part, fmt.Sprintf("may come with at most %d bytes of names and metadata in one request", maxDocumentsMetadata))
+	return invalidField(part, fmt.Sprintf("may have at most %d bytes of names and metadata in one request", maxDocumentsMetadata))
 }
 
 func unreadableMetadata(where string, err error) error {
-	return invalidText(fmt.Sprintf("The %s must be the metadata of a document in JSON: %v.", where, err))
+	return invalidArgument(fmt.Sprintf("The %s must be the metadata of a document in JSON: %v.", where, err))
 }
 
-// metadataOf is what was said about a file; the form's own part counts before the header of the file.
-func (u *uploaded) metadataOf(i int) contract.DocumentMetadata {
+// metadataOf returns the metadata of file i. A metadata part takes precedence over the file's header.
+func (u *uploadForm) metadataOf(i int) contract.DocumentMetadata {
 	if i < len(u.metadata) {
 		return u.metadata[i]
 	}
-	if own := u.files[i].ownMetadata; own != nil {
+	if own := u.files[i].headerMetadata; own != nil {
 		return *own
 	}
 	return contract.DocumentMetadata{}
 }
 
-// keepDocument makes a document of a file. What its metadata leaves open the part of the form says, which may be nothing as well.
-func (a *API) keepDocument(ctx context.Context, documents cluster.Documents, id string, f *received, m contract.DocumentMetadata) (*store.Document, error) {
+// storeDocument commits a draft as a document. The file name and content type default to those of the form part.
+func (dh documentHandlers) storeDocument(ctx context.Context, documents cluster.Documents, id string, f *uploadedFile, m contract.DocumentMetadata) (*store.Document, error) {
 	if f.err != nil {
 		return nil, documentProblem(f.err, id)
 	}
-	about := store.Document{ID: id, FileName: cmp.Or(m.FileName.Value(), f.name, id), ContentType: m.ContentType.Value(),
+	metadata := store.Document{ID: id, FileName: cmp.Or(m.FileName.Value(), f.name, id), ContentType: m.ContentType.Value(),
 		ProcessDefinitionID: m.ProcessDefinitionID.Value(), ProcessInstanceKey: int64(m.ProcessInstanceKey.Value()), CustomProperties: json.RawMessage(m.CustomProperties)}
-	if _, _, err := mime.ParseMediaType(about.ContentType); about.ContentType != "" && err != nil {
-		return nil, invalid("contentType", "must be a media type such as application/pdf, found '"+about.ContentType+"'")
+	if _, _, err := mime.ParseMediaType(metadata.ContentType); metadata.ContentType != "" && err != nil {
+		return nil, invalidField("contentType", "must be a media type such as application/pdf, found '"+metadata.ContentType+"'")
 	}
-	if _, _, err := mime.ParseMediaType(f.kind); about.ContentType == "" && err == nil {
-		about.ContentType = f.kind
+	if _, _, err := mime.ParseMediaType(f.contentType); metadata.ContentType == "" && err == nil {
+		metadata.ContentType = f.contentType
 	}
-	about.ContentType = cmp.Or(about.ContentType, "application/octet-stream")
+	metadata.ContentType = cmp.Or(metadata.ContentType, "application/octet-stream")
 	if at, ok := m.ExpiresAt.Get(); ok {
-		about.ExpiresAt = max(at.UnixMilli(), 1) // 0 would be never
+		metadata.ExpiresAt = max(at.UnixMilli(), 1) // 0 means no expiry
 	}
-	d, err := documents.Keep(ctx, f.draft, about)
+	d, err := documents.Keep(ctx, f.draft, metadata)
 	return d, documentProblem(err, id)
 }

@@ -15,22 +15,22 @@ import (
 
 const globalListener = "global task listener"
 
-// globalListeners are the operations on task listeners that belong to no model.
-func (a *API) globalListeners(h *contract.Handlers) {
+// registerGlobalListeners sets the handlers for global task listeners.
+func (a *API) registerGlobalListeners(h *contract.Handlers) {
 	h.CreateGlobalTaskListener = func(ctx context.Context, in *contract.CreateGlobalTaskListenerInput) (*contract.GlobalTaskListenerResult, error) {
 		b := &in.Body
-		return a.changeListener(ctx, globaltables.Create, listenerOf(b.ID, b.Type, b.EventTypes, b.Retries, b.Priority, b.AfterNonGlobal))
+		return a.changeListener(ctx, globaltables.Create, newListener(b.ID, b.Type, b.EventTypes, b.Retries, b.Priority, b.AfterNonGlobal))
 	}
 	h.UpdateGlobalTaskListener = func(ctx context.Context, in *contract.UpdateGlobalTaskListenerInput) (*contract.GlobalTaskListenerResult, error) {
 		b := &in.Body
-		return a.changeListener(ctx, globaltables.Update, listenerOf(in.ID, b.Type, b.EventTypes, b.Retries, b.Priority, b.AfterNonGlobal))
+		return a.changeListener(ctx, globaltables.Update, newListener(in.ID, b.Type, b.EventTypes, b.Retries, b.Priority, b.AfterNonGlobal))
 	}
 	h.DeleteGlobalTaskListener = func(ctx context.Context, in *contract.DeleteGlobalTaskListenerInput) error {
-		_, err := do[any](ctx, a, &globaltables.ChangeGlobalListener{Change: globaltables.Delete, Listener: state.GlobalListener{ID: in.ID}})
+		_, err := execute[any](ctx, a, &globaltables.ChangeGlobalListener{Change: globaltables.Delete, Listener: state.GlobalListener{ID: in.ID}})
 		return err
 	}
 	h.GetGlobalTaskListener = func(ctx context.Context, in *contract.GetGlobalTaskListenerInput) (*contract.GlobalTaskListenerResult, error) {
-		if err := a.may(ctx, identity.Subject{ID: identity.All}); err != nil {
+		if err := a.authorize(ctx, identity.Subject{ID: identity.All}); err != nil {
 			return nil, err
 		}
 		all, err := a.cluster.GlobalListeners()
@@ -39,22 +39,22 @@ func (a *API) globalListeners(h *contract.Handlers) {
 		}
 		for _, l := range all {
 			if l.ID == in.ID {
-				return new(showListener(l)), nil
+				return new(toListener(l)), nil
 			}
 		}
-		return nil, orMissing(search.ErrNotFound, globalListener, in.ID)
+		return nil, describeNotFound(search.ErrNotFound, globalListener, in.ID)
 	}
 	h.SearchGlobalTaskListeners = func(ctx context.Context, in *contract.SearchGlobalTaskListenersInput) (*contract.GlobalTaskListenerSearchQueryResult, error) {
 		all, err := a.cluster.GlobalListeners()
 		if err != nil {
 			return nil, err
 		}
-		page, items, err := listed(ctx, a, slices.Values(all), func(l *state.GlobalListener) string { return l.ID }, listenerFields, numbersAsTexts{&in.Body}, showListener)
+		page, items, err := searchPermitted(ctx, a, slices.Values(all), func(l *state.GlobalListener) string { return l.ID }, listenerFields, stringifiedRequest{&in.Body}, toListener)
 		return &contract.GlobalTaskListenerSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
-func listenerOf(id, jobType string, events []contract.GlobalTaskListenerEventType, retries, priority contract.Opt[int32], after contract.Opt[bool]) state.GlobalListener {
+func newListener(id, jobType string, events []contract.GlobalTaskListenerEventType, retries, priority contract.Opt[int32], after contract.Opt[bool]) state.GlobalListener {
 	l := globaltables.NewGlobalListener(id, jobType, nil)
 	for _, e := range events {
 		l.Events = append(l.Events, string(e))
@@ -64,14 +64,14 @@ func listenerOf(id, jobType string, events []contract.GlobalTaskListenerEventTyp
 }
 
 func (a *API) changeListener(ctx context.Context, change globaltables.Change, l state.GlobalListener) (*contract.GlobalTaskListenerResult, error) {
-	kept, err := do[*state.GlobalListener](ctx, a, &globaltables.ChangeGlobalListener{Change: change, Listener: l})
+	stored, err := execute[*state.GlobalListener](ctx, a, &globaltables.ChangeGlobalListener{Change: change, Listener: l})
 	if err != nil {
 		return nil, err
 	}
-	return new(showListener(kept)), nil
+	return new(toListener(stored)), nil
 }
 
-func showListener(l *state.GlobalListener) contract.GlobalTaskListenerResult {
+func toListener(l *state.GlobalListener) contract.GlobalTaskListenerResult {
 	out := contract.GlobalTaskListenerResult{ID: l.ID, Type: l.Type, Retries: l.Retries, Priority: l.Priority, AfterNonGlobal: l.After, Source: sourceOf(l)}
 	for _, e := range l.Events {
 		out.EventTypes = append(out.EventTypes, contract.GlobalTaskListenerEventType(e))
@@ -86,30 +86,30 @@ func sourceOf(l *state.GlobalListener) contract.GlobalListenerSource {
 	return contract.GlobalListenerSourceAPI
 }
 
-// listenerFields are texts; numbers have leading zeros, so that they are in order as texts too.
+// listenerFields exposes the searchable fields as strings. Numbers are zero-padded so that they sort correctly.
 var listenerFields = search.Texts[*state.GlobalListener]{
 	"id":             func(l *state.GlobalListener) string { return l.ID },
 	"type":           func(l *state.GlobalListener) string { return l.Type },
-	"retries":        func(l *state.GlobalListener) string { return orderly(l.Retries) },
-	"priority":       func(l *state.GlobalListener) string { return orderly(l.Priority) },
+	"retries":        func(l *state.GlobalListener) string { return zeroPad(l.Retries) },
+	"priority":       func(l *state.GlobalListener) string { return zeroPad(l.Priority) },
 	"afterNonGlobal": func(l *state.GlobalListener) string { return fmt.Sprint(l.After) },
 	"source":         func(l *state.GlobalListener) string { return string(sourceOf(l)) },
 	"eventTypes":     func(l *state.GlobalListener) string { return strings.Join(l.Events, search.Several) },
 }
 
-func orderly(number any) string { return fmt.Sprintf("%010d", number) }
+func zeroPad(number any) string { return fmt.Sprintf("%010d", number) }
 
-// numbersAsTexts is a request whose values are texts as listenerFields has them.
-type numbersAsTexts struct{ contract.SearchRequest }
+// stringifiedRequest converts a request's filter values to the string form of listenerFields.
+type stringifiedRequest struct{ contract.SearchRequest }
 
 // Conditions implements contract.SearchRequest.
-func (r numbersAsTexts) Conditions() []contract.Condition {
+func (r stringifiedRequest) Conditions() []contract.Condition {
 	conditions := r.SearchRequest.Conditions()
 	for i := range conditions {
 		for k, v := range conditions[i].Values {
 			switch v.Kind {
 			case contract.Number:
-				conditions[i].Values[k] = contract.Value{Kind: contract.Text, Text: orderly(v.Number)}
+				conditions[i].Values[k] = contract.Value{Kind: contract.Text, Text: zeroPad(v.Number)}
 			case contract.Flag:
 				conditions[i].Values[k] = contract.Value{Kind: contract.Text, Text: fmt.Sprint(v.Flag)}
 			}

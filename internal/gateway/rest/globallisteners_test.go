@@ -7,9 +7,8 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster"
 )
 
-// The whole life of a global task listener, with each answer that its operations have.
 func TestGlobalTaskListeners(t *testing.T) {
-	open(t, cluster.Options{Partitions: 3}, APIOptions{}).walk(`
+	open(t, cluster.Options{Partitions: 3}, APIOptions{}).runScript(`
 		POST /global-task-listeners {"id":"audit","type":"note","eventTypes":["completing","assigning"]} -> 201 "priority":50,"retries":3,"source":"API"
 		POST /global-task-listeners {"id":"audit","type":"note","eventTypes":["completing"]} -> 409 already exists
 		POST /global-task-listeners {"id":"first","type":"greet","eventTypes":["all","creating"],"priority":100,"retries":1,"afterNonGlobal":true} -> 201 "eventTypes":["all"]
@@ -27,8 +26,9 @@ func TestGlobalTaskListeners(t *testing.T) {
 		DELETE /global-task-listeners/first -> 404`)
 }
 
-// Global listeners run around those of the model, the more important ones first; a task that is under way keeps those that it began with.
-func TestGlobalTaskListenersRunAroundTheModels(t *testing.T) {
+// TestGlobalTaskListenerOrder checks the order by priority around model listeners. A running transition keeps the
+// listeners it started with.
+func TestGlobalTaskListenerOrder(t *testing.T) {
 	s := open(t, cluster.Options{Partitions: 2}, APIOptions{})
 	s.deploy("listened.bpmn")
 	for _, l := range []struct {
@@ -41,7 +41,7 @@ func TestGlobalTaskListenersRunAroundTheModels(t *testing.T) {
 	instance := s.start("listened", `{}`)
 	s.must("DELETE", "/global-task-listeners/last", "")
 	for _, listener := range []string{"high", "low", "model", "last"} {
-		job := s.job(listener)
+		job := s.activateJob(listener)
 		if job.text("jobs", 0, "kind") != "TASK_LISTENER" || job.text("jobs", 0, "listenerEventType") != "CREATING" {
 			t.Errorf("the job of '%s' is %v", listener, job)
 		}
@@ -49,6 +49,6 @@ func TestGlobalTaskListenersRunAroundTheModels(t *testing.T) {
 	}
 	task := s.taskOf(instance)
 	if got := s.must("GET", "/user-tasks/"+task, "").text("state"); got != "CREATED" {
-		t.Errorf("behind its listeners the task is %s", got)
+		t.Errorf("after its listeners the task is %s", got)
 	}
 }

@@ -16,34 +16,34 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-// API carries out the operations of the contract on a cluster.
+// API implements the contract's operations on a cluster. Larger groups of handlers have their own types.
 type API struct {
-	cluster    *cluster.Cluster
-	reader     *search.Reader
-	everything *search.View // of somebody who may see everything
-	o          APIOptions
-	logins     *logins
-	refusals   refusals
-	views      views
-	setupKey   string       // what it takes to make the first administrator; empty: nobody can by the API
-	outageTold atomic.Int64 // when the log last heard that the identity provider fails, in seconds
+	cluster        *cluster.Cluster
+	reader         *search.Reader
+	unrestricted   *search.View // view without permission or tenant filters
+	options        APIOptions
+	passwords      *passwordVerifier
+	denials        denialLimiter
+	views          viewCache
+	setupKey       string       // required to create the first administrator; empty disables setup
+	outageLoggedAt atomic.Int64 // Unix time of the last identity provider warning
 }
 
-// APIOptions says how operations behave where the request does not.
+// APIOptions configures an API.
 type APIOptions struct {
 	Version         string
-	RequestTimeout  time.Duration // of a request that waits; 0: 10 s
-	Expression      time.Duration // after which an expression is given up, as the last resort; 0: 5 s
-	DeploymentLimit int64         // bytes of all files of a deployment; 0: 16 MiB
-	Host            string        // as the topology tells it
+	RequestTimeout  time.Duration // default 10 s
+	Expression      time.Duration // time limit for evaluating an expression; default 5 s
+	DeploymentLimit int64         // total bytes per deployment; default 16 MiB
+	Host            string        // reported in the topology
 	Port            int32
-	Protected       bool           // only those who log in may use the API
-	Provider        *oidc.Provider // knows everybody who calls; nil: the cluster does, by their passwords
+	Protected       bool           // authentication is required
+	Provider        *oidc.Provider // nil means password authentication
 	Logger          *slog.Logger
-	Tenants         bool // there are others than the default one: commands say whose they are
+	Tenants         bool // multi-tenancy is enabled
 }
 
-// NewAPI returns the operations of a cluster.
+// NewAPI returns the API of a cluster.
 func NewAPI(c *cluster.Cluster, o APIOptions) *API {
 	if o.RequestTimeout <= 0 {
 		o.RequestTimeout = 10 * time.Second
@@ -55,81 +55,82 @@ func NewAPI(c *cluster.Cluster, o APIOptions) *API {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
 	reader := search.NewReader(c.Store(), o.RequestTimeout)
-	return &API{cluster: c, reader: reader, everything: reader.For(search.Everything()), o: o, logins: newLogins(c.Directory, o.Logger), refusals: refusals{now: time.Now}}
+	return &API{cluster: c, reader: reader, unrestricted: reader.For(search.Everything()), options: o, passwords: newPasswordVerifier(c.Directory, o.Logger), denials: denialLimiter{now: time.Now}}
 }
 
-// Handlers are the operations that are built.
+// Handlers returns the handlers of all implemented operations.
 func (a *API) Handlers() *contract.Handlers {
 	h := &contract.Handlers{}
-	a.instances(h)
-	a.batchOperations(h)
-	a.jobs(h)
-	a.userTasks(h)
-	a.messages(h)
-	a.deployments(h)
-	a.documents(h)
-	a.decisions(h)
-	a.decisionHistory(h)
-	a.clusterVariables(h)
-	a.identities(h)
-	a.globalListeners(h)
-	a.system(h)
-	a.searches(h)
-	a.tenanted(h)
+	a.registerInstanceCommands(h)
+	a.batches().register(h)
+	a.registerJobCommands(h)
+	a.registerUserTaskCommands(h)
+	a.registerEventCommands(h)
+	a.registerDeployments(h)
+	documentHandlers{a}.register(h)
+	a.registerEvaluations(h)
+	a.batches().registerDecisionHistory(h)
+	a.registerClusterVariables(h)
+	identityHandlers{a}.register(h)
+	a.registerGlobalListeners(h)
+	a.registerSystem(h)
+	queryHandlers{a}.register(h)
+	a.addTenantChecks(h)
 	return h
 }
 
-// do executes a command and returns its reply as R.
-func do[R any](ctx context.Context, a *API, cmd engine.Command) (R, error) {
-	return doWithin[R](ctx, a, a.o.RequestTimeout, cmd)
+// execute runs a command as the request's caller and returns its reply as R.
+func execute[R any](ctx context.Context, a *API, cmd engine.Command) (R, error) {
+	return executeWithTimeout[R](ctx, a, a.options.RequestTimeout, cmd)
 }
 
-func doWithin[R any](ctx context.Context, a *API, limit time.Duration, cmd engine.Command) (reply R, err error) {
+func executeWithTimeout[R any](ctx context.Context, a *API, limit time.Duration, cmd engine.Command) (reply R, err error) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	v, err := a.cluster.Execute(ctx, requestOf(ctx).who, cmd)
+	v, err := a.cluster.Execute(ctx, requestInfoFrom(ctx).principal, cmd)
 	if err != nil {
-		return reply, problemOf(err)
+		return reply, commandProblem(err)
 	}
 	reply, _ = v.(R)
 	return reply, nil
 }
 
-// span is a length of time in milliseconds as a request gives it. Beyond a century it is a century: some clients say "for ever" by the largest
-// number, and a deadline has to be a date.
-func span(millis int64) int64 { return min(millis, 100*365*24*time.Hour.Milliseconds()) }
+// clampMillis caps a duration at 100 years. Some clients send the largest integer to mean forever, which would overflow
+// a deadline.
+func clampMillis(millis int64) int64 { return min(millis, 100*365*24*time.Hour.Milliseconds()) }
 
-// document is a copy of variables: a command may outlive its request, whose memory they lie in.
-func document(j contract.JSON) []byte {
+// cloneVariables copies a variables object, because a command can outlive the request body. It returns nil for other
+// values.
+func cloneVariables(j contract.JSON) []byte {
 	if !j.IsObject() {
 		return nil
 	}
 	return bytes.Clone(j)
 }
 
-// orEmpty is a document, or the empty one.
-func orEmpty(doc []byte) contract.JSON {
+// orEmptyObject returns doc, or {} if doc is empty.
+func orEmptyObject(doc []byte) contract.JSON {
 	if len(doc) == 0 {
 		return contract.JSON("{}")
 	}
 	return doc
 }
 
-// problemOf says what a failed command means over HTTP.
-func problemOf(err error) error {
+// commandProblem converts a command error to a problem.
+func commandProblem(err error) error {
 	var r *engine.Rejection
 	if errors.As(err, &r) {
-		return &Problem{Status: statuses[r.Code], Title: string(r.Code), Detail: r.Message}
+		return &Problem{Status: statusByCode[r.Code], Title: string(r.Code), Detail: r.Message}
 	}
 	if errors.Is(err, cluster.ErrStopped) {
 		return &Problem{Status: http.StatusServiceUnavailable, Title: "UNAVAILABLE",
-			Detail: "The server is stopping; the command was not executed. Send it again when the server is back."}
+			Detail: "The server is stopping; the command was not executed. Retry when the server is available."}
 	}
 	return &Problem{Status: http.StatusServiceUnavailable, Title: "UNAVAILABLE",
-		Detail: "The command was not executed, as its partition has stopped because the storage failed: " + err.Error()}
+		Detail: "The command was not executed because its partition stopped after a storage failure: " + err.Error()}
 }
 
-var statuses = map[engine.Code]int{
+var statusByCode = map[engine.Code]int{
 	engine.InvalidArgument:   http.StatusBadRequest,
 	engine.NotFound:          http.StatusNotFound,
 	engine.InvalidState:      http.StatusConflict,

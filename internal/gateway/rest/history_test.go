@@ -12,10 +12,10 @@ func TestErrorMessageFilterMatchesAPhrase(t *testing.T) {
 	definition := s.deploy("agent.bpmn").text("deployments", 0, "processDefinition", "processDefinitionKey")
 	for _, message := range []string{"card refused, request 1", "the card refused it", "no such account"} {
 		s.start("agent", `{}`)
-		s.walk(fmt.Sprintf(`POST /jobs/%s/failure {"retries":0,"errorMessage":%q} -> 204`,
-			s.job("decide").text("jobs", 0, "jobKey"), message))
+		s.runScript(fmt.Sprintf(`POST /jobs/%s/failure {"retries":0,"errorMessage":%q} -> 204`,
+			s.activateJob("decide").text("jobs", 0, "jobKey"), message))
 	}
-	s.walk(`
+	s.runScript(`
 		POST /process-instances/search {"filter":{"errorMessage":"card refused"}} -> 200 "totalItems":2
 		POST /process-instances/search {"filter":{"errorMessage":{"$in":["such","request"]}}} -> 200 "totalItems":2
 		POST /process-instances/search {"filter":{"errorMessage":{"$neq":"card refused"}}} -> 200 "totalItems":1
@@ -23,34 +23,34 @@ func TestErrorMessageFilterMatchesAPhrase(t *testing.T) {
 		POST /process-instances/search {"filter":{"errorMessage":{"$like":"card*"}}} -> 200 "totalItems":1
 		POST /incidents/search {"filter":{"errorMessage":"card refused"}} -> 200 "totalItems":0`)
 	const filter = `{"filter":{"errorMessage":"card refused"}}`
-	s.walk("POST /process-definitions/" + definition + "/statistics/element-instances " + filter + ` -> 200 "incidents":2`)
-	counts(t, s.ended(s.must("POST", "/process-instances/cancellation", filter)), 2, 2, 0)
+	s.runScript("POST /process-definitions/" + definition + "/statistics/element-instances " + filter + ` -> 200 "incidents":2`)
+	expectCounts(t, s.awaitBatchOperation(s.must("POST", "/process-instances/cancellation", filter)), 2, 2, 0)
 }
 
 func TestBatchItemsAreAudited(t *testing.T) {
-	s := protected(t).as("ada")
+	s := openProtected(t).as("ada")
 	s.deploy("agent.bpmn", "plain.bpmn")
 	target := s.deploy("listened.bpmn").text("deployments", 0, "processDefinition", "processDefinitionKey")
 	agent, plain := s.start("agent", `{}`), s.start("plain", `{}`)
-	expect := func(created answer, instance, entity, operation string, entries int) {
+	expect := func(created testResponse, instance, entity, operation string, entries int) {
 		t.Helper()
-		batch := s.ended(created)
-		s.walk(fmt.Sprintf(`POST /audit-logs/search {"filter":{"processInstanceKey":%q,"entityType":%q,`+
+		batch := s.awaitBatchOperation(created)
+		s.runScript(fmt.Sprintf(`POST /audit-logs/search {"filter":{"processInstanceKey":%q,"entityType":%q,`+
 			`"operationType":%q,"actorId":"ada","tenantId":"<default>"}} -> 200 %s`, instance, entity, operation,
 			[]string{`"totalItems":0`, fmt.Sprintf(`"batchOperationKey":%q`, batch.text("batchOperationKey"))}[entries]))
 	}
-	run := func(operation, instance, plan string) answer {
+	run := func(operation, instance, plan string) testResponse {
 		body := fmt.Sprintf(`{"filter":{"processInstanceKey":%q}%s}`, instance, plan)
 		return s.must("POST", "/process-instances/"+operation, body)
 	}
 	failJob := func() string {
-		job := s.job("decide").text("jobs", 0, "jobKey")
-		s.walk("POST /jobs/" + job + `/failure {"retries":0} -> 204`)
+		job := s.activateJob("decide").text("jobs", 0, "jobKey")
+		s.runScript("POST /jobs/" + job + `/failure {"retries":0} -> 204`)
 		return job
 	}
 	failJob()
 	expect(run("incident-resolution", agent, ""), agent, "INCIDENT", "RESOLVE", 1)
-	s.walk("PATCH /jobs/" + failJob() + ` {"changeset":{"retries":1}} -> 204`)
+	s.runScript("PATCH /jobs/" + failJob() + ` {"changeset":{"retries":1}} -> 204`)
 	expect(s.must("POST", "/process-instances/"+agent+"/incident-resolution", ""), agent, "INCIDENT", "RESOLVE", 1)
 
 	const entity, move = "PROCESS_INSTANCE", `,"moveInstructions":[{"sourceElementId":"task","targetElementId":%q}]`
@@ -65,7 +65,7 @@ func TestBatchItemsAreAudited(t *testing.T) {
 func TestDeleteHistoryDeletesTheDefinition(t *testing.T) {
 	s := open(t, cluster.Options{Partitions: 3}, APIOptions{})
 	deleteHistory := func(key string) {
-		s.ended(answer{200, s.must("POST", "/resources/"+key+"/deletion", `{"deleteHistory":true}`).at("batchOperation")})
+		s.awaitBatchOperation(testResponse{200, s.must("POST", "/resources/"+key+"/deletion", `{"deleteHistory":true}`).at("batchOperation")})
 	}
 	for _, instance := range []string{"none", "ended", "running"} {
 		definition := s.deploy("plain.bpmn").text("deployments", 0, "processDefinition", "processDefinitionKey")
@@ -74,21 +74,21 @@ func TestDeleteHistoryDeletesTheDefinition(t *testing.T) {
 			path += s.start("plain", `{}`)
 		}
 		if instance == "ended" {
-			s.walk(path + "/cancellation {} -> 204")
+			s.runScript(path + "/cancellation {} -> 204")
 		}
 		deleteHistory(definition)
 		if instance == "running" { // its diagram is still needed
-			s.walk("GET /process-definitions/" + definition + " -> 200")
-			s.walk(path + "/cancellation {} -> 204\n" + path + "/deletion {} -> 204")
+			s.runScript("GET /process-definitions/" + definition + " -> 200")
+			s.runScript(path + "/cancellation {} -> 204\n" + path + "/deletion {} -> 204")
 		}
-		s.walk("GET /process-definitions/" + definition + "/xml -> 404")
-		s.walk(`POST /process-definitions/search {} -> 200 "totalItems":0`)
+		s.runScript("GET /process-definitions/" + definition + "/xml -> 404")
+		s.runScript(`POST /process-definitions/search {} -> 200 "totalItems":0`)
 	}
 
 	s.deploy("rating.dmn")
 	evaluated := s.must("POST", "/decision-definitions/evaluation", `{"decisionDefinitionId":"rate"}`)
 	deleteHistory(evaluated.text("decisionRequirementsKey"))
-	s.walk(`POST /decision-instances/search {} -> 200 "totalItems":0
+	s.runScript(`POST /decision-instances/search {} -> 200 "totalItems":0
 		POST /audit-logs/search {"filter":{"entityType":"DECISION","operationType":"DELETE"}} -> 200 "rate"
 		GET /decision-definitions/` + evaluated.text("decisionDefinitionKey") + `/xml -> 404
 		GET /decision-requirements/` + evaluated.text("decisionRequirementsKey") + "/xml -> 404")

@@ -13,15 +13,15 @@ import (
 )
 
 func TestUserIDsFromIdentityProviders(t *testing.T) {
-	s, server, _ := provided(t, oidc.Config{Audiences: []string{"tutti"}})
-	admin := s.with(server, jwt.MapClaims{"sub": "ada", "aud": "tutti"})
-	admin.walk(`
+	s, server, _ := openWithProvider(t, oidc.Config{Audiences: []string{"tutti"}})
+	admin := s.withToken(server, jwt.MapClaims{"sub": "ada", "aud": "tutti"})
+	admin.runScript(`
 		POST /groups {"groupId":"crew","name":"Crew"} -> 201
 		POST /tenants {"tenantId":"acme","name":"Acme"} -> 201
 		PUT /groups/crew/users/a%0Ab -> 400 control characters
 		PUT /groups/crew/users/a%FF -> 400`)
 	for _, id := range []string{"auth0|64f", "a_b.com#EXT#@c.com", `DOMAIN\user`, "Jürgen M", "https://idp/u/1"} {
-		user := s.with(server, jwt.MapClaims{"sub": id, "aud": "tutti"})
+		user := s.withToken(server, jwt.MapClaims{"sub": id, "aud": "tutti"})
 		for kind, name := range map[string]string{"groups": "crew", "roles": "connectors", "tenants": "acme"} {
 			members := "/" + kind + "/" + name + "/users/"
 			admin.expect(admin.send("PUT", members+url.PathEscape(id), ""), 204)
@@ -33,7 +33,7 @@ func TestUserIDsFromIdentityProviders(t *testing.T) {
 }
 
 func TestIDPattern(t *testing.T) {
-	open(t, cluster.Options{}, APIOptions{}).walk(`
+	open(t, cluster.Options{}, APIOptions{}).runScript(`
 		POST /users {"username":"jürgen","password":"x"} -> 400 may have letters
 		POST /tenants {"tenantId":"zürich","name":"n"} -> 400 may have letters
 		POST /users {"username":"a~b","password":"x"} -> 201
@@ -42,7 +42,7 @@ func TestIDPattern(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	open(t, cluster.Options{IDPattern: pattern}, APIOptions{}).walk(`
+	open(t, cluster.Options{IDPattern: pattern}, APIOptions{}).runScript(`
 		POST /users {"username":"jürgen","password":"x"} -> 201
 		POST /tenants {"tenantId":"zürich","name":"n"} -> 201
 		PUT /tenants/zürich/users/jürgen -> 204
@@ -53,10 +53,10 @@ func TestIDPattern(t *testing.T) {
 		POST /users {"username":"a:b","password":"x"} -> 400 must not contain ':'`)
 }
 
-func TestPartialWildcardsAreRefused(t *testing.T) {
+func TestPartialWildcardsAreRejected(t *testing.T) {
 	const grant = `POST /authorizations {"ownerType":"CLIENT","resourceType":"MESSAGE","permissionTypes":["CREATE"],`
 	s := open(t, cluster.Options{}, APIOptions{})
-	s.walk(grant + `"ownerId":"robot","resourceId":"order-*"} -> 400 partial wildcards`)
-	s.walk(grant + `"ownerId":"*","resourceId":"order"} -> 400 'ownerId' does not support wildcards`)
-	s.walk(grant + `"ownerId":"robot","resourceId":"*"} -> 201`)
+	s.runScript(grant + `"ownerId":"robot","resourceId":"order-*"} -> 400 partial wildcards`)
+	s.runScript(grant + `"ownerId":"*","resourceId":"order"} -> 400 'ownerId' does not support wildcards`)
+	s.runScript(grant + `"ownerId":"robot","resourceId":"*"} -> 201`)
 }

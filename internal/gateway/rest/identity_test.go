@@ -8,8 +8,8 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster"
 )
 
-// walk makes requests in order. Each is a line "METHOD path body -> status", and what follows the status, if anything, must stand in the answer.
-func (s *site) walk(script string) {
+// runScript sends one request per line, written as "METHOD path body -> status [expected substring]".
+func (s *testServer) runScript(script string) {
 	s.t.Helper()
 	for _, line := range strings.Split(strings.TrimSpace(script), "\n") {
 		line = strings.TrimSpace(line)
@@ -27,12 +27,11 @@ func (s *site) walk(script string) {
 	}
 }
 
-// TestIdentity goes through the life of everything that the directory holds, with each answer that the operations have.
-func TestIdentity(t *testing.T) {
+func TestIdentityLifecycle(t *testing.T) {
 	for _, partitions := range []int32{1, 3} {
 		for name, script := range identityScripts {
 			t.Run(fmt.Sprint(name, " on ", partitions), func(t *testing.T) {
-				open(t, cluster.Options{Partitions: partitions}, APIOptions{}).walk(script)
+				open(t, cluster.Options{Partitions: partitions}, APIOptions{}).runScript(script)
 			})
 		}
 	}
@@ -75,7 +74,7 @@ var identityScripts = map[string]string{
 		DELETE /groups/crew/clients/robot -> 204
 		DELETE /groups/crew/clients/robot -> 404 not a member
 		POST /groups/search {"filter":{"name":"The crew"}} -> 200 "totalItems":1
-		# A group that is made again has nothing of the one before.
+		# A recreated group has no members.
 		DELETE /groups/crew -> 204
 		DELETE /groups/crew -> 404 NOT_FOUND
 		POST /groups {"groupId":"crew","name":"Crew"} -> 201

@@ -28,7 +28,7 @@ const (
 )
 
 // deployFiles deploys pairs of a file name and its content.
-func (s *site) deployFiles(pairs ...string) answer {
+func (s *testServer) deployFiles(pairs ...string) testResponse {
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
 	for pair := range slices.Chunk(pairs, 2) {
@@ -48,7 +48,7 @@ func TestVariablesAndFiltersAreNormalized(t *testing.T) {
 	s.expect(s.deployFiles("p.bpmn", inputProcess), 200)
 	key := s.start("p", fmt.Sprintf(`{"started": %s, "text": %q}`, sent, sent))
 	s.must("PUT", "/element-instances/"+key+"/variables", `{"variables":{"set":`+sent+`}}`)
-	s.complete(s.job("work"), `{"variables":{"completed":`+sent+`}}`)
+	s.complete(s.activateJob("work"), `{"variables":{"completed":`+sent+`}}`)
 	s.must("POST", "/cluster-variables/global", `{"name":"global","value":`+sent+`}`)
 	for _, filter := range []string{
 		strconv.Quote(stored), strconv.Quote(sent), fmt.Sprintf(`{"$in":["x",%q]}`, sent), `{"$like":"*ü* & a/b*"}`,
@@ -99,7 +99,7 @@ func TestIncidentListsEachWarningOnce(t *testing.T) {
 }
 
 func TestExpressionWithoutEqualsSignIsALiteral(t *testing.T) {
-	open(t, cluster.Options{}, APIOptions{}).walk(`
+	open(t, cluster.Options{}, APIOptions{}).runScript(`
 		POST /expression/evaluation {"expression":"1+1"} -> 200 "result":"1+1"
 		POST /expression/evaluation {"expression":"=1+1"} -> 200 "result":2`)
 }

@@ -12,12 +12,12 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract/contracttest"
 )
 
-var update = flag.Bool("update", false, "leave out of testdata/unreached.txt what is reached")
+var update = flag.Bool("update", false, "remove covered responses from testdata/unreached.txt")
 
 const unreachedFile = "testdata/unreached.txt"
 
-// TestMain looks, when all tests of the package have run, for what the contract lists and none of them was answered. The file has what is known to be
-// missing, each below the reason for it: it may get shorter, not longer.
+// TestMain checks after a full run that the tests produced every response that the contract lists. unreachedFile holds
+// the known exceptions with their reasons and must not grow.
 func TestMain(m *testing.M) {
 	flag.Parse()
 	code := m.Run()
@@ -43,20 +43,20 @@ func compareReached() error {
 		return err
 	}
 	_, known, _ := strings.Cut(string(data), "\n")
-	head := fmt.Sprintf("# The tests reach %d of the %d answers that the contract lists. These are left, as\n", len(listed)-len(unreached), len(listed))
-	var left []string
+	head := fmt.Sprintf("# The tests reach %d of the %d responses that the contract lists. The others follow, by reason.\n", len(listed)-len(unreached), len(listed))
+	var remaining []string
 	for line := range strings.Lines(known) {
-		if answer := strings.TrimSpace(line); strings.HasPrefix(line, "#") || answer == "" || unreached[answer] {
-			left = append(left, line)
-			delete(unreached, answer)
+		if resp := strings.TrimSpace(line); strings.HasPrefix(line, "#") || resp == "" || unreached[resp] {
+			remaining = append(remaining, line)
+			delete(unreached, resp)
 		}
 	}
 	if len(unreached) > 0 {
-		return fmt.Errorf("the contract lists these answers, and no test gets them any more: %s. Reach them, or write them into %s below the reason why nobody can",
+		return fmt.Errorf("the contract lists these responses, but no test produces them: %s. Add tests, or list them in %s with a reason",
 			strings.Join(slices.Sorted(maps.Keys(unreached)), ", "), unreachedFile)
 	}
 	if *update {
-		return os.WriteFile(unreachedFile, []byte(head+strings.Join(left, "")), 0o644)
+		return os.WriteFile(unreachedFile, []byte(head+strings.Join(remaining, "")), 0o644)
 	}
 	return nil
 }

@@ -9,41 +9,42 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/memory"
 )
 
-// claimAnswer claims the memory for an answer with more values of so many bytes.
-func claimAnswer(room *memory.Claim, bytes int) error {
-	if !room.Fits(bytes) {
+// reserveForQuery reserves memory for more bytes of a query result, or returns a problem.
+func reserveForQuery(reservation *memory.Reservation, bytes int) error {
+	if !reservation.Fits(bytes) {
 		return problemf(http.StatusBadRequest, TitleInvalidArgument,
-			"the answer would have more than %d MiB; ask for fewer items at once (page.limit)", room.Longest()>>20)
+			"the response would exceed %d MiB; request fewer items (page.limit)", reservation.MaxMessageSize()>>20)
 	}
-	if !room.Grow(bytes) {
-		return crowded("other large answers take the memory there is for them; try again in a moment, or ask for fewer items at once (page.limit)")
+	if !reservation.Grow(bytes) {
+		return resourceExhausted("the memory budget for large responses is exhausted; retry shortly, or request fewer items (page.limit)")
 	}
 	return nil
 }
 
-func crowded(detail string) *Problem {
+func resourceExhausted(detail string) *Problem {
 	return &Problem{Status: http.StatusServiceUnavailable, Title: TitleResourceExhausted, RetryAfter: time.Second, Detail: detail}
 }
 
-var crowdedBody = crowded("other large requests take the memory there is for them, and nothing of this one was executed; send it again in a moment")
+var errRequestMemory = resourceExhausted("the memory budget for large requests is exhausted; nothing was executed; retry shortly")
 
-// end lets what is left of a body that was refused go by, as a client reads no answer before it has sent everything.
-func end(body *memory.Reader, w http.ResponseWriter, limit int64) {
-	if body.Refused {
-		body.Claim.Release()
+// drainRejected discards the remainder of a rejected body, because many clients read the response only after sending it
+// all.
+func drainRejected(body *memory.Reader, w http.ResponseWriter, limit int64) {
+	if body.Rejected {
+		body.Reservation.Release()
 		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTimeout))
 		_, _ = io.Copy(io.Discard, io.LimitReader(body.ReadCloser, limit))
 	}
 }
 
-// claimResult claims the memory for what an operation returned that is no search: these do so while they read. Jobs for a worker are refused where there is none,
-// as others can have them; what a command has done is told all the same.
-func claimResult(room *memory.Claim, op *contract.Operation, bytes int) *Problem {
-	if !lends(op.ID) {
-		room.Owe()
+// reserveForCommand reserves memory for a command's response. A job activation can be rejected, because its jobs can be
+// released. Other commands have taken effect, so their responses may exceed the budget.
+func reserveForCommand(reservation *memory.Reservation, op *contract.Operation, bytes int) *Problem {
+	if !activatesJobs(op.ID) {
+		reservation.Overcommit()
 	}
-	if bytes >= memory.Step && !room.Grow(bytes) {
-		return crowded("other large answers take the memory there is for them, and the jobs of this one are free again; try again in a moment")
+	if bytes >= memory.Step && !reservation.Grow(bytes) {
+		return resourceExhausted("the memory budget for large responses is exhausted; the activated jobs were released; retry shortly")
 	}
 	return nil
 }

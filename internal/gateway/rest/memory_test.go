@@ -13,22 +13,22 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/memory"
 )
 
-// slowClient takes the beginning of an answer, and the rest when it is told.
+// slowClient blocks on the first write of a response until resume is closed.
 type slowClient struct {
 	*httptest.ResponseRecorder
-	once      sync.Once
-	began, on chan struct{}
+	once          sync.Once
+	began, resume chan struct{}
 }
 
 func (c *slowClient) Write(b []byte) (int, error) {
 	c.once.Do(func() {
 		close(c.began)
-		<-c.on
+		<-c.resume
 	})
 	return c.ResponseRecorder.Write(b)
 }
 
-func TestWholeValuesAreWrittenAsTheyAreRead(t *testing.T) {
+func TestFullVariableValuesAreStreamed(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	s.deploy("plain.bpmn")
 	long := strings.Repeat("ü", 100_000)
@@ -44,41 +44,40 @@ func TestWholeValuesAreWrittenAsTheyAreRead(t *testing.T) {
 		t.Errorf("%s in all", total)
 	}
 	if a := s.must("POST", "/variables/search", body); a.at("items", 0, "isTruncated") != true || a.at("items", 1, "isTruncated") != false {
-		t.Errorf("without asking for whole values: %v", a.at("items", 0, "isTruncated"))
+		t.Errorf("with default truncation: %v", a.at("items", 0, "isTruncated"))
 	}
 }
 
-func TestLargeAnswersShareTheirMemory(t *testing.T) {
+func TestLargeResponsesShareMemoryBudget(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	s.deploy("plain.bpmn")
 	key := s.start("plain", fmt.Sprintf(`{"a": %q}`, strings.Repeat("x", 100_000)))
-	server := New(Options{Handlers: NewAPI(s.cluster, APIOptions{}).Handlers(), Memory: memory.NewBudget(longestValue*memory.PerByte + 1)})
-	ask := func(w http.ResponseWriter) {
+	server := New(Options{Handlers: NewAPI(s.cluster, APIOptions{}).Handlers(), Memory: memory.NewBudget(maxVariableSize*memory.PerByte + 1)})
+	send := func(w http.ResponseWriter) {
 		r := httptest.NewRequest("POST", "/v2/variables/search?truncateValues=false", strings.NewReader(`{"filter":{"processInstanceKey":"`+key+`"}}`))
 		r.Header.Set("Content-Type", "application/json")
 		server.ServeHTTP(w, r)
 	}
-	first := &slowClient{ResponseRecorder: httptest.NewRecorder(), began: make(chan struct{}), on: make(chan struct{})}
+	first := &slowClient{ResponseRecorder: httptest.NewRecorder(), began: make(chan struct{}), resume: make(chan struct{})}
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
-		ask(first)
+		send(first)
 	}()
 	<-first.began
 	second := httptest.NewRecorder()
-	if ask(second); second.Code != http.StatusServiceUnavailable || second.Header().Get("Retry-After") == "" || !strings.Contains(second.Body.String(), TitleResourceExhausted) {
-		t.Errorf("beside another large answer: %d %.300s", second.Code, second.Body)
+	if send(second); second.Code != http.StatusServiceUnavailable || second.Header().Get("Retry-After") == "" || !strings.Contains(second.Body.String(), TitleResourceExhausted) {
+		t.Errorf("during another large response: %d %.300s", second.Code, second.Body)
 	}
-	close(first.on)
+	close(first.resume)
 	<-ended
 	third := httptest.NewRecorder()
-	if ask(third); first.Code != http.StatusOK || third.Code != http.StatusOK || third.Body.Len() < 100_000 {
+	if send(third); first.Code != http.StatusOK || third.Code != http.StatusOK || third.Body.Len() < 100_000 {
 		t.Errorf("alone: %d, %d with %d bytes", first.Code, third.Code, third.Body.Len())
 	}
 }
 
-// A page that no budget allows is the client's mistake, and not a matter of waiting.
-func TestAPageMayBeTooLarge(t *testing.T) {
+func TestPageLargerThanBudgetIsBadRequest(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	s.deploy("plain.bpmn")
 	for range 20 {
@@ -89,26 +88,26 @@ func TestAPageMayBeTooLarge(t *testing.T) {
 	r.Header.Set("Content-Type", "application/json")
 	w := httptest.NewRecorder()
 	server.ServeHTTP(w, r)
-	checkProblem(t, w, r, "INVALID_ARGUMENT|the answer would have more than")
+	checkProblem(t, w, r, "INVALID_ARGUMENT|the response would exceed")
 }
 
-// halfSent is a body whose second half comes when it is told.
-type halfSent struct {
+// pausingBody is a request body that blocks after its first part until resume is closed.
+type pausingBody struct {
 	parts  []string
-	asked  chan struct{} // closed when the second half is wanted
-	goOn   chan struct{}
+	paused chan struct{} // closed when the first part has been read
+	resume chan struct{}
 	halted bool
 }
 
-func (h *halfSent) Read(b []byte) (int, error) {
+func (h *pausingBody) Read(b []byte) (int, error) {
 	if h.parts[0] == "" {
 		if h.parts = h.parts[1:]; len(h.parts) == 0 {
 			return 0, io.EOF
 		}
 		if !h.halted {
 			h.halted = true
-			close(h.asked)
-			<-h.goOn
+			close(h.paused)
+			<-h.resume
 		}
 	}
 	n := copy(b, h.parts[0])
@@ -116,8 +115,8 @@ func (h *halfSent) Read(b []byte) (int, error) {
 	return n, nil
 }
 
-func TestLargeRequestsShareTheirMemory(t *testing.T) {
-	server := New(Options{Handlers: handlersOfTest(), Memory: memory.NewBudget(8 << 20)})
+func TestLargeRequestsShareMemoryBudget(t *testing.T) {
+	server := New(Options{Handlers: stubHandlers(), Memory: memory.NewBudget(8 << 20)})
 	send := func(body io.Reader) *httptest.ResponseRecorder {
 		r := httptest.NewRequest("POST", "/v2/messages/publication", body)
 		r.Header.Set("Content-Type", "application/json")
@@ -126,18 +125,18 @@ func TestLargeRequestsShareTheirMemory(t *testing.T) {
 		return w
 	}
 	large := strings.Repeat(" ", 3<<20)
-	first := &halfSent{parts: []string{large, `{"name":"m"}`, ""}, asked: make(chan struct{}), goOn: make(chan struct{})}
-	answered := make(chan *httptest.ResponseRecorder)
-	go func() { answered <- send(first) }()
-	<-first.asked
+	first := &pausingBody{parts: []string{large, `{"name":"m"}`, ""}, paused: make(chan struct{}), resume: make(chan struct{})}
+	done := make(chan *httptest.ResponseRecorder)
+	go func() { done <- send(first) }()
+	<-first.paused
 	if w := send(strings.NewReader(large + `{"name":"m"}`)); w.Code != http.StatusServiceUnavailable || w.Header().Get("Retry-After") == "" {
-		t.Errorf("beside another large request: %d %s", w.Code, w.Body)
+		t.Errorf("during another large request: %d %s", w.Code, w.Body)
 	}
 	if w := send(strings.NewReader(`{"name":"m"}`)); w.Code != http.StatusOK {
-		t.Errorf("a small request beside a large one: %d %s", w.Code, w.Body)
+		t.Errorf("a small request during a large one: %d %s", w.Code, w.Body)
 	}
-	close(first.goOn)
-	if w := <-answered; w.Code != http.StatusOK {
+	close(first.resume)
+	if w := <-done; w.Code != http.StatusOK {
 		t.Errorf("a request that is larger than the memory, alone: %d %s", w.Code, w.Body)
 	}
 	if w := send(strings.NewReader(large + `{"name":"m"}`)); w.Code != http.StatusOK {

@@ -7,9 +7,8 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster"
 )
 
-// Whoever migrates an instance looks next whether it is where it should be: searches say the new definition and element of the instance
-// and of everything that is under way in it, and what has ended stays as it was.
-func TestSearchesSeeMigrations(t *testing.T) {
+// TestSearchesReflectMigration checks that active entities move to the target definition and finished ones do not.
+func TestSearchesReflectMigration(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	s.deploy("review.form", "hire.form", "onboarding.bpmn")
 	instance := s.start("onboarding", `{"person":"Bo"}`)
@@ -24,7 +23,7 @@ func TestSearchesSeeMigrations(t *testing.T) {
 		"/user-tasks/search":        {"processDefinitionId": "promotion", "elementId": "talk", "userTaskKey": task, "candidateUsers": []any{"ada"}},
 	} {
 		found := s.must("POST", path, moved)
-		for _, wrong := range missing([]any{want}, found.at("items"), path) {
+		for _, wrong := range mismatches([]any{want}, found.at("items"), path) {
 			t.Error(wrong)
 		}
 	}

@@ -13,31 +13,31 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// shownNode is a node as a page shows it.
-type shownNode struct {
+// nodeResponse describes a node for the console.
+type nodeResponse struct {
 	Number     int32   `json:"nodeId"`
 	Address    string  `json:"address"`
 	Here       bool    `json:"here"`
 	Silent     bool    `json:"silent"`
-	Behind     uint64  `json:"behind"` // entries of the log
+	Behind     uint64  `json:"behind"` // replication lag in log entries
 	Partitions []int32 `json:"partitions"`
 }
 
-// Nodes tells a page how far the nodes of a cluster of several are, and lets another one decide for a partition: POST …/{node}/partitions/{partition}.
-// It is for those who may change the cluster itself.
+// Nodes serves the console's node list at path. POST path/{node}/partitions/{partition} transfers partition leadership.
+// Both require permission to update the system.
 func (a *API) Nodes(path string, next http.Handler) http.Handler {
-	return a.below(path, next, func(w http.ResponseWriter, r *http.Request, who identity.Principal, rest string) *Problem {
-		if access := a.cluster.Access(who); access != nil && !access.Permits(identity.RuleOf("pinClock"), identity.Subject{}) {
-			return problemf(http.StatusForbidden, TitleForbidden, "the nodes are for those who may change the system")
+	return a.mountAuthenticated(path, next, func(w http.ResponseWriter, r *http.Request, principal identity.Principal, subpath string) *Problem {
+		if access := a.cluster.Access(principal); access != nil && !access.Permits(identity.RuleOf("pinClock"), identity.Subject{}) {
+			return problemf(http.StatusForbidden, TitleForbidden, "managing nodes requires permission to update the system")
 		}
-		if rest != "" {
-			if problem := a.moveTo(r, rest); problem != nil {
+		if subpath != "" {
+			if problem := a.transferLeadership(r, subpath); problem != nil {
 				return problem
 			}
 		}
-		shown := []shownNode{}
+		shown := []nodeResponse{}
 		for _, n := range a.cluster.Nodes(r.Context()) {
-			shown = append(shown, shownNode{Number: n.Number, Address: n.Address, Here: n.Here, Silent: n.Silent, Behind: n.Behind, Partitions: append([]int32{}, n.Partitions...)})
+			shown = append(shown, nodeResponse{Number: n.Number, Address: n.Address, Here: n.Here, Silent: n.Silent, Behind: n.Behind, Partitions: append([]int32{}, n.Partitions...)})
 		}
 		body, _ := json.Marshal(shown) // never fails
 		_ = writeBody(w, http.StatusOK, jsonType, body)
@@ -45,15 +45,15 @@ func (a *API) Nodes(path string, next http.Handler) http.Handler {
 	})
 }
 
-func (a *API) moveTo(r *http.Request, rest string) *Problem {
-	parts := strings.Split(rest, "/") // "", node, "partitions", partition
+func (a *API) transferLeadership(r *http.Request, subpath string) *Problem {
+	parts := strings.Split(subpath, "/") // "", node, "partitions", partition
 	if len(parts) != 4 || parts[2] != "partitions" || r.Method != http.MethodPost {
 		return problemf(http.StatusNotFound, TitleNotFound, "expected POST …/{node}/partitions/{partition}")
 	}
 	node, wrongNode := strconv.ParseInt(parts[1], 10, 32)
 	partition, wrongPartition := strconv.ParseInt(parts[3], 10, 32)
 	if wrongNode != nil || wrongPartition != nil {
-		return problemf(http.StatusBadRequest, TitleBadRequest, "expected numbers of a node and a partition")
+		return problemf(http.StatusBadRequest, TitleBadRequest, "the node and partition IDs must be numbers")
 	}
 	if err := a.cluster.Move(r.Context(), int32(partition), int32(node)); err != nil {
 		return problemf(http.StatusConflict, TitleInvalidState, "%v", err)
@@ -61,15 +61,15 @@ func (a *API) moveTo(r *http.Request, rest string) *Problem {
 	return nil
 }
 
-// topologyOf shows several nodes: each has all partitions, and leads those that it decides for.
-func (a *API) topologyOf(nodes []cluster.Seen) *contract.TopologyResponse {
-	t := &contract.TopologyResponse{ClusterSize: int32(len(nodes)), ReplicationFactor: int32(len(nodes)), GatewayVersion: Version(a.o.Version), LastCompletedChangeID: "-1",
+// clusterTopology returns the topology of a multi-node cluster, in which every node replicates all partitions.
+func (a *API) clusterTopology(nodes []cluster.Seen) *contract.TopologyResponse {
+	t := &contract.TopologyResponse{ClusterSize: int32(len(nodes)), ReplicationFactor: int32(len(nodes)), GatewayVersion: Version(a.options.Version), LastCompletedChangeID: "-1",
 		ClusterID: contract.Some(a.cluster.ID())}
 	partitions := a.cluster.Partitions()
 	t.PartitionsCount = int32(len(partitions))
 	for _, node := range nodes {
 		broker := contract.BrokerInfo{NodeID: node.Number, Version: Version(node.Version)}
-		broker.Host, broker.Port = place(node)
+		broker.Host, broker.Port = apiAddress(node)
 		for _, p := range partitions {
 			role, health := contract.PartitionRoleFollower, contract.PartitionHealthHealthy
 			switch {
@@ -88,8 +88,8 @@ func (a *API) topologyOf(nodes []cluster.Seen) *contract.TopologyResponse {
 	return t
 }
 
-// place is where programs reach a node: the host by which the others know it, and the port of its API.
-func place(node cluster.Seen) (string, int32) {
+// apiAddress returns the host of a node's cluster address and the port of its API.
+func apiAddress(node cluster.Seen) (string, int32) {
 	host, _, _ := net.SplitHostPort(node.Address)
 	_, text, _ := net.SplitHostPort(node.API)
 	port, _ := strconv.ParseUint(text, 10, 16)

@@ -13,9 +13,9 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// The titles of problems: stable codes that programs may rely on. What the engine refuses has the engine's codes.
+// Problem titles are stable codes that clients may rely on. Engine rejections use the engine's codes.
 const (
-	TitleBadRequest           = "Bad Request" // cannot be read: no JSON, no key in a path
+	TitleBadRequest           = "Bad Request" // malformed JSON or an invalid parameter
 	TitleInvalidArgument      = "INVALID_ARGUMENT"
 	TitleUnauthorized         = "UNAUTHORIZED"
 	TitleForbidden            = "FORBIDDEN"
@@ -31,18 +31,18 @@ const (
 	TitleDeadlineExceeded     = "DEADLINE_EXCEEDED"
 )
 
-// Problem is a failure as the client is told of it. It is an error, so that a handler can return one.
+// Problem is an error with the HTTP status and problem detail to send to the client.
 type Problem struct {
 	Status int
 	Title  string
 	Detail string
-	// RetryAfter, when positive, tells the client how long to wait. It is rounded up to seconds.
+	// RetryAfter, if positive, is sent in the Retry-After header, rounded up to seconds.
 	RetryAfter time.Duration
-	// Challenge is the WWW-Authenticate field of a 401.
+	// Challenge is the WWW-Authenticate header of a 401.
 	Challenge string
 }
 
-// NewProblem makes a problem; the detail is formatted.
+// NewProblem returns a problem whose detail is formatted with fmt.Sprintf.
 func NewProblem(status int, title, detail string, args ...any) *Problem {
 	return problemf(status, title, detail, args...)
 }
@@ -55,16 +55,16 @@ func (p *Problem) Error() string { return fmt.Sprintf("%d %s: %s", p.Status, p.T
 
 func internalProblem() *Problem {
 	return problemf(http.StatusInternalServerError, TitleInternal,
-		"the server failed to handle the request; what happened is in its log, found by the time and this path")
+		"the server failed to handle the request; search the server log for this path and time")
 }
 
-// failed answers the error of an operation.
-func (s *Server) failed(w http.ResponseWriter, r *http.Request, op *contract.Operation, err error) {
-	p := s.problem(err)
+// writeError sends an operation's error as a problem. Unexpected errors are logged and become a 500.
+func (s *Server) writeError(w http.ResponseWriter, r *http.Request, op *contract.Operation, err error) {
+	p := s.toProblem(err)
 	if p == nil {
 		if r.Context().Err() != nil {
-			// The client is gone, or the server is going: whatever went wrong went wrong because of that.
-			p = problemf(http.StatusServiceUnavailable, TitleResourceExhausted, "the request was ended before it was answered")
+			// The client disconnected or the server is shutting down, which explains the error.
+			p = problemf(http.StatusServiceUnavailable, TitleResourceExhausted, "the request was canceled before it completed")
 		} else {
 			s.options.Logger.LogAttrs(r.Context(), slog.LevelError, "an operation failed",
 				slog.String("operation", op.ID), slog.String("path", r.URL.Path), slog.Any("error", err))
@@ -74,12 +74,12 @@ func (s *Server) failed(w http.ResponseWriter, r *http.Request, op *contract.Ope
 	s.fail(w, r, p)
 }
 
-// problem finds out what an error is, or answers nil.
-func (s *Server) problem(err error) *Problem {
+// toProblem converts a known error to a problem. It returns nil for other errors.
+func (s *Server) toProblem(err error) *Problem {
 	var (
 		known     *Problem
-		malformed *contract.Malformed
-		invalid   *contract.Invalid
+		malformed *contract.SyntaxError
+		invalid   *contract.ValidationError
 		size      *http.MaxBytesError
 	)
 	switch {
@@ -89,7 +89,7 @@ func (s *Server) problem(err error) *Problem {
 		return problemf(http.StatusBadRequest, TitleBadRequest, "the request cannot be read: %s", malformed.Error())
 	case errors.As(err, &invalid):
 		title := TitleInvalidArgument
-		if invalid.OfParameters() {
+		if invalid.OnlyInParameters() {
 			title = TitleBadRequest
 		}
 		return problemf(http.StatusBadRequest, title, "%s", invalid.Error())
@@ -102,7 +102,7 @@ func (s *Server) problem(err error) *Problem {
 		}
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
-		return problemf(http.StatusGatewayTimeout, TitleDeadlineExceeded, "the request was not done in its time")
+		return problemf(http.StatusGatewayTimeout, TitleDeadlineExceeded, "the request timed out")
 	}
 	return nil
 }
@@ -110,7 +110,7 @@ func (s *Server) problem(err error) *Problem {
 // fail sends a problem.
 func (s *Server) fail(w http.ResponseWriter, r *http.Request, p *Problem) { WriteProblem(w, r, p) }
 
-// WriteProblem answers a request with a problem. Middleware uses it as well.
+// WriteProblem sends p as a problem detail response.
 func WriteProblem(w http.ResponseWriter, r *http.Request, p *Problem) {
 	detail := contract.ProblemDetail{
 		Title: p.Title, Status: int32(p.Status), Detail: p.Detail, Instance: r.URL.EscapedPath(),

@@ -19,15 +19,16 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
 
-// identityProvider is one that others wrote.
-func identityProvider(t *testing.T) *mockoidc.MockOIDC {
+// startIdentityProvider starts a third-party mock OIDC server.
+func startIdentityProvider(t *testing.T) *mockoidc.MockOIDC {
 	server, err := mockoidc.NewServer(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	err = server.AddMiddleware(func(next http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			if id, secret, ok := r.BasicAuth(); ok && r.ParseForm() == nil { // which it says that it takes
+			// mockoidc advertises Basic client authentication but reads only the form.
+			if id, secret, ok := r.BasicAuth(); ok && r.ParseForm() == nil {
 				r.Form.Set("client_id", id)
 				r.Form.Set("client_secret", secret)
 			}
@@ -48,9 +49,9 @@ func identityProvider(t *testing.T) *mockoidc.MockOIDC {
 	return server
 }
 
-// provided is a site where an identity provider knows everybody: ada may do everything.
-func provided(t *testing.T, c oidc.Config) (*site, *mockoidc.MockOIDC, APIOptions) {
-	server := identityProvider(t)
+// openWithProvider starts a server with OIDC authentication and the administrator ada.
+func openWithProvider(t *testing.T, c oidc.Config) (*testServer, *mockoidc.MockOIDC, APIOptions) {
+	server := startIdentityProvider(t)
 	c.Issuer, c.ClientID, c.ClientSecret = server.Issuer(), server.ClientID, server.ClientSecret
 	provider, err := oidc.New(c)
 	if err != nil {
@@ -66,19 +67,19 @@ func provided(t *testing.T, c oidc.Config) (*site, *mockoidc.MockOIDC, APIOption
 	return s, server, o
 }
 
-// bearer sends a token with each request.
-type bearer struct {
+// bearerTransport adds a token to each request.
+type bearerTransport struct {
 	http.RoundTripper
 	token string
 }
 
-func (b bearer) RoundTrip(r *http.Request) (*http.Response, error) {
+func (b bearerTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	r.Header.Set("Authorization", "Bearer "+b.token)
 	return b.RoundTripper.RoundTrip(r)
 }
 
-// with is the same site for whom a token of these claims names.
-func (s *site) with(server *mockoidc.MockOIDC, claims jwt.MapClaims) *site {
+// withToken returns a client that sends a token with the given claims.
+func (s *testServer) withToken(server *mockoidc.MockOIDC, claims jwt.MapClaims) *testServer {
 	s.t.Helper()
 	claims["iss"], claims["exp"] = server.Issuer(), time.Now().Add(time.Hour).Unix()
 	token, err := server.Keypair.SignJWT(claims)
@@ -86,95 +87,92 @@ func (s *site) with(server *mockoidc.MockOIDC, claims jwt.MapClaims) *site {
 		s.t.Fatal(err)
 	}
 	other, client := *s, *s.client
-	client.Transport = bearer{client.Transport, token}
+	client.Transport = bearerTransport{client.Transport, token}
 	other.client = &client
 	return &other
 }
 
-// TestTokens lets people and programs work that an identity provider knows, by what it says of them.
-func TestTokens(t *testing.T) {
-	s, server, _ := provided(t, oidc.Config{ClientClaim: "client_id", Audiences: []string{"tutti"}})
-	ada := s.with(server, jwt.MapClaims{"sub": "ada", "aud": "tutti", "name": "Ada", "email": "ada@example.com"})
-	ada.walk(`
+func TestTokenAuthentication(t *testing.T) {
+	s, server, _ := openWithProvider(t, oidc.Config{ClientClaim: "client_id", Audiences: []string{"tutti"}})
+	ada := s.withToken(server, jwt.MapClaims{"sub": "ada", "aud": "tutti", "name": "Ada", "email": "ada@example.com"})
+	ada.runScript(`
 		GET /authentication/me -> 200 "displayName":"Ada","email":"ada@example.com"
-		POST /users {"username":"bo","password":"x"} -> 403 kept by the identity provider
-		POST /setup/user {"username":"bo","password":"x"} -> 403 kept by the identity provider
+		POST /users {"username":"bo","password":"x"} -> 403 managed by the identity provider
+		POST /setup/user {"username":"bo","password":"x"} -> 403 managed by the identity provider
 		POST /groups {"groupId":"crew","name":"Crew"} -> 201
 		PUT /groups/crew/users/bo -> 204
 		PUT /roles/readonly-admin/groups/crew -> 204
 		POST /mapping-rules {"mappingRuleId":"ops","name":"Ops","claimName":"$.org.team","claimValue":"ops"} -> 201
 		PUT /roles/connectors/mapping-rules/ops -> 204
 		POST /authorizations {"ownerType":"CLIENT","ownerId":"robot","resourceType":"MESSAGE","resourceId":"paid","permissionTypes":["CREATE"]} -> 201`)
-	s.walk(`GET /topology -> 401 send a token`)
-	s.as("ada").walk(`GET /topology -> 401 must be of the kind Bearer`)
-	s.with(server, jwt.MapClaims{"sub": "ada", "aud": "other"}).walk(`GET /topology -> 401 the token is not good`)
-	s.with(server, jwt.MapClaims{"aud": "tutti"}).walk(`GET /topology -> 401 names nobody`)
+	s.runScript(`GET /topology -> 401 send a token`)
+	s.as("ada").runScript(`GET /topology -> 401 must use the Bearer scheme`)
+	s.withToken(server, jwt.MapClaims{"sub": "ada", "aud": "other"}).runScript(`GET /topology -> 401 the token is invalid`)
+	s.withToken(server, jwt.MapClaims{"aud": "tutti"}).runScript(`GET /topology -> 401 identifies no user`)
 	const message = `POST /messages/publication {"name":"paid","correlationKey":"1"} -> `
-	s.with(server, jwt.MapClaims{"sub": "bo", "aud": "tutti"}).walk(`
+	s.withToken(server, jwt.MapClaims{"sub": "bo", "aud": "tutti"}).runScript(`
 		GET /authentication/me -> 200 "groups":["crew"]
 		POST /roles/search {} -> 200 "totalItems":6
 		` + message + `403`)
-	s.with(server, jwt.MapClaims{"sub": "x", "client_id": "robot", "aud": "tutti"}).walk(`
+	s.withToken(server, jwt.MapClaims{"sub": "x", "client_id": "robot", "aud": "tutti"}).runScript(`
 		GET /authentication/me -> 200 "username":"robot"
 		` + message + `200`)
-	s.with(server, jwt.MapClaims{"sub": "x", "client_id": "other", "aud": "tutti"}).walk(message + `403`)
-	s.with(server, jwt.MapClaims{"sub": "cy", "aud": "tutti", "org": map[string]any{"team": []string{"dev", "ops"}}}).walk(`
+	s.withToken(server, jwt.MapClaims{"sub": "x", "client_id": "other", "aud": "tutti"}).runScript(message + `403`)
+	s.withToken(server, jwt.MapClaims{"sub": "cy", "aud": "tutti", "org": map[string]any{"team": []string{"dev", "ops"}}}).runScript(`
 		GET /authentication/me -> 200 "roles":["connectors"]
 		` + message + `200`)
 }
 
-// TestGroupsOfTheProvider come with the tokens, and from nowhere else.
-func TestGroupsOfTheProvider(t *testing.T) {
-	s, server, _ := provided(t, oidc.Config{GroupsClaim: "groups"})
-	s.with(server, jwt.MapClaims{"sub": "ada"}).walk(`
-		POST /groups {"groupId":"crew","name":"Crew"} -> 403 come with the tokens
+func TestGroupsComeFromTokenClaim(t *testing.T) {
+	s, server, _ := openWithProvider(t, oidc.Config{GroupsClaim: "groups"})
+	s.withToken(server, jwt.MapClaims{"sub": "ada"}).runScript(`
+		POST /groups {"groupId":"crew","name":"Crew"} -> 403 managed by the identity provider
 		PUT /roles/readonly-admin/groups/crew -> 204`)
-	s.with(server, jwt.MapClaims{"sub": "bo", "groups": []string{"crew"}}).walk(`GET /authentication/me -> 200 "roles":["readonly-admin"]`)
-	s.with(server, jwt.MapClaims{"sub": "bo"}).walk(`GET /authentication/me -> 200 "roles":[]`)
+	s.withToken(server, jwt.MapClaims{"sub": "bo", "groups": []string{"crew"}}).runScript(`GET /authentication/me -> 200 "roles":["readonly-admin"]`)
+	s.withToken(server, jwt.MapClaims{"sub": "bo"}).runScript(`GET /authentication/me -> 200 "roles":[]`)
 }
 
-// TestLoginAtTheProvider goes the way of a browser: from a page to the provider, back, and to that page.
-func TestLoginAtTheProvider(t *testing.T) {
-	s, server, o := provided(t, oidc.Config{UsernameClaim: "preferred_username"})
+func TestBrowserLoginThroughProvider(t *testing.T) {
+	s, server, o := openWithProvider(t, oidc.Config{UsernameClaim: "preferred_username"})
 	b, _ := s.browse(o)
 	follow := func(path string) string {
 		t.Helper()
-		status, header, text := b.ask("GET", path, "")
+		status, header, text := b.send("GET", path, "")
 		if status != http.StatusFound && status != http.StatusSeeOther {
-			t.Fatalf("%s: expected to be led on, got %d %s", path, status, text)
+			t.Fatalf("%s: expected a redirect, got %d %s", path, status, text)
 		}
 		return header.Get("Location")
 	}
-	if status, header, _ := b.ask("GET", "/", "", "Sec-Fetch-Mode", "", "Accept", "text/html,*/*;q=0.8"); status != http.StatusFound || !strings.HasPrefix(header.Get("Location"), server.AuthorizationEndpoint()) {
-		t.Errorf("over plain HTTP a page is answered %d %s", status, header.Get("Location"))
+	if status, header, _ := b.send("GET", "/", "", "Sec-Fetch-Mode", "", "Accept", "text/html,*/*;q=0.8"); status != http.StatusFound || !strings.HasPrefix(header.Get("Location"), server.AuthorizationEndpoint()) {
+		t.Errorf("over plain HTTP a navigation returned %d %s", status, header.Get("Location"))
 	}
 	server.QueueUser(&mockoidc.MockUser{Subject: "1", PreferredUsername: "ada"})
 	back := follow(follow("/tasks/7?a=b"))
 	if !strings.HasPrefix(back, b.url+"/sso-callback?") {
-		t.Fatalf("the provider leads to %s", back)
+		t.Fatalf("the provider redirects to %s", back)
 	}
-	if status, _, text := newBrowser(t, b.url).ask("GET", back, ""); status != http.StatusUnauthorized || !strings.Contains(text, "not begun in this browser") {
-		t.Errorf("another browser brings the login to its end: %d %s", status, text)
+	if status, _, text := newBrowser(t, b.url).send("GET", back, ""); status != http.StatusUnauthorized || !strings.Contains(text, "not begun in this browser") {
+		t.Errorf("another browser completed the login: %d %s", status, text)
 	}
 	if to := follow(back); to != "/tasks/7?a=b" {
 		t.Errorf("the login ends at %s", to)
 	}
-	b.walk(
+	b.runSteps(
 		[]string{"logged in", "GET", "/v2/authentication/me", "", `200 "username":"ada"`},
 		[]string{"the code is used up", "GET", back, "", "401 not begun"},
 		[]string{"still logged in", "GET", "/v2/authentication/me", "", `200 "roles":["admin"]`},
 		[]string{"not by a password", "POST", "/console/login", `{"username":"ada","password":"secret"}`, "401 identity provider"},
-		[]string{"leaving", "POST", "/logout", "", "204"},
-		[]string{"not in again at once", "GET", "/", "", "200 You are logged out"},
-		[]string{"an API is no page", "GET", "/v2/authentication/me", "", "401"},
+		[]string{"logout", "POST", "/logout", "", "204"},
+		[]string{"no automatic login", "GET", "/", "", "200 You are logged out"},
+		[]string{"API requests are not redirected", "GET", "/v2/authentication/me", "", "401"},
 	)
 	if to := follow("/console/login"); !strings.HasPrefix(to, server.AuthorizationEndpoint()) {
-		t.Errorf("the way in again is %s", to)
+		t.Errorf("the login redirects to %s", to)
 	}
 }
 
-// TestTheProviderIsDown: who opens a page reads so, and neither where the provider is nor a line in the log for each.
-func TestTheProviderIsDown(t *testing.T) {
+// TestProviderOutage checks that the error page hides the provider's address and that the outage is logged once.
+func TestProviderOutage(t *testing.T) {
 	closed := httptest.NewServer(nil)
 	closed.Close()
 	provider, err := oidc.New(oidc.Config{Issuer: closed.URL, ClientID: "tutti"})
@@ -185,12 +183,12 @@ func TestTheProviderIsDown(t *testing.T) {
 	o := APIOptions{Protected: true, Provider: provider, Logger: slog.New(slog.NewTextHandler(&log, nil))}
 	b, _ := open(t, cluster.Options{Checks: identity.Checks{Authorizations: true}}, o).browse(o)
 	for range 3 {
-		status, header, text := b.ask("GET", "/tasks", "")
-		if status != http.StatusServiceUnavailable || header.Get("Retry-After") == "" || !strings.Contains(text, "Nobody can log in now") || strings.Contains(text, "127.0.0.1") {
+		status, header, text := b.send("GET", "/tasks", "")
+		if status != http.StatusServiceUnavailable || header.Get("Retry-After") == "" || !strings.Contains(text, "Login is unavailable") || strings.Contains(text, "127.0.0.1") {
 			t.Errorf("got %d %s", status, text)
 		}
 	}
-	if n := strings.Count(log.String(), "Nobody can log in"); n != 1 {
+	if n := strings.Count(log.String(), "identity provider is unavailable"); n != 1 {
 		t.Errorf("the log has it %d times: %s", n, &log)
 	}
 }

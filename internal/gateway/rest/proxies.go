@@ -8,12 +8,12 @@ import (
 	"strings"
 )
 
-// forwardedFor is the header in which each proxy notes who sent it a request, behind what was there.
+// forwardedFor is the header to which each proxy appends its client's address.
 const forwardedFor = "X-Forwarded-For"
 
-// Behind gives requests that trusted proxies pass on the address of who sent them, as RemoteAddr. Anybody can send the header that tells it, so it is read
-// from its end, as far as trusted proxies wrote it, and only where the connection is one of theirs.
-func Behind(proxies []netip.Prefix, next http.Handler) http.Handler {
+// TrustProxies sets RemoteAddr to the client's address for requests from trusted proxies. Clients can forge
+// X-Forwarded-For, so it is read from the right, up to the first untrusted address.
+func TrustProxies(proxies []netip.Prefix, next http.Handler) http.Handler {
 	if len(proxies) == 0 {
 		return next
 	}
@@ -37,7 +37,7 @@ func Behind(proxies []netip.Prefix, next http.Handler) http.Handler {
 	})
 }
 
-// parseAddress reads an address with or without a port. One that is none is not valid.
+// parseAddress parses an IP address with an optional port. It returns the zero Addr on failure.
 func parseAddress(text string) netip.Addr {
 	address, err := netip.ParseAddr(strings.Trim(text, "[]"))
 	if err != nil {

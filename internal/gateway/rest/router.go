@@ -13,23 +13,23 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// route registers every operation of the contract.
-func (s *Server) route() {
+// registerRoutes adds a route for every operation of the contract.
+func (s *Server) registerRoutes() {
 	for i := range contract.Operations {
 		op := &contract.Operations[i]
 		var h http.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.serve(op, w, r) })
-		if s.options.Around != nil {
-			h = s.options.Around(op, h)
+		if s.options.Middleware != nil {
+			h = s.options.Middleware(op, h)
 		}
 		s.mux.Handle(op.Method+" "+Base+op.Path, h)
 	}
-	s.mux.Handle("GET "+Base+"/openapi.json", contractFile())
-	s.mux.HandleFunc("GET /{$}", s.index)
-	s.mux.HandleFunc("/", s.unmatched)
+	s.mux.Handle("GET "+Base+"/openapi.json", openAPIHandler())
+	s.mux.HandleFunc("GET /{$}", s.serveIndex)
+	s.mux.HandleFunc("/", s.serveUnmatched)
 }
 
-// index says what somebody has reached who knows the address only.
-func (s *Server) index(w http.ResponseWriter, _ *http.Request) {
+// serveIndex returns the server's name, version and main URLs.
+func (s *Server) serveIndex(w http.ResponseWriter, _ *http.Request) {
 	text, err := json.MarshalIndent(struct {
 		Name     string `json:"name"`
 		Version  string `json:"version"`
@@ -43,8 +43,8 @@ func (s *Server) index(w http.ResponseWriter, _ *http.Request) {
 	_ = writeBody(w, http.StatusOK, jsonType, append(text, '\n'))
 }
 
-// contractFile serves the contract itself.
-func contractFile() http.Handler {
+// openAPIHandler serves the OpenAPI document.
+func openAPIHandler() http.Handler {
 	sum := sha256.Sum256(api.OpenAPI)
 	tag := `"` + base64.RawURLEncoding.EncodeToString(sum[:12]) + `"`
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -58,8 +58,8 @@ func contractFile() http.Handler {
 	})
 }
 
-// unmatched answers what no pattern took: 405 when another method would have been taken, and 404 otherwise.
-func (s *Server) unmatched(w http.ResponseWriter, r *http.Request) {
+// serveUnmatched responds with 405 if the path supports another method, and with 404 otherwise.
+func (s *Server) serveUnmatched(w http.ResponseWriter, r *http.Request) {
 	var allowed []string
 	for _, method := range [...]string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete} {
 		probe := &http.Request{Method: method, URL: &url.URL{Path: r.URL.Path, RawPath: r.URL.RawPath}, Host: r.Host}
@@ -73,7 +73,7 @@ func (s *Server) unmatched(w http.ResponseWriter, r *http.Request) {
 	}
 	list := strings.Join(allowed, ", ")
 	w.Header().Set("Allow", list)
-	s.fail(w, r, problemf(http.StatusMethodNotAllowed, TitleMethodNotAllowed, "this path takes %s, found %s", list, r.Method))
+	s.fail(w, r, problemf(http.StatusMethodNotAllowed, TitleMethodNotAllowed, "this path supports %s, found %s", list, r.Method))
 }
 
 func (s *Server) notFound(w http.ResponseWriter, r *http.Request) {

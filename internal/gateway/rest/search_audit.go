@@ -10,59 +10,59 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-// auditLog are the operations on what somebody did.
-func (a *API) auditLog(h *contract.Handlers) {
+// registerAuditLog sets the handlers that read the audit log.
+func (qh queryHandlers) registerAuditLog(h *contract.Handlers) {
 	h.SearchAuditLogs = func(ctx context.Context, in *contract.SearchAuditLogsInput) (*contract.AuditLogSearchQueryResult, error) {
-		view, categories := a.audits(ctx)
+		view, categories := qh.auditView(ctx)
 		q := search.FromRequest(&in.Body)
 		if categories != nil {
 			q.Conditions = append(q.Conditions, search.Condition{Field: "category", Op: search.In, Values: categories})
 		}
-		page, items, err := found(ctx, a, q, view.Audits, showAudit)
+		page, items, err := runSearch(ctx, qh.api, q, view.Audits, toAudit)
 		return &contract.AuditLogSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.GetAuditLog = func(ctx context.Context, in *contract.GetAuditLogInput) (*contract.AuditLogResult, error) {
-		view, categories := a.audits(ctx)
-		return one(ctx, a, "audit log entry", in.AuditLogKey, func(ctx context.Context, key int64) (*record.Audit, error) {
+		view, categories := qh.auditView(ctx)
+		return getByKey(ctx, qh.api, "audit log entry", in.AuditLogKey, func(ctx context.Context, key int64) (*record.Audit, error) {
 			entry, err := view.Audit(ctx, key)
 			if err == nil && categories != nil && !slices.Contains(categories, any(entry.Category)) {
-				return nil, denied("getAuditLog", identity.Subject{ID: entry.Category})
+				return nil, permissionDenied("getAuditLog", identity.Subject{ID: entry.Category})
 			}
 			return entry, err
-		}, shown(showAudit))
+		}, returningPointer(toAudit))
 	}
 }
 
-// audits is the log as the caller may see it: all entries of some categories (nil: of all), by the permission that is for the log itself, or else
-// those of processes whose instances they may read.
-func (a *API) audits(ctx context.Context) (view *search.View, categories []any) {
-	access := a.cluster.Access(requestOf(ctx).who)
+// auditView returns the caller's view of the audit log and the allowed categories (nil means all). Without an audit log
+// permission, the view contains the entries of processes whose instances the caller may read.
+func (qh queryHandlers) auditView(ctx context.Context) (view *search.View, categories []any) {
+	access := qh.api.cluster.Access(requestInfoFrom(ctx).principal)
 	if access == nil {
-		return a.everything, nil
+		return qh.api.unrestricted, nil
 	}
 	all, some := access.PermittedIDs(contract.PermissionTypeRead, contract.ResourceTypeAuditLog)
 	if !all && len(some) == 0 {
-		return a.view(ctx), nil
+		return qh.api.view(ctx), nil
 	}
 	for _, category := range some {
 		categories = append(categories, category)
 	}
-	return a.within(access), categories
+	return qh.api.tenantView(access), categories
 }
 
-// searchUserTaskAudits finds what was done to a user task.
-func (a *API) searchUserTaskAudits(ctx context.Context, in *contract.SearchUserTaskAuditLogsInput) (*contract.AuditLogSearchQueryResult, error) {
-	page, items, err := foundWithin(ctx, a, "user task", in.UserTaskKey, search.FromRequest(&in.Body), a.view(ctx).UserTaskAudits, showAudit)
+// searchUserTaskAudits searches the audit entries of a user task.
+func (qh queryHandlers) searchUserTaskAudits(ctx context.Context, in *contract.SearchUserTaskAuditLogsInput) (*contract.AuditLogSearchQueryResult, error) {
+	page, items, err := runSearchWithin(ctx, qh.api, "user task", in.UserTaskKey, search.FromRequest(&in.Body), qh.api.view(ctx).UserTaskAudits, toAudit)
 	return &contract.AuditLogSearchQueryResult{Page: page, Items: items}, err
 }
 
-func showAudit(r *record.Audit) contract.AuditLogResult {
+func toAudit(r *record.Audit) contract.AuditLogResult {
 	return contract.AuditLogResult{
 		AuditLogKey:            contract.AuditLogKey(r.Key),
 		EntityKey:              r.EntityKey,
 		EntityType:             contract.AuditLogEntityType(r.EntityType),
 		OperationType:          contract.AuditLogOperationType(r.Operation),
-		Timestamp:              moment(r.At),
+		Timestamp:              toTime(r.At),
 		ActorID:                contract.NonZero(r.ActorID),
 		ActorType:              contract.NonZero(contract.AuditLogActorType(r.ActorType)),
 		TenantID:               contract.NonZero(r.TenantID),

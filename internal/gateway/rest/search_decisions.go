@@ -13,49 +13,49 @@ const (
 	requirements       = "decision requirements graph"
 )
 
-func (a *API) readDecisions(h *contract.Handlers) {
+func (qh queryHandlers) registerDecisions(h *contract.Handlers) {
 	h.SearchDecisionDefinitions = func(ctx context.Context, in *contract.SearchDecisionDefinitionsInput) (*contract.DecisionDefinitionSearchQueryResult, error) {
-		page, items, err := found(ctx, a, search.FromRequest(&in.Body), a.view(ctx).DecisionDefinitions, showDecisionDefinition)
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).DecisionDefinitions, toDecisionDefinition)
 		return &contract.DecisionDefinitionSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.GetDecisionDefinition = func(ctx context.Context, in *contract.GetDecisionDefinitionInput) (*contract.DecisionDefinitionResult, error) {
-		return one(ctx, a, decisionDefinition, in.DecisionDefinitionKey, a.view(ctx).DecisionDefinition, shown(showDecisionDefinition))
+		return getByKey(ctx, qh.api, decisionDefinition, in.DecisionDefinitionKey, qh.api.view(ctx).DecisionDefinition, returningPointer(toDecisionDefinition))
 	}
 	h.GetDecisionDefinitionXML = func(ctx context.Context, in *contract.GetDecisionDefinitionXMLInput) (*contract.Raw, error) {
-		return one(ctx, a, decisionDefinition, in.DecisionDefinitionKey, a.view(ctx).DecisionDefinitionXML, showXML)
+		return getByKey(ctx, qh.api, decisionDefinition, in.DecisionDefinitionKey, qh.api.view(ctx).DecisionDefinitionXML, toXML)
 	}
 	h.SearchDecisionRequirements = func(ctx context.Context, in *contract.SearchDecisionRequirementsInput) (*contract.DecisionRequirementsSearchQueryResult, error) {
-		page, items, err := found(ctx, a, search.FromRequest(&in.Body), a.view(ctx).DecisionRequirements, showRequirements)
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).DecisionRequirements, toRequirements)
 		return &contract.DecisionRequirementsSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.GetDecisionRequirements = func(ctx context.Context, in *contract.GetDecisionRequirementsInput) (*contract.DecisionRequirementsResult, error) {
-		return one(ctx, a, requirements, in.DecisionRequirementsKey, a.view(ctx).DecisionRequirement, shown(showRequirements))
+		return getByKey(ctx, qh.api, requirements, in.DecisionRequirementsKey, qh.api.view(ctx).DecisionRequirement, returningPointer(toRequirements))
 	}
 	h.GetDecisionRequirementsXML = func(ctx context.Context, in *contract.GetDecisionRequirementsXMLInput) (*contract.Raw, error) {
-		return one(ctx, a, requirements, in.DecisionRequirementsKey, a.view(ctx).DecisionRequirementsXML, showXML)
+		return getByKey(ctx, qh.api, requirements, in.DecisionRequirementsKey, qh.api.view(ctx).DecisionRequirementsXML, toXML)
 	}
 	h.SearchDecisionInstances = func(ctx context.Context, in *contract.SearchDecisionInstancesInput) (*contract.DecisionInstanceSearchQueryResult, error) {
-		page, items, err := found(ctx, a, search.FromRequest(&in.Body), a.view(ctx).DecisionInstances, showDecisionInstance)
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).DecisionInstances, toDecisionInstance)
 		return &contract.DecisionInstanceSearchQueryResult{Page: page, Items: items}, err
 	}
-	h.GetDecisionInstance = a.getDecisionInstance
+	h.GetDecisionInstance = qh.getDecisionInstance
 }
 
-// getDecisionInstance reads an evaluation, whose key is a text: the key of the evaluation and the number of the decision in it.
-func (a *API) getDecisionInstance(ctx context.Context, in *contract.GetDecisionInstanceInput) (*contract.DecisionInstanceGetQueryResult, error) {
-	ctx, cancel, err := a.visible(ctx)
+// getDecisionInstance returns a decision instance. Its key is a string: the evaluation key and the decision's index.
+func (qh queryHandlers) getDecisionInstance(ctx context.Context, in *contract.GetDecisionInstanceInput) (*contract.DecisionInstanceGetQueryResult, error) {
+	ctx, cancel, err := qh.api.awaitReadModel(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer cancel()
-	r, err := a.view(ctx).DecisionInstance(ctx, in.DecisionEvaluationInstanceKey)
+	r, err := qh.api.view(ctx).DecisionInstance(ctx, in.DecisionEvaluationInstanceKey)
 	if err != nil {
-		return nil, searchProblem(orMissing(err, "decision instance", in.DecisionEvaluationInstanceKey))
+		return nil, searchProblem(describeNotFound(err, "decision instance", in.DecisionEvaluationInstanceKey))
 	}
-	return showWholeDecisionInstance(r), nil
+	return toDecisionInstanceDetails(r), nil
 }
 
-func showDecisionDefinition(r *record.DecisionDefinition) contract.DecisionDefinitionResult {
+func toDecisionDefinition(r *record.DecisionDefinition) contract.DecisionDefinitionResult {
 	return contract.DecisionDefinitionResult{
 		DecisionDefinitionKey:       contract.DecisionDefinitionKey(r.Key),
 		DecisionDefinitionID:        r.ID,
@@ -69,7 +69,7 @@ func showDecisionDefinition(r *record.DecisionDefinition) contract.DecisionDefin
 	}
 }
 
-func showRequirements(r *record.DecisionRequirements) contract.DecisionRequirementsResult {
+func toRequirements(r *record.DecisionRequirements) contract.DecisionRequirementsResult {
 	return contract.DecisionRequirementsResult{
 		DecisionRequirementsKey:  contract.DecisionRequirementsKey(r.Key),
 		DecisionRequirementsID:   r.ID,
@@ -80,7 +80,7 @@ func showRequirements(r *record.DecisionRequirements) contract.DecisionRequireme
 	}
 }
 
-func showDecisionInstance(r *record.DecisionInstance) contract.DecisionInstanceResult {
+func toDecisionInstance(r *record.DecisionInstance) contract.DecisionInstanceResult {
 	return contract.DecisionInstanceResult{
 		DecisionEvaluationInstanceKey: r.EvaluationInstanceKey,
 		DecisionEvaluationKey:         contract.DecisionEvaluationKey(r.EvaluationKey),
@@ -90,28 +90,29 @@ func showDecisionInstance(r *record.DecisionInstance) contract.DecisionInstanceR
 		DecisionDefinitionVersion:     r.DefinitionVersion,
 		DecisionDefinitionType:        contract.DecisionDefinitionType(r.DefinitionType),
 		RootDecisionDefinitionKey:     contract.DecisionDefinitionKey(r.RootDefinitionKey),
-		EvaluationDate:                moment(r.EvaluatedAt),
+		EvaluationDate:                toTime(r.EvaluatedAt),
 		EvaluationFailure:             contract.NonZero(r.Failure),
 		State:                         contract.DecisionInstanceState(r.State),
 		Result:                        r.Result,
-		ProcessDefinitionKey:          keyOrNone[contract.ProcessDefinitionKey](r.ProcessDefinitionKey),
-		ProcessInstanceKey:            keyOrNone[contract.ProcessInstanceKey](r.ProcessInstanceKey),
+		ProcessDefinitionKey:          keyOrMinusOne[contract.ProcessDefinitionKey](r.ProcessDefinitionKey),
+		ProcessInstanceKey:            keyOrMinusOne[contract.ProcessInstanceKey](r.ProcessInstanceKey),
 		RootProcessInstanceKey:        optionalKey[contract.ProcessInstanceKey](r.RootProcessInstance),
-		ElementInstanceKey:            keyOrNone[contract.ElementInstanceKey](r.ElementInstanceKey),
+		ElementInstanceKey:            keyOrMinusOne[contract.ElementInstanceKey](r.ElementInstanceKey),
 		TenantID:                      r.TenantID,
 	}
 }
 
-// keyOrNone is a key, or -1 where there is none: public clients cannot read null for the process of an evaluation that had none.
-func keyOrNone[K ~int64](key int64) contract.Opt[K] {
+// keyOrMinusOne returns key, or -1 if it is 0. Public clients cannot decode null process keys in a standalone
+// evaluation.
+func keyOrMinusOne[K ~int64](key int64) contract.Opt[K] {
 	if key == 0 {
 		key = -1
 	}
 	return contract.Some(K(key))
 }
 
-func showWholeDecisionInstance(r *record.DecisionInstance) *contract.DecisionInstanceGetQueryResult {
-	s := showDecisionInstance(r)
+func toDecisionInstanceDetails(r *record.DecisionInstance) *contract.DecisionInstanceGetQueryResult {
+	s := toDecisionInstance(r)
 	return &contract.DecisionInstanceGetQueryResult{
 		DecisionEvaluationInstanceKey: s.DecisionEvaluationInstanceKey,
 		DecisionEvaluationKey:         s.DecisionEvaluationKey,

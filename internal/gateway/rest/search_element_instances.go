@@ -10,29 +10,29 @@ import (
 
 const elementInstance = "element instance"
 
-func (a *API) readElementInstances(h *contract.Handlers) {
+func (qh queryHandlers) registerElementInstances(h *contract.Handlers) {
 	h.SearchElementInstances = func(ctx context.Context, in *contract.SearchElementInstancesInput) (*contract.ElementInstanceSearchQueryResult, error) {
-		page, items, err := found(ctx, a, search.FromRequest(&in.Body), a.view(ctx).ElementInstances, showElementInstance)
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).ElementInstances, toElementInstance)
 		return &contract.ElementInstanceSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.GetElementInstance = func(ctx context.Context, in *contract.GetElementInstanceInput) (*contract.ElementInstanceResult, error) {
-		return one(ctx, a, elementInstance, in.ElementInstanceKey, a.view(ctx).ElementInstance, shown(showElementInstance))
+		return getByKey(ctx, qh.api, elementInstance, in.ElementInstanceKey, qh.api.view(ctx).ElementInstance, returningPointer(toElementInstance))
 	}
 	h.SearchElementInstanceIncidents = func(ctx context.Context, in *contract.SearchElementInstanceIncidentsInput) (*contract.IncidentSearchQueryResult, error) {
-		page, items, err := foundWithin(ctx, a, elementInstance, in.ElementInstanceKey, search.FromRequest(&in.Body), a.view(ctx).ElementInstanceIncidents, showIncident)
+		page, items, err := runSearchWithin(ctx, qh.api, elementInstance, in.ElementInstanceKey, search.FromRequest(&in.Body), qh.api.view(ctx).ElementInstanceIncidents, toIncident)
 		return &contract.IncidentSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
-func showElementInstance(r *record.ElementInstance) contract.ElementInstanceResult {
+func toElementInstance(r *record.ElementInstance) contract.ElementInstanceResult {
 	return contract.ElementInstanceResult{
 		ElementInstanceKey:     contract.ElementInstanceKey(r.Key),
 		ProcessInstanceKey:     contract.ProcessInstanceKey(r.ProcessInstance),
 		RootProcessInstanceKey: optionalKey[contract.ProcessInstanceKey](r.RootInstance),
 		ProcessDefinitionKey:   contract.ProcessDefinitionKey(r.DefinitionKey),
 		ProcessDefinitionID:    r.DefinitionID,
-		StartDate:              moment(r.StartedAt),
-		EndDate:                momentOrNone(r.EndedAt),
+		StartDate:              toTime(r.StartedAt),
+		EndDate:                optionalTime(r.EndedAt),
 		ElementID:              r.ElementID,
 		ElementName:            r.ElementName,
 		Type:                   contract.ElementInstanceType(r.Type),

@@ -8,23 +8,23 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-func (a *API) readIncidents(h *contract.Handlers) {
+func (qh queryHandlers) registerIncidents(h *contract.Handlers) {
 	h.SearchIncidents = func(ctx context.Context, in *contract.SearchIncidentsInput) (*contract.IncidentSearchQueryResult, error) {
-		page, items, err := found(ctx, a, search.FromRequest(&in.Body), a.view(ctx).Incidents, showIncident)
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).Incidents, toIncident)
 		return &contract.IncidentSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.GetIncident = func(ctx context.Context, in *contract.GetIncidentInput) (*contract.IncidentResult, error) {
-		return one(ctx, a, "incident", in.IncidentKey, a.view(ctx).Incident, shown(showIncident))
+		return getByKey(ctx, qh.api, "incident", in.IncidentKey, qh.api.view(ctx).Incident, returningPointer(toIncident))
 	}
 }
 
-func showIncident(r *record.Incident) contract.IncidentResult {
+func toIncident(r *record.Incident) contract.IncidentResult {
 	return contract.IncidentResult{
 		IncidentKey:            contract.IncidentKey(r.Key),
 		ErrorType:              contract.IncidentErrorType(r.ErrorType),
 		ErrorMessage:           r.Message,
 		State:                  contract.IncidentState(r.State),
-		CreationTime:           moment(r.CreatedAt),
+		CreationTime:           toTime(r.CreatedAt),
 		ElementID:              r.ElementID,
 		ElementInstanceKey:     contract.ElementInstanceKey(r.ElementInstance),
 		JobKey:                 optionalKey[contract.JobKey](r.JobKey),

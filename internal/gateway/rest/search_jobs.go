@@ -8,14 +8,14 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-func (a *API) readJobs(h *contract.Handlers) {
+func (qh queryHandlers) registerJobs(h *contract.Handlers) {
 	h.SearchJobs = func(ctx context.Context, in *contract.SearchJobsInput) (*contract.JobSearchQueryResult, error) {
-		page, items, err := found(ctx, a, search.FromRequest(&in.Body), a.view(ctx).Jobs, showJob)
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).Jobs, toJob)
 		return &contract.JobSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
-func showJob(r *record.Job) contract.JobSearchResult {
+func toJob(r *record.Job) contract.JobSearchResult {
 	return contract.JobSearchResult{
 		JobKey:                   contract.JobKey(r.Key),
 		Type:                     r.Type,
@@ -25,15 +25,15 @@ func showJob(r *record.Job) contract.JobSearchResult {
 		Worker:                   r.Worker,
 		Retries:                  r.Retries,
 		CustomHeaders:            customHeaders(r.Headers),
-		Deadline:                 momentOrNone(r.Deadline),
+		Deadline:                 optionalTime(r.Deadline),
 		ErrorCode:                contract.NonZero(r.ErrorCode),
 		ErrorMessage:             contract.NonZero(r.ErrorMessage),
 		HasFailedWithRetriesLeft: r.FailedRetriesLeft,
 		IsDenied:                 contract.Some(r.Denied),
 		DeniedReason:             contract.NonZero(r.DeniedReason),
-		CreationTime:             momentOrNone(r.CreatedAt),
-		LastUpdateTime:           momentOrNone(r.UpdatedAt),
-		EndTime:                  momentOrNone(r.EndedAt),
+		CreationTime:             optionalTime(r.CreatedAt),
+		LastUpdateTime:           optionalTime(r.UpdatedAt),
+		EndTime:                  optionalTime(r.EndedAt),
 		ProcessDefinitionKey:     contract.ProcessDefinitionKey(r.DefinitionKey),
 		ProcessDefinitionID:      r.DefinitionID,
 		ProcessInstanceKey:       contract.ProcessInstanceKey(r.ProcessInstance),

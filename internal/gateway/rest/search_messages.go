@@ -8,24 +8,24 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-func (a *API) readMessages(h *contract.Handlers) {
+func (qh queryHandlers) registerMessages(h *contract.Handlers) {
 	h.SearchMessageSubscriptions = func(ctx context.Context, in *contract.SearchMessageSubscriptionsInput) (*contract.MessageSubscriptionSearchQueryResult, error) {
-		page, items, err := found(ctx, a, search.FromRequest(&in.Body), a.view(ctx).MessageSubscriptions, showMessageSubscription)
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).MessageSubscriptions, toMessageSubscription)
 		return &contract.MessageSubscriptionSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.SearchCorrelatedMessageSubscriptions = func(ctx context.Context, in *contract.SearchCorrelatedMessageSubscriptionsInput) (*contract.CorrelatedMessageSubscriptionSearchQueryResult, error) {
-		page, items, err := found(ctx, a, search.FromRequest(&in.Body), a.view(ctx).Correlations, showCorrelation)
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).Correlations, toCorrelation)
 		return &contract.CorrelatedMessageSubscriptionSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
-func showMessageSubscription(r *record.MessageSubscription) contract.MessageSubscriptionResult {
+func toMessageSubscription(r *record.MessageSubscription) contract.MessageSubscriptionResult {
 	return contract.MessageSubscriptionResult{
 		MessageSubscriptionKey:   contract.MessageSubscriptionKey(r.Key),
 		MessageSubscriptionState: contract.MessageSubscriptionState(r.State),
 		MessageName:              r.MessageName,
 		CorrelationKey:           contract.NonZero(r.CorrelationKey),
-		LastUpdatedDate:          moment(r.UpdatedAt),
+		LastUpdatedDate:          toTime(r.UpdatedAt),
 		ProcessDefinitionKey:     optionalKey[contract.ProcessDefinitionKey](r.DefinitionKey),
 		ProcessDefinitionID:      r.DefinitionID,
 		ProcessInstanceKey:       optionalKey[contract.ProcessInstanceKey](r.ProcessInstance),
@@ -36,13 +36,13 @@ func showMessageSubscription(r *record.MessageSubscription) contract.MessageSubs
 	}
 }
 
-func showCorrelation(r *record.Correlation) contract.CorrelatedMessageSubscriptionResult {
+func toCorrelation(r *record.Correlation) contract.CorrelatedMessageSubscriptionResult {
 	return contract.CorrelatedMessageSubscriptionResult{
 		SubscriptionKey:        contract.MessageSubscriptionKey(r.SubscriptionKey),
 		MessageKey:             contract.MessageKey(r.MessageKey),
 		MessageName:            r.MessageName,
 		CorrelationKey:         contract.NonZero(r.CorrelationKey),
-		CorrelationTime:        moment(r.CorrelatedAt),
+		CorrelationTime:        toTime(r.CorrelatedAt),
 		PartitionID:            r.Partition,
 		ProcessDefinitionKey:   contract.ProcessDefinitionKey(r.DefinitionKey),
 		ProcessDefinitionID:    r.DefinitionID,

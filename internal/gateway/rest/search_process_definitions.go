@@ -11,23 +11,23 @@ import (
 
 const processDefinition = "process definition"
 
-func (a *API) readProcessDefinitions(h *contract.Handlers) {
+func (qh queryHandlers) registerProcessDefinitions(h *contract.Handlers) {
 	h.SearchProcessDefinitions = func(ctx context.Context, in *contract.SearchProcessDefinitionsInput) (*contract.ProcessDefinitionSearchQueryResult, error) {
-		page, items, err := found(ctx, a, search.FromRequest(&in.Body), a.view(ctx).ProcessDefinitions, showProcessDefinition)
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).ProcessDefinitions, toProcessDefinition)
 		return &contract.ProcessDefinitionSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.GetProcessDefinition = func(ctx context.Context, in *contract.GetProcessDefinitionInput) (*contract.ProcessDefinitionResult, error) {
-		return one(ctx, a, processDefinition, in.ProcessDefinitionKey, a.view(ctx).ProcessDefinition, shown(showProcessDefinition))
+		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).ProcessDefinition, returningPointer(toProcessDefinition))
 	}
 	h.GetProcessDefinitionXML = func(ctx context.Context, in *contract.GetProcessDefinitionXMLInput) (*contract.Raw, error) {
-		return one(ctx, a, processDefinition, in.ProcessDefinitionKey, a.view(ctx).ProcessDefinitionXML, showXML)
+		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).ProcessDefinitionXML, toXML)
 	}
 	h.GetStartProcessForm = func(ctx context.Context, in *contract.GetStartProcessFormInput) (*contract.FormResult, error) {
-		return one(ctx, a, processDefinition, in.ProcessDefinitionKey, a.view(ctx).StartForm, showForm)
+		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).StartForm, toForm)
 	}
 }
 
-func showProcessDefinition(r *record.ProcessDefinition) contract.ProcessDefinitionResult {
+func toProcessDefinition(r *record.ProcessDefinition) contract.ProcessDefinitionResult {
 	return contract.ProcessDefinitionResult{
 		ProcessDefinitionKey: contract.ProcessDefinitionKey(r.Key),
 		ProcessDefinitionID:  r.ID,
@@ -41,13 +41,13 @@ func showProcessDefinition(r *record.ProcessDefinition) contract.ProcessDefiniti
 	}
 }
 
-// showXML shows a model as it was deployed, but in UTF-8: clients do not look at what a file declares.
-func showXML(text []byte) *contract.Raw {
+// toXML returns a deployed model converted to UTF-8, because clients ignore the XML encoding declaration.
+func toXML(text []byte) *contract.Raw {
 	return &contract.Raw{ContentType: "text/xml", Body: xmlread.UTF8(text)}
 }
 
-// showForm shows a form; nil is none.
-func showForm(r *record.Form) *contract.FormResult {
+// toForm converts a form. It returns nil if r is nil.
+func toForm(r *record.Form) *contract.FormResult {
 	if r == nil {
 		return nil
 	}

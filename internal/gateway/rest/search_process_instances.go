@@ -12,40 +12,41 @@ import (
 
 const processInstance = "process instance"
 
-func (a *API) readProcessInstances(h *contract.Handlers) {
+func (qh queryHandlers) registerProcessInstances(h *contract.Handlers) {
 	h.SearchProcessInstances = func(ctx context.Context, in *contract.SearchProcessInstancesInput) (*contract.ProcessInstanceSearchQueryResult, error) {
-		page, items, err := found(ctx, a, search.FromRequest(&in.Body), a.view(ctx).ProcessInstances, showProcessInstance)
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).ProcessInstances, toProcessInstance)
 		return &contract.ProcessInstanceSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.GetProcessInstance = func(ctx context.Context, in *contract.GetProcessInstanceInput) (*contract.ProcessInstanceResult, error) {
-		return one(ctx, a, processInstance, in.ProcessInstanceKey, a.view(ctx).ProcessInstance, shown(showProcessInstance))
+		return getByKey(ctx, qh.api, processInstance, in.ProcessInstanceKey, qh.api.view(ctx).ProcessInstance, returningPointer(toProcessInstance))
 	}
 	h.GetProcessInstanceCallHierarchy = func(ctx context.Context, in *contract.GetProcessInstanceCallHierarchyInput) (*contract.GetProcessInstanceCallHierarchyResult, error) {
-		return one(ctx, a, processInstance, in.ProcessInstanceKey, a.view(ctx).CallHierarchy, showCallHierarchy)
+		return getByKey(ctx, qh.api, processInstance, in.ProcessInstanceKey, qh.api.view(ctx).CallHierarchy, toCallHierarchy)
 	}
-	h.GetProcessInstanceSequenceFlows = a.sequenceFlows
+	h.GetProcessInstanceSequenceFlows = qh.sequenceFlows
 	h.SearchProcessInstanceIncidents = func(ctx context.Context, in *contract.SearchProcessInstanceIncidentsInput) (*contract.IncidentSearchQueryResult, error) {
-		page, items, err := foundWithin(ctx, a, processInstance, in.ProcessInstanceKey, search.FromRequest(&in.Body), a.view(ctx).ProcessInstanceIncidents, showIncident)
+		page, items, err := runSearchWithin(ctx, qh.api, processInstance, in.ProcessInstanceKey, search.FromRequest(&in.Body), qh.api.view(ctx).ProcessInstanceIncidents, toIncident)
 		return &contract.IncidentSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
-// sequenceFlows tells none of an instance that there is not, as the original does.
-func (a *API) sequenceFlows(ctx context.Context, in *contract.GetProcessInstanceSequenceFlowsInput) (*contract.ProcessInstanceSequenceFlowsQueryResult, error) {
-	ctx, cancel, err := a.visible(ctx)
+// sequenceFlows returns the sequence flows that an instance has taken. As in Camunda 8, an unknown instance yields an
+// empty list.
+func (qh queryHandlers) sequenceFlows(ctx context.Context, in *contract.GetProcessInstanceSequenceFlowsInput) (*contract.ProcessInstanceSequenceFlowsQueryResult, error) {
+	ctx, cancel, err := qh.api.awaitReadModel(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer cancel()
 	out := &contract.ProcessInstanceSequenceFlowsQueryResult{Items: []contract.ProcessInstanceSequenceFlowResult{}}
-	i, err := a.view(ctx).ProcessInstance(ctx, int64(in.ProcessInstanceKey))
+	i, err := qh.api.view(ctx).ProcessInstance(ctx, int64(in.ProcessInstanceKey))
 	if errors.Is(err, search.ErrNotFound) {
 		return out, nil
 	}
 	if err != nil {
 		return nil, searchProblem(err)
 	}
-	flows, err := a.view(ctx).SequenceFlows(ctx, i)
+	flows, err := qh.api.view(ctx).SequenceFlows(ctx, i)
 	if err != nil {
 		return nil, searchProblem(err)
 	}
@@ -57,7 +58,7 @@ func (a *API) sequenceFlows(ctx context.Context, in *contract.GetProcessInstance
 	return out, nil
 }
 
-func showProcessInstance(r *record.ProcessInstance) contract.ProcessInstanceResult {
+func toProcessInstance(r *record.ProcessInstance) contract.ProcessInstanceResult {
 	return contract.ProcessInstanceResult{
 		ProcessInstanceKey:          contract.ProcessInstanceKey(r.Key),
 		ProcessDefinitionKey:        contract.ProcessDefinitionKey(r.Definition.Key),
@@ -65,8 +66,8 @@ func showProcessInstance(r *record.ProcessInstance) contract.ProcessInstanceResu
 		ProcessDefinitionName:       contract.NonZero(r.Definition.Name),
 		ProcessDefinitionVersion:    r.Definition.Version,
 		ProcessDefinitionVersionTag: contract.NonZero(r.Definition.VersionTag),
-		StartDate:                   moment(r.StartedAt),
-		EndDate:                     momentOrNone(r.EndedAt),
+		StartDate:                   toTime(r.StartedAt),
+		EndDate:                     optionalTime(r.EndedAt),
 		State:                       contract.ProcessInstanceState(r.State),
 		HasIncident:                 r.HasIncident,
 		TenantID:                    r.TenantID,
@@ -78,8 +79,8 @@ func showProcessInstance(r *record.ProcessInstance) contract.ProcessInstanceResu
 	}
 }
 
-// showCallHierarchy shows the process id where a process has no name.
-func showCallHierarchy(chain []record.ProcessInstance) *contract.GetProcessInstanceCallHierarchyResult {
+// toCallHierarchy converts a chain of instances. An unnamed process is shown by its ID.
+func toCallHierarchy(chain []record.ProcessInstance) *contract.GetProcessInstanceCallHierarchyResult {
 	out := make(contract.GetProcessInstanceCallHierarchyResult, len(chain))
 	for i, r := range chain {
 		name := r.Definition.Name

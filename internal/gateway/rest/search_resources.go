@@ -11,25 +11,25 @@ import (
 
 const resource = "resource"
 
-func (a *API) readResources(h *contract.Handlers) {
+func (qh queryHandlers) registerResources(h *contract.Handlers) {
 	h.GetResource = func(ctx context.Context, in *contract.GetResourceInput) (*contract.ResourceResult, error) {
-		return one(ctx, a, resource, in.ResourceKey, a.readOwnResource, shown(showResource))
+		return getByKey(ctx, qh.api, resource, in.ResourceKey, qh.getGenericResource, returningPointer(toResource))
 	}
 	h.GetResourceContent = func(ctx context.Context, in *contract.GetResourceContentInput) (*contract.Raw, error) {
-		return one(ctx, a, resource, in.ResourceKey, a.readOwnResource, showContent)
+		return getByKey(ctx, qh.api, resource, in.ResourceKey, qh.getGenericResource, toContent)
 	}
 }
 
-// readOwnResource reads a file that is a resource of its own: the files of processes, decisions and forms belong to those.
-func (a *API) readOwnResource(ctx context.Context, key int64) (*record.Resource, error) {
-	r, err := a.view(ctx).Resource(ctx, key)
+// getGenericResource returns a resource that is not a process, decision or form.
+func (qh queryHandlers) getGenericResource(ctx context.Context, key int64) (*record.Resource, error) {
+	r, err := qh.api.view(ctx).Resource(ctx, key)
 	if err == nil && r.Type != "generic" {
 		return nil, search.ErrNotFound
 	}
 	return r, err
 }
 
-func showResource(r *record.Resource) contract.ResourceResult {
+func toResource(r *record.Resource) contract.ResourceResult {
 	return contract.ResourceResult{
 		ResourceKey:  contract.ResourceKey(r.Key),
 		ResourceID:   r.ID,
@@ -40,9 +40,9 @@ func showResource(r *record.Resource) contract.ResourceResult {
 	}
 }
 
-// showContent calls a text what is one, also where it is JSON: public clients expect the text and not what it means. What else a file is stays open;
-// it must not run as a page in a browser.
-func showContent(r *record.Resource) *contract.Raw {
+// toContent serves UTF-8 content, including JSON, as text/plain, as public clients expect. Other content is served as
+// binary, so browsers never render it as a page.
+func toContent(r *record.Resource) *contract.Raw {
 	kind := "application/octet-stream"
 	if utf8.Valid(r.Content) {
 		kind = "text/plain; charset=utf-8"

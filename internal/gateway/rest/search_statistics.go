@@ -13,61 +13,61 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-// readElementStatistics are the counts of element instances, which come whole.
-func (a *API) readElementStatistics(h *contract.Handlers) {
+// registerElementStatistics sets the handlers for element instance counts, which are not paged.
+func (qh queryHandlers) registerElementStatistics(h *contract.Handlers) {
 	h.GetProcessDefinitionStatistics = func(ctx context.Context, in *contract.GetProcessDefinitionStatisticsInput) (*contract.ProcessDefinitionElementStatisticsQueryResult, error) {
 		var q search.Query
 		if in.Body.Filter != nil {
-			q = search.FromRequest(conditionsOf{in.Body.Filter})
+			q = search.FromRequest(filterRequest{in.Body.Filter})
 		}
-		return one(ctx, a, processDefinition, in.ProcessDefinitionKey, func(ctx context.Context, key int64) ([]search.ElementCount, error) {
-			counts, err := a.view(ctx).DefinitionElements(ctx, key, q)
-			return counts, unlessMissing(err)
+		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey, func(ctx context.Context, key int64) ([]search.ElementCount, error) {
+			counts, err := qh.api.view(ctx).DefinitionElements(ctx, key, q)
+			return counts, ignoreNotFound(err)
 		}, func(counts []search.ElementCount) *contract.ProcessDefinitionElementStatisticsQueryResult {
-			return &contract.ProcessDefinitionElementStatisticsQueryResult{Items: showElementCounts(counts)}
+			return &contract.ProcessDefinitionElementStatisticsQueryResult{Items: toElementCounts(counts)}
 		})
 	}
 	h.GetProcessInstanceStatistics = func(ctx context.Context, in *contract.GetProcessInstanceStatisticsInput) (*contract.ProcessInstanceElementStatisticsQueryResult, error) {
-		return one(ctx, a, processInstance, in.ProcessInstanceKey, func(ctx context.Context, key int64) ([]search.ElementCount, error) {
-			counts, err := a.view(ctx).InstanceElements(ctx, key)
-			return counts, unlessMissing(err)
+		return getByKey(ctx, qh.api, processInstance, in.ProcessInstanceKey, func(ctx context.Context, key int64) ([]search.ElementCount, error) {
+			counts, err := qh.api.view(ctx).InstanceElements(ctx, key)
+			return counts, ignoreNotFound(err)
 		}, func(counts []search.ElementCount) *contract.ProcessInstanceElementStatisticsQueryResult {
-			return &contract.ProcessInstanceElementStatisticsQueryResult{Items: showElementCounts(counts)}
+			return &contract.ProcessInstanceElementStatisticsQueryResult{Items: toElementCounts(counts)}
 		})
 	}
 }
 
-// unlessMissing lets what does not exist have no elements to count, as a statistic is a search.
-func unlessMissing(err error) error {
+// ignoreNotFound drops ErrNotFound: the statistics of an unknown entity are empty.
+func ignoreNotFound(err error) error {
 	if errors.Is(err, search.ErrNotFound) {
 		return nil
 	}
 	return err
 }
 
-// readInstanceStatistics are the counts of process instances, which come in pages.
-func (a *API) readInstanceStatistics(h *contract.Handlers) {
+// registerInstanceStatistics sets the handlers for paged process instance counts.
+func (qh queryHandlers) registerInstanceStatistics(h *contract.Handlers) {
 	h.GetProcessDefinitionInstanceStatistics = func(ctx context.Context, in *contract.GetProcessDefinitionInstanceStatisticsInput) (*contract.ProcessDefinitionInstanceStatisticsQueryResult, error) {
-		page, items, err := counted(ctx, a, &in.Body, a.view(ctx).ActiveByProcess, byProcess, func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceStatisticsResult {
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).ActiveByProcess, byProcess, func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceStatisticsResult {
 			return contract.ProcessDefinitionInstanceStatisticsResult{ProcessDefinitionID: c.Definition.ID, TenantID: c.TenantID,
 				LatestProcessDefinitionName: contract.NonZero(c.Definition.Name), HasMultipleVersions: c.Versions > 1,
 				ActiveInstancesWithIncidentCount: c.WithIncident, ActiveInstancesWithoutIncidentCount: c.WithoutIncident}
 		})
 		return &contract.ProcessDefinitionInstanceStatisticsQueryResult{Page: page, Items: items}, err
 	}
-	h.GetProcessDefinitionInstanceVersionStatistics = a.countByVersion
-	h.GetProcessDefinitionMessageSubscriptionStatistics = a.countSubscriptions
+	h.GetProcessDefinitionInstanceVersionStatistics = qh.countByVersion
+	h.GetProcessDefinitionMessageSubscriptionStatistics = qh.countSubscriptions
 	h.GetProcessInstanceStatisticsByError = func(ctx context.Context, in *contract.GetProcessInstanceStatisticsByErrorInput) (*contract.IncidentProcessInstanceStatisticsByErrorQueryResult, error) {
-		page, items, err := counted(ctx, a, &in.Body, a.view(ctx).Errors, byError, func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByErrorResult {
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).Errors, byError, func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByErrorResult {
 			return contract.IncidentProcessInstanceStatisticsByErrorResult{ErrorHashCode: c.Hash, ErrorMessage: c.Message, ActiveInstancesWithErrorCount: c.Instances}
 		})
 		return &contract.IncidentProcessInstanceStatisticsByErrorQueryResult{Page: page, Items: items}, err
 	}
 	h.GetProcessInstanceStatisticsByDefinition = func(ctx context.Context, in *contract.GetProcessInstanceStatisticsByDefinitionInput) (*contract.IncidentProcessInstanceStatisticsByDefinitionQueryResult, error) {
 		read := func(ctx context.Context) ([]search.ErrorCount, error) {
-			return a.view(ctx).ErrorsByDefinition(ctx, in.Body.Filter.ErrorHashCode)
+			return qh.api.view(ctx).ErrorsByDefinition(ctx, in.Body.Filter.ErrorHashCode)
 		}
-		page, items, err := counted(ctx, a, &in.Body, read, byError, func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByDefinitionResult {
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, read, byError, func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByDefinitionResult {
 			return contract.IncidentProcessInstanceStatisticsByDefinitionResult{ProcessDefinitionID: c.Definition.ID, TenantID: c.TenantID,
 				ProcessDefinitionKey: contract.ProcessDefinitionKey(c.Definition.Key), ProcessDefinitionName: c.Definition.Name,
 				ProcessDefinitionVersion: c.Definition.Version, ActiveInstancesWithErrorCount: c.Instances}
@@ -76,15 +76,15 @@ func (a *API) readInstanceStatistics(h *contract.Handlers) {
 	}
 }
 
-func (a *API) countByVersion(ctx context.Context, in *contract.GetProcessDefinitionInstanceVersionStatisticsInput) (*contract.ProcessDefinitionInstanceVersionStatisticsQueryResult, error) {
-	wanted := in.Body.Filter
+func (qh queryHandlers) countByVersion(ctx context.Context, in *contract.GetProcessDefinitionInstanceVersionStatisticsInput) (*contract.ProcessDefinitionInstanceVersionStatisticsQueryResult, error) {
+	requested := in.Body.Filter
 	read := func(ctx context.Context) ([]search.DefinitionCount, error) {
-		counts, err := a.view(ctx).ActiveByVersion(ctx)
+		counts, err := qh.api.view(ctx).ActiveByVersion(ctx)
 		return slices.DeleteFunc(counts, func(c search.DefinitionCount) bool {
-			return c.Definition.ID != wanted.ProcessDefinitionID || c.TenantID != wanted.TenantID.Or(c.TenantID)
+			return c.Definition.ID != requested.ProcessDefinitionID || c.TenantID != requested.TenantID.Or(c.TenantID)
 		}), err
 	}
-	page, items, err := counted(ctx, a, &in.Body, read, byProcess, func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceVersionStatisticsResult {
+	page, items, err := pageCounts(ctx, qh.api, &in.Body, read, byProcess, func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceVersionStatisticsResult {
 		return contract.ProcessDefinitionInstanceVersionStatisticsResult{ProcessDefinitionID: c.Definition.ID, TenantID: c.TenantID,
 			ProcessDefinitionKey: contract.ProcessDefinitionKey(c.Definition.Key), ProcessDefinitionName: contract.NonZero(c.Definition.Name),
 			ProcessDefinitionVersion: c.Definition.Version, ActiveInstancesWithIncidentCount: c.WithIncident, ActiveInstancesWithoutIncidentCount: c.WithoutIncident}
@@ -92,18 +92,18 @@ func (a *API) countByVersion(ctx context.Context, in *contract.GetProcessDefinit
 	return &contract.ProcessDefinitionInstanceVersionStatisticsQueryResult{Page: page, Items: items}, err
 }
 
-// countSubscriptions pages by definition and tenant: its cursors name the last of them.
-func (a *API) countSubscriptions(ctx context.Context, in *contract.GetProcessDefinitionMessageSubscriptionStatisticsInput) (*contract.ProcessDefinitionMessageSubscriptionStatisticsQueryResult, error) {
+// countSubscriptions counts message subscriptions, paged by process definition key and tenant.
+func (qh queryHandlers) countSubscriptions(ctx context.Context, in *contract.GetProcessDefinitionMessageSubscriptionStatisticsInput) (*contract.ProcessDefinitionMessageSubscriptionStatisticsQueryResult, error) {
 	after, err := readCountCursor(in.Body.Page.After)
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel, err := a.visible(ctx)
+	ctx, cancel, err := qh.api.awaitReadModel(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer cancel()
-	counts, err := a.view(ctx).SubscriptionsByDefinition(ctx, search.Query{Conditions: search.FromRequest(&in.Body).Conditions})
+	counts, err := qh.api.view(ctx).SubscriptionsByDefinition(ctx, search.Query{Conditions: search.FromRequest(&in.Body).Conditions})
 	if err != nil {
 		return nil, searchProblem(err)
 	}
@@ -128,7 +128,7 @@ func (a *API) countSubscriptions(ctx context.Context, in *contract.GetProcessDef
 	return out, nil
 }
 
-// countCursor is a place among counts by definition.
+// countCursor is a position in the results of countSubscriptions.
 type countCursor struct {
 	key    int64
 	tenant string
@@ -151,16 +151,16 @@ func readCountCursor(text contract.Opt[string]) (c countCursor, err error) {
 	return c, nil
 }
 
-// conditionsOf is a search that asks for conditions and nothing else.
-type conditionsOf struct {
+// filterRequest adapts a filter to contract.SearchRequest, without sorting or paging.
+type filterRequest struct {
 	filter interface{ Conditions() []contract.Condition }
 }
 
-func (c conditionsOf) Paging() contract.Page            { return contract.Page{} }
-func (c conditionsOf) Sorting() []contract.SortField    { return nil }
-func (c conditionsOf) Conditions() []contract.Condition { return c.filter.Conditions() }
+func (c filterRequest) Paging() contract.Page            { return contract.Page{} }
+func (c filterRequest) Sorting() []contract.SortField    { return nil }
+func (c filterRequest) Conditions() []contract.Condition { return c.filter.Conditions() }
 
-func showElementCounts(counts []search.ElementCount) []contract.ProcessElementStatisticsResult {
+func toElementCounts(counts []search.ElementCount) []contract.ProcessElementStatisticsResult {
 	out := make([]contract.ProcessElementStatisticsResult, len(counts))
 	for i, c := range counts {
 		out[i] = contract.ProcessElementStatisticsResult{ElementID: c.ElementID, Active: c.Active, Canceled: c.Canceled, Incidents: c.Incidents, Completed: c.Completed}
@@ -168,10 +168,10 @@ func showElementCounts(counts []search.ElementCount) []contract.ProcessElementSt
 	return out
 }
 
-// orders are the ways to sort counts, by the contract's names.
-type orders[R any] map[string]func(x, y *R) int
+// comparators maps sort field names to comparison functions.
+type comparators[R any] map[string]func(x, y *R) int
 
-var byProcess = orders[search.DefinitionCount]{
+var byProcess = comparators[search.DefinitionCount]{
 	"processDefinitionId":                 func(x, y *search.DefinitionCount) int { return strings.Compare(x.Definition.ID, y.Definition.ID) },
 	"processDefinitionKey":                func(x, y *search.DefinitionCount) int { return cmp.Compare(x.Definition.Key, y.Definition.Key) },
 	"processDefinitionName":               func(x, y *search.DefinitionCount) int { return strings.Compare(x.Definition.Name, y.Definition.Name) },
@@ -180,18 +180,18 @@ var byProcess = orders[search.DefinitionCount]{
 	"activeInstancesWithoutIncidentCount": func(x, y *search.DefinitionCount) int { return cmp.Compare(x.WithoutIncident, y.WithoutIncident) },
 }
 
-var byError = orders[search.ErrorCount]{
+var byError = comparators[search.ErrorCount]{
 	"errorMessage":                  func(x, y *search.ErrorCount) int { return strings.Compare(x.Message, y.Message) },
 	"activeInstancesWithErrorCount": func(x, y *search.ErrorCount) int { return cmp.Compare(x.Instances, y.Instances) },
 	"processDefinitionKey":          func(x, y *search.ErrorCount) int { return cmp.Compare(x.Definition.Key, y.Definition.Key) },
 	"tenantId":                      func(x, y *search.ErrorCount) int { return strings.Compare(x.TenantID, y.TenantID) },
 }
 
-// counted reads counts, sorts them, and shows the page that is asked for. Counts are few, so all of them are read.
-func counted[R, T any](
-	ctx context.Context, a *API, r contract.SearchRequest, read func(context.Context) ([]R, error), by orders[R], show func(*R) T,
+// pageCounts reads all counts, sorts them in memory and returns the requested page.
+func pageCounts[R, T any](
+	ctx context.Context, a *API, r contract.SearchRequest, read func(context.Context) ([]R, error), by comparators[R], convert func(*R) T,
 ) (page contract.SearchQueryPageResponse, items []T, err error) {
-	ctx, cancel, err := a.visible(ctx)
+	ctx, cancel, err := a.awaitReadModel(ctx)
 	if err != nil {
 		return page, nil, err
 	}
@@ -213,12 +213,12 @@ func counted[R, T any](
 		return 0
 	})
 	page.TotalItems = int64(len(counts))
-	wanted := r.Paging()
-	from := min(int(wanted.From.Value()), len(counts))
-	counts = counts[from:min(from+int(wanted.Limit), len(counts))]
+	requested := r.Paging()
+	from := min(int(requested.From.Value()), len(counts))
+	counts = counts[from:min(from+int(requested.Limit), len(counts))]
 	items = make([]T, len(counts))
 	for i := range counts {
-		items[i] = show(&counts[i])
+		items[i] = convert(&counts[i])
 	}
 	return page, items, nil
 }

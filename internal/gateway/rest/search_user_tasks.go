@@ -12,27 +12,27 @@ import (
 
 const userTask = "user task"
 
-func (a *API) readUserTasks(h *contract.Handlers) {
+func (qh queryHandlers) registerUserTasks(h *contract.Handlers) {
 	h.SearchUserTasks = func(ctx context.Context, in *contract.SearchUserTasksInput) (*contract.UserTaskSearchQueryResult, error) {
-		page, items, err := found(ctx, a, search.FromRequest(&in.Body), a.view(ctx).UserTasks, showUserTask)
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).UserTasks, toUserTask)
 		return &contract.UserTaskSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.GetUserTask = func(ctx context.Context, in *contract.GetUserTaskInput) (*contract.UserTaskResult, error) {
-		return one(ctx, a, userTask, in.UserTaskKey, a.view(ctx).UserTask, shown(showUserTask))
+		return getByKey(ctx, qh.api, userTask, in.UserTaskKey, qh.api.view(ctx).UserTask, returningPointer(toUserTask))
 	}
 	h.GetUserTaskForm = func(ctx context.Context, in *contract.GetUserTaskFormInput) (*contract.FormResult, error) {
-		return one(ctx, a, userTask, in.UserTaskKey, a.view(ctx).UserTaskForm, showForm)
+		return getByKey(ctx, qh.api, userTask, in.UserTaskKey, qh.api.view(ctx).UserTaskForm, toForm)
 	}
-	h.SearchUserTaskAuditLogs = a.searchUserTaskAudits
+	h.SearchUserTaskAuditLogs = qh.searchUserTaskAudits
 	h.SearchUserTaskVariables = func(ctx context.Context, in *contract.SearchUserTaskVariablesInput) (*contract.VariableSearchQueryResult, error) {
-		return a.taskVariables(ctx, in.UserTaskKey, in.TruncateValues, &in.Body, a.view(ctx).UserTaskVariables)
+		return qh.taskVariables(ctx, in.UserTaskKey, in.TruncateValues, &in.Body, qh.api.view(ctx).UserTaskVariables)
 	}
 	h.SearchUserTaskEffectiveVariables = func(ctx context.Context, in *contract.SearchUserTaskEffectiveVariablesInput) (*contract.VariableSearchQueryResult, error) {
-		return a.taskVariables(ctx, in.UserTaskKey, in.TruncateValues, &in.Body, a.view(ctx).EffectiveVariables)
+		return qh.taskVariables(ctx, in.UserTaskKey, in.TruncateValues, &in.Body, qh.api.view(ctx).EffectiveVariables)
 	}
 }
 
-func showUserTask(r *record.UserTask) contract.UserTaskResult {
+func toUserTask(r *record.UserTask) contract.UserTaskResult {
 	return contract.UserTaskResult{
 		UserTaskKey:              contract.UserTaskKey(r.Key),
 		Name:                     contract.NonZero(r.Name),
@@ -40,10 +40,10 @@ func showUserTask(r *record.UserTask) contract.UserTaskResult {
 		Assignee:                 contract.NonZero(r.Assignee),
 		CandidateGroups:          r.CandidateGroups,
 		CandidateUsers:           r.CandidateUsers,
-		CreationDate:             moment(r.CreatedAt),
-		CompletionDate:           momentOrNone(r.CompletedAt),
-		FollowUpDate:             dateOrNone(r.FollowUpDate),
-		DueDate:                  dateOrNone(r.DueDate),
+		CreationDate:             toTime(r.CreatedAt),
+		CompletionDate:           optionalTime(r.CompletedAt),
+		FollowUpDate:             optionalDate(r.FollowUpDate),
+		DueDate:                  optionalDate(r.DueDate),
 		Priority:                 r.Priority,
 		FormKey:                  optionalKey[contract.FormKey](r.FormKey),
 		ExternalFormReference:    contract.NonZero(r.ExternalForm),
@@ -61,12 +61,12 @@ func showUserTask(r *record.UserTask) contract.UserTaskResult {
 	}
 }
 
-// dateOrNone is a date of a task as searches compare it.
-func dateOrNone(text string) contract.Opt[time.Time] {
+// optionalDate parses a user task date with the precision that searches use. An empty string is absent.
+func optionalDate(text string) contract.Opt[time.Time] {
 	if text == "" {
 		return contract.Opt[time.Time]{}
 	}
-	return momentOrNone(projection.Millis(text))
+	return optionalTime(projection.Millis(text))
 }
 
 func customHeaders(list []record.Header) map[string]string {

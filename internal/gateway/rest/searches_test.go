@@ -13,16 +13,16 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-var show = flag.Bool("show", false, "print every answer of the cases")
+var show = flag.Bool("show", false, "print every response of the cases")
 
-// world is a site where something of everything has happened, with names for its keys.
-func world(t *testing.T) (*site, map[string]string) {
+// openPopulated starts a server with sample data and returns the entities' keys by name.
+func openPopulated(t *testing.T) (*testServer, map[string]string) {
 	s := open(t, cluster.Options{Partitions: 2}, APIOptions{})
-	return s, s.live()
+	return s, s.populate()
 }
 
-// live lets something of everything happen.
-func (s *site) live() map[string]string {
+// populate creates sample data of every kind and returns the keys by name.
+func (s *testServer) populate() map[string]string {
 	t := s.t
 	k := map[string]string{"long": strings.Repeat("x", 9000)}
 	deployed := s.deploy("review.form", "hire.form", "onboarding.bpmn", "plain.bpmn", "shipping.bpmn", "picking.bpmn", "payment.bpmn", "rating.dmn", "robot.rpa")
@@ -76,14 +76,14 @@ func (s *site) live() map[string]string {
 	return k
 }
 
-// readCase is a case of testdata/reads.txt: a request, and what must be in its answer.
-type readCase struct {
+// requestCase is a request and its expected response, read from a testdata file.
+type requestCase struct {
 	name, method, path, body string
 	status                   int
 	want                     string
 }
 
-func readCases(t testing.TB, file string) (cases []readCase) {
+func readCases(t testing.TB, file string) (cases []requestCase) {
 	data, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -98,23 +98,23 @@ func readCases(t testing.TB, file string) (cases []readCase) {
 		if !ok || err != nil {
 			t.Fatalf("%s: case %q has no status", file, name)
 		}
-		cases = append(cases, readCase{name, method, path, strings.TrimSpace(body), n, strings.TrimSpace(want)})
+		cases = append(cases, requestCase{name, method, path, strings.TrimSpace(body), n, strings.TrimSpace(want)})
 	}
 	return cases
 }
 
 func TestReads(t *testing.T) {
-	s, keys := world(t)
+	s, keys := openPopulated(t)
 	runCases(t, s, keys, readCases(t, "testdata/reads.txt"))
 }
 
-func runCases(t *testing.T, s *site, keys map[string]string, cases []readCase) {
+func runCases(t *testing.T, s *testServer, keys map[string]string, cases []requestCase) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
-			if _, err := s.cluster.Settle(t.Context()); err != nil { // what follows from the case before has happened
+			if _, err := s.cluster.Settle(t.Context()); err != nil { // wait for the effects of the previous case
 				t.Fatal(err)
 			}
-			got := s.send(c.method, fill(t, c.path, keys), fill(t, c.body, keys))
+			got := s.send(c.method, expandKeys(t, c.path, keys), expandKeys(t, c.body, keys))
 			if *show {
 				t.Log(got)
 			}
@@ -128,19 +128,19 @@ func runCases(t *testing.T, s *site, keys map[string]string, cases []readCase) {
 				return
 			}
 			var want any
-			decoder := json.NewDecoder(strings.NewReader(fill(t, c.want, keys)))
+			decoder := json.NewDecoder(strings.NewReader(expandKeys(t, c.want, keys)))
 			decoder.UseNumber()
 			if err := decoder.Decode(&want); err != nil {
-				t.Fatalf("the case is no JSON: %v", err)
+				t.Fatalf("the case is invalid JSON: %v", err)
 			}
-			for _, problem := range missing(want, got.body, "") {
+			for _, problem := range mismatches(want, got.body, "") {
 				t.Errorf("%s\nin %v", problem, got)
 			}
 		})
 	}
 }
 
-// readsByKey are the operations that read one entity or something of it.
+// readsByKey are the operations that address one entity by key.
 var readsByKey = []struct{ operation, path string }{
 	{"getProcessDefinition", "/process-definitions/<key>"},
 	{"getProcessDefinitionXML", "/process-definitions/<key>/xml"},
@@ -164,8 +164,7 @@ var readsByKey = []struct{ operation, path string }{
 	{"getResourceContent", "/resources/<key>/content"},
 }
 
-// TestWhatIsNotThere asks for keys that nothing has, and for keys that are none.
-func TestWhatIsNotThere(t *testing.T) {
+func TestUnknownAndInvalidKeys(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	const unused = "2251799813685999"
 	for _, c := range readsByKey {
@@ -188,12 +187,11 @@ func TestWhatIsNotThere(t *testing.T) {
 	}
 }
 
-// TestWhatCannotBeSearchedFor sends every search what none of them takes.
-func TestWhatCannotBeSearchedFor(t *testing.T) {
+func TestInvalidSearchesAreRejected(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	for i := range contract.Operations {
 		op := &contract.Operations[i]
-		if !strings.HasSuffix(op.Path, "/search") || strings.Contains(op.Path, "{") || !op.Built(NewAPI(s.cluster, APIOptions{}).Handlers()) {
+		if !strings.HasSuffix(op.Path, "/search") || strings.Contains(op.Path, "{") || !op.IsImplemented(NewAPI(s.cluster, APIOptions{}).Handlers()) {
 			continue
 		}
 		t.Run(op.ID, func(t *testing.T) {
@@ -220,15 +218,14 @@ func TestWhatCannotBeSearchedFor(t *testing.T) {
 	}
 }
 
-// TestPagesOfASearch walks through a search in both directions and by numbers.
-func TestPagesOfASearch(t *testing.T) {
+func TestSearchPagination(t *testing.T) {
 	s := open(t, cluster.Options{Partitions: 3}, APIOptions{})
 	s.deploy("plain.bpmn")
 	var keys []string
 	for range 7 {
 		keys = append(keys, s.start("plain", `{}`))
 	}
-	page := func(page string) (items []string, a answer) {
+	page := func(page string) (items []string, a testResponse) {
 		a = s.must("POST", "/process-instances/search", `{"sort":[{"field":"processInstanceKey","order":"DESC"}],"page":{"limit":3`+page+`}}`)
 		for i := range a.at("items").([]any) {
 			items = append(items, a.text("items", i, "processInstanceKey"))
@@ -262,9 +259,8 @@ func TestPagesOfASearch(t *testing.T) {
 	}
 }
 
-// TestALimitOfNothingCounts asks each search for no items: how many there are is in the answer all the same.
-func TestALimitOfNothingCounts(t *testing.T) {
-	s, keys := world(t)
+func TestLimitZeroReturnsOnlyTotal(t *testing.T) {
+	s, keys := openPopulated(t)
 	for _, line := range []string{`POST /groups {"groupId":"crew","name":"Crew"}`, `POST /roles {"roleId":"clerk","name":"Clerk"}`, `POST /tenants {"tenantId":"red","name":"Red"}`,
 		`POST /users {"username":"ann","password":"x"}`, `PUT /groups/crew/users/ann`, `PUT /roles/clerk/users/ann`, `PUT /tenants/red/users/ann`} {
 		method, rest, _ := strings.Cut(line, " ")
@@ -278,39 +274,39 @@ func TestALimitOfNothingCounts(t *testing.T) {
 	cases := readCases(t, "testdata/reads.txt")
 	for _, o := range contract.Operations {
 		if strings.HasSuffix(o.Path, "/search") {
-			cases = append(cases, readCase{name: o.ID, method: "POST", path: ids.Replace(o.Path), body: "{}", status: 200})
+			cases = append(cases, requestCase{name: o.ID, method: "POST", path: ids.Replace(o.Path), body: "{}", status: 200})
 		}
 	}
-	asked := 0
+	queried := 0
 	for _, c := range cases {
 		body := map[string]any{}
-		if c.method != "POST" || c.status != 200 || json.Unmarshal([]byte(fill(t, c.body, keys)), &body) != nil {
+		if c.method != "POST" || c.status != 200 || json.Unmarshal([]byte(expandKeys(t, c.body, keys)), &body) != nil {
 			continue
 		}
-		ask := func(limit int) answer {
+		send := func(limit int) testResponse {
 			body["page"] = map[string]int{"limit": limit}
 			data, err := json.Marshal(body)
 			if err != nil {
 				t.Fatal(err)
 			}
-			return s.send(c.method, fill(t, c.path, keys), string(data))
+			return s.send(c.method, expandKeys(t, c.path, keys), string(data))
 		}
-		all, none := ask(1000), ask(0)
+		all, none := send(1000), send(0)
 		if all.status != 200 || all.at("page", "totalItems") == nil {
 			if c.want == "" {
 				t.Errorf("%s: %v", c.name, all)
 			}
-			continue // it has no pages
+			continue // not paged
 		}
-		asked++
+		queried++
 		if items, _ := none.at("items").([]any); items == nil || len(items) > 0 {
-			t.Errorf("%s: asked for no items, got %v", c.name, none)
+			t.Errorf("%s: requested no items, got %v", c.name, none)
 		}
 		if got, want := none.at("page", "totalItems"), all.at("page", "totalItems"); got != want {
 			t.Errorf("%s: counted %v, there are %v", c.name, got, want)
 		}
 	}
-	if asked < 60 {
-		t.Errorf("only %d searches were asked", asked)
+	if queried < 60 {
+		t.Errorf("only %d searches were run", queried)
 	}
 }

@@ -21,23 +21,23 @@ const (
 	defaultMaxDocs = 1 << 30
 )
 
-// Options configures a Server. The zero value of each field but Handlers is a sensible choice.
+// Options configures a Server. Only Handlers is required.
 type Options struct {
 	Handlers *contract.Handlers
 	// MaxBody bounds a JSON body, in bytes: 4 MiB when zero. MaxForm bounds a multipart form: 64 MiB when zero.
 	MaxBody, MaxForm int64
-	// MaxDocuments bounds a form of documents, which go to the disk as they come in, in bytes: 1 GiB when zero.
+	// MaxDocuments limits a document upload, which is streamed to disk, in bytes: 1 GiB when zero.
 	MaxDocuments int64
-	// Memory bounds what large requests and answers under way take together: memory.Process when nil. What would go beyond it is refused
-	// with 503.
+	// Memory is the budget for large requests and responses in flight: memory.Process when nil. Exceeding it results in
+	// 503.
 	Memory *memory.Budget
-	// Problem turns the errors of handlers into problems, those that are none already. What it answers nil for is a 500
-	// whose cause is logged and not told.
+	// Problem converts handler errors that are not already problems. If it returns nil, the error is logged and the client
+	// gets a generic 500.
 	Problem func(error) *Problem
-	// Around wraps the handling of an operation, built or not.
-	Around func(*contract.Operation, http.Handler) http.Handler
-	Logger *slog.Logger
-	// Version of this program, for those who open its address.
+	// Middleware wraps the handler of every operation, including unimplemented ones.
+	Middleware func(*contract.Operation, http.Handler) http.Handler
+	Logger     *slog.Logger
+	// Version is the program version shown at the root path.
 	Version string
 }
 
@@ -48,7 +48,7 @@ type Server struct {
 	buffers sync.Pool
 }
 
-// New makes the server of the operations in o.Handlers.
+// New returns a server for the operations in o.Handlers.
 func New(o Options) *Server {
 	if o.Handlers == nil {
 		o.Handlers = &contract.Handlers{}
@@ -69,15 +69,15 @@ func New(o Options) *Server {
 		o.Memory = memory.Process
 	}
 	s := &Server{options: o, mux: http.NewServeMux()}
-	s.route()
+	s.registerRoutes()
 	return s
 }
 
-// Coverage tells which operations have a handler and which have none, by id in the contract's order.
+// Coverage returns the IDs of the operations with and without a handler, in contract order.
 func Coverage(h *contract.Handlers) (built, unbuilt []string) {
 	for i := range contract.Operations {
 		op := &contract.Operations[i]
-		if op.Built(h) {
+		if op.IsImplemented(h) {
 			built = append(built, op.ID)
 		} else {
 			unbuilt = append(unbuilt, op.ID)
@@ -88,19 +88,19 @@ func Coverage(h *contract.Handlers) (built, unbuilt []string) {
 
 // ServeHTTP serves a request.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	setHeaders(w.Header())
-	tracked := &tracker{ResponseWriter: w}
-	defer s.recover(tracked, r)
+	setSecurityHeaders(w.Header())
+	tracked := &writeTracker{ResponseWriter: w}
+	defer s.recoverPanic(tracked, r)
 	if escaped := r.URL.EscapedPath(); path.Clean(escaped) != escaped {
-		// A mux would redirect, which few clients follow with their body.
+		// http.ServeMux would redirect, and few clients resend their body after a redirect.
 		s.notFound(tracked, r)
 		return
 	}
 	s.mux.ServeHTTP(tracked, r)
 }
 
-// setHeaders says how browsers are to treat answers: as data, not to be kept, never as a page.
-func setHeaders(h http.Header) {
+// setSecurityHeaders keeps browsers from caching, framing or rendering a response.
+func setSecurityHeaders(h http.Header) {
 	h["X-Content-Type-Options"] = headerNosniff
 	h["Cache-Control"] = headerNoStore
 	h["Content-Security-Policy"] = headerPolicy
@@ -114,8 +114,8 @@ var (
 	headerDeny    = []string{"DENY"}
 )
 
-// recover answers a panic with a 500. What the client sees says nothing of the cause.
-func (s *Server) recover(w *tracker, r *http.Request) {
+// recoverPanic logs a handler's panic and responds with a generic 500.
+func (s *Server) recoverPanic(w *writeTracker, r *http.Request) {
 	cause := recover()
 	if cause == nil {
 		return
@@ -130,21 +130,21 @@ func (s *Server) recover(w *tracker, r *http.Request) {
 	}
 }
 
-// tracker knows whether an answer was begun.
-type tracker struct {
+// writeTracker records whether the response has started.
+type writeTracker struct {
 	http.ResponseWriter
 	written bool
 }
 
-func (t *tracker) WriteHeader(status int) {
+func (t *writeTracker) WriteHeader(status int) {
 	t.written = true
 	t.ResponseWriter.WriteHeader(status)
 }
 
-func (t *tracker) Write(b []byte) (int, error) {
+func (t *writeTracker) Write(b []byte) (int, error) {
 	t.written = true
 	return t.ResponseWriter.Write(b)
 }
 
 // Unwrap lets http.ResponseController reach the connection.
-func (t *tracker) Unwrap() http.ResponseWriter { return t.ResponseWriter }
+func (t *writeTracker) Unwrap() http.ResponseWriter { return t.ResponseWriter }

@@ -10,8 +10,8 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// BenchmarkExchange is what the gateway adds to a handler that does nothing: routing, reading, checking, encoding.
-func BenchmarkExchange(b *testing.B) {
+// BenchmarkServerOverhead measures routing, decoding, validation and encoding around a trivial handler.
+func BenchmarkServerOverhead(b *testing.B) {
 	s := New(Options{Handlers: &contract.Handlers{
 		CreateProcessInstance: func(_ context.Context, in *contract.CreateProcessInstanceInput) (*contract.CreateProcessInstanceResult, error) {
 			return &contract.CreateProcessInstanceResult{ProcessInstanceKey: 1, ProcessDefinitionID: in.Body.ProcessDefinitionID.Value()}, nil
@@ -29,8 +29,8 @@ func BenchmarkExchange(b *testing.B) {
 	}
 }
 
-// BenchmarkExchangeAlone is the same without a server, to be taken off: the request and the recorder.
-func BenchmarkExchangeAlone(b *testing.B) {
+// BenchmarkServerOverheadBaseline measures only the test request and recorder.
+func BenchmarkServerOverheadBaseline(b *testing.B) {
 	const body = `{"processDefinitionId":"order-process","variables":{"orderId":"A-1234","total":129.95},"tenantId":"<default>"}`
 	b.ReportAllocs()
 	for b.Loop() {

@@ -18,8 +18,8 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// handlersOfTest has handlers that show one way of answering each.
-func handlersOfTest() *contract.Handlers {
+// stubHandlers returns handlers that each produce one kind of response.
+func stubHandlers() *contract.Handlers {
 	return &contract.Handlers{
 		CompleteJob: func(_ context.Context, in *contract.CompleteJobInput) error {
 			switch in.JobKey {
@@ -32,7 +32,7 @@ func handlersOfTest() *contract.Handlers {
 			case 4:
 				return context.DeadlineExceeded
 			case 5:
-				return contract.Violate("result.type", "must be adHocSubProcess for this job")
+				return contract.NewViolation("result.type", "must be adHocSubProcess for this job")
 			}
 			return nil
 		},
@@ -70,8 +70,8 @@ func handlersOfTest() *contract.Handlers {
 	}
 }
 
-func TestExchanges(t *testing.T) {
-	s := New(Options{Handlers: handlersOfTest(), MaxBody: 1000, MaxForm: 2000})
+func TestServerResponses(t *testing.T) {
+	s := New(Options{Handlers: stubHandlers(), MaxBody: 1000, MaxForm: 2000})
 	const ok = "application/json"
 	form, formType := formOf(t, "x.bpmn", 10)
 	largeForm, largeFormType := formOf(t, "x.bpmn", 3000)
@@ -82,7 +82,7 @@ func TestExchanges(t *testing.T) {
 	}{
 		{"success", "POST", "/v2/messages/publication", ok, `{"name":"m"}`, 200, `{"tenantId":"<default>","messageKey":"7"}`},
 		{"with a charset", "POST", "/v2/messages/publication", "application/json; charset=UTF-8", `{"name":"m"}`, 200, `"7"`},
-		{"nothing to say", "POST", "/v2/jobs/9/completion", ok, `{}`, 204, ""},
+		{"no content", "POST", "/v2/jobs/9/completion", ok, `{}`, 204, ""},
 		{"optional body", "POST", "/v2/jobs/9/completion", "", ``, 204, ""},
 		{"null body", "POST", "/v2/jobs/9/completion", ok, `null`, 204, ""},
 		{"no result", "GET", "/v2/process-definitions/1/form", "", ``, 204, ""},
@@ -95,18 +95,18 @@ func TestExchanges(t *testing.T) {
 		{"query", "GET", "/v2/jobs/statistics/global?from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00%2B01:00", "", ``, 200, `"isIncomplete":false`},
 
 		{"unknown path", "GET", "/v2/nothing", "", ``, 404, "NOT_FOUND|nothing is served at this path"},
-		{"the address alone", "GET", "/", "", ``, 200, `"version": "development"`},
-		{"a command to the address alone", "POST", "/", "", ``, 405, "METHOD_NOT_ALLOWED|this path takes GET"},
+		{"root path", "GET", "/", "", ``, 200, `"version": "development"`},
+		{"POST to the root path", "POST", "/", "", ``, 405, "METHOD_NOT_ALLOWED|this path supports GET"},
 		{"outside", "GET", "/v1/topology", "", ``, 404, "NOT_FOUND|"},
 		{"unclean path", "GET", "/v2//topology", "", ``, 404, "NOT_FOUND|"},
 		{"trailing slash", "GET", "/v2/topology/", "", ``, 404, "NOT_FOUND|"},
-		{"wrong method", "DELETE", "/v2/messages/publication", "", ``, 405, "METHOD_NOT_ALLOWED|this path takes POST, found DELETE"},
-		{"not built", "GET", "/v2/topology", "", ``, 501, "NOT_IMPLEMENTED|the operation getTopology is part of the API"},
+		{"wrong method", "DELETE", "/v2/messages/publication", "", ``, 405, "METHOD_NOT_ALLOWED|this path supports POST, found DELETE"},
+		{"not implemented", "GET", "/v2/topology", "", ``, 501, "NOT_IMPLEMENTED|the operation getTopology is not implemented"},
 		{"bad key in path", "POST", "/v2/jobs/abc/completion", ok, `{}`, 400, `Bad Request|path parameter jobKey must be a key: a whole number within 64 bits, found "abc"`},
 		{"no username", "GET", "/v2/users/a%0Ab", "", ``, 400, `Bad Request|path parameter username must be an id`},
 		{"no UTF-8 in a path", "GET", "/v2/roles/%ff", "", ``, 400, `Bad Request|path parameter roleId must be UTF-8`},
 		{"missing query", "GET", "/v2/jobs/statistics/global?from=x", "", ``, 400, `Bad Request|query parameter from must be a date and time`},
-		{"malformed", "POST", "/v2/messages/publication", ok, `{"name"`, 400, "Bad Request|the request cannot be read: expected ':' after a member's name, found the end of the body (line 1, column 8)"},
+		{"malformed", "POST", "/v2/messages/publication", ok, `{"name"`, 400, "Bad Request|the request cannot be read: expected ':' after a field name, found the end of the body (line 1, column 8)"},
 		{"required body", "POST", "/v2/messages/publication", ok, ``, 400, "Bad Request|the request cannot be read: a JSON body is required, found none"},
 		{"violations", "POST", "/v2/messages/publication", ok, `{"timeToLive":"x","foo":1}`, 400, `INVALID_ARGUMENT|timeToLive must be a whole number, found a string "x"; foo is not a known field`},
 		{"handler's violation", "POST", "/v2/jobs/5/completion", ok, `{}`, 400, `INVALID_ARGUMENT|result.type must be adHocSubProcess for this job`},
@@ -118,7 +118,7 @@ func TestExchanges(t *testing.T) {
 		{"problem", "POST", "/v2/jobs/1/completion", ok, `{}`, 404, "NOT_FOUND|no job has the key 1"},
 		{"panic", "POST", "/v2/jobs/2/completion", ok, `{}`, 500, "INTERNAL_ERROR|the server failed"},
 		{"failure", "POST", "/v2/jobs/3/completion", ok, `{}`, 500, "INTERNAL_ERROR|the server failed"},
-		{"too late", "POST", "/v2/jobs/4/completion", ok, `{}`, 504, "DEADLINE_EXCEEDED|"},
+		{"timeout", "POST", "/v2/jobs/4/completion", ok, `{}`, 504, "DEADLINE_EXCEEDED|"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := httptest.NewRequest(c.method, c.path, strings.NewReader(c.body))
@@ -160,7 +160,7 @@ func checkProblem(t *testing.T, w *httptest.ResponseRecorder, r *http.Request, w
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 	if strings.Contains(w.Body.String(), "secret") {
-		t.Error("the answer tells the cause")
+		t.Error("the response reveals the cause")
 	}
 	if w.Code == 405 && w.Header().Get("Allow") == "" {
 		t.Error("405 without Allow")
@@ -182,7 +182,7 @@ func formOf(t *testing.T, name string, size int) (body, contentType string) {
 	return b.String(), w.FormDataContentType()
 }
 
-func TestTheContractIsServed(t *testing.T) {
+func TestOpenAPIDocumentIsServed(t *testing.T) {
 	s := New(Options{})
 	w := httptest.NewRecorder()
 	s.ServeHTTP(w, httptest.NewRequest("GET", "/v2/openapi.json", nil))
@@ -198,13 +198,13 @@ func TestTheContractIsServed(t *testing.T) {
 }
 
 func TestCoverage(t *testing.T) {
-	built, unbuilt := Coverage(handlersOfTest())
+	built, unbuilt := Coverage(stubHandlers())
 	if len(built) != 9 || len(built)+len(unbuilt) != len(contract.Operations) {
 		t.Errorf("%d built, %d not", len(built), len(unbuilt))
 	}
 }
 
-func TestEveryOperationAnswers(t *testing.T) {
+func TestEveryOperationIsRouted(t *testing.T) {
 	s := New(Options{})
 	for i := range contract.Operations {
 		op := &contract.Operations[i]
@@ -218,7 +218,7 @@ func TestEveryOperationAnswers(t *testing.T) {
 
 func TestPanicsAreLogged(t *testing.T) {
 	var log bytes.Buffer
-	s := New(Options{Handlers: handlersOfTest(), Logger: slog.New(slog.NewTextHandler(&log, nil))})
+	s := New(Options{Handlers: stubHandlers(), Logger: slog.New(slog.NewTextHandler(&log, nil))})
 	s.ServeHTTP(httptest.NewRecorder(), httptest.NewRequest("POST", "/v2/jobs/2/completion", nil))
 	if !strings.Contains(log.String(), "a secret") || !strings.Contains(log.String(), "server_test.go") {
 		t.Errorf("log: %s", log.String())

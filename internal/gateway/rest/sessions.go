@@ -22,39 +22,41 @@ import (
 )
 
 const (
-	// idle ends a session that nobody uses; longest ends each, so that somebody whom the identity provider forgot has to go.
-	idle    = 8 * time.Hour
-	longest = 24 * time.Hour
-	// maxLogin bounds the body of a login, and attemptSpan the time that it may take at the identity provider.
-	maxLogin    = 4 << 10
-	attemptSpan = 10 * time.Minute
+	// sessionIdleTimeout ends unused sessions. maxSessionAge ends all sessions, so that users removed from the identity
+	// provider lose access.
+	sessionIdleTimeout = 8 * time.Hour
+	maxSessionAge      = 24 * time.Hour
+	// maxLoginBody limits a login request in bytes. loginTimeout limits a login at the identity provider.
+	maxLoginBody = 4 << 10
+	loginTimeout = 10 * time.Minute
 
-	maxTo         = 1000 // bytes of the address to go on to after a login, which goes into a cookie
-	sessionCookie = "tutti-session"
-	attemptCookie = "tutti-login"
-	left          = "left" // in the place of an attempt: somebody logged out, and is not to be logged in again at once
+	maxReturnURL    = 1000 // bytes; the URL is stored in a cookie during login
+	sessionCookie   = "tutti-session"
+	attemptCookie   = "tutti-login"
+	loggedOutMarker = "left" // value of attemptCookie that prevents an automatic login after logout
 )
 
 type sessionKey struct{}
 
-// Sessions let people log in once, by a browser: it holds a cookie that no script can read. The cluster keeps them, so they outlive a server.
+// Sessions is middleware for browser logins with an HttpOnly cookie. Sessions are stored in the cluster and survive
+// restarts.
 type Sessions struct {
-	api   *API
-	next  http.Handler
-	cross *http.CrossOriginProtection
-	now   func() time.Time
-	mu    sync.Mutex
-	used  map[string]time.Time // when, by the id of a session; this server's matter, as it changes with each request
+	api      *API
+	next     http.Handler
+	cross    *http.CrossOriginProtection
+	now      func() time.Time
+	mu       sync.Mutex
+	lastUsed map[string]time.Time // by session ID; kept in memory because every request updates it
 }
 
-// Sessions puts sessions in front of all that a server has.
+// Sessions wraps next with session handling and the login, logout and setup endpoints.
 func (a *API) Sessions(next http.Handler) *Sessions {
-	return &Sessions{api: a, next: next, cross: http.NewCrossOriginProtection(), now: time.Now, used: map[string]time.Time{}}
+	return &Sessions{api: a, next: next, cross: http.NewCrossOriginProtection(), now: time.Now, lastUsed: map[string]time.Time{}}
 }
 
 // ServeHTTP serves a request.
 func (s *Sessions) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if r.TLS != nil && strings.Contains(hostname(r.Host), ".") { // not for localhost, where other programs listen too
+	if r.TLS != nil && strings.Contains(hostname(r.Host), ".") { // HSTS on localhost would affect other programs.
 		w.Header().Set("Strict-Transport-Security", "max-age=31536000")
 	}
 	switch r.Method + " " + r.URL.Path {
@@ -65,59 +67,60 @@ func (s *Sessions) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.logout(w, r)
 		return
 	case "GET /console/login":
-		s.begin(w, r)
+		s.beginProviderLogin(w, r)
 		return
 	case "GET /setup", "POST /setup":
-		s.setup(w, r)
+		s.serveSetup(w, r)
 		return
-	case "GET " + s.comeBack():
-		s.finish(w, r)
+	case "GET " + s.callbackPath():
+		s.finishProviderLogin(w, r)
 		return
 	}
-	found, ok := s.find(r)
-	if !ok && s.api.o.Protected && opensPage(r) && s.lead(w, r) {
+	found, ok := s.findSession(r)
+	if !ok && s.api.options.Protected && isNavigation(r) && s.redirectToLogin(w, r) {
 		return
 	}
 	if ok && r.Header.Get("Authorization") == "" {
-		// A browser sends its cookie whoever asks it to, so what comes with one must come from our own pages.
-		if p := s.foreign(r); p != nil {
-			s.refuse(w, r, p)
+		// Browsers attach cookies automatically, so cookie authentication needs CSRF protection.
+		if p := s.checkOrigin(r); p != nil {
+			s.reject(w, r, p)
 			return
 		}
 		r = r.WithContext(context.WithValue(r.Context(), sessionKey{}, found))
 	}
-	if fromScript(r) {
-		w = &quiet{ResponseWriter: w}
+	if isScriptRequest(r) {
+		w = &noChallengeWriter{ResponseWriter: w}
 	}
 	s.next.ServeHTTP(w, r)
 }
 
-func (s *Sessions) foreign(r *http.Request) *Problem {
+func (s *Sessions) checkOrigin(r *http.Request) *Problem {
 	if err := s.cross.Check(r); err != nil {
 		return problemf(http.StatusForbidden, TitleForbidden, "a page of another origin may not use sessions: %v", err)
 	}
 	return nil
 }
 
-func (s *Sessions) refuse(w http.ResponseWriter, r *http.Request, p *Problem) {
-	setHeaders(w.Header())
-	WriteProblem(&quiet{ResponseWriter: w}, r, p)
+func (s *Sessions) reject(w http.ResponseWriter, r *http.Request, p *Problem) {
+	setSecurityHeaders(w.Header())
+	WriteProblem(&noChallengeWriter{ResponseWriter: w}, r, p)
 }
 
-// digest is what the cluster knows of a cookie, so that who reads its data can use nobody's session.
-func digest(token string) string {
+// sessionID hashes a session token, so that stored data cannot be used to hijack a session.
+func sessionID(token string) string {
 	sum := sha256.Sum256([]byte(token))
 	return hex.EncodeToString(sum[:])
 }
 
-func (s *Sessions) find(r *http.Request) (*identity.Session, bool) {
+// findSession returns the request's unexpired session and marks it as used.
+func (s *Sessions) findSession(r *http.Request) (*identity.Session, bool) {
 	cookie, err := r.Cookie(sessionCookie)
 	if err != nil {
 		return nil, false
 	}
-	found := s.api.cluster.Directory().Session(digest(cookie.Value))
-	if found == nil && s.api.cluster.Current(r.Context()) == nil { // it may have begun at another node a moment ago
-		found = s.api.cluster.Directory().Session(digest(cookie.Value))
+	found := s.api.cluster.Directory().Session(sessionID(cookie.Value))
+	if found == nil && s.api.cluster.Current(r.Context()) == nil { // Another node may just have created the session.
+		found = s.api.cluster.Directory().Session(sessionID(cookie.Value))
 	}
 	if found == nil {
 		return nil, false
@@ -125,50 +128,50 @@ func (s *Sessions) find(r *http.Request) (*identity.Session, bool) {
 	now := s.now()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	used, seen := s.used[found.ID]
-	if seen && now.Sub(used) > idle || now.UnixMilli()-found.CreatedAt > longest.Milliseconds() {
+	used, seen := s.lastUsed[found.ID]
+	if seen && now.Sub(used) > sessionIdleTimeout || now.UnixMilli()-found.CreatedAt > maxSessionAge.Milliseconds() {
 		return nil, false
 	}
-	if !seen && len(s.used) >= globaltables.MaxSessions {
-		for id := range s.used {
+	if !seen && len(s.lastUsed) >= globaltables.MaxSessions {
+		for id := range s.lastUsed {
 			if s.api.cluster.Directory().Session(id) == nil {
-				delete(s.used, id)
+				delete(s.lastUsed, id)
 			}
 		}
 	}
-	s.used[found.ID] = now
+	s.lastUsed[found.ID] = now
 	return found, true
 }
 
-// login takes a username and a password, as JSON or as a form.
+// login starts a session from a username and password, sent as JSON or as a form.
 func (s *Sessions) login(w http.ResponseWriter, r *http.Request) {
-	if p := s.foreign(r); p != nil {
-		s.refuse(w, r, p)
+	if p := s.checkOrigin(r); p != nil {
+		s.reject(w, r, p)
 		return
 	}
-	if s.api.o.Provider != nil {
-		s.refuse(w, r, s.api.unauthorized("log in at the identity provider: open this page anew, or /console/login"))
+	if s.api.options.Provider != nil {
+		s.reject(w, r, s.api.unauthorized("log in at the identity provider: reload this page or open /console/login"))
 		return
 	}
-	username, password := credentials(w, r)
+	username, password := readCredentials(w, r)
 	if username == "" {
-		s.refuse(w, r, problemf(http.StatusBadRequest, TitleBadRequest, `expected {"username": …, "password": …}`))
+		s.reject(w, r, problemf(http.StatusBadRequest, TitleBadRequest, `expected {"username": …, "password": …}`))
 		return
 	}
-	user, p := s.api.logins.login(r, username, password)
+	user, p := s.api.passwords.login(r, username, password)
 	if p != nil {
-		s.refuse(w, r, p)
+		s.reject(w, r, p)
 		return
 	}
-	if p := s.enter(w, r, identity.Session{Username: username, Password: user.Password}); p != nil {
-		s.refuse(w, r, p)
+	if p := s.startSession(w, r, identity.Session{Username: username, Password: user.Password}); p != nil {
+		s.reject(w, r, p)
 		return
 	}
 	w.WriteHeader(http.StatusNoContent)
 }
 
-func credentials(w http.ResponseWriter, r *http.Request) (username, password string) {
-	r.Body = http.MaxBytesReader(w, r.Body, maxLogin)
+func readCredentials(w http.ResponseWriter, r *http.Request) (username, password string) {
+	r.Body = http.MaxBytesReader(w, r.Body, maxLoginBody)
 	if kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); kind == "application/x-www-form-urlencoded" {
 		return r.PostFormValue("username"), r.PostFormValue("password")
 	}
@@ -179,53 +182,53 @@ func credentials(w http.ResponseWriter, r *http.Request) (username, password str
 	return given.Username, given.Password
 }
 
-// enter begins a session. Its name is always a new one, so nobody can have put it into the browser before.
-func (s *Sessions) enter(w http.ResponseWriter, r *http.Request, who identity.Session) *Problem {
+// startSession stores a session and sets its cookie. The token is always new, which prevents session fixation.
+func (s *Sessions) startSession(w http.ResponseWriter, r *http.Request, principal identity.Session) *Problem {
 	token, now := rand.Text()+rand.Text(), s.now()
-	who.ID, who.CreatedAt = digest(token), now.UnixMilli()
-	if err := s.api.execute(r, identity.Principal{}, &globaltables.OpenSession{Session: who, ExpireBefore: now.Add(-longest).UnixMilli()}); err != nil {
+	principal.ID, principal.CreatedAt = sessionID(token), now.UnixMilli()
+	if err := s.api.executeAs(r, identity.Principal{}, &globaltables.OpenSession{Session: principal, ExpireBefore: now.Add(-maxSessionAge).UnixMilli()}); err != nil {
 		return err
 	}
-	http.SetCookie(w, cookie(r, sessionCookie, token, 0))
+	http.SetCookie(w, newCookie(r, sessionCookie, token, 0))
 	return nil
 }
 
-// execute carries out a command that is no operation of the API.
-func (a *API) execute(r *http.Request, who identity.Principal, cmd engine.Command) *Problem {
-	ctx, cancel := context.WithTimeout(r.Context(), a.o.RequestTimeout)
+// executeAs runs a command that has no operation in the contract.
+func (a *API) executeAs(r *http.Request, principal identity.Principal, cmd engine.Command) *Problem {
+	ctx, cancel := context.WithTimeout(r.Context(), a.options.RequestTimeout)
 	defer cancel()
-	if _, err := a.cluster.Execute(ctx, who, cmd); err != nil {
-		p, _ := errors.AsType[*Problem](problemOf(err))
+	if _, err := a.cluster.Execute(ctx, principal, cmd); err != nil {
+		p, _ := errors.AsType[*Problem](commandProblem(err))
 		return p
 	}
 	return nil
 }
 
 func (s *Sessions) logout(w http.ResponseWriter, r *http.Request) {
-	if p := s.foreign(r); p != nil {
-		s.refuse(w, r, p)
+	if p := s.checkOrigin(r); p != nil {
+		s.reject(w, r, p)
 		return
 	}
-	if found, ok := s.find(r); ok {
-		if p := s.api.execute(r, identity.Principal{}, &globaltables.EndSession{ID: found.ID}); p != nil {
-			s.refuse(w, r, p)
+	if found, ok := s.findSession(r); ok {
+		if p := s.api.executeAs(r, identity.Principal{}, &globaltables.EndSession{ID: found.ID}); p != nil {
+			s.reject(w, r, p)
 			return
 		}
 	}
-	http.SetCookie(w, cookie(r, sessionCookie, "", -1))
-	if s.api.o.Provider != nil {
-		http.SetCookie(w, cookie(r, attemptCookie, left, int(attemptSpan.Seconds())))
+	http.SetCookie(w, newCookie(r, sessionCookie, "", -1))
+	if s.api.options.Provider != nil {
+		http.SetCookie(w, newCookie(r, attemptCookie, loggedOutMarker, int(loginTimeout.Seconds())))
 	}
 	w.WriteHeader(http.StatusNoContent)
 }
 
-// cookie is one that no script can read. Lax: it comes along when somebody follows a link to here, and with nothing that other pages send.
-func cookie(r *http.Request, name, value string, age int) *http.Cookie {
-	return &http.Cookie{Name: name, Value: value, Path: "/", MaxAge: age, HttpOnly: true, Secure: origin(r).Scheme == "https", SameSite: http.SameSiteLaxMode}
+// newCookie returns an HttpOnly, SameSite=Lax cookie.
+func newCookie(r *http.Request, name, value string, age int) *http.Cookie {
+	return &http.Cookie{Name: name, Value: value, Path: "/", MaxAge: age, HttpOnly: true, Secure: externalOrigin(r).Scheme == "https", SameSite: http.SameSiteLaxMode}
 }
 
-// origin is the address that a browser came by, in front of a proxy too.
-func origin(r *http.Request) *url.URL {
+// externalOrigin returns the scheme and host that the browser used, honoring X-Forwarded-Proto.
+func externalOrigin(r *http.Request) *url.URL {
 	at := &url.URL{Scheme: "http", Host: r.Host}
 	if r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https" {
 		at.Scheme = "https"
@@ -233,88 +236,89 @@ func origin(r *http.Request) *url.URL {
 	return at
 }
 
-// comeBack is the path that the identity provider sends browsers back to.
-func (s *Sessions) comeBack() string {
-	if s.api.o.Provider != nil {
-		if u, err := url.Parse(s.api.o.Provider.Config().RedirectURL); err == nil && len(u.Path) > 1 {
+// callbackPath returns the path of the OIDC redirect URL.
+func (s *Sessions) callbackPath() string {
+	if s.api.options.Provider != nil {
+		if u, err := url.Parse(s.api.options.Provider.Config().RedirectURL); err == nil && len(u.Path) > 1 {
 			return u.Path
 		}
 	}
 	return "/sso-callback"
 }
 
-// begin leads a browser to the identity provider. A page asks only whether there is one.
-func (s *Sessions) begin(w http.ResponseWriter, r *http.Request) {
-	provider := s.api.o.Provider
-	if fromScript(r) || provider == nil {
-		setHeaders(w.Header())
+// beginProviderLogin redirects a browser to the identity provider. For scripts it only reports whether a provider is
+// configured.
+func (s *Sessions) beginProviderLogin(w http.ResponseWriter, r *http.Request) {
+	provider := s.api.options.Provider
+	if isScriptRequest(r) || provider == nil {
+		setSecurityHeaders(w.Header())
 		_ = writeBody(w, http.StatusOK, jsonType, fmt.Appendf(nil, `{"provider": %t}`, provider != nil))
 		return
 	}
-	address, attempt, err := provider.Begin(r.Context(), origin(r).JoinPath(s.comeBack()).String())
+	address, attempt, err := provider.Begin(r.Context(), externalOrigin(r).JoinPath(s.callbackPath()).String())
 	if err != nil {
-		s.apologize(w, err)
+		s.renderProviderOutage(w, err)
 		return
 	}
-	value := url.Values{"state": {attempt.State}, "nonce": {attempt.Nonce}, "verifier": {attempt.Verifier}, "redirect": {attempt.Redirect}, "to": {local(r.URL.Query().Get("to"))}}
-	http.SetCookie(w, cookie(r, attemptCookie, value.Encode(), int(attemptSpan.Seconds())))
+	value := url.Values{"state": {attempt.State}, "nonce": {attempt.Nonce}, "verifier": {attempt.Verifier}, "redirect": {attempt.Redirect}, "to": {safeReturnURL(r.URL.Query().Get("to"))}}
+	http.SetCookie(w, newCookie(r, attemptCookie, value.Encode(), int(loginTimeout.Seconds())))
 	http.Redirect(w, r, address, http.StatusFound)
 }
 
-// apologize tells somebody who wants to log in that it is not their fault. The reason is for the log: it has addresses that are not for strangers.
-func (s *Sessions) apologize(w http.ResponseWriter, err error) {
-	s.api.outage("Nobody can log in.", err)
+// renderProviderOutage shows a generic error page. The cause is only logged, because it can contain internal addresses.
+func (s *Sessions) renderProviderOutage(w http.ResponseWriter, err error) {
+	s.api.logProviderOutage("Login through the identity provider is unavailable.", err)
 	w.Header().Set("Retry-After", "5")
-	showPage(w, http.StatusServiceUnavailable, pageContent{Title: "Nobody can log in now", Text: "The identity provider does not answer as it should. Try again in a moment."})
+	renderPage(w, http.StatusServiceUnavailable, pageContent{Title: "Login is unavailable", Text: "The identity provider is not responding correctly. Try again in a moment."})
 }
 
-// finish takes in who comes back from the identity provider.
-func (s *Sessions) finish(w http.ResponseWriter, r *http.Request) {
-	if s.api.o.Provider == nil {
+// finishProviderLogin handles the OIDC callback and starts a session.
+func (s *Sessions) finishProviderLogin(w http.ResponseWriter, r *http.Request) {
+	if s.api.options.Provider == nil {
 		s.next.ServeHTTP(w, r)
 		return
 	}
 	begun := url.Values{}
-	if kept, err := r.Cookie(attemptCookie); err == nil {
-		begun, _ = url.ParseQuery(kept.Value)
+	if stored, err := r.Cookie(attemptCookie); err == nil {
+		begun, _ = url.ParseQuery(stored.Value)
 	}
-	http.SetCookie(w, cookie(r, attemptCookie, "", -1))
-	claims, err := s.api.o.Provider.Finish(r.Context(), oidc.Attempt{State: begun.Get("state"), Nonce: begun.Get("nonce"), Verifier: begun.Get("verifier"),
+	http.SetCookie(w, newCookie(r, attemptCookie, "", -1))
+	claims, err := s.api.options.Provider.Finish(r.Context(), oidc.Attempt{State: begun.Get("state"), Nonce: begun.Get("nonce"), Verifier: begun.Get("verifier"),
 		Redirect: begun.Get("redirect")}, r.URL.Query())
 	if errors.Is(err, oidc.ErrUnreachable) {
-		s.apologize(w, err)
+		s.renderProviderOutage(w, err)
 		return
 	}
 	if err != nil {
-		s.refuse(w, r, s.api.unauthorized("the login failed: "+err.Error()))
+		s.reject(w, r, s.api.unauthorized("the login failed: "+err.Error()))
 		return
 	}
-	who, _, p := s.api.bearer(claims, true)
+	principal, _, p := s.api.principalFromClaims(claims, true)
 	if p != nil {
-		s.refuse(w, r, p)
+		s.reject(w, r, p)
 		return
 	}
 	token, err := json.Marshal(claims)
 	if err != nil {
-		panic(err) // it was JSON before
+		panic(err) // the claims were decoded from JSON
 	}
-	if p := s.enter(w, r, identity.Session{Username: who.ID, Token: token}); p != nil {
-		s.refuse(w, r, p)
+	if p := s.startSession(w, r, identity.Session{Username: principal.ID, Token: token}); p != nil {
+		s.reject(w, r, p)
 		return
 	}
-	http.Redirect(w, r, local(begun.Get("to")), http.StatusSeeOther)
+	http.Redirect(w, r, safeReturnURL(begun.Get("to")), http.StatusSeeOther)
 }
 
-// local is an address on this server, and / for any other.
-func local(to string) string {
-	if len(to) > maxTo || !identity.IsLocalURL(to) {
+// safeReturnURL returns to if it is a path on this server, and "/" otherwise.
+func safeReturnURL(to string) string {
+	if len(to) > maxReturnURL || !identity.IsLocalURL(to) {
 		return "/"
 	}
 	return to
 }
 
-// opensPage tells whether somebody opens an address in a browser. Over plain HTTP it does not say so, but wants HTML all the same.
-func opensPage(r *http.Request) bool {
+// isNavigation reports whether r is a browser navigation. Plain HTTP has no Sec-Fetch-Mode, so Accept is the fallback.
+func isNavigation(r *http.Request) bool {
 	if r.Method != http.MethodGet || strings.HasPrefix(r.URL.Path, Base+"/") {
 		return false
 	}
@@ -322,15 +326,15 @@ func opensPage(r *http.Request) bool {
 	return mode == "navigate" || mode == "" && strings.Contains(r.Header.Get("Accept"), "text/html")
 }
 
-// fromScript tells whether a page asks, and not a person who opens an address or a program.
-func fromScript(r *http.Request) bool {
+// isScriptRequest reports whether a script in a browser sent r.
+func isScriptRequest(r *http.Request) bool {
 	return r.Header.Get("Sec-Fetch-Dest") == "empty" || r.Header.Get("X-Requested-With") != "" || strings.HasPrefix(r.Header.Get("Accept"), "text/event-stream")
 }
 
-// quiet leaves out the challenge of a 401. With it a browser covers the page with a window of its own that asks for a password.
-type quiet struct{ http.ResponseWriter }
+// noChallengeWriter removes WWW-Authenticate from a 401, which would make the browser show its own password dialog.
+type noChallengeWriter struct{ http.ResponseWriter }
 
-func (q *quiet) WriteHeader(code int) {
+func (q *noChallengeWriter) WriteHeader(code int) {
 	if code == http.StatusUnauthorized {
 		q.Header().Del("Www-Authenticate")
 	}
@@ -338,4 +342,4 @@ func (q *quiet) WriteHeader(code int) {
 }
 
 // Unwrap lets http.ResponseController reach the connection.
-func (q *quiet) Unwrap() http.ResponseWriter { return q.ResponseWriter }
+func (q *noChallengeWriter) Unwrap() http.ResponseWriter { return q.ResponseWriter }

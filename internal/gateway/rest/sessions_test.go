@@ -16,18 +16,18 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
 
-// browser is somebody in front of a server with sessions, who follows no redirect by himself.
+// browser is a client with cookies that does not follow redirects.
 type browser struct {
 	t    *testing.T
 	url  string
-	page bool // it opens pages; else a script of a page asks
+	page bool // send navigations instead of script requests
 	http.Client
 }
 
-func (s *site) browse(o APIOptions) (*browser, *Sessions) {
+func (s *testServer) browse(o APIOptions) (*browser, *Sessions) {
 	s.t.Helper()
 	api := NewAPI(s.cluster, o)
-	sessions := api.Sessions(New(Options{Handlers: api.Handlers(), Around: api.Around}))
+	sessions := api.Sessions(New(Options{Handlers: api.Handlers(), Middleware: api.Authenticate}))
 	server := httptest.NewServer(sessions)
 	s.t.Cleanup(server.Close)
 	return newBrowser(s.t.(*testing.T), server.URL), sessions
@@ -41,8 +41,8 @@ func newBrowser(t *testing.T, url string) *browser {
 	return &browser{t: t, url: url, page: true, Client: http.Client{Jar: jar, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}}
 }
 
-// ask makes a request; a body that begins with { is JSON, else it is a form.
-func (b *browser) ask(method, path, body string, header ...string) (int, http.Header, string) {
+// send makes a request. A body that starts with { is JSON; any other is a form.
+func (b *browser) send(method, path, body string, header ...string) (int, http.Header, string) {
 	b.t.Helper()
 	if !strings.HasPrefix(path, "http") {
 		path = b.url + path
@@ -61,71 +61,70 @@ func (b *browser) ask(method, path, body string, header ...string) (int, http.He
 	for i := 0; i < len(header); i += 2 {
 		r.Header.Set(header[i], header[i+1])
 	}
-	answer, err := b.Do(r)
+	resp, err := b.Do(r)
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	defer func() { _ = answer.Body.Close() }()
-	text, err := io.ReadAll(answer.Body)
+	defer func() { _ = resp.Body.Close() }()
+	text, err := io.ReadAll(resp.Body)
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	return answer.StatusCode, answer.Header, string(text)
+	return resp.StatusCode, resp.Header, string(text)
 }
 
-// walk makes requests and looks at status and text of each.
-func (b *browser) walk(steps ...[]string) {
+// runSteps sends requests and checks the responses. A step is: label, method, path, body, expectation, headers.
+func (b *browser) runSteps(steps ...[]string) {
 	b.t.Helper()
 	for _, s := range steps {
 		what, method, path, body, want, header := s[0], s[1], s[2], s[3], s[4], s[5:]
 		status, text, _ := strings.Cut(want, " ")
-		code, got, answer := b.ask(method, path, body, header...)
-		if fmt.Sprint(code) != status || !strings.Contains(answer+got.Get("Location"), text) {
-			b.t.Errorf("%s: want %s, got %d %s %s", what, want, code, got.Get("Location"), answer)
+		code, got, resp := b.send(method, path, body, header...)
+		if fmt.Sprint(code) != status || !strings.Contains(resp+got.Get("Location"), text) {
+			b.t.Errorf("%s: want %s, got %d %s %s", what, want, code, got.Get("Location"), resp)
 		}
 	}
 }
 
-func TestWhoLoggedInOnceIsKnownUntilTheyLogOut(t *testing.T) {
-	s := protected(t)
+func TestSessionLifecycle(t *testing.T) {
+	s := openProtected(t)
 	b, sessions := s.browse(APIOptions{Protected: true})
 	now := time.Now()
 	sessions.now = func() time.Time { return now }
 	login := []string{"the right password", "POST", "/console/login", `{"username": "ada", "password": "secret"}`, "204"}
-	me, stranger := []string{"known", "GET", "/v2/authentication/me", "", `200 "username":"ada"`}, []string{"unknown", "GET", "/v2/topology", "", "401 needs a login"}
-	b.walk(
-		stranger,
+	me, anonymous := []string{"known", "GET", "/v2/authentication/me", "", `200 "username":"ada"`}, []string{"unknown", "GET", "/v2/topology", "", "401 requires authentication"}
+	b.runSteps(
+		anonymous,
 		[]string{"a wrong password", "POST", "/console/login", `{"username": "ada", "password": "babbage"}`, "401 username or password is wrong"},
 		[]string{"no login", "POST", "/console/login", `{}`, "400 expected"},
-		[]string{"a login from elsewhere", "POST", "/console/login", `{"username": "ada", "password": "secret"}`, "403", "Sec-Fetch-Site", "cross-site"},
+		[]string{"a login from another origin", "POST", "/console/login", `{"username": "ada", "password": "secret"}`, "403", "Sec-Fetch-Site", "cross-site"},
 		login, me,
-		[]string{"commands too", "POST", "/v2/jobs/search", "{}", "200"},
-		[]string{"but not for other pages", "POST", "/v2/jobs/search", "{}", "403", "Sec-Fetch-Site", "cross-site"},
-		[]string{"nor of another name", "POST", "/v2/jobs/search", "{}", "403", "Sec-Fetch-Site", "same-site"},
-		[]string{"leaving", "POST", "/console/logout", "", "204"},
-		stranger,
-		[]string{"a form does too", "POST", "/login", "username=ada&password=secret", "204"}, me,
+		[]string{"same-origin POST", "POST", "/v2/jobs/search", "{}", "200"},
+		[]string{"cross-site POST", "POST", "/v2/jobs/search", "{}", "403", "Sec-Fetch-Site", "cross-site"},
+		[]string{"same-site POST", "POST", "/v2/jobs/search", "{}", "403", "Sec-Fetch-Site", "same-site"},
+		[]string{"logout", "POST", "/console/logout", "", "204"},
+		anonymous,
+		[]string{"form login", "POST", "/login", "username=ada&password=secret", "204"}, me,
 	)
-	another, _ := s.browse(APIOptions{Protected: true}) // such as the same one after a restart
+	another, _ := s.browse(APIOptions{Protected: true}) // simulates a restart
 	another.Jar = b.Jar
-	another.walk(me)
-	now = now.Add(idle + time.Second)
-	b.walk(stranger, login, me)
+	another.runSteps(me)
+	now = now.Add(sessionIdleTimeout + time.Second)
+	b.runSteps(anonymous, login, me)
 	for range 4 {
-		now = now.Add(idle - time.Second)
-		_, _, _ = b.ask("GET", "/v2/authentication/me", "")
+		now = now.Add(sessionIdleTimeout - time.Second)
+		_, _, _ = b.send("GET", "/v2/authentication/me", "")
 	}
-	b.walk(stranger, login, me)
-	s.as("ada").walk(`PUT /users/ada {"password":"other"} -> 200`)
-	b.walk([]string{"a changed password ends sessions", "GET", "/v2/authentication/me", "", "401 the session has ended"})
-	if _, header, _ := b.ask("GET", "/v2/topology", "", "Sec-Fetch-Dest", "empty"); header.Get("Www-Authenticate") != "" {
-		t.Error("a browser covers the page with a window that asks for a password")
+	b.runSteps(anonymous, login, me)
+	s.as("ada").runScript(`PUT /users/ada {"password":"other"} -> 200`)
+	b.runSteps([]string{"a changed password ends sessions", "GET", "/v2/authentication/me", "", "401 the session has ended"})
+	if _, header, _ := b.send("GET", "/v2/topology", "", "Sec-Fetch-Dest", "empty"); header.Get("Www-Authenticate") != "" {
+		t.Error("a script request received WWW-Authenticate")
 	}
 }
 
-// TestSessionsHaveABound fills the server with them.
-func TestSessionsHaveABound(t *testing.T) {
-	s := protected(t)
+func TestSessionCountIsLimited(t *testing.T) {
+	s := openProtected(t)
 	_, sessions := s.browse(APIOptions{Protected: true})
 	r, err := http.NewRequest("GET", "/", nil)
 	if err != nil {
@@ -137,8 +136,8 @@ func TestSessionsHaveABound(t *testing.T) {
 		}
 		return all
 	}
-	enter := func(who string) {
-		if p := sessions.enter(httptest.NewRecorder(), r, identity.Session{Username: who}); p != nil {
+	enter := func(principal string) {
+		if p := sessions.startSession(httptest.NewRecorder(), r, identity.Session{Username: principal}); p != nil {
 			t.Fatal(p)
 		}
 	}
@@ -154,32 +153,31 @@ func TestSessionsHaveABound(t *testing.T) {
 	if n := open(); n != globaltables.MaxSessions {
 		t.Errorf("%d sessions are open, want %d", n, globaltables.MaxSessions)
 	}
-	sessions.now = func() time.Time { return time.Now().Add(longest + time.Minute) }
+	sessions.now = func() time.Time { return time.Now().Add(maxSessionAge + time.Minute) }
 	if enter("ada"); open() != 1 {
 		t.Errorf("%d sessions are open a day later, want one", open())
 	}
 }
 
-// TestSetup makes the first administrator by the link, and by nothing else.
-func TestSetup(t *testing.T) {
+func TestSetupRequiresKey(t *testing.T) {
 	s := open(t, cluster.Options{Checks: identity.Checks{Authorizations: true}}, APIOptions{Protected: true})
 	b, sessions := s.browse(APIOptions{Protected: true})
-	sessions.api.LockSetup("the-key")
-	if _, header, _ := b.ask("GET", "/setup?key=the-key", ""); header.Get("Referrer-Policy") != "same-origin" {
+	sessions.api.SetSetupKey("the-key")
+	if _, header, _ := b.send("GET", "/setup?key=the-key", ""); header.Get("Referrer-Policy") != "same-origin" {
 		t.Error("over plain HTTP a browser sends the form with the origin null, as if another page had made it")
 	}
 	const create = `{"username":"eve","password":"x"}`
-	b.walk(
+	b.runSteps(
 		[]string{"a new cluster", "GET", "/", "", "303 /setup"},
-		[]string{"without the link", "GET", "/setup", "", "403 Open the link"},
-		[]string{"a guess", "GET", "/setup?key=guess", "", "403 Open the link"},
-		[]string{"a guess by the form", "POST", "/setup", "key=guess&username=eve&password=x", "403 Open the link"},
-		[]string{"a guess by the API", "POST", "/v2/setup/user", create, "403 the key from the link"},
-		[]string{"the API with a wrong key", "POST", "/v2/setup/user", create, "403 the key from the link", setupKeyHeader, "guess"},
+		[]string{"without the link", "GET", "/setup", "", "403 Setup key required"},
+		[]string{"a guess", "GET", "/setup?key=guess", "", "403 Setup key required"},
+		[]string{"a guess by the form", "POST", "/setup", "key=guess&username=eve&password=x", "403 Setup key required"},
+		[]string{"a guess by the API", "POST", "/v2/setup/user", create, "403 requires the setup key"},
+		[]string{"the API with a wrong key", "POST", "/v2/setup/user", create, "403 requires the setup key", setupKeyHeader, "guess"},
 		[]string{"the link", "GET", "/setup?key=the-key", "", `200 value="the-key"`},
-		[]string{"from elsewhere", "POST", "/setup", "key=the-key&username=eve&password=x", "403 another origin", "Sec-Fetch-Site", "cross-site"},
-		[]string{"no password", "POST", "/setup", "key=the-key&username=ada", "400 A password is needed"},
-		[]string{"a name that is none", "POST", "/setup", "key=the-key&username=%3Cb%3E&password=x", "400 &lt;b&gt;"},
+		[]string{"from another origin", "POST", "/setup", "key=the-key&username=eve&password=x", "403 another origin", "Sec-Fetch-Site", "cross-site"},
+		[]string{"no password", "POST", "/setup", "key=the-key&username=ada", "400 A password is required"},
+		[]string{"invalid username", "POST", "/setup", "key=the-key&username=%3Cb%3E&password=x", "400 &lt;b&gt;"},
 		[]string{"the first administrator", "POST", "/setup", "key=the-key&username=ada&password=secret", "303 /"},
 		[]string{"is logged in", "GET", "/v2/authentication/me", "", `200 "roles":["admin"]`},
 		[]string{"the link is used up", "GET", "/setup?key=the-key", "", "303 /"},
@@ -187,15 +185,14 @@ func TestSetup(t *testing.T) {
 	)
 }
 
-// TestAddressesOfOthers: a login leads to nobody else's page.
-func TestAddressesOfOthers(t *testing.T) {
+func TestSafeReturnURLPreventsOpenRedirects(t *testing.T) {
 	for to, want := range map[string]string{"/tasks?a=b": "/tasks?a=b", "": "/", "https://evil.example.com": "/", "//evil.example.com": "/", "/\\evil.example.com": "/",
-		"/\t/evil.example.com": "/", "javascript:alert(1)": "/", "tasks": "/", "/" + strings.Repeat("x", maxTo): "/"} {
-		if got := local(to); got != want {
+		"/\t/evil.example.com": "/", "javascript:alert(1)": "/", "tasks": "/", "/" + strings.Repeat("x", maxReturnURL): "/"} {
+		if got := safeReturnURL(to); got != want {
 			t.Errorf("%q leads to %q", to, got)
 		}
 	}
-	if u, err := url.Parse(local("/a%0d%0aSet-Cookie:x")); err != nil || u.Host != "" {
+	if u, err := url.Parse(safeReturnURL("/a%0d%0aSet-Cookie:x")); err != nil || u.Host != "" {
 		t.Error(u, err)
 	}
 }

@@ -6,17 +6,17 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// stallingFS is a file system whose disk can be made to stand still: syncs then wait, everything else goes on.
+// stallingFS is a file system whose syncs can be blocked.
 type stallingFS struct {
 	vfs.FS
 	mu      sync.Mutex
-	stalled chan struct{} // closed when syncs may go on; nil when they do
+	stalled chan struct{} // nil unless stalled; closed on resume
 }
 
 func newStallingFS() *stallingFS { return &stallingFS{FS: vfs.NewMem()} }
 
-// stall lets no sync end until the function it returns is called.
-func (f *stallingFS) stall() (goOn func()) {
+// stall blocks all syncs until the returned function is called.
+func (f *stallingFS) stall() (resume func()) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	stalled := make(chan struct{})

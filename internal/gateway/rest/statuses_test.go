@@ -11,14 +11,13 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// TestEveryOperationFailsAsListed brings each operation to the failures that the contract lists for it and that have the same cause everywhere: what
-// cannot be read, what is not there, a defect, and a disk that stands still while too many wait for it. Those for want of a login or of a
-// permission are in TestTheMatrix.
+// TestEveryOperationFailsAsListed provokes each operation's generic errors: malformed input, unknown entity, internal
+// error and overload. TestAuthorizationMatrix covers 401 and 403.
 func TestEveryOperationFailsAsListed(t *testing.T) {
 	fs := newStallingFS()
-	m := &matrix{t: t, site: open(t, cluster.Options{FS: fs}, APIOptions{})}
-	m.happen(m.site)
-	expect := func(op *contract.Operation, status int, got answer) {
+	m := &matrix{t: t, server: open(t, cluster.Options{FS: fs}, APIOptions{})}
+	m.populate(m.server)
+	expect := func(op *contract.Operation, status int, got testResponse) {
 		t.Helper()
 		if got.status != status {
 			t.Errorf("%s: want %d, got %.300s", op.ID, status, got)
@@ -32,53 +31,53 @@ func TestEveryOperationFailsAsListed(t *testing.T) {
 		}
 	}
 
-	each(http.StatusBadRequest, func(op *contract.Operation) { expect(op, http.StatusBadRequest, m.garbled(op)) })
+	each(http.StatusBadRequest, func(op *contract.Operation) { expect(op, http.StatusBadRequest, m.sendMalformed(op)) })
 	each(http.StatusNotFound, func(op *contract.Operation) {
-		// The variables of a tenant may be made before it is.
-		if strings.Contains(op.Path, "{") && !memberSearch(op) && op.ID != "createTenantClusterVariable" {
-			expect(op, http.StatusNotFound, m.about(op, "nowhere", "2251799813999999"))
+		// A tenant's variables can be created before the tenant.
+		if strings.Contains(op.Path, "{") && !isMemberSearch(op) && op.ID != "createTenantClusterVariable" {
+			expect(op, http.StatusNotFound, m.sendWithIDs(op, "nowhere", "2251799813999999"))
 		}
 	})
-	m.site.walk(fill(t, `
+	m.server.runScript(expandKeys(t, `
 		POST /deployments {} -> 415 multipart/form-data
 		POST /process-instances/<plain-open>/deletion {} -> 409
 		POST /process-instances/<plain-open>/migration {"targetProcessDefinitionKey":"<plain>","mappingInstructions":[{"sourceElementId":"plain","targetElementId":"plain"}]} -> 409 'task' is active
 		POST /process-instances/<plain-open>/modification {"activateInstructions":[{"elementId":"task"}]} -> 204
 		POST /conditionals/evaluation {"processDefinitionKey":"2251799813999999","variables":{}} -> 404
 		POST /process-instances {"processDefinitionId":"plain","awaitCompletion":true,"requestTimeout":1} -> 504`, m.keys))
-	m.late(fs)
+	m.checkTimeouts(fs)
 	broken := *m
-	broken.site = m.site.defective()
+	broken.server = m.server.withPanickingHandlers()
 	each(http.StatusInternalServerError, func(op *contract.Operation) {
-		got, _ := broken.send(op, "nobody")
+		got, _ := broken.send(op, "anonymous")
 		expect(op, http.StatusInternalServerError, got)
 	})
 
-	goOn := crowd(m.site, fs, m.keys["plain-task"])
-	defer goOn()
+	resume := overloadPartition(m.server, fs, m.keys["plain-task"])
+	defer resume()
 	each(http.StatusServiceUnavailable, func(op *contract.Operation) {
-		if op.ID == "getStatus" { // that is no command: partitions that are busy are there
+		if op.ID == "getStatus" { // not a command; overloaded partitions count as healthy
 			return
 		}
-		got, _ := m.send(op, "nobody")
+		got, _ := m.send(op, "anonymous")
 		expect(op, http.StatusServiceUnavailable, got)
 	})
 }
 
-// late sends commands whose requests end before the disk has taken them.
-func (m *matrix) late(fs *stallingFS) {
+// checkTimeouts sends commands that time out while the disk is stalled.
+func (m *matrix) checkTimeouts(fs *stallingFS) {
 	m.t.Helper()
-	instance := m.site.start("plain", `{}`)
+	instance := m.server.start("plain", `{}`)
 	defer fs.stall()()
-	m.site.behind(APIOptions{RequestTimeout: 100 * time.Millisecond}).walk(`
+	m.server.withOptions(APIOptions{RequestTimeout: 100 * time.Millisecond}).runScript(`
 		PUT /element-instances/` + instance + `/variables {"variables":{"a":1}} -> 504 may still be executed
 		POST /process-instances/` + instance + `/cancellation {} -> 504 may still be executed`)
 }
 
-// TestEveryMembership makes each kind of member one of each kind of body, twice, and takes it out again, twice.
+// TestEveryMembership adds and removes every kind of member twice.
 func TestEveryMembership(t *testing.T) {
-	m := &matrix{t: t, site: open(t, cluster.Options{}, APIOptions{})}
-	m.site.walk(`
+	m := &matrix{t: t, server: open(t, cluster.Options{}, APIOptions{})}
+	m.server.runScript(`
 		POST /users {"username":"bo","password":"x"} -> 201
 		POST /groups {"groupId":"crew","name":"Crew"} -> 201
 		POST /roles {"roleId":"clerk","name":"Clerk"} -> 201
@@ -94,11 +93,11 @@ func TestEveryMembership(t *testing.T) {
 		out := slices.IndexFunc(contract.Operations[:], func(o contract.Operation) bool { return o.Method == http.MethodDelete && o.Path == in.Path })
 		var got []int
 		for _, op := range []*contract.Operation{in, in, &contract.Operations[out], &contract.Operations[out]} {
-			a, _ := m.send(op, "nobody")
+			a, _ := m.send(op, "anonymous")
 			got = append(got, a.status)
 		}
 		if want := []int{204, 409, 204, 404}; !slices.Equal(got, want) {
-			t.Errorf("%s: in, in again, out, out again are answered %v, want %v", in.ID, got, want)
+			t.Errorf("%s: add, add, remove, remove returned %v, want %v", in.ID, got, want)
 		}
 	}
 	if kinds != 12 {
@@ -106,24 +105,24 @@ func TestEveryMembership(t *testing.T) {
 	}
 }
 
-// memberSearch tells of the searches for members: those of what does not exist are an empty page.
-func memberSearch(op *contract.Operation) bool {
+// isMemberSearch reports whether op searches members, which returns an empty page instead of 404.
+func isMemberSearch(op *contract.Operation) bool {
 	return strings.HasSuffix(op.Path, "/search") && strings.Count(op.Path, "/") == 4
 }
 
-// garbled asks with a body that is none or, where there is no body, with a key or an id that is no text.
-func (m *matrix) garbled(op *contract.Operation) answer {
+// sendMalformed calls an operation with an invalid body or, if it has no body, invalid parameters.
+func (m *matrix) sendMalformed(op *contract.Operation) testResponse {
 	switch {
 	case op.RequestType == formType:
-		return m.site.sendAs(op.Method, op.Path, formType+"; boundary=b", strings.NewReader("no form"))
+		return m.server.sendAs(op.Method, op.Path, formType+"; boundary=b", strings.NewReader("no form"))
 	case op.RequestType != "":
-		return m.site.send(op.Method, placeholder.ReplaceAllString(op.Path, "1"), `[]`)
+		return m.server.send(op.Method, placeholder.ReplaceAllString(op.Path, "1"), `[]`)
 	}
-	return m.site.send(op.Method, placeholder.ReplaceAllString(op.Path, "%FF")+"?startTime=never&from=never", "")
+	return m.server.send(op.Method, placeholder.ReplaceAllString(op.Path, "%FF")+"?startTime=never&from=never", "")
 }
 
-// about asks for an operation on something else than there is.
-func (m *matrix) about(op *contract.Operation, id, key string) answer {
+// sendWithIDs calls an operation with the given ID or key in all path parameters.
+func (m *matrix) sendWithIDs(op *contract.Operation, id, key string) testResponse {
 	path := placeholder.ReplaceAllStringFunc(op.Path, func(name string) string {
 		switch {
 		case name == "{decisionEvaluationInstanceKey}":
@@ -133,9 +132,9 @@ func (m *matrix) about(op *contract.Operation, id, key string) answer {
 		}
 		return id
 	})
-	body := fill(m.t, asked[op.ID].body, m.keys)
+	body := expandKeys(m.t, sampleRequests[op.ID].body, m.keys)
 	if body == "" && op.RequestType != "" {
 		body = `{}`
 	}
-	return m.site.send(op.Method, path, body)
+	return m.server.send(op.Method, path, body)
 }

@@ -7,41 +7,41 @@ import (
 	"time"
 )
 
-// pieceTimeout bounds how long a client may take to receive a piece of an answer, or to send one of a form.
-const pieceTimeout = 30 * time.Second
+// chunkTimeout limits how long a client may take to receive a response chunk or send a form chunk.
+const chunkTimeout = 30 * time.Second
 
-// pieceSize is how much of an answer is sent at once, at most.
-const pieceSize = 64 << 10
+// chunkSize is the maximum number of bytes written under one deadline.
+const chunkSize = 64 << 10
 
-// streamed is an answer in JSON that is written as it is read, because the whole of it would take too much memory. A handler returns
-// it in the place of an error, as its result can only be a whole one.
-type streamed struct{ write func(io.Writer) error }
+// streamedResponse is a JSON response that is too large to buffer. A handler returns it as its error, because result
+// types cannot stream.
+type streamedResponse struct{ write func(io.Writer) error }
 
-func (*streamed) Error() string { return "the answer is written as it is read" }
+func (*streamedResponse) Error() string { return "the response is streamed" }
 
-func (s *streamed) send(w http.ResponseWriter) {
+func (s *streamedResponse) send(w http.ResponseWriter) {
 	w.Header().Set("Content-Type", jsonType)
 	w.WriteHeader(http.StatusOK)
-	if err := s.write(patient(w)); err != nil {
-		panic(http.ErrAbortHandler) // the client sees a body that is cut short
+	if err := s.write(newDeadlineWriter(w)); err != nil {
+		panic(http.ErrAbortHandler) // the client sees a truncated body
 	}
 }
 
-// patientWriter gives a client time for each piece of an answer, and not for ever.
-type patientWriter struct {
+// deadlineWriter sets a write deadline for each chunk of a response.
+type deadlineWriter struct {
 	w       io.Writer
 	control *http.ResponseController
 }
 
-func patient(w http.ResponseWriter) *patientWriter {
-	return &patientWriter{w, http.NewResponseController(w)}
+func newDeadlineWriter(w http.ResponseWriter) *deadlineWriter {
+	return &deadlineWriter{w, http.NewResponseController(w)}
 }
 
-func (p *patientWriter) Write(data []byte) (written int, err error) {
+func (p *deadlineWriter) Write(data []byte) (written int, err error) {
 	defer func() { _ = p.control.SetWriteDeadline(time.Time{}) }()
 	for len(data) > 0 {
-		_ = p.control.SetWriteDeadline(time.Now().Add(pieceTimeout)) // best effort: not every transport has deadlines
-		n, err := p.w.Write(data[:min(pieceSize, len(data))])
+		_ = p.control.SetWriteDeadline(time.Now().Add(chunkTimeout)) // best effort: not every transport has deadlines
+		n, err := p.w.Write(data[:min(chunkSize, len(data))])
 		written += n
 		if err != nil {
 			return written, err
@@ -51,17 +51,17 @@ func (p *patientWriter) Write(data []byte) (written int, err error) {
 	return written, nil
 }
 
-// patientReader gives a client time for each piece of a request.
-type patientReader struct {
+// deadlineReader sets a read deadline for each chunk of a request.
+type deadlineReader struct {
 	io.ReadCloser
 	control *http.ResponseController
 }
 
-func (p *patientReader) Read(data []byte) (int, error) {
-	_ = p.control.SetReadDeadline(time.Now().Add(pieceTimeout))
+func (p *deadlineReader) Read(data []byte) (int, error) {
+	_ = p.control.SetReadDeadline(time.Now().Add(chunkTimeout))
 	n, err := p.ReadCloser.Read(data)
 	if errors.Is(err, io.EOF) {
-		_ = p.control.SetReadDeadline(time.Time{}) // what waits for the client to leave has all the time there is
+		_ = p.control.SetReadDeadline(time.Time{}) // net/http's disconnect detection must not time out
 	}
 	return n, err
 }

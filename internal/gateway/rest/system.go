@@ -12,20 +12,20 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// system are the operations on the cluster itself.
-func (a *API) system(h *contract.Handlers) {
+// registerSystem sets the handlers for the clock, status, topology, license and configuration.
+func (a *API) registerSystem(h *contract.Handlers) {
 	h.PinClock = func(ctx context.Context, in *contract.PinClockInput) error {
-		if at := in.Body.Timestamp; at < 0 || at > lastMoment {
-			return invalid("timestamp", "must be a time from 1970 to 9999 in milliseconds, but is "+strconv.FormatInt(at, 10))
+		if at := in.Body.Timestamp; at < 0 || at > maxTimestamp {
+			return invalidField("timestamp", "must be a time from 1970 to 9999 in milliseconds, but is "+strconv.FormatInt(at, 10))
 		}
-		_, err := do[any](ctx, a, &engine.PinClock{At: in.Body.Timestamp})
+		_, err := execute[any](ctx, a, &engine.PinClock{At: in.Body.Timestamp})
 		return err
 	}
 	h.ResetClock = func(ctx context.Context, _ *contract.ResetClockInput) error {
-		_, err := do[any](ctx, a, &engine.ResetClock{})
+		_, err := execute[any](ctx, a, &engine.ResetClock{})
 		return err
 	}
-	h.GetAuthentication = a.authentication
+	h.GetAuthentication = a.getAuthentication
 	h.GetStatus = func(context.Context, *contract.GetStatusInput) error {
 		if err := a.cluster.Decides(); err != nil {
 			return &Problem{Status: http.StatusServiceUnavailable, Title: "UNAVAILABLE", Detail: err.Error()}
@@ -43,12 +43,12 @@ func (a *API) system(h *contract.Handlers) {
 	}
 }
 
-// compatible is the version of the API. Public tools choose by the version that a cluster gives, so ours stands behind it.
-const compatible = "8.9.0"
+// apiVersion is the Camunda 8 version that the cluster reports. Public tools select features by it.
+const apiVersion = "8.9.0"
 
-// Version is what a cluster of a version of this program says its version is: "8.9.0+tutti.0.3.1".
+// Version returns the API version with Tutti's version as build metadata, such as "8.9.0+tutti.0.3.1".
 func Version(own string) string {
-	return compatible + "+tutti." + strings.Map(func(r rune) rune {
+	return apiVersion + "+tutti." + strings.Map(func(r rune) rune {
 		if r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r == '.' || r == '-' {
 			return r
 		}
@@ -58,9 +58,9 @@ func Version(own string) string {
 
 func (a *API) topology(ctx context.Context, _ *contract.GetTopologyInput) (*contract.TopologyResponse, error) {
 	if nodes := a.cluster.Nodes(ctx); nodes != nil {
-		return a.topologyOf(nodes), nil
+		return a.clusterTopology(nodes), nil
 	}
-	broker := contract.BrokerInfo{Host: a.o.Host, Port: a.o.Port, Version: Version(a.o.Version)}
+	broker := contract.BrokerInfo{Host: a.options.Host, Port: a.options.Port, Version: Version(a.options.Version)}
 	for _, p := range a.cluster.Partitions() {
 		health := contract.PartitionHealthHealthy
 		if p.Err != nil {
@@ -69,6 +69,6 @@ func (a *API) topology(ctx context.Context, _ *contract.GetTopologyInput) (*cont
 		broker.Partitions = append(broker.Partitions, contract.Partition{PartitionID: p.Number, Role: contract.PartitionRoleLeader, Health: health})
 	}
 	return &contract.TopologyResponse{Brokers: []contract.BrokerInfo{broker}, ClusterSize: 1, ReplicationFactor: 1,
-		PartitionsCount: int32(len(broker.Partitions)), GatewayVersion: Version(a.o.Version), LastCompletedChangeID: "-1",
+		PartitionsCount: int32(len(broker.Partitions)), GatewayVersion: Version(a.options.Version), LastCompletedChangeID: "-1",
 		ClusterID: contract.Some(a.cluster.ID())}, nil
 }

@@ -7,11 +7,10 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster"
 )
 
-// Modelers and command lines choose by the version that the topology gives.
-func TestTheVersionBeginsWithThatOfTheAPI(t *testing.T) {
+func TestTopologyReportsAPIVersion(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{Version: "v0.3.1-2-gabc123_dirty"})
 	a := s.must("GET", "/topology", "")
-	spoken, _ := theContract.at("info")["version"].(string)
+	spoken, _ := openAPIDocument.at("info")["version"].(string)
 	for _, version := range []string{a.text("gatewayVersion"), a.text("brokers", 0, "version")} {
 		if !strings.HasPrefix(version, spoken+".") || version != "8.9.0+tutti.v0.3.1-2-gabc123-dirty" {
 			t.Errorf("got %q for version %s of the API", version, spoken)
@@ -19,8 +18,7 @@ func TestTheVersionBeginsWithThatOfTheAPI(t *testing.T) {
 	}
 }
 
-// Programs tell clusters apart by the id that the topology gives; it stays when the server starts again.
-func TestTheTopologyHasTheClustersID(t *testing.T) {
+func TestClusterIDIsUniqueAndStable(t *testing.T) {
 	at := cluster.Options{Dir: t.TempDir()}
 	s := open(t, at, APIOptions{})
 	id := s.must("GET", "/topology", "").text("clusterId")
@@ -31,14 +29,13 @@ func TestTheTopologyHasTheClustersID(t *testing.T) {
 	if other := open(t, cluster.Options{}, APIOptions{}).must("GET", "/topology", "").text("clusterId"); len(id) != 32 || again != id || other == id {
 		t.Errorf("the id is %q, after a restart %q, that of another cluster %q", id, again, other)
 	}
-	several := (&API{cluster: s.cluster}).topologyOf([]cluster.Seen{{}})
+	several := (&API{cluster: s.cluster}).clusterTopology([]cluster.Seen{{}})
 	if several.ClusterID.Or("") != id {
 		t.Errorf("where there are several nodes the id is %q, expected %q", several.ClusterID.Or(""), id)
 	}
 }
 
-// Some modelling tools write the encoding of their machine. Clients read UTF-8, whatever a file declares.
-func TestAModelInAnOldEncodingIsShownInUTF8(t *testing.T) {
+func TestWindows1252ModelIsServedAsUTF8(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	model := `<?xml version="1.0" encoding="windows-1252"?><definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" id="d" targetNamespace="t">` +
 		"<process id=\"p\" name=\"Pr\xfcfung \x80\" isExecutable=\"true\"><startEvent id=\"s\"/></process></definitions>"
@@ -53,8 +50,7 @@ func TestAModelInAnOldEncodingIsShownInUTF8(t *testing.T) {
 	}
 }
 
-// A probe learns from getStatus that nobody takes commands, without a login.
-func TestTheStatusOfAClusterThatHasStopped(t *testing.T) {
+func TestStatusReportsStoppedCluster(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{Protected: true})
 	s.expect(s.send("GET", "/status", ""), 204)
 	if err := s.cluster.Close(); err != nil {

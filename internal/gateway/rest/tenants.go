@@ -10,30 +10,30 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// tenanted checks the tenants that commands name before they begin. Deployments, whose tenant is a part of a form, do so themselves.
-func (a *API) tenanted(h *contract.Handlers) {
-	h.CreateProcessInstance = after(h.CreateProcessInstance, func(ctx context.Context, in *contract.CreateProcessInstanceInput) error {
+// addTenantChecks wraps the commands that name a tenant with checkTenant. Deployments check after reading their form.
+func (a *API) addTenantChecks(h *contract.Handlers) {
+	h.CreateProcessInstance = withCheck(h.CreateProcessInstance, func(ctx context.Context, in *contract.CreateProcessInstanceInput) error {
 		return a.checkTenant(ctx, in.Body.TenantID.Value())
 	})
-	h.EvaluateConditionals = after(h.EvaluateConditionals, func(ctx context.Context, in *contract.EvaluateConditionalsInput) error {
+	h.EvaluateConditionals = withCheck(h.EvaluateConditionals, func(ctx context.Context, in *contract.EvaluateConditionalsInput) error {
 		return a.checkTenant(ctx, in.Body.TenantID.Value())
 	})
-	h.EvaluateDecision = after(h.EvaluateDecision, func(ctx context.Context, in *contract.EvaluateDecisionInput) error {
+	h.EvaluateDecision = withCheck(h.EvaluateDecision, func(ctx context.Context, in *contract.EvaluateDecisionInput) error {
 		return a.checkTenant(ctx, in.Body.TenantID.Value())
 	})
-	h.PublishMessage = after(h.PublishMessage, func(ctx context.Context, in *contract.PublishMessageInput) error {
+	h.PublishMessage = withCheck(h.PublishMessage, func(ctx context.Context, in *contract.PublishMessageInput) error {
 		return a.checkTenant(ctx, in.Body.TenantID.Value())
 	})
-	h.CorrelateMessage = after(h.CorrelateMessage, func(ctx context.Context, in *contract.CorrelateMessageInput) error {
+	h.CorrelateMessage = withCheck(h.CorrelateMessage, func(ctx context.Context, in *contract.CorrelateMessageInput) error {
 		return a.checkTenant(ctx, in.Body.TenantID.Value())
 	})
-	h.BroadcastSignal = after(h.BroadcastSignal, func(ctx context.Context, in *contract.BroadcastSignalInput) error {
+	h.BroadcastSignal = withCheck(h.BroadcastSignal, func(ctx context.Context, in *contract.BroadcastSignalInput) error {
 		return a.checkTenant(ctx, in.Body.TenantID.Value())
 	})
 }
 
-// after lets an operation begin once its input has passed a check.
-func after[I, O any](next func(context.Context, *I) (O, error), check func(context.Context, *I) error) func(context.Context, *I) (O, error) {
+// withCheck returns a handler that calls next only if check succeeds.
+func withCheck[I, O any](next func(context.Context, *I) (O, error), check func(context.Context, *I) error) func(context.Context, *I) (O, error) {
 	return func(ctx context.Context, in *I) (out O, err error) {
 		if err := check(ctx, in); err != nil {
 			return out, err
@@ -42,32 +42,33 @@ func after[I, O any](next func(context.Context, *I) (O, error), check func(conte
 	}
 }
 
-// checkTenant refuses a command for a tenant that is not there: what a mistyped one is sent would vanish. Where there is only the default tenant, it
-// need not be named. Whether the caller is a member is for the engine to say, who tells no stranger which tenants there are.
+// checkTenant rejects a missing or unknown tenant. Without multi-tenancy, the tenant may be omitted. For callers with
+// restricted access the engine checks membership instead, which does not reveal whether a tenant exists.
 func (a *API) checkTenant(ctx context.Context, id string) error {
 	switch {
-	case !a.o.Tenants:
+	case !a.options.Tenants:
 		if id != "" && id != engine.DefaultTenant {
-			return invalid("tenantId", fmt.Sprintf("must be left out or %s, as this server keeps no tenants apart, but is '%s'", engine.DefaultTenant, id))
+			return invalidField("tenantId", fmt.Sprintf("must be omitted or %s because multi-tenancy is disabled, but is '%s'", engine.DefaultTenant, id))
 		}
 	case id == "":
-		return invalid("tenantId", "must name a tenant, as this server keeps tenants apart")
-	case a.cluster.Access(requestOf(ctx).who) == nil && a.cluster.Directory().Container(identity.Ref{Type: identity.TypeTenant, ID: id}) == nil:
-		return invalid("tenantId", fmt.Sprintf("must name a tenant that exists, but is '%s'", id))
+		return invalidField("tenantId", "must name a tenant because multi-tenancy is enabled")
+	case a.cluster.Access(requestInfoFrom(ctx).principal) == nil && a.cluster.Directory().Container(identity.Ref{Type: identity.TypeTenant, ID: id}) == nil:
+		return invalidField("tenantId", fmt.Sprintf("must name a tenant that exists, but is '%s'", id))
 	}
 	return nil
 }
 
-// workersTenants are those whose jobs a worker gets: the ones that it names or, when it asks for that, all that it is a member of.
-func (a *API) workersTenants(ctx context.Context, r *contract.JobActivationRequest) ([]string, error) {
+// activationTenants returns the tenants to activate jobs for: the listed ones or, with the ASSIGNED filter, the
+// caller's.
+func (a *API) activationTenants(ctx context.Context, r *contract.JobActivationRequest) ([]string, error) {
 	if r.TenantFilter == contract.TenantFilterEnumAssigned {
-		if access := a.cluster.Access(requestOf(ctx).who); access != nil {
+		if access := a.cluster.Access(requestInfoFrom(ctx).principal); access != nil {
 			if all, some := access.Tenants(); !all {
 				return some, nil
 			}
 		}
 		ids := []string{engine.DefaultTenant}
-		if a.o.Tenants {
+		if a.options.Tenants {
 			ids = ids[:0]
 			for t := range a.cluster.Directory().Containers(identity.TypeTenant) {
 				ids = append(ids, t.ID)
@@ -86,12 +87,12 @@ func (a *API) workersTenants(ctx context.Context, r *contract.JobActivationReque
 	return r.TenantIDs, nil
 }
 
-// expressionsTenant is the one whose cluster variables an expression sees.
-func (a *API) expressionsTenant(ctx context.Context, id string) (string, error) {
+// expressionTenant returns the tenant whose cluster variables an expression may read, after checking membership.
+func (a *API) expressionTenant(ctx context.Context, id string) (string, error) {
 	if id == "" {
 		id = engine.DefaultTenant
 	}
-	if access := a.cluster.Access(requestOf(ctx).who); access != nil && !access.HasTenant(id) {
+	if access := a.cluster.Access(requestInfoFrom(ctx).principal); access != nil && !access.HasTenant(id) {
 		return "", problemf(http.StatusForbidden, TitleForbidden, "you may not evaluate expressions for the tenant '%s': you are not a member of it", id)
 	}
 	return id, nil

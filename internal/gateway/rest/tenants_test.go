@@ -14,10 +14,10 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract/contracttest"
 )
 
-// strangers is a site whose tenants are kept apart, with eve: she may do everything, in a tenant where there is nothing.
-func strangers(t *testing.T) *site {
-	s := checked(t, identity.Checks{Authorizations: true, Tenants: true})
-	s.as("ada").walk(`
+// openMultiTenant starts a multi-tenant server. The user eve has all permissions, but only in the empty tenant "red".
+func openMultiTenant(t *testing.T) *testServer {
+	s := openWithChecks(t, identity.Checks{Authorizations: true, Tenants: true})
+	s.as("ada").runScript(`
 		POST /users {"username":"eve","password":"secret"} -> 201
 		POST /tenants {"tenantId":"red","name":"Red"} -> 201
 		PUT /tenants/red/users/eve -> 204`)
@@ -27,41 +27,40 @@ func strangers(t *testing.T) *site {
 	return s
 }
 
-// changing is what differs from run to run: the cluster's id, keys, times, and the cursors that are made of them.
-var changing = regexp.MustCompile(`"clusterId":"[0-9a-f]+|\d{16,}|\d{4}-\d\d-\d\dT[\d:.]+Z|Cursor":"[^"]+`)
+// volatileValues matches values that differ between runs: the cluster ID, keys, times and cursors.
+var volatileValues = regexp.MustCompile(`"clusterId":"[0-9a-f]+|\d{16,}|\d{4}-\d\d-\d\dT[\d:.]+Z|Cursor":"[^"]+`)
 
-// TestAnotherTenantIsNotThere makes all requests that there are cases for, reads and commands, as somebody of another tenant: each is answered as
-// by a cluster where nothing ever happened. So no total, cursor or error text tells of the others.
-func TestAnotherTenantIsNotThere(t *testing.T) {
-	full, empty := strangers(t), strangers(t)
-	keys := full.as("ada").live()
-	full, empty = full.behind(APIOptions{Protected: true, Tenants: true}), empty.behind(APIOptions{Protected: true, Tenants: true})
-	asked := 0
+// TestOtherTenantsAreInvisible runs all request cases from another tenant and expects the same responses as from an
+// empty cluster.
+func TestOtherTenantsAreInvisible(t *testing.T) {
+	full, empty := openMultiTenant(t), openMultiTenant(t)
+	keys := full.as("ada").populate()
+	full, empty = full.withOptions(APIOptions{Protected: true, Tenants: true}), empty.withOptions(APIOptions{Protected: true, Tenants: true})
+	queried := 0
 	for _, c := range append(readCases(t, "testdata/reads.txt"), readCases(t, "testdata/commands.txt")...) {
-		path, text := fill(t, c.path, keys), fill(t, c.body, keys)
+		path, text := expandKeys(t, c.path, keys), expandKeys(t, c.body, keys)
 		op := contract.ByID(contracttest.Operation(httptest.NewRequest(c.method, Base+path, nil)))
 		object := map[string]any{}
-		if json.Unmarshal([]byte(text), &object) == nil && body(op).property("tenantId") != nil {
+		if json.Unmarshal([]byte(text), &object) == nil && requestSchema(op).property("tenantId") != nil {
 			object["tenantId"] = "red"
 			changed, _ := json.Marshal(object)
 			text = string(changed)
 		}
-		ask := func(s *site) string {
-			return changing.ReplaceAllString(s.as("eve").send(c.method, path, text).String(), "…")
+		send := func(s *testServer) string {
+			return volatileValues.ReplaceAllString(s.as("eve").send(c.method, path, text).String(), "…")
 		}
-		asked++
-		if got, want := ask(full), ask(empty); got != want {
-			t.Errorf("%s: %s %s %s\n  is answered %s\nwhere nothing is %s", c.name, c.method, path, text, got, want)
+		queried++
+		if got, want := send(full), send(empty); got != want {
+			t.Errorf("%s: %s %s %s\n  got %s\nempty cluster: %s", c.name, c.method, path, text, got, want)
 		}
 	}
-	if asked < 100 {
-		t.Errorf("only %d cases", asked)
+	if queried < 100 {
+		t.Errorf("only %d cases", queried)
 	}
 }
 
-// TestTenantsWorkSideBySide has one process in two tenants. Each has its own instances, jobs, messages, signals and variables.
-func TestTenantsWorkSideBySide(t *testing.T) {
-	s := strangers(t).behind(APIOptions{Protected: true, Tenants: true})
+func TestTenantsAreIsolated(t *testing.T) {
+	s := openMultiTenant(t).withOptions(APIOptions{Protected: true, Tenants: true})
 	ada, eve := s.as("ada"), s.as("eve")
 	form := func(tenant string) string {
 		return "--b\r\nContent-Disposition: form-data; name=\"tenantId\"\r\n\r\n" + tenant + "\r\n--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"a.bpmn\"\r\n\r\n" +
@@ -73,14 +72,14 @@ func TestTenantsWorkSideBySide(t *testing.T) {
 			<serviceTask id="b"><extensionElements><zeebe:taskDefinition type="work"/></extensionElements></serviceTask>
 			</process></definitions>` + "\r\n--b--\r\n"
 	}
-	deploy := func(who *site, tenant string) int {
-		return who.sendAs("POST", "/deployments", "multipart/form-data; boundary=b", strings.NewReader(form(tenant))).status
+	deploy := func(principal *testServer, tenant string) int {
+		return principal.sendAs("POST", "/deployments", "multipart/form-data; boundary=b", strings.NewReader(form(tenant))).status
 	}
 	if got := fmt.Sprint(deploy(eve, "red"), deploy(ada, "<default>"), deploy(eve, "<default>"), deploy(eve, ""), deploy(eve, "none")); got != "200 200 403 400 403" {
-		t.Errorf("deployments are answered %s", got)
+		t.Errorf("deployments returned %s", got)
 	}
-	all := func(who *site, tenant string) {
-		who.walk(`
+	all := func(principal *testServer, tenant string) {
+		principal.runScript(`
 			POST /process-instances {"processDefinitionId":"p","tenantId":"` + tenant + `"} -> 200
 			POST /messages/correlation {"name":"go","correlationKey":"","tenantId":"` + tenant + `"} -> 200
 			POST /signals/broadcast {"signalName":"all","tenantId":"` + tenant + `"} -> 200`)
@@ -89,7 +88,7 @@ func TestTenantsWorkSideBySide(t *testing.T) {
 	all(eve, "red")
 	all(ada, "<default>")
 	const jobs = `POST /jobs/activation {"type":"work","timeout":60000,"maxJobsToActivate":2,"requestTimeout":-1,`
-	eve.walk(`
+	eve.runScript(`
 		POST /process-instances {"processDefinitionId":"p"} -> 400 must name a tenant
 		POST /process-instances {"processDefinitionId":"p","tenantId":"<default>"} -> 403 not a member
 		POST /messages/publication {"name":"go","tenantId":"none"} -> 403 not a member
@@ -103,15 +102,15 @@ func TestTenantsWorkSideBySide(t *testing.T) {
 		POST /cluster-variables/tenants/%3Cdefault%3E {"name":"v","value":1} -> 403 not a member
 		POST /expression/evaluation {"expression":"=camunda.vars.env.v","tenantId":"red"} -> 200 "result":1
 		POST /expression/evaluation {"expression":"=camunda.vars.env.v","tenantId":"<default>"} -> 403 not a member`)
-	ada.walk(`POST /users {"username":"bob","password":"secret"} -> 201`) // he may work on everything, and is a member of nothing
+	ada.runScript(`POST /users {"username":"bob","password":"secret"} -> 201`) // bob has no tenant
 	ada.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, identity.All, contract.PermissionTypeUpdateProcessInstance)
-	s.as("bob").walk(jobs + `"tenantFilter":"ASSIGNED"} -> 200 {"jobs":[]}`)
+	s.as("bob").runScript(jobs + `"tenantFilter":"ASSIGNED"} -> 200 {"jobs":[]}`)
 	instance := ada.must("POST", "/process-instances/search", `{}`).text("items", 0, "processInstanceKey")
 	const attempts = `POST /audit-logs/search {"filter":{"actorId":"eve","entityKey":"%s"}} -> 200 "totalItems":%d`
-	eve.walk("POST /process-instances/" + instance + "/cancellation {} -> 404 no matching entity in your tenants")
-	ada.walk(fmt.Sprintf(attempts, instance, 1))
-	eve.walk(fmt.Sprintf(attempts, instance, 0))
-	ada.walk(`
+	eve.runScript("POST /process-instances/" + instance + "/cancellation {} -> 404 no matching entity in your tenants")
+	ada.runScript(fmt.Sprintf(attempts, instance, 1))
+	eve.runScript(fmt.Sprintf(attempts, instance, 0))
+	ada.runScript(`
 		POST /process-instances/search {} -> 200 "totalItems":3
 		` + jobs + `"tenantIds":["<default>"]} -> 200 default
 		GET /cluster-variables/tenants/red/v -> 404
@@ -120,10 +119,9 @@ func TestTenantsWorkSideBySide(t *testing.T) {
 		` + jobs + `"tenantFilter":"ASSIGNED","tenantIds":["none"]} -> 200 "jobKey"`)
 }
 
-// TestAPageIsAboutOneTenant asks as a member of two tenants, about all, about one, and about one that they are not a member of.
-func TestAPageIsAboutOneTenant(t *testing.T) {
-	s := strangers(t).behind(APIOptions{Protected: true, Tenants: true})
-	s.as("ada").walk(`
+func TestTenantHeaderNarrowsResults(t *testing.T) {
+	s := openMultiTenant(t).withOptions(APIOptions{Protected: true, Tenants: true})
+	s.as("ada").runScript(`
 		POST /tenants {"tenantId":"blue","name":"Blue"} -> 201
 		POST /tenants {"tenantId":"green","name":"Green"} -> 201
 		PUT /tenants/blue/users/eve -> 204`)
@@ -131,13 +129,13 @@ func TestAPageIsAboutOneTenant(t *testing.T) {
 	for _, tenant := range []string{"red", "blue"} {
 		eve.must("POST", "/cluster-variables/tenants/"+tenant, `{"name":"colour","value":"`+tenant+`"}`)
 	}
-	for about, want := range map[string]int{"": 2, "red": 1, "blue": 1, "green": 0} {
+	for tenant, want := range map[string]int{"": 2, "red": 1, "blue": 1, "green": 0} {
 		r, err := http.NewRequest("POST", eve.url+"/cluster-variables/search", strings.NewReader("{}"))
 		if err != nil {
 			t.Fatal(err)
 		}
 		r.Header.Set("Content-Type", "application/json")
-		r.Header.Set(tenantHeader, about)
+		r.Header.Set(tenantHeader, tenant)
 		response, err := eve.client.Do(r)
 		if err != nil {
 			t.Fatal(err)
@@ -146,7 +144,7 @@ func TestAPageIsAboutOneTenant(t *testing.T) {
 		err = json.NewDecoder(response.Body).Decode(&found)
 		_ = response.Body.Close()
 		if err != nil || len(found.Items) != want {
-			t.Errorf("about %q there are %d, want %d (%v)", about, len(found.Items), want, err)
+			t.Errorf("tenant %q: got %d, want %d (%v)", tenant, len(found.Items), want, err)
 		}
 	}
 }

@@ -21,7 +21,7 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// typedCalls are the user-task operations of the typed client. What is sent is said by the test.
+// typedCalls invoke the user task operations through the typed client. overrideTransport supplies the bodies.
 var typedCalls = map[string]func(context.Context, *client.Client, client.UserTaskKey) error{
 	"updateUserTask": func(ctx context.Context, c *client.Client, key client.UserTaskKey) error {
 		return c.UpdateUserTask(ctx, key, client.UserTaskUpdateRequest{})
@@ -61,14 +61,14 @@ var typedCalls = map[string]func(context.Context, *client.Client, client.UserTas
 	},
 }
 
-// saying is a transport that sends another body, and notes the status of the answer.
-type saying struct {
+// overrideTransport replaces the request body and records the response status.
+type overrideTransport struct {
 	next   http.RoundTripper
 	body   string
 	status *int
 }
 
-func (s saying) RoundTrip(r *http.Request) (*http.Response, error) {
+func (s overrideTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if s.body != "" {
 		r = r.Clone(r.Context())
 		r.Body, r.ContentLength = io.NopCloser(strings.NewReader(s.body)), int64(len(s.body))
@@ -80,12 +80,12 @@ func (s saying) RoundTrip(r *http.Request) (*http.Response, error) {
 	return response, err
 }
 
-// typed makes the request of an operation by the typed client. A failure that the contract lists must be the operation's own error.
-func (s *site) typed(o taskOperation, key, body string) answer {
+// callTyped calls an operation through the typed client and checks the type of its error.
+func (s *testServer) callTyped(o taskOperation, key, body string) testResponse {
 	s.t.Helper()
-	var got answer
+	var got testResponse
 	c, err := client.New(client.WithoutEnvironment(), client.WithAddress(strings.TrimSuffix(s.url, Base)), client.WithRetry(client.Retry{Attempts: 1}),
-		client.WithHTTPClient(&http.Client{Transport: saying{s.client.Transport, fill(s.t, body, map[string]string{"task": key}), &got.status}}))
+		client.WithHTTPClient(&http.Client{Transport: overrideTransport{s.client.Transport, expandKeys(s.t, body, map[string]string{"task": key}), &got.status}}))
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -93,13 +93,13 @@ func (s *site) typed(o taskOperation, key, body string) answer {
 	err = typedCalls[o.id](s.t.Context(), c, client.UserTaskKey(key))
 	if got.status < 300 {
 		if err != nil {
-			s.t.Errorf("%s answered %d, and the client says %v", o.id, got.status, err)
+			s.t.Errorf("%s returned %d, and the client reported %v", o.id, got.status, err)
 		}
 		return got
 	}
 	var failure *client.APIError
 	if !errors.As(err, &failure) || failure.Status != got.status || failure.Operation != o.id {
-		s.t.Errorf("%s answered %d, and the client says %v", o.id, got.status, err)
+		s.t.Errorf("%s returned %d, and the client reported %v", o.id, got.status, err)
 		return got
 	}
 	want := "UnexpectedStatusError"
@@ -107,7 +107,7 @@ func (s *site) typed(o taskOperation, key, body string) answer {
 		want = strings.ToUpper(o.id[:1]) + o.id[1:] + "Error"
 	}
 	if kind := reflect.TypeOf(err).Elem().Name(); kind != want {
-		s.t.Errorf("%s answered %d: the client's error is a %s, want %s", o.id, got.status, kind, want)
+		s.t.Errorf("%s returned %d: the client's error is a %s, want %s", o.id, got.status, kind, want)
 	}
 	got.body = map[string]any{"title": failure.Problem.Title, "detail": failure.Problem.Detail}
 	return got
@@ -139,17 +139,17 @@ var listedStatuses = sync.OnceValue(func() map[string][]int {
 
 func statusesOf(id string) []int { return listedStatuses()[id] }
 
-// bothWays are the two by which every status is reached.
-var bothWays = []func(*site, taskOperation, string, string) answer{(*site).call, (*site).typed}
+// callers send a request through plain HTTP and through the typed client.
+var callers = []func(*testServer, taskOperation, string, string) testResponse{(*testServer).call, (*testServer).callTyped}
 
-// reachedStatuses notes which statuses were reached, by operation.
+// reachedStatuses records the statuses seen per operation.
 type reachedStatuses map[string]map[int]bool
 
-// reach brings an operation to a status in both ways, each on a task of its own.
-func (r reachedStatuses) reach(s *site, o taskOperation, task func() string, body string, status int, details ...string) {
+// expect checks a status with both callers, each on its own task.
+func (r reachedStatuses) expect(s *testServer, o taskOperation, task func() string, body string, status int, details ...string) {
 	s.t.Helper()
-	for _, way := range bothWays {
-		got := way(s, o, task(), body)
+	for _, call := range callers {
+		got := call(s, o, task(), body)
 		if got.status != status {
 			s.t.Errorf("%s: want %d, got %v", o.id, status, got)
 		}
@@ -165,9 +165,7 @@ func (r reachedStatuses) reach(s *site, o taskOperation, task func() string, bod
 	r[o.id][status] = true
 }
 
-// TestEveryStatusOfTheUserTaskOperations reaches each status that the contract lists for the ten operations on user tasks, by HTTP and by the typed
-// client, on a real cluster in the situation that it is for.
-func TestEveryStatusOfTheUserTaskOperations(t *testing.T) {
+func TestUserTaskOperationsReturnEveryListedStatus(t *testing.T) {
 	fs, reached := newStallingFS(), reachedStatuses{}
 	s := open(t, cluster.Options{FS: fs}, APIOptions{})
 	s.deploy("plain.bpmn", "review.form", "hire.form", "onboarding.bpmn")
@@ -175,59 +173,60 @@ func TestEveryStatusOfTheUserTaskOperations(t *testing.T) {
 	plain := func() string { return s.taskOf(s.start("plain", `{}`)) }
 	always := func(key string) func() string { return func() string { return key } }
 	for _, o := range taskOperations {
-		reached.reach(s, o, task, o.body, o.status)
-		if o.ofOneTask() {
-			reached.reach(s, o, always("2251799813685999"), o.body, 404, "2251799813685999")
-			reached.reach(s, o, always("abc"), o.body, 400, "userTaskKey")
+		reached.expect(s, o, task, o.body, o.status)
+		if o.hasTaskKey() {
+			reached.expect(s, o, always("2251799813685999"), o.body, 404, "2251799813685999")
+			reached.expect(s, o, always("abc"), o.body, 400, "userTaskKey")
 		} else {
-			reached.reach(s, o, task, o.invalid[0].body, 400, o.invalid[0].detail)
+			reached.expect(s, o, task, o.invalid[0].body, 400, o.invalid[0].detail)
 		}
 		if o.id == "getUserTaskForm" {
-			reached.reach(s, o, plain, "", 204)
+			reached.expect(s, o, plain, "", 204)
 		}
-		reached.reach(s.defective(), o, plain, o.body, 500)
+		reached.expect(s.withPanickingHandlers(), o, plain, o.body, 500)
 	}
-	reached.refusals(t)
-	reached.transitions(s)
-	reached.overload(s, fs, plain)
+	reached.checkDenied(t)
+	reached.checkTransitions(s)
+	reached.checkOverload(s, fs, plain)
 	for _, o := range taskOperations {
 		for _, status := range statusesOf(o.id) {
-			if !reached[o.id][status] && !(o.id == "searchUserTasks" && status == 403) { // who may see nothing finds nothing
-				t.Errorf("%s was never brought to %d", o.id, status)
+			// Without permission, a search returns an empty result instead of 403.
+			if !reached[o.id][status] && !(o.id == "searchUserTasks" && status == 403) {
+				t.Errorf("%s never returned %d", o.id, status)
 			}
 		}
 	}
 }
 
-// defective is the same cluster behind a server that fails on every request.
-func (s *site) defective() *site {
+// withPanickingHandlers starts another server for the cluster that panics on every request.
+func (s *testServer) withPanickingHandlers() *testServer {
 	handlers := NewAPI(s.cluster, APIOptions{}).Handlers()
-	server := httptest.NewServer(New(Options{Handlers: handlers, Around: func(*contract.Operation, http.Handler) http.Handler {
+	server := httptest.NewServer(New(Options{Handlers: handlers, Middleware: func(*contract.Operation, http.Handler) http.Handler {
 		return http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("a defect") })
 	}}))
 	s.t.Cleanup(server.Close)
-	return (&site{cluster: s.cluster, url: server.URL + Base, transport: s.transport}).in(s.t)
+	return (&testServer{cluster: s.cluster, url: server.URL + Base, transport: s.transport}).forTest(s.t)
 }
 
-// refusals are for those who do not log in, and for those who may do nothing.
-func (r reachedStatuses) refusals(t *testing.T) {
-	s := protected(t)
+// checkDenied covers 401 and 403.
+func (r reachedStatuses) checkDenied(t *testing.T) {
+	s := openProtected(t)
 	ada := s.as("ada")
-	ada.walk(`POST /users {"username":"bob","password":"secret"} -> 201`)
+	ada.runScript(`POST /users {"username":"bob","password":"secret"} -> 201`)
 	ada.deploy("plain.bpmn")
 	key := ada.taskOf(ada.start("plain", `{}`))
 	task := func() string { return key }
 	for _, o := range taskOperations {
-		r.reach(s, o, task, o.body, 401)
-		if o.ofOneTask() {
-			r.reach(s.as("bob"), o, task, o.body, 403)
+		r.expect(s, o, task, o.body, 401)
+		if o.hasTaskKey() {
+			r.expect(s.as("bob"), o, task, o.body, 403)
 		}
 	}
-	ada.walk(`GET /user-tasks/` + key + ` -> 200 CREATED`)
+	ada.runScript(`GET /user-tasks/` + key + ` -> 200 CREATED`)
 }
 
-// transitions are for commands that meet a task whose listeners are at work, that are denied by them, or that wait for them longer than a request may.
-func (r reachedStatuses) transitions(s *site) {
+// checkTransitions covers commands that conflict with running listeners, are denied by a listener or time out.
+func (r reachedStatuses) checkTransitions(s *testServer) {
 	s.t.Helper()
 	s.must("POST", "/global-task-listeners", `{"id":"check","type":"check","eventTypes":["assigning","updating","completing"]}`)
 	states := map[string]string{"updateUserTask": "UPDATING", "assignUserTask": "ASSIGNING", "unassignUserTask": "ASSIGNING", "completeUserTask": "COMPLETING"}
@@ -235,18 +234,18 @@ func (r reachedStatuses) transitions(s *site) {
 		if !o.command {
 			continue
 		}
-		for _, way := range bothWays {
+		for _, call := range callers {
 			key := s.taskOf(s.start("plain", `{}`))
 			before := s.must("GET", "/user-tasks/"+key, "")
-			done := make(chan answer, 1)
-			go func() { done <- way(s, o, key, o.body) }()
+			done := make(chan testResponse, 1)
+			go func() { done <- call(s, o, key, o.body) }()
 			s.await("/user-tasks/search", `{"filter":{"userTaskKey":"`+key+`","state":"`+states[o.id]+`"}}`)
 			for _, other := range taskOperations {
 				if other.command {
-					r.reach(s, other, func() string { return key }, other.body, 409, key, "'"+states[o.id]+"'", "'CREATED'")
+					r.expect(s, other, func() string { return key }, other.body, 409, key, "'"+states[o.id]+"'", "'CREATED'")
 				}
 			}
-			s.complete(s.job("check"), `{"result":{"type":"userTask","denied":true,"deniedReason":"not today"}}`)
+			s.complete(s.activateJob("check"), `{"result":{"type":"userTask","denied":true,"deniedReason":"not today"}}`)
 			if got := <-done; got.status != 409 || !strings.Contains(got.text("detail"), "not today") {
 				s.t.Errorf("%s was denied: %v", o.id, got)
 			}
@@ -254,32 +253,32 @@ func (r reachedStatuses) transitions(s *site) {
 				s.t.Errorf("%s was denied and left %v of %v", o.id, after, before)
 			}
 
-			brief := s.behind(APIOptions{RequestTimeout: 100 * time.Millisecond})
-			if got := way(brief, o, key, o.body); got.status != 504 || !strings.Contains(got.text("detail"), "may still be executed") {
+			brief := s.withOptions(APIOptions{RequestTimeout: 100 * time.Millisecond})
+			if got := call(brief, o, key, o.body); got.status != 504 || !strings.Contains(got.text("detail"), "may still be executed") {
 				s.t.Errorf("%s waits for a listener: %v", o.id, got)
 			}
 			r[o.id][504] = true
-			s.complete(s.job("check"), `{}`)
+			s.complete(s.activateJob("check"), `{}`)
 			if now := s.must("GET", "/user-tasks/"+key, "").text("state"); now != map[bool]string{true: "COMPLETED", false: "CREATED"}[o.id == "completeUserTask"] {
-				s.t.Errorf("%s was consented to after its request had ended, and the task is %s", o.id, now)
+				s.t.Errorf("%s was approved after its request had ended, and the task is %s", o.id, now)
 			}
 		}
 	}
 	s.must("DELETE", "/global-task-listeners/check", "")
 }
 
-// overload is for commands that come while the disk stands still and too many wait for it.
-func (r reachedStatuses) overload(s *site, fs *stallingFS, task func() string) {
+// checkOverload covers 503 while the disk is stalled.
+func (r reachedStatuses) checkOverload(s *testServer, fs *stallingFS, task func() string) {
 	s.t.Helper()
 	keys := map[string]string{}
 	for _, o := range taskOperations {
 		keys[o.id] = task()
 	}
-	goOn := crowd(s, fs, task())
-	defer goOn()
+	resume := overloadPartition(s, fs, task())
+	defer resume()
 	for _, o := range taskOperations {
 		if o.command {
-			r.reach(s, o, func() string { return keys[o.id] }, o.body, 503, "not executed")
+			r.expect(s, o, func() string { return keys[o.id] }, o.body, 503, "not executed")
 		}
 	}
 }

@@ -16,12 +16,12 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// taskOperation is an operation on one user task, whose key stands for <task>.
+// taskOperation describes a user task operation. <task> is the placeholder for the key.
 type taskOperation struct {
 	id, path string
-	body     string // of a request that succeeds
-	status   int    // of that success
-	command  bool   // it changes the task
+	body     string // a valid request
+	status   int    // its status
+	command  bool   // the operation changes the task
 	invalid  []struct{ body, detail string }
 }
 
@@ -41,7 +41,7 @@ var taskOperations = []taskOperation{
 	{id: "unassignUserTask", path: "/user-tasks/<task>/assignee", status: 204, command: true},
 	{id: "completeUserTask", path: "/user-tasks/<task>/completion", status: 204, command: true, body: `{"variables":{"approved":true},"action":"approve"}`,
 		invalid: bodies{{`{"variables":7}`, "variables"}, {`{"variables":[{}]}`, "variables"}, {`{"variables":"{}"}`, "variables"}, {`{"action":7}`, "action"},
-			{`{"result":{}}`, "result"}, {`{"variables":{"a":1,"a":2}}`, "comes twice"}, {`[]`, "object"}, {`{"variables":{"a":}}`, "cannot be read"}}},
+			{`{"result":{}}`, "result"}, {`{"variables":{"a":1,"a":2}}`, "appears twice"}, {`[]`, "object"}, {`{"variables":{"a":}}`, "cannot be read"}}},
 	{id: "getUserTask", path: "/user-tasks/<task>", status: 200},
 	{id: "getUserTaskForm", path: "/user-tasks/<task>/form", status: 200},
 	{id: "searchUserTaskVariables", path: "/user-tasks/<task>/variables/search", status: 200, body: `{"filter":{"name":{"$like":"p*"}}}`,
@@ -55,15 +55,15 @@ var taskOperations = []taskOperation{
 }
 
 // call makes the request of an operation with a task's key and a body.
-func (s *site) call(o taskOperation, key, body string) answer {
+func (s *testServer) call(o taskOperation, key, body string) testResponse {
 	s.t.Helper()
 	keys := map[string]string{"task": key}
-	return s.send(contract.ByID(o.id).Method, fill(s.t, o.path, keys), fill(s.t, body, keys))
+	return s.send(contract.ByID(o.id).Method, expandKeys(s.t, o.path, keys), expandKeys(s.t, body, keys))
 }
 
-func (o taskOperation) ofOneTask() bool { return strings.Contains(o.path, "<task>") }
+func (o taskOperation) hasTaskKey() bool { return strings.Contains(o.path, "<task>") }
 
-func refused(t *testing.T, got answer, status int, title string, details ...string) {
+func expectProblem(t *testing.T, got testResponse, status int, title string, details ...string) {
 	t.Helper()
 	ok := got.status == status && got.text("title") == title
 	for _, d := range details {
@@ -87,21 +87,20 @@ func TestUserTaskOperations(t *testing.T) {
 					t.Errorf("%s: want 400 and %q, got %v", c.body, c.detail, got)
 				}
 			}
-			if o.ofOneTask() {
-				refused(t, s.call(o, "abc", o.body), 400, "Bad Request", "userTaskKey", "abc")
-				refused(t, s.call(o, "99999999999999999999", o.body), 400, "Bad Request", "userTaskKey")
-				refused(t, s.call(o, unused, o.body), 404, "NOT_FOUND", unused)
-				refused(t, s.call(o, elsewhere, o.body), 404, "NOT_FOUND", elsewhere)
+			if o.hasTaskKey() {
+				expectProblem(t, s.call(o, "abc", o.body), 400, "Bad Request", "userTaskKey", "abc")
+				expectProblem(t, s.call(o, "99999999999999999999", o.body), 400, "Bad Request", "userTaskKey")
+				expectProblem(t, s.call(o, unused, o.body), 404, "NOT_FOUND", unused)
+				expectProblem(t, s.call(o, elsewhere, o.body), 404, "NOT_FOUND", elsewhere)
 			}
 			if got := s.call(o, task, o.body); got.status != o.status {
-				t.Errorf("with what is right: %v", got)
+				t.Errorf("valid request: %v", got)
 			}
 		})
 	}
 }
 
-// TestUserTaskChanges looks at what the commands did.
-func TestUserTaskChanges(t *testing.T) {
+func TestUserTaskCommandsChangeTask(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	s.deploy("plain.bpmn")
 	instance := s.start("plain", `{}`)
@@ -120,37 +119,35 @@ func TestUserTaskChanges(t *testing.T) {
 		{"POST", "/completion", `{"variables":{"approved":true}}`, `{"state":"COMPLETED","assignee":"ada","completionDate":"*"}`},
 	} {
 		s.must(c.method, "/user-tasks/"+task+c.path, c.body)
-		runCases(t, s, nil, []readCase{{c.method + c.path + c.body, "GET", "/user-tasks/" + task, "", 200, c.want}})
+		runCases(t, s, nil, []requestCase{{c.method + c.path + c.body, "GET", "/user-tasks/" + task, "", 200, c.want}})
 	}
-	runCases(t, s, nil, []readCase{
-		{"what was done", "POST", "/user-tasks/" + task + "/audit-logs/search", `{"sort":[{"field":"timestamp"}]}`, 200,
+	runCases(t, s, nil, []requestCase{
+		{"audit log", "POST", "/user-tasks/" + task + "/audit-logs/search", `{"sort":[{"field":"timestamp"}]}`, 200,
 			`{"items":[{"operationType":"UPDATE"},{"operationType":"UPDATE"},{"operationType":"UPDATE"},{"operationType":"ASSIGN"},{"operationType":"ASSIGN"},` +
 				`{"operationType":"UNASSIGN"},{"operationType":"UNASSIGN"},{"operationType":"ASSIGN"},{"operationType":"COMPLETE"}]}`},
-		{"the process went on", "GET", "/process-instances/" + instance, "", 200, `{"state":"COMPLETED"}`},
-		{"the variable is there", "POST", "/variables/search", `{"filter":{"processInstanceKey":"` + instance + `"}}`, 200, `{"items":[{"name":"approved","value":"true"}]}`},
+		{"the process completed", "GET", "/process-instances/" + instance, "", 200, `{"state":"COMPLETED"}`},
+		{"the variable is set", "POST", "/variables/search", `{"filter":{"processInstanceKey":"` + instance + `"}}`, 200, `{"items":[{"name":"approved","value":"true"}]}`},
 	})
 }
 
-// TestUserTaskDatesAreCleared clears dates with an empty text, which the contract allows beside null.
-func TestUserTaskDatesAreCleared(t *testing.T) {
+func TestEmptyStringClearsUserTaskDates(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	s.deploy("onboarding.bpmn", "review.form", "hire.form")
 	task := s.taskOf(s.start("onboarding", `{"person":"Bo"}`))
 	s.must("PATCH", "/user-tasks/"+task, `{"changeset":{"dueDate":"","followUpDate":""}}`)
-	runCases(t, s, nil, []readCase{{"dates", "GET", "/user-tasks/" + task, "", 200, `{"dueDate":null,"followUpDate":null}`}})
+	runCases(t, s, nil, []requestCase{{"dates", "GET", "/user-tasks/" + task, "", 200, `{"dueDate":null,"followUpDate":null}`}})
 }
 
-// TestUserTaskConflicts refuses what a task's state does not allow. A task that has ended is not there for commands, as
-// clients expect it; so without listeners only a task that somebody has is in a state that a command may not want.
+// TestUserTaskConflicts expects 409 for claiming an assigned task and 404 for commands on a finished task.
 func TestUserTaskConflicts(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	s.deploy("plain.bpmn")
 	task := s.taskOf(s.start("plain", `{}`))
 	s.must("POST", "/user-tasks/"+task+"/assignment", `{"assignee":"ada"}`)
 	got := s.send("POST", "/user-tasks/"+task+"/assignment", `{"assignee":"bo","allowOverride":false}`)
-	refused(t, got, 409, "INVALID_STATE", task, "'CREATED'", "'ada'", "expected")
+	expectProblem(t, got, 409, "INVALID_STATE", task, "'CREATED'", "'ada'", "expected")
 	if assignee := s.must("GET", "/user-tasks/"+task, "").text("assignee"); assignee != "ada" {
-		t.Errorf("the refused assignment had an effect: %s", assignee)
+		t.Errorf("the rejected assignment had an effect: %s", assignee)
 	}
 
 	completed, cancelled := s.start("plain", `{}`), s.start("plain", `{}`)
@@ -162,13 +159,14 @@ func TestUserTaskConflicts(t *testing.T) {
 			continue
 		}
 		for _, key := range ended {
-			refused(t, s.call(o, key, o.body), 404, "NOT_FOUND", key, "completed or canceled")
+			expectProblem(t, s.call(o, key, o.body), 404, "NOT_FOUND", key, "completed or canceled")
 		}
 	}
 }
 
-// crowd lets the disk stand still and assigns a task until no more is let in. The function it returns lets all of them go on.
-func crowd(s *site, fs *stallingFS, task string) (goOn func()) {
+// overloadPartition stalls the disk and sends assignments until one is rejected. The returned function ends the
+// overload.
+func overloadPartition(s *testServer, fs *stallingFS, task string) (resume func()) {
 	s.t.Helper()
 	release := fs.stall()
 	var waiting sync.WaitGroup
@@ -176,9 +174,9 @@ func crowd(s *site, fs *stallingFS, task string) (goOn func()) {
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	turnedAway := make(chan struct{})
-	for full := sync.OnceFunc(func() { close(turnedAway) }); ; {
-		// Assignments that are let in wait for the disk.
+	rejected := make(chan struct{})
+	for full := sync.OnceFunc(func() { close(rejected) }); ; {
+		// Admitted assignments wait for the disk.
 		waiting.Go(func() {
 			if _, err := s.cluster.Execute(context.Background(), identity.Principal{}, &engine.AssignTask{Key: key, Assignee: "crowd", AllowOverride: true}); err != nil {
 				full()
@@ -186,7 +184,7 @@ func crowd(s *site, fs *stallingFS, task string) (goOn func()) {
 		})
 		runtime.Gosched()
 		select {
-		case <-turnedAway:
+		case <-rejected:
 			return func() {
 				release()
 				waiting.Wait()
@@ -196,9 +194,7 @@ func crowd(s *site, fs *stallingFS, task string) (goOn func()) {
 	}
 }
 
-// TestOverload fills a partition whose disk stands still until its limiter refuses more. What is refused was not
-// executed, and is taken when the disk is back.
-func TestOverload(t *testing.T) {
+func TestOverloadRejectsCommandsWithoutEffect(t *testing.T) {
 	fs := newStallingFS()
 	s := open(t, cluster.Options{FS: fs}, APIOptions{})
 	s.deploy("plain.bpmn")
@@ -206,23 +202,23 @@ func TestOverload(t *testing.T) {
 	for _, o := range taskOperations {
 		tasks[o.id] = s.taskOf(s.start("plain", `{}`))
 	}
-	goOn := crowd(s, fs, s.taskOf(s.start("plain", `{}`)))
-	defer goOn()
+	resume := overloadPartition(s, fs, s.taskOf(s.start("plain", `{}`)))
+	defer resume()
 
 	for _, o := range taskOperations {
 		got := s.call(o, tasks[o.id], o.body)
 		if o.command {
-			refused(t, got, 503, "RESOURCE_EXHAUSTED", "not executed")
+			expectProblem(t, got, 503, "RESOURCE_EXHAUSTED", "not executed")
 		} else if got.status != o.status && o.id != "getUserTaskForm" {
-			t.Errorf("%s reads nothing while the disk stands still: %v", o.id, got)
+			t.Errorf("%s failed while the disk was stalled: %v", o.id, got)
 		}
 	}
 
-	goOn()
+	resume()
 	for _, o := range taskOperations {
 		task := s.must("GET", "/user-tasks/"+tasks[o.id], "")
 		if state, priority := task.text("state"), task.at("priority"); state != "CREATED" || task.at("assignee") != nil || priority.(interface{ String() string }).String() != "50" {
-			t.Errorf("what was refused was executed: %v", task)
+			t.Errorf("a rejected command was executed: %v", task)
 		}
 		if o.command {
 			s.must(contract.ByID(o.id).Method, strings.ReplaceAll(o.path, "<task>", tasks[o.id]), o.body)
@@ -230,27 +226,26 @@ func TestOverload(t *testing.T) {
 	}
 }
 
-// TestDeadlines gives commands less time than a disk that stands still takes, and reads none at all.
-func TestDeadlines(t *testing.T) {
+func TestRequestTimeoutReturns504(t *testing.T) {
 	fs := newStallingFS()
 	s := open(t, cluster.Options{FS: fs}, APIOptions{})
-	brief, hasty := s.behind(APIOptions{RequestTimeout: 100 * time.Millisecond}), s.behind(APIOptions{RequestTimeout: time.Nanosecond})
+	brief, hasty := s.withOptions(APIOptions{RequestTimeout: 100 * time.Millisecond}), s.withOptions(APIOptions{RequestTimeout: time.Nanosecond})
 	s.deploy("plain.bpmn")
 	for _, o := range taskOperations {
 		t.Run(o.id, func(t *testing.T) {
 			task := s.taskOf(s.start("plain", `{}`))
 			if !o.command {
-				refused(t, hasty.call(o, task, o.body), 504, "DEADLINE_EXCEEDED")
+				expectProblem(t, hasty.call(o, task, o.body), 504, "DEADLINE_EXCEEDED")
 				return
 			}
-			goOn := fs.stall()
-			defer goOn()
-			refused(t, brief.call(o, task, o.body), 504, "DEADLINE_EXCEEDED", "may still be executed")
+			resume := fs.stall()
+			defer resume()
+			expectProblem(t, brief.call(o, task, o.body), 504, "DEADLINE_EXCEEDED", "may still be executed")
 		})
 	}
 }
 
-// fields and values are what random bodies are made of.
+// Building blocks for randomJSON.
 var (
 	randomFields = []string{"changeset", "action", "assignee", "allowOverride", "variables", "candidateUsers", "candidateGroups", "dueDate", "followUpDate", "priority",
 		"filter", "sort", "page", "limit", "from", "after", "before", "field", "order", "name", "value", "state", "userTaskKey", "$or", "$eq", "$like", "$in", "$exists", "$gt",
@@ -259,7 +254,7 @@ var (
 		`"2031-13-01"`, `"AAAA"`, `"*?\\*"`, `"\u0000"`, `"\ud800"`, "\"\xff\"", `"CREATED"`, `"2251799813685249"`, `"` + strings.Repeat("é", 500) + `"`, `[]`, `{}`, `}`, ``}
 )
 
-// randomJSON is most often JSON.
+// randomJSON returns a random value that is usually valid JSON.
 func randomJSON(r *rand.Rand, depth int) string {
 	var b strings.Builder
 	n := r.IntN(4)
@@ -288,8 +283,7 @@ func randomJSON(r *rand.Rand, depth int) string {
 	return b.String()
 }
 
-// TestNoInputFails sends every operation bodies and keys of all kinds: the server never says that it is its own fault.
-func TestNoInputFails(t *testing.T) {
+func TestRandomInputCausesNoServerError(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	s.deploy("review.form", "hire.form", "onboarding.bpmn")
 	r := rand.New(rand.NewPCG(3, 9))
@@ -307,7 +301,7 @@ func TestNoInputFails(t *testing.T) {
 	}
 }
 
-func checkNoFailure(t *testing.T, s *site, o taskOperation, key, body string) {
+func checkNoFailure(t *testing.T, s *testServer, o taskOperation, key, body string) {
 	t.Helper()
 	got := s.call(o, key, body)
 	switch got.status {
@@ -327,7 +321,7 @@ func FuzzUserTaskOperations(f *testing.F) {
 	s := open(f, cluster.Options{}, APIOptions{})
 	s.deploy("review.form", "hire.form", "onboarding.bpmn")
 	f.Fuzz(func(t *testing.T, operation byte, body string) {
-		o, s := taskOperations[int(operation)%len(taskOperations)], s.in(t)
+		o, s := taskOperations[int(operation)%len(taskOperations)], s.forTest(t)
 		checkNoFailure(t, s, o, s.taskOf(s.start("onboarding", `{"person":"Bo"}`)), body)
 	})
 }

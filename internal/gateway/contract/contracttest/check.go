@@ -15,12 +15,12 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// Check fails the test when an answer to an operation is not what the contract says.
+// Check fails the test if an operation's response violates the contract.
 func Check(t testing.TB, operationID string, status int, header http.Header, body []byte) {
 	t.Helper()
-	reach(Answer{operationID, status})
+	recordOutcome(Outcome{operationID, status})
 	for _, problem := range Problems(operationID, status, header, body) {
-		t.Errorf("%s answered %d: %s\n%s", operationID, status, problem, excerpt(body))
+		t.Errorf("%s returned %d: %s\n%s", operationID, status, problem, excerpt(body))
 	}
 }
 
@@ -32,21 +32,21 @@ func excerpt(body []byte) []byte {
 	return body
 }
 
-// Problems lists what is wrong with an answer.
+// Problems returns the contract violations of a response.
 func Problems(operationID string, status int, header http.Header, body []byte) []string {
-	doc := document()
+	doc := loadSpec()
 	op := doc.operations[operationID]
 	if op == nil {
 		return []string{"the contract has no such operation"}
 	}
-	response, ok := object(op["responses"])[strconv.Itoa(status)].(map[string]any)
-	if !ok && !slices.Contains(everywhere, status) {
+	response, ok := asObject(op["responses"])[strconv.Itoa(status)].(map[string]any)
+	if !ok && !slices.Contains(universalStatuses, status) {
 		return []string{"the contract does not list this status"}
 	}
 	if status >= 400 {
-		return doc.failure(status, header, body)
+		return doc.checkProblem(status, header, body)
 	}
-	content := object(response["content"])
+	content := asObject(response["content"])
 	if status == http.StatusNoContent || len(content) == 0 {
 		if len(body) > 0 {
 			return []string{"there must be no body"}
@@ -54,11 +54,11 @@ func Problems(operationID string, status int, header http.Header, body []byte) [
 		return nil
 	}
 	mediaType, _, _ := mime.ParseMediaType(header.Get("Content-Type"))
-	if schemaOf, ok := content["application/json"].(map[string]any); ok && object(schemaOf["schema"])["type"] != "string" {
+	if schemaOf, ok := content["application/json"].(map[string]any); ok && asObject(schemaOf["schema"])["type"] != "string" {
 		if mediaType != "application/json" {
 			return []string{fmt.Sprintf("the content type is %q, not application/json", mediaType)}
 		}
-		return doc.body(object(schemaOf["schema"]), body)
+		return doc.checkBody(asObject(schemaOf["schema"]), body)
 	}
 	if _, ok := content[mediaType]; !ok && content["application/octet-stream"] == nil && content["application/json"] == nil {
 		return []string{fmt.Sprintf("the content type %q is not one the contract lists", mediaType)}
@@ -66,14 +66,15 @@ func Problems(operationID string, status int, header http.Header, body []byte) [
 	return nil
 }
 
-// everywhere are the failures that any operation may answer, listed or not: they are not about what it does.
-var everywhere = []int{405, 413, 415, 500, 501, 503, 504}
+// universalStatuses are the error statuses that any operation may return, even if the contract does not list them.
+var universalStatuses = []int{405, 413, 415, 500, 501, 503, 504}
 
-func (d *spec) failure(status int, header http.Header, body []byte) []string {
+// checkProblem checks that an error response is a complete problem detail.
+func (d *spec) checkProblem(status int, header http.Header, body []byte) []string {
 	if mediaType, _, _ := mime.ParseMediaType(header.Get("Content-Type")); mediaType != contract.ProblemType {
 		return []string{fmt.Sprintf("the content type is %q, not %s", mediaType, contract.ProblemType)}
 	}
-	problems := d.body(map[string]any{"$ref": "#/components/schemas/ProblemDetail"}, body)
+	problems := d.checkBody(map[string]any{"$ref": "#/components/schemas/ProblemDetail"}, body)
 	if len(problems) > 0 {
 		return problems
 	}
@@ -85,16 +86,16 @@ func (d *spec) failure(status int, header http.Header, body []byte) []string {
 		return []string{err.Error()}
 	}
 	if p.Status != status {
-		problems = append(problems, fmt.Sprintf("the problem detail says %d", p.Status))
+		problems = append(problems, fmt.Sprintf("the problem detail has status %d", p.Status))
 	}
 	if p.Title == "" || p.Detail == "" || p.Instance == "" {
-		problems = append(problems, "title, detail and instance must say something")
+		problems = append(problems, "title, detail and instance must not be empty")
 	}
 	return problems
 }
 
-// body checks a JSON body.
-func (d *spec) body(schema map[string]any, body []byte) []string {
+// checkBody validates a JSON body against a schema.
+func (d *spec) checkBody(schema map[string]any, body []byte) []string {
 	if err := contract.CheckJSON(body); err != nil {
 		return []string{err.Error()}
 	}
@@ -104,34 +105,34 @@ func (d *spec) body(schema map[string]any, body []byte) []string {
 	if err := decoder.Decode(&value); err != nil {
 		return []string{err.Error()}
 	}
-	c := &check{spec: d}
-	c.value(schema, value, "")
+	c := &validator{spec: d}
+	c.checkValue(schema, value, "")
 	return c.problems
 }
 
-// spec is the contract as plain data.
+// spec is the parsed OpenAPI document.
 type spec struct {
 	root       map[string]any
 	operations map[string]map[string]any
 }
 
-var document = sync.OnceValue(func() *spec {
+var loadSpec = sync.OnceValue(func() *spec {
 	d := &spec{operations: map[string]map[string]any{}}
 	decoder := json.NewDecoder(bytes.NewReader(api.OpenAPI))
 	decoder.UseNumber()
 	if err := decoder.Decode(&d.root); err != nil {
-		panic(fmt.Sprintf("contracttest: the contract is no JSON: %v", err))
+		panic(fmt.Sprintf("contracttest: the contract is not valid JSON: %v", err))
 	}
-	for _, path := range object(d.root["paths"]) {
-		for _, op := range object(path) {
-			id, _ := object(op)["operationId"].(string)
-			d.operations[id] = object(op)
+	for _, path := range asObject(d.root["paths"]) {
+		for _, op := range asObject(path) {
+			id, _ := asObject(op)["operationId"].(string)
+			d.operations[id] = asObject(op)
 		}
 	}
 	return d
 })
 
-func object(v any) map[string]any {
+func asObject(v any) map[string]any {
 	m, _ := v.(map[string]any)
 	return m
 }

@@ -34,14 +34,14 @@ func TestProblems(t *testing.T) {
 		{"status not listed", "completeJob", 200, "", "", "does not list this status"},
 		{"odd status", "completeJob", 418, contract.ProblemType, missing, "does not list this status"},
 		{"problem as JSON", "getUserTask", 404, "application/json", missing, "the content type is"},
-		{"other status", "getUserTask", 400, contract.ProblemType, missing, "the problem detail says 404"},
+		{"other status", "getUserTask", 400, contract.ProblemType, missing, "the problem detail has status 404"},
 		{"extra field", "getUserTask", 200, "application/json", strings.Replace(good, `{"name"`, `{"extra":1,"name"`, 1), "has the field extra"},
 		{"field missing", "getUserTask", 200, "application/json", strings.Replace(good, `"priority":50,`, ``, 1), "lacks priority"},
 		{"null", "getUserTask", 200, "application/json", strings.Replace(good, `"priority":50`, `"priority":null`, 1), "priority must not be null"},
 		{"bound", "getUserTask", 200, "application/json", strings.Replace(good, `"priority":50`, `"priority":101`, 1), "priority must be at most 100"},
 		{"enum", "getUserTask", 200, "application/json", strings.Replace(good, `"CREATED"`, `"NEW"`, 1), "state must be one of"},
 		{"key as number", "getUserTask", 200, "application/json", strings.Replace(good, `"userTaskKey":"1"`, `"userTaskKey":1`, 1), "userTaskKey must be a string"},
-		{"twice", "getUserTask", 200, "application/json", strings.Replace(good, `{"name"`, `{"name":null,"name"`, 1), "comes twice"},
+		{"twice", "getUserTask", 200, "application/json", strings.Replace(good, `{"name"`, `{"name":null,"name"`, 1), "appears twice"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			header := http.Header{}
@@ -51,7 +51,7 @@ func TestProblems(t *testing.T) {
 			got := Problems(c.op, c.status, header, []byte(c.body))
 			switch {
 			case c.want == "" && len(got) > 0:
-				t.Errorf("problems with what is right: %q", got)
+				t.Errorf("unexpected problems: %q", got)
 			case c.want != "" && (len(got) == 0 || !strings.Contains(got[0], c.want)):
 				t.Errorf("got %q, want %q", got, c.want)
 			}

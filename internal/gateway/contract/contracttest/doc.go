@@ -1,14 +1,13 @@
-// Package contracttest checks answers against the contract, for tests. It reads the schemas of api/openapi.json itself and
-// knows nothing of the generated code, so that a mistake of the generator shows.
+// Package contracttest validates HTTP responses against the API contract in tests. It reads api/openapi.json directly
+// and does not use the generated codecs, so it also catches generator bugs.
 //
-// A test wraps the handler or the client it uses and then need not think of it again:
+// A test wraps its handler or its client once:
 //
 //	server := httptest.NewServer(contracttest.Handler(t, cluster.Handler()))
 //	client := contracttest.Client(t, http.DefaultTransport)
 //
-// Checked are the status, the content type, that 204 is empty, and the body: every required field is there, null only where
-// it is allowed, types, enums, patterns, bounds and formats hold, and there is no field that the contract does not have,
-// even where its schema is open. A failure must be a problem detail that repeats its status, and one that the contract lists
-// for the operation unless any may fail so: a defect, too much to do, a body too large. Where the API's publisher left one
-// out, api/error-statuses.json adds it.
+// The checks cover the status, the content type and the body: required fields, nullability, types, enums, patterns,
+// bounds and formats. Unknown fields are reported even if the schema is open. An error must be a problem detail with a
+// matching status that the contract or api/error-statuses.json lists for the operation, or that any operation may
+// return.
 package contracttest

@@ -13,31 +13,32 @@ import (
 // base is the path under which the API is served.
 const base = "/v2"
 
-// routes finds the operation of a request.
+// routes maps requests to operation IDs.
 var routes = func() *http.ServeMux {
 	mux := http.NewServeMux()
 	for i := range contract.Operations {
 		op := &contract.Operations[i]
-		mux.Handle(op.Method+" "+base+op.Path, named(op.ID))
+		mux.Handle(op.Method+" "+base+op.Path, operationRoute(op.ID))
 	}
 	return mux
 }()
 
-type named string
+// operationRoute is a no-op handler that carries an operation ID.
+type operationRoute string
 
-func (named) ServeHTTP(http.ResponseWriter, *http.Request) {}
+func (operationRoute) ServeHTTP(http.ResponseWriter, *http.Request) {}
 
-// Operation returns the id of the operation that a request is for, or nothing when it is for none.
+// Operation returns the ID of the operation that r addresses, or "".
 func Operation(r *http.Request) string {
 	h, _ := routes.Handler(r)
-	id, _ := h.(named)
+	id, _ := h.(operationRoute)
 	return string(id)
 }
 
-// Handler checks every answer of next to an operation of the contract.
+// Handler wraps next and validates each response to an API operation.
 func Handler(t testing.TB, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		copied := &copier{ResponseWriter: w, status: http.StatusOK}
+		copied := &responseRecorder{ResponseWriter: w, status: http.StatusOK}
 		next.ServeHTTP(copied, r)
 		if id := Operation(r); id != "" {
 			Check(t, id, copied.status, w.Header(), copied.body.Bytes())
@@ -45,40 +46,40 @@ func Handler(t testing.TB, next http.Handler) http.Handler {
 	})
 }
 
-// copier keeps what is answered.
-type copier struct {
+// responseRecorder copies the status and body of a response.
+type responseRecorder struct {
 	http.ResponseWriter
 	status int
 	body   bytes.Buffer
 }
 
-func (c *copier) WriteHeader(status int) {
+func (c *responseRecorder) WriteHeader(status int) {
 	c.status = status
 	c.ResponseWriter.WriteHeader(status)
 }
 
-func (c *copier) Write(b []byte) (int, error) {
+func (c *responseRecorder) Write(b []byte) (int, error) {
 	c.body.Write(b)
 	return c.ResponseWriter.Write(b)
 }
 
 // Unwrap lets http.ResponseController reach the connection.
-func (c *copier) Unwrap() http.ResponseWriter { return c.ResponseWriter }
+func (c *responseRecorder) Unwrap() http.ResponseWriter { return c.ResponseWriter }
 
-// Client is a client that checks every answer it gets, wherever the API is: the path before /v2 does not matter.
+// Client returns an HTTP client that validates each response. Any path prefix before /v2 is ignored.
 func Client(t testing.TB, transport http.RoundTripper) *http.Client {
 	if transport == nil {
 		transport = http.DefaultTransport
 	}
-	return &http.Client{Transport: checking{t, transport}}
+	return &http.Client{Transport: checkingTransport{t, transport}}
 }
 
-type checking struct {
+type checkingTransport struct {
 	t    testing.TB
 	next http.RoundTripper
 }
 
-func (c checking) RoundTrip(r *http.Request) (*http.Response, error) {
+func (c checkingTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	response, err := c.next.RoundTrip(r)
 	if err != nil {
 		return nil, err
@@ -89,7 +90,7 @@ func (c checking) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	probe, err := http.NewRequest(r.Method, base+"/"+path, nil)
 	if err != nil {
-		return response, nil // a request that went out has a path that parses
+		return response, nil // unreachable: the path was already parsed once
 	}
 	id := Operation(probe)
 	if id == "" {

@@ -9,9 +9,9 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// TestEveryResultHasItsShape encodes every result type, empty and filled, and checks its fields against the schemas. Only
-// the values of enums and patterns are of no account: a filled string is "a".
-func TestEveryResultHasItsShape(t *testing.T) {
+// TestResultsMatchSchemas encodes every result type, empty and filled. It ignores enum and pattern violations, because
+// all filled strings are "a".
+func TestResultsMatchSchemas(t *testing.T) {
 	handlers := reflect.TypeFor[contract.Handlers]()
 	for i := range contract.Operations {
 		op := &contract.Operations[i]
@@ -46,7 +46,7 @@ func TestEveryResultHasItsShape(t *testing.T) {
 	}
 }
 
-// fill gives everything in v a value.
+// fill sets v and all its fields to non-zero values.
 func fill(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.String:

@@ -1,2 +1,2 @@
-// Package protocol is the gRPC API's description in api/gateway.proto as Go code.
+// Package protocol contains the Go code generated from api/gateway.proto.
 package protocol

@@ -5,8 +5,8 @@ import (
 	"unicode/utf8"
 )
 
-// text reads a string and returns its content: a part of the body where nothing is escaped, and a copy otherwise.
-func (r *reader) text() []byte {
+// scanString reads a string and returns its unescaped content. Without escapes, the result points into the body.
+func (r *reader) scanString() []byte {
 	r.pos++ // the opening quote
 	start := r.pos
 	for i := start; i < len(r.data); i++ {
@@ -15,7 +15,7 @@ func (r *reader) text() []byte {
 			r.pos = i + 1
 			return r.data[start:i:i]
 		case c == '\\':
-			return r.escapedText(start, i)
+			return r.scanEscapedString(start, i)
 		case c < ' ':
 			r.pos = i
 			r.fail("a control character in a string must be escaped")
@@ -27,7 +27,7 @@ func (r *reader) text() []byte {
 	return nil
 }
 
-func (r *reader) escapedText(start, i int) []byte {
+func (r *reader) scanEscapedString(start, i int) []byte {
 	out := make([]byte, 0, i-start+32)
 	out = append(out, r.data[start:i]...)
 	for i < len(r.data) {
@@ -97,7 +97,7 @@ func (r *reader) unicodeEscape(i int) (rune, int) {
 			return (high-0xd800)<<10 + (low - 0xdc00) + 0x10000, 12
 		}
 	}
-	r.fail("half a surrogate pair in a string is no character")
+	r.fail("a string contains an unpaired surrogate")
 	return 0, 0
 }
 

@@ -24,48 +24,45 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/memory"
 )
 
-// silent begins a call and sends no message.
-func (s *site) silent(method string) grpc.ClientStream {
+// openEmptyCall starts a call without sending a message.
+func (s *testServer) openEmptyCall(method string) grpc.ClientStream {
 	s.t.Helper()
 	return must[grpc.ClientStream](s.t)(s.connection.NewStream(s.t.Context(), &grpc.StreamDesc{ClientStreams: true, ServerStreams: true}, "/gateway_protocol.Gateway/"+method))
 }
 
-// TestNobodySendsAMessageBeforeTheLogin refuses calls whose message has not come.
-func TestNobodySendsAMessageBeforeTheLogin(t *testing.T) {
+func TestAuthenticationPrecedesMessageRead(t *testing.T) {
 	s := open(t, tutti.Options{Protected: true})
 	for _, method := range []string{"StreamActivatedJobs", "ActivateJobs", "DeployResource", "PublishMessage"} {
-		want(t, s.silent(method).RecvMsg(&protocol.ActivatedJob{}), codes.Unauthenticated, "login")
+		expectStatus(t, s.openEmptyCall(method).RecvMsg(&protocol.ActivatedJob{}), codes.Unauthenticated, "requires authentication")
 	}
 	wrong := metadata.AppendToOutgoingContext(t.Context(), "authorization", "Basic YWRhOnNlY3JldA==")
 	_, err := s.Topology(wrong, &protocol.TopologyRequest{})
-	want(t, err, codes.Unauthenticated, "wrong")
+	expectStatus(t, err, codes.Unauthenticated, "wrong")
 }
 
-func TestAMessageHasToCome(t *testing.T) {
-	s := openWith(t, tutti.Options{}, gateway.Options{Patience: time.Millisecond})
+func TestReceiveTimeout(t *testing.T) {
+	s := openWith(t, tutti.Options{}, gateway.Options{ReceiveTimeout: time.Millisecond})
 	for _, method := range []string{"StreamActivatedJobs", "PublishMessage"} {
-		want(t, s.silent(method).RecvMsg(&protocol.ActivatedJob{}), codes.DeadlineExceeded, "did not come within 1ms")
+		expectStatus(t, s.openEmptyCall(method).RecvMsg(&protocol.ActivatedJob{}), codes.DeadlineExceeded, "was not received within 1ms")
 	}
 }
 
-// TestHowLongMessagesMayBe depends on the call, and not on how they are compressed.
-func TestHowLongMessagesMayBe(t *testing.T) {
+func TestMessageSizeLimits(t *testing.T) {
 	s := open(t, tutti.Options{})
 	long := `{"a":"` + strings.Repeat("x", 5<<20) + `"}`
-	for _, by := range [][]grpc.CallOption{nil, {grpc.UseCompressor(gzip.Name)}} {
-		_, err := s.PublishMessage(t.Context(), &protocol.PublishMessageRequest{Name: "m", Variables: long}, by...)
-		want(t, err, codes.ResourceExhausted, "at most 4194304 bytes")
-		_, err = s.DeployResource(t.Context(), &protocol.DeployResourceRequest{Resources: []*protocol.Resource{{Name: "a.bpmn", Content: []byte(long)}}}, by...)
-		want(t, err, codes.InvalidArgument, "a.bpmn")
-		stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(t.Context(), &protocol.StreamActivatedJobsRequest{Type: long}, by...))
+	for _, compressor := range [][]grpc.CallOption{nil, {grpc.UseCompressor(gzip.Name)}} {
+		_, err := s.PublishMessage(t.Context(), &protocol.PublishMessageRequest{Name: "m", Variables: long}, compressor...)
+		expectStatus(t, err, codes.ResourceExhausted, "limit of 4194304 bytes")
+		_, err = s.DeployResource(t.Context(), &protocol.DeployResourceRequest{Resources: []*protocol.Resource{{Name: "a.bpmn", Content: []byte(long)}}}, compressor...)
+		expectStatus(t, err, codes.InvalidArgument, "a.bpmn")
+		stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(t.Context(), &protocol.StreamActivatedJobsRequest{Type: long}, compressor...))
 		_, err = stream.Recv()
-		want(t, err, codes.ResourceExhausted, "at most 65536 bytes")
-		must[*protocol.PublishMessageResponse](t)(s.PublishMessage(t.Context(), &protocol.PublishMessageRequest{Name: "m", Variables: `{"a":"` + long[6:1<<20] + `"}`}, by...))
+		expectStatus(t, err, codes.ResourceExhausted, "limit of 65536 bytes")
+		must[*protocol.PublishMessageResponse](t)(s.PublishMessage(t.Context(), &protocol.PublishMessageRequest{Name: "m", Variables: `{"a":"` + long[6:1<<20] + `"}`}, compressor...))
 	}
 }
 
-// TestMessagesShareTheirMemory lets a large message wait for its end, and refuses another one meanwhile.
-func TestMessagesShareTheirMemory(t *testing.T) {
+func TestLargeMessagesShareMemoryBudget(t *testing.T) {
 	s := openWith(t, tutti.Options{}, gateway.Options{Memory: memory.NewBudget(8 << 20)})
 	plain := &http.Transport{Protocols: new(http.Protocols)}
 	plain.Protocols.SetUnencryptedHTTP2(true)
@@ -79,38 +76,37 @@ func TestMessagesShareTheirMemory(t *testing.T) {
 	r.Header.Set("Te", "trailers")
 	ended := make(chan string, 1)
 	go func() {
-		answer, err := plain.RoundTrip(r)
+		response, err := plain.RoundTrip(r)
 		if err != nil {
 			ended <- err.Error()
 			return
 		}
-		defer answer.Body.Close()
-		_, _ = io.Copy(io.Discard, answer.Body)
-		ended <- answer.Header.Get("Grpc-Status") + answer.Trailer.Get("Grpc-Status")
+		defer response.Body.Close()
+		_, _ = io.Copy(io.Discard, response.Body)
+		ended <- response.Header.Get("Grpc-Status") + response.Trailer.Get("Grpc-Status")
 	}()
 	const length = 3 << 20
 	if _, err := rest.Write(binary.BigEndian.AppendUint32([]byte{0}, length)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := rest.Write(make([]byte, length/2)); err != nil { // more than a client may send before there is memory for it
+	if _, err := rest.Write(make([]byte, length/2)); err != nil { // exceeds the window, so the server has reserved memory
 		t.Fatal(err)
 	}
 	large := &protocol.PublishMessageRequest{Name: "m", Variables: `{"a":"` + strings.Repeat("x", 2<<20) + `"}`}
 	_, err = s.PublishMessage(t.Context(), large)
-	want(t, err, codes.ResourceExhausted, "other large messages")
+	expectStatus(t, err, codes.ResourceExhausted, "memory budget")
 	must[*protocol.PublishMessageResponse](t)(s.PublishMessage(t.Context(), &protocol.PublishMessageRequest{Name: "small"}))
 	if _, err := rest.Write(make([]byte, length-length/2)); err != nil {
 		t.Fatal(err)
 	}
 	rest.Close()
-	if code := <-ended; code != "3" { // it consists of zeros
-		t.Errorf("the message that was waited for: %s", code)
+	if code := <-ended; code != "3" { // INVALID_ARGUMENT: the message is all zeros
+		t.Errorf("status of the slow message: %s", code)
 	}
 	must[*protocol.PublishMessageResponse](t)(s.PublishMessage(t.Context(), large))
 }
 
-// TestAWorkerWithManyStreams gets its jobs by one of hundreds that it opens at once.
-func TestAWorkerWithManyStreams(t *testing.T) {
+func TestWorkerOpensManyStreams(t *testing.T) {
 	s := open(t, tutti.Options{Protected: true})
 	if _, err := s.cluster.MakeAdmin(t.Context(), "ada", "secret"); err != nil {
 		t.Fatal(err)
@@ -121,7 +117,7 @@ func TestAWorkerWithManyStreams(t *testing.T) {
 		last = must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(ada, &protocol.StreamActivatedJobsRequest{Type: "take" + strings.Repeat("x", 399-i), Timeout: 60_000}))
 	}
 	for _, name := range []string{"shipping.bpmn", "picking.bpmn"} {
-		content, err := os.ReadFile("../rest/testdata/world/" + name)
+		content, err := os.ReadFile("../rest/testdata/resources/" + name)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -133,13 +129,12 @@ func TestAWorkerWithManyStreams(t *testing.T) {
 	}
 }
 
-// TestHowManyWatchTheHealth is bounded, as nobody has to log in for that. Whoever leaves makes room, and calls of the gateway need none of it.
-func TestHowManyWatchTheHealth(t *testing.T) {
+func TestHealthWatchesAreLimited(t *testing.T) {
 	s := open(t, tutti.Options{})
 	watch := func(ctx context.Context) error {
 		connection := must[*grpc.ClientConn](t)(grpc.NewClient(s.connection.Target(), grpc.WithTransportCredentials(insecure.NewCredentials())))
 		t.Cleanup(func() { _ = connection.Close() })
-		for range 400 { // fewer than one connection may have
+		for range 400 { // below the per-connection limit
 			stream := must[grpc.ServerStreamingClient[grpc_health_v1.HealthCheckResponse]](t)(grpc_health_v1.NewHealthClient(connection).Watch(ctx, &grpc_health_v1.HealthCheckRequest{}))
 			if _, err := stream.Recv(); err != nil {
 				return err
@@ -147,15 +142,15 @@ func TestHowManyWatchTheHealth(t *testing.T) {
 		}
 		return nil
 	}
-	ctx, leave := context.WithCancel(t.Context())
+	ctx, release := context.WithCancel(t.Context())
 	var err error
 	for range 3 {
 		err = errors.Join(err, watch(ctx))
 	}
-	want(t, err, codes.ResourceExhausted, "1000")
+	expectStatus(t, err, codes.ResourceExhausted, "1000")
 	must[*protocol.TopologyResponse](t)(s.Topology(t.Context(), &protocol.TopologyRequest{}))
-	leave()
-	for err != nil { // the server learns of it in a moment
+	release()
+	for err != nil { // the server sees the cancellation asynchronously
 		_, err = grpc_health_v1.NewHealthClient(s.connection).Check(t.Context(), &grpc_health_v1.HealthCheckRequest{})
 	}
 }

@@ -19,26 +19,26 @@ import (
 // bodyTimeout bounds how long a client may take to send a JSON body.
 const bodyTimeout = 30 * time.Second
 
-// serve takes a request through an operation.
+// serve reads the request body, runs the operation and writes the response.
 func (s *Server) serve(op *contract.Operation, w http.ResponseWriter, r *http.Request) {
-	if !op.Built(s.options.Handlers) {
+	if !op.IsImplemented(s.options.Handlers) {
 		s.fail(w, r, problemf(http.StatusNotImplemented, TitleNotImplemented,
-			"the operation %s is part of the API but not of this version of the server", op.ID))
+			"the operation %s is not implemented in this version of the server", op.ID))
 		return
 	}
-	buffer := s.buffer()
-	defer s.release(buffer)
+	buffer := s.getBuffer()
+	defer s.putBuffer(buffer)
 	q := contract.Request{Params: r, Buffer: *buffer}
 	if r.URL.RawQuery != "" {
 		q.Query = r.URL.Query()
 	}
-	room := memory.Carried(r.Context())
-	if room == nil { // else the body is in memory already, and its sender has claimed that
-		room = s.options.Memory.Claim()
-		defer room.Release()
-		if r.Body != nil && (r.ContentLength < 0 || r.ContentLength > memory.Step) && !takesDocuments(op) {
-			body := &memory.Reader{ReadCloser: r.Body, Claim: room, Crowded: crowdedBody}
-			defer end(body, w, max(s.options.MaxBody, s.options.MaxForm))
+	reservation := memory.FromContext(r.Context())
+	if reservation == nil { // in-process callers have already reserved memory for the body
+		reservation = s.options.Memory.Reserve()
+		defer reservation.Release()
+		if r.Body != nil && (r.ContentLength < 0 || r.ContentLength > memory.Step) && !uploadsDocuments(op) {
+			body := &memory.Reader{ReadCloser: r.Body, Reservation: reservation, ExhaustedErr: errRequestMemory}
+			defer drainRejected(body, w, max(s.options.MaxBody, s.options.MaxForm))
 			r.Body = body
 		}
 	}
@@ -47,25 +47,25 @@ func (s *Server) serve(op *contract.Operation, w http.ResponseWriter, r *http.Re
 		return
 	}
 	ctx := r.Context()
-	if op.EventuallyConsistent { // on other clusters, as it reads what others show later
-		ctx = search.Charged(ctx, func(bytes int) error { return claimAnswer(room, bytes) })
+	if op.EventuallyConsistent { // queries reserve memory while they read
+		ctx = search.Charged(ctx, func(bytes int) error { return reserveForQuery(reservation, bytes) })
 	}
-	var sent delivery
-	if lends(op.ID) {
+	var sent jobDelivery
+	if activatesJobs(op.ID) {
 		ctx = context.WithValue(ctx, deliveryKey{}, &sent)
 	}
 	response, err := op.Serve(ctx, s.options.Handlers, &q)
-	if pieces, ok := errors.AsType[*streamed](err); ok {
-		pieces.send(w)
+	if stream, ok := errors.AsType[*streamedResponse](err); ok {
+		stream.send(w)
 		return
 	}
 	if err != nil {
-		s.failed(w, r, op, err)
+		s.writeError(w, r, op, err)
 		return
 	}
 	if !op.EventuallyConsistent {
-		if p := claimResult(room, op, len(response.Body)); p != nil {
-			sent.over(p)
+		if p := reserveForCommand(reservation, op, len(response.Body)); p != nil {
+			sent.finish(p)
 			s.fail(w, r, p)
 			return
 		}
@@ -73,7 +73,7 @@ func (s *Server) serve(op *contract.Operation, w http.ResponseWriter, r *http.Re
 	if cap(response.Body) > cap(*buffer) && response.ContentType == jsonType {
 		*buffer = response.Body[:0]
 	}
-	sent.over(s.write(w, &response))
+	sent.finish(s.write(w, &response))
 }
 
 const (
@@ -87,7 +87,7 @@ func (s *Server) readBody(op *contract.Operation, w http.ResponseWriter, r *http
 		return s.readJSON(w, r, q)
 	case formType:
 		limit := s.options.MaxForm
-		if takesDocuments(op) {
+		if uploadsDocuments(op) {
 			limit = s.options.MaxDocuments
 		}
 		return readForm(w, r, q, limit)
@@ -95,8 +95,8 @@ func (s *Server) readBody(op *contract.Operation, w http.ResponseWriter, r *http
 	return nil
 }
 
-// takesDocuments tells operations whose forms are never in memory as a whole.
-func takesDocuments(op *contract.Operation) bool {
+// uploadsDocuments reports whether the operation streams its form to disk.
+func uploadsDocuments(op *contract.Operation) bool {
 	return op.RequestType == formType && op.Tag == "Document"
 }
 
@@ -109,12 +109,12 @@ func (s *Server) readJSON(w http.ResponseWriter, r *http.Request, q *contract.Re
 	}
 	control := http.NewResponseController(w)
 	large := r.ContentLength > 16<<10 || r.ContentLength < 0
-	if large { // a small body has most likely come with its header
+	if large { // a small body usually arrives with the headers
 		_ = control.SetReadDeadline(time.Now().Add(bodyTimeout)) // best effort: not every transport has deadlines
 	}
 	body, err := readAll(http.MaxBytesReader(w, r.Body, s.options.MaxBody), r.ContentLength)
 	if err != nil {
-		return readProblem(err) // the deadline stays, for what is left of the body
+		return readProblem(err) // keep the deadline for draining the body
 	}
 	if large {
 		_ = control.SetReadDeadline(time.Time{})
@@ -167,16 +167,16 @@ func readForm(w http.ResponseWriter, r *http.Request, q *contract.Request, limit
 	if r.ContentLength > limit {
 		return tooLarge(limit)
 	}
-	body := &patientReader{r.Body, http.NewResponseController(w)}
+	body := &deadlineReader{r.Body, http.NewResponseController(w)}
 	q.Form = multipart.NewReader(http.MaxBytesReader(w, body, limit), params["boundary"])
 	return nil
 }
 
 func tooLarge(limit int64) *Problem {
-	return problemf(http.StatusRequestEntityTooLarge, TitleTooLarge, "the body may have at most %d bytes; send less at once", limit)
+	return problemf(http.StatusRequestEntityTooLarge, TitleTooLarge, "the body may have at most %d bytes; send a smaller request", limit)
 }
 
-// readProblem tells a body that is too large from one that did not come whole.
+// readProblem converts a body read error to a 413 or 400 problem.
 func readProblem(err error) *Problem {
 	if known, ok := errors.AsType[*Problem](err); ok {
 		return known
@@ -185,7 +185,7 @@ func readProblem(err error) *Problem {
 	if errors.As(err, &limit) {
 		return tooLarge(limit.Limit)
 	}
-	return problemf(http.StatusBadRequest, TitleBadRequest, "the body could not be read to its end: %v", err)
+	return problemf(http.StatusBadRequest, TitleBadRequest, "the body could not be read completely: %v", err)
 }
 
 // write sends a response.
@@ -198,8 +198,8 @@ func (s *Server) write(w http.ResponseWriter, response *contract.Response) error
 		defer response.Stream.Close()
 		h.Set("Content-Type", response.ContentType)
 		w.WriteHeader(response.Status)
-		// A failure here has no answer any more: the client sees a body that is cut short.
-		if _, err := io.Copy(patient(w), response.Stream); err != nil {
+		// The status has been sent, so an error can only abort the response.
+		if _, err := io.Copy(newDeadlineWriter(w), response.Stream); err != nil {
 			panic(http.ErrAbortHandler)
 		}
 		return nil
@@ -211,7 +211,7 @@ func (s *Server) write(w http.ResponseWriter, response *contract.Response) error
 	return writeBody(w, response.Status, response.ContentType, response.Body)
 }
 
-// writeBody sends an answer. An error means that the client is gone: nobody is left to tell.
+// writeBody sends a response. An error means that the client has disconnected.
 func writeBody(w http.ResponseWriter, status int, contentType string, body []byte) (err error) {
 	h := w.Header()
 	if contentType != "" {
@@ -219,18 +219,18 @@ func writeBody(w http.ResponseWriter, status int, contentType string, body []byt
 	}
 	h.Set("Content-Length", strconv.Itoa(len(body)))
 	w.WriteHeader(status)
-	if len(body) > pieceSize {
-		_, err = patient(w).Write(body)
+	if len(body) > chunkSize {
+		_, err = newDeadlineWriter(w).Write(body)
 		return err
 	}
 	_, err = w.Write(body)
 	return err
 }
 
-// maxBuffer is the size up to which memory for responses is kept.
-const maxBuffer = 64 << 10
+// maxPooledBuffer is the capacity in bytes up to which response buffers are reused.
+const maxPooledBuffer = 64 << 10
 
-func (s *Server) buffer() *[]byte {
+func (s *Server) getBuffer() *[]byte {
 	if b, ok := s.buffers.Get().(*[]byte); ok {
 		return b
 	}
@@ -238,8 +238,8 @@ func (s *Server) buffer() *[]byte {
 	return &b
 }
 
-func (s *Server) release(b *[]byte) {
-	if cap(*b) <= maxBuffer {
+func (s *Server) putBuffer(b *[]byte) {
+	if cap(*b) <= maxPooledBuffer {
 		*b = (*b)[:0]
 		s.buffers.Put(b)
 	}

@@ -6,17 +6,18 @@ import (
 	"net/http"
 )
 
-// A Backup writes all data as an archive. An error before the first byte says why there is none.
+// Backup writes all data as a tar archive. An error before the first write is reported to the client.
 type Backup func(context.Context, io.Writer) error
 
-// backupRoute answers with the archive. A page in a browser cannot ask for one: it takes time and space.
+// backupRoute registers the endpoint that streams a backup. Cross-origin requests are rejected because backups are
+// expensive.
 func backupRoute(mux *http.ServeMux, backup Backup) {
 	mux.Handle("POST /actuator/backup", http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		out := &archive{ResponseWriter: w}
+		out := &archiveWriter{ResponseWriter: w}
 		err := backup(r.Context(), out)
 		switch {
 		case err == nil:
-		case out.begun: // an answer that ends as it should would look whole
+		case out.begun: // abort, so that the truncated archive does not look complete
 			panic(http.ErrAbortHandler)
 		default:
 			writeJSON(w, http.StatusServiceUnavailable, map[string]string{"error": err.Error()})
@@ -24,13 +25,13 @@ func backupRoute(mux *http.ServeMux, backup Backup) {
 	})))
 }
 
-// archive says what it is with its first byte.
-type archive struct {
+// archiveWriter sets the content type on the first write.
+type archiveWriter struct {
 	http.ResponseWriter
 	begun bool
 }
 
-func (a *archive) Write(p []byte) (int, error) {
+func (a *archiveWriter) Write(p []byte) (int, error) {
 	if !a.begun {
 		a.begun = true
 		a.Header().Set("Content-Type", "application/x-tar")

@@ -14,34 +14,33 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract/contracttest"
 )
 
-// readOperations are the operations that read, by id.
+// readOperations returns the read model's operations by ID.
 func readOperations() map[string]*contract.Operation {
 	h := &contract.Handlers{}
-	(&API{}).searches(h)
+	queryHandlers{&API{}}.register(h)
 	out := map[string]*contract.Operation{}
 	for i := range contract.Operations {
-		if op := &contract.Operations[i]; op.Built(h) {
+		if op := &contract.Operations[i]; op.IsImplemented(h) {
 			out[op.ID] = op
 		}
 	}
 	return out
 }
 
-// TestEveryReadHasACase keeps the cases complete.
 func TestEveryReadHasACase(t *testing.T) {
-	left := readOperations()
+	remaining := readOperations()
 	for _, c := range readCases(t, "testdata/reads.txt") {
 		path := strings.NewReplacer("<", "", ">", "").Replace(c.path)
 		if c.status < 300 {
-			delete(left, contracttest.Operation(httptest.NewRequest(c.method, Base+path, nil)))
+			delete(remaining, contracttest.Operation(httptest.NewRequest(c.method, Base+path, nil)))
 		}
 	}
-	for id := range left {
+	for id := range remaining {
 		t.Errorf("%s has no case that succeeds in testdata/reads.txt", id)
 	}
 }
 
-// schema is a piece of the contract.
+// schema is a node of the OpenAPI document.
 type schema map[string]any
 
 func (s schema) at(names ...string) schema {
@@ -58,11 +57,11 @@ func (s schema) resolved() schema {
 		if !ok {
 			return s
 		}
-		s = theContract.at(strings.Split(strings.TrimPrefix(ref, "#/"), "/")...)
+		s = openAPIDocument.at(strings.Split(strings.TrimPrefix(ref, "#/"), "/")...)
 	}
 }
 
-// parts are the schema itself and what it consists of.
+// parts returns the schema and its allOf and oneOf parts.
 func (s schema) parts() []schema {
 	out := []schema{s}
 	for _, all := range []string{"allOf", "oneOf"} {
@@ -74,7 +73,7 @@ func (s schema) parts() []schema {
 	return out
 }
 
-// property is what the schema says of a field.
+// property returns the schema of a field.
 func (s schema) property(name string) schema {
 	for _, part := range s.parts() {
 		if p := part.at("properties", name); len(p) > 0 {
@@ -103,22 +102,22 @@ func (s schema) enum() (values []string) {
 	return values
 }
 
-var theContract = func() (s schema) {
+var openAPIDocument = func() (s schema) {
 	if err := json.Unmarshal(api.OpenAPI, &s); err != nil {
 		panic(err)
 	}
 	return s
 }()
 
-// body is the schema of an operation's request.
-func body(op *contract.Operation) schema {
-	return theContract.at("paths", op.Path, strings.ToLower(op.Method), "requestBody", "content", "application/json", "schema")
+// requestSchema returns the schema of an operation's request body.
+func requestSchema(op *contract.Operation) schema {
+	return openAPIDocument.at("paths", op.Path, strings.ToLower(op.Method), "requestBody", "content", "application/json", "schema")
 }
 
-// TestEveryFieldCanBeSearchedAndSorted filters by every field of every search with every operator, and sorts by all that it
-// can be sorted by: what the contract takes, the read model knows.
+// TestEveryFieldCanBeSearchedAndSorted checks that the read model supports every filter field, operator and sort field
+// of the contract.
 func TestEveryFieldCanBeSearchedAndSorted(t *testing.T) {
-	s, keys := world(t)
+	s, keys := openPopulated(t)
 	byKey := strings.NewReplacer("{processDefinitionKey}", keys["plain"], "{processInstanceKey}", keys["hiring"], "{elementInstanceKey}", keys["take-element"], "{userTaskKey}", keys["review-task"])
 	tried := 0
 	for id, op := range readOperations() {
@@ -126,7 +125,7 @@ func TestEveryFieldCanBeSearchedAndSorted(t *testing.T) {
 			continue
 		}
 		t.Run(id, func(t *testing.T) {
-			shape, path := body(op), byKey.Replace(op.Path)
+			shape, path := requestSchema(op), byKey.Replace(op.Path)
 			required := ""
 			if slices.ContainsFunc(shape.parts(), func(p schema) bool { r, _ := p["required"].([]any); return slices.Contains(r, any("filter")) }) {
 				required = `"filter":{"processDefinitionId":"plain"},`
@@ -134,7 +133,7 @@ func TestEveryFieldCanBeSearchedAndSorted(t *testing.T) {
 					required = `"filter":{"errorHashCode":1},`
 				}
 			}
-			if id == "getJobTypeStatistics" { // its filter may be left out by the schema, but not the times in it
+			if id == "getJobTypeStatistics" { // the schema makes the filter optional, but the handler requires it
 				required = `"filter":{"from":"2030-01-01T00:00:00Z","to":"2030-01-02T00:00:00Z"},`
 			}
 			items := shape.property("sort").at("items")
@@ -156,12 +155,12 @@ func TestEveryFieldCanBeSearchedAndSorted(t *testing.T) {
 	}
 }
 
-// plainValues are such that every field takes one of them, but those with an enum of their own.
-var plainValues = []string{`"2251799813685249"`, `"a"`, `7`, `true`, `"2030-01-01T00:00:00Z"`, `"ACTIVE"`, `"CREATED"`, `"SERVICE_TASK"`, `"JOB_NO_RETRIES"`, `"BPMN_ELEMENT"`,
+// sampleValues contains a valid value for every filter field.
+var sampleValues = []string{`"2251799813685249"`, `"a"`, `7`, `true`, `"2030-01-01T00:00:00Z"`, `"ACTIVE"`, `"CREATED"`, `"SERVICE_TASK"`, `"JOB_NO_RETRIES"`, `"BPMN_ELEMENT"`,
 	`"UNSPECIFIED"`, `"EVALUATED"`, `"DECISION_TABLE"`, `"ASSIGN"`, `"SUCCESS"`, `"ANONYMOUS"`, `"USER_TASK"`, `"ADMIN"`, `"RESOLVE_INCIDENT"`, `"2251799813685249-1"`, `["a"]`, `[{"name":"a","value":"1"}]`, `[{"processInstanceKey":"2251799813685249"}]`}
 
 // filterBy tries every operator on a field and returns how many requests that took.
-func filterBy(t *testing.T, s *site, method, path, field string, free bool) (tried int) {
+func filterBy(t *testing.T, s *testServer, method, path, field string, free bool) (tried int) {
 	send := func(condition string) bool {
 		tried++
 		got := s.send(method, path, `{"filter":{"`+field+`":`+condition+`}}`)
@@ -171,7 +170,7 @@ func filterBy(t *testing.T, s *site, method, path, field string, free bool) (tri
 		return got.status == http.StatusOK
 	}
 	value := ""
-	for _, v := range plainValues {
+	for _, v := range sampleValues {
 		if send(v) {
 			value = v
 			break
@@ -179,17 +178,17 @@ func filterBy(t *testing.T, s *site, method, path, field string, free bool) (tri
 	}
 	if value == "" {
 		if free {
-			t.Errorf("%s: no value is taken", field)
+			t.Errorf("%s: no value is accepted", field)
 		}
 		return tried
 	}
 	if send(`{"$eq":` + value + `}`) {
 		for _, op := range []string{`"$neq":` + value, `"$exists":true`, `"$exists":false`, `"$in":[` + value + `]`, `"$in":[]`} {
 			if !send(`{` + op + `}`) {
-				t.Errorf("%s does not take %s", field, op)
+				t.Errorf("%s does not accept %s", field, op)
 			}
 		}
-		// Not every field has these; where it has not, the answer says so.
+		// Fields that lack these operators must return 400.
 		for _, op := range []string{`"$like":"a*"`, `"$notIn":[` + value + `]`, `"$gt":` + value, `"$gte":` + value, `"$lt":` + value, `"$lte":` + value} {
 			send(`{` + op + `}`)
 		}

@@ -12,50 +12,49 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// login sends a username and password with each request.
-type login struct {
+// basicAuthTransport adds credentials and the setup key to each request.
+type basicAuthTransport struct {
 	http.RoundTripper
 	username, password string
 }
 
-func (l login) RoundTrip(r *http.Request) (*http.Response, error) {
+func (l basicAuthTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if l.username != "" {
 		r.SetBasicAuth(l.username, l.password)
 	}
-	r.Header.Set(setupKeyHeader, theKey)
+	r.Header.Set(setupKeyHeader, testSetupKey)
 	return l.RoundTripper.RoundTrip(r)
 }
 
-// as is the same site for somebody whose password is "secret".
-func (s *site) as(username string) *site {
+// as returns a client for a user whose password is "secret".
+func (s *testServer) as(username string) *testServer {
 	other, client := *s, *s.client
-	client.Transport = login{client.Transport, username, "secret"}
+	client.Transport = basicAuthTransport{client.Transport, username, "secret"}
 	other.client = &client
 	return &other
 }
 
-// protected is a site with an administrator, ada, on which nothing is allowed that was not given.
-func protected(t *testing.T) *site {
-	return checked(t, identity.Checks{Authorizations: true})
+// openProtected starts a server with authorization checks and the administrator ada.
+func openProtected(t *testing.T) *testServer {
+	return openWithChecks(t, identity.Checks{Authorizations: true})
 }
 
-func checked(t *testing.T, checks identity.Checks) *site {
+func openWithChecks(t *testing.T, checks identity.Checks) *testServer {
 	s := open(t, cluster.Options{Checks: checks}, APIOptions{Protected: true})
-	s.as("").walk(`
+	s.as("").runScript(`
 		POST /setup/user {"username":"ada","password":"secret"} -> 201 ada
 		POST /setup/user {"username":"eve","password":"secret"} -> 403 FORBIDDEN`)
 	return s
 }
 
-// TestNobodyTakesThePlaceOfTheLastAdministrator: whoever may delete users cannot make the cluster one that waits for its first administrator, and where
-// no key was set nobody becomes that by the API.
-func TestNobodyTakesThePlaceOfTheLastAdministrator(t *testing.T) {
-	s := protected(t)
-	s.as("ada").walk(`
+// TestLastAdministratorCannotBeRemoved also checks that setup is impossible without a setup key.
+func TestLastAdministratorCannotBeRemoved(t *testing.T) {
+	s := openProtected(t)
+	s.as("ada").runScript(`
 		POST /users {"username":"bo","password":"secret"} -> 201
 		POST /authorizations {"ownerType":"USER","ownerId":"bo","resourceType":"USER","resourceId":"*","permissionTypes":["DELETE"]} -> 201`)
-	s.as("bo").walk(`DELETE /users/ada -> 409 The last administrator cannot be removed`)
-	s.as("ada").walk(`
+	s.as("bo").runScript(`DELETE /users/ada -> 409 The last administrator cannot be removed`)
+	s.as("ada").runScript(`
 		DELETE /users/ada -> 409 INVALID_STATE
 		DELETE /roles/admin/users/ada -> 409 INVALID_STATE
 		POST /groups {"groupId":"crew","name":"Crew"} -> 201
@@ -68,8 +67,8 @@ func TestNobodyTakesThePlaceOfTheLastAdministrator(t *testing.T) {
 		DELETE /groups/crew -> 409 INVALID_STATE
 		PUT /roles/admin/users/bo -> 204
 		DELETE /groups/crew -> 204`)
-	// Programs and whoever a mapping rule fits are administrators as well.
-	s.as("bo").walk(`
+	// Clients and mapping rules also count as administrators.
+	s.as("bo").runScript(`
 		POST /authorizations {"ownerType":"USER","ownerId":"bo","resourceType":"ROLE","resourceId":"*","permissionTypes":["UPDATE"]} -> 201
 		POST /authorizations {"ownerType":"USER","ownerId":"bo","resourceType":"GROUP","resourceId":"*","permissionTypes":["UPDATE"]} -> 201
 		POST /authorizations {"ownerType":"USER","ownerId":"bo","resourceType":"MAPPING_RULE","resourceId":"*","permissionTypes":["DELETE"]} -> 201
@@ -90,15 +89,15 @@ func TestNobodyTakesThePlaceOfTheLastAdministrator(t *testing.T) {
 		DELETE /groups/robots/clients/robot -> 204
 		DELETE /groups/robots/mapping-rules/chief -> 409 INVALID_STATE`)
 	fresh := open(t, cluster.Options{Checks: identity.Checks{Authorizations: true}}, APIOptions{Protected: true})
-	fresh.walk(`POST /setup/user {"username":"eve","password":"x"} -> 403 the key from the link`)
+	fresh.runScript(`POST /setup/user {"username":"eve","password":"x"} -> 403 requires the setup key`)
 	api := NewAPI(fresh.cluster, APIOptions{Protected: true})
-	if api.opens("") {
-		t.Error("without a key anybody can make themselves administrator")
+	if api.isSetupKey("") {
+		t.Error("an empty setup key was accepted")
 	}
 }
 
-// grant gives somebody a permission, in the way of the cluster itself.
-func (s *site) grant(owner identity.Ref, with identity.Resource, id string, do ...identity.Permission) *identity.Authorization {
+// grant creates an authorization without going through HTTP.
+func (s *testServer) grant(owner identity.Ref, with identity.Resource, id string, do ...identity.Permission) *identity.Authorization {
 	s.t.Helper()
 	v, err := s.cluster.Execute(s.t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "ada"}},
 		&globaltables.ChangeAuthorization{Change: globaltables.Create, Authorization: identity.Authorization{Owner: owner, Resource: with, ID: id, Permissions: do}})
@@ -110,11 +109,10 @@ func (s *site) grant(owner identity.Ref, with identity.Resource, id string, do .
 
 var placeholder = regexp.MustCompile(`\{(\w+)\}`)
 
-// TestPermissionsCountByProcess lets somebody work with one process and not with another, on everything that a process is made of.
-func TestPermissionsCountByProcess(t *testing.T) {
-	s := protected(t)
+func TestPermissionsApplyPerProcess(t *testing.T) {
+	s := openProtected(t)
 	ada := s.as("ada")
-	ada.walk(`POST /users {"username":"bob","password":"secret"} -> 201`)
+	ada.runScript(`POST /users {"username":"bob","password":"secret"} -> 201`)
 	ada.deploy("plain.bpmn")
 	bob := s.as("bob")
 	instance := ada.start("plain", `{}`)
@@ -128,53 +126,51 @@ func TestPermissionsCountByProcess(t *testing.T) {
 		POST /user-tasks/` + task + `/completion {} -> %[2]s
 		POST /process-instances/` + instance + `/cancellation {} -> %[3]s`
 	all := []identity.Permission{"CREATE_PROCESS_INSTANCE", "UPDATE_PROCESS_INSTANCE", "CANCEL_PROCESS_INSTANCE", "UPDATE_USER_TASK"}
-	who := identity.Ref{Type: identity.TypeUser, ID: "bob"}
-	bob.walk(fmt.Sprintf(script, "403 on the id of", "403 on the id of", "403 on the id of"))
-	s.grant(who, contract.ResourceTypeProcessDefinition, "other", all...)
-	bob.walk(fmt.Sprintf(script, "403 'plain' or '*'", "403 'plain' or '*'", "403 'plain' or '*'"))
-	s.grant(who, contract.ResourceTypeProcessDefinition, "plain", all...)
-	bob.walk(fmt.Sprintf(script, "200", "204", "404")) // completing the task ended the instance
+	principal := identity.Ref{Type: identity.TypeUser, ID: "bob"}
+	bob.runScript(fmt.Sprintf(script, "403 on the id of", "403 on the id of", "403 on the id of"))
+	s.grant(principal, contract.ResourceTypeProcessDefinition, "other", all...)
+	bob.runScript(fmt.Sprintf(script, "403 'plain' or '*'", "403 'plain' or '*'", "403 'plain' or '*'"))
+	s.grant(principal, contract.ResourceTypeProcessDefinition, "plain", all...)
+	bob.runScript(fmt.Sprintf(script, "200", "204", "404")) // completing the task ended the instance
 }
 
-// TestSearchesLeaveOut shows somebody who may read one process out of two what belongs to it, and no trace of the other.
-func TestSearchesLeaveOut(t *testing.T) {
-	s := protected(t)
+func TestSearchesOmitUnreadableProcesses(t *testing.T) {
+	s := openProtected(t)
 	ada := s.as("ada")
-	ada.walk(`POST /users {"username":"bob","password":"secret"} -> 201`)
+	ada.runScript(`POST /users {"username":"bob","password":"secret"} -> 201`)
 	ada.deploy("plain.bpmn")
 	ada.deploy("picking.bpmn")
 	secret, open := ada.start("plain", `{}`), ada.start("picking", `{}`)
 	task := ada.taskOf(secret)
 	bob := identity.Ref{Type: identity.TypeUser, ID: "bob"}
-	s.as("bob").walk(`
+	s.as("bob").runScript(`
 		POST /process-instances/search {} -> 200 "totalItems":0
 		GET /process-instances/` + secret + ` -> 403`)
 	s.grant(bob, contract.ResourceTypeProcessDefinition, "picking", "READ_PROCESS_INSTANCE", "READ_PROCESS_DEFINITION", "READ_USER_TASK")
-	s.as("bob").walk(`
+	s.as("bob").runScript(`
 		POST /process-instances/search {} -> 200 "totalItems":1
 		POST /process-definitions/search {} -> 200 "totalItems":1
 		POST /user-tasks/search {"filter":{"userTaskKey":"` + task + `"}} -> 200 "totalItems":0
 		GET /process-instances/` + open + ` -> 200 "processDefinitionId":"picking"
 		GET /process-instances/` + secret + ` -> 403 'plain'
 		GET /user-tasks/` + task + ` -> 403 'plain'`)
-	ada.walk(`PUT /roles/task-worker/users/bob -> 204
+	ada.runScript(`PUT /roles/task-worker/users/bob -> 204
 		POST /user-tasks/` + task + `/assignment {"assignee":"bob"} -> 204`)
-	s.as("bob").walk(`
+	s.as("bob").runScript(`
 		GET /user-tasks/` + task + ` -> 200 "assignee":"bob"
 		POST /user-tasks/search {"filter":{"userTaskKey":"` + task + `"}} -> 200 "totalItems":1`)
 }
 
-// TestTasksOfOnesOwn are open to whom they are assigned or offered, without a permission on the process.
-func TestTasksOfOnesOwn(t *testing.T) {
-	s := protected(t)
+func TestAssigneeAndCandidatesAccessTasks(t *testing.T) {
+	s := openProtected(t)
 	ada := s.as("ada")
-	ada.walk(`POST /users {"username":"bob","password":"secret"} -> 201
+	ada.runScript(`POST /users {"username":"bob","password":"secret"} -> 201
 		PUT /roles/task-worker/users/bob -> 204`)
 	ada.deploy("plain.bpmn")
 	task := ada.taskOf(ada.start("plain", `{}`))
-	s.as("bob").walk(`POST /user-tasks/` + task + `/completion {} -> 403`)
-	ada.walk(`PATCH /user-tasks/` + task + ` {"changeset":{"candidateUsers":["bob"]}} -> 204`)
-	s.as("bob").walk(`
+	s.as("bob").runScript(`POST /user-tasks/` + task + `/completion {} -> 403`)
+	ada.runScript(`PATCH /user-tasks/` + task + ` {"changeset":{"candidateUsers":["bob"]}} -> 204`)
+	s.as("bob").runScript(`
 		POST /user-tasks/` + task + `/assignment {"assignee":"bob"} -> 403
 		POST /user-tasks/` + task + `/assignment {"assignee":"bob","allowOverride":false} -> 204
 		PATCH /user-tasks/` + task + ` {"changeset":{"priority":7}} -> 403

@@ -8,37 +8,37 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// Rights tells a page which operations its reader may not use with anything, so that it does not offer them, whether what is Private is for them, their
-// tenants, and who they are; nobody, where nobody logged in. Everybody may ask who may come in.
-func (a *API) Rights(path string, next http.Handler) http.Handler {
+// Permissions serves the caller's ID, tenants and denied operations at path, and whether the caller may read all
+// processes. The console uses them to hide unavailable actions.
+func (a *API) Permissions(path string, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != path || r.Method != http.MethodGet {
 			next.ServeHTTP(w, r)
 			return
 		}
-		setHeaders(w.Header())
-		who, problem := a.somebody(r)
+		setSecurityHeaders(w.Header())
+		principal, problem := a.requireCaller(r)
 		if problem != nil {
 			WriteProblem(w, r, problem)
 			return
 		}
 		denied := []string{}
-		if access := a.cluster.Access(who); access != nil {
+		if access := a.cluster.Access(principal); access != nil {
 			for _, op := range contract.Operations {
 				if !access.Permits(identity.RuleOf(op.ID), identity.Subject{}) {
 					denied = append(denied, op.ID)
 				}
 			}
 		}
-		body, _ := json.Marshal(map[string]any{"denied": denied, "seesAll": a.seesAll(who), "tenants": a.tenantsOf(who), "user": who.ID}) // never fails
+		body, _ := json.Marshal(map[string]any{"denied": denied, "seesAll": a.canReadAll(principal), "tenants": a.tenantsOf(principal), "user": principal.ID}) // never fails
 		_ = writeBody(w, http.StatusOK, jsonType, body)
 	})
 }
 
-// tenantsOf lists the tenants of somebody by id and name, where tenants are kept apart.
-func (a *API) tenantsOf(who identity.Principal) []map[string]string {
+// tenantsOf returns the IDs and names of a principal's tenants. It is empty without multi-tenancy.
+func (a *API) tenantsOf(principal identity.Principal) []map[string]string {
 	out := []map[string]string{}
-	if access := a.cluster.Access(who); access != nil {
+	if access := a.cluster.Access(principal); access != nil {
 		d := a.cluster.Directory()
 		if all, ids := access.Tenants(); !all {
 			for _, id := range ids {

@@ -5,17 +5,17 @@ import (
 	"strings"
 )
 
-// members is what a decoder knows of an object besides the types of its members.
-type members struct {
-	names    []string // by bit
+// fieldTable describes the fields of an object to its decoder.
+type fieldTable struct {
+	names    []string // indexed by bit number
 	required uint64
-	closed   bool // refuses members it does not know
+	closed   bool // unknown fields are violations
 }
 
-// optional tells whether to read the member at hand: not when it came before, nor when it is null, which here is the
-// same as leaving it out, also for what is told apart by which members come.
+// optional reports whether the current optional field should be decoded. Duplicates are not. A null counts as omitted,
+// also when a union's variant is selected.
 func (r *reader) optional(seen *uint64, bit uint) bool {
-	if !r.once(seen, bit) {
+	if !r.markSeen(seen, bit) {
 		return false
 	}
 	if r.null() {
@@ -25,9 +25,9 @@ func (r *reader) optional(seen *uint64, bit uint) bool {
 	return r.err == nil
 }
 
-// required tells whether to read the member at hand, which must not be null.
+// required reports whether the current required field should be decoded. A null is a violation.
 func (r *reader) required(seen *uint64, bit uint) bool {
-	if !r.once(seen, bit) {
+	if !r.markSeen(seen, bit) {
 		return false
 	}
 	if r.peek() == 'n' {
@@ -39,9 +39,9 @@ func (r *reader) required(seen *uint64, bit uint) bool {
 	return true
 }
 
-// nullable tells whether to read the member at hand; a null is noted in state.
+// nullable reports whether the current nullable field should be decoded. A null is recorded in state.
 func (r *reader) nullable(seen *uint64, bit uint, state *optState) bool {
-	if !r.once(seen, bit) {
+	if !r.markSeen(seen, bit) {
 		return false
 	}
 	if r.null() {
@@ -51,7 +51,8 @@ func (r *reader) nullable(seen *uint64, bit uint, state *optState) bool {
 	return true
 }
 
-func (r *reader) once(seen *uint64, bit uint) bool {
+// markSeen records the current field in seen. A duplicate is a violation and returns false.
+func (r *reader) markSeen(seen *uint64, bit uint) bool {
 	if *seen&(1<<bit) != 0 {
 		r.violate("is given twice")
 		r.peek()
@@ -62,24 +63,24 @@ func (r *reader) once(seen *uint64, bit uint) bool {
 	return r.err == nil
 }
 
-// unknown deals with a member the contract does not list.
-func (r *reader) unknown(m *members) {
+// skipUnknown skips a field that the contract does not define. In a closed object that is a violation.
+func (r *reader) skipUnknown(m *fieldTable) {
 	if m.closed {
-		r.violate("is not a known field; known here: " + strings.Join(m.names, ", "))
+		r.violate("is not a known field; known fields: " + strings.Join(m.names, ", "))
 	}
 	r.peek()
 	r.skip()
 }
 
-// complete notes the required members that did not come.
-func (r *reader) complete(m *members, seen uint64) {
+// checkRequired records a violation for each missing required field.
+func (r *reader) checkRequired(m *fieldTable, seen uint64) {
 	for missing := m.required &^ seen; missing != 0; missing &= missing - 1 {
 		r.violateAt(m.names[bits.TrailingZeros64(missing)], "is required")
 	}
 }
 
-// oneOf notes a violation unless exactly one of the given members came.
-func (r *reader) oneOf(m *members, seen, choice uint64) {
+// checkOneOf records a violation unless exactly one of the fields in choice was present.
+func (r *reader) checkOneOf(m *fieldTable, seen, choice uint64) {
 	if bits.OnesCount64(seen&choice) == 1 || r.err != nil {
 		return
 	}
@@ -100,8 +101,8 @@ func (r *reader) oneOf(m *members, seen, choice uint64) {
 	r.violate("must have exactly one of " + strings.Join(all, " and ") + ", found " + what)
 }
 
-// variant notes a violation unless kind, the value of the member called name, is one of the given variants.
-func (r *reader) variant(name, kind string, variants ...string) {
+// checkVariant records a violation unless kind, the value of the discriminator field name, is one of variants.
+func (r *reader) checkVariant(name, kind string, variants ...string) {
 	for _, v := range variants {
 		if v == kind {
 			return
@@ -112,11 +113,11 @@ func (r *reader) variant(name, kind string, variants ...string) {
 
 // readList reads an array; rule may be nil.
 func readList[T any](r *reader, rule *listRule, read func(*reader) T) []T {
-	if !r.array("an array") {
+	if !r.openArray("an array") {
 		return nil
 	}
 	list := []T{}
-	for r.item() {
+	for r.nextItem() {
 		list = append(list, read(r))
 	}
 	if rule != nil && r.err == nil && !rule.check(r, len(list)) {
@@ -135,15 +136,15 @@ func readObject[T any, P interface {
 	return v
 }
 
-// unique notes a violation when a list holds a value twice.
-func unique[T comparable](r *reader, list []T, member string) {
+// checkUnique records a violation if list contains a duplicate.
+func checkUnique[T comparable](r *reader, list []T, field string) {
 	if len(list) < 2 {
 		return
 	}
 	seen := make(map[T]struct{}, len(list))
 	for _, v := range list {
-		if _, double := seen[v]; double {
-			r.violateAt(member, "must not hold a value twice")
+		if _, duplicate := seen[v]; duplicate {
+			r.violateAt(field, "must not contain duplicates")
 			return
 		}
 		seen[v] = struct{}{}

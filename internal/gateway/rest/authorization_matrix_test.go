@@ -17,18 +17,18 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// matrix is a site where something of everything has happened, and people who may do what one operation needs, each by another way.
+// matrix is a populated cluster with users who receive permissions in different ways.
 type matrix struct {
 	t        *testing.T
-	site     *site
+	server   *testServer
 	handlers *contract.Handlers
-	tokens   *site // the same cluster for whom an identity provider knows
+	tokens   *testServer // the same cluster with OIDC authentication
 	provider *mockoidc.MockOIDC
 	keys     map[string]string
 }
 
-// subjects are the things that operations are about, by the parameter of the path that names them: the thing, and what a permission would be for.
-var subjects = map[string][2]string{
+// pathSubjects maps a path parameter to its test value and the resource ID that authorizations refer to.
+var pathSubjects = map[string][2]string{
 	"processDefinitionKey": {"<plain>", "plain"}, "processInstanceKey": {"<plain-open>", "plain"}, "userTaskKey": {"<plain-task>", "plain"},
 	"jobKey": {"<take-job>", "picking"}, "incidentKey": {"<incident>", "picking"}, "elementInstanceKey": {"<take-element>", "picking"},
 	"variableKey": {"<long-variable>", "onboarding"}, "adHocSubProcessInstanceKey": {"<agent>", "agent"}, "decisionDefinitionKey": {"<rate>", "rate"},
@@ -38,8 +38,8 @@ var subjects = map[string][2]string{
 	"authorizationKey": {"<grant>", "*"}, "batchOperationKey": {"<batch>", "*"}, "documentId": {"<document>", "*"},
 }
 
-// asked are the requests that need more than their path, and what they are about where the path does not say it.
-var asked = map[string]struct{ id, body string }{
+// sampleRequests holds request bodies by operation, with the resource ID if the path does not determine it.
+var sampleRequests = map[string]struct{ id, body string }{
 	"createAuthorization":                  {"", `{"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"*","permissionTypes":["READ"]}`},
 	"updateAuthorization":                  {"", `{"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"b","permissionTypes":["READ"]}`},
 	"pinClock":                             {"", `{"timestamp":4000000000000}`},
@@ -105,30 +105,30 @@ var asked = map[string]struct{ id, body string }{
 	"searchMappingRulesForGroup":                        {"ops", `{}`},
 	"searchMappingRulesForRole":                         {"ops", `{}`},
 	"searchMappingRulesForTenant":                       {"ops", `{}`},
-	"getJobTypeStatistics":                              {"", `{"filter":` + ever + `}`},
-	"getJobWorkerStatistics":                            {"", `{"filter":` + ever + `}`},
-	"getJobTimeSeriesStatistics":                        {"", `{"filter":` + ever + `}`},
-	"getJobErrorStatistics":                             {"", `{"filter":` + ever + `}`},
+	"getJobTypeStatistics":                              {"", `{"filter":` + allTimeFilter + `}`},
+	"getJobWorkerStatistics":                            {"", `{"filter":` + allTimeFilter + `}`},
+	"getJobTimeSeriesStatistics":                        {"", `{"filter":` + allTimeFilter + `}`},
+	"getJobErrorStatistics":                             {"", `{"filter":` + allTimeFilter + `}`},
 }
 
-// ever is a span of time in which everything happened.
-const ever = `{"from":"2020-01-01T00:00:00Z","to":"2090-01-01T00:00:00Z","jobType":"take"}`
+// allTimeFilter is a job statistics filter that covers all test activity.
+const allTimeFilter = `{"from":"2020-01-01T00:00:00Z","to":"2090-01-01T00:00:00Z","jobType":"take"}`
 
-// ways are how somebody comes by a permission on everything.
-var ways = map[string]identity.Ref{"by itself": {Type: identity.TypeUser, ID: "all"}, "by a role": {Type: identity.TypeRole, ID: "r"}, "by a group": {Type: identity.TypeGroup, ID: "g"},
+// wildcardOwners are the owners that receive a wildcard authorization.
+var wildcardOwners = map[string]identity.Ref{"by itself": {Type: identity.TypeUser, ID: "all"}, "by a role": {Type: identity.TypeRole, ID: "r"}, "by a group": {Type: identity.TypeGroup, ID: "g"},
 	"by a mapping rule": {Type: identity.TypeMappingRule, ID: "m"}, "in another tenant": {Type: identity.TypeUser, ID: "far"}}
 
 func newMatrix(t *testing.T) *matrix {
-	s := checked(t, identity.Checks{Authorizations: true, Tenants: true})
-	m := &matrix{t: t, site: s, handlers: NewAPI(s.cluster, APIOptions{}).Handlers()}
-	m.provider = identityProvider(t)
+	s := openWithChecks(t, identity.Checks{Authorizations: true, Tenants: true})
+	m := &matrix{t: t, server: s, handlers: NewAPI(s.cluster, APIOptions{}).Handlers()}
+	m.provider = startIdentityProvider(t)
 	provider, err := oidc.New(oidc.Config{Issuer: m.provider.Issuer()})
 	if err != nil {
 		t.Fatal(err)
 	}
-	m.tokens = s.behind(APIOptions{Protected: true, Provider: provider})
+	m.tokens = s.withOptions(APIOptions{Protected: true, Provider: provider})
 	ada := s.as("ada")
-	m.happen(ada)
+	m.populate(ada)
 
 	hash := identity.HashPassword("secret")
 	entries := []identity.Entry{&identity.MappingRule{RuleID: "ops", Name: "Ops", ClaimName: "team", ClaimValue: "ops"},
@@ -167,51 +167,51 @@ func newMatrix(t *testing.T) *matrix {
 	return m
 }
 
-// happen lets something of everything happen, and keeps the keys.
-func (m *matrix) happen(ada *site) {
-	m.keys = ada.live()
+// populate creates an entity of every kind and records the keys.
+func (m *matrix) populate(ada *testServer) {
+	m.keys = ada.populate()
 	ada.deploy("agent.bpmn")
-	for range 8 { // who may works on one
+	for range 8 { // each authorized user activates one job
 		ada.start("agent", `{}`)
 	}
 	m.keys["agent"] = ada.must("POST", "/element-instances/search", `{"filter":{"type":"AD_HOC_SUB_PROCESS"}}`).text("items", 0, "elementInstanceKey")
-	m.keys["document"] = ada.sendAs("POST", "/documents", "multipart/form-data; boundary=b", form("file")).text("documentId")
+	m.keys["document"] = ada.sendAs("POST", "/documents", "multipart/form-data; boundary=b", singleFileForm("file")).text("documentId")
 	m.keys["batch"] = ada.must("POST", "/process-instances/cancellation", `{"filter":{"processInstanceKey":"`+ada.start("plain", `{}`)+`"}}`).text("batchOperationKey")
-	m.keys["grant"] = fmt.Sprint(m.site.grant(identity.Ref{Type: identity.TypeClient, ID: "bot"}, contract.ResourceTypeMessage, "a", "READ").Key)
-	ada.walk(`POST /cluster-variables/global {"name":"size","value":1} -> 200
+	m.keys["grant"] = fmt.Sprint(m.server.grant(identity.Ref{Type: identity.TypeClient, ID: "bot"}, contract.ResourceTypeMessage, "a", "READ").Key)
+	ada.runScript(`POST /cluster-variables/global {"name":"size","value":1} -> 200
 		POST /cluster-variables/tenants/%3Cdefault%3E {"name":"size","value":1} -> 200
 		POST /global-task-listeners {"id":"watch","type":"t","eventTypes":["creating"]} -> 201`)
 }
 
-// form is a multipart body with one file, under the name that an operation wants.
-func form(name string) io.Reader {
+// singleFileForm returns a multipart body with one file in the named part.
+func singleFileForm(name string) io.Reader {
 	return strings.NewReader("--b\r\nContent-Disposition: form-data; name=\"" + name + "\"; filename=\"more.form\"\r\nContent-Type: application/json\r\n\r\n{\"id\":\"more\"}\r\n--b--\r\n")
 }
 
-// who is the site as one of the people of the matrix sees it.
-func (m *matrix) who(name string) *site {
+// as returns a client for one of the matrix's users.
+func (m *matrix) as(name string) *testServer {
 	switch name {
-	case "nobody":
-		return m.site
+	case "anonymous":
+		return m.server
 	case "ruled":
-		return m.tokens.with(m.provider, jwt.MapClaims{"sub": "ruled"})
+		return m.tokens.withToken(m.provider, jwt.MapClaims{"sub": "ruled"})
 	}
-	return m.site.as(name)
+	return m.server.as(name)
 }
 
-// send asks for an operation as somebody. It tells what it is about.
-func (m *matrix) send(op *contract.Operation, who string) (got answer, id string) {
+// send calls an operation as a user and returns the response and the resource ID involved.
+func (m *matrix) send(op *contract.Operation, principal string) (got testResponse, id string) {
 	m.t.Helper()
-	id = asked[op.ID].id
+	id = sampleRequests[op.ID].id
 	path := placeholder.ReplaceAllStringFunc(op.Path, func(name string) string {
-		of, ok := subjects[strings.Trim(name, "{}")]
+		of, ok := pathSubjects[strings.Trim(name, "{}")]
 		if !ok {
-			m.t.Fatalf("%s: nothing is known of the parameter %s", op.ID, name)
+			m.t.Fatalf("%s: no test value for the parameter %s", op.ID, name)
 		}
 		if strings.HasPrefix(op.Path, "/cluster-variables/tenants/") && name == "{tenantId}" {
 			return "%3Cdefault%3E"
 		}
-		if id == "" && contained(identity.RuleOf(op.ID).Resource, strings.Trim(name, "{}")) {
+		if id == "" && identifiesResource(identity.RuleOf(op.ID).Resource, strings.Trim(name, "{}")) {
 			id = of[1]
 		}
 		return of[0]
@@ -220,23 +220,23 @@ func (m *matrix) send(op *contract.Operation, who string) (got answer, id string
 		path += "?" + map[string]string{"getGlobalJobStatistics": "from", "getUsageMetrics": "startTime"}[op.ID] + "=2020-01-01T00:00:00Z&" +
 			map[string]string{"getGlobalJobStatistics": "to", "getUsageMetrics": "endTime"}[op.ID] + "=2090-01-01T00:00:00Z"
 	}
-	path = fill(m.t, path, m.keys)
+	path = expandKeys(m.t, path, m.keys)
 	switch {
 	case op.RequestType == formType:
 		field := map[string]string{"createDeployment": "resources", "createDocument": "file", "createDocuments": "files"}[op.ID]
-		got = m.who(who).sendAs(op.Method, path, "multipart/form-data; boundary=b", form(field))
+		got = m.as(principal).sendAs(op.Method, path, "multipart/form-data; boundary=b", singleFileForm(field))
 	case op.RequestType == "":
-		got = m.who(who).send(op.Method, path, "")
-	case asked[op.ID].body != "":
-		got = m.who(who).send(op.Method, path, fill(m.t, asked[op.ID].body, m.keys))
+		got = m.as(principal).send(op.Method, path, "")
+	case sampleRequests[op.ID].body != "":
+		got = m.as(principal).send(op.Method, path, expandKeys(m.t, sampleRequests[op.ID].body, m.keys))
 	default:
-		got = m.who(who).send(op.Method, path, "{}")
+		got = m.as(principal).send(op.Method, path, "{}")
 	}
 	return got, id
 }
 
-// contained tells whether a parameter of a path names what a permission on a type of resource is for.
-func contained(with identity.Resource, parameter string) bool {
+// identifiesResource reports whether a path parameter identifies a resource of the given type.
+func identifiesResource(with identity.Resource, parameter string) bool {
 	switch parameter {
 	case "groupId", "roleId", "tenantId", "mappingRuleId", "username":
 		return strings.EqualFold(strings.NewReplacer("_", "", "Id", "", "name", "").Replace(string(with)), strings.NewReplacer("Id", "", "name", "").Replace(parameter))
@@ -244,8 +244,8 @@ func contained(with identity.Resource, parameter string) bool {
 	return parameter != "clientId"
 }
 
-// grants gives the permission of an operation to everybody who is to have it, each in its way.
-func (m *matrix) grants(rule identity.Rule, id string) (given []*identity.Authorization) {
+// grantAll creates the authorizations for an operation for all test users.
+func (m *matrix) grantAll(rule identity.Rule, id string) (given []*identity.Authorization) {
 	if id == "" {
 		id = identity.All
 	}
@@ -254,12 +254,12 @@ func (m *matrix) grants(rule identity.Rule, id string) (given []*identity.Author
 		do = identity.Permissions(rule.Resource)
 	}
 	give := func(owner identity.Ref, id string) {
-		given = append(given, m.site.grant(owner, rule.Resource, id, do...))
-		if rule.Resource == contract.ResourceTypeBatch { // its items are shown to who may see what they are about
-			given = append(given, m.site.grant(owner, contract.ResourceTypeProcessDefinition, identity.All, "READ_PROCESS_INSTANCE"))
+		given = append(given, m.server.grant(owner, rule.Resource, id, do...))
+		if rule.Resource == contract.ResourceTypeBatch { // reading items requires permission on their processes
+			given = append(given, m.server.grant(owner, contract.ResourceTypeProcessDefinition, identity.All, "READ_PROCESS_INSTANCE"))
 		}
 	}
-	for _, owner := range ways {
+	for _, owner := range wildcardOwners {
 		give(owner, identity.All)
 	}
 	give(identity.Ref{Type: identity.TypeUser, ID: "right"}, id)
@@ -267,9 +267,9 @@ func (m *matrix) grants(rule identity.Rule, id string) (given []*identity.Author
 	return given
 }
 
-func (m *matrix) take(given []*identity.Authorization) {
+func (m *matrix) revoke(given []*identity.Authorization) {
 	for _, a := range given {
-		_, err := m.site.cluster.Execute(m.t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "ada"}},
+		_, err := m.server.cluster.Execute(m.t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "ada"}},
 			&globaltables.ChangeAuthorization{Change: globaltables.Delete, Authorization: *a})
 		if err != nil {
 			m.t.Fatal(err)
@@ -277,17 +277,18 @@ func (m *matrix) take(given []*identity.Authorization) {
 	}
 }
 
-// everywhere are types of resources that belong to no tenant, so who is in another one may use them all the same.
-var everywhere = []identity.Resource{contract.ResourceTypeAuthorization, contract.ResourceTypeBatch, contract.ResourceTypeDocument, contract.ResourceTypeExpression,
+// tenantlessResources are the resource types that belong to no tenant.
+var tenantlessResources = []identity.Resource{contract.ResourceTypeAuthorization, contract.ResourceTypeBatch, contract.ResourceTypeDocument, contract.ResourceTypeExpression,
 	contract.ResourceTypeGlobalListener, contract.ResourceTypeGroup, contract.ResourceTypeMappingRule, contract.ResourceTypeRole, contract.ResourceTypeSystem,
 	contract.ResourceTypeTenant, contract.ResourceTypeUser, contract.ResourceTypeAuditLog}
 
-// TestTheMatrix asks for every operation of the contract: without a login, without a permission, with one on something else, on the very thing, and on
-// everything, by oneself, a role, a group and a mapping rule, and from another tenant. First come all that must be refused, as they change nothing.
-func TestTheMatrix(t *testing.T) {
+// TestAuthorizationMatrix calls every operation anonymously, without permission, with permission on another resource,
+// on the resource and on all resources (directly and through a role, group and mapping rule), and from another tenant.
+// Denied requests run first because they change nothing.
+func TestAuthorizationMatrix(t *testing.T) {
 	m := newMatrix(t)
 	cases := 0
-	each := func(run func(op *contract.Operation, rule identity.Rule, expect func(who string, what string, ok func(answer) bool))) {
+	each := func(run func(op *contract.Operation, rule identity.Rule, expect func(principal string, what string, ok func(testResponse) bool))) {
 		for i := range contract.Operations {
 			op := &contract.Operations[i]
 			rule := identity.RuleOf(op.ID)
@@ -295,87 +296,91 @@ func TestTheMatrix(t *testing.T) {
 				t.Errorf("%s has no rule", op.ID)
 				continue
 			}
-			run(op, rule, func(who, what string, ok func(answer) bool) {
+			run(op, rule, func(principal, what string, ok func(testResponse) bool) {
 				t.Helper()
 				cases++
-				if got, _ := m.send(op, who); !ok(got) {
+				if got, _ := m.send(op, principal); !ok(got) {
 					t.Errorf("%s, %s: %.300s", op.ID, what, got)
 				}
 			})
 		}
 	}
-	status := func(wanted ...int) func(answer) bool {
-		return func(a answer) bool { return slices.Contains(wanted, a.status) }
+	status := func(requested ...int) func(testResponse) bool {
+		return func(a testResponse) bool { return slices.Contains(requested, a.status) }
 	}
-	let := func(a answer) bool { return a.status != 401 && a.status != 403 && (a.status < 500 || a.status == 501) }
-	text := func(a answer) string { return changing.ReplaceAllString(a.String(), "…") }
+	isAllowed := func(a testResponse) bool {
+		return a.status != 401 && a.status != 403 && (a.status < 500 || a.status == 501)
+	}
+	text := func(a testResponse) string { return volatileValues.ReplaceAllString(a.String(), "…") }
 
-	each(func(op *contract.Operation, rule identity.Rule, expect func(string, string, func(answer) bool)) {
+	each(func(op *contract.Operation, rule identity.Rule, expect func(string, string, func(testResponse) bool)) {
 		if rule.Public {
 			return
 		}
-		expect("nobody", "without a login", status(401))
+		expect("anonymous", "without a login", status(401))
 		if rule.Authenticated {
 			expect("none", "with a login", status(200))
 			return
 		}
-		_, id := m.send(op, "nobody")
-		given := m.grants(rule, id)
-		defer m.take(given)
-		if !filtered[op.ID] {
+		_, id := m.send(op, "anonymous")
+		given := m.grantAll(rule, id)
+		defer m.revoke(given)
+		if !filteredOperations[op.ID] {
 			expect("none", "without a permission", status(403))
 			if op.ID != "deleteResource" && op.ID != "getResource" && op.ID != "getResourceContent" || id != identity.All {
-				expect("other", "with a permission on something else", status(403))
+				expect("other", "with a permission on another resource", status(403))
 			}
-			if !slices.Contains(everywhere, rule.Resource) && !global(op) {
-				expect("far", "from another tenant", func(a answer) bool { // some statistics of what is not there are empty
+			if !slices.Contains(tenantlessResources, rule.Resource) && !isGlobalVariableOperation(op) {
+				expect("far", "from another tenant", func(a testResponse) bool { // Some statistics of unknown entities are empty.
 					return a.status == 403 || a.status == 404 || a.status == 200 && fmt.Sprint(a.at("items")) == "[]"
 				})
 			}
 			return
 		}
-		if !op.Built(m.handlers) {
+		if !op.IsImplemented(m.handlers) {
 			return
 		}
 		all, _ := m.send(op, "all")
 		nothing, _ := m.send(op, "none")
 		if all.status != 200 || text(all) == text(nothing) {
-			t.Errorf("%s: who may see all gets %v, who may see nothing %v", op.ID, all, nothing)
+			t.Errorf("%s: with full access got %v, without access %v", op.ID, all, nothing)
 		}
-		same := func(a answer) func(answer) bool { return func(b answer) bool { return text(a) == text(b) } }
-		if op.ID == "activateJobs" { // each gets a job only once
-			same = func(a answer) func(answer) bool {
-				return func(b answer) bool { return (a.at("jobs", 0) == nil) == (b.at("jobs", 0) == nil) }
+		same := func(a testResponse) func(testResponse) bool {
+			return func(b testResponse) bool { return text(a) == text(b) }
+		}
+		if op.ID == "activateJobs" { // a job is activated only once
+			same = func(a testResponse) func(testResponse) bool {
+				return func(b testResponse) bool { return (a.at("jobs", 0) == nil) == (b.at("jobs", 0) == nil) }
 			}
 		}
-		expect("other", "with a permission on something else", same(nothing))
-		expect("right", "with a permission on the very thing", func(a answer) bool { return a.status == 200 && !same(nothing)(a) })
+		expect("other", "with a permission on another resource", same(nothing))
+		expect("right", "with a permission on the resource", func(a testResponse) bool { return a.status == 200 && !same(nothing)(a) })
 		expect("roled", "by a role", same(all))
 		expect("grouped", "by a group", same(all))
 		if op.Tag != "User" {
 			expect("ruled", "by a mapping rule", same(all))
 		}
-		if !slices.Contains(everywhere, rule.Resource) && !global(op) {
+		if !slices.Contains(tenantlessResources, rule.Resource) && !isGlobalVariableOperation(op) {
 			expect("far", "from another tenant", same(nothing))
 		}
 	})
-	each(func(op *contract.Operation, rule identity.Rule, expect func(string, string, func(answer) bool)) {
-		if rule.Public || rule.Authenticated || filtered[op.ID] {
+	each(func(op *contract.Operation, rule identity.Rule, expect func(string, string, func(testResponse) bool)) {
+		if rule.Public || rule.Authenticated || filteredOperations[op.ID] {
 			return
 		}
-		_, id := m.send(op, "nobody")
-		given := m.grants(rule, id)
-		expect("right", "with a permission on the very thing", let)
-		expect("all", "with a permission on everything", let)
-		expect("roled", "by a role", let)
-		expect("grouped", "by a group", let)
+		_, id := m.send(op, "anonymous")
+		given := m.grantAll(rule, id)
+		expect("right", "with a permission on the resource", isAllowed)
+		expect("all", "with a permission on everything", isAllowed)
+		expect("roled", "by a role", isAllowed)
+		expect("grouped", "by a group", isAllowed)
 		if op.Tag != "User" {
-			expect("ruled", "by a mapping rule", let)
+			expect("ruled", "by a mapping rule", isAllowed)
 		}
 		if strings.HasPrefix(op.ID, "delete") {
-			given = slices.DeleteFunc(given, func(a *identity.Authorization) bool { return m.site.cluster.Directory().Authorization(a.Key) == nil })
+			given = slices.DeleteFunc(given, func(a *identity.Authorization) bool { return m.server.cluster.Directory().Authorization(a.Key) == nil })
 		}
-		m.take(given)
+		m.revoke(given)
 	})
 	t.Logf("%d cases", cases)
 	if cases < 1100 {
@@ -383,35 +388,34 @@ func TestTheMatrix(t *testing.T) {
 	}
 }
 
-// global tells whether an operation is on cluster variables that all tenants see.
-func global(op *contract.Operation) bool {
+// isGlobalVariableOperation reports whether op accesses global cluster variables.
+func isGlobalVariableOperation(op *contract.Operation) bool {
 	return strings.HasPrefix(op.Path, "/cluster-variables/global") || op.ID == "searchClusterVariables"
 }
 
-// TestPairsThatMeanNothing tries to give every permission on every type of resource that does not have it.
-func TestPairsThatMeanNothing(t *testing.T) {
-	s := protected(t).as("ada")
+func TestUnsupportedPermissionsAreRejected(t *testing.T) {
+	s := openProtected(t).as("ada")
 	names := map[identity.Permission]bool{}
 	for _, r := range identity.Resources() {
 		for _, p := range identity.Permissions(r) {
 			names[p] = true
 		}
 	}
-	refused := 0
+	rejection := 0
 	for _, r := range identity.Resources() {
 		has := identity.Permissions(r)
 		for _, p := range slices.Sorted(maps.Keys(names)) {
 			if slices.Contains(has, p) {
 				continue
 			}
-			refused++
+			rejection++
 			body := fmt.Sprintf(`{"ownerType":"CLIENT","ownerId":"bot","resourceType":%q,"resourceId":"*","permissionTypes":[%q]}`, r, p)
 			if got := s.send("POST", "/authorizations", body); got.status != 400 || !strings.Contains(got.text("detail"), string(p)) {
 				t.Errorf("%s on %s: %v", p, r, got)
 			}
 		}
 	}
-	if want := len(names)*len(identity.Resources()) - 81; refused != want {
-		t.Errorf("%d pairs were tried, want %d", refused, want)
+	if want := len(names)*len(identity.Resources()) - 81; rejection != want {
+		t.Errorf("%d pairs were tried, want %d", rejection, want)
 	}
 }

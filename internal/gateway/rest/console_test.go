@@ -13,49 +13,47 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// TestRightsTellAPageWhatToLeaveOut asks as nobody, as the administrator, and as somebody who may only read one process.
-func TestRightsTellAPageWhatToLeaveOut(t *testing.T) {
-	s := protected(t)
-	s.as("ada").walk(`POST /users {"username":"bob","password":"secret"} -> 201`)
+func TestPermissionsListsDeniedOperations(t *testing.T) {
+	s := openProtected(t)
+	s.as("ada").runScript(`POST /users {"username":"bob","password":"secret"} -> 201`)
 	s.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, "plain", "READ_PROCESS_INSTANCE")
-	h := NewAPI(s.cluster, APIOptions{Protected: true}).Rights("/rights", http.NotFoundHandler())
-	ask := func(who string) (status int, denied []string, seesAll bool) {
+	h := NewAPI(s.cluster, APIOptions{Protected: true}).Permissions("/rights", http.NotFoundHandler())
+	send := func(principal string) (status int, denied []string, seesAll bool) {
 		r := httptest.NewRequest("GET", "/rights", nil)
-		if who != "" {
-			r.SetBasicAuth(who, "secret")
+		if principal != "" {
+			r.SetBasicAuth(principal, "secret")
 		}
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, r)
-		var told struct {
+		var body struct {
 			Denied  []string
 			SeesAll bool
 		}
-		_ = json.Unmarshal(w.Body.Bytes(), &told)
-		return w.Code, told.Denied, told.SeesAll
+		_ = json.Unmarshal(w.Body.Bytes(), &body)
+		return w.Code, body.Denied, body.SeesAll
 	}
-	if status, _, _ := ask(""); status != http.StatusUnauthorized {
-		t.Errorf("nobody gets %d", status)
+	if status, _, _ := send(""); status != http.StatusUnauthorized {
+		t.Errorf("an anonymous caller gets %d", status)
 	}
-	if status, denied, all := ask("ada"); status != http.StatusOK || len(denied) > 0 || !all {
+	if status, denied, all := send("ada"); status != http.StatusOK || len(denied) > 0 || !all {
 		t.Errorf("the administrator gets %d, is denied %v, sees everything: %v", status, denied, all)
 	}
-	_, denied, all := ask("bob")
+	_, denied, all := send("bob")
 	if slices.Contains(denied, "searchProcessInstances") || !slices.Contains(denied, "cancelProcessInstance") || !slices.Contains(denied, "createUser") || all {
-		t.Errorf("who may read one process is denied %v, sees everything: %v", denied, all)
+		t.Errorf("a reader of one process is denied %v, sees everything: %v", denied, all)
 	}
 }
 
-// TestViewsAreKeptForEach lets two people keep addresses by name: neither sees those of the other, and they go with their owner.
-func TestViewsAreKeptForEach(t *testing.T) {
-	s := protected(t)
-	s.as("ada").walk(`POST /users {"username":"bob","password":"secret"} -> 201`)
-	h := NewAPI(s.cluster, APIOptions{Protected: true, RequestTimeout: time.Minute}).Views("/views", http.NotFoundHandler())
+func TestSavedFiltersArePerUser(t *testing.T) {
+	s := openProtected(t)
+	s.as("ada").runScript(`POST /users {"username":"bob","password":"secret"} -> 201`)
+	h := NewAPI(s.cluster, APIOptions{Protected: true, RequestTimeout: time.Minute}).SavedFilters("/views", http.NotFoundHandler())
 	for _, c := range []struct {
 		who, method, path, body string
 		status                  int
 		text                    string
 	}{
-		{"", "GET", "/views", "", 401, "login"},
+		{"", "GET", "/views", "", 401, "requires authentication"},
 		{"ada", "GET", "/views", "", 200, "[]"},
 		{"ada", "PUT", "/views/Late%20orders", `{"address":"/instances?state=stopped"}`, 204, ""},
 		{"ada", "PUT", "/views/Elsewhere", `{"address":"https://example.com"}`, 400, "begin with /"},

@@ -11,39 +11,38 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
-// guesser tries passwords, from one address unless told another, at a time that stands still.
-type guesser struct {
-	*logins
+// loginTester tries passwords with a fixed clock and counts hash comparisons.
+type loginTester struct {
+	*passwordVerifier
 	t       *testing.T
 	address string
 	hashed  int
 }
 
-func guessing(t *testing.T, s *site) *guesser {
-	g := &guesser{logins: newLogins(s.cluster.Directory, slog.New(slog.DiscardHandler)), t: t, address: "192.0.2.1:99"}
+func newLoginTester(t *testing.T, s *testServer) *loginTester {
+	g := &loginTester{passwordVerifier: newPasswordVerifier(s.cluster.Directory, slog.New(slog.DiscardHandler)), t: t, address: "192.0.2.1:99"}
 	g.compare = func(hash []byte, password string) bool { g.hashed++; return identity.VerifyPassword(hash, password) }
 	g.now = func() time.Time { return time.Unix(0, 0) }
 	return g
 }
 
-// try gives who is logged in, or why nobody is.
-func (g *guesser) try(username, password string) string {
+// try returns the authenticated username, or the status and detail of the failure.
+func (g *loginTester) try(username, password string) string {
 	r, err := http.NewRequest("GET", "/", nil)
 	if err != nil {
 		g.t.Fatal(err)
 	}
 	r.SetBasicAuth(username, password)
 	r.RemoteAddr = g.address
-	who, problem := g.authenticate(r)
+	principal, problem := g.authenticate(r)
 	if problem == nil {
-		return who.ID
+		return principal.ID
 	}
 	return fmt.Sprint(problem.Status, " ", problem.Detail)
 }
 
-// TestGuessingPasswords ends after ten attempts, and goes on a minute later.
-func TestGuessingPasswords(t *testing.T) {
-	g := guessing(t, protected(t))
+func TestWrongPasswordsLockLoginForOneMinute(t *testing.T) {
+	g := newLoginTester(t, openProtected(t))
 	for i := range maxFailures {
 		for _, username := range []string{"ada", "nobody"} {
 			if got := g.try(username, fmt.Sprint("wrong", i)); got != "401 username or password is wrong" {
@@ -51,29 +50,28 @@ func TestGuessingPasswords(t *testing.T) {
 			}
 		}
 	}
-	if g.hashed != 2*maxFailures { // which takes nearly all of the time
-		t.Errorf("%d passwords were compared, so an answer tells by its time who exists", g.hashed)
+	if g.hashed != 2*maxFailures { // hashing dominates the response time
+		t.Errorf("%d passwords were compared, so timing reveals which users exist", g.hashed)
 	}
 	for _, username := range []string{"ada", "nobody"} {
 		if got := g.try(username, "secret"); !strings.Contains(got, "too many attempts") {
-			t.Errorf("%s goes on guessing: %s", username, got)
+			t.Errorf("%s is not locked: %s", username, got)
 		}
 	}
-	g.now = func() time.Time { return time.Unix(0, 0).Add(failureSpan) }
+	g.now = func() time.Time { return time.Unix(0, 0).Add(failureWindow) }
 	if got := g.try("ada", "secret"); got != "ada" {
 		t.Errorf("a minute later: %s", got)
 	}
 	if got := g.try("ada", "wrong"); got == "ada" {
-		t.Error("after the right password any other is right")
+		t.Error("after the right password a wrong one is accepted")
 	}
 }
 
-// TestAWorkerIsNotLockedOut by a stranger behind the same proxy, nor by another worker with an old password.
-func TestAWorkerIsNotLockedOut(t *testing.T) {
-	s := protected(t)
+func TestCachedStrongPasswordSurvivesLockout(t *testing.T) {
+	s := openProtected(t)
 	const long = "n7Qd-2vXe-9pLw-4kTz"
-	s.as("ada").walk(`POST /users {"username":"worker","password":"` + long + `"} -> 201`)
-	g := guessing(t, s)
+	s.as("ada").runScript(`POST /users {"username":"worker","password":"` + long + `"} -> 201`)
+	g := newLoginTester(t, s)
 	for range 2 * maxFailures {
 		if got := g.try("worker", "old"); got != "401 username or password is wrong" {
 			t.Fatal(got)
@@ -82,12 +80,12 @@ func TestAWorkerIsNotLockedOut(t *testing.T) {
 	if g.hashed != 1 {
 		t.Errorf("the same wrong password was hashed %d times", g.hashed)
 	}
-	for _, who := range [][2]string{{"worker", long}, {"ada", "secret"}} {
-		if got := g.try(who[0], who[1]); got != who[0] {
+	for _, principal := range [][2]string{{"worker", long}, {"ada", "secret"}} {
+		if got := g.try(principal[0], principal[1]); got != principal[0] {
 			t.Fatal(got)
 		}
 		for i := range maxFailures {
-			g.try(who[0], fmt.Sprint("wrong", i))
+			g.try(principal[0], fmt.Sprint("wrong", i))
 		}
 	}
 	hashed := g.hashed
@@ -102,35 +100,34 @@ func TestAWorkerIsNotLockedOut(t *testing.T) {
 	}
 }
 
-// TestAFloodOfLogins has so many waiting, in all and from one address, and tells the others to come again. Who was there before notices nothing.
-func TestAFloodOfLogins(t *testing.T) {
-	g := guessing(t, protected(t))
+func TestConcurrentLoginsAreLimited(t *testing.T) {
+	g := newLoginTester(t, openProtected(t))
 	if got := g.try("ada", "secret"); got != "ada" {
 		t.Fatal(got)
 	}
 	flood := func(address string) (waiting int) {
 		for {
-			a := attempt{caller: caller{fmt.Sprint(waiting), address}}
-			if known, _ := g.begin(a); known != isNew {
+			a := attempt{loginSource: loginSource{fmt.Sprint(waiting), address}}
+			if known, _ := g.begin(a); known != attemptNew {
 				return waiting
 			}
 			waiting++
 		}
 	}
-	if n := flood("192.0.2.1"); n != maxChecksFrom {
-		t.Errorf("%d logins of one address wait, want %d", n, maxChecksFrom)
+	if n := flood("192.0.2.1"); n != maxChecksPerAddress {
+		t.Errorf("%d logins of one address wait, want %d", n, maxChecksPerAddress)
 	}
-	if got := g.try("eve", "x"); !strings.HasPrefix(got, "503 too many others") {
+	if got := g.try("eve", "x"); !strings.HasPrefix(got, "503 too many logins") {
 		t.Errorf("one more gets %s", got)
 	}
 	if got := g.try("ada", "secret"); got != "ada" {
-		t.Errorf("who is known gets %s", got)
+		t.Errorf("a cached login gets %s", got)
 	}
 	g.address = "[2001:db8::1]:99"
 	if got := g.try("ada", "other"); !strings.HasPrefix(got, "401") {
-		t.Errorf("somebody from elsewhere gets %s", got)
+		t.Errorf("another address gets %s", got)
 	}
-	all := maxChecksFrom
+	all := maxChecksPerAddress
 	for i := range maxChecks {
 		all += flood(fmt.Sprint("198.51.100.", i))
 	}

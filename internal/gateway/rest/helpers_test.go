@@ -20,11 +20,11 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract/contracttest"
 )
 
-// theKey makes the first administrator of a site.
-const theKey = "the-key"
+// testSetupKey is the setup key of all test servers.
+const testSetupKey = "the-key"
 
-// site is a whole cluster behind HTTP. Every answer it gives is checked against the contract.
-type site struct {
+// testServer is a cluster with an HTTP server and a client that validates all responses against the contract.
+type testServer struct {
 	t         testing.TB
 	cluster   *cluster.Cluster
 	url       string
@@ -32,7 +32,7 @@ type site struct {
 	client    *http.Client
 }
 
-func open(t testing.TB, co cluster.Options, o APIOptions) *site {
+func open(t testing.TB, co cluster.Options, o APIOptions) *testServer {
 	t.Helper()
 	c, err := cluster.Open(co)
 	if err != nil {
@@ -43,40 +43,40 @@ func open(t testing.TB, co cluster.Options, o APIOptions) *site {
 			t.Error(err)
 		}
 	})
-	return (&site{t: t, cluster: c}).behind(o)
+	return (&testServer{t: t, cluster: c}).withOptions(o)
 }
 
-// behind is the same cluster behind another server.
-func (s *site) behind(o APIOptions) *site {
+// withOptions starts another HTTP server for the same cluster.
+func (s *testServer) withOptions(o APIOptions) *testServer {
 	api := NewAPI(s.cluster, o)
-	api.LockSetup(theKey)
-	server := httptest.NewServer(New(Options{Handlers: api.Handlers(), Around: api.Around}))
+	api.SetSetupKey(testSetupKey)
+	server := httptest.NewServer(New(Options{Handlers: api.Handlers(), Middleware: api.Authenticate}))
 	transport := &http.Transport{}
 	s.t.Cleanup(func() {
 		transport.CloseIdleConnections()
 		server.Close()
 	})
-	return (&site{cluster: s.cluster, url: server.URL + Base, transport: transport}).in(s.t)
+	return (&testServer{cluster: s.cluster, url: server.URL + Base, transport: transport}).forTest(s.t)
 }
 
-// in is the same site for a part of the test.
-func (s *site) in(t testing.TB) *site {
-	return &site{t, s.cluster, s.url, s.transport, contracttest.Client(t, s.transport)}
+// forTest returns a copy that reports failures to t.
+func (s *testServer) forTest(t testing.TB) *testServer {
+	return &testServer{t, s.cluster, s.url, s.transport, contracttest.Client(t, s.transport)}
 }
 
-// answer is what came back: the body as JSON where it is, else as text.
-type answer struct {
+// testResponse holds a status and a body, decoded if it is JSON.
+type testResponse struct {
 	status int
 	body   any
 }
 
-func (a answer) String() string {
+func (a testResponse) String() string {
 	text, _ := json.Marshal(a.body)
 	return fmt.Sprintf("%d %s", a.status, text)
 }
 
-// at follows names and indexes into the body; nil where there is nothing.
-func (a answer) at(path ...any) any {
+// at returns the value at a path of field names and indexes, or nil.
+func (a testResponse) at(path ...any) any {
 	v := a.body
 	for _, step := range path {
 		switch s := step.(type) {
@@ -94,13 +94,13 @@ func (a answer) at(path ...any) any {
 	return v
 }
 
-func (a answer) text(path ...any) string {
+func (a testResponse) text(path ...any) string {
 	s, _ := a.at(path...).(string)
 	return s
 }
 
 // send makes a request; a body, if any, is JSON.
-func (s *site) send(method, path, body string) answer {
+func (s *testServer) send(method, path, body string) testResponse {
 	s.t.Helper()
 	kind := ""
 	if body != "" {
@@ -109,7 +109,7 @@ func (s *site) send(method, path, body string) answer {
 	return s.sendAs(method, path, kind, strings.NewReader(body))
 }
 
-func (s *site) sendAs(method, path, contentType string, body io.Reader) answer {
+func (s *testServer) sendAs(method, path, contentType string, body io.Reader) testResponse {
 	s.t.Helper()
 	r, err := http.NewRequest(method, s.url+path, body)
 	if err != nil {
@@ -121,14 +121,14 @@ func (s *site) sendAs(method, path, contentType string, body io.Reader) answer {
 	response, err := s.client.Do(r)
 	if err != nil {
 		s.t.Error(err)
-		return answer{}
+		return testResponse{}
 	}
 	defer response.Body.Close()
 	data, err := io.ReadAll(response.Body)
 	if err != nil {
 		s.t.Error(err)
 	}
-	a := answer{status: response.StatusCode, body: string(data)}
+	a := testResponse{status: response.StatusCode, body: string(data)}
 	if strings.Contains(response.Header.Get("Content-Type"), "json") {
 		decoder := json.NewDecoder(bytes.NewReader(data))
 		decoder.UseNumber()
@@ -139,8 +139,8 @@ func (s *site) sendAs(method, path, contentType string, body io.Reader) answer {
 	return a
 }
 
-// must is send for what has to succeed.
-func (s *site) must(method, path, body string) answer {
+// must is like send, but fails the test on an error status.
+func (s *testServer) must(method, path, body string) testResponse {
 	s.t.Helper()
 	a := s.send(method, path, body)
 	if a.status >= 300 {
@@ -149,13 +149,13 @@ func (s *site) must(method, path, body string) answer {
 	return a
 }
 
-// deploy deploys files of testdata/world.
-func (s *site) deploy(names ...string) answer {
+// deploy deploys files of testdata/resources.
+func (s *testServer) deploy(names ...string) testResponse {
 	s.t.Helper()
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
 	for _, name := range names {
-		content, err := os.ReadFile(filepath.Join("testdata", "world", name))
+		content, err := os.ReadFile(filepath.Join("testdata", "resources", name))
 		if err != nil {
 			s.t.Fatal(err)
 		}
@@ -178,13 +178,13 @@ func (s *site) deploy(names ...string) answer {
 }
 
 // start creates an instance and returns its key.
-func (s *site) start(process, variables string) string {
+func (s *testServer) start(process, variables string) string {
 	s.t.Helper()
 	return s.must("POST", "/process-instances", `{"processDefinitionId":"`+process+`","variables":`+variables+`}`).text("processInstanceKey")
 }
 
 // taskOf returns the key of the only user task of an instance.
-func (s *site) taskOf(instance string) string {
+func (s *testServer) taskOf(instance string) string {
 	s.t.Helper()
 	key := s.must("POST", "/user-tasks/search", `{"filter":{"processInstanceKey":"`+instance+`"}}`).text("items", 0, "userTaskKey")
 	if key == "" {
@@ -193,8 +193,8 @@ func (s *site) taskOf(instance string) string {
 	return key
 }
 
-// await searches until something is found: what crosses partitions is acknowledged before it arrives.
-func (s *site) await(path, body string) answer {
+// await repeats a search until it has a result. Inter-partition effects happen after the acknowledgment.
+func (s *testServer) await(path, body string) testResponse {
 	s.t.Helper()
 	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); {
 		if a := s.must("POST", path, body); a.at("items", 0) != nil {
@@ -202,11 +202,11 @@ func (s *site) await(path, body string) answer {
 		}
 	}
 	s.t.Fatalf("%s %s: nothing was found in 20 s", path, body)
-	return answer{}
+	return testResponse{}
 }
 
-// fill puts keys for their names, which are written <name>.
-func fill(t testing.TB, text string, names map[string]string) string {
+// expandKeys replaces <name> placeholders with keys.
+func expandKeys(t testing.TB, text string, names map[string]string) string {
 	t.Helper()
 	for _, name := range slices.Sorted(maps.Keys(names)) {
 		text = strings.ReplaceAll(text, "<"+name+">", names[name])
@@ -214,9 +214,9 @@ func fill(t testing.TB, text string, names map[string]string) string {
 	return text
 }
 
-// missing lists what is wanted and not there. In objects, fields that are not wanted may be there; lists have the length
-// that is wanted; "*" is anything but null, and a text that begins with ~ is contained in what is there.
-func missing(want, got any, path string) []string {
+// mismatches lists where got differs from want. Extra fields are allowed and lists must have equal length. "*" matches
+// any non-null value, and "~text" matches a string that contains text.
+func mismatches(want, got any, path string) []string {
 	switch w := want.(type) {
 	case map[string]any:
 		g, ok := got.(map[string]any)
@@ -225,12 +225,12 @@ func missing(want, got any, path string) []string {
 		}
 		var out []string
 		for _, name := range slices.Sorted(maps.Keys(w)) {
-			v, there := g[name]
-			if !there {
-				out = append(out, path+"."+name+" is not there")
+			v, exists := g[name]
+			if !exists {
+				out = append(out, path+"."+name+" is missing")
 				continue
 			}
-			out = append(out, missing(w[name], v, path+"."+name)...)
+			out = append(out, mismatches(w[name], v, path+"."+name)...)
 		}
 		return out
 	case []any:
@@ -240,7 +240,7 @@ func missing(want, got any, path string) []string {
 		}
 		var out []string
 		for i := range w {
-			out = append(out, missing(w[i], g[i], fmt.Sprintf("%s[%d]", path, i))...)
+			out = append(out, mismatches(w[i], g[i], fmt.Sprintf("%s[%d]", path, i))...)
 		}
 		return out
 	case string:

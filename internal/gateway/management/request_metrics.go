@@ -10,11 +10,11 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// Requests measures the requests to the API by route, method and status. It is a prometheus.Collector.
-type Requests struct {
+// RequestMetrics is a prometheus.Collector that measures API requests by route, method and status.
+type RequestMetrics struct {
 	seconds  *prometheus.HistogramVec
 	inFlight prometheus.Gauge
-	byLabels sync.Map // labels → prometheus.Observer: WithLabelValues costs more than the map
+	byLabels sync.Map // caches a prometheus.Observer per labels; faster than WithLabelValues
 }
 
 type labels struct {
@@ -22,49 +22,49 @@ type labels struct {
 	status  int
 }
 
-// NewRequests returns measures that nothing was counted in yet.
-func NewRequests() *Requests {
-	return &Requests{
+// NewRequestMetrics returns empty request metrics.
+func NewRequestMetrics() *RequestMetrics {
+	return &RequestMetrics{
 		seconds: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "http_server_requests_seconds",
-			Help:    "Duration of API requests by route, method and status. Waiting for jobs or for the end of an instance counts.",
+			Help:    "Duration of API requests by route, method and status. Includes long polling and awaiting instance completion.",
 			Buckets: []float64{.0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 10},
 		}, []string{"method", "uri", "status"}),
 		inFlight: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "http_server_requests_in_flight",
-			Help: "API requests being answered now, those that wait for something included.",
+			Help: "API requests in progress, including long polls.",
 		}),
 	}
 }
 
 // Describe implements prometheus.Collector.
-func (m *Requests) Describe(ch chan<- *prometheus.Desc) {
+func (m *RequestMetrics) Describe(ch chan<- *prometheus.Desc) {
 	m.seconds.Describe(ch)
 	m.inFlight.Describe(ch)
 }
 
 // Collect implements prometheus.Collector.
-func (m *Requests) Collect(ch chan<- prometheus.Metric) {
+func (m *RequestMetrics) Collect(ch chan<- prometheus.Metric) {
 	m.seconds.Collect(ch)
 	m.inFlight.Collect(ch)
 }
 
-// Wrap measures what next serves. The route is the pattern that a http.ServeMux below matched; requests that match none
-// count together, whatever their path.
-func (m *Requests) Wrap(next http.Handler) http.Handler {
+// Wrap measures the requests that next serves, labeled with the matched http.ServeMux pattern. Unmatched requests share
+// one label.
+func (m *RequestMetrics) Wrap(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		start := time.Now()
 		m.inFlight.Inc()
-		answer := &answer{ResponseWriter: w, status: http.StatusOK}
+		response := &statusRecorder{ResponseWriter: w, status: http.StatusOK}
 		defer func() {
 			m.inFlight.Dec()
-			m.observer(labels{r.Pattern, answer.status}).Observe(time.Since(start).Seconds())
+			m.observer(labels{r.Pattern, response.status}).Observe(time.Since(start).Seconds())
 		}()
-		next.ServeHTTP(answer, r)
+		next.ServeHTTP(response, r)
 	})
 }
 
-func (m *Requests) observer(l labels) prometheus.Observer {
+func (m *RequestMetrics) observer(l labels) prometheus.Observer {
 	if found, ok := m.byLabels.Load(l); ok {
 		return found.(prometheus.Observer)
 	}
@@ -80,26 +80,26 @@ func (m *Requests) observer(l labels) prometheus.Observer {
 	return observer
 }
 
-// answer remembers the status that was sent.
-type answer struct {
+// statusRecorder records the status of a response.
+type statusRecorder struct {
 	http.ResponseWriter
 	status  int
 	written bool
 }
 
-func (a *answer) WriteHeader(status int) {
+func (a *statusRecorder) WriteHeader(status int) {
 	if !a.written && status >= 200 {
 		a.status, a.written = status, true
 	}
 	a.ResponseWriter.WriteHeader(status)
 }
 
-func (a *answer) Write(p []byte) (int, error) {
+func (a *statusRecorder) Write(p []byte) (int, error) {
 	a.written = true
 	return a.ResponseWriter.Write(p)
 }
 
-// Unwrap lets http.ResponseController reach the writer below.
-func (a *answer) Unwrap() http.ResponseWriter { return a.ResponseWriter }
+// Unwrap lets http.ResponseController reach the underlying writer.
+func (a *statusRecorder) Unwrap() http.ResponseWriter { return a.ResponseWriter }
 
-var _ prometheus.Collector = (*Requests)(nil)
+var _ prometheus.Collector = (*RequestMetrics)(nil)

@@ -21,8 +21,8 @@ func handler(report Report, pprof bool) (http.Handler, *slog.LevelVar) {
 }
 
 func TestProbes(t *testing.T) {
-	well := map[string]Component{"partition-1": {Status: Up}}
-	ill := map[string]Component{"partition-1": {Status: Down, Details: map[string]any{"error": "disk full"}}}
+	healthy := map[string]Component{"partition-1": {Status: Up}}
+	unhealthy := map[string]Component{"partition-1": {Status: Down, Details: map[string]any{"error": "disk full"}}}
 	cases := []struct {
 		name    string
 		report  Report
@@ -30,17 +30,17 @@ func TestProbes(t *testing.T) {
 		status  int
 		content string
 	}{
-		{"well", Report{true, true, true, well}, "/actuator/health", 200, `"status":"UP"`},
-		{"well, parts", Report{true, true, true, well}, "/actuator/health", 200, `"partition-1":{"status":"UP"}`},
-		{"a part is ill", Report{true, true, true, ill}, "/actuator/health", 503, `"disk full"`},
+		{"healthy", Report{true, true, true, healthy}, "/actuator/health", 200, `"status":"UP"`},
+		{"healthy, parts", Report{true, true, true, healthy}, "/actuator/health", 200, `"partition-1":{"status":"UP"}`},
+		{"unhealthy component", Report{true, true, true, unhealthy}, "/actuator/health", 503, `"disk full"`},
 		{"starting", Report{false, false, true, nil}, "/actuator/health", 503, `"OUT_OF_SERVICE"`},
 		{"starting is not ready", Report{false, false, true, nil}, "/actuator/health/readiness", 503, `"OUT_OF_SERVICE"`},
 		{"starting is alive", Report{false, false, true, nil}, "/actuator/health/liveness", 200, `"UP"`},
 		{"starting has not started", Report{false, false, true, nil}, "/actuator/health/startup", 503, `"OUT_OF_SERVICE"`},
 		{"stopping has started", Report{true, false, true, nil}, "/actuator/health/startup", 200, `"UP"`},
-		{"dead", Report{true, true, false, well}, "/actuator/health/liveness", 503, `"DOWN"`},
-		{"old probe, ready", Report{true, true, true, well}, "/ready", 204, ""},
-		{"old probe, not ready", Report{true, false, true, well}, "/ready", 503, ""},
+		{"dead", Report{true, true, false, healthy}, "/actuator/health/liveness", 503, `"DOWN"`},
+		{"old probe, ready", Report{true, true, true, healthy}, "/ready", 204, ""},
+		{"old probe, not ready", Report{true, false, true, healthy}, "/ready", 503, ""},
 		{"info", Report{}, "/actuator/info", 200, `"version":"1.2.3"`},
 		{"metrics", Report{}, "/actuator/prometheus", 200, "tutti_build_info{"},
 		{"index", Report{}, "/actuator", 200, `"href":"/actuator/health"`},
@@ -61,11 +61,11 @@ func TestProbes(t *testing.T) {
 	w := httptest.NewRecorder()
 	h.ServeHTTP(w, httptest.NewRequest("GET", "/debug/pprof/", nil))
 	if w.Code != 200 {
-		t.Errorf("profiles that were asked for: got %d", w.Code)
+		t.Errorf("with profiling enabled: got %d", w.Code)
 	}
 }
 
-func TestTheLogLevelCanBeChanged(t *testing.T) {
+func TestChangeLogLevel(t *testing.T) {
 	cases := []struct {
 		name, path, kind, body string
 		status                 int
@@ -74,7 +74,7 @@ func TestTheLogLevelCanBeChanged(t *testing.T) {
 		{"debug", "/actuator/loggers/ROOT", "application/json", `{"configuredLevel":"DEBUG"}`, 204, slog.LevelDebug},
 		{"lower case, spring's type", "/actuator/loggers/io.camunda", "application/vnd.spring-boot.actuator.v3+json", `{"configuredLevel":"error"}`, 204, slog.LevelError},
 		{"without a name", "/actuator/loggers", "application/json", `{"configuredLevel":"warn"}`, 204, slog.LevelWarn},
-		{"back to the start", "/actuator/loggers/ROOT", "application/json", `{"configuredLevel":null}`, 204, slog.LevelInfo},
+		{"reset", "/actuator/loggers/ROOT", "application/json", `{"configuredLevel":null}`, 204, slog.LevelInfo},
 		{"no such level", "/actuator/loggers/ROOT", "application/json", `{"configuredLevel":"loud"}`, 400, slog.LevelInfo},
 		{"no such logger", "/actuator/loggers/x.y", "application/json", `{"configuredLevel":"DEBUG"}`, 404, slog.LevelInfo},
 		{"a form of a web page", "/actuator/loggers/ROOT", "text/plain", `{"configuredLevel":"DEBUG"}`, 400, slog.LevelInfo},
@@ -95,9 +95,8 @@ func TestTheLogLevelCanBeChanged(t *testing.T) {
 	}
 }
 
-// Whatever paths are asked for, the labels stay those of the routes.
-func TestLabelsAreBounded(t *testing.T) {
-	requests := NewRequests()
+func TestMetricLabelsAreBounded(t *testing.T) {
+	requests := NewRequestMetrics()
 	registry := prometheus.NewRegistry()
 	registry.MustRegister(requests)
 	mux := http.NewServeMux()
@@ -136,7 +135,7 @@ func TestLabelsAreBounded(t *testing.T) {
 	}
 }
 
-func TestListenSaysWhatToDo(t *testing.T) {
+func TestListenErrorNamesFlag(t *testing.T) {
 	first, err := Listen("127.0.0.1:0", "listen")
 	if err != nil {
 		t.Fatal(err)
@@ -157,7 +156,7 @@ func TestExposed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := Exposed(at); got != want {
+		if got := IsExposed(at); got != want {
 			t.Errorf("Exposed(%s) = %v", address, got)
 		}
 	}

@@ -1,0 +1,60 @@
+package contracttest
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"sync"
+)
+
+// Outcome is a pair of an operation and a response status.
+type Outcome struct {
+	Operation string // operationId
+	Status    int
+}
+
+func (a Outcome) String() string { return a.Operation + " " + strconv.Itoa(a.Status) }
+
+func compareOutcomes(a, b Outcome) int {
+	return cmp.Or(cmp.Compare(a.Operation, b.Operation), cmp.Compare(a.Status, b.Status))
+}
+
+var reached struct {
+	sync.Mutex
+	outcomes map[Outcome]bool
+}
+
+func recordOutcome(a Outcome) {
+	reached.Lock()
+	defer reached.Unlock()
+	if reached.outcomes == nil {
+		reached.outcomes = map[Outcome]bool{}
+	}
+	reached.outcomes[a] = true
+}
+
+// Listed returns all outcomes that the contract lists, sorted.
+func Listed() []Outcome {
+	var all []Outcome
+	for id, op := range loadSpec().operations {
+		for text := range asObject(op["responses"]) {
+			if status, err := strconv.Atoi(text); err == nil {
+				all = append(all, Outcome{id, status})
+			}
+		}
+	}
+	slices.SortFunc(all, compareOutcomes)
+	return all
+}
+
+// Reached returns the outcomes that Check has seen in this process, sorted. Call it after a package's tests have run.
+func Reached() []Outcome {
+	reached.Lock()
+	defer reached.Unlock()
+	var all []Outcome
+	for a := range reached.outcomes {
+		all = append(all, a)
+	}
+	slices.SortFunc(all, compareOutcomes)
+	return all
+}
