@@ -17,6 +17,20 @@ type Term[T any] struct {
 	Exists  bool   // for OpExists
 }
 
+func (t Term[T]) isEmptyList() bool { return (t.Op == OpIn || t.Op == OpNotIn) && len(t.Values) == 0 }
+
+// hasOnlyEmptyIn reports whether f has an empty $in and no term that restricts the result.
+func (f Filter[T]) hasOnlyEmptyIn() bool {
+	hasIn := false
+	for _, t := range f.Terms {
+		if !t.isEmptyList() {
+			return false
+		}
+		hasIn = hasIn || t.Op == OpIn
+	}
+	return hasIn
+}
+
 // filterOps is a bit set of the operators that a field supports.
 type filterOps uint16
 
@@ -73,6 +87,9 @@ func readFilter[T any](r *reader, ops filterOps, read func(*reader) T) Filter[T]
 			f.Terms = append(f.Terms, readTerm(r, op, read))
 		}
 	}
+	if r.rejectsEmptyIn && f.hasOnlyEmptyIn() {
+		r.violate("must not have only an empty $in in a batch operation: list at least one value")
+	}
 	return f
 }
 
@@ -94,7 +111,7 @@ func readTerm[T any](r *reader, op Op, read func(*reader) T) Term[T] {
 // addFilter appends the conditions of a filter.
 func addFilter[T any](conditions []Condition, field string, f Filter[T], value func(T) Value) []Condition {
 	for _, t := range f.Terms {
-		if (t.Op == OpIn || t.Op == OpNotIn) && len(t.Values) == 0 {
+		if t.isEmptyList() {
 			continue // the Java client sends empty lists with every filter
 		}
 		c := Condition{Field: field, Op: t.Op, Exists: t.Exists}

@@ -6,6 +6,7 @@ import (
 	"io"
 	"mime/multipart"
 	"net/url"
+	"strings"
 )
 
 // Operation is an operation of the contract.
@@ -35,6 +36,7 @@ func (o *Operation) IsImplemented(h *Handlers) bool { return o.isImplemented(h) 
 // Serve decodes and validates the request, calls the operation's handler, which must be set, and encodes the result. It
 // returns a *SyntaxError, a *ValidationError or the handler's error.
 func (o *Operation) Serve(ctx context.Context, h *Handlers, q *Request) (Response, error) {
+	q.rejectsEmptyIn = strings.HasSuffix(o.ID, "BatchOperation")
 	return o.serve(ctx, h, q)
 }
 
@@ -55,15 +57,20 @@ type Request struct {
 	Body   []byte            // decoded variables point into this slice
 	Form   *multipart.Reader // for multipart/form-data
 	Buffer []byte            // optional buffer for the response body
+	// SkipEncoding returns a JSON operation's result in Response.Result instead of Response.Body.
+	SkipEncoding bool
+
+	rejectsEmptyIn bool // see reader.rejectsEmptyIn
 }
 
-// Response is a successful response. At most one of Body and Stream is set.
+// Response is a successful response. At most one of Body, Stream and Result is set.
 type Response struct {
 	Status      int
 	ContentType string
 	Header      map[string]string // additional headers
 	Body        []byte
 	Stream      io.ReadCloser // the transport closes it
+	Result      any           // pointer to the result type; see Request.SkipEncoding
 }
 
 // Raw is a non-JSON result.
@@ -106,6 +113,9 @@ func serveJSON[I any, P input[I], R any, E encodable[R]](
 	}
 	if out == nil {
 		return noContent(allowsNoContent)
+	}
+	if q.SkipEncoding {
+		return Response{Status: status, Result: out}, nil
 	}
 	return Response{Status: status, ContentType: jsonType, Body: E(out).AppendJSON(q.Buffer[:0])}, nil
 }

@@ -110,7 +110,7 @@ func (p *params) body(v decodable, required bool) {
 		}
 		data = []byte("{}")
 	}
-	r := reader{data: data}
+	r := reader{data: data, rejectsEmptyIn: p.q.rejectsEmptyIn}
 	r.decodeDocument(v)
 	if r.err != nil && r.err != errTooManyViolations {
 		p.malformed = r.err

@@ -24,6 +24,10 @@ type reader struct {
 	keys        [][]byte // field names of the free-form objects being skipped, innermost last
 	fieldCount  int      // number of fields in the last skipped object
 	longestName int      // length in bytes of its longest field name
+
+	// rejectsEmptyIn makes an empty $in a violation unless the field has another operator. Batch operations set it,
+	// because ignoring the field would apply them to more entities than the caller selected.
+	rejectsEmptyIn bool
 }
 
 // pathSegment is a field name or array index in the path to the current value.

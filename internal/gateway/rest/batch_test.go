@@ -310,3 +310,47 @@ func TestBatchOperationSuspendResumeCancel(t *testing.T) {
 		GET /process-instances/` + second + ` -> 200 ACTIVE
 		GET ` + at + ` -> 200 "operationsTotalCount":1`)
 }
+
+func TestBatchOperationRejectsEmptyIn(t *testing.T) {
+	s := open(t, cluster.Options{}, APIOptions{})
+	s.deploy("plain.bpmn")
+	selected, other := s.start("plain", `{"a":1}`), s.start("plain", `{"a":1}`)
+	for _, operation := range []string{"cancellation", "deletion", "incident-resolution", "migration", "modification"} {
+		for filter, field := range map[string]string{
+			`"processInstanceKey":{"$in":[]}`:                "processInstanceKey",
+			`"businessId":{"$eq":null,"$in":[],"$notIn":[]}`: "businessId",
+			`"$or":[{"processInstanceKey":{"$in":[]}}]`:      "$or[0].processInstanceKey",
+			`"variables":[{"name":"a","value":{"$in":[]}}]`:  "variables[0].value",
+		} {
+			got := s.send("POST", "/process-instances/"+operation, `{"filter":{"state":"ACTIVE",`+filter+`}}`)
+			expectProblem(t, got, 400, "INVALID_ARGUMENT", "filter."+field+" must not have only an empty $in")
+		}
+	}
+	s.runScript(`
+		POST /decision-instances/deletion {"filter":{"decisionDefinitionId":"d","state":{"$in":[]}}} -> 400 empty $in
+		POST /process-instances/cancellation {"filter":{"$or":[{},{"hasIncident":true}]}} -> 400 selects everything
+		POST /batch-operations/search {"filter":{"state":{"$in":[]}}} -> 200 "totalItems":0
+		POST /process-instances/search {"filter":{"processInstanceKey":{"$in":[]}}} -> 200 "totalItems":2`)
+
+	javaFilter := `{"filter":{"processInstanceKey":{"$eq":"` + selected + `","$in":[],"$notIn":[]}}}`
+	expectCounts(t, s.awaitBatchOperation(s.must("POST", "/process-instances/cancellation", javaFilter)), 1, 1, 0)
+	s.runScript("GET /process-instances/" + other + " -> 200 ACTIVE")
+}
+
+func TestItemSearchContinuesAfterDuplicatePage(t *testing.T) {
+	api := NewAPI(open(t, cluster.Options{}, APIOptions{}).cluster, APIOptions{})
+	key, err := execute[int64](t.Context(), api, &batchop.Create{Type: record.BatchCancel})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, cursor := range []string{"first", "duplicate"} {
+		s := &itemSearch{batch: key, Query: search.Query{Conditions: []search.Condition{equals("state", "ACTIVE")}}}
+		s.find = func(context.Context, search.Query, int64) ([]batchop.Item, string, error) { return nil, cursor, nil }
+		if err := api.batches().addNextPage(t.Context(), s); err != nil {
+			t.Fatal(err)
+		}
+		if s.batch != key || s.find == nil || s.Query.Page.After != "first" {
+			t.Errorf("after the %s page: got %+v, want operation %d, a finder and the first cursor", cursor, s, key)
+		}
+	}
+}

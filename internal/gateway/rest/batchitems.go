@@ -124,7 +124,7 @@ func decodeItemSearch(stored []byte) (*itemSearch, error) {
 	if err := read.Decode(s); err != nil {
 		return nil, err
 	}
-	if len(s.Query.Conditions) == 0 && len(s.Query.Or) == 0 {
+	if matchesEverything(s.Query) {
 		return nil, errors.New("the stored query has no condition and would match everything")
 	}
 	for _, conditions := range append(s.Query.Or, s.Query.Conditions) {
@@ -223,7 +223,8 @@ func (bh batchHandlers) addNextPage(ctx context.Context, s *itemSearch) error {
 	if err == nil && len(known) > 0 {
 		var further *itemSearch
 		if further, err = decodeItemSearch(known); err == nil {
-			further.batch, further.find, next = s.batch, s.find, *further
+			next = *further
+			next.batch, next.find = s.batch, s.find
 		}
 	}
 	if err == nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 	"strconv"
 
 	"github.com/tutti-io/tutti/internal/engine"
@@ -75,6 +76,12 @@ func equals(field string, value any) search.Condition {
 	return search.Condition{Field: field, Op: search.Eq, Values: []any{value}}
 }
 
+// matchesEverything reports whether q restricts nothing. An empty $or branch matches every row.
+func matchesEverything(q search.Query) bool {
+	isEmpty := func(conditions []search.Condition) bool { return len(conditions) == 0 }
+	return isEmpty(q.Conditions) && (len(q.Or) == 0 || slices.ContainsFunc(q.Or, isEmpty))
+}
+
 func instanceQuery(filter *contract.ProcessInstanceFilter) search.Query {
 	return search.FromRequest(&contract.ProcessInstanceSearchQuery{Filter: filter})
 }
@@ -86,7 +93,7 @@ func (bh batchHandlers) create(ctx context.Context, cmd *batchop.Create, q searc
 }
 
 func (bh batchHandlers) createWithFinder(ctx context.Context, cmd *batchop.Create, q search.Query, find itemFinder) (*contract.BatchOperationCreatedResult, error) {
-	if len(q.Conditions) == 0 && len(q.Or) == 0 {
+	if matchesEverything(q) {
 		return nil, invalidField("filter", "must have at least one condition, because an empty filter selects everything")
 	}
 	key, err := execute[int64](ctx, bh.api, cmd)
