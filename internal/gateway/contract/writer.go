@@ -43,6 +43,9 @@ func appendJSONObject(b []byte, v JSON) []byte {
 
 const hexDigits = "0123456789abcdef"
 
+// AppendString appends s as a JSON string.
+func AppendString(b []byte, s string) []byte { return appendString(b, s) }
+
 // appendString writes a JSON string. Invalid UTF-8 is replaced with U+FFFD.
 func appendString[T ~string](b []byte, text T) []byte {
 	s := string(text)

@@ -1,10 +1,8 @@
 package grpc
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"net/http"
 	"strconv"
@@ -15,6 +13,7 @@ import (
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
 
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/gateway/local"
 )
 
@@ -64,45 +63,75 @@ func rawJSON(text string) any {
 	return json.RawMessage(text)
 }
 
-// MarshalJSON encodes the non-nil fields.
-func (f fields) MarshalJSON() ([]byte, error) {
-	present := make(map[string]any, len(f))
-	for name, value := range f {
-		if value != nil {
-			present[name] = value
+// appendJSON encodes a request body or one of its values, avoiding reflection for the common types. Embedded JSON is
+// validated, so that it cannot add fields to the enclosing object.
+func appendJSON(b []byte, value any) (_ []byte, err error) {
+	switch v := value.(type) {
+	case string:
+		return contract.AppendString(b, v), nil
+	case int32:
+		return strconv.AppendInt(b, int64(v), 10), nil
+	case int64:
+		return strconv.AppendInt(b, v, 10), nil
+	case json.RawMessage:
+		return append(b, v...), contract.CheckJSON(v)
+	case fields:
+		b = append(b, '{')
+		separator := ""
+		for name, field := range v {
+			if field == nil {
+				continue
+			}
+			b = contract.AppendString(append(b, separator...), name)
+			if b, err = appendJSON(append(b, ':'), field); err != nil {
+				return nil, err
+			}
+			separator = ","
 		}
+		return append(b, '}'), nil
+	case []fields:
+		b = append(b, '[')
+		for i, item := range v {
+			if i > 0 {
+				b = append(b, ',')
+			}
+			if b, err = appendJSON(b, item); err != nil {
+				return nil, err
+			}
+		}
+		return append(b, ']'), nil
 	}
-	return marshalJSON(present)
+	encoded, err := json.Marshal(value)
+	return append(b, encoded...), err
 }
 
-// marshalJSON encodes v without HTML escaping.
-func marshalJSON(v any) ([]byte, error) {
-	var out bytes.Buffer
-	e := json.NewEncoder(&out)
-	e.SetEscapeHTML(false)
-	err := e.Encode(v)
-	return out.Bytes(), err
-}
-
-// call sends a JSON request to the REST handler and decodes the result into response, unless response is nil.
-func (g *Gateway) call(ctx context.Context, method, path string, body fields, response any) error {
+// call sends a JSON request to the REST handler and decodes the response body into result, unless result is nil.
+func (g *Gateway) call(ctx context.Context, method, path string, body fields, result any) (err error) {
 	var content []byte
 	if body != nil {
-		var err error
-		if content, err = marshalJSON(body); err != nil {
-			return status.Errorf(codes.InvalidArgument, "variables must be a JSON object, found invalid JSON: %v", errors.Unwrap(err))
+		if content, err = appendJSON(make([]byte, 0, 256), body); err != nil {
+			return status.Errorf(codes.InvalidArgument, "variables must be a JSON object, found invalid JSON: %v", err)
 		}
 	}
-	return g.send(ctx, method, path, "application/json", content, func(data []byte) error {
-		if response == nil {
-			return nil
-		}
-		return json.Unmarshal(data, response)
-	})
+	return g.send(ctx, method, path, "application/json", content, result)
 }
 
-// send calls the REST handler with the caller's credentials and address, and passes a successful body to accept.
-func (g *Gateway) send(ctx context.Context, method, path, contentType string, body []byte, accept func([]byte) error) error {
+// callTyped posts a request and passes the handler's result to accept without encoding it. R must be the operation's
+// result type in package contract.
+func callTyped[R any](ctx context.Context, g *Gateway, path string, body fields, accept func(*R) error) error {
+	var acceptErr error
+	ctx = local.WithResultFunc(ctx, func(result any) error {
+		acceptErr = accept(result.(*R))
+		return acceptErr
+	})
+	if err := g.call(ctx, http.MethodPost, path, body, nil); err != nil {
+		return err
+	}
+	return acceptErr
+}
+
+// send calls the REST handler with the caller's credentials and address, and decodes the response like call.
+func (g *Gateway) send(ctx context.Context, method, path, contentType string, body []byte, result any) error {
 	reservation := g.memory.Reserve()
 	defer reservation.Release()
 	r, err := local.NewRequest(reservation.Attach(ctx), method, path, contentType, body)
@@ -119,11 +148,14 @@ func (g *Gateway) send(ctx context.Context, method, path, contentType string, bo
 			r.TLS = &secured.State
 		}
 	}
-	response := &local.Response{Accept: accept}
+	response := &local.Response{}
 	if err := response.Record(g.handler, r); err != nil {
 		return status.Error(codes.Internal, err.Error())
 	}
-	return responseError(ctx, response)
+	if err := responseError(ctx, response); err != nil || result == nil {
+		return err
+	}
+	return json.Unmarshal(response.Body.Bytes(), result)
 }
 
 // codesByTitle maps problem titles to gRPC codes.
@@ -142,8 +174,6 @@ func responseError(ctx context.Context, w *local.Response) error {
 	switch {
 	case ctx.Err() != nil:
 		return status.FromContextError(ctx.Err()).Err()
-	case w.Err != nil:
-		return w.Err
 	case w.Code < 300:
 		return nil
 	}

@@ -3,7 +3,6 @@ package grpc
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"mime/multipart"
 	"net/http"
 	"strings"
@@ -64,7 +63,7 @@ func (g *Gateway) deploy(ctx context.Context, files []*protocol.Resource, tenant
 	}
 	_ = form.Close()
 	var deployed client.DeploymentResult
-	err := g.send(ctx, http.MethodPost, "/deployments", form.FormDataContentType(), body.Bytes(), func(data []byte) error { return json.Unmarshal(data, &deployed) })
+	err := g.send(ctx, http.MethodPost, "/deployments", form.FormDataContentType(), body.Bytes(), &deployed)
 	return &deployed, err
 }
 

@@ -327,3 +327,22 @@ func TestHealthAndReflection(t *testing.T) {
 		t.Errorf("the services are %v", response)
 	}
 }
+
+func TestEmptyMessagesCauseNoInternalError(t *testing.T) {
+	s := open(t, tutti.Options{})
+	for _, method := range protocol.Gateway_ServiceDesc.Methods {
+		empty := &protocol.TopologyRequest{}
+		err := s.connection.Invoke(t.Context(), "/gateway_protocol.Gateway/"+method.MethodName, empty, empty)
+		if !slices.Contains([]codes.Code{codes.OK, codes.InvalidArgument, codes.NotFound}, status.Code(err)) {
+			t.Errorf("%s: %v", method.MethodName, err)
+		}
+	}
+}
+
+func TestVariablesCannotInjectRequestFields(t *testing.T) {
+	s := open(t, tutti.Options{})
+	s.deploy("plain.bpmn")
+	_, err := s.CreateProcessInstance(t.Context(),
+		&protocol.CreateProcessInstanceRequest{BpmnProcessId: "plain", Variables: `{},"businessId":"injected"`})
+	expectStatus(t, err, codes.InvalidArgument, "invalid JSON")
+}

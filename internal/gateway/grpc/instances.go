@@ -4,7 +4,11 @@ import (
 	"context"
 	"net/http"
 
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
 	"github.com/tutti-io/tutti/client"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/gateway/grpc/protocol"
 )
 
@@ -28,23 +32,33 @@ func creationBody(r *protocol.CreateProcessInstanceRequest) fields {
 	return body
 }
 
+func (g *Gateway) createInstance(ctx context.Context, body fields) (contract.CreateProcessInstanceResult, error) {
+	var result contract.CreateProcessInstanceResult
+	err := callTyped(ctx, g, "/process-instances", body, func(r *contract.CreateProcessInstanceResult) error {
+		result = *r
+		return nil
+	})
+	return result, err
+}
+
 // CreateProcessInstance starts a process instance.
 func (g *Gateway) CreateProcessInstance(ctx context.Context, r *protocol.CreateProcessInstanceRequest) (*protocol.CreateProcessInstanceResponse, error) {
-	var result client.CreateProcessInstanceResult
-	err := g.call(ctx, http.MethodPost, "/process-instances", creationBody(r), &result)
-	return &protocol.CreateProcessInstanceResponse{ProcessDefinitionKey: parseKey(result.ProcessDefinitionKey), BpmnProcessId: result.ProcessDefinitionID,
-		Version: int32(result.ProcessDefinitionVersion), ProcessInstanceKey: parseKey(result.ProcessInstanceKey), TenantId: result.TenantID, Tags: result.Tags,
+	result, err := g.createInstance(ctx, creationBody(r))
+	return &protocol.CreateProcessInstanceResponse{ProcessDefinitionKey: int64(result.ProcessDefinitionKey), BpmnProcessId: result.ProcessDefinitionID,
+		Version: result.ProcessDefinitionVersion, ProcessInstanceKey: int64(result.ProcessInstanceKey), TenantId: result.TenantID, Tags: result.Tags,
 		BusinessId: optional(result.BusinessID)}, err
 }
 
 // CreateProcessInstanceWithResult starts a process instance and waits until it completes.
 func (g *Gateway) CreateProcessInstanceWithResult(ctx context.Context, r *protocol.CreateProcessInstanceWithResultRequest) (*protocol.CreateProcessInstanceWithResultResponse, error) {
+	if r.Request == nil {
+		return nil, status.Error(codes.InvalidArgument, "the field request is required")
+	}
 	body := creationBody(r.GetRequest())
 	body["awaitCompletion"], body["fetchVariables"], body["requestTimeout"] = true, nonEmpty(r.FetchVariables), nonZero(r.RequestTimeout)
-	var result client.CreateProcessInstanceResult
-	err := g.call(ctx, http.MethodPost, "/process-instances", body, &result)
-	return &protocol.CreateProcessInstanceWithResultResponse{ProcessDefinitionKey: parseKey(result.ProcessDefinitionKey), BpmnProcessId: result.ProcessDefinitionID,
-		Version: int32(result.ProcessDefinitionVersion), ProcessInstanceKey: parseKey(result.ProcessInstanceKey), Variables: result.Variables.String(), TenantId: result.TenantID,
+	result, err := g.createInstance(ctx, body)
+	return &protocol.CreateProcessInstanceWithResultResponse{ProcessDefinitionKey: int64(result.ProcessDefinitionKey), BpmnProcessId: result.ProcessDefinitionID,
+		Version: result.ProcessDefinitionVersion, ProcessInstanceKey: int64(result.ProcessInstanceKey), Variables: string(result.Variables), TenantId: result.TenantID,
 		Tags: result.Tags, BusinessId: optional(result.BusinessID)}, err
 }
 

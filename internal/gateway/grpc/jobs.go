@@ -2,15 +2,14 @@ package grpc
 
 import (
 	"context"
-	"encoding/json"
 	"net/http"
 	"strconv"
 	"time"
 
-	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/proto"
 
-	"github.com/tutti-io/tutti/client"
+	"github.com/tutti-io/tutti/internal/gateway/contract"
 	"github.com/tutti-io/tutti/internal/gateway/grpc/protocol"
 )
 
@@ -25,11 +24,11 @@ const (
 func (g *Gateway) ActivateJobs(r *protocol.ActivateJobsRequest, stream protocol.Gateway_ActivateJobsServer) error {
 	body := fields{"type": r.Type, "worker": nonZero(r.Worker), "timeout": r.Timeout, "maxJobsToActivate": r.MaxJobsToActivate, "fetchVariable": nonEmpty(r.FetchVariable),
 		"requestTimeout": nonZero(r.RequestTimeout), "tenantIds": nonEmpty(r.TenantIds), "tenantFilter": r.TenantFilter.String()}
-	return g.activate(stream.Context(), body, func(jobs []*protocol.ActivatedJob, size int) (delivered int, err error) {
+	return g.activate(stream.Context(), body, func(jobs []*protocol.ActivatedJob) (delivered int, err error) {
 		for delivered < len(jobs) && err == nil {
 			n, bytes := 0, 0
 			for _, j := range jobs[delivered:] {
-				if bytes += size/len(jobs) + len(j.Variables); n > 0 && bytes > targetMessageSize {
+				if bytes += proto.Size(j); n > 0 && bytes > targetMessageSize {
 					break
 				}
 				n++
@@ -48,7 +47,7 @@ func (g *Gateway) StreamActivatedJobs(r *protocol.StreamActivatedJobsRequest, st
 		"requestTimeout": streamPollMillis, "tenantIds": nonEmpty(r.TenantIds), "tenantFilter": r.TenantFilter.String()}
 	for {
 		began, gotJobs := time.Now(), false
-		err := g.activate(stream.Context(), body, func(jobs []*protocol.ActivatedJob, _ int) (delivered int, err error) {
+		err := g.activate(stream.Context(), body, func(jobs []*protocol.ActivatedJob) (delivered int, err error) {
 			gotJobs = true
 			for _, j := range jobs {
 				if err := stream.Send(j); err != nil { // blocks while the worker is not reading
@@ -84,17 +83,9 @@ func (b *deliveryError) Unwrap() error { return b.error }
 // GRPCStatus returns the status of the underlying error.
 func (b *deliveryError) GRPCStatus() *status.Status { return status.Convert(b.error) }
 
-// activate activates jobs and passes them to deliver, together with the size of the REST response in bytes.
-func (g *Gateway) activate(ctx context.Context, body fields, deliver func([]*protocol.ActivatedJob, int) (delivered int, err error)) error {
-	content, err := marshalJSON(body)
-	if err != nil {
-		return status.Error(codes.InvalidArgument, err.Error())
-	}
-	return g.send(ctx, http.MethodPost, "/jobs/activation", "application/json", content, func(data []byte) error {
-		var found client.JobActivationResult
-		if err := json.Unmarshal(data, &found); err != nil {
-			return err
-		}
+// activate activates jobs and passes them to deliver. Jobs that are not delivered are released.
+func (g *Gateway) activate(ctx context.Context, body fields, deliver func([]*protocol.ActivatedJob) (delivered int, err error)) error {
+	return callTyped(ctx, g, "/jobs/activation", body, func(found *contract.JobActivationResult) error {
 		jobs := make([]*protocol.ActivatedJob, len(found.Jobs))
 		for i := range jobs {
 			jobs[i] = toActivatedJob(&found.Jobs[i])
@@ -102,28 +93,24 @@ func (g *Gateway) activate(ctx context.Context, body fields, deliver func([]*pro
 		if len(jobs) == 0 {
 			return nil
 		}
-		if delivered, err := deliver(jobs, len(data)); err != nil {
+		if delivered, err := deliver(jobs); err != nil {
 			return &deliveryError{err, delivered}
 		}
 		return nil
 	})
 }
 
-func toActivatedJob(j *client.ActivatedJobResult) *protocol.ActivatedJob {
-	out := &protocol.ActivatedJob{Key: parseKey(j.JobKey), Type: j.Type, ProcessInstanceKey: parseKey(j.ProcessInstanceKey), BpmnProcessId: j.ProcessDefinitionID,
-		ProcessDefinitionVersion: int32(j.ProcessDefinitionVersion), ProcessDefinitionKey: parseKey(j.ProcessDefinitionKey), ElementId: j.ElementID,
-		ElementInstanceKey: parseKey(j.ElementInstanceKey), CustomHeaders: j.CustomHeaders.String(), Worker: j.Worker, Retries: int32(j.Retries),
-		Deadline: j.Deadline.UnixMilli(), Variables: j.Variables.String(), TenantId: j.TenantID, Tags: j.Tags,
+func toActivatedJob(j *contract.ActivatedJobResult) *protocol.ActivatedJob {
+	out := &protocol.ActivatedJob{Key: int64(j.JobKey), Type: j.Type, ProcessInstanceKey: int64(j.ProcessInstanceKey), BpmnProcessId: j.ProcessDefinitionID,
+		ProcessDefinitionVersion: j.ProcessDefinitionVersion, ProcessDefinitionKey: int64(j.ProcessDefinitionKey), ElementId: j.ElementID,
+		ElementInstanceKey: int64(j.ElementInstanceKey), CustomHeaders: string(j.CustomHeaders), Worker: j.Worker, Retries: j.Retries,
+		Deadline: j.Deadline, Variables: string(j.Variables), TenantId: j.TenantID, Tags: j.Tags,
 		Kind:              protocol.ActivatedJob_JobKind(protocol.ActivatedJob_JobKind_value[string(j.Kind)]),
 		ListenerEventType: protocol.ActivatedJob_ListenerEventType(protocol.ActivatedJob_ListenerEventType_value[string(j.ListenerEventType)])}
 	if t := j.UserTask; t != nil {
 		out.UserTask = &protocol.UserTaskProperties{Action: &t.Action, Assignee: optional(t.Assignee), CandidateGroups: t.CandidateGroups, CandidateUsers: t.CandidateUsers,
 			ChangedAttributes: t.ChangedAttributes, DueDate: optional(t.DueDate), FollowUpDate: optional(t.FollowUpDate), FormKey: optionalKey(t.FormKey),
-			UserTaskKey: optionalKey(t.UserTaskKey)}
-		if p, ok := t.Priority.Get(); ok {
-			priority := int32(p)
-			out.UserTask.Priority = &priority
-		}
+			UserTaskKey: optionalKey(t.UserTaskKey), Priority: optional(t.Priority)}
 	}
 	return out
 }
@@ -134,16 +121,16 @@ func parseKey[K ~string](k K) int64 {
 	return n
 }
 
-func optional[T any](v client.Nullable[T]) *T {
+func optional[T any](v contract.Opt[T]) *T {
 	if value, ok := v.Get(); ok {
 		return &value
 	}
 	return nil
 }
 
-func optionalKey[K ~string](k client.Nullable[K]) *int64 {
+func optionalKey[K ~int64](k contract.Opt[K]) *int64 {
 	if value, ok := k.Get(); ok {
-		n := parseKey(value)
+		n := int64(value)
 		return &n
 	}
 	return nil

@@ -6,6 +6,8 @@ import (
 	"encoding/binary"
 	"errors"
 	"io"
+	"log/slog"
+	"runtime/debug"
 	"strings"
 	"time"
 
@@ -68,7 +70,13 @@ func (s *Server) serviceDesc(o Options) *grpc.ServiceDesc {
 // wrapHandler admits a call before its message is read, applies the limits and counts the result.
 func (s *Server) wrapHandler(method string, limit int, timeout time.Duration, handler grpc.StreamHandler) grpc.StreamHandler {
 	return func(gateway any, stream grpc.ServerStream) (err error) {
-		defer func() { s.countCall(method, err) }()
+		defer func() {
+			if cause := recover(); cause != nil { // grpc-go does not recover, so the process would exit
+				slog.Error("A gRPC handler panicked.", "method", method, "panic", cause, "stack", string(debug.Stack()))
+				err = status.Error(codes.Internal, "the server failed to handle the call; see the server log")
+			}
+			s.countCall(method, err)
+		}()
 		release, err := s.admission.admit(stream.Context())
 		if err != nil {
 			return err

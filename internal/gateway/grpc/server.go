@@ -32,6 +32,10 @@ const (
 	headerSize           = 64 << 10
 )
 
+// handlerPoolSize is the number of reused handler goroutines, which saves growing a new stack for each call. Further
+// concurrent calls get their own goroutines.
+const handlerPoolSize = 64
+
 // keepaliveParams detect dead workers, so that their jobs are released, and close idle connections.
 var keepaliveParams = keepalive.ServerParameters{Time: 30 * time.Second, Timeout: 20 * time.Second, MaxConnectionIdle: 5 * time.Minute}
 
@@ -72,6 +76,7 @@ func NewServer(o Options) *Server {
 	gateway := &Gateway{handler: o.Handler, memory: o.Memory}
 	admission := newAdmission(gateway)
 	settings := []grpc.ServerOption{
+		grpc.NumStreamWorkers(handlerPoolSize),
 		grpc.ForceServerCodecV2(newBudgetedCodec(o.Memory)),
 		// The size limit applies to health and reflection only.
 		grpc.InTapHandle(admission.tap), grpc.MaxRecvMsgSize(maxActivationRequest),

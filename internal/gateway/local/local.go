@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"strconv"
 
 	"github.com/tutti-io/tutti/internal/gateway/memory"
 )
@@ -29,17 +28,13 @@ func NewRequest(ctx context.Context, method, path, contentType string, body []by
 
 // Response is an http.ResponseWriter that buffers an in-process response.
 type Response struct {
-	// Accept, if set, receives the complete body of a successful response while the handler is still running. Its error is
-	// returned from Write, so the handler can detect a lost response.
-	Accept func([]byte) error
 	// Code is the HTTP status.
 	Code int
 	// Body is the complete response body.
 	Body bytes.Buffer
-	// Err is the error returned by Accept.
-	Err         error
+
+	err         error // errMemoryExhausted, or nil
 	header      http.Header
-	accepted    bool
 	reservation *memory.Reservation
 	pending     int // bytes written but not yet reserved
 }
@@ -53,7 +48,7 @@ func (a *Response) Record(handler http.Handler, r *http.Request) (err error) {
 	defer func() {
 		cause := recover()
 		switch {
-		case errors.Is(a.Err, errMemoryExhausted):
+		case errors.Is(a.err, errMemoryExhausted):
 			a.setMemoryProblem()
 		case cause != nil: // handlers abort a response by panicking
 			err = fmt.Errorf("the response was aborted: %v", cause)
@@ -61,7 +56,6 @@ func (a *Response) Record(handler http.Handler, r *http.Request) (err error) {
 	}()
 	handler.ServeHTTP(a, r)
 	a.WriteHeader(http.StatusOK)
-	a.callAccept()
 	return nil
 }
 
@@ -85,29 +79,20 @@ func (a *Response) Write(data []byte) (int, error) {
 	a.WriteHeader(http.StatusOK)
 	if a.pending += len(data); a.reservation != nil && a.pending >= memory.Step {
 		if !a.reservation.Grow(a.pending) {
-			a.Err = errMemoryExhausted
-			return 0, a.Err
+			a.err = errMemoryExhausted
+			return 0, a.err
 		}
 		a.pending = 0
 	}
 	a.Body.Write(data)
-	if a.header.Get("Content-Length") == strconv.Itoa(a.Body.Len()) {
-		a.callAccept()
-	}
-	return len(data), a.Err
+	return len(data), a.err
 }
 
 // setMemoryProblem replaces the response with a 503 problem detail.
 func (a *Response) setMemoryProblem() {
-	a.Code, a.Err, a.header = http.StatusServiceUnavailable, nil, nil
+	a.Code, a.err, a.header = http.StatusServiceUnavailable, nil, nil
 	a.Body.Reset()
 	a.Body.WriteString(`{"title":"RESOURCE_EXHAUSTED","status":503,"detail":"` + errMemoryExhausted.Error() + `; retry shortly or request less data"}`)
-}
-
-func (a *Response) callAccept() {
-	if a.Accept != nil && a.Err == nil && !a.accepted && a.Code < 300 && a.Code != http.StatusNoContent {
-		a.accepted, a.Err = true, a.Accept(a.Body.Bytes())
-	}
 }
 
 // Transport is an http.RoundTripper that calls Handler directly.

@@ -48,3 +48,18 @@ func reserveForCommand(reservation *memory.Reservation, op *contract.Operation, 
 	}
 	return nil
 }
+
+// responseSize returns the size of a response in bytes. For a typed result, it estimates the encoded size.
+func responseSize(response *contract.Response) int {
+	const jobMetadataSize = 512
+	size := len(response.Body)
+	switch result := response.Result.(type) {
+	case *contract.CreateProcessInstanceResult:
+		size += len(result.Variables)
+	case *contract.JobActivationResult:
+		for i := range result.Jobs {
+			size += jobMetadataSize + len(result.Jobs[i].Variables) + len(result.Jobs[i].CustomHeaders)
+		}
+	}
+	return size
+}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/gateway/contract"
+	"github.com/tutti-io/tutti/internal/gateway/local"
 	"github.com/tutti-io/tutti/internal/gateway/memory"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
@@ -28,7 +29,8 @@ func (s *Server) serve(op *contract.Operation, w http.ResponseWriter, r *http.Re
 	}
 	buffer := s.getBuffer()
 	defer s.putBuffer(buffer)
-	q := contract.Request{Params: r, Buffer: *buffer}
+	deliver := local.ResultFuncFrom(r.Context())
+	q := contract.Request{Params: r, Buffer: *buffer, SkipEncoding: deliver != nil}
 	if r.URL.RawQuery != "" {
 		q.Query = r.URL.Query()
 	}
@@ -64,11 +66,16 @@ func (s *Server) serve(op *contract.Operation, w http.ResponseWriter, r *http.Re
 		return
 	}
 	if !op.EventuallyConsistent {
-		if p := reserveForCommand(reservation, op, len(response.Body)); p != nil {
+		if p := reserveForCommand(reservation, op, responseSize(&response)); p != nil {
 			sent.finish(p)
 			s.fail(w, r, p)
 			return
 		}
+	}
+	if response.Result != nil {
+		w.WriteHeader(response.Status)
+		sent.finish(deliver(response.Result))
+		return
 	}
 	if cap(response.Body) > cap(*buffer) && response.ContentType == jsonType {
 		*buffer = response.Body[:0]
