@@ -11,7 +11,7 @@ const s = setUpConsole(async (s) => {
   await seedCluster(s.url, { minutes: 8 })
   await s.deploy([
     'rating.dmn',
-    readFileSync(new URL('../../internal/gateway/rest/testdata/world/rating.dmn', import.meta.url), 'utf8'),
+    readFileSync(new URL('../../internal/gateway/rest/testdata/files/rating.dmn', import.meta.url), 'utf8'),
   ])
   const decided = await s.post('/decision-definitions/evaluation', {
     decisionDefinitionId: 'rate',

@@ -5,7 +5,7 @@ import { example, setUpConsole } from './harness.mjs'
 
 const s = setUpConsole(async (s) => {
   await s.deploy(example('order.bpmn'))
-  const decision = new URL('../../internal/gateway/rest/testdata/resources/rating.dmn', import.meta.url)
+  const decision = new URL('../../internal/gateway/rest/testdata/files/rating.dmn', import.meta.url)
   await s.deploy(['rating.dmn', readFileSync(decision, 'utf8')])
 })
 

@@ -107,7 +107,7 @@ test('deletes a version only in its tenant', async () => {
 })
 
 test('separates tenants that share a decision ID', async () => {
-  const rating = readFileSync(new URL('../../internal/gateway/rest/testdata/world/rating.dmn', import.meta.url), 'utf8')
+  const rating = readFileSync(new URL('../../internal/gateway/rest/testdata/files/rating.dmn', import.meta.url), 'utf8')
   for (const tenantId of ['north', 'south']) {
     const form = new FormData()
     form.append('resources', new Blob([rating]), 'rating.dmn')

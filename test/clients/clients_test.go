@@ -127,7 +127,7 @@ func parcelModel(t *testing.T) string {
 // restModelsDir returns the directory of the models that the REST API tests use.
 func restModelsDir(t *testing.T) string {
 	t.Helper()
-	path, err := filepath.Abs("../../internal/gateway/rest/testdata/resources")
+	path, err := filepath.Abs("../../internal/gateway/rest/testdata/files")
 	if err != nil {
 		t.Fatal(err)
 	}

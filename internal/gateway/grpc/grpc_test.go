@@ -85,7 +85,7 @@ func (s *testServer) deploy(names ...string) map[string]int64 {
 	s.t.Helper()
 	r := &protocol.DeployResourceRequest{}
 	for _, name := range names {
-		content, err := os.ReadFile(filepath.Join("../rest/testdata/resources", name))
+		content, err := os.ReadFile(filepath.Join("../rest/testdata/files", name))
 		if err != nil {
 			s.t.Fatal(err)
 		}
@@ -183,7 +183,7 @@ func TestInstanceAndDefinitionCalls(t *testing.T) {
 		t.Errorf("started %v", found)
 	}
 	must[*protocol.DeleteResourceResponse](t)(s.DeleteResource(ctx, &protocol.DeleteResourceRequest{ResourceKey: keys["plain"]}))
-	model, err := os.ReadFile("../rest/testdata/resources/plain.bpmn")
+	model, err := os.ReadFile("../rest/testdata/files/plain.bpmn")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -277,7 +277,7 @@ func TestDeployProcessUsesDefaultTenant(t *testing.T) {
 	if _, err := s.cluster.MakeAdmin(t.Context(), "ada", "secret"); err != nil {
 		t.Fatal(err)
 	}
-	model, err := os.ReadFile("../rest/testdata/resources/plain.bpmn")
+	model, err := os.ReadFile("../rest/testdata/files/plain.bpmn")
 	if err != nil {
 		t.Fatal(err)
 	}

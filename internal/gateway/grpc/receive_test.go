@@ -117,7 +117,7 @@ func TestWorkerOpensManyStreams(t *testing.T) {
 		last = must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(ada, &protocol.StreamActivatedJobsRequest{Type: "take" + strings.Repeat("x", 399-i), Timeout: 60_000}))
 	}
 	for _, name := range []string{"shipping.bpmn", "picking.bpmn"} {
-		content, err := os.ReadFile("../rest/testdata/resources/" + name)
+		content, err := os.ReadFile("../rest/testdata/files/" + name)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -114,7 +114,7 @@ func (a *testClient) deploy(names ...string) {
 	a.t.Helper()
 	var form strings.Builder
 	for _, name := range names {
-		content, err := os.ReadFile("../rest/testdata/resources/" + name)
+		content, err := os.ReadFile("../rest/testdata/files/" + name)
 		if err != nil {
 			a.t.Fatal(err)
 		}

@@ -149,13 +149,13 @@ func (s *testServer) must(method, path, body string) testResponse {
 	return a
 }
 
-// deploy deploys files of testdata/resources.
+// deploy deploys files of testdata/files.
 func (s *testServer) deploy(names ...string) testResponse {
 	s.t.Helper()
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
 	for _, name := range names {
-		content, err := os.ReadFile(filepath.Join("testdata", "resources", name))
+		content, err := os.ReadFile(filepath.Join("testdata", "files", name))
 		if err != nil {
 			s.t.Fatal(err)
 		}
