@@ -210,11 +210,11 @@ func (c *Cluster) serve() (err error) {
 	o, handlers := c.options, c.api.Handlers()
 	c.console, err = console.New(console.Options{
 		Store: c.inner.Store(), Reader: search.NewReader(c.inner.Store(), o.RequestTimeout).For(search.Everything()),
-		See:    c.api.CurrentView,
-		Facts:  console.Facts{Version: o.Version, Data: o.Data, Partitions: o.Partitions},
-		Room:   func() (uint64, bool) { return c.inner.Free(), c.inner.Full() != "" },
-		Timers: c.inner.Timers,
-		Stage:  o.stage,
+		CurrentView:    c.api.CurrentView,
+		Info:           console.Info{Version: o.Version, Data: o.Data, Partitions: o.Partitions},
+		DiskSpace:      func() (uint64, bool) { return c.inner.Free(), c.inner.Full() != "" },
+		Timers:         c.inner.Timers,
+		OpenSimulation: o.stage,
 		Next: rest.New(rest.Options{Handlers: handlers, MaxBody: o.BodyLimit, MaxForm: o.DeploymentLimit, MaxDocuments: o.DocumentsLimit,
 			Logger: o.Logger, Middleware: c.api.Authenticate, Version: o.Version}),
 	})
@@ -363,7 +363,7 @@ func (c *Cluster) Backup(ctx context.Context, w io.Writer) error { return c.inne
 // the first and returns the same.
 func (c *Cluster) Close(ctx context.Context) error {
 	c.closing.Do(func() {
-		c.console.Leave()
+		c.console.Close()
 		c.closed = errors.Join(c.gate.drain(ctx, c.inner.Close), c.unlock())
 	})
 	return c.closed

@@ -180,7 +180,7 @@ func startServer(ctx context.Context, build management.Build, cfg config.Config,
 	}
 	if s.managementListener != nil {
 		s.management = management.NewServer(rest.Protect(allowedHosts(cfg), management.Handler(management.Sources{
-			Health: management.HealthFunc(s.health), Registry: registry, Build: build, Level: level, Backup: s.backup, Shelf: s.backups, Cluster: s, Pprof: cfg.Pprof,
+			Health: management.HealthFunc(s.health), Registry: registry, Build: build, Level: level, Backup: s.backup, Repository: s.backups, Cluster: s, Pprof: cfg.Pprof,
 		})))
 		go s.serveHTTP(s.management, s.managementListener)
 	}

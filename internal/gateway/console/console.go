@@ -12,89 +12,90 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-// Options is what the console shows and what it says of the server.
+// Options holds the dependencies of a Console.
 type Options struct {
 	Store  *projection.Store
 	Reader *search.View
-	Facts  Facts
-	// See is the read model as who sent a request may see it now; nil: they may not come in any more.
-	See func(*http.Request) *search.View
-	// Room tells how many bytes the disk of the data folder has left, and whether that is too little for new work; nil: it is not known.
-	Room func() (free uint64, full bool)
-	// Timers are those that some element instances of one process instance wait for, the next one first.
+	Info   Info
+	// CurrentView returns the read model filtered for the request's caller, or nil if the caller is no longer
+	// authenticated.
+	CurrentView func(*http.Request) *search.View
+	// DiskSpace, if set, returns the free bytes of the data directory and whether they are too few to accept new work.
+	DiskSpace func() (free uint64, full bool)
+	// Timers returns the timers of the given element instances of one process instance, earliest first.
 	Timers func(of ...int64) ([]cluster.Timer, error)
-	// Stage opens a cluster in memory for a rehearsal; nil: there are none.
-	Stage func() (Stage, error)
-	// Next answers what is neither a page of the console nor one of its routes.
+	// OpenSimulation opens an in-memory cluster. If it is nil, simulations are disabled.
+	OpenSimulation func() (SimulationCluster, error)
+	// Next serves all requests that are not for the console.
 	Next http.Handler
 }
 
-// Console is the application and its routes as a http.Handler.
+// Console is the http.Handler for the web application and its /console/ endpoints.
 type Console struct {
-	o          Options
-	files      files
-	mux        *http.ServeMux
-	series     series
-	rehearsals rehearsals
-	room       room
-	streams    chan struct{} // a place for each stream that is open
-	leaving    chan struct{} // closed when the cluster stops
-	leave      sync.Once
+	options      Options
+	files        files
+	mux          *http.ServeMux
+	series       seriesCache
+	simulations  simulations
+	changeBuffer changeBuffer
+	streams      chan struct{} // semaphore for event streams
+	closed       chan struct{} // closed by Close
+	closeOnce    sync.Once
 }
 
-// New makes a console. The error can only be that of a broken console.zip.
+// New returns a Console. It fails only if the embedded console.zip is corrupt.
 func New(o Options) (*Console, error) {
-	packed, err := whole()
+	packed, err := loadFiles()
 	if err != nil {
 		return nil, fmt.Errorf("reading the console's files: %w", err)
 	}
-	c := &Console{o: o, files: packed, mux: http.NewServeMux(), streams: make(chan struct{}, maxStreams), leaving: make(chan struct{})}
-	c.rehearsals.open = map[string]*rehearsal{}
+	c := &Console{options: o, files: packed, mux: http.NewServeMux(), streams: make(chan struct{}, maxStreams), closed: make(chan struct{})}
+	c.simulations.open = map[string]*simulation{}
 	c.series.read = o.Reader.Slots
-	c.mux.HandleFunc("GET /console/info", c.facts)
-	c.mux.HandleFunc("GET /console/events", c.events)
-	c.mux.HandleFunc("GET /console/series", c.last)
-	c.mux.HandleFunc("GET /console/idle", c.idle)
-	c.mux.HandleFunc("GET /console/timers", c.timers)
-	if o.Stage != nil {
-		c.mux.HandleFunc("POST /console/simulations", c.rehearse)
-		c.mux.HandleFunc("/console/simulations/{id}", c.play)
-		c.mux.HandleFunc("/console/simulations/{id}/{rest...}", c.play)
+	c.mux.HandleFunc("GET /console/info", c.serveInfo)
+	c.mux.HandleFunc("GET /console/events", c.serveEvents)
+	c.mux.HandleFunc("GET /console/series", c.serveSeries)
+	c.mux.HandleFunc("GET /console/idle", c.serveIdleJobs)
+	c.mux.HandleFunc("GET /console/timers", c.serveTimers)
+	if o.OpenSimulation != nil {
+		c.mux.HandleFunc("POST /console/simulations", c.createSimulation)
+		c.mux.HandleFunc("/console/simulations/{id}", c.serveSimulation)
+		c.mux.HandleFunc("/console/simulations/{id}/{rest...}", c.serveSimulation)
 	}
-	c.mux.Handle("/", http.HandlerFunc(c.page))
+	c.mux.Handle("/", http.HandlerFunc(c.servePage))
 	return c, nil
 }
 
 // ServeHTTP serves a request.
 func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if len(c.files) == 0 || strings.HasPrefix(r.URL.Path, "/v2/") {
-		c.o.Next.ServeHTTP(w, r)
+		c.options.Next.ServeHTTP(w, r)
 		return
 	}
 	c.mux.ServeHTTP(w, r)
 }
 
-// Leave ends the open streams and rehearsals, for a cluster that stops.
-func (c *Console) Leave() {
-	c.leave.Do(func() {
-		close(c.leaving)
-		c.rehearsals.endAll()
+// Close ends all event streams and simulations.
+func (c *Console) Close() {
+	c.closeOnce.Do(func() {
+		close(c.closed)
+		c.simulations.endAll()
 	})
 }
 
-// see is the read model as who asks may see it; nil: they were told that they may not come in any more.
-func (c *Console) see(w http.ResponseWriter, r *http.Request) *search.View {
-	view := c.o.See(r)
+// requireView returns the caller's view. If the session has ended, it responds with 401 and returns nil.
+func (c *Console) requireView(w http.ResponseWriter, r *http.Request) *search.View {
+	view := c.options.CurrentView(r)
 	if view == nil {
-		http.Error(w, "the session ended meanwhile: log in again", http.StatusUnauthorized)
+		http.Error(w, "the session has ended: log in again", http.StatusUnauthorized)
 	}
 	return view
 }
 
-func answer(w http.ResponseWriter, value any) {
+func writeJSON(w http.ResponseWriter, value any) {
 	text, err := json.Marshal(value)
 	if err != nil {
-		http.Error(w, "the answer could not be written", http.StatusInternalServerError)
+		http.Error(w, "the response could not be encoded", http.StatusInternalServerError)
 		return
 	}
 	h := w.Header()

@@ -40,26 +40,26 @@ func get(t *testing.T, address string, header ...string) (*http.Response, string
 	for i := 0; i < len(header); i += 2 {
 		request.Header.Set(header[i], header[i+1])
 	}
-	answer, err := http.DefaultTransport.RoundTrip(request) // as a client would that follows nothing
+	response, err := http.DefaultTransport.RoundTrip(request) // does not follow redirects
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer answer.Body.Close()
-	body, err := io.ReadAll(answer.Body)
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return answer, string(body)
+	return response, string(body)
 }
 
-func TestTheApplicationIsAtHomeAndAtEachOfItsAddresses(t *testing.T) {
+func TestApplicationIsServedAtAllRoutes(t *testing.T) {
 	_, url := open(t)
 	home, page := get(t, url+"/")
 	if home.StatusCode != 200 || !strings.Contains(page, `<div id="app">`) {
 		t.Fatalf("%d %s", home.StatusCode, page)
 	}
 	if policy := home.Header.Get("Content-Security-Policy"); !strings.Contains(policy, "default-src 'self'; script-src 'self';") {
-		t.Errorf("the policy lets too much in: %s", policy)
+		t.Errorf("the policy is too permissive: %s", policy)
 	}
 	if again, _ := get(t, url+"/", "If-None-Match", home.Header.Get("Etag")); again.StatusCode != http.StatusNotModified {
 		t.Errorf("the same page was sent twice: %d", again.StatusCode)
@@ -70,39 +70,40 @@ func TestTheApplicationIsAtHomeAndAtEachOfItsAddresses(t *testing.T) {
 		}
 	}
 	script := regexp.MustCompile(`/assets/[^"]+\.js`).FindString(page)
-	for _, encoding := range []string{"gzip", "identity"} { // the transport unpacks neither when it is asked for by hand
-		answer, body := get(t, url+script, "Accept-Encoding", encoding)
-		if answer.StatusCode != 200 || body == "" || !strings.Contains(answer.Header.Get("Cache-Control"), "immutable") {
-			t.Errorf("%s of %s: %d, %d bytes", encoding, script, answer.StatusCode, len(body))
+	// With an explicit Accept-Encoding, the transport does not decompress.
+	for _, encoding := range []string{"gzip", "identity"} {
+		response, body := get(t, url+script, "Accept-Encoding", encoding)
+		if response.StatusCode != 200 || body == "" || !strings.Contains(response.Header.Get("Cache-Control"), "immutable") {
+			t.Errorf("%s of %s: %d, %d bytes", encoding, script, response.StatusCode, len(body))
 		}
 		if packed := strings.HasPrefix(body, "\x1f\x8b"); packed != (encoding == "gzip") {
 			t.Errorf("asked for %s, packed is %v", encoding, packed)
 		}
 	}
-	if _, text := get(t, url+script); !strings.Contains(text, "function") { // unpacked by the transport, checksum and length included
+	// The transport decompresses and verifies the checksum and length.
+	if _, text := get(t, url+script); !strings.Contains(text, "function") {
 		t.Errorf("no script: %.100s", text)
 	}
 }
 
-func TestProgramsThatMistakeAPathAreTold(t *testing.T) {
+func TestUnknownPathsReturnProblemDetail(t *testing.T) {
 	_, url := open(t)
 	for path, accept := range map[string]string{"/process-instances": "application/json", "/assets/gone.js": "text/html", "/v2/nothing": "text/html"} {
-		answer, body := get(t, url+path, "Accept", accept)
-		if answer.StatusCode != 404 || !strings.Contains(body, "/v2/openapi.json") {
-			t.Errorf("%s: %d %s", path, answer.StatusCode, body)
+		response, body := get(t, url+path, "Accept", accept)
+		if response.StatusCode != 404 || !strings.Contains(body, "/v2/openapi.json") {
+			t.Errorf("%s: %d %s", path, response.StatusCode, body)
 		}
 	}
 }
 
-// A stream that is open neither misses a change nor keeps the cluster from closing.
-func TestEventsTellThatSomethingChanged(t *testing.T) {
+func TestEventStreamReportsChangesAndShutdown(t *testing.T) {
 	cluster, url := open(t)
-	answer, err := http.Get(url + "/console/events")
+	response, err := http.Get(url + "/console/events")
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer answer.Body.Close()
-	lines := bufio.NewScanner(answer.Body)
+	defer response.Body.Close()
+	lines := bufio.NewScanner(response.Body)
 	next := func() string {
 		for lines.Scan() {
 			if name, found := strings.CutPrefix(lines.Text(), "event: "); found {
@@ -111,29 +112,29 @@ func TestEventsTellThatSomethingChanged(t *testing.T) {
 		}
 		return "end"
 	}
-	told := func() string {
+	readData := func() string {
 		lines.Scan()
 		return lines.Text()
 	}
 	if first := next(); first != "hello" {
-		t.Fatalf("first came %q", first)
+		t.Fatalf("first event is %q", first)
 	}
 	variable := strings.NewReader(`{"name": "greeting", "value": "hello"}`)
-	if made, err := http.Post(url+"/v2/cluster-variables/global", "application/json", variable); err != nil || made.StatusCode != 200 {
-		t.Fatal(made, err)
+	if created, err := http.Post(url+"/v2/cluster-variables/global", "application/json", variable); err != nil || created.StatusCode != 200 {
+		t.Fatal(created, err)
 	}
 	if second := next(); second != "changed" {
-		t.Fatalf("after a change came %q", second)
+		t.Fatalf("after a change got %q", second)
 	}
-	if what := told(); what != `data: {"instances":[]}` {
-		t.Errorf("a cluster variable belongs to no instance, and the stream told %s", what)
+	if event := readData(); event != `data: {"instances":[]}` {
+		t.Errorf("a cluster variable belongs to no instance, and the stream sent %s", event)
 	}
 	deployAndStart(t, url, 1)
 	for named := regexp.MustCompile(`^data: {"instances":\["\d+"\]}$`); ; {
 		if next() != "changed" {
 			t.Fatal("an instance passed, and the stream named none")
 		}
-		if named.MatchString(told()) {
+		if named.MatchString(readData()) {
 			break
 		}
 	}
@@ -144,12 +145,12 @@ func TestEventsTellThatSomethingChanged(t *testing.T) {
 	}
 	for event := next(); event != "leaving"; event = next() {
 		if event == "end" {
-			t.Fatal("the stream ended without saying that the server leaves")
+			t.Fatal("the stream ended without a shutdown event")
 		}
 	}
 }
 
-func TestTheSeriesCountsWhatHappened(t *testing.T) {
+func TestSeriesCountsInstances(t *testing.T) {
 	_, url := open(t)
 	deployAndStart(t, url, 3)
 	_, body := get(t, url+"/console/series?slots=4")
@@ -171,8 +172,8 @@ func TestTheSeriesCountsWhatHappened(t *testing.T) {
 	if !series.Complete || len(p.Started) != 4 || total(p.Started) != 3 || total(p.Ended) != 3 || total(p.Incidents) != 0 {
 		t.Errorf("three instances passed, the series is %s", body)
 	}
-	if answer, text := get(t, url+"/console/series?slots=many"); answer.StatusCode != 400 || !strings.Contains(text, `found "many"`) {
-		t.Errorf("%d %s", answer.StatusCode, text)
+	if response, text := get(t, url+"/console/series?slots=many"); response.StatusCode != 400 || !strings.Contains(text, `found "many"`) {
+		t.Errorf("%d %s", response.StatusCode, text)
 	}
 }
 
@@ -202,74 +203,72 @@ func deploy(t *testing.T, url, model string) {
 
 func post(t *testing.T, url, kind, body string) string {
 	t.Helper()
-	answer, err := http.Post(url, kind, strings.NewReader(body))
+	response, err := http.Post(url, kind, strings.NewReader(body))
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer answer.Body.Close()
-	text, err := io.ReadAll(answer.Body)
-	if err != nil || answer.StatusCode != 200 {
-		t.Fatalf("%s: %d %s, %v", url, answer.StatusCode, text, err)
+	defer response.Body.Close()
+	text, err := io.ReadAll(response.Body)
+	if err != nil || response.StatusCode != 200 {
+		t.Fatalf("%s: %d %s, %v", url, response.StatusCode, text, err)
 	}
 	return string(text)
 }
 
-// A draft that goes round for ever would fill the memory of the server that everybody works with.
-func TestARehearsalEndsWhenItIsTooLarge(t *testing.T) {
+func TestSimulationStopsAtSizeLimit(t *testing.T) {
 	_, url := open(t)
-	var made struct{ ID string }
-	if err := json.Unmarshal([]byte(post(t, url+"/console/simulations", "application/json", "")), &made); err != nil {
+	var created struct{ ID string }
+	if err := json.Unmarshal([]byte(post(t, url+"/console/simulations", "application/json", "")), &created); err != nil {
 		t.Fatal(err)
 	}
-	stage := url + "/console/simulations/" + made.ID
-	deploy(t, stage, `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="x">
+	simulated := url + "/console/simulations/" + created.ID
+	deploy(t, simulated, `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="x">
 		<process id="called" isExecutable="true"><startEvent id="begin"/></process>
 		<process id="round" isExecutable="true">
 			<startEvent id="start"/><sequenceFlow id="in" sourceRef="start" targetRef="join"/><exclusiveGateway id="join"/><sequenceFlow id="on" sourceRef="join" targetRef="call"/>
 			<callActivity id="call"><extensionElements><zeebe:calledElement processId="called"/></extensionElements></callActivity><sequenceFlow id="again" sourceRef="call" targetRef="join"/>
 		</process></definitions>`)
-	post(t, stage+"/v2/process-instances", "application/json", `{"processDefinitionId":"round","variables":{"carried":"`+strings.Repeat("x", 200_000)+`"}}`)
-	status, said := 200, ""
-	for status == 200 { // it waits until the draft rests, or the rehearsal has ended
-		answer, text := get(t, stage+"/idle")
-		status, said = answer.StatusCode, text
+	post(t, simulated+"/v2/process-instances", "application/json", `{"processDefinitionId":"round","variables":{"carried":"`+strings.Repeat("x", 200_000)+`"}}`)
+	status, message := 200, ""
+	for status == 200 { // each request waits until the simulation is idle or stopped
+		response, text := get(t, simulated+"/idle")
+		status, message = response.StatusCode, text
 	}
-	if status != http.StatusGone || !strings.Contains(said, "may go round without an end") {
-		t.Errorf("answered with %d: %s", status, said)
+	if status != http.StatusGone || !strings.Contains(message, "infinite loop") {
+		t.Errorf("got %d: %s", status, message)
 	}
-	if answer, problem := get(t, stage+"/v2/topology"); answer.StatusCode != http.StatusGone || !strings.Contains(problem, `"detail":"this rehearsal was ended`) {
-		t.Errorf("the API answers with %d: %s", answer.StatusCode, problem)
+	if response, problem := get(t, simulated+"/v2/topology"); response.StatusCode != http.StatusGone || !strings.Contains(problem, `"detail":"this simulation was stopped`) {
+		t.Errorf("the API returned %d: %s", response.StatusCode, problem)
 	}
-	for range 4 { // it takes nobody's place
+	for range 4 { // the stopped simulation does not count toward the limit
 		post(t, url+"/console/simulations", "application/json", "")
 	}
 }
 
-// A draft plays in a cluster of its own, and leaves nothing in the real one.
-func TestARehearsalIsAClusterOfItsOwn(t *testing.T) {
+func TestSimulationIsIsolated(t *testing.T) {
 	_, url := open(t)
 	begin := func() (int, string) {
-		answer, err := http.Post(url+"/console/simulations", "application/json", nil)
+		response, err := http.Post(url+"/console/simulations", "application/json", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer answer.Body.Close()
-		var made struct{ ID string }
-		_ = json.NewDecoder(answer.Body).Decode(&made)
-		return answer.StatusCode, url + "/console/simulations/" + made.ID
+		defer response.Body.Close()
+		var created struct{ ID string }
+		_ = json.NewDecoder(response.Body).Decode(&created)
+		return response.StatusCode, url + "/console/simulations/" + created.ID
 	}
-	_, stage := begin()
-	deployAndStart(t, stage, 2)
-	if _, rest := get(t, stage+"/idle"); rest != `{"due":0}` {
-		t.Errorf("at rest it says %s", rest)
+	_, simulated := begin()
+	deployAndStart(t, simulated, 2)
+	if _, body := get(t, simulated+"/idle"); body != `{"due":0}` {
+		t.Errorf("/idle returned %s", body)
 	}
-	for at, want := range map[string]string{stage: `"totalItems":2`, url: `"totalItems":0`} {
-		answer, err := http.Post(at+"/v2/process-instances/search", "application/json", strings.NewReader("{}"))
+	for at, want := range map[string]string{simulated: `"totalItems":2`, url: `"totalItems":0`} {
+		response, err := http.Post(at+"/v2/process-instances/search", "application/json", strings.NewReader("{}"))
 		if err != nil {
 			t.Fatal(err)
 		}
-		body, _ := io.ReadAll(answer.Body)
-		_ = answer.Body.Close()
+		body, _ := io.ReadAll(response.Body)
+		_ = response.Body.Close()
 		if !strings.Contains(string(body), want) {
 			t.Errorf("expected %s, found %s", want, body)
 		}
@@ -278,13 +277,13 @@ func TestARehearsalIsAClusterOfItsOwn(t *testing.T) {
 		begin()
 	}
 	if status, _ := begin(); status != http.StatusServiceUnavailable {
-		t.Errorf("a fifth rehearsal was answered with %d", status)
+		t.Errorf("a fifth simulation returned %d", status)
 	}
-	end, _ := http.NewRequest(http.MethodDelete, stage, nil)
-	if answer, err := http.DefaultClient.Do(end); err != nil || answer.StatusCode != http.StatusNoContent {
-		t.Errorf("ending it: %v %v", answer, err)
+	end, _ := http.NewRequest(http.MethodDelete, simulated, nil)
+	if response, err := http.DefaultClient.Do(end); err != nil || response.StatusCode != http.StatusNoContent {
+		t.Errorf("ending it: %v %v", response, err)
 	}
-	if answer, _ := get(t, stage+"/idle"); answer.StatusCode != http.StatusNotFound {
-		t.Errorf("an ended rehearsal answers %d", answer.StatusCode)
+	if response, _ := get(t, simulated+"/idle"); response.StatusCode != http.StatusNotFound {
+		t.Errorf("an ended simulation returned %d", response.StatusCode)
 	}
 }

@@ -1,16 +1,14 @@
-// Package console serves the console: the built files of the application in the folder console of this repository, and the few
-// routes under /console/ that it has beside the public API.
+// Package console serves the web console: the built application from the repository's console directory, and a few
+// endpoints under /console/.
 //
-// What the application shows and does goes through the public API, so rights are checked in one place and the application
-// works on other clusters that have the API. The routes here tell what the API cannot: that something changed (events.go),
-// what happened in each minute (series.go), which jobs nobody takes (idle.go), which timers an instance waits for (timers.go),
-// and what this server is able to do (facts.go).
+// The application uses the public API wherever possible, so permissions are checked in one place. The endpoints here
+// provide what that API lacks: change notifications, activity time series, job types without workers, an instance's
+// timers, server information and simulations.
 //
-// The files lie in console.zip beside this one, committed, so that building the server needs no Node. "make console" writes
-// it anew. Its compressed bytes go out as they are. With the build tag noconsole there is none, and all paths but the API's
-// answer 404.
+// The built files are committed as console.zip, so building the server does not need Node. "make console" rebuilds it.
+// The build tag noconsole omits it.
 //
 // Invariants:
-//   - Nobody who looks holds up the cluster: a stream learns that something changed, not what, and asks when it can take more.
-//   - The pages ask no other origin for anything, and no script runs in them that is not in the zip (the policy in files.go).
+//   - A slow browser never blocks the cluster. An event stream keeps only a position and coalesces changes.
+//   - Pages load nothing from other origins and run only scripts from the zip.
 package console

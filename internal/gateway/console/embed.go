@@ -5,4 +5,4 @@ package console
 import _ "embed"
 
 //go:embed console.zip
-var built []byte
+var embeddedZip []byte

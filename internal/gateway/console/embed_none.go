@@ -2,4 +2,4 @@
 
 package console
 
-var built []byte
+var embeddedZip []byte

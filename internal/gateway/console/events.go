@@ -8,26 +8,25 @@ import (
 )
 
 const (
-	// maxStreams bounds the open streams; one browser has one.
+	// maxStreams limits open event streams. Each browser uses one.
 	maxStreams = 256
-	// gather is how long changes gather before a stream tells of them.
-	gather = 200 * time.Millisecond
-	// heartbeat keeps proxies from closing a silent stream.
-	heartbeat = 20 * time.Second
-	// patience is how long a reader may take to accept a few bytes before its stream ends.
-	patience = 10 * time.Second
+	// coalesceDelay is how long changes accumulate before an event is sent.
+	coalesceDelay = 200 * time.Millisecond
+	// heartbeatInterval keeps proxies from closing an idle stream.
+	heartbeatInterval = 20 * time.Second
+	// eventWriteTimeout ends the stream of a client that has stopped reading.
+	eventWriteTimeout = 10 * time.Second
 )
 
-// events tells, by server-sent events, that the read model changed: "hello" with the version when the stream begins, "changed"
-// after commits, gathered, as far as the reader may see what did, and "leaving" when the server stops. A stream holds no queue but
-// only its place. One that is slow hears of many changes at once, and the cluster never waits for it.
-func (c *Console) events(w http.ResponseWriter, r *http.Request) {
+// serveEvents streams server-sent events: "hello" with the version at the start, "changed" after commits that the
+// caller may read, and "leaving" at shutdown. A slow client receives fewer, larger events.
+func (c *Console) serveEvents(w http.ResponseWriter, r *http.Request) {
 	select {
 	case c.streams <- struct{}{}:
 		defer func() { <-c.streams }()
 	default:
 		w.Header().Set("Retry-After", "5")
-		http.Error(w, fmt.Sprintf("%d streams are open, and there may be no more; ask for pages every few seconds instead", maxStreams), http.StatusServiceUnavailable)
+		http.Error(w, fmt.Sprintf("%d streams are open, which is the limit; poll instead", maxStreams), http.StatusServiceUnavailable)
 		return
 	}
 	h := w.Header()
@@ -35,35 +34,35 @@ func (c *Console) events(w http.ResponseWriter, r *http.Request) {
 	h.Set("Cache-Control", "no-store")
 	h.Set("X-Accel-Buffering", "no")
 	controller := http.NewResponseController(w)
-	say := func(format string, args ...any) bool {
-		_ = controller.SetWriteDeadline(time.Now().Add(patience))
+	send := func(format string, args ...any) bool {
+		_ = controller.SetWriteDeadline(time.Now().Add(eventWriteTimeout))
 		_, err := fmt.Fprintf(w, format, args...)
 		return err == nil && controller.Flush() == nil
 	}
-	changed := c.o.Store.Changed() // taken before hello: what happens while that is read is told after it
-	news := listener{Console: c}
-	if _, ok := news.next(r); !ok || !say("event: hello\ndata: {\"version\": %q}\n\n", c.o.Facts.Version) {
+	changed := c.options.Store.Changed() // subscribe before the first event to miss no change
+	feed := changeReader{Console: c}
+	if _, ok := feed.next(r); !ok || !send("event: hello\ndata: {\"version\": %q}\n\n", c.options.Info.Version) {
 		return
 	}
-	beat := time.NewTicker(heartbeat)
+	beat := time.NewTicker(heartbeatInterval)
 	defer beat.Stop()
 	for {
 		select {
 		case <-changed:
-			if !c.pause(r, gather) {
+			if !c.pause(r, coalesceDelay) {
 				return
 			}
-			changed = c.o.Store.Changed()
-			what, ok := news.next(r)
-			if text, _ := json.Marshal(what); !ok || what != nil && !say("event: changed\ndata: %s\n\n", text) {
+			changed = c.options.Store.Changed()
+			event, ok := feed.next(r)
+			if text, _ := json.Marshal(event); !ok || event != nil && !send("event: changed\ndata: %s\n\n", text) {
 				return
 			}
 		case <-beat.C:
-			if !say(": still here\n\n") {
+			if !send(": heartbeat\n\n") {
 				return
 			}
-		case <-c.leaving:
-			say("event: leaving\ndata: {}\n\n")
+		case <-c.closed:
+			send("event: leaving\ndata: {}\n\n")
 			return
 		case <-r.Context().Done():
 			return
@@ -71,13 +70,13 @@ func (c *Console) events(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// pause tells whether the reader is still there after it. A server that stops ends it early, and the loop says so.
+// pause waits for d or until shutdown. It returns false if the client has disconnected.
 func (c *Console) pause(r *http.Request, d time.Duration) bool {
 	timer := time.NewTimer(d)
 	defer timer.Stop()
 	select {
 	case <-timer.C:
-	case <-c.leaving:
+	case <-c.closed:
 	case <-r.Context().Done():
 		return false
 	}

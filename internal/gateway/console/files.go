@@ -15,25 +15,24 @@ import (
 	"sync"
 )
 
-// policy lets pages load what this server has and nothing else. The libraries that draw diagrams and forms write styles inline,
-// and show what they fetched of a document as a blob.
-const policy = "default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; font-src 'self'; " +
+// contentSecurityPolicy allows only same-origin resources. The diagram and form libraries need inline styles, and blob
+// URLs for document previews.
+const contentSecurityPolicy = "default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; font-src 'self'; " +
 	"connect-src 'self'; object-src blob:; frame-src 'self' blob:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
-// A file is ready to be sent: its body is a whole gzip stream.
+// file is a static file whose body is a complete gzip stream.
 type file struct {
-	body []byte
-	kind string
-	tag  string
+	body        []byte
+	contentType string
+	etag        string
 }
 
 type files map[string]*file
 
-// whole is done once, as tests open many clusters.
-var whole = sync.OnceValues(func() (files, error) { return unpack(built) })
+// loadFiles unpacks the embedded zip once per process.
+var loadFiles = sync.OnceValues(func() (files, error) { return unpack(embeddedZip) })
 
-// unpack makes gzip streams of a zip's entries without compressing them again: both hold the same deflated bytes, and differ
-// in what stands around them.
+// unpack converts zip entries to gzip streams without recompressing: both formats wrap the same deflate data.
 func unpack(archive []byte) (files, error) {
 	if len(archive) == 0 {
 		return nil, nil
@@ -57,7 +56,7 @@ func unpack(archive []byte) (files, error) {
 		}
 		end := binary.LittleEndian.AppendUint32(nil, entry.CRC32)
 		body.Write(binary.LittleEndian.AppendUint32(end, uint32(entry.UncompressedSize64)))
-		all["/"+entry.Name] = &file{body: body.Bytes(), kind: kind(entry.Name), tag: fmt.Sprintf(`"%08x"`, entry.CRC32)}
+		all["/"+entry.Name] = &file{body: body.Bytes(), contentType: contentTypeOf(entry.Name), etag: fmt.Sprintf(`"%08x"`, entry.CRC32)}
 	}
 	if all["/index.html"] == nil {
 		return nil, fmt.Errorf("expected an index.html, found %d other files", len(all))
@@ -65,8 +64,8 @@ func unpack(archive []byte) (files, error) {
 	return all, nil
 }
 
-// kind does not ask the machine's own table for what the console has: some machines call scripts text/plain.
-func kind(name string) string {
+// contentTypeOf returns a file's media type. Common types are fixed, because some systems map scripts to text/plain.
+func contentTypeOf(name string) string {
 	switch path.Ext(name) {
 	case ".html":
 		return "text/html; charset=utf-8"
@@ -85,38 +84,38 @@ func kind(name string) string {
 	return "application/octet-stream"
 }
 
-// page serves a file, or the application for every address that a browser opens: it knows its addresses itself.
-func (c *Console) page(w http.ResponseWriter, r *http.Request) {
+// servePage serves a static file, or index.html for any browser navigation, because routing happens in the client.
+func (c *Console) servePage(w http.ResponseWriter, r *http.Request) {
 	f := c.files[r.URL.Path]
 	isPage := f == nil || r.URL.Path == "/index.html"
-	if r.Method != http.MethodGet && r.Method != http.MethodHead || f == nil && !opens(r) {
-		c.o.Next.ServeHTTP(w, r)
+	if r.Method != http.MethodGet && r.Method != http.MethodHead || f == nil && !isNavigation(r) {
+		c.options.Next.ServeHTTP(w, r)
 		return
 	}
 	if isPage {
 		f = c.files["/index.html"]
 	}
 	h := w.Header()
-	h.Set("Content-Security-Policy", policy)
+	h.Set("Content-Security-Policy", contentSecurityPolicy)
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("X-Frame-Options", "DENY")
 	h.Set("Referrer-Policy", "same-origin")
-	h.Set("Etag", f.tag)
+	h.Set("Etag", f.etag)
 	h.Set("Vary", "Accept, Accept-Encoding")
 	h.Set("Cache-Control", "no-cache")
 	if !isPage {
-		h.Set("Cache-Control", "public, max-age=31536000, immutable") // their names have a hash
+		h.Set("Cache-Control", "public, max-age=31536000, immutable") // file names contain a content hash
 	}
-	if r.Header.Get("If-None-Match") == f.tag {
+	if r.Header.Get("If-None-Match") == f.etag {
 		w.WriteHeader(http.StatusNotModified)
 		return
 	}
-	h.Set("Content-Type", f.kind)
+	h.Set("Content-Type", f.contentType)
 	f.send(w, r)
 }
 
-// opens tells whether a browser opens an address, rather than a program that has mistaken a path of the API.
-func opens(r *http.Request) bool {
+// isNavigation distinguishes a browser navigation from an API client that uses a wrong path.
+func isNavigation(r *http.Request) bool {
 	return r.URL.Path == "/" || strings.Contains(r.Header.Get("Accept"), "text/html") && !strings.HasPrefix(r.URL.Path, "/assets/")
 }
 

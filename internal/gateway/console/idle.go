@@ -6,34 +6,35 @@ import (
 	"time"
 )
 
-// unattended is how long jobs wait without any worker before home says so.
-const unattended = time.Minute
+// idleThreshold is how long jobs must wait without a worker before the dashboard reports them.
+const idleThreshold = time.Minute
 
-// idleJobs is a type of jobs that nobody takes.
-type idleJobs struct {
+// idleJobType is a job type that no worker activates.
+type idleJobType struct {
 	Type       string `json:"type"`
 	Jobs       int64  `json:"jobs"`
-	More       bool   `json:"more"` // than that
+	More       bool   `json:"more"` // Jobs is a lower bound
 	Since      int64  `json:"since"`
-	Process    string `json:"process"`    // of the job that waits longest
-	Definition string `json:"definition"` // the key of its version
+	Process    string `json:"process"`    // process ID of the oldest job
+	Definition string `json:"definition"` // its process definition key
 	Element    string `json:"element"`
 }
 
-// idle answers which types of jobs nobody takes. The public API can only search the jobs, of which half a million may wait for a busy worker.
-func (c *Console) idle(w http.ResponseWriter, r *http.Request) {
-	view := c.see(w, r)
+// serveIdleJobs lists the job types without workers. The public API could find them only by paging through all waiting
+// jobs.
+func (c *Console) serveIdleJobs(w http.ResponseWriter, r *http.Request) {
+	view := c.requireView(w, r)
 	if view == nil {
 		return
 	}
-	found, err := view.IdleJobs(r.Context(), time.Now().Add(-unattended).UnixMilli())
+	found, err := view.IdleJobs(r.Context(), time.Now().Add(-idleThreshold).UnixMilli())
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 		return
 	}
-	list := []idleJobs{}
+	list := []idleJobType{}
 	for _, i := range found {
-		list = append(list, idleJobs{i.First.Type, i.Jobs, i.More, i.First.CreatedAt, i.First.DefinitionID, strconv.FormatInt(i.First.DefinitionKey, 10), i.First.ElementID})
+		list = append(list, idleJobType{i.First.Type, i.Jobs, i.More, i.First.CreatedAt, i.First.DefinitionID, strconv.FormatInt(i.First.DefinitionKey, 10), i.First.ElementID})
 	}
-	answer(w, list)
+	writeJSON(w, list)
 }

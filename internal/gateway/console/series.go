@@ -13,35 +13,36 @@ import (
 )
 
 const (
-	// maxSlots is the longest series: a day.
+	// maxSlots is the length of the longest series: one day of 30-second slots.
 	maxSlots = 24 * 120
-	// settled is for how many slots back rows may still come, from instances that were on their way.
-	settled = 2
-	// seriesBudget bounds the reading for one answer, of the slots that still change and of the past each. What it did not reach is read for the next ones.
+	// unsettledSlots is the number of past slots that can still receive rows.
+	unsettledSlots = 2
+	// seriesBudget limits the read time per request, separately for recent and older slots. Later requests read the
+	// remainder.
 	seriesBudget = 300 * time.Millisecond
-	// together is how many slots are read in one go, where little happened in them.
-	together = 20
+	// maxSlotsPerRead limits the slots that one query covers.
+	maxSlotsPerRead = 20
 )
 
-// series keeps what happened in the past, so that it is read once, however many look.
-type series struct {
-	read   func(ctx context.Context, from, to int64) ([]search.Slot, error)
-	mu     sync.Mutex
-	known  map[int64][]search.Slot // by slot
-	at     time.Time               // when the running slot was read
-	latest int64
-	pace   [2]time.Duration // what a slot took lately, of the running and settling ones and of those before: the two can be very different
+// seriesCache caches activity counts per time slot for all callers.
+type seriesCache struct {
+	read        func(ctx context.Context, from, to int64) ([]search.Slot, error)
+	mu          sync.Mutex
+	known       map[int64][]search.Slot // by slot
+	refreshedAt time.Time               // when the current slot was last read
+	latest      int64
+	pace        [2]time.Duration // recent read time per slot, for unsettled and for older slots
 }
 
-type seriesAnswer struct {
-	From      int64          `json:"from"`     // Unix milliseconds, where the first slot begins
+type seriesResponse struct {
+	From      int64          `json:"from"`     // start of the first slot in Unix milliseconds
 	Slot      int64          `json:"slot"`     // milliseconds
-	Complete  bool           `json:"complete"` // false: older slots are being read, ask again
+	Complete  bool           `json:"complete"` // false if some slots are not loaded yet; request again
 	Processes []*seriesCount `json:"processes"`
-	of        map[projection.Process]*seriesCount
+	byProcess map[projection.Process]*seriesCount
 }
 
-// seriesCount has one number a slot, of one process of one tenant: others may have a process of the same id.
+// seriesCount holds the per-slot counts of one process of one tenant.
 type seriesCount struct {
 	ID        string  `json:"id"`
 	Tenant    string  `json:"tenant"`
@@ -50,9 +51,9 @@ type seriesCount struct {
 	Incidents []int64 `json:"incidents"`
 }
 
-// last answers how many instances of each process started, ended and stopped in each half minute, "slots" of them up to now, of the processes
-// whose instances the reader may see.
-func (c *Console) last(w http.ResponseWriter, r *http.Request) {
+// serveSeries returns started instances, ended instances and incidents per slot for the processes that the caller may
+// read. The query parameter "slots" sets the length.
+func (c *Console) serveSeries(w http.ResponseWriter, r *http.Request) {
 	count := 120
 	if text := r.URL.Query().Get("slots"); text != "" {
 		n, err := strconv.Atoi(text)
@@ -62,25 +63,25 @@ func (c *Console) last(w http.ResponseWriter, r *http.Request) {
 		}
 		count = n
 	}
-	view := c.see(w, r)
+	view := c.requireView(w, r)
 	if view == nil {
 		return
 	}
-	answer(w, c.series.last(r.Context(), view, time.Now(), int64(count)))
+	writeJSON(w, c.series.recent(r.Context(), view, time.Now(), int64(count)))
 }
 
-// last reads the newest slots first, and older ones while there is time. All processes are read once for everybody, and each sees their own.
-func (s *series) last(ctx context.Context, view *search.View, now time.Time, count int64) seriesAnswer {
+// recent returns the latest count slots filtered by view, loading missing slots within seriesBudget.
+func (s *seriesCache) recent(ctx context.Context, view *search.View, now time.Time, count int64) seriesResponse {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	running := now.UnixMilli() / search.SlotMillis
-	first := running - count + 1
-	s.forget(now, running)
-	a := seriesAnswer{From: first * search.SlotMillis, Slot: search.SlotMillis, Complete: true, Processes: []*seriesCount{}, of: map[projection.Process]*seriesCount{}}
-	past := max(first, running-settled)
-	a.Complete = s.fill(ctx, &s.pace[0], past, running)
+	current := now.UnixMilli() / search.SlotMillis
+	first := current - count + 1
+	s.evict(now, current)
+	a := seriesResponse{From: first * search.SlotMillis, Slot: search.SlotMillis, Complete: true, Processes: []*seriesCount{}, byProcess: map[projection.Process]*seriesCount{}}
+	past := max(first, current-unsettledSlots)
+	a.Complete = s.fill(ctx, &s.pace[0], past, current)
 	a.Complete = s.fill(ctx, &s.pace[1], first, past-1) && a.Complete
-	for slot := first; slot <= running; slot++ {
+	for slot := first; slot <= current; slot++ {
 		for _, found := range s.known[slot] {
 			if view.SeesInstancesOf(found.Process) {
 				a.add(found, slot-first, count)
@@ -90,62 +91,62 @@ func (s *series) last(ctx context.Context, view *search.View, now time.Time, cou
 	return a
 }
 
-// forget drops what may have changed since it was read, and what is older than anybody may ask for.
-func (s *series) forget(now time.Time, running int64) {
+// evict drops slots that may have changed since they were read, and slots older than maxSlots.
+func (s *seriesCache) evict(now time.Time, current int64) {
 	if s.known == nil {
 		s.known = map[int64][]search.Slot{}
 	}
-	if now.Sub(s.at) > gather {
-		for slot := s.latest - settled; slot <= s.latest; slot++ {
+	if now.Sub(s.refreshedAt) > coalesceDelay {
+		for slot := s.latest - unsettledSlots; slot <= s.latest; slot++ {
 			delete(s.known, slot)
 		}
-		s.at, s.latest = now, running
+		s.refreshedAt, s.latest = now, current
 	}
 	for slot := range s.known {
-		if slot <= running-maxSlots {
+		if slot <= current-maxSlots {
 			delete(s.known, slot)
 		}
 	}
 }
 
-// fill reads the slots that are not known, newest first, and tells whether there was time for all.
-func (s *series) fill(ctx context.Context, pace *time.Duration, first, last int64) bool {
+// fill loads missing slots, newest first, and reports whether it finished within seriesBudget.
+func (s *seriesCache) fill(ctx context.Context, pace *time.Duration, first, last int64) bool {
 	until := time.Now().Add(seriesBudget)
 	for slot := last; slot >= first; slot-- {
-		if _, known := s.known[slot]; !known && !s.piece(ctx, until, pace, first, slot) {
+		if _, known := s.known[slot]; !known && !s.loadRange(ctx, until, pace, first, slot) {
 			return false
 		}
 	}
 	return true
 }
 
-// piece reads a slot with as many older ones in the same go as the rest of the time is enough for, going by what the last ones took. So it gets
-// on however much happened; a single slot may take longer.
-func (s *series) piece(ctx context.Context, until time.Time, pace *time.Duration, first, slot int64) bool {
+// loadRange loads slot and as many older slots as pace predicts will fit before until. A single slot has no deadline,
+// which guarantees progress.
+func (s *seriesCache) loadRange(ctx context.Context, until time.Time, pace *time.Duration, first, slot int64) bool {
 	began := time.Now()
 	left := until.Sub(began)
 	if left <= 0 {
 		return false
 	}
-	from, many := slot, min(together, int64(left/max(*pace, 1)))
-	for from > first && slot-from < many-1 {
+	from, count := slot, min(maxSlotsPerRead, int64(left/max(*pace, 1)))
+	for from > first && slot-from < count-1 {
 		if _, known := s.known[from-1]; known {
 			break
 		}
 		from--
 	}
-	many = slot - from + 1
-	if many > 1 {
+	count = slot - from + 1
+	if count > 1 {
 		var cancel func()
 		ctx, cancel = context.WithDeadline(ctx, until)
 		defer cancel()
 	}
 	found, err := s.read(ctx, from, slot+1)
 	if err != nil {
-		*pace = 4 * seriesBudget / time.Duration(many) // the next time a quarter of them
+		*pace = 4 * seriesBudget / time.Duration(count) // try a quarter as many next time
 		return false
 	}
-	*pace = time.Since(began) / time.Duration(many)
+	*pace = time.Since(began) / time.Duration(count)
 	for n := from; n <= slot; n++ {
 		s.known[n] = nil
 	}
@@ -155,11 +156,11 @@ func (s *series) piece(ctx context.Context, until time.Time, pace *time.Duration
 	return true
 }
 
-func (a *seriesAnswer) add(s search.Slot, at, count int64) {
-	p := a.of[s.Process]
+func (a *seriesResponse) add(s search.Slot, at, count int64) {
+	p := a.byProcess[s.Process]
 	if p == nil {
 		p = &seriesCount{ID: s.Process.ID, Tenant: s.Process.Tenant, Started: make([]int64, count), Ended: make([]int64, count), Incidents: make([]int64, count)}
-		a.of[s.Process] = p
+		a.byProcess[s.Process] = p
 		a.Processes = append(a.Processes, p)
 	}
 	p.Started[at] += s.Started

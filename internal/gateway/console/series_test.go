@@ -9,10 +9,9 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-// In a busy hour so much happened that more than three slots at a time cannot be read within the budget.
-func TestSeriesOfABusyHourIsReadInTheEnd(t *testing.T) {
+func TestSeriesShrinksReadsThatTimeOut(t *testing.T) {
 	read := map[int64]bool{}
-	s := series{read: func(ctx context.Context, from, to int64) ([]search.Slot, error) {
+	s := seriesCache{read: func(ctx context.Context, from, to int64) ([]search.Slot, error) {
 		if to-from > 3 {
 			<-ctx.Done()
 			return nil, ctx.Err()
@@ -23,41 +22,41 @@ func TestSeriesOfABusyHourIsReadInTheEnd(t *testing.T) {
 		return nil, nil
 	}}
 	now := time.Now()
-	for range 10 * together {
-		if s.last(t.Context(), &search.View{}, now, 60).Complete {
+	for range 10 * maxSlotsPerRead {
+		if s.recent(t.Context(), &search.View{}, now, 60).Complete {
 			if len(read) != 60 {
 				t.Fatalf("the series is complete with %d of 60 slots", len(read))
 			}
 			return
 		}
 	}
-	t.Fatalf("%d of 60 slots were read, and it does not get on", len(read))
+	t.Fatalf("%d of 60 slots were read before progress stopped", len(read))
 }
 
-// Little happens now, and before each half minute takes two thirds of the time that an answer has. What is read anew for each answer, as it still
-// changes, must not tempt it to try more of the past than there is time for.
-func TestSeriesOfABusyPastIsReadWhileLittleHappens(t *testing.T) {
+// TestSeriesPacesRecentAndOldSlotsSeparately checks that fast reads of recent slots do not enlarge the slow reads of
+// older slots.
+func TestSeriesPacesRecentAndOldSlotsSeparately(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		quiet := time.Now().UnixMilli()/search.SlotMillis - settled
-		broken := 0
-		s := series{read: func(ctx context.Context, from, to int64) ([]search.Slot, error) {
+		quiet := time.Now().UnixMilli()/search.SlotMillis - unsettledSlots
+		canceled := 0
+		s := seriesCache{read: func(ctx context.Context, from, to int64) ([]search.Slot, error) {
 			select {
 			case <-time.After(time.Duration(max(0, min(to, quiet)-from)) * seriesBudget * 2 / 3):
 				return nil, nil
 			case <-ctx.Done():
-				broken++
+				canceled++
 				return nil, ctx.Err()
 			}
 		}}
 		for range 60 {
-			if s.last(t.Context(), &search.View{}, time.Now(), 60).Complete {
-				if broken > 3 {
-					t.Errorf("%d reads were broken off on the way to a size that fits, want 3 at most", broken)
+			if s.recent(t.Context(), &search.View{}, time.Now(), 60).Complete {
+				if canceled > 3 {
+					t.Errorf("%d reads were canceled on the way to a size that fits, want 3 at most", canceled)
 				}
 				return
 			}
-			time.Sleep(2 * gather)
+			time.Sleep(2 * coalesceDelay)
 		}
-		t.Errorf("after 60 answers %d of 60 slots are known, and %d reads were broken off", len(s.known), broken)
+		t.Errorf("after 60 requests %d of 60 slots are known, and %d reads were canceled", len(s.known), canceled)
 	})
 }

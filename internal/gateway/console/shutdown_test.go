@@ -8,11 +8,11 @@ import (
 )
 
 func TestNoSimulationOpensDuringShutdown(t *testing.T) {
-	c, err := New(Options{Stage: func() (Stage, error) { return nil, errors.New("a simulation was opened") }})
+	c, err := New(Options{OpenSimulation: func() (SimulationCluster, error) { return nil, errors.New("a simulation was opened") }})
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.Leave()
+	c.Close()
 	w := httptest.NewRecorder()
 	c.ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/console/simulations", nil))
 	if w.Code != http.StatusServiceUnavailable {

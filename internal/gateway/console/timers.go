@@ -8,21 +8,21 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-// Timer is an event that an instance waits for.
+// Timer is a pending timer event of a process instance.
 type Timer struct {
 	Element string `json:"element"` // the event's id
-	Of      string `json:"of"`      // the id of the element that waits, or that the event is attached to or inside of; empty: the process
+	Of      string `json:"of"`      // ID of the element that owns the timer; empty for the process
 	Due     int64  `json:"due"`     // in Unix milliseconds
 }
 
 const (
-	maxWaiting = 1000 // element instances that are looked at
-	maxTimers  = 100  // that are told
+	maxTimerScopes = 1000 // element instances inspected per request
+	maxTimers      = 100  // timers per response
 )
 
-// timers answers which timers a process instance waits for, the next one first. The public API has no search for them.
-func (c *Console) timers(w http.ResponseWriter, r *http.Request) {
-	view := c.see(w, r)
+// serveTimers lists the pending timers of a process instance, earliest first. The public API has no timer search.
+func (c *Console) serveTimers(w http.ResponseWriter, r *http.Request) {
+	view := c.requireView(w, r)
 	if view == nil {
 		return
 	}
@@ -41,7 +41,7 @@ func (c *Console) timers(w http.ResponseWriter, r *http.Request) {
 	case err != nil:
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 	default:
-		answer(w, found)
+		writeJSON(w, found)
 	}
 }
 
@@ -49,7 +49,7 @@ func (c *Console) timersOf(r *http.Request, view *search.View, key int64) ([]Tim
 	if _, err := view.ProcessInstance(r.Context(), key); err != nil {
 		return nil, err
 	}
-	active, err := view.ElementInstances(r.Context(), search.Query{Page: search.Page{Limit: maxWaiting}, Conditions: []search.Condition{
+	active, err := view.ElementInstances(r.Context(), search.Query{Page: search.Page{Limit: maxTimerScopes}, Conditions: []search.Condition{
 		{Field: "processInstanceKey", Op: search.Eq, Values: []any{key}}, {Field: "state", Op: search.Eq, Values: []any{"ACTIVE"}}}})
 	if err != nil {
 		return nil, err
@@ -58,7 +58,7 @@ func (c *Console) timersOf(r *http.Request, view *search.View, key int64) ([]Tim
 	for _, e := range active.Items {
 		of[e.Key], keys = e.ElementID, append(keys, e.Key)
 	}
-	all, err := c.o.Timers(keys...)
+	all, err := c.options.Timers(keys...)
 	found := []Timer{}
 	for _, t := range all[:min(len(all), maxTimers)] {
 		found = append(found, Timer{t.Element, of[t.Of], t.DueAt})

@@ -49,7 +49,7 @@ func (d *nodeRenderer) renderCode(w util.BufWriter, source []byte, n ast.Node, e
 	language := string(block.Language(source))
 	text := string(block.Lines().Value(source))
 	if before, ok := n.PreviousSibling().(*ast.FencedCodeBlock); ok && language == "text" && string(before.Language(source)) == "sh" {
-		_, _ = fmt.Fprintf(w, `<pre class="said" tabindex="0"><code>%s</code></pre>`, template.HTMLEscapeString(text))
+		_, _ = fmt.Fprintf(w, `<pre class="output" tabindex="0"><code>%s</code></pre>`, template.HTMLEscapeString(text))
 		return ast.WalkSkipChildren, nil
 	}
 	caption, known := "", directives(n, source)

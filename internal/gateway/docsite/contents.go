@@ -78,10 +78,10 @@ func (c *contents) linkPages(pages []*page) {
 	for _, p := range pages {
 		i := at[p.Path]
 		if i > 0 {
-			p.Before = &all[i-1]
+			p.Previous = &all[i-1]
 		}
 		if i+1 < len(all) {
-			p.After = &all[i+1]
+			p.Next = &all[i+1]
 		}
 	}
 	for _, s := range c.sections {

@@ -118,11 +118,11 @@ func (p *page) extractText(tree ast.Node, content []byte) {
 			p.Parts = append(p.Parts, current)
 			id, _ := h.AttributeString("id")
 			name, _ := id.([]byte)
-			current = textSection{id: string(name), head: words}
-			p.Heads = append(p.Heads, outlineEntry{ID: string(name), Text: words, Level: h.Level})
+			current = textSection{id: string(name), heading: words}
+			p.Headings = append(p.Headings, outlineEntry{ID: string(name), Text: words, Level: h.Level})
 		default:
-			if p.Lead == "" && n.Kind() == ast.KindParagraph {
-				p.Lead = words
+			if p.Description == "" && n.Kind() == ast.KindParagraph {
+				p.Description = words
 			}
 			current.text += words + " "
 		}
@@ -182,7 +182,7 @@ var heading = regexp.MustCompile(`(?s)<h([23]) id="([^"]+)">(.*?)</h[23]>`)
 
 // postprocess adds an anchor link to each heading and makes wide tables scrollable.
 func postprocess(body string) string {
-	body = heading.ReplaceAllString(body, `<h$1 id="$2">$3<a class="here" href="#$2" aria-label="Link to this section">#</a></h$1>`)
+	body = heading.ReplaceAllString(body, `<h$1 id="$2">$3<a class="anchor" href="#$2" aria-label="Link to this section">#</a></h$1>`)
 	body = strings.ReplaceAll(body, "<table>", `<div class="wide" tabindex="0"><table>`)
 	return strings.ReplaceAll(body, "</table>", "</table></div>")
 }

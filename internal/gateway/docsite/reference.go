@@ -12,18 +12,18 @@ var referenceTemplates = template.Must(template.ParseFS(assets, "assets/referenc
 
 // responseDoc describes one response of an operation in the API reference.
 type responseDoc struct {
-	Status, Means string
-	Fields        []field
-	Failure       bool
+	Status, Description string
+	Fields              []field
+	Failure             bool
 }
 
 // operationDoc describes one operation in the API reference.
 type operationDoc struct {
 	operation
-	BodyKind string
-	Body     []field
-	Answers  []responseDoc
-	Failures []responseDoc
+	ContentType string
+	Body        []field
+	Responses   []responseDoc
+	Errors      []responseDoc
 }
 
 // referencePath is the location of the API reference, relative to Path.
@@ -64,24 +64,24 @@ func (c *contract) pages() ([]*page, error) {
 		byTag[o.Tags[0]] = append(byTag[o.Tags[0]], c.describeOperation(o))
 	}
 	type group struct {
-		Name, Lead, Path string
-		Calls            []operationDoc
+		Name, Description, Path string
+		Operations              []operationDoc
 	}
 	var groups []group
 	var all []*page
 	for _, tag := range c.Tags {
 		g := group{tag.Name, tag.Description, Path + tagPath(tag.Name), byTag[tag.Name]}
-		p := &page{Path: tagPath(tag.Name), Title: tag.Name, Lead: tag.Description, Parts: []textSection{{text: tag.Description}}}
-		for _, o := range g.Calls {
-			p.Heads = append(p.Heads, outlineEntry{ID: o.ID, Text: o.Summary, Level: 2})
-			p.Parts = append(p.Parts, textSection{id: o.ID, head: o.Summary, text: strings.Join([]string{o.Method, o.Path, o.ID, o.Description}, " ")})
+		p := &page{Path: tagPath(tag.Name), Title: tag.Name, Description: tag.Description, Parts: []textSection{{text: tag.Description}}}
+		for _, o := range g.Operations {
+			p.Headings = append(p.Headings, outlineEntry{ID: o.ID, Text: o.Summary, Level: 2})
+			p.Parts = append(p.Parts, textSection{id: o.ID, heading: o.Summary, text: strings.Join([]string{o.Method, o.Path, o.ID, o.Description}, " ")})
 		}
 		groups, all = append(groups, g), append(all, p)
 		if err := p.renderBody("tag", g); err != nil {
 			return nil, err
 		}
 	}
-	first := &page{Path: referencePath, Title: "All operations", Lead: "Every operation of the API, grouped by resource."}
+	first := &page{Path: referencePath, Title: "All operations", Description: "Every operation of the API, grouped by resource."}
 	return append([]*page{first}, all...), first.renderBody("all", groups)
 }
 
@@ -95,24 +95,24 @@ func (p *page) renderBody(name string, data any) error {
 func (c *contract) describeOperation(o operation) operationDoc {
 	out := operationDoc{operation: o}
 	for kind, body := range o.RequestBody.Content {
-		out.BodyKind, out.Body = kind, c.fields(body.Schema, "", 0)
+		out.ContentType, out.Body = kind, c.fields(body.Schema, "", 0)
 	}
 	for status, r := range o.Responses {
 		if r.Ref != "" {
 			r = c.Components.Responses[refName(r.Ref)]
 		}
-		a := responseDoc{Status: status, Means: r.Description}
+		a := responseDoc{Status: status, Description: r.Description}
 		if status >= "4" {
-			out.Failures = append(out.Failures, a)
+			out.Errors = append(out.Errors, a)
 			continue
 		}
 		for _, body := range r.Content {
 			a.Fields = c.fields(body.Schema, "", 0)
 		}
-		out.Answers = append(out.Answers, a)
+		out.Responses = append(out.Responses, a)
 	}
 	byStatus := func(a, b responseDoc) int { return cmp.Compare(a.Status, b.Status) }
-	slices.SortFunc(out.Answers, byStatus)
-	slices.SortFunc(out.Failures, byStatus)
+	slices.SortFunc(out.Responses, byStatus)
+	slices.SortFunc(out.Errors, byStatus)
 	return out
 }

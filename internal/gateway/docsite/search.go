@@ -8,7 +8,7 @@ import (
 type indexEntry struct {
 	Page    string `json:"p"`
 	Address string `json:"a"`
-	Head    string `json:"h,omitempty"`
+	Heading string `json:"h,omitempty"`
 	Text    string `json:"t"`
 }
 
@@ -17,14 +17,14 @@ func searchIndex(pages []*page) (all []indexEntry) {
 	for _, p := range pages {
 		for _, part := range p.Parts {
 			text := strings.TrimSpace(part.text)
-			if text == "" && part.head == "" {
+			if text == "" && part.heading == "" {
 				continue
 			}
 			at := Path + p.Path
 			if part.id != "" {
 				at += "#" + part.id
 			}
-			all = append(all, indexEntry{Page: p.Title, Address: at, Head: part.head, Text: text})
+			all = append(all, indexEntry{Page: p.Title, Address: at, Heading: part.heading, Text: text})
 		}
 	}
 	return all

@@ -27,16 +27,16 @@ var layout = template.Must(template.ParseFS(assets, "assets/page.html"))
 
 // page is the content of one page, without the layout.
 type page struct {
-	Path    string // relative to Path, without extension; "" is the home page
-	Title   string
-	Lead    string // first paragraph, used as the description
-	Body    template.HTML
-	Heads   []outlineEntry // headings for the page outline
-	Parts   []textSection  // text for the search index
-	Section string         // section in the table of contents
-	Before  *entry         // neighbors in the table of contents
-	After   *entry
-	Source  string // Markdown file relative to docs; empty for the API reference
+	Path        string // relative to Path, without extension; "" is the home page
+	Title       string
+	Description string // first paragraph, used as the description
+	Body        template.HTML
+	Headings    []outlineEntry // headings for the page outline
+	Parts       []textSection  // text for the search index
+	Section     string         // section in the table of contents
+	Previous    *entry         // neighbors in the table of contents
+	Next        *entry
+	Source      string // Markdown file relative to docs; empty for the API reference
 }
 
 // outlineEntry is a heading with its anchor.
@@ -46,7 +46,7 @@ type outlineEntry struct {
 }
 
 // textSection is the text under one heading.
-type textSection struct{ id, head, text string }
+type textSection struct{ id, heading, text string }
 
 // buildSite parses all pages and returns the site's files by path.
 func buildSite() (map[string]lazyFile, error) {

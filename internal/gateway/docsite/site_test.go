@@ -132,7 +132,7 @@ func TestReferenceListsEveryOperation(t *testing.T) {
 		t.Errorf("found %d operations, expected 183", n)
 	}
 	jobs := get(t, "/docs/api/job").Body.String()
-	for _, part := range []string{`<h2 id="completeJob">Complete a job`, "/v2/jobs/{jobKey}/completion", "What the job produced.", "<b>409</b>"} {
+	for _, part := range []string{`<h2 id="completeJob">Complete a job`, "/v2/jobs/{jobKey}/completion", "The result variables of the job.", "<b>409</b>"} {
 		if !strings.Contains(jobs, part) {
 			t.Errorf("the page about jobs does not have %q", part)
 		}

@@ -17,16 +17,16 @@ import (
 
 // storedBackupRoutes registers Camunda 8's backup endpoints. Camunda 8 backs up runtime state and history separately
 // under one ID; here either endpoint backs up both.
-func storedBackupRoutes(mux *http.ServeMux, shelf *backup.Repository) {
+func storedBackupRoutes(mux *http.ServeMux, repository *backup.Repository) {
 	for path, part := range map[string]backup.Part{"backupRuntime": backup.Runtime, "backups": backup.Runtime, "backupHistory": backup.History} {
-		b := backupEndpoints{shelf, part, "/actuator/" + path}
+		b := backupEndpoints{repository, part, "/actuator/" + path}
 		sameOrigin := http.NewCrossOriginProtection() // keeps other sites from filling the disk
 		mux.Handle("POST "+b.path, sameOrigin.Handler(b.handler(b.create)))
 		mux.Handle("DELETE "+b.path+"/{id}", sameOrigin.Handler(b.handler(b.remove)))
 		mux.Handle("GET "+b.path, b.handler(b.list))
 		mux.Handle("GET "+b.path+"/{id}", b.handler(b.get))
 	}
-	b := backupEndpoints{shelf, backup.Runtime, "/actuator/backupRuntime"}
+	b := backupEndpoints{repository, backup.Runtime, "/actuator/backupRuntime"}
 	mux.Handle("GET "+b.path+"/state", b.handler(b.state))
 	// Camunda 8 backup scripts pause exporting, which Tutti does not need. They expect a 200 whose body has status 204.
 	for _, path := range []string{"pause", "resume"} {
@@ -37,12 +37,12 @@ func storedBackupRoutes(mux *http.ServeMux, shelf *backup.Repository) {
 }
 
 // BackupMetrics registers a gauge with the start time of the latest completed backup.
-func BackupMetrics(registry prometheus.Registerer, shelf *backup.Repository) {
+func BackupMetrics(registry prometheus.Registerer, repository *backup.Repository) {
 	registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "tutti_last_backup_timestamp_seconds",
 		Help: "Unix time at which the latest completed backup in the backup directory started, or 0 if there is none.",
 	}, func() float64 {
-		if at := shelf.Newest(); !at.IsZero() {
+		if at := repository.Newest(); !at.IsZero() {
 			return float64(at.Unix())
 		}
 		return 0
@@ -51,9 +51,9 @@ func BackupMetrics(registry prometheus.Registerer, shelf *backup.Repository) {
 
 // backupEndpoints serves the runtime or the history backup API.
 type backupEndpoints struct {
-	shelf *backup.Repository // nil if no backup directory is configured
-	part  backup.Part
-	path  string
+	repository *backup.Repository // nil if no backup directory is configured
+	part       backup.Part
+	path       string
 }
 
 var (
@@ -64,7 +64,7 @@ var (
 // handler adapts an endpoint function to an http.Handler.
 func (b backupEndpoints) handler(do func(*http.Request) (int, any, error)) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if b.shelf == nil {
+		if b.repository == nil {
 			writeJSON(w, b.unconfiguredStatus(r), map[string]string{"message": errNoBackupDir.Error()})
 			return
 		}
@@ -110,7 +110,7 @@ func (b backupEndpoints) create(r *http.Request) (int, any, error) {
 	if id == 0 && b.part == backup.History {
 		return 0, nil, errNoID
 	}
-	if id, err = b.shelf.Begin(b.part, id); err != nil {
+	if id, err = b.repository.Begin(b.part, id); err != nil {
 		return 0, nil, err
 	}
 	if b.part == backup.History {
@@ -150,7 +150,7 @@ func parseID(text string) (int64, error) {
 func (b backupEndpoints) remove(r *http.Request) (int, any, error) {
 	id, err := parseID(r.PathValue("id"))
 	if err == nil {
-		err = b.shelf.Delete(b.part, id)
+		err = b.repository.Delete(b.part, id)
 	}
 	if errors.Is(err, backup.ErrNotFound) && b.part == backup.Runtime { // Camunda 8 also ignores unknown IDs
 		err = nil
@@ -159,19 +159,19 @@ func (b backupEndpoints) remove(r *http.Request) (int, any, error) {
 }
 
 func (b backupEndpoints) list(*http.Request) (int, any, error) {
-	return http.StatusOK, b.toResponses(b.shelf.List(b.part), ""), nil
+	return http.StatusOK, b.toResponses(b.repository.List(b.part), ""), nil
 }
 
 // get returns one backup or, for an ID such as "17*", all backups with that prefix.
 func (b backupEndpoints) get(r *http.Request) (int, any, error) {
 	if prefix, many := strings.CutSuffix(r.PathValue("id"), "*"); many {
-		return http.StatusOK, b.toResponses(b.shelf.List(b.part), prefix), nil
+		return http.StatusOK, b.toResponses(b.repository.List(b.part), prefix), nil
 	}
 	id, err := parseID(r.PathValue("id"))
 	if err != nil {
 		return 0, nil, err
 	}
-	found, err := b.shelf.Get(b.part, id)
+	found, err := b.repository.Get(b.part, id)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -181,7 +181,7 @@ func (b backupEndpoints) get(r *http.Request) (int, any, error) {
 // state returns the latest completed backup for each partition. Ranges are always empty, because backups are snapshots.
 func (b backupEndpoints) state(*http.Request) (int, any, error) {
 	states := []any{}
-	for _, i := range b.shelf.List(b.part) {
+	for _, i := range b.repository.List(b.part) {
 		if i.State != backup.Completed {
 			continue
 		}

@@ -13,10 +13,10 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/backup"
 )
 
-func newBackupClient(t *testing.T, shelf *backup.Repository) func(method, path, body string) (int, string) {
+func newBackupClient(t *testing.T, repository *backup.Repository) func(method, path, body string) (int, string) {
 	t.Helper()
 	build := ReadBuild("1.2.3")
-	h := Handler(Sources{Health: HealthFunc(func() Report { return Report{} }), Registry: NewRegistry(build), Build: build, Level: new(slog.LevelVar), Shelf: shelf})
+	h := Handler(Sources{Health: HealthFunc(func() Report { return Report{} }), Registry: NewRegistry(build), Build: build, Level: new(slog.LevelVar), Repository: repository})
 	return func(method, path, body string) (int, string) {
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, httptest.NewRequest(method, "/actuator/"+path, strings.NewReader(body)))
@@ -26,7 +26,7 @@ func newBackupClient(t *testing.T, shelf *backup.Repository) func(method, path, 
 
 func TestCamundaBackupEndpoints(t *testing.T) {
 	release := make(chan struct{})
-	shelf, err := backup.OpenRepository(backup.Options{Dir: t.TempDir(), Version: "1.2.3", Partitions: 2, Logger: slog.New(slog.DiscardHandler),
+	repository, err := backup.OpenRepository(backup.Options{Dir: t.TempDir(), Version: "1.2.3", Partitions: 2, Logger: slog.New(slog.DiscardHandler),
 		Spare: func() uint64 { return math.MaxUint64 },
 		WriteArchive: func(_ context.Context, w io.Writer) error {
 			<-release
@@ -36,8 +36,8 @@ func TestCamundaBackupEndpoints(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer shelf.Close()
-	call := newBackupClient(t, shelf)
+	defer repository.Close()
+	call := newBackupClient(t, repository)
 	expect := func(method, path, body string, status int, contents ...string) {
 		t.Helper()
 		got, response := call(method, path, body)

@@ -15,14 +15,14 @@ import (
 
 // Sources holds the dependencies of the management endpoints.
 type Sources struct {
-	Health   Health
-	Registry *prometheus.Registry
-	Build    Build
-	Level    *slog.LevelVar     // changed by POST /actuator/loggers
-	Backup   Backup             // optional
-	Shelf    *backup.Repository // stored backups; nil if no backup directory is configured
-	Cluster  Cluster            // optional
-	Pprof    bool               // serve /debug/pprof
+	Health     Health
+	Registry   *prometheus.Registry
+	Build      Build
+	Level      *slog.LevelVar     // changed by POST /actuator/loggers
+	Backup     Backup             // optional
+	Repository *backup.Repository // stored backups; nil if no backup directory is configured
+	Cluster    Cluster            // optional
+	Pprof      bool               // serve /debug/pprof
 }
 
 // Handler serves the management paths.
@@ -40,7 +40,7 @@ func Handler(from Sources) http.Handler {
 	if from.Backup != nil {
 		backupRoute(mux, from.Backup)
 	}
-	storedBackupRoutes(mux, from.Shelf)
+	storedBackupRoutes(mux, from.Repository)
 	if from.Cluster != nil {
 		clusterRoutes(mux, from.Cluster)
 	}

@@ -131,12 +131,12 @@ func TestDiagnoseAndResolveIncident(t *testing.T) {
 		jobs := a.rest("/jobs/activation", "application/json", `{"type":"take","timeout":60000,"maxJobsToActivate":1}`)["jobs"].([]any)
 		return jobs[0].(map[string]any)["jobKey"].(string)
 	}
-	a.rest("/jobs/"+take()+"/failure", "application/json", `{"retries":0,"errorMessage":"shelf is empty"}`)
+	a.rest("/jobs/"+take()+"/failure", "application/json", `{"retries":0,"errorMessage":"out of stock"}`)
 
 	stuck := a.first("searchProcessInstances", map[string]any{"hasIncident": true, "processDefinitionId": "picking", "startDateFrom": "2020-01-01T00:00:00Z"})
 	key := json.RawMessage(stuck["processInstanceKey"].(string)) // sent as a number, as models often do
 	incident := a.first("searchIncidents", map[string]any{"processInstanceKey": key, "state": "ACTIVE"})
-	if message := a.must("getIncident", map[string]any{"incidentKey": incident["incidentKey"]}); message["errorMessage"] != "shelf is empty" {
+	if message := a.must("getIncident", map[string]any{"incidentKey": incident["incidentKey"]}); message["errorMessage"] != "out of stock" {
 		t.Errorf("the incident returned %v", message)
 	}
 	if text := a.first("searchVariables", map[string]any{"processInstanceKey": stuck["processInstanceKey"], "name": "what"}); text["value"] != `"lamp"` {

@@ -15,13 +15,13 @@ func TestGlobalTaskListeners(t *testing.T) {
 		POST /global-task-listeners {"id":"x","type":"note","eventTypes":["sleeping"]} -> 400 eventTypes
 		POST /global-task-listeners {"id":" ","type":"","eventTypes":[],"retries":0,"priority":101} -> 400
 		GET /global-task-listeners/audit -> 200 "eventTypes":["completing","assigning"]
-		GET /global-task-listeners/nobody -> 404 nobody
+		GET /global-task-listeners/unknown -> 404 unknown
 		POST /global-task-listeners/search {"sort":[{"field":"priority","order":"DESC"}]} -> 200 "totalItems":2
 		POST /global-task-listeners/search {"filter":{"eventTypes":["assigning"]}} -> 200 "id":"audit"
 		POST /global-task-listeners/search {"filter":{"priority":{"$gt":9}, "afterNonGlobal":true}} -> 200 "id":"first"
 		POST /global-task-listeners/search {"filter":{"retries":7}} -> 200 "items":[]
 		PUT /global-task-listeners/audit {"type":"write","eventTypes":["creating"]} -> 200 "type":"write"
-		PUT /global-task-listeners/nobody {"type":"write","eventTypes":["creating"]} -> 404
+		PUT /global-task-listeners/unknown {"type":"write","eventTypes":["creating"]} -> 404
 		DELETE /global-task-listeners/first -> 204
 		DELETE /global-task-listeners/first -> 404`)
 }

@@ -65,7 +65,7 @@ var identityScripts = map[string]string{
 		PUT /groups/none {"name":"x"} -> 404 NOT_FOUND
 		PUT /groups/crew/users/gil -> 204
 		PUT /groups/crew/users/gil -> 409 ALREADY_EXISTS
-		PUT /groups/crew/users/nobody -> 404 The user 'nobody'
+		PUT /groups/crew/users/unknown -> 404 The user 'unknown'
 		PUT /groups/none/users/gil -> 404 The group 'none'
 		PUT /groups/crew/clients/robot -> 204
 		POST /groups/crew/users/search {} -> 200 "username":"gil"
@@ -141,7 +141,7 @@ var identityScripts = map[string]string{
 		POST /authorizations {"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"paid","permissionTypes":["CREATE"]} -> 201 authorizationKey
 		POST /authorizations {"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"paid","permissionTypes":["READ","CREATE"]} -> 409 ALREADY_EXISTS
 		POST /authorizations {"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"paid","permissionTypes":["CLAIM"]} -> 400 support only [CREATE READ]
-		POST /authorizations {"ownerType":"USER","ownerId":"nobody","resourceType":"MESSAGE","resourceId":"paid","permissionTypes":["READ"]} -> 404 The user 'nobody'
+		POST /authorizations {"ownerType":"USER","ownerId":"unknown","resourceType":"MESSAGE","resourceId":"paid","permissionTypes":["READ"]} -> 404 The user 'unknown'
 		POST /authorizations {"ownerType":"CLIENT","ownerId":"bot","resourceType":"USER_TASK","resourcePropertyName":"assignee","permissionTypes":["READ"]} -> 201
 		POST /authorizations {"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourcePropertyName":"assignee","permissionTypes":["READ"]} -> 400 for user tasks only
 		POST /authorizations/search {"filter":{"ownerType":"CLIENT","ownerId":"bot"}} -> 200 "totalItems":2

@@ -42,7 +42,7 @@ func TestJobStatistics(t *testing.T) {
 	s.pinClock(0)
 	s.deploy("shipping.bpmn", "picking.bpmn")
 	instance := s.start("shipping", `{"what":"lamp"}`)
-	s.must("POST", "/jobs/"+s.activateAs("anna", time.Minute)+"/failure", `{"retries":2,"errorMessage":"shelf is empty"}`)
+	s.must("POST", "/jobs/"+s.activateAs("anna", time.Minute)+"/failure", `{"retries":2,"errorMessage":"out of stock"}`)
 	s.pinClock(90 * time.Second)
 	s.activateAs("anna", time.Minute)
 	s.pinClock(3 * time.Minute) // the job times out
@@ -83,7 +83,7 @@ func TestJobStatistics(t *testing.T) {
 		}
 	}
 	errors := windowFilter(0, day, `,"jobType":"take"`)
-	if a := s.must("POST", "/jobs/statistics/errors", errors); a.text("items", 0, "errorMessage") != "shelf is empty" || fmt.Sprint(a.at("items", 0, "workers")) != "1" {
+	if a := s.must("POST", "/jobs/statistics/errors", errors); a.text("items", 0, "errorMessage") != "out of stock" || fmt.Sprint(a.at("items", 0, "workers")) != "1" {
 		t.Errorf("errors: %v", a)
 	}
 

@@ -68,7 +68,7 @@ func newPasswordVerifier(directory func() *identity.Directory, logger *slog.Logg
 }
 
 // dummyHash is compared for unknown users, so that timing does not reveal which users exist.
-var dummyHash = sync.OnceValue(func() []byte { return identity.HashPassword("nobody") })
+var dummyHash = sync.OnceValue(func() []byte { return identity.HashPassword("unknown") })
 
 // authenticate verifies the Basic credentials of a request.
 func (l *passwordVerifier) authenticate(r *http.Request) (principal identity.Principal, _ *Problem) {

@@ -44,7 +44,7 @@ func (g *loginTester) try(username, password string) string {
 func TestWrongPasswordsLockLoginForOneMinute(t *testing.T) {
 	g := newLoginTester(t, openProtected(t))
 	for i := range maxFailures {
-		for _, username := range []string{"ada", "nobody"} {
+		for _, username := range []string{"ada", "unknown"} {
 			if got := g.try(username, fmt.Sprint("wrong", i)); got != "401 username or password is wrong" {
 				t.Errorf("%s: %s", username, got)
 			}
@@ -53,7 +53,7 @@ func TestWrongPasswordsLockLoginForOneMinute(t *testing.T) {
 	if g.hashed != 2*maxFailures { // hashing dominates the response time
 		t.Errorf("%d passwords were compared, so timing reveals which users exist", g.hashed)
 	}
-	for _, username := range []string{"ada", "nobody"} {
+	for _, username := range []string{"ada", "unknown"} {
 		if got := g.try(username, "secret"); !strings.Contains(got, "too many attempts") {
 			t.Errorf("%s is not locked: %s", username, got)
 		}

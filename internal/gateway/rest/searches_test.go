@@ -54,7 +54,7 @@ func (s *testServer) populate() map[string]string {
 	k["parcel"] = s.start("shipping", `{"what":"lamp"}`)
 	job := s.must("POST", "/jobs/activation", `{"type":"take","timeout":60000,"maxJobsToActivate":1,"worker":"anna"}`)
 	k["take-job"], k["picking-instance"], k["take-element"] = job.text("jobs", 0, "jobKey"), job.text("jobs", 0, "processInstanceKey"), job.text("jobs", 0, "elementInstanceKey")
-	s.must("POST", "/jobs/"+k["take-job"]+"/failure", `{"retries":0,"errorMessage":"shelf is empty"}`)
+	s.must("POST", "/jobs/"+k["take-job"]+"/failure", `{"retries":0,"errorMessage":"out of stock"}`)
 	k["pick-element"] = s.must("GET", "/process-instances/"+k["picking-instance"], "").text("parentElementInstanceKey")
 	k["incident"] = s.must("POST", "/incidents/search", `{}`).text("items", 0, "incidentKey")
 

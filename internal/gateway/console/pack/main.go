@@ -1,5 +1,5 @@
-// Command pack puts the built files of the console into the zip that the server embeds: pack FOLDER ZIP. With -check it writes
-// nothing and fails when the zip holds other files than the folder. The same files always make the same zip.
+// Command pack writes the console's built files to the reproducible zip that the server embeds: pack DIR ZIP. With
+// -check it only verifies that the zip matches the directory.
 package main
 
 import (
@@ -26,7 +26,7 @@ func main() {
 
 func run(args []string, check bool) error {
 	if len(args) != 2 {
-		return errors.New("expected a folder and a zip")
+		return errors.New("expected a directory and a zip")
 	}
 	made, err := pack(os.DirFS(args[0]))
 	if err != nil {
@@ -42,16 +42,16 @@ func run(args []string, check bool) error {
 	return compare(committed, made)
 }
 
-// pack leaves out times and owners, so that equal files make equal archives.
-func pack(folder fs.FS) ([]byte, error) {
+// pack zips a directory without timestamps or owners, so that the result is reproducible.
+func pack(dir fs.FS) ([]byte, error) {
 	var archive bytes.Buffer
 	w := zip.NewWriter(&archive)
 	w.RegisterCompressor(zip.Deflate, func(out io.Writer) (io.WriteCloser, error) { return flate.NewWriter(out, flate.BestCompression) })
-	err := fs.WalkDir(folder, ".", func(path string, entry fs.DirEntry, err error) error {
+	err := fs.WalkDir(dir, ".", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
-		text, err := fs.ReadFile(folder, path)
+		text, err := fs.ReadFile(dir, path)
 		if err != nil {
 			return err
 		}
@@ -66,25 +66,25 @@ func pack(folder fs.FS) ([]byte, error) {
 	return archive.Bytes(), err
 }
 
-// compare looks at what the archives hold and not at their bytes, which another version of Go may deflate differently.
+// compare compares the contents of two archives, because compressed bytes can differ between Go versions.
 func compare(committed, made []byte) error {
-	old, err := sums(committed)
+	old, err := checksums(committed)
 	if err != nil {
 		return err
 	}
-	now, err := sums(made)
+	now, err := checksums(made)
 	if err != nil {
 		return err
 	}
 	var differences []error
 	for name, sum := range now {
 		if old[name] != sum {
-			differences = append(differences, fmt.Errorf("%s is not what the sources make", name))
+			differences = append(differences, fmt.Errorf("%s differs from the build output", name))
 		}
 		delete(old, name)
 	}
 	for name := range old {
-		differences = append(differences, fmt.Errorf("%s is no longer made", name))
+		differences = append(differences, fmt.Errorf("%s is no longer built", name))
 	}
 	if len(differences) > 0 {
 		return fmt.Errorf("the committed console is stale, run make console:\n%w", errors.Join(differences...))
@@ -92,7 +92,7 @@ func compare(committed, made []byte) error {
 	return nil
 }
 
-func sums(archive []byte) (map[string]string, error) {
+func checksums(archive []byte) (map[string]string, error) {
 	r, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
 	if err != nil {
 		return nil, err

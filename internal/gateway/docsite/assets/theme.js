@@ -1,4 +1,4 @@
-// Runs before the first paint, so that a page in the dark does not flash. The policy allows no inline script.
+// Sets the theme before the first paint to avoid a flash. The content security policy forbids inline scripts.
 {
   const chosen = localStorage.getItem('theme')
   const dark = chosen ? chosen === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches
