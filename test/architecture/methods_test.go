@@ -7,13 +7,14 @@ import (
 	"testing"
 )
 
-// maxEngineMethods keeps the transaction types of the engine from accumulating unrelated responsibilities.
-const maxEngineMethods = 80
+// maxMethods keeps the types of the engine and the gateways from accumulating unrelated responsibilities.
+const maxMethods = 80
 
-func TestEngineTypesHaveFewMethods(t *testing.T) {
+func TestTypesHaveFewMethods(t *testing.T) {
 	counts := map[string]int{}
 	for _, s := range sources(t) {
-		if s.test || !strings.HasPrefix(s.pkg, "internal/engine") {
+		isChecked := strings.HasPrefix(s.pkg, "internal/engine") || strings.HasPrefix(s.pkg, "internal/gateway")
+		if s.test || !isChecked {
 			continue
 		}
 		for _, decl := range s.file.Decls {
@@ -23,11 +24,11 @@ func TestEngineTypesHaveFewMethods(t *testing.T) {
 		}
 	}
 	if len(counts) == 0 {
-		t.Fatal("found no methods in internal/engine")
+		t.Fatal("found no methods")
 	}
 	for name, count := range counts {
-		if count > maxEngineMethods {
-			t.Errorf("%s has %d methods, want at most %d: move some to a component", name, count, maxEngineMethods)
+		if count > maxMethods {
+			t.Errorf("%s has %d methods, want at most %d: move some to a component", name, count, maxMethods)
 		}
 	}
 }
