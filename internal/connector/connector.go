@@ -10,45 +10,46 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// Options is what connectors work with.
+// Options configures the connector runtime.
 type Options struct {
-	Cluster *client.Client // that may do what the role connectors may
+	Cluster *client.Client // needs the permissions of the connectors role
 	Secrets Secrets
-	Reach   Reach
-	Limit   int64 // bytes of an answer, and of what a webhook takes; 0 stands for 4 MiB
+	Egress  EgressPolicy
+	Limit   int64 // maximum bytes of a response or webhook body; defaults to 4 MiB
 	Logger  *slog.Logger
 }
 
-// usualLimit is how much the variables of a request to the cluster may be by default.
-const usualLimit = 4 << 20
+// defaultBodyLimit matches the API's default request size limit.
+const defaultBodyLimit = 4 << 20
 
-// Connectors are at work from Start until Close.
+// Connectors is the running connector runtime.
 type Connectors struct {
 	worker  *client.Worker
 	inbound http.Handler
 }
 
-// Start sets connectors to work.
+// Start starts the HTTP connector's job worker and creates the webhook handler.
 func Start(o Options) (*Connectors, error) {
 	if o.Limit == 0 {
-		o.Limit = usualLimit
+		o.Limit = defaultBodyLimit
 	}
 	if o.Logger == nil {
 		o.Logger = slog.Default()
 	}
-	x := newExchange(&o.Reach, o.Limit)
-	c := &caller{cluster: o.Cluster, secrets: o.Secrets, models: &models{cluster: o.Cluster}, exchange: x}
-	in := &inbound{cluster: o.Cluster, secrets: o.Secrets, limit: o.Limit, room: semaphore.NewWeighted(max(inboundRoom, o.Limit)), log: o.Logger,
-		webhooks: &webhooks{cluster: o.Cluster, log: o.Logger, keys: &http.Client{Transport: x.http.Transport, Timeout: usualPatience}}}
-	worker := o.Cluster.NewWorker(JobType, c.do, client.Concurrency(concurrency), client.WorkerName("connectors"), client.AssignedTenants())
+	x := newHTTPSender(&o.Egress, o.Limit)
+	c := &httpWorker{cluster: o.Cluster, secrets: o.Secrets, models: &inputCache{cluster: o.Cluster}, sender: x}
+	in := &webhookHandler{cluster: o.Cluster, secrets: o.Secrets, limit: o.Limit, inFlight: semaphore.NewWeighted(max(maxInFlightBytes, o.Limit)), log: o.Logger,
+		webhooks: &webhookRegistry{cluster: o.Cluster, log: o.Logger, keys: &http.Client{Transport: x.http.Transport, Timeout: defaultTimeout}}}
+	worker := o.Cluster.NewWorker(JobType, c.handle, client.Concurrency(concurrency), client.WorkerName("connectors"), client.AssignedTenants())
 	if err := worker.Start(context.Background()); err != nil {
 		return nil, err
 	}
 	return &Connectors{worker: worker, inbound: in}, nil
 }
 
-// Webhooks serves the requests below Path. Who may send them, each model says itself.
+// Webhooks returns the handler for requests below Path. Each webhook authenticates callers as its model specifies.
 func (c *Connectors) Webhooks() http.Handler { return c.inbound }
 
-// Close takes no more jobs, and waits for requests under way until ctx is done. Those that are left are made again by whoever gets their jobs then.
+// Close stops activating jobs and waits for running requests until ctx is done. Unfinished jobs are retried after their
+// timeout.
 func (c *Connectors) Close(ctx context.Context) error { return c.worker.Shutdown(ctx) }

@@ -9,20 +9,21 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// evaluate computes an expression of a model, with or without the = that it begins with. Besides the functions of FEEL it has those that say what becomes
-// of an error.
+// evaluate evaluates a FEEL expression with an optional leading "=". The functions bpmnError, jobError and ignoreError
+// are available.
 func evaluate(source string, vars feel.Variables) (feel.Value, error) {
 	source = strings.TrimPrefix(strings.TrimSpace(source), "=")
 	parsed, err := feel.Parse(source)
 	if err != nil {
 		return feel.Null, err
 	}
-	v, _, err := parsed.Evaluate(vars, &feel.Environment{Functions: verdicts})
+	v, _, err := parsed.Evaluate(vars, &feel.Environment{Functions: lookupErrorFunction})
 	return v, err
 }
 
-// mapped evaluates an expression that makes variables; null makes none.
-func mapped(what, source string, vars feel.Variables) (feel.Value, error) {
+// evaluateContext evaluates an expression that must return a context. A blank expression or a null result gives an
+// empty context. what names the expression in errors.
+func evaluateContext(what, source string, vars feel.Variables) (feel.Value, error) {
 	if strings.TrimSpace(source) == "" {
 		return feel.NewContext(), nil
 	}
@@ -38,23 +39,23 @@ func mapped(what, source string, vars feel.Variables) (feel.Value, error) {
 	return v, nil
 }
 
-// What the functions for errors say, under errorType.
+// Names of the error functions, which are also the errorType values of their results.
 const (
 	thrownError  = "bpmnError"
 	failedJob    = "jobError"
 	ignoredError = "ignoreError"
 )
 
-// parameters are those of the functions, of which the last may be left out.
-var parameters = map[string][]string{
+// errorFunctionParams lists the parameters of the error functions. Trailing ones are optional.
+var errorFunctionParams = map[string][]string{
 	thrownError:  {"code", "message", "variables"},
 	failedJob:    {"message", "variables", "retries", "retryBackoff"},
 	ignoredError: {"variables"},
 }
 
-// verdicts gives the functions that make a context with an errorType, for as many arguments as a call has.
-func verdicts(name string, args int) *feel.Function {
-	names, ours := parameters[name]
+// lookupErrorFunction returns the error function with the given name and argument count, or nil.
+func lookupErrorFunction(name string, args int) *feel.Function {
+	names, ours := errorFunctionParams[name]
 	if !ours || args > len(names) || args == 0 && name != ignoredError {
 		return nil
 	}
@@ -62,8 +63,8 @@ func verdicts(name string, args int) *feel.Function {
 	return &feel.Function{Name: name, Params: names, Call: func(values []feel.Value) (feel.Value, error) {
 		entries := []feel.Entry{{Key: "errorType", Value: feel.String(name)}}
 		for i, value := range values {
-			if expected, ok := kinds[names[i]]; ok && value.Kind() != expected && !value.IsNull() {
-				return feel.Null, errors.New(name + "() takes another kind of value as its " + names[i])
+			if expected, ok := errorParamKinds[names[i]]; ok && value.Kind() != expected && !value.IsNull() {
+				return feel.Null, errors.New(name + "(): wrong type for the parameter " + names[i])
 			}
 			entries = append(entries, feel.Entry{Key: names[i], Value: value})
 		}
@@ -71,11 +72,11 @@ func verdicts(name string, args int) *feel.Function {
 	}}
 }
 
-var kinds = map[string]feel.Kind{
+var errorParamKinds = map[string]feel.Kind{
 	"code": feel.KindString, "message": feel.KindString, "variables": feel.KindContext, "retries": feel.KindNumber, "retryBackoff": feel.KindDayTimeDuration,
 }
 
-// entry is the first of several entries that a context has.
+// entry returns the value of the first of the names that exists in a context, or null.
 func entry(v feel.Value, names ...string) feel.Value {
 	for _, name := range names {
 		if e, ok := v.Get(name); ok {
@@ -85,8 +86,8 @@ func entry(v feel.Value, names ...string) feel.Value {
 	return feel.Null
 }
 
-// plain is a value as a text: itself, or what it reads like.
-func plain(v feel.Value) string {
+// toString returns a string's content, "" for null, and the FEEL notation of other values.
+func toString(v feel.Value) string {
 	if text, ok := v.AsString(); ok {
 		return text
 	}
@@ -96,8 +97,8 @@ func plain(v feel.Value) string {
 	return v.String()
 }
 
-// span is a duration of FEEL, or the text of one in ISO 8601; 0 is none.
-func span(v feel.Value) time.Duration {
+// toDuration converts a FEEL duration or an ISO 8601 string. It returns 0 for other values.
+func toDuration(v feel.Value) time.Duration {
 	if text, ok := v.AsString(); ok {
 		v, _ = feel.ParseDuration(strings.TrimSpace(text))
 	}

@@ -10,9 +10,9 @@ import (
 	"github.com/tutti-io/tutti/internal/connector"
 )
 
-// TestHostileServers answer as nobody should. Each is an incident that says so; the cluster goes on.
+// Each misbehaving server must cause an incident that describes the problem.
 func TestHostileServers(t *testing.T) {
-	other := mirror(t)
+	other := echoServer(t)
 	elsewhere := strings.Replace(other.URL, "127.0.0.1", "localhost", 1)
 	bad := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
@@ -47,66 +47,65 @@ func TestHostileServers(t *testing.T) {
 	})
 	w := open(t, nil)
 	for path, want := range map[string]string{
-		"/endless":        "answered with more than the 65536 bytes that fit into variables (tutti.max-body-size)",
-		"/silent":         "there was no answer in time",
-		"/loop":           "it was redirected more than 10 times",
-		"/away-with-body": "which must not get the body that was meant for",
-		"/clouds":         "connectors may not speak to 169.254.169.254",
-		"/hidden":         "connectors may not speak to ::ffff:169.254.169.254",
+		"/endless":        "exceeds 65536 bytes (tutti.max-body-size)",
+		"/silent":         "the response timed out",
+		"/loop":           "more than 10 redirects",
+		"/away-with-body": "it would forward the body",
+		"/clouds":         "connectors may not connect to 169.254.169.254",
+		"/hidden":         "connectors may not connect to ::ffff:169.254.169.254",
 		"/headers":        "server response headers exceeded",
 		"/cut":            "unexpected EOF",
 	} {
 		t.Run(path, func(t *testing.T) {
-			w.in(t).asks("method = POST\nbody = secret\nreadTimeoutInSeconds = 1\nconnectionTimeoutInSeconds = 1\nurl = "+bad.URL+path, nil).HasIncidentAt("request").MessageContains(want)
+			w.in(t).runRequest("method = POST\nbody = secret\nreadTimeoutInSeconds = 1\nconnectionTimeoutInSeconds = 1\nurl = "+bad.URL+path, nil).HasIncidentAt("request").MessageContains(want)
 		})
 	}
-	t.Run("a redirect elsewhere takes no secrets along", func(t *testing.T) {
-		w.in(t).asks("authentication.type = bearer\nauthentication.token = {{secrets.TOKEN}}\nheaders = ={\"X-Key\": \"{{secrets.KEY}}\", Accept: \"text/plain\"}\nqueryParameters = ={k: \"{{secrets.KEY}}\"}\n"+
+	t.Run("cross-origin redirect drops secrets", func(t *testing.T) {
+		w.in(t).runRequest("authentication.type = bearer\nauthentication.token = {{secrets.TOKEN}}\nheaders = ={\"X-Key\": \"{{secrets.KEY}}\", Accept: \"text/plain\"}\nqueryParameters = ={k: \"{{secrets.KEY}}\"}\n"+
 			"url = "+bad.URL+"/away\n# resultExpression = ={seen: [response.body.headers.Accept, response.body.headers.Authorization, response.body.headers.XKey, response.body.headers.Referer, response.body.url]}", nil).
 			IsCompleted().HasVariable("seen", []any{"text/plain", nil, nil, nil, "/"})
 	})
-	t.Run("what looks like JSON and is none is a text", func(t *testing.T) {
-		w.in(t).asks("url = "+bad.URL+"/deep\n# resultExpression = ={size: string length(response.body)}", nil).IsCompleted().HasVariable("size", 40_000)
+	t.Run("invalid JSON becomes a string", func(t *testing.T) {
+		w.in(t).runRequest("url = "+bad.URL+"/deep\n# resultExpression = ={size: string length(response.body)}", nil).IsCompleted().HasVariable("size", 40_000)
 	})
-	t.Run("an answer that fits, but not twice", func(t *testing.T) {
-		w.in(t).asks("url = "+bad.URL+"/deep\n# resultExpression = ={a: response.body, b: response.body}", nil).HasIncidentAt("request").MessageContains("choose with a result expression what the process needs")
+	t.Run("result too large", func(t *testing.T) {
+		w.in(t).runRequest("url = "+bad.URL+"/deep\n# resultExpression = ={a: response.body, b: response.body}", nil).HasIncidentAt("request").MessageContains("select fewer values with a result expression")
 	})
-	t.Run("nobody there", func(t *testing.T) {
+	t.Run("connection refused", func(t *testing.T) {
 		gone, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
 			t.Fatal(err)
 		}
 		_ = gone.Close()
-		w.in(t).asks("url = http://"+gone.Addr().String()+"/?key={{secrets.KEY}}", nil).HasIncidentAt("request").MessageContains("connection refused")
+		w.in(t).runRequest("url = http://"+gone.Addr().String()+"/?key={{secrets.KEY}}", nil).HasIncidentAt("request").MessageContains("connection refused")
 	})
 }
 
-// TestHostsThatMayNotBeSpokenTo are known by the address that a name leads to.
-func TestHostsThatMayNotBeSpokenTo(t *testing.T) {
-	other := mirror(t)
+func TestEgressPolicy(t *testing.T) {
+	other := echoServer(t)
 	_, port, _ := net.SplitHostPort(strings.TrimPrefix(other.URL, "http://"))
 	for name, c := range map[string]struct {
 		allow, deny, own, host string
-		want                   string // "": it may be spoken to
+		want                   string // expected error; empty if the host is allowed
 	}{
-		"by default machines nearby may be":  {host: "127.0.0.1"},
-		"the internet only":                  {allow: "public", host: "127.0.0.1", want: "it is not among tutti.connectors.allow"},
-		"whatever its name":                  {allow: "public", host: "localhost", want: "it is not among tutti.connectors.allow"},
+		"local hosts are allowed by default": {host: "127.0.0.1"},
+		"the internet only":                  {allow: "public", host: "127.0.0.1", want: "the host is not in tutti.connectors.allow"},
+		"whatever its name":                  {allow: "public", host: "localhost", want: "the host is not in tutti.connectors.allow"},
 		"the internet and a name":            {allow: "public,localhost", host: "localhost"},
-		"a name is not its address":          {allow: "localhost", host: "127.0.0.1", want: "it is not among"},
+		"a name is not its address":          {allow: "localhost", host: "127.0.0.1", want: "the host is not in"},
 		"a network":                          {allow: "127.0.0.0/8", host: "127.0.0.1"},
-		"denied by its network":              {deny: "127.0.0.0/8,::1", host: "localhost", want: "tutti.connectors.deny has it"},
-		"denied by its name":                 {deny: "localhost", host: "LOCALHOST", want: "tutti.connectors.deny has it"},
-		"to deny counts more than to allow":  {allow: "localhost", deny: "127.0.0.1,::1", host: "localhost", want: "tutti.connectors.deny has it"},
-		"another way to write the address":   {deny: "127.0.0.1", host: "[::ffff:7f00:1]", want: "tutti.connectors.deny has it"},
-		"the management address":             {own: port, host: "127.0.0.1", want: "is for its operators"},
+		"denied by its network":              {deny: "127.0.0.0/8,::1", host: "localhost", want: "the host is in tutti.connectors.deny"},
+		"denied by its name":                 {deny: "localhost", host: "LOCALHOST", want: "the host is in tutti.connectors.deny"},
+		"deny overrides allow":               {allow: "localhost", deny: "127.0.0.1,::1", host: "localhost", want: "the host is in tutti.connectors.deny"},
+		"another way to write the address":   {deny: "127.0.0.1", host: "[::ffff:7f00:1]", want: "the host is in tutti.connectors.deny"},
+		"the management address":             {own: port, host: "127.0.0.1", want: "is a management port"},
 		"the management address, if allowed": {own: port, allow: "127.0.0.1", host: "127.0.0.1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := open(t, func(o *connector.Options) {
-				o.Reach = connector.Reach{Allow: hosts(t, c.allow), Deny: hosts(t, c.deny), Own: strings.Fields(c.own)}
+				o.Egress = connector.EgressPolicy{Allow: hosts(t, c.allow), Deny: hosts(t, c.deny), ManagementPorts: strings.Fields(c.own)}
 			})
-			i := w.asks("url = http://"+c.host+":"+port, nil)
+			i := w.runRequest("url = http://"+c.host+":"+port, nil)
 			if c.want == "" {
 				i.IsCompleted()
 				return

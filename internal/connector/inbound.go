@@ -20,79 +20,79 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// Path is where the requests for webhooks come in. The rest of an address is the path that a model names.
+// Path is the URL prefix of webhooks. The model's inbound.context property is the rest of the path.
 const Path = "/inbound/"
 
 const (
-	inboundRoom = 64 << 20         // bytes of requests that are worked on at once
-	inboundTime = 30 * time.Second // for what a request sets going
+	maxInFlightBytes = 64 << 20 // total size of the request bodies in progress
+	webhookTimeout   = 30 * time.Second
 )
 
-// inbound serves webhooks.
-type inbound struct {
+// webhookHandler is the HTTP handler for all webhooks.
+type webhookHandler struct {
 	cluster  *client.Client
 	secrets  Secrets
-	webhooks *webhooks
+	webhooks *webhookRegistry
 	limit    int64
-	room     *semaphore.Weighted
+	inFlight *semaphore.Weighted
 	log      *slog.Logger
 }
 
-// A call is a request from outside.
-type call struct {
-	http *http.Request
-	body []byte
-	seen feel.Value // as expressions see it
-	keys []string   // that proved the caller and may stand in the body
+// webhookRequest is a completely read webhook request.
+type webhookRequest struct {
+	http  *http.Request
+	body  []byte
+	value feel.Value // the variable "request" in expressions
+	keys  []string   // API keys to redact from the body
 }
 
-// A refusal is an answer that is an error.
-type refusal struct {
+// httpError is an error that is sent to the caller as problem details.
+type httpError struct {
 	status int
 	title  string
 	detail string
 }
 
-func (r *refusal) Error() string { return r.detail }
+func (r *httpError) Error() string { return r.detail }
 
-func refuse(status int, title, detail string, args ...any) error {
-	return &refusal{status, title, fmt.Sprintf(detail, args...)}
+func httpErrorf(status int, title, detail string, args ...any) error {
+	return &httpError{status, title, fmt.Sprintf(detail, args...)}
 }
 
 // ServeHTTP implements http.Handler.
-func (in *inbound) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	ctx, cancel := context.WithTimeout(r.Context(), inboundTime)
+func (in *webhookHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	ctx, cancel := context.WithTimeout(r.Context(), webhookTimeout)
 	defer cancel()
-	d := &disclosure{secrets: in.secrets}
-	reply, err := in.answer(ctx, w, r, d)
+	secrets := &secretResolver{secrets: in.secrets}
+	reply, err := in.handle(ctx, w, r, secrets)
 	if err == nil {
 		reply.write(w)
 		return
 	}
-	var no *refusal
-	if !errors.As(err, &no) {
-		in.log.Warn("A webhook failed.", "path", r.URL.Path, "error", d.hide(err.Error()))
-		no = &refusal{http.StatusInternalServerError, "INTERNAL", "the server failed to handle the request; what happened is in its log, found by the time and this path"}
+	var problem *httpError
+	if !errors.As(err, &problem) {
+		in.log.Warn("A webhook failed.", "path", r.URL.Path, "error", secrets.redact(err.Error()))
+		problem = &httpError{http.StatusInternalServerError, "INTERNAL", "the server failed to handle the request; search the server log for this path"}
 	}
-	if no.status == http.StatusServiceUnavailable {
+	if problem.status == http.StatusServiceUnavailable {
 		w.Header().Set("Retry-After", "1")
 	}
 	w.Header().Set("Content-Type", "application/problem+json")
-	w.WriteHeader(no.status)
-	_ = json.NewEncoder(w).Encode(client.ProblemDetail{Type: "about:blank", Title: no.title, Status: no.status, Detail: d.hide(no.detail), Instance: r.URL.Path})
+	w.WriteHeader(problem.status)
+	_ = json.NewEncoder(w).Encode(client.ProblemDetail{Type: "about:blank", Title: problem.title, Status: problem.status, Detail: secrets.redact(problem.detail), Instance: r.URL.Path})
 }
 
-// answer does what a request is for.
-func (in *inbound) answer(ctx context.Context, w http.ResponseWriter, r *http.Request, d *disclosure) (*reply, error) {
+// handle finds the webhook for a request, triggers it and returns the reply.
+func (in *webhookHandler) handle(ctx context.Context, w http.ResponseWriter, r *http.Request, secrets *secretResolver) (*reply, error) {
 	path := strings.Trim(strings.TrimPrefix(r.URL.Path, Path), "/")
-	all, err := in.webhooks.at(ctx, path)
+	all, err := in.webhooks.find(ctx, path)
 	if err != nil {
 		return nil, err
 	}
 	if len(all) == 0 {
-		return nil, refuse(http.StatusNotFound, "NOT_FOUND", "no process has a webhook at %q: deploy a model whose latest version has one", path)
+		return nil, httpErrorf(http.StatusNotFound, "NOT_FOUND", "no process has a webhook at %q: deploy a model whose latest version has one", path)
 	}
-	if err := fit(r); err != nil {
+	if err := checkMethodAndOrigin(r); err != nil {
 		return nil, err
 	}
 	weight := r.ContentLength
@@ -100,61 +100,61 @@ func (in *inbound) answer(ctx context.Context, w http.ResponseWriter, r *http.Re
 		weight = in.limit
 	}
 	if weight > in.limit {
-		return nil, in.tooLong()
+		return nil, in.bodyTooLarge()
 	}
-	if !in.room.TryAcquire(weight) {
-		return nil, refuse(http.StatusServiceUnavailable, "RESOURCE_EXHAUSTED", "too much comes in at once: nothing was done, send it again")
+	if !in.inFlight.TryAcquire(weight) {
+		return nil, httpErrorf(http.StatusServiceUnavailable, "RESOURCE_EXHAUSTED", "too many concurrent requests; the request was not processed, so retry it")
 	}
-	defer in.room.Release(weight)
-	c, err := in.receive(w, r)
+	defer in.inFlight.Release(weight)
+	c, err := in.readRequest(w, r)
 	if err != nil {
 		return nil, err
 	}
-	if first, err := in.verify(all, c, d); first != nil || err != nil {
+	if first, err := in.answerChallenge(all, c, secrets); first != nil || err != nil {
 		return first, err
 	}
-	h, err := in.choose(ctx, all, c, d)
+	h, err := in.selectWebhook(ctx, all, c, secrets)
 	if h == nil || err != nil {
 		return &reply{status: http.StatusOK}, err
 	}
-	done, err := in.trigger(ctx, h, c, d)
+	done, err := in.trigger(ctx, h, c, secrets)
 	if err != nil {
 		return nil, err
 	}
-	said, err := h.reply(c, done, d)
-	if err != nil { // what the request is for was done: because of its answer the sender must not do it again
-		in.log.Warn("A webhook did what it is for, and its model failed to say what to answer.", "path", r.URL.Path, "error", d.hide(err.Error()))
+	response, err := h.reply(c, done, secrets)
+	if err != nil { // the trigger succeeded, so an error status would cause a duplicate
+		in.log.Warn("A webhook was triggered, but its response expression failed.", "path", r.URL.Path, "error", secrets.redact(err.Error()))
 		return &reply{status: http.StatusOK}, nil
 	}
-	return said, nil
+	return response, nil
 }
 
-// fit refuses what nobody means to do something with: the questions of programs that only look (HEAD, OPTIONS), and what a page of another site has a browser
-// send, as with the address of a picture. A link is fine that somebody has clicked: such links come by mail, and mail is read in pages.
-func fit(r *http.Request) error {
+// checkMethodAndOrigin rejects probes (HEAD, OPTIONS) and cross-site browser requests. A link that a user clicks is
+// allowed, because approval links are opened from webmail.
+func checkMethodAndOrigin(r *http.Request) error {
 	if !slices.Contains([]string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodDelete}, r.Method) {
-		return refuse(http.StatusMethodNotAllowed, "METHOD_NOT_ALLOWED", "webhooks take GET, POST, PUT and DELETE, not %s", r.Method)
+		return httpErrorf(http.StatusMethodNotAllowed, "METHOD_NOT_ALLOWED", "webhooks accept GET, POST, PUT and DELETE, not %s", r.Method)
 	}
 	clicked := r.Method == http.MethodGet && r.Header.Get("Sec-Fetch-User") == "?1" && r.Header.Get("Sec-Fetch-Dest") == "document"
 	if from := r.Header.Get("Sec-Fetch-Site"); !clicked && (from == "cross-site" || from == "same-site") {
-		return refuse(http.StatusForbidden, "FORBIDDEN", "the request comes from a web page of another origin, which may not command this server: let the page's own server send it")
+		return httpErrorf(http.StatusForbidden, "FORBIDDEN", "cross-origin browser requests are not allowed: send the request from a server")
 	}
 	return nil
 }
 
-func (in *inbound) tooLong() error {
-	return refuse(http.StatusRequestEntityTooLarge, "PAYLOAD_TOO_LARGE", "expected a body of at most %d bytes (tutti.max-body-size)", in.limit)
+func (in *webhookHandler) bodyTooLarge() error {
+	return httpErrorf(http.StatusRequestEntityTooLarge, "PAYLOAD_TOO_LARGE", "expected a body of at most %d bytes (tutti.max-body-size)", in.limit)
 }
 
-// receive reads a request.
-func (in *inbound) receive(w http.ResponseWriter, r *http.Request) (*call, error) {
+// readRequest reads the body and converts the request for use in expressions.
+func (in *webhookHandler) readRequest(w http.ResponseWriter, r *http.Request) (*webhookRequest, error) {
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, in.limit))
 	var long *http.MaxBytesError
 	if errors.As(err, &long) {
-		return nil, in.tooLong()
+		return nil, in.bodyTooLarge()
 	}
 	if err != nil {
-		return nil, refuse(http.StatusBadRequest, "INVALID_ARGUMENT", "the body did not arrive: %v", err)
+		return nil, httpErrorf(http.StatusBadRequest, "INVALID_ARGUMENT", "cannot read the body: %v", err)
 	}
 	var headers, params []feel.Entry
 	for name, values := range r.Header {
@@ -163,9 +163,10 @@ func (in *inbound) receive(w http.ResponseWriter, r *http.Request) (*call, error
 	for name, values := range r.URL.Query() {
 		params = append(params, feel.Entry{Key: name, Value: feel.String(values[0])})
 	}
-	value := content(body)
+	value := decodeBody(body)
 	kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
-	if _, text := value.AsString(); text && kind == "application/x-www-form-urlencoded" { // JSON is what it is: curl calls all that it sends a form
+	// curl labels JSON as a form by default, so valid JSON takes precedence
+	if _, text := value.AsString(); text && kind == "application/x-www-form-urlencoded" {
 		if form, err := url.ParseQuery(string(body)); err == nil {
 			var fields []feel.Entry
 			for name, values := range form {
@@ -174,27 +175,28 @@ func (in *inbound) receive(w http.ResponseWriter, r *http.Request) (*call, error
 			value = feel.NewContext(fields...)
 		}
 	}
-	return &call{http: r, body: body, seen: feel.NewContext(feel.Entry{Key: "method", Value: feel.String(r.Method)}, feel.Entry{Key: "body", Value: value},
+	return &webhookRequest{http: r, body: body, value: feel.NewContext(feel.Entry{Key: "method", Value: feel.String(r.Method)}, feel.Entry{Key: "body", Value: value},
 		feel.Entry{Key: "headers", Value: feel.NewContext(headers...)}, feel.Entry{Key: "params", Value: feel.NewContext(params...)})}, nil
 }
 
-// variables are what expressions see of a request.
-func (c *call) variables(more ...feel.Entry) feel.Variables {
-	return feel.VariablesOf(feel.NewContext(append(more, feel.Entry{Key: "request", Value: c.seen})...))
+// variables returns the variable "request" and any additional entries.
+func (c *webhookRequest) variables(more ...feel.Entry) feel.Variables {
+	return feel.VariablesOf(feel.NewContext(append(more, feel.Entry{Key: "request", Value: c.value})...))
 }
 
-// forget takes what proved the caller out of what expressions see: it must not become a variable.
-func (c *call) forget(d *disclosure) {
+// redactCredentials removes the caller's credentials, so that they cannot end up in variables.
+func (c *webhookRequest) redactCredentials(secrets *secretResolver) {
 	for _, name := range []string{"headers", "params"} {
-		c.seen = c.seen.With(name, mapTexts(entry(c.seen, name), d.hide))
+		c.value = c.value.With(name, mapStrings(entry(c.value, name), secrets.redact))
 	}
-	for _, key := range c.keys { // and nothing else there: a body is data, in which a password may be a word like any other
-		c.seen = c.seen.With("body", mapTexts(entry(c.seen, "body"), func(text string) string { return strings.ReplaceAll(text, key, "***") }))
+	for _, key := range c.keys { // other secrets stay, because they could match ordinary data
+		c.value = c.value.With("body", mapStrings(entry(c.value, "body"), func(text string) string { return strings.ReplaceAll(text, key, "***") }))
 	}
 }
 
-// signed are the texts that a signature may be of, by its scopes. Whether the sender called https is unknown behind a proxy.
-func (c *call) signed(scopes []string) (all [][]byte) {
+// signedPayloads returns the data that an HMAC with the given scopes may cover. There is one candidate per URL scheme,
+// because a proxy hides the scheme that the sender used.
+func (c *webhookRequest) signedPayloads(scopes []string) (all [][]byte) {
 	if !slices.Contains(scopes, "url") {
 		return [][]byte{c.body}
 	}
@@ -204,14 +206,14 @@ func (c *call) signed(scopes []string) (all [][]byte) {
 		case slices.Contains(scopes, "parameters"):
 			text += "?" + c.http.URL.RawQuery
 		case slices.Contains(scopes, "body"):
-			fields := entry(c.seen, "body")
+			fields := entry(c.value, "body")
 			var names []string
 			for name := range fields.Entries() {
 				names = append(names, name)
 			}
 			slices.Sort(names)
 			for _, name := range names {
-				text += name + plain(entry(fields, name))
+				text += name + toString(entry(fields, name))
 			}
 		}
 		all = append(all, []byte(text))
@@ -219,10 +221,11 @@ func (c *call) signed(scopes []string) (all [][]byte) {
 	return all
 }
 
-// verify answers the question by which some senders make sure that somebody listens, before they send anything else.
-func (in *inbound) verify(all []*webhook, c *call, d *disclosure) (*reply, error) {
+// answerChallenge evaluates the verification expressions, with which senders such as Slack validate a webhook URL. It
+// returns nil for an ordinary request.
+func (in *webhookHandler) answerChallenge(all []*webhook, c *webhookRequest, secrets *secretResolver) (*reply, error) {
 	for _, h := range all {
-		v, err := h.value(d, c.variables(), "inbound.verificationExpression")
+		v, err := h.value(secrets, c.variables(), "inbound.verificationExpression")
 		if err != nil {
 			return nil, err
 		}
@@ -233,16 +236,17 @@ func (in *inbound) verify(all []*webhook, c *call, d *disclosure) (*reply, error
 	return nil, nil
 }
 
-// choose finds the one webhook that a request is for. None is no error where the model says so.
-func (in *inbound) choose(ctx context.Context, all []*webhook, c *call, d *disclosure) (*webhook, error) {
-	err := refuse(http.StatusMethodNotAllowed, "METHOD_NOT_ALLOWED", "the webhook takes no %s", c.http.Method)
+// selectWebhook returns the webhook whose method, authentication and activation condition match. It returns nil, nil if
+// no condition matches and the model sets consumeUnmatchedEvents.
+func (in *webhookHandler) selectWebhook(ctx context.Context, all []*webhook, c *webhookRequest, secrets *secretResolver) (*webhook, error) {
+	err := httpErrorf(http.StatusMethodNotAllowed, "METHOD_NOT_ALLOWED", "the webhook does not accept %s", c.http.Method)
 	var admitted []*webhook
 	for _, h := range all {
-		if method := h.says["inbound.method"]; method != "" && method != "any" && !strings.EqualFold(method, c.http.Method) {
+		if method := h.properties["inbound.method"]; method != "" && method != "any" && !strings.EqualFold(method, c.http.Method) {
 			continue
 		}
-		if err = h.admit(ctx, c, d); errors.Is(err, errStranger) {
-			err = refuse(http.StatusUnauthorized, "UNAUTHORIZED", "%v", errStranger)
+		if err = h.authenticate(ctx, c, secrets); errors.Is(err, errUnauthorized) {
+			err = httpErrorf(http.StatusUnauthorized, "UNAUTHORIZED", "%v", errUnauthorized)
 			continue
 		}
 		if err != nil {
@@ -253,10 +257,10 @@ func (in *inbound) choose(ctx context.Context, all []*webhook, c *call, d *discl
 	if len(admitted) == 0 {
 		return nil, err
 	}
-	c.forget(d)
+	c.redactCredentials(secrets)
 	var chosen *webhook
 	for _, h := range admitted {
-		wanted, err := h.value(d, c.variables(), "activationCondition", "inbound.activationCondition")
+		wanted, err := h.value(secrets, c.variables(), "activationCondition", "inbound.activationCondition")
 		if err != nil {
 			return nil, unprocessable(err)
 		}
@@ -264,16 +268,16 @@ func (in *inbound) choose(ctx context.Context, all []*webhook, c *call, d *discl
 			continue
 		}
 		if chosen != nil {
-			return nil, unprocessable(fmt.Errorf("both %s and %s want the request: give them conditions of which one holds", chosen, h))
+			return nil, unprocessable(fmt.Errorf("both %s and %s match the request: give them mutually exclusive activation conditions", chosen, h))
 		}
 		chosen = h
 	}
-	if chosen == nil && !slices.ContainsFunc(admitted, func(h *webhook) bool { return h.says["consumeUnmatchedEvents"] == "true" }) {
-		return nil, unprocessable(errors.New("the condition of no webhook holds for the request"))
+	if chosen == nil && !slices.ContainsFunc(admitted, func(h *webhook) bool { return h.properties["consumeUnmatchedEvents"] == "true" }) {
+		return nil, unprocessable(errors.New("no activation condition matches the request"))
 	}
 	return chosen, nil
 }
 
 func unprocessable(err error) error {
-	return refuse(http.StatusUnprocessableEntity, "UNPROCESSABLE_CONTENT", "%v", err)
+	return httpErrorf(http.StatusUnprocessableEntity, "UNPROCESSABLE_CONTENT", "%v", err)
 }

@@ -19,20 +19,20 @@ import (
 	"github.com/go-jose/go-jose/v4"
 )
 
-// An outside is somebody who sends requests to a world's webhooks.
-type outside struct {
+// webhookClient sends requests to a fixture's webhooks.
+type webhookClient struct {
 	t  *testing.T
 	at string
 }
 
-func (w *world) outside(t *testing.T) outside {
+func (w *fixture) webhookClient(t *testing.T) webhookClient {
 	s := httptest.NewServer(w.connectors.Webhooks())
 	t.Cleanup(s.Close)
-	return outside{t, s.URL + "/inbound/"}
+	return webhookClient{t, s.URL + "/inbound/"}
 }
 
-// sends makes a request such as "POST order?x=1", and expects the beginning of what it is answered: status, content type and body.
-func (o outside) sends(what, body, want string, headers ...string) http.Header {
+// expect sends a request such as "POST order?x=1". The response's status, content type and body must start with want.
+func (o webhookClient) expect(what, body, want string, headers ...string) http.Header {
 	o.t.Helper()
 	method, path, _ := strings.Cut(what, " ")
 	r, err := http.NewRequest(method, o.at+path, strings.NewReader(body))
@@ -49,12 +49,12 @@ func (o outside) sends(what, body, want string, headers ...string) http.Header {
 	defer answer.Body.Close()
 	text, _ := io.ReadAll(answer.Body)
 	if got := fmt.Sprint(answer.StatusCode, " ", answer.Header.Get("Content-Type"), " ", string(text)); !strings.HasPrefix(got, want) {
-		o.t.Errorf("%s %s is answered\n%s, want\n%s", what, body, got, want)
+		o.t.Errorf("%s %s returned\n%s, want\n%s", what, body, got, want)
 	}
 	return answer.Header
 }
 
-// properties are those of a webhook, by lines such as `inbound.context = order`.
+// properties converts lines such as `inbound.context = order` to a webhook's extension elements.
 func properties(lines string) string {
 	out := `<zeebe:property name="inbound.type" value="io.camunda:webhook:1"/>`
 	for line := range strings.Lines(lines) {
@@ -67,45 +67,43 @@ func properties(lines string) string {
 	return `<extensionElements><zeebe:properties>` + out + `</zeebe:properties></extensionElements>`
 }
 
-// begins deploys a process that a webhook starts. It ends at once.
-func (w *world) begins(process, lines string) {
+// deployWebhook deploys a process that consists of one webhook start event.
+func (w *fixture) deployWebhook(process, lines string) {
 	w.DeployText(process+".bpmn", `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
 <process id="`+process+`" isExecutable="true"><startEvent id="start">`+properties(lines)+`</startEvent></process></definitions>`)
 }
 
-// TestAWebhookStartsAProcess from the moment its model is deployed, until another version has it no more.
-func TestAWebhookStartsAProcess(t *testing.T) {
+func TestWebhookStartsProcess(t *testing.T) {
 	w := open(t, nil)
-	o := w.outside(t)
-	o.sends("POST order", "", "404 application/problem+json")
-	w.begins("order", `inbound.context = order
+	o := w.webhookClient(t)
+	o.expect("POST order", "", "404 application/problem+json")
+	w.deployWebhook("order", `inbound.context = order
 inbound.method = post
 resultVariable = all
 resultExpression = ={id: request.body.id, page: request.params.page, kind: request.headers.kind}
 inbound.responseExpression = ={statusCode: 201, headers: {"X-Taken": "yes", "Set-Cookie": "a=b"}, body: {id: request.body.id, started: correlation.processInstanceKey != null}}`)
-	header := o.sends("POST order?page=2", `{"id":5}`, `201 application/json {"id":5,"started":true}`, "Kind", "big")
+	header := o.expect("POST order?page=2", `{"id":5}`, `201 application/json {"id":5,"started":true}`, "Kind", "big")
 	if header.Get("X-Taken") != "yes" || header.Get("Set-Cookie") != "" || !strings.Contains(header.Get("Content-Security-Policy"), "sandbox") {
-		t.Errorf("the answer has the headers %v", header)
+		t.Errorf("the response has the headers %v", header)
 	}
 	w.Instances("order")[0].IsCompleted().HasVariable("id", 5).HasVariable("page", "2").HasVariable("kind", "big")
-	o.sends("GET order", "", "405 application/problem+json")
+	o.expect("GET order", "", "405 application/problem+json")
 
-	w.begins("order", "inbound.context = orders")
-	o.sends("POST order", "", "404")
-	o.sends("PUT orders", "", "200  ")
-	w.begins("form", "inbound.context = form\ninbound.responseBodyExpression = =request.body.name")
-	for _, body := range []string{"name=Ada&x=y", `{"name":"Ada"}`} { // curl calls both a form
-		o.sends("POST form", body, "200 text/plain; charset=utf-8 Ada", "Content-Type", "application/x-www-form-urlencoded")
+	w.deployWebhook("order", "inbound.context = orders")
+	o.expect("POST order", "", "404")
+	o.expect("PUT orders", "", "200  ")
+	w.deployWebhook("form", "inbound.context = form\ninbound.responseBodyExpression = =request.body.name")
+	for _, body := range []string{"name=Ada&x=y", `{"name":"Ada"}`} { // curl sends both as a form
+		o.expect("POST form", body, "200 text/plain; charset=utf-8 Ada", "Content-Type", "application/x-www-form-urlencoded")
 	}
 	if n := len(w.Instances("order")); n != 2 {
 		t.Errorf("there are %d instances, want 2", n)
 	}
 }
 
-// TestAWebhookSendsAMessage to an instance that waits for it, once for each id, and to one that it starts.
-func TestAWebhookSendsAMessage(t *testing.T) {
+func TestWebhookPublishesMessage(t *testing.T) {
 	w := open(t, nil)
-	o := w.outside(t)
+	o := w.webhookClient(t)
 	w.DeployText("pay.bpmn", `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
 <message id="paid" name="paid"><extensionElements><zeebe:subscription correlationKey="=order"/></extensionElements></message><message id="ordered" name="=&quot;order&quot; + &quot;ed&quot;"/>
 <process id="pay" isExecutable="true"><startEvent id="start">`+properties("inbound.context = order\nresultExpression = ={order: request.body.order}")+`<messageEventDefinition messageRef="ordered"/></startEvent>
@@ -115,19 +113,19 @@ messageIdExpression = =request.body.id
 activationCondition = =request.body.state = "paid"
 resultVariable = payment`)+`<messageEventDefinition messageRef="paid"/></intermediateCatchEvent>
 <sequenceFlow id="b" sourceRef="wait" targetRef="end"/><endEvent id="end"/></process></definitions>`)
-	o.sends("POST order", `{"order":"A-17"}`, "200")
+	o.expect("POST order", `{"order":"A-17"}`, "200")
 	i := w.Instances("pay")[0].WaitsAt("wait").HasVariable("order", "A-17")
-	o.sends("POST paid", `{"order":"A-17","state":"open"}`, `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT","status":422,"detail":"the condition of no webhook holds`)
-	o.sends("POST paid", `{"state":"paid"}`, `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT","status":422,"detail":"the request has no correlation key`)
+	o.expect("POST paid", `{"order":"A-17","state":"open"}`, `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT","status":422,"detail":"no activation condition matches`)
+	o.expect("POST paid", `{"state":"paid"}`, `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT","status":422,"detail":"the request has no correlation key`)
 	i.WaitsAt("wait")
 	for range 2 {
-		o.sends("POST paid", `{"order":"A-17","state":"paid","id":"1"}`, "200")
+		o.expect("POST paid", `{"order":"A-17","state":"paid","id":"1"}`, "200")
 	}
 	i.IsCompleted()
 }
 
-// TestWhoMaySendRequests tries each proof, right and wrong. What proved the caller is in no variable.
-func TestWhoMaySendRequests(t *testing.T) {
+// Each method is tried with valid and invalid credentials. Credentials must not appear in variables.
+func TestWebhookAuthentication(t *testing.T) {
 	key, err := rsa.GenerateKey(rand.Reader, 2048)
 	if err != nil {
 		t.Fatal(err)
@@ -156,7 +154,7 @@ func TestWhoMaySendRequests(t *testing.T) {
 		return hex.EncodeToString(mac.Sum(nil))
 	}
 	w := open(t, nil)
-	o := w.outside(t)
+	o := w.webhookClient(t)
 	signed := "inbound.shouldValidateHmac = enabled\ninbound.hmacSecret = {{secrets.KEY}}\ninbound.hmacHeader = X-Signature\ninbound.hmacAlgorithm = sha_256\n"
 	for name, c := range map[string]struct {
 		lines         string
@@ -175,15 +173,15 @@ func TestWhoMaySendRequests(t *testing.T) {
 			[]string{token("sell", time.Hour)}, []string{"", "Bearer x", token("buy", time.Hour), token("sell", -time.Hour), token("sell", time.Hour)[:300]}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w, o, process := w.in(t), outside{t, o.at}, strings.ReplaceAll(name, " ", "-")
-			w.begins(process, c.lines+"\ninbound.context = "+name+"\nresultVariable = all")
+			w, o, process := w.in(t), webhookClient{t, o.at}, strings.ReplaceAll(name, " ", "-")
+			w.deployWebhook(process, c.lines+"\ninbound.context = "+name+"\nresultVariable = all")
 			what := "POST " + strings.ReplaceAll(name, " ", "%20") + "?a=1"
 			send := func(proof, want string) {
 				if c.header == "" {
-					o.sends(what, proof, want)
+					o.expect(what, proof, want)
 					return
 				}
-				o.sends(what, "{}", want, c.header, proof)
+				o.expect(what, "{}", want, c.header, proof)
 			}
 			for _, wrong := range c.wrongs {
 				send(wrong, "401 application/problem+json")
@@ -197,55 +195,56 @@ func TestWhoMaySendRequests(t *testing.T) {
 			}
 			var seen json.RawMessage
 			if all[0].Variable("all", &seen); c.header != "X-Signature" && (!strings.Contains(string(seen), "***") || strings.Contains(string(seen), strings.Fields(c.right[0])[1]) || strings.Contains(string(seen), "k-4711")) {
-				t.Errorf("the proof stands in a variable: %s", seen)
+				t.Errorf("a variable contains the credentials: %s", seen)
 			}
 		})
 	}
 	t.Run("a condition that compares a secret", func(t *testing.T) {
-		w, o := w.in(t), outside{t, o.at}
-		w.begins("compared", "inbound.context = compared\nactivationCondition = =request.params.token = \"{{secrets.QUOTED}}\"\n"+
+		w, o := w.in(t), webhookClient{t, o.at}
+		w.deployWebhook("compared", "inbound.context = compared\nactivationCondition = =request.params.token = \"{{secrets.QUOTED}}\"\n"+
 			"inbound.verificationExpression = =if request.params.token = \"{{secrets.QUOTED}}\" and request.params.challenge != null then {body: request.params.challenge} else null")
-		o.sends("GET compared?token=%22%5C&challenge=42", "", "200 text/plain; charset=utf-8 42")
-		o.sends("GET compared?token=x&challenge=42", "", "422")
-		o.sends("POST compared?token=%22%5C", "", "200")
-		w.begins("bare", "inbound.context = bare\nactivationCondition = =request.params.token = secrets.KEY")
-		o.sends("POST bare", "", `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT","status":422,"detail":"the property activationCondition of the webhook start of process bare: expected an expression with its secrets between quotes`)
+		o.expect("GET compared?token=%22%5C&challenge=42", "", "200 text/plain; charset=utf-8 42")
+		o.expect("GET compared?token=x&challenge=42", "", "422")
+		o.expect("POST compared?token=%22%5C", "", "200")
+		w.deployWebhook("bare", "inbound.context = bare\nactivationCondition = =request.params.token = secrets.KEY")
+		o.expect("POST bare", "", `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT","status":422,"detail":"the property activationCondition of the webhook start of process bare: expected an expression with its secrets between quotes`)
 	})
-	t.Run("a model whose proof is nothing", func(t *testing.T) {
-		w.in(t).begins("open-door", "inbound.context = door\ninbound.auth.type = BASIC\ninbound.auth.username = ada")
-		outside{t, o.at}.sends("POST door", "", "500", "Authorization", "Basic YWRhOg==")
+	t.Run("empty password in the model", func(t *testing.T) {
+		w.in(t).deployWebhook("no-password", "inbound.context = empty\ninbound.auth.type = BASIC\ninbound.auth.username = ada")
+		webhookClient{t, o.at}.expect("POST empty", "", "500", "Authorization", "Basic YWRhOg==")
 	})
 }
 
-// TestHostileRequests come to nothing, and leave the webhook as it was.
 func TestHostileRequests(t *testing.T) {
 	w := open(t, nil)
-	o := w.outside(t)
-	w.begins("first", "inbound.context = taken\nresultExpression = ={body: request.body, text: \"{{secrets.KEY}}\"}\ninbound.responseBodyExpression = =request.body")
-	o.sends("POST taken", strings.Repeat("x", 100_000), "413")
-	o.sends("POST taken", "{{secrets.KEY}}", "200 text/plain; charset=utf-8 {{secrets.KEY}}")
-	w.Instances("first")[0].HasVariable("body", "{{secrets.KEY}}").HasVariable("text", "{{secrets.KEY}}") // secrets prove and answer, and are in no variable
-	o.sends("POST taken", strings.Repeat("[", 10_000), "200 text/plain")
-	o.sends("POST taken", "<script>alert(1)</script>", "200 text/plain")
+	o := w.webhookClient(t)
+	w.deployWebhook("first", "inbound.context = taken\nresultExpression = ={body: request.body, text: \"{{secrets.KEY}}\"}\ninbound.responseBodyExpression = =request.body")
+	o.expect("POST taken", strings.Repeat("x", 100_000), "413")
+	o.expect("POST taken", "{{secrets.KEY}}", "200 text/plain; charset=utf-8 {{secrets.KEY}}")
+	// result expressions do not resolve secrets
+	w.Instances("first")[0].HasVariable("body", "{{secrets.KEY}}").HasVariable("text", "{{secrets.KEY}}")
+	o.expect("POST taken", strings.Repeat("[", 10_000), "200 text/plain")
+	o.expect("POST taken", "<script>alert(1)</script>", "200 text/plain")
 
 	before := len(w.Instances("first"))
-	o.sends("HEAD taken", "", "405")
-	o.sends("OPTIONS taken", "", "405")
-	o.sends("GET taken", "", "403", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "image") // in a page of somebody else
+	o.expect("HEAD taken", "", "405")
+	o.expect("OPTIONS taken", "", "405")
+	o.expect("GET taken", "", "403", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "image") // an image on another site
 	if n := len(w.Instances("first")); n != before {
-		t.Errorf("%d instances were started by those who only look", n-before)
+		t.Errorf("%d instances were started by rejected requests", n-before)
 	}
-	o.sends("GET taken", "", "200", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document", "Sec-Fetch-User", "?1") // a link in a mail
+	// a clicked link
+	o.expect("GET taken", "", "200", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document", "Sec-Fetch-User", "?1")
 
-	w.begins("second", "inbound.context = taken") // it comes later, and gets nothing
-	w.begins("first", "inbound.context = taken")
-	o.sends("POST taken", "", "200")
+	w.deployWebhook("second", "inbound.context = taken") // the newer process cannot take over the path
+	w.deployWebhook("first", "inbound.context = taken")
+	o.expect("POST taken", "", "200")
 	if n := len(w.Instances("second")); n != 0 {
-		t.Errorf("%d requests were taken away", n)
+		t.Errorf("%d requests went to the newer process", n)
 	}
-	w.begins("third", "inbound.context = ask\ninbound.verificationExpression = =if request.body.challenge != null then {body: request.body.challenge} else null\nresultExpression = =5")
-	o.sends("POST ask", `{"challenge":"42"}`, "200 text/plain; charset=utf-8 42")
-	o.sends("POST ask", `{}`, `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT","status":422,"detail":"the result expression of the webhook start of process third: expected a context`)
+	w.deployWebhook("third", "inbound.context = ask\ninbound.verificationExpression = =if request.body.challenge != null then {body: request.body.challenge} else null\nresultExpression = =5")
+	o.expect("POST ask", `{"challenge":"42"}`, "200 text/plain; charset=utf-8 42")
+	o.expect("POST ask", `{}`, `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT","status":422,"detail":"the result expression of the webhook start of process third: expected a context`)
 	if n := len(w.Instances("third")); n != 0 {
 		t.Errorf("%d instances were started", n)
 	}

@@ -9,19 +9,19 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-// maxModels bounds the definitions that are remembered. When there are more, all are forgotten: they are read again as they are needed.
+// maxModels bounds the cache. When it is full, it is cleared.
 const maxModels = 1_000
 
-// models remembers what the elements of definitions give to their jobs.
-type models struct {
+// inputCache caches the input mappings of job elements by process definition.
+type inputCache struct {
 	cluster *client.Client
 
 	mu     sync.Mutex
 	inputs map[client.ProcessDefinitionKey]map[string][]bpmn.Mapping // by element
 }
 
-// of gives the inputs that an element's model has.
-func (m *models) of(ctx context.Context, key client.ProcessDefinitionKey, process, element string) ([]bpmn.Mapping, error) {
+// get returns the input mappings of an element.
+func (m *inputCache) get(ctx context.Context, key client.ProcessDefinitionKey, process, element string) ([]bpmn.Mapping, error) {
 	m.mu.Lock()
 	elements, known := m.inputs[key]
 	m.mu.Unlock()
@@ -47,7 +47,7 @@ func (m *models) of(ctx context.Context, key client.ProcessDefinitionKey, proces
 	return elements[element], nil
 }
 
-// readModel reads one process as it was deployed.
+// readModel fetches and parses a deployed process.
 func readModel(ctx context.Context, cluster *client.Client, key client.ProcessDefinitionKey, process string) (*bpmn.Process, error) {
 	answer, err := cluster.GetProcessDefinitionXML(ctx, key)
 	if err != nil {

@@ -8,71 +8,72 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// An outcome decides what becomes of a job, by the headers of its element.
+// outcome converts a response or error into a job result, as specified by the element's task headers.
 type outcome struct {
 	job      *client.Job
 	headers  map[string]string
-	response feel.Value // null: there is none
-	err      error      // what went wrong; an answer that is an error is a *fault
-	d        *disclosure
-	limit    int64 // bytes of variables that the cluster takes at once
+	response feel.Value // null if the request failed
+	err      error      // a *statusError for an error status
+	secrets  *secretResolver
+	limit    int64 // the API's request size limit in bytes
 }
 
-// settle says what becomes of the job, in variables that the cluster takes: else it would be given back for ever.
-func (o *outcome) settle() (client.Object, error) {
-	variables, err := o.decide()
-	room := o.limit - 4<<10 // for what stands around variables
+// jobResult returns the job's variables or error. It fails the job if they exceed the request size limit, because the
+// job would otherwise time out and be retried forever.
+func (o *outcome) jobResult() (client.Object, error) {
+	variables, err := o.applyExpressions()
+	limit := o.limit - 4<<10 // leave space for the rest of the request
 	var thrown *client.BPMNError
 	var failure *client.JobFailure
 	switch {
-	case errors.As(err, &thrown) && int64(len(thrown.Variables.Raw())) > room:
-		return variables, o.fail(mistakef("the variables of the error %s are more than fit into a request (tutti.max-body-size)", thrown.Code), feel.Null)
-	case errors.As(err, &failure) && int64(len(failure.Variables.Raw())) > room:
+	case errors.As(err, &thrown) && int64(len(thrown.Variables.Raw())) > limit:
+		return variables, o.fail(modelErrorf("the variables of the error %s exceed the request size limit (tutti.max-body-size)", thrown.Code), feel.Null)
+	case errors.As(err, &failure) && int64(len(failure.Variables.Raw())) > limit:
 		failure.Variables = client.Object{}
-	case int64(len(variables.Raw())) > room:
-		return client.Object{}, o.fail(mistakef("the result has %d bytes, more than fit into a request (tutti.max-body-size): choose with a result expression what the process needs",
+	case int64(len(variables.Raw())) > limit:
+		return client.Object{}, o.fail(modelErrorf("the result has %d bytes and exceeds the request size limit (tutti.max-body-size): select fewer values with a result expression",
 			len(variables.Raw())), feel.Null)
 	}
 	return variables, err
 }
 
-func (o *outcome) decide() (client.Object, error) {
+func (o *outcome) applyExpressions() (client.Object, error) {
 	result, err := feel.NewContext(), o.err
 	if err == nil {
-		result, err = o.result()
+		result, err = o.resultVariables()
 	}
-	verdict, failure := mapped("error expression", o.headers["errorExpression"], o.told(result, err))
+	verdict, failure := evaluateContext("error expression", o.headers["errorExpression"], o.errorExpressionScope(result, err))
 	if failure != nil {
-		return client.Object{}, o.fail(mistake{failure}, feel.Null)
+		return client.Object{}, o.fail(modelError{failure}, feel.Null)
 	}
-	variables, message := entry(verdict, "variables"), o.d.hide(plain(entry(verdict, "message", "errorMessage")))
-	switch plain(entry(verdict, "errorType")) {
+	variables, message := entry(verdict, "variables"), o.secrets.redact(toString(entry(verdict, "message", "errorMessage")))
+	switch toString(entry(verdict, "errorType")) {
 	case thrownError:
-		if code := plain(entry(verdict, "code", "errorCode")); code != "" {
-			return client.Object{}, &client.BPMNError{Code: code, Message: message, Variables: object(variables)}
+		if code := toString(entry(verdict, "code", "errorCode")); code != "" {
+			return client.Object{}, &client.BPMNError{Code: code, Message: message, Variables: toVariables(variables)}
 		}
 	case failedJob:
 		retries, _ := entry(verdict, "retries").Int64()
 		return client.Object{}, &client.JobFailure{Err: errors.New(message), Retries: client.Some(int(max(retries, 0))),
-			BackOff: span(entry(verdict, "retryBackoff", "timeout")), Variables: object(variables)}
+			BackOff: toDuration(entry(verdict, "retryBackoff", "timeout")), Variables: toVariables(variables)}
 	case ignoredError:
-		return object(variables), nil
+		return toVariables(variables), nil
 	}
 	if err != nil {
-		return client.Object{}, o.fail(err, o.shown(err))
+		return client.Object{}, o.fail(err, o.errorValue(err))
 	}
-	return object(result), nil
+	return toVariables(result), nil
 }
 
-// result makes the variables that the job is completed with.
-func (o *outcome) result() (feel.Value, error) {
+// resultVariables applies the resultVariable and resultExpression headers.
+func (o *outcome) resultVariables() (feel.Value, error) {
 	out := feel.NewContext()
 	if name := o.headers["resultVariable"]; name != "" {
 		out = out.With(name, o.response)
 	}
-	more, err := mapped("result expression", o.headers["resultExpression"], feel.VariablesOf(o.response.With("response", o.response)))
+	more, err := evaluateContext("result expression", o.headers["resultExpression"], feel.VariablesOf(o.response.With("response", o.response)))
 	if err != nil {
-		return out, mistake{err}
+		return out, modelError{err}
 	}
 	for name, value := range more.Entries() {
 		out = out.With(name, value)
@@ -80,43 +81,44 @@ func (o *outcome) result() (feel.Value, error) {
 	return out, nil
 }
 
-// told is what the error expression sees: the answer and its parts, the result, the job, and the error if there is one.
-func (o *outcome) told(result feel.Value, err error) feel.Variables {
+// errorExpressionScope returns the variables of the error expression: the result, the response and its fields, the job
+// and any error.
+func (o *outcome) errorExpressionScope(result feel.Value, err error) feel.Variables {
 	vars := result
 	for name, value := range o.response.Entries() {
 		vars = vars.With(name, value)
 	}
 	vars = vars.With("response", o.response).With("job", feel.NewContext(feel.Entry{Key: "retries", Value: feel.Int(int64(o.job.Retries))}))
 	if err != nil {
-		vars = vars.With("error", o.shown(err))
+		vars = vars.With("error", o.errorValue(err))
 	}
 	return feel.VariablesOf(vars)
 }
 
-// shown is an error as expressions and people see it, without secrets.
-func (o *outcome) shown(err error) feel.Value {
-	out := feel.NewContext(feel.Entry{Key: "message", Value: feel.String(o.d.hide(err.Error()))})
-	var f *fault
+// errorValue converts err into the redacted value of the variable "error".
+func (o *outcome) errorValue(err error) feel.Value {
+	out := feel.NewContext(feel.Entry{Key: "message", Value: feel.String(o.secrets.redact(err.Error()))})
+	var f *statusError
 	if errors.As(err, &f) {
-		out = out.With("code", feel.String(f.code)).With("variables", feel.NewContext(feel.Entry{Key: "response", Value: mapTexts(f.response, o.d.hide)}))
+		out = out.With("code", feel.String(f.code)).With("variables", feel.NewContext(feel.Entry{Key: "response", Value: mapStrings(f.response, o.secrets.redact)}))
 	}
 	return out
 }
 
-// fail fails the job: with one retry less, or for good when another try would not help. The error is left at the element.
-func (o *outcome) fail(err error, shown feel.Value) error {
-	f := &client.JobFailure{Err: errors.New(o.d.hide(err.Error())), BackOff: span(feel.String(o.headers["retryBackoff"]))}
-	if m := (mistake{}); errors.As(err, &m) {
+// fail returns a job failure that sets the variable "error". A modelError uses up all retries.
+func (o *outcome) fail(err error, errorValue feel.Value) error {
+	f := &client.JobFailure{Err: errors.New(o.secrets.redact(err.Error())), BackOff: toDuration(feel.String(o.headers["retryBackoff"]))}
+	if m := (modelError{}); errors.As(err, &m) {
 		f.Retries, f.BackOff = client.Some(0), 0
 	}
-	if !shown.IsNull() {
-		f.Variables = object(feel.NewContext(feel.Entry{Key: "error", Value: shown}))
+	if !errorValue.IsNull() {
+		f.Variables = toVariables(feel.NewContext(feel.Entry{Key: "error", Value: errorValue}))
 	}
 	return f
 }
 
-// object is a context as variables.
-func object(v feel.Value) client.Object {
+// toVariables converts a context. Other values give no variables.
+func toVariables(v feel.Value) client.Object {
 	if v.Kind() != feel.KindContext {
 		return client.Object{}
 	}

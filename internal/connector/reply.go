@@ -8,20 +8,20 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// A reply is what the sender of a request gets.
+// reply is the response to a webhook request.
 type reply struct {
 	status  int
 	headers feel.Value
 	body    feel.Value
 }
 
-// reply makes what the model wants to answer: nothing but the status 200, unless it says more.
-func (h *webhook) reply(c *call, done feel.Value, d *disclosure) (*reply, error) {
+// reply evaluates the webhook's response expressions. The default is an empty 200 response.
+func (h *webhook) reply(c *webhookRequest, done feel.Value, secrets *secretResolver) (*reply, error) {
 	vars := c.variables(feel.Entry{Key: "correlation", Value: done})
-	v, err := h.value(d, vars, "inbound.responseExpression")
+	v, err := h.value(secrets, vars, "inbound.responseExpression")
 	if err == nil && v.IsNull() {
 		var body feel.Value
-		if body, err = h.value(d, vars, "inbound.responseBodyExpression"); err == nil {
+		if body, err = h.value(secrets, vars, "inbound.responseBodyExpression"); err == nil {
 			return &reply{status: http.StatusOK, body: body}, nil
 		}
 	}
@@ -38,16 +38,17 @@ func replyOf(v feel.Value) (*reply, error) {
 		r.status = int(status)
 	}
 	if v.Kind() != feel.KindContext || r.status < 200 || r.status > 599 {
-		return nil, mistakef("expected a response such as {statusCode: 201, body: {taken: true}}, found %.200s", v.String())
+		return nil, modelErrorf("expected a response such as {statusCode: 201, body: {accepted: true}}, found %.200s", v.String())
 	}
 	return r, nil
 }
 
-// notForModels are headers that mean something to a whole site, which is the console's too, or to the connection.
-var notForModels = []string{"Set-Cookie", "Clear-Site-Data", "Service-Worker-Allowed", "Strict-Transport-Security", "Content-Security-Policy", "X-Content-Type-Options",
+// forbiddenHeaders cannot be set by models, because they affect the connection or the whole origin, including the
+// console.
+var forbiddenHeaders = []string{"Set-Cookie", "Clear-Site-Data", "Service-Worker-Allowed", "Strict-Transport-Security", "Content-Security-Policy", "X-Content-Type-Options",
 	"Content-Length", "Transfer-Encoding", "Connection", "Upgrade", "Trailer"}
 
-// write sends a reply. Whatever it is, a browser takes it for no page of this server: no script in it runs.
+// write sends the reply with a policy that stops browsers from running scripts in it.
 func (r *reply) write(w http.ResponseWriter) {
 	header := w.Header()
 	header.Set("X-Content-Type-Options", "nosniff")
@@ -61,8 +62,8 @@ func (r *reply) write(w http.ResponseWriter) {
 		text = string(r.body.AppendJSON(nil))
 	}
 	for name, value := range r.headers.Entries() {
-		if name = http.CanonicalHeaderKey(name); !slices.Contains(notForModels, name) && !strings.ContainsAny(name, "\r\n: ") {
-			header.Set(name, plain(value))
+		if name = http.CanonicalHeaderKey(name); !slices.Contains(forbiddenHeaders, name) && !strings.ContainsAny(name, "\r\n: ") {
+			header.Set(name, toString(value))
 		}
 	}
 	w.WriteHeader(r.status)

@@ -15,94 +15,94 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// A request is what a model wants to be asked, as its inputs say.
+// request is an outbound HTTP request, as configured by an element's inputs.
 type request struct {
-	method, url   string
-	headers       feel.Value
-	query         feel.Value
-	body          []byte // nil: none
-	contentType   string
-	connect, read time.Duration // how long to wait for a connection, and for more of the answer
-	store         bool          // the answer becomes a document
-	cookies       bool          // all Set-Cookie come as a list
-	access        feel.Value    // how to prove who asks
+	method, url                 string
+	headers                     feel.Value
+	query                       feel.Value
+	body                        []byte // nil for no body
+	contentType                 string
+	connectTimeout, readTimeout time.Duration
+	store                       bool       // store the response body as a document
+	cookies                     bool       // return all Set-Cookie headers as a list
+	auth                        feel.Value // the input "authentication"
 }
 
-// mistake is an error of a model: another try would not mend it.
-type mistake struct{ error }
+// modelError is an error that a retry cannot fix.
+type modelError struct{ error }
 
-func (m mistake) Unwrap() error { return m.error }
+func (m modelError) Unwrap() error { return m.error }
 
-func mistakef(format string, args ...any) error { return mistake{fmt.Errorf(format, args...)} }
+func modelErrorf(format string, args ...any) error { return modelError{fmt.Errorf(format, args...)} }
 
-// methods are those that a request may have, and whether it has a body then.
+// methods maps the supported HTTP methods to whether they have a body.
 var methods = map[string]bool{"GET": false, "HEAD": false, "DELETE": false, "POST": true, "PUT": true, "PATCH": true}
 
-// readRequest understands the inputs of an element.
-func readRequest(in feel.Value) (*request, error) {
+// parseRequest validates an element's inputs.
+func parseRequest(in feel.Value) (*request, error) {
 	get := func(name string) feel.Value { return entry(in, name) }
-	r := &request{method: strings.ToUpper(plain(get("method"))), url: strings.TrimSpace(plain(get("url"))), headers: get("headers"), query: get("queryParameters"),
-		access: get("authentication"), store: plain(get("storeResponse")) == "true", cookies: plain(get("groupSetCookieHeaders")) == "true"}
+	r := &request{method: strings.ToUpper(toString(get("method"))), url: strings.TrimSpace(toString(get("url"))), headers: get("headers"), query: get("queryParameters"),
+		auth: get("authentication"), store: toString(get("storeResponse")) == "true", cookies: toString(get("groupSetCookieHeaders")) == "true"}
 	if r.method == "" {
 		r.method = http.MethodGet
 	}
 	hasBody, known := methods[r.method]
 	if !known {
-		return nil, mistakef("the input method is %q; expected GET, POST, PUT, PATCH, DELETE or HEAD", r.method)
+		return nil, modelErrorf("the input method is %q; expected GET, POST, PUT, PATCH, DELETE or HEAD", r.method)
 	}
-	for name, v := range map[string]feel.Value{"headers": r.headers, "queryParameters": r.query, "authentication": r.access} {
-		if !v.IsNull() && v.Kind() != feel.KindContext && plain(v) != "" {
-			return nil, mistakef("the input %s is a %s; expected a context, such as {name: \"value\"}", name, v.TypeName())
+	for name, v := range map[string]feel.Value{"headers": r.headers, "queryParameters": r.query, "authentication": r.auth} {
+		if !v.IsNull() && v.Kind() != feel.KindContext && toString(v) != "" {
+			return nil, modelErrorf("the input %s is a %s; expected a context, such as {name: \"value\"}", name, v.TypeName())
 		}
 	}
 	var err error
-	if r.connect, err = patience("connectionTimeoutInSeconds", get("connectionTimeoutInSeconds")); err != nil {
+	if r.connectTimeout, err = parseTimeout("connectionTimeoutInSeconds", get("connectionTimeoutInSeconds")); err != nil {
 		return nil, err
 	}
-	if r.read, err = patience("readTimeoutInSeconds", get("readTimeoutInSeconds")); err != nil {
+	if r.readTimeout, err = parseTimeout("readTimeoutInSeconds", get("readTimeoutInSeconds")); err != nil {
 		return nil, err
 	}
 	if body := get("body"); hasBody && !body.IsNull() {
-		if plain(get("ignoreNullValues")) == "true" {
+		if toString(get("ignoreNullValues")) == "true" {
 			body = withoutNulls(body)
 		}
-		err = r.write(body)
+		err = r.setBody(body)
 	}
 	return r, err
 }
 
 const (
-	usualPatience = 20 * time.Second
-	longest       = 10 * time.Minute // that a request may take, whatever its model says
+	defaultTimeout = 20 * time.Second
+	maxTimeout     = 10 * time.Minute // for a whole request, regardless of the model
 )
 
-func patience(name string, v feel.Value) (time.Duration, error) {
-	text := strings.TrimSpace(plain(v))
+func parseTimeout(name string, v feel.Value) (time.Duration, error) {
+	text := strings.TrimSpace(toString(v))
 	if text == "" {
-		return usualPatience, nil
+		return defaultTimeout, nil
 	}
 	seconds, err := strconv.ParseUint(text, 10, 31)
 	if err != nil {
-		return 0, mistakef("the input %s is %q; expected a whole number of seconds", name, text)
+		return 0, modelErrorf("the input %s is %q; expected a whole number of seconds", name, text)
 	}
 	if seconds == 0 {
-		return longest, nil
+		return maxTimeout, nil
 	}
-	return min(time.Duration(seconds)*time.Second, longest), nil
+	return min(time.Duration(seconds)*time.Second, maxTimeout), nil
 }
 
-// header finds a header of the model, however it is written.
+// header returns the value of a header, ignoring case.
 func (r *request) header(name string) string {
 	for key, value := range r.headers.Entries() {
 		if strings.EqualFold(key, name) {
-			return plain(value)
+			return toString(value)
 		}
 	}
 	return ""
 }
 
-// write makes the body: a text as it is, and anything else as the content type wants it.
-func (r *request) write(body feel.Value) error {
+// setBody encodes body according to the content type. A string is sent unchanged.
+func (r *request) setBody(body feel.Value) error {
 	if r.contentType = r.header("Content-Type"); r.contentType == "" {
 		r.contentType = "application/json"
 	}
@@ -110,10 +110,10 @@ func (r *request) write(body feel.Value) error {
 	text, isText := body.AsString()
 	switch strings.TrimSpace(kind) {
 	case "multipart/form-data":
-		return mistakef("the model sends multipart/form-data, which this connector does not write; it writes JSON, forms and texts")
+		return modelErrorf("multipart/form-data is not supported; use JSON, a URL-encoded form or a string")
 	case "application/x-www-form-urlencoded":
 		if !isText {
-			text, isText = pairs(body).Encode(), true
+			text, isText = toURLValues(body).Encode(), true
 		}
 	}
 	if isText {
@@ -124,8 +124,8 @@ func (r *request) write(body feel.Value) error {
 	return nil
 }
 
-// pairs are the entries of a context as parameters; those of a list are repeated, and null is none.
-func pairs(v feel.Value) url.Values {
+// toURLValues converts a context. Lists become repeated parameters, and nulls are omitted.
+func toURLValues(v feel.Value) url.Values {
 	out := url.Values{}
 	for name, value := range v.Entries() {
 		items, isList := value.AsList()
@@ -134,7 +134,7 @@ func pairs(v feel.Value) url.Values {
 		}
 		for _, item := range items {
 			if !item.IsNull() {
-				out.Add(name, plain(item))
+				out.Add(name, toString(item))
 			}
 		}
 	}
@@ -161,30 +161,30 @@ func withoutNulls(v feel.Value) feel.Value {
 	return feel.NewContext(out...)
 }
 
-// build makes the request of package http. What proves who asks is told to d, so that nobody repeats it.
-func (r *request) build(ctx context.Context, d *disclosure) (*http.Request, error) {
+// build creates the http.Request and marks encoded credentials as sensitive.
+func (r *request) build(ctx context.Context, secrets *secretResolver) (*http.Request, error) {
 	to, err := url.Parse(r.url)
 	if err != nil || to.Scheme != "http" && to.Scheme != "https" || to.Host == "" {
-		return nil, mistakef("the input url is %q; expected an address that begins with http:// or https://", d.hide(r.url))
+		return nil, modelErrorf("the input url is %q; expected an address that begins with http:// or https://", secrets.redact(r.url))
 	}
 	to.RawQuery = strings.ReplaceAll(to.RawQuery, " ", "%20")
-	query := pairs(r.query)
+	query := toURLValues(r.query)
 	out, err := http.NewRequestWithContext(ctx, r.method, to.String(), bytes.NewReader(r.body))
 	if err != nil {
-		return nil, mistake{err}
+		return nil, modelError{err}
 	}
 	if r.body == nil {
 		out.Body, out.GetBody = http.NoBody, nil
 	}
 	for name, value := range r.headers.Entries() {
 		if !value.IsNull() {
-			out.Header.Set(name, plain(value))
+			out.Header.Set(name, toString(value))
 		}
 	}
 	if r.contentType != "" {
 		out.Header.Set("Content-Type", r.contentType)
 	}
-	if err := r.prove(out, query, d); err != nil {
+	if err := r.addCredentials(out, query, secrets); err != nil {
 		return nil, err
 	}
 	if len(query) > 0 {
@@ -193,39 +193,39 @@ func (r *request) build(ctx context.Context, d *disclosure) (*http.Request, erro
 	return out, nil
 }
 
-// prove adds what says who asks, as far as that takes no request of its own.
-func (r *request) prove(out *http.Request, query url.Values, d *disclosure) error {
-	get := func(name string) string { return plain(entry(r.access, name)) }
+// addCredentials applies basic, bearer or API key authentication. For OAuth, see tokenRequest.
+func (r *request) addCredentials(out *http.Request, query url.Values, secrets *secretResolver) error {
+	get := func(name string) string { return toString(entry(r.auth, name)) }
 	switch kind := get("type"); kind {
-	case "", "noAuth", tokenFlow:
+	case "", "noAuth", authClientCredentials:
 	case "basic":
 		pair := base64.StdEncoding.EncodeToString([]byte(get("username") + ":" + get("password")))
-		d.tell(pair)
+		secrets.markSensitive(pair)
 		out.Header.Set("Authorization", "Basic "+pair)
 	case "bearer":
 		out.Header.Set("Authorization", "Bearer "+get("token"))
 	case "apiKey":
 		switch name := get("name"); {
 		case name == "":
-			return mistakef("the API key has no name: expected the input authentication.name")
+			return modelErrorf("the API key has no name: expected the input authentication.name")
 		case get("apiKeyLocation") == "query":
 			query.Set(name, get("value"))
 		default:
 			out.Header.Set(name, get("value"))
 		}
 	default:
-		return mistakef("the input authentication.type is %q; this connector knows noAuth, basic, bearer, apiKey and %s", kind, tokenFlow)
+		return modelErrorf("the input authentication.type is %q; supported types are noAuth, basic, bearer, apiKey and %s", kind, authClientCredentials)
 	}
 	return nil
 }
 
-// tokenFlow is the way of OAuth by which a program gets a token for itself.
-const tokenFlow = "oauth-client-credentials-flow"
+// authClientCredentials is the authentication type for the OAuth 2.0 client credentials flow.
+const authClientCredentials = "oauth-client-credentials-flow"
 
-// tokenRequest asks for a token; nil when the model wants none.
+// tokenRequest returns the request for an OAuth token, or nil if the model does not use OAuth.
 func (r *request) tokenRequest() *request {
-	get := func(name string) string { return plain(entry(r.access, name)) }
-	if get("type") != tokenFlow {
+	get := func(name string) string { return toString(entry(r.auth, name)) }
+	if get("type") != authClientCredentials {
 		return nil
 	}
 	form := url.Values{"grant_type": {"client_credentials"}}
@@ -234,10 +234,10 @@ func (r *request) tokenRequest() *request {
 			form.Set(name, value)
 		}
 	}
-	t := &request{method: http.MethodPost, url: get("oauthTokenEndpoint"), contentType: "application/x-www-form-urlencoded", connect: r.connect, read: r.read}
+	t := &request{method: http.MethodPost, url: get("oauthTokenEndpoint"), contentType: "application/x-www-form-urlencoded", connectTimeout: r.connectTimeout, readTimeout: r.readTimeout}
 	if get("clientAuthentication") == "basicAuthHeader" {
-		t.access = feel.NewContext(feel.Entry{Key: "type", Value: feel.String("basic")}, feel.Entry{Key: "username", Value: entry(r.access, "clientId")},
-			feel.Entry{Key: "password", Value: entry(r.access, "clientSecret")})
+		t.auth = feel.NewContext(feel.Entry{Key: "type", Value: feel.String("basic")}, feel.Entry{Key: "username", Value: entry(r.auth, "clientId")},
+			feel.Entry{Key: "password", Value: entry(r.auth, "clientSecret")})
 	} else {
 		form.Set("client_id", get("clientId"))
 		form.Set("client_secret", get("clientSecret"))

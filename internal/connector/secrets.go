@@ -8,11 +8,11 @@ import (
 	"strings"
 )
 
-// Secrets are the values that models may name, by their names.
+// Secrets maps secret names to values.
 type Secrets map[string]string
 
-// ReadSecrets gathers secrets: the variables of an environment that begin with the prefix, without it, and the lines NAME=value of a file. Either may be
-// empty, and then has none.
+// ReadSecrets reads secrets from environment variables with the prefix, and from a file of NAME=value lines, which
+// takes precedence. An empty prefix or file name disables that source.
 func ReadSecrets(environ []string, prefix, file string) (Secrets, error) {
 	all := Secrets{}
 	for _, variable := range environ {
@@ -37,7 +37,8 @@ func ReadSecrets(environ []string, prefix, file string) (Secrets, error) {
 		}
 		name, value, ok := strings.Cut(line, "=")
 		if name = strings.TrimSpace(name); !ok || name == "" {
-			return nil, fmt.Errorf("%s:%d: expected a line NAME=value, found another one", file, number) // it may be a secret: nobody repeats it
+			// the line may be a secret, so do not quote it
+			return nil, fmt.Errorf("%s:%d: expected a line NAME=value", file, number)
 		}
 		all[name] = strings.TrimSpace(value)
 	}
@@ -47,13 +48,14 @@ func ReadSecrets(environ []string, prefix, file string) (Secrets, error) {
 	return all, nil
 }
 
-// reference is how a model names a secret: {{secrets.NAME}} or, as older ones do, secrets.NAME.
-var reference = regexp.MustCompile(`\{\{\s*secrets\.([^\s{}]+)\s*\}\}|\bsecrets\.([A-Za-z0-9]+(?:[/._-][A-Za-z0-9]+)*)`)
+// referencePattern matches {{secrets.NAME}} and the legacy form secrets.NAME.
+var referencePattern = regexp.MustCompile(`\{\{\s*secrets\.([^\s{}]+)\s*\}\}|\bsecrets\.([A-Za-z0-9]+(?:[/._-][A-Za-z0-9]+)*)`)
 
-// named finds the references in a text of a model. The old form counts only where there is such a secret: a text may have these words in it.
-func (s Secrets) named(text string) (found []named) {
-	for _, at := range reference.FindAllStringSubmatchIndex(text, -1) {
-		n := named{from: at[0], to: at[1]}
+// findReferences returns the secret references in text. The legacy form counts only if the secret exists, because it
+// can occur in ordinary text.
+func (s Secrets) findReferences(text string) (found []secretReference) {
+	for _, at := range referencePattern.FindAllStringSubmatchIndex(text, -1) {
+		n := secretReference{from: at[0], to: at[1]}
 		if at[2] >= 0 {
 			n.name = text[at[2]:at[3]]
 		} else if n.name = text[at[4]:at[5]]; s[n.name] == "" {
@@ -64,16 +66,16 @@ func (s Secrets) named(text string) (found []named) {
 	return found
 }
 
-// A named is a reference to a secret, and where it stands in its text.
-type named struct {
+// secretReference is a secret's name and the byte range of the reference.
+type secretReference struct {
 	name     string
 	from, to int
 }
 
-// unknownSecret is what a model asks for in vain.
+// unknownSecret is the error for a reference to an undefined secret.
 type unknownSecret string
 
 func (name unknownSecret) Error() string {
-	return fmt.Sprintf("the model names the secret %s, which this server does not have: set it in the server's environment, behind the prefix tutti.connectors.secret-prefix, "+
-		"or in the file tutti.connectors.secrets, and start the server again", string(name))
+	return fmt.Sprintf("the secret %s is not defined: set it in the server's environment with the prefix from tutti.connectors.secret-prefix, "+
+		"or in the file tutti.connectors.secrets, and restart the server", string(name))
 }

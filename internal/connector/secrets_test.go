@@ -11,8 +11,7 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// TestWhereSecretsComeFrom reads an environment and a file, whose lines count more.
-func TestWhereSecretsComeFrom(t *testing.T) {
+func TestReadSecrets(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "secrets")
 	write := func(text string) {
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
@@ -33,8 +32,7 @@ func TestWhereSecretsComeFrom(t *testing.T) {
 	}
 }
 
-// FuzzSecretsOfVariables gives an expression of a model a variable that may try anything: what comes out has the model's secret once, where the
-// model put it, and the variable as it is.
+// FuzzSecretsOfVariables checks that no variable value can cause a secret to be substituted.
 func FuzzSecretsOfVariables(f *testing.F) {
 	for _, seed := range []string{"", "{{secrets.KEY}}", "secrets.KEY", "{{secrets.KEY", "KEY}}", "}}{{secrets.", "\x00", "{{ secrets.OTHER }}"} {
 		f.Add(seed)
@@ -43,9 +41,9 @@ func FuzzSecretsOfVariables(f *testing.F) {
 		const source = `="<{{secrets.KEY}}>" + x`
 		variable = strings.ToValidUTF8(variable, "")
 		vars := feel.VariablesOf(feel.NewContext(feel.Entry{Key: "x", Value: feel.String(variable)}))
-		d := &disclosure{secrets: Secrets{"KEY": "hunter2", "OTHER": "4711"}}
+		secrets := &secretResolver{secrets: Secrets{"KEY": "hunter2", "OTHER": "4711"}}
 		m := bpmn.Mapping{Source: bpmn.Expression{Source: source}, Target: []string{"url"}, RawTarget: "url"}
-		got, err := d.input(m, feel.String("<{{secrets.KEY}}>"+variable), vars)
+		got, err := secrets.resolveInput(m, feel.String("<{{secrets.KEY}}>"+variable), vars)
 		if text, _ := got.AsString(); err != nil || text != "<hunter2>"+variable {
 			t.Errorf("%q became %q, %v", variable, text, err)
 		}

@@ -11,12 +11,12 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// usualLife is how long a message waits for an instance that is not there yet, unless the model says another time.
-const usualLife = time.Hour
+const defaultMessageTTL = time.Hour
 
-// trigger starts a process or sends its message, and tells what came of it as expressions see that.
-func (in *inbound) trigger(ctx context.Context, h *webhook, c *call, d *disclosure) (feel.Value, error) {
-	variables, err := h.result(c)
+// trigger starts a process instance or publishes a message. It returns the variable "correlation" for the response
+// expression.
+func (in *webhookHandler) trigger(ctx context.Context, h *webhook, c *webhookRequest, secrets *secretResolver) (feel.Value, error) {
+	variables, err := h.resultVariables(c)
 	if err != nil {
 		return feel.Null, unprocessable(err)
 	}
@@ -24,75 +24,75 @@ func (in *inbound) trigger(ctx context.Context, h *webhook, c *call, d *disclosu
 		started, err := in.cluster.CreateProcessInstance(ctx, client.ProcessInstanceCreationInstructionByKey{
 			ProcessDefinitionKey: h.process.ProcessDefinitionKey, Variables: variables, TenantID: h.process.TenantID})
 		if err != nil {
-			return feel.Null, in.refused(err)
+			return feel.Null, in.translateAPIError(err)
 		}
 		return feel.NewContext(feel.Entry{Key: "processInstanceKey", Value: feel.String(string(started.ProcessInstanceKey))},
 			feel.Entry{Key: "tenantId", Value: feel.String(h.process.TenantID)}), nil
 	}
-	message, err := h.publication(c, d)
+	message, err := h.publication(c, secrets)
 	if err != nil {
 		return feel.Null, unprocessable(err)
 	}
 	message.Variables, message.TenantID = variables, h.process.TenantID
 	sent, err := in.cluster.PublishMessage(ctx, message)
 	if errors.Is(err, client.ErrConflict) && message.MessageID != "" {
-		return feel.NewContext(), nil // it came twice, which is what its id is for
+		return feel.NewContext(), nil // a duplicate delivery
 	}
 	if err != nil {
-		return feel.Null, in.refused(err)
+		return feel.Null, in.translateAPIError(err)
 	}
 	return feel.NewContext(feel.Entry{Key: "messageKey", Value: feel.String(string(sent.MessageKey))}, feel.Entry{Key: "tenantId", Value: feel.String(h.process.TenantID)}), nil
 }
 
-// result makes the variables that a request brings. They never have secrets.
-func (h *webhook) result(c *call) (client.Object, error) {
+// resultVariables applies the resultVariable and resultExpression properties, without resolving secrets.
+func (h *webhook) resultVariables(c *webhookRequest) (client.Object, error) {
 	out := feel.NewContext()
-	seen := feel.NewContext(feel.Entry{Key: "request", Value: c.seen})
-	if name := h.says["resultVariable"]; name != "" {
+	seen := feel.NewContext(feel.Entry{Key: "request", Value: c.value})
+	if name := h.properties["resultVariable"]; name != "" {
 		out = out.With(name, seen)
 	}
-	v, err := mapped("result expression of "+h.String(), h.says["resultExpression"], c.variables(feel.Entry{Key: "response", Value: seen}))
+	v, err := evaluateContext("result expression of "+h.String(), h.properties["resultExpression"], c.variables(feel.Entry{Key: "response", Value: seen}))
 	if err != nil {
 		return client.Object{}, err
 	}
 	for name, value := range v.Entries() {
 		out = out.With(name, value)
 	}
-	return object(out), nil
+	return toVariables(out), nil
 }
 
-// publication is the message that a webhook's element waits for.
-func (h *webhook) publication(c *call, d *disclosure) (m client.MessagePublicationRequest, err error) {
+// publication builds the request that publishes the webhook's message.
+func (h *webhook) publication(c *webhookRequest, secrets *secretResolver) (m client.MessagePublicationRequest, err error) {
 	var failure error
 	text := func(names ...string) string {
-		v, err := h.value(d, c.variables(), names...)
+		v, err := h.value(secrets, c.variables(), names...)
 		failure = errors.Join(failure, err)
-		return plain(v)
+		return toString(v)
 	}
 	m = client.MessagePublicationRequest{Name: h.message.NameExpr.Source, MessageID: text("messageIdExpression", "inbound.messageIdExpression"),
-		CorrelationKey: text("correlationKeyExpression", "inbound.correlationKeyExpression"), TimeToLive: client.Duration(usualLife)}
+		CorrelationKey: text("correlationKeyExpression", "inbound.correlationKeyExpression"), TimeToLive: client.Duration(defaultMessageTTL)}
 	if life := text("messageTtl"); life != "" {
-		m.TimeToLive = client.Duration(span(feel.String(life)))
+		m.TimeToLive = client.Duration(toDuration(feel.String(life)))
 	}
 	if !h.message.NameExpr.Static {
 		name, err := evaluate(h.message.NameExpr.Source, feel.VariablesOf(feel.NewContext()))
 		failure = errors.Join(failure, err)
-		m.Name = plain(name)
+		m.Name = toString(name)
 	}
-	if failure == nil && h.keyed && m.CorrelationKey == "" {
-		failure = mistakef("the request has no correlation key: the property correlationKeyExpression of %s, %s, gives none", h, strconv.Quote(h.property("correlationKeyExpression", "inbound.correlationKeyExpression")))
+	if failure == nil && h.needsCorrelationKey && m.CorrelationKey == "" {
+		failure = modelErrorf("the request has no correlation key: the property correlationKeyExpression of %s, %s, is empty for this request", h, strconv.Quote(h.property("correlationKeyExpression", "inbound.correlationKeyExpression")))
 	}
 	return m, failure
 }
 
-// refused tells the sender what the cluster said, where the sender can do something about it.
-func (in *inbound) refused(err error) error {
+// translateAPIError converts API errors that the sender can act on into an httpError.
+func (in *webhookHandler) translateAPIError(err error) error {
 	var f *client.APIError
 	switch {
 	case errors.Is(err, client.ErrBackpressure), errors.Is(err, client.ErrUnavailable):
-		return refuse(http.StatusServiceUnavailable, "RESOURCE_EXHAUSTED", "the cluster has too much to do: send it again")
+		return httpErrorf(http.StatusServiceUnavailable, "RESOURCE_EXHAUSTED", "the server is overloaded: retry the request")
 	case errors.As(err, &f) && f.Status < 500:
-		return refuse(http.StatusUnprocessableEntity, "UNPROCESSABLE_CONTENT", "%s", f.Problem.Detail)
+		return httpErrorf(http.StatusUnprocessableEntity, "UNPROCESSABLE_CONTENT", "%s", f.Problem.Detail)
 	}
 	return err
 }

@@ -11,33 +11,33 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/oidc"
 )
 
-// webhookType is what the property inbound.type of an element says that a request from outside sets going.
+// webhookType is the inbound.type property of webhook elements.
 const webhookType = "io.camunda:webhook:1"
 
-// A webhook is such an element, as its model has it.
+// webhook is a start event or message event that HTTP requests trigger.
 type webhook struct {
-	process client.ProcessDefinitionResult
-	element string
-	path    string            // below /inbound/
-	says    map[string]string // its properties
-	message *bpmn.Message     // that it waits for; nil: it is the start of a process that needs none
-	keyed   bool              // the message has to have a correlation key
-	tokens  *oidc.Provider    // whose tokens prove who calls; nil: nobody's do
+	process             client.ProcessDefinitionResult
+	element             string
+	path                string // below /inbound/
+	properties          map[string]string
+	message             *bpmn.Message // nil for a none start event
+	needsCorrelationKey bool
+	tokens              *oidc.Provider // verifies JWTs; nil for other authentication types
 }
 
 // webhooksOf finds the webhooks of a process.
 func webhooksOf(p *bpmn.Process, definition client.ProcessDefinitionResult, keys *http.Client) (all []*webhook, err error) {
 	for _, el := range p.Elements {
-		h := &webhook{process: definition, element: el.ID, says: map[string]string{}, message: el.Message}
+		h := &webhook{process: definition, element: el.ID, properties: map[string]string{}, message: el.Message}
 		for _, property := range el.Properties {
-			h.says[property.Name] = strings.TrimSpace(property.Value)
+			h.properties[property.Name] = strings.TrimSpace(property.Value)
 		}
-		h.path = strings.Trim(h.says["inbound.context"], "/")
-		if h.says["inbound.type"] != webhookType || h.path == "" || el.Message == nil && el != p.NoneStart {
+		h.path = strings.Trim(h.properties["inbound.context"], "/")
+		if h.properties["inbound.type"] != webhookType || h.path == "" || el.Message == nil && el != p.NoneStart {
 			continue
 		}
-		h.keyed = el.Message != nil && !el.Message.CorrelationKey.IsZero()
-		if address := h.says["inbound.auth.jwt.jwkUrl"]; h.says["inbound.auth.type"] == byToken {
+		h.needsCorrelationKey = el.Message != nil && !el.Message.CorrelationKey.IsZero()
+		if address := h.properties["inbound.auth.jwt.jwkUrl"]; h.properties["inbound.auth.type"] == authJWT {
 			if h.tokens, err = oidc.New(oidc.Config{KeysURL: address, AnyIssuer: true, HTTP: keys}); err != nil {
 				return nil, fmt.Errorf("the webhook %s of process %s: %w", h.element, definition.ProcessDefinitionID, err)
 			}
@@ -47,33 +47,33 @@ func webhooksOf(p *bpmn.Process, definition client.ProcessDefinitionResult, keys
 	return all, nil
 }
 
-// String names a webhook for people.
+// String describes the webhook for error messages.
 func (h *webhook) String() string {
 	return fmt.Sprintf("the webhook %s of process %s", h.element, h.process.ProcessDefinitionID)
 }
 
-// property is one of several names that templates have had for the same.
+// property returns the first non-empty property. Template versions use different names for the same setting.
 func (h *webhook) property(names ...string) string {
 	for _, name := range names {
-		if value := h.says[name]; value != "" {
+		if value := h.properties[name]; value != "" {
 			return value
 		}
 	}
 	return ""
 }
 
-// value is what a property says, computed where it begins with =, with its secrets.
-func (h *webhook) value(d *disclosure, vars feel.Variables, names ...string) (feel.Value, error) {
+// value returns a property with its secrets resolved. A leading "=" makes it an expression.
+func (h *webhook) value(secrets *secretResolver, vars feel.Variables, names ...string) (feel.Value, error) {
 	source := h.property(names...)
 	expression, computed := strings.CutPrefix(source, "=")
 	switch {
 	case source == "":
 		return feel.Null, nil
 	case !computed:
-		text, err := d.fill(source)
+		text, err := secrets.resolve(source)
 		return feel.String(text), err
 	}
-	v, err := d.whole(expression, vars)
+	v, err := secrets.evaluateWithSecrets(expression, vars)
 	if err != nil {
 		return v, fmt.Errorf("the property %s of %s: %w", names[0], h, err)
 	}

@@ -11,66 +11,66 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// JobType is the type of the jobs that are requests over HTTP.
+// JobType is the job type of the HTTP connector.
 const JobType = "io.camunda:http-json:1"
 
-// concurrency is how many requests are under way at once.
+// concurrency is the maximum number of concurrent outbound requests.
 const concurrency = 32
 
-// A caller does the jobs that are requests.
-type caller struct {
-	cluster  *client.Client
-	secrets  Secrets
-	models   *models
-	exchange *exchange
+// httpWorker handles the jobs of the HTTP connector.
+type httpWorker struct {
+	cluster *client.Client
+	secrets Secrets
+	models  *inputCache
+	sender  *httpSender
 }
 
-// do makes the request that a job's element wants, and says what becomes of the job.
-func (c *caller) do(ctx context.Context, job *client.Job) (client.Object, error) {
-	d := &disclosure{secrets: c.secrets}
-	response, err := c.request(ctx, job, d)
+// handle is the job handler.
+func (c *httpWorker) handle(ctx context.Context, job *client.Job) (client.Object, error) {
+	secrets := &secretResolver{secrets: c.secrets}
+	response, err := c.execute(ctx, job, secrets)
 	if cause := context.Cause(ctx); errors.Is(cause, client.ErrDrainTimeout) || errors.Is(cause, client.ErrJobLost) {
-		return client.Object{}, client.ErrLeaveJob // the server stops, or somebody else has it
+		return client.Object{}, client.ErrLeaveJob // the server is stopping, or another worker has the job
 	}
-	o := &outcome{job: job, response: response, err: err, d: d, limit: c.exchange.limit}
+	o := &outcome{job: job, response: response, err: err, secrets: secrets, limit: c.sender.limit}
 	if err := job.CustomHeaders.Decode(&o.headers); err != nil {
 		return client.Object{}, err
 	}
-	return o.settle()
+	return o.jobResult()
 }
 
-// request makes the request, and gives the answer as expressions see it.
-func (c *caller) request(ctx context.Context, job *client.Job, d *disclosure) (feel.Value, error) {
-	in, err := c.inputs(ctx, job, d)
+// execute sends the job's request and returns the response as a FEEL context.
+func (c *httpWorker) execute(ctx context.Context, job *client.Job, secrets *secretResolver) (feel.Value, error) {
+	in, err := c.inputs(ctx, job, secrets)
 	if err != nil {
 		return feel.Null, err
 	}
-	r, err := readRequest(in)
+	r, err := parseRequest(in)
 	if err != nil {
 		return feel.Null, err
 	}
 	if t := r.tokenRequest(); t != nil {
-		if err := c.authorize(ctx, r, t, d); err != nil {
+		if err := c.authorize(ctx, r, t, secrets); err != nil {
 			return feel.Null, err
 		}
 	}
-	a, err := c.exchange.ask(ctx, r, d)
+	a, err := c.sender.send(ctx, r, secrets)
 	if err != nil {
 		return feel.Null, err
 	}
-	response := a.response(r)
-	if err := a.judge(hostOf(r.url), response); err != nil {
+	response := a.toFEEL(r)
+	if err := a.checkStatus(hostOf(r.url), response); err != nil {
 		return feel.Null, err
 	}
 	if !r.store {
 		return response, nil
 	}
-	return c.keep(ctx, r, a, response)
+	return c.storeDocument(ctx, r, a, response)
 }
 
-// inputs gives what the inputs of the job's element say, with secrets. What only variables of the process have is no input.
-func (c *caller) inputs(ctx context.Context, job *client.Job, d *disclosure) (feel.Value, error) {
-	mappings, err := c.models.of(ctx, job.ProcessDefinitionKey, job.ProcessDefinitionID, job.ElementID)
+// inputs returns the values of the element's input mappings, with secrets resolved. Other variables are excluded.
+func (c *httpWorker) inputs(ctx context.Context, job *client.Job, secrets *secretResolver) (feel.Value, error) {
+	mappings, err := c.models.get(ctx, job.ProcessDefinitionKey, job.ProcessDefinitionID, job.ElementID)
 	if err != nil {
 		return feel.Null, err
 	}
@@ -82,45 +82,45 @@ func (c *caller) inputs(ctx context.Context, job *client.Job, d *disclosure) (fe
 		for _, name := range m.Target {
 			value = entry(value, name)
 		}
-		if value, err = d.input(m, value, vars); err != nil {
-			return in, mistake{err}
+		if value, err = secrets.resolveInput(m, value, vars); err != nil {
+			return in, modelError{err}
 		}
-		in = with(in, m.Target, value)
+		in = withPath(in, m.Target, value)
 	}
 	return in, nil
 }
 
-// with sets a value inside of a context.
-func with(v feel.Value, target []string, value feel.Value) feel.Value {
+// withPath returns a copy of the context v with value set at the target path.
+func withPath(v feel.Value, target []string, value feel.Value) feel.Value {
 	if len(target) == 0 {
 		return value
 	}
-	return v.With(target[0], with(entry(v, target[0]), target[1:], value))
+	return v.With(target[0], withPath(entry(v, target[0]), target[1:], value))
 }
 
-// authorize gets a token for a request.
-func (c *caller) authorize(ctx context.Context, r, t *request, d *disclosure) error {
-	a, err := c.exchange.ask(ctx, t, d)
+// authorize sends the token request t and adds the token to r.
+func (c *httpWorker) authorize(ctx context.Context, r, t *request, secrets *secretResolver) error {
+	a, err := c.sender.send(ctx, t, secrets)
 	if err != nil {
 		return err
 	}
-	response := a.response(t)
+	response := a.toFEEL(t)
 	host := hostOf(t.url)
-	if err := a.judge(host, response); err != nil {
+	if err := a.checkStatus(host, response); err != nil {
 		return err
 	}
-	token := plain(entry(entry(response, "body"), "access_token"))
+	token := toString(entry(entry(response, "body"), "access_token"))
 	if token == "" {
-		return mistakef("%s was asked for a token, and its answer has no access_token", host)
+		return modelErrorf("the token response from %s has no access_token", host)
 	}
-	d.tell(token)
-	r.access = feel.NewContext(feel.Entry{Key: "type", Value: feel.String("bearer")}, feel.Entry{Key: "token", Value: feel.String(token)})
+	secrets.markSensitive(token)
+	r.auth = feel.NewContext(feel.Entry{Key: "type", Value: feel.String("bearer")}, feel.Entry{Key: "token", Value: feel.String(token)})
 	return nil
 }
 
-// keep makes a document of an answer, which then stands in the place of the body.
-func (c *caller) keep(ctx context.Context, r *request, a *answer, response feel.Value) (feel.Value, error) {
-	file := client.FileOf(nameOf(r.url), a.body)
+// storeDocument uploads the response body and replaces it with a document reference.
+func (c *httpWorker) storeDocument(ctx context.Context, r *request, a *httpResponse, response feel.Value) (feel.Value, error) {
+	file := client.FileOf(fileNameOf(r.url), a.body)
 	if kind := a.header.Get("Content-Type"); kind != "" {
 		file = file.WithType(kind)
 	}
@@ -139,11 +139,11 @@ func hostOf(address string) string {
 	if to, err := url.Parse(address); err == nil {
 		return to.Host
 	}
-	return "the other side"
+	return "the remote server"
 }
 
-// nameOf is the end of an address's path, as the name of what was there.
-func nameOf(address string) string {
+// fileNameOf returns the last path segment of a URL, or "response".
+func fileNameOf(address string) string {
 	to, err := url.Parse(address)
 	if err != nil || path.Base(to.Path) == "/" || path.Base(to.Path) == "." {
 		return "response"

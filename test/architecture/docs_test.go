@@ -37,21 +37,21 @@ func TestDocumentationReferencesResolve(t *testing.T) {
 		}
 		for _, m := range link.FindAllStringSubmatch(string(text), -1) {
 			if strings.Contains(m[1], ":") || strings.HasPrefix(m[1], "/") {
-				continue // another site, or an address of the server
+				continue // an external URL or a server route
 			}
 			if _, err := os.Stat(filepath.Join(filepath.Dir(page), m[1])); err != nil {
-				t.Errorf("%s links to %s, which is not there", page, m[1])
+				t.Errorf("%s links to %s, which does not exist", page, m[1])
 			}
 		}
 		for _, m := range testName.FindAllStringSubmatch(string(text), -1) {
 			if !tests[m[1]] {
-				t.Errorf("%s names the test %s, which is not there", page, m[1])
+				t.Errorf("%s names the test %s, which does not exist", page, m[1])
 			}
 		}
 		if filepath.Base(page) == "conformance-engine.md" {
 			for _, m := range scenario.FindAllStringSubmatch(string(text), -1) {
 				if _, err := os.Stat(filepath.Join(moduleRoot, "internal/engine/testdata", m[1]+".txt")); err != nil {
-					t.Errorf("%s names the scenarios %s, which are not there", page, m[1])
+					t.Errorf("%s names the scenarios %s, which do not exist", page, m[1])
 				}
 			}
 		}

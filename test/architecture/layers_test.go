@@ -6,12 +6,12 @@ import (
 	"testing"
 )
 
-// layers lists the packages from the ground up. A package imports packages of lower layers only, never of its own or
-// a higher one. A folder below a listed one belongs to it: its parts may import each other as Go allows.
+// layers lists the packages from the bottom up. A package may import only packages of lower layers. An unlisted
+// subdirectory belongs to its closest listed parent.
 var layers = [][]string{
 	{"api", "docs", "internal/storage/disk", "internal/jsontext", "internal/xmlread"},
 	{"internal/diagnostic"},
-	{"feel", "internal/storage/codec", "internal/gateway/contract", "tools/apigen", "internal/storage/backup", "internal/cli/catalog", "internal/config", "internal/cluster/consensus", "internal/diagram", "internal/gateway/memory", "internal/cluster/peer", "tools/release", "test/architecture", "examples"},
+	{"feel", "internal/storage/codec", "internal/gateway/contract", "internal/storage/backup", "internal/cli/catalog", "internal/config", "internal/cluster/consensus", "internal/diagram", "internal/gateway/memory", "internal/cluster/peer", "test/architecture", "examples"},
 	{"bpmn", "dmn", "client", "internal/codectest", "internal/gateway/local", "internal/gateway/management"},
 	{"internal/engine/record", "internal/auth/identity", "internal/auth/oidc", "client/clientotel"},
 	{"internal/engine/state", "internal/connector", "internal/telemetry"},
@@ -30,15 +30,13 @@ var layers = [][]string{
 	{"cmd/tutti", "examples/worker", "examples/usertask", "examples/embedded"},
 }
 
-// closed narrows what some packages may import of this module, beyond their layer: the languages are usable alone, and
-// the client knows the contract and not the server.
-var closed = map[string][]string{
+// allowedImports further restricts some packages, so that the languages and the client do not depend on the server.
+var allowedImports = map[string][]string{
 	"feel":                        {"internal/jsontext"},
 	"bpmn":                        {"feel", "internal/diagnostic", "internal/xmlread"},
 	"dmn":                         {"feel", "internal/diagnostic", "internal/xmlread"},
 	"client":                      {},
 	"client/clientotel":           {"client"},
-	"tools/apigen":                {},
 	"internal/cli/catalog":        {},
 	"internal/config":             {},
 	"internal/connector":          {"client", "bpmn", "feel", "internal/auth/oidc"},
@@ -47,14 +45,12 @@ var closed = map[string][]string{
 	"internal/diagram":            {"internal/xmlread"},
 	"internal/gateway/management": {"internal/storage/backup"},
 	"internal/cluster/peer":       {},
-	"tools/release":               {},
 	"internal/telemetry":          {"internal/engine/record"},
 	"internal/xmlread":            {},
 }
 
-// home returns the listed package that a folder belongs to and its layer, or -1 when it has no place in the table. The
-// root package has no folders of its own.
-func home(pkg string) (string, int) {
+// layerOf returns the listed package that pkg belongs to and its layer, or -1 if there is none.
+func layerOf(pkg string) (string, int) {
 	best, layer := "", -1
 	for i, names := range layers {
 		for _, name := range names {
@@ -74,9 +70,9 @@ func TestImportsGoOneWay(t *testing.T) {
 		if s.test {
 			continue
 		}
-		from, layer := home(s.pkg)
+		from, layer := layerOf(s.pkg)
 		if layer < 0 {
-			t.Errorf("%s: package %q has no place in the table of layers: give it one in layers_test.go", s.path, s.pkg)
+			t.Errorf("%s: package %q has no layer: add it to layers_test.go", s.path, s.pkg)
 			continue
 		}
 		for _, path := range s.imports() {
@@ -88,8 +84,8 @@ func TestImportsGoOneWay(t *testing.T) {
 	}
 }
 
-// TestCommandsHaveOneWayIn keeps everybody but the cluster away from its partitions: who has a command gives it to Cluster.Execute.
-func TestCommandsHaveOneWayIn(t *testing.T) {
+// Cluster.Execute is the single entry point for commands.
+func TestOnlyClusterImportsPartition(t *testing.T) {
 	for _, s := range sources(t) {
 		if s.pkg != "internal/cluster" && slices.Contains(s.imports(), modulePath+"/internal/cluster/partition") {
 			t.Errorf("%s imports internal/cluster/partition: commands go through Execute of internal/cluster", s.path)
@@ -99,14 +95,14 @@ func TestCommandsHaveOneWayIn(t *testing.T) {
 
 func checkImport(t *testing.T, s source, from string, layer int, imported string) {
 	t.Helper()
-	to, lower := home(imported)
+	to, lower := layerOf(imported)
 	if to == from {
 		return
 	}
 	if lower >= layer {
-		t.Errorf("%s imports %q, which stands no lower than %q: imports go one way", s.path, imported, from)
+		t.Errorf("%s imports %q, which is not in a lower layer than %q", s.path, imported, from)
 	}
-	if allowed, ok := closed[from]; ok && !slices.Contains(allowed, to) {
+	if allowed, ok := allowedImports[from]; ok && !slices.Contains(allowed, to) {
 		t.Errorf("%s imports %q; %q may import only %v of this module", s.path, imported, from, allowed)
 	}
 }

@@ -7,17 +7,16 @@ import (
 	"testing"
 )
 
-// pure are the packages that decide. What they decide may depend on their arguments only.
+// pure lists the packages whose results may depend only on their arguments.
 var pure = []string{"internal/engine", "internal/storage/codec"}
 
-// impure are the imports through which a clock, the outside world, chance or concurrency would come in. An entry stands
-// for everything below it as well.
+// impure lists the imports, including their subpackages, that provide time, I/O, randomness or concurrency.
 var impure = []string{"time", "sync", "os", "net", "io/fs", "io/ioutil", "syscall", "math/rand", "crypto/rand", "context", "runtime", "log", "unsafe"}
 
 func TestTheEngineIsPure(t *testing.T) {
 	seen := map[string]bool{}
 	for _, s := range sources(t) {
-		home, _ := home(s.pkg)
+		home, _ := layerOf(s.pkg)
 		if strings.HasPrefix(s.pkg, "internal/engine/") {
 			home = "internal/engine" // includes all packages below it
 		}
@@ -27,12 +26,12 @@ func TestTheEngineIsPure(t *testing.T) {
 		seen[home] = true
 		for _, path := range s.imports() {
 			if slices.Contains(impure, path) || slices.Contains(impure, parent(path)) {
-				t.Errorf("%s imports %q: the engine gets time, chance and the world as arguments", s.path, path)
+				t.Errorf("%s imports %q: the engine must receive time, randomness and storage as arguments", s.path, path)
 			}
 		}
 		ast.Inspect(s.file, func(node ast.Node) bool {
 			if what := concurrency(node); what != "" {
-				t.Errorf("%s:%d: %s: the engine runs on its caller's goroutine and waits for nobody", s.path, s.line(node), what)
+				t.Errorf("%s:%d: %s: the engine runs on its caller's goroutine and must not block", s.path, s.line(node), what)
 			}
 			return true
 		})

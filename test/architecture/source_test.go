@@ -1,8 +1,6 @@
 package architecture
 
 import (
-	"bufio"
-	"bytes"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -22,7 +20,6 @@ const (
 type source struct {
 	path      string // relative to the module's root, with slashes
 	pkg       string // directory; "" for the root package
-	lines     int
 	test      bool
 	generated bool
 	fset      *token.FileSet
@@ -89,22 +86,11 @@ func parseSource(t *testing.T, path string) source {
 	return source{
 		path:      rel,
 		pkg:       strings.TrimSuffix(pkg, "/"),
-		lines:     countLines(text),
 		test:      strings.HasSuffix(rel, "_test.go"),
 		generated: ast.IsGenerated(file),
 		fset:      fset,
 		file:      file,
 	}
-}
-
-func countLines(text []byte) int {
-	lines := 0
-	scanner := bufio.NewScanner(bytes.NewReader(text))
-	scanner.Buffer(nil, 16<<20)
-	for scanner.Scan() {
-		lines++
-	}
-	return lines
 }
 
 // imports returns the import paths of the file.

@@ -22,10 +22,10 @@ func connectorOptions(cfg config.Config) (o connector.Options, err error) {
 	if o.Secrets, err = connector.ReadSecrets(os.Environ(), cfg.Connectors.SecretPrefix, cfg.Connectors.SecretsFile); err != nil {
 		return o, err
 	}
-	if o.Reach.Allow, err = connector.ParseHosts(cfg.Connectors.Allow); err != nil {
+	if o.Egress.Allow, err = connector.ParseHosts(cfg.Connectors.Allow); err != nil {
 		return o, fmt.Errorf("tutti.connectors.allow: %w", err)
 	}
-	if o.Reach.Deny, err = connector.ParseHosts(cfg.Connectors.Deny); err != nil {
+	if o.Egress.Deny, err = connector.ParseHosts(cfg.Connectors.Deny); err != nil {
 		return o, fmt.Errorf("tutti.connectors.deny: %w", err)
 	}
 	o.Limit, o.Logger = cfg.MaxBodySize, slog.Default()
@@ -42,7 +42,7 @@ func (s *server) startConnectors(o connector.Options) (err error) {
 			continue
 		}
 		if _, port, err := net.SplitHostPort(at.Addr().String()); err == nil {
-			o.Reach.Own = append(o.Reach.Own, port)
+			o.Egress.ManagementPorts = append(o.Egress.ManagementPorts, port)
 		}
 	}
 	o.Cluster, err = client.New(client.WithoutEnvironment(), client.WithAuth(client.NoAuth()), client.WithLogger(slog.Default()), client.WithMaxResponseSize(1<<30),

@@ -8,7 +8,7 @@ import (
 
 func TestDeletingADefinitionUpdatesWebhooks(t *testing.T) {
 	w := open(t, nil)
-	o := w.outside(t)
+	o := w.webhookClient(t)
 	deleteLatestOrder := func() {
 		latest, err := w.Client().SearchProcessDefinitions(t.Context(), client.ProcessDefinitionSearchQuery{
 			Filter: client.ProcessDefinitionFilter{
@@ -21,14 +21,14 @@ func TestDeletingADefinitionUpdatesWebhooks(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	w.begins("order", "inbound.context = old")
-	w.begins("order", "inbound.context = new")
-	w.begins("other", "inbound.context = other")
-	o.sends("POST new", "", "200")
+	w.deployWebhook("order", "inbound.context = old")
+	w.deployWebhook("order", "inbound.context = new")
+	w.deployWebhook("other", "inbound.context = other")
+	o.expect("POST new", "", "200")
 	deleteLatestOrder()
-	o.sends("POST old", "", "200")
-	o.sends("POST new", "", "404")
+	o.expect("POST old", "", "200")
+	o.expect("POST new", "", "404")
 	deleteLatestOrder()
-	o.sends("POST old", "", "404")
-	o.sends("POST other", "", "200")
+	o.expect("POST old", "", "404")
+	o.expect("POST other", "", "200")
 }

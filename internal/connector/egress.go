@@ -12,19 +12,19 @@ import (
 	"time"
 )
 
-// Reach says which hosts connectors may speak to. The zero value lets them speak to all but those where only machines have business: addresses that are good
-// on one wire only, as clouds hand out credentials there.
-type Reach struct {
-	Allow Hosts    // if there are any, no others
-	Deny  Hosts    // never these
-	Own   []string // ports of this machine that are not for models, such as that of health and metrics
+// EgressPolicy restricts the hosts that connectors can connect to. The zero value blocks only link-local, multicast,
+// unspecified and cloud metadata addresses.
+type EgressPolicy struct {
+	Allow           Hosts    // if not empty, all other hosts are blocked
+	Deny            Hosts    // takes precedence over Allow
+	ManagementPorts []string // blocked ports of this machine
 }
 
-// Hosts are names, with those below them where they begin with a dot, and networks.
+// Hosts is a set of host names and networks. A name with a leading dot matches subdomains.
 type Hosts struct {
 	names    []string
 	networks []netip.Prefix
-	public   bool // all addresses of the internet
+	public   bool // matches all public addresses
 }
 
 // ParseHosts reads names such as api.example.com or *.example.com, addresses, networks such as 10.0.0.0/8, and the word public.
@@ -67,52 +67,52 @@ func (h Hosts) hasAddress(address netip.Addr) bool {
 	return slices.ContainsFunc(h.networks, func(n netip.Prefix) bool { return n.Contains(address) })
 }
 
-// metadata are the addresses beyond those of one wire at which clouds hand out the credentials of their machines.
+// metadata lists the cloud metadata services that are not link-local. They expose the machine's credentials.
 var metadata = Hosts{networks: []netip.Prefix{
 	netip.MustParsePrefix("fd00:ec2::/32"), netip.MustParsePrefix("100.100.100.200/32"), netip.MustParsePrefix("168.63.129.16/32"), netip.MustParsePrefix("192.0.0.192/32"),
 }}
 
-// reserved are networks that are not of the internet either, though they look like it: those of providers, of tests and of documentation.
+// reserved lists networks that are neither private nor public, such as carrier NAT and documentation ranges.
 var reserved = Hosts{networks: []netip.Prefix{
 	netip.MustParsePrefix("0.0.0.0/8"), netip.MustParsePrefix("100.64.0.0/10"), netip.MustParsePrefix("192.0.0.0/24"), netip.MustParsePrefix("192.0.2.0/24"),
 	netip.MustParsePrefix("198.18.0.0/15"), netip.MustParsePrefix("198.51.100.0/24"), netip.MustParsePrefix("203.0.113.0/24"), netip.MustParsePrefix("240.0.0.0/4"),
 	netip.MustParsePrefix("168.63.129.16/32"), netip.MustParsePrefix("2001:db8::/32"), netip.MustParsePrefix("fec0::/10"),
 }}
 
-// translated are the addresses of IPv6 that stand for one of IPv4, which is their end.
-var translated = netip.MustParsePrefix("64:ff9b::/96")
+// nat64Prefix is the range of IPv6 addresses that embed an IPv4 address in their last four bytes.
+var nat64Prefix = netip.MustParsePrefix("64:ff9b::/96")
 
-// unreachable says why a host was not spoken to.
-type unreachable struct{ host, why string }
+// blockedError means that the egress policy rejected a connection.
+type blockedError struct{ host, reason string }
 
-func (e *unreachable) Error() string {
-	return fmt.Sprintf("connectors may not speak to %s: %s", e.host, e.why)
+func (e *blockedError) Error() string {
+	return fmt.Sprintf("connectors may not connect to %s: %s", e.host, e.reason)
 }
 
-// check refuses a connection to an address that a name led to.
-func (r *Reach) check(host string, to netip.AddrPort) error {
+// check returns a *blockedError if the policy forbids connecting to host at the resolved address.
+func (r *EgressPolicy) check(host string, to netip.AddrPort) error {
 	address := to.Addr().Unmap().WithZone("")
-	if b := address.As16(); translated.Contains(address) {
+	if b := address.As16(); nat64Prefix.Contains(address) {
 		address = netip.AddrFrom4([4]byte(b[12:]))
 	}
 	named := r.Allow.hasName(host)
 	switch {
 	case r.Deny.hasName(host) || r.Deny.hasAddress(address):
-		return &unreachable{host, "tutti.connectors.deny has it"}
+		return &blockedError{host, "the host is in tutti.connectors.deny"}
 	case r.Allow.hasAddress(address):
 		return nil
 	case address.IsLinkLocalUnicast(), address.IsMulticast(), address.IsUnspecified(), metadata.hasAddress(address):
-		return &unreachable{host, fmt.Sprintf("the address %s is one at which clouds hand out credentials, or none of a single machine; tutti.connectors.allow can name it", address)}
-	case slices.Contains(r.Own, strconv.Itoa(int(to.Port()))) && isOwn(address):
-		return &unreachable{host, fmt.Sprintf("port %d of this machine is for its operators; tutti.connectors.allow can name the address", to.Port())}
+		return &blockedError{host, fmt.Sprintf("%s is a cloud metadata, link-local or non-unicast address; to permit it, add it to tutti.connectors.allow", address)}
+	case slices.Contains(r.ManagementPorts, strconv.Itoa(int(to.Port()))) && isLocalAddress(address):
+		return &blockedError{host, fmt.Sprintf("port %d of this machine is a management port; to permit it, add the address to tutti.connectors.allow", to.Port())}
 	case !r.Allow.empty() && !named:
-		return &unreachable{host, "it is not among tutti.connectors.allow"}
+		return &blockedError{host, "the host is not in tutti.connectors.allow"}
 	}
 	return nil
 }
 
-// isOwn tells whether an address is one of this machine.
-func isOwn(address netip.Addr) bool {
+// isLocalAddress reports whether address belongs to this machine.
+func isLocalAddress(address netip.Addr) bool {
 	if address.IsLoopback() {
 		return true
 	}
@@ -125,19 +125,19 @@ func isOwn(address netip.Addr) bool {
 
 type connectTimeoutKey struct{}
 
-// dial opens a connection. The address is looked at when it is known, so that no name can lead elsewhere in the meantime.
-func (r *Reach) dial(ctx context.Context, network, address string) (net.Conn, error) {
+// dial opens a connection. It checks the address after name resolution, which prevents DNS rebinding.
+func (r *EgressPolicy) dial(ctx context.Context, network, address string) (net.Conn, error) {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
 		return nil, err
 	}
 	timeout, _ := ctx.Value(connectTimeoutKey{}).(time.Duration)
-	d := net.Dialer{Timeout: timeout, Control: func(_, resolved string, _ syscall.RawConn) error {
+	secrets := net.Dialer{Timeout: timeout, Control: func(_, resolved string, _ syscall.RawConn) error {
 		to, err := netip.ParseAddrPort(resolved)
 		if err != nil {
 			return err
 		}
 		return r.check(host, to)
 	}}
-	return d.DialContext(ctx, network, address)
+	return secrets.DialContext(ctx, network, address)
 }

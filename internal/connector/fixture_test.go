@@ -16,16 +16,15 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
-// secrets are those that all tests have.
 var secrets = connector.Secrets{"TOKEN": "hunter2 & co", "PATH": "a/b", "KEY": "k-4711", "QUOTED": `"\`}
 
-// A world is a cluster with connectors at work.
-type world struct {
+// fixture is a test engine with a connector runtime.
+type fixture struct {
 	*tuttitest.Cluster
 	connectors *connector.Connectors
 }
 
-func open(t *testing.T, change func(*connector.Options)) *world {
+func open(t *testing.T, change func(*connector.Options)) *fixture {
 	t.Helper()
 	c := tuttitest.New(t)
 	o := connector.Options{Cluster: c.Client(), Secrets: secrets, Limit: 64 << 10, Logger: slog.New(slog.DiscardHandler)}
@@ -41,15 +40,15 @@ func open(t *testing.T, change func(*connector.Options)) *world {
 			t.Error(err)
 		}
 	})
-	return &world{c, at}
+	return &fixture{c, at}
 }
 
-// in has the connectors serve the tests of a subtest.
-func (w *world) in(t *testing.T) *world { return &world{w.In(t), w.connectors} }
+// in returns a fixture that reports failures to a subtest.
+func (w *fixture) in(t *testing.T) *fixture { return &fixture{w.In(t), w.connectors} }
 
-// asks deploys a process that makes one request, by lines such as `url = http://example.com` for inputs and `# resultVariable = answer` for headers,
-// and starts it. A boundary event catches errors with the code GONE.
-func (w *world) asks(lines string, variables tuttitest.Vars) *tuttitest.Instance {
+// runRequest deploys and starts a process with one HTTP task. Lines such as `url = http://example.com` are inputs, and
+// lines such as `# resultVariable = x` are task headers. A boundary event catches the error code GONE.
+func (w *fixture) runRequest(lines string, variables tuttitest.Vars) *tuttitest.Instance {
 	var inputs, headers strings.Builder
 	for line := range strings.Lines(lines) {
 		name, value, ok := strings.Cut(strings.TrimSpace(line), " = ")
@@ -75,8 +74,8 @@ func (w *world) asks(lines string, variables tuttitest.Vars) *tuttitest.Instance
 	return w.Start("ask", variables)
 }
 
-// mirror answers with what it was asked, as JSON. The headers' names have no - there, which expressions would have to quote.
-func mirror(t *testing.T) *httptest.Server {
+// echoServer returns each request as JSON. Header names have no hyphens, which expressions would have to quote.
+func echoServer(t *testing.T) *httptest.Server {
 	return serve(t, func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
 		headers := map[string]string{}
