@@ -11,7 +11,7 @@ linters:
           files: ["**/client/*.go", "!$test"]
           allow: [$gostd]
         cloud-sdks:
-          files: [$all, "!**/storage/document/bucket/**", "!$test"]
+          files: [$all, "!**/objectstore/**", "!$test"]
           deny:
             - pkg: gocloud.dev
               desc: cloud SDKs must stay out of the embeddable root package

@@ -43,11 +43,19 @@ test: ## Run the unit and in-process tests of every package (needs only Go)
 	$(GO) -C tools test ./...
 
 .PHONY: test-integration
-test-integration: ## Run the public clients, the built binary and short crash tests (needs Node, Python, Java, Maven)
-	$(GO) test -tags integration -timeout 30m ./test/...
+test-integration: export PATH := $(CURDIR)/bin/seaweedfs/bin:$(CURDIR)/bin/azurite/node_modules/.bin:$(PATH)
+test-integration: test-servers ## Run the public clients, the built binary and short crash tests (needs Node, Python, Java, Maven)
+	$(GO) test -tags integration -timeout 30m ./objectstore ./test/...
 	$(GO) -C tools test -tags integration -run TestInstallGuide ./release
-	@for program in node npm python3 java mvn; do \
-		command -v $$program >/dev/null || echo "SKIPPED: the client tests that need $$program"; done
+	@for program in node npm python3 java mvn weed azurite-blob; do \
+		command -v $$program >/dev/null || echo "SKIPPED: the tests that need $$program"; done
+
+.PHONY: test-servers
+test-servers: ## Install SeaweedFS (needs micromamba) and Azurite (needs npm) into bin/ for the integration tests
+	@if [ ! -x bin/seaweedfs/bin/weed ] && command -v micromamba >/dev/null; then \
+		micromamba create -q -y -p $(CURDIR)/bin/seaweedfs -c conda-forge seaweedfs=4.18; fi
+	@if [ ! -x bin/azurite/node_modules/.bin/azurite-blob ] && command -v npm >/dev/null; then \
+		npm install --silent --prefix bin/azurite azurite@3.35.0; fi
 
 .PHONY: bench
 bench: build ## Benchmark a temporary server and print the result as JSON

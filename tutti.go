@@ -24,7 +24,7 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/rest"
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 	"github.com/tutti-io/tutti/internal/storage/datadir"
-	"github.com/tutti-io/tutti/internal/storage/document/bucket"
+	"github.com/tutti-io/tutti/internal/storage/document"
 	"github.com/tutti-io/tutti/internal/telemetry"
 )
 
@@ -112,8 +112,8 @@ func NewTraces(o TraceOptions) *Traces { return telemetry.New(o) }
 // OIDC says which identity provider it is, and what the cluster is to it. Issuer is needed, and ClientID for logging in by the browser.
 type OIDC = oidc.Config
 
-// DocumentStore says where a bucket is and who may use it.
-type DocumentStore = bucket.Options
+// DocumentStore configures a document store outside the data directory. objectstore.Config implements it.
+type DocumentStore = document.RemoteConfig
 
 // Several says how the nodes of a cluster find each other. All hold everything, and any of them answers anything.
 type Several = cluster.Several

@@ -21,7 +21,6 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 	"github.com/tutti-io/tutti/internal/storage/disk"
 	"github.com/tutti-io/tutti/internal/storage/document"
-	"github.com/tutti-io/tutti/internal/storage/document/bucket"
 	"github.com/tutti-io/tutti/internal/storage/journal"
 	"github.com/tutti-io/tutti/internal/telemetry"
 )
@@ -56,7 +55,7 @@ type Options struct {
 	API     string   // where this node serves the API, for the others
 
 	// DocumentStores are stores of documents besides the cluster's own, by name. One without a kind is another name of that.
-	DocumentStores map[string]bucket.Options
+	DocumentStores map[string]document.RemoteConfig
 	DocumentStore  string // the one that is meant where none is named; empty: the cluster's own
 }
 
@@ -68,7 +67,7 @@ type Cluster struct {
 	id         string // of the journal
 	store      *projection.Store
 	documents  *document.Store
-	buckets    map[string]*bucket.Store // stores of documents, by name; nil: the one above
+	buckets    map[string]document.Remote // stores of documents, by name; nil: the one above
 	partitions []*seat
 	nodes      *nodes // nil: there is one
 	couriers   []*courier
@@ -174,7 +173,7 @@ func (c *Cluster) openPartition(s *seat, epoch int64) (*partition.Partition, err
 		Deliver:              c.couriers[s.number-1].outgoing,
 		Takers:               c.takers}
 	if c.o.Traces != nil {
-		o.Traces = func(records []record.Record) { c.o.Traces.Take(c.ID(), records) }
+		o.Traces = func(records []record.Record) { c.o.Traces.Export(c.ID(), records) }
 	}
 	if c.nodes != nil { // the rest is learned from the log, by all nodes alike
 		o.Epoch, o.Note = epoch, note

@@ -14,7 +14,6 @@ import (
 
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/document"
-	"github.com/tutti-io/tutti/internal/storage/document/bucket"
 )
 
 // documentsFolder lies in the data folder.
@@ -51,13 +50,13 @@ func storeName(name string) string {
 
 // openBuckets opens the stores of documents that lie elsewhere, and sees to it that there is the one which is meant when none is named.
 func (c *Cluster) openBuckets() error {
-	c.buckets = map[string]*bucket.Store{storeName(OwnDocuments): nil}
+	c.buckets = map[string]document.Remote{storeName(OwnDocuments): nil}
 	for name, o := range c.o.DocumentStores {
-		if o.Kind == "" {
+		if o == nil {
 			c.buckets[storeName(name)] = nil
 			continue
 		}
-		store, err := bucket.Open(o, c.Now)
+		store, err := o.Open(c.Now)
 		if err != nil {
 			return fmt.Errorf("the document store '%s': %w", name, err)
 		}
@@ -79,7 +78,7 @@ func (c *Cluster) tryBuckets() {
 		if store == nil {
 			continue
 		}
-		if err := store.Try(ctx); err != nil && ctx.Err() == nil {
+		if err := store.Ping(ctx); err != nil && ctx.Err() == nil {
 			c.o.Logger.Warn("a store of documents does not work; what is asked of it fails until it does", "store", name, "error", err)
 		}
 	}
@@ -90,7 +89,7 @@ func (c *Cluster) tryBuckets() {
 type Documents struct {
 	Name   string // as it was asked for
 	c      *Cluster
-	bucket *bucket.Store // nil: the cluster's own, in its folder
+	bucket document.Remote // nil: the cluster's own, in its folder
 }
 
 // Documents gives access to the files that the cluster itself keeps.
@@ -125,7 +124,7 @@ func (d Documents) Take(content io.Reader) (*document.Draft, error) {
 func (d Documents) Keep(ctx context.Context, draft *document.Draft, about document.Document) (*document.Document, error) {
 	switch {
 	case d.bucket != nil:
-		return d.bucket.Keep(ctx, draft, about)
+		return d.bucket.Put(ctx, draft, about)
 	case d.c.nodes != nil:
 		return d.c.nodes.documents.keep(ctx, draft, about)
 	}

@@ -1,16 +1,9 @@
-// Package telemetry tells OpenTelemetry what processes do: an instance and all that it calls are one trace, with a span for each process instance, element,
-// job and incident, sent when it has ended.
+// Package telemetry exports process execution as OpenTelemetry traces, using OTLP over HTTP.
 //
-// Nothing is kept for that. A record of what has ended says when it began and what it belongs to, and the ids of traces and spans follow from keys: any
-// node can tell its part, before and after a restart, and a worker can be told at once which span its own belong to (Traceparent).
+// A root process instance and its children form one trace. Each process instance, element instance, job and incident is
+// a span, exported when it ends. Trace and span ids are derived from keys, so the exporter keeps no state per instance,
+// and traces survive restarts and leader changes.
 //
-// # What holds
-//
-//   - The cluster never waits: what finds no room in the queue is dropped, counted, and told in the log once a minute.
-//   - A trace is sent whole or not at all, as far as it depends on the ratio of traces that are wanted.
-//   - Variables are in no span.
-//
-// # What it is not
-//
-// It sends OTLP as JSON over HTTP and nothing else. It is no tracer for code: the calls of clients have package client/clientotel.
+// Exporting never blocks the engine: spans that do not fit in the queue are dropped and counted. Sampling applies to
+// whole traces. Spans contain no variables. For tracing client calls, see package clientotel.
 package telemetry

@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// FromEnvironment reads the variables that all programs with OpenTelemetry know. Without an endpoint, or where traces are not wanted, it gives nil. The
-// error says which variable asks for what this program does not do.
+// FromEnvironment reads the standard OTEL_* variables. It returns nil if tracing is disabled or has no endpoint, and an
+// error that names the variable if a value is unsupported.
 func FromEnvironment(environ []string) (*Options, error) {
 	env := map[string]string{}
 	for _, variable := range environ {
@@ -17,7 +17,7 @@ func FromEnvironment(environ []string) (*Options, error) {
 			env[name] = strings.TrimSpace(text)
 		}
 	}
-	of := func(name string) string { // what is said of traces counts more than what is said of everything
+	setting := func(name string) string { // trace-specific variables take precedence
 		if text := env["OTEL_EXPORTER_OTLP_TRACES_"+name]; text != "" {
 			return text
 		}
@@ -31,19 +31,19 @@ func FromEnvironment(environ []string) (*Options, error) {
 		return nil, nil
 	}
 	if to, err := url.Parse(endpoint); err != nil || to.Host == "" || to.Scheme != "http" && to.Scheme != "https" {
-		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_ENDPOINT: expected an address such as http://localhost:4318, found %q", withoutLogin(endpoint))
+		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_ENDPOINT: expected an address such as http://localhost:4318, found %q", redactURL(endpoint))
 	}
-	if protocol := of("PROTOCOL"); protocol == "grpc" {
-		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL: expected http/json or http/protobuf, found %q: traces go over HTTP, for which collectors have port 4318", protocol)
+	if protocol := setting("PROTOCOL"); protocol == "grpc" {
+		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL: expected http/json or http/protobuf, found %q: use the collector's HTTP endpoint, usually on port 4318", protocol)
 	}
-	o := &Options{Endpoint: endpoint, Headers: pairs(of("HEADERS")), Attributes: pairs(env["OTEL_RESOURCE_ATTRIBUTES"]), Ratio: 1}
+	o := &Options{Endpoint: endpoint, Headers: parsePairs(setting("HEADERS")), Attributes: parsePairs(env["OTEL_RESOURCE_ATTRIBUTES"]), Ratio: 1}
 	if name := env["OTEL_SERVICE_NAME"]; name != "" {
 		o.Attributes["service.name"] = name
 	}
 	if o.Attributes["service.name"] == "" {
 		o.Attributes["service.name"] = "tutti"
 	}
-	if text := of("TIMEOUT"); text != "" {
+	if text := setting("TIMEOUT"); text != "" {
 		millis, err := strconv.ParseUint(text, 10, 31)
 		if err != nil {
 			return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_TIMEOUT: expected milliseconds, found %q", text)
@@ -66,16 +66,16 @@ func FromEnvironment(environ []string) (*Options, error) {
 	return o, nil
 }
 
-// withoutLogin is an address as logs may have it: it can begin with a name and a password.
-func withoutLogin(address string) string {
+// redactURL removes credentials from a URL, which need not be valid.
+func redactURL(address string) string {
 	if at := strings.LastIndex(address, "@"); at >= 0 {
 		return "…" + address[at:]
 	}
 	return address
 }
 
-// pairs reads a=b,c=d, whose values may be quoted as in addresses.
-func pairs(text string) map[string]string {
+// parsePairs parses a list such as a=b,c=d with percent-encoded values.
+func parsePairs(text string) map[string]string {
 	all := map[string]string{}
 	for pair := range strings.SplitSeq(text, ",") {
 		name, quoted, ok := strings.Cut(pair, "=")

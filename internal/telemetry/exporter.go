@@ -1,58 +1,63 @@
 package telemetry
 
 import (
-	"bytes"
 	"context"
-	"encoding/hex"
-	"encoding/json"
+	"encoding/base64"
 	"fmt"
-	"io"
 	"log/slog"
+	"maps"
 	"net/http"
+	"net/url"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"go.opentelemetry.io/otel/exporters/otlp/otlptrace"
+	"go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracehttp"
+	commonpb "go.opentelemetry.io/proto/otlp/common/v1"
+	resourcepb "go.opentelemetry.io/proto/otlp/resource/v1"
+	tracepb "go.opentelemetry.io/proto/otlp/trace/v1"
+
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// Options say where traces go.
+// Options configures an Exporter.
 type Options struct {
-	Endpoint   string            // takes OTLP over HTTP, such as http://localhost:4318/v1/traces
-	Headers    map[string]string // of each request
-	Attributes map[string]string // of this program; service.name among them
-	Ratio      float64           // of the traces that are sent; 1: all
-	Timeout    time.Duration     // of a request; 0: 10 s
-	Logger     *slog.Logger      // nil: slog.Default
+	Endpoint   string            // OTLP/HTTP URL, such as http://localhost:4318/v1/traces
+	Headers    map[string]string // sent with each request
+	Attributes map[string]string // resource attributes, including service.name
+	Ratio      float64           // fraction of traces to export, from 0 to 1
+	Timeout    time.Duration     // per request; defaults to 10 s
+	Logger     *slog.Logger      // defaults to slog.Default()
 }
 
 const (
-	room    = 8192        // records that wait to be sent
-	batch   = 512         // spans of one request
-	pause   = time.Second // after which fewer are sent, too
-	tries   = 4           // of one request
-	silence = time.Minute // between two complaints
+	queueSize       = 8192             // spans
+	batchSize       = 512              // spans per request
+	flushInterval   = time.Second      // maximum delay of an incomplete batch
+	maxRetryTime    = 15 * time.Second // per batch
+	warningInterval = time.Minute      // minimum time between warnings
 )
 
-// Exporter sends traces. Its methods may be called from any goroutine.
+// Exporter sends traces in the background. It is safe for concurrent use.
 type Exporter struct {
-	o       Options
-	http    *http.Client
-	queue   chan item
-	stop    context.CancelFunc // gives up what is under way
-	closing chan struct{}
-	done    chan struct{}
-	once    sync.Once
-	dropped atomic.Int64
-	told    time.Time // when it last complained
+	opts        Options
+	client      otlptrace.Client
+	queue       chan queuedRecord
+	stop        context.CancelFunc // cancels the running request
+	closing     chan struct{}
+	done        chan struct{}
+	once        sync.Once
+	dropped     atomic.Int64
+	lastWarning time.Time
 }
 
-type item struct {
+type queuedRecord struct {
 	cluster string
 	record  record.Record
 }
 
-// New begins to send.
+// New starts an Exporter. Call Close to stop it.
 func New(o Options) *Exporter {
 	if o.Timeout <= 0 {
 		o.Timeout = 10 * time.Second
@@ -61,40 +66,39 @@ func New(o Options) *Exporter {
 		o.Logger = slog.Default()
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	// A request that is led elsewhere would arrive there without its spans, but with the headers that prove who sends them.
-	direct := &http.Client{Timeout: o.Timeout, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	e := &Exporter{o: o, http: direct, queue: make(chan item, room), stop: stop, closing: make(chan struct{}), done: make(chan struct{})}
+	e := &Exporter{opts: o, client: newClient(o), queue: make(chan queuedRecord, queueSize), stop: stop, closing: make(chan struct{}), done: make(chan struct{})}
 	go e.run(ctx)
 	return e
 }
 
-// Take takes durable records of a cluster, which is known by a name that its nodes share. It never waits.
-func (e *Exporter) Take(cluster string, records []record.Record) {
+// Export queues spans for the finished entities among records, which must be durable. cluster is the cluster id. It
+// never blocks.
+func (e *Exporter) Export(cluster string, records []record.Record) {
 	for _, r := range records {
-		if root, yes := ended(r); !yes || !wanted(traceOf(cluster, root), e.o.Ratio) {
+		if root, finished := finishedRoot(r); !finished || !isSampled(traceOf(cluster, root), e.opts.Ratio) {
 			continue
 		}
 		select {
-		case e.queue <- item{cluster, r}:
+		case e.queue <- queuedRecord{cluster, r}:
 		default:
 			e.dropped.Add(1)
 		}
 	}
 }
 
-// Dropped is how many spans were not sent, for want of room or of somebody who takes them.
+// Dropped returns the number of spans lost to a full queue or a failed export.
 func (e *Exporter) Dropped() int64 { return e.dropped.Load() }
 
-// Traceparent is the span of a job as W3C's trace context writes it.
+// Traceparent returns the W3C traceparent header for the span of a job in a root process instance.
 func (e *Exporter) Traceparent(cluster string, root, job int64) string {
 	trace, flags := traceOf(cluster, root), 0
-	if wanted(trace, e.o.Ratio) {
+	if isSampled(trace, e.opts.Ratio) {
 		flags = sampled
 	}
-	return fmt.Sprintf("00-%s-%s-%02x", hex.EncodeToString(trace[:]), spanID(job), flags)
+	return fmt.Sprintf("00-%x-%x-%02x", trace, spanID(job), flags)
 }
 
-// Close sends what waits, until ctx is done. Nothing may be taken any more.
+// Close exports the queued spans until ctx is done. Export must not be called afterwards.
 func (e *Exporter) Close(ctx context.Context) {
 	e.once.Do(func() { close(e.closing) })
 	defer context.AfterFunc(ctx, e.stop)()
@@ -104,9 +108,9 @@ func (e *Exporter) Close(ctx context.Context) {
 
 func (e *Exporter) run(ctx context.Context) {
 	defer close(e.done)
-	tick := time.NewTicker(pause)
+	tick := time.NewTicker(flushInterval)
 	defer tick.Stop()
-	var spans []span
+	var spans []*tracepb.Span
 	send := func() {
 		if len(spans) > 0 {
 			e.send(ctx, spans)
@@ -116,7 +120,7 @@ func (e *Exporter) run(ctx context.Context) {
 	for {
 		select {
 		case i := <-e.queue:
-			if spans = append(spans, spanOf(i.cluster, i.record)); len(spans) >= batch {
+			if spans = append(spans, spanOf(i.cluster, i.record)); len(spans) >= batchSize {
 				send()
 			}
 		case <-tick.C:
@@ -124,7 +128,7 @@ func (e *Exporter) run(ctx context.Context) {
 		case <-e.closing:
 			for len(e.queue) > 0 {
 				i := <-e.queue
-				if spans = append(spans, spanOf(i.cluster, i.record)); len(spans) >= batch {
+				if spans = append(spans, spanOf(i.cluster, i.record)); len(spans) >= batchSize {
 					send()
 				}
 			}
@@ -134,63 +138,45 @@ func (e *Exporter) run(ctx context.Context) {
 	}
 }
 
-// send sends spans, several times if need be. Those that nobody takes are dropped: others wait behind them.
-func (e *Exporter) send(ctx context.Context, spans []span) {
-	var attributes []attribute
-	for name, text := range e.o.Attributes {
-		attributes = append(attributes, attribute{name, value{text}})
+// send exports one batch. If all retries fail, the batch is dropped.
+func (e *Exporter) send(ctx context.Context, spans []*tracepb.Span) {
+	resource := &resourcepb.Resource{}
+	for name, value := range e.opts.Attributes {
+		resource.Attributes = append(resource.Attributes, attributes(name, value)...)
 	}
-	type object = map[string]any
-	body, err := json.Marshal(object{"resourceSpans": []object{{"resource": object{"attributes": attributes},
-		"scopeSpans": []object{{"scope": object{"name": "github.com/tutti-io/tutti"}, "spans": spans}}}}})
-	for try, again := 0, err == nil; again && try < tries && (try == 0 || e.wait(ctx, pause<<try)); try++ {
-		if again, err = e.post(ctx, body); err == nil {
-			return
-		}
+	scope := &commonpb.InstrumentationScope{Name: "github.com/tutti-io/tutti"}
+	err := e.client.UploadTraces(ctx, []*tracepb.ResourceSpans{
+		{Resource: resource, ScopeSpans: []*tracepb.ScopeSpans{{Scope: scope, Spans: spans}}},
+	})
+	if err == nil {
+		return
 	}
 	e.dropped.Add(int64(len(spans)))
-	if time.Since(e.told) > silence {
-		e.told = time.Now()
-		e.o.Logger.Warn("Traces were dropped: nobody takes them where OTEL_EXPORTER_OTLP_ENDPOINT says.", "endpoint", withoutLogin(e.o.Endpoint), "dropped", e.Dropped(), "error", err)
+	if time.Since(e.lastWarning) > warningInterval {
+		e.lastWarning = time.Now()
+		e.opts.Logger.Warn("Dropped spans because the export failed. Check OTEL_EXPORTER_OTLP_ENDPOINT.",
+			"endpoint", redactURL(e.opts.Endpoint), "dropped", e.Dropped(), "error", err)
 	}
 }
 
-// wait waits between two tries, unless the end has come.
-func (e *Exporter) wait(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return true
-	case <-ctx.Done():
-	case <-e.closing:
+// newClient returns the OTLP client. It reads the protocol and compression from the environment.
+func newClient(o Options) otlptrace.Client {
+	headers := map[string]string{}
+	if u, err := url.Parse(o.Endpoint); err == nil && u.User != nil {
+		password, _ := u.User.Password()
+		headers["Authorization"] = "Basic " + base64.StdEncoding.EncodeToString([]byte(u.User.Username()+":"+password))
 	}
-	return false
-}
-
-// post makes one request, and tells whether another one could do better.
-func (e *Exporter) post(ctx context.Context, body []byte) (again bool, err error) {
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, e.o.Endpoint, bytes.NewReader(body))
-	if err != nil {
-		return false, err
+	maps.Copy(headers, o.Headers)
+	// A redirected request would lose its body but keep headers that hold credentials.
+	rejectRedirect := func(r *http.Request, _ []*http.Request) error {
+		return fmt.Errorf("the endpoint redirects to %s", r.URL.Redacted())
 	}
-	for name, text := range e.o.Headers {
-		r.Header.Set(name, text)
-	}
-	r.Header.Set("Content-Type", "application/json")
-	answer, err := e.http.Do(r)
-	if err != nil {
-		return true, err
-	}
-	defer answer.Body.Close()
-	_, _ = io.Copy(io.Discard, io.LimitReader(answer.Body, 64<<10)) // so that the connection can be used again
-	switch answer.StatusCode {
-	case http.StatusTooManyRequests, http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
-		return true, fmt.Errorf("the answer is %s", answer.Status)
-	}
-	if to := answer.Header.Get("Location"); answer.StatusCode/100 == 3 && to != "" {
-		return false, fmt.Errorf("the answer is %s: the endpoint has moved to %s", answer.Status, withoutLogin(to))
-	}
-	if answer.StatusCode/100 != 2 {
-		return false, fmt.Errorf("the answer is %s", answer.Status)
-	}
-	return false, nil
+	return otlptracehttp.NewClient(
+		otlptracehttp.WithEndpointURL(o.Endpoint),
+		otlptracehttp.WithHeaders(headers),
+		otlptracehttp.WithHTTPClient(&http.Client{Timeout: o.Timeout, CheckRedirect: rejectRedirect}),
+		otlptracehttp.WithRetry(otlptracehttp.RetryConfig{
+			Enabled: true, InitialInterval: time.Second, MaxInterval: 5 * time.Second, MaxElapsedTime: maxRetryTime,
+		}),
+	)
 }

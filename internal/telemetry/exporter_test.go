@@ -15,8 +15,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// TestNobodyWaitsForACollector that never answers, nor for one that refuses.
-func TestNobodyWaitsForACollector(t *testing.T) {
+func TestFailingCollectorDoesNotBlock(t *testing.T) {
 	for name, answer := range map[string]http.HandlerFunc{
 		"silent":   func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body); <-r.Context().Done() },
 		"refusing": func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) },
@@ -25,11 +24,11 @@ func TestNobodyWaitsForACollector(t *testing.T) {
 			at := httptest.NewServer(answer)
 			defer at.Close()
 			e := New(Options{Endpoint: at.URL, Ratio: 1, Logger: slog.New(slog.DiscardHandler)})
-			all := make([]record.Record, 3*room)
+			all := make([]record.Record, 3*queueSize)
 			for i := range all {
 				all[i] = &record.ElementInstance{Key: int64(i + 1), RootInstance: 1, StartedAt: 1, EndedAt: 2}
 			}
-			e.Take("c", all)
+			e.Export("c", all)
 			ctx, cancel := context.WithCancel(t.Context())
 			cancel()
 			e.Close(ctx)
@@ -40,31 +39,29 @@ func TestNobodyWaitsForACollector(t *testing.T) {
 	}
 }
 
-// TestACollectorThatHasMoved gets nothing from there on: not the key in the headers, and no spans, which would be lost without a word. The log says where it is,
-// and no password.
-func TestACollectorThatHasMoved(t *testing.T) {
+// Following a redirect would leak the headers and lose the request body.
+func TestRedirectIsNotFollowed(t *testing.T) {
 	elsewhere := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
-		t.Errorf("%s came, with the key %q", r.Method, r.Header.Get("X-Key"))
+		t.Errorf("the redirect target received %s with the key %q", r.Method, r.Header.Get("X-Key"))
 	}))
 	defer elsewhere.Close()
 	at := httptest.NewServer(http.RedirectHandler(elsewhere.URL, http.StatusMovedPermanently))
 	defer at.Close()
 	var log bytes.Buffer
 	e := New(Options{Endpoint: strings.Replace(at.URL, "//", "//ada:lovelace@", 1), Headers: map[string]string{"X-Key": "k"}, Ratio: 1, Logger: slog.New(slog.NewTextHandler(&log, nil))})
-	e.Take("c", []record.Record{&record.ProcessInstance{Key: 1, RootKey: 1, EndedAt: 1}})
+	e.Export("c", []record.Record{&record.ProcessInstance{Key: 1, RootKey: 1, EndedAt: 1}})
 	e.Close(t.Context())
-	if said := log.String(); e.Dropped() != 1 || !strings.Contains(said, "has moved to "+elsewhere.URL) || strings.Contains(said, "lovelace") {
-		t.Errorf("%d spans are counted as dropped, and the log says %s", e.Dropped(), said)
+	if logged := log.String(); e.Dropped() != 1 || !strings.Contains(logged, "redirects to "+elsewhere.URL) || strings.Contains(logged, "lovelace") {
+		t.Errorf("%d spans are counted as dropped, and the log says %s", e.Dropped(), logged)
 	}
 }
 
-// TestARatioOfTraces sends whole traces, about as many as are wanted, and tells workers of the others that nobody records them.
-func TestARatioOfTraces(t *testing.T) {
+func TestSamplingKeepsWholeTraces(t *testing.T) {
 	sent := 0
-	e := &Exporter{o: Options{Ratio: 0.25}, queue: make(chan item, 10_000)}
+	e := &Exporter{opts: Options{Ratio: 0.25}, queue: make(chan queuedRecord, 10_000)}
 	for root := int64(1); root <= 1_000; root++ {
 		before := len(e.queue)
-		e.Take("c", []record.Record{&record.ProcessInstance{Key: root, RootKey: root, EndedAt: 1}, &record.Job{Key: root + 5_000, RootInstance: root, EndedAt: 1},
+		e.Export("c", []record.Record{&record.ProcessInstance{Key: root, RootKey: root, EndedAt: 1}, &record.Job{Key: root + 5_000, RootInstance: root, EndedAt: 1},
 			&record.Incident{Key: root, RootInstance: root}})
 		n := len(e.queue) - before
 		if flag := strings.HasSuffix(e.Traceparent("c", root, 5), "-01"); n != 0 && n != 2 || flag != (n == 2) {
@@ -77,7 +74,7 @@ func TestARatioOfTraces(t *testing.T) {
 	}
 }
 
-func TestTheEnvironment(t *testing.T) {
+func TestFromEnvironment(t *testing.T) {
 	const endpoint = "OTEL_EXPORTER_OTLP_ENDPOINT=http://c:4318/"
 	tutti := map[string]string{"service.name": "tutti"}
 	for environ, want := range map[string]*Options{

@@ -17,7 +17,7 @@ var layers = [][]string{
 	{"internal/engine/state", "internal/connector", "internal/telemetry"},
 	{"internal/engine", "internal/storage/journal", "internal/storage/document"},
 	{"internal/engine/audit", "internal/engine/deployment", "internal/engine/globaltables", "internal/engine/modification"},
-	{"internal/engine/migration"},
+	{"internal/engine/migration", "objectstore", "internal/s3test"},
 	{"internal/engine/batchop"},
 	{"internal/engine/commands"},
 	{"internal/cluster/partition", "internal/readmodel/projection"},

@@ -1,12 +1,12 @@
-// Package oidc asks a provider of OpenID Connect who somebody is.
+// Package oidc authenticates callers with an OpenID Connect provider. It returns verified claims, which package
+// identity maps to permissions.
+//   - Verify checks the access token of an API request.
+//   - Begin and Finish run a browser login, using the authorization code flow with PKCE.
 //
-// A Provider answers with the claims of a token, once it knows that the provider signed it, for this cluster, and that its time has
-// not run out. What the claims mean here is for internal/auth/identity to say.
+// Discovery uses go-oidc, the code flow x/oauth2, and signatures go-jose. The provider is first contacted when it is
+// needed.
 //
-//   - Verify takes the access token that a program sends with each request.
-//   - Begin and Finish let a person log in by the browser: authorization code with PKCE.
-//
-// Nothing is asked of the provider before it is needed. Its keys are kept and read again every few minutes, and when a token names
-// one that is not known, but then once a minute at the most: strangers can send any number of such tokens. While the provider
-// cannot be reached, the keys stay good for a day.
+// Signing keys are refreshed every ten minutes, and at most once a minute for tokens with an unknown key id. During a
+// provider outage they stay valid for a day. go-oidc's RemoteKeySet is not used, because it never expires revoked keys
+// and contacts the provider for every forged token.
 package oidc

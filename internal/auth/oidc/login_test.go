@@ -11,7 +11,7 @@ import (
 	"github.com/oauth2-proxy/mockoidc"
 )
 
-// TestLogin goes through the browser's way with a provider that others wrote, and through all ways to get in between.
+// TestLogin runs the code flow against a third-party provider, and then tampers with each step.
 func TestLogin(t *testing.T) {
 	server, err := mockoidc.NewServer(nil)
 	if err != nil {
@@ -39,12 +39,12 @@ func TestLogin(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		answer, err := browser.Get(address)
+		response, err := browser.Get(address)
 		if err != nil {
 			t.Fatal(err)
 		}
-		_ = answer.Body.Close()
-		back, err := answer.Location()
+		_ = response.Body.Close()
+		back, err := response.Location()
 		if err != nil || !strings.HasPrefix(back.String(), "https://tutti.example.com/sso-callback?") {
 			t.Fatalf("the provider leads to %v, %v", back, err)
 		}
@@ -55,17 +55,17 @@ func TestLogin(t *testing.T) {
 		t.Fatalf("%v, %v", claims, err)
 	}
 	if _, err := p.Finish(t.Context(), attempt, query); err == nil {
-		t.Error("a code is good for two logins")
+		t.Error("a code was accepted twice")
 	}
 	for name, spoil := range map[string]func(*Attempt, url.Values){
-		"no login was begun":          func(a *Attempt, q url.Values) { *a = Attempt{}; q.Del("state") },
-		"another browser's state":     func(_ *Attempt, q url.Values) { q.Set("state", "other") },
-		"a code that somebody caught": func(a *Attempt, _ url.Values) { a.Verifier = strings.Repeat("x", 52) },
-		"the token of another login":  func(a *Attempt, _ url.Values) { a.Nonce = "other" },
-		"another provider":            func(_ *Attempt, q url.Values) { q.Set("iss", "https://login.example.com") },
-		"the provider's refusal":      func(_ *Attempt, q url.Values) { q.Set("error", "access_denied") },
-		"no code":                     func(_ *Attempt, q url.Values) { q.Del("code") },
-		"a code that is made up":      func(_ *Attempt, q url.Values) { q.Set("code", "guess") },
+		"no login was begun":         func(a *Attempt, q url.Values) { *a = Attempt{}; q.Del("state") },
+		"another browser's state":    func(_ *Attempt, q url.Values) { q.Set("state", "other") },
+		"intercepted code":           func(a *Attempt, _ url.Values) { a.Verifier = strings.Repeat("x", 52) },
+		"the token of another login": func(a *Attempt, _ url.Values) { a.Nonce = "other" },
+		"another provider":           func(_ *Attempt, q url.Values) { q.Set("iss", "https://login.example.com") },
+		"the provider's refusal":     func(_ *Attempt, q url.Values) { q.Set("error", "access_denied") },
+		"no code":                    func(_ *Attempt, q url.Values) { q.Del("code") },
+		"a code that is made up":     func(_ *Attempt, q url.Values) { q.Set("code", "guess") },
 	} {
 		attempt, query := visit()
 		spoil(&attempt, query)
@@ -75,8 +75,7 @@ func TestLogin(t *testing.T) {
 	}
 }
 
-// TestATokenIsForOneClient: what the provider gave to somebody else logs in nobody here.
-func TestATokenIsForOneClient(t *testing.T) {
+func TestIDTokenAudience(t *testing.T) {
 	i := newIssuer(t)
 	p := i.provider(Config{ClientID: "tutti"})
 	address, attempt, err := p.Begin(t.Context(), "http://localhost:8080/sso-callback")
@@ -88,15 +87,15 @@ func TestATokenIsForOneClient(t *testing.T) {
 		good            bool
 	}{{"tutti", nil, true}, {"tutti", "tutti", true}, {[]string{"tutti", "other"}, "tutti", true}, {"other", nil, false}, {"other", "tutti", false},
 		{"tutti", "other", false}, {[]string{"tutti", "other"}, nil, false}, {nil, nil, false}} {
-		i.id = i.token(first, jose.RS256, nil, i.with(map[string]any{"aud": c.audience, "azp": c.party, "nonce": attempt.Nonce}))
+		i.idToken = i.token(first, jose.RS256, nil, i.with(map[string]any{"aud": c.audience, "azp": c.party, "nonce": attempt.Nonce}))
 		if _, err := p.Finish(t.Context(), attempt, url.Values{"state": {attempt.State}, "code": {"c"}}); (err == nil) != c.good {
 			t.Errorf("for %v, by %v: %v", c.audience, c.party, err)
 		}
 	}
 }
 
-// TestRolesAreInTheAccessToken, as Keycloak has them there: what it says about the same person counts besides, if the provider signed it, and changes nothing that the
-// other token says.
+// Keycloak puts roles in the access token. Its claims count if it is signed and has the same subject, but never
+// override the ID token's.
 func TestRolesAreInTheAccessToken(t *testing.T) {
 	i := newIssuer(t)
 	p := i.provider(Config{ClientID: "tutti"})
@@ -104,18 +103,18 @@ func TestRolesAreInTheAccessToken(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	i.id = i.token(first, jose.RS256, nil, i.with(map[string]any{"sub": "ada", "aud": "tutti", "nonce": attempt.Nonce, "name": "Ada"}))
+	i.idToken = i.token(first, jose.RS256, nil, i.with(map[string]any{"sub": "ada", "aud": "tutti", "nonce": attempt.Nonce, "name": "Ada"}))
 	hers := i.token(first, jose.RS256, nil, i.with(map[string]any{"sub": "ada", "aud": "account", "role": "ops", "name": "Root"}))
 	for name, c := range map[string]struct {
 		access string
 		want   any
 	}{
 		"hers":           {hers, "ops"},
-		"somebody's":     {i.token(first, jose.RS256, nil, i.with(map[string]any{"sub": "bob", "role": "ops"})), nil},
+		"another user's": {i.token(first, jose.RS256, nil, i.with(map[string]any{"sub": "bob", "role": "ops"})), nil},
 		"signed by none": {hers[:strings.LastIndexByte(hers, '.')+1] + "AAAA", nil},
 		"opaque":         {"ya29.a0", nil},
 	} {
-		i.access = c.access
+		i.accessToken = c.access
 		claims, err := p.Finish(t.Context(), attempt, url.Values{"state": {attempt.State}, "code": {"c"}})
 		if err != nil || claims["role"] != c.want || claims["name"] != "Ada" {
 			t.Errorf("with an access token that is %s: %v, %v", name, claims, err)
@@ -123,19 +122,18 @@ func TestRolesAreInTheAccessToken(t *testing.T) {
 	}
 }
 
-// TestSecretsGoTheProvidersWay: some take them in the form only.
-func TestSecretsGoTheProvidersWay(t *testing.T) {
+func TestClientAuthMethod(t *testing.T) {
 	for take, want := range map[string]string{"": "basic s&1", "client_secret_basic": "basic s&1", "client_secret_post": "form s&1"} {
 		i := newIssuer(t)
-		i.take = take
-		_, _ = i.provider(Config{ClientID: "tutti", ClientSecret: "s&1"}).exchange(t.Context(), Attempt{}, "code")
+		i.authMethod = take
+		_, _, _ = i.provider(Config{ClientID: "tutti", ClientSecret: "s&1"}).exchange(t.Context(), Attempt{}, "code")
 		if got, err := url.QueryUnescape(i.sent); err != nil || got != want {
-			t.Errorf("where %q is taken the secret goes by %q, want %q", take, got, want)
+			t.Errorf("with method %q the secret was sent as %q, want %q", take, got, want)
 		}
 	}
 }
 
-// basicAsForm lets that provider read credentials in the way that it says it does.
+// basicAsForm works around mockoidc advertising basic authentication without supporting it.
 func basicAsForm(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if id, secret, ok := r.BasicAuth(); ok && r.ParseForm() == nil {

@@ -1,77 +1,77 @@
 package oidc
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
+	gooidc "github.com/coreos/go-oidc/v3/oidc"
 	"github.com/go-jose/go-jose/v4"
 )
 
-// Config says which provider it is, and what this cluster is to it.
+// Config identifies an OpenID Connect provider and this server's client registration.
 type Config struct {
-	// Issuer is the provider's address, as its tokens name it.
+	// Issuer is the provider's URL, exactly as in the iss claim.
 	Issuer string
-	// AnyIssuer takes what the keys at KeysURL have signed, whomever it names as its issuer.
+	// AnyIssuer skips the issuer check. It requires KeysURL.
 	AnyIssuer bool
-	// KeysURL, LoginURL and TokenURL are parts of the provider. Those that are empty it tells itself, at its address.
+	// KeysURL, LoginURL and TokenURL are the JWKS, authorization and token endpoints. Empty ones are discovered.
 	KeysURL, LoginURL, TokenURL string
-	// ClientID and ClientSecret are what the provider knows this cluster by. They are needed for logging in by the browser.
+	// ClientID and ClientSecret are needed only for browser logins.
 	ClientID, ClientSecret string
-	// RedirectURL is where the provider sends a browser back to; empty: /sso-callback at the address that the browser came by.
+	// RedirectURL is the login callback. It defaults to /sso-callback on the host that the browser used.
 	RedirectURL string
-	// Scope is what is asked for at a login; nil: openid and profile.
+	// Scope lists the scopes requested at login. It defaults to openid and profile.
 	Scope []string
-	// Audiences are those for whom an access token must be, one of them; nil: anybody.
+	// Audiences lists the accepted audiences of access tokens. If it is empty, any audience is accepted.
 	Audiences []string
-	// UsernameClaim names the claim that has the name of a user; empty: sub. ClientClaim does so for programs; empty: there are none. A token
-	// with both is a program's, unless PreferUser.
+	// UsernameClaim (default: sub) holds a user's name, and ClientClaim (optional) a client's id. A token with both
+	// identifies a client, unless PreferUser is set.
 	UsernameClaim, ClientClaim string
 	PreferUser                 bool
-	// GroupsClaim names the claim with the groups; empty: the cluster keeps them itself.
+	// GroupsClaim holds the caller's groups. If it is empty, Tutti's own groups apply.
 	GroupsClaim string
-	// Skew is how far the clocks may be apart; 0: a minute.
+	// Skew is the tolerated clock difference. It defaults to one minute.
 	Skew time.Duration
-	// HTTP asks the provider; nil: a client with the usual time-outs.
+	// HTTP sends requests to the provider. The default has a timeout of 10 s.
 	HTTP *http.Client
-	// Now is the time; nil: that of the machine.
+	// Now defaults to time.Now.
 	Now func() time.Time
 }
 
 const (
-	maxAnswer = 1 << 20          // bytes of what a provider says
-	maxKeys   = 100              // of a provider
-	fresh     = 10 * time.Minute // for so long nobody asks for the keys again
-	patience  = time.Minute      // between two questions because of an unknown key
-	again     = 5 * time.Second  // between two after a failure
-	stale     = 24 * time.Hour   // from then on keys that could not be read again are not believed
+	maxResponseBytes   = 1 << 20
+	maxKeys            = 100
+	keyRefreshInterval = 10 * time.Minute
+	unknownKeyInterval = time.Minute     // minimum time between fetches caused by unknown key ids
+	retryInterval      = 5 * time.Second // minimum time between requests after a failure
+	maxKeyAge          = 24 * time.Hour  // keys older than this are not trusted
 )
 
-// ErrUnreachable is wrapped by what goes wrong because the provider does not answer as it should: the token may be good.
-var ErrUnreachable = errors.New("the identity provider cannot be asked")
+// ErrUnreachable is wrapped by errors that a provider outage causes. The token may be valid.
+var ErrUnreachable = errors.New("the identity provider is unavailable")
 
-// Provider is one provider. Its methods may be called from any goroutine.
+// Provider is a client of one identity provider. It is safe for concurrent use.
 type Provider struct {
-	c Config
+	config Config
 
-	mu      sync.Mutex
-	found   endpoints
-	keys    []jose.JSONWebKey
-	read    time.Time     // when the keys were read
-	tried   time.Time     // when that was tried last
-	reading chan struct{} // closed when the question under way is answered; nil: there is none
-	failure error
-	finding chan struct{} // as reading, for found
-	missed  time.Time     // when the provider last did not tell where its parts are
-	unfound error         // why
+	mu                sync.Mutex
+	discovered        endpoints
+	keys              []jose.JSONWebKey
+	keysFetchedAt     time.Time
+	keysRequestedAt   time.Time
+	keyFetchDone      chan struct{} // closed when the running key fetch ends; nil if there is none
+	keysErr           error
+	discoveryDone     chan struct{} // closed when the running discovery ends; nil if there is none
+	discoveryFailedAt time.Time
+	discoveryErr      error
 }
 
 type endpoints struct {
@@ -79,23 +79,23 @@ type endpoints struct {
 	KeysURL  string `json:"jwks_uri"`
 	LoginURL string `json:"authorization_endpoint"`
 	TokenURL string `json:"token_endpoint"`
-	// Secrets are the ways in which it takes a client's secret; none: by basic authentication.
-	Secrets []string `json:"token_endpoint_auth_methods_supported"`
+	// AuthMethods lists the accepted ways to send the client secret. Empty means basic authentication.
+	AuthMethods []string `json:"token_endpoint_auth_methods_supported"`
 }
 
-// New makes a provider, without asking it anything. The error says which setting is missing or wrong.
+// New validates c and returns a Provider. It does not contact the provider.
 func New(c Config) (*Provider, error) {
-	for _, u := range []struct{ what, text string }{{"issuer", c.Issuer}, {"address of the keys", c.KeysURL}, {"address of the login", c.LoginURL},
-		{"address of tokens", c.TokenURL}, {"address to come back to", c.RedirectURL}} {
+	for _, u := range []struct{ what, text string }{{"issuer", c.Issuer}, {"JWKS URL", c.KeysURL}, {"authorization URL", c.LoginURL},
+		{"token URL", c.TokenURL}, {"redirect URL", c.RedirectURL}} {
 		if parsed, err := url.Parse(u.text); u.text != "" && (err != nil || parsed.Host == "" || parsed.Scheme != "https" && parsed.Scheme != "http") {
-			return nil, fmt.Errorf("expected the %s of the identity provider to be such as https://login.example.com/realm, found %q", u.what, u.text)
+			return nil, fmt.Errorf("expected the %s of the identity provider to be a URL such as https://login.example.com/realm, found %q", u.what, u.text)
 		}
 	}
 	if c.AnyIssuer && c.KeysURL == "" {
-		return nil, errors.New("expected the address of the keys that sign tokens, found none")
+		return nil, errors.New("expected a JWKS URL, found none")
 	}
 	if c.Issuer == "" && !c.AnyIssuer {
-		return nil, errors.New("the identity provider needs its issuer: without it the tokens of anybody would do")
+		return nil, errors.New("expected the identity provider's issuer URL, found none")
 	}
 	if c.Scope == nil {
 		c.Scope = []string{"openid", "profile"}
@@ -112,33 +112,36 @@ func New(c Config) (*Provider, error) {
 	if c.HTTP == nil {
 		c.HTTP = &http.Client{Timeout: 10 * time.Second}
 	}
+	limited := *c.HTTP
+	limited.Transport = limitedTransport{cmp.Or(limited.Transport, http.DefaultTransport)}
+	c.HTTP = &limited
 	if c.Now == nil {
 		c.Now = time.Now
 	}
-	return &Provider{c: c}, nil
+	return &Provider{config: c}, nil
 }
 
-// Config is what the provider was made with, its gaps filled.
-func (p *Provider) Config() Config { return p.c }
+// Config returns the configuration with defaults applied.
+func (p *Provider) Config() Config { return p.config }
 
-// key finds the keys that a token may be signed with: the one that it names, or all. An unknown one is looked for at the provider.
-func (p *Provider) key(ctx context.Context, id string) ([]jose.JSONWebKey, error) {
+// signingKeys returns the keys with the given id, or all keys if id is empty. It fetches keys when necessary.
+func (p *Provider) signingKeys(ctx context.Context, id string) ([]jose.JSONWebKey, error) {
 	for {
 		p.mu.Lock()
-		now := p.c.Now()
-		known := fitting(p.keys, id)
-		if now.Sub(p.read) > stale {
+		now := p.config.Now()
+		known := matchingKeys(p.keys, id)
+		if now.Sub(p.keysFetchedAt) > maxKeyAge {
 			known = nil
 		}
-		pause := patience
-		if p.failure != nil {
-			pause = again
+		pause := unknownKeyInterval
+		if p.keysErr != nil {
+			pause = retryInterval
 		}
-		idle := now.Sub(p.tried) >= pause || p.tried.IsZero()
-		want := now.Sub(p.read) >= fresh || len(known) == 0
+		idle := now.Sub(p.keysRequestedAt) >= pause || p.keysRequestedAt.IsZero()
+		want := now.Sub(p.keysFetchedAt) >= keyRefreshInterval || len(known) == 0
 		switch {
-		case p.reading != nil && len(known) == 0: // somebody asks already
-			wait := p.reading
+		case p.keyFetchDone != nil && len(known) == 0:
+			wait := p.keyFetchDone
 			p.mu.Unlock()
 			select {
 			case <-wait:
@@ -146,13 +149,13 @@ func (p *Provider) key(ctx context.Context, id string) ([]jose.JSONWebKey, error
 			case <-ctx.Done():
 				return nil, fmt.Errorf("%w: %w", ErrUnreachable, ctx.Err())
 			}
-		case want && idle && p.reading == nil:
-			p.tried, p.reading = now, make(chan struct{})
-			go p.refresh() // for everybody who waits, whoever goes away meanwhile
+		case want && idle && p.keyFetchDone == nil:
+			p.keysRequestedAt, p.keyFetchDone = now, make(chan struct{})
+			go p.refreshKeys() // shared by all callers, so it does not use ctx
 			p.mu.Unlock()
 			continue
 		}
-		failure := p.failure
+		failure := p.keysErr
 		p.mu.Unlock()
 		if len(known) == 0 && failure != nil {
 			return nil, failure
@@ -161,7 +164,7 @@ func (p *Provider) key(ctx context.Context, id string) ([]jose.JSONWebKey, error
 	}
 }
 
-func fitting(keys []jose.JSONWebKey, id string) (out []jose.JSONWebKey) {
+func matchingKeys(keys []jose.JSONWebKey, id string) (out []jose.JSONWebKey) {
 	for _, k := range keys {
 		if (id == "" || k.KeyID == id) && (k.Use == "" || k.Use == "sig") && k.IsPublic() {
 			out = append(out, k)
@@ -170,33 +173,33 @@ func fitting(keys []jose.JSONWebKey, id string) (out []jose.JSONWebKey) {
 	return out
 }
 
-// refresh reads the keys. Those that are not there any more are not believed from then on.
-func (p *Provider) refresh() {
-	keys, err := p.readKeys(context.Background()) // the client has a time-out
+// refreshKeys replaces the cached keys, which drops revoked ones.
+func (p *Provider) refreshKeys() {
+	keys, err := p.fetchKeys(context.Background()) // the client has a timeout
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.failure = err; err == nil {
-		p.keys, p.read = keys, p.c.Now()
+	if p.keysErr = err; err == nil {
+		p.keys, p.keysFetchedAt = keys, p.config.Now()
 	}
-	close(p.reading)
-	p.reading = nil
+	close(p.keyFetchDone)
+	p.keyFetchDone = nil
 }
 
-func (p *Provider) readKeys(ctx context.Context) ([]jose.JSONWebKey, error) {
-	at, err := p.discover(ctx)
+func (p *Provider) fetchKeys(ctx context.Context) ([]jose.JSONWebKey, error) {
+	at, err := p.resolveEndpoints(ctx)
 	if err != nil {
 		return nil, err
 	}
 	var set struct {
 		Keys []json.RawMessage `json:"keys"`
 	}
-	if err := p.get(ctx, at.KeysURL, &set); err != nil {
+	if err := p.getJSON(ctx, at.KeysURL, &set); err != nil {
 		return nil, err
 	}
 	var keys []jose.JSONWebKey
 	for _, text := range set.Keys[:min(len(set.Keys), maxKeys)] {
 		var k jose.JSONWebKey
-		if json.Unmarshal(text, &k) == nil { // else of a kind that we do not know, beside those that we do
+		if json.Unmarshal(text, &k) == nil { // skip unsupported key types
 			keys = append(keys, k)
 		}
 	}
@@ -206,16 +209,16 @@ func (p *Provider) readKeys(ctx context.Context) ([]jose.JSONWebKey, error) {
 	return keys, nil
 }
 
-// discover finds out where the parts of the provider are.
-func (p *Provider) discover(ctx context.Context) (endpoints, error) {
-	given := endpoints{Issuer: p.c.Issuer, KeysURL: p.c.KeysURL, LoginURL: p.c.LoginURL, TokenURL: p.c.TokenURL}
-	if given.KeysURL != "" && (p.c.AnyIssuer || given.LoginURL != "" && given.TokenURL != "") {
+// resolveEndpoints returns the configured endpoints, with missing ones filled in by discovery.
+func (p *Provider) resolveEndpoints(ctx context.Context) (endpoints, error) {
+	given := endpoints{Issuer: p.config.Issuer, KeysURL: p.config.KeysURL, LoginURL: p.config.LoginURL, TokenURL: p.config.TokenURL}
+	if given.KeysURL != "" && (p.config.AnyIssuer || given.LoginURL != "" && given.TokenURL != "") {
 		return given, nil
 	}
-	found, err := p.parts(ctx)
+	found, err := p.discover(ctx)
 	switch {
 	case err != nil && given.KeysURL != "":
-		return given, nil // enough for tokens
+		return given, nil // sufficient for verifying access tokens
 	case err != nil:
 		return found, err
 	}
@@ -227,16 +230,17 @@ func (p *Provider) discover(ctx context.Context) (endpoints, error) {
 	return found, nil
 }
 
-// parts are what the provider tells of itself. One question is for everybody who waits, and after a failure there is none for a while.
-func (p *Provider) parts(ctx context.Context) (endpoints, error) {
+// discover returns the cached discovery document. Concurrent callers share one request, and failures are cached for
+// retryInterval.
+func (p *Provider) discover(ctx context.Context) (endpoints, error) {
 	for {
 		p.mu.Lock()
-		found, failure, recent := p.found, p.unfound, p.c.Now().Sub(p.missed) < again
-		if found.Issuer == "" && !(failure != nil && recent) && p.finding == nil {
-			p.finding = make(chan struct{})
-			go p.find()
+		found, failure, recent := p.discovered, p.discoveryErr, p.config.Now().Sub(p.discoveryFailedAt) < retryInterval
+		if found.Issuer == "" && !(failure != nil && recent) && p.discoveryDone == nil {
+			p.discoveryDone = make(chan struct{})
+			go p.runDiscovery()
 		}
-		wait := p.finding
+		wait := p.discoveryDone
 		p.mu.Unlock()
 		switch {
 		case found.Issuer != "":
@@ -252,53 +256,53 @@ func (p *Provider) parts(ctx context.Context) (endpoints, error) {
 	}
 }
 
-func (p *Provider) find() {
+func (p *Provider) runDiscovery() {
 	var found endpoints
-	address := strings.TrimSuffix(p.c.Issuer, "/") + "/.well-known/openid-configuration"
-	err := p.get(context.Background(), address, &found) // the client has a time-out
-	if err == nil && found.Issuer != p.c.Issuer {
-		err = fmt.Errorf("%w: the one at %s calls itself %q, which must be the issuer in the settings", ErrUnreachable, address, found.Issuer)
+	provider, err := gooidc.NewProvider(gooidc.ClientContext(context.Background(), p.config.HTTP), p.config.Issuer)
+	if err == nil {
+		err = provider.Claims(&found)
+	}
+	if err != nil {
+		err = fmt.Errorf("%w: discovery at %s failed: %.400s", ErrUnreachable, p.config.Issuer, err.Error()) // may quote a page
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.unfound = err; err == nil {
-		p.found = found
+	if p.discoveryErr = err; err == nil {
+		p.discovered = found
 	} else {
-		p.missed = p.c.Now()
+		p.discoveryFailedAt = p.config.Now()
 	}
-	close(p.finding)
-	p.finding = nil
+	close(p.discoveryDone)
+	p.discoveryDone = nil
 }
 
-func (p *Provider) get(ctx context.Context, address string, v any) error {
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
+func (p *Provider) getJSON(ctx context.Context, address string, v any) error {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrUnreachable, err)
 	}
-	status, err := p.ask(r, v)
-	if err == nil && status != http.StatusOK {
-		err = fmt.Errorf("%w: %s answers %d", ErrUnreachable, address, status)
+	request.Header.Set("Accept", "application/json")
+	response, err := p.config.HTTP.Do(request)
+	if err != nil {
+		return fmt.Errorf("%w: %w", ErrUnreachable, err)
 	}
-	return err
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusOK {
+		return fmt.Errorf("%w: %s returned %s", ErrUnreachable, request.URL.Redacted(), response.Status)
+	}
+	if err := json.NewDecoder(response.Body).Decode(v); err != nil {
+		return fmt.Errorf("%w: invalid response from %s: %w", ErrUnreachable, request.URL.Redacted(), err)
+	}
+	return nil
 }
 
-// ask sends a request and reads the JSON that comes back.
-func (p *Provider) ask(r *http.Request, v any) (status int, err error) {
-	r.Header.Set("Accept", "application/json")
-	answer, err := p.c.HTTP.Do(r)
-	if err != nil {
-		return 0, fmt.Errorf("%w: %w", ErrUnreachable, err)
-	}
-	defer func() { _ = answer.Body.Close() }()
-	body, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer+1))
-	if err == nil && len(body) > maxAnswer {
-		err = fmt.Errorf("more than %d bytes", maxAnswer)
-	}
+// limitedTransport bounds the size of responses.
+type limitedTransport struct{ next http.RoundTripper }
+
+func (t limitedTransport) RoundTrip(request *http.Request) (*http.Response, error) {
+	response, err := t.next.RoundTrip(request)
 	if err == nil {
-		err = json.Unmarshal(body, v)
+		response.Body = http.MaxBytesReader(nil, response.Body, maxResponseBytes)
 	}
-	if err != nil {
-		return answer.StatusCode, fmt.Errorf("%w: what %s answers, %d, cannot be read: %w", ErrUnreachable, r.URL.Redacted(), answer.StatusCode, err)
-	}
-	return answer.StatusCode, nil
+	return response, err
 }

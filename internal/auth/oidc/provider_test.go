@@ -20,20 +20,20 @@ import (
 	"github.com/go-jose/go-jose/v4"
 )
 
-// issuer signs tokens, and tells its keys as a provider does.
+// issuer is a fake identity provider.
 type issuer struct {
-	t      testing.TB
-	url    string
-	now    time.Time
-	mu     sync.Mutex
-	keys   []jose.JSONWebKey // what it tells
-	down   bool
-	asks   int    // for keys
-	all    int    // requests
-	id     string // the token that it gives for any code
-	access string // and the one that programs would send
-	take   string // the way in which it takes secrets; empty: it does not say
-	sent   string // the secret that came with the last code, and how
+	t           testing.TB
+	url         string
+	now         time.Time
+	mu          sync.Mutex
+	keys        []jose.JSONWebKey // published keys
+	down        bool
+	keyRequests int
+	requests    int
+	idToken     string // returned for any code
+	accessToken string // returned for any code
+	authMethod  string // advertised client authentication method, if any
+	sent        string // method and secret of the last token request
 }
 
 var (
@@ -61,7 +61,7 @@ func key(private any, id string, err error) jose.JSONWebKey {
 }
 
 func newIssuer(t testing.TB) *issuer {
-	i := &issuer{t: t, now: time.Unix(1_700_000_000, 0), keys: []jose.JSONWebKey{first, curve, edwards}}
+	i := &issuer{t: t, accessToken: "opaque", now: time.Unix(1_700_000_000, 0), keys: []jose.JSONWebKey{first, curve, edwards}}
 	server := httptest.NewServer(i)
 	t.Cleanup(server.Close)
 	i.url = server.URL
@@ -71,26 +71,27 @@ func newIssuer(t testing.TB) *issuer {
 func (i *issuer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	i.all++
+	i.requests++
+	w.Header().Set("Content-Type", "application/json")
 	switch {
 	case i.down:
 		http.Error(w, "down", http.StatusBadGateway)
 	case r.URL.Path == "/.well-known/openid-configuration":
-		told := map[string]any{"issuer": i.url, "jwks_uri": i.url + "/keys",
+		discovery := map[string]any{"issuer": i.url, "jwks_uri": i.url + "/keys",
 			"authorization_endpoint": i.url + "/login?tenant=1", "token_endpoint": i.url + "/token"}
-		if i.take != "" {
-			told["token_endpoint_auth_methods_supported"] = []string{i.take}
+		if i.authMethod != "" {
+			discovery["token_endpoint_auth_methods_supported"] = []string{i.authMethod}
 		}
-		_ = json.NewEncoder(w).Encode(told)
+		_ = json.NewEncoder(w).Encode(discovery)
 	case r.URL.Path == "/token":
 		if _, secret, ok := r.BasicAuth(); ok {
 			i.sent = "basic " + secret
 		} else {
 			i.sent = "form " + r.FormValue("client_secret")
 		}
-		_ = json.NewEncoder(w).Encode(map[string]string{"id_token": i.id, "access_token": i.access})
+		_ = json.NewEncoder(w).Encode(map[string]string{"id_token": i.idToken, "access_token": i.accessToken})
 	default:
-		i.asks++
+		i.keyRequests++
 		set := jose.JSONWebKeySet{}
 		for _, k := range i.keys {
 			set.Keys = append(set.Keys, k.Public())
@@ -109,8 +110,8 @@ func (i *issuer) provider(c Config) *Provider {
 	return p
 }
 
-// good are the claims of a token that is all right.
-func (i *issuer) good() map[string]any {
+// validClaims returns the claims of a valid token.
+func (i *issuer) validClaims() map[string]any {
 	return map[string]any{"iss": i.url, "sub": "ada", "aud": []string{"other", "tutti"}, "exp": i.now.Add(time.Hour).Unix(), "iat": i.now.Unix()}
 }
 
@@ -140,9 +141,9 @@ func (i *issuer) token(k jose.JSONWebKey, algorithm jose.SignatureAlgorithm, hea
 	return out
 }
 
-// with are the good claims with some others; nil takes one out.
+// with returns valid claims with overrides. A nil value removes a claim.
 func (i *issuer) with(other map[string]any) map[string]any {
-	claims := i.good()
+	claims := i.validClaims()
 	maps.Copy(claims, other)
 	maps.DeleteFunc(claims, func(_ string, v any) bool { return v == nil })
 	return claims
@@ -154,12 +155,12 @@ func TestGoodTokens(t *testing.T) {
 	bare := first
 	bare.KeyID = ""
 	for name, token := range map[string]string{
-		"RS256":            i.token(first, jose.RS256, nil, i.good()),
-		"PS512":            i.token(first, jose.PS512, nil, i.good()),
-		"ES256":            i.token(curve, jose.ES256, nil, i.good()),
-		"EdDSA":            i.token(edwards, jose.EdDSA, nil, i.good()),
-		"no key id":        i.token(bare, jose.RS256, nil, i.good()),
-		"an access token":  i.token(first, jose.RS256, map[jose.HeaderKey]any{"typ": "at+jwt"}, i.good()),
+		"RS256":            i.token(first, jose.RS256, nil, i.validClaims()),
+		"PS512":            i.token(first, jose.PS512, nil, i.validClaims()),
+		"ES256":            i.token(curve, jose.ES256, nil, i.validClaims()),
+		"EdDSA":            i.token(edwards, jose.EdDSA, nil, i.validClaims()),
+		"no key id":        i.token(bare, jose.RS256, nil, i.validClaims()),
+		"an access token":  i.token(first, jose.RS256, map[jose.HeaderKey]any{"typ": "at+jwt"}, i.validClaims()),
 		"one audience":     i.token(first, jose.RS256, nil, i.with(map[string]any{"aud": "tutti"})),
 		"just over":        i.token(first, jose.RS256, nil, i.with(map[string]any{"exp": i.now.Add(-59 * time.Second).Unix()})),
 		"clocks apart":     i.token(first, jose.RS256, nil, i.with(map[string]any{"nbf": i.now.Add(59 * time.Second).Unix()})),
@@ -171,8 +172,8 @@ func TestGoodTokens(t *testing.T) {
 	}
 }
 
-// TestKeysChange follows a provider that signs with another key, is away, and comes back.
-func TestKeysChange(t *testing.T) {
+// TestKeyRotation also covers a provider outage.
+func TestKeyRotation(t *testing.T) {
 	i := newIssuer(t)
 	p := i.provider(Config{})
 	verify := func(k jose.JSONWebKey) error {
@@ -183,8 +184,8 @@ func TestKeysChange(t *testing.T) {
 		t.Helper()
 		i.mu.Lock()
 		defer i.mu.Unlock()
-		if i.asks != asks || (err == nil) != ok {
-			t.Errorf("%s: asked %d times, want %d; %v", what, i.asks, asks, err)
+		if i.keyRequests != asks || (err == nil) != ok {
+			t.Errorf("%s: asked %d times, want %d; %v", what, i.keyRequests, asks, err)
 		}
 	}
 	want("the first token", 1, verify(first), true)
@@ -192,19 +193,19 @@ func TestKeysChange(t *testing.T) {
 	i.mu.Lock()
 	i.keys = []jose.JSONWebKey{second}
 	i.mu.Unlock()
-	i.now = i.now.Add(patience)
-	want("once it is told", 2, verify(second), true)
+	i.now = i.now.Add(unknownKeyInterval)
+	want("after it is published", 2, verify(second), true)
 	want("the old one is gone", 2, verify(first), false)
 	for range 100 {
 		_ = verify(rsaKeyNamed("made up"))
 	}
-	want("strangers make nobody ask", 2, nil, true)
+	want("forged tokens cause no fetch", 2, nil, true)
 
 	i.mu.Lock()
 	i.down = true
 	i.mu.Unlock()
-	i.now = i.now.Add(stale - time.Minute)
-	want("while the provider is away", 2, verify(second), true)
+	i.now = i.now.Add(maxKeyAge - time.Minute)
+	want("while the provider is down", 2, verify(second), true)
 	i.now = i.now.Add(2 * time.Minute)
 	if err := verify(second); !errors.Is(err, ErrUnreachable) {
 		t.Errorf("a day later: %v", err)
@@ -212,7 +213,7 @@ func TestKeysChange(t *testing.T) {
 	i.mu.Lock()
 	i.down = false
 	i.mu.Unlock()
-	i.now = i.now.Add(again)
+	i.now = i.now.Add(retryInterval)
 	want("when it is back", 3, verify(second), true)
 }
 
@@ -222,41 +223,38 @@ func rsaKeyNamed(id string) jose.JSONWebKey {
 	return k
 }
 
-// TestTheIssuerIsItself: who answers at the address must call itself by it.
-func TestTheIssuerIsItself(t *testing.T) {
+func TestIssuerValidation(t *testing.T) {
 	i := newIssuer(t)
 	p := i.provider(Config{})
-	p.c.Issuer += "/"
-	if _, err := p.Verify(t.Context(), i.token(first, jose.RS256, nil, i.good())); err == nil || !strings.Contains(err.Error(), "calls itself") {
+	p.config.Issuer += "/"
+	if _, err := p.Verify(t.Context(), i.token(first, jose.RS256, nil, i.validClaims())); err == nil || !strings.Contains(err.Error(), "did not match the issuer") {
 		t.Errorf("got %v", err)
 	}
 	for _, c := range []Config{{}, {Issuer: "login.example.com"}, {Issuer: "file:///etc"}, {Issuer: "https://a", KeysURL: "keys"}} {
 		if _, err := New(c); err == nil {
-			t.Errorf("%+v is taken", c)
+			t.Errorf("%+v was accepted", c)
 		}
 	}
 }
 
-// TestSomebodyLeaves: who gives up does not end the question that others wait for.
-func TestSomebodyLeaves(t *testing.T) {
+func TestCancellationDoesNotAbortKeyFetch(t *testing.T) {
 	i := newIssuer(t)
 	p := i.provider(Config{})
-	token := i.token(first, jose.RS256, nil, i.good())
+	token := i.token(first, jose.RS256, nil, i.validClaims())
 	gone, cancel := context.WithCancel(t.Context())
 	cancel()
 	i.mu.Lock()
 	_, err := p.Verify(gone, token)
 	i.mu.Unlock()
 	if !errors.Is(err, ErrUnreachable) {
-		t.Errorf("who left got %v", err)
+		t.Errorf("the canceled caller got %v", err)
 	}
 	if _, err := p.Verify(t.Context(), token); err != nil {
-		t.Errorf("who stayed got %v", err)
+		t.Errorf("the second caller got %v", err)
 	}
 }
 
-// TestAnOutageIsAskedAboutOnce: many who want to log in while the provider is down are one question to it, and so are those who come soon after.
-func TestAnOutageIsAskedAboutOnce(t *testing.T) {
+func TestDiscoveryFailureIsCached(t *testing.T) {
 	i := newIssuer(t)
 	p := i.provider(Config{ClientID: "tutti"})
 	i.down = true
@@ -269,10 +267,10 @@ func TestAnOutageIsAskedAboutOnce(t *testing.T) {
 		})
 	}
 	all.Wait()
-	if i.all != 1 {
-		t.Errorf("the provider was asked %d times", i.all)
+	if i.requests != 1 {
+		t.Errorf("the provider was asked %d times", i.requests)
 	}
-	i.down, i.now = false, i.now.Add(again)
+	i.down, i.now = false, i.now.Add(retryInterval)
 	if _, _, err := p.Begin(t.Context(), "http://localhost/"); err != nil {
 		t.Errorf("when it is back: %v", err)
 	}

@@ -15,77 +15,77 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// maxToken bounds a token, in bytes: it comes with each request.
-const maxToken = 16 << 10
+const maxTokenBytes = 16 << 10
 
-// algorithms are those that prove who signed. With others anybody could who knows the public key, or nobody would have to.
+// algorithms are the accepted signature algorithms. Symmetric ones and "none" would allow forged tokens.
 var algorithms = []jose.SignatureAlgorithm{jose.RS256, jose.RS384, jose.RS512, jose.PS256, jose.PS384, jose.PS512,
 	jose.ES256, jose.ES384, jose.ES512, jose.EdDSA}
 
-// types of tokens that tell who calls; others of the same provider tell of a logout or prove something else.
-var types = []string{"jwt", "at+jwt", "application/at+jwt"}
+// tokenTypes are the accepted typ headers. They exclude logout tokens and DPoP proofs.
+var tokenTypes = []string{"jwt", "at+jwt", "application/at+jwt"}
 
-// Claims are what a token says, numbers as json.Number.
+// Claims holds a token's claims. Numbers are json.Number values.
 type Claims = map[string]any
 
-// Verify finds out what an access token says. The error tells what is wrong with it, or wraps ErrUnreachable.
+// Verify validates an access token and returns its claims. The error describes why the token is invalid, or wraps
+// ErrUnreachable.
 func (p *Provider) Verify(ctx context.Context, token string) (Claims, error) {
-	claims, err := p.open(ctx, token)
+	claims, err := p.verifyJWT(ctx, token)
 	if err != nil {
 		return nil, err
 	}
-	if len(p.c.Audiences) > 0 && !slices.ContainsFunc(texts(claims["aud"]), func(a string) bool { return slices.Contains(p.c.Audiences, a) }) {
-		return nil, fmt.Errorf("it is for %v, expected one of %v", texts(claims["aud"]), p.c.Audiences)
+	if len(p.config.Audiences) > 0 && !slices.ContainsFunc(stringList(claims["aud"]), func(a string) bool { return slices.Contains(p.config.Audiences, a) }) {
+		return nil, fmt.Errorf("the audience is %v, expected one of %v", stringList(claims["aud"]), p.config.Audiences)
 	}
 	return claims, nil
 }
 
-// open reads what the provider signed, if it is of now.
-func (p *Provider) open(ctx context.Context, token string) (Claims, error) {
-	if len(token) > maxToken {
-		return nil, fmt.Errorf("it has more than %d bytes", maxToken)
+// verifyJWT checks a token's format, signature, issuer and validity period.
+func (p *Provider) verifyJWT(ctx context.Context, token string) (Claims, error) {
+	if len(token) > maxTokenBytes {
+		return nil, fmt.Errorf("the token exceeds %d bytes", maxTokenBytes)
 	}
 	if strings.Count(token, ".") != 2 || strings.ContainsAny(token, "\r\n") {
-		return nil, errors.New("it has not the three parts of a signed token")
+		return nil, errors.New("expected a signed JWT with three parts")
 	}
 	signed, err := jose.ParseSignedCompact(token, algorithms)
 	if err != nil {
-		return nil, errors.New("it cannot be read, or is signed by an algorithm that proves nothing")
+		return nil, errors.New("malformed JWT or unsupported signature algorithm")
 	}
 	header := signed.Signatures[0].Protected
-	if kind, there := header.ExtraHeaders[jose.HeaderType]; there {
-		if name, _ := kind.(string); !slices.Contains(types, strings.ToLower(name)) {
-			return nil, fmt.Errorf("it is of the type %v, which says not who calls", kind)
+	if kind, present := header.ExtraHeaders[jose.HeaderType]; present {
+		if name, _ := kind.(string); !slices.Contains(tokenTypes, strings.ToLower(name)) {
+			return nil, fmt.Errorf("unsupported token type %v", kind)
 		}
 	}
 	if header.ExtraHeaders[jose.HeaderContentType] != nil {
-		return nil, errors.New("it has another token inside")
+		return nil, errors.New("nested tokens are not supported")
 	}
-	keys, err := p.key(ctx, header.KeyID)
+	keys, err := p.signingKeys(ctx, header.KeyID)
 	if err != nil {
 		return nil, err
 	}
-	payload, err := verified(signed, keys, header.Algorithm)
+	payload, err := verifySignature(signed, keys, header.Algorithm)
 	if err != nil {
 		return nil, err
 	}
 	if err := contract.CheckJSON(payload); err != nil {
-		return nil, fmt.Errorf("what it says cannot be read: %w", err)
+		return nil, fmt.Errorf("cannot parse the claims: %w", err)
 	}
 	var claims Claims
 	d := json.NewDecoder(bytes.NewReader(payload))
 	d.UseNumber()
 	if d.Decode(&claims) != nil || claims == nil {
-		return nil, errors.New("it has no claims")
+		return nil, errors.New("the claims are not a JSON object")
 	}
-	if claims["iss"] != p.c.Issuer && !p.c.AnyIssuer {
-		return nil, fmt.Errorf("its issuer is %q, expected %q", claims["iss"], p.c.Issuer)
+	if claims["iss"] != p.config.Issuer && !p.config.AnyIssuer {
+		return nil, fmt.Errorf("the issuer is %q, expected %q", claims["iss"], p.config.Issuer)
 	}
-	return claims, p.current(claims)
+	return claims, p.checkTimes(claims)
 }
 
-// verified is what was signed with one of the keys.
-func verified(signed *jose.JSONWebSignature, keys []jose.JSONWebKey, algorithm string) ([]byte, error) {
+// verifySignature returns the payload if one of the keys signed it.
+func verifySignature(signed *jose.JSONWebSignature, keys []jose.JSONWebKey, algorithm string) ([]byte, error) {
 	for _, k := range keys {
 		if k.Algorithm != "" && k.Algorithm != algorithm {
 			continue
@@ -94,53 +94,53 @@ func verified(signed *jose.JSONWebSignature, keys []jose.JSONWebKey, algorithm s
 			return payload, nil
 		}
 	}
-	return nil, errors.New("none of the identity provider's keys signed it")
+	return nil, errors.New("the signature matches none of the identity provider's keys")
 }
 
-// current checks the times of a token.
-func (p *Provider) current(claims Claims) error {
-	now := p.c.Now()
-	ends, err := moment(claims, "exp")
+// checkTimes checks the exp, nbf and iat claims.
+func (p *Provider) checkTimes(claims Claims) error {
+	now := p.config.Now()
+	ends, err := timeClaim(claims, "exp")
 	if err != nil {
 		return err
 	}
 	if ends.IsZero() {
-		return errors.New("it has no end")
+		return errors.New("the exp claim is missing")
 	}
-	if !now.Before(ends.Add(p.c.Skew)) {
-		return fmt.Errorf("it ended at %s", ends.UTC().Format(time.RFC3339))
+	if !now.Before(ends.Add(p.config.Skew)) {
+		return fmt.Errorf("the token expired at %s", ends.UTC().Format(time.RFC3339))
 	}
 	for _, name := range []string{"nbf", "iat"} {
-		begins, err := moment(claims, name)
+		begins, err := timeClaim(claims, name)
 		if err != nil {
 			return err
 		}
-		if now.Add(p.c.Skew).Before(begins) {
-			return fmt.Errorf("it counts from %s on", begins.UTC().Format(time.RFC3339))
+		if now.Add(p.config.Skew).Before(begins) {
+			return fmt.Errorf("the token is not valid before %s", begins.UTC().Format(time.RFC3339))
 		}
 	}
 	return nil
 }
 
-// lastMoment is the end of the year 9999.
-const lastMoment = 253402300799
+// maxUnixTime is the end of the year 9999.
+const maxUnixTime = 253402300799
 
-// moment reads a claim that is a time in seconds; zero where there is none.
-func moment(claims Claims, name string) (at time.Time, err error) {
-	v, there := claims[name]
-	if !there {
+// timeClaim parses a claim in Unix seconds. It returns the zero time if the claim is missing.
+func timeClaim(claims Claims, name string) (at time.Time, err error) {
+	v, present := claims[name]
+	if !present {
 		return at, nil
 	}
 	number, _ := v.(json.Number)
 	seconds, err := number.Float64()
-	if err != nil || seconds <= 0 || seconds > lastMoment {
-		return at, fmt.Errorf("its claim %s is no time", name)
+	if err != nil || seconds <= 0 || seconds > maxUnixTime {
+		return at, fmt.Errorf("the %s claim is not a valid time", name)
 	}
 	return time.Unix(int64(seconds), 0), nil
 }
 
-// texts reads a claim that is a text or a list of texts.
-func texts(claim any) (out []string) {
+// stringList converts a claim that is a string or a list of strings.
+func stringList(claim any) (out []string) {
 	if text, ok := claim.(string); ok {
 		return []string{text}
 	}

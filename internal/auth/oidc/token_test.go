@@ -13,23 +13,23 @@ import (
 	"github.com/go-jose/go-jose/v4"
 )
 
-func part(text string) string { return base64.RawURLEncoding.EncodeToString([]byte(text)) }
+func encodeSegment(text string) string { return base64.RawURLEncoding.EncodeToString([]byte(text)) }
 
-// TestBadTokens has all the ways that we know to make a token which only looks good.
+// TestBadTokens covers malformed tokens and known attacks on JWT validation.
 func TestBadTokens(t *testing.T) {
 	i := newIssuer(t)
 	p := i.provider(Config{Audiences: []string{"tutti"}})
-	good := i.token(first, jose.RS256, nil, i.good())
+	good := i.token(first, jose.RS256, nil, i.validClaims())
 	parts := strings.Split(good, ".")
 	public, err := x509.MarshalPKIXPublicKey(&first.Key.(*rsa.PrivateKey).PublicKey)
 	if err != nil {
 		t.Fatal(err)
 	}
 	secret := jose.JSONWebKey{KeyID: "first", Key: pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: public})}
-	own := second // of the attacker, under the name of the provider's
+	own := second // the attacker's key, with the provider's key id
 	own.KeyID = "first"
 	claims := func(other map[string]any) string { return i.token(first, jose.RS256, nil, i.with(other)) }
-	header := func(h map[jose.HeaderKey]any) string { return i.token(first, jose.RS256, h, i.good()) }
+	header := func(h map[jose.HeaderKey]any) string { return i.token(first, jose.RS256, h, i.validClaims()) }
 	raw := func(text string) string { return i.token(first, jose.RS256, nil, text) }
 	embedded, err := own.Public().MarshalJSON()
 	if err != nil {
@@ -46,25 +46,25 @@ func TestBadTokens(t *testing.T) {
 		"five parts, encrypted":    parts[0] + "..." + parts[1] + "." + parts[2],
 		"the signature cut":        good[:len(good)-8],
 		"the signature changed":    parts[0] + "." + parts[1] + "." + "AAAA" + parts[2][4:],
-		"the claims changed":       parts[0] + "." + part(`{`+strings.Replace(text, "ada", "eve", 1)+`}`) + "." + parts[2],
-		"the header changed":       part(`{"alg":"RS384","kid":"first"}`) + "." + parts[1] + "." + parts[2],
+		"the claims changed":       parts[0] + "." + encodeSegment(`{`+strings.Replace(text, "ada", "eve", 1)+`}`) + "." + parts[2],
+		"the header changed":       encodeSegment(`{"alg":"RS384","kid":"first"}`) + "." + parts[1] + "." + parts[2],
 		"padding":                  good + "==",
 		"a line break":             good[:20] + "\n" + good[20:],
 		"JSON serialization":       `{"payload":"` + parts[1] + `","protected":"` + parts[0] + `","signature":"` + parts[2] + `"}`,
-		"alg none":                 part(`{"alg":"none"}`) + "." + parts[1] + ".",
-		"alg None with signature":  part(`{"alg":"None","kid":"first"}`) + "." + parts[1] + "." + parts[2],
-		"no alg":                   part(`{"kid":"first"}`) + "." + parts[1] + "." + parts[2],
-		"alg twice":                part(`{"alg":"RS256","alg":"none","kid":"first"}`) + "." + parts[1] + ".",
-		"HS256 by the public key":  i.token(secret, jose.HS256, nil, i.good()),
-		"HS512 by the public key":  i.token(secret, jose.HS512, nil, i.good()),
-		"another key of that name": i.token(own, jose.RS256, nil, i.good()),
-		"a key of another name":    i.token(second, jose.RS256, nil, i.good()),
-		"a key of another kind":    i.token(jose.JSONWebKey{Key: curve.Key, KeyID: "first"}, jose.ES256, nil, i.good()),
-		"its own key inside":       i.token(own, jose.RS256, map[jose.HeaderKey]any{"jwk": rawJSON(embedded)}, i.good()),
-		"its own key elsewhere":    i.token(own, jose.RS256, map[jose.HeaderKey]any{"jku": i.url + "/other"}, i.good()),
-		"a certificate elsewhere":  i.token(own, jose.RS256, map[jose.HeaderKey]any{"x5u": i.url + "/other"}, i.good()),
-		"a huge key id":            i.token(jose.JSONWebKey{Key: second.Key, KeyID: strings.Repeat("k", maxToken)}, jose.RS256, nil, i.good()),
-		"a path as key id":         i.token(jose.JSONWebKey{Key: second.Key, KeyID: "../../dev/null"}, jose.RS256, nil, i.good()),
+		"alg none":                 encodeSegment(`{"alg":"none"}`) + "." + parts[1] + ".",
+		"alg None with signature":  encodeSegment(`{"alg":"None","kid":"first"}`) + "." + parts[1] + "." + parts[2],
+		"no alg":                   encodeSegment(`{"kid":"first"}`) + "." + parts[1] + "." + parts[2],
+		"alg twice":                encodeSegment(`{"alg":"RS256","alg":"none","kid":"first"}`) + "." + parts[1] + ".",
+		"HS256 by the public key":  i.token(secret, jose.HS256, nil, i.validClaims()),
+		"HS512 by the public key":  i.token(secret, jose.HS512, nil, i.validClaims()),
+		"another key of that name": i.token(own, jose.RS256, nil, i.validClaims()),
+		"a key of another name":    i.token(second, jose.RS256, nil, i.validClaims()),
+		"a key of another kind":    i.token(jose.JSONWebKey{Key: curve.Key, KeyID: "first"}, jose.ES256, nil, i.validClaims()),
+		"its own key inside":       i.token(own, jose.RS256, map[jose.HeaderKey]any{"jwk": rawJSON(embedded)}, i.validClaims()),
+		"its own key elsewhere":    i.token(own, jose.RS256, map[jose.HeaderKey]any{"jku": i.url + "/other"}, i.validClaims()),
+		"a certificate elsewhere":  i.token(own, jose.RS256, map[jose.HeaderKey]any{"x5u": i.url + "/other"}, i.validClaims()),
+		"a huge key id":            i.token(jose.JSONWebKey{Key: second.Key, KeyID: strings.Repeat("k", maxTokenBytes)}, jose.RS256, nil, i.validClaims()),
+		"a path as key id":         i.token(jose.JSONWebKey{Key: second.Key, KeyID: "../../dev/null"}, jose.RS256, nil, i.validClaims()),
 		"something critical":       header(map[jose.HeaderKey]any{"crit": []string{"exp"}, "exp": 1}),
 		"a logout token":           header(map[jose.HeaderKey]any{"typ": "logout+jwt"}),
 		"a proof of possession":    header(map[jose.HeaderKey]any{"typ": "dpop+jwt"}),
@@ -86,7 +86,7 @@ func TestBadTokens(t *testing.T) {
 		"not yet":                  claims(map[string]any{"nbf": i.now.Add(2 * time.Minute).Unix()}),
 		"made tomorrow":            claims(map[string]any{"iat": i.now.Add(24 * time.Hour).Unix()}),
 		"a beginning as text":      claims(map[string]any{"nbf": "now"}),
-		"too long":                 claims(map[string]any{"more": strings.Repeat("x", maxToken)}),
+		"too long":                 claims(map[string]any{"more": strings.Repeat("x", maxTokenBytes)}),
 		"too deep":                 raw(`{` + text + `,"deep":` + strings.Repeat("[", 2000) + strings.Repeat("]", 2000) + `}`),
 		"a claim twice":            raw(`{` + text + `,"sub":"eve"}`),
 		"half a text":              raw(`{` + text),
@@ -99,7 +99,7 @@ func TestBadTokens(t *testing.T) {
 	}
 	for name, token := range cases {
 		if claims, err := p.Verify(t.Context(), token); err == nil {
-			t.Errorf("%s is taken, and says %v", name, claims)
+			t.Errorf("%s was accepted with the claims %v", name, claims)
 		}
 	}
 	if _, err := p.Verify(t.Context(), good); err != nil {
@@ -107,22 +107,23 @@ func TestBadTokens(t *testing.T) {
 	}
 }
 
-// rawJSON stands in a header as it is.
+// rawJSON is embedded in a header without escaping.
 type rawJSON []byte
 
 func (r rawJSON) MarshalJSON() ([]byte, error) { return r, nil }
 
-// FuzzTokens changes a good token: whatever is taken says what was signed.
+// FuzzTokens checks that no modified token is accepted.
 func FuzzTokens(f *testing.F) {
 	i := newIssuer(f)
 	p := i.provider(Config{})
-	good := i.token(first, jose.RS256, nil, i.good())
+	good := i.token(first, jose.RS256, nil, i.validClaims())
 	f.Add(good)
-	f.Add(part(`{"alg":"none"}`) + "." + strings.Split(good, ".")[1] + ".")
+	f.Add(encodeSegment(`{"alg":"none"}`) + "." + strings.Split(good, ".")[1] + ".")
 	f.Fuzz(func(t *testing.T, token string) {
 		claims, err := p.Verify(t.Context(), token)
-		if err == nil && (token[:len(token)-4] != good[:len(good)-4] || claims["sub"] != "ada") { // the last letter has bits that mean nothing
-			t.Errorf("%s is taken", token)
+		// the last base64 character has unused bits
+		if err == nil && (token[:len(token)-4] != good[:len(good)-4] || claims["sub"] != "ada") {
+			t.Errorf("%s was accepted", token)
 		}
 	})
 }

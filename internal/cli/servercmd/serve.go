@@ -25,6 +25,7 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/management"
 	"github.com/tutti-io/tutti/internal/gateway/rest"
 	"github.com/tutti-io/tutti/internal/storage/backup"
+	"github.com/tutti-io/tutti/objectstore"
 )
 
 func serveCommand(build management.Build) *cobra.Command {
@@ -229,7 +230,10 @@ func clusterOptions(cfg config.Config, build management.Build, address string) t
 	}
 	stores := map[string]tutti.DocumentStore{}
 	for name, store := range cfg.DocumentStores {
-		stores[name] = tutti.DocumentStore(store)
+		stores[name] = nil // an alias of the local store
+		if store.Kind != "" {
+			stores[name] = objectstore.Config(store)
+		}
 	}
 	o := tutti.Options{
 		DocumentStores: stores, DocumentStore: cfg.DocumentStore,

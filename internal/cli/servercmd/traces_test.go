@@ -59,6 +59,7 @@ func TestInstanceAndWorkerShareOneTrace(t *testing.T) {
 	at := httptest.NewServer(received)
 	t.Cleanup(at.Close)
 	t.Setenv("OTEL_EXPORTER_OTLP_ENDPOINT", at.URL)
+	t.Setenv("OTEL_EXPORTER_OTLP_PROTOCOL", "http/json")
 	t.Setenv("OTEL_EXPORTER_OTLP_HEADERS", "X-Key=a%20b")
 	s, _ := startTestServer(t, nil)
 	c, err := client.New(client.WithoutEnvironment(), client.WithAddress(s.url()))

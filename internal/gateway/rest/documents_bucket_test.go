@@ -7,21 +7,22 @@ import (
 	"testing"
 
 	"github.com/tutti-io/tutti/internal/cluster"
-	"github.com/tutti-io/tutti/internal/storage/document/bucket"
-	"github.com/tutti-io/tutti/internal/storage/document/bucket/storage"
+	"github.com/tutti-io/tutti/internal/s3test"
+	docstore "github.com/tutti-io/tutti/internal/storage/document"
+	"github.com/tutti-io/tutti/objectstore"
 )
 
 // bucketOptions returns the options for a fake S3 server.
-func bucketOptions(s *storage.Server) bucket.Options {
-	return bucket.Options{Kind: bucket.S3, Endpoint: s.URL, Bucket: storage.Bucket, Region: storage.Region, AccessKey: storage.Account, SecretKey: storage.Secret}
+func bucketOptions(s *s3test.Server) objectstore.Config {
+	return objectstore.Config{Kind: objectstore.S3, Endpoint: s.URL, Bucket: s3test.Bucket, AccessKey: "test", SecretKey: "test"}
 }
 
 func TestDocumentsInBucket(t *testing.T) {
-	remote := storage.New(t, bucket.S3)
+	remote := s3test.New(t)
 	o := bucketOptions(remote)
 	missing := o
 	missing.Bucket = "missing"
-	s := open(t, cluster.Options{DocumentStores: map[string]bucket.Options{"files": o, "missing": missing}, DocumentStore: "files"}, APIOptions{})
+	s := open(t, cluster.Options{DocumentStores: map[string]docstore.RemoteConfig{"files": o, "missing": missing}, DocumentStore: "files"}, APIOptions{})
 	s.expect(s.upload("/documents?documentId=invoice", "file=a.txt: hello"), 201, `"storeId":"files"`, `"contentHash":"`+hello+`"`)
 	s.expect(s.upload("/documents?documentId=invoice", "file=a.txt: hello"), 409)
 	s.runScript(`
@@ -47,7 +48,7 @@ func TestDocumentsInBucket(t *testing.T) {
 	remote.Before = func(w http.ResponseWriter, r *http.Request) bool {
 		refuse := r.Method == http.MethodPut && strings.Contains(r.Header.Get("Content-Disposition"), "b.txt")
 		if refuse {
-			storage.Refuse(w, http.StatusForbidden, "AccessDenied", "this one not")
+			s3test.WriteError(w, http.StatusForbidden, "AccessDenied", "this one not")
 		}
 		return refuse
 	}
@@ -58,8 +59,8 @@ func TestDocumentsInBucket(t *testing.T) {
 }
 
 func TestTruncatedDownloadFails(t *testing.T) {
-	remote := storage.New(t, bucket.S3)
-	s := open(t, cluster.Options{DocumentStore: "files", DocumentStores: map[string]bucket.Options{"files": bucketOptions(remote)}}, APIOptions{})
+	remote := s3test.New(t)
+	s := open(t, cluster.Options{DocumentStore: "files", DocumentStores: map[string]docstore.RemoteConfig{"files": bucketOptions(remote)}}, APIOptions{})
 	large := strings.Repeat("a", 1<<20)
 	a := s.upload("/documents", "file=a.txt: "+large)
 	s.expect(a, 201)

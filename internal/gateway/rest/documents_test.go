@@ -20,8 +20,6 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster"
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/storage/disk"
-	"github.com/tutti-io/tutti/internal/storage/document/bucket"
-	"github.com/tutti-io/tutti/internal/storage/document/bucket/storage"
 )
 
 // upload sends a form. Each part is "name: content" or "name=file name: content"; a third word after the file name is the metadata in the part's header.
@@ -175,10 +173,8 @@ func TestDocumentsOnFullDisk(t *testing.T) {
 }
 
 func TestLargeDocumentIsStreamed(t *testing.T) {
-	s := open(t, cluster.Options{Dir: t.TempDir(), DocumentStores: map[string]bucket.Options{"files": bucketOptions(storage.New(t, bucket.S3))}}, APIOptions{})
-	for _, name := range []string{cluster.OwnDocuments, "files"} {
-		s.checkLargeDocument(t, name)
-	}
+	s := open(t, cluster.Options{Dir: t.TempDir()}, APIOptions{})
+	s.checkLargeDocument(t, cluster.OwnDocuments)
 }
 
 func (s *testServer) checkLargeDocument(t *testing.T, store string) {

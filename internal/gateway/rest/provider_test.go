@@ -151,7 +151,7 @@ func TestBrowserLoginThroughProvider(t *testing.T) {
 	if !strings.HasPrefix(back, b.url+"/sso-callback?") {
 		t.Fatalf("the provider redirects to %s", back)
 	}
-	if status, _, text := newBrowser(t, b.url).send("GET", back, ""); status != http.StatusUnauthorized || !strings.Contains(text, "not begun in this browser") {
+	if status, _, text := newBrowser(t, b.url).send("GET", back, ""); status != http.StatusUnauthorized || !strings.Contains(text, "started in another browser") {
 		t.Errorf("another browser completed the login: %d %s", status, text)
 	}
 	if to := follow(back); to != "/tasks/7?a=b" {
