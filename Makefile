@@ -148,9 +148,13 @@ $(MODELS):
 feel-diff: ## Compare 20,000 generated expressions with the program that FEEL_REFERENCE names
 	$(GO) run ./feel/internal/feeldiff
 
+# The packages that run goroutines of their own. For all packages: make race RACE=./...
+RACE ?= . ./client/... ./tuttitest ./internal/auth/... ./internal/cluster/... ./internal/connector \
+	./internal/gateway/memory ./internal/readmodel/projection ./internal/storage/... ./internal/telemetry
+
 .PHONY: race
-race: ## Run all tests with the race detector, which needs a C compiler
-	CGO_ENABLED=1 $(GO) test -count=1 -race -timeout 1h ./...
+race: ## Run the tests of the concurrent packages with the race detector (needs a C compiler)
+	CGO_ENABLED=1 $(GO) test -short -race -timeout 1h $(RACE)
 
 .PHONY: fuzz
 fuzz: ## Run every fuzz target for FUZZTIME
@@ -178,8 +182,8 @@ console-fresh: console/node_modules ## Check that the committed console matches 
 	$(GO) run ./internal/gateway/console/pack -check console/dist internal/gateway/console/console.zip
 
 .PHONY: test-console
-test-console: build console/node_modules ## Run the console's browser tests (needs Node and Chromium)
-	cd console && npm test
+test-console: build console/node_modules ## Lint the console and run its unit and browser tests (needs Node, Chromium)
+	cd console && npm run lint && npm run test:unit && npm test
 
 .PHONY: pictures
 pictures: build console/node_modules ## Retake the documentation's screenshots
