@@ -23,6 +23,9 @@ var openRoutes = []string{"/", "GET /{$}", "GET /v2/openapi.json", "GET /setup",
 func routes(t *testing.T) (all []string) {
 	pattern := regexp.MustCompile(`^(GET |POST |PUT |PATCH |DELETE )?/[^ ]*$`)
 	err := filepath.WalkDir("internal/gateway", func(path string, _ fs.DirEntry, err error) error {
+		if filepath.Base(path) == "management" {
+			return fs.SkipDir // served on its own address, not by the cluster's handler
+		}
 		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 			return err
 		}
