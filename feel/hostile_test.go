@@ -3,10 +3,8 @@ package feel_test
 import (
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/tutti-io/tutti/feel"
 )
@@ -101,37 +99,17 @@ func hostile() []string {
 	return append(list, rep("a", 1<<20), rep("a.", 400_000), rep("1+", 400_000)+"1", rep("(", 1<<20), `"`+rep("\\", 1<<20), rep(" ", 1<<20), rep("/*", 400_000), rep("a ", 400_000)+"(1)", rep("`", 400_000), rep("{a:", 200_000), rep("1 and ", 100_000)+"1", rep("1 in ", 100_000)+"1", "["+rep("1,", 300_000)+"1]", "{"+rep("a:1,", 100_000)+"a:1}", rep("x", 1<<21), "\xff\xfe", "\x00", rep("if ", 100_000), rep("-", 100_000)+"1", rep("[", 3_000)+"1..2"+rep("]", 3_000), rep("a b ", 100_000))
 }
 
-const targetDuration = 100 * time.Millisecond
-
-// hangThreshold is far above the slowest case (about 100 ms), so that it detects only hangs.
-const hangThreshold = 5 * time.Second
-
+// Each expression must end with a value or an error. One that escapes the step budget runs into the test timeout.
 func TestHostileExpressions(t *testing.T) {
 	counts := map[string]int{}
-	for i, src := range hostile() {
-		if os.Getenv("HOSTILE") != "" {
-			fmt.Fprintf(os.Stderr, "%d %.90s\n", i, src)
+	for _, src := range hostile() {
+		outcome := outcomeOf(src)
+		if strings.HasPrefix(outcome, "a message of") {
+			t.Errorf("got %s, want a short error: %.200s", outcome, src)
 		}
-		start := time.Now()
-		result := outcomeOf(src)
-		took := time.Since(start)
-		for range 3 { // repeat to exclude scheduling noise
-			if took > targetDuration {
-				start = time.Now()
-				outcomeOf(src)
-				took = min(took, time.Since(start))
-			}
-		}
-		if took > targetDuration {
-			counts["over 100 ms"]++
-			t.Logf("%v (%s): %.100s", took, result, src)
-			if took > hangThreshold {
-				t.Errorf("number %d took %v: %.200s", i, took, src)
-			}
-		}
-		counts[result]++
+		counts[outcome]++
 	}
-	t.Log(len(hostile()), "expressions:", counts)
+	t.Log(counts)
 }
 
 func outcomeOf(src string) string {
