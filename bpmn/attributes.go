@@ -73,7 +73,8 @@ func (pb *processBuilder) readMultiInstance(e *Element, n *node) {
 	c := n.child("multiInstanceLoopCharacteristics")
 	z := extension(c, "loopCharacteristics")
 	if z == nil {
-		pb.addf(c, "the loop needs zeebe:loopCharacteristics in its extension elements, which names the collection it runs over")
+		pb.addf(c,
+			"the loop needs zeebe:loopCharacteristics in its extension elements, which names the collection it runs over")
 		return
 	}
 	pb.checkExtensions(c)
@@ -113,7 +114,8 @@ func (pb *processBuilder) readUserTask(e *Element, n *node) {
 	if p := extension(n, "priorityDefinition"); p != nil {
 		u.Priority = pb.expression(p, "priority", p.attr("priority"), staticOrFEEL)
 		if v, err := strconv.Atoi(u.Priority.Source); u.Priority.Static && (err != nil || v < 0 || v > 100) {
-			pb.addf(p, "priority is '%s'; expected a whole number from 0 to 100 or an expression, which begins with '='", clip(u.Priority.Source))
+			pb.addf(p, "priority is '%s'; expected a whole number from 0 to 100 or an expression, which begins with '='",
+				clip(u.Priority.Source))
 		}
 	}
 	u.Form = pb.form(n, u.Native)
@@ -235,18 +237,21 @@ func (pb *processBuilder) readAdHoc(e *Element, n *node) {
 	e.AdHoc = a
 	e.Job = pb.job(n)
 	if e.Job != nil && !a.CancelRemaining {
-		pb.addf(n, "cancelRemainingInstances=\"false\" may not be given together with zeebe:taskDefinition: the job's worker decides whether to cancel the remaining instances")
+		pb.addf(n, "cancelRemainingInstances=\"false\" may not be given together with zeebe:taskDefinition: the job's "+
+			"worker decides whether to cancel the remaining instances")
 	}
 	if c := n.child("completionCondition"); c != nil {
 		a.CompletionCondition = pb.requiredExpression(n, "completionCondition", c.content(), feelOnly)
 		if e.Job != nil {
-			pb.addf(n, "completionCondition may not be given together with zeebe:taskDefinition: the job's worker decides when the work is complete")
+			pb.addf(n, "completionCondition may not be given together with zeebe:taskDefinition: the job's worker decides "+
+				"when the work is complete")
 		}
 	}
 	if z := extension(n, "adHoc"); z != nil {
 		a.ActiveElements = pb.expression(z, "activeElementsCollection", z.attr("activeElementsCollection"), feelOnly)
 		if e.Job != nil && !a.ActiveElements.IsZero() {
-			pb.addf(z, "activeElementsCollection may not be given together with zeebe:taskDefinition: the job's worker decides what starts")
+			pb.addf(z, "activeElementsCollection may not be given together with zeebe:taskDefinition: the job's worker "+
+				"decides what starts")
 		}
 		a.OutputCollection = z.attr("outputCollection")
 		a.OutputElement = pb.expression(z, "outputElement", z.attr("outputElement"), feelOnly)

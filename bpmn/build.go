@@ -28,7 +28,11 @@ var elementTypeOf = map[string]ElementType{
 
 // unsupportedElements are BPMN flow elements that cannot be executed.
 var unsupportedElements = map[string]bool{
-	"transaction": true, "complexGateway": true, "choreographyTask": true, "subChoreography": true, "callChoreography": true,
+	"transaction":        true,
+	"complexGateway":     true,
+	"choreographyTask":   true,
+	"subChoreography":    true,
+	"callChoreography":   true,
 	"implicitThrowEvent": true,
 }
 
@@ -72,7 +76,15 @@ func (b *builder) process(n *node) *Process {
 // addElement creates an element and registers it in the process and its scope.
 func (pb *processBuilder) addElement(n *node, t ElementType, scope *Element) *Element {
 	e := &Element{
-		Index: len(pb.p.Elements), Process: pb.p, ID: n.attr("id"), Name: n.attr("name"), Type: t, Line: n.line, xmlName: n.name, Scope: scope, Interrupting: true,
+		Index:        len(pb.p.Elements),
+		Process:      pb.p,
+		ID:           n.attr("id"),
+		Name:         n.attr("name"),
+		Type:         t,
+		Line:         n.line,
+		xmlName:      n.name,
+		Scope:        scope,
+		Interrupting: true,
 	}
 	if doc := n.child("documentation"); doc != nil {
 		e.Documentation = doc.content()
@@ -166,7 +178,9 @@ func (pb *processBuilder) connectFlows() {
 			continue
 		}
 		if f.Source.Scope != f.Target.Scope {
-			pb.addf(n, "the flow leads from '%s' to '%s' across a sub-process boundary; source and target must be in the same scope", f.Source.ID, f.Target.ID)
+			pb.addf(n,
+				"the flow leads from '%s' to '%s' across a sub-process boundary; source and target must be in the same scope",
+				f.Source.ID, f.Target.ID)
 		}
 		f.Source.Outgoing = append(f.Source.Outgoing, f)
 		f.Target.Incoming = append(f.Target.Incoming, f)

@@ -41,9 +41,11 @@ func wholeFile(xml string) []byte {
 	if strings.HasPrefix(xml, "<definitions") || strings.HasPrefix(xml, "<?xml") {
 		return []byte(xml)
 	}
-	return []byte(`<?xml version="1.0" encoding="UTF-8"?><definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" ` +
-		`xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" id="defs" targetNamespace="test">` +
-		xml + "\n</definitions>")
+	return []byte(
+		`<?xml version="1.0" encoding="UTF-8"?><definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" ` +
+			`xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" ` +
+			`id="defs" targetNamespace="test">` +
+			xml + "\n</definitions>")
 }
 
 // unparsable matches FEEL's error text, which package feel tests.

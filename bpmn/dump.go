@@ -98,7 +98,8 @@ func (d *dumper) event(depth int, e *Element) {
 	case e.Message != nil:
 		d.line(depth, "message %s%s", e.Message.NameExpr.Source, optionalExpression("key", e.Message.CorrelationKey))
 		if p := e.Message.Publish; p != nil {
-			d.line(depth, "publish%s%s%s", optionalExpression("key", p.CorrelationKey), optionalExpression("id", p.MessageID), optionalExpression("time to live", p.TimeToLive))
+			d.line(depth, "publish%s%s%s", optionalExpression("key", p.CorrelationKey), optionalExpression("id", p.MessageID),
+				optionalExpression("time to live", p.TimeToLive))
 		}
 	case e.Signal != nil:
 		d.line(depth, "signal %s", e.Signal.Name.Source)
@@ -113,7 +114,8 @@ func (d *dumper) event(depth int, e *Element) {
 	case e.Timer != nil:
 		d.line(depth, "%s %s", e.Timer.Kind, e.Timer.Expr.Source)
 	case e.Condition != nil:
-		d.line(depth, "when %s, on create %t, on update %t", e.Condition.Expr.Source, e.Condition.OnCreate, e.Condition.OnUpdate)
+		d.line(depth, "when %s, on create %t, on update %t",
+			e.Condition.Expr.Source, e.Condition.OnCreate, e.Condition.OnUpdate)
 	case e.Link != nil:
 		d.line(depth, "link %s", e.Link.Name)
 	}
@@ -127,14 +129,17 @@ func (d *dumper) event(depth int, e *Element) {
 
 func (d *dumper) work(depth int, e *Element) {
 	if j := e.Job; j != nil {
-		d.line(depth, "job %s%s%s", j.Type.Source, optionalExpression("retries", j.Retries), optionalExpression("priority", j.Priority))
+		d.line(depth, "job %s%s%s", j.Type.Source, optionalExpression("retries", j.Retries),
+			optionalExpression("priority", j.Priority))
 		for _, h := range j.Headers {
 			d.line(depth, "header %s = %q", h.Key, h.Value)
 		}
 	}
 	if u := e.UserTask; u != nil {
-		d.line(depth, "user task, native %t%s%s%s%s%s%s", u.Native, optionalExpression("assignee", u.Assignee), optionalExpression("groups", u.CandidateGroups),
-			optionalExpression("users", u.CandidateUsers), optionalExpression("due", u.DueDate), optionalExpression("follow-up", u.FollowUpDate), optionalExpression("priority", u.Priority))
+		d.line(depth, "user task, native %t%s%s%s%s%s%s", u.Native, optionalExpression("assignee", u.Assignee),
+			optionalExpression("groups", u.CandidateGroups),
+			optionalExpression("users", u.CandidateUsers), optionalExpression("due", u.DueDate),
+			optionalExpression("follow-up", u.FollowUpDate), optionalExpression("priority", u.Priority))
 		if u.Form != nil {
 			d.line(depth, "form %s", formText(u.Form))
 		}
@@ -151,15 +156,18 @@ func (d *dumper) work(depth int, e *Element) {
 		d.line(depth, "decision %s into %s%s", c.ID.Source, c.ResultVariable, bindingText(c.Binding, c.VersionTag))
 	}
 	if c := e.Called; c != nil {
-		d.line(depth, "call %s, all variables in %t, out %t%s", c.ProcessID.Source, c.PropagateAllParent, c.PropagateAllChild, bindingText(c.Binding, c.VersionTag))
+		d.line(depth, "call %s, all variables in %t, out %t%s", c.ProcessID.Source, c.PropagateAllParent, c.PropagateAllChild,
+			bindingText(c.Binding, c.VersionTag))
 	}
 	if a := e.AdHoc; a != nil {
 		var ids []string
 		for _, x := range a.Activities {
 			ids = append(ids, x.ID)
 		}
-		d.line(depth, "ad-hoc [%s]%s%s, cancel remaining %t%s%s", strings.Join(ids, " "), optionalExpression("active", a.ActiveElements),
-			optionalExpression("until", a.CompletionCondition), a.CancelRemaining, optional("output collection", a.OutputCollection), optionalExpression("output element", a.OutputElement))
+		d.line(depth, "ad-hoc [%s]%s%s, cancel remaining %t%s%s",
+			strings.Join(ids, " "), optionalExpression("active", a.ActiveElements),
+			optionalExpression("until", a.CompletionCondition), a.CancelRemaining,
+			optional("output collection", a.OutputCollection), optionalExpression("output element", a.OutputElement))
 	}
 	if l := e.Loop; l != nil {
 		how := "parallel"
@@ -167,7 +175,8 @@ func (d *dumper) work(depth int, e *Element) {
 			how = "sequential"
 		}
 		d.line(depth, "%s over %s%s%s%s%s", how, l.InputCollection.Source, optional("input element", l.InputElement),
-			optional("output collection", l.OutputCollection), optionalExpression("output element", l.OutputElement), optionalExpression("until", l.CompletionCondition))
+			optional("output collection", l.OutputCollection), optionalExpression("output element", l.OutputElement),
+			optionalExpression("until", l.CompletionCondition))
 	}
 }
 
@@ -185,7 +194,8 @@ func (d *dumper) extras(depth int, e *Element) {
 		d.line(depth, "task listener %s %s%s", l.Event, l.Type.Source, optionalExpression("retries", l.Retries))
 	}
 	for _, r := range e.Resources {
-		d.line(depth, "resource %s of type %s as %s%s", r.ResourceID.Source, r.ResourceType, r.LinkName, bindingText(r.Binding, r.VersionTag))
+		d.line(depth, "resource %s of type %s as %s%s",
+			r.ResourceID.Source, r.ResourceType, r.LinkName, bindingText(r.Binding, r.VersionTag))
 	}
 	for _, p := range e.Properties {
 		d.line(depth, "property %s = %q", p.Name, p.Value)

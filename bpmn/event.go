@@ -111,7 +111,8 @@ func (pb *processBuilder) requiredRef(at *node, attr, kind string) *node {
 		if at.attr(attr) == "" {
 			pb.addf(at, "it must refer to %s %s: %s is missing", article, kind, attr)
 		} else {
-			pb.addf(at, "it must refer to %s %s: %s is '%s', which the file does not define", article, kind, attr, clip(at.attr(attr)))
+			pb.addf(at, "it must refer to %s %s: %s is '%s', which the file does not define",
+				article, kind, attr, clip(at.attr(attr)))
 		}
 		return nil
 	}
@@ -133,7 +134,8 @@ func (pb *processBuilder) message(e *Element, n, at *node) *Message {
 	}
 	sub := extension(r, "subscription")
 	if sub == nil {
-		pb.addf(r, "the message is waited for by '%s', so it needs zeebe:subscription with a correlationKey in its extension elements", e.ID)
+		pb.addf(r, "the message is waited for by '%s', so it needs zeebe:subscription with a correlationKey in its "+
+			"extension elements", e.ID)
 		return m
 	}
 	m.CorrelationKey = pb.requiredExpression(sub, "correlationKey", sub.attr("correlationKey"), feelOnly)
@@ -145,7 +147,8 @@ func (pb *processBuilder) throwMessage(e *Element, n, at *node) {
 	e.Job = pb.job(n)
 	pub := extension(at, "publishMessage")
 	if (pub == nil) == (e.Job == nil) {
-		pb.addf(n, "it needs exactly one of zeebe:taskDefinition (a job) and zeebe:publishMessage, which for an event belongs in the messageEventDefinition")
+		pb.addf(n, "it needs exactly one of zeebe:taskDefinition (a job) and zeebe:publishMessage, which for an event "+
+			"belongs in the messageEventDefinition")
 	}
 	if pub == nil {
 		if r := pb.refNode(at.attr("messageRef")); r != nil && r.is("message") {
@@ -194,7 +197,8 @@ func (pb *processBuilder) errorRef(def *node, throws bool) *ErrorRef {
 	out := &ErrorRef{ID: r.attr("id"), Name: r.attr("name")}
 	out.Code = pb.code(r, "the error's errorCode", r.attr("errorCode"), throws)
 	if !throws && !out.Code.Static && !out.Code.IsZero() {
-		pb.addf(def, "the event catches an error, so its errorCode may not be an expression, but it is '%s'", clip(out.Code.Source))
+		pb.addf(def, "the event catches an error, so its errorCode may not be an expression, but it is '%s'",
+			clip(out.Code.Source))
 	}
 	return out
 }
@@ -211,7 +215,8 @@ func (pb *processBuilder) escalation(def *node, throws bool) *Escalation {
 	out := &Escalation{ID: r.attr("id"), Name: r.attr("name")}
 	out.Code = pb.code(r, "the escalation's escalationCode", r.attr("escalationCode"), throws)
 	if !throws && !out.Code.Static && !out.Code.IsZero() {
-		pb.addf(def, "the event catches an escalation, so its escalationCode may not be an expression, but it is '%s'", clip(out.Code.Source))
+		pb.addf(def, "the event catches an escalation, so its escalationCode may not be an expression, but it is '%s'",
+			clip(out.Code.Source))
 	}
 	return out
 }

@@ -22,7 +22,8 @@ func (b *builder) expression(n *node, what, src string, f valueSyntax) Expressio
 	}
 	if !isFEEL(src) {
 		if f == feelOnly {
-			b.addf(n, "%s is the static value '%s'; expected an expression, which begins with '=' (such as '=%s')", what, clip(src), clip(src))
+			b.addf(n, "%s is the static value '%s'; expected an expression, which begins with '=' (such as '=%s')",
+				what, clip(src), clip(src))
 		}
 		return Expression{Source: src, Static: true}
 	}

@@ -7,10 +7,28 @@ import (
 
 // singletonExtensions are the zeebe elements that may occur only once per element.
 var singletonExtensions = map[string]bool{
-	"taskDefinition": true, "ioMapping": true, "taskHeaders": true, "assignmentDefinition": true, "taskSchedule": true, "priorityDefinition": true,
-	"formDefinition": true, "userTask": true, "script": true, "calledDecision": true, "calledElement": true, "loopCharacteristics": true,
-	"subscription": true, "publishMessage": true, "executionListeners": true, "taskListeners": true, "adHoc": true, "versionTag": true,
-	"conditionalFilter": true, "linkedResources": true, "properties": true, "jobPriorityDefinition": true,
+	"taskDefinition":        true,
+	"ioMapping":             true,
+	"taskHeaders":           true,
+	"assignmentDefinition":  true,
+	"taskSchedule":          true,
+	"priorityDefinition":    true,
+	"formDefinition":        true,
+	"userTask":              true,
+	"script":                true,
+	"calledDecision":        true,
+	"calledElement":         true,
+	"loopCharacteristics":   true,
+	"subscription":          true,
+	"publishMessage":        true,
+	"executionListeners":    true,
+	"taskListeners":         true,
+	"adHoc":                 true,
+	"versionTag":            true,
+	"conditionalFilter":     true,
+	"linkedResources":       true,
+	"properties":            true,
+	"jobPriorityDefinition": true,
 }
 
 // extension finds the zeebe element of that name in n's extensions, nil when there is none.
@@ -118,8 +136,17 @@ var targetPattern = regexp.MustCompile(`^[a-zA-Z_][a-zA-Z0-9_]*(\.[a-zA-Z_][a-zA
 
 // reservedNames are FEEL keywords, which cannot be mapping targets.
 var reservedNames = map[string]bool{
-	"null": true, "true": true, "false": true, "function": true, "if": true, "then": true, "else": true, "for": true, "between": true,
-	"instance": true, "of": true,
+	"null":     true,
+	"true":     true,
+	"false":    true,
+	"function": true,
+	"if":       true,
+	"then":     true,
+	"else":     true,
+	"for":      true,
+	"between":  true,
+	"instance": true,
+	"of":       true,
 }
 
 // mappings reads the input or output mappings.
@@ -139,7 +166,8 @@ func (b *builder) mappings(n *node, name string) []Mapping {
 		case m.RawTarget == "":
 			b.addf(c, "target must be present and not empty")
 		case !targetPattern.MatchString(m.RawTarget):
-			b.addf(c, "target is '%s'; expected a variable name or names joined by dots, of letters, digits and '_', not beginning with a digit", clip(m.RawTarget))
+			b.addf(c, "target is '%s'; expected a variable name or names joined by dots, of letters, digits and '_', not "+
+				"beginning with a digit", clip(m.RawTarget))
 		case reservedNames[m.RawTarget]:
 			b.addf(c, "target is '%s', a reserved word in FEEL; choose another name", m.RawTarget)
 		default:
@@ -163,7 +191,8 @@ func (b *builder) listeners(n *node, want func(ListenerEvent) bool) []Listener {
 		case "beforeAll":
 			l.Event = ListenerBeforeAll
 		default:
-			b.addf(c, "eventType is '%s'; expected start or end, or beforeAll on a multi-instance activity", clip(c.attr("eventType")))
+			b.addf(c, "eventType is '%s'; expected start or end, or beforeAll on a multi-instance activity",
+				clip(c.attr("eventType")))
 			return
 		}
 		if !want(l.Event) {
@@ -174,7 +203,8 @@ func (b *builder) listeners(n *node, want func(ListenerEvent) bool) []Listener {
 		b.checkLength(c, "type", l.Type)
 		for _, other := range out {
 			if other.Event == l.Event && other.Type.Source == l.Type.Source {
-				b.addf(c, "there are two %s listeners of the type '%s'; each combination must be unique", l.Event, clip(l.Type.Source))
+				b.addf(c, "there are two %s listeners of the type '%s'; each combination must be unique",
+					l.Event, clip(l.Type.Source))
 			}
 		}
 		out = append(out, l)
@@ -193,10 +223,15 @@ func (b *builder) taskListeners(n *node) []TaskListener {
 	eachZeebeChild(extension(n, "taskListeners"), "taskListener", func(c *node) {
 		event, ok := taskListenerEvents[c.attr("eventType")]
 		if !ok {
-			b.addf(c, "eventType is '%s'; expected creating, assigning, updating, completing or canceling", clip(c.attr("eventType")))
+			b.addf(c, "eventType is '%s'; expected creating, assigning, updating, completing or canceling",
+				clip(c.attr("eventType")))
 			return
 		}
-		l := TaskListener{Event: event, Type: b.requiredExpression(c, "type", c.attr("type"), staticOrFEEL), Retries: b.retries(c)}
+		l := TaskListener{
+			Event:   event,
+			Type:    b.requiredExpression(c, "type", c.attr("type"), staticOrFEEL),
+			Retries: b.retries(c),
+		}
 		b.checkLength(c, "type", l.Type)
 		out = append(out, l)
 	})

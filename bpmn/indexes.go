@@ -77,7 +77,8 @@ func reorder[T any](what string, items []*T, current, wanted []string) ([]*T, er
 	for _, name := range wanted {
 		i, ok := index[name]
 		if !ok {
-			return nil, fmt.Errorf("the %s '%s', which had a number when the process was deployed, is not found in its file any more", what, name)
+			return nil, fmt.Errorf(
+				"the %s '%s', which had a number when the process was deployed, is not found in its file any more", what, name)
 		}
 		out = append(out, items[i])
 		delete(index, name)

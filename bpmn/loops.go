@@ -31,7 +31,12 @@ const maxCycleElementsShown = 30
 
 // checkInfiniteLoops reports one cycle for each strongly connected component of pass-through elements.
 func (pb *processBuilder) checkInfiniteLoops() {
-	g := cycleFinder{p: pb.p, number: make([]int, len(pb.p.Elements)), low: make([]int, len(pb.p.Elements)), onStack: make([]bool, len(pb.p.Elements))}
+	g := cycleFinder{
+		p:       pb.p,
+		number:  make([]int, len(pb.p.Elements)),
+		low:     make([]int, len(pb.p.Elements)),
+		onStack: make([]bool, len(pb.p.Elements)),
+	}
 	for _, e := range pb.p.Elements {
 		if passesThrough(e) && g.number[e.Index] == 0 {
 			g.visit(e)
@@ -46,7 +51,8 @@ func (pb *processBuilder) checkInfiniteLoops() {
 			path = append(path, "…")
 		}
 		path = append(path, clip(cycle[0].ID))
-		pb.addf(pb.root, "the process contains a loop that would never end, as nothing in it waits or changes a variable: %s; add a wait state or a variable change", strings.Join(path, " > "))
+		pb.addf(pb.root, "the process contains a loop that would never end, as nothing in it waits or changes a variable: "+
+			"%s; add a wait state or a variable change", strings.Join(path, " > "))
 	}
 }
 
@@ -70,7 +76,8 @@ func successors(e *Element) []*Element {
 	}
 	var out []*Element
 	from := e
-	for len(from.Outgoing) == 0 && from.Link == nil && (from.Scope.Type == SubProcess || from.Scope.Type == MultiInstanceBody) {
+	for len(from.Outgoing) == 0 && from.Link == nil &&
+		(from.Scope.Type == SubProcess || from.Scope.Type == MultiInstanceBody) {
 		from = from.Scope // the path ends, which completes the sub-process
 	}
 	for _, f := range from.Outgoing {

@@ -48,10 +48,11 @@ type Element struct {
 	Line          int // of the start tag in the file, from 1
 	xmlName       string
 
-	Scope             *Element   // the flow scope around it; nil for the root only
-	Depth             int        // number of scopes around it; 0 for the root
-	Children          []*Element // of a scope, in document order, event sub-processes included
-	Start             *Element   // a sub-process's none start, an event sub-process's start event; nil for the process (see Process.NoneStart)
+	Scope    *Element   // the flow scope around it; nil for the root only
+	Depth    int        // number of scopes around it; 0 for the root
+	Children []*Element // of a scope, in document order, event sub-processes included
+	// a sub-process's none start, an event sub-process's start event; nil for the process (see Process.NoneStart)
+	Start             *Element
 	EventSubProcesses []*Element // of a scope
 	Inner             *Element   // of a multi-instance body: the activity; of an ad-hoc sub-process: its inner instance
 

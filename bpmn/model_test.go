@@ -28,7 +28,8 @@ func checkInvariants(t testing.TB, p *Process) {
 			t.Fatalf("multi-instance body %q is empty", e.ID)
 		case (e.Type == SubProcess || e.Type == EventSubProcess) && e.Start == nil:
 			t.Fatalf("sub-process %q has no start", e.ID)
-		case e.Event == TimerEvent && e.Timer == nil, e.Event == SignalEvent && e.Signal == nil, e.Event == ErrorEvent && e.Error == nil,
+		case e.Event == TimerEvent && e.Timer == nil, e.Event == SignalEvent && e.Signal == nil,
+			e.Event == ErrorEvent && e.Error == nil,
 			e.Event == MessageEvent && e.Message == nil && e.Job == nil, e.Event == EscalationEvent && e.Escalation == nil,
 			e.Event == ConditionalEvent && e.Condition == nil, e.Event == LinkEvent && e.Link == nil:
 			t.Fatalf("event %q of type %s has no definition", e.ID, e.Event)
@@ -153,7 +154,8 @@ line 6, userTask 'u': it is bound to its own deployment, which contains no form 
 }
 
 func TestSkipValidation(t *testing.T) {
-	xml := wholeFile(`<process id="p" isExecutable="true"><startEvent id="s"/><manualTask id="m"/><sequenceFlow id="f" sourceRef="m" targetRef="m"/></process>`)
+	xml := wholeFile(`<process id="p" isExecutable="true"><startEvent id="s"/><manualTask id="m"/>` +
+		`<sequenceFlow id="f" sourceRef="m" targetRef="m"/></process>`)
 	if _, err := Parse("p.bpmn", xml, Options{}); err == nil {
 		t.Error("the loop is accepted")
 	}

@@ -18,7 +18,8 @@ func mutants(xml string) []string {
 	var out []string
 	for _, at := range attributePattern.FindAllStringIndex(xml, -1) {
 		name, _, _ := strings.Cut(xml[at[0]:at[1]], "=")
-		for _, other := range []string{"", name + `=""`, name + `="="`, name + `="=1 +"`, name + `="reserve"`, name + `="unknown"`, name + `="true"`, name + `="false"`} {
+		for _, other := range []string{"", name + `=""`, name + `="="`, name + `="=1 +"`, name + `="reserve"`,
+			name + `="unknown"`, name + `="true"`, name + `="false"`} {
 			out = append(out, xml[:at[0]]+other+xml[at[1]:])
 		}
 	}

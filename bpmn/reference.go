@@ -68,7 +68,9 @@ func (d *Definitions) deploymentReferences(includeComputed bool) []Reference {
 
 // Problem returns the problem to report if r's target is missing from the deployment.
 func (r Reference) Problem(file string) Problem {
-	return r.Element.Problem(file, "it is bound to its own deployment, which contains no "+r.Kind.String()+" with the id '"+clip(r.ID)+"'; deploy both together")
+	return r.Element.Problem(file, "it is bound to its own deployment, which contains no "+r.Kind.String()+
+		" with the id '"+
+		clip(r.ID)+"'; deploy both together")
 }
 
 // Problem returns a problem located at e, for the caller's own validation rules.

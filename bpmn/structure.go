@@ -42,7 +42,8 @@ func (pb *processBuilder) resolveProcessStarts(found []*Element) {
 			return
 		}
 		if other := seen[key]; other != nil {
-			pb.addf(pb.nodes[e.Index], "the start events '%s' and '%s' have the same %s '%s'; one start event only may have it", other.ID, e.ID, what, clip(key))
+			pb.addf(pb.nodes[e.Index], "the start events '%s' and '%s' have the same %s '%s'; one start event only may have it",
+				other.ID, e.ID, what, clip(key))
 			return
 		}
 		seen[key] = e
@@ -90,7 +91,8 @@ func (pb *processBuilder) foldConstant(n *node, what string, x *Expression) {
 	}
 	text, reason := constantString(x.Parsed)
 	if reason != "" {
-		pb.addf(n, "%s is the expression '%s', which %s; at a start event of a process it must be a constant string", what, clip(x.Source), reason)
+		pb.addf(n, "%s is the expression '%s', which %s; at a start event of a process it must be a constant string",
+			what, clip(x.Source), reason)
 		return
 	}
 	*x = Expression{Source: text, Static: true}
@@ -102,7 +104,9 @@ func (pb *processBuilder) requireNoVariables(n *node, what string, x Expression)
 		return
 	}
 	for _, name := range variablesOf(x.Parsed) {
-		pb.addf(n, "%s is the expression '%s', which reads the variable '%s'; at a start event of a process there are no variables", what, clip(x.Source), clip(name))
+		pb.addf(n,
+			"%s is the expression '%s', which reads the variable '%s'; at a start event of a process there are no variables",
+			what, clip(x.Source), clip(name))
 	}
 }
 
@@ -119,7 +123,9 @@ func (pb *processBuilder) resolveLinks() {
 		}
 		k := key{e.Scope, e.Link.Name}
 		if other := catches[k]; other != nil {
-			pb.addf(pb.nodes[e.Index], "the link '%s' is caught twice in this scope, first by '%s'; only one catch event may have the name", clip(e.Link.Name), other.ID)
+			pb.addf(pb.nodes[e.Index],
+				"the link '%s' is caught twice in this scope, first by '%s'; only one catch event may have the name",
+				clip(e.Link.Name), other.ID)
 			continue
 		}
 		catches[k] = e
@@ -170,7 +176,8 @@ func (pb *processBuilder) checkCompensationTarget(e *Element, def *node, ref str
 		handled = handled || b.Event == CompensationEvent
 	}
 	if !handled {
-		pb.addf(def, "the activity '%s' cannot be compensated: it is not a sub-process and has no compensation boundary event", a.ID)
+		pb.addf(def,
+			"the activity '%s' cannot be compensated: it is not a sub-process and has no compensation boundary event", a.ID)
 	}
 	scope := e.Scope
 	if scope.Type == EventSubProcess && a.Scope != scope {

@@ -56,7 +56,8 @@ func (pb *processBuilder) checkFlows(e *Element, n *node) {
 	}
 	for _, f := range e.Outgoing {
 		if f.Condition == nil && f != e.Default && pb.flows[f.Index].child("conditionExpression") == nil {
-			pb.addf(pb.flows[f.Index], "the flow leaves the gateway '%s' with others, so it must have a condition or be the default flow", e.ID)
+			pb.addf(pb.flows[f.Index],
+				"the flow leaves the gateway '%s' with others, so it must have a condition or be the default flow", e.ID)
 		}
 	}
 }
@@ -66,7 +67,8 @@ func (pb *processBuilder) checkCondition(f *Flow, n *node) {
 		return
 	}
 	if t := f.Source.Type; t != ExclusiveGateway && t != InclusiveGateway {
-		pb.addf(n, "conditions are supported on flows that leave an exclusive or inclusive gateway only; '%s' is neither", f.Source.ID)
+		pb.addf(n, "conditions are supported on flows that leave an exclusive or inclusive gateway only; '%s' is neither",
+			f.Source.ID)
 	}
 }
 
@@ -111,7 +113,8 @@ func (pb *processBuilder) checkStart(e *Element, n *node) {
 		switch e.Event {
 		case MessageEvent, TimerEvent, ErrorEvent, SignalEvent, EscalationEvent, ConditionalEvent:
 		default:
-			pb.addf(n, "the start event of an event sub-process must be of type message, timer, error, signal, escalation or conditional")
+			pb.addf(n, "the start event of an event sub-process must be of type message, timer, error, signal, escalation or "+
+				"conditional")
 		}
 		if e.Event == ErrorEvent && !e.Interrupting {
 			pb.addf(n, "an error start event interrupts its scope, so isInterrupting may not be false")
@@ -165,7 +168,8 @@ func (pb *processBuilder) checkBoundary(e *Element, n *node) {
 			pb.addf(n, "a compensation boundary event must be joined to its handler by an association")
 		}
 		if len(e.Outgoing) > 0 {
-			pb.addf(n, "a compensation boundary event may not have outgoing sequence flows; its handler is joined by an association")
+			pb.addf(n,
+				"a compensation boundary event may not have outgoing sequence flows; its handler is joined by an association")
 		}
 	default:
 		pb.addf(n, "a boundary event must be of type timer, message, error, signal, escalation, conditional or compensation")
@@ -174,7 +178,8 @@ func (pb *processBuilder) checkBoundary(e *Element, n *node) {
 		pb.addf(n, "an error boundary event interrupts its activity, so cancelActivity may not be false")
 	}
 	if host := e.AttachedTo; host != nil && e.Event == EscalationEvent && !canEscalate(host) {
-		pb.addf(n, "an escalation boundary event must be attached to a sub-process or call activity; '%s' cannot escalate", host.ID)
+		pb.addf(n, "an escalation boundary event must be attached to a sub-process or call activity; '%s' cannot escalate",
+			host.ID)
 	}
 }
 
@@ -203,12 +208,14 @@ func (pb *processBuilder) checkEventGateway(e *Element, n *node) {
 			ok = false
 		}
 		if !ok {
-			pb.addf(n, "the flow '%s' leads to '%s'; after an event-based gateway only intermediate catch events of type message, timer, signal or conditional may follow", f.ID, t.ID)
+			pb.addf(n, "the flow '%s' leads to '%s'; after an event-based gateway only intermediate catch events of type "+
+				"message, timer, signal or conditional may follow", f.ID, t.ID)
 			continue
 		}
 		t.AfterEventGateway = true
 		if len(t.Incoming) > 1 {
-			pb.addf(pb.nodes[t.Index], "the event follows the event-based gateway '%s', so no other sequence flow may lead to it", e.ID)
+			pb.addf(pb.nodes[t.Index],
+				"the event follows the event-based gateway '%s', so no other sequence flow may lead to it", e.ID)
 		}
 	}
 	pb.checkDistinctTriggers(targets)
@@ -232,7 +239,8 @@ func (pb *processBuilder) checkAdHoc(e *Element, n *node) {
 	}
 	for _, c := range e.Inner.Children {
 		if c.Type == EndEvent {
-			pb.addf(pb.nodes[c.Index], "an ad-hoc sub-process may not contain end events; a path ends at an element without outgoing flows")
+			pb.addf(pb.nodes[c.Index],
+				"an ad-hoc sub-process may not contain end events; a path ends at an element without outgoing flows")
 		}
 	}
 }
@@ -241,7 +249,8 @@ func (pb *processBuilder) checkAdHoc(e *Element, n *node) {
 func (pb *processBuilder) checkActivity(e *Element, n *node) {
 	for _, b := range e.Boundaries {
 		if h := b.Handler; h != nil && !h.ForCompensation {
-			pb.addf(pb.nodes[b.Index], "the association leads to '%s', which is not a compensation handler; it must be an activity with isForCompensation=\"true\"", h.ID)
+			pb.addf(pb.nodes[b.Index], "the association leads to '%s', which is not a compensation handler; it must be an "+
+				"activity with isForCompensation=\"true\"", h.ID)
 		}
 	}
 	if !e.ForCompensation {
@@ -294,7 +303,9 @@ func (pb *processBuilder) checkDistinctTriggers(catches []*Element) {
 			if k.what != "" {
 				what = "'" + clip(k.what) + "'"
 			}
-			pb.addf(pb.nodes[e.Index], "it catches the same %s (%s) as '%s'; only one event of a scope, activity or event-based gateway may", lowerEventName(e.Event), what, other.ID)
+			pb.addf(pb.nodes[e.Index],
+				"it catches the same %s (%s) as '%s'; only one event of a scope, activity or event-based gateway may",
+				lowerEventName(e.Event), what, other.ID)
 			continue
 		}
 		seen[k] = e

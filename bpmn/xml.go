@@ -45,7 +45,10 @@ func (d *document) Begin(e *xmlread.Element) (bool, error) {
 		return true, nil
 	}
 	if e.Root {
-		return false, &xmlread.Error{Line: e.Line, Message: fmt.Sprintf("the root element is <%s>; expected definitions in the namespace %s", e.Raw, uriBPMN)}
+		return false, &xmlread.Error{
+			Line:    e.Line,
+			Message: fmt.Sprintf("the root element is <%s>; expected definitions in the namespace %s", e.Raw, uriBPMN),
+		}
 	}
 	return false, nil
 }
@@ -106,7 +109,8 @@ func (d *document) registerID(n *node, id string) {
 			return
 		}
 		d.problems = append(d.problems, Problem{ElementID: id, ElementType: n.name, Line: n.line,
-			Message: fmt.Sprintf("the id '%s' is used twice, first by <%s> in line %d; ids must be unique in a file", clip(id), first.name, first.line)})
+			Message: fmt.Sprintf("the id '%s' is used twice, first by <%s> in line %d; ids must be unique in a file",
+				clip(id), first.name, first.line)})
 		return
 	}
 	if msg := validateID(id); msg != "" {
@@ -124,11 +128,13 @@ func validateID(id string) string {
 		return fmt.Sprintf("the id has %d bytes; at most %d are accepted", len(id), maxIDBytes)
 	}
 	for i, c := range id {
-		letter := c == '_' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= 0xC0 && c != 0xD7 && c != 0xF7 && c != 0x37E
+		letter := c == '_' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' ||
+			c >= 0xC0 && c != 0xD7 && c != 0xF7 && c != 0x37E
 		if letter || i > 0 && (c == '-' || c == '.' || c >= '0' && c <= '9' || c == 0xB7) {
 			continue
 		}
-		return fmt.Sprintf("the id '%s' is not a valid XML name: it must begin with a letter or '_' and hold letters, digits, '.', '-' and '_' only", clip(id))
+		return fmt.Sprintf("the id '%s' is not a valid XML name: it must begin with a letter or '_' and hold letters, "+
+			"digits, '.', '-' and '_' only", clip(id))
 	}
 	return ""
 }

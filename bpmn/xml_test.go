@@ -9,7 +9,8 @@ import (
 	"github.com/tutti-io/tutti/internal/diagnostic"
 )
 
-const head = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="defs" targetNamespace="t">`
+const head = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" ` +
+	`xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="defs" targetNamespace="t">`
 const body = `<process id="p" isExecutable="true"><startEvent id="s"/></process></definitions>`
 
 func TestHostileXMLIsRejected(t *testing.T) {
@@ -33,24 +34,33 @@ func TestHostileXMLIsRejected(t *testing.T) {
 		{"json", `{"a":1}`, "outside of the root"},
 		{"other root", `<definitions xmlns="urn:x"/>`, "expected definitions in the namespace"},
 		{"no namespace", `<definitions/>`, "expected definitions in the namespace"},
-		{"process as root", `<process xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"/>`, "the root element is <process>"},
+		{"process as root", `<process xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"/>`,
+			"the root element is <process>"},
 		{"two roots", head + body + "<a/>", "second root element"},
 		{"text after", head + body + "x", "outside of the root"},
 		{"unclosed", head + `<process id="p">`, "inside <process>"},
-		{"crossed tags", head + `<process id="p"></definitions></process>`, "</definitions> found where </process> was expected"},
+		{"crossed tags", head + `<process id="p"></definitions></process>`,
+			"</definitions> found where </process> was expected"},
 		{"end tag only", "</a>", "closes nothing"},
-		{"undeclared element prefix", head + `<process id="p"><foo:bar/></process></definitions>`, "prefix of <foo:bar> is not declared"},
-		{"undeclared attribute prefix", head + `<process id="p" foo:bar="1"/></definitions>`, "prefix of the attribute foo:bar is not declared"},
-		{"prefix out of its scope", head + `<process id="p"><x:a xmlns:x="urn:x"/><x:b/></process></definitions>`, "prefix of <x:b> is not declared"},
+		{"undeclared element prefix", head + `<process id="p"><foo:bar/></process></definitions>`,
+			"prefix of <foo:bar> is not declared"},
+		{"undeclared attribute prefix", head + `<process id="p" foo:bar="1"/></definitions>`,
+			"prefix of the attribute foo:bar is not declared"},
+		{"prefix out of its scope", head + `<process id="p"><x:a xmlns:x="urn:x"/><x:b/></process></definitions>`,
+			"prefix of <x:b> is not declared"},
 		{"prefix undeclared again", head + `<process id="p"><x:a xmlns:x=""/></process></definitions>`, "not allowed"},
 		{"xml prefix rebound", head + `<process xmlns:xml="urn:x" id="p"/></definitions>`, "not allowed"},
 		{"xmlns bound", head + `<process xmlns:xmlns="urn:x" id="p"/></definitions>`, "not allowed"},
 		{"attribute twice", head + `<process id="p" name="a" name="b"/></definitions>`, "attribute name twice"},
-		{"attribute twice among many", head + `<process ` + attributes.String()[:1000] + ` a1=""/></definitions>`, "attribute"},
+		{"attribute twice among many", head + `<process ` + attributes.String()[:1000] + ` a1=""/></definitions>`,
+			"attribute"},
 		{"doctype", `<!DOCTYPE definitions>` + head + body, "document type declarations"},
-		{"billion laughs", `<!DOCTYPE d [` + lol + `]>` + head + `<process id="&j;"/></definitions>`, "document type declarations"},
-		{"external entity", `<!DOCTYPE d [<!ENTITY x SYSTEM "file:///etc/passwd">]>` + head + `<documentation>&x;</documentation></definitions>`, "document type declarations"},
-		{"parameter entity", `<!DOCTYPE d [<!ENTITY % x SYSTEM "http://127.0.0.1/x.dtd"> %x;]>` + head + body, "document type declarations"},
+		{"billion laughs", `<!DOCTYPE d [` + lol + `]>` + head + `<process id="&j;"/></definitions>`,
+			"document type declarations"},
+		{"external entity", `<!DOCTYPE d [<!ENTITY x SYSTEM "file:///etc/passwd">]>` + head +
+			`<documentation>&x;</documentation></definitions>`, "document type declarations"},
+		{"parameter entity", `<!DOCTYPE d [<!ENTITY % x SYSTEM "http://127.0.0.1/x.dtd"> %x;]>` + head + body,
+			"document type declarations"},
 		{"unknown entity", head + `<documentation>&nbsp;</documentation>` + body, "not well-formed"},
 		{"character outside of XML", head + "<documentation>\x01</documentation>" + body, "not well-formed"},
 		{"bad character reference", head + "<documentation>&#0;</documentation>" + body, "not well-formed"},
@@ -82,16 +92,20 @@ func TestHostileXMLIsRejected(t *testing.T) {
 }
 
 func TestUnusualXMLIsAccepted(t *testing.T) {
-	latin := "<?xml version='1.0' encoding='ISO-8859-1'?>" + head + `<process id="p" name="Pr` + "\xfc" + `fung" isExecutable="true"><startEvent id="s"/></process></definitions>`
+	latin := "<?xml version='1.0' encoding='ISO-8859-1'?>" + head + `<process id="p" name="Pr` + "\xfc" +
+		`fung" isExecutable="true"><startEvent id="s"/></process></definitions>`
 	for _, c := range []struct{ name, xml, process string }{
 		{"byte order mark", "\xef\xbb\xbf" + head + body, ""},
 		{"prefix", strings.NewReplacer("</", "</b:", "<", "<b:", "xmlns=", "xmlns:b=").Replace(head + body), ""},
 		{"latin-1", latin, "Prüfung"},
-		{"comments and instructions", "<?xml version=\"1.0\"?><?note x?><!-- a -->" + head + "<!-- b --><?c d?>" + body + "<!-- e -->\n", ""},
-		{"character references", head + `<process id="p" name="&lt;&#228;&amp;&quot;&gt;" isExecutable="true"><startEvent id="s"/></process></definitions>`, `<ä&">`},
+		{"comments and instructions", "<?xml version=\"1.0\"?><?note x?><!-- a -->" + head + "<!-- b --><?c d?>" + body +
+			"<!-- e -->\n", ""},
+		{"character references", head + `<process id="p" name="&lt;&#228;&amp;&quot;&gt;" isExecutable="true">` +
+			`<startEvent id="s"/></process></definitions>`, `<ä&">`},
 		{"foreign elements anywhere", head + `<x:a xmlns:x="urn:x"><x:b id="s">t</x:b></x:a>` + body, ""},
 		{"a prefix bound to something else inside", head + `<zeebe:x xmlns:zeebe="urn:x"/>` + body, ""},
-		{"same local id in a diagram", head + `<d:Diagram xmlns:d="http://www.omg.org/spec/BPMN/20100524/DI" id="p"/>` + body, ""},
+		{"same local id in a diagram", head + `<d:Diagram xmlns:d="http://www.omg.org/spec/BPMN/20100524/DI" id="p"/>` + body,
+			""},
 	} {
 		defs, err := Parse("fine.bpmn", []byte(c.xml), Options{})
 		if err != nil {
@@ -130,7 +144,8 @@ func TestWideModels(t *testing.T) {
 }
 
 func FuzzParse(f *testing.F) {
-	for _, s := range []string{head + body, "", "<a", head + `<process id="p" isExecutable="true"><subProcess id="s"><startEvent id="i"/><multiInstanceLoopCharacteristics/></subProcess></process></definitions>`} {
+	for _, s := range []string{head + body, "", "<a", head + `<process id="p" isExecutable="true"><subProcess id="s">` +
+		`<startEvent id="i"/><multiInstanceLoopCharacteristics/></subProcess></process></definitions>`} {
 		f.Add([]byte(s))
 	}
 	for _, c := range allCases(f) {

@@ -32,19 +32,27 @@ func newIssuer(t *testing.T) *issuer {
 		if i.fail(w, n) {
 			return
 		}
-		if r.FormValue("client_id") != "worker" || r.FormValue("client_secret") != "s3cret" || r.FormValue("grant_type") != "client_credentials" {
+		if r.FormValue("client_id") != "worker" || r.FormValue("client_secret") != "s3cret" ||
+			r.FormValue("grant_type") != "client_credentials" {
 			w.WriteHeader(401)
 			fmt.Fprint(w, `{"error":"invalid_client","error_description":"no such client"}`)
 			return
 		}
-		fmt.Fprintf(w, `{"access_token":"token-%d-%s","expires_in":%d,"token_type":"Bearer"}`, n, r.FormValue("audience"), i.lifetime)
+		fmt.Fprintf(w, `{"access_token":"token-%d-%s","expires_in":%d,"token_type":"Bearer"}`,
+			n, r.FormValue("audience"), i.lifetime)
 	}))
 	t.Cleanup(i.Close)
 	return i
 }
 
 func (i *issuer) config() OAuthConfig {
-	return OAuthConfig{TokenURL: i.URL, ClientID: "worker", ClientSecret: "s3cret", Audience: "cluster", RetryBase: time.Millisecond}
+	return OAuthConfig{
+		TokenURL:     i.URL,
+		ClientID:     "worker",
+		ClientSecret: "s3cret",
+		Audience:     "cluster",
+		RetryBase:    time.Millisecond,
+	}
 }
 
 // authServer starts a server that records Authorization headers and responds with 401 unless accept returns true.
@@ -72,8 +80,18 @@ func acceptAll(string) bool { return true }
 
 func TestAuthenticatorSelection(t *testing.T) {
 	i := newIssuer(t)
-	oauth := map[string]string{"CAMUNDA_CLIENT_ID": "worker", "CAMUNDA_CLIENT_SECRET": "s3cret", "CAMUNDA_OAUTH_URL": i.URL, "CAMUNDA_TOKEN_AUDIENCE": "a"}
-	old := map[string]string{"ZEEBE_CLIENT_ID": "worker", "ZEEBE_CLIENT_SECRET": "s3cret", "ZEEBE_AUTHORIZATION_SERVER_URL": i.URL, "ZEEBE_TOKEN_AUDIENCE": "a"}
+	oauth := map[string]string{
+		"CAMUNDA_CLIENT_ID":      "worker",
+		"CAMUNDA_CLIENT_SECRET":  "s3cret",
+		"CAMUNDA_OAUTH_URL":      i.URL,
+		"CAMUNDA_TOKEN_AUDIENCE": "a",
+	}
+	old := map[string]string{
+		"ZEEBE_CLIENT_ID":                "worker",
+		"ZEEBE_CLIENT_SECRET":            "s3cret",
+		"ZEEBE_AUTHORIZATION_SERVER_URL": i.URL,
+		"ZEEBE_TOKEN_AUDIENCE":           "a",
+	}
 	basic := map[string]string{"CAMUNDA_BASIC_AUTH_USERNAME": "demo", "CAMUNDA_BASIC_AUTH_PASSWORD": "pw"}
 	both := map[string]string{"CAMUNDA_AUTH_STRATEGY": "basic"}
 	for _, m := range []map[string]string{oauth, basic} {
@@ -125,8 +143,12 @@ func TestAuthenticatorSelection(t *testing.T) {
 
 func TestNewReportsAllInvalidSettings(t *testing.T) {
 	wrong := map[string]string{
-		"CAMUNDA_REST_ADDRESS": "localhost:8080", "CAMUNDA_AUTH_STRATEGY": "KERBEROS", "CAMUNDA_WORKER_TIMEOUT": "1m",
-		"CAMUNDA_SDK_BACKPRESSURE_PROFILE": "BRAVE", "CAMUNDA_WORKER_STARTUP_JITTER_MAX_SECONDS": "-1", "CAMUNDA_SDK_HTTP_RETRY_MAX_ATTEMPTS": "0",
+		"CAMUNDA_REST_ADDRESS":                      "localhost:8080",
+		"CAMUNDA_AUTH_STRATEGY":                     "KERBEROS",
+		"CAMUNDA_WORKER_TIMEOUT":                    "1m",
+		"CAMUNDA_SDK_BACKPRESSURE_PROFILE":          "BRAVE",
+		"CAMUNDA_WORKER_STARTUP_JITTER_MAX_SECONDS": "-1",
+		"CAMUNDA_SDK_HTTP_RETRY_MAX_ATTEMPTS":       "0",
 	}
 	_, err := New(WithEnvironment(func(name string) (string, bool) { v, ok := wrong[name]; return v, ok }))
 	for name, value := range wrong {
@@ -144,7 +166,8 @@ func TestNewReportsAllInvalidSettings(t *testing.T) {
 		{"without a user", []Option{WithAddress("http://u:geheim@h")}},
 		{"only one of them", []Option{WithMTLS(MTLS{CertFile: "testdata/keys/cert.pem"})}},
 	} {
-		if _, err := New(append(c.opts, WithoutEnvironment())...); err == nil || !strings.Contains(err.Error(), c.text) || strings.Contains(err.Error(), "geheim") {
+		if _, err := New(append(c.opts, WithoutEnvironment())...); err == nil || !strings.Contains(err.Error(), c.text) ||
+			strings.Contains(err.Error(), "geheim") {
 			t.Errorf("want %q, got %v", c.text, err)
 		}
 	}
@@ -152,22 +175,32 @@ func TestNewReportsAllInvalidSettings(t *testing.T) {
 
 func TestEnvironmentSettings(t *testing.T) {
 	env := map[string]string{
-		"ZEEBE_REST_ADDRESS": "https://h:1/prefix/v2/", "CAMUNDA_DEFAULT_TENANT_ID": "red", "CAMUNDA_SDK_BACKPRESSURE_PROFILE": "strict",
-		"CAMUNDA_SDK_HTTP_RETRY_MAX_ATTEMPTS": "7", "CAMUNDA_SDK_HTTP_RETRY_BASE_DELAY_MS": "5", "CAMUNDA_WORKER_MAX_CONCURRENT_JOBS": "9",
-		"CAMUNDA_WORKER_TIMEOUT": "1500", "CAMUNDA_WORKER_NAME": "w", "CAMUNDA_SDK_EVENTUAL_POLL_DEFAULT_MS": "50", "CAMUNDA_WORKER_REQUEST_TIMEOUT": "2000",
+		"ZEEBE_REST_ADDRESS":                        "https://h:1/prefix/v2/",
+		"CAMUNDA_DEFAULT_TENANT_ID":                 "red",
+		"CAMUNDA_SDK_BACKPRESSURE_PROFILE":          "strict",
+		"CAMUNDA_SDK_HTTP_RETRY_MAX_ATTEMPTS":       "7",
+		"CAMUNDA_SDK_HTTP_RETRY_BASE_DELAY_MS":      "5",
+		"CAMUNDA_WORKER_MAX_CONCURRENT_JOBS":        "9",
+		"CAMUNDA_WORKER_TIMEOUT":                    "1500",
+		"CAMUNDA_WORKER_NAME":                       "w",
+		"CAMUNDA_SDK_EVENTUAL_POLL_DEFAULT_MS":      "50",
+		"CAMUNDA_WORKER_REQUEST_TIMEOUT":            "2000",
 		"CAMUNDA_WORKER_STARTUP_JITTER_MAX_SECONDS": "0.5",
 	}
-	c, err := New(WithEnvironment(func(name string) (string, bool) { v, ok := env[name]; return v, ok }), WithTenant("blue"))
+	c, err := New(WithEnvironment(func(name string) (string, bool) { v, ok := env[name]; return v, ok }),
+		WithTenant("blue"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer c.Close()
 	w := c.NewWorker("a", nil).options
-	if c.baseURL != "https://h:1/prefix/v2" || c.tenantID != "blue" || c.limiter.policy != Strict || c.callDefaults.retry.Attempts != 7 || c.callDefaults.retry.Base != 5*time.Millisecond ||
+	if c.baseURL != "https://h:1/prefix/v2" || c.tenantID != "blue" || c.limiter.policy != Strict ||
+		c.callDefaults.retry.Attempts != 7 || c.callDefaults.retry.Base != 5*time.Millisecond ||
 		c.callDefaults.retry.Max != 2*time.Second || c.pollInterval != 50*time.Millisecond {
 		t.Errorf("%+v", c)
 	}
-	if w.concurrency != 9 || w.timeout != 1500*time.Millisecond || w.name != "w" || w.poll != 2*time.Second || w.jitter != 500*time.Millisecond {
+	if w.concurrency != 9 || w.timeout != 1500*time.Millisecond || w.name != "w" || w.poll != 2*time.Second ||
+		w.jitter != 500*time.Millisecond {
 		t.Errorf("%+v", w)
 	}
 	if got := c.tenant(""); got != "blue" || c.tenant("green") != "green" || c.tenants(nil)[0] != "blue" {
@@ -197,7 +230,11 @@ func TestTokenIsRefreshedBeforeExpiry(t *testing.T) {
 	for _, c := range []struct {
 		life         int
 		still, other time.Duration
-	}{{3600, 3414 * time.Second, 3416 * time.Second}, {100, 64 * time.Second, 66 * time.Second}, {20, 9 * time.Second, 11 * time.Second}} {
+	}{
+		{3600, 3414 * time.Second, 3416 * time.Second},
+		{100, 64 * time.Second, 66 * time.Second},
+		{20, 9 * time.Second, 11 * time.Second},
+	} {
 		i := newIssuer(t)
 		i.lifetime = c.life
 		now := time.Unix(1_000_000, 0)
@@ -248,7 +285,8 @@ func TestTokenRequestFailures(t *testing.T) {
 	config.ClientSecret = "guess"
 	err := newTestClient(t, address, WithOAuth(config)).UpdateUserTask(t.Context(), key, UserTaskUpdateRequest{})
 	var auth *AuthError
-	if !errors.As(err, &auth) || auth.Status != 401 || auth.Code != "invalid_client" || wrong.requests.Load() != 1 || strings.Contains(err.Error(), "guess") {
+	if !errors.As(err, &auth) || auth.Status != 401 || auth.Code != "invalid_client" || wrong.requests.Load() != 1 ||
+		strings.Contains(err.Error(), "guess") {
 		t.Errorf("%T: %v after %d requests", err, err, wrong.requests.Load())
 	}
 	checkIs(t, err, []error{ErrNotSent}, []error{ErrInvalid, ErrNetwork})
@@ -260,12 +298,14 @@ func TestTokenRequestFailures(t *testing.T) {
 		}
 		return n <= 3
 	}
-	if _, err := newTestClient(t, address, WithOAuth(down.config())).GetTopology(t.Context()); err != nil || down.requests.Load() != 4 {
+	if _, err := newTestClient(t, address, WithOAuth(down.config())).GetTopology(t.Context()); err != nil ||
+		down.requests.Load() != 4 {
 		t.Errorf("a token server that was down: %v after %d requests", err, down.requests.Load())
 	}
 	odd := newIssuer(t)
 	odd.fail = func(w http.ResponseWriter, n int32) bool { fmt.Fprint(w, "hello"); return true }
-	if _, err := newTestClient(t, address, WithOAuth(odd.config())).GetTopology(t.Context()); !errors.As(err, &auth) || !strings.Contains(err.Error(), "access_token") {
+	if _, err := newTestClient(t, address, WithOAuth(odd.config())).GetTopology(t.Context()); !errors.As(err, &auth) ||
+		!strings.Contains(err.Error(), "access_token") {
 		t.Error(err)
 	}
 	if len(seen()) != 1 {
@@ -341,7 +381,8 @@ func TestPrivateKeyFormats(t *testing.T) {
 		}
 	}
 	for name, text := range map[string]string{"scrypt.pem": "PBKDF2", "cert.pem": "reading the certificate"} {
-		if _, err := (MTLS{CertFile: "testdata/keys/cert.pem", Key: read(name), Passphrase: "secret"}).tlsConfig(); err == nil || !strings.Contains(err.Error(), text) {
+		if _, err := (MTLS{CertFile: "testdata/keys/cert.pem", Key: read(name), Passphrase: "secret"}).tlsConfig(); err ==
+			nil || !strings.Contains(err.Error(), text) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -371,13 +412,21 @@ func TestMutualTLS(t *testing.T) {
 	if _, err := newTestClient(t, server.URL, WithMTLS(m)).GetTopology(t.Context()); err != nil {
 		t.Error(err)
 	}
-	variables := map[string]string{"CAMUNDA_MTLS_CERT_PATH": "testdata/keys/cert.pem", "CAMUNDA_MTLS_KEY_PATH": "testdata/keys/old.pem",
-		"CAMUNDA_MTLS_KEY_PASSPHRASE": "secret", "CAMUNDA_MTLS_CA": string(ca)}
-	c := newTestClient(t, server.URL, WithEnvironment(func(name string) (string, bool) { v, ok := variables[name]; return v, ok }))
+	variables := map[string]string{
+		"CAMUNDA_MTLS_CERT_PATH":      "testdata/keys/cert.pem",
+		"CAMUNDA_MTLS_KEY_PATH":       "testdata/keys/old.pem",
+		"CAMUNDA_MTLS_KEY_PASSPHRASE": "secret",
+		"CAMUNDA_MTLS_CA":             string(ca),
+	}
+	c := newTestClient(t, server.URL, WithEnvironment(func(name string) (string, bool) {
+		v, ok := variables[name]
+		return v, ok
+	}))
 	if _, err := c.GetTopology(t.Context()); err != nil {
 		t.Error(err)
 	}
-	if _, err := newTestClient(t, server.URL).GetTopology(t.Context()); !errors.Is(err, ErrNetwork) || !errors.Is(err, ErrNotSent) {
+	if _, err := newTestClient(t, server.URL).GetTopology(t.Context()); !errors.Is(err, ErrNetwork) ||
+		!errors.Is(err, ErrNotSent) {
 		t.Errorf("without trust: %v", err)
 	}
 }

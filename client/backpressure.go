@@ -32,7 +32,14 @@ var (
 	Conservative = Backpressure{name: "CONSERVATIVE", initialLimit: 12, softFactor: 0.60, severeFactor: 0.40, minLimit: 1}
 	Aggressive   = Backpressure{name: "AGGRESSIVE", initialLimit: 24, softFactor: 0.80, severeFactor: 0.60, minLimit: 2}
 	Legacy       = Backpressure{name: "LEGACY", observeOnly: true}
-	Strict       = Backpressure{name: "STRICT", initialLimit: 16, softFactor: 0.60, severeFactor: 0.40, minLimit: 1, strict: true}
+	Strict       = Backpressure{
+		name:         "STRICT",
+		initialLimit: 16,
+		softFactor:   0.60,
+		severeFactor: 0.40,
+		minLimit:     1,
+		strict:       true,
+	}
 )
 
 // ParseBackpressure returns the policy with the given name, ignoring case.
@@ -302,7 +309,13 @@ func (l *limiter) notifyChange(before Load) {
 }
 
 func (l *limiter) load() Load {
-	return Load{Severity: l.severity, Limit: int(l.limit), InFlight: l.inFlight, Waiting: len(l.waiting), Signals: l.signals}
+	return Load{
+		Severity: l.severity,
+		Limit:    int(l.limit),
+		InFlight: l.inFlight,
+		Waiting:  len(l.waiting),
+		Signals:  l.signals,
+	}
 }
 
 // Load returns the current backpressure state.

@@ -16,7 +16,13 @@ import (
 // [*UnexpectedStatusError], which wraps a [APIError].
 func (c *Client) Call(ctx context.Context, method, path string, body any, opts ...CallOption) (json.RawMessage, error) {
 	reads := method == http.MethodGet || method == http.MethodPost && strings.HasSuffix(path, "/search")
-	r := c.request(&operation{id: method + " " + path, phrase: method + " " + path, method: method, path: path, safe: reads}, opts)
+	r := c.request(&operation{
+		id:     method + " " + path,
+		phrase: method + " " + path,
+		method: method,
+		path:   path,
+		safe:   reads,
+	}, opts)
 	if !strings.HasPrefix(path, "/") {
 		r.fail(fmt.Errorf("expected a path such as /topology, found %q", path))
 	}

@@ -71,8 +71,16 @@ func New(opts ...Option) (*Client, error) {
 
 func newClient(cfg *config) (*Client, error) {
 	c := &Client{
-		baseURL: cfg.address + "/v2", log: cfg.logger(os.Stderr), hooks: cfg.hooks, maxResponseSize: cfg.maxResponseSize, tenantID: cfg.tenant, now: cfg.now,
-		userAgent: []string{userAgent(cfg.userAgent)}, closed: make(chan struct{}), workers: map[*Worker]bool{}, pollInterval: cfg.eventualPoll,
+		baseURL:         cfg.address + "/v2",
+		log:             cfg.logger(os.Stderr),
+		hooks:           cfg.hooks,
+		maxResponseSize: cfg.maxResponseSize,
+		tenantID:        cfg.tenant,
+		now:             cfg.now,
+		userAgent:       []string{userAgent(cfg.userAgent)},
+		closed:          make(chan struct{}),
+		workers:         map[*Worker]bool{},
+		pollInterval:    cfg.eventualPoll,
 	}
 	pressure, err := cfg.backpressure()
 	if err != nil {

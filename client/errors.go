@@ -102,7 +102,8 @@ func (f *APIError) Is(target error) bool {
 
 // isBackpressure reports whether the cluster rejected the request unexecuted because of overload.
 func (f *APIError) isBackpressure() bool {
-	return f.Status == http.StatusTooManyRequests || f.Status == http.StatusServiceUnavailable && f.Problem.Title == resourceExhausted
+	return f.Status == http.StatusTooManyRequests ||
+		f.Status == http.StatusServiceUnavailable && f.Problem.Title == resourceExhausted
 }
 
 // As lets errors.As extract the APIError from an operation's error type.

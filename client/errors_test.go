@@ -53,7 +53,9 @@ func TestUndocumentedErrorResponses(t *testing.T) {
 			w.WriteHeader(400)
 			fmt.Fprint(w, `{"title":"IN`)
 		}, nil, []error{ErrInvalid}, "expected a problem detail"},
-		{"a problem with a status that is not listed", func(w http.ResponseWriter, r *http.Request) { problem(w, 401, "UNAUTHORIZED", "who are you") },
+		{"a problem with a status that is not listed", func(w http.ResponseWriter, r *http.Request) {
+			problem(w, 401, "UNAUTHORIZED", "who are you")
+		},
 			[]error{ErrUnauthorized}, []error{ErrNotFound}, "update user task 2251799813685281: 401 UNAUTHORIZED: who are you"},
 		{"overload", func(w http.ResponseWriter, r *http.Request) { problem(w, 503, resourceExhausted, "later") },
 			[]error{ErrBackpressure, ErrUnavailable}, nil, "503 RESOURCE_EXHAUSTED: later"},
@@ -118,7 +120,8 @@ func TestTruncatedResponse(t *testing.T) {
 		}))
 		err := c.UpdateUserTask(t.Context(), key, UserTaskUpdateRequest{})
 		var transport *TransportError
-		if !errors.As(err, &transport) || !transport.Sent || !errors.Is(err, io.ErrUnexpectedEOF) || !errors.Is(err, ErrNetwork) {
+		if !errors.As(err, &transport) || !transport.Sent || !errors.Is(err, io.ErrUnexpectedEOF) ||
+			!errors.Is(err, ErrNetwork) {
 			t.Errorf("%d: %T: %v", status, err, err)
 		}
 	}
@@ -137,7 +140,8 @@ func TestConnectionRefused(t *testing.T) {
 		t.Errorf("%T: %v", err, err)
 	}
 	checkIs(t, err, []error{ErrNetwork, ErrNotSent}, []error{ErrInvalid, context.Canceled})
-	if !strings.Contains(err.Error(), "update user task 2251799813685281") || !strings.Contains(err.Error(), "nothing was sent") {
+	if !strings.Contains(err.Error(), "update user task 2251799813685281") ||
+		!strings.Contains(err.Error(), "nothing was sent") {
 		t.Error(err)
 	}
 }
@@ -147,7 +151,8 @@ func TestBrokenConnection(t *testing.T) {
 	err := c.UpdateUserTask(t.Context(), key, UserTaskUpdateRequest{})
 	checkIs(t, err, []error{ErrNetwork}, []error{ErrNotSent})
 	var transport *TransportError
-	if !errors.As(err, &transport) || !transport.Sent || !strings.Contains(err.Error(), "the request may have been executed") {
+	if !errors.As(err, &transport) || !transport.Sent ||
+		!strings.Contains(err.Error(), "the request may have been executed") {
 		t.Errorf("%T: %v", err, err)
 	}
 }
@@ -201,7 +206,8 @@ func TestInvalidRequestsAreNotSent(t *testing.T) {
 			_, err := c.CreateProcessInstance(t.Context(), nil)
 			return err
 		}(),
-		"writing its body as JSON":   c.CompleteJob(t.Context(), "1", JobCompletionRequest{Variables: Vars(map[string]any{"f": func() {}})}),
+		"writing its body as JSON": c.CompleteJob(t.Context(), "1",
+			JobCompletionRequest{Variables: Vars(map[string]any{"f": func() {}})}),
 		"expected a map or a struct": c.CompleteJob(t.Context(), "1", JobCompletionRequest{Variables: Vars([]int{1})}),
 		"no such file": func() error {
 			_, err := c.DeployFiles(t.Context(), "testdata/nothing.bpmn")
@@ -232,14 +238,16 @@ func TestClosedClientRejectsCalls(t *testing.T) {
 	}
 	_, err = c.GetTopology(t.Context())
 	checkIs(t, err, []error{ErrClosed, ErrNotSent}, []error{ErrNetwork})
-	if err := c.NewWorker("a", func(context.Context, *Job) (Object, error) { return Object{}, nil }).Start(t.Context()); !errors.Is(err, ErrClosed) {
+	if err := c.NewWorker("a", func(context.Context, *Job) (Object, error) { return Object{}, nil }).Start(
+		t.Context()); !errors.Is(err, ErrClosed) {
 		t.Error(err)
 	}
 }
 
 func TestKeysAreEscaped(t *testing.T) {
 	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
-		if got := r.URL.EscapedPath(); got != "/v2/groups/a%2Fb%20%3Fc/users/ä%25" && got != "/v2/groups/a%2Fb%20%3Fc/users/%C3%A4%25" {
+		if got := r.URL.EscapedPath(); got != "/v2/groups/a%2Fb%20%3Fc/users/ä%25" &&
+			got != "/v2/groups/a%2Fb%20%3Fc/users/%C3%A4%25" {
 			t.Errorf("path %s", got)
 		}
 		w.WriteHeader(204)

@@ -17,7 +17,9 @@ import (
 // It keeps polling after 404, 429, 502, 503 and 504, and returns other errors immediately. When ctx or the [Within]
 // timeout expires it returns an [*EventuallyError]. The interval is 500 ms unless [Every] or
 // CAMUNDA_SDK_EVENTUAL_POLL_DEFAULT_MS sets it.
-func Eventually[T any](ctx context.Context, c *Client, read func(context.Context) (T, error), wanted func(T) bool, opts ...EventuallyOption) (T, error) {
+func Eventually[T any](
+	ctx context.Context, c *Client, read func(context.Context) (T, error), wanted func(T) bool, opts ...EventuallyOption,
+) (T, error) {
 	o := eventuallyOptions{within: 10 * time.Second, every: c.pollInterval}
 	if o.every <= 0 {
 		o.every = 500 * time.Millisecond

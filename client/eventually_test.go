@@ -37,9 +37,12 @@ func TestEventually(t *testing.T) {
 			}
 			fmt.Fprint(w, `{"state":"COMPLETED"}`)
 		}, 6, nil, ""},
-		{"forbidden", func(w http.ResponseWriter, _ int) { problem(w, 403, "FORBIDDEN", "not you") }, 1, ErrForbidden, "not you"},
-		{"never there", func(w http.ResponseWriter, _ int) { problem(w, 404, "NOT_FOUND", "not yet") }, 0, ErrNotFound, "condition not met after"},
-		{"never as wanted", func(w http.ResponseWriter, _ int) { fmt.Fprint(w, `{"state":"ACTIVE"}`) }, 0, context.DeadlineExceeded, "condition not met after"},
+		{"forbidden", func(w http.ResponseWriter, _ int) { problem(w, 403, "FORBIDDEN", "not you") }, 1, ErrForbidden,
+			"not you"},
+		{"never there", func(w http.ResponseWriter, _ int) { problem(w, 404, "NOT_FOUND", "not yet") }, 0, ErrNotFound,
+			"condition not met after"},
+		{"never as wanted", func(w http.ResponseWriter, _ int) { fmt.Fprint(w, `{"state":"ACTIVE"}`) }, 0,
+			context.DeadlineExceeded, "condition not met after"},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -50,7 +53,8 @@ func TestEventually(t *testing.T) {
 			}))
 			got, err := Eventually(t.Context(), client, func(ctx context.Context) (*ProcessInstanceResult, error) {
 				return client.GetProcessInstance(ctx, "17")
-			}, func(p *ProcessInstanceResult) bool { return p.State == ProcessInstanceCompleted }, Every(time.Millisecond), Within(200*time.Millisecond))
+			}, func(p *ProcessInstanceResult) bool { return p.State == ProcessInstanceCompleted }, Every(time.Millisecond),
+				Within(200*time.Millisecond))
 			if c.is == nil {
 				if err != nil || got.State != ProcessInstanceCompleted || reads != c.reads {
 					t.Errorf("%v, %v after %d reads", got, err, reads)
@@ -70,7 +74,9 @@ func TestEventuallyEndsWithItsContext(t *testing.T) {
 		cancel()
 		problem(w, 404, "NOT_FOUND", "not yet")
 	}))
-	_, err := Eventually(ctx, client, func(ctx context.Context) (*ProcessInstanceResult, error) { return client.GetProcessInstance(ctx, "17") }, nil)
+	_, err := Eventually(ctx, client, func(ctx context.Context) (*ProcessInstanceResult, error) {
+		return client.GetProcessInstance(ctx, "17")
+	}, nil)
 	if !errors.Is(err, context.Canceled) {
 		t.Error(err)
 	}
@@ -113,7 +119,8 @@ func TestHooksAndLogReportRetries(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{
-		"begin unassignUserTask DELETE /user-tasks/{userTaskKey}/assignee 2251799813685281", "attempt 1 in mine", "load soft 16", "again 1 true",
+		"begin unassignUserTask DELETE /user-tasks/{userTaskKey}/assignee 2251799813685281", "attempt 1 in mine",
+		"load soft 16", "again 1 true",
 		"attempt 2 in mine", "end 204 2 <nil>",
 	}
 	if fmt.Sprint(events) != fmt.Sprint(want) {

@@ -48,7 +48,8 @@ func Example() {
 			log.Fatal(err)
 		}
 		fmt.Println(task.Name)
-		err = errors.Join(c.Assign(ctx, task.UserTaskKey, "eva"), c.CompleteTask(ctx, task.UserTaskKey, map[string]any{"approved": true}))
+		err = errors.Join(c.Assign(ctx, task.UserTaskKey, "eva"),
+			c.CompleteTask(ctx, task.UserTaskKey, map[string]any{"approved": true}))
 		if err != nil {
 			log.Fatal(err)
 		}
@@ -138,12 +139,13 @@ func ExampleClient_NewWorker() {
 	type receipt struct {
 		Paid int `json:"paid"`
 	}
-	worker := c.NewWorker("charge-books", client.Typed(func(ctx context.Context, job *client.Job, o order) (receipt, error) {
-		if o.Total <= 0 {
-			return receipt{}, &client.BPMNError{Code: "NOTHING_TO_PAY"}
-		}
-		return receipt{Paid: o.Total}, nil
-	}), client.Concurrency(10), client.FetchVariables("total"))
+	worker := c.NewWorker("charge-books",
+		client.Typed(func(ctx context.Context, job *client.Job, o order) (receipt, error) {
+			if o.Total <= 0 {
+				return receipt{}, &client.BPMNError{Code: "NOTHING_TO_PAY"}
+			}
+			return receipt{Paid: o.Total}, nil
+		}), client.Concurrency(10), client.FetchVariables("total"))
 	if err := worker.Start(ctx); err != nil {
 		log.Fatal(err)
 	}
@@ -195,7 +197,9 @@ func ExampleClient_CompleteUserTask() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	found, err := c.SearchUserTasks(ctx, client.UserTaskSearchQuery{Filter: client.UserTaskFilter{ProcessInstanceKey: started.ProcessInstanceKey}})
+	found, err := c.SearchUserTasks(ctx, client.UserTaskSearchQuery{
+		Filter: client.UserTaskFilter{ProcessInstanceKey: started.ProcessInstanceKey},
+	})
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -207,7 +211,8 @@ func ExampleClient_CompleteUserTask() {
 			Priority: client.NotNull(80),
 			DueDate:  client.SetDate(time.Date(2030, 1, 1, 12, 0, 0, 0, time.UTC)),
 		}}),
-		c.CompleteUserTask(ctx, task, client.UserTaskCompletionRequest{Variables: client.Vars(map[string]any{"approved": true})}),
+		c.CompleteUserTask(ctx, task,
+			client.UserTaskCompletionRequest{Variables: client.Vars(map[string]any{"approved": true})}),
 	)
 	if err != nil {
 		log.Fatal(err)
@@ -267,7 +272,9 @@ func ExampleClient_Resolve() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	jobs, err := c.SearchJobs(ctx, client.JobSearchQuery{Filter: client.JobFilter{ProcessInstanceKey: client.Eq(started.ProcessInstanceKey)}})
+	jobs, err := c.SearchJobs(ctx, client.JobSearchQuery{
+		Filter: client.JobFilter{ProcessInstanceKey: client.Eq(started.ProcessInstanceKey)},
+	})
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -305,7 +312,10 @@ func ExampleClient_ActivateJobs() {
 		log.Fatal(err)
 	}
 	activated, err := c.ActivateJobs(ctx, client.JobActivationRequest{
-		Type: "charge-tea", MaxJobsToActivate: 10, Timeout: client.Duration(time.Minute), RequestTimeout: client.Duration(time.Second),
+		Type:              "charge-tea",
+		MaxJobsToActivate: 10,
+		Timeout:           client.Duration(time.Minute),
+		RequestTimeout:    client.Duration(time.Second),
 	})
 	if err != nil {
 		log.Fatal(err)

@@ -19,9 +19,16 @@ func FuzzResponses(f *testing.F) {
 		if status < 200 || status > 999 {
 			return
 		}
-		c, err := New(WithoutEnvironment(), WithRetry(Retry{Attempts: 1}), WithHTTPClient(&http.Client{Transport: roundTrip(func(r *http.Request) (*http.Response, error) {
-			return &http.Response{StatusCode: status, Header: http.Header{"Content-Type": {contentType}}, Body: io.NopCloser(strings.NewReader(body)), Request: r}, nil
-		})}))
+		c, err := New(WithoutEnvironment(), WithRetry(Retry{Attempts: 1}), WithHTTPClient(&http.Client{
+			Transport: roundTrip(func(r *http.Request) (*http.Response, error) {
+				return &http.Response{
+					StatusCode: status,
+					Header:     http.Header{"Content-Type": {contentType}},
+					Body:       io.NopCloser(strings.NewReader(body)),
+					Request:    r,
+				}, nil
+			}),
+		}))
 		if err != nil {
 			t.Fatal(err)
 		}

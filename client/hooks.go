@@ -67,8 +67,10 @@ func (c *Client) observe(ctx context.Context, r *request) (context.Context, func
 			ends[i](o)
 		}
 		if logs {
-			c.log.LogAttrs(ctx, slog.LevelDebug, "called the cluster", slog.String("operation", call.Operation), slog.String("subject", call.Subject),
-				slog.Int("status", status), slog.Int("attempts", attempts), slog.Duration("duration", o.Duration), slog.Any("error", err))
+			c.log.LogAttrs(ctx, slog.LevelDebug, "called the cluster", slog.String("operation", call.Operation),
+				slog.String("subject", call.Subject),
+				slog.Int("status", status), slog.Int("attempts", attempts), slog.Duration("duration", o.Duration),
+				slog.Any("error", err))
 		}
 	}
 }
@@ -87,7 +89,8 @@ func (c *Client) notifyRetry(ctx context.Context, r *request, attempt int, wait 
 			h.Retry(ctx, r.call(), attempt, wait, err)
 		}
 	}
-	c.log.LogAttrs(ctx, slog.LevelInfo, "retrying request", slog.String("operation", r.op.id), slog.String("subject", r.subject),
+	c.log.LogAttrs(ctx, slog.LevelInfo, "retrying request", slog.String("operation", r.op.id),
+		slog.String("subject", r.subject),
 		slog.Int("attempt", attempt), slog.Duration("wait", wait), slog.Any("error", err))
 }
 

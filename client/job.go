@@ -47,7 +47,8 @@ func Typed[In, Out any](do func(ctx context.Context, job *Job, in In) (Out, erro
 		if err := job.Variables.Decode(&in); err != nil {
 			var other *json.UnmarshalTypeError
 			if errors.As(err, &other) && other.Field != "" {
-				return Object{}, fmt.Errorf("the variable %s is a %s, where %T has %s: %w", other.Field, other.Value, in, other.Type, err)
+				return Object{}, fmt.Errorf("the variable %s is a %s, where %T has %s: %w",
+					other.Field, other.Value, in, other.Type, err)
 			}
 			return Object{}, fmt.Errorf("reading the variables into %T: %w", in, err)
 		}
@@ -135,7 +136,8 @@ func (j *Job) ThrowError(ctx context.Context, e *BPMNError) error {
 
 // Extend sets the job lock to expire d from now.
 func (j *Job) Extend(ctx context.Context, d time.Duration) error {
-	err := j.worker.client.UpdateJob(ctx, j.JobKey, JobUpdateRequest{Changeset: JobChangeset{Timeout: NotNull(Duration(d))}})
+	err := j.worker.client.UpdateJob(ctx, j.JobKey,
+		JobUpdateRequest{Changeset: JobChangeset{Timeout: NotNull(Duration(d))}})
 	if err == nil {
 		j.lockedUntil.Store(j.worker.client.now().Add(d).UnixNano())
 	}
@@ -156,7 +158,8 @@ func (j *Job) report(ctx context.Context, counter *atomic.Uint64, send func(cont
 		}
 		maybeExecuted = maybeExecuted || mayHaveBeenExecuted(err)
 		var credentials *credentialsError
-		retryable := errors.Is(err, ErrBackpressure) || errors.Is(err, ErrNetwork) || errors.Is(err, ErrQueueFull) || isTransientStatus(statusOf(err)) ||
+		retryable := errors.Is(err, ErrBackpressure) || errors.Is(err, ErrNetwork) || errors.Is(err, ErrQueueFull) ||
+			isTransientStatus(statusOf(err)) ||
 			errors.As(err, &credentials)
 		if err == nil {
 			counter.Add(1)

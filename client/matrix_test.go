@@ -50,9 +50,10 @@ func documentedStatuses(t *testing.T) map[string][]int {
 
 // choices holds a sample value for each union request type.
 var choices = map[reflect.Type]any{
-	reflect.TypeFor[AuthorizationRequest]():               AuthorizationIDBasedRequest{ResourceID: "*"},
-	reflect.TypeFor[DecisionEvaluationInstruction]():      DecisionEvaluationByID{DecisionDefinitionID: "dish"},
-	reflect.TypeFor[ProcessInstanceCreationInstruction](): ProcessInstanceCreationInstructionByID{ProcessDefinitionID: "order"},
+	reflect.TypeFor[AuthorizationRequest]():          AuthorizationIDBasedRequest{ResourceID: "*"},
+	reflect.TypeFor[DecisionEvaluationInstruction](): DecisionEvaluationByID{DecisionDefinitionID: "dish"},
+	reflect.TypeFor[ProcessInstanceCreationInstruction](): ProcessInstanceCreationInstructionByID{
+		ProcessDefinitionID: "order"},
 }
 
 // callByName calls an operation with arguments that can be sent, and returns its error.
@@ -107,7 +108,9 @@ func clientFailingWith(t *testing.T, status *int) *Client {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/problem+json")
 		w.WriteHeader(*status)
-		fmt.Fprintf(w, `{"type":"about:blank","title":"TITLE_%d","status":%d,"detail":"what was expected, what was found","instance":%q}`, *status, *status, r.URL.Path)
+		fmt.Fprintf(w,
+			`{"type":"about:blank","title":"TITLE_%d","status":%d,"detail":"what was expected, what was found","instance":%q}`,
+			*status, *status, r.URL.Path)
 	}))
 	t.Cleanup(server.Close)
 	return newTestClient(t, server.URL)
@@ -173,7 +176,8 @@ func checkTyped(t *testing.T, op *operation, status int, err error) {
 		return
 	}
 	var failure *APIError
-	if !errors.As(err, &failure) || failure.Status != status || failure.Operation != op.id || failure.Problem.Title != fmt.Sprint("TITLE_", status) {
+	if !errors.As(err, &failure) || failure.Status != status || failure.Operation != op.id ||
+		failure.Problem.Title != fmt.Sprint("TITLE_", status) {
 		t.Errorf("%s, %d: the failure is %+v", op.id, status, failure)
 	}
 	for other, sentinel := range errorsByStatus {
@@ -199,8 +203,15 @@ func checkTyped(t *testing.T, op *operation, status int, err error) {
 }
 
 var predicateStatus = map[string]int{
-	"IsInvalid": 400, "IsUnauthorized": 401, "IsForbidden": 403, "IsNotFound": 404, "IsConflict": 409, "IsUnsupportedMediaType": 415,
-	"IsInternal": 500, "IsUnavailable": 503, "IsTimeout": 504,
+	"IsInvalid":              400,
+	"IsUnauthorized":         401,
+	"IsForbidden":            403,
+	"IsNotFound":             404,
+	"IsConflict":             409,
+	"IsUnsupportedMediaType": 415,
+	"IsInternal":             500,
+	"IsUnavailable":          503,
+	"IsTimeout":              504,
 }
 
 // checkPredicates checks that op's error has predicates for exactly the given statuses.

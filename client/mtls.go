@@ -30,7 +30,8 @@ func (m MTLS) String() string {
 		}
 		return "none"
 	}
-	return fmt.Sprintf("certificate %s, key %s, trusted certificates %s", part(m.Cert, m.CertFile), part(m.Key, m.KeyFile), part(m.CA, m.CAFile))
+	return fmt.Sprintf("certificate %s, key %s, trusted certificates %s",
+		part(m.Cert, m.CertFile), part(m.Key, m.KeyFile), part(m.CA, m.CAFile))
 }
 
 // GoString redacts the key and its passphrase.

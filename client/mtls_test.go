@@ -51,8 +51,12 @@ func newAuthority(t *testing.T) authority {
 func (a authority) sign(t *testing.T, public crypto.PublicKey) []byte {
 	t.Helper()
 	der, err := x509.CreateCertificate(rand.Reader, &x509.Certificate{
-		SerialNumber: big.NewInt(2), Subject: pkix.Name{CommonName: "worker"}, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth},
-		NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(time.Hour), KeyUsage: x509.KeyUsageDigitalSignature,
+		SerialNumber: big.NewInt(2),
+		Subject:      pkix.Name{CommonName: "worker"},
+		ExtKeyUsage:  []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth},
+		NotBefore:    time.Now().Add(-time.Hour),
+		NotAfter:     time.Now().Add(time.Hour),
+		KeyUsage:     x509.KeyUsageDigitalSignature,
 	}, a.certificate, public, a.key)
 	if err != nil {
 		t.Fatal(err)
@@ -115,8 +119,16 @@ func TestClientCertificateKeyTypes(t *testing.T) {
 
 func TestInlinePEMOverridesFiles(t *testing.T) {
 	missing := filepath.Join(t.TempDir(), "missing.pem")
-	m := MTLS{CertFile: missing, KeyFile: missing, CAFile: missing, Cert: keyFile(t, "cert.pem"), Key: keyFile(t, "plain.pem"), CA: keyFile(t, "cert.pem")}
-	if c, err := m.tlsConfig(); err != nil || len(c.Certificates) != 1 || c.RootCAs == nil || c.MinVersion != tls.VersionTLS12 {
+	m := MTLS{
+		CertFile: missing,
+		KeyFile:  missing,
+		CAFile:   missing,
+		Cert:     keyFile(t, "cert.pem"),
+		Key:      keyFile(t, "plain.pem"),
+		CA:       keyFile(t, "cert.pem"),
+	}
+	if c, err := m.tlsConfig(); err != nil || len(c.Certificates) != 1 || c.RootCAs == nil ||
+		c.MinVersion != tls.VersionTLS12 {
 		t.Error(c, err)
 	}
 	m.Cert = nil

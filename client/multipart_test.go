@@ -72,7 +72,8 @@ func TestDocumentsStream(t *testing.T) {
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	document, err := c.CreateDocument(t.Context(), CreateDocumentRequest{
-		File: FileFrom("film.mp4", &generatedReader{size}).WithType("video/mp4"), Metadata: &DocumentMetadata{FileName: "the film"},
+		File:     FileFrom("film.mp4", &generatedReader{size}).WithType("video/mp4"),
+		Metadata: &DocumentMetadata{FileName: "the film"},
 	}, DocumentStore("s"), WithDocumentID("a/b"))
 	if err != nil || document.DocumentID != "a/b" {
 		t.Fatal(document, err)
@@ -117,7 +118,9 @@ func TestTruncatedDownload(t *testing.T) {
 }
 
 func TestDocumentNotFound(t *testing.T) {
-	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) { problem(w, 404, "NOT_FOUND", "no such document") }))
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+		problem(w, 404, "NOT_FOUND", "no such document")
+	}))
 	_, err := c.GetDocument(t.Context(), "a")
 	var typed *GetDocumentError
 	if !errors.As(err, &typed) || !typed.IsNotFound() {
@@ -137,17 +140,22 @@ func TestDeploymentFormParts(t *testing.T) {
 		reader := multipart.NewReader(r.Body, params["boundary"])
 		for part, err := reader.NextPart(); err == nil; part, err = reader.NextPart() {
 			content, _ := io.ReadAll(part)
-			got = append(got, fmt.Sprintf("%s|%s|%s|%s", part.FormName(), part.FileName(), part.Header.Get("Content-Type"), content))
+			got = append(got, fmt.Sprintf("%s|%s|%s|%s", part.FormName(), part.FileName(), part.Header.Get("Content-Type"),
+				content))
 		}
 		fmt.Fprint(w, "{}")
 	}), WithTenant("red"))
 	fsys := fstest.MapFS{
-		"a.bpmn": {Data: []byte("A")}, "sub/b.dmn": {Data: []byte("B")}, "sub/ü.form": {Data: []byte("C")}, "readme.txt": {Data: []byte("D")},
+		"a.bpmn":     {Data: []byte("A")},
+		"sub/b.dmn":  {Data: []byte("B")},
+		"sub/ü.form": {Data: []byte("C")},
+		"readme.txt": {Data: []byte("D")},
 	}
 	if _, err := c.DeployFS(t.Context(), fsys); err != nil {
 		t.Fatal(err)
 	}
-	want := []string{"resources|a.bpmn|text/xml|A", "resources|b.dmn|text/xml|B", "resources|ü.form|application/json|C", "tenantId|||red"}
+	want := []string{"resources|a.bpmn|text/xml|A", "resources|b.dmn|text/xml|B", "resources|ü.form|application/json|C",
+		"tenantId|||red"}
 	if fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("got  %q\nwant %q", got, want)
 	}
@@ -155,7 +163,8 @@ func TestDeploymentFormParts(t *testing.T) {
 		t.Error(got, err)
 	}
 	for _, patterns := range [][]string{{"*.xml"}, {"["}} {
-		if _, err := c.DeployFS(t.Context(), fsys, patterns...); !errors.Is(err, ErrInvalid) || !strings.Contains(err.Error(), patterns[0]) {
+		if _, err := c.DeployFS(t.Context(), fsys, patterns...); !errors.Is(err, ErrInvalid) ||
+			!strings.Contains(err.Error(), patterns[0]) {
 			t.Errorf("%q: %v", patterns, err)
 		}
 	}

@@ -33,7 +33,8 @@ type OAuthConfig struct {
 
 // String redacts the secret.
 func (o OAuthConfig) String() string {
-	return fmt.Sprintf("OAuth client %q at %s, audience %q, scope %q", o.ClientID, redactedURL(o.TokenURL), o.Audience, o.Scope)
+	return fmt.Sprintf("OAuth client %q at %s, audience %q, scope %q",
+		o.ClientID, redactedURL(o.TokenURL), o.Audience, o.Scope)
 }
 
 // GoString redacts the secret.
@@ -90,7 +91,8 @@ func (e *AuthError) Unwrap() error { return e.Err }
 func OAuth(o OAuthConfig) (Authenticator, error) {
 	u, err := url.Parse(o.TokenURL)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
-		return nil, fmt.Errorf("OAuth: expected the address to get tokens from, found %q: set CAMUNDA_OAUTH_URL", redactedURL(o.TokenURL))
+		return nil, fmt.Errorf("OAuth: expected the address to get tokens from, found %q: set CAMUNDA_OAUTH_URL",
+			redactedURL(o.TokenURL))
 	}
 	if o.ClientID == "" || o.ClientSecret == "" {
 		return nil, errors.New("OAuth: client ID and secret are required: set CAMUNDA_CLIENT_ID and CAMUNDA_CLIENT_SECRET")
@@ -275,7 +277,11 @@ func (s *tokenSource) requestToken(ctx context.Context) (*token, *AuthError) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, s.config.Timeout)
 	defer cancel()
-	form := url.Values{"grant_type": {s.config.GrantType}, "client_id": {s.config.ClientID}, "client_secret": {s.config.ClientSecret}}
+	form := url.Values{
+		"grant_type":    {s.config.GrantType},
+		"client_id":     {s.config.ClientID},
+		"client_secret": {s.config.ClientSecret},
+	}
 	for name, value := range map[string]string{"audience": s.config.Audience, "scope": s.config.Scope} {
 		if value != "" {
 			form.Set(name, value)

@@ -12,7 +12,9 @@ import (
 )
 
 // timedSource returns a token source, a function that sets its clock and one that returns its Authorization header.
-func timedSource(t *testing.T, o OAuthConfig) (source *tokenSource, at func(time.Duration), ask func() (string, error)) {
+func timedSource(
+	t *testing.T, o OAuthConfig,
+) (source *tokenSource, at func(time.Duration), ask func() (string, error)) {
 	t.Helper()
 	start, after := time.Unix(1_000_000, 0), atomic.Int64{}
 	o.now = func() time.Time { return start.Add(time.Duration(after.Load())) }
@@ -134,11 +136,13 @@ func TestTokenServerResponses(t *testing.T) {
 		{"a life that is no number", 200, `{"access_token":"a","expires_in":null}`, "Bearer a", "", 1},
 		{"no token", 200, `{"expires_in":3600}`, "", "access_token", 1},
 		{"a token that is no header", 200, `{"access_token":"a\r\nX: y"}`, "", "access_token", 1},
-		{"an endless answer", 200, `{"access_token":"` + strings.Repeat("a", maxTokenResponseSize) + `"}`, "", "access_token", 1},
+		{"an endless answer", 200, `{"access_token":"` + strings.Repeat("a", maxTokenResponseSize) + `"}`, "", "access_token",
+			1},
 		{"a redirect", 307, "", "", "307", 1},
 		{"too many", 429, "", "", "429", 3},
 		{"broken", 500, "<html>", "", "500", 3},
-		{"the secret told back", 400, `{"error":"invalid_scope","error_description":"s3cret is no scope"}`, "", "400 invalid_scope: [secret] is no scope", 1},
+		{"the secret told back", 400, `{"error":"invalid_scope","error_description":"s3cret is no scope"}`, "",
+			"400 invalid_scope: [secret] is no scope", 1},
 		{"a long story", 400, `{"error":"x","error_description":"` + strings.Repeat("ä", 10000) + `"}`, "", "ä...", 1},
 	} {
 		var requests atomic.Int32
@@ -148,14 +152,21 @@ func TestTokenServerResponses(t *testing.T) {
 			w.WriteHeader(c.status)
 			fmt.Fprint(w, c.body)
 		}))
-		_, _, ask := timedSource(t, OAuthConfig{TokenURL: server.URL, ClientID: "worker", ClientSecret: "s3cret", RetryMax: 2, RetryBase: time.Millisecond})
+		_, _, ask := timedSource(t, OAuthConfig{
+			TokenURL:     server.URL,
+			ClientID:     "worker",
+			ClientSecret: "s3cret",
+			RetryMax:     2,
+			RetryBase:    time.Millisecond,
+		})
 		got, err := ask()
 		server.Close()
 		if got != c.want || (err == nil) != (c.text == "") || requests.Load() != c.asked {
 			t.Errorf("%s: %q, %v after %d requests, want %q after %d", c.name, got, err, requests.Load(), c.want, c.asked)
 		}
 		var auth *AuthError
-		if err != nil && (!errors.As(err, &auth) || !strings.Contains(err.Error(), c.text) || strings.Contains(err.Error(), "s3cret") || len(err.Error()) > 700) {
+		if err != nil && (!errors.As(err, &auth) || !strings.Contains(err.Error(), c.text) ||
+			strings.Contains(err.Error(), "s3cret") || len(err.Error()) > 700) {
 			t.Errorf("%s: %T: %v, want %q", c.name, err, err, c.text)
 		}
 	}

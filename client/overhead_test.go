@@ -19,8 +19,13 @@ func (c canned) RoundTrip(r *http.Request) (*http.Response, error) {
 		_, _ = io.Copy(io.Discard, r.Body)
 		r.Body.Close()
 	}
-	return &http.Response{StatusCode: c.status, Header: http.Header{"Content-Type": {"application/json"}}, Body: io.NopCloser(bytes.NewReader([]byte(c.body))),
-		ContentLength: int64(len(c.body)), Request: r}, nil
+	return &http.Response{
+		StatusCode:    c.status,
+		Header:        http.Header{"Content-Type": {"application/json"}},
+		Body:          io.NopCloser(bytes.NewReader([]byte(c.body))),
+		ContentLength: int64(len(c.body)),
+		Request:       r,
+	}, nil
 }
 
 const cannedTask = `{"userTaskKey":"2251799813685281","name":"Review","state":"CREATED","assignee":"demo","elementId":"review","candidateGroups":["sales"],"candidateUsers":[],
@@ -88,7 +93,8 @@ func BenchmarkCompleteJob(b *testing.B) {
 			if err != nil {
 				return err
 			}
-			r, err := http.NewRequest(http.MethodPost, "http://cluster/v2/jobs/2251799813685281/completion", bytes.NewReader(data))
+			r, err := http.NewRequest(http.MethodPost, "http://cluster/v2/jobs/2251799813685281/completion",
+				bytes.NewReader(data))
 			if err != nil {
 				return err
 			}

@@ -47,7 +47,12 @@ func TestAllIteratesOverPages(t *testing.T) {
 		want  int
 		pages int
 	}{
-		{0, Page{}, 0, 1}, {250, Page{}, 250, 4}, {25, Limit(10), 25, 3}, {30, Limit(10), 30, 4}, {25, From(5, 10), 20, 3}, {1, Limit(1), 1, 2},
+		{0, Page{}, 0, 1},
+		{250, Page{}, 250, 4},
+		{25, Limit(10), 25, 3},
+		{30, Limit(10), 30, 4},
+		{25, From(5, 10), 20, 3},
+		{1, Limit(1), 1, 2},
 	} {
 		pages, seen := 0, 0
 		for task, err := range pagedClient(t, c.n, &pages).AllUserTasks(t.Context(), UserTaskSearchQuery{Page: c.page}) {
@@ -77,7 +82,8 @@ func TestAllStopsOnBreak(t *testing.T) {
 
 func TestAllByOffsetAndByCursorOnly(t *testing.T) {
 	pages, seen := 0, 0
-	for _, err := range pagedClient(t, 25, &pages).AllJobTypeStatistics(t.Context(), JobTypeStatisticsQuery{Page: CursorAfter("", 10)}) {
+	for _, err := range pagedClient(t, 25, &pages).AllJobTypeStatistics(t.Context(),
+		JobTypeStatisticsQuery{Page: CursorAfter("", 10)}) {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -87,7 +93,8 @@ func TestAllByOffsetAndByCursorOnly(t *testing.T) {
 		t.Errorf("by cursor: %d items in %d pages", seen, pages)
 	}
 	pages, seen = 0, 0
-	for _, err := range pagedClient(t, 25, &pages).AllProcessDefinitionInstanceStatistics(t.Context(), ProcessDefinitionInstanceStatisticsQuery{Page: OffsetFrom(0, 10)}) {
+	for _, err := range pagedClient(t, 25, &pages).AllProcessDefinitionInstanceStatistics(t.Context(),
+		ProcessDefinitionInstanceStatisticsQuery{Page: OffsetFrom(0, 10)}) {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -99,7 +106,9 @@ func TestAllByOffsetAndByCursorOnly(t *testing.T) {
 }
 
 func TestAllStopsOnError(t *testing.T) {
-	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) { problem(w, 403, "FORBIDDEN", "not you") }))
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+		problem(w, 403, "FORBIDDEN", "not you")
+	}))
 	yields := 0
 	for _, err := range c.AllUserTasks(t.Context(), UserTaskSearchQuery{}) {
 		yields++

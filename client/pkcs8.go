@@ -14,8 +14,8 @@ import (
 	"hash"
 )
 
-// Encrypted PKCS#8 keys (RFC 5208), as openssl writes them: PBES2 (RFC 8018) with PBKDF2 and AES in CBC mode. The standard
-// library reads only keys that are not encrypted.
+// Encrypted PKCS#8 keys (RFC 5208), as openssl writes them: PBES2 (RFC 8018) with PBKDF2 and AES in CBC mode. The
+// standard library reads only keys that are not encrypted.
 
 type encryptedKey struct {
 	Algorithm pkix.AlgorithmIdentifier
@@ -38,7 +38,11 @@ const (
 
 var (
 	hashesByOID = map[string]func() hash.Hash{
-		"": sha1.New, "1.2.840.113549.2.7": sha1.New, "1.2.840.113549.2.9": sha256.New, "1.2.840.113549.2.10": sha512.New384, "1.2.840.113549.2.11": sha512.New,
+		"":                    sha1.New,
+		"1.2.840.113549.2.7":  sha1.New,
+		"1.2.840.113549.2.9":  sha256.New,
+		"1.2.840.113549.2.10": sha512.New384,
+		"1.2.840.113549.2.11": sha512.New,
 	}
 	keyLengths = map[string]int{"2.16.840.1.101.3.4.1.2": 16, "2.16.840.1.101.3.4.1.22": 24, "2.16.840.1.101.3.4.1.42": 32}
 )
@@ -54,7 +58,8 @@ func decryptPKCS8(der, passphrase []byte) ([]byte, error) {
 		return nil, err
 	}
 	if id := key.Algorithm.Algorithm.String(); id != oidPBES2 {
-		return nil, fmt.Errorf("expected a key encrypted by PBES2 (%s), found %s: openssl pkcs8 -topk8 -v2 aes256 writes one", oidPBES2, id)
+		return nil, fmt.Errorf("expected a key encrypted by PBES2 (%s), found %s: openssl pkcs8 -topk8 -v2 aes256 writes one",
+			oidPBES2, id)
 	}
 	var scheme pbes2Parameters
 	if err := unmarshal(key.Algorithm.Parameters.FullBytes, &scheme); err != nil {

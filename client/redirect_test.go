@@ -21,7 +21,8 @@ func TestRedirectsAreNotFollowed(t *testing.T) {
 			w.Header().Set("Location", elsewhere.URL+"/login")
 			w.WriteHeader(status)
 		})
-		for _, cl := range []*Client{newTestClient(t, address, WithAuth(BasicAuth("a", "b"))), newTestClient(t, address, WithHTTPClient(&http.Client{}))} {
+		for _, cl := range []*Client{newTestClient(t, address, WithAuth(BasicAuth("a", "b"))),
+			newTestClient(t, address, WithHTTPClient(&http.Client{}))} {
 			_, command := cl.CreateProcessInstance(t.Context(), ProcessInstanceCreationInstructionByID{ProcessDefinitionID: "p"})
 			_, query := cl.GetTopology(t.Context())
 			for _, err := range []error{command, query, cl.CompleteJob(t.Context(), "17", JobCompletionRequest{})} {
@@ -48,7 +49,9 @@ func TestHTMLResponseIsAnError(t *testing.T) {
 }
 
 func TestNullResultIsAnError(t *testing.T) {
-	topology, err := newTestClient(t, serve(t, func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, " null\n") })).GetTopology(t.Context())
+	topology, err := newTestClient(t, serve(t, func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprint(w, " null\n")
+	})).GetTopology(t.Context())
 	var resp *UnexpectedResponseError
 	if topology != nil || !errors.As(err, &resp) || !strings.Contains(err.Error(), "found null") {
 		t.Errorf("%v, %v", topology, err)
@@ -84,7 +87,8 @@ func TestPossiblySentRequestIsNotErrNotSent(t *testing.T) {
 		_ = connection.Close()
 	}))
 	t.Cleanup(server.Close)
-	_, err := newTestClient(t, server.URL, WithHTTPClient(&http.Client{Transport: untracedTransport{}})).PublishMessage(t.Context(), MessagePublicationRequest{Name: "m"})
+	_, err := newTestClient(t, server.URL, WithHTTPClient(&http.Client{Transport: untracedTransport{}})).PublishMessage(
+		t.Context(), MessagePublicationRequest{Name: "m"})
 	if calls != 1 || errors.Is(err, ErrNotSent) || !errors.Is(err, ErrNetwork) {
 		t.Errorf("%d calls, %v", calls, err)
 	}

@@ -133,7 +133,8 @@ func headerOf(err error) http.Header {
 }
 
 func isTransientStatus(status int) bool {
-	return status == http.StatusBadGateway || status == http.StatusServiceUnavailable || status == http.StatusGatewayTimeout
+	return status == http.StatusBadGateway || status == http.StatusServiceUnavailable ||
+		status == http.StatusGatewayTimeout
 }
 
 // retryAfter returns the delay in the Retry-After header, or 0.

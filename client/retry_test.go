@@ -32,11 +32,16 @@ func TestRetryableFailures(t *testing.T) {
 		{"a write rejected by backpressure", busy, write, 3},
 		{"a write that a proxy refused with 429", func(w http.ResponseWriter) { w.WriteHeader(429) }, write, 3},
 		{"a write whose connection broke", func(w http.ResponseWriter) { panic(http.ErrAbortHandler) }, write, 1},
-		{"a write that timed out in the cluster", func(w http.ResponseWriter) { problem(w, 504, "DEADLINE_EXCEEDED", "slow") }, write, 1},
-		{"a write that met another 503", func(w http.ResponseWriter) { problem(w, 503, "UNAVAILABLE", "no leader") }, write, 1},
-		{"a write that is safe to repeat", func(w http.ResponseWriter) { panic(http.ErrAbortHandler) }, func(ctx context.Context, c *Client) error {
-			return c.AssignUserTask(ctx, key, UserTaskAssignmentRequest{Assignee: "demo"}, Idempotent())
-		}, 3},
+		{"a write that timed out in the cluster", func(w http.ResponseWriter) {
+			problem(w, 504, "DEADLINE_EXCEEDED", "slow")
+		}, write, 1},
+		{"a write that met another 503", func(w http.ResponseWriter) {
+			problem(w, 503, "UNAVAILABLE", "no leader")
+		}, write, 1},
+		{"a write that is safe to repeat", func(w http.ResponseWriter) { panic(http.ErrAbortHandler) },
+			func(ctx context.Context, c *Client) error {
+				return c.AssignUserTask(ctx, key, UserTaskAssignmentRequest{Assignee: "demo"}, Idempotent())
+			}, 3},
 		{"a search whose connection broke", func(w http.ResponseWriter) { panic(http.ErrAbortHandler) }, read, 3},
 		{"a search that met any 503", func(w http.ResponseWriter) { problem(w, 503, "UNAVAILABLE", "no leader") }, read, 3},
 		{"a search behind a proxy that is down", func(w http.ResponseWriter) { w.WriteHeader(502) }, read, 3},
@@ -53,7 +58,9 @@ func TestRetryableFailures(t *testing.T) {
 			return err
 		}, 3},
 		{"a deployment whose file can be read once", busy, func(ctx context.Context, c *Client) error {
-			_, err := c.CreateDeployment(ctx, CreateDeploymentRequest{Resources: []File{FileFrom("a.bpmn", strings.NewReader("<a/>"))}})
+			_, err := c.CreateDeployment(ctx, CreateDeploymentRequest{
+				Resources: []File{FileFrom("a.bpmn", strings.NewReader("<a/>"))},
+			})
 			return err
 		}, 1},
 	}
@@ -68,7 +75,8 @@ func TestRetryableFailures(t *testing.T) {
 			client := newTestClient(t, address, fastRetries)
 			if err := c.call(t.Context(), client); err == nil {
 				t.Error("no error")
-			} else if c.want > 1 && !strings.Contains(err.Error(), fmt.Sprintf("%d attempts", c.want)) && !strings.Contains(err.Error(), "unexpected body") {
+			} else if c.want > 1 && !strings.Contains(err.Error(), fmt.Sprintf("%d attempts", c.want)) &&
+				!strings.Contains(err.Error(), "unexpected body") {
 				t.Errorf("%q does not say how often it was tried", err)
 			}
 			if requests.Load() != c.want {

@@ -93,7 +93,11 @@ type Download struct {
 func (r *request) download(ctx context.Context) (*Download, error) {
 	var file *Download
 	r.stream = func(resp *http.Response, done func()) {
-		file = &Download{ReadCloser: &downloadBody{resp.Body, ctx, r, done}, ContentType: resp.Header.Get("Content-Type"), Size: resp.ContentLength}
+		file = &Download{
+			ReadCloser:  &downloadBody{resp.Body, ctx, r, done},
+			ContentType: resp.Header.Get("Content-Type"),
+			Size:        resp.ContentLength,
+		}
 	}
 	if err := r.do(ctx, nil); err != nil {
 		return nil, err
@@ -183,7 +187,9 @@ func mayHaveBeenExecuted(err error) bool {
 }
 
 // attempt sends the request under the concurrency limit, resending it only after renewing credentials.
-func (r *request) attempt(ctx context.Context, attempts int, consume func(*http.Response, []byte) error, end func()) (int, error) {
+func (r *request) attempt(
+	ctx context.Context, attempts int, consume func(*http.Response, []byte) error, end func(),
+) (int, error) {
 	c := r.client
 	release, err := c.limiter.acquire(ctx, c.closed, r.op.free && attempts == 1)
 	if err != nil {
@@ -213,7 +219,9 @@ func (r *request) attempt(ctx context.Context, attempts int, consume func(*http.
 // errRenewed signals that the credentials were renewed after a 401.
 var errRenewed = errors.New("the credentials were renewed")
 
-func (r *request) roundTrip(ctx context.Context, attempts int, consume func(*http.Response, []byte) error, end func(), renewed bool) (int, error) {
+func (r *request) roundTrip(
+	ctx context.Context, attempts int, consume func(*http.Response, []byte) error, end func(), renewed bool,
+) (int, error) {
 	c := r.client
 	h, abort, err := r.httpRequest()
 	defer abort()
@@ -262,7 +270,9 @@ var buffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 const maxPooledBufferSize = 1 << 20
 
 // readResponse passes a successful response to consume and converts any other to an error.
-func (r *request) readResponse(ctx, timeoutCtx context.Context, resp *http.Response, attempts int, consume func(*http.Response, []byte) error) error {
+func (r *request) readResponse(
+	ctx, timeoutCtx context.Context, resp *http.Response, attempts int, consume func(*http.Response, []byte) error,
+) error {
 	buffer := buffers.Get().(*bytes.Buffer)
 	buffer.Reset()
 	defer func() {
@@ -277,11 +287,13 @@ func (r *request) readResponse(ctx, timeoutCtx context.Context, resp *http.Respo
 	}
 	body := buffer.Bytes()
 	if n > limit {
-		return r.unexpectedResponse(resp, body, fmt.Errorf("expected at most %d bytes, found more: ask for a smaller page, or allow more with WithMaxResponseSize", limit))
+		return r.unexpectedResponse(resp, body, fmt.Errorf(
+			"expected at most %d bytes, found more: ask for a smaller page, or allow more with WithMaxResponseSize", limit))
 	}
 	if resp.StatusCode < 300 {
 		if strings.EqualFold(baseMediaType(resp.Header.Get("Content-Type")), "text/html") {
-			return r.unexpectedResponse(resp, body, errors.New("expected an API response, found an HTML page: check for a login page or proxy in front of the cluster"))
+			return r.unexpectedResponse(resp, body,
+				errors.New("expected an API response, found an HTML page: check for a login page or proxy in front of the cluster"))
 		}
 		if err := consume(resp, body); err != nil {
 			return r.unexpectedResponse(resp, body, err)
@@ -289,14 +301,22 @@ func (r *request) readResponse(ctx, timeoutCtx context.Context, resp *http.Respo
 		return nil
 	}
 	if place := resp.Header.Get("Location"); place != "" && resp.StatusCode < 400 {
-		return r.unexpectedResponse(resp, body, fmt.Errorf("expected an API response, found a redirect to %q, which is not followed: give the client that address", redactedURL(place)))
+		return r.unexpectedResponse(resp, body, fmt.Errorf(
+			"expected an API response, found a redirect to %q, which is not followed: give the client that address",
+			redactedURL(place)))
 	}
 	problem, err := parseProblem(resp.StatusCode, resp.Header.Get("Content-Type"), body)
 	if err != nil {
 		return r.unexpectedResponse(resp, body, err)
 	}
 	failure := APIError{
-		Operation: r.op.id, Subject: r.subject, Status: resp.StatusCode, Problem: problem, Header: resp.Header, Attempts: attempts, phrase: r.op.phrase,
+		Operation: r.op.id,
+		Subject:   r.subject,
+		Status:    resp.StatusCode,
+		Problem:   problem,
+		Header:    resp.Header,
+		Attempts:  attempts,
+		phrase:    r.op.phrase,
 	}
 	if r.op.documentsStatus(resp.StatusCode) {
 		return r.op.failure(failure)
@@ -306,8 +326,14 @@ func (r *request) readResponse(ctx, timeoutCtx context.Context, resp *http.Respo
 
 func (r *request) unexpectedResponse(resp *http.Response, body []byte, err error) error {
 	return &UnexpectedResponseError{
-		Operation: r.op.id, Subject: r.subject, Status: resp.StatusCode, ContentType: resp.Header.Get("Content-Type"), Header: resp.Header,
-		Body: bytes.Clone(body[:min(len(body), 1024)]), Err: err, phrase: r.op.phrase,
+		Operation:   r.op.id,
+		Subject:     r.subject,
+		Status:      resp.StatusCode,
+		ContentType: resp.Header.Get("Content-Type"),
+		Header:      resp.Header,
+		Body:        bytes.Clone(body[:min(len(body), 1024)]),
+		Err:         err,
+		phrase:      r.op.phrase,
 	}
 }
 
@@ -337,7 +363,15 @@ func (attemptTimeoutError) Timeout() bool   { return true }
 func (attemptTimeoutError) Temporary() bool { return true }
 
 func (r *request) transportError(ctx context.Context, err error, sent bool, attempts int) *TransportError {
-	return &TransportError{Operation: r.op.id, Subject: r.subject, Sent: sent || r.maybeExecuted, Attempts: attempts, Err: err, callerCanceled: ctx.Err() != nil, phrase: r.op.phrase}
+	return &TransportError{
+		Operation:      r.op.id,
+		Subject:        r.subject,
+		Sent:           sent || r.maybeExecuted,
+		Attempts:       attempts,
+		Err:            err,
+		callerCanceled: ctx.Err() != nil,
+		phrase:         r.op.phrase,
+	}
 }
 
 // attemptTimeout returns the configured timeout, extended for long polls. Zero means no timeout.

@@ -32,7 +32,8 @@ type settings struct {
 
 // String redacts secrets.
 func (s settings) String() string {
-	return fmt.Sprintf("address %q, tenant %q, strategy %q, user %q, %v, %v, backpressure %q, retry %+v, poll %v, workers %+v",
+	return fmt.Sprintf(
+		"address %q, tenant %q, strategy %q, user %q, %v, %v, backpressure %q, retry %+v, poll %v, workers %+v",
 		s.address, s.tenant, s.strategy, s.user, s.token, s.certificate, s.policy, s.envRetry, s.eventualPoll, s.worker)
 }
 
@@ -72,8 +73,12 @@ func readEnvironment(lookup func(string) (string, bool)) (settings, error) {
 			RetryBase:    v.milliseconds("CAMUNDA_OAUTH_RETRY_BASE_DELAY_MS"),
 		},
 		certificate: MTLS{
-			CertFile: v.text("CAMUNDA_MTLS_CERT_PATH"), KeyFile: v.text("CAMUNDA_MTLS_KEY_PATH"), CAFile: v.text("CAMUNDA_MTLS_CA_PATH"),
-			Cert: []byte(v.text("CAMUNDA_MTLS_CERT")), Key: []byte(v.text("CAMUNDA_MTLS_KEY")), CA: []byte(v.text("CAMUNDA_MTLS_CA")),
+			CertFile:   v.text("CAMUNDA_MTLS_CERT_PATH"),
+			KeyFile:    v.text("CAMUNDA_MTLS_KEY_PATH"),
+			CAFile:     v.text("CAMUNDA_MTLS_CA_PATH"),
+			Cert:       []byte(v.text("CAMUNDA_MTLS_CERT")),
+			Key:        []byte(v.text("CAMUNDA_MTLS_KEY")),
+			CA:         []byte(v.text("CAMUNDA_MTLS_CA")),
 			Passphrase: v.text("CAMUNDA_MTLS_KEY_PASSPHRASE"),
 		},
 		policy: v.choice("CAMUNDA_SDK_BACKPRESSURE_PROFILE", "BALANCED", "CONSERVATIVE", "AGGRESSIVE", "LEGACY", "STRICT"),

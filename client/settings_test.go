@@ -44,12 +44,16 @@ func TestAddresses(t *testing.T) {
 				}
 				continue
 			}
-			if err == nil || !strings.Contains(err.Error(), name) || !strings.Contains(err.Error(), c.wrong) || strings.Contains(err.Error(), "heim") {
+			if err == nil || !strings.Contains(err.Error(), name) || !strings.Contains(err.Error(), c.wrong) ||
+				strings.Contains(err.Error(), "heim") {
 				t.Errorf("%s=%s: want an error with %q, got %v", name, c.text, c.wrong, err)
 			}
 		}
 	}
-	s, err := readEnvironment(lookupIn(map[string]string{"CAMUNDA_REST_ADDRESS": "http://new", "ZEEBE_REST_ADDRESS": "http://old"}))
+	s, err := readEnvironment(lookupIn(map[string]string{
+		"CAMUNDA_REST_ADDRESS": "http://new",
+		"ZEEBE_REST_ADDRESS":   "http://old",
+	}))
 	if err != nil || s.address != "http://new" {
 		t.Errorf("the newer name: %q, %v", s.address, err)
 	}
@@ -65,7 +69,8 @@ func TestNumericEnvironmentVariables(t *testing.T) {
 		{"CAMUNDA_OAUTH_RETRY_MAX", "0", func(s settings) any { return s.token.RetryMax }, -1},
 		{"CAMUNDA_OAUTH_TIMEOUT_MS", " 250 ", func(s settings) any { return s.token.Timeout }, 250 * time.Millisecond},
 		{"CAMUNDA_WORKER_STARTUP_JITTER_MAX_SECONDS", "0", func(s settings) any { return s.worker.jitter }, time.Duration(0)},
-		{"CAMUNDA_WORKER_STARTUP_JITTER_MAX_SECONDS", "1.5", func(s settings) any { return s.worker.jitter }, 1500 * time.Millisecond},
+		{"CAMUNDA_WORKER_STARTUP_JITTER_MAX_SECONDS", "1.5", func(s settings) any { return s.worker.jitter },
+			1500 * time.Millisecond},
 		{"CAMUNDA_WORKER_STARTUP_JITTER_MAX_SECONDS", "NaN", nil, nil},
 		{"CAMUNDA_WORKER_STARTUP_JITTER_MAX_SECONDS", "Inf", nil, nil},
 		{"CAMUNDA_WORKER_TIMEOUT", "99999999999", nil, nil},
@@ -74,7 +79,8 @@ func TestNumericEnvironmentVariables(t *testing.T) {
 	} {
 		s, err := readEnvironment(lookupIn(map[string]string{c.name: c.value}))
 		switch {
-		case c.get == nil && (err == nil || !strings.Contains(err.Error(), c.name) || !strings.Contains(err.Error(), c.value)):
+		case c.get == nil &&
+			(err == nil || !strings.Contains(err.Error(), c.name) || !strings.Contains(err.Error(), c.value)):
 			t.Errorf("%s=%s: want an error that names both, got %v", c.name, c.value, err)
 		case c.get != nil && (err != nil || c.get(s) != c.want):
 			t.Errorf("%s=%s: %v, %v, want %v", c.name, c.value, c.get(s), err, c.want)
@@ -96,7 +102,8 @@ func TestEveryEnvironmentVariableIsDocumented(t *testing.T) {
 		documented[name] = true
 	}
 	if !maps.Equal(read, documented) || len(read) < 30 {
-		t.Errorf("read and documented variables differ:\n%v\n%v", slices.Sorted(maps.Keys(read)), slices.Sorted(maps.Keys(documented)))
+		t.Errorf("read and documented variables differ:\n%v\n%v",
+			slices.Sorted(maps.Keys(read)), slices.Sorted(maps.Keys(documented)))
 	}
 }
 
@@ -105,7 +112,14 @@ func TestLogLevelFromEnvironment(t *testing.T) {
 		said  string
 		least slog.Level
 		on    bool
-	}{{"", slog.LevelWarn, true}, {"silent", 0, false}, {"off", 0, false}, {"error", slog.LevelError, true}, {"debug", slog.LevelDebug, true}, {"trace", slog.LevelDebug - 4, true}} {
+	}{
+		{"", slog.LevelWarn, true},
+		{"silent", 0, false},
+		{"off", 0, false},
+		{"error", slog.LevelError, true},
+		{"debug", slog.LevelDebug, true},
+		{"trace", slog.LevelDebug - 4, true},
+	} {
 		s, err := readEnvironment(lookupIn(map[string]string{"CAMUNDA_SDK_LOG_LEVEL": c.said}))
 		if err != nil {
 			t.Error(err)
@@ -123,8 +137,14 @@ func TestLogLevelFromEnvironment(t *testing.T) {
 
 func TestSecretsAreNotPrinted(t *testing.T) {
 	s, err := readEnvironment(lookupIn(map[string]string{
-		"CAMUNDA_BASIC_AUTH_USERNAME": "demo", "CAMUNDA_BASIC_AUTH_PASSWORD": "geheim", "CAMUNDA_CLIENT_ID": "id", "CAMUNDA_CLIENT_SECRET": "geheim",
-		"CAMUNDA_OAUTH_URL": "http://u:geheim@h/token", "CAMUNDA_MTLS_KEY": "geheim", "CAMUNDA_MTLS_CERT": "c", "CAMUNDA_MTLS_KEY_PASSPHRASE": "geheim",
+		"CAMUNDA_BASIC_AUTH_USERNAME": "demo",
+		"CAMUNDA_BASIC_AUTH_PASSWORD": "geheim",
+		"CAMUNDA_CLIENT_ID":           "id",
+		"CAMUNDA_CLIENT_SECRET":       "geheim",
+		"CAMUNDA_OAUTH_URL":           "http://u:geheim@h/token",
+		"CAMUNDA_MTLS_KEY":            "geheim",
+		"CAMUNDA_MTLS_CERT":           "c",
+		"CAMUNDA_MTLS_KEY_PASSPHRASE": "geheim",
 	}))
 	if err != nil {
 		t.Fatal(err)
@@ -145,7 +165,8 @@ func TestSecretsAreNotPrinted(t *testing.T) {
 	}
 	defer withOAuth.Close()
 	_, rejected := OAuth(OAuthConfig{TokenURL: "ftp://u:geheim@h"})
-	for _, v := range []any{s, &s, config{settings: s}, &config{settings: s}, s.token, &s.token, s.certificate, &s.certificate, oauth, basic, withBasic, withOAuth, rejected} {
+	for _, v := range []any{s, &s, config{settings: s}, &config{settings: s}, s.token, &s.token, s.certificate,
+		&s.certificate, oauth, basic, withBasic, withOAuth, rejected} {
 		var out bytes.Buffer
 		for _, verb := range []string{"%v", "%+v", "%#v", "%s"} {
 			fmt.Fprintf(&out, verb+"\n", v)

@@ -16,15 +16,20 @@ import (
 //	order, err := c.Start(ctx, "order", map[string]any{"orderId": "A-17"})
 //
 // It calls [Client.CreateProcessInstance]. API errors have the type [*CreateProcessInstanceError].
-func (c *Client) Start(ctx context.Context, processID string, variables any, opts ...CallOption) (*CreateProcessInstanceResult, error) {
-	return c.CreateProcessInstance(ctx, ProcessInstanceCreationInstructionByID{ProcessDefinitionID: processID, Variables: Vars(variables)}, opts...)
+func (c *Client) Start(
+	ctx context.Context, processID string, variables any, opts ...CallOption,
+) (*CreateProcessInstanceResult, error) {
+	return c.CreateProcessInstance(ctx, ProcessInstanceCreationInstructionByID{ProcessDefinitionID: processID,
+		Variables: Vars(variables)}, opts...)
 }
 
 // StartAndWait starts an instance of the latest version of a process and returns its variables when it completes. The
 // wait is bounded by ctx and the cluster's request timeout, so use it only for short processes.
 //
 // It calls [Client.CreateProcessInstance]. API errors have the type [*CreateProcessInstanceError].
-func (c *Client) StartAndWait(ctx context.Context, processID string, variables any, opts ...CallOption) (*CreateProcessInstanceResult, error) {
+func (c *Client) StartAndWait(
+	ctx context.Context, processID string, variables any, opts ...CallOption,
+) (*CreateProcessInstanceResult, error) {
 	return c.CreateProcessInstance(ctx, ProcessInstanceCreationInstructionByID{
 		ProcessDefinitionID: processID, Variables: Vars(variables), AwaitCompletion: true,
 	}, opts...)
@@ -41,7 +46,9 @@ func (c *Client) Cancel(ctx context.Context, instance ProcessInstanceKey, opts .
 //
 // It calls [Client.SearchVariables]. API errors have the type [*SearchVariablesError].
 func (c *Client) Variables(ctx context.Context, instance ProcessInstanceKey, opts ...CallOption) (Object, error) {
-	query := VariableSearchQuery{Filter: VariableFilter{ProcessInstanceKey: Eq(instance), ScopeKey: Eq(ScopeKey(instance))}}
+	query := VariableSearchQuery{
+		Filter: VariableFilter{ProcessInstanceKey: Eq(instance), ScopeKey: Eq(ScopeKey(instance))},
+	}
 	all := map[string]json.RawMessage{}
 	for v, err := range c.AllVariables(ctx, query, append([]CallOption{FullValues()}, opts...)...) {
 		if err != nil {
@@ -55,8 +62,11 @@ func (c *Client) Variables(ctx context.Context, instance ProcessInstanceKey, opt
 // SetVariables sets variables of a process instance.
 //
 // It calls [Client.CreateElementInstanceVariables]. API errors have the type [*CreateElementInstanceVariablesError].
-func (c *Client) SetVariables(ctx context.Context, instance ProcessInstanceKey, variables any, opts ...CallOption) error {
-	return c.CreateElementInstanceVariables(ctx, ElementInstanceKey(instance), SetVariableRequest{Variables: Vars(variables)}, opts...)
+func (c *Client) SetVariables(
+	ctx context.Context, instance ProcessInstanceKey, variables any, opts ...CallOption,
+) error {
+	return c.CreateElementInstanceVariables(ctx, ElementInstanceKey(instance),
+		SetVariableRequest{Variables: Vars(variables)}, opts...)
 }
 
 // Publish publishes a message without buffering: it is discarded if no subscription matches. Use
@@ -64,7 +74,11 @@ func (c *Client) SetVariables(ctx context.Context, instance ProcessInstanceKey, 
 //
 // API errors have the type [*PublishMessageError].
 func (c *Client) Publish(ctx context.Context, message, correlationKey string, variables any, opts ...CallOption) error {
-	_, err := c.PublishMessage(ctx, MessagePublicationRequest{Name: message, CorrelationKey: correlationKey, Variables: Vars(variables)}, opts...)
+	_, err := c.PublishMessage(ctx, MessagePublicationRequest{
+		Name:           message,
+		CorrelationKey: correlationKey,
+		Variables:      Vars(variables),
+	}, opts...)
 	return err
 }
 
@@ -72,8 +86,14 @@ func (c *Client) Publish(ctx context.Context, message, correlationKey string, va
 // subscription matches.
 //
 // It calls [Client.CorrelateMessage]. API errors have the type [*CorrelateMessageError].
-func (c *Client) Correlate(ctx context.Context, message, correlationKey string, variables any, opts ...CallOption) (*MessageCorrelationResult, error) {
-	return c.CorrelateMessage(ctx, MessageCorrelationRequest{Name: message, CorrelationKey: correlationKey, Variables: Vars(variables)}, opts...)
+func (c *Client) Correlate(
+	ctx context.Context, message, correlationKey string, variables any, opts ...CallOption,
+) (*MessageCorrelationResult, error) {
+	return c.CorrelateMessage(ctx, MessageCorrelationRequest{
+		Name:           message,
+		CorrelationKey: correlationKey,
+		Variables:      Vars(variables),
+	}, opts...)
 }
 
 // OpenTasks iterates over all open user tasks that match filter:
@@ -81,7 +101,9 @@ func (c *Client) Correlate(ctx context.Context, message, correlationKey string, 
 //	for task, err := range c.OpenTasks(ctx, client.UserTaskFilter{CandidateGroup: client.Eq("sales")}) {
 //
 // It calls [Client.AllUserTasks] with the state [UserTaskCreated]. API errors have the type [*SearchUserTasksError].
-func (c *Client) OpenTasks(ctx context.Context, filter UserTaskFilter, opts ...CallOption) iter.Seq2[UserTaskResult, error] {
+func (c *Client) OpenTasks(
+	ctx context.Context, filter UserTaskFilter, opts ...CallOption,
+) iter.Seq2[UserTaskResult, error] {
 	filter.State = Eq(UserTaskCreated)
 	return c.AllUserTasks(ctx, UserTaskSearchQuery{Filter: filter}, opts...)
 }
@@ -104,12 +126,16 @@ func (c *Client) CompleteTask(ctx context.Context, task UserTaskKey, variables a
 //
 // It calls [Client.EvaluateDecision]. API errors have the type [*EvaluateDecisionError].
 func (c *Client) Evaluate(ctx context.Context, decisionID string, variables any, opts ...CallOption) (Value, error) {
-	result, err := c.EvaluateDecision(ctx, DecisionEvaluationByID{DecisionDefinitionID: decisionID, Variables: Vars(variables)}, opts...)
+	result, err := c.EvaluateDecision(ctx, DecisionEvaluationByID{
+		DecisionDefinitionID: decisionID,
+		Variables:            Vars(variables),
+	}, opts...)
 	if err != nil {
 		return Value{}, err
 	}
 	if why, failed := result.FailureMessage.Get(); failed && why != "" {
-		return Value{}, fmt.Errorf("evaluate decision %s: %s failed: %s", decisionID, result.FailedDecisionDefinitionID.Or(decisionID), why)
+		return Value{}, fmt.Errorf("evaluate decision %s: %s failed: %s",
+			decisionID, result.FailedDecisionDefinitionID.Or(decisionID), why)
 	}
 	return RawValue([]byte(result.Output)), nil
 }

@@ -17,7 +17,12 @@ func TestResolveGrantsJobRetry(t *testing.T) {
 	}
 	next := func() client.ActivatedJobResult {
 		t.Helper()
-		found, err := c.ActivateJobs(ctx, client.JobActivationRequest{Type: "charge-lamps", Timeout: client.Duration(time.Minute), MaxJobsToActivate: 1, RequestTimeout: -1})
+		found, err := c.ActivateJobs(ctx, client.JobActivationRequest{
+			Type:              "charge-lamps",
+			Timeout:           client.Duration(time.Minute),
+			MaxJobsToActivate: 1,
+			RequestTimeout:    -1,
+		})
 		if err != nil || len(found.Jobs) != 1 {
 			t.Fatalf("%v, %v: expected a job", found, err)
 		}
@@ -45,7 +50,8 @@ func TestUnsupportedCallOptionIsRejected(t *testing.T) {
 	}
 	defer c.Close()
 	_, err = c.SearchUserTasks(t.Context(), client.UserTaskSearchQuery{}, client.FullValues())
-	if err == nil || err.Error() != "search user tasks: not sent: expected options that this operation has, found FullValues" {
+	if err == nil ||
+		err.Error() != "search user tasks: not sent: expected options that this operation has, found FullValues" {
 		t.Error(err)
 	}
 }

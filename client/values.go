@@ -207,7 +207,8 @@ func Vars(v any) Object {
 		return Object{}
 	}
 	if value.err == nil && (len(value.raw) == 0 || value.raw[0] != '{') {
-		value.err = fmt.Errorf("expected a map or a struct, which make a JSON object, found %T, which makes %s", v, kindOf(value.raw))
+		value.err = fmt.Errorf("expected a map or a struct, which make a JSON object, found %T, which makes %s",
+			v, kindOf(value.raw))
 	}
 	return Object{value}
 }

@@ -78,7 +78,8 @@ func (w *Worker) Start(ctx context.Context) error {
 	case w.handler == nil:
 		return fmt.Errorf("starting a worker for %q: expected a handler, found nil", w.jobType)
 	case w.options.timeout <= 0:
-		return fmt.Errorf("starting a worker for %q: expected a JobTimeout above zero, found %v", w.jobType, w.options.timeout)
+		return fmt.Errorf("starting a worker for %q: expected a JobTimeout above zero, found %v",
+			w.jobType, w.options.timeout)
 	case w.started.Swap(true):
 		return fmt.Errorf("starting a worker for %q: it was started already", w.jobType)
 	}
@@ -124,7 +125,8 @@ func (w *Worker) Shutdown(ctx context.Context) error {
 		select {
 		case <-w.done:
 		case <-time.After(cancelGracePeriod):
-			return fmt.Errorf("closing the worker for %q: handlers are still running after cancellation: %w", w.jobType, ErrDrainTimeout)
+			return fmt.Errorf("closing the worker for %q: handlers are still running after cancellation: %w",
+				w.jobType, ErrDrainTimeout)
 		}
 	}
 	return w.err
@@ -195,7 +197,8 @@ func (w *Worker) drain(abort context.CancelCauseFunc) {
 	case <-timer.C:
 	}
 	if left := w.Stats().Running; left > 0 {
-		w.err = fmt.Errorf("closing the worker for %q: %d jobs were not done within %v and are given up: %w", w.jobType, left, w.options.drain, ErrDrainTimeout)
+		w.err = fmt.Errorf("closing the worker for %q: %d jobs were not done within %v and are given up: %w",
+			w.jobType, left, w.options.drain, ErrDrainTimeout)
 	}
 	abort(ErrDrainTimeout)
 	select {
@@ -280,7 +283,8 @@ func (w *Worker) callHandler(ctx context.Context, job *Job) (variables Object, e
 }
 
 func (w *Worker) logPanic(ctx context.Context, job *Job, cause any) {
-	w.client.log.LogAttrs(ctx, slog.LevelError, "a handler panicked", slog.String("type", w.jobType), slog.String("job", string(job.JobKey)),
+	w.client.log.LogAttrs(ctx, slog.LevelError, "a handler panicked", slog.String("type", w.jobType),
+		slog.String("job", string(job.JobKey)),
 		slog.Any("cause", cause), slog.String("stack", string(debug.Stack())))
 }
 
@@ -302,7 +306,8 @@ func (w *Worker) reportOutcome(ctx context.Context, job *Job, variables Object, 
 		}
 	}
 	w.lost.Add(1)
-	w.client.log.LogAttrs(ctx, slog.LevelWarn, "reporting the job outcome failed; the job will time out and be activated again", slog.String("type", w.jobType),
+	w.client.log.LogAttrs(ctx, slog.LevelWarn,
+		"reporting the job outcome failed; the job will time out and be activated again", slog.String("type", w.jobType),
 		slog.String("job", string(job.JobKey)), slog.Any("error", sendErr))
 	if w.options.onError != nil {
 		w.options.onError(job, sendErr)
@@ -317,7 +322,8 @@ func (w *Worker) notifyHandlerError(ctx context.Context, job *Job, err error) {
 	case w.options.onError != nil:
 		w.options.onError(job, err)
 	case !errors.Is(err, ErrLeaveJob) && !errors.As(err, &thrown):
-		w.client.log.LogAttrs(ctx, slog.LevelWarn, "a job failed", slog.String("type", w.jobType), slog.String("job", string(job.JobKey)), slog.Any("error", err))
+		w.client.log.LogAttrs(ctx, slog.LevelWarn, "a job failed", slog.String("type", w.jobType),
+			slog.String("job", string(job.JobKey)), slog.Any("error", err))
 	}
 }
 
@@ -333,7 +339,12 @@ func (w *Worker) sendOutcome(ctx context.Context, job *Job, variables Object, er
 	case errors.As(err, &thrown):
 		return job.ThrowError(ctx, thrown)
 	case errors.As(err, &failure):
-		body := JobFailRequest{Retries: failure.Retries.Or(max(job.Retries-1, 0)), ErrorMessage: err.Error(), RetryBackOff: Duration(max(failure.BackOff, 0)), Variables: failure.Variables}
+		body := JobFailRequest{
+			Retries:      failure.Retries.Or(max(job.Retries-1, 0)),
+			ErrorMessage: err.Error(),
+			RetryBackOff: Duration(max(failure.BackOff, 0)),
+			Variables:    failure.Variables,
+		}
 		return job.Fail(ctx, body)
 	}
 	return job.Fail(ctx, JobFailRequest{
@@ -368,7 +379,8 @@ func (w *Worker) extendLock(ctx context.Context, job *Job, timeout time.Duration
 	timeoutCtx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	err := job.Extend(timeoutCtx, w.options.timeout)
-	lost := errors.Is(err, ErrNotFound) || errors.Is(err, ErrConflict) || err != nil && w.client.now().After(job.LockedUntil())
+	lost := errors.Is(err, ErrNotFound) || errors.Is(err, ErrConflict) ||
+		err != nil && w.client.now().After(job.LockedUntil())
 	if lost && job.state.Load() == jobOpen {
 		job.cancel(ErrJobLost)
 	}

@@ -36,7 +36,9 @@ func TestHandlerReturnsTypedNil(t *testing.T) {
 
 func TestWorkerSurvivesPanicInOnJobError(t *testing.T) {
 	d := newJobServer(t, 2)
-	w := newTestClient(t, d.URL).NewWorker("charge", func(context.Context, *Job) (Object, error) { return Object{}, errors.New("no") },
+	w := newTestClient(t, d.URL).NewWorker("charge", func(context.Context, *Job) (Object, error) {
+		return Object{}, errors.New("no")
+	},
 		OnJobError(func(*Job, error) { panic("oh") }))
 	if n, err := w.RunOnce(t.Context()); n != 2 || err != nil || w.Stats().Lost != 2 {
 		t.Errorf("%d, %v, %+v", n, err, w.Stats())

@@ -34,7 +34,10 @@ func TestRunOnceHandlesFailures(t *testing.T) {
 	d := newJobServer(t, 3)
 	c := newTestClient(t, d.URL)
 	ctx, cancel := context.WithCancel(t.Context())
-	w := c.NewWorker("charge", func(context.Context, *Job) (Object, error) { cancel(); return Object{}, ErrLeaveJob }, Concurrency(3))
+	w := c.NewWorker("charge", func(context.Context, *Job) (Object, error) {
+		cancel()
+		return Object{}, ErrLeaveJob
+	}, Concurrency(3))
 	if n, err := w.RunOnce(ctx); n != 1 || !errors.Is(err, context.Canceled) || w.Stats().Running != 0 {
 		t.Errorf("%d jobs, %v, %+v", n, err, w.Stats())
 	}
@@ -57,7 +60,10 @@ func TestRunOnceHandlesFailures(t *testing.T) {
 // TestRunOnceCleansUpAfterGoexit simulates t.FailNow in a handler.
 func TestRunOnceCleansUpAfterGoexit(t *testing.T) {
 	d := newJobServer(t, 2)
-	w := newTestClient(t, d.URL).NewWorker("charge", func(context.Context, *Job) (Object, error) { runtime.Goexit(); return Object{}, nil }, Concurrency(2))
+	w := newTestClient(t, d.URL).NewWorker("charge", func(context.Context, *Job) (Object, error) {
+		runtime.Goexit()
+		return Object{}, nil
+	}, Concurrency(2))
 	returned := false
 	var own sync.WaitGroup
 	own.Go(func() {

@@ -28,8 +28,13 @@ type workerOptions struct {
 
 func defaultWorkerOptions() workerOptions {
 	return workerOptions{
-		name: workerName(), concurrency: 32, timeout: time.Minute, poll: 30 * time.Second, drain: 30 * time.Second, extend: true,
-		backOff: func(*Job) time.Duration { return 0 },
+		name:        workerName(),
+		concurrency: 32,
+		timeout:     time.Minute,
+		poll:        30 * time.Second,
+		drain:       30 * time.Second,
+		extend:      true,
+		backOff:     func(*Job) time.Duration { return 0 },
 	}
 }
 

@@ -139,7 +139,8 @@ func (w *Worker) backOffAfterError(ctx context.Context, times int, err error) {
 	if times > 1 {
 		level = slog.LevelDebug // warn once per outage
 	}
-	w.client.log.LogAttrs(ctx, level, "job activation failed; retrying", slog.String("type", w.jobType), slog.Any("error", err))
+	w.client.log.LogAttrs(ctx, level, "job activation failed; retrying", slog.String("type", w.jobType),
+		slog.Any("error", err))
 	limit := Retry{Base: 100 * time.Millisecond, Max: 10 * time.Second}
 	_ = sleep(ctx, w.stopping, max(limit.delay(times, retryAfter(headerOf(err), w.client.now())), 20*time.Millisecond))
 }

@@ -73,7 +73,8 @@ func TestClosingWorkerProcessesArrivingJobs(t *testing.T) {
 		<-closing
 		fmt.Fprint(w, `{"jobKey": "1000", "retries": 3}]}`)
 	}))
-	w := c.NewWorker("charge", func(context.Context, *Job) (Object, error) { return Object{}, nil }, DrainTimeout(time.Minute))
+	w := c.NewWorker("charge", func(context.Context, *Job) (Object, error) { return Object{}, nil },
+		DrainTimeout(time.Minute))
 	trace := &httptrace.ClientTrace{GotFirstResponseByte: sync.OnceFunc(func() { close(begun) })}
 	if err := w.Start(httptrace.WithClientTrace(t.Context(), trace)); err != nil {
 		t.Fatal(err)

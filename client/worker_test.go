@@ -31,7 +31,12 @@ type jobServer struct {
 }
 
 func newJobServer(t *testing.T, jobs int) *jobServer {
-	d := &jobServer{activated: map[string]bool{}, outcomes: map[string][]string{}, overloaded: func() bool { return false }, arrived: make(chan struct{})}
+	d := &jobServer{
+		activated:  map[string]bool{},
+		outcomes:   map[string][]string{},
+		overloaded: func() bool { return false },
+		arrived:    make(chan struct{}),
+	}
 	for i := range jobs {
 		d.open = append(d.open, fmt.Sprint(1000+i))
 	}
@@ -73,7 +78,12 @@ func (d *jobServer) activate(w http.ResponseWriter, r *http.Request, body []byte
 		jobs := make([]map[string]any, 0, n)
 		for _, k := range d.open[:n] {
 			d.activated[k] = true
-			jobs = append(jobs, map[string]any{"jobKey": k, "retries": 3, "variables": map[string]any{"n": 17}, "customHeaders": map[string]any{}})
+			jobs = append(jobs, map[string]any{
+				"jobKey":        k,
+				"retries":       3,
+				"variables":     map[string]any{"n": 17},
+				"customHeaders": map[string]any{},
+			})
 		}
 		d.open = d.open[n:]
 		d.mu.Unlock()
@@ -140,8 +150,11 @@ func TestJobOutcomes(t *testing.T) {
 		want    string
 		stats   WorkerStats
 	}{
-		{"nil completes", func(context.Context, *Job) (Object, error) { return Object{}, nil }, nil, `completion {}`, WorkerStats{Activated: 1, Completed: 1}},
-		{"variables complete with them", func(context.Context, *Job) (Object, error) { return Vars(map[string]any{"paid": true}), nil }, nil,
+		{"nil completes", func(context.Context, *Job) (Object, error) { return Object{}, nil }, nil, `completion {}`,
+			WorkerStats{Activated: 1, Completed: 1}},
+		{"variables complete with them", func(context.Context, *Job) (Object, error) {
+			return Vars(map[string]any{"paid": true}), nil
+		}, nil,
 			`completion {"variables":{"paid":true}}`, WorkerStats{Activated: 1, Completed: 1}},
 		{"typed variables", Typed(func(_ context.Context, _ *Job, in struct{ N int }) (struct {
 			Twice int `json:"twice"`
@@ -150,18 +163,29 @@ func TestJobOutcomes(t *testing.T) {
 				Twice int `json:"twice"`
 			}{2 * in.N}, nil
 		}), nil, `completion {"variables":{"twice":34}}`, WorkerStats{Activated: 1, Completed: 1}},
-		{"variables that do not fit fail", Typed(func(context.Context, *Job, struct{ N string }) (struct{}, error) { return struct{}{}, nil }), nil,
-			`failure {"retries":2,"errorMessage":"the variable N is a number, where struct { N string } has string: json: cannot unmarshal number into Go struct field .N of type string"}`,
+		{"variables that do not fit fail",
+			Typed(func(context.Context, *Job, struct{ N string }) (struct{}, error) { return struct{}{}, nil }), nil,
+			`failure {"retries":2,"errorMessage":"the variable N is a number, where struct { N string } has string: json: ` +
+				`cannot unmarshal number into Go struct field .N of type string"}`,
 			WorkerStats{Activated: 1, Failed: 1}},
-		{"an error fails with one retry less", func(context.Context, *Job) (Object, error) { return Object{}, errors.New("no money") },
+		{"an error fails with one retry less", func(context.Context, *Job) (Object, error) {
+			return Object{}, errors.New("no money")
+		},
 			[]WorkerOption{RetryBackOff(func(*Job) time.Duration { return 3 * time.Second })},
 			`failure {"retries":2,"errorMessage":"no money","retryBackOff":3000}`, WorkerStats{Activated: 1, Failed: 1}},
 		{"a failure says how", func(context.Context, *Job) (Object, error) {
-			return Object{}, fmt.Errorf("paying: %w", &JobFailure{Err: errors.New("no money"), Retries: Some(0), BackOff: time.Second, Variables: Vars(map[string]int{"left": 3})})
-		}, nil, `failure {"errorMessage":"paying: no money","retryBackOff":1000,"variables":{"left":3}}`, WorkerStats{Activated: 1, Failed: 1}},
+			return Object{}, fmt.Errorf("paying: %w", &JobFailure{
+				Err:       errors.New("no money"),
+				Retries:   Some(0),
+				BackOff:   time.Second,
+				Variables: Vars(map[string]int{"left": 3}),
+			})
+		}, nil, `failure {"errorMessage":"paying: no money","retryBackOff":1000,"variables":{"left":3}}`,
+			WorkerStats{Activated: 1, Failed: 1}},
 		{"a BPMN error is thrown", func(context.Context, *Job) (Object, error) {
 			return Object{}, &BPMNError{Code: "NO_STOCK", Message: "none left", Variables: Vars(map[string]int{"left": 0})}
-		}, nil, `error {"errorCode":"NO_STOCK","errorMessage":"none left","variables":{"left":0}}`, WorkerStats{Activated: 1, Thrown: 1}},
+		}, nil, `error {"errorCode":"NO_STOCK","errorMessage":"none left","variables":{"left":0}}`,
+			WorkerStats{Activated: 1, Thrown: 1}},
 		{"a panic fails", func(context.Context, *Job) (Object, error) { panic("ouch") }, nil,
 			`failure {"retries":2,"errorMessage":"the handler panicked: ouch"}`, WorkerStats{Activated: 1, Failed: 1}},
 		{"what is answered by hand is not answered again", func(ctx context.Context, job *Job) (Object, error) {
@@ -174,8 +198,10 @@ func TestJobOutcomes(t *testing.T) {
 			return Object{}, nil
 		}, nil, `failure {"retries":7}`, WorkerStats{Activated: 1, Failed: 1}},
 		{"a result that is no JSON object fails", func(context.Context, *Job) (Object, error) { return Vars(17), nil }, nil,
-			`failure {"retries":2,"errorMessage":"completing the job: complete job 1000: not sent: writing its body as JSON: json: error calling MarshalJSON for type client.Object: ` +
-				`expected a map or a struct, which make a JSON object, found int, which makes 17"}`, WorkerStats{Activated: 1, Failed: 1}},
+			`failure {"retries":2,"errorMessage":"completing the job: complete job 1000: not sent: writing its body as JSON: ` +
+				`json: error calling MarshalJSON for type client.Object: ` +
+				`expected a map or a struct, which make a JSON object, found int, which makes 17"}`,
+			WorkerStats{Activated: 1, Failed: 1}},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -204,9 +230,15 @@ func TestUnhandledJobErrorsAreLogged(t *testing.T) {
 		err  error
 		opts []WorkerOption
 		said bool
-	}{{errors.New("no money"), nil, true}, {errors.New("no money"), []WorkerOption{quiet}, false}, {&BPMNError{Code: "NO_MONEY"}, nil, false}, {nil, nil, false}} {
+	}{
+		{errors.New("no money"), nil, true},
+		{errors.New("no money"), []WorkerOption{quiet}, false},
+		{&BPMNError{Code: "NO_MONEY"}, nil, false},
+		{nil, nil, false},
+	} {
 		d, log := newJobServer(t, 1), &bytes.Buffer{}
-		w := newTestClient(t, d.URL, WithLogger(slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn})))).
+		w := newTestClient(t, d.URL,
+			WithLogger(slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn})))).
 			NewWorker("charge", func(context.Context, *Job) (Object, error) { return Object{}, c.err }, c.opts...)
 		if err := w.Start(t.Context()); err != nil {
 			t.Fatal(err)
@@ -324,7 +356,8 @@ func TestLongPollsDoNotHoldLimiterSlots(t *testing.T) {
 	d := newJobServer(t, 0)
 	c := newTestClient(t, d.URL, WithBackpressure(Strict))
 	for i := range 40 {
-		if err := c.NewWorker(fmt.Sprint(i), func(context.Context, *Job) (Object, error) { return Object{}, nil }).Start(t.Context()); err != nil {
+		if err := c.NewWorker(fmt.Sprint(i), func(context.Context, *Job) (Object, error) { return Object{}, nil }).Start(
+			t.Context()); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -12,7 +12,8 @@ func bigTable(b *testing.B, rules int, hit string) *Requirements {
 	b.Helper()
 	cells := make([][]string, rules)
 	for i := range cells {
-		cells[i] = []string{fmt.Sprintf(`"country-%d"`, i%100), fmt.Sprintf("[%d..%d)", i, i+50), pickCell(i, "true", "false", "-")}
+		cells[i] = []string{fmt.Sprintf(`"country-%d"`, i%100), fmt.Sprintf("[%d..%d)", i, i+50),
+			pickCell(i, "true", "false", "-")}
 	}
 	m, err := Parse("big.dmn", tableXML(hit, 3, cells))
 	if err != nil {

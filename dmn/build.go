@@ -12,8 +12,15 @@ import (
 
 // Parse parses and compiles a DMN file. name identifies the file in problems. The error is an *InvalidError.
 func Parse(name string, data []byte) (*Requirements, error) {
-	b := &builder{problems: problems{diagnostic.Collector{File: name}}, expressions: map[string]parseResult{}, tests: map[string]parseResult{},
-		decisions: map[*node]*Decision{}, invocables: map[*node]*invocable{}, models: map[string]*node{}, imports: map[string]bool{}}
+	b := &builder{
+		problems:    problems{diagnostic.Collector{File: name}},
+		expressions: map[string]parseResult{},
+		tests:       map[string]parseResult{},
+		decisions:   map[*node]*Decision{},
+		invocables:  map[*node]*invocable{},
+		models:      map[string]*node{},
+		imports:     map[string]bool{},
+	}
 	doc, err := readXML(data)
 	if err != nil {
 		var bad *xmlread.Error
@@ -51,7 +58,13 @@ type parseResult struct {
 
 func (b *builder) model() *Requirements {
 	root := b.doc.root
-	m := &Requirements{ID: root.attr("id"), Name: root.attr("name"), Namespace: root.attr("namespace"), Version: b.doc.version, byID: map[string]*Decision{}}
+	m := &Requirements{
+		ID:        root.attr("id"),
+		Name:      root.attr("name"),
+		Namespace: root.attr("namespace"),
+		Version:   b.doc.version,
+		byID:      map[string]*Decision{},
+	}
 	if m.Name == "" {
 		b.addf(root, "", "the definitions have no name; add name=\"…\"")
 	}
@@ -59,7 +72,8 @@ func (b *builder) model() *Requirements {
 		m.ID = m.Name
 	}
 	for _, n := range b.doc.dups {
-		b.addf(n, "", "the id '%s' is used twice, first in line %d; ids must be unique in a file", clip(n.attr("id")), b.doc.ids[n.attr("id")].line)
+		b.addf(n, "", "the id '%s' is used twice, first in line %d; ids must be unique in a file",
+			clip(n.attr("id")), b.doc.ids[n.attr("id")].line)
 	}
 	for _, n := range root.children {
 		name := n.attr("name")
@@ -78,7 +92,8 @@ func (b *builder) model() *Requirements {
 			m.byID[d.ID] = d
 		}
 	}
-	if b.reportCycles(nodes, requiredDecisions, "decisions") || b.reportCycles(root.childrenNamed("businessKnowledgeModel"), requiredKnowledge, "business knowledge models") {
+	if b.reportCycles(nodes, requiredDecisions, "decisions") ||
+		b.reportCycles(root.childrenNamed("businessKnowledgeModel"), requiredKnowledge, "business knowledge models") {
 		return nil // the steps below need an acyclic graph
 	}
 	for _, n := range nodes {
@@ -135,7 +150,8 @@ func (b *builder) compileDecision(n *node, d *Decision) {
 	}
 	body := boxedChild(n)
 	if body == nil {
-		b.addf(n, "", "the decision has no logic; expected a decision table, a literal expression or another boxed expression")
+		b.addf(n, "",
+			"the decision has no logic; expected a decision table, a literal expression or another boxed expression")
 		return
 	}
 	if d.logic = b.logic(body, ""); d.logic != nil {
@@ -154,7 +170,8 @@ func (b *builder) resolveHref(ref *node, kinds ...string) *node {
 	to := b.doc.ids[id]
 	switch {
 	case to == nil && b.imports[prefix]:
-		b.addf(ref, ref.name, "'%s' is an element of an imported model; imports are not read: put all decisions that belong together into one file", clip(href))
+		b.addf(ref, ref.name, "'%s' is an element of an imported model; imports are not read: put all decisions that "+
+			"belong together into one file", clip(href))
 	case to == nil:
 		b.addf(ref, ref.name, "'%s' refers to an element that this file does not have", clip(href))
 	case to.parent != b.doc.root || !slices.Contains(kinds, to.name) || to.space != spaceDMN:

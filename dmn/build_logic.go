@@ -11,7 +11,8 @@ import (
 )
 
 // boxedNames lists the XML names of boxed expressions.
-var boxedNames = []string{"literalExpression", "decisionTable", "context", "invocation", "relation", "list", "functionDefinition",
+var boxedNames = []string{"literalExpression", "decisionTable", "context", "invocation", "relation", "list",
+	"functionDefinition",
 	"conditional", "filter", "for", "some", "every"}
 
 // boxedChild returns n's boxed expression, or nil.
@@ -64,9 +65,13 @@ func (b *builder) loop(n *node, at string) logic {
 	}
 	in := b.childLogic(n, "in", at)
 	if n.name == "for" {
-		return &iteration{name, in, b.withNames([]string{name, "partial"}, func() logic { return b.childLogic(n, "return", at) })}
+		return &iteration{name, in, b.withNames([]string{name, "partial"}, func() logic {
+			return b.childLogic(n, "return", at)
+		})}
 	}
-	return &quantifier{name, n.name == "every", in, b.withNames([]string{name}, func() logic { return b.childLogic(n, "satisfies", at) })}
+	return &quantifier{name, n.name == "every", in, b.withNames([]string{name}, func() logic {
+		return b.childLogic(n, "satisfies", at)
+	})}
 }
 
 // subLocation appends a part to the location at.
@@ -123,15 +128,19 @@ func (b *builder) literal(n *node, at string) logic {
 }
 
 // feelLanguageIDs lists the accepted expressionLanguage values in lower case.
-var feelLanguageIDs = []string{"", "feel", "http://www.omg.org/spec/feel/20140401", "http://www.omg.org/spec/dmn/20180521/feel/",
-	"https://www.omg.org/spec/dmn/20191111/feel/", "https://www.omg.org/spec/dmn/20211108/feel/", "https://www.omg.org/spec/dmn/20230324/feel/"}
+var feelLanguageIDs = []string{"", "feel", "http://www.omg.org/spec/feel/20140401",
+	"http://www.omg.org/spec/dmn/20180521/feel/",
+	"https://www.omg.org/spec/dmn/20191111/feel/", "https://www.omg.org/spec/dmn/20211108/feel/",
+	"https://www.omg.org/spec/dmn/20230324/feel/"}
 
 // expression parses the text inside n, nil after a problem.
 func (b *builder) expression(n *node, at string) *feel.Expression {
 	return b.parseFEEL(n, at, b.expressions, feel.Parse)
 }
 
-func (b *builder) parseFEEL(n *node, at string, seen map[string]parseResult, parse func(string) (*feel.Expression, error)) *feel.Expression {
+func (b *builder) parseFEEL(
+	n *node, at string, seen map[string]parseResult, parse func(string) (*feel.Expression, error),
+) *feel.Expression {
 	if l := n.attr("expressionLanguage"); !slices.Contains(feelLanguageIDs, strings.ToLower(l)) {
 		b.addf(n, at, "the expression language '%s' is not known; expected FEEL", clip(l))
 		return nil
@@ -216,7 +225,8 @@ func (b *builder) relation(n *node, at string) logic {
 			}
 		}
 		if len(cells) != len(out.columns) {
-			b.addf(row, subLocation(at, "row %d", i+1), "the row has %d values; the relation has %d columns", len(cells), len(out.columns))
+			b.addf(row, subLocation(at, "row %d", i+1), "the row has %d values; the relation has %d columns",
+				len(cells), len(out.columns))
 		}
 		out.rows = append(out.rows, cells)
 	}
@@ -252,7 +262,8 @@ func (b *builder) invocation(n *node, at string) logic {
 	at = subLocation(at, "invocation")
 	callee := n.child("literalExpression")
 	if callee == nil {
-		b.addf(n, at, "the invocation does not say what it calls; expected a literal expression with the name of a business knowledge model")
+		b.addf(n, at, "the invocation does not say what it calls; expected a literal expression with the name of a "+
+			"business knowledge model")
 		return nil
 	}
 	var bindings []namedLogic
@@ -278,7 +289,8 @@ func (b *builder) invocation(n *node, at string) logic {
 func (b *builder) callValue(callee *node, name string, bindings []namedLogic, at string) logic {
 	root, _, _ := strings.Cut(name, ".")
 	if !slices.Contains(b.scope, strings.Trim(root, "`")) {
-		b.addf(callee, at, "the invocation calls '%s'; expected the name of a business knowledge model of this file", clip(name))
+		b.addf(callee, at, "the invocation calls '%s'; expected the name of a business knowledge model of this file",
+			clip(name))
 		return nil
 	}
 	var args []string

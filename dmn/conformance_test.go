@@ -133,7 +133,12 @@ func approximatelyEqual(a, b string) bool {
 
 // sameInstant compares two spellings of a temporal value.
 func sameInstant(kind, a, b string) bool {
-	conversion := map[string]string{"dateTime": "date and time", "date": "date", "time": "time", "duration": "duration"}[kind]
+	conversion := map[string]string{
+		"dateTime": "date and time",
+		"date":     "date",
+		"time":     "time",
+		"duration": "duration",
+	}[kind]
 	if conversion == "" {
 		return false
 	}

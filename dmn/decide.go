@@ -239,8 +239,14 @@ func (v *service) eval(r *run, s *scope) (feel.Value, error) {
 
 // basicTypes maps the type references that are checked to their value kinds. Other types accept any value.
 var basicTypes = map[string][]feel.Kind{
-	"string": {feel.KindString}, "number": {feel.KindNumber}, "boolean": {feel.KindBoolean}, "time": {feel.KindTime}, "date": {feel.KindDate},
-	"dateTime": {feel.KindDateTime}, "dayTimeDuration": {feel.KindDayTimeDuration}, "yearMonthDuration": {feel.KindYearMonthDuration},
+	"string":            {feel.KindString},
+	"number":            {feel.KindNumber},
+	"boolean":           {feel.KindBoolean},
+	"time":              {feel.KindTime},
+	"date":              {feel.KindDate},
+	"dateTime":          {feel.KindDateTime},
+	"dayTimeDuration":   {feel.KindDayTimeDuration},
+	"yearMonthDuration": {feel.KindYearMonthDuration},
 }
 
 func checkType(v feel.Value, typeRef string) error {

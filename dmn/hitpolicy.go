@@ -146,7 +146,8 @@ func (t *table) applyHitPolicy(r *run, hits []ruleOutputs) (feel.Value, error) {
 	case "ANY":
 		for _, h := range hits[1:] {
 			if !slices.EqualFunc(h, hits[0], equalOutputs) {
-				return feel.Null, evalErrorf("the matching rules have different outputs, but hit policy ANY requires equal outputs: %s", t.describeHits(hits))
+				return feel.Null, evalErrorf(
+					"the matching rules have different outputs, but hit policy ANY requires equal outputs: %s", t.describeHits(hits))
 			}
 		}
 	case "PRIORITY":

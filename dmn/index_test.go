@@ -70,7 +70,8 @@ func randomCell(r *rand.Rand) string {
 	case 12:
 		return number() + ", " + between(number) + pick(r, ", >= 10", "")
 	case 13:
-		return pick(r, `"a", 1`, `null, 1`, `true, "b"`, `not("a")`, "not(1, 2)", "not(null)", `date("2024-13-01")`, `1, null, "a"`)
+		return pick(r, `"a", 1`, `null, 1`, `true, "b"`, `not("a")`, "not(1, 2)", "not(null)", `date("2024-13-01")`,
+			`1, null, "a"`)
 	case 14:
 		return pick(r, "y", "> y", "? + 1 > y", "? = y", "[y..3]", "[1,2]", "y, 1", "i0 = i1")
 	}
@@ -86,13 +87,16 @@ func randomValue(r *rand.Rand) feel.Value {
 	case 2:
 		return feel.Null
 	case 3:
-		e, _ := feel.Parse(pick(r, `date("2024-01-01")`, `date("2024-02-01")`, `date("2024-02-15")`, `date and time("2024-02-01T00:00:00")`))
+		e, _ := feel.Parse(pick(r, `date("2024-01-01")`, `date("2024-02-01")`, `date("2024-02-15")`,
+			`date and time("2024-02-01T00:00:00")`))
 		v, _ := e.Constant()
 		return v
 	case 4:
-		return pick(r, feel.List(feel.Int(1), feel.Int(2)), feel.List(), feel.NewContext(feel.Entry{Key: "a", Value: feel.Int(1)}))
+		return pick(r, feel.List(feel.Int(1), feel.Int(2)), feel.List(),
+			feel.NewContext(feel.Entry{Key: "a", Value: feel.Int(1)}))
 	}
-	v, _ := feel.ParseNumber(pick(r, "-1", "0", "1", "1.00", "1.5", "1.7", "2", "3", "10", "11", "9007199254740993", "0.1"))
+	v, _ := feel.ParseNumber(pick(r, "-1", "0", "1", "1.00", "1.5", "1.7", "2", "3", "10", "11", "9007199254740993",
+		"0.1"))
 	return v
 }
 
@@ -139,7 +143,8 @@ func TestIndexMatchesLinearScan(t *testing.T) {
 		}
 	}
 	if looked < tables*9/10 || matches < tables*20 || failures < tables {
-		t.Errorf("the tables test too little: %d of %d have an index, %d rules matched, %d evaluations failed", looked, tables, matches, failures)
+		t.Errorf("the tables test too little: %d of %d have an index, %d rules matched, %d evaluations failed",
+			looked, tables, matches, failures)
 	}
 }
 
@@ -154,11 +159,40 @@ func describe(r *Result) string {
 
 func TestSimpleTests(t *testing.T) {
 	for text, want := range map[string]string{
-		`"a"`: "string 1 0", `"a" , "b"`: "string 2 0", "42": "number 1 0", "-4.5": "number 1 0", "true": "boolean 1 0", "null": "null 1 0",
-		"> 5": "number 0 1", "<=-5": "number 0 1", "[1..10)": "number 0 1", "]1 .. 2.5[, 7": "number 1 1", "(1..2)": "number 0 1",
-		`< date("2024-01-01")`: "date 0 1", `date("2024-01-01")`: "date 1 0",
-		`"a\"b"`: "", "1 + 2": "", "x": "", "> x": "", "(1)": "", "(1+2)*3": "", "1, x": "", `"a", 1`: "", "truely": "", "1.": "", ".5": "", "1..2": "",
-		`> "a"`: "", `date("x")`: "", "1,": "", "[1..2": "", `[1..date("2024-01-01")]`: "", "- 1": "", "not(1)": "", "": "", "1 2": "",
+		`"a"`:                     "string 1 0",
+		`"a" , "b"`:               "string 2 0",
+		"42":                      "number 1 0",
+		"-4.5":                    "number 1 0",
+		"true":                    "boolean 1 0",
+		"null":                    "null 1 0",
+		"> 5":                     "number 0 1",
+		"<=-5":                    "number 0 1",
+		"[1..10)":                 "number 0 1",
+		"]1 .. 2.5[, 7":           "number 1 1",
+		"(1..2)":                  "number 0 1",
+		`< date("2024-01-01")`:    "date 0 1",
+		`date("2024-01-01")`:      "date 1 0",
+		`"a\"b"`:                  "",
+		"1 + 2":                   "",
+		"x":                       "",
+		"> x":                     "",
+		"(1)":                     "",
+		"(1+2)*3":                 "",
+		"1, x":                    "",
+		`"a", 1`:                  "",
+		"truely":                  "",
+		"1.":                      "",
+		".5":                      "",
+		"1..2":                    "",
+		`> "a"`:                   "",
+		`date("x")`:               "",
+		"1,":                      "",
+		"[1..2":                   "",
+		`[1..date("2024-01-01")]`: "",
+		"- 1":                     "",
+		"not(1)":                  "",
+		"":                        "",
+		"1 2":                     "",
 		"12345678901234567890123456789012345678901234567890": "",
 	} {
 		got := ""

@@ -12,7 +12,8 @@ import (
 )
 
 const (
-	head = `<?xml version="1.0" encoding="UTF-8"?><definitions xmlns="%s" xmlns:camunda="http://camunda.org/schema/1.0/dmn" ` +
+	head = `<?xml version="1.0" encoding="UTF-8"?><definitions xmlns="%s" ` +
+		`xmlns:camunda="http://camunda.org/schema/1.0/dmn" ` +
 		`xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="defs" name="Defs" namespace="http://x">`
 	dmn13 = "https://www.omg.org/spec/DMN/20191111/MODEL/"
 )

@@ -52,13 +52,16 @@ func (e *UnknownDecisionError) Error() string {
 	return fmt.Sprintf("'%s' has no decision with the id '%s'", e.File, e.ID)
 }
 
-// Evaluate evaluates a decision and, before it, those it requires. vars and env may be nil; env's Limits, or its Budget, bound the evaluation as a whole. The
-// error is an *UnknownDecisionError; everything that goes wrong while evaluating is in the Result.
+// Evaluate evaluates a decision and, before it, those it requires. vars and env may be nil; env's Limits, or its
+// Budget, bound the evaluation as a whole. The error is an *UnknownDecisionError; everything that goes wrong while
+// evaluating is in the Result.
 func (m *Requirements) Evaluate(decisionID string, vars feel.Variables, env *feel.Environment) (*Result, error) {
 	return m.evaluate(decisionID, vars, env, false)
 }
 
-func (m *Requirements) evaluate(decisionID string, vars feel.Variables, env *feel.Environment, noIndex bool) (*Result, error) {
+func (m *Requirements) evaluate(
+	decisionID string, vars feel.Variables, env *feel.Environment, noIndex bool,
+) (*Result, error) {
 	d, ok := m.byID[decisionID]
 	if !ok {
 		return nil, &UnknownDecisionError{m.Name, decisionID}
@@ -247,11 +250,14 @@ func (p *evalState) appendTrace(d EvaluatedDecision) error {
 		p.traced += len(d.Rules[i].Outputs)
 	}
 	if p.traced > maxTraced {
-		p.limitErr = evalErrorf("the decision tables that were evaluated have more than %d inputs and outputs in all; check the requirements and recursion", maxTraced)
+		p.limitErr = evalErrorf("the decision tables that were evaluated have more than %d inputs and outputs in all; "+
+			"check the requirements and recursion", maxTraced)
 		return p.limitErr
 	}
 	if len(p.evaluated) >= maxEvaluated {
-		p.limitErr = evalErrorf("more than %d decisions and business knowledge models were evaluated; check the requirements and recursion", maxEvaluated)
+		p.limitErr = evalErrorf(
+			"more than %d decisions and business knowledge models were evaluated; check the requirements and recursion",
+			maxEvaluated)
 		return p.limitErr
 	}
 	p.evaluated = append(p.evaluated, d)

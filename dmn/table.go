@@ -34,7 +34,15 @@ type rule struct {
 	outputs []*feel.Expression
 }
 
-var hitPolicies = map[string]bool{"UNIQUE": true, "FIRST": true, "ANY": true, "PRIORITY": true, "RULE ORDER": true, "OUTPUT ORDER": true, "COLLECT": true}
+var hitPolicies = map[string]bool{
+	"UNIQUE":       true,
+	"FIRST":        true,
+	"ANY":          true,
+	"PRIORITY":     true,
+	"RULE ORDER":   true,
+	"OUTPUT ORDER": true,
+	"COLLECT":      true,
+}
 
 var aggregations = map[string]bool{"": true, "SUM": true, "MIN": true, "MAX": true, "COUNT": true}
 
@@ -45,7 +53,9 @@ func (b *builder) table(n *node, at string) logic {
 		t.hitPolicy = "UNIQUE"
 	}
 	if !hitPolicies[t.hitPolicy] {
-		b.addf(n, at, "the hit policy '%s' is not known; expected UNIQUE, FIRST, ANY, PRIORITY, RULE ORDER, OUTPUT ORDER or COLLECT", clip(t.hitPolicy))
+		b.addf(n, at,
+			"the hit policy '%s' is not known; expected UNIQUE, FIRST, ANY, PRIORITY, RULE ORDER, OUTPUT ORDER or COLLECT",
+			clip(t.hitPolicy))
 	}
 	if !aggregations[t.agg] {
 		b.addf(n, at, "the aggregation '%s' is not known; expected SUM, MIN, MAX or COUNT", clip(t.agg))

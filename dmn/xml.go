@@ -107,7 +107,8 @@ func (d *document) Begin(e *xmlread.Element) (bool, error) {
 	if e.Root {
 		if s != spaceDMN || e.Name != "definitions" {
 			return false, &xmlread.Error{Line: e.Line, Message: fmt.Sprintf("the root element is <%s> of the namespace '%s'; "+
-				"expected <definitions> of DMN 1.1 to 1.5, such as xmlns=\"https://www.omg.org/spec/DMN/20191111/MODEL/\"", e.Raw, clip(e.Space))}
+				"expected <definitions> of DMN 1.1 to 1.5, such as xmlns=\"https://www.omg.org/spec/DMN/20191111/MODEL/\"", e.Raw,
+				clip(e.Space))}
 		}
 		d.version = versions[e.Space]
 	}

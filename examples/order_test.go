@@ -15,7 +15,8 @@ func TestRejectedOrderIsNotShipped(t *testing.T) {
 
 	order := c.Start("order-approval", tuttitest.Vars{"orderId": "A-17", "amount": 5000})
 	stock.WasCalled(1).WasCalledWith("orderId", "A-17")
-	order.WaitsOnlyAt("approve-order").Task("approve-order").HasCandidateGroups("sales").IsDueAt(c.Now().Add(48 * time.Hour))
+	order.WaitsOnlyAt("approve-order").Task("approve-order").HasCandidateGroups("sales").IsDueAt(
+		c.Now().Add(48 * time.Hour))
 
 	order.Task("approve-order").Complete(tuttitest.Vars{"approved": false})
 	order.IsCompleted().PassedInOrder("approve-order", "order-refused").NeverReached("ship-order")

@@ -10,7 +10,8 @@ type AIParameter struct {
 	Options     Value
 }
 
-// AIParameters lists the calls of fromAi in the expression, in the order in which they are compiled. Arguments that are not constant are null.
+// AIParameters lists the calls of fromAi in the expression, in the order in which they are compiled. Arguments that are
+// not constant are null.
 func (e *Expression) AIParameters() []AIParameter {
 	out := make([]AIParameter, 0, len(e.fromAI))
 	for _, call := range e.fromAI {
@@ -26,8 +27,13 @@ func (e *Expression) AIParameters() []AIParameter {
 		if args["value"] == nil {
 			continue
 		}
-		out = append(out, AIParameter{Name: (&Expression{tree: args["value"]}).String(), Description: constantValue(args["description"]),
-			Type: constantValue(args["type"]), Schema: constantValue(args["schema"]), Options: constantValue(args["options"])})
+		out = append(out, AIParameter{
+			Name:        (&Expression{tree: args["value"]}).String(),
+			Description: constantValue(args["description"]),
+			Type:        constantValue(args["type"]),
+			Schema:      constantValue(args["schema"]),
+			Options:     constantValue(args["options"]),
+		})
 	}
 	return out
 }

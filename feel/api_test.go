@@ -87,7 +87,15 @@ func TestVariablesAreLookedUpLazily(t *testing.T) {
 }
 
 func TestConstants(t *testing.T) {
-	for src, constant := range map[string]bool{"1 + 1": true, `"a"`: true, "x": false, "now()": false, "1 / 0": false, "uuid()": false, "[1, 2][item > 1]": true} {
+	for src, constant := range map[string]bool{
+		"1 + 1":            true,
+		`"a"`:              true,
+		"x":                false,
+		"now()":            false,
+		"1 / 0":            false,
+		"uuid()":           false,
+		"[1, 2][item > 1]": true,
+	} {
 		if _, ok := mustParse(t, src).Constant(); ok != constant {
 			t.Errorf("%s: constant %v, expected %v", src, ok, constant)
 		}
@@ -161,7 +169,12 @@ func TestHostFunctions(t *testing.T) {
 			return r, err
 		}}
 	}}
-	for src, want := range map[string]string{"double(21)": "42", "double(n: 4)": "8", `double("x")`: "null", "for i in [1, 2] return double(i)": "[2, 4]"} {
+	for src, want := range map[string]string{
+		"double(21)":                       "42",
+		"double(n: 4)":                     "8",
+		`double("x")`:                      "null",
+		"for i in [1, 2] return double(i)": "[2, 4]",
+	} {
 		if got := mustEvaluate(t, src, nil, env).String(); got != want {
 			t.Errorf("%s gives %s, expected %s", src, got, want)
 		}
@@ -170,9 +183,26 @@ func TestHostFunctions(t *testing.T) {
 
 func TestUnaryTests(t *testing.T) {
 	for _, c := range []struct{ test, input, want string }{
-		{"> 5", "7", "true"}, {"[1..5]", "5", "true"}, {"[1..5)", "5", "false"}, {"1, 2, 3", "2", "true"}, {"not(1, 2)", "2", "false"}, {"-", "null", "true"},
-		{`"a", "b"`, `"b"`, "true"}, {"true", "true", "true"}, {"false", "false", "true"}, {"false", "true", "false"}, {"? > 3 and ? < 9", "5", "true"}, {`contains(?, "x")`, `"xyz"`, "true"}, {"null", "null", "true"},
-		{"[1, 2, 3]", "2", "true"}, {"[1, 2, 3]", "4", "false"}, {"> x", "7", "true"}, {"x", "5", "true"}, {"? = x", "5", "true"}, {"< 5", `"a"`, "null"}, {`date("2024-01-01")`, `"2024-01-01"`, "null"},
+		{"> 5", "7", "true"},
+		{"[1..5]", "5", "true"},
+		{"[1..5)", "5", "false"},
+		{"1, 2, 3", "2", "true"},
+		{"not(1, 2)", "2", "false"},
+		{"-", "null", "true"},
+		{`"a", "b"`, `"b"`, "true"},
+		{"true", "true", "true"},
+		{"false", "false", "true"},
+		{"false", "true", "false"},
+		{"? > 3 and ? < 9", "5", "true"},
+		{`contains(?, "x")`, `"xyz"`, "true"},
+		{"null", "null", "true"},
+		{"[1, 2, 3]", "2", "true"},
+		{"[1, 2, 3]", "4", "false"},
+		{"> x", "7", "true"},
+		{"x", "5", "true"},
+		{"? = x", "5", "true"},
+		{"< 5", `"a"`, "null"},
+		{`date("2024-01-01")`, `"2024-01-01"`, "null"},
 	} {
 		e, err := feel.ParseUnaryTests(c.test)
 		if err != nil {
@@ -189,7 +219,8 @@ func TestUnaryTests(t *testing.T) {
 
 func TestValuesRoundTrip(t *testing.T) {
 	for _, text := range []string{
-		"null", "true", "0", "-1", "9223372036854775807", "-9223372036854775808", "123456789012345678901234567890", "1.5", "-0.001", "1e-7", `"a\"\\\nä😀"`, "[]", "{}",
+		"null", "true", "0", "-1", "9223372036854775807", "-9223372036854775808", "123456789012345678901234567890", "1.5",
+		"-0.001", "1e-7", `"a\"\\\nä😀"`, "[]", "{}",
 		`[1,[2,{"a":null}],"x"]`, `{"b":1,"a":[true],"":{"c":2.25}}`,
 	} {
 		v, err := feel.FromJSON([]byte(text))
@@ -215,7 +246,15 @@ func TestValuesRoundTrip(t *testing.T) {
 
 func TestFromGo(t *testing.T) {
 	for want, x := range map[string]any{
-		"1": 1, "2": int8(2), "18446744073709551615": uint64(1<<64 - 1), "1.5": float32(1.5), "2.25": json.Number("2.25"), "[1, 2]": json.RawMessage("[1,2]"), `["a"]`: []string{"a"}, "{a:1, b:null}": map[string]any{"b": nil, "a": 1}, "3.10": apd.New(310, -2),
+		"1":                    1,
+		"2":                    int8(2),
+		"18446744073709551615": uint64(1<<64 - 1),
+		"1.5":                  float32(1.5),
+		"2.25":                 json.Number("2.25"),
+		"[1, 2]":               json.RawMessage("[1,2]"),
+		`["a"]`:                []string{"a"},
+		"{a:1, b:null}":        map[string]any{"b": nil, "a": 1},
+		"3.10":                 apd.New(310, -2),
 	} {
 		if v, err := feel.FromGo(x); err != nil || v.String() != want {
 			t.Errorf("%#v gives %s %v, expected %s", x, v, err, want)
@@ -230,7 +269,13 @@ func TestTimeInMilliseconds(t *testing.T) {
 	for _, c := range []struct {
 		duration  string
 		from, sum int64
-	}{{"PT1.5S", 1000, 2500}, {"-PT1H", 3_600_000, 0}, {"P1D", -1, 86_399_999}, {"P1M", 1706659200000, 1709164800000}, {"P1Y", 1709164800000, 1740700800000}} {
+	}{
+		{"PT1.5S", 1000, 2500},
+		{"-PT1H", 3_600_000, 0},
+		{"P1D", -1, 86_399_999},
+		{"P1M", 1706659200000, 1709164800000},
+		{"P1Y", 1709164800000, 1740700800000},
+	} {
 		d, ok := feel.ParseDuration(c.duration)
 		if !ok {
 			t.Fatal(c.duration)
@@ -239,7 +284,13 @@ func TestTimeInMilliseconds(t *testing.T) {
 			t.Errorf("%d + %s = %d, expected %d", c.from, c.duration, got, c.sum)
 		}
 	}
-	for text, want := range map[string]int64{"2024-01-31T00:00:00Z": 1706659200000, "2024-01-31T01:00:00+01:00": 1706659200000, "2024-01-31T01:00:00@Europe/Berlin": 1706659200000, "1969-12-31T23:59:59.999Z": -1, "2024-01-31": 1706659200000} {
+	for text, want := range map[string]int64{
+		"2024-01-31T00:00:00Z":              1706659200000,
+		"2024-01-31T01:00:00+01:00":         1706659200000,
+		"2024-01-31T01:00:00@Europe/Berlin": 1706659200000,
+		"1969-12-31T23:59:59.999Z":          -1,
+		"2024-01-31":                        1706659200000,
+	} {
 		v, ok := feel.ParseDateTime(text)
 		if got, ok2 := v.Millis(); !ok || !ok2 || got != want {
 			t.Errorf("%s is %d, expected %d", text, got, want)
@@ -261,7 +312,8 @@ func TestExternalFunctionsDoNotRun(t *testing.T) {
 func TestLongNumbersRoundTrip(t *testing.T) {
 	for _, digits := range []int{100, 101, 990, 994, 999, 1000, 1001, 1020} {
 		for _, s := range []string{
-			strings.Repeat("9", digits), "-" + strings.Repeat("9", digits), "0." + strings.Repeat("9", digits), strings.Repeat("9", digits-1) + ".9",
+			strings.Repeat("9", digits), "-" + strings.Repeat("9", digits), "0." + strings.Repeat("9", digits),
+			strings.Repeat("9", digits-1) + ".9",
 			"0." + strings.Repeat("0", digits-1) + "9",
 		} {
 			v, err := feel.ParseNumber(s)

@@ -9,9 +9,12 @@ import (
 var benchmarks = []struct{ name, src, vars string }{
 	{"condition", `x > 10 and status = "open"`, `{"x": 12, "status": "open"}`},
 	{"number", `(price - discount) * 1.19`, `{"price": 99.95, "discount": 5}`},
-	{"path", `order.customer.address.city`, `{"order": {"id": 1, "customer": {"name": "Ann", "address": {"street": "Long Road 1", "city": "York"}}}}`},
-	{"filter", `orders[amount > 100 and state = "new"].id`, `{"orders": [{"id": 1, "amount": 50, "state": "new"}, {"id": 2, "amount": 150, "state": "new"}, {"id": 3, "amount": 500, "state": "old"}]}`},
-	{"sum", `sum(for i in items return i.price * i.count)`, `{"items": [{"price": 2.5, "count": 2}, {"price": 3, "count": 1}, {"price": 1.25, "count": 10}]}`},
+	{"path", `order.customer.address.city`,
+		`{"order": {"id": 1, "customer": {"name": "Ann", "address": {"street": "Long Road 1", "city": "York"}}}}`},
+	{"filter", `orders[amount > 100 and state = "new"].id`, `{"orders": [{"id": 1, "amount": 50, "state": "new"}, ` +
+		`{"id": 2, "amount": 150, "state": "new"}, {"id": 3, "amount": 500, "state": "old"}]}`},
+	{"sum", `sum(for i in items return i.price * i.count)`,
+		`{"items": [{"price": 2.5, "count": 2}, {"price": 3, "count": 1}, {"price": 1.25, "count": 10}]}`},
 	{"date", `date(due) < date("2024-06-01") + duration("P10D")`, `{"due": "2024-06-05"}`},
 	{"string", `upper case(substring(name, 1, 3)) + "-" + string(n)`, `{"name": "example", "n": 7}`},
 	{"context", `{id: x, total: a + b, big: total > 10}`, `{"x": "k", "a": 5, "b": 7}`},

@@ -37,7 +37,12 @@ func TestEvaluationsShareABudget(t *testing.T) {
 		limit  string
 	}{
 		{feel.Limits{Steps: 1000, Time: -1}, "count(for i in 1..90 return i)", 3, "steps 1000"},
-		{feel.Limits{Bytes: 1000, Time: -1}, `string length(string join(for i in 1..10 return "abcdefghij"))`, 1, "bytes 1000"},
+		{
+			feel.Limits{Bytes: 1000, Time: -1},
+			`string length(string join(for i in 1..10 return "abcdefghij"))`,
+			1,
+			"bytes 1000",
+		},
 	} {
 		env := &feel.Environment{Budget: feel.NewBudget(c.limits), Limits: feel.Limits{Steps: 1, Bytes: 1}}
 		times := 0
@@ -48,7 +53,8 @@ func TestEvaluationsShareABudget(t *testing.T) {
 			}
 		}
 		if times != c.times || exceededLimit(err) != c.limit {
-			t.Errorf("%s went well %d times, then %s; want %d times and %s", c.source, times, exceededLimit(err), c.times, c.limit)
+			t.Errorf("%s went well %d times, then %s; want %d times and %s",
+				c.source, times, exceededLimit(err), c.times, c.limit)
 		}
 		if _, err := evaluate(t, "1 + 1", env); c.limits.Steps > 0 && exceededLimit(err) != c.limit {
 			t.Errorf("after the end of the budget: %v", err)
@@ -59,7 +65,12 @@ func TestEvaluationsShareABudget(t *testing.T) {
 func TestHostFunctionSharesBudget(t *testing.T) {
 	env := &feel.Environment{Budget: feel.NewBudget(feel.Limits{Steps: 10_000, Depth: 50, Time: -1})}
 	env.Functions = func(name string, args int) *feel.Function {
-		source := map[string]string{"work": "count(for i in 1..1000 return i)", "again": "again()", "shallow": "1", "broken": `assert(1, 1 = 2)`}[name]
+		source := map[string]string{
+			"work":    "count(for i in 1..1000 return i)",
+			"again":   "again()",
+			"shallow": "1",
+			"broken":  `assert(1, 1 = 2)`,
+		}[name]
 		if source == "" {
 			return nil
 		}

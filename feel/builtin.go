@@ -81,7 +81,8 @@ func registerBuiltins(groups ...map[string][]builtin) {
 }
 
 func init() {
-	registerBuiltins(booleanFunctions, stringFunctions, patternFunctions, numberFunctions, listFunctions, listStatistics, contextFunctions,
+	registerBuiltins(booleanFunctions, stringFunctions, patternFunctions, numberFunctions, listFunctions, listStatistics,
+		contextFunctions,
 		conversionFunctions, temporalFunctions, rangeFunctions, camundaFunctions)
 }
 
@@ -112,7 +113,9 @@ var booleanFunctions = map[string][]builtin{
 		return a[0]
 	})},
 	"assert": {
-		fn("value,condition", "**", func(_ *evaluation, a []Value) Value { return assert(a[0], a[1], "The condition is not fulfilled") }),
+		fn("value,condition", "**", func(_ *evaluation, a []Value) Value {
+			return assert(a[0], a[1], "The condition is not fulfilled")
+		}),
 		fn("value,condition,cause", "***", func(_ *evaluation, a []Value) Value {
 			cause, ok := a[2].AsString()
 			if !ok {
@@ -137,8 +140,10 @@ var camundaFunctions = map[string][]builtin{
 		fn("repetitions,interval", "**", func(ev *evaluation, a []Value) Value { return cycle(ev, a[0], a[1]) }),
 	},
 	"fromAi": {
-		fn("value", "*", firstArgument), fn("value,description", "**", firstArgument), fn("value,description,type", "***", firstArgument),
-		fn("value,description,type,schema", "****", firstArgument), fn("value,description,type,schema,options", "*****", firstArgument),
+		fn("value", "*", firstArgument), fn("value,description", "**", firstArgument),
+		fn("value,description,type", "***", firstArgument),
+		fn("value,description,type,schema", "****", firstArgument), fn("value,description,type,schema,options", "*****",
+			firstArgument),
 	},
 }
 

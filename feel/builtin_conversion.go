@@ -34,8 +34,12 @@ var conversionFunctions = map[string][]builtin{
 	},
 	"number": {
 		fn("from", "s", func(_ *evaluation, a []Value) Value { return parseNumber(a[0].text()) }),
-		fn("from,grouping separator", "s*", func(_ *evaluation, a []Value) Value { return parseNumberWithSeparators(a, a[1], Null) }),
-		fn("from,grouping separator,decimal separator", "s**", func(_ *evaluation, a []Value) Value { return parseNumberWithSeparators(a, a[1], a[2]) }),
+		fn("from,grouping separator", "s*", func(_ *evaluation, a []Value) Value {
+			return parseNumberWithSeparators(a, a[1], Null)
+		}),
+		fn("from,grouping separator,decimal separator", "s**", func(_ *evaluation, a []Value) Value {
+			return parseNumberWithSeparators(a, a[1], a[2])
+		}),
 	},
 	"string": {fn("from", "*", func(ev *evaluation, a []Value) Value {
 		switch a[0].kind {

@@ -17,8 +17,12 @@ var listFunctions = map[string][]builtin{
 			return sublist(ev, a[0].items(), a[1], max(a[2].truncateInt32(), 0))
 		}),
 	},
-	"append":      {variadic(fn("list,items", "ll", func(ev *evaluation, a []Value) Value { return ev.concatSlices(a[0].items(), a[1].items()) }))},
-	"concatenate": {variadic(fn("lists", "l", func(ev *evaluation, a []Value) Value { return ev.concatenate(a[0].items()) }))},
+	"append": {variadic(fn("list,items", "ll", func(ev *evaluation, a []Value) Value {
+		return ev.concatSlices(a[0].items(), a[1].items())
+	}))},
+	"concatenate": {variadic(fn("lists", "l", func(ev *evaluation, a []Value) Value {
+		return ev.concatenate(a[0].items())
+	}))},
 	"insert before": {fn("list,position,newItem", "ln*", func(ev *evaluation, a []Value) Value {
 		list := a[0].items()
 		i, ok := position(list, a[1])
@@ -78,7 +82,9 @@ var listFunctions = map[string][]builtin{
 	"string join": {
 		fn("list", "l", func(ev *evaluation, a []Value) Value { return join(ev, a[0], Null, Null, Null) }),
 		fn("list,delimiter", "l*", func(ev *evaluation, a []Value) Value { return join(ev, a[0], a[1], Null, Null) }),
-		fn("list,delimiter,prefix,suffix", "l***", func(ev *evaluation, a []Value) Value { return join(ev, a[0], a[1], a[2], a[3]) }),
+		fn("list,delimiter,prefix,suffix", "l***", func(ev *evaluation, a []Value) Value {
+			return join(ev, a[0], a[1], a[2], a[3])
+		}),
 	},
 }
 

@@ -19,13 +19,17 @@ var numberFunctions = map[string][]builtin{
 			}
 			mode, ok := roundingModes[name]
 			if !ok {
-				return failuref("the rounding mode '%s' is none of UP, DOWN, CEILING, FLOOR, HALF_UP, HALF_DOWN, HALF_EVEN, UNNECESSARY", abbreviate(a[2]))
+				return failuref(
+					"the rounding mode '%s' is none of UP, DOWN, CEILING, FLOOR, HALF_UP, HALF_DOWN, HALF_EVEN, UNNECESSARY",
+					abbreviate(a[2]))
 			}
 			return round(a[0], a[1].truncateInt32(), mode)
 		}),
 	},
-	"floor":           {fn("n", "n", roundingBuiltin(apd.RoundFloor)), fn("n,scala", "nn", roundingBuiltin(apd.RoundFloor))},
-	"ceiling":         {fn("n", "n", roundingBuiltin(apd.RoundCeiling)), fn("n,scale", "nn", roundingBuiltin(apd.RoundCeiling))},
+	"floor": {fn("n", "n", roundingBuiltin(apd.RoundFloor)),
+		fn("n,scala", "nn", roundingBuiltin(apd.RoundFloor))},
+	"ceiling": {fn("n", "n", roundingBuiltin(apd.RoundCeiling)),
+		fn("n,scale", "nn", roundingBuiltin(apd.RoundCeiling))},
 	"round up":        {fn("n,scale", "nn", roundingBuiltin(apd.RoundUp))},
 	"round down":      {fn("n,scale", "nn", roundingBuiltin(apd.RoundDown))},
 	"round half up":   {fn("n,scale", "nn", roundingBuiltin(apd.RoundHalfUp))},
@@ -50,12 +54,19 @@ var numberFunctions = map[string][]builtin{
 		r, ok := remainder(a[0], Int(2))
 		return Bool(ok && r.sign() == 0)
 	})},
-	"random number": {impure(fn("", "", func(ev *evaluation, _ []Value) Value { return Float(float64(ev.nextRandom()>>11) / (1 << 53)) }))},
+	"random number": {impure(fn("", "", func(ev *evaluation, _ []Value) Value {
+		return Float(float64(ev.nextRandom()>>11) / (1 << 53))
+	}))},
 }
 
 var roundingModes = map[string]apd.Rounder{
-	"UP": apd.RoundUp, "DOWN": apd.RoundDown, "CEILING": apd.RoundCeiling, "FLOOR": apd.RoundFloor, "HALF_UP": apd.RoundHalfUp,
-	"HALF_DOWN": apd.RoundHalfDown, "HALF_EVEN": apd.RoundHalfEven,
+	"UP":        apd.RoundUp,
+	"DOWN":      apd.RoundDown,
+	"CEILING":   apd.RoundCeiling,
+	"FLOOR":     apd.RoundFloor,
+	"HALF_UP":   apd.RoundHalfUp,
+	"HALF_DOWN": apd.RoundHalfDown,
+	"HALF_EVEN": apd.RoundHalfEven,
 }
 
 func roundingBuiltin(mode apd.Rounder) func(*evaluation, []Value) Value {
@@ -79,7 +90,8 @@ func round(n Value, digits int, mode apd.Rounder) Value {
 func rescaleExact(n Value, digits int) Value {
 	v := round(n, digits, apd.RoundDown)
 	if v.kind == KindNumber && compareNumbers(v, n) != 0 {
-		return failuref("'%s' has more than %d digits after the point, and the rounding mode UNNECESSARY drops none", abbreviate(n), digits)
+		return failuref("'%s' has more than %d digits after the point, and the rounding mode UNNECESSARY drops none",
+			abbreviate(n), digits)
 	}
 	return v
 }

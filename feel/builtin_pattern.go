@@ -11,11 +11,15 @@ import (
 var patternFunctions = map[string][]builtin{
 	"matches": {
 		fn("input,pattern", "ss", func(ev *evaluation, a []Value) Value { return matches(ev, a[0], a[1], "") }),
-		fn("input,pattern,flags", "sss", func(ev *evaluation, a []Value) Value { return matches(ev, a[0], a[1], a[2].text()) }),
+		fn("input,pattern,flags", "sss", func(ev *evaluation, a []Value) Value {
+			return matches(ev, a[0], a[1], a[2].text())
+		}),
 	},
 	"replace": {
 		fn("input,pattern,replacement", "sss", func(ev *evaluation, a []Value) Value { return replace(ev, a, "") }),
-		fn("input,pattern,replacement,flags", "ssss", func(ev *evaluation, a []Value) Value { return replace(ev, a, a[3].text()) }),
+		fn("input,pattern,replacement,flags", "ssss", func(ev *evaluation, a []Value) Value {
+			return replace(ev, a, a[3].text())
+		}),
 	},
 	"split":   {fn("string,delimiter", "ss", split)},
 	"extract": {fn("input,pattern", "ss", extract)},
@@ -40,7 +44,12 @@ const (
 
 func compilePattern(ev *evaluation, src, flags string) (*pattern.Pattern, error) {
 	key := patternKey{src: src}
-	for letter, f := range map[string]pattern.Flags{"i": pattern.FoldCase, "m": pattern.MultiLine, "s": pattern.DotAll, "x": pattern.Comments} {
+	for letter, f := range map[string]pattern.Flags{
+		"i": pattern.FoldCase,
+		"m": pattern.MultiLine,
+		"s": pattern.DotAll,
+		"x": pattern.Comments,
+	} {
 		if strings.Contains(flags, letter) {
 			key.flags |= f
 		}

@@ -101,7 +101,8 @@ func finishes(a, b Value) (bool, bool) {
 		return y.endClosed && order(a, y.end) == 0, true
 	}
 	s := order(x.start, y.start)
-	return x.endClosed == y.endClosed && order(x.end, y.end) == 0 && (s > 0 || s == 0 && (!x.startClosed || y.startClosed)), true
+	return x.endClosed == y.endClosed && order(x.end, y.end) == 0 &&
+		(s > 0 || s == 0 && (!x.startClosed || y.startClosed)), true
 }
 
 func starts(a, b Value) (bool, bool) {
@@ -113,7 +114,8 @@ func starts(a, b Value) (bool, bool) {
 		return y.startClosed && order(a, y.start) == 0, true
 	}
 	e := order(x.end, y.end)
-	return x.startClosed == y.startClosed && order(x.start, y.start) == 0 && (e < 0 || e == 0 && (!x.endClosed || y.endClosed)), true
+	return x.startClosed == y.startClosed && order(x.start, y.start) == 0 &&
+		(e < 0 || e == 0 && (!x.endClosed || y.endClosed)), true
 }
 
 func includes(a, b Value) (bool, bool) {
@@ -125,7 +127,8 @@ func includes(a, b Value) (bool, bool) {
 	if !ofRange {
 		return s < 0 && e > 0 || s == 0 && x.startClosed || e == 0 && x.endClosed, true // also for reversed ranges
 	}
-	return (s < 0 || s == 0 && (x.startClosed || !y.startClosed)) && (e > 0 || e == 0 && (x.endClosed || !y.endClosed)), true
+	return (s < 0 || s == 0 && (x.startClosed || !y.startClosed)) && (e > 0 || e == 0 && (x.endClosed || !y.endClosed)),
+		true
 }
 
 func coincides(a, b Value) (bool, bool) {
@@ -133,5 +136,6 @@ func coincides(a, b Value) (bool, bool) {
 	if !ok || aIsRange != bIsRange {
 		return false, false
 	}
-	return order(x.start, y.start) == 0 && order(x.end, y.end) == 0 && x.startClosed == y.startClosed && x.endClosed == y.endClosed, true
+	return order(x.start, y.start) == 0 && order(x.end, y.end) == 0 && x.startClosed == y.startClosed &&
+		x.endClosed == y.endClosed, true
 }

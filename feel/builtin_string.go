@@ -16,15 +16,23 @@ import (
 
 var stringFunctions = map[string][]builtin{
 	"substring": {
-		fn("string,start position", "sn", func(ev *evaluation, a []Value) Value { return substring(ev, a[0].text(), a[1].truncateInt32(), nil) }),
+		fn("string,start position", "sn", func(ev *evaluation, a []Value) Value {
+			return substring(ev, a[0].text(), a[1].truncateInt32(), nil)
+		}),
 		fn("string,start position,length", "snn", func(ev *evaluation, a []Value) Value {
 			length := a[2].truncateInt32()
 			return substring(ev, a[0].text(), a[1].truncateInt32(), &length)
 		}),
 	},
-	"string length": {fn("string", "s", func(_ *evaluation, a []Value) Value { return Int(int64(utf16Length(a[0].text()))) })},
-	"upper case":    {fn("string", "s", func(ev *evaluation, a []Value) Value { return ev.newString(upperCase(a[0].text())) })},
-	"lower case":    {fn("string", "s", func(ev *evaluation, a []Value) Value { return ev.newString(lowerCase(a[0].text())) })},
+	"string length": {fn("string", "s", func(_ *evaluation, a []Value) Value {
+		return Int(int64(utf16Length(a[0].text())))
+	})},
+	"upper case": {fn("string", "s", func(ev *evaluation, a []Value) Value {
+		return ev.newString(upperCase(a[0].text()))
+	})},
+	"lower case": {fn("string", "s", func(ev *evaluation, a []Value) Value {
+		return ev.newString(lowerCase(a[0].text()))
+	})},
 	"substring before": {fn("string,match", "ss", func(ev *evaluation, a []Value) Value {
 		before, _, found := strings.Cut(a[0].text(), a[1].text())
 		if !found {
@@ -122,7 +130,8 @@ func isASCII(s string) bool {
 
 func isBlank(s string) bool {
 	for _, r := range s {
-		if !isSpace(r) && (r < 0x1C || r > 0x1F) || r == 0xA0 || r == 0x2007 || r == 0x202F || r == 0x85 || r == 0x200B || r == 0xFEFF || r == 0x180E {
+		if !isSpace(r) && (r < 0x1C || r > 0x1F) || r == 0xA0 || r == 0x2007 || r == 0x202F || r == 0x85 || r == 0x200B ||
+			r == 0xFEFF || r == 0x180E {
 			return false
 		}
 	}

@@ -97,7 +97,8 @@ func dayOfYear(day int64) int {
 	return int(day-epochDay(year, 1, 1)) + 1
 }
 
-// isoWeek returns the number of the week that the day belongs to: weeks begin on Monday, the first has the year's first Thursday.
+// isoWeek returns the number of the week that the day belongs to: weeks begin on Monday, the first has the year's first
+// Thursday.
 func isoWeek(day int64) int {
 	thursday := day - int64(weekday(day)) + 4
 	return (dayOfYear(thursday)-1)/7 + 1

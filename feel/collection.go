@@ -18,7 +18,8 @@ type Entry struct {
 	Value Value
 }
 
-// NewContext returns a context of entries in this order. A later entry of the same name takes the place of an earlier one.
+// NewContext returns a context of entries in this order. A later entry of the same name takes the place of an earlier
+// one.
 func NewContext(entries ...Entry) Value {
 	b := newContextBuilder(len(entries))
 	for _, e := range entries {
@@ -150,7 +151,8 @@ func (v Value) AsRange() (start, end Value, startClosed, endClosed, ok bool) {
 // Function is a function defined in FEEL or provided by the host through Environment.Functions.
 type Function struct {
 	Name string
-	// Params names the parameters in their order, for calls with named arguments; its length is the number of arguments taken.
+	// Params names the parameters in their order, for calls with named arguments; its length is the number of arguments
+	// taken.
 	Params []string
 	// Call computes the result from one value for each parameter. A failure becomes null with a warning.
 	Call func(args []Value) (Value, error)

@@ -22,8 +22,8 @@ func (v Value) isOrdered() bool {
 	return false
 }
 
-// Compare orders two numbers, strings, dates, times, date-times or durations, as < does. ok is false when FEEL does not order them: they are of different
-// types, or of one without an order.
+// Compare orders two numbers, strings, dates, times, date-times or durations, as < does. ok is false when FEEL does not
+// order them: they are of different types, or of one without an order.
 func Compare(a, b Value) (order int, ok bool) {
 	if a.kind == KindNumber && b.kind == KindNumber {
 		return compareNumbers(a, b), true
@@ -57,7 +57,8 @@ func zoneID(z *zone) string {
 	return string(appendOffset(nil, z.offset))
 }
 
-// compareUTF16 orders strings by their UTF-16 code units, as the JVM does. That differs from the order of bytes only above U+D800.
+// compareUTF16 orders strings by their UTF-16 code units, as the JVM does. That differs from the order of bytes only
+// above U+D800.
 func compareUTF16(a, b string) int {
 	const block = 64
 	i := 0
@@ -122,7 +123,8 @@ func (c *comparer) equal(a, b Value) (eq, comparable bool) {
 		if a.n != b.n || a.aux != b.aux || a.ref == nil {
 			return a.n == b.n && a.aux == b.aux, true
 		}
-		return a.ref == b.ref || zoneID(a.zone()) == zoneID(b.zone()) && (a.kind == KindDateTime || a.zone().offset == b.zone().offset), true
+		return a.ref == b.ref ||
+			zoneID(a.zone()) == zoneID(b.zone()) && (a.kind == KindDateTime || a.zone().offset == b.zone().offset), true
 	case KindBoolean, KindDate, KindDayTimeDuration, KindYearMonthDuration:
 		return a.n == b.n && a.aux == b.aux, true
 	case KindList, KindContext:

@@ -237,7 +237,9 @@ func (c *compiler) rangeOf(n *rangeNode) evalFunc {
 			return b
 		}
 		if !a.isOrdered() || a.kind == KindString || a.comparisonClass() != b.comparisonClass() {
-			ev.warn(InvalidType, "A range goes between two numbers, dates, times or durations of one type, but found '%s' and '%s'.", abbreviate(a), abbreviate(b))
+			ev.warn(InvalidType,
+				"A range goes between two numbers, dates, times or durations of one type, but found '%s' and '%s'.",
+				abbreviate(a), abbreviate(b))
 			return failuref("the range from '%s' to '%s' is invalid", abbreviate(a), abbreviate(b))
 		}
 		ev.chargeBytes(2 * valueSize)

@@ -196,7 +196,8 @@ func (in *invocation) functionNotFound(ev *evaluation) Value {
 		for i, a := range in.named {
 			names[i] = a.name
 		}
-		ev.warn(NoFunctionFound, "No function has the name '%s' and the parameters '%s'.", in.name, strings.Join(names, "', '"))
+		ev.warn(NoFunctionFound, "No function has the name '%s' and the parameters '%s'.",
+			in.name, strings.Join(names, "', '"))
 	} else {
 		ev.warn(NoFunctionFound, "No function has the name '%s' and %d parameters.", in.name, len(in.args))
 	}

@@ -19,7 +19,14 @@ func (c *compiler) iteration(n *iterationNode) evalFunc {
 	c.withScope(scopeLocals, names, func(*scope) {
 		inner, cost = c.compileWithCost(func() evalFunc { return c.compile(n.inner) })
 	})
-	l := &loop{kind: n.kind, lists: lists, inner: inner, cost: cost, size: len(names), capturesFrame: definesFunction(n.inner)}
+	l := &loop{
+		kind:          n.kind,
+		lists:         lists,
+		inner:         inner,
+		cost:          cost,
+		size:          len(names),
+		capturesFrame: definesFunction(n.inner),
+	}
 	return l.run
 }
 

@@ -179,7 +179,8 @@ func (ev *evaluation) path(v Value, key string) Value {
 	if p, ok := v.property(key); ok {
 		return p
 	}
-	ev.warn(NoPropertyFound, "The value '%s' has no property '%s'. It has: %s.", abbreviate(v), key, orNone(strings.Join(v.propertyNames(), ", ")))
+	ev.warn(NoPropertyFound, "The value '%s' has no property '%s'. It has: %s.",
+		abbreviate(v), key, orNone(strings.Join(v.propertyNames(), ", ")))
 	return Null
 }
 

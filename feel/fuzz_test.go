@@ -50,7 +50,8 @@ func checkPrinting(t *testing.T, src string, parse func(string) (*feel.Expressio
 	}
 }
 
-var fuzzVariables = `{"a": 1, "b": "text", "c": [1, 2, {"d": null}], "x": {"y": {"z": 1.50}}, "n": null, "t": true, "day": "2024-02-29"}`
+var fuzzVariables = `{"a": 1, "b": "text", "c": [1, 2, {"d": null}], "x": {"y": {"z": 1.50}}, "n": null, "t": true, ` +
+	`"day": "2024-02-29"}`
 
 var fuzzLimits = feel.Limits{Steps: 100_000, Bytes: 1 << 20, Depth: 100, Time: -1}
 
@@ -116,7 +117,8 @@ func walk(v feel.Value) {
 
 // FuzzJSON checks that accepted JSON is written back as valid JSON.
 func FuzzJSON(f *testing.F) {
-	for _, s := range []string{`{"a": [1, 2.50, -0, 1e3, 1E-7, null, true], "b\u00e9\n": "\ud83d\ude00"}`, `[`, `{"a":1,"a":2}`, `12345678901234567890.5e-3`, `"\ud800"`, ` [ ] `, `{"":{}}`} {
+	for _, s := range []string{`{"a": [1, 2.50, -0, 1e3, 1E-7, null, true], "b\u00e9\n": "\ud83d\ude00"}`, `[`,
+		`{"a":1,"a":2}`, `12345678901234567890.5e-3`, `"\ud800"`, ` [ ] `, `{"":{}}`} {
 		f.Add([]byte(s))
 	}
 	f.Fuzz(func(t *testing.T, raw []byte) {

@@ -58,8 +58,8 @@ func contextFromGo[T any](m map[string]T, depth int) (Value, error) {
 	return b.value(), nil
 }
 
-// Go returns the value as plain Go: nil, bool, string, int64 or json.Number, []any, map[string]any. Temporal values become the text they have in
-// JSON; functions and ranges become nil.
+// Go returns the value as plain Go: nil, bool, string, int64 or json.Number, []any, map[string]any. Temporal values
+// become the text they have in JSON; functions and ranges become nil.
 func (v Value) Go() any {
 	switch v.kind {
 	case KindBoolean:

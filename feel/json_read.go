@@ -292,8 +292,8 @@ func skipValue(raw []byte, i int) int {
 	return len(raw)
 }
 
-// FromGo returns a value of nil, bool, string, any integer or float type, json.Number, json.RawMessage, *apd.Decimal, Value, []any,
-// []string, []Value, map[string]any (entries in the order of their names) and what these contain.
+// FromGo returns a value of nil, bool, string, any integer or float type, json.Number, json.RawMessage, *apd.Decimal,
+// Value, []any, []string, []Value, map[string]any (entries in the order of their names) and what these contain.
 func FromGo(x any) (Value, error) {
 	return fromGo(x, 0)
 }

@@ -2,7 +2,8 @@ package feel
 
 import "strings"
 
-// jsonTextWriter writes JSON as to json() does: numbers with all their digits, durations in hours, zoned times with their offset.
+// jsonTextWriter writes JSON as to json() does: numbers with all their digits, durations in hours, zoned times with
+// their offset.
 type jsonTextWriter struct {
 	dst   []byte
 	limit int

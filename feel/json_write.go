@@ -10,8 +10,9 @@ import (
 
 const maxPlainDigits = 100 // longer integers use exact scientific notation
 
-// AppendJSON appends the value as JSON. Whole numbers are exact, others the nearest double. Temporal values are strings: "2024-01-01",
-// "10:15:30", "2020-01-01T10:00:00+01:00[Europe/Berlin]", "P1DT12H". Functions and ranges are null, and left out of contexts.
+// AppendJSON appends the value as JSON. Whole numbers are exact, others the nearest double. Temporal values are
+// strings: "2024-01-01", "10:15:30", "2020-01-01T10:00:00+01:00[Europe/Berlin]", "P1DT12H". Functions and ranges are
+// null, and left out of contexts.
 func (v Value) AppendJSON(dst []byte) []byte {
 	switch v.kind {
 	case KindBoolean:
@@ -100,7 +101,8 @@ func appendFloat(dst []byte, f float64) []byte {
 
 const hexDigits = "0123456789abcdef"
 
-// appendJSONString appends a string with the escapes that JSON requires, and no others. What is not UTF-8 becomes U+FFFD.
+// appendJSONString appends a string with the escapes that JSON requires, and no others. What is not UTF-8 becomes
+// U+FFFD.
 func appendJSONString(dst []byte, s string) []byte {
 	dst = append(dst, '"')
 	start := 0

@@ -25,10 +25,20 @@ const (
 )
 
 var kindNames = [...]string{
-	KindNull: "null", KindBoolean: "boolean", KindNumber: "number", KindString: "string", KindDate: "date", KindTime: "time",
-	KindDateTime: "date and time", KindDayTimeDuration: "days and time duration",
-	KindYearMonthDuration: "years and months duration", KindList: "list", KindContext: "context", KindRange: "range",
-	KindFunction: "function", kindFailure: "error",
+	KindNull:              "null",
+	KindBoolean:           "boolean",
+	KindNumber:            "number",
+	KindString:            "string",
+	KindDate:              "date",
+	KindTime:              "time",
+	KindDateTime:          "date and time",
+	KindDayTimeDuration:   "days and time duration",
+	KindYearMonthDuration: "years and months duration",
+	KindList:              "list",
+	KindContext:           "context",
+	KindRange:             "range",
+	KindFunction:          "function",
+	kindFailure:           "error",
 }
 
 // String returns the FEEL type name, as used by `instance of`.
@@ -40,9 +50,19 @@ func (k Kind) String() string {
 }
 
 var typeNames = [...]string{
-	KindNull: "NULL", KindBoolean: "BOOLEAN", KindNumber: "NUMBER", KindString: "STRING", KindDate: "DATE", KindTime: "UNKNOWN",
-	KindDateTime: "DATE_TIME", KindDayTimeDuration: "DURATION", KindYearMonthDuration: "PERIOD", KindList: "ARRAY",
-	KindContext: "OBJECT", KindRange: "UNKNOWN", KindFunction: "UNKNOWN",
+	KindNull:              "NULL",
+	KindBoolean:           "BOOLEAN",
+	KindNumber:            "NUMBER",
+	KindString:            "STRING",
+	KindDate:              "DATE",
+	KindTime:              "UNKNOWN",
+	KindDateTime:          "DATE_TIME",
+	KindDayTimeDuration:   "DURATION",
+	KindYearMonthDuration: "PERIOD",
+	KindList:              "ARRAY",
+	KindContext:           "OBJECT",
+	KindRange:             "UNKNOWN",
+	KindFunction:          "UNKNOWN",
 }
 
 // TypeName returns the type name used in incidents and the API: "STRING", "NUMBER", "BOOLEAN", "ARRAY", "OBJECT",

@@ -10,8 +10,8 @@ import (
 	"github.com/cockroachdb/apd/v3"
 )
 
-// Numbers have 34 significant digits, rounded half to even, as java.math's DECIMAL128. A number keeps the digits after its point
-// (1.50 is not written 1.5), which shows in string() but in no comparison.
+// Numbers have 34 significant digits, rounded half to even, as java.math's DECIMAL128. A number keeps the digits after
+// its point (1.50 is not written 1.5), which shows in string() but in no comparison.
 
 const maxNonDigits = 16 // allowance for signs, the decimal point and the exponent
 
@@ -24,7 +24,8 @@ const (
 
 var decimalContext = apd.Context{
 	Precision: precision, MaxExponent: maxExponent, MinExponent: -maxExponent, Rounding: apd.RoundHalfEven,
-	Traps: apd.InvalidOperation | apd.DivisionByZero | apd.DivisionUndefined | apd.Overflow | apd.Underflow | apd.Subnormal,
+	Traps: apd.InvalidOperation | apd.DivisionByZero | apd.DivisionUndefined | apd.Overflow | apd.Underflow |
+		apd.Subnormal,
 }
 
 var pow10 = [maxScale + 1]int64{
@@ -72,7 +73,8 @@ func ParseNumber(s string) (Value, error) {
 		return Null, errNumber
 	}
 	d, _, err := apd.NewFromString(s)
-	if err != nil || d.Form != apd.Finite || d.NumDigits() > maxDigits || d.Exponent > maxExponent || d.Exponent < -maxExponent {
+	if err != nil || d.Form != apd.Finite || d.NumDigits() > maxDigits || d.Exponent > maxExponent ||
+		d.Exponent < -maxExponent {
 		return Null, errNumber
 	}
 	return number(d), nil
@@ -134,7 +136,8 @@ func Float(f float64) Value {
 	return fromDigits(negative, digits, exponent)
 }
 
-// fromDigits returns a number of d.ddd × 10^exponent. Floats keep as many digits as Java writes: at least one after the point.
+// fromDigits returns a number of d.ddd × 10^exponent. Floats keep as many digits as Java writes: at least one after the
+// point.
 func fromDigits(negative bool, digits []byte, exponent int) Value {
 	fraction := len(digits) - 1 - exponent
 	if exponent >= -3 && exponent < 7 {

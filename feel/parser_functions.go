@@ -143,7 +143,8 @@ func (p *parser) function() (node, bool) {
 
 // external = external { java: { class: "…", method signature: "name(types)" } }
 func (p *parser) external(n *functionNode) bool {
-	if !p.accept("external") || !p.accept("{") || !p.accept("java") || !p.accept(":") || !p.accept("{") || !p.accept("class") || !p.accept(":") {
+	if !p.accept("external") || !p.accept("{") || !p.accept("java") || !p.accept(":") || !p.accept("{") ||
+		!p.accept("class") || !p.accept(":") {
 		return false
 	}
 	class, ok := p.rawString()

@@ -25,7 +25,8 @@ func isNamePart(r rune) bool {
 	if r < 0x80 {
 		return isNameStart(r) || r >= '0' && r <= '9' || r < 9 || r >= 0xE && r <= 0x1B || r == 0x7F
 	}
-	return !isSpace(r) && (isNameStart(r) || r < 0x10000 && (r <= 0x9F || unicode.In(r, unicode.Nd, unicode.Mn, unicode.Mc, unicode.Cf)))
+	return !isSpace(r) &&
+		(isNameStart(r) || r < 0x10000 && (r <= 0x9F || unicode.In(r, unicode.Nd, unicode.Mn, unicode.Mc, unicode.Cf)))
 }
 
 // identifierEnd returns the index after the identifier at i, or i.

@@ -399,7 +399,8 @@ func (p *printer) function(n *functionNode) {
 	}
 	p.text(") ")
 	if e := n.external; e != nil {
-		p.text(`external {java: {class: "`, e.class, `", method signature: "`, printedName(e.method), "(", strings.Join(e.types, ", "), `)"}}`)
+		p.text(`external {java: {class: "`, e.class, `", method signature: "`, printedName(e.method), "(",
+			strings.Join(e.types, ", "), `)"}}`)
 		return
 	}
 	p.node(n.body, levelLowest)
@@ -417,7 +418,17 @@ var beginsFunctionName = map[string]bool{"date": true, "years": true, "get": tru
 var beginsTypeName = map[string]bool{"date": true, "years": true, "days": true}
 
 // keywords are contextual: unlike reserved words, they may be used as names.
-var keywords = map[string]bool{"if": true, "for": true, "some": true, "every": true, "between": true, "instance": true, "of": true, "not": true, "external": true}
+var keywords = map[string]bool{
+	"if":       true,
+	"for":      true,
+	"some":     true,
+	"every":    true,
+	"between":  true,
+	"instance": true,
+	"of":       true,
+	"not":      true,
+	"external": true,
+}
 
 // printedName writes a name, in backticks if it needs them.
 func printedName(s string) string {

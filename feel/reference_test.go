@@ -74,17 +74,20 @@ func (q referenceCase) check(t *testing.T) {
 	}
 	if want.Error == "throws" {
 		if got.Error != "" {
-			t.Errorf("%s\n  is refused (%s), where the reference throws; null or a better answer is expected", q.Expression, got.Error)
+			t.Errorf("%s\n  is refused (%s), where the reference throws; null or a better answer is expected",
+				q.Expression, got.Error)
 		}
 		return
 	}
-	if got.Error != want.Error || !sameJSON(got.Result, want.Result) || got.Type != want.Type || !slices.Equal(got.Warnings, want.Warnings) {
+	if got.Error != want.Error || !sameJSON(got.Result, want.Result) || got.Type != want.Type ||
+		!slices.Equal(got.Warnings, want.Warnings) {
 		t.Errorf("%s  %s\n  gives    %s\n  expected %s", q.Expression, q.Variables, got, want)
 	}
 }
 
 func (o outcome) String() string {
-	return string(o.Error) + " " + string(o.Result) + " " + o.Type + " " + string(bytes.Join(asBytes(o.Warnings), []byte(",")))
+	return string(o.Error) + " " + string(o.Result) + " " + o.Type + " " +
+		string(bytes.Join(asBytes(o.Warnings), []byte(",")))
 }
 
 func asBytes(list []string) [][]byte {

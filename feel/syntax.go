@@ -106,8 +106,19 @@ const (
 )
 
 var operatorTexts = [...]string{
-	opAdd: "+", opSubtract: "-", opMultiply: "*", opDivide: "/", opPower: "**", opAnd: "and", opOr: "or", opEqual: "=", opNotEqual: "!=",
-	opLess: "<", opLessOrEqual: "<=", opGreater: ">", opGreaterOrEqual: ">=",
+	opAdd:            "+",
+	opSubtract:       "-",
+	opMultiply:       "*",
+	opDivide:         "/",
+	opPower:          "**",
+	opAnd:            "and",
+	opOr:             "or",
+	opEqual:          "=",
+	opNotEqual:       "!=",
+	opLess:           "<",
+	opLessOrEqual:    "<=",
+	opGreater:        ">",
+	opGreaterOrEqual: ">=",
 }
 
 func (o operator) String() string { return operatorTexts[o] }

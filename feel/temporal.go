@@ -7,8 +7,8 @@ import (
 	"github.com/cockroachdb/apd/v3"
 )
 
-// Millis returns the instant of a date-time, date or local date-time (both read as UTC) in milliseconds since 1970, rounded down. ok is false for
-// anything else, and beyond what 64 bits hold.
+// Millis returns the instant of a date-time, date or local date-time (both read as UTC) in milliseconds since 1970,
+// rounded down. ok is false for anything else, and beyond what 64 bits hold.
 func (v Value) Millis() (int64, bool) {
 	switch v.kind {
 	case KindDate:
@@ -19,8 +19,8 @@ func (v Value) Millis() (int64, bool) {
 	return 0, false
 }
 
-// AddToMillis adds a duration or period to an instant given in milliseconds since 1970. A period moves the date as the calendar of UTC does. ok
-// is false when the value is neither, or the sum is beyond what 64 bits hold.
+// AddToMillis adds a duration or period to an instant given in milliseconds since 1970. A period moves the date as the
+// calendar of UTC does. ok is false when the value is neither, or the sum is beyond what 64 bits hold.
 func (v Value) AddToMillis(millis int64) (sum int64, ok bool) {
 	switch v.kind {
 	case KindDayTimeDuration:
@@ -40,7 +40,8 @@ func (v Value) AddToMillis(millis int64) (sum int64, ok bool) {
 	return 0, false
 }
 
-// DateTimeOf returns a date-time of an instant in milliseconds since 1970, in a time zone such as "Europe/Berlin" ("" is UTC).
+// DateTimeOf returns a date-time of an instant in milliseconds since 1970, in a time zone such as "Europe/Berlin" (""
+// is UTC).
 func DateTimeOf(millis int64, zoneName string) (Value, bool) {
 	if zoneName == "" {
 		zoneName = "UTC"
@@ -259,7 +260,8 @@ func integerPart(v Value) (int64, bool) {
 	return w.exactInt64()
 }
 
-// divideDuration divides a duration by a number, to whole months or milliseconds, or by a duration of its kind, to a whole number.
+// divideDuration divides a duration by a number, to whole months or milliseconds, or by a duration of its kind, to a
+// whole number.
 func divideDuration(d, by Value) (Value, bool) {
 	if d.kind == by.kind {
 		x, y := d.n, by.n

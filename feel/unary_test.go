@@ -65,8 +65,16 @@ func unaryOutcome(t *testing.T, e *feel.Expression, input []byte) string {
 // TestPlaceholderInListsAndContexts covers an intended difference: the reference engine loses `?` there.
 func TestPlaceholderInListsAndContexts(t *testing.T) {
 	for test, input := range map[string]string{
-		"count([?]) = 1": "3", "count([?])": "1", "[?] = [3]": "3", "max(?, 1) = 3": "3", "sum([?, 0]) = 3": "3", "{x: ?}.x = 3": "3",
-		"{a: ? > 1}.a": "3", "some i in [?] satisfies i = 3": "3", "list contains([?], 3)": "3", "[1, ?][1] = 1": `"a"`,
+		"count([?]) = 1":                "3",
+		"count([?])":                    "1",
+		"[?] = [3]":                     "3",
+		"max(?, 1) = 3":                 "3",
+		"sum([?, 0]) = 3":               "3",
+		"{x: ?}.x = 3":                  "3",
+		"{a: ? > 1}.a":                  "3",
+		"some i in [?] satisfies i = 3": "3",
+		"list contains([?], 3)":         "3",
+		"[1, ?][1] = 1":                 `"a"`,
 	} {
 		e, err := feel.ParseUnaryTests(test)
 		if err != nil {

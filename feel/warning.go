@@ -35,7 +35,8 @@ type LimitError struct {
 func (e *LimitError) Error() string {
 	switch e.Limit {
 	case "steps":
-		return fmt.Sprintf("the evaluation needs more than the %d steps allowed; make the lists and ranges it goes through smaller", e.Max)
+		return fmt.Sprintf(
+			"the evaluation needs more than the %d steps allowed; make the lists and ranges it goes through smaller", e.Max)
 	case "bytes":
 		return fmt.Sprintf("the evaluation produces values of more than the %d bytes allowed", e.Max)
 	case "nesting":

@@ -29,7 +29,8 @@ func region(name string) (*zone, bool) {
 	if z, ok := regions.Load(name); ok {
 		return z.(*zone), true
 	}
-	if name == "" || name == "Local" || len(name) > 64 || strings.Trim(name, zoneLetters) != "" || strings.Contains(name, "..") {
+	if name == "" || name == "Local" || len(name) > 64 || strings.Trim(name, zoneLetters) != "" ||
+		strings.Contains(name, "..") {
 		return nil, false
 	}
 	location, err := time.LoadLocation(name)

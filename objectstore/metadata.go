@@ -37,7 +37,8 @@ func decodeMetadata(id string, metadata map[string]string, contentType string, s
 		values[strings.ReplaceAll(strings.ToLower(name), "-", "")] = value
 	}
 	meta := &document.Document{}
-	if data, err := base64.RawURLEncoding.DecodeString(values[metadataKey]); err == nil && json.Unmarshal(data, meta) == nil {
+	if data, err := base64.RawURLEncoding.DecodeString(values[metadataKey]); err == nil &&
+		json.Unmarshal(data, meta) == nil {
 		meta.ID = id
 		return meta
 	}

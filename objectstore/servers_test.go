@@ -69,7 +69,8 @@ func startAzurite(t *testing.T) Config {
 	must(t, err)
 	var client *container.Client
 	bucket.As(&client)
-	args := []string{"--blobPort", port, "--location", t.TempDir(), "--skipApiVersionCheck", "--disableTelemetry", "--silent"}
+	args := []string{"--blobPort", port, "--location", t.TempDir(), "--skipApiVersionCheck", "--disableTelemetry",
+		"--silent"}
 	startServer(t, "azurite-blob", args, func() error {
 		_, err := client.Create(t.Context(), nil)
 		return err
@@ -92,7 +93,10 @@ func startFakeGCS(t *testing.T) Config {
 	must(t, err)
 	account, err := json.Marshal(map[string]string{
 		"type": "service_account", "client_email": "tutti@example.com", "token_uri": tokens.URL,
-		"private_key": string(pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)})),
+		"private_key": string(pem.EncodeToMemory(&pem.Block{
+			Type:  "RSA PRIVATE KEY",
+			Bytes: x509.MarshalPKCS1PrivateKey(key),
+		})),
 	})
 	must(t, err)
 	keyFile := filepath.Join(t.TempDir(), "account.json")

@@ -24,7 +24,8 @@ func TestStandaloneDecision(t *testing.T) {
 		c.Evaluate("rate", tuttitest.Vars{"days": 2}).HasResult(0.2)
 		c.Evaluate("rates", nil)
 	})
-	if len(got.errors) != 2 || got.errors[0] != "decision rate: expected the result 0.2, but it is 0.1" || !got.fatal || !strings.Contains(got.errors[1], "evaluating decision rates: ") {
+	if len(got.errors) != 2 || got.errors[0] != "decision rate: expected the result 0.2, but it is 0.1" || !got.fatal ||
+		!strings.Contains(got.errors[1], "evaluating decision rates: ") {
 		t.Errorf("%q", got.errors)
 	}
 }
@@ -46,10 +47,12 @@ func TestCorrelateAndHasForm(t *testing.T) {
 		it.In(inner).Task("fill").HasForm("conditions")
 		c.In(inner).Correlate("signed", "C-2", nil)
 	})
-	if len(got.errors) != 2 || !strings.Contains(got.errors[0], `expected the form "conditions", but it is "terms"`) || !strings.Contains(got.errors[1], `correlating message "signed" with "C-2"`) {
+	if len(got.errors) != 2 || !strings.Contains(got.errors[0], `expected the form "conditions", but it is "terms"`) ||
+		!strings.Contains(got.errors[1], `correlating message "signed" with "C-2"`) {
 		t.Errorf("%q", got.errors)
 	}
-	if taken := c.Correlate("signed", "C-1", tuttitest.Vars{"by": "eva"}); taken.Key() != it.Key() || taken.String() != it.String() {
+	if taken := c.Correlate("signed", "C-1", tuttitest.Vars{"by": "eva"}); taken.Key() != it.Key() ||
+		taken.String() != it.String() {
 		t.Errorf("%s took the message, want %s", taken, it)
 	}
 	it.IsCompleted().HasVariable("by", "eva")

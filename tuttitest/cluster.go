@@ -82,10 +82,17 @@ func New(t testing.TB, opts ...Option) *Cluster {
 	if err != nil {
 		t.Fatalf("opening a cluster in memory: %v", err)
 	}
-	c := &Cluster{t, &state{ctx: context.WithoutCancel(t.Context()), cluster: l, maxJobs: o.maxJobs, views: map[client.ProcessInstanceKey]*view{},
-		models: map[client.ProcessDefinitionKey]map[string]bool{}, unhandledListeners: map[client.UserTaskKey]client.JobKey{}}}
+	c := &Cluster{t, &state{
+		ctx:                context.WithoutCancel(t.Context()),
+		cluster:            l,
+		maxJobs:            o.maxJobs,
+		views:              map[client.ProcessInstanceKey]*view{},
+		models:             map[client.ProcessDefinitionKey]map[string]bool{},
+		unhandledListeners: map[client.UserTaskKey]client.JobKey{},
+	}}
 	c.workers.idle, c.workers.changed = map[*client.Worker]int{}, sync.NewCond(&c.workers.mu)
-	c.client = c.newClient(c.interceptPolls(l.Handler()), append(o.client, client.WithWorkerDefaults(client.OnStart(c.workers.add), client.OnJobEnd(c.workers.jobFinished)))...)
+	c.client = c.newClient(c.interceptPolls(l.Handler()),
+		append(o.client, client.WithWorkerDefaults(client.OnStart(c.workers.add), client.OnJobEnd(c.workers.jobFinished)))...)
 	c.internalClient = c.newClient(l.Handler())
 	t.Cleanup(c.close)
 	t.Cleanup(func() { recordCoverage(c) }) // runs before c.close
@@ -152,7 +159,8 @@ func (c *Cluster) Deploy(paths ...string) *client.DeploymentResult {
 	return c.checkDeployment(d, err, strings.Join(paths, ", "))
 }
 
-// DeployFS deploys the files of fsys that match one of the patterns, or all that can be deployed where there is no pattern.
+// DeployFS deploys the files of fsys that match one of the patterns, or all that can be deployed where there is no
+// pattern.
 func (c *Cluster) DeployFS(fsys fs.FS, patterns ...string) *client.DeploymentResult {
 	c.t.Helper()
 	d, err := c.client.DeployFS(c.ctx, fsys, patterns...)
@@ -162,7 +170,8 @@ func (c *Cluster) DeployFS(fsys fs.FS, patterns ...string) *client.DeploymentRes
 // DeployText deploys a resource from a string.
 func (c *Cluster) DeployText(name, text string) *client.DeploymentResult {
 	c.t.Helper()
-	d, err := c.client.CreateDeployment(c.ctx, client.CreateDeploymentRequest{Resources: []client.File{client.FileOf(name, []byte(text))}})
+	d, err := c.client.CreateDeployment(c.ctx,
+		client.CreateDeploymentRequest{Resources: []client.File{client.FileOf(name, []byte(text))}})
 	return c.checkDeployment(d, err, name)
 }
 
@@ -178,7 +187,10 @@ func (c *Cluster) checkDeployment(d *client.DeploymentResult, err error, what st
 // Start starts an instance of the newest version of a process. Variables are a map or a struct, or nil for none.
 func (c *Cluster) Start(processID string, variables any) *Instance {
 	c.t.Helper()
-	return c.StartWith(client.ProcessInstanceCreationInstructionByID{ProcessDefinitionID: processID, Variables: c.vars(variables)})
+	return c.StartWith(client.ProcessInstanceCreationInstructionByID{
+		ProcessDefinitionID: processID,
+		Variables:           c.vars(variables),
+	})
 }
 
 // StartWith starts an instance with a full request. If the request awaits completion, mocks and workers alone must
@@ -200,7 +212,11 @@ func (c *Cluster) StartWith(how client.ProcessInstanceCreationInstruction) *Inst
 // Publish publishes a message without buffering it.
 func (c *Cluster) Publish(name, correlationKey string, variables any) {
 	c.t.Helper()
-	c.PublishWith(client.MessagePublicationRequest{Name: name, CorrelationKey: correlationKey, Variables: c.vars(variables)})
+	c.PublishWith(client.MessagePublicationRequest{
+		Name:           name,
+		CorrelationKey: correlationKey,
+		Variables:      c.vars(variables),
+	})
 }
 
 // PublishWith publishes a message with a full request, which may set a time to live or an ID.
@@ -228,7 +244,8 @@ func (c *Cluster) Correlate(name, correlationKey string, variables any) *Instanc
 // Broadcast broadcasts a signal.
 func (c *Cluster) Broadcast(signal string, variables any) {
 	c.t.Helper()
-	if _, err := c.client.BroadcastSignal(c.ctx, client.SignalBroadcastRequest{SignalName: signal, Variables: c.vars(variables)}); err != nil {
+	if _, err := c.client.BroadcastSignal(c.ctx, client.SignalBroadcastRequest{SignalName: signal,
+		Variables: c.vars(variables)}); err != nil {
 		c.t.Fatalf("broadcasting signal %q: %v", signal, err)
 	}
 	c.WaitIdle()
@@ -237,7 +254,8 @@ func (c *Cluster) Broadcast(signal string, variables any) {
 // EvaluateConditions triggers the conditional start events that match variables and returns the new instances.
 func (c *Cluster) EvaluateConditions(variables any) (started []*Instance) {
 	c.t.Helper()
-	result, err := c.client.EvaluateConditionals(c.ctx, client.ConditionalEvaluationInstruction{Variables: c.vars(variables)})
+	result, err := c.client.EvaluateConditionals(c.ctx,
+		client.ConditionalEvaluationInstruction{Variables: c.vars(variables)})
 	if err != nil {
 		c.t.Fatalf("evaluating the conditions of start events: %v", err)
 	}
@@ -285,7 +303,8 @@ const maxClockSteps = 100_000
 func (c *Cluster) pinClock(now time.Time) {
 	c.t.Helper()
 	c.clock = now.Truncate(time.Millisecond)
-	if err := c.internalClient.PinClock(c.ctx, client.ClockPinRequest{Timestamp: client.Instant{Time: c.clock}}); err != nil {
+	if err := c.internalClient.PinClock(c.ctx,
+		client.ClockPinRequest{Timestamp: client.Instant{Time: c.clock}}); err != nil {
 		c.t.Fatalf("setting the clock to %s: %v", c.clock.Format(time.RFC3339Nano), err)
 	}
 }

@@ -31,10 +31,15 @@ func TestParallelTestsAreIsolated(t *testing.T) {
 			}
 			c.OnDecision("discount").Returns(0)
 			c.Start("order", tuttitest.Vars{"orderId": "A", "amount": 1}).WaitsOnlyAt("charge")
-			if _, err := c.Client().CreateGlobalClusterVariable(t.Context(), client.CreateClusterVariableRequest{Name: "rate", Value: client.ValueOf(1)}); err != nil {
+			if _, err := c.Client().CreateGlobalClusterVariable(t.Context(), client.CreateClusterVariableRequest{Name: "rate",
+				Value: client.ValueOf(1)}); err != nil {
 				t.Errorf("a cluster variable of another test: %v", err)
 			}
-			c.PublishWith(client.MessagePublicationRequest{Name: "parcel arrived", CorrelationKey: "A", TimeToLive: client.Duration(time.Hour)})
+			c.PublishWith(client.MessagePublicationRequest{
+				Name:           "parcel arrived",
+				CorrelationKey: "A",
+				TimeToLive:     client.Duration(time.Hour),
+			})
 			c.Advance(time.Duration(i) * time.Minute)
 		})
 	}
@@ -77,7 +82,13 @@ func TestAdvanceFiresTimersAtTheirDueTimes(t *testing.T) {
 }
 
 func TestProcessAndDecisionMocks(t *testing.T) {
-	hard := tuttitest.Vars{"text": "a <b> & \"c\"\n\\ é ' end", "big": 1e30, "small": 1.5e-7, "many": []any{1, nil, true, map[string]any{"deep er": "x"}}, "nothing": nil}
+	hard := tuttitest.Vars{
+		"text":    "a <b> & \"c\"\n\\ é ' end",
+		"big":     1e30,
+		"small":   1.5e-7,
+		"many":    []any{1, nil, true, map[string]any{"deep er": "x"}},
+		"nothing": nil,
+	}
 	c := tuttitest.New(t)
 	c.Deploy("testdata/order.bpmn")
 	c.OnDecision("discount").Returns(hard)
@@ -99,8 +110,10 @@ func TestProcessAndDecisionMocks(t *testing.T) {
 func TestAssertionsSeeDirectAPICalls(t *testing.T) {
 	c, charge := shop(t)
 	ctx := t.Context()
-	if _, err := c.Client().CreateProcessInstance(ctx, client.ProcessInstanceCreationInstructionByID{ProcessDefinitionID: "order",
-		Variables: client.Vars(tuttitest.Vars{"orderId": "A", "amount": 1})}); err != nil {
+	if _, err := c.Client().CreateProcessInstance(ctx, client.ProcessInstanceCreationInstructionByID{
+		ProcessDefinitionID: "order",
+		Variables:           client.Vars(tuttitest.Vars{"orderId": "A", "amount": 1}),
+	}); err != nil {
 		t.Fatal(err)
 	}
 	c.Instance("order").WaitsOnlyAt("parcel")
@@ -126,7 +139,8 @@ func TestAssertionsSeeDirectAPICalls(t *testing.T) {
 
 	done := make(chan error)
 	go func() {
-		_, err := c.Client().PublishMessage(ctx, client.MessagePublicationRequest{Name: "parcel arrived", CorrelationKey: "B"})
+		_, err := c.Client().PublishMessage(ctx, client.MessagePublicationRequest{Name: "parcel arrived",
+			CorrelationKey: "B"})
 		done <- err
 	}()
 	if err := <-done; err != nil {
@@ -141,12 +155,15 @@ func TestAssertionsSeeDirectAPICalls(t *testing.T) {
 
 func TestMockHandlesMultiInstanceJobs(t *testing.T) {
 	c := tuttitest.New(t, tuttitest.Partitions(3))
-	c.DeployText("many.bpmn", `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
+	c.DeployText("many.bpmn",
+		`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
 <process id="many" isExecutable="true"><startEvent id="start"/><sequenceFlow id="a" sourceRef="start" targetRef="each"/>
 <serviceTask id="each"><extensionElements><zeebe:taskDefinition type="each"/></extensionElements><multiInstanceLoopCharacteristics><extensionElements>
 <zeebe:loopCharacteristics inputCollection="=items" inputElement="item" outputCollection="doubled" outputElement="=result"/></extensionElements></multiInstanceLoopCharacteristics></serviceTask>
 <sequenceFlow id="b" sourceRef="each" targetRef="end"/><endEvent id="end"/></process></definitions>`)
-	each := c.OnJob("each").Runs(client.Typed(func(_ context.Context, _ *client.Job, in struct{ Item int }) (map[string]any, error) {
+	each := c.OnJob("each").Runs(client.Typed(func(
+		_ context.Context, _ *client.Job, in struct{ Item int },
+	) (map[string]any, error) {
 		return map[string]any{"result": 2 * in.Item}, nil
 	}))
 	it := c.Start("many", tuttitest.Vars{"items": []int{1, 2, 3, 4, 5}})

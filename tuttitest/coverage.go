@@ -123,7 +123,8 @@ func Coverage() []ProcessCoverage {
 		list = append(list, one)
 	}
 	slices.SortFunc(list, func(a, b ProcessCoverage) int {
-		return cmp.Or(cmp.Compare(a.ProcessID, b.ProcessID), cmp.Compare(a.File, b.File), cmp.Compare(len(a.Elements), len(b.Elements)),
+		return cmp.Or(cmp.Compare(a.ProcessID, b.ProcessID), cmp.Compare(a.File, b.File),
+			cmp.Compare(len(a.Elements), len(b.Elements)),
 			cmp.Compare(string(a.model), string(b.model)))
 	})
 	return list
@@ -142,11 +143,14 @@ func recordCoverage(c *Cluster) {
 		c.waitIfDirty()
 	}
 	times := c.countVisits()
-	for _, d := range collect(c, "process definitions", c.internalClient.AllProcessDefinitions(c.ctx, client.ProcessDefinitionSearchQuery{Page: client.Limit(pageSize)})) {
+	for _, d := range collect(c, "process definitions", c.internalClient.AllProcessDefinitions(c.ctx,
+		client.ProcessDefinitionSearchQuery{Page: client.Limit(pageSize)})) {
 		if strings.HasPrefix(d.ResourceName, mockPrefix) {
 			continue
 		}
-		coverModel(d, c.processXML(d.ProcessDefinitionKey, d.ProcessDefinitionID), func(id string) int { return times[coverageKey{d.ProcessDefinitionKey, id}] })
+		coverModel(d, c.processXML(d.ProcessDefinitionKey, d.ProcessDefinitionID), func(id string) int {
+			return times[coverageKey{d.ProcessDefinitionKey, id}]
+		})
 	}
 	writeReports()
 }
@@ -161,10 +165,12 @@ type coverageKey struct {
 func (c *Cluster) countVisits() map[coverageKey]int {
 	c.t.Helper()
 	times := map[coverageKey]int{}
-	for _, e := range collect(c, "elements", c.internalClient.AllElementInstances(c.ctx, client.ElementInstanceSearchQuery{Page: client.Limit(pageSize)})) {
+	for _, e := range collect(c, "elements",
+		c.internalClient.AllElementInstances(c.ctx, client.ElementInstanceSearchQuery{Page: client.Limit(pageSize)})) {
 		times[coverageKey{e.ProcessDefinitionKey, e.ElementID}]++
 	}
-	for _, i := range collect(c, "process instances", c.internalClient.AllProcessInstances(c.ctx, client.ProcessInstanceSearchQuery{Page: client.Limit(pageSize)})) {
+	for _, i := range collect(c, "process instances",
+		c.internalClient.AllProcessInstances(c.ctx, client.ProcessInstanceSearchQuery{Page: client.Limit(pageSize)})) {
 		taken, err := c.internalClient.GetProcessInstanceSequenceFlows(c.ctx, i.ProcessInstanceKey)
 		if err != nil {
 			c.t.Fatalf("reading the sequence flows of process instance %s: %v", i.ProcessInstanceKey, err)

@@ -45,11 +45,13 @@ func TestCoverage(t *testing.T) {
 	}
 	p := got[0]
 	missing := []string{"unpaid", "approve", "cancelled", "delivered", "refused", "late"}
-	if slices.Sort(missing); p.ProcessID != "order" || p.Tests != 2 || p.Reached() != 6 || len(p.Elements) != 12 || p.Percent() != 50 ||
+	if slices.Sort(missing); p.ProcessID != "order" || p.Tests != 2 || p.Reached() != 6 || len(p.Elements) != 12 ||
+		p.Percent() != 50 ||
 		!slices.Equal(slices.Sorted(slices.Values(p.Missing())), missing) {
 		t.Errorf("%+v: %d reached, %.1f %%, missing %v", p, p.Reached(), p.Percent(), p.Missing())
 	}
-	if flows := []string{"f3", "yes", "f5", "f6", "f8"}; p.Taken() != 5 || !slices.Equal(slices.Sorted(slices.Values(p.MissingFlows())), slices.Sorted(slices.Values(flows))) {
+	if flows := []string{"f3", "yes", "f5", "f6", "f8"}; p.Taken() != 5 ||
+		!slices.Equal(slices.Sorted(slices.Values(p.MissingFlows())), slices.Sorted(slices.Values(flows))) {
 		t.Errorf("%+v: %d taken, missing %v", p.Flows, p.Taken(), p.MissingFlows())
 	}
 	if i := slices.Index(p.Flows, FlowCoverage{ID: "small", From: "large", To: "ship", Times: 2}); i < 0 {
@@ -70,7 +72,9 @@ func TestCoverage(t *testing.T) {
 		t.Errorf("%+v, %v", read, err)
 	}
 	page, err := os.ReadFile(name + ".html")
-	if err != nil || !strings.Contains(string(page), "Process coverage: 50 % of all elements, 50 % of all sequence flows") || !strings.Contains(string(page), `<tr class="no"><td>approve`) {
+	if err != nil || !strings.Contains(string(page),
+		"Process coverage: 50 % of all elements, 50 % of all sequence flows") ||
+		!strings.Contains(string(page), `<tr class="no"><td>approve`) {
 		t.Errorf("%v: %s", err, page)
 	}
 }
@@ -91,7 +95,8 @@ func TestMainReportsAndEnforcesCoverage(t *testing.T) {
 		code, want int
 		text       string
 	}{
-		{0, 0, 0, "process order (order.bpmn): 0 of 12 elements reached, 0 %, 0 of 10 sequence flows taken; not reached: ordered, "},
+		{0, 0, 0,
+			"process order (order.bpmn): 0 of 12 elements reached, 0 %, 0 of 10 sequence flows taken; not reached: ordered, "},
 		{50, 0, 1, "expected the tests to reach at least 50 % of all elements, but they reach 0 %"},
 		{50, 2, 2, "not reached"},
 	} {
@@ -103,7 +108,8 @@ func TestMainReportsAndEnforcesCoverage(t *testing.T) {
 	}
 	t.Setenv(coverageDirEnv, filepath.Join("testdata", "order.bpmn", "no-folder"))
 	var out bytes.Buffer
-	if code := run(tests(0), func(o *mainOptions) { o.output = &out }); code != 1 || !strings.Contains(out.String(), "cannot be written") {
+	if code := run(tests(0), func(o *mainOptions) { o.output = &out }); code != 1 ||
+		!strings.Contains(out.String(), "cannot be written") {
 		t.Errorf("code %d:\n%s", code, out.String())
 	}
 }
@@ -122,7 +128,8 @@ func TestMainReportsMissedBranch(t *testing.T) {
 	}
 	var out bytes.Buffer
 	code := run(tests, CoverFlowsAtLeast(60), func(o *mainOptions) { o.output = &out })
-	for _, want := range []string{"; not taken between those reached: small\n", "expected the tests to take at least 60 % of all sequence flows, but they take 50 %"} {
+	for _, want := range []string{"; not taken between those reached: small\n",
+		"expected the tests to take at least 60 % of all sequence flows, but they take 50 %"} {
 		if code != 1 || !strings.Contains(out.String(), want) {
 			t.Errorf("code %d, want 1, and %q in:\n%s", code, want, out.String())
 		}

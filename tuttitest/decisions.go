@@ -18,11 +18,17 @@ type Decision struct {
 // Evaluate evaluates the latest version of a decision. variables is a map, a struct or nil. It stops the test on error.
 func (c *Cluster) Evaluate(decisionID string, variables any) *Decision {
 	c.t.Helper()
-	evaluated, err := c.client.EvaluateDecision(c.ctx, client.DecisionEvaluationByID{DecisionDefinitionID: decisionID, Variables: c.vars(variables)})
+	evaluated, err := c.client.EvaluateDecision(c.ctx, client.DecisionEvaluationByID{
+		DecisionDefinitionID: decisionID,
+		Variables:            c.vars(variables),
+	})
 	if err != nil {
 		c.t.Fatalf("evaluating decision %s: %v", decisionID, err)
 	}
-	return c.lastDecision(nil, client.DecisionInstanceFilter{DecisionEvaluationKey: evaluated.DecisionEvaluationKey, DecisionDefinitionID: decisionID})
+	return c.lastDecision(nil, client.DecisionInstanceFilter{
+		DecisionEvaluationKey: evaluated.DecisionEvaluationKey,
+		DecisionDefinitionID:  decisionID,
+	})
 }
 
 // Decision returns the instance's last evaluation of a decision. It stops the test if there is none.
@@ -39,7 +45,8 @@ func (i *Instance) Decision(decisionID string) *Decision {
 func (c *Cluster) lastDecision(i *Instance, filter client.DecisionInstanceFilter) *Decision {
 	c.t.Helper()
 	c.waitIfDirty()
-	found := collect(c, "decision instances", c.internalClient.AllDecisionInstances(c.ctx, client.DecisionInstanceSearchQuery{Page: client.Limit(pageSize), Filter: filter}))
+	found := collect(c, "decision instances", c.internalClient.AllDecisionInstances(c.ctx,
+		client.DecisionInstanceSearchQuery{Page: client.Limit(pageSize), Filter: filter}))
 	if len(found) == 0 {
 		return nil
 	}

@@ -30,7 +30,8 @@ func (i *Instance) WaitsOnlyAt(elementIDs ...string) *Instance {
 			active = append(active, e.ElementID)
 		}
 	}
-	want, got := slices.Compact(slices.Sorted(slices.Values(elementIDs))), slices.Compact(slices.Sorted(slices.Values(active)))
+	want, got := slices.Compact(slices.Sorted(slices.Values(elementIDs))),
+		slices.Compact(slices.Sorted(slices.Values(active)))
 	if !slices.Equal(want, got) {
 		return i.fail("expected it to wait only at %s, but it waits at %s", joinIDs(want), joinIDs(got))
 	}
@@ -69,12 +70,14 @@ func (i *Instance) PassedTimes(elementID string, times int) *Instance {
 	i.c.t.Helper()
 	got := 0
 	for _, e := range i.elements() {
-		if e.ElementID == elementID && e.State == client.ElementInstanceCompleted && e.Type != client.ElementInstanceTypeMultiInstanceBody {
+		if e.ElementID == elementID && e.State == client.ElementInstanceCompleted &&
+			e.Type != client.ElementInstanceTypeMultiInstanceBody {
 			got++
 		}
 	}
 	if got != times {
-		return i.fail("expected it to have passed %s %s, but it did %s", elementID, plural(times, "time", "times"), plural(got, "time", "times"))
+		return i.fail("expected it to have passed %s %s, but it did %s",
+			elementID, plural(times, "time", "times"), plural(got, "time", "times"))
 	}
 	return i
 }
@@ -138,8 +141,10 @@ func (i *Instance) elementIDsInState(state client.ElementInstanceState) (ids []s
 // isScope reports whether elements of type t contain other elements.
 func isScope(t client.ElementInstanceType) bool {
 	switch t {
-	case client.ElementInstanceTypeSubProcess, client.ElementInstanceTypeEventSubProcess, client.ElementInstanceTypeMultiInstanceBody,
-		client.ElementInstanceTypeAdHocSubProcess, client.ElementInstanceTypeAdHocSubProcessInnerInstance, client.ElementInstanceTypeProcess:
+	case client.ElementInstanceTypeSubProcess, client.ElementInstanceTypeEventSubProcess,
+		client.ElementInstanceTypeMultiInstanceBody,
+		client.ElementInstanceTypeAdHocSubProcess, client.ElementInstanceTypeAdHocSubProcessInnerInstance,
+		client.ElementInstanceTypeProcess:
 		return true
 	}
 	return false

@@ -47,24 +47,33 @@ func TestAssertionFailureMessages(t *testing.T) {
 		want  string // in the message
 		fatal bool
 	}{
-		{"completed", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.IsCompleted() }, "expected it to be completed, but it is active", false},
-		{"terminated", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.IsTerminated() }, "expected it to be terminated, but it is active", false},
-		{"waits", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.WaitsAt("ship") }, "expected it to wait at ship, but it waits at approve", false},
+		{"completed", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.IsCompleted() },
+			"expected it to be completed, but it is active", false},
+		{"terminated", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.IsTerminated() },
+			"expected it to be terminated, but it is active", false},
+		{"waits", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.WaitsAt("ship") },
+			"expected it to wait at ship, but it waits at approve", false},
 		{"waits only", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.WaitsOnlyAt("approve", "ship")
 		}, "expected it to wait only at approve, ship, but it waits at approve", false},
-		{"passed", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.Passed("charge", "ship") }, "expected it to have passed ship, but it passed ordered, discount, charge, large", false},
+		{"passed", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
+			o.Passed("charge", "ship")
+		}, "expected it to have passed ship, but it passed ordered, discount, charge, large", false},
 		{"in order", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.PassedInOrder("charge", "discount")
 		}, "expected it to have passed charge, discount in this order, but", false},
 		{"twice in order", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.PassedInOrder("charge", "charge")
 		}, "in this order", false},
-		{"times", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.PassedTimes("charge", 2) }, "expected it to have passed charge 2 times, but it did 1 time", false},
+		{"times", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
+			o.PassedTimes("charge", 2)
+		}, "expected it to have passed charge 2 times, but it did 1 time", false},
 		{"left", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.HasTerminatedElements("charge")
 		}, "expected charge to be terminated, but the instance terminated nothing", false},
-		{"never", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.NeverReached("charge") }, "expected it never to reach charge, but there it is completed", false},
+		{"never", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
+			o.NeverReached("charge")
+		}, "expected it never to reach charge, but there it is completed", false},
 		{"variable", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.HasVariable("paid", false)
 		}, "expected the variable paid to be false, but it is true", false},
@@ -84,12 +93,16 @@ func TestAssertionFailureMessages(t *testing.T) {
 		{"an element's variable", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.Element("charge").HasVariable("toPay", 1)
 		}, "at charge: expected the variable toPay to be 1, but it is 4500", false},
-		{"an element", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.Element("ship") }, "expected it to have reached ship", true},
+		{"an element", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.Element("ship") },
+			"expected it to have reached ship", true},
 		{"a message", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.WaitsForMessage("parcel arrived", "A-18")
 		}, "but it waits for no message", false},
-		{"an incident", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.HasIncidentAt("charge") }, "expected an incident at charge, but there is none", true},
-		{"a task", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.Task("refund") }, "expected a user task refund, but there is none", true},
+		{"an incident", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
+			o.HasIncidentAt("charge")
+		}, "expected an incident at charge, but there is none", true},
+		{"a task", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.Task("refund") },
+			"expected a user task refund, but there is none", true},
 		{"a task's state", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.Task("approve").IsCompleted()
 		}, "expected it to be COMPLETED, but it is CREATED", false},
@@ -108,21 +121,35 @@ func TestAssertionFailureMessages(t *testing.T) {
 		{"a task's date", func(c *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.Task("approve").IsDueAt(c.Now())
 		}, "expected it to be due at 2026-03-02T09:00:00Z, but it is at 2026-03-04T09:00:00Z", false},
-		{"a decision", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.Decision("rate") }, "expected decision rate to have been evaluated, but it was not", true},
+		{"a decision", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.Decision("rate") },
+			"expected decision rate to have been evaluated, but it was not", true},
 		{"a decision's result", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.Decision("discount").HasResult(0.2)
 		}, "decision discount: expected the result 0.2, but it is 0.1", false},
 		{"a decision's rules", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.Decision("discount").MatchedRules(1)
 		}, "expected the rules [1] to match, but none did", false},
-		{"calls", func(_ *tuttitest.Cluster, _ *tuttitest.Instance, s *tuttitest.JobMock) { s.WasCalled(2) }, `jobs of type "charge": expected 2 jobs to be done, but there were 1`, false},
-		{"what was given", func(_ *tuttitest.Cluster, _ *tuttitest.Instance, s *tuttitest.JobMock) { s.WasCalledWith("toPay", 17) }, "expected the variable toPay to be 17, but it is 4500", false},
-		{"a job", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.Job("charge") }, "expected a job at charge, but there is none", true},
-		{"a call", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.Called("shipping") }, "expected order (", true},
-		{"one instance", func(c *tuttitest.Cluster, _ *tuttitest.Instance, _ *tuttitest.JobMock) { c.Instance("shipping") }, "expected one instance of process shipping, but there are 0", true},
-		{"a process", func(c *tuttitest.Cluster, _ *tuttitest.Instance, _ *tuttitest.JobMock) { c.Start("nothing", nil) }, "starting a process instance:", true},
-		{"a file", func(c *tuttitest.Cluster, _ *tuttitest.Instance, _ *tuttitest.JobMock) { c.Deploy("nothing.bpmn") }, "deploying nothing.bpmn:", true},
-		{"variables that are none", func(c *tuttitest.Cluster, _ *tuttitest.Instance, _ *tuttitest.JobMock) { c.Start("order", 17) }, "the variables:", true},
+		{"calls", func(_ *tuttitest.Cluster, _ *tuttitest.Instance, s *tuttitest.JobMock) { s.WasCalled(2) },
+			`jobs of type "charge": expected 2 jobs to be done, but there were 1`, false},
+		{"what was given", func(_ *tuttitest.Cluster, _ *tuttitest.Instance, s *tuttitest.JobMock) {
+			s.WasCalledWith("toPay", 17)
+		}, "expected the variable toPay to be 17, but it is 4500", false},
+		{"a job", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.Job("charge") },
+			"expected a job at charge, but there is none", true},
+		{"a call", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) { o.Called("shipping") },
+			"expected order (", true},
+		{"one instance", func(c *tuttitest.Cluster, _ *tuttitest.Instance, _ *tuttitest.JobMock) { c.Instance("shipping") },
+			"expected one instance of process shipping, but there are 0", true},
+		{"a process", func(c *tuttitest.Cluster, _ *tuttitest.Instance, _ *tuttitest.JobMock) {
+			c.Start("nothing", nil)
+		}, "starting a process instance:", true},
+		{"a file", func(c *tuttitest.Cluster, _ *tuttitest.Instance, _ *tuttitest.JobMock) {
+			c.Deploy("nothing.bpmn")
+		}, "deploying nothing.bpmn:", true},
+		{"variables that are none", func(c *tuttitest.Cluster, _ *tuttitest.Instance, _ *tuttitest.JobMock) {
+			c.Start("order",
+				17)
+		}, "the variables:", true},
 		{"a value that is none", func(_ *tuttitest.Cluster, o *tuttitest.Instance, _ *tuttitest.JobMock) {
 			o.HasVariable("paid", func() {})
 		}, "encoding the expected value of paid", false},
@@ -153,9 +180,11 @@ func TestFailureIncludesInstanceSummary(t *testing.T) {
 		t.Fatalf("%d messages: %q", len(got.errors), got.errors)
 	}
 	for i, wants := range [][]string{
-		{"the instance is active; the clock shows 2026-03-02T09:00:00Z", "passed: ordered, discount\n", `waits at: charge for a job of type "charge", which has no mock`,
+		{"the instance is active; the clock shows 2026-03-02T09:00:00Z", "passed: ordered, discount\n",
+			`waits at: charge for a job of type "charge", which has no mock`,
 			`variables: amount = 50, discount = 0, orderId = "A-17"`},
-		{"expected no incident, but there is one at charge: the bank is closed", "incident at charge (JOB_NO_RETRIES): the bank is closed"},
+		{"expected no incident, but there is one at charge: the bank is closed",
+			"incident at charge (JOB_NO_RETRIES): the bank is closed"},
 	} {
 		for _, want := range wants {
 			if !strings.Contains(got.errors[i], want) {
@@ -177,7 +206,8 @@ func TestInfiniteLoopFailsTest(t *testing.T) {
 		c.OnJob("again")
 		c.Start("loop", nil)
 	})
-	if len(got.errors) != 1 || !got.fatal || !strings.Contains(got.errors[0], `more than 500 jobs, the last of type "again"`) {
+	if len(got.errors) != 1 || !got.fatal ||
+		!strings.Contains(got.errors[0], `more than 500 jobs, the last of type "again"`) {
 		t.Errorf("%q", got.errors)
 	}
 }

@@ -21,18 +21,21 @@ func (c *Cluster) WaitIdle() {
 		rest, err := c.cluster.Settle(ctx)
 		if err != nil {
 			if ctx.Err() != nil {
-				c.t.Fatalf("the cluster did not become idle within %v: check for a loop through a zero-length timer or a message", idleTimeout)
+				c.t.Fatalf("the cluster did not become idle within %v: check for a loop through a zero-length timer or a message",
+					idleTimeout)
 			}
 			c.t.Fatalf("waiting for the cluster to become idle: %v", err)
 		}
 		if !c.workers.waitIdle(ctx) {
-			c.t.Fatalf("a handler of a worker did not end within %v: does it wait for something that the test does later?", idleTimeout)
+			c.t.Fatalf("a handler of a worker did not end within %v: does it wait for something that the test does later?",
+				idleTimeout)
 		}
 		n := 0
 		if rest.NewJobs || c.pollMocks {
 			var last string
 			if n, last = c.runMocks(ctx); done+n > c.maxJobs {
-				c.t.Fatalf("one action of the test made more than %d jobs, the last of type %q: is there a way out of the loop?", c.maxJobs, last)
+				c.t.Fatalf("one action of the test made more than %d jobs, the last of type %q: is there a way out of the loop?",
+					c.maxJobs, last)
 			}
 			done += n
 			c.pollMocks = n > 0
@@ -77,7 +80,8 @@ func (c *Cluster) runMocks(ctx context.Context) (done int, last string) {
 	for _, s := range c.mocks {
 		n, err := s.worker.RunOnce(ctx)
 		if ctx.Err() != nil {
-			c.t.Fatalf("the cluster did not become idle within %v, with jobs of type %q: is there a way out of the loop?", idleTimeout, s.jobType)
+			c.t.Fatalf("the cluster did not become idle within %v, with jobs of type %q: is there a way out of the loop?",
+				idleTimeout, s.jobType)
 		}
 		if err != nil {
 			c.t.Fatalf("activating jobs of type %q: %v", s.jobType, err)

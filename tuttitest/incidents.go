@@ -44,7 +44,8 @@ func (n *Incident) Result() client.IncidentResult { return n.result }
 func (n *Incident) HasType(kind client.IncidentErrorType) *Incident {
 	n.i.c.t.Helper()
 	if n.result.ErrorType != kind {
-		n.i.fail("incident at %s: expected the type %s, but it is %s: %s", n.result.ElementID, kind, n.result.ErrorType, n.result.ErrorMessage)
+		n.i.fail("incident at %s: expected the type %s, but it is %s: %s",
+			n.result.ElementID, kind, n.result.ErrorType, n.result.ErrorMessage)
 	}
 	return n
 }
@@ -62,12 +63,14 @@ func (n *Incident) MessageContains(part string) *Incident {
 func (n *Incident) Resolve() {
 	n.i.c.t.Helper()
 	if job, ok := n.result.JobKey.Get(); ok {
-		err := n.i.c.client.UpdateJob(n.i.c.ctx, job, client.JobUpdateRequest{Changeset: client.JobChangeset{Retries: client.NotNull(1)}})
+		err := n.i.c.client.UpdateJob(n.i.c.ctx, job,
+			client.JobUpdateRequest{Changeset: client.JobChangeset{Retries: client.NotNull(1)}})
 		if err != nil {
 			n.i.c.t.Fatalf("giving job %s at %s a retry: %v", job, n.result.ElementID, err)
 		}
 	}
-	if err := n.i.c.client.ResolveIncident(n.i.c.ctx, n.result.IncidentKey, client.IncidentResolutionRequest{}); err != nil {
+	if err := n.i.c.client.ResolveIncident(n.i.c.ctx, n.result.IncidentKey,
+		client.IncidentResolutionRequest{}); err != nil {
 		n.i.c.t.Fatalf("resolving the incident at %s: %v", n.result.ElementID, err)
 	}
 	n.i.c.WaitIdle()

@@ -53,9 +53,13 @@ func (c *Cluster) findInstances(filter client.ProcessInstanceFilter) (list []*In
 // Called returns the child instance of the given process. It stops the test unless there is exactly one.
 func (i *Instance) Called(processID string) *Instance {
 	i.c.t.Helper()
-	list := i.c.findInstances(client.ProcessInstanceFilter{ParentProcessInstanceKey: client.Eq(i.key), ProcessDefinitionID: client.Eq(processID)})
+	list := i.c.findInstances(client.ProcessInstanceFilter{
+		ParentProcessInstanceKey: client.Eq(i.key),
+		ProcessDefinitionID:      client.Eq(processID),
+	})
 	if len(list) != 1 {
-		i.c.t.Fatalf("expected %s to have called process %s once, but it did %s%s", i, processID, plural(len(list), "time", "times"), i.summary())
+		i.c.t.Fatalf("expected %s to have called process %s once, but it did %s%s",
+			i, processID, plural(len(list), "time", "times"), i.summary())
 	}
 	return list[0]
 }
@@ -180,5 +184,6 @@ func (i *Instance) WaitsForMessage(name, correlationKey string) *Instance {
 	if len(waits) == 0 {
 		waits = []string{"no message"}
 	}
-	return i.fail("expected it to wait for message %s with %q, but it waits for %s", name, correlationKey, strings.Join(waits, ", "))
+	return i.fail("expected it to wait for message %s with %q, but it waits for %s",
+		name, correlationKey, strings.Join(waits, ", "))
 }

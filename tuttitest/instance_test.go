@@ -40,7 +40,8 @@ func TestChildIncidentCountsForParent(t *testing.T) {
 		c.OnProcess("shipping").Throws("lost")
 		c.Start("order", tuttitest.Vars{"orderId": "A", "amount": 1}).HasNoIncident().NeverReached("refund")
 	})
-	if len(got.errors) != 2 || !strings.Contains(got.errors[0], "a process that it called has one") || !strings.Contains(got.errors[1], "no element of that id") {
+	if len(got.errors) != 2 || !strings.Contains(got.errors[0], "a process that it called has one") ||
+		!strings.Contains(got.errors[1], "no element of that id") {
 		t.Errorf("%q", got.errors)
 	}
 	order.Called("shipping").HasIncidentAt("result")

@@ -19,7 +19,10 @@ var openJob = client.In(client.JobCreated, client.JobRetriesUpdated, client.JobT
 func (i *Instance) Job(elementID string) *Job {
 	i.c.t.Helper()
 	i.c.waitIfDirty()
-	q := client.JobSearchQuery{Page: client.Limit(pageSize), Filter: client.JobFilter{ProcessInstanceKey: client.Eq(i.key), ElementID: client.Eq(elementID), State: openJob}}
+	q := client.JobSearchQuery{
+		Page:   client.Limit(pageSize),
+		Filter: client.JobFilter{ProcessInstanceKey: client.Eq(i.key), ElementID: client.Eq(elementID), State: openJob},
+	}
 	open := collect(i.c, "jobs", i.c.internalClient.AllJobs(i.c.ctx, q))
 	if len(open) == 0 {
 		i.c.t.Fatalf("%s: expected a job at %s, but there is none%s", i, elementID, i.summary())
@@ -52,7 +55,8 @@ func (j *Job) HasHeader(name, value string) *Job {
 func (j *Job) HasRetries(n int) *Job {
 	j.i.c.t.Helper()
 	if j.result.Retries != n {
-		j.i.fail("job at %s: expected %s, but there are %d", j.result.ElementID.Or(""), plural(n, "retry", "retries"), j.result.Retries)
+		j.i.fail("job at %s: expected %s, but there are %d", j.result.ElementID.Or(""), plural(n, "retry", "retries"),
+			j.result.Retries)
 	}
 	return j
 }

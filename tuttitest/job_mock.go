@@ -33,7 +33,8 @@ type jobMockState struct {
 // OnJob creates a mock for a job type, replacing any previous one.
 func (c *Cluster) OnJob(jobType string) *JobMock {
 	s := &jobMockState{jobType: jobType}
-	s.worker = c.internalClient.NewWorker(jobType, s.handle, client.WorkerName("mock"), client.Concurrency(1), client.JobTimeout(time.Hour),
+	s.worker = c.internalClient.NewWorker(jobType, s.handle, client.WorkerName("mock"), client.Concurrency(1),
+		client.JobTimeout(time.Hour),
 		client.WithoutLockExtension(), client.OnJobError(s.onJobError))
 	c.mocks = slices.DeleteFunc(c.mocks, func(other *jobMockState) bool { return other.jobType == jobType })
 	c.mocks = append(c.mocks, s)
@@ -80,7 +81,9 @@ func (s *JobMock) Completes(variables any) *JobMock {
 
 // Fails adds an outcome that fails the job and decrements its retries.
 func (s *JobMock) Fails(message string) *JobMock {
-	return s.Runs(func(context.Context, *client.Job) (client.Object, error) { return client.Object{}, errors.New(message) })
+	return s.Runs(func(context.Context, *client.Job) (client.Object, error) {
+		return client.Object{}, errors.New(message)
+	})
 }
 
 // RaisesIncident adds an outcome that fails the job with no retries left.
@@ -108,7 +111,8 @@ func (s *JobMock) Calls() []*client.Job {
 func (s *JobMock) WasCalled(times int) *JobMock {
 	s.c.t.Helper()
 	if got := len(s.Calls()); got != times {
-		s.c.t.Errorf("jobs of type %q: expected %s to be done, but there were %d", s.jobType, plural(times, "job", "jobs"), got)
+		s.c.t.Errorf("jobs of type %q: expected %s to be done, but there were %d",
+			s.jobType, plural(times, "job", "jobs"), got)
 	}
 	return s
 }

@@ -72,7 +72,8 @@ func (s *ProcessMock) Completes(variables any) {
 	}
 	result := `<task id="result"/>`
 	if len(raw) > 0 { // its mappings keep the script's own result inside
-		result = `<scriptTask id="result"><extensionElements><zeebe:script expression="= null" resultVariable="result"/><zeebe:ioMapping>` +
+		result = `<scriptTask id="result"><extensionElements><zeebe:script expression="= null" resultVariable="result"/>` +
+			`<zeebe:ioMapping>` +
 			outputs.String() + `</zeebe:ioMapping></extensionElements></scriptTask>`
 	}
 	s.deploy(result + `<sequenceFlow id="out" sourceRef="result" targetRef="end"/><endEvent id="end"/>`)
@@ -81,7 +82,8 @@ func (s *ProcessMock) Completes(variables any) {
 // Throws makes the process throw a BPMN error immediately.
 func (s *ProcessMock) Throws(code string) {
 	s.c.t.Helper()
-	s.deploy(`<endEvent id="result"><errorEventDefinition id="thrown" errorRef="error"/></endEvent>`, `<error id="error" errorCode="`+escapeXML(code)+`"/>`)
+	s.deploy(`<endEvent id="result"><errorEventDefinition id="thrown" errorRef="error"/></endEvent>`,
+		`<error id="error" errorCode="`+escapeXML(code)+`"/>`)
 }
 
 // deploy deploys a process whose start event leads to the element "result" in body.

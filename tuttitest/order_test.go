@@ -21,10 +21,12 @@ func shop(t testing.TB) (c *tuttitest.Cluster, charge *tuttitest.JobMock) {
 func TestSmallOrderNeedsNoApproval(t *testing.T) {
 	c, charge := shop(t)
 	order := c.Start("order", tuttitest.Vars{"orderId": "A-17", "amount": 50})
-	order.WaitsOnlyAt("parcel").WaitsForMessage("parcel arrived", "A-17").HasVariables(tuttitest.Vars{"paid": true, "carrier": "bike"})
+	order.WaitsOnlyAt("parcel").WaitsForMessage("parcel arrived", "A-17").HasVariables(tuttitest.Vars{"paid": true,
+		"carrier": "bike"})
 	charge.WasCalled(1).WasCalledWith("toPay", 50)
 	c.Publish("parcel arrived", "A-17", tuttitest.Vars{"signedBy": "Kim"})
-	order.IsCompleted().PassedInOrder("ordered", "discount", "charge", "ship", "parcel", "delivered").NeverReached("approve", "unpaid").
+	order.IsCompleted().PassedInOrder("ordered", "discount", "charge", "ship", "parcel", "delivered").NeverReached(
+		"approve", "unpaid").
 		HasVariable("signedBy", "Kim").HasNoVariable("toPay").HasNoIncident()
 	order.Called("shipping").IsCompleted()
 	order.Decision("discount").HasResult(0)
@@ -35,7 +37,8 @@ func TestLargeOrderIsApproved(t *testing.T) {
 	order := c.Start("order", tuttitest.Vars{"orderId": "A-18", "amount": 5000})
 	charge.WasCalledWith("toPay", 4500)
 	task := order.WaitsOnlyAt("approve").Task("approve")
-	task.IsOpen().HasName("Approve the order").HasPriority(70).HasCandidateGroups("sales", "finance").HasCandidateUsers("kim").IsAssignedTo("").
+	task.IsOpen().HasName("Approve the order").HasPriority(70).HasCandidateGroups("sales", "finance").HasCandidateUsers(
+		"kim").IsAssignedTo("").
 		IsDueAt(c.Now().Add(48 * time.Hour)).HasFollowUpDate(c.Now().Add(24 * time.Hour))
 	task.Assign("kim").IsAssignedTo("kim").Complete(tuttitest.Vars{"approved": true})
 	task.IsCompleted()
@@ -48,13 +51,15 @@ func TestApprovalTimesOut(t *testing.T) {
 	c.Advance(47 * time.Hour)
 	order.IsActive().Task("approve").IsOpen()
 	c.Advance(time.Hour)
-	order.IsCompleted().HasTerminatedElements("approve").PassedInOrder("late", "cancelled").NeverReached("ship").Task("approve").IsCanceled()
+	order.IsCompleted().HasTerminatedElements("approve").PassedInOrder("late", "cancelled").NeverReached("ship").Task(
+		"approve").IsCanceled()
 }
 
 func TestPaymentIsDeclined(t *testing.T) {
 	c, _ := shop(t)
 	c.OnJob("charge").Throws("declined", nil)
-	c.Start("order", tuttitest.Vars{"orderId": "A-20", "amount": 50}).IsCompleted().Passed("refused", "unpaid").HasTerminatedElements("charge")
+	c.Start("order", tuttitest.Vars{"orderId": "A-20", "amount": 50}).IsCompleted().Passed("refused", "unpaid").
+		HasTerminatedElements("charge")
 }
 
 func TestFailedPaymentRaisesIncident(t *testing.T) {
@@ -62,7 +67,8 @@ func TestFailedPaymentRaisesIncident(t *testing.T) {
 	charge := c.OnJob("charge").Fails("no answer").Fails("still no answer").Completes(tuttitest.Vars{"paid": true})
 	order := c.Start("order", tuttitest.Vars{"orderId": "A-21", "amount": 50})
 	charge.WasCalled(2)
-	order.WaitsOnlyAt("charge").HasIncidentAt("charge").HasType(client.IncidentErrorTypeJobNoRetries).MessageContains("still no answer").Resolve()
+	order.WaitsOnlyAt("charge").HasIncidentAt("charge").HasType(client.IncidentErrorTypeJobNoRetries).MessageContains(
+		"still no answer").Resolve()
 	order.WaitsOnlyAt("parcel").HasNoIncident()
 	charge.WasCalled(3)
 }
@@ -81,9 +87,9 @@ func TestManualJobCompletion(t *testing.T) {
 	order.IsTerminated().HasTerminatedElements("ship")
 }
 
-// BenchmarkProcessTests runs whole tests, as many at once as there are processors. A small one deploys a model with one service task
-// and runs an instance through it. A large one deploys three models, goes through a decision, a job, a user task, a called process
-// and a message, moves the clock, and asserts ten things.
+// BenchmarkProcessTests runs whole tests, as many at once as there are processors. A small one deploys a model with one
+// service task and runs an instance through it. A large one deploys three models, goes through a decision, a job, a
+// user task, a called process and a message, moves the clock, and asserts ten things.
 func BenchmarkProcessTests(b *testing.B) {
 	for name, test := range map[string]func(testing.TB){"small": smallTest, "large": largeTest} {
 		b.Run(name, func(b *testing.B) {

@@ -77,11 +77,13 @@ func run(tests func() int, opts ...MainOption) int {
 	}
 	elements, flows := totalCoverage(list)
 	if elements < o.minElements {
-		fmt.Fprintf(o.output, "expected the tests to reach at least %.4g %% of all elements, but they reach %.4g %%\n", o.minElements, elements)
+		fmt.Fprintf(o.output, "expected the tests to reach at least %.4g %% of all elements, but they reach %.4g %%\n",
+			o.minElements, elements)
 		code = 1
 	}
 	if flows < o.minFlows {
-		fmt.Fprintf(o.output, "expected the tests to take at least %.4g %% of all sequence flows, but they take %.4g %%\n", o.minFlows, flows)
+		fmt.Fprintf(o.output, "expected the tests to take at least %.4g %% of all sequence flows, but they take %.4g %%\n",
+			o.minFlows, flows)
 		code = 1
 	}
 	return code
@@ -89,7 +91,8 @@ func run(tests func() int, opts ...MainOption) int {
 
 // String returns a one-line summary.
 func (p ProcessCoverage) String() string {
-	text := fmt.Sprintf("process %s (%s): %d of %d elements reached, %.0f %%, %d of %d sequence flows taken", p.ProcessID, p.File, p.Reached(), len(p.Elements),
+	text := fmt.Sprintf("process %s (%s): %d of %d elements reached, %.0f %%, %d of %d sequence flows taken",
+		p.ProcessID, p.File, p.Reached(), len(p.Elements),
 		p.Percent(), p.Taken(), len(p.Flows))
 	if missing := p.Missing(); len(missing) > 0 {
 		text += "; not reached: " + strings.Join(missing, ", ")
@@ -198,7 +201,9 @@ func (p ProcessCoverage) diagram() template.HTML {
 	for _, f := range p.Flows {
 		note(f.ID, "%s: taken by %d instances", f.Times)
 	}
-	drawn, err := diagram.Draw(p.model, func(id string) (classes, title string) { return marks[id].class, marks[id].tells })
+	drawn, err := diagram.Draw(p.model, func(id string) (classes, title string) {
+		return marks[id].class, marks[id].tells
+	})
 	if err != nil {
 		return ""
 	}

@@ -32,12 +32,14 @@ func (i *Instance) summary() string {
 		fmt.Fprintf(&b, "\n    %s: %s%s", what, strings.Join(items, ", "), more)
 	}
 	r := i.result()
-	fmt.Fprintf(&b, "\n    the instance is %s; the clock shows %s", strings.ToLower(string(r.State)), i.c.clock.UTC().Format("2006-01-02T15:04:05.999Z"))
+	fmt.Fprintf(&b, "\n    the instance is %s; the clock shows %s",
+		strings.ToLower(string(r.State)), i.c.clock.UTC().Format("2006-01-02T15:04:05.999Z"))
 	line("passed", i.elementIDsInState(client.ElementInstanceCompleted))
 	line("terminated", i.elementIDsInState(client.ElementInstanceTerminated))
 	line("waits at", i.waitStates())
 	for _, incident := range i.openIncidents() {
-		fmt.Fprintf(&b, "\n    incident at %s (%s): %s", incident.ElementID, incident.ErrorType, shorten(incident.ErrorMessage))
+		fmt.Fprintf(&b, "\n    incident at %s (%s): %s",
+			incident.ElementID, incident.ErrorType, shorten(incident.ErrorMessage))
 	}
 	there := i.variablesIn(string(i.key))
 	var variables []string
@@ -52,7 +54,10 @@ func (i *Instance) summary() string {
 func (i *Instance) waitStates() (places []string) {
 	i.c.t.Helper()
 	jobs := map[client.ElementInstanceKey]client.JobSearchResult{}
-	q := client.JobSearchQuery{Page: client.Limit(pageSize), Filter: client.JobFilter{ProcessInstanceKey: client.Eq(i.key)}}
+	q := client.JobSearchQuery{
+		Page:   client.Limit(pageSize),
+		Filter: client.JobFilter{ProcessInstanceKey: client.Eq(i.key)},
+	}
 	for _, job := range collect(i.c, "jobs", i.c.internalClient.AllJobs(i.c.ctx, q)) {
 		if !job.EndTime.IsZero() && !job.EndTime.IsNull() {
 			continue

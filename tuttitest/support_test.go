@@ -14,7 +14,9 @@ import (
 func TestAgentSearchesAndReplies(t *testing.T) {
 	c := tuttitest.New(t)
 	c.Deploy("testdata/support.bpmn")
-	agent := c.OnJob("decide").Activates("search", tuttitest.Vars{"query": "refund"}).AlsoActivates("reply", nil).Completes(nil).Finishes()
+	agent := c.OnJob("decide").Activates("search", tuttitest.Vars{"query": "refund"}).AlsoActivates("reply", nil).
+		Completes(
+			nil).Finishes()
 	search := c.OnJob("search").Completes(tuttitest.Vars{"found": "within 30 days"})
 	c.OnJob("proofread")
 	c.OnJob("archive")
@@ -36,7 +38,8 @@ func TestListenersDenyAndCorrect(t *testing.T) {
 
 	question := c.Start("support", nil)
 	question.Task("reply").CannotAssign("kim", "on leave").Assign("eva").IsAssignedTo("eva").HasPriority(90)
-	question.Task("reply").CannotComplete(tuttitest.Vars{"text": "No."}, "no greeting").IsOpen().Complete(tuttitest.Vars{"text": "Dear Ann, no."})
+	question.Task("reply").CannotComplete(tuttitest.Vars{"text": "No."}, "no greeting").IsOpen().Complete(
+		tuttitest.Vars{"text": "Dear Ann, no."})
 	question.IsCompleted()
 }
 
@@ -46,7 +49,8 @@ func TestOverdueQuestionStartsProcess(t *testing.T) {
 	if started := c.EvaluateConditions(tuttitest.Vars{"daysOpen": 3}); len(started) != 0 {
 		t.Errorf("%v is overdue after three days", started)
 	}
-	c.EvaluateConditions(tuttitest.Vars{"daysOpen": 8})[0].Passed("overdue").WaitsOnlyAt("agent").HasVariable("daysOpen", 8)
+	c.EvaluateConditions(tuttitest.Vars{"daysOpen": 8})[0].Passed("overdue").WaitsOnlyAt("agent").HasVariable("daysOpen",
+		8)
 }
 
 func TestUnhandledListenersWaitForMocks(t *testing.T) {
@@ -69,10 +73,13 @@ func TestUnhandledListenersWaitForMocks(t *testing.T) {
 	if !got.fatal || !strings.Contains(got.errors[0], "COMPLETING") {
 		t.Errorf("completing it again: %q", got.errors)
 	}
-	question.Job("reply").CompleteWith(client.JobCompletionRequest{Result: client.JobResultUserTask{Denied: client.NotNull(true)}})
+	question.Job("reply").CompleteWith(client.JobCompletionRequest{
+		Result: client.JobResultUserTask{Denied: client.NotNull(true)},
+	})
 	task.IsOpen().Complete(nil)
 	c.OnJob("proofread").RaisesIncident("the dictionary is gone").Completes(nil)
-	question.HasIncidentAt("reply").HasType(client.IncidentErrorTypeTaskListenerNoRetries).MessageContains("dictionary").Resolve()
+	question.HasIncidentAt("reply").HasType(client.IncidentErrorTypeTaskListenerNoRetries).MessageContains("dictionary").
+		Resolve()
 	task.IsCompleted()
 	expect(`answered for the start listener's job of type "archive", which has no mock`)
 	c.OnJob("archive")
@@ -91,11 +98,14 @@ func TestListenersWithRealWorkers(t *testing.T) {
 	c.DeployText("listened.bpmn", listened)
 	it := c.Start("listened", nil)
 	got := captureFailures(t, func(inner testing.TB) { it.In(inner).WaitsAt("task") })
-	if want := `listened for the start listener's job of type "begin"`; len(got.errors) != 1 || !strings.Contains(got.errors[0], want) {
+	if want := `listened for the start listener's job of type "begin"`; len(got.errors) != 1 ||
+		!strings.Contains(got.errors[0], want) {
 		t.Errorf("want a summary with %q, got %q", want, got.errors)
 	}
 	c.OnJob("begin").Completes(tuttitest.Vars{"by": "listener"})
-	first := c.Client().NewWorker("first", func(context.Context, *client.Job) (client.Object, error) { return client.Object{}, nil })
+	first := c.Client().NewWorker("first", func(context.Context, *client.Job) (client.Object, error) {
+		return client.Object{}, nil
+	})
 	if err := first.Start(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -116,7 +126,8 @@ func TestMocksRunWhileAwaitingCompletion(t *testing.T) {
 	c.Deploy("testdata/support.bpmn")
 	c.OnJob("decide").Finishes()
 	c.OnJob("archive")
-	c.StartWith(client.ProcessInstanceCreationInstructionByID{ProcessDefinitionID: "support", AwaitCompletion: true}).IsCompleted()
+	c.StartWith(client.ProcessInstanceCreationInstructionByID{ProcessDefinitionID: "support", AwaitCompletion: true}).
+		IsCompleted()
 }
 
 func TestInvalidJobResultsFailTest(t *testing.T) {
@@ -134,7 +145,11 @@ func TestInvalidJobResultsFailTest(t *testing.T) {
 			c.OnJob("decide").Activates("reply", nil).Completes(nil)
 			c.Instance("support").Task("reply").CannotAssign("kim", "on leave")
 		},
-		"for jobs of the kind TASK_LISTENER, but the one at agent is of the kind AD_HOC_SUB_PROCESS": func(c *tuttitest.Cluster) { c.OnJob("decide").Denies("no") },
+		"for jobs of the kind TASK_LISTENER, but the one at agent is of the kind AD_HOC_SUB_PROCESS": func(
+			c *tuttitest.Cluster,
+		) {
+			c.OnJob("decide").Denies("no")
+		},
 	} {
 		got := captureFailures(t, func(inner testing.TB) {
 			c := tuttitest.New(inner)

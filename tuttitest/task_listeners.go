@@ -28,7 +28,13 @@ func (k *Task) change(send func(context.Context) error) error {
 // openListenerJob returns the key of the task's open listener job, or "".
 func (k *Task) openListenerJob() client.JobKey {
 	k.i.c.t.Helper()
-	q := client.JobSearchQuery{Filter: client.JobFilter{ElementInstanceKey: client.Eq(k.element), Kind: client.Eq(client.JobKindTaskListener), State: openJob}}
+	q := client.JobSearchQuery{
+		Filter: client.JobFilter{
+			ElementInstanceKey: client.Eq(k.element),
+			Kind:               client.Eq(client.JobKindTaskListener),
+			State:              openJob,
+		},
+	}
 	for _, job := range collect(k.i.c, "jobs", k.i.c.internalClient.AllJobs(k.i.c.ctx, q)) {
 		return job.JobKey
 	}

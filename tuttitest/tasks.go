@@ -19,7 +19,10 @@ type Task struct {
 func (i *Instance) Task(elementID string) *Task {
 	i.c.t.Helper()
 	i.c.waitIfDirty()
-	q := client.UserTaskSearchQuery{Page: client.Limit(pageSize), Filter: client.UserTaskFilter{ProcessInstanceKey: i.key, ElementID: elementID}}
+	q := client.UserTaskSearchQuery{
+		Page:   client.Limit(pageSize),
+		Filter: client.UserTaskFilter{ProcessInstanceKey: i.key, ElementID: elementID},
+	}
 	found := collect(i.c, "user tasks", i.c.internalClient.AllUserTasks(i.c.ctx, q))
 	if len(found) == 0 {
 		i.c.t.Fatalf("%s: expected a user task %s, but there is none%s", i, elementID, i.summary())
@@ -177,7 +180,8 @@ func (k *Task) assertDate(what string, want time.Time, date client.Nullable[time
 	case !ok:
 		return k.fail("expected it to be %s at %s, but it has no such date", what, want.Format(time.RFC3339Nano))
 	case !got.Equal(want):
-		return k.fail("expected it to be %s at %s, but it is at %s", what, want.Format(time.RFC3339Nano), got.Format(time.RFC3339Nano))
+		return k.fail("expected it to be %s at %s, but it is at %s",
+			what, want.Format(time.RFC3339Nano), got.Format(time.RFC3339Nano))
 	}
 	return k
 }

@@ -29,10 +29,12 @@ func diffVariable(name string, variables map[string]json.RawMessage, want any) s
 	}
 	got, ok := variables[name]
 	if !ok {
-		return fmt.Sprintf("expected the variable %s to be %s, but there is none of that name among %s", name, shorten(string(text)), joinNames(variables))
+		return fmt.Sprintf("expected the variable %s to be %s, but there is none of that name among %s",
+			name, shorten(string(text)), joinNames(variables))
 	}
 	if !sameJSON(got, text) {
-		return fmt.Sprintf("expected the variable %s to be %s, but it is %s", name, shorten(string(text)), shorten(string(got)))
+		return fmt.Sprintf("expected the variable %s to be %s, but it is %s",
+			name, shorten(string(text)), shorten(string(got)))
 	}
 	return ""
 }

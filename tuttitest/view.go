@@ -47,7 +47,10 @@ func (i *Instance) elements() []client.ElementInstanceResult {
 	i.c.t.Helper()
 	v := i.view()
 	if !v.read.elements {
-		q := client.ElementInstanceSearchQuery{Filter: client.ElementInstanceFilter{ProcessInstanceKey: i.key}, Page: client.Limit(pageSize)}
+		q := client.ElementInstanceSearchQuery{
+			Filter: client.ElementInstanceFilter{ProcessInstanceKey: i.key},
+			Page:   client.Limit(pageSize),
+		}
 		v.elements = collect(i.c, "elements", i.c.internalClient.AllElementInstances(i.c.ctx, q))
 		slices.SortFunc(v.elements, func(a, b client.ElementInstanceResult) int {
 			return compareKeys(a.ElementInstanceKey, b.ElementInstanceKey)
@@ -64,7 +67,9 @@ func (i *Instance) openIncidents() []client.IncidentResult {
 		q := client.IncidentSearchQuery{Page: client.Limit(pageSize), Filter: client.IncidentFilter{
 			ProcessInstanceKey: client.Eq(i.key), State: client.In(client.IncidentActive, client.IncidentPending)}}
 		v.incidents = collect(i.c, "incidents", i.c.internalClient.AllIncidents(i.c.ctx, q))
-		slices.SortFunc(v.incidents, func(a, b client.IncidentResult) int { return compareKeys(a.IncidentKey, b.IncidentKey) })
+		slices.SortFunc(v.incidents, func(a, b client.IncidentResult) int {
+			return compareKeys(a.IncidentKey, b.IncidentKey)
+		})
 		v.read.incidents = true
 	}
 	return v.incidents
@@ -75,7 +80,10 @@ func (i *Instance) variablesIn(scope string) map[string]json.RawMessage {
 	i.c.t.Helper()
 	v := i.view()
 	if !v.read.variables {
-		q := client.VariableSearchQuery{Filter: client.VariableFilter{ProcessInstanceKey: client.Eq(i.key)}, Page: client.Limit(pageSize)}
+		q := client.VariableSearchQuery{
+			Filter: client.VariableFilter{ProcessInstanceKey: client.Eq(i.key)},
+			Page:   client.Limit(pageSize),
+		}
 		v.variables = collect(i.c, "variables", i.c.internalClient.AllVariables(i.c.ctx, q, client.FullValues()))
 		v.read.variables = true
 	}

@@ -42,7 +42,9 @@ func TestWaitIdleWithAnyPollTimeout(t *testing.T) {
 	for _, timeout := range []time.Duration{-1, 0, time.Millisecond, time.Hour} {
 		c := tuttitest.New(t)
 		c.DeployText("dinner.bpmn", dishes)
-		cook := c.Client().NewWorker("cook", func(context.Context, *client.Job) (client.Object, error) { return client.Object{}, nil }, client.PollTimeout(timeout))
+		cook := c.Client().NewWorker("cook", func(context.Context, *client.Job) (client.Object, error) {
+			return client.Object{}, nil
+		}, client.PollTimeout(timeout))
 		if err := cook.Start(t.Context()); err != nil {
 			t.Fatal(err)
 		}
@@ -55,7 +57,9 @@ func TestWaitIdleWithAnyPollTimeout(t *testing.T) {
 func TestWaitIdleIgnoresClosedWorker(t *testing.T) {
 	c := tuttitest.New(t)
 	c.DeployText("dinner.bpmn", dishes)
-	cook := c.Client().NewWorker("cook", func(context.Context, *client.Job) (client.Object, error) { return client.Object{}, nil })
+	cook := c.Client().NewWorker("cook", func(context.Context, *client.Job) (client.Object, error) {
+		return client.Object{}, nil
+	})
 	if err := cook.Start(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -64,7 +68,9 @@ func TestWaitIdleIgnoresClosedWorker(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.Start("dinner", tuttitest.Vars{"dishes": []int{1}}).WaitsOnlyAt("cook")
-	serve := c.Client().NewWorker("serve", func(context.Context, *client.Job) (client.Object, error) { return client.Object{}, nil })
+	serve := c.Client().NewWorker("serve", func(context.Context, *client.Job) (client.Object, error) {
+		return client.Object{}, nil
+	})
 	if n, err := serve.RunOnce(t.Context()); n != 1 || err != nil {
 		t.Errorf("%d jobs were done, %v", n, err)
 	}

@@ -96,7 +96,8 @@ func ParseCron(text string) (*Cron, error) {
 	}
 	f := strings.Fields(src)
 	if len(f) != 6 {
-		return nil, invalid(kind, text, "it has %d fields; expected six: second, minute, hour, day of month, month, day of week", len(f))
+		return nil, invalid(kind, text,
+			"it has %d fields; expected six: second, minute, hour, day of month, month, day of week", len(f))
 	}
 	var reason string
 	plain := func(i int, fd field, out *uint64) {
@@ -278,7 +279,8 @@ func parseWeekdays(text string) ([]dayRule, string) {
 	return rules, ""
 }
 
-// maxCronDays bounds the search for a match; the rarest that exist (29 February on a given weekday) come at least every 40 years.
+// maxCronDays bounds the search for a match; the rarest that exist (29 February on a given weekday) come at least every
+// 40 years.
 const maxCronDays = 101 * 366
 
 const everyHour = 1<<24 - 1

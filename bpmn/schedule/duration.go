@@ -76,7 +76,8 @@ func ParseDuration(text string) (Duration, error) {
 		}
 		u := unitIndex(units, rest[n])
 		if u < 0 {
-			return Duration{}, invalid(kind, text, "the unit '%c' is unknown, repeated or out of order (Y M W D, then T and H M S)", rest[n])
+			return Duration{}, invalid(kind, text,
+				"the unit '%c' is unknown, repeated or out of order (Y M W D, then T and H M S)", rest[n])
 		}
 		if q.fraction != 0 && units[u].millis != second {
 			return Duration{}, invalid(kind, text, "only seconds may have a fraction")
@@ -101,7 +102,13 @@ type unit struct {
 }
 
 var (
-	dateUnits = []unit{{'Y', false, 12, 0}, {'M', false, 1, 0}, {'W', false, 0, 7 * day}, {'D', false, 0, day}, {0, false, 0, 0}}
+	dateUnits = []unit{
+		{'Y', false, 12, 0},
+		{'M', false, 1, 0},
+		{'W', false, 0, 7 * day},
+		{'D', false, 0, day},
+		{0, false, 0, 0},
+	}
 	timeUnits = []unit{{'H', true, 0, hour}, {'M', true, 0, minute}, {'S', true, 0, second}, {0, true, 0, 0}}
 )
 

@@ -78,9 +78,12 @@ func TestCron(t *testing.T) {
 
 func TestInvalidCronIsRejected(t *testing.T) {
 	for _, text := range []string{
-		"", "* * * * *", "* * * * * * *", "60 * * * * *", "* 60 * * * *", "* * 24 * * *", "* * * 0 * *", "* * * 32 * *", "* * * * 0 *",
-		"* * * * 13 *", "* * * * * 8", "0 0 22-2 * * *", "0 0 0 ? ? ?", "? * * * * *", "*/0 * * * * *", "-1 * * * * *", "1- * * * * *",
-		"1,,2 * * * * *", "* * * * FOO *", "* * * * * MON#6", "* * * * * #1", "* * * W * *", "* * * L-31 * *", "* * * * * L", "@reboot",
+		"", "* * * * *", "* * * * * * *", "60 * * * * *", "* 60 * * * *", "* * 24 * * *", "* * * 0 * *", "* * * 32 * *",
+		"* * * * 0 *",
+		"* * * * 13 *", "* * * * * 8", "0 0 22-2 * * *", "0 0 0 ? ? ?", "? * * * * *", "*/0 * * * * *", "-1 * * * * *",
+		"1- * * * * *",
+		"1,,2 * * * * *", "* * * * FOO *", "* * * * * MON#6", "* * * * * #1", "* * * W * *", "* * * L-31 * *", "* * * * * L",
+		"@reboot",
 		"1e1 * * * * *", "+1 * * * * *", "*/60 * * * * *", "１ * * * * *",
 	} {
 		if _, err := ParseCron(text); err == nil {
@@ -90,7 +93,8 @@ func TestInvalidCronIsRejected(t *testing.T) {
 }
 
 func TestCronMatchesBruteForceSearch(t *testing.T) {
-	crons := []string{"0 */7 3-5 * * *", "30 0 12 1,15 * *", "0 0 0 LW * ?", "0 0 6 ? * TUE#3", "0 0 6 ? * SATL", "0 0 0 15W * ?", "0 0 0 L-2 2 ?"}
+	crons := []string{"0 */7 3-5 * * *", "30 0 12 1,15 * *", "0 0 0 LW * ?", "0 0 6 ? * TUE#3", "0 0 6 ? * SATL",
+		"0 0 0 15W * ?", "0 0 0 L-2 2 ?"}
 	random := rand.New(rand.NewSource(1))
 	for _, text := range crons {
 		cron, err := ParseCron(text)
@@ -122,7 +126,8 @@ func TestCronMatchesBruteForceSearch(t *testing.T) {
 
 func slowMatch(c *Cron, at int64) bool {
 	u := time.UnixMilli(at).UTC()
-	if c.seconds>>u.Second()&1 == 0 || c.minutes>>u.Minute()&1 == 0 || c.hours>>u.Hour()&1 == 0 || c.months>>u.Month()&1 == 0 {
+	if c.seconds>>u.Second()&1 == 0 || c.minutes>>u.Minute()&1 == 0 || c.hours>>u.Hour()&1 == 0 ||
+		c.months>>u.Month()&1 == 0 {
 		return false
 	}
 	date := civil{int64(u.Year()), int(u.Month()), u.Day()}
@@ -165,7 +170,8 @@ func TestDuration(t *testing.T) {
 			t.Errorf("%s: got %s, want %s", c.text, show(at), c.want)
 		}
 	}
-	for _, text := range []string{"", "P", "PT", "1H", "P1H", "PT1D", "P1DT", "PT1H1H", "PT1M1H", "P1.5D", "PT1", "P1Y1", "PX1D", "P 1D", "P1D ", "PT1HT1M",
+	for _, text := range []string{"", "P", "PT", "1H", "P1H", "PT1D", "P1DT", "PT1H1H", "PT1M1H", "P1.5D", "PT1", "P1Y1",
+		"PX1D", "P 1D", "P1D ", "PT1HT1M",
 		"P999999999999999999999Y", "PT99999999999999999999S", "P100001Y", "--P1D", "P--1D", "PT.5S"} {
 		if d, err := ParseDuration(text); err == nil {
 			t.Errorf("%q is accepted as %+v", text, d)
@@ -188,8 +194,10 @@ func TestDate(t *testing.T) {
 			t.Errorf("%s: got %s, %v; want %s", c.text, show(at), err, c.want)
 		}
 	}
-	for _, text := range []string{"", "2040-01-01", "2040-01-01T00:00:00", "2040-01-01T24:00:00Z", "2027-02-29T00:00:00Z", "2040-13-01T00:00:00Z",
-		"2040-01-01T00:60:00Z", "2040-01-01T00:00:00Zx", "2040-01-01T00:00:00+1:00", "2040-01-01T00:00:00.Z", "20400101T000000Z",
+	for _, text := range []string{"", "2040-01-01", "2040-01-01T00:00:00", "2040-01-01T24:00:00Z", "2027-02-29T00:00:00Z",
+		"2040-13-01T00:00:00Z",
+		"2040-01-01T00:60:00Z", "2040-01-01T00:00:00Zx", "2040-01-01T00:00:00+1:00", "2040-01-01T00:00:00.Z",
+		"20400101T000000Z",
 		"2040-01-01T00:00+01:00[", "2040-01-01T00:00+01:00[a b]", "2040-01-01 00:00:00Z"} {
 		if at, err := ParseDate(text); err == nil {
 			t.Errorf("%q is accepted as %s", text, show(at))
@@ -224,7 +232,8 @@ func TestCycle(t *testing.T) {
 			t.Errorf("%s: got %s, %s, %d times", c.text, show(first), show(second), cycle.Repetitions)
 		}
 	}
-	for _, text := range []string{"", "R", "R3", "R/", "R/PT0S", "R2/-PT1M", "Rx/PT1H", "R3/PT1H/2040-01-01T00:00:00Z", "R3/2040-01-01T00:00:00/PT1H", "PT1H",
+	for _, text := range []string{"", "R", "R3", "R/", "R/PT0S", "R2/-PT1M", "Rx/PT1H", "R3/PT1H/2040-01-01T00:00:00Z",
+		"R3/2040-01-01T00:00:00/PT1H", "PT1H",
 		"R3/a/b/c", "R99999999999/PT1H", "0 0 0 30 2 *"} {
 		if _, err := ParseCycle(text); err == nil {
 			t.Errorf("%q is accepted", text)
@@ -260,14 +269,16 @@ func TestCalendarMatchesStandardLibrary(t *testing.T) {
 		days := random.Int63n(4_000_000) - 2_000_000
 		want := time.Unix(days*86400, 0).UTC()
 		got := civilOf(days)
-		if got.year != int64(want.Year()) || got.month != int(want.Month()) || got.day != want.Day() || got.dayNumber() != days || weekday(days) != int(want.Weekday()) {
+		if got.year != int64(want.Year()) || got.month != int(want.Month()) || got.day != want.Day() ||
+			got.dayNumber() != days || weekday(days) != int(want.Weekday()) {
 			t.Fatalf("day %d: got %+v, want %s", days, got, want)
 		}
 	}
 }
 
 func FuzzSchedule(f *testing.F) {
-	for _, s := range []string{"R3/PT1H", "0 0 0 LW * ?", "P1Y2M3DT4H5M6.7S", "2040-01-01T00:00+01:00[Europe/Berlin]", "@daily", "0 0 0 29 2 MON#5"} {
+	for _, s := range []string{"R3/PT1H", "0 0 0 LW * ?", "P1Y2M3DT4H5M6.7S", "2040-01-01T00:00+01:00[Europe/Berlin]",
+		"@daily", "0 0 0 29 2 MON#5"} {
 		f.Add(s, int64(1_700_000_000_000))
 	}
 	f.Fuzz(func(t *testing.T, text string, now int64) {

@@ -27,7 +27,8 @@ func Handler(next client.Handler, opts ...Option) client.Handler {
 		if job.CustomHeaders.Decode(&headers) == nil {
 			ctx = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier{"traceparent": headers.Traceparent})
 		}
-		ctx, span := tracer.Start(ctx, job.Type, trace.WithSpanKind(trace.SpanKindConsumer), trace.WithAttributes(attribute.String("camunda.job.key", string(job.JobKey))))
+		ctx, span := tracer.Start(ctx, job.Type, trace.WithSpanKind(trace.SpanKindConsumer),
+			trace.WithAttributes(attribute.String("camunda.job.key", string(job.JobKey))))
 		defer span.End()
 		variables, err := next(ctx, job)
 		if err != nil {

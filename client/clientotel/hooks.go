@@ -39,7 +39,11 @@ func WithPropagator(p propagation.TextMapPropagator) Option {
 
 // Hooks makes hooks for [client.WithHooks].
 func Hooks(opts ...Option) client.Hooks {
-	o := options{tracers: otel.GetTracerProvider(), meters: otel.GetMeterProvider(), propagator: otel.GetTextMapPropagator()}
+	o := options{
+		tracers:    otel.GetTracerProvider(),
+		meters:     otel.GetMeterProvider(),
+		propagator: otel.GetTextMapPropagator(),
+	}
 	for _, option := range opts {
 		option(&o)
 	}
@@ -56,7 +60,10 @@ type telemetry struct {
 }
 
 func newTelemetry(o options) *telemetry {
-	t := &telemetry{tracer: o.tracers.Tracer(scope, trace.WithInstrumentationVersion(client.Version())), propagator: o.propagator}
+	t := &telemetry{
+		tracer:     o.tracers.Tracer(scope, trace.WithInstrumentationVersion(client.Version())),
+		propagator: o.propagator,
+	}
 	meter := o.meters.Meter(scope, metric.WithInstrumentationVersion(client.Version()))
 	var err error
 	report := func() { // instruments are usable even after an error
@@ -83,7 +90,8 @@ func (t *telemetry) call(ctx context.Context, call client.Call) (context.Context
 	if call.Subject != "" {
 		attributes = append(attributes, attribute.String("camunda.subject", call.Subject))
 	}
-	ctx, span := t.tracer.Start(ctx, call.Operation, trace.WithSpanKind(trace.SpanKindClient), trace.WithAttributes(attributes...))
+	ctx, span := t.tracer.Start(ctx, call.Operation, trace.WithSpanKind(trace.SpanKindClient),
+		trace.WithAttributes(attributes...))
 	return ctx, func(o client.Outcome) {
 		if o.Status != 0 {
 			span.SetAttributes(attribute.Int("http.response.status_code", o.Status))
@@ -95,7 +103,8 @@ func (t *telemetry) call(ctx context.Context, call client.Call) (context.Context
 			span.SetStatus(codes.Error, o.Err.Error())
 		}
 		span.End()
-		t.duration.Record(ctx, o.Duration.Seconds(), metric.WithAttributes(attribute.String("operation", call.Operation), attribute.Int("status", o.Status)))
+		t.duration.Record(ctx, o.Duration.Seconds(), metric.WithAttributes(attribute.String("operation", call.Operation),
+			attribute.Int("status", o.Status)))
 	}
 }
 

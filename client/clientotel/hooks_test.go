@@ -66,8 +66,10 @@ func TestSpansAndMetrics(t *testing.T) {
 	spans, reader := tracetest.NewInMemoryExporter(), metric.NewManualReader()
 	tracers := sdktrace.NewTracerProvider(sdktrace.WithSyncer(spans))
 	server := newCluster(t)
-	c, err := client.New(client.WithoutEnvironment(), client.WithAddress(server.URL), client.WithRetry(client.Retry{Base: time.Millisecond, Max: time.Millisecond}),
-		client.WithHooks(Hooks(WithTracerProvider(tracers), WithMeterProvider(metric.NewMeterProvider(metric.WithReader(reader))),
+	c, err := client.New(client.WithoutEnvironment(), client.WithAddress(server.URL),
+		client.WithRetry(client.Retry{Base: time.Millisecond, Max: time.Millisecond}),
+		client.WithHooks(Hooks(WithTracerProvider(tracers),
+			WithMeterProvider(metric.NewMeterProvider(metric.WithReader(reader))),
 			WithPropagator(propagation.TraceContext{}))))
 	if err != nil {
 		t.Fatal(err)
@@ -91,9 +93,23 @@ func TestSpansAndMetrics(t *testing.T) {
 		attributes map[string]string
 		events     int
 	}{
-		{"getStatus", codes.Unset, map[string]string{"http.request.method": "GET", "url.template": "/status", "http.response.status_code": "204"}, 0},
-		{"getUserTask", codes.Error, map[string]string{"http.request.method": "GET", "url.template": "/user-tasks/{userTaskKey}", "camunda.subject": "17", "http.response.status_code": "404"}, 0},
-		{"getTopology", codes.Unset, map[string]string{"http.request.method": "GET", "url.template": "/topology", "http.response.status_code": "200", "http.request.resend_count": "1"}, 1},
+		{"getStatus", codes.Unset, map[string]string{
+			"http.request.method":       "GET",
+			"url.template":              "/status",
+			"http.response.status_code": "204",
+		}, 0},
+		{"getUserTask", codes.Error, map[string]string{
+			"http.request.method":       "GET",
+			"url.template":              "/user-tasks/{userTaskKey}",
+			"camunda.subject":           "17",
+			"http.response.status_code": "404",
+		}, 0},
+		{"getTopology", codes.Unset, map[string]string{
+			"http.request.method":       "GET",
+			"url.template":              "/topology",
+			"http.response.status_code": "200",
+			"http.request.resend_count": "1",
+		}, 1},
 	}
 	got := spans.GetSpans()
 	if len(got) != len(want)+1 {
@@ -102,7 +118,8 @@ func TestSpansAndMetrics(t *testing.T) {
 	for i, w := range want {
 		s := got[i]
 		a := attributes(s.Attributes)
-		if s.Name != w.name || s.Status.Code != w.status || s.SpanKind != trace.SpanKindClient || len(a) != len(w.attributes) || len(s.Events) != w.events ||
+		if s.Name != w.name || s.Status.Code != w.status || s.SpanKind != trace.SpanKindClient ||
+			len(a) != len(w.attributes) || len(s.Events) != w.events ||
 			s.Parent.SpanID() != outer.SpanContext().SpanID() {
 			t.Errorf("%+v, want %+v", s, w)
 		}
@@ -146,7 +163,8 @@ func checkMetrics(t *testing.T, reader metric.Reader) {
 			limits += len(data.DataPoints)
 		}
 	}
-	if len(calls) != 3 || calls["getStatus 204"] != 1 || calls["getUserTask 404"] != 1 || calls["getTopology 200"] != 1 || retries != 1 || limits != 1 {
+	if len(calls) != 3 || calls["getStatus 204"] != 1 || calls["getUserTask 404"] != 1 || calls["getTopology 200"] != 1 ||
+		retries != 1 || limits != 1 {
 		t.Errorf("calls %v, %d retries, %d limits", calls, retries, limits)
 	}
 }

@@ -27,7 +27,9 @@ func run(ctx context.Context) (err error) {
 		return err
 	}
 	defer c.Close()
-	_, err = c.CreateDeployment(ctx, client.CreateDeploymentRequest{Resources: []client.File{client.FileIn(examples.Files, "order.bpmn")}})
+	_, err = c.CreateDeployment(ctx, client.CreateDeploymentRequest{
+		Resources: []client.File{client.FileIn(examples.Files, "order.bpmn")},
+	})
 	if err != nil {
 		return err
 	}

@@ -32,7 +32,8 @@ func TestWorkerCompletesOrder(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	if _, err := c.CreateDeployment(ctx, client.CreateDeploymentRequest{Resources: []client.File{client.FileAt("../order.bpmn")}}); err != nil {
+	if _, err := c.CreateDeployment(ctx,
+		client.CreateDeploymentRequest{Resources: []client.File{client.FileAt("../order.bpmn")}}); err != nil {
 		t.Fatal(err)
 	}
 	done, err := c.CreateProcessInstance(ctx, client.ProcessInstanceCreationInstructionByID{

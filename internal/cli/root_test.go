@@ -26,7 +26,8 @@ func run(t *testing.T, ctx context.Context, args ...string) (string, error) {
 
 func TestVersionFlag(t *testing.T) {
 	for _, args := range [][]string{{"version"}, {"--version"}} {
-		if out, err := run(t, t.Context(), args...); err != nil || !strings.HasPrefix(out, "tutti ") || strings.Count(out, "\n") != 1 {
+		if out, err := run(t, t.Context(), args...); err != nil || !strings.HasPrefix(out, "tutti ") ||
+			strings.Count(out, "\n") != 1 {
 			t.Errorf("%v: %q %v", args, out, err)
 		}
 	}
@@ -45,7 +46,8 @@ func TestRootHelpListsCommandsAndCommonFlags(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, word := range []string{"serve", "demo", "bench", "version", "--data", "--listen", "--management", "--partitions"} {
+	for _, word := range []string{"serve", "demo", "bench", "version", "--data", "--listen", "--management",
+		"--partitions"} {
 		if !strings.Contains(out, word) {
 			t.Errorf("the help does not name %s", word)
 		}
@@ -53,7 +55,8 @@ func TestRootHelpListsCommandsAndCommonFlags(t *testing.T) {
 }
 
 func TestUsageErrorsExitWithStatus2(t *testing.T) {
-	for _, line := range []string{"foo", "feel eval", "feel foo", "dmn eval", "backup", "version x", "serve x", "serve --foo", "start"} {
+	for _, line := range []string{"foo", "feel eval", "feel foo", "dmn eval", "backup", "version x", "serve x",
+		"serve --foo", "start"} {
 		if _, err := run(t, t.Context(), strings.Fields(line)...); clientcmd.ExitStatus(err) != 2 {
 			t.Errorf("tutti %s: got the status %d, want 2: %v", line, clientcmd.ExitStatus(err), err)
 		}

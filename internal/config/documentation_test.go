@@ -18,7 +18,8 @@ const (
 
 func table() string {
 	var out strings.Builder
-	out.WriteString("\n| Setting | Flag | Environment variable | Default | Description | Camunda 8 aliases |\n| --- | --- | --- | --- | --- | --- |\n")
+	out.WriteString("\n| Setting | Flag | Environment variable | Default | Description | Camunda 8 aliases |\n| --- | " +
+		"--- | --- | --- | --- | --- |\n")
 	for _, s := range Settings() {
 		aliases := make([]string, len(s.Aliases))
 		for i, alias := range s.Aliases {
@@ -32,7 +33,8 @@ func table() string {
 		if s.Flag == "" {
 			flag = ""
 		}
-		fmt.Fprintf(&out, "| `%s` | %s | `%s` | %s | %s | %s |\n", s.Name, flag, s.Env, fallback, s.Usage, strings.Join(aliases, "<br>"))
+		fmt.Fprintf(&out, "| `%s` | %s | `%s` | %s | %s | %s |\n",
+			s.Name, flag, s.Env, fallback, s.Usage, strings.Join(aliases, "<br>"))
 	}
 	out.WriteString("\n")
 	return out.String()

@@ -110,10 +110,12 @@ func (c *Config) applyDocumentStoreKey(k key) (handled bool, warning string, err
 	case field == "path":
 		warning = "ignored: local documents are stored in the data directory"
 	case field == "forcepathstyle" || field == "chunkedencodingenabled":
-		warning = "ignored: path-style addressing is used whenever an endpoint is set, and the upload encoding is not configurable"
+		warning = "ignored: path-style addressing is used whenever an endpoint is set, and the upload encoding is not " +
+			"configurable"
 	case field == "" && kind != "": // a store without properties
 	case isTuttiKey(k.normalized):
-		return true, "", fmt.Errorf("expected kind, bucket, prefix, endpoint, region, access-key, secret-key, key-file, connection-string or ttl, found %q", shorten(field))
+		return true, "", fmt.Errorf("expected kind, bucket, prefix, endpoint, region, access-key, secret-key, key-file, "+
+			"connection-string or ttl, found %q", shorten(field))
 	default:
 		return true, "unknown key", nil
 	}
@@ -131,7 +133,8 @@ func (c *Config) completeStores(env map[string]string) error {
 		case o.Kind == "gcp":
 			o.KeyFile = cmp.Or(o.KeyFile, env["GOOGLE_APPLICATION_CREDENTIALS"])
 		case o.Kind == "" && o != (DocumentStore{}):
-			return errors.New("the document store '" + name + "' has no kind: expected tutti.documents.stores." + name + ".kind to be aws, gcp or azure")
+			return errors.New("the document store '" + name + "' has no kind: expected tutti.documents.stores." + name +
+				".kind to be aws, gcp or azure")
 		}
 		c.DocumentStores[name] = o
 	}
@@ -142,7 +145,8 @@ func (c *Config) completeStores(env map[string]string) error {
 				names = append(names, other)
 			}
 			slices.Sort(names)
-			return fmt.Errorf("expected tutti.documents.store to be one of %s, found %q", strings.Join(slices.Compact(names), ", "), c.DocumentStore)
+			return fmt.Errorf("expected tutti.documents.store to be one of %s, found %q",
+				strings.Join(slices.Compact(names), ", "), c.DocumentStore)
 		}
 	}
 	return nil

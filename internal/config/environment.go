@@ -19,7 +19,8 @@ func parseEnviron(list []string) map[string]string {
 
 // envPrefixes lists the prefixes under which unknown variables produce a warning. Other variables are read only if they
 // match a setting.
-var envPrefixes = []string{"TUTTI_", "CAMUNDA_", "ZEEBE_BROKER_", "ZEEBE_GATEWAY_", "ZEEBE_LOG_", "SERVER_SSL_", "DOCUMENT_STORE_"}
+var envPrefixes = []string{"TUTTI_", "CAMUNDA_", "ZEEBE_BROKER_", "ZEEBE_GATEWAY_", "ZEEBE_LOG_", "SERVER_SSL_",
+	"DOCUMENT_STORE_"}
 
 // envKeys returns the environment variables that configure the server, sorted by name.
 func envKeys(env map[string]string) []key {
@@ -41,7 +42,9 @@ func envKeys(env map[string]string) []key {
 // withoutPlaceholderVars drops variables that are not settings but are referenced as ${NAME} in the file.
 func withoutPlaceholderVars(environment, file []key) []key {
 	return slices.DeleteFunc(environment, func(k key) bool {
-		return lookupSetter(k.normalized) == nil && slices.ContainsFunc(file, func(f key) bool { return slices.Contains(f.references, k.name) })
+		return lookupSetter(k.normalized) == nil && slices.ContainsFunc(file, func(f key) bool {
+			return slices.Contains(f.references, k.name)
+		})
 	})
 }
 

@@ -96,7 +96,8 @@ func (w *walker) walk(node *yaml.Node, name string, depth int) error {
 			}
 		}
 	case yaml.SequenceNode:
-		if w.seen += len(node.Content); len(node.Content) > 0 && w.seen <= maxNodes && !slices.ContainsFunc(node.Content, isNotScalar) {
+		if w.seen += len(node.Content); len(node.Content) > 0 && w.seen <= maxNodes &&
+			!slices.ContainsFunc(node.Content, isNotScalar) {
 			return w.addList(node, name)
 		}
 		for i, child := range node.Content {

@@ -48,7 +48,8 @@ func (c *Config) applyIdentityKey(normalized, value string) (bool, error) {
 	parts := strings.Split(rest, ".")
 	fields, known := identityFields[parts[0]]
 	if !known || len(parts) < 3 {
-		return true, errors.New("expected users, groups, roles, tenants, mapping-rules, authorizations or default-roles, each with a number or a role, and a field")
+		return true, errors.New("expected users, groups, roles, tenants, mapping-rules, authorizations or default-roles, " +
+			"each with a number or a role, and a field")
 	}
 	if n, err := strconv.Atoi(parts[1]); parts[0] != "defaultroles" && (err != nil || n < 0 || n >= maxIdentityEntries) {
 		return true, fmt.Errorf("expected a number below %d in the list, found %q", maxIdentityEntries, parts[1])
@@ -56,12 +57,14 @@ func (c *Config) applyIdentityKey(normalized, value string) (bool, error) {
 	single, lists, _ := strings.Cut(fields, "|")
 	name, isList := parts[2], slices.Contains(strings.Fields(lists), parts[2])
 	if !isList && (!slices.Contains(strings.Fields(single), name) || len(parts) > 3) {
-		return true, fmt.Errorf("expected one of %s, found %q", strings.Join(strings.Fields(single+lists), ", "), strings.Join(parts[2:], "."))
+		return true, fmt.Errorf("expected one of %s, found %q",
+			strings.Join(strings.Fields(single+lists), ", "), strings.Join(parts[2:], "."))
 	}
 	at := slices.IndexFunc(c.InitialIdentity, func(i IdentityEntry) bool { return i.Kind == parts[0] && i.ID == parts[1] })
 	if at < 0 {
 		at = len(c.InitialIdentity)
-		c.InitialIdentity = append(c.InitialIdentity, IdentityEntry{Kind: parts[0], ID: parts[1], Values: map[string][]string{}})
+		c.InitialIdentity = append(c.InitialIdentity,
+			IdentityEntry{Kind: parts[0], ID: parts[1], Values: map[string][]string{}})
 	}
 	values := c.InitialIdentity[at].Values
 	switch {

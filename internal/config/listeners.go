@@ -76,5 +76,7 @@ func (l *GlobalListener) set(field, value string) (err error) {
 
 // validListeners removes invalid listeners and unused list indexes.
 func validListeners(list []GlobalListener) []GlobalListener {
-	return slices.DeleteFunc(list, func(l GlobalListener) bool { return l.invalid || l.ID == "" && l.Type == "" && l.Events == nil })
+	return slices.DeleteFunc(list, func(l GlobalListener) bool {
+		return l.invalid || l.ID == "" && l.Type == "" && l.Events == nil
+	})
 }

@@ -40,7 +40,8 @@ var ignoredKeys = []struct {
 	{"camunda.security", "ignored: not supported"},
 	{"camunda.security.csrf", "ignored: cross-origin requests are rejected without CSRF tokens"},
 	{"camunda.security.authentication.oidc.idtokenalgorithm", "ignored: all supported signature algorithms are accepted"},
-	{"camunda.security.authentication.authenticationrefreshinterval", "ignored: groups, roles and permissions are looked up for each request"},
+	{"camunda.security.authentication.authenticationrefreshinterval",
+		"ignored: groups, roles and permissions are looked up for each request"},
 	{"camunda.persistent.sessions", "ignored: sessions are always persistent"},
 	{"camunda.data.secondarystorage", "ignored: the read model is stored in the data directory and needs no database"},
 	{"camunda.database", "ignored: the read model is stored in the data directory and needs no database"},
@@ -77,10 +78,13 @@ var ignoredKeys = []struct {
 
 // clientKeys lists the prefixes of client settings, which often share the server's environment.
 var clientKeys = []string{
-	"camunda.rest.address", "camunda.grpc.address", "camunda.client", "camunda.oauth", "camunda.token", "camunda.default.tenant",
-	"camunda.auth", "camunda.base.url", "camunda.sdk", "camunda.tenant", "camunda.basic", "camunda.console", "camunda.secure.connection",
+	"camunda.rest.address", "camunda.grpc.address", "camunda.client", "camunda.oauth", "camunda.token",
+	"camunda.default.tenant",
+	"camunda.auth", "camunda.base.url", "camunda.sdk", "camunda.tenant", "camunda.basic", "camunda.console",
+	"camunda.secure.connection",
 	"camunda.support.log", "camunda.worker", "camunda.log", "camunda.custom", "camunda.mtls", "camunda.modeler",
-	"zeebe.rest.address", "zeebe.grpc.address", "zeebe.address", "zeebe.client", "zeebe.authorization", "zeebe.token", "zeebe.insecure",
+	"zeebe.rest.address", "zeebe.grpc.address", "zeebe.address", "zeebe.client", "zeebe.authorization", "zeebe.token",
+	"zeebe.insecure",
 	"tutti.config", "tutti.coverage", "tutti.profile", "tutti.profiles",
 }
 
@@ -93,11 +97,15 @@ var unsupportedSecurityValues = map[string]string{
 
 // unsupportedSecurityKeys lists key prefixes that are rejected regardless of their value.
 var unsupportedSecurityKeys = []struct{ prefix, text string }{
-	{"camunda.security.authentication.providers", "multiple identity providers are not supported: set camunda.security.authentication.oidc"},
+	{"camunda.security.authentication.providers",
+		"multiple identity providers are not supported: set camunda.security.authentication.oidc"},
 	{"camunda.security.authentication.oidc.assertion", "client assertions are not supported: use a client secret"},
-	{"server.ssl.keystore", "Java key stores are not supported: export the certificate and key into PEM files, and set server.ssl.certificate and server.ssl.certificate-private-key"},
-	{"server.ssl.truststore", "Java key stores are not supported: export the certificates into a PEM file, and set server.ssl.trust-certificate"},
-	{"server.ssl.bundle", "SSL bundles are not supported: set server.ssl.certificate and server.ssl.certificate-private-key"},
+	{"server.ssl.keystore", "Java key stores are not supported: export the certificate and key into PEM files, and set " +
+		"server.ssl.certificate and server.ssl.certificate-private-key"},
+	{"server.ssl.truststore",
+		"Java key stores are not supported: export the certificates into a PEM file, and set server.ssl.trust-certificate"},
+	{"server.ssl.bundle",
+		"SSL bundles are not supported: set server.ssl.certificate and server.ssl.certificate-private-key"},
 }
 
 // classifyKey returns the class and message for a key that matches no setting.
@@ -127,7 +135,8 @@ func classifyKey(normalized, value string) (keyClass, string) {
 	if best >= 0 {
 		return keyIgnored, ignoredKeys[best].text
 	}
-	if root, _, _ := strings.Cut(normalized, "."); root == "spring" || root == "logging" || root == "server" || root == "management" {
+	if root, _, _ := strings.Cut(normalized, "."); root == "spring" || root == "logging" || root == "server" ||
+		root == "management" {
 		return keyIgnored, "ignored: not supported"
 	}
 	return keyUnknown, ""

@@ -23,7 +23,8 @@ type partialAlias struct {
 	set   func(c *Config, value string) error
 }
 
-var settings = slices.Concat(storeSettings, documentSettings, clusterSettings, securitySettings, runtimeSettings, connectorSettings)
+var settings = slices.Concat(storeSettings, documentSettings, clusterSettings, securitySettings, runtimeSettings,
+	connectorSettings)
 
 var storeSettings = []setting{
 	{
@@ -81,9 +82,10 @@ var storeSettings = []setting{
 	},
 	{
 		name: "backup.dir", flag: "backup-dir",
-		aliases: []string{"camunda.data.primary-storage.backup.filesystem.base-path", "camunda.data.backup.filesystem.base-path", "zeebe.broker.data.backup.filesystem.base-path"},
-		usage:   "directory for scheduled and on-demand backups, preferably on another disk",
-		set:     optionalStringSetter(func(c *Config) *string { return &c.BackupDir }),
+		aliases: []string{"camunda.data.primary-storage.backup.filesystem.base-path",
+			"camunda.data.backup.filesystem.base-path", "zeebe.broker.data.backup.filesystem.base-path"},
+		usage: "directory for scheduled and on-demand backups, preferably on another disk",
+		set:   optionalStringSetter(func(c *Config) *string { return &c.BackupDir }),
 	},
 	{
 		name: "backup.schedule", flag: "backup-schedule", defaultValue: Off,
@@ -123,9 +125,10 @@ var runtimeSettings = []setting{
 	},
 	{
 		name: "unique-business-ids", flag: "unique-business-ids", defaultValue: "false",
-		aliases: []string{"camunda.process-instance-creation.business-id-uniqueness-enabled", "zeebe.broker.experimental.engine.process-instance-creation.business-id-uniqueness-enabled"},
-		usage:   "reject a new instance if an active instance of the process has the same business ID",
-		set:     boolSetter(func(c *Config) *bool { return &c.UniqueBusinessIDs }),
+		aliases: []string{"camunda.process-instance-creation.business-id-uniqueness-enabled",
+			"zeebe.broker.experimental.engine.process-instance-creation.business-id-uniqueness-enabled"},
+		usage: "reject a new instance if an active instance of the process has the same business ID",
+		set:   boolSetter(func(c *Config) *bool { return &c.UniqueBusinessIDs }),
 	},
 	{
 		name: "gateway-document-order", flag: "gateway-document-order", defaultValue: "false",
@@ -151,9 +154,10 @@ var runtimeSettings = []setting{
 	},
 	{
 		name: "request.timeout", flag: "request-timeout", defaultValue: "10s",
-		aliases: []string{"camunda.api.rest.request-timeout", "zeebe.gateway.cluster.request-timeout", "zeebe.broker.gateway.cluster.request-timeout"},
-		usage:   "default timeout of long-polling requests",
-		set:     durationSetter(func(c *Config) *Duration { return (*Duration)(&c.RequestTimeout) }, false),
+		aliases: []string{"camunda.api.rest.request-timeout", "zeebe.gateway.cluster.request-timeout",
+			"zeebe.broker.gateway.cluster.request-timeout"},
+		usage: "default timeout of long-polling requests",
+		set:   durationSetter(func(c *Config) *Duration { return (*Duration)(&c.RequestTimeout) }, false),
 	},
 	{
 		name: "expression.timeout", flag: "expression-timeout", defaultValue: "5s",
@@ -179,8 +183,14 @@ var partialAliases = []partialAlias{
 	{[]string{"server.address"}, hostSetter(func(c *Config) *string { return &c.Listen })},
 	{[]string{"management.server.port"}, portSetter(func(c *Config) *string { return &c.Management })},
 	{[]string{"management.server.address"}, hostSetter(func(c *Config) *string { return &c.Management })},
-	{[]string{"camunda.api.grpc.port", "zeebe.broker.gateway.network.port", "zeebe.gateway.network.port"}, portSetter(func(c *Config) *string { return &c.GRPC })},
-	{[]string{"camunda.api.grpc.address", "zeebe.broker.gateway.network.host", "zeebe.gateway.network.host"}, hostSetter(func(c *Config) *string { return &c.GRPC })},
+	{
+		[]string{"camunda.api.grpc.port", "zeebe.broker.gateway.network.port", "zeebe.gateway.network.port"},
+		portSetter(func(c *Config) *string { return &c.GRPC }),
+	},
+	{
+		[]string{"camunda.api.grpc.address", "zeebe.broker.gateway.network.host", "zeebe.gateway.network.host"},
+		hostSetter(func(c *Config) *string { return &c.GRPC }),
+	},
 	{[]string{"camunda.security.authentication.unprotected-api"}, setUnprotectedAPI},
 	{[]string{"camunda.security.authorizations.enabled"}, setAuthorizations},
 	{[]string{"server.ssl.enabled"}, negatedBoolSetter(func(c *Config) *bool { return &c.TLS.Off })},
@@ -228,7 +238,11 @@ type Setting struct {
 }
 
 // partialAliasPrefixes maps a setting's name to the prefix of its partial aliases.
-var partialAliasPrefixes = map[string]string{"listen": "server.", "management": "management.", "grpc": "camunda.api.grpc."}
+var partialAliasPrefixes = map[string]string{
+	"listen":     "server.",
+	"management": "management.",
+	"grpc":       "camunda.api.grpc.",
+}
 
 // Settings returns all settings in display order.
 func Settings() []Setting {

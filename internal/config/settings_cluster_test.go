@@ -16,12 +16,14 @@ func TestPeerList(t *testing.T) {
 	if want := []string{"one:7000", "two:26502", "10.0.0.3:26502"}; !slices.Equal(c.Peers, want) || c.Node != "1" {
 		t.Errorf("nodes are %v and this one is %q, expected %v", c.Peers, c.Node, want)
 	}
-	c, _, err = load(t, "", []string{"ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS=a:26502,b:26502", "ZEEBE_BROKER_CLUSTER_NODEID=1"}, nil)
+	c, _, err = load(t, "", []string{"ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS=a:26502,b:26502",
+		"ZEEBE_BROKER_CLUSTER_NODEID=1"}, nil)
 	if err != nil || len(c.Peers) != 2 || c.Node != "1" {
 		t.Errorf("with Camunda 8 names: %v, %q, %v", c.Peers, c.Node, err)
 	}
 	for _, wrong := range []string{"one:two:three", ":26502", "one:0"} {
-		if _, _, err := load(t, "", nil, map[string]string{"peers": wrong}); err == nil || !strings.Contains(err.Error(), "host:port") {
+		if _, _, err := load(t, "", nil, map[string]string{"peers": wrong}); err == nil ||
+			!strings.Contains(err.Error(), "host:port") {
 			t.Errorf("%q as nodes gives %v", wrong, err)
 		}
 	}
@@ -32,7 +34,8 @@ func TestNodeListenRequiresHostAndPort(t *testing.T) {
 	if err != nil || c.NodeListen != "127.0.0.1:7000" {
 		t.Errorf("%q, %v", c.NodeListen, err)
 	}
-	if _, _, err := load(t, "", nil, map[string]string{"node-listen": "7000"}); err == nil || !strings.Contains(err.Error(), "host:port") {
+	if _, _, err := load(t, "", nil, map[string]string{"node-listen": "7000"}); err == nil ||
+		!strings.Contains(err.Error(), "host:port") {
 		t.Errorf("a port alone gives %v", err)
 	}
 }

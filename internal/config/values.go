@@ -172,7 +172,8 @@ func networkListSetter(field func(*Config) *[]netip.Prefix) func(*Config, string
 			if err != nil {
 				var address netip.Addr
 				if address, err = netip.ParseAddr(text); err != nil {
-					return fmt.Errorf("expected addresses such as 10.0.0.2 and networks such as 10.0.0.0/8, separated by commas, found %q", text)
+					return fmt.Errorf(
+						"expected addresses such as 10.0.0.2 and networks such as 10.0.0.0/8, separated by commas, found %q", text)
 				}
 				address = address.Unmap()
 				network = netip.PrefixFrom(address, address.BitLen())
@@ -242,7 +243,8 @@ func ParseSize(value string) (int64, error) {
 }
 
 var (
-	isoPattern   = regexp.MustCompile(`^(?i)P(?:(\d{1,9})W)?(?:(\d{1,9})D)?(?:T(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,9})(?:\.(\d{1,9}))?S)?)?$`)
+	isoPattern = regexp.MustCompile(
+		`^(?i)P(?:(\d{1,9})W)?(?:(\d{1,9})D)?(?:T(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,9})(?:\.(\d{1,9}))?S)?)?$`)
 	plainPattern = regexp.MustCompile(`^(\d{1,15})\s*(ms|s|m|h|d|w)?$`)
 )
 
@@ -256,7 +258,8 @@ func ParseDuration(value string) (time.Duration, error) {
 		}[parts[2]]
 		return sumDurations(value, []string{parts[1]}, []time.Duration{unit})
 	}
-	if parts := isoPattern.FindStringSubmatch(value); parts != nil && len(value) > 2 && !strings.HasSuffix(strings.ToUpper(value), "T") {
+	if parts := isoPattern.FindStringSubmatch(value); parts != nil && len(value) > 2 &&
+		!strings.HasSuffix(strings.ToUpper(value), "T") {
 		fraction := (parts[6] + "000000000")[:9]
 		units := []time.Duration{7 * 24 * time.Hour, 24 * time.Hour, time.Hour, time.Minute, time.Second, time.Nanosecond}
 		return sumDurations(value, append(parts[1:6:6], fraction), units)

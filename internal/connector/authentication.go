@@ -49,7 +49,8 @@ func (h *webhook) authenticate(ctx context.Context, c *webhookRequest, secrets *
 	case authJWT:
 		return h.checkToken(ctx, c, secrets)
 	default:
-		return fmt.Errorf("%s has the authentication type %q; supported types are %s, %s, %s and %s", h, kind, authNone, authBasic, authAPIKey, authJWT)
+		return fmt.Errorf("%s has the authentication type %q; supported types are %s, %s, %s and %s",
+			h, kind, authNone, authBasic, authAPIKey, authJWT)
 	}
 }
 
@@ -161,7 +162,8 @@ func (h *webhook) checkSignature(c *webhookRequest, secrets *secretResolver) err
 	}
 	digest := digests[h.properties["inbound.hmacAlgorithm"]]
 	if digest == nil || h.properties["inbound.hmacHeader"] == "" {
-		return fmt.Errorf("%s requires a signature: expected the header's name in inbound.hmacHeader, and sha_1, sha_256 or sha_512 in inbound.hmacAlgorithm", h)
+		return fmt.Errorf("%s requires a signature: expected the header's name in inbound.hmacHeader, and sha_1, sha_256 "+
+			"or sha_512 in inbound.hmacAlgorithm", h)
 	}
 	scopes, err := h.value(secrets, feel.VariablesOf(feel.NewContext()), "inbound.hmacScopes")
 	if err != nil {

@@ -38,9 +38,20 @@ func Start(o Options) (*Connectors, error) {
 	}
 	x := newHTTPSender(&o.Egress, o.Limit)
 	c := &httpWorker{cluster: o.Cluster, secrets: o.Secrets, models: &inputCache{cluster: o.Cluster}, sender: x}
-	in := &webhookHandler{cluster: o.Cluster, secrets: o.Secrets, limit: o.Limit, inFlight: semaphore.NewWeighted(max(maxInFlightBytes, o.Limit)), log: o.Logger,
-		webhooks: &webhookRegistry{cluster: o.Cluster, log: o.Logger, keys: &http.Client{Transport: x.http.Transport, Timeout: defaultTimeout}}}
-	worker := o.Cluster.NewWorker(JobType, c.handle, client.Concurrency(concurrency), client.WorkerName("connectors"), client.AssignedTenants())
+	in := &webhookHandler{
+		cluster:  o.Cluster,
+		secrets:  o.Secrets,
+		limit:    o.Limit,
+		inFlight: semaphore.NewWeighted(max(maxInFlightBytes, o.Limit)),
+		log:      o.Logger,
+		webhooks: &webhookRegistry{
+			cluster: o.Cluster,
+			log:     o.Logger,
+			keys:    &http.Client{Transport: x.http.Transport, Timeout: defaultTimeout},
+		},
+	}
+	worker := o.Cluster.NewWorker(JobType, c.handle, client.Concurrency(concurrency), client.WorkerName("connectors"),
+		client.AssignedTenants())
 	if err := worker.Start(context.Background()); err != nil {
 		return nil, err
 	}

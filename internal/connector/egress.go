@@ -27,7 +27,8 @@ type Hosts struct {
 	public   bool // matches all public addresses
 }
 
-// ParseHosts reads names such as api.example.com or *.example.com, addresses, networks such as 10.0.0.0/8, and the word public.
+// ParseHosts reads names such as api.example.com or *.example.com, addresses, networks such as 10.0.0.0/8, and the word
+// public.
 func ParseHosts(texts []string) (h Hosts, err error) {
 	for _, text := range texts {
 		if text == "public" {
@@ -44,7 +45,8 @@ func ParseHosts(texts []string) (h Hosts, err error) {
 		}
 		name := strings.ToLower(strings.TrimPrefix(text, "*"))
 		if strings.ContainsAny(name, "*:/ ") || name == "" {
-			return h, fmt.Errorf("expected names such as api.example.com or *.example.com, addresses, networks such as 10.0.0.0/8, or public, found %q", text)
+			return h, fmt.Errorf("expected names such as api.example.com or *.example.com, addresses, networks such as "+
+				"10.0.0.0/8, or public, found %q", text)
 		}
 		h.names = append(h.names, name)
 	}
@@ -69,13 +71,16 @@ func (h Hosts) hasAddress(address netip.Addr) bool {
 
 // metadata lists the cloud metadata services that are not link-local. They expose the machine's credentials.
 var metadata = Hosts{networks: []netip.Prefix{
-	netip.MustParsePrefix("fd00:ec2::/32"), netip.MustParsePrefix("100.100.100.200/32"), netip.MustParsePrefix("168.63.129.16/32"), netip.MustParsePrefix("192.0.0.192/32"),
+	netip.MustParsePrefix("fd00:ec2::/32"), netip.MustParsePrefix("100.100.100.200/32"),
+	netip.MustParsePrefix("168.63.129.16/32"), netip.MustParsePrefix("192.0.0.192/32"),
 }}
 
 // reserved lists networks that are neither private nor public, such as carrier NAT and documentation ranges.
 var reserved = Hosts{networks: []netip.Prefix{
-	netip.MustParsePrefix("0.0.0.0/8"), netip.MustParsePrefix("100.64.0.0/10"), netip.MustParsePrefix("192.0.0.0/24"), netip.MustParsePrefix("192.0.2.0/24"),
-	netip.MustParsePrefix("198.18.0.0/15"), netip.MustParsePrefix("198.51.100.0/24"), netip.MustParsePrefix("203.0.113.0/24"), netip.MustParsePrefix("240.0.0.0/4"),
+	netip.MustParsePrefix("0.0.0.0/8"), netip.MustParsePrefix("100.64.0.0/10"), netip.MustParsePrefix("192.0.0.0/24"),
+	netip.MustParsePrefix("192.0.2.0/24"),
+	netip.MustParsePrefix("198.18.0.0/15"), netip.MustParsePrefix("198.51.100.0/24"),
+	netip.MustParsePrefix("203.0.113.0/24"), netip.MustParsePrefix("240.0.0.0/4"),
 	netip.MustParsePrefix("168.63.129.16/32"), netip.MustParsePrefix("2001:db8::/32"), netip.MustParsePrefix("fec0::/10"),
 }}
 
@@ -102,9 +107,13 @@ func (r *EgressPolicy) check(host string, to netip.AddrPort) error {
 	case r.Allow.hasAddress(address):
 		return nil
 	case address.IsLinkLocalUnicast(), address.IsMulticast(), address.IsUnspecified(), metadata.hasAddress(address):
-		return &blockedError{host, fmt.Sprintf("%s is a cloud metadata, link-local or non-unicast address; to permit it, add it to tutti.connectors.allow", address)}
+		return &blockedError{host,
+			fmt.Sprintf(
+				"%s is a cloud metadata, link-local or non-unicast address; to permit it, add it to tutti.connectors.allow",
+				address)}
 	case slices.Contains(r.ManagementPorts, strconv.Itoa(int(to.Port()))) && isLocalAddress(address):
-		return &blockedError{host, fmt.Sprintf("port %d of this machine is a management port; to permit it, add the address to tutti.connectors.allow", to.Port())}
+		return &blockedError{host, fmt.Sprintf(
+			"port %d of this machine is a management port; to permit it, add the address to tutti.connectors.allow", to.Port())}
 	case !r.Allow.empty() && !named:
 		return &blockedError{host, "the host is not in tutti.connectors.allow"}
 	}

@@ -73,7 +73,11 @@ func lookupErrorFunction(name string, args int) *feel.Function {
 }
 
 var errorParamKinds = map[string]feel.Kind{
-	"code": feel.KindString, "message": feel.KindString, "variables": feel.KindContext, "retries": feel.KindNumber, "retryBackoff": feel.KindDayTimeDuration,
+	"code":         feel.KindString,
+	"message":      feel.KindString,
+	"variables":    feel.KindContext,
+	"retries":      feel.KindNumber,
+	"retryBackoff": feel.KindDayTimeDuration,
 }
 
 // entry returns the value of the first of the names that exists in a context, or null.

@@ -63,11 +63,13 @@ func (w *fixture) runRequest(lines string, variables tuttitest.Vars) *tuttitest.
 			fmt.Fprintf(&inputs, `<zeebe:input source="%s" target=%q/>`, quoted.String(), name)
 		}
 	}
-	w.DeployText("ask.bpmn", `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
+	w.DeployText("ask.bpmn",
+		`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
 <error id="gone" name="gone" errorCode="GONE"/>
 <process id="ask" isExecutable="true"><startEvent id="start"/><sequenceFlow id="a" sourceRef="start" targetRef="request"/>
 <serviceTask id="request"><extensionElements><zeebe:taskDefinition type="io.camunda:http-json:1" retries="2"/>
-<zeebe:ioMapping>`+inputs.String()+`</zeebe:ioMapping><zeebe:taskHeaders>`+headers.String()+`</zeebe:taskHeaders></extensionElements></serviceTask>
+<zeebe:ioMapping>`+inputs.String()+`</zeebe:ioMapping><zeebe:taskHeaders>`+headers.String()+
+			`</zeebe:taskHeaders></extensionElements></serviceTask>
 <boundaryEvent id="caught" attachedToRef="request"><errorEventDefinition errorRef="gone"/></boundaryEvent>
 <sequenceFlow id="b" sourceRef="request" targetRef="end"/><endEvent id="end"/>
 <sequenceFlow id="c" sourceRef="caught" targetRef="other"/><endEvent id="other"/></process></definitions>`)
@@ -83,7 +85,12 @@ func echoServer(t *testing.T) *httptest.Server {
 			headers[strings.ReplaceAll(name, "-", "")] = r.Header.Get(name)
 		}
 		w.Header().Set("Content-Type", "application/json")
-		_ = json.NewEncoder(w).Encode(map[string]any{"method": r.Method, "url": r.URL.String(), "headers": headers, "body": string(body)})
+		_ = json.NewEncoder(w).Encode(map[string]any{
+			"method":  r.Method,
+			"url":     r.URL.String(),
+			"headers": headers,
+			"body":    string(body),
+		})
 	})
 }
 

@@ -57,19 +57,25 @@ func TestHostileServers(t *testing.T) {
 		"/cut":            "unexpected EOF",
 	} {
 		t.Run(path, func(t *testing.T) {
-			w.in(t).runRequest("method = POST\nbody = secret\nreadTimeoutInSeconds = 1\nconnectionTimeoutInSeconds = 1\nurl = "+bad.URL+path, nil).HasIncidentAt("request").MessageContains(want)
+			w.in(t).runRequest("method = POST\nbody = secret\nreadTimeoutInSeconds = 1\nconnectionTimeoutInSeconds = 1\nurl = "+
+				bad.URL+path, nil).HasIncidentAt("request").MessageContains(want)
 		})
 	}
 	t.Run("cross-origin redirect drops secrets", func(t *testing.T) {
-		w.in(t).runRequest("authentication.type = bearer\nauthentication.token = {{secrets.TOKEN}}\nheaders = ={\"X-Key\": \"{{secrets.KEY}}\", Accept: \"text/plain\"}\nqueryParameters = ={k: \"{{secrets.KEY}}\"}\n"+
-			"url = "+bad.URL+"/away\n# resultExpression = ={seen: [response.body.headers.Accept, response.body.headers.Authorization, response.body.headers.XKey, response.body.headers.Referer, response.body.url]}", nil).
+		w.in(t).runRequest("authentication.type = bearer\nauthentication.token = {{secrets.TOKEN}}\nheaders = "+
+			"={\"X-Key\": \"{{secrets.KEY}}\", Accept: \"text/plain\"}\nqueryParameters = ={k: \"{{secrets.KEY}}\"}\n"+
+			"url = "+bad.URL+"/away\n# resultExpression = ={seen: [response.body.headers.Accept, "+
+			"response.body.headers.Authorization, response.body.headers.XKey, response.body.headers.Referer, "+
+			"response.body.url]}", nil).
 			IsCompleted().HasVariable("seen", []any{"text/plain", nil, nil, nil, "/"})
 	})
 	t.Run("invalid JSON becomes a string", func(t *testing.T) {
-		w.in(t).runRequest("url = "+bad.URL+"/deep\n# resultExpression = ={size: string length(response.body)}", nil).IsCompleted().HasVariable("size", 40_000)
+		w.in(t).runRequest("url = "+bad.URL+"/deep\n# resultExpression = ={size: string length(response.body)}", nil).
+			IsCompleted().HasVariable("size", 40_000)
 	})
 	t.Run("result too large", func(t *testing.T) {
-		w.in(t).runRequest("url = "+bad.URL+"/deep\n# resultExpression = ={a: response.body, b: response.body}", nil).HasIncidentAt("request").MessageContains("select fewer values with a result expression")
+		w.in(t).runRequest("url = "+bad.URL+"/deep\n# resultExpression = ={a: response.body, b: response.body}", nil).
+			HasIncidentAt("request").MessageContains("select fewer values with a result expression")
 	})
 	t.Run("connection refused", func(t *testing.T) {
 		gone, err := net.Listen("tcp", "127.0.0.1:0")
@@ -77,7 +83,8 @@ func TestHostileServers(t *testing.T) {
 			t.Fatal(err)
 		}
 		_ = gone.Close()
-		w.in(t).runRequest("url = http://"+gone.Addr().String()+"/?key={{secrets.KEY}}", nil).HasIncidentAt("request").MessageContains("connection refused")
+		w.in(t).runRequest("url = http://"+gone.Addr().String()+"/?key={{secrets.KEY}}", nil).HasIncidentAt("request").
+			MessageContains("connection refused")
 	})
 }
 
@@ -89,21 +96,50 @@ func TestEgressPolicy(t *testing.T) {
 		want                   string // expected error; empty if the host is allowed
 	}{
 		"local hosts are allowed by default": {host: "127.0.0.1"},
-		"the internet only":                  {allow: "public", host: "127.0.0.1", want: "the host is not in tutti.connectors.allow"},
-		"whatever its name":                  {allow: "public", host: "localhost", want: "the host is not in tutti.connectors.allow"},
-		"the internet and a name":            {allow: "public,localhost", host: "localhost"},
-		"a name is not its address":          {allow: "localhost", host: "127.0.0.1", want: "the host is not in"},
-		"a network":                          {allow: "127.0.0.0/8", host: "127.0.0.1"},
-		"denied by its network":              {deny: "127.0.0.0/8,::1", host: "localhost", want: "the host is in tutti.connectors.deny"},
-		"denied by its name":                 {deny: "localhost", host: "LOCALHOST", want: "the host is in tutti.connectors.deny"},
-		"deny overrides allow":               {allow: "localhost", deny: "127.0.0.1,::1", host: "localhost", want: "the host is in tutti.connectors.deny"},
-		"another way to write the address":   {deny: "127.0.0.1", host: "[::ffff:7f00:1]", want: "the host is in tutti.connectors.deny"},
+		"the internet only": {
+			allow: "public",
+			host:  "127.0.0.1",
+			want:  "the host is not in tutti.connectors.allow",
+		},
+		"whatever its name": {
+			allow: "public",
+			host:  "localhost",
+			want:  "the host is not in tutti.connectors.allow",
+		},
+		"the internet and a name":   {allow: "public,localhost", host: "localhost"},
+		"a name is not its address": {allow: "localhost", host: "127.0.0.1", want: "the host is not in"},
+		"a network":                 {allow: "127.0.0.0/8", host: "127.0.0.1"},
+		"denied by its network": {
+			deny: "127.0.0.0/8,::1",
+			host: "localhost",
+			want: "the host is in tutti.connectors.deny",
+		},
+		"denied by its name": {
+			deny: "localhost",
+			host: "LOCALHOST",
+			want: "the host is in tutti.connectors.deny",
+		},
+		"deny overrides allow": {
+			allow: "localhost",
+			deny:  "127.0.0.1,::1",
+			host:  "localhost",
+			want:  "the host is in tutti.connectors.deny",
+		},
+		"another way to write the address": {
+			deny: "127.0.0.1",
+			host: "[::ffff:7f00:1]",
+			want: "the host is in tutti.connectors.deny",
+		},
 		"the management address":             {own: port, host: "127.0.0.1", want: "is a management port"},
 		"the management address, if allowed": {own: port, allow: "127.0.0.1", host: "127.0.0.1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := open(t, func(o *connector.Options) {
-				o.Egress = connector.EgressPolicy{Allow: hosts(t, c.allow), Deny: hosts(t, c.deny), ManagementPorts: strings.Fields(c.own)}
+				o.Egress = connector.EgressPolicy{
+					Allow:           hosts(t, c.allow),
+					Deny:            hosts(t, c.deny),
+					ManagementPorts: strings.Fields(c.own),
+				}
 			})
 			i := w.runRequest("url = http://"+c.host+":"+port, nil)
 			if c.want == "" {

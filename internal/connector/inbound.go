@@ -72,25 +72,35 @@ func (in *webhookHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	var problem *httpError
 	if !errors.As(err, &problem) {
 		in.log.Warn("A webhook failed.", "path", r.URL.Path, "error", secrets.redact(err.Error()))
-		problem = &httpError{http.StatusInternalServerError, "INTERNAL", "the server failed to handle the request; search the server log for this path"}
+		problem = &httpError{http.StatusInternalServerError, "INTERNAL",
+			"the server failed to handle the request; search the server log for this path"}
 	}
 	if problem.status == http.StatusServiceUnavailable {
 		w.Header().Set("Retry-After", "1")
 	}
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.WriteHeader(problem.status)
-	_ = json.NewEncoder(w).Encode(client.ProblemDetail{Type: "about:blank", Title: problem.title, Status: problem.status, Detail: secrets.redact(problem.detail), Instance: r.URL.Path})
+	_ = json.NewEncoder(w).Encode(client.ProblemDetail{
+		Type:     "about:blank",
+		Title:    problem.title,
+		Status:   problem.status,
+		Detail:   secrets.redact(problem.detail),
+		Instance: r.URL.Path,
+	})
 }
 
 // handle finds the webhook for a request, triggers it and returns the reply.
-func (in *webhookHandler) handle(ctx context.Context, w http.ResponseWriter, r *http.Request, secrets *secretResolver) (*reply, error) {
+func (in *webhookHandler) handle(
+	ctx context.Context, w http.ResponseWriter, r *http.Request, secrets *secretResolver,
+) (*reply, error) {
 	path := strings.Trim(strings.TrimPrefix(r.URL.Path, Path), "/")
 	all, err := in.webhooks.find(ctx, path)
 	if err != nil {
 		return nil, err
 	}
 	if len(all) == 0 {
-		return nil, httpErrorf(http.StatusNotFound, "NOT_FOUND", "no process has a webhook at %q: deploy a model whose latest version has one", path)
+		return nil, httpErrorf(http.StatusNotFound, "NOT_FOUND",
+			"no process has a webhook at %q: deploy a model whose latest version has one", path)
 	}
 	if err := checkMethodAndOrigin(r); err != nil {
 		return nil, err
@@ -103,7 +113,8 @@ func (in *webhookHandler) handle(ctx context.Context, w http.ResponseWriter, r *
 		return nil, in.bodyTooLarge()
 	}
 	if !in.inFlight.TryAcquire(weight) {
-		return nil, httpErrorf(http.StatusServiceUnavailable, "RESOURCE_EXHAUSTED", "too many concurrent requests; the request was not processed, so retry it")
+		return nil, httpErrorf(http.StatusServiceUnavailable, "RESOURCE_EXHAUSTED",
+			"too many concurrent requests; the request was not processed, so retry it")
 	}
 	defer in.inFlight.Release(weight)
 	c, err := in.readRequest(w, r)
@@ -123,7 +134,8 @@ func (in *webhookHandler) handle(ctx context.Context, w http.ResponseWriter, r *
 	}
 	response, err := h.reply(c, done, secrets)
 	if err != nil { // the trigger succeeded, so an error status would cause a duplicate
-		in.log.Warn("A webhook was triggered, but its response expression failed.", "path", r.URL.Path, "error", secrets.redact(err.Error()))
+		in.log.Warn("A webhook was triggered, but its response expression failed.", "path", r.URL.Path, "error",
+			secrets.redact(err.Error()))
 		return &reply{status: http.StatusOK}, nil
 	}
 	return response, nil
@@ -133,17 +145,21 @@ func (in *webhookHandler) handle(ctx context.Context, w http.ResponseWriter, r *
 // allowed, because approval links are opened from webmail.
 func checkMethodAndOrigin(r *http.Request) error {
 	if !slices.Contains([]string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodDelete}, r.Method) {
-		return httpErrorf(http.StatusMethodNotAllowed, "METHOD_NOT_ALLOWED", "webhooks accept GET, POST, PUT and DELETE, not %s", r.Method)
+		return httpErrorf(http.StatusMethodNotAllowed, "METHOD_NOT_ALLOWED",
+			"webhooks accept GET, POST, PUT and DELETE, not %s", r.Method)
 	}
-	clicked := r.Method == http.MethodGet && r.Header.Get("Sec-Fetch-User") == "?1" && r.Header.Get("Sec-Fetch-Dest") == "document"
+	clicked := r.Method == http.MethodGet && r.Header.Get("Sec-Fetch-User") == "?1" &&
+		r.Header.Get("Sec-Fetch-Dest") == "document"
 	if from := r.Header.Get("Sec-Fetch-Site"); !clicked && (from == "cross-site" || from == "same-site") {
-		return httpErrorf(http.StatusForbidden, "FORBIDDEN", "cross-origin browser requests are not allowed: send the request from a server")
+		return httpErrorf(http.StatusForbidden, "FORBIDDEN",
+			"cross-origin browser requests are not allowed: send the request from a server")
 	}
 	return nil
 }
 
 func (in *webhookHandler) bodyTooLarge() error {
-	return httpErrorf(http.StatusRequestEntityTooLarge, "PAYLOAD_TOO_LARGE", "expected a body of at most %d bytes (tutti.max-body-size)", in.limit)
+	return httpErrorf(http.StatusRequestEntityTooLarge, "PAYLOAD_TOO_LARGE",
+		"expected a body of at most %d bytes (tutti.max-body-size)", in.limit)
 }
 
 // readRequest reads the body and converts the request for use in expressions.
@@ -175,8 +191,13 @@ func (in *webhookHandler) readRequest(w http.ResponseWriter, r *http.Request) (*
 			value = feel.NewContext(fields...)
 		}
 	}
-	return &webhookRequest{http: r, body: body, value: feel.NewContext(feel.Entry{Key: "method", Value: feel.String(r.Method)}, feel.Entry{Key: "body", Value: value},
-		feel.Entry{Key: "headers", Value: feel.NewContext(headers...)}, feel.Entry{Key: "params", Value: feel.NewContext(params...)})}, nil
+	return &webhookRequest{
+		http: r,
+		body: body,
+		value: feel.NewContext(feel.Entry{Key: "method", Value: feel.String(r.Method)}, feel.Entry{Key: "body", Value: value},
+			feel.Entry{Key: "headers", Value: feel.NewContext(headers...)},
+			feel.Entry{Key: "params", Value: feel.NewContext(params...)}),
+	}, nil
 }
 
 // variables returns the variable "request" and any additional entries.
@@ -190,7 +211,9 @@ func (c *webhookRequest) redactCredentials(secrets *secretResolver) {
 		c.value = c.value.With(name, mapStrings(entry(c.value, name), secrets.redact))
 	}
 	for _, key := range c.keys { // other secrets stay, because they could match ordinary data
-		c.value = c.value.With("body", mapStrings(entry(c.value, "body"), func(text string) string { return strings.ReplaceAll(text, key, "***") }))
+		c.value = c.value.With("body", mapStrings(entry(c.value, "body"), func(text string) string {
+			return strings.ReplaceAll(text, key, "***")
+		}))
 	}
 }
 
@@ -238,11 +261,14 @@ func (in *webhookHandler) answerChallenge(all []*webhook, c *webhookRequest, sec
 
 // selectWebhook returns the webhook whose method, authentication and activation condition match. It returns nil, nil if
 // no condition matches and the model sets consumeUnmatchedEvents.
-func (in *webhookHandler) selectWebhook(ctx context.Context, all []*webhook, c *webhookRequest, secrets *secretResolver) (*webhook, error) {
+func (in *webhookHandler) selectWebhook(
+	ctx context.Context, all []*webhook, c *webhookRequest, secrets *secretResolver,
+) (*webhook, error) {
 	err := httpErrorf(http.StatusMethodNotAllowed, "METHOD_NOT_ALLOWED", "the webhook does not accept %s", c.http.Method)
 	var admitted []*webhook
 	for _, h := range all {
-		if method := h.properties["inbound.method"]; method != "" && method != "any" && !strings.EqualFold(method, c.http.Method) {
+		if method := h.properties["inbound.method"]; method != "" && method != "any" &&
+			!strings.EqualFold(method, c.http.Method) {
 			continue
 		}
 		if err = h.authenticate(ctx, c, secrets); errors.Is(err, errUnauthorized) {
@@ -268,11 +294,14 @@ func (in *webhookHandler) selectWebhook(ctx context.Context, all []*webhook, c *
 			continue
 		}
 		if chosen != nil {
-			return nil, unprocessable(fmt.Errorf("both %s and %s match the request: give them mutually exclusive activation conditions", chosen, h))
+			return nil, unprocessable(
+				fmt.Errorf("both %s and %s match the request: give them mutually exclusive activation conditions", chosen, h))
 		}
 		chosen = h
 	}
-	if chosen == nil && !slices.ContainsFunc(admitted, func(h *webhook) bool { return h.properties["consumeUnmatchedEvents"] == "true" }) {
+	if chosen == nil && !slices.ContainsFunc(admitted, func(h *webhook) bool {
+		return h.properties["consumeUnmatchedEvents"] == "true"
+	}) {
 		return nil, unprocessable(errors.New("no activation condition matches the request"))
 	}
 	return chosen, nil

@@ -48,7 +48,8 @@ func (o webhookClient) expect(what, body, want string, headers ...string) http.H
 	}
 	defer answer.Body.Close()
 	text, _ := io.ReadAll(answer.Body)
-	if got := fmt.Sprint(answer.StatusCode, " ", answer.Header.Get("Content-Type"), " ", string(text)); !strings.HasPrefix(got, want) {
+	if got := fmt.Sprint(answer.StatusCode, " ", answer.Header.Get("Content-Type"), " ",
+		string(text)); !strings.HasPrefix(got, want) {
 		o.t.Errorf("%s %s returned\n%s, want\n%s", what, body, got, want)
 	}
 	return answer.Header
@@ -69,8 +70,10 @@ func properties(lines string) string {
 
 // deployWebhook deploys a process that consists of one webhook start event.
 func (w *fixture) deployWebhook(process, lines string) {
-	w.DeployText(process+".bpmn", `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
-<process id="`+process+`" isExecutable="true"><startEvent id="start">`+properties(lines)+`</startEvent></process></definitions>`)
+	w.DeployText(process+".bpmn",
+		`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
+<process id="`+process+`" isExecutable="true"><startEvent id="start">`+properties(lines)+
+			`</startEvent></process></definitions>`)
 }
 
 func TestWebhookStartsProcess(t *testing.T) {
@@ -83,7 +86,8 @@ resultVariable = all
 resultExpression = ={id: request.body.id, page: request.params.page, kind: request.headers.kind}
 inbound.responseExpression = ={statusCode: 201, headers: {"X-Taken": "yes", "Set-Cookie": "a=b"}, body: {id: request.body.id, started: correlation.processInstanceKey != null}}`)
 	header := o.expect("POST order?page=2", `{"id":5}`, `201 application/json {"id":5,"started":true}`, "Kind", "big")
-	if header.Get("X-Taken") != "yes" || header.Get("Set-Cookie") != "" || !strings.Contains(header.Get("Content-Security-Policy"), "sandbox") {
+	if header.Get("X-Taken") != "yes" || header.Get("Set-Cookie") != "" ||
+		!strings.Contains(header.Get("Content-Security-Policy"), "sandbox") {
 		t.Errorf("the response has the headers %v", header)
 	}
 	w.Instances("order")[0].IsCompleted().HasVariable("id", 5).HasVariable("page", "2").HasVariable("kind", "big")
@@ -104,10 +108,14 @@ inbound.responseExpression = ={statusCode: 201, headers: {"X-Taken": "yes", "Set
 func TestWebhookPublishesMessage(t *testing.T) {
 	w := open(t, nil)
 	o := w.webhookClient(t)
-	w.DeployText("pay.bpmn", `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
+	w.DeployText("pay.bpmn",
+		`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
 <message id="paid" name="paid"><extensionElements><zeebe:subscription correlationKey="=order"/></extensionElements></message><message id="ordered" name="=&quot;order&quot; + &quot;ed&quot;"/>
-<process id="pay" isExecutable="true"><startEvent id="start">`+properties("inbound.context = order\nresultExpression = ={order: request.body.order}")+`<messageEventDefinition messageRef="ordered"/></startEvent>
-<sequenceFlow id="a" sourceRef="start" targetRef="wait"/><intermediateCatchEvent id="wait">`+properties(`inbound.context = paid
+<process id="pay" isExecutable="true"><startEvent id="start">`+
+			properties("inbound.context = order\nresultExpression = ={order: request.body.order}")+
+			`<messageEventDefinition messageRef="ordered"/></startEvent>
+<sequenceFlow id="a" sourceRef="start" targetRef="wait"/><intermediateCatchEvent id="wait">`+
+			properties(`inbound.context = paid
 correlationKeyExpression = =request.body.order
 messageIdExpression = =request.body.id
 activationCondition = =request.body.state = "paid"
@@ -115,8 +123,10 @@ resultVariable = payment`)+`<messageEventDefinition messageRef="paid"/></interme
 <sequenceFlow id="b" sourceRef="wait" targetRef="end"/><endEvent id="end"/></process></definitions>`)
 	o.expect("POST order", `{"order":"A-17"}`, "200")
 	i := w.Instances("pay")[0].WaitsAt("wait").HasVariable("order", "A-17")
-	o.expect("POST paid", `{"order":"A-17","state":"open"}`, `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT","status":422,"detail":"no activation condition matches`)
-	o.expect("POST paid", `{"state":"paid"}`, `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT","status":422,"detail":"the request has no correlation key`)
+	o.expect("POST paid", `{"order":"A-17","state":"open"}`, `422 application/problem+json {"type":"about:blank",`+
+		`"title":"UNPROCESSABLE_CONTENT","status":422,"detail":"no activation condition matches`)
+	o.expect("POST paid", `{"state":"paid"}`, `422 application/problem+json {"type":"about:blank",`+
+		`"title":"UNPROCESSABLE_CONTENT","status":422,"detail":"the request has no correlation key`)
 	i.WaitsAt("wait")
 	for range 2 {
 		o.expect("POST paid", `{"order":"A-17","state":"paid","id":"1"}`, "200")
@@ -138,7 +148,8 @@ func TestWebhookAuthentication(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		signed, err := signer.Sign(fmt.Appendf(nil, `{"iss":"x","sub":"shop","exp":%d,"roles":[%q]}`, time.Now().Add(life).Unix(), roles))
+		signed, err := signer.Sign(fmt.Appendf(nil, `{"iss":"x","sub":"shop","exp":%d,"roles":[%q]}`,
+			time.Now().Add(life).Unix(), roles))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -155,22 +166,32 @@ func TestWebhookAuthentication(t *testing.T) {
 	}
 	w := open(t, nil)
 	o := w.webhookClient(t)
-	signed := "inbound.shouldValidateHmac = enabled\ninbound.hmacSecret = {{secrets.KEY}}\ninbound.hmacHeader = X-Signature\ninbound.hmacAlgorithm = sha_256\n"
+	signed := "inbound.shouldValidateHmac = enabled\ninbound.hmacSecret = {{secrets.KEY}}\ninbound.hmacHeader = " +
+		"X-Signature\ninbound.hmacAlgorithm = sha_256\n"
 	for name, c := range map[string]struct {
 		lines         string
 		header        string
 		right, wrongs []string
 	}{
-		"password": {"inbound.auth.type = BASIC\ninbound.auth.username = ada\ninbound.auth.password = {{secrets.KEY}}", "Authorization",
-			[]string{"Basic YWRhOmstNDcxMQ=="}, []string{"", "Basic YWRhOg==", "Basic OmstNDcxMQ==", "Basic YWRhOnt7c2VjcmV0cy5LRVl9fQ=="}},
-		"key": {"inbound.auth.type = APIKEY\ninbound.auth.apiKey = {{secrets.KEY}}\ninbound.auth.apiKeyLocator = =split(request.headers.authorization, \" \")[2]", "Authorization",
+		"password": {"inbound.auth.type = BASIC\ninbound.auth.username = ada\ninbound.auth.password = {{secrets.KEY}}",
+			"Authorization",
+			[]string{"Basic YWRhOmstNDcxMQ=="}, []string{"", "Basic YWRhOg==", "Basic OmstNDcxMQ==",
+				"Basic YWRhOnt7c2VjcmV0cy5LRVl9fQ=="}},
+		"key": {"inbound.auth.type = APIKEY\ninbound.auth.apiKey = {{secrets.KEY}}\ninbound.auth.apiKeyLocator = " +
+			"=split(request.headers.authorization, \" \")[2]", "Authorization",
 			[]string{"Key k-4711"}, []string{"", "Key", "Key k-4712", "Key {{secrets.KEY}}"}},
-		"key in the body": {"inbound.auth.type = APIKEY\ninbound.auth.apiKey = {{secrets.KEY}}\ninbound.auth.apiKeyLocator = =request.body.key", "",
+		"key in the body": {"inbound.auth.type = APIKEY\ninbound.auth.apiKey = " +
+			"{{secrets.KEY}}\ninbound.auth.apiKeyLocator = =request.body.key", "",
 			[]string{`{"key":"k-4711","note":"my k-4711"}`}, []string{"{}", `{"key":"{{secrets.KEY}}"}`}},
-		"signature":     {signed, "X-Signature", []string{sign("k-4711", "{}"), "sha256=" + sign("k-4711", "{}")}, []string{"", "00", sign("", "{}"), sign("k-4711", "")}},
-		"url signature": {signed + `inbound.hmacScopes = =["url", "parameters"]`, "X-Signature", []string{sign("k-4711", o.at+"url%20signature?a=1")}, []string{sign("k-4711", "{}")}},
-		"token": {"inbound.auth.type = JWT\ninbound.auth.jwt.jwkUrl = " + provider.URL + "\ninbound.auth.jwt.permissionsExpression = =roles\ninbound.auth.jwt.requiredPermissions = =[\"sell\"]", "Authorization",
-			[]string{token("sell", time.Hour)}, []string{"", "Bearer x", token("buy", time.Hour), token("sell", -time.Hour), token("sell", time.Hour)[:300]}},
+		"signature": {signed, "X-Signature", []string{sign("k-4711", "{}"), "sha256=" + sign("k-4711", "{}")},
+			[]string{"", "00", sign("", "{}"), sign("k-4711", "")}},
+		"url signature": {signed + `inbound.hmacScopes = =["url", "parameters"]`, "X-Signature",
+			[]string{sign("k-4711", o.at+"url%20signature?a=1")}, []string{sign("k-4711", "{}")}},
+		"token": {"inbound.auth.type = JWT\ninbound.auth.jwt.jwkUrl = " + provider.URL +
+			"\ninbound.auth.jwt.permissionsExpression = =roles\ninbound.auth.jwt.requiredPermissions = =[\"sell\"]",
+			"Authorization",
+			[]string{token("sell", time.Hour)}, []string{"", "Bearer x", token("buy", time.Hour), token("sell", -time.Hour),
+				token("sell", time.Hour)[:300]}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, o, process := w.in(t), webhookClient{t, o.at}, strings.ReplaceAll(name, " ", "-")
@@ -194,23 +215,29 @@ func TestWebhookAuthentication(t *testing.T) {
 				t.Fatalf("%d instances were started, want %d", len(all), len(c.right))
 			}
 			var seen json.RawMessage
-			if all[0].Variable("all", &seen); c.header != "X-Signature" && (!strings.Contains(string(seen), "***") || strings.Contains(string(seen), strings.Fields(c.right[0])[1]) || strings.Contains(string(seen), "k-4711")) {
+			if all[0].Variable("all", &seen); c.header != "X-Signature" && (!strings.Contains(string(seen), "***") ||
+				strings.Contains(string(seen), strings.Fields(c.right[0])[1]) || strings.Contains(string(seen), "k-4711")) {
 				t.Errorf("a variable contains the credentials: %s", seen)
 			}
 		})
 	}
 	t.Run("a condition that compares a secret", func(t *testing.T) {
 		w, o := w.in(t), webhookClient{t, o.at}
-		w.deployWebhook("compared", "inbound.context = compared\nactivationCondition = =request.params.token = \"{{secrets.QUOTED}}\"\n"+
-			"inbound.verificationExpression = =if request.params.token = \"{{secrets.QUOTED}}\" and request.params.challenge != null then {body: request.params.challenge} else null")
+		w.deployWebhook("compared",
+			"inbound.context = compared\nactivationCondition = =request.params.token = \"{{secrets.QUOTED}}\"\n"+
+				"inbound.verificationExpression = =if request.params.token = \"{{secrets.QUOTED}}\" and request.params.challenge "+
+				"!= null then {body: request.params.challenge} else null")
 		o.expect("GET compared?token=%22%5C&challenge=42", "", "200 text/plain; charset=utf-8 42")
 		o.expect("GET compared?token=x&challenge=42", "", "422")
 		o.expect("POST compared?token=%22%5C", "", "200")
 		w.deployWebhook("bare", "inbound.context = bare\nactivationCondition = =request.params.token = secrets.KEY")
-		o.expect("POST bare", "", `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT","status":422,"detail":"the property activationCondition of the webhook start of process bare: expected an expression with its secrets between quotes`)
+		o.expect("POST bare", "", `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT",`+
+			`"status":422,"detail":"the property activationCondition of the webhook start of process bare: expected an `+
+			`expression with its secrets between quotes`)
 	})
 	t.Run("empty password in the model", func(t *testing.T) {
-		w.in(t).deployWebhook("no-password", "inbound.context = empty\ninbound.auth.type = BASIC\ninbound.auth.username = ada")
+		w.in(t).deployWebhook("no-password",
+			"inbound.context = empty\ninbound.auth.type = BASIC\ninbound.auth.username = ada")
 		webhookClient{t, o.at}.expect("POST empty", "", "500", "Authorization", "Basic YWRhOg==")
 	})
 }
@@ -218,7 +245,8 @@ func TestWebhookAuthentication(t *testing.T) {
 func TestHostileRequests(t *testing.T) {
 	w := open(t, nil)
 	o := w.webhookClient(t)
-	w.deployWebhook("first", "inbound.context = taken\nresultExpression = ={body: request.body, text: \"{{secrets.KEY}}\"}\ninbound.responseBodyExpression = =request.body")
+	w.deployWebhook("first", "inbound.context = taken\nresultExpression = ={body: request.body, text: "+
+		"\"{{secrets.KEY}}\"}\ninbound.responseBodyExpression = =request.body")
 	o.expect("POST taken", strings.Repeat("x", 100_000), "413")
 	o.expect("POST taken", "{{secrets.KEY}}", "200 text/plain; charset=utf-8 {{secrets.KEY}}")
 	// result expressions do not resolve secrets
@@ -242,9 +270,11 @@ func TestHostileRequests(t *testing.T) {
 	if n := len(w.Instances("second")); n != 0 {
 		t.Errorf("%d requests went to the newer process", n)
 	}
-	w.deployWebhook("third", "inbound.context = ask\ninbound.verificationExpression = =if request.body.challenge != null then {body: request.body.challenge} else null\nresultExpression = =5")
+	w.deployWebhook("third", "inbound.context = ask\ninbound.verificationExpression = =if request.body.challenge != "+
+		"null then {body: request.body.challenge} else null\nresultExpression = =5")
 	o.expect("POST ask", `{"challenge":"42"}`, "200 text/plain; charset=utf-8 42")
-	o.expect("POST ask", `{}`, `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT","status":422,"detail":"the result expression of the webhook start of process third: expected a context`)
+	o.expect("POST ask", `{}`, `422 application/problem+json {"type":"about:blank","title":"UNPROCESSABLE_CONTENT",`+
+		`"status":422,"detail":"the result expression of the webhook start of process third: expected a context`)
 	if n := len(w.Instances("third")); n != 0 {
 		t.Errorf("%d instances were started", n)
 	}

@@ -21,7 +21,9 @@ type inputCache struct {
 }
 
 // get returns the input mappings of an element.
-func (m *inputCache) get(ctx context.Context, key client.ProcessDefinitionKey, process, element string) ([]bpmn.Mapping, error) {
+func (m *inputCache) get(
+	ctx context.Context, key client.ProcessDefinitionKey, process, element string,
+) ([]bpmn.Mapping, error) {
 	m.mu.Lock()
 	elements, known := m.inputs[key]
 	m.mu.Unlock()
@@ -48,7 +50,9 @@ func (m *inputCache) get(ctx context.Context, key client.ProcessDefinitionKey, p
 }
 
 // readModel fetches and parses a deployed process.
-func readModel(ctx context.Context, cluster *client.Client, key client.ProcessDefinitionKey, process string) (*bpmn.Process, error) {
+func readModel(
+	ctx context.Context, cluster *client.Client, key client.ProcessDefinitionKey, process string,
+) (*bpmn.Process, error) {
 	answer, err := cluster.GetProcessDefinitionXML(ctx, key)
 	if err != nil {
 		return nil, err

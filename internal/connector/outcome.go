@@ -27,11 +27,13 @@ func (o *outcome) jobResult() (client.Object, error) {
 	var failure *client.JobFailure
 	switch {
 	case errors.As(err, &thrown) && int64(len(thrown.Variables.Raw())) > limit:
-		return variables, o.fail(modelErrorf("the variables of the error %s exceed the request size limit (tutti.max-body-size)", thrown.Code), feel.Null)
+		return variables, o.fail(modelErrorf(
+			"the variables of the error %s exceed the request size limit (tutti.max-body-size)", thrown.Code), feel.Null)
 	case errors.As(err, &failure) && int64(len(failure.Variables.Raw())) > limit:
 		failure.Variables = client.Object{}
 	case int64(len(variables.Raw())) > limit:
-		return client.Object{}, o.fail(modelErrorf("the result has %d bytes and exceeds the request size limit (tutti.max-body-size): select fewer values with a result expression",
+		return client.Object{}, o.fail(modelErrorf("the result has %d bytes and exceeds the request size limit "+
+			"(tutti.max-body-size): select fewer values with a result expression",
 			len(variables.Raw())), feel.Null)
 	}
 	return variables, err
@@ -42,11 +44,13 @@ func (o *outcome) applyExpressions() (client.Object, error) {
 	if err == nil {
 		result, err = o.resultVariables()
 	}
-	verdict, failure := evaluateContext("error expression", o.headers["errorExpression"], o.errorExpressionScope(result, err))
+	verdict, failure := evaluateContext("error expression", o.headers["errorExpression"],
+		o.errorExpressionScope(result, err))
 	if failure != nil {
 		return client.Object{}, o.fail(modelError{failure}, feel.Null)
 	}
-	variables, message := entry(verdict, "variables"), o.secrets.redact(toString(entry(verdict, "message", "errorMessage")))
+	variables, message := entry(verdict, "variables"),
+		o.secrets.redact(toString(entry(verdict, "message", "errorMessage")))
 	switch toString(entry(verdict, "errorType")) {
 	case thrownError:
 		if code := toString(entry(verdict, "code", "errorCode")); code != "" {
@@ -71,7 +75,8 @@ func (o *outcome) resultVariables() (feel.Value, error) {
 	if name := o.headers["resultVariable"]; name != "" {
 		out = out.With(name, o.response)
 	}
-	more, err := evaluateContext("result expression", o.headers["resultExpression"], feel.VariablesOf(o.response.With("response", o.response)))
+	more, err := evaluateContext("result expression", o.headers["resultExpression"],
+		feel.VariablesOf(o.response.With("response", o.response)))
 	if err != nil {
 		return out, modelError{err}
 	}
@@ -88,7 +93,8 @@ func (o *outcome) errorExpressionScope(result feel.Value, err error) feel.Variab
 	for name, value := range o.response.Entries() {
 		vars = vars.With(name, value)
 	}
-	vars = vars.With("response", o.response).With("job", feel.NewContext(feel.Entry{Key: "retries", Value: feel.Int(int64(o.job.Retries))}))
+	vars = vars.With("response", o.response).With("job",
+		feel.NewContext(feel.Entry{Key: "retries", Value: feel.Int(int64(o.job.Retries))}))
 	if err != nil {
 		vars = vars.With("error", o.errorValue(err))
 	}
@@ -100,14 +106,20 @@ func (o *outcome) errorValue(err error) feel.Value {
 	out := feel.NewContext(feel.Entry{Key: "message", Value: feel.String(o.secrets.redact(err.Error()))})
 	var f *statusError
 	if errors.As(err, &f) {
-		out = out.With("code", feel.String(f.code)).With("variables", feel.NewContext(feel.Entry{Key: "response", Value: mapStrings(f.response, o.secrets.redact)}))
+		out = out.With("code", feel.String(f.code)).With("variables", feel.NewContext(feel.Entry{
+			Key:   "response",
+			Value: mapStrings(f.response, o.secrets.redact),
+		}))
 	}
 	return out
 }
 
 // fail returns a job failure that sets the variable "error". A modelError uses up all retries.
 func (o *outcome) fail(err error, errorValue feel.Value) error {
-	f := &client.JobFailure{Err: errors.New(o.secrets.redact(err.Error())), BackOff: toDuration(feel.String(o.headers["retryBackoff"]))}
+	f := &client.JobFailure{
+		Err:     errors.New(o.secrets.redact(err.Error())),
+		BackOff: toDuration(feel.String(o.headers["retryBackoff"])),
+	}
 	if m := (modelError{}); errors.As(err, &m) {
 		f.Retries, f.BackOff = client.Some(0), 0
 	}

@@ -74,7 +74,10 @@ func (w *webhookRegistry) lookUp(ctx context.Context, path string) ([]*webhook, 
 // newestDefinitionKey returns the key of the newest process definition, which changes with every deployment.
 func (w *webhookRegistry) newestDefinitionKey(ctx context.Context) (string, error) {
 	newest, err := w.cluster.SearchProcessDefinitions(ctx, client.ProcessDefinitionSearchQuery{
-		Page: client.Limit(1), Sort: []client.Sort[client.ProcessDefinitionSortField]{client.Desc(client.ProcessDefinitionSortByProcessDefinitionKey)}})
+		Page: client.Limit(1),
+		Sort: []client.Sort[client.ProcessDefinitionSortField]{client.Desc(
+			client.ProcessDefinitionSortByProcessDefinitionKey)},
+	})
 	if err != nil || len(newest.Items) == 0 {
 		return "", err
 	}
@@ -84,7 +87,10 @@ func (w *webhookRegistry) newestDefinitionKey(ctx context.Context) (string, erro
 // reload parses new definitions and rebuilds the index of paths.
 func (w *webhookRegistry) reload(ctx context.Context) error {
 	known, paths := map[client.ProcessDefinitionKey][]*webhook{}, map[string][]*webhook{}
-	latest := client.ProcessDefinitionSearchQuery{Page: client.Limit(1_000), Filter: client.ProcessDefinitionFilter{IsLatestVersion: client.Some(true)}}
+	latest := client.ProcessDefinitionSearchQuery{
+		Page:   client.Limit(1_000),
+		Filter: client.ProcessDefinitionFilter{IsLatestVersion: client.Some(true)},
+	}
 	for definition, err := range w.cluster.AllProcessDefinitions(ctx, latest) {
 		if err != nil {
 			return err
@@ -113,7 +119,9 @@ func (w *webhookRegistry) reload(ctx context.Context) error {
 
 // loadDefinition returns the webhooks of a process. An invalid model is logged and skipped, so that it cannot disable
 // other webhooks.
-func (w *webhookRegistry) loadDefinition(ctx context.Context, definition client.ProcessDefinitionResult) ([]*webhook, error) {
+func (w *webhookRegistry) loadDefinition(
+	ctx context.Context, definition client.ProcessDefinitionResult,
+) ([]*webhook, error) {
 	text, err := w.cluster.GetProcessDefinitionXML(ctx, definition.ProcessDefinitionKey)
 	if errors.Is(err, client.ErrNotFound) {
 		return nil, nil // it was deleted in the meantime
@@ -156,16 +164,25 @@ func (w *webhookRegistry) resolveConflict(ctx context.Context, existing []*webho
 	if isOlderKey(after, before) {
 		first, second = second, first
 	}
-	w.log.Warn("Two processes have a webhook at the same path. The older process gets the requests: give the other one another path.",
+	w.log.Warn("Two processes have a webhook at the same path. The older process gets the requests: give the other one "+
+		"another path.",
 		"path", h.path, "process", first[0].process.ProcessDefinitionID, "other", second[0].process.ProcessDefinitionID)
 	return first, nil
 }
 
 // firstVersionKey returns the key of the oldest version of a process.
-func (w *webhookRegistry) firstVersionKey(ctx context.Context, secrets client.ProcessDefinitionResult) (client.ProcessDefinitionKey, error) {
+func (w *webhookRegistry) firstVersionKey(
+	ctx context.Context, secrets client.ProcessDefinitionResult,
+) (client.ProcessDefinitionKey, error) {
 	oldest, err := w.cluster.SearchProcessDefinitions(ctx, client.ProcessDefinitionSearchQuery{
-		Page: client.Limit(1), Sort: []client.Sort[client.ProcessDefinitionSortField]{client.Asc(client.ProcessDefinitionSortByProcessDefinitionKey)},
-		Filter: client.ProcessDefinitionFilter{ProcessDefinitionID: client.Eq(secrets.ProcessDefinitionID), TenantID: secrets.TenantID}})
+		Page: client.Limit(1),
+		Sort: []client.Sort[client.ProcessDefinitionSortField]{client.Asc(
+			client.ProcessDefinitionSortByProcessDefinitionKey)},
+		Filter: client.ProcessDefinitionFilter{
+			ProcessDefinitionID: client.Eq(secrets.ProcessDefinitionID),
+			TenantID:            secrets.TenantID,
+		},
+	})
 	if err != nil || len(oldest.Items) == 0 {
 		return secrets.ProcessDefinitionKey, err
 	}

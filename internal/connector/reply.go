@@ -38,14 +38,16 @@ func replyOf(v feel.Value) (*reply, error) {
 		r.status = int(status)
 	}
 	if v.Kind() != feel.KindContext || r.status < 200 || r.status > 599 {
-		return nil, modelErrorf("expected a response such as {statusCode: 201, body: {accepted: true}}, found %.200s", v.String())
+		return nil, modelErrorf("expected a response such as {statusCode: 201, body: {accepted: true}}, found %.200s",
+			v.String())
 	}
 	return r, nil
 }
 
 // forbiddenHeaders cannot be set by models, because they affect the connection or the whole origin, including the
 // console.
-var forbiddenHeaders = []string{"Set-Cookie", "Clear-Site-Data", "Service-Worker-Allowed", "Strict-Transport-Security", "Content-Security-Policy", "X-Content-Type-Options",
+var forbiddenHeaders = []string{"Set-Cookie", "Clear-Site-Data", "Service-Worker-Allowed", "Strict-Transport-Security",
+	"Content-Security-Policy", "X-Content-Type-Options",
 	"Content-Length", "Transfer-Encoding", "Connection", "Upgrade", "Trailer"}
 
 // write sends the reply with a policy that stops browsers from running scripts in it.
@@ -62,7 +64,8 @@ func (r *reply) write(w http.ResponseWriter) {
 		text = string(r.body.AppendJSON(nil))
 	}
 	for name, value := range r.headers.Entries() {
-		if name = http.CanonicalHeaderKey(name); !slices.Contains(forbiddenHeaders, name) && !strings.ContainsAny(name, "\r\n: ") {
+		if name = http.CanonicalHeaderKey(name); !slices.Contains(forbiddenHeaders, name) &&
+			!strings.ContainsAny(name, "\r\n: ") {
 			header.Set(name, toString(value))
 		}
 	}

@@ -41,8 +41,15 @@ var methods = map[string]bool{"GET": false, "HEAD": false, "DELETE": false, "POS
 // parseRequest validates an element's inputs.
 func parseRequest(in feel.Value) (*request, error) {
 	get := func(name string) feel.Value { return entry(in, name) }
-	r := &request{method: strings.ToUpper(toString(get("method"))), url: strings.TrimSpace(toString(get("url"))), headers: get("headers"), query: get("queryParameters"),
-		auth: get("authentication"), store: toString(get("storeResponse")) == "true", cookies: toString(get("groupSetCookieHeaders")) == "true"}
+	r := &request{
+		method:  strings.ToUpper(toString(get("method"))),
+		url:     strings.TrimSpace(toString(get("url"))),
+		headers: get("headers"),
+		query:   get("queryParameters"),
+		auth:    get("authentication"),
+		store:   toString(get("storeResponse")) == "true",
+		cookies: toString(get("groupSetCookieHeaders")) == "true",
+	}
 	if r.method == "" {
 		r.method = http.MethodGet
 	}
@@ -50,7 +57,11 @@ func parseRequest(in feel.Value) (*request, error) {
 	if !known {
 		return nil, modelErrorf("the input method is %q; expected GET, POST, PUT, PATCH, DELETE or HEAD", r.method)
 	}
-	for name, v := range map[string]feel.Value{"headers": r.headers, "queryParameters": r.query, "authentication": r.auth} {
+	for name, v := range map[string]feel.Value{
+		"headers":         r.headers,
+		"queryParameters": r.query,
+		"authentication":  r.auth,
+	} {
 		if !v.IsNull() && v.Kind() != feel.KindContext && toString(v) != "" {
 			return nil, modelErrorf("the input %s is a %s; expected a context, such as {name: \"value\"}", name, v.TypeName())
 		}
@@ -165,7 +176,8 @@ func withoutNulls(v feel.Value) feel.Value {
 func (r *request) build(ctx context.Context, secrets *secretResolver) (*http.Request, error) {
 	to, err := url.Parse(r.url)
 	if err != nil || to.Scheme != "http" && to.Scheme != "https" || to.Host == "" {
-		return nil, modelErrorf("the input url is %q; expected an address that begins with http:// or https://", secrets.redact(r.url))
+		return nil, modelErrorf("the input url is %q; expected an address that begins with http:// or https://",
+			secrets.redact(r.url))
 	}
 	to.RawQuery = strings.ReplaceAll(to.RawQuery, " ", "%20")
 	query := toURLValues(r.query)
@@ -214,7 +226,8 @@ func (r *request) addCredentials(out *http.Request, query url.Values, secrets *s
 			out.Header.Set(name, get("value"))
 		}
 	default:
-		return modelErrorf("the input authentication.type is %q; supported types are noAuth, basic, bearer, apiKey and %s", kind, authClientCredentials)
+		return modelErrorf("the input authentication.type is %q; supported types are noAuth, basic, bearer, apiKey and %s",
+			kind, authClientCredentials)
 	}
 	return nil
 }
@@ -234,9 +247,16 @@ func (r *request) tokenRequest() *request {
 			form.Set(name, value)
 		}
 	}
-	t := &request{method: http.MethodPost, url: get("oauthTokenEndpoint"), contentType: "application/x-www-form-urlencoded", connectTimeout: r.connectTimeout, readTimeout: r.readTimeout}
+	t := &request{
+		method:         http.MethodPost,
+		url:            get("oauthTokenEndpoint"),
+		contentType:    "application/x-www-form-urlencoded",
+		connectTimeout: r.connectTimeout,
+		readTimeout:    r.readTimeout,
+	}
 	if get("clientAuthentication") == "basicAuthHeader" {
-		t.auth = feel.NewContext(feel.Entry{Key: "type", Value: feel.String("basic")}, feel.Entry{Key: "username", Value: entry(r.auth, "clientId")},
+		t.auth = feel.NewContext(feel.Entry{Key: "type", Value: feel.String("basic")},
+			feel.Entry{Key: "username", Value: entry(r.auth, "clientId")},
 			feel.Entry{Key: "password", Value: entry(r.auth, "clientSecret")})
 	} else {
 		form.Set("client_id", get("clientId"))

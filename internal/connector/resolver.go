@@ -29,7 +29,8 @@ const minRedactLength = 4
 
 // markSensitive registers value and its URL and base64 encodings for redaction.
 func (secrets *secretResolver) markSensitive(value string) {
-	for _, form := range []string{value, url.QueryEscape(value), url.PathEscape(value), base64.StdEncoding.EncodeToString([]byte(value))} {
+	for _, form := range []string{value, url.QueryEscape(value), url.PathEscape(value),
+		base64.StdEncoding.EncodeToString([]byte(value))} {
 		if len(value) >= minRedactLength && !slices.Contains(secrets.sensitive, form) {
 			secrets.sensitive = append(secrets.sensitive, form)
 		}
@@ -71,7 +72,9 @@ func (secrets *secretResolver) resolveInput(m bpmn.Mapping, given feel.Value, va
 }
 
 // resolveExpressionInput substitutes secrets in given, which the engine computed from the expression source.
-func (secrets *secretResolver) resolveExpressionInput(source string, given feel.Value, vars feel.Variables) (feel.Value, error) {
+func (secrets *secretResolver) resolveExpressionInput(
+	source string, given feel.Value, vars feel.Variables,
+) (feel.Value, error) {
 	var marks, values, texts []string
 	marked, err := secrets.replaceReferences(source, func(reference, value string) string {
 		mark := rand.Text()
@@ -85,7 +88,11 @@ func (secrets *secretResolver) resolveExpressionInput(source string, given feel.
 	if err != nil {
 		return feel.Null, err
 	}
-	f := &markerReplacer{references: marks, toSecrets: strings.NewReplacer(values...), toReferences: strings.NewReplacer(texts...)}
+	f := &markerReplacer{
+		references:   marks,
+		toSecrets:    strings.NewReplacer(values...),
+		toReferences: strings.NewReplacer(texts...),
+	}
 	return f.merge(given, again)
 }
 
@@ -100,7 +107,8 @@ func (secrets *secretResolver) evaluateWithSecrets(source string, vars feel.Vari
 		return evaluateIfNoError(err, source, vars)
 	}
 	if _, err := feel.Parse(marked); err != nil {
-		return feel.Null, fmt.Errorf("expected an expression with its secrets between quotes, such as \"{{secrets.NAME}}\", found another one: %w", err)
+		return feel.Null, fmt.Errorf(
+			"expected an expression with its secrets between quotes, such as \"{{secrets.NAME}}\", found another one: %w", err)
 	}
 	filled, err := secrets.replaceReferences(source, func(_, value string) string { return stringEscaper.Replace(value) })
 	return evaluateIfNoError(err, filled, vars)
@@ -178,8 +186,10 @@ func (f *markerReplacer) merge(given, marked feel.Value) (feel.Value, error) {
 }
 
 // errAmbiguousReference means that a reference could come from either the model or a variable.
-var errAmbiguousReference = fmt.Errorf("the secret reference is in a string that changes between evaluations, so it cannot be traced to the model. " +
-	"Put the secret in a separate input, or do not combine it with the current time, random values, cluster variables or variables named like inputs")
+var errAmbiguousReference = fmt.Errorf(
+	"the secret reference is in a string that changes between evaluations, so it cannot be traced to the model. " +
+		"Put the secret in a separate input, or do not combine it with the current time, random values, cluster variables " +
+		"or variables named like inputs")
 
 // mapStrings applies change to all strings and context keys in v.
 func mapStrings(v feel.Value, change func(string) string) feel.Value {

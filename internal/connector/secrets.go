@@ -49,7 +49,8 @@ func ReadSecrets(environ []string, prefix, file string) (Secrets, error) {
 }
 
 // referencePattern matches {{secrets.NAME}} and the legacy form secrets.NAME.
-var referencePattern = regexp.MustCompile(`\{\{\s*secrets\.([^\s{}]+)\s*\}\}|\bsecrets\.([A-Za-z0-9]+(?:[/._-][A-Za-z0-9]+)*)`)
+var referencePattern = regexp.MustCompile(
+	`\{\{\s*secrets\.([^\s{}]+)\s*\}\}|\bsecrets\.([A-Za-z0-9]+(?:[/._-][A-Za-z0-9]+)*)`)
 
 // findReferences returns the secret references in text. The legacy form counts only if the secret exists, because it
 // can occur in ordinary text.
@@ -76,6 +77,7 @@ type secretReference struct {
 type unknownSecret string
 
 func (name unknownSecret) Error() string {
-	return fmt.Sprintf("the secret %s is not defined: set it in the server's environment with the prefix from tutti.connectors.secret-prefix, "+
+	return fmt.Sprintf("the secret %s is not defined: set it in the server's environment with the prefix from "+
+		"tutti.connectors.secret-prefix, "+
 		"or in the file tutti.connectors.secrets, and restart the server", string(name))
 }

@@ -27,14 +27,16 @@ func TestReadSecrets(t *testing.T) {
 		t.Errorf("without a prefix all of the environment is secret: %v, %v", got, err)
 	}
 	write("BANK=2\nhunter2\n")
-	if _, err := ReadSecrets(nil, "", file); err == nil || !strings.Contains(err.Error(), ":2: expected a line NAME=value") || strings.Contains(err.Error(), "hunter2") {
+	if _, err := ReadSecrets(nil, "", file); err == nil ||
+		!strings.Contains(err.Error(), ":2: expected a line NAME=value") || strings.Contains(err.Error(), "hunter2") {
 		t.Errorf("a line without a name: %v", err)
 	}
 }
 
 // FuzzSecretsOfVariables checks that no variable value can cause a secret to be substituted.
 func FuzzSecretsOfVariables(f *testing.F) {
-	for _, seed := range []string{"", "{{secrets.KEY}}", "secrets.KEY", "{{secrets.KEY", "KEY}}", "}}{{secrets.", "\x00", "{{ secrets.OTHER }}"} {
+	for _, seed := range []string{"", "{{secrets.KEY}}", "secrets.KEY", "{{secrets.KEY", "KEY}}", "}}{{secrets.", "\x00",
+		"{{ secrets.OTHER }}"} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, variable string) {

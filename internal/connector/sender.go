@@ -23,8 +23,13 @@ type httpSender struct {
 
 func newHTTPSender(egress *EgressPolicy, limit int64) *httpSender {
 	return &httpSender{limit: limit, http: &http.Client{CheckRedirect: checkRedirect, Transport: &http.Transport{
-		DialContext: egress.dial, ForceAttemptHTTP2: true, MaxIdleConns: 100, MaxIdleConnsPerHost: 8, IdleConnTimeout: time.Minute,
-		TLSHandshakeTimeout: defaultTimeout, MaxResponseHeaderBytes: 256 << 10,
+		DialContext:            egress.dial,
+		ForceAttemptHTTP2:      true,
+		MaxIdleConns:           100,
+		MaxIdleConnsPerHost:    8,
+		IdleConnTimeout:        time.Minute,
+		TLSHandshakeTimeout:    defaultTimeout,
+		MaxResponseHeaderBytes: 256 << 10,
 	}}}
 }
 
@@ -40,7 +45,8 @@ func checkRedirect(next *http.Request, before []*http.Request) error {
 		return nil
 	}
 	if next.Body != nil && next.Body != http.NoBody {
-		return fmt.Errorf("rejected a redirect to %s, because it would forward the body sent to %s", next.URL.Host, first.URL.Host)
+		return fmt.Errorf("rejected a redirect to %s, because it would forward the body sent to %s",
+			next.URL.Host, first.URL.Host)
 	}
 	next.Header = http.Header{}
 	if accept := first.Header["Accept"]; accept != nil {
@@ -124,8 +130,12 @@ func (a *httpResponse) toFEEL(r *request) feel.Value {
 		}
 		headers = append(headers, feel.Entry{Key: name, Value: value})
 	}
-	return feel.NewContext(feel.Entry{Key: "status", Value: feel.Int(int64(a.status))}, feel.Entry{Key: "reason", Value: feel.String(http.StatusText(a.status))},
-		feel.Entry{Key: "headers", Value: feel.NewContext(headers...)}, feel.Entry{Key: "body", Value: decodeBody(a.body)}, feel.Entry{Key: "document"})
+	return feel.NewContext(feel.Entry{Key: "status", Value: feel.Int(int64(a.status))}, feel.Entry{
+		Key:   "reason",
+		Value: feel.String(http.StatusText(a.status)),
+	},
+		feel.Entry{Key: "headers", Value: feel.NewContext(headers...)}, feel.Entry{Key: "body", Value: decodeBody(a.body)},
+		feel.Entry{Key: "document"})
 }
 
 // decodeBody parses a JSON body. An empty body becomes null, and any other body a string.
@@ -152,5 +162,6 @@ func (a *httpResponse) checkStatus(host string, response feel.Value) error {
 	if a.status < 400 {
 		return nil
 	}
-	return &statusError{strconv.Itoa(a.status), fmt.Sprintf("%s returned %d %s", host, a.status, http.StatusText(a.status)), response}
+	return &statusError{strconv.Itoa(a.status), fmt.Sprintf("%s returned %d %s",
+		host, a.status, http.StatusText(a.status)), response}
 }

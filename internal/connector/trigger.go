@@ -15,7 +15,9 @@ const defaultMessageTTL = time.Hour
 
 // trigger starts a process instance or publishes a message. It returns the variable "correlation" for the response
 // expression.
-func (in *webhookHandler) trigger(ctx context.Context, h *webhook, c *webhookRequest, secrets *secretResolver) (feel.Value, error) {
+func (in *webhookHandler) trigger(
+	ctx context.Context, h *webhook, c *webhookRequest, secrets *secretResolver,
+) (feel.Value, error) {
 	variables, err := h.resultVariables(c)
 	if err != nil {
 		return feel.Null, unprocessable(err)
@@ -41,7 +43,10 @@ func (in *webhookHandler) trigger(ctx context.Context, h *webhook, c *webhookReq
 	if err != nil {
 		return feel.Null, in.translateAPIError(err)
 	}
-	return feel.NewContext(feel.Entry{Key: "messageKey", Value: feel.String(string(sent.MessageKey))}, feel.Entry{Key: "tenantId", Value: feel.String(h.process.TenantID)}), nil
+	return feel.NewContext(feel.Entry{
+		Key:   "messageKey",
+		Value: feel.String(string(sent.MessageKey)),
+	}, feel.Entry{Key: "tenantId", Value: feel.String(h.process.TenantID)}), nil
 }
 
 // resultVariables applies the resultVariable and resultExpression properties, without resolving secrets.
@@ -51,7 +56,8 @@ func (h *webhook) resultVariables(c *webhookRequest) (client.Object, error) {
 	if name := h.properties["resultVariable"]; name != "" {
 		out = out.With(name, seen)
 	}
-	v, err := evaluateContext("result expression of "+h.String(), h.properties["resultExpression"], c.variables(feel.Entry{Key: "response", Value: seen}))
+	v, err := evaluateContext("result expression of "+h.String(), h.properties["resultExpression"],
+		c.variables(feel.Entry{Key: "response", Value: seen}))
 	if err != nil {
 		return client.Object{}, err
 	}
@@ -62,15 +68,21 @@ func (h *webhook) resultVariables(c *webhookRequest) (client.Object, error) {
 }
 
 // publication builds the request that publishes the webhook's message.
-func (h *webhook) publication(c *webhookRequest, secrets *secretResolver) (m client.MessagePublicationRequest, err error) {
+func (h *webhook) publication(
+	c *webhookRequest, secrets *secretResolver,
+) (m client.MessagePublicationRequest, err error) {
 	var failure error
 	text := func(names ...string) string {
 		v, err := h.value(secrets, c.variables(), names...)
 		failure = errors.Join(failure, err)
 		return toString(v)
 	}
-	m = client.MessagePublicationRequest{Name: h.message.NameExpr.Source, MessageID: text("messageIdExpression", "inbound.messageIdExpression"),
-		CorrelationKey: text("correlationKeyExpression", "inbound.correlationKeyExpression"), TimeToLive: client.Duration(defaultMessageTTL)}
+	m = client.MessagePublicationRequest{
+		Name:           h.message.NameExpr.Source,
+		MessageID:      text("messageIdExpression", "inbound.messageIdExpression"),
+		CorrelationKey: text("correlationKeyExpression", "inbound.correlationKeyExpression"),
+		TimeToLive:     client.Duration(defaultMessageTTL),
+	}
 	if life := text("messageTtl"); life != "" {
 		m.TimeToLive = client.Duration(toDuration(feel.String(life)))
 	}
@@ -80,7 +92,9 @@ func (h *webhook) publication(c *webhookRequest, secrets *secretResolver) (m cli
 		m.Name = toString(name)
 	}
 	if failure == nil && h.needsCorrelationKey && m.CorrelationKey == "" {
-		failure = modelErrorf("the request has no correlation key: the property correlationKeyExpression of %s, %s, is empty for this request", h, strconv.Quote(h.property("correlationKeyExpression", "inbound.correlationKeyExpression")))
+		failure = modelErrorf(
+			"the request has no correlation key: the property correlationKeyExpression of %s, %s, is empty for this request",
+			h, strconv.Quote(h.property("correlationKeyExpression", "inbound.correlationKeyExpression")))
 	}
 	return m, failure
 }

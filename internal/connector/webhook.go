@@ -26,7 +26,9 @@ type webhook struct {
 }
 
 // webhooksOf finds the webhooks of a process.
-func webhooksOf(p *bpmn.Process, definition client.ProcessDefinitionResult, keys *http.Client) (all []*webhook, err error) {
+func webhooksOf(
+	p *bpmn.Process, definition client.ProcessDefinitionResult, keys *http.Client,
+) (all []*webhook, err error) {
 	for _, el := range p.Elements {
 		h := &webhook{process: definition, element: el.ID, properties: map[string]string{}, message: el.Message}
 		for _, property := range el.Properties {

@@ -114,12 +114,15 @@ func (c *httpWorker) authorize(ctx context.Context, r, t *request, secrets *secr
 		return modelErrorf("the token response from %s has no access_token", host)
 	}
 	secrets.markSensitive(token)
-	r.auth = feel.NewContext(feel.Entry{Key: "type", Value: feel.String("bearer")}, feel.Entry{Key: "token", Value: feel.String(token)})
+	r.auth = feel.NewContext(feel.Entry{Key: "type", Value: feel.String("bearer")},
+		feel.Entry{Key: "token", Value: feel.String(token)})
 	return nil
 }
 
 // storeDocument uploads the response body and replaces it with a document reference.
-func (c *httpWorker) storeDocument(ctx context.Context, r *request, a *httpResponse, response feel.Value) (feel.Value, error) {
+func (c *httpWorker) storeDocument(
+	ctx context.Context, r *request, a *httpResponse, response feel.Value,
+) (feel.Value, error) {
 	file := client.FileOf(fileNameOf(r.url), a.body)
 	if kind := a.header.Get("Content-Type"); kind != "" {
 		file = file.WithType(kind)

@@ -26,7 +26,9 @@ func Draw(model []byte, mark func(id string) (classes, tooltip string)) (string,
 	}
 	var out strings.Builder
 	x, y, w, h := p.viewBox()
-	_, _ = fmt.Fprintf(&out, `<svg class="diagram" role="img" aria-label="%s" viewBox="%s %s %s %s" width="%s" height="%s">`, template.HTMLEscapeString(p.altText()),
+	_, _ = fmt.Fprintf(&out,
+		`<svg class="diagram" role="img" aria-label="%s" viewBox="%s %s %s %s" width="%s" height="%s">`,
+		template.HTMLEscapeString(p.altText()),
 		coord(x), coord(y), coord(w), coord(h), coord(w*1.3), coord(h*1.3)) // scaled to match the page's font size
 	marked := func(id string, draw func()) {
 		classes, tooltip := mark(id)
@@ -34,7 +36,8 @@ func Draw(model []byte, mark func(id string) (classes, tooltip string)) (string,
 			draw()
 			return
 		}
-		_, _ = fmt.Fprintf(&out, `<g class="%s"><title>%s</title>`, template.HTMLEscapeString(classes), template.HTMLEscapeString(tooltip))
+		_, _ = fmt.Fprintf(&out, `<g class="%s"><title>%s</title>`,
+			template.HTMLEscapeString(classes), template.HTMLEscapeString(tooltip))
 		draw()
 		out.WriteString("</g>")
 	}
@@ -97,7 +100,8 @@ func (p *layout) drawEdge(out *strings.Builder, e edge) {
 	if p.defaults[e.Element] {
 		first, second := e.Points[0], e.Points[1]
 		dx, dy := sign(second.X-first.X), sign(second.Y-first.Y)
-		_, _ = fmt.Fprintf(out, `<path class="flow" d="M%s %sl%s %s"/>`, coord(first.X+12*dx-4), coord(first.Y+12*dy-4*(dx*dx-dy*dy)), coord(8), coord(8*(dx*dx-dy*dy)))
+		_, _ = fmt.Fprintf(out, `<path class="flow" d="M%s %sl%s %s"/>`,
+			coord(first.X+12*dx-4), coord(first.Y+12*dy-4*(dx*dx-dy*dy)), coord(8), coord(8*(dx*dx-dy*dy)))
 	}
 	if flow != nil && flow.name != "" && e.Label != nil {
 		cx, cy := e.Label.center()
@@ -122,7 +126,8 @@ func (e *element) draw(out *strings.Builder, s shape) {
 	case strings.HasSuffix(e.kind, "Event"):
 		e.drawEvent(out, cx, cy, b.W/2)
 	case strings.HasSuffix(e.kind, "Gateway"):
-		_, _ = fmt.Fprintf(out, `<path class="shape" d="M%s %sL%s %sL%s %sL%s %sz"/>`, coord(cx), coord(b.Y), coord(b.X+b.W), coord(cy), coord(cx), coord(b.Y+b.H), coord(b.X), coord(cy))
+		_, _ = fmt.Fprintf(out, `<path class="shape" d="M%s %sL%s %sL%s %sL%s %sz"/>`,
+			coord(cx), coord(b.Y), coord(b.X+b.W), coord(cy), coord(cx), coord(b.Y+b.H), coord(b.X), coord(cy))
 		drawIcon(out, gatewayIcons[e.kind], cx, cy)
 	case e.kind == "textAnnotation":
 		_, _ = fmt.Fprintf(out, `<path class="flow" d="M%s %sh-10v%sh10"/>`, coord(b.X+10), coord(b.Y), coord(b.H))
@@ -131,7 +136,8 @@ func (e *element) draw(out *strings.Builder, s shape) {
 		e.drawFrame(out, s)
 		return
 	case strings.HasPrefix(e.kind, "data"):
-		_, _ = fmt.Fprintf(out, `<rect class="shape" x="%s" y="%s" width="%s" height="%s"/>`, coord(b.X), coord(b.Y), coord(b.W), coord(b.H))
+		_, _ = fmt.Fprintf(out, `<rect class="shape" x="%s" y="%s" width="%s" height="%s"/>`,
+			coord(b.X), coord(b.Y), coord(b.W), coord(b.H))
 	default:
 		e.drawActivity(out, s)
 		return
@@ -152,10 +158,12 @@ func (e *element) drawFrame(out *strings.Builder, s shape) {
 	if e.kind == "group" {
 		class += " dashed"
 	}
-	_, _ = fmt.Fprintf(out, `<rect class="%s" x="%s" y="%s" width="%s" height="%s"/>`, class, coord(b.X), coord(b.Y), coord(b.W), coord(b.H))
+	_, _ = fmt.Fprintf(out, `<rect class="%s" x="%s" y="%s" width="%s" height="%s"/>`,
+		class, coord(b.X), coord(b.Y), coord(b.W), coord(b.H))
 	if e.name != "" && e.kind != "group" {
 		_, cy := b.center()
-		_, _ = fmt.Fprintf(out, `<text class="label" transform="translate(%s %s) rotate(-90)">%s</text>`, coord(b.X+19), coord(cy), template.HTMLEscapeString(e.name))
+		_, _ = fmt.Fprintf(out, `<text class="label" transform="translate(%s %s) rotate(-90)">%s</text>`,
+			coord(b.X+19), coord(cy), template.HTMLEscapeString(e.name))
 	}
 }
 
@@ -176,7 +184,8 @@ func (e *element) drawEvent(out *strings.Builder, cx, cy, r float64) {
 		if e.throws {
 			class += " solid"
 		}
-		_, _ = fmt.Fprintf(out, `<path class="%s" transform="translate(%s %s)" d="%s"/>`, class, coord(cx), coord(cy), eventIcons[e.event])
+		_, _ = fmt.Fprintf(out, `<path class="%s" transform="translate(%s %s)" d="%s"/>`,
+			class, coord(cx), coord(cy), eventIcons[e.event])
 	}
 }
 
@@ -190,9 +199,11 @@ func (e *element) drawActivity(out *strings.Builder, s shape) {
 	if e.kind == "callActivity" {
 		class += " heavy"
 	}
-	_, _ = fmt.Fprintf(out, `<rect class="%s" x="%s" y="%s" width="%s" height="%s" rx="7"/>`, class, coord(b.X), coord(b.Y), coord(b.W), coord(b.H))
+	_, _ = fmt.Fprintf(out, `<rect class="%s" x="%s" y="%s" width="%s" height="%s" rx="7"/>`,
+		class, coord(b.X), coord(b.Y), coord(b.W), coord(b.H))
 	if e.isScope(s) {
-		_, _ = fmt.Fprintf(out, `<text class="scope" x="%s" y="%s">%s</text>`, coord(b.X+10), coord(b.Y+18), template.HTMLEscapeString(e.name))
+		_, _ = fmt.Fprintf(out, `<text class="scope" x="%s" y="%s">%s</text>`,
+			coord(b.X+10), coord(b.Y+18), template.HTMLEscapeString(e.name))
 	} else {
 		drawLabel(out, "", e.name, cx, cy+4, 15)
 	}
@@ -230,7 +241,8 @@ func drawLabel(out *strings.Builder, class, text string, cx, cy float64, lineLen
 	const height = 14
 	top := cy - float64(len(lines)-1)*height/2 + 4
 	for i, line := range lines {
-		_, _ = fmt.Fprintf(out, `<text class="%s" x="%s" y="%s">%s</text>`, class, coord(cx), coord(top+float64(i)*height), template.HTMLEscapeString(line))
+		_, _ = fmt.Fprintf(out, `<text class="%s" x="%s" y="%s">%s</text>`,
+			class, coord(cx), coord(top+float64(i)*height), template.HTMLEscapeString(line))
 	}
 }
 
@@ -255,7 +267,8 @@ var (
 		"eventBasedGateway": "M0-12a12 12 0 1 0 .01 0zM0-7l7 5-2.7 8h-8.600l-2.7-8z",
 	}
 	taskIcons = map[string]string{
-		"serviceTask":      "M0-3a3 3 0 1 0 .01 0zM0-7.5v2M0 5.5v2M-7.5 0h2M5.5 0h2M-5.3-5.300l1.4 1.400M3.9 3.900l1.4 1.400M5.3-5.300l-1.4 1.400M-3.9 3.900l-1.4 1.4",
+		"serviceTask": "M0-3a3 3 0 1 0 .01 0zM0-7.5v2M0 5.5v2M-7.5 0h2M5.5 0h2M-5.3-5.300l1.4 1.400M3.9 3.900l1.4 " +
+			"1.400M5.3-5.300l-1.4 1.400M-3.9 3.900l-1.4 1.4",
 		"userTask":         "M0-7a3.5 3.5 0 1 0 .01 0zM-7 7c0-9 14-9 14 0z",
 		"businessRuleTask": "M-8-6h16v12h-16zM-8-2h16M-3-2v8M-8 2h16",
 		"scriptTask":       "M-5-7h10c-5 5 5 9 0 14h-10c5-5-5-9 0-14zM-3.5-3h6M-2 0h6M-1 3h6",

@@ -14,11 +14,13 @@ func TestCancelRemainingSparesNewActivities(t *testing.T) {
 	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "ad-hoc")
 	part := n.partitions[0]
 	part.engine.Tuning().StepLimit = 50
-	xml, err := modelXML("process p\nstart s -> adhoc h active=\"=for i in 1..1500 return \\\"a\\\"\" done=\"=false\" {\nservice a type=a\nservice b type=b\nservice c type=c\n} -> end e")
+	xml, err := modelXML("process p\nstart s -> adhoc h active=\"=for i in 1..1500 return \\\"a\\\"\" done=\"=false\" " +
+		"{\nservice a type=a\nservice b type=b\nservice c type=c\n} -> end e")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, rejection, err := n.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+	if _, rejection, err := n.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil ||
+		rejection != nil {
 		t.Fatal(err, rejection)
 	}
 	key := n.start("p", `{}`)
@@ -26,7 +28,10 @@ func TestCancelRemainingSparesNewActivities(t *testing.T) {
 		n.tickOne()
 	}
 	adHoc := part.state().Children(key)[0]
-	for _, c := range []*engine.ActivateActivities{{Activities: []engine.Activity{{ElementID: "b"}}, CancelRemaining: true}, {Activities: []engine.Activity{{ElementID: "c"}}}} {
+	for _, c := range []*engine.ActivateActivities{
+		{Activities: []engine.Activity{{ElementID: "b"}}, CancelRemaining: true},
+		{Activities: []engine.Activity{{ElementID: "c"}}},
+	} {
 		c.AdHoc = adHoc
 		if r := n.replies[n.send(1, c)[0]]; r.rejection != nil {
 			t.Fatal(r.rejection)

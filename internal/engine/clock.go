@@ -26,7 +26,8 @@ type PinClock struct{ At int64 } // Unix milliseconds
 // Execute implements Command.
 func (c *PinClock) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	if c.At < 0 {
-		return nil, Reject(InvalidArgument, "The clock cannot be pinned to a time before 1970, but the timestamp is %d milliseconds.", c.At)
+		return nil, Reject(InvalidArgument,
+			"The clock cannot be pinned to a time before 1970, but the timestamp is %d milliseconds.", c.At)
 	}
 	tx.meta.ClockPin, tx.meta.ClockPinned, tx.now = c.At, true, c.At
 	return processDue(tx), nil

@@ -63,9 +63,18 @@ type testReply struct {
 const clockStart = 1_893_456_000_000
 
 func newTestCluster(partitions int32) *testCluster {
-	tc := &testCluster{now: clockStart, replies: map[uint64]testReply{}, held: map[uint64]any{}, readModel: map[entityID]record.Record{}}
+	tc := &testCluster{
+		now:       clockStart,
+		replies:   map[uint64]testReply{},
+		held:      map[uint64]any{},
+		readModel: map[entityID]record.Record{},
+	}
 	for n := int32(1); n <= partitions; n++ {
-		p := &testPartition{number: n, kv: state.NewMemory(), engine: commands.NewEngine(engine.Options{Partition: n, Partitions: partitions})}
+		p := &testPartition{
+			number: n,
+			kv:     state.NewMemory(),
+			engine: commands.NewEngine(engine.Options{Partition: n, Partitions: partitions}),
+		}
 		p.engine.Tuning().OnEmit = func(r record.Record) {
 			if tc.onRecord != nil {
 				tc.onRecord(r)
@@ -264,7 +273,8 @@ func deployText(t *testing.T, tc *testCluster, text string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+	if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil ||
+		rejection != nil {
 		t.Fatal(err, rejection)
 	}
 }
@@ -313,7 +323,8 @@ func (tc *testCluster) cancelAll() ([]string, error) {
 			snap := takeSnapshot(p)
 			for _, key := range sortedKeys(snap.incidents) {
 				retries := int32(1)
-				tc.send(p.number, &engine.UpdateJob{Key: snap.incidents[key].JobKey, Retries: &retries}, &engine.ResolveIncident{Key: key})
+				tc.send(p.number, &engine.UpdateJob{Key: snap.incidents[key].JobKey, Retries: &retries},
+					&engine.ResolveIncident{Key: key})
 			}
 			for _, key := range sortedKeys(snap.jobs) {
 				tc.send(p.number, &engine.CompleteJob{Key: key})
@@ -331,7 +342,8 @@ func (tc *testCluster) cancelAll() ([]string, error) {
 }
 
 // definitionTables matches the tables that may have rows after all instances have ended.
-var definitionTables = regexp.MustCompile(`^(meta|(definition|resource|decision)(-by-\w+)?|version-counter|cluster-variable|global-listener|message-start|inbox|outbox-counter)$`)
+var definitionTables = regexp.MustCompile(
+	`^(meta|(definition|resource|decision)(-by-\w+)?|version-counter|cluster-variable|global-listener|message-start|inbox|outbox-counter)$`)
 
 func (tc *testCluster) leftovers(p *testPartition) (left []string) {
 	tx := p.state()

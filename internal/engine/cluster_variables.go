@@ -65,7 +65,8 @@ func ClusterVariableContext(all, own map[string][]byte) feel.Value {
 			merged[name] = value
 		}
 	}
-	vars := feel.NewContext(feel.Entry{Key: "cluster", Value: contextOf(all)}, feel.Entry{Key: "tenant", Value: contextOf(own)},
+	vars := feel.NewContext(feel.Entry{Key: "cluster", Value: contextOf(all)},
+		feel.Entry{Key: "tenant", Value: contextOf(own)},
 		feel.Entry{Key: "env", Value: contextOf(merged)})
 	return feel.NewContext(feel.Entry{Key: "vars", Value: vars})
 }

@@ -82,14 +82,16 @@ func PermissionDenied(operation string, rule identity.Rule, s identity.Subject) 
 	switch {
 	case s.ID != "" && s.ID != identity.All:
 		on = fmt.Sprintf("'%s' or %s", s.ID, on)
-	case s.Only == nil && (rule.Resource == "PROCESS_DEFINITION" || rule.Resource == "DECISION_DEFINITION"): // the id is unknown
+	// the id is unknown
+	case s.Only == nil && (rule.Resource == "PROCESS_DEFINITION" || rule.Resource == "DECISION_DEFINITION"):
 		on = fmt.Sprintf("the id of the affected %s, or on '%s' for all of them", rule.Resource, identity.All)
 	}
 	need := rule.Any
 	if s.Only != nil {
 		need = s.Only
 	}
-	return Reject(Forbidden, "You may not use the operation %s here: it needs one of the permissions %v on %s.", operation, need, on)
+	return Reject(Forbidden, "You may not use the operation %s here: it needs one of the permissions %v on %s.",
+		operation, need, on)
 }
 
 // canWorkOn reports whether the caller may activate the jobs of a process.

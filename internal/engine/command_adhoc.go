@@ -52,7 +52,8 @@ func (c *ActivateActivities) Execute(tx *Tx, _ Call) (any, *Rejection) {
 // resolveAdHocActivities looks up the requested activities and checks that n can activate them.
 func resolveAdHocActivities(n *Node, wanted []Activity) ([]*bpmn.Element, *Rejection) {
 	if n.Instance.Fulfilled && len(wanted) > 0 {
-		return nil, Reject(InvalidArgument, "Ad-hoc sub-process %d cannot activate elements: its completion condition is fulfilled.", n.Instance.Key)
+		return nil, Reject(InvalidArgument,
+			"Ad-hoc sub-process %d cannot activate elements: its completion condition is fulfilled.", n.Instance.Key)
 	}
 	if n.Instance.Interrupted {
 		return nil, Reject(InvalidArgument,
@@ -68,14 +69,16 @@ func resolveAdHocActivities(n *Node, wanted []Activity) ([]*bpmn.Element, *Rejec
 		out = append(out, el)
 	}
 	if unknown != nil {
-		return nil, Reject(NotFound, "Ad-hoc sub-process '%s' (%d) has no activatable element with id %s.", n.Element.ID, n.Instance.Key, strings.Join(unknown, ", "))
+		return nil, Reject(NotFound, "Ad-hoc sub-process '%s' (%d) has no activatable element with id %s.",
+			n.Element.ID, n.Instance.Key, strings.Join(unknown, ", "))
 	}
 	return out, nil
 }
 
 func startAdHocActivities(tx *Tx, n *Node, els []*bpmn.Element, with []Activity, cancelRemaining bool) {
 	if cancelRemaining {
-		tx.Schedule(n.Instance.Root, Step{Op: opTerminateExisting, Key: n.Instance.Key}) // runs after pending activations, so it covers them
+		// runs after pending activations, so it covers them
+		tx.Schedule(n.Instance.Root, Step{Op: opTerminateExisting, Key: n.Instance.Key})
 	}
 	for i, el := range els {
 		startAdHocActivity(tx, n, el, with[i].Variables)
@@ -96,7 +99,8 @@ func (c *CompleteJob) completeAdHocJob(tx *Tx, n *Node, j *record.Job) *Rejectio
 		r = &AdHocResult{}
 	}
 	if r.Fulfilled && len(r.Activate) > 0 {
-		return Reject(InvalidArgument, "Job %d cannot both fulfill the completion condition of ad-hoc sub-process '%s' and activate elements. Remove one of the two.", j.Key, n.Element.ID)
+		return Reject(InvalidArgument, "Job %d cannot both fulfill the completion condition of ad-hoc sub-process '%s' "+
+			"and activate elements. Remove one of the two.", j.Key, n.Element.ID)
 	}
 	els, rejection := resolveAdHocActivities(n, r.Activate)
 	if rejection != nil {

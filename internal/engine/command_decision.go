@@ -77,18 +77,32 @@ func evaluateDecision(tx *Tx, d *state.Decision, vars feel.Variables, n *Node) *
 
 // emitDecisionInstance emits and returns the record of one evaluated decision. It returns nil for a business knowledge
 // model.
-func emitDecisionInstance(tx *Tx, e *Evaluated, root *state.Decision, d *dmn.EvaluatedDecision, n *Node) *record.DecisionInstance {
+func emitDecisionInstance(
+	tx *Tx, e *Evaluated, root *state.Decision, d *dmn.EvaluatedDecision, n *Node,
+) *record.DecisionInstance {
 	def, index := root, len(e.Instances)+1
 	if d.ID != root.ID {
 		if def = tx.Definitions.decisionOfDeployment(root.TenantID, d.ID, root.DeploymentKey); def == nil {
 			return nil
 		}
 	}
-	i := &record.DecisionInstance{Key: tx.NewKey(), EvaluationKey: e.Key,
-		EvaluationInstanceKey: strconv.FormatInt(e.Key, 10) + "-" + strconv.Itoa(index), EvaluatedAt: tx.now, State: "EVALUATED",
-		DefinitionKey: def.Key, DefinitionID: d.ID, DefinitionName: d.Name, DefinitionVersion: def.Version, DefinitionType: decisionType(d.Type),
-		RootDefinitionKey: root.Key, RequirementsKey: root.RequirementsKey, RequirementsID: root.RequirementsID,
-		TenantID: root.TenantID, Result: string(d.Output.AppendJSON(nil))}
+	i := &record.DecisionInstance{
+		Key:                   tx.NewKey(),
+		EvaluationKey:         e.Key,
+		EvaluationInstanceKey: strconv.FormatInt(e.Key, 10) + "-" + strconv.Itoa(index),
+		EvaluatedAt:           tx.now,
+		State:                 "EVALUATED",
+		DefinitionKey:         def.Key,
+		DefinitionID:          d.ID,
+		DefinitionName:        d.Name,
+		DefinitionVersion:     def.Version,
+		DefinitionType:        decisionType(d.Type),
+		RootDefinitionKey:     root.Key,
+		RequirementsKey:       root.RequirementsKey,
+		RequirementsID:        root.RequirementsID,
+		TenantID:              root.TenantID,
+		Result:                string(d.Output.AppendJSON(nil)),
+	}
 	if e.Failure != "" && d.ID == e.FailedDecision {
 		i.State, i.Failure, i.FailedDecisionID = "FAILED", e.Failure, e.FailedDecision
 	}

@@ -27,7 +27,9 @@ type DeleteInstanceHistory struct {
 func (c *DeleteInstanceHistory) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	for _, key := range c.Keys {
 		if tx.Instances.Get(key) != nil {
-			return nil, Reject(InvalidState, "Process instance %d is still active, so its history cannot be deleted. Cancel it first, or wait until it ends.", key)
+			return nil, Reject(InvalidState,
+				"Process instance %d is still active, so its history cannot be deleted. Cancel it first, or wait until it ends.",
+				key)
 		}
 	}
 	for _, key := range c.Keys {

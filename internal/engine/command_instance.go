@@ -44,11 +44,17 @@ func (c *CreateInstance) Execute(tx *Tx, call Call) (any, *Rejection) {
 	}
 	if c.BusinessID != "" && tx.engine.opts.UniqueBusinessIDs {
 		if other := tx.State.InstanceByBusinessID(model.Definition.TenantID, model.Definition.ID, c.BusinessID); other != 0 {
-			return nil, Reject(AlreadyExists, "Process '%s' already has an active instance with the business id '%s': %d. The id can be reused after that instance has ended.",
+			return nil, Reject(AlreadyExists, "Process '%s' already has an active instance with the business id '%s': %d. "+
+				"The id can be reused after that instance has ended.",
 				model.Definition.ID, c.BusinessID, other)
 		}
 	}
-	p := &state.Process{Tenant: model.Definition.TenantID, ProcessID: model.Definition.ID, BusinessID: c.BusinessID, Tags: c.Tags}
+	p := &state.Process{
+		Tenant:     model.Definition.TenantID,
+		ProcessID:  model.Definition.ID,
+		BusinessID: c.BusinessID,
+		Tags:       c.Tags,
+	}
 	for _, el := range after {
 		p.TerminateAfter = append(p.TerminateAfter, int32(el.Index))
 	}
@@ -126,11 +132,13 @@ func checkStartElements(tx *Tx, m *Model, starts []*bpmn.Element, doc JSONVariab
 		}
 		for s := el.Scope; s != nil; s = s.Scope {
 			if s.Loop != nil {
-				return Reject(InvalidArgument, "Process '%s' cannot be started at element '%s': it is inside the multi-instance element '%s'.",
+				return Reject(InvalidArgument,
+					"Process '%s' cannot be started at element '%s': it is inside the multi-instance element '%s'.",
 					m.Definition.ID, el.ID, s.ID)
 			}
 			if _, f := tx.Subscriptions.EvaluateAllWith(s, vars, vars); f != nil {
-				return Reject(InvalidArgument, "Process '%s' cannot be started at element '%s': its scope '%s' cannot subscribe to its events. %s",
+				return Reject(InvalidArgument,
+					"Process '%s' cannot be started at element '%s': its scope '%s' cannot subscribe to its events. %s",
 					m.Definition.ID, el.ID, s.ID, f.Message)
 			}
 		}
@@ -149,8 +157,9 @@ func (c *CancelInstance) Execute(tx *Tx, _ Call) (any, *Rejection) {
 		return nil, Reject(NotFound, "No process instance with key %d is active: it does not exist or has ended.", c.Key)
 	}
 	if p := tx.Instances.Process(c.Key); p.Parent != 0 {
-		return nil, Reject(InvalidState, "Process instance %d was started by a call activity and cannot be canceled directly. "+
-			"Cancel the root process instance %d instead.", c.Key, i.Root)
+		return nil, Reject(InvalidState,
+			"Process instance %d was started by a call activity and cannot be canceled directly. "+
+				"Cancel the root process instance %d instead.", c.Key, i.Root)
 	}
 	if i.Stage == state.Terminate && !tx.Scheduler.isStopped(i.Root) {
 		if tx.Scheduler.hasQueuedSteps(i.Root) {
@@ -177,7 +186,8 @@ func (c *SetVariables) Execute(tx *Tx, call Call) (any, *Rejection) {
 		return nil, r
 	}
 	if n == nil {
-		return nil, Reject(NotFound, "No element instance or process instance with key %d is active, so its variables cannot be set.", c.Scope)
+		return nil, Reject(NotFound,
+			"No element instance or process instance with key %d is active, so its variables cannot be set.", c.Scope)
 	}
 	t := tx.State.UserTask(n.Instance.UserTask)
 	if n.Instance.UserTask == 0 || t == nil {
@@ -195,7 +205,9 @@ func (c *SetVariables) Execute(tx *Tx, call Call) (any, *Rejection) {
 // CheckInstructionCount rejects a command with more than maxInstructions instructions.
 func CheckInstructionCount(n int) *Rejection {
 	if n > maxInstructions {
-		return Reject(InvalidArgument, "A command may have at most %d instructions, but this one has %d. Split it into several commands.", maxInstructions, n)
+		return Reject(InvalidArgument,
+			"A command may have at most %d instructions, but this one has %d. Split it into several commands.",
+			maxInstructions, n)
 	}
 	return nil
 }

@@ -42,18 +42,25 @@ func (c *CompleteJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
 func (c *CompleteJob) checkKind(j *record.Job) *Rejection {
 	switch {
 	case j.JobKind != kindTaskJob && c.Task != nil && *c.Task != (TaskResult{}):
-		return Reject(InvalidArgument, "Job %d is of kind %s, but only jobs of kind %s can deny or correct a user task change. Remove the result.",
+		return Reject(InvalidArgument,
+			"Job %d is of kind %s, but only jobs of kind %s can deny or correct a user task change. Remove the result.",
 			j.Key, j.JobKind, kindTaskJob)
-	case j.JobKind != kindAdHocJob && c.AdHoc != nil && (len(c.AdHoc.Activate) > 0 || c.AdHoc.Fulfilled || c.AdHoc.CancelRemaining):
-		return Reject(InvalidArgument, "Job %d is of kind %s, but only jobs of kind %s can control an ad-hoc sub-process. Remove the result.",
+	case j.JobKind != kindAdHocJob && c.AdHoc != nil &&
+		(len(c.AdHoc.Activate) > 0 || c.AdHoc.Fulfilled || c.AdHoc.CancelRemaining):
+		return Reject(InvalidArgument,
+			"Job %d is of kind %s, but only jobs of kind %s can control an ad-hoc sub-process. Remove the result.",
 			j.Key, j.JobKind, kindAdHocJob)
 	}
 	return nil
 }
 
 // noRetriesErrorTypes maps a job kind to the error type of the incident raised when its retries run out.
-var noRetriesErrorTypes = map[string]string{kindElementJob: "JOB_NO_RETRIES", kindExecutionJob: "EXECUTION_LISTENER_NO_RETRIES",
-	kindTaskJob: "TASK_LISTENER_NO_RETRIES", kindAdHocJob: "AD_HOC_SUB_PROCESS_NO_RETRIES"}
+var noRetriesErrorTypes = map[string]string{
+	kindElementJob:   "JOB_NO_RETRIES",
+	kindExecutionJob: "EXECUTION_LISTENER_NO_RETRIES",
+	kindTaskJob:      "TASK_LISTENER_NO_RETRIES",
+	kindAdHocJob:     "AD_HOC_SUB_PROCESS_NO_RETRIES",
+}
 
 // FailJob reports a failed attempt. With retries left the job becomes activatable after the backoff; otherwise an
 // incident is raised.
@@ -106,7 +113,8 @@ type UpdateJob struct {
 func (c *UpdateJob) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	j := tx.State.Job(c.Key)
 	if j == nil {
-		return nil, Reject(NotFound, "Job %d cannot be updated: no such job is open. It does not exist, or was finished or canceled.", c.Key)
+		return nil, Reject(NotFound,
+			"Job %d cannot be updated: no such job is open. It does not exist, or was finished or canceled.", c.Key)
 	}
 	if c.Retries != nil && *c.Retries < 1 {
 		return nil, Reject(InvalidArgument, "Job %d needs a positive number of retries, but got %d.", c.Key, *c.Retries)

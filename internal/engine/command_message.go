@@ -81,7 +81,13 @@ func startByMessage(tx *Tx, m *state.Message, reached []string) (first int64, al
 // startAtMessageEvent creates a process instance at a message start event and returns its key.
 func startAtMessageEvent(tx *Tx, model *Model, element int32, m *state.Message) int64 {
 	markCorrelated(tx, m, model.Definition.ID)
-	p := &state.Process{Tenant: m.Tenant, ProcessID: model.Definition.ID, MessageName: m.Name, CorrelationKey: m.CorrelationKey, StartedBy: m.Key}
+	p := &state.Process{
+		Tenant:         m.Tenant,
+		ProcessID:      model.Definition.ID,
+		MessageName:    m.Name,
+		CorrelationKey: m.CorrelationKey,
+		StartedBy:      m.Key,
+	}
 	n := tx.Lifecycle.createInstance(model, p, 0)
 	if m.CorrelationKey != "" {
 		tx.State.Messages.LockStart(m.Tenant, model.Definition.ID, m.CorrelationKey, n.Instance.Key)
@@ -154,7 +160,12 @@ type Correlated struct {
 
 // Execute implements Command.
 func (c *CorrelateMessage) Execute(tx *Tx, call Call) (any, *Rejection) {
-	m := &state.Message{Name: c.Name, CorrelationKey: c.CorrelationKey, Tenant: TenantOrDefault(c.Tenant), Variables: c.Variables}
+	m := &state.Message{
+		Name:           c.Name,
+		CorrelationKey: c.CorrelationKey,
+		Tenant:         TenantOrDefault(c.Tenant),
+		Variables:      c.Variables,
+	}
 	if !canCorrelate(tx, m) {
 		return nil, rejectNoSubscription(c.Name, c.CorrelationKey)
 	}

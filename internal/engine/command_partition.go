@@ -18,7 +18,11 @@ type IdleStatus struct {
 
 // Execute implements Command.
 func (c *CheckIdle) Execute(tx *Tx, _ Call) (any, *Rejection) {
-	r := &IdleStatus{IsIdle: tx.meta.WaitingQueues == 0 && tx.State.Outbox.IsEmpty(), Position: tx.meta.Position, NewJobs: tx.engine.newJobs}
+	r := &IdleStatus{
+		IsIdle:   tx.meta.WaitingQueues == 0 && tx.State.Outbox.IsEmpty(),
+		Position: tx.meta.Position,
+		NewJobs:  tx.engine.newJobs,
+	}
 	tx.engine.newJobs = false
 	tx.State.EachDue(tx.engine.earliestDue, func(d state.Due) bool {
 		r.IsIdle, r.NextDue, tx.engine.earliestDue = r.IsIdle && d.At > tx.now, d.At, d.At

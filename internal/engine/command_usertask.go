@@ -12,7 +12,8 @@ import (
 func (ut *UserTasks) forCommand(key int64, verb string) (*Node, *state.UserTask, *Rejection) {
 	t := ut.tx.State.UserTask(key)
 	if t == nil {
-		return nil, nil, Reject(NotFound, "User task %d cannot be %s: no such task is open. It does not exist, or was completed or canceled.", key, verb)
+		return nil, nil, Reject(NotFound,
+			"User task %d cannot be %s: no such task is open. It does not exist, or was completed or canceled.", key, verb)
 	}
 	if t.State != taskCreated {
 		return nil, nil, rejectTaskState(t, verb)
@@ -22,13 +23,15 @@ func (ut *UserTasks) forCommand(key int64, verb string) (*Node, *state.UserTask,
 		return nil, nil, r
 	}
 	if n == nil || n.Instance.Stage == state.Terminate || ut.tx.Instances.isTerminationPending(n.Instance) {
-		return nil, nil, Reject(NotFound, "User task %d cannot be %s: its element instance %d has ended.", key, verb, t.ElementInstance)
+		return nil, nil, Reject(NotFound, "User task %d cannot be %s: its element instance %d has ended.",
+			key, verb, t.ElementInstance)
 	}
 	return n, t, nil
 }
 
 func rejectTaskState(t *state.UserTask, verb string) *Rejection {
-	return Reject(InvalidState, "User task %d cannot be %s: it is in state '%s', but state '%s' was expected.", t.Key, verb, t.State, taskCreated)
+	return Reject(InvalidState, "User task %d cannot be %s: it is in state '%s', but state '%s' was expected.",
+		t.Key, verb, t.State, taskCreated)
 }
 
 // AssignTask assigns a user task. Without AllowOverride it is rejected if the task has another assignee.
@@ -55,8 +58,9 @@ func (c *AssignTask) Execute(tx *Tx, call Call) (any, *Rejection) {
 		return nil, r
 	}
 	if !c.AllowOverride && t.Assignee != "" && t.Assignee != c.Assignee {
-		return nil, Reject(InvalidState, "User task %d cannot be assigned to '%s': it is in state '%s' and already assigned to '%s', but a task "+
-			"without assignee was expected. Unassign it first, or allow the override.", c.Key, c.Assignee, t.State, t.Assignee)
+		return nil, Reject(InvalidState,
+			"User task %d cannot be assigned to '%s': it is in state '%s' and already assigned to '%s', but a task "+
+				"without assignee was expected. Unassign it first, or allow the override.", c.Key, c.Assignee, t.State, t.Assignee)
 	}
 	tr := &state.Transition{Target: t.UserTask, Request: call.Request}
 	tr.Target.Assignee, tr.Target.Action = c.Assignee, cmp.Or(c.Action, "assign")
@@ -91,7 +95,8 @@ func (c *UpdateTask) Execute(tx *Tx, call Call) (any, *Rejection) {
 		return nil, r
 	}
 	if c.TaskChange == (TaskChange{}) && c.Action == "" {
-		return nil, Reject(InvalidArgument, "The field 'changeset' must change at least one of candidateGroups, candidateUsers, dueDate, followUpDate and priority "+
+		return nil, Reject(InvalidArgument, "The field 'changeset' must change at least one of candidateGroups, "+
+			"candidateUsers, dueDate, followUpDate and priority "+
 			"of user task %d, or the request must have an action, but there is neither.", c.Key)
 	}
 	if r := c.validate(c.Key); r != nil {

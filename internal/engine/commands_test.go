@@ -12,7 +12,9 @@ import (
 func TestBusinessIDIsUniquePerProcess(t *testing.T) {
 	tc := newTestCluster(1)
 	for _, id := range []string{"p", "q"} {
-		if _, rejection, err := tc.deploy(fileOf(t, id+".bpmn", "process "+id+"\nstart s -> service a type=a -> end e\nprocess "+id+"caller\nstart cs -> call c process="+id+" -> end ce")); err != nil || rejection != nil {
+		if _, rejection, err := tc.deploy(fileOf(t, id+".bpmn",
+			"process "+id+"\nstart s -> service a type=a -> end e\nprocess "+id+"caller\nstart cs -> call c process="+id+
+				" -> end ce")); err != nil || rejection != nil {
 			t.Fatal(err, rejection)
 		}
 	}
@@ -31,8 +33,15 @@ func TestBusinessIDIsUniquePerProcess(t *testing.T) {
 		t.Error("duplicate business id rejected with the option off: ", rejection)
 	}
 	tc.partitions[0].engine.Options().UniqueBusinessIDs = true
-	for _, c := range []struct{ process, business, want string }{{"p", "b", "ALREADY_EXISTS"}, {"p", "", ""}, {"p", "", ""}, {"p", "c", ""}, {"q", "b", ""}, {"q", "b", "ALREADY_EXISTS"},
-		{"qcaller", "b", ""}} {
+	for _, c := range []struct{ process, business, want string }{
+		{"p", "b", "ALREADY_EXISTS"},
+		{"p", "", ""},
+		{"p", "", ""},
+		{"p", "c", ""},
+		{"q", "b", ""},
+		{"q", "b", "ALREADY_EXISTS"},
+		{"qcaller", "b", ""},
+	} {
 		if _, rejection := create(c.process, c.business); rejection != c.want {
 			t.Errorf("%s with %q: %q, want %q", c.process, c.business, rejection, c.want)
 		}
@@ -40,14 +49,22 @@ func TestBusinessIDIsUniquePerProcess(t *testing.T) {
 	target := tc.partitions[0].state().Deployments.DefinitionVersion(engine.DefaultTenant, "q", -1).Key
 	for _, p := range takeSnapshot(tc.partitions[0]).processes {
 		if p.ProcessID == "p" && p.BusinessID == "c" {
-			tc.send(1, &migration.MigrateInstance{Key: p.Key, Target: target, Mapping: []migration.Mapping{{From: "a", To: "a"}}})
+			tc.send(1, &migration.MigrateInstance{
+				Key:     p.Key,
+				Target:  target,
+				Mapping: []migration.Mapping{{From: "a", To: "a"}},
+			})
 		}
 	}
 	tc.send(1, &engine.CancelInstance{Key: old})
 	if err := tc.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range []struct{ process, business, want string }{{"p", "c", ""}, {"q", "c", "ALREADY_EXISTS"}, {"p", "b", "ALREADY_EXISTS"}} {
+	for _, c := range []struct{ process, business, want string }{
+		{"p", "c", ""},
+		{"q", "c", "ALREADY_EXISTS"},
+		{"p", "b", "ALREADY_EXISTS"},
+	} {
 		if _, rejection := create(c.process, c.business); rejection != c.want {
 			t.Errorf("after a migration and one cancellation, %s with %q: %q, want %q", c.process, c.business, rejection, c.want)
 		}
@@ -62,10 +79,15 @@ func TestBusinessIDIsUniquePerProcess(t *testing.T) {
 
 func TestOversizedJobRaisesIncidentWithoutBlockingOthers(t *testing.T) {
 	tc := newTestCluster(1)
-	if _, rejection, err := tc.deploy(fileOf(t, "p.bpmn", "process p\nstart s -> service a type=a -> end e")); err != nil || rejection != nil {
+	if _, rejection, err := tc.deploy(fileOf(t, "p.bpmn",
+		"process p\nstart s -> service a type=a -> end e")); err != nil || rejection != nil {
 		t.Fatal(err, rejection)
 	}
-	big := tc.replies[tc.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"x":"` + strings.Repeat("x", engine.MaxActivationBytes) + `"}`)})[0]].value.(*engine.Created).Key
+	big := tc.replies[tc.send(1, &engine.CreateInstance{
+		ProcessID: "p",
+		Version:   -1,
+		Variables: []byte(`{"x":"` + strings.Repeat("x", engine.MaxActivationBytes) + `"}`),
+	})[0]].value.(*engine.Created).Key
 	tc.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1})
 	if err := tc.runUntilIdle(); err != nil {
 		t.Fatal(err)

@@ -36,7 +36,8 @@ func nestedCompensables(tx *Tx, n *Node) ([]*state.Compensable, *Failure) {
 	all, bytes := tx.State.Compensables(n.Instance.Key), 0
 	for _, d := range all {
 		if bytes += len(locals) + len(d.Locals); bytes > maxPayloadBytes {
-			return nil, payloadTooLarge(fmt.Sprintf("The variable snapshots of '%s' for its %d compensable activities", n.Element.ID, len(all)))
+			return nil, payloadTooLarge(fmt.Sprintf("The variable snapshots of '%s' for its %d compensable activities",
+				n.Element.ID, len(all)))
 		}
 	}
 	for _, d := range all {
@@ -53,7 +54,11 @@ func recordCompensables(tx *Tx, scope, n *Node, inside []*state.Compensable) {
 	}
 	event := CompensationBoundary(n.Element)
 	if event != nil {
-		tx.State.PutCompensable(scope.Instance.Key, &state.Compensable{Number: tx.NewKey(), Boundary: int32(event.Index), Activity: int32(n.Element.Index)})
+		tx.State.PutCompensable(scope.Instance.Key, &state.Compensable{
+			Number:   tx.NewKey(),
+			Boundary: int32(event.Index),
+			Activity: int32(n.Element.Index),
+		})
 	}
 	if (event != nil || n.Instance.HasCompensables) && !scope.Instance.HasCompensables {
 		scope.Instance.HasCompensables = true
@@ -91,7 +96,13 @@ func startHandlers(tx *Tx, n, scope *Node) int32 {
 		tx.Records.emitInstantEvent(scope, event)
 		scope.Instance.Tokens++
 		tx.Instances.MarkDirty(scope.Instance)
-		tx.Schedule(n.Instance.Root, Step{Op: OpActivate, Key: scope.Instance.Key, Element: int32(event.Handler.Index), Data: d.Locals, At: n.Instance.Key})
+		tx.Schedule(n.Instance.Root, Step{
+			Op:      OpActivate,
+			Key:     scope.Instance.Key,
+			Element: int32(event.Handler.Index),
+			Data:    d.Locals,
+			At:      n.Instance.Key,
+		})
 	}
 	return int32(len(all))
 }
@@ -115,9 +126,21 @@ func terminateOuterHandlers(tx *Tx, n *Node) {
 
 // emitInstantEvent emits a completed element instance for an event that is never stored in the state.
 func (rs *Records) emitInstantEvent(scope *Node, el *bpmn.Element) {
-	r := &record.ElementInstance{Key: rs.tx.NewKey(), DefinitionKey: scope.Model.Definition.Key, DefinitionID: scope.Model.Definition.ID, ProcessInstance: scope.Instance.Process,
-		RootInstance: scope.Instance.Root, ScopeKey: scope.Instance.Key, ElementID: el.ID, ElementName: cmp.Or(el.Name, el.ID), Type: el.Type.String(),
-		State: stateCompleted, StartedAt: rs.tx.now, EndedAt: rs.tx.now, TenantID: scope.Model.Definition.TenantID}
+	r := &record.ElementInstance{
+		Key:             rs.tx.NewKey(),
+		DefinitionKey:   scope.Model.Definition.Key,
+		DefinitionID:    scope.Model.Definition.ID,
+		ProcessInstance: scope.Instance.Process,
+		RootInstance:    scope.Instance.Root,
+		ScopeKey:        scope.Instance.Key,
+		ElementID:       el.ID,
+		ElementName:     cmp.Or(el.Name, el.ID),
+		Type:            el.Type.String(),
+		State:           stateCompleted,
+		StartedAt:       rs.tx.now,
+		EndedAt:         rs.tx.now,
+		TenantID:        scope.Model.Definition.TenantID,
+	}
 	rs.tx.metrics.countElement(el, elementActivated)
 	rs.tx.metrics.countElement(el, elementCompleted)
 	rs.tx.Emit(r)

@@ -57,7 +57,11 @@ func (cs *conditions) recordChange(n *Node, name string, created bool) {
 			return
 		}
 	}
-	cs.changes = append(cs.changes, ownedChangeSet{n.Instance.Root, &changeSet{Process: n.Instance.Process, List: []variableChange{change}, Until: now}})
+	cs.changes = append(cs.changes, ownedChangeSet{n.Instance.Root, &changeSet{
+		Process: n.Instance.Process,
+		List:    []variableChange{change},
+		Until:   now,
+	}})
 }
 
 // watchesVariable reports whether a conditional event of the process reacts to the creation or update of a variable.
@@ -92,7 +96,8 @@ func eachWatchedChange(c *bpmn.Condition, scope int64, visit func(variableChange
 		names = []string{""}
 	}
 	for _, name := range names {
-		if c.OnCreate && !visit(variableChange{scope, name, true}) || c.OnUpdate && !visit(variableChange{scope, name, false}) {
+		if c.OnCreate && !visit(variableChange{scope, name, true}) ||
+			c.OnUpdate && !visit(variableChange{scope, name, false}) {
 			return false
 		}
 	}
@@ -115,7 +120,11 @@ func (cs *conditions) scheduleEvaluation() {
 
 // subscribe subscribes n to a conditional event and schedules its first evaluation.
 func (cs *conditions) subscribe(n *Node, el *bpmn.Element) {
-	cs.tx.State.Subscriptions.PutCondition(&state.ConditionSub{Process: n.Instance.Process, Instance: n.Instance.Key, Element: int32(el.Index)})
+	cs.tx.State.Subscriptions.PutCondition(&state.ConditionSub{
+		Process:  n.Instance.Process,
+		Instance: n.Instance.Key,
+		Element:  int32(el.Index),
+	})
 	cs.adjustCount(n, +1)
 	cs.tx.Schedule(n.Instance.Root, Step{Op: OpCondition, Key: n.Instance.Key, Element: int32(el.Index)})
 }
@@ -156,7 +165,8 @@ func (cs *conditions) evaluateAffected(v *changeSet) {
 		}
 		v.After = *sub
 		n := cs.tx.Instances.Node(sub.Instance)
-		if n != nil && n.Instance.Stage == state.Work && cs.isAffected(n, n.Model.Process.Elements[sub.Element].Condition, changed) && cs.isTrue(n, sub.Element) {
+		if n != nil && n.Instance.Stage == state.Work && cs.isAffected(n, n.Model.Process.Elements[sub.Element].Condition,
+			changed) && cs.isTrue(n, sub.Element) {
 			cs.tx.Schedule(n.Instance.Root, Step{Op: OpEvent, Key: sub.Instance, Element: sub.Element})
 		}
 		if cs.tx.Expressions.budget != nil && cs.tx.Expressions.budget.Spent() >= expensiveThreshold {
@@ -191,7 +201,8 @@ func (cs *conditions) isShadowed(n *Node, change variableChange) bool {
 
 // isTrue evaluates the condition of an event of n. A failed evaluation counts as false.
 func (cs *conditions) isTrue(n *Node, element int32) bool {
-	ok, f := cs.tx.Expressions.evaluateBool(n.Model.Process.Elements[element].Condition.Expr, cs.tx.Variables.InScope(n.Instance.Key))
+	ok, f := cs.tx.Expressions.evaluateBool(n.Model.Process.Elements[element].Condition.Expr,
+		cs.tx.Variables.InScope(n.Instance.Key))
 	return f == nil && ok
 }
 
@@ -213,7 +224,8 @@ type ConditionalsEvaluated struct {
 func (c *EvaluateConditionals) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	tenant := TenantOrDefault(c.Tenant)
 	if c.DefinitionKey != 0 {
-		if d := tx.State.Deployments.Definition(c.DefinitionKey); d == nil || d.State == StateDeleted || c.Tenant != "" && d.TenantID != tenant {
+		if d := tx.State.Deployments.Definition(c.DefinitionKey); d == nil || d.State == StateDeleted ||
+			c.Tenant != "" && d.TenantID != tenant {
 			return nil, Reject(NotFound, "No process definition with key %d is deployed.", c.DefinitionKey)
 		}
 	}

@@ -39,9 +39,20 @@ func (ss *Subscriptions) openMessage(n *Node, c *EventSpec) {
 		State: "CREATED", UpdatedAt: ss.tx.now}
 	ss.tx.State.Subscriptions.PutProcessSub(s)
 	ss.Emit(n, s, "CREATED")
-	ss.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &openSubscription{state.MessageSub{Key: s.Key, Name: c.name, CorrelationKey: c.key,
-		Tenant: n.Model.Definition.TenantID, ProcessID: n.Model.Definition.ID, Process: n.Instance.Process, Instance: n.Instance.Key,
-		Element: s.Element, Interrupting: s.Interrupting, Partition: ss.tx.engine.opts.Partition}})
+	ss.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &openSubscription{
+		state.MessageSub{
+			Key:            s.Key,
+			Name:           c.name,
+			CorrelationKey: c.key,
+			Tenant:         n.Model.Definition.TenantID,
+			ProcessID:      n.Model.Definition.ID,
+			Process:        n.Instance.Process,
+			Instance:       n.Instance.Key,
+			Element:        s.Element,
+			Interrupting:   s.Interrupting,
+			Partition:      ss.tx.engine.opts.Partition,
+		},
+	})
 }
 
 // TriggersOnce reports whether host stops waiting for event after it has been triggered.
@@ -87,7 +98,13 @@ func deliverMessage(tx *Tx, s *state.MessageSub, m *state.Message, request uint6
 	}
 	s.Message, s.Request, s.MessageVars = m.Key, request, m.Variables
 	tx.State.Subscriptions.PutMessage(s)
-	tx.Send(s.Partition, &delivery{Key: s.Key, Instance: s.Instance, Element: s.Element, Message: m.Key, Variables: m.Variables})
+	tx.Send(s.Partition, &delivery{
+		Key:       s.Key,
+		Instance:  s.Instance,
+		Element:   s.Element,
+		Message:   m.Key,
+		Variables: m.Variables,
+	})
 }
 
 // markCorrelated records that m was correlated to a process. Unbuffered messages need no such record.
@@ -164,11 +181,23 @@ func (m *delivery) Handle(tx *Tx, from int32) {
 		return
 	}
 	process := n.Instance.Process
-	correlation := &record.Correlation{SubscriptionKey: s.Key, MessageKey: m.Message, MessageName: s.Name,
-		CorrelationKey: s.CorrelationKey, CorrelatedAt: tx.now, Partition: tx.engine.opts.Partition,
-		DefinitionKey: n.Model.Definition.Key, DefinitionID: n.Model.Definition.ID, ProcessInstance: process, RootInstance: n.Instance.Root,
-		ElementInstance: n.Instance.Key, ElementID: n.Model.Process.Elements[m.Element].ID, TenantID: n.Model.Definition.TenantID}
-	if !tx.Subscriptions.canTrigger(n, m.Element) { // the rejection also deletes the subscription on the message's partition
+	correlation := &record.Correlation{
+		SubscriptionKey: s.Key,
+		MessageKey:      m.Message,
+		MessageName:     s.Name,
+		CorrelationKey:  s.CorrelationKey,
+		CorrelatedAt:    tx.now,
+		Partition:       tx.engine.opts.Partition,
+		DefinitionKey:   n.Model.Definition.Key,
+		DefinitionID:    n.Model.Definition.ID,
+		ProcessInstance: process,
+		RootInstance:    n.Instance.Root,
+		ElementInstance: n.Instance.Key,
+		ElementID:       n.Model.Process.Elements[m.Element].ID,
+		TenantID:        n.Model.Definition.TenantID,
+	}
+	// the rejection also deletes the subscription on the message's partition
+	if !tx.Subscriptions.canTrigger(n, m.Element) {
 		tx.State.Subscriptions.DeleteProcessSub(s)
 		tx.Subscriptions.Emit(n, s, "DELETED")
 		m.reject(tx, from)
@@ -236,7 +265,13 @@ func (m *deliveryRejected) Handle(tx *Tx, _ int32) {
 	delete(tx.engine.correlatedUpTo, s.Target())
 	message := tx.State.Messages.Get(m.Message)
 	if message == nil { // not buffered: rebuild it for the other subscriptions
-		message = &state.Message{Key: m.Message, Name: s.Name, CorrelationKey: s.CorrelationKey, Tenant: s.Tenant, Variables: s.MessageVars}
+		message = &state.Message{
+			Key:            m.Message,
+			Name:           s.Name,
+			CorrelationKey: s.CorrelationKey,
+			Tenant:         s.Tenant,
+			Variables:      s.MessageVars,
+		}
 	}
 	if other := tx.State.Subscriptions.OldestIdle(s.Tenant, s.Name, s.CorrelationKey, s.ProcessID); other != nil {
 		deliverMessage(tx, other, message, s.Request)
@@ -253,7 +288,8 @@ func (m *deliveryRejected) Handle(tx *Tx, _ int32) {
 
 func rejectNoSubscription(name, correlationKey string) *Rejection {
 	return Reject(NotFound, "No subscription matches the message with name '%s' and correlation key '%s'. "+
-		"A correlated message is not buffered; publish it (POST /v2/messages/publication) to keep it for later.", name, correlationKey)
+		"A correlated message is not buffered; publish it (POST /v2/messages/publication) to keep it for later.", name,
+		correlationKey)
 }
 
 // MoveSubscription updates a subscription on the message's partition after its element instance was migrated.

@@ -18,8 +18,15 @@ type Created struct {
 }
 
 func createdReply(n *Node, p *state.Process) *Created {
-	return &Created{Key: n.Instance.Key, DefinitionKey: n.Model.Definition.Key, ProcessID: n.Model.Definition.ID, Version: n.Model.Definition.Version,
-		Tenant: p.Tenant, Tags: p.Tags, BusinessID: p.BusinessID}
+	return &Created{
+		Key:           n.Instance.Key,
+		DefinitionKey: n.Model.Definition.Key,
+		ProcessID:     n.Model.Definition.ID,
+		Version:       n.Model.Definition.Version,
+		Tenant:        p.Tenant,
+		Tags:          p.Tags,
+		BusinessID:    p.BusinessID,
+	}
 }
 
 // createInstance creates a process instance without tokens. root is 0 unless a call activity creates it.
@@ -32,7 +39,14 @@ func (lc *Lifecycle) createInstance(m *Model, p *state.Process, root int64) *Nod
 			lc.tx.State.AddBusinessID(p.Tenant, p.ProcessID, p.BusinessID, p.Key)
 		}
 	}
-	inst := &state.Instance{Key: p.Key, Process: p.Key, Root: root, Definition: m.Definition.Key, Stage: state.Work, StartedAt: lc.tx.now}
+	inst := &state.Instance{
+		Key:        p.Key,
+		Process:    p.Key,
+		Root:       root,
+		Definition: m.Definition.Key,
+		Stage:      state.Work,
+		StartedAt:  lc.tx.now,
+	}
 	lc.tx.Instances.add(inst)
 	lc.tx.Instances.PutProcess(p)
 	lc.tx.State.AddToDefinition(m.Definition.Key, p.Key)
@@ -80,8 +94,16 @@ func (lc *Lifecycle) findOrCreateScope(parent *Node, el *bpmn.Element) *Node {
 func (lc *Lifecycle) CreateScope(parent *Node, el *bpmn.Element, vars []byte) *Node {
 	parent.Instance.Tokens++
 	lc.tx.Instances.MarkDirty(parent.Instance)
-	inst := &state.Instance{Key: lc.tx.NewKey(), Process: parent.Instance.Process, Root: parent.Instance.Root,
-		Definition: parent.Instance.Definition, Element: int32(el.Index), Scope: parent.Instance.Key, Stage: state.Work, StartedAt: lc.tx.now}
+	inst := &state.Instance{
+		Key:        lc.tx.NewKey(),
+		Process:    parent.Instance.Process,
+		Root:       parent.Instance.Root,
+		Definition: parent.Instance.Definition,
+		Element:    int32(el.Index),
+		Scope:      parent.Instance.Key,
+		Stage:      state.Work,
+		StartedAt:  lc.tx.now,
+	}
 	lc.tx.Instances.add(inst)
 	n := &Node{inst, el, parent.Model}
 	lc.tx.metrics.countElement(n.Element, elementActivated)

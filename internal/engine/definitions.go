@@ -120,7 +120,13 @@ func placeholderModel(def *state.Definition, problem error) *Model {
 	p := &bpmn.Process{ID: def.ID, Name: def.Name, Root: &bpmn.Element{ID: def.ID, Type: bpmn.ProcessType}}
 	p.Elements = append(p.Elements, p.Root)
 	for i, name := range numbers.Elements[1:] {
-		p.Elements = append(p.Elements, &bpmn.Element{Index: i + 1, ID: strings.TrimSuffix(name, "#inner"), Type: unreadableType, Event: bpmn.MessageEvent, Scope: p.Root})
+		p.Elements = append(p.Elements, &bpmn.Element{
+			Index: i + 1,
+			ID:    strings.TrimSuffix(name, "#inner"),
+			Type:  unreadableType,
+			Event: bpmn.MessageEvent,
+			Scope: p.Root,
+		})
 	}
 	for _, el := range p.Elements {
 		el.Boundaries = p.Elements[1:]
@@ -130,8 +136,18 @@ func placeholderModel(def *state.Definition, problem error) *Model {
 
 // FormRecord returns the read model record of a form resource.
 func FormRecord(r *state.Resource) *record.Form {
-	return &record.Form{Key: r.Key, ID: r.ID, Version: r.Version, VersionTag: r.VersionTag, ResourceName: r.Name,
-		ResourceKey: r.Key, DeploymentKey: r.DeploymentKey, TenantID: r.TenantID, Schema: string(r.Content), Deleted: r.Deleted}
+	return &record.Form{
+		Key:           r.Key,
+		ID:            r.ID,
+		Version:       r.Version,
+		VersionTag:    r.VersionTag,
+		ResourceName:  r.Name,
+		ResourceKey:   r.Key,
+		DeploymentKey: r.DeploymentKey,
+		TenantID:      r.TenantID,
+		Schema:        string(r.Content),
+		Deleted:       r.Deleted,
+	}
 }
 
 // PutProcess stores and emits a process definition.
@@ -217,7 +233,8 @@ func (ds *Definitions) ReleaseIfUnused(d *state.Definition) {
 // releaseFileIfUnused removes the file of a removed definition unless other definitions share it. The read model keeps
 // its copy.
 func (ds *Definitions) releaseFileIfUnused(d *state.Definition) {
-	if r := ds.tx.State.Deployments.Resource(d.ResourceKey); r != nil && !ds.tx.State.Deployments.FileInUse(d.ResourceKey) {
+	if r := ds.tx.State.Deployments.Resource(d.ResourceKey); r != nil &&
+		!ds.tx.State.Deployments.FileInUse(d.ResourceKey) {
 		ds.tx.State.Deployments.DeleteResource(r)
 	}
 }

@@ -10,7 +10,12 @@ import (
 )
 
 func init() {
-	register(bpmn.AdHocSubProcess, elementKind{behavior: adHoc{}, isScope: true, isDone: isAdHocDone, onChildCompleted: onAdHocChildCompleted})
+	register(bpmn.AdHocSubProcess, elementKind{
+		behavior:         adHoc{},
+		isScope:          true,
+		isDone:           isAdHocDone,
+		onChildCompleted: onAdHocChildCompleted,
+	})
 	register(bpmn.AdHocInnerInstance, elementKind{behavior: adHocInner{}, isScope: true, subscribesAfterStart: true})
 }
 
@@ -83,7 +88,8 @@ func evaluateActiveElements(tx *Tx, n *Node) ([]*bpmn.Element, *Failure) {
 	for i, id := range ids {
 		if out[i] = findAdHocActivity(n.Element.AdHoc, id); out[i] == nil {
 			return nil, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-				"The expression '%s' must return ids of activities that ad-hoc sub-process '%s' can activate, but '%s' is not one.", x.Source, n.Element.ID, id)}
+				"The expression '%s' must return ids of activities that ad-hoc sub-process '%s' can activate, but '%s' is not one.",
+				x.Source, n.Element.ID, id)}
 		}
 	}
 	return out, nil
@@ -102,7 +108,13 @@ func findAdHocActivity(a *bpmn.AdHoc, id string) *bpmn.Element {
 func startAdHocActivity(tx *Tx, n *Node, el *bpmn.Element, vars []byte) {
 	n.Instance.Tokens++
 	tx.Instances.MarkDirty(n.Instance)
-	tx.Schedule(n.Instance.Root, Step{Op: OpActivate, Key: n.Instance.Key, Element: int32(n.Element.Inner.Index), Flow: int32(el.Index) + 1, Data: vars})
+	tx.Schedule(n.Instance.Root, Step{
+		Op:      OpActivate,
+		Key:     n.Instance.Key,
+		Element: int32(n.Element.Inner.Index),
+		Flow:    int32(el.Index) + 1,
+		Data:    vars,
+	})
 }
 
 // adHocInner is the behavior of an inner instance: the scope of one activated element and its successors.
@@ -123,7 +135,12 @@ func joinAcrossInnerInstances(tx *Tx, inner *Node, f *bpmn.Flow) {
 		n.Instance.Tokens++
 		tx.Instances.MarkDirty(n.Instance)
 		if joinParallel(tx, n, f) {
-			tx.Schedule(n.Instance.Root, Step{Op: OpActivate, Key: n.Instance.Key, Element: int32(n.Element.Inner.Index), Flow: int32(f.Target.Index) + 1})
+			tx.Schedule(n.Instance.Root, Step{
+				Op:      OpActivate,
+				Key:     n.Instance.Key,
+				Element: int32(n.Element.Inner.Index),
+				Flow:    int32(f.Target.Index) + 1,
+			})
 		}
 	}
 	tx.Lifecycle.consumeToken(inner)
@@ -162,7 +179,8 @@ func collectOrigins(el *bpmn.Element, found, seen map[*bpmn.Element]bool) {
 
 // isAdHocDone reports whether an ad-hoc sub-process without active children completes instead of waiting.
 func isAdHocDone(n *Node) bool {
-	return n.Instance.Fulfilled || n.Instance.Interrupted || n.Element.Job == nil && n.Element.AdHoc.CompletionCondition.IsZero()
+	return n.Instance.Fulfilled || n.Instance.Interrupted ||
+		n.Element.Job == nil && n.Element.AdHoc.CompletionCondition.IsZero()
 }
 
 // onAdHocChildCompleted collects the child's output and evaluates the completion condition.
@@ -200,7 +218,8 @@ func onAdHocChildCompleted(tx *Tx, n, child *Node) *Failure {
 // appendAdHocOutput returns the output collection with the child's output element appended, or nil if there is none.
 func appendAdHocOutput(tx *Tx, n, child *Node) ([]byte, *Failure) {
 	a := n.Element.AdHoc
-	if a.OutputCollection == "" || child.Element.Type != bpmn.AdHocInnerInstance && child.Element.Type != bpmn.EventSubProcess {
+	if a.OutputCollection == "" || child.Element.Type != bpmn.AdHocInnerInstance &&
+		child.Element.Type != bpmn.EventSubProcess {
 		return nil, nil
 	}
 	r, f := tx.Expressions.evaluate(a.OutputElement, tx.Variables.InScope(child.Instance.Key))
@@ -214,7 +233,8 @@ func appendAdHocOutput(tx *Tx, n, child *Node) ([]byte, *Failure) {
 	items, ok := list.AsList()
 	if !ok {
 		return nil, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"A result of '%s' cannot be added to the output collection '%s', which must be an ARRAY but is %s. Check whether another element overwrites this variable.",
+			"A result of '%s' cannot be added to the output collection '%s', which must be an ARRAY but is %s. "+
+				"Check whether another element overwrites this variable.",
 			n.Element.ID, a.OutputCollection, list.TypeName())}
 	}
 	return feel.List(append(items[:len(items):len(items)], r.Value)...).AppendJSON(nil), nil

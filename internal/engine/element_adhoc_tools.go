@@ -9,7 +9,8 @@ import (
 func describeActivities(a *bpmn.AdHoc) []byte {
 	items := make([]feel.Value, len(a.Activities))
 	for i, el := range a.Activities {
-		items[i] = contextWithoutNulls("elementId", feel.String(el.ID), "elementName", stringOrNull(el.Name), "documentation", stringOrNull(el.Documentation),
+		items[i] = contextWithoutNulls("elementId", feel.String(el.ID), "elementName", stringOrNull(el.Name), "documentation",
+			stringOrNull(el.Documentation),
 			"properties", describeProperties(el), "parameters", describeParameters(el))
 	}
 	return feel.List(items...).AppendJSON(nil)
@@ -33,7 +34,8 @@ func describeParameters(el *bpmn.Element) feel.Value {
 			continue
 		}
 		for _, p := range m.Source.Parsed.AIParameters() {
-			items = append(items, contextWithoutNulls("name", feel.String(p.Name), "description", p.Description, "type", p.Type, "schema", p.Schema, "options", p.Options))
+			items = append(items, contextWithoutNulls("name", feel.String(p.Name), "description", p.Description, "type", p.Type,
+				"schema", p.Schema, "options", p.Options))
 		}
 	}
 	if items == nil {

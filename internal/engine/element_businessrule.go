@@ -26,7 +26,8 @@ func (t businessRuleTask) begin(tx *Tx, n *Node) (bool, *Failure) {
 	d := tx.Definitions.boundDecision(n, id)
 	if d == nil {
 		return false, &Failure{Type: "CALLED_DECISION_ERROR", Message: fmt.Sprintf(
-			"Business rule task '%s' evaluates decision '%s'%s, but no such decision is deployed. Deploy it and resolve the incident.",
+			"Business rule task '%s' evaluates decision '%s'%s, but no such decision is deployed. "+
+				"Deploy it and resolve the incident.",
 			n.Element.ID, id, describeBinding(called.Binding, called.VersionTag))}
 	}
 	e := evaluateDecision(tx, d, vars, n)

@@ -61,11 +61,13 @@ func calledModel(tx *Tx, n *Node, id string) (*Model, *Failure) {
 	m := tx.Definitions.ReadableModel(def.Key)
 	if m == nil {
 		return nil, &Failure{Type: calledElementError, Message: fmt.Sprintf(
-			"Call activity '%s' calls process '%s', whose version %d cannot be parsed. Deploy the process again and resolve the incident.", n.Element.ID, id, def.Version)}
+			"Call activity '%s' calls process '%s', whose version %d cannot be parsed. "+
+				"Deploy the process again and resolve the incident.", n.Element.ID, id, def.Version)}
 	}
 	if m.Process.NoneStart == nil {
 		return nil, &Failure{Type: calledElementError, Message: fmt.Sprintf(
-			"Call activity '%s' calls process '%s', which has no none start event. Only a process with one can be called.", n.Element.ID, id)}
+			"Call activity '%s' calls process '%s', which has no none start event. Only a process with one can be called.",
+			n.Element.ID, id)}
 	}
 	return m, nil
 }

@@ -13,7 +13,8 @@ func init() {
 type catchEvent struct{ passThrough }
 
 func (catchEvent) begin(_ *Tx, n *Node) (bool, *Failure) {
-	return !n.Element.AfterEventGateway && n.Element.Event != bpmn.LinkEvent, nil // otherwise the event has already occurred
+	// otherwise the event has already occurred
+	return !n.Element.AfterEventGateway && n.Element.Event != bpmn.LinkEvent, nil
 }
 
 func (catchEvent) ownEvents(el *bpmn.Element) []*bpmn.Element {

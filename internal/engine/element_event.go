@@ -9,7 +9,8 @@ func init() {
 			// errors and escalations only start event sub-processes
 			bpmn.ConditionalEvent, bpmn.ErrorEvent, bpmn.EscalationEvent)})
 	register(bpmn.BoundaryEvent, elementKind{behavior: passThrough{}, ignoresInputs: always, storesPayload: always,
-		events: eventSet(bpmn.MessageEvent, bpmn.TimerEvent, bpmn.ErrorEvent, bpmn.SignalEvent, bpmn.EscalationEvent, bpmn.CompensationEvent,
+		events: eventSet(bpmn.MessageEvent, bpmn.TimerEvent, bpmn.ErrorEvent, bpmn.SignalEvent, bpmn.EscalationEvent,
+			bpmn.CompensationEvent,
 			bpmn.ConditionalEvent)})
 }
 

@@ -8,7 +8,11 @@ import (
 )
 
 func init() {
-	register(bpmn.ExclusiveGateway, elementKind{behavior: exclusiveGateway{}, completesInline: true, ignoresMappings: true})
+	register(bpmn.ExclusiveGateway, elementKind{
+		behavior:        exclusiveGateway{},
+		completesInline: true,
+		ignoresMappings: true,
+	})
 }
 
 // exclusiveGateway takes a flow whose condition is true, else the default flow. If several conditions are true,

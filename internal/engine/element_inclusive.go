@@ -7,7 +7,11 @@ import (
 )
 
 func init() {
-	register(bpmn.InclusiveGateway, elementKind{behavior: inclusiveGateway{}, completesInline: true, ignoresMappings: true})
+	register(bpmn.InclusiveGateway, elementKind{
+		behavior:        inclusiveGateway{},
+		completesInline: true,
+		ignoresMappings: true,
+	})
 }
 
 // inclusiveGateway takes every flow whose condition is true, or else the default flow. As a join it waits while an

@@ -48,8 +48,12 @@ func linkResources(tx *Tx, n *Node, j *record.Job) *Failure {
 		}
 		r := tx.Definitions.boundResource(n.Model, record.ResourceGeneric, id, l.Binding, l.VersionTag)
 		if r == nil {
-			return &Failure{Type: "RESOURCE_NOT_FOUND", Message: fmt.Sprintf("The job of '%s' needs the resource '%s'%s, but no such resource is deployed. Deploy it and resolve the incident.",
-				n.Element.ID, id, describeBinding(l.Binding, l.VersionTag))}
+			return &Failure{
+				Type: "RESOURCE_NOT_FOUND",
+				Message: fmt.Sprintf("The job of '%s' needs the resource '%s'%s, but no such resource is deployed. "+
+					"Deploy it and resolve the incident.",
+					n.Element.ID, id, describeBinding(l.Binding, l.VersionTag)),
+			}
 		}
 		links[i] = linkedResource{strconv.FormatInt(r.Key, 10), l.ResourceType, l.LinkName}
 	}

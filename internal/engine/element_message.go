@@ -64,7 +64,8 @@ func (ex *Expressions) evaluateTimeToLive(e bpmn.Expression, vars ScopeVariables
 	d, err := schedule.ParseDuration(text)
 	if err != nil {
 		return 0, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"The time to live '%s' must return a duration, but returned '%s': %v.", e.Source, text, err) + formatWarnings(r.warnings)}
+			"The time to live '%s' must return a duration, but returned '%s': %v.", e.Source, text, err) +
+			formatWarnings(r.warnings)}
 	}
 	end, ok := d.AddTo(ex.tx.now)
 	if !ok || end < ex.tx.now {

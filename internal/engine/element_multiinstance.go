@@ -9,7 +9,11 @@ import (
 )
 
 func init() {
-	register(bpmn.MultiInstanceBody, elementKind{behavior: multiInstance{}, isScope: true, onChildCompleted: onIterationCompleted})
+	register(bpmn.MultiInstanceBody, elementKind{
+		behavior:         multiInstance{},
+		isScope:          true,
+		onChildCompleted: onIterationCompleted,
+	})
 }
 
 // multiInstance runs an activity once per item of the input collection, in parallel or sequentially. The collection is
@@ -67,7 +71,13 @@ func startItem(tx *Tx, body *Node, number int32, item []byte) {
 	body.Instance.Remaining--
 	body.Instance.Tokens++
 	tx.Instances.MarkDirty(body.Instance)
-	tx.Schedule(body.Instance.Root, Step{Op: OpActivate, Key: body.Instance.Key, Element: int32(body.Element.Inner.Index), Loop: number, Data: item})
+	tx.Schedule(body.Instance.Root, Step{
+		Op:      OpActivate,
+		Key:     body.Instance.Key,
+		Element: int32(body.Element.Inner.Index),
+		Loop:    number,
+		Data:    item,
+	})
 }
 
 // dropRemainingItems discards the items that have not been started.
@@ -137,7 +147,8 @@ func onIterationCompleted(tx *Tx, body, n *Node) *Failure {
 
 // completionVariables returns the variables for the completion condition that is evaluated when n completes.
 func completionVariables(tx *Tx, body, n *Node) loopVariables {
-	vars := loopVariables{tx.Variables.InScope(n.Instance.Key), body.Instance.Total, body.Instance.Tokens - 1, body.Instance.Finished + 1}
+	vars := loopVariables{tx.Variables.InScope(n.Instance.Key), body.Instance.Total, body.Instance.Tokens - 1,
+		body.Instance.Finished + 1}
 	if body.Element.Loop.Sequential {
 		vars.created -= body.Instance.Remaining
 	} else {

@@ -4,9 +4,11 @@ import "github.com/tutti-io/tutti/bpmn"
 
 func init() {
 	register(bpmn.IntermediateThrowEvent, elementKind{behavior: throwEvent{}, ignoresInputs: hasNoPayload,
-		events: eventSet(bpmn.NoEvent, bpmn.MessageEvent, bpmn.SignalEvent, bpmn.EscalationEvent, bpmn.LinkEvent, bpmn.CompensationEvent)})
+		events: eventSet(bpmn.NoEvent, bpmn.MessageEvent, bpmn.SignalEvent, bpmn.EscalationEvent, bpmn.LinkEvent,
+			bpmn.CompensationEvent)})
 	register(bpmn.EndEvent, elementKind{behavior: endEvent{}, ignoresInputs: hasNoPayload,
-		events: eventSet(bpmn.NoEvent, bpmn.TerminateEvent, bpmn.ErrorEvent, bpmn.MessageEvent, bpmn.SignalEvent, bpmn.EscalationEvent, bpmn.CompensationEvent)})
+		events: eventSet(bpmn.NoEvent, bpmn.TerminateEvent, bpmn.ErrorEvent, bpmn.MessageEvent, bpmn.SignalEvent,
+			bpmn.EscalationEvent, bpmn.CompensationEvent)})
 }
 
 // hasNoPayload reports whether a throw event sends no variables.
@@ -36,7 +38,11 @@ func (throwEvent) leave(tx *Tx, n *Node) ([]*bpmn.Flow, *Failure) {
 		scope := tx.Instances.Parent(n)
 		scope.Instance.Tokens++
 		tx.Instances.MarkDirty(scope.Instance)
-		tx.Schedule(n.Instance.Root, Step{Op: OpActivate, Key: scope.Instance.Key, Element: int32(n.Element.Link.Target.Index)})
+		tx.Schedule(n.Instance.Root, Step{
+			Op:      OpActivate,
+			Key:     scope.Instance.Key,
+			Element: int32(n.Element.Link.Target.Index),
+		})
 		return nil, nil
 	}
 	return n.Element.Outgoing, nil

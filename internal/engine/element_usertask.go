@@ -72,10 +72,21 @@ func (userTask) terminate(tx *Tx, n *Node) bool {
 func (ut *UserTasks) Prepare(n *Node) (*state.UserTask, *Failure) {
 	def, vars := n.Element.UserTask, ut.tx.Variables.InScope(n.Instance.Key)
 	p := ut.tx.Instances.Process(n.Instance.Process)
-	t := &state.UserTask{UserTask: record.UserTask{Name: n.Element.Name, State: taskCreated, CreatedAt: ut.tx.now,
-		DefinitionKey: n.Model.Definition.Key, DefinitionID: n.Model.Definition.ID, DefinitionVersion: n.Model.Definition.Version, ProcessName: n.Model.Definition.Name,
-		ProcessInstance: n.Instance.Process, RootInstance: n.Instance.Root, ElementInstance: n.Instance.Key, ElementID: n.Element.ID,
-		TenantID: p.Tenant, Tags: p.Tags}}
+	t := &state.UserTask{UserTask: record.UserTask{
+		Name:              n.Element.Name,
+		State:             taskCreated,
+		CreatedAt:         ut.tx.now,
+		DefinitionKey:     n.Model.Definition.Key,
+		DefinitionID:      n.Model.Definition.ID,
+		DefinitionVersion: n.Model.Definition.Version,
+		ProcessName:       n.Model.Definition.Name,
+		ProcessInstance:   n.Instance.Process,
+		RootInstance:      n.Instance.Root,
+		ElementInstance:   n.Instance.Key,
+		ElementID:         n.Element.ID,
+		TenantID:          p.Tenant,
+		Tags:              p.Tags,
+	}}
 	if t.Name == "" {
 		t.Name = n.Element.ID
 	}
@@ -105,7 +116,8 @@ func (ut *UserTasks) Prepare(n *Node) (*state.UserTask, *Failure) {
 	}
 	if priority < 0 || priority > 100 {
 		return nil, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"The priority of user task '%s' must be from 0 to 100, but '%s' returned %d.", n.Element.ID, def.Priority.Source, priority)}
+			"The priority of user task '%s' must be from 0 to 100, but '%s' returned %d.",
+			n.Element.ID, def.Priority.Source, priority)}
 	}
 	t.Priority = int32(priority)
 	return t, ut.resolveForm(n, t, vars)

@@ -83,9 +83,14 @@ func New(o Options, extensions Extensions) *Engine {
 		o.Partitions = 1
 	}
 	e := &Engine{
-		opts:             o,
-		extensions:       extensions,
-		tuning:           tuning{StepLimit: maxCommandSteps, MaxHops: maxHops, InlineLimit: MaxInlineInstances, ScanChunk: MaxChunk},
+		opts:       o,
+		extensions: extensions,
+		tuning: tuning{
+			StepLimit:   maxCommandSteps,
+			MaxHops:     maxHops,
+			InlineLimit: MaxInlineInstances,
+			ScanChunk:   MaxChunk,
+		},
 		latestVersions:   map[string]int64{},
 		clusterVariables: map[string]feel.Value{},
 		firstActivatable: map[JobQueue]int64{},
@@ -122,7 +127,8 @@ func (e *Engine) ResetCaches() {
 	clear(e.firstWaitingJoin)
 	clear(e.upstreams.sets)
 	e.upstreams.size = 0
-	e.earliestDue, e.foregroundCursor, e.expensiveCursor, e.backgroundCursor = math.MinInt64, 0, expensiveLane, backgroundLane
+	e.earliestDue, e.foregroundCursor, e.expensiveCursor, e.backgroundCursor = math.MinInt64, 0, expensiveLane,
+		backgroundLane
 }
 
 // Reply is the response to one command.

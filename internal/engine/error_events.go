@@ -22,7 +22,8 @@ func (c *ThrowError) Execute(tx *Tx, _ Call) (any, *Rejection) {
 		return nil, r
 	}
 	if j.JobKind != kindElementJob && j.JobKind != kindAdHocJob {
-		return nil, Reject(InvalidState, "Job %d cannot be ended with an error: it is of kind '%s', and listener jobs cannot throw BPMN errors. Fail the job instead.", c.Key, j.JobKind)
+		return nil, Reject(InvalidState, "Job %d cannot be ended with an error: it is of kind '%s', and listener jobs "+
+			"cannot throw BPMN errors. Fail the job instead.", c.Key, j.JobKind)
 	}
 	j.ErrorCode, j.ErrorMessage = c.Code, TruncateMessage(c.Message)
 	catcher, host, known := findCatchEvent(tx, n, bpmn.ErrorEvent, c.Code)
@@ -36,7 +37,12 @@ func (c *ThrowError) Execute(tx *Tx, _ Call) (any, *Rejection) {
 		return nil, nil
 	}
 	tx.Jobs.finish(n, j, jobErrorThrown)
-	tx.Schedule(host.Instance.Root, Step{Op: OpEvent, Key: host.Instance.Key, Element: int32(catcher.Index), Data: c.Variables})
+	tx.Schedule(host.Instance.Root, Step{
+		Op:      OpEvent,
+		Key:     host.Instance.Key,
+		Element: int32(catcher.Index),
+		Data:    c.Variables,
+	})
 	return nil, nil
 }
 
@@ -56,7 +62,9 @@ func throwEndEventError(tx *Tx, n *Node) (bool, *Failure) {
 
 // findCatchEvent searches from n upwards, across call activities, for the event that catches an error or escalation.
 // Within a scope an exact code wins over a catch-all. If there is no match, known lists the codes found.
-func findCatchEvent(tx *Tx, n *Node, kind bpmn.EventType, code string) (catcher *bpmn.Element, host *Node, known []string) {
+func findCatchEvent(
+	tx *Tx, n *Node, kind bpmn.EventType, code string,
+) (catcher *bpmn.Element, host *Node, known []string) {
 	for n != nil {
 		var catchAll *bpmn.Element
 		for _, el := range candidateCatchEvents(n) {

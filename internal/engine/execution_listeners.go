@@ -17,7 +17,11 @@ const (
 	kindAdHocJob     = "AD_HOC_SUB_PROCESS"
 )
 
-var listenerEvents = map[bpmn.ListenerEvent]string{bpmn.ListenerStart: "START", bpmn.ListenerEnd: "END", bpmn.ListenerBeforeAll: "UNSPECIFIED"}
+var listenerEvents = map[bpmn.ListenerEvent]string{
+	bpmn.ListenerStart:     "START",
+	bpmn.ListenerEnd:       "END",
+	bpmn.ListenerBeforeAll: "UNSPECIFIED",
+}
 
 // startNextListener creates the job of the next listener of the current stage; waits is false if all have run. As in
 // Camunda 8, all listeners of the stage run again after a job could not be created.

@@ -38,7 +38,11 @@ func (ex *Expressions) baseEnvironment() *feel.Environment {
 	if ex.budget == nil { // all expressions of a step share one budget, which bounds the step's duration
 		ex.budget = feel.NewBudget(ex.tx.engine.opts.Limits)
 	}
-	return &feel.Environment{NowMillis: ex.tx.now, Seed: uint64(ex.tx.engine.opts.Partition)<<keyBits + uint64(ex.tx.meta.LastKey), Budget: ex.budget}
+	return &feel.Environment{
+		NowMillis: ex.tx.now,
+		Seed:      uint64(ex.tx.engine.opts.Partition)<<keyBits + uint64(ex.tx.meta.LastKey),
+		Budget:    ex.budget,
+	}
 }
 
 // evaluation is the value of an expression with its source and warnings.
@@ -90,7 +94,8 @@ func formatWarnings(warnings []feel.Warning) string {
 // typeMismatch returns the failure for a value that does not have the expected type.
 func (r evaluation) typeMismatch(expected string) *Failure {
 	return &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-		"The expression '%s' must return %s, but returned %s.", r.source, expected, r.TypeName()) + formatWarnings(r.warnings)}
+		"The expression '%s' must return %s, but returned %s.", r.source, expected, r.TypeName()) +
+		formatWarnings(r.warnings)}
 }
 
 // evaluateString evaluates an expression that must return a string.

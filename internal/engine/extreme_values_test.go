@@ -10,7 +10,8 @@ import (
 )
 
 func TestExtremeCommandValuesKeepStateConsistent(t *testing.T) {
-	docs := [][]byte{nil, {}, []byte("null"), []byte("["), []byte(`{"a"`), []byte(`{"a":`), []byte(`{"a":1,"a":{}}`), []byte("{\"\x00\":\"\xff\"}"), []byte(`{"":null}`)}
+	docs := [][]byte{nil, {}, []byte("null"), []byte("["), []byte(`{"a"`), []byte(`{"a":`), []byte(`{"a":1,"a":{}}`),
+		[]byte("{\"\x00\":\"\xff\"}"), []byte(`{"":null}`)}
 	numbers := []int64{0, 1, -1, math.MaxInt64, math.MinInt64, 1 << engine.KeyBits, 77<<engine.KeyBits + 1}
 	texts := []string{"", "p", "a", "\x00", "\xff\xfe", "m", "begin", "sig"}
 	var cmds []func(tc *testCluster) engine.Command
@@ -55,7 +56,13 @@ func TestExtremeCommandValuesKeepStateConsistent(t *testing.T) {
 	}
 	for _, text := range texts {
 		add(func(*testCluster) engine.Command {
-			return &engine.CreateInstance{ProcessID: text, Tenant: text, Start: []string{text}, TerminateAfter: []string{text}, Fetch: []string{text}}
+			return &engine.CreateInstance{
+				ProcessID:      text,
+				Tenant:         text,
+				Start:          []string{text},
+				TerminateAfter: []string{text},
+				Fetch:          []string{text},
+			}
 		})
 		add(func(*testCluster) engine.Command {
 			return &engine.CreateInstance{ProcessID: "p", Start: []string{text}}

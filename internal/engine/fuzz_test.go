@@ -22,7 +22,8 @@ start g signal=sig -> merge`)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); rejection != nil || err != nil {
+	if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); rejection != nil ||
+		err != nil {
 		t.Fatal(rejection, err)
 	}
 	tc.send(1, &engine.CreateInstance{ProcessID: "p"})
@@ -41,13 +42,26 @@ func FuzzReceive(f *testing.F) {
 	for _, s := range snap.subs {
 		sub = s
 	}
-	for _, m := range []engine.PartitionMessage{&engine.OpenSubscription{MessageSub: state.MessageSub{Key: 1, Name: "m", CorrelationKey: "k", Instance: sub.Instance, Partition: 2}},
+	for _, m := range []engine.PartitionMessage{&engine.OpenSubscription{
+		MessageSub: state.MessageSub{Key: 1, Name: "m", CorrelationKey: "k", Instance: sub.Instance, Partition: 2},
+	},
 		&engine.OpenSubscription{MessageSub: state.MessageSub{Key: 1, Name: "m", Partition: 77}},
-		&engine.CloseSubscription{Key: sub.Key}, &engine.Delivery{Key: sub.Key, Instance: sub.Instance, Element: sub.Element, Message: 1},
-		&engine.Delivery{Key: 1, Instance: 2, Element: -1}, &engine.DeliveryAccepted{Key: sub.Key}, &engine.DeliveryRejected{Key: sub.Key, Message: 3}, &engine.DistributionAck{Key: 1},
-		&globaltables.Replication{Key: 1, Rows: []state.Row{state.ClusterVariableRow("", "v", &state.ClusterVariable{}), {Table: 1, Value: []byte("no meta")}}},
-		&engine.SignalMessage{Name: "sig", Tenant: engine.DefaultTenant}, &deployment.Uninstall{Key: 1, Resource: 2}, &deployment.Install{Key: 3, Definitions: []*state.Definition{{}}},
-		&engine.Publication{Name: "m", CorrelationKey: "k1", TimeToLive: 1}, &engine.Publication{Name: "m", TimeToLive: -1 << 62}} {
+		&engine.CloseSubscription{Key: sub.Key}, &engine.Delivery{
+			Key:      sub.Key,
+			Instance: sub.Instance,
+			Element:  sub.Element,
+			Message:  1,
+		},
+		&engine.Delivery{Key: 1, Instance: 2, Element: -1}, &engine.DeliveryAccepted{Key: sub.Key},
+		&engine.DeliveryRejected{Key: sub.Key, Message: 3}, &engine.DistributionAck{Key: 1},
+		&globaltables.Replication{
+			Key:  1,
+			Rows: []state.Row{state.ClusterVariableRow("", "v", &state.ClusterVariable{}), {Table: 1, Value: []byte("no meta")}},
+		},
+		&engine.SignalMessage{Name: "sig", Tenant: engine.DefaultTenant}, &deployment.Uninstall{Key: 1, Resource: 2},
+		&deployment.Install{Key: 3, Definitions: []*state.Definition{{}}},
+		&engine.Publication{Name: "m", CorrelationKey: "k1", TimeToLive: 1},
+		&engine.Publication{Name: "m", TimeToLive: -1 << 62}} {
 		f.Add(engine.EncodeMessage(m))
 	}
 	f.Fuzz(func(t *testing.T, payload []byte) {

@@ -57,7 +57,9 @@ const AllEvents = "all"
 func (gs *Globals) TaskListeners() []*state.GlobalListener {
 	if gs.tx.engine.listeners == nil {
 		gs.tx.engine.listeners = gs.tx.State.AllGlobalListeners()
-		slices.SortStableFunc(gs.tx.engine.listeners, func(x, y *state.GlobalListener) int { return cmp.Compare(y.Priority, x.Priority) })
+		slices.SortStableFunc(gs.tx.engine.listeners, func(x, y *state.GlobalListener) int {
+			return cmp.Compare(y.Priority, x.Priority)
+		})
 	}
 	return gs.tx.engine.listeners
 }

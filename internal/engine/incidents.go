@@ -17,10 +17,21 @@ func (ins *Incidents) Raise(n *Node, f *Failure) {
 	if n.Instance.Incident != 0 {
 		ins.Clear(n)
 	}
-	i := &record.Incident{Key: ins.tx.NewKey(), DefinitionKey: n.Model.Definition.Key, DefinitionID: n.Model.Definition.ID,
-		ProcessInstance: n.Instance.Process, RootInstance: n.Instance.Root, ElementInstance: n.Instance.Key, ElementID: n.Element.ID,
-		JobKey: f.Job, ErrorType: f.Type, Message: TruncateMessage(f.Message), State: StateActive, CreatedAt: ins.tx.now,
-		TenantID: n.Model.Definition.TenantID}
+	i := &record.Incident{
+		Key:             ins.tx.NewKey(),
+		DefinitionKey:   n.Model.Definition.Key,
+		DefinitionID:    n.Model.Definition.ID,
+		ProcessInstance: n.Instance.Process,
+		RootInstance:    n.Instance.Root,
+		ElementInstance: n.Instance.Key,
+		ElementID:       n.Element.ID,
+		JobKey:          f.Job,
+		ErrorType:       f.Type,
+		Message:         TruncateMessage(f.Message),
+		State:           StateActive,
+		CreatedAt:       ins.tx.now,
+		TenantID:        n.Model.Definition.TenantID,
+	}
 	n.Instance.Incident = i.Key
 	ins.tx.Instances.MarkDirty(n.Instance)
 	ins.tx.State.PutIncident(i)
@@ -84,7 +95,8 @@ func (c *ResolveIncident) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	}
 	n.Instance.StaleInputs = tx.Lifecycle.activatingElement(n) != nil
 	tx.Instances.MarkDirty(n.Instance)
-	if tx.Schedule(n.Instance.Root, Step{Op: opResume, Key: n.Instance.Key}); n.Instance.UserTask != 0 { // a task listener may have failed
+	// a task listener may have failed
+	if tx.Schedule(n.Instance.Root, Step{Op: opResume, Key: n.Instance.Key}); n.Instance.UserTask != 0 {
 		tx.Schedule(n.Instance.Root, Step{Op: OpTask, Key: n.Instance.Key})
 	}
 	return nil, nil

@@ -22,7 +22,8 @@ func (s *stateSnapshot) checkJoins(tx *engine.Tx, report func(string, ...any)) {
 		}
 		comes := false
 		for _, i := range s.instances {
-			comes = comes || i.Scope == at.scope && leadsTo(scope.Model.Process.Elements[i.Element], gateway, taken, map[*bpmn.Element]bool{gateway: true})
+			comes = comes || i.Scope == at.scope && leadsTo(scope.Model.Process.Elements[i.Element], gateway, taken,
+				map[*bpmn.Element]bool{gateway: true})
 		}
 		if !comes {
 			report("%s waits in %d, but no token can reach it", gateway.ID, at.scope)
@@ -123,7 +124,8 @@ func (n *fixture) mustDeploy(model string) {
 func TestManyWaitingInclusiveJoinsBoundReads(t *testing.T) {
 	const joins, pathLength, chunk = 200, 200, 20
 	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "joins")
-	n.partitions[0].engine.Tuning().StepLimit, n.partitions[0].engine.Tuning().MaxHops = engine.MaxCommandSteps, engine.MaxHops
+	n.partitions[0].engine.Tuning().StepLimit, n.partitions[0].engine.Tuning().MaxHops = engine.MaxCommandSteps,
+		engine.MaxHops
 	n.partitions[0].engine.Tuning().ScanChunk = chunk
 	var m strings.Builder
 	m.WriteString("process gates\nstart gs -> parallel gp -> service gu type=work")
@@ -171,9 +173,10 @@ func TestJoinScanRepeatsAfterConcurrentMove(t *testing.T) {
 					n.send(1, &engine.CompleteJob{Key: key})
 				}
 			}
-			takeSnapshot(n.partitions[0]).checkJoins(n.partitions[0].engine.Begin(n.partitions[0].state(), n.now), func(format string, args ...any) {
-				t.Errorf("a path of %d, chunks of %d: "+format, append([]any{pathLength, chunk}, args...)...)
-			})
+			takeSnapshot(n.partitions[0]).checkJoins(n.partitions[0].engine.Begin(n.partitions[0].state(), n.now),
+				func(format string, args ...any) {
+					t.Errorf("a path of %d, chunks of %d: "+format, append([]any{pathLength, chunk}, args...)...)
+				})
 		}
 	}
 }
@@ -181,7 +184,8 @@ func TestJoinScanRepeatsAfterConcurrentMove(t *testing.T) {
 func TestInclusiveJoinCostIsIndependentOfScopeSize(t *testing.T) {
 	const tasks = 2000
 	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "wide")
-	n.partitions[0].engine.Tuning().StepLimit, n.partitions[0].engine.Tuning().MaxHops = engine.MaxCommandSteps, engine.MaxHops
+	n.partitions[0].engine.Tuning().StepLimit, n.partitions[0].engine.Tuning().MaxHops = engine.MaxCommandSteps,
+		engine.MaxHops
 	n.mustDeploy(`process crowd
 start cs -> exclusive cx -> script cc expr="=i + 1" result=i -> parallel cp -> service ca type=apart -> end ca2
 cp -> service cb type=joining -> inclusive cj -> end ce

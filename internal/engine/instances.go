@@ -157,7 +157,9 @@ func rejectStopped(root int64) *Rejection {
 func (is *Instances) ForCommand(key int64) (*Node, *Rejection) {
 	if i := is.Get(key); i != nil && !is.tx.Scheduler.isStopped(i.Root) {
 		if s := is.tx.Scheduler.ActiveMigration(i.Root); s != nil {
-			return nil, Reject(InvalidState, "Process instance %d is being migrated to another process definition. Try again when the migration has finished.", s.Key)
+			return nil, Reject(InvalidState,
+				"Process instance %d is being migrated to another process definition. Try again when the migration has finished.",
+				s.Key)
 		}
 	}
 	return is.forCommandDuringMigration(key)

@@ -34,10 +34,23 @@ type stateSnapshot struct {
 }
 
 func takeSnapshot(p *testPartition) *stateSnapshot {
-	s := &stateSnapshot{instances: map[int64]*state.Instance{}, processes: map[int64]*state.Process{}, jobs: map[int64]*record.Job{},
-		tasks: map[int64]*state.UserTask{}, incidents: map[int64]*record.Incident{}, timers: map[int64]*state.Timer{},
-		messages: map[int64]*state.MessageSub{}, variables: map[int64]*state.Variable{}, tokens: map[int64]int32{}, resting: map[int64]int32{}, joins: map[joinID][]int32{},
-		activatable: map[int64]bool{}, due: map[state.Due]bool{}, waits: map[int64]bool{}, stopped: map[int64]bool{}}
+	s := &stateSnapshot{
+		instances:   map[int64]*state.Instance{},
+		processes:   map[int64]*state.Process{},
+		jobs:        map[int64]*record.Job{},
+		tasks:       map[int64]*state.UserTask{},
+		incidents:   map[int64]*record.Incident{},
+		timers:      map[int64]*state.Timer{},
+		messages:    map[int64]*state.MessageSub{},
+		variables:   map[int64]*state.Variable{},
+		tokens:      map[int64]int32{},
+		resting:     map[int64]int32{},
+		joins:       map[joinID][]int32{},
+		activatable: map[int64]bool{},
+		due:         map[state.Due]bool{},
+		waits:       map[int64]bool{},
+		stopped:     map[int64]bool{},
+	}
 	p.state().EachDue(-1<<63, func(d state.Due) bool { s.due[d] = true; return true })
 	p.state().Inspect(func(e state.Entry) {
 		switch v := e.Value.(type) {
@@ -200,7 +213,8 @@ func (s *stateSnapshot) checkDue(report func(string, ...any)) {
 	expected := map[state.Due]bool{}
 	for key, j := range s.jobs {
 		if on := !j.Withheld && !j.Activated; on != s.activatable[key] {
-			report("job %d of %s in state %s (activated: %t) is activatable: %t", key, j.ElementID, j.State, j.Activated, s.activatable[key])
+			report("job %d of %s in state %s (activated: %t) is activatable: %t",
+				key, j.ElementID, j.State, j.Activated, s.activatable[key])
 		}
 		if j.Activated {
 			expected[state.Due{At: j.Deadline, Kind: state.DueJob, Key: key}] = true
@@ -272,7 +286,8 @@ func (tc *testCluster) checkIdleInvariants() {
 		tc.checkReadModel(s, report)
 	}
 	for key, m := range messageSubs {
-		tc.violations = append(tc.violations, fmt.Sprintf("message subscription %d to '%s' has no element that waits", key, m.Name))
+		tc.violations = append(tc.violations, fmt.Sprintf("message subscription %d to '%s' has no element that waits",
+			key, m.Name))
 	}
 	tc.checkReadModelActive(all)
 }
@@ -300,7 +315,8 @@ func (s *stateSnapshot) isInWaitState(n *engine.Node) bool {
 	case engine.IsScope(n.Element):
 		return i.Tokens > 0 || n.Element.Type == bpmn.AdHocSubProcess && !engine.IsAdHocDone(n)
 	}
-	return i.UserTask != 0 || i.Called != 0 || n.Element.Event == bpmn.CompensationEvent && i.Remaining > 0 || s.waits[i.Key] || n.Element.Type == bpmn.EventBasedGateway && i.HasSubscriptions
+	return i.UserTask != 0 || i.Called != 0 || n.Element.Event == bpmn.CompensationEvent && i.Remaining > 0 ||
+		s.waits[i.Key] || n.Element.Type == bpmn.EventBasedGateway && i.HasSubscriptions
 }
 
 // checkReadModel checks that the read model contains every entity of the state.
@@ -314,7 +330,8 @@ func (tc *testCluster) checkReadModel(s *stateSnapshot, report func(string, ...a
 			continue
 		}
 		r, ok := tc.readModel[entityID{record.KindElementInstance, key}].(*record.ElementInstance)
-		if !ok || r.State != engine.StateActive || r.HasIncident != (i.Incidents > 0) || r.IncidentKey != i.Incident || r.ScopeKey != i.Scope {
+		if !ok || r.State != engine.StateActive || r.HasIncident != (i.Incidents > 0) || r.IncidentKey != i.Incident ||
+			r.ScopeKey != i.Scope {
 			report("element instance %d is shown as %+v", key, r)
 		}
 	}
@@ -381,7 +398,8 @@ func (tc *testCluster) checkClusterVariables() {
 		if i == 0 {
 			first = all.String()
 		} else if all.String() != first {
-			tc.violations = append(tc.violations, fmt.Sprintf("idle partition %d has other cluster variables than the first:\n%sinstead of\n%s", p.number, all.String(), first))
+			tc.violations = append(tc.violations, fmt.Sprintf(
+				"idle partition %d has other cluster variables than the first:\n%sinstead of\n%s", p.number, all.String(), first))
 		}
 	}
 }

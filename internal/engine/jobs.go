@@ -64,11 +64,25 @@ func (js *Jobs) prepare(n *Node, def *bpmn.Job) (*record.Job, *Failure) {
 		return nil, f
 	}
 	p := js.tx.Instances.Process(n.Instance.Process)
-	j := &record.Job{Type: jobType, JobKind: kindElementJob, ListenerEvent: "UNSPECIFIED", State: jobCreated,
-		Retries: int32(retries), Priority: int32(priority), CreatedAt: js.tx.now, UpdatedAt: js.tx.now,
-		DefinitionKey: n.Model.Definition.Key, DefinitionID: n.Model.Definition.ID, DefinitionVersion: n.Model.Definition.Version,
-		ProcessInstance: n.Instance.Process, RootInstance: n.Instance.Root, ElementInstance: n.Instance.Key, ElementID: n.Element.ID,
-		TenantID: p.Tenant, Tags: p.Tags}
+	j := &record.Job{
+		Type:              jobType,
+		JobKind:           kindElementJob,
+		ListenerEvent:     "UNSPECIFIED",
+		State:             jobCreated,
+		Retries:           int32(retries),
+		Priority:          int32(priority),
+		CreatedAt:         js.tx.now,
+		UpdatedAt:         js.tx.now,
+		DefinitionKey:     n.Model.Definition.Key,
+		DefinitionID:      n.Model.Definition.ID,
+		DefinitionVersion: n.Model.Definition.Version,
+		ProcessInstance:   n.Instance.Process,
+		RootInstance:      n.Instance.Root,
+		ElementInstance:   n.Instance.Key,
+		ElementID:         n.Element.ID,
+		TenantID:          p.Tenant,
+		Tags:              p.Tags,
+	}
 	for _, h := range def.Headers {
 		j.Headers = append(j.Headers, record.Header{Name: h.Key, Value: h.Value})
 	}
@@ -135,10 +149,12 @@ func (js *Jobs) Cancel(n *Node) {
 func (js *Jobs) forCommand(key int64, verb string) (*Node, *record.Job, *Rejection) {
 	j := js.tx.State.Job(key)
 	if j == nil {
-		return nil, nil, Reject(NotFound, "Job %d cannot be %s: no such job is open. It does not exist, or was finished or canceled.", key, verb)
+		return nil, nil, Reject(NotFound,
+			"Job %d cannot be %s: no such job is open. It does not exist, or was finished or canceled.", key, verb)
 	}
 	if j.Withheld {
-		return nil, nil, Reject(InvalidState, "Job %d cannot be %s: it is in state '%s'. Expected a job that is activatable or activated.", key, verb, j.State)
+		return nil, nil, Reject(InvalidState,
+			"Job %d cannot be %s: it is in state '%s'. Expected a job that is activatable or activated.", key, verb, j.State)
 	}
 	open := js.tx.Instances.ForCommand
 	if verb == "completed" && j.JobKind == kindElementJob { // do not lose a worker's result to a migration
@@ -148,8 +164,10 @@ func (js *Jobs) forCommand(key int64, verb string) (*Node, *record.Job, *Rejecti
 	if r != nil {
 		return nil, nil, r
 	}
-	if n == nil || j.JobKind != kindTaskJob && (n.Instance.Stage == state.Terminate || js.tx.Instances.isTerminationPending(n.Instance)) {
-		return nil, nil, Reject(NotFound, "Job %d cannot be %s: its element instance %d has ended.", key, verb, j.ElementInstance)
+	if n == nil || j.JobKind != kindTaskJob &&
+		(n.Instance.Stage == state.Terminate || js.tx.Instances.isTerminationPending(n.Instance)) {
+		return nil, nil, Reject(NotFound, "Job %d cannot be %s: its element instance %d has ended.",
+			key, verb, j.ElementInstance)
 	}
 	return n, j, nil
 }

@@ -11,7 +11,8 @@ import (
 
 // FuzzDocument checks that EachField never panics and agrees with encoding/json on valid objects.
 func FuzzDocument(f *testing.F) {
-	for _, seed := range []string{`{}`, `{"a":1}`, ` { "a" : [1,{"b":"}"}] , "\u00e9" : "x\"" } `, `{"a":1,"a":2}`, `{"a"`, `{"a":`, `{"a":"`, `{"a":1,}`, `[`, `{"a":}`, `{"":null}`, `{"a\\":1}`} {
+	for _, seed := range []string{`{}`, `{"a":1}`, ` { "a" : [1,{"b":"}"}] , "\u00e9" : "x\"" } `, `{"a":1,"a":2}`, `{"a"`,
+		`{"a":`, `{"a":"`, `{"a":1,}`, `[`, `{"a":}`, `{"":null}`, `{"a\\":1}`} {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, doc []byte) {
@@ -34,7 +35,8 @@ func FuzzDocument(f *testing.F) {
 
 func TestReplaceItemsMatchesDecoding(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 5))
-	items := []string{`null`, `1`, `-2.5e3`, `"a"`, `""`, `"\\"`, `"\""`, `"\\\",]"`, `[]`, `[1,[2,"]"]]`, `{"a":{"b":[1,"}"]}}`, `{}`, `"ü,"`}
+	items := []string{`null`, `1`, `-2.5e3`, `"a"`, `""`, `"\\"`, `"\""`, `"\\\",]"`, `[]`, `[1,[2,"]"]]`,
+		`{"a":{"b":[1,"}"]}}`, `{}`, `"ü,"`}
 	for range 2000 {
 		list, want := []string{}, []any{}
 		for range r.IntN(6) {

@@ -123,7 +123,8 @@ func (lc *Lifecycle) begin(n *Node) (waits bool, f *Failure) {
 // scheduled.
 func (lc *Lifecycle) canComplete(n *Node) bool {
 	k := kindOf(n.Element)
-	return n.Instance.Stage == state.Work && !(k.isScope && (n.Instance.Tokens > 0 || n.Instance.Remaining > 0)) && (k.isDone == nil || k.isDone(n)) &&
+	return n.Instance.Stage == state.Work && !(k.isScope && (n.Instance.Tokens > 0 || n.Instance.Remaining > 0)) &&
+		(k.isDone == nil || k.isDone(n)) &&
 		(n.Instance.Scope == 0 || !IsClosing(lc.tx.Instances.Parent(n))) // otherwise its scope is about to terminate it
 }
 
@@ -228,7 +229,12 @@ func (lc *Lifecycle) finishTermination(n *Node) {
 	}
 	scope := lc.tx.Instances.Parent(n)
 	if n.Instance.Triggered > 0 && !IsClosing(scope) {
-		lc.tx.Schedule(n.Instance.Root, Step{Op: OpActivate, Key: scope.Instance.Key, Element: n.Instance.Triggered - 1, Data: n.Instance.Payload})
+		lc.tx.Schedule(n.Instance.Root, Step{
+			Op:      OpActivate,
+			Key:     scope.Instance.Key,
+			Element: n.Instance.Triggered - 1,
+			Data:    n.Instance.Payload,
+		})
 		return
 	}
 	if n.Instance.Forced && scope.Instance.Tokens == 1 && !IsClosing(scope) && !lc.progressedSinceModification(scope) {

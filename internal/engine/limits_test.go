@@ -22,7 +22,8 @@ func TestCallDepthLimitRaisesIncident(t *testing.T) {
 	if n := countProcesses(tc); n != engine.MaxCallDepth+1 {
 		t.Errorf("%d instances are active, want the first and %d that were called", n, engine.MaxCallDepth)
 	}
-	if len(incidents) != 1 || incidents[0].ErrorType != engine.CalledElementError || !strings.Contains(incidents[0].Message, "call depth 1001") {
+	if len(incidents) != 1 || incidents[0].ErrorType != engine.CalledElementError ||
+		!strings.Contains(incidents[0].Message, "call depth 1001") {
 		t.Errorf("the incidents are %+v, want one for the call depth", incidents)
 	}
 	tc.send(1, &engine.CancelInstance{Key: first})
@@ -89,7 +90,8 @@ func TestLongErrorMessageIsTruncated(t *testing.T) {
 	if err := tc.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
-	if snapshot == nil || len(snapshot.Message) > engine.MaxMessageBytes+len("...") || !strings.HasSuffix(snapshot.Message, "é...") {
+	if snapshot == nil || len(snapshot.Message) > engine.MaxMessageBytes+len("...") ||
+		!strings.HasSuffix(snapshot.Message, "é...") {
 		t.Errorf("the incident is %+.100v, want one with a truncated message", snapshot)
 	}
 }

@@ -83,7 +83,8 @@ func (vs *Variables) applyOutputs(n *Node) *Failure {
 		vs.SetLocals(n, result)
 		return vs.mapOutputs(n)
 	case takesEventVariables(n.Element):
-		if n.Instance.HasLocals && n.Element.Event != bpmn.ErrorEvent { // an error's variables stay local unless they are mapped
+		// an error's variables stay local unless they are mapped
+		if n.Instance.HasLocals && n.Element.Event != bpmn.ErrorEvent {
 			own, f := vs.locals(n)
 			if f != nil {
 				return f

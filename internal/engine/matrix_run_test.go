@@ -143,7 +143,11 @@ func (r *matrixRun) completeNewestTask() bool {
 		r.execute(&engine.CompleteTask{Key: task.Key, Variables: r.calculate(task.ElementInstance)})
 	case len(open.subs) > 0:
 		sub := open.subs[len(open.subs)-1]
-		r.execute(&engine.PublishMessage{Name: sub.Name, CorrelationKey: sub.CorrelationKey, Variables: r.calculate(sub.Instance)})
+		r.execute(&engine.PublishMessage{
+			Name:           sub.Name,
+			CorrelationKey: sub.CorrelationKey,
+			Variables:      r.calculate(sub.Instance),
+		})
 	default:
 		return false
 	}

@@ -50,7 +50,8 @@ var matrixScopes = []matrixFragment{
 	{"subProcess", "sub o {\nstart o1 -> BODY -> end last\n}"},
 	{"localVariables", "sub o in.result==null in.results==null {\nstart o1 -> BODY -> end last\n}"},
 	{"multiInstance", "sub o each==[1] {\nstart o1 -> BODY -> end last\n}"},
-	{"eventSubProcess", "throw o2 escalation=e\neventsub o {\nstart o1 escalation=e non-interrupting -> BODY -> end last\n}"},
+	{"eventSubProcess",
+		"throw o2 escalation=e\neventsub o {\nstart o1 escalation=e non-interrupting -> BODY -> end last\n}"},
 	{"adHoc", `adhoc o active="=[\"o1\"]" {` + "\ntask o1 -> BODY -> task last\n}"},
 	{"calledProcess", "call o process=outer\nprocess outer\nstart o1 -> BODY -> end last"},
 }

@@ -29,7 +29,8 @@ boundary b on a message=m key="=k" non-interrupting -> end be`)
 				sub = s
 			}
 		})
-		if published, ok := tc.replies[id].value.(*engine.Published); !ok || sub == nil || sub.Message != 0 || sub.After != published.Key {
+		if published, ok := tc.replies[id].value.(*engine.Published); !ok || sub == nil || sub.Message != 0 ||
+			sub.After != published.Key {
 			t.Fatalf("the response is %+v, the subscription %+v", tc.replies[id], sub)
 		}
 	}
@@ -107,7 +108,11 @@ start s -> catch c message=m key="=k" -> end e`)
 		return tc.replies[id].value
 	}
 	start := func(process string) int64 {
-		return do(&engine.CreateInstance{ProcessID: process, Version: -1, Variables: []byte(`{"k":"x"}`)}).(*engine.Created).Key
+		return do(&engine.CreateInstance{
+			ProcessID: process,
+			Version:   -1,
+			Variables: []byte(`{"k":"x"}`),
+		}).(*engine.Created).Key
 	}
 	publish := func() int64 {
 		return do(&engine.PublishMessage{Name: "m", CorrelationKey: "x", TimeToLive: 3_600_000}).(*engine.Published).Key

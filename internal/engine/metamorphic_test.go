@@ -62,7 +62,11 @@ func TestMetamorphicMigration(t *testing.T) {
 		r.beforeEachTask = func() {
 			for _, key := range sortedKeys(takeSnapshot(r.partition(1)).processes) {
 				m := r.reader().Instances.Node(key).Model
-				r.execute(&migration.MigrateInstance{Key: key, Target: otherVersion[m.Definition.Key], Mapping: identityMapping(m.Process)})
+				r.execute(&migration.MigrateInstance{
+					Key:     key,
+					Target:  otherVersion[m.Definition.Key],
+					Mapping: identityMapping(m.Process),
+				})
 			}
 		}
 		r.start(matrixStartVariables())
@@ -97,7 +101,8 @@ func (r *matrixRun) startWithIncidents() {
 	variables := matrixStartVariables()
 	variables["base"], variables["offset"] = nil, nil
 	r.start(variables)
-	for _, listener := range r.execute(&engine.ActivateJobs{Type: "before", Max: 3, Timeout: 1000}).(*engine.Activated).Jobs {
+	for _, listener := range r.execute(
+		&engine.ActivateJobs{Type: "before", Max: 3, Timeout: 1000}).(*engine.Activated).Jobs {
 		r.completeJob(listener.Job)
 	}
 	if len(takeSnapshot(r.partition(1)).incidents) == 0 {
@@ -110,7 +115,10 @@ func TestMetamorphicActivationIncident(t *testing.T) {
 		r := newMatrixRun(t, c)
 		r.startWithIncidents()
 		incidents := takeSnapshot(r.partition(1)).incidents
-		r.execute(&engine.SetVariables{Scope: newestOf(incidents).ProcessInstance, Variables: []byte(`{"base":200,"offset":0}`)})
+		r.execute(&engine.SetVariables{
+			Scope:     newestOf(incidents).ProcessInstance,
+			Variables: []byte(`{"base":200,"offset":0}`),
+		})
 		for _, key := range sortedKeys(incidents) {
 			r.execute(&engine.ResolveIncident{Key: key})
 		}
@@ -135,7 +143,11 @@ func TestMetamorphicSkip(t *testing.T) {
 			want["other"] = "new"
 			for _, key := range sortedKeys(takeSnapshot(r.partition(1)).instances) {
 				if n := r.reader().Instances.Node(key); n.Element.ID == "a" {
-					move := modification.Movement{From: modification.Termination{ElementID: "a"}, To: modification.Activation{ElementID: "last"}, UseSourceScope: true}
+					move := modification.Movement{
+						From:           modification.Termination{ElementID: "a"},
+						To:             modification.Activation{ElementID: "last"},
+						UseSourceScope: true,
+					}
 					r.execute(&modification.ModifyInstance{Key: n.Instance.Process, Move: []modification.Movement{move}})
 					break
 				}

@@ -29,7 +29,8 @@ var (
 )
 
 // jobStates holds the job state that results from each of JobActions. Activation does not change the state.
-var jobStates = [len(JobActions)]string{jobCreated, "", jobCompleted, jobFailed, jobErrorThrown, jobTimedOut, jobCanceled}
+var jobStates = [len(JobActions)]string{jobCreated, "", jobCompleted, jobFailed, jobErrorThrown, jobTimedOut,
+	jobCanceled}
 
 const jobActivated = 1 // index into JobActions
 

@@ -44,7 +44,8 @@ var interferences = []interference{
 	{"a restart", func(n *fixture, _ int64) engine.Command {
 		old := n.partitions[0].engine
 		n.partitions[0].engine = commands.NewEngine(*old.Options())
-		n.partitions[0].engine.Tuning().StepLimit, n.partitions[0].engine.Tuning().InlineLimit = old.Tuning().StepLimit, old.Tuning().InlineLimit
+		n.partitions[0].engine.Tuning().StepLimit, n.partitions[0].engine.Tuning().InlineLimit = old.Tuning().StepLimit,
+			old.Tuning().InlineLimit
 		return nil
 	}, "map[b:7]"},
 	{"a signal", func(*fixture, int64) engine.Command { return &engine.BroadcastSignal{Name: "boom"} }, "map[b:7 by:7]"},
@@ -53,7 +54,10 @@ var interferences = []interference{
 		return &engine.PublishMessage{Name: "m", CorrelationKey: "5"}
 	}, "map[b:6 bp:1]"},
 	{"a worker", func(n *fixture, _ int64) engine.Command {
-		return &engine.CompleteJob{Key: anyKey(rand.New(rand.NewPCG(9, 9)), takeSnapshot(n.partitions[0]).jobs), Variables: []byte(`{"r":1}`)}
+		return &engine.CompleteJob{
+			Key:       anyKey(rand.New(rand.NewPCG(9, 9)), takeSnapshot(n.partitions[0]).jobs),
+			Variables: []byte(`{"r":1}`),
+		}
 	}, "map[b:6]"},
 	{"a cancellation", func(_ *fixture, root int64) engine.Command { return &engine.CancelInstance{Key: root} }, "map[]"},
 }
@@ -94,13 +98,15 @@ func TestEventsDuringIncrementalMigration(t *testing.T) {
 				n.tickOne()
 			}
 			_, over := n.replies[id]
-			if s := part.engine.Begin(part.state(), n.now).Scheduler.ActiveMigration(key); s != nil && engine.PayloadOf[migration.Progress](s).Moving {
+			if s := part.engine.Begin(part.state(), n.now).Scheduler.ActiveMigration(key); s != nil &&
+				engine.PayloadOf[migration.Progress](s).Moving {
 				moving++
 			} else if s != nil {
 				before++
 			}
 			if !over {
-				if r := n.replies[n.send(1, &engine.SetVariables{Scope: key, Variables: []byte(`{"r":2}`)})[0]]; r.rejection == nil || r.rejection.Code != engine.InvalidState {
+				if r := n.replies[n.send(1, &engine.SetVariables{Scope: key, Variables: []byte(`{"r":2}`)})[0]]; r.rejection ==
+					nil || r.rejection.Code != engine.InvalidState {
 					t.Fatalf("%s after %d rounds: a variable can be set: %v", one.name, at, r.rejection)
 				}
 			}
@@ -119,11 +125,13 @@ func TestEventsDuringIncrementalMigration(t *testing.T) {
 			if r.rejection != nil {
 				rejection++
 			}
-			if entries := n.countAuditEntries("MIGRATE"); entries != 1 && r.rejection == nil || entries != 0 && r.rejection != nil {
+			if entries := n.countAuditEntries("MIGRATE"); entries != 1 && r.rejection == nil ||
+				entries != 0 && r.rejection != nil {
 				t.Errorf("%s after %d rounds: the audit log has %d migrations", one.name, at, entries)
 			}
 			if got := jobCounts(part); got != one.want || !responded || r.rejection != nil && one.want != "map[]" {
-				t.Fatalf("%s after %d rounds: responded: %t, %v; jobs %s, want %s", one.name, at, responded, r.rejection, got, one.want)
+				t.Fatalf("%s after %d rounds: responded: %t, %v; jobs %s, want %s",
+					one.name, at, responded, r.rejection, got, one.want)
 			}
 			part.state().Inspect(func(e state.Entry) {
 				if i, ok := e.Value.(*state.Instance); ok && i.Definition != migrate.Target {
@@ -139,7 +147,8 @@ func TestEventsDuringIncrementalMigration(t *testing.T) {
 			}
 		}
 		if before < 5 || moving < 5 || (rejection > 0) != (one.want == "map[]") {
-			t.Errorf("%s occurred %d times in the first pass and %d times in the second; %d migrations were rejected", one.name, before, moving, rejection)
+			t.Errorf("%s occurred %d times in the first pass and %d times in the second; %d migrations were rejected",
+				one.name, before, moving, rejection)
 		}
 	}
 }

@@ -17,7 +17,8 @@ func TestEndlessLoopCanBeMigrated(t *testing.T) {
 	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "migration")
 	n.partitions[0].engine.Tuning().MaxHops = engine.MaxHops
 	key := n.start("round", `{}`)
-	xml, err := modelXML("process round\nstart rs2 -> exclusive rm -> call rc process=nothing -> exclusive rg\nrg -> [=false] rm\nrg -> [default] end re")
+	xml, err := modelXML("process round\nstart rs2 -> exclusive rm -> call rc process=nothing -> exclusive rg\nrg -> " +
+		"[=false] rm\nrg -> [default] end re")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -74,7 +75,8 @@ boundary bu on u timer=PT1H -> end late`
 		if part.state().Meta().WaitingQueues > 0 {
 			withQueuedSteps++
 		}
-		d, rejection, err := n.deployNow(fileOf(t, "p.bpmn", strings.Replace(model, "process p", "process p name=Another", 1)))
+		d, rejection, err := n.deployNow(fileOf(t, "p.bpmn", strings.Replace(model, "process p", "process p name=Another",
+			1)))
 		if err != nil || rejection != nil {
 			t.Fatal(err, rejection)
 		}
@@ -91,7 +93,8 @@ boundary bu on u timer=PT1H -> end late`
 			t.Fatalf("after %d rounds: responded: %t, %v", stop, responded, r.rejection)
 		}
 		out, got := part.state().Variable(key, "out"), part.state().Variable(key, "got")
-		if n.jobOf(key) == 0 || out == nil || string(out.Value) != "[10,20,30]" || got == nil || string(got.Value) != "[7,7]" {
+		if n.jobOf(key) == 0 || out == nil || string(out.Value) != "[10,20,30]" || got == nil ||
+			string(got.Value) != "[7,7]" {
 			t.Fatalf("after %d rounds: job %d, out %+v, got %+v", stop, n.jobOf(key), out, got)
 		}
 		if left, err := n.cancelAll(); err != nil || len(left) > 0 || len(n.violations) > 0 {
@@ -114,7 +117,8 @@ func TestMigrationRequiresMappingForPendingError(t *testing.T) {
 	if err := n.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
-	d, rejection, err := n.deployNow(fileOf(t, "p.bpmn", strings.Replace(model, "start s ->", "start s -> manual first ->", 1)))
+	d, rejection, err := n.deployNow(fileOf(t, "p.bpmn", strings.Replace(model, "start s ->", "start s -> manual first ->",
+		1)))
 	if err != nil || rejection != nil {
 		t.Fatal(err, rejection)
 	}
@@ -122,7 +126,11 @@ func TestMigrationRequiresMappingForPendingError(t *testing.T) {
 		tx.Scheduler.LimitTime(func() bool { return false })
 		tx.Process(&engine.ThrowError{Key: n.jobOf(key), Code: "E"}, engine.Call{})
 	})
-	migrate := &migration.MigrateInstance{Key: key, Target: d.Processes[0].Key, Mapping: []migration.Mapping{{From: "a", To: "a"}}}
+	migrate := &migration.MigrateInstance{
+		Key:     key,
+		Target:  d.Processes[0].Key,
+		Mapping: []migration.Mapping{{From: "a", To: "a"}},
+	}
 	if r := n.replies[n.send(1, migrate)[0]]; r.rejection == nil || !strings.Contains(r.rejection.Message, "'b'") {
 		t.Errorf("without a mapping of the event the response is %v", r.rejection)
 	}
@@ -145,16 +153,31 @@ func TestBatchMigrationMapsSignalOfSameTimeSlice(t *testing.T) {
 		}
 		return d
 	}
-	const model = "process p\nstart s -> service a type=a -> end e\nboundary b on a signal=sig -> service late type=late -> end le"
+	const model = "process p\nstart s -> service a type=a -> end e\nboundary b on a signal=sig -> service late " +
+		"type=late -> end le"
 	deploy(model)
 	part := tc.partition(2)
 	key := tc.replies[tc.send(2, &engine.CreateInstance{ProcessID: "p", Version: -1})[0]].value.(*engine.Created).Key
-	d := deploy(strings.Replace(model, "start s ->", "start s -> service x0 type=x -> service x1 type=x -> service x2 type=x ->", 1))
+	d := deploy(strings.Replace(model, "start s ->",
+		"start s -> service x0 type=x -> service x1 type=x -> service x2 type=x ->", 1))
 	taken := part.state().Outbox.LastReceived(1)
 	tc.transact(part, func(tx *engine.Tx) {
 		tx.Scheduler.LimitTime(func() bool { return false })
-		for i, l := range []engine.PartitionMessage{&engine.SignalMessage{Key: engine.Key(1, 1<<40), Name: "sig", Tenant: engine.DefaultTenant},
-			&batchop.ItemRequest{Batch: 1, Key: 2, Type: record.BatchMigrate, Item: key, Plan: batchop.EncodePlan(&batchop.Create{Target: d.Processes[0].Key, Mappings: []migration.Mapping{{From: "a", To: "a"}, {From: "b", To: "b"}}})}} {
+		for i, l := range []engine.PartitionMessage{&engine.SignalMessage{
+			Key:    engine.Key(1, 1<<40),
+			Name:   "sig",
+			Tenant: engine.DefaultTenant,
+		},
+			&batchop.ItemRequest{
+				Batch: 1,
+				Key:   2,
+				Type:  record.BatchMigrate,
+				Item:  key,
+				Plan: batchop.EncodePlan(&batchop.Create{
+					Target:   d.Processes[0].Key,
+					Mappings: []migration.Mapping{{From: "a", To: "a"}, {From: "b", To: "b"}},
+				}),
+			}} {
 			tx.Process(&engine.Receive{From: 1, Seq: taken + 1 + int64(i), Payload: engine.EncodeMessage(l)}, engine.Call{})
 		}
 	})
@@ -170,7 +193,8 @@ func TestCommandSucceedsAfterMigrationDropsEvent(t *testing.T) {
 	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "forgotten")
 	part := n.partitions[0]
 	model := "process p\nstart s -> service a type=a -> end e"
-	if _, rejection, err := n.deployNow(fileOf(t, "p.bpmn", model+"\nboundary b on a signal=sig -> service late type=late -> end le")); err != nil || rejection != nil {
+	if _, rejection, err := n.deployNow(fileOf(t, "p.bpmn",
+		model+"\nboundary b on a signal=sig -> service late type=late -> end le")); err != nil || rejection != nil {
 		t.Fatal(err, rejection)
 	}
 	key := n.start("p", `{}`)
@@ -188,7 +212,11 @@ func TestCommandSucceedsAfterMigrationDropsEvent(t *testing.T) {
 	for part.state().Queues.Header(key).First == 0 && part.state().Meta().WaitingQueues > 0 {
 		n.transact(part, func(tx *engine.Tx) { tx.Scheduler.LimitTime(func() bool { return false }); tx.RunRound() })
 	}
-	for _, c := range []engine.Command{&migration.MigrateInstance{Key: key, Target: d.Processes[0].Key, Mapping: []migration.Mapping{{From: "a", To: "a"}}}, &engine.SetVariables{Scope: key, Variables: []byte(`{"x":1}`)}} {
+	for _, c := range []engine.Command{&migration.MigrateInstance{
+		Key:     key,
+		Target:  d.Processes[0].Key,
+		Mapping: []migration.Mapping{{From: "a", To: "a"}},
+	}, &engine.SetVariables{Scope: key, Variables: []byte(`{"x":1}`)}} {
 		if r := n.replies[n.send(1, c)[0]]; r.rejection != nil {
 			t.Errorf("%T: %v", c, r.rejection)
 		}

@@ -18,10 +18,12 @@ import (
 //	  start us -> end ue
 //	} -> end e4
 //
-// Attributes: name, type, retries, jobpriority, header.K; in.TARGET, out.TARGET; message, key (correlation key), publish (of a throwing
-// event: the correlation key), id, ttl; signal, error, escalation, link; timer, date, cycle; expr, result; decision; process, binding,
-// tag; on.start, on.end, on.beforeAll (execution listeners: their job type), when.assigning and the like (task listeners); assignee, groups, users, due, followup, priority, form, external; each, as, collect, value, until. Flags: non-interrupting,
-// terminate, compensation, for-compensation, catch-all, no-parent, no-child, job (a user task without zeebe:userTask), sequential.
+// Attributes: name, type, retries, jobpriority, header.K; in.TARGET, out.TARGET; message, key (correlation key),
+// publish (of a throwing event: the correlation key), id, ttl; signal, error, escalation, link; timer, date, cycle;
+// expr, result; decision; process, binding, tag; on.start, on.end, on.beforeAll (execution listeners: their job type),
+// when.assigning and the like (task listeners); assignee, groups, users, due, followup, priority, form, external; each,
+// as, collect, value, until. Flags: non-interrupting, terminate, compensation, for-compensation, catch-all, no-parent,
+// no-child, job (a user task without zeebe:userTask), sequential.
 type modelNode struct {
 	kind, id string
 	names    []string // attribute names in order
@@ -56,8 +58,10 @@ func modelXML(text string) (string, error) {
 	for _, p := range m.processes {
 		m.process(p)
 	}
-	return `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" ` +
-		`xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" id="definitions-1" targetNamespace="t">` + "\n" + m.globals.String() + m.out.String() +
+	return `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" ` +
+		`xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" ` +
+		`xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" id="definitions-1" targetNamespace="t">` + "\n" +
+		m.globals.String() + m.out.String() +
 		"</definitions>\n", nil
 }
 
@@ -221,11 +225,29 @@ func (m *modelFile) process(p *modelNode) {
 	m.out.WriteString("</process>\n")
 }
 
-var modelTags = map[string]string{"start": "startEvent", "end": "endEvent", "service": "serviceTask", "user": "userTask", "script": "scriptTask",
-	"rule": "businessRuleTask", "send": "sendTask", "receive": "receiveTask", "manual": "manualTask", "task": "task",
-	"exclusive": "exclusiveGateway", "parallel": "parallelGateway", "inclusive": "inclusiveGateway", "eventgate": "eventBasedGateway",
-	"catch": "intermediateCatchEvent", "throw": "intermediateThrowEvent", "boundary": "boundaryEvent", "sub": "subProcess",
-	"eventsub": "subProcess", "call": "callActivity", "adhoc": "adHocSubProcess"}
+var modelTags = map[string]string{
+	"start":     "startEvent",
+	"end":       "endEvent",
+	"service":   "serviceTask",
+	"user":      "userTask",
+	"script":    "scriptTask",
+	"rule":      "businessRuleTask",
+	"send":      "sendTask",
+	"receive":   "receiveTask",
+	"manual":    "manualTask",
+	"task":      "task",
+	"exclusive": "exclusiveGateway",
+	"parallel":  "parallelGateway",
+	"inclusive": "inclusiveGateway",
+	"eventgate": "eventBasedGateway",
+	"catch":     "intermediateCatchEvent",
+	"throw":     "intermediateThrowEvent",
+	"boundary":  "boundaryEvent",
+	"sub":       "subProcess",
+	"eventsub":  "subProcess",
+	"call":      "callActivity",
+	"adhoc":     "adHocSubProcess",
+}
 
 func (m *modelFile) content(scope *modelNode) {
 	for _, n := range scope.content {
@@ -239,7 +261,8 @@ func (m *modelFile) content(scope *modelNode) {
 	for i, f := range scope.flows {
 		fmt.Fprintf(&m.out, `<sequenceFlow id="%s_f%d" sourceRef="%s" targetRef="%s">`, scope.id, i, f.from, f.to)
 		if f.condition != "" && f.condition != "default" {
-			fmt.Fprintf(&m.out, `<conditionExpression xsi:type="tFormalExpression">%s</conditionExpression>`, escaped(f.condition))
+			fmt.Fprintf(&m.out, `<conditionExpression xsi:type="tFormalExpression">%s</conditionExpression>`,
+				escaped(f.condition))
 		}
 		m.out.WriteString("</sequenceFlow>\n")
 	}
@@ -283,7 +306,8 @@ func (m *modelFile) node(scope, n *modelNode) {
 	m.loop(n)
 	m.content(n)
 	if n.kind == "adhoc" && n.values["done"] != "" {
-		fmt.Fprintf(&m.out, `<completionCondition xsi:type="tFormalExpression">%s</completionCondition>`, escaped(n.values["done"]))
+		fmt.Fprintf(&m.out, `<completionCondition xsi:type="tFormalExpression">%s</completionCondition>`,
+			escaped(n.values["done"]))
 	}
 	fmt.Fprintf(&m.out, "</%s>\n", tag)
 }
@@ -301,11 +325,13 @@ func (n *modelNode) extensions() string {
 	put("script", "expression", "expr", "resultVariable", "result")
 	if n.values["decision"] != "" {
 		b.Reset()
-		put("calledDecision", "decisionId", "decision", "resultVariable", "result", "bindingType", "binding", "versionTag", "tag")
+		put("calledDecision", "decisionId", "decision", "resultVariable", "result", "bindingType", "binding", "versionTag",
+			"tag")
 	}
 	if n.kind == "call" {
 		fmt.Fprintf(&b, `<zeebe:calledElement%s propagateAllParentVariables="%t" propagateAllChildVariables="%t"/>`,
-			n.attributes("processId", "process", "bindingType", "binding", "versionTag", "tag"), !n.flags["no-parent"], !n.flags["no-child"])
+			n.attributes("processId", "process", "bindingType", "binding", "versionTag", "tag"), !n.flags["no-parent"],
+			!n.flags["no-child"])
 	}
 	if n.kind == "user" && !n.flags["job"] {
 		b.WriteString("<zeebe:userTask/>")
@@ -314,7 +340,8 @@ func (n *modelNode) extensions() string {
 	put("taskSchedule", "dueDate", "due", "followUpDate", "followup")
 	put("priorityDefinition", "priority", "priority")
 	if n.kind == "user" {
-		put("formDefinition", "formId", "form", "bindingType", "binding", "versionTag", "tag", "externalReference", "external")
+		put("formDefinition", "formId", "form", "bindingType", "binding", "versionTag", "tag", "externalReference",
+			"external")
 	}
 	var in, headers, listeners, taskListeners strings.Builder
 	for _, name := range n.names {
@@ -376,7 +403,8 @@ func (m *modelFile) definition(n *modelNode) {
 	case v["error"] != "":
 		fmt.Fprintf(&m.out, `<errorEventDefinition errorRef="%s"/>`, m.global("error", v["error"], "errorCode"))
 	case v["escalation"] != "":
-		fmt.Fprintf(&m.out, `<escalationEventDefinition escalationRef="%s"/>`, m.global("escalation", v["escalation"], "escalationCode"))
+		fmt.Fprintf(&m.out, `<escalationEventDefinition escalationRef="%s"/>`,
+			m.global("escalation", v["escalation"], "escalationCode"))
 	case n.flags["catch-all"]:
 		m.out.WriteString(`<errorEventDefinition/>`)
 	case n.flags["catch-all-escalations"]:
@@ -386,13 +414,15 @@ func (m *modelFile) definition(n *modelNode) {
 	case n.flags["compensation"] || v["undo"] != "":
 		fmt.Fprintf(&m.out, `<compensateEventDefinition%s/>`, n.attributes("activityRef", "undo"))
 	case v["when"] != "":
-		fmt.Fprintf(&m.out, `<conditionalEventDefinition>%s<condition xsi:type="tFormalExpression">%s</condition></conditionalEventDefinition>`, n.conditionalFilter(), escaped(v["when"]))
+		fmt.Fprintf(&m.out, `<conditionalEventDefinition>%s<condition xsi:type="tFormalExpression">%s</condition>`+
+			`</conditionalEventDefinition>`, n.conditionalFilter(), escaped(v["when"]))
 	case n.flags["terminate"]:
 		m.out.WriteString(`<terminateEventDefinition/>`)
 	}
 	for name, tag := range map[string]string{"timer": "timeDuration", "date": "timeDate", "cycle": "timeCycle"} {
 		if v[name] != "" {
-			fmt.Fprintf(&m.out, `<timerEventDefinition><%s xsi:type="tFormalExpression">%s</%s></timerEventDefinition>`, tag, escaped(v[name]), tag)
+			fmt.Fprintf(&m.out, `<timerEventDefinition><%s xsi:type="tFormalExpression">%s</%s></timerEventDefinition>`,
+				tag, escaped(v[name]), tag)
 		}
 	}
 }
@@ -409,8 +439,10 @@ func (m *modelFile) loop(n *modelNode) {
 	if n.values["each"] == "" {
 		return
 	}
-	fmt.Fprintf(&m.out, `<multiInstanceLoopCharacteristics isSequential="%t"><extensionElements><zeebe:loopCharacteristics%s/></extensionElements>`,
-		n.flags["sequential"], n.attributes("inputCollection", "each", "inputElement", "as", "outputCollection", "collect", "outputElement", "value"))
+	fmt.Fprintf(&m.out, `<multiInstanceLoopCharacteristics isSequential="%t"><extensionElements>`+
+		`<zeebe:loopCharacteristics%s/></extensionElements>`,
+		n.flags["sequential"], n.attributes("inputCollection", "each", "inputElement", "as", "outputCollection", "collect",
+			"outputElement", "value"))
 	if until := n.values["until"]; until != "" {
 		fmt.Fprintf(&m.out, `<completionCondition xsi:type="tFormalExpression">%s</completionCondition>`, escaped(until))
 	}
@@ -426,7 +458,8 @@ func (m *modelFile) message(n *modelNode) string {
 	m.seen[id] = true
 	fmt.Fprintf(&m.globals, `<message id="%s" name="%s">`, id, escaped(n.values["message"]))
 	if key, ok := n.values["key"]; ok {
-		fmt.Fprintf(&m.globals, `<extensionElements><zeebe:subscription correlationKey="%s"/></extensionElements>`, escaped(key))
+		fmt.Fprintf(&m.globals, `<extensionElements><zeebe:subscription correlationKey="%s"/></extensionElements>`,
+			escaped(key))
 	}
 	m.globals.WriteString("</message>\n")
 	return id

@@ -42,11 +42,50 @@ boundary t on u timer=PT1H non-interrupting -> service y type=y -> end te`)); er
 		want string
 	}{
 		{modification.ModifyInstance{}, "map[a:2500]"},
-		{modification.ModifyInstance{Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, To: modification.Activation{ElementID: "b"}, UseSourceScope: true}}}, "map[b:2500]"},
+		{
+			modification.ModifyInstance{
+				Move: []modification.Movement{
+					{
+						From:           modification.Termination{ElementID: "a"},
+						To:             modification.Activation{ElementID: "b"},
+						UseSourceScope: true,
+					},
+				},
+			},
+			"map[b:2500]",
+		},
 		// rejected
-		{modification.ModifyInstance{Move: []modification.Movement{{From: modification.Termination{ElementID: "b"}, To: modification.Activation{ElementID: "us"}, UseSourceScope: true}}}, "map[b:2500]"},
-		{modification.ModifyInstance{Move: []modification.Movement{{From: modification.Termination{ElementID: "b"}, To: modification.Activation{ElementID: "b"}, UseSourceScope: true}}}, "map[b:2500]"},
-		{modification.ModifyInstance{Activate: []modification.Activation{{ElementID: "z"}}, Terminate: []modification.Termination{{ElementID: "b"}}}, "map[z:1]"},
+		{
+			modification.ModifyInstance{
+				Move: []modification.Movement{
+					{
+						From:           modification.Termination{ElementID: "b"},
+						To:             modification.Activation{ElementID: "us"},
+						UseSourceScope: true,
+					},
+				},
+			},
+			"map[b:2500]",
+		},
+		{
+			modification.ModifyInstance{
+				Move: []modification.Movement{
+					{
+						From:           modification.Termination{ElementID: "b"},
+						To:             modification.Activation{ElementID: "b"},
+						UseSourceScope: true,
+					},
+				},
+			},
+			"map[b:2500]",
+		},
+		{
+			modification.ModifyInstance{
+				Activate:  []modification.Activation{{ElementID: "z"}},
+				Terminate: []modification.Termination{{ElementID: "b"}},
+			},
+			"map[z:1]",
+		},
 	} {
 		c.cmd.Key = key
 		if err := n.runUntilIdle(); err != nil {
@@ -90,7 +129,10 @@ start s -> parallel f -> sub u each="=for i in 1..%d return i" {
 					inner = key
 				}
 			}
-			r := n.replies[n.send(1, &modification.ModifyInstance{Key: inner, Terminate: []modification.Termination{{ElementID: "a"}}})[0]]
+			r := n.replies[n.send(1, &modification.ModifyInstance{
+				Key:       inner,
+				Terminate: []modification.Termination{{ElementID: "a"}},
+			})[0]]
 			if err := n.runUntilIdle(); err != nil {
 				t.Fatal(err)
 			}
@@ -99,7 +141,8 @@ start s -> parallel f -> sub u each="=for i in 1..%d return i" {
 				want = "map[b:1]"
 			}
 			if got := jobCounts(part); (r.rejection != nil) != rejection || !n.isActive(outer) || got != want {
-				t.Errorf("%d beside %q: %v; parent active: %t; jobs %s, want %s", many, sibling, r.rejection, n.isActive(outer), got, want)
+				t.Errorf("%d beside %q: %v; parent active: %t; jobs %s, want %s",
+					many, sibling, r.rejection, n.isActive(outer), got, want)
 			}
 		}
 	}
@@ -126,14 +169,21 @@ f -> service b type=b -> end be`)); err != nil || rejection != nil {
 	}
 	n.transact(part, func(tx *engine.Tx) {
 		tx.Scheduler.LimitTime(func() bool { return false })
-		tx.Process(&modification.ModifyInstance{Key: inner, Terminate: []modification.Termination{{ElementID: "a"}}}, engine.Call{Request: 90001})
-		tx.Process(&modification.ModifyInstance{Key: inner, Terminate: []modification.Termination{{ElementID: "b"}}}, engine.Call{Request: 90002})
+		tx.Process(&modification.ModifyInstance{
+			Key:       inner,
+			Terminate: []modification.Termination{{ElementID: "a"}},
+		}, engine.Call{Request: 90001})
+		tx.Process(&modification.ModifyInstance{
+			Key:       inner,
+			Terminate: []modification.Termination{{ElementID: "b"}},
+		}, engine.Call{Request: 90002})
 	})
 	if err := n.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
 	snapshot := n.readModel[entityID{record.KindProcessInstance, outer}].(*record.ProcessInstance).State
-	if one, other := n.replies[90001].rejection, n.replies[90002].rejection; one != nil || other != nil || n.isActive(outer) || snapshot != engine.StateTerminated {
+	if one, other := n.replies[90001].rejection, n.replies[90002].rejection; one != nil || other != nil ||
+		n.isActive(outer) || snapshot != engine.StateTerminated {
 		t.Errorf("the modifications: %v, %v; parent active: %t, state %s", one, other, n.isActive(outer), snapshot)
 	}
 }
@@ -142,7 +192,8 @@ f -> service b type=b -> end be`)); err != nil || rejection != nil {
 func (n *fixture) startLargeInstance() (key int64, model string) {
 	n.t.Helper()
 	n.partitions[0].engine.Tuning().StepLimit = engine.MaxCommandSteps
-	model = "process w\nstart s -> sub u each=\"=for i in 1..1100 return i\" {\n  start us -> service a type=a -> service b type=b -> end ue\n} -> end e"
+	model = "process w\nstart s -> sub u each=\"=for i in 1..1100 return i\" {\n  start us -> service a type=a -> " +
+		"service b type=b -> end ue\n} -> end e"
 	if _, rejection, err := n.deployNow(fileOf(n.t, "w.bpmn", model)); err != nil || rejection != nil {
 		n.t.Fatal(err, rejection)
 	}
@@ -157,21 +208,34 @@ func TestBulkModificationContinuesAfterMigration(t *testing.T) {
 	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "modification")
 	part := n.partitions[0]
 	key, model := n.startLargeInstance()
-	d, rejection, err := n.deployNow(fileOf(t, "w.bpmn", strings.NewReplacer("service a ", "service a2 ", "service b ", "service b2 ").Replace(model)))
+	d, rejection, err := n.deployNow(fileOf(t, "w.bpmn",
+		strings.NewReplacer("service a ", "service a2 ", "service b ", "service b2 ").Replace(model)))
 	if err != nil || rejection != nil {
 		t.Fatal(err, rejection)
 	}
 	n.transact(part, func(tx *engine.Tx) {
 		tx.Scheduler.LimitTime(func() bool { return false })
-		tx.Process(&modification.ModifyInstance{Key: key, Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, UseSourceScope: true,
-			To: modification.Activation{ElementID: "b", Variables: []modification.ScopedVariables{{ScopeID: "b", Variables: []byte(`{"x":1}`)}}}}}}, engine.Call{Request: 90001})
+		tx.Process(&modification.ModifyInstance{
+			Key: key,
+			Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, UseSourceScope: true,
+				To: modification.Activation{
+					ElementID: "b",
+					Variables: []modification.ScopedVariables{{ScopeID: "b", Variables: []byte(`{"x":1}`)}},
+				}}},
+		}, engine.Call{Request: 90001})
 	})
-	id := n.send(1, &migration.MigrateInstance{Key: key, Target: d.Processes[0].Key, Mapping: []migration.Mapping{{From: "u", To: "u"}, {From: "a", To: "a2"}, {From: "b", To: "b2"}}})[0]
+	id := n.send(1, &migration.MigrateInstance{
+		Key:     key,
+		Target:  d.Processes[0].Key,
+		Mapping: []migration.Mapping{{From: "u", To: "u"}, {From: "a", To: "a2"}, {From: "b", To: "b2"}},
+	})[0]
 	if err := n.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
-	if got := jobCounts(part); n.replies[90001].rejection != nil || n.replies[id].rejection != nil || got != "map[b2:1100]" {
-		t.Errorf("modification: %v, migration: %v; jobs %s, want all moved and migrated", n.replies[90001].rejection, n.replies[id].rejection, got)
+	if got := jobCounts(part); n.replies[90001].rejection != nil || n.replies[id].rejection != nil ||
+		got != "map[b2:1100]" {
+		t.Errorf("modification: %v, migration: %v; jobs %s, want all moved and migrated",
+			n.replies[90001].rejection, n.replies[id].rejection, got)
 	}
 }
 
@@ -181,8 +245,14 @@ func TestBulkModificationBoundsQueuedVariables(t *testing.T) {
 	key, _ := n.startLargeInstance()
 	part.engine.Tuning().StepLimit = 20
 	vars := []byte(`{"x":"` + strings.Repeat("x", 50_000) + `"}`)
-	n.send(1, &modification.ModifyInstance{Key: key, Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, UseSourceScope: true,
-		To: modification.Activation{ElementID: "b", Variables: []modification.ScopedVariables{{ScopeID: "b", Variables: vars}}}}}})
+	n.send(1, &modification.ModifyInstance{
+		Key: key,
+		Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, UseSourceScope: true,
+			To: modification.Activation{
+				ElementID: "b",
+				Variables: []modification.ScopedVariables{{ScopeID: "b", Variables: vars}},
+			}}},
+	})
 	most := 0
 	for part.state().Meta().WaitingQueues > 0 {
 		size, q := 0, part.state().Queues.Header(key)
@@ -193,7 +263,8 @@ func TestBulkModificationBoundsQueuedVariables(t *testing.T) {
 		n.tickOne()
 	}
 	if got := jobCounts(part); got != "map[b:1100]" || most < len(vars) || most > 2*modification.MaxStepVariableBytes {
-		t.Errorf("jobs %s; at most %d bytes of steps were stored, want no more than %d", got, most, 2*modification.MaxStepVariableBytes)
+		t.Errorf("jobs %s; at most %d bytes of steps were stored, want no more than %d",
+			got, most, 2*modification.MaxStepVariableBytes)
 	}
 }
 
@@ -203,7 +274,9 @@ func TestBulkMoveIntoOneScopeIsLinear(t *testing.T) {
 		n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "modification")
 		part := n.partitions[0]
 		part.engine.Tuning().StepLimit = engine.MaxCommandSteps
-		if _, rejection, err := n.deployNow(fileOf(t, "w.bpmn", "process w\nstart s -> service a type=a -> sub v {\n  start vs -> service b type=b -> end ve\n} -> end e")); err != nil || rejection != nil {
+		if _, rejection, err := n.deployNow(fileOf(t, "w.bpmn",
+			"process w\nstart s -> service a type=a -> sub v {\n  start vs -> service b type=b -> end ve\n} -> end e")); err !=
+			nil || rejection != nil {
 			t.Fatal(err, rejection)
 		}
 		key := n.start("w", `{}`)
@@ -219,13 +292,19 @@ func TestBulkMoveIntoOneScopeIsLinear(t *testing.T) {
 		}
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
-		n.send(1, &modification.ModifyInstance{Key: key, Move: []modification.Movement{{From: modification.Termination{ElementID: "a"}, To: modification.Activation{ElementID: "b"}}}})
+		n.send(1, &modification.ModifyInstance{
+			Key: key,
+			Move: []modification.Movement{
+				{From: modification.Termination{ElementID: "a"}, To: modification.Activation{ElementID: "b"}},
+			},
+		})
 		if err := n.runUntilIdle(); err != nil {
 			t.Fatal(err)
 		}
 		runtime.ReadMemStats(&after)
 		cost[many] = after.Mallocs - before.Mallocs
-		if got, want := jobCounts(part), fmt.Sprintf("map[b:%d]", many+1); got != want || len(part.state().Children(key)) != 1 {
+		if got, want := jobCounts(part), fmt.Sprintf("map[b:%d]", many+1); got != want ||
+			len(part.state().Children(key)) != 1 {
 			t.Errorf("jobs %s in %d scopes, want %s in one", got, len(part.state().Children(key)), want)
 		}
 	}

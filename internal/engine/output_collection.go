@@ -49,7 +49,8 @@ func (vs *Variables) MergeOutputs(body *Node) *Failure {
 	}
 	if list := feel.TrustedJSON(v.Value); list.Kind() != feel.KindList {
 		return &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"A result of '%s' cannot be added to the output collection '%s', which must be an ARRAY but is %s. Check whether another element overwrites this variable.",
+			"A result of '%s' cannot be added to the output collection '%s', which must be an ARRAY but is %s. "+
+				"Check whether another element overwrites this variable.",
 			body.Element.ID, name, list.TypeName())}
 	}
 	var numbers []int32
@@ -66,7 +67,8 @@ func (vs *Variables) MergeOutputs(body *Node) *Failure {
 	})
 	if last := numbers[len(numbers)-1]; int(last) > length {
 		return &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"The result %d of '%s' cannot be added to the output collection '%s', which has only %d items. Check whether another element overwrites this variable.",
+			"The result %d of '%s' cannot be added to the output collection '%s', which has only %d items. "+
+				"Check whether another element overwrites this variable.",
 			last, body.Element.ID, name, length)}
 	}
 	dropBufferedOutputs(vs.tx, body)
@@ -94,7 +96,9 @@ func OutputVariableName(e bpmn.Expression) string {
 	path := strings.Split(strings.TrimPrefix(e.Source, "="), ".")
 	for i := range path {
 		path[i] = strings.TrimSpace(path[i])
-		if strings.ContainsFunc(path[i], func(r rune) bool { return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
+		if strings.ContainsFunc(path[i], func(r rune) bool {
+			return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r)
+		}) {
 			return "" // not a plain path
 		}
 	}

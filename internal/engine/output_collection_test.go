@@ -19,7 +19,8 @@ start s -> script a expr="=it" result=r each="=items" as=it collect=out value="=
 	for _, n := range []int{500, 4000} {
 		tc := newTestCluster(1)
 		tc.skipChecks = true
-		if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+		if _, rejection, err := tc.deploy(&deployment.File{Name: "p.bpmn", Content: []byte(xml)}); err != nil ||
+			rejection != nil {
 			t.Fatal(err, rejection)
 		}
 		tc.onRecord = func(r record.Record) {
@@ -27,7 +28,11 @@ start s -> script a expr="=it" result=r each="=items" as=it collect=out value="=
 				written[n] += len(v.Value)
 			}
 		}
-		tc.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1` + strings.Repeat(",1", n-1) + `]}`)})
+		tc.send(1, &engine.CreateInstance{
+			ProcessID: "p",
+			Version:   -1,
+			Variables: []byte(`{"items":[1` + strings.Repeat(",1", n-1) + `]}`),
+		})
 		if err := tc.runUntilIdle(); err != nil {
 			t.Fatal(err)
 		}

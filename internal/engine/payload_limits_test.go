@@ -16,7 +16,10 @@ import (
 func addLargeVariables(t *testing.T, tc *testCluster, key int64, megabytes int) {
 	t.Helper()
 	for i := range megabytes {
-		tc.send(1, &engine.SetVariables{Scope: key, Variables: fmt.Appendf(nil, `{"v%d":"%s"}`, i, strings.Repeat("x", 1<<20))})
+		tc.send(1, &engine.SetVariables{
+			Scope:     key,
+			Variables: fmt.Appendf(nil, `{"v%d":"%s"}`, i, strings.Repeat("x", 1<<20)),
+		})
 	}
 	if err := tc.runUntilIdle(); err != nil {
 		t.Fatal(err)
@@ -86,7 +89,11 @@ func TestActivationResumesAfterOversizedJobs(t *testing.T) {
 	tc := newTestCluster(1)
 	deployText(t, tc, `process p
 start s -> service a type=work each="=items" -> end e`)
-	id := tc.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1,2,3,4,5,6,7,8,9,10]}`)})[0]
+	id := tc.send(1, &engine.CreateInstance{
+		ProcessID: "p",
+		Version:   -1,
+		Variables: []byte(`{"items":[1,2,3,4,5,6,7,8,9,10]}`),
+	})[0]
 	if err := tc.runUntilIdle(); err != nil {
 		t.Fatal(err)
 	}
@@ -95,7 +102,13 @@ start s -> service a type=work each="=items" -> end e`)
 	tc.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1, Variables: []byte(`{"items":[1]}`)})
 	var from *engine.JobCursor
 	for asked := 1; ; asked++ {
-		r := tc.replies[tc.send(1, &engine.ActivateJobs{Type: "work", Worker: "w", Timeout: 60_000, Max: 1, From: from})[0]].value.(*engine.Activated)
+		r := tc.replies[tc.send(1, &engine.ActivateJobs{
+			Type:    "work",
+			Worker:  "w",
+			Timeout: 60_000,
+			Max:     1,
+			From:    from,
+		})[0]].value.(*engine.Activated)
 		if len(r.Jobs) == 1 {
 			if asked == 1 {
 				t.Error("one command read 50 MB")
@@ -119,7 +132,8 @@ start s -> service a type="=kind" each="=for i in 1..500 return i" -> end e`)
 	}
 	var before *batchop.IncidentsResolved
 	for chunks := 1; ; chunks++ {
-		before = tc.replies[tc.send(1, &batchop.ResolveInstanceIncidents{ProcessInstance: key, Previous: before})[0]].value.(*batchop.IncidentsResolved)
+		before = tc.replies[tc.send(1,
+			&batchop.ResolveInstanceIncidents{ProcessInstance: key, Previous: before})[0]].value.(*batchop.IncidentsResolved)
 		if err := tc.runUntilIdle(); err != nil {
 			t.Fatal(err)
 		}

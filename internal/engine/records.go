@@ -42,10 +42,24 @@ func (rs *Records) EmitInstance(n *Node, st string, flows ...*bpmn.Flow) {
 	if name == "" {
 		name = n.Element.ID
 	}
-	rs.tx.Emit(&record.ElementInstance{Key: n.Instance.Key, DefinitionKey: n.Model.Definition.Key, DefinitionID: n.Model.Definition.ID,
-		ProcessInstance: n.Instance.Process, RootInstance: n.Instance.Root, ScopeKey: n.Instance.Scope, ElementID: n.Element.ID,
-		ElementName: name, Type: n.Element.Type.String(), State: st, StartedAt: n.Instance.StartedAt, EndedAt: ended,
-		HasIncident: n.Instance.Incidents > 0, IncidentKey: n.Instance.Incident, TenantID: n.Model.Definition.TenantID, Flows: joinFlowIDs(flows)})
+	rs.tx.Emit(&record.ElementInstance{
+		Key:             n.Instance.Key,
+		DefinitionKey:   n.Model.Definition.Key,
+		DefinitionID:    n.Model.Definition.ID,
+		ProcessInstance: n.Instance.Process,
+		RootInstance:    n.Instance.Root,
+		ScopeKey:        n.Instance.Scope,
+		ElementID:       n.Element.ID,
+		ElementName:     name,
+		Type:            n.Element.Type.String(),
+		State:           st,
+		StartedAt:       n.Instance.StartedAt,
+		EndedAt:         ended,
+		HasIncident:     n.Instance.Incidents > 0,
+		IncidentKey:     n.Instance.Incident,
+		TenantID:        n.Model.Definition.TenantID,
+		Flows:           joinFlowIDs(flows),
+	})
 }
 
 func joinFlowIDs(flows []*bpmn.Flow) string {
@@ -60,13 +74,30 @@ func joinFlowIDs(flows []*bpmn.Flow) string {
 }
 
 func (rs *Records) emitProcessInstance(n *Node, p *state.Process, st string, ended int64) {
-	rs.tx.Emit(&record.ProcessInstance{Key: n.Instance.Key, Definition: definitionOf(n.Model), State: st,
-		StartedAt: n.Instance.StartedAt, EndedAt: ended, ParentKey: p.Parent, ParentElement: p.ParentElement,
-		RootKey: n.Instance.Root, HasIncident: n.Instance.Incidents > 0, TenantID: p.Tenant, BusinessID: p.BusinessID, Tags: p.Tags})
+	rs.tx.Emit(&record.ProcessInstance{
+		Key:           n.Instance.Key,
+		Definition:    definitionOf(n.Model),
+		State:         st,
+		StartedAt:     n.Instance.StartedAt,
+		EndedAt:       ended,
+		ParentKey:     p.Parent,
+		ParentElement: p.ParentElement,
+		RootKey:       n.Instance.Root,
+		HasIncident:   n.Instance.Incidents > 0,
+		TenantID:      p.Tenant,
+		BusinessID:    p.BusinessID,
+		Tags:          p.Tags,
+	})
 }
 
 func definitionOf(m *Model) record.Definition {
-	return record.Definition{Key: m.Definition.Key, ID: m.Definition.ID, Name: m.Definition.Name, Version: m.Definition.Version, VersionTag: m.Definition.VersionTag}
+	return record.Definition{
+		Key:        m.Definition.Key,
+		ID:         m.Definition.ID,
+		Name:       m.Definition.Name,
+		Version:    m.Definition.Version,
+		VersionTag: m.Definition.VersionTag,
+	}
 }
 
 // EmitBatchOperation emits a copy of a batch operation.

@@ -66,7 +66,8 @@ func failCommand(tx *Tx, cmd Command, call Call) {
 		tx.Reply(call.Request, l.Seq, nil)
 		return
 	}
-	tx.Reply(call.Request, nil, Reject(ProcessingError, "An internal error occurred while processing this command. See the server log for details. Nothing was changed."))
+	tx.Reply(call.Request, nil, Reject(ProcessingError,
+		"An internal error occurred while processing this command. See the server log for details. Nothing was changed."))
 }
 
 // stop stops a root process instance that caused a panic. Afterwards it can only be canceled.

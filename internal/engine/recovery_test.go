@@ -13,11 +13,13 @@ import (
 // TestStoppedInstanceStaysStopped checks that only canceling the root ends a stopped instance.
 func TestStoppedInstanceStaysStopped(t *testing.T) {
 	tc := newTestCluster(1)
-	xml, err := modelXML("process p\nstart s -> call k process=q -> end e\nprocess q\nstart qs -> service a type=a -> end qe")
+	xml, err := modelXML(
+		"process p\nstart s -> call k process=q -> end e\nprocess q\nstart qs -> service a type=a -> end qe")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, rejection, err := tc.deploy(&deployment.File{Name: "m.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+	if _, rejection, err := tc.deploy(&deployment.File{Name: "m.bpmn", Content: []byte(xml)}); err != nil ||
+		rejection != nil {
 		t.Fatal(err, rejection)
 	}
 	root := tc.replies[tc.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1})[0]].value.(*engine.Created).Key
@@ -36,8 +38,10 @@ func TestStoppedInstanceStaysStopped(t *testing.T) {
 	}
 	broken = false
 	for _, part := range []int64{call.Key, call.Called, task.Key} {
-		if r := tc.replies[tc.send(1, &engine.CancelInstance{Key: part})[0]]; r.rejection == nil || !tc.partitions[0].state().Queues.IsStopped(root) {
-			t.Errorf("canceling the part %d: rejection %v, still stopped: %v", part, r.rejection, tc.partitions[0].state().Queues.IsStopped(root))
+		if r := tc.replies[tc.send(1, &engine.CancelInstance{Key: part})[0]]; r.rejection == nil ||
+			!tc.partitions[0].state().Queues.IsStopped(root) {
+			t.Errorf("canceling the part %d: rejection %v, still stopped: %v",
+				part, r.rejection, tc.partitions[0].state().Queues.IsStopped(root))
 		}
 	}
 	tc.send(1, &engine.CancelInstance{Key: root})
@@ -82,7 +86,8 @@ func TestSimulationWithPanics(t *testing.T) {
 // injectPanics chooses the kind of step that panics.
 func (s *simulation) injectPanics() {
 	r := rand.New(rand.NewPCG(s.seed, 9))
-	at := []engine.Op{engine.OpActivate, engine.OpTakeFlow, engine.OpResume, engine.OpComplete, engine.OpEvent, engine.OpTimer, engine.OpStartItems, engine.OpCheckJoins}[r.IntN(8)]
+	at := []engine.Op{engine.OpActivate, engine.OpTakeFlow, engine.OpResume, engine.OpComplete, engine.OpEvent,
+		engine.OpTimer, engine.OpStartItems, engine.OpCheckJoins}[r.IntN(8)]
 	for _, p := range s.cluster.partitions {
 		p.engine.Tuning().BeforeStep = func(st engine.Step) {
 			if st.Op == at && st.Root != 0 && st.Root%5 == 0 {

@@ -173,14 +173,29 @@ func (s *scenario) parse(name string, a *arguments) (int32, engine.Command, erro
 	case "create":
 		return s.parseCreate(a)
 	case "publish":
-		return engine.CorrelationPartition(a.text("key"), int32(len(s.partitions))), &engine.PublishMessage{Name: a.subject, CorrelationKey: a.text("key"),
-			ID: a.text("id"), TimeToLive: a.millis("ttl"), Variables: a.input}, nil
+		return engine.CorrelationPartition(a.text("key"), int32(len(s.partitions))), &engine.PublishMessage{
+			Name:           a.subject,
+			CorrelationKey: a.text("key"),
+			ID:             a.text("id"),
+			TimeToLive:     a.millis("ttl"),
+			Variables:      a.input,
+		}, nil
 	case "correlate":
-		return engine.CorrelationPartition(a.text("key"), int32(len(s.partitions))), &engine.CorrelateMessage{Name: a.subject, CorrelationKey: a.text("key"), Variables: a.input}, nil
+		return engine.CorrelationPartition(a.text("key"), int32(len(s.partitions))), &engine.CorrelateMessage{
+			Name:           a.subject,
+			CorrelationKey: a.text("key"),
+			Variables:      a.input,
+		}, nil
 	case "signal":
 		return 1, &engine.BroadcastSignal{Name: a.subject, Variables: a.input}, nil
 	case "activate":
-		cmd := &engine.ActivateJobs{Type: a.subject, Worker: "w", Timeout: 60_000, Max: int(a.int("max", 10)), Fetch: a.list("fetch")}
+		cmd := &engine.ActivateJobs{
+			Type:    a.subject,
+			Worker:  "w",
+			Timeout: 60_000,
+			Max:     int(a.int("max", 10)),
+			Fetch:   a.list("fetch"),
+		}
 		if a.has("timeout") {
 			cmd.Timeout = a.millis("timeout")
 		}
@@ -206,8 +221,17 @@ func (s *scenario) parse(name string, a *arguments) (int32, engine.Command, erro
 		key, _ := s.key("", a.subject+":v"+a.text("version"))
 		return 1, &deployment.DeleteResource{Key: key}, nil
 	case "create-cluster-variable", "update-cluster-variable", "delete-cluster-variable":
-		change := map[string]globaltables.Change{"create-cluster-variable": globaltables.Create, "update-cluster-variable": globaltables.Update, "delete-cluster-variable": globaltables.Delete}[name]
-		return 1, &globaltables.ChangeClusterVariable{Change: change, Tenant: a.text("tenant"), Name: a.subject, Value: a.input}, nil
+		change := map[string]globaltables.Change{
+			"create-cluster-variable": globaltables.Create,
+			"update-cluster-variable": globaltables.Update,
+			"delete-cluster-variable": globaltables.Delete,
+		}[name]
+		return 1, &globaltables.ChangeClusterVariable{
+			Change: change,
+			Tenant: a.text("tenant"),
+			Name:   a.subject,
+			Value:  a.input,
+		}, nil
 	case "modify":
 		key, p := s.key("", a.subject)
 		return p, s.modification(key, a), nil
@@ -229,8 +253,17 @@ func (s *scenario) parse(name string, a *arguments) (int32, engine.Command, erro
 }
 
 func (s *scenario) parseCreate(a *arguments) (int32, engine.Command, error) {
-	cmd := &engine.CreateInstance{ProcessID: a.subject, Version: int32(a.int("version", -1)), Variables: a.input, Start: a.list("start"),
-		TerminateAfter: a.list("after"), Await: a.has("await"), Fetch: a.list("fetch"), Tags: a.list("tags"), BusinessID: a.text("business")}
+	cmd := &engine.CreateInstance{
+		ProcessID:      a.subject,
+		Version:        int32(a.int("version", -1)),
+		Variables:      a.input,
+		Start:          a.list("start"),
+		TerminateAfter: a.list("after"),
+		Await:          a.has("await"),
+		Fetch:          a.list("fetch"),
+		Tags:           a.list("tags"),
+		BusinessID:     a.text("business"),
+	}
 	if a.has("bykey") {
 		cmd.DefinitionKey, _ = s.key("", a.subject+":v"+a.text("bykey"))
 	}
@@ -251,13 +284,27 @@ func (s *scenario) parseWork(name string, a *arguments) (int32, engine.Command, 
 	case "complete":
 		cmd := &engine.CompleteJob{Key: key, Variables: a.input, Task: taskResult(a)}
 		if a.has("start") || a.has("fulfilled") || a.has("cancel-rest") {
-			cmd.AdHoc = &engine.AdHocResult{Activate: activities(a), Fulfilled: a.has("fulfilled"), CancelRemaining: a.has("cancel-rest")}
+			cmd.AdHoc = &engine.AdHocResult{
+				Activate:        activities(a),
+				Fulfilled:       a.has("fulfilled"),
+				CancelRemaining: a.has("cancel-rest"),
+			}
 		}
 		return p, cmd, nil
 	case "start":
-		return p, &engine.ActivateActivities{AdHoc: key, Activities: activities(a), CancelRemaining: a.has("cancel-rest")}, nil
+		return p, &engine.ActivateActivities{
+			AdHoc:           key,
+			Activities:      activities(a),
+			CancelRemaining: a.has("cancel-rest"),
+		}, nil
 	case "fail":
-		return p, &engine.FailJob{Key: key, Retries: int32(a.int("retries", 0)), Message: a.text("message"), Backoff: a.millis("backoff"), Variables: a.input}, nil
+		return p, &engine.FailJob{
+			Key:       key,
+			Retries:   int32(a.int("retries", 0)),
+			Message:   a.text("message"),
+			Backoff:   a.millis("backoff"),
+			Variables: a.input,
+		}, nil
 	case "throw":
 		return p, &engine.ThrowError{Key: key, Code: a.text("code"), Message: a.text("message"), Variables: a.input}, nil
 	case "update":
@@ -272,7 +319,12 @@ func (s *scenario) parseWork(name string, a *arguments) (int32, engine.Command, 
 		}
 		return p, cmd, nil
 	case "assign":
-		return p, &engine.AssignTask{Key: key, Assignee: a.text("to"), AllowOverride: !a.has("no-override"), Action: a.text("action")}, nil
+		return p, &engine.AssignTask{
+			Key:           key,
+			Assignee:      a.text("to"),
+			AllowOverride: !a.has("no-override"),
+			Action:        a.text("action"),
+		}, nil
 	case "unassign":
 		return p, &engine.UnassignTask{Key: key}, nil
 	case "complete-task":
@@ -319,7 +371,11 @@ func (s *scenario) modification(key int64, a *arguments) *modification.ModifyIns
 	}
 	for _, m := range a.list("move") {
 		source, target, _ := strings.Cut(m, ">")
-		cmd.Move = append(cmd.Move, modification.Movement{From: from(source), To: to(target), UseSourceScope: a.has("beside")})
+		cmd.Move = append(cmd.Move, modification.Movement{
+			From:           from(source),
+			To:             to(target),
+			UseSourceScope: a.has("beside"),
+		})
 	}
 	return cmd
 }

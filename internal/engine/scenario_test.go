@@ -260,14 +260,19 @@ func (s *scenario) logRecord(r record.Record) {
 		return
 	}
 	s.shown[id] = text
-	if last := len(s.events) - 1; last >= 0 && strings.HasPrefix(text, "completed ") && s.events[last] == "activated "+text[10:] {
+	if last := len(s.events) - 1; last >= 0 && strings.HasPrefix(text, "completed ") &&
+		s.events[last] == "activated "+text[10:] {
 		s.events[last] = "passed " + text[10:]
 		return
 	}
 	s.events = append(s.events, text)
 }
 
-var lifecycleVerbs = map[string]string{engine.StateActive: "activated", engine.StateCompleted: "completed", engine.StateTerminated: "terminated"}
+var lifecycleVerbs = map[string]string{
+	engine.StateActive:     "activated",
+	engine.StateCompleted:  "completed",
+	engine.StateTerminated: "terminated",
+}
 
 func (s *scenario) describe(r record.Record) string {
 	switch r := r.(type) {
@@ -292,7 +297,8 @@ func (s *scenario) describe(r record.Record) string {
 		if r.ElementInstance == 0 {
 			return fmt.Sprintf("start subscription %s %s '%s'", r.ElementID, r.State, r.MessageName)
 		}
-		return fmt.Sprintf("subscription %s %s %s '%s' '%s'", s.labels[r.ElementInstance], r.ElementID, r.State, r.MessageName, r.CorrelationKey)
+		return fmt.Sprintf("subscription %s %s %s '%s' '%s'", s.labels[r.ElementInstance], r.ElementID, r.State,
+			r.MessageName, r.CorrelationKey)
 	case *record.Correlation:
 		return fmt.Sprintf("correlated '%s' '%s' with %s", r.MessageName, r.CorrelationKey, r.ElementID)
 	case *record.DecisionInstance:
@@ -325,9 +331,15 @@ func (s *scenario) describeTask(r *record.UserTask) string {
 	el := s.labels[r.ElementInstance]
 	s.labels[r.Key], s.keys["task:"+el] = "task of "+el, r.Key
 	text := fmt.Sprintf("task %s %s priority=%d", el, r.State, r.Priority)
-	for _, p := range [][2]string{{"assignee", r.Assignee}, {"groups", strings.Join(r.CandidateGroups, ",")},
-		{"users", strings.Join(r.CandidateUsers, ",")}, {"due", r.DueDate}, {"followup", r.FollowUpDate}, {"action", r.Action},
-		{"external", r.ExternalForm}} {
+	for _, p := range [][2]string{
+		{"assignee", r.Assignee},
+		{"groups", strings.Join(r.CandidateGroups, ",")},
+		{"users", strings.Join(r.CandidateUsers, ",")},
+		{"due", r.DueDate},
+		{"followup", r.FollowUpDate},
+		{"action", r.Action},
+		{"external", r.ExternalForm},
+	} {
 		if p[1] != "" {
 			text += fmt.Sprintf(" %s=%s", p[0], p[1])
 		}
@@ -371,7 +383,8 @@ func (s *scenario) dump() string {
 					write(v.Key, 0)
 				}
 			case *state.Message:
-				fmt.Fprintf(&out, "message '%s' '%s' expires in %s\n", v.Name, v.CorrelationKey, time.Duration(v.ExpiresAt-s.now)*time.Millisecond)
+				fmt.Fprintf(&out, "message '%s' '%s' expires in %s\n",
+					v.Name, v.CorrelationKey, time.Duration(v.ExpiresAt-s.now)*time.Millisecond)
 			}
 		})
 	}

@@ -43,7 +43,8 @@ func (sc *Scheduler) drain(dequeued int) {
 	over := sc.tx.recovery.isolating
 	for i := 0; i < len(sc.pending); i++ {
 		s := &sc.pending[i]
-		if (i > 0 || dequeued == 0) && !over && sc.isSliceOver() { // a dequeued step runs even without time, to guarantee progress
+		// a dequeued step runs even without time, to guarantee progress
+		if (i > 0 || dequeued == 0) && !over && sc.isSliceOver() {
 			over = true
 		}
 		switch {

@@ -12,11 +12,13 @@ func TestExpensiveProcessYieldsUnderContention(t *testing.T) {
 	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "expensive")
 	part := n.partitions[0]
 	part.engine.Tuning().StepLimit = engine.MaxCommandSteps
-	xml, err := modelXML("process heavy\nstart hs -> script ha expr=\"=count(for i in 1..(if cheap then 1 else 30000) return i)\" result=r -> service hb type=heavy -> end he")
+	xml, err := modelXML("process heavy\nstart hs -> script ha expr=\"=count(for i in 1..(if cheap then 1 else 30000) " +
+		"return i)\" result=r -> service hb type=heavy -> end he")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, rejection, err := n.deploy(&deployment.File{Name: "heavy.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+	if _, rejection, err := n.deploy(&deployment.File{Name: "heavy.bpmn", Content: []byte(xml)}); err != nil ||
+		rejection != nil {
 		t.Fatal(err, rejection)
 	}
 	create := func(tx *engine.Tx, process, vars string) {
@@ -63,11 +65,13 @@ func TestExpensiveProcessCompletesWhenLowOnSpace(t *testing.T) {
 	n := newFixture(t, rand.New(rand.NewPCG(1, 1)), "expensive")
 	part := n.partitions[0]
 	part.engine.Tuning().StepLimit = engine.MaxCommandSteps
-	xml, err := modelXML("process heavy\nstart hs -> script ha expr=\"=count(for i in 1..30000 return i)\" result=r -> service hb type=heavy -> end he")
+	xml, err := modelXML("process heavy\nstart hs -> script ha expr=\"=count(for i in 1..30000 return i)\" result=r -> " +
+		"service hb type=heavy -> end he")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, rejection, err := n.deploy(&deployment.File{Name: "heavy.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+	if _, rejection, err := n.deploy(&deployment.File{Name: "heavy.bpmn", Content: []byte(xml)}); err != nil ||
+		rejection != nil {
 		t.Fatal(err, rejection)
 	}
 	key := n.start("heavy", `{}`)

@@ -25,7 +25,12 @@ func (sc *Scheduler) queueOf(root int64) *stepQueue {
 		return queue
 	}
 	q := sc.tx.State.Queues.Header(root)
-	queue := &stepQueue{root: root, header: q, storedHeader: q, stopped: sc.tx.meta.Stopped > 0 && sc.tx.State.Queues.IsStopped(root)}
+	queue := &stepQueue{
+		root:         root,
+		header:       q,
+		storedHeader: q,
+		stopped:      sc.tx.meta.Stopped > 0 && sc.tx.State.Queues.IsStopped(root),
+	}
 	sc.queues[root] = queue
 	sc.queueOrder = append(sc.queueOrder, queue)
 	return queue

@@ -23,7 +23,8 @@ func (tx *Tx) RunRound() {
 	tx.Scheduler.inRound = true
 	last := tx.meta.LastTicket
 	if tx.engine.hasSkipped {
-		if _, _, more := tx.State.Queues.NextTicket(tx.engine.backgroundCursor, math.MaxInt64); !more || !tx.Scheduler.lowOnSpace {
+		if _, _, more := tx.State.Queues.NextTicket(tx.engine.backgroundCursor, math.MaxInt64); !more ||
+			!tx.Scheduler.lowOnSpace {
 			tx.engine.backgroundCursor, tx.engine.hasSkipped = backgroundLane, false
 		}
 	}
@@ -75,7 +76,8 @@ func (sc *Scheduler) mayGrow(root int64) bool {
 func (sc *Scheduler) runSlice(root int64) {
 	queue := sc.queueOf(root)
 	sc.releaseTicket(queue)
-	sc.sliceOwner, sc.currentOwner, sc.steps, sc.stepLimit = root, root, 0, min(sc.tx.engine.tuning.StepLimit, maxSliceSteps)
+	sc.sliceOwner, sc.currentOwner, sc.steps, sc.stepLimit = root, root, 0,
+		min(sc.tx.engine.tuning.StepLimit, maxSliceSteps)
 	switch {
 	case root <= 0 && sc.tx.recovery.isolating:
 		sc.runIsolatedStep(queue)

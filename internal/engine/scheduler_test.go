@@ -55,7 +55,12 @@ jg -> [default] jm`)
 
 // noisyProcesses lists the noisy processes with their start variables.
 var noisyProcesses = []struct{ process, vars string }{
-	{"round", `{}`}, {"wide", `{"n":700}`}, {"long", `{"n":400}`}, {"heavy", `{"v":"` + strings.Repeat("x", 1<<18) + `"}`}, {"conditions", `{"n":0}`}, {"joins", `{}`},
+	{"round", `{}`},
+	{"wide", `{"n":700}`},
+	{"long", `{"n":400}`},
+	{"heavy", `{"v":"` + strings.Repeat("x", 1<<18) + `"}`},
+	{"conditions", `{"n":0}`},
+	{"joins", `{}`},
 }
 
 // fixture is a single-partition testCluster with noisyModels deployed.
@@ -152,7 +157,9 @@ func (n *fixture) runShortInstance() {
 
 func (n *fixture) hasTimer(instance int64) bool {
 	tx := n.partitions[0].state()
-	return slices.ContainsFunc(tx.ChildrenAfter(instance, 0, math.MaxInt), func(child int64) bool { return len(tx.TimersOf(child)) > 0 })
+	return slices.ContainsFunc(tx.ChildrenAfter(instance, 0, math.MaxInt), func(child int64) bool {
+		return len(tx.TimersOf(child)) > 0
+	})
 }
 
 // TestNoisyInstancesDoNotStarveOthers also checks that they can be canceled without leaving state.
@@ -163,7 +170,8 @@ func TestNoisyInstancesDoNotStarveOthers(t *testing.T) {
 		n.mustDeploy(joiningModel(60))
 		noisy := map[int64]bool{}
 		if seed%2 == 1 { // noisy instances also panic at one kind of step
-			at := []engine.Op{engine.OpActivate, engine.OpTakeFlow, engine.OpComplete, engine.OpStartItems, engine.OpEvent}[r.IntN(5)]
+			at := []engine.Op{engine.OpActivate, engine.OpTakeFlow, engine.OpComplete, engine.OpStartItems,
+				engine.OpEvent}[r.IntN(5)]
 			n.partitions[0].engine.Tuning().BeforeStep = func(s engine.Step) {
 				if s.Op == at && noisy[s.Root] {
 					panic("injected panic")
@@ -241,7 +249,8 @@ func TestMultiplyingInstancesDoNotStarveOthers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, rejection, err := n.deploy(&deployment.File{Name: "boom.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+	if _, rejection, err := n.deploy(&deployment.File{Name: "boom.bpmn", Content: []byte(xml)}); err != nil ||
+		rejection != nil {
 		t.Fatal(err, rejection)
 	}
 	part := n.partitions[0]
@@ -305,7 +314,8 @@ func TestLowSpacePausesGrowthButNotTermination(t *testing.T) {
 		round(true)
 	}
 	if n.isActive(ended) || !n.isActive(active) {
-		t.Errorf("low on space: canceled instance active: %v, other instance active: %v", n.isActive(ended), n.isActive(active))
+		t.Errorf("low on space: canceled instance active: %v, other instance active: %v",
+			n.isActive(ended), n.isActive(active))
 	}
 	if steps := round(false); steps == 0 {
 		t.Error("no step ran after space became available")

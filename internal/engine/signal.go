@@ -93,7 +93,14 @@ func (m *signalMessage) Fields(c *codec.Codec) {
 }
 
 func (m *signalMessage) Handle(tx *Tx, from int32) {
-	deliverSignal(tx, &signalProgress{Name: m.Name, Tenant: m.Tenant, Variables: m.Variables, Until: tx.NewKey(), Distribution: m.Key, From: from})
+	deliverSignal(tx, &signalProgress{
+		Name:         m.Name,
+		Tenant:       m.Tenant,
+		Variables:    m.Variables,
+		Until:        tx.NewKey(),
+		Distribution: m.Key,
+		From:         from,
+	})
 }
 
 // throwSignal broadcasts the signal of a throw event, with the event's local variables as payload.

@@ -110,14 +110,16 @@ func (m *modelGenerator) block(from string) string {
 	return m.subprocess(from)
 }
 
-var mappings = []string{"", "", ` in.l="=k"`, ` in.l="=assert(v, v != null)"`, ` out.o="=v"`, ` in.l=1 out.o="=l" out.d.e="=v"`, ` out.o="=assert(v, v != null)"`}
+var mappings = []string{"", "", ` in.l="=k"`, ` in.l="=assert(v, v != null)"`, ` out.o="=v"`,
+	` in.l=1 out.o="=l" out.d.e="=v"`, ` out.o="=assert(v, v != null)"`}
 
 func (m *modelGenerator) mapping() string { return m.pick(mappings...) }
 
 // adhoc writes an ad-hoc sub-process of three activities.
 func (m *modelGenerator) adhoc(from string) string {
 	h, a, b, c := m.id("h"), m.id("a"), m.id("a"), m.id("u")
-	how := m.pick("", fmt.Sprintf(`active="=[\"%s\", \"%s\"]"`, a, c), fmt.Sprintf(`active="=[\"%s\"]" done="=v > 1"`, b), `type=work0 gather=out result="=v"`,
+	how := m.pick("", fmt.Sprintf(`active="=[\"%s\", \"%s\"]"`, a, c), fmt.Sprintf(`active="=[\"%s\"]" done="=v > 1"`,
+		b), `type=work0 gather=out result="=v"`,
 		fmt.Sprintf(`active="=[\"%s\", \"%s\", \"%s\"]" done="=again" keep gather=out result="=v"`, a, b, c))
 	m.line("%s -> adhoc %s %s%s {", from, h, how, m.mapping())
 	m.line("service %s type=work0 -> task %s", a, m.id("t"))
@@ -153,12 +155,15 @@ func (m *modelGenerator) activity(from string) string {
 	case 0, 1, 2:
 		m.line("%s -> service %s type=work%d%s%s", from, id, m.r.IntN(2), m.mapping(), m.repeat())
 	case 3:
-		m.line("%s -> user %s%s%s%s", from, id, m.mapping(), m.repeat(), m.pick("", "", "", " assignee=ann when.assigning=work0", " when.completing=work1,work0", " when.creating=work1 when.canceling=work0", " when.updating=work0"))
+		m.line("%s -> user %s%s%s%s", from, id, m.mapping(), m.repeat(),
+			m.pick("", "", "", " assignee=ann when.assigning=work0", " when.completing=work1,work0",
+				" when.creating=work1 when.canceling=work0", " when.updating=work0"))
 	case 4:
 		m.line("%s -> receive %s message=%s %s%s%s", from, id, m.message(), m.correlation(), m.mapping(), m.repeat())
 	case 5:
 		if m.calls > 0 {
-			m.line("%s -> call %s process=c%d%s%s%s", from, id, m.r.IntN(m.calls), m.pick("", " no-parent", " no-child"), m.mapping(), m.repeat())
+			m.line("%s -> call %s process=c%d%s%s%s", from, id, m.r.IntN(m.calls), m.pick("", " no-parent", " no-child"),
+				m.mapping(), m.repeat())
 		} else {
 			m.line("%s -> rule %s type=work0", from, id)
 		}
@@ -261,7 +266,8 @@ func (m *modelGenerator) simple(from string) string {
 	case 1:
 		m.line("%s -> throw %s", from, id)
 	case 2:
-		m.line("%s -> throw %s message=%s publish=%s ttl=PT%dS in.v=%d", from, id, m.message(), m.pick("k0", "k1", "=k"), m.r.IntN(30), m.ids)
+		m.line("%s -> throw %s message=%s publish=%s ttl=PT%dS in.v=%d",
+			from, id, m.message(), m.pick("k0", "k1", "=k"), m.r.IntN(30), m.ids)
 	case 3:
 		m.line("%s -> send %s message=%s publish=%s id=i%d ttl=PT9S", from, id, m.message(), m.pick("k0", "k1"), m.r.IntN(2))
 	}
@@ -364,7 +370,8 @@ func (m *modelGenerator) eventSubprocesses() {
 // eventGateway writes an event-based gateway.
 func (m *modelGenerator) eventGateway(from string) string {
 	gate, merge, a, b := m.id("eg"), m.id("merge"), m.id("e"), m.id("e")
-	m.line("%s -> eventgate %s -> catch %s message=%s %s -> exclusive %s", from, gate, a, m.message(), m.correlation(), merge)
+	m.line("%s -> eventgate %s -> catch %s message=%s %s -> exclusive %s",
+		from, gate, a, m.message(), m.correlation(), merge)
 	m.line("%s -> catch %s %s -> %s", gate, b, m.pick("timer=PT9S", "signal=sig0", "timer=PT0S"), merge)
 	return merge
 }

@@ -21,18 +21,24 @@ import (
 func (s *simulation) operatorCommand() engine.Command {
 	switch s.r.IntN(9) {
 	case 0, 8:
-		l := globaltables.NewGlobalListener(fmt.Sprintf("l%d", s.r.IntN(2)), fmt.Sprintf("work%d", s.r.IntN(2)), []string{[]string{engine.AllEvents, "creating", "assigning", "updating", "completing", "canceling"}[s.r.IntN(6)]})
+		l := globaltables.NewGlobalListener(fmt.Sprintf("l%d", s.r.IntN(2)), fmt.Sprintf("work%d", s.r.IntN(2)),
+			[]string{[]string{engine.AllEvents, "creating", "assigning", "updating", "completing", "canceling"}[s.r.IntN(6)]})
 		l.After = s.r.IntN(2) == 0
 		return &globaltables.ChangeGlobalListener{Change: globaltables.Change(1 + s.r.IntN(3)), Listener: l}
 	case 1:
 		return &engine.EvaluateConditionals{Variables: s.vars()}
 	case 2, 3:
-		return &globaltables.ChangeClusterVariable{Change: globaltables.Change(1 + s.r.IntN(3)), Tenant: []string{"", engine.DefaultTenant}[s.r.IntN(2)],
-			Name: []string{"x", "y"}[s.r.IntN(2)], Value: []byte(fmt.Sprint(s.r.IntN(4)))}
+		return &globaltables.ChangeClusterVariable{
+			Change: globaltables.Change(1 + s.r.IntN(3)),
+			Tenant: []string{"", engine.DefaultTenant}[s.r.IntN(2)],
+			Name:   []string{"x", "y"}[s.r.IntN(2)],
+			Value:  []byte(fmt.Sprint(s.r.IntN(4))),
+		}
 	case 4, 5:
 		if n := len(s.batches); n > 0 {
 			key := s.batches[n-1]
-			return []engine.Command{&batchop.Suspend{Key: key}, &batchop.Resume{Key: key}, &batchop.Cancel{Key: key}}[s.r.IntN(3)]
+			return []engine.Command{&batchop.Suspend{Key: key}, &batchop.Resume{Key: key},
+				&batchop.Cancel{Key: key}}[s.r.IntN(3)]
 		}
 	}
 	return s.batchOperation()
@@ -40,7 +46,10 @@ func (s *simulation) operatorCommand() engine.Command {
 
 // batchOperation creates a batch operation and returns the command that adds its items or abandons it.
 func (s *simulation) batchOperation() engine.Command {
-	c := &batchop.Create{Type: []string{record.BatchCancel, record.BatchResolve, record.BatchMigrate, record.BatchModify, record.BatchDelete}[s.r.IntN(5)]}
+	c := &batchop.Create{
+		Type: []string{record.BatchCancel, record.BatchResolve, record.BatchMigrate, record.BatchModify,
+			record.BatchDelete}[s.r.IntN(5)],
+	}
 	add := &batchop.AddItems{}
 	for _, p := range s.cluster.partitions {
 		snap := takeSnapshot(p)
@@ -56,7 +65,11 @@ func (s *simulation) batchOperation() engine.Command {
 			case record.BatchModify:
 				c.Mappings = append(c.Mappings[:0], migration.Mapping{From: s.element(snap, key), To: s.element(snap, key)})
 			}
-			add.Items = append(add.Items, batchop.Item{Key: key, ProcessInstance: key, DefinitionID: snap.processes[key].ProcessID})
+			add.Items = append(add.Items, batchop.Item{
+				Key:             key,
+				ProcessInstance: key,
+				DefinitionID:    snap.processes[key].ProcessID,
+			})
 		}
 		if c.Type == record.BatchResolve {
 			add.Items = nil
@@ -144,11 +157,19 @@ func (s *simulation) modify(snap *stateSnapshot, key int64) *modification.Modify
 	}
 	switch s.r.IntN(3) {
 	case 0:
-		c.Activate = []modification.Activation{{ElementID: id(), Variables: []modification.ScopedVariables{{Variables: s.vars()}}}}
+		c.Activate = []modification.Activation{
+			{ElementID: id(), Variables: []modification.ScopedVariables{{Variables: s.vars()}}},
+		}
 	case 1:
 		c.Terminate = []modification.Termination{{ElementID: live}}
 	case 2:
-		c.Move = []modification.Movement{{From: modification.Termination{ElementID: live}, To: modification.Activation{ElementID: id()}, UseSourceScope: s.r.IntN(2) == 0}}
+		c.Move = []modification.Movement{
+			{
+				From:           modification.Termination{ElementID: live},
+				To:             modification.Activation{ElementID: id()},
+				UseSourceScope: s.r.IntN(2) == 0,
+			},
+		}
 	}
 	return c
 }
@@ -160,7 +181,9 @@ func (s *simulation) activate(snap *stateSnapshot) *engine.ActivateActivities {
 		if el := s.elementOf(key); el != nil && el.AdHoc != nil && (c.AdHoc == 0 || s.r.IntN(2) == 0) {
 			c.AdHoc = key
 			if s.r.IntN(4) > 0 {
-				c.Activities = []engine.Activity{{ElementID: el.AdHoc.Activities[s.r.IntN(len(el.AdHoc.Activities))].ID, Variables: s.vars()}}
+				c.Activities = []engine.Activity{
+					{ElementID: el.AdHoc.Activities[s.r.IntN(len(el.AdHoc.Activities))].ID, Variables: s.vars()},
+				}
 			}
 		}
 	}
@@ -170,7 +193,8 @@ func (s *simulation) activate(snap *stateSnapshot) *engine.ActivateActivities {
 // checkBatchOperations checks that every batch operation has ended and counted each item once.
 func (s *simulation) checkBatchOperations() {
 	for _, r := range s.cluster.readModel {
-		if o, ok := r.(*record.BatchOperation); ok && (o.EndedAt == 0 || o.State == "COMPLETED" && o.Total != o.Completed+o.Failed) {
+		if o, ok := r.(*record.BatchOperation); ok &&
+			(o.EndedAt == 0 || o.State == "COMPLETED" && o.Total != o.Completed+o.Failed) {
 			s.failf("batch operation %+v has not ended or has wrong counts", o)
 		}
 		if i, ok := r.(*record.BatchItem); ok && i.State == record.BatchActive {
@@ -187,7 +211,8 @@ func (s *simulation) maybeAddNoise() {
 	}
 	s.model += noisyModels
 	s.processes = append(s.processes, "round", "wide", "long")
-	at := []engine.Op{engine.OpActivate, engine.OpTakeFlow, engine.OpComplete, engine.OpStartItems, engine.OpEvent}[s.r.IntN(5)]
+	at := []engine.Op{engine.OpActivate, engine.OpTakeFlow, engine.OpComplete, engine.OpStartItems,
+		engine.OpEvent}[s.r.IntN(5)]
 	fails := s.r.IntN(2) == 0
 	for _, p := range s.cluster.partitions {
 		p.engine.Tuning().MaxHops = 60
@@ -207,7 +232,8 @@ type coverage map[string]int
 func (s *simulation) count(command string) { s.coverage[command[strings.IndexByte(command, '.')+1:]]++ }
 
 // notSimulated matches the identity, decision and clock commands, which other tests cover.
-var notSimulated = regexp.MustCompile(`^(CreateAdmin|Change(User|Container|Membership|MappingRule|Authorization)|.*Decision.*|PinClock|ResetClock)$`)
+var notSimulated = regexp.MustCompile(
+	`^(CreateAdmin|Change(User|Container|Membership|MappingRule|Authorization)|.*Decision.*|PinClock|ResetClock)$`)
 
 // checkComplete reports API commands and element types that no simulation has covered.
 func (r coverage) checkComplete(t *testing.T) {

@@ -111,7 +111,13 @@ type simulation struct {
 
 func newSimulation(seed uint64) *simulation {
 	r := rand.New(rand.NewPCG(seed, 7))
-	s := &simulation{seed: seed, r: r, cluster: newTestCluster(1 + int32(r.IntN(3))), pending: map[uint64]string{}, coverage: coverage{}}
+	s := &simulation{
+		seed:     seed,
+		r:        r,
+		cluster:  newTestCluster(1 + int32(r.IntN(3))),
+		pending:  map[uint64]string{},
+		coverage: coverage{},
+	}
 	s.cluster.skipChecks = true
 	if r.IntN(2) == 0 {
 		s.cluster.shuffle = rand.New(rand.NewPCG(seed, 8))
@@ -119,7 +125,8 @@ func newSimulation(seed uint64) *simulation {
 	s.cluster.duplicate = r.IntN(3) == 0
 	limit := []int{1, 2, 5, 20, engine.MaxCommandSteps}[r.IntN(5)]
 	for _, p := range s.cluster.partitions {
-		p.engine.Tuning().StepLimit, p.engine.Tuning().InlineLimit, p.engine.Tuning().ScanChunk = limit, []int{1, 3, engine.MaxInlineInstances}[seed%3], []int{1, 2, engine.MaxChunk}[seed/3%3]
+		p.engine.Tuning().StepLimit, p.engine.Tuning().InlineLimit, p.engine.Tuning().ScanChunk = limit,
+			[]int{1, 3, engine.MaxInlineInstances}[seed%3], []int{1, 2, engine.MaxChunk}[seed/3%3]
 	}
 	s.model, s.processes = randomModels(r)
 	s.maybeAddNoise()
@@ -269,7 +276,13 @@ func (s *simulation) command(partition int32, snap *stateSnapshot) (int32, engin
 		if s.r.IntN(3) == 0 {
 			return to, &engine.CorrelateMessage{Name: name, CorrelationKey: key, Variables: s.vars()}
 		}
-		return to, &engine.PublishMessage{Name: name, CorrelationKey: key, ID: []string{"", "i0"}[s.r.IntN(2)], TimeToLive: int64(s.r.IntN(3) * 10_000), Variables: s.vars()}
+		return to, &engine.PublishMessage{
+			Name:           name,
+			CorrelationKey: key,
+			ID:             []string{"", "i0"}[s.r.IntN(2)],
+			TimeToLive:     int64(s.r.IntN(3) * 10_000),
+			Variables:      s.vars(),
+		}
 	case 7:
 		key := anyKey(s.r, snap.incidents)
 		if i := snap.incidents[key]; i != nil && i.JobKey != 0 {
@@ -294,17 +307,29 @@ func (s *simulation) command(partition int32, snap *stateSnapshot) (int32, engin
 	case 0:
 		return partition, &engine.CancelInstance{Key: anyKey(s.r, snap.processes)}
 	case 1:
-		return 1, &engine.BroadcastSignal{Name: fmt.Sprintf("%s%d", []string{"sig", "go", "es"}[s.r.IntN(3)], s.r.IntN(2)), Variables: s.vars()}
+		return 1, &engine.BroadcastSignal{
+			Name:      fmt.Sprintf("%s%d", []string{"sig", "go", "es"}[s.r.IntN(3)], s.r.IntN(2)),
+			Variables: s.vars(),
+		}
 	case 3:
 		return partition, s.activate(snap)
 	case 2:
 		return partition, &batchop.ResolveInstanceIncidents{ProcessInstance: anyKey(s.r, snap.processes)}
 	}
-	return partition, &engine.SetVariables{Scope: anyKey(s.r, snap.instances), Variables: s.vars(), Local: s.r.IntN(2) == 0}
+	return partition, &engine.SetVariables{
+		Scope:     anyKey(s.r, snap.instances),
+		Variables: s.vars(),
+		Local:     s.r.IntN(2) == 0,
+	}
 }
 
 func (s *simulation) create() *engine.CreateInstance {
-	c := &engine.CreateInstance{ProcessID: s.processes[s.r.IntN(len(s.processes))], Version: -1, Variables: s.vars(), Await: s.r.IntN(4) == 0}
+	c := &engine.CreateInstance{
+		ProcessID: s.processes[s.r.IntN(len(s.processes))],
+		Version:   -1,
+		Variables: s.vars(),
+		Await:     s.r.IntN(4) == 0,
+	}
 	for s.r.IntN(6) == 0 {
 		c.Start = append(c.Start, fmt.Sprintf("%s%d", []string{"a", "u", "g", "e", "t", "j"}[s.r.IntN(6)], 1+s.r.IntN(25)))
 	}
@@ -317,19 +342,33 @@ func (s *simulation) create() *engine.CreateInstance {
 func (s *simulation) jobCommand(key int64) engine.Command {
 	switch s.r.IntN(8) {
 	case 0:
-		return &engine.FailJob{Key: key, Retries: int32(s.r.IntN(3)), Backoff: int64(s.r.IntN(2) * 5000), Message: "no", Variables: s.vars()}
+		return &engine.FailJob{
+			Key:       key,
+			Retries:   int32(s.r.IntN(3)),
+			Backoff:   int64(s.r.IntN(2) * 5000),
+			Message:   "no",
+			Variables: s.vars(),
+		}
 	case 1:
 		return &engine.ThrowError{Key: key, Code: fmt.Sprintf("E%d", s.r.IntN(3)), Variables: s.vars()}
 	case 2:
 		n, timeout := int32(s.r.IntN(3)), int64(s.r.IntN(9000))
 		return &engine.UpdateJob{Key: key, Retries: &n, Timeout: []*int64{nil, &timeout}[s.r.IntN(2)]}
 	case 3:
-		return &engine.ActivateJobs{Type: fmt.Sprintf("work%d", s.r.IntN(2)), Timeout: 8000, Max: 1 + s.r.IntN(5), Worker: "w"}
+		return &engine.ActivateJobs{
+			Type:    fmt.Sprintf("work%d", s.r.IntN(2)),
+			Timeout: 8000,
+			Max:     1 + s.r.IntN(5),
+			Worker:  "w",
+		}
 	}
 	c := &engine.CompleteJob{Key: key, Variables: s.vars()}
 	if s.r.IntN(4) == 0 {
 		priority := int32(s.r.IntN(100))
-		c.Task = []*engine.TaskResult{{Denied: true, Reason: "no"}, {Corrections: &engine.TaskChange{Priority: &priority}}}[s.r.IntN(2)]
+		c.Task = []*engine.TaskResult{
+			{Denied: true, Reason: "no"},
+			{Corrections: &engine.TaskChange{Priority: &priority}},
+		}[s.r.IntN(2)]
 	}
 	if s.r.IntN(3) == 0 {
 		c.AdHoc = &engine.AdHocResult{Activate: s.activities(), CancelRemaining: s.r.IntN(3) == 0}
@@ -364,7 +403,10 @@ func (s *simulation) migrate(snap *stateSnapshot, key int64) *migration.MigrateI
 // activities returns random activities, which may not exist.
 func (s *simulation) activities() (out []engine.Activity) {
 	for range s.r.IntN(3) {
-		out = append(out, engine.Activity{ElementID: fmt.Sprintf("%s%d", []string{"a", "u"}[s.r.IntN(2)], 1+s.r.IntN(30)), Variables: s.vars()})
+		out = append(out, engine.Activity{
+			ElementID: fmt.Sprintf("%s%d", []string{"a", "u"}[s.r.IntN(2)], 1+s.r.IntN(30)),
+			Variables: s.vars(),
+		})
 	}
 	return out
 }
@@ -379,7 +421,8 @@ func anyKey[T any](r *rand.Rand, from map[int64]T) int64 {
 }
 
 // waitsForWorker matches commands whose response may wait for a process instance or for task listeners.
-var waitsForWorker = regexp.MustCompile(`Await:true|engine\.(CompleteTask|AssignTask|UnassignTask|UpdateTask|SetVariables) `)
+var waitsForWorker = regexp.MustCompile(
+	`Await:true|engine\.(CompleteTask|AssignTask|UnassignTask|UpdateTask|SetVariables) `)
 
 // checkWhenIdle runs until the cluster is idle and checks all invariants and responses.
 func (s *simulation) checkWhenIdle() {

@@ -30,7 +30,8 @@ func (sc *Scheduler) runStep(s Step) {
 
 // runsDuringTermination reports whether a step still runs while its root process instance is terminating.
 func (o Op) runsDuringTermination() bool {
-	return o == OpTerminate || o == opTerminateChildren || o == opMessage || o == opDropItems || o == OpTask || o == OpMigrate
+	return o == OpTerminate || o == opTerminateChildren || o == opMessage || o == opDropItems || o == OpTask ||
+		o == OpMigrate
 }
 
 // discardStep drops a step of a terminating root process instance and releases the token or items that it holds.

@@ -36,7 +36,8 @@ func CatchEvents(el *bpmn.Element) []*bpmn.Element {
 
 // evaluateAll evaluates the catch events of n.
 func (ss *Subscriptions) evaluateAll(n *Node) ([]EventSpec, *Failure) {
-	return ss.EvaluateAllWith(n.Element, ss.tx.Variables.InScope(n.Instance.Key), ss.tx.Variables.InScope(n.Instance.Scope))
+	return ss.EvaluateAllWith(n.Element, ss.tx.Variables.InScope(n.Instance.Key),
+		ss.tx.Variables.InScope(n.Instance.Scope))
 }
 
 // EvaluateAllWith evaluates the catch events of host, given its own variables and those of its parent scope.
@@ -89,8 +90,13 @@ func (ss *Subscriptions) Open(n *Node, catches []EventSpec) {
 		case bpmn.ConditionalEvent:
 			ss.tx.conditions.subscribe(n, c.el)
 		case bpmn.SignalEvent:
-			ss.tx.State.Subscriptions.PutSignal(&state.SignalSub{Name: c.name, Tenant: n.Model.Definition.TenantID, Instance: n.Instance.Key,
-				Definition: n.Model.Definition.Key, Element: int32(c.el.Index)})
+			ss.tx.State.Subscriptions.PutSignal(&state.SignalSub{
+				Name:       c.name,
+				Tenant:     n.Model.Definition.TenantID,
+				Instance:   n.Instance.Key,
+				Definition: n.Model.Definition.Key,
+				Element:    int32(c.el.Index),
+			})
 		case bpmn.TimerEvent:
 			startTimer(ss.tx, &state.Timer{Key: ss.tx.NewKey(), DueAt: c.timer.due, Instance: n.Instance.Key,
 				Element: int32(c.el.Index), Process: n.Instance.Process, Definition: n.Model.Definition.Key,
@@ -167,7 +173,13 @@ func (ss *Subscriptions) trigger(n *Node, element int32, vars []byte) bool {
 	case el.AfterEventGateway: // the event takes over the gateway's token
 		ss.closeAll(n)
 		ss.tx.Lifecycle.remove(n, stateCompleted, el.Incoming[0])
-		ss.tx.Schedule(n.Instance.Root, Step{Op: OpActivate, Key: n.Instance.Scope, Element: element, Flow: int32(el.Incoming[0].Index) + 1, Data: vars})
+		ss.tx.Schedule(n.Instance.Root, Step{
+			Op:      OpActivate,
+			Key:     n.Instance.Scope,
+			Element: element,
+			Flow:    int32(el.Incoming[0].Index) + 1,
+			Data:    vars,
+		})
 	case startsEventSubProcess(el):
 		startEventSubProcess(ss.tx, n, el, vars)
 	case el.Interrupting:
@@ -194,8 +206,18 @@ func (ss *Subscriptions) interrupt(n *Node, element int32, vars []byte) {
 
 // Emit sends a message subscription of n to the read model.
 func (ss *Subscriptions) Emit(n *Node, s *state.ProcessSub, st string) {
-	ss.tx.Emit(&record.MessageSubscription{Key: s.Key, DefinitionKey: n.Model.Definition.Key, DefinitionID: n.Model.Definition.ID,
-		ProcessInstance: n.Instance.Process, RootInstance: n.Instance.Root, ElementInstance: n.Instance.Key,
-		ElementID: n.Model.Process.Elements[s.Element].ID, State: st, MessageName: s.Name,
-		CorrelationKey: s.CorrelationKey, UpdatedAt: ss.tx.now, TenantID: n.Model.Definition.TenantID})
+	ss.tx.Emit(&record.MessageSubscription{
+		Key:             s.Key,
+		DefinitionKey:   n.Model.Definition.Key,
+		DefinitionID:    n.Model.Definition.ID,
+		ProcessInstance: n.Instance.Process,
+		RootInstance:    n.Instance.Root,
+		ElementInstance: n.Instance.Key,
+		ElementID:       n.Model.Process.Elements[s.Element].ID,
+		State:           st,
+		MessageName:     s.Name,
+		CorrelationKey:  s.CorrelationKey,
+		UpdatedAt:       ss.tx.now,
+		TenantID:        n.Model.Definition.TenantID,
+	})
 }

@@ -20,7 +20,14 @@ func (ss *Subscriptions) OpenStartEvents(d *state.Definition) {
 	for _, el := range m.Process.MessageStarts {
 		name, f := ss.tx.Expressions.evaluateString(el.Message.NameExpr, own)
 		if f == nil {
-			s := &state.StartSub{Key: ss.tx.NewKey(), Definition: d.Key, Element: int32(el.Index), Name: name, Tenant: d.TenantID, CreatedAt: ss.tx.now}
+			s := &state.StartSub{
+				Key:        ss.tx.NewKey(),
+				Definition: d.Key,
+				Element:    int32(el.Index),
+				Name:       name,
+				Tenant:     d.TenantID,
+				CreatedAt:  ss.tx.now,
+			}
 			ss.tx.State.Subscriptions.PutMessageStart(s)
 			ss.emitStart(m, el, s, "CREATED")
 		}
@@ -30,7 +37,12 @@ func (ss *Subscriptions) OpenStartEvents(d *state.Definition) {
 	}
 	for _, el := range m.Process.SignalStarts {
 		if name, f := ss.tx.Expressions.evaluateString(el.Signal.Name, own); f == nil {
-			ss.tx.State.Subscriptions.PutSignal(&state.SignalSub{Name: name, Tenant: d.TenantID, Definition: d.Key, Element: int32(el.Index)})
+			ss.tx.State.Subscriptions.PutSignal(&state.SignalSub{
+				Name:       name,
+				Tenant:     d.TenantID,
+				Definition: d.Key,
+				Element:    int32(el.Index),
+			})
 		}
 	}
 	if len(m.Process.ConditionalStarts) > 0 {
@@ -65,7 +77,15 @@ func (ss *Subscriptions) CloseStartEvents(d *state.Definition) {
 // emitStart sends the subscription of a message start event to the read model. Only partition 1 emits it.
 func (ss *Subscriptions) emitStart(m *Model, el *bpmn.Element, s *state.StartSub, st string) {
 	if ss.tx.isFirstPartition() {
-		ss.tx.Emit(&record.MessageSubscription{Key: s.Key, DefinitionKey: m.Definition.Key, DefinitionID: m.Definition.ID, ElementID: el.ID,
-			State: st, MessageName: s.Name, UpdatedAt: ss.tx.now, TenantID: s.Tenant})
+		ss.tx.Emit(&record.MessageSubscription{
+			Key:           s.Key,
+			DefinitionKey: m.Definition.Key,
+			DefinitionID:  m.Definition.ID,
+			ElementID:     el.ID,
+			State:         st,
+			MessageName:   s.Name,
+			UpdatedAt:     ss.tx.now,
+			TenantID:      s.Tenant,
+		})
 	}
 }

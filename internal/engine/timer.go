@@ -29,7 +29,8 @@ func (ex *Expressions) evaluateTimer(t *bpmn.Timer, vars feel.Variables) (timerS
 	p, err := parseTimer(ex.tx, t.Kind, text)
 	if err != nil {
 		return timerSpec{}, &Failure{Type: ExtractValueError, Message: fmt.Sprintf(
-			"The timer expression '%s' must return a %s, but returned '%s': %v.", t.Expr.Source, t.Kind, text, err) + formatWarnings(r.warnings)}
+			"The timer expression '%s' must return a %s, but returned '%s': %v.", t.Expr.Source, t.Kind, text, err) +
+			formatWarnings(r.warnings)}
 	}
 	return p, nil
 }

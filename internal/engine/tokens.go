@@ -17,8 +17,12 @@ import (
 const maxHops = 1_000_000
 
 func endlessLoopFailure(n *Node, limit int32) *Failure {
-	return &Failure{Type: "UNKNOWN", Message: fmt.Sprintf("Element '%s' was reached after more than %d consecutive steps without a wait state. Check the process for an endless loop. "+
-		"Resolve the incident to continue, or cancel the process instance.", n.Element.ID, limit)}
+	return &Failure{
+		Type: "UNKNOWN",
+		Message: fmt.Sprintf("Element '%s' was reached after more than %d consecutive steps without a wait state. "+
+			"Check the process for an endless loop. "+
+			"Resolve the incident to continue, or cancel the process instance.", n.Element.ID, limit),
+	}
 }
 
 // activate creates and runs an element instance in scope. Its token must already be counted there.
@@ -66,7 +70,8 @@ func (lc *Lifecycle) takeFlow(scope *Node, s Step) {
 	f := scope.Model.Process.Flows[s.Flow]
 	joins := len(f.Target.Incoming) > 1
 	switch {
-	case joins && f.Target.Type == bpmn.ParallelGateway && scope.Element.Type == bpmn.AdHocInnerInstance && joinsSeparateActivities(f.Target):
+	case joins && f.Target.Type == bpmn.ParallelGateway && scope.Element.Type == bpmn.AdHocInnerInstance &&
+		joinsSeparateActivities(f.Target):
 		joinAcrossInnerInstances(lc.tx, scope, f)
 	case joins && f.Target.Type == bpmn.ParallelGateway && !joinParallel(lc.tx, scope, f):
 		scheduleJoinCheck(lc.tx, scope)

@@ -60,7 +60,8 @@ func TestInstanceWithUnparsableModelCanBeCanceled(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, rejection, err := tc.deploy(&deployment.File{Name: "m.bpmn", Content: []byte(xml)}); err != nil || rejection != nil {
+	if _, rejection, err := tc.deploy(&deployment.File{Name: "m.bpmn", Content: []byte(xml)}); err != nil ||
+		rejection != nil {
 		t.Fatal(err, rejection)
 	}
 	part := tc.partitions[0]
@@ -74,7 +75,8 @@ func TestInstanceWithUnparsableModelCanBeCanceled(t *testing.T) {
 			tc.send(1, &engine.CompleteJob{Key: j.Key})
 		}
 	}
-	if len(done.incidents) == 0 || len(done.tasks) != 2 || len(done.subs) < 2 || len(done.timers) == 0 || len(done.signals) == 0 {
+	if len(done.incidents) == 0 || len(done.tasks) != 2 || len(done.subs) < 2 || len(done.timers) == 0 ||
+		len(done.signals) == 0 {
 		t.Fatalf("the instance lacks some kinds of wait states: %+v", done)
 	}
 
@@ -167,7 +169,8 @@ func TestStartTimerOfUnparsableProcessRaisesAlarm(t *testing.T) {
 		if err := tc.advance(60_000); err != nil {
 			t.Fatal(err)
 		}
-		if got := jobCounts(tc.partitions[0]); got != jobs || len(tc.alarms) != alarms || alarms > 0 && !strings.Contains(tc.alarms[0], "'bad'") {
+		if got := jobCounts(tc.partitions[0]); got != jobs || len(tc.alarms) != alarms ||
+			alarms > 0 && !strings.Contains(tc.alarms[0], "'bad'") {
 			t.Errorf("there are the jobs %s and the alarms %q, want %s and %d", got, tc.alarms, jobs, alarms)
 		}
 	}

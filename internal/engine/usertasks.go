@@ -16,14 +16,25 @@ import (
 type UserTasks struct{ tx *Tx }
 
 // transitionStates maps a listener event to the state of the user task while those listeners run.
-var transitionStates = [...]string{bpmn.TaskCreating: "CREATING", bpmn.TaskAssigning: "ASSIGNING", bpmn.TaskUpdating: "UPDATING",
-	bpmn.TaskCompleting: taskCompleting, bpmn.TaskCanceling: "CANCELING"}
+var transitionStates = [...]string{
+	bpmn.TaskCreating:   "CREATING",
+	bpmn.TaskAssigning:  "ASSIGNING",
+	bpmn.TaskUpdating:   "UPDATING",
+	bpmn.TaskCompleting: taskCompleting,
+	bpmn.TaskCanceling:  "CANCELING",
+}
 
 // deniableTransitions maps the events that a listener may deny to their names in rejections.
-var deniableTransitions = map[bpmn.TaskListenerEvent]string{bpmn.TaskAssigning: "assignment", bpmn.TaskUpdating: "update", bpmn.TaskCompleting: "completion"}
+var deniableTransitions = map[bpmn.TaskListenerEvent]string{
+	bpmn.TaskAssigning:  "assignment",
+	bpmn.TaskUpdating:   "update",
+	bpmn.TaskCompleting: "completion",
+}
 
 // beginTransition starts a change of t. It returns a DeferredReply if listeners must run first, and otherwise nil.
-func (ut *UserTasks) beginTransition(n *Node, t *state.UserTask, event bpmn.TaskListenerEvent, tr *state.Transition) any {
+func (ut *UserTasks) beginTransition(
+	n *Node, t *state.UserTask, event bpmn.TaskListenerEvent, tr *state.Transition,
+) any {
 	tr.Event, tr.Listeners = byte(event), ut.Listeners(n.Element, event)
 	if len(tr.Listeners) == 0 {
 		tr.Request = 0 // the command responds directly
@@ -60,14 +71,18 @@ func (ut *UserTasks) continueTransition(n *Node) {
 		ut.tx.Incidents.Raise(n, f)
 		return
 	}
-	j.JobKind, j.ListenerEvent, j.ListenerIndex, j.UserTaskKey = kindTaskJob, strings.ToUpper(bpmn.TaskListenerEvent(tr.Event).String()), tr.Finished, t.Key
+	j.JobKind, j.ListenerEvent, j.ListenerIndex, j.UserTaskKey = kindTaskJob,
+		strings.ToUpper(bpmn.TaskListenerEvent(tr.Event).String()), tr.Finished, t.Key
 	j.Headers = append(mergeHeaders(elementHeaders(n.Element), j.Headers), listenerHeaders(t, tr)...)
 	ut.tx.Jobs.create(n, j)
 }
 
 func listenerJob(el *bpmn.Element, l *state.TaskListener) *bpmn.Job {
 	if l.Model == 0 {
-		return &bpmn.Job{Type: bpmn.Expression{Source: l.Type, Static: true}, Retries: bpmn.Expression{Source: strconv.Itoa(int(l.Retries)), Static: true}}
+		return &bpmn.Job{
+			Type:    bpmn.Expression{Source: l.Type, Static: true},
+			Retries: bpmn.Expression{Source: strconv.Itoa(int(l.Retries)), Static: true},
+		}
 	}
 	own := &el.TaskListeners[l.Model-1]
 	return &bpmn.Job{Type: own.Type, Retries: own.Retries, Headers: own.Headers}
@@ -82,7 +97,8 @@ func (ut *UserTasks) commitTransition(n *Node, t *state.UserTask, tr *state.Tran
 			tr.Target.Assignee = "" // assigned in a second transition, so that the assigning listeners run
 		}
 	}
-	if assignee := tr.Target.Assignee; assignee != "" && (assignee != t.Assignee || event == bpmn.TaskCreating || event == bpmn.TaskAssigning) {
+	if assignee := tr.Target.Assignee; assignee != "" &&
+		(assignee != t.Assignee || event == bpmn.TaskCreating || event == bpmn.TaskAssigning) {
 		ut.tx.metrics.countAssignee(t.TenantID, assignee)
 	}
 	t.UserTask = tr.Target
@@ -147,15 +163,20 @@ func (c *CompleteJob) checkResult(j *record.Job, t *state.UserTask, tr *state.Tr
 	r := c.Task
 	switch {
 	case hasVariables:
-		return Reject(InvalidArgument, "Job %d of a task listener cannot be completed with variables. Remove them, or use corrections to change the user task.", j.Key)
+		return Reject(InvalidArgument, "Job %d of a task listener cannot be completed with variables. "+
+			"Remove them, or use corrections to change the user task.", j.Key)
 	case r == nil:
 		return nil
 	case r.Denied && deniableTransitions[bpmn.TaskListenerEvent(tr.Event)] == "":
-		return Reject(InvalidArgument, "Job %d cannot deny: it listens to '%s', and only assigning, updating and completing a user task can be denied.", j.Key, j.ListenerEvent)
+		return Reject(InvalidArgument,
+			"Job %d cannot deny: it listens to '%s', and only assigning, updating and completing a user task can be denied.",
+			j.Key, j.ListenerEvent)
 	case r.Denied && r.Corrections != nil:
 		return Reject(InvalidArgument, "Job %d cannot both deny and correct a change. Remove one of the two.", j.Key)
-	case r.Corrections != nil && r.Corrections.Assignee != nil && t.Assignee != "" && bpmn.TaskListenerEvent(tr.Event) == bpmn.TaskCreating:
-		return Reject(InvalidArgument, "Job %d cannot correct the assignee: the model assigns user task %d to '%s' once it is created. Leave the assignee out, "+
+	case r.Corrections != nil && r.Corrections.Assignee != nil && t.Assignee != "" &&
+		bpmn.TaskListenerEvent(tr.Event) == bpmn.TaskCreating:
+		return Reject(InvalidArgument, "Job %d cannot correct the assignee: the model assigns user task %d to '%s' once "+
+			"it is created. Leave the assignee out, "+
 			"or correct it when listening to 'assigning'.", j.Key, t.Key, t.Assignee)
 	case r.Corrections != nil:
 		return r.Corrections.validate(j.UserTaskKey)
@@ -186,8 +207,9 @@ func (ut *UserTasks) applyListenerResult(n *Node, t *state.UserTask, tr *state.T
 		t.State = taskCreated
 		ut.tx.State.PutUserTask(t)
 		ut.Emit(t)
-		ut.tx.Reply(tr.Request, nil, Reject(InvalidState, "The %s of user task %d was denied by a task listener. Reason: '%s'.",
-			deniableTransitions[bpmn.TaskListenerEvent(tr.Event)], t.Key, r.Reason))
+		ut.tx.Reply(tr.Request, nil,
+			Reject(InvalidState, "The %s of user task %d was denied by a task listener. Reason: '%s'.",
+				deniableTransitions[bpmn.TaskListenerEvent(tr.Event)], t.Key, r.Reason))
 		return
 	case r != nil && r.Corrections != nil:
 		ut.applyChange(r.Corrections, &tr.Target)

@@ -8,7 +8,9 @@ import (
 
 func TestModelAssigneeIsAssignedAfterCreatingListener(t *testing.T) {
 	tc := newTestCluster(1)
-	if _, rejection, err := tc.deploy(fileOf(t, "p.bpmn", "process p\nstart s -> user u assignee=bo when.creating=c when.assigning=a -> end e")); err != nil || rejection != nil {
+	if _, rejection, err := tc.deploy(fileOf(t, "p.bpmn",
+		"process p\nstart s -> user u assignee=bo when.creating=c when.assigning=a -> end e")); err != nil ||
+		rejection != nil {
 		t.Fatal(err, rejection)
 	}
 	tc.send(1, &engine.CreateInstance{ProcessID: "p", Version: -1})

@@ -190,7 +190,8 @@ func closePayload(doc []byte) ([]byte, *Failure) {
 
 func payloadTooLarge(subject string) *Failure {
 	return &Failure{Type: messageSizeExceeded, Message: fmt.Sprintf(
-		"%s exceed %d MB. Make them smaller, or map only those that are needed, and resolve the incident.", subject, maxPayloadBytes>>20)}
+		"%s exceed %d MB. Make them smaller, or map only those that are needed, and resolve the incident.",
+		subject, maxPayloadBytes>>20)}
 }
 
 // ScopeVariables exposes the variables visible from an element instance to expressions.

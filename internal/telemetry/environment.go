@@ -27,16 +27,24 @@ func FromEnvironment(environ []string) (*Options, error) {
 	if all := env["OTEL_EXPORTER_OTLP_ENDPOINT"]; endpoint == "" && all != "" {
 		endpoint = strings.TrimSuffix(all, "/") + "/v1/traces"
 	}
-	if exporter := env["OTEL_TRACES_EXPORTER"]; endpoint == "" || strings.EqualFold(env["OTEL_SDK_DISABLED"], "true") || exporter != "" && exporter != "otlp" {
+	if exporter := env["OTEL_TRACES_EXPORTER"]; endpoint == "" || strings.EqualFold(env["OTEL_SDK_DISABLED"], "true") ||
+		exporter != "" && exporter != "otlp" {
 		return nil, nil
 	}
 	if to, err := url.Parse(endpoint); err != nil || to.Host == "" || to.Scheme != "http" && to.Scheme != "https" {
-		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_ENDPOINT: expected an address such as http://localhost:4318, found %q", redactURL(endpoint))
+		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_ENDPOINT: expected an address such as http://localhost:4318, found %q",
+			redactURL(endpoint))
 	}
 	if protocol := setting("PROTOCOL"); protocol == "grpc" {
-		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL: expected http/json or http/protobuf, found %q: use the collector's HTTP endpoint, usually on port 4318", protocol)
+		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL: expected http/json or http/protobuf, found %q: use the "+
+			"collector's HTTP endpoint, usually on port 4318", protocol)
 	}
-	o := &Options{Endpoint: endpoint, Headers: parsePairs(setting("HEADERS")), Attributes: parsePairs(env["OTEL_RESOURCE_ATTRIBUTES"]), Ratio: 1}
+	o := &Options{
+		Endpoint:   endpoint,
+		Headers:    parsePairs(setting("HEADERS")),
+		Attributes: parsePairs(env["OTEL_RESOURCE_ATTRIBUTES"]),
+		Ratio:      1,
+	}
 	if name := env["OTEL_SERVICE_NAME"]; name != "" {
 		o.Attributes["service.name"] = name
 	}
@@ -57,7 +65,8 @@ func FromEnvironment(environ []string) (*Options, error) {
 	case "traceidratio":
 		ratio, err := strconv.ParseFloat(env["OTEL_TRACES_SAMPLER_ARG"], 64)
 		if err != nil || !(ratio >= 0 && ratio <= 1) {
-			return nil, fmt.Errorf("OTEL_TRACES_SAMPLER_ARG: expected a number from 0 to 1, found %q", env["OTEL_TRACES_SAMPLER_ARG"])
+			return nil, fmt.Errorf("OTEL_TRACES_SAMPLER_ARG: expected a number from 0 to 1, found %q",
+				env["OTEL_TRACES_SAMPLER_ARG"])
 		}
 		o.Ratio = ratio
 	default:

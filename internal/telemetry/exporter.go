@@ -66,7 +66,14 @@ func New(o Options) *Exporter {
 		o.Logger = slog.Default()
 	}
 	ctx, stop := context.WithCancel(context.Background())
-	e := &Exporter{opts: o, client: newClient(o), queue: make(chan queuedRecord, queueSize), stop: stop, closing: make(chan struct{}), done: make(chan struct{})}
+	e := &Exporter{
+		opts:    o,
+		client:  newClient(o),
+		queue:   make(chan queuedRecord, queueSize),
+		stop:    stop,
+		closing: make(chan struct{}),
+		done:    make(chan struct{}),
+	}
 	go e.run(ctx)
 	return e
 }

@@ -48,10 +48,16 @@ func TestRedirectIsNotFollowed(t *testing.T) {
 	at := httptest.NewServer(http.RedirectHandler(elsewhere.URL, http.StatusMovedPermanently))
 	defer at.Close()
 	var log bytes.Buffer
-	e := New(Options{Endpoint: strings.Replace(at.URL, "//", "//ada:lovelace@", 1), Headers: map[string]string{"X-Key": "k"}, Ratio: 1, Logger: slog.New(slog.NewTextHandler(&log, nil))})
+	e := New(Options{
+		Endpoint: strings.Replace(at.URL, "//", "//ada:lovelace@", 1),
+		Headers:  map[string]string{"X-Key": "k"},
+		Ratio:    1,
+		Logger:   slog.New(slog.NewTextHandler(&log, nil)),
+	})
 	e.Export("c", []record.Record{&record.ProcessInstance{Key: 1, RootKey: 1, EndedAt: 1}})
 	e.Close(t.Context())
-	if logged := log.String(); e.Dropped() != 1 || !strings.Contains(logged, "redirects to "+elsewhere.URL) || strings.Contains(logged, "lovelace") {
+	if logged := log.String(); e.Dropped() != 1 || !strings.Contains(logged, "redirects to "+elsewhere.URL) ||
+		strings.Contains(logged, "lovelace") {
 		t.Errorf("%d spans are counted as dropped, and the log says %s", e.Dropped(), logged)
 	}
 }
@@ -61,7 +67,8 @@ func TestSamplingKeepsWholeTraces(t *testing.T) {
 	e := &Exporter{opts: Options{Ratio: 0.25}, queue: make(chan queuedRecord, 10_000)}
 	for root := int64(1); root <= 1_000; root++ {
 		before := len(e.queue)
-		e.Export("c", []record.Record{&record.ProcessInstance{Key: root, RootKey: root, EndedAt: 1}, &record.Job{Key: root + 5_000, RootInstance: root, EndedAt: 1},
+		e.Export("c", []record.Record{&record.ProcessInstance{Key: root, RootKey: root, EndedAt: 1},
+			&record.Job{Key: root + 5_000, RootInstance: root, EndedAt: 1},
 			&record.Incident{Key: root, RootInstance: root}})
 		n := len(e.queue) - before
 		if flag := strings.HasSuffix(e.Traceparent("c", root, 5), "-01"); n != 0 && n != 2 || flag != (n == 2) {
@@ -80,9 +87,15 @@ func TestFromEnvironment(t *testing.T) {
 	for environ, want := range map[string]*Options{
 		"":       nil,
 		endpoint: {Endpoint: "http://c:4318/v1/traces", Headers: map[string]string{}, Attributes: tutti, Ratio: 1},
-		endpoint + " OTEL_EXPORTER_OTLP_TRACES_ENDPOINT=https://d/x OTEL_EXPORTER_OTLP_HEADERS=a=b%3D,c=d OTEL_EXPORTER_OTLP_TIMEOUT=500 OTEL_TRACES_SAMPLER=parentbased_traceidratio OTEL_TRACES_SAMPLER_ARG=0.5 " +
-			"OTEL_SERVICE_NAME=shop OTEL_RESOURCE_ATTRIBUTES=service.name=x,zone=eu": {Endpoint: "https://d/x", Headers: map[string]string{"a": "b=", "c": "d"},
-			Attributes: map[string]string{"service.name": "shop", "zone": "eu"}, Ratio: 0.5, Timeout: 500 * time.Millisecond},
+		endpoint + " OTEL_EXPORTER_OTLP_TRACES_ENDPOINT=https://d/x OTEL_EXPORTER_OTLP_HEADERS=a=b%3D,c=d " +
+			"OTEL_EXPORTER_OTLP_TIMEOUT=500 OTEL_TRACES_SAMPLER=parentbased_traceidratio OTEL_TRACES_SAMPLER_ARG=0.5 " +
+			"OTEL_SERVICE_NAME=shop OTEL_RESOURCE_ATTRIBUTES=service.name=x,zone=eu": {
+			Endpoint:   "https://d/x",
+			Headers:    map[string]string{"a": "b=", "c": "d"},
+			Attributes: map[string]string{"service.name": "shop", "zone": "eu"},
+			Ratio:      0.5,
+			Timeout:    500 * time.Millisecond,
+		},
 		endpoint + " OTEL_SDK_DISABLED=true":         nil,
 		endpoint + " OTEL_TRACES_EXPORTER=none":      nil,
 		endpoint + " OTEL_TRACES_SAMPLER=always_off": nil,
@@ -92,14 +105,17 @@ func TestFromEnvironment(t *testing.T) {
 		}
 	}
 	for environ, want := range map[string]string{
-		"OTEL_EXPORTER_OTLP_ENDPOINT=c:4317":                                       "expected an address such as http://localhost:4318",
-		"OTEL_EXPORTER_OTLP_ENDPOINT=ada:lovelace@c:4318":                          "expected an address such as http://localhost:4318",
+		"OTEL_EXPORTER_OTLP_ENDPOINT=c:4317": "expected an address such as " +
+			"http://localhost:4318",
+		"OTEL_EXPORTER_OTLP_ENDPOINT=ada:lovelace@c:4318": "expected an address such as " +
+			"http://localhost:4318",
 		endpoint + " OTEL_EXPORTER_OTLP_PROTOCOL=grpc":                             "port 4318",
 		endpoint + " OTEL_TRACES_SAMPLER=xray":                                     "OTEL_TRACES_SAMPLER: expected",
 		endpoint + " OTEL_TRACES_SAMPLER=traceidratio OTEL_TRACES_SAMPLER_ARG=NaN": "expected a number from 0 to 1",
 		endpoint + " OTEL_EXPORTER_OTLP_TIMEOUT=10s":                               "expected milliseconds",
 	} {
-		if _, err := FromEnvironment(strings.Fields(environ)); err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "lovelace") {
+		if _, err := FromEnvironment(strings.Fields(environ)); err == nil || !strings.Contains(err.Error(), want) ||
+			strings.Contains(err.Error(), "lovelace") {
 			t.Errorf("%s: want %q, got %v", environ, want, err)
 		}
 	}

@@ -44,20 +44,32 @@ func finishedRoot(r record.Record) (root int64, finished bool) {
 func spanOf(cluster string, r record.Record) *tracepb.Span {
 	root, _ := finishedRoot(r)
 	trace := traceOf(cluster, root)
-	s := &tracepb.Span{TraceId: trace[:], SpanId: spanID(r.RecordKey()), Kind: tracepb.Span_SPAN_KIND_INTERNAL, Flags: sampled}
+	s := &tracepb.Span{
+		TraceId: trace[:],
+		SpanId:  spanID(r.RecordKey()),
+		Kind:    tracepb.Span_SPAN_KIND_INTERNAL,
+		Flags:   sampled,
+	}
 	switch r := r.(type) {
 	case *record.ProcessInstance:
 		describe(s, r.ParentElement, r.Definition.ID, r.StartedAt, r.EndedAt)
-		s.Attributes = attributes("camunda.process.definition.id", r.Definition.ID, "camunda.process.definition.version", strconv.Itoa(int(r.Definition.Version)),
-			"camunda.process.instance.key", strconv.FormatInt(r.Key, 10), "camunda.state", r.State, "camunda.tenant.id", r.TenantID, "camunda.business.id", r.BusinessID)
+		s.Attributes = attributes("camunda.process.definition.id", r.Definition.ID, "camunda.process.definition.version",
+			strconv.Itoa(int(r.Definition.Version)),
+			"camunda.process.instance.key", strconv.FormatInt(r.Key, 10), "camunda.state", r.State, "camunda.tenant.id",
+			r.TenantID, "camunda.business.id", r.BusinessID)
 	case *record.ElementInstance:
 		describe(s, r.ScopeKey, r.ElementName, r.StartedAt, r.EndedAt)
-		s.Attributes = attributes("camunda.element.id", r.ElementID, "camunda.element.type", r.Type, "camunda.process.instance.key", strconv.FormatInt(r.ProcessInstance, 10), "camunda.state", r.State)
+		s.Attributes = attributes("camunda.element.id", r.ElementID, "camunda.element.type", r.Type,
+			"camunda.process.instance.key", strconv.FormatInt(r.ProcessInstance, 10), "camunda.state", r.State)
 	case *record.Job:
 		describe(s, r.ElementInstance, "job "+r.Type, r.CreatedAt, r.EndedAt)
-		s.Attributes = attributes("camunda.job.type", r.Type, "camunda.job.kind", r.JobKind, "camunda.job.key", strconv.FormatInt(r.Key, 10), "camunda.job.worker", r.Worker, "camunda.state", r.State)
+		s.Attributes = attributes("camunda.job.type", r.Type, "camunda.job.kind", r.JobKind, "camunda.job.key",
+			strconv.FormatInt(r.Key, 10), "camunda.job.worker", r.Worker, "camunda.state", r.State)
 		if r.ErrorCode != "" {
-			s.Status = &tracepb.Status{Code: tracepb.Status_STATUS_CODE_ERROR, Message: validUTF8(r.ErrorCode + ": " + r.ErrorMessage)}
+			s.Status = &tracepb.Status{
+				Code:    tracepb.Status_STATUS_CODE_ERROR,
+				Message: validUTF8(r.ErrorCode + ": " + r.ErrorMessage),
+			}
 		}
 	case *record.Incident:
 		describe(s, r.ElementInstance, "incident "+r.ErrorType, r.CreatedAt, r.ResolvedAt)

@@ -65,7 +65,8 @@ func (r *reader) readAttributes(t xml.StartElement) error {
 		if a.Name.Space != "" { // the default namespace does not apply to attributes
 			var ok bool
 			if uri, ok = r.resolve(a.Name.Space); !ok {
-				return r.fail("the prefix of the attribute %s is not declared; add %s", rawName(a.Name), suggestedDeclaration(a.Name.Space))
+				return r.fail("the prefix of the attribute %s is not declared; add %s",
+					rawName(a.Name), suggestedDeclaration(a.Name.Space))
 			}
 		}
 		r.element.Attributes = append(r.element.Attributes, Attribute{uri, a.Name.Local, a.Value})
@@ -75,8 +76,12 @@ func (r *reader) readAttributes(t xml.StartElement) error {
 
 // wellKnownPrefixes maps the usual prefixes in models to their namespaces.
 var wellKnownPrefixes = map[string]string{
-	"bpmn": "http://www.omg.org/spec/BPMN/20100524/MODEL", "bpmndi": "http://www.omg.org/spec/BPMN/20100524/DI", "dc": "http://www.omg.org/spec/DD/20100524/DC",
-	"di": "http://www.omg.org/spec/DD/20100524/DI", "xsi": "http://www.w3.org/2001/XMLSchema-instance", "zeebe": "http://camunda.org/schema/zeebe/1.0",
+	"bpmn":   "http://www.omg.org/spec/BPMN/20100524/MODEL",
+	"bpmndi": "http://www.omg.org/spec/BPMN/20100524/DI",
+	"dc":     "http://www.omg.org/spec/DD/20100524/DC",
+	"di":     "http://www.omg.org/spec/DD/20100524/DI",
+	"xsi":    "http://www.w3.org/2001/XMLSchema-instance",
+	"zeebe":  "http://camunda.org/schema/zeebe/1.0",
 }
 
 // suggestedDeclaration returns the xmlns attribute that would declare prefix.

@@ -25,7 +25,8 @@ func checkTags(data []byte) error {
 		default:
 			n, attributes := tagLength(rest)
 			if attributes > maxAttributes {
-				return &Error{1 + bytes.Count(data[:pos], []byte("\n")), fmt.Sprintf("a tag has more than %d attributes", maxAttributes)}
+				return &Error{1 + bytes.Count(data[:pos], []byte("\n")), fmt.Sprintf("a tag has more than %d attributes",
+					maxAttributes)}
 			}
 			pos += n
 		}
@@ -41,8 +42,8 @@ func skipPast(data []byte, mark string) int {
 	return len(data)
 }
 
-// tagLength returns the length of the tag that data begins with and the number of its quoted values. It stops early when
-// there are too many.
+// tagLength returns the length of the tag that data begins with and the number of its quoted values. It stops early
+// when there are too many.
 func tagLength(data []byte) (length, values int) {
 	for i := 1; i < len(data); i++ {
 		switch c := data[i]; c {

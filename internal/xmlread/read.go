@@ -86,7 +86,8 @@ func Read(data []byte, maxBytes int, expected string, b Builder) error {
 		return err
 	}
 	r := &reader{dec: xml.NewDecoder(bytes.NewReader(text)), b: b, bound: map[string]string{"xml": XML, "xmlns": XMLNS}}
-	r.dec.CharsetReader = func(_ string, in io.Reader) (io.Reader, error) { return in, nil } // decodeText has done the work
+	// decodeText has done the work
+	r.dec.CharsetReader = func(_ string, in io.Reader) (io.Reader, error) { return in, nil }
 	for {
 		tok, err := r.dec.RawToken()
 		if errors.Is(err, io.EOF) {

@@ -97,7 +97,8 @@ func TestReadRejectsInvalidFiles(t *testing.T) {
 }
 
 func FuzzRead(f *testing.F) {
-	for _, seed := range []string{`<p:x xmlns:p="a" p:k="1"><y>t</y></p:x>`, `<x xmlns="b"><y xmlns=""/></x>`, "<!DOCTYPE x>", "<x>&lt;</x>"} {
+	for _, seed := range []string{`<p:x xmlns:p="a" p:k="1"><y>t</y></p:x>`, `<x xmlns="b"><y xmlns=""/></x>`,
+		"<!DOCTYPE x>", "<x>&lt;</x>"} {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, file []byte) {

@@ -11,7 +11,8 @@ import (
 var pure = []string{"internal/engine", "internal/storage/codec"}
 
 // impure lists the imports, including their subpackages, that provide time, I/O, randomness or concurrency.
-var impure = []string{"time", "sync", "os", "net", "io/fs", "io/ioutil", "syscall", "math/rand", "crypto/rand", "context", "runtime", "log", "unsafe"}
+var impure = []string{"time", "sync", "os", "net", "io/fs", "io/ioutil", "syscall", "math/rand", "crypto/rand",
+	"context", "runtime", "log", "unsafe"}
 
 func TestTheEngineIsPure(t *testing.T) {
 	seen := map[string]bool{}

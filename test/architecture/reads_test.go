@@ -29,7 +29,8 @@ func TestQueriesApplyAuthorizations(t *testing.T) {
 				return true
 			}
 			if found++; !slices.Contains(queryFiles, s.path) {
-				t.Errorf("%s:%d: %s: read through a method of search.View, which applies authorizations", s.path, s.line(node), method.Sel.Name)
+				t.Errorf("%s:%d: %s: read through a method of search.View, which applies authorizations",
+					s.path, s.line(node), method.Sel.Name)
 			}
 			return true
 		})

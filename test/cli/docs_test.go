@@ -29,7 +29,8 @@ func TestDocumentationExamples(t *testing.T) {
 	}
 	binary := buildBinary(t)
 	var pages []string
-	for _, pattern := range []string{"command-line.md", "monitoring.md", "process-tests.md", "guides/*.md", "elements/*.md"} {
+	for _, pattern := range []string{"command-line.md", "monitoring.md", "process-tests.md", "guides/*.md",
+		"elements/*.md"} {
 		found, err := fs.Glob(docs.Files, pattern)
 		if err != nil {
 			t.Fatal(err)
@@ -57,17 +58,25 @@ type pageRunner struct {
 
 func newPageRunner(t *testing.T, binary string) *pageRunner {
 	api, management := startServer(t, binary)
-	r := &pageRunner{dir: t.TempDir(), scratch: t.TempDir(), addresses: strings.NewReplacer("127.0.0.1:8080", api, "127.0.0.1:9600", management)}
+	r := &pageRunner{
+		dir:       t.TempDir(),
+		scratch:   t.TempDir(),
+		addresses: strings.NewReplacer("127.0.0.1:8080", api, "127.0.0.1:9600", management),
+	}
 	checkout, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
 	}
 	r.write(t, r.scratch, "bin/tutti", fmt.Sprintf("#!/bin/sh\nexec '%s' \"$@\"\n", binary))
 	// A Go workspace replaces the published module, so "go get" is skipped. test/install covers it.
-	r.write(t, r.scratch, "go.work", fmt.Sprintf("go %s\nuse %q\nuse %q\n", strings.TrimPrefix(runtime.Version(), "go"), checkout, r.dir))
-	r.write(t, r.scratch, "bin/go", fmt.Sprintf("#!/bin/sh\ncase \"$1 $2\" in \"mod init\") export GOWORK=off;; \"get github.com/tutti-io/\"*) exit 0;; esac\nexec '%s' \"$@\"\n", goTool()))
-	r.environment = append(os.Environ(), "PATH="+filepath.Join(r.scratch, "bin")+string(os.PathListSeparator)+os.Getenv("PATH"),
-		"GOWORK="+filepath.Join(r.scratch, "go.work"), "CAMUNDA_REST_ADDRESS=http://"+api, "TUTTI_PROFILES="+filepath.Join(r.scratch, "profiles.json"),
+	r.write(t, r.scratch, "go.work", fmt.Sprintf("go %s\nuse %q\nuse %q\n",
+		strings.TrimPrefix(runtime.Version(), "go"), checkout, r.dir))
+	r.write(t, r.scratch, "bin/go", fmt.Sprintf("#!/bin/sh\ncase \"$1 $2\" in \"mod init\") export GOWORK=off;; \"get "+
+		"github.com/tutti-io/\"*) exit 0;; esac\nexec '%s' \"$@\"\n", goTool()))
+	r.environment = append(os.Environ(), "PATH="+filepath.Join(r.scratch, "bin")+string(os.PathListSeparator)+
+		os.Getenv("PATH"),
+		"GOWORK="+filepath.Join(r.scratch, "go.work"), "CAMUNDA_REST_ADDRESS=http://"+api,
+		"TUTTI_PROFILES="+filepath.Join(r.scratch, "profiles.json"),
 		"PIP_NO_COMPILE=1", "PIP_DISABLE_PIP_VERSION_CHECK=1")
 	return r
 }
@@ -142,11 +151,13 @@ func (r *pageRunner) runPage(t *testing.T, name, page string) {
 			continue
 		}
 		if *writePages {
-			page = strings.Replace(page, "```text\n"+e.text+"```", "```text\n"+trailingSpaces.ReplaceAllString(string(text), "\n")+"```", 1)
+			page = strings.Replace(page, "```text\n"+e.text+"```",
+				"```text\n"+trailingSpaces.ReplaceAllString(string(text), "\n")+"```", 1)
 			r.write(t, "../../docs", name, page)
 			continue
 		}
-		t.Errorf("documented output:\n%s\nactual output:\n%s\nupdate it with: go test -tags integration ./test/cli -write", e.text, text)
+		t.Errorf("documented output:\n%s\nactual output:\n%s\nupdate it with: go test -tags integration ./test/cli -write",
+			e.text, text)
 	}
 }
 
@@ -176,7 +187,8 @@ func (r *pageRunner) buildScript(t *testing.T, page string) (string, []expectedO
 		case language == "text" && ran >= 0:
 			prints = append(prints, expectedOutput{ran, text})
 			if waits { // for the background command's output
-				_, _ = fmt.Fprintf(&out, "until grep -qF '%s' '%s/%02d.out'; do test -n \"$(jobs -r)\"; sleep 0.05; done\n", strings.TrimSpace(text), r.scratch, ran)
+				_, _ = fmt.Fprintf(&out, "until grep -qF '%s' '%s/%02d.out'; do test -n \"$(jobs -r)\"; sleep 0.05; done\n",
+					strings.TrimSpace(text), r.scratch, ran)
 			}
 			continue
 		case language == "xml":
@@ -189,9 +201,12 @@ func (r *pageRunner) buildScript(t *testing.T, page string) (string, []expectedO
 			r.write(t, r.scratch, fmt.Sprintf("%02d", i), text)
 			_, _ = fmt.Fprintf(&out, "bash -e '%s' >'%s.out' 2>&1 &\n", file, file)
 		case marks["again until"] != "": // poll while a background command makes progress
-			_, _ = fmt.Fprintf(&out, "until { %s\n} >'%s.out' 2>&1 && grep -qF '%s' '%s.out'; do test -n \"$(jobs -r)\"; sleep 0.05; done\n", text, file, marks["again until"], file)
+			_, _ = fmt.Fprintf(&out,
+				"until { %s\n} >'%s.out' 2>&1 && grep -qF '%s' '%s.out'; do test -n \"$(jobs -r)\"; sleep 0.05; done\n",
+				text, file, marks["again until"], file)
 		case mustFail:
-			_, _ = fmt.Fprintf(&out, "if { %s\n} >'%s.out' 2>&1; then echo 'expected a refusal' >>'%s.out'; exit 1; fi\n", text, file, file)
+			_, _ = fmt.Fprintf(&out, "if { %s\n} >'%s.out' 2>&1; then echo 'expected a refusal' >>'%s.out'; exit 1; fi\n",
+				text, file, file)
 		default:
 			_, _ = fmt.Fprintf(&out, "{ %s\n} >'%s.out' 2>&1\n", text, file)
 		}
@@ -201,7 +216,8 @@ func (r *pageRunner) buildScript(t *testing.T, page string) (string, []expectedO
 		return "", prints
 	}
 	// Background commands run in process groups that are killed on exit.
-	return "set -emu\ntrap 'for job in $(jobs -p); do kill -- -$job 2>/dev/null || true; done; wait' EXIT\n" + out.String(), prints
+	return "set -emu\ntrap 'for job in $(jobs -p); do kill -- -$job 2>/dev/null || true; done; wait' EXIT\n" +
+		out.String(), prints
 }
 
 var modelLink = regexp.MustCompile(`\]\((?:\.\./)?([\w/-]+\.bpmn)\)`)

@@ -149,7 +149,8 @@ func TestJavaScriptClient(t *testing.T) {
 	// Response validation is at its strictest. Request validation is off, because it strips page cursors.
 	for program, models := range map[string]string{"check.mjs": parcelModel(t), "operations.mjs": restModelsDir(t)} {
 		t.Run(program, func(t *testing.T) {
-			expectPassed(t, run(t, dir, []string{"CAMUNDA_REST_ADDRESS=" + serve(t), "CAMUNDA_AUTH_STRATEGY=NONE", "CAMUNDA_SDK_VALIDATION=res:fanatical"},
+			expectPassed(t, run(t, dir, []string{"CAMUNDA_REST_ADDRESS=" + serve(t), "CAMUNDA_AUTH_STRATEGY=NONE",
+				"CAMUNDA_SDK_VALIDATION=res:fanatical"},
 				"node", program, models))
 		})
 	}
@@ -165,7 +166,8 @@ func TestPythonClient(t *testing.T) {
 	python := filepath.Join(dir, "own", "bin", "python")
 	run(t, dir, nil, python, "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "-r", "requirements.txt")
 	expectPassed(t, run(t, dir, nil, python, "check.py", serveGRPC(t), parcelModel(t)))
-	expectPassed(t, run(t, dir, []string{"CAMUNDA_REST_ADDRESS=" + serve(t), "CAMUNDA_AUTH_STRATEGY=NONE"}, python, "orchestration.py", parcelModel(t)))
+	expectPassed(t, run(t, dir, []string{"CAMUNDA_REST_ADDRESS=" + serve(t), "CAMUNDA_AUTH_STRATEGY=NONE"}, python,
+		"orchestration.py", parcelModel(t)))
 }
 
 func TestGoClient(t *testing.T) {
@@ -184,6 +186,8 @@ func TestJavaClient(t *testing.T) {
 	requirePrograms(t, "java", "mvn")
 	dir := copyProject(t, "java")
 	run(t, dir, nil, "mvn", "-q", "-B", "compile")
-	expectPassed(t, run(t, dir, nil, "mvn", "-q", "-B", "exec:java", "-Dexec.args="+serve(t)+" "+parcelModel(t)+" "+filepath.Join(restModelsDir(t), "rating.dmn")))
-	expectPassed(t, run(t, dir, nil, "mvn", "-q", "-B", "exec:java", "-Dexec.mainClass=Grpc", "-Dexec.args=http://"+serveGRPC(t)+" "+parcelModel(t)))
+	expectPassed(t, run(t, dir, nil, "mvn", "-q", "-B", "exec:java", "-Dexec.args="+serve(t)+" "+parcelModel(t)+" "+
+		filepath.Join(restModelsDir(t), "rating.dmn")))
+	expectPassed(t, run(t, dir, nil, "mvn", "-q", "-B", "exec:java", "-Dexec.mainClass=Grpc",
+		"-Dexec.args=http://"+serveGRPC(t)+" "+parcelModel(t)))
 }

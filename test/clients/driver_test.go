@@ -32,8 +32,20 @@ type modelDriver struct {
 const maxCommands = 200
 
 // driverVariables are sent with every command. The public models read them.
-var driverVariables = tuttitest.Vars{"go": true, "myVar": 12, "foo": "2020-01-01T00:00:00Z", "agent": map[string]any{"toolCalls": []any{}},
-	"condition": true, "userSatisfied": true, "version": "8.9", "bar": "2020-01-01T00:00:00Z", "uniqueId": "1", "documentReferenceId": "1", "fraudSuspectedId": "1", "paymentRequestId": "1"}
+var driverVariables = tuttitest.Vars{
+	"go":                  true,
+	"myVar":               12,
+	"foo":                 "2020-01-01T00:00:00Z",
+	"agent":               map[string]any{"toolCalls": []any{}},
+	"condition":           true,
+	"userSatisfied":       true,
+	"version":             "8.9",
+	"bar":                 "2020-01-01T00:00:00Z",
+	"uniqueId":            "1",
+	"documentReferenceId": "1",
+	"fraudSuspectedId":    "1",
+	"paymentRequestId":    "1",
+}
 
 // start triggers the start events of p, except timers.
 func (e *modelDriver) start(p *bpmn.Process) {
@@ -116,7 +128,8 @@ func (e *modelDriver) completeJobs(ctx context.Context) {
 			if at := j.ElementInstanceKey; !e.activated[at] {
 				e.activated[at], result.IsCompletionConditionFulfilled = true, false
 				for _, a := range e.activities(j.ElementID.Or("")) {
-					result.ActivateElements = append(result.ActivateElements, client.JobResultActivateElement{ElementID: a, Variables: client.Vars(driverVariables)})
+					result.ActivateElements = append(result.ActivateElements, client.JobResultActivateElement{ElementID: a,
+						Variables: client.Vars(driverVariables)})
 				}
 			}
 			request.Result = result
@@ -138,7 +151,9 @@ func (e *modelDriver) activities(id string) (out []string) {
 }
 
 func (e *modelDriver) completeUserTasks(ctx context.Context) {
-	found, err := e.c.Client().SearchUserTasks(ctx, client.UserTaskSearchQuery{Filter: client.UserTaskFilter{State: client.Eq(client.UserTaskCreated)}})
+	found, err := e.c.Client().SearchUserTasks(ctx, client.UserTaskSearchQuery{
+		Filter: client.UserTaskFilter{State: client.Eq(client.UserTaskCreated)},
+	})
 	for _, task := range mustItems(e, found.Items, err) {
 		e.countCommand(e.c.Client().CompleteTask(ctx, task.UserTaskKey, driverVariables))
 	}
@@ -166,7 +181,10 @@ func (e *modelDriver) broadcastSignals() {
 
 // activateAdHoc activates all activities of idle ad-hoc sub-processes.
 func (e *modelDriver) activateAdHoc(ctx context.Context) {
-	open := client.ElementInstanceFilter{State: client.Eq(client.ElementInstanceActive), Type: client.ElementInstanceTypeAdHocSubProcess}
+	open := client.ElementInstanceFilter{
+		State: client.Eq(client.ElementInstanceActive),
+		Type:  client.ElementInstanceTypeAdHocSubProcess,
+	}
 	found, err := e.c.Client().SearchElementInstances(ctx, client.ElementInstanceSearchQuery{Filter: open})
 	for _, i := range mustItems(e, found.Items, err) {
 		if e.activated[i.ElementInstanceKey] || e.idle == 0 {
@@ -182,12 +200,15 @@ func (e *modelDriver) activateAdHoc(ctx context.Context) {
 }
 
 // expectedIncidents lists the incidents that the public models cause by design.
-var expectedIncidents = []client.IncidentErrorType{client.IncidentErrorTypeUnhandledErrorEvent, client.IncidentErrorTypeCalledElementError}
+var expectedIncidents = []client.IncidentErrorType{client.IncidentErrorTypeUnhandledErrorEvent,
+	client.IncidentErrorTypeCalledElementError}
 
 // diagnoseStall returns why no instance progresses, and fails the test unless the cause is an expected incident.
 func (e *modelDriver) diagnoseStall(ctx context.Context) string {
 	why := map[string]bool{}
-	for i, err := range e.c.Client().AllIncidents(ctx, client.IncidentSearchQuery{Filter: client.IncidentFilter{State: client.Eq(client.IncidentActive)}}) {
+	for i, err := range e.c.Client().AllIncidents(ctx, client.IncidentSearchQuery{
+		Filter: client.IncidentFilter{State: client.Eq(client.IncidentActive)},
+	}) {
 		if err != nil {
 			e.t.Fatal(err)
 		}

@@ -57,7 +57,9 @@ func (m *modelCompleter) complete(e *element) {
 			m.ensureStartEvent(e)
 		}
 	case "boundaryEvent":
-		if !slices.ContainsFunc(e.elements(""), func(x *element) bool { return strings.HasSuffix(x.name, "EventDefinition") }) {
+		if !slices.ContainsFunc(e.elements(""), func(x *element) bool {
+			return strings.HasSuffix(x.name, "EventDefinition")
+		}) {
 			timer := m.newElement("timerEventDefinition", "")
 			timer.parent = e
 			e.children = append(e.children, timer)
@@ -66,7 +68,9 @@ func (m *modelCompleter) complete(e *element) {
 		e.name = "serviceTask"
 		m.complete(e)
 	case "serviceTask", "sendTask", "businessRuleTask", "scriptTask":
-		if !slices.ContainsFunc([]string{"taskDefinition", "calledDecision", "script"}, func(name string) bool { return m.hasExtension(e, name) }) {
+		if !slices.ContainsFunc([]string{"taskDefinition", "calledDecision", "script"}, func(name string) bool {
+			return m.hasExtension(e, name)
+		}) {
 			m.addExtension(e, "taskDefinition", "type", "work")
 		}
 	case "callActivity":
@@ -105,7 +109,8 @@ func (m *modelCompleter) complete(e *element) {
 }
 
 // flowNodeNames lists the elements that need an incoming sequence flow.
-var flowNodeNames = strings.Fields(`task userTask manualTask serviceTask sendTask receiveTask businessRuleTask scriptTask callActivity subProcess adHocSubProcess
+var flowNodeNames = strings.Fields(
+	`task userTask manualTask serviceTask sendTask receiveTask businessRuleTask scriptTask callActivity subProcess adHocSubProcess
 	exclusiveGateway inclusiveGateway parallelGateway eventBasedGateway intermediateCatchEvent intermediateThrowEvent endEvent`)
 
 // ensureStartEvent adds a start event to a scope without one, connected to every node without incoming flows.
@@ -122,7 +127,8 @@ func (m *modelCompleter) ensureStartEvent(scope *element) {
 	start.set("id", id)
 	added := []any{start}
 	for _, e := range scope.elements("") {
-		if !slices.Contains(flowNodeNames, e.name) || reached[e.attr("id")] || e.attr("id") == "" || e.attr("triggeredByEvent") == "true" ||
+		if !slices.Contains(flowNodeNames, e.name) || reached[e.attr("id")] || e.attr("id") == "" ||
+			e.attr("triggeredByEvent") == "true" ||
 			e.attr("isForCompensation") == "true" || e.first("linkEventDefinition") != nil {
 			continue
 		}
@@ -207,7 +213,11 @@ func (m *modelCompleter) completeTimer(e *element) {
 	for _, name := range []string{"timeDate", "timeDuration", "timeCycle"} {
 		if t := e.first(name); t != nil {
 			if text := t.text(); text == "" || strings.Contains(text, "{") {
-				t.children = []any{map[string]string{"timeDate": "2030-01-01T00:00:00Z", "timeDuration": "PT1H", "timeCycle": "R2/PT1H"}[name]}
+				t.children = []any{map[string]string{
+					"timeDate":     "2030-01-01T00:00:00Z",
+					"timeDuration": "PT1H",
+					"timeCycle":    "R2/PT1H",
+				}[name]}
 			}
 			return
 		}

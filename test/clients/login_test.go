@@ -41,7 +41,10 @@ func serveWithAuth(t *testing.T, o tutti.Options) string {
 	if o.OIDC == nil {
 		_, err = c.MakeAdmin(t.Context(), "robot", password)
 	} else {
-		err = c.Introduce(t.Context(), &identity.Membership{Member: identity.Ref{Type: identity.TypeClient, ID: "robot"}, Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin}})
+		err = c.Introduce(t.Context(), &identity.Membership{
+			Member:    identity.Ref{Type: identity.TypeClient, ID: "robot"},
+			Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin},
+		})
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -67,7 +70,13 @@ func serveTokens(t *testing.T) (provider *mockoidc.MockOIDC, address string, iss
 			return
 		}
 		issued.Add(1)
-		token, err := provider.Keypair.SignJWT(jwt.MapClaims{"iss": provider.Issuer(), "sub": "service", "client_id": id, "aud": r.FormValue("audience"), "exp": time.Now().Add(time.Hour).Unix()})
+		token, err := provider.Keypair.SignJWT(jwt.MapClaims{
+			"iss":       provider.Issuer(),
+			"sub":       "service",
+			"client_id": id,
+			"aud":       r.FormValue("audience"),
+			"exp":       time.Now().Add(time.Hour).Unix(),
+		})
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusInternalServerError)
 			return
@@ -92,8 +101,11 @@ func authEnvironments(t *testing.T) map[string][]string {
 	return map[string][]string{
 		"basic": {"CAMUNDA_REST_ADDRESS=" + serveWithAuth(t, tutti.Options{}), "CAMUNDA_AUTH_STRATEGY=BASIC",
 			"CAMUNDA_BASIC_AUTH_USERNAME=robot", "CAMUNDA_BASIC_AUTH_PASSWORD=" + password},
-		"tokens": {"CAMUNDA_REST_ADDRESS=" + serveWithAuth(t, tutti.Options{OIDC: &tutti.OIDC{Issuer: provider.Issuer(), ClientClaim: "client_id", Audiences: []string{"tutti"}}}),
-			"CAMUNDA_AUTH_STRATEGY=OAUTH", "CAMUNDA_CLIENT_ID=robot", "CAMUNDA_CLIENT_SECRET=" + password, "CAMUNDA_OAUTH_URL=" + address,
+		"tokens": {"CAMUNDA_REST_ADDRESS=" + serveWithAuth(t, tutti.Options{
+			OIDC: &tutti.OIDC{Issuer: provider.Issuer(), ClientClaim: "client_id", Audiences: []string{"tutti"}},
+		}),
+			"CAMUNDA_AUTH_STRATEGY=OAUTH", "CAMUNDA_CLIENT_ID=robot", "CAMUNDA_CLIENT_SECRET=" + password,
+			"CAMUNDA_OAUTH_URL=" + address,
 			"CAMUNDA_TOKEN_AUDIENCE=tutti", "CAMUNDA_AUTHORIZATION_SERVER_URL=" + address},
 	}
 }
@@ -115,7 +127,8 @@ func TestClientsLogIn(t *testing.T) {
 			_, address, _ := strings.Cut(env[0], "=")
 			env = append(env, "CAMUNDA_CLIENT_CONFIG_PATH="+filepath.Join(t.TempDir(), "tokens")) // token cache
 			t.Run(name, func(t *testing.T) {
-				expectPassed(t, run(t, dir, env, "mvn", "-q", "-B", "exec:java", "-Dexec.args="+address+" "+parcelModel(t)+" "+filepath.Join(restModelsDir(t), "rating.dmn")))
+				expectPassed(t, run(t, dir, env, "mvn", "-q", "-B", "exec:java", "-Dexec.args="+address+" "+parcelModel(t)+" "+
+					filepath.Join(restModelsDir(t), "rating.dmn")))
 			})
 		}
 	})

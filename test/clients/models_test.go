@@ -47,11 +47,15 @@ func TestPublicModels(t *testing.T) {
 		switch err := ours[name]; {
 		case err == nil && theirs == "":
 			accepted[how]++
-		case err == nil && !slices.ContainsFunc(rejectedOnlyByLibrary, func(s string) bool { return strings.Contains(theirs, s) }):
+		case err == nil && !slices.ContainsFunc(rejectedOnlyByLibrary, func(s string) bool {
+			return strings.Contains(theirs, s)
+		}):
 			t.Errorf("%s is accepted, but: %s", name, theirs)
 		case err == nil:
 			accepted[how+", by us only"]++
-		case theirs == "" && !slices.ContainsFunc(rejectedOnlyByTutti, func(s string) bool { return strings.Contains(err.Error(), s) }):
+		case theirs == "" && !slices.ContainsFunc(rejectedOnlyByTutti, func(s string) bool {
+			return strings.Contains(err.Error(), s)
+		}):
 			t.Errorf("%s is refused: %v", name, err)
 		case theirs == "":
 			accepted[how+", by the library only"]++
@@ -72,12 +76,14 @@ func TestPublicModels(t *testing.T) {
 }
 
 // rejectedOnlyByLibrary lists errors in parts that are not executed: diagrams, data, message flows and namespaces.
-var rejectedOnlyByLibrary = []string{"'bpmndi:BPMNEdge' is not complete", "BPMN/20100524/DI\":BPMNPlane", "'bpmn:messageFlow'", "element 'dataObjectReference'",
+var rejectedOnlyByLibrary = []string{"'bpmndi:BPMNEdge' is not complete", "BPMN/20100524/DI\":BPMNPlane",
+	"'bpmn:messageFlow'", "element 'dataObjectReference'",
 	":categoryValue}'", "'targetNamespace' must appear on element 'definitions'"}
 
 // rejectedOnlyByTutti lists errors that the library does not check. Camunda 8's engine rejects them too, except for
 // non-numeric retries.
-var rejectedOnlyByTutti = []string{"a loop that would never end", "cannot be parsed", "no ISO-8601 date-time", "source must be present", "expected a variable name",
+var rejectedOnlyByTutti = []string{"a loop that would never end", "cannot be parsed", "no ISO-8601 date-time",
+	"source must be present", "expected a variable name",
 	"retries is 'bar'"}
 
 // publicModels reads the models and forms, without duplicates.
@@ -116,7 +122,8 @@ func publicModels(t *testing.T) (files map[string][]byte, forms []client.File) {
 // validateWithLibrary returns the library's errors for each file in dir.
 func validateWithLibrary(t *testing.T, dir string) map[string]string {
 	project := copyProject(t, "java")
-	out := run(t, project, nil, "mvn", "-q", "-B", "compile", "exec:java", "-Dexec.mainClass=Verdicts", "-Dexec.args='"+dir+"'")
+	out := run(t, project, nil, "mvn", "-q", "-B", "compile", "exec:java", "-Dexec.mainClass=Verdicts",
+		"-Dexec.args='"+dir+"'")
 	found := map[string]string{}
 	for line := range strings.Lines(out) {
 		if name, problems, ok := strings.Cut(strings.TrimSuffix(line, "\n"), "\t"); ok {

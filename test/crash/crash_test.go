@@ -16,10 +16,11 @@ import (
 )
 
 var (
-	rounds       = flag.Int("crash.rounds", 10, "how often the server is killed")
-	seed         = flag.Uint64("crash.seed", 0, "seed of the campaign; 0 takes a new one")
-	kills        = flag.Int("crash.kills", 5, "kills per round of TestClusterRapidKills")
-	pause        = flag.Duration("crash.pause", 0, "pause between a client's requests, so that several campaigns fit on a machine")
+	rounds = flag.Int("crash.rounds", 10, "how often the server is killed")
+	seed   = flag.Uint64("crash.seed", 0, "seed of the campaign; 0 takes a new one")
+	kills  = flag.Int("crash.kills", 5, "kills per round of TestClusterRapidKills")
+	pause  = flag.Duration("crash.pause", 0,
+		"pause between a client's requests, so that several campaigns fit on a machine")
 	serverBinary = flag.String("crash.binary", "", "server binary; built if empty")
 )
 
@@ -81,7 +82,8 @@ func verifyLedger(t *testing.T, s *server, l *ledger, round int) {
 		}
 		status, result, err := s.call(http.MethodGet, "/v2/process-instances/"+key, nil)
 		if err != nil || status != http.StatusOK {
-			t.Fatalf("round %d: instance %s of %s was acknowledged and is gone: %v, status %d, %v\n%s", round, key, e.process, err, status, result, s.log.String())
+			t.Fatalf("round %d: instance %s of %s was acknowledged and is gone: %v, status %d, %v\n%s",
+				round, key, e.process, err, status, result, s.log.String())
 		}
 		state := result["state"].(string)
 		if wrong := e.contradiction(state); wrong != "" {
@@ -93,7 +95,8 @@ func verifyLedger(t *testing.T, s *server, l *ledger, round int) {
 		status, result, err := s.call(http.MethodPost, "/v2/messages/publication",
 			map[string]any{"name": "paid", "correlationKey": id, "messageId": id, "timeToLive": 3_600_000})
 		if err != nil || status != http.StatusConflict {
-			t.Fatalf("round %d: message %s was acknowledged, but another with its id is taken: %v, status %d, %v", round, id, err, status, result)
+			t.Fatalf("round %d: message %s was acknowledged, but another with its id is taken: %v, status %d, %v",
+				round, id, err, status, result)
 		}
 		delete(l.messages, id)
 	}
@@ -103,7 +106,8 @@ func verifyLedger(t *testing.T, s *server, l *ledger, round int) {
 		}
 		status, result, err := s.call(http.MethodPost, "/v2/process-instances", map[string]any{"processDefinitionId": id})
 		if err != nil || status != http.StatusOK {
-			t.Errorf("round %d: process %s was deployed and cannot be started: %v, status %d, %v", round, id, err, status, result)
+			t.Errorf("round %d: process %s was deployed and cannot be started: %v, status %d, %v",
+				round, id, err, status, result)
 		}
 		delete(l.deployed, id)
 	}
@@ -112,7 +116,8 @@ func verifyLedger(t *testing.T, s *server, l *ledger, round int) {
 // contradiction returns why state conflicts with the acknowledged commands, or "".
 func (e *ledgerEntry) contradiction(state string) string {
 	switch {
-	case e.outcome == "completed" && e.mayHaveEnded && state == "TERMINATED": // an unacknowledged cancellation won the race
+	// an unacknowledged cancellation won the race
+	case e.outcome == "completed" && e.mayHaveEnded && state == "TERMINATED":
 	case e.outcome == "completed" && state != "COMPLETED":
 		return "its completion was acknowledged"
 	case e.outcome == "terminated" && state != "TERMINATED":
@@ -137,7 +142,10 @@ func drain(t *testing.T, s *server, l *ledger) {
 		}
 		completeJobs(w, random)
 		completeUserTasks(w, random)
-		active := s.total(t, "/v2/process-instances/search", map[string]any{"state": "ACTIVE", "processDefinitionId": map[string]any{"$neq": "message"}})
+		active := s.total(t, "/v2/process-instances/search", map[string]any{
+			"state":               "ACTIVE",
+			"processDefinitionId": map[string]any{"$neq": "message"},
+		})
 		if active == 0 {
 			break
 		}

@@ -61,7 +61,10 @@ func registerPath(at int) string { return fmt.Sprintf("/v2/cluster-variables/glo
 func (h *history) createRegisters(t *testing.T, s *server, round int) {
 	t.Helper()
 	for at := range registersPerRound {
-		status, result, err := s.call(http.MethodPost, "/v2/cluster-variables/global", map[string]any{"name": fmt.Sprintf("register%d", round*registersPerRound+at), "value": 0})
+		status, result, err := s.call(http.MethodPost, "/v2/cluster-variables/global", map[string]any{
+			"name":  fmt.Sprintf("register%d", round*registersPerRound+at),
+			"value": 0,
+		})
 		if err != nil || status != http.StatusOK {
 			t.Fatalf("make a register: %v, status %d, %v", err, status, result)
 		}

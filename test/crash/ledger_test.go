@@ -26,7 +26,12 @@ type ledgerEntry struct {
 }
 
 func newLedger() *ledger {
-	return &ledger{instances: map[string]*ledgerEntry{}, uncertain: map[string]int{}, messages: map[string]bool{}, deployed: map[string]bool{}}
+	return &ledger{
+		instances: map[string]*ledgerEntry{},
+		uncertain: map[string]int{},
+		messages:  map[string]bool{},
+		deployed:  map[string]bool{},
+	}
 }
 
 func (l *ledger) recordCreation(key, process, order string) {

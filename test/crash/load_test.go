@@ -30,11 +30,17 @@ func model(id, wait, definitions string) string {
 const flows = `<incoming>in</incoming><outgoing>out</outgoing>`
 
 var models = map[string]string{
-	"job":  model("job", `<serviceTask id="wait"><extensionElements><zeebe:taskDefinition type="work"/></extensionElements>`+flows+`</serviceTask>`, ""),
-	"task": model("task", `<userTask id="wait"><extensionElements><zeebe:userTask/></extensionElements>`+flows+`</userTask>`, ""),
-	"message": model("message", `<intermediateCatchEvent id="wait">`+flows+`<messageEventDefinition messageRef="paid"/></intermediateCatchEvent>`,
-		`<message id="paid" name="paid"><extensionElements><zeebe:subscription correlationKey="=order"/></extensionElements></message>`),
-	"timer":    model("timer", `<intermediateCatchEvent id="wait">`+flows+`<timerEventDefinition><timeDuration>PT0.2S</timeDuration></timerEventDefinition></intermediateCatchEvent>`, ""),
+	"job": model("job",
+		`<serviceTask id="wait"><extensionElements><zeebe:taskDefinition type="work"/></extensionElements>`+flows+
+			`</serviceTask>`, ""),
+	"task": model("task", `<userTask id="wait"><extensionElements><zeebe:userTask/></extensionElements>`+flows+
+		`</userTask>`, ""),
+	"message": model("message",
+		`<intermediateCatchEvent id="wait">`+flows+`<messageEventDefinition messageRef="paid"/></intermediateCatchEvent>`,
+		`<message id="paid" name="paid"><extensionElements><zeebe:subscription correlationKey="=order"/>`+
+			`</extensionElements></message>`),
+	"timer": model("timer", `<intermediateCatchEvent id="wait">`+flows+
+		`<timerEventDefinition><timeDuration>PT0.2S</timeDuration></timerEventDefinition></intermediateCatchEvent>`, ""),
 	"straight": model("straight", `<manualTask id="wait">`+flows+`</manualTask>`, ""),
 }
 
@@ -126,7 +132,8 @@ func (w *workload) endInstance(method, path string, body any, key, process, how 
 	case err != nil || isTransient(status):
 		w.l.recordPossibleEnd(key, process)
 		return err == nil
-	case status == http.StatusNotFound || status == http.StatusConflict: // another client, or an unanswered command, was first
+	// another client, or an unanswered command, was first
+	case status == http.StatusNotFound || status == http.StatusConflict:
 		return true
 	case status != http.StatusNoContent:
 		return w.fail("%s %s: status %d, %v", method, path, status, result)
@@ -139,8 +146,13 @@ func (w *workload) endInstance(method, path string, body any, key, process, how 
 
 // publish publishes the message of an order. It is buffered for an hour, so its id can be checked later.
 func (w *workload) publish(order string) bool {
-	status, result, err := w.s.call(http.MethodPost, "/v2/messages/publication", map[string]any{"name": "paid", "correlationKey": order,
-		"messageId": order, "timeToLive": 3_600_000, "variables": map[string]any{"paid": true}})
+	status, result, err := w.s.call(http.MethodPost, "/v2/messages/publication", map[string]any{
+		"name":           "paid",
+		"correlationKey": order,
+		"messageId":      order,
+		"timeToLive":     3_600_000,
+		"variables":      map[string]any{"paid": true},
+	})
 	switch {
 	case err != nil || isTransient(status):
 		return err == nil
@@ -177,7 +189,8 @@ func completeJobs(w *workload, random *rand.Rand) bool {
 		job := j.(map[string]any)
 		path := "/v2/jobs/" + job["jobKey"].(string)
 		if random.IntN(10) == 0 { // fail some jobs so that they are retried
-			if _, _, err := w.s.call(http.MethodPost, path+"/failure", map[string]any{"retries": 3, "errorMessage": "try again"}); err != nil {
+			if _, _, err := w.s.call(http.MethodPost, path+"/failure",
+				map[string]any{"retries": 3, "errorMessage": "try again"}); err != nil {
 				return false
 			}
 			continue

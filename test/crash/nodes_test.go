@@ -63,8 +63,10 @@ func (f *testCluster) startMissing(t *testing.T) {
 			continue
 		}
 		s := newServer(freePort(t))
-		s.cmd = exec.Command(f.binary, "serve", "--data", f.dirs[i], "--listen", strings.TrimPrefix(s.url, "http://"), "--management", "off", "--grpc", "off",
-			"--partitions", fmt.Sprint(f.partitions), "--peers", strings.Join(f.addresses, ","), "--node", fmt.Sprint(i), "--node-listen", f.listen[i])
+		s.cmd = exec.Command(f.binary, "serve", "--data", f.dirs[i], "--listen", strings.TrimPrefix(s.url, "http://"),
+			"--management", "off", "--grpc", "off",
+			"--partitions", fmt.Sprint(f.partitions), "--peers", strings.Join(f.addresses, ","), "--node", fmt.Sprint(i),
+			"--node-listen", f.listen[i])
 		s.startProcess(t)
 		_ = f.network.RegisterProcess(fmt.Sprint(i), s.cmd.Process.Pid) // without it, only incoming connections are cut
 		f.mu.Lock()
@@ -144,7 +146,10 @@ var nodeFaults = []fault{
 	{"the network is slow and loses much", func(_ *testing.T, f *testCluster, random *rand.Rand) {
 		for a := range f.nodes {
 			for b := range f.nodes {
-				f.network.Set(fmt.Sprint(a), fmt.Sprint(b), faultnet.Link{Delay: time.Duration(random.IntN(50)) * time.Millisecond, Loss: 0.02})
+				f.network.Set(fmt.Sprint(a), fmt.Sprint(b), faultnet.Link{
+					Delay: time.Duration(random.IntN(50)) * time.Millisecond,
+					Loss:  0.02,
+				})
 			}
 		}
 		<-time.After(time.Duration(1000+random.IntN(2000)) * time.Millisecond)
@@ -208,7 +213,15 @@ func runFaultCampaign(t *testing.T, faults []fault) {
 	for round := range max(len(faults), *rounds/2) {
 		what := faults[round%len(faults)]
 		registers.createRegisters(t, front, round)
-		w := &workload{s: front, l: l, errs: make(chan error, 10), orders: &orders, round: round, stop: make(chan struct{}), ignoreConnectionErrors: true}
+		w := &workload{
+			s:                      front,
+			l:                      l,
+			errs:                   make(chan error, 10),
+			orders:                 &orders,
+			round:                  round,
+			stop:                   make(chan struct{}),
+			ignoreConnectionErrors: true,
+		}
 		var clients sync.WaitGroup
 		w.startClients(&clients, random)
 		for client := range 3 {
@@ -234,7 +247,8 @@ func runFaultCampaign(t *testing.T, faults []fault) {
 	drain(t, front, l)
 	registers.checkLinearizable(t)
 	for i, s := range f.nodes {
-		if n, all := s.total(t, "/v2/process-instances/search", nil), front.total(t, "/v2/process-instances/search", nil); n != all {
+		if n, all := s.total(t, "/v2/process-instances/search", nil), front.total(t, "/v2/process-instances/search",
+			nil); n != all {
 			t.Errorf("node %d finds %d instances, the others %d", i, n, all)
 		}
 		if status, _, err := s.call(http.MethodGet, "/v2/topology", nil); err != nil || status != http.StatusOK {

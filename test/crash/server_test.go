@@ -47,7 +47,10 @@ type server struct {
 }
 
 func newServer(address string) *server {
-	return &server{url: "http://" + address, http: &http.Client{Timeout: 20 * time.Second, Transport: &http.Transport{MaxIdleConnsPerHost: 64}}}
+	return &server{
+		url:  "http://" + address,
+		http: &http.Client{Timeout: 20 * time.Second, Transport: &http.Transport{MaxIdleConnsPerHost: 64}},
+	}
 }
 
 func freePort(t *testing.T) string {
@@ -65,7 +68,8 @@ func start(t *testing.T, binary, data string, partitions int) *server {
 	t.Helper()
 	address := freePort(t)
 	s := newServer(address)
-	s.cmd = exec.Command(binary, "serve", "--data", data, "--listen", address, "--management", "off", "--partitions", fmt.Sprint(partitions))
+	s.cmd = exec.Command(binary, "serve", "--data", data, "--listen", address, "--management", "off", "--partitions",
+		fmt.Sprint(partitions))
 	s.startProcess(t)
 	s.waitUntilReady(t, 30*time.Second)
 	return s
@@ -182,7 +186,8 @@ func (s *server) deploy(name, content string) (int, map[string]any, error) {
 // total returns the number of items that match a search.
 func (s *server) total(t *testing.T, path string, filter map[string]any) int {
 	t.Helper()
-	status, result, err := s.call(http.MethodPost, path, map[string]any{"filter": filter, "page": map[string]any{"limit": 1}})
+	status, result, err := s.call(http.MethodPost, path,
+		map[string]any{"filter": filter, "page": map[string]any{"limit": 1}})
 	if err != nil || status != http.StatusOK {
 		t.Fatalf("search %s %v: %v, status %d, %v", path, filter, err, status, result)
 	}

@@ -20,7 +20,8 @@ func TestModuleNextToCheckout(t *testing.T) {
 	if err := errors.Join(pathErr, guideErr, programErr, os.Mkdir(dir, 0o700)); err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(os.Symlink(checkout, dir+"/../tutti"), os.WriteFile(dir+"/main.go", program, 0o600)); err != nil {
+	if err := errors.Join(os.Symlink(checkout, dir+"/../tutti"),
+		os.WriteFile(dir+"/main.go", program, 0o600)); err != nil {
 		t.Fatal(err)
 	}
 	commands := regexp.MustCompile("go mod edit[^`]*").Find(guide)

@@ -26,7 +26,8 @@ func TestInstallAndImport(t *testing.T) {
 	})
 	t.Run("mixing key types does not compile", func(t *testing.T) {
 		out, err := r.run(r.newModule(t, "mixed/main.go", module+"/client"), "vet", ".")
-		if err == nil || !strings.Contains(out, "cannot use job (variable of string type client.JobKey) as client.UserTaskKey value") {
+		if err == nil ||
+			!strings.Contains(out, "cannot use job (variable of string type client.JobKey) as client.UserTaskKey value") {
 			t.Errorf("%v: %s", err, out)
 		}
 	})
@@ -47,7 +48,8 @@ func TestInstallAndImport(t *testing.T) {
 func testClientProgram(t *testing.T, r release) {
 	dir := r.newModule(t, "client/main.go", module+"/client")
 	out, err := r.run(dir, "run", ".")
-	if err != nil || strings.Count(out, "\n") != 1 || !strings.HasPrefix(out, "404 NOT_FOUND update user task 2251799999999999: 404 NOT_FOUND: ") {
+	if err != nil || strings.Count(out, "\n") != 1 ||
+		!strings.HasPrefix(out, "404 NOT_FOUND update user task 2251799999999999: 404 NOT_FOUND: ") {
 		t.Errorf("%v: it prints %q", err, out)
 	}
 	built, err := r.run(dir, "list", "-deps", "-f", "{{if not .Standard}}{{.ImportPath}}{{end}}", ".")
@@ -68,7 +70,8 @@ func (r release) binary() string {
 // serve starts the binary and returns its address.
 func serve(t *testing.T, binary string) string {
 	t.Helper()
-	server := exec.Command(binary, "serve", "--data", "memory", "--listen", "127.0.0.1:0", "--management", "off", "--log-format", "json")
+	server := exec.Command(binary, "serve", "--data", "memory", "--listen", "127.0.0.1:0", "--management", "off",
+		"--log-format", "json")
 	server.Dir = t.TempDir()
 	log, err := server.StderrPipe()
 	if err != nil {

@@ -32,7 +32,8 @@ func newRelease(t *testing.T) release {
 	known := goEnv(t, "GOMODCACHE", "GOPROXY", "GOSUMDB")
 	// Reuse the module cache for all other modules, without adding this one to it.
 	linkTree(t, known[0], cache, "github.com", "tutti-io")
-	linkTree(t, filepath.Join(known[0], "cache", "download"), filepath.Join(cache, "cache", "download"), "github.com", "tutti-io")
+	linkTree(t, filepath.Join(known[0], "cache", "download"), filepath.Join(cache, "cache", "download"), "github.com",
+		"tutti-io")
 	return release{append(os.Environ(),
 		"GOWORK=off", "GOFLAGS=-trimpath -modcacherw", "GOMODCACHE="+cache, "GOBIN="+filepath.Join(dir, "bin"),
 		"GOPROXY=file://"+filepath.ToSlash(proxy)+","+known[1], "GONOSUMDB="+module, "GOSUMDB="+known[2])}
@@ -54,7 +55,8 @@ func publish(t *testing.T, dir string) {
 	list.Dir = root
 	names, err := list.Output()
 	if _, missing := os.Stat(root + "/.git"); err != nil && missing != nil {
-		t.Skip("SKIPPED: these files are no git checkout, so it is not known which belong to a release, and nothing was built outside of them")
+		t.Skip("SKIPPED: these files are no git checkout, so it is not known which belong to a release, and nothing was " +
+			"built outside of them")
 	}
 	if err != nil {
 		t.Fatal("asking git which files belong to this checkout:", err)
@@ -94,7 +96,11 @@ func publish(t *testing.T, dir string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, text := range map[string]string{"list": version, version + ".info": fmt.Sprintf(`{"Version": %q}`, version), version + ".mod": string(requirements)} {
+	for name, text := range map[string]string{
+		"list":            version,
+		version + ".info": fmt.Sprintf(`{"Version": %q}`, version),
+		version + ".mod":  string(requirements),
+	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}

@@ -61,7 +61,8 @@ func TestTagScript(t *testing.T) {
 	expect("v0.2.0", "tested\nv0.2.0 is tagged here")
 	expect("v0.2.0", "already exists")
 	text, err := os.ReadFile(filepath.Join(dir, "CHANGELOG.md"))
-	if err != nil || !strings.Contains(string(text), "## Unreleased\n\n## 0.2.0 - 20") || !strings.Contains(string(text), "\n\n- It sings.\n\n## 0.1.0") {
+	if err != nil || !strings.Contains(string(text), "## Unreleased\n\n## 0.2.0 - 20") ||
+		!strings.Contains(string(text), "\n\n- It sings.\n\n## 0.1.0") {
 		t.Errorf("%v: the changelog reads\n%s", err, text)
 	}
 	if tagged := do("git", "describe", "--dirty"); tagged != "v0.2.0\n" {

@@ -112,7 +112,11 @@ func render(t *testing.T, change func(values yamlMap)) map[string]yamlMap {
 			continue
 		}
 		var out bytes.Buffer
-		if err := each.Execute(&out, yamlMap{"Values": values, "Release": yamlMap{"Name": "orders", "Namespace": "work", "Service": "Helm"}, "Chart": yamlMap{"Version": "0.2.0", "AppVersion": "v0.2.0"}}); err != nil {
+		if err := each.Execute(&out, yamlMap{
+			"Values":  values,
+			"Release": yamlMap{"Name": "orders", "Namespace": "work", "Service": "Helm"},
+			"Chart":   yamlMap{"Version": "0.2.0", "AppVersion": "v0.2.0"},
+		}); err != nil {
 			t.Fatal(err)
 		}
 		for _, object := range parseYAML(t, each.Name(), out.Bytes()) {
@@ -126,7 +130,8 @@ func render(t *testing.T, change func(values yamlMap)) map[string]yamlMap {
 func loadChartConfig(t *testing.T, objects map[string]yamlMap) config.Config {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "tutti.yaml")
-	if err := os.WriteFile(file, []byte(valueAt(t, objects["Secret orders-tutti"], "stringData", "tutti.yaml").(string)), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(valueAt(t, objects["Secret orders-tutti"], "stringData", "tutti.yaml").(string)),
+		0o600); err != nil {
 		t.Fatal(err)
 	}
 	secret := filepath.Join(t.TempDir(), "secret")
@@ -134,7 +139,8 @@ func loadChartConfig(t *testing.T, objects map[string]yamlMap) config.Config {
 		t.Fatal(err)
 	}
 	var environ []string
-	for _, v := range valueAt(t, objects["StatefulSet orders-tutti"], "spec", "template", "spec", "containers", 0, "env").([]any) {
+	for _, v := range valueAt(t, objects["StatefulSet orders-tutti"], "spec", "template", "spec", "containers", 0,
+		"env").([]any) {
 		name, value := valueAt(t, v, "name").(string), fmt.Sprint(valueAt(t, v, "value"))
 		switch name {
 		case "POD_NAME":
@@ -161,7 +167,8 @@ func TestChartSingleNode(t *testing.T) {
 	if len(objects) != 4 {
 		t.Errorf("got %d objects, want a stateful set, two services and the configuration", len(objects))
 	}
-	if image := valueAt(t, objects["StatefulSet orders-tutti"], "spec", "template", "spec", "containers", 0, "image"); image != "tutti:v0.2.0" {
+	if image := valueAt(t, objects["StatefulSet orders-tutti"], "spec", "template", "spec", "containers", 0,
+		"image"); image != "tutti:v0.2.0" {
 		t.Errorf("the image is %v", image)
 	}
 }
@@ -176,15 +183,18 @@ func TestChartThreeNodes(t *testing.T) {
 		o["env"] = []any{yamlMap{"name": "TUTTI_ADMIN", "value": "ada:lovelace"}}
 	})
 	c := loadChartConfig(t, objects)
-	if len(c.Peers) != 3 || !strings.HasPrefix(c.Peers[1], c.Node+":") || len(c.ClusterSecret) == 0 || !c.DisableAuthorizations || c.HistoryRetention == 0 {
+	if len(c.Peers) != 3 || !strings.HasPrefix(c.Peers[1], c.Node+":") || len(c.ClusterSecret) == 0 ||
+		!c.DisableAuthorizations || c.HistoryRetention == 0 {
 		t.Errorf("the server would start with %+v", c)
 	}
 	set := objects["StatefulSet orders-tutti"]
 	service := valueAt(t, set, "spec", "serviceName").(string)
-	if nodes := objects["Service "+service]; nodes == nil || valueAt(t, nodes, "spec", "publishNotReadyAddresses") != true || !strings.Contains(c.Peers[0], service+".work.svc") {
+	if nodes := objects["Service "+service]; nodes == nil ||
+		valueAt(t, nodes, "spec", "publishNotReadyAddresses") != true || !strings.Contains(c.Peers[0], service+".work.svc") {
 		t.Errorf("the nodes %v do not find each other by %v", c.Peers, nodes)
 	}
-	for _, name := range []string{"Secret orders-tutti-nodes", "PodDisruptionBudget orders-tutti", "ServiceMonitor orders-tutti"} {
+	for _, name := range []string{"Secret orders-tutti-nodes", "PodDisruptionBudget orders-tutti",
+		"ServiceMonitor orders-tutti"} {
 		if objects[name] == nil {
 			t.Errorf("there is no %s", name)
 		}
@@ -201,7 +211,8 @@ func TestComposeAndSystemdSettingsAreValid(t *testing.T) {
 		t.Fatal(err)
 	}
 	var environ []string
-	for name, value := range valueAt(t, parseYAML(t, "compose.yaml", compose)[0], "services", "tutti", "environment").(yamlMap) {
+	for name, value := range valueAt(t, parseYAML(t, "compose.yaml", compose)[0], "services", "tutti",
+		"environment").(yamlMap) {
 		environ = append(environ, fmt.Sprintf("%s=%v", name, value))
 	}
 	service, err := os.ReadFile(filepath.Join(packaging, "tutti.service"))

@@ -19,7 +19,8 @@ import (
 	"github.com/tutti-io/tutti"
 )
 
-var fixtureName = flag.String("make", "", "make a data directory with this program and write it to testdata under this name")
+var fixtureName = flag.String("make", "",
+	"make a data directory with this program and write it to testdata under this name")
 
 // api calls a cluster's REST API, which is stable across versions.
 type api struct {
@@ -103,7 +104,8 @@ func (a api) deploy(files ...string) {
 // activateJobs returns the keys of the activated jobs.
 func (a api) activateJobs(kind string, most int) (keys []string) {
 	a.t.Helper()
-	out := a.call("POST", "/jobs/activation", `{"type":%q,"worker":"test","timeout":60000,"maxJobsToActivate":%d,"requestTimeout":-1}`, kind, most)
+	out := a.call("POST", "/jobs/activation",
+		`{"type":%q,"worker":"test","timeout":60000,"maxJobsToActivate":%d,"requestTimeout":-1}`, kind, most)
 	for _, j := range out["jobs"].([]any) {
 		keys = append(keys, j.(map[string]any)["jobKey"].(string))
 	}
@@ -126,7 +128,8 @@ const (
 	clockAtStart = `{"timestamp":1924992000000}` // 2031-01-01
 	clockAtEnd   = `{"timestamp":1925251200000}` // three days later
 	advice       = "This version cannot use an earlier data directory. Released formats must stay readable. " +
-		"Before the first release: raise journal.Format and journal's oldest, so that it is refused, and go test ./test/upgrade -make next"
+		"Before the first release: raise journal.Format and journal's oldest, so that it is refused, and go test " +
+		"./test/upgrade -make next"
 )
 
 // TestWriteFixture writes the archive named by -make.
@@ -141,11 +144,13 @@ func TestWriteFixture(t *testing.T) {
 	a.deploy("waiting.bpmn", "rate.dmn")
 	a.call("POST", "/process-instances", `{"processDefinitionId":"called","variables":{"order":"A-1"}}`)
 	a.completeJobs()
-	a.call("POST", "/process-instances", `{"processDefinitionId":"waiting","variables":{"order":"A-17","price":120.50},"tags":["kept"]}`)
+	a.call("POST", "/process-instances",
+		`{"processDefinitionId":"waiting","variables":{"order":"A-17","price":120.50},"tags":["kept"]}`)
 	for _, key := range a.activateJobs("failing", 1) {
 		a.call("POST", "/jobs/"+key+"/failure", `{"retries":0,"errorMessage":"The shop is closed."}`)
 	}
-	a.call("POST", "/messages/publication", `{"name":"paid","correlationKey":"A-18","timeToLive":%d}`, (100 * 24 * time.Hour).Milliseconds())
+	a.call("POST", "/messages/publication", `{"name":"paid","correlationKey":"A-18","timeToLive":%d}`,
+		(100 * 24 * time.Hour).Milliseconds())
 	a.close()
 	if err := zipDir(filepath.Join("testdata", *fixtureName+".zip"), dir); err != nil {
 		t.Fatal(err)
@@ -189,7 +194,8 @@ func TestEarlierDataDirectoriesOpen(t *testing.T) {
 
 func verifyAndComplete(a api) {
 	t := a.t
-	if finished := a.list("/process-instances", `{"state":"COMPLETED"}`, "processDefinitionId"); len(finished) != 1 || finished[0] != "called" {
+	if finished := a.list("/process-instances", `{"state":"COMPLETED"}`, "processDefinitionId"); len(finished) != 1 ||
+		finished[0] != "called" {
 		t.Errorf("finished instances: %v, want one of called", finished)
 	}
 	if values := a.list("/variables", `{"name":"price"}`, "value"); len(values) == 0 || values[0] != "120.50" {

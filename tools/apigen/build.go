@@ -10,7 +10,13 @@ import (
 // Build converts an OpenAPI document to a Model. It fails on unsupported schemas and on name collisions.
 func Build(document *Node) (*Model, error) {
 	m := &Model{Version: document.Get("info", "version").Text()}
-	s := &modelBuilder{document: document, model: m, objects: map[string]*Object{}, enums: map[string]*Enum{}, keys: map[string]bool{}}
+	s := &modelBuilder{
+		document: document,
+		model:    m,
+		objects:  map[string]*Object{},
+		enums:    map[string]*Enum{},
+		keys:     map[string]bool{},
+	}
 	for _, path := range document.Get("paths").Members {
 		for _, method := range path.Value.Members {
 			op, err := s.buildOperation(path.Name, method)

@@ -44,7 +44,8 @@ func (c *clientGenerator) emitErrors() *emitter {
 
 func (c *clientGenerator) emitErrorType(e *emitter, op *Operation) {
 	name := c.declare(errorType(op), "the error of "+op.ID)
-	e.comment("", fmt.Sprintf("%s is the error of [Client.%s]. It has a predicate for each documented status.", name, op.GoName))
+	e.comment("", fmt.Sprintf("%s is the error of [Client.%s]. It has a predicate for each documented status.",
+		name, op.GoName))
 	e.line("type %s struct{ APIError }", name)
 	e.line("")
 	for _, status := range errorStatuses(op) {

@@ -75,7 +75,8 @@ func (c *clientGenerator) emitParamsType(e *emitter, op *Operation) {
 func (c *clientGenerator) emitDescriptor(e *emitter, op *Operation) {
 	e.line("var op%s = operation{", op.GoName)
 	e.line("id: %q, phrase: %q, method: %s, path: %q,", op.ID, phrase(op.ID), httpMethod(op.Method), op.Path)
-	e.line("safe: %t, free: %t, eventual: %t,", op.Method == "GET" || op.EventuallyConsistent || slices.Contains(readOnlyOperations, op.ID), slices.Contains(unthrottledOperations, op.ID), op.EventuallyConsistent)
+	e.line("safe: %t, free: %t, eventual: %t,", op.Method == "GET" || op.EventuallyConsistent ||
+		slices.Contains(readOnlyOperations, op.ID), slices.Contains(unthrottledOperations, op.ID), op.EventuallyConsistent)
 	if names := queryOptions(op); len(names) > 0 {
 		e.line("query: []string{%s},", strings.Join(names, ", "))
 	}
@@ -113,7 +114,8 @@ func (c *clientGenerator) emitMethod(e *emitter, op *Operation) {
 	if result != "" {
 		returns = "(" + result + ", error)"
 	}
-	e.line("func (c *Client) %s(ctx context.Context, %s) %s {", op.GoName, strings.Join(append(args, "opts ...CallOption"), ", "), returns)
+	e.line("func (c *Client) %s(ctx context.Context, %s) %s {",
+		op.GoName, strings.Join(append(args, "opts ...CallOption"), ", "), returns)
 	e.line("r := c.request(&op%s, opts)", op.GoName)
 	for _, p := range op.Params {
 		if p.InPath {
@@ -272,7 +274,8 @@ func iteratorName(op *Operation) string {
 }
 
 func (c *clientGenerator) emitIterator(e *emitter, op *Operation, item, page string) {
-	e.comment("", fmt.Sprintf("%s iterates over all pages of [Client.%s]. body.Page.Limit sets the page size. Iteration stops after the first error.", iteratorName(op), op.GoName))
+	e.comment("", fmt.Sprintf("%s iterates over all pages of [Client.%s]. body.Page.Limit sets the page size. "+
+		"Iteration stops after the first error.", iteratorName(op), op.GoName))
 	args, pass := []string{}, []string{"ctx"}
 	for _, p := range op.Params {
 		if p.InPath {
@@ -284,7 +287,8 @@ func (c *clientGenerator) emitIterator(e *emitter, op *Operation, item, page str
 	if len(queryParams(op)) > 0 {
 		args, pass = append(args, "params "+op.GoName+"Params"), append(pass, "params")
 	}
-	e.line("func (c *Client) %s(ctx context.Context, %s) iter.Seq2[%s, error] {", iteratorName(op), strings.Join(append(args, "opts ...CallOption"), ", "), item)
+	e.line("func (c *Client) %s(ctx context.Context, %s) iter.Seq2[%s, error] {",
+		iteratorName(op), strings.Join(append(args, "opts ...CallOption"), ", "), item)
 	e.line("return pagesOf(body.Page, func(page %s) ([]%s, SearchQueryPageResponse, error) {", page, item)
 	e.line("body.Page = page")
 	e.line("found, err := c.%s(%s, opts...)", op.GoName, strings.Join(pass, ", "))

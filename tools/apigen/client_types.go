@@ -102,7 +102,8 @@ func zeroMeansAbsent(o *Object, f *Field) bool {
 	if f.Required || o != nil && (o.InResponse && !o.InRequest || o.Filter && !version || isUpdate(o)) {
 		return false
 	}
-	if f.Default != nil && f.Default.Scalar != nil && slices.Contains([]string{"", "0", "false"}, fmt.Sprint(f.Default.Scalar)) {
+	if f.Default != nil && f.Default.Scalar != nil &&
+		slices.Contains([]string{"", "0", "false"}, fmt.Sprint(f.Default.Scalar)) {
 		return true
 	}
 	switch f.Type.Kind {
@@ -126,7 +127,8 @@ func isUpdate(o *Object) bool {
 // reports them as missing.
 func jsonTag(f *Field) string {
 	omit := ""
-	if !f.Required || f.Type.Kind == List || f.Type.Kind == Map || f.Type.Kind == ObjectKind && f.Type.Object.Union != nil {
+	if !f.Required || f.Type.Kind == List || f.Type.Kind == Map ||
+		f.Type.Kind == ObjectKind && f.Type.Object.Union != nil {
 		omit = ",omitzero"
 	}
 	return fmt.Sprintf("`json:\"%s%s\"`", f.Name, omit)

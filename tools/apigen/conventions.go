@@ -124,7 +124,8 @@ func (s *modelBuilder) objectType(name string, schema *Node, field string) (*Typ
 	if schema.Get("oneOf") == nil && schema.Get("properties") == nil {
 		if extra := schema.Get("additionalProperties"); extra != nil && extra.kind == objectNode {
 			// A map's values may be described beside additionalProperties, as an allOf of the map itself.
-			if all := schema.Get("allOf"); all != nil && extra.Get("properties") == nil && extra.Get("allOf") == nil && extra.Get("type").Text() == "object" {
+			if all := schema.Get("allOf"); all != nil && extra.Get("properties") == nil && extra.Get("allOf") == nil &&
+				extra.Get("type").Text() == "object" {
 				extra = all.Items[0]
 			}
 			elem, err := s.typeOf(extra, field)

@@ -95,7 +95,17 @@ func docSentence(name, doc, fallback string, startsWithVerb bool) string {
 }
 
 // startsNounPhrase holds the words that can begin a noun phrase.
-var startsNounPhrase = map[string]bool{"The": true, "A": true, "An": true, "What": true, "How": true, "Who": true, "Where": true, "Which": true, "Why": true}
+var startsNounPhrase = map[string]bool{
+	"The":   true,
+	"A":     true,
+	"An":    true,
+	"What":  true,
+	"How":   true,
+	"Who":   true,
+	"Where": true,
+	"Which": true,
+	"Why":   true,
+}
 
 // fileSpec pairs a file name with the function that emits the file.
 type fileSpec struct {

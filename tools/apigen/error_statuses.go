@@ -9,7 +9,12 @@ import (
 
 // sharedResponses maps a status code to the name of its shared response component.
 var sharedResponses = map[string]string{
-	"400": "InvalidData", "401": "Unauthorized", "403": "Forbidden", "404": "NotFound", "409": "Conflict", "415": "UnsupportedMediaType",
+	"400": "InvalidData",
+	"401": "Unauthorized",
+	"403": "Forbidden",
+	"404": "NotFound",
+	"409": "Conflict",
+	"415": "UnsupportedMediaType",
 }
 
 // AddErrorStatuses adds error responses that the upstream specification omits. statuses lists operation ids by status
@@ -47,7 +52,9 @@ func AddErrorStatuses(structure, statuses *Node) error {
 // exactly one of them.
 func relaxKeyUnions(n *Node) {
 	for i, m := range n.Members {
-		if m.Name == "oneOf" && !slices.ContainsFunc(m.Value.Items, func(item *Node) bool { return !strings.HasSuffix(item.Get("$ref").Text(), "Key") }) {
+		if m.Name == "oneOf" && !slices.ContainsFunc(m.Value.Items, func(item *Node) bool {
+			return !strings.HasSuffix(item.Get("$ref").Text(), "Key")
+		}) {
 			n.Members[i].Name = "anyOf"
 		}
 		relaxKeyUnions(m.Value)

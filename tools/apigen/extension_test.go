@@ -111,9 +111,11 @@ func parseGoFile(t *testing.T, fset *token.FileSet, name string, content []byte)
 
 func TestUnsupportedSchemasAreRejected(t *testing.T) {
 	for name, c := range map[string]struct{ schema, want string }{
-		"a reference into nothing": {`{"$ref": "#/components/schemas/Nothing"}`, `reference "#/components/schemas/Nothing" cannot be resolved`},
-		"an unknown type":          {`{"type": "number"}`, `ClockPinRequest.new: unknown type "number"`},
-		"an object without a name": {`{"type": "object", "properties": {"a": {"type": "string"}}}`, "an object without a name"},
+		"a reference into nothing": {`{"$ref": "#/components/schemas/Nothing"}`,
+			`reference "#/components/schemas/Nothing" cannot be resolved`},
+		"an unknown type": {`{"type": "number"}`, `ClockPinRequest.new: unknown type "number"`},
+		"an object without a name": {`{"type": "object", "properties": {"a": {"type": "string"}}}`,
+			"an object without a name"},
 	} {
 		document := parse(t, contractFile)
 		schema, err := apigen.Parse([]byte(c.schema))

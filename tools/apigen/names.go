@@ -7,10 +7,19 @@ import (
 
 // initialisms are the words that Go names spell in capitals.
 var initialisms = map[string]string{
-	"Id": "ID", "Ids": "IDs", "Xml": "XML", "Url": "URL", "Json": "JSON", "Bpmn": "BPMN", "Dmn": "DMN", "Api": "API", "Uri": "URI",
+	"Id":   "ID",
+	"Ids":  "IDs",
+	"Xml":  "XML",
+	"Url":  "URL",
+	"Json": "JSON",
+	"Bpmn": "BPMN",
+	"Dmn":  "DMN",
+	"Api":  "API",
+	"Uri":  "URI",
 }
 
-// goName makes an exported Go name: "processDefinitionId" is ProcessDefinitionID, "$or" is Or, "BPMN_ELEMENT" is BPMNElement.
+// goName makes an exported Go name: "processDefinitionId" is ProcessDefinitionID, "$or" is Or, "BPMN_ELEMENT" is
+// BPMNElement.
 func goName(name string) string {
 	var b strings.Builder
 	for _, word := range splitWords(name) {
@@ -25,7 +34,9 @@ func goName(name string) string {
 // splitWords splits a name at separators and camel-case boundaries and capitalizes each word.
 func splitWords(name string) []string {
 	var result []string
-	for _, part := range strings.FieldsFunc(name, func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) }) {
+	for _, part := range strings.FieldsFunc(name, func(c rune) bool {
+		return !unicode.IsLetter(c) && !unicode.IsDigit(c)
+	}) {
 		if part == strings.ToUpper(part) && len(part) > 1 {
 			part = strings.ToLower(part)
 		}

@@ -174,10 +174,12 @@ func (s *serverGenerator) fieldType(f *Field) string {
 
 // patterns maps a regular expression to a faster hand-written matcher in package contract and a description for errors.
 var patterns = map[string][2]string{
-	`^[\p{L}_][\p{L}\p{N}_\-\.]*$`:     {"isXMLName", "an id that begins with a letter or an underscore, followed by letters, digits, '_', '-' and '.'"},
-	`^[^\x00-\x1F\x7F-\x9F]+$`:         {"isIdentityID", "an id without control characters"},
-	`^[A-Za-z][A-Za-z0-9_\-:.]{0,99}$`: {"isTag", "a tag that begins with a letter, followed by letters, digits, '_', '-', ':' and '.'"},
-	`^[0-9]+-[0-9]+$`:                  {"isNumberPair", "two whole numbers joined by '-'"},
+	`^[\p{L}_][\p{L}\p{N}_\-\.]*$`: {"isXMLName",
+		"an id that begins with a letter or an underscore, followed by letters, digits, '_', '-' and '.'"},
+	`^[^\x00-\x1F\x7F-\x9F]+$`: {"isIdentityID", "an id without control characters"},
+	`^[A-Za-z][A-Za-z0-9_\-:.]{0,99}$`: {"isTag",
+		"a tag that begins with a letter, followed by letters, digits, '_', '-', ':' and '.'"},
+	`^[0-9]+-[0-9]+$`: {"isNumberPair", "two whole numbers joined by '-'"},
 	`^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}(?:==)?|[A-Za-z0-9+/]{3}=)?$`: {"isBase64", "a base64 string"},
 }
 

@@ -39,7 +39,8 @@ func (s *serverGenerator) emitFieldTable(e *emitter, o *Object) uint64 {
 			required |= 1 << uint(i)
 		}
 	}
-	e.line("var %s = fieldTable{names: []string{%s}, required: %#x, closed: %t}", fieldTableName(o), joinQuoted(names), required, o.Closed)
+	e.line("var %s = fieldTable{names: []string{%s}, required: %#x, closed: %t}",
+		fieldTableName(o), joinQuoted(names), required, o.Closed)
 	e.line("")
 	return required
 }
@@ -248,7 +249,8 @@ func (s *serverGenerator) emitUnionChecks(e *emitter, o *Object) {
 			}
 		}
 		if needed != 0 {
-			e.line("case %q:\nr.checkRequired(&fieldTable{names: %s.names, required: %#x}, seen)", v.Value, fieldTableName(o), needed)
+			e.line("case %q:\nr.checkRequired(&fieldTable{names: %s.names, required: %#x}, seen)",
+				v.Value, fieldTableName(o), needed)
 		}
 	}
 	e.line("}")

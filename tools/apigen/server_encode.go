@@ -97,7 +97,8 @@ func (s *serverGenerator) encodeExpr(t *Type, value string) string {
 		return fmt.Sprintf("appendList(b, %s, %s)", value, s.encodeFunc(t.Elem))
 	case Map:
 		if t.Elem.Kind == ObjectKind {
-			return fmt.Sprintf("appendMap(b, %s, func(b []byte, v %s) []byte { return v.AppendJSON(b) })", value, s.goType(t.Elem))
+			return fmt.Sprintf("appendMap(b, %s, func(b []byte, v %s) []byte { return v.AppendJSON(b) })",
+				value, s.goType(t.Elem))
 		}
 		return fmt.Sprintf("appendMap(b, %s, %s)", value, s.encodeFunc(t.Elem))
 	}

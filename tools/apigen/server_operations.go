@@ -143,9 +143,11 @@ func (s *serverGenerator) emitOperationTable(e *emitter) {
 		case FormBody:
 			e.line("RequestType: %q, BodyRequired: %t,", "multipart/form-data", op.BodyRequired)
 		}
-		e.line("Statuses: []int{%s}, Success: %d, EventuallyConsistent: %t,", joinInts(op.Statuses), op.Success[0], op.EventuallyConsistent)
+		e.line("Statuses: []int{%s}, Success: %d, EventuallyConsistent: %t,",
+			joinInts(op.Statuses), op.Success[0], op.EventuallyConsistent)
 		e.line("isImplemented: func(h *Handlers) bool { return h.%s != nil },", op.GoName)
-		e.line("serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {\nreturn %s\n},", s.handlerCallExpr(op))
+		e.line("serve: func(ctx context.Context, h *Handlers, q *Request) (Response, error) {\nreturn %s\n},",
+			s.handlerCallExpr(op))
 		e.line("},")
 	}
 	e.line("}")

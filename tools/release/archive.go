@@ -59,7 +59,16 @@ func Tar(modTime time.Time, prefix string, files []File) ([]byte, error) {
 	var out bytes.Buffer
 	w := tar.NewWriter(&out)
 	for _, f := range files {
-		h := &tar.Header{Typeflag: tar.TypeReg, Name: prefix + f.Name, Mode: int64(f.Mode), Size: int64(len(f.Data)), ModTime: modTime, Uid: f.Owner, Gid: f.Owner, Format: tar.FormatUSTAR}
+		h := &tar.Header{
+			Typeflag: tar.TypeReg,
+			Name:     prefix + f.Name,
+			Mode:     int64(f.Mode),
+			Size:     int64(len(f.Data)),
+			ModTime:  modTime,
+			Uid:      f.Owner,
+			Gid:      f.Owner,
+			Format:   tar.FormatUSTAR,
+		}
 		if strings.HasSuffix(f.Name, "/") {
 			h.Typeflag = tar.TypeDir
 		}

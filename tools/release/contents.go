@@ -39,7 +39,12 @@ func (s Source) CollectExtras(ctx context.Context, program string) (Extras, erro
 func (a Extras) ArchiveFiles(t Target, binary, notices []byte) []File {
 	files := []File{{Name: t.BinaryName(), Mode: 0o755, Data: binary}, {Name: "NOTICES.txt", Mode: 0o644, Data: notices}}
 	files = append(files, a.Documents...)
-	for shell, name := range map[string]string{"bash": "tutti.bash", "zsh": "_tutti", "fish": "tutti.fish", "powershell": "tutti.ps1"} {
+	for shell, name := range map[string]string{
+		"bash":       "tutti.bash",
+		"zsh":        "_tutti",
+		"fish":       "tutti.fish",
+		"powershell": "tutti.ps1",
+	} {
 		files = append(files, File{Name: "completions/" + name, Mode: 0o644, Data: []byte(a.Completions[shell])})
 	}
 	if t.OS == "linux" {

@@ -50,7 +50,8 @@ func TestInstallGuide(t *testing.T) {
 	}
 	run := exec.CommandContext(t.Context(), "bash", "-c", script.String())
 	run.Dir, run.Env = dir, append(os.Environ(), "HOME="+home)
-	if out, err := run.CombinedOutput(); err != nil || !strings.Contains(string(out), ".tar.gz: OK") || !strings.Contains(string(out), "tutti v0.2.0") {
+	if out, err := run.CombinedOutput(); err != nil || !strings.Contains(string(out), ".tar.gz: OK") ||
+		!strings.Contains(string(out), "tutti v0.2.0") {
 		t.Errorf("%v\n%s", err, out)
 	}
 }
@@ -60,8 +61,12 @@ func writeReleaseFiles(t *testing.T, dir string) {
 	t.Helper()
 	s := Source{Dir: "../..", Version: "v0.2.0", CommitTime: commitTime}
 	binary := must[[]byte](t)(s.Build(t.Context(), Target{"linux", runtime.GOARCH}))
-	files := map[string][]byte{"linux_amd64.tar.gz": must[[]byte](t)(TarGz(commitTime, "tutti_v0.2.0_linux_amd64", testExtras.ArchiveFiles(Target{"linux", runtime.GOARCH}, binary, nil)))}
-	for _, only := range []string{"linux_amd64.deb", "linux_amd64.rpm", "helm.tgz", "linux_amd64.image.tar", "linux.image.tar"} {
+	files := map[string][]byte{
+		"linux_amd64.tar.gz": must[[]byte](t)(TarGz(commitTime, "tutti_v0.2.0_linux_amd64",
+			testExtras.ArchiveFiles(Target{"linux", runtime.GOARCH}, binary, nil))),
+	}
+	for _, only := range []string{"linux_amd64.deb", "linux_amd64.rpm", "helm.tgz", "linux_amd64.image.tar",
+		"linux.image.tar"} {
 		files[only] = nil // only the name matters here
 	}
 	var sums strings.Builder
@@ -88,8 +93,12 @@ func runInChroot(t *testing.T, image *Image) {
 	}
 	attributes := &syscall.SysProcAttr{Chroot: root, Credential: &syscall.Credential{Uid: NonRootUID, Gid: NonRootUID}}
 	if own := os.Getuid(); own != 0 {
-		attributes = &syscall.SysProcAttr{Chroot: root, Cloneflags: syscall.CLONE_NEWUSER,
-			UidMappings: []syscall.SysProcIDMap{{ContainerID: NonRootUID, HostID: own, Size: 1}}, GidMappings: []syscall.SysProcIDMap{{ContainerID: NonRootUID, HostID: os.Getgid(), Size: 1}}}
+		attributes = &syscall.SysProcAttr{
+			Chroot:      root,
+			Cloneflags:  syscall.CLONE_NEWUSER,
+			UidMappings: []syscall.SysProcIDMap{{ContainerID: NonRootUID, HostID: own, Size: 1}},
+			GidMappings: []syscall.SysProcIDMap{{ContainerID: NonRootUID, HostID: os.Getgid(), Size: 1}},
+		}
 	}
 	for _, f := range image.Files {
 		path, err := filepath.Join(root, f.Name), error(nil)

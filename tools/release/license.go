@@ -24,7 +24,8 @@ var licensePhrases = []struct{ id, text string }{
 	{"MPL-2.0", "mozilla public license version 2.0"},
 	{"MIT", "permission is hereby granted, free of charge, to any person obtaining a copy"},
 	{"ISC", "permission to use, copy, modify, and/or distribute this software for any purpose"},
-	{"BSD-3-Clause", "may be used to endorse or promote products derived from this software without specific prior written permission"},
+	{"BSD-3-Clause",
+		"may be used to endorse or promote products derived from this software without specific prior written permission"},
 	{"BSD-2-Clause", "redistribution and use in source and binary forms"},
 }
 
@@ -93,7 +94,8 @@ func Notices(modules []Module) []byte {
 	var out bytes.Buffer
 	out.WriteString("Tutti includes the following third-party software, each under its own license.\n")
 	for _, m := range modules {
-		out.WriteString("\n" + strings.Repeat("=", 80) + "\n" + m.Name + " " + m.Version + "\n" + strings.Repeat("=", 80) + "\n\n")
+		out.WriteString("\n" + strings.Repeat("=", 80) + "\n" + m.Name + " " + m.Version + "\n" + strings.Repeat("=", 80) +
+			"\n\n")
 		if len(m.LicenseText) == 0 {
 			out.WriteString("License: " + strings.Join(m.Licenses, ", ") + "\n")
 			continue

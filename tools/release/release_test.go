@@ -83,8 +83,11 @@ func TestArtifactsAreReproducible(t *testing.T) {
 		image := NewImage(source, "arm64", binary)
 		files := testExtras.ArchiveFiles(Target{"linux", "arm64"}, binary, nil)
 		return map[string][]byte{
-			"tar": must[[]byte](t)(TarGz(commitTime, "tutti", files)), "zip": must[[]byte](t)(Zip(commitTime, "tutti", files)), "deb": must[[]byte](t)(p.Deb()),
-			"rpm": must[[]byte](t)(p.RPM()), "image": must[[]byte](t)(ImageArchive(commitTime, "tutti", "v0.2.0", image)),
+			"tar":   must[[]byte](t)(TarGz(commitTime, "tutti", files)),
+			"zip":   must[[]byte](t)(Zip(commitTime, "tutti", files)),
+			"deb":   must[[]byte](t)(p.Deb()),
+			"rpm":   must[[]byte](t)(p.RPM()),
+			"image": must[[]byte](t)(ImageArchive(commitTime, "tutti", "v0.2.0", image)),
 		}
 	}
 	first, second := pack(), pack()
@@ -96,13 +99,15 @@ func TestArtifactsAreReproducible(t *testing.T) {
 }
 
 func TestArchiveContents(t *testing.T) {
-	files := untar(t, must[[]byte](t)(TarGz(commitTime, "tutti_linux", testExtras.ArchiveFiles(Target{"linux", "amd64"}, []byte("program"), []byte("n")))))
+	files := untar(t, must[[]byte](t)(TarGz(commitTime, "tutti_linux", testExtras.ArchiveFiles(Target{"linux", "amd64"},
+		[]byte("program"), []byte("n")))))
 	for _, name := range []string{"tutti", "LICENSE", "NOTICES.txt", "tutti.service", "completions/_tutti"} {
 		if files["tutti_linux/"+name] == "" {
 			t.Errorf("%s is not in the archive, which has %v", name, files)
 		}
 	}
-	packed := must[[]byte](t)(Zip(commitTime, "w", testExtras.ArchiveFiles(Target{"windows", "amd64"}, []byte("program"), []byte("n"))))
+	packed := must[[]byte](t)(Zip(commitTime, "w", testExtras.ArchiveFiles(Target{"windows", "amd64"}, []byte("program"),
+		[]byte("n"))))
 	z := must[*zip.Reader](t)(zip.NewReader(bytes.NewReader(packed), int64(len(packed))))
 	if !slices.ContainsFunc(z.File, func(f *zip.File) bool { return f.Name == "w/tutti.exe" && f.Mode()&0o100 != 0 }) {
 		t.Error("the archive for Windows has no tutti.exe")
@@ -111,7 +116,8 @@ func TestArchiveContents(t *testing.T) {
 
 // TestDebianPackage parses the package, and also has dpkg-deb read it if that is installed.
 func TestDebianPackage(t *testing.T) {
-	p := NewPackage(Source{Version: "v0.2.0-rc.1-3-gabc1234", CommitTime: commitTime}, "amd64", testExtras.PackageFiles([]byte("program"), []byte("n")))
+	p := NewPackage(Source{Version: "v0.2.0-rc.1-3-gabc1234", CommitTime: commitTime}, "amd64",
+		testExtras.PackageFiles([]byte("program"), []byte("n")))
 	packed := must[[]byte](t)(p.Deb())
 	parts := map[string][]byte{}
 	for rest := packed[len("!<arch>\n"):]; len(rest) > 0; {
@@ -122,10 +128,12 @@ func TestDebianPackage(t *testing.T) {
 		parts[strings.TrimSpace(string(rest[:16]))] = rest[60 : 60+size]
 		rest = rest[min(len(rest), 60+size+size%2):]
 	}
-	if control := untar(t, parts["control.tar.gz"])["./control"]; !strings.Contains(control, "Version: 0.2.0~rc.1+3.gabc1234\n") {
+	if control := untar(t, parts["control.tar.gz"])["./control"]; !strings.Contains(control,
+		"Version: 0.2.0~rc.1+3.gabc1234\n") {
 		t.Errorf("unexpected control file:\n%s", control)
 	}
-	if files := untar(t, parts["data.tar.gz"]); files["./usr/bin/tutti"] != "program" || files["./usr/lib/systemd/system/tutti.service"] == "" {
+	if files := untar(t, parts["data.tar.gz"]); files["./usr/bin/tutti"] != "program" ||
+		files["./usr/lib/systemd/system/tutti.service"] == "" {
 		t.Errorf("the package has %v", files)
 	}
 	if _, err := exec.LookPath("dpkg-deb"); err != nil {
@@ -135,7 +143,8 @@ func TestDebianPackage(t *testing.T) {
 	if err := os.WriteFile(file, packed, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if out, err := exec.Command("dpkg-deb", "--contents", file).CombinedOutput(); err != nil || !strings.Contains(string(out), "./usr/bin/tutti") {
+	if out, err := exec.Command("dpkg-deb", "--contents", file).CombinedOutput(); err != nil ||
+		!strings.Contains(string(out), "./usr/bin/tutti") {
 		t.Errorf("dpkg-deb: %v\n%s", err, out)
 	}
 }
@@ -143,7 +152,8 @@ func TestDebianPackage(t *testing.T) {
 // TestImageDigestsAndContents follows the digests from the index to the layers, as a container runtime does.
 func TestImageDigestsAndContents(t *testing.T) {
 	source := Source{Version: "v0.2.0", CommitTime: commitTime}
-	packed := must[[]byte](t)(ImageArchive(commitTime, "tutti", "v0.2.0", NewImage(source, "amd64", []byte("for amd64")), NewImage(source, "arm64", []byte("for arm64"))))
+	packed := must[[]byte](t)(ImageArchive(commitTime, "tutti", "v0.2.0", NewImage(source, "amd64", []byte("for amd64")),
+		NewImage(source, "arm64", []byte("for arm64"))))
 	files := untar(t, packed)
 	type descriptor struct {
 		Digest   string
@@ -186,11 +196,13 @@ func TestImageDigestsAndContents(t *testing.T) {
 		read(manifest.Config, &config)
 		layer := read(manifest.Layers[0], nil)
 		plain := must[[]byte](t)(io.ReadAll(must[*gzip.Reader](t)(gzip.NewReader(strings.NewReader(layer)))))
-		if config.Architecture != arch || config.Config.User == "" || config.Rootfs.DiffIDs[0] != fmt.Sprintf("sha256:%x", sha256.Sum256(plain)) {
+		if config.Architecture != arch || config.Config.User == "" || config.Rootfs.DiffIDs[0] != fmt.Sprintf("sha256:%x",
+			sha256.Sum256(plain)) {
 			t.Errorf("the image for %s says %+v", arch, config)
 		}
 		inside := untar(t, plain)
-		if inside["tutti"] != "for "+arch || strings.Count(inside["etc/ssl/certs/ca-certificates.crt"], "BEGIN CERTIFICATE") < 50 {
+		if inside["tutti"] != "for "+arch ||
+			strings.Count(inside["etc/ssl/certs/ca-certificates.crt"], "BEGIN CERTIFICATE") < 50 {
 			t.Errorf("the image for %s lacks the program or the root certificates", arch)
 		}
 	}
@@ -204,7 +216,11 @@ func TestSBOMAndNotices(t *testing.T) {
 	for _, m := range modules {
 		licenses[m.Name] = strings.Join(m.Licenses, " ")
 	}
-	for name, want := range map[string]string{"std": "BSD-3-Clause", "github.com/google/go-containerregistry": "Apache-2.0", "github.com/goreleaser/nfpm/v2": "MIT"} {
+	for name, want := range map[string]string{
+		"std":                                    "BSD-3-Clause",
+		"github.com/google/go-containerregistry": "Apache-2.0",
+		"github.com/goreleaser/nfpm/v2":          "MIT",
+	} {
 		if licenses[name] != want {
 			t.Errorf("%s is under %q, want %s", name, licenses[name], want)
 		}
@@ -216,22 +232,28 @@ func TestSBOMAndNotices(t *testing.T) {
 		BOMFormat  string
 		Components []struct{ Purl string }
 	}
-	if err := json.Unmarshal(must[[]byte](t)(SBOM("v0.2.0", commitTime, binary, modules)), &list); err != nil || list.BOMFormat != "CycloneDX" || len(list.Components) != len(modules) {
+	if err := json.Unmarshal(must[[]byte](t)(SBOM("v0.2.0", commitTime, binary, modules)), &list); err != nil ||
+		list.BOMFormat != "CycloneDX" || len(list.Components) != len(modules) {
 		t.Errorf("%v %+v", err, list)
 	}
 	console := must[[]Module](t)(ConsoleModules("../.."))
 	if !slices.ContainsFunc(console, func(m Module) bool { return strings.HasPrefix(m.PackageURL, "pkg:npm/bpmn-js@") }) {
 		t.Error("the console's packages are not listed")
 	}
-	if notices := string(Notices(console)); strings.Count(notices, "Copyright") < len(console)/2 || !strings.Contains(notices, "Camunda Services GmbH") {
+	if notices := string(Notices(console)); strings.Count(notices, "Copyright") < len(console)/2 ||
+		!strings.Contains(notices, "Camunda Services GmbH") {
 		t.Error("the notices lack the copyright lines of the console's packages")
 	}
 }
 
 func TestVersionsForPackageManagers(t *testing.T) {
 	for version, want := range map[string]string{
-		"v0.2.0": "0.2.0", "v0.2.0-rc.1": "0.2.0~rc.1", "v0.2.0-5-gabc1234": "0.2.0+5.gabc1234", "v0.2.0-dirty": "0.2.0+dirty", "a02adff": "0.0.0~20261217213000.a02adff",
-		"a02adff-dirty": "0.0.0~20261217213000.a02adff.dirty",
+		"v0.2.0":            "0.2.0",
+		"v0.2.0-rc.1":       "0.2.0~rc.1",
+		"v0.2.0-5-gabc1234": "0.2.0+5.gabc1234",
+		"v0.2.0-dirty":      "0.2.0+dirty",
+		"a02adff":           "0.0.0~20261217213000.a02adff",
+		"a02adff-dirty":     "0.0.0~20261217213000.a02adff.dirty",
 	} {
 		if got := PackageVersion(version, commitTime); got != want {
 			t.Errorf("%s: got %s, want %s", version, got, want)
@@ -243,7 +265,8 @@ func TestVersionIgnoresGitAbbreviationSetting(t *testing.T) {
 	dir, names := t.TempDir(), map[string]bool{}
 	git := func(args ...string) {
 		t.Helper()
-		c := exec.Command("git", append([]string{"-C", dir, "-c", "user.name=a", "-c", "user.email=a@b.c", "-c", "commit.gpgsign=false"}, args...)...)
+		c := exec.Command("git",
+			append([]string{"-C", dir, "-c", "user.name=a", "-c", "user.email=a@b.c", "-c", "commit.gpgsign=false"}, args...)...)
 		if out, err := c.CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)
 		}

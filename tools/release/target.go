@@ -17,7 +17,12 @@ type Target struct{ OS, Arch string }
 
 // Targets lists the platforms of a release.
 var Targets = []Target{
-	{"linux", "amd64"}, {"linux", "arm64"}, {"darwin", "amd64"}, {"darwin", "arm64"}, {"windows", "amd64"}, {"windows", "arm64"},
+	{"linux", "amd64"},
+	{"linux", "arm64"},
+	{"darwin", "amd64"},
+	{"darwin", "arm64"},
+	{"windows", "amd64"},
+	{"windows", "arm64"},
 }
 
 func (t Target) String() string { return t.OS + "_" + t.Arch }
@@ -71,8 +76,10 @@ func (s Source) Build(ctx context.Context, t Target) ([]byte, error) {
 	}
 	defer os.RemoveAll(dir)
 	out := filepath.Join(dir, t.BinaryName())
-	env := []string{"CGO_ENABLED=0", "GOOS=" + t.OS, "GOARCH=" + t.Arch, "GOAMD64=v1", "GOARM64=v8.0", "GOFLAGS=-trimpath", "GOEXPERIMENT=", "GOWORK=off"}
-	if _, err := s.run(ctx, env, "go", "build", "-buildvcs=true", "-ldflags", "-s -w -X main.version="+s.Version, "-o", out, "./cmd/tutti"); err != nil {
+	env := []string{"CGO_ENABLED=0", "GOOS=" + t.OS, "GOARCH=" + t.Arch, "GOAMD64=v1", "GOARM64=v8.0", "GOFLAGS=-trimpath",
+		"GOEXPERIMENT=", "GOWORK=off"}
+	if _, err := s.run(ctx, env, "go", "build", "-buildvcs=true", "-ldflags", "-s -w -X main.version="+s.Version, "-o",
+		out, "./cmd/tutti"); err != nil {
 		return nil, err
 	}
 	return os.ReadFile(out)
@@ -90,7 +97,8 @@ func (s Source) run(ctx context.Context, env []string, name string, args ...stri
 	return out, nil
 }
 
-var gitDescribePattern = regexp.MustCompile(`^v?(\d+\.\d+\.\d+)(?:-([0-9A-Za-z.]+?))??(?:-(\d+)-g([0-9a-f]+))?(-dirty)?$`)
+var gitDescribePattern = regexp.MustCompile(
+	`^v?(\d+\.\d+\.\d+)(?:-([0-9A-Za-z.]+?))??(?:-(\d+)-g([0-9a-f]+))?(-dirty)?$`)
 
 // PackageVersion converts the output of git describe to a version that dpkg and rpm sort correctly: v0.2.0-rc.1 becomes
 // 0.2.0~rc.1, and the fifth commit after v0.2.0 becomes 0.2.0+5.gabc1234. Commits before the first tag sort by commit

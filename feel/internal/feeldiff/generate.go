@@ -94,7 +94,18 @@ func (g *generator) fill(template string, depth int) string {
 }
 
 var letters = map[byte]kind{
-	'n': number, 's': text, 'b': boolean, 'd': date, 't': timeOfDay, 'm': dateTime, 'u': duration, 'p': period, 'N': numbers, 'S': texts, 'B': booleans, 'c': context,
+	'n': number,
+	's': text,
+	'b': boolean,
+	'd': date,
+	't': timeOfDay,
+	'm': dateTime,
+	'u': duration,
+	'p': period,
+	'N': numbers,
+	'S': texts,
+	'B': booleans,
+	'c': context,
 	'r': interval,
 }
 

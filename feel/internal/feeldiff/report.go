@@ -54,7 +54,8 @@ func (r *report) add(expression string, theirs, ours outcome) {
 		reason = reasonThrows
 	case ours.Error == "fails" && strings.Contains(ours.Message, "allowed"):
 		reason = reasonLimit
-	case ours.Error == "" && theirs.Error == "" && (isPermutation(ours.Result, theirs.Result) || strings.Contains(expression, "get entries(")):
+	case ours.Error == "" && theirs.Error == "" &&
+		(isPermutation(ours.Result, theirs.Result) || strings.Contains(expression, "get entries(")):
 		reason = reasonOrder
 	case ours.Error == "" && theirs.Error == "" && equal(wrap(decode(ours.Result)), decode(theirs.Result)):
 		reason = reasonWrap

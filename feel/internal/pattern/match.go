@@ -237,7 +237,8 @@ func (m *machine) matchLookaround(i *instruction, pos int) bool {
 func (m *machine) endsAt(code []instruction, start, pos int) bool {
 	input := m.input
 	m.input = input[:pos]
-	ends := append(append([]instruction{}, code[:len(code)-1]...), instruction{op: opAssert, assert: assertEnd}, instruction{op: opMatch})
+	ends := append(append([]instruction{}, code[:len(code)-1]...), instruction{op: opAssert, assert: assertEnd},
+		instruction{op: opMatch})
 	end := m.runNested(ends, start)
 	m.input = input
 	return end == pos

@@ -185,7 +185,15 @@ func (p *parser) requireBoundedWidth(t *tree) *tree {
 	return t
 }
 
-var flagLetters = map[rune]Flags{'i': FoldCase, 'm': MultiLine, 's': DotAll, 'x': Comments, 'd': unixLines, 'u': 0, 'U': 0}
+var flagLetters = map[rune]Flags{
+	'i': FoldCase,
+	'm': MultiLine,
+	's': DotAll,
+	'x': Comments,
+	'd': unixLines,
+	'u': 0,
+	'U': 0,
+}
 
 // flagGroup parses (?flags) or (?flags:…).
 func (p *parser) flagGroup() *tree {
@@ -288,7 +296,8 @@ func (p *parser) classItem() *set {
 		return s
 	}
 	rest := p.src[p.pos:]
-	if !strings.HasPrefix(rest, "-") || strings.HasPrefix(rest, "-]") || strings.HasPrefix(rest, "-[") || strings.HasPrefix(rest, "-&&") {
+	if !strings.HasPrefix(rest, "-") || strings.HasPrefix(rest, "-]") || strings.HasPrefix(rest, "-[") ||
+		strings.HasPrefix(rest, "-&&") {
 		return singleChar(from, p.has(FoldCase))
 	}
 	p.next()

@@ -76,7 +76,8 @@ func TestMatching(t *testing.T) {
 }
 
 func TestInvalidPatterns(t *testing.T) {
-	for _, src := range []string{`(`, `)`, `[`, `[z-a]`, `*a`, `a**`, `a{`, `a{2,1}`, `\`, `\y`, `(?<x>a)(?<x>b)`, `\k<x>`, `(?<=a*)b`, `(?Z)`, `\p{Nope}`, `\x{110000}`, `(?<1>a)`} {
+	for _, src := range []string{`(`, `)`, `[`, `[z-a]`, `*a`, `a**`, `a{`, `a{2,1}`, `\`, `\y`, `(?<x>a)(?<x>b)`, `\k<x>`,
+		`(?<=a*)b`, `(?Z)`, `\p{Nope}`, `\x{110000}`, `(?<1>a)`} {
 		if _, err := Compile(src, 0); err == nil {
 			t.Errorf("%s is accepted", src)
 		}
@@ -109,7 +110,9 @@ func FuzzPattern(f *testing.F) {
 				}
 			}), true
 		}()
-		if !ended || strings.Trim(src, "abcdxyz|()+?*.[]-") != "" || strings.Trim(input, "abcdxyz") != "" || strings.ContainsAny(src, "[") || strings.Contains(src, "*+") || strings.Contains(src, "++") || strings.Contains(src, "?+") {
+		if !ended || strings.Trim(src, "abcdxyz|()+?*.[]-") != "" || strings.Trim(input, "abcdxyz") != "" ||
+			strings.ContainsAny(src, "[") || strings.Contains(src, "*+") || strings.Contains(src, "++") ||
+			strings.Contains(src, "?+") {
 			return
 		}
 		g, err := regexp.Compile(src)

@@ -58,7 +58,8 @@ func isBreak(r rune) bool  { return r == '\n' || r == '\r' || r == 0x85 || r == 
 func isSpace(r rune) bool  { return r == ' ' || r >= '\t' && r <= '\r' }
 
 func isHorizontalSpace(r rune) bool {
-	return r == ' ' || r == '\t' || r == 0xA0 || r == 0x1680 || r == 0x180E || r >= 0x2000 && r <= 0x200A || r == 0x202F || r == 0x205F || r == 0x3000
+	return r == ' ' || r == '\t' || r == 0xA0 || r == 0x1680 || r == 0x180E || r >= 0x2000 && r <= 0x200A || r == 0x202F ||
+		r == 0x205F || r == 0x3000
 }
 
 func isVerticalSpace(r rune) bool {
@@ -121,17 +122,27 @@ var namedClasses = map[string]func(r rune) bool{
 	"javaWhitespace": func(r rune) bool {
 		return unicode.IsSpace(r) && r != 0xA0 && r != 0x2007 && r != 0x202F && r != 0x85 || r >= 0x1C && r <= 0x1F
 	},
-	"javaLetter":        unicode.IsLetter,
-	"javaDigit":         unicode.IsDigit,
-	"javaTitleCase":     unicode.IsTitle,
-	"javaAlphabetic":    func(r rune) bool { return unicode.IsLetter(r) || unicode.In(r, unicode.Nl, unicode.Other_Alphabetic) },
+	"javaLetter":    unicode.IsLetter,
+	"javaDigit":     unicode.IsDigit,
+	"javaTitleCase": unicode.IsTitle,
+	"javaAlphabetic": func(r rune) bool {
+		return unicode.IsLetter(r) || unicode.In(r, unicode.Nl, unicode.Other_Alphabetic)
+	},
 	"javaLetterOrDigit": func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) },
 }
 
 // binaryProperties are the Unicode properties written with the prefix Is.
 var binaryProperties = map[string]func(r rune) bool{
-	"ALPHABETIC": namedClasses["Alphabetic"], "LETTER": unicode.IsLetter, "LOWERCASE": unicode.IsLower, "UPPERCASE": unicode.IsUpper, "TITLECASE": unicode.IsTitle,
-	"PUNCTUATION": unicode.IsPunct, "CONTROL": unicode.IsControl, "DIGIT": unicode.IsDigit, "WHITE_SPACE": unicode.IsSpace, "WHITESPACE": unicode.IsSpace,
+	"ALPHABETIC":  namedClasses["Alphabetic"],
+	"LETTER":      unicode.IsLetter,
+	"LOWERCASE":   unicode.IsLower,
+	"UPPERCASE":   unicode.IsUpper,
+	"TITLECASE":   unicode.IsTitle,
+	"PUNCTUATION": unicode.IsPunct,
+	"CONTROL":     unicode.IsControl,
+	"DIGIT":       unicode.IsDigit,
+	"WHITE_SPACE": unicode.IsSpace,
+	"WHITESPACE":  unicode.IsSpace,
 	"IDEOGRAPHIC": func(r rune) bool { return unicode.Is(unicode.Ideographic, r) },
 	"HEX_DIGIT":   func(r rune) bool { return unicode.Is(unicode.Hex_Digit, r) },
 }

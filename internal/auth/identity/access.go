@@ -155,9 +155,10 @@ func (a *Access) Permits(rule Rule, s Subject) bool {
 		}
 	}
 	for _, permission := range rule.OnTask {
-		if counts(permission) && (a.HasPermission(permission, contract.ResourceTypeUserTask, All) || slices.ContainsFunc(a.TaskProperties(permission), func(property string) bool {
-			return s.ID == "" || s.Task != nil && a.matchesTaskProperty(s.Task, property)
-		})) {
+		if counts(permission) && (a.HasPermission(permission, contract.ResourceTypeUserTask, All) ||
+			slices.ContainsFunc(a.TaskProperties(permission), func(property string) bool {
+				return s.ID == "" || s.Task != nil && a.matchesTaskProperty(s.Task, property)
+			})) {
 			return true
 		}
 	}

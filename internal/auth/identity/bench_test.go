@@ -13,8 +13,16 @@ func BenchmarkAccess(b *testing.B) {
 	admin, many := Ref{TypeUser, "admin"}, Ref{TypeUser, "many"}
 	changes := put(&Membership{admin, Ref{TypeRole, Admin}})
 	for i := range int64(2000) {
-		changes = append(changes, Change{Entry: &Authorization{Key: 1000 + i, Owner: many, Resource: contract.ResourceTypeProcessDefinition, ID: fmt.Sprint(i),
-			Permissions: []Permission{contract.PermissionTypeReadProcessInstance, contract.PermissionTypeReadProcessDefinition}}})
+		changes = append(changes, Change{
+			Entry: &Authorization{
+				Key:      1000 + i,
+				Owner:    many,
+				Resource: contract.ResourceTypeProcessDefinition,
+				ID:       fmt.Sprint(i),
+				Permissions: []Permission{contract.PermissionTypeReadProcessInstance,
+					contract.PermissionTypeReadProcessDefinition},
+			},
+		})
 	}
 	d := Defaults().With(changes...)
 	for _, caller := range []Ref{admin, many} {

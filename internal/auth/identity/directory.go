@@ -41,7 +41,9 @@ func (d *Directory) With(changes ...Change) *Directory {
 		case *MappingRule:
 			next.rules = setOrDelete(next.rules, e.RuleID, e, c.Deleted)
 		case *Membership:
-			next.memberOf = updateList(next.memberOf, e.Member, e.Container, c.Deleted, func(b Ref) bool { return b == e.Container })
+			next.memberOf = updateList(next.memberOf, e.Member, e.Container, c.Deleted, func(b Ref) bool {
+				return b == e.Container
+			})
 		case *Authorization:
 			if old, ok := next.authorizations.get(e.Key); ok { // the owner may have changed
 				next.grants = updateList(next.grants, old.Owner, old, true, func(a *Authorization) bool { return a.Key == e.Key })

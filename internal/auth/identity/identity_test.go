@@ -19,13 +19,15 @@ func put(entries ...Entry) (changes []Change) {
 
 func TestPermissionsAreInherited(t *testing.T) {
 	ada, bot := Ref{TypeUser, "ada"}, Ref{TypeClient, "bot"}
-	crew, clerk, rule, red := Ref{TypeGroup, "crew"}, Ref{TypeRole, "clerk"}, Ref{TypeMappingRule, "ops"}, Ref{TypeTenant, "red"}
+	crew, clerk, rule, red := Ref{TypeGroup, "crew"}, Ref{TypeRole, "clerk"}, Ref{TypeMappingRule, "ops"},
+		Ref{TypeTenant, "red"}
 	grant := func(key int64, owner Ref, process string) *Authorization {
 		return &Authorization{Key: key, Owner: owner, Resource: contract.ResourceTypeProcessDefinition, ID: process,
 			Permissions: []Permission{contract.PermissionTypeReadProcessInstance}}
 	}
 	d := new(Directory).With(put(
-		grant(1, ada, "own"), grant(2, crew, "of-group"), grant(3, clerk, "of-role"), grant(4, rule, "of-rule"), grant(5, bot, "of-client"),
+		grant(1, ada, "own"), grant(2, crew, "of-group"), grant(3, clerk, "of-role"), grant(4, rule, "of-rule"),
+		grant(5, bot, "of-client"),
 		&Membership{ada, crew}, &Membership{crew, clerk}, &Membership{clerk, red}, &Membership{rule, crew})...)
 
 	for _, c := range []struct {
@@ -35,17 +37,24 @@ func TestPermissionsAreInherited(t *testing.T) {
 	}{
 		{Principal{Ref: ada}, []string{"red"}, []string{"of-group", "of-role", "own"}},
 		{Principal{Ref: bot}, nil, []string{"of-client"}},
-		{Principal{Ref: bot, Rules: []string{"ops"}}, []string{"red"}, []string{"of-client", "of-group", "of-role", "of-rule"}},
+		{
+			Principal{Ref: bot, Rules: []string{"ops"}},
+			[]string{"red"},
+			[]string{"of-client", "of-group", "of-role", "of-rule"},
+		},
 		{Principal{Ref: ada, Groups: &[]string{}}, nil, []string{"own"}}, // the token's empty group list takes precedence
 		{Principal{Ref: Ref{TypeUser, "eve"}}, nil, nil},
 	} {
 		p := d.Profile(c.caller)
-		all, ids := d.Access(p, Checks{Authorizations: true}).PermittedIDs(contract.PermissionTypeReadProcessInstance, contract.ResourceTypeProcessDefinition)
+		all, ids := d.Access(p, Checks{Authorizations: true}).PermittedIDs(contract.PermissionTypeReadProcessInstance,
+			contract.ResourceTypeProcessDefinition)
 		if all || !slices.Equal(ids, c.may) || !slices.Equal(p.Tenants, c.tenants) {
-			t.Errorf("%v %v: all %t, %v in %v, want %v in %v", c.caller.Ref, c.caller.Rules, all, ids, p.Tenants, c.may, c.tenants)
+			t.Errorf("%v %v: all %t, %v in %v, want %v in %v", c.caller.Ref, c.caller.Rules, all, ids, p.Tenants, c.may,
+				c.tenants)
 		}
 		for _, id := range []string{"own", "of-group", "of-role", "of-rule", "of-client", All, ""} {
-			if got := d.Access(p, Checks{Authorizations: true}).HasPermission(contract.PermissionTypeReadProcessInstance, contract.ResourceTypeProcessDefinition, id); got != slices.Contains(c.may, id) {
+			if got := d.Access(p, Checks{Authorizations: true}).HasPermission(contract.PermissionTypeReadProcessInstance,
+				contract.ResourceTypeProcessDefinition, id); got != slices.Contains(c.may, id) {
 				t.Errorf("%v may see %q: %t", c.caller.Ref, id, got)
 			}
 		}
@@ -58,7 +67,8 @@ func TestDirectoryIsImmutable(t *testing.T) {
 		user := &User{Username: fmt.Sprint("user", i)}
 		member := &Membership{Ref{TypeUser, user.Username}, Ref{TypeRole, Admin}}
 		after := before.With(put(user, member)...)
-		if before.User(user.Username) != nil || len(before.MemberOf(member.Member, "")) != 0 || after.User(user.Username) == nil || !after.IsMember(member.Member, member.Container) {
+		if before.User(user.Username) != nil || len(before.MemberOf(member.Member, "")) != 0 ||
+			after.User(user.Username) == nil || !after.IsMember(member.Member, member.Container) {
 			t.Fatalf("change %d shows in the directory before it, or not in the one after", i)
 		}
 		before = after
@@ -73,8 +83,10 @@ func TestDirectoryIsImmutable(t *testing.T) {
 
 func TestRowRoundTrip(t *testing.T) {
 	for _, e := range []Entry{
-		&User{"ada", "Ada", "ada@example.com", []byte("hash")}, &Container{Ref{TypeRole, "clerk"}, "Clerk", "Does it"}, &MappingRule{"ops", "Ops", "team", "ops"},
-		&Membership{Ref{TypeUser, "ada"}, Ref{TypeRole, "clerk"}}, &Authorization{7, Ref{TypeUser, "ada"}, contract.ResourceTypeMessage, All, "", []Permission{"READ"}},
+		&User{"ada", "Ada", "ada@example.com", []byte("hash")}, &Container{Ref{TypeRole, "clerk"}, "Clerk", "Does it"},
+		&MappingRule{"ops", "Ops", "team", "ops"},
+		&Membership{Ref{TypeUser, "ada"}, Ref{TypeRole, "clerk"}},
+		&Authorization{7, Ref{TypeUser, "ada"}, contract.ResourceTypeMessage, All, "", []Permission{"READ"}},
 	} {
 		got, err := DecodeRow(RowID(e), codec.Encode(e))
 		if fmt.Sprint(got) != fmt.Sprint(e) || err != nil {

@@ -29,7 +29,8 @@ func (v *View) Fields(c *codec.Codec) {
 // other hosts.
 func IsLocalURL(address string) bool {
 	u, err := url.Parse(address)
-	return err == nil && u.Host == "" && u.Scheme == "" && strings.HasPrefix(address, "/") && !strings.HasPrefix(address, "//") && !strings.ContainsAny(address, "\\\r\n\t")
+	return err == nil && u.Host == "" && u.Scheme == "" && strings.HasPrefix(address, "/") &&
+		!strings.HasPrefix(address, "//") && !strings.ContainsAny(address, "\\\r\n\t")
 }
 
 // Views returns a user's saved views, sorted by name.

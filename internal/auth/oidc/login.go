@@ -45,7 +45,8 @@ func (p *Provider) codeFlow(ctx context.Context, redirect string) (*oauth2.Confi
 		return nil, errors.New("browser login needs a client id and the identity provider's authorization URL")
 	}
 	style := oauth2.AuthStyleInParams
-	if p.config.ClientSecret != "" && (len(urls.AuthMethods) == 0 || slices.Contains(urls.AuthMethods, "client_secret_basic")) {
+	if p.config.ClientSecret != "" &&
+		(len(urls.AuthMethods) == 0 || slices.Contains(urls.AuthMethods, "client_secret_basic")) {
 		style = oauth2.AuthStyleInHeader
 	}
 	return &oauth2.Config{
@@ -63,7 +64,8 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, query url.Values) (Cla
 	case issuer != "" && issuer != p.config.Issuer:
 		return nil, fmt.Errorf("the response comes from another identity provider, %q", issuer)
 	case query.Get("error") != "":
-		return nil, fmt.Errorf("the identity provider returned the error %q: %s", query.Get("error"), query.Get("error_description"))
+		return nil, fmt.Errorf("the identity provider returned the error %q: %s",
+			query.Get("error"), query.Get("error_description"))
 	case query.Get("code") == "":
 		return nil, errors.New("the identity provider sent no code")
 	}
@@ -79,7 +81,8 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, query url.Values) (Cla
 	switch nonce, _ := claims["nonce"].(string); {
 	case subtle.ConstantTimeCompare([]byte(a.Nonce), []byte(nonce)) != 1:
 		return nil, errors.New("the ID token's nonce does not match this login")
-	case !slices.Contains(audience, p.config.ClientID) || party != nil && party != p.config.ClientID || party == nil && len(audience) > 1:
+	case !slices.Contains(audience, p.config.ClientID) || party != nil && party != p.config.ClientID ||
+		party == nil && len(audience) > 1:
 		return nil, fmt.Errorf("the ID token's audience is %v, expected %q", audience, p.config.ClientID)
 	}
 	// Many providers put roles and groups only in the access token. An opaque access token is ignored.

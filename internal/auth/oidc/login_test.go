@@ -28,7 +28,12 @@ func TestLogin(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = server.Shutdown() })
-	p, err := New(Config{Issuer: server.Issuer(), ClientID: server.ClientID, ClientSecret: server.ClientSecret, RedirectURL: "https://tutti.example.com/sso-callback"})
+	p, err := New(Config{
+		Issuer:       server.Issuer(),
+		ClientID:     server.ClientID,
+		ClientSecret: server.ClientSecret,
+		RedirectURL:  "https://tutti.example.com/sso-callback",
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,10 +90,20 @@ func TestIDTokenAudience(t *testing.T) {
 	for _, c := range []struct {
 		audience, party any
 		good            bool
-	}{{"tutti", nil, true}, {"tutti", "tutti", true}, {[]string{"tutti", "other"}, "tutti", true}, {"other", nil, false}, {"other", "tutti", false},
-		{"tutti", "other", false}, {[]string{"tutti", "other"}, nil, false}, {nil, nil, false}} {
-		i.idToken = i.token(first, jose.RS256, nil, i.with(map[string]any{"aud": c.audience, "azp": c.party, "nonce": attempt.Nonce}))
-		if _, err := p.Finish(t.Context(), attempt, url.Values{"state": {attempt.State}, "code": {"c"}}); (err == nil) != c.good {
+	}{
+		{"tutti", nil, true},
+		{"tutti", "tutti", true},
+		{[]string{"tutti", "other"}, "tutti", true},
+		{"other", nil, false},
+		{"other", "tutti", false},
+		{"tutti", "other", false},
+		{[]string{"tutti", "other"}, nil, false},
+		{nil, nil, false},
+	} {
+		i.idToken = i.token(first, jose.RS256, nil,
+			i.with(map[string]any{"aud": c.audience, "azp": c.party, "nonce": attempt.Nonce}))
+		if _, err := p.Finish(t.Context(), attempt,
+			url.Values{"state": {attempt.State}, "code": {"c"}}); (err == nil) != c.good {
 			t.Errorf("for %v, by %v: %v", c.audience, c.party, err)
 		}
 	}
@@ -103,8 +118,18 @@ func TestRolesAreInTheAccessToken(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	i.idToken = i.token(first, jose.RS256, nil, i.with(map[string]any{"sub": "ada", "aud": "tutti", "nonce": attempt.Nonce, "name": "Ada"}))
-	hers := i.token(first, jose.RS256, nil, i.with(map[string]any{"sub": "ada", "aud": "account", "role": "ops", "name": "Root"}))
+	i.idToken = i.token(first, jose.RS256, nil, i.with(map[string]any{
+		"sub":   "ada",
+		"aud":   "tutti",
+		"nonce": attempt.Nonce,
+		"name":  "Ada",
+	}))
+	hers := i.token(first, jose.RS256, nil, i.with(map[string]any{
+		"sub":  "ada",
+		"aud":  "account",
+		"role": "ops",
+		"name": "Root",
+	}))
 	for name, c := range map[string]struct {
 		access string
 		want   any
@@ -123,7 +148,11 @@ func TestRolesAreInTheAccessToken(t *testing.T) {
 }
 
 func TestClientAuthMethod(t *testing.T) {
-	for take, want := range map[string]string{"": "basic s&1", "client_secret_basic": "basic s&1", "client_secret_post": "form s&1"} {
+	for take, want := range map[string]string{
+		"":                    "basic s&1",
+		"client_secret_basic": "basic s&1",
+		"client_secret_post":  "form s&1",
+	} {
 		i := newIssuer(t)
 		i.authMethod = take
 		_, _, _ = i.provider(Config{ClientID: "tutti", ClientSecret: "s&1"}).exchange(t.Context(), Attempt{}, "code")

@@ -85,10 +85,18 @@ type endpoints struct {
 
 // New validates c and returns a Provider. It does not contact the provider.
 func New(c Config) (*Provider, error) {
-	for _, u := range []struct{ what, text string }{{"issuer", c.Issuer}, {"JWKS URL", c.KeysURL}, {"authorization URL", c.LoginURL},
-		{"token URL", c.TokenURL}, {"redirect URL", c.RedirectURL}} {
-		if parsed, err := url.Parse(u.text); u.text != "" && (err != nil || parsed.Host == "" || parsed.Scheme != "https" && parsed.Scheme != "http") {
-			return nil, fmt.Errorf("expected the %s of the identity provider to be a URL such as https://login.example.com/realm, found %q", u.what, u.text)
+	for _, u := range []struct{ what, text string }{
+		{"issuer", c.Issuer},
+		{"JWKS URL", c.KeysURL},
+		{"authorization URL", c.LoginURL},
+		{"token URL", c.TokenURL},
+		{"redirect URL", c.RedirectURL},
+	} {
+		if parsed, err := url.Parse(u.text); u.text != "" &&
+			(err != nil || parsed.Host == "" || parsed.Scheme != "https" && parsed.Scheme != "http") {
+			return nil, fmt.Errorf(
+				"expected the %s of the identity provider to be a URL such as https://login.example.com/realm, found %q",
+				u.what, u.text)
 		}
 	}
 	if c.AnyIssuer && c.KeysURL == "" {
@@ -211,7 +219,12 @@ func (p *Provider) fetchKeys(ctx context.Context) ([]jose.JSONWebKey, error) {
 
 // resolveEndpoints returns the configured endpoints, with missing ones filled in by discovery.
 func (p *Provider) resolveEndpoints(ctx context.Context) (endpoints, error) {
-	given := endpoints{Issuer: p.config.Issuer, KeysURL: p.config.KeysURL, LoginURL: p.config.LoginURL, TokenURL: p.config.TokenURL}
+	given := endpoints{
+		Issuer:   p.config.Issuer,
+		KeysURL:  p.config.KeysURL,
+		LoginURL: p.config.LoginURL,
+		TokenURL: p.config.TokenURL,
+	}
 	if given.KeysURL != "" && (p.config.AnyIssuer || given.LoginURL != "" && given.TokenURL != "") {
 		return given, nil
 	}
@@ -222,7 +235,11 @@ func (p *Provider) resolveEndpoints(ctx context.Context) (endpoints, error) {
 	case err != nil:
 		return found, err
 	}
-	for _, part := range []struct{ to, from *string }{{&found.KeysURL, &given.KeysURL}, {&found.LoginURL, &given.LoginURL}, {&found.TokenURL, &given.TokenURL}} {
+	for _, part := range []struct{ to, from *string }{
+		{&found.KeysURL, &given.KeysURL},
+		{&found.LoginURL, &given.LoginURL},
+		{&found.TokenURL, &given.TokenURL},
+	} {
 		if *part.from != "" {
 			*part.to = *part.from
 		}
@@ -263,7 +280,8 @@ func (p *Provider) runDiscovery() {
 		err = provider.Claims(&found)
 	}
 	if err != nil {
-		err = fmt.Errorf("%w: discovery at %s failed: %.400s", ErrUnreachable, p.config.Issuer, err.Error()) // may quote a page
+		// may quote a page
+		err = fmt.Errorf("%w: discovery at %s failed: %.400s", ErrUnreachable, p.config.Issuer, err.Error())
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -61,7 +61,12 @@ func key(private any, id string, err error) jose.JSONWebKey {
 }
 
 func newIssuer(t testing.TB) *issuer {
-	i := &issuer{t: t, accessToken: "opaque", now: time.Unix(1_700_000_000, 0), keys: []jose.JSONWebKey{first, curve, edwards}}
+	i := &issuer{
+		t:           t,
+		accessToken: "opaque",
+		now:         time.Unix(1_700_000_000, 0),
+		keys:        []jose.JSONWebKey{first, curve, edwards},
+	}
 	server := httptest.NewServer(i)
 	t.Cleanup(server.Close)
 	i.url = server.URL
@@ -112,11 +117,19 @@ func (i *issuer) provider(c Config) *Provider {
 
 // validClaims returns the claims of a valid token.
 func (i *issuer) validClaims() map[string]any {
-	return map[string]any{"iss": i.url, "sub": "ada", "aud": []string{"other", "tutti"}, "exp": i.now.Add(time.Hour).Unix(), "iat": i.now.Unix()}
+	return map[string]any{
+		"iss": i.url,
+		"sub": "ada",
+		"aud": []string{"other", "tutti"},
+		"exp": i.now.Add(time.Hour).Unix(),
+		"iat": i.now.Unix(),
+	}
 }
 
 // token signs claims, or any text.
-func (i *issuer) token(k jose.JSONWebKey, algorithm jose.SignatureAlgorithm, header map[jose.HeaderKey]any, claims any) string {
+func (i *issuer) token(
+	k jose.JSONWebKey, algorithm jose.SignatureAlgorithm, header map[jose.HeaderKey]any, claims any,
+) string {
 	i.t.Helper()
 	text, ok := claims.(string)
 	if !ok {
@@ -155,15 +168,17 @@ func TestGoodTokens(t *testing.T) {
 	bare := first
 	bare.KeyID = ""
 	for name, token := range map[string]string{
-		"RS256":            i.token(first, jose.RS256, nil, i.validClaims()),
-		"PS512":            i.token(first, jose.PS512, nil, i.validClaims()),
-		"ES256":            i.token(curve, jose.ES256, nil, i.validClaims()),
-		"EdDSA":            i.token(edwards, jose.EdDSA, nil, i.validClaims()),
-		"no key id":        i.token(bare, jose.RS256, nil, i.validClaims()),
-		"an access token":  i.token(first, jose.RS256, map[jose.HeaderKey]any{"typ": "at+jwt"}, i.validClaims()),
-		"one audience":     i.token(first, jose.RS256, nil, i.with(map[string]any{"aud": "tutti"})),
-		"just over":        i.token(first, jose.RS256, nil, i.with(map[string]any{"exp": i.now.Add(-59 * time.Second).Unix()})),
-		"clocks apart":     i.token(first, jose.RS256, nil, i.with(map[string]any{"nbf": i.now.Add(59 * time.Second).Unix()})),
+		"RS256":           i.token(first, jose.RS256, nil, i.validClaims()),
+		"PS512":           i.token(first, jose.PS512, nil, i.validClaims()),
+		"ES256":           i.token(curve, jose.ES256, nil, i.validClaims()),
+		"EdDSA":           i.token(edwards, jose.EdDSA, nil, i.validClaims()),
+		"no key id":       i.token(bare, jose.RS256, nil, i.validClaims()),
+		"an access token": i.token(first, jose.RS256, map[jose.HeaderKey]any{"typ": "at+jwt"}, i.validClaims()),
+		"one audience":    i.token(first, jose.RS256, nil, i.with(map[string]any{"aud": "tutti"})),
+		"just over": i.token(first, jose.RS256, nil,
+			i.with(map[string]any{"exp": i.now.Add(-59 * time.Second).Unix()})),
+		"clocks apart": i.token(first, jose.RS256, nil,
+			i.with(map[string]any{"nbf": i.now.Add(59 * time.Second).Unix()})),
 		"a time with part": i.token(first, jose.RS256, nil, i.with(map[string]any{"exp": float64(i.now.Unix()) + 10.5})),
 	} {
 		if claims, err := p.Verify(t.Context(), token); err != nil || claims["sub"] != "ada" {
@@ -177,7 +192,8 @@ func TestKeyRotation(t *testing.T) {
 	i := newIssuer(t)
 	p := i.provider(Config{})
 	verify := func(k jose.JSONWebKey) error {
-		_, err := p.Verify(t.Context(), i.token(k, jose.RS256, nil, i.with(map[string]any{"exp": i.now.Add(time.Hour).Unix()})))
+		_, err := p.Verify(t.Context(),
+			i.token(k, jose.RS256, nil, i.with(map[string]any{"exp": i.now.Add(time.Hour).Unix()})))
 		return err
 	}
 	want := func(what string, asks int, err error, ok bool) {
@@ -227,10 +243,16 @@ func TestIssuerValidation(t *testing.T) {
 	i := newIssuer(t)
 	p := i.provider(Config{})
 	p.config.Issuer += "/"
-	if _, err := p.Verify(t.Context(), i.token(first, jose.RS256, nil, i.validClaims())); err == nil || !strings.Contains(err.Error(), "did not match the issuer") {
+	if _, err := p.Verify(t.Context(), i.token(first, jose.RS256, nil, i.validClaims())); err == nil ||
+		!strings.Contains(err.Error(), "did not match the issuer") {
 		t.Errorf("got %v", err)
 	}
-	for _, c := range []Config{{}, {Issuer: "login.example.com"}, {Issuer: "file:///etc"}, {Issuer: "https://a", KeysURL: "keys"}} {
+	for _, c := range []Config{
+		{},
+		{Issuer: "login.example.com"},
+		{Issuer: "file:///etc"},
+		{Issuer: "https://a", KeysURL: "keys"},
+	} {
 		if _, err := New(c); err == nil {
 			t.Errorf("%+v was accepted", c)
 		}

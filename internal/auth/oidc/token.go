@@ -34,7 +34,9 @@ func (p *Provider) Verify(ctx context.Context, token string) (Claims, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(p.config.Audiences) > 0 && !slices.ContainsFunc(stringList(claims["aud"]), func(a string) bool { return slices.Contains(p.config.Audiences, a) }) {
+	if len(p.config.Audiences) > 0 && !slices.ContainsFunc(stringList(claims["aud"]), func(a string) bool {
+		return slices.Contains(p.config.Audiences, a)
+	}) {
 		return nil, fmt.Errorf("the audience is %v, expected one of %v", stringList(claims["aud"]), p.config.Audiences)
 	}
 	return claims, nil

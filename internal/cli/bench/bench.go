@@ -48,7 +48,8 @@ func (o *Options) validate() error {
 	case o.Rate < 0 || o.Rate > 1e6:
 		return fmt.Errorf("expected a rate from 0 to 1000000, found %v", o.Rate)
 	case o.Backlog < o.Connections:
-		return fmt.Errorf("expected a backlog of at least one instance per connection (%d), found %d", o.Connections, o.Backlog)
+		return fmt.Errorf("expected a backlog of at least one instance per connection (%d), found %d",
+			o.Connections, o.Backlog)
 	}
 	if o.Progress == nil {
 		o.Progress = func(string) {}
@@ -177,7 +178,8 @@ func (r *run) topology(ctx context.Context) (Server, error) {
 func (r *run) deploy(ctx context.Context, id string, xml []byte) ([]byte, error) {
 	c := r.target.connection()
 	defer c.close()
-	status, body, err := c.do(ctx, "POST", "/v2/deployments", "multipart/form-data; boundary="+boundary, deploymentBody(id, xml))
+	status, body, err := c.do(ctx, "POST", "/v2/deployments", "multipart/form-data; boundary="+boundary,
+		deploymentBody(id, xml))
 	if err != nil {
 		return nil, err
 	}

@@ -41,7 +41,8 @@ func (s *fakeServer) key() string {
 }
 
 func (s *fakeServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if s.refuseEach > 0 && s.requests.Add(1)%s.refuseEach == 0 && r.URL.Path != "/v2/topology" && r.URL.Path != "/v2/deployments" {
+	if s.refuseEach > 0 && s.requests.Add(1)%s.refuseEach == 0 && r.URL.Path != "/v2/topology" &&
+		r.URL.Path != "/v2/deployments" {
 		w.WriteHeader(http.StatusServiceUnavailable)
 		return
 	}
@@ -137,11 +138,21 @@ func TestReportMatchesServerCounts(t *testing.T) {
 		{"at a rate", true, 0, 400},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			server := &fakeServer{textKeys: tc.textKeys, refuseEach: tc.refuseEach, arrived: make(chan struct{}, 1), definitions: map[string]bool{}}
+			server := &fakeServer{
+				textKeys:    tc.textKeys,
+				refuseEach:  tc.refuseEach,
+				arrived:     make(chan struct{}, 1),
+				definitions: map[string]bool{},
+			}
 			at := httptest.NewServer(server)
 			defer at.Close()
 			report, err := Run(context.Background(), Options{
-				URL: at.URL, Duration: 300 * time.Millisecond, Warmup: 50 * time.Millisecond, Connections: 4, Rate: tc.rate, PID: ownPID(),
+				URL:         at.URL,
+				Duration:    300 * time.Millisecond,
+				Warmup:      50 * time.Millisecond,
+				Connections: 4,
+				Rate:        tc.rate,
+				PID:         ownPID(),
 			})
 			if err != nil {
 				t.Fatal(err)
@@ -166,8 +177,10 @@ func checkReport(t *testing.T, server *fakeServer, report *Report, refusing bool
 	if refusing != (one.Refused > 0) {
 		t.Errorf("refused %d", one.Refused)
 	}
-	if counted := one.Created + many.One.Completed + many.Many.Completed; int(counted) > server.created || one.Completed > int64(server.completed) {
-		t.Errorf("the report has more than the server: %d created of %d, %d completed of %d", counted, server.created, one.Completed, server.completed)
+	if counted := one.Created + many.One.Completed + many.Many.Completed; int(counted) > server.created ||
+		one.Completed > int64(server.completed) {
+		t.Errorf("the report has more than the server: %d created of %d, %d completed of %d",
+			counted, server.created, one.Completed, server.completed)
 	}
 	if one.Create.P50 <= 0 || one.Create.P99 < one.Create.P50 || one.Create.Max < one.Create.P99 {
 		t.Errorf("percentiles out of order: %+v", one.Create)
@@ -227,7 +240,11 @@ func TestHistogramIsWithinThreePercent(t *testing.T) {
 	for i := 1; i <= 1000; i++ {
 		h.add(time.Duration(i) * time.Millisecond)
 	}
-	for q, want := range map[float64]time.Duration{0.5: 500 * time.Millisecond, 0.99: 990 * time.Millisecond, 1: time.Second} {
+	for q, want := range map[float64]time.Duration{
+		0.5:  500 * time.Millisecond,
+		0.99: 990 * time.Millisecond,
+		1:    time.Second,
+	} {
 		if got := h.quantile(q); got < want*97/100 || got > want*103/100 {
 			t.Errorf("quantile %v = %v, want about %v", q, got, want)
 		}

@@ -106,7 +106,10 @@ func (w *window) send(ctx context.Context, c *connection, path string, body []by
 }
 
 // summarize returns the measurements common to all scenarios.
-func (r *run) summarize(w *window, connections int, rate float64, usagePerInstance func(instances int64) (cpu, generator *float64, written *int64), instances int64) Load {
+func (r *run) summarize(
+	w *window, connections int, rate float64,
+	usagePerInstance func(instances int64) (cpu, generator *float64, written *int64), instances int64,
+) Load {
 	l := Load{
 		Seconds: round(r.Duration.Seconds(), 3), Connections: connections, Rate: rate,
 		Refused: w.refused.Load(), Failed: w.failed.Load(), FirstError: w.firstErr,

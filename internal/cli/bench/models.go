@@ -41,6 +41,7 @@ const boundary = "tutti-bench-boundary"
 
 // deploymentBody returns the multipart body that deploys one file.
 func deploymentBody(name string, content []byte) []byte {
-	body := fmt.Appendf(nil, "--%s\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"%s.bpmn\"\r\nContent-Type: text/xml\r\n\r\n", boundary, name)
+	body := fmt.Appendf(nil, "--%s\r\nContent-Disposition: form-data; name=\"resources\"; "+
+		"filename=\"%s.bpmn\"\r\nContent-Type: text/xml\r\n\r\n", boundary, name)
 	return fmt.Appendf(append(body, content...), "\r\n--%s--\r\n", boundary)
 }

@@ -36,7 +36,12 @@ type tally struct {
 }
 
 func (r *run) oneTask(ctx context.Context) (*OneTask, error) {
-	l := &taskLoad{run: r, id: "bench-one-task-" + r.id, slots: make(chan struct{}, r.Backlog), jobs: make(chan []byte, 2*jobsPerActivation)}
+	l := &taskLoad{
+		run:   r,
+		id:    "bench-one-task-" + r.id,
+		slots: make(chan struct{}, r.Backlog),
+		jobs:  make(chan []byte, 2*jobsPerActivation),
+	}
 	definition, err := r.deploy(ctx, l.id, oneTaskModel(l.id))
 	if err != nil {
 		return nil, err
@@ -78,7 +83,9 @@ func (l *taskLoad) startWorkers(ctx context.Context, completed []tally) *sync.Wa
 	return &activating
 }
 
-func (l *taskLoad) report(created, completed []tally, usagePerInstance func(int64) (cpu, generator *float64, written *int64)) *OneTask {
+func (l *taskLoad) report(
+	created, completed []tally, usagePerInstance func(int64) (cpu, generator *float64, written *int64),
+) *OneTask {
 	in, out := mergeTallies(created), mergeTallies(completed)
 	seconds := l.Duration.Seconds()
 	return &OneTask{

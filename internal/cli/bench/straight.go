@@ -14,7 +14,8 @@ func (r *run) straightThrough(ctx context.Context) (*StraightThrough, error) {
 	if err != nil {
 		return nil, err
 	}
-	body := fmt.Appendf(nil, `{"processDefinitionKey":%s,"variables":{"order":"A-1042","amount":129.95},"awaitCompletion":true,"requestTimeout":30000}`, definition)
+	body := fmt.Appendf(nil, `{"processDefinitionKey":%s,"variables":{"order":"A-1042","amount":129.95},`+
+		`"awaitCompletion":true,"requestTimeout":30000}`, definition)
 	s := &StraightThrough{}
 	if s.One, err = r.measureAwait(ctx, body, 1, 0); err != nil {
 		return nil, err

@@ -33,7 +33,12 @@ func TestTranscripts(t *testing.T) {
 		defer server.Close()
 		other := httptest.NewServer(tuttitest.New(t).Handler())
 		defer other.Close()
-		p := &testShell{cluster: c, address: server.URL, other: other.URL, profiles: filepath.Join(t.TempDir(), "profiles.json")}
+		p := &testShell{
+			cluster:  c,
+			address:  server.URL,
+			other:    other.URL,
+			profiles: filepath.Join(t.TempDir(), "profiles.json"),
+		}
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			switch d.Cmd {
 			case "wait":
@@ -106,7 +111,8 @@ func (p *testShell) run(t *testing.T, line string) string {
 		fmt.Fprintf(&out, "tutti: %v\n[status %d]\n", err, ExitStatus(err))
 	}
 	// Preserve column alignment.
-	text := strings.ReplaceAll(out.String(), p.address+"  ", targetAddress+strings.Repeat(" ", 2+len(p.address)-len(targetAddress)))
+	text := strings.ReplaceAll(out.String(), p.address+"  ",
+		targetAddress+strings.Repeat(" ", 2+len(p.address)-len(targetAddress)))
 	text = strings.NewReplacer(p.address, targetAddress, p.other, sourceAddress).Replace(text)
 	text = keyPattern.ReplaceAllStringFunc(text, func(found string) string {
 		key := strings.TrimSpace(found)
@@ -188,7 +194,8 @@ func TestFindModelsSkipsHiddenFiles(t *testing.T) {
 		}
 	}
 	found, err := findModels(dir)
-	if want := []string{filepath.Join(dir, "a.bpmn"), filepath.Join(dir, "b", "c.dmn")}; err != nil || strings.Join(found, " ") != strings.Join(want, " ") {
+	if want := []string{filepath.Join(dir, "a.bpmn"), filepath.Join(dir, "b", "c.dmn")}; err != nil ||
+		strings.Join(found, " ") != strings.Join(want, " ") {
 		t.Errorf("%v, %v, want %v", found, err, want)
 	}
 	if _, err := findModels(filepath.Join(dir, ".git", "..", "b", "..", "..", filepath.Base(dir), "b")); err != nil {

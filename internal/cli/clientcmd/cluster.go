@@ -12,7 +12,10 @@ import (
 
 func clusterCommands() []commandSpec {
 	return []commandSpec{{
-		use: "get KEY", short: "Show a process instance, a user task, a job or an incident by its key", args: cobra.ExactArgs(1), suggest: suggestInstanceKeys,
+		use:     "get KEY",
+		short:   "Show a process instance, a user task, a job or an incident by its key",
+		args:    cobra.ExactArgs(1),
+		suggest: suggestInstanceKeys,
 		long: `Show the resource with the given key. For a process instance, this includes its active elements,
 incidents and variables.`,
 		run: func(ctx context.Context, s *session, args []string) error { return getByKey(ctx, s, args[0]) },
@@ -23,7 +26,8 @@ incidents and variables.`,
 			if err != nil {
 				return err
 			}
-			return s.printOutcome(t, "Connected to %s: version %s, %s on %s.", s.clusterAddress(), t.GatewayVersion, countOf(t.PartitionsCount, "partition"), countOf(len(t.Brokers), "node"))
+			return s.printOutcome(t, "Connected to %s: version %s, %s on %s.",
+				s.clusterAddress(), t.GatewayVersion, countOf(t.PartitionsCount, "partition"), countOf(len(t.Brokers), "node"))
 		},
 	}, {
 		use: "open [PAGE]", short: "Open the console in a browser", args: cobra.MaximumNArgs(1),

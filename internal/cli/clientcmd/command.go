@@ -39,7 +39,10 @@ func (v commandSpec) name() string {
 }
 
 func allCommands() []commandSpec {
-	return withResourceCommands(slices.Concat([]commandSpec{profileCommand()}, modelCommands(), []commandSpec{initCommand(), lintCommand(), testCommand()}, instanceCommands(), instanceUpdateCommands(), taskCommands(), jobCommands(), []commandSpec{workCommand(), workerCommand(), topCommand()}, incidentCommands(), messageCommands(), clusterCommands(), []commandSpec{importCommand()}))
+	return withResourceCommands(slices.Concat([]commandSpec{profileCommand()}, modelCommands(),
+		[]commandSpec{initCommand(), lintCommand(), testCommand()}, instanceCommands(), instanceUpdateCommands(),
+		taskCommands(), jobCommands(), []commandSpec{workCommand(), workerCommand(), topCommand()}, incidentCommands(),
+		messageCommands(), clusterCommands(), []commandSpec{importCommand()}))
 }
 
 // system provides the clock and environment variables, which tests replace.
@@ -53,7 +56,8 @@ func AddTo(root *cobra.Command) { addTo(root, system{time.Now, os.LookupEnv}) }
 
 func addTo(root *cobra.Command, w system) {
 	root.AddGroup(&cobra.Group{ID: "cluster", Title: "Workflow commands:"},
-		&cobra.Group{ID: "resources", Title: `Resource commands (for example, "tutti list users"):`}, &cobra.Group{ID: "program", Title: "Server and utility commands:"})
+		&cobra.Group{ID: "resources", Title: `Resource commands (for example, "tutti list users"):`},
+		&cobra.Group{ID: "program", Title: "Server and utility commands:"})
 	for _, c := range root.Commands() {
 		c.GroupID = "program"
 		enforceUsage(c)

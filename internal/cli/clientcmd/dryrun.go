@@ -21,7 +21,8 @@ var errDryRun = errors.New("dry run: request not sent")
 type dryRunTransport struct{ s *session }
 
 func (d dryRunTransport) options() []client.Option {
-	return []client.Option{client.WithHTTPClient(&http.Client{Transport: d}), client.WithAuth(client.NoAuth()), client.WithRetry(client.Retry{Attempts: 1})}
+	return []client.Option{client.WithHTTPClient(&http.Client{Transport: d}), client.WithAuth(client.NoAuth()),
+		client.WithRetry(client.Retry{Attempts: 1})}
 }
 
 // RoundTrip implements http.RoundTripper.
@@ -36,7 +37,8 @@ func (d dryRunTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 		body = text
 	}
 	if d.s.json {
-		return nil, errors.Join(errDryRun, d.s.printJSON(map[string]any{"method": r.Method, "url": r.URL.String(), "body": body}))
+		return nil, errors.Join(errDryRun,
+			d.s.printJSON(map[string]any{"method": r.Method, "url": r.URL.String(), "body": body}))
 	}
 	fmt.Fprintln(d.s.out, r.Method, r.URL)
 	if body == nil {

@@ -59,11 +59,14 @@ func Explain(cluster *client.Client, err error) error {
 		if errors.As(err, &failure) && failure.Problem.Detail != "" {
 			reason = failure.Problem.Detail
 		}
-		return &displayError{"authentication required (" + reason + `): set CAMUNDA_CLIENT_ID and CAMUNDA_CLIENT_SECRET, or CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD, or see "tutti profile add --help"`, err}
+		return &displayError{"authentication required (" + reason + `): set CAMUNDA_CLIENT_ID and CAMUNDA_CLIENT_SECRET, ` +
+			`or CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD, or see "tutti profile add --help"`, err}
 	case errors.As(err, &failure) && failure.Problem.Detail != "":
 		return &displayError{failure.Problem.Detail, err}
 	case errors.As(err, &transport) && errors.Is(err, client.ErrNetwork) && !transport.Sent:
-		return &displayError{fmt.Sprintf(`cannot connect to %s (%v): start a server with "tutti serve", or set --address or CAMUNDA_REST_ADDRESS`, cluster.Address(), rootCause(transport.Err)), err}
+		return &displayError{fmt.Sprintf(
+			`cannot connect to %s (%v): start a server with "tutti serve", or set --address or CAMUNDA_REST_ADDRESS`,
+			cluster.Address(), rootCause(transport.Err)), err}
 	}
 	return err
 }

@@ -20,7 +20,11 @@ type fieldFlags struct {
 }
 
 // fieldAliases maps alternative flag names to field names.
-var fieldAliases = map[string]string{"id": "processDefinitionId", "bpmnProcessId": "processDefinitionId", "permissions": "permissionTypes"}
+var fieldAliases = map[string]string{
+	"id":            "processDefinitionId",
+	"bpmnProcessId": "processDefinitionId",
+	"permissions":   "permissionTypes",
+}
 
 // declare adds one flag per field. Kebab-case names are accepted too, and --key is an alias of the key field.
 func (m *fieldFlags) declare(f *pflag.FlagSet, list []catalog.Field, key string) {
@@ -59,7 +63,13 @@ type fieldValue struct {
 func (t fieldValue) String() string        { return "" }
 func (t fieldValue) Set(text string) error { *t.text = text; return nil }
 func (t fieldValue) Type() string {
-	return map[catalog.Kind]string{catalog.Text: "string", catalog.Number: "number", catalog.Flag: "bool", catalog.Time: "time", catalog.JSON: "json"}[t.kind]
+	return map[catalog.Kind]string{
+		catalog.Text:   "string",
+		catalog.Number: "number",
+		catalog.Flag:   "bool",
+		catalog.Time:   "time",
+		catalog.JSON:   "json",
+	}[t.kind]
 }
 
 func fieldUsage(m catalog.Field) string {

@@ -18,7 +18,8 @@ func getByKey(ctx context.Context, s *session, key string) error {
 			return err
 		}
 	}
-	return &displayError{fmt.Sprintf("no process instance, user task, job or incident has the key %s", key), client.ErrNotFound}
+	return &displayError{fmt.Sprintf("no process instance, user task, job or incident has the key %s", key),
+		client.ErrNotFound}
 }
 
 func getTask(ctx context.Context, s *session, key string) error {
@@ -27,8 +28,14 @@ func getTask(ctx context.Context, s *session, key string) error {
 		return s.printJSONUnlessError(t, err)
 	}
 	return s.printDetails([][2]any{
-		{"user task", t.Name.Or(t.ElementID)}, {"state", formatEnum(t.State)}, {"assignee/candidates", assigneeOrCandidates(*t)}, {"priority", t.Priority}, {"created", s.relativeTime(t.CreationDate)},
-		{"due", s.optionalRelativeTime(t.DueDate)}, {"process", t.ProcessDefinitionID}, {"instance", t.ProcessInstanceKey},
+		{"user task", t.Name.Or(t.ElementID)},
+		{"state", formatEnum(t.State)},
+		{"assignee/candidates", assigneeOrCandidates(*t)},
+		{"priority", t.Priority},
+		{"created", s.relativeTime(t.CreationDate)},
+		{"due", s.optionalRelativeTime(t.DueDate)},
+		{"process", t.ProcessDefinitionID},
+		{"instance", t.ProcessInstanceKey},
 	})
 }
 
@@ -38,13 +45,21 @@ func getIncident(ctx context.Context, s *session, key string) error {
 		return s.printJSONUnlessError(i, err)
 	}
 	return s.printDetails([][2]any{
-		{"incident", formatEnum(i.ErrorType)}, {"state", formatEnum(i.State)}, {"created", s.relativeTime(i.CreationTime)}, {"error", i.ErrorMessage}, {"element", i.ElementID},
-		{"job", i.JobKey}, {"process", i.ProcessDefinitionID}, {"instance", i.ProcessInstanceKey},
+		{"incident", formatEnum(i.ErrorType)},
+		{"state", formatEnum(i.State)},
+		{"created", s.relativeTime(i.CreationTime)},
+		{"error", i.ErrorMessage},
+		{"element", i.ElementID},
+		{"job", i.JobKey},
+		{"process", i.ProcessDefinitionID},
+		{"instance", i.ProcessInstanceKey},
 	})
 }
 
 func getJob(ctx context.Context, s *session, key string) error {
-	found, err := s.client.SearchJobs(ctx, client.JobSearchQuery{Filter: client.JobFilter{JobKey: client.Eq(client.JobKey(key))}})
+	found, err := s.client.SearchJobs(ctx, client.JobSearchQuery{
+		Filter: client.JobFilter{JobKey: client.Eq(client.JobKey(key))},
+	})
 	if err != nil {
 		return err
 	}
@@ -56,8 +71,13 @@ func getJob(ctx context.Context, s *session, key string) error {
 		return s.printJSON(j)
 	}
 	return s.printDetails([][2]any{
-		{"job", j.Type}, {"state", formatEnum(j.State)}, {"retries", j.Retries}, {"error", j.ErrorMessage}, {"element", j.ElementID},
-		{"process", j.ProcessDefinitionID}, {"instance", j.ProcessInstanceKey},
+		{"job", j.Type},
+		{"state", formatEnum(j.State)},
+		{"retries", j.Retries},
+		{"error", j.ErrorMessage},
+		{"element", j.ElementID},
+		{"process", j.ProcessDefinitionID},
+		{"instance", j.ProcessInstanceKey},
 	})
 }
 
@@ -101,16 +121,22 @@ func getInstance(ctx context.Context, s *session, key string) error {
 // rows returns the label and value of each line of text output.
 func (i instanceDetails) rows(s *session) [][2]any {
 	rows := [][2]any{
-		{"instance", i.Instance.ProcessInstanceKey}, {"process", fmt.Sprintf("%s, version %d", i.Instance.ProcessDefinitionID, i.Instance.ProcessDefinitionVersion)},
-		{"state", displayState(*i.Instance)}, {"started", s.relativeTime(i.Instance.StartDate)}, {"finished", s.optionalRelativeTime(i.Instance.EndDate)}, {"parent", i.Instance.ParentProcessInstanceKey},
+		{"instance", i.Instance.ProcessInstanceKey},
+		{"process", fmt.Sprintf("%s, version %d", i.Instance.ProcessDefinitionID, i.Instance.ProcessDefinitionVersion)},
+		{"state", displayState(*i.Instance)},
+		{"started", s.relativeTime(i.Instance.StartDate)},
+		{"finished", s.optionalRelativeTime(i.Instance.EndDate)},
+		{"parent", i.Instance.ParentProcessInstanceKey},
 	}
 	for _, e := range i.ActiveElements {
 		if e.Type != client.ElementInstanceTypeProcess {
-			rows = append(rows, [2]any{"active at", fmt.Sprintf("%s (%s), %s", e.ElementID, formatEnum(e.Type), s.relativeTime(e.StartDate))})
+			rows = append(rows, [2]any{"active at", fmt.Sprintf("%s (%s), %s",
+				e.ElementID, formatEnum(e.Type), s.relativeTime(e.StartDate))})
 		}
 	}
 	for _, incident := range i.Incidents {
-		rows = append(rows, [2]any{"incident", fmt.Sprintf("%s at %s: %s", incident.IncidentKey, incident.ElementID, incident.ErrorMessage)})
+		rows = append(rows, [2]any{"incident", fmt.Sprintf("%s at %s: %s",
+			incident.IncidentKey, incident.ElementID, incident.ErrorMessage)})
 	}
 	for _, name := range slices.Sorted(maps.Keys(i.Variables)) {
 		rows = append(rows, [2]any{"variable", truncateCell(name + " = " + string(i.Variables[name]))})

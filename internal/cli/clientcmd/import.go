@@ -15,7 +15,12 @@ import (
 func importCommand() commandSpec {
 	var instances, versions bool
 	return commandSpec{
-		use: "import CLUSTER", short: "Import models and active instances from another cluster", args: cobra.ExactArgs(1), suggest: suggestProfileNames, printsKeys: true, noDryRun: true,
+		use:        "import CLUSTER",
+		short:      "Import models and active instances from another cluster",
+		args:       cobra.ExactArgs(1),
+		suggest:    suggestProfileNames,
+		printsKeys: true,
+		noDryRun:   true,
 		long: `Copy processes, decisions and forms from another cluster, given as a profile name or an address.
 The source cluster is not modified. Running the command again imports only new items.
 
@@ -28,10 +33,12 @@ History, users, authorizations, documents and buffered messages are not imported
 imported only if a start event or an open user task uses them. An instance is skipped and
 reported if it is inside a multi-instance activity, an ad-hoc or event sub-process or a call
 activity, or if it waits at a joining gateway.`,
-		example: "  tutti import http://old.example.com:8080\n  tutti import old --instances --quiet | xargs tutti cancel --profile old",
+		example: "  tutti import http://old.example.com:8080\n  tutti import old --instances --quiet | xargs tutti cancel " +
+			"--profile old",
 		flags: func(f *pflag.FlagSet) {
 			f.BoolVar(&instances, "instances", false, "also import active process instances and the versions they use")
-			f.BoolVar(&versions, "all-versions", false, "import all process versions, which preserves version numbers unless some were deleted")
+			f.BoolVar(&versions, "all-versions", false,
+				"import all process versions, which preserves version numbers unless some were deleted")
 		},
 		run: func(ctx context.Context, s *session, args []string) error {
 			from, err := s.connectSource(ctx, args[0])
@@ -53,7 +60,9 @@ activity, or if it waits at a joining gateway.`,
 					return err
 				}
 			}
-			err = t.CopyModels(ctx, func(p client.ProcessDefinitionResult) bool { return versions || needed[p.ProcessDefinitionKey] })
+			err = t.CopyModels(ctx, func(p client.ProcessDefinitionResult) bool {
+				return versions || needed[p.ProcessDefinitionKey]
+			})
 			if err == nil && instances {
 				err = t.CopyInstances(ctx)
 			}
@@ -80,7 +89,8 @@ func (s *session) connectSource(ctx context.Context, name string) (*client.Clien
 	from, err := connect(address, environment)
 	if err == nil && from.Address() == s.clusterAddress() {
 		_ = from.Close()
-		return nil, usageErrorf("source and target are both %s: select the target with --address or --profile", s.clusterAddress())
+		return nil, usageErrorf("source and target are both %s: select the target with --address or --profile",
+			s.clusterAddress())
 	}
 	return from, err
 }

@@ -15,8 +15,12 @@ import (
 func incidentCommands() []commandSpec {
 	var listFlags listing
 	return []commandSpec{{
-		use: "incidents [PROCESS]", short: "List incidents", printsKeys: true, args: cobra.MaximumNArgs(1), suggest: suggestProcessIDs,
-		flags: func(f *pflag.FlagSet) { listFlags.flags(f, "include resolved incidents") },
+		use:        "incidents [PROCESS]",
+		short:      "List incidents",
+		printsKeys: true,
+		args:       cobra.MaximumNArgs(1),
+		suggest:    suggestProcessIDs,
+		flags:      func(f *pflag.FlagSet) { listFlags.flags(f, "include resolved incidents") },
 		run: func(ctx context.Context, s *session, args []string) error {
 			filter := client.IncidentFilter{}
 			if !listFlags.all {
@@ -25,12 +29,17 @@ func incidentCommands() []commandSpec {
 			if len(args) == 1 {
 				filter.ProcessDefinitionID = client.Eq(args[0])
 			}
-			found := s.client.AllIncidents(ctx, client.IncidentSearchQuery{Filter: filter, Sort: []client.Sort[client.IncidentSortField]{
-				client.Desc(client.IncidentSortByCreationTime)}})
-			found = requireProcess(ctx, s, cmp.Or(args...), found)
-			return list(s, listFlags, "No incidents.", found, "KEY INSTANCE PROCESS ELEMENT CREATED ERROR", func(i client.IncidentResult) []any {
-				return []any{i.IncidentKey, i.ProcessInstanceKey, i.ProcessDefinitionID, i.ElementID, s.relativeTime(i.CreationTime), i.ErrorMessage}
+			found := s.client.AllIncidents(ctx, client.IncidentSearchQuery{
+				Filter: filter,
+				Sort: []client.Sort[client.IncidentSortField]{
+					client.Desc(client.IncidentSortByCreationTime)},
 			})
+			found = requireProcess(ctx, s, cmp.Or(args...), found)
+			return list(s, listFlags, "No incidents.", found, "KEY INSTANCE PROCESS ELEMENT CREATED ERROR",
+				func(i client.IncidentResult) []any {
+					return []any{i.IncidentKey, i.ProcessInstanceKey, i.ProcessDefinitionID, i.ElementID,
+						s.relativeTime(i.CreationTime), i.ErrorMessage}
+				})
 		},
 	}, {
 		use: "resolve KEY…", short: "Resolve incidents", args: cobra.MinimumNArgs(1),
@@ -53,7 +62,8 @@ func resolveByKey(ctx context.Context, s *session, key string) error {
 	}
 	found, searchErr := openIncidents(ctx, s, client.ProcessInstanceKey(key))
 	if errors.Is(searchErr, client.ErrNotFound) {
-		return &displayError{fmt.Sprintf(`no open incident or process instance has the key %s: see "tutti incidents"`, key), err}
+		return &displayError{fmt.Sprintf(`no open incident or process instance has the key %s: see "tutti incidents"`, key),
+			err}
 	}
 	if searchErr != nil {
 		return searchErr

@@ -22,14 +22,16 @@ func instanceCommands() []commandSpec {
 		use: "start PROCESS [NAME=VALUE…]", short: "Start a process instance", aliases: []string{"run"}, printsKeys: true,
 		long: `Start an instance of the latest version of a process. Variable values are parsed as JSON if
 possible, and are strings otherwise. If PROCESS is a .bpmn file, it is deployed first.`,
-		example: "  tutti start expense employee=Ada amount=120.50\n  tutti run order.bpmn orderId=A-1\n  tutti start expense --variables @expense.json --wait",
-		args:    cobra.MinimumNArgs(1), suggest: suggestProcessIDs,
+		example: "  tutti start expense employee=Ada amount=120.50\n  tutti run order.bpmn orderId=A-1\n  tutti start " +
+			"expense --variables @expense.json --wait",
+		args: cobra.MinimumNArgs(1), suggest: suggestProcessIDs,
 		flags: func(f *pflag.FlagSet) {
 			vars.declare(f)
 			f.IntVar(&creation.ProcessDefinitionVersion, "version", 0, "process version (default: latest)")
 			f.StringVar(&creation.TenantID, "tenant", "", "tenant ID")
 			f.StringSliceVar(&creation.Tags, "tag", nil, "tag to add to the instance (repeatable)")
-			f.BoolVarP(&creation.AwaitCompletion, "wait", "w", false, "wait for the instance to complete and print its variables")
+			f.BoolVarP(&creation.AwaitCompletion, "wait", "w", false,
+				"wait for the instance to complete and print its variables")
 		},
 		run: func(ctx context.Context, s *session, args []string) (err error) {
 			creation.ProcessDefinitionID = args[0]
@@ -57,12 +59,17 @@ possible, and are strings otherwise. If PROCESS is a .bpmn file, it is deployed 
 			if len(args) == 1 {
 				filter.ProcessDefinitionID = client.Eq(args[0])
 			}
-			found := s.client.AllProcessInstances(ctx, client.ProcessInstanceSearchQuery{Filter: filter, Sort: []client.Sort[client.ProcessInstanceSortField]{
-				client.Desc(client.ProcessInstanceSortByStartDate)}})
-			found = requireProcess(ctx, s, cmp.Or(args...), found)
-			return list(s, listFlags, "No process instances.", found, "KEY PROCESS VERSION STATE STARTED", func(i client.ProcessInstanceResult) []any {
-				return []any{i.ProcessInstanceKey, i.ProcessDefinitionID, i.ProcessDefinitionVersion, displayState(i), s.relativeTime(i.StartDate)}
+			found := s.client.AllProcessInstances(ctx, client.ProcessInstanceSearchQuery{
+				Filter: filter,
+				Sort: []client.Sort[client.ProcessInstanceSortField]{
+					client.Desc(client.ProcessInstanceSortByStartDate)},
 			})
+			found = requireProcess(ctx, s, cmp.Or(args...), found)
+			return list(s, listFlags, "No process instances.", found, "KEY PROCESS VERSION STATE STARTED",
+				func(i client.ProcessInstanceResult) []any {
+					return []any{i.ProcessInstanceKey, i.ProcessDefinitionID, i.ProcessDefinitionVersion, displayState(i),
+						s.relativeTime(i.StartDate)}
+				})
 		},
 	}}
 }
@@ -71,8 +78,11 @@ possible, and are strings otherwise. If PROCESS is a .bpmn file, it is deployed 
 func instanceUpdateCommands() []commandSpec {
 	var set variablesFlag
 	return []commandSpec{{
-		use: "set INSTANCE NAME=VALUE…", short: "Set variables of a process instance", args: cobra.MinimumNArgs(1), suggest: suggestInstanceKeys,
-		flags: set.declare,
+		use:     "set INSTANCE NAME=VALUE…",
+		short:   "Set variables of a process instance",
+		args:    cobra.MinimumNArgs(1),
+		suggest: suggestInstanceKeys,
+		flags:   set.declare,
 		run: func(ctx context.Context, s *session, args []string) error {
 			values, err := set.read(s, args[1:])
 			if err != nil {
@@ -121,9 +131,11 @@ func startInstance(ctx context.Context, s *session, creation client.ProcessInsta
 	started, err := s.client.CreateProcessInstance(ctx, creation)
 	if errors.Is(err, client.ErrNotFound) {
 		if ids := suggestProcessIDs(ctx, s, nil); len(ids) > 0 {
-			return &displayError{fmt.Sprintf("process %q not found; deployed processes: %s", creation.ProcessDefinitionID, strings.Join(ids, ", ")), err}
+			return &displayError{fmt.Sprintf("process %q not found; deployed processes: %s",
+				creation.ProcessDefinitionID, strings.Join(ids, ", ")), err}
 		}
-		return &displayError{fmt.Sprintf(`process %q not found: deploy it with "tutti deploy"`, creation.ProcessDefinitionID), err}
+		return &displayError{fmt.Sprintf(`process %q not found: deploy it with "tutti deploy"`, creation.ProcessDefinitionID),
+			err}
 	}
 	switch {
 	case err != nil:
@@ -134,7 +146,8 @@ func startInstance(ctx context.Context, s *session, creation client.ProcessInsta
 	case creation.AwaitCompletion && !s.json:
 		return s.printJSON(started.Variables)
 	}
-	return s.printOutcome(started, "Started %s, version %d: %s", started.ProcessDefinitionID, started.ProcessDefinitionVersion, started.ProcessInstanceKey)
+	return s.printOutcome(started, "Started %s, version %d: %s",
+		started.ProcessDefinitionID, started.ProcessDefinitionVersion, started.ProcessInstanceKey)
 }
 
 // suggestInstanceKeys returns shell completions for active instances, newest first.
@@ -146,7 +159,8 @@ func suggestInstanceKeys(ctx context.Context, s *session, _ []string) (keys []st
 		return nil
 	}
 	for _, i := range found.Items {
-		keys = append(keys, fmt.Sprintf("%s\t%s, %s", i.ProcessInstanceKey, i.ProcessDefinitionID, s.relativeTime(i.StartDate)))
+		keys = append(keys, fmt.Sprintf("%s\t%s, %s",
+			i.ProcessInstanceKey, i.ProcessDefinitionID, s.relativeTime(i.StartDate)))
 	}
 	return keys
 }

@@ -27,13 +27,14 @@ func jobCommands() []commandSpec {
 				filter.Type = client.Eq(args[0])
 			}
 			found := s.client.AllJobs(ctx, client.JobSearchQuery{Filter: filter})
-			return list(s, listFlags, "No jobs.", found, "KEY TYPE PROCESS ELEMENT STATE RETRIES CREATED", func(j client.JobSearchResult) []any {
-				created := "-"
-				if at, ok := j.CreationTime.Get(); ok {
-					created = s.relativeTime(at)
-				}
-				return []any{j.JobKey, j.Type, j.ProcessDefinitionID, j.ElementID, formatEnum(j.State), j.Retries, created}
-			})
+			return list(s, listFlags, "No jobs.", found, "KEY TYPE PROCESS ELEMENT STATE RETRIES CREATED",
+				func(j client.JobSearchResult) []any {
+					created := "-"
+					if at, ok := j.CreationTime.Get(); ok {
+						created = s.relativeTime(at)
+					}
+					return []any{j.JobKey, j.Type, j.ProcessDefinitionID, j.ElementID, formatEnum(j.State), j.Retries, created}
+				})
 		},
 	}, {
 		use: "fail JOB [MESSAGE]", short: "Fail a job", args: cobra.RangeArgs(1, 2),

@@ -29,7 +29,8 @@ func lintCommand() commandSpec {
 unjoined parallel branches and uncaught errors. No server is needed.
 
 The exit status is 1 if there are errors, or with --strict if there are warnings.`,
-		example: "  tutti lint models/\n  tutti lint order.bpmn --strict --skip label-required\n  tutti lint --explain deadlock\n  tutti lint --rules",
+		example: "  tutti lint models/\n  tutti lint order.bpmn --strict --skip label-required\n  tutti lint --explain " +
+			"deadlock\n  tutti lint --rules",
 		flags: func(f *pflag.FlagSet) {
 			f.StringVar(&opts.explain, "explain", "", "explain a rule and exit")
 			f.BoolVar(&opts.rules, "rules", false, "list the rules and exit")
@@ -75,7 +76,8 @@ func (opts *lintOptions) lint(ctx context.Context, s *session, paths []string) e
 	}
 	switch {
 	case len(found) > 0 && opts.strict:
-		return errors.Join(err, fmt.Errorf(`%s: see "tutti lint --explain %s"`, countOf(len(found), "warning"), found[0].Rule))
+		return errors.Join(err, fmt.Errorf(`%s: see "tutti lint --explain %s"`,
+			countOf(len(found), "warning"), found[0].Rule))
 	case len(found) > 0:
 		s.logf(`%s, no errors. See "tutti lint --explain %s".`, countOf(len(found), "warning"), found[0].Rule)
 	case !s.json:

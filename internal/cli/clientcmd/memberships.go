@@ -62,10 +62,15 @@ func membershipCommand(direction assignDirection, noun string, targets map[strin
 	preposition := direction.preposition
 	targetIDs := map[string]*string{}
 	return commandSpec{
-		use: noun + " ID", short: direction.title + " " + withArticle(splitCamelCase(camelCase(noun))) + " " + preposition + " " + describeTargets(targets), aliases: []string{noun + "s"}, args: cobra.ExactArgs(1),
+		use: noun + " ID",
+		short: direction.title + " " + withArticle(splitCamelCase(camelCase(noun))) + " " + preposition + " " +
+			describeTargets(targets),
+		aliases: []string{noun + "s"},
+		args:    cobra.ExactArgs(1),
 		flags: func(f *pflag.FlagSet) {
 			for flag := range targets {
-				targetIDs[flag] = f.String(flag, "", "ID of the "+strings.ReplaceAll(strings.TrimPrefix(flag, preposition+"-"), "-", " "))
+				targetIDs[flag] = f.String(flag, "",
+					"ID of the "+strings.ReplaceAll(strings.TrimPrefix(flag, preposition+"-"), "-", " "))
 			}
 		},
 		run: func(ctx context.Context, s *session, args []string) error {
@@ -75,7 +80,8 @@ func membershipCommand(direction assignDirection, noun string, targets map[strin
 					continue
 				}
 				ids := []string{args[0], *targetIDs[flag]}
-				if first := op.PathParams()[0]; !strings.HasPrefix(first, camelCase(noun)) && (noun != "user" || first != "username") {
+				if first := op.PathParams()[0]; !strings.HasPrefix(first, camelCase(noun)) &&
+					(noun != "user" || first != "username") {
 					ids[0], ids[1] = ids[1], ids[0] // the path begins with the target
 				}
 				q, err := newRequest(s, op, &fieldFlags{}, nil, ids, nil)
@@ -88,7 +94,8 @@ func membershipCommand(direction assignDirection, noun string, targets map[strin
 				done = true
 			}
 			if !done {
-				return usageErrorf(`missing the target to %s %s, such as --%s-user ada: see "tutti %s %s --help"`, strings.ToLower(direction.title), preposition, preposition, direction.verb, noun)
+				return usageErrorf(`missing the target to %s %s, such as --%s-user ada: see "tutti %s %s --help"`,
+					strings.ToLower(direction.title), preposition, preposition, direction.verb, noun)
 			}
 			return s.printOutcome(struct{}{}, "Done.")
 		},

@@ -53,7 +53,10 @@ to a message start event. Without a match it is discarded, unless --keep buffers
 			return s.printOutcome(response, "Broadcast.")
 		},
 	}, {
-		use: "evaluate DECISION [NAME=VALUE…]", short: "Evaluate a deployed decision", args: cobra.MinimumNArgs(1), flags: decisionVars.declare,
+		use:     "evaluate DECISION [NAME=VALUE…]",
+		short:   "Evaluate a deployed decision",
+		args:    cobra.MinimumNArgs(1),
+		flags:   decisionVars.declare,
 		example: "  tutti evaluate discount total=250",
 		run: func(ctx context.Context, s *session, args []string) error {
 			values, err := decisionVars.read(s, args[1:])
@@ -79,7 +82,8 @@ func publish(ctx context.Context, s *session, m client.MessagePublicationRequest
 	}
 	correlation, err := s.client.Correlate(ctx, m.Name, m.CorrelationKey, m.Variables)
 	if errors.Is(err, client.ErrNotFound) {
-		return &displayError{fmt.Sprintf("no subscription for message %q with correlation key %q", m.Name, m.CorrelationKey), err}
+		return &displayError{fmt.Sprintf("no subscription for message %q with correlation key %q", m.Name, m.CorrelationKey),
+			err}
 	}
 	if err != nil {
 		return err

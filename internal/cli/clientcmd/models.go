@@ -47,8 +47,12 @@ changes. Equivalent to "tutti deploy --watch".`,
 			return watchAndDeploy(ctx, s, orCurrentDir(args), tenant)
 		},
 	}, {
-		use: "processes [PROCESS]", short: "List deployed processes", printsKeys: true, args: cobra.MaximumNArgs(1), suggest: suggestProcessIDs,
-		flags: func(f *pflag.FlagSet) { versions.flags(f, "include older versions") },
+		use:        "processes [PROCESS]",
+		short:      "List deployed processes",
+		printsKeys: true,
+		args:       cobra.MaximumNArgs(1),
+		suggest:    suggestProcessIDs,
+		flags:      func(f *pflag.FlagSet) { versions.flags(f, "include older versions") },
 		run: func(ctx context.Context, s *session, args []string) error {
 			filter := client.ProcessDefinitionFilter{}
 			if !versions.all {
@@ -57,12 +61,16 @@ changes. Equivalent to "tutti deploy --watch".`,
 			if len(args) == 1 {
 				filter.ProcessDefinitionID = client.Eq(args[0])
 			}
-			found := s.client.AllProcessDefinitions(ctx, client.ProcessDefinitionSearchQuery{Filter: filter, Sort: []client.Sort[client.ProcessDefinitionSortField]{
-				client.Asc(client.ProcessDefinitionSortByProcessDefinitionID), client.Desc(client.ProcessDefinitionSortByVersion)}})
-			found = requireProcess(ctx, s, cmp.Or(args...), found)
-			return list(s, versions, `No processes. Deploy one with "tutti deploy".`, found, "KEY PROCESS VERSION NAME FILE", func(p client.ProcessDefinitionResult) []any {
-				return []any{p.ProcessDefinitionKey, p.ProcessDefinitionID, p.Version, p.Name, p.ResourceName}
+			found := s.client.AllProcessDefinitions(ctx, client.ProcessDefinitionSearchQuery{
+				Filter: filter,
+				Sort: []client.Sort[client.ProcessDefinitionSortField]{
+					client.Asc(client.ProcessDefinitionSortByProcessDefinitionID), client.Desc(client.ProcessDefinitionSortByVersion)},
 			})
+			found = requireProcess(ctx, s, cmp.Or(args...), found)
+			return list(s, versions, `No processes. Deploy one with "tutti deploy".`, found, "KEY PROCESS VERSION NAME FILE",
+				func(p client.ProcessDefinitionResult) []any {
+					return []any{p.ProcessDefinitionKey, p.ProcessDefinitionID, p.Version, p.Name, p.ResourceName}
+				})
 		},
 	}}
 }
@@ -80,7 +88,10 @@ func suggestProcessIDs(ctx context.Context, s *session, args []string) (ids []st
 	if len(args) > 0 {
 		return nil
 	}
-	query := client.ProcessDefinitionSearchQuery{Filter: client.ProcessDefinitionFilter{IsLatestVersion: client.Some(true)}, Page: client.Limit(200)}
+	query := client.ProcessDefinitionSearchQuery{
+		Filter: client.ProcessDefinitionFilter{IsLatestVersion: client.Some(true)},
+		Page:   client.Limit(200),
+	}
 	found, err := s.client.SearchProcessDefinitions(ctx, query)
 	if err != nil {
 		return nil
@@ -108,7 +119,8 @@ func deploy(ctx context.Context, s *session, paths []string, tenant string) erro
 	for _, d := range response.Deployments {
 		switch {
 		case d.ProcessDefinition != nil:
-			rows = append(rows, []any{"process", d.ProcessDefinition.ProcessDefinitionID, d.ProcessDefinition.ProcessDefinitionVersion, d.ProcessDefinition.ResourceName})
+			rows = append(rows, []any{"process", d.ProcessDefinition.ProcessDefinitionID,
+				d.ProcessDefinition.ProcessDefinitionVersion, d.ProcessDefinition.ResourceName})
 		case d.DecisionDefinition != nil:
 			rows = append(rows, []any{"decision", d.DecisionDefinition.DecisionDefinitionID, d.DecisionDefinition.Version, ""})
 		case d.Form != nil:
@@ -168,7 +180,8 @@ func findFiles(dir string, matches func(file string) bool) (files []string, err 
 		case file == dir:
 		case entry.IsDir() && (strings.HasPrefix(entry.Name(), ".") || rules.Excludes(file, true)):
 			return filepath.SkipDir
-		case !entry.IsDir() && !strings.HasPrefix(entry.Name(), ".") && !rules.Excludes(file, false) && isFile(file) && matches(file):
+		case !entry.IsDir() && !strings.HasPrefix(entry.Name(), ".") && !rules.Excludes(file, false) && isFile(file) &&
+			matches(file):
 			files = append(files, file)
 		}
 		return nil

@@ -43,7 +43,8 @@ mock workers and a controllable clock. The exit status is 1 if a test fails.
         - expect: {state: completed, path: [check-stock, ship-order]}
 
 See "Process tests" in the documentation for the file format.`,
-		example: "  tutti test\n  tutti test order.test.yaml --run 'in stock'\n  tutti test src/test/resources --models src/main/resources --junit report.xml",
+		example: "  tutti test\n  tutti test order.test.yaml --run 'in stock'\n  tutti test src/test/resources --models " +
+			"src/main/resources --junit report.xml",
 		flags: func(f *pflag.FlagSet) {
 			f.StringSliceVar(&opts.models, "models", nil, "model files or directories (default: the test file's directory)")
 			f.StringVar(&opts.run, "run", "", "run only tests whose names match this regular expression")
@@ -56,7 +57,9 @@ See "Process tests" in the documentation for the file format.`,
 			if !opts.watch {
 				return opts.runTests(ctx, s, paths)
 			}
-			return watchFiles(ctx, s, append(containingDirs(paths), opts.models...), affectsTests, func() error { return opts.runTests(ctx, s, paths) })
+			return watchFiles(ctx, s, append(containingDirs(paths), opts.models...), affectsTests, func() error {
+				return opts.runTests(ctx, s, paths)
+			})
 		},
 	}
 }
@@ -184,7 +187,8 @@ func readTestFiles(paths []string) (files []*testcase.File, err error) {
 		}
 	}
 	if len(files)+len(problems) == 0 {
-		return nil, usageErrorf(`no .test.yaml files found in %s: create an example with "tutti init"`, strings.Join(paths, ", "))
+		return nil, usageErrorf(`no .test.yaml files found in %s: create an example with "tutti init"`,
+			strings.Join(paths, ", "))
 	}
 	return files, errors.Join(problems...)
 }

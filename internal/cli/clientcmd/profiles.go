@@ -122,7 +122,8 @@ func addProfileCommand() commandSpec {
 		long: `Add or replace a profile. With --username or --client-id, the command prompts for the password
 or client secret and stores it. With --secret-command, no secret is stored: that command runs on
 each use, and its first line of output is the secret.`,
-		example: "  tutti profile add local http://127.0.0.1:8080\n  tutti profile add live https://cluster.example.com --username ada --secret-command 'pass show cluster'",
+		example: "  tutti profile add local http://127.0.0.1:8080\n  tutti profile add live https://cluster.example.com " +
+			"--username ada --secret-command 'pass show cluster'",
 		flags: func(f *pflag.FlagSet) {
 			f.StringVar(&p.Username, "username", "", "username for basic authentication")
 			f.StringVar(&p.ClientID, "client-id", "", "OAuth client ID; requires --token-url")
@@ -160,7 +161,8 @@ each use, and its first line of output is the secret.`,
 				return err
 			}
 			if store.Current != args[0] {
-				return s.printOutcome(map[string]string{"name": args[0]}, `Added %s. Switch to it with "tutti profile use %s".`, args[0], args[0])
+				return s.printOutcome(map[string]string{"name": args[0]}, `Added %s. Switch to it with "tutti profile use %s".`,
+					args[0], args[0])
 			}
 			return s.printOutcome(map[string]string{"name": args[0]}, "Added %s as the current profile.", args[0])
 		},
@@ -170,8 +172,12 @@ each use, and its first line of output is the secret.`,
 func useProfileCommand() commandSpec {
 	var none bool
 	return commandSpec{
-		use: "use NAME", short: "Set the current profile", args: cobra.MaximumNArgs(1), offline: true, suggest: suggestProfileNames,
-		flags: func(f *pflag.FlagSet) { f.BoolVar(&none, "none", false, "unset the current profile") },
+		use:     "use NAME",
+		short:   "Set the current profile",
+		args:    cobra.MaximumNArgs(1),
+		offline: true,
+		suggest: suggestProfileNames,
+		flags:   func(f *pflag.FlagSet) { f.BoolVar(&none, "none", false, "unset the current profile") },
 		run: func(_ context.Context, s *session, args []string) error {
 			if none == (len(args) == 1) {
 				return usageErrorf("expected the name of a profile, or --none")

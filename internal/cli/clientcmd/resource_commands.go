@@ -21,7 +21,14 @@ func withResourceCommands(commands []commandSpec) []commandSpec {
 	add := func(name string, subcommand commandSpec) {
 		at := slices.IndexFunc(commands, func(v commandSpec) bool { return v.name() == name })
 		if at < 0 {
-			commands = append(commands, commandSpec{isResourceGroup: true, use: name, short: shortHelp[name], long: longHelp[name], example: exampleHelp[name], aliases: commandAliases[name]})
+			commands = append(commands, commandSpec{
+				isResourceGroup: true,
+				use:             name,
+				short:           shortHelp[name],
+				long:            longHelp[name],
+				example:         exampleHelp[name],
+				aliases:         commandAliases[name],
+			})
 			at = len(commands) - 1
 		}
 		commands[at].subcommands = append(commands[at].subcommands, subcommand)
@@ -30,7 +37,8 @@ func withResourceCommands(commands []commandSpec) []commandSpec {
 		for _, r := range resources {
 			if op := r.operation(general.operation); op != nil {
 				add(general.verb, operationCommand(general.verb, r, op, nil, nil))
-			} else if search := r.operation("search"); general.verb == "get" && search != nil && hasField(search.Filter, r.keyField()) {
+			} else if search := r.operation("search"); general.verb == "get" && search != nil &&
+				hasField(search.Filter, r.keyField()) {
 				add("get", getBySearchCommand(r, search))
 			}
 		}
@@ -40,7 +48,8 @@ func withResourceCommands(commands []commandSpec) []commandSpec {
 	}
 	// These subcommands reuse their parent's implementation.
 	for _, same := range []struct{ verb, resource string }{{"cancel", "process-instance"}, {"resolve", "incident"}} {
-		v, r := commands[slices.IndexFunc(commands, func(v commandSpec) bool { return v.name() == same.verb })], resourceNamed(same.resource)
+		v, r := commands[slices.IndexFunc(commands, func(v commandSpec) bool { return v.name() == same.verb })],
+			resourceNamed(same.resource)
 		v.use, v.aliases, v.subcommands = r.name+" KEY…", r.commandAliases(), nil
 		add(same.verb, v)
 	}
@@ -53,21 +62,32 @@ func withResourceCommands(commands []commandSpec) []commandSpec {
 // Help texts and aliases of the generated parent commands, by name.
 var (
 	shortHelp = map[string]string{
-		"list": `List resources`, "create": "Create a resource", "update": "Update a resource",
-		"delete": "Delete a resource", "correlate": "Correlate a message with an open subscription", "activate": "Activate jobs and print them",
-		"await": "Start a process instance and wait for its result", "unassign": "Remove a user task's assignee, a role or a membership",
-		"add": "Add a profile", "use": "Set the current profile", "remove": "Remove a profile",
+		"list":      `List resources`,
+		"create":    "Create a resource",
+		"update":    "Update a resource",
+		"delete":    "Delete a resource",
+		"correlate": "Correlate a message with an open subscription",
+		"activate":  "Activate jobs and print them",
+		"await":     "Start a process instance and wait for its result",
+		"unassign":  "Remove a user task's assignee, a role or a membership",
+		"add":       "Add a profile",
+		"use":       "Set the current profile",
+		"remove":    "Remove a profile",
 	}
-	longHelp = map[string]string{"list": `List resources. Each search filter of the API is available as a flag of the same name. A filter
+	longHelp = map[string]string{
+		"list": `List resources. Each search filter of the API is available as a flag of the same name. A filter
 accepts a single value or:
 
   a pattern          --processDefinitionId 'order-*'
   several values     --state ACTIVE,COMPLETED             (keys, IDs and states)
   excluded values    --state '!ACTIVE'                    (keys, IDs and states)
-  a range            --startDate 2026-01-01..2026-02-01   (times and numbers)`}
+  a range            --startDate 2026-01-01..2026-02-01   (times and numbers)`,
+	}
 	exampleHelp = map[string]string{
-		"list":   "  tutti list pi --state ACTIVE --id order\n  tutti list users --fields username,email\n  tutti list inc --creationTime 2026-01-01.. --json",
-		"create": "  tutti create pi --id order --variables '{\"amount\": 5}'\n  tutti create group --groupId sales --name Sales",
+		"list": "  tutti list pi --state ACTIVE --id order\n  tutti list users --fields username,email\n  tutti list " +
+			"inc --creationTime 2026-01-01.. --json",
+		"create": "  tutti create pi --id order --variables '{\"amount\": 5}'\n  tutti create group --groupId sales " +
+			"--name Sales",
 		"delete": "  tutti delete user ada",
 	}
 	commandAliases = map[string][]string{"list": {"search"}}
@@ -79,7 +99,9 @@ func hasField(list []catalog.Field, name string) bool {
 
 // operationCommand returns the subcommand for an API operation. Path parameters and the fields named in positional
 // become arguments; all other fields become flags.
-func operationCommand(name string, r resource, op *catalog.Operation, positional []string, preset map[string]any) commandSpec {
+func operationCommand(
+	name string, r resource, op *catalog.Operation, positional []string, preset map[string]any,
+) commandSpec {
 	if name == "list" {
 		return listCommand(r, op)
 	}
@@ -112,7 +134,9 @@ func operationCommand(name string, r resource, op *catalog.Operation, positional
 			return nil
 		},
 		flags: func(f *pflag.FlagSet) {
-			body.declare(f, slices.Concat(op.Query, slices.DeleteFunc(slices.Clone(op.Body), func(m catalog.Field) bool { return slices.Contains(positional, m.Name) })), r.keyField())
+			body.declare(f, slices.Concat(op.Query, slices.DeleteFunc(slices.Clone(op.Body), func(m catalog.Field) bool {
+				return slices.Contains(positional, m.Name)
+			})), r.keyField())
 			if name == "get" {
 				f.StringVar(&fields, "fields", "", "comma-separated fields to show")
 			}
@@ -131,7 +155,9 @@ func operationCommand(name string, r resource, op *catalog.Operation, positional
 			rest := args[len(arguments):]
 			if idField != "" && len(rest) > 0 && !isAssignment(rest[0]) {
 				q.body[idField], rest = rest[0], rest[1:]
-				if q.body["name"] == nil && slices.ContainsFunc(op.Body, func(m catalog.Field) bool { return m.Name == "name" && m.Required }) {
+				if q.body["name"] == nil && slices.ContainsFunc(op.Body, func(m catalog.Field) bool {
+					return m.Name == "name" && m.Required
+				}) {
 					q.body["name"] = q.body[idField]
 				}
 			}
@@ -170,7 +196,9 @@ type request struct {
 	body map[string]any
 }
 
-func newRequest(s *session, op *catalog.Operation, given *fieldFlags, preset map[string]any, args, positional []string) (*request, error) {
+func newRequest(
+	s *session, op *catalog.Operation, given *fieldFlags, preset map[string]any, args, positional []string,
+) (*request, error) {
 	q := &request{op: op, path: op.Path, body: map[string]any{}}
 	for name, value := range preset {
 		q.body[name] = value
@@ -256,7 +284,10 @@ func sendAndPrint(ctx context.Context, s *session, q *request, verb string, r re
 func getBySearchCommand(r resource, search *catalog.Operation) commandSpec {
 	fields := ""
 	return commandSpec{
-		use: r.name + " " + strings.ToUpper(strings.ReplaceAll(splitCamelCase(r.keyField()), " ", "-")), short: "Get " + withArticle(splitCamelCase(camelCase(r.name))), aliases: r.commandAliases(), args: cobra.ExactArgs(1),
+		use:     r.name + " " + strings.ToUpper(strings.ReplaceAll(splitCamelCase(r.keyField()), " ", "-")),
+		short:   "Get " + withArticle(splitCamelCase(camelCase(r.name))),
+		aliases: r.commandAliases(),
+		args:    cobra.ExactArgs(1),
 		flags: func(f *pflag.FlagSet) {
 			f.StringVar(&fields, "fields", "", "comma-separated fields to show")
 		},
@@ -266,7 +297,8 @@ func getBySearchCommand(r resource, search *catalog.Operation) commandSpec {
 			case err != nil:
 				return err
 			case len(items) == 0:
-				return &displayError{fmt.Sprintf("%s %s not found", strings.ReplaceAll(r.name, "-", " "), args[0]), client.ErrNotFound}
+				return &displayError{fmt.Sprintf("%s %s not found", strings.ReplaceAll(r.name, "-", " "), args[0]),
+					client.ErrNotFound}
 			case s.json:
 				return s.printJSON(items[0])
 			}

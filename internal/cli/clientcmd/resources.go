@@ -19,26 +19,40 @@ type resource struct {
 }
 
 var resources = []resource{
-	{"process-instance", []string{"pi"}, "processInstanceKey=KEY processDefinitionId=PROCESS processDefinitionVersion=VERSION state=STATE hasIncident=INCIDENT startDate=STARTED", ""},
-	{"process-definition", []string{"pd"}, "processDefinitionKey=KEY processDefinitionId=PROCESS version=VERSION name=NAME resourceName=FILE tenantId=TENANT", ""},
-	{"user-task", []string{"ut"}, "userTaskKey=KEY name=TASK processDefinitionId=PROCESS state=STATE assignee=ASSIGNEE candidateGroups=GROUPS creationDate=CREATED", ""},
-	{"incident", []string{"inc"}, "incidentKey=KEY processInstanceKey=INSTANCE processDefinitionId=PROCESS elementId=ELEMENT state=STATE creationTime=CREATED errorMessage=ERROR", ""},
+	{"process-instance", []string{"pi"}, "processInstanceKey=KEY processDefinitionId=PROCESS " +
+		"processDefinitionVersion=VERSION state=STATE hasIncident=INCIDENT startDate=STARTED", ""},
+	{"process-definition", []string{"pd"},
+		"processDefinitionKey=KEY processDefinitionId=PROCESS version=VERSION name=NAME resourceName=FILE tenantId=TENANT",
+		""},
+	{"user-task", []string{"ut"}, "userTaskKey=KEY name=TASK processDefinitionId=PROCESS state=STATE assignee=ASSIGNEE " +
+		"candidateGroups=GROUPS creationDate=CREATED", ""},
+	{"incident", []string{"inc"}, "incidentKey=KEY processInstanceKey=INSTANCE processDefinitionId=PROCESS " +
+		"elementId=ELEMENT state=STATE creationTime=CREATED errorMessage=ERROR", ""},
 	{"job", nil, "jobKey=KEY type=TYPE processDefinitionId=PROCESS elementId=ELEMENT state=STATE retries=RETRIES", ""},
-	{"element-instance", []string{"ei"}, "elementInstanceKey=KEY elementId=ELEMENT type=TYPE state=STATE processInstanceKey=INSTANCE startDate=STARTED", ""},
-	{"variable", []string{"var", "vars"}, "variableKey=KEY name=NAME value=VALUE processInstanceKey=INSTANCE scopeKey=SCOPE", ""},
-	{"decision-definition", []string{"dd"}, "decisionDefinitionKey=KEY decisionDefinitionId=DECISION version=VERSION name=NAME tenantId=TENANT", ""},
-	{"decision-requirements", []string{"dr"}, "decisionRequirementsKey=KEY decisionRequirementsId=MODEL version=VERSION resourceName=FILE tenantId=TENANT", ""},
-	{"decision-instance", []string{"di"}, "decisionEvaluationInstanceKey=KEY decisionDefinitionId=DECISION state=STATE processInstanceKey=INSTANCE evaluationDate=EVALUATED", ""},
-	{"message-subscription", []string{"ms"}, "messageSubscriptionKey=KEY messageName=MESSAGE correlationKey=CORRELATION processInstanceKey=INSTANCE elementId=ELEMENT messageSubscriptionState=STATE", ""},
-	{"batch-operation", []string{"bo"}, "batchOperationKey=KEY batchOperationType=TYPE state=STATE operationsTotalCount=TOTAL operationsCompletedCount=COMPLETED operationsFailedCount=FAILED", ""},
-	{"audit-log", []string{"al"}, "auditLogKey=KEY timestamp=TIME actorId=ACTOR operationType=OPERATION entityType=TYPE entityKey=ENTITY result=RESULT", ""},
+	{"element-instance", []string{"ei"},
+		"elementInstanceKey=KEY elementId=ELEMENT type=TYPE state=STATE processInstanceKey=INSTANCE startDate=STARTED", ""},
+	{"variable", []string{"var", "vars"},
+		"variableKey=KEY name=NAME value=VALUE processInstanceKey=INSTANCE scopeKey=SCOPE", ""},
+	{"decision-definition", []string{"dd"},
+		"decisionDefinitionKey=KEY decisionDefinitionId=DECISION version=VERSION name=NAME tenantId=TENANT", ""},
+	{"decision-requirements", []string{"dr"},
+		"decisionRequirementsKey=KEY decisionRequirementsId=MODEL version=VERSION resourceName=FILE tenantId=TENANT", ""},
+	{"decision-instance", []string{"di"}, "decisionEvaluationInstanceKey=KEY decisionDefinitionId=DECISION state=STATE " +
+		"processInstanceKey=INSTANCE evaluationDate=EVALUATED", ""},
+	{"message-subscription", []string{"ms"}, "messageSubscriptionKey=KEY messageName=MESSAGE " +
+		"correlationKey=CORRELATION processInstanceKey=INSTANCE elementId=ELEMENT messageSubscriptionState=STATE", ""},
+	{"batch-operation", []string{"bo"}, "batchOperationKey=KEY batchOperationType=TYPE state=STATE " +
+		"operationsTotalCount=TOTAL operationsCompletedCount=COMPLETED operationsFailedCount=FAILED", ""},
+	{"audit-log", []string{"al"}, "auditLogKey=KEY timestamp=TIME actorId=ACTOR operationType=OPERATION " +
+		"entityType=TYPE entityKey=ENTITY result=RESULT", ""},
 	{"cluster-variable", []string{"cv"}, "name=NAME value=VALUE scope=SCOPE tenantId=TENANT", "GlobalClusterVariable"},
 	{"user", nil, "username=USERNAME name=NAME email=EMAIL", ""},
 	{"role", nil, "roleId=ROLE name=NAME description=DESCRIPTION", ""},
 	{"group", nil, "groupId=GROUP name=NAME description=DESCRIPTION", ""},
 	{"tenant", nil, "tenantId=TENANT name=NAME description=DESCRIPTION", ""},
 	{"mapping-rule", []string{"mr"}, "mappingRuleId=RULE name=NAME claimName=CLAIM claimValue=VALUE", ""},
-	{"authorization", []string{"auth"}, "authorizationKey=KEY ownerType=OWNER-TYPE ownerId=OWNER resourceType=RESOURCE-TYPE resourceId=RESOURCE permissionTypes=PERMISSIONS", ""},
+	{"authorization", []string{"auth"}, "authorizationKey=KEY ownerType=OWNER-TYPE ownerId=OWNER " +
+		"resourceType=RESOURCE-TYPE resourceId=RESOURCE permissionTypes=PERMISSIONS", ""},
 	{"resource", nil, "resourceKey=KEY resourceId=ID version=VERSION resourceName=FILE tenantId=TENANT", ""},
 	{"topology", nil, "", ""},
 	{"form", nil, "", ""},
@@ -94,7 +108,11 @@ var actions = []action{
 	{"fail", "job", "failJob", nil, nil},
 	{"publish", "message", "publishMessage", []string{"name"}, nil},
 	{"correlate", "message", "correlateMessage", []string{"name"}, nil},
-	{"activate", "job", "activateJobs", []string{"type"}, map[string]any{"timeout": 60_000, "maxJobsToActivate": 10, "worker": "tutti"}},
+	{"activate", "job", "activateJobs", []string{"type"}, map[string]any{
+		"timeout":           60_000,
+		"maxJobsToActivate": 10,
+		"worker":            "tutti",
+	}},
 	{"await", "process-instance", "createProcessInstance", nil, map[string]any{"awaitCompletion": true}},
 	{"set", "variable", "createElementInstanceVariables", nil, nil},
 	{"assign", "user-task", "assignUserTask", []string{"assignee"}, nil},
@@ -106,7 +124,13 @@ var actions = []action{
 }
 
 // crudVerbs maps the commands that all resources can have to their operation ID prefixes.
-var crudVerbs = []struct{ verb, operation string }{{"list", "search"}, {"get", "get"}, {"create", "create"}, {"update", "update"}, {"delete", "delete"}}
+var crudVerbs = []struct{ verb, operation string }{
+	{"list", "search"},
+	{"get", "get"},
+	{"create", "create"},
+	{"update", "update"},
+	{"delete", "delete"},
+}
 
 // camelCase converts "process-instance" to "processInstance".
 func camelCase(name string) string {

@@ -83,7 +83,9 @@ func timeFieldNames(filter []catalog.Field) (names []string) {
 }
 
 // searchPage returns one page of results and the cursor of the next page.
-func searchPage(ctx context.Context, s *session, op *catalog.Operation, body map[string]any) (items []json.RawMessage, next string, err error) {
+func searchPage(
+	ctx context.Context, s *session, op *catalog.Operation, body map[string]any,
+) (items []json.RawMessage, next string, err error) {
 	response, err := s.client.Call(ctx, op.Method, op.Path, body)
 	if err != nil {
 		return nil, "", err

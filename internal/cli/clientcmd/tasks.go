@@ -36,17 +36,22 @@ func taskCommands() []commandSpec {
 			if group != "" {
 				filter.CandidateGroup = client.Eq(group)
 			}
-			found := s.client.AllUserTasks(ctx, client.UserTaskSearchQuery{Filter: filter, Sort: []client.Sort[client.UserTaskSortField]{
-				client.Desc(client.UserTaskSortByPriority), client.Asc(client.UserTaskSortByCreationDate)}})
+			found := s.client.AllUserTasks(ctx, client.UserTaskSearchQuery{
+				Filter: filter,
+				Sort: []client.Sort[client.UserTaskSortField]{
+					client.Desc(client.UserTaskSortByPriority), client.Asc(client.UserTaskSortByCreationDate)},
+			})
 			// Task workers cannot read process definitions, so an empty list is not an error for them.
 			if process != "" && !s.dryRun && len(suggestProcessIDs(ctx, s, nil)) > 0 {
 				found = requireProcess(ctx, s, process, found)
 			}
 			hasTasks := false
-			err := list(s, listFlags, "No user tasks.", found, "KEY TASK PROCESS STATE ASSIGNEE/CANDIDATES CREATED", func(t client.UserTaskResult) []any {
-				hasTasks = true
-				return []any{t.UserTaskKey, t.Name.Or(t.ElementID), t.ProcessDefinitionID, formatEnum(t.State), assigneeOrCandidates(t), s.relativeTime(t.CreationDate)}
-			})
+			err := list(s, listFlags, "No user tasks.", found, "KEY TASK PROCESS STATE ASSIGNEE/CANDIDATES CREATED",
+				func(t client.UserTaskResult) []any {
+					hasTasks = true
+					return []any{t.UserTaskKey, t.Name.Or(t.ElementID), t.ProcessDefinitionID, formatEnum(t.State),
+						assigneeOrCandidates(t), s.relativeTime(t.CreationDate)}
+				})
 			if err != nil || hasTasks || s.json {
 				return err
 			}
@@ -58,16 +63,21 @@ func taskCommands() []commandSpec {
 			if err := s.client.Assign(ctx, client.UserTaskKey(args[0]), args[1]); err != nil {
 				return err
 			}
-			return s.printOutcome(map[string]string{"userTaskKey": args[0], "assignee": args[1]}, "Assigned %s to %s.", args[0], args[1])
+			return s.printOutcome(map[string]string{"userTaskKey": args[0], "assignee": args[1]}, "Assigned %s to %s.",
+				args[0], args[1])
 		},
 	}, {
-		use: "complete KEY [NAME=VALUE…]", short: "Complete a user task or a job", args: cobra.MinimumNArgs(1), suggest: suggestTaskKeys(true),
+		use:     "complete KEY [NAME=VALUE…]",
+		short:   "Complete a user task or a job",
+		args:    cobra.MinimumNArgs(1),
+		suggest: suggestTaskKeys(true),
 		long:    `Complete the user task or job with the given key, optionally setting variables.`,
 		example: "  tutti complete 2251799813685291 approved=true",
 		flags:   result.declare,
 		run: func(ctx context.Context, s *session, args []string) error {
 			if strings.Contains(args[0], "=") { // for example, $(tutti tasks --quiet) was empty
-				return usageErrorf(`expected a user task or job key before the variables, found %q: see "tutti tasks" and "tutti jobs"`, args[0])
+				return usageErrorf(
+					`expected a user task or job key before the variables, found %q: see "tutti tasks" and "tutti jobs"`, args[0])
 			}
 			values, err := result.read(s, args[1:])
 			if err != nil {
@@ -87,7 +97,8 @@ func hintJobBasedTask(ctx context.Context, s *session, process string) error {
 	found, err := s.client.SearchJobs(ctx, client.JobSearchQuery{Filter: filter, Page: client.Limit(1)})
 	if err == nil && len(found.Items) > 0 {
 		job := found.Items[0]
-		s.hintf("Note: %s in process %s has no <zeebe:userTask/>, so it is waiting as job %s.", job.ElementID, job.ProcessDefinitionID, job.JobKey)
+		s.hintf("Note: %s in process %s has no <zeebe:userTask/>, so it is waiting as job %s.",
+			job.ElementID, job.ProcessDefinitionID, job.JobKey)
 	}
 	return err
 }
@@ -113,7 +124,8 @@ func completeTaskOrJob(ctx context.Context, s *session, key string, values clien
 	err = s.client.CompleteJob(ctx, client.JobKey(key), client.JobCompletionRequest{Variables: values})
 	switch {
 	case errors.Is(err, client.ErrNotFound):
-		return &displayError{fmt.Sprintf(`no open user task or job has the key %s: see "tutti tasks" and "tutti jobs"`, key), err}
+		return &displayError{fmt.Sprintf(`no open user task or job has the key %s: see "tutti tasks" and "tutti jobs"`, key),
+			err}
 	case err != nil:
 		return err
 	}
@@ -126,7 +138,10 @@ func suggestTaskKeys(includeJobs bool) func(context.Context, *session, []string)
 		if len(args) > 0 {
 			return nil
 		}
-		if found, err := s.client.SearchUserTasks(ctx, client.UserTaskSearchQuery{Filter: client.UserTaskFilter{State: client.Eq(client.UserTaskCreated)}, Page: client.Limit(20)}); err == nil {
+		if found, err := s.client.SearchUserTasks(ctx, client.UserTaskSearchQuery{
+			Filter: client.UserTaskFilter{State: client.Eq(client.UserTaskCreated)},
+			Page:   client.Limit(20),
+		}); err == nil {
 			for _, t := range found.Items {
 				keys = append(keys, fmt.Sprintf("%s\t%s of %s", t.UserTaskKey, t.Name.Or(t.ElementID), t.ProcessDefinitionID))
 			}
@@ -134,7 +149,10 @@ func suggestTaskKeys(includeJobs bool) func(context.Context, *session, []string)
 		if !includeJobs {
 			return keys
 		}
-		if found, err := s.client.SearchJobs(ctx, client.JobSearchQuery{Filter: client.JobFilter{State: openJobStates}, Page: client.Limit(20)}); err == nil {
+		if found, err := s.client.SearchJobs(ctx, client.JobSearchQuery{
+			Filter: client.JobFilter{State: openJobStates},
+			Page:   client.Limit(20),
+		}); err == nil {
 			for _, j := range found.Items {
 				keys = append(keys, fmt.Sprintf("%s\tjob %s of %s", j.JobKey, j.Type, j.ProcessDefinitionID))
 			}

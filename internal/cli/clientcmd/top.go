@@ -43,8 +43,11 @@ jobs and user tasks.`,
 						_, _ = s.out.Write([]byte("\x1b[H\x1b[2J")) // clear the screen
 					}
 					_, _ = fmt.Fprintf(s.out, "%s\n\n", summary)
-					err = printTable(s, busy, "PROCESS ACTIVE INCIDENTS NAME", func(p client.ProcessDefinitionInstanceStatisticsResult) []any {
-						return []any{p.ProcessDefinitionID, activeCount(p), p.ActiveInstancesWithIncidentCount, p.LatestProcessDefinitionName}
+					err = printTable(s, busy, "PROCESS ACTIVE INCIDENTS NAME", func(
+						p client.ProcessDefinitionInstanceStatisticsResult,
+					) []any {
+						return []any{p.ProcessDefinitionID, activeCount(p), p.ActiveInstancesWithIncidentCount,
+							p.LatestProcessDefinitionName}
 					})
 				}
 				if err != nil || once {
@@ -62,15 +65,22 @@ jobs and user tasks.`,
 
 // backlogSummary returns a line with the numbers of open jobs and user tasks.
 func backlogSummary(ctx context.Context, s *session) (string, error) {
-	jobs, err := s.client.SearchJobs(ctx, client.JobSearchQuery{Filter: client.JobFilter{State: openJobStates}, Page: client.Limit(1)})
+	jobs, err := s.client.SearchJobs(ctx, client.JobSearchQuery{
+		Filter: client.JobFilter{State: openJobStates},
+		Page:   client.Limit(1),
+	})
 	if err != nil {
 		return "", err
 	}
-	tasks, err := s.client.SearchUserTasks(ctx, client.UserTaskSearchQuery{Filter: client.UserTaskFilter{State: client.Eq(client.UserTaskCreated)}, Page: client.Limit(1)})
+	tasks, err := s.client.SearchUserTasks(ctx, client.UserTaskSearchQuery{
+		Filter: client.UserTaskFilter{State: client.Eq(client.UserTaskCreated)},
+		Page:   client.Limit(1),
+	})
 	if err != nil {
 		return "", err
 	}
-	return fmt.Sprintf("%s: %s, %s", s.clusterAddress(), formatTotal(jobs.Page, "open job"), formatTotal(tasks.Page, "open user task")), nil
+	return fmt.Sprintf("%s: %s, %s", s.clusterAddress(), formatTotal(jobs.Page, "open job"),
+		formatTotal(tasks.Page, "open user task")), nil
 }
 
 // formatTotal formats a search's total count, which the server may have capped.
@@ -89,7 +99,8 @@ func activeCount(p client.ProcessDefinitionInstanceStatisticsResult) int64 {
 // processStatistics returns instance counts per process, most active first.
 func processStatistics(ctx context.Context, s *session) ([]client.ProcessDefinitionInstanceStatisticsResult, error) {
 	found := []client.ProcessDefinitionInstanceStatisticsResult{}
-	for p, err := range s.client.AllProcessDefinitionInstanceStatistics(ctx, client.ProcessDefinitionInstanceStatisticsQuery{}) {
+	for p, err := range s.client.AllProcessDefinitionInstanceStatistics(ctx,
+		client.ProcessDefinitionInstanceStatisticsQuery{}) {
 		if err != nil {
 			return nil, err
 		}

@@ -36,7 +36,8 @@ func withUsageHint(validate cobra.PositionalArgs) cobra.PositionalArgs {
 		if validate == nil || validate(c, args) == nil {
 			return nil
 		}
-		return usageErrorf("expected %q, found %s: see %q", c.CommandPath()+strings.TrimPrefix(c.Use, c.Name()), countOf(len(args), "argument"), c.CommandPath()+" --help")
+		return usageErrorf("expected %q, found %s: see %q", c.CommandPath()+strings.TrimPrefix(c.Use, c.Name()),
+			countOf(len(args), "argument"), c.CommandPath()+" --help")
 	}
 }
 

@@ -28,7 +28,8 @@ func (v *variablesFlag) read(s *session, positional []string) (client.Object, er
 			return client.Object{}, err
 		}
 		if err := json.Unmarshal(text, &all); err != nil {
-			return client.Object{}, usageErrorf("expected a JSON object in --variables, such as '{\"amount\": 5}', found %.60q", text)
+			return client.Object{}, usageErrorf("expected a JSON object in --variables, such as '{\"amount\": 5}', found %.60q",
+				text)
 		}
 	}
 	if err := parseAssignments(all, positional); err != nil {

@@ -20,7 +20,9 @@ func watchAndDeploy(ctx context.Context, s *session, paths []string, tenant stri
 }
 
 // watchFiles calls do now and whenever a matching file changes, until ctx is done. It prints errors and continues.
-func watchFiles(ctx context.Context, s *session, paths []string, matches func(file string) bool, do func() error) error {
+func watchFiles(
+	ctx context.Context, s *session, paths []string, matches func(file string) bool, do func() error,
+) error {
 	for seen := ""; ; {
 		if found, err := fingerprint(paths, matches); err == nil && found != seen {
 			seen = found

@@ -33,7 +33,9 @@ func TestWatchRedeploysAfterInvalidModel(t *testing.T) {
 	save(string(model))
 
 	program := &cobra.Command{Use: "tutti", SilenceUsage: true, SilenceErrors: true}
-	addTo(program, system{time.Now, func(name string) (string, bool) { return server.URL, name == "CAMUNDA_REST_ADDRESS" }})
+	addTo(program, system{time.Now, func(name string) (string, bool) {
+		return server.URL, name == "CAMUNDA_REST_ADDRESS"
+	}})
 	screen, out := io.Pipe()
 	program.SetArgs([]string{"deploy", "--watch", filepath.Dir(file)})
 	program.SetOut(out)

@@ -22,7 +22,8 @@ import (
 func workerCommand() commandSpec {
 	exec, jobType := workCommand(), ""
 	work, flags := exec.run, exec.flags
-	exec.use, exec.example, exec.args = "exec --type TYPE -- COMMAND [ARGUMENT…]", "  tutti worker exec --type check-stock -- ./check-stock.sh", cobra.MinimumNArgs(1)
+	exec.use, exec.example, exec.args = "exec --type TYPE -- COMMAND [ARGUMENT…]",
+		"  tutti worker exec --type check-stock -- ./check-stock.sh", cobra.MinimumNArgs(1)
 	exec.flags = func(f *pflag.FlagSet) {
 		flags(f)
 		f.StringVar(&jobType, "type", "", "job type")
@@ -33,29 +34,38 @@ func workerCommand() commandSpec {
 		}
 		return work(ctx, s, append([]string{jobType}, args...))
 	}
-	return commandSpec{use: "worker", short: `Run a job worker (alternative form of "tutti work")`, subcommands: []commandSpec{exec}}
+	return commandSpec{
+		use:         "worker",
+		short:       `Run a job worker (alternative form of "tutti work")`,
+		subcommands: []commandSpec{exec},
+	}
 }
 
 func workCommand() commandSpec {
 	var concurrency int
 	var once bool
 	return commandSpec{
-		noDryRun: true, use: "work TYPE -- COMMAND [ARGUMENT…]", short: "Run a job worker that executes a command", args: cobra.MinimumNArgs(2),
+		noDryRun: true,
+		use:      "work TYPE -- COMMAND [ARGUMENT…]",
+		short:    "Run a job worker that executes a command",
+		args:     cobra.MinimumNArgs(2),
 		long: `Run a command for each job of a type. The command reads the job's variables as JSON from
 standard input and may print a JSON object of variables to set. A non-zero exit status fails the
 job, uses up one retry, and reports the last line of standard error.
 
 The command's environment includes TUTTI_JOB_KEY, TUTTI_JOB_TYPE, TUTTI_ELEMENT_ID,
 TUTTI_PROCESS_INSTANCE_KEY and TUTTI_RETRIES.`,
-		example: "  tutti work check-stock -- jq '{inStock: (.quantity != null and .quantity < 10)}'\n  tutti work send-mail --concurrency 4 -- ./send-mail.sh",
+		example: "  tutti work check-stock -- jq '{inStock: (.quantity != null and .quantity < 10)}'\n  tutti work " +
+			"send-mail --concurrency 4 -- ./send-mail.sh",
 		flags: func(f *pflag.FlagSet) {
 			f.IntVar(&concurrency, "concurrency", 1, "maximum number of concurrent jobs")
 			f.BoolVar(&once, "once", false, "process the available jobs and exit")
 		},
 		run: func(ctx context.Context, s *session, args []string) error {
-			worker := s.client.NewWorker(args[0], s.commandHandler(args[1:]), client.Concurrency(concurrency), client.OnJobError(func(job *client.Job, err error) {
-				s.logf("%s: %v", job.JobKey, err)
-			}))
+			worker := s.client.NewWorker(args[0], s.commandHandler(args[1:]), client.Concurrency(concurrency),
+				client.OnJobError(func(job *client.Job, err error) {
+					s.logf("%s: %v", job.JobKey, err)
+				}))
 			if !once {
 				s.logf("Waiting for jobs of type %q at %s. Press Ctrl-C to stop.", args[0], s.clusterAddress())
 				return worker.Run(ctx)
@@ -63,7 +73,8 @@ TUTTI_PROCESS_INSTANCE_KEY and TUTTI_RETRIES.`,
 			for all := 0; ; {
 				n, err := worker.RunOnce(ctx)
 				if n == 0 && all == 0 && err == nil {
-					s.logf(`No jobs of type %q are available: see "tutti jobs". Activated jobs become available again after their timeout.`, args[0])
+					s.logf(`No jobs of type %q are available: see "tutti jobs". Activated jobs become available again after `+
+						`their timeout.`, args[0])
 				}
 				if all += n; n == 0 || err != nil {
 					return err
@@ -85,7 +96,8 @@ func (s *session) commandHandler(command []string) client.Handler {
 		c := exec.CommandContext(ctx, command[0], command[1:]...)
 		setProcessGroup(c)
 		c.WaitDelay = outputWaitDelay
-		c.Env = append(os.Environ(), "TUTTI_JOB_KEY="+string(job.JobKey), "TUTTI_JOB_TYPE="+job.Type, "TUTTI_ELEMENT_ID="+job.ElementID,
+		c.Env = append(os.Environ(), "TUTTI_JOB_KEY="+string(job.JobKey), "TUTTI_JOB_TYPE="+job.Type,
+			"TUTTI_ELEMENT_ID="+job.ElementID,
 			"TUTTI_PROCESS_INSTANCE_KEY="+string(job.ProcessInstanceKey), fmt.Sprintf("TUTTI_RETRIES=%d", job.Retries))
 		out, stderr := &limitedBuffer{left: maxCommandOutput}, &limitedBuffer{left: maxCommandOutput}
 		c.Stdin, c.Stdout, c.Stderr = strings.NewReader(job.Variables.String()), out, io.MultiWriter(s.errOut, stderr)

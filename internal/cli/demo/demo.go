@@ -49,7 +49,14 @@ func Run(ctx context.Context, o Options) (instance client.ProcessInstanceKey, er
 	if o.Timeout == 0 {
 		o.Timeout = 30 * time.Second
 	}
-	d := &demo{cluster: o.Cluster, results: o.Results, pace: o.Pace, out: o.Out, seen: map[client.ElementInstanceKey]string{}, failed: make(chan error, 1)}
+	d := &demo{
+		cluster: o.Cluster,
+		results: o.Results,
+		pace:    o.Pace,
+		out:     o.Out,
+		seen:    map[client.ElementInstanceKey]string{},
+		failed:  make(chan error, 1),
+	}
 	if err := d.start(ctx, o); err != nil {
 		return "", err
 	}
@@ -71,7 +78,8 @@ func Run(ctx context.Context, o Options) (instance client.ProcessInstanceKey, er
 
 // start deploys the model and starts an instance of its first process.
 func (d *demo) start(ctx context.Context, o Options) error {
-	deployed, err := d.cluster.CreateDeployment(ctx, client.CreateDeploymentRequest{Resources: []client.File{client.FileOf(o.Name, o.Model)}})
+	deployed, err := d.cluster.CreateDeployment(ctx,
+		client.CreateDeploymentRequest{Resources: []client.File{client.FileOf(o.Name, o.Model)}})
 	if err != nil {
 		return err
 	}
@@ -132,13 +140,16 @@ func displayName(e client.ElementInstanceResult) string { return cmp.Or(e.Elemen
 // elements returns the first 100 element instances, excluding the process itself.
 func (d *demo) elements(ctx context.Context) ([]client.ElementInstanceResult, error) {
 	found, err := d.cluster.SearchElementInstances(ctx, client.ElementInstanceSearchQuery{
-		Page: client.Limit(100), Sort: []client.Sort[client.ElementInstanceSortField]{client.Asc(client.ElementInstanceSortByStartDate)},
+		Page:   client.Limit(100),
+		Sort:   []client.Sort[client.ElementInstanceSortField]{client.Asc(client.ElementInstanceSortByStartDate)},
 		Filter: client.ElementInstanceFilter{ProcessInstanceKey: d.instance},
 	})
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(found.Items, func(e client.ElementInstanceResult) bool { return e.Type == client.ElementInstanceTypeProcess }), nil
+	return slices.DeleteFunc(found.Items, func(e client.ElementInstanceResult) bool {
+		return e.Type == client.ElementInstanceTypeProcess
+	}), nil
 }
 
 var stateSymbols = map[client.ElementInstanceState]string{
@@ -159,7 +170,8 @@ func (d *demo) printStateChanges(ctx context.Context) error {
 			continue
 		}
 		d.seen[e.ElementInstanceKey] = state
-		d.printLine("", "%s %-10s %s (%s)", stateSymbols[e.State], state, displayName(e), strings.ToLower(strings.ReplaceAll(string(e.Type), "_", " ")))
+		d.printLine("", "%s %-10s %s (%s)",
+			stateSymbols[e.State], state, displayName(e), strings.ToLower(strings.ReplaceAll(string(e.Type), "_", " ")))
 	}
 	return nil
 }
@@ -176,8 +188,10 @@ func (d *demo) timeoutError(ctx context.Context, timeout time.Duration) error {
 			waiting = append(waiting, displayName(e))
 		}
 	}
-	text := fmt.Sprintf("instance %s did not complete within %v; active elements: %s", d.instance, timeout, strings.Join(waiting, ", "))
-	incidents, err := d.cluster.SearchProcessInstanceIncidents(ctx, d.instance, client.IncidentSearchQuery{Page: client.Limit(100)})
+	text := fmt.Sprintf("instance %s did not complete within %v; active elements: %s",
+		d.instance, timeout, strings.Join(waiting, ", "))
+	incidents, err := d.cluster.SearchProcessInstanceIncidents(ctx, d.instance,
+		client.IncidentSearchQuery{Page: client.Limit(100)})
 	if err != nil {
 		return err
 	}

@@ -48,7 +48,8 @@ func TestExamplesRunToCompletion(t *testing.T) {
 	}{
 		{
 			"order.bpmn", map[string]any{"orderId": "A-1"}, map[string]map[string]any{"check-stock": {"inStock": true}},
-			[]string{`process "order"`, "completed  Check stock (service task)", "completed  Order shipped", "completed in", `orderId = "A-1"`},
+			[]string{`process "order"`, "completed  Check stock (service task)", "completed  Order shipped", "completed in",
+				`orderId = "A-1"`},
 		},
 		{
 			"order.bpmn", map[string]any{"orderId": "A-2"}, map[string]map[string]any{"check-stock": {"inStock": false}},
@@ -56,10 +57,12 @@ func TestExamplesRunToCompletion(t *testing.T) {
 		},
 		{
 			"expense.bpmn", map[string]any{"amount": 12}, nil,
-			[]string{`demo claims the task "Approve the expense"`, `completes "Approve the expense" with {"approved":true}`, "completed  Expense paid", "approved = true"},
+			[]string{`demo claims the task "Approve the expense"`, `completes "Approve the expense" with {"approved":true}`,
+				"completed  Expense paid", "approved = true"},
 		},
 		{
-			"approval.bpmn", map[string]any{"orderId": "A-3", "amount": 1200}, map[string]map[string]any{"approve-order": {"approved": false}},
+			"approval.bpmn", map[string]any{"orderId": "A-3", "amount": 1200},
+			map[string]map[string]any{"approve-order": {"approved": false}},
 			[]string{`completes "Approve order" with {"approved":false}`, "completed  Order refused"},
 		},
 	} {
@@ -69,7 +72,14 @@ func TestExamplesRunToCompletion(t *testing.T) {
 				t.Fatal(err)
 			}
 			var out bytes.Buffer
-			_, err = Run(context.Background(), Options{Cluster: cluster, Name: tc.name, Model: model, Variables: tc.variables, Results: tc.results, Out: &out})
+			_, err = Run(context.Background(), Options{
+				Cluster:   cluster,
+				Name:      tc.name,
+				Model:     model,
+				Variables: tc.variables,
+				Results:   tc.results,
+				Out:       &out,
+			})
 			if err != nil {
 				t.Fatalf("%v\n%s", err, out.String())
 			}
@@ -86,7 +96,8 @@ func TestExamplesRunToCompletion(t *testing.T) {
 }
 
 func TestTimeoutReportsActiveElements(t *testing.T) {
-	model := []byte(`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="t">
+	model := []byte(
+		`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="t">
   <process id="stuck" isExecutable="true">
     <startEvent id="s"/><sequenceFlow id="f" sourceRef="s" targetRef="work"/>
     <serviceTask id="work" name="Blocked task">
@@ -95,14 +106,26 @@ func TestTimeoutReportsActiveElements(t *testing.T) {
     <sequenceFlow id="g" sourceRef="work" targetRef="e"/><endEvent id="e"/>
   </process></definitions>`)
 	var out bytes.Buffer
-	_, err := Run(context.Background(), Options{Cluster: startServer(t), Name: "stuck.bpmn", Model: model, Out: &out, Timeout: 300 * time.Millisecond})
-	if err == nil || !strings.Contains(err.Error(), "active elements: Blocked task") || !strings.Contains(err.Error(), "incident at work") {
+	_, err := Run(context.Background(), Options{
+		Cluster: startServer(t),
+		Name:    "stuck.bpmn",
+		Model:   model,
+		Out:     &out,
+		Timeout: 300 * time.Millisecond,
+	})
+	if err == nil || !strings.Contains(err.Error(), "active elements: Blocked task") ||
+		!strings.Contains(err.Error(), "incident at work") {
 		t.Errorf("got %v\n%s", err, out.String())
 	}
 }
 
 func TestInvalidModelReturnsServerError(t *testing.T) {
-	_, err := Run(context.Background(), Options{Cluster: startServer(t), Name: "x.bpmn", Model: []byte("<nothing/>"), Out: &bytes.Buffer{}})
+	_, err := Run(context.Background(), Options{
+		Cluster: startServer(t),
+		Name:    "x.bpmn",
+		Model:   []byte("<nothing/>"),
+		Out:     &bytes.Buffer{},
+	})
 	if err == nil || !strings.Contains(err.Error(), "400 INVALID_ARGUMENT") || !strings.Contains(err.Error(), "x.bpmn") {
 		t.Errorf("got %v", err)
 	}

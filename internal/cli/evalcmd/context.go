@@ -51,7 +51,8 @@ func (f *contextFlags) variables(stdin io.Reader) (feel.Variables, error) {
 		return nil, fmt.Errorf("the variables in %s are not JSON: %w", f.vars, err)
 	}
 	if context.Kind() != feel.KindContext {
-		return nil, fmt.Errorf(`expected the variables in %s to be a JSON object such as {"amount": 120}, found a %s`, f.vars, context.TypeName())
+		return nil, fmt.Errorf(`expected the variables in %s to be a JSON object such as {"amount": 120}, found a %s`,
+			f.vars, context.TypeName())
 	}
 	return feel.VariablesOf(context), nil
 }

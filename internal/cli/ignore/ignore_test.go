@@ -20,9 +20,25 @@ func TestExcludes(t *testing.T) {
 		t.Fatal(err)
 	}
 	for path, out := range map[string]bool{
-		"order.bpmn": false, "draft-1.bpmn": true, "deep/draft-1.bpmn": true, "draft-final.bpmn": false, "here.dmn": true, "deep/here.dmn": false,
-		"tests/a.bpmn": true, "tests/b/c/a.bpmn": true, "my/tests/a.bpmn": false, "ab.form": true, "abc.form": false, "no.te[s": true, "noxte[s": false,
-		"old/": true, "deep/old/": true, "old": false, "node_modules/": true, "deep/target/": true, "target": false,
+		"order.bpmn":        false,
+		"draft-1.bpmn":      true,
+		"deep/draft-1.bpmn": true,
+		"draft-final.bpmn":  false,
+		"here.dmn":          true,
+		"deep/here.dmn":     false,
+		"tests/a.bpmn":      true,
+		"tests/b/c/a.bpmn":  true,
+		"my/tests/a.bpmn":   false,
+		"ab.form":           true,
+		"abc.form":          false,
+		"no.te[s":           true,
+		"noxte[s":           false,
+		"old/":              true,
+		"deep/old/":         true,
+		"old":               false,
+		"node_modules/":     true,
+		"deep/target/":      true,
+		"target":            false,
 	} {
 		name, isDir := path, path[len(path)-1] == '/'
 		if got := rules.Excludes(filepath.Join(dir, name), isDir); got != out {

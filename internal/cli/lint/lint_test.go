@@ -32,12 +32,20 @@ func TestRules(t *testing.T) {
 
 // elementTemplates maps the keywords of the test notation to XML.
 var elementTemplates = map[string]string{
-	"start": "<startEvent id=%q/>", "end": "<endEvent id=%q/>", "task": "<manualTask id=%q/>", "exclusive": "<exclusiveGateway id=%q default=\"\"/>", "parallel": "<parallelGateway id=%q/>",
-	"terminate": "<endEvent id=%q><terminateEventDefinition/></endEvent>", "error": "<endEvent id=%q><errorEventDefinition errorRef=\"gone\"/></endEvent>",
-	"wait":   "<intermediateCatchEvent id=%q><timerEventDefinition><timeDuration>PT1H</timeDuration></timerEventDefinition></intermediateCatchEvent>",
-	"call":   `<callActivity id=%q><extensionElements><zeebe:calledElement processId="other"/></extensionElements></callActivity>`,
-	"scope":  "<subProcess id=%q>",
-	"person": "<userTask id=%q><extensionElements><zeebe:userTask/></extensionElements></userTask>", "older": "<userTask id=%q/>",
+	"start":     "<startEvent id=%q/>",
+	"end":       "<endEvent id=%q/>",
+	"task":      "<manualTask id=%q/>",
+	"exclusive": "<exclusiveGateway id=%q default=\"\"/>",
+	"parallel":  "<parallelGateway id=%q/>",
+	"terminate": "<endEvent id=%q><terminateEventDefinition/></endEvent>",
+	"error":     "<endEvent id=%q><errorEventDefinition errorRef=\"gone\"/></endEvent>",
+	"wait": "<intermediateCatchEvent id=%q><timerEventDefinition><timeDuration>PT1H</timeDuration>" +
+		"</timerEventDefinition></intermediateCatchEvent>",
+	"call": `<callActivity id=%q><extensionElements><zeebe:calledElement processId="other"/></extensionElements>` +
+		`</callActivity>`,
+	"scope":   "<subProcess id=%q>",
+	"person":  "<userTask id=%q><extensionElements><zeebe:userTask/></extensionElements></userTask>",
+	"older":   "<userTask id=%q/>",
 	"catches": "<boundaryEvent id=\"caught\" attachedToRef=%q><errorEventDefinition errorRef=\"gone\"/></boundaryEvent>",
 }
 
@@ -60,15 +68,19 @@ func buildModel(text string) string {
 			if words[i-1] == "?" {
 				condition = "<conditionExpression>=" + words[i] + "</conditionExpression>"
 			} else if strings.Contains(text, words[i-2]+" ? ") {
-				defaults = append(defaults, fmt.Sprintf(`id=%q default=""`, words[i-2]), fmt.Sprintf(`id=%q default="f%d"`, words[i-2], flows))
+				defaults = append(defaults, fmt.Sprintf(`id=%q default=""`, words[i-2]), fmt.Sprintf(`id=%q default="f%d"`,
+					words[i-2], flows))
 			}
-			fmt.Fprintf(&body, `<sequenceFlow id="f%d" sourceRef=%q targetRef=%q>%s</sequenceFlow>`, flows, words[i-2], words[i], condition)
+			fmt.Fprintf(&body, `<sequenceFlow id="f%d" sourceRef=%q targetRef=%q>%s</sequenceFlow>`,
+				flows, words[i-2], words[i], condition)
 		}
 		body.WriteString("\n")
 	}
 	defaults = append(defaults, ` default=""`, "")
-	return xml.Header + `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="file" targetNamespace="t">` +
-		`<error id="gone" errorCode="gone"/><process id="process" isExecutable="true">` + strings.NewReplacer(defaults...).Replace(body.String()) + "</process></definitions>"
+	return xml.Header + `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" ` +
+		`xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="file" targetNamespace="t">` +
+		`<error id="gone" errorCode="gone"/><process id="process" isExecutable="true">` +
+		strings.NewReplacer(defaults...).Replace(body.String()) + "</process></definitions>"
 }
 
 func TestEveryRuleIsExplained(t *testing.T) {
@@ -85,14 +97,16 @@ func TestSkippedRulesReportNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	two, err := bpmn.Parse("two", []byte(strings.Replace(text, `process id="process"`, `process id="q"`, 1)), bpmn.Options{})
+	two, err := bpmn.Parse("two", []byte(strings.Replace(text, `process id="process"`, `process id="q"`, 1)),
+		bpmn.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if found := lint.Find([]*bpmn.Definitions{one}, nil); len(found) != 1 || found[0].Rule != "label-required" {
 		t.Errorf("got %v, want one label-required finding", found)
 	}
-	if found := lint.Find([]*bpmn.Definitions{one, two}, []string{"label-required"}); len(found) != 2 || found[0].Rule != "missing-process" {
+	if found := lint.Find([]*bpmn.Definitions{one, two}, []string{"label-required"}); len(found) != 2 ||
+		found[0].Rule != "missing-process" {
 		t.Errorf("got %v, want two missing-process findings", found)
 	}
 }

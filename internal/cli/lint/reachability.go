@@ -24,7 +24,9 @@ func successors(e *bpmn.Element) (to []*bpmn.Element, via []*bpmn.Flow) {
 
 // reachableFrom returns the elements and sequence flows reachable from starts. It does not continue past elements for
 // which stop returns true.
-func reachableFrom(starts []*bpmn.Element, stop func(*bpmn.Element) bool) (elements map[*bpmn.Element]bool, flows map[*bpmn.Flow]bool) {
+func reachableFrom(
+	starts []*bpmn.Element, stop func(*bpmn.Element) bool,
+) (elements map[*bpmn.Element]bool, flows map[*bpmn.Flow]bool) {
 	elements, flows = map[*bpmn.Element]bool{}, map[*bpmn.Flow]bool{}
 	for rest := slices.Clone(starts); len(rest) > 0; {
 		e := rest[len(rest)-1]
@@ -51,7 +53,8 @@ func reachableFrom(starts []*bpmn.Element, stop func(*bpmn.Element) bool) (eleme
 func entryPoints(scope *bpmn.Element) (list []*bpmn.Element) {
 	for _, e := range scope.Children {
 		// Event sub-processes, compensation handlers and ad-hoc activities need no incoming flow.
-		if e.Type == bpmn.StartEvent || e.Type == bpmn.EventSubProcess || e.ForCompensation || scope.Type == bpmn.AdHocSubProcess || scope.Type == bpmn.AdHocInnerInstance {
+		if e.Type == bpmn.StartEvent || e.Type == bpmn.EventSubProcess || e.ForCompensation ||
+			scope.Type == bpmn.AdHocSubProcess || scope.Type == bpmn.AdHocInnerInstance {
 			list = append(list, e)
 		}
 	}
@@ -135,7 +138,8 @@ func joinsExclusiveBranches(join, split *bpmn.Element) bool {
 
 // areDisjoint reports whether two branch sets are both non-empty and share no branch.
 func areDisjoint(a, b []bool) bool {
-	return slices.Contains(a, true) && slices.Contains(b, true) && !slices.ContainsFunc(indexes(a), func(i int) bool { return a[i] && b[i] })
+	return slices.Contains(a, true) && slices.Contains(b, true) &&
+		!slices.ContainsFunc(indexes(a), func(i int) bool { return a[i] && b[i] })
 }
 
 func indexes(list []bool) (all []int) {
@@ -173,7 +177,8 @@ func checkFakeJoin(c *pass) {
 
 // onlyEnds reports whether e is an end event or a gateway directly before one. Reaching it twice is harmless.
 func onlyEnds(e *bpmn.Element) bool {
-	return e.Type == bpmn.EndEvent || e.Type.IsGateway() && len(e.Outgoing) == 1 && e.Outgoing[0].Target.Type == bpmn.EndEvent
+	return e.Type == bpmn.EndEvent || e.Type.IsGateway() && len(e.Outgoing) == 1 &&
+		e.Outgoing[0].Target.Type == bpmn.EndEvent
 }
 
 // mergesBranches reports whether two of the incoming flows belong to different branches.

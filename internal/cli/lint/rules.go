@@ -108,7 +108,8 @@ func checkUncaughtError(c *pass) {
 
 func isErrorCaught(e *bpmn.Element) bool {
 	catches := func(via *bpmn.Element) bool {
-		return via != nil && via.Event == bpmn.ErrorEvent && (via.Error.CatchesAll() || via.Error.Code.Source == e.Error.Code.Source)
+		return via != nil && via.Event == bpmn.ErrorEvent &&
+			(via.Error.CatchesAll() || via.Error.Code.Source == e.Error.Code.Source)
 	}
 	for scope := e.Scope; scope != nil; scope = scope.Scope {
 		for _, sub := range scope.EventSubProcesses {
@@ -154,7 +155,8 @@ func checkSuperfluousGateway(c *pass) {
 
 func checkImplicitEnd(c *pass) {
 	for _, e := range c.flowNodes() {
-		ends := e.Type == bpmn.EndEvent || e.Type == bpmn.EventSubProcess || e.ForCompensation || e.Link != nil || e.Handler != nil || inAdHoc(e)
+		ends := e.Type == bpmn.EndEvent || e.Type == bpmn.EventSubProcess || e.ForCompensation || e.Link != nil ||
+			e.Handler != nil || inAdHoc(e)
 		if len(e.Outgoing) == 0 && !ends {
 			c.report(e, "ends a path without an end event")
 		}

@@ -73,7 +73,8 @@ func Open(path string) (*Store, error) {
 		return nil, fmt.Errorf("reading the profiles: %w", err)
 	}
 	if runtime.GOOS != "windows" && info.Mode().Perm()&0o077 != 0 {
-		return nil, fmt.Errorf("%s is accessible to other users (mode %04o): fix it with chmod 600", s.path, info.Mode().Perm())
+		return nil, fmt.Errorf("%s is accessible to other users (mode %04o): fix it with chmod 600",
+			s.path, info.Mode().Perm())
 	}
 	text, err := os.ReadFile(s.path)
 	if err != nil {
@@ -187,17 +188,27 @@ func (p Profile) resolveSecret(ctx context.Context) (string, error) {
 }
 
 // Environment wraps an environment lookup so that the address, credentials and tenant come only from the profile.
-func (p Profile) Environment(ctx context.Context, outer func(string) (string, bool)) (func(string) (string, bool), error) {
+func (p Profile) Environment(
+	ctx context.Context, outer func(string) (string, bool),
+) (func(string) (string, bool), error) {
 	secret, err := p.resolveSecret(ctx)
 	if err != nil {
 		return nil, err
 	}
 	overrides := map[string]string{"CAMUNDA_REST_ADDRESS": p.Address, "CAMUNDA_DEFAULT_TENANT_ID": p.Tenant}
 	if p.ClientID != "" {
-		maps.Copy(overrides, map[string]string{"CAMUNDA_CLIENT_ID": p.ClientID, "CAMUNDA_CLIENT_SECRET": secret, "CAMUNDA_OAUTH_URL": p.TokenURL,
-			"CAMUNDA_TOKEN_AUDIENCE": p.Audience, "CAMUNDA_OAUTH_SCOPE": p.Scope})
+		maps.Copy(overrides, map[string]string{
+			"CAMUNDA_CLIENT_ID":      p.ClientID,
+			"CAMUNDA_CLIENT_SECRET":  secret,
+			"CAMUNDA_OAUTH_URL":      p.TokenURL,
+			"CAMUNDA_TOKEN_AUDIENCE": p.Audience,
+			"CAMUNDA_OAUTH_SCOPE":    p.Scope,
+		})
 	} else if p.Username != "" {
-		maps.Copy(overrides, map[string]string{"CAMUNDA_BASIC_AUTH_USERNAME": p.Username, "CAMUNDA_BASIC_AUTH_PASSWORD": secret})
+		maps.Copy(overrides, map[string]string{
+			"CAMUNDA_BASIC_AUTH_USERNAME": p.Username,
+			"CAMUNDA_BASIC_AUTH_PASSWORD": secret,
+		})
 	}
 	return func(name string) (string, bool) {
 		if value, ok := overrides[name]; ok {
@@ -212,7 +223,8 @@ func (p Profile) Environment(ctx context.Context, outer func(string) (string, bo
 
 // isConnectionVariable reports whether an environment variable sets an address, credentials or a tenant.
 func isConnectionVariable(variable string) bool {
-	for _, prefix := range []string{"ZEEBE_", "CAMUNDA_REST_", "CAMUNDA_AUTH_", "CAMUNDA_BASIC_", "CAMUNDA_CLIENT_", "CAMUNDA_TOKEN_", "CAMUNDA_OAUTH_URL", "CAMUNDA_OAUTH_SCOPE",
+	for _, prefix := range []string{"ZEEBE_", "CAMUNDA_REST_", "CAMUNDA_AUTH_", "CAMUNDA_BASIC_", "CAMUNDA_CLIENT_",
+		"CAMUNDA_TOKEN_", "CAMUNDA_OAUTH_URL", "CAMUNDA_OAUTH_SCOPE",
 		"CAMUNDA_DEFAULT_TENANT", "CAMUNDA_TENANT"} {
 		if strings.HasPrefix(variable, prefix) {
 			return true

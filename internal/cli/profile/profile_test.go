@@ -17,7 +17,11 @@ func TestProfilesFileIsPrivate(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := store.Put("live", profile.Profile{Address: "https://live.example.com", Username: "ada", Secret: "s3cret"}); err != nil {
+	if err := store.Put("live", profile.Profile{
+		Address:  "https://live.example.com",
+		Username: "ada",
+		Secret:   "s3cret",
+	}); err != nil {
 		t.Fatal(err)
 	}
 	if store, err = profile.Open(path); err != nil || store.Current != "live" {
@@ -55,14 +59,23 @@ func TestOpenRejectsInvalidFile(t *testing.T) {
 }
 
 func TestProfileHidesEnvironmentCredentials(t *testing.T) {
-	outer := map[string]string{"CAMUNDA_BASIC_AUTH_PASSWORD": "other", "ZEEBE_CLIENT_SECRET": "other", "CAMUNDA_MTLS_CA_PATH": "/ca.pem"}
+	outer := map[string]string{
+		"CAMUNDA_BASIC_AUTH_PASSWORD": "other",
+		"ZEEBE_CLIENT_SECRET":         "other",
+		"CAMUNDA_MTLS_CA_PATH":        "/ca.pem",
+	}
 	lookup := func(name string) (string, bool) { value, ok := outer[name]; return value, ok }
 
 	open, err := profile.Profile{Address: "http://a"}.Environment(t.Context(), lookup)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, want := range map[string]string{"CAMUNDA_REST_ADDRESS": "http://a", "CAMUNDA_BASIC_AUTH_PASSWORD": "", "ZEEBE_CLIENT_SECRET": "", "CAMUNDA_MTLS_CA_PATH": "/ca.pem"} {
+	for name, want := range map[string]string{
+		"CAMUNDA_REST_ADDRESS":        "http://a",
+		"CAMUNDA_BASIC_AUTH_PASSWORD": "",
+		"ZEEBE_CLIENT_SECRET":         "",
+		"CAMUNDA_MTLS_CA_PATH":        "/ca.pem",
+	} {
 		if got, _ := open(name); got != want {
 			t.Errorf("%s is %q, want %q", name, got, want)
 		}
@@ -70,7 +83,11 @@ func TestProfileHidesEnvironmentCredentials(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		return
 	}
-	closed, err := profile.Profile{Address: "http://a", Username: "ada", SecretCommand: "echo from the vault; echo more"}.Environment(t.Context(), lookup)
+	closed, err := profile.Profile{
+		Address:       "http://a",
+		Username:      "ada",
+		SecretCommand: "echo from the vault; echo more",
+	}.Environment(t.Context(), lookup)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -40,7 +40,10 @@ func (s *server) bootstrapIdentity() error {
 		_, err := s.cluster.MakeAdmin(ctx, username, password)
 		return err
 	case username != "":
-		return s.cluster.Introduce(ctx, &identity.Membership{Member: identity.Ref{Type: identity.TypeUser, ID: username}, Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin}})
+		return s.cluster.Introduce(ctx, &identity.Membership{
+			Member:    identity.Ref{Type: identity.TypeUser, ID: username},
+			Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin},
+		})
 	case !s.authEnabled:
 		return nil
 	case s.cfg.AuthMethod == "oidc":
@@ -56,7 +59,8 @@ func (s *server) issueSetupKey() error {
 	key := rand.Text()
 	if s.cfg.Data == config.InMemory {
 		if s.cfg.LogFormat == "json" {
-			return errors.New("an in-memory server with authentication needs an administrator: set TUTTI_ADMIN to username:password")
+			return errors.New(
+				"an in-memory server with authentication needs an administrator: set TUTTI_ADMIN to username:password")
 		}
 	} else {
 		file := filepath.Join(s.cfg.Data, setupKeyFile)

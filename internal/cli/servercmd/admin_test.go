@@ -16,7 +16,9 @@ import (
 )
 
 // doRequest returns the response's status and body. An empty username sends no credentials.
-func doRequest(t *testing.T, client *http.Client, method, url, body, username, password string, header ...string) (int, string) {
+func doRequest(
+	t *testing.T, client *http.Client, method, url, body, username, password string, header ...string,
+) (int, string) {
 	t.Helper()
 	r, err := http.NewRequest(method, url, strings.NewReader(body))
 	if err != nil {
@@ -66,7 +68,8 @@ func TestSetupLinkSurvivesRestartsUntilUsed(t *testing.T) {
 					t.Errorf("an anonymous caller becomes administrator: %d %s", status, text)
 				}
 			case 1:
-				if status, text := doRequest(t, http.DefaultClient, "POST", api+"/setup/user", admin, "", "", "X-Setup-Key", key); status != 201 {
+				if status, text := doRequest(t, http.DefaultClient, "POST", api+"/setup/user", admin, "", "", "X-Setup-Key",
+					key); status != 201 {
 					t.Errorf("a caller with the key gets %d %s", status, text)
 				}
 			default:
@@ -76,10 +79,14 @@ func TestSetupLinkSurvivesRestartsUntilUsed(t *testing.T) {
 				if status, text := doRequest(t, http.DefaultClient, "GET", api+"/topology", "", "ada", "secret"); status != 200 {
 					t.Errorf("the administrator gets %d %s", status, text)
 				}
-				for _, c := range []struct{ username, password, want string }{{"ada", "wrong", "username or password is wrong"}, {"", "", "authentication required"}} {
+				for _, c := range []struct{ username, password, want string }{
+					{"ada", "wrong", "username or password is wrong"},
+					{"", "", "authentication required"},
+				} {
 					t.Setenv("CAMUNDA_BASIC_AUTH_USERNAME", c.username)
 					t.Setenv("CAMUNDA_BASIC_AUTH_PASSWORD", c.password)
-					if _, err := run(t, t.Context(), "status", "--address", management.URL(s.apiListener.Addr())); err == nil || !strings.Contains(err.Error(), c.want) {
+					if _, err := run(t, t.Context(), "status", "--address", management.URL(s.apiListener.Addr())); err == nil ||
+						!strings.Contains(err.Error(), c.want) {
 						t.Errorf("with the password %q the command line says %v, want %q", c.password, err, c.want)
 					}
 				}
@@ -120,7 +127,8 @@ camunda.security:
       readonly-admin.mapping-rules: [ops]
     authorizations:
       - {owner-type: ROLE, owner-id: clerk, resource-type: PROCESS_DEFINITION, resource-id: order, permissions: [CREATE_PROCESS_INSTANCE, READ_PROCESS_INSTANCE]}
-`, "CAMUNDA_SECURITY_INITIALIZATION_DEFAULTROLES_CONNECTORS_CLIENTS_0=robot", "CAMUNDA_SECURITY_INITIALIZATION_USERS_1_NAME=Bo")
+`, "CAMUNDA_SECURITY_INITIALIZATION_DEFAULTROLES_CONNECTORS_CLIENTS_0=robot",
+		"CAMUNDA_SECURITY_INITIALIZATION_USERS_1_NAME=Bo")
 	cfg.Data = t.TempDir()
 	for round := range 2 {
 		t.Run(fmt.Sprint("start ", round+1), func(t *testing.T) {
@@ -134,11 +142,14 @@ camunda.security:
 				{"POST", "/roles/connectors/clients/search", "{}", "demo demo", `"clientId":"robot"`},
 				{"POST", "/roles/readonly-admin/mapping-rules/search", "{}", "demo demo", `"mappingRuleId":"ops"`},
 				{"POST", "/authorizations/search", `{"filter":{"ownerId":"clerk"}}`, "demo demo", `"totalItems":1`},
-				{"POST", "/process-instances", `{"processDefinitionId":"order","tenantId":"north"}`, "bo secret", `"title":"NOT_FOUND"`},
-				{"POST", "/process-instances", `{"processDefinitionId":"other","tenantId":"north"}`, "bo secret", `"title":"FORBIDDEN"`},
+				{"POST", "/process-instances", `{"processDefinitionId":"order","tenantId":"north"}`, "bo secret",
+					`"title":"NOT_FOUND"`},
+				{"POST", "/process-instances", `{"processDefinitionId":"other","tenantId":"north"}`, "bo secret",
+					`"title":"FORBIDDEN"`},
 			} {
 				username, password, _ := strings.Cut(c.login, " ")
-				if status, text := doRequest(t, http.DefaultClient, c.method, api+c.path, c.body, username, password); !strings.Contains(text, c.want) {
+				if status, text := doRequest(t, http.DefaultClient, c.method, api+c.path, c.body, username,
+					password); !strings.Contains(text, c.want) {
 					t.Errorf("%s: %s: want %s, got %d %s", c.login, c.path, c.want, status, text)
 				}
 			}
@@ -148,11 +159,13 @@ camunda.security:
 
 func TestInvalidConfiguredIdentityFailsStartup(t *testing.T) {
 	for file, want := range map[string][]string{
-		`camunda.security.initialization.users: [{username: "a b", password: x}, {username: bo, password: x, email: nowhere}]`:                                {"'a b'", "'nowhere'"},
-		`camunda.security.initialization.users: [{username: ada}]`:                                                                                            {"'ada'", "needs a password"},
-		`camunda.security.initialization.default-roles.admin.users: [eve]`:                                                                                    {"the user 'eve'"},
-		`camunda.security.initialization.default-roles.boss.clients: [eve]`:                                                                                   {"the role 'boss'"},
-		`camunda.security.initialization.authorizations: [{owner-type: CLIENT, owner-id: a, resource-type: MESSAGE, resource-id: "*", permissions: [CLAIM]}]`: {"CLAIM", "[CREATE READ]"},
+		`camunda.security.initialization.users: [{username: "a b", password: x}, {username: bo, password: x, email: ` +
+			`nowhere}]`: {"'a b'", "'nowhere'"},
+		`camunda.security.initialization.users: [{username: ada}]`:          {"'ada'", "needs a password"},
+		`camunda.security.initialization.default-roles.admin.users: [eve]`:  {"the user 'eve'"},
+		`camunda.security.initialization.default-roles.boss.clients: [eve]`: {"the role 'boss'"},
+		`camunda.security.initialization.authorizations: [{owner-type: CLIENT, owner-id: a, resource-type: MESSAGE, ` +
+			`resource-id: "*", permissions: [CLAIM]}]`: {"CLAIM", "[CREATE READ]"},
 	} {
 		s, err := startServer(t.Context(), testBuild, loadConfig(t, file), new(slog.LevelVar))
 		if err == nil {

@@ -34,8 +34,15 @@ func (s *server) openBackupStore(build management.Build) error {
 	if isInsideDir(s.cfg.Data, dir) {
 		return fmt.Errorf("backup directory %s is inside the data directory and would be lost with it: use another disk", dir)
 	}
-	s.backups, err = backup.OpenRepository(backup.Options{Dir: dir, WriteArchive: s.backup, Spare: func() uint64 { return disk.Spare(dir) },
-		Retention: s.cfg.BackupRetention, Version: build.Version, Partitions: int32(s.cfg.Partitions), Logger: slog.Default()})
+	s.backups, err = backup.OpenRepository(backup.Options{
+		Dir:          dir,
+		WriteArchive: s.backup,
+		Spare:        func() uint64 { return disk.Spare(dir) },
+		Retention:    s.cfg.BackupRetention,
+		Version:      build.Version,
+		Partitions:   int32(s.cfg.Partitions),
+		Logger:       slog.Default(),
+	})
 	return err
 }
 
@@ -66,7 +73,8 @@ func parseBackupSchedule(text string) (func(time.Time) (time.Time, bool), error)
 	}
 	cron, err := schedule.ParseCron(text)
 	if err != nil {
-		return nil, fmt.Errorf("tutti.backup.schedule: expected a duration such as 6h, or a cron expression such as \"0 0 3 * * *\": %w", err)
+		return nil, fmt.Errorf(
+			"tutti.backup.schedule: expected a duration such as 6h, or a cron expression such as \"0 0 3 * * *\": %w", err)
 	}
 	return func(after time.Time) (time.Time, bool) {
 		at, ok := cron.Next(after.UnixMilli())

@@ -13,32 +13,40 @@ import (
 
 func TestBackupRestoreRoundTrip(t *testing.T) {
 	s, _ := startTestServer(t, func(c *config.Config) { c.Data = filepath.Join(t.TempDir(), "data") })
-	if out, err := run(t, context.Background(), "demo", "--pace", "0s", "--address", "http://"+s.apiListener.Addr().String()); err != nil {
+	if out, err := run(t, context.Background(), "demo", "--pace", "0s", "--address",
+		"http://"+s.apiListener.Addr().String()); err != nil {
 		t.Fatal(err, out)
 	}
 	management := "http://" + s.managementListener.Addr().String()
 	file := filepath.Join(t.TempDir(), "backup.tar")
-	if out, err := run(t, context.Background(), "backup", file, "--management-url", management); err != nil || !strings.Contains(out, "Backup saved") {
+	if out, err := run(t, context.Background(), "backup", file, "--management-url", management); err != nil ||
+		!strings.Contains(out, "Backup saved") {
 		t.Fatal(err, out)
 	}
-	if _, err := run(t, context.Background(), "backup", file, "--management-url", management); err == nil || !strings.Contains(err.Error(), "already exists") {
+	if _, err := run(t, context.Background(), "backup", file, "--management-url", management); err == nil ||
+		!strings.Contains(err.Error(), "already exists") {
 		t.Errorf("overwriting a backup: %v", err)
 	}
 	dir := filepath.Join(t.TempDir(), "restored")
-	if out, err := run(t, context.Background(), "backup", "--check", file); err != nil || !strings.Contains(out, "is intact") {
+	if out, err := run(t, context.Background(), "backup", "--check", file); err != nil ||
+		!strings.Contains(out, "is intact") {
 		t.Fatal(err, out)
 	}
-	if out, err := run(t, context.Background(), "restore", file, "--data", dir); err != nil || !strings.Contains(out, "0 active process instances, 1 finished instance,") {
+	if out, err := run(t, context.Background(), "restore", file, "--data", dir); err != nil ||
+		!strings.Contains(out, "0 active process instances, 1 finished instance,") {
 		t.Fatal(err, out)
 	}
-	if out, err := run(t, context.Background(), "verify-data", "--data", dir); err != nil || !strings.Contains(out, "is intact: 1 partition,") {
+	if out, err := run(t, context.Background(), "verify-data", "--data", dir); err != nil ||
+		!strings.Contains(out, "is intact: 1 partition,") {
 		t.Fatal(err, out)
 	}
-	if _, err := run(t, context.Background(), "restore", file, "--data", dir); err == nil || !strings.Contains(err.Error(), "not empty") {
+	if _, err := run(t, context.Background(), "restore", file, "--data", dir); err == nil ||
+		!strings.Contains(err.Error(), "not empty") {
 		t.Errorf("restoring into a non-empty directory: %v", err)
 	}
 	restored, _ := startTestServer(t, func(c *config.Config) { c.Data = dir })
-	response, err := http.Post("http://"+restored.apiListener.Addr().String()+"/v2/process-instances/search", "application/json", strings.NewReader(`{}`))
+	response, err := http.Post("http://"+restored.apiListener.Addr().String()+"/v2/process-instances/search",
+		"application/json", strings.NewReader(`{}`))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -56,7 +64,8 @@ func TestFailedBackupLeavesNoFile(t *testing.T) {
 		"http://" + s.apiListener.Addr().String():        "management address",
 		"http://127.0.0.1:1":                             "cannot connect",
 	} {
-		if _, err := run(t, context.Background(), "backup", file, "--management-url", url); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := run(t, context.Background(), "backup", file, "--management-url", url); err == nil ||
+			!strings.Contains(err.Error(), want) {
 			t.Errorf("%s: want an error containing %q, got %v", url, want, err)
 		}
 	}
@@ -82,7 +91,8 @@ func TestManagementAPIStoresRestorableBackup(t *testing.T) {
 	if metrics := get(t, management+"prometheus"); !strings.Contains(metrics, "tutti_last_backup_timestamp_seconds 1") {
 		t.Error("the last backup metric is missing")
 	}
-	if out, err := run(t, context.Background(), "restore", filepath.Join(dir, "backup-7.tar"), "--data", filepath.Join(t.TempDir(), "data")); err != nil {
+	if out, err := run(t, context.Background(), "restore", filepath.Join(dir, "backup-7.tar"), "--data",
+		filepath.Join(t.TempDir(), "data")); err != nil {
 		t.Error(err, out)
 	}
 }
@@ -108,7 +118,8 @@ func TestInvalidBackupSettingsFailStartup(t *testing.T) {
 		"cron expression":           {"--backup-schedule", "often", "--backup-dir", t.TempDir()},
 		"inside the data directory": {"--backup-dir", filepath.Join(data, "backups")},
 	} {
-		args = append([]string{"serve", "--data", data, "--listen", "127.0.0.1:0", "--management", "127.0.0.1:0", "--grpc", "off"}, args...)
+		args = append([]string{"serve", "--data", data, "--listen", "127.0.0.1:0", "--management", "127.0.0.1:0", "--grpc",
+			"off"}, args...)
 		if _, err := run(t, t.Context(), args...); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v: want an error containing %q, got %v", args, want, err)
 		}

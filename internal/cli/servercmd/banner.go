@@ -19,13 +19,15 @@ import (
 func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 	api := s.url()
 	exposed := s.isExposed()
-	slog.Info("Ready.", "api", api, "data", s.cfg.Data, "partitions", s.cfg.Partitions, "took", elapsed.Round(time.Millisecond))
+	slog.Info("Ready.", "api", api, "data", s.cfg.Data, "partitions", s.cfg.Partitions, "took",
+		elapsed.Round(time.Millisecond))
 	if exposed && !s.authEnabled {
 		slog.Warn("Authentication is off and the API is reachable from other machines. "+
 			"Use --auth on, a private network or an authenticating proxy.", "listen", s.apiListener.Addr().String())
 	}
 	if s.managementListener != nil && management.IsExposed(s.managementListener.Addr()) {
-		slog.Warn("The management address has no authentication and is reachable from other machines.", "management", s.managementListener.Addr().String())
+		slog.Warn("The management address has no authentication and is reachable from other machines.", "management",
+			s.managementListener.Addr().String())
 	}
 	if s.cfg.LogFormat == "json" {
 		if s.setupHint != "" {
@@ -68,7 +70,8 @@ func (s *server) printBanner(out io.Writer, elapsed time.Duration) {
 	if s.authEnabled {
 		loginHint = fmt.Sprintf(" (see %q for credentials)", "tutti help environment")
 	}
-	fmt.Fprintf(&banner, "\n  Try it from another terminal%s:\n\n      %s demo --address %s\n\n", loginHint, executableName(), api)
+	fmt.Fprintf(&banner, "\n  Try it from another terminal%s:\n\n      %s demo --address %s\n\n",
+		loginHint, executableName(), api)
 	_, _ = io.WriteString(out, banner.String())
 }
 

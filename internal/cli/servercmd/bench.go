@@ -53,7 +53,8 @@ Orchestration Cluster API; add --pid to measure its resource usage on this machi
 	flags.StringSliceVar(&f.options.Scenarios, "scenario", bench.Scenarios, "scenarios to run")
 	flags.DurationVar(&f.options.Duration, "duration", 10*time.Second, "measurement time per scenario")
 	flags.DurationVar(&f.options.Warmup, "warmup", 2*time.Second, "warm-up time per scenario")
-	flags.IntVar(&f.options.Connections, "connections", 32, "number of connections, each for creating instances and for completing jobs")
+	flags.IntVar(&f.options.Connections, "connections", 32,
+		"number of connections, each for creating instances and for completing jobs")
 	flags.Float64Var(&f.options.Rate, "rate", 0, "instances created per second; 0 for unlimited")
 	flags.IntVar(&f.options.Backlog, "backlog", 0, "maximum active instances; 0 for 16 per connection")
 	flags.BoolVar(&f.quiet, "quiet", false, "print only the report")

@@ -35,7 +35,9 @@ func newAuthority(t *testing.T) *authority {
 }
 
 // sign issues a certificate and writes it and its key to files. The first call creates the self-signed CA certificate.
-func (a *authority) sign(name string, life time.Duration) (certFile, keyFile string, _ *x509.Certificate, _ *ecdsa.PrivateKey) {
+func (a *authority) sign(
+	name string, life time.Duration,
+) (certFile, keyFile string, _ *x509.Certificate, _ *ecdsa.PrivateKey) {
 	a.t.Helper()
 	must := func(err error) {
 		if err != nil {
@@ -44,8 +46,14 @@ func (a *authority) sign(name string, life time.Duration) (certFile, keyFile str
 	}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	must(err)
-	template := &x509.Certificate{SerialNumber: big.NewInt(time.Now().UnixNano()), Subject: pkix.Name{CommonName: name}, NotBefore: time.Now().Add(-2 * time.Hour),
-		NotAfter: time.Now().Add(life), IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth}}
+	template := &x509.Certificate{
+		SerialNumber: big.NewInt(time.Now().UnixNano()),
+		Subject:      pkix.Name{CommonName: name},
+		NotBefore:    time.Now().Add(-2 * time.Hour),
+		NotAfter:     time.Now().Add(life),
+		IPAddresses:  []net.IP{net.IPv4(127, 0, 0, 1)},
+		ExtKeyUsage:  []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
+	}
 	parent, signer := a.cert, a.key
 	if parent == nil {
 		template.IsCA, template.BasicConstraintsValid, template.KeyUsage = true, true, x509.KeyUsageCertSign
@@ -88,8 +96,17 @@ func TestTLSClientAuth(t *testing.T) {
 	good, goodKey, _, _ := ca.sign("client", time.Hour)
 	expired, expiredKey, _, _ := ca.sign("expired", -time.Hour)
 	foreign, foreignKey, _, _ := otherCA.sign("client", time.Hour)
-	clients := map[string]*http.Client{"anonymous": ca.client("", ""), "ours": ca.client(good, goodKey), "expired": ca.client(expired, expiredKey), "foreign": ca.client(foreign, foreignKey)}
-	for auth, accepted := range map[string]string{config.None: "anonymous ours expired foreign", config.Want: "anonymous ours", config.Need: "ours"} {
+	clients := map[string]*http.Client{
+		"anonymous": ca.client("", ""),
+		"ours":      ca.client(good, goodKey),
+		"expired":   ca.client(expired, expiredKey),
+		"foreign":   ca.client(foreign, foreignKey),
+	}
+	for auth, accepted := range map[string]string{
+		config.None: "anonymous ours expired foreign",
+		config.Want: "anonymous ours",
+		config.Need: "ours",
+	} {
 		s, banner := startTestServer(t, func(c *config.Config) {
 			c.TLS = config.TLS{Certificate: server, Key: serverKey, ClientAuth: auth}
 			if auth != config.None {
@@ -108,7 +125,8 @@ func TestTLSClientAuth(t *testing.T) {
 		if status, text := doRequest(t, http.DefaultClient, "GET", s.url()+"/v2/topology", "", "", ""); status != 0 {
 			t.Errorf("a client that trusts others gets %d %s", status, text)
 		}
-		if status, _ := doRequest(t, http.DefaultClient, "GET", strings.Replace(s.url(), "https", "http", 1)+"/v2/topology", "", "", ""); status == 200 {
+		if status, _ := doRequest(t, http.DefaultClient, "GET", strings.Replace(s.url(), "https", "http", 1)+"/v2/topology",
+			"", "", ""); status == 200 {
 			t.Error("the server also accepts plain HTTP")
 		}
 	}

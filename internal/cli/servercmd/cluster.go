@@ -26,7 +26,15 @@ func (s *server) Brokers(ctx context.Context) (all []management.Broker, problem 
 		return nil, "", errNotServing
 	}
 	for _, n := range c.Nodes(ctx) {
-		b := management.Broker{ID: n.Number, State: "ACTIVE", Address: n.Address, API: n.API, Version: n.Version, Partitions: n.Partitions, Behind: n.Behind}
+		b := management.Broker{
+			ID:         n.Number,
+			State:      "ACTIVE",
+			Address:    n.Address,
+			API:        n.API,
+			Version:    n.Version,
+			Partitions: n.Partitions,
+			Behind:     n.Behind,
+		}
 		if n.Silent {
 			b.State = "SILENT"
 		}
@@ -65,14 +73,18 @@ after permanently losing a majority of the nodes.`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error { return requestAndPrintNodes(c, http.MethodGet, url, "") },
 	}
-	c.PersistentFlags().StringVar(&url, "management-url", "http://"+config.Default().Management, "management URL of any node")
+	c.PersistentFlags().StringVar(&url, "management-url", "http://"+config.Default().Management,
+		"management URL of any node")
 	c.AddCommand(&cobra.Command{
 		Use: "remove NODE", Short: "Remove a node permanently", Example: "  tutti cluster remove 2", Args: cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return requestAndPrintNodes(c, http.MethodDelete, url, "/brokers/"+args[0])
 		},
 	}, &cobra.Command{
-		Use: "transfer-leader PARTITION NODE", Short: "Transfer a partition's leadership to a node", Example: "  tutti cluster transfer-leader 1 2", Args: cobra.ExactArgs(2),
+		Use:     "transfer-leader PARTITION NODE",
+		Short:   "Transfer a partition's leadership to a node",
+		Example: "  tutti cluster transfer-leader 1 2",
+		Args:    cobra.ExactArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {
 			return requestAndPrintNodes(c, http.MethodPost, url, "/partitions/"+args[0]+"/leader/"+args[1])
 		},
@@ -82,7 +94,8 @@ after permanently losing a majority of the nodes.`,
 
 // requestAndPrintNodes sends a request to /actuator/cluster and prints the resulting node list.
 func requestAndPrintNodes(c *cobra.Command, method, url, path string) error {
-	ctx, cancel := context.WithTimeoutCause(c.Context(), 30*time.Second, errors.New("no response within 30 s: try another node"))
+	ctx, cancel := context.WithTimeoutCause(c.Context(), 30*time.Second,
+		errors.New("no response within 30 s: try another node"))
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(url, "/")+"/actuator/cluster"+path, nil)
 	if err != nil {
@@ -114,7 +127,8 @@ func requestAndPrintNodes(c *cobra.Command, method, url, path string) error {
 	w := tabwriter.NewWriter(c.OutOrStdout(), 0, 0, 3, ' ', 0)
 	fmt.Fprintln(w, "NODE\tSTATE\tADDRESS\tAPI\tLEADER OF\tLAG\tVERSION")
 	for _, b := range body.Brokers {
-		fmt.Fprintf(w, "%d\t%s\t%s\t%s\t%s\t%d\t%s\n", b.ID, b.State, b.Address, b.API, strings.Trim(fmt.Sprint(b.Partitions), "[]"), b.Behind, b.Version)
+		fmt.Fprintf(w, "%d\t%s\t%s\t%s\t%s\t%d\t%s\n",
+			b.ID, b.State, b.Address, b.API, strings.Trim(fmt.Sprint(b.Partitions), "[]"), b.Behind, b.Version)
 	}
 	if err := w.Flush(); err != nil || body.Problem == "" {
 		return err
@@ -148,12 +162,14 @@ return: that would create two clusters.`,
 				return err
 			}
 			if len(s.Answering) > 0 && !force {
-				return fmt.Errorf("other nodes are still running (%s): stop them first, or restart this node", strings.Join(s.Answering, ", "))
+				return fmt.Errorf("other nodes are still running (%s): stop them first, or restart this node",
+					strings.Join(s.Answering, ", "))
 			}
 			if err := cluster.Alone(data, slog.New(slog.NewTextHandler(os.Stderr, nil))); err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(c.OutOrStdout(), "%s is now a single-node cluster. Start it without --peers, or with --peers to let nodes with empty data directories join.\n", data)
+			_, err = fmt.Fprintf(c.OutOrStdout(), "%s is now a single-node cluster. Start it without --peers, or with "+
+				"--peers to let nodes with empty data directories join.\n", data)
 			return err
 		},
 	}

@@ -60,7 +60,8 @@ func TestClusterCommandTransfersLeadership(t *testing.T) {
 			}
 		}
 	}
-	if _, err := run(t, t.Context(), "cluster", "transfer-leader", "1", "7", url); err == nil || !strings.Contains(err.Error(), "no node 7") {
+	if _, err := run(t, t.Context(), "cluster", "transfer-leader", "1", "7", url); err == nil ||
+		!strings.Contains(err.Error(), "no node 7") {
 		t.Errorf("transfer to an unknown node: %v", err)
 	}
 	_ = servers[0].stop() // the cluster loses its quorum
@@ -71,14 +72,20 @@ func TestClusterCommandTransfersLeadership(t *testing.T) {
 		}
 	}
 	alone, _ := startTestServer(t, nil)
-	if out, err := run(t, t.Context(), "cluster", "--management-url=http://"+alone.managementListener.Addr().String()); err != nil || !strings.Contains(out, "single-node") {
+	if out, err := run(t, t.Context(), "cluster", "--management-url=http://"+
+		alone.managementListener.Addr().String()); err != nil || !strings.Contains(out, "single-node") {
 		t.Errorf("%q, %v", out, err)
 	}
 }
 
 func TestFindSelf(t *testing.T) {
 	nodes := []string{"one.invalid:26502", "127.0.0.1:26502", "two.invalid:26502"}
-	for selector, want := range map[string]string{"": nodes[1], "2": nodes[2], "one.invalid": nodes[0], "two.invalid:26502": nodes[2]} {
+	for selector, want := range map[string]string{
+		"":                  nodes[1],
+		"2":                 nodes[2],
+		"one.invalid":       nodes[0],
+		"two.invalid:26502": nodes[2],
+	} {
 		if got, err := findSelf(t.Context(), nodes, selector); err != nil || got != want {
 			t.Errorf("--node %q is %q, %v; expected %q", selector, got, err, want)
 		}
@@ -88,7 +95,8 @@ func TestFindSelf(t *testing.T) {
 			t.Errorf("--node %q was accepted", selector)
 		}
 	}
-	if _, err := findSelf(t.Context(), []string{"127.0.0.1:1", "127.0.0.1:2"}, ""); err == nil || !strings.Contains(err.Error(), "--node") {
+	if _, err := findSelf(t.Context(), []string{"127.0.0.1:1", "127.0.0.1:2"}, ""); err == nil ||
+		!strings.Contains(err.Error(), "--node") {
 		t.Errorf("two nodes of this machine: %v", err)
 	}
 	for node, at := range map[string]string{"127.0.0.1:1": "127.0.0.1:1", "one:2": ":2", "localhost:3": "localhost:3"} {

@@ -19,7 +19,8 @@ func connectorOptions(cfg config.Config) (o connector.Options, err error) {
 	if !cfg.Connectors.Enabled {
 		return o, nil
 	}
-	if o.Secrets, err = connector.ReadSecrets(os.Environ(), cfg.Connectors.SecretPrefix, cfg.Connectors.SecretsFile); err != nil {
+	if o.Secrets, err = connector.ReadSecrets(os.Environ(), cfg.Connectors.SecretPrefix,
+		cfg.Connectors.SecretsFile); err != nil {
 		return o, err
 	}
 	if o.Egress.Allow, err = connector.ParseHosts(cfg.Connectors.Allow); err != nil {
@@ -45,7 +46,8 @@ func (s *server) startConnectors(o connector.Options) (err error) {
 			o.Egress.ManagementPorts = append(o.Egress.ManagementPorts, port)
 		}
 	}
-	o.Cluster, err = client.New(client.WithoutEnvironment(), client.WithAuth(client.NoAuth()), client.WithLogger(slog.Default()), client.WithMaxResponseSize(1<<30),
+	o.Cluster, err = client.New(client.WithoutEnvironment(), client.WithAuth(client.NoAuth()),
+		client.WithLogger(slog.Default()), client.WithMaxResponseSize(1<<30),
 		client.WithHTTPClient(&http.Client{Transport: local.Transport{Handler: s.cluster.Part("connectors", "connectors")}}))
 	if err != nil {
 		return err

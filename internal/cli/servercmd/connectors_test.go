@@ -34,7 +34,8 @@ func deployGuideModel(t *testing.T, s *server, name, username, password string, 
 	}
 	_, _ = io.WriteString(part, strings.NewReplacer(changes...).Replace(string(model)))
 	_ = w.Close()
-	if status, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/deployments", form.String(), username, password, "Content-Type", w.FormDataContentType()); status != 200 {
+	if status, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/deployments", form.String(), username,
+		password, "Content-Type", w.FormDataContentType()); status != 200 {
 		t.Fatalf("deploying %s: %d %s", name, status, text)
 	}
 }
@@ -50,7 +51,9 @@ func TestRESTConnectorRunsWithoutLoggingSecrets(t *testing.T) {
 		login              string
 	}{
 		"auth off": {config.Off, "", "", `source="noAuth" target="authentication.type"`},
-		"auth on":  {config.On, "ada", "c4nary", `source="basic" target="authentication.type" /><zeebe:input source="ada" target="authentication.username" /><zeebe:input source="{{secrets.PASSWORD}}" target="authentication.password"`},
+		"auth on": {config.On, "ada", "c4nary", `source="basic" target="authentication.type" />` +
+			`<zeebe:input source="ada" target="authentication.username" />` +
+			`<zeebe:input source="{{secrets.PASSWORD}}" target="authentication.password"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, _ := startTestServer(t, func(cfg *config.Config) {
@@ -60,8 +63,10 @@ func TestRESTConnectorRunsWithoutLoggingSecrets(t *testing.T) {
 				}
 			})
 			_, port, _ := net.SplitHostPort(s.apiListener.Addr().String())
-			deployGuideModel(t, s, "ask.bpmn", c.username, c.password, "127.0.0.1:8080", "127.0.0.1:"+port, `source="noAuth" target="authentication.type"`, c.login)
-			status, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/process-instances", `{"processDefinitionId":"ask","awaitCompletion":true}`, c.username, c.password)
+			deployGuideModel(t, s, "ask.bpmn", c.username, c.password, "127.0.0.1:8080", "127.0.0.1:"+port,
+				`source="noAuth" target="authentication.type"`, c.login)
+			status, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/process-instances",
+				`{"processDefinitionId":"ask","awaitCompletion":true}`, c.username, c.password)
 			if status != 200 || !strings.Contains(text, `"variables":{"version":"8.`) {
 				t.Errorf("the instance ends with %d %s", status, text)
 			}
@@ -73,16 +78,21 @@ func TestRESTConnectorRunsWithoutLoggingSecrets(t *testing.T) {
 }
 
 func TestWebhookNeedsNoLoginButRejectsCrossOrigin(t *testing.T) {
-	s, _ := startTestServer(t, func(c *config.Config) { c.Auth, c.Admin, c.Connectors.Enabled = config.On, "ada:secret", true })
+	s, _ := startTestServer(t, func(c *config.Config) {
+		c.Auth, c.Admin, c.Connectors.Enabled = config.On, "ada:secret", true
+	})
 	deployGuideModel(t, s, "hello.bpmn", "ada", "secret")
 	hook := s.url() + "/inbound/hello"
-	if status, text := doRequest(t, http.DefaultClient, "POST", hook, `{"name":"Bo"}`, "", ""); status != 202 || !strings.HasPrefix(text, `{"hello":"Bo","instance":"2`) {
+	if status, text := doRequest(t, http.DefaultClient, "POST", hook, `{"name":"Bo"}`, "", ""); status != 202 ||
+		!strings.HasPrefix(text, `{"hello":"Bo","instance":"2`) {
 		t.Errorf("the webhook returns %d %s", status, text)
 	}
-	if status, text := doRequest(t, http.DefaultClient, "POST", hook, `{}`, "", "", "Origin", "http://evil.example"); status != 403 {
+	if status, text := doRequest(t, http.DefaultClient, "POST", hook, `{}`, "", "", "Origin",
+		"http://evil.example"); status != 403 {
 		t.Errorf("a cross-origin request gets %d %s", status, text)
 	}
-	if _, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/user-tasks/search", `{}`, "ada", "secret"); !strings.Contains(text, `"totalItems":1`) {
+	if _, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/user-tasks/search", `{}`, "ada",
+		"secret"); !strings.Contains(text, `"totalItems":1`) {
 		t.Errorf("after one request there are the tasks %s", text)
 	}
 	without, _ := startTestServer(t, nil)
@@ -94,13 +104,16 @@ func TestWebhookNeedsNoLoginButRejectsCrossOrigin(t *testing.T) {
 func TestInvalidConnectorSettingsFailStartup(t *testing.T) {
 	for want, change := range map[string]func(*config.Connectors){
 		"expected a file with the secrets of connectors": func(c *config.Connectors) { c.SecretsFile = "/nowhere" },
-		"tutti.connectors.allow: expected names such as": func(c *config.Connectors) { c.Allow = []string{"http://example.com"} },
-		"tutti.connectors.deny: expected names such as":  func(c *config.Connectors) { c.Deny = []string{"a:80"} },
+		"tutti.connectors.allow: expected names such as": func(c *config.Connectors) {
+			c.Allow = []string{"http://example.com"}
+		},
+		"tutti.connectors.deny: expected names such as": func(c *config.Connectors) { c.Deny = []string{"a:80"} },
 	} {
 		cfg := config.Default()
 		cfg.Data, cfg.Listen, cfg.Management, cfg.Connectors.Enabled = config.InMemory, "127.0.0.1:0", config.Off, true
 		change(&cfg.Connectors)
-		if s, err := startServer(t.Context(), testBuild, cfg, new(slog.LevelVar)); err == nil || !strings.Contains(err.Error(), want) {
+		if s, err := startServer(t.Context(), testBuild, cfg, new(slog.LevelVar)); err == nil ||
+			!strings.Contains(err.Error(), want) {
 			t.Errorf("want %q, got %v", want, err)
 			if err == nil {
 				_ = s.stop()

@@ -34,7 +34,8 @@ func coverageCommand() *cobra.Command {
 					return err
 				}
 			}
-			_, err = fmt.Fprintf(c.OutOrStdout(), "\n%d of %d operations are implemented, %d return 501.\n", built, len(operations), len(operations)-built)
+			_, err = fmt.Fprintf(c.OutOrStdout(), "\n%d of %d operations are implemented, %d return 501.\n",
+				built, len(operations), len(operations)-built)
 			return err
 		},
 	}

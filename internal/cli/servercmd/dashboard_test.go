@@ -96,7 +96,8 @@ func checkMetricsDocumented(t *testing.T, lines []string) {
 	}
 	var exported []string
 	for _, line := range lines {
-		if words := strings.Fields(line); len(words) == 4 && words[1] == "TYPE" && !strings.HasPrefix(words[2], "go_") && !strings.HasPrefix(words[2], "process_") {
+		if words := strings.Fields(line); len(words) == 4 && words[1] == "TYPE" && !strings.HasPrefix(words[2], "go_") &&
+			!strings.HasPrefix(words[2], "process_") {
 			exported = append(exported, words[2])
 		}
 	}

@@ -62,7 +62,8 @@ func (f *demoFlags) run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return clientcmd.Explain(cluster, err)
 	}
-	_, err = fmt.Fprintf(out, "\nInspect the instance:\n\n    %s get %s --address %s\n", executableName(), instance, cluster.Address())
+	_, err = fmt.Fprintf(out, "\nInspect the instance:\n\n    %s get %s --address %s\n",
+		executableName(), instance, cluster.Address())
 	return err
 }
 
@@ -72,7 +73,9 @@ func isReachable(ctx context.Context, cluster *client.Client) bool {
 	return err == nil || errors.Is(err, client.ErrUnauthorized)
 }
 
-func (f *demoFlags) runOn(ctx context.Context, out io.Writer, cluster *client.Client) (client.ProcessInstanceKey, error) {
+func (f *demoFlags) runOn(
+	ctx context.Context, out io.Writer, cluster *client.Client,
+) (client.ProcessInstanceKey, error) {
 	model, err := examples.Files.ReadFile(exampleModel)
 	if err != nil {
 		return "", fmt.Errorf("reading the example: %w", err)

@@ -44,7 +44,12 @@ func (s *server) serveGRPC(handler http.Handler, metrics prometheus.Registerer) 
 	if s.grpcListener == nil {
 		return
 	}
-	s.grpc = grpc.NewServer(grpc.Options{Handler: handler, TLS: s.tls, MaxMessage: s.cfg.MaxBodySize, MaxDeployment: s.cfg.MaxDeploymentSize})
+	s.grpc = grpc.NewServer(grpc.Options{
+		Handler:       handler,
+		TLS:           s.tls,
+		MaxMessage:    s.cfg.MaxBodySize,
+		MaxDeployment: s.cfg.MaxDeploymentSize,
+	})
 	metrics.MustRegister(s.grpc.Metrics())
 	go func() {
 		if err := s.grpc.Serve(s.grpcListener); err != nil {

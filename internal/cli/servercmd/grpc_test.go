@@ -32,7 +32,8 @@ func grpcPartitionCount(t *testing.T, at net.Addr, by credentials.TransportCrede
 
 func TestGRPCListenAddress(t *testing.T) {
 	s, banner := startTestServer(t, func(c *config.Config) { c.GRPC, c.Partitions = "auto:0", 3 })
-	if n := grpcPartitionCount(t, s.grpcListener.Addr(), insecure.NewCredentials()); n != 3 || !strings.Contains(banner, s.grpcListener.Addr().String()) {
+	if n := grpcPartitionCount(t, s.grpcListener.Addr(), insecure.NewCredentials()); n != 3 ||
+		!strings.Contains(banner, s.grpcListener.Addr().String()) {
 		t.Errorf("%d partitions at %v, and the banner is\n%s", n, s.grpcListener.Addr(), banner)
 	}
 	if s, _ := startTestServer(t, nil); s.grpcListener != nil {

@@ -41,7 +41,12 @@ func (s *server) health() management.Report {
 		return management.Report{Started: state == stopping, Live: true}
 	}
 	health := cluster.Health()
-	report := management.Report{Started: true, Ready: health.Ready, Live: health.Live, Components: map[string]management.Component{}}
+	report := management.Report{
+		Started:    true,
+		Ready:      health.Ready,
+		Live:       health.Live,
+		Components: map[string]management.Component{},
+	}
 	for name, problem := range health.Components {
 		component := management.Component{Status: management.Up}
 		if problem != "" {

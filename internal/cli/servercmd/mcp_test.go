@@ -13,7 +13,8 @@ const listTools = `{"jsonrpc":"2.0","id":1,"method":"tools/list"}`
 // listToolsStatus sends an MCP tools/list request with the given Host header.
 func listToolsStatus(t *testing.T, s *server, host string) (status int) {
 	t.Helper()
-	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, s.url()+"/mcp/cluster", strings.NewReader(listTools))
+	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, s.url()+"/mcp/cluster",
+		strings.NewReader(listTools))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -45,17 +45,21 @@ func TestSystemdIsNotified(t *testing.T) {
 func TestHealthCommand(t *testing.T) {
 	s, _ := startTestServer(t, nil)
 	management := "http://" + s.managementListener.Addr().String()
-	if out, err := run(t, t.Context(), "health", "--management-url", management); err != nil || !strings.Contains(out, "is healthy") {
+	if out, err := run(t, t.Context(), "health", "--management-url", management); err != nil ||
+		!strings.Contains(out, "is healthy") {
 		t.Errorf("%v %s", err, out)
 	}
 	s.lifecycle.set(stopping, s.cluster)
-	if _, err := run(t, t.Context(), "health", "--management-url", management); err == nil || !strings.Contains(err.Error(), "not ready") {
+	if _, err := run(t, t.Context(), "health", "--management-url", management); err == nil ||
+		!strings.Contains(err.Error(), "not ready") {
 		t.Errorf("a server that stops: %v", err)
 	}
-	if _, err := run(t, t.Context(), "health", "--management-url", "http://"+s.apiListener.Addr().String()); err == nil || !strings.Contains(err.Error(), "management address") {
+	if _, err := run(t, t.Context(), "health", "--management-url", "http://"+s.apiListener.Addr().String()); err == nil ||
+		!strings.Contains(err.Error(), "management address") {
 		t.Errorf("another address: %v", err)
 	}
-	if _, err := run(t, t.Context(), "health", "--management-url", "http://127.0.0.1:1"); err == nil || !strings.Contains(err.Error(), config.Default().Management) && !strings.Contains(err.Error(), "--management-url") {
+	if _, err := run(t, t.Context(), "health", "--management-url", "http://127.0.0.1:1"); err == nil ||
+		!strings.Contains(err.Error(), config.Default().Management) && !strings.Contains(err.Error(), "--management-url") {
 		t.Errorf("no server: %v", err)
 	}
 }

@@ -32,7 +32,14 @@ func (s *server) peerOptions(ctx context.Context) (*tutti.Several, error) {
 	listen := func() (net.Listener, error) {
 		return management.Listen(cmp.Or(c.NodeListen, peerListenAddress(self)), "peers")
 	}
-	return &tutti.Several{Nodes: nodes, Self: self, Listen: listen, Secret: c.ClusterSecret, Patience: c.ElectionTimeout, Quit: ctx.Done()}, nil
+	return &tutti.Several{
+		Nodes:    nodes,
+		Self:     self,
+		Listen:   listen,
+		Secret:   c.ClusterSecret,
+		Patience: c.ElectionTimeout,
+		Quit:     ctx.Done(),
+	}, nil
 }
 
 // resolvePeers expands a single DNS name with several addresses into one peer per address.
@@ -70,7 +77,9 @@ func findSelf(ctx context.Context, nodes []string, selector string) (string, err
 		return nodes[index], nil
 	}
 	if selector != "" {
-		if at := slices.IndexFunc(nodes, func(n string) bool { return n == selector || strings.HasPrefix(n, selector+":") }); at >= 0 {
+		if at := slices.IndexFunc(nodes, func(n string) bool {
+			return n == selector || strings.HasPrefix(n, selector+":")
+		}); at >= 0 {
 			return nodes[at], nil
 		}
 		return "", fmt.Errorf("--node: expected one of the nodes (%s), found %q", strings.Join(nodes, ", "), selector)
@@ -82,7 +91,8 @@ func findSelf(ctx context.Context, nodes []string, selector string) (string, err
 		}
 	}
 	if len(local) != 1 {
-		return "", fmt.Errorf("%d peers have a local address, expected 1: select this node with --node (%s)", len(local), strings.Join(nodes, ", "))
+		return "", fmt.Errorf("%d peers have a local address, expected 1: select this node with --node (%s)",
+			len(local), strings.Join(nodes, ", "))
 	}
 	return local[0], nil
 }

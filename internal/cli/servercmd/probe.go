@@ -28,7 +28,8 @@ Otherwise the command prints the reason and fails. Use it in probes and scripts.
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			client := http.Client{Timeout: 5 * time.Second}
-			request, err := http.NewRequestWithContext(c.Context(), http.MethodGet, strings.TrimSuffix(url, "/")+"/actuator/health", nil)
+			request, err := http.NewRequestWithContext(c.Context(), http.MethodGet,
+				strings.TrimSuffix(url, "/")+"/actuator/health", nil)
 			if err != nil {
 				return err
 			}
@@ -42,7 +43,8 @@ Otherwise the command prints the reason and fails. Use it in probes and scripts.
 				Components map[string]management.Component
 			}
 			if err := json.NewDecoder(response.Body).Decode(&body); err != nil || body.Status == "" {
-				return fmt.Errorf("response %s has no health status; check that --management-url is the management address", response.Status)
+				return fmt.Errorf("response %s has no health status; check that --management-url is the management address",
+					response.Status)
 			}
 			if body.Status == management.Up {
 				_, err := fmt.Fprintln(c.OutOrStdout(), "The server is healthy.")

@@ -118,7 +118,8 @@ func checkBackup(c *cobra.Command, name string) error {
 	if !found.Sums {
 		checksums = "no checksums, so only truncation was checked"
 	}
-	_, err = fmt.Fprintf(c.OutOrStdout(), "%s is intact: %s, %d files, %.1f MB; %s.\n", name, describeBackup(found), found.Files, float64(found.Bytes)/1e6, checksums)
+	_, err = fmt.Fprintf(c.OutOrStdout(), "%s is intact: %s, %d files, %.1f MB; %s.\n",
+		name, describeBackup(found), found.Files, float64(found.Bytes)/1e6, checksums)
 	return err
 }
 

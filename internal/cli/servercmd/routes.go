@@ -13,7 +13,9 @@ import (
 
 // withExtraRoutes adds the documentation, connector webhooks and MCP server to api. Other requests bypass the mux,
 // which would redirect unclean paths instead of letting the API return 404.
-func withExtraRoutes(cfg config.Config, api http.Handler, connectors *connector.Connectors, build management.Build) http.Handler {
+func withExtraRoutes(
+	cfg config.Config, api http.Handler, connectors *connector.Connectors, build management.Build,
+) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle(docsite.Path, docsite.NewHandler())
 	if connectors != nil {

@@ -34,7 +34,8 @@ func TestSecretsAreNeverLoggedOrStored(t *testing.T) {
 	slog.SetDefault(slog.New(slog.NewJSONHandler(log, &slog.HandlerOptions{Level: slog.LevelDebug})))
 	t.Cleanup(func() { slog.SetDefault(before) })
 	dir := t.TempDir()
-	secrets := []string{"c4nary-of-ada", "c4nary-of-bob", "c4nary-guessed", "c4nary-token", "c4nary-cookie", "c4nary-changed"}
+	secrets := []string{"c4nary-of-ada", "c4nary-of-bob", "c4nary-guessed", "c4nary-token", "c4nary-cookie",
+		"c4nary-changed"}
 	s, banner := startTestServer(t, func(c *config.Config) {
 		c.Data, c.Auth, c.Admin, c.LogLevel = dir, config.On, "ada:"+secrets[0], "debug"
 	})
@@ -57,10 +58,12 @@ func TestSecretsAreNeverLoggedOrStored(t *testing.T) {
 		t.Fatal(err)
 	}
 	browser := &http.Client{Jar: jar}
-	if status, text := doRequest(t, browser, "POST", at+"/console/login", `{"username":"bob","password":"`+secrets[5]+`"}`, "", ""); status >= 300 {
+	if status, text := doRequest(t, browser, "POST", at+"/console/login", `{"username":"bob","password":"`+secrets[5]+`"}`,
+		"", ""); status >= 300 {
 		t.Errorf("bob cannot log in: %d %s", status, text)
 	}
-	if status, text := doRequest(t, browser, "GET", at+"/v2/authentication/me", "", "", ""); !strings.Contains(text, "bob") {
+	if status, text := doRequest(t, browser, "GET", at+"/v2/authentication/me", "", "", ""); !strings.Contains(text,
+		"bob") {
 		t.Errorf("bob is %d %s", status, text)
 	}
 	r, err := http.NewRequest("GET", at, nil)

@@ -86,7 +86,10 @@ func configSources(c *cobra.Command) config.Sources {
 }
 
 // serve runs a server until ctx is done or a listener fails.
-func serve(ctx context.Context, out io.Writer, build management.Build, cfg config.Config, level *slog.LevelVar, startedAt time.Time, browse bool) error {
+func serve(
+	ctx context.Context, out io.Writer, build management.Build, cfg config.Config, level *slog.LevelVar,
+	startedAt time.Time, browse bool,
+) error {
 	for {
 		s, err := startServer(ctx, build, cfg, level)
 		if errors.Is(err, cluster.ErrEndedEarly) {
@@ -150,7 +153,9 @@ type server struct {
 
 // startServer opens the listeners first, so that a busy port fails before the data directory is touched. The management
 // endpoints serve probes while the cluster opens.
-func startServer(ctx context.Context, build management.Build, cfg config.Config, level *slog.LevelVar) (_ *server, err error) {
+func startServer(
+	ctx context.Context, build management.Build, cfg config.Config, level *slog.LevelVar,
+) (_ *server, err error) {
 	s := &server{build: build, cfg: cfg, failed: make(chan error, 2), backupSlot: make(chan struct{}, 1)}
 	defer func() {
 		if err != nil {
@@ -181,7 +186,14 @@ func startServer(ctx context.Context, build management.Build, cfg config.Config,
 	}
 	if s.managementListener != nil {
 		s.management = management.NewServer(rest.Protect(allowedHosts(cfg), management.Handler(management.Sources{
-			Health: management.HealthFunc(s.health), Registry: registry, Build: build, Level: level, Backup: s.backup, Repository: s.backups, Cluster: s, Pprof: cfg.Pprof,
+			Health:     management.HealthFunc(s.health),
+			Registry:   registry,
+			Build:      build,
+			Level:      level,
+			Backup:     s.backup,
+			Repository: s.backups,
+			Cluster:    s,
+			Pprof:      cfg.Pprof,
 		})))
 		go s.serveHTTP(s.management, s.managementListener)
 	}
@@ -226,7 +238,14 @@ func clusterOptions(cfg config.Config, build management.Build, address string) t
 	}
 	var listeners []tutti.GlobalListener
 	for _, l := range cfg.GlobalListeners {
-		listeners = append(listeners, tutti.GlobalListener{ID: l.ID, Type: l.Type, Events: l.Events, Retries: l.Retries, Priority: l.Priority, After: l.After})
+		listeners = append(listeners, tutti.GlobalListener{
+			ID:       l.ID,
+			Type:     l.Type,
+			Events:   l.Events,
+			Retries:  l.Retries,
+			Priority: l.Priority,
+			After:    l.After,
+		})
 	}
 	stores := map[string]tutti.DocumentStore{}
 	for name, store := range cfg.DocumentStores {
@@ -236,25 +255,55 @@ func clusterOptions(cfg config.Config, build management.Build, address string) t
 		}
 	}
 	o := tutti.Options{
-		DocumentStores: stores, DocumentStore: cfg.DocumentStore,
-		Data: data, Partitions: cfg.Partitions, Logger: slog.Default(), Version: build.Version, Address: address, Hosts: allowedHosts(cfg), TrustedProxies: cfg.TrustedProxies,
-		RetentionAge: cfg.HistoryRetention, RequestTimeout: cfg.RequestTimeout, ExpressionTimeout: cfg.ExpressionTimeout,
-		IDPattern:     cfg.IDPattern,
-		RebuildSearch: cfg.Reindex, NoUpgradeCopy: !cfg.BackupBeforeUpgrade, BodyLimit: cfg.MaxBodySize, DeploymentLimit: cfg.MaxDeploymentSize, DocumentsLimit: cfg.MaxDocumentsSize,
-		Unrestricted: cfg.DisableAuthorizations, Tenants: cfg.MultiTenancy, GlobalListeners: listeners, UniqueBusinessIDs: cfg.UniqueBusinessIDs,
+		DocumentStores:       stores,
+		DocumentStore:        cfg.DocumentStore,
+		Data:                 data,
+		Partitions:           cfg.Partitions,
+		Logger:               slog.Default(),
+		Version:              build.Version,
+		Address:              address,
+		Hosts:                allowedHosts(cfg),
+		TrustedProxies:       cfg.TrustedProxies,
+		RetentionAge:         cfg.HistoryRetention,
+		RequestTimeout:       cfg.RequestTimeout,
+		ExpressionTimeout:    cfg.ExpressionTimeout,
+		IDPattern:            cfg.IDPattern,
+		RebuildSearch:        cfg.Reindex,
+		NoUpgradeCopy:        !cfg.BackupBeforeUpgrade,
+		BodyLimit:            cfg.MaxBodySize,
+		DeploymentLimit:      cfg.MaxDeploymentSize,
+		DocumentsLimit:       cfg.MaxDocumentsSize,
+		Unrestricted:         cfg.DisableAuthorizations,
+		Tenants:              cfg.MultiTenancy,
+		GlobalListeners:      listeners,
+		UniqueBusinessIDs:    cfg.UniqueBusinessIDs,
 		GatewayDocumentOrder: cfg.GatewayDocumentOrder,
 	}
 	if p := cfg.OIDC; cfg.AuthMethod == "oidc" {
-		o.OIDC = &tutti.OIDC{Issuer: p.Issuer, KeysURL: p.JWKSetURL, LoginURL: p.AuthorizationURL, TokenURL: p.TokenURL, ClientID: p.ClientID, ClientSecret: p.ClientSecret,
-			RedirectURL: p.RedirectURL, Scope: p.Scope, Audiences: p.Audiences, UsernameClaim: p.UsernameClaim, ClientClaim: p.ClientClaim, GroupsClaim: p.GroupsClaim,
-			PreferUser: p.PreferUser, Skew: time.Duration(p.ClockSkew)}
+		o.OIDC = &tutti.OIDC{
+			Issuer:        p.Issuer,
+			KeysURL:       p.JWKSetURL,
+			LoginURL:      p.AuthorizationURL,
+			TokenURL:      p.TokenURL,
+			ClientID:      p.ClientID,
+			ClientSecret:  p.ClientSecret,
+			RedirectURL:   p.RedirectURL,
+			Scope:         p.Scope,
+			Audiences:     p.Audiences,
+			UsernameClaim: p.UsernameClaim,
+			ClientClaim:   p.ClientClaim,
+			GroupsClaim:   p.GroupsClaim,
+			PreferUser:    p.PreferUser,
+			Skew:          time.Duration(p.ClockSkew),
+		}
 	}
 	return o
 }
 
 // isExposed reports whether the REST or gRPC API listens on a non-loopback address.
 func (s *server) isExposed() bool {
-	return management.IsExposed(s.apiListener.Addr()) || s.grpcListener != nil && management.IsExposed(s.grpcListener.Addr())
+	return management.IsExposed(s.apiListener.Addr()) ||
+		s.grpcListener != nil && management.IsExposed(s.grpcListener.Addr())
 }
 
 // url returns the API's base URL for local clients.

@@ -148,8 +148,14 @@ func TestStartupErrorsAreActionable(t *testing.T) {
 		args []string
 		want string
 	}{
-		"busy port":          {[]string{"serve", "--data", "memory", "--listen", busy.Addr().String()}, "choose another address with --listen"},
-		"busy management":    {[]string{"--data", "memory", "--listen", "127.0.0.1:0", "--management", busy.Addr().String()}, "--management"},
+		"busy port": {
+			[]string{"serve", "--data", "memory", "--listen", busy.Addr().String()},
+			"choose another address with --listen",
+		},
+		"busy management": {
+			[]string{"--data", "memory", "--listen", "127.0.0.1:0", "--management", busy.Addr().String()},
+			"--management",
+		},
 		"locked directory":   {[]string{"--data", dir, "--listen", "127.0.0.1:0", "--management", "off"}, "another process"},
 		"a file":             {[]string{"--data", file, "--listen", "127.0.0.1:0", "--management", "off"}, "is a file"},
 		"wrong number":       {[]string{"--partitions", "x"}, "--partitions: expected a whole number"},
@@ -179,7 +185,8 @@ func TestServeEndsWithItsContext(t *testing.T) {
 
 func TestDemoRunsInMemory(t *testing.T) {
 	var out bytes.Buffer // the command itself would use a server on the default port, if one is running
-	if err := (&demoFlags{timeout: time.Minute}).runInMemory(t.Context(), &out); err != nil || !strings.Contains(out.String(), "completed in") {
+	if err := (&demoFlags{timeout: time.Minute}).runInMemory(t.Context(), &out); err != nil ||
+		!strings.Contains(out.String(), "completed in") {
 		t.Errorf("%v\n%s", err, out.String())
 	}
 }
@@ -187,7 +194,8 @@ func TestDemoRunsInMemory(t *testing.T) {
 func TestDemoWithAuthentication(t *testing.T) {
 	s, _ := startTestServer(t, func(c *config.Config) { c.Auth, c.Admin = config.On, "ada:secret" })
 	t.Setenv("CAMUNDA_REST_ADDRESS", s.url())
-	if out, err := run(t, t.Context(), "demo", "--pace", "0s"); err == nil || !strings.Contains(err.Error(), "authentication required") {
+	if out, err := run(t, t.Context(), "demo", "--pace", "0s"); err == nil ||
+		!strings.Contains(err.Error(), "authentication required") {
 		t.Errorf("an anonymous caller gets %v\n%s", err, out)
 	}
 	t.Setenv("CAMUNDA_BASIC_AUTH_USERNAME", "ada")
@@ -214,7 +222,8 @@ func TestBenchPrintsOneObject(t *testing.T) {
 	if err != nil || json.Unmarshal([]byte(out), &report) != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	if one := report.OneTask; one.Completed == 0 || one.Left != 0 || one.Failed != 0 || report.StraightThrough.ManyConnections.Completed == 0 {
+	if one := report.OneTask; one.Completed == 0 || one.Left != 0 || one.Failed != 0 ||
+		report.StraightThrough.ManyConnections.Completed == 0 {
 		t.Errorf("%s", out)
 	}
 }
@@ -222,13 +231,15 @@ func TestBenchPrintsOneObject(t *testing.T) {
 func TestCrossSiteRequestsAreRejected(t *testing.T) {
 	s, _ := startTestServer(t, nil)
 	api, management := "http://"+s.apiListener.Addr().String(), "http://"+s.managementListener.Addr().String()
-	form := "--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"a.form\"\r\n\r\n{\"id\":\"a\"}\r\n--b--\r\n"
+	form := "--b\r\nContent-Disposition: form-data; name=\"resources\"; " +
+		"filename=\"a.form\"\r\n\r\n{\"id\":\"a\"}\r\n--b--\r\n"
 	for _, c := range []struct{ name, method, url, host, kind, body string }{
 		{"deploy with a form", "POST", api + "/v2/deployments", "", "multipart/form-data; boundary=b", form},
 		{"turn back the clock", "POST", api + "/v2/clock/reset", "", "", ""},
 		{"DNS rebinding", "POST", api + "/v2/process-instances/search", "evil.com", "application/json", "{}"},
 		{"read the metrics", "GET", management + "/actuator/prometheus", "evil.com", "", ""},
-		{"change the log level", "POST", management + "/actuator/loggers/ROOT", "", "application/json", `{"configuredLevel":"DEBUG"}`},
+		{"change the log level", "POST", management + "/actuator/loggers/ROOT", "", "application/json",
+			`{"configuredLevel":"DEBUG"}`},
 	} {
 		r, err := http.NewRequest(c.method, c.url, strings.NewReader(c.body))
 		if err != nil {

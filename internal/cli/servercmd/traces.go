@@ -23,7 +23,9 @@ func (s *server) startTraces(registry *prometheus.Registry) *tutti.Traces {
 	}
 	s.traces = tutti.NewTraces(*o)
 	registry.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{Name: "tutti_spans_dropped_total",
-		Help: "Spans dropped because the collector did not accept them in time."}, func() float64 { return float64(s.traces.Dropped()) }))
+		Help: "Spans dropped because the collector did not accept them in time."}, func() float64 {
+		return float64(s.traces.Dropped())
+	}))
 	return s.traces
 }
 

@@ -31,7 +31,8 @@ func (c *collector) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			ScopeSpans []struct{ Spans []receivedSpan }
 		}
 	}
-	if err := json.NewDecoder(r.Body).Decode(&body); err != nil || r.URL.Path != "/v1/traces" || r.Header.Get("X-Key") != "a b" {
+	if err := json.NewDecoder(r.Body).Decode(&body); err != nil || r.URL.Path != "/v1/traces" ||
+		r.Header.Get("X-Key") != "a b" {
 		w.WriteHeader(http.StatusBadRequest)
 		return
 	}
@@ -69,11 +70,14 @@ func TestInstanceAndWorkerShareOneTrace(t *testing.T) {
 	deployGuideModel(t, s, "ask.bpmn", "", "")
 	workerSpans := tracetest.NewInMemoryExporter()
 	provider := trace.NewTracerProvider(trace.WithSyncer(workerSpans))
-	work := clientotel.Handler(func(context.Context, *client.Job) (client.Object, error) { return client.Object{}, nil }, clientotel.WithTracerProvider(provider))
+	work := clientotel.Handler(func(context.Context, *client.Job) (client.Object, error) {
+		return client.Object{}, nil
+	}, clientotel.WithTracerProvider(provider))
 	if err := c.NewWorker("io.camunda:http-json:1", work).Start(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	status, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/process-instances", `{"processDefinitionId":"ask","awaitCompletion":true}`, "", "")
+	status, text := doRequest(t, http.DefaultClient, "POST", s.url()+"/v2/process-instances",
+		`{"processDefinitionId":"ask","awaitCompletion":true}`, "", "")
 	if status != 200 {
 		t.Fatalf("the instance ends with %d %s", status, text)
 	}
@@ -87,13 +91,15 @@ func TestInstanceAndWorkerShareOneTrace(t *testing.T) {
 	for id := range received.spans {
 		paths[received.path(id)] = true
 	}
-	for _, want := range []string{"ask", "ask > Begun", "ask > Ask for the version", "ask > Ask for the version > job io.camunda:http-json:1", "ask > Version known"} {
+	for _, want := range []string{"ask", "ask > Begun", "ask > Ask for the version",
+		"ask > Ask for the version > job io.camunda:http-json:1", "ask > Version known"} {
 		if !paths[want] {
 			t.Errorf("there is no span %q among %v", want, paths)
 		}
 	}
 	spans := workerSpans.GetSpans()
-	if len(spans) != 1 || received.path(spans[0].Parent.SpanID().String()) != "ask > Ask for the version > job io.camunda:http-json:1" ||
+	if len(spans) != 1 ||
+		received.path(spans[0].Parent.SpanID().String()) != "ask > Ask for the version > job io.camunda:http-json:1" ||
 		received.spans[spans[0].Parent.SpanID().String()].TraceID != spans[0].SpanContext.TraceID().String() {
 		t.Errorf("the worker's spans are %s", strings.TrimSpace(fmt.Sprintf("%+v", spans)))
 	}

@@ -11,8 +11,13 @@ type assertion = func(*tuttitest.Instance) *tuttitest.Instance
 
 func assertInstance(o *object) func(*execution) {
 	i, state, incidents := readInstanceSelector(o), o.string("state"), o.string("hasActiveIncidents")
-	is := map[string]assertion{"": nil, "IS_ACTIVE": (*tuttitest.Instance).IsActive, "IS_COMPLETED": (*tuttitest.Instance).IsCompleted,
-		"IS_TERMINATED": (*tuttitest.Instance).IsTerminated, "IS_CREATED": func(i *tuttitest.Instance) *tuttitest.Instance { return i }}
+	is := map[string]assertion{
+		"":              nil,
+		"IS_ACTIVE":     (*tuttitest.Instance).IsActive,
+		"IS_COMPLETED":  (*tuttitest.Instance).IsCompleted,
+		"IS_TERMINATED": (*tuttitest.Instance).IsTerminated,
+		"IS_CREATED":    func(i *tuttitest.Instance) *tuttitest.Instance { return i },
+	}
 	verify, known := is[state]
 	if !known {
 		o.reportUnknownState(state)
@@ -43,11 +48,15 @@ func (o *object) reportUnknownState(state string) {
 	o.r.errorf(o.node, "%s has no state %q", o.description, state)
 }
 
-var elementStates = map[string]client.ElementInstanceState{"IS_ACTIVE": client.ElementInstanceActive, "IS_COMPLETED": client.ElementInstanceCompleted,
-	"IS_TERMINATED": client.ElementInstanceTerminated}
+var elementStates = map[string]client.ElementInstanceState{
+	"IS_ACTIVE":     client.ElementInstanceActive,
+	"IS_COMPLETED":  client.ElementInstanceCompleted,
+	"IS_TERMINATED": client.ElementInstanceTerminated,
+}
 
 func assertElement(o *object) func(*execution) {
-	i, element, name, times := readInstanceSelector(o), readElementRef(o.requiredObject("elementSelector"), "elementName"), o.string("state"), o.number("amount", 1)
+	i, element, name, times := readInstanceSelector(o), readElementRef(o.requiredObject("elementSelector"), "elementName"),
+		o.string("state"), o.number("amount", 1)
 	state, known := elementStates[name]
 	if !known {
 		o.reportUnknownState(name)
@@ -72,9 +81,13 @@ func assertElements(o *object) func(*execution) {
 		elements = append(elements, readElementRef(o.r.object(node, "an element selector"), "elementName"))
 	}
 	verify := map[string]func(*tuttitest.Instance, ...string) *tuttitest.Instance{
-		"IS_ACTIVE": (*tuttitest.Instance).WaitsAt, "IS_ACTIVE_EXACTLY": (*tuttitest.Instance).WaitsOnlyAt, "IS_COMPLETED": (*tuttitest.Instance).Passed,
-		"IS_COMPLETED_IN_ORDER": (*tuttitest.Instance).PassedInOrder, "IS_TERMINATED": (*tuttitest.Instance).HasTerminatedElements, "IS_NOT_ACTIVATED": (*tuttitest.Instance).NeverReached,
-		"IS_NOT_ACTIVE": nil,
+		"IS_ACTIVE":             (*tuttitest.Instance).WaitsAt,
+		"IS_ACTIVE_EXACTLY":     (*tuttitest.Instance).WaitsOnlyAt,
+		"IS_COMPLETED":          (*tuttitest.Instance).Passed,
+		"IS_COMPLETED_IN_ORDER": (*tuttitest.Instance).PassedInOrder,
+		"IS_TERMINATED":         (*tuttitest.Instance).HasTerminatedElements,
+		"IS_NOT_ACTIVATED":      (*tuttitest.Instance).NeverReached,
+		"IS_NOT_ACTIVE":         nil,
 	}
 	assert, known := verify[state]
 	if !known {
@@ -112,20 +125,26 @@ func (p *execution) elementsInState(i *tuttitest.Instance, state client.ElementI
 
 func assertSubscription(o *object) func(*execution) {
 	i, message, state := readInstanceSelector(o), o.requiredObject("messageSelector"), o.string("state")
-	name, key, hasKey := message.requiredString("messageName"), message.string("correlationKey"), message.has("correlationKey")
+	name, key, hasKey := message.requiredString("messageName"), message.string("correlationKey"),
+		message.has("correlationKey")
 	if state != "IS_WAITING" && state != "IS_NOT_WAITING" && state != "IS_CORRELATED" {
 		o.reportUnknownState(state)
 	}
 	return func(p *execution) {
 		it := i(p)
-		filter := client.MessageSubscriptionFilter{ProcessInstanceKey: client.Eq(it.Key()), MessageName: client.Eq(name), MessageSubscriptionState: client.Eq(client.MessageSubscriptionCreated)}
+		filter := client.MessageSubscriptionFilter{
+			ProcessInstanceKey:       client.Eq(it.Key()),
+			MessageName:              client.Eq(name),
+			MessageSubscriptionState: client.Eq(client.MessageSubscriptionCreated),
+		}
 		if state == "IS_CORRELATED" {
 			filter.MessageSubscriptionState = client.Eq(client.MessageSubscriptionCorrelated)
 		}
 		if hasKey {
 			filter.CorrelationKey = client.Eq(key)
 		}
-		found, err := p.Client().SearchMessageSubscriptions(p.t.ctx, client.MessageSubscriptionSearchQuery{Filter: filter, Page: client.Limit(1)})
+		found, err := p.Client().SearchMessageSubscriptions(p.t.ctx, client.MessageSubscriptionSearchQuery{Filter: filter,
+			Page: client.Limit(1)})
 		if err != nil {
 			p.t.Fatalf("reading the message subscriptions of %s: %v", it, err)
 		}
@@ -138,8 +157,13 @@ func assertSubscription(o *object) func(*execution) {
 func assertTask(o *object) func(*execution) {
 	task, state, element := readTaskSelector(o), o.string("state"), o.string("elementId")
 	checks := readTaskChecks(o)
-	states := map[string]client.UserTaskState{"": "", "IS_CREATED": client.UserTaskCreated, "IS_COMPLETED": client.UserTaskCompleted, "IS_CANCELED": client.UserTaskCanceled,
-		"IS_FAILED": client.UserTaskFailed}
+	states := map[string]client.UserTaskState{
+		"":             "",
+		"IS_CREATED":   client.UserTaskCreated,
+		"IS_COMPLETED": client.UserTaskCompleted,
+		"IS_CANCELED":  client.UserTaskCanceled,
+		"IS_FAILED":    client.UserTaskFailed,
+	}
 	want, known := states[state]
 	if !known {
 		o.reportUnknownState(state)

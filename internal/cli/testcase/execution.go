@@ -25,8 +25,10 @@ func (p *execution) instance(processID string) *tuttitest.Instance {
 		return p.current
 	}
 	if processID == "" { // a message, signal or timer started the instance
-		found, err := p.Client().SearchProcessInstances(p.t.Context(), client.ProcessInstanceSearchQuery{Page: client.Limit(1),
-			Sort: []client.Sort[client.ProcessInstanceSortField]{client.Desc(client.ProcessInstanceSortByProcessInstanceKey)}})
+		found, err := p.Client().SearchProcessInstances(p.t.Context(), client.ProcessInstanceSearchQuery{
+			Page: client.Limit(1),
+			Sort: []client.Sort[client.ProcessInstanceSortField]{client.Desc(client.ProcessInstanceSortByProcessInstanceKey)},
+		})
 		if err != nil || len(found.Items) == 0 {
 			p.t.Fatalf("expected a process instance, but none was started yet")
 		}
@@ -36,7 +38,9 @@ func (p *execution) instance(processID string) *tuttitest.Instance {
 	if len(list) == 0 {
 		p.t.Fatalf("expected an instance of process %s, but there is none", processID)
 	}
-	if p.current != nil && slices.ContainsFunc(list, func(i *tuttitest.Instance) bool { return i.Key() == p.current.Key() }) {
+	if p.current != nil && slices.ContainsFunc(list, func(i *tuttitest.Instance) bool {
+		return i.Key() == p.current.Key()
+	}) {
 		return p.current
 	}
 	return list[len(list)-1]
@@ -53,8 +57,11 @@ func (p *execution) mustExample(processID, elementID string) map[string]any {
 
 // hasOpenTask reports whether the element has an open user task.
 func (p *execution) hasOpenTask(i *tuttitest.Instance, elementID string) bool {
-	found, err := p.Client().SearchUserTasks(p.t.Context(), client.UserTaskSearchQuery{Page: client.Limit(1), Filter: client.UserTaskFilter{
-		ProcessInstanceKey: i.Key(), ElementID: elementID, State: client.Eq(client.UserTaskCreated)}})
+	found, err := p.Client().SearchUserTasks(p.t.Context(), client.UserTaskSearchQuery{
+		Page: client.Limit(1),
+		Filter: client.UserTaskFilter{
+			ProcessInstanceKey: i.Key(), ElementID: elementID, State: client.Eq(client.UserTaskCreated)},
+	})
 	if err != nil {
 		p.t.Fatalf("looking for a user task at %s: %v", elementID, err)
 	}

@@ -26,10 +26,18 @@ func readExpect(o *object) func(*execution) {
 		name string
 		read func(*object, string) check
 	}{
-		{"state", readState}, {"active", listCheckReader((*tuttitest.Instance).WaitsOnlyAt)}, {"path", listCheckReader((*tuttitest.Instance).PassedInOrder)},
-		{"terminated", listCheckReader((*tuttitest.Instance).HasTerminatedElements)}, {"never", listCheckReader((*tuttitest.Instance).NeverReached)}, {"variables", readVariables},
-		{"noVariables", listCheckReader((*tuttitest.Instance).HasNoVariable)}, {"incident", readIncident}, {"message", readMessage}, {"task", readTask},
-		{"jobs", readJobs}, {"decisions", readDecisions},
+		{"state", readState},
+		{"active", listCheckReader((*tuttitest.Instance).WaitsOnlyAt)},
+		{"path", listCheckReader((*tuttitest.Instance).PassedInOrder)},
+		{"terminated", listCheckReader((*tuttitest.Instance).HasTerminatedElements)},
+		{"never", listCheckReader((*tuttitest.Instance).NeverReached)},
+		{"variables", readVariables},
+		{"noVariables", listCheckReader((*tuttitest.Instance).HasNoVariable)},
+		{"incident", readIncident},
+		{"message", readMessage},
+		{"task", readTask},
+		{"jobs", readJobs},
+		{"decisions", readDecisions},
 	} {
 		if e.has(known.name) {
 			checks = append(checks, known.read(e, known.name))

@@ -86,7 +86,10 @@ var instructions = map[string]func(*object) func(*execution){
 		}
 	},
 	"COMPLETE_JOB_USER_TASK_LISTENER": func(o *object) func(*execution) {
-		job, result := readJobSelector(o), client.JobResultUserTask{DeniedReason: o.string("deniedReason"), Corrections: readCorrections(o, "corrections")}
+		job, result := readJobSelector(o), client.JobResultUserTask{
+			DeniedReason: o.string("deniedReason"),
+			Corrections:  readCorrections(o, "corrections"),
+		}
 		if o.bool("denied") {
 			result.Denied = client.NotNull(true)
 		}
@@ -99,8 +102,12 @@ var instructions = map[string]func(*object) func(*execution){
 		return func(p *execution) { job(p).Throw(code, orNil(variables)) }
 	},
 	"PUBLISH_MESSAGE": func(o *object) func(*execution) {
-		m := client.MessagePublicationRequest{Name: o.requiredString("name"), CorrelationKey: o.string("correlationKey"), MessageID: o.string("messageId"),
-			TimeToLive: client.Duration(time.Duration(o.number("timeToLive", 0)) * time.Millisecond)}
+		m := client.MessagePublicationRequest{
+			Name:           o.requiredString("name"),
+			CorrelationKey: o.string("correlationKey"),
+			MessageID:      o.string("messageId"),
+			TimeToLive:     client.Duration(time.Duration(o.number("timeToLive", 0)) * time.Millisecond),
+		}
 		variables := o.variables("variables")
 		return func(p *execution) {
 			m.Variables = client.Vars(variables)
@@ -120,7 +127,8 @@ var instructions = map[string]func(*object) func(*execution){
 		return func(p *execution) { p.EvaluateConditions(orNil(variables)) }
 	},
 	"EVALUATE_DECISION": func(o *object) func(*execution) {
-		id, variables := o.requiredObject("decisionDefinitionSelector").requiredString("decisionDefinitionId"), o.variables("variables")
+		id, variables := o.requiredObject("decisionDefinitionSelector").requiredString("decisionDefinitionId"),
+			o.variables("variables")
 		return func(p *execution) { p.evaluated[id] = p.Evaluate(id, orNil(variables)) }
 	},
 	"INCREASE_TIME": func(o *object) func(*execution) {
@@ -141,7 +149,8 @@ var instructions = map[string]func(*object) func(*execution){
 		if element := readElementSelector(o, "elementSelector"); element != nil {
 			return func(p *execution) {
 				e := i(p).Element(element(p)).Result()
-				err := p.Client().CreateElementInstanceVariables(p.t.ctx, e.ElementInstanceKey, client.SetVariableRequest{Variables: client.Vars(variables), Local: true})
+				err := p.Client().CreateElementInstanceVariables(p.t.ctx, e.ElementInstanceKey,
+					client.SetVariableRequest{Variables: client.Vars(variables), Local: true})
 				if err != nil {
 					p.t.Fatalf("setting variables at %s: %v", e.ElementID, err)
 				}
@@ -159,17 +168,21 @@ var instructions = map[string]func(*object) func(*execution){
 }
 
 func readCreate(o *object) func(*execution) {
-	creation := client.ProcessInstanceCreationInstructionByID{ProcessDefinitionID: o.requiredObject("processDefinitionSelector").requiredString("processDefinitionId")}
+	creation := client.ProcessInstanceCreationInstructionByID{
+		ProcessDefinitionID: o.requiredObject("processDefinitionSelector").requiredString("processDefinitionId"),
+	}
 	variables := o.variables("variables")
 	for _, node := range o.items("startInstructions", false) {
 		at := o.r.object(node, "a start instruction")
-		creation.StartInstructions = append(creation.StartInstructions, client.ProcessInstanceCreationStartInstruction{ElementID: at.requiredString("elementId")})
+		creation.StartInstructions = append(creation.StartInstructions,
+			client.ProcessInstanceCreationStartInstruction{ElementID: at.requiredString("elementId")})
 		at.rejectUnknownFields()
 	}
 	for _, node := range o.items("runtimeInstructions", false) {
 		at := o.r.object(node, "a runtime instruction")
 		at.string("type") // only one type exists
-		creation.RuntimeInstructions = append(creation.RuntimeInstructions, client.ProcessInstanceCreationTerminateInstruction{AfterElementID: at.requiredString("afterElementId")})
+		creation.RuntimeInstructions = append(creation.RuntimeInstructions,
+			client.ProcessInstanceCreationTerminateInstruction{AfterElementID: at.requiredString("afterElementId")})
 		at.rejectUnknownFields()
 	}
 	return func(p *execution) {
@@ -182,10 +195,16 @@ func readCreate(o *object) func(*execution) {
 
 func readCompleteAdHoc(o *object) func(*execution) {
 	job, variables := readJobSelector(o), o.variables("variables")
-	result := client.JobResultAdHocSubProcess{IsCompletionConditionFulfilled: o.bool("completionConditionFulfilled"), IsCancelRemainingInstances: o.bool("cancelRemainingInstances")}
+	result := client.JobResultAdHocSubProcess{
+		IsCompletionConditionFulfilled: o.bool("completionConditionFulfilled"),
+		IsCancelRemainingInstances:     o.bool("cancelRemainingInstances"),
+	}
 	for _, node := range o.items("activateElements", false) {
 		at := o.r.object(node, "an element to activate")
-		result.ActivateElements = append(result.ActivateElements, client.JobResultActivateElement{ElementID: at.requiredString("elementId"), Variables: client.Vars(at.variables("variables"))})
+		result.ActivateElements = append(result.ActivateElements, client.JobResultActivateElement{
+			ElementID: at.requiredString("elementId"),
+			Variables: client.Vars(at.variables("variables")),
+		})
 		at.rejectUnknownFields()
 	}
 	return func(p *execution) {
@@ -246,7 +265,11 @@ func readJobSelector(o *object) func(*execution) *tuttitest.Job {
 	return func(p *execution) *tuttitest.Job {
 		i, at := p.instance(process), element
 		if at == "" {
-			filter := client.JobFilter{ProcessInstanceKey: client.Eq(i.Key()), Type: client.Eq(jobType), State: client.In(client.JobCreated, client.JobFailed, client.JobRetriesUpdated)}
+			filter := client.JobFilter{
+				ProcessInstanceKey: client.Eq(i.Key()),
+				Type:               client.Eq(jobType),
+				State:              client.In(client.JobCreated, client.JobFailed, client.JobRetriesUpdated),
+			}
 			found, err := p.Client().SearchJobs(p.t.ctx, client.JobSearchQuery{Filter: filter, Page: client.Limit(1)})
 			if err != nil || len(found.Items) == 0 {
 				p.t.Fatalf("%s: expected an open job of type %q, but there is none", i, jobType)

@@ -34,7 +34,8 @@ func (t *recorder) Skipped() bool            { return false }
 func (t *recorder) Cleanup(do func())        { t.cleanups = append(t.cleanups, do) }
 
 func (t *recorder) Errorf(format string, args ...any) {
-	t.failures = append(t.failures, Failure{fmt.Sprintf("%s:%d", t.path, t.current.line), t.current.name, fmt.Sprintf(format, args...)})
+	t.failures = append(t.failures, Failure{fmt.Sprintf("%s:%d", t.path, t.current.line), t.current.name,
+		fmt.Sprintf(format, args...)})
 }
 
 func (t *recorder) Fatalf(format string, args ...any) {

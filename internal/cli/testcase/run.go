@@ -58,7 +58,13 @@ func (c Case) execute(t *recorder, m *modelSet) error {
 	if !c.clock.IsZero() {
 		opts = append(opts, tuttitest.At(c.clock))
 	}
-	p := &execution{Cluster: tuttitest.New(t, opts...), t: t, workers: map[string]*tuttitest.JobMock{}, modelSet: m, evaluated: map[string]*tuttitest.Decision{}}
+	p := &execution{
+		Cluster:   tuttitest.New(t, opts...),
+		t:         t,
+		workers:   map[string]*tuttitest.JobMock{},
+		modelSet:  m,
+		evaluated: map[string]*tuttitest.Decision{},
+	}
 	if _, err := p.Client().CreateDeployment(t.ctx, client.CreateDeploymentRequest{Resources: m.files}); err != nil {
 		return err
 	}

@@ -18,14 +18,28 @@ func init() {
 		name string
 		read func(*object) func(*execution)
 	}{
-		{"start", readStart}, {"expect", readExpect}, {"complete", readComplete}, {"assign", readAssign}, {"throw", readThrow}, {"fail", readFail},
-		{"publish", readPublish}, {"signal", readSignal}, {"advance", readAdvance}, {"set", readSet}, {"resolve", readResolve}, {"cancel", readCancel},
+		{"start", readStart},
+		{"expect", readExpect},
+		{"complete", readComplete},
+		{"assign", readAssign},
+		{"throw", readThrow},
+		{"fail", readFail},
+		{"publish", readPublish},
+		{"signal", readSignal},
+		{"advance", readAdvance},
+		{"set", readSet},
+		{"resolve", readResolve},
+		{"cancel", readCancel},
 		{"decide", readDecide},
 	}
 }
 
 func readStart(o *object) func(*execution) {
-	creation := client.ProcessInstanceCreationInstructionByID{ProcessDefinitionID: o.requiredString("start"), BusinessID: o.string("businessId"), Tags: o.strings("tags")}
+	creation := client.ProcessInstanceCreationInstructionByID{
+		ProcessDefinitionID: o.requiredString("start"),
+		BusinessID:          o.string("businessId"),
+		Tags:                o.strings("tags"),
+	}
 	variables := o.variables("variables")
 	return func(p *execution) {
 		if variables != nil {
@@ -37,7 +51,8 @@ func readStart(o *object) func(*execution) {
 
 // readComplete parses a step that completes the user task or job at an element.
 func readComplete(o *object) func(*execution) {
-	element, variables, process, denied := o.requiredString("complete"), o.variables("variables"), o.string("process"), o.string("denied")
+	element, variables, process, denied := o.requiredString("complete"), o.variables("variables"), o.string("process"),
+		o.string("denied")
 	return func(p *execution) {
 		i := p.instance(process)
 		if denied != "" {
@@ -61,7 +76,8 @@ func orNil(variables map[string]any) any {
 }
 
 func readAssign(o *object) func(*execution) {
-	element, user, process, denied := o.requiredString("assign"), o.requiredString("assignee"), o.string("process"), o.string("denied")
+	element, user, process, denied := o.requiredString("assign"), o.requiredString("assignee"), o.string("process"),
+		o.string("denied")
 	return func(p *execution) {
 		task := p.instance(process).Task(element)
 		if denied != "" {
@@ -73,7 +89,8 @@ func readAssign(o *object) func(*execution) {
 }
 
 func readThrow(o *object) func(*execution) {
-	element, code, variables, process := o.requiredString("throw"), o.requiredString("errorCode"), o.variables("variables"), o.string("process")
+	element, code, variables, process := o.requiredString("throw"), o.requiredString("errorCode"),
+		o.variables("variables"), o.string("process")
 	return func(p *execution) { p.instance(process).Job(element).Throw(code, orNil(variables)) }
 }
 
@@ -83,7 +100,11 @@ func readFail(o *object) func(*execution) {
 }
 
 func readPublish(o *object) func(*execution) {
-	m := client.MessagePublicationRequest{Name: o.requiredString("publish"), CorrelationKey: o.string("correlationKey"), MessageID: o.string("messageId")}
+	m := client.MessagePublicationRequest{
+		Name:           o.requiredString("publish"),
+		CorrelationKey: o.string("correlationKey"),
+		MessageID:      o.string("messageId"),
+	}
 	variables := o.variables("variables")
 	var expiry func(time.Time) time.Time
 	if o.has("timeToLive") {

@@ -11,11 +11,13 @@ import (
 	"github.com/cockroachdb/datadriven"
 )
 
-var models = []string{"../../../tuttitest/testdata/order.bpmn", "../../../tuttitest/testdata/support.bpmn", "../../../client/testdata/discount.dmn"}
+var models = []string{"../../../tuttitest/testdata/order.bpmn", "../../../tuttitest/testdata/support.bpmn",
+	"../../../client/testdata/discount.dmn"}
 
 func runFile(t *testing.T, f *File, models []string) (all []Result) {
 	t.Helper()
-	if err := Run(t.Context(), f, models, func(string) bool { return true }, func(r Result) { all = append(all, r) }); err != nil {
+	if err := Run(t.Context(), f, models, func(string) bool { return true },
+		func(r Result) { all = append(all, r) }); err != nil {
 		t.Fatal(err)
 	}
 	return all
@@ -68,11 +70,16 @@ func TestFailureMessages(t *testing.T) {
 
 func TestWriteJUnit(t *testing.T) {
 	var b bytes.Buffer
-	err := WriteJUnit(&b, []Result{{File: "a", Name: "good"}, {File: "a", Name: "b & c", Failures: []Failure{{"a:3", "expect", "1 < 2\nmore"}}}, {File: "b", Name: "good"}})
+	err := WriteJUnit(&b, []Result{
+		{File: "a", Name: "good"},
+		{File: "a", Name: "b & c", Failures: []Failure{{"a:3", "expect", "1 < 2\nmore"}}},
+		{File: "b", Name: "good"},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, part := range []string{`<testsuite name="a" tests="2" failures="1"`, `name="b &amp; c"`, `message="1 &lt; 2"`, `<testsuite name="b" tests="1" failures="0"`} {
+	for _, part := range []string{`<testsuite name="a" tests="2" failures="1"`, `name="b &amp; c"`, `message="1 &lt; 2"`,
+		`<testsuite name="b" tests="1" failures="0"`} {
 		if !strings.Contains(b.String(), part) {
 			t.Errorf("there is no %s in\n%s", part, b.String())
 		}
@@ -97,9 +104,11 @@ func TestDeploymentFailureIsReportedOnce(t *testing.T) {
 
 func TestExampleOutputMustBeObject(t *testing.T) {
 	m := &modelSet{elements: map[string]string{}, examples: map[elementRef]string{}}
-	m.index("a.bpmn", []byte(`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
+	m.index("a.bpmn",
+		[]byte(`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="n">
 <process id="p" isExecutable="true"><startEvent id="s"><extensionElements><zeebe:properties><zeebe:property name="camundaModeler:exampleOutputJson" value="[1]"/></zeebe:properties></extensionElements></startEvent></process></definitions>`))
-	if _, err := m.example("p", "s"); err == nil || !strings.Contains(err.Error(), `expected the example data of s to be a JSON object, found "[1]"`) {
+	if _, err := m.example("p", "s"); err == nil ||
+		!strings.Contains(err.Error(), `expected the example data of s to be a JSON object, found "[1]"`) {
 		t.Errorf("%v", err)
 	}
 	if example, err := m.example("p", "other"); example != nil || err != nil {
@@ -109,7 +118,9 @@ func TestExampleOutputMustBeObject(t *testing.T) {
 
 func TestFileWithTooManyValuesIsRejected(t *testing.T) {
 	list := strings.Repeat("1,", maxValues)
-	if _, err := parse("file", []byte("tests: [{name: a, steps: [{start: a, variables: {list: ["+list+"]}}, {start: a, variables: {b: 1}}]}]")); err == nil || !strings.Contains(err.Error(), "expected at most 100000 values") {
+	if _, err := parse("file", []byte("tests: [{name: a, steps: [{start: a, variables: {list: ["+list+
+		"]}}, {start: a, variables: {b: 1}}]}]")); err == nil ||
+		!strings.Contains(err.Error(), "expected at most 100000 values") {
 		t.Errorf("%v", err)
 	}
 }

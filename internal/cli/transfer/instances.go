@@ -43,7 +43,9 @@ func (t *Transfer) VersionsInUse(ctx context.Context) (map[client.ProcessDefinit
 // activeRootInstances iterates over the source's active instances that have no parent.
 func (t *Transfer) activeRootInstances(ctx context.Context) func(func(client.ProcessInstanceResult, error) bool) {
 	return func(yield func(client.ProcessInstanceResult, error) bool) {
-		for i, err := range t.From.AllProcessInstances(ctx, client.ProcessInstanceSearchQuery{Filter: client.ProcessInstanceFilter{State: client.Eq(client.ProcessInstanceActive)}}) {
+		for i, err := range t.From.AllProcessInstances(ctx, client.ProcessInstanceSearchQuery{
+			Filter: client.ProcessInstanceFilter{State: client.Eq(client.ProcessInstanceActive)},
+		}) {
 			if _, called := i.ParentProcessInstanceKey.Get(); err == nil && called {
 				continue
 			}
@@ -94,12 +96,19 @@ type targetVersion struct {
 	model *bpmn.Process
 }
 
-func (t *Transfer) findTargetVersion(ctx context.Context, instance client.ProcessInstanceResult) (*targetVersion, error) {
+func (t *Transfer) findTargetVersion(
+	ctx context.Context, instance client.ProcessInstanceResult,
+) (*targetVersion, error) {
 	source, err := t.From.GetProcessDefinitionXML(ctx, instance.ProcessDefinitionKey)
 	if err != nil {
 		return nil, err
 	}
-	query := client.ProcessDefinitionSearchQuery{Filter: client.ProcessDefinitionFilter{ProcessDefinitionID: client.Eq(instance.ProcessDefinitionID), TenantID: instance.TenantID}}
+	query := client.ProcessDefinitionSearchQuery{
+		Filter: client.ProcessDefinitionFilter{
+			ProcessDefinitionID: client.Eq(instance.ProcessDefinitionID),
+			TenantID:            instance.TenantID,
+		},
+	}
 	for p, err := range t.To.AllProcessDefinitions(ctx, query) {
 		if err != nil {
 			return nil, err
@@ -130,10 +139,14 @@ func (t *Transfer) copyInstance(ctx context.Context, i client.ProcessInstanceRes
 		return "", skipError("its version of the process could not be deployed")
 	}
 	if same, err := t.existsInTarget(ctx, i); same || err != nil {
-		return "", cmp.Or(err, error(skipError("the target already has this instance: it is the same cluster or a restored copy")))
+		return "", cmp.Or(err,
+			error(skipError("the target already has this instance: it is the same cluster or a restored copy")))
 	}
 	tag := importTag(i)
-	before, err := t.To.SearchProcessInstances(ctx, client.ProcessInstanceSearchQuery{Filter: client.ProcessInstanceFilter{Tags: []string{tag}}, Page: client.Limit(1)})
+	before, err := t.To.SearchProcessInstances(ctx, client.ProcessInstanceSearchQuery{
+		Filter: client.ProcessInstanceFilter{Tags: []string{tag}},
+		Page:   client.Limit(1),
+	})
 	if err != nil {
 		return "", err
 	}
@@ -148,12 +161,18 @@ func (t *Transfer) copyInstance(ctx context.Context, i client.ProcessInstanceRes
 	if err != nil {
 		return "", err
 	}
-	creation := client.ProcessInstanceCreationInstructionByKey{ProcessDefinitionKey: v.key, Variables: variables, Tags: append(slices.Clone(i.Tags), tag), BusinessID: i.BusinessID.Or("")}
+	creation := client.ProcessInstanceCreationInstructionByKey{
+		ProcessDefinitionKey: v.key,
+		Variables:            variables,
+		Tags:                 append(slices.Clone(i.Tags), tag),
+		BusinessID:           i.BusinessID.Or(""),
+	}
 	if i.TenantID != "<default>" {
 		creation.TenantID = i.TenantID
 	}
 	for _, id := range elements {
-		creation.StartInstructions = append(creation.StartInstructions, client.ProcessInstanceCreationStartInstruction{ElementID: id})
+		creation.StartInstructions = append(creation.StartInstructions,
+			client.ProcessInstanceCreationStartInstruction{ElementID: id})
 	}
 	started, err := t.To.CreateProcessInstance(ctx, creation)
 	if err != nil {
@@ -163,9 +182,16 @@ func (t *Transfer) copyInstance(ctx context.Context, i client.ProcessInstanceRes
 }
 
 // startElements returns the IDs of the instance's active elements, or a skipError if a copy cannot start there.
-func (t *Transfer) startElements(ctx context.Context, i client.ProcessInstanceResult, v *targetVersion) (ids []string, err error) {
+func (t *Transfer) startElements(
+	ctx context.Context, i client.ProcessInstanceResult, v *targetVersion,
+) (ids []string, err error) {
 	scopes := map[string]string{}
-	query := client.ElementInstanceSearchQuery{Filter: client.ElementInstanceFilter{ProcessInstanceKey: i.ProcessInstanceKey, State: client.Eq(client.ElementInstanceActive)}}
+	query := client.ElementInstanceSearchQuery{
+		Filter: client.ElementInstanceFilter{
+			ProcessInstanceKey: i.ProcessInstanceKey,
+			State:              client.Eq(client.ElementInstanceActive),
+		},
+	}
 	for e, err := range t.From.AllElementInstances(ctx, query) {
 		if err != nil {
 			return nil, err
@@ -174,8 +200,10 @@ func (t *Transfer) startElements(ctx context.Context, i client.ProcessInstanceRe
 		case client.ElementInstanceTypeProcess:
 		case client.ElementInstanceTypeSubProcess:
 			scopes[string(e.ElementInstanceKey)] = e.ElementID
-		case client.ElementInstanceTypeMultiInstanceBody, client.ElementInstanceTypeAdHocSubProcess, client.ElementInstanceTypeEventSubProcess, client.ElementInstanceTypeCallActivity:
-			return nil, skipError(fmt.Sprintf("cannot start an instance inside %s (%s)", e.ElementID, strings.ToLower(strings.ReplaceAll(string(e.Type), "_", " "))))
+		case client.ElementInstanceTypeMultiInstanceBody, client.ElementInstanceTypeAdHocSubProcess,
+			client.ElementInstanceTypeEventSubProcess, client.ElementInstanceTypeCallActivity:
+			return nil, skipError(fmt.Sprintf("cannot start an instance inside %s (%s)",
+				e.ElementID, strings.ToLower(strings.ReplaceAll(string(e.Type), "_", " "))))
 		default:
 			ids = append(ids, e.ElementID)
 		}
@@ -183,7 +211,9 @@ func (t *Transfer) startElements(ctx context.Context, i client.ProcessInstanceRe
 	if len(ids) == 0 {
 		return nil, skipError("the instance has no active element: retry shortly")
 	}
-	for variable, err := range t.From.AllVariables(ctx, client.VariableSearchQuery{Filter: client.VariableFilter{ProcessInstanceKey: client.Eq(i.ProcessInstanceKey)}}) {
+	for variable, err := range t.From.AllVariables(ctx, client.VariableSearchQuery{
+		Filter: client.VariableFilter{ProcessInstanceKey: client.Eq(i.ProcessInstanceKey)},
+	}) {
 		if err != nil {
 			return nil, err
 		}

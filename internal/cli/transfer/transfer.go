@@ -108,12 +108,18 @@ func (t *Transfer) reportMissingForms(all []resource) {
 		}
 		for _, process := range model.Processes {
 			for _, e := range process.Elements {
-				if e.UserTask == nil || e.UserTask.Form == nil || !e.UserTask.Form.ID.Static || reported[e.UserTask.Form.ID.Source+".form"] {
+				if e.UserTask == nil || e.UserTask.Form == nil || !e.UserTask.Form.ID.Static ||
+					reported[e.UserTask.Form.ID.Source+".form"] {
 					continue
 				}
 				id := e.UserTask.Form.ID.Source
 				reported[id+".form"] = true
-				t.OnItem(Item{Kind: "form", ID: id, SkipReason: "the API exposes only the forms of open user tasks; deploy the form file for task " + e.ID + " manually"})
+				t.OnItem(Item{
+					Kind: "form",
+					ID:   id,
+					SkipReason: "the API exposes only the forms of open user tasks; deploy the form file for task " + e.ID +
+						" manually",
+				})
 			}
 		}
 	}
@@ -163,10 +169,15 @@ func errorDetail(err error) string {
 }
 
 // readProcesses returns the source processes that the target lacks, oldest first, with their start forms.
-func (t *Transfer) readProcesses(ctx context.Context, includeOlder func(client.ProcessDefinitionResult) bool) (all []resource, err error) {
+func (t *Transfer) readProcesses(
+	ctx context.Context, includeOlder func(client.ProcessDefinitionResult) bool,
+) (all []resource, err error) {
 	newest := map[[2]string]int{}
 	var found []client.ProcessDefinitionResult
-	query := client.ProcessDefinitionSearchQuery{Sort: []client.Sort[client.ProcessDefinitionSortField]{client.Asc(client.ProcessDefinitionSortByProcessDefinitionKey)}}
+	query := client.ProcessDefinitionSearchQuery{
+		Sort: []client.Sort[client.ProcessDefinitionSortField]{client.Asc(
+			client.ProcessDefinitionSortByProcessDefinitionKey)},
+	}
 	for p, err := range t.From.AllProcessDefinitions(ctx, query) {
 		if err != nil {
 			return nil, err
@@ -191,7 +202,11 @@ func (t *Transfer) readProcesses(ctx context.Context, includeOlder func(client.P
 		if target[p.TenantID+p.ProcessDefinitionID+string(text.Or(nil))] {
 			continue
 		}
-		item := Item{Kind: "process", ID: fmt.Sprintf("%s, version %d", p.ProcessDefinitionID, p.Version), Key: string(p.ProcessDefinitionKey)}
+		item := Item{
+			Kind: "process",
+			ID:   fmt.Sprintf("%s, version %d", p.ProcessDefinitionID, p.Version),
+			Key:  string(p.ProcessDefinitionKey),
+		}
 		if p.HasStartForm {
 			form, err := t.From.GetStartProcessForm(ctx, p.ProcessDefinitionKey)
 			if err != nil {
@@ -224,7 +239,9 @@ func (t *Transfer) targetProcesses(ctx context.Context, wanted map[[2]string]int
 }
 
 // targetDecisions returns the set of wanted DMN versions in the target, keyed by tenant + ID + XML.
-func (t *Transfer) targetDecisions(ctx context.Context, wanted map[[2]string]client.DecisionRequirementsResult) (map[string]bool, error) {
+func (t *Transfer) targetDecisions(
+	ctx context.Context, wanted map[[2]string]client.DecisionRequirementsResult,
+) (map[string]bool, error) {
 	target := map[string]bool{}
 	for d, err := range t.To.AllDecisionRequirements(ctx, client.DecisionRequirementsSearchQuery{}) {
 		if err != nil {
@@ -258,7 +275,8 @@ func (t *Transfer) appendDecisionsAndForms(ctx context.Context, all []resource) 
 		return nil, err
 	}
 	byID := func(a, b client.DecisionRequirementsResult) int {
-		return cmp.Or(strings.Compare(a.TenantID, b.TenantID), strings.Compare(a.DecisionRequirementsID, b.DecisionRequirementsID))
+		return cmp.Or(strings.Compare(a.TenantID, b.TenantID),
+			strings.Compare(a.DecisionRequirementsID, b.DecisionRequirementsID))
 	}
 	for _, d := range slices.SortedFunc(maps.Values(newest), byID) {
 		text, err := t.From.GetDecisionRequirementsXML(ctx, d.DecisionRequirementsKey)
@@ -268,7 +286,11 @@ func (t *Transfer) appendDecisionsAndForms(ctx context.Context, all []resource) 
 		if target[d.TenantID+d.DecisionRequirementsID+string(text)] {
 			continue
 		}
-		item := Item{Kind: "decisions", ID: fmt.Sprintf("%s, version %d", d.DecisionRequirementsID, d.Version), Key: string(d.DecisionRequirementsKey)}
+		item := Item{
+			Kind: "decisions",
+			ID:   fmt.Sprintf("%s, version %d", d.DecisionRequirementsID, d.Version),
+			Key:  string(d.DecisionRequirementsKey),
+		}
 		all = append(all, resource{item, d.ResourceName, d.TenantID, text, true})
 	}
 	fetched := map[client.FormKey]bool{}

@@ -21,7 +21,9 @@ func runImport(t *testing.T, from, to *tuttitest.Cluster) map[string]transfer.It
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := all.CopyModels(t.Context(), func(p client.ProcessDefinitionResult) bool { return needed[p.ProcessDefinitionKey] }); err != nil {
+	if err := all.CopyModels(t.Context(), func(p client.ProcessDefinitionResult) bool {
+		return needed[p.ProcessDefinitionKey]
+	}); err != nil {
 		t.Fatal(err)
 	}
 	if err := all.CopyInstances(t.Context()); err != nil {
@@ -32,7 +34,8 @@ func runImport(t *testing.T, from, to *tuttitest.Cluster) map[string]transfer.It
 }
 
 const (
-	head = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="t">`
+	head = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" ` +
+		`xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="t">`
 	// Two parallel branches with a join.
 	branches = head + `<process id="branches" isExecutable="true"><startEvent id="s"/><parallelGateway id="split"/>
   <userTask id="a"><extensionElements><zeebe:userTask/></extensionElements></userTask>
@@ -121,7 +124,8 @@ func alignKeys(t *testing.T, one, other *tuttitest.Cluster) {
 }
 
 func TestImportDistinguishesEqualKeysOfTwoClusters(t *testing.T) {
-	one, other, to := tuttitest.New(t), tuttitest.New(t, tuttitest.At(time.Date(2026, 5, 6, 7, 8, 9, 0, time.UTC))), tuttitest.New(t)
+	one, other, to := tuttitest.New(t), tuttitest.New(t, tuttitest.At(time.Date(2026, 5, 6, 7, 8, 9, 0, time.UTC))),
+		tuttitest.New(t)
 	alignKeys(t, one, other)
 	var keys []client.ProcessInstanceKey
 	for _, from := range []*tuttitest.Cluster{one, other} {
@@ -136,7 +140,8 @@ func TestImportDistinguishesEqualKeysOfTwoClusters(t *testing.T) {
 	if n := len(to.Instances("branches")); n != 2 {
 		t.Errorf("imported %d instances, want 2", n)
 	}
-	if item := runImport(t, one, one)[string(keys[0])]; !strings.Contains(item.SkipReason, "the same cluster") || len(one.Instances("branches")) != 1 {
+	if item := runImport(t, one, one)[string(keys[0])]; !strings.Contains(item.SkipReason, "the same cluster") ||
+		len(one.Instances("branches")) != 1 {
 		t.Errorf("%+v: there are %d instances of one", item, len(one.Instances("branches")))
 	}
 }

@@ -105,7 +105,14 @@ func InstanceEntry(tx *engine.Tx, key int64) []record.Audit {
 		return nil
 	}
 	p := tx.Instances.Process(i.Process)
-	e := record.Audit{EntityKey: FormatKey(key), DefinitionKey: i.Definition, DefinitionID: p.ProcessID, ProcessInstance: i.Process, RootInstance: i.Root, TenantID: p.Tenant}
+	e := record.Audit{
+		EntityKey:       FormatKey(key),
+		DefinitionKey:   i.Definition,
+		DefinitionID:    p.ProcessID,
+		ProcessInstance: i.Process,
+		RootInstance:    i.Root,
+		TenantID:        p.Tenant,
+	}
 	if key != i.Process {
 		e.ElementInstance = key
 	}
@@ -115,8 +122,18 @@ func InstanceEntry(tx *engine.Tx, key int64) []record.Audit {
 // IncidentEntry returns a single entry for an incident, or nil if it does not exist.
 func IncidentEntry(tx *engine.Tx, key int64) []record.Audit {
 	if i := tx.State.Incident(key); i != nil {
-		return []record.Audit{{EntityKey: FormatKey(i.Key), DefinitionKey: i.DefinitionKey, DefinitionID: i.DefinitionID, ProcessInstance: i.ProcessInstance,
-			RootInstance: i.RootInstance, ElementInstance: i.ElementInstance, JobKey: i.JobKey, TenantID: i.TenantID}}
+		return []record.Audit{
+			{
+				EntityKey:       FormatKey(i.Key),
+				DefinitionKey:   i.DefinitionKey,
+				DefinitionID:    i.DefinitionID,
+				ProcessInstance: i.ProcessInstance,
+				RootInstance:    i.RootInstance,
+				ElementInstance: i.ElementInstance,
+				JobKey:          i.JobKey,
+				TenantID:        i.TenantID,
+			},
+		}
 	}
 	return nil
 }

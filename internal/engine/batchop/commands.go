@@ -12,13 +12,24 @@ import (
 )
 
 // CreateOperations maps a type to the API operation that creates such a batch operation.
-var CreateOperations = map[string]string{record.BatchCancel: "cancelProcessInstancesBatchOperation", record.BatchResolve: "resolveIncidentsBatchOperation",
-	record.BatchMigrate: "migrateProcessInstancesBatchOperation", record.BatchModify: "modifyProcessInstancesBatchOperation",
-	record.BatchDelete: "deleteProcessInstancesBatchOperation", record.BatchDeleteDecisions: "deleteDecisionInstancesBatchOperation"}
+var CreateOperations = map[string]string{
+	record.BatchCancel:          "cancelProcessInstancesBatchOperation",
+	record.BatchResolve:         "resolveIncidentsBatchOperation",
+	record.BatchMigrate:         "migrateProcessInstancesBatchOperation",
+	record.BatchModify:          "modifyProcessInstancesBatchOperation",
+	record.BatchDelete:          "deleteProcessInstancesBatchOperation",
+	record.BatchDeleteDecisions: "deleteDecisionInstancesBatchOperation",
+}
 
 // itemOperations maps a type to the equivalent single-item API operation, which the caller must be allowed to use.
-var itemOperations = map[string]string{record.BatchCancel: "cancelProcessInstance", record.BatchResolve: "resolveIncident", record.BatchMigrate: "migrateProcessInstance",
-	record.BatchModify: "modifyProcessInstance", record.BatchDelete: "deleteProcessInstance", record.BatchDeleteDecisions: "deleteDecisionInstance"}
+var itemOperations = map[string]string{
+	record.BatchCancel:          "cancelProcessInstance",
+	record.BatchResolve:         "resolveIncident",
+	record.BatchMigrate:         "migrateProcessInstance",
+	record.BatchModify:          "modifyProcessInstance",
+	record.BatchDelete:          "deleteProcessInstance",
+	record.BatchDeleteDecisions: "deleteDecisionInstance",
+}
 
 // Create creates a batch operation without items. The response is its key as an int64. AddItems or Abandon must follow.
 type Create struct {
@@ -39,7 +50,10 @@ func (c *Create) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejectio
 	if c.Type == record.BatchMigrate && len(c.Mappings) == 0 {
 		return nil, migration.RejectEmptyPlan()
 	}
-	o := &state.BatchOperation{Plan: EncodePlan(c), BatchOperation: record.BatchOperation{Key: tx.NewKey(), Type: c.Type, State: record.BatchCreated}}
+	o := &state.BatchOperation{
+		Plan:           EncodePlan(c),
+		BatchOperation: record.BatchOperation{Key: tx.NewKey(), Type: c.Type, State: record.BatchCreated},
+	}
 	o.ActorType, o.ActorID = call.Caller.Actor()
 	o.IsSearching = true
 	if c.Resource != 0 {
@@ -117,8 +131,17 @@ func (c *AddItems) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reject
 		return nil, rejectNotActive(c.Batch)
 	}
 	for _, t := range c.Items {
-		i := &record.BatchItem{Key: tx.NewKey(), Batch: o.Key, Type: o.Type, Item: t.Key, ProcessInstance: t.ProcessInstance, RootInstance: t.RootInstance, State: record.BatchActive,
-			TenantID: t.TenantID, DefinitionID: t.DefinitionID}
+		i := &record.BatchItem{
+			Key:             tx.NewKey(),
+			Batch:           o.Key,
+			Type:            o.Type,
+			Item:            t.Key,
+			ProcessInstance: t.ProcessInstance,
+			RootInstance:    t.RootInstance,
+			State:           record.BatchActive,
+			TenantID:        t.TenantID,
+			DefinitionID:    t.DefinitionID,
+		}
 		if i.Error = checkItem(tx, o, t, call); i.Error != "" {
 			i.State, i.ProcessedAt = record.BatchItemFailed, tx.Now()
 			o.Failed++
@@ -146,9 +169,11 @@ func (c *AddItems) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reject
 // checkItem returns the reason why an item cannot be processed, or "".
 func checkItem(tx *engine.Tx, o *state.BatchOperation, t Item, call engine.Call) string {
 	if n := engine.PartitionOf(t.Key); n < 1 || n > tx.Options().Partitions {
-		return fmt.Sprintf("Key %d is invalid: it refers to partition %d, but the cluster has %d partitions.", t.Key, n, tx.Options().Partitions)
+		return fmt.Sprintf("Key %d is invalid: it refers to partition %d, but the cluster has %d partitions.",
+			t.Key, n, tx.Options().Partitions)
 	}
-	if rule := identity.RuleOf(itemOperations[o.Type]); call.Caller.Access != nil && !call.Caller.Access.Permits(rule, identity.Subject{ID: t.DefinitionID}) {
+	if rule := identity.RuleOf(itemOperations[o.Type]); call.Caller.Access != nil &&
+		!call.Caller.Access.Permits(rule, identity.Subject{ID: t.DefinitionID}) {
 		return engine.PermissionDenied(itemOperations[o.Type], rule, identity.Subject{ID: t.DefinitionID}).Error()
 	}
 	return ""
@@ -182,7 +207,9 @@ func (c *Suspend) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rejection)
 		return nil, rejectNotActive(c.Key)
 	}
 	if o.State == record.BatchSuspended {
-		return nil, engine.Reject(engine.InvalidState, "Batch operation %d cannot be suspended: it is in state '%s'. Expected '%s' or '%s'.", c.Key, o.State, record.BatchCreated, record.BatchActive)
+		return nil, engine.Reject(engine.InvalidState,
+			"Batch operation %d cannot be suspended: it is in state '%s'. Expected '%s' or '%s'.",
+			c.Key, o.State, record.BatchCreated, record.BatchActive)
 	}
 	o.State = record.BatchSuspended
 	save(tx, o)
@@ -199,7 +226,8 @@ func (c *Resume) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rejection) 
 		return nil, rejectNotActive(c.Key)
 	}
 	if o.State != record.BatchSuspended {
-		return nil, engine.Reject(engine.InvalidState, "Batch operation %d cannot be resumed: it is in state '%s'. Expected '%s'.", c.Key, o.State, record.BatchSuspended)
+		return nil, engine.Reject(engine.InvalidState,
+			"Batch operation %d cannot be resumed: it is in state '%s'. Expected '%s'.", c.Key, o.State, record.BatchSuspended)
 	}
 	o.State = record.BatchCreated
 	if o.StartedAt != 0 {

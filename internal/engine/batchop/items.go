@@ -102,7 +102,8 @@ func (m *ItemRequest) Handle(tx *engine.Tx, from int32) {
 	result := &engine.BatchItemResult{Batch: m.Batch, Key: m.Key, State: record.BatchCompleted}
 	cmd := m.prepareCommand(tx)
 	if c, ok := cmd.(*migration.MigrateInstance); ok {
-		if i := tx.Instances.Get(c.Key); i != nil && tx.Scheduler.HasPendingSteps(i.Root) { // only queued steps can be migrated
+		// only queued steps can be migrated
+		if i := tx.Instances.Get(c.Key); i != nil && tx.Scheduler.HasPendingSteps(i.Root) {
 			tx.Outbox.Postpone(m, from)
 			return
 		}
@@ -140,7 +141,12 @@ func (m *ItemRequest) auditEntries(tx *engine.Tx) []record.Audit {
 
 // ReportFailure reports the item as failed after the message could not be handled.
 func (m *ItemRequest) ReportFailure(tx *engine.Tx, from int32) {
-	tx.Send(from, &engine.BatchItemResult{Batch: m.Batch, Key: m.Key, State: record.BatchItemFailed, Error: "An internal error occurred while processing this item. See the server log for details."})
+	tx.Send(from, &engine.BatchItemResult{
+		Batch: m.Batch,
+		Key:   m.Key,
+		State: record.BatchItemFailed,
+		Error: "An internal error occurred while processing this item. See the server log for details.",
+	})
 }
 
 // prepareCommand returns the single-item command. For a job incident it first gives the job one retry if it has none.
@@ -163,7 +169,11 @@ func (m *ItemRequest) prepareCommand(tx *engine.Tx) engine.Command {
 	case record.BatchModify:
 		c := &modification.ModifyInstance{Key: m.Item}
 		for _, p := range plan.Mappings {
-			c.Move = append(c.Move, modification.Movement{From: modification.Termination{ElementID: p.From}, To: modification.Activation{ElementID: p.To}, UseSourceScope: true})
+			c.Move = append(c.Move, modification.Movement{
+				From:           modification.Termination{ElementID: p.From},
+				To:             modification.Activation{ElementID: p.To},
+				UseSourceScope: true,
+			})
 		}
 		return c
 	case record.BatchDelete:

@@ -34,7 +34,12 @@ func (c *ResolveInstanceIncidents) Execute(tx *engine.Tx, call engine.Call) (any
 	if c.Previous != nil {
 		*o, last = c.Previous.Operation, c.Previous.Last
 	} else {
-		*o = record.BatchOperation{Key: tx.NewKey(), Type: record.BatchResolve, State: record.BatchCompleted, StartedAt: tx.Now()}
+		*o = record.BatchOperation{
+			Key:       tx.NewKey(),
+			Type:      record.BatchResolve,
+			State:     record.BatchCompleted,
+			StartedAt: tx.Now(),
+		}
 		o.ActorType, o.ActorID = call.Caller.Actor()
 	}
 	o.EndedAt = tx.Now()

@@ -46,10 +46,20 @@ func entriesBefore(tx *engine.Tx, cmd engine.Command) []record.Audit {
 		return batchOperationEntry(tx, c.Key)
 	case *deployment.DeleteResource:
 		if d := tx.State.Deployments.Definition(c.Key); d != nil {
-			return []record.Audit{{EntityKey: audit.FormatKey(c.Key), DefinitionKey: d.Key, DefinitionID: d.ID, Description: d.Name, TenantID: d.TenantID}}
+			return []record.Audit{
+				{
+					EntityKey:     audit.FormatKey(c.Key),
+					DefinitionKey: d.Key,
+					DefinitionID:  d.ID,
+					Description:   d.Name,
+					TenantID:      d.TenantID,
+				},
+			}
 		}
 		if r := tx.State.Deployments.Resource(c.Key); r != nil {
-			return []record.Audit{{EntityKey: audit.FormatKey(c.Key), ResourceKey: r.Key, Description: r.Name, TenantID: r.TenantID}}
+			return []record.Audit{
+				{EntityKey: audit.FormatKey(c.Key), ResourceKey: r.Key, Description: r.Name, TenantID: r.TenantID},
+			}
 		}
 	}
 	return nil
@@ -68,9 +78,20 @@ func taskEntry(tx *engine.Tx, key int64, description string) []record.Audit {
 	if t == nil {
 		return nil
 	}
-	return []record.Audit{{EntityKey: audit.FormatKey(t.Key), Description: description, DefinitionKey: t.DefinitionKey, DefinitionID: t.DefinitionID,
-		ProcessInstance: t.ProcessInstance, RootInstance: t.RootInstance, ElementInstance: t.ElementInstance, UserTaskKey: t.Key, FormKey: t.FormKey,
-		TenantID: t.TenantID}}
+	return []record.Audit{
+		{
+			EntityKey:       audit.FormatKey(t.Key),
+			Description:     description,
+			DefinitionKey:   t.DefinitionKey,
+			DefinitionID:    t.DefinitionID,
+			ProcessInstance: t.ProcessInstance,
+			RootInstance:    t.RootInstance,
+			ElementInstance: t.ElementInstance,
+			UserTaskKey:     t.Key,
+			FormKey:         t.FormKey,
+			TenantID:        t.TenantID,
+		},
+	}
 }
 
 // entriesAfter returns the audit entries for entities that cmd created or changed. It created the keys above last.
@@ -78,8 +99,16 @@ func entriesAfter(tx *engine.Tx, cmd engine.Command, response any, last int64) [
 	switch c := cmd.(type) {
 	case *engine.CreateInstance:
 		if created, ok := response.(*engine.Created); ok {
-			return []record.Audit{{EntityKey: audit.FormatKey(created.Key), DefinitionKey: created.DefinitionKey, DefinitionID: created.ProcessID, ProcessInstance: created.Key,
-				RootInstance: created.Key, TenantID: created.Tenant}}
+			return []record.Audit{
+				{
+					EntityKey:       audit.FormatKey(created.Key),
+					DefinitionKey:   created.DefinitionKey,
+					DefinitionID:    created.ProcessID,
+					ProcessInstance: created.Key,
+					RootInstance:    created.Key,
+					TenantID:        created.Tenant,
+				},
+			}
 		}
 	case *engine.SetVariables:
 		return variableEntries(tx, c, last)
@@ -105,8 +134,15 @@ func entriesAfter(tx *engine.Tx, cmd engine.Command, response any, last int64) [
 		}
 	case *engine.EvaluateDecision:
 		if e, ok := response.(*engine.Evaluated); ok {
-			entry := record.Audit{EntityKey: audit.FormatKey(e.Key), EvaluationKey: e.Key, DecisionID: e.Decision.ID, DecisionKey: e.Decision.Key,
-				RequirementsID: e.Decision.RequirementsID, RequirementsKey: e.Decision.RequirementsKey, TenantID: e.Decision.TenantID}
+			entry := record.Audit{
+				EntityKey:       audit.FormatKey(e.Key),
+				EvaluationKey:   e.Key,
+				DecisionID:      e.Decision.ID,
+				DecisionKey:     e.Decision.Key,
+				RequirementsID:  e.Decision.RequirementsID,
+				RequirementsKey: e.Decision.RequirementsKey,
+				TenantID:        e.Decision.TenantID,
+			}
 			if e.Failure != "" {
 				entry.Result = "FAIL"
 			}
@@ -127,7 +163,8 @@ func identityEntry(cmd engine.Command, response any) []record.Audit {
 	case *globaltables.ChangeContainer:
 		e.EntityKey = c.Container.ID
 	case *globaltables.ChangeMembership:
-		e.EntityKey, e.RelatedType, e.RelatedKey = c.Membership.Container.ID, string(c.Membership.Member.Type), c.Membership.Member.ID
+		e.EntityKey, e.RelatedType, e.RelatedKey = c.Membership.Container.ID, string(c.Membership.Member.Type),
+			c.Membership.Member.ID
 	case *globaltables.ChangeMappingRule:
 		e.EntityKey = c.Rule.RuleID
 	case *globaltables.ChangeAuthorization:
@@ -187,7 +224,14 @@ func deploymentEntries(d *deployment.Deployed) (all []record.Audit) {
 		add(r.Key, record.Audit{RequirementsKey: r.Key, RequirementsID: r.ID, Description: r.ResourceName})
 	}
 	for _, r := range d.Decisions {
-		add(r.Key, record.Audit{EntityType: "DECISION", DecisionKey: r.Key, DecisionID: r.ID, RequirementsKey: r.RequirementsKey, RequirementsID: r.RequirementsID, Description: r.Name})
+		add(r.Key, record.Audit{
+			EntityType:      "DECISION",
+			DecisionKey:     r.Key,
+			DecisionID:      r.ID,
+			RequirementsKey: r.RequirementsKey,
+			RequirementsID:  r.RequirementsID,
+			Description:     r.Name,
+		})
 	}
 	for _, f := range d.Forms {
 		add(f.Key, record.Audit{FormKey: f.Key, Description: f.ResourceName})

@@ -28,7 +28,8 @@ func execute(tx *engine.Tx, cmd engine.Command, call engine.Call) (any, *engine.
 	if d, ok := value.(engine.DeferredReply); ok && d.AuditsLater {
 		isAudited = false
 	}
-	if !isAudited || rejection != nil && !rejection.IsDenial() && (rejection.Code != engine.InvalidState || a.Category != "USER_TASKS" && a.Entity != "INCIDENT") {
+	if !isAudited || rejection != nil && !rejection.IsDenial() &&
+		(rejection.Code != engine.InvalidState || a.Category != "USER_TASKS" && a.Entity != "INCIDENT") {
 		return value, rejection
 	}
 	if entries == nil { // the entity of a forbidden command may not exist

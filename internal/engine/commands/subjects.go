@@ -53,7 +53,14 @@ func taskSubject(tx *engine.Tx, key int64, only ...identity.Permission) []identi
 	if t == nil {
 		return subjectID("")
 	}
-	return []identity.Subject{{ID: t.DefinitionID, Tenant: t.TenantID, Only: only, Task: &identity.Task{Assignee: t.Assignee, CandidateUsers: t.CandidateUsers, CandidateGroups: t.CandidateGroups}}}
+	return []identity.Subject{
+		{
+			ID:     t.DefinitionID,
+			Tenant: t.TenantID,
+			Only:   only,
+			Task:   &identity.Task{Assignee: t.Assignee, CandidateUsers: t.CandidateUsers, CandidateGroups: t.CandidateGroups},
+		},
+	}
 }
 
 // processSubject returns the process with the given definition key or, without a key, the given id.
@@ -82,7 +89,12 @@ func resourceSubject(tx *engine.Tx, key int64) []identity.Subject {
 		return []identity.Subject{{ID: d.ID, Tenant: d.TenantID, Only: []identity.Permission{"DELETE_PROCESS"}}}
 	}
 	if r := tx.State.Deployments.Resource(key); r != nil {
-		do := map[string]identity.Permission{record.ResourceBPMN: "DELETE_PROCESS", record.ResourceDMN: "DELETE_DRD", record.ResourceForm: "DELETE_FORM", record.ResourceGeneric: "DELETE_RESOURCE"}[r.Type]
+		do := map[string]identity.Permission{
+			record.ResourceBPMN:    "DELETE_PROCESS",
+			record.ResourceDMN:     "DELETE_DRD",
+			record.ResourceForm:    "DELETE_FORM",
+			record.ResourceGeneric: "DELETE_RESOURCE",
+		}[r.Type]
 		return []identity.Subject{{ID: r.ID, Tenant: r.TenantID, Only: []identity.Permission{do}}}
 	}
 	return subjectID("")

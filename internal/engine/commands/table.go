@@ -115,13 +115,23 @@ var table = indexByType(
 		return Traits{Operation: "deleteProcessInstance", Route: byKey(firstKey(c.Keys)), Size: 8 * len(c.Keys)}
 	}, func(_ *engine.Tx, c *engine.DeleteInstanceHistory) []identity.Subject { return subjectID(c.ProcessID) }),
 	command(func(c *engine.EvaluateConditionals) Traits {
-		return Traits{Operation: "evaluateConditionals", Route: Route{To: FirstPartition}, StartsWork: true, Size: len(c.Variables)}
+		return Traits{
+			Operation:  "evaluateConditionals",
+			Route:      Route{To: FirstPartition},
+			StartsWork: true,
+			Size:       len(c.Variables),
+		}
 	}, func(tx *engine.Tx, c *engine.EvaluateConditionals) []identity.Subject {
 		return conditionalSubjects(tx, c.DefinitionKey)
 	}),
 
 	command(func(c *batchop.Create) Traits {
-		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}, StartsWork: true, Size: 64 * len(c.Mappings)}
+		return Traits{
+			Operation:  c.Operation(),
+			Route:      Route{To: FirstPartition},
+			StartsWork: true,
+			Size:       64 * len(c.Mappings),
+		}
 	}, func(*engine.Tx, *batchop.Create) []identity.Subject { return wildcardSubject }),
 	command(func(c *batchop.AddItems) Traits {
 		return Traits{Route: Route{To: FirstPartition}, Size: 24 * len(c.Items)}
@@ -163,15 +173,30 @@ var table = indexByType(
 	}, func(tx *engine.Tx, c *engine.CompleteTask) []identity.Subject { return taskSubject(tx, c.Key) }),
 
 	command(func(c *engine.PublishMessage) Traits {
-		return Traits{Operation: "publishMessage", Route: Route{To: ByCorrelation, CorrelationKey: c.CorrelationKey}, StartsWork: true, Size: len(c.Variables)}
+		return Traits{
+			Operation:  "publishMessage",
+			Route:      Route{To: ByCorrelation, CorrelationKey: c.CorrelationKey},
+			StartsWork: true,
+			Size:       len(c.Variables),
+		}
 	}, func(_ *engine.Tx, c *engine.PublishMessage) []identity.Subject { return subjectID(c.Name) }),
 	command(func(c *engine.CorrelateMessage) Traits {
-		return Traits{Operation: "correlateMessage", Route: Route{To: ByCorrelation, CorrelationKey: c.CorrelationKey}, StartsWork: true, Size: len(c.Variables)}
+		return Traits{
+			Operation:  "correlateMessage",
+			Route:      Route{To: ByCorrelation, CorrelationKey: c.CorrelationKey},
+			StartsWork: true,
+			Size:       len(c.Variables),
+		}
 	}, func(tx *engine.Tx, c *engine.CorrelateMessage) []identity.Subject {
 		return correlationSubjects(tx, engine.TenantOrDefault(c.Tenant), c.Name, c.CorrelationKey)
 	}),
 	command(func(c *engine.BroadcastSignal) Traits {
-		return Traits{Operation: "broadcastSignal", Route: Route{To: FirstPartition}, StartsWork: true, Size: len(c.Variables)}
+		return Traits{
+			Operation:  "broadcastSignal",
+			Route:      Route{To: FirstPartition},
+			StartsWork: true,
+			Size:       len(c.Variables),
+		}
 	}, func(*engine.Tx, *engine.BroadcastSignal) []identity.Subject { return allProcesses }),
 
 	command(func(c *deployment.Deploy) Traits {
@@ -234,7 +259,11 @@ var table = indexByType(
 	}, func(*engine.Tx, *globaltables.ChangeAuthorization) []identity.Subject { return wildcardSubject }),
 
 	command(func(c *globaltables.ChangeGlobalListener) Traits {
-		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}, Size: len(c.Listener.ID) + len(c.Listener.Type)}
+		return Traits{
+			Operation: c.Operation(),
+			Route:     Route{To: FirstPartition},
+			Size:      len(c.Listener.ID) + len(c.Listener.Type),
+		}
 	}, func(*engine.Tx, *globaltables.ChangeGlobalListener) []identity.Subject { return wildcardSubject }),
 
 	command(func(c *globaltables.ConfigureListeners) Traits {

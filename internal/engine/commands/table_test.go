@@ -83,13 +83,21 @@ func sampleCommands() (list []engine.Command) {
 		list = append(list, commands...)
 	}
 	for _, change := range []globaltables.Change{globaltables.Create, globaltables.Update, globaltables.Delete} {
-		add(&globaltables.ChangeClusterVariable{Change: change}, &globaltables.ChangeClusterVariable{Change: change, Tenant: "here"}, &globaltables.ChangeUser{Change: change},
-			&globaltables.ChangeMappingRule{Change: change}, &globaltables.ChangeAuthorization{Change: change}, &globaltables.ChangeGlobalListener{Change: change})
+		add(&globaltables.ChangeClusterVariable{Change: change},
+			&globaltables.ChangeClusterVariable{Change: change, Tenant: "here"}, &globaltables.ChangeUser{Change: change},
+			&globaltables.ChangeMappingRule{Change: change}, &globaltables.ChangeAuthorization{Change: change},
+			&globaltables.ChangeGlobalListener{Change: change})
 		for _, container := range []identity.Type{identity.TypeGroup, identity.TypeRole, identity.TypeTenant} {
 			add(&globaltables.ChangeContainer{Change: change, Container: identity.Container{Ref: identity.Ref{Type: container}}})
-			for _, member := range []identity.Type{identity.TypeUser, identity.TypeClient, identity.TypeMappingRule, identity.TypeGroup, identity.TypeRole} {
-				if change != globaltables.Update && container != member && (container != identity.TypeGroup || member != identity.TypeRole) {
-					add(&globaltables.ChangeMembership{Change: change, Membership: identity.Membership{Member: identity.Ref{Type: member}, Container: identity.Ref{Type: container}}, ExternalTypes: nil})
+			for _, member := range []identity.Type{identity.TypeUser, identity.TypeClient, identity.TypeMappingRule,
+				identity.TypeGroup, identity.TypeRole} {
+				if change != globaltables.Update && container != member &&
+					(container != identity.TypeGroup || member != identity.TypeRole) {
+					add(&globaltables.ChangeMembership{
+						Change:        change,
+						Membership:    identity.Membership{Member: identity.Ref{Type: member}, Container: identity.Ref{Type: container}},
+						ExternalTypes: nil,
+					})
 				}
 			}
 		}

@@ -30,8 +30,9 @@ func (c *Deploy) checkBindings() *engine.Rejection {
 		for _, p := range f.Processes.Processes {
 			for _, el := range p.Elements {
 				if kind, id := deploymentBoundTarget(el); kind != "" && !has[kind+" "+id] {
-					return engine.Reject(engine.InvalidArgument, "Nothing was deployed: element '%s' of '%s' is bound to the %s '%s' of its own deployment, "+
-						"but the deployment does not contain it. Add its file, or choose another binding.", el.ID, f.Name, kind, id)
+					return engine.Reject(engine.InvalidArgument,
+						"Nothing was deployed: element '%s' of '%s' is bound to the %s '%s' of its own deployment, "+
+							"but the deployment does not contain it. Add its file, or choose another binding.", el.ID, f.Name, kind, id)
 				}
 			}
 		}
@@ -46,7 +47,8 @@ func deploymentBoundTarget(el *bpmn.Element) (kind, id string) {
 		return "process", el.Called.ProcessID.Source
 	case el.Decision != nil && el.Decision.Binding == bpmn.BindingDeployment && el.Decision.ID.Static:
 		return "decision", el.Decision.ID.Source
-	case el.UserTask != nil && el.UserTask.Form != nil && el.UserTask.Form.Binding == bpmn.BindingDeployment && el.UserTask.Form.ID.Static:
+	case el.UserTask != nil && el.UserTask.Form != nil && el.UserTask.Form.Binding == bpmn.BindingDeployment &&
+		el.UserTask.Form.ID.Static:
 		return "form", el.UserTask.Form.ID.Source
 	}
 	return "", ""

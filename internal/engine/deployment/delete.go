@@ -14,7 +14,8 @@ type DeleteResource struct{ Key int64 }
 func (c *DeleteResource) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
 	m := &Uninstall{Resource: c.Key}
 	if !m.apply(tx) {
-		return nil, engine.Reject(engine.NotFound, "No process definition, decision requirements, form or resource with key %d is deployed.", c.Key)
+		return nil, engine.Reject(engine.NotFound,
+			"No process definition, decision requirements, form or resource with key %d is deployed.", c.Key)
 	}
 	m.Key = tx.NewKey()
 	return tx.Outbox.Distribute(m.Key, m, call, nil)

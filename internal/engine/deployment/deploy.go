@@ -47,9 +47,20 @@ func (c *Deploy) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejectio
 }
 
 func newResource(tx *engine.Tx, c *Deploy, f *File, deployment int64) *state.Resource {
-	return &state.Resource{Checksum: f.checksum, Resource: record.Resource{Key: tx.NewKey(), ID: f.id, Name: f.Name, Type: f.kind,
-		VersionTag: f.tag, Version: tx.State.Deployments.NextVersion(c.Tenant, f.kind, f.id), DeploymentKey: deployment, TenantID: c.Tenant,
-		Content: f.Content}}
+	return &state.Resource{
+		Checksum: f.checksum,
+		Resource: record.Resource{
+			Key:           tx.NewKey(),
+			ID:            f.id,
+			Name:          f.Name,
+			Type:          f.kind,
+			VersionTag:    f.tag,
+			Version:       tx.State.Deployments.NextVersion(c.Tenant, f.kind, f.id),
+			DeploymentKey: deployment,
+			TenantID:      c.Tenant,
+			Content:       f.Content,
+		},
+	}
 }
 
 // deployProcesses creates new versions of the processes of f, unless f is unchanged and renew is false.
@@ -64,9 +75,24 @@ func deployProcesses(tx *engine.Tx, c *Deploy, f *File, renew bool, in *Install,
 	in.Resources = append(in.Resources, r)
 	for _, p := range f.Processes.Processes {
 		numbers := state.ElementIndexes(p.IndexTable())
-		d := &state.Definition{Checksum: f.checksum, EncodedIndexes: codec.Encode(&numbers), ProcessDefinition: record.ProcessDefinition{Key: tx.NewKey(), ID: p.ID, Name: p.Name,
-			Version: tx.State.Deployments.NextVersion(c.Tenant, "process", p.ID), VersionTag: p.VersionTag, ResourceName: f.Name, ResourceKey: r.Key,
-			DeploymentKey: in.Key, TenantID: c.Tenant, State: engine.StateActive, Latest: true, DeployedAt: tx.Now()}}
+		d := &state.Definition{
+			Checksum:       f.checksum,
+			EncodedIndexes: codec.Encode(&numbers),
+			ProcessDefinition: record.ProcessDefinition{
+				Key:           tx.NewKey(),
+				ID:            p.ID,
+				Name:          p.Name,
+				Version:       tx.State.Deployments.NextVersion(c.Tenant, "process", p.ID),
+				VersionTag:    p.VersionTag,
+				ResourceName:  f.Name,
+				ResourceKey:   r.Key,
+				DeploymentKey: in.Key,
+				TenantID:      c.Tenant,
+				State:         engine.StateActive,
+				Latest:        true,
+				DeployedAt:    tx.Now(),
+			},
+		}
 		if p.StartForm != nil && p.StartForm.ID.Static {
 			d.StartFormID = p.StartForm.ID.Source
 		}
@@ -162,10 +188,23 @@ func deployDecisions(tx *engine.Tx, c *Deploy, f *File, renew bool, in *Install,
 	requirements := engine.RequirementsRecord(r, f.decisions.Name)
 	out.Requirements = append(out.Requirements, requirements)
 	for _, d := range f.decisions.Decisions() {
-		def := &state.Decision{ResourceKey: r.Key, DecisionDefinition: record.DecisionDefinition{Key: tx.NewKey(), ID: d.ID, Name: d.Name,
-			Version: tx.State.Deployments.NextVersion(c.Tenant, "decision", d.ID), VersionTag: d.VersionTag, RequirementsKey: r.Key,
-			RequirementsID: f.id, RequirementsName: f.decisions.Name, RequirementsVersion: r.Version, DeploymentKey: in.Key,
-			TenantID: c.Tenant, Latest: true}}
+		def := &state.Decision{
+			ResourceKey: r.Key,
+			DecisionDefinition: record.DecisionDefinition{
+				Key:                 tx.NewKey(),
+				ID:                  d.ID,
+				Name:                d.Name,
+				Version:             tx.State.Deployments.NextVersion(c.Tenant, "decision", d.ID),
+				VersionTag:          d.VersionTag,
+				RequirementsKey:     r.Key,
+				RequirementsID:      f.id,
+				RequirementsName:    f.decisions.Name,
+				RequirementsVersion: r.Version,
+				DeploymentKey:       in.Key,
+				TenantID:            c.Tenant,
+				Latest:              true,
+			},
+		}
 		in.Decisions = append(in.Decisions, def)
 		out.Decisions = append(out.Decisions, &def.DecisionDefinition)
 	}

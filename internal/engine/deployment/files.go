@@ -51,13 +51,15 @@ func Prepare(tenant string, files []*File) (*Deploy, *engine.Rejection) {
 		}
 		for _, id := range found {
 			if other, taken := ids[id]; taken {
-				problems = append(problems, fmt.Sprintf("'%s': it defines %s, which '%s' in the same deployment also defines.", f.Name, id, other))
+				problems = append(problems, fmt.Sprintf("'%s': it defines %s, which '%s' in the same deployment also defines.",
+					f.Name, id, other))
 			}
 			ids[id] = f.Name
 		}
 	}
 	if len(problems) > 0 {
-		return nil, engine.Reject(engine.InvalidArgument, "Nothing was deployed, because of these errors:\n%s", strings.Join(problems, "\n"))
+		return nil, engine.Reject(engine.InvalidArgument, "Nothing was deployed, because of these errors:\n%s",
+			strings.Join(problems, "\n"))
 	}
 	return &Deploy{engine.TenantOrDefault(tenant), files}, nil
 }
@@ -144,7 +146,8 @@ func readForm(f *File) (id, tag string, err error) {
 		VersionTag string `json:"versionTag"`
 	}
 	if err := json.Unmarshal(f.Content, &form); err != nil {
-		return "", "", fmt.Errorf("'%s': a form must be a JSON object with an id, but the file is not valid JSON: %v", f.Name, err)
+		return "", "", fmt.Errorf("'%s': a form must be a JSON object with an id, but the file is not valid JSON: %v",
+			f.Name, err)
 	}
 	if form.ID == "" {
 		return "", "", fmt.Errorf("'%s': a form must have a string field \"id\"", f.Name)

@@ -29,7 +29,8 @@ func (c *ChangeAuthorization) Execute(tx *engine.Tx, call engine.Call) (any, *en
 			return nil, engine.Reject(engine.NotFound, "No authorization with key %d exists.", a.Key)
 		}
 		if identity.Defaults().Authorization(a.Key) != nil {
-			return nil, engine.Reject(engine.Forbidden, "The authorization with the key %d belongs to a built-in role and cannot be changed or deleted.", a.Key)
+			return nil, engine.Reject(engine.Forbidden,
+				"The authorization with the key %d belongs to a built-in role and cannot be changed or deleted.", a.Key)
 		}
 		if c.Change == Delete {
 			return changeDirectory(tx, call, nil, identity.Change{Entry: old, Deleted: true})
@@ -43,7 +44,8 @@ func (c *ChangeAuthorization) Execute(tx *engine.Tx, call engine.Call) (any, *en
 	}
 	for _, p := range a.Permissions {
 		if other := findDuplicateGrant(tx.Globals.Directory(), &a, p); other != nil {
-			return nil, engine.Reject(engine.AlreadyExists, "The authorization with the key %d already grants the %s '%s' the permission %s on this resource. Update it instead.",
+			return nil, engine.Reject(engine.AlreadyExists, "The authorization with the key %d already grants the %s '%s' "+
+				"the permission %s on this resource. Update it instead.",
 				other.Key, displayName(a.Owner.Type), a.Owner.ID, p)
 		}
 	}
@@ -54,9 +56,12 @@ func (c *ChangeAuthorization) Execute(tx *engine.Tx, call engine.Call) (any, *en
 }
 
 // findDuplicateGrant returns another authorization that grants p to the same owner on the same resource, or nil.
-func findDuplicateGrant(d *identity.Directory, a *identity.Authorization, p identity.Permission) *identity.Authorization {
+func findDuplicateGrant(
+	d *identity.Directory, a *identity.Authorization, p identity.Permission,
+) *identity.Authorization {
 	for _, other := range d.Grants(a.Owner) {
-		if other.Key != a.Key && other.Resource == a.Resource && other.ID == a.ID && other.Property == a.Property && slices.Contains(other.Permissions, p) {
+		if other.Key != a.Key && other.Resource == a.Resource && other.ID == a.ID && other.Property == a.Property &&
+			slices.Contains(other.Permissions, p) {
 			return other
 		}
 	}
@@ -74,7 +79,8 @@ func checkAuthorization(a *identity.Authorization) *engine.Rejection {
 			"': use an exact id, or * for all resources")
 	}
 	if operationNouns[a.Owner.Type] == "" || a.Owner.Type == identity.TypeTenant {
-		errs = append(errs, "'ownerType' must be one of USER, CLIENT, ROLE, GROUP and MAPPING_RULE, but is '"+string(a.Owner.Type)+"'")
+		errs = append(errs, "'ownerType' must be one of USER, CLIENT, ROLE, GROUP and MAPPING_RULE, but is '"+
+			string(a.Owner.Type)+"'")
 	}
 	switch properties := identity.Properties(a.Resource); {
 	case a.Property == "":
@@ -82,16 +88,19 @@ func checkAuthorization(a *identity.Authorization) *engine.Rejection {
 	case a.ID != "":
 		errs = append(errs, "only one of 'resourceId' and 'resourcePropertyName' may be set")
 	case len(properties) == 0:
-		errs = append(errs, "'resourcePropertyName' is for user tasks only: name a resource of type "+string(a.Resource)+" by its id")
+		errs = append(errs, "'resourcePropertyName' is for user tasks only: name a resource of type "+string(a.Resource)+
+			" by its id")
 	case !slices.Contains(properties, a.Property):
-		errs = append(errs, "'resourcePropertyName' must be one of "+strings.Join(properties, ", ")+", but is '"+a.Property+"'")
+		errs = append(errs, "'resourcePropertyName' must be one of "+strings.Join(properties, ", ")+", but is '"+a.Property+
+			"'")
 	}
 	if len(a.Permissions) == 0 {
 		errs = append(errs, "'permissionTypes' must have at least one permission")
 	}
 	for _, p := range a.Permissions {
 		if has := identity.Permissions(a.Resource); !slices.Contains(has, p) {
-			errs = append(errs, fmt.Sprintf("'permissionTypes' contains %s, but resources of type %s support only %v", p, a.Resource, has))
+			errs = append(errs, fmt.Sprintf("'permissionTypes' contains %s, but resources of type %s support only %v",
+				p, a.Resource, has))
 		}
 	}
 	return errs.rejection()

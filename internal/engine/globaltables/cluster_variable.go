@@ -41,7 +41,8 @@ func (c *ChangeClusterVariable) Execute(tx *engine.Tx, call engine.Call) (any, *
 	v := tx.State.ClusterVariable(c.Tenant, c.Name)
 	switch {
 	case v != nil && c.Change == Create:
-		return nil, engine.Reject(engine.AlreadyExists, "The cluster variable '%s' already exists %s. Update it, or choose another name.", c.Name, c.describeScope())
+		return nil, engine.Reject(engine.AlreadyExists,
+			"The cluster variable '%s' already exists %s. Update it, or choose another name.", c.Name, c.describeScope())
 	case v == nil && c.Change != Create:
 		return nil, engine.Reject(engine.NotFound, "There is no cluster variable '%s' %s.", c.Name, c.describeScope())
 	case c.Change == Delete:
@@ -72,9 +73,12 @@ func (c *ChangeClusterVariable) checkName() *engine.Rejection {
 	case strings.TrimSpace(c.Name) == "":
 		return engine.Reject(engine.InvalidArgument, "The name of a cluster variable must not be blank.")
 	case strings.ContainsFunc(c.Name, unicode.IsSpace):
-		return engine.Reject(engine.InvalidArgument, "The name of a cluster variable must not contain whitespace, but is '%s'.", c.Name)
+		return engine.Reject(engine.InvalidArgument,
+			"The name of a cluster variable must not contain whitespace, but is '%s'.", c.Name)
 	case utf8.RuneCountInString(c.Name) > maxClusterVariableName:
-		return engine.Reject(engine.InvalidArgument, "The name of a cluster variable must have at most %d characters, but has %d.", maxClusterVariableName, utf8.RuneCountInString(c.Name))
+		return engine.Reject(engine.InvalidArgument,
+			"The name of a cluster variable must have at most %d characters, but has %d.",
+			maxClusterVariableName, utf8.RuneCountInString(c.Name))
 	}
 	return nil
 }
@@ -88,7 +92,8 @@ func (c *ChangeClusterVariable) checkSize(tx *engine.Tx) *engine.Rejection {
 		return true
 	})
 	if total > maxClusterVariableBytes {
-		return engine.Reject(engine.InvalidArgument, "The cluster variables %s would total %d bytes, but at most %d are allowed. Store large documents elsewhere and keep only a reference in the variable.",
+		return engine.Reject(engine.InvalidArgument, "The cluster variables %s would total %d bytes, but at most %d are "+
+			"allowed. Store large documents elsewhere and keep only a reference in the variable.",
 			c.describeScope(), total, maxClusterVariableBytes)
 	}
 	return nil

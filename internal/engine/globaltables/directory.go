@@ -15,8 +15,10 @@ import (
 // it rejects removing the last administrator, because anyone could then create a new one.
 func changeDirectory(tx *engine.Tx, call engine.Call, value any, changes ...identity.Change) (any, *engine.Rejection) {
 	next := tx.Globals.Directory().With(changes...)
-	if call.Caller.Access != nil && slices.ContainsFunc(changes, endsMembership) && tx.Globals.Directory().HasAdmin() && !next.HasAdmin() {
-		return nil, engine.Reject(engine.InvalidState, "The last administrator cannot be removed. Assign the role '%s' to another user or client first.", identity.Admin)
+	if call.Caller.Access != nil && slices.ContainsFunc(changes, endsMembership) && tx.Globals.Directory().HasAdmin() &&
+		!next.HasAdmin() {
+		return nil, engine.Reject(engine.InvalidState,
+			"The last administrator cannot be removed. Assign the role '%s' to another user or client first.", identity.Admin)
 	}
 	rows := make([]state.Row, len(changes))
 	for i, c := range changes {
@@ -40,10 +42,16 @@ func cascadeDelete(tx *engine.Tx, e identity.Entry, ref identity.Ref) []identity
 	d := tx.Globals.Directory()
 	deletions := []identity.Change{{Entry: e, Deleted: true}}
 	for _, place := range d.MemberOf(ref, "") {
-		deletions = append(deletions, identity.Change{Entry: &identity.Membership{Member: ref, Container: place}, Deleted: true})
+		deletions = append(deletions, identity.Change{
+			Entry:   &identity.Membership{Member: ref, Container: place},
+			Deleted: true,
+		})
 	}
 	for _, member := range d.Members(ref, "") {
-		deletions = append(deletions, identity.Change{Entry: &identity.Membership{Member: member, Container: ref}, Deleted: true})
+		deletions = append(deletions, identity.Change{
+			Entry:   &identity.Membership{Member: member, Container: ref},
+			Deleted: true,
+		})
 	}
 	for _, a := range d.Grants(ref) {
 		deletions = append(deletions, identity.Change{Entry: a, Deleted: true})

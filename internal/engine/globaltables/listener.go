@@ -32,7 +32,13 @@ type ChangeGlobalListener struct {
 
 // NewGlobalListener returns a listener with the default retries and priority.
 func NewGlobalListener(id, jobType string, events []string) state.GlobalListener {
-	return state.GlobalListener{ID: id, Type: jobType, Events: events, Retries: defaultListenerRetries, Priority: defaultListenerPriority}
+	return state.GlobalListener{
+		ID:       id,
+		Type:     jobType,
+		Events:   events,
+		Retries:  defaultListenerRetries,
+		Priority: defaultListenerPriority,
+	}
 }
 
 // Operation returns the API operation id of the command.
@@ -49,9 +55,11 @@ func (c *ChangeGlobalListener) Execute(tx *engine.Tx, call engine.Call) (any, *e
 	case c.Change == Delete:
 		return replicate(tx, call, nil, state.GlobalListenerRow(&l, true))
 	case at >= 0 && c.Change == Create:
-		return nil, engine.Reject(engine.AlreadyExists, "The global task listener '%s' already exists. Update it, or choose another id.", l.ID)
+		return nil, engine.Reject(engine.AlreadyExists,
+			"The global task listener '%s' already exists. Update it, or choose another id.", l.ID)
 	case at < 0 && len(all) >= maxGlobalListeners:
-		return nil, engine.Reject(engine.InvalidState, "The limit of %d global task listeners has been reached. Delete one first.", len(all))
+		return nil, engine.Reject(engine.InvalidState,
+			"The limit of %d global task listeners has been reached. Delete one first.", len(all))
 	}
 	if r := checkListener(&l); r != nil {
 		return nil, r
@@ -77,10 +85,12 @@ func (c *ConfigureListeners) Execute(tx *engine.Tx, call engine.Call) (any, *eng
 		l.Configured = true
 		r := checkListener(&l)
 		if r == nil && wanted[l.ID] {
-			r = engine.Reject(engine.AlreadyExists, "The global task listener '%s' is configured twice; the first definition is used.", l.ID)
+			r = engine.Reject(engine.AlreadyExists,
+				"The global task listener '%s' is configured twice; the first definition is used.", l.ID)
 		}
 		if r == nil && existing[l.ID] == nil && len(existing) >= maxGlobalListeners {
-			r = engine.Reject(engine.InvalidState, "The global task listener '%s' exceeds the limit of %d listeners.", l.ID, maxGlobalListeners)
+			r = engine.Reject(engine.InvalidState, "The global task listener '%s' exceeds the limit of %d listeners.",
+				l.ID, maxGlobalListeners)
 		}
 		if r != nil {
 			problems = append(problems, r.Message)
@@ -106,7 +116,8 @@ func (c *ConfigureListeners) Execute(tx *engine.Tx, call engine.Call) (any, *eng
 // listenerEventTypes lists the valid event types.
 var listenerEventTypes = func() []string {
 	all := []string{engine.AllEvents}
-	for _, e := range []bpmn.TaskListenerEvent{bpmn.TaskCreating, bpmn.TaskAssigning, bpmn.TaskUpdating, bpmn.TaskCompleting, bpmn.TaskCanceling} {
+	for _, e := range []bpmn.TaskListenerEvent{bpmn.TaskCreating, bpmn.TaskAssigning, bpmn.TaskUpdating,
+		bpmn.TaskCompleting, bpmn.TaskCanceling} {
 		all = append(all, e.String())
 	}
 	return all
@@ -120,13 +131,16 @@ func checkListener(l *state.GlobalListener) *engine.Rejection {
 			problems = append(problems, problem)
 		}
 	}
-	add(strings.TrimSpace(l.ID) == "" || len(l.ID) > maxListenerNameBytes, "its id must not be blank or longer than 32768 bytes")
-	add(strings.TrimSpace(l.Type) == "" || len(l.Type) > maxListenerNameBytes, "its job type must not be blank or longer than 32768 bytes")
+	add(strings.TrimSpace(l.ID) == "" || len(l.ID) > maxListenerNameBytes,
+		"its id must not be blank or longer than 32768 bytes")
+	add(strings.TrimSpace(l.Type) == "" || len(l.Type) > maxListenerNameBytes,
+		"its job type must not be blank or longer than 32768 bytes")
 	add(l.Retries <= 0, "its retries must be more than 0")
 	add(l.Priority < 0 || l.Priority > maxPriority, "its priority must be from 0 to 100")
 	add(len(l.Events) == 0, "it must have at least one event type")
 	for _, e := range l.Events {
-		add(!slices.Contains(listenerEventTypes, e), fmt.Sprintf("'%s' is not an event type; valid types are %s", e, strings.Join(listenerEventTypes, ", ")))
+		add(!slices.Contains(listenerEventTypes, e), fmt.Sprintf("'%s' is not an event type; valid types are %s",
+			e, strings.Join(listenerEventTypes, ", ")))
 	}
 	if len(problems) == 0 {
 		if slices.Contains(l.Events, engine.AllEvents) {
@@ -134,5 +148,6 @@ func checkListener(l *state.GlobalListener) *engine.Rejection {
 		}
 		return nil
 	}
-	return engine.Reject(engine.InvalidArgument, "The global task listener '%s' is invalid: %s.", l.ID, strings.Join(problems, "; "))
+	return engine.Reject(engine.InvalidArgument, "The global task listener '%s' is invalid: %s.",
+		l.ID, strings.Join(problems, "; "))
 }

@@ -26,7 +26,8 @@ func (c *ChangeMappingRule) Execute(tx *engine.Tx, call engine.Call) (any, *engi
 		return changeDirectory(tx, call, nil, cascadeDelete(tx, old, ref)...)
 	}
 	if old != nil && c.Change == Create {
-		return nil, engine.Reject(engine.AlreadyExists, "The mapping rule '%s' already exists. Update it, or choose another id.", rule.RuleID)
+		return nil, engine.Reject(engine.AlreadyExists,
+			"The mapping rule '%s' already exists. Update it, or choose another id.", rule.RuleID)
 	}
 	if r := checkMappingRule(tx, tx.Globals.Directory(), &rule); r != nil {
 		return nil, r
@@ -48,7 +49,8 @@ func checkMappingRule(tx *engine.Tx, d *identity.Directory, rule *identity.Mappi
 	}
 	for other := range d.MappingRules() {
 		if other.RuleID != rule.RuleID && other.ClaimName == rule.ClaimName && other.ClaimValue == rule.ClaimValue {
-			return engine.Reject(engine.AlreadyExists, "The mapping rule '%s' already matches the claim '%s' with the value '%s'. Use that rule instead.",
+			return engine.Reject(engine.AlreadyExists,
+				"The mapping rule '%s' already matches the claim '%s' with the value '%s'. Use that rule instead.",
 				other.RuleID, rule.ClaimName, rule.ClaimValue)
 		}
 	}

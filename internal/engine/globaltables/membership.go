@@ -5,15 +5,22 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// ChangeContainer creates, updates or deletes a group, role or tenant. The response is the entry, or nil after a deletion.
+// ChangeContainer creates, updates or deletes a group, role or tenant. The response is the entry, or nil after a
+// deletion.
 type ChangeContainer struct {
 	Change    Change
 	Container identity.Container
 }
 
 // operationNouns maps a type to its spelling in API operation ids.
-var operationNouns = map[identity.Type]string{identity.TypeUser: "User", identity.TypeClient: "Client", identity.TypeGroup: "Group", identity.TypeRole: "Role",
-	identity.TypeTenant: "Tenant", identity.TypeMappingRule: "MappingRule"}
+var operationNouns = map[identity.Type]string{
+	identity.TypeUser:        "User",
+	identity.TypeClient:      "Client",
+	identity.TypeGroup:       "Group",
+	identity.TypeRole:        "Role",
+	identity.TypeTenant:      "Tenant",
+	identity.TypeMappingRule: "MappingRule",
+}
 
 // Operation returns the API operation id of the command.
 func (c *ChangeContainer) Operation() string {
@@ -28,7 +35,9 @@ func (c *ChangeContainer) Execute(tx *engine.Tx, call engine.Call) (any, *engine
 			return nil, rejectMissing(c.Container.Ref)
 		}
 		if identity.Defaults().Container(c.Container.Ref) != nil {
-			return nil, engine.Reject(engine.Forbidden, "The %s '%s' is built in and cannot be changed or deleted. Only its members can be changed.", displayName(c.Container.Type), c.Container.ID)
+			return nil, engine.Reject(engine.Forbidden,
+				"The %s '%s' is built in and cannot be changed or deleted. Only its members can be changed.",
+				displayName(c.Container.Type), c.Container.ID)
 		}
 	}
 	if c.Change == Delete {
@@ -38,7 +47,8 @@ func (c *ChangeContainer) Execute(tx *engine.Tx, call engine.Call) (any, *engine
 		return nil, r
 	}
 	if old != nil && c.Change == Create {
-		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' already exists. Update it, or choose another id.", displayName(c.Container.Type), c.Container.ID)
+		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' already exists. Update it, or choose another id.",
+			displayName(c.Container.Type), c.Container.ID)
 	}
 	container := c.Container
 	return changeDirectory(tx, call, &container, identity.Change{Entry: &container})
@@ -83,15 +93,18 @@ func (c *ChangeMembership) Execute(tx *engine.Tx, call engine.Call) (any, *engin
 	isMember := tx.Globals.Directory().IsMember(m.Member, m.Container)
 	switch {
 	case c.Change == Delete && !isMember:
-		return nil, engine.Reject(engine.NotFound, "The %s '%s' is not a member of the %s '%s'.", displayName(m.Member.Type), m.Member.ID, displayName(m.Container.Type), m.Container.ID)
+		return nil, engine.Reject(engine.NotFound, "The %s '%s' is not a member of the %s '%s'.",
+			displayName(m.Member.Type), m.Member.ID, displayName(m.Container.Type), m.Container.ID)
 	case c.Change == Delete && identity.Defaults().IsMember(m.Member, m.Container):
-		return nil, engine.Reject(engine.Forbidden, "The %s '%s' is a built-in member of the %s '%s' and cannot be removed.", displayName(m.Member.Type), m.Member.ID, displayName(m.Container.Type), m.Container.ID)
+		return nil, engine.Reject(engine.Forbidden, "The %s '%s' is a built-in member of the %s '%s' and cannot be removed.",
+			displayName(m.Member.Type), m.Member.ID, displayName(m.Container.Type), m.Container.ID)
 	case c.Change == Delete:
 		return changeDirectory(tx, call, nil, identity.Change{Entry: &m, Deleted: true})
 	case !exists(tx.Globals.Directory(), m.Member, c.ExternalTypes):
 		return nil, rejectMissing(m.Member)
 	case isMember:
-		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' is already a member of the %s '%s'.", displayName(m.Member.Type), m.Member.ID, displayName(m.Container.Type), m.Container.ID)
+		return nil, engine.Reject(engine.AlreadyExists, "The %s '%s' is already a member of the %s '%s'.",
+			displayName(m.Member.Type), m.Member.ID, displayName(m.Container.Type), m.Container.ID)
 	}
 	return changeDirectory(tx, call, nil, identity.Change{Entry: &m})
 }

@@ -36,7 +36,9 @@ func (c *SeedIdentity) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Re
 }
 
 // prepareSeedEntry validates *entry and reduces it to the part that d lacks, which may be nil.
-func prepareSeedEntry(tx *engine.Tx, d *identity.Directory, entry *identity.Entry, externalTypes []identity.Type) *engine.Rejection {
+func prepareSeedEntry(
+	tx *engine.Tx, d *identity.Directory, entry *identity.Entry, externalTypes []identity.Type,
+) *engine.Rejection {
 	isPresent := false
 	switch e := (*entry).(type) {
 	case *identity.User:
@@ -66,7 +68,9 @@ func prepareSeedEntry(tx *engine.Tx, d *identity.Directory, entry *identity.Entr
 			return rejectMissing(e.Owner)
 		}
 		left := *e
-		left.Permissions = slices.DeleteFunc(slices.Clone(e.Permissions), func(p identity.Permission) bool { return findDuplicateGrant(d, &left, p) != nil })
+		left.Permissions = slices.DeleteFunc(slices.Clone(e.Permissions), func(p identity.Permission) bool {
+			return findDuplicateGrant(d, &left, p) != nil
+		})
 		left.Key = tx.NewKey()
 		*entry, isPresent = &left, len(left.Permissions) == 0
 	default:

@@ -51,7 +51,8 @@ type sessionTally struct {
 }
 
 func (o *sessionTally) add(s *identity.Session) {
-	if o.count++; o.oldest == nil || s.CreatedAt < o.oldest.CreatedAt || s.CreatedAt == o.oldest.CreatedAt && s.ID < o.oldest.ID {
+	if o.count++; o.oldest == nil || s.CreatedAt < o.oldest.CreatedAt ||
+		s.CreatedAt == o.oldest.CreatedAt && s.ID < o.oldest.ID {
 		o.oldest = s
 	}
 }

@@ -32,7 +32,8 @@ func (c *ChangeUser) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reje
 		return nil, r
 	}
 	if old != nil && c.Change == Create {
-		return nil, engine.Reject(engine.AlreadyExists, "The user '%s' already exists. Update it, or choose another username.", user.Username)
+		return nil, engine.Reject(engine.AlreadyExists,
+			"The user '%s' already exists. Update it, or choose another username.", user.Username)
 	}
 	if old != nil {
 		user.Name, user.Email = cmp.Or(user.Name, old.Name), cmp.Or(user.Email, old.Email)
@@ -65,7 +66,8 @@ type CreateAdmin struct{ User identity.User }
 func (c *CreateAdmin) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rejection) {
 	user, admin := c.User, identity.Ref{Type: identity.TypeRole, ID: identity.Admin}
 	if tx.Globals.Directory().HasAdmin() {
-		return nil, engine.Reject(engine.Forbidden, "The cluster already has an administrator. Only an administrator can create more users.")
+		return nil, engine.Reject(engine.Forbidden,
+			"The cluster already has an administrator. Only an administrator can create more users.")
 	}
 	if r := checkUser(tx, &user); r != nil {
 		return nil, r
@@ -74,5 +76,7 @@ func (c *CreateAdmin) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Rej
 		return nil, engine.Reject(engine.Forbidden, "The user '%s' already exists. Choose another username.", user.Username)
 	}
 	member := identity.Ref{Type: identity.TypeUser, ID: user.Username}
-	return changeDirectory(tx, call, &user, identity.Change{Entry: &user}, identity.Change{Entry: &identity.Membership{Member: member, Container: admin}})
+	return changeDirectory(tx, call, &user, identity.Change{Entry: &user}, identity.Change{
+		Entry: &identity.Membership{Member: member, Container: admin},
+	})
 }

@@ -31,11 +31,15 @@ func (c *SaveView) Execute(tx *engine.Tx, call engine.Call) (any, *engine.Reject
 		return nil, engine.Reject(engine.NotFound, "You have no saved view named '%s'.", v.Name)
 	case c.Delete:
 	case strings.TrimSpace(v.Name) == "" || utf8.RuneCountInString(v.Name) > maxViewName || !utf8.ValidString(v.Name):
-		return nil, engine.Reject(engine.InvalidArgument, "Expected a name of 1 to %d characters for a view, found %q.", maxViewName, engine.TruncateMessage(v.Name))
+		return nil, engine.Reject(engine.InvalidArgument, "Expected a name of 1 to %d characters for a view, found %q.",
+			maxViewName, engine.TruncateMessage(v.Name))
 	case !identity.IsLocalURL(v.Address) || len(v.Address) > maxViewAddress || !utf8.ValidString(v.Address):
-		return nil, engine.Reject(engine.InvalidArgument, "Expected the address of a view to begin with /, to stay on this server and to have at most %d bytes, found %q.", maxViewAddress, engine.TruncateMessage(v.Address))
+		return nil, engine.Reject(engine.InvalidArgument,
+			"Expected the address of a view to begin with /, to stay on this server and to have at most %d bytes, found %q.",
+			maxViewAddress, engine.TruncateMessage(v.Address))
 	case at < 0 && len(own) >= maxViews:
-		return nil, engine.Reject(engine.InvalidState, "You have reached the limit of %d saved views. Delete one first.", maxViews)
+		return nil, engine.Reject(engine.InvalidState, "You have reached the limit of %d saved views. Delete one first.",
+			maxViews)
 	}
 	return changeDirectory(tx, call, nil, identity.Change{Entry: v, Deleted: c.Delete})
 }

@@ -79,7 +79,9 @@ func (m *plan) moveProcess() {
 func (m *plan) moveJoins(move *instanceMove) {
 	type waiting struct{ gateway, flow, tokens int32 }
 	var all []waiting
-	m.tx.State.Joins.Each(move.n.Instance.Key, func(gateway, flow, tokens int32) { all = append(all, waiting{gateway, flow, tokens}) })
+	m.tx.State.Joins.Each(move.n.Instance.Key, func(gateway, flow, tokens int32) {
+		all = append(all, waiting{gateway, flow, tokens})
+	})
 	for _, w := range all {
 		m.tx.State.Joins.SetTokens(move.n.Instance.Key, w.gateway, w.flow, 0)
 	}
@@ -91,8 +93,8 @@ func (m *plan) moveJoins(move *instanceMove) {
 	}
 }
 
-// mapIncomingFlows assigns a distinct incoming flow of to to each incoming flow of old. It prefers the mapped flow, then the
-// flow with the same id, then a flow from the corresponding source element.
+// mapIncomingFlows assigns a distinct incoming flow of to to each incoming flow of old. It prefers the mapped flow,
+// then the flow with the same id, then a flow from the corresponding source element.
 func (m *plan) mapIncomingFlows(old, to *bpmn.Element) map[*bpmn.Flow]*bpmn.Flow {
 	same := make(map[*bpmn.Flow]*bpmn.Flow, len(old.Incoming))
 	left := slices.Clone(to.Incoming)
@@ -141,7 +143,8 @@ func (m *plan) moveEvents(move *instanceMove) {
 	}
 	var subs []*state.ProcessSub
 	for _, from := range engine.CatchEvents(n.Element) {
-		if s := m.tx.State.Subscriptions.ProcessSub(n.Instance.Key, int32(from.Index)); s != nil && from.Event == bpmn.MessageEvent {
+		if s := m.tx.State.Subscriptions.ProcessSub(n.Instance.Key, int32(from.Index)); s != nil &&
+			from.Event == bpmn.MessageEvent {
 			subs = append(subs, s)
 		}
 	}
@@ -154,7 +157,12 @@ func (m *plan) moveEvents(move *instanceMove) {
 		s.State, s.UpdatedAt = "CREATED", m.tx.Now()
 		m.tx.State.Subscriptions.PutProcessSub(s)
 		m.tx.Subscriptions.Emit(&engine.Node{Instance: n.Instance, Element: move.target, Model: m.to}, s, "CREATED")
-		m.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &engine.MoveSubscription{Key: s.Key, Element: s.Element, ProcessID: m.to.Definition.ID, Interrupting: s.Interrupting})
+		m.tx.Outbox.SendAs(n.Instance.Root, s.Partition, &engine.MoveSubscription{
+			Key:          s.Key,
+			Element:      s.Element,
+			ProcessID:    m.to.Definition.ID,
+			Interrupting: s.Interrupting,
+		})
 	}
 }
 
@@ -200,7 +208,8 @@ func (m *plan) moveOwnedEntities(n *engine.Node) {
 	}
 	if t := tx.State.UserTask(n.Instance.UserTask); n.Instance.UserTask != 0 && t != nil {
 		move := func(t *record.UserTask) {
-			t.DefinitionKey, t.DefinitionID, t.DefinitionVersion, t.ProcessName, t.ElementID = def.Key, def.ID, def.Version, def.Name, n.Element.ID
+			t.DefinitionKey, t.DefinitionID, t.DefinitionVersion, t.ProcessName, t.ElementID = def.Key, def.ID, def.Version,
+				def.Name, n.Element.ID
 		}
 		move(&t.UserTask)
 		tx.State.PutUserTask(t)

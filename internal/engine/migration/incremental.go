@@ -71,22 +71,34 @@ func (progress *Progress) respond(tx *engine.Tx, rejection *engine.Rejection) {
 
 // startIncremental starts a migration that is too large for one command.
 func (m *plan) startIncremental(c *MigrateInstance, call engine.Call) {
-	progress := &Progress{From: m.from.Definition.Key, To: c.Target, Mapping: c.Mapping, Starting: slices.Sorted(maps.Keys(m.starting)),
-		Request: call.Request, ReportTo: c.reportTo, Item: c.item, Operation: call.Operation, Actor: call.Caller.Ref}
+	progress := &Progress{
+		From:      m.from.Definition.Key,
+		To:        c.Target,
+		Mapping:   c.Mapping,
+		Starting:  slices.Sorted(maps.Keys(m.starting)),
+		Request:   call.Request,
+		ReportTo:  c.reportTo,
+		Item:      c.item,
+		Operation: call.Operation,
+		Actor:     call.Caller.Ref,
+	}
 	m.scheduleNext(progress)
 }
 
 // scheduleNext puts the next step of the migration at the front of the root's queue.
 func (m *plan) scheduleNext(progress *Progress) {
 	root := m.root.Instance
-	m.tx.Scheduler.EnqueueFront(root.Root, []engine.Step{{Op: engine.OpMigrate, Root: root.Root, Key: root.Key, Data: codec.Encode(progress)}})
+	m.tx.Scheduler.EnqueueFront(root.Root, []engine.Step{
+		{Op: engine.OpMigrate, Root: root.Root, Key: root.Key, Data: codec.Encode(progress)},
+	})
 }
 
 // Continue validates or moves the next chunk of the migration in s.
 func Continue(tx *engine.Tx, s engine.Step) {
 	progress, root := engine.PayloadOf[Progress](&s), tx.Instances.Node(s.Key)
 	if !progress.Moving && tx.Instances.Get(s.Root).Stage == state.Terminate {
-		progress.respond(tx, engine.Reject(engine.NotFound, "Process instance %d was canceled before it could be migrated.", s.Key))
+		progress.respond(tx, engine.Reject(engine.NotFound, "Process instance %d was canceled before it could be migrated.",
+			s.Key))
 		return
 	}
 	m := newPlan(tx, root, tx.Definitions.Model(progress.From), tx.Definitions.Model(progress.To))
@@ -132,9 +144,11 @@ func (m *plan) checkNext(progress *Progress) *engine.Rejection {
 
 // accept writes the audit entry and migrates the process instance itself and its queued steps.
 func (m *plan) accept(progress *Progress) {
-	entries, caller := audit.InstanceEntry(m.tx, m.root.Instance.Key), engine.Caller{Principal: identity.Principal{Ref: progress.Actor}}
+	entries, caller := audit.InstanceEntry(m.tx, m.root.Instance.Key),
+		engine.Caller{Principal: identity.Principal{Ref: progress.Actor}}
 	if progress.Item.Batch != 0 {
-		audit.WriteBatchItem(m.tx, entries, progress.Item.Batch, record.BatchMigrate, engine.Call{Caller: caller, Operation: progress.Operation})
+		audit.WriteBatchItem(m.tx, entries, progress.Item.Batch, record.BatchMigrate,
+			engine.Call{Caller: caller, Operation: progress.Operation})
 	} else if a, isAudited := audit.Actions[progress.Operation]; isAudited {
 		audit.Write(m.tx, &entries[0], a, caller, nil)
 	}

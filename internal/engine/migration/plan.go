@@ -96,7 +96,8 @@ func RejectEmptyPlan() *engine.Rejection {
 
 // checkTarget rejects a target definition that does not exist in the tenant of the source.
 func checkTarget(tx *engine.Tx, target int64, from *engine.Model) *engine.Rejection {
-	if def := tx.State.Deployments.Definition(target); def == nil || def.State == engine.StateDeleted || def.TenantID != from.Definition.TenantID {
+	if def := tx.State.Deployments.Definition(target); def == nil || def.State == engine.StateDeleted ||
+		def.TenantID != from.Definition.TenantID {
 		return engine.Reject(engine.NotFound, "No process definition with key %d is deployed.", target)
 	}
 	return nil
@@ -118,7 +119,8 @@ func (m *plan) rejection() *engine.Rejection {
 	if len(m.problems) == 0 {
 		return nil
 	}
-	return engine.Reject(engine.InvalidState, "Process instance %d was not migrated, because of these errors:\n%s", m.root.Instance.Key, strings.Join(m.problems, "\n"))
+	return engine.Reject(engine.InvalidState, "Process instance %d was not migrated, because of these errors:\n%s",
+		m.root.Instance.Key, strings.Join(m.problems, "\n"))
 }
 
 // loadMapping validates the mapping instructions and stores them in the plan.
@@ -140,7 +142,8 @@ func (m *plan) loadMapping(list []Mapping) *engine.Rejection {
 		m.targetIDs[x.From] = x.To
 	}
 	if bad != nil {
-		return engine.Reject(engine.InvalidArgument, "Process instance %d was not migrated, because of these errors:\n%s", m.root.Instance.Key, strings.Join(bad, "\n"))
+		return engine.Reject(engine.InvalidArgument, "Process instance %d was not migrated, because of these errors:\n%s",
+			m.root.Instance.Key, strings.Join(bad, "\n"))
 	}
 	return nil
 }
@@ -198,7 +201,8 @@ func (m *plan) check(n *engine.Node) *instanceMove {
 		if to := m.target(old); to == nil {
 			m.addProblem("Gateway '%s' has waiting tokens and no mapping.", old.ID)
 		} else if to.Type != old.Type || len(to.Incoming) < len(old.Incoming) {
-			m.addProblem("Gateway '%s' has waiting tokens and must be mapped to a gateway of the same type with at least %d incoming flows, not to '%s'.", old.ID, len(old.Incoming), to.ID)
+			m.addProblem("Gateway '%s' has waiting tokens and must be mapped to a gateway of the same type with at least %d "+
+				"incoming flows, not to '%s'.", old.ID, len(old.Incoming), to.ID)
 		} else {
 			m.checkFlowMappings(old, to)
 		}
@@ -237,13 +241,16 @@ func (m *plan) checkCompatible(n *engine.Node, el *bpmn.Element) bool {
 	case el == nil:
 		m.addProblem("Element '%s' is active and has no mapping.", old.ID)
 	case el.Type != old.Type || el.Event != old.Event:
-		m.addProblem("Element '%s' is a %s and cannot be mapped to '%s', which is a %s.", old.ID, describeKind(old), el.ID, describeKind(el))
+		m.addProblem("Element '%s' is a %s and cannot be mapped to '%s', which is a %s.",
+			old.ID, describeKind(old), el.ID, describeKind(el))
 	case old.Scope != nil && el.Scope != m.target(old.Scope):
 		m.addProblem("Element '%s' cannot be mapped to '%s', which is in another scope.", old.ID, el.ID)
 	case old.UserTask != nil && old.UserTask.Native && !el.UserTask.Native:
-		m.addProblem("User task '%s' cannot be mapped to '%s', which is job-based. Only job-based user tasks can change their implementation.", old.ID, el.ID)
+		m.addProblem("User task '%s' cannot be mapped to '%s', which is job-based. "+
+			"Only job-based user tasks can change their implementation.", old.ID, el.ID)
 	case old.Loop != nil && old.Loop.Sequential != el.Loop.Sequential:
-		m.addProblem("Multi-instance element '%s' cannot be mapped to '%s': one is sequential and the other is not.", old.ID, el.ID)
+		m.addProblem("Multi-instance element '%s' cannot be mapped to '%s': one is sequential and the other is not.",
+			old.ID, el.ID)
 	default:
 		return true
 	}
@@ -269,9 +276,11 @@ func (m *plan) mapEvents(from, el *bpmn.Element) map[*bpmn.Element]*bpmn.Element
 		case to == nil:
 			continue // the subscription will be closed
 		case !slices.Contains(waits, to):
-			m.addProblem("Event '%s' of '%s' cannot be mapped to '%s', which is not a catch event of '%s'.", e.ID, from.ID, to.ID, el.ID)
+			m.addProblem("Event '%s' of '%s' cannot be mapped to '%s', which is not a catch event of '%s'.",
+				e.ID, from.ID, to.ID, el.ID)
 		case to.Event != e.Event:
-			m.addProblem("Event '%s' is a %s and cannot be mapped to '%s', which is a %s.", e.ID, describeKind(e), to.ID, describeKind(to))
+			m.addProblem("Event '%s' is a %s and cannot be mapped to '%s', which is a %s.",
+				e.ID, describeKind(e), to.ID, describeKind(to))
 		case taken[to] != nil:
 			m.addProblem("Events '%s' and '%s' cannot both be mapped to '%s'.", taken[to].ID, e.ID, to.ID)
 		default:
@@ -317,7 +326,8 @@ func (m *plan) awaitsStartEvent(n *engine.Node) bool {
 		return true
 	}
 	m.tx.Instances.Flush()
-	for _, key := range m.tx.State.ChildrenAfter(n.Instance.Key, 0, engine.MaxChunk) { // a start event is among the first children
+	// a start event is among the first children
+	for _, key := range m.tx.State.ChildrenAfter(n.Instance.Key, 0, engine.MaxChunk) {
 		if m.tx.Instances.Node(key).Element.Type == bpmn.StartEvent {
 			return true
 		}

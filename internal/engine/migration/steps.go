@@ -27,12 +27,15 @@ func (m *plan) loadSteps() *engine.Rejection {
 		return nil
 	}
 	if q.Last-q.First >= maxQueuedRows {
-		return engine.Reject(engine.InvalidState, "Process instance %d cannot be migrated now: too many of its elements are starting or ending. Try again later.", m.root.Instance.Key)
+		return engine.Reject(engine.InvalidState,
+			"Process instance %d cannot be migrated now: too many of its elements are starting or ending. Try again later.",
+			m.root.Instance.Key)
 	}
 	for row := q.First; row <= q.Last; row++ {
 		w := queuedRow{row, engine.DecodeSteps(tx.State.Queues.Steps(root, row))}
 		for _, s := range w.steps {
-			if n := m.subjectOf(&s); n != nil && s.Op == engine.OpActivate && n.Model.Process.Elements[s.Element].Type == bpmn.StartEvent {
+			if n := m.subjectOf(&s); n != nil && s.Op == engine.OpActivate &&
+				n.Model.Process.Elements[s.Element].Type == bpmn.StartEvent {
 				m.starting[s.Key] = true
 			}
 		}
@@ -124,7 +127,8 @@ func (m *plan) mapActivation(from *bpmn.Element, fallback int32) int32 {
 		m.addProblem("Element '%s' is being activated and has no mapping.", from.ID)
 		return fallback
 	case to.Type != from.Type || to.Event != from.Event || from.Scope != nil && to.Scope != m.target(from.Scope):
-		m.addProblem("Element '%s' is being activated and cannot be mapped to '%s', which is a %s or in another scope.", from.ID, to.ID, describeKind(to))
+		m.addProblem("Element '%s' is being activated and cannot be mapped to '%s', which is a %s or in another scope.",
+			from.ID, to.ID, describeKind(to))
 		return fallback
 	}
 	return int32(to.Index) + 1
@@ -151,7 +155,9 @@ func (m *plan) planToken(f *bpmn.Flow, s *engine.Step) {
 		return
 	}
 	if f.Target.Type == bpmn.ParallelGateway || f.Target.Type == bpmn.InclusiveGateway {
-		m.addProblem("Gateway '%s' has an arriving token and must be mapped to a gateway with at least %d incoming flows, not to '%s'.", f.Target.ID, len(f.Target.Incoming), to.ID)
+		m.addProblem(
+			"Gateway '%s' has an arriving token and must be mapped to a gateway with at least %d incoming flows, not to '%s'.",
+			f.Target.ID, len(f.Target.Incoming), to.ID)
 	}
 	s.Op, s.Element, s.Flow = engine.OpActivate, at-1, 0
 }
@@ -168,7 +174,8 @@ func (m *plan) planEvent(n *engine.Node, element *int32) bool {
 	case to != nil:
 		*element = int32(to.Index)
 	case from.Event == bpmn.ErrorEvent || from.Event == bpmn.EscalationEvent: // dropping it would strand the thrower
-		m.addProblem("Event '%s' has a pending trigger in '%s', but is not mapped to an event of the same type of '%s'. Map it, or try again.", from.ID, n.Element.ID, el.ID)
+		m.addProblem("Event '%s' has a pending trigger in '%s', but is not mapped to an event of the same type of '%s'. "+
+			"Map it, or try again.", from.ID, n.Element.ID, el.ID)
 		return true
 	}
 	return to != nil

@@ -12,7 +12,8 @@ import (
 
 // becomesNativeTask reports whether n is a job-based user task that is migrated to a native user task.
 func becomesNativeTask(n *engine.Node, el *bpmn.Element) bool {
-	return n.Instance.Job != 0 && n.Instance.Stage == state.Work && n.Element.UserTask != nil && !n.Element.UserTask.Native && el.UserTask.Native
+	return n.Instance.Job != 0 && n.Instance.Stage == state.Work && n.Element.UserTask != nil &&
+		!n.Element.UserTask.Native && el.UserTask.Native
 }
 
 // taskFromJob prepares the user task that replaces a job. As in Camunda 8, candidates, dates and form come from the
@@ -26,7 +27,8 @@ func (m *plan) taskFromJob(n *engine.Node, el *bpmn.Element) (*state.UserTask, *
 	for _, h := range m.tx.State.Job(n.Instance.Job).Headers {
 		headers[strings.TrimPrefix(h.Name, engine.TaskHeaderPrefix)] = h.Value
 	}
-	t.CandidateGroups, t.CandidateUsers = readListHeader(headers["candidateGroups"]), readListHeader(headers["candidateUsers"])
+	t.CandidateGroups, t.CandidateUsers = readListHeader(headers["candidateGroups"]),
+		readListHeader(headers["candidateUsers"])
 	t.DueDate, t.FollowUpDate = headers["dueDate"], headers["followUpDate"]
 	// embedded forms are not migrated
 	if form := headers["formKey"]; !strings.Contains(strings.ToLower(form), "bpmn:usertaskform") {

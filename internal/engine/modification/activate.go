@@ -15,7 +15,8 @@ func (m *plan) activationTarget(id string) *bpmn.Element {
 	case el == nil || el.Scope == nil:
 		m.addProblem("The process has no element with id '%s' that could be activated.", id)
 	case el.Type == bpmn.StartEvent || el.Type == bpmn.BoundaryEvent:
-		m.addProblem("Element '%s' cannot be activated: a %s is not supported. Choose the element that follows it.", id, el.Type)
+		m.addProblem("Element '%s' cannot be activated: a %s is not supported. Choose the element that follows it.",
+			id, el.Type)
 	case el.Type == bpmn.AdHocInnerInstance:
 		m.addProblem("Element '%s' cannot be activated: it is created automatically for each activity of '%s'. "+
 			"Activate one of those activities.", id, el.Scope.ID)
@@ -81,7 +82,8 @@ func (m *plan) checkScopePath(el *bpmn.Element, in *engine.Node, vars []ScopedVa
 	}
 	for _, s := range scopes[slices.Index(scopes, in.Element)+1:] {
 		if s.Type == bpmn.MultiInstanceBody {
-			m.addProblem("Element '%s' cannot be activated: it is inside the multi-instance element '%s'. Select an inner instance with 'ancestorElementInstanceKey'.", el.ID, s.ID)
+			m.addProblem("Element '%s' cannot be activated: it is inside the multi-instance element '%s'. "+
+				"Select an inner instance with 'ancestorElementInstanceKey'.", el.ID, s.ID)
 			return false
 		}
 		var open []*engine.Node
@@ -89,7 +91,8 @@ func (m *plan) checkScopePath(el *bpmn.Element, in *engine.Node, vars []ScopedVa
 			open = m.activeScopesIn(at, s)
 		}
 		if len(open) > 1 {
-			m.addProblem("Element '%s' cannot be activated: several instances of its scope '%s' are active. Select one with 'ancestorElementInstanceKey'.", el.ID, s.ID)
+			m.addProblem("Element '%s' cannot be activated: several instances of its scope '%s' are active. "+
+				"Select one with 'ancestorElementInstanceKey'.", el.ID, s.ID)
 			return false
 		}
 		if at = nil; len(open) == 1 {
@@ -144,7 +147,8 @@ func (m *plan) activeScopesIn(scope *engine.Node, el *bpmn.Element) []*engine.No
 		return found
 	}
 	for _, key := range m.lastScopePath {
-		if i := m.tx.Instances.Get(key); i != nil && i.Scope == at.scope && engine.AcceptsTokens(m.tx.Instances.Node(key)) && m.tx.Instances.Node(key).Element == el {
+		if i := m.tx.Instances.Get(key); i != nil && i.Scope == at.scope && engine.AcceptsTokens(m.tx.Instances.Node(key)) &&
+			m.tx.Instances.Node(key).Element == el {
 			found = []*engine.Node{m.tx.Instances.Node(key)}
 		}
 	}
@@ -157,7 +161,8 @@ func (m *plan) activeScopesIn(scope *engine.Node, el *bpmn.Element) []*engine.No
 
 func (m *plan) checkAcceptsTokens(el *bpmn.Element, scope *engine.Node) bool {
 	if !engine.AcceptsTokens(scope) {
-		m.addProblem("Element '%s' cannot be activated: its scope '%s' is starting or ending. Try again later.", el.ID, scope.Element.ID)
+		m.addProblem("Element '%s' cannot be activated: its scope '%s' is starting or ending. Try again later.",
+			el.ID, scope.Element.ID)
 		return false
 	}
 	return true
@@ -165,7 +170,9 @@ func (m *plan) checkAcceptsTokens(el *bpmn.Element, scope *engine.Node) bool {
 
 func (m *plan) checkVariableScopes(el *bpmn.Element, vars []ScopedVariables) bool {
 	for _, v := range vars {
-		if v.ScopeID != "" && v.ScopeID != el.ID && !slices.ContainsFunc(scopesOf(el), func(s *bpmn.Element) bool { return s.ID == v.ScopeID }) {
+		if v.ScopeID != "" && v.ScopeID != el.ID && !slices.ContainsFunc(scopesOf(el), func(s *bpmn.Element) bool {
+			return s.ID == v.ScopeID
+		}) {
 			m.addProblem("Variables cannot be set at '%s': it is neither '%s' nor an enclosing scope.", v.ScopeID, el.ID)
 			return false
 		}

@@ -48,7 +48,11 @@ const MaxStepVariableBytes = 1 << 20
 // that the instruction's variables are stored only once.
 func Continue(tx *engine.Tx, scope *engine.Node, s engine.Step) {
 	root := tx.Instances.Node(scope.Instance.Process)
-	bs := &bulkStep{plan: newPlan(tx, root), BulkInstruction: engine.PayloadOf[BulkInstruction](&s), budget: engine.MaxChunk}
+	bs := &bulkStep{
+		plan:            newPlan(tx, root),
+		BulkInstruction: engine.PayloadOf[BulkInstruction](&s),
+		budget:          engine.MaxChunk,
+	}
 	if bs.el = root.Model.Process.ByID(bs.Element); bs.el == nil {
 		return
 	}
@@ -61,7 +65,11 @@ func Continue(tx *engine.Tx, scope *engine.Node, s engine.Step) {
 		}
 		if !bs.walk(at) {
 			bs.LastScopePath = bs.lastScopePath
-			tx.Schedule(scope.Instance.Root, engine.Step{Op: engine.OpModify, Key: scope.Instance.Key, Payload: bs.BulkInstruction})
+			tx.Schedule(scope.Instance.Root, engine.Step{
+				Op:      engine.OpModify,
+				Key:     scope.Instance.Key,
+				Payload: bs.BulkInstruction,
+			})
 			return
 		}
 		bs.Cursor = bs.Cursor[:last]

@@ -112,11 +112,14 @@ func (c *ModifyInstance) Execute(tx *engine.Tx, _ engine.Call) (any, *engine.Rej
 	for _, t := range c.Terminate {
 		m.addInstruction(t, &BulkInstruction{})
 	}
-	if parent := tx.Instances.Process(c.Key).Parent; parent != 0 && len(m.activations) == 0 && (m.emptiesInstance() || m.bulkEmptiesInstance()) {
-		m.addProblem("The modification would terminate a process instance that a call activity started. Modify the process instance %d instead.", parent)
+	if parent := tx.Instances.Process(c.Key).Parent; parent != 0 && len(m.activations) == 0 &&
+		(m.emptiesInstance() || m.bulkEmptiesInstance()) {
+		m.addProblem("The modification would terminate a process instance that a call activity started. "+
+			"Modify the process instance %d instead.", parent)
 	}
 	if len(m.problems) > 0 {
-		return nil, engine.Reject(engine.InvalidArgument, "Process instance %d was not modified, because of these errors:\n%s", c.Key, strings.Join(m.problems, "\n"))
+		return nil, engine.Reject(engine.InvalidArgument,
+			"Process instance %d was not modified, because of these errors:\n%s", c.Key, strings.Join(m.problems, "\n"))
 	}
 	tx.Lifecycle.CountModification(n)
 	m.apply()
@@ -186,7 +189,8 @@ func (m *plan) emptiesInstance() bool {
 	for _, n := range m.terminations {
 		for n.Instance.Scope != 0 {
 			scope := m.tx.Instances.Parent(n)
-			if gone[scope.Instance.Key]++; gone[scope.Instance.Key] < scope.Instance.Tokens || m.isTerminated[scope.Instance.Key] {
+			if gone[scope.Instance.Key]++; gone[scope.Instance.Key] < scope.Instance.Tokens ||
+				m.isTerminated[scope.Instance.Key] {
 				break
 			}
 			n = scope
@@ -221,7 +225,13 @@ func (m *plan) apply() {
 		own := variablesFor(s.el, s.variables)
 		at.Instance.Tokens++
 		tx.Instances.MarkDirty(at.Instance)
-		tx.Schedule(at.Instance.Root, engine.Step{Op: engine.OpActivate, Key: at.Instance.Key, Element: int32(s.el.Index), Data: own, Loop: engine.FlagLocalVariables})
+		tx.Schedule(at.Instance.Root, engine.Step{
+			Op:      engine.OpActivate,
+			Key:     at.Instance.Key,
+			Element: int32(s.el.Index),
+			Data:    own,
+			Loop:    engine.FlagLocalVariables,
+		})
 	}
 	for _, w := range m.bulk {
 		tx.Schedule(m.root.Instance.Root, engine.Step{Op: engine.OpModify, Key: m.root.Instance.Key, Payload: w})

@@ -34,5 +34,7 @@ func (tx *Tx) RemoveActivatable(j *record.Job) {
 // EachActivatable visits the keys of activatable jobs in ascending order, starting at from, until visit returns false.
 // A tight lower bound avoids scanning tombstones.
 func (tx *Tx) EachActivatable(tenant, jobType string, from int64, visit func(key int64) bool) {
-	tx.scanFrom(appendString(appendString(tx.prefix(tableActivatable), jobType), tenant), from, func(k, _ []byte) bool { return visit(lastKey(k)) })
+	tx.scanFrom(appendString(appendString(tx.prefix(tableActivatable), jobType), tenant), from, func(k, _ []byte) bool {
+		return visit(lastKey(k))
+	})
 }

@@ -82,7 +82,8 @@ func (ms *Messages) Delete(m *Message) {
 // Each visits the keys above after of the messages with a name and correlation key, oldest first, until visit returns
 // false. visit may use the Tx.
 func (ms *Messages) Each(tenant, name, correlationKey string, after int64, visit func(key int64) bool) {
-	ms.tx.scanFrom(ms.tx.correlationPrefix(tableMessageByName, tenant, name, correlationKey), after+1, func(k, _ []byte) bool { return visit(lastKey(k)) })
+	ms.tx.scanFrom(ms.tx.correlationPrefix(tableMessageByName, tenant, name, correlationKey), after+1,
+		func(k, _ []byte) bool { return visit(lastKey(k)) })
 }
 
 func (ms *Messages) correlatedKey(message int64, processID string) []byte {

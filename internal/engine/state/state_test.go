@@ -15,9 +15,12 @@ import (
 // TestEncodingRoundTrips detects fields that a Fields method omits.
 func TestEncodingRoundTrips(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
-	for _, v := range []codec.Fields{new(Instance), new(Process), new(Join), new(Timer), new(UserTask), new(Message), new(MessageSub),
-		new(ProcessSub), new(StartSub), new(SignalSub), new(Meta), new(Distribution), new(Blob), new(Variable), new(Definition),
-		new(Resource), new(Decision), new(record.Job), new(record.Incident), new(record.ProcessInstance), new(record.ElementInstance),
+	for _, v := range []codec.Fields{new(Instance), new(Process), new(Join), new(Timer), new(UserTask), new(Message),
+		new(MessageSub),
+		new(ProcessSub), new(StartSub), new(SignalSub), new(Meta), new(Distribution), new(Blob), new(Variable),
+		new(Definition),
+		new(Resource), new(Decision), new(record.Job), new(record.Incident), new(record.ProcessInstance),
+		new(record.ElementInstance),
 		new(record.Variable), new(record.MessageSubscription), new(record.Correlation), new(record.ProcessDefinition),
 		new(record.DecisionInstance), new(record.DecisionRequirements), new(record.Form), new(BatchOperation)} {
 		fill(r, reflect.ValueOf(v).Elem())
@@ -71,7 +74,14 @@ func TestMessageIndexHandlesArbitraryStrings(t *testing.T) {
 	want := map[[3]string][]int64{}
 	messages := map[int64]*Message{}
 	for key := int64(1); key <= 400; key++ {
-		m := &Message{Key: key, Tenant: text(), Name: text(), CorrelationKey: text(), ID: text(), ExpiresAt: int64(r.IntN(100) - 50)}
+		m := &Message{
+			Key:            key,
+			Tenant:         text(),
+			Name:           text(),
+			CorrelationKey: text(),
+			ID:             text(),
+			ExpiresAt:      int64(r.IntN(100) - 50),
+		}
 		tx.Messages.Put(m)
 		messages[key] = m
 		at := [3]string{m.Tenant, m.Name, m.CorrelationKey}
@@ -121,7 +131,15 @@ func TestMessageIndexHandlesArbitraryStrings(t *testing.T) {
 func TestVersionsAreIndexedAndNeverReused(t *testing.T) {
 	tx := NewTx(NewMemory(), 1)
 	put := func(key int64, id, tag string) *Definition {
-		d := &Definition{ProcessDefinition: record.ProcessDefinition{Key: key, ID: id, TenantID: "t", VersionTag: tag, Version: tx.Deployments.NextVersion("t", "process", id)}}
+		d := &Definition{
+			ProcessDefinition: record.ProcessDefinition{
+				Key:        key,
+				ID:         id,
+				TenantID:   "t",
+				VersionTag: tag,
+				Version:    tx.Deployments.NextVersion("t", "process", id),
+			},
+		}
 		tx.Deployments.PutDefinition(d)
 		return d
 	}
@@ -129,8 +147,14 @@ func TestVersionsAreIndexedAndNeverReused(t *testing.T) {
 	put(4, "p2", "")
 	for _, c := range []struct {
 		got, want *Definition
-	}{{tx.Deployments.DefinitionVersion("t", "p", -1), third}, {tx.Deployments.DefinitionVersion("t", "p", 1), first}, {tx.Deployments.DefinitionByTag("t", "p", "x"), second},
-		{tx.Deployments.DefinitionVersion("t", "p", 4), nil}, {tx.Deployments.DefinitionVersion("u", "p", -1), nil}, {tx.Deployments.DefinitionByTag("t", "p2", "x"), nil}} {
+	}{
+		{tx.Deployments.DefinitionVersion("t", "p", -1), third},
+		{tx.Deployments.DefinitionVersion("t", "p", 1), first},
+		{tx.Deployments.DefinitionByTag("t", "p", "x"), second},
+		{tx.Deployments.DefinitionVersion("t", "p", 4), nil},
+		{tx.Deployments.DefinitionVersion("u", "p", -1), nil},
+		{tx.Deployments.DefinitionByTag("t", "p2", "x"), nil},
+	} {
 		if (c.got == nil) != (c.want == nil) || c.got != nil && c.got.Key != c.want.Key {
 			t.Errorf("found %+v, want %+v", c.got, c.want)
 		}
@@ -149,7 +173,14 @@ func TestNextTicketRespectsBounds(t *testing.T) {
 	for _, ticket := range []int64{5, 9, 1 << 62} {
 		tx.Queues.AddTicket(ticket, 10*ticket)
 	}
-	for _, c := range []struct{ from, to, want int64 }{{0, 8, 5}, {6, 9, 9}, {6, 8, 0}, {10, 1<<62 - 1, 0}, {10, math.MaxInt64, 1 << 62}, {9, 8, 0}} {
+	for _, c := range []struct{ from, to, want int64 }{
+		{0, 8, 5},
+		{6, 9, 9},
+		{6, 8, 0},
+		{10, 1<<62 - 1, 0},
+		{10, math.MaxInt64, 1 << 62},
+		{9, 8, 0},
+	} {
 		if ticket, _, found := tx.Queues.NextTicket(c.from, c.to); ticket != c.want || found != (c.want != 0) {
 			t.Errorf("from %d to %d: %d, %v; want %d", c.from, c.to, ticket, found, c.want)
 		}

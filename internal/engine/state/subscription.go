@@ -52,7 +52,8 @@ func (s *MessageSub) Fields(c *codec.Codec) {
 
 // messageNameKey returns the index key by name, correlation key and process id.
 func (ss *Subscriptions) messageNameKey(s *MessageSub) []byte {
-	return appendKey(appendString(ss.tx.correlationPrefix(tableMessageSubByName, s.Tenant, s.Name, s.CorrelationKey), s.ProcessID), s.Key)
+	return appendKey(appendString(ss.tx.correlationPrefix(tableMessageSubByName, s.Tenant, s.Name, s.CorrelationKey),
+		s.ProcessID), s.Key)
 }
 
 // Message returns a message subscription, or nil.
@@ -96,7 +97,8 @@ func (ss *Subscriptions) IdlePerProcess(tenant, name, correlationKey string) []*
 
 // OldestIdle returns one process's oldest idle subscription to a message, or nil.
 func (ss *Subscriptions) OldestIdle(tenant, name, correlationKey, processID string) *MessageSub {
-	prefix := append([]byte(nil), appendString(ss.tx.correlationPrefix(tableMessageSubByName, tenant, name, correlationKey), processID)...)
+	prefix := append([]byte(nil),
+		appendString(ss.tx.correlationPrefix(tableMessageSubByName, tenant, name, correlationKey), processID)...)
 	return ss.firstIdle(prefix, successor(prefix))
 }
 
@@ -112,12 +114,13 @@ func (ss *Subscriptions) firstIdle(lower, upper []byte) (found *MessageSub) {
 
 // EachMessage visits the subscriptions of a process to a message name and correlation key, oldest first.
 func (ss *Subscriptions) EachMessage(tenant, name, correlationKey, processID string, visit func(*MessageSub)) {
-	ss.tx.scan(appendString(ss.tx.correlationPrefix(tableMessageSubByName, tenant, name, correlationKey), processID), func(k, _ []byte) bool {
-		if s := ss.Message(lastKey(k)); s != nil {
-			visit(s)
-		}
-		return true
-	})
+	ss.tx.scan(appendString(ss.tx.correlationPrefix(tableMessageSubByName, tenant, name, correlationKey), processID),
+		func(k, _ []byte) bool {
+			if s := ss.Message(lastKey(k)); s != nil {
+				visit(s)
+			}
+			return true
+		})
 }
 
 // CorrelationTarget identifies the subscriptions of one process to one message name and correlation key.

@@ -14,8 +14,8 @@ type KV interface {
 	Get(key []byte, read func(value []byte)) bool
 	Set(key, value []byte)
 	Delete(key []byte)
-	// Scan calls visit for each key from lower (included) to upper (excluded), in order, until visit returns false. Key and
-	// value are valid only during the call.
+	// Scan calls visit for each key from lower (included) to upper (excluded), in order, until visit returns false. Key
+	// and value are valid only during the call.
 	Scan(lower, upper []byte, visit func(key, value []byte) bool)
 }
 

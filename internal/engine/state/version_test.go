@@ -24,7 +24,14 @@ func TestFrequentLookupsReadFewRows(t *testing.T) {
 		tx.Deployments.PutDefinition(d)
 		tx.Subscriptions.PutMessage(&MessageSub{Key: int64(v), Name: "m", CorrelationKey: "k", Tenant: "t", ProcessID: "p"})
 	}
-	tx.Subscriptions.PutMessage(&MessageSub{Key: 2000, Name: "m", CorrelationKey: "k", Tenant: "t", ProcessID: "a", Message: 7})
+	tx.Subscriptions.PutMessage(&MessageSub{
+		Key:            2000,
+		Name:           "m",
+		CorrelationKey: "k",
+		Tenant:         "t",
+		ProcessID:      "a",
+		Message:        7,
+	})
 	tx.Subscriptions.PutMessage(&MessageSub{Key: 2001, Name: "m", CorrelationKey: "k", Tenant: "t", ProcessID: "a"})
 	kv.visited = 0
 	if d := tx.Deployments.DefinitionVersion("t", "p", -1); d == nil || d.Version != 1000 {

@@ -71,7 +71,8 @@ func TestWriteAndUnpack(t *testing.T) {
 		if err != nil {
 			t.Fatal(name, err)
 		}
-		if !found.TakenAt.Equal(taken) || found.Version != "1.2" || found.Partitions != 3 || found.Files != 4 || found.Bytes != 2100+5+3000+7 || !found.Verified {
+		if !found.TakenAt.Equal(taken) || found.Version != "1.2" || found.Partitions != 3 || found.Files != 4 ||
+			found.Bytes != 2100+5+3000+7 || !found.Verified {
 			t.Errorf("%s: found %+v", name, found)
 		}
 		for name, file := range data {
@@ -115,17 +116,24 @@ func TestInvalidArchives(t *testing.T) {
 		archive []byte
 		want    string
 	}{
-		"a text":                 {[]byte("This is not a backup. " + strings.Repeat("Dear Ada, ", 100)), "invalid tar header"},
-		"nothing":                {nil, "truncated"},
-		"unrelated files":        {tarArchive(t, tar.Header{Name: "notes.txt"}), "journal"},
-		"extra parent directory": {tarArchive(t, tar.Header{Name: "data/journal/1.log"}, tar.Header{Name: "data/read.db"}), "journal"},
-		"relative path escape":   {tarArchive(t, journal, history, tar.Header{Name: "../evil"}), "outside"},
-		"absolute path":          {tarArchive(t, journal, history, tar.Header{Name: outside}), "outside"},
-		"a link":                 {tarArchive(t, journal, history, tar.Header{Name: "documents", Typeflag: tar.TypeSymlink, Linkname: "/etc"}), "neither"},
-		"duplicate file":         {tarArchive(t, journal, history, history), "twice"},
+		"a text": {[]byte("This is not a backup. " + strings.Repeat("Dear Ada, ", 100)),
+			"invalid tar header"},
+		"nothing":         {nil, "truncated"},
+		"unrelated files": {tarArchive(t, tar.Header{Name: "notes.txt"}), "journal"},
+		"extra parent directory": {tarArchive(t, tar.Header{Name: "data/journal/1.log"}, tar.Header{Name: "data/read.db"}),
+			"journal"},
+		"relative path escape": {tarArchive(t, journal, history, tar.Header{Name: "../evil"}), "outside"},
+		"absolute path":        {tarArchive(t, journal, history, tar.Header{Name: outside}), "outside"},
+		"a link": {tarArchive(t, journal, history, tar.Header{
+			Name:     "documents",
+			Typeflag: tar.TypeSymlink,
+			Linkname: "/etc",
+		}), "neither"},
+		"duplicate file": {tarArchive(t, journal, history, history), "twice"},
 	} {
 		dir := t.TempDir()
-		if _, err := Unpack(bytes.NewReader(c.archive), dir); !errors.Is(err, ErrInvalid) || !strings.Contains(err.Error(), c.want) {
+		if _, err := Unpack(bytes.NewReader(c.archive), dir); !errors.Is(err, ErrInvalid) ||
+			!strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: want an error containing %q, got %v", name, c.want, err)
 		}
 	}
@@ -136,7 +144,8 @@ func TestInvalidArchives(t *testing.T) {
 
 // An operator can archive a stopped server's data directory with plain tar.
 func TestPlainTarArchive(t *testing.T) {
-	earlier := tarArchive(t, tar.Header{Name: "journal/", Typeflag: tar.TypeDir}, tar.Header{Name: "./journal/1.log"}, tar.Header{Name: "./read.db"})
+	earlier := tarArchive(t, tar.Header{Name: "journal/", Typeflag: tar.TypeDir}, tar.Header{Name: "./journal/1.log"},
+		tar.Header{Name: "./read.db"})
 	dir := t.TempDir()
 	found, err := Unpack(bytes.NewReader(earlier), dir)
 	if err != nil || found.Verified || found.Files != 2 {

@@ -22,11 +22,13 @@ func lockDir(dir string, log *slog.Logger) (unlock func(), err error) {
 	switch {
 	case err == nil:
 		return sync.OnceFunc(func() { _ = lock.Close() }), nil
-	case errors.Is(err, syscall.ENOLCK), errors.Is(err, syscall.ENOTSUP), errors.Is(err, syscall.ENOSYS): // some network shares have no locks
+	// some network shares have no locks
+	case errors.Is(err, syscall.ENOLCK), errors.Is(err, syscall.ENOTSUP), errors.Is(err, syscall.ENOSYS):
 		log.Warn("Cannot lock the backup directory. Make sure that no other server uses it.", "dir", dir, "error", err)
 		return func() {}, nil
 	case errors.As(err, new(*fs.PathError)):
 		return nil, fmt.Errorf("cannot write to the backup directory: %w", err)
 	}
-	return nil, fmt.Errorf("another server is using the backup directory %s (%w): give each server or node its own with --backup-dir", dir, err)
+	return nil, fmt.Errorf(
+		"another server is using the backup directory %s (%w): give each server or node its own with --backup-dir", dir, err)
 }

@@ -90,7 +90,12 @@ func read(from io.Reader, put func(name string, content io.Reader) error) (Summa
 	if err != nil {
 		return Summary{}, err
 	}
-	r := &reader{from: &eofReader{Reader: plain}, put: put, sums: map[string][sha256.Size]byte{}, missing: map[string]bool{"journal": true, "read.db": true}}
+	r := &reader{
+		from:    &eofReader{Reader: plain},
+		put:     put,
+		sums:    map[string][sha256.Size]byte{},
+		missing: map[string]bool{"journal": true, "read.db": true},
+	}
 	err = r.readAll()
 	if err == nil {
 		if _, after := io.Copy(io.Discard, plain); after != nil { // verifies the gzip trailer
@@ -132,7 +137,8 @@ func (r *reader) readAll() error {
 	for {
 		header, err := archive.Next()
 		switch {
-		case errors.Is(err, io.EOF) && !r.from.reachedEOF && !r.Verified && r.Format == 0, errors.Is(err, io.EOF) && r.Verified:
+		case errors.Is(err, io.EOF) && !r.from.reachedEOF && !r.Verified && r.Format == 0,
+			errors.Is(err, io.EOF) && r.Verified:
 			if len(r.missing) > 0 {
 				return invalidf("expected journal and read.db at the top level of the archive")
 			}
@@ -181,7 +187,8 @@ func (r *reader) readEntry(header *tar.Header, content io.Reader) error {
 				return invalidf("cannot parse the manifest: %w", err)
 			}
 			if r.Format > format {
-				return invalidf("the archive has format %d, but this version reads formats up to %d: restore it with version %s", r.Format, format, r.Version)
+				return invalidf("the archive has format %d, but this version reads formats up to %d: restore it with version %s",
+					r.Format, format, r.Version)
 			}
 		}
 		content = io.MultiReader(bytes.NewReader(text), content)

@@ -160,7 +160,14 @@ func (s *Repository) begin(part Part, id int64, scheduled bool) (int64, error) {
 	case i != nil && i.State == InProgress:
 		return 0, fmt.Errorf("%w: backup %d is in progress; wait for it to finish", ErrBusy, id)
 	}
-	next := &Info{ID: id, State: InProgress, CreatedAt: time.Now().UTC(), Version: s.opts.Version, Partitions: s.opts.Partitions, Scheduled: scheduled}
+	next := &Info{
+		ID:         id,
+		State:      InProgress,
+		CreatedAt:  time.Now().UTC(),
+		Version:    s.opts.Version,
+		Partitions: s.opts.Partitions,
+		Scheduled:  scheduled,
+	}
 	if i != nil {
 		next.Parts = i.Parts
 	}
@@ -208,7 +215,8 @@ func (s *Repository) deleteExpired() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for id, i := range s.backups {
-		if s.opts.Retention == 0 || i.State == InProgress || !i.CreatedAt.Before(newest) || time.Since(i.CreatedAt) <= s.opts.Retention {
+		if s.opts.Retention == 0 || i.State == InProgress || !i.CreatedAt.Before(newest) ||
+			time.Since(i.CreatedAt) <= s.opts.Retention {
 			continue
 		}
 		if err := s.remove(id); err != nil {

@@ -15,7 +15,14 @@ import (
 )
 
 func options(dir string, take func(context.Context, io.Writer) error) Options {
-	return Options{Dir: dir, WriteArchive: take, Spare: func() uint64 { return math.MaxUint64 }, Version: "1.2", Partitions: 3, Logger: slog.New(slog.DiscardHandler)}
+	return Options{
+		Dir:          dir,
+		WriteArchive: take,
+		Spare:        func() uint64 { return math.MaxUint64 },
+		Version:      "1.2",
+		Partitions:   3,
+		Logger:       slog.New(slog.DiscardHandler),
+	}
 }
 
 func openRepository(t *testing.T, o Options) *Repository {
@@ -117,12 +124,17 @@ func TestInterruptedBackupFails(t *testing.T) {
 
 func TestRepositoryIsLocked(t *testing.T) {
 	dir, begun, on := t.TempDir(), make(chan struct{}), make(chan struct{})
-	first := openRepository(t, options(dir, func(ctx context.Context, w io.Writer) error { close(begun); <-on; return writeSample(ctx, w) }))
+	first := openRepository(t, options(dir, func(ctx context.Context, w io.Writer) error {
+		close(begun)
+		<-on
+		return writeSample(ctx, w)
+	}))
 	if _, err := first.Begin(Runtime, 7); err != nil {
 		t.Fatal(err)
 	}
 	<-begun
-	if second, err := OpenRepository(options(dir, writeSample)); err == nil || !strings.Contains(err.Error(), "another server") {
+	if second, err := OpenRepository(options(dir, writeSample)); err == nil ||
+		!strings.Contains(err.Error(), "another server") {
 		t.Errorf("a second server opened the directory: %+v, %v", second, err)
 	}
 	close(on)
@@ -147,7 +159,10 @@ func TestFullDiskFailsBackup(t *testing.T) {
 // Backup scripts for Camunda 8 request history and then runtime under the same id.
 func TestHistoryAndRuntimeParts(t *testing.T) {
 	taken := 0
-	s := openRepository(t, options(t.TempDir(), func(ctx context.Context, w io.Writer) error { taken++; return writeSample(ctx, w) }))
+	s := openRepository(t, options(t.TempDir(), func(ctx context.Context, w io.Writer) error {
+		taken++
+		return writeSample(ctx, w)
+	}))
 	for _, part := range []Part{History, Runtime} {
 		if i := runBackup(t, s, part, 7); i.State != Completed {
 			t.Errorf("%s: %+v", part, i)
@@ -172,7 +187,10 @@ func TestHistoryAndRuntimeParts(t *testing.T) {
 
 func TestPendingBackupsAreBounded(t *testing.T) {
 	slow := make(chan struct{})
-	s := openRepository(t, options(t.TempDir(), func(ctx context.Context, w io.Writer) error { <-slow; return writeSample(ctx, w) }))
+	s := openRepository(t, options(t.TempDir(), func(ctx context.Context, w io.Writer) error {
+		<-slow
+		return writeSample(ctx, w)
+	}))
 	defer close(slow)
 	for range maxPending {
 		if _, err := s.Begin(Runtime, 0); err != nil {

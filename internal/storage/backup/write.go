@@ -63,7 +63,13 @@ type archive struct {
 }
 
 func (a *archive) add(name string, content []byte) error {
-	header := &tar.Header{Typeflag: tar.TypeReg, Name: name, Size: int64(len(content)), Mode: 0o600, ModTime: a.at.Truncate(time.Second)}
+	header := &tar.Header{
+		Typeflag: tar.TypeReg,
+		Name:     name,
+		Size:     int64(len(content)),
+		Mode:     0o600,
+		ModTime:  a.at.Truncate(time.Second),
+	}
 	if err := a.WriteHeader(header); err != nil {
 		return err
 	}

@@ -92,7 +92,9 @@ const nodeFile = "node"
 
 // checkPartition reads a partition's state and log and compares them with the read model, if there is one. On a
 // replicated node the journal may lag after a crash, because Raft replays the missing batches.
-func checkPartition(j *journal.Journal, n int32, readModel *projection.Seen, replicated bool) (running int64, err error) {
+func checkPartition(
+	j *journal.Journal, n int32, readModel *projection.Seen, replicated bool,
+) (running int64, err error) {
 	var statePosition int64
 	instances := map[int64]struct{}{}
 	err = j.View(n, func(tx *state.Tx) {
@@ -114,7 +116,8 @@ func checkPartition(j *journal.Journal, n int32, readModel *projection.Seen, rep
 		}
 		if last = e.Position; readModel != nil && last > readModel.Positions[n] {
 			if last != readModel.Positions[n]+1 {
-				return fmt.Errorf("%w: the read model is at position %d, but the log starts at %d; the read model will be rebuilt at the next start", errOutOfSync, readModel.Positions[n], last)
+				return fmt.Errorf("%w: the read model is at position %d, but the log starts at %d; the read model will be "+
+					"rebuilt at the next start", errOutOfSync, readModel.Positions[n], last)
 			}
 			readModel.See(e.Records)
 			readModel.Positions[n] = last
@@ -129,9 +132,11 @@ func checkPartition(j *journal.Journal, n int32, readModel *projection.Seen, rep
 	case readModel == nil, replicated && readModel.Positions[n] > statePosition:
 		return running, nil
 	case readModel.Positions[n] > statePosition:
-		return running, fmt.Errorf("the journal is older than the read model: their positions are %d and %d", statePosition, readModel.Positions[n])
+		return running, fmt.Errorf("the journal is older than the read model: their positions are %d and %d",
+			statePosition, readModel.Positions[n])
 	case readModel.Positions[n] < statePosition:
-		return running, fmt.Errorf("%w: the read model is at position %d of %d, and the log has been trimmed; the read model will be rebuilt at the next start", errOutOfSync, readModel.Positions[n], statePosition)
+		return running, fmt.Errorf("%w: the read model is at position %d of %d, and the log has been trimmed; the read "+
+			"model will be rebuilt at the next start", errOutOfSync, readModel.Positions[n], statePosition)
 	}
 	return running, compareInstances(n, instances, readModel.Running)
 }
@@ -154,5 +159,6 @@ func compareInstances(n int32, instances, readModel map[int64]struct{}) error {
 	if unseen+gone == 0 {
 		return nil
 	}
-	return fmt.Errorf("%w: %d active process instances are missing from the read model, and %d are wrongly listed as active; start once with --reindex", errOutOfSync, unseen, gone)
+	return fmt.Errorf("%w: %d active process instances are missing from the read model, and %d are wrongly listed as "+
+		"active; start once with --reindex", errOutOfSync, unseen, gone)
 }

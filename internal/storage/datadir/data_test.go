@@ -119,16 +119,18 @@ func TestCheckReportsProblems(t *testing.T) {
 		spoil func(dir string)
 		want  string
 	}{
-		"no read model":        {func(dir string) { remove(t, filepath.Join(dir, "read.db*")) }, "no read model"},
-		"a damaged read model": {func(dir string) { corruptFile(t, filepath.Join(dir, "read.db"), 3*4096) }, "read model is damaged"},
-		"no journal":           {func(dir string) { remove(t, filepath.Join(dir, "journal")) }, "its journal is missing"},
+		"no read model": {func(dir string) { remove(t, filepath.Join(dir, "read.db*")) }, "no read model"},
+		"a damaged read model": {func(dir string) { corruptFile(t, filepath.Join(dir, "read.db"), 3*4096) },
+			"read model is damaged"},
+		"no journal": {func(dir string) { remove(t, filepath.Join(dir, "journal")) }, "its journal is missing"},
 		"a damaged journal": {func(dir string) {
 			logs, _ := filepath.Glob(filepath.Join(dir, "journal", "*.log"))
 			for _, file := range logs {
 				corruptFile(t, file, 40)
 			}
 		}, "journal"},
-		"no manifest":      {func(dir string) { remove(t, filepath.Join(dir, "journal", "MANIFEST-*")) }, "journal is corrupt"},
+		"no manifest": {func(dir string) { remove(t, filepath.Join(dir, "journal", "MANIFEST-*")) },
+			"journal is corrupt"},
 		"corrupt document": {addCorruptDocument, "invoice.txt"},
 	} {
 		dir := previousFormatDir(t)
@@ -145,7 +147,8 @@ func TestRestore(t *testing.T) {
 	if err != nil || done.Running < 1 || !done.Backup.Verified {
 		t.Fatalf("%+v, %v", done, err)
 	}
-	if got := listDir(t, dir); !strings.Contains(got, "journal") || !strings.Contains(got, "read.db") || strings.Contains(got, stagingDir) {
+	if got := listDir(t, dir); !strings.Contains(got, "journal") || !strings.Contains(got, "read.db") ||
+		strings.Contains(got, stagingDir) {
 		t.Errorf("the directory has %s", got)
 	}
 	lock, err := Lock(dir)
@@ -167,7 +170,8 @@ func TestRestoreWarnsOfCorruptDocument(t *testing.T) {
 
 func addCorruptDocument(dir string) {
 	_ = os.MkdirAll(filepath.Join(dir, "documents"), 0o700)
-	_ = os.WriteFile(filepath.Join(dir, "documents", "1.json"), []byte(`{"id":"invoice","fileName":"invoice.txt","hash":"00"}`), 0o600)
+	_ = os.WriteFile(filepath.Join(dir, "documents", "1.json"),
+		[]byte(`{"id":"invoice","fileName":"invoice.txt","hash":"00"}`), 0o600)
 	_ = os.WriteFile(filepath.Join(dir, "documents", "1"), []byte("Dear Ada"), 0o600)
 }
 
@@ -305,7 +309,8 @@ func TestCurrentFormatIsNotCopied(t *testing.T) {
 
 func TestNewerFormatIsRejected(t *testing.T) {
 	dir := previousFormatDir(t)
-	if err := os.WriteFile(filepath.Join(dir, formatFile), []byte(`{"journal":1000,"readModel":4,"version":"9.1"}`), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, formatFile), []byte(`{"journal":1000,"readModel":4,"version":"9.1"}`),
+		0o600); err != nil {
 		t.Fatal(err)
 	}
 	err := Upgrade(dir, true, slog.New(slog.DiscardHandler))

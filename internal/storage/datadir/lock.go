@@ -24,7 +24,8 @@ func Lock(dir string) (io.Closer, error) {
 		return nil, fmt.Errorf("the data directory %s is a file: choose a directory or a new path", dir)
 	case errors.Is(err, fs.ErrNotExist):
 		if err := os.MkdirAll(dir, 0o700); err != nil {
-			return nil, fmt.Errorf("cannot create the data directory %s: %w; create it for this user or choose another path", dir, err)
+			return nil, fmt.Errorf("cannot create the data directory %s: %w; create it for this user or choose another path",
+				dir, err)
 		}
 	case err != nil:
 		return nil, fmt.Errorf("cannot access the data directory %s: %w", dir, err)
@@ -41,11 +42,13 @@ func acquireLock(dir string) (io.Closer, error) {
 	case err == nil:
 		return lock, nil
 	case errors.Is(err, fs.ErrPermission), errors.Is(err, syscall.EROFS):
-		return nil, fmt.Errorf("cannot write to the data directory %s: %w; change its owner or choose another directory", dir, err)
+		return nil, fmt.Errorf("cannot write to the data directory %s: %w; change its owner or choose another directory",
+			dir, err)
 	case errors.Is(err, syscall.ENOSPC):
 		return nil, fmt.Errorf("there is no space left for the data directory %s: %w", dir, err)
 	}
-	return nil, fmt.Errorf("the data directory %s is in use by another process (%w): stop that process or choose another directory", dir, err)
+	return nil, fmt.Errorf(
+		"the data directory %s is in use by another process (%w): stop that process or choose another directory", dir, err)
 }
 
 // checkContent rejects a directory without a journal if it has unrelated files or other Tutti data.
@@ -78,7 +81,8 @@ func checkContent(dir string) error {
 	case copied && begins: // a complete snapshot from another node is ready to be installed
 		return nil
 	case restoring:
-		return fmt.Errorf("the data directory %s contains an unfinished restore: run tutti restore again, or empty the directory to start from scratch", dir)
+		return fmt.Errorf("the data directory %s contains an unfinished restore: run tutti restore again, or empty the "+
+			"directory to start from scratch", dir)
 	case copied:
 		others = append(others, "copy")
 	}
@@ -87,7 +91,8 @@ func checkContent(dir string) error {
 		return fmt.Errorf("the data directory %s has a read model (read.db) but no journal: "+
 			"restore the whole directory from a backup, or empty it to start from scratch", dir)
 	case len(others) > 0:
-		return fmt.Errorf("the directory %s contains unrelated files (%s): choose an empty directory, a Tutti data directory or a new path",
+		return fmt.Errorf(
+			"the directory %s contains unrelated files (%s): choose an empty directory, a Tutti data directory or a new path",
 			dir, abbreviateList(others))
 	}
 	return nil

@@ -83,7 +83,8 @@ func ensureEmpty(dir string) (created bool, err error) {
 		}
 	}
 	if len(others) > 0 && (hasJournal || !hasStaging) {
-		return false, fmt.Errorf("the directory %s is not empty (%s), and a restore never overwrites data: choose another directory or move this one", dir, abbreviateList(others))
+		return false, fmt.Errorf("the directory %s is not empty (%s), and a restore never overwrites data: choose another "+
+			"directory or move this one", dir, abbreviateList(others))
 	}
 	if !hasStaging {
 		return false, nil

@@ -40,7 +40,8 @@ func Upgrade(dir string, keep bool, log *slog.Logger) error {
 	case found == formats{}:
 		return nil // a new directory
 	case found.Journal > now.Journal || found.ReadModel > now.ReadModel:
-		return fmt.Errorf("the data directory %s was written by a newer version (%s) in an unknown format: run that version, or roll back to %s, "+
+		return fmt.Errorf("the data directory %s was written by a newer version (%s) in an unknown format: run that "+
+			"version, or roll back to %s, "+
 			"which holds the data from before the upgrade", dir, orUnknown(found.Version), filepath.Join(dir, rollbackDir))
 	case found.Journal == now.Journal && found.ReadModel == now.ReadModel, !keep:
 		return nil
@@ -59,10 +60,13 @@ func Upgrade(dir string, keep bool, log *slog.Logger) error {
 	}
 	if err != nil {
 		return fmt.Errorf("cannot copy the data directory %s before upgrading its format: %w; "+
-			"free some disk space, or take a backup with the older version and start with --backup-before-upgrade=false", dir, err)
+			"free some disk space, or take a backup with the older version and start with --backup-before-upgrade=false", dir,
+			err)
 	}
-	log.Warn("Upgrading the format of the data directory. To roll back, stop the server and start the older version on the copy. "+
-		"Delete the copy when you no longer need it.", "copy", kept, "copiedBytes", copied, "olderVersion", orUnknown(found.Version))
+	log.Warn("Upgrading the format of the data directory. To roll back, stop the server and start the older version on "+
+		"the copy. "+
+		"Delete the copy when you no longer need it.", "copy", kept, "copiedBytes", copied, "olderVersion",
+		orUnknown(found.Version))
 	return nil
 }
 

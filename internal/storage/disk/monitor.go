@@ -163,12 +163,15 @@ func (m *Monitor) createReserve(bytes uint64) {
 func (m *Monitor) logState(state int32) {
 	switch state {
 	case stateOK:
-		m.opts.Logger.Info("Disk space is available again. Accepting new work.", "dir", m.opts.Dir, "free", formatSize(m.free.Load()))
+		m.opts.Logger.Info("Disk space is available again. Accepting new work.", "dir", m.opts.Dir, "free",
+			formatSize(m.free.Load()))
 	case stateLow:
-		m.opts.Logger.Warn("The disk is nearly full: rejecting new work, while running work can finish. Free some space; no restart is needed.",
+		m.opts.Logger.Warn("The disk is nearly full: rejecting new work, while running work can finish. "+
+			"Free some space; no restart is needed.",
 			"dir", m.opts.Dir, "free", formatSize(m.free.Load()))
 	case stateFull:
-		m.opts.Logger.Error("The disk is full: writes are paused until space is freed. No acknowledged data is lost.", "dir", m.opts.Dir)
+		m.opts.Logger.Error("The disk is full: writes are paused until space is freed. No acknowledged data is lost.", "dir",
+			m.opts.Dir)
 	}
 }
 

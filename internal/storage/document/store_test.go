@@ -79,14 +79,16 @@ func TestStoreMatchesModel(t *testing.T) {
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		s, want := newTestStore(t), map[string]kept{}
-		ids := rapid.OneOf(rapid.SampledFrom([]string{"a", "../a", "..", "/etc/passwd", "a.json", "1.new", "", "A"}), rapid.String())
+		ids := rapid.OneOf(rapid.SampledFrom([]string{"a", "../a", "..", "/etc/passwd", "a.json", "1.new", "", "A"}),
+			rapid.String())
 		exists := func(id string) bool {
 			k, ok := want[id]
 			return ok && (k.expires == 0 || k.expires > s.now)
 		}
 		t.Repeat(map[string]func(*rapid.T){
 			"put": func(t *rapid.T) {
-				id, k := ids.Draw(t, "id"), kept{rapid.String().Draw(t, "content"), rapid.Int64Range(0, 1).Draw(t, "expires") * (s.now + 5)}
+				id, k := ids.Draw(t, "id"),
+					kept{rapid.String().Draw(t, "content"), rapid.Int64Range(0, 1).Draw(t, "expires") * (s.now + 5)}
 				switch err := s.put(t, id, k.content, k.expires); {
 				case exists(id) && !errors.Is(err, ErrExists), !exists(id) && err != nil:
 					t.Fatalf("putting %q, there before: %v; %v", id, exists(id), err)
@@ -117,7 +119,8 @@ func TestStoreMatchesModel(t *testing.T) {
 			},
 			"": func(t *rapid.T) {
 				for id, k := range want {
-					if got, err := s.get(t, id); exists(id) && (err != nil || got != k.content) || !exists(id) && !errors.Is(err, ErrNotFound) {
+					if got, err := s.get(t, id); exists(id) && (err != nil || got != k.content) ||
+						!exists(id) && !errors.Is(err, ErrNotFound) {
 						t.Fatalf("%q is %q, %v, want %+v", id, got, err, k)
 					}
 				}

@@ -23,7 +23,8 @@ var (
 )
 
 func corruptionError(what string, err error) error {
-	return fmt.Errorf("%w: cannot read %s (%w): restore the whole data directory from a backup", ErrCorrupt, what, oneLine(err))
+	return fmt.Errorf("%w: cannot read %s (%w): restore the whole data directory from a backup",
+		ErrCorrupt, what, oneLine(err))
 }
 
 // readError adds context to a read error and wraps ErrCorrupt if the data is corrupt.
@@ -62,7 +63,8 @@ func (j *Journal) backgroundErrorHandler(log *slog.Logger) func(error) {
 			err = gone
 			j.corruption.CompareAndSwap(nil, &err)
 		}
-		if now, last := time.Now().UnixNano(), output.Load(); now-last > int64(flushErrorLogInterval) && output.CompareAndSwap(last, now) {
+		if now, last := time.Now().UnixNano(), output.Load(); now-last > int64(flushErrorLogInterval) &&
+			output.CompareAndSwap(last, now) {
 			log.Error("Cannot flush the journal. Retrying.", "error", oneLine(err))
 		}
 		time.Sleep(flushRetryDelay)

@@ -158,7 +158,8 @@ func TestNewerStoreIsNotReportedAsCorrupt(t *testing.T) {
 	if err := os.Rename(last, last[:strings.LastIndexByte(last, '.')]+".099"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Open(Options{Dir: dir}); err == nil || errors.Is(err, ErrCorrupt) || !strings.Contains(err.Error(), "newer version") {
+	if _, err := Open(Options{Dir: dir}); err == nil || errors.Is(err, ErrCorrupt) ||
+		!strings.Contains(err.Error(), "newer version") {
 		t.Errorf("want an error about a newer version, got %v", err)
 	}
 }

@@ -81,7 +81,10 @@ func Open(o Options) (*Journal, error) {
 		L0CompactionThreshold: 4, L0StopWritesThreshold: 48, DisableWAL: o.Replicated,
 		Logger: pebbleLog{o.Logger, func() { disk.ExitIfMissing(fsys, dir, o.Logger) }},
 		// Without this listener Pebble exits on corruption. With it, the read returns an error.
-		EventListener: &pebble.EventListener{DataCorruption: func(info pebble.DataCorruptionInfo) { j.recordCorruption(info) }, BackgroundError: j.backgroundErrorHandler(o.Logger)},
+		EventListener: &pebble.EventListener{
+			DataCorruption:  func(info pebble.DataCorruptionInfo) { j.recordCorruption(info) },
+			BackgroundError: j.backgroundErrorHandler(o.Logger),
+		},
 	}
 	// Short-lived instances leave many tombstones. Compacting them eagerly costs a third more CPU with a million waiting
 	// instances, and the engine does not scan over them repeatedly.
@@ -111,10 +114,13 @@ func (j *Journal) open(opts *pebble.Options) (err error) {
 	case errors.Is(err, syscall.EAGAIN) || errors.Is(err, syscall.EACCES) && !os.IsPermission(err):
 		return fmt.Errorf("open %s: %w: stop that process or choose another directory with --data", j.dir, ErrInUse)
 	case errors.Is(err, syscall.ENOSPC):
-		return fmt.Errorf("there is no space left on the disk of %s: free some space and start again: %w", j.dir, oneLine(err))
+		return fmt.Errorf("there is no space left on the disk of %s: free some space and start again: %w",
+			j.dir, oneLine(err))
 	case strings.Contains(err.Error(), "unknown format major version"): // Pebble has no sentinel error for this
-		return fmt.Errorf("the journal in %s was written by a newer version: open it with that version (%w)", j.dir, oneLine(err))
-	case pebble.IsCorruptionError(err), errors.Is(err, fs.ErrNotExist), errors.Is(err, io.ErrUnexpectedEOF), !errors.As(err, new(syscall.Errno)):
+		return fmt.Errorf("the journal in %s was written by a newer version: open it with that version (%w)",
+			j.dir, oneLine(err))
+	case pebble.IsCorruptionError(err), errors.Is(err, fs.ErrNotExist), errors.Is(err, io.ErrUnexpectedEOF),
+		!errors.As(err, new(syscall.Errno)):
 		return corruptionError(j.dir, err) // errors that do not come from the operating system indicate corruption
 	}
 	return fmt.Errorf("open journal in %s: %w", j.dir, err)
@@ -238,7 +244,8 @@ func (j *Journal) View(partition int32, read func(*state.Tx)) (err error) {
 			return
 		}
 		failed, ok := cause.(error)
-		if storage := (*state.StorageError)(nil); !ok || !errors.As(failed, &storage) && !errors.Is(failed, codec.ErrCorrupt) {
+		if storage := (*state.StorageError)(nil); !ok ||
+			!errors.As(failed, &storage) && !errors.Is(failed, codec.ErrCorrupt) {
 			panic(cause)
 		}
 		err = j.readError(fmt.Sprintf("the state of partition %d", partition), failed)

@@ -20,7 +20,8 @@ func commit(t *testing.T, j *Journal, partition int32, position int64, change fu
 	t.Helper()
 	b := j.Begin()
 	change(state.NewTx(b, partition))
-	if err := b.Apply(partition, position, 1000+position, []record.Record{&record.Variable{Key: position, Name: "v"}}); err != nil {
+	if err := b.Apply(partition, position, 1000+position,
+		[]record.Record{&record.Variable{Key: position, Name: "v"}}); err != nil {
 		t.Fatal(err)
 	}
 	if err := b.Wait(); err != nil {

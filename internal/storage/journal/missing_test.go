@@ -22,14 +22,17 @@ func TestRemovedDirectoryExitsProcess(t *testing.T) {
 			t.Fatal(err)
 		}
 		for p := range int64(100) { // enough to force a flush
-			commit(t, j, 1, p+1, func(tx *state.Tx) { tx.PutVariable(7, "x", &state.Variable{Key: p, Value: make([]byte, 1<<20)}) })
+			commit(t, j, 1, p+1, func(tx *state.Tx) {
+				tx.PutVariable(7, "x", &state.Variable{Key: p, Value: make([]byte, 1<<20)})
+			})
 		}
 		return
 	}
 	again := exec.Command(os.Args[0], "-test.run=^TestRemovedDirectoryExitsProcess$")
 	again.Env = append(os.Environ(), name+"="+t.TempDir())
 	output, err := again.CombinedOutput()
-	if again.ProcessState.ExitCode() != 1 || !bytes.Contains(output, []byte("was removed while in use: put it back or restore a backup")) || bytes.Contains(output, []byte("goroutine")) {
+	if again.ProcessState.ExitCode() != 1 || !bytes.Contains(output,
+		[]byte("was removed while in use: put it back or restore a backup")) || bytes.Contains(output, []byte("goroutine")) {
 		t.Errorf("the subprocess exited with %v and printed:\n%s", err, output)
 	}
 }

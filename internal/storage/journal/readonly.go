@@ -17,8 +17,16 @@ func OpenReadOnly(dir string) (*Journal, error) {
 		return nil, fmt.Errorf("there is no journal: %w", err)
 	}
 	j := &Journal{dir: dir, cache: pebble.NewCache(64 << 20)}
-	opts := &pebble.Options{Cache: j.cache, FS: vfs.Default, ReadOnly: true, ErrorIfNotExists: true, Logger: pebbleLog{log: slog.New(slog.DiscardHandler)},
-		EventListener: &pebble.EventListener{DataCorruption: func(info pebble.DataCorruptionInfo) { j.recordCorruption(info) }}}
+	opts := &pebble.Options{
+		Cache:            j.cache,
+		FS:               vfs.Default,
+		ReadOnly:         true,
+		ErrorIfNotExists: true,
+		Logger:           pebbleLog{log: slog.New(slog.DiscardHandler)},
+		EventListener: &pebble.EventListener{
+			DataCorruption: func(info pebble.DataCorruptionInfo) { j.recordCorruption(info) },
+		},
+	}
 	if err := j.open(opts); err != nil {
 		j.cache.Unref()
 		return nil, err
@@ -45,7 +53,9 @@ func (j *Journal) ReadIdentity() (id Identity, version int, err error) {
 func CheckFormat(version int) error {
 	switch {
 	case version > Format:
-		return fmt.Errorf("it has format %d, but this version reads formats up to %d: open it with the newer version that wrote it", version, Format)
+		return fmt.Errorf(
+			"it has format %d, but this version reads formats up to %d: open it with the newer version that wrote it",
+			version, Format)
 	case version < oldestFormat:
 		return fmt.Errorf("it has storage format %d, from before the first release, and this version needs format %d "+
 			"or later: use the version that wrote it, or start with an empty data directory", version, oldestFormat)

@@ -94,7 +94,11 @@ func (j *Journal) SetApplied(m AppliedState) error { return j.setDurable(applied
 
 // Durable returns the applied state that would survive a crash.
 func (j *Journal) Durable() (m AppliedState, err error) {
-	it, err := j.db.NewIter(&pebble.IterOptions{LowerBound: appliedKey, UpperBound: ownerKey, OnlyReadGuaranteedDurable: true})
+	it, err := j.db.NewIter(&pebble.IterOptions{
+		LowerBound:                appliedKey,
+		UpperBound:                ownerKey,
+		OnlyReadGuaranteedDurable: true,
+	})
 	if err != nil {
 		return m, j.readError("the durable applied state", err)
 	}

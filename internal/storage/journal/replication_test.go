@@ -95,7 +95,8 @@ func proposeBatch(t *testing.T, w *Writer, position int64, change func(*state.Tx
 	tx := state.NewTx(b, w.partition)
 	change(tx)
 	tx.SetMeta(&state.Meta{Position: position})
-	if err := b.Apply(w.partition, position, 1000, []record.Record{&record.Variable{Key: position, Name: "v"}}); err != nil {
+	if err := b.Apply(w.partition, position, 1000,
+		[]record.Record{&record.Variable{Key: position, Name: "v"}}); err != nil {
 		t.Fatal(err)
 	}
 	return b
@@ -260,7 +261,12 @@ func TestReplayAfterCrash(t *testing.T) {
 func TestRowsAreTheSameOnAllNodes(t *testing.T) {
 	w := &fakeLog{}
 	a := openReplica(t, vfs.NewMem(), w)
-	for _, p := range []Proposal{{Kind: KindRow, Name: "node/1", Payload: []byte("here")}, {Kind: KindRow, Name: "node/2", Payload: []byte("there")}, {Kind: KindRow, Name: "node/1"}, {Kind: KindBroadcast, Name: "said"}} {
+	for _, p := range []Proposal{
+		{Kind: KindRow, Name: "node/1", Payload: []byte("here")},
+		{Kind: KindRow, Name: "node/2", Payload: []byte("there")},
+		{Kind: KindRow, Name: "node/1"},
+		{Kind: KindBroadcast, Name: "said"},
+	} {
 		w.proposed = append(w.proposed, p.Encode())
 	}
 	if applied := commitFrom(t, a, w, 0); len(applied) != 4 || applied[3].Name != "said" {

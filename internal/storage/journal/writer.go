@@ -61,7 +61,8 @@ func (w *Writer) Begin() (*Batch, error) {
 	for _, o := range uncommitted {
 		size += len(o.proposal.write)
 	}
-	if w.overlay == nil || w.stale || len(uncommitted) == 0 && w.proposedBytes > 0 || w.proposedBytes > overlayBytes+2*size {
+	if w.overlay == nil || w.stale || len(uncommitted) == 0 && w.proposedBytes > 0 ||
+		w.proposedBytes > overlayBytes+2*size {
 		if err := w.rebuildOverlay(uncommitted); err != nil {
 			return nil, err
 		}
@@ -99,8 +100,12 @@ func (w *Writer) markProposed() {
 
 // apply proposes b to the replicated log.
 func (w *Writer) apply(b *Batch, position int64, log []byte, records []record.Record) error {
-	b.pending = &pending{records: records, done: make(chan error, 1), proposal: Proposal{Kind: KindBatch, Partition: w.partition, Epoch: w.epoch,
-		Position: position, Payload: b.payload, log: log, write: w.newWrites()}}
+	b.pending = &pending{
+		records: records,
+		done:    make(chan error, 1),
+		proposal: Proposal{Kind: KindBatch, Partition: w.partition, Epoch: w.epoch,
+			Position: position, Payload: b.payload, log: log, write: w.newWrites()},
+	}
 	w.markProposed()
 	return w.replica.propose(b.pending, w.j.replication.log)
 }

@@ -23,7 +23,8 @@ func (n *Network) connect(client net.Conn, to, address string) {
 	c.ctx, c.stop = context.WithCancel(n.ctx)
 	defer c.stop()
 	// The handshake needs both directions.
-	if !n.waitForDelivery(c.ctx, c.direction, time.Now(), 0) || !n.waitForDelivery(c.ctx, direction{to, c.from}, time.Now(), 0) {
+	if !n.waitForDelivery(c.ctx, c.direction, time.Now(), 0) ||
+		!n.waitForDelivery(c.ctx, direction{to, c.from}, time.Now(), 0) {
 		return
 	}
 	server, err := new(net.Dialer).DialContext(c.ctx, "tcp", address)

@@ -47,7 +47,13 @@ type Network struct {
 
 // New returns a network without faults.
 func New() *Network {
-	n := &Network{names: []string{""}, processes: map[int]string{}, links: map[direction]Link{}, changed: make(chan struct{}), open: map[*connection]struct{}{}}
+	n := &Network{
+		names:     []string{""},
+		processes: map[int]string{},
+		links:     map[direction]Link{},
+		changed:   make(chan struct{}),
+		open:      map[*connection]struct{}{},
+	}
 	n.ctx, n.stop = context.WithCancel(context.Background())
 	return n
 }

@@ -71,7 +71,8 @@ func inodeOf(pid, local, remote int) string {
 		for lines.Scan() {
 			// number, local address, remote address, state, queues, timer, retransmissions, user, timeout, inode
 			f := strings.Fields(lines.Text())
-			if len(f) > 9 && strings.HasSuffix(f[1], fmt.Sprintf(":%04X", local)) && strings.HasSuffix(f[2], fmt.Sprintf(":%04X", remote)) {
+			if len(f) > 9 && strings.HasSuffix(f[1], fmt.Sprintf(":%04X", local)) && strings.HasSuffix(f[2], fmt.Sprintf(":%04X",
+				remote)) {
 				_ = file.Close()
 				return f[9]
 			}

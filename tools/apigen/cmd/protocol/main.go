@@ -30,13 +30,19 @@ func main() {
 
 func run(ctx context.Context, file, outputDir string) error {
 	name := filepath.Base(file)
-	compiler := protocompile.Compiler{Resolver: &protocompile.SourceResolver{ImportPaths: []string{filepath.Dir(file)}}, SourceInfoMode: protocompile.SourceInfoStandard}
+	compiler := protocompile.Compiler{
+		Resolver:       &protocompile.SourceResolver{ImportPaths: []string{filepath.Dir(file)}},
+		SourceInfoMode: protocompile.SourceInfoStandard,
+	}
 	files, err := compiler.Compile(ctx, name)
 	if err != nil {
 		return err
 	}
-	request, err := proto.Marshal(&pluginpb.CodeGeneratorRequest{FileToGenerate: []string{name}, Parameter: proto.String("paths=source_relative"),
-		ProtoFile: []*descriptorpb.FileDescriptorProto{protoutil.ProtoFromFileDescriptor(files[0])}})
+	request, err := proto.Marshal(&pluginpb.CodeGeneratorRequest{
+		FileToGenerate: []string{name},
+		Parameter:      proto.String("paths=source_relative"),
+		ProtoFile:      []*descriptorpb.FileDescriptorProto{protoutil.ProtoFromFileDescriptor(files[0])},
+	})
 	if err != nil {
 		return err
 	}

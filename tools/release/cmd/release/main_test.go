@@ -8,7 +8,8 @@ import (
 
 func TestPrepareOutputDirKeepsUnrelatedFiles(t *testing.T) {
 	out := t.TempDir()
-	for _, name := range []string{"diary.txt", "SHA256SUMS", "tutti_v0.1.0_linux_amd64/tutti", "tutti_v0.1.0_linux_amd64.tar.gz"} {
+	for _, name := range []string{"diary.txt", "SHA256SUMS", "tutti_v0.1.0_linux_amd64/tutti",
+		"tutti_v0.1.0_linux_amd64.tar.gz"} {
 		if err := os.MkdirAll(filepath.Dir(filepath.Join(out, name)), 0o700); err != nil {
 			t.Fatal(err)
 		}
