@@ -90,7 +90,8 @@ func (h testServer) upload(model string) {
 func (h testServer) start(process, assignee string) (instance string) {
 	h.Helper()
 	var created struct{ ProcessInstanceKey string }
-	h.post("/process-instances", fmt.Sprintf(`{"processDefinitionId": %q, "variables": {"who": %q}}`, process, assignee), &created)
+	h.post("/process-instances", fmt.Sprintf(`{"processDefinitionId": %q, "variables": {"who": %q}}`, process, assignee),
+		&created)
 	return created.ProcessInstanceKey
 }
 
@@ -152,8 +153,10 @@ func TestEventsAreFilteredByPermission(t *testing.T) {
 	for _, name := range []string{"mia", "tom"} {
 		h.post("/users", fmt.Sprintf(`{"username": %q, "password": %q, "name": "", "email": ""}`, name, password), nil)
 	}
-	h.post("/authorizations", `{"ownerId": "mia", "ownerType": "USER", "resourceId": "open", "resourceType": "PROCESS_DEFINITION", "permissionTypes": ["READ_PROCESS_INSTANCE"]}`, nil)
-	h.post("/authorizations", `{"ownerId": "tom", "ownerType": "USER", "resourcePropertyName": "assignee", "resourceType": "USER_TASK", "permissionTypes": ["READ"]}`, nil)
+	h.post("/authorizations", `{"ownerId": "mia", "ownerType": "USER", "resourceId": "open", "resourceType": `+
+		`"PROCESS_DEFINITION", "permissionTypes": ["READ_PROCESS_INSTANCE"]}`, nil)
+	h.post("/authorizations", `{"ownerId": "tom", "ownerType": "USER", "resourcePropertyName": "assignee", `+
+		`"resourceType": "USER_TASK", "permissionTypes": ["READ"]}`, nil)
 	h.deploy("open")
 	h.deploy("secret")
 	h.post("/process-definitions/search", `{}`, nil) // wait until the deployments are in the read model
@@ -164,7 +167,8 @@ func TestEventsAreFilteredByPermission(t *testing.T) {
 	for event := ""; !strings.Contains(event, secret); {
 		event = admin.next()
 	}
-	h.send("admin", http.MethodPut, "/v2/element-instances/"+secret+"/variables", "application/json", `{"variables": {"secret": 2}}`, nil)
+	h.send("admin", http.MethodPut, "/v2/element-instances/"+secret+"/variables", "application/json",
+		`{"variables": {"secret": 2}}`, nil)
 	mia.expectOnly(h.start("open", "ann"), "a process that she may see")
 
 	given := h.start("secret", "tom")
@@ -195,7 +199,8 @@ func TestEventStreamHonorsRevokedAccess(t *testing.T) {
 	h := openProtected(t)
 	h.post("/users", `{"username": "mia", "password": "`+password+`", "name": "", "email": ""}`, nil)
 	var authorization struct{ AuthorizationKey string }
-	h.post("/authorizations", `{"ownerId": "mia", "ownerType": "USER", "resourceId": "*", "resourceType": "PROCESS_DEFINITION", "permissionTypes": ["READ_PROCESS_INSTANCE"]}`, &authorization)
+	h.post("/authorizations", `{"ownerId": "mia", "ownerType": "USER", "resourceId": "*", "resourceType": `+
+		`"PROCESS_DEFINITION", "permissionTypes": ["READ_PROCESS_INSTANCE"]}`, &authorization)
 	h.deploy("open")
 	mia := h.listen("mia")
 	first := h.start("open", "ann")

@@ -49,7 +49,13 @@ func New(o Options) (*Console, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading the console's files: %w", err)
 	}
-	c := &Console{options: o, files: packed, mux: http.NewServeMux(), streams: make(chan struct{}, maxStreams), closed: make(chan struct{})}
+	c := &Console{
+		options: o,
+		files:   packed,
+		mux:     http.NewServeMux(),
+		streams: make(chan struct{}, maxStreams),
+		closed:  make(chan struct{}),
+	}
 	c.simulations.open = map[string]*simulation{}
 	c.series.read = o.Reader.Slots
 	c.mux.HandleFunc("GET /console/info", c.serveInfo)

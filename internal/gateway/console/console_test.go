@@ -58,7 +58,8 @@ func TestApplicationIsServedAtAllRoutes(t *testing.T) {
 	if home.StatusCode != 200 || !strings.Contains(page, `<div id="app">`) {
 		t.Fatalf("%d %s", home.StatusCode, page)
 	}
-	if policy := home.Header.Get("Content-Security-Policy"); !strings.Contains(policy, "default-src 'self'; script-src 'self';") {
+	if policy := home.Header.Get("Content-Security-Policy"); !strings.Contains(policy,
+		"default-src 'self'; script-src 'self';") {
 		t.Errorf("the policy is too permissive: %s", policy)
 	}
 	if again, _ := get(t, url+"/", "If-None-Match", home.Header.Get("Etag")); again.StatusCode != http.StatusNotModified {
@@ -88,7 +89,11 @@ func TestApplicationIsServedAtAllRoutes(t *testing.T) {
 
 func TestUnknownPathsReturnProblemDetail(t *testing.T) {
 	_, url := open(t)
-	for path, accept := range map[string]string{"/process-instances": "application/json", "/assets/gone.js": "text/html", "/v2/nothing": "text/html"} {
+	for path, accept := range map[string]string{
+		"/process-instances": "application/json",
+		"/assets/gone.js":    "text/html",
+		"/v2/nothing":        "text/html",
+	} {
 		response, body := get(t, url+path, "Accept", accept)
 		if response.StatusCode != 404 || !strings.Contains(body, "/v2/openapi.json") {
 			t.Errorf("%s: %d %s", path, response.StatusCode, body)
@@ -120,7 +125,8 @@ func TestEventStreamReportsChangesAndShutdown(t *testing.T) {
 		t.Fatalf("first event is %q", first)
 	}
 	variable := strings.NewReader(`{"name": "greeting", "value": "hello"}`)
-	if created, err := http.Post(url+"/v2/cluster-variables/global", "application/json", variable); err != nil || created.StatusCode != 200 {
+	if created, err := http.Post(url+"/v2/cluster-variables/global", "application/json", variable); err != nil ||
+		created.StatusCode != 200 {
 		t.Fatal(created, err)
 	}
 	if second := next(); second != "changed" {
@@ -172,7 +178,8 @@ func TestSeriesCountsInstances(t *testing.T) {
 	if !series.Complete || len(p.Started) != 4 || total(p.Started) != 3 || total(p.Ended) != 3 || total(p.Incidents) != 0 {
 		t.Errorf("three instances passed, the series is %s", body)
 	}
-	if response, text := get(t, url+"/console/series?slots=many"); response.StatusCode != 400 || !strings.Contains(text, `found "many"`) {
+	if response, text := get(t, url+"/console/series?slots=many"); response.StatusCode != 400 ||
+		!strings.Contains(text, `found "many"`) {
 		t.Errorf("%d %s", response.StatusCode, text)
 	}
 }
@@ -222,13 +229,15 @@ func TestSimulationStopsAtSizeLimit(t *testing.T) {
 		t.Fatal(err)
 	}
 	simulated := url + "/console/simulations/" + created.ID
-	deploy(t, simulated, `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="x">
+	deploy(t, simulated,
+		`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="x">
 		<process id="called" isExecutable="true"><startEvent id="begin"/></process>
 		<process id="round" isExecutable="true">
 			<startEvent id="start"/><sequenceFlow id="in" sourceRef="start" targetRef="join"/><exclusiveGateway id="join"/><sequenceFlow id="on" sourceRef="join" targetRef="call"/>
 			<callActivity id="call"><extensionElements><zeebe:calledElement processId="called"/></extensionElements></callActivity><sequenceFlow id="again" sourceRef="call" targetRef="join"/>
 		</process></definitions>`)
-	post(t, simulated+"/v2/process-instances", "application/json", `{"processDefinitionId":"round","variables":{"carried":"`+strings.Repeat("x", 200_000)+`"}}`)
+	post(t, simulated+"/v2/process-instances", "application/json",
+		`{"processDefinitionId":"round","variables":{"carried":"`+strings.Repeat("x", 200_000)+`"}}`)
 	status, message := 200, ""
 	for status == 200 { // each request waits until the simulation is idle or stopped
 		response, text := get(t, simulated+"/idle")
@@ -237,7 +246,8 @@ func TestSimulationStopsAtSizeLimit(t *testing.T) {
 	if status != http.StatusGone || !strings.Contains(message, "infinite loop") {
 		t.Errorf("got %d: %s", status, message)
 	}
-	if response, problem := get(t, simulated+"/v2/topology"); response.StatusCode != http.StatusGone || !strings.Contains(problem, `"detail":"this simulation was stopped`) {
+	if response, problem := get(t, simulated+"/v2/topology"); response.StatusCode != http.StatusGone ||
+		!strings.Contains(problem, `"detail":"this simulation was stopped`) {
 		t.Errorf("the API returned %d: %s", response.StatusCode, problem)
 	}
 	for range 4 { // the stopped simulation does not count toward the limit

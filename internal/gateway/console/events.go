@@ -26,7 +26,8 @@ func (c *Console) serveEvents(w http.ResponseWriter, r *http.Request) {
 		defer func() { <-c.streams }()
 	default:
 		w.Header().Set("Retry-After", "5")
-		http.Error(w, fmt.Sprintf("%d streams are open, which is the limit; poll instead", maxStreams), http.StatusServiceUnavailable)
+		http.Error(w, fmt.Sprintf("%d streams are open, which is the limit; poll instead", maxStreams),
+			http.StatusServiceUnavailable)
 		return
 	}
 	h := w.Header()

@@ -17,8 +17,10 @@ import (
 
 // contentSecurityPolicy allows only same-origin resources. The diagram and form libraries need inline styles, and blob
 // URLs for document previews.
-const contentSecurityPolicy = "default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; font-src 'self'; " +
-	"connect-src 'self'; object-src blob:; frame-src 'self' blob:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
+const contentSecurityPolicy = "default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src " +
+	"'self' data: blob:; font-src 'self'; " +
+	"connect-src 'self'; object-src blob:; frame-src 'self' blob:; base-uri 'none'; form-action 'self'; " +
+	"frame-ancestors 'none'"
 
 // file is a static file whose body is a complete gzip stream.
 type file struct {
@@ -56,7 +58,11 @@ func unpack(archive []byte) (files, error) {
 		}
 		end := binary.LittleEndian.AppendUint32(nil, entry.CRC32)
 		body.Write(binary.LittleEndian.AppendUint32(end, uint32(entry.UncompressedSize64)))
-		all["/"+entry.Name] = &file{body: body.Bytes(), contentType: contentTypeOf(entry.Name), etag: fmt.Sprintf(`"%08x"`, entry.CRC32)}
+		all["/"+entry.Name] = &file{
+			body:        body.Bytes(),
+			contentType: contentTypeOf(entry.Name),
+			etag:        fmt.Sprintf(`"%08x"`, entry.CRC32),
+		}
 	}
 	if all["/index.html"] == nil {
 		return nil, fmt.Errorf("expected an index.html, found %d other files", len(all))
@@ -116,7 +122,8 @@ func (c *Console) servePage(w http.ResponseWriter, r *http.Request) {
 
 // isNavigation distinguishes a browser navigation from an API client that uses a wrong path.
 func isNavigation(r *http.Request) bool {
-	return r.URL.Path == "/" || strings.Contains(r.Header.Get("Accept"), "text/html") && !strings.HasPrefix(r.URL.Path, "/assets/")
+	return r.URL.Path == "/" || strings.Contains(r.Header.Get("Accept"), "text/html") &&
+		!strings.HasPrefix(r.URL.Path, "/assets/")
 }
 
 func (f *file) send(w http.ResponseWriter, r *http.Request) {

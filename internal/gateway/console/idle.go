@@ -34,7 +34,8 @@ func (c *Console) serveIdleJobs(w http.ResponseWriter, r *http.Request) {
 	}
 	list := []idleJobType{}
 	for _, i := range found {
-		list = append(list, idleJobType{i.First.Type, i.Jobs, i.More, i.First.CreatedAt, i.First.DefinitionID, strconv.FormatInt(i.First.DefinitionKey, 10), i.First.ElementID})
+		list = append(list, idleJobType{i.First.Type, i.Jobs, i.More, i.First.CreatedAt, i.First.DefinitionID,
+			strconv.FormatInt(i.First.DefinitionKey, 10), i.First.ElementID})
 	}
 	writeJSON(w, list)
 }

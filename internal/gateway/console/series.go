@@ -77,7 +77,13 @@ func (s *seriesCache) recent(ctx context.Context, view *search.View, now time.Ti
 	current := now.UnixMilli() / search.SlotMillis
 	first := current - count + 1
 	s.evict(now, current)
-	a := seriesResponse{From: first * search.SlotMillis, Slot: search.SlotMillis, Complete: true, Processes: []*seriesCount{}, byProcess: map[projection.Process]*seriesCount{}}
+	a := seriesResponse{
+		From:      first * search.SlotMillis,
+		Slot:      search.SlotMillis,
+		Complete:  true,
+		Processes: []*seriesCount{},
+		byProcess: map[projection.Process]*seriesCount{},
+	}
 	past := max(first, current-unsettledSlots)
 	a.Complete = s.fill(ctx, &s.pace[0], past, current)
 	a.Complete = s.fill(ctx, &s.pace[1], first, past-1) && a.Complete
@@ -159,7 +165,13 @@ func (s *seriesCache) loadRange(ctx context.Context, until time.Time, pace *time
 func (a *seriesResponse) add(s search.Slot, at, count int64) {
 	p := a.byProcess[s.Process]
 	if p == nil {
-		p = &seriesCount{ID: s.Process.ID, Tenant: s.Process.Tenant, Started: make([]int64, count), Ended: make([]int64, count), Incidents: make([]int64, count)}
+		p = &seriesCount{
+			ID:        s.Process.ID,
+			Tenant:    s.Process.Tenant,
+			Started:   make([]int64, count),
+			Ended:     make([]int64, count),
+			Incidents: make([]int64, count),
+		}
 		a.byProcess[s.Process] = p
 		a.Processes = append(a.Processes, p)
 	}

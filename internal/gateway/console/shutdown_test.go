@@ -8,7 +8,9 @@ import (
 )
 
 func TestNoSimulationOpensDuringShutdown(t *testing.T) {
-	c, err := New(Options{OpenSimulation: func() (SimulationCluster, error) { return nil, errors.New("a simulation was opened") }})
+	c, err := New(Options{
+		OpenSimulation: func() (SimulationCluster, error) { return nil, errors.New("a simulation was opened") },
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -104,7 +104,8 @@ func (c *Console) createSimulation(w http.ResponseWriter, _ *http.Request) {
 		s.dropFull()
 	}
 	if len(s.open) >= maxSimulations {
-		http.Error(w, fmt.Sprintf("%d simulations are open, which is the limit: end one, or wait until one expires", maxSimulations), http.StatusServiceUnavailable)
+		http.Error(w, fmt.Sprintf("%d simulations are open, which is the limit: end one, or wait until one expires",
+			maxSimulations), http.StatusServiceUnavailable)
 		return
 	}
 	simulated, err := c.options.OpenSimulation()
@@ -113,7 +114,11 @@ func (c *Console) createSimulation(w http.ResponseWriter, _ *http.Request) {
 		return
 	}
 	id := rand.Text()
-	r := &simulation{cluster: simulated, expiry: time.AfterFunc(simulationTTL, func() { _ = s.end(id) }), ended: make(chan struct{})}
+	r := &simulation{
+		cluster: simulated,
+		expiry:  time.AfterFunc(simulationTTL, func() { _ = s.end(id) }),
+		ended:   make(chan struct{}),
+	}
 	s.open[id] = r
 	go r.enforceSizeLimit()
 	writeJSON(w, map[string]string{"id": id})
@@ -163,7 +168,8 @@ func (c *Console) serveSimulation(w http.ResponseWriter, r *http.Request) {
 	found := c.simulations.open[id]
 	c.simulations.mu.Unlock()
 	if found == nil {
-		writeError(w, r, http.StatusNotFound, "the simulation does not exist; unused simulations expire after "+simulationTTL.String())
+		writeError(w, r, http.StatusNotFound, "the simulation does not exist; unused simulations expire after "+
+			simulationTTL.String())
 		return
 	}
 	found.expiry.Reset(simulationTTL)
@@ -183,7 +189,8 @@ func (c *Console) serveSimulation(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-var sizeLimitMessage = fmt.Sprintf("this simulation was stopped because it exceeded %d MB: the model may contain an infinite loop or very large variables. Restart the simulation", MaxSimulationSize>>20)
+var sizeLimitMessage = fmt.Sprintf("this simulation was stopped because it exceeded %d MB: the model may contain an "+
+	"infinite loop or very large variables. Restart the simulation", MaxSimulationSize>>20)
 
 // writeError sends a problem detail for API paths and plain text for others.
 func writeError(w http.ResponseWriter, r *http.Request, status int, reason string) {
@@ -193,7 +200,13 @@ func writeError(w http.ResponseWriter, r *http.Request, status int, reason strin
 	}
 	w.Header().Set("Content-Type", contract.ProblemType)
 	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(map[string]any{"type": "about:blank", "title": http.StatusText(status), "status": status, "detail": reason, "instance": r.URL.Path})
+	_ = json.NewEncoder(w).Encode(map[string]any{
+		"type":     "about:blank",
+		"title":    http.StatusText(status),
+		"status":   status,
+		"detail":   reason,
+		"instance": r.URL.Path,
+	})
 }
 
 // serveSimulationIdle waits until the simulation is idle and responds with the due time of its next timer.

@@ -49,8 +49,12 @@ func (c *Console) timersOf(r *http.Request, view *search.View, key int64) ([]Tim
 	if _, err := view.ProcessInstance(r.Context(), key); err != nil {
 		return nil, err
 	}
-	active, err := view.ElementInstances(r.Context(), search.Query{Page: search.Page{Limit: maxTimerScopes}, Conditions: []search.Condition{
-		{Field: "processInstanceKey", Op: search.Eq, Values: []any{key}}, {Field: "state", Op: search.Eq, Values: []any{"ACTIVE"}}}})
+	active, err := view.ElementInstances(r.Context(), search.Query{
+		Page: search.Page{Limit: maxTimerScopes},
+		Conditions: []search.Condition{
+			{Field: "processInstanceKey", Op: search.Eq, Values: []any{key}},
+			{Field: "state", Op: search.Eq, Values: []any{"ACTIVE"}}},
+	})
 	if err != nil {
 		return nil, err
 	}

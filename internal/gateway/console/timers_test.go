@@ -18,7 +18,8 @@ const timerModel = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MO
 func TestTimersEndpoint(t *testing.T) {
 	h := openProtected(t)
 	h.post("/users", `{"username": "mia", "password": "`+password+`", "name": "", "email": ""}`, nil)
-	h.post("/authorizations", `{"ownerId": "mia", "ownerType": "USER", "resourceId": "open", "resourceType": "PROCESS_DEFINITION", "permissionTypes": ["READ_PROCESS_INSTANCE"]}`, nil)
+	h.post("/authorizations", `{"ownerId": "mia", "ownerType": "USER", "resourceId": "open", "resourceType": `+
+		`"PROCESS_DEFINITION", "permissionTypes": ["READ_PROCESS_INSTANCE"]}`, nil)
 	h.upload(timerModel)
 	var created struct{ ProcessInstanceKey string }
 	h.post("/process-instances", `{"processDefinitionId": "slow", "variables": {"timeout": "P2D"}}`, &created)
@@ -30,12 +31,17 @@ func TestTimersEndpoint(t *testing.T) {
 	h.send("admin", http.MethodGet, "/console/timers?instance="+created.ProcessInstanceKey, "", "", &timers)
 	found := ""
 	for _, timer := range timers {
-		found += fmt.Sprintf("%s of %q in %v; ", timer.Element, timer.Of, time.Until(time.UnixMilli(timer.Due)).Round(time.Hour))
+		found += fmt.Sprintf("%s of %q in %v; ",
+			timer.Element, timer.Of, time.Until(time.UnixMilli(timer.Due)).Round(time.Hour))
 	}
 	if want := `hourly of "" in 1h0m0s; late of "t" in 48h0m0s; `; found != want {
 		t.Errorf("found %s, want %s", found, want)
 	}
-	for key, want := range map[string]int{created.ProcessInstanceKey: http.StatusForbidden, "1": http.StatusNotFound, "nothing": http.StatusBadRequest} {
+	for key, want := range map[string]int{
+		created.ProcessInstanceKey: http.StatusForbidden,
+		"1":                        http.StatusNotFound,
+		"nothing":                  http.StatusBadRequest,
+	} {
 		r, _ := http.NewRequest(http.MethodGet, h.url+"/console/timers?instance="+key, strings.NewReader(""))
 		r.SetBasicAuth("mia", password)
 		response, err := http.DefaultClient.Do(r)

@@ -6,8 +6,12 @@ import (
 )
 
 var (
-	createBody = []byte(`{"processDefinitionId":"order-process","variables":{"orderId":"A-1234","total":129.95,"items":[{"sku":"x","n":2}],"express":true},"tenantId":"<default>","tags":["web","eu"],"businessId":"order-1234","awaitCompletion":false}`)
-	searchBody = []byte(`{"filter":{"state":"ACTIVE","processDefinitionId":{"$in":["order","billing"]},"startDate":{"$gte":"2026-01-01T00:00:00Z"},"variables":[{"name":"orderId","value":"\"A-1234\""}],"hasIncident":false},"sort":[{"field":"startDate","order":"DESC"}],"page":{"limit":50}}`)
+	createBody = []byte(`{"processDefinitionId":"order-process","variables":{"orderId":"A-1234","total":129.95,` +
+		`"items":[{"sku":"x","n":2}],"express":true},"tenantId":"<default>","tags":["web","eu"],` +
+		`"businessId":"order-1234","awaitCompletion":false}`)
+	searchBody = []byte(`{"filter":{"state":"ACTIVE","processDefinitionId":{"$in":["order","billing"]},` +
+		`"startDate":{"$gte":"2026-01-01T00:00:00Z"},"variables":[{"name":"orderId","value":"\"A-1234\""}],` +
+		`"hasIncident":false},"sort":[{"field":"startDate","order":"DESC"}],"page":{"limit":50}}`)
 )
 
 type noParams struct{}
@@ -57,8 +61,16 @@ func BenchmarkEncodeActivatedJobs(b *testing.B) {
 	v := JobActivationResult{Jobs: make([]ActivatedJobResult, 32)}
 	for i := range v.Jobs {
 		v.Jobs[i] = ActivatedJobResult{
-			Type: "charge", ProcessDefinitionID: "order", ElementID: "task", Worker: "w", Retries: 3, JobKey: JobKey(i + 1),
-			ProcessInstanceKey: 2251799813685249, Variables: JSON(`{"orderId":"A-1234"}`), TenantID: "<default>", Kind: JobKindBPMNElement,
+			Type:                "charge",
+			ProcessDefinitionID: "order",
+			ElementID:           "task",
+			Worker:              "w",
+			Retries:             3,
+			JobKey:              JobKey(i + 1),
+			ProcessInstanceKey:  2251799813685249,
+			Variables:           JSON(`{"orderId":"A-1234"}`),
+			TenantID:            "<default>",
+			Kind:                JobKindBPMNElement,
 		}
 	}
 	var buffer []byte

@@ -60,7 +60,8 @@ func (r *reader) rawObject() JSON {
 	}
 	object := r.raw()
 	if r.err == nil && r.fieldCount > maxVariables {
-		r.violate(fmt.Sprintf("must have at most %d fields, found %d: group them in a list or an object", maxVariables, r.fieldCount))
+		r.violate(fmt.Sprintf("must have at most %d fields, found %d: group them in a list or an object",
+			maxVariables, r.fieldCount))
 	}
 	if r.err == nil && r.longestName > maxVariableName {
 		r.violate(fmt.Sprintf("must have field names of at most %d bytes, found one with %d", maxVariableName, r.longestName))

@@ -10,7 +10,8 @@ import (
 
 // FuzzJSON checks that encoding/json accepts everything that the stricter CheckJSON accepts.
 func FuzzJSON(f *testing.F) {
-	for _, seed := range []string{`{"a":[1,-2.5e3,"x\n\u00e9\ud83d\ude00",true,false,null,{}]}`, `{"a":1,"a":2}`, `"\ud800"`, `01`, `1.`, `[1,]`, `{"\u0000":1}`, ` {} `, `[[[[`, "\"\xff\""} {
+	for _, seed := range []string{`{"a":[1,-2.5e3,"x\n\u00e9\ud83d\ude00",true,false,null,{}]}`, `{"a":1,"a":2}`,
+		`"\ud800"`, `01`, `1.`, `[1,]`, `{"\u0000":1}`, ` {} `, `[[[[`, "\"\xff\""} {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {

@@ -170,7 +170,13 @@ func serveRaw[I any, P input[I]](
 	if out == nil {
 		return noContent(allowsNoContent)
 	}
-	return Response{Status: status, ContentType: out.ContentType, Header: out.Header, Body: out.Body, Stream: out.Stream}, nil
+	return Response{
+		Status:      status,
+		ContentType: out.ContentType,
+		Header:      out.Header,
+		Body:        out.Body,
+		Stream:      out.Stream,
+	}, nil
 }
 
 func noContent(allowed bool) (Response, error) {

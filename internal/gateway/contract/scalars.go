@@ -239,7 +239,8 @@ func (r *reader) timeOrEmpty() time.Time {
 	return r.time()
 }
 
-// parseTime reads RFC 3339, and the forms of ISO 8601 without seconds or with a four-digit offset that some clients write.
+// parseTime reads RFC 3339, and the forms of ISO 8601 without seconds or with a four-digit offset that some clients
+// write.
 func parseTime(text string) (time.Time, bool) {
 	for _, layout := range [...]string{time.RFC3339Nano, "2006-01-02T15:04Z07:00", "2006-01-02T15:04:05.999999999Z0700"} {
 		if t, err := time.Parse(layout, text); err == nil {

@@ -25,8 +25,19 @@ const (
 )
 
 var opNames = [...]string{
-	OpEq: "$eq", OpNeq: "$neq", OpExists: "$exists", OpIn: "$in", OpNotIn: "$notIn", OpLike: "$like", OpGt: "$gt", OpGte: "$gte",
-	OpLt: "$lt", OpLte: "$lte", OpHasAll: "has all", OpVariable: "variable", OpOr: "$or",
+	OpEq:       "$eq",
+	OpNeq:      "$neq",
+	OpExists:   "$exists",
+	OpIn:       "$in",
+	OpNotIn:    "$notIn",
+	OpLike:     "$like",
+	OpGt:       "$gt",
+	OpGte:      "$gte",
+	OpLt:       "$lt",
+	OpLte:      "$lte",
+	OpHasAll:   "has all",
+	OpVariable: "variable",
+	OpOr:       "$or",
 }
 
 func (o Op) String() string {

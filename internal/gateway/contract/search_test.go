@@ -19,32 +19,41 @@ func TestSearchRequests(t *testing.T) {
 		{"nothing", `{}`, nil},
 		{"null is ignored", `{"filter":{"state":null,"tags":null}}`, nil},
 		{"plain value", `{"filter":{"state":"ACTIVE"}}`, []Condition{{Field: "state", Op: OpEq, Values: text("ACTIVE")}}},
-		{"key", `{"filter":{"processInstanceKey":"12"}}`, []Condition{{Field: "processInstanceKey", Op: OpEq, Values: number(12)}}},
-		{"operators", `{"filter":{"processDefinitionVersion":{"$gte":1,"$lt":3},"businessId":{"$like":"a*","$exists":true}}}`, []Condition{
-			{Field: "businessId", Op: OpLike, Values: text("a*")},
-			{Field: "businessId", Op: OpExists, Exists: true},
-			{Field: "processDefinitionVersion", Op: OpGte, Values: number(1)},
-			{Field: "processDefinitionVersion", Op: OpLt, Values: number(3)},
-		}},
-		{"lists; an empty one is ignored", `{"filter":{"processInstanceKey":{"$in":["1","2"],"$notIn":[]},"parentProcessInstanceKey":{"$in":[]}}}`, []Condition{
-			{Field: "processInstanceKey", Op: OpIn, Values: []Value{number(1)[0], number(2)[0]}},
-		}},
+		{"key", `{"filter":{"processInstanceKey":"12"}}`,
+			[]Condition{{Field: "processInstanceKey", Op: OpEq, Values: number(12)}}},
+		{"operators", `{"filter":{"processDefinitionVersion":{"$gte":1,"$lt":3},"businessId":{"$like":"a*","$exists":true}}}`,
+			[]Condition{
+				{Field: "businessId", Op: OpLike, Values: text("a*")},
+				{Field: "businessId", Op: OpExists, Exists: true},
+				{Field: "processDefinitionVersion", Op: OpGte, Values: number(1)},
+				{Field: "processDefinitionVersion", Op: OpLt, Values: number(3)},
+			}},
+		{"lists; an empty one is ignored",
+			`{"filter":{"processInstanceKey":{"$in":["1","2"],"$notIn":[]},"parentProcessInstanceKey":{"$in":[]}}}`, []Condition{
+				{Field: "processInstanceKey", Op: OpIn, Values: []Value{number(1)[0], number(2)[0]}},
+			}},
 		{"date", `{"filter":{"startDate":{"$gt":"2026-01-31T10:30:00+01:00"}}}`, []Condition{
 			{Field: "startDate", Op: OpGt, Values: []Value{{Kind: Time, Time: day}}},
 		}},
-		{"flag", `{"filter":{"hasIncident":true}}`, []Condition{{Field: "hasIncident", Op: OpEq, Values: []Value{{Kind: Flag, Flag: true}}}}},
+		{"flag", `{"filter":{"hasIncident":true}}`, []Condition{
+			{Field: "hasIncident", Op: OpEq, Values: []Value{{Kind: Flag, Flag: true}}},
+		}},
 		{"tags", `{"filter":{"tags":["a"]}}`, []Condition{{Field: "tags", Op: OpHasAll, Values: text("a")}}},
 		{"variables", `{"filter":{"variables":[{"name":"x","value":"1"},{"name":"y","value":{"$neq":"2"}}]}}`, []Condition{
 			{Field: "variables", Op: OpVariable, Name: "x", All: []Condition{{Field: "value", Op: OpEq, Values: text("1")}}},
 			{Field: "variables", Op: OpVariable, Name: "y", All: []Condition{{Field: "value", Op: OpNeq, Values: text("2")}}},
 		}},
-		{"or", `{"filter":{"tenantId":"t","$or":[{"state":"ACTIVE"},{"hasIncident":false,"state":"COMPLETED"}]}}`, []Condition{
-			{Field: "tenantId", Op: OpEq, Values: text("t")},
-			{Field: "$or", Op: OpOr, Any: [][]Condition{
-				{{Field: "state", Op: OpEq, Values: text("ACTIVE")}},
-				{{Field: "state", Op: OpEq, Values: text("COMPLETED")}, {Field: "hasIncident", Op: OpEq, Values: []Value{{Kind: Flag}}}},
+		{"or", `{"filter":{"tenantId":"t","$or":[{"state":"ACTIVE"},{"hasIncident":false,"state":"COMPLETED"}]}}`,
+			[]Condition{
+				{Field: "tenantId", Op: OpEq, Values: text("t")},
+				{Field: "$or", Op: OpOr, Any: [][]Condition{
+					{{Field: "state", Op: OpEq, Values: text("ACTIVE")}},
+					{
+						{Field: "state", Op: OpEq, Values: text("COMPLETED")},
+						{Field: "hasIncident", Op: OpEq, Values: []Value{{Kind: Flag}}},
+					},
+				}},
 			}},
-		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			v, err := decodeOf[ProcessInstanceSearchQuery](c.body)
@@ -67,7 +76,8 @@ func TestSearchRequests(t *testing.T) {
 }
 
 func TestPagesAndSorting(t *testing.T) {
-	v, err := decodeOf[JobSearchQuery](`{"page":{"after":"YWI=","limit":7},"sort":[{"field":"type"},{"field":"jobKey","order":"DESC"}]}`)
+	v, err := decodeOf[JobSearchQuery](
+		`{"page":{"after":"YWI=","limit":7},"sort":[{"field":"type"},{"field":"jobKey","order":"DESC"}]}`)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,7 +19,8 @@ func TestPatternFunctionsMatchRegexps(t *testing.T) {
 		`^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}(?:==)?|[A-Za-z0-9+/]{3}=)?$`: isBase64,
 	} {
 		re := regexp.MustCompile(pattern)
-		alphabet := rapid.OneOf(rapid.StringOfN(rapid.RuneFrom([]rune("aZ09_-.:@+/=<é٣ ")), 0, 12, -1), rapid.StringMatching(pattern), rapid.String())
+		alphabet := rapid.OneOf(rapid.StringOfN(rapid.RuneFrom([]rune("aZ09_-.:@+/=<é٣ ")), 0, 12, -1),
+			rapid.StringMatching(pattern), rapid.String())
 		rapid.Check(t, func(t *rapid.T) {
 			text := alphabet.Draw(t, "text")
 			if check(text) != re.MatchString(text) {
@@ -37,7 +38,8 @@ func TestKeysRoundTrip(t *testing.T) {
 			t.Fatalf("%s came back as %d, %t", text, got, ok)
 		}
 	})
-	for _, bad := range []string{"", "-", "+1", "1.0", "0x1", " 1", "1 ", "9223372036854775808", strings.Repeat("0", 26), "1_0", "١"} {
+	for _, bad := range []string{"", "-", "+1", "1.0", "0x1", " 1", "1 ", "9223372036854775808", strings.Repeat("0", 26),
+		"1_0", "١"} {
 		if n, ok := parseKey(bad); ok {
 			t.Errorf("%q was accepted as %d", bad, n)
 		}

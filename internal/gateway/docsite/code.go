@@ -23,7 +23,9 @@ type nodeRenderer struct {
 // RegisterFuncs implements renderer.NodeRenderer.
 func (d *nodeRenderer) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 	r.Register(ast.KindFencedCodeBlock, d.renderCode)
-	r.Register(ast.KindHTMLBlock, func(util.BufWriter, []byte, ast.Node, bool) (ast.WalkStatus, error) { return ast.WalkSkipChildren, nil })
+	r.Register(ast.KindHTMLBlock, func(util.BufWriter, []byte, ast.Node, bool) (ast.WalkStatus, error) {
+		return ast.WalkSkipChildren, nil
+	})
 	r.Register(ast.KindLink, d.renderLink)
 }
 
@@ -48,7 +50,8 @@ func (d *nodeRenderer) renderCode(w util.BufWriter, source []byte, n ast.Node, e
 	block := n.(*ast.FencedCodeBlock)
 	language := string(block.Language(source))
 	text := string(block.Lines().Value(source))
-	if before, ok := n.PreviousSibling().(*ast.FencedCodeBlock); ok && language == "text" && string(before.Language(source)) == "sh" {
+	if before, ok := n.PreviousSibling().(*ast.FencedCodeBlock); ok && language == "text" &&
+		string(before.Language(source)) == "sh" {
 		_, _ = fmt.Fprintf(w, `<pre class="output" tabindex="0"><code>%s</code></pre>`, template.HTMLEscapeString(text))
 		return ast.WalkSkipChildren, nil
 	}
@@ -62,7 +65,8 @@ func (d *nodeRenderer) renderCode(w util.BufWriter, source []byte, n ast.Node, e
 	if caption != "" {
 		caption = "<figcaption>" + caption + "</figcaption>"
 	}
-	_, _ = fmt.Fprintf(w, `<figure class="code">%s<pre tabindex="0"><code>%s</code></pre></figure>`, caption, highlightComments(language, text))
+	_, _ = fmt.Fprintf(w, `<figure class="code">%s<pre tabindex="0"><code>%s</code></pre></figure>`,
+		caption, highlightComments(language, text))
 	return ast.WalkSkipChildren, nil
 }
 
@@ -88,7 +92,8 @@ func highlightComments(language, code string) string {
 // renderLink renders a link. A paragraph that contains only a link to a BPMN file becomes a diagram.
 func (d *nodeRenderer) renderLink(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
 	to := string(n.(*ast.Link).Destination)
-	alone := path.Ext(to) == ".bpmn" && n.Parent().Kind() == ast.KindParagraph && n.PreviousSibling() == nil && n.NextSibling() == nil
+	alone := path.Ext(to) == ".bpmn" && n.Parent().Kind() == ast.KindParagraph && n.PreviousSibling() == nil &&
+		n.NextSibling() == nil
 	switch {
 	case entering && alone:
 		model, err := fs.ReadFile(d.pages, strings.TrimPrefix(to, Path))
@@ -103,7 +108,8 @@ func (d *nodeRenderer) renderLink(w util.BufWriter, source []byte, n ast.Node, e
 		if variables, found := directives(n.Parent(), source)["start"]; found {
 			start = fmt.Sprintf(` data-start="%s"`, template.HTMLEscapeString(variables))
 		}
-		_, _ = fmt.Fprintf(w, `<span class="model"%s>%s<span class="foot"><a href="%s" download>`, start, drawn, template.HTMLEscapeString(to))
+		_, _ = fmt.Fprintf(w, `<span class="model"%s>%s<span class="foot"><a href="%s" download>`,
+			start, drawn, template.HTMLEscapeString(to))
 	case alone:
 		_, _ = w.WriteString("</a></span></span>")
 	case entering:

@@ -97,7 +97,9 @@ func (c *contract) flatten(s schema) schema {
 		} else if i == len(s.AllOf) {
 			required = p.Required
 		} else {
-			required = slices.DeleteFunc(slices.Clone(required), func(name string) bool { return !slices.Contains(p.Required, name) })
+			required = slices.DeleteFunc(slices.Clone(required), func(name string) bool {
+				return !slices.Contains(p.Required, name)
+			})
 		}
 		if out.Type == "" || out.Type == "object" && len(out.Properties) == 0 {
 			out.Type, out.Format, out.Items = p.Type, p.Format, p.Items
@@ -188,7 +190,13 @@ func (c *contract) fields(s schema, prefix string, depth int) (all []field) {
 	for _, name := range names {
 		property := w.Properties[name]
 		inner := c.flatten(property)
-		all = append(all, field{Name: prefix + name, Kind: c.typeLabel(property), Note: inner.Description, Required: slices.Contains(w.Required, name), Depth: depth})
+		all = append(all, field{
+			Name:     prefix + name,
+			Kind:     c.typeLabel(property),
+			Note:     inner.Description,
+			Required: slices.Contains(w.Required, name),
+			Depth:    depth,
+		})
 		if depth+1 < maxFieldDepth && !c.isFilter(property) {
 			all = append(all, c.fields(property, prefix+name+".", depth+1)...)
 		}

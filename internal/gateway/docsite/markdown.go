@@ -36,9 +36,12 @@ func (m *pageBuilder) buildPage(source string) (*page, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the table of contents names a page that does not exist: %w", err)
 	}
-	language := goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()),
-		goldmark.WithRendererOptions(html.WithUnsafe(), renderer.WithNodeRenderers(util.Prioritized(&nodeRenderer{m.pages}, 100))))
-	tree := language.Parser().Parse(text.NewReader(content), parser.WithContext(parser.NewContext(parser.WithIDs(headingIDs{}))))
+	language := goldmark.New(goldmark.WithExtensions(extension.Table),
+		goldmark.WithParserOptions(parser.WithAutoHeadingID()),
+		goldmark.WithRendererOptions(html.WithUnsafe(),
+			renderer.WithNodeRenderers(util.Prioritized(&nodeRenderer{m.pages}, 100))))
+	tree := language.Parser().Parse(text.NewReader(content),
+		parser.WithContext(parser.NewContext(parser.WithIDs(headingIDs{}))))
 	failure := m.rewriteLinks(tree, source)
 	var out bytes.Buffer
 	if err := language.Renderer().Render(&out, content, tree); err != nil {
@@ -182,7 +185,8 @@ var heading = regexp.MustCompile(`(?s)<h([23]) id="([^"]+)">(.*?)</h[23]>`)
 
 // postprocess adds an anchor link to each heading and makes wide tables scrollable.
 func postprocess(body string) string {
-	body = heading.ReplaceAllString(body, `<h$1 id="$2">$3<a class="anchor" href="#$2" aria-label="Link to this section">#</a></h$1>`)
+	body = heading.ReplaceAllString(body,
+		`<h$1 id="$2">$3<a class="anchor" href="#$2" aria-label="Link to this section">#</a></h$1>`)
 	body = strings.ReplaceAll(body, "<table>", `<div class="wide" tabindex="0"><table>`)
 	return strings.ReplaceAll(body, "</table>", "</table></div>")
 }

@@ -53,7 +53,9 @@ func (c *contract) operations() (all []operation) {
 			all = append(all, o)
 		}
 	}
-	slices.SortFunc(all, func(a, b operation) int { return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Method, b.Method)) })
+	slices.SortFunc(all, func(a, b operation) int {
+		return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Method, b.Method))
+	})
 	return all
 }
 
@@ -71,17 +73,30 @@ func (c *contract) pages() ([]*page, error) {
 	var all []*page
 	for _, tag := range c.Tags {
 		g := group{tag.Name, tag.Description, Path + tagPath(tag.Name), byTag[tag.Name]}
-		p := &page{Path: tagPath(tag.Name), Title: tag.Name, Description: tag.Description, Parts: []textSection{{text: tag.Description}}}
+		p := &page{
+			Path:        tagPath(tag.Name),
+			Title:       tag.Name,
+			Description: tag.Description,
+			Parts:       []textSection{{text: tag.Description}},
+		}
 		for _, o := range g.Operations {
 			p.Headings = append(p.Headings, outlineEntry{ID: o.ID, Text: o.Summary, Level: 2})
-			p.Parts = append(p.Parts, textSection{id: o.ID, heading: o.Summary, text: strings.Join([]string{o.Method, o.Path, o.ID, o.Description}, " ")})
+			p.Parts = append(p.Parts, textSection{
+				id:      o.ID,
+				heading: o.Summary,
+				text:    strings.Join([]string{o.Method, o.Path, o.ID, o.Description}, " "),
+			})
 		}
 		groups, all = append(groups, g), append(all, p)
 		if err := p.renderBody("tag", g); err != nil {
 			return nil, err
 		}
 	}
-	first := &page{Path: referencePath, Title: "All operations", Description: "Every operation of the API, grouped by resource."}
+	first := &page{
+		Path:        referencePath,
+		Title:       "All operations",
+		Description: "Every operation of the API, grouped by resource.",
+	}
 	return append([]*page{first}, all...), first.renderBody("all", groups)
 }
 

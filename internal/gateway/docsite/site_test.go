@@ -62,7 +62,8 @@ func TestLinksAndAnchorsResolve(t *testing.T) {
 			if strings.HasPrefix(to, Path) && !known[to] {
 				t.Errorf("%s%s: link target %s does not exist", Path, name, to)
 			}
-			if to == "" || !strings.HasPrefix(to, "/") && !strings.HasPrefix(to, "https://") && !strings.HasPrefix(to, "http://127.0.0.1") {
+			if to == "" || !strings.HasPrefix(to, "/") && !strings.HasPrefix(to, "https://") &&
+				!strings.HasPrefix(to, "http://127.0.0.1") {
 				t.Errorf("%s%s: a link leads to %q, expected an address of this server or an https one", Path, name, to)
 			}
 		}
@@ -90,13 +91,16 @@ func TestPageHeadersCachingAndRedirects(t *testing.T) {
 	if page.Code != 200 || !strings.Contains(page.Body.String(), `<h2 id="backup">Backup`) {
 		t.Fatalf("%d %.300s", page.Code, page.Body)
 	}
-	if policy := page.Header().Get("Content-Security-Policy"); !strings.HasPrefix(policy, "default-src 'none'; script-src 'self'; style-src 'self';") {
+	if policy := page.Header().Get("Content-Security-Policy"); !strings.HasPrefix(policy,
+		"default-src 'none'; script-src 'self'; style-src 'self';") {
 		t.Errorf("the policy is too permissive: %s", policy)
 	}
-	if again := get(t, "/docs/operations", "If-None-Match", page.Header().Get("Etag")); again.Code != http.StatusNotModified {
+	if again := get(t, "/docs/operations", "If-None-Match",
+		page.Header().Get("Etag")); again.Code != http.StatusNotModified {
 		t.Errorf("the same page was sent twice: %d", again.Code)
 	}
-	if packed := get(t, "/docs/operations", "Accept-Encoding", "gzip"); packed.Header().Get("Content-Encoding") != "gzip" || packed.Body.Len() >= page.Body.Len() {
+	if packed := get(t, "/docs/operations", "Accept-Encoding",
+		"gzip"); packed.Header().Get("Content-Encoding") != "gzip" || packed.Body.Len() >= page.Body.Len() {
 		t.Errorf("got %d compressed bytes for %d", packed.Body.Len(), page.Body.Len())
 	}
 	for address, want := range map[string]string{"/docs/operations/": "/docs/operations", "/docs": "/docs/"} {
@@ -104,7 +108,8 @@ func TestPageHeadersCachingAndRedirects(t *testing.T) {
 			t.Errorf("%s leads to %q with %d", address, moved.Header().Get("Location"), moved.Code)
 		}
 	}
-	if missing := get(t, "/docs/opertions"); missing.Code != http.StatusNotFound || !strings.Contains(missing.Body.String(), "Page not found") {
+	if missing := get(t, "/docs/opertions"); missing.Code != http.StatusNotFound ||
+		!strings.Contains(missing.Body.String(), "Page not found") {
 		t.Errorf("%d %.300s", missing.Code, missing.Body)
 	}
 	if text := get(t, "/docs/operations.md"); !strings.HasPrefix(text.Body.String(), "# Operations") {
@@ -113,7 +118,8 @@ func TestPageHeadersCachingAndRedirects(t *testing.T) {
 }
 
 func TestPathTraversalAndWritesAreRejected(t *testing.T) {
-	for _, address := range []string{"/docs/../go.mod", "/docs/docs.go", "/docs/assets/page.html", "/docs/%2e%2e/README.md", "/docs//etc/passwd",
+	for _, address := range []string{"/docs/../go.mod", "/docs/docs.go", "/docs/assets/page.html",
+		"/docs/%2e%2e/README.md", "/docs//etc/passwd",
 		"/docs/..%2f%5cevil.example/", "/docs/%2f%5cevil.example/"} { // browsers read /\evil.example as another host
 		if recorder := get(t, address); recorder.Code != http.StatusNotFound {
 			t.Errorf("%s: %d %.100s", address, recorder.Code, recorder.Body)
@@ -132,7 +138,8 @@ func TestReferenceListsEveryOperation(t *testing.T) {
 		t.Errorf("found %d operations, expected 183", n)
 	}
 	jobs := get(t, "/docs/api/job").Body.String()
-	for _, part := range []string{`<h2 id="completeJob">Complete a job`, "/v2/jobs/{jobKey}/completion", "The result variables of the job.", "<b>409</b>"} {
+	for _, part := range []string{`<h2 id="completeJob">Complete a job`, "/v2/jobs/{jobKey}/completion",
+		"The result variables of the job.", "<b>409</b>"} {
 		if !strings.Contains(jobs, part) {
 			t.Errorf("the page about jobs does not have %q", part)
 		}
@@ -148,7 +155,10 @@ func TestSearchIndexCoversPagesAndReference(t *testing.T) {
 	for _, part := range parts {
 		has[part.Address] += part.Text
 	}
-	for address, word := range map[string]string{"/docs/operations#backup": "tutti backup", "/docs/api/job#completeJob": "/jobs/{jobKey}/completion"} {
+	for address, word := range map[string]string{
+		"/docs/operations#backup":   "tutti backup",
+		"/docs/api/job#completeJob": "/jobs/{jobKey}/completion",
+	} {
 		if !strings.Contains(has[address], word) {
 			t.Errorf("the index entry of %s is %q", address, has[address])
 		}

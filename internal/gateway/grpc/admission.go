@@ -33,8 +33,14 @@ type admission struct {
 }
 
 func newAdmission(g *Gateway) *admission {
-	return &admission{gateway: g, calls: make(chan struct{}, maxCalls), auxiliary: make(chan struct{}, maxAuxiliaryCalls), authenticating: make(chan struct{}, maxAuthenticating), verified: map[[sha256.Size]byte]time.Time{},
-		pending: map[[sha256.Size]byte]chan struct{}{}}
+	return &admission{
+		gateway:        g,
+		calls:          make(chan struct{}, maxCalls),
+		auxiliary:      make(chan struct{}, maxAuxiliaryCalls),
+		authenticating: make(chan struct{}, maxAuthenticating),
+		verified:       map[[sha256.Size]byte]time.Time{},
+		pending:        map[[sha256.Size]byte]chan struct{}{},
+	}
 }
 
 // admit acquires a call slot and authenticates the caller. The returned function frees the slot.
@@ -42,7 +48,8 @@ func (d *admission) admit(ctx context.Context) (release func(), err error) {
 	select {
 	case d.calls <- struct{}{}:
 	default:
-		return nil, status.Errorf(codes.ResourceExhausted, "%d calls are in progress, which is the limit; nothing was executed; retry shortly", maxCalls)
+		return nil, status.Errorf(codes.ResourceExhausted,
+			"%d calls are in progress, which is the limit; nothing was executed; retry shortly", maxCalls)
 	}
 	if err := d.authenticate(ctx); err != nil {
 		<-d.calls
@@ -58,7 +65,9 @@ func (d *admission) admitAuxiliary(ctx context.Context) error {
 		context.AfterFunc(ctx, func() { <-d.auxiliary })
 		return nil
 	default:
-		return status.Errorf(codes.ResourceExhausted, "%d health and reflection calls are in progress, which is the limit; close unused calls or retry shortly", maxAuxiliaryCalls)
+		return status.Errorf(codes.ResourceExhausted,
+			"%d health and reflection calls are in progress, which is the limit; close unused calls or retry shortly",
+			maxAuxiliaryCalls)
 	}
 }
 
@@ -76,7 +85,8 @@ func (d *admission) authenticate(ctx context.Context) error {
 	case d.authenticating <- struct{}{}:
 		defer func() { <-d.authenticating }()
 	default:
-		return status.Errorf(codes.ResourceExhausted, "%d calls are being authenticated, which is the limit; retry shortly", maxAuthenticating)
+		return status.Errorf(codes.ResourceExhausted, "%d calls are being authenticated, which is the limit; retry shortly",
+			maxAuthenticating)
 	}
 	done, err := d.beginVerification(ctx, digest)
 	if err != nil || done == nil {

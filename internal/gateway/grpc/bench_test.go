@@ -91,7 +91,8 @@ type creationBody struct{ requested, responded time.Time }
 func (s *testServer) create(b *testing.B, creations *sync.Map) {
 	retryOnBackpressure(b, func() error {
 		requested := time.Now()
-		instance, err := s.CreateProcessInstance(b.Context(), &protocol.CreateProcessInstanceRequest{BpmnProcessId: "automation", Version: -1})
+		instance, err := s.CreateProcessInstance(b.Context(),
+			&protocol.CreateProcessInstanceRequest{BpmnProcessId: "automation", Version: -1})
 		if err == nil {
 			creations.Store(instance.ProcessInstanceKey, creationBody{requested, time.Now()})
 		}

@@ -160,14 +160,27 @@ func (g *Gateway) send(ctx context.Context, method, path, contentType string, bo
 
 // codesByTitle maps problem titles to gRPC codes.
 var codesByTitle = map[string]codes.Code{
-	"INVALID_ARGUMENT": codes.InvalidArgument, "NOT_FOUND": codes.NotFound, "INVALID_STATE": codes.FailedPrecondition, "ALREADY_EXISTS": codes.AlreadyExists,
-	"FORBIDDEN": codes.PermissionDenied, "UNAUTHORIZED": codes.Unauthenticated, "RESOURCE_EXHAUSTED": codes.ResourceExhausted, "UNAVAILABLE": codes.Unavailable,
-	"DEADLINE_EXCEEDED": codes.DeadlineExceeded, "PROCESSING_ERROR": codes.Internal, "PAYLOAD_TOO_LARGE": codes.InvalidArgument,
+	"INVALID_ARGUMENT":   codes.InvalidArgument,
+	"NOT_FOUND":          codes.NotFound,
+	"INVALID_STATE":      codes.FailedPrecondition,
+	"ALREADY_EXISTS":     codes.AlreadyExists,
+	"FORBIDDEN":          codes.PermissionDenied,
+	"UNAUTHORIZED":       codes.Unauthenticated,
+	"RESOURCE_EXHAUSTED": codes.ResourceExhausted,
+	"UNAVAILABLE":        codes.Unavailable,
+	"DEADLINE_EXCEEDED":  codes.DeadlineExceeded,
+	"PROCESSING_ERROR":   codes.Internal,
+	"PAYLOAD_TOO_LARGE":  codes.InvalidArgument,
 }
 
 // codesByStatus is the fallback for titles that codesByTitle lacks.
-var codesByStatus = map[int]codes.Code{http.StatusBadRequest: codes.InvalidArgument, http.StatusUnauthorized: codes.Unauthenticated, http.StatusForbidden: codes.PermissionDenied,
-	http.StatusNotFound: codes.NotFound, http.StatusServiceUnavailable: codes.Unavailable}
+var codesByStatus = map[int]codes.Code{
+	http.StatusBadRequest:         codes.InvalidArgument,
+	http.StatusUnauthorized:       codes.Unauthenticated,
+	http.StatusForbidden:          codes.PermissionDenied,
+	http.StatusNotFound:           codes.NotFound,
+	http.StatusServiceUnavailable: codes.Unavailable,
+}
 
 // responseError converts a failed REST response to a gRPC status. It returns nil on success.
 func responseError(ctx context.Context, w *local.Response) error {

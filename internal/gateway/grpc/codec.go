@@ -32,7 +32,8 @@ func (l *budgetedCodec) Marshal(message any) (mem.BufferSlice, error) {
 	reservation.Overcommit() // the command has already been executed
 	reservation.Grow(data.Len())
 	bytes := data.Materialize()
-	runtime.AddCleanup(&bytes, (*memory.Reservation).Release, reservation) // grpc-go does not free the buffers of a broken connection.
+	// grpc-go does not free the buffers of a broken connection.
+	runtime.AddCleanup(&bytes, (*memory.Reservation).Release, reservation)
 	return mem.BufferSlice{mem.NewBuffer(&bytes, releasingPool{reservation})}, nil
 }
 

@@ -93,7 +93,8 @@ func (s *testServer) deploy(names ...string) map[string]int64 {
 	}
 	keys := map[string]int64{}
 	for _, d := range must[*protocol.DeployResourceResponse](s.t)(s.DeployResource(s.t.Context(), r)).Deployments {
-		keys[d.GetProcess().GetBpmnProcessId()+d.GetDecision().GetDmnDecisionId()+d.GetForm().GetFormId()] = d.GetProcess().GetProcessDefinitionKey() + d.GetDecision().GetDecisionKey()
+		keys[d.GetProcess().GetBpmnProcessId()+d.GetDecision().GetDmnDecisionId()+
+			d.GetForm().GetFormId()] = d.GetProcess().GetProcessDefinitionKey() + d.GetDecision().GetDecisionKey()
 	}
 	return keys
 }
@@ -108,7 +109,13 @@ func (s *testServer) start(process, variables string) int64 {
 func (s *testServer) activateJob(kind string) *protocol.ActivatedJob {
 	s.t.Helper()
 	stream := must[grpc.ServerStreamingClient[protocol.ActivateJobsResponse]](s.t)(s.ActivateJobs(s.t.Context(),
-		&protocol.ActivateJobsRequest{Type: kind, Worker: "w", Timeout: 60_000, MaxJobsToActivate: 1, RequestTimeout: 10_000}))
+		&protocol.ActivateJobsRequest{
+			Type:              kind,
+			Worker:            "w",
+			Timeout:           60_000,
+			MaxJobsToActivate: 1,
+			RequestTimeout:    10_000,
+		}))
 	return must[*protocol.ActivateJobsResponse](s.t)(stream.Recv()).Jobs[0]
 }
 
@@ -126,22 +133,36 @@ func TestJobLifecycle(t *testing.T) {
 	s.deploy("shipping.bpmn", "picking.bpmn")
 	s.start("shipping", `{"what":"lamp <&>","number":12345678901234567890}`)
 	j := s.activateJob("take")
-	if !strings.Contains(j.Variables, `"lamp <&>"`) || j.BpmnProcessId != "picking" || j.Worker != "w" || j.Kind != protocol.ActivatedJob_BPMN_ELEMENT || j.TenantId != "<default>" ||
-		j.ListenerEventType != protocol.ActivatedJob_UNSPECIFIED || time.Until(time.UnixMilli(j.Deadline)) <= 0 || j.CustomHeaders == "" {
+	if !strings.Contains(j.Variables, `"lamp <&>"`) || j.BpmnProcessId != "picking" || j.Worker != "w" ||
+		j.Kind != protocol.ActivatedJob_BPMN_ELEMENT || j.TenantId != "<default>" ||
+		j.ListenerEventType != protocol.ActivatedJob_UNSPECIFIED || time.Until(time.UnixMilli(j.Deadline)) <= 0 ||
+		j.CustomHeaders == "" {
 		t.Errorf("the job is %v", j)
 	}
-	must[*protocol.UpdateJobTimeoutResponse](t)(s.UpdateJobTimeout(ctx, &protocol.UpdateJobTimeoutRequest{JobKey: j.Key, Timeout: 90_000}))
-	must[*protocol.FailJobResponse](t)(s.FailJob(ctx, &protocol.FailJobRequest{JobKey: j.Key, ErrorMessage: "no lamp", Variables: `{"tried":1}`}))
+	must[*protocol.UpdateJobTimeoutResponse](t)(s.UpdateJobTimeout(ctx,
+		&protocol.UpdateJobTimeoutRequest{JobKey: j.Key, Timeout: 90_000}))
+	must[*protocol.FailJobResponse](t)(s.FailJob(ctx, &protocol.FailJobRequest{
+		JobKey:       j.Key,
+		ErrorMessage: "no lamp",
+		Variables:    `{"tried":1}`,
+	}))
 	_, err := s.CompleteJob(ctx, &protocol.CompleteJobRequest{JobKey: j.Key})
 	expectStatus(t, err, codes.FailedPrecondition, "FAILED")
-	must[*protocol.UpdateJobRetriesResponse](t)(s.UpdateJobRetries(ctx, &protocol.UpdateJobRetriesRequest{JobKey: j.Key, Retries: 2}))
+	must[*protocol.UpdateJobRetriesResponse](t)(s.UpdateJobRetries(ctx,
+		&protocol.UpdateJobRetriesRequest{JobKey: j.Key, Retries: 2}))
 	incident := s.searchKey("/incidents/search", "incidentKey")
-	must[*protocol.ResolveIncidentResponse](t)(s.ResolveIncident(ctx, &protocol.ResolveIncidentRequest{IncidentKey: incident}))
+	must[*protocol.ResolveIncidentResponse](t)(s.ResolveIncident(ctx,
+		&protocol.ResolveIncidentRequest{IncidentKey: incident}))
 	if j = s.activateJob("take"); j.Retries != 2 || !strings.Contains(j.Variables, `"tried":1`) {
 		t.Errorf("after the incident the job is %v", j)
 	}
-	must[*protocol.SetVariablesResponse](t)(s.SetVariables(ctx, &protocol.SetVariablesRequest{ElementInstanceKey: j.ElementInstanceKey, Variables: `{"a":1}`, Local: true}))
-	must[*protocol.CompleteJobResponse](t)(s.CompleteJob(ctx, &protocol.CompleteJobRequest{JobKey: j.Key, Variables: `{"taken":true}`}))
+	must[*protocol.SetVariablesResponse](t)(s.SetVariables(ctx, &protocol.SetVariablesRequest{
+		ElementInstanceKey: j.ElementInstanceKey,
+		Variables:          `{"a":1}`,
+		Local:              true,
+	}))
+	must[*protocol.CompleteJobResponse](t)(s.CompleteJob(ctx,
+		&protocol.CompleteJobRequest{JobKey: j.Key, Variables: `{"taken":true}`}))
 	_, err = s.CompleteJob(ctx, &protocol.CompleteJobRequest{JobKey: j.Key})
 	expectStatus(t, err, codes.NotFound, "no such job")
 }
@@ -153,46 +174,79 @@ func TestInstanceAndDefinitionCalls(t *testing.T) {
 	if len(keys) < 4 {
 		t.Errorf("deployed %v", keys)
 	}
-	e := must[*protocol.EvaluateDecisionResponse](t)(s.EvaluateDecision(ctx, &protocol.EvaluateDecisionRequest{DecisionId: "rate", Variables: `{"amount":3}`}))
-	if e.DecisionOutput == "" || len(e.EvaluatedDecisions) == 0 || len(e.EvaluatedDecisions[0].EvaluatedInputs) == 0 || e.DecisionKey != keys["rate"] {
+	e := must[*protocol.EvaluateDecisionResponse](t)(s.EvaluateDecision(ctx,
+		&protocol.EvaluateDecisionRequest{DecisionId: "rate", Variables: `{"amount":3}`}))
+	if e.DecisionOutput == "" || len(e.EvaluatedDecisions) == 0 || len(e.EvaluatedDecisions[0].EvaluatedInputs) == 0 ||
+		e.DecisionKey != keys["rate"] {
 		t.Errorf("evaluated %v", e)
 	}
 	instance := s.start("plain", "")
-	must[*protocol.ModifyProcessInstanceResponse](t)(s.ModifyProcessInstance(ctx, &protocol.ModifyProcessInstanceRequest{ProcessInstanceKey: instance,
-		ActivateInstructions: []*protocol.ModifyProcessInstanceRequest_ActivateInstruction{{ElementId: "task", VariableInstructions: []*protocol.ModifyProcessInstanceRequest_VariableInstruction{{Variables: `{"x":1}`}}}},
-		MoveInstructions:     []*protocol.ModifyProcessInstanceRequest_MoveInstruction{{SourceElementId: "task", TargetElementId: "task"}}}))
-	must[*protocol.MigrateProcessInstanceResponse](t)(s.MigrateProcessInstance(ctx, &protocol.MigrateProcessInstanceRequest{ProcessInstanceKey: instance,
-		MigrationPlan: &protocol.MigrateProcessInstanceRequest_MigrationPlan{TargetProcessDefinitionKey: keys["plain"],
-			MappingInstructions: []*protocol.MigrateProcessInstanceRequest_MappingInstruction{{SourceElementId: "task", TargetElementId: "task"}}}}))
-	must[*protocol.CancelProcessInstanceResponse](t)(s.CancelProcessInstance(ctx, &protocol.CancelProcessInstanceRequest{ProcessInstanceKey: instance}))
+	must[*protocol.ModifyProcessInstanceResponse](t)(s.ModifyProcessInstance(ctx, &protocol.ModifyProcessInstanceRequest{
+		ProcessInstanceKey: instance,
+		ActivateInstructions: []*protocol.ModifyProcessInstanceRequest_ActivateInstruction{
+			{
+				ElementId:            "task",
+				VariableInstructions: []*protocol.ModifyProcessInstanceRequest_VariableInstruction{{Variables: `{"x":1}`}},
+			},
+		},
+		MoveInstructions: []*protocol.ModifyProcessInstanceRequest_MoveInstruction{{SourceElementId: "task",
+			TargetElementId: "task"}},
+	}))
+	must[*protocol.MigrateProcessInstanceResponse](t)(s.MigrateProcessInstance(ctx,
+		&protocol.MigrateProcessInstanceRequest{ProcessInstanceKey: instance,
+			MigrationPlan: &protocol.MigrateProcessInstanceRequest_MigrationPlan{TargetProcessDefinitionKey: keys["plain"],
+				MappingInstructions: []*protocol.MigrateProcessInstanceRequest_MappingInstruction{{SourceElementId: "task",
+					TargetElementId: "task"}}}}))
+	must[*protocol.CancelProcessInstanceResponse](t)(s.CancelProcessInstance(ctx,
+		&protocol.CancelProcessInstanceRequest{ProcessInstanceKey: instance}))
 	_, err := s.CancelProcessInstance(ctx, &protocol.CancelProcessInstanceRequest{ProcessInstanceKey: instance})
 	expectStatus(t, err, codes.NotFound, "")
 
-	message := must[*protocol.PublishMessageResponse](t)(s.PublishMessage(ctx, &protocol.PublishMessageRequest{Name: "paid", CorrelationKey: "A-1", TimeToLive: 60_000, MessageId: "once"}))
-	_, err = s.PublishMessage(ctx, &protocol.PublishMessageRequest{Name: "paid", CorrelationKey: "A-1", TimeToLive: 60_000, MessageId: "once"})
+	message := must[*protocol.PublishMessageResponse](t)(s.PublishMessage(ctx, &protocol.PublishMessageRequest{
+		Name:           "paid",
+		CorrelationKey: "A-1",
+		TimeToLive:     60_000,
+		MessageId:      "once",
+	}))
+	_, err = s.PublishMessage(ctx, &protocol.PublishMessageRequest{
+		Name:           "paid",
+		CorrelationKey: "A-1",
+		TimeToLive:     60_000,
+		MessageId:      "once",
+	})
 	expectStatus(t, err, codes.AlreadyExists, "once")
-	r := must[*protocol.CreateProcessInstanceWithResultResponse](t)(s.CreateProcessInstanceWithResult(ctx, &protocol.CreateProcessInstanceWithResultRequest{
-		Request: &protocol.CreateProcessInstanceRequest{BpmnProcessId: "payment", Variables: `{"order":"A-1","amount":120}`}, FetchVariables: []string{"order"}}))
+	r := must[*protocol.CreateProcessInstanceWithResultResponse](t)(s.CreateProcessInstanceWithResult(ctx,
+		&protocol.CreateProcessInstanceWithResultRequest{
+			Request: &protocol.CreateProcessInstanceRequest{
+				BpmnProcessId: "payment",
+				Variables:     `{"order":"A-1","amount":120}`,
+			}, FetchVariables: []string{"order"}}))
 	if message.Key == 0 || r.Variables != `{"order":"A-1"}` {
 		t.Errorf("the result is %v", r)
 	}
-	if signal := must[*protocol.BroadcastSignalResponse](t)(s.BroadcastSignal(ctx, &protocol.BroadcastSignalRequest{SignalName: "alarm"})); signal.Key == 0 {
+	if signal := must[*protocol.BroadcastSignalResponse](t)(s.BroadcastSignal(ctx,
+		&protocol.BroadcastSignalRequest{SignalName: "alarm"})); signal.Key == 0 {
 		t.Error("the signal has no key")
 	}
-	if found := must[*protocol.EvaluateConditionalResponse](t)(s.EvaluateConditional(ctx, &protocol.EvaluateConditionalRequest{Variables: `{"x":1}`})); len(found.ProcessInstances) != 0 {
+	if found := must[*protocol.EvaluateConditionalResponse](t)(s.EvaluateConditional(ctx,
+		&protocol.EvaluateConditionalRequest{Variables: `{"x":1}`})); len(found.ProcessInstances) != 0 {
 		t.Errorf("started %v", found)
 	}
-	must[*protocol.DeleteResourceResponse](t)(s.DeleteResource(ctx, &protocol.DeleteResourceRequest{ResourceKey: keys["plain"]}))
+	must[*protocol.DeleteResourceResponse](t)(s.DeleteResource(ctx,
+		&protocol.DeleteResourceRequest{ResourceKey: keys["plain"]}))
 	model, err := os.ReadFile("../rest/testdata/files/plain.bpmn")
 	if err != nil {
 		t.Fatal(err)
 	}
-	again := must[*protocol.DeployProcessResponse](t)(s.DeployProcess(ctx, &protocol.DeployProcessRequest{Processes: []*protocol.ProcessRequestObject{{Name: "plain.bpmn", Definition: model}}}))
+	again := must[*protocol.DeployProcessResponse](t)(s.DeployProcess(ctx, &protocol.DeployProcessRequest{
+		Processes: []*protocol.ProcessRequestObject{{Name: "plain.bpmn", Definition: model}},
+	}))
 	if again.Processes[0].BpmnProcessId != "plain" {
 		t.Errorf("deployed %v", again)
 	}
 	top := must[*protocol.TopologyResponse](t)(s.Topology(ctx, &protocol.TopologyRequest{}, grpc.UseCompressor(gzip.Name)))
-	if p := top.Brokers[0].Partitions[0]; p.PartitionId != 1 || p.Role != protocol.Partition_LEADER || p.Health != protocol.Partition_HEALTHY || !strings.HasPrefix(top.GatewayVersion, "8.9.") {
+	if p := top.Brokers[0].Partitions[0]; p.PartitionId != 1 || p.Role != protocol.Partition_LEADER ||
+		p.Health != protocol.Partition_HEALTHY || !strings.HasPrefix(top.GatewayVersion, "8.9.") {
 		t.Errorf("the topology is %v", top)
 	}
 }
@@ -208,15 +262,21 @@ func TestListenerAndAdHocJobResults(t *testing.T) {
 		t.Errorf("the job is %v", j)
 	}
 	must[*protocol.CompleteJobResponse](t)(s.CompleteJob(ctx, &protocol.CompleteJobRequest{JobKey: j.Key,
-		Result: &protocol.JobResult{ActivateElements: []*protocol.JobResultActivateElement{{ElementId: "ask", Variables: `{"q":1}`}}}}))
+		Result: &protocol.JobResult{
+			ActivateElements: []*protocol.JobResultActivateElement{{ElementId: "ask", Variables: `{"q":1}`}},
+		}}))
 	task := s.searchKey("/user-tasks/search", "userTaskKey")
 	done := make(chan int)
 	go func() { done <- s.rest("POST", "/user-tasks/"+text(task)+"/completion", `{}`).Code }()
 	check := s.activateJob("check")
-	if check.Kind != protocol.ActivatedJob_TASK_LISTENER || check.ListenerEventType != protocol.ActivatedJob_COMPLETING || check.UserTask.GetUserTaskKey() != task {
+	if check.Kind != protocol.ActivatedJob_TASK_LISTENER || check.ListenerEventType != protocol.ActivatedJob_COMPLETING ||
+		check.UserTask.GetUserTaskKey() != task {
 		t.Errorf("the listener's job is %v", check)
 	}
-	must[*protocol.CompleteJobResponse](t)(s.CompleteJob(ctx, &protocol.CompleteJobRequest{JobKey: check.Key, Result: &protocol.JobResult{Denied: &yes}}))
+	must[*protocol.CompleteJobResponse](t)(s.CompleteJob(ctx, &protocol.CompleteJobRequest{
+		JobKey: check.Key,
+		Result: &protocol.JobResult{Denied: &yes},
+	}))
 	if got := <-done; got != 409 {
 		t.Errorf("completing a task that the listener denied returned %d", got)
 	}
@@ -228,7 +288,8 @@ func TestJobStreamAppliesFlowControl(t *testing.T) {
 	s := open(t, tutti.Options{Partitions: 2})
 	s.deploy("shipping.bpmn", "picking.bpmn")
 	ctx, release := context.WithCancel(t.Context())
-	stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(ctx, &protocol.StreamActivatedJobsRequest{Type: "take", Worker: "w", Timeout: 3_600_000}))
+	stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(ctx,
+		&protocol.StreamActivatedJobsRequest{Type: "take", Worker: "w", Timeout: 3_600_000}))
 	got := map[int64]bool{}
 	for range 20 {
 		s.start("shipping", `{"what":"lamp"}`)
@@ -243,7 +304,13 @@ func TestJobStreamAppliesFlowControl(t *testing.T) {
 		s.start("shipping", big)
 	}
 	other := must[grpc.ServerStreamingClient[protocol.ActivateJobsResponse]](t)(s.ActivateJobs(t.Context(),
-		&protocol.ActivateJobsRequest{Type: "take", Worker: "other", Timeout: 3_600_000, MaxJobsToActivate: 10, RequestTimeout: 10_000}))
+		&protocol.ActivateJobsRequest{
+			Type:              "take",
+			Worker:            "other",
+			Timeout:           3_600_000,
+			MaxJobsToActivate: 10,
+			RequestTimeout:    10_000,
+		}))
 	if first := must[*protocol.ActivateJobsResponse](t)(other.Recv()); len(first.Jobs) == 0 || len(first.Jobs) > 10 {
 		t.Errorf("another worker got %d jobs", len(first.Jobs))
 	}
@@ -282,7 +349,9 @@ func TestDeployProcessUsesDefaultTenant(t *testing.T) {
 		t.Fatal(err)
 	}
 	ada := metadata.AppendToOutgoingContext(t.Context(), "authorization", "Basic YWRhOnNlY3JldA==")
-	deployed := must[*protocol.DeployProcessResponse](t)(s.DeployProcess(ada, &protocol.DeployProcessRequest{Processes: []*protocol.ProcessRequestObject{{Name: "plain.bpmn", Definition: model}}}))
+	deployed := must[*protocol.DeployProcessResponse](t)(s.DeployProcess(ada, &protocol.DeployProcessRequest{
+		Processes: []*protocol.ProcessRequestObject{{Name: "plain.bpmn", Definition: model}},
+	}))
 	if tenant := deployed.Processes[0].TenantId; tenant != "<default>" {
 		t.Errorf("the process is the tenant %q's", tenant)
 	}
@@ -297,18 +366,23 @@ func TestErrorCodes(t *testing.T) {
 	expectStatus(t, err, codes.InvalidArgument, "JSON")
 	_, err = s.CreateProcessInstance(ctx, &protocol.CreateProcessInstanceRequest{BpmnProcessId: "none", Variables: "[1]"})
 	expectStatus(t, err, codes.InvalidArgument, "variables")
-	stream := must[grpc.ServerStreamingClient[protocol.ActivateJobsResponse]](t)(s.ActivateJobs(ctx, &protocol.ActivateJobsRequest{Type: "a", MaxJobsToActivate: 1}))
+	stream := must[grpc.ServerStreamingClient[protocol.ActivateJobsResponse]](t)(s.ActivateJobs(ctx,
+		&protocol.ActivateJobsRequest{Type: "a", MaxJobsToActivate: 1}))
 	_, err = stream.Recv()
 	expectStatus(t, err, codes.InvalidArgument, "timeout")
 	s.deploy("plain.bpmn")
-	_, err = s.CreateProcessInstanceWithResult(ctx, &protocol.CreateProcessInstanceWithResultRequest{Request: &protocol.CreateProcessInstanceRequest{BpmnProcessId: "plain"}, RequestTimeout: 1})
+	_, err = s.CreateProcessInstanceWithResult(ctx, &protocol.CreateProcessInstanceWithResultRequest{
+		Request:        &protocol.CreateProcessInstanceRequest{BpmnProcessId: "plain"},
+		RequestTimeout: 1,
+	})
 	expectStatus(t, err, codes.DeadlineExceeded, "")
 }
 
 func TestHealthAndReflection(t *testing.T) {
 	s := open(t, tutti.Options{})
 	for _, name := range []string{"", "gateway_protocol.Gateway"} {
-		if h := must[*grpc_health_v1.HealthCheckResponse](t)(grpc_health_v1.NewHealthClient(s.connection).Check(t.Context(), &grpc_health_v1.HealthCheckRequest{Service: name})); h.Status != grpc_health_v1.HealthCheckResponse_SERVING {
+		if h := must[*grpc_health_v1.HealthCheckResponse](t)(grpc_health_v1.NewHealthClient(s.connection).Check(t.Context(),
+			&grpc_health_v1.HealthCheckRequest{Service: name})); h.Status != grpc_health_v1.HealthCheckResponse_SERVING {
 			t.Errorf("%q is %v", name, h.Status)
 		}
 	}
@@ -316,14 +390,18 @@ func TestHealthAndReflection(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := stream.Send(&grpc_reflection_v1.ServerReflectionRequest{MessageRequest: &grpc_reflection_v1.ServerReflectionRequest_ListServices{}}); err != nil {
+	if err := stream.Send(&grpc_reflection_v1.ServerReflectionRequest{
+		MessageRequest: &grpc_reflection_v1.ServerReflectionRequest_ListServices{},
+	}); err != nil {
 		t.Fatal(err)
 	}
 	response, err := stream.Recv()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.ContainsFunc(response.GetListServicesResponse().Service, func(s *grpc_reflection_v1.ServiceResponse) bool { return s.Name == "gateway_protocol.Gateway" }) {
+	if !slices.ContainsFunc(response.GetListServicesResponse().Service, func(s *grpc_reflection_v1.ServiceResponse) bool {
+		return s.Name == "gateway_protocol.Gateway"
+	}) {
 		t.Errorf("the services are %v", response)
 	}
 }

@@ -14,8 +14,13 @@ import (
 
 // creationBody builds the REST body that creates a process instance. Versions 0 and -1 both mean the latest.
 func creationBody(r *protocol.CreateProcessInstanceRequest) fields {
-	body := fields{"variables": rawJSON(r.GetVariables()), "tenantId": nonZero(r.GetTenantId()), "operationReference": deref(r.OperationReference),
-		"tags": nonEmpty(r.Tags), "businessId": deref(r.BusinessId)}
+	body := fields{
+		"variables":          rawJSON(r.GetVariables()),
+		"tenantId":           nonZero(r.GetTenantId()),
+		"operationReference": deref(r.OperationReference),
+		"tags":               nonEmpty(r.Tags),
+		"businessId":         deref(r.BusinessId),
+	}
 	if r.ProcessDefinitionKey != 0 {
 		body["processDefinitionKey"] = formatKey(r.ProcessDefinitionKey)
 	} else {
@@ -26,7 +31,10 @@ func creationBody(r *protocol.CreateProcessInstanceRequest) fields {
 		starts = append(starts, fields{"elementId": i.ElementId})
 	}
 	for _, i := range r.RuntimeInstructions {
-		runtime = append(runtime, fields{"type": "TERMINATE_PROCESS_INSTANCE", "afterElementId": i.GetTerminate().GetAfterElementId()})
+		runtime = append(runtime, fields{
+			"type":           "TERMINATE_PROCESS_INSTANCE",
+			"afterElementId": i.GetTerminate().GetAfterElementId(),
+		})
 	}
 	body["startInstructions"], body["runtimeInstructions"] = nonEmpty(starts), nonEmpty(runtime)
 	return body
@@ -42,58 +50,95 @@ func (g *Gateway) createInstance(ctx context.Context, body fields) (contract.Cre
 }
 
 // CreateProcessInstance starts a process instance.
-func (g *Gateway) CreateProcessInstance(ctx context.Context, r *protocol.CreateProcessInstanceRequest) (*protocol.CreateProcessInstanceResponse, error) {
+func (g *Gateway) CreateProcessInstance(
+	ctx context.Context, r *protocol.CreateProcessInstanceRequest,
+) (*protocol.CreateProcessInstanceResponse, error) {
 	result, err := g.createInstance(ctx, creationBody(r))
-	return &protocol.CreateProcessInstanceResponse{ProcessDefinitionKey: int64(result.ProcessDefinitionKey), BpmnProcessId: result.ProcessDefinitionID,
-		Version: result.ProcessDefinitionVersion, ProcessInstanceKey: int64(result.ProcessInstanceKey), TenantId: result.TenantID, Tags: result.Tags,
-		BusinessId: optional(result.BusinessID)}, err
+	return &protocol.CreateProcessInstanceResponse{
+		ProcessDefinitionKey: int64(result.ProcessDefinitionKey),
+		BpmnProcessId:        result.ProcessDefinitionID,
+		Version:              result.ProcessDefinitionVersion,
+		ProcessInstanceKey:   int64(result.ProcessInstanceKey),
+		TenantId:             result.TenantID,
+		Tags:                 result.Tags,
+		BusinessId:           optional(result.BusinessID),
+	}, err
 }
 
 // CreateProcessInstanceWithResult starts a process instance and waits until it completes.
-func (g *Gateway) CreateProcessInstanceWithResult(ctx context.Context, r *protocol.CreateProcessInstanceWithResultRequest) (*protocol.CreateProcessInstanceWithResultResponse, error) {
+func (g *Gateway) CreateProcessInstanceWithResult(
+	ctx context.Context, r *protocol.CreateProcessInstanceWithResultRequest,
+) (*protocol.CreateProcessInstanceWithResultResponse, error) {
 	if r.Request == nil {
 		return nil, status.Error(codes.InvalidArgument, "the field request is required")
 	}
 	body := creationBody(r.GetRequest())
-	body["awaitCompletion"], body["fetchVariables"], body["requestTimeout"] = true, nonEmpty(r.FetchVariables), nonZero(r.RequestTimeout)
+	body["awaitCompletion"], body["fetchVariables"], body["requestTimeout"] = true, nonEmpty(r.FetchVariables),
+		nonZero(r.RequestTimeout)
 	result, err := g.createInstance(ctx, body)
-	return &protocol.CreateProcessInstanceWithResultResponse{ProcessDefinitionKey: int64(result.ProcessDefinitionKey), BpmnProcessId: result.ProcessDefinitionID,
-		Version: result.ProcessDefinitionVersion, ProcessInstanceKey: int64(result.ProcessInstanceKey), Variables: string(result.Variables), TenantId: result.TenantID,
-		Tags: result.Tags, BusinessId: optional(result.BusinessID)}, err
+	return &protocol.CreateProcessInstanceWithResultResponse{
+		ProcessDefinitionKey: int64(result.ProcessDefinitionKey),
+		BpmnProcessId:        result.ProcessDefinitionID,
+		Version:              result.ProcessDefinitionVersion,
+		ProcessInstanceKey:   int64(result.ProcessInstanceKey),
+		Variables:            string(result.Variables),
+		TenantId:             result.TenantID,
+		Tags:                 result.Tags,
+		BusinessId:           optional(result.BusinessID),
+	}, err
 }
 
 // CancelProcessInstance cancels a process instance.
-func (g *Gateway) CancelProcessInstance(ctx context.Context, r *protocol.CancelProcessInstanceRequest) (*protocol.CancelProcessInstanceResponse, error) {
-	return &protocol.CancelProcessInstanceResponse{}, g.call(ctx, http.MethodPost, "/process-instances/"+formatKey(r.ProcessInstanceKey)+"/cancellation",
+func (g *Gateway) CancelProcessInstance(
+	ctx context.Context, r *protocol.CancelProcessInstanceRequest,
+) (*protocol.CancelProcessInstanceResponse, error) {
+	return &protocol.CancelProcessInstanceResponse{}, g.call(ctx, http.MethodPost,
+		"/process-instances/"+formatKey(r.ProcessInstanceKey)+"/cancellation",
 		fields{"operationReference": deref(r.OperationReference)}, nil)
 }
 
 // SetVariables sets variables of an element instance. The response key is the element instance key.
-func (g *Gateway) SetVariables(ctx context.Context, r *protocol.SetVariablesRequest) (*protocol.SetVariablesResponse, error) {
+func (g *Gateway) SetVariables(
+	ctx context.Context, r *protocol.SetVariablesRequest,
+) (*protocol.SetVariablesResponse, error) {
 	variables := rawJSON(r.Variables)
 	if variables == nil {
 		variables = fields{}
 	}
-	return &protocol.SetVariablesResponse{Key: r.ElementInstanceKey}, g.call(ctx, http.MethodPut, "/element-instances/"+formatKey(r.ElementInstanceKey)+"/variables",
+	return &protocol.SetVariablesResponse{Key: r.ElementInstanceKey}, g.call(ctx, http.MethodPut,
+		"/element-instances/"+formatKey(r.ElementInstanceKey)+"/variables",
 		fields{"variables": variables, "local": r.Local, "operationReference": deref(r.OperationReference)}, nil)
 }
 
 // ModifyProcessInstance activates and terminates elements of an active process instance.
-func (g *Gateway) ModifyProcessInstance(ctx context.Context, r *protocol.ModifyProcessInstanceRequest) (*protocol.ModifyProcessInstanceResponse, error) {
+func (g *Gateway) ModifyProcessInstance(
+	ctx context.Context, r *protocol.ModifyProcessInstanceRequest,
+) (*protocol.ModifyProcessInstanceResponse, error) {
 	var activate, move, terminate []fields
 	for _, i := range r.ActivateInstructions {
-		activate = append(activate, fields{"elementId": i.ElementId, "ancestorElementInstanceKey": nonZeroKey(i.AncestorElementInstanceKey),
-			"variableInstructions": variableInstructions(i.VariableInstructions)})
+		activate = append(activate, fields{
+			"elementId":                  i.ElementId,
+			"ancestorElementInstanceKey": nonZeroKey(i.AncestorElementInstanceKey),
+			"variableInstructions":       variableInstructions(i.VariableInstructions),
+		})
 	}
 	for _, i := range r.MoveInstructions {
 		move = append(move, moveInstruction(i))
 	}
 	for _, i := range r.TerminateInstructions {
-		terminate = append(terminate, fields{"elementInstanceKey": nonZeroKey(i.ElementInstanceKey), "elementId": nonZero(i.ElementId)})
+		terminate = append(terminate, fields{
+			"elementInstanceKey": nonZeroKey(i.ElementInstanceKey),
+			"elementId":          nonZero(i.ElementId),
+		})
 	}
-	return &protocol.ModifyProcessInstanceResponse{}, g.call(ctx, http.MethodPost, "/process-instances/"+formatKey(r.ProcessInstanceKey)+"/modification",
-		fields{"activateInstructions": nonEmpty(activate), "moveInstructions": nonEmpty(move), "terminateInstructions": nonEmpty(terminate),
-			"operationReference": deref(r.OperationReference)}, nil)
+	return &protocol.ModifyProcessInstanceResponse{}, g.call(ctx, http.MethodPost,
+		"/process-instances/"+formatKey(r.ProcessInstanceKey)+"/modification",
+		fields{
+			"activateInstructions":  nonEmpty(activate),
+			"moveInstructions":      nonEmpty(move),
+			"terminateInstructions": nonEmpty(terminate),
+			"operationReference":    deref(r.OperationReference),
+		}, nil)
 }
 
 func variableInstructions(list []*protocol.ModifyProcessInstanceRequest_VariableInstruction) any {
@@ -105,14 +150,23 @@ func variableInstructions(list []*protocol.ModifyProcessInstanceRequest_Variable
 }
 
 func moveInstruction(i *protocol.ModifyProcessInstanceRequest_MoveInstruction) fields {
-	out := fields{"targetElementId": i.TargetElementId, "variableInstructions": variableInstructions(i.VariableInstructions),
-		"sourceElementInstruction": fields{"sourceType": "byId", "sourceElementId": i.SourceElementId}}
+	out := fields{
+		"targetElementId":          i.TargetElementId,
+		"variableInstructions":     variableInstructions(i.VariableInstructions),
+		"sourceElementInstruction": fields{"sourceType": "byId", "sourceElementId": i.SourceElementId},
+	}
 	if i.SourceElementInstanceKey != 0 {
-		out["sourceElementInstruction"] = fields{"sourceType": "byKey", "sourceElementInstanceKey": formatKey(i.SourceElementInstanceKey)}
+		out["sourceElementInstruction"] = fields{
+			"sourceType":               "byKey",
+			"sourceElementInstanceKey": formatKey(i.SourceElementInstanceKey),
+		}
 	}
 	switch {
 	case i.AncestorElementInstanceKey != 0:
-		out["ancestorScopeInstruction"] = fields{"ancestorScopeType": "direct", "ancestorElementInstanceKey": formatKey(i.AncestorElementInstanceKey)}
+		out["ancestorScopeInstruction"] = fields{
+			"ancestorScopeType":          "direct",
+			"ancestorElementInstanceKey": formatKey(i.AncestorElementInstanceKey),
+		}
 	case i.InferAncestorScopeFromSourceHierarchy:
 		out["ancestorScopeInstruction"] = fields{"ancestorScopeType": "inferred"}
 	case i.UseSourceParentKeyAsAncestorScopeKey:
@@ -122,39 +176,70 @@ func moveInstruction(i *protocol.ModifyProcessInstanceRequest_MoveInstruction) f
 }
 
 // MigrateProcessInstance moves a process instance to another process definition.
-func (g *Gateway) MigrateProcessInstance(ctx context.Context, r *protocol.MigrateProcessInstanceRequest) (*protocol.MigrateProcessInstanceResponse, error) {
+func (g *Gateway) MigrateProcessInstance(
+	ctx context.Context, r *protocol.MigrateProcessInstanceRequest,
+) (*protocol.MigrateProcessInstanceResponse, error) {
 	mappings := []fields{}
 	for _, i := range r.GetMigrationPlan().GetMappingInstructions() {
 		mappings = append(mappings, fields{"sourceElementId": i.SourceElementId, "targetElementId": i.TargetElementId})
 	}
-	return &protocol.MigrateProcessInstanceResponse{}, g.call(ctx, http.MethodPost, "/process-instances/"+formatKey(r.ProcessInstanceKey)+"/migration",
-		fields{"targetProcessDefinitionKey": formatKey(r.GetMigrationPlan().GetTargetProcessDefinitionKey()), "mappingInstructions": mappings,
-			"operationReference": deref(r.OperationReference)}, nil)
+	return &protocol.MigrateProcessInstanceResponse{}, g.call(ctx, http.MethodPost,
+		"/process-instances/"+formatKey(r.ProcessInstanceKey)+"/migration",
+		fields{
+			"targetProcessDefinitionKey": formatKey(r.GetMigrationPlan().GetTargetProcessDefinitionKey()),
+			"mappingInstructions":        mappings,
+			"operationReference":         deref(r.OperationReference),
+		}, nil)
 }
 
 // PublishMessage correlates a message to open subscriptions and buffers it for its time to live.
-func (g *Gateway) PublishMessage(ctx context.Context, r *protocol.PublishMessageRequest) (*protocol.PublishMessageResponse, error) {
+func (g *Gateway) PublishMessage(
+	ctx context.Context, r *protocol.PublishMessageRequest,
+) (*protocol.PublishMessageResponse, error) {
 	var sent client.MessagePublicationResult
-	err := g.call(ctx, http.MethodPost, "/messages/publication", fields{"name": r.Name, "correlationKey": r.CorrelationKey, "timeToLive": nonZero(r.TimeToLive),
-		"messageId": nonZero(r.MessageId), "variables": rawJSON(r.Variables), "tenantId": nonZero(r.TenantId)}, &sent)
+	err := g.call(ctx, http.MethodPost, "/messages/publication", fields{
+		"name":           r.Name,
+		"correlationKey": r.CorrelationKey,
+		"timeToLive":     nonZero(r.TimeToLive),
+		"messageId":      nonZero(r.MessageId),
+		"variables":      rawJSON(r.Variables),
+		"tenantId":       nonZero(r.TenantId),
+	}, &sent)
 	return &protocol.PublishMessageResponse{Key: parseKey(sent.MessageKey), TenantId: sent.TenantID}, err
 }
 
 // BroadcastSignal sends a signal to all its subscriptions.
-func (g *Gateway) BroadcastSignal(ctx context.Context, r *protocol.BroadcastSignalRequest) (*protocol.BroadcastSignalResponse, error) {
+func (g *Gateway) BroadcastSignal(
+	ctx context.Context, r *protocol.BroadcastSignalRequest,
+) (*protocol.BroadcastSignalResponse, error) {
 	var sent client.SignalBroadcastResult
-	err := g.call(ctx, http.MethodPost, "/signals/broadcast", fields{"signalName": r.SignalName, "variables": rawJSON(r.Variables), "tenantId": nonZero(r.TenantId)}, &sent)
+	err := g.call(ctx, http.MethodPost, "/signals/broadcast", fields{
+		"signalName": r.SignalName,
+		"variables":  rawJSON(r.Variables),
+		"tenantId":   nonZero(r.TenantId),
+	}, &sent)
 	return &protocol.BroadcastSignalResponse{Key: parseKey(sent.SignalKey), TenantId: sent.TenantID}, err
 }
 
 // EvaluateConditional starts the processes whose conditional start events match the given variables.
-func (g *Gateway) EvaluateConditional(ctx context.Context, r *protocol.EvaluateConditionalRequest) (*protocol.EvaluateConditionalResponse, error) {
+func (g *Gateway) EvaluateConditional(
+	ctx context.Context, r *protocol.EvaluateConditionalRequest,
+) (*protocol.EvaluateConditionalResponse, error) {
 	var found client.EvaluateConditionalResult
-	err := g.call(ctx, http.MethodPost, "/conditionals/evaluation", fields{"variables": rawJSON(r.Variables), "tenantId": nonZero(r.TenantId),
-		"processDefinitionKey": nonZeroKey(r.GetProcessDefinitionKey())}, &found)
-	out := &protocol.EvaluateConditionalResponse{ConditionalEvaluationKey: parseKey(found.ConditionalEvaluationKey), TenantId: found.TenantID}
+	err := g.call(ctx, http.MethodPost, "/conditionals/evaluation", fields{
+		"variables":            rawJSON(r.Variables),
+		"tenantId":             nonZero(r.TenantId),
+		"processDefinitionKey": nonZeroKey(r.GetProcessDefinitionKey()),
+	}, &found)
+	out := &protocol.EvaluateConditionalResponse{
+		ConditionalEvaluationKey: parseKey(found.ConditionalEvaluationKey),
+		TenantId:                 found.TenantID,
+	}
 	for _, p := range found.ProcessInstances {
-		out.ProcessInstances = append(out.ProcessInstances, &protocol.ProcessInstanceReference{ProcessDefinitionKey: parseKey(p.ProcessDefinitionKey), ProcessInstanceKey: parseKey(p.ProcessInstanceKey)})
+		out.ProcessInstances = append(out.ProcessInstances, &protocol.ProcessInstanceReference{
+			ProcessDefinitionKey: parseKey(p.ProcessDefinitionKey),
+			ProcessInstanceKey:   parseKey(p.ProcessInstanceKey),
+		})
 	}
 	return out, err
 }

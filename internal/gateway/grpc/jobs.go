@@ -22,8 +22,16 @@ const (
 
 // ActivateJobs activates jobs for a worker, long-polling if there are none.
 func (g *Gateway) ActivateJobs(r *protocol.ActivateJobsRequest, stream protocol.Gateway_ActivateJobsServer) error {
-	body := fields{"type": r.Type, "worker": nonZero(r.Worker), "timeout": r.Timeout, "maxJobsToActivate": r.MaxJobsToActivate, "fetchVariable": nonEmpty(r.FetchVariable),
-		"requestTimeout": nonZero(r.RequestTimeout), "tenantIds": nonEmpty(r.TenantIds), "tenantFilter": r.TenantFilter.String()}
+	body := fields{
+		"type":              r.Type,
+		"worker":            nonZero(r.Worker),
+		"timeout":           r.Timeout,
+		"maxJobsToActivate": r.MaxJobsToActivate,
+		"fetchVariable":     nonEmpty(r.FetchVariable),
+		"requestTimeout":    nonZero(r.RequestTimeout),
+		"tenantIds":         nonEmpty(r.TenantIds),
+		"tenantFilter":      r.TenantFilter.String(),
+	}
 	return g.activate(stream.Context(), body, func(jobs []*protocol.ActivatedJob) (delivered int, err error) {
 		for delivered < len(jobs) && err == nil {
 			n, bytes := 0, 0
@@ -42,9 +50,19 @@ func (g *Gateway) ActivateJobs(r *protocol.ActivateJobsRequest, stream protocol.
 }
 
 // StreamActivatedJobs pushes jobs to a worker, subject to flow control, until the worker disconnects.
-func (g *Gateway) StreamActivatedJobs(r *protocol.StreamActivatedJobsRequest, stream protocol.Gateway_StreamActivatedJobsServer) error {
-	body := fields{"type": r.Type, "worker": nonZero(r.Worker), "timeout": r.Timeout, "maxJobsToActivate": streamActivationSize, "fetchVariable": nonEmpty(r.FetchVariable),
-		"requestTimeout": streamPollMillis, "tenantIds": nonEmpty(r.TenantIds), "tenantFilter": r.TenantFilter.String()}
+func (g *Gateway) StreamActivatedJobs(
+	r *protocol.StreamActivatedJobsRequest, stream protocol.Gateway_StreamActivatedJobsServer,
+) error {
+	body := fields{
+		"type":              r.Type,
+		"worker":            nonZero(r.Worker),
+		"timeout":           r.Timeout,
+		"maxJobsToActivate": streamActivationSize,
+		"fetchVariable":     nonEmpty(r.FetchVariable),
+		"requestTimeout":    streamPollMillis,
+		"tenantIds":         nonEmpty(r.TenantIds),
+		"tenantFilter":      r.TenantFilter.String(),
+	}
 	for {
 		began, gotJobs := time.Now(), false
 		err := g.activate(stream.Context(), body, func(jobs []*protocol.ActivatedJob) (delivered int, err error) {
@@ -60,7 +78,8 @@ func (g *Gateway) StreamActivatedJobs(r *protocol.StreamActivatedJobsRequest, st
 		if err != nil {
 			return err
 		}
-		if !gotJobs && time.Since(began) < minPollInterval { // The poll returned early because the limit on waiting polls is reached.
+		// The poll returned early because the limit on waiting polls is reached.
+		if !gotJobs && time.Since(began) < minPollInterval {
 			select {
 			case <-stream.Context().Done():
 			case <-time.After(minPollInterval):
@@ -84,7 +103,9 @@ func (b *deliveryError) Unwrap() error { return b.error }
 func (b *deliveryError) GRPCStatus() *status.Status { return status.Convert(b.error) }
 
 // activate activates jobs and passes them to deliver. Jobs that are not delivered are released.
-func (g *Gateway) activate(ctx context.Context, body fields, deliver func([]*protocol.ActivatedJob) (delivered int, err error)) error {
+func (g *Gateway) activate(
+	ctx context.Context, body fields, deliver func([]*protocol.ActivatedJob) (delivered int, err error),
+) error {
 	return callTyped(ctx, g, "/jobs/activation", body, func(found *contract.JobActivationResult) error {
 		jobs := make([]*protocol.ActivatedJob, len(found.Jobs))
 		for i := range jobs {
@@ -101,16 +122,39 @@ func (g *Gateway) activate(ctx context.Context, body fields, deliver func([]*pro
 }
 
 func toActivatedJob(j *contract.ActivatedJobResult) *protocol.ActivatedJob {
-	out := &protocol.ActivatedJob{Key: int64(j.JobKey), Type: j.Type, ProcessInstanceKey: int64(j.ProcessInstanceKey), BpmnProcessId: j.ProcessDefinitionID,
-		ProcessDefinitionVersion: j.ProcessDefinitionVersion, ProcessDefinitionKey: int64(j.ProcessDefinitionKey), ElementId: j.ElementID,
-		ElementInstanceKey: int64(j.ElementInstanceKey), CustomHeaders: string(j.CustomHeaders), Worker: j.Worker, Retries: j.Retries,
-		Deadline: j.Deadline, Variables: string(j.Variables), TenantId: j.TenantID, Tags: j.Tags,
-		Kind:              protocol.ActivatedJob_JobKind(protocol.ActivatedJob_JobKind_value[string(j.Kind)]),
-		ListenerEventType: protocol.ActivatedJob_ListenerEventType(protocol.ActivatedJob_ListenerEventType_value[string(j.ListenerEventType)])}
+	out := &protocol.ActivatedJob{
+		Key:                      int64(j.JobKey),
+		Type:                     j.Type,
+		ProcessInstanceKey:       int64(j.ProcessInstanceKey),
+		BpmnProcessId:            j.ProcessDefinitionID,
+		ProcessDefinitionVersion: j.ProcessDefinitionVersion,
+		ProcessDefinitionKey:     int64(j.ProcessDefinitionKey),
+		ElementId:                j.ElementID,
+		ElementInstanceKey:       int64(j.ElementInstanceKey),
+		CustomHeaders:            string(j.CustomHeaders),
+		Worker:                   j.Worker,
+		Retries:                  j.Retries,
+		Deadline:                 j.Deadline,
+		Variables:                string(j.Variables),
+		TenantId:                 j.TenantID,
+		Tags:                     j.Tags,
+		Kind:                     protocol.ActivatedJob_JobKind(protocol.ActivatedJob_JobKind_value[string(j.Kind)]),
+		ListenerEventType: protocol.ActivatedJob_ListenerEventType(
+			protocol.ActivatedJob_ListenerEventType_value[string(j.ListenerEventType)]),
+	}
 	if t := j.UserTask; t != nil {
-		out.UserTask = &protocol.UserTaskProperties{Action: &t.Action, Assignee: optional(t.Assignee), CandidateGroups: t.CandidateGroups, CandidateUsers: t.CandidateUsers,
-			ChangedAttributes: t.ChangedAttributes, DueDate: optional(t.DueDate), FollowUpDate: optional(t.FollowUpDate), FormKey: optionalKey(t.FormKey),
-			UserTaskKey: optionalKey(t.UserTaskKey), Priority: optional(t.Priority)}
+		out.UserTask = &protocol.UserTaskProperties{
+			Action:            &t.Action,
+			Assignee:          optional(t.Assignee),
+			CandidateGroups:   t.CandidateGroups,
+			CandidateUsers:    t.CandidateUsers,
+			ChangedAttributes: t.ChangedAttributes,
+			DueDate:           optional(t.DueDate),
+			FollowUpDate:      optional(t.FollowUpDate),
+			FormKey:           optionalKey(t.FormKey),
+			UserTaskKey:       optionalKey(t.UserTaskKey),
+			Priority:          optional(t.Priority),
+		}
 	}
 	return out
 }
@@ -137,12 +181,15 @@ func optionalKey[K ~int64](k contract.Opt[K]) *int64 {
 }
 
 // CompleteJob completes a job.
-func (g *Gateway) CompleteJob(ctx context.Context, r *protocol.CompleteJobRequest) (*protocol.CompleteJobResponse, error) {
+func (g *Gateway) CompleteJob(
+	ctx context.Context, r *protocol.CompleteJobRequest,
+) (*protocol.CompleteJobResponse, error) {
 	body := fields{"variables": rawJSON(r.Variables)}
 	if r.Result != nil {
 		body["result"] = jobResult(r.Result)
 	}
-	return &protocol.CompleteJobResponse{}, g.call(ctx, http.MethodPost, "/jobs/"+formatKey(r.JobKey)+"/completion", body, nil)
+	return &protocol.CompleteJobResponse{}, g.call(ctx, http.MethodPost, "/jobs/"+formatKey(r.JobKey)+"/completion", body,
+		nil)
 }
 
 // jobResult converts the result of a task listener job or an ad-hoc sub-process job.
@@ -152,12 +199,21 @@ func jobResult(r *protocol.JobResult) fields {
 		for i, e := range r.ActivateElements {
 			elements[i] = fields{"elementId": e.ElementId, "variables": rawJSON(e.Variables)}
 		}
-		return fields{"type": "adHocSubProcess", "activateElements": elements, "isCompletionConditionFulfilled": deref(r.IsCompletionConditionFulfilled),
-			"isCancelRemainingInstances": deref(r.IsCancelRemainingInstances)}
+		return fields{
+			"type":                           "adHocSubProcess",
+			"activateElements":               elements,
+			"isCompletionConditionFulfilled": deref(r.IsCompletionConditionFulfilled),
+			"isCancelRemainingInstances":     deref(r.IsCancelRemainingInstances),
+		}
 	}
 	out := fields{"type": "userTask", "denied": deref(r.Denied), "deniedReason": deref(r.DeniedReason)}
 	if c := r.Corrections; c != nil {
-		corrections := fields{"assignee": deref(c.Assignee), "dueDate": deref(c.DueDate), "followUpDate": deref(c.FollowUpDate), "priority": deref(c.Priority)}
+		corrections := fields{
+			"assignee":     deref(c.Assignee),
+			"dueDate":      deref(c.DueDate),
+			"followUpDate": deref(c.FollowUpDate),
+			"priority":     deref(c.Priority),
+		}
 		if c.CandidateUsers != nil {
 			corrections["candidateUsers"] = append([]string{}, c.CandidateUsers.Values...)
 		}
@@ -171,31 +227,50 @@ func jobResult(r *protocol.JobResult) fields {
 
 // FailJob marks a job as failed and sets its remaining retries.
 func (g *Gateway) FailJob(ctx context.Context, r *protocol.FailJobRequest) (*protocol.FailJobResponse, error) {
-	return &protocol.FailJobResponse{}, g.call(ctx, http.MethodPost, "/jobs/"+formatKey(r.JobKey)+"/failure", fields{"retries": r.Retries, "errorMessage": nonZero(r.ErrorMessage),
-		"retryBackOff": nonZero(r.RetryBackOff), "variables": rawJSON(r.Variables)}, nil)
+	return &protocol.FailJobResponse{}, g.call(ctx, http.MethodPost, "/jobs/"+formatKey(r.JobKey)+"/failure", fields{
+		"retries":      r.Retries,
+		"errorMessage": nonZero(r.ErrorMessage),
+		"retryBackOff": nonZero(r.RetryBackOff),
+		"variables":    rawJSON(r.Variables),
+	}, nil)
 }
 
 // ThrowError throws a BPMN error from a job.
 func (g *Gateway) ThrowError(ctx context.Context, r *protocol.ThrowErrorRequest) (*protocol.ThrowErrorResponse, error) {
-	return &protocol.ThrowErrorResponse{}, g.call(ctx, http.MethodPost, "/jobs/"+formatKey(r.JobKey)+"/error", fields{"errorCode": r.ErrorCode, "errorMessage": nonZero(r.ErrorMessage),
-		"variables": rawJSON(r.Variables)}, nil)
+	return &protocol.ThrowErrorResponse{}, g.call(ctx, http.MethodPost, "/jobs/"+formatKey(r.JobKey)+"/error", fields{
+		"errorCode":    r.ErrorCode,
+		"errorMessage": nonZero(r.ErrorMessage),
+		"variables":    rawJSON(r.Variables),
+	}, nil)
 }
 
 // UpdateJobRetries sets the remaining retries of a job.
-func (g *Gateway) UpdateJobRetries(ctx context.Context, r *protocol.UpdateJobRetriesRequest) (*protocol.UpdateJobRetriesResponse, error) {
-	return &protocol.UpdateJobRetriesResponse{}, g.updateJob(ctx, r.JobKey, fields{"retries": r.Retries}, r.OperationReference)
+func (g *Gateway) UpdateJobRetries(
+	ctx context.Context, r *protocol.UpdateJobRetriesRequest,
+) (*protocol.UpdateJobRetriesResponse, error) {
+	return &protocol.UpdateJobRetriesResponse{}, g.updateJob(ctx, r.JobKey, fields{"retries": r.Retries},
+		r.OperationReference)
 }
 
 // UpdateJobTimeout changes the deadline of an activated job.
-func (g *Gateway) UpdateJobTimeout(ctx context.Context, r *protocol.UpdateJobTimeoutRequest) (*protocol.UpdateJobTimeoutResponse, error) {
-	return &protocol.UpdateJobTimeoutResponse{}, g.updateJob(ctx, r.JobKey, fields{"timeout": r.Timeout}, r.OperationReference)
+func (g *Gateway) UpdateJobTimeout(
+	ctx context.Context, r *protocol.UpdateJobTimeoutRequest,
+) (*protocol.UpdateJobTimeoutResponse, error) {
+	return &protocol.UpdateJobTimeoutResponse{}, g.updateJob(ctx, r.JobKey, fields{"timeout": r.Timeout},
+		r.OperationReference)
 }
 
 func (g *Gateway) updateJob(ctx context.Context, job int64, changeset fields, reference *uint64) error {
-	return g.call(ctx, http.MethodPatch, "/jobs/"+formatKey(job), fields{"changeset": changeset, "operationReference": deref(reference)}, nil)
+	return g.call(ctx, http.MethodPatch, "/jobs/"+formatKey(job), fields{
+		"changeset":          changeset,
+		"operationReference": deref(reference),
+	}, nil)
 }
 
 // ResolveIncident resolves an incident and retries the failed step.
-func (g *Gateway) ResolveIncident(ctx context.Context, r *protocol.ResolveIncidentRequest) (*protocol.ResolveIncidentResponse, error) {
-	return &protocol.ResolveIncidentResponse{}, g.call(ctx, http.MethodPost, "/incidents/"+formatKey(r.IncidentKey)+"/resolution", fields{"operationReference": deref(r.OperationReference)}, nil)
+func (g *Gateway) ResolveIncident(
+	ctx context.Context, r *protocol.ResolveIncidentRequest,
+) (*protocol.ResolveIncidentResponse, error) {
+	return &protocol.ResolveIncidentResponse{}, g.call(ctx, http.MethodPost,
+		"/incidents/"+formatKey(r.IncidentKey)+"/resolution", fields{"operationReference": deref(r.OperationReference)}, nil)
 }

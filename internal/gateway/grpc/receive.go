@@ -48,27 +48,37 @@ func (s *Server) serviceDesc(o Options) *grpc.ServiceDesc {
 	d := protocol.Gateway_ServiceDesc
 	streams := make([]grpc.StreamDesc, 0, len(d.Streams)+len(d.Methods))
 	for _, method := range d.Streams {
-		streams = append(streams, grpc.StreamDesc{StreamName: method.StreamName, ServerStreams: true, Handler: s.wrapHandler(method.StreamName, maxActivationRequest, o.ReceiveTimeout, method.Handler)})
+		streams = append(streams, grpc.StreamDesc{
+			StreamName:    method.StreamName,
+			ServerStreams: true,
+			Handler:       s.wrapHandler(method.StreamName, maxActivationRequest, o.ReceiveTimeout, method.Handler),
+		})
 	}
 	for _, method := range d.Methods {
 		limit := o.MaxMessage
 		if strings.HasPrefix(method.MethodName, "Deploy") {
 			limit = o.MaxDeployment
 		}
-		streams = append(streams, grpc.StreamDesc{StreamName: method.MethodName, Handler: s.wrapHandler(method.MethodName, int(limit), o.ReceiveTimeout, func(gateway any, in grpc.ServerStream) error {
-			response, err := method.Handler(gateway, in.Context(), in.RecvMsg, nil)
-			if err != nil {
-				return err
-			}
-			return in.SendMsg(response)
-		})})
+		streams = append(streams, grpc.StreamDesc{
+			StreamName: method.MethodName,
+			Handler: s.wrapHandler(method.MethodName, int(limit), o.ReceiveTimeout,
+				func(gateway any, in grpc.ServerStream) error {
+					response, err := method.Handler(gateway, in.Context(), in.RecvMsg, nil)
+					if err != nil {
+						return err
+					}
+					return in.SendMsg(response)
+				}),
+		})
 	}
 	d.Methods, d.Streams = nil, streams
 	return &d
 }
 
 // wrapHandler admits a call before its message is read, applies the limits and counts the result.
-func (s *Server) wrapHandler(method string, limit int, timeout time.Duration, handler grpc.StreamHandler) grpc.StreamHandler {
+func (s *Server) wrapHandler(
+	method string, limit int, timeout time.Duration, handler grpc.StreamHandler,
+) grpc.StreamHandler {
 	return func(gateway any, stream grpc.ServerStream) (err error) {
 		defer func() {
 			if cause := recover(); cause != nil { // grpc-go does not recover, so the process would exit
@@ -113,7 +123,8 @@ func (a *limitedStream) RecvMsg(m any) error {
 	timer := time.AfterFunc(a.timeout, cancel)
 	data, err := a.read(from)
 	if !timer.Stop() {
-		return status.Errorf(codes.DeadlineExceeded, "the message was not received within %v; nothing was executed", a.timeout)
+		return status.Errorf(codes.DeadlineExceeded, "the message was not received within %v; nothing was executed",
+			a.timeout)
 	}
 	if err != nil {
 		if errors.Is(err, io.EOF) {
@@ -150,7 +161,8 @@ func (a *limitedStream) read(from transportStream) (mem.Buffer, error) {
 	}
 	compressor := encoding.GetCompressor(from.RecvCompress())
 	if compressor == nil {
-		return nil, status.Errorf(codes.InvalidArgument, "the message is compressed, but the grpc-encoding header names no supported encoding: %q", from.RecvCompress())
+		return nil, status.Errorf(codes.InvalidArgument,
+			"the message is compressed, but the grpc-encoding header names no supported encoding: %q", from.RecvCompress())
 	}
 	return a.decompress(compressor, data)
 }
@@ -176,9 +188,11 @@ func (a *limitedStream) decompress(compressor encoding.Compressor, data mem.Buff
 }
 
 func (a *limitedStream) tooLarge() error {
-	return status.Errorf(codes.ResourceExhausted, "the message exceeds this method's limit of %d bytes; send a smaller request", a.limit)
+	return status.Errorf(codes.ResourceExhausted,
+		"the message exceeds this method's limit of %d bytes; send a smaller request", a.limit)
 }
 
 func memoryExhausted() error {
-	return status.Error(codes.ResourceExhausted, "the memory budget for large messages is exhausted; nothing was executed; retry shortly")
+	return status.Error(codes.ResourceExhausted,
+		"the memory budget for large messages is exhausted; nothing was executed; retry shortly")
 }

@@ -27,13 +27,15 @@ import (
 // openEmptyCall starts a call without sending a message.
 func (s *testServer) openEmptyCall(method string) grpc.ClientStream {
 	s.t.Helper()
-	return must[grpc.ClientStream](s.t)(s.connection.NewStream(s.t.Context(), &grpc.StreamDesc{ClientStreams: true, ServerStreams: true}, "/gateway_protocol.Gateway/"+method))
+	return must[grpc.ClientStream](s.t)(s.connection.NewStream(s.t.Context(),
+		&grpc.StreamDesc{ClientStreams: true, ServerStreams: true}, "/gateway_protocol.Gateway/"+method))
 }
 
 func TestAuthenticationPrecedesMessageRead(t *testing.T) {
 	s := open(t, tutti.Options{Protected: true})
 	for _, method := range []string{"StreamActivatedJobs", "ActivateJobs", "DeployResource", "PublishMessage"} {
-		expectStatus(t, s.openEmptyCall(method).RecvMsg(&protocol.ActivatedJob{}), codes.Unauthenticated, "requires authentication")
+		expectStatus(t, s.openEmptyCall(method).RecvMsg(&protocol.ActivatedJob{}), codes.Unauthenticated,
+			"requires authentication")
 	}
 	wrong := metadata.AppendToOutgoingContext(t.Context(), "authorization", "Basic YWRhOnNlY3JldA==")
 	_, err := s.Topology(wrong, &protocol.TopologyRequest{})
@@ -43,7 +45,8 @@ func TestAuthenticationPrecedesMessageRead(t *testing.T) {
 func TestReceiveTimeout(t *testing.T) {
 	s := openWith(t, tutti.Options{}, gateway.Options{ReceiveTimeout: time.Millisecond})
 	for _, method := range []string{"StreamActivatedJobs", "PublishMessage"} {
-		expectStatus(t, s.openEmptyCall(method).RecvMsg(&protocol.ActivatedJob{}), codes.DeadlineExceeded, "was not received within 1ms")
+		expectStatus(t, s.openEmptyCall(method).RecvMsg(&protocol.ActivatedJob{}), codes.DeadlineExceeded,
+			"was not received within 1ms")
 	}
 }
 
@@ -53,12 +56,16 @@ func TestMessageSizeLimits(t *testing.T) {
 	for _, compressor := range [][]grpc.CallOption{nil, {grpc.UseCompressor(gzip.Name)}} {
 		_, err := s.PublishMessage(t.Context(), &protocol.PublishMessageRequest{Name: "m", Variables: long}, compressor...)
 		expectStatus(t, err, codes.ResourceExhausted, "limit of 4194304 bytes")
-		_, err = s.DeployResource(t.Context(), &protocol.DeployResourceRequest{Resources: []*protocol.Resource{{Name: "a.bpmn", Content: []byte(long)}}}, compressor...)
+		_, err = s.DeployResource(t.Context(), &protocol.DeployResourceRequest{
+			Resources: []*protocol.Resource{{Name: "a.bpmn", Content: []byte(long)}},
+		}, compressor...)
 		expectStatus(t, err, codes.InvalidArgument, "a.bpmn")
-		stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(t.Context(), &protocol.StreamActivatedJobsRequest{Type: long}, compressor...))
+		stream := must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(t.Context(),
+			&protocol.StreamActivatedJobsRequest{Type: long}, compressor...))
 		_, err = stream.Recv()
 		expectStatus(t, err, codes.ResourceExhausted, "limit of 65536 bytes")
-		must[*protocol.PublishMessageResponse](t)(s.PublishMessage(t.Context(), &protocol.PublishMessageRequest{Name: "m", Variables: `{"a":"` + long[6:1<<20] + `"}`}, compressor...))
+		must[*protocol.PublishMessageResponse](t)(s.PublishMessage(t.Context(),
+			&protocol.PublishMessageRequest{Name: "m", Variables: `{"a":"` + long[6:1<<20] + `"}`}, compressor...))
 	}
 }
 
@@ -68,7 +75,8 @@ func TestLargeMessagesShareMemoryBudget(t *testing.T) {
 	plain.Protocols.SetUnencryptedHTTP2(true)
 	defer plain.CloseIdleConnections()
 	body, rest := io.Pipe()
-	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, "http://"+s.connection.Target()+"/gateway_protocol.Gateway/PublishMessage", body)
+	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost,
+		"http://"+s.connection.Target()+"/gateway_protocol.Gateway/PublishMessage", body)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,7 +103,8 @@ func TestLargeMessagesShareMemoryBudget(t *testing.T) {
 	large := &protocol.PublishMessageRequest{Name: "m", Variables: `{"a":"` + strings.Repeat("x", 2<<20) + `"}`}
 	_, err = s.PublishMessage(t.Context(), large)
 	expectStatus(t, err, codes.ResourceExhausted, "memory budget")
-	must[*protocol.PublishMessageResponse](t)(s.PublishMessage(t.Context(), &protocol.PublishMessageRequest{Name: "small"}))
+	must[*protocol.PublishMessageResponse](t)(s.PublishMessage(t.Context(),
+		&protocol.PublishMessageRequest{Name: "small"}))
 	if _, err := rest.Write(make([]byte, length-length/2)); err != nil {
 		t.Fatal(err)
 	}
@@ -114,16 +123,20 @@ func TestWorkerOpensManyStreams(t *testing.T) {
 	ada := metadata.AppendToOutgoingContext(t.Context(), "authorization", "Basic YWRhOnNlY3JldA==")
 	var last grpc.ServerStreamingClient[protocol.ActivatedJob]
 	for i := range 400 {
-		last = must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(ada, &protocol.StreamActivatedJobsRequest{Type: "take" + strings.Repeat("x", 399-i), Timeout: 60_000}))
+		last = must[grpc.ServerStreamingClient[protocol.ActivatedJob]](t)(s.StreamActivatedJobs(ada,
+			&protocol.StreamActivatedJobsRequest{Type: "take" + strings.Repeat("x", 399-i), Timeout: 60_000}))
 	}
 	for _, name := range []string{"shipping.bpmn", "picking.bpmn"} {
 		content, err := os.ReadFile("../rest/testdata/files/" + name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		must[*protocol.DeployResourceResponse](t)(s.DeployResource(ada, &protocol.DeployResourceRequest{Resources: []*protocol.Resource{{Name: name, Content: content}}}))
+		must[*protocol.DeployResourceResponse](t)(s.DeployResource(ada, &protocol.DeployResourceRequest{
+			Resources: []*protocol.Resource{{Name: name, Content: content}},
+		}))
 	}
-	must[*protocol.CreateProcessInstanceResponse](t)(s.CreateProcessInstance(ada, &protocol.CreateProcessInstanceRequest{BpmnProcessId: "shipping", Variables: `{"what":"lamp"}`}))
+	must[*protocol.CreateProcessInstanceResponse](t)(s.CreateProcessInstance(ada,
+		&protocol.CreateProcessInstanceRequest{BpmnProcessId: "shipping", Variables: `{"what":"lamp"}`}))
 	if j := must[*protocol.ActivatedJob](t)(last.Recv()); j.Type != "take" {
 		t.Errorf("the job is %v", j)
 	}
@@ -132,10 +145,12 @@ func TestWorkerOpensManyStreams(t *testing.T) {
 func TestHealthWatchesAreLimited(t *testing.T) {
 	s := open(t, tutti.Options{})
 	watch := func(ctx context.Context) error {
-		connection := must[*grpc.ClientConn](t)(grpc.NewClient(s.connection.Target(), grpc.WithTransportCredentials(insecure.NewCredentials())))
+		connection := must[*grpc.ClientConn](t)(grpc.NewClient(s.connection.Target(),
+			grpc.WithTransportCredentials(insecure.NewCredentials())))
 		t.Cleanup(func() { _ = connection.Close() })
 		for range 400 { // below the per-connection limit
-			stream := must[grpc.ServerStreamingClient[grpc_health_v1.HealthCheckResponse]](t)(grpc_health_v1.NewHealthClient(connection).Watch(ctx, &grpc_health_v1.HealthCheckRequest{}))
+			stream := must[grpc.ServerStreamingClient[grpc_health_v1.HealthCheckResponse]](t)(
+				grpc_health_v1.NewHealthClient(connection).Watch(ctx, &grpc_health_v1.HealthCheckRequest{}))
 			if _, err := stream.Recv(); err != nil {
 				return err
 			}

@@ -37,7 +37,11 @@ const (
 const handlerPoolSize = 64
 
 // keepaliveParams detect dead workers, so that their jobs are released, and close idle connections.
-var keepaliveParams = keepalive.ServerParameters{Time: 30 * time.Second, Timeout: 20 * time.Second, MaxConnectionIdle: 5 * time.Minute}
+var keepaliveParams = keepalive.ServerParameters{
+	Time:              30 * time.Second,
+	Timeout:           20 * time.Second,
+	MaxConnectionIdle: 5 * time.Minute,
+}
 
 // Gateway implements the gRPC gateway service.
 type Gateway struct {
@@ -80,14 +84,20 @@ func NewServer(o Options) *Server {
 		grpc.ForceServerCodecV2(newBudgetedCodec(o.Memory)),
 		// The size limit applies to health and reflection only.
 		grpc.InTapHandle(admission.tap), grpc.MaxRecvMsgSize(maxActivationRequest),
-		grpc.StaticStreamWindowSize(streamWindowSize), grpc.StaticConnWindowSize(connWindowSize), grpc.KeepaliveParams(keepaliveParams),
+		grpc.StaticStreamWindowSize(streamWindowSize), grpc.StaticConnWindowSize(connWindowSize),
+		grpc.KeepaliveParams(keepaliveParams),
 		grpc.MaxConcurrentStreams(maxStreams), grpc.MaxHeaderListSize(headerSize), grpc.ConnectionTimeout(30 * time.Second),
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: minPingInterval, PermitWithoutStream: true}),
 	}
 	if o.TLS != nil {
 		settings = append(settings, grpc.Creds(credentials.NewTLS(o.TLS)))
 	}
-	s := &Server{inner: grpc.NewServer(settings...), health: health.NewServer(), admission: admission, handled: newHandledCounter()}
+	s := &Server{
+		inner:     grpc.NewServer(settings...),
+		health:    health.NewServer(),
+		admission: admission,
+		handled:   newHandledCounter(),
+	}
 	s.inner.RegisterService(s.serviceDesc(o), gateway)
 	s.health.SetServingStatus(protocol.Gateway_ServiceDesc.ServiceName, grpc_health_v1.HealthCheckResponse_SERVING)
 	grpc_health_v1.RegisterHealthServer(s.inner, s.health)

@@ -92,7 +92,8 @@ func (a *Response) Write(data []byte) (int, error) {
 func (a *Response) setMemoryProblem() {
 	a.Code, a.err, a.header = http.StatusServiceUnavailable, nil, nil
 	a.Body.Reset()
-	a.Body.WriteString(`{"title":"RESOURCE_EXHAUSTED","status":503,"detail":"` + errMemoryExhausted.Error() + `; retry shortly or request less data"}`)
+	a.Body.WriteString(`{"title":"RESOURCE_EXHAUSTED","status":503,"detail":"` + errMemoryExhausted.Error() +
+		`; retry shortly or request less data"}`)
 }
 
 // Transport is an http.RoundTripper that calls Handler directly.
@@ -113,6 +114,15 @@ func (t Transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if err := a.Record(t.Handler, inner); err != nil {
 		return nil, err
 	}
-	return &http.Response{Status: http.StatusText(a.Code), StatusCode: a.Code, Proto: "HTTP/1.1", ProtoMajor: 1, ProtoMinor: 1, Header: a.Header(),
-		Body: io.NopCloser(&a.Body), ContentLength: int64(a.Body.Len()), Request: r}, nil
+	return &http.Response{
+		Status:        http.StatusText(a.Code),
+		StatusCode:    a.Code,
+		Proto:         "HTTP/1.1",
+		ProtoMajor:    1,
+		ProtoMinor:    1,
+		Header:        a.Header(),
+		Body:          io.NopCloser(&a.Body),
+		ContentLength: int64(a.Body.Len()),
+		Request:       r,
+	}, nil
 }

@@ -12,17 +12,18 @@ type Backup func(context.Context, io.Writer) error
 // backupRoute registers the endpoint that streams a backup. Cross-origin requests are rejected because backups are
 // expensive.
 func backupRoute(mux *http.ServeMux, backup Backup) {
-	mux.Handle("POST /actuator/backup", http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		out := &archiveWriter{ResponseWriter: w}
-		err := backup(r.Context(), out)
-		switch {
-		case err == nil:
-		case out.begun: // abort, so that the truncated archive does not look complete
-			panic(http.ErrAbortHandler)
-		default:
-			writeJSON(w, http.StatusServiceUnavailable, map[string]string{"error": err.Error()})
-		}
-	})))
+	mux.Handle("POST /actuator/backup",
+		http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			out := &archiveWriter{ResponseWriter: w}
+			err := backup(r.Context(), out)
+			switch {
+			case err == nil:
+			case out.begun: // abort, so that the truncated archive does not look complete
+				panic(http.ErrAbortHandler)
+			default:
+				writeJSON(w, http.StatusServiceUnavailable, map[string]string{"error": err.Error()})
+			}
+		})))
 }
 
 // archiveWriter sets the content type on the first write.

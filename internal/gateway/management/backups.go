@@ -18,7 +18,11 @@ import (
 // storedBackupRoutes registers Camunda 8's backup endpoints. Camunda 8 backs up runtime state and history separately
 // under one ID; here either endpoint backs up both.
 func storedBackupRoutes(mux *http.ServeMux, repository *backup.Repository) {
-	for path, part := range map[string]backup.Part{"backupRuntime": backup.Runtime, "backups": backup.Runtime, "backupHistory": backup.History} {
+	for path, part := range map[string]backup.Part{
+		"backupRuntime": backup.Runtime,
+		"backups":       backup.Runtime,
+		"backupHistory": backup.History,
+	} {
 		b := backupEndpoints{repository, part, "/actuator/" + path}
 		sameOrigin := http.NewCrossOriginProtection() // keeps other sites from filling the disk
 		mux.Handle("POST "+b.path, sameOrigin.Handler(b.handler(b.create)))
@@ -57,8 +61,9 @@ type backupEndpoints struct {
 }
 
 var (
-	errNoBackupDir = errors.New("no backup directory is configured: set tutti.backup.dir (--backup-dir), or download a backup with POST /actuator/backup")
-	errNoID        = errors.New("expected a backupId, a whole number greater than 0")
+	errNoBackupDir = errors.New("no backup directory is configured: set tutti.backup.dir (--backup-dir), or download a " +
+		"backup with POST /actuator/backup")
+	errNoID = errors.New("expected a backupId, a whole number greater than 0")
 )
 
 // handler adapts an endpoint function to an http.Handler.
@@ -116,7 +121,10 @@ func (b backupEndpoints) create(r *http.Request) (int, any, error) {
 	if b.part == backup.History {
 		return http.StatusOK, map[string]any{"scheduledSnapshots": []string{backup.Info{ID: id}.File()}}, nil
 	}
-	return http.StatusAccepted, map[string]any{"backupId": id, "message": fmt.Sprintf("Backup %d has started. Check its state with GET %s/%d.", id, b.path, id)}, nil
+	return http.StatusAccepted, map[string]any{
+		"backupId": id,
+		"message":  fmt.Sprintf("Backup %d has started. Check its state with GET %s/%d.", id, b.path, id),
+	}, nil
 }
 
 // requestedID reads the backup ID, a number or a string, from the body. It returns 0 if the ID is omitted.
@@ -190,7 +198,12 @@ func (b backupEndpoints) state(*http.Request) (int, any, error) {
 			kind = "SCHEDULED_BACKUP"
 		}
 		for n := int32(1); n <= i.Partitions; n++ {
-			states = append(states, map[string]any{"checkpointId": i.ID, "partitionId": n, "checkpointType": kind, "checkpointTimestamp": i.CreatedAt})
+			states = append(states, map[string]any{
+				"checkpointId":        i.ID,
+				"partitionId":         n,
+				"checkpointType":      kind,
+				"checkpointTimestamp": i.CreatedAt,
+			})
 		}
 		break
 	}
@@ -253,5 +266,10 @@ func snapshotDetail(i backup.Info) any {
 	if i.Reason != "" {
 		failures = append(failures, i.Reason)
 	}
-	return map[string]any{"snapshotName": i.File(), "state": state, "startTime": i.CreatedAt.Format("2006-01-02T15:04:05.000-0700"), "failures": failures}
+	return map[string]any{
+		"snapshotName": i.File(),
+		"state":        state,
+		"startTime":    i.CreatedAt.Format("2006-01-02T15:04:05.000-0700"),
+		"failures":     failures,
+	}
 }

@@ -16,7 +16,13 @@ import (
 func newBackupClient(t *testing.T, repository *backup.Repository) func(method, path, body string) (int, string) {
 	t.Helper()
 	build := ReadBuild("1.2.3")
-	h := Handler(Sources{Health: HealthFunc(func() Report { return Report{} }), Registry: NewRegistry(build), Build: build, Level: new(slog.LevelVar), Repository: repository})
+	h := Handler(Sources{
+		Health:     HealthFunc(func() Report { return Report{} }),
+		Registry:   NewRegistry(build),
+		Build:      build,
+		Level:      new(slog.LevelVar),
+		Repository: repository,
+	})
 	return func(method, path, body string) (int, string) {
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, httptest.NewRequest(method, "/actuator/"+path, strings.NewReader(body)))
@@ -26,13 +32,18 @@ func newBackupClient(t *testing.T, repository *backup.Repository) func(method, p
 
 func TestCamundaBackupEndpoints(t *testing.T) {
 	release := make(chan struct{})
-	repository, err := backup.OpenRepository(backup.Options{Dir: t.TempDir(), Version: "1.2.3", Partitions: 2, Logger: slog.New(slog.DiscardHandler),
-		Spare: func() uint64 { return math.MaxUint64 },
+	repository, err := backup.OpenRepository(backup.Options{
+		Dir:        t.TempDir(),
+		Version:    "1.2.3",
+		Partitions: 2,
+		Logger:     slog.New(slog.DiscardHandler),
+		Spare:      func() uint64 { return math.MaxUint64 },
 		WriteArchive: func(_ context.Context, w io.Writer) error {
 			<-release
 			_, err := w.Write([]byte("all"))
 			return err
-		}})
+		},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -68,8 +79,10 @@ func TestCamundaBackupEndpoints(t *testing.T) {
 	expect("GET", "backupRuntime/100", "", 404, `"message"`)
 	expect("POST", "backupRuntime", `{"backupId": "100"}`, 202, `"backupId":100`, `"message"`)
 	finished("backupRuntime/100")
-	expect("GET", "backupRuntime/100", "", 200, `"state":"COMPLETED"`, `"partitionId":2`, `"brokerVersion":"1.2.3"`, `"createdAt":"`)
-	expect("GET", "backupRuntime/state", "", 200, `"backupStates":[{"checkpointId":100,`, `"MANUAL_BACKUP"`, `"partitionId":2`, `"ranges":[]`)
+	expect("GET", "backupRuntime/100", "", 200, `"state":"COMPLETED"`, `"partitionId":2`, `"brokerVersion":"1.2.3"`,
+		`"createdAt":"`)
+	expect("GET", "backupRuntime/state", "", 200, `"backupStates":[{"checkpointId":100,`, `"MANUAL_BACKUP"`,
+		`"partitionId":2`, `"ranges":[]`)
 	expect("POST", "exporting/resume", "", 200, `"status":204`)
 
 	expect("POST", "backupRuntime", `{"backupId": 100}`, 409, `"message"`)
@@ -90,9 +103,14 @@ func TestCamundaBackupEndpoints(t *testing.T) {
 
 func TestBackupsWithoutDirectory(t *testing.T) {
 	call := newBackupClient(t, nil)
-	for request, want := range map[string]int{"POST backupRuntime": http.StatusBadRequest, "GET backupRuntime": http.StatusBadRequest, "GET backupHistory": http.StatusNotFound} {
+	for request, want := range map[string]int{
+		"POST backupRuntime": http.StatusBadRequest,
+		"GET backupRuntime":  http.StatusBadRequest,
+		"GET backupHistory":  http.StatusNotFound,
+	} {
 		method, path, _ := strings.Cut(request, " ")
-		if got, response := call(method, path, `{"backupId":1}`); got != want || !strings.Contains(response, "tutti.backup.dir") {
+		if got, response := call(method, path, `{"backupId":1}`); got != want ||
+			!strings.Contains(response, "tutti.backup.dir") {
 			t.Errorf("%s: %d, want %d: %s", request, got, want, response)
 		}
 	}
@@ -100,7 +118,12 @@ func TestBackupsWithoutDirectory(t *testing.T) {
 
 func TestCrossOriginBackupIsRejected(t *testing.T) {
 	build := ReadBuild("1.2.3")
-	h := Handler(Sources{Health: HealthFunc(func() Report { return Report{} }), Registry: NewRegistry(build), Build: build, Level: new(slog.LevelVar)})
+	h := Handler(Sources{
+		Health:   HealthFunc(func() Report { return Report{} }),
+		Registry: NewRegistry(build),
+		Build:    build,
+		Level:    new(slog.LevelVar),
+	})
 	r := httptest.NewRequest("POST", "/actuator/backupRuntime", nil)
 	r.Header.Set("Sec-Fetch-Site", "cross-site")
 	w := httptest.NewRecorder()

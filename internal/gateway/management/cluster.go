@@ -43,13 +43,14 @@ func clusterRoutes(mux *http.ServeMux, c Cluster) {
 	}
 	mux.HandleFunc("GET /actuator/cluster", show)
 	change := func(pattern string, do func(r *http.Request) error) {
-		mux.Handle(pattern, http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			if err := do(r); err != nil {
-				writeJSON(w, http.StatusConflict, map[string]string{"error": err.Error()})
-				return
-			}
-			show(w, r)
-		})))
+		mux.Handle(pattern,
+			http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				if err := do(r); err != nil {
+					writeJSON(w, http.StatusConflict, map[string]string{"error": err.Error()})
+					return
+				}
+				show(w, r)
+			})))
 	}
 	change("DELETE /actuator/cluster/brokers/{node}", func(r *http.Request) error {
 		node, err := pathNumber(r, "node")

@@ -38,7 +38,8 @@ func (b *limitListener) Accept() (net.Conn, error) {
 	default:
 		if now := time.Now(); now.Sub(b.lastWarning) > time.Minute {
 			b.lastWarning = now
-			slog.Warn("The connection limit is reached and new connections must wait. Raise the open file limit (ulimit -n) to allow more.",
+			slog.Warn("The connection limit is reached and new connections must wait. "+
+				"Raise the open file limit (ulimit -n) to allow more.",
 				"address", b.Addr().String(), "connections", cap(b.slots))
 		}
 		select {

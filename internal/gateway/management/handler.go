@@ -60,7 +60,8 @@ func Handler(from Sources) http.Handler {
 }
 
 func indexLinks(pprof bool) map[string]any {
-	paths := []string{"health", "health/liveness", "health/readiness", "health/startup", "info", "loggers", "prometheus", "backup", "backupRuntime", "backupHistory"}
+	paths := []string{"health", "health/liveness", "health/readiness", "health/startup", "info", "loggers", "prometheus",
+		"backup", "backupRuntime", "backupHistory"}
 	sort.Strings(paths)
 	links := map[string]any{"self": map[string]string{"href": "/actuator"}}
 	for _, path := range paths {
@@ -81,6 +82,7 @@ func NewRegistry(build Build) *prometheus.Registry {
 		ConstLabels: prometheus.Labels{"version": build.Version, "revision": build.Revision, "go": build.Go},
 	})
 	info.Set(1)
-	registry.MustRegister(info, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	registry.MustRegister(info, collectors.NewGoCollector(),
+		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	return registry
 }

@@ -16,7 +16,11 @@ func handler(report Report, pprof bool) (http.Handler, *slog.LevelVar) {
 	level := new(slog.LevelVar)
 	build := ReadBuild("1.2.3")
 	return Handler(Sources{
-		Health: HealthFunc(func() Report { return report }), Registry: NewRegistry(build), Build: build, Level: level, Pprof: pprof,
+		Health:   HealthFunc(func() Report { return report }),
+		Registry: NewRegistry(build),
+		Build:    build,
+		Level:    level,
+		Pprof:    pprof,
 	}), level
 }
 
@@ -72,7 +76,8 @@ func TestChangeLogLevel(t *testing.T) {
 		want                   slog.Level
 	}{
 		{"debug", "/actuator/loggers/ROOT", "application/json", `{"configuredLevel":"DEBUG"}`, 204, slog.LevelDebug},
-		{"lower case, spring's type", "/actuator/loggers/io.camunda", "application/vnd.spring-boot.actuator.v3+json", `{"configuredLevel":"error"}`, 204, slog.LevelError},
+		{"lower case, spring's type", "/actuator/loggers/io.camunda", "application/vnd.spring-boot.actuator.v3+json",
+			`{"configuredLevel":"error"}`, 204, slog.LevelError},
 		{"without a name", "/actuator/loggers", "application/json", `{"configuredLevel":"warn"}`, 204, slog.LevelWarn},
 		{"reset", "/actuator/loggers/ROOT", "application/json", `{"configuredLevel":null}`, 204, slog.LevelInfo},
 		{"no such level", "/actuator/loggers/ROOT", "application/json", `{"configuredLevel":"loud"}`, 400, slog.LevelInfo},

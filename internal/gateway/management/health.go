@@ -66,7 +66,11 @@ type healthResponse struct {
 func healthRoutes(mux *http.ServeMux, health Health) {
 	mux.HandleFunc("GET /actuator/health", func(w http.ResponseWriter, _ *http.Request) {
 		report := health.Health()
-		response := healthResponse{Status: report.status(), Components: report.Components, Groups: []string{"liveness", "readiness", "startup"}}
+		response := healthResponse{
+			Status:     report.status(),
+			Components: report.Components,
+			Groups:     []string{"liveness", "readiness", "startup"},
+		}
 		writeJSON(w, httpStatus(response.Status), response)
 	})
 	groups := map[string]func(Report) bool{
@@ -87,7 +91,11 @@ func healthRoutes(mux *http.ServeMux, health Health) {
 		})
 	}
 	// Legacy probe paths, which return only a status.
-	for path, group := range map[string]string{"GET /health": "liveness", "GET /ready": "readiness", "GET /startup": "startup"} {
+	for path, group := range map[string]string{
+		"GET /health":  "liveness",
+		"GET /ready":   "readiness",
+		"GET /startup": "startup",
+	} {
 		mux.HandleFunc(path, func(w http.ResponseWriter, _ *http.Request) {
 			if groups[group](health.Health()) {
 				w.WriteHeader(http.StatusNoContent)

@@ -38,7 +38,11 @@ func levelRoutes(mux *http.ServeMux, level *slog.LevelVar) {
 		}
 		to, err := readLevel(w, r, start)
 		if err != nil {
-			writeJSON(w, http.StatusBadRequest, map[string]any{"status": http.StatusBadRequest, "title": "INVALID_ARGUMENT", "detail": err.Error()})
+			writeJSON(w, http.StatusBadRequest, map[string]any{
+				"status": http.StatusBadRequest,
+				"title":  "INVALID_ARGUMENT",
+				"detail": err.Error(),
+			})
 			return
 		}
 		if before := level.Level(); before != to {

@@ -19,11 +19,14 @@ func Listen(address, flag string) (net.Listener, error) {
 	case err == nil:
 		return newLimitListener(listener, int(max(1, min(openFileLimit()/fileLimitDivisor, maxConnections)))), nil
 	case errors.Is(err, syscall.EADDRINUSE):
-		return nil, fmt.Errorf("another process listens on %s already: stop it, or choose another address with --%s", address, flag)
+		return nil, fmt.Errorf("another process listens on %s already: stop it, or choose another address with --%s",
+			address, flag)
 	case errors.Is(err, syscall.EACCES):
-		return nil, fmt.Errorf("this user may not listen on %s: ports below 1024 need a privilege; choose another with --%s", address, flag)
+		return nil, fmt.Errorf("this user may not listen on %s: ports below 1024 need a privilege; choose another with --%s",
+			address, flag)
 	case errors.Is(err, syscall.EADDRNOTAVAIL):
-		return nil, fmt.Errorf("this machine has no address %s: choose one that it has with --%s, such as 127.0.0.1 or 0.0.0.0", address, flag)
+		return nil, fmt.Errorf(
+			"this machine has no address %s: choose one that it has with --%s, such as 127.0.0.1 or 0.0.0.0", address, flag)
 	}
 	return nil, fmt.Errorf("listening on %s (--%s): %w", address, flag, err)
 }

@@ -26,8 +26,9 @@ type labels struct {
 func NewRequestMetrics() *RequestMetrics {
 	return &RequestMetrics{
 		seconds: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name:    "http_server_requests_seconds",
-			Help:    "Duration of API requests by route, method and status. Includes long polling and awaiting instance completion.",
+			Name: "http_server_requests_seconds",
+			Help: "Duration of API requests by route, method and status. " +
+				"Includes long polling and awaiting instance completion.",
 			Buckets: []float64{.0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 10},
 		}, []string{"method", "uri", "status"}),
 		inFlight: prometheus.NewGauge(prometheus.GaugeOpts{

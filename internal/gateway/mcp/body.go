@@ -18,7 +18,8 @@ const (
 	bodyTimeout = 30 * time.Second
 )
 
-var errMemoryExhausted = errors.New("the memory budget for large requests is exhausted; nothing was executed; retry shortly")
+var errMemoryExhausted = errors.New(
+	"the memory budget for large requests is exhausted; nothing was executed; retry shortly")
 
 // limitRequests applies size, time and memory limits and rejects JSON-RPC batches. All responses of a batch would be in
 // memory together, and newer MCP versions have removed batching.
@@ -33,12 +34,17 @@ func limitRequests(next http.Handler) http.Handler {
 		r = r.WithContext(reservation.Attach(r.Context()))
 		control := http.NewResponseController(w)
 		_ = control.SetReadDeadline(time.Now().Add(bodyTimeout)) // best effort: not every transport has deadlines
-		body, err := io.ReadAll(http.MaxBytesReader(w, &memory.Reader{ReadCloser: r.Body, Reservation: reservation, ExhaustedErr: errMemoryExhausted}, maxBodySize))
+		body, err := io.ReadAll(http.MaxBytesReader(w, &memory.Reader{
+			ReadCloser:   r.Body,
+			Reservation:  reservation,
+			ExhaustedErr: errMemoryExhausted,
+		}, maxBodySize))
 		_ = control.SetReadDeadline(time.Time{})
 		var tooLarge *http.MaxBytesError
 		switch {
 		case errors.As(err, &tooLarge):
-			writeRPCError(w, http.StatusRequestEntityTooLarge, fmt.Sprintf("the request exceeds the limit of %d bytes; send a smaller request", maxBodySize))
+			writeRPCError(w, http.StatusRequestEntityTooLarge,
+				fmt.Sprintf("the request exceeds the limit of %d bytes; send a smaller request", maxBodySize))
 		case errors.Is(err, errMemoryExhausted):
 			_ = control.SetReadDeadline(time.Now().Add(bodyTimeout))
 			// Many clients read the response only after sending the whole body.
@@ -61,5 +67,9 @@ func writeRPCError(w http.ResponseWriter, status int, message string) {
 	const invalidRequest = -32600
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
-	_ = json.NewEncoder(w).Encode(map[string]any{"jsonrpc": "2.0", "id": nil, "error": map[string]any{"code": invalidRequest, "message": message}})
+	_ = json.NewEncoder(w).Encode(map[string]any{
+		"jsonrpc": "2.0",
+		"id":      nil,
+		"error":   map[string]any{"code": invalidRequest, "message": message},
+	})
 }

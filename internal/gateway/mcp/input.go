@@ -28,14 +28,21 @@ func (t *tool) fields() (fields []field) {
 	for _, i := range t.input {
 		name, required := strings.CutSuffix(i.name, "!")
 		if time, bounds := strings.CutSuffix(name, "*"); bounds {
-			fields = append(fields, field{input{time + "From", i.kind, i.description + " Inclusive lower bound (RFC 3339)."}, false},
+			fields = append(fields, field{
+				input{time + "From", i.kind, i.description + " Inclusive lower bound (RFC 3339)."},
+				false,
+			},
 				field{input{time + "To", i.kind, i.description + " Inclusive upper bound (RFC 3339)."}, false})
 			continue
 		}
 		fields = append(fields, field{input{name, i.kind, i.description}, required})
 	}
 	if t.isSearch() {
-		fields = append(fields, field{input{"limit", typeInteger, fmt.Sprintf("Maximum number of results, up to %d. Defaults to %d.", maxPageSize, defaultPageSize)}, false},
+		fields = append(fields, field{
+			input{"limit", typeInteger, fmt.Sprintf("Maximum number of results, up to %d. Defaults to %d.",
+				maxPageSize, defaultPageSize)},
+			false,
+		},
 			field{input{"after", typeString, "The endCursor of the previous page, to fetch the next page."}, false})
 	}
 	return fields

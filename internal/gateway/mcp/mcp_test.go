@@ -48,7 +48,10 @@ func open(t *testing.T, o tutti.Options, username string) *testClient {
 	}
 	server := httptest.NewServer(gateway.NewHandler(cluster.Handler(), "test"))
 	client := mcp.NewClient(&mcp.Implementation{Name: "assistant", Version: "1"}, nil)
-	session, err := client.Connect(t.Context(), &mcp.StreamableClientTransport{Endpoint: server.URL + gateway.Path, HTTPClient: &http.Client{Transport: basicAuthTransport{username}}}, nil)
+	session, err := client.Connect(t.Context(), &mcp.StreamableClientTransport{
+		Endpoint:   server.URL + gateway.Path,
+		HTTPClient: &http.Client{Transport: basicAuthTransport{username}},
+	}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -118,7 +121,8 @@ func (a *testClient) deploy(names ...string) {
 		if err != nil {
 			a.t.Fatal(err)
 		}
-		form.WriteString("--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"" + name + "\"\r\n\r\n" + string(content) + "\r\n")
+		form.WriteString("--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"" + name + "\"\r\n\r\n" +
+			string(content) + "\r\n")
 	}
 	a.rest("/deployments", "multipart/form-data; boundary=b", form.String()+"--b--\r\n")
 }
@@ -126,25 +130,38 @@ func (a *testClient) deploy(names ...string) {
 func TestDiagnoseAndResolveIncident(t *testing.T) {
 	a := open(t, tutti.Options{Partitions: 2}, "")
 	a.deploy("shipping.bpmn", "picking.bpmn")
-	started := a.must("createProcessInstance", map[string]any{"processDefinitionId": "shipping", "variables": map[string]any{"what": "lamp"}})
+	started := a.must("createProcessInstance", map[string]any{
+		"processDefinitionId": "shipping",
+		"variables":           map[string]any{"what": "lamp"},
+	})
 	take := func() string {
-		jobs := a.rest("/jobs/activation", "application/json", `{"type":"take","timeout":60000,"maxJobsToActivate":1}`)["jobs"].([]any)
+		jobs := a.rest("/jobs/activation", "application/json",
+			`{"type":"take","timeout":60000,"maxJobsToActivate":1}`)["jobs"].([]any)
 		return jobs[0].(map[string]any)["jobKey"].(string)
 	}
 	a.rest("/jobs/"+take()+"/failure", "application/json", `{"retries":0,"errorMessage":"out of stock"}`)
 
-	stuck := a.first("searchProcessInstances", map[string]any{"hasIncident": true, "processDefinitionId": "picking", "startDateFrom": "2020-01-01T00:00:00Z"})
+	stuck := a.first("searchProcessInstances", map[string]any{
+		"hasIncident":         true,
+		"processDefinitionId": "picking",
+		"startDateFrom":       "2020-01-01T00:00:00Z",
+	})
 	key := json.RawMessage(stuck["processInstanceKey"].(string)) // sent as a number, as models often do
 	incident := a.first("searchIncidents", map[string]any{"processInstanceKey": key, "state": "ACTIVE"})
-	if message := a.must("getIncident", map[string]any{"incidentKey": incident["incidentKey"]}); message["errorMessage"] != "out of stock" {
+	if message := a.must("getIncident",
+		map[string]any{"incidentKey": incident["incidentKey"]}); message["errorMessage"] != "out of stock" {
 		t.Errorf("the incident returned %v", message)
 	}
-	if text := a.first("searchVariables", map[string]any{"processInstanceKey": stuck["processInstanceKey"], "name": "what"}); text["value"] != `"lamp"` {
+	if text := a.first("searchVariables", map[string]any{
+		"processInstanceKey": stuck["processInstanceKey"],
+		"name":               "what",
+	}); text["value"] != `"lamp"` {
 		t.Errorf("the variable is %v", text)
 	}
 	a.must("resolveIncident", map[string]any{"incidentKey": incident["incidentKey"]})
 	a.rest("/jobs/"+take()+"/completion", "application/json", `{}`)
-	if now := a.must("getProcessInstance", map[string]any{"processInstanceKey": started["processInstanceKey"]}); now["state"] != "COMPLETED" {
+	if now := a.must("getProcessInstance",
+		map[string]any{"processInstanceKey": started["processInstanceKey"]}); now["state"] != "COMPLETED" {
 		t.Errorf("the instance that was stuck is %v", now["state"])
 	}
 	if text, failed := a.call("resolveIncident", map[string]any{"incidentKey": incident["incidentKey"]}); !failed {
@@ -166,19 +183,27 @@ func TestDefinitionTaskAndVariableTools(t *testing.T) {
 	if v, _ := a.must("getTopology", nil)["gatewayVersion"].(string); !strings.HasPrefix(v, "8.9") {
 		t.Errorf("the version is %s", v)
 	}
-	definition := map[string]any{"processDefinitionKey": a.first("searchProcessDefinitions", map[string]any{"isLatestVersion": true})["processDefinitionKey"]}
+	definition := map[string]any{
+		"processDefinitionKey": a.first("searchProcessDefinitions",
+			map[string]any{"isLatestVersion": true})["processDefinitionKey"],
+	}
 	a.must("getProcessDefinition", definition)
 	if xml, _ := a.call("getProcessDefinitionXml", definition); !strings.Contains(xml, `<bpmn:process id="plain"`) {
 		t.Errorf("the model is %s", xml)
 	}
 	a.must("createProcessInstance", definition)
-	task := map[string]any{"userTaskKey": a.first("searchUserTasks", map[string]any{"state": "CREATED", "limit": 1})["userTaskKey"]}
+	task := map[string]any{
+		"userTaskKey": a.first("searchUserTasks", map[string]any{"state": "CREATED", "limit": 1})["userTaskKey"],
+	}
 	a.must("assignUserTask", map[string]any{"userTaskKey": task["userTaskKey"], "assignee": "ada"})
 	if got := a.must("getUserTask", task)["assignee"]; got != "ada" {
 		t.Errorf("the task is %v's", got)
 	}
 	a.must("searchUserTaskVariables", task)
-	a.must("completeUserTask", map[string]any{"userTaskKey": task["userTaskKey"], "variables": map[string]any{"approved": true}})
+	a.must("completeUserTask", map[string]any{
+		"userTaskKey": task["userTaskKey"],
+		"variables":   map[string]any{"approved": true},
+	})
 	variable := a.first("searchVariables", map[string]any{"name": "approved"})
 	if got := a.must("getVariable", map[string]any{"variableKey": variable["variableKey"]})["value"]; got != "true" {
 		t.Errorf("the variable is %v", got)
@@ -209,12 +234,14 @@ func TestInvalidArgumentsReturnToolErrors(t *testing.T) {
 func TestAuthenticationIsRequired(t *testing.T) {
 	a := open(t, tutti.Options{Protected: true}, "ada")
 	a.must("getTopology", nil)
-	response, err := http.Post(a.url+gateway.Path, "application/json", strings.NewReader(`{"jsonrpc":"2.0","id":1,"method":"tools/list"}`))
+	response, err := http.Post(a.url+gateway.Path, "application/json",
+		strings.NewReader(`{"jsonrpc":"2.0","id":1,"method":"tools/list"}`))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer response.Body.Close()
-	if response.StatusCode != http.StatusUnauthorized || !slices.Contains(response.Header.Values("Www-Authenticate"), `Basic realm="tutti", charset="UTF-8"`) {
+	if response.StatusCode != http.StatusUnauthorized ||
+		!slices.Contains(response.Header.Values("Www-Authenticate"), `Basic realm="tutti", charset="UTF-8"`) {
 		t.Errorf("without a login: %d %v", response.StatusCode, response.Header)
 	}
 }
@@ -222,7 +249,8 @@ func TestAuthenticationIsRequired(t *testing.T) {
 func TestCreateInstanceAcceptsTenant(t *testing.T) {
 	a := open(t, tutti.Options{Protected: true, Tenants: true}, "ada")
 	for tenant, want := range map[string]string{"<default>": "NOT_FOUND", "none": "FORBIDDEN"} {
-		if text, failed := a.call("createProcessInstance", map[string]any{"processDefinitionId": "none", "tenantId": tenant}); !failed || !strings.HasPrefix(text, want) {
+		if text, failed := a.call("createProcessInstance", map[string]any{"processDefinitionId": "none",
+			"tenantId": tenant}); !failed || !strings.HasPrefix(text, want) {
 			t.Errorf("for %s: failed %v, returned %s", tenant, failed, text)
 		}
 	}

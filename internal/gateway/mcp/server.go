@@ -23,12 +23,20 @@ const remoteAddressHeader = "Tutti-Remote-Address"
 // NewHandler returns the MCP endpoint for the REST handler api. Large requests and responses use the memory.Process
 // budget.
 func NewHandler(api http.Handler, version string) http.Handler {
-	server := mcp.NewServer(&mcp.Implementation{Name: "tutti", Title: "Tutti", Version: version}, &mcp.ServerOptions{Instructions: "Tools for a cluster that runs " +
-		"BPMN processes. To unblock a process instance, find its incident, read the error message, fix the cause, then resolve the incident."})
+	server := mcp.NewServer(&mcp.Implementation{Name: "tutti", Title: "Tutti", Version: version}, &mcp.ServerOptions{
+		Instructions: "Tools for a cluster that runs " +
+			"BPMN processes. To unblock a process instance, find its incident, read the error message, fix the cause, then " +
+			"resolve the incident.",
+	})
 	for i := range tools {
 		t := &tools[i]
 		isReadOnly := strings.HasPrefix(t.name, "get") || strings.HasPrefix(t.name, "search")
-		server.AddTool(&mcp.Tool{Name: t.name, Description: t.description, InputSchema: t.schema(), Annotations: &mcp.ToolAnnotations{ReadOnlyHint: isReadOnly}},
+		server.AddTool(&mcp.Tool{
+			Name:        t.name,
+			Description: t.description,
+			InputSchema: t.schema(),
+			Annotations: &mcp.ToolAnnotations{ReadOnlyHint: isReadOnly},
+		},
 			func(ctx context.Context, r *mcp.CallToolRequest) (*mcp.CallToolResult, error) {
 				return (&call{ctx, api, r.Extra.Header}).runTool(t, r.Params.Arguments), nil
 			})
@@ -117,7 +125,8 @@ func (c *call) restoreJobRetry(resolution string) (failure string) {
 	if !strings.HasSuffix(incident.ErrorType, "NO_RETRIES") || incident.JobKey == "" {
 		return ""
 	}
-	if response, err = c.send(http.MethodPatch, "/jobs/"+incident.JobKey, []byte(`{"changeset":{"retries":1}}`)); err != nil {
+	if response, err = c.send(http.MethodPatch, "/jobs/"+incident.JobKey,
+		[]byte(`{"changeset":{"retries":1}}`)); err != nil {
 		return err.Error()
 	}
 	if response.Code >= 300 {

@@ -49,7 +49,8 @@ func open(t *testing.T) *testServer {
 	server := gateway.NewServer(gateway.Options{Handler: cluster.Handler()})
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(at) }()
-	connection, err := grpc.NewClient(at.Addr().String(), grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithStaticStreamWindowSize(64<<10))
+	connection, err := grpc.NewClient(at.Addr().String(), grpc.WithTransportCredentials(insecure.NewCredentials()),
+		grpc.WithStaticStreamWindowSize(64<<10))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +64,8 @@ func open(t *testing.T) *testServer {
 			t.Error(err)
 		}
 	})
-	return &testServer{t, cluster.Handler(), mcp.NewHandler(cluster.Handler(), "test"), protocol.NewGatewayClient(connection), connection.Close}
+	return &testServer{t, cluster.Handler(), mcp.NewHandler(cluster.Handler(), "test"),
+		protocol.NewGatewayClient(connection), connection.Close}
 }
 
 // slowClient blocks on the first write of a response until resume is closed.
@@ -84,11 +86,18 @@ func (c *slowClient) Write(b []byte) (int, error) {
 }
 
 // startRequest sends a request and returns when the response starts. The client continues when resume is closed.
-func (s *testServer) startRequest(handler http.Handler, path, contentType, body string, resume <-chan struct{}) *slowClient {
+func (s *testServer) startRequest(
+	handler http.Handler, path, contentType, body string, resume <-chan struct{},
+) *slowClient {
 	r := httptest.NewRequest(http.MethodPost, "http://localhost"+path, strings.NewReader(body))
 	r.Header.Set("Content-Type", contentType)
 	r.Header.Set("Accept", "application/json, text/event-stream")
-	c := &slowClient{ResponseRecorder: httptest.NewRecorder(), began: make(chan struct{}), resume: resume, ended: make(chan struct{})}
+	c := &slowClient{
+		ResponseRecorder: httptest.NewRecorder(),
+		began:            make(chan struct{}),
+		resume:           resume,
+		ended:            make(chan struct{}),
+	}
 	go func() {
 		defer close(c.ended)
 		handler.ServeHTTP(c, r)
@@ -141,12 +150,14 @@ func TestGatewaysShareMemoryBudget(t *testing.T) {
 	s.deploy(heavy)
 	value := strings.Repeat("x", megabyte)
 	for range 5 {
-		s.do("/v2/process-instances", "application/json", fmt.Sprintf(`{"processDefinitionId":"heavy","variables":{"a":%q,"b":%[1]q,"c":%[1]q}}`, value))
+		s.do("/v2/process-instances", "application/json",
+			fmt.Sprintf(`{"processDefinitionId":"heavy","variables":{"a":%q,"b":%[1]q,"c":%[1]q}}`, value))
 	}
 	_, key, _ := strings.Cut(s.do("/v2/variables/search", "application/json", `{"page":{"limit":1}}`), `"variableKey":"`)
 	key, _, _ = strings.Cut(key, `"`)
 	before, resume := heapMiB(), make(chan struct{})
-	toolCall := `{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"getVariable","arguments":{"variableKey":"` + key + `"}}}`
+	toolCall := `{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"getVariable",` +
+		`"arguments":{"variableKey":"` + key + `"}}}`
 
 	var workers []grpc.ServerStreamingClient[protocol.ActivateJobsResponse]
 	var mcpClients, searches []*slowClient
@@ -156,7 +167,8 @@ func TestGatewaysShareMemoryBudget(t *testing.T) {
 	}
 	rejected := 0
 	for range 24 {
-		c := s.startRequest(s.rest, "/v2/variables/search?truncateValues=false", "application/json", `{"page":{"limit":3}}`, resume)
+		c := s.startRequest(s.rest, "/v2/variables/search?truncateValues=false", "application/json", `{"page":{"limit":3}}`,
+			resume)
 		if searches = append(searches, c); c.Code == http.StatusServiceUnavailable {
 			rejected++
 		}
@@ -167,14 +179,16 @@ func TestGatewaysShareMemoryBudget(t *testing.T) {
 
 	// The budget is now exhausted for the other gateways too.
 	late := s.startRequest(s.tools, mcp.Path, "application/json", toolCall, resume)
-	if _, err := s.startActivation().Recv(); status.Code(err) != codes.ResourceExhausted || !strings.Contains(err.Error(), "retry") {
+	if _, err := s.startActivation().Recv(); status.Code(err) != codes.ResourceExhausted ||
+		!strings.Contains(err.Error(), "retry") {
 		t.Errorf("a worker after the budget is exhausted: %v", err)
 	}
 
 	close(resume)
 	for _, c := range searches {
 		<-c.ended
-		if c.Code == http.StatusOK && c.Body.Len() < 3*megabyte || c.Code != http.StatusOK && (c.Header().Get("Retry-After") == "" || !strings.Contains(c.Body.String(), "RESOURCE_EXHAUSTED")) {
+		if c.Code == http.StatusOK && c.Body.Len() < 3*megabyte || c.Code != http.StatusOK &&
+			(c.Header().Get("Retry-After") == "" || !strings.Contains(c.Body.String(), "RESOURCE_EXHAUSTED")) {
 			t.Errorf("a search: %d with %d bytes: %.200s", c.Code, c.Body.Len(), c.Body)
 		}
 	}
@@ -196,7 +210,12 @@ func TestGatewaysShareMemoryBudget(t *testing.T) {
 // startActivation activates a job and returns when the response starts. Flow control stops it after 64 KiB.
 func (s *testServer) startActivation() grpc.ServerStreamingClient[protocol.ActivateJobsResponse] {
 	s.t.Helper()
-	stream, err := s.workers.ActivateJobs(s.t.Context(), &protocol.ActivateJobsRequest{Type: "lift", Timeout: 600_000, MaxJobsToActivate: 1, RequestTimeout: -1})
+	stream, err := s.workers.ActivateJobs(s.t.Context(), &protocol.ActivateJobsRequest{
+		Type:              "lift",
+		Timeout:           600_000,
+		MaxJobsToActivate: 1,
+		RequestTimeout:    -1,
+	})
 	if err == nil {
 		_, err = stream.Header()
 	}
@@ -209,7 +228,8 @@ func (s *testServer) startActivation() grpc.ServerStreamingClient[protocol.Activ
 func TestDisconnectedWorkerReleasesMemory(t *testing.T) {
 	s := open(t)
 	s.deploy(heavy)
-	s.do("/v2/process-instances", "application/json", fmt.Sprintf(`{"processDefinitionId":"heavy","variables":{"a":%q}}`, strings.Repeat("x", 3*megabyte)))
+	s.do("/v2/process-instances", "application/json", fmt.Sprintf(`{"processDefinitionId":"heavy","variables":{"a":%q}}`,
+		strings.Repeat("x", 3*megabyte)))
 	s.startActivation()
 	if err := s.disconnect(); err != nil {
 		t.Fatal(err)

@@ -26,7 +26,8 @@ const noTenant = " "
 // CurrentView authenticates r again and returns the caller's view, or nil if the session or credentials are no longer
 // valid. Long-running responses call it repeatedly.
 func (a *API) CurrentView(r *http.Request) *search.View {
-	if s, _ := r.Context().Value(sessionKey{}).(*identity.Session); s != nil && a.cluster.Directory().Session(s.ID) == nil {
+	if s, _ := r.Context().Value(sessionKey{}).(*identity.Session); s != nil &&
+		a.cluster.Directory().Session(s.ID) == nil {
 		return nil
 	}
 	principal, problem := a.requireCaller(r)
@@ -94,11 +95,14 @@ var readPermissions = map[search.Permission]struct {
 	permission identity.Permission
 	resource   identity.Resource
 }{
-	search.ReadProcessDefinition:    {contract.PermissionTypeReadProcessDefinition, contract.ResourceTypeProcessDefinition},
-	search.ReadProcessInstance:      {contract.PermissionTypeReadProcessInstance, contract.ResourceTypeProcessDefinition},
-	search.ReadUserTask:             {contract.PermissionTypeReadUserTask, contract.ResourceTypeProcessDefinition},
-	search.ReadDecisionDefinition:   {contract.PermissionTypeReadDecisionDefinition, contract.ResourceTypeDecisionDefinition},
-	search.ReadDecisionInstance:     {contract.PermissionTypeReadDecisionInstance, contract.ResourceTypeDecisionDefinition},
+	search.ReadProcessDefinition: {contract.PermissionTypeReadProcessDefinition,
+		contract.ResourceTypeProcessDefinition},
+	search.ReadProcessInstance: {contract.PermissionTypeReadProcessInstance, contract.ResourceTypeProcessDefinition},
+	search.ReadUserTask:        {contract.PermissionTypeReadUserTask, contract.ResourceTypeProcessDefinition},
+	search.ReadDecisionDefinition: {contract.PermissionTypeReadDecisionDefinition,
+		contract.ResourceTypeDecisionDefinition},
+	search.ReadDecisionInstance: {contract.PermissionTypeReadDecisionInstance,
+		contract.ResourceTypeDecisionDefinition},
 	search.ReadDecisionRequirements: {contract.PermissionTypeRead, contract.ResourceTypeDecisionRequirementsDefinition},
 	search.ReadClusterVariable:      {contract.PermissionTypeRead, contract.ResourceTypeClusterVariable},
 	search.ReadResource:             {contract.PermissionTypeRead, contract.ResourceTypeResource},
@@ -158,5 +162,7 @@ func searchAccess(a *identity.Access) search.Access {
 // readForbidden returns the 403 problem for an entity that the caller may not read.
 func readForbidden(e *search.ForbiddenError) *Problem {
 	r := readPermissions[e.Permission]
-	return problemf(http.StatusForbidden, TitleForbidden, "access denied: reading this requires the permission %s on '%s' or '%s' of type %s", r.permission, e.ID, identity.All, r.resource)
+	return problemf(http.StatusForbidden, TitleForbidden,
+		"access denied: reading this requires the permission %s on '%s' or '%s' of type %s",
+		r.permission, e.ID, identity.All, r.resource)
 }

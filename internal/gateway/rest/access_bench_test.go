@@ -16,13 +16,22 @@ func BenchmarkAuthorizedSearch(b *testing.B) {
 	s := open(b, cluster.Options{Checks: identity.Checks{Authorizations: true}}, APIOptions{Protected: true})
 	hash := identity.HashPassword("secret")
 	many := identity.Ref{Type: identity.TypeUser, ID: "many"}
-	entries := []identity.Entry{&identity.User{Username: "ada", Password: hash}, &identity.User{Username: "many", Password: hash},
-		&identity.Membership{Member: identity.Ref{Type: identity.TypeUser, ID: "ada"}, Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin}}}
+	entries := []identity.Entry{&identity.User{Username: "ada", Password: hash},
+		&identity.User{Username: "many", Password: hash},
+		&identity.Membership{
+			Member:    identity.Ref{Type: identity.TypeUser, ID: "ada"},
+			Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin},
+		}}
 	for i := range 2000 {
-		entries = append(entries, &identity.Authorization{Owner: many, Resource: contract.ResourceTypeProcessDefinition, ID: fmt.Sprint("p", i),
-			Permissions: []identity.Permission{"READ_PROCESS_INSTANCE"}})
+		entries = append(entries, &identity.Authorization{
+			Owner:       many,
+			Resource:    contract.ResourceTypeProcessDefinition,
+			ID:          fmt.Sprint("p", i),
+			Permissions: []identity.Permission{"READ_PROCESS_INSTANCE"},
+		})
 	}
-	if _, err := s.cluster.Execute(b.Context(), identity.Principal{}, &globaltables.SeedIdentity{Entries: entries}); err != nil {
+	if _, err := s.cluster.Execute(b.Context(), identity.Principal{},
+		&globaltables.SeedIdentity{Entries: entries}); err != nil {
 		b.Fatal(err)
 	}
 	api := NewAPI(s.cluster, APIOptions{Protected: true})

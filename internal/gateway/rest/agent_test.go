@@ -10,7 +10,8 @@ import (
 // activateJob activates one job of a type and returns the response.
 func (s *testServer) activateJob(kind string) testResponse {
 	s.t.Helper()
-	got := s.must("POST", "/jobs/activation", fmt.Sprintf(`{"type":%q,"timeout":60000,"maxJobsToActivate":1,"requestTimeout":-1}`, kind))
+	got := s.must("POST", "/jobs/activation",
+		fmt.Sprintf(`{"type":%q,"timeout":60000,"maxJobsToActivate":1,"requestTimeout":-1}`, kind))
 	if got.text("jobs", 0, "jobKey") == "" {
 		s.t.Fatalf("there is no job of the type %s: %v", kind, got)
 	}
@@ -28,12 +29,16 @@ func TestAdHocSubProcessDrivenByWorker(t *testing.T) {
 	instance := s.start("agent", `{}`)
 
 	job := s.activateJob("decide")
-	if kind, tool := job.text("jobs", 0, "kind"), job.text("jobs", 0, "variables", "adHocSubProcessElements", 0, "parameters", 0, "name"); kind != "AD_HOC_SUB_PROCESS" || tool != "toolCall.query" {
+	if kind, tool := job.text("jobs", 0, "kind"), job.text("jobs", 0, "variables", "adHocSubProcessElements", 0,
+		"parameters", 0, "name"); kind != "AD_HOC_SUB_PROCESS" || tool != "toolCall.query" {
 		t.Errorf("the agent's job is of kind %s and wants %s from its model: %v", kind, tool, job)
 	}
-	expectProblem(t, s.complete(job, `{"result":{"type":"adHocSubProcess","activateElements":[{"elementId":"dance"}]}}`), 404, "NOT_FOUND", "'dance'")
-	expectProblem(t, s.complete(job, `{"result":{"type":"userTask","denied":true}}`), 400, "INVALID_ARGUMENT", "AD_HOC_SUB_PROCESS")
-	if got := s.complete(job, `{"result":{"type":"adHocSubProcess","activateElements":[{"elementId":"search","variables":{"toolCall":{"query":"rain"}}},{"elementId":"ask"}]}}`); got.status != 204 {
+	expectProblem(t, s.complete(job, `{"result":{"type":"adHocSubProcess","activateElements":[{"elementId":"dance"}]}}`),
+		404, "NOT_FOUND", "'dance'")
+	expectProblem(t, s.complete(job, `{"result":{"type":"userTask","denied":true}}`), 400, "INVALID_ARGUMENT",
+		"AD_HOC_SUB_PROCESS")
+	if got := s.complete(job, `{"result":{"type":"adHocSubProcess","activateElements":[{"elementId":"search",`+
+		`"variables":{"toolCall":{"query":"rain"}}},{"elementId":"ask"}]}}`); got.status != 204 {
 		t.Fatal(got)
 	}
 	search := s.activateJob("search")
@@ -46,7 +51,8 @@ func TestAdHocSubProcessDrivenByWorker(t *testing.T) {
 	done := make(chan testResponse)
 	go func() { done <- s.send("POST", "/user-tasks/"+task+"/completion", `{}`) }()
 	s.await("/user-tasks/search", fmt.Sprintf(`{"filter":{"userTaskKey":%q,"state":"COMPLETING"}}`, task))
-	expectProblem(t, s.send("POST", "/user-tasks/"+task+"/assignment", `{"assignee":"ada"}`), 409, "INVALID_STATE", "COMPLETING")
+	expectProblem(t, s.send("POST", "/user-tasks/"+task+"/assignment", `{"assignee":"ada"}`), 409, "INVALID_STATE",
+		"COMPLETING")
 	s.complete(s.activateJob("check"), `{"result":{"type":"userTask","denied":true,"deniedReason":"not yet"}}`)
 	expectProblem(t, <-done, 409, "INVALID_STATE", "not yet")
 
@@ -54,7 +60,8 @@ func TestAdHocSubProcessDrivenByWorker(t *testing.T) {
 	if r := job.text("jobs", 0, "variables", "results", 0); r != "tomorrow" {
 		t.Errorf("the agent sees the result %q, want tomorrow: %v", r, job)
 	}
-	if got := s.complete(job, `{"result":{"type":"adHocSubProcess","isCompletionConditionFulfilled":true,"isCancelRemainingInstances":true}}`); got.status != 204 {
+	if got := s.complete(job,
+		`{"result":{"type":"adHocSubProcess","isCompletionConditionFulfilled":true,"isCancelRemainingInstances":true}}`); got.status != 204 {
 		t.Fatal(got)
 	}
 	if state := s.must("GET", "/process-instances/"+instance, "").text("state"); state != "COMPLETED" {
@@ -73,7 +80,8 @@ func TestJobHeaderListsLinkedResources(t *testing.T) {
 	script := s.deploy("robot.rpa").text("deployments", 0, "resource", "resourceKey")
 	s.must("POST", "/incidents/"+incident.text("items", 0, "incidentKey")+"/resolution", `{}`)
 	want := fmt.Sprintf(`[{"resourceKey":%q,"resourceType":"RPA","linkName":"RPAScript"}]`, script)
-	if got := s.activateJob("camunda::RPA-Task").text("jobs", 0, "customHeaders", "linkedResources"); got != want || script == "" {
+	if got := s.activateJob("camunda::RPA-Task").text("jobs", 0, "customHeaders", "linkedResources"); got != want ||
+		script == "" {
 		t.Errorf("the header is %s, want %s", got, want)
 	}
 }

@@ -43,7 +43,8 @@ func TestAuditLogRecordsOperationsInOrder(t *testing.T) {
 		if e("entityType") == "VARIABLE" || e("entityType") == "RESOURCE" {
 			key = "*"
 		}
-		lines = append(lines, strings.Join([]string{e("actorId"), e("operationType"), e("entityType"), key, e("relatedEntityKey"), e("entityDescription"), e("result"), e("category")}, " "))
+		lines = append(lines, strings.Join([]string{e("actorId"), e("operationType"), e("entityType"), key,
+			e("relatedEntityKey"), e("entityDescription"), e("result"), e("category")}, " "))
 	}
 	const want = `- CREATE USER ada - - SUCCESS ADMIN
 - CREATE USER eve - FORBIDDEN FAIL ADMIN

@@ -13,7 +13,12 @@ import (
 )
 
 func unauthorized(detail string) *Problem {
-	return &Problem{Status: http.StatusUnauthorized, Title: TitleUnauthorized, Detail: detail, Challenge: `Basic realm="tutti", charset="UTF-8"`}
+	return &Problem{
+		Status:    http.StatusUnauthorized,
+		Title:     TitleUnauthorized,
+		Detail:    detail,
+		Challenge: `Basic realm="tutti", charset="UTF-8"`,
+	}
 }
 
 // requestInfo holds the operation and the authenticated caller of a request.
@@ -53,12 +58,22 @@ func (a *API) Authenticate(op *contract.Operation, next http.Handler) http.Handl
 			WriteProblem(w, r, problem)
 			return
 		}
-		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), requestKey{}, requestInfo{op.ID, principal, claims, r.Header.Get(tenantHeader)})))
+		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), requestKey{},
+			requestInfo{op.ID, principal, claims, r.Header.Get(tenantHeader)})))
 	})
 }
 
 // directoryTags are the tags of operations that read the node's in-memory tables instead of the read model.
-var directoryTags = map[string]bool{"Authentication": true, "Authorization": true, "Global listener": true, "Group": true, "Mapping rule": true, "Role": true, "Tenant": true, "User": true}
+var directoryTags = map[string]bool{
+	"Authentication":  true,
+	"Authorization":   true,
+	"Global listener": true,
+	"Group":           true,
+	"Mapping rule":    true,
+	"Role":            true,
+	"Tenant":          true,
+	"User":            true,
+}
 
 // awaitCurrent waits until this node has applied all acknowledged changes. On failure it responds with 503 and returns
 // false.
@@ -67,7 +82,8 @@ func (a *API) awaitCurrent(w http.ResponseWriter, r *http.Request) bool {
 	defer cancel()
 	err := a.cluster.Current(ctx)
 	if err != nil {
-		WriteProblem(w, r, problemf(http.StatusServiceUnavailable, "UNAVAILABLE", "this node could not catch up with the cluster: %v", err))
+		WriteProblem(w, r, problemf(http.StatusServiceUnavailable, "UNAVAILABLE",
+			"this node could not catch up with the cluster: %v", err))
 	}
 	return err == nil
 }
@@ -139,7 +155,8 @@ func (a *API) credentialsHint() string {
 var filteredOperations = func() map[string]bool {
 	m := map[string]bool{"activateJobs": true, "getUsageMetrics": true}
 	for _, op := range contract.Operations {
-		if (strings.HasPrefix(op.ID, "search") || strings.Contains(op.ID, "Statistics")) && !strings.Contains(op.Path, "Key}") {
+		if (strings.HasPrefix(op.ID, "search") || strings.Contains(op.ID, "Statistics")) &&
+			!strings.Contains(op.Path, "Key}") {
 			m[op.ID] = true
 		}
 	}
@@ -162,7 +179,9 @@ func (a *API) authorize(ctx context.Context, s identity.Subject) error {
 
 // getAuthentication returns the caller's profile. Anonymous callers get 401, which clients use to detect that they are
 // logged out.
-func (a *API) getAuthentication(ctx context.Context, _ *contract.GetAuthenticationInput) (*contract.CamundaUserResult, error) {
+func (a *API) getAuthentication(
+	ctx context.Context, _ *contract.GetAuthenticationInput,
+) (*contract.CamundaUserResult, error) {
 	r, d := requestInfoFrom(ctx), a.cluster.Directory()
 	principal, name, email := r.principal, r.claims.Value("name"), r.claims.Value("email")
 	if user := d.User(principal.ID); user != nil && r.claims == nil {
@@ -175,8 +194,16 @@ func (a *API) getAuthentication(ctx context.Context, _ *contract.GetAuthenticati
 		name = principal.ID
 	}
 	profile := d.Profile(principal)
-	out := &contract.CamundaUserResult{Username: principal.ID, DisplayName: contract.NonZero(name), Email: contract.NonZero(email),
-		Groups: profile.Groups, Roles: profile.Roles, C8Links: map[string]string{}, CanLogout: true, AuthorizedComponents: []string{identity.All}}
+	out := &contract.CamundaUserResult{
+		Username:             principal.ID,
+		DisplayName:          contract.NonZero(name),
+		Email:                contract.NonZero(email),
+		Groups:               profile.Groups,
+		Roles:                profile.Roles,
+		C8Links:              map[string]string{},
+		CanLogout:            true,
+		AuthorizedComponents: []string{identity.All},
+	}
 	for _, id := range profile.Tenants {
 		out.Tenants = append(out.Tenants, toTenant(d.Container(identity.Ref{Type: identity.TypeTenant, ID: id})))
 	}

@@ -29,44 +29,66 @@ type matrix struct {
 
 // pathSubjects maps a path parameter to its test value and the resource ID that authorizations refer to.
 var pathSubjects = map[string][2]string{
-	"processDefinitionKey": {"<plain>", "plain"}, "processInstanceKey": {"<plain-open>", "plain"}, "userTaskKey": {"<plain-task>", "plain"},
-	"jobKey": {"<take-job>", "picking"}, "incidentKey": {"<incident>", "picking"}, "elementInstanceKey": {"<take-element>", "picking"},
-	"variableKey": {"<long-variable>", "onboarding"}, "adHocSubProcessInstanceKey": {"<agent>", "agent"}, "decisionDefinitionKey": {"<rate>", "rate"},
-	"decisionEvaluationInstanceKey": {"<rate-instance>", "rate"}, "decisionEvaluationKey": {"<evaluation>", "rate"}, "decisionRequirementsKey": {"<rating>", "rating"},
-	"resourceKey": {"<review-form>", "review"}, "auditLogKey": {"<entry>", "USER_TASKS"}, "groupId": {"crew", "crew"}, "roleId": {"clerk", "clerk"}, "tenantId": {"north", "north"},
-	"mappingRuleId": {"ops", "ops"}, "username": {"bo", "bo"}, "clientId": {"robot", "robot"}, "name": {"size", "size"}, "id": {"watch", "*"},
-	"authorizationKey": {"<grant>", "*"}, "batchOperationKey": {"<batch>", "*"}, "documentId": {"<document>", "*"},
+	"processDefinitionKey":          {"<plain>", "plain"},
+	"processInstanceKey":            {"<plain-open>", "plain"},
+	"userTaskKey":                   {"<plain-task>", "plain"},
+	"jobKey":                        {"<take-job>", "picking"},
+	"incidentKey":                   {"<incident>", "picking"},
+	"elementInstanceKey":            {"<take-element>", "picking"},
+	"variableKey":                   {"<long-variable>", "onboarding"},
+	"adHocSubProcessInstanceKey":    {"<agent>", "agent"},
+	"decisionDefinitionKey":         {"<rate>", "rate"},
+	"decisionEvaluationInstanceKey": {"<rate-instance>", "rate"},
+	"decisionEvaluationKey":         {"<evaluation>", "rate"},
+	"decisionRequirementsKey":       {"<rating>", "rating"},
+	"resourceKey":                   {"<review-form>", "review"},
+	"auditLogKey":                   {"<entry>", "USER_TASKS"},
+	"groupId":                       {"crew", "crew"},
+	"roleId":                        {"clerk", "clerk"},
+	"tenantId":                      {"north", "north"},
+	"mappingRuleId":                 {"ops", "ops"},
+	"username":                      {"bo", "bo"},
+	"clientId":                      {"robot", "robot"},
+	"name":                          {"size", "size"},
+	"id":                            {"watch", "*"},
+	"authorizationKey":              {"<grant>", "*"},
+	"batchOperationKey":             {"<batch>", "*"},
+	"documentId":                    {"<document>", "*"},
 }
 
 // sampleRequests holds request bodies by operation, with the resource ID if the path does not determine it.
 var sampleRequests = map[string]struct{ id, body string }{
-	"createAuthorization":                  {"", `{"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"*","permissionTypes":["READ"]}`},
-	"updateAuthorization":                  {"", `{"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"b","permissionTypes":["READ"]}`},
-	"pinClock":                             {"", `{"timestamp":4000000000000}`},
-	"createGlobalClusterVariable":          {"", `{"name":"size","value":1}`},
-	"createTenantClusterVariable":          {"", `{"name":"size","value":1}`},
-	"updateGlobalClusterVariable":          {"", `{"value":1}`},
-	"updateTenantClusterVariable":          {"", `{"value":1}`},
-	"searchClusterVariables":               {"size", `{}`},
-	"evaluateConditionals":                 {"plain", `{"processDefinitionKey":"<plain>","variables":{}}`},
-	"evaluateDecision":                     {"rate", `{"decisionDefinitionId":"rate","variables":{"amount":3}}`},
-	"activateAdHocSubProcessActivities":    {"", `{"elements":[{"elementId":"ask"}]}`},
-	"createElementInstanceVariables":       {"", `{"variables":{"a":1}}`},
-	"evaluateExpression":                   {"", `{"expression":"=1"}`},
-	"createGlobalTaskListener":             {"", `{"id":"more","type":"t","eventTypes":["creating"]}`},
-	"updateGlobalTaskListener":             {"", `{"type":"t","eventTypes":["creating"]}`},
-	"createGroup":                          {"", `{"groupId":"more","name":"More"}`},
-	"createRole":                           {"", `{"roleId":"more","name":"More"}`},
-	"createTenant":                         {"", `{"tenantId":"more","name":"More"}`},
-	"createMappingRule":                    {"", `{"mappingRuleId":"more","name":"More","claimName":"a","claimValue":"b"}`},
-	"createAdminUser":                      {"", `{"username":"more","password":"x"}`},
-	"createUser":                           {"", `{"username":"more","password":"x"}`},
-	"updateGroup":                          {"", `{"name":"Other"}`},
-	"updateRole":                           {"", `{"name":"Other"}`},
-	"updateTenant":                         {"", `{"name":"Other"}`},
-	"updateUser":                           {"", `{"name":"Other"}`},
-	"updateMappingRule":                    {"", `{"name":"Other","claimName":"team","claimValue":"ops"}`},
-	"activateJobs":                         {"agent", `{"type":"decide","timeout":60000,"maxJobsToActivate":1,"requestTimeout":-1}`},
+	"createAuthorization": {"",
+		`{"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"*","permissionTypes":["READ"]}`},
+	"updateAuthorization": {"",
+		`{"ownerType":"CLIENT","ownerId":"bot","resourceType":"MESSAGE","resourceId":"b","permissionTypes":["READ"]}`},
+	"pinClock":                          {"", `{"timestamp":4000000000000}`},
+	"createGlobalClusterVariable":       {"", `{"name":"size","value":1}`},
+	"createTenantClusterVariable":       {"", `{"name":"size","value":1}`},
+	"updateGlobalClusterVariable":       {"", `{"value":1}`},
+	"updateTenantClusterVariable":       {"", `{"value":1}`},
+	"searchClusterVariables":            {"size", `{}`},
+	"evaluateConditionals":              {"plain", `{"processDefinitionKey":"<plain>","variables":{}}`},
+	"evaluateDecision":                  {"rate", `{"decisionDefinitionId":"rate","variables":{"amount":3}}`},
+	"activateAdHocSubProcessActivities": {"", `{"elements":[{"elementId":"ask"}]}`},
+	"createElementInstanceVariables":    {"", `{"variables":{"a":1}}`},
+	"evaluateExpression":                {"", `{"expression":"=1"}`},
+	"createGlobalTaskListener":          {"", `{"id":"more","type":"t","eventTypes":["creating"]}`},
+	"updateGlobalTaskListener":          {"", `{"type":"t","eventTypes":["creating"]}`},
+	"createGroup":                       {"", `{"groupId":"more","name":"More"}`},
+	"createRole":                        {"", `{"roleId":"more","name":"More"}`},
+	"createTenant":                      {"", `{"tenantId":"more","name":"More"}`},
+	"createMappingRule": {"",
+		`{"mappingRuleId":"more","name":"More","claimName":"a","claimValue":"b"}`},
+	"createAdminUser":   {"", `{"username":"more","password":"x"}`},
+	"createUser":        {"", `{"username":"more","password":"x"}`},
+	"updateGroup":       {"", `{"name":"Other"}`},
+	"updateRole":        {"", `{"name":"Other"}`},
+	"updateTenant":      {"", `{"name":"Other"}`},
+	"updateUser":        {"", `{"name":"Other"}`},
+	"updateMappingRule": {"", `{"name":"Other","claimName":"team","claimValue":"ops"}`},
+	"activateJobs": {"agent",
+		`{"type":"decide","timeout":60000,"maxJobsToActivate":1,"requestTimeout":-1}`},
 	"assignUserTask":                       {"", `{"assignee":"bo"}`},
 	"updateJob":                            {"", `{"changeset":{"retries":1}}`},
 	"throwJobError":                        {"", `{"errorCode":"x"}`},
@@ -77,11 +99,14 @@ var sampleRequests = map[string]struct{ id, body string }{
 	"cancelProcessInstancesBatchOperation": {"", `{"filter":{"processDefinitionId":"none"}}`},
 	"deleteProcessInstancesBatchOperation": {"", `{"filter":{"processDefinitionId":"none"}}`},
 	"resolveIncidentsBatchOperation":       {"", `{"filter":{"processDefinitionId":"none"}}`},
-	"migrateProcessInstancesBatchOperation": {"", `{"filter":{"processDefinitionId":"none"},"migrationPlan":{"targetProcessDefinitionKey":"<plain>",
+	"migrateProcessInstancesBatchOperation": {"",
+		`{"filter":{"processDefinitionId":"none"},"migrationPlan":{"targetProcessDefinitionKey":"<plain>",
 		"mappingInstructions":[{"sourceElementId":"a","targetElementId":"b"}]}}`},
-	"modifyProcessInstancesBatchOperation":              {"", `{"filter":{"processDefinitionId":"none"},"moveInstructions":[{"sourceElementId":"a","targetElementId":"b"}]}`},
-	"deleteDecisionInstancesBatchOperation":             {"", `{"filter":{"decisionDefinitionId":"none"}}`},
-	"migrateProcessInstance":                            {"", `{"targetProcessDefinitionKey":"<plain>","mappingInstructions":[{"sourceElementId":"task","targetElementId":"task"}]}`},
+	"modifyProcessInstancesBatchOperation": {"",
+		`{"filter":{"processDefinitionId":"none"},"moveInstructions":[{"sourceElementId":"a","targetElementId":"b"}]}`},
+	"deleteDecisionInstancesBatchOperation": {"", `{"filter":{"decisionDefinitionId":"none"}}`},
+	"migrateProcessInstance": {"", `{"targetProcessDefinitionKey":"<plain>",` +
+		`"mappingInstructions":[{"sourceElementId":"task","targetElementId":"task"}]}`},
 	"getProcessInstanceStatisticsByDefinition":          {"picking", `{"filter":{"errorHashCode":<error-hash>}}`},
 	"getProcessInstanceStatisticsByError":               {"picking", `{}`},
 	"getProcessDefinitionInstanceVersionStatistics":     {"plain", `{"filter":{"processDefinitionId":"plain"}}`},
@@ -115,8 +140,13 @@ var sampleRequests = map[string]struct{ id, body string }{
 const allTimeFilter = `{"from":"2020-01-01T00:00:00Z","to":"2090-01-01T00:00:00Z","jobType":"take"}`
 
 // wildcardOwners are the owners that receive a wildcard authorization.
-var wildcardOwners = map[string]identity.Ref{"by itself": {Type: identity.TypeUser, ID: "all"}, "by a role": {Type: identity.TypeRole, ID: "r"}, "by a group": {Type: identity.TypeGroup, ID: "g"},
-	"by a mapping rule": {Type: identity.TypeMappingRule, ID: "m"}, "in another tenant": {Type: identity.TypeUser, ID: "far"}}
+var wildcardOwners = map[string]identity.Ref{
+	"by itself":         {Type: identity.TypeUser, ID: "all"},
+	"by a role":         {Type: identity.TypeRole, ID: "r"},
+	"by a group":        {Type: identity.TypeGroup, ID: "g"},
+	"by a mapping rule": {Type: identity.TypeMappingRule, ID: "m"},
+	"in another tenant": {Type: identity.TypeUser, ID: "far"},
+}
 
 func newMatrix(t *testing.T) *matrix {
 	s := openWithChecks(t, identity.Checks{Authorizations: true, Tenants: true})
@@ -144,7 +174,8 @@ func newMatrix(t *testing.T) *matrix {
 		}
 	}
 	here := identity.Ref{Type: identity.TypeTenant, ID: identity.DefaultTenant}
-	crew, clerk, north := body(identity.TypeGroup, "crew"), body(identity.TypeRole, "clerk"), body(identity.TypeTenant, "north")
+	crew, clerk, north := body(identity.TypeGroup, "crew"), body(identity.TypeRole, "clerk"),
+		body(identity.TypeTenant, "north")
 	r, g := body(identity.TypeRole, "r"), body(identity.TypeGroup, "g")
 	for _, name := range []string{"bo", "none", "other", "right", "all", "roled", "grouped", "far"} {
 		entries = append(entries, &identity.User{Username: name, Password: hash})
@@ -161,7 +192,8 @@ func newMatrix(t *testing.T) *matrix {
 	join(identity.TypeClient, "robot", crew, clerk, north)
 	join(identity.TypeGroup, "crew", clerk, north)
 	join(identity.TypeRole, "clerk", north)
-	if _, err := s.cluster.Execute(t.Context(), identity.Principal{}, &globaltables.SeedIdentity{Entries: entries}); err != nil {
+	if _, err := s.cluster.Execute(t.Context(), identity.Principal{},
+		&globaltables.SeedIdentity{Entries: entries}); err != nil {
 		t.Fatal(err)
 	}
 	return m
@@ -174,10 +206,14 @@ func (m *matrix) populate(ada *testServer) {
 	for range 8 { // each authorized user activates one job
 		ada.start("agent", `{}`)
 	}
-	m.keys["agent"] = ada.must("POST", "/element-instances/search", `{"filter":{"type":"AD_HOC_SUB_PROCESS"}}`).text("items", 0, "elementInstanceKey")
-	m.keys["document"] = ada.sendAs("POST", "/documents", "multipart/form-data; boundary=b", singleFileForm("file")).text("documentId")
-	m.keys["batch"] = ada.must("POST", "/process-instances/cancellation", `{"filter":{"processInstanceKey":"`+ada.start("plain", `{}`)+`"}}`).text("batchOperationKey")
-	m.keys["grant"] = fmt.Sprint(m.server.grant(identity.Ref{Type: identity.TypeClient, ID: "bot"}, contract.ResourceTypeMessage, "a", "READ").Key)
+	m.keys["agent"] = ada.must("POST", "/element-instances/search", `{"filter":{"type":"AD_HOC_SUB_PROCESS"}}`).text(
+		"items", 0, "elementInstanceKey")
+	m.keys["document"] = ada.sendAs("POST", "/documents", "multipart/form-data; boundary=b", singleFileForm("file")).text(
+		"documentId")
+	m.keys["batch"] = ada.must("POST", "/process-instances/cancellation",
+		`{"filter":{"processInstanceKey":"`+ada.start("plain", `{}`)+`"}}`).text("batchOperationKey")
+	m.keys["grant"] = fmt.Sprint(m.server.grant(identity.Ref{Type: identity.TypeClient, ID: "bot"},
+		contract.ResourceTypeMessage, "a", "READ").Key)
 	ada.runScript(`POST /cluster-variables/global {"name":"size","value":1} -> 200
 		POST /cluster-variables/tenants/%3Cdefault%3E {"name":"size","value":1} -> 200
 		POST /global-task-listeners {"id":"watch","type":"t","eventTypes":["creating"]} -> 201`)
@@ -185,7 +221,8 @@ func (m *matrix) populate(ada *testServer) {
 
 // singleFileForm returns a multipart body with one file in the named part.
 func singleFileForm(name string) io.Reader {
-	return strings.NewReader("--b\r\nContent-Disposition: form-data; name=\"" + name + "\"; filename=\"more.form\"\r\nContent-Type: application/json\r\n\r\n{\"id\":\"more\"}\r\n--b--\r\n")
+	return strings.NewReader("--b\r\nContent-Disposition: form-data; name=\"" + name +
+		"\"; filename=\"more.form\"\r\nContent-Type: application/json\r\n\r\n{\"id\":\"more\"}\r\n--b--\r\n")
 }
 
 // as returns a client for one of the matrix's users.
@@ -217,13 +254,20 @@ func (m *matrix) send(op *contract.Operation, principal string) (got testRespons
 		return of[0]
 	})
 	if op.ID == "getGlobalJobStatistics" || op.ID == "getUsageMetrics" {
-		path += "?" + map[string]string{"getGlobalJobStatistics": "from", "getUsageMetrics": "startTime"}[op.ID] + "=2020-01-01T00:00:00Z&" +
+		path += "?" + map[string]string{
+			"getGlobalJobStatistics": "from",
+			"getUsageMetrics":        "startTime",
+		}[op.ID] + "=2020-01-01T00:00:00Z&" +
 			map[string]string{"getGlobalJobStatistics": "to", "getUsageMetrics": "endTime"}[op.ID] + "=2090-01-01T00:00:00Z"
 	}
 	path = expandKeys(m.t, path, m.keys)
 	switch {
 	case op.RequestType == formType:
-		field := map[string]string{"createDeployment": "resources", "createDocument": "file", "createDocuments": "files"}[op.ID]
+		field := map[string]string{
+			"createDeployment": "resources",
+			"createDocument":   "file",
+			"createDocuments":  "files",
+		}[op.ID]
 		got = m.as(principal).sendAs(op.Method, path, "multipart/form-data; boundary=b", singleFileForm(field))
 	case op.RequestType == "":
 		got = m.as(principal).send(op.Method, path, "")
@@ -239,7 +283,8 @@ func (m *matrix) send(op *contract.Operation, principal string) (got testRespons
 func identifiesResource(with identity.Resource, parameter string) bool {
 	switch parameter {
 	case "groupId", "roleId", "tenantId", "mappingRuleId", "username":
-		return strings.EqualFold(strings.NewReplacer("_", "", "Id", "", "name", "").Replace(string(with)), strings.NewReplacer("Id", "", "name", "").Replace(parameter))
+		return strings.EqualFold(strings.NewReplacer("_", "", "Id", "", "name", "").Replace(string(with)),
+			strings.NewReplacer("Id", "", "name", "").Replace(parameter))
 	}
 	return parameter != "clientId"
 }
@@ -256,7 +301,8 @@ func (m *matrix) grantAll(rule identity.Rule, id string) (given []*identity.Auth
 	give := func(owner identity.Ref, id string) {
 		given = append(given, m.server.grant(owner, rule.Resource, id, do...))
 		if rule.Resource == contract.ResourceTypeBatch { // reading items requires permission on their processes
-			given = append(given, m.server.grant(owner, contract.ResourceTypeProcessDefinition, identity.All, "READ_PROCESS_INSTANCE"))
+			given = append(given, m.server.grant(owner, contract.ResourceTypeProcessDefinition, identity.All,
+				"READ_PROCESS_INSTANCE"))
 		}
 	}
 	for _, owner := range wildcardOwners {
@@ -269,7 +315,8 @@ func (m *matrix) grantAll(rule identity.Rule, id string) (given []*identity.Auth
 
 func (m *matrix) revoke(given []*identity.Authorization) {
 	for _, a := range given {
-		_, err := m.server.cluster.Execute(m.t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "ada"}},
+		_, err := m.server.cluster.Execute(m.t.Context(),
+			identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "ada"}},
 			&globaltables.ChangeAuthorization{Change: globaltables.Delete, Authorization: *a})
 		if err != nil {
 			m.t.Fatal(err)
@@ -278,8 +325,10 @@ func (m *matrix) revoke(given []*identity.Authorization) {
 }
 
 // tenantlessResources are the resource types that belong to no tenant.
-var tenantlessResources = []identity.Resource{contract.ResourceTypeAuthorization, contract.ResourceTypeBatch, contract.ResourceTypeDocument, contract.ResourceTypeExpression,
-	contract.ResourceTypeGlobalListener, contract.ResourceTypeGroup, contract.ResourceTypeMappingRule, contract.ResourceTypeRole, contract.ResourceTypeSystem,
+var tenantlessResources = []identity.Resource{contract.ResourceTypeAuthorization, contract.ResourceTypeBatch,
+	contract.ResourceTypeDocument, contract.ResourceTypeExpression,
+	contract.ResourceTypeGlobalListener, contract.ResourceTypeGroup, contract.ResourceTypeMappingRule,
+	contract.ResourceTypeRole, contract.ResourceTypeSystem,
 	contract.ResourceTypeTenant, contract.ResourceTypeUser, contract.ResourceTypeAuditLog}
 
 // TestAuthorizationMatrix calls every operation anonymously, without permission, with permission on another resource,
@@ -288,7 +337,11 @@ var tenantlessResources = []identity.Resource{contract.ResourceTypeAuthorization
 func TestAuthorizationMatrix(t *testing.T) {
 	m := newMatrix(t)
 	cases := 0
-	each := func(run func(op *contract.Operation, rule identity.Rule, expect func(principal string, what string, ok func(testResponse) bool))) {
+	each := func(
+		run func(
+			op *contract.Operation, rule identity.Rule, expect func(principal string, what string, ok func(testResponse) bool),
+		),
+	) {
 		for i := range contract.Operations {
 			op := &contract.Operations[i]
 			rule := identity.RuleOf(op.ID)
@@ -354,7 +407,9 @@ func TestAuthorizationMatrix(t *testing.T) {
 			}
 		}
 		expect("other", "with a permission on another resource", same(nothing))
-		expect("right", "with a permission on the resource", func(a testResponse) bool { return a.status == 200 && !same(nothing)(a) })
+		expect("right", "with a permission on the resource", func(a testResponse) bool {
+			return a.status == 200 && !same(nothing)(a)
+		})
 		expect("roled", "by a role", same(all))
 		expect("grouped", "by a group", same(all))
 		if op.Tag != "User" {
@@ -378,7 +433,9 @@ func TestAuthorizationMatrix(t *testing.T) {
 			expect("ruled", "by a mapping rule", isAllowed)
 		}
 		if strings.HasPrefix(op.ID, "delete") {
-			given = slices.DeleteFunc(given, func(a *identity.Authorization) bool { return m.server.cluster.Directory().Authorization(a.Key) == nil })
+			given = slices.DeleteFunc(given, func(a *identity.Authorization) bool {
+				return m.server.cluster.Directory().Authorization(a.Key) == nil
+			})
 		}
 		m.revoke(given)
 	})
@@ -409,8 +466,10 @@ func TestUnsupportedPermissionsAreRejected(t *testing.T) {
 				continue
 			}
 			rejection++
-			body := fmt.Sprintf(`{"ownerType":"CLIENT","ownerId":"bot","resourceType":%q,"resourceId":"*","permissionTypes":[%q]}`, r, p)
-			if got := s.send("POST", "/authorizations", body); got.status != 400 || !strings.Contains(got.text("detail"), string(p)) {
+			body := fmt.Sprintf(
+				`{"ownerType":"CLIENT","ownerId":"bot","resourceType":%q,"resourceId":"*","permissionTypes":[%q]}`, r, p)
+			if got := s.send("POST", "/authorizations", body); got.status != 400 ||
+				!strings.Contains(got.text("detail"), string(p)) {
 				t.Errorf("%s on %s: %v", p, r, got)
 			}
 		}

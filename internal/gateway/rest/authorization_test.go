@@ -97,10 +97,15 @@ func TestLastAdministratorCannotBeRemoved(t *testing.T) {
 }
 
 // grant creates an authorization without going through HTTP.
-func (s *testServer) grant(owner identity.Ref, with identity.Resource, id string, do ...identity.Permission) *identity.Authorization {
+func (s *testServer) grant(
+	owner identity.Ref, with identity.Resource, id string, do ...identity.Permission,
+) *identity.Authorization {
 	s.t.Helper()
 	v, err := s.cluster.Execute(s.t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "ada"}},
-		&globaltables.ChangeAuthorization{Change: globaltables.Create, Authorization: identity.Authorization{Owner: owner, Resource: with, ID: id, Permissions: do}})
+		&globaltables.ChangeAuthorization{
+			Change:        globaltables.Create,
+			Authorization: identity.Authorization{Owner: owner, Resource: with, ID: id, Permissions: do},
+		})
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -125,7 +130,8 @@ func TestPermissionsApplyPerProcess(t *testing.T) {
 		PATCH /user-tasks/` + task + ` {"changeset":{"priority":7}} -> %[2]s
 		POST /user-tasks/` + task + `/completion {} -> %[2]s
 		POST /process-instances/` + instance + `/cancellation {} -> %[3]s`
-	all := []identity.Permission{"CREATE_PROCESS_INSTANCE", "UPDATE_PROCESS_INSTANCE", "CANCEL_PROCESS_INSTANCE", "UPDATE_USER_TASK"}
+	all := []identity.Permission{"CREATE_PROCESS_INSTANCE", "UPDATE_PROCESS_INSTANCE", "CANCEL_PROCESS_INSTANCE",
+		"UPDATE_USER_TASK"}
 	principal := identity.Ref{Type: identity.TypeUser, ID: "bob"}
 	bob.runScript(fmt.Sprintf(script, "403 on the id of", "403 on the id of", "403 on the id of"))
 	s.grant(principal, contract.ResourceTypeProcessDefinition, "other", all...)
@@ -146,7 +152,8 @@ func TestSearchesOmitUnreadableProcesses(t *testing.T) {
 	s.as("bob").runScript(`
 		POST /process-instances/search {} -> 200 "totalItems":0
 		GET /process-instances/` + secret + ` -> 403`)
-	s.grant(bob, contract.ResourceTypeProcessDefinition, "picking", "READ_PROCESS_INSTANCE", "READ_PROCESS_DEFINITION", "READ_USER_TASK")
+	s.grant(bob, contract.ResourceTypeProcessDefinition, "picking", "READ_PROCESS_INSTANCE", "READ_PROCESS_DEFINITION",
+		"READ_USER_TASK")
 	s.as("bob").runScript(`
 		POST /process-instances/search {} -> 200 "totalItems":1
 		POST /process-definitions/search {} -> 200 "totalItems":1

@@ -37,7 +37,8 @@ func BenchmarkLargeBatchOperation(b *testing.B) {
 		var watching sync.WaitGroup
 		var over atomic.Bool
 		watching.Go(func() {
-			if a := s.send("POST", "/process-instances/cancellation", `{"filter": {"processDefinitionId": "waits"}}`); a.status != 200 {
+			if a := s.send("POST", "/process-instances/cancellation",
+				`{"filter": {"processDefinitionId": "waits"}}`); a.status != 200 {
 				b.Errorf("the batch operation is refused: %v", a)
 			}
 			accepted = time.Since(began)
@@ -82,7 +83,8 @@ func startWaitingInstances(b *testing.B, s *testServer) {
 	for range 50 {
 		all.Go(func() {
 			for created := 0; created < benchmarkInstances/50; {
-				if _, err := s.cluster.Execute(b.Context(), identity.Principal{}, &engine.CreateInstance{ProcessID: "waits", Version: -1}); err != nil {
+				if _, err := s.cluster.Execute(b.Context(), identity.Principal{},
+					&engine.CreateInstance{ProcessID: "waits", Version: -1}); err != nil {
 					time.Sleep(10 * time.Millisecond) // back off under overload
 					continue
 				}
@@ -100,7 +102,8 @@ func startWaitingInstances(b *testing.B, s *testServer) {
 func measureLatencies(b *testing.B, s *testServer, done func() bool) (ms []float64) {
 	for !done() {
 		began := time.Now()
-		if _, err := s.cluster.Execute(b.Context(), identity.Principal{}, &engine.CreateInstance{ProcessID: "nothing", Version: -1, Await: true}); err != nil {
+		if _, err := s.cluster.Execute(b.Context(), identity.Principal{},
+			&engine.CreateInstance{ProcessID: "nothing", Version: -1, Await: true}); err != nil {
 			b.Fatal("a small instance did not end: ", err)
 		}
 		ms = append(ms, float64(time.Since(began).Microseconds())/1000)

@@ -24,13 +24,15 @@ func (s *testServer) awaitBatchOperation(created testResponse) testResponse {
 	if key == "" {
 		s.t.Fatalf("no batch operation was created: %v", created)
 	}
-	s.await("/batch-operations/search", fmt.Sprintf(`{"filter":{"batchOperationKey":%q,"state":{"$in":["COMPLETED","CANCELED"]}}}`, key))
+	s.await("/batch-operations/search",
+		fmt.Sprintf(`{"filter":{"batchOperationKey":%q,"state":{"$in":["COMPLETED","CANCELED"]}}}`, key))
 	return s.must("GET", "/batch-operations/"+key, "")
 }
 
 func expectCounts(t *testing.T, batch testResponse, total, completed, failed int) {
 	t.Helper()
-	got := fmt.Sprintf("%v %v %v", batch.at("operationsTotalCount"), batch.at("operationsCompletedCount"), batch.at("operationsFailedCount"))
+	got := fmt.Sprintf("%v %v %v", batch.at("operationsTotalCount"), batch.at("operationsCompletedCount"),
+		batch.at("operationsFailedCount"))
 	if got != fmt.Sprintf("%v %v %v", total, completed, failed) {
 		t.Errorf("want %d items, %d completed, %d failed: %v", total, completed, failed, batch)
 	}
@@ -47,27 +49,37 @@ func TestBatchOperations(t *testing.T) {
 	expectProblem(t, s.send("POST", "/process-instances/cancellation", `{"filter":{}}`), 400, "INVALID_ARGUMENT", "filter")
 
 	s.send("POST", "/process-instances/"+keys[0]+"/cancellation", `{}`)
-	batch := s.awaitBatchOperation(s.must("POST", "/process-instances/cancellation", `{"filter":{"processDefinitionId":"onboarding"}}`))
+	batch := s.awaitBatchOperation(s.must("POST", "/process-instances/cancellation",
+		`{"filter":{"processDefinitionId":"onboarding"}}`))
 	expectCounts(t, batch, 149, 149, 0)
-	if n := s.must("POST", "/process-instances/search", `{"filter":{"state":"ACTIVE"}}`).at("page", "totalItems"); fmt.Sprint(n) != "1" {
+	if n := s.must("POST", "/process-instances/search", `{"filter":{"state":"ACTIVE"}}`).at("page",
+		"totalItems"); fmt.Sprint(n) != "1" {
 		t.Errorf("%v instances are active, want the one outside the filter", n)
 	}
-	items := s.must("POST", "/batch-operation-items/search", fmt.Sprintf(`{"filter":{"batchOperationKey":%q,"processInstanceKey":%q}}`, batch.text("batchOperationKey"), keys[7]))
+	items := s.must("POST", "/batch-operation-items/search",
+		fmt.Sprintf(`{"filter":{"batchOperationKey":%q,"processInstanceKey":%q}}`, batch.text("batchOperationKey"), keys[7]))
 	if items.text("items", 0, "state") != "COMPLETED" || items.text("items", 0, "itemKey") != keys[7] {
 		t.Errorf("the item of %s is %v", keys[7], items)
 	}
 
-	touched := s.must("POST", "/process-instances/search", fmt.Sprintf(`{"filter":{"batchOperationKey":%q,"processInstanceKey":{"$in":[%q,%q]}}}`, batch.text("batchOperationKey"), keys[0], keys[7]))
+	touched := s.must("POST", "/process-instances/search",
+		fmt.Sprintf(`{"filter":{"batchOperationKey":%q,"processInstanceKey":{"$in":[%q,%q]}}}`,
+			batch.text("batchOperationKey"), keys[0], keys[7]))
 	if touched.text("items", 0, "processInstanceKey") != keys[7] || touched.at("items", 1) != nil {
 		t.Errorf("the batch operation has worked on %v", touched)
 	}
 
-	expectProblem(t, s.send("POST", "/batch-operations/"+batch.text("batchOperationKey")+"/suspension", ``), 404, "NOT_FOUND")
-	expectCounts(t, s.awaitBatchOperation(s.must("POST", "/process-instances/modification", `{"filter":{"processDefinitionId":"agent"},"moveInstructions":[{"sourceElementId":"nothing","targetElementId":"tools"}]}`)), 1, 0, 1)
-	expectCounts(t, s.awaitBatchOperation(s.must("POST", "/process-instances/deletion", `{"filter":{"processDefinitionId":"onboarding"}}`)), 150, 150, 0)
+	expectProblem(t, s.send("POST", "/batch-operations/"+batch.text("batchOperationKey")+"/suspension", ``), 404,
+		"NOT_FOUND")
+	expectCounts(t, s.awaitBatchOperation(s.must("POST", "/process-instances/modification",
+		`{"filter":{"processDefinitionId":"agent"},"moveInstructions":[{"sourceElementId":"nothing",`+
+			`"targetElementId":"tools"}]}`)), 1, 0, 1)
+	expectCounts(t, s.awaitBatchOperation(s.must("POST", "/process-instances/deletion",
+		`{"filter":{"processDefinitionId":"onboarding"}}`)), 150, 150, 0)
 	expectProblem(t, s.send("GET", "/process-instances/"+keys[3], ""), 404, "NOT_FOUND")
 
-	agent := s.must("POST", "/process-definitions/search", `{"filter":{"processDefinitionId":"agent"}}`).text("items", 0, "processDefinitionKey")
+	agent := s.must("POST", "/process-definitions/search", `{"filter":{"processDefinitionId":"agent"}}`).text("items", 0,
+		"processDefinitionKey")
 	s.awaitBatchOperation(s.must("POST", "/process-instances/cancellation", `{"filter":{"processDefinitionId":"agent"}}`))
 	deleted := s.must("POST", "/resources/"+agent+"/deletion", `{"deleteHistory":true}`)
 	expectCounts(t, s.awaitBatchOperation(testResponse{200, deleted.at("batchOperation")}), 1, 1, 0)
@@ -86,7 +98,8 @@ func TestBatchOperationChecksPermissionPerItem(t *testing.T) {
 	s.grant(principal, contract.ResourceTypeProcessDefinition, identity.All, "READ_PROCESS_INSTANCE")
 	s.grant(principal, contract.ResourceTypeProcessDefinition, "plain", "READ_PROCESS_DEFINITION")
 	cancelAll := func() testResponse {
-		return bob.awaitBatchOperation(bob.must("POST", "/process-instances/cancellation", `{"filter":{"processDefinitionId":"plain"}}`))
+		return bob.awaitBatchOperation(bob.must("POST", "/process-instances/cancellation",
+			`{"filter":{"processDefinitionId":"plain"}}`))
 	}
 	expectCounts(t, cancelAll(), 1, 0, 1)
 	if now := ada.must("GET", "/process-instances/"+instance, "").text("state"); now != "ACTIVE" {
@@ -105,8 +118,10 @@ func TestBatchOperationFailsWhenSearchFails(t *testing.T) {
 	ada.deploy("plain.bpmn")
 	instance := ada.start("plain", `{}`)
 
-	ctx, cancel := context.WithCancel(context.WithValue(t.Context(), requestKey{}, requestInfo{principal: identity.Principal{Ref: bob}}))
-	_, err := NewAPI(s.cluster, APIOptions{}).batches().createWithFinder(ctx, &batchop.Create{Type: record.BatchCancel}, search.Query{Conditions: []search.Condition{equals("state", "ACTIVE")}},
+	ctx, cancel := context.WithCancel(context.WithValue(t.Context(), requestKey{},
+		requestInfo{principal: identity.Principal{Ref: bob}}))
+	_, err := NewAPI(s.cluster, APIOptions{}).batches().createWithFinder(ctx, &batchop.Create{Type: record.BatchCancel},
+		search.Query{Conditions: []search.Condition{equals("state", "ACTIVE")}},
 		func(context.Context, search.Query, int64) ([]batchop.Item, string, error) {
 			cancel()
 			return nil, "", errors.New("the read model is gone")
@@ -125,7 +140,8 @@ func TestBatchOperationAddsItemsInPages(t *testing.T) {
 	s := open(t, cluster.Options{Partitions: 2}, APIOptions{})
 	s.deploy("plain.bpmn")
 	for range 2*itemPageSize + 1 {
-		if _, err := s.cluster.Execute(t.Context(), identity.Principal{}, &engine.CreateInstance{ProcessID: "plain", Version: -1}); err != nil {
+		if _, err := s.cluster.Execute(t.Context(), identity.Principal{},
+			&engine.CreateInstance{ProcessID: "plain", Version: -1}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -133,7 +149,8 @@ func TestBatchOperationAddsItemsInPages(t *testing.T) {
 	if _, err := s.cluster.Settle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	expectCounts(t, s.must("GET", "/batch-operations/"+created.text("batchOperationKey"), ""), 2*itemPageSize+1, 2*itemPageSize+1, 0)
+	expectCounts(t, s.must("GET", "/batch-operations/"+created.text("batchOperationKey"), ""), 2*itemPageSize+1,
+		2*itemPageSize+1, 0)
 }
 
 func TestBatchOperationRetriesAfterOverload(t *testing.T) {
@@ -143,7 +160,8 @@ func TestBatchOperationRetriesAfterOverload(t *testing.T) {
 	task := s.taskOf(s.start("plain", `{}`))
 	var resume func()
 	searches := 0
-	created, err := NewAPI(s.cluster, APIOptions{}).batches().createWithFinder(t.Context(), &batchop.Create{Type: record.BatchCancel}, search.Query{Conditions: []search.Condition{equals("state", "ACTIVE")}},
+	created, err := NewAPI(s.cluster, APIOptions{}).batches().createWithFinder(t.Context(),
+		&batchop.Create{Type: record.BatchCancel}, search.Query{Conditions: []search.Condition{equals("state", "ACTIVE")}},
 		func(context.Context, search.Query, int64) ([]batchop.Item, string, error) {
 			items := []batchop.Item{{Key: engine.Key(1, 1<<40)}}
 			switch searches++; searches {
@@ -176,9 +194,12 @@ func TestBatchOperationHidesUnreadableItems(t *testing.T) {
 	principal := identity.Ref{Type: identity.TypeUser, ID: "bob"}
 	s.grant(principal, contract.ResourceTypeBatch, identity.All, "READ")
 	s.grant(principal, contract.ResourceTypeProcessDefinition, "plain", "READ_PROCESS_INSTANCE")
-	form := "--b\r\nContent-Disposition: form-data; name=\"tenantId\"\r\n\r\n<default>\r\n--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"a.bpmn\"\r\n\r\n" + simpleProcesses +
-		"\r\n--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"b.bpmn\"\r\n\r\n" + strings.ReplaceAll(strings.ReplaceAll(simpleProcesses, `"waits"`, `"plain"`), `"nothing"`, `"none"`) + "\r\n--b--\r\n"
-	if a := ada.sendAs("POST", "/deployments", "multipart/form-data; boundary=b", strings.NewReader(form)); a.status != 200 {
+	form := "--b\r\nContent-Disposition: form-data; name=\"tenantId\"\r\n\r\n<default>\r\n--b\r\nContent-Disposition: " +
+		"form-data; name=\"resources\"; filename=\"a.bpmn\"\r\n\r\n" + simpleProcesses +
+		"\r\n--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"b.bpmn\"\r\n\r\n" + strings.ReplaceAll(
+		strings.ReplaceAll(simpleProcesses, `"waits"`, `"plain"`), `"nothing"`, `"none"`) + "\r\n--b--\r\n"
+	if a := ada.sendAs("POST", "/deployments", "multipart/form-data; boundary=b",
+		strings.NewReader(form)); a.status != 200 {
 		t.Fatal(a)
 	}
 	for _, process := range []string{"waits", "waits", "plain"} {
@@ -190,9 +211,11 @@ func TestBatchOperationHidesUnreadableItems(t *testing.T) {
 		sees int
 	}{{ada, 3}, {bob, 1}, {eve, 0}} {
 		expectCounts(t, c.who.must("GET", "/batch-operations/"+batch.text("batchOperationKey"), ""), c.sees, c.sees, 0)
-		expectCounts(t, testResponse{200, c.who.must("POST", "/batch-operations/search", `{}`).at("items", 0)}, c.sees, c.sees, 0)
+		expectCounts(t, testResponse{200, c.who.must("POST", "/batch-operations/search", `{}`).at("items", 0)}, c.sees,
+			c.sees, 0)
 		items := c.who.must("POST", "/batch-operation-items/search", `{"page":{"limit":1}}`)
-		if fmt.Sprint(items.at("page", "totalItems")) != fmt.Sprint(c.sees) || (items.at("page", "endCursor") == nil) != (c.sees == 0) {
+		if fmt.Sprint(items.at("page", "totalItems")) != fmt.Sprint(c.sees) ||
+			(items.at("page", "endCursor") == nil) != (c.sees == 0) {
 			t.Errorf("want a page of %d items: %v", c.sees, items)
 		}
 	}
@@ -211,7 +234,8 @@ func TestBatchOperationResumesSearchAfterRestart(t *testing.T) {
 	ada.deploy("plain.bpmn", "agent.bpmn")
 	start := func(id string, n int) {
 		for range n {
-			if _, err := s.cluster.Execute(t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: "ada"}}, &engine.CreateInstance{ProcessID: id, Version: -1}); err != nil {
+			if _, err := s.cluster.Execute(t.Context(), identity.Principal{Ref: identity.Ref{Type: identity.TypeUser,
+				ID: "ada"}}, &engine.CreateInstance{ProcessID: id, Version: -1}); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -222,7 +246,9 @@ func TestBatchOperationResumesSearchAfterRestart(t *testing.T) {
 
 	ctx := context.WithValue(t.Context(), requestKey{}, requestInfo{principal: identity.Principal{Ref: bob}})
 	api, pages, searching := NewAPI(s.cluster, APIOptions{}), 0, make(chan struct{})
-	created, err := api.batches().createWithFinder(ctx, &batchop.Create{Type: record.BatchCancel}, search.Query{Conditions: []search.Condition{equals("state", "ACTIVE"), equals("hasIncident", false)}},
+	created, err := api.batches().createWithFinder(ctx, &batchop.Create{Type: record.BatchCancel}, search.Query{
+		Conditions: []search.Condition{equals("state", "ACTIVE"), equals("hasIncident", false)},
+	},
 		func(ctx context.Context, q search.Query, newest int64) ([]batchop.Item, string, error) {
 			if pages++; pages == 1 {
 				return api.batches().finderFor(record.BatchCancel)(ctx, q, newest)
@@ -257,8 +283,10 @@ func TestBatchOperationResumesSearchAfterRestart(t *testing.T) {
 	}
 	items := ada.must("POST", "/batch-operation-items/search", `{"filter":{"state":"COMPLETED"}}`)
 	remaining := ada.must("POST", "/process-instances/search", `{"filter":{"state":"ACTIVE"}}`)
-	if fmt.Sprintf("%v %v", items.at("page", "totalItems"), remaining.at("page", "totalItems")) != fmt.Sprintf("%v %v", all, 2) {
-		t.Errorf("%v items are completed and %v instances left, want %d and 2", items.at("page", "totalItems"), remaining.at("page", "totalItems"), all)
+	if fmt.Sprintf("%v %v", items.at("page", "totalItems"), remaining.at("page", "totalItems")) != fmt.Sprintf("%v %v",
+		all, 2) {
+		t.Errorf("%v items are completed and %v instances left, want %d and 2",
+			items.at("page", "totalItems"), remaining.at("page", "totalItems"), all)
 	}
 }
 
@@ -274,7 +302,8 @@ func TestBatchOperationSuspendResumeCancel(t *testing.T) {
 		return key
 	}
 	searching, resume, pages := make(chan struct{}), make(chan struct{}), 0
-	created, err := NewAPI(s.cluster, APIOptions{}).batches().createWithFinder(t.Context(), &batchop.Create{Type: record.BatchCancel}, search.Query{Conditions: []search.Condition{equals("state", "ACTIVE")}},
+	created, err := NewAPI(s.cluster, APIOptions{}).batches().createWithFinder(t.Context(),
+		&batchop.Create{Type: record.BatchCancel}, search.Query{Conditions: []search.Condition{equals("state", "ACTIVE")}},
 		func(ctx context.Context, _ search.Query, _ int64) ([]batchop.Item, string, error) {
 			if pages++; pages == 1 {
 				return []batchop.Item{{Key: key(first)}}, "more", nil

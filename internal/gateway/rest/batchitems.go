@@ -47,7 +47,11 @@ type itemFinder func(ctx context.Context, q search.Query, newest int64) (items [
 func (bh batchHandlers) finderFor(kind string) itemFinder {
 	switch kind {
 	case record.BatchCancel:
-		return bh.instanceFinder(equals("state", "ACTIVE"), search.Condition{Field: "parentProcessInstanceKey", Op: search.Exists, Values: []any{false}})
+		return bh.instanceFinder(equals("state", "ACTIVE"), search.Condition{
+			Field:  "parentProcessInstanceKey",
+			Op:     search.Exists,
+			Values: []any{false},
+		})
 	case record.BatchResolve:
 		return bh.incidentFinder(bh.instanceFinder(equals("state", "ACTIVE"), equals("hasIncident", true)))
 	case record.BatchDelete:
@@ -105,7 +109,8 @@ func (bh batchHandlers) resumeSearches(open []batchop.PendingSearch) {
 	for _, o := range open {
 		s, err := decodeItemSearch(o.Cursor)
 		if err != nil { // the creation was never acknowledged, or a newer version wrote the cursor
-			bh.api.options.Logger.Warn("The item search of a batch operation cannot be resumed.", "batchOperation", o.Batch, "error", err)
+			bh.api.options.Logger.Warn("The item search of a batch operation cannot be resumed.", "batchOperation", o.Batch,
+				"error", err)
 			bh.api.cluster.Behind(func(ctx context.Context) { bh.abandon(ctx, o.Batch) })
 			continue
 		}
@@ -234,7 +239,10 @@ func (bh batchHandlers) addNextPage(ctx context.Context, s *itemSearch) error {
 }
 
 // searchItemPage runs a search and converts one page of results to items.
-func searchItemPage[R any](ctx context.Context, a *API, q search.Query, run func(context.Context, search.Query) (search.Result[R], error), toItem func(*R) batchop.Item) ([]batchop.Item, string, error) {
+func searchItemPage[R any](
+	ctx context.Context, a *API, q search.Query, run func(context.Context, search.Query) (search.Result[R], error),
+	toItem func(*R) batchop.Item,
+) ([]batchop.Item, string, error) {
 	q.Page.Limit = itemPageSize
 	page, items, err := runSearch(ctx, a, q, run, toItem)
 	if err != nil || len(items) < itemPageSize {
@@ -251,15 +259,25 @@ func (bh batchHandlers) instanceFinder(needs ...search.Condition) itemFinder {
 			q.Conditions = append(q.Conditions, search.Condition{Field: "startDate", Op: search.Lte, Values: []any{newest}})
 		}
 		q.Sort = []search.SortField{{Field: "startDate"}} // index order, so all pages cost the same
-		return searchItemPage(ctx, bh.api, q, bh.api.view(ctx).ProcessInstances, func(r *record.ProcessInstance) batchop.Item {
-			return batchop.Item{Key: r.Key, ProcessInstance: r.Key, RootInstance: r.RootKey, TenantID: r.TenantID, DefinitionID: r.Definition.ID}
-		})
+		return searchItemPage(ctx, bh.api, q, bh.api.view(ctx).ProcessInstances,
+			func(r *record.ProcessInstance) batchop.Item {
+				return batchop.Item{
+					Key:             r.Key,
+					ProcessInstance: r.Key,
+					RootInstance:    r.RootKey,
+					TenantID:        r.TenantID,
+					DefinitionID:    r.Definition.ID,
+				}
+			})
 	}
 }
 
 // newestStart returns the latest start time of any process instance. With a pinned clock it can be in the future.
 func (bh batchHandlers) newestStart(ctx context.Context) (int64, error) {
-	found, err := bh.api.unrestricted.ProcessInstances(ctx, search.Query{Sort: []search.SortField{{Field: "startDate", Desc: true}}, Page: search.Page{Limit: 1}})
+	found, err := bh.api.unrestricted.ProcessInstances(ctx, search.Query{
+		Sort: []search.SortField{{Field: "startDate", Desc: true}},
+		Page: search.Page{Limit: 1},
+	})
 	if err != nil || len(found.Items) == 0 {
 		return 0, err
 	}
@@ -267,10 +285,19 @@ func (bh batchHandlers) newestStart(ctx context.Context) (int64, error) {
 }
 
 // findDecisionInstances is the item finder for decision instances.
-func (bh batchHandlers) findDecisionInstances(ctx context.Context, q search.Query, _ int64) ([]batchop.Item, string, error) {
-	return searchItemPage(ctx, bh.api, q, bh.api.view(ctx).DecisionInstances, func(r *record.DecisionInstance) batchop.Item {
-		return batchop.Item{Key: r.Key, ProcessInstance: r.ProcessInstanceKey, RootInstance: r.RootProcessInstance, TenantID: r.TenantID, DefinitionID: r.DefinitionID}
-	})
+func (bh batchHandlers) findDecisionInstances(
+	ctx context.Context, q search.Query, _ int64,
+) ([]batchop.Item, string, error) {
+	return searchItemPage(ctx, bh.api, q, bh.api.view(ctx).DecisionInstances,
+		func(r *record.DecisionInstance) batchop.Item {
+			return batchop.Item{
+				Key:             r.Key,
+				ProcessInstance: r.ProcessInstanceKey,
+				RootInstance:    r.RootProcessInstance,
+				TenantID:        r.TenantID,
+				DefinitionID:    r.DefinitionID,
+			}
+		})
 }
 
 // incidentFinder returns a finder for the active incidents of the process instances that instances finds.
@@ -286,7 +313,11 @@ func (bh batchHandlers) incidentFinder(instances itemFinder) itemFinder {
 		for _, t := range in {
 			keys = append(keys, t.Key)
 		}
-		of := search.Query{Conditions: []search.Condition{equals("state", "ACTIVE"), {Field: "processInstanceKey", Op: search.In, Values: keys}}, Page: search.Page{Limit: itemPageSize}}
+		of := search.Query{
+			Conditions: []search.Condition{equals("state", "ACTIVE"),
+				{Field: "processInstanceKey", Op: search.In, Values: keys}},
+			Page: search.Page{Limit: itemPageSize},
+		}
 		var items []batchop.Item
 		for {
 			result, err := bh.api.view(ctx).Incidents(ctx, of)
@@ -294,7 +325,13 @@ func (bh batchHandlers) incidentFinder(instances itemFinder) itemFinder {
 				return nil, "", searchProblem(err)
 			}
 			for _, r := range result.Items {
-				items = append(items, batchop.Item{Key: r.Key, ProcessInstance: r.ProcessInstance, RootInstance: r.RootInstance, TenantID: r.TenantID, DefinitionID: r.DefinitionID})
+				items = append(items, batchop.Item{
+					Key:             r.Key,
+					ProcessInstance: r.ProcessInstance,
+					RootInstance:    r.RootInstance,
+					TenantID:        r.TenantID,
+					DefinitionID:    r.DefinitionID,
+				})
 			}
 			if len(result.Items) < itemPageSize {
 				return items, end, nil

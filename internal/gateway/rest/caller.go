@@ -27,14 +27,19 @@ func (a *API) identify(r *http.Request) (principal identity.Principal, claims id
 		principal, problem = a.passwords.authenticate(r)
 		return principal, nil, problem
 	case !strings.EqualFold(scheme, "Bearer"):
-		return principal, nil, a.unauthorized("the Authorization header must use the Bearer scheme with a token from the identity provider")
+		return principal, nil, a.unauthorized(
+			"the Authorization header must use the Bearer scheme with a token from the identity provider")
 	}
 	claims, err := a.options.Provider.Verify(r.Context(), strings.TrimSpace(token))
 	switch {
 	case errors.Is(err, oidc.ErrUnreachable):
 		a.logProviderOutage("A token could not be checked.", err)
-		return principal, nil, &Problem{Status: http.StatusServiceUnavailable, Title: "UNAVAILABLE", RetryAfter: 5 * time.Second,
-			Detail: "the token cannot be verified because the identity provider is unreachable; nothing was executed"}
+		return principal, nil, &Problem{
+			Status:     http.StatusServiceUnavailable,
+			Title:      "UNAVAILABLE",
+			RetryAfter: 5 * time.Second,
+			Detail:     "the token cannot be verified because the identity provider is unreachable; nothing was executed",
+		}
 	case err != nil:
 		return principal, nil, a.unauthorized("the token is invalid: " + err.Error())
 	}
@@ -62,7 +67,9 @@ func (a *API) logProviderOutage(message string, err error) {
 
 // principalFromClaims returns the principal that a token identifies. Browser logins set isUser, which ignores the
 // client claim.
-func (a *API) principalFromClaims(claims identity.Claims, isUser bool) (principal identity.Principal, _ identity.Claims, _ *Problem) {
+func (a *API) principalFromClaims(
+	claims identity.Claims, isUser bool,
+) (principal identity.Principal, _ identity.Claims, _ *Problem) {
 	c := a.options.Provider.Config()
 	user, client := claims.Value(c.UsernameClaim), ""
 	if c.ClientClaim != "" && !isUser {
@@ -108,7 +115,12 @@ func (a *API) unauthorized(detail string) *Problem {
 	if a.options.Provider == nil {
 		return unauthorized(detail)
 	}
-	return &Problem{Status: http.StatusUnauthorized, Title: TitleUnauthorized, Detail: detail, Challenge: `Bearer realm="tutti"`}
+	return &Problem{
+		Status:    http.StatusUnauthorized,
+		Title:     TitleUnauthorized,
+		Detail:    detail,
+		Challenge: `Bearer realm="tutti"`,
+	}
 }
 
 // rejectExternallyManaged rejects operations on users and groups that the identity provider manages.
@@ -116,9 +128,11 @@ func (a *API) rejectExternallyManaged(op *contract.Operation) *Problem {
 	switch {
 	case a.options.Provider == nil:
 	case op.Tag == "User" || op.ID == "createAdminUser":
-		return problemf(http.StatusForbidden, TitleForbidden, "users are managed by the identity provider, not by this cluster")
+		return problemf(http.StatusForbidden, TitleForbidden,
+			"users are managed by the identity provider, not by this cluster")
 	case op.Tag == "Group" && a.options.Provider.Config().GroupsClaim != "":
-		return problemf(http.StatusForbidden, TitleForbidden, "groups are managed by the identity provider, not by this cluster")
+		return problemf(http.StatusForbidden, TitleForbidden,
+			"groups are managed by the identity provider, not by this cluster")
 	}
 	return nil
 }

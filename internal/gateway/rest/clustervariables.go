@@ -13,16 +13,24 @@ import (
 
 // registerClusterVariables sets the handlers for global and tenant-scoped cluster variables.
 func (a *API) registerClusterVariables(h *contract.Handlers) {
-	h.CreateGlobalClusterVariable = func(ctx context.Context, in *contract.CreateGlobalClusterVariableInput) (*contract.ClusterVariableResult, error) {
+	h.CreateGlobalClusterVariable = func(
+		ctx context.Context, in *contract.CreateGlobalClusterVariableInput,
+	) (*contract.ClusterVariableResult, error) {
 		return a.changeClusterVariable(ctx, globaltables.Create, "", in.Body.Name, in.Body.Value)
 	}
-	h.CreateTenantClusterVariable = func(ctx context.Context, in *contract.CreateTenantClusterVariableInput) (*contract.ClusterVariableResult, error) {
+	h.CreateTenantClusterVariable = func(
+		ctx context.Context, in *contract.CreateTenantClusterVariableInput,
+	) (*contract.ClusterVariableResult, error) {
 		return a.changeClusterVariable(ctx, globaltables.Create, in.TenantID, in.Body.Name, in.Body.Value)
 	}
-	h.UpdateGlobalClusterVariable = func(ctx context.Context, in *contract.UpdateGlobalClusterVariableInput) (*contract.ClusterVariableResult, error) {
+	h.UpdateGlobalClusterVariable = func(
+		ctx context.Context, in *contract.UpdateGlobalClusterVariableInput,
+	) (*contract.ClusterVariableResult, error) {
 		return a.changeClusterVariable(ctx, globaltables.Update, "", in.Name, in.Body.Value)
 	}
-	h.UpdateTenantClusterVariable = func(ctx context.Context, in *contract.UpdateTenantClusterVariableInput) (*contract.ClusterVariableResult, error) {
+	h.UpdateTenantClusterVariable = func(
+		ctx context.Context, in *contract.UpdateTenantClusterVariableInput,
+	) (*contract.ClusterVariableResult, error) {
 		return a.changeClusterVariable(ctx, globaltables.Update, in.TenantID, in.Name, in.Body.Value)
 	}
 	h.DeleteGlobalClusterVariable = func(ctx context.Context, in *contract.DeleteGlobalClusterVariableInput) error {
@@ -33,22 +41,31 @@ func (a *API) registerClusterVariables(h *contract.Handlers) {
 		_, err := a.changeClusterVariable(ctx, globaltables.Delete, in.TenantID, in.Name, nil)
 		return err
 	}
-	h.GetGlobalClusterVariable = func(ctx context.Context, in *contract.GetGlobalClusterVariableInput) (*contract.ClusterVariableResult, error) {
+	h.GetGlobalClusterVariable = func(
+		ctx context.Context, in *contract.GetGlobalClusterVariableInput,
+	) (*contract.ClusterVariableResult, error) {
 		return a.getClusterVariable(ctx, "", in.Name)
 	}
-	h.GetTenantClusterVariable = func(ctx context.Context, in *contract.GetTenantClusterVariableInput) (*contract.ClusterVariableResult, error) {
+	h.GetTenantClusterVariable = func(
+		ctx context.Context, in *contract.GetTenantClusterVariableInput,
+	) (*contract.ClusterVariableResult, error) {
 		return a.getClusterVariable(ctx, in.TenantID, in.Name)
 	}
-	h.SearchClusterVariables = func(ctx context.Context, in *contract.SearchClusterVariablesInput) (*contract.ClusterVariableSearchQueryResult, error) {
+	h.SearchClusterVariables = func(
+		ctx context.Context, in *contract.SearchClusterVariablesInput,
+	) (*contract.ClusterVariableSearchQueryResult, error) {
 		whole := !in.TruncateValues.Or(true)
-		page, items, err := runSearch(ctx, a, search.FromRequest(&in.Body), func(ctx context.Context, q search.Query) (search.Result[record.ClusterVariable], error) {
-			return a.view(ctx).ClusterVariables(ctx, q, whole)
-		}, clusterVariableConverter(whole))
+		page, items, err := runSearch(ctx, a, search.FromRequest(&in.Body),
+			func(ctx context.Context, q search.Query) (search.Result[record.ClusterVariable], error) {
+				return a.view(ctx).ClusterVariables(ctx, q, whole)
+			}, clusterVariableConverter(whole))
 		return &contract.ClusterVariableSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
-func (a *API) changeClusterVariable(ctx context.Context, change globaltables.Change, tenant, name string, value contract.JSON) (*contract.ClusterVariableResult, error) {
+func (a *API) changeClusterVariable(
+	ctx context.Context, change globaltables.Change, tenant, name string, value contract.JSON,
+) (*contract.ClusterVariableResult, error) {
 	cmd := &globaltables.ChangeClusterVariable{Change: change, Tenant: tenant, Name: name, Value: bytes.Clone(value)}
 	changed, err := execute[*record.ClusterVariable](ctx, a, cmd)
 	if err != nil || changed == nil {
@@ -69,7 +86,8 @@ func (a *API) getClusterVariable(ctx context.Context, tenant, name string) (*con
 		if tenant != "" {
 			where = "in the scope of the tenant '" + tenant + "'"
 		}
-		return nil, problemf(http.StatusNotFound, TitleNotFound, "expected to find a cluster variable with the name '%s' %s, but there is none", name, where)
+		return nil, problemf(http.StatusNotFound, TitleNotFound,
+			"expected to find a cluster variable with the name '%s' %s, but there is none", name, where)
 	}
 	if err != nil {
 		return nil, searchProblem(err)
@@ -85,13 +103,22 @@ func scopeOf(tenant string) contract.ClusterVariableScope {
 }
 
 func toClusterVariable(r *record.ClusterVariable) *contract.ClusterVariableResult {
-	return &contract.ClusterVariableResult{Name: r.Name, Value: string(r.Value), Scope: scopeOf(r.TenantID), TenantID: contract.NonZero(r.TenantID)}
+	return &contract.ClusterVariableResult{
+		Name:     r.Name,
+		Value:    string(r.Value),
+		Scope:    scopeOf(r.TenantID),
+		TenantID: contract.NonZero(r.TenantID),
+	}
 }
 
 // clusterVariableConverter returns a converter for search results that truncates long values unless whole is set.
 func clusterVariableConverter(whole bool) func(*record.ClusterVariable) contract.ClusterVariableSearchResult {
 	return func(r *record.ClusterVariable) contract.ClusterVariableSearchResult {
-		out := contract.ClusterVariableSearchResult{Name: r.Name, Scope: scopeOf(r.TenantID), TenantID: contract.NonZero(r.TenantID)}
+		out := contract.ClusterVariableSearchResult{
+			Name:     r.Name,
+			Scope:    scopeOf(r.TenantID),
+			TenantID: contract.NonZero(r.TenantID),
+		}
 		if whole {
 			out.Value = string(r.Value)
 		} else {

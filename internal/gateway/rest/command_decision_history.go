@@ -23,15 +23,19 @@ func (bh batchHandlers) registerDecisionHistory(h *contract.Handlers) {
 // deleteDecisionInstance deletes all decision instances of one evaluation, page by page.
 func (bh batchHandlers) deleteDecisionInstance(ctx context.Context, in *contract.DeleteDecisionInstanceInput) error {
 	key := int64(in.DecisionEvaluationKey)
-	q := search.Query{Conditions: []search.Condition{equals("decisionEvaluationKey", key)}, Page: search.Page{Limit: decisionDeletionPageSize}}
+	q := search.Query{
+		Conditions: []search.Condition{equals("decisionEvaluationKey", key)},
+		Page:       search.Page{Limit: decisionDeletionPageSize},
+	}
 	for first := true; ; first = false {
 		cmd := &engine.DeleteDecisionHistory{}
-		_, keys, err := runSearch(ctx, bh.api, q, bh.api.lookupView(ctx).DecisionInstances, func(r *record.DecisionInstance) int64 {
-			if !slices.Contains(cmd.Decisions, r.DefinitionID) {
-				cmd.Decisions = append(cmd.Decisions, r.DefinitionID)
-			}
-			return r.Key
-		})
+		_, keys, err := runSearch(ctx, bh.api, q, bh.api.lookupView(ctx).DecisionInstances,
+			func(r *record.DecisionInstance) int64 {
+				if !slices.Contains(cmd.Decisions, r.DefinitionID) {
+					cmd.Decisions = append(cmd.Decisions, r.DefinitionID)
+				}
+				return r.Key
+			})
 		if err == nil && first && len(keys) == 0 {
 			err = searchProblem(describeNotFound(search.ErrNotFound, "decision evaluation", key))
 		}
@@ -46,7 +50,9 @@ func (bh batchHandlers) deleteDecisionInstance(ctx context.Context, in *contract
 }
 
 // deleteDecisionInstances starts a batch operation that deletes the matching decision instances.
-func (bh batchHandlers) deleteDecisionInstances(ctx context.Context, in *contract.DeleteDecisionInstancesBatchOperationInput) (*contract.BatchOperationCreatedResult, error) {
+func (bh batchHandlers) deleteDecisionInstances(
+	ctx context.Context, in *contract.DeleteDecisionInstancesBatchOperationInput,
+) (*contract.BatchOperationCreatedResult, error) {
 	q := search.FromRequest(&contract.DecisionInstanceSearchQuery{Filter: &in.Body.Filter})
 	return bh.create(ctx, &batchop.Create{Type: record.BatchDeleteDecisions}, q)
 }

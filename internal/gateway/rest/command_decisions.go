@@ -14,7 +14,9 @@ import (
 
 // registerEvaluations sets the handlers that evaluate decisions and expressions.
 func (a *API) registerEvaluations(h *contract.Handlers) {
-	h.EvaluateDecision = func(ctx context.Context, in *contract.EvaluateDecisionInput) (*contract.EvaluateDecisionResult, error) {
+	h.EvaluateDecision = func(
+		ctx context.Context, in *contract.EvaluateDecisionInput,
+	) (*contract.EvaluateDecisionResult, error) {
 		b := &in.Body
 		cmd := &engine.EvaluateDecision{Key: int64(b.DecisionDefinitionKey.Value()), ID: b.DecisionDefinitionID.Value(),
 			Variables: cloneVariables(b.Variables), Tenant: b.TenantID.Value()}
@@ -29,17 +31,33 @@ func (a *API) registerEvaluations(h *contract.Handlers) {
 
 func decisionResult(e *engine.Evaluated) *contract.EvaluateDecisionResult {
 	d := e.Decision
-	out := &contract.EvaluateDecisionResult{DecisionDefinitionID: d.ID, DecisionDefinitionKey: contract.DecisionDefinitionKey(d.Key),
-		DecisionDefinitionName: d.Name, DecisionDefinitionVersion: d.Version, DecisionEvaluationKey: contract.DecisionEvaluationKey(e.Key),
-		DecisionInstanceKey: contract.DecisionInstanceKey(e.Key), DecisionRequirementsID: d.RequirementsID,
-		DecisionRequirementsKey: contract.DecisionRequirementsKey(d.RequirementsKey), Output: string(e.Output), TenantID: d.TenantID,
-		FailureMessage: contract.NonZero(e.Failure), FailedDecisionDefinitionID: contract.NonZero(e.FailedDecision)}
+	out := &contract.EvaluateDecisionResult{
+		DecisionDefinitionID:       d.ID,
+		DecisionDefinitionKey:      contract.DecisionDefinitionKey(d.Key),
+		DecisionDefinitionName:     d.Name,
+		DecisionDefinitionVersion:  d.Version,
+		DecisionEvaluationKey:      contract.DecisionEvaluationKey(e.Key),
+		DecisionInstanceKey:        contract.DecisionInstanceKey(e.Key),
+		DecisionRequirementsID:     d.RequirementsID,
+		DecisionRequirementsKey:    contract.DecisionRequirementsKey(d.RequirementsKey),
+		Output:                     string(e.Output),
+		TenantID:                   d.TenantID,
+		FailureMessage:             contract.NonZero(e.Failure),
+		FailedDecisionDefinitionID: contract.NonZero(e.FailedDecision),
+	}
 	for _, i := range e.Instances {
-		out.EvaluatedDecisions = append(out.EvaluatedDecisions, contract.EvaluatedDecisionResult{DecisionDefinitionID: i.DefinitionID,
-			DecisionDefinitionName: i.DefinitionName, DecisionDefinitionVersion: i.DefinitionVersion, DecisionDefinitionType: i.DefinitionType,
-			Output: i.Result, TenantID: i.TenantID, MatchedRules: matchedRules(i.Rules), EvaluatedInputs: evaluatedInputs(i.Inputs),
+		out.EvaluatedDecisions = append(out.EvaluatedDecisions, contract.EvaluatedDecisionResult{
+			DecisionDefinitionID:          i.DefinitionID,
+			DecisionDefinitionName:        i.DefinitionName,
+			DecisionDefinitionVersion:     i.DefinitionVersion,
+			DecisionDefinitionType:        i.DefinitionType,
+			Output:                        i.Result,
+			TenantID:                      i.TenantID,
+			MatchedRules:                  matchedRules(i.Rules),
+			EvaluatedInputs:               evaluatedInputs(i.Inputs),
 			DecisionDefinitionKey:         contract.DecisionDefinitionKey(i.DefinitionKey),
-			DecisionEvaluationInstanceKey: i.EvaluationInstanceKey})
+			DecisionEvaluationInstanceKey: i.EvaluationInstanceKey,
+		})
 	}
 	return out
 }
@@ -55,17 +73,28 @@ func evaluatedInputs(list []record.DecisionInput) []contract.EvaluatedDecisionIn
 func matchedRules(list []record.DecisionRule) []contract.MatchedDecisionRuleItem {
 	out := make([]contract.MatchedDecisionRuleItem, len(list))
 	for i, r := range list {
-		out[i] = contract.MatchedDecisionRuleItem{RuleID: r.ID, RuleIndex: r.Index, EvaluatedOutputs: []contract.EvaluatedDecisionOutputItem{}}
+		out[i] = contract.MatchedDecisionRuleItem{
+			RuleID:           r.ID,
+			RuleIndex:        r.Index,
+			EvaluatedOutputs: []contract.EvaluatedDecisionOutputItem{},
+		}
 		for _, o := range r.Outputs {
-			out[i].EvaluatedOutputs = append(out[i].EvaluatedOutputs, contract.EvaluatedDecisionOutputItem{OutputID: o.ID, OutputName: o.Name,
-				OutputValue: o.Value, RuleID: contract.Some(r.ID), RuleIndex: contract.Some(r.Index)})
+			out[i].EvaluatedOutputs = append(out[i].EvaluatedOutputs, contract.EvaluatedDecisionOutputItem{
+				OutputID:    o.ID,
+				OutputName:  o.Name,
+				OutputValue: o.Value,
+				RuleID:      contract.Some(r.ID),
+				RuleIndex:   contract.Some(r.Index),
+			})
 		}
 	}
 	return out
 }
 
 // evaluateExpression evaluates input that starts with "=" as FEEL. Other input is a static number or string.
-func (a *API) evaluateExpression(ctx context.Context, in *contract.EvaluateExpressionInput) (*contract.ExpressionEvaluationResult, error) {
+func (a *API) evaluateExpression(
+	ctx context.Context, in *contract.EvaluateExpressionInput,
+) (*contract.ExpressionEvaluationResult, error) {
 	if err := a.authorize(ctx, identity.Subject{ID: identity.All}); err != nil {
 		return nil, err
 	}

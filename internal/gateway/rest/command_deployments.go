@@ -17,7 +17,9 @@ const maxDeploymentFiles = 1_000
 // registerDeployments sets the handlers that deploy and delete resources.
 func (a *API) registerDeployments(h *contract.Handlers) {
 	h.CreateDeployment = a.createDeployment
-	h.DeleteResource = func(ctx context.Context, in *contract.DeleteResourceInput) (*contract.DeleteResourceResponse, error) {
+	h.DeleteResource = func(
+		ctx context.Context, in *contract.DeleteResourceInput,
+	) (*contract.DeleteResourceResponse, error) {
 		history, err := a.batches().prepareHistoryDeletion(ctx, in)
 		if err != nil {
 			return nil, err
@@ -33,7 +35,9 @@ func (a *API) registerDeployments(h *contract.Handlers) {
 	}
 }
 
-func (a *API) createDeployment(ctx context.Context, in *contract.CreateDeploymentInput) (*contract.DeploymentResult, error) {
+func (a *API) createDeployment(
+	ctx context.Context, in *contract.CreateDeploymentInput,
+) (*contract.DeploymentResult, error) {
 	tenant, files, err := a.readDeployment(in.Form)
 	if err != nil {
 		return nil, err
@@ -73,7 +77,8 @@ func (a *API) readDeployment(form *multipart.Reader) (tenant string, files []*de
 		}
 		if remaining -= int64(len(content)); remaining < 0 {
 			return "", nil, &Problem{Status: http.StatusRequestEntityTooLarge, Title: "PAYLOAD_TOO_LARGE",
-				Detail: fmt.Sprintf("The files of a deployment exceed the total limit of %d bytes. Deploy them in parts, or raise the limit in the settings.", a.options.DeploymentLimit)}
+				Detail: fmt.Sprintf("The files of a deployment exceed the total limit of %d bytes. "+
+					"Deploy them in parts, or raise the limit in the settings.", a.options.DeploymentLimit)}
 		}
 		switch part.FormName() {
 		case "resources":
@@ -105,23 +110,31 @@ func deploymentResult(d *deployment.Deployed) *contract.DeploymentResult {
 			ProcessDefinitionKey: contract.ProcessDefinitionKey(p.Key)}})
 	}
 	for _, r := range d.Decisions {
-		add(contract.DeploymentMetadataResult{DecisionDefinition: &contract.DeploymentDecisionResult{DecisionDefinitionID: r.ID, Version: r.Version,
-			Name: r.Name, TenantID: r.TenantID, DecisionRequirementsID: r.RequirementsID,
-			DecisionDefinitionKey:   contract.DecisionDefinitionKey(r.Key),
-			DecisionRequirementsKey: contract.DecisionRequirementsKey(r.RequirementsKey)}})
+		add(contract.DeploymentMetadataResult{
+			DecisionDefinition: &contract.DeploymentDecisionResult{DecisionDefinitionID: r.ID, Version: r.Version,
+				Name: r.Name, TenantID: r.TenantID, DecisionRequirementsID: r.RequirementsID,
+				DecisionDefinitionKey:   contract.DecisionDefinitionKey(r.Key),
+				DecisionRequirementsKey: contract.DecisionRequirementsKey(r.RequirementsKey)},
+		})
 	}
 	for _, r := range d.Requirements {
-		add(contract.DeploymentMetadataResult{DecisionRequirements: &contract.DeploymentDecisionRequirementsResult{DecisionRequirementsID: r.ID,
-			DecisionRequirementsName: r.Name, Version: r.Version, ResourceName: r.ResourceName, TenantID: r.TenantID,
-			DecisionRequirementsKey: contract.DecisionRequirementsKey(r.Key)}})
+		add(contract.DeploymentMetadataResult{
+			DecisionRequirements: &contract.DeploymentDecisionRequirementsResult{DecisionRequirementsID: r.ID,
+				DecisionRequirementsName: r.Name, Version: r.Version, ResourceName: r.ResourceName, TenantID: r.TenantID,
+				DecisionRequirementsKey: contract.DecisionRequirementsKey(r.Key)},
+		})
 	}
 	for _, f := range d.Forms {
-		add(contract.DeploymentMetadataResult{Form: &contract.DeploymentFormResult{FormID: f.ID, Version: f.Version, ResourceName: f.ResourceName,
-			TenantID: f.TenantID, FormKey: contract.FormKey(f.Key)}})
+		add(contract.DeploymentMetadataResult{
+			Form: &contract.DeploymentFormResult{FormID: f.ID, Version: f.Version, ResourceName: f.ResourceName,
+				TenantID: f.TenantID, FormKey: contract.FormKey(f.Key)},
+		})
 	}
 	for _, r := range d.Resources {
-		add(contract.DeploymentMetadataResult{Resource: &contract.DeploymentResourceResult{ResourceID: r.ID, ResourceName: r.Name, Version: r.Version,
-			TenantID: r.TenantID, ResourceKey: contract.ResourceKey(r.Key)}})
+		add(contract.DeploymentMetadataResult{
+			Resource: &contract.DeploymentResourceResult{ResourceID: r.ID, ResourceName: r.Name, Version: r.Version,
+				TenantID: r.TenantID, ResourceKey: contract.ResourceKey(r.Key)},
+		})
 	}
 	return out
 }

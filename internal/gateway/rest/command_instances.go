@@ -24,11 +24,16 @@ func (a *API) registerInstanceCommands(h *contract.Handlers) {
 		_, err := execute[any](ctx, a, &engine.SetVariables{Scope: key, Variables: doc, Local: in.Body.Local})
 		return err
 	}
-	h.ActivateAdHocSubProcessActivities = func(ctx context.Context, in *contract.ActivateAdHocSubProcessActivitiesInput) error {
+	h.ActivateAdHocSubProcessActivities = func(
+		ctx context.Context, in *contract.ActivateAdHocSubProcessActivitiesInput,
+	) error {
 		key := int64(in.AdHocSubProcessInstanceKey)
 		cmd := &engine.ActivateActivities{AdHoc: key, CancelRemaining: in.Body.CancelRemainingInstances}
 		for _, e := range in.Body.Elements {
-			cmd.Activities = append(cmd.Activities, engine.Activity{ElementID: e.ElementID, Variables: cloneVariables(e.Variables)})
+			cmd.Activities = append(cmd.Activities, engine.Activity{
+				ElementID: e.ElementID,
+				Variables: cloneVariables(e.Variables),
+			})
 		}
 		_, err := execute[any](ctx, a, cmd)
 		return err
@@ -47,7 +52,9 @@ func (a *API) registerInstanceCommands(h *contract.Handlers) {
 		_, err := execute[any](ctx, a, &engine.ResolveIncident{Key: int64(in.IncidentKey)})
 		return err
 	}
-	h.ResolveProcessInstanceIncidents = func(ctx context.Context, in *contract.ResolveProcessInstanceIncidentsInput) (*contract.BatchOperationCreatedResult, error) {
+	h.ResolveProcessInstanceIncidents = func(
+		ctx context.Context, in *contract.ResolveProcessInstanceIncidentsInput,
+	) (*contract.BatchOperationCreatedResult, error) {
 		cmd := &batchop.ResolveInstanceIncidents{ProcessInstance: int64(in.ProcessInstanceKey)}
 		for {
 			done, err := execute[*batchop.IncidentsResolved](ctx, a, cmd)
@@ -62,11 +69,21 @@ func (a *API) registerInstanceCommands(h *contract.Handlers) {
 	}
 }
 
-func (a *API) createProcessInstance(ctx context.Context, in *contract.CreateProcessInstanceInput) (*contract.CreateProcessInstanceResult, error) {
+func (a *API) createProcessInstance(
+	ctx context.Context, in *contract.CreateProcessInstanceInput,
+) (*contract.CreateProcessInstanceResult, error) {
 	body := &in.Body
-	cmd := &engine.CreateInstance{DefinitionKey: int64(body.ProcessDefinitionKey.Value()), ProcessID: body.ProcessDefinitionID.Value(),
-		Version: body.ProcessDefinitionVersion, Variables: cloneVariables(body.Variables), Tenant: body.TenantID.Value(),
-		Await: body.AwaitCompletion, Fetch: body.FetchVariables, Tags: body.Tags, BusinessID: body.BusinessID.Value()}
+	cmd := &engine.CreateInstance{
+		DefinitionKey: int64(body.ProcessDefinitionKey.Value()),
+		ProcessID:     body.ProcessDefinitionID.Value(),
+		Version:       body.ProcessDefinitionVersion,
+		Variables:     cloneVariables(body.Variables),
+		Tenant:        body.TenantID.Value(),
+		Await:         body.AwaitCompletion,
+		Fetch:         body.FetchVariables,
+		Tags:          body.Tags,
+		BusinessID:    body.BusinessID.Value(),
+	}
 	for _, s := range body.StartInstructions {
 		cmd.Start = append(cmd.Start, s.ElementID)
 	}
@@ -81,7 +98,14 @@ func (a *API) createProcessInstance(ctx context.Context, in *contract.CreateProc
 	if err != nil {
 		return nil, err
 	}
-	return &contract.CreateProcessInstanceResult{ProcessDefinitionID: created.ProcessID, ProcessDefinitionVersion: created.Version,
-		TenantID: created.Tenant, Variables: orEmptyObject(created.Variables), ProcessDefinitionKey: contract.ProcessDefinitionKey(created.DefinitionKey),
-		ProcessInstanceKey: contract.ProcessInstanceKey(created.Key), Tags: created.Tags, BusinessID: contract.NonZero(created.BusinessID)}, nil
+	return &contract.CreateProcessInstanceResult{
+		ProcessDefinitionID:      created.ProcessID,
+		ProcessDefinitionVersion: created.Version,
+		TenantID:                 created.Tenant,
+		Variables:                orEmptyObject(created.Variables),
+		ProcessDefinitionKey:     contract.ProcessDefinitionKey(created.DefinitionKey),
+		ProcessInstanceKey:       contract.ProcessInstanceKey(created.Key),
+		Tags:                     created.Tags,
+		BusinessID:               contract.NonZero(created.BusinessID),
+	}, nil
 }

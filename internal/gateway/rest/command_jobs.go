@@ -15,8 +15,12 @@ func (a *API) registerJobCommands(h *contract.Handlers) {
 	h.ActivateJobs = a.activateJobs
 	h.CompleteJob = func(ctx context.Context, in *contract.CompleteJobInput) error {
 		doc := cloneVariables(in.Body.Variables)
-		_, err := execute[any](ctx, a, &engine.CompleteJob{Key: int64(in.JobKey), Variables: doc, Task: taskResult(in.Body.Result),
-			AdHoc: adHocResult(in.Body.Result)})
+		_, err := execute[any](ctx, a, &engine.CompleteJob{
+			Key:       int64(in.JobKey),
+			Variables: doc,
+			Task:      taskResult(in.Body.Result),
+			AdHoc:     adHocResult(in.Body.Result),
+		})
 		return err
 	}
 	h.FailJob = func(ctx context.Context, in *contract.FailJobInput) error {
@@ -55,7 +59,10 @@ func adHocResult(r *contract.JobResult) *engine.AdHocResult {
 	}
 	out := &engine.AdHocResult{Fulfilled: r.IsCompletionConditionFulfilled, CancelRemaining: r.IsCancelRemainingInstances}
 	for _, e := range r.ActivateElements {
-		out.Activate = append(out.Activate, engine.Activity{ElementID: e.ElementID.Value(), Variables: cloneVariables(e.Variables)})
+		out.Activate = append(out.Activate, engine.Activity{
+			ElementID: e.ElementID.Value(),
+			Variables: cloneVariables(e.Variables),
+		})
 	}
 	return out
 }
@@ -102,8 +109,15 @@ func (a *API) activateJobs(ctx context.Context, in *contract.ActivateJobsInput) 
 	if err != nil {
 		return nil, err
 	}
-	cmd := &engine.ActivateJobs{Type: body.Type, Worker: body.Worker.Value(), Timeout: clampMillis(body.Timeout), Max: int(body.MaxJobsToActivate),
-		Fetch: body.FetchVariable, Tenants: tenants, Wait: clampMillis(body.RequestTimeout.Value())}
+	cmd := &engine.ActivateJobs{
+		Type:    body.Type,
+		Worker:  body.Worker.Value(),
+		Timeout: clampMillis(body.Timeout),
+		Max:     int(body.MaxJobsToActivate),
+		Fetch:   body.FetchVariable,
+		Tenants: tenants,
+		Wait:    clampMillis(body.RequestTimeout.Value()),
+	}
 	if cmd.Wait == 0 {
 		cmd.Wait = a.options.RequestTimeout.Milliseconds()
 	}
@@ -133,18 +147,39 @@ func (a *API) addTraceHeader(j *engine.ActivatedJob) {
 const traceparent = "traceparent"
 
 func fillActivatedJob(r *contract.ActivatedJobResult, j *engine.ActivatedJob) {
-	*r = contract.ActivatedJobResult{Type: j.Type, ProcessDefinitionID: j.DefinitionID, ProcessDefinitionVersion: j.DefinitionVersion,
-		ElementID: j.ElementID, CustomHeaders: encodeHeaders(j.Headers), Worker: j.Worker, Retries: j.Retries, Deadline: j.Deadline,
-		Variables: orEmptyObject(j.Variables), TenantID: j.TenantID, JobKey: contract.JobKey(j.Key),
-		ProcessInstanceKey:   contract.ProcessInstanceKey(j.ProcessInstance),
-		ProcessDefinitionKey: contract.ProcessDefinitionKey(j.DefinitionKey), ElementInstanceKey: contract.ElementInstanceKey(j.ElementInstance),
-		Kind: contract.JobKind(j.JobKind), ListenerEventType: contract.JobListenerEventType(j.ListenerEvent), Tags: j.Tags,
-		RootProcessInstanceKey: contract.NonZero(contract.ProcessInstanceKey(j.RootInstance))}
+	*r = contract.ActivatedJobResult{
+		Type:                     j.Type,
+		ProcessDefinitionID:      j.DefinitionID,
+		ProcessDefinitionVersion: j.DefinitionVersion,
+		ElementID:                j.ElementID,
+		CustomHeaders:            encodeHeaders(j.Headers),
+		Worker:                   j.Worker,
+		Retries:                  j.Retries,
+		Deadline:                 j.Deadline,
+		Variables:                orEmptyObject(j.Variables),
+		TenantID:                 j.TenantID,
+		JobKey:                   contract.JobKey(j.Key),
+		ProcessInstanceKey:       contract.ProcessInstanceKey(j.ProcessInstance),
+		ProcessDefinitionKey:     contract.ProcessDefinitionKey(j.DefinitionKey),
+		ElementInstanceKey:       contract.ElementInstanceKey(j.ElementInstance),
+		Kind:                     contract.JobKind(j.JobKind),
+		ListenerEventType:        contract.JobListenerEventType(j.ListenerEvent),
+		Tags:                     j.Tags,
+		RootProcessInstanceKey:   contract.NonZero(contract.ProcessInstanceKey(j.RootInstance)),
+	}
 	if t := j.UserTask; t != nil {
-		r.UserTask = &contract.UserTaskProperties{Action: t.Action, Assignee: contract.NonZero(t.Assignee), CandidateGroups: t.CandidateGroups,
-			CandidateUsers: t.CandidateUsers, ChangedAttributes: t.Changed, DueDate: contract.NonZero(t.DueDate), FollowUpDate: contract.NonZero(t.FollowUpDate),
-			FormKey: contract.NonZero(contract.FormKey(t.FormKey)), Priority: contract.Some(t.Priority),
-			UserTaskKey: contract.Some(contract.UserTaskKey(t.Key))}
+		r.UserTask = &contract.UserTaskProperties{
+			Action:            t.Action,
+			Assignee:          contract.NonZero(t.Assignee),
+			CandidateGroups:   t.CandidateGroups,
+			CandidateUsers:    t.CandidateUsers,
+			ChangedAttributes: t.Changed,
+			DueDate:           contract.NonZero(t.DueDate),
+			FollowUpDate:      contract.NonZero(t.FollowUpDate),
+			FormKey:           contract.NonZero(contract.FormKey(t.FormKey)),
+			Priority:          contract.Some(t.Priority),
+			UserTaskKey:       contract.Some(contract.UserTaskKey(t.Key)),
+		}
 	}
 }
 

@@ -12,13 +12,21 @@ func (a *API) modifyProcessInstance(ctx context.Context, in *contract.ModifyProc
 	cmd := &modification.ModifyInstance{Key: key}
 	for i := range in.Body.ActivateInstructions {
 		s := &in.Body.ActivateInstructions[i]
-		cmd.Activate = append(cmd.Activate, modification.Activation{ElementID: s.ElementID, Ancestor: ancestorKey(s.AncestorElementInstanceKey),
-			Variables: scopedVariables(s.VariableInstructions)})
+		cmd.Activate = append(cmd.Activate, modification.Activation{
+			ElementID: s.ElementID,
+			Ancestor:  ancestorKey(s.AncestorElementInstanceKey),
+			Variables: scopedVariables(s.VariableInstructions),
+		})
 	}
 	for i := range in.Body.MoveInstructions {
 		s := &in.Body.MoveInstructions[i]
-		m := modification.Movement{To: modification.Activation{ElementID: s.TargetElementID, Variables: scopedVariables(s.VariableInstructions)},
-			From: modification.Termination{ElementID: s.SourceElementInstruction.SourceElementID.Value(), Instance: int64(s.SourceElementInstruction.SourceElementInstanceKey.Value())}}
+		m := modification.Movement{
+			To: modification.Activation{ElementID: s.TargetElementID, Variables: scopedVariables(s.VariableInstructions)},
+			From: modification.Termination{
+				ElementID: s.SourceElementInstruction.SourceElementID.Value(),
+				Instance:  int64(s.SourceElementInstruction.SourceElementInstanceKey.Value()),
+			},
+		}
 		if scope := s.AncestorScopeInstruction; scope != nil {
 			m.To.Ancestor = ancestorKey(scope.AncestorElementInstanceKey)
 			m.UseSourceScope = scope.AncestorScopeType.Value() == "sourceParent"
@@ -26,7 +34,10 @@ func (a *API) modifyProcessInstance(ctx context.Context, in *contract.ModifyProc
 		cmd.Move = append(cmd.Move, m)
 	}
 	for _, s := range in.Body.TerminateInstructions {
-		cmd.Terminate = append(cmd.Terminate, modification.Termination{ElementID: s.ElementID.Value(), Instance: int64(s.ElementInstanceKey.Value())})
+		cmd.Terminate = append(cmd.Terminate, modification.Termination{
+			ElementID: s.ElementID.Value(),
+			Instance:  int64(s.ElementInstanceKey.Value()),
+		})
 	}
 	_, err := execute[any](ctx, a, cmd)
 	return err

@@ -17,11 +17,13 @@ func TestCommands(t *testing.T) {
 func TestRejectedDeploymentIsAtomic(t *testing.T) {
 	s, _ := openPopulated(t)
 	before := s.must("POST", "/process-definitions/search", `{}`).at("page", "totalItems")
-	body := "--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"good.form\"\r\n\r\n{\"id\":\"good\"}\r\n" +
+	body := "--b\r\nContent-Disposition: form-data; name=\"resources\"; " +
+		"filename=\"good.form\"\r\n\r\n{\"id\":\"good\"}\r\n" +
 		"--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"bad.bpmn\"\r\n\r\n<a/>\r\n" +
 		"--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"worse.form\"\r\n\r\nno form\r\n--b--\r\n"
 	a := s.sendAs("POST", "/deployments", "multipart/form-data; boundary=b", strings.NewReader(body))
-	if a.status != http.StatusBadRequest || !strings.Contains(a.text("detail"), "bad.bpmn") || !strings.Contains(a.text("detail"), "worse.form") {
+	if a.status != http.StatusBadRequest || !strings.Contains(a.text("detail"), "bad.bpmn") ||
+		!strings.Contains(a.text("detail"), "worse.form") {
 		t.Errorf("the error does not name all invalid files: %v", a)
 	}
 	if after := s.must("POST", "/process-definitions/search", `{}`).at("page", "totalItems"); after != before {
@@ -37,6 +39,7 @@ func TestBusinessIDIsUniqueAcrossPartitions(t *testing.T) {
 		POST /process-instances {"processDefinitionId":"plain","businessId":"B-1"} -> 409 ALREADY_EXISTS
 		POST /process-instances {"processDefinitionId":"plain","businessId":"B-1"} -> 409 'B-1'
 		POST /process-instances {"processDefinitionId":"plain","businessId":"B-2"} -> 200`)
-	s.must("POST", "/process-instances/"+s.must("POST", "/process-instances/search", `{"filter":{"businessId":"B-1"}}`).text("items", 0, "processInstanceKey")+"/cancellation", "")
+	s.must("POST", "/process-instances/"+s.must("POST", "/process-instances/search", `{"filter":{"businessId":"B-1"}}`).
+		text("items", 0, "processInstanceKey")+"/cancellation", "")
 	s.runScript(`POST /process-instances {"processDefinitionId":"plain","businessId":"B-1"} -> 200`)
 }

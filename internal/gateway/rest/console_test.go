@@ -16,7 +16,8 @@ import (
 func TestPermissionsListsDeniedOperations(t *testing.T) {
 	s := openProtected(t)
 	s.as("ada").runScript(`POST /users {"username":"bob","password":"secret"} -> 201`)
-	s.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, "plain", "READ_PROCESS_INSTANCE")
+	s.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, "plain",
+		"READ_PROCESS_INSTANCE")
 	h := NewAPI(s.cluster, APIOptions{Protected: true}).Permissions("/rights", http.NotFoundHandler())
 	send := func(principal string) (status int, denied []string, seesAll bool) {
 		r := httptest.NewRequest("GET", "/rights", nil)
@@ -39,7 +40,8 @@ func TestPermissionsListsDeniedOperations(t *testing.T) {
 		t.Errorf("the administrator gets %d, is denied %v, sees everything: %v", status, denied, all)
 	}
 	_, denied, all := send("bob")
-	if slices.Contains(denied, "searchProcessInstances") || !slices.Contains(denied, "cancelProcessInstance") || !slices.Contains(denied, "createUser") || all {
+	if slices.Contains(denied, "searchProcessInstances") || !slices.Contains(denied, "cancelProcessInstance") ||
+		!slices.Contains(denied, "createUser") || all {
 		t.Errorf("a reader of one process is denied %v, sees everything: %v", denied, all)
 	}
 }
@@ -47,7 +49,8 @@ func TestPermissionsListsDeniedOperations(t *testing.T) {
 func TestSavedFiltersArePerUser(t *testing.T) {
 	s := openProtected(t)
 	s.as("ada").runScript(`POST /users {"username":"bob","password":"secret"} -> 201`)
-	h := NewAPI(s.cluster, APIOptions{Protected: true, RequestTimeout: time.Minute}).SavedFilters("/views", http.NotFoundHandler())
+	h := NewAPI(s.cluster, APIOptions{Protected: true, RequestTimeout: time.Minute}).SavedFilters("/views",
+		http.NotFoundHandler())
 	for _, c := range []struct {
 		who, method, path, body string
 		status                  int

@@ -28,12 +28,15 @@ func TestUndeliveredJobsAreReleased(t *testing.T) {
 		s.start("shipping", `{"what":"lamp"}`)
 	}
 	api := NewAPI(s.cluster, APIOptions{})
-	r := httptest.NewRequest("POST", Base+"/jobs/activation", strings.NewReader(`{"type":"take","timeout":60000,"maxJobsToActivate":3}`))
+	r := httptest.NewRequest("POST", Base+"/jobs/activation",
+		strings.NewReader(`{"type":"take","timeout":60000,"maxJobsToActivate":3}`))
 	r.Header.Set("Content-Type", "application/json")
-	New(Options{Handlers: api.Handlers(), Middleware: api.Authenticate}).ServeHTTP(disconnectedWriter{httptest.NewRecorder(), 1}, r)
+	New(Options{Handlers: api.Handlers(), Middleware: api.Authenticate}).ServeHTTP(
+		disconnectedWriter{httptest.NewRecorder(), 1}, r)
 	free := 0
 	for _, wait := range []string{"10000", "10000", "-1"} { // two released jobs, then none
-		jobs := s.must("POST", "/jobs/activation", `{"type":"take","timeout":60000,"maxJobsToActivate":1,"requestTimeout":`+wait+`}`).at("jobs").([]any)
+		jobs := s.must("POST", "/jobs/activation", `{"type":"take","timeout":60000,"maxJobsToActivate":1,"requestTimeout":`+
+			wait+`}`).at("jobs").([]any)
 		free += len(jobs)
 	}
 	if free != 2 {

@@ -71,6 +71,7 @@ func (a *API) auditDenial(op *contract.Operation, r *http.Request, principal ide
 	ctx, cancel := context.WithTimeout(r.Context(), a.options.RequestTimeout)
 	defer cancel()
 	if _, err := a.cluster.Execute(ctx, principal, cmd); err != nil {
-		a.options.Logger.LogAttrs(ctx, slog.LevelWarn, "A denied request could not be written to the audit log.", slog.String("operation", op.ID), slog.String("caller", principal.Ref.String()), slog.Any("error", err))
+		a.options.Logger.LogAttrs(ctx, slog.LevelWarn, "A denied request could not be written to the audit log.",
+			slog.String("operation", op.ID), slog.String("caller", principal.Ref.String()), slog.Any("error", err))
 	}
 }

@@ -45,7 +45,9 @@ func (dh documentHandlers) register(h *contract.Handlers) {
 	h.CreateDocumentLink = dh.createDocumentLink
 }
 
-func (dh documentHandlers) createDocumentLink(ctx context.Context, in *contract.CreateDocumentLinkInput) (*contract.DocumentLink, error) {
+func (dh documentHandlers) createDocumentLink(
+	ctx context.Context, in *contract.CreateDocumentLinkInput,
+) (*contract.DocumentLink, error) {
 	f, err := dh.openDocument(ctx, in.DocumentID, in.StoreID, in.ContentHash)
 	if err != nil {
 		return nil, err
@@ -77,13 +79,16 @@ func (dh documentHandlers) openStore(ctx context.Context, store contract.Opt[str
 	documents, exists := dh.api.cluster.DocumentsIn(store.Value())
 	if !exists {
 		names, standard := dh.api.cluster.DocumentStores()
-		return cluster.Documents{}, invalidArgument("There is no document store '" + documents.Name + "'. Available stores: " + strings.Join(names, ", ") + ". The default is " + standard + ".")
+		return cluster.Documents{}, invalidArgument("There is no document store '" + documents.Name +
+			"'. Available stores: " + strings.Join(names, ", ") + ". The default is " + standard + ".")
 	}
 	return documents, nil
 }
 
 // openDocument opens a document after checking the content hash that the caller sent.
-func (dh documentHandlers) openDocument(ctx context.Context, id string, storeID, hash contract.Opt[string]) (*store.File, error) {
+func (dh documentHandlers) openDocument(
+	ctx context.Context, id string, storeID, hash contract.Opt[string],
+) (*store.File, error) {
 	documents, err := dh.openStore(ctx, storeID)
 	if err != nil {
 		return nil, err
@@ -105,15 +110,21 @@ func documentProblem(err error, id string) error {
 	case err == nil:
 		return nil
 	case errors.Is(err, store.ErrNotFound):
-		return problemf(http.StatusNotFound, TitleNotFound, "there is no document '%s': it never existed, was deleted, or has expired", id)
+		return problemf(http.StatusNotFound, TitleNotFound,
+			"there is no document '%s': it never existed, was deleted, or has expired", id)
 	case errors.Is(err, store.ErrExists):
-		return problemf(http.StatusConflict, TitleAlreadyExists, "the document '%s' already exists: delete it first, or omit documentId to generate an ID", id)
+		return problemf(http.StatusConflict, TitleAlreadyExists,
+			"the document '%s' already exists: delete it first, or omit documentId to generate an ID", id)
 	case errors.Is(err, store.ErrExpired):
 		return invalidField("expiresAt", "must be in the future")
 	case errors.Is(err, store.ErrUnsupported):
 		return invalidArgument("The store does not support this request for the document '" + id + "': " + err.Error() + ".")
 	case errors.Is(err, store.ErrUnavailable):
-		return &Problem{Status: http.StatusServiceUnavailable, Title: TitleResourceExhausted, Detail: "Retry later: " + err.Error() + "."}
+		return &Problem{
+			Status: http.StatusServiceUnavailable,
+			Title:  TitleResourceExhausted,
+			Detail: "Retry later: " + err.Error() + ".",
+		}
 	case errors.Is(err, store.ErrFull):
 		return &Problem{Status: http.StatusServiceUnavailable, Title: TitleResourceExhausted,
 			Detail: "The document was not stored: " + err.Error() + ". Retry when space is available."}
@@ -127,12 +138,22 @@ func documentProblem(err error, id string) error {
 
 // toDocumentReference returns the reference to a document that clients store in variables.
 func toDocumentReference(in string, d *store.Document) contract.DocumentReference {
-	m := contract.DocumentMetadataResponse{ContentType: d.ContentType, FileName: d.FileName, Size: d.Size,
-		ProcessDefinitionID: contract.NonZero(d.ProcessDefinitionID), ProcessInstanceKey: contract.NonZero(contract.ProcessInstanceKey(d.ProcessInstanceKey)),
-		CustomProperties: orEmptyObject(d.CustomProperties)}
+	m := contract.DocumentMetadataResponse{
+		ContentType:         d.ContentType,
+		FileName:            d.FileName,
+		Size:                d.Size,
+		ProcessDefinitionID: contract.NonZero(d.ProcessDefinitionID),
+		ProcessInstanceKey:  contract.NonZero(contract.ProcessInstanceKey(d.ProcessInstanceKey)),
+		CustomProperties:    orEmptyObject(d.CustomProperties),
+	}
 	if d.ExpiresAt != 0 {
 		m.ExpiresAt = contract.Some(time.UnixMilli(d.ExpiresAt).UTC())
 	}
-	return contract.DocumentReference{CamundaDocumentType: contract.DocumentReferenceCamundaDocumentTypeCamunda, StoreID: in,
-		DocumentID: d.ID, ContentHash: contract.Some(d.Hash), Metadata: m}
+	return contract.DocumentReference{
+		CamundaDocumentType: contract.DocumentReferenceCamundaDocumentTypeCamunda,
+		StoreID:             in,
+		DocumentID:          d.ID,
+		ContentHash:         contract.Some(d.Hash),
+		Metadata:            m,
+	}
 }

@@ -14,7 +14,13 @@ import (
 
 // bucketOptions returns the options for a fake S3 server.
 func bucketOptions(s *s3test.Server) objectstore.Config {
-	return objectstore.Config{Kind: objectstore.S3, Endpoint: s.URL, Bucket: s3test.Bucket, AccessKey: "test", SecretKey: "test"}
+	return objectstore.Config{
+		Kind:      objectstore.S3,
+		Endpoint:  s.URL,
+		Bucket:    s3test.Bucket,
+		AccessKey: "test",
+		SecretKey: "test",
+	}
 }
 
 func TestDocumentsInBucket(t *testing.T) {
@@ -22,8 +28,12 @@ func TestDocumentsInBucket(t *testing.T) {
 	o := bucketOptions(remote)
 	missing := o
 	missing.Bucket = "missing"
-	s := open(t, cluster.Options{DocumentStores: map[string]docstore.RemoteConfig{"files": o, "missing": missing}, DocumentStore: "files"}, APIOptions{})
-	s.expect(s.upload("/documents?documentId=invoice", "file=a.txt: hello"), 201, `"storeId":"files"`, `"contentHash":"`+hello+`"`)
+	s := open(t, cluster.Options{
+		DocumentStores: map[string]docstore.RemoteConfig{"files": o, "missing": missing},
+		DocumentStore:  "files",
+	}, APIOptions{})
+	s.expect(s.upload("/documents?documentId=invoice", "file=a.txt: hello"), 201, `"storeId":"files"`,
+		`"contentHash":"`+hello+`"`)
 	s.expect(s.upload("/documents?documentId=invoice", "file=a.txt: hello"), 409)
 	s.runScript(`
 		GET /documents/invoice?contentHash=` + hello + ` -> 200 hello
@@ -52,7 +62,8 @@ func TestDocumentsInBucket(t *testing.T) {
 		}
 		return refuse
 	}
-	s.expect(s.upload("/documents/batch", "files=a.txt: 1", "files=b.txt: 2"), 207, `"createdDocuments":[{`, `"fileName":"b.txt"`, `"status":500`, "this one not")
+	s.expect(s.upload("/documents/batch", "files=a.txt: 1", "files=b.txt: 2"), 207, `"createdDocuments":[{`,
+		`"fileName":"b.txt"`, `"status":500`, "this one not")
 	s.expect(s.upload("/documents?storeId=missing", "file=a.txt: 1"), 500, "'missing'", "NoSuchBucket")
 	s.expect(s.send("DELETE", "/documents/invoice", ""), 204)
 	s.expect(s.send("DELETE", "/documents/invoice", ""), 404)
@@ -60,7 +71,10 @@ func TestDocumentsInBucket(t *testing.T) {
 
 func TestTruncatedDownloadFails(t *testing.T) {
 	remote := s3test.New(t)
-	s := open(t, cluster.Options{DocumentStore: "files", DocumentStores: map[string]docstore.RemoteConfig{"files": bucketOptions(remote)}}, APIOptions{})
+	s := open(t, cluster.Options{
+		DocumentStore:  "files",
+		DocumentStores: map[string]docstore.RemoteConfig{"files": bucketOptions(remote)},
+	}, APIOptions{})
 	large := strings.Repeat("a", 1<<20)
 	a := s.upload("/documents", "file=a.txt: "+large)
 	s.expect(a, 201)

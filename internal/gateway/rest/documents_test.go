@@ -22,7 +22,8 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
-// upload sends a form. Each part is "name: content" or "name=file name: content"; a third word after the file name is the metadata in the part's header.
+// upload sends a form. Each part is "name: content" or "name=file name: content"; a third word after the file name is
+// the metadata in the part's header.
 func (s *testServer) upload(path string, parts ...string) testResponse {
 	s.t.Helper()
 	var body bytes.Buffer
@@ -33,7 +34,10 @@ func (s *testServer) upload(path string, parts ...string) testResponse {
 		file, metadata, _ := strings.Cut(file, " ")
 		header := textproto.MIMEHeader{"Content-Disposition": {fmt.Sprintf(`form-data; name=%q`, name)}}
 		if isFile {
-			header = textproto.MIMEHeader{"Content-Disposition": {fmt.Sprintf(`form-data; name=%q; filename=%q`, name, file)}, "Content-Type": {"text/plain"}}
+			header = textproto.MIMEHeader{
+				"Content-Disposition": {fmt.Sprintf(`form-data; name=%q; filename=%q`, name, file)},
+				"Content-Type":        {"text/plain"},
+			}
 		}
 		if metadata != "" {
 			header.Set("X-Document-Metadata", metadata)
@@ -68,11 +72,14 @@ const hello = "2cf24dba5fb0a30e26e83b2ac5b9e29e1b161e5c1fa7425e73043362938b9824"
 func TestDocumentLifecycle(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	a := s.upload("/documents?documentId=invoice&storeId=in-memory", "file=a.txt: hello")
-	s.expect(a, 201, `"documentId":"invoice"`, `"storeId":"in-memory"`, `"camunda.document.type":"camunda"`, `"contentHash":"`+hello+`"`, `"fileName":"a.txt"`,
+	s.expect(a, 201, `"documentId":"invoice"`, `"storeId":"in-memory"`, `"camunda.document.type":"camunda"`,
+		`"contentHash":"`+hello+`"`, `"fileName":"a.txt"`,
 		`"contentType":"text/plain"`, `"size":5`, `"expiresAt":null`, `"customProperties":{}`)
-	a = s.upload("/documents", `metadata: {"fileName":"b.pdf","contentType":"application/pdf","size":99,"expiresAt":"2999-01-01T00:00:00Z","processDefinitionId":"order",`+
+	a = s.upload("/documents", `metadata: {"fileName":"b.pdf","contentType":"application/pdf","size":99,`+
+		`"expiresAt":"2999-01-01T00:00:00Z","processDefinitionId":"order",`+
 		`"processInstanceKey":"2251799813685249","customProperties":{"pages":12345678901234567890}}`, "file=a.txt: hello")
-	s.expect(a, 201, `"fileName":"b.pdf"`, `"contentType":"application/pdf"`, `"size":5`, `"expiresAt":"2999-01-01T00:00:00.000Z"`, `"processDefinitionId":"order"`,
+	s.expect(a, 201, `"fileName":"b.pdf"`, `"contentType":"application/pdf"`, `"size":5`,
+		`"expiresAt":"2999-01-01T00:00:00.000Z"`, `"processDefinitionId":"order"`,
 		`"processInstanceKey":"2251799813685249"`, `{"pages":12345678901234567890}`)
 	s.expect(s.send("GET", "/documents/"+a.text("documentId")+"?contentHash="+hello, ""), 200, `"hello"`)
 
@@ -88,10 +95,12 @@ func TestDocumentLifecycle(t *testing.T) {
 	s.expect(s.upload("/documents", "file=a: 1", `metadata: {"contentType":"a/b/c"}`), 400, "contentType")
 	s.expect(s.upload("/documents", "file=a: 1", `metadata: {"expiresAt":"2001-01-01T00:00:00Z"}`), 400, "future")
 	s.expect(s.upload("/documents", "file=a: 1", "metadata: "+strings.Repeat(" ", maxDocumentsMetadata+1)), 400, "bytes")
-	s.expect(s.upload("/documents", `file=a {"customProperties":{"a":"`+strings.Repeat("a", maxDocumentsMetadata)+`"}}: 1`), 400, "bytes")
+	s.expect(s.upload("/documents", `file=a {"customProperties":{"a":"`+strings.Repeat("a", maxDocumentsMetadata)+
+		`"}}: 1`), 400, "bytes")
 	s.expect(s.upload("/documents", "file="+strings.Repeat("a", maxDocumentsMetadata+1)+": 1"), 400, "bytes")
 	s.expect(s.upload("/documents", "files=a: 1"), 400, "expected file and metadata")
-	s.expect(s.sendAs("POST", "/documents", "multipart/form-data; boundary=b", strings.NewReader("--b\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\nhalf")), 400)
+	s.expect(s.sendAs("POST", "/documents", "multipart/form-data; boundary=b",
+		strings.NewReader("--b\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\nhalf")), 400)
 
 	s.runScript(`
 		POST /documents {} -> 415
@@ -118,13 +127,17 @@ func TestMultiDocumentUpload(t *testing.T) {
 	s.expect(a, 201, `"failedDocuments":[]`, `"fileName":"a.txt"`, `"fileName":"c.txt"`)
 	for i, content := range []string{"hello", "2"} {
 		d := a.at("createdDocuments", i)
-		s.expect(s.send("GET", "/documents/"+testResponse{body: d}.text("documentId")+"?contentHash="+testResponse{body: d}.text("contentHash"), ""), 200, content)
+		s.expect(s.send("GET", "/documents/"+testResponse{body: d}.text("documentId")+"?contentHash="+
+			testResponse{body: d}.text("contentHash"), ""), 200, content)
 	}
 	past := `{"expiresAt":"2001-01-01T00:00:00Z"}`
 	a = s.upload("/documents/batch", "files=a.txt: 1", "files=b.txt: 2", "metadataList: ["+past+`,{"fileName":"z.txt"}]`)
-	s.expect(a, 207, `"createdDocuments":[{`, `"fileName":"z.txt"`, `"failedDocuments":[{`, `"fileName":"a.txt"`, `"status":400`, "future")
-	s.expect(s.upload("/documents/batch", "metadataList: "+past, "files=a.txt: 1", "metadataList: {}", "files=b.txt: 2"), 207, `"fileName":"b.txt"`)
-	s.expect(s.upload("/documents/batch", "files=a.txt: 1", "files=b.txt: 2", "metadataList: [{}]"), 400, "found 1 for 2 files")
+	s.expect(a, 207, `"createdDocuments":[{`, `"fileName":"z.txt"`, `"failedDocuments":[{`, `"fileName":"a.txt"`,
+		`"status":400`, "future")
+	s.expect(s.upload("/documents/batch", "metadataList: "+past, "files=a.txt: 1", "metadataList: {}", "files=b.txt: 2"),
+		207, `"fileName":"b.txt"`)
+	s.expect(s.upload("/documents/batch", "files=a.txt: 1", "files=b.txt: 2", "metadataList: [{}]"), 400,
+		"found 1 for 2 files")
 	s.expect(s.upload("/documents/batch", "files=a.txt {: 1"), 400, "X-Document-Metadata")
 	s.expect(s.upload("/documents/batch", "files=a.txt: 1", "metadataList: [{}"), 400, "metadataList")
 	s.expect(s.upload("/documents/batch", "metadataList: []"), 400, "there is none")
@@ -138,7 +151,8 @@ func TestMultiDocumentUpload(t *testing.T) {
 
 func TestDocumentIDIsNotTreatedAsPath(t *testing.T) {
 	s := open(t, cluster.Options{Dir: t.TempDir()}, APIOptions{})
-	for _, id := range []string{"../../read.db", "/etc/passwd", "a/b", `C:\a`, "a?b#c%2F", "batch", strings.Repeat("ü", 256)} {
+	for _, id := range []string{"../../read.db", "/etc/passwd", "a/b", `C:\a`, "a?b#c%2F",
+		"batch", strings.Repeat("ü", 256)} {
 		s.expect(s.upload("/documents?documentId="+url.QueryEscape(id), "file="+"x: hello"), 201)
 		s.expect(s.send("GET", "/documents/"+url.PathEscape(id)+"?contentHash="+hello, ""), 200, "hello")
 		s.expect(s.send("DELETE", "/documents/"+url.PathEscape(id), ""), 204)
@@ -148,9 +162,11 @@ func TestDocumentIDIsNotTreatedAsPath(t *testing.T) {
 func TestDocumentsExpire(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	expires := time.Now().Add(time.Hour).UTC()
-	s.expect(s.upload("/documents?documentId=a", "file=a: hello", `metadata: {"expiresAt":"`+expires.Format(time.RFC3339)+`"}`), 201)
+	s.expect(s.upload("/documents?documentId=a", "file=a: hello", `metadata: {"expiresAt":"`+expires.Format(time.RFC3339)+
+		`"}`), 201)
 	s.expect(s.send("GET", "/documents/a?contentHash="+hello, ""), 200)
-	if _, err := s.cluster.Execute(t.Context(), identity.Principal{}, &engine.PinClock{At: expires.UnixMilli()}); err != nil {
+	if _, err := s.cluster.Execute(t.Context(), identity.Principal{},
+		&engine.PinClock{At: expires.UnixMilli()}); err != nil {
 		t.Fatal(err)
 	}
 	s.expect(s.send("GET", "/documents/a?contentHash="+hello, ""), 404)
@@ -160,7 +176,10 @@ func TestDocumentsExpire(t *testing.T) {
 func TestDocumentsOnFullDisk(t *testing.T) {
 	var free atomic.Uint64
 	free.Store(1 << 30)
-	s := open(t, cluster.Options{Dir: t.TempDir(), Space: func() (disk.Space, error) { return disk.Space{Free: free.Load(), Total: 1 << 30}, nil }}, APIOptions{})
+	s := open(t, cluster.Options{
+		Dir:   t.TempDir(),
+		Space: func() (disk.Space, error) { return disk.Space{Free: free.Load(), Total: 1 << 30}, nil },
+	}, APIOptions{})
 	s.expect(s.upload("/documents?documentId=a", "file=a: hello"), 201)
 	free.Store(50 << 20)
 	for s.cluster.Full() == "" {
@@ -201,12 +220,14 @@ func (s *testServer) checkLargeDocument(t *testing.T, store string) {
 	if s.expect(a, 201, fmt.Sprintf(`"size":%d`, size)); after.TotalAlloc-before.TotalAlloc > size/2 {
 		t.Errorf("%d MiB were allocated for one in %s", (after.TotalAlloc-before.TotalAlloc)>>20, store)
 	}
-	response, err := s.client.Get(s.url + "/documents/" + a.text("documentId") + "?contentHash=" + a.text("contentHash") + "&storeId=" + store)
+	response, err := s.client.Get(s.url + "/documents/" + a.text("documentId") + "?contentHash=" + a.text("contentHash") +
+		"&storeId=" + store)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer response.Body.Close()
-	if n, err := io.Copy(io.Discard, response.Body); n != size || err != nil || response.Header.Get("Content-Disposition") != "attachment; filename=large" {
+	if n, err := io.Copy(io.Discard, response.Body); n != size || err != nil ||
+		response.Header.Get("Content-Disposition") != "attachment; filename=large" {
 		t.Errorf("%d bytes came back, %v, %v", n, err, response.Header)
 	}
 }
@@ -232,9 +253,11 @@ func TestUploadSizeLimit(t *testing.T) {
 // FuzzUpload checks that no form causes a 5xx response.
 func FuzzUpload(f *testing.F) {
 	f.Add("/documents", "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a\"\r\n\r\nhello\r\n--b--\r\n")
-	f.Add("/documents?documentId=a", "--b\r\nContent-Disposition: form-data; name=\"metadata\"\r\n\r\n{\"fileName\":\"\\u0000\\n\",\"contentType\":\"a/b;c=\\u00fc\"}\r\n"+
+	f.Add("/documents?documentId=a", "--b\r\nContent-Disposition: form-data; "+
+		"name=\"metadata\"\r\n\r\n{\"fileName\":\"\\u0000\\n\",\"contentType\":\"a/b;c=\\u00fc\"}\r\n"+
 		"--b\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n\r\n--b--\r\n")
-	f.Add("/documents/batch", "--b\r\nContent-Disposition: form-data; name=\"files\"; filename=\"../a\"\r\nX-Document-Metadata: {}\r\n\r\n--b--\r\n")
+	f.Add("/documents/batch", "--b\r\nContent-Disposition: form-data; name=\"files\"; "+
+		"filename=\"../a\"\r\nX-Document-Metadata: {}\r\n\r\n--b--\r\n")
 	f.Add("/documents/batch", "--b\r\nContent-Disposition: form-data; name=\"metadataList\"\r\n\r\n[null,{}]\r\n--b--\r\n")
 	s := open(f, cluster.Options{}, APIOptions{})
 	f.Fuzz(func(t *testing.T, path, body string) {
@@ -247,7 +270,8 @@ func FuzzUpload(f *testing.F) {
 			t.Errorf("%v", a)
 		}
 		if a.status == http.StatusCreated && a.text("documentId") != "" {
-			s.expect(s.send("GET", "/documents/"+url.PathEscape(a.text("documentId"))+"?contentHash="+a.text("contentHash"), ""), 200)
+			s.expect(s.send("GET", "/documents/"+url.PathEscape(a.text("documentId"))+"?contentHash="+a.text("contentHash"), ""),
+				200)
 			s.expect(s.send("DELETE", "/documents/"+url.PathEscape(a.text("documentId")), ""), 204)
 		}
 	})

@@ -48,7 +48,9 @@ func (u *uploadForm) discard() {
 	}
 }
 
-func (dh documentHandlers) createDocument(ctx context.Context, in *contract.CreateDocumentInput) (out *contract.DocumentReference, err error) {
+func (dh documentHandlers) createDocument(
+	ctx context.Context, in *contract.CreateDocumentInput,
+) (out *contract.DocumentReference, err error) {
 	defer func() { drainForm(in.Form, err) }()
 	documents, err := dh.openStore(ctx, in.StoreID)
 	if err != nil {
@@ -58,8 +60,10 @@ func (dh documentHandlers) createDocument(ctx context.Context, in *contract.Crea
 	switch {
 	case !given:
 		id = uuid.NewString()
-	case id == "" || id == "." || id == ".." || utf8.RuneCountInString(id) > maxDocumentID: // dots cannot be sent in a path
-		return nil, invalidField("documentId", fmt.Sprintf("must have 1 to %d characters, and not be '.' or '..'", maxDocumentID))
+	// dots cannot be sent in a path
+	case id == "" || id == "." || id == ".." || utf8.RuneCountInString(id) > maxDocumentID:
+		return nil, invalidField("documentId", fmt.Sprintf("must have 1 to %d characters, and not be '.' or '..'",
+			maxDocumentID))
 	}
 	u, err := dh.receiveForm(in.Form, "file", "metadata", 1)
 	if err != nil {
@@ -74,7 +78,9 @@ func (dh documentHandlers) createDocument(ctx context.Context, in *contract.Crea
 	return &r, nil
 }
 
-func (dh documentHandlers) createDocuments(ctx context.Context, in *contract.CreateDocumentsInput) (out *contract.WithStatus[contract.DocumentCreationBatchResponse], err error) {
+func (dh documentHandlers) createDocuments(
+	ctx context.Context, in *contract.CreateDocumentsInput,
+) (out *contract.WithStatus[contract.DocumentCreationBatchResponse], err error) {
 	defer func() { drainForm(in.Form, err) }()
 	documents, err := dh.openStore(ctx, in.StoreID)
 	if err != nil {
@@ -86,9 +92,13 @@ func (dh documentHandlers) createDocuments(ctx context.Context, in *contract.Cre
 	}
 	defer u.discard()
 	if len(u.metadata) > 0 && len(u.metadata) != len(u.files) {
-		return nil, invalidField("metadataList", fmt.Sprintf("must have one entry for each file, found %d for %d files", len(u.metadata), len(u.files)))
+		return nil, invalidField("metadataList", fmt.Sprintf("must have one entry for each file, found %d for %d files",
+			len(u.metadata), len(u.files)))
 	}
-	out = &contract.WithStatus[contract.DocumentCreationBatchResponse]{Status: http.StatusCreated, Body: &contract.DocumentCreationBatchResponse{}}
+	out = &contract.WithStatus[contract.DocumentCreationBatchResponse]{
+		Status: http.StatusCreated,
+		Body:   &contract.DocumentCreationBatchResponse{},
+	}
 	for i := range u.files {
 		f, m := &u.files[i], u.metadataOf(i)
 		d, err := dh.storeDocument(ctx, documents, uuid.NewString(), f, m)
@@ -101,8 +111,12 @@ func (dh documentHandlers) createDocuments(ctx context.Context, in *contract.Cre
 			return nil, err
 		}
 		out.Status = http.StatusMultiStatus
-		out.Body.FailedDocuments = append(out.Body.FailedDocuments, contract.DocumentCreationFailureDetail{FileName: cmp.Or(m.FileName.Value(), f.name),
-			Status: int32(problem.Status), Title: problem.Title, Detail: problem.Detail})
+		out.Body.FailedDocuments = append(out.Body.FailedDocuments, contract.DocumentCreationFailureDetail{
+			FileName: cmp.Or(m.FileName.Value(), f.name),
+			Status:   int32(problem.Status),
+			Title:    problem.Title,
+			Detail:   problem.Detail,
+		})
 	}
 	return out, nil
 }
@@ -118,7 +132,9 @@ func drainForm(form *multipart.Reader, err error) {
 }
 
 // receiveForm writes a form's files to disk as drafts and keeps their metadata in memory.
-func (dh documentHandlers) receiveForm(form *multipart.Reader, files, metadata string, maxFiles int) (*uploadForm, error) {
+func (dh documentHandlers) receiveForm(
+	form *multipart.Reader, files, metadata string, maxFiles int,
+) (*uploadForm, error) {
 	u := &uploadForm{}
 	err := dh.receiveParts(u, form, files, metadata, maxFiles)
 	switch {
@@ -135,7 +151,9 @@ func (dh documentHandlers) receiveForm(form *multipart.Reader, files, metadata s
 	return u, nil
 }
 
-func (dh documentHandlers) receiveParts(u *uploadForm, form *multipart.Reader, files, metadata string, maxFiles int) error {
+func (dh documentHandlers) receiveParts(
+	u *uploadForm, form *multipart.Reader, files, metadata string, maxFiles int,
+) error {
 	remaining := int64(maxDocumentsMetadata)
 	for {
 		part, err := form.NextPart()
@@ -214,7 +232,8 @@ func (u *uploadForm) readMetadata(part *multipart.Part, remaining *int64) error 
 }
 
 func tooMuchMetadata(part string) error {
-	return invalidField(part, fmt.Sprintf("may have at most %d bytes of names and metadata in one request", maxDocumentsMetadata))
+	return invalidField(part, fmt.Sprintf("may have at most %d bytes of names and metadata in one request",
+		maxDocumentsMetadata))
 }
 
 func unreadableMetadata(where string, err error) error {
@@ -233,14 +252,23 @@ func (u *uploadForm) metadataOf(i int) contract.DocumentMetadata {
 }
 
 // storeDocument commits a draft as a document. The file name and content type default to those of the form part.
-func (dh documentHandlers) storeDocument(ctx context.Context, documents cluster.Documents, id string, f *uploadedFile, m contract.DocumentMetadata) (*store.Document, error) {
+func (dh documentHandlers) storeDocument(
+	ctx context.Context, documents cluster.Documents, id string, f *uploadedFile, m contract.DocumentMetadata,
+) (*store.Document, error) {
 	if f.err != nil {
 		return nil, documentProblem(f.err, id)
 	}
-	metadata := store.Document{ID: id, FileName: cmp.Or(m.FileName.Value(), f.name, id), ContentType: m.ContentType.Value(),
-		ProcessDefinitionID: m.ProcessDefinitionID.Value(), ProcessInstanceKey: int64(m.ProcessInstanceKey.Value()), CustomProperties: json.RawMessage(m.CustomProperties)}
+	metadata := store.Document{
+		ID:                  id,
+		FileName:            cmp.Or(m.FileName.Value(), f.name, id),
+		ContentType:         m.ContentType.Value(),
+		ProcessDefinitionID: m.ProcessDefinitionID.Value(),
+		ProcessInstanceKey:  int64(m.ProcessInstanceKey.Value()),
+		CustomProperties:    json.RawMessage(m.CustomProperties),
+	}
 	if _, _, err := mime.ParseMediaType(metadata.ContentType); metadata.ContentType != "" && err != nil {
-		return nil, invalidField("contentType", "must be a media type such as application/pdf, found '"+metadata.ContentType+"'")
+		return nil, invalidField("contentType", "must be a media type such as application/pdf, found '"+metadata.ContentType+
+			"'")
 	}
 	if _, _, err := mime.ParseMediaType(f.contentType); metadata.ContentType == "" && err == nil {
 		metadata.ContentType = f.contentType

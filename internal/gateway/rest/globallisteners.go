@@ -17,19 +17,30 @@ const globalListener = "global task listener"
 
 // registerGlobalListeners sets the handlers for global task listeners.
 func (a *API) registerGlobalListeners(h *contract.Handlers) {
-	h.CreateGlobalTaskListener = func(ctx context.Context, in *contract.CreateGlobalTaskListenerInput) (*contract.GlobalTaskListenerResult, error) {
+	h.CreateGlobalTaskListener = func(
+		ctx context.Context, in *contract.CreateGlobalTaskListenerInput,
+	) (*contract.GlobalTaskListenerResult, error) {
 		b := &in.Body
-		return a.changeListener(ctx, globaltables.Create, newListener(b.ID, b.Type, b.EventTypes, b.Retries, b.Priority, b.AfterNonGlobal))
+		return a.changeListener(ctx, globaltables.Create, newListener(b.ID, b.Type, b.EventTypes, b.Retries, b.Priority,
+			b.AfterNonGlobal))
 	}
-	h.UpdateGlobalTaskListener = func(ctx context.Context, in *contract.UpdateGlobalTaskListenerInput) (*contract.GlobalTaskListenerResult, error) {
+	h.UpdateGlobalTaskListener = func(
+		ctx context.Context, in *contract.UpdateGlobalTaskListenerInput,
+	) (*contract.GlobalTaskListenerResult, error) {
 		b := &in.Body
-		return a.changeListener(ctx, globaltables.Update, newListener(in.ID, b.Type, b.EventTypes, b.Retries, b.Priority, b.AfterNonGlobal))
+		return a.changeListener(ctx, globaltables.Update, newListener(in.ID, b.Type, b.EventTypes, b.Retries, b.Priority,
+			b.AfterNonGlobal))
 	}
 	h.DeleteGlobalTaskListener = func(ctx context.Context, in *contract.DeleteGlobalTaskListenerInput) error {
-		_, err := execute[any](ctx, a, &globaltables.ChangeGlobalListener{Change: globaltables.Delete, Listener: state.GlobalListener{ID: in.ID}})
+		_, err := execute[any](ctx, a, &globaltables.ChangeGlobalListener{
+			Change:   globaltables.Delete,
+			Listener: state.GlobalListener{ID: in.ID},
+		})
 		return err
 	}
-	h.GetGlobalTaskListener = func(ctx context.Context, in *contract.GetGlobalTaskListenerInput) (*contract.GlobalTaskListenerResult, error) {
+	h.GetGlobalTaskListener = func(
+		ctx context.Context, in *contract.GetGlobalTaskListenerInput,
+	) (*contract.GlobalTaskListenerResult, error) {
 		if err := a.authorize(ctx, identity.Subject{ID: identity.All}); err != nil {
 			return nil, err
 		}
@@ -44,17 +55,23 @@ func (a *API) registerGlobalListeners(h *contract.Handlers) {
 		}
 		return nil, describeNotFound(search.ErrNotFound, globalListener, in.ID)
 	}
-	h.SearchGlobalTaskListeners = func(ctx context.Context, in *contract.SearchGlobalTaskListenersInput) (*contract.GlobalTaskListenerSearchQueryResult, error) {
+	h.SearchGlobalTaskListeners = func(
+		ctx context.Context, in *contract.SearchGlobalTaskListenersInput,
+	) (*contract.GlobalTaskListenerSearchQueryResult, error) {
 		all, err := a.cluster.GlobalListeners()
 		if err != nil {
 			return nil, err
 		}
-		page, items, err := searchPermitted(ctx, a, slices.Values(all), func(l *state.GlobalListener) string { return l.ID }, listenerFields, stringifiedRequest{&in.Body}, toListener)
+		page, items, err := searchPermitted(ctx, a, slices.Values(all), func(l *state.GlobalListener) string { return l.ID },
+			listenerFields, stringifiedRequest{&in.Body}, toListener)
 		return &contract.GlobalTaskListenerSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
-func newListener(id, jobType string, events []contract.GlobalTaskListenerEventType, retries, priority contract.Opt[int32], after contract.Opt[bool]) state.GlobalListener {
+func newListener(
+	id, jobType string, events []contract.GlobalTaskListenerEventType, retries, priority contract.Opt[int32],
+	after contract.Opt[bool],
+) state.GlobalListener {
 	l := globaltables.NewGlobalListener(id, jobType, nil)
 	for _, e := range events {
 		l.Events = append(l.Events, string(e))
@@ -63,7 +80,9 @@ func newListener(id, jobType string, events []contract.GlobalTaskListenerEventTy
 	return l
 }
 
-func (a *API) changeListener(ctx context.Context, change globaltables.Change, l state.GlobalListener) (*contract.GlobalTaskListenerResult, error) {
+func (a *API) changeListener(
+	ctx context.Context, change globaltables.Change, l state.GlobalListener,
+) (*contract.GlobalTaskListenerResult, error) {
 	stored, err := execute[*state.GlobalListener](ctx, a, &globaltables.ChangeGlobalListener{Change: change, Listener: l})
 	if err != nil {
 		return nil, err
@@ -72,7 +91,14 @@ func (a *API) changeListener(ctx context.Context, change globaltables.Change, l 
 }
 
 func toListener(l *state.GlobalListener) contract.GlobalTaskListenerResult {
-	out := contract.GlobalTaskListenerResult{ID: l.ID, Type: l.Type, Retries: l.Retries, Priority: l.Priority, AfterNonGlobal: l.After, Source: sourceOf(l)}
+	out := contract.GlobalTaskListenerResult{
+		ID:             l.ID,
+		Type:           l.Type,
+		Retries:        l.Retries,
+		Priority:       l.Priority,
+		AfterNonGlobal: l.After,
+		Source:         sourceOf(l),
+	}
 	for _, e := range l.Events {
 		out.EventTypes = append(out.EventTypes, contract.GlobalTaskListenerEventType(e))
 	}

@@ -36,7 +36,8 @@ func TestGlobalTaskListenerOrder(t *testing.T) {
 		priority int
 		after    bool
 	}{{"low", 1, false}, {"high", 99, false}, {"last", 99, true}} {
-		s.must("POST", "/global-task-listeners", fmt.Sprintf(`{"id":%q,"type":%[1]q,"eventTypes":["creating"],"priority":%d,"afterNonGlobal":%t}`, l.id, l.priority, l.after))
+		s.must("POST", "/global-task-listeners", fmt.Sprintf(
+			`{"id":%q,"type":%[1]q,"eventTypes":["creating"],"priority":%d,"afterNonGlobal":%t}`, l.id, l.priority, l.after))
 	}
 	instance := s.start("listened", `{}`)
 	s.must("DELETE", "/global-task-listeners/last", "")

@@ -55,7 +55,14 @@ func NewAPI(c *cluster.Cluster, o APIOptions) *API {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
 	reader := search.NewReader(c.Store(), o.RequestTimeout)
-	return &API{cluster: c, reader: reader, unrestricted: reader.For(search.Everything()), options: o, passwords: newPasswordVerifier(c.Directory, o.Logger), denials: denialLimiter{now: time.Now}}
+	return &API{
+		cluster:      c,
+		reader:       reader,
+		unrestricted: reader.For(search.Everything()),
+		options:      o,
+		passwords:    newPasswordVerifier(c.Directory, o.Logger),
+		denials:      denialLimiter{now: time.Now},
+	}
 }
 
 // Handlers returns the handlers of all implemented operations.
@@ -84,7 +91,9 @@ func execute[R any](ctx context.Context, a *API, cmd engine.Command) (R, error) 
 	return executeWithTimeout[R](ctx, a, a.options.RequestTimeout, cmd)
 }
 
-func executeWithTimeout[R any](ctx context.Context, a *API, limit time.Duration, cmd engine.Command) (reply R, err error) {
+func executeWithTimeout[R any](
+	ctx context.Context, a *API, limit time.Duration, cmd engine.Command,
+) (reply R, err error) {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	v, err := a.cluster.Execute(ctx, requestInfoFrom(ctx).principal, cmd)

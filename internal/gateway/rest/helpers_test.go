@@ -180,13 +180,15 @@ func (s *testServer) deploy(names ...string) testResponse {
 // start creates an instance and returns its key.
 func (s *testServer) start(process, variables string) string {
 	s.t.Helper()
-	return s.must("POST", "/process-instances", `{"processDefinitionId":"`+process+`","variables":`+variables+`}`).text("processInstanceKey")
+	return s.must("POST", "/process-instances", `{"processDefinitionId":"`+process+`","variables":`+variables+`}`).text(
+		"processInstanceKey")
 }
 
 // taskOf returns the key of the only user task of an instance.
 func (s *testServer) taskOf(instance string) string {
 	s.t.Helper()
-	key := s.must("POST", "/user-tasks/search", `{"filter":{"processInstanceKey":"`+instance+`"}}`).text("items", 0, "userTaskKey")
+	key := s.must("POST", "/user-tasks/search", `{"filter":{"processInstanceKey":"`+instance+`"}}`).text("items", 0,
+		"userTaskKey")
 	if key == "" {
 		s.t.Fatalf("instance %s has no user task", instance)
 	}

@@ -23,7 +23,8 @@ func TestErrorMessageFilterMatchesAPhrase(t *testing.T) {
 		POST /process-instances/search {"filter":{"errorMessage":{"$like":"card*"}}} -> 200 "totalItems":1
 		POST /incidents/search {"filter":{"errorMessage":"card refused"}} -> 200 "totalItems":0`)
 	const filter = `{"filter":{"errorMessage":"card refused"}}`
-	s.runScript("POST /process-definitions/" + definition + "/statistics/element-instances " + filter + ` -> 200 "incidents":2`)
+	s.runScript("POST /process-definitions/" + definition + "/statistics/element-instances " + filter +
+		` -> 200 "incidents":2`)
 	expectCounts(t, s.awaitBatchOperation(s.must("POST", "/process-instances/cancellation", filter)), 2, 2, 0)
 }
 
@@ -65,7 +66,8 @@ func TestBatchItemsAreAudited(t *testing.T) {
 func TestDeleteHistoryDeletesTheDefinition(t *testing.T) {
 	s := open(t, cluster.Options{Partitions: 3}, APIOptions{})
 	deleteHistory := func(key string) {
-		s.awaitBatchOperation(testResponse{200, s.must("POST", "/resources/"+key+"/deletion", `{"deleteHistory":true}`).at("batchOperation")})
+		s.awaitBatchOperation(testResponse{200,
+			s.must("POST", "/resources/"+key+"/deletion", `{"deleteHistory":true}`).at("batchOperation")})
 	}
 	for _, instance := range []string{"none", "ended", "running"} {
 		definition := s.deploy("plain.bpmn").text("deployments", 0, "processDefinition", "processDefinitionKey")

@@ -26,7 +26,10 @@ func (ih identityHandlers) register(h *contract.Handlers) {
 }
 
 // searchPermitted searches the in-memory entries that the caller may read.
-func searchPermitted[E, T any](ctx context.Context, a *API, all iter.Seq[E], id func(E) string, fields search.Texts[E], r contract.SearchRequest, convert func(E) T) (contract.SearchQueryPageResponse, []T, error) {
+func searchPermitted[E, T any](
+	ctx context.Context, a *API, all iter.Seq[E], id func(E) string, fields search.Texts[E], r contract.SearchRequest,
+	convert func(E) T,
+) (contract.SearchQueryPageResponse, []T, error) {
 	request := requestInfoFrom(ctx)
 	access, rule := a.cluster.Access(request.principal), identity.RuleOf(request.operation)
 	if access == nil {
@@ -42,7 +45,9 @@ func searchPermitted[E, T any](ctx context.Context, a *API, all iter.Seq[E], id 
 }
 
 // searchInMemory filters, sorts and pages entries and converts the results.
-func searchInMemory[E, T any](all iter.Seq[E], id func(E) string, fields search.Texts[E], r contract.SearchRequest, convert func(E) T) (page contract.SearchQueryPageResponse, items []T, err error) {
+func searchInMemory[E, T any](
+	all iter.Seq[E], id func(E) string, fields search.Texts[E], r contract.SearchRequest, convert func(E) T,
+) (page contract.SearchQueryPageResponse, items []T, err error) {
 	result, err := search.List(all, id, fields, search.FromRequest(r))
 	if err != nil {
 		return page, nil, searchProblem(err)
@@ -56,7 +61,9 @@ func searchInMemory[E, T any](all iter.Seq[E], id func(E) string, fields search.
 }
 
 // getDirectoryEntry authorizes the request and returns the entry with the given ID, or a 404 problem.
-func getDirectoryEntry[E any](ctx context.Context, a *API, entity, id string, find func(*identity.Directory) *E) (*E, error) {
+func getDirectoryEntry[E any](
+	ctx context.Context, a *API, entity, id string, find func(*identity.Directory) *E,
+) (*E, error) {
 	if err := a.authorize(ctx, identity.Subject{ID: id}); err != nil {
 		return nil, err
 	}
@@ -101,11 +108,16 @@ func (ih identityHandlers) registerUsers(h *contract.Handlers) {
 		return toUser(u), nil
 	}
 	h.DeleteUser = func(ctx context.Context, in *contract.DeleteUserInput) error {
-		_, err := execute[any](ctx, ih.api, &globaltables.ChangeUser{Change: globaltables.Delete, User: identity.User{Username: in.Username}})
+		_, err := execute[any](ctx, ih.api, &globaltables.ChangeUser{
+			Change: globaltables.Delete,
+			User:   identity.User{Username: in.Username},
+		})
 		return err
 	}
 	h.GetUser = func(ctx context.Context, in *contract.GetUserInput) (*contract.UserResult, error) {
-		u, err := getDirectoryEntry(ctx, ih.api, "user", in.Username, func(d *identity.Directory) *identity.User { return d.User(in.Username) })
+		u, err := getDirectoryEntry(ctx, ih.api, "user", in.Username, func(d *identity.Directory) *identity.User {
+			return d.User(in.Username)
+		})
 		if err != nil {
 			return nil, err
 		}
@@ -117,7 +129,8 @@ func (ih identityHandlers) registerUsers(h *contract.Handlers) {
 		"email":    func(u *identity.User) string { return u.Email },
 	}
 	h.SearchUsers = func(ctx context.Context, in *contract.SearchUsersInput) (*contract.UserSearchResult, error) {
-		page, items, err := searchPermitted(ctx, ih.api, ih.api.cluster.Directory().Users(), fields["username"], fields, &in.Body,
+		page, items, err := searchPermitted(ctx, ih.api, ih.api.cluster.Directory().Users(), fields["username"], fields,
+			&in.Body,
 			func(u *identity.User) contract.UserResult { return *toUser(u) })
 		return &contract.UserSearchResult{Page: page, Items: items}, err
 	}
@@ -127,7 +140,12 @@ func newUser(r *contract.UserRequest) (identity.User, error) {
 	if r.Password == "" {
 		return identity.User{}, invalidField("password", "must not be empty")
 	}
-	return identity.User{Username: r.Username, Name: r.Name.Value(), Email: r.Email.Value(), Password: identity.HashPassword(r.Password)}, nil
+	return identity.User{
+		Username: r.Username,
+		Name:     r.Name.Value(),
+		Email:    r.Email.Value(),
+		Password: identity.HashPassword(r.Password),
+	}, nil
 }
 
 func toUser(u *identity.User) *contract.UserResult {

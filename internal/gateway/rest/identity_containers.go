@@ -10,17 +10,29 @@ import (
 )
 
 // changeContainer creates or updates a group, role or tenant.
-func (ih identityHandlers) changeContainer(ctx context.Context, change globaltables.Change, t identity.Type, id, name string, description contract.Opt[string]) (*identity.Container, error) {
-	return execute[*identity.Container](ctx, ih.api, &globaltables.ChangeContainer{Change: change, Container: identity.Container{Ref: identity.Ref{Type: t, ID: id}, Name: name, Description: description.Value()}})
+func (ih identityHandlers) changeContainer(
+	ctx context.Context, change globaltables.Change, t identity.Type, id, name string, description contract.Opt[string],
+) (*identity.Container, error) {
+	return execute[*identity.Container](ctx, ih.api, &globaltables.ChangeContainer{
+		Change:    change,
+		Container: identity.Container{Ref: identity.Ref{Type: t, ID: id}, Name: name, Description: description.Value()},
+	})
 }
 
 func (ih identityHandlers) deleteContainer(ctx context.Context, t identity.Type, id string) error {
-	_, err := execute[any](ctx, ih.api, &globaltables.ChangeContainer{Change: globaltables.Delete, Container: identity.Container{Ref: identity.Ref{Type: t, ID: id}}})
+	_, err := execute[any](ctx, ih.api, &globaltables.ChangeContainer{
+		Change:    globaltables.Delete,
+		Container: identity.Container{Ref: identity.Ref{Type: t, ID: id}},
+	})
 	return err
 }
 
-func (ih identityHandlers) getContainer(ctx context.Context, entity string, t identity.Type, id string) (*identity.Container, error) {
-	return getDirectoryEntry(ctx, ih.api, entity, id, func(d *identity.Directory) *identity.Container { return d.Container(identity.Ref{Type: t, ID: id}) })
+func (ih identityHandlers) getContainer(
+	ctx context.Context, entity string, t identity.Type, id string,
+) (*identity.Container, error) {
+	return getDirectoryEntry(ctx, ih.api, entity, id, func(d *identity.Directory) *identity.Container {
+		return d.Container(identity.Ref{Type: t, ID: id})
+	})
 }
 
 func idOf(b *identity.Container) string { return b.ID }
@@ -44,14 +56,16 @@ func toTenant(b *identity.Container) contract.TenantResult {
 
 func (ih identityHandlers) registerGroups(h *contract.Handlers) {
 	h.CreateGroup = func(ctx context.Context, in *contract.CreateGroupInput) (*contract.GroupCreateResult, error) {
-		b, err := ih.changeContainer(ctx, globaltables.Create, identity.TypeGroup, in.Body.GroupID, in.Body.Name, in.Body.Description)
+		b, err := ih.changeContainer(ctx, globaltables.Create, identity.TypeGroup, in.Body.GroupID, in.Body.Name,
+			in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
 		return &contract.GroupCreateResult{GroupID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}, nil
 	}
 	h.UpdateGroup = func(ctx context.Context, in *contract.UpdateGroupInput) (*contract.GroupUpdateResult, error) {
-		b, err := ih.changeContainer(ctx, globaltables.Update, identity.TypeGroup, in.GroupID, in.Body.Name, in.Body.Description)
+		b, err := ih.changeContainer(ctx, globaltables.Update, identity.TypeGroup, in.GroupID, in.Body.Name,
+			in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
@@ -68,21 +82,24 @@ func (ih identityHandlers) registerGroups(h *contract.Handlers) {
 		return returningPointer(toGroup)(b), nil
 	}
 	h.SearchGroups = func(ctx context.Context, in *contract.SearchGroupsInput) (*contract.GroupSearchQueryResult, error) {
-		page, items, err := searchPermitted(ctx, ih.api, ih.api.cluster.Directory().Containers(identity.TypeGroup), idOf, containerFields("groupId"), &in.Body, toGroup)
+		page, items, err := searchPermitted(ctx, ih.api, ih.api.cluster.Directory().Containers(identity.TypeGroup), idOf,
+			containerFields("groupId"), &in.Body, toGroup)
 		return &contract.GroupSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
 func (ih identityHandlers) registerRoles(h *contract.Handlers) {
 	h.CreateRole = func(ctx context.Context, in *contract.CreateRoleInput) (*contract.RoleCreateResult, error) {
-		b, err := ih.changeContainer(ctx, globaltables.Create, identity.TypeRole, in.Body.RoleID, in.Body.Name, in.Body.Description)
+		b, err := ih.changeContainer(ctx, globaltables.Create, identity.TypeRole, in.Body.RoleID, in.Body.Name,
+			in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
 		return &contract.RoleCreateResult{RoleID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}, nil
 	}
 	h.UpdateRole = func(ctx context.Context, in *contract.UpdateRoleInput) (*contract.RoleUpdateResult, error) {
-		b, err := ih.changeContainer(ctx, globaltables.Update, identity.TypeRole, in.RoleID, in.Body.Name, in.Body.Description)
+		b, err := ih.changeContainer(ctx, globaltables.Update, identity.TypeRole, in.RoleID, in.Body.Name,
+			in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
@@ -99,21 +116,24 @@ func (ih identityHandlers) registerRoles(h *contract.Handlers) {
 		return returningPointer(toRole)(b), nil
 	}
 	h.SearchRoles = func(ctx context.Context, in *contract.SearchRolesInput) (*contract.RoleSearchQueryResult, error) {
-		page, items, err := searchPermitted(ctx, ih.api, ih.api.cluster.Directory().Containers(identity.TypeRole), idOf, containerFields("roleId"), &in.Body, toRole)
+		page, items, err := searchPermitted(ctx, ih.api, ih.api.cluster.Directory().Containers(identity.TypeRole), idOf,
+			containerFields("roleId"), &in.Body, toRole)
 		return &contract.RoleSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
 func (ih identityHandlers) registerTenants(h *contract.Handlers) {
 	h.CreateTenant = func(ctx context.Context, in *contract.CreateTenantInput) (*contract.TenantCreateResult, error) {
-		b, err := ih.changeContainer(ctx, globaltables.Create, identity.TypeTenant, in.Body.TenantID, in.Body.Name, in.Body.Description)
+		b, err := ih.changeContainer(ctx, globaltables.Create, identity.TypeTenant, in.Body.TenantID, in.Body.Name,
+			in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
 		return &contract.TenantCreateResult{TenantID: b.ID, Name: b.Name, Description: contract.Some(b.Description)}, nil
 	}
 	h.UpdateTenant = func(ctx context.Context, in *contract.UpdateTenantInput) (*contract.TenantUpdateResult, error) {
-		b, err := ih.changeContainer(ctx, globaltables.Update, identity.TypeTenant, in.TenantID, in.Body.Name, in.Body.Description)
+		b, err := ih.changeContainer(ctx, globaltables.Update, identity.TypeTenant, in.TenantID, in.Body.Name,
+			in.Body.Description)
 		if err != nil {
 			return nil, err
 		}
@@ -129,8 +149,11 @@ func (ih identityHandlers) registerTenants(h *contract.Handlers) {
 		}
 		return returningPointer(toTenant)(b), nil
 	}
-	h.SearchTenants = func(ctx context.Context, in *contract.SearchTenantsInput) (*contract.TenantSearchQueryResult, error) {
-		page, items, err := searchPermitted(ctx, ih.api, ih.api.cluster.Directory().Containers(identity.TypeTenant), idOf, containerFields("tenantId"), &in.Body, toTenant)
+	h.SearchTenants = func(
+		ctx context.Context, in *contract.SearchTenantsInput,
+	) (*contract.TenantSearchQueryResult, error) {
+		page, items, err := searchPermitted(ctx, ih.api, ih.api.cluster.Directory().Containers(identity.TypeTenant), idOf,
+			containerFields("tenantId"), &in.Body, toTenant)
 		return &contract.TenantSearchQueryResult{Page: page, Items: items}, err
 	}
 }

@@ -16,9 +16,16 @@ func (ih identityHandlers) registerMemberships(h *contract.Handlers) {
 	ih.registerMemberSearches(h)
 }
 
-func (ih identityHandlers) changeMember(ctx context.Context, change globaltables.Change, member identity.Type, memberID string, containerType identity.Type, containerID string) error {
-	_, err := execute[any](ctx, ih.api, &globaltables.ChangeMembership{Change: change, Membership: identity.Membership{
-		Member: identity.Ref{Type: member, ID: memberID}, Container: identity.Ref{Type: containerType, ID: containerID}}, ExternalTypes: ih.api.ExternalTypes()})
+func (ih identityHandlers) changeMember(
+	ctx context.Context, change globaltables.Change, member identity.Type, memberID string, containerType identity.Type,
+	containerID string,
+) error {
+	_, err := execute[any](ctx, ih.api, &globaltables.ChangeMembership{
+		Change: change,
+		Membership: identity.Membership{
+			Member: identity.Ref{Type: member, ID: memberID}, Container: identity.Ref{Type: containerType, ID: containerID}},
+		ExternalTypes: ih.api.ExternalTypes(),
+	})
 	return err
 }
 
@@ -36,10 +43,12 @@ func (ih identityHandlers) registerGroupMembers(h *contract.Handlers) {
 		return ih.changeMember(ctx, globaltables.Delete, identity.TypeClient, in.ClientID, identity.TypeGroup, in.GroupID)
 	}
 	h.AssignMappingRuleToGroup = func(ctx context.Context, in *contract.AssignMappingRuleToGroupInput) error {
-		return ih.changeMember(ctx, globaltables.Create, identity.TypeMappingRule, in.MappingRuleID, identity.TypeGroup, in.GroupID)
+		return ih.changeMember(ctx, globaltables.Create, identity.TypeMappingRule, in.MappingRuleID, identity.TypeGroup,
+			in.GroupID)
 	}
 	h.UnassignMappingRuleFromGroup = func(ctx context.Context, in *contract.UnassignMappingRuleFromGroupInput) error {
-		return ih.changeMember(ctx, globaltables.Delete, identity.TypeMappingRule, in.MappingRuleID, identity.TypeGroup, in.GroupID)
+		return ih.changeMember(ctx, globaltables.Delete, identity.TypeMappingRule, in.MappingRuleID, identity.TypeGroup,
+			in.GroupID)
 	}
 }
 
@@ -63,10 +72,12 @@ func (ih identityHandlers) registerRoleMembers(h *contract.Handlers) {
 		return ih.changeMember(ctx, globaltables.Delete, identity.TypeGroup, in.GroupID, identity.TypeRole, in.RoleID)
 	}
 	h.AssignRoleToMappingRule = func(ctx context.Context, in *contract.AssignRoleToMappingRuleInput) error {
-		return ih.changeMember(ctx, globaltables.Create, identity.TypeMappingRule, in.MappingRuleID, identity.TypeRole, in.RoleID)
+		return ih.changeMember(ctx, globaltables.Create, identity.TypeMappingRule, in.MappingRuleID, identity.TypeRole,
+			in.RoleID)
 	}
 	h.UnassignRoleFromMappingRule = func(ctx context.Context, in *contract.UnassignRoleFromMappingRuleInput) error {
-		return ih.changeMember(ctx, globaltables.Delete, identity.TypeMappingRule, in.MappingRuleID, identity.TypeRole, in.RoleID)
+		return ih.changeMember(ctx, globaltables.Delete, identity.TypeMappingRule, in.MappingRuleID, identity.TypeRole,
+			in.RoleID)
 	}
 }
 
@@ -90,10 +101,12 @@ func (ih identityHandlers) registerTenantMembers(h *contract.Handlers) {
 		return ih.changeMember(ctx, globaltables.Delete, identity.TypeGroup, in.GroupID, identity.TypeTenant, in.TenantID)
 	}
 	h.AssignMappingRuleToTenant = func(ctx context.Context, in *contract.AssignMappingRuleToTenantInput) error {
-		return ih.changeMember(ctx, globaltables.Create, identity.TypeMappingRule, in.MappingRuleID, identity.TypeTenant, in.TenantID)
+		return ih.changeMember(ctx, globaltables.Create, identity.TypeMappingRule, in.MappingRuleID, identity.TypeTenant,
+			in.TenantID)
 	}
 	h.UnassignMappingRuleFromTenant = func(ctx context.Context, in *contract.UnassignMappingRuleFromTenantInput) error {
-		return ih.changeMember(ctx, globaltables.Delete, identity.TypeMappingRule, in.MappingRuleID, identity.TypeTenant, in.TenantID)
+		return ih.changeMember(ctx, globaltables.Delete, identity.TypeMappingRule, in.MappingRuleID, identity.TypeTenant,
+			in.TenantID)
 	}
 	h.AssignRoleToTenant = func(ctx context.Context, in *contract.AssignRoleToTenantInput) error {
 		return ih.changeMember(ctx, globaltables.Create, identity.TypeRole, in.RoleID, identity.TypeTenant, in.TenantID)

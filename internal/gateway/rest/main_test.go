@@ -21,7 +21,8 @@ const unreachedFile = "testdata/unreached.txt"
 func TestMain(m *testing.M) {
 	flag.Parse()
 	code := m.Run()
-	if code == 0 && flag.Lookup("test.run").Value.String()+flag.Lookup("test.skip").Value.String()+flag.Lookup("test.list").Value.String()+flag.Lookup("test.fuzz").Value.String() == "" {
+	if code == 0 && flag.Lookup("test.run").Value.String()+flag.Lookup("test.skip").Value.String()+
+		flag.Lookup("test.list").Value.String()+flag.Lookup("test.fuzz").Value.String() == "" {
 		if err := compareReached(); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			code = 1
@@ -43,7 +44,9 @@ func compareReached() error {
 		return err
 	}
 	_, known, _ := strings.Cut(string(data), "\n")
-	head := fmt.Sprintf("# The tests reach %d of the %d responses that the contract lists. The others follow, by reason.\n", len(listed)-len(unreached), len(listed))
+	head := fmt.Sprintf(
+		"# The tests reach %d of the %d responses that the contract lists. The others follow, by reason.\n",
+		len(listed)-len(unreached), len(listed))
 	var remaining []string
 	for line := range strings.Lines(known) {
 		if resp := strings.TrimSpace(line); strings.HasPrefix(line, "#") || resp == "" || unreached[resp] {
@@ -52,7 +55,8 @@ func compareReached() error {
 		}
 	}
 	if len(unreached) > 0 {
-		return fmt.Errorf("the contract lists these responses, but no test produces them: %s. Add tests, or list them in %s with a reason",
+		return fmt.Errorf(
+			"the contract lists these responses, but no test produces them: %s. Add tests, or list them in %s with a reason",
 			strings.Join(slices.Sorted(maps.Keys(unreached)), ", "), unreachedFile)
 	}
 	if *update {

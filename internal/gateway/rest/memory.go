@@ -16,16 +16,23 @@ func reserveForQuery(reservation *memory.Reservation, bytes int) error {
 			"the response would exceed %d MiB; request fewer items (page.limit)", reservation.MaxMessageSize()>>20)
 	}
 	if !reservation.Grow(bytes) {
-		return resourceExhausted("the memory budget for large responses is exhausted; retry shortly, or request fewer items (page.limit)")
+		return resourceExhausted(
+			"the memory budget for large responses is exhausted; retry shortly, or request fewer items (page.limit)")
 	}
 	return nil
 }
 
 func resourceExhausted(detail string) *Problem {
-	return &Problem{Status: http.StatusServiceUnavailable, Title: TitleResourceExhausted, RetryAfter: time.Second, Detail: detail}
+	return &Problem{
+		Status:     http.StatusServiceUnavailable,
+		Title:      TitleResourceExhausted,
+		RetryAfter: time.Second,
+		Detail:     detail,
+	}
 }
 
-var errRequestMemory = resourceExhausted("the memory budget for large requests is exhausted; nothing was executed; retry shortly")
+var errRequestMemory = resourceExhausted(
+	"the memory budget for large requests is exhausted; nothing was executed; retry shortly")
 
 // drainRejected discards the remainder of a rejected body, because many clients read the response only after sending it
 // all.
@@ -44,7 +51,8 @@ func reserveForCommand(reservation *memory.Reservation, op *contract.Operation, 
 		reservation.Overcommit()
 	}
 	if bytes >= memory.Step && !reservation.Grow(bytes) {
-		return resourceExhausted("the memory budget for large responses is exhausted; the activated jobs were released; retry shortly")
+		return resourceExhausted(
+			"the memory budget for large responses is exhausted; the activated jobs were released; retry shortly")
 	}
 	return nil
 }

@@ -43,7 +43,8 @@ func TestFullVariableValuesAreStreamed(t *testing.T) {
 	if total := fmt.Sprint(a.at("page", "totalItems")); total != "3" {
 		t.Errorf("%s in all", total)
 	}
-	if a := s.must("POST", "/variables/search", body); a.at("items", 0, "isTruncated") != true || a.at("items", 1, "isTruncated") != false {
+	if a := s.must("POST", "/variables/search", body); a.at("items", 0, "isTruncated") != true ||
+		a.at("items", 1, "isTruncated") != false {
 		t.Errorf("with default truncation: %v", a.at("items", 0, "isTruncated"))
 	}
 }
@@ -52,9 +53,13 @@ func TestLargeResponsesShareMemoryBudget(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	s.deploy("plain.bpmn")
 	key := s.start("plain", fmt.Sprintf(`{"a": %q}`, strings.Repeat("x", 100_000)))
-	server := New(Options{Handlers: NewAPI(s.cluster, APIOptions{}).Handlers(), Memory: memory.NewBudget(maxVariableSize*memory.PerByte + 1)})
+	server := New(Options{
+		Handlers: NewAPI(s.cluster, APIOptions{}).Handlers(),
+		Memory:   memory.NewBudget(maxVariableSize*memory.PerByte + 1),
+	})
 	send := func(w http.ResponseWriter) {
-		r := httptest.NewRequest("POST", "/v2/variables/search?truncateValues=false", strings.NewReader(`{"filter":{"processInstanceKey":"`+key+`"}}`))
+		r := httptest.NewRequest("POST", "/v2/variables/search?truncateValues=false",
+			strings.NewReader(`{"filter":{"processInstanceKey":"`+key+`"}}`))
 		r.Header.Set("Content-Type", "application/json")
 		server.ServeHTTP(w, r)
 	}
@@ -66,7 +71,8 @@ func TestLargeResponsesShareMemoryBudget(t *testing.T) {
 	}()
 	<-first.began
 	second := httptest.NewRecorder()
-	if send(second); second.Code != http.StatusServiceUnavailable || second.Header().Get("Retry-After") == "" || !strings.Contains(second.Body.String(), TitleResourceExhausted) {
+	if send(second); second.Code != http.StatusServiceUnavailable || second.Header().Get("Retry-After") == "" ||
+		!strings.Contains(second.Body.String(), TitleResourceExhausted) {
 		t.Errorf("during another large response: %d %.300s", second.Code, second.Body)
 	}
 	close(first.resume)
@@ -81,7 +87,9 @@ func TestPageLargerThanBudgetIsBadRequest(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	s.deploy("plain.bpmn")
 	for range 20 {
-		s.start("plain", fmt.Sprintf(`{"a": %q, "b": %[1]q, "c": %[1]q, "d": %[1]q, "e": %[1]q, "f": %[1]q, "g": %[1]q, "h": %[1]q}`, strings.Repeat("x", 9_000)))
+		s.start("plain",
+			fmt.Sprintf(`{"a": %q, "b": %[1]q, "c": %[1]q, "d": %[1]q, "e": %[1]q, "f": %[1]q, "g": %[1]q, "h": %[1]q}`,
+				strings.Repeat("x", 9_000)))
 	}
 	server := New(Options{Handlers: NewAPI(s.cluster, APIOptions{}).Handlers(), Memory: memory.NewBudget(1 << 20)})
 	r := httptest.NewRequest("POST", "/v2/variables/search", strings.NewReader(`{"page":{"limit":1000}}`))
@@ -125,11 +133,16 @@ func TestLargeRequestsShareMemoryBudget(t *testing.T) {
 		return w
 	}
 	large := strings.Repeat(" ", 3<<20)
-	first := &pausingBody{parts: []string{large, `{"name":"m"}`, ""}, paused: make(chan struct{}), resume: make(chan struct{})}
+	first := &pausingBody{
+		parts:  []string{large, `{"name":"m"}`, ""},
+		paused: make(chan struct{}),
+		resume: make(chan struct{}),
+	}
 	done := make(chan *httptest.ResponseRecorder)
 	go func() { done <- send(first) }()
 	<-first.paused
-	if w := send(strings.NewReader(large + `{"name":"m"}`)); w.Code != http.StatusServiceUnavailable || w.Header().Get("Retry-After") == "" {
+	if w := send(strings.NewReader(large + `{"name":"m"}`)); w.Code != http.StatusServiceUnavailable ||
+		w.Header().Get("Retry-After") == "" {
 		t.Errorf("during another large request: %d %s", w.Code, w.Body)
 	}
 	if w := send(strings.NewReader(`{"name":"m"}`)); w.Code != http.StatusOK {

@@ -15,7 +15,9 @@ import (
 
 // registerMetrics sets the handlers for job statistics and usage metrics, which outlive the instances' history.
 func (qh queryHandlers) registerMetrics(h *contract.Handlers) {
-	h.GetGlobalJobStatistics = func(ctx context.Context, in *contract.GetGlobalJobStatisticsInput) (*contract.GlobalJobStatisticsQueryResult, error) {
+	h.GetGlobalJobStatistics = func(
+		ctx context.Context, in *contract.GetGlobalJobStatisticsInput,
+	) (*contract.GlobalJobStatisticsQueryResult, error) {
 		q := search.JobMetricsQuery{}
 		if t, ok := in.JobType.Get(); ok {
 			q.Conditions = []search.Condition{equals("jobType", t)}
@@ -23,18 +25,30 @@ func (qh queryHandlers) registerMetrics(h *contract.Handlers) {
 		found, incomplete, err := qh.jobMetrics(ctx, in.From, in.To, q)
 		out := &contract.GlobalJobStatisticsQueryResult{IsIncomplete: incomplete}
 		for _, m := range found {
-			out.Created, out.Completed, out.Failed = toStatusMetric(m.Created), toStatusMetric(m.Completed), toStatusMetric(m.Failed)
+			out.Created, out.Completed, out.Failed = toStatusMetric(m.Created), toStatusMetric(m.Completed),
+				toStatusMetric(m.Failed)
 		}
 		return out, err
 	}
 	h.GetJobTypeStatistics = qh.jobsByType
-	h.GetJobWorkerStatistics = func(ctx context.Context, in *contract.GetJobWorkerStatisticsInput) (*contract.JobWorkerStatisticsQueryResult, error) {
+	h.GetJobWorkerStatistics = func(
+		ctx context.Context, in *contract.GetJobWorkerStatisticsInput,
+	) (*contract.JobWorkerStatisticsQueryResult, error) {
 		f := in.Body.Filter
-		found, _, err := qh.jobMetrics(ctx, f.From, f.To, search.JobMetricsQuery{By: search.ByWorker, Conditions: []search.Condition{equals("jobType", f.JobType)}})
-		out := &contract.JobWorkerStatisticsQueryResult{}
-		out.Page, out.Items = pageByName(found, in.Body.Page, func(m *search.JobMetrics) string { return m.Worker }, func(m *search.JobMetrics) contract.JobWorkerStatisticsItem {
-			return contract.JobWorkerStatisticsItem{Worker: m.Worker, Created: toStatusMetric(m.Created), Completed: toStatusMetric(m.Completed), Failed: toStatusMetric(m.Failed)}
+		found, _, err := qh.jobMetrics(ctx, f.From, f.To, search.JobMetricsQuery{
+			By:         search.ByWorker,
+			Conditions: []search.Condition{equals("jobType", f.JobType)},
 		})
+		out := &contract.JobWorkerStatisticsQueryResult{}
+		out.Page, out.Items = pageByName(found, in.Body.Page, func(m *search.JobMetrics) string { return m.Worker },
+			func(m *search.JobMetrics) contract.JobWorkerStatisticsItem {
+				return contract.JobWorkerStatisticsItem{
+					Worker:    m.Worker,
+					Created:   toStatusMetric(m.Created),
+					Completed: toStatusMetric(m.Completed),
+					Failed:    toStatusMetric(m.Failed),
+				}
+			})
 		return out, err
 	}
 	h.GetJobTimeSeriesStatistics = qh.jobsByTime
@@ -42,29 +56,54 @@ func (qh queryHandlers) registerMetrics(h *contract.Handlers) {
 	h.GetUsageMetrics = qh.usageMetrics
 }
 
-func (qh queryHandlers) jobsByType(ctx context.Context, in *contract.GetJobTypeStatisticsInput) (*contract.JobTypeStatisticsQueryResult, error) {
+func (qh queryHandlers) jobsByType(
+	ctx context.Context, in *contract.GetJobTypeStatisticsInput,
+) (*contract.JobTypeStatisticsQueryResult, error) {
 	f := in.Body.Filter
 	if f == nil {
 		return nil, invalidField("filter", "is required and must contain from and to")
 	}
-	found, _, err := qh.jobMetrics(ctx, f.From, f.To, search.JobMetricsQuery{By: search.ByType, Conditions: conditionsOn(&in.Body, "jobType")})
-	out := &contract.JobTypeStatisticsQueryResult{}
-	out.Page, out.Items = pageByName(found, in.Body.Page, func(m *search.JobMetrics) string { return m.Type }, func(m *search.JobMetrics) contract.JobTypeStatisticsItem {
-		return contract.JobTypeStatisticsItem{JobType: m.Type, Created: toStatusMetric(m.Created), Completed: toStatusMetric(m.Completed), Failed: toStatusMetric(m.Failed), Workers: m.Workers}
+	found, _, err := qh.jobMetrics(ctx, f.From, f.To, search.JobMetricsQuery{
+		By:         search.ByType,
+		Conditions: conditionsOn(&in.Body, "jobType"),
 	})
+	out := &contract.JobTypeStatisticsQueryResult{}
+	out.Page, out.Items = pageByName(found, in.Body.Page, func(m *search.JobMetrics) string { return m.Type },
+		func(m *search.JobMetrics) contract.JobTypeStatisticsItem {
+			return contract.JobTypeStatisticsItem{
+				JobType:   m.Type,
+				Created:   toStatusMetric(m.Created),
+				Completed: toStatusMetric(m.Completed),
+				Failed:    toStatusMetric(m.Failed),
+				Workers:   m.Workers,
+			}
+		})
 	return out, err
 }
 
-func (qh queryHandlers) jobsByTime(ctx context.Context, in *contract.GetJobTimeSeriesStatisticsInput) (*contract.JobTimeSeriesStatisticsQueryResult, error) {
+func (qh queryHandlers) jobsByTime(
+	ctx context.Context, in *contract.GetJobTimeSeriesStatisticsInput,
+) (*contract.JobTimeSeriesStatisticsQueryResult, error) {
 	f := in.Body.Filter
 	minutes, err := bucketMinutes(f.Resolution, f.To.Sub(f.From))
 	if err != nil {
 		return nil, err
 	}
-	found, _, err := qh.jobMetrics(ctx, f.From, f.To, search.JobMetricsQuery{By: search.ByTime, Resolution: minutes, Conditions: []search.Condition{equals("jobType", f.JobType)}})
+	found, _, err := qh.jobMetrics(ctx, f.From, f.To, search.JobMetricsQuery{
+		By:         search.ByTime,
+		Resolution: minutes,
+		Conditions: []search.Condition{equals("jobType", f.JobType)},
+	})
 	out := &contract.JobTimeSeriesStatisticsQueryResult{}
-	out.Page, out.Items = pageByName(found, in.Body.Page, func(m *search.JobMetrics) string { return fmt.Sprintf("%020d", m.Time) }, func(m *search.JobMetrics) contract.JobTimeSeriesStatisticsItem {
-		return contract.JobTimeSeriesStatisticsItem{Time: toTime(m.Time), Created: toStatusMetric(m.Created), Completed: toStatusMetric(m.Completed), Failed: toStatusMetric(m.Failed)}
+	out.Page, out.Items = pageByName(found, in.Body.Page, func(m *search.JobMetrics) string {
+		return fmt.Sprintf("%020d", m.Time)
+	}, func(m *search.JobMetrics) contract.JobTimeSeriesStatisticsItem {
+		return contract.JobTimeSeriesStatisticsItem{
+			Time:      toTime(m.Time),
+			Created:   toStatusMetric(m.Created),
+			Completed: toStatusMetric(m.Completed),
+			Failed:    toStatusMetric(m.Failed),
+		}
 	})
 	return out, err
 }
@@ -86,12 +125,15 @@ func bucketMinutes(requested contract.Opt[string], window time.Duration) (int64,
 	d, ok := feel.ParseDuration(text)
 	millis, counts := d.AddToMillis(0)
 	if !ok || !counts || millis < 60_000 || millis%60_000 != 0 {
-		return 0, invalidField("filter.resolution", fmt.Sprintf("must be an ISO 8601 duration of whole minutes, such as PT5M or P1D, but is '%s'", text))
+		return 0, invalidField("filter.resolution",
+			fmt.Sprintf("must be an ISO 8601 duration of whole minutes, such as PT5M or P1D, but is '%s'", text))
 	}
 	return millis / 60_000, nil
 }
 
-func (qh queryHandlers) jobErrors(ctx context.Context, in *contract.GetJobErrorStatisticsInput) (*contract.JobErrorStatisticsQueryResult, error) {
+func (qh queryHandlers) jobErrors(
+	ctx context.Context, in *contract.GetJobErrorStatisticsInput,
+) (*contract.JobErrorStatisticsQueryResult, error) {
 	f := in.Body.Filter
 	w, err := newWindow("filter.to", f.From, f.To)
 	if err != nil {
@@ -107,13 +149,17 @@ func (qh queryHandlers) jobErrors(ctx context.Context, in *contract.GetJobErrorS
 		return nil, searchProblem(err)
 	}
 	out := &contract.JobErrorStatisticsQueryResult{}
-	out.Page, out.Items = pageByName(found, in.Body.Page, func(e *search.JobError) string { return e.Code + "\x00" + e.Message }, func(e *search.JobError) contract.JobErrorStatisticsItem {
+	out.Page, out.Items = pageByName(found, in.Body.Page, func(e *search.JobError) string {
+		return e.Code + "\x00" + e.Message
+	}, func(e *search.JobError) contract.JobErrorStatisticsItem {
 		return contract.JobErrorStatisticsItem{ErrorCode: e.Code, ErrorMessage: e.Message, Workers: e.Workers}
 	})
 	return out, nil
 }
 
-func (qh queryHandlers) usageMetrics(ctx context.Context, in *contract.GetUsageMetricsInput) (*contract.UsageMetricsResponse, error) {
+func (qh queryHandlers) usageMetrics(
+	ctx context.Context, in *contract.GetUsageMetricsInput,
+) (*contract.UsageMetricsResponse, error) {
 	w, err := newWindow("endTime", in.StartTime, in.EndTime)
 	if err != nil {
 		return nil, err
@@ -127,8 +173,13 @@ func (qh queryHandlers) usageMetrics(ctx context.Context, in *contract.GetUsageM
 	if err != nil {
 		return nil, searchProblem(err)
 	}
-	out := &contract.UsageMetricsResponse{ProcessInstances: all.ProcessInstances, DecisionInstances: all.DecisionInstances, Assignees: all.Assignees,
-		ActiveTenants: int64(len(tenants)), Tenants: map[string]contract.UsageMetricsResponseItem{}}
+	out := &contract.UsageMetricsResponse{
+		ProcessInstances:  all.ProcessInstances,
+		DecisionInstances: all.DecisionInstances,
+		Assignees:         all.Assignees,
+		ActiveTenants:     int64(len(tenants)),
+		Tenants:           map[string]contract.UsageMetricsResponseItem{},
+	}
 	if in.WithTenants {
 		for id, u := range tenants {
 			out.Tenants[id] = contract.UsageMetricsResponseItem(u)
@@ -138,7 +189,9 @@ func (qh queryHandlers) usageMetrics(ctx context.Context, in *contract.GetUsageM
 }
 
 // jobMetrics queries the job metrics of a time window.
-func (qh queryHandlers) jobMetrics(ctx context.Context, from, to time.Time, q search.JobMetricsQuery) (found []search.JobMetrics, incomplete bool, err error) {
+func (qh queryHandlers) jobMetrics(
+	ctx context.Context, from, to time.Time, q search.JobMetricsQuery,
+) (found []search.JobMetrics, incomplete bool, err error) {
 	if q.Window, err = newWindow("to", from, to); err != nil {
 		return nil, false, err
 	}
@@ -156,14 +209,17 @@ func (qh queryHandlers) jobMetrics(ctx context.Context, from, to time.Time, q se
 // newWindow validates a time range. Errors name field, the request field that holds its end.
 func newWindow(field string, from, to time.Time) (search.Window, error) {
 	if to.Before(from) {
-		return search.Window{}, invalidField(field, fmt.Sprintf("must not be before %s, when the window begins, but is %s", from.Format(time.RFC3339), to.Format(time.RFC3339)))
+		return search.Window{}, invalidField(field, fmt.Sprintf("must not be before %s, when the window begins, but is %s",
+			from.Format(time.RFC3339), to.Format(time.RFC3339)))
 	}
 	return search.Window{From: max(from.UnixMilli(), 0), To: max(to.UnixMilli(), 0)}, nil
 }
 
 // conditionsOn returns the request's conditions on the given fields.
 func conditionsOn(r contract.SearchRequest, fields ...string) []search.Condition {
-	return slices.DeleteFunc(search.FromRequest(r).Conditions, func(c search.Condition) bool { return !slices.Contains(fields, c.Field) })
+	return slices.DeleteFunc(search.FromRequest(r).Conditions, func(c search.Condition) bool {
+		return !slices.Contains(fields, c.Field)
+	})
 }
 
 func toStatusMetric(m search.Metric) contract.StatusMetric {
@@ -174,7 +230,9 @@ func toStatusMetric(m search.Metric) contract.StatusMetric {
 const cursorPrefix = "="
 
 // pageByName returns one page of a list that is sorted by name. A cursor encodes the last name returned.
-func pageByName[R, T any](all []R, requested contract.Page, name func(*R) string, convert func(*R) T) (page contract.SearchQueryPageResponse, items []T) {
+func pageByName[R, T any](
+	all []R, requested contract.Page, name func(*R) string, convert func(*R) T,
+) (page contract.SearchQueryPageResponse, items []T) {
 	cursor, _ := base64.StdEncoding.DecodeString(requested.After.Value()) // validated by the decoder
 	after := strings.TrimPrefix(string(cursor), cursorPrefix)
 	page.TotalItems = int64(len(all))

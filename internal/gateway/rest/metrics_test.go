@@ -21,7 +21,8 @@ func (s *testServer) pinClock(after time.Duration) {
 }
 
 func windowFilter(from, to time.Duration, more string) string {
-	return fmt.Sprintf(`{"filter":{"from":"%s","to":"%s"%s}}`, noon.Add(from).Format(time.RFC3339), noon.Add(to).Format(time.RFC3339), more)
+	return fmt.Sprintf(`{"filter":{"from":"%s","to":"%s"%s}}`,
+		noon.Add(from).Format(time.RFC3339), noon.Add(to).Format(time.RFC3339), more)
 }
 
 // jobCounts formats the created, completed and failed counts of an item.
@@ -33,7 +34,8 @@ func jobCounts(a testResponse, path ...any) string {
 // activateAs activates one "take" job for a worker and returns its key.
 func (s *testServer) activateAs(worker string, timeout time.Duration) string {
 	s.t.Helper()
-	return s.must("POST", "/jobs/activation", `{"type":"take","timeout":`+fmt.Sprint(timeout.Milliseconds())+`,"maxJobsToActivate":1,"worker":"`+worker+`"}`).text("jobs", 0, "jobKey")
+	return s.must("POST", "/jobs/activation", `{"type":"take","timeout":`+fmt.Sprint(timeout.Milliseconds())+
+		`,"maxJobsToActivate":1,"worker":"`+worker+`"}`).text("jobs", 0, "jobKey")
 }
 
 // TestJobStatistics follows a job that fails, times out and completes across minute, hour and day boundaries.
@@ -54,8 +56,14 @@ func TestJobStatistics(t *testing.T) {
 	for _, c := range []struct {
 		from, to time.Duration
 		want     string
-	}{{-day, day, "1 1 2"}, {0, time.Minute, "1 0 1"}, {time.Minute, time.Hour, "0 0 1"}, {2 * time.Minute, 13 * time.Hour, "0 0 1"}, {13 * time.Hour, 13*time.Hour + time.Second, "0 1 0"},
-		{-day, 0, "0 0 0"}} {
+	}{
+		{-day, day, "1 1 2"},
+		{0, time.Minute, "1 0 1"},
+		{time.Minute, time.Hour, "0 0 1"},
+		{2 * time.Minute, 13 * time.Hour, "0 0 1"},
+		{13 * time.Hour, 13*time.Hour + time.Second, "0 1 0"},
+		{-day, 0, "0 0 0"},
+	} {
 		from, to := noon.Add(c.from).Format(time.RFC3339), noon.Add(c.to).Format(time.RFC3339)
 		a := s.must("GET", "/jobs/statistics/global?jobType=take&from="+from+"&to="+to, "")
 		if got := jobCounts(a); got != c.want || a.at("isIncomplete") != false {
@@ -64,7 +72,8 @@ func TestJobStatistics(t *testing.T) {
 	}
 
 	types := s.must("POST", "/jobs/statistics/by-types", windowFilter(0, day, `,"jobType":{"$like":"ta*"}`))
-	if got := jobCounts(types, "items", 0); got != "1 1 2" || types.text("items", 0, "jobType") != "take" || fmt.Sprint(types.at("items", 0, "workers")) != "2" || types.at("items", 1) != nil {
+	if got := jobCounts(types, "items", 0); got != "1 1 2" || types.text("items", 0, "jobType") != "take" ||
+		fmt.Sprint(types.at("items", 0, "workers")) != "2" || types.at("items", 1) != nil {
 		t.Errorf("by type: %v", types)
 	}
 	if got := types.text("items", 0, "failed", "lastUpdatedAt"); got != "2031-03-03T12:03:00.000Z" {
@@ -83,7 +92,8 @@ func TestJobStatistics(t *testing.T) {
 		}
 	}
 	errors := windowFilter(0, day, `,"jobType":"take"`)
-	if a := s.must("POST", "/jobs/statistics/errors", errors); a.text("items", 0, "errorMessage") != "out of stock" || fmt.Sprint(a.at("items", 0, "workers")) != "1" {
+	if a := s.must("POST", "/jobs/statistics/errors", errors); a.text("items", 0, "errorMessage") != "out of stock" ||
+		fmt.Sprint(a.at("items", 0, "workers")) != "1" {
 		t.Errorf("errors: %v", a)
 	}
 
@@ -133,13 +143,16 @@ func TestUsageMetrics(t *testing.T) {
 	s.pinClock(48 * time.Hour)
 	s.must("POST", "/user-tasks/"+s.taskOf(s.start("plain", `{}`))+"/assignment", `{"assignee":"anna"}`)
 	usage := func(from, to time.Duration, more string) string {
-		a := s.must("GET", "/system/usage-metrics?startTime="+noon.Add(from).Format(time.RFC3339)+"&endTime="+noon.Add(to).Format(time.RFC3339)+more, "")
-		return fmt.Sprintf("%v %v %v %v %v", a.at("processInstances"), a.at("decisionInstances"), a.at("assignees"), a.at("activeTenants"), a.at("tenants"))
+		a := s.must("GET", "/system/usage-metrics?startTime="+noon.Add(from).Format(time.RFC3339)+"&endTime="+
+			noon.Add(to).Format(time.RFC3339)+more, "")
+		return fmt.Sprintf("%v %v %v %v %v", a.at("processInstances"), a.at("decisionInstances"), a.at("assignees"),
+			a.at("activeTenants"), a.at("tenants"))
 	}
 	if got, want := usage(0, time.Hour, ""), "4 1 2 1 map[]"; got != want {
 		t.Errorf("the first day: %s, want %s", got, want)
 	}
-	if got, want := usage(0, 72*time.Hour, "&withTenants=true"), "5 1 2 1 map[<default>:map[assignees:2 decisionInstances:1 processInstances:5]]"; got != want {
+	if got, want := usage(0, 72*time.Hour, "&withTenants=true"),
+		"5 1 2 1 map[<default>:map[assignees:2 decisionInstances:1 processInstances:5]]"; got != want {
 		t.Errorf("both days: %s, want %s", got, want)
 	}
 	if got, want := usage(time.Hour, 2*time.Hour, ""), "0 0 0 0 map[]"; got != want {
@@ -163,7 +176,8 @@ func TestMetricsAreZeroWithoutPermission(t *testing.T) {
 	if a := bob.must("GET", "/system/usage-metrics?"+usage, ""); fmt.Sprint(a.at("processInstances")) != "0" {
 		t.Errorf("without permission: %v", a)
 	}
-	s.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeSystem, identity.All, contract.PermissionTypeReadJobMetric, contract.PermissionTypeReadUsageMetric)
+	s.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeSystem, identity.All,
+		contract.PermissionTypeReadJobMetric, contract.PermissionTypeReadUsageMetric)
 	if got := jobCounts(bob.must("GET", "/jobs/statistics/global?"+window, "")); got != "1 0 0" {
 		t.Errorf("with permission: %s", got)
 	}

@@ -26,8 +26,11 @@ type nodeResponse struct {
 // Nodes serves the console's node list at path. POST path/{node}/partitions/{partition} transfers partition leadership.
 // Both require permission to update the system.
 func (a *API) Nodes(path string, next http.Handler) http.Handler {
-	return a.mountAuthenticated(path, next, func(w http.ResponseWriter, r *http.Request, principal identity.Principal, subpath string) *Problem {
-		if access := a.cluster.Access(principal); access != nil && !access.Permits(identity.RuleOf("pinClock"), identity.Subject{}) {
+	return a.mountAuthenticated(path, next, func(
+		w http.ResponseWriter, r *http.Request, principal identity.Principal, subpath string,
+	) *Problem {
+		if access := a.cluster.Access(principal); access != nil &&
+			!access.Permits(identity.RuleOf("pinClock"), identity.Subject{}) {
 			return problemf(http.StatusForbidden, TitleForbidden, "managing nodes requires permission to update the system")
 		}
 		if subpath != "" {
@@ -37,7 +40,14 @@ func (a *API) Nodes(path string, next http.Handler) http.Handler {
 		}
 		shown := []nodeResponse{}
 		for _, n := range a.cluster.Nodes(r.Context()) {
-			shown = append(shown, nodeResponse{Number: n.Number, Address: n.Address, Here: n.Here, Silent: n.Silent, Behind: n.Behind, Partitions: append([]int32{}, n.Partitions...)})
+			shown = append(shown, nodeResponse{
+				Number:     n.Number,
+				Address:    n.Address,
+				Here:       n.Here,
+				Silent:     n.Silent,
+				Behind:     n.Behind,
+				Partitions: append([]int32{}, n.Partitions...),
+			})
 		}
 		body, _ := json.Marshal(shown) // never fails
 		_ = writeBody(w, http.StatusOK, jsonType, body)
@@ -63,8 +73,13 @@ func (a *API) transferLeadership(r *http.Request, subpath string) *Problem {
 
 // clusterTopology returns the topology of a multi-node cluster, in which every node replicates all partitions.
 func (a *API) clusterTopology(nodes []cluster.Seen) *contract.TopologyResponse {
-	t := &contract.TopologyResponse{ClusterSize: int32(len(nodes)), ReplicationFactor: int32(len(nodes)), GatewayVersion: Version(a.options.Version), LastCompletedChangeID: "-1",
-		ClusterID: contract.Some(a.cluster.ID())}
+	t := &contract.TopologyResponse{
+		ClusterSize:           int32(len(nodes)),
+		ReplicationFactor:     int32(len(nodes)),
+		GatewayVersion:        Version(a.options.Version),
+		LastCompletedChangeID: "-1",
+		ClusterID:             contract.Some(a.cluster.ID()),
+	}
 	partitions := a.cluster.Partitions()
 	t.PartitionsCount = int32(len(partitions))
 	for _, node := range nodes {

@@ -14,7 +14,8 @@ const AnyHost = "*"
 
 // reservedSuffixes are domains reserved for private use, tests and documentation. Attackers cannot register them.
 var reservedSuffixes = []string{
-	".localhost", ".local", ".internal", ".svc", ".home.arpa", ".test", ".example", ".invalid", ".example.com", ".example.net", ".example.org",
+	".localhost", ".local", ".internal", ".svc", ".home.arpa", ".test", ".example", ".invalid", ".example.com",
+	".example.net", ".example.org",
 }
 
 // Protect keeps other websites from using the server through a visitor's browser, which matters most when
@@ -48,12 +49,15 @@ type originGuard struct {
 
 func (g *originGuard) check(r *http.Request) *Problem {
 	if host := hostname(r.Host); !g.allowsHost(host) {
-		return problemf(http.StatusForbidden, TitleForbidden, "expected an address or a known name of this server in the header Host, found %q: "+
-			"if it is a name of this server, add it to the setting tutti.allowed-hosts (--allowed-hosts, TUTTI_ALLOWED_HOSTS)", r.Host)
+		return problemf(http.StatusForbidden, TitleForbidden,
+			"expected an address or a known name of this server in the header Host, found %q: "+
+				"if it is a name of this server, add it to the setting tutti.allowed-hosts (--allowed-hosts, TUTTI_ALLOWED_HOSTS)",
+			r.Host)
 	}
 	if g.cross.Check(r) != nil && !g.isProxiedSameOrigin(r) {
-		return problemf(http.StatusForbidden, TitleForbidden, "the request comes from a web page of another origin, %q, which may not modify data on this server: "+
-			"send the request from that page's backend", r.Header.Get("Origin"))
+		return problemf(http.StatusForbidden, TitleForbidden,
+			"the request comes from a web page of another origin, %q, which may not modify data on this server: "+
+				"send the request from that page's backend", r.Header.Get("Origin"))
 	}
 	return nil
 }

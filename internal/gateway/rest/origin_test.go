@@ -78,7 +78,8 @@ func TestAnyHostAllowsEveryName(t *testing.T) {
 	r := httptest.NewRequest("GET", "/v2/process-definitions/1/xml", nil)
 	r.Host = "flows.bank.com"
 	server := New(Options{Handlers: stubHandlers()})
-	if Protect(nil, server).ServeHTTP(w, r); w.Code != http.StatusForbidden || !strings.Contains(w.Body.String(), "tutti.allowed-hosts") {
+	if Protect(nil, server).ServeHTTP(w, r); w.Code != http.StatusForbidden ||
+		!strings.Contains(w.Body.String(), "tutti.allowed-hosts") {
 		t.Errorf("the error does not name the setting: %d %s", w.Code, w.Body)
 	}
 	w = httptest.NewRecorder()

@@ -61,8 +61,18 @@ type failures struct {
 }
 
 func newPasswordVerifier(directory func() *identity.Directory, logger *slog.Logger) *passwordVerifier {
-	l := &passwordVerifier{directory: directory, logger: logger, now: time.Now, slots: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2)), secret: make([]byte, 32), compare: identity.VerifyPassword,
-		verified: map[passwordDigest]bool{}, failures: map[loginSource]failures{}, checks: map[attempt]chan struct{}{}, checksByAddress: map[string]int{}}
+	l := &passwordVerifier{
+		directory:       directory,
+		logger:          logger,
+		now:             time.Now,
+		slots:           make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2)),
+		secret:          make([]byte, 32),
+		compare:         identity.VerifyPassword,
+		verified:        map[passwordDigest]bool{},
+		failures:        map[loginSource]failures{},
+		checks:          map[attempt]chan struct{}{},
+		checksByAddress: map[string]int{},
+	}
 	_, _ = rand.Read(l.secret) // never fails
 	return l
 }
@@ -206,7 +216,8 @@ func (l *passwordVerifier) failuresOf(c loginSource) failures {
 func (l *passwordVerifier) recordFailure(a attempt) {
 	f := l.failuresOf(a.loginSource)
 	if f.wrong = append(f.wrong, a.password); len(f.wrong) == maxFailures {
-		l.logger.Warn("Login is temporarily locked after too many wrong passwords.", "username", a.username, "address", a.address)
+		l.logger.Warn("Login is temporarily locked after too many wrong passwords.", "username", a.username, "address",
+			a.address)
 	}
 	if len(l.failures) >= maxCacheEntries {
 		clear(l.failures)

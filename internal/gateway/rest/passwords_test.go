@@ -20,7 +20,11 @@ type loginTester struct {
 }
 
 func newLoginTester(t *testing.T, s *testServer) *loginTester {
-	g := &loginTester{passwordVerifier: newPasswordVerifier(s.cluster.Directory, slog.New(slog.DiscardHandler)), t: t, address: "192.0.2.1:99"}
+	g := &loginTester{
+		passwordVerifier: newPasswordVerifier(s.cluster.Directory, slog.New(slog.DiscardHandler)),
+		t:                t,
+		address:          "192.0.2.1:99",
+	}
 	g.compare = func(hash []byte, password string) bool { g.hashed++; return identity.VerifyPassword(hash, password) }
 	g.now = func() time.Time { return time.Unix(0, 0) }
 	return g

@@ -30,7 +30,13 @@ func (a *API) Permissions(path string, next http.Handler) http.Handler {
 				}
 			}
 		}
-		body, _ := json.Marshal(map[string]any{"denied": denied, "seesAll": a.canReadAll(principal), "tenants": a.tenantsOf(principal), "user": principal.ID}) // never fails
+		// never fails
+		body, _ := json.Marshal(map[string]any{
+			"denied":  denied,
+			"seesAll": a.canReadAll(principal),
+			"tenants": a.tenantsOf(principal),
+			"user":    principal.ID,
+		})
 		_ = writeBody(w, http.StatusOK, jsonType, body)
 	})
 }
@@ -42,7 +48,10 @@ func (a *API) tenantsOf(principal identity.Principal) []map[string]string {
 		d := a.cluster.Directory()
 		if all, ids := access.Tenants(); !all {
 			for _, id := range ids {
-				out = append(out, map[string]string{"id": id, "name": d.Container(identity.Ref{Type: identity.TypeTenant, ID: id}).Name})
+				out = append(out, map[string]string{
+					"id":   id,
+					"name": d.Container(identity.Ref{Type: identity.TypeTenant, ID: id}).Name,
+				})
 			}
 		}
 	}

@@ -59,8 +59,14 @@ func openWithProvider(t *testing.T, c oidc.Config) (*testServer, *mockoidc.MockO
 	}
 	o := APIOptions{Protected: true, Provider: provider}
 	s := open(t, cluster.Options{Checks: identity.Checks{Authorizations: true}}, o)
-	_, err = s.cluster.Execute(t.Context(), identity.Principal{}, &globaltables.SeedIdentity{ExternalTypes: []identity.Type{identity.TypeUser}, Entries: []identity.Entry{
-		&identity.Membership{Member: identity.Ref{Type: identity.TypeUser, ID: "ada"}, Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin}}}})
+	_, err = s.cluster.Execute(t.Context(), identity.Principal{}, &globaltables.SeedIdentity{
+		ExternalTypes: []identity.Type{identity.TypeUser},
+		Entries: []identity.Entry{
+			&identity.Membership{
+				Member:    identity.Ref{Type: identity.TypeUser, ID: "ada"},
+				Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin},
+			}},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -118,7 +124,11 @@ func TestTokenAuthentication(t *testing.T) {
 		GET /authentication/me -> 200 "username":"robot"
 		` + message + `200`)
 	s.withToken(server, jwt.MapClaims{"sub": "x", "client_id": "other", "aud": "tutti"}).runScript(message + `403`)
-	s.withToken(server, jwt.MapClaims{"sub": "cy", "aud": "tutti", "org": map[string]any{"team": []string{"dev", "ops"}}}).runScript(`
+	s.withToken(server, jwt.MapClaims{
+		"sub": "cy",
+		"aud": "tutti",
+		"org": map[string]any{"team": []string{"dev", "ops"}},
+	}).runScript(`
 		GET /authentication/me -> 200 "roles":["connectors"]
 		` + message + `200`)
 }
@@ -128,7 +138,8 @@ func TestGroupsComeFromTokenClaim(t *testing.T) {
 	s.withToken(server, jwt.MapClaims{"sub": "ada"}).runScript(`
 		POST /groups {"groupId":"crew","name":"Crew"} -> 403 managed by the identity provider
 		PUT /roles/readonly-admin/groups/crew -> 204`)
-	s.withToken(server, jwt.MapClaims{"sub": "bo", "groups": []string{"crew"}}).runScript(`GET /authentication/me -> 200 "roles":["readonly-admin"]`)
+	s.withToken(server, jwt.MapClaims{"sub": "bo", "groups": []string{"crew"}}).runScript(
+		`GET /authentication/me -> 200 "roles":["readonly-admin"]`)
 	s.withToken(server, jwt.MapClaims{"sub": "bo"}).runScript(`GET /authentication/me -> 200 "roles":[]`)
 }
 
@@ -143,7 +154,8 @@ func TestBrowserLoginThroughProvider(t *testing.T) {
 		}
 		return header.Get("Location")
 	}
-	if status, header, _ := b.send("GET", "/", "", "Sec-Fetch-Mode", "", "Accept", "text/html,*/*;q=0.8"); status != http.StatusFound || !strings.HasPrefix(header.Get("Location"), server.AuthorizationEndpoint()) {
+	if status, header, _ := b.send("GET", "/", "", "Sec-Fetch-Mode", "", "Accept", "text/html,*/*;q=0.8"); status !=
+		http.StatusFound || !strings.HasPrefix(header.Get("Location"), server.AuthorizationEndpoint()) {
 		t.Errorf("over plain HTTP a navigation returned %d %s", status, header.Get("Location"))
 	}
 	server.QueueUser(&mockoidc.MockUser{Subject: "1", PreferredUsername: "ada"})
@@ -151,7 +163,8 @@ func TestBrowserLoginThroughProvider(t *testing.T) {
 	if !strings.HasPrefix(back, b.url+"/sso-callback?") {
 		t.Fatalf("the provider redirects to %s", back)
 	}
-	if status, _, text := newBrowser(t, b.url).send("GET", back, ""); status != http.StatusUnauthorized || !strings.Contains(text, "started in another browser") {
+	if status, _, text := newBrowser(t, b.url).send("GET", back, ""); status != http.StatusUnauthorized ||
+		!strings.Contains(text, "started in another browser") {
 		t.Errorf("another browser completed the login: %d %s", status, text)
 	}
 	if to := follow(back); to != "/tasks/7?a=b" {
@@ -161,7 +174,8 @@ func TestBrowserLoginThroughProvider(t *testing.T) {
 		[]string{"logged in", "GET", "/v2/authentication/me", "", `200 "username":"ada"`},
 		[]string{"the code is used up", "GET", back, "", "401 not begun"},
 		[]string{"still logged in", "GET", "/v2/authentication/me", "", `200 "roles":["admin"]`},
-		[]string{"not by a password", "POST", "/console/login", `{"username":"ada","password":"secret"}`, "401 identity provider"},
+		[]string{"not by a password", "POST", "/console/login", `{"username":"ada","password":"secret"}`,
+			"401 identity provider"},
 		[]string{"logout", "POST", "/logout", "", "204"},
 		[]string{"no automatic login", "GET", "/", "", "200 You are logged out"},
 		[]string{"API requests are not redirected", "GET", "/v2/authentication/me", "", "401"},
@@ -184,7 +198,8 @@ func TestProviderOutage(t *testing.T) {
 	b, _ := open(t, cluster.Options{Checks: identity.Checks{Authorizations: true}}, o).browse(o)
 	for range 3 {
 		status, header, text := b.send("GET", "/tasks", "")
-		if status != http.StatusServiceUnavailable || header.Get("Retry-After") == "" || !strings.Contains(text, "Login is unavailable") || strings.Contains(text, "127.0.0.1") {
+		if status != http.StatusServiceUnavailable || header.Get("Retry-After") == "" ||
+			!strings.Contains(text, "Login is unavailable") || strings.Contains(text, "127.0.0.1") {
 			t.Errorf("got %d %s", status, text)
 		}
 	}

@@ -44,7 +44,8 @@ func TestLockoutUsesForwardedAddress(t *testing.T) {
 	s := openProtected(t)
 	api := NewAPI(s.cluster, APIOptions{Protected: true})
 	var principal identity.Principal
-	login := TrustProxies([]netip.Prefix{netip.MustParsePrefix("10.0.0.1/32")}, http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { principal, _ = api.passwords.authenticate(r) }))
+	login := TrustProxies([]netip.Prefix{netip.MustParsePrefix("10.0.0.1/32")},
+		http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { principal, _ = api.passwords.authenticate(r) }))
 	try := func(from, password string) string {
 		r := httptest.NewRequest("GET", "/", nil)
 		r.RemoteAddr, r.Header = "10.0.0.1:99", http.Header{"X-Forwarded-For": {from}}

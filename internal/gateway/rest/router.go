@@ -61,7 +61,8 @@ func openAPIHandler() http.Handler {
 // serveUnmatched responds with 405 if the path supports another method, and with 404 otherwise.
 func (s *Server) serveUnmatched(w http.ResponseWriter, r *http.Request) {
 	var allowed []string
-	for _, method := range [...]string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete} {
+	for _, method := range [...]string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodPatch,
+		http.MethodDelete} {
 		probe := &http.Request{Method: method, URL: &url.URL{Path: r.URL.Path, RawPath: r.URL.RawPath}, Host: r.Host}
 		if _, pattern := s.mux.Handler(probe); pattern != "" && pattern != "/" {
 			allowed = append(allowed, method)
@@ -73,7 +74,8 @@ func (s *Server) serveUnmatched(w http.ResponseWriter, r *http.Request) {
 	}
 	list := strings.Join(allowed, ", ")
 	w.Header().Set("Allow", list)
-	s.fail(w, r, problemf(http.StatusMethodNotAllowed, TitleMethodNotAllowed, "this path supports %s, found %s", list, r.Method))
+	s.fail(w, r, problemf(http.StatusMethodNotAllowed, TitleMethodNotAllowed, "this path supports %s, found %s",
+		list, r.Method))
 }
 
 func (s *Server) notFound(w http.ResponseWriter, r *http.Request) {

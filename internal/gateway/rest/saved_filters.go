@@ -18,14 +18,20 @@ type savedFilter struct {
 // SavedFilters serves the caller's saved filters: GET path lists them, PUT path/NAME saves one and DELETE path/NAME
 // deletes one. Anonymous callers share one list.
 func (a *API) SavedFilters(path string, next http.Handler) http.Handler {
-	return a.mountAuthenticated(path, next, func(w http.ResponseWriter, r *http.Request, principal identity.Principal, subpath string) *Problem {
+	return a.mountAuthenticated(path, next, func(
+		w http.ResponseWriter, r *http.Request, principal identity.Principal, subpath string,
+	) *Problem {
 		return a.serveSavedFilters(w, r, principal, strings.TrimPrefix(subpath, "/"))
 	})
 }
 
 // mountAuthenticated routes path and its subpaths to serve after authentication, and other requests to next. The
 // subpath is empty or starts with a slash.
-func (a *API) mountAuthenticated(path string, next http.Handler, serve func(w http.ResponseWriter, r *http.Request, principal identity.Principal, subpath string) *Problem) http.Handler {
+func (a *API) mountAuthenticated(
+	path string, next http.Handler, serve func(
+		w http.ResponseWriter, r *http.Request, principal identity.Principal, subpath string,
+	) *Problem,
+) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		subpath, ok := strings.CutPrefix(r.URL.Path, path)
 		if !ok || subpath != "" && subpath[0] != '/' {
@@ -43,7 +49,9 @@ func (a *API) mountAuthenticated(path string, next http.Handler, serve func(w ht
 	})
 }
 
-func (a *API) serveSavedFilters(w http.ResponseWriter, r *http.Request, principal identity.Principal, name string) *Problem {
+func (a *API) serveSavedFilters(
+	w http.ResponseWriter, r *http.Request, principal identity.Principal, name string,
+) *Problem {
 	cmd := &globaltables.SaveView{View: identity.View{Owner: principal.ID, Name: name}}
 	switch {
 	case r.Method == http.MethodGet && name == "":
@@ -63,7 +71,8 @@ func (a *API) serveSavedFilters(w http.ResponseWriter, r *http.Request, principa
 	case r.Method == http.MethodDelete && name != "":
 		cmd.Delete = true
 	default:
-		return problemf(http.StatusMethodNotAllowed, TitleMethodNotAllowed, "expected GET for all saved filters, PUT or DELETE for one by its name")
+		return problemf(http.StatusMethodNotAllowed, TitleMethodNotAllowed,
+			"expected GET for all saved filters, PUT or DELETE for one by its name")
 	}
 	if p := a.executeAs(r, principal, cmd); p != nil {
 		return p

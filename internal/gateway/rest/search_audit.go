@@ -12,7 +12,9 @@ import (
 
 // registerAuditLog sets the handlers that read the audit log.
 func (qh queryHandlers) registerAuditLog(h *contract.Handlers) {
-	h.SearchAuditLogs = func(ctx context.Context, in *contract.SearchAuditLogsInput) (*contract.AuditLogSearchQueryResult, error) {
+	h.SearchAuditLogs = func(
+		ctx context.Context, in *contract.SearchAuditLogsInput,
+	) (*contract.AuditLogSearchQueryResult, error) {
 		view, categories := qh.auditView(ctx)
 		q := search.FromRequest(&in.Body)
 		if categories != nil {
@@ -23,13 +25,14 @@ func (qh queryHandlers) registerAuditLog(h *contract.Handlers) {
 	}
 	h.GetAuditLog = func(ctx context.Context, in *contract.GetAuditLogInput) (*contract.AuditLogResult, error) {
 		view, categories := qh.auditView(ctx)
-		return getByKey(ctx, qh.api, "audit log entry", in.AuditLogKey, func(ctx context.Context, key int64) (*record.Audit, error) {
-			entry, err := view.Audit(ctx, key)
-			if err == nil && categories != nil && !slices.Contains(categories, any(entry.Category)) {
-				return nil, permissionDenied("getAuditLog", identity.Subject{ID: entry.Category})
-			}
-			return entry, err
-		}, returningPointer(toAudit))
+		return getByKey(ctx, qh.api, "audit log entry", in.AuditLogKey,
+			func(ctx context.Context, key int64) (*record.Audit, error) {
+				entry, err := view.Audit(ctx, key)
+				if err == nil && categories != nil && !slices.Contains(categories, any(entry.Category)) {
+					return nil, permissionDenied("getAuditLog", identity.Subject{ID: entry.Category})
+				}
+				return entry, err
+			}, returningPointer(toAudit))
 	}
 }
 
@@ -51,8 +54,11 @@ func (qh queryHandlers) auditView(ctx context.Context) (view *search.View, categ
 }
 
 // searchUserTaskAudits searches the audit entries of a user task.
-func (qh queryHandlers) searchUserTaskAudits(ctx context.Context, in *contract.SearchUserTaskAuditLogsInput) (*contract.AuditLogSearchQueryResult, error) {
-	page, items, err := runSearchWithin(ctx, qh.api, "user task", in.UserTaskKey, search.FromRequest(&in.Body), qh.api.view(ctx).UserTaskAudits, toAudit)
+func (qh queryHandlers) searchUserTaskAudits(
+	ctx context.Context, in *contract.SearchUserTaskAuditLogsInput,
+) (*contract.AuditLogSearchQueryResult, error) {
+	page, items, err := runSearchWithin(ctx, qh.api, "user task", in.UserTaskKey, search.FromRequest(&in.Body),
+		qh.api.view(ctx).UserTaskAudits, toAudit)
 	return &contract.AuditLogSearchQueryResult{Page: page, Items: items}, err
 }
 

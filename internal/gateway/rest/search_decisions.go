@@ -14,35 +14,58 @@ const (
 )
 
 func (qh queryHandlers) registerDecisions(h *contract.Handlers) {
-	h.SearchDecisionDefinitions = func(ctx context.Context, in *contract.SearchDecisionDefinitionsInput) (*contract.DecisionDefinitionSearchQueryResult, error) {
-		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).DecisionDefinitions, toDecisionDefinition)
+	h.SearchDecisionDefinitions = func(
+		ctx context.Context, in *contract.SearchDecisionDefinitionsInput,
+	) (*contract.DecisionDefinitionSearchQueryResult, error) {
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).DecisionDefinitions,
+			toDecisionDefinition)
 		return &contract.DecisionDefinitionSearchQueryResult{Page: page, Items: items}, err
 	}
-	h.GetDecisionDefinition = func(ctx context.Context, in *contract.GetDecisionDefinitionInput) (*contract.DecisionDefinitionResult, error) {
-		return getByKey(ctx, qh.api, decisionDefinition, in.DecisionDefinitionKey, qh.api.view(ctx).DecisionDefinition, returningPointer(toDecisionDefinition))
+	h.GetDecisionDefinition = func(
+		ctx context.Context, in *contract.GetDecisionDefinitionInput,
+	) (*contract.DecisionDefinitionResult, error) {
+		return getByKey(ctx, qh.api, decisionDefinition, in.DecisionDefinitionKey, qh.api.view(ctx).DecisionDefinition,
+			returningPointer(toDecisionDefinition))
 	}
-	h.GetDecisionDefinitionXML = func(ctx context.Context, in *contract.GetDecisionDefinitionXMLInput) (*contract.Raw, error) {
-		return getByKey(ctx, qh.api, decisionDefinition, in.DecisionDefinitionKey, qh.api.view(ctx).DecisionDefinitionXML, toXML)
+	h.GetDecisionDefinitionXML = func(
+		ctx context.Context, in *contract.GetDecisionDefinitionXMLInput,
+	) (*contract.Raw, error) {
+		return getByKey(ctx, qh.api, decisionDefinition, in.DecisionDefinitionKey, qh.api.view(ctx).DecisionDefinitionXML,
+			toXML)
 	}
-	h.SearchDecisionRequirements = func(ctx context.Context, in *contract.SearchDecisionRequirementsInput) (*contract.DecisionRequirementsSearchQueryResult, error) {
-		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).DecisionRequirements, toRequirements)
+	h.SearchDecisionRequirements = func(
+		ctx context.Context, in *contract.SearchDecisionRequirementsInput,
+	) (*contract.DecisionRequirementsSearchQueryResult, error) {
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).DecisionRequirements,
+			toRequirements)
 		return &contract.DecisionRequirementsSearchQueryResult{Page: page, Items: items}, err
 	}
-	h.GetDecisionRequirements = func(ctx context.Context, in *contract.GetDecisionRequirementsInput) (*contract.DecisionRequirementsResult, error) {
-		return getByKey(ctx, qh.api, requirements, in.DecisionRequirementsKey, qh.api.view(ctx).DecisionRequirement, returningPointer(toRequirements))
+	h.GetDecisionRequirements = func(
+		ctx context.Context, in *contract.GetDecisionRequirementsInput,
+	) (*contract.DecisionRequirementsResult, error) {
+		return getByKey(ctx, qh.api, requirements, in.DecisionRequirementsKey, qh.api.view(ctx).DecisionRequirement,
+			returningPointer(toRequirements))
 	}
-	h.GetDecisionRequirementsXML = func(ctx context.Context, in *contract.GetDecisionRequirementsXMLInput) (*contract.Raw, error) {
-		return getByKey(ctx, qh.api, requirements, in.DecisionRequirementsKey, qh.api.view(ctx).DecisionRequirementsXML, toXML)
+	h.GetDecisionRequirementsXML = func(
+		ctx context.Context, in *contract.GetDecisionRequirementsXMLInput,
+	) (*contract.Raw, error) {
+		return getByKey(ctx, qh.api, requirements, in.DecisionRequirementsKey, qh.api.view(ctx).DecisionRequirementsXML,
+			toXML)
 	}
-	h.SearchDecisionInstances = func(ctx context.Context, in *contract.SearchDecisionInstancesInput) (*contract.DecisionInstanceSearchQueryResult, error) {
-		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).DecisionInstances, toDecisionInstance)
+	h.SearchDecisionInstances = func(
+		ctx context.Context, in *contract.SearchDecisionInstancesInput,
+	) (*contract.DecisionInstanceSearchQueryResult, error) {
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).DecisionInstances,
+			toDecisionInstance)
 		return &contract.DecisionInstanceSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.GetDecisionInstance = qh.getDecisionInstance
 }
 
 // getDecisionInstance returns a decision instance. Its key is a string: the evaluation key and the decision's index.
-func (qh queryHandlers) getDecisionInstance(ctx context.Context, in *contract.GetDecisionInstanceInput) (*contract.DecisionInstanceGetQueryResult, error) {
+func (qh queryHandlers) getDecisionInstance(
+	ctx context.Context, in *contract.GetDecisionInstanceInput,
+) (*contract.DecisionInstanceGetQueryResult, error) {
 	ctx, cancel, err := qh.api.awaitReadModel(ctx)
 	if err != nil {
 		return nil, err

@@ -11,15 +11,24 @@ import (
 const elementInstance = "element instance"
 
 func (qh queryHandlers) registerElementInstances(h *contract.Handlers) {
-	h.SearchElementInstances = func(ctx context.Context, in *contract.SearchElementInstancesInput) (*contract.ElementInstanceSearchQueryResult, error) {
-		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).ElementInstances, toElementInstance)
+	h.SearchElementInstances = func(
+		ctx context.Context, in *contract.SearchElementInstancesInput,
+	) (*contract.ElementInstanceSearchQueryResult, error) {
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).ElementInstances,
+			toElementInstance)
 		return &contract.ElementInstanceSearchQueryResult{Page: page, Items: items}, err
 	}
-	h.GetElementInstance = func(ctx context.Context, in *contract.GetElementInstanceInput) (*contract.ElementInstanceResult, error) {
-		return getByKey(ctx, qh.api, elementInstance, in.ElementInstanceKey, qh.api.view(ctx).ElementInstance, returningPointer(toElementInstance))
+	h.GetElementInstance = func(
+		ctx context.Context, in *contract.GetElementInstanceInput,
+	) (*contract.ElementInstanceResult, error) {
+		return getByKey(ctx, qh.api, elementInstance, in.ElementInstanceKey, qh.api.view(ctx).ElementInstance,
+			returningPointer(toElementInstance))
 	}
-	h.SearchElementInstanceIncidents = func(ctx context.Context, in *contract.SearchElementInstanceIncidentsInput) (*contract.IncidentSearchQueryResult, error) {
-		page, items, err := runSearchWithin(ctx, qh.api, elementInstance, in.ElementInstanceKey, search.FromRequest(&in.Body), qh.api.view(ctx).ElementInstanceIncidents, toIncident)
+	h.SearchElementInstanceIncidents = func(
+		ctx context.Context, in *contract.SearchElementInstanceIncidentsInput,
+	) (*contract.IncidentSearchQueryResult, error) {
+		page, items, err := runSearchWithin(ctx, qh.api, elementInstance, in.ElementInstanceKey, search.FromRequest(&in.Body),
+			qh.api.view(ctx).ElementInstanceIncidents, toIncident)
 		return &contract.IncidentSearchQueryResult{Page: page, Items: items}, err
 	}
 }

@@ -111,14 +111,16 @@ var openAPIDocument = func() (s schema) {
 
 // requestSchema returns the schema of an operation's request body.
 func requestSchema(op *contract.Operation) schema {
-	return openAPIDocument.at("paths", op.Path, strings.ToLower(op.Method), "requestBody", "content", "application/json", "schema")
+	return openAPIDocument.at("paths", op.Path, strings.ToLower(op.Method), "requestBody", "content", "application/json",
+		"schema")
 }
 
 // TestEveryFieldCanBeSearchedAndSorted checks that the read model supports every filter field, operator and sort field
 // of the contract.
 func TestEveryFieldCanBeSearchedAndSorted(t *testing.T) {
 	s, keys := openPopulated(t)
-	byKey := strings.NewReplacer("{processDefinitionKey}", keys["plain"], "{processInstanceKey}", keys["hiring"], "{elementInstanceKey}", keys["take-element"], "{userTaskKey}", keys["review-task"])
+	byKey := strings.NewReplacer("{processDefinitionKey}", keys["plain"], "{processInstanceKey}", keys["hiring"],
+		"{elementInstanceKey}", keys["take-element"], "{userTaskKey}", keys["review-task"])
 	tried := 0
 	for id, op := range readOperations() {
 		if op.RequestType == "" {
@@ -127,7 +129,10 @@ func TestEveryFieldCanBeSearchedAndSorted(t *testing.T) {
 		t.Run(id, func(t *testing.T) {
 			shape, path := requestSchema(op), byKey.Replace(op.Path)
 			required := ""
-			if slices.ContainsFunc(shape.parts(), func(p schema) bool { r, _ := p["required"].([]any); return slices.Contains(r, any("filter")) }) {
+			if slices.ContainsFunc(shape.parts(), func(p schema) bool {
+				r, _ := p["required"].([]any)
+				return slices.Contains(r, any("filter"))
+			}) {
 				required = `"filter":{"processDefinitionId":"plain"},`
 				if id == "getProcessInstanceStatisticsByDefinition" {
 					required = `"filter":{"errorHashCode":1},`
@@ -140,7 +145,8 @@ func TestEveryFieldCanBeSearchedAndSorted(t *testing.T) {
 			for _, field := range items.property("field").enum() {
 				for _, order := range []string{"ASC", "DESC"} {
 					tried++
-					if got := s.send(op.Method, path, `{`+required+`"sort":[{"field":"`+field+`","order":"`+order+`"}]}`); got.status != http.StatusOK {
+					if got := s.send(op.Method, path, `{`+required+`"sort":[{"field":"`+field+`","order":"`+order+
+						`"}]}`); got.status != http.StatusOK {
 						t.Errorf("sort by %s: %v", field, got)
 					}
 				}
@@ -156,15 +162,19 @@ func TestEveryFieldCanBeSearchedAndSorted(t *testing.T) {
 }
 
 // sampleValues contains a valid value for every filter field.
-var sampleValues = []string{`"2251799813685249"`, `"a"`, `7`, `true`, `"2030-01-01T00:00:00Z"`, `"ACTIVE"`, `"CREATED"`, `"SERVICE_TASK"`, `"JOB_NO_RETRIES"`, `"BPMN_ELEMENT"`,
-	`"UNSPECIFIED"`, `"EVALUATED"`, `"DECISION_TABLE"`, `"ASSIGN"`, `"SUCCESS"`, `"ANONYMOUS"`, `"USER_TASK"`, `"ADMIN"`, `"RESOLVE_INCIDENT"`, `"2251799813685249-1"`, `["a"]`, `[{"name":"a","value":"1"}]`, `[{"processInstanceKey":"2251799813685249"}]`}
+var sampleValues = []string{`"2251799813685249"`, `"a"`, `7`, `true`, `"2030-01-01T00:00:00Z"`, `"ACTIVE"`, `"CREATED"`,
+	`"SERVICE_TASK"`, `"JOB_NO_RETRIES"`, `"BPMN_ELEMENT"`,
+	`"UNSPECIFIED"`, `"EVALUATED"`, `"DECISION_TABLE"`, `"ASSIGN"`, `"SUCCESS"`, `"ANONYMOUS"`, `"USER_TASK"`, `"ADMIN"`,
+	`"RESOLVE_INCIDENT"`, `"2251799813685249-1"`, `["a"]`, `[{"name":"a","value":"1"}]`,
+	`[{"processInstanceKey":"2251799813685249"}]`}
 
 // filterBy tries every operator on a field and returns how many requests that took.
 func filterBy(t *testing.T, s *testServer, method, path, field string, free bool) (tried int) {
 	send := func(condition string) bool {
 		tried++
 		got := s.send(method, path, `{"filter":{"`+field+`":`+condition+`}}`)
-		if got.status != http.StatusOK && (got.status != http.StatusBadRequest || free && !strings.Contains(got.text("detail"), "filter")) {
+		if got.status != http.StatusOK &&
+			(got.status != http.StatusBadRequest || free && !strings.Contains(got.text("detail"), "filter")) {
 			t.Errorf("%s: %s: %v", field, condition, got)
 		}
 		return got.status == http.StatusOK
@@ -183,13 +193,15 @@ func filterBy(t *testing.T, s *testServer, method, path, field string, free bool
 		return tried
 	}
 	if send(`{"$eq":` + value + `}`) {
-		for _, op := range []string{`"$neq":` + value, `"$exists":true`, `"$exists":false`, `"$in":[` + value + `]`, `"$in":[]`} {
+		for _, op := range []string{`"$neq":` + value, `"$exists":true`, `"$exists":false`, `"$in":[` + value + `]`,
+			`"$in":[]`} {
 			if !send(`{` + op + `}`) {
 				t.Errorf("%s does not accept %s", field, op)
 			}
 		}
 		// Fields that lack these operators must return 400.
-		for _, op := range []string{`"$like":"a*"`, `"$notIn":[` + value + `]`, `"$gt":` + value, `"$gte":` + value, `"$lt":` + value, `"$lte":` + value} {
+		for _, op := range []string{`"$like":"a*"`, `"$notIn":[` + value + `]`, `"$gt":` + value, `"$gte":` + value,
+			`"$lt":` + value, `"$lte":` + value} {
 			send(`{` + op + `}`)
 		}
 	}

@@ -9,7 +9,9 @@ import (
 )
 
 func (qh queryHandlers) registerIncidents(h *contract.Handlers) {
-	h.SearchIncidents = func(ctx context.Context, in *contract.SearchIncidentsInput) (*contract.IncidentSearchQueryResult, error) {
+	h.SearchIncidents = func(
+		ctx context.Context, in *contract.SearchIncidentsInput,
+	) (*contract.IncidentSearchQueryResult, error) {
 		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).Incidents, toIncident)
 		return &contract.IncidentSearchQueryResult{Page: page, Items: items}, err
 	}

@@ -9,11 +9,16 @@ import (
 )
 
 func (qh queryHandlers) registerMessages(h *contract.Handlers) {
-	h.SearchMessageSubscriptions = func(ctx context.Context, in *contract.SearchMessageSubscriptionsInput) (*contract.MessageSubscriptionSearchQueryResult, error) {
-		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).MessageSubscriptions, toMessageSubscription)
+	h.SearchMessageSubscriptions = func(
+		ctx context.Context, in *contract.SearchMessageSubscriptionsInput,
+	) (*contract.MessageSubscriptionSearchQueryResult, error) {
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).MessageSubscriptions,
+			toMessageSubscription)
 		return &contract.MessageSubscriptionSearchQueryResult{Page: page, Items: items}, err
 	}
-	h.SearchCorrelatedMessageSubscriptions = func(ctx context.Context, in *contract.SearchCorrelatedMessageSubscriptionsInput) (*contract.CorrelatedMessageSubscriptionSearchQueryResult, error) {
+	h.SearchCorrelatedMessageSubscriptions = func(
+		ctx context.Context, in *contract.SearchCorrelatedMessageSubscriptionsInput,
+	) (*contract.CorrelatedMessageSubscriptionSearchQueryResult, error) {
 		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).Correlations, toCorrelation)
 		return &contract.CorrelatedMessageSubscriptionSearchQueryResult{Page: page, Items: items}, err
 	}

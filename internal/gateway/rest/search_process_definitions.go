@@ -12,17 +12,27 @@ import (
 const processDefinition = "process definition"
 
 func (qh queryHandlers) registerProcessDefinitions(h *contract.Handlers) {
-	h.SearchProcessDefinitions = func(ctx context.Context, in *contract.SearchProcessDefinitionsInput) (*contract.ProcessDefinitionSearchQueryResult, error) {
-		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).ProcessDefinitions, toProcessDefinition)
+	h.SearchProcessDefinitions = func(
+		ctx context.Context, in *contract.SearchProcessDefinitionsInput,
+	) (*contract.ProcessDefinitionSearchQueryResult, error) {
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).ProcessDefinitions,
+			toProcessDefinition)
 		return &contract.ProcessDefinitionSearchQueryResult{Page: page, Items: items}, err
 	}
-	h.GetProcessDefinition = func(ctx context.Context, in *contract.GetProcessDefinitionInput) (*contract.ProcessDefinitionResult, error) {
-		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).ProcessDefinition, returningPointer(toProcessDefinition))
+	h.GetProcessDefinition = func(
+		ctx context.Context, in *contract.GetProcessDefinitionInput,
+	) (*contract.ProcessDefinitionResult, error) {
+		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).ProcessDefinition,
+			returningPointer(toProcessDefinition))
 	}
-	h.GetProcessDefinitionXML = func(ctx context.Context, in *contract.GetProcessDefinitionXMLInput) (*contract.Raw, error) {
+	h.GetProcessDefinitionXML = func(
+		ctx context.Context, in *contract.GetProcessDefinitionXMLInput,
+	) (*contract.Raw, error) {
 		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).ProcessDefinitionXML, toXML)
 	}
-	h.GetStartProcessForm = func(ctx context.Context, in *contract.GetStartProcessFormInput) (*contract.FormResult, error) {
+	h.GetStartProcessForm = func(
+		ctx context.Context, in *contract.GetStartProcessFormInput,
+	) (*contract.FormResult, error) {
 		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).StartForm, toForm)
 	}
 }
@@ -51,5 +61,11 @@ func toForm(r *record.Form) *contract.FormResult {
 	if r == nil {
 		return nil
 	}
-	return &contract.FormResult{FormKey: contract.FormKey(r.Key), FormID: r.ID, Version: int64(r.Version), Schema: r.Schema, TenantID: r.TenantID}
+	return &contract.FormResult{
+		FormKey:  contract.FormKey(r.Key),
+		FormID:   r.ID,
+		Version:  int64(r.Version),
+		Schema:   r.Schema,
+		TenantID: r.TenantID,
+	}
 }

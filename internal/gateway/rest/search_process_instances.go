@@ -13,26 +13,39 @@ import (
 const processInstance = "process instance"
 
 func (qh queryHandlers) registerProcessInstances(h *contract.Handlers) {
-	h.SearchProcessInstances = func(ctx context.Context, in *contract.SearchProcessInstancesInput) (*contract.ProcessInstanceSearchQueryResult, error) {
-		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).ProcessInstances, toProcessInstance)
+	h.SearchProcessInstances = func(
+		ctx context.Context, in *contract.SearchProcessInstancesInput,
+	) (*contract.ProcessInstanceSearchQueryResult, error) {
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).ProcessInstances,
+			toProcessInstance)
 		return &contract.ProcessInstanceSearchQueryResult{Page: page, Items: items}, err
 	}
-	h.GetProcessInstance = func(ctx context.Context, in *contract.GetProcessInstanceInput) (*contract.ProcessInstanceResult, error) {
-		return getByKey(ctx, qh.api, processInstance, in.ProcessInstanceKey, qh.api.view(ctx).ProcessInstance, returningPointer(toProcessInstance))
+	h.GetProcessInstance = func(
+		ctx context.Context, in *contract.GetProcessInstanceInput,
+	) (*contract.ProcessInstanceResult, error) {
+		return getByKey(ctx, qh.api, processInstance, in.ProcessInstanceKey, qh.api.view(ctx).ProcessInstance,
+			returningPointer(toProcessInstance))
 	}
-	h.GetProcessInstanceCallHierarchy = func(ctx context.Context, in *contract.GetProcessInstanceCallHierarchyInput) (*contract.GetProcessInstanceCallHierarchyResult, error) {
+	h.GetProcessInstanceCallHierarchy = func(
+		ctx context.Context, in *contract.GetProcessInstanceCallHierarchyInput,
+	) (*contract.GetProcessInstanceCallHierarchyResult, error) {
 		return getByKey(ctx, qh.api, processInstance, in.ProcessInstanceKey, qh.api.view(ctx).CallHierarchy, toCallHierarchy)
 	}
 	h.GetProcessInstanceSequenceFlows = qh.sequenceFlows
-	h.SearchProcessInstanceIncidents = func(ctx context.Context, in *contract.SearchProcessInstanceIncidentsInput) (*contract.IncidentSearchQueryResult, error) {
-		page, items, err := runSearchWithin(ctx, qh.api, processInstance, in.ProcessInstanceKey, search.FromRequest(&in.Body), qh.api.view(ctx).ProcessInstanceIncidents, toIncident)
+	h.SearchProcessInstanceIncidents = func(
+		ctx context.Context, in *contract.SearchProcessInstanceIncidentsInput,
+	) (*contract.IncidentSearchQueryResult, error) {
+		page, items, err := runSearchWithin(ctx, qh.api, processInstance, in.ProcessInstanceKey, search.FromRequest(&in.Body),
+			qh.api.view(ctx).ProcessInstanceIncidents, toIncident)
 		return &contract.IncidentSearchQueryResult{Page: page, Items: items}, err
 	}
 }
 
 // sequenceFlows returns the sequence flows that an instance has taken. As in Camunda 8, an unknown instance yields an
 // empty list.
-func (qh queryHandlers) sequenceFlows(ctx context.Context, in *contract.GetProcessInstanceSequenceFlowsInput) (*contract.ProcessInstanceSequenceFlowsQueryResult, error) {
+func (qh queryHandlers) sequenceFlows(
+	ctx context.Context, in *contract.GetProcessInstanceSequenceFlowsInput,
+) (*contract.ProcessInstanceSequenceFlowsQueryResult, error) {
 	ctx, cancel, err := qh.api.awaitReadModel(ctx)
 	if err != nil {
 		return nil, err
@@ -51,9 +64,15 @@ func (qh queryHandlers) sequenceFlows(ctx context.Context, in *contract.GetProce
 		return nil, searchProblem(err)
 	}
 	for _, id := range flows {
-		out.Items = append(out.Items, contract.ProcessInstanceSequenceFlowResult{SequenceFlowID: fmt.Sprintf("%d_%s", i.Key, id), ElementID: id,
-			ProcessInstanceKey: in.ProcessInstanceKey, RootProcessInstanceKey: contract.NonZero(contract.ProcessInstanceKey(i.RootKey)),
-			ProcessDefinitionKey: contract.ProcessDefinitionKey(i.Definition.Key), ProcessDefinitionID: i.Definition.ID, TenantID: i.TenantID})
+		out.Items = append(out.Items, contract.ProcessInstanceSequenceFlowResult{
+			SequenceFlowID:         fmt.Sprintf("%d_%s", i.Key, id),
+			ElementID:              id,
+			ProcessInstanceKey:     in.ProcessInstanceKey,
+			RootProcessInstanceKey: contract.NonZero(contract.ProcessInstanceKey(i.RootKey)),
+			ProcessDefinitionKey:   contract.ProcessDefinitionKey(i.Definition.Key),
+			ProcessDefinitionID:    i.Definition.ID,
+			TenantID:               i.TenantID,
+		})
 	}
 	return out, nil
 }

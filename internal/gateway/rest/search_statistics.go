@@ -15,25 +15,31 @@ import (
 
 // registerElementStatistics sets the handlers for element instance counts, which are not paged.
 func (qh queryHandlers) registerElementStatistics(h *contract.Handlers) {
-	h.GetProcessDefinitionStatistics = func(ctx context.Context, in *contract.GetProcessDefinitionStatisticsInput) (*contract.ProcessDefinitionElementStatisticsQueryResult, error) {
+	h.GetProcessDefinitionStatistics = func(
+		ctx context.Context, in *contract.GetProcessDefinitionStatisticsInput,
+	) (*contract.ProcessDefinitionElementStatisticsQueryResult, error) {
 		var q search.Query
 		if in.Body.Filter != nil {
 			q = search.FromRequest(filterRequest{in.Body.Filter})
 		}
-		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey, func(ctx context.Context, key int64) ([]search.ElementCount, error) {
-			counts, err := qh.api.view(ctx).DefinitionElements(ctx, key, q)
-			return counts, ignoreNotFound(err)
-		}, func(counts []search.ElementCount) *contract.ProcessDefinitionElementStatisticsQueryResult {
-			return &contract.ProcessDefinitionElementStatisticsQueryResult{Items: toElementCounts(counts)}
-		})
+		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey,
+			func(ctx context.Context, key int64) ([]search.ElementCount, error) {
+				counts, err := qh.api.view(ctx).DefinitionElements(ctx, key, q)
+				return counts, ignoreNotFound(err)
+			}, func(counts []search.ElementCount) *contract.ProcessDefinitionElementStatisticsQueryResult {
+				return &contract.ProcessDefinitionElementStatisticsQueryResult{Items: toElementCounts(counts)}
+			})
 	}
-	h.GetProcessInstanceStatistics = func(ctx context.Context, in *contract.GetProcessInstanceStatisticsInput) (*contract.ProcessInstanceElementStatisticsQueryResult, error) {
-		return getByKey(ctx, qh.api, processInstance, in.ProcessInstanceKey, func(ctx context.Context, key int64) ([]search.ElementCount, error) {
-			counts, err := qh.api.view(ctx).InstanceElements(ctx, key)
-			return counts, ignoreNotFound(err)
-		}, func(counts []search.ElementCount) *contract.ProcessInstanceElementStatisticsQueryResult {
-			return &contract.ProcessInstanceElementStatisticsQueryResult{Items: toElementCounts(counts)}
-		})
+	h.GetProcessInstanceStatistics = func(
+		ctx context.Context, in *contract.GetProcessInstanceStatisticsInput,
+	) (*contract.ProcessInstanceElementStatisticsQueryResult, error) {
+		return getByKey(ctx, qh.api, processInstance, in.ProcessInstanceKey,
+			func(ctx context.Context, key int64) ([]search.ElementCount, error) {
+				counts, err := qh.api.view(ctx).InstanceElements(ctx, key)
+				return counts, ignoreNotFound(err)
+			}, func(counts []search.ElementCount) *contract.ProcessInstanceElementStatisticsQueryResult {
+				return &contract.ProcessInstanceElementStatisticsQueryResult{Items: toElementCounts(counts)}
+			})
 	}
 }
 
@@ -47,36 +53,61 @@ func ignoreNotFound(err error) error {
 
 // registerInstanceStatistics sets the handlers for paged process instance counts.
 func (qh queryHandlers) registerInstanceStatistics(h *contract.Handlers) {
-	h.GetProcessDefinitionInstanceStatistics = func(ctx context.Context, in *contract.GetProcessDefinitionInstanceStatisticsInput) (*contract.ProcessDefinitionInstanceStatisticsQueryResult, error) {
-		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).ActiveByProcess, byProcess, func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceStatisticsResult {
-			return contract.ProcessDefinitionInstanceStatisticsResult{ProcessDefinitionID: c.Definition.ID, TenantID: c.TenantID,
-				LatestProcessDefinitionName: contract.NonZero(c.Definition.Name), HasMultipleVersions: c.Versions > 1,
-				ActiveInstancesWithIncidentCount: c.WithIncident, ActiveInstancesWithoutIncidentCount: c.WithoutIncident}
-		})
+	h.GetProcessDefinitionInstanceStatistics = func(
+		ctx context.Context, in *contract.GetProcessDefinitionInstanceStatisticsInput,
+	) (*contract.ProcessDefinitionInstanceStatisticsQueryResult, error) {
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).ActiveByProcess, byProcess,
+			func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceStatisticsResult {
+				return contract.ProcessDefinitionInstanceStatisticsResult{
+					ProcessDefinitionID:                 c.Definition.ID,
+					TenantID:                            c.TenantID,
+					LatestProcessDefinitionName:         contract.NonZero(c.Definition.Name),
+					HasMultipleVersions:                 c.Versions > 1,
+					ActiveInstancesWithIncidentCount:    c.WithIncident,
+					ActiveInstancesWithoutIncidentCount: c.WithoutIncident,
+				}
+			})
 		return &contract.ProcessDefinitionInstanceStatisticsQueryResult{Page: page, Items: items}, err
 	}
 	h.GetProcessDefinitionInstanceVersionStatistics = qh.countByVersion
 	h.GetProcessDefinitionMessageSubscriptionStatistics = qh.countSubscriptions
-	h.GetProcessInstanceStatisticsByError = func(ctx context.Context, in *contract.GetProcessInstanceStatisticsByErrorInput) (*contract.IncidentProcessInstanceStatisticsByErrorQueryResult, error) {
-		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).Errors, byError, func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByErrorResult {
-			return contract.IncidentProcessInstanceStatisticsByErrorResult{ErrorHashCode: c.Hash, ErrorMessage: c.Message, ActiveInstancesWithErrorCount: c.Instances}
-		})
+	h.GetProcessInstanceStatisticsByError = func(
+		ctx context.Context, in *contract.GetProcessInstanceStatisticsByErrorInput,
+	) (*contract.IncidentProcessInstanceStatisticsByErrorQueryResult, error) {
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).Errors, byError,
+			func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByErrorResult {
+				return contract.IncidentProcessInstanceStatisticsByErrorResult{
+					ErrorHashCode:                 c.Hash,
+					ErrorMessage:                  c.Message,
+					ActiveInstancesWithErrorCount: c.Instances,
+				}
+			})
 		return &contract.IncidentProcessInstanceStatisticsByErrorQueryResult{Page: page, Items: items}, err
 	}
-	h.GetProcessInstanceStatisticsByDefinition = func(ctx context.Context, in *contract.GetProcessInstanceStatisticsByDefinitionInput) (*contract.IncidentProcessInstanceStatisticsByDefinitionQueryResult, error) {
+	h.GetProcessInstanceStatisticsByDefinition = func(
+		ctx context.Context, in *contract.GetProcessInstanceStatisticsByDefinitionInput,
+	) (*contract.IncidentProcessInstanceStatisticsByDefinitionQueryResult, error) {
 		read := func(ctx context.Context) ([]search.ErrorCount, error) {
 			return qh.api.view(ctx).ErrorsByDefinition(ctx, in.Body.Filter.ErrorHashCode)
 		}
-		page, items, err := pageCounts(ctx, qh.api, &in.Body, read, byError, func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByDefinitionResult {
-			return contract.IncidentProcessInstanceStatisticsByDefinitionResult{ProcessDefinitionID: c.Definition.ID, TenantID: c.TenantID,
-				ProcessDefinitionKey: contract.ProcessDefinitionKey(c.Definition.Key), ProcessDefinitionName: c.Definition.Name,
-				ProcessDefinitionVersion: c.Definition.Version, ActiveInstancesWithErrorCount: c.Instances}
-		})
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, read, byError,
+			func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByDefinitionResult {
+				return contract.IncidentProcessInstanceStatisticsByDefinitionResult{
+					ProcessDefinitionID:           c.Definition.ID,
+					TenantID:                      c.TenantID,
+					ProcessDefinitionKey:          contract.ProcessDefinitionKey(c.Definition.Key),
+					ProcessDefinitionName:         c.Definition.Name,
+					ProcessDefinitionVersion:      c.Definition.Version,
+					ActiveInstancesWithErrorCount: c.Instances,
+				}
+			})
 		return &contract.IncidentProcessInstanceStatisticsByDefinitionQueryResult{Page: page, Items: items}, err
 	}
 }
 
-func (qh queryHandlers) countByVersion(ctx context.Context, in *contract.GetProcessDefinitionInstanceVersionStatisticsInput) (*contract.ProcessDefinitionInstanceVersionStatisticsQueryResult, error) {
+func (qh queryHandlers) countByVersion(
+	ctx context.Context, in *contract.GetProcessDefinitionInstanceVersionStatisticsInput,
+) (*contract.ProcessDefinitionInstanceVersionStatisticsQueryResult, error) {
 	requested := in.Body.Filter
 	read := func(ctx context.Context) ([]search.DefinitionCount, error) {
 		counts, err := qh.api.view(ctx).ActiveByVersion(ctx)
@@ -84,16 +115,25 @@ func (qh queryHandlers) countByVersion(ctx context.Context, in *contract.GetProc
 			return c.Definition.ID != requested.ProcessDefinitionID || c.TenantID != requested.TenantID.Or(c.TenantID)
 		}), err
 	}
-	page, items, err := pageCounts(ctx, qh.api, &in.Body, read, byProcess, func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceVersionStatisticsResult {
-		return contract.ProcessDefinitionInstanceVersionStatisticsResult{ProcessDefinitionID: c.Definition.ID, TenantID: c.TenantID,
-			ProcessDefinitionKey: contract.ProcessDefinitionKey(c.Definition.Key), ProcessDefinitionName: contract.NonZero(c.Definition.Name),
-			ProcessDefinitionVersion: c.Definition.Version, ActiveInstancesWithIncidentCount: c.WithIncident, ActiveInstancesWithoutIncidentCount: c.WithoutIncident}
-	})
+	page, items, err := pageCounts(ctx, qh.api, &in.Body, read, byProcess,
+		func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceVersionStatisticsResult {
+			return contract.ProcessDefinitionInstanceVersionStatisticsResult{
+				ProcessDefinitionID:                 c.Definition.ID,
+				TenantID:                            c.TenantID,
+				ProcessDefinitionKey:                contract.ProcessDefinitionKey(c.Definition.Key),
+				ProcessDefinitionName:               contract.NonZero(c.Definition.Name),
+				ProcessDefinitionVersion:            c.Definition.Version,
+				ActiveInstancesWithIncidentCount:    c.WithIncident,
+				ActiveInstancesWithoutIncidentCount: c.WithoutIncident,
+			}
+		})
 	return &contract.ProcessDefinitionInstanceVersionStatisticsQueryResult{Page: page, Items: items}, err
 }
 
 // countSubscriptions counts message subscriptions, paged by process definition key and tenant.
-func (qh queryHandlers) countSubscriptions(ctx context.Context, in *contract.GetProcessDefinitionMessageSubscriptionStatisticsInput) (*contract.ProcessDefinitionMessageSubscriptionStatisticsQueryResult, error) {
+func (qh queryHandlers) countSubscriptions(
+	ctx context.Context, in *contract.GetProcessDefinitionMessageSubscriptionStatisticsInput,
+) (*contract.ProcessDefinitionMessageSubscriptionStatisticsQueryResult, error) {
 	after, err := readCountCursor(in.Body.Page.After)
 	if err != nil {
 		return nil, err
@@ -103,14 +143,17 @@ func (qh queryHandlers) countSubscriptions(ctx context.Context, in *contract.Get
 		return nil, err
 	}
 	defer cancel()
-	counts, err := qh.api.view(ctx).SubscriptionsByDefinition(ctx, search.Query{Conditions: search.FromRequest(&in.Body).Conditions})
+	counts, err := qh.api.view(ctx).SubscriptionsByDefinition(ctx,
+		search.Query{Conditions: search.FromRequest(&in.Body).Conditions})
 	if err != nil {
 		return nil, searchProblem(err)
 	}
 	slices.SortFunc(counts, func(x, y search.DefinitionCount) int {
 		return cmp.Or(cmp.Compare(x.Definition.Key, y.Definition.Key), strings.Compare(x.TenantID, y.TenantID))
 	})
-	out := &contract.ProcessDefinitionMessageSubscriptionStatisticsQueryResult{Page: contract.SearchQueryPageResponse{TotalItems: int64(len(counts))}}
+	out := &contract.ProcessDefinitionMessageSubscriptionStatisticsQueryResult{
+		Page: contract.SearchQueryPageResponse{TotalItems: int64(len(counts))},
+	}
 	for _, c := range counts {
 		if cmp.Or(cmp.Compare(c.Definition.Key, after.key), strings.Compare(c.TenantID, after.tenant)) <= 0 {
 			continue
@@ -122,8 +165,13 @@ func (qh queryHandlers) countSubscriptions(ctx context.Context, in *contract.Get
 		if out.Page.EndCursor = at; len(out.Items) == 0 {
 			out.Page.StartCursor = at
 		}
-		out.Items = append(out.Items, contract.ProcessDefinitionMessageSubscriptionStatisticsResult{ProcessDefinitionID: c.Definition.ID, TenantID: c.TenantID,
-			ProcessDefinitionKey: contract.ProcessDefinitionKey(c.Definition.Key), ActiveSubscriptions: c.Subscriptions, ProcessInstancesWithActiveSubscriptions: c.WithSubscription})
+		out.Items = append(out.Items, contract.ProcessDefinitionMessageSubscriptionStatisticsResult{
+			ProcessDefinitionID:                     c.Definition.ID,
+			TenantID:                                c.TenantID,
+			ProcessDefinitionKey:                    contract.ProcessDefinitionKey(c.Definition.Key),
+			ActiveSubscriptions:                     c.Subscriptions,
+			ProcessInstancesWithActiveSubscriptions: c.WithSubscription,
+		})
 	}
 	return out, nil
 }
@@ -163,7 +211,13 @@ func (c filterRequest) Conditions() []contract.Condition { return c.filter.Condi
 func toElementCounts(counts []search.ElementCount) []contract.ProcessElementStatisticsResult {
 	out := make([]contract.ProcessElementStatisticsResult, len(counts))
 	for i, c := range counts {
-		out[i] = contract.ProcessElementStatisticsResult{ElementID: c.ElementID, Active: c.Active, Canceled: c.Canceled, Incidents: c.Incidents, Completed: c.Completed}
+		out[i] = contract.ProcessElementStatisticsResult{
+			ElementID: c.ElementID,
+			Active:    c.Active,
+			Canceled:  c.Canceled,
+			Incidents: c.Incidents,
+			Completed: c.Completed,
+		}
 	}
 	return out
 }
@@ -172,24 +226,39 @@ func toElementCounts(counts []search.ElementCount) []contract.ProcessElementStat
 type comparators[R any] map[string]func(x, y *R) int
 
 var byProcess = comparators[search.DefinitionCount]{
-	"processDefinitionId":                 func(x, y *search.DefinitionCount) int { return strings.Compare(x.Definition.ID, y.Definition.ID) },
-	"processDefinitionKey":                func(x, y *search.DefinitionCount) int { return cmp.Compare(x.Definition.Key, y.Definition.Key) },
-	"processDefinitionName":               func(x, y *search.DefinitionCount) int { return strings.Compare(x.Definition.Name, y.Definition.Name) },
-	"processDefinitionVersion":            func(x, y *search.DefinitionCount) int { return cmp.Compare(x.Definition.Version, y.Definition.Version) },
-	"activeInstancesWithIncidentCount":    func(x, y *search.DefinitionCount) int { return cmp.Compare(x.WithIncident, y.WithIncident) },
-	"activeInstancesWithoutIncidentCount": func(x, y *search.DefinitionCount) int { return cmp.Compare(x.WithoutIncident, y.WithoutIncident) },
+	"processDefinitionId": func(x, y *search.DefinitionCount) int {
+		return strings.Compare(x.Definition.ID, y.Definition.ID)
+	},
+	"processDefinitionKey": func(x, y *search.DefinitionCount) int {
+		return cmp.Compare(x.Definition.Key, y.Definition.Key)
+	},
+	"processDefinitionName": func(x, y *search.DefinitionCount) int {
+		return strings.Compare(x.Definition.Name, y.Definition.Name)
+	},
+	"processDefinitionVersion": func(x, y *search.DefinitionCount) int {
+		return cmp.Compare(x.Definition.Version, y.Definition.Version)
+	},
+	"activeInstancesWithIncidentCount": func(x, y *search.DefinitionCount) int {
+		return cmp.Compare(x.WithIncident, y.WithIncident)
+	},
+	"activeInstancesWithoutIncidentCount": func(x, y *search.DefinitionCount) int {
+		return cmp.Compare(x.WithoutIncident, y.WithoutIncident)
+	},
 }
 
 var byError = comparators[search.ErrorCount]{
 	"errorMessage":                  func(x, y *search.ErrorCount) int { return strings.Compare(x.Message, y.Message) },
 	"activeInstancesWithErrorCount": func(x, y *search.ErrorCount) int { return cmp.Compare(x.Instances, y.Instances) },
-	"processDefinitionKey":          func(x, y *search.ErrorCount) int { return cmp.Compare(x.Definition.Key, y.Definition.Key) },
-	"tenantId":                      func(x, y *search.ErrorCount) int { return strings.Compare(x.TenantID, y.TenantID) },
+	"processDefinitionKey": func(x, y *search.ErrorCount) int {
+		return cmp.Compare(x.Definition.Key, y.Definition.Key)
+	},
+	"tenantId": func(x, y *search.ErrorCount) int { return strings.Compare(x.TenantID, y.TenantID) },
 }
 
 // pageCounts reads all counts, sorts them in memory and returns the requested page.
 func pageCounts[R, T any](
-	ctx context.Context, a *API, r contract.SearchRequest, read func(context.Context) ([]R, error), by comparators[R], convert func(*R) T,
+	ctx context.Context, a *API, r contract.SearchRequest, read func(context.Context) ([]R, error), by comparators[R],
+	convert func(*R) T,
 ) (page contract.SearchQueryPageResponse, items []T, err error) {
 	ctx, cancel, err := a.awaitReadModel(ctx)
 	if err != nil {

@@ -13,7 +13,9 @@ import (
 const userTask = "user task"
 
 func (qh queryHandlers) registerUserTasks(h *contract.Handlers) {
-	h.SearchUserTasks = func(ctx context.Context, in *contract.SearchUserTasksInput) (*contract.UserTaskSearchQueryResult, error) {
+	h.SearchUserTasks = func(
+		ctx context.Context, in *contract.SearchUserTasksInput,
+	) (*contract.UserTaskSearchQueryResult, error) {
 		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).UserTasks, toUserTask)
 		return &contract.UserTaskSearchQueryResult{Page: page, Items: items}, err
 	}
@@ -24,10 +26,14 @@ func (qh queryHandlers) registerUserTasks(h *contract.Handlers) {
 		return getByKey(ctx, qh.api, userTask, in.UserTaskKey, qh.api.view(ctx).UserTaskForm, toForm)
 	}
 	h.SearchUserTaskAuditLogs = qh.searchUserTaskAudits
-	h.SearchUserTaskVariables = func(ctx context.Context, in *contract.SearchUserTaskVariablesInput) (*contract.VariableSearchQueryResult, error) {
+	h.SearchUserTaskVariables = func(
+		ctx context.Context, in *contract.SearchUserTaskVariablesInput,
+	) (*contract.VariableSearchQueryResult, error) {
 		return qh.taskVariables(ctx, in.UserTaskKey, in.TruncateValues, &in.Body, qh.api.view(ctx).UserTaskVariables)
 	}
-	h.SearchUserTaskEffectiveVariables = func(ctx context.Context, in *contract.SearchUserTaskEffectiveVariablesInput) (*contract.VariableSearchQueryResult, error) {
+	h.SearchUserTaskEffectiveVariables = func(
+		ctx context.Context, in *contract.SearchUserTaskEffectiveVariablesInput,
+	) (*contract.VariableSearchQueryResult, error) {
 		return qh.taskVariables(ctx, in.UserTaskKey, in.TruncateValues, &in.Body, qh.api.view(ctx).EffectiveVariables)
 	}
 }

@@ -12,8 +12,11 @@ import (
 )
 
 func (qh queryHandlers) registerVariables(h *contract.Handlers) {
-	h.SearchVariables = func(ctx context.Context, in *contract.SearchVariablesInput) (*contract.VariableSearchQueryResult, error) {
-		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).Variables, toVariableSearchResult)
+	h.SearchVariables = func(
+		ctx context.Context, in *contract.SearchVariablesInput,
+	) (*contract.VariableSearchQueryResult, error) {
+		page, items, err := runSearch(ctx, qh.api, search.FromRequest(&in.Body), qh.api.view(ctx).Variables,
+			toVariableSearchResult)
 		return qh.variableSearchResult(ctx, page, items, in.TruncateValues, err)
 	}
 	h.GetVariable = func(ctx context.Context, in *contract.GetVariableInput) (*contract.VariableResult, error) {
@@ -27,7 +30,10 @@ const maxVariableSize = 4 << 20
 // variableSearch searches the variables of one entity.
 type variableSearch func(ctx context.Context, key int64, q search.Query) (search.Result[record.Variable], error)
 
-func (qh queryHandlers) taskVariables(ctx context.Context, key contract.UserTaskKey, truncate contract.Opt[bool], r contract.SearchRequest, of variableSearch) (*contract.VariableSearchQueryResult, error) {
+func (qh queryHandlers) taskVariables(
+	ctx context.Context, key contract.UserTaskKey, truncate contract.Opt[bool], r contract.SearchRequest,
+	of variableSearch,
+) (*contract.VariableSearchQueryResult, error) {
 	page, items, err := runSearchWithin(ctx, qh.api, userTask, key, search.FromRequest(r), of, toVariableSearchResult)
 	return qh.variableSearchResult(ctx, page, items, truncate, err)
 }
@@ -35,7 +41,8 @@ func (qh queryHandlers) taskVariables(ctx context.Context, key contract.UserTask
 // variableSearchResult builds the response to a variable search. If full values are requested and some are long, they
 // are streamed one at a time.
 func (qh queryHandlers) variableSearchResult(
-	ctx context.Context, page contract.SearchQueryPageResponse, items []contract.VariableSearchResult, truncate contract.Opt[bool], err error,
+	ctx context.Context, page contract.SearchQueryPageResponse, items []contract.VariableSearchResult,
+	truncate contract.Opt[bool], err error,
 ) (*contract.VariableSearchQueryResult, error) {
 	long := func(v contract.VariableSearchResult) bool { return v.IsTruncated }
 	if err != nil || truncate.Or(true) || !slices.ContainsFunc(items, long) {
@@ -47,7 +54,9 @@ func (qh queryHandlers) variableSearchResult(
 	return nil, &streamedResponse{func(w io.Writer) error { return qh.writeVariables(ctx, w, page, items) }}
 }
 
-func (qh queryHandlers) writeVariables(ctx context.Context, w io.Writer, page contract.SearchQueryPageResponse, items []contract.VariableSearchResult) error {
+func (qh queryHandlers) writeVariables(
+	ctx context.Context, w io.Writer, page contract.SearchQueryPageResponse, items []contract.VariableSearchResult,
+) error {
 	// Memory for the largest value is already reserved, and only one is held at a time.
 	ctx = search.Charged(ctx, func(int) error { return nil })
 	chunk := append(page.AppendJSON([]byte(`{"page":`)), `,"items":[`...)

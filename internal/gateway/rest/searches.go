@@ -42,7 +42,8 @@ func (a *API) awaitReadModel(ctx context.Context) (context.Context, context.Canc
 			err = problemf(http.StatusGatewayTimeout, TitleDeadlineExceeded,
 				"the read model did not catch up with acknowledged commands within %v; retry later", a.options.RequestTimeout)
 		} else if !errors.Is(err, context.Canceled) {
-			err = problemf(http.StatusServiceUnavailable, "UNAVAILABLE", "the read model cannot be read: %v; retry when the server is available", err)
+			err = problemf(http.StatusServiceUnavailable, "UNAVAILABLE",
+				"the read model cannot be read: %v; retry when the server is available", err)
 		}
 		return nil, nil, err
 	}
@@ -51,7 +52,8 @@ func (a *API) awaitReadModel(ctx context.Context) (context.Context, context.Canc
 
 // runSearch waits for the read model, runs a search and converts the results.
 func runSearch[R, T any](
-	ctx context.Context, a *API, q search.Query, run func(context.Context, search.Query) (search.Result[R], error), convert func(*R) T,
+	ctx context.Context, a *API, q search.Query, run func(context.Context, search.Query) (search.Result[R], error),
+	convert func(*R) T,
 ) (page contract.SearchQueryPageResponse, items []T, err error) {
 	ctx, cancel, err := a.awaitReadModel(ctx)
 	if err != nil {
@@ -84,7 +86,9 @@ func runSearchWithin[K ~int64, R, T any](
 }
 
 // getByKey waits for the read model, reads one entity and converts it.
-func getByKey[K ~int64, R, T any](ctx context.Context, a *API, entity string, key K, read func(context.Context, int64) (R, error), convert func(R) *T) (*T, error) {
+func getByKey[K ~int64, R, T any](
+	ctx context.Context, a *API, entity string, key K, read func(context.Context, int64) (R, error), convert func(R) *T,
+) (*T, error) {
 	ctx, cancel, err := a.awaitReadModel(ctx)
 	if err != nil {
 		return nil, err
@@ -113,7 +117,8 @@ func describeNotFound(err error, entity string, key any) error {
 			article = "an"
 		}
 		return problemf(http.StatusNotFound, TitleNotFound,
-			"expected to find %s %s with the key '%v', but there is none: check the key; the history of finished instances may have been deleted", article, entity, key)
+			"expected to find %s %s with the key '%v', but there is none: check the key; the history of finished instances "+
+				"may have been deleted", article, entity, key)
 	}
 	return err
 }

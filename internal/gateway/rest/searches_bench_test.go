@@ -22,7 +22,8 @@ func BenchmarkReads(b *testing.B) {
 	for _, c := range []struct{ name, method, path, body string }{
 		{"get", "GET", "/user-tasks/" + task, ""},
 		{"search-one", "POST", "/user-tasks/search", `{"filter":{"processInstanceKey":"` + instance + `"}}`},
-		{"search-100", "POST", "/process-instances/search", `{"filter":{"state":"ACTIVE"},"sort":[{"field":"startDate","order":"DESC"}]}`},
+		{"search-100", "POST", "/process-instances/search",
+			`{"filter":{"state":"ACTIVE"},"sort":[{"field":"startDate","order":"DESC"}]}`},
 		{"effective-variables", "POST", "/user-tasks/" + task + "/effective-variables/search", `{}`},
 	} {
 		b.Run(c.name, func(b *testing.B) {

@@ -25,11 +25,16 @@ func openPopulated(t *testing.T) (*testServer, map[string]string) {
 func (s *testServer) populate() map[string]string {
 	t := s.t
 	k := map[string]string{"long": strings.Repeat("x", 9000)}
-	deployed := s.deploy("review.form", "hire.form", "onboarding.bpmn", "plain.bpmn", "shipping.bpmn", "picking.bpmn", "payment.bpmn", "rating.dmn", "robot.rpa")
+	deployed := s.deploy("review.form", "hire.form", "onboarding.bpmn", "plain.bpmn", "shipping.bpmn", "picking.bpmn",
+		"payment.bpmn", "rating.dmn", "robot.rpa")
 	for i := range deployed.at("deployments").([]any) {
-		for _, f := range []struct{ kind, id, key string }{{"processDefinition", "processDefinitionId", "processDefinitionKey"},
-			{"decisionDefinition", "decisionDefinitionId", "decisionDefinitionKey"}, {"decisionRequirements", "decisionRequirementsId", "decisionRequirementsKey"},
-			{"form", "formId", "formKey"}, {"resource", "resourceName", "resourceKey"}} {
+		for _, f := range []struct{ kind, id, key string }{
+			{"processDefinition", "processDefinitionId", "processDefinitionKey"},
+			{"decisionDefinition", "decisionDefinitionId", "decisionDefinitionKey"},
+			{"decisionRequirements", "decisionRequirementsId", "decisionRequirementsKey"},
+			{"form", "formId", "formKey"},
+			{"resource", "resourceName", "resourceKey"},
+		} {
 			if id := deployed.text("deployments", i, f.kind, f.id); id != "" {
 				name := id
 				if f.kind == "form" {
@@ -40,7 +45,8 @@ func (s *testServer) populate() map[string]string {
 		}
 	}
 
-	k["hiring"] = s.must("POST", "/process-instances", `{"processDefinitionId":"onboarding","tags":["t:1"],"businessId":"B-7","variables":{"person":"Bo","note":"outer","long":"`+k["long"]+`"}}`).text("processInstanceKey")
+	k["hiring"] = s.must("POST", "/process-instances", `{"processDefinitionId":"onboarding","tags":["t:1"],`+
+		`"businessId":"B-7","variables":{"person":"Bo","note":"outer","long":"`+k["long"]+`"}}`).text("processInstanceKey")
 	k["review-task"] = s.taskOf(k["hiring"])
 	k["plain-open"] = s.start("plain", `{}`)
 	k["plain-task"] = s.taskOf(k["plain-open"])
@@ -53,7 +59,8 @@ func (s *testServer) populate() map[string]string {
 
 	k["parcel"] = s.start("shipping", `{"what":"lamp"}`)
 	job := s.must("POST", "/jobs/activation", `{"type":"take","timeout":60000,"maxJobsToActivate":1,"worker":"anna"}`)
-	k["take-job"], k["picking-instance"], k["take-element"] = job.text("jobs", 0, "jobKey"), job.text("jobs", 0, "processInstanceKey"), job.text("jobs", 0, "elementInstanceKey")
+	k["take-job"], k["picking-instance"], k["take-element"] = job.text("jobs", 0, "jobKey"),
+		job.text("jobs", 0, "processInstanceKey"), job.text("jobs", 0, "elementInstanceKey")
 	s.must("POST", "/jobs/"+k["take-job"]+"/failure", `{"retries":0,"errorMessage":"out of stock"}`)
 	k["pick-element"] = s.must("GET", "/process-instances/"+k["picking-instance"], "").text("parentElementInstanceKey")
 	k["incident"] = s.must("POST", "/incidents/search", `{}`).text("items", 0, "incidentKey")
@@ -61,13 +68,19 @@ func (s *testServer) populate() map[string]string {
 	k["payment-waiting"] = s.start("payment", `{"order":"A-2","amount":5}`)
 	s.await("/message-subscriptions/search", `{"filter":{"processInstanceKey":"`+k["payment-waiting"]+`"}}`)
 	s.must("POST", "/messages/publication", `{"name":"paid","correlationKey":"A-1","timeToLive":60000}`)
-	k["payment-done"] = s.must("POST", "/process-instances", `{"processDefinitionId":"payment","variables":{"order":"A-1","amount":120},"awaitCompletion":true}`).text("processInstanceKey")
+	k["payment-done"] = s.must("POST", "/process-instances",
+		`{"processDefinitionId":"payment","variables":{"order":"A-1","amount":120},"awaitCompletion":true}`).text(
+		"processInstanceKey")
 	s.await("/correlated-message-subscriptions/search", `{}`)
-	k["evaluation"] = s.must("POST", "/decision-definitions/evaluation", `{"decisionDefinitionId":"rate","variables":{"amount":3}}`).text("decisionEvaluationKey")
-	k["rate-instance"] = s.must("POST", "/decision-instances/search", `{"filter":{"processInstanceKey":"`+k["payment-done"]+`"}}`).text("items", 0, "decisionEvaluationInstanceKey")
+	k["evaluation"] = s.must("POST", "/decision-definitions/evaluation",
+		`{"decisionDefinitionId":"rate","variables":{"amount":3}}`).text("decisionEvaluationKey")
+	k["rate-instance"] = s.must("POST", "/decision-instances/search",
+		`{"filter":{"processInstanceKey":"`+k["payment-done"]+
+			`"}}`).text("items", 0, "decisionEvaluationInstanceKey")
 	k["long-variable"] = s.must("POST", "/variables/search", `{"filter":{"name":"long"}}`).text("items", 0, "variableKey")
 	k["entry"] = s.must("POST", "/user-tasks/"+k["done-task"]+"/audit-logs/search", `{}`).text("items", 0, "auditLogKey")
-	k["error-hash"] = fmt.Sprint(s.must("POST", "/incidents/statistics/process-instances-by-error", `{}`).at("items", 0, "errorHashCode"))
+	k["error-hash"] = fmt.Sprint(s.must("POST", "/incidents/statistics/process-instances-by-error", `{}`).at("items", 0,
+		"errorHashCode"))
 	for name, key := range k {
 		if key == "" || key == "<nil>" {
 			t.Fatalf("there is no %s", name)
@@ -191,7 +204,8 @@ func TestInvalidSearchesAreRejected(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
 	for i := range contract.Operations {
 		op := &contract.Operations[i]
-		if !strings.HasSuffix(op.Path, "/search") || strings.Contains(op.Path, "{") || !op.IsImplemented(NewAPI(s.cluster, APIOptions{}).Handlers()) {
+		if !strings.HasSuffix(op.Path, "/search") || strings.Contains(op.Path, "{") ||
+			!op.IsImplemented(NewAPI(s.cluster, APIOptions{}).Handlers()) {
 			continue
 		}
 		t.Run(op.ID, func(t *testing.T) {
@@ -226,7 +240,8 @@ func TestSearchPagination(t *testing.T) {
 		keys = append(keys, s.start("plain", `{}`))
 	}
 	page := func(page string) (items []string, a testResponse) {
-		a = s.must("POST", "/process-instances/search", `{"sort":[{"field":"processInstanceKey","order":"DESC"}],"page":{"limit":3`+page+`}}`)
+		a = s.must("POST", "/process-instances/search",
+			`{"sort":[{"field":"processInstanceKey","order":"DESC"}],"page":{"limit":3`+page+`}}`)
 		for i := range a.at("items").([]any) {
 			items = append(items, a.text("items", i, "processInstanceKey"))
 		}
@@ -261,15 +276,18 @@ func TestSearchPagination(t *testing.T) {
 
 func TestLimitZeroReturnsOnlyTotal(t *testing.T) {
 	s, keys := openPopulated(t)
-	for _, line := range []string{`POST /groups {"groupId":"crew","name":"Crew"}`, `POST /roles {"roleId":"clerk","name":"Clerk"}`, `POST /tenants {"tenantId":"red","name":"Red"}`,
-		`POST /users {"username":"ann","password":"x"}`, `PUT /groups/crew/users/ann`, `PUT /roles/clerk/users/ann`, `PUT /tenants/red/users/ann`} {
+	for _, line := range []string{`POST /groups {"groupId":"crew","name":"Crew"}`,
+		`POST /roles {"roleId":"clerk","name":"Clerk"}`, `POST /tenants {"tenantId":"red","name":"Red"}`,
+		`POST /users {"username":"ann","password":"x"}`, `PUT /groups/crew/users/ann`, `PUT /roles/clerk/users/ann`,
+		`PUT /tenants/red/users/ann`} {
 		method, rest, _ := strings.Cut(line, " ")
 		path, body, _ := strings.Cut(rest, " ")
 		if a := s.send(method, path, body); a.status >= 300 {
 			t.Fatalf("%s: %v", line, a)
 		}
 	}
-	ids := strings.NewReplacer("{groupId}", "crew", "{roleId}", "clerk", "{tenantId}", "red", "{processInstanceKey}", keys["picking-instance"],
+	ids := strings.NewReplacer("{groupId}", "crew", "{roleId}", "clerk", "{tenantId}", "red", "{processInstanceKey}",
+		keys["picking-instance"],
 		"{elementInstanceKey}", keys["take-element"], "{userTaskKey}", keys["review-task"])
 	cases := readCases(t, "testdata/reads.txt")
 	for _, o := range contract.Operations {

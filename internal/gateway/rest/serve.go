@@ -88,7 +88,9 @@ const (
 	formType = "multipart/form-data"
 )
 
-func (s *Server) readBody(op *contract.Operation, w http.ResponseWriter, r *http.Request, q *contract.Request) *Problem {
+func (s *Server) readBody(
+	op *contract.Operation, w http.ResponseWriter, r *http.Request, q *contract.Request,
+) *Problem {
 	switch op.RequestType {
 	case jsonType:
 		return s.readJSON(w, r, q)
@@ -180,7 +182,8 @@ func readForm(w http.ResponseWriter, r *http.Request, q *contract.Request, limit
 }
 
 func tooLarge(limit int64) *Problem {
-	return problemf(http.StatusRequestEntityTooLarge, TitleTooLarge, "the body may have at most %d bytes; send a smaller request", limit)
+	return problemf(http.StatusRequestEntityTooLarge, TitleTooLarge,
+		"the body may have at most %d bytes; send a smaller request", limit)
 }
 
 // readProblem converts a body read error to a 413 or 400 problem.

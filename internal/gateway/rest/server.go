@@ -124,7 +124,8 @@ func (s *Server) recoverPanic(w *writeTracker, r *http.Request) {
 		panic(cause)
 	}
 	s.options.Logger.LogAttrs(context.WithoutCancel(r.Context()), slog.LevelError, "a request handler panicked",
-		slog.String("method", r.Method), slog.String("path", r.URL.Path), slog.Any("panic", cause), slog.String("stack", string(debug.Stack())))
+		slog.String("method", r.Method), slog.String("path", r.URL.Path), slog.Any("panic", cause),
+		slog.String("stack", string(debug.Stack())))
 	if !w.written {
 		s.fail(w, r, internalProblem())
 	}

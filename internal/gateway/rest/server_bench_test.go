@@ -13,11 +13,17 @@ import (
 // BenchmarkServerOverhead measures routing, decoding, validation and encoding around a trivial handler.
 func BenchmarkServerOverhead(b *testing.B) {
 	s := New(Options{Handlers: &contract.Handlers{
-		CreateProcessInstance: func(_ context.Context, in *contract.CreateProcessInstanceInput) (*contract.CreateProcessInstanceResult, error) {
-			return &contract.CreateProcessInstanceResult{ProcessInstanceKey: 1, ProcessDefinitionID: in.Body.ProcessDefinitionID.Value()}, nil
+		CreateProcessInstance: func(
+			_ context.Context, in *contract.CreateProcessInstanceInput,
+		) (*contract.CreateProcessInstanceResult, error) {
+			return &contract.CreateProcessInstanceResult{
+				ProcessInstanceKey:  1,
+				ProcessDefinitionID: in.Body.ProcessDefinitionID.Value(),
+			}, nil
 		},
 	}})
-	const body = `{"processDefinitionId":"order-process","variables":{"orderId":"A-1234","total":129.95},"tenantId":"<default>"}`
+	const body = `{"processDefinitionId":"order-process","variables":{"orderId":"A-1234","total":129.95},` +
+		`"tenantId":"<default>"}`
 	b.ReportAllocs()
 	for b.Loop() {
 		r := httptest.NewRequest(http.MethodPost, "/v2/process-instances", strings.NewReader(body))
@@ -31,7 +37,8 @@ func BenchmarkServerOverhead(b *testing.B) {
 
 // BenchmarkServerOverheadBaseline measures only the test request and recorder.
 func BenchmarkServerOverheadBaseline(b *testing.B) {
-	const body = `{"processDefinitionId":"order-process","variables":{"orderId":"A-1234","total":129.95},"tenantId":"<default>"}`
+	const body = `{"processDefinitionId":"order-process","variables":{"orderId":"A-1234","total":129.95},` +
+		`"tenantId":"<default>"}`
 	b.ReportAllocs()
 	for b.Loop() {
 		r := httptest.NewRequest(http.MethodPost, "/v2/process-instances", strings.NewReader(body))

@@ -36,7 +36,9 @@ func stubHandlers() *contract.Handlers {
 			}
 			return nil
 		},
-		PublishMessage: func(_ context.Context, in *contract.PublishMessageInput) (*contract.MessagePublicationResult, error) {
+		PublishMessage: func(
+			_ context.Context, in *contract.PublishMessageInput,
+		) (*contract.MessagePublicationResult, error) {
 			return &contract.MessagePublicationResult{TenantID: in.Body.TenantID.Or("<default>"), MessageKey: 7}, nil
 		},
 		GetUser: func(_ context.Context, in *contract.GetUserInput) (*contract.UserResult, error) {
@@ -64,7 +66,9 @@ func stubHandlers() *contract.Handlers {
 			}
 			return &contract.DeploymentResult{DeploymentKey: 9, TenantID: part.FileName()}, nil
 		},
-		GetGlobalJobStatistics: func(context.Context, *contract.GetGlobalJobStatisticsInput) (*contract.GlobalJobStatisticsQueryResult, error) {
+		GetGlobalJobStatistics: func(
+			context.Context, *contract.GetGlobalJobStatisticsInput,
+		) (*contract.GlobalJobStatisticsQueryResult, error) {
 			return &contract.GlobalJobStatisticsQueryResult{}, nil
 		},
 	}
@@ -92,7 +96,8 @@ func TestServerResponses(t *testing.T) {
 		{"escaped parameter", "GET", "/v2/users/a%40b", "", ``, 200, `"username":"a@b"`},
 		{"escaped slash", "GET", "/v2/roles/a%2Fb", "", ``, 200, `"roleId":"a/b"`},
 		{"form", "POST", "/v2/deployments", formType, form, 200, `"tenantId":"x.bpmn"`},
-		{"query", "GET", "/v2/jobs/statistics/global?from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00%2B01:00", "", ``, 200, `"isIncomplete":false`},
+		{"query", "GET", "/v2/jobs/statistics/global?from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00%2B01:00",
+			"", ``, 200, `"isIncomplete":false`},
 
 		{"unknown path", "GET", "/v2/nothing", "", ``, 404, "NOT_FOUND|nothing is served at this path"},
 		{"root path", "GET", "/", "", ``, 200, `"version": "development"`},
@@ -100,21 +105,33 @@ func TestServerResponses(t *testing.T) {
 		{"outside", "GET", "/v1/topology", "", ``, 404, "NOT_FOUND|"},
 		{"unclean path", "GET", "/v2//topology", "", ``, 404, "NOT_FOUND|"},
 		{"trailing slash", "GET", "/v2/topology/", "", ``, 404, "NOT_FOUND|"},
-		{"wrong method", "DELETE", "/v2/messages/publication", "", ``, 405, "METHOD_NOT_ALLOWED|this path supports POST, found DELETE"},
-		{"not implemented", "GET", "/v2/topology", "", ``, 501, "NOT_IMPLEMENTED|the operation getTopology is not implemented"},
-		{"bad key in path", "POST", "/v2/jobs/abc/completion", ok, `{}`, 400, `Bad Request|path parameter jobKey must be a key: a whole number within 64 bits, found "abc"`},
+		{"wrong method", "DELETE", "/v2/messages/publication", "", ``, 405,
+			"METHOD_NOT_ALLOWED|this path supports POST, found DELETE"},
+		{"not implemented", "GET", "/v2/topology", "", ``, 501,
+			"NOT_IMPLEMENTED|the operation getTopology is not implemented"},
+		{"bad key in path", "POST", "/v2/jobs/abc/completion", ok, `{}`, 400,
+			`Bad Request|path parameter jobKey must be a key: a whole number within 64 bits, found "abc"`},
 		{"no username", "GET", "/v2/users/a%0Ab", "", ``, 400, `Bad Request|path parameter username must be an id`},
 		{"no UTF-8 in a path", "GET", "/v2/roles/%ff", "", ``, 400, `Bad Request|path parameter roleId must be UTF-8`},
-		{"missing query", "GET", "/v2/jobs/statistics/global?from=x", "", ``, 400, `Bad Request|query parameter from must be a date and time`},
-		{"malformed", "POST", "/v2/messages/publication", ok, `{"name"`, 400, "Bad Request|the request cannot be read: expected ':' after a field name, found the end of the body (line 1, column 8)"},
-		{"required body", "POST", "/v2/messages/publication", ok, ``, 400, "Bad Request|the request cannot be read: a JSON body is required, found none"},
-		{"violations", "POST", "/v2/messages/publication", ok, `{"timeToLive":"x","foo":1}`, 400, `INVALID_ARGUMENT|timeToLive must be a whole number, found a string "x"; foo is not a known field`},
-		{"handler's violation", "POST", "/v2/jobs/5/completion", ok, `{}`, 400, `INVALID_ARGUMENT|result.type must be adHocSubProcess for this job`},
-		{"content type", "POST", "/v2/messages/publication", "text/plain", `{"name":"m"}`, 415, "UNSUPPORTED_MEDIA_TYPE|the content type of the body must be application/json in UTF-8, found \"text/plain\""},
+		{"missing query", "GET", "/v2/jobs/statistics/global?from=x", "", ``, 400,
+			`Bad Request|query parameter from must be a date and time`},
+		{"malformed", "POST", "/v2/messages/publication", ok, `{"name"`, 400, "Bad Request|the request cannot be read: " +
+			"expected ':' after a field name, found the end of the body (line 1, column 8)"},
+		{"required body", "POST", "/v2/messages/publication", ok, ``, 400,
+			"Bad Request|the request cannot be read: a JSON body is required, found none"},
+		{"violations", "POST", "/v2/messages/publication", ok, `{"timeToLive":"x","foo":1}`, 400,
+			`INVALID_ARGUMENT|timeToLive must be a whole number, found a string "x"; foo is not a known field`},
+		{"handler's violation", "POST", "/v2/jobs/5/completion", ok, `{}`, 400,
+			`INVALID_ARGUMENT|result.type must be adHocSubProcess for this job`},
+		{"content type", "POST", "/v2/messages/publication", "text/plain", `{"name":"m"}`, 415,
+			"UNSUPPORTED_MEDIA_TYPE|the content type of the body must be application/json in UTF-8, found \"text/plain\""},
 		{"no content type", "POST", "/v2/messages/publication", "", `{"name":"m"}`, 415, "UNSUPPORTED_MEDIA_TYPE|"},
-		{"form expected", "POST", "/v2/deployments", ok, `{}`, 415, "UNSUPPORTED_MEDIA_TYPE|the content type of the body must be multipart/form-data"},
-		{"too large", "POST", "/v2/messages/publication", ok, `{"name":"` + strings.Repeat("m", 1000) + `"}`, 413, "PAYLOAD_TOO_LARGE|the body may have at most 1000 bytes"},
-		{"form too large", "POST", "/v2/deployments", largeFormType, largeForm, 413, "PAYLOAD_TOO_LARGE|the body may have at most 2000 bytes"},
+		{"form expected", "POST", "/v2/deployments", ok, `{}`, 415,
+			"UNSUPPORTED_MEDIA_TYPE|the content type of the body must be multipart/form-data"},
+		{"too large", "POST", "/v2/messages/publication", ok, `{"name":"` + strings.Repeat("m", 1000) + `"}`, 413,
+			"PAYLOAD_TOO_LARGE|the body may have at most 1000 bytes"},
+		{"form too large", "POST", "/v2/deployments", largeFormType, largeForm, 413,
+			"PAYLOAD_TOO_LARGE|the body may have at most 2000 bytes"},
 		{"problem", "POST", "/v2/jobs/1/completion", ok, `{}`, 404, "NOT_FOUND|no job has the key 1"},
 		{"panic", "POST", "/v2/jobs/2/completion", ok, `{}`, 500, "INTERNAL_ERROR|the server failed"},
 		{"failure", "POST", "/v2/jobs/3/completion", ok, `{}`, 500, "INTERNAL_ERROR|the server failed"},

@@ -51,7 +51,13 @@ type Sessions struct {
 
 // Sessions wraps next with session handling and the login, logout and setup endpoints.
 func (a *API) Sessions(next http.Handler) *Sessions {
-	return &Sessions{api: a, next: next, cross: http.NewCrossOriginProtection(), now: time.Now, lastUsed: map[string]time.Time{}}
+	return &Sessions{
+		api:      a,
+		next:     next,
+		cross:    http.NewCrossOriginProtection(),
+		now:      time.Now,
+		lastUsed: map[string]time.Time{},
+	}
 }
 
 // ServeHTTP serves a request.
@@ -186,7 +192,10 @@ func readCredentials(w http.ResponseWriter, r *http.Request) (username, password
 func (s *Sessions) startSession(w http.ResponseWriter, r *http.Request, principal identity.Session) *Problem {
 	token, now := rand.Text()+rand.Text(), s.now()
 	principal.ID, principal.CreatedAt = sessionID(token), now.UnixMilli()
-	if err := s.api.executeAs(r, identity.Principal{}, &globaltables.OpenSession{Session: principal, ExpireBefore: now.Add(-maxSessionAge).UnixMilli()}); err != nil {
+	if err := s.api.executeAs(r, identity.Principal{}, &globaltables.OpenSession{
+		Session:      principal,
+		ExpireBefore: now.Add(-maxSessionAge).UnixMilli(),
+	}); err != nil {
 		return err
 	}
 	http.SetCookie(w, newCookie(r, sessionCookie, token, 0))
@@ -224,7 +233,15 @@ func (s *Sessions) logout(w http.ResponseWriter, r *http.Request) {
 
 // newCookie returns an HttpOnly, SameSite=Lax cookie.
 func newCookie(r *http.Request, name, value string, age int) *http.Cookie {
-	return &http.Cookie{Name: name, Value: value, Path: "/", MaxAge: age, HttpOnly: true, Secure: externalOrigin(r).Scheme == "https", SameSite: http.SameSiteLaxMode}
+	return &http.Cookie{
+		Name:     name,
+		Value:    value,
+		Path:     "/",
+		MaxAge:   age,
+		HttpOnly: true,
+		Secure:   externalOrigin(r).Scheme == "https",
+		SameSite: http.SameSiteLaxMode,
+	}
 }
 
 // externalOrigin returns the scheme and host that the browser used, honoring X-Forwarded-Proto.
@@ -260,7 +277,13 @@ func (s *Sessions) beginProviderLogin(w http.ResponseWriter, r *http.Request) {
 		s.renderProviderOutage(w, err)
 		return
 	}
-	value := url.Values{"state": {attempt.State}, "nonce": {attempt.Nonce}, "verifier": {attempt.Verifier}, "redirect": {attempt.Redirect}, "to": {safeReturnURL(r.URL.Query().Get("to"))}}
+	value := url.Values{
+		"state":    {attempt.State},
+		"nonce":    {attempt.Nonce},
+		"verifier": {attempt.Verifier},
+		"redirect": {attempt.Redirect},
+		"to":       {safeReturnURL(r.URL.Query().Get("to"))},
+	}
 	http.SetCookie(w, newCookie(r, attemptCookie, value.Encode(), int(loginTimeout.Seconds())))
 	http.Redirect(w, r, address, http.StatusFound)
 }
@@ -269,7 +292,10 @@ func (s *Sessions) beginProviderLogin(w http.ResponseWriter, r *http.Request) {
 func (s *Sessions) renderProviderOutage(w http.ResponseWriter, err error) {
 	s.api.logProviderOutage("Login through the identity provider is unavailable.", err)
 	w.Header().Set("Retry-After", "5")
-	renderPage(w, http.StatusServiceUnavailable, pageContent{Title: "Login is unavailable", Text: "The identity provider is not responding correctly. Try again in a moment."})
+	renderPage(w, http.StatusServiceUnavailable, pageContent{
+		Title: "Login is unavailable",
+		Text:  "The identity provider is not responding correctly. Try again in a moment.",
+	})
 }
 
 // finishProviderLogin handles the OIDC callback and starts a session.
@@ -283,8 +309,12 @@ func (s *Sessions) finishProviderLogin(w http.ResponseWriter, r *http.Request) {
 		begun, _ = url.ParseQuery(stored.Value)
 	}
 	http.SetCookie(w, newCookie(r, attemptCookie, "", -1))
-	claims, err := s.api.options.Provider.Finish(r.Context(), oidc.Attempt{State: begun.Get("state"), Nonce: begun.Get("nonce"), Verifier: begun.Get("verifier"),
-		Redirect: begun.Get("redirect")}, r.URL.Query())
+	claims, err := s.api.options.Provider.Finish(r.Context(), oidc.Attempt{
+		State:    begun.Get("state"),
+		Nonce:    begun.Get("nonce"),
+		Verifier: begun.Get("verifier"),
+		Redirect: begun.Get("redirect"),
+	}, r.URL.Query())
 	if errors.Is(err, oidc.ErrUnreachable) {
 		s.renderProviderOutage(w, err)
 		return
@@ -328,7 +358,8 @@ func isNavigation(r *http.Request) bool {
 
 // isScriptRequest reports whether a script in a browser sent r.
 func isScriptRequest(r *http.Request) bool {
-	return r.Header.Get("Sec-Fetch-Dest") == "empty" || r.Header.Get("X-Requested-With") != "" || strings.HasPrefix(r.Header.Get("Accept"), "text/event-stream")
+	return r.Header.Get("Sec-Fetch-Dest") == "empty" || r.Header.Get("X-Requested-With") != "" ||
+		strings.HasPrefix(r.Header.Get("Accept"), "text/event-stream")
 }
 
 // noChallengeWriter removes WWW-Authenticate from a 401, which would make the browser show its own password dialog.

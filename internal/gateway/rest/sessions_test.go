@@ -38,7 +38,15 @@ func newBrowser(t *testing.T, url string) *browser {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &browser{t: t, url: url, page: true, Client: http.Client{Jar: jar, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}}
+	return &browser{
+		t:    t,
+		url:  url,
+		page: true,
+		Client: http.Client{
+			Jar:           jar,
+			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+		},
+	}
 }
 
 // send makes a request. A body that starts with { is JSON; any other is a form.
@@ -52,7 +60,8 @@ func (b *browser) send(method, path, body string, header ...string) (int, http.H
 		b.t.Fatal(err)
 	}
 	if body != "" {
-		r.Header.Set("Content-Type", map[bool]string{true: jsonType, false: "application/x-www-form-urlencoded"}[body[0] == '{'])
+		r.Header.Set("Content-Type",
+			map[bool]string{true: jsonType, false: "application/x-www-form-urlencoded"}[body[0] == '{'])
 	}
 	r.Header.Set("Sec-Fetch-Site", "same-origin")
 	if r.Header.Set("Sec-Fetch-Mode", "cors"); b.page {
@@ -92,12 +101,15 @@ func TestSessionLifecycle(t *testing.T) {
 	now := time.Now()
 	sessions.now = func() time.Time { return now }
 	login := []string{"the right password", "POST", "/console/login", `{"username": "ada", "password": "secret"}`, "204"}
-	me, anonymous := []string{"known", "GET", "/v2/authentication/me", "", `200 "username":"ada"`}, []string{"unknown", "GET", "/v2/topology", "", "401 requires authentication"}
+	me, anonymous := []string{"known", "GET", "/v2/authentication/me", "", `200 "username":"ada"`},
+		[]string{"unknown", "GET", "/v2/topology", "", "401 requires authentication"}
 	b.runSteps(
 		anonymous,
-		[]string{"a wrong password", "POST", "/console/login", `{"username": "ada", "password": "babbage"}`, "401 username or password is wrong"},
+		[]string{"a wrong password", "POST", "/console/login", `{"username": "ada", "password": "babbage"}`,
+			"401 username or password is wrong"},
 		[]string{"no login", "POST", "/console/login", `{}`, "400 expected"},
-		[]string{"a login from another origin", "POST", "/console/login", `{"username": "ada", "password": "secret"}`, "403", "Sec-Fetch-Site", "cross-site"},
+		[]string{"a login from another origin", "POST", "/console/login", `{"username": "ada", "password": "secret"}`, "403",
+			"Sec-Fetch-Site", "cross-site"},
 		login, me,
 		[]string{"same-origin POST", "POST", "/v2/jobs/search", "{}", "200"},
 		[]string{"cross-site POST", "POST", "/v2/jobs/search", "{}", "403", "Sec-Fetch-Site", "cross-site"},
@@ -117,7 +129,8 @@ func TestSessionLifecycle(t *testing.T) {
 	}
 	b.runSteps(anonymous, login, me)
 	s.as("ada").runScript(`PUT /users/ada {"password":"other"} -> 200`)
-	b.runSteps([]string{"a changed password ends sessions", "GET", "/v2/authentication/me", "", "401 the session has ended"})
+	b.runSteps([]string{"a changed password ends sessions", "GET", "/v2/authentication/me", "",
+		"401 the session has ended"})
 	if _, header, _ := b.send("GET", "/v2/topology", "", "Sec-Fetch-Dest", "empty"); header.Get("Www-Authenticate") != "" {
 		t.Error("a script request received WWW-Authenticate")
 	}
@@ -173,21 +186,33 @@ func TestSetupRequiresKey(t *testing.T) {
 		[]string{"a guess", "GET", "/setup?key=guess", "", "403 Setup key required"},
 		[]string{"a guess by the form", "POST", "/setup", "key=guess&username=eve&password=x", "403 Setup key required"},
 		[]string{"a guess by the API", "POST", "/v2/setup/user", create, "403 requires the setup key"},
-		[]string{"the API with a wrong key", "POST", "/v2/setup/user", create, "403 requires the setup key", setupKeyHeader, "guess"},
+		[]string{"the API with a wrong key", "POST", "/v2/setup/user", create, "403 requires the setup key", setupKeyHeader,
+			"guess"},
 		[]string{"the link", "GET", "/setup?key=the-key", "", `200 value="the-key"`},
-		[]string{"from another origin", "POST", "/setup", "key=the-key&username=eve&password=x", "403 another origin", "Sec-Fetch-Site", "cross-site"},
+		[]string{"from another origin", "POST", "/setup", "key=the-key&username=eve&password=x", "403 another origin",
+			"Sec-Fetch-Site", "cross-site"},
 		[]string{"no password", "POST", "/setup", "key=the-key&username=ada", "400 A password is required"},
 		[]string{"invalid username", "POST", "/setup", "key=the-key&username=%3Cb%3E&password=x", "400 &lt;b&gt;"},
 		[]string{"the first administrator", "POST", "/setup", "key=the-key&username=ada&password=secret", "303 /"},
 		[]string{"is logged in", "GET", "/v2/authentication/me", "", `200 "roles":["admin"]`},
 		[]string{"the link is used up", "GET", "/setup?key=the-key", "", "303 /"},
-		[]string{"for the API too", "POST", "/v2/setup/user", create, "403 already has an administrator", setupKeyHeader, "the-key"},
+		[]string{"for the API too", "POST", "/v2/setup/user", create, "403 already has an administrator", setupKeyHeader,
+			"the-key"},
 	)
 }
 
 func TestSafeReturnURLPreventsOpenRedirects(t *testing.T) {
-	for to, want := range map[string]string{"/tasks?a=b": "/tasks?a=b", "": "/", "https://evil.example.com": "/", "//evil.example.com": "/", "/\\evil.example.com": "/",
-		"/\t/evil.example.com": "/", "javascript:alert(1)": "/", "tasks": "/", "/" + strings.Repeat("x", maxReturnURL): "/"} {
+	for to, want := range map[string]string{
+		"/tasks?a=b":                            "/tasks?a=b",
+		"":                                      "/",
+		"https://evil.example.com":              "/",
+		"//evil.example.com":                    "/",
+		"/\\evil.example.com":                   "/",
+		"/\t/evil.example.com":                  "/",
+		"javascript:alert(1)":                   "/",
+		"tasks":                                 "/",
+		"/" + strings.Repeat("x", maxReturnURL): "/",
+	} {
 		if got := safeReturnURL(to); got != want {
 			t.Errorf("%q leads to %q", to, got)
 		}

@@ -28,7 +28,8 @@ func (a *API) checkSetupKey(op *contract.Operation, r *http.Request) *Problem {
 	if op.ID != "createAdminUser" || a.isSetupKey(r.Header.Get(setupKeyHeader)) {
 		return nil
 	}
-	return problemf(http.StatusForbidden, TitleForbidden, "creating the first administrator requires the setup key that the server printed at startup: send it in the header %s", setupKeyHeader)
+	return problemf(http.StatusForbidden, TitleForbidden, "creating the first administrator requires the setup key "+
+		"that the server printed at startup: send it in the header %s", setupKeyHeader)
 }
 
 // pageTemplate renders the setup, logout and login error pages.
@@ -64,7 +65,8 @@ type pageContent struct {
 
 func renderPage(w http.ResponseWriter, status int, content pageContent) {
 	setSecurityHeaders(w.Header())
-	w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'")
+	w.Header().Set("Content-Security-Policy",
+		"default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'")
 	// The URL contains the key. "no-referrer" would make the form's Origin null.
 	w.Header().Set("Referrer-Policy", "same-origin")
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
@@ -79,7 +81,11 @@ func (a *API) needsSetup() bool {
 
 // serveSetup serves the form that creates the first administrator and logs that user in.
 func (s *Sessions) serveSetup(w http.ResponseWriter, r *http.Request) {
-	content := pageContent{Title: "Create the first administrator", Text: "This user has all permissions and can add other users.", Form: true}
+	content := pageContent{
+		Title: "Create the first administrator",
+		Text:  "This user has all permissions and can add other users.",
+		Form:  true,
+	}
 	switch p := s.checkOrigin(r); {
 	case p != nil:
 		s.reject(w, r, p)
@@ -92,7 +98,8 @@ func (s *Sessions) serveSetup(w http.ResponseWriter, r *http.Request) {
 	content.Key, content.Username = r.FormValue("key"), strings.TrimSpace(r.PostFormValue("username"))
 	if !s.api.isSetupKey(content.Key) {
 		rejection := pageContent{Title: "Setup key required",
-			Text: "To create the first administrator, open the link that the server printed at startup. The key is also in the file setup-key in the data directory."}
+			Text: "To create the first administrator, open the link that the server printed at startup. " +
+				"The key is also in the file setup-key in the data directory."}
 		if content.Key != "" {
 			rejection.Error = "The setup key in this URL is invalid. It may be incomplete or outdated."
 		}
@@ -110,7 +117,8 @@ func (s *Sessions) serveSetup(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	user := identity.User{Username: content.Username, Password: identity.HashPassword(password)}
-	if _, err := s.api.cluster.Execute(r.Context(), identity.Principal{}, &globaltables.CreateAdmin{User: user}); err != nil {
+	if _, err := s.api.cluster.Execute(r.Context(), identity.Principal{},
+		&globaltables.CreateAdmin{User: user}); err != nil {
 		var rejection *engine.Rejection
 		if content.Error = "The administrator could not be created. Try again."; errors.As(err, &rejection) {
 			content.Error = rejection.Message

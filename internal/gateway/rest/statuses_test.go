@@ -90,7 +90,9 @@ func TestEveryMembership(t *testing.T) {
 			continue
 		}
 		kinds++
-		out := slices.IndexFunc(contract.Operations[:], func(o contract.Operation) bool { return o.Method == http.MethodDelete && o.Path == in.Path })
+		out := slices.IndexFunc(contract.Operations[:], func(o contract.Operation) bool {
+			return o.Method == http.MethodDelete && o.Path == in.Path
+		})
 		var got []int
 		for _, op := range []*contract.Operation{in, in, &contract.Operations[out], &contract.Operations[out]} {
 			a, _ := m.send(op, "anonymous")

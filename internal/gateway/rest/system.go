@@ -16,7 +16,8 @@ import (
 func (a *API) registerSystem(h *contract.Handlers) {
 	h.PinClock = func(ctx context.Context, in *contract.PinClockInput) error {
 		if at := in.Body.Timestamp; at < 0 || at > maxTimestamp {
-			return invalidField("timestamp", "must be a time from 1970 to 9999 in milliseconds, but is "+strconv.FormatInt(at, 10))
+			return invalidField("timestamp", "must be a time from 1970 to 9999 in milliseconds, but is "+
+				strconv.FormatInt(at, 10))
 		}
 		_, err := execute[any](ctx, a, &engine.PinClock{At: in.Body.Timestamp})
 		return err
@@ -36,10 +37,17 @@ func (a *API) registerSystem(h *contract.Handlers) {
 	h.GetLicense = func(context.Context, *contract.GetLicenseInput) (*contract.LicenseResponse, error) {
 		return &contract.LicenseResponse{ValidLicense: true, LicenseType: "Apache-2.0"}, nil
 	}
-	h.GetSystemConfiguration = func(context.Context, *contract.GetSystemConfigurationInput) (*contract.SystemConfigurationResponse, error) {
-		return &contract.SystemConfigurationResponse{JobMetrics: contract.JobMetricsConfigurationResponse{Enabled: true,
-			ExportInterval: "PT1M", MaxJobTypeLength: projection.MaxJobType, MaxWorkerNameLength: projection.MaxWorker, MaxTenantIDLength: 31,
-			MaxUniqueKeys: projection.MaxMetricRows}}, nil
+	h.GetSystemConfiguration = func(
+		context.Context, *contract.GetSystemConfigurationInput,
+	) (*contract.SystemConfigurationResponse, error) {
+		return &contract.SystemConfigurationResponse{JobMetrics: contract.JobMetricsConfigurationResponse{
+			Enabled:             true,
+			ExportInterval:      "PT1M",
+			MaxJobTypeLength:    projection.MaxJobType,
+			MaxWorkerNameLength: projection.MaxWorker,
+			MaxTenantIDLength:   31,
+			MaxUniqueKeys:       projection.MaxMetricRows,
+		}}, nil
 	}
 }
 
@@ -66,9 +74,19 @@ func (a *API) topology(ctx context.Context, _ *contract.GetTopologyInput) (*cont
 		if p.Err != nil {
 			health = contract.PartitionHealthUnhealthy
 		}
-		broker.Partitions = append(broker.Partitions, contract.Partition{PartitionID: p.Number, Role: contract.PartitionRoleLeader, Health: health})
+		broker.Partitions = append(broker.Partitions, contract.Partition{
+			PartitionID: p.Number,
+			Role:        contract.PartitionRoleLeader,
+			Health:      health,
+		})
 	}
-	return &contract.TopologyResponse{Brokers: []contract.BrokerInfo{broker}, ClusterSize: 1, ReplicationFactor: 1,
-		PartitionsCount: int32(len(broker.Partitions)), GatewayVersion: Version(a.options.Version), LastCompletedChangeID: "-1",
-		ClusterID: contract.Some(a.cluster.ID())}, nil
+	return &contract.TopologyResponse{
+		Brokers:               []contract.BrokerInfo{broker},
+		ClusterSize:           1,
+		ReplicationFactor:     1,
+		PartitionsCount:       int32(len(broker.Partitions)),
+		GatewayVersion:        Version(a.options.Version),
+		LastCompletedChangeID: "-1",
+		ClusterID:             contract.Some(a.cluster.ID()),
+	}, nil
 }

@@ -26,7 +26,8 @@ func TestClusterIDIsUniqueAndStable(t *testing.T) {
 		t.Fatal(err)
 	}
 	again := open(t, at, APIOptions{}).must("GET", "/topology", "").text("clusterId")
-	if other := open(t, cluster.Options{}, APIOptions{}).must("GET", "/topology", "").text("clusterId"); len(id) != 32 || again != id || other == id {
+	if other := open(t, cluster.Options{}, APIOptions{}).must("GET", "/topology", "").text("clusterId"); len(id) != 32 ||
+		again != id || other == id {
 		t.Errorf("the id is %q, after a restart %q, that of another cluster %q", id, again, other)
 	}
 	several := (&API{cluster: s.cluster}).clusterTopology([]cluster.Seen{{}})
@@ -37,15 +38,18 @@ func TestClusterIDIsUniqueAndStable(t *testing.T) {
 
 func TestWindows1252ModelIsServedAsUTF8(t *testing.T) {
 	s := open(t, cluster.Options{}, APIOptions{})
-	model := `<?xml version="1.0" encoding="windows-1252"?><definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" id="d" targetNamespace="t">` +
+	model := `<?xml version="1.0" encoding="windows-1252"?><definitions ` +
+		`xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" id="d" targetNamespace="t">` +
 		"<process id=\"p\" name=\"Pr\xfcfung \x80\" isExecutable=\"true\"><startEvent id=\"s\"/></process></definitions>"
-	form := "--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"old.bpmn\"\r\n\r\n" + model + "\r\n--b--\r\n"
+	form := "--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"old.bpmn\"\r\n\r\n" + model +
+		"\r\n--b--\r\n"
 	a := s.sendAs("POST", "/deployments", "multipart/form-data; boundary=b", strings.NewReader(form))
 	key := a.text("deployments", 0, "processDefinition", "processDefinitionKey")
 	if name := s.must("GET", "/process-definitions/"+key, "").text("name"); name != "Prüfung €" {
 		t.Errorf("the process is called %q", name)
 	}
-	if text := s.must("GET", "/process-definitions/"+key+"/xml", "").text(); !strings.Contains(text, `encoding="UTF-8"`) || !strings.Contains(text, "Prüfung €") {
+	if text := s.must("GET", "/process-definitions/"+key+"/xml", "").text(); !strings.Contains(text, `encoding="UTF-8"`) ||
+		!strings.Contains(text, "Prüfung €") {
 		t.Errorf("the model is shown as %q", text)
 	}
 }

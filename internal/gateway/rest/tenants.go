@@ -12,19 +12,27 @@ import (
 
 // addTenantChecks wraps the commands that name a tenant with checkTenant. Deployments check after reading their form.
 func (a *API) addTenantChecks(h *contract.Handlers) {
-	h.CreateProcessInstance = withCheck(h.CreateProcessInstance, func(ctx context.Context, in *contract.CreateProcessInstanceInput) error {
+	h.CreateProcessInstance = withCheck(h.CreateProcessInstance, func(
+		ctx context.Context, in *contract.CreateProcessInstanceInput,
+	) error {
 		return a.checkTenant(ctx, in.Body.TenantID.Value())
 	})
-	h.EvaluateConditionals = withCheck(h.EvaluateConditionals, func(ctx context.Context, in *contract.EvaluateConditionalsInput) error {
+	h.EvaluateConditionals = withCheck(h.EvaluateConditionals, func(
+		ctx context.Context, in *contract.EvaluateConditionalsInput,
+	) error {
 		return a.checkTenant(ctx, in.Body.TenantID.Value())
 	})
-	h.EvaluateDecision = withCheck(h.EvaluateDecision, func(ctx context.Context, in *contract.EvaluateDecisionInput) error {
+	h.EvaluateDecision = withCheck(h.EvaluateDecision, func(
+		ctx context.Context, in *contract.EvaluateDecisionInput,
+	) error {
 		return a.checkTenant(ctx, in.Body.TenantID.Value())
 	})
 	h.PublishMessage = withCheck(h.PublishMessage, func(ctx context.Context, in *contract.PublishMessageInput) error {
 		return a.checkTenant(ctx, in.Body.TenantID.Value())
 	})
-	h.CorrelateMessage = withCheck(h.CorrelateMessage, func(ctx context.Context, in *contract.CorrelateMessageInput) error {
+	h.CorrelateMessage = withCheck(h.CorrelateMessage, func(
+		ctx context.Context, in *contract.CorrelateMessageInput,
+	) error {
 		return a.checkTenant(ctx, in.Body.TenantID.Value())
 	})
 	h.BroadcastSignal = withCheck(h.BroadcastSignal, func(ctx context.Context, in *contract.BroadcastSignalInput) error {
@@ -33,7 +41,9 @@ func (a *API) addTenantChecks(h *contract.Handlers) {
 }
 
 // withCheck returns a handler that calls next only if check succeeds.
-func withCheck[I, O any](next func(context.Context, *I) (O, error), check func(context.Context, *I) error) func(context.Context, *I) (O, error) {
+func withCheck[I, O any](
+	next func(context.Context, *I) (O, error), check func(context.Context, *I) error,
+) func(context.Context, *I) (O, error) {
 	return func(ctx context.Context, in *I) (out O, err error) {
 		if err := check(ctx, in); err != nil {
 			return out, err
@@ -48,11 +58,13 @@ func (a *API) checkTenant(ctx context.Context, id string) error {
 	switch {
 	case !a.options.Tenants:
 		if id != "" && id != engine.DefaultTenant {
-			return invalidField("tenantId", fmt.Sprintf("must be omitted or %s because multi-tenancy is disabled, but is '%s'", engine.DefaultTenant, id))
+			return invalidField("tenantId", fmt.Sprintf("must be omitted or %s because multi-tenancy is disabled, but is '%s'",
+				engine.DefaultTenant, id))
 		}
 	case id == "":
 		return invalidField("tenantId", "must name a tenant because multi-tenancy is enabled")
-	case a.cluster.Access(requestInfoFrom(ctx).principal) == nil && a.cluster.Directory().Container(identity.Ref{Type: identity.TypeTenant, ID: id}) == nil:
+	case a.cluster.Access(requestInfoFrom(ctx).principal) == nil &&
+		a.cluster.Directory().Container(identity.Ref{Type: identity.TypeTenant, ID: id}) == nil:
 		return invalidField("tenantId", fmt.Sprintf("must name a tenant that exists, but is '%s'", id))
 	}
 	return nil
@@ -93,7 +105,8 @@ func (a *API) expressionTenant(ctx context.Context, id string) (string, error) {
 		id = engine.DefaultTenant
 	}
 	if access := a.cluster.Access(requestInfoFrom(ctx).principal); access != nil && !access.HasTenant(id) {
-		return "", problemf(http.StatusForbidden, TitleForbidden, "you may not evaluate expressions for the tenant '%s': you are not a member of it", id)
+		return "", problemf(http.StatusForbidden, TitleForbidden,
+			"you may not evaluate expressions for the tenant '%s': you are not a member of it", id)
 	}
 	return id, nil
 }

@@ -35,7 +35,8 @@ var volatileValues = regexp.MustCompile(`"clusterId":"[0-9a-f]+|\d{16,}|\d{4}-\d
 func TestOtherTenantsAreInvisible(t *testing.T) {
 	full, empty := openMultiTenant(t), openMultiTenant(t)
 	keys := full.as("ada").populate()
-	full, empty = full.withOptions(APIOptions{Protected: true, Tenants: true}), empty.withOptions(APIOptions{Protected: true, Tenants: true})
+	full, empty = full.withOptions(APIOptions{Protected: true, Tenants: true}),
+		empty.withOptions(APIOptions{Protected: true, Tenants: true})
 	queried := 0
 	for _, c := range append(readCases(t, "testdata/reads.txt"), readCases(t, "testdata/commands.txt")...) {
 		path, text := expandKeys(t, c.path, keys), expandKeys(t, c.body, keys)
@@ -63,7 +64,8 @@ func TestTenantsAreIsolated(t *testing.T) {
 	s := openMultiTenant(t).withOptions(APIOptions{Protected: true, Tenants: true})
 	ada, eve := s.as("ada"), s.as("eve")
 	form := func(tenant string) string {
-		return "--b\r\nContent-Disposition: form-data; name=\"tenantId\"\r\n\r\n" + tenant + "\r\n--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"a.bpmn\"\r\n\r\n" +
+		return "--b\r\nContent-Disposition: form-data; name=\"tenantId\"\r\n\r\n" + tenant +
+			"\r\n--b\r\nContent-Disposition: form-data; name=\"resources\"; filename=\"a.bpmn\"\r\n\r\n" +
 			`<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="t">
 			<message id="m" name="go"/><signal id="s" name="all"/><process id="p" isExecutable="true">
 			<startEvent id="a"/><sequenceFlow id="f" sourceRef="a" targetRef="b"/>
@@ -73,9 +75,11 @@ func TestTenantsAreIsolated(t *testing.T) {
 			</process></definitions>` + "\r\n--b--\r\n"
 	}
 	deploy := func(principal *testServer, tenant string) int {
-		return principal.sendAs("POST", "/deployments", "multipart/form-data; boundary=b", strings.NewReader(form(tenant))).status
+		return principal.sendAs("POST", "/deployments", "multipart/form-data; boundary=b", strings.NewReader(form(tenant))).
+			status
 	}
-	if got := fmt.Sprint(deploy(eve, "red"), deploy(ada, "<default>"), deploy(eve, "<default>"), deploy(eve, ""), deploy(eve, "none")); got != "200 200 403 400 403" {
+	if got := fmt.Sprint(deploy(eve, "red"), deploy(ada, "<default>"), deploy(eve, "<default>"), deploy(eve, ""),
+		deploy(eve, "none")); got != "200 200 403 400 403" {
 		t.Errorf("deployments returned %s", got)
 	}
 	all := func(principal *testServer, tenant string) {
@@ -103,7 +107,8 @@ func TestTenantsAreIsolated(t *testing.T) {
 		POST /expression/evaluation {"expression":"=camunda.vars.env.v","tenantId":"red"} -> 200 "result":1
 		POST /expression/evaluation {"expression":"=camunda.vars.env.v","tenantId":"<default>"} -> 403 not a member`)
 	ada.runScript(`POST /users {"username":"bob","password":"secret"} -> 201`) // bob has no tenant
-	ada.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, identity.All, contract.PermissionTypeUpdateProcessInstance)
+	ada.grant(identity.Ref{Type: identity.TypeUser, ID: "bob"}, contract.ResourceTypeProcessDefinition, identity.All,
+		contract.PermissionTypeUpdateProcessInstance)
 	s.as("bob").runScript(jobs + `"tenantFilter":"ASSIGNED"} -> 200 {"jobs":[]}`)
 	instance := ada.must("POST", "/process-instances/search", `{}`).text("items", 0, "processInstanceKey")
 	const attempts = `POST /audit-logs/search {"filter":{"actorId":"eve","entityKey":"%s"}} -> 200 "totalItems":%d`

@@ -84,8 +84,11 @@ func (s overrideTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 func (s *testServer) callTyped(o taskOperation, key, body string) testResponse {
 	s.t.Helper()
 	var got testResponse
-	c, err := client.New(client.WithoutEnvironment(), client.WithAddress(strings.TrimSuffix(s.url, Base)), client.WithRetry(client.Retry{Attempts: 1}),
-		client.WithHTTPClient(&http.Client{Transport: overrideTransport{s.client.Transport, expandKeys(s.t, body, map[string]string{"task": key}), &got.status}}))
+	c, err := client.New(client.WithoutEnvironment(), client.WithAddress(strings.TrimSuffix(s.url, Base)),
+		client.WithRetry(client.Retry{Attempts: 1}),
+		client.WithHTTPClient(&http.Client{
+			Transport: overrideTransport{s.client.Transport, expandKeys(s.t, body, map[string]string{"task": key}), &got.status},
+		}))
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -140,13 +143,16 @@ var listedStatuses = sync.OnceValue(func() map[string][]int {
 func statusesOf(id string) []int { return listedStatuses()[id] }
 
 // callers send a request through plain HTTP and through the typed client.
-var callers = []func(*testServer, taskOperation, string, string) testResponse{(*testServer).call, (*testServer).callTyped}
+var callers = []func(*testServer, taskOperation, string, string) testResponse{(*testServer).call,
+	(*testServer).callTyped}
 
 // reachedStatuses records the statuses seen per operation.
 type reachedStatuses map[string]map[int]bool
 
 // expect checks a status with both callers, each on its own task.
-func (r reachedStatuses) expect(s *testServer, o taskOperation, task func() string, body string, status int, details ...string) {
+func (r reachedStatuses) expect(
+	s *testServer, o taskOperation, task func() string, body string, status int, details ...string,
+) {
 	s.t.Helper()
 	for _, call := range callers {
 		got := call(s, o, task(), body)
@@ -201,9 +207,12 @@ func TestUserTaskOperationsReturnEveryListedStatus(t *testing.T) {
 // withPanickingHandlers starts another server for the cluster that panics on every request.
 func (s *testServer) withPanickingHandlers() *testServer {
 	handlers := NewAPI(s.cluster, APIOptions{}).Handlers()
-	server := httptest.NewServer(New(Options{Handlers: handlers, Middleware: func(*contract.Operation, http.Handler) http.Handler {
-		return http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("a defect") })
-	}}))
+	server := httptest.NewServer(New(Options{
+		Handlers: handlers,
+		Middleware: func(*contract.Operation, http.Handler) http.Handler {
+			return http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("a defect") })
+		},
+	}))
 	s.t.Cleanup(server.Close)
 	return (&testServer{cluster: s.cluster, url: server.URL + Base, transport: s.transport}).forTest(s.t)
 }
@@ -228,8 +237,14 @@ func (r reachedStatuses) checkDenied(t *testing.T) {
 // checkTransitions covers commands that conflict with running listeners, are denied by a listener or time out.
 func (r reachedStatuses) checkTransitions(s *testServer) {
 	s.t.Helper()
-	s.must("POST", "/global-task-listeners", `{"id":"check","type":"check","eventTypes":["assigning","updating","completing"]}`)
-	states := map[string]string{"updateUserTask": "UPDATING", "assignUserTask": "ASSIGNING", "unassignUserTask": "ASSIGNING", "completeUserTask": "COMPLETING"}
+	s.must("POST", "/global-task-listeners",
+		`{"id":"check","type":"check","eventTypes":["assigning","updating","completing"]}`)
+	states := map[string]string{
+		"updateUserTask":   "UPDATING",
+		"assignUserTask":   "ASSIGNING",
+		"unassignUserTask": "ASSIGNING",
+		"completeUserTask": "COMPLETING",
+	}
 	for _, o := range taskOperations {
 		if !o.command {
 			continue
@@ -254,12 +269,14 @@ func (r reachedStatuses) checkTransitions(s *testServer) {
 			}
 
 			brief := s.withOptions(APIOptions{RequestTimeout: 100 * time.Millisecond})
-			if got := call(brief, o, key, o.body); got.status != 504 || !strings.Contains(got.text("detail"), "may still be executed") {
+			if got := call(brief, o, key, o.body); got.status != 504 ||
+				!strings.Contains(got.text("detail"), "may still be executed") {
 				s.t.Errorf("%s waits for a listener: %v", o.id, got)
 			}
 			r[o.id][504] = true
 			s.complete(s.activateJob("check"), `{}`)
-			if now := s.must("GET", "/user-tasks/"+key, "").text("state"); now != map[bool]string{true: "COMPLETED", false: "CREATED"}[o.id == "completeUserTask"] {
+			if now := s.must("GET", "/user-tasks/"+key, "").text("state"); now != map[bool]string{true: "COMPLETED",
+				false: "CREATED"}[o.id == "completeUserTask"] {
 				s.t.Errorf("%s was approved after its request had ended, and the task is %s", o.id, now)
 			}
 		}

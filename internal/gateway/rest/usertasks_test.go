@@ -29,29 +29,101 @@ type bodies = []struct{ body, detail string }
 
 var taskOperations = []taskOperation{
 	{id: "updateUserTask", path: "/user-tasks/<task>", status: 204, command: true,
-		body: `{"changeset":{"priority":60,"dueDate":"2031-01-01T00:00:00Z","candidateUsers":["ada"],"candidateGroups":[]},"action":"plan"}`,
-		invalid: bodies{{`{}`, "changeset"}, {`{"changeset":{}}`, "changeset"}, {`{"changeset":{"priority":101}}`, "changeset.priority"},
-			{`{"changeset":{"priority":-1}}`, "changeset.priority"}, {`{"changeset":{"priority":"high"}}`, "changeset.priority"}, {`{"changeset":{"priority":1.5}}`, "changeset.priority"},
-			{`{"changeset":{"dueDate":"tomorrow"}}`, "changeset.dueDate"}, {`{"changeset":{"followUpDate":7}}`, "changeset.followUpDate"},
-			{`{"changeset":{"candidateUsers":"ada"}}`, "changeset.candidateUsers"}, {`{"changeset":{"candidateGroups":[1]}}`, "changeset.candidateGroups[0]"},
-			{`{"changeset":7}`, "changeset"}, {`{"action":7}`, "action"}, {`{"assignee":"ada"}`, "assignee"}, {`{"changeset":`, "cannot be read"}}},
-	{id: "assignUserTask", path: "/user-tasks/<task>/assignment", status: 204, command: true, body: `{"assignee":"ada","action":"hand over"}`,
-		invalid: bodies{{`{}`, "assignee"}, {`{"assignee":""}`, "assignee"}, {`{"assignee":null}`, "assignee"}, {`{"assignee":7}`, "assignee"},
-			{`{"assignee":"a","allowOverride":"yes"}`, "allowOverride"}, {`{"assignee":"a","action":[]}`, "action"}, {`{"assignee":"a","to":"b"}`, "to"}, {`"ada"`, "object"}}},
+		body: `{"changeset":{"priority":60,"dueDate":"2031-01-01T00:00:00Z","candidateUsers":["ada"],` +
+			`"candidateGroups":[]},"action":"plan"}`,
+		invalid: bodies{
+			{`{}`, "changeset"},
+			{`{"changeset":{}}`, "changeset"},
+			{`{"changeset":{"priority":101}}`, "changeset.priority"},
+			{`{"changeset":{"priority":-1}}`, "changeset.priority"},
+			{`{"changeset":{"priority":"high"}}`, "changeset.priority"},
+			{`{"changeset":{"priority":1.5}}`, "changeset.priority"},
+			{`{"changeset":{"dueDate":"tomorrow"}}`, "changeset.dueDate"},
+			{`{"changeset":{"followUpDate":7}}`, "changeset.followUpDate"},
+			{`{"changeset":{"candidateUsers":"ada"}}`, "changeset.candidateUsers"},
+			{`{"changeset":{"candidateGroups":[1]}}`, "changeset.candidateGroups[0]"},
+			{`{"changeset":7}`, "changeset"},
+			{`{"action":7}`, "action"},
+			{`{"assignee":"ada"}`, "assignee"},
+			{`{"changeset":`, "cannot be read"},
+		}},
+	{
+		id:      "assignUserTask",
+		path:    "/user-tasks/<task>/assignment",
+		status:  204,
+		command: true,
+		body:    `{"assignee":"ada","action":"hand over"}`,
+		invalid: bodies{
+			{`{}`, "assignee"},
+			{`{"assignee":""}`, "assignee"},
+			{`{"assignee":null}`, "assignee"},
+			{`{"assignee":7}`, "assignee"},
+			{`{"assignee":"a","allowOverride":"yes"}`, "allowOverride"},
+			{`{"assignee":"a","action":[]}`, "action"},
+			{`{"assignee":"a","to":"b"}`, "to"},
+			{`"ada"`, "object"},
+		},
+	},
 	{id: "unassignUserTask", path: "/user-tasks/<task>/assignee", status: 204, command: true},
-	{id: "completeUserTask", path: "/user-tasks/<task>/completion", status: 204, command: true, body: `{"variables":{"approved":true},"action":"approve"}`,
-		invalid: bodies{{`{"variables":7}`, "variables"}, {`{"variables":[{}]}`, "variables"}, {`{"variables":"{}"}`, "variables"}, {`{"action":7}`, "action"},
-			{`{"result":{}}`, "result"}, {`{"variables":{"a":1,"a":2}}`, "appears twice"}, {`[]`, "object"}, {`{"variables":{"a":}}`, "cannot be read"}}},
+	{
+		id:      "completeUserTask",
+		path:    "/user-tasks/<task>/completion",
+		status:  204,
+		command: true,
+		body:    `{"variables":{"approved":true},"action":"approve"}`,
+		invalid: bodies{
+			{`{"variables":7}`, "variables"},
+			{`{"variables":[{}]}`, "variables"},
+			{`{"variables":"{}"}`, "variables"},
+			{`{"action":7}`, "action"},
+			{`{"result":{}}`, "result"},
+			{`{"variables":{"a":1,"a":2}}`, "appears twice"},
+			{`[]`, "object"},
+			{`{"variables":{"a":}}`, "cannot be read"},
+		},
+	},
 	{id: "getUserTask", path: "/user-tasks/<task>", status: 200},
 	{id: "getUserTaskForm", path: "/user-tasks/<task>/form", status: 200},
-	{id: "searchUserTaskVariables", path: "/user-tasks/<task>/variables/search", status: 200, body: `{"filter":{"name":{"$like":"p*"}}}`,
-		invalid: bodies{{`{"filter":{"value":"x"}}`, "filter.value"}, {`{"filter":{"name":7}}`, "filter.name"}, {`{"sort":[{"field":"age"}]}`, "sort[0].field"}, {`{"page":{"limit":-1}}`, "page.limit"}}},
-	{id: "searchUserTaskEffectiveVariables", path: "/user-tasks/<task>/effective-variables/search", status: 200, body: `{"sort":[{"field":"name"}]}`,
-		invalid: bodies{{`{"filter":{"name":{"$gt":"a"}}}`, "filter.name"}, {`{"sort":"name"}`, "sort"}, {`{"page":{"limit":"all"}}`, "page.limit"}}},
-	{id: "searchUserTaskAuditLogs", path: "/user-tasks/<task>/audit-logs/search", status: 200, body: `{"filter":{"operationType":{"$in":["ASSIGN","COMPLETE"]}},"sort":[{"field":"timestamp"}]}`,
-		invalid: bodies{{`{"filter":{"operationType":"SLEEP"}}`, "filter.operationType"}, {`{"filter":{"timestamp":"now"}}`, "filter.timestamp"}, {`{"sort":[{"field":"age"}]}`, "sort[0].field"}}},
+	{
+		id:     "searchUserTaskVariables",
+		path:   "/user-tasks/<task>/variables/search",
+		status: 200,
+		body:   `{"filter":{"name":{"$like":"p*"}}}`,
+		invalid: bodies{
+			{`{"filter":{"value":"x"}}`, "filter.value"},
+			{`{"filter":{"name":7}}`, "filter.name"},
+			{`{"sort":[{"field":"age"}]}`, "sort[0].field"},
+			{`{"page":{"limit":-1}}`, "page.limit"},
+		},
+	},
+	{
+		id:     "searchUserTaskEffectiveVariables",
+		path:   "/user-tasks/<task>/effective-variables/search",
+		status: 200,
+		body:   `{"sort":[{"field":"name"}]}`,
+		invalid: bodies{
+			{`{"filter":{"name":{"$gt":"a"}}}`, "filter.name"},
+			{`{"sort":"name"}`, "sort"},
+			{`{"page":{"limit":"all"}}`, "page.limit"},
+		},
+	},
+	{
+		id:     "searchUserTaskAuditLogs",
+		path:   "/user-tasks/<task>/audit-logs/search",
+		status: 200,
+		body:   `{"filter":{"operationType":{"$in":["ASSIGN","COMPLETE"]}},"sort":[{"field":"timestamp"}]}`,
+		invalid: bodies{
+			{`{"filter":{"operationType":"SLEEP"}}`, "filter.operationType"},
+			{`{"filter":{"timestamp":"now"}}`, "filter.timestamp"},
+			{`{"sort":[{"field":"age"}]}`, "sort[0].field"},
+		},
+	},
 	{id: "searchUserTasks", path: "/user-tasks/search", status: 200, body: `{"filter":{"userTaskKey":"<task>"}}`,
-		invalid: bodies{{`{"filter":{"state":"SLEEPING"}}`, "filter.state"}, {`{"filter":{"priority":{"$like":"5"}}}`, "filter.priority"}, {`{"filter":{"userTaskKey":"abc"}}`, "filter.userTaskKey"}}},
+		invalid: bodies{
+			{`{"filter":{"state":"SLEEPING"}}`, "filter.state"},
+			{`{"filter":{"priority":{"$like":"5"}}}`, "filter.priority"},
+			{`{"filter":{"userTaskKey":"abc"}}`, "filter.userTaskKey"},
+		}},
 }
 
 // call makes the request of an operation with a task's key and a body.
@@ -106,17 +178,21 @@ func TestUserTaskCommandsChangeTask(t *testing.T) {
 	instance := s.start("plain", `{}`)
 	task := s.taskOf(instance)
 	for _, c := range []struct{ method, path, body, want string }{
-		{"PATCH", "", `{"changeset":{"priority":60,"dueDate":"2031-01-01T01:00:00+01:00","candidateUsers":["ada","bo"],"candidateGroups":["law"]}}`,
-			`{"priority":60,"dueDate":"2031-01-01T00:00:00.000Z","followUpDate":null,"candidateUsers":["ada","bo"],"candidateGroups":["law"],"assignee":null,"state":"CREATED"}`},
+		{"PATCH", "", `{"changeset":{"priority":60,"dueDate":"2031-01-01T01:00:00+01:00","candidateUsers":["ada","bo"],` +
+			`"candidateGroups":["law"]}}`,
+			`{"priority":60,"dueDate":"2031-01-01T00:00:00.000Z","followUpDate":null,"candidateUsers":["ada","bo"],` +
+				`"candidateGroups":["law"],"assignee":null,"state":"CREATED"}`},
 		{"PATCH", "", `{"changeset":{"dueDate":null,"candidateUsers":[],"followUpDate":"2031-01-01T00:00:00Z"}}`,
-			`{"priority":60,"dueDate":null,"followUpDate":"2031-01-01T00:00:00.000Z","candidateUsers":[],"candidateGroups":["law"]}`},
+			`{"priority":60,"dueDate":null,"followUpDate":"2031-01-01T00:00:00.000Z","candidateUsers":[],` +
+				`"candidateGroups":["law"]}`},
 		{"PATCH", "", `{"action":"look"}`, `{"priority":60}`},
 		{"POST", "/assignment", `{"assignee":"ada"}`, `{"assignee":"ada"}`},
 		{"POST", "/assignment", `{"assignee":"bo"}`, `{"assignee":"bo"}`},
 		{"DELETE", "/assignee", ``, `{"assignee":null}`},
 		{"DELETE", "/assignee", ``, `{"assignee":null}`},
 		{"POST", "/assignment", `{"assignee":"ada","allowOverride":false}`, `{"assignee":"ada"}`},
-		{"POST", "/completion", `{"variables":{"approved":true}}`, `{"state":"COMPLETED","assignee":"ada","completionDate":"*"}`},
+		{"POST", "/completion", `{"variables":{"approved":true}}`,
+			`{"state":"COMPLETED","assignee":"ada","completionDate":"*"}`},
 	} {
 		s.must(c.method, "/user-tasks/"+task+c.path, c.body)
 		runCases(t, s, nil, []requestCase{{c.method + c.path + c.body, "GET", "/user-tasks/" + task, "", 200, c.want}})
@@ -126,7 +202,8 @@ func TestUserTaskCommandsChangeTask(t *testing.T) {
 			`{"items":[{"operationType":"UPDATE"},{"operationType":"UPDATE"},{"operationType":"UPDATE"},{"operationType":"ASSIGN"},{"operationType":"ASSIGN"},` +
 				`{"operationType":"UNASSIGN"},{"operationType":"UNASSIGN"},{"operationType":"ASSIGN"},{"operationType":"COMPLETE"}]}`},
 		{"the process completed", "GET", "/process-instances/" + instance, "", 200, `{"state":"COMPLETED"}`},
-		{"the variable is set", "POST", "/variables/search", `{"filter":{"processInstanceKey":"` + instance + `"}}`, 200, `{"items":[{"name":"approved","value":"true"}]}`},
+		{"the variable is set", "POST", "/variables/search", `{"filter":{"processInstanceKey":"` + instance + `"}}`, 200,
+			`{"items":[{"name":"approved","value":"true"}]}`},
 	})
 }
 
@@ -135,7 +212,9 @@ func TestEmptyStringClearsUserTaskDates(t *testing.T) {
 	s.deploy("onboarding.bpmn", "review.form", "hire.form")
 	task := s.taskOf(s.start("onboarding", `{"person":"Bo"}`))
 	s.must("PATCH", "/user-tasks/"+task, `{"changeset":{"dueDate":"","followUpDate":""}}`)
-	runCases(t, s, nil, []requestCase{{"dates", "GET", "/user-tasks/" + task, "", 200, `{"dueDate":null,"followUpDate":null}`}})
+	runCases(t, s, nil, []requestCase{
+		{"dates", "GET", "/user-tasks/" + task, "", 200, `{"dueDate":null,"followUpDate":null}`},
+	})
 }
 
 // TestUserTaskConflicts expects 409 for claiming an assigned task and 404 for commands on a finished task.
@@ -178,7 +257,8 @@ func overloadPartition(s *testServer, fs *stallingFS, task string) (resume func(
 	for full := sync.OnceFunc(func() { close(rejected) }); ; {
 		// Admitted assignments wait for the disk.
 		waiting.Go(func() {
-			if _, err := s.cluster.Execute(context.Background(), identity.Principal{}, &engine.AssignTask{Key: key, Assignee: "crowd", AllowOverride: true}); err != nil {
+			if _, err := s.cluster.Execute(context.Background(), identity.Principal{},
+				&engine.AssignTask{Key: key, Assignee: "crowd", AllowOverride: true}); err != nil {
 				full()
 			}
 		})
@@ -217,7 +297,8 @@ func TestOverloadRejectsCommandsWithoutEffect(t *testing.T) {
 	resume()
 	for _, o := range taskOperations {
 		task := s.must("GET", "/user-tasks/"+tasks[o.id], "")
-		if state, priority := task.text("state"), task.at("priority"); state != "CREATED" || task.at("assignee") != nil || priority.(interface{ String() string }).String() != "50" {
+		if state, priority := task.text("state"), task.at("priority"); state != "CREATED" || task.at("assignee") != nil ||
+			priority.(interface{ String() string }).String() != "50" {
 			t.Errorf("a rejected command was executed: %v", task)
 		}
 		if o.command {
@@ -229,7 +310,8 @@ func TestOverloadRejectsCommandsWithoutEffect(t *testing.T) {
 func TestRequestTimeoutReturns504(t *testing.T) {
 	fs := newStallingFS()
 	s := open(t, cluster.Options{FS: fs}, APIOptions{})
-	brief, hasty := s.withOptions(APIOptions{RequestTimeout: 100 * time.Millisecond}), s.withOptions(APIOptions{RequestTimeout: time.Nanosecond})
+	brief, hasty := s.withOptions(APIOptions{RequestTimeout: 100 * time.Millisecond}),
+		s.withOptions(APIOptions{RequestTimeout: time.Nanosecond})
 	s.deploy("plain.bpmn")
 	for _, o := range taskOperations {
 		t.Run(o.id, func(t *testing.T) {
@@ -247,11 +329,15 @@ func TestRequestTimeoutReturns504(t *testing.T) {
 
 // Building blocks for randomJSON.
 var (
-	randomFields = []string{"changeset", "action", "assignee", "allowOverride", "variables", "candidateUsers", "candidateGroups", "dueDate", "followUpDate", "priority",
-		"filter", "sort", "page", "limit", "from", "after", "before", "field", "order", "name", "value", "state", "userTaskKey", "$or", "$eq", "$like", "$in", "$exists", "$gt",
+	randomFields = []string{"changeset", "action", "assignee", "allowOverride", "variables", "candidateUsers",
+		"candidateGroups", "dueDate", "followUpDate", "priority",
+		"filter", "sort", "page", "limit", "from", "after", "before", "field", "order", "name", "value", "state",
+		"userTaskKey", "$or", "$eq", "$like", "$in", "$exists", "$gt",
 		"tags", "localVariables", "processInstanceVariables", "candidateUser", "elementId", "creationDate", ""}
-	randomValues = []string{`null`, `true`, `false`, `0`, `-1`, `50`, `101`, `1e400`, `-0`, `1.5`, `9223372036854775808`, `""`, `"a"`, `"ASC"`, `"name"`, `"priority"`, `"2031-01-01T00:00:00Z"`,
-		`"2031-13-01"`, `"AAAA"`, `"*?\\*"`, `"\u0000"`, `"\ud800"`, "\"\xff\"", `"CREATED"`, `"2251799813685249"`, `"` + strings.Repeat("é", 500) + `"`, `[]`, `{}`, `}`, ``}
+	randomValues = []string{`null`, `true`, `false`, `0`, `-1`, `50`, `101`, `1e400`, `-0`, `1.5`, `9223372036854775808`,
+		`""`, `"a"`, `"ASC"`, `"name"`, `"priority"`, `"2031-01-01T00:00:00Z"`,
+		`"2031-13-01"`, `"AAAA"`, `"*?\\*"`, `"\u0000"`, `"\ud800"`, "\"\xff\"", `"CREATED"`, `"2251799813685249"`,
+		`"` + strings.Repeat("é", 500) + `"`, `[]`, `{}`, `}`, ``}
 )
 
 // randomJSON returns a random value that is usually valid JSON.

@@ -20,7 +20,8 @@ func TestPackIsReproducibleAndCompareListsDifferences(t *testing.T) {
 	dir["index.html"] = &fstest.MapFile{Data: []byte("<p>two</p>")}
 	changed, _ := pack(dir)
 	err = compare(first, changed)
-	if err == nil || !strings.Contains(err.Error(), "index.html differs") || !strings.Contains(err.Error(), "assets/a.js is no longer built") {
+	if err == nil || !strings.Contains(err.Error(), "index.html differs") ||
+		!strings.Contains(err.Error(), "assets/a.js is no longer built") {
 		t.Errorf("got %v", err)
 	}
 }

@@ -54,13 +54,15 @@ func Problems(operationID string, status int, header http.Header, body []byte) [
 		return nil
 	}
 	mediaType, _, _ := mime.ParseMediaType(header.Get("Content-Type"))
-	if schemaOf, ok := content["application/json"].(map[string]any); ok && asObject(schemaOf["schema"])["type"] != "string" {
+	if schemaOf, ok := content["application/json"].(map[string]any); ok &&
+		asObject(schemaOf["schema"])["type"] != "string" {
 		if mediaType != "application/json" {
 			return []string{fmt.Sprintf("the content type is %q, not application/json", mediaType)}
 		}
 		return doc.checkBody(asObject(schemaOf["schema"]), body)
 	}
-	if _, ok := content[mediaType]; !ok && content["application/octet-stream"] == nil && content["application/json"] == nil {
+	if _, ok := content[mediaType]; !ok && content["application/octet-stream"] == nil &&
+		content["application/json"] == nil {
 		return []string{fmt.Sprintf("the content type %q is not one the contract lists", mediaType)}
 	}
 	return nil

@@ -12,11 +12,24 @@ import (
 
 func TestProblems(t *testing.T) {
 	task := contract.UserTaskResult{
-		State: "CREATED", ElementID: "t", ProcessDefinitionID: "p", TenantID: "<default>", CreationDate: time.Now(), Priority: 50,
-		UserTaskKey: 1, ElementInstanceKey: 2, ProcessDefinitionKey: 3, ProcessInstanceKey: 4,
+		State:                "CREATED",
+		ElementID:            "t",
+		ProcessDefinitionID:  "p",
+		TenantID:             "<default>",
+		CreationDate:         time.Now(),
+		Priority:             50,
+		UserTaskKey:          1,
+		ElementInstanceKey:   2,
+		ProcessDefinitionKey: 3,
+		ProcessInstanceKey:   4,
 	}
 	good := string(task.AppendJSON(nil))
-	problem := contract.ProblemDetail{Title: "NOT_FOUND", Status: 404, Detail: "no such task", Instance: "/v2/user-tasks/1"}
+	problem := contract.ProblemDetail{
+		Title:    "NOT_FOUND",
+		Status:   404,
+		Detail:   "no such task",
+		Instance: "/v2/user-tasks/1",
+	}
 	missing := string(problem.AppendJSON(nil))
 	for _, c := range []struct {
 		name, op string
@@ -35,13 +48,20 @@ func TestProblems(t *testing.T) {
 		{"odd status", "completeJob", 418, contract.ProblemType, missing, "does not list this status"},
 		{"problem as JSON", "getUserTask", 404, "application/json", missing, "the content type is"},
 		{"other status", "getUserTask", 400, contract.ProblemType, missing, "the problem detail has status 404"},
-		{"extra field", "getUserTask", 200, "application/json", strings.Replace(good, `{"name"`, `{"extra":1,"name"`, 1), "has the field extra"},
-		{"field missing", "getUserTask", 200, "application/json", strings.Replace(good, `"priority":50,`, ``, 1), "lacks priority"},
-		{"null", "getUserTask", 200, "application/json", strings.Replace(good, `"priority":50`, `"priority":null`, 1), "priority must not be null"},
-		{"bound", "getUserTask", 200, "application/json", strings.Replace(good, `"priority":50`, `"priority":101`, 1), "priority must be at most 100"},
-		{"enum", "getUserTask", 200, "application/json", strings.Replace(good, `"CREATED"`, `"NEW"`, 1), "state must be one of"},
-		{"key as number", "getUserTask", 200, "application/json", strings.Replace(good, `"userTaskKey":"1"`, `"userTaskKey":1`, 1), "userTaskKey must be a string"},
-		{"twice", "getUserTask", 200, "application/json", strings.Replace(good, `{"name"`, `{"name":null,"name"`, 1), "appears twice"},
+		{"extra field", "getUserTask", 200, "application/json", strings.Replace(good, `{"name"`, `{"extra":1,"name"`, 1),
+			"has the field extra"},
+		{"field missing", "getUserTask", 200, "application/json", strings.Replace(good, `"priority":50,`, ``, 1),
+			"lacks priority"},
+		{"null", "getUserTask", 200, "application/json", strings.Replace(good, `"priority":50`, `"priority":null`, 1),
+			"priority must not be null"},
+		{"bound", "getUserTask", 200, "application/json", strings.Replace(good, `"priority":50`, `"priority":101`, 1),
+			"priority must be at most 100"},
+		{"enum", "getUserTask", 200, "application/json", strings.Replace(good, `"CREATED"`, `"NEW"`, 1),
+			"state must be one of"},
+		{"key as number", "getUserTask", 200, "application/json",
+			strings.Replace(good, `"userTaskKey":"1"`, `"userTaskKey":1`, 1), "userTaskKey must be a string"},
+		{"twice", "getUserTask", 200, "application/json", strings.Replace(good, `{"name"`, `{"name":null,"name"`, 1),
+			"appears twice"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			header := http.Header{}
