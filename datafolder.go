@@ -9,39 +9,42 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/datadir"
 )
 
-// BackupContent is what was found in a backup.
+// BackupSummary describes a backup archive.
 type BackupContent struct {
-	TakenAt    time.Time // zero when the backup does not tell, as those of versions before 0.1
-	Version    string    // of the program that it was taken from
+	TakenAt    time.Time // zero if the archive has no manifest
+	Version    string    // Tutti version that wrote the backup
 	Partitions int
 	Files      int
-	Bytes      int64 // of all files
-	Sums       bool  // each file has its checksum; otherwise only the end of the archive says that it is whole
+	Bytes      int64 // total size of the files
+	Sums       bool  // whether every file has a checksum; if not, only truncation is detected
 }
 
-// FolderContent is what was found in a data folder.
+// DataDirSummary describes the contents of a data directory.
 type FolderContent struct {
 	Partitions int
-	Running    int64 // process instances
-	Ended      int64 // process instances that searches find
+	Running    int64 // number of running process instances
+	Ended      int64 // number of finished process instances in the read model
 	Documents  int
-	Doubts     []error // what is wrong and keeps no cluster from opening the folder, such as a document that has changed
+	Doubts     []error // problems that do not prevent opening, such as a corrupt document
 }
 
-// CheckBackup reads a backup to its end and says whether it is whole. It may be compressed with gzip.
+// CheckBackup reads a backup archive, which may be compressed with gzip, and returns an error if it is truncated or
+// corrupt.
 func CheckBackup(from io.Reader) (BackupContent, error) {
 	found, err := backup.Check(from)
 	return contentOf(found), err
 }
 
-// Restore makes a data folder of a backup, in a folder that is empty or not there yet. The folder stays as it is when the backup is not whole, or
-// a cluster could not be opened on its data. What else is wrong with that was wrong when the backup was made, and is in Doubts.
+// Restore unpacks a backup into dir, which must be empty or not exist. If the backup is corrupt or a cluster could not
+// open it, Restore returns an error and leaves dir unchanged. Lesser problems that already existed when the backup was
+// taken are returned as warnings.
 func Restore(ctx context.Context, from io.Reader, dir string) (BackupContent, FolderContent, error) {
 	done, err := datadir.Restore(ctx, from, dir)
 	return contentOf(done.Backup), folderOf(done.Report), err
 }
 
-// CheckFolder reads everything in a data folder that no cluster has open, and changes nothing. The error tells all that is wrong.
+// CheckDataDir verifies a data directory without modifying it. The directory must not be in use. The error lists every
+// problem found.
 func CheckFolder(ctx context.Context, dir string) (FolderContent, error) {
 	found, err := datadir.Check(ctx, dir)
 	return folderOf(found), err

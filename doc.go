@@ -1,7 +1,6 @@
-// Package tutti runs BPMN processes: a cluster of one node or more that deploys models, runs their instances, hands out
-// their jobs, keeps their user tasks and answers searches, behind the Orchestration Cluster REST API v2.
-//
-// The same cluster is the server of cmd/tutti and a part of any Go program:
+// Package tutti embeds the Tutti workflow engine in a Go program. A [Cluster] executes BPMN processes, DMN decisions
+// and user tasks, and serves the Orchestration Cluster REST API v2 and the web console. The tutti server is built on
+// it.
 //
 //	cluster, err := tutti.Open(tutti.Options{})
 //	if err != nil {
@@ -10,10 +9,9 @@
 //	defer cluster.Close(ctx)
 //	http.ListenAndServe("127.0.0.1:8080", cluster.Handler())
 //
-// With no options it keeps everything in memory, which is what a test wants. Options.Data names a folder that outlives
-// the process: whatever was answered is in it, also when the process is killed the next moment. One process at a time
-// has a folder open.
+// By default all data is kept in memory, which suits tests. Set Options.Data to store it in a directory; every
+// acknowledged command then survives a crash. Only one process can open a data directory at a time.
 //
-// The package opens no port, reads no environment and installs no handler of signals: cmd/tutti does. It logs to the
-// logger it is given.
+// The package does not listen on ports, read environment variables or install signal handlers. Use package client to
+// call the API, and package tuttitest to test process models.
 package tutti

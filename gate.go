@@ -8,16 +8,17 @@ import (
 	"time"
 )
 
-// briefly is how long requests are given to end by themselves before those that wait for work are ended.
+// drainGracePeriod is how long requests may run during shutdown before long polls are interrupted.
 const briefly = 250 * time.Millisecond
 
-// A gate counts the requests inside and, once closed, lets no more in.
+// requestGate tracks requests in flight and rejects new ones during shutdown.
 type gate struct {
-	mu     sync.RWMutex // held for reading by who enters, so that none slips in while the gate closes
+	mu     sync.RWMutex // read-locked by enter, so that no request is admitted during close
 	closed bool
 	inside sync.WaitGroup
 }
 
+// enter reports whether a request is admitted. If so, the caller must call inFlight.Done.
 func (g *gate) enter() bool {
 	g.mu.RLock()
 	defer g.mu.RUnlock()
@@ -27,7 +28,7 @@ func (g *gate) enter() bool {
 	return !g.closed
 }
 
-// close lets no more in and returns a channel that is closed when all have left.
+// close stops admission and returns a channel that is closed when all admitted requests have finished.
 func (g *gate) close() <-chan struct{} {
 	g.mu.Lock()
 	g.closed = true
@@ -46,11 +47,11 @@ func (g *gate) isClosed() bool {
 	return g.closed
 }
 
-// guard puts the gate in front of a handler.
+// guard wraps next and responds with 503 once the gate is closed.
 func (g *gate) guard(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !g.enter() {
-			refuse(w, r, "The cluster is stopping and takes no new requests; nothing was executed. Try again once it is back.")
+			refuse(w, r, "The cluster is shutting down and accepts no new requests; nothing was executed. Try again once it is back.")
 			return
 		}
 		defer g.inside.Done()
@@ -58,7 +59,8 @@ func (g *gate) guard(next http.Handler) http.Handler {
 	})
 }
 
-// drain closes the gate and waits: for all inside briefly, then, having called end to wake those that wait, until ctx is done.
+// drain closes the gate, waits up to drainGracePeriod, calls interrupt to unblock the remaining requests, and waits for
+// them until ctx is done.
 func (g *gate) drain(ctx context.Context, end func() error) error {
 	empty := g.close()
 	timer := time.NewTimer(briefly)

@@ -9,22 +9,23 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// GlobalListener is a task listener for the user tasks of all processes: workers of its job type are asked before anything happens to a task.
+// GlobalListener is a task listener that applies to the user tasks of all processes. Each matching event creates a job,
+// which a worker must complete before the event takes effect.
 type GlobalListener struct {
 	ID   string
-	Type string // of its jobs
-	// Events are creating, assigning, updating, completing and canceling, or all.
+	Type string // job type
+	// Events selects the events: "creating", "assigning", "updating", "completing", "canceling" or "all".
 	Events []string
-	// Retries of each job; 0 stands for 3.
+	// Retries is the number of retries of each job. The default is 3.
 	Retries int
-	// Priority is from 0 to 100; of several listeners the one with the higher is asked first.
+	// Priority ranges from 0 to 100. Listeners with a higher priority run first.
 	Priority int
-	// After lets the listeners of the model come first.
+	// After runs this listener after the listeners defined in the model instead of before them.
 	After bool
 }
 
-// configureListeners makes the global listeners what the options say. What cannot be is left out and told: a cluster that does not start for it would help
-// nobody.
+// configureListeners applies Options.GlobalListeners. Invalid listeners are logged and skipped, so that they do not
+// prevent startup.
 func (c *Cluster) configureListeners() {
 	cmd := &globaltables.ConfigureListeners{}
 	for _, l := range c.options.GlobalListeners {
@@ -42,12 +43,12 @@ func (c *Cluster) configureListeners() {
 	defer cancel()
 	answer, err := c.inner.Execute(ctx, identity.Principal{}, cmd)
 	if err != nil {
-		c.options.Logger.Error("The global task listeners stay as they were, not as they are configured.", "error", err)
+		c.options.Logger.Error("cannot configure the global task listeners; keeping the previous ones", "error", err)
 		return
 	}
 	problems, _ := answer.([]string)
 	for _, p := range problems {
-		c.options.Logger.Warn("A global task listener is left out.", "why", p)
+		c.options.Logger.Warn("skipping an invalid global task listener", "reason", p)
 	}
 }
 

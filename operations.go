@@ -8,12 +8,12 @@ import (
 type Operation struct {
 	ID     string // "createProcessInstance"
 	Method string // "POST"
-	Path   string // below /v2: "/process-instances"
-	Tag    string // what it is about: "Process instance"
-	Built  bool   // false: it answers 501
+	Path   string // relative to /v2: "/process-instances"
+	Tag    string // OpenAPI tag: "Process instance"
+	Built  bool   // if false, the operation responds with 501
 }
 
-// Operations lists all operations of the contract, in its order.
+// Operations returns all operations of the REST API in the order of the OpenAPI contract.
 func (c *Cluster) Operations() []Operation {
 	handlers := c.api.Handlers()
 	list := make([]Operation, len(contract.Operations))

@@ -8,7 +8,7 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/console"
 )
 
-// A rehearsal is a cluster in memory in which the console plays a draft.
+// simulation is an in-memory cluster in which the console runs an undeployed model.
 type rehearsal struct{ *Cluster }
 
 // WaitIdle implements console.SimulationCluster.
@@ -17,10 +17,11 @@ func (r rehearsal) WaitIdle(ctx context.Context) (time.Time, error) {
 	return rest.NextDue, err
 }
 
-// Size implements console.SimulationCluster. Memory grows with all that has happened, as nothing is forgotten.
+// Size returns the amount of history recorded so far, which determines the simulation's memory use.
 func (r rehearsal) Size() int64 { return r.inner.Store().Told() }
 
-// stage opens one with the limits of this cluster. It says nothing in the log: what goes wrong in it is the draft's own matter.
+// openSimulation opens a simulation with the limits of o. Its log is discarded, since errors in a draft do not concern
+// operators.
 func (o Options) stage() (console.SimulationCluster, error) {
 	c, err := Open(Options{
 		Logger: slog.New(slog.DiscardHandler), Version: o.Version,

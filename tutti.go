@@ -28,41 +28,44 @@ import (
 	"github.com/tutti-io/tutti/internal/telemetry"
 )
 
-// Options is what a cluster can be told. The zero value is a cluster of one partition in memory.
+// Options configures a [Cluster]. The zero value is an in-memory cluster with one partition and no authentication.
 type Options struct {
-	// Data is the folder of the store. It is made when it is not there. Empty keeps everything in memory.
+	// Data is the path of the data directory, which is created if needed. If empty, all data is kept in memory.
 	Data string
-	// Partitions is the number of partitions, 1 to 1024; 0 stands for 1. A folder keeps the number it was made with.
+	// Partitions is the number of partitions, from 1 (the default) to 1024. It cannot be changed for an existing data
+	// directory.
 	Partitions int
-	// Logger gets what the cluster has to say; nil stands for slog.Default.
+	// Logger receives the cluster's log. The default is slog.Default().
 	Logger *slog.Logger
-	// Version is what the topology gives as the version of this program.
+	// Version is the program version reported by the topology endpoint and recorded in backups.
 	Version string
 
-	// Address is the host:port that the topology gives for this node; empty gives none.
+	// Address is the optional host:port that the topology endpoint reports for this node.
 	Address string
-	// Hosts are the public names under which the API is reached, such as "tutti.example.com"; "*" takes any. Addresses and names that only
-	// exist inside of a network need not be told. A request to another name is refused with 403: it may come from a web page of
-	// a stranger, who made his own name lead here.
+	// Hosts lists the public host names of the API, such as "tutti.example.com"; "*" allows any. IP addresses and private
+	// network names are always allowed. Requests for other hosts are rejected with 403 to prevent DNS rebinding.
 	Hosts []string
-	// TrustedProxies are the addresses of proxies in front of the handler. What they say in the header X-Forwarded-For of who sent a request counts
-	// where failed logins are limited and in the log; of all others it does not. None are trusted unless told.
+	// TrustedProxies lists the reverse proxies whose X-Forwarded-For header determines the client address for logging and
+	// login rate limits. By default no proxy is trusted.
 	TrustedProxies []netip.Prefix
 
-	// RebuildSearch makes what searches see anew from what lives, where it does not fit the rest of the folder: what had finished is lost
-	// where the present read model cannot be used. One that is missing or has fallen behind is built again without being asked.
+	// RebuildSearch forces a rebuild of the read model from the engine state. If the existing read model is unusable, the
+	// history of finished instances is lost. A missing or outdated read model is rebuilt even without this option.
 	RebuildSearch bool
 
-	// NoUpgradeCopy changes a folder of an older version without keeping it as it is first. The copy takes as much space as what searches see.
+	// NoUpgradeCopy skips the safety copy that is made before upgrading a data directory of an older version. The copy
+	// needs as much disk space as the read model.
 	NoUpgradeCopy bool
 
-	// RetentionAge is the age at which finished instances are removed; 0 keeps them.
+	// RetentionAge is how long finished process instances are kept. Zero keeps them forever.
 	RetentionAge time.Duration
-	// RequestTimeout holds open a request that waits and does not say how long; 0 stands for 10 s.
+	// RequestTimeout applies to blocking requests that do not set their own timeout. The default is 10 seconds.
 	RequestTimeout time.Duration
-	// ExpressionTimeout ends an expression that neither its steps nor its memory ended; 0 stands for 5 s.
+	// ExpressionTimeout limits the evaluation of one FEEL expression, in addition to the step and memory limits. The
+	// default is 5 seconds.
 	ExpressionTimeout time.Duration
-	// UniqueBusinessIDs refuses to start a process instance (409 ALREADY_EXISTS) while the process has an active one with the same business id.
+	// UniqueBusinessIDs rejects a new process instance with 409 ALREADY_EXISTS if an active instance of the same process
+	// has its business id.
 	UniqueBusinessIDs bool
 	// IDPattern is a regular expression that the ids of new users, groups, roles, tenants and mapping rules must match.
 	// The default allows ASCII letters, digits and _~@.+-. Ids from an identity provider are not checked.
@@ -70,58 +73,59 @@ type Options struct {
 	// GatewayDocumentOrder makes an exclusive gateway take the first sequence flow in the file whose condition is true,
 	// as the BPMN specification says. By default it takes the last, as Camunda 8 does.
 	GatewayDocumentOrder bool
-	// Protected lets in only who logs in, and everybody may do what authorizations give them and nothing else. Otherwise whoever reaches the
-	// handler may do everything.
+	// Protected requires authentication and enforces authorizations. If false, every caller has full access.
 	Protected bool
-	// Unrestricted lets those who log in do everything all the same: authorizations do not count.
+	// Unrestricted disables authorization checks in a protected cluster: every authenticated caller has all permissions.
 	Unrestricted bool
-	// OIDC is the identity provider that knows who calls; nil: the cluster has users of its own. It needs Protected.
+	// OIDC authenticates callers with an OpenID Connect provider instead of built-in users. It requires Protected.
 	OIDC *OIDC
-	// Tenants keeps tenants apart: callers meet what belongs to their own, and nothing else. Commands have to name the tenant that they are for.
+	// Tenants enables multi-tenancy: commands must name a tenant, and callers of a protected cluster can access only their
+	// own tenants.
 	Tenants bool
-	// BodyLimit is the greatest JSON body in bytes; 0 stands for 4 MiB.
+	// BodyLimit is the maximum size of a JSON request body in bytes. The default is 4 MiB.
 	BodyLimit int64
-	// DeploymentLimit is the greatest deployment in bytes, all files together; 0 stands for 16 MiB.
+	// DeploymentLimit is the maximum total size of a deployment in bytes. The default is 16 MiB.
 	DeploymentLimit int64
-	// DocumentsLimit is the greatest upload of documents in bytes, all files together; 0 stands for 1 GiB.
+	// DocumentsLimit is the maximum total size of a document upload in bytes. The default is 1 GiB.
 	DocumentsLimit int64
-	// DocumentStores are stores of documents in the object storage of others, by name, beside the cluster's own, whose name is local.
+	// DocumentStores configures document stores in object storage, by name, in addition to the built-in store "local".
 	DocumentStores map[string]DocumentStore
-	// DocumentStore names the store that takes documents when none is named; empty stands for the cluster's own.
+	// DocumentStore names the store for requests that do not select one. The default is "local".
 	DocumentStore string
 
-	// Traces is told of process instances, elements, jobs and incidents that have ended; nil: nobody is. Who made it closes it, after the cluster.
+	// Traces, if set, exports a span for each finished process instance, element, job and incident. Close it after closing
+	// the cluster.
 	Traces *Traces
 
-	// Several makes this a node of a cluster of several; nil: it is a cluster by itself. It needs a folder.
+	// Replication, if set, makes this process one node of a multi-node cluster. It requires Data.
 	Several *Several
 
-	// GlobalListeners are there whenever the cluster is opened with them, beside those that the API makes, and gone when it is opened without.
+	// GlobalListeners replaces the listeners configured at the previous start. Listeners created through the API are kept.
 	GlobalListeners []GlobalListener
 }
 
-// Traces sends traces to whoever takes OTLP.
+// TraceExporter sends spans to an OpenTelemetry (OTLP) endpoint.
 type Traces = telemetry.Exporter
 
-// TraceOptions say where traces go.
+// TraceOptions configures a [TraceExporter].
 type TraceOptions = telemetry.Options
 
-// NewTraces begins to send traces.
+// NewTraceExporter starts an exporter for Options.Traces. The caller must close it.
 func NewTraces(o TraceOptions) *Traces { return telemetry.New(o) }
 
-// OIDC says which identity provider it is, and what the cluster is to it. Issuer is needed, and ClientID for logging in by the browser.
+// OIDC configures an OpenID Connect provider. Issuer is required; browser login also requires ClientID.
 type OIDC = oidc.Config
 
 // DocumentStore configures a document store outside the data directory. objectstore.Config implements it.
 type DocumentStore = document.RemoteConfig
 
-// Several says how the nodes of a cluster find each other. All hold everything, and any of them answers anything.
+// ReplicationOptions configures a node of a multi-node cluster. Every node stores all data and serves all requests.
 type Several = cluster.Several
 
-// SeenNode is a node of a cluster of several, as another one sees it.
+// NodeStatus describes a member of a multi-node cluster.
 type SeenNode = cluster.Seen
 
-// Cluster is an open cluster. Its methods may be called from any goroutine.
+// Cluster is a running workflow engine, or the local node of a multi-node cluster. It is safe for concurrent use.
 type Cluster struct {
 	options Options
 	lock    io.Closer
@@ -134,14 +138,15 @@ type Cluster struct {
 	closed  error
 }
 
-// Health is how a cluster is at one moment.
+// Health is the result of a health check.
 type Health struct {
-	Ready      bool              // it takes commands and answers searches
-	Live       bool              // false: it stopped for a reason that only a restart can mend
-	Components map[string]string // what is wrong, by part; an empty text is a part that is well
+	Ready      bool              // whether the node accepts commands and searches
+	Live       bool              // false after a failure that requires a restart
+	Components map[string]string // error message by component name; empty for a healthy component
 }
 
-// Open opens a cluster. The error says what is wrong with the folder or the options and what to do about it.
+// Open starts a cluster and recovers its state from the data directory, if there is one. It fails if the options are
+// invalid or the directory is locked, corrupt or incompatible. The caller must call [Cluster.Close].
 func Open(o Options) (*Cluster, error) {
 	idPattern, err := identity.ParseIDPattern(o.IDPattern)
 	if err != nil {
@@ -157,7 +162,7 @@ func Open(o Options) (*Cluster, error) {
 		o.Logger = slog.Default()
 	}
 	if o.Several != nil && o.Data == "" {
-		return nil, errors.New("a node of several needs a data folder, as it must not forget what it has promised to the others")
+		return nil, errors.New("a node of a multi-node cluster requires a data directory")
 	}
 	c := &Cluster{options: o}
 	var provider *oidc.Provider
@@ -205,7 +210,8 @@ func Open(o Options) (*Cluster, error) {
 	return c, nil
 }
 
-// serve puts the console in front of the API: it takes what a browser opens, and leaves everything else to it.
+// buildHandler assembles the HTTP handler: middleware first, then the console, which passes other paths on to the REST
+// API.
 func (c *Cluster) serve() (err error) {
 	o, handlers := c.options, c.api.Handlers()
 	c.console, err = console.New(console.Options{
@@ -225,7 +231,7 @@ func (c *Cluster) serve() (err error) {
 	return nil
 }
 
-// splitAddress gives what is no address as no host and no port: the topology says it for information only.
+// splitAddress parses host:port. It returns zero values for invalid input, since the address is only informational.
 func splitAddress(address string) (string, int32) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
@@ -238,19 +244,20 @@ func splitAddress(address string) (string, int32) {
 	return host, int32(number)
 }
 
-// HasAdmin tells whether there is anybody who may do everything.
+// HasAdmin reports whether the cluster has an administrator.
 func (c *Cluster) HasAdmin() bool {
 	return c.inner.Directory().HasAdmin()
 }
 
-// HasUser tells whether the cluster has a user of its own.
+// HasUser reports whether a built-in user with the given name exists.
 func (c *Cluster) HasUser(username string) bool { return c.inner.Directory().User(username) != nil }
 
-// LockSetup sets the key by which the first administrator of a protected cluster can be made, at /setup?key=… or by createAdminUser with the header
-// X-Setup-Key. It is to be called before the handler serves. Without a key only MakeAdmin and Introduce make one.
+// SetSetupKey sets the secret needed to create the first administrator of a protected cluster over HTTP, at
+// /setup?key=… or with the X-Setup-Key header of createAdminUser. Call it before serving requests. Without a key, only
+// [Cluster.CreateAdmin] and [Cluster.SeedIdentity] can create one.
 func (c *Cluster) LockSetup(key string) { c.api.SetSetupKey(key) }
 
-// MakeAdmin creates a user who may do everything, unless somebody may already. It tells whether it did.
+// CreateAdmin creates an administrator unless one exists, and reports whether it did.
 func (c *Cluster) MakeAdmin(ctx context.Context, username, password string) (made bool, err error) {
 	if c.HasAdmin() {
 		return false, nil
@@ -263,8 +270,8 @@ func (c *Cluster) MakeAdmin(ctx context.Context, username, password string) (mad
 	return err == nil, err
 }
 
-// Introduce sees to it that the directory has some entries: those that are not there are added, all or, with one mistake, none. While other nodes are
-// just being lost it tries again until ctx is done: done twice, it is the same.
+// SeedIdentity atomically creates those of the given users, roles and other identity entries that do not exist yet. It
+// is idempotent, and retries during overload or failover until ctx is done.
 func (c *Cluster) Introduce(ctx context.Context, entries ...identity.Entry) error {
 	for {
 		_, err := c.inner.Execute(ctx, identity.Principal{}, &globaltables.SeedIdentity{Entries: entries, ExternalTypes: c.api.ExternalTypes()})
@@ -280,31 +287,32 @@ func (c *Cluster) Introduce(ctx context.Context, entries ...identity.Entry) erro
 	}
 }
 
-// Reopen is closed when a node of several has to be closed and opened again to go on, as it was away for so long that it has fetched a copy of the
-// others' data.
+// ReopenRequired returns a channel that is closed when this node has fallen so far behind that it downloaded a
+// snapshot. Close the cluster and open it again to install the snapshot. The channel is nil for a single node.
 func (c *Cluster) Reopen() <-chan struct{} { return c.inner.Reopen() }
 
-// Nodes lists the nodes of a cluster of several, in the order of joining; nil: this one is the cluster.
+// Nodes returns the members of a multi-node cluster ordered by number, or nil for a single node.
 func (c *Cluster) Nodes(ctx context.Context) []SeenNode { return c.inner.Nodes(ctx) }
 
-// Move lets another node decide for a partition, and returns when it does.
+// MovePartition makes node the leader of partition and waits for the transfer.
 func (c *Cluster) Move(ctx context.Context, partition, node int32) error {
 	return c.inner.Move(ctx, partition, node)
 }
 
-// Dismiss removes a node for good. To come back it has to join as a new one, with an empty data folder.
+// RemoveNode permanently removes a node from the cluster. It can rejoin only with an empty data directory.
 func (c *Cluster) Dismiss(ctx context.Context, node int32) error { return c.inner.Dismiss(ctx, node) }
 
-// Handler serves the REST API below /v2, and the console at / unless it was built without (tag noconsole). It refuses what web pages of other
-// origins send, and names that Options.Hosts does not know.
+// Handler returns the handler for the REST API under /v2 and, unless built with the noconsole tag, the console at /. It
+// rejects cross-origin browser requests and hosts that Options.Hosts does not allow.
 func (c *Cluster) Handler() http.Handler { return c.handler }
 
-// Part is the Handler for a part of this program: it needs no login, calls by its own name, and may do what the role may. It must not be served.
+// InternalHandler returns a handler for in-process components. It skips authentication and executes every request as
+// the caller name with the permissions of role. Never expose it on a network.
 func (c *Cluster) Part(name, role string) http.Handler {
 	return rest.AsInternalClient(name, role, c.handler)
 }
 
-// Health tells how the cluster is, without waiting for anything.
+// Health returns the node's liveness and readiness. It does not block.
 func (c *Cluster) Health() Health {
 	h := Health{Live: true, Components: map[string]string{"readModel": "", "journal": ""}}
 	for _, p := range c.inner.Partitions() {
@@ -323,24 +331,26 @@ func (c *Cluster) Health() Health {
 	if err := c.inner.Damage(); err != nil {
 		h.Components["journal"], h.Ready = err.Error(), false
 	}
-	h.Components["disk"] = c.inner.Full() // short of space it goes on with what it has
+	h.Components["disk"] = c.inner.Full() // low disk space does not affect readiness
 	if err := c.inner.Store().Err(); err != nil {
 		h.Components["readModel"], h.Ready = err.Error(), false
 	}
 	return h
 }
 
-// Metrics registers what the cluster measures.
+// RegisterMetrics registers the cluster's Prometheus metrics with r. It panics if they are already registered.
 func (c *Cluster) Metrics(r prometheus.Registerer) { r.MustRegister(c.inner.Collector()) }
 
-// Rest is how a cluster is while nothing happens in it.
+// IdleState describes a cluster that has no work in progress.
 type Rest struct {
-	NextDue time.Time // by the cluster's clock, when a timer, the end of a job's time, of a backoff or of a message's life is due; zero: nothing is
-	NewJobs bool      // some became available since Settle was called last
+	// NextDue is the cluster time of the next timer, job timeout, retry backoff or message expiry, or zero if there is
+	// none.
+	NextDue time.Time
+	NewJobs bool // NewJobs reports whether jobs became available since the previous call to WaitIdle.
 }
 
-// Settle waits until the cluster is at rest: everything that follows from what was asked so far has happened, and nothing
-// more will before somebody asks for something or the clock moves on. Jobs and user tasks that wait are at rest.
+// WaitIdle blocks until all effects of earlier commands have been processed, so that only a new command or the clock
+// can cause more work. It does not wait for jobs or user tasks to be completed.
 func (c *Cluster) Settle(ctx context.Context) (Rest, error) {
 	inner, err := c.inner.Settle(ctx)
 	rest := Rest{NewJobs: inner.NewJobs}
@@ -350,17 +360,17 @@ func (c *Cluster) Settle(ctx context.Context) (Rest, error) {
 	return rest, err
 }
 
-// Purge removes everything from a cluster in memory: definitions, instances and their history, messages, variables. Its clock
-// follows the machine's again. Nobody else may use the cluster meanwhile. A cluster with a folder refuses it.
+// Purge deletes all definitions, instances, history, messages and variables of an in-memory cluster and resets its
+// clock. The cluster must not be used concurrently. Purge fails if there is a data directory.
 func (c *Cluster) Purge(ctx context.Context) error { return c.inner.Purge(ctx) }
 
-// Backup writes the data folder as it was at one moment after the call, as a tar archive; the cluster goes on meanwhile. Unpacked into an
-// empty folder it is a data folder again. A cluster in memory has none.
+// Backup writes a consistent snapshot of the data directory to w as a tar archive while the cluster keeps running. See
+// [Restore]. It fails for an in-memory cluster.
 func (c *Cluster) Backup(ctx context.Context, w io.Writer) error { return c.inner.Backup(ctx, w) }
 
-// Close ends the cluster: it takes no new requests, ends those that wait for work, lets the others come to their end
-// until ctx is done, and closes the store. Nothing that was answered is lost if ctx ends early. A second call waits for
-// the first and returns the same.
+// Close shuts the cluster down gracefully: it rejects new requests, ends long polls, closes the stores and waits for
+// requests in flight until ctx is done. Acknowledged commands are durable even if ctx ends early. Further calls wait
+// for the first and return its result.
 func (c *Cluster) Close(ctx context.Context) error {
 	c.closing.Do(func() {
 		c.console.Close()

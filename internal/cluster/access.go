@@ -7,10 +7,11 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
-// maxCallers bounds those whose access is remembered.
+// maxCallers is the capacity of accessCache.
 const maxCallers = 10_000
 
-// callers remembers what users and programs may do for as long as the directory is the same, so that a change counts from the next request on.
+// accessCache caches the permissions of callers for one version of the identity directory, so that a change applies to
+// the next request.
 type callers struct {
 	mu        sync.Mutex
 	directory *identity.Directory
@@ -35,7 +36,8 @@ func (c *callers) keep(d *identity.Directory, who string, a *identity.Access) {
 	c.access[who] = a
 }
 
-// Access is what somebody may do from now on; nil where everybody may do everything. It is the same for the same caller until something changes.
+// Access returns the current permissions of a caller, or nil if access checks are disabled. The result is cached until
+// the directory changes.
 func (c *Cluster) Access(who identity.Principal) *identity.Access {
 	if c.o.Checks == (identity.Checks{}) {
 		return nil
@@ -49,7 +51,8 @@ func (c *Cluster) Access(who identity.Principal) *identity.Access {
 	return a
 }
 
-// callerKey is all that counts of somebody: who it is and, with a token, what that says. Each part is quoted: people choose names.
+// callerKey returns a cache key that covers the caller's identity and token claims. Names are quoted so that crafted
+// ones cannot collide.
 func callerKey(who identity.Principal) string {
 	key := strconv.AppendQuote([]byte(who.Type), who.ID)
 	for _, rule := range who.Rules {

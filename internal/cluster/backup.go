@@ -14,20 +14,20 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// ErrNoBackup is wrapped by Backup's error when nothing was written and the cluster itself is well.
+// ErrNoBackup is wrapped by Backup's error if the backup failed before writing any output.
 var ErrNoBackup = errors.New("no backup was made")
 
-// copiesFolders is how the names of folders begin that lie in the data folder while a backup, or a copy for another node, is made: there the journal's
-// files need not be copied, only linked.
+// stagingDirPrefix starts the names of temporary snapshot directories. They are inside the data directory so that
+// journal files can be hard-linked.
 const copiesFolders = "backup-under-way"
 
-// branch gives the cluster another name where its history takes another way than that of a copy: when a backup is opened, and when an older
-// journal is gone on from. So nobody can put halves of the two together, whose keys mean different things.
+// forkIdentity assigns a new cluster id after a restore or a forced rebuild, where history diverges from other copies.
+// This prevents combining a journal and a read model whose keys mean different things.
 func (c *Cluster) branch(id journal.Identity) (journal.Identity, error) {
 	if c.o.Dir == "" {
 		return id, nil
 	}
-	left, _ := filepath.Glob(filepath.Join(c.o.Dir, copiesFolders+"*")) // of backups that were cut short
+	left, _ := filepath.Glob(filepath.Join(c.o.Dir, copiesFolders+"*")) // left by interrupted backups
 	for _, dir := range left {
 		_ = os.RemoveAll(dir)
 	}
@@ -39,22 +39,22 @@ func (c *Cluster) branch(id journal.Identity) (journal.Identity, error) {
 	if err != nil {
 		return id, err
 	}
-	for _, file := range []string{filepath.Join(c.o.Dir, backup.SumsFile), marker} { // the one that counts goes last
+	for _, file := range []string{filepath.Join(c.o.Dir, backup.SumsFile), marker} { // remove the marker last
 		if err := os.Remove(file); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return id, fmt.Errorf("the data folder cannot be written: %w", err)
+			return id, fmt.Errorf("cannot write to the data directory: %w", err)
 		}
 	}
 	return id, nil
 }
 
-// Backup writes the data folder as it was at one moment after the call, as a tar archive. The cluster goes on meanwhile. An archive that
-// was cut short has no end, and is not unpacked without an error. One of several nodes waits until it has what others have answered.
+// Backup writes a consistent snapshot of the data directory to w as a tar archive while the cluster keeps running. It
+// includes every command that any node acknowledged before the call. A truncated archive fails to restore.
 func (c *Cluster) Backup(ctx context.Context, w io.Writer) error {
 	if c.o.Dir == "" {
 		return fmt.Errorf("%w: the cluster keeps everything in memory", ErrNoBackup)
 	}
 	if !c.backup.TryLock() {
-		return fmt.Errorf("%w: another one is under way", ErrNoBackup)
+		return fmt.Errorf("%w: another backup is in progress", ErrNoBackup)
 	}
 	defer c.backup.Unlock()
 	ctx, cancel := c.untilStop(ctx)
@@ -73,7 +73,7 @@ func (c *Cluster) Backup(ctx context.Context, w io.Writer) error {
 	return nil
 }
 
-// layOut copies the data as it is at one moment into a folder of its own, so that nobody waits for whoever takes another copy slowly.
+// stage copies the stores into a new staging directory, so that a slow reader of the archive holds no lock on them.
 func (c *Cluster) layOut(ctx context.Context, documents bool) (dir string, err error) {
 	if err := c.roomForCopy(); err != nil {
 		return "", err
@@ -87,29 +87,30 @@ func (c *Cluster) layOut(ctx context.Context, documents bool) (dir string, err e
 	return dir, err
 }
 
-// pack writes what was laid out as an archive, and removes it.
+// archive writes a staging directory to w and removes the directory.
 func (c *Cluster) pack(w io.Writer, dir string) error {
 	about := backup.Manifest{TakenAt: time.UnixMilli(c.o.Now()), Version: c.o.Version, Partitions: c.o.Partitions}
 	return errors.Join(backup.Write(w, about, os.DirFS(dir)), os.RemoveAll(dir))
 }
 
-// roomForCopy refuses what would fill the disk with a copy of the read model.
+// checkSpace returns an error if a copy of the read model would fill the disk.
 func (c *Cluster) roomForCopy() error {
 	info, err := os.Stat(filepath.Join(c.o.Dir, "read.db"))
 	if err != nil {
 		return err
 	}
 	if need := uint64(info.Size()); c.room.Spare() < need {
-		return fmt.Errorf("it takes %d MiB on the disk of the data folder for a while, which has %s", need>>20+1, c.room)
+		return fmt.Errorf("it temporarily needs %d MiB in the data directory, which has %s", need>>20+1, c.room)
 	}
 	return nil
 }
 
-// snapshot copies first the read model and then the journal, which must still have what the read model had not seen.
+// copyStores copies the read model and then the journal. Trimming is paused so that the journal keeps the batches that
+// the read model's copy lacks.
 func (c *Cluster) snapshot(ctx context.Context, dir string, documents bool) error {
 	c.trimming.Lock()
 	defer c.trimming.Unlock()
-	ctx, cancel := c.untilStop(ctx) // closing waits for this to end
+	ctx, cancel := c.untilStop(ctx) // Close waits for this function
 	defer cancel()
 	if err := c.store.Copy(ctx, filepath.Join(dir, "read.db")); err != nil {
 		return err
@@ -130,15 +131,15 @@ func (c *Cluster) snapshot(ctx context.Context, dir string, documents bool) erro
 			}
 			return c.documents.Copy(ctx, filepath.Join(dir, documentsFolder))
 		}
-		if err := takeDocuments(); err != nil { // some may be deleted until the journal is copied
+		if err := takeDocuments(); err != nil { // documents may be deleted before the checkpoint
 			return err
 		}
 		if err := c.journal.Checkpoint(journal); err != nil {
 			return err
 		}
-		if err := os.Chmod(journal, 0o700); err != nil { // the archive keeps it, and nobody else reads what is unpacked
+		if err := os.Chmod(journal, 0o700); err != nil { // the archive preserves the mode
 			return err
 		}
-		return takeDocuments() // again, so that it has all that variables refer to
+		return takeDocuments() // again, for documents added before the checkpoint
 	}
 }

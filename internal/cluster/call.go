@@ -12,17 +12,17 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// The names of what nodes ask of each other.
+// Names of the RPCs between nodes.
 const (
-	callHello   = "hello"   // who are you?
-	callJoin    = "join"    // take me up
-	callMoved   = "moved"   // I belong to you, and am here now
-	callLeave   = "leave"   // spare me: I am stopping, or my disk is full
-	callCommand = "command" // for a partition of yours
-	callLetters = "letters" // the same for messages between partitions, many at once
+	callHello   = "hello"   // returns the node's status
+	callJoin    = "join"    // adds the sender to the cluster
+	callMoved   = "moved"   // updates the address of a member
+	callLeave   = "leave"   // moves partitions off a sender that is stopping or low on disk space
+	callCommand = "command" // executes a command on a partition
+	callLetters = "letters" // delivers inter-partition messages
 )
 
-// ask gives a command to another node.
+// forwardCommand executes a command on a partition that another node leads.
 func (n *nodes) ask(ctx context.Context, node uint64, number int32, who identity.Principal, cmd engine.Command) (any, error) {
 	name, bytes, err := encodeValue(commandTypes, cmd)
 	if err != nil {
@@ -39,7 +39,8 @@ func (n *nodes) ask(ctx context.Context, node uint64, number int32, who identity
 	return unpackAnswer(answer)
 }
 
-// call says partition.ErrStopped where the other surely did nothing, and that nobody knows where it may have.
+// call performs an RPC. It returns partition.ErrStopped if the request was never sent, and a DeadlineExceeded rejection
+// if the outcome is unknown.
 func (n *nodes) call(ctx context.Context, node uint64, name string, body []byte) ([]byte, error) {
 	answer, err := n.peer.Call(ctx, n.address(node), name, body)
 	refusal := (*peer.Refusal)(nil)
@@ -49,15 +50,15 @@ func (n *nodes) call(ctx context.Context, node uint64, name string, body []byte)
 	case errors.Is(err, peer.ErrUnreachable):
 		return nil, partition.ErrStopped
 	case errors.As(err, &refusal):
-		return nil, fmt.Errorf("another node of the cluster failed on this: %w", err)
+		return nil, fmt.Errorf("request failed on another node: %w", err)
 	}
-	return nil, &engine.Rejection{Code: engine.DeadlineExceeded, Message: "The node that works on the command did not answer in time, or was lost meanwhile. " +
-		"The command may be executed or not: look at the result before sending it again."}
+	return nil, &engine.Rejection{Code: engine.DeadlineExceeded, Message: "The partition leader did not respond in time. " +
+		"The command may have been executed: check the result before sending it again."}
 }
 
-// command executes what another node asks of a partition here.
+// handleCommand executes a command forwarded by another node.
 func (n *nodes) command(ctx context.Context, from uint64, body []byte) ([]byte, error) {
-	if _, known := n.known(from); !known { // it was removed, or this node has not heard yet that it joined
+	if _, known := n.known(from); !known { // the sender was removed, or its join is not applied here yet
 		return packAnswer(nil, partition.ErrStopped)
 	}
 	var a asked
@@ -78,7 +79,7 @@ func (n *nodes) command(ctx context.Context, from uint64, body []byte) ([]byte, 
 	return packAnswer(p.Do(ctx, engine.Caller{Principal: a.Caller, Access: n.c.Access(a.Caller)}, cmd.(engine.Command)))
 }
 
-// here is a partition for which this node decides; nil: another does.
+// localPartition returns the partition if this node leads it, and nil otherwise.
 func (n *nodes) here(number int32) *partition.Partition {
 	if number < 1 || int(number) > len(n.c.partitions) {
 		return nil
@@ -86,13 +87,13 @@ func (n *nodes) here(number int32) *partition.Partition {
 	return n.c.partitions[number-1].here.Load()
 }
 
-// letters are messages from one partition to another.
+// deliveryRequest carries inter-partition messages from one partition to another.
 type letters struct {
 	From     int32
 	Messages []state.Outgoing
 }
 
-// carry gives messages to a partition of another node; nil: all were taken.
+// sendMessages delivers messages to a remote partition. It returns nil only if all were accepted.
 func (n *nodes) carry(ctx context.Context, to int32, l letters) error {
 	body, err := writing.Marshal(l)
 	if err != nil {
@@ -106,7 +107,7 @@ func (n *nodes) carry(ctx context.Context, to int32, l letters) error {
 	return err
 }
 
-// take hands over messages that come from another node.
+// handleMessages delivers messages from another node and waits until they are committed.
 func (n *nodes) take(ctx context.Context, _ uint64, body []byte) ([]byte, error) {
 	var l letters
 	if err := reading.Unmarshal(body, &l); err != nil {

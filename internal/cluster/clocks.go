@@ -3,12 +3,12 @@ package cluster
 import "time"
 
 const (
-	clocksDiffer = time.Second      // from there on it is said
-	saidAgain    = 10 * time.Minute // as long as they do
+	clocksDiffer = time.Second      // smallest skew that is logged
+	saidAgain    = 10 * time.Minute // time between repeated warnings
 )
 
-// ahead is how far the clock is ahead by which another node has decided last. Of two clocks that differ, one node sees it so; the other cannot tell a
-// clock that is behind from a batch that took its time.
+// clockSkew returns the largest amount by which a partition's last batch is ahead of the local clock, and that
+// partition's leader. A clock that is behind cannot be distinguished from a delayed batch.
 func (n *nodes) ahead() (by time.Duration, owner uint64) {
 	now := n.c.Now()
 	for _, seat := range n.c.partitions {
@@ -19,13 +19,13 @@ func (n *nodes) ahead() (by time.Duration, owner uint64) {
 	return by, owner
 }
 
-// compareClocks warns where clocks differ. Nothing is lost by that, but timers go off by the clock of whoever decides.
+// warnOnClockSkew logs a warning if another node's clock is ahead, since timers fire by the partition leader's clock.
 func (n *nodes) compareClocks() {
 	by, owner := n.ahead()
 	if by < clocksDiffer || owner == n.id || !n.warned.IsZero() && time.Since(n.warned) < saidAgain {
 		return
 	}
 	n.warned = time.Now()
-	n.c.o.Logger.Warn("The clocks of this node and another differ, so timers may go off early or late. Keep all in step, by NTP for example.",
+	n.c.o.Logger.Warn("node clocks differ, so timers may fire early or late; synchronize them, for example with NTP",
 		"node", n.address(owner), "ahead", by.Round(time.Millisecond))
 }

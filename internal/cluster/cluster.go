@@ -25,57 +25,57 @@ import (
 	"github.com/tutti-io/tutti/internal/telemetry"
 )
 
-// Options describes a node of a cluster, which is mostly the only one.
+// Options configures the local node.
 type Options struct {
-	Dir        string                     // empty: in memory
-	FS         vfs.FS                     // of the journal, for tests; nil: the machine's
-	Space      func() (disk.Space, error) // what the disk has left, for tests; nil: the machine is asked
+	Dir        string                     // data directory; empty keeps all data in memory
+	FS         vfs.FS                     // replaces the file system in tests
+	Space      func() (disk.Space, error) // replaces the disk space query in tests
 	Partitions int32
-	Version    string // of the program, for backups and other nodes to tell
+	Version    string // program version, reported in backups and to other nodes
 	Logger     *slog.Logger
-	// RebuildSearch makes the read model anew from what lives, whether it fits or not.
+	// RebuildSearch forces a rebuild of the read model from the engine state.
 	RebuildSearch bool
 
-	Retention  time.Duration // age at which finished instances go; 0: never
-	Expression time.Duration // after which an expression is given up, as the last resort; 0: 5 s
-	// UniqueBusinessIDs lets no process have two active instances with one business id, called ones aside.
+	Retention  time.Duration // how long finished instances are kept; 0 means forever
+	Expression time.Duration // time limit of one FEEL expression; 0 means 5 s
+	// UniqueBusinessIDs allows only one active root instance per process and business id.
 	UniqueBusinessIDs bool
 	// IDPattern restricts the ids of new users, groups, roles, tenants and mapping rules.
 	IDPattern identity.IDPattern
 	// GatewayDocumentOrder makes an exclusive gateway take the first sequence flow in the file whose condition is true,
 	// as the BPMN specification says. By default it takes the last, as Camunda 8 does.
 	GatewayDocumentOrder bool
-	// Checks say what limits callers. The zero value lets everybody do everything.
+	// Checks selects the access checks. The zero value disables them.
 	Checks identity.Checks
-	Now    func() int64 // Unix milliseconds; nil: the machine's clock
+	Now    func() int64 // clock in Unix milliseconds; nil means the system clock
 
-	Traces *telemetry.Exporter // is told what has ended; nil: nobody is
+	Traces *telemetry.Exporter // optional span exporter
 
-	Several *Several // nil: the node is the cluster
-	API     string   // where this node serves the API, for the others
+	Several *Several // nil for a single node
+	API     string   // REST address advertised to other nodes
 
-	// DocumentStores are stores of documents besides the cluster's own, by name. One without a kind is another name of that.
+	// DocumentStores lists additional document stores by name. An entry without a kind is an alias of the built-in store.
 	DocumentStores map[string]document.RemoteConfig
-	DocumentStore  string // the one that is meant where none is named; empty: the cluster's own
+	DocumentStore  string // name of the default store; empty means the built-in store
 }
 
-// Cluster is an open cluster.
+// Cluster is the local node: it owns the stores and partitions and routes commands. It is safe for concurrent use.
 type Cluster struct {
 	o          Options
-	room       *disk.Monitor // nil: in memory
+	room       *disk.Monitor // nil for an in-memory cluster
 	journal    *journal.Journal
-	id         string // of the journal
+	id         string // cluster id stored in the journal
 	store      *projection.Store
 	documents  *document.Store
-	buckets    map[string]document.Remote // stores of documents, by name; nil: the one above
+	buckets    map[string]document.Remote // document stores by name; a nil value means the built-in store
 	partitions []*seat
-	nodes      *nodes // nil: there is one
+	nodes      *nodes // nil for a single node
 	couriers   []*courier
 	polls      polls
 	people     atomic.Pointer[identity.Directory]
 	callers    callers
 	next       atomic.Uint32
-	trimming   sync.Mutex // held while the log is trimmed, or must not be
+	trimming   sync.Mutex // held while the journal is trimmed or copied
 	backup     sync.Mutex // held while a backup is made
 	stop       chan struct{}
 	background sync.WaitGroup
@@ -83,12 +83,12 @@ type Cluster struct {
 	behind     []chan struct{} // what has begun so, each closed when it is over
 }
 
-// Open opens the store and starts the partitions; the read model catches up with what the journal has kept for it. A node of several waits until
-// it can decide and search with the others.
+// Open opens the stores, replays the journal into the read model and starts the partitions. With replication it blocks
+// until the node has caught up with a quorum.
 func Open(o Options) (*Cluster, error) {
 	for {
 		c, err := open(o)
-		if !errors.Is(err, ErrReopen) { // else there is a copy of the others' data now
+		if !errors.Is(err, ErrReopen) { // ErrReopen: a downloaded snapshot is ready to install
 			return c, err
 		}
 	}
@@ -145,7 +145,7 @@ func open(o Options) (*Cluster, error) {
 	return c, nil
 }
 
-// openPartitions opens all of them, or begins to take part in the log that says which are this node's.
+// openPartitions starts all partitions on a single node. With replication it starts Raft, which assigns them.
 func (c *Cluster) openPartitions() error {
 	for n := int32(1); n <= c.o.Partitions; n++ {
 		c.partitions = append(c.partitions, &seat{c: c, number: n})
@@ -163,6 +163,7 @@ func (c *Cluster) openPartitions() error {
 	return nil
 }
 
+// openPartition starts a partition on this node for the given leader epoch.
 func (c *Cluster) openPartition(s *seat, epoch int64) (*partition.Partition, error) {
 	o := partition.Options{Number: s.number, Partitions: c.o.Partitions, Journal: c.journal, Now: c.o.Now, Logger: c.o.Logger,
 		Expressions: feel.Limits{Time: c.o.Expression}, UniqueBusinessIDs: c.o.UniqueBusinessIDs,
@@ -175,7 +176,7 @@ func (c *Cluster) openPartition(s *seat, epoch int64) (*partition.Partition, err
 	if c.o.Traces != nil {
 		o.Traces = func(records []record.Record) { c.o.Traces.Export(c.ID(), records) }
 	}
-	if c.nodes != nil { // the rest is learned from the log, by all nodes alike
+	if c.nodes != nil { // every node applies the other effects from the Raft log
 		o.Epoch, o.Note = epoch, note
 		o.Confirm = func() error { return c.nodes.confirm(s.number, epoch) }
 		return partition.Open(o)
@@ -187,7 +188,7 @@ func (c *Cluster) openPartition(s *seat, epoch int64) (*partition.Partition, err
 	return partition.Open(o)
 }
 
-// Close ends the cluster. What was acknowledged is on disk, with or without Close.
+// Close shuts the node down. Acknowledged commands are durable even without it.
 func (c *Cluster) Close() error {
 	c.beginning.Lock()
 	select {
@@ -207,8 +208,8 @@ func (c *Cluster) Close() error {
 		case err := <-done:
 			return err
 		case <-look.C:
-			if c.room.IsFull() { // what waits for space would wait for ever
-				return fmt.Errorf("%w, so the cluster could not be closed in order; nothing that was answered is lost", disk.ErrFull)
+			if c.room.IsFull() { // blocked writes would never finish
+				return fmt.Errorf("%w, so graceful shutdown failed; no acknowledged command is lost", disk.ErrFull)
 			}
 		}
 	}
@@ -224,7 +225,7 @@ func (c *Cluster) close() error {
 	}
 	for _, s := range c.partitions {
 		if p := s.here.Load(); p != nil {
-			if err := p.Close(); c.nodes == nil || !errors.Is(err, partition.ErrStopped) { // else another node has it already
+			if err := p.Close(); c.nodes == nil || !errors.Is(err, partition.ErrStopped) { // ErrStopped: already transferred
 				errs = append(errs, err)
 			}
 		}
@@ -233,7 +234,7 @@ func (c *Cluster) close() error {
 		k.close()
 	}
 	c.background.Wait()
-	c.trimming.Lock() // a backup may be reading
+	c.trimming.Lock() // wait for a running snapshot
 	defer c.trimming.Unlock()
 	if c.store != nil {
 		errs = append(errs, c.store.Close())
@@ -245,22 +246,22 @@ func (c *Cluster) close() error {
 	return errors.Join(errs...)
 }
 
-// Store is the read model.
+// Store returns the read model.
 func (c *Cluster) Store() *projection.Store { return c.store }
 
-// Damage tells what of the journal cannot be read as it was written; nil while nothing of that kind was met.
+// JournalErr returns the corruption detected in the journal, if any.
 func (c *Cluster) Damage() error { return c.journal.Err() }
 
-// Directory is what the cluster knows of people and programs, with everything that was acknowledged.
+// Directory returns the current users, roles and authorizations.
 func (c *Cluster) Directory() *identity.Directory { return c.people.Load() }
 
-// Partition is how a partition is.
+// PartitionStatus is the health of a partition.
 type Partition struct {
-	Number int32 // from 1
-	Err    error // why it cannot work; nil when all is well
+	Number int32 // starts at 1
+	Err    error // nil if healthy
 }
 
-// Partitions tells how the partitions are.
+// Partitions returns the health of every partition.
 func (c *Cluster) Partitions() []Partition {
 	out := make([]Partition, len(c.partitions))
 	for i, p := range c.partitions {
@@ -269,7 +270,7 @@ func (c *Cluster) Partitions() []Partition {
 	return out
 }
 
-// Err tells why the cluster cannot work; nil when all is well.
+// Err returns the failures of the node's partitions and stores, or nil if they are healthy.
 func (c *Cluster) Err() error {
 	var errs []error
 	for _, p := range c.partitions {
@@ -281,7 +282,7 @@ func (c *Cluster) Err() error {
 	return errors.Join(append(errs, c.journal.Err(), c.store.Err())...)
 }
 
-// Decides tells why the cluster takes no commands; nil when it does. A node that does not reach most others is well by itself, and can decide nothing.
+// CheckAvailable returns an error if the node cannot execute commands because it has failed or has no quorum.
 func (c *Cluster) Decides() error {
 	if err := c.Err(); err != nil || c.nodes == nil {
 		return err
@@ -292,8 +293,8 @@ func (c *Cluster) Decides() error {
 	return nil
 }
 
-// Current waits until what is read here besides searches, such as the directory, has everything that was acknowledged before the call. It always has
-// where one node is the cluster.
+// WaitApplied blocks until the local engine state and directory include every command acknowledged before the call. On
+// a single node it returns immediately.
 func (c *Cluster) Current(ctx context.Context) error {
 	if c.nodes == nil {
 		return nil
@@ -301,7 +302,7 @@ func (c *Cluster) Current(ctx context.Context) error {
 	return c.nodes.current(ctx)
 }
 
-// Visible waits until searches see everything that was acknowledged before the call.
+// WaitVisible blocks until the read model includes every command acknowledged before the call.
 func (c *Cluster) Visible(ctx context.Context) error {
 	if c.nodes != nil {
 		return c.nodes.visible(ctx)
@@ -339,19 +340,19 @@ func (c *Cluster) housekeeping() {
 	}
 }
 
-// trim forgets of the log what the read model has made durable. trimmed is how far that went before, by partition.
+// trimJournal deletes the batches that are durable in the read model.
 func (c *Cluster) trim(trimmed []int64) {
 	for i, p := range c.partitions {
 		if upTo := c.store.Durable(p.Number()); upTo > trimmed[i] {
 			if err := c.journal.Trim(p.Number(), upTo); err != nil {
-				c.o.Logger.Warn("the log could not be trimmed", "partition", p.Number(), "error", err)
+				c.o.Logger.Warn("cannot trim the journal", "partition", p.Number(), "error", err)
 			}
 			trimmed[i] = upTo
 		}
 	}
 }
 
-// forget removes old instances; on several nodes all do so up to the same time, which the log tells.
+// applyRetention deletes expired history. With replication all nodes use the cutoff that the Raft leader publishes.
 func (c *Cluster) forget() {
 	before := c.o.Now() - c.o.Retention.Milliseconds()
 	if c.nodes != nil {
@@ -363,6 +364,7 @@ func (c *Cluster) forget() {
 	c.retain(before)
 }
 
+// deleteHistory deletes instances that ended before the given Unix millisecond, working for at most five seconds.
 func (c *Cluster) retain(before int64) {
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 	defer cancel()
@@ -371,6 +373,6 @@ func (c *Cluster) retain(before int64) {
 		c.o.Logger.Info("old instances were removed", "processInstances", removed, "endedBefore", time.UnixMilli(before).UTC())
 	}
 	if err != nil && ctx.Err() == nil {
-		c.o.Logger.Warn("old instances could not be removed", "error", err)
+		c.o.Logger.Warn("cannot remove old instances", "error", err)
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// courier carries one partition's messages to the others and brings the confirmations back. Its list is as long as the
-// partition's outbox, which the limiter bounds with the commands that fill it.
+// outboxRelay delivers one partition's inter-partition messages and returns the acknowledgments to it. Its queue grows
+// with the outbox, which admission control bounds.
 type courier struct {
 	c    *Cluster
 	from int32
@@ -19,15 +19,15 @@ type courier struct {
 	list   []func()
 	wake   chan struct{}
 	closed bool
-	far    map[int32][]state.Outgoing // for partitions of other nodes; there while somebody carries them
-	again  bool                       // the outbox will be looked through once more
+	far    map[int32][]state.Outgoing // queues for remote partitions; a key exists while its sender runs
+	again  bool                       // whether a rescan of the outbox is pending
 }
 
 func newCourier(c *Cluster, from int32) *courier {
 	return &courier{c: c, from: from, wake: make(chan struct{}, 1), far: map[int32][]state.Outgoing{}}
 }
 
-// outgoing takes messages that are durable in the partition's outbox.
+// send queues committed outbox messages for delivery. It does not block.
 func (k *courier) outgoing(messages []state.Outgoing) {
 	for _, m := range messages {
 		k.add(func() { k.deliver(m) })
@@ -44,8 +44,8 @@ func (k *courier) add(errand func()) {
 	}
 }
 
-// deliver gives a message to its partition, or back to the sender when there is none of that number. What fails is delivered again after the next
-// start, or soon where the partition may be on another node then: it is in the outbox.
+// deliver submits a message to its target partition, or returns it to the sender if the target does not exist. An
+// undelivered message stays in the outbox until a retry or a restart.
 func (k *courier) deliver(m state.Outgoing) {
 	if m.To < 1 || int(m.To) > len(k.c.partitions) {
 		k.answer(&engine.Acknowledge{To: m.To, Seq: m.Seq, Returned: m.Payload})
@@ -64,13 +64,12 @@ func (k *courier) deliver(m state.Outgoing) {
 		k.add(func() { k.answer(&engine.Acknowledge{To: m.To, Seq: m.Seq}) })
 	})
 	if err != nil {
-		k.c.o.Logger.Debug("message between partitions waits", "from", k.from, "to", m.To, "error", err)
+		k.c.o.Logger.Debug("inter-partition message delayed", "from", k.from, "to", m.To, "error", err)
 		k.retry()
 	}
 }
 
-// forward takes a message for a partition of another node. One goroutine for each such partition carries what has gathered, so that they arrive
-// in order.
+// forward queues a message for a remote partition. One goroutine per target preserves the order.
 func (k *courier) forward(m state.Outgoing) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -81,6 +80,7 @@ func (k *courier) forward(m state.Outgoing) {
 	}
 }
 
+// drainRemote sends the messages queued for a remote partition until none are left or a request fails.
 func (k *courier) carry(ctx context.Context, to int32) {
 	for {
 		k.mu.Lock()
@@ -97,9 +97,9 @@ func (k *courier) carry(ctx context.Context, to int32) {
 		err := k.c.nodes.carry(ctx, to, letters{From: k.from, Messages: portion})
 		cancel()
 		if err != nil {
-			k.c.o.Logger.Debug("messages between partitions wait", "from", k.from, "to", to, "error", err)
+			k.c.o.Logger.Debug("inter-partition messages delayed", "from", k.from, "to", to, "error", err)
 			k.mu.Lock()
-			delete(k.far, to) // those behind them would arrive before them
+			delete(k.far, to) // later messages must not overtake the failed ones
 			k.mu.Unlock()
 			k.retry()
 			return
@@ -110,13 +110,13 @@ func (k *courier) carry(ctx context.Context, to int32) {
 	}
 }
 
-// What is carried to another node at once, but for a message that is larger by itself.
+// Limits of one deliveryRequest. A larger message is sent alone.
 const (
 	carriedBytes    = 4 << 20
 	carriedMessages = 1000
 )
 
-// fitting is how many of the first messages are carried at once.
+// deliverySize returns how many leading messages of list fit into one deliveryRequest.
 func fitting(list []state.Outgoing) int {
 	bytes := 0
 	for i, m := range list {
@@ -127,7 +127,8 @@ func fitting(list []state.Outgoing) int {
 	return len(list)
 }
 
-// retry looks through the outbox once more after a pause, where partitions move between nodes: what was taken twice counts once.
+// retry schedules redelivery of the whole outbox; receivers ignore duplicates. It does nothing on a single node, where
+// partitions never move.
 func (k *courier) retry() {
 	if k.c.nodes == nil {
 		return
@@ -146,13 +147,13 @@ func (k *courier) retry() {
 		k.again = false
 		k.mu.Unlock()
 		if k.c.partitions[k.from-1].here.Load() != nil {
-			_ = k.c.journal.View(k.from, func(tx *state.Tx) { k.outgoing(tx.Outbox.Pending()) }) // a store that fails says so elsewhere
+			_ = k.c.journal.View(k.from, func(tx *state.Tx) { k.outgoing(tx.Outbox.Pending()) }) // Err reports failures
 		}
 	})
 }
 
 func (k *courier) answer(c *engine.Acknowledge) {
-	if from := k.c.partitions[k.from-1].here.Load(); from != nil { // else who decides for it now asks again
+	if from := k.c.partitions[k.from-1].here.Load(); from != nil { // otherwise the new leader resends
 		_ = from.Send(c, func(any, error) {})
 	}
 }

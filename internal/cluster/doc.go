@@ -1,15 +1,34 @@
-// Package cluster is a node as one thing: its journal, its read model and its partitions, and who speaks to whom.
+// Package cluster assembles a node from its journal, read model and partitions, and routes commands between them.
 //
-// A command is routed to the partition that owns what it is about: by the upper bits of its key, by the hash of its
-// correlation key, round robin for new instances, partition 1 for deployments and signals. Messages between
-// partitions are carried by couriers (courier.go), long polls for jobs wait here (poll.go), and a search first waits
-// until the read model has everything that was acknowledged before the search came (Visible).
+// [Cluster.Execute] is the entry point for all commands. It selects a partition by the upper bits of a key, by the hash
+// of a correlation key, or round-robin for new instances. Partition 1 handles deployments and signals.
 //
-// A data folder has two halves, the journal and the read model, which belong together. Opening compares whose they are and how far each has
-// come (stores.go), builds the read model again where the log has forgotten what it lacks (rebuild.go), and refuses what does not fit. A
-// backup copies both so that they do (backup.go). When the disk fills, new work is refused before work under way (room.go).
+// # Components
 //
-// Invariants:
-//   - A message between partitions is sent again until it is confirmed; that it has its effect once is the engine's part.
-//   - Nothing here waits for a partition while a partition waits for it: partitions hand over and go on.
+//   - partitionHandle executes commands on a partition's leader, local or remote.
+//   - jobPoller activates jobs across partitions and parks long polls in a pollRegistry.
+//   - outboxRelay delivers the inter-partition messages of one partition.
+//   - housekeeper trims the journal and deletes expired history and documents.
+//   - snapshotter copies the stores for backups.
+//   - raftNode replicates the journal in a multi-node cluster.
+//
+// On startup, stores.go verifies that the journal and the read model belong together, and rebuild.go rebuilds the read
+// model if it lacks batches that were trimmed.
+//
+// # Example
+//
+// A cluster has three partitions, and a worker is long-polling for jobs of type "charge".
+//
+//   - A client deploys a process. Partition 1 stores it and puts two messages in its outbox. Its outboxRelay delivers
+//     them to partitions 2 and 3 and returns their acknowledgments.
+//   - The client creates an instance, and round-robin selects partition 2. The instance creates a "charge" job, so the
+//     partition claims the parked poll from the jobPoller and activates the job in the same batch.
+//   - The worker completes the job. The job key routes the command to partition 2.
+//   - The client searches for the instance. [Cluster.WaitVisible] first waits until the read model has reached each
+//     partition's position, so the result includes the completion.
+//
+// # Invariants
+//
+//   - Inter-partition messages are delivered at least once. The engine discards duplicates.
+//   - Callbacks from a partition never wait for a partition, which rules out deadlocks between partitions.
 package cluster

@@ -16,13 +16,14 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
-// documentsFolder lies in the data folder.
+// documentsDir is the subdirectory of the data directory that holds the built-in document store.
 const documentsFolder = "documents"
 
-// documentsInMemory is what all documents of a cluster in memory may have together, in bytes.
+// inMemoryDocumentBytes limits the total size of the documents of an in-memory cluster.
 const documentsInMemory = 256 << 20
 
-// openDocuments opens the store of documents. Its file system is the machine's own: where the journal waits for space, a document is refused.
+// openDocuments opens the built-in document store. It bypasses the disk monitor's file system, so uploads fail instead
+// of blocking on a full disk.
 func (c *Cluster) openDocuments(files vfs.FS) (err error) {
 	o := document.Options{FS: files, Dir: filepath.Join(c.o.Dir, documentsFolder), Now: c.Now, Full: c.Full, Replicated: c.nodes != nil}
 	switch {
@@ -36,10 +37,10 @@ func (c *Cluster) openDocuments(files vfs.FS) (err error) {
 	return err
 }
 
-// OwnDocuments is the name of the store that every cluster has. Clients know it as that of a cluster to which nobody has told another.
+// LocalDocumentStore is the name of the built-in document store.
 const OwnDocuments = "local"
 
-// storeName is a store's name as it is compared: settings come from places that know no capitals and no dashes.
+// storeName normalizes a store name, because environment variables preserve neither case nor dashes.
 func storeName(name string) string {
 	name = strings.ToLower(strings.ReplaceAll(name, "-", ""))
 	if name == "inmemory" { // Camunda 8's default store ID is an alias of the built-in store
@@ -48,7 +49,7 @@ func storeName(name string) string {
 	return name
 }
 
-// openBuckets opens the stores of documents that lie elsewhere, and sees to it that there is the one which is meant when none is named.
+// openBuckets opens the external document stores and verifies that the default store exists.
 func (c *Cluster) openBuckets() error {
 	c.buckets = map[string]document.Remote{storeName(OwnDocuments): nil}
 	for name, o := range c.o.DocumentStores {
@@ -65,12 +66,12 @@ func (c *Cluster) openBuckets() error {
 	c.o.DocumentStore = cmp.Or(c.o.DocumentStore, OwnDocuments)
 	if _, there := c.DocumentsIn(""); !there {
 		names, _ := c.DocumentStores()
-		return fmt.Errorf("expected as the default document store one of %s, found '%s'", strings.Join(names, ", "), c.o.DocumentStore)
+		return fmt.Errorf("expected the default document store to be one of %s, found '%s'", strings.Join(names, ", "), c.o.DocumentStore)
 	}
 	return nil
 }
 
-// tryBuckets says in the log what is wrong with a store, so that it is known before somebody needs it. It may be right a moment later, so it stops nothing.
+// probeBuckets logs a warning for each unavailable store. The outage may be temporary, so startup continues.
 func (c *Cluster) tryBuckets() {
 	ctx, cancel := c.untilStop(context.Background())
 	defer cancel()
@@ -79,30 +80,30 @@ func (c *Cluster) tryBuckets() {
 			continue
 		}
 		if err := store.Ping(ctx); err != nil && ctx.Err() == nil {
-			c.o.Logger.Warn("a store of documents does not work; what is asked of it fails until it does", "store", name, "error", err)
+			c.o.Logger.Warn("document store is unavailable", "store", name, "error", err)
 		}
 	}
 }
 
-// Documents are the files that variables refer to, as far as they are in one store. All nodes have the same. Errors are those of package document, or an
-// *engine.Rejection where the nodes cannot agree.
+// Documents accesses one document store, consistently across nodes. Its methods return the errors of package document,
+// or an *engine.Rejection without a quorum.
 type Documents struct {
-	Name   string // as it was asked for
+	Name   string // store name as requested
 	c      *Cluster
-	bucket document.Remote // nil: the cluster's own, in its folder
+	bucket document.Remote // nil for the built-in store
 }
 
-// Documents gives access to the files that the cluster itself keeps.
+// Documents returns the built-in document store.
 func (c *Cluster) Documents() Documents { return Documents{Name: OwnDocuments, c: c} }
 
-// DocumentsIn gives access to the files in a store; empty stands for the default. It tells whether there is such a store.
+// DocumentsIn returns the named store and whether it exists. An empty name selects the default store.
 func (c *Cluster) DocumentsIn(name string) (Documents, bool) {
 	name = cmp.Or(name, c.o.DocumentStore)
 	store, there := c.buckets[storeName(name)]
 	return Documents{Name: name, c: c, bucket: store}, there
 }
 
-// DocumentStores names the stores of documents that there are, and the one that is meant where none is named.
+// DocumentStores returns the sorted names of all document stores and the name of the default store.
 func (c *Cluster) DocumentStores() (names []string, standard string) {
 	for name := range c.buckets {
 		if name == storeName(OwnDocuments) {
@@ -114,13 +115,13 @@ func (c *Cluster) DocumentStores() (names []string, standard string) {
 	return names, c.o.DocumentStore
 }
 
-// Take writes a content to the disk of this node. An error of the content's reader comes back as it is.
+// NewDraft writes content to a temporary local file. Read errors are returned unwrapped.
 func (d Documents) Take(content io.Reader) (*document.Draft, error) {
 	return d.c.documents.NewDraft(content)
 }
 
-// Keep makes a document of a draft and ends that. Size and hash are the draft's, whatever about says. When it returns, the document is safe: in its bucket, or on
-// the disk, and on those of most nodes where there are several.
+// Commit durably stores a draft as a document, on a quorum if the store is replicated, and consumes the draft. The
+// draft's size and hash override those in metadata.
 func (d Documents) Keep(ctx context.Context, draft *document.Draft, about document.Document) (*document.Document, error) {
 	switch {
 	case d.bucket != nil:
@@ -131,7 +132,7 @@ func (d Documents) Keep(ctx context.Context, draft *document.Draft, about docume
 	return draft.Commit(about)
 }
 
-// Open finds a document. What was opened can be read to its end, even when the document is deleted meanwhile.
+// Open opens a document. The file stays readable if the document is deleted.
 func (d Documents) Open(ctx context.Context, id string) (*document.File, error) {
 	switch {
 	case d.bucket != nil:
@@ -142,7 +143,7 @@ func (d Documents) Open(ctx context.Context, id string) (*document.File, error) 
 	return d.c.documents.Open(id)
 }
 
-// Delete removes a document. From then on no node finds it.
+// Delete removes a document on all nodes.
 func (d Documents) Delete(ctx context.Context, id string) error {
 	switch {
 	case d.bucket != nil:
@@ -153,15 +154,15 @@ func (d Documents) Delete(ctx context.Context, id string) error {
 	return d.c.documents.Delete(id)
 }
 
-// Links tells whether the store makes links. The cluster's own does not: its files are reached through the API only.
+// SupportsLinks reports whether Link may be called. The built-in store does not support links.
 func (d Documents) Links() bool { return d.bucket != nil }
 
-// Link makes an address at which anybody can get a document for a while.
+// Link returns a presigned download URL and its expiry time.
 func (d Documents) Link(ctx context.Context, of *document.Document, life time.Duration) (address string, until time.Time, err error) {
 	return d.bucket.Link(ctx, of, life)
 }
 
-// Now is the cluster's time, pinned or the machine's, in Unix milliseconds.
+// Now returns the cluster time in Unix milliseconds: the pinned time, if any, or else the system time.
 func (c *Cluster) Now() int64 {
 	now := c.o.Now()
 	_ = c.journal.View(1, func(tx *state.Tx) {

@@ -12,29 +12,29 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// ErrStopped is what every command gets once the cluster is closed.
+// ErrStopped is returned for commands submitted after Close.
 var ErrStopped = partition.ErrStopped
 
-// GlobalListeners are the task listeners that belong to no model, in the order of their ids.
+// GlobalListeners returns the global task listeners ordered by id.
 func (c *Cluster) GlobalListeners() (all []*state.GlobalListener, err error) {
 	err = c.journal.View(1, func(tx *state.Tx) { all = tx.AllGlobalListeners() })
 	return all, err
 }
 
-// Several tells whether the cluster has several nodes, and whether this one decides for the first partition.
+// Role reports whether the cluster is replicated and whether this node leads partition 1.
 func (c *Cluster) Several() (several, first bool) {
 	return c.nodes != nil, c.partitions[0].here.Load() != nil
 }
 
-// BatchSearches are the batch operations of which not all items are known.
+// BatchSearches returns the batch operations that are still collecting their items.
 func (c *Cluster) BatchSearches() (all []batchop.PendingSearch, err error) {
 	err = c.journal.View(1, func(tx *state.Tx) { all = batchop.PendingSearches(tx) })
 	return all, err
 }
 
-// Execute is the way in for every command, whoever gives it and by whatever protocol: the table of commands says which partition it
-// belongs to and what it is about, and the rules of internal/auth/identity who may give it. It waits for the answer, whose type stands with the
-// command. A refusal is an *engine.Rejection; when ctx ends first the command may still be executed.
+// Execute routes a command to its partition, which authorizes and executes it, and returns the response. Each command
+// documents its response type. Rejections are returned as *engine.Rejection. If ctx ends first, the command may still
+// be executed.
 func (c *Cluster) Execute(ctx context.Context, who identity.Principal, cmd engine.Command) (answer any, err error) {
 	caller := engine.Caller{Principal: who, Access: c.Access(who)}
 	switch route := commands.TraitsOf(cmd).Route; route.To {
@@ -57,7 +57,7 @@ func (c *Cluster) Execute(ctx context.Context, who identity.Principal, cmd engin
 			return c.activateJobs(ctx, caller, jobs)
 		}
 	}
-	return nil, fmt.Errorf("%T is a command for one partition only, which the cluster sends itself", cmd)
+	return nil, fmt.Errorf("%T is an internal command and cannot be routed", cmd)
 }
 
 // executeOnAll executes a command on every partition. If the command moved the clock, executeOnAll then waits until
@@ -85,12 +85,12 @@ func hasTimerBacklog(response any) bool {
 	return ok && ticked.HasBacklog
 }
 
-// inTurn is the next partition in a round of all.
+// nextPartition selects a partition round-robin.
 func (c *Cluster) inTurn() *seat {
 	return c.partitions[int(c.next.Add(1)-1)%len(c.partitions)]
 }
 
-// owner is the partition that made a key; there may be none of that number.
+// partitionForKey returns the partition that generated key, or a NotFound rejection.
 func (c *Cluster) owner(key int64) (*seat, error) {
 	n := engine.PartitionOf(key)
 	if n < 1 || int(n) > len(c.partitions) {

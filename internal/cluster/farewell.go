@@ -10,10 +10,10 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster/consensus"
 )
 
-// farewell bounds how long a node that stops waits for others to take over what it leads and decides.
+// shutdownTimeout limits how long a stopping node waits for leadership transfers.
 const farewell = 5 * time.Second
 
-// leave gives away what this node decides and leads, and ends its part in the log.
+// shutdown transfers Raft and partition leadership to other nodes and stops replication.
 func (n *nodes) leave() error {
 	log := n.log.Load()
 	if log == nil {
@@ -24,16 +24,16 @@ func (n *nodes) leave() error {
 		defer cancel()
 		others := n.sayGoodbye(ctx)
 		if ctx.Err() != nil && n.decides() {
-			n.c.o.Logger.Warn("This node stops although others have not taken over all that it decides for: they do so once it is silent.", "waited", farewell)
+			n.c.o.Logger.Warn("stopping before all partitions were transferred; the rest will fail over", "waited", farewell)
 		}
 		n.endPartitions(log)
 		n.ended.Store(true)
-		if !others { // the last batches of those that stop too need this node, as most have to have them
+		if !others { // other stopping nodes need this one for the quorum of their last batches
 			n.await(ctx, func() bool {
 				return !slices.ContainsFunc(n.members(ctx), func(h hello) bool { return h.Stopping && !h.Ended })
 			})
 		}
-		for others && n.finding.Load() > 0 && ctx.Err() == nil { // what was refused here goes to who decides now
+		for others && n.finding.Load() > 0 && ctx.Err() == nil { // finish forwarding commands to the new leaders
 			n.await(ctx, func() bool { return n.finding.Load() == 0 })
 		}
 	}
@@ -42,7 +42,8 @@ func (n *nodes) leave() error {
 	return errors.Join(log.Close(), n.peer.Close())
 }
 
-// sayGoodbye lets others take over before this node falls silent, and tells whether they do. Where none of them stays there is nobody to wait for.
+// transferPartitions requests that this node's partitions move to other nodes and reports whether they did. It gives up
+// if all nodes are stopping.
 func (n *nodes) sayGoodbye(ctx context.Context) bool {
 	for first := true; first || n.decides() && ctx.Err() == nil; first = false {
 		leader := n.stayingLeader(ctx)
@@ -50,15 +51,17 @@ func (n *nodes) sayGoodbye(ctx context.Context) bool {
 			return false
 		}
 		if _, err := n.peer.Call(ctx, n.address(leader), callLeave, nil); err != nil {
-			<-time.After(20 * time.Millisecond) // it leads no longer, or does not know yet that it does
+			<-time.After(20 * time.Millisecond) // the leader is changing
 			continue
 		}
-		n.await(ctx, func() bool { return !n.decides() }) // else once more: the leader may be another by now, or have heard a greeting that this node sent before
+		// On timeout, retry: the leader may have changed or acted on an older status.
+		n.await(ctx, func() bool { return !n.decides() })
 	}
 	return !n.decides()
 }
 
-// stayingLeader waits until a node leads that is not about to stop itself, as such a one gives nothing to others any more; 0: none will.
+// awaitStableLeader returns a Raft leader that is not stopping, transferring leadership if necessary. It returns 0 if
+// there is no candidate.
 func (n *nodes) stayingLeader(ctx context.Context) uint64 {
 	log := n.log.Load()
 	for ctx.Err() == nil {
@@ -74,14 +77,15 @@ func (n *nodes) stayingLeader(ctx context.Context) uint64 {
 			if next == 0 {
 				return 0
 			}
-			log.TransferLeadership(next) // which may come to nothing: then once more
+			log.TransferLeadership(next) // retried by the loop if it fails
 		}
 		n.await(ctx, func() bool { now := log.Status().Leader; return now != 0 && now != s.Leader })
 	}
 	return 0
 }
 
-// staying are the other voters that answer and are not about to stop. They are asked each time: one that has said goodbye may be back.
+// remainingVoters returns the other voters that are reachable and not stopping. It is not cached, because nodes may
+// restart.
 func (n *nodes) staying(ctx context.Context) (all []uint64) {
 	voters := n.log.Load().Status().Members.GetVoters()
 	for _, h := range n.members(ctx) {
@@ -92,7 +96,7 @@ func (n *nodes) staying(ctx context.Context) (all []uint64) {
 	return all
 }
 
-// members are the others that answer.
+// peerStatuses returns the status of every other reachable node.
 func (n *nodes) members(ctx context.Context) (all []hello) {
 	ctx, cancel := context.WithTimeout(ctx, n.o.Patience)
 	defer cancel()
@@ -111,7 +115,7 @@ func (n *nodes) members(ctx context.Context) (all []hello) {
 	return all
 }
 
-// successor is the one of some voters that has most of the log.
+// successor returns the responsive candidate with the longest log, or 0.
 func (n *nodes) successor(s consensus.Status, among []uint64) (next uint64) {
 	var most uint64
 	for _, o := range s.Others {
@@ -122,7 +126,7 @@ func (n *nodes) successor(s consensus.Status, among []uint64) (next uint64) {
 	return next
 }
 
-// await waits for something, but not for longer than others have patience.
+// await polls until condition holds, for at most the failure timeout.
 func (n *nodes) await(ctx context.Context, so func() bool) {
 	ctx, cancel := context.WithTimeout(ctx, n.o.Patience)
 	defer cancel()
@@ -135,18 +139,18 @@ func (n *nodes) await(ctx context.Context, so func() bool) {
 	}
 }
 
-// decides tells whether this node still decides for a partition.
+// leadsAnyPartition reports whether this node is the leader of a partition.
 func (n *nodes) decides() bool {
 	return slices.ContainsFunc(n.c.partitions, func(s *seat) bool { return s.here.Load() != nil && n.c.journal.Owner(s.number).Node == n.id })
 }
 
-// endPartitions ends those that are here, while this node still hears from the log what counts of the last batches: so everybody who asked is told what
-// became of his command, or that it was not executed, and asks the new owner. Without a leader nothing is heard any more.
+// closePartitions closes the local partitions while Raft still runs, so that callers learn the outcome of their
+// commands. It stops waiting if there is no Raft leader.
 func (n *nodes) endPartitions(log *consensus.Consensus) {
 	var ending sync.WaitGroup
 	for _, s := range n.c.partitions {
 		if p := s.here.Load(); p != nil {
-			ending.Go(func() { _ = p.Close() }) // close asks each once more, and hears of a failure then
+			ending.Go(func() { _ = p.Close() }) // Cluster.close reports the error
 		}
 	}
 	done := make(chan struct{})

@@ -7,14 +7,13 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// level is the newest form of what nodes share that this program reads and writes: the fields of stored values and records, the kinds of entries
-// and calls. A program that adds to them has the next one, and writes what is new only where Cluster.Level has reached it: then all nodes know it,
-// and none loses it as it writes a value back. So nodes can be upgraded one after the other.
+// level is the newest feature level of replicated data and RPCs that this build supports. A release that extends them
+// increments level and writes the additions only once Cluster.Level has reached it, which permits rolling upgrades.
 const level = 1
 
 const levelRow = "level"
 
-// Level is what all nodes know; one node by itself knows what this program does.
+// Level returns the feature level that all nodes support.
 func (c *Cluster) Level() int32 {
 	if c.nodes == nil {
 		return level
@@ -24,15 +23,15 @@ func (c *Cluster) Level() int32 {
 	return c.nodes.level
 }
 
-// checkLevel refuses to take part with a program that does not know what the others write by now.
+// checkLevel returns an error if this build is too old for the cluster's feature level.
 func (n *nodes) checkLevel() error {
 	if now := n.c.Level(); now > level {
-		return fmt.Errorf("the nodes of this cluster write in form %d, and this program knows forms up to %d: start this node with a version as new as theirs", now, level)
+		return fmt.Errorf("the cluster uses feature level %d, but this version supports only up to %d: upgrade this node", now, level)
 	}
 	return nil
 }
 
-// raise writes down what all nodes know, once they do. It is for the leader.
+// raiseLevel proposes a higher feature level once all nodes support it. Only the Raft leader calls it.
 func (n *nodes) raise() {
 	least := int32(level)
 	for _, node := range n.all() {
@@ -40,11 +39,11 @@ func (n *nodes) raise() {
 	}
 	if least > n.c.Level() {
 		p := journal.Proposal{Kind: journal.KindRow, Name: levelRow, Payload: strconv.AppendInt(nil, int64(least), 10)}
-		_ = n.Propose(p.Encode()) // else at the next look
+		_ = n.Propose(p.Encode()) // retried on the next call
 	}
 }
 
-// readLevel reads what was written down.
+// readLevel returns the stored feature level.
 func (n *nodes) readLevel() (now int32, err error) {
 	err = n.c.journal.Rows(levelRow, func(_ string, value []byte) {
 		if l, err := strconv.ParseInt(string(value), 10, 32); err == nil {

@@ -11,8 +11,8 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// Collector shows the cluster to Prometheus. Labels are partition numbers, element types and other words of which there are few, so their number
-// is bounded. Where a Zeebe broker has a metric of the same meaning, name and labels are Zeebe's, and dashboards made for one go on working.
+// Collector exports the cluster's Prometheus metrics. All labels have bounded cardinality. Metrics that also exist in
+// Zeebe use its names and labels, so existing dashboards work.
 type Collector struct{ c *Cluster }
 
 // Collector returns the cluster's metrics.
@@ -23,30 +23,30 @@ func desc(name, help string, labels ...string) *prometheus.Desc {
 }
 
 var (
-	role      = desc("atomix_role", "3 where this node decides for the partition, 1 where it follows.", "partition", "partitionGroupName")
-	processed = desc("zeebe_stream_processor_records_total", "Commands that the engine decided (processed), and records that came of them (written).", "partition", "action")
-	elements  = desc("zeebe_element_instance_events_total", "What happened to elements of process instances, and to these (PROCESS).", "partition", "type", "action")
-	jobs      = desc("zeebe_job_events_total", "What happened to jobs.", "partition", "action")
-	incidents = desc("zeebe_incident_events_total", "Incidents that came up (created) and that are over (resolved).", "partition", "action")
-	received  = desc("zeebe_received_request_count_total", "Commands that came from outside, the refused ones among them.", "partition")
-	latency   = desc("zeebe_stream_processor_latency", "How long commands waited until the engine took them, in seconds.", "partition")
+	role      = desc("atomix_role", "3 if this node leads the partition, 1 if it is a follower.", "partition", "partitionGroupName")
+	processed = desc("zeebe_stream_processor_records_total", "Commands processed and records written.", "partition", "action")
+	elements  = desc("zeebe_element_instance_events_total", "Lifecycle events of element and process instances.", "partition", "type", "action")
+	jobs      = desc("zeebe_job_events_total", "Lifecycle events of jobs.", "partition", "action")
+	incidents = desc("zeebe_incident_events_total", "Incidents created and resolved.", "partition", "action")
+	received  = desc("zeebe_received_request_count_total", "Client commands received, including dropped ones.", "partition")
+	latency   = desc("zeebe_stream_processor_latency", "Time that commands spent queued, in seconds.", "partition")
 	batches   = desc("tutti_batches_total", "Batches of commands, each one durable write.", "partition")
-	refused   = desc("zeebe_dropped_request_count_total", "Commands refused because of load, before anything was written.", "partition")
+	refused   = desc("zeebe_dropped_request_count_total", "Commands dropped by backpressure.", "partition")
 	rejected  = desc("tutti_rejections_total", "Commands that the engine rejected.", "partition")
 	stopped   = desc("tutti_stopped_instances_total", "Process instances that were stopped because the engine failed on them; the log names them.", "partition")
-	aside     = desc("tutti_set_aside_total", "Messages between partitions and other things that the engine could not handle and keeps; the log names them.", "partition")
-	exported  = desc("zeebe_exporter_events_total", "Records given to the read model.", "partition", "action")
+	aside     = desc("tutti_set_aside_total", "Dead letters, such as inter-partition messages that could not be processed; the log names them.", "partition")
+	exported  = desc("zeebe_exporter_events_total", "Records sent to the read model.", "partition", "action")
 	position  = desc("zeebe_log_appender_last_committed_position", "Position of the last durable batch.", "partition")
-	inflight  = desc("zeebe_backpressure_inflight_requests_count", "Commands inside the partition.", "partition")
-	allowed   = desc("zeebe_backpressure_requests_limit", "Commands the limiter lets in at present.", "partition")
+	inflight  = desc("zeebe_backpressure_inflight_requests_count", "Commands in flight.", "partition")
+	allowed   = desc("zeebe_backpressure_requests_limit", "Current limit on commands in flight.", "partition")
 	healthy   = desc("zeebe_health", "1 while the partition works, 0 when it has stopped.", "partition")
-	instances = desc("tutti_process_instances", "Process instances that there are: active ones, those held up by an incident, and finished ones until they are removed. Each node shows those of all partitions.", "state")
+	instances = desc("tutti_process_instances", "Stored process instances by state. Every node reports all partitions.", "state")
 	lag       = desc("tutti_read_model_lag_seconds", "Age of the oldest durable batch that searches do not see yet.")
 	pending   = desc("tutti_read_model_pending_bytes", "Records that wait to be projected, in bytes.")
-	commanded = desc("tutti_node_leads_log", "1 while this node leads the log that the nodes share.")
-	majority  = desc("tutti_node_has_majority", "1 while enough nodes reach each other to decide anything.")
-	behind    = desc("tutti_node_log_behind_entries", "Entries of the shared log that this node's state lacks, as far as it knows.")
-	diskFree  = desc("tutti_data_disk_free_bytes", "Space that the disk of the data folder has left.")
+	commanded = desc("tutti_node_leads_log", "1 while this node is the Raft leader.")
+	majority  = desc("tutti_node_has_majority", "1 while the cluster has a quorum.")
+	behind    = desc("tutti_node_log_behind_entries", "Committed Raft entries that this node has not applied.")
+	diskFree  = desc("tutti_data_disk_free_bytes", "Free disk space in the data directory.")
 	diskUsed  = desc("tutti_journal_disk_bytes", "Size of state and log on disk.")
 )
 
@@ -67,7 +67,7 @@ func (k Collector) Collect(ch chan<- prometheus.Metric) {
 	}
 	for _, seat := range k.c.partitions {
 		p := seat.here.Load()
-		if p == nil { // another node shows the rest
+		if p == nil { // the leader exports the other metrics
 			gauge(role, follower, strconv.Itoa(int(seat.number)), partitionGroup)
 			continue
 		}
@@ -112,13 +112,13 @@ func (k Collector) Collect(ch chan<- prometheus.Metric) {
 	}
 }
 
-// The roles of a node in a partition, as dashboards know them, and the group that they know all partitions by.
+// Values and group label of atomix_role, as Zeebe dashboards expect them.
 const (
 	follower, leader = 1, 3
 	partitionGroup   = "raft-partition"
 )
 
-// happened shows what the engine did. Elements of types that never occurred are left out.
+// collectEvents exports the engine's event counters, omitting element types that never occurred.
 func happened(count func(*prometheus.Desc, int64, ...string), h engine.Counts, partition string) {
 	for t, actions := range h.Elements {
 		if actions == [len(engine.ElementActions)]int64{} && bpmn.ElementType(t) != bpmn.ProcessType {
@@ -136,7 +136,7 @@ func happened(count func(*prometheus.Desc, int64, ...string), h engine.Counts, p
 	}
 }
 
-// waits makes a histogram, whose buckets hold those before them too.
+// latencyHistogram converts queue latencies to a cumulative Prometheus histogram.
 func waits(w partition.Waits, number string) prometheus.Metric {
 	buckets, sum := map[float64]uint64{}, uint64(0)
 	for i, bound := range partition.WaitBounds {
@@ -146,7 +146,7 @@ func waits(w partition.Waits, number string) prometheus.Metric {
 	return prometheus.MustNewConstHistogram(latency, uint64(w.Count), w.Total.Seconds(), buckets, number)
 }
 
-// collect shows this node's part in the log.
+// collect exports the Raft metrics.
 func (n *nodes) collect(gauge func(*prometheus.Desc, float64, ...string)) {
 	s := n.log.Load().Status()
 	truth := func(is bool) float64 {

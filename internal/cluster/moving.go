@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-// moving bounds how long a partition is waited for that is to move.
+// moveTimeout limits how long MovePartition waits.
 const moving = 10 * time.Second
 
-// Move lets another node decide for a partition, and returns when it does. It stays there until
-// nodes come or go: then the leader spreads partitions evenly again.
+// MovePartition makes node the leader of partition and waits for the transfer. The assignment lasts until a node joins
+// or leaves, which triggers rebalancing.
 func (c *Cluster) Move(ctx context.Context, partition, node int32) error {
 	if c.nodes == nil {
 		return ErrNotSeveral
@@ -34,8 +34,8 @@ func (c *Cluster) Move(ctx context.Context, partition, node int32) error {
 	defer cancel()
 	before := c.journal.Owner(partition)
 	for owner := before; owner.Node != to.ID; owner = c.journal.Owner(partition) {
-		if owner.Epoch != before.Epoch { // to ask again and again would only make it go to and fro
-			return fmt.Errorf("partition %d went to another node meanwhile, as nodes come and go: look where it is, and try again", partition)
+		if owner.Epoch != before.Epoch { // retrying would compete with the rebalancer
+			return fmt.Errorf("partition %d was concurrently moved to another node: check the topology and try again", partition)
 		}
 		c.nodes.give(partition, to.ID)
 		select {
@@ -47,7 +47,7 @@ func (c *Cluster) Move(ctx context.Context, partition, node int32) error {
 	return nil
 }
 
-// takesMore says why the leader would take a partition away from a node at once; nil: it would not.
+// checkEligible returns an error if node cannot currently lead a partition.
 func (n *nodes) takesMore(ctx context.Context, node Node) error {
 	there := n.hello()
 	if node.ID != n.id {
@@ -55,18 +55,18 @@ func (n *nodes) takesMore(ctx context.Context, node Node) error {
 		defer cancel()
 		var err error
 		if there, err = n.greet(soon, n.address(node.ID)); err != nil || there.Node != node.ID {
-			return errors.New("it is silent")
+			return errors.New("it is unreachable")
 		}
 	}
 	others := n.hear(ctx)
 	at := slices.IndexFunc(others, func(h heard) bool { return h.Node == node.ID })
 	switch {
 	case there.Stopping:
-		return errors.New("it is about to stop")
+		return errors.New("it is shutting down")
 	case there.Full:
 		return errors.New("its disk is nearly full")
 	case at >= 0 && others[at].Silent:
-		return errors.New("the node that leads does not hear it")
+		return errors.New("the Raft leader cannot reach it")
 	case at >= 0 && others[at].Behind > caughtUp:
 		return fmt.Errorf("it lacks %d entries of the log: try again when it has caught up", others[at].Behind)
 	}

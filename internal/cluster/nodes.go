@@ -27,28 +27,28 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
-// Several says how the nodes of a cluster find each other.
+// ReplicationOptions configures a node of a multi-node cluster.
 type Several struct {
-	Nodes    []string                     // the addresses of all nodes at the first start, this one among them
-	Self     string                       // this node's, as the others reach it
-	Listen   func() (net.Listener, error) // where it listens for the others
-	Secret   []byte                       // what only nodes of the cluster know; none: they are on one machine
-	Patience time.Duration                // after which a silent node loses its work; 0: 500 ms
-	Keep     uint64                       // bytes of the log that stay for nodes that were away, so that they need no copy of all data; 0: 256 MiB at least
-	Quit     <-chan struct{}              // closed: opening does not wait any longer for the others; nil: it waits
+	Nodes    []string                     // addresses of the initial members, including this node
+	Self     string                       // advertised address of this node
+	Listen   func() (net.Listener, error) // opens the listener for peer connections
+	Secret   []byte                       // shared secret; may be empty if all nodes are on one host
+	Patience time.Duration                // time until an unresponsive node fails over; 0 means 500 ms
+	Keep     uint64                       // log kept for lagging nodes; 0 means at least 256 MiB
+	Quit     <-chan struct{}              // optional; closing it makes Open stop waiting for peers
 }
 
-// Node is a node of the cluster.
+// Node is a member of the cluster.
 type Node struct {
 	ID      uint64
-	Number  int32 // its place in the list of nodes, from 0; of one that is not in the list the first that is free behind it
+	Number  int32 // index in the initial member list, or the next free number for later members
 	Address string
-	API     string // where it serves the REST API
+	API     string // address of the REST API
 	Version string
-	Level   int32 // what it knows (level.go)
+	Level   int32 // highest supported feature level
 }
 
-// Fields visits the fields, but for the id, which is the row's name.
+// Fields encodes or decodes all fields except ID, which is part of the row key.
 func (n *Node) Fields(c *codec.Codec) {
 	c.Int32(&n.Number)
 	c.String(&n.Address)
@@ -57,53 +57,54 @@ func (n *Node) Fields(c *codec.Codec) {
 	c.Int32(&n.Level)
 }
 
-// nodeRows is how the names of the nodes' rows begin.
+// nodeRows is the key prefix of the membership rows.
 const nodeRows = "node/"
 
 func nodeRow(id uint64) string { return fmt.Sprintf("%s%016x", nodeRows, id) }
 
-// nodes is what a node has in common with the others, and how it speaks to them.
+// raftNode holds the Raft log, membership and peer transport of a replicated node.
 type nodes struct {
 	c    *Cluster
 	o    Several
 	id   uint64
 	peer *peer.Peer
-	log  atomic.Pointer[consensus.Consensus] // nil: the node does not take part yet
+	log  atomic.Pointer[consensus.Consensus] // nil until Raft has started
 
-	part context.Context // ends when the node takes part no longer
+	part context.Context // canceled when replication stops
 	left context.CancelFunc
 
-	finding atomic.Int64 // commands that look for who decides
-	ended   atomic.Bool  // it stops, and has answered all that its partitions were asked
+	finding atomic.Int64 // number of commands being routed to a partition leader
+	ended   atomic.Bool  // set during shutdown once the local partitions are closed
 
 	mu      sync.RWMutex
 	table   map[uint64]Node
-	met     map[uint64]string // where nodes answered, as long as the table does not know better
-	level   int32             // what all of them know
-	cluster string            // the id of all of them together
-	leaving map[uint64]uint64 // who asked to be spared, and in which term this node led then
+	met     map[uint64]string // discovered addresses; each overrides table until its row changes
+	level   int32             // feature level of the cluster
+	cluster string            // cluster id
+	leaving map[uint64]uint64 // Raft term in which each node requested draining
 
-	removed   atomic.Bool // the others did so, for good
-	misplaced atomic.Bool // another node answers at the address that this one is said to have
-	founds    bool        // it began the cluster
-	greeted   uint64      // the term whose leader knows that this node is here; belong's
-	spared    uint64      // the term whose leader knows that this node has no space for new work; belong's
-	warned    time.Time   // of clocks that differ; belong's
-	lost      bool        // it has said that too few nodes reach each other; belong's
+	removed   atomic.Bool // this node was permanently removed
+	misplaced atomic.Bool // another node responds at this node's advertised address
+	founds    bool        // this node bootstrapped the cluster
+	greeted   uint64      // last term in which this node announced itself; owned by membershipLoop
+	spared    uint64      // last term in which it reported low disk space; owned by membershipLoop
+	warned    time.Time   // last clock skew warning; owned by membershipLoop
+	lost      bool        // whether quorum loss was logged; owned by membershipLoop
 	standing  atomic.Pointer[standing]
-	since     atomic.Uint64 // the log had come so far when this node began to take part; 0: not known yet
-	numbering sync.Mutex    // held while a node gets its number
+	since     atomic.Uint64 // Raft index at startup; 0 until caught up
+	numbering sync.Mutex    // serializes the assignment of node numbers
 	come      progress
 	documents *sharedDocuments
 	reopen    chan struct{} // closed when the cluster must be opened again
 	again     sync.Once
-	old       atomic.Int64 // what ended before this may be forgotten, in Unix milliseconds
+	old       atomic.Int64 // history that ended before this Unix millisecond may be deleted
 }
 
-// nodeFile in the data folder has the node's id. It is made with the folder and never copied: answers from a former life would count for the new one.
+// nodeFile stores the node id in the data directory. Snapshots exclude it, so that a new node never inherits the votes
+// and acknowledgments of an old one.
 const nodeFile = "node"
 
-// readNode reads the node's id; 0 when the folder has never been one of several.
+// readNodeID returns the stored node id, or 0 if the directory was never replicated.
 func readNode(dir string) (uint64, error) {
 	text, err := os.ReadFile(filepath.Join(dir, nodeFile))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -129,7 +130,7 @@ func writeNode(dir string, id uint64) error {
 	return writeDown(dir, nodeFile, hex.EncodeToString(binary.BigEndian.AppendUint64(nil, id))+"\n")
 }
 
-// writeDown keeps a line in the data folder, also when the machine fails after that.
+// writeFileSync writes a file and syncs it and its directory.
 func writeDown(dir, name, line string) error {
 	file, err := os.OpenFile(filepath.Join(dir, name), os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
 	if err != nil {
@@ -151,14 +152,14 @@ func (n *nodes) Propose(proposal []byte) error {
 	return log.Propose(proposal)
 }
 
-// address is where a node is.
+// address returns the peer address of a node.
 func (n *nodes) address(id uint64) string {
 	n.mu.RLock()
 	defer n.mu.RUnlock()
 	return cmp.Or(n.met[id], n.table[id].Address)
 }
 
-// load reads the table of nodes.
+// loadMembership reloads the members, feature level and cluster id from the journal.
 func (n *nodes) load() error {
 	table := map[uint64]Node{}
 	err := n.c.journal.Rows(nodeRows, func(name string, value []byte) {
@@ -182,14 +183,14 @@ func (n *nodes) load() error {
 	return errors.Join(err, failed, unread)
 }
 
-// all lists the nodes by their numbers.
+// sortedNodes returns the members ordered by number.
 func (n *nodes) all() []Node {
 	n.mu.RLock()
 	defer n.mu.RUnlock()
 	return slices.SortedFunc(maps.Values(n.table), func(a, b Node) int { return cmp.Compare(a.Number, b.Number) })
 }
 
-// Err says why this node has ended; nil while it takes part.
+// Err returns the reason that replication stopped, or nil while it runs.
 func (n *nodes) Err() error {
 	select {
 	case <-n.reopen:
@@ -205,7 +206,7 @@ func (n *nodes) Err() error {
 	return nil
 }
 
-// Reopen is closed when the cluster has to be closed and opened again (ErrReopen).
+// ReopenRequired returns a channel that is closed when the node must be reopened; see ErrReopen.
 func (c *Cluster) Reopen() <-chan struct{} {
 	if c.nodes == nil {
 		return nil
@@ -213,7 +214,8 @@ func (c *Cluster) Reopen() <-chan struct{} {
 	return c.nodes.reopen
 }
 
-// confirm waits until it is sure that what this node has just read was still true then.
+// confirmLeadership verifies with a quorum that this node still leads the partition in the given epoch, which makes
+// preceding reads linearizable.
 func (n *nodes) confirm(number int32, epoch int64) error {
 	ctx, cancel := context.WithTimeout(n.part, 10*time.Second)
 	defer cancel()
@@ -221,7 +223,7 @@ func (n *nodes) confirm(number int32, epoch int64) error {
 	if err == nil {
 		err = n.come.wait(ctx, index)
 	}
-	if n.part.Err() != nil { // another node is asked
+	if n.part.Err() != nil { // the caller retries on another node
 		return partition.ErrStopped
 	}
 	if err != nil {

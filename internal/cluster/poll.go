@@ -13,17 +13,18 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// maxPolls bounds how many long polls may wait at a time; one more is answered at once, with what there is.
+// maxPolls limits the number of parked long polls. Further polls return without waiting.
 const maxPolls = 20_000
 
-// crowded bounds how long somebody who can wait asks again where there is too much to do, before he is told.
+// overloadRetryTime limits how long a long poll retries backpressure rejections.
 const crowded = 3 * time.Second
 
-// calm is how long nobody has to ask again for jobs of a type where there were none and no news came since. It ends as a safeguard only.
+// emptyQueueTTL is how long a job queue that was found empty is assumed to stay empty, unless a job is announced.
+// Expiry is only a safeguard.
 const calm = time.Second
 
-// polls are the long polls that wait for jobs of a type. News of a job wakes one of them, and who has not taken all that there is wakes the next: one after
-// the other, so that however many wait, they do not all ask at once.
+// pollRegistry holds the long polls that wait for jobs. To avoid a thundering herd, an announcement wakes one poll,
+// which wakes the next if jobs may remain.
 type polls struct {
 	mu      sync.Mutex
 	waiting map[engine.JobQueue]*queue
@@ -31,33 +32,34 @@ type polls struct {
 	tickets int64
 }
 
-// queue has who waits for one kind of work, in the order of their tickets. It is there as long as anybody does.
+// pollQueue holds the polls for one tenant and job type in ticket order. It is deleted when it has none.
 type queue struct {
 	polls []*poll
-	news  int64     // how often there was some
-	empty time.Time // there was no work then, and no news since; zero: nobody knows
+	news  int64     // incremented by each announcement
+	empty time.Time // when no jobs were found; reset by an announcement
 }
 
+// poll is one registered long poll.
 type poll struct {
 	woken  chan struct{}
-	cmd    *engine.ActivateJobs // nil: it is still looking, and does not only wait
-	who    identity.Principal   // who gave the command
-	taken  bool                 // a partition does it, together with what has put jobs on offer
-	given  chan given           // what came of that
+	cmd    *engine.ActivateJobs // nil until the poll is parked
+	who    identity.Principal
+	taken  bool       // a partition is executing cmd
+	given  chan given // receives the result if the poll is claimed
 	wants  []engine.JobQueue
-	seen   []int64 // of each queue's news when it entered
+	seen   []int64 // version of each queue at registration
 	ticket int64
-	news   int64 // what woke it is for those who had a ticket up to this one; who comes later has looked already
+	news   int64 // last ticket that the wakeup applies to; later polls check for themselves
 }
 
-// given is what a partition answers to a poll that waited.
+// pollResult is a partition's response to a claimed poll.
 type given struct {
 	jobs *engine.Activated
 	err  error
 }
 
-// takers are the first who wait for each kind of work, for a partition that has just put some on offer. They get it in the same batch, and nobody has to be
-// woken and to ask.
+// claimPolls returns the oldest parked poll of each queue, so that a partition can activate jobs in the batch that
+// creates them.
 func (c *Cluster) takers(work []engine.JobQueue) (all []partition.Taker) {
 	for _, it := range c.polls.take(work) {
 		all = append(all, partition.Taker{Caller: engine.Caller{Principal: it.who, Access: c.Access(it.who)}, Jobs: it.cmd, Reply: func(v any, err error) {
@@ -68,6 +70,7 @@ func (c *Cluster) takers(work []engine.JobQueue) (all []partition.Taker) {
 	return all
 }
 
+// claim removes and returns the oldest parked poll of each queue.
 func (p *polls) take(work []engine.JobQueue) (all []*poll) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -86,14 +89,14 @@ func (p *polls) take(work []engine.JobQueue) (all []*poll) {
 	return all
 }
 
-// rest notes that a poll has looked and only waits from now on, so that a partition may do its command.
+// park allows partitions to claim a poll whose first attempt found no jobs.
 func (p *polls) rest(it *poll, who identity.Principal, cmd *engine.ActivateJobs) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	it.who, it.cmd = who, cmd
 }
 
-// announce wakes a poll for each kind of work.
+// announce wakes one poll for each queue that has new jobs.
 func (p *polls) announce(work []engine.JobQueue) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -106,7 +109,7 @@ func (p *polls) announce(work []engine.JobQueue) {
 	}
 }
 
-// wake wakes the first that waits for a kind of work, if the news is for it.
+// wake wakes the oldest poll of a queue if its ticket is at most maxTicket. The caller holds mu.
 func (p *polls) wake(w engine.JobQueue, news int64) {
 	if q := p.waiting[w]; q != nil && q.polls[0].ticket <= news {
 		first := q.polls[0]
@@ -116,7 +119,7 @@ func (p *polls) wake(w engine.JobQueue, news int64) {
 	}
 }
 
-// enter lets a poll wait; nil when there are too many.
+// register adds a poll for the given queues. It returns nil if maxPolls is reached.
 func (p *polls) enter(wants []engine.JobQueue) *poll {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -141,7 +144,8 @@ func (p *polls) enter(wants []engine.JobQueue) *poll {
 	return it
 }
 
-// nothing notes that there was no work for a poll that may have any, asked for after it had entered.
+// markEmpty records that a poll with unrestricted access found no jobs. It skips queues with an announcement since the
+// poll registered.
 func (p *polls) nothing(it *poll) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -152,7 +156,7 @@ func (p *polls) nothing(it *poll) {
 	}
 }
 
-// idle tells whether it is known that there is no work, so that nobody has to ask.
+// isKnownEmpty reports whether all queues were recently found empty.
 func (p *polls) idle(wants []engine.JobQueue) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -164,7 +168,8 @@ func (p *polls) idle(wants []engine.JobQueue) bool {
 	return true
 }
 
-// leave ends a poll's waiting. If it had been woken meanwhile, another one gets the news; if a partition has its command, it has to take what it is given.
+// unregister removes a poll and forwards any unused wakeup. If the poll was claimed, the caller must receive its
+// result.
 func (p *polls) leave(it *poll) (taken bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -179,7 +184,7 @@ func (p *polls) leave(it *poll) (taken bool) {
 	return it.taken
 }
 
-// passOn gives the news to the next, from one that may have left some of the jobs.
+// forwardWakeup wakes the next poll on behalf of one that may have left jobs behind.
 func (p *polls) passOn(it *poll) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -208,8 +213,8 @@ func (p *polls) drop(it *poll) {
 	}
 }
 
-// activateJobs hands out jobs from all partitions; when there are none it waits for some as long as the command says. Where nobody
-// waits for them any longer they are taken back.
+// activateJobs activates jobs on all partitions, waiting up to cmd.Wait if there are none. If ctx is canceled, the jobs
+// are released again.
 func (c *Cluster) activateJobs(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs) (*engine.Activated, error) {
 	out, err := c.awaitJobs(ctx, caller, cmd)
 	if err == nil && ctx.Err() != nil {
@@ -219,8 +224,7 @@ func (c *Cluster) activateJobs(ctx context.Context, caller engine.Caller, cmd *e
 	return out, err
 }
 
-// ReturnJobs takes back jobs that did not reach their worker, so that others get them at once. Where that fails they come free when
-// their time is over.
+// returnJobs releases activated jobs. If that fails, they become available when they time out.
 func (c *Cluster) ReturnJobs(jobs []engine.ActivatedJob) {
 	of := map[int32][]engine.ActivatedJob{}
 	for _, j := range jobs {
@@ -229,11 +233,12 @@ func (c *Cluster) ReturnJobs(jobs []engine.ActivatedJob) {
 	}
 	for n, some := range of {
 		if err := c.partitions[n-1].Send(&engine.ReturnJobs{Jobs: some}, func(any, error) {}); err != nil {
-			c.o.Logger.Debug("jobs of a worker that has gone stay locked until their time is over", "partition", n, "jobs", len(some), "error", err)
+			c.o.Logger.Debug("cannot release the jobs of a disconnected worker; they stay locked until they time out", "partition", n, "jobs", len(some), "error", err)
 		}
 	}
 }
 
+// awaitJobs retries activation until it gets jobs, the wait expires, ctx ends or the node stops.
 func (c *Cluster) awaitJobs(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs) (*engine.Activated, error) {
 	if cmd.Wait <= 0 {
 		return c.activateNow(ctx, caller, cmd)
@@ -256,7 +261,7 @@ func (c *Cluster) awaitJobs(ctx context.Context, caller engine.Caller, cmd *engi
 				c.polls.leave(it)
 				return out, err
 			}
-			if caller.Access == nil { // else there may be some for others
+			if caller.Access == nil { // a restricted caller may not see all jobs
 				c.polls.nothing(it)
 			}
 		}
@@ -265,12 +270,12 @@ func (c *Cluster) awaitJobs(ctx context.Context, caller engine.Caller, cmd *engi
 		case a := <-it.given:
 			if a.err == nil && len(a.jobs.Jobs) > 0 {
 				return a.jobs, nil
-			} // else they were for others, or the partition has gone: it asks again
+			} // no permitted jobs, or the partition moved: retry
 		case <-it.woken:
-			caller.Access = c.Access(caller.Principal) // which may have changed since it began to wait
+			caller.Access = c.Access(caller.Principal) // permissions may have changed
 			out, err := c.activateNow(ctx, caller, cmd)
 			if err != nil || caller.Access != nil {
-				c.polls.passOn(it) // some may be for others only
+				c.polls.passOn(it) // other callers may be able to activate the jobs
 			}
 			if err != nil || len(out.Jobs) > 0 {
 				return out, err
@@ -285,7 +290,7 @@ func (c *Cluster) awaitJobs(ctx context.Context, caller engine.Caller, cmd *engi
 	}
 }
 
-// endWait ends the waiting of a poll. What it is just being given comes still.
+// endWait unregisters a poll and returns any jobs that a partition was already activating for it.
 func (c *Cluster) endWait(it *poll) *engine.Activated {
 	if c.polls.leave(it) {
 		if a := <-it.given; a.err == nil {
@@ -295,7 +300,7 @@ func (c *Cluster) endWait(it *poll) *engine.Activated {
 	return &engine.Activated{}
 }
 
-// activateSoon asks for jobs for somebody who can wait: a crowd that comes at once is not refused for being one.
+// activateWithRetry retries activateNow under backpressure, so that a burst of long polls is not rejected.
 func (c *Cluster) activateSoon(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs, wants []engine.JobQueue, began time.Time) (*engine.Activated, error) {
 	for {
 		out, err := c.activateNow(ctx, caller, cmd)
@@ -305,7 +310,7 @@ func (c *Cluster) activateSoon(ctx context.Context, caller engine.Caller, cmd *e
 		}
 		select {
 		case <-time.After(time.Duration(50+rand.IntN(200)) * time.Millisecond):
-			if c.polls.idle(wants) { // somebody else has found out
+			if c.polls.idle(wants) { // another poll found no jobs
 				return &engine.Activated{}, nil
 			}
 		case <-ctx.Done():
@@ -316,10 +321,10 @@ func (c *Cluster) activateSoon(ctx context.Context, caller engine.Caller, cmd *e
 	}
 }
 
-// activateNow asks the partitions in turn, beginning with another one each time.
+// activateNow collects jobs from the partitions without waiting, starting round-robin.
 func (c *Cluster) activateNow(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs) (*engine.Activated, error) {
 	out := &engine.Activated{}
-	if len(cmd.Tenants) == 0 { // somebody is a member of none; to a partition that would be the default one
+	if len(cmd.Tenants) == 0 { // a partition would treat an empty list as the default tenant
 		return out, nil
 	}
 	first := int(c.next.Add(1))
@@ -328,7 +333,7 @@ func (c *Cluster) activateNow(ctx context.Context, caller engine.Caller, cmd *en
 		v, err := look(ctx, caller, p, cmd, cmd.Max-len(out.Jobs))
 		if err != nil {
 			if len(out.Jobs) > 0 {
-				break // what is activated must reach its worker
+				break // activated jobs must reach the worker
 			}
 			return out, err
 		}
@@ -341,7 +346,7 @@ func (c *Cluster) activateNow(ctx context.Context, caller engine.Caller, cmd *en
 	return out, nil
 }
 
-// look asks a partition for jobs until it has some or has looked at all.
+// activateOnPartition scans a partition page by page until it finds jobs or reaches the end.
 func look(ctx context.Context, caller engine.Caller, p *seat, cmd *engine.ActivateJobs, most int) (any, error) {
 	part := *cmd
 	part.Max = most

@@ -13,13 +13,14 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// openReadModel opens the read model of a cluster. One that cannot be its own is set aside where it is to be built again.
+// openReadModel opens the read model. With RebuildSearch, a corrupt one or one of another cluster is renamed and
+// replaced.
 func (c *Cluster) openReadModel(id journal.Identity) (err error) {
 	o := projection.Options{Dir: c.o.Dir, Cluster: id.Cluster, Formerly: id.PreviousCluster, Logger: c.o.Logger}
 	c.store, err = projection.Open(o)
 	if err == nil && c.o.RebuildSearch {
 		if err = c.store.Check(context.Background()); err != nil {
-			_ = c.store.Close() // what it says is known
+			_ = c.store.Close() // the check's error takes precedence
 		}
 	}
 	if c.o.RebuildSearch && (errors.Is(err, projection.ErrForeign) || errors.Is(err, projection.ErrDamaged)) {
@@ -27,7 +28,7 @@ func (c *Cluster) openReadModel(id journal.Identity) (err error) {
 		if aside != nil {
 			return aside
 		}
-		c.o.Logger.Warn("The read model cannot be used. It was set aside, and what had finished is known to that file only.", "file", name, "why", err)
+		c.o.Logger.Warn("the read model is unusable and was renamed; finished instances remain only in that file", "file", name, "reason", err)
 		c.store, err = projection.Open(o)
 	}
 	if err != nil {
@@ -39,32 +40,32 @@ func (c *Cluster) openReadModel(id journal.Identity) (err error) {
 	return nil
 }
 
-// lacks tells whether the read model has not seen what a partition has done and the log has forgotten. One that has seen more than the
-// partition has done is of another time: what comes next would be taken for known, and never be found.
+// hasReadModelGap reports whether the read model lacks batches of partition n that were trimmed. A read model that is
+// ahead of the journal is an error, because it would skip new batches as duplicates.
 func (c *Cluster) lacks(n int32) (bool, error) {
 	var done int64
 	if err := c.journal.View(n, func(tx *state.Tx) { done = tx.Meta().Position }); err != nil {
 		return false, err
 	}
 	seen := c.store.Position(n)
-	if seen > done && c.nodes != nil { // the log will bring the journal up to it
+	if seen > done && c.nodes != nil { // the journal will catch up through Raft
 		return false, nil
 	}
 	if seen > done && !c.o.RebuildSearch {
 		return false, fmt.Errorf("the journal is older than the read model beside it: partition %d has done %d batches, and the read model has seen %d; "+
-			"restore the whole data folder from one backup, or start with --reindex to go on from the journal and give up what came after it", n, done, seen)
+			"restore the whole data folder from one backup, or start with --reindex to continue from the journal and discard later history", n, done, seen)
 	}
 	first, err := c.journal.First(n)
 	return seen < done && (first == 0 || first > seen+1), err
 }
 
-// rebuild makes the read model anew from what the partitions know, which stand still.
+// rebuildReadModel recreates the read model from the engine state. The partitions must not be running.
 func (c *Cluster) rebuild() error {
-	why := "it lacks what the journal has forgotten"
+	why := "missing batches were trimmed from the journal"
 	if c.o.RebuildSearch {
-		why = "asked for"
+		why = "requested"
 	}
-	c.o.Logger.Warn("The read model is built again from what lives; searches and commands wait until then.", "why", why)
+	c.o.Logger.Warn("rebuilding the read model; searches and commands wait until it is done", "reason", why)
 	var partitions []projection.Partition
 	var batches int64
 	for n := int32(1); n <= c.o.Partitions; n++ {
@@ -80,11 +81,12 @@ func (c *Cluster) rebuild() error {
 	if err != nil {
 		return err
 	}
-	c.o.Logger.Warn("The read model is built again. Process instances that finished in the batches it had not seen are gone for good, and so is what had ended inside of running ones.",
+	c.o.Logger.Warn("rebuilt the read model; the history of instances and elements that finished in the missing batches is lost",
 		"records", done.Records, "unseenBatches", batches, "instancesGone", done.Gone)
 	return nil
 }
 
+// reemit emits records for all live entities of partition n, in chunks.
 func (c *Cluster) retell(n int32, portion func([]record.Record) error) (err error) {
 	failed := c.journal.View(n, func(tx *state.Tx) {
 		err = commands.NewEngine(engine.Options{Partition: n, Partitions: c.o.Partitions}).Reemit(tx, portion)

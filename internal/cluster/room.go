@@ -8,7 +8,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
-// watchDisk looks after the space of the data folder. A cluster in memory has none to look after.
+// watchDisk starts monitoring the free space of the data directory, if there is one.
 func (c *Cluster) watchDisk() (err error) {
 	if c.o.Dir == "" && c.o.Space == nil {
 		return nil
@@ -20,24 +20,25 @@ func (c *Cluster) watchDisk() (err error) {
 	return err
 }
 
-// full refuses commands for which the disk has no space: first those that start work, as what is finished makes space again.
+// checkDiskSpace rejects commands that start work if space is low, and all client commands if the disk is full.
+// Finishing work is preferred because it frees space.
 func (c *Cluster) full(lane partition.Lane) error {
 	switch {
 	case lane == partition.Internal:
 	case c.room.IsFull():
 		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The disk of the data folder is full, and nothing can be written: " +
-			"the command was not executed. It can be sent again once there is room."}
+			"the command was not executed. Free disk space and retry."}
 	case c.room.IsLow() && lane == partition.Starting:
 		return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf("The disk of the data folder is nearly full (%s): new work is refused, "+
-			"work that is under way can be finished, and what is not needed deleted. The command was not executed. It can be sent again once there is room.", c.room)}
+			"but running work can be finished and data can be deleted. The command was not executed. Free disk space and retry.", c.room)}
 	}
 	return nil
 }
 
-// Free is how many bytes the disk of the data folder has left; 0 for a cluster in memory.
+// FreeDiskBytes returns the free space in the data directory, or 0 for an in-memory cluster.
 func (c *Cluster) Free() uint64 { return c.room.Free() }
 
-// Full tells how much space the disk has left when that is too little for new work; empty: there is enough.
+// DiskWarning returns a message if disk space is too low for new work, and "" otherwise.
 func (c *Cluster) Full() string {
 	if !c.room.IsLow() {
 		return ""

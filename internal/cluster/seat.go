@@ -12,24 +12,24 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// seat is the place of a partition in the cluster, whichever node decides for it. A cluster of one node has all partitions itself, for good.
+// partitionHandle routes commands to the leader of one partition. On a single node the leader is always local.
 type seat struct {
 	c      *Cluster
 	number int32
-	here   atomic.Pointer[partition.Partition] // nil: another node decides, or nobody at present
-	turned *partition.Turns                    // of a partition that moves between nodes; nil: it stays
+	here   atomic.Pointer[partition.Partition] // nil unless this node is the leader
+	turned *partition.Turns                    // progress according to the Raft log; nil on a single node
 
-	changing sync.Mutex // held while the partition is opened or closed here
-	epoch    int64      // in which it was opened; guarded by changing
+	changing sync.Mutex // held while the local partition is opened or closed
+	epoch    int64      // leader epoch of the local partition; guarded by mu
 }
 
-// Number is the partition's number, from 1.
+// Number returns the partition number, starting at 1.
 func (s *seat) Number() int32 { return s.number }
 
-// Stats are the counters of the partition here.
+// Stats returns the counters of the partition, which must be local.
 func (s *seat) Stats() *partition.Stats { return s.here.Load().Stats() }
 
-// Err tells why the partition cannot work; nil while it does, here or elsewhere.
+// Err returns the failure of the local partition. Losing leadership is not a failure.
 func (s *seat) Err() error {
 	if p := s.here.Load(); p != nil && (s.c.nodes == nil || !errors.Is(p.Err(), partition.ErrStopped)) {
 		return p.Err()
@@ -37,7 +37,7 @@ func (s *seat) Err() error {
 	return nil
 }
 
-// Do executes a command on the node that decides for the partition, and waits for its reply.
+// Do executes a command on the partition leader and waits for the response.
 func (s *seat) Do(ctx context.Context, caller engine.Caller, cmd engine.Command) (any, error) {
 	if s.c.nodes == nil {
 		return s.here.Load().Do(ctx, caller, cmd)
@@ -46,8 +46,8 @@ func (s *seat) Do(ctx context.Context, caller engine.Caller, cmd engine.Command)
 		func(node uint64) (any, error) { return s.c.nodes.ask(ctx, node, s.number, caller.Principal, cmd) })
 }
 
-// Send gives the partition a command from inside the cluster. An error says that it was not executed; where the partition is on another node,
-// reply is told.
+// Send submits an internal command and passes the result to reply. If Send returns an error, the command was not
+// executed.
 func (s *seat) Send(cmd engine.Command, reply func(any, error)) error {
 	if p := s.here.Load(); p != nil {
 		return p.Send(cmd, reply)
@@ -65,8 +65,8 @@ func (s *seat) Send(cmd engine.Command, reply func(any, error)) error {
 	return nil
 }
 
-// find tries until the command was executed, or may have been. What is said not to have been is tried again where the partition is then, also while this
-// node stops: it waits for that.
+// routeToLeader calls local or remote, depending on the current leader, and retries as long as the command was
+// certainly not executed. Graceful shutdown waits for it.
 func (s *seat) find(ctx context.Context, here func(*partition.Partition) (any, error), there func(node uint64) (any, error)) (any, error) {
 	s.c.nodes.finding.Add(1)
 	defer s.c.nodes.finding.Add(-1)
@@ -91,16 +91,16 @@ func (s *seat) find(ctx context.Context, here func(*partition.Partition) (any, e
 		case <-time.After(20 * time.Millisecond):
 		case <-ctx.Done():
 			return nil, &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf(
-				"No node could take commands for partition %d in the time that the request allows; the command was not executed. Send it again.", s.number)}
+				"Partition %d had no leader within the request timeout; the command was not executed. Send it again.", s.number)}
 		case <-s.c.nodes.part.Done():
 			return nil, partition.ErrStopped
 		}
 	}
 }
 
-// move opens or closes the partition here, as an entry of the log says who decides for it. It returns at once. What the log tells of a former life
-// of this node opens nothing: batches of that may follow, and count. Nor does it open an epoch that a later entry has begun, as the state may not have
-// what came before that yet: it is told of by itself.
+// onLeaderChange asynchronously opens or closes the local partition after the Raft entry at index started an epoch.
+// Entries from before this node started, and superseded epochs, open nothing, because the local state may still lack
+// committed batches.
 func (s *seat) move(index uint64, epoch int64) {
 	since := s.c.nodes.since.Load()
 	s.c.Behind(func(context.Context) {
@@ -112,20 +112,20 @@ func (s *seat) move(index uint64, epoch int64) {
 				return
 			}
 			s.here.Store(nil)
-			_ = p.Close() // it has stopped already
-			s.c.o.Logger.Info("another node decides for a partition from now on", "partition", s.number, "node", s.c.nodes.address(owner.Node))
+			_ = p.Close() // already fenced
+			s.c.o.Logger.Info("lost partition leadership", "partition", s.number, "node", s.c.nodes.address(owner.Node))
 		}
 		if owner.Node != s.c.nodes.id || owner.Epoch != epoch || since == 0 || index <= since {
 			return
 		}
 		p, err := s.c.openPartition(s, owner.Epoch)
 		if err != nil {
-			s.c.o.Logger.Error("a partition cannot be opened; restart the server when the cause is mended", "partition", s.number, "error", err)
+			s.c.o.Logger.Error("cannot open partition; fix the cause and restart the server", "partition", s.number, "error", err)
 			return
 		}
 		s.epoch = owner.Epoch
 		s.here.Store(p)
-		s.c.o.Logger.Info("this node decides for a partition from now on", "partition", s.number, "epoch", owner.Epoch)
+		s.c.o.Logger.Info("became partition leader", "partition", s.number, "epoch", owner.Epoch)
 		s.c.couriers[s.number-1].retry()
 	})
 }

@@ -7,18 +7,18 @@ import (
 	"time"
 )
 
-// betweenMoves is how long partitions stay that only move to spread the load.
+// rebalanceInterval is the minimum time between rebalancing moves.
 const betweenMoves = time.Second
 
-// spreading is how far the leader has come with giving all nodes as much to decide. It does so when there are others than before, and then lets
-// partitions be where they are: somebody may have moved them.
+// rebalancer evens out partition leadership after the set of nodes changes. It then stays inactive, which preserves
+// manual moves.
 type spreading struct {
-	among []uint64  // the nodes, in order
-	over  bool      // it is done
-	moved time.Time // the last partition
+	among []uint64 // sorted ids of the eligible nodes
+	over  bool     // whether rebalancing has finished for these nodes
+	moved time.Time
 }
 
-// next says from which node one partition is to go to which; the same twice: none is. load is how many each node has.
+// next returns the source and target of the next move, or 0, 0 if none is due. load is the partition count by node.
 func (s *spreading) next(load map[uint64]int, now time.Time) (from, to uint64) {
 	if among := slices.Sorted(maps.Keys(load)); !slices.Equal(among, s.among) {
 		s.among, s.over = among, false
@@ -34,7 +34,7 @@ func (s *spreading) next(load map[uint64]int, now time.Time) (from, to uint64) {
 	return from, to
 }
 
-// least is the node that has least to decide.
+// leastLoaded returns the node that leads the fewest partitions.
 func least(load map[uint64]int) uint64 {
 	return slices.MinFunc(slices.Sorted(maps.Keys(load)), byLoad(load))
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// openStores opens the journal and the read model, which must belong together, and brings the latter up to the former.
+// openStores opens the journal and the read model, verifies that they belong together, and replays missing batches.
 func (c *Cluster) openStores() (err error) {
 	dir := ""
 	if c.o.Dir != "" {
@@ -21,7 +21,7 @@ func (c *Cluster) openStores() (err error) {
 	if err != nil {
 		return err
 	}
-	if id.Partitions != c.o.Partitions { // keys and correlation keys would be looked for in the wrong place
+	if id.Partitions != c.o.Partitions { // routing depends on the partition count
 		return fmt.Errorf("the data folder was made with %d partitions, but %d were asked for; the number cannot be changed: start with --partitions %d",
 			id.Partitions, c.o.Partitions, id.Partitions)
 	}

@@ -7,20 +7,21 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// Timer is an event that goes off at its time.
+// Timer is a scheduled timer event.
 type Timer struct {
-	Element string // the event's id
-	Of      int64  // the element instance that waits, or that the event is attached to or inside of
+	Element string // BPMN id of the event
+	Of      int64  // key of the element instance that owns the timer
 	DueAt   int64  // in Unix milliseconds
 }
 
-// Timers are those of some element instances of one process instance, the next one first. The state is asked, as the read model has none.
+// Timers returns the timers of the given element instances, earliest first. All must belong to one process instance. It
+// reads the engine state, since the read model has no timers.
 func (c *Cluster) Timers(of ...int64) (found []Timer, err error) {
 	if len(of) == 0 || of[0]>>51 < 1 || of[0]>>51 > int64(c.o.Partitions) {
 		return nil, nil
 	}
 	err = c.journal.View(int32(of[0]>>51), func(tx *state.Tx) {
-		var names []string // of the elements of the one process that they all belong to
+		var names []string // element ids of the process definition
 		for _, instance := range of {
 			for _, t := range tx.TimersOf(instance) {
 				if names == nil {

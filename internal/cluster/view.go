@@ -12,32 +12,32 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster/consensus"
 )
 
-// What nodes ask of the leader.
+// Names of the RPCs that the Raft leader serves.
 const (
-	callHear    = "hear"    // what do you know of the others?
-	callDismiss = "dismiss" // remove a node for good
+	callHear    = "hear"    // returns the health of the followers
+	callDismiss = "dismiss" // permanently removes a node
 )
 
-// ErrNotSeveral is what Move and Dismiss say where there is one node.
+// ErrSingleNode is returned by MovePartition and RemoveNode without replication.
 var ErrNotSeveral = errors.New("this cluster has one node")
 
-// Seen is a node as this one sees it.
+// NodeStatus describes a member from the local node's point of view.
 type Seen struct {
 	Node
-	Here       bool    // it is this one
-	Silent     bool    // nobody hears it
-	Behind     uint64  // entries of the log that it lacks
-	Partitions []int32 // for which it decides
+	Here       bool // whether this is the local node
+	Silent     bool
+	Behind     uint64  // number of Raft entries that the node lacks
+	Partitions []int32 // partitions that the node leads
 }
 
-// heard is what the leader knows of another node.
+// peerHealth is the Raft leader's view of a follower. Its field names are part of the wire format.
 type heard struct {
 	Node   uint64
 	Silent bool
 	Behind uint64
 }
 
-// Nodes lists the nodes by their numbers; nil: this one is the cluster.
+// Nodes returns the members ordered by number, or nil for a single node.
 func (c *Cluster) Nodes(ctx context.Context) []Seen {
 	if c.nodes == nil {
 		return nil
@@ -59,7 +59,7 @@ func (c *Cluster) Nodes(ctx context.Context) []Seen {
 	return seen
 }
 
-// hear asks the leader of the others. Without one, those are silent that this node does not reach itself.
+// fetchPeerHealth returns the Raft leader's view of the followers, or probes them directly if there is no leader.
 func (n *nodes) hear(ctx context.Context) (others []heard) {
 	s := n.log.Load().Status()
 	if s.Leader == n.id {
@@ -80,7 +80,7 @@ func (n *nodes) hear(ctx context.Context) (others []heard) {
 	return n.reach(ctx)
 }
 
-// reach asks all others at once whether they are there: one that is silent takes all the time there is.
+// probePeers checks the other nodes concurrently, since an unreachable one uses up the whole timeout.
 func (n *nodes) reach(ctx context.Context) []heard {
 	all := slices.DeleteFunc(n.all(), func(o Node) bool { return o.ID == n.id })
 	others := make([]heard, len(all))
@@ -95,12 +95,12 @@ func (n *nodes) reach(ctx context.Context) []heard {
 	return others
 }
 
-// tellHeard answers the others.
+// handlePeerHealth serves callPeerHealth.
 func (n *nodes) tellHeard(ctx context.Context, _ uint64, _ []byte) ([]byte, error) {
 	return writing.Marshal(n.hear(ctx))
 }
 
-// numbered finds a node by its number.
+// nodeByNumber returns the member with the given number.
 func (n *nodes) numbered(number int32) (Node, error) {
 	all := n.all()
 	if at := slices.IndexFunc(all, func(o Node) bool { return o.Number == number }); at >= 0 {
@@ -109,7 +109,7 @@ func (n *nodes) numbered(number int32) (Node, error) {
 	return Node{}, fmt.Errorf("there is no node %d: GET /v2/topology lists them", number)
 }
 
-// Dismiss removes a node for good. Started again, it has to join as a new one, with an empty data folder.
+// RemoveNode permanently removes a node. It can rejoin only with an empty data directory.
 func (c *Cluster) Dismiss(ctx context.Context, node int32) error {
 	if c.nodes == nil {
 		return ErrNotSeveral
@@ -138,7 +138,7 @@ func (n *nodes) dismiss(ctx context.Context, _ uint64, body []byte) ([]byte, err
 	}
 	gone := Node{ID: binary.BigEndian.Uint64(body)}
 	if gone.ID == n.id {
-		return nil, errors.New("this node leads the others: stop it first, then remove it")
+		return nil, errors.New("this node is the Raft leader: stop it first, then remove it")
 	}
 	if err := n.spares(gone.ID, log.Status()); err != nil {
 		return nil, err
@@ -149,7 +149,7 @@ func (n *nodes) dismiss(ctx context.Context, _ uint64, body []byte) ([]byte, err
 	return nil, n.enter(ctx, gone, nil)
 }
 
-// spares says why the others could decide nothing without a node; nil: they can.
+// checkRemovable returns an error if removing node would leave the cluster without a quorum.
 func (n *nodes) spares(node uint64, s consensus.Status) error {
 	left, reached := 0, 0
 	for _, voter := range s.Members.GetVoters() {
@@ -163,7 +163,7 @@ func (n *nodes) spares(node uint64, s consensus.Status) error {
 	}
 	switch need := n.quorum(); {
 	case reached <= left/2:
-		return fmt.Errorf("without it %d of %d nodes that vote would be reached, too few to decide anything: start those that are silent, or remove them first", reached, left)
+		return fmt.Errorf("without it %d of %d voters would be reachable, too few for a quorum: start the unreachable nodes, or remove them first", reached, left)
 	case left < need:
 		return fmt.Errorf("without it %d nodes would vote, too few for a list of %d: start the others with the shorter list in --peers first", left, len(n.o.Nodes))
 	}

@@ -9,17 +9,17 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// Rest is how a cluster at rest is.
+// IdleState describes a cluster that has no work in progress.
 type Rest struct {
-	NextDue int64 // Unix milliseconds of what is due next; 0: nothing ever
-	NewJobs bool  // some became available since Settle was called last
+	NextDue int64 // next deadline in Unix milliseconds, or 0 if there is none
+	NewJobs bool  // whether jobs became available since the previous WaitIdle
 }
 
-// Settle waits until the cluster is at rest: nothing is due, no work is put off, and no message between partitions is under
-// way. While somebody goes on sending commands that may be never.
+// WaitIdle blocks until there are no due timers, queued steps or undelivered inter-partition messages. Under continuous
+// load it blocks until ctx is done.
 //
-// With several partitions one look at each is not enough, as a message may be on its way behind the one who looks. If two rounds in
-// which all are at rest find the same positions, nothing happened in between, and between the rounds all were at rest together.
+// One pass over the partitions is not enough, because a message may reach a partition that was already checked. If two
+// passes find the same positions, all partitions were idle between them.
 func (c *Cluster) Settle(ctx context.Context) (Rest, error) {
 	var before []int64
 	if err := c.nothingBehind(ctx); err != nil {
@@ -42,7 +42,7 @@ func (c *Cluster) Settle(ctx context.Context) (Rest, error) {
 	}
 }
 
-// settle waits until a partition is at rest by itself, and adds how it is then.
+// waitPartitionIdle blocks until p is idle, merges its status into idle and returns its position.
 func (c *Cluster) settle(ctx context.Context, p *seat, rest *Rest) (position int64, err error) {
 	for {
 		v, err := p.Do(ctx, engine.Caller{}, &engine.CheckIdle{})
@@ -63,11 +63,11 @@ func (c *Cluster) settle(ctx context.Context, p *seat, rest *Rest) (position int
 	}
 }
 
-// Purge makes a cluster in memory as empty as a new one, once it is at rest. Keys go on where they were. Nobody else may use
-// the cluster meanwhile.
+// Purge waits until an in-memory cluster is idle and deletes all its data. Key counters are not reset. The cluster must
+// not be used concurrently.
 func (c *Cluster) Purge(ctx context.Context) error {
 	if c.o.Dir != "" {
-		return errors.New("a cluster with a data folder cannot be purged: close it and remove the folder")
+		return errors.New("a cluster with a data folder cannot be purged: close it and remove the directory")
 	}
 	if _, err := c.Settle(ctx); err != nil {
 		return err

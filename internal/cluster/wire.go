@@ -19,8 +19,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// What nodes ask of each other is written with the names of its fields, so that nodes of two versions understand each other while one after
-// the other is upgraded.
+// RPCs are encoded as CBOR with field names, so that different versions interoperate during a rolling upgrade.
 var (
 	writing = must(cbor.EncOptions{}.EncMode())
 	reading = must(cbor.DecOptions{MaxArrayElements: 1 << 24, MaxMapPairs: 1 << 24, MaxNestedLevels: 64}.DecMode())
@@ -33,23 +32,23 @@ func must[M any](mode M, err error) M {
 	return mode
 }
 
-// asked is a command for a partition of another node.
+// commandRequest is a command forwarded to a remote partition.
 type asked struct {
 	Partition int32
 	Caller    identity.Principal
-	Name      string // of the command's type
+	Name      string // Go type of Command
 	Command   cbor.RawMessage
 }
 
-// answered is what came of it.
+// commandResponse is the result of a commandRequest.
 type answered struct {
-	Name    string // of the value's type; empty: there is none
+	Name    string // Go type of Value; empty for a nil response
 	Value   cbor.RawMessage
 	Refused *engine.Rejection
-	Moved   bool // it was not executed, as the partition is not there
+	Moved   bool // not executed, because the node does not lead the partition
 }
 
-// replies are the types that commands are answered with, beside nothing.
+// responseTypes lists the types of non-nil command responses by name.
 var replies = named(reflect.TypeFor[int64](), reflect.TypeFor[[]string](), reflect.TypeFor[[]byte](),
 	reflect.TypeFor[*engine.Created](), reflect.TypeFor[*deployment.Deployed](), reflect.TypeFor[*engine.Published](), reflect.TypeFor[*engine.Correlated](),
 	reflect.TypeFor[*engine.SignalBroadcast](), reflect.TypeFor[*engine.Evaluated](), reflect.TypeFor[*engine.Activated](), reflect.TypeFor[*engine.IdleStatus](), reflect.TypeFor[*batchop.IncidentsResolved](),
@@ -66,11 +65,11 @@ func named(types ...reflect.Type) map[string]reflect.Type {
 	return all
 }
 
-// encodeValue writes a value with the name of its type.
+// encodeValue returns the type name and encoding of v, whose type must be in known.
 func encodeValue(known map[string]reflect.Type, v any) (name string, bytes []byte, err error) {
 	name = reflect.TypeOf(v).String()
 	if known[name] == nil {
-		return "", nil, fmt.Errorf("%s cannot travel between nodes", name)
+		return "", nil, fmt.Errorf("%s cannot be sent between nodes", name)
 	}
 	switch c := v.(type) {
 	case *deployment.Deploy:
@@ -82,11 +81,11 @@ func encodeValue(known map[string]reflect.Type, v any) (name string, bytes []byt
 	return name, bytes, err
 }
 
-// decodeValue reads what encodeValue wrote.
+// decodeValue is the inverse of encodeValue.
 func decodeValue(known map[string]reflect.Type, name string, bytes []byte) (any, error) {
 	t := known[name]
 	if t == nil {
-		return nil, fmt.Errorf("another node speaks of %q, which this version does not know", name)
+		return nil, fmt.Errorf("another node sent type %q, which this version does not know", name)
 	}
 	switch t {
 	case reflect.TypeFor[*deployment.Deploy]():
@@ -109,7 +108,7 @@ func commandOf[T interface {
 	return v.command()
 }
 
-// shipment is a deployment on its way: the files are read again where they arrive.
+// wireDeployment is the wire form of a deployment. The receiver parses the files again.
 type shipment struct {
 	Tenant string
 	Files  []*deployment.File
@@ -123,7 +122,7 @@ func (s shipment) command() (engine.Command, error) {
 	return d, nil
 }
 
-// introduction has entries as they are stored.
+// wireSeedIdentity is the wire form of SeedIdentity, with entries in their storage encoding.
 type introduction struct {
 	Entries   []row
 	Elsewhere []identity.Type
@@ -151,7 +150,7 @@ func (i introduction) command() (engine.Command, error) {
 	return c, nil
 }
 
-// packAnswer writes what came of a command.
+// encodeResponse encodes the result of a command as a commandResponse.
 func packAnswer(v any, err error) ([]byte, error) {
 	var a answered
 	switch {
@@ -168,7 +167,7 @@ func packAnswer(v any, err error) ([]byte, error) {
 	return writing.Marshal(a)
 }
 
-// unpackAnswer reads what came of it.
+// decodeResponse is the inverse of encodeResponse.
 func unpackAnswer(bytes []byte) (any, error) {
 	var a answered
 	if err := reading.Unmarshal(bytes, &a); err != nil {

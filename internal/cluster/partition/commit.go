@@ -5,16 +5,17 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// commit is a decided batch on its way to the disk.
+// pendingCommit is an executed batch that is not yet durable.
 type commit struct {
-	journal *journal.Batch // nil: nothing was changed
+	journal *journal.Batch // nil if the batch wrote nothing
 	out     *engine.Outcome
-	round   bool   // it was a round of turns, which leaves nothing to anybody
-	room    []room // what the batch's commands took in the limiter
+	round   bool   // whether the batch was a scheduling round
+	room    []room // limiter capacity held by the batch's commands
 	answers []answer
 }
 
-// room is a command's place in the limiter; it is given back when the command is durable, whenever its reply comes.
+// permit is a command's share of the limiter. It is released when the batch is durable, even if the response comes
+// later.
 type room struct {
 	lane Lane
 	size int
@@ -27,12 +28,12 @@ type answer struct {
 	err   error
 }
 
-// commit lets the outcomes of batches out, in order, once they are durable.
+// commitLoop waits for each batch to become durable, in order, and then publishes its effects and responses.
 func (p *Partition) commit() {
 	defer p.done.Done()
 	var broken error
 	for c := range p.commits {
-		var doubt error // whether an answer that nothing was written for is still true
+		var doubt error // set if a read-only batch may have seen stale state
 		switch {
 		case broken != nil:
 		case c.journal != nil:
@@ -56,7 +57,7 @@ func (p *Partition) commit() {
 		}
 		for _, a := range c.answers {
 			switch {
-			case broken != nil && a.to.counts: // its answer is lost, and what it did is not
+			case broken != nil && a.to.counts: // the command committed earlier; only its response is lost
 				a.to.reply(nil, unknown(p.Err()))
 			case broken != nil:
 				a.to.reply(nil, p.fate(broken))
@@ -69,7 +70,7 @@ func (p *Partition) commit() {
 	}
 }
 
-// release waits for a batch and gives its outcome to the read model and the other partitions.
+// publish waits until a batch is durable and passes its effects to the callbacks in Options.
 func (p *Partition) release(c *commit) error {
 	if err := c.journal.Wait(); err != nil {
 		return err

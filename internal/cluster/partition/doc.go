@@ -1,24 +1,32 @@
-// Package partition runs the engine of one partition: the loop between the commands that come and the disk.
+// Package partition runs the engine of one partition and makes its results durable with group commit.
 //
-// One goroutine (loop.go) takes what waits, up to a batch, opens a transaction, lets the engine decide, and applies the
-// transaction without waiting for the disk. A second goroutine (commit.go) waits for the sync and only then lets anything out:
-// records to the read model, replies to clients, messages to other partitions, news of work to long polls. So while one batch
-// is on its way to the disk the next is being decided, and what one sync costs is shared by all commands of a batch. The
-// busier the disk, the larger the batches.
+// Two goroutines form a pipeline. The processing loop (loop.go) dequeues a batch of commands, executes them in one
+// transaction and applies it without waiting for the disk. The commit loop (commit.go) waits for the sync and then
+// publishes records, responses, inter-partition messages and job notifications. The next batch executes during the
+// sync, and batches grow when the disk is slow.
 //
-// Whoever waits for jobs gets them in the batch that puts them on offer, as if he had asked in that very moment: he has them after one sync and not after two.
+// Commands wait in three priority queues: internal, finishing (complete, fail, resolve, cancel) and starting (create,
+// publish, deploy). Under load the limiter rejects starting commands first, so that running work can finish. A command
+// that the limiter rejects has no effect.
 //
-// Between batches those have their turns who have more to do than a slice of time (slice.go): in rounds, which are shorter, and leave the disk
-// alone, while others send commands (intake.go).
+// Each command gets a time slice (timeslice.go). Steps left over are stored and run in scheduling rounds between
+// batches. Rounds are shorter and less frequent while clients send commands (scheduling.go).
 //
-// Commands come in three lanes: internal (other partitions, confirmations), finishing (complete, fail, resolve, cancel) and
-// starting (create, publish, deploy). The loop empties them in that order, and under load the limiter (limiter.go)
-// refuses starting ones first, so that work in hand comes to its end. A refused command was not written anywhere.
+// # Example
 //
-// Invariants:
-//   - A reply leaves after its batch, and every batch before it, is durable. So does the refusal of a command, as it may rest on
-//     what an earlier batch wrote.
-//   - A panic of the engine costs the one process instance it happened on, never the batch: the batch is thrown away and
-//     done again with that instance banned.
-//   - A failure of the store stops the partition for good; it says so in Err, and every later command is refused.
+// Client A creates an instance and client B completes a job while batch 41 is executing.
+//
+//   - [Partition.Do] admits both commands, A's to the starting queue and B's to the finishing queue.
+//   - The processing loop executes both as batch 42. A's instance creates a job. Options.ClaimPolls returns a worker
+//     that is waiting for it, so the activation joins the batch.
+//   - The loop applies batch 42 and starts on batch 43, which already sees its writes.
+//   - When batch 42 is durable, the commit loop feeds the read model and responds to A, B and the worker. The three
+//     requests have cost one sync.
+//
+// # Invariants
+//
+//   - A response is sent only after its batch and all earlier batches are durable. This includes the engine's
+//     rejections, which may depend on earlier writes.
+//   - An engine panic affects one process instance: the batch is discarded and retried with that instance banned.
+//   - A storage failure stops the partition permanently. [Partition.Err] and all later commands return it.
 package partition

@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// first waits for a command or for what is due. While there is other work it only looks, but lets a round wait for the disk where that is busy.
+// waitForWork blocks until a command arrives, a deadline is due, a scheduling round can run or the partition stops. A
+// received command is appended to batch.
 func (p *Partition) first(batch []*request, timer *time.Timer) (_ []*request, stopped bool) {
 	rounds := p.turns && !p.idle && !p.rests()
 	if len(p.apart) > 0 || rounds && !p.behindOthers() {
@@ -36,11 +37,12 @@ func (p *Partition) first(batch []*request, timer *time.Timer) (_ []*request, st
 	return batch, false
 }
 
-// behindOthers tells whether a round would make a command wait that is likely to come: while there is company, no more than a batch is on its way to the
-// disk before a round begins, as whoever comes next waits for all of them.
+// roundWouldDelayCommands reports whether clients are active and several batches already await a sync. The next command
+// would have to wait for all of them and the round.
 func (p *Partition) behindOthers() bool { return p.company > 0 && p.under.Load() > 1 }
 
-// turnsNow tells whether those who wait get their turns before the next commands. While the disk is busy commands go first, but not for ever.
+// shouldRunRound reports whether a scheduling round runs next, and updates the fairness counters. Commands can postpone
+// a round at most maxPostponements times.
 func (p *Partition) turnsNow(busy bool) bool {
 	if !p.turns {
 		return false
@@ -62,14 +64,15 @@ func (p *Partition) turnsNow(busy bool) bool {
 	return true
 }
 
-// restLag is how far behind the read model may be before rounds rest: less than makes the limiter refuse commands.
+// throttleLag is the read model lag above which rounds are throttled. It is below the lag at which commands are
+// rejected.
 const restLag = lagTarget / 4
 
-// restTime is between rounds while the read model is behind.
+// throttleInterval is the pause between throttled rounds.
 const restTime = 50 * time.Millisecond
 
-// rest lets the read model keep up with those who go round for ever: searches wait for it, and commands are refused when it is far behind. Some work
-// is always left for it, so that nothing is done later for the rest.
+// throttleRounds pauses rounds while the read model lags, so that a looping process cannot delay searches or cause
+// backpressure.
 func (p *Partition) rest() {
 	if p.o.Lag() > restLag {
 		p.rested = time.Now().Add(restTime)
@@ -78,7 +81,7 @@ func (p *Partition) rest() {
 
 func (p *Partition) rests() bool { return !p.rested.IsZero() && time.Now().Before(p.rested) }
 
-// isDue tells whether the time has come for what is due next.
+// isDue reports whether the next deadline has been reached.
 func (p *Partition) isDue() bool {
 	now := p.pinnedAt
 	if !p.pinned {
@@ -87,8 +90,8 @@ func (p *Partition) isDue() bool {
 	return p.nextDue != 0 && p.nextDue <= now
 }
 
-// arm sets the timer to what is due next. Under a clock that stands still, what is not due yet is not due before a command
-// comes that moves the clock.
+// resetTimer sets timer to the next deadline or round. With a pinned clock, only a command can make a future deadline
+// due.
 func (p *Partition) arm(timer *time.Timer) {
 	wait := time.Hour
 	switch {
@@ -110,7 +113,7 @@ func (p *Partition) arm(timer *time.Timer) {
 	timer.Reset(wait)
 }
 
-// take fills a batch with what waits, lane by lane.
+// fillBatch appends queued commands in priority order, up to the batch limits.
 func (p *Partition) take(batch []*request) []*request {
 	bytes := 0
 	for _, r := range batch {
@@ -130,8 +133,8 @@ func (p *Partition) take(batch []*request) []*request {
 	return batch
 }
 
-// admit numbers the commands of a batch and notes who waits for them. A command that nobody waits for any longer is dropped: its
-// caller was told that it may be executed or not, and a worker that has gone should be given no jobs.
+// registerRequests assigns ids to requests and records them as awaiting a response. It drops abandoned requests, so
+// that a disconnected worker gets no jobs.
 func (p *Partition) admit(batch []*request) []*request {
 	now := time.Now()
 	p.stats.took(batch, now)
@@ -150,7 +153,7 @@ func (p *Partition) admit(batch []*request) []*request {
 	})
 }
 
-// setApart leaves one command in a batch that is likely to take long, behind the others. The rest of them wait for the next batches.
+// deferExpensive keeps at most one expensive command, at the end of the batch, and defers the rest to later batches.
 func (p *Partition) setApart(batch []*request) []*request {
 	batch = slices.DeleteFunc(batch, func(r *request) bool {
 		costly := p.engine.IsExpensive(r.cmd)
@@ -169,7 +172,7 @@ func (p *Partition) setApart(batch []*request) []*request {
 	return batch
 }
 
-// drop takes a command out that nobody waits for any longer.
+// dropIfAbandoned reports whether r was abandoned, and if so releases its limiter capacity.
 func (p *Partition) drop(r *request) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -5,12 +5,11 @@ import (
 	"time"
 )
 
-// limiter decides how many commands may be inside a partition at a time. The limit follows what it sees: while accepted commands
-// wait longer than the target before they are worked on, or the read model is further behind than it, the limit falls; while
-// they do not and the limit is being reached, it rises. So it finds what this machine can do with this load.
+// limiter is an adaptive limit on the commands in flight. The limit falls while queue latency or read model lag exceeds
+// its target, and otherwise rises while it is nearly used up.
 //
-// Starting commands may take up the limit; finishing ones half as much again, because what they finish makes room; internal
-// ones are never refused, as each of them follows from a command that was let in.
+// Finishing commands may exceed the limit by half, because they reduce load. Internal commands are exempt, because each
+// results from an admitted command.
 type limiter struct {
 	lag func() time.Duration
 
@@ -18,26 +17,26 @@ type limiter struct {
 	inside  int
 	bytes   int
 	limit   float64
-	reached bool // since the last adjustment
+	reached bool // whether usage neared the limit since the last adjustment
 	worst   time.Duration
 	window  time.Time
 }
 
 const (
-	waitTarget  = 200 * time.Millisecond // of a command before it is worked on
-	lagTarget   = 500 * time.Millisecond // of the read model
-	limitWindow = 50 * time.Millisecond  // between adjustments
+	waitTarget  = 200 * time.Millisecond // acceptable queue latency
+	lagTarget   = 500 * time.Millisecond // acceptable read model lag
+	limitWindow = 50 * time.Millisecond  // time between adjustments
 	minLimit    = 8
 	maxLimit    = laneCapacity / 2
 	firstLimit  = 512
-	maxBytes    = 256 << 20 // of all commands inside
+	maxBytes    = 256 << 20 // total size of the commands in flight
 )
 
 func newLimiter(lag func() time.Duration) *limiter {
 	return &limiter{lag: lag, limit: firstLimit}
 }
 
-// enter lets a command in, or refuses it.
+// acquire reserves capacity for a command and reports whether it is admitted.
 func (l *limiter) enter(lane Lane, size int) bool {
 	if lane == Internal {
 		return true
@@ -60,7 +59,7 @@ func (l *limiter) enter(lane Lane, size int) bool {
 	return true
 }
 
-// leave takes a command out again.
+// release returns the capacity reserved by acquire.
 func (l *limiter) leave(lane Lane, size int) {
 	if lane == Internal {
 		return
@@ -71,7 +70,7 @@ func (l *limiter) leave(lane Lane, size int) {
 	l.bytes -= size
 }
 
-// observe takes note of how long a command waited, and adjusts the limit from time to time.
+// observe records a command's queue latency and adjusts the limit once per limitWindow.
 func (l *limiter) observe(waited time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

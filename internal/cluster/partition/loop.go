@@ -13,7 +13,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// loop takes commands in batches until the partition stops. Between them, steps that are stored take turns.
+// processLoop alternates between command batches and scheduling rounds until the partition stops.
 func (p *Partition) loop() {
 	defer p.done.Done()
 	defer close(p.commits)
@@ -35,7 +35,7 @@ func (p *Partition) loop() {
 		}
 		if err == nil && p.turnsNow(len(batch) > 0) {
 			if err = p.work(&effort{round: true}); err != nil {
-				batch = nil // it is on its way: who still waits for more of it is not told that nothing happened
+				batch = nil // already applied, so its commands must not be reported as not executed
 			}
 			p.rest()
 		}
@@ -48,16 +48,17 @@ func (p *Partition) loop() {
 	}
 }
 
-// effort is what one batch of the engine does: commands and what is due, or a round of turns. After a panic it is done again.
+// batchRun is the input of one engine transaction: commands and due timers, or a scheduling round. It persists across
+// retries after a panic.
 type effort struct {
 	batch    []*request
 	round    bool
-	ticked   bool // what was due has happened
-	takers   int  // who got a place in the batch as he waited for what it offers
+	ticked   bool // whether due timers were processed
+	takers   int  // number of claimed long polls at the end of batch
 	attempts engine.PanicTracker
 }
 
-// work lets the engine decide and hands the outcome to the commit goroutine.
+// runBatch executes a batch, retrying after engine panics, and passes it to the commit loop.
 func (p *Partition) work(e *effort) error {
 	p.stats.Commands.Add(int64(len(e.batch)))
 	for {
@@ -68,7 +69,7 @@ func (p *Partition) work(e *effort) error {
 	}
 }
 
-// try makes an effort once. It returns false when the engine panicked, and what it panicked at is left out the next time.
+// tryBatch executes a batch once. After an engine panic it returns false, and the next attempt skips the cause.
 func (p *Partition) try(e *effort) (done bool, err error) {
 	kv, err := p.writer.Begin()
 	if err != nil {
@@ -85,13 +86,13 @@ func (p *Partition) try(e *effort) (done bool, err error) {
 		if err = storeFailure(cause); err != nil {
 			return
 		}
-		if p.writer.IsFenced() { // it saw what another node does
+		if p.writer.IsFenced() { // the engine read the new leader's writes
 			err = journal.ErrFenced
 			return
 		}
-		p.o.Logger.Error("the engine failed, which is a defect of the server", "partition", p.o.Number, "error", cause, "stack", string(debug.Stack()))
+		p.o.Logger.Error("the engine panicked; this is a bug in Tutti", "partition", p.o.Number, "error", cause, "stack", string(debug.Stack()))
 		if b == nil || !e.attempts.RecordPanic(b) {
-			err = fmt.Errorf("the engine fails again and again: %v", cause)
+			err = fmt.Errorf("the engine panicked repeatedly: %v", cause)
 		}
 	}()
 	b = p.engine.Begin(state.NewTx(kv, p.o.Number), p.now())
@@ -104,11 +105,11 @@ func (p *Partition) try(e *effort) (done bool, err error) {
 	return true, p.finish(kv, b, e)
 }
 
-// skew is how much the clocks of nodes may differ without time going backwards for a partition that moves.
+// maxClockSkewMillis is the largest clock skew for which time stays monotonic across a leader change.
 const skew = 1000
 
-// now is the machine's time. Where the node before was a little ahead, time stands still until this one is as far; a greater difference is a clock that was
-// wrong, and would hold up timers.
+// now returns the system time, or the previous leader's last time if that is slightly ahead. A larger difference is
+// ignored, because a wrong clock would delay timers.
 func (p *Partition) now() int64 {
 	now := p.o.Now()
 	if ahead := p.since - now; ahead > 0 && ahead <= skew {
@@ -117,7 +118,7 @@ func (p *Partition) now() int64 {
 	return now
 }
 
-// decide executes the commands of a batch, and what is due.
+// executeCommands executes the batch's commands, due timers and claimed long polls.
 func (p *Partition) decide(e *effort, b *engine.Tx) {
 	if len(e.batch) > 1 || p.turns || p.inside() {
 		b.Scheduler.SetContended()
@@ -131,7 +132,7 @@ func (p *Partition) decide(e *effort, b *engine.Tx) {
 		b.Scheduler.LimitTime(newSlice(commandTime).left)
 		b.Process(&engine.Tick{}, engine.Call{Request: tickRequest})
 	}
-	for _, r := range e.batch[own:] { // it is done again
+	for _, r := range e.batch[own:] { // polls claimed by an earlier attempt
 		process(b, r, leastTime)
 	}
 	p.handOut(e, b)
@@ -144,10 +145,10 @@ func process(b *engine.Tx, r *request, within time.Duration) {
 	b.Process(r.cmd, call)
 }
 
-// maxTakers bounds who gets a place in one batch because he waits. Others are woken once it is durable.
+// maxPollsPerBatch limits the long polls served within a batch. The rest are woken after the commit.
 const maxTakers = 64
 
-// handOut gives what the batch has put on offer to those who wait for it.
+// servePolls activates the batch's new jobs for waiting long polls.
 func (p *Partition) handOut(e *effort, b *engine.Tx) {
 	for all := newSlice(commandTime); p.o.Takers != nil && e.takers < maxTakers && all.left(); {
 		offered := b.AvailableJobs()
@@ -159,7 +160,7 @@ func (p *Partition) handOut(e *effort, b *engine.Tx) {
 		for i, t := range takers {
 			more[i] = &request{cmd: t.Jobs, call: engine.Call{Caller: t.Caller, Operation: commands.TraitsOf(t.Jobs).Operation}, lane: Internal, arrived: time.Now(), reply: t.Reply}
 		}
-		more = p.admit(more) // all of them first: whatever happens to one, the others are answered
+		more = p.admit(more) // register all first, so that each gets a response after a panic
 		e.batch, e.takers = append(e.batch, more...), e.takers+len(more)
 		for _, r := range more {
 			process(b, r, leastTime)
@@ -167,7 +168,7 @@ func (p *Partition) handOut(e *effort, b *engine.Tx) {
 	}
 }
 
-// round gives turns to those who wait.
+// runRound runs queued steps for one time slice.
 func (p *Partition) round(b *engine.Tx) {
 	length := roundTime
 	switch {
@@ -183,10 +184,10 @@ func (p *Partition) round(b *engine.Tx) {
 	b.RunRound()
 }
 
-// tickRequest is the id of the partition's own question, which no caller has.
+// tickRequest is the request id reserved for the partition's own Tick commands.
 const tickRequest = 1
 
-// storeFailure tells whether a panic means that the store cannot be trusted any more.
+// storeFailure returns the storage or corruption error that caused a panic, or nil for other panics.
 func storeFailure(cause any) error {
 	err, ok := cause.(error)
 	if !ok {
@@ -199,7 +200,7 @@ func storeFailure(cause any) error {
 	return nil
 }
 
-// finish applies a decided batch and passes it on.
+// applyBatch writes an executed batch to the journal and passes it to the commit loop.
 func (p *Partition) finish(kv *journal.Batch, b *engine.Tx, e *effort) error {
 	out := b.End()
 	p.turns, p.idle = out.HasQueuedSteps, e.round && out.Position == 0
@@ -220,7 +221,7 @@ func (p *Partition) finish(kv *journal.Batch, b *engine.Tx, e *effort) error {
 		kv.Discard()
 	}
 	if e.ticked {
-		p.nextDue = 0 // the tick's answer tells what is next
+		p.nextDue = 0 // set again from the Tick response
 	}
 	if out.NextDue != 0 && (p.nextDue == 0 || out.NextDue < p.nextDue) {
 		p.nextDue = out.NextDue
@@ -236,19 +237,19 @@ func (p *Partition) finish(kv *journal.Batch, b *engine.Tx, e *effort) error {
 	return nil
 }
 
-// report says aloud what the engine could not go on with.
+// logFailures logs and counts a batch's stopped instances and dead letters.
 func (p *Partition) report(out *engine.Outcome) {
 	for _, root := range out.Stopped {
 		p.stats.Stopped.Add(1)
-		p.o.Logger.Error("a process instance is stopped, as the engine fails on it; it can be cancelled", "partition", p.o.Number, "processInstance", root)
+		p.o.Logger.Error("stopped a process instance after an engine failure; it can be canceled", "partition", p.o.Number, "processInstance", root)
 	}
 	for _, what := range out.Alarms {
 		p.stats.Aside.Add(1)
-		p.o.Logger.Error("something was laid aside, as the engine cannot handle it; all else goes on", "partition", p.o.Number, "what", what)
+		p.o.Logger.Error("stored a dead letter that the engine cannot process", "partition", p.o.Number, "detail", what)
 	}
 }
 
-// settle finds who waits for a reply.
+// matchReply adds an engine reply to c if its request is still waiting.
 func (p *Partition) settle(c *commit, r engine.Reply) {
 	if t, ok := r.Value.(*engine.Ticked); ok && t.Next != 0 && (p.nextDue == 0 || t.Next < p.nextDue) {
 		p.nextDue = t.Next
@@ -274,7 +275,7 @@ func (p *Partition) settle(c *commit, r engine.Reply) {
 	c.answers = append(c.answers, a)
 }
 
-// answerAll answers the requests of a batch that failed.
+// failRequests responds with err to the requests of a failed batch.
 func (p *Partition) answerAll(batch []*request, err error) {
 	for _, r := range batch {
 		p.mu.Lock()
@@ -288,8 +289,8 @@ func (p *Partition) answerAll(batch []*request, err error) {
 	}
 }
 
-// refuseRest answers everybody who still waits when the partition stops: first those whose commands nobody has looked at, then those
-// whose commands have begun to have effects.
+// failPending responds to all remaining requests at shutdown: with ErrStopped if they were not executed, and otherwise
+// with an unknown outcome.
 func (p *Partition) refuseRest() {
 	p.refuseLanes()
 	p.mu.Lock()
@@ -306,7 +307,7 @@ func (p *Partition) refuseRest() {
 	}
 }
 
-// fate tells the callers of a batch that failed what became of it.
+// batchError returns the error for the callers of a batch that failed with err.
 func (p *Partition) fate(err error) error {
 	if errors.Is(err, journal.ErrFenced) {
 		return ErrStopped
@@ -314,14 +315,14 @@ func (p *Partition) fate(err error) error {
 	return unknown(p.Err())
 }
 
-// unknown tells a caller that his command may have been executed. It must not look like a refusal: many clients repeat what was refused.
+// unknownOutcome returns the error for a command that may have been executed. It uses DeadlineExceeded because clients
+// automatically retry backpressure errors.
 func unknown(why error) error {
 	return &engine.Rejection{Code: engine.DeadlineExceeded, Message: fmt.Sprintf(
-		"The server stopped while the command was under way (%v). It may be executed or not: look at the result before sending it again.", why)}
+		"The server stopped while the command was in progress (%v). It may have been executed: check the result before sending it again.", why)}
 }
 
-// refuseLanes refuses the commands that nobody has looked at. Who sends one while the partition stops calls it too, so that none is left
-// behind.
+// rejectQueued responds with ErrStopped to all queued commands. submit also calls it when racing with shutdown.
 func (p *Partition) refuseLanes() {
 	for _, lane := range p.lanes {
 		for empty := false; !empty; {

@@ -19,67 +19,68 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// Options describes a partition. All functions are called from the commit goroutine and must not wait for this partition. Feed, Deliver, Work and
-// People may be nil where all nodes learn these things from the log that they share.
+// Options configures a partition. Callbacks must not wait for this partition. Feed, Deliver, OnJobsAvailable and
+// OnIdentityChange are optional and are called for durable batches only.
 type Options struct {
 	// IDPattern restricts the ids of new users, groups, roles, tenants and mapping rules.
 	IDPattern            identity.IDPattern
 	Number, Partitions   int32
 	Journal              *journal.Journal
-	Now                  func() int64 // the machine's clock in Unix milliseconds
+	Now                  func() int64 // system clock in Unix milliseconds
 	Logger               *slog.Logger
-	Expressions          feel.Limits // of one expression
-	UniqueBusinessIDs    bool        // of the active instances of a process
+	Expressions          feel.Limits // limits of one FEEL evaluation
+	UniqueBusinessIDs    bool        // see engine.Options
 	GatewayDocumentOrder bool        // see engine.Options
 
-	Feed    func(position int64, records []record.Record) error // durable records, in order
-	Traces  func([]record.Record)                               // durable records of this owner; must not wait
-	Lag     func() time.Duration                                // how far the read model is behind
-	Full    func(Lane) error                                    // why commands of a lane cannot be written now; nil: they can
-	Deliver func([]state.Outgoing)                              // durable messages to other partitions
-	Work    func([]engine.JobQueue)                             // jobs that workers may activate
-	Takers  func([]engine.JobQueue) []Taker                     // who waits for such jobs; the loop asks, and each is told of once. nil: nobody does
-	People  func(*identity.Directory)                           // what is known of people and programs from now on
+	Feed    func(position int64, records []record.Record) error // receives durable records in order
+	Traces  func([]record.Record)                               // receives durable records; must not block
+	Lag     func() time.Duration                                // returns the read model's lag
+	Full    func(Lane) error                                    // rejects commands if disk space is low
+	Deliver func([]state.Outgoing)                              // receives inter-partition messages
+	Work    func([]engine.JobQueue)                             // receives the queues with new jobs
+	Takers  func([]engine.JobQueue) []Taker                     // returns waiting polls, each only once
+	People  func(*identity.Directory)                           // receives the new identity directory
 
-	Epoch   int64                                        // of this owner, where nodes share the journal's log; 0: there is one node
-	Note    func(out *engine.Outcome, round bool) []byte // what a batch tells the other nodes; nil: there are none
-	Confirm func() error                                 // waits until it is sure that this node still decides; nil: it always does
+	Epoch   int64                                        // leader epoch; 0 on a single node
+	Note    func(out *engine.Outcome, round bool) []byte // encodes batch metadata for followers
+	Confirm func() error                                 // verifies leadership; nil on a single node
 }
 
-// Lane says how a command is treated under load.
+// Priority determines a command's queue and its treatment under load.
 type Lane int
 
-// The lanes, in the order in which the loop empties them.
+// The priorities, highest first.
 const (
-	Internal  Lane = iota // from inside the cluster: never refused
-	Finishing             // finishes work or is cheap: refused last
-	Starting              // starts work: refused first
+	Internal  Lane = iota // sent by the cluster itself; always admitted
+	Finishing             // finishes work or is cheap; rejected last
+	Starting              // starts work; rejected first
 	lanes
 )
 
-// The bounds of a partition.
+// Limits of batches and queues.
 const (
 	maxBatchCommands = 256
 	maxBatchBytes    = 8 << 20
 	pipelineDepth    = 3
-	laneCapacity     = 8192 // more than the limiter ever lets in
+	laneCapacity     = 8192 // more than the limiter admits
 )
 
-// Taker is somebody who waits for jobs. What comes up for him is given to him in the same batch, so one sync is enough for both. Reply is called once.
+// JobPoll is a waiting job activation that is executed in the batch that creates its jobs, which saves a sync. Reply is
+// called exactly once.
 type Taker struct {
 	Caller engine.Caller
 	Jobs   *engine.ActivateJobs
 	Reply  func(any, error)
 }
 
-// ErrStopped is what every command gets after Close: it was not executed.
+// ErrStopped means that a command was not executed because the partition is closed or fenced.
 var ErrStopped = errors.New("the partition has stopped")
 
-// Partition is a running partition.
+// Partition executes the commands of one partition. It is safe for concurrent use.
 type Partition struct {
 	o       Options
 	engine  *engine.Engine
-	writer  *journal.Writer // the loop's
+	writer  *journal.Writer // owned by the processing loop
 	limiter *limiter
 	lanes   [lanes]chan *request
 	commits chan *commit
@@ -88,7 +89,7 @@ type Partition struct {
 	stopped sync.Once
 
 	mu      sync.Mutex
-	waiting map[uint64]*request // whose reply is still to come
+	waiting map[uint64]*request // requests that await a response; guarded by mu
 
 	lastID   uint64        // of requests; the loop's
 	nextDue  int64         // the loop's; 0: nothing is due ever
@@ -109,22 +110,22 @@ type Partition struct {
 	stats    Stats
 }
 
-// request is a command on its way, with who waits for it.
+// request is a submitted command and its response callback.
 type request struct {
 	cmd     engine.Command
-	call    engine.Call // its number comes when the loop has it
+	call    engine.Call // the request id is filled in at execution
 	lane    Lane
 	size    int
 	arrived time.Time
 	held    any
 	reply   func(any, error)
-	counts  bool // its batch is durable; the commit goroutine's
+	counts  bool // whether its batch is durable; owned by the commit loop
 
-	id        uint64 // once the loop has it; guarded by mu where it is not the loop that reads it
-	forgotten bool   // nobody waits any longer; guarded by mu
+	id        uint64 // 0 until dequeued; written by the processing loop under mu
+	forgotten bool   // whether the caller stopped waiting; guarded by mu
 }
 
-// Open starts a partition on what the journal holds of it.
+// Open starts a partition from its state in the journal.
 func Open(o Options) (*Partition, error) {
 	p := &Partition{o: o, writer: o.Journal.Writer(o.Number, o.Epoch), engine: commands.NewEngine(engine.Options{Partition: o.Number, Partitions: o.Partitions, Limits: o.Expressions, UniqueBusinessIDs: o.UniqueBusinessIDs,
 		IDPattern:            o.IDPattern,
@@ -133,8 +134,8 @@ func Open(o Options) (*Partition, error) {
 	for i := range p.lanes {
 		p.lanes[i] = make(chan *request, laneCapacity)
 	}
-	p.lastID = uint64(o.Now()) << 20 // not an id that an earlier run of this partition gave out
-	if o.Epoch > 0 {                 // nor another node, whose clock may differ
+	p.lastID = uint64(o.Now()) << 20 // avoids the request ids of earlier runs
+	if o.Epoch > 0 {                 // clocks differ between nodes, so use the epoch
 		p.since = o.Journal.Time(o.Number)
 		p.lastID = uint64(o.Epoch) << 40
 	}
@@ -149,7 +150,7 @@ func Open(o Options) (*Partition, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(left) > 0 && o.Deliver != nil { // before anything new: the receiver takes them in the order of their numbers
+	if len(left) > 0 && o.Deliver != nil { // resend first, because receivers require sequence order
 		o.Deliver(left)
 	}
 	p.done.Add(2)
@@ -158,19 +159,19 @@ func Open(o Options) (*Partition, error) {
 	return p, nil
 }
 
-// Number is the partition's number, from 1.
+// Number returns the partition number, starting at 1.
 func (p *Partition) Number() int32 { return p.o.Number }
 
-// Position is the position of the last batch that anybody outside can know of.
+// Position returns the position of the last durable, published batch.
 func (p *Partition) Position() int64 { return p.position.Load() }
 
-// Stats are the partition's counters.
+// Stats returns the partition's counters.
 func (p *Partition) Stats() *Stats { return &p.stats }
 
-// Limit tells how many commands the limiter lets in at present, and how many are in.
+// Limit returns the current admission limit and the number of commands in flight.
 func (p *Partition) Limit() (limit, inside int) { return p.limiter.state() }
 
-// Err tells why the partition has stopped; nil while it runs.
+// Err returns the reason that the partition stopped, or nil while it runs.
 func (p *Partition) Err() error {
 	if e := p.failed.Load(); e != nil {
 		return *e
@@ -178,8 +179,8 @@ func (p *Partition) Err() error {
 	return nil
 }
 
-// Do executes a command and waits for its reply. When ctx ends first the command may still be executed; a refusal by the limiter
-// (engine.Exhausted) was never executed.
+// Do executes a command and waits for its response. If ctx ends first, the command may still be executed. A command
+// rejected by the limiter (engine.ResourceExhausted) was not executed.
 func (p *Partition) Do(ctx context.Context, caller engine.Caller, cmd engine.Command) (any, error) {
 	type answer struct {
 		value any
@@ -200,28 +201,29 @@ func (p *Partition) Do(ctx context.Context, caller engine.Caller, cmd engine.Com
 		return a.value, a.err
 	case <-ctx.Done():
 		select {
-		case a := <-ch: // just in time
+		case a := <-ch: // prefer a response that is already available
 			return a.value, a.err
 		default:
 		}
 		if taken := p.forget(r); taken {
-			go func() { // however long the disk takes
+			go func() { // release the jobs once the activation commits
 				a := <-ch
 				if out, ok := a.value.(*engine.Activated); ok && len(out.Jobs) > 0 {
-					_ = p.Send(&engine.ReturnJobs{Jobs: out.Jobs}, func(any, error) {}) // else they come free when their time is over
+					_ = p.Send(&engine.ReturnJobs{Jobs: out.Jobs}, func(any, error) {}) // on failure they time out
 				}
 			}()
 		}
 		return nil, &engine.Rejection{Code: engine.DeadlineExceeded, Message: "The command was not finished in the time the request allows. " +
-			"It may still be executed: look at the result before sending it again."}
+			"It may still be executed: check the result before sending it again."}
 	}
 }
 
-// Send executes a command from inside the cluster; reply is called from the commit goroutine.
+// Send submits an internal command without waiting for the result. reply must not block.
 func (p *Partition) Send(cmd engine.Command, reply func(any, error)) error {
 	return p.submit(&request{cmd: cmd, lane: Internal, reply: reply})
 }
 
+// submit applies admission control and queues the request.
 func (p *Partition) submit(r *request) error {
 	if err := p.Err(); err != nil {
 		return err
@@ -248,14 +250,15 @@ func (p *Partition) submit(r *request) error {
 		return ErrStopped
 	}
 	select {
-	case <-p.stop: // the loop may have looked into the lanes for the last time
+	case <-p.stop: // the processing loop may already have exited
 		p.refuseLanes()
 	default:
 	}
 	return nil
 }
 
-// forget drops a caller that waits no longer; unless the loop has the command already and it hands out jobs: somebody has to know which.
+// abandon records that the caller stopped waiting. For a job activation that was already dequeued it returns true
+// instead: the caller must receive the response and release the jobs.
 func (p *Partition) forget(r *request) (taken bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -267,7 +270,7 @@ func (p *Partition) forget(r *request) (taken bool) {
 	return false
 }
 
-// fail stops the partition after a failure of the store, or when another node has taken it over.
+// fail stops the partition after a storage failure or fencing.
 func (p *Partition) fail(err error) {
 	if errors.Is(err, journal.ErrFenced) || errors.Is(err, journal.ErrLeft) {
 		stopped := ErrStopped
@@ -277,12 +280,12 @@ func (p *Partition) fail(err error) {
 	}
 	err = fmt.Errorf("partition %d has stopped: %w", p.o.Number, err)
 	if p.failed.CompareAndSwap(nil, &err) {
-		p.o.Logger.Error("partition stopped; restart the server when the cause is mended", "partition", p.o.Number, "error", err)
+		p.o.Logger.Error("partition stopped; fix the cause and restart the server", "partition", p.o.Number, "error", err)
 	}
 	p.stopped.Do(func() { close(p.stop) })
 }
 
-// Close ends the partition. What was not answered by then was not promised to anybody.
+// Close stops the partition, fails pending requests and returns any earlier failure.
 func (p *Partition) Close() error {
 	err := p.Err()
 	stopped := ErrStopped

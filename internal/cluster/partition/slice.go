@@ -2,20 +2,20 @@ package partition
 
 import "time"
 
-// The slices of time that commands and turns get. What finds no time is stored and takes turns, so that nobody waits long for anybody.
+// Time slices of commands and scheduling rounds. Steps that do not fit are stored for a later round.
 const (
 	commandTime      = 5 * time.Millisecond
-	batchTime        = 30 * time.Millisecond  // of all commands of a batch
-	leastTime        = 200 * time.Microsecond // of a command, even then: a short instance needs no more
+	batchTime        = 30 * time.Millisecond  // all commands of a batch together
+	leastTime        = 200 * time.Microsecond // minimum per command; enough for a short instance
 	roundTime        = 5 * time.Millisecond
-	companyRoundTime = 2 * time.Millisecond   // while others send commands
-	busyRoundTime    = time.Millisecond       // while a command waits
-	companyStays     = 16                     // rounds
-	idleTime         = 100 * time.Millisecond // after a round in which nobody could go on, as the disk is nearly full
-	maxPutOff        = 8                      // times in a row that turns wait for commands
+	companyRoundTime = 2 * time.Millisecond   // round length while clients are active
+	busyRoundTime    = time.Millisecond       // round length while a command is queued
+	companyStays     = 16                     // rounds for which clients count as active after a command
+	idleTime         = 100 * time.Millisecond // pause after a round that low disk space blocked
+	maxPutOff        = 8                      // consecutive batches that may postpone a round
 )
 
-// slice is a stretch of time that is bounded.
+// timeSlice is a wall-clock time budget.
 type slice struct {
 	begin  time.Time
 	length time.Duration
@@ -27,7 +27,7 @@ func (s slice) rest() time.Duration { return s.length - time.Since(s.begin) }
 
 func (s slice) left() bool { return s.rest() > 0 }
 
-// inside tells whether a command waits in a lane.
+// hasQueuedCommands reports whether any priority queue is non-empty.
 func (p *Partition) inside() bool {
 	for _, lane := range p.lanes {
 		if len(lane) > 0 {

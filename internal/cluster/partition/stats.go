@@ -8,25 +8,25 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// Stats counts what a partition did since it was opened.
+// Stats holds a partition's counters since it was opened.
 type Stats struct {
 	Commands, Batches, Refused, Rejected, Records atomic.Int64
-	Stopped, Aside                                atomic.Int64 // process instances and other things on which the engine failed
-	Received                                      atomic.Int64 // commands from outside, the refused ones among them
+	Stopped, Aside                                atomic.Int64 // instances and messages on which the engine failed
+	Received                                      atomic.Int64 // client commands, including dropped ones
 
 	mu       sync.Mutex
 	happened engine.Counts
 	waits    Waits
 }
 
-// Waits tells how long commands waited until the engine took them.
+// QueueLatency is a histogram of the time that commands spent queued.
 type Waits struct {
-	Within [len(WaitBounds)]int64 // how many waited that long at most, and longer than the bound before
+	Within [len(WaitBounds)]int64 // non-cumulative count per bucket
 	Count  int64
 	Total  time.Duration
 }
 
-// WaitBounds are the bounds that waits are counted by.
+// LatencyBounds are the inclusive upper bounds of the QueueLatency buckets.
 var WaitBounds = [...]time.Duration{
 	100 * time.Microsecond, 250 * time.Microsecond, 500 * time.Microsecond, time.Millisecond, 2500 * time.Microsecond, 5 * time.Millisecond, 10 * time.Millisecond,
 	25 * time.Millisecond, 50 * time.Millisecond, 100 * time.Millisecond, 250 * time.Millisecond, 500 * time.Millisecond, time.Second, 5 * time.Second,
@@ -43,21 +43,21 @@ func (w *Waits) add(waited time.Duration) {
 	}
 }
 
-// Happened is what the engine did since the partition was opened.
+// Events returns the engine's event counts.
 func (s *Stats) Happened() engine.Counts {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.happened
 }
 
-// Waits is how long commands waited since the partition was opened.
+// QueueLatency returns a copy of the queue latency histogram.
 func (s *Stats) Waits() Waits {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.waits
 }
 
-// took notes that a batch takes commands, at a time.
+// observeLatency records the queue latency of commands dequeued at now.
 func (s *Stats) took(batch []*request, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
