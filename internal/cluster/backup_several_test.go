@@ -20,7 +20,7 @@ func TestABackupHasWhatOtherNodesHaveAnswered(t *testing.T) {
 		<-time.After(10 * time.Millisecond)
 	}
 	behind := f.nodes[(owner+1)%3]
-	behind.polls.mu.Lock() // who tells of new jobs waits for it
+	behind.jobs.polls.mu.Lock() // who tells of new jobs waits for it
 	for _, name := range []string{"ada", "bob"} {
 		do(t, f.nodes[owner], &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: name, Password: []byte("x")}})
 	}
@@ -28,14 +28,12 @@ func TestABackupHasWhatOtherNodesHaveAnswered(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() { ended <- behind.Backup(t.Context(), &archive) }()
 	waits := func() bool {
-		behind.nodes.come.mu.Lock()
-		defer behind.nodes.come.mu.Unlock()
-		return behind.nodes.come.news != nil
+		return behind.nodes.come.HasWaiters()
 	}
 	for len(ended) == 0 && !waits() {
 		<-time.After(time.Millisecond)
 	}
-	behind.polls.mu.Unlock()
+	behind.jobs.polls.mu.Unlock()
 	if err := <-ended; err != nil {
 		t.Fatal(err)
 	}

@@ -19,7 +19,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
-// unpack writes a backup into a new data folder.
+// unpack writes a backup into a new data directory.
 func unpack(t *testing.T, from io.Reader) (dir string) {
 	t.Helper()
 	dir = t.TempDir()

@@ -1,6 +1,10 @@
 package cluster
 
-import "time"
+import (
+	"time"
+
+	"github.com/tutti-io/tutti/internal/engine/state"
+)
 
 const (
 	clocksDiffer = time.Second      // smallest skew that is logged
@@ -28,4 +32,15 @@ func (n *nodes) compareClocks() {
 	n.warned = time.Now()
 	n.c.o.Logger.Warn("node clocks differ, so timers may fire early or late; synchronize them, for example with NTP",
 		"node", n.address(owner), "ahead", by.Round(time.Millisecond))
+}
+
+// Now returns the cluster time in Unix milliseconds: the pinned time, if any, or else the system time.
+func (c *Cluster) Now() int64 {
+	now := c.o.Now()
+	_ = c.journal.View(1, func(tx *state.Tx) {
+		if m := tx.Meta(); m.ClockPinned {
+			now = m.ClockPin
+		}
+	})
+	return now
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -19,6 +18,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/storage/disk"
 	"github.com/tutti-io/tutti/internal/storage/document"
 	"github.com/tutti-io/tutti/internal/storage/journal"
@@ -71,16 +71,14 @@ type Cluster struct {
 	partitions []*seat
 	nodes      *nodes // nil for a single node
 	couriers   []*courier
-	polls      polls
+	jobs       jobPoller
 	people     atomic.Pointer[identity.Directory]
 	callers    callers
 	next       atomic.Uint32
-	trimming   sync.Mutex // held while the journal is trimmed or copied
-	backup     sync.Mutex // held while a backup is made
-	stop       chan struct{}
-	background sync.WaitGroup
-	beginning  sync.Mutex      // held while something begins behind a request, or the cluster to close
-	behind     []chan struct{} // what has begun so, each closed when it is over
+	snapshots  snapshotter
+	background *service.Group
+	relayGroup *service.Group // stopped after the partitions, which send messages until they close
+	tasks      taskSet
 }
 
 // Open opens the stores, replays the journal into the read model and starts the partitions. With replication it blocks
@@ -104,7 +102,9 @@ func open(o Options) (*Cluster, error) {
 	if o.Now == nil {
 		o.Now = func() int64 { return time.Now().UnixMilli() }
 	}
-	c := &Cluster{o: o, stop: make(chan struct{})}
+	c := &Cluster{o: o, background: service.NewGroup(), relayGroup: service.NewGroup()}
+	c.snapshots.c = c
+	c.jobs = jobPoller{access: c.Access, stopping: c.background.Stopping(), logger: o.Logger}
 	if err := c.openBuckets(); err != nil {
 		return nil, err
 	}
@@ -135,13 +135,11 @@ func open(o Options) (*Cluster, error) {
 		return nil, errors.Join(err, c.Close())
 	}
 	for _, k := range c.couriers {
-		c.background.Go(k.run)
+		c.relayGroup.Go(k.run)
 	}
-	c.background.Go(c.housekeeping)
+	keeper := &housekeeper{o: c.o, journal: c.journal, store: c.store, documents: c.documents, nodes: c.nodes, trimming: &c.snapshots.trimming}
+	keeper.start(c.background)
 	c.background.Go(c.tryBuckets)
-	if c.nodes == nil {
-		c.background.Go(c.expireDocuments)
-	}
 	return c, nil
 }
 
@@ -150,6 +148,7 @@ func (c *Cluster) openPartitions() error {
 	for n := int32(1); n <= c.o.Partitions; n++ {
 		c.partitions = append(c.partitions, &seat{c: c, number: n})
 	}
+	c.jobs.partitions = c.partitions
 	if c.nodes != nil {
 		return c.nodes.takePart()
 	}
@@ -172,7 +171,7 @@ func (c *Cluster) openPartition(s *seat, epoch int64) (*partition.Partition, err
 		Lag:                  c.store.Lag,
 		Full:                 c.full,
 		Deliver:              c.couriers[s.number-1].outgoing,
-		Takers:               c.takers}
+		Takers:               c.jobs.takers}
 	if c.o.Traces != nil {
 		o.Traces = func(records []record.Record) { c.o.Traces.Export(c.ID(), records) }
 	}
@@ -184,21 +183,15 @@ func (c *Cluster) openPartition(s *seat, epoch int64) (*partition.Partition, err
 	o.Feed = func(position int64, records []record.Record) error {
 		return c.store.Feed(projection.Batch{Partition: s.number, Position: position, Records: records})
 	}
-	o.Work, o.People = c.polls.announce, c.people.Store
+	o.Work, o.People = c.jobs.polls.announce, c.people.Store
 	return partition.Open(o)
 }
 
 // Close shuts the node down. Acknowledged commands are durable even without it.
 func (c *Cluster) Close() error {
-	c.beginning.Lock()
-	select {
-	case <-c.stop:
-		c.beginning.Unlock()
+	if !c.background.Stop() {
 		return nil
-	default:
-		close(c.stop)
 	}
-	c.beginning.Unlock()
 	done := make(chan error, 1)
 	go func() { done <- c.close() }()
 	look := time.NewTicker(time.Second)
@@ -230,12 +223,11 @@ func (c *Cluster) close() error {
 			}
 		}
 	}
-	for _, k := range c.couriers {
-		k.close()
-	}
+	c.relayGroup.Stop()
+	c.relayGroup.Wait()
 	c.background.Wait()
-	c.trimming.Lock() // wait for a running snapshot
-	defer c.trimming.Unlock()
+	c.snapshots.trimming.Lock() // wait for a running snapshot
+	defer c.snapshots.trimming.Unlock()
 	if c.store != nil {
 		errs = append(errs, c.store.Close())
 	}
@@ -317,62 +309,4 @@ func (c *Cluster) Visible(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// housekeeping trims what nobody needs any more, in small steps.
-func (c *Cluster) housekeeping() {
-	tick := time.NewTicker(time.Second)
-	defer tick.Stop()
-	trimmed := make([]int64, len(c.partitions))
-	for n := 0; ; n++ {
-		select {
-		case <-c.stop:
-			return
-		case <-tick.C:
-		}
-		if c.trimming.TryLock() { // a backup goes before
-			c.trim(trimmed)
-			c.trimming.Unlock()
-		}
-		if c.o.Retention > 0 && n%10 == 0 {
-			c.forget()
-		}
-	}
-}
-
-// trimJournal deletes the batches that are durable in the read model.
-func (c *Cluster) trim(trimmed []int64) {
-	for i, p := range c.partitions {
-		if upTo := c.store.Durable(p.Number()); upTo > trimmed[i] {
-			if err := c.journal.Trim(p.Number(), upTo); err != nil {
-				c.o.Logger.Warn("cannot trim the journal", "partition", p.Number(), "error", err)
-			}
-			trimmed[i] = upTo
-		}
-	}
-}
-
-// applyRetention deletes expired history. With replication all nodes use the cutoff that the Raft leader publishes.
-func (c *Cluster) forget() {
-	before := c.o.Now() - c.o.Retention.Milliseconds()
-	if c.nodes != nil {
-		c.nodes.forget(before)
-		if before = c.nodes.old.Load(); before == 0 {
-			return
-		}
-	}
-	c.retain(before)
-}
-
-// deleteHistory deletes instances that ended before the given Unix millisecond, working for at most five seconds.
-func (c *Cluster) retain(before int64) {
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
-	defer cancel()
-	removed, err := c.store.Retain(ctx, before)
-	if removed > 0 {
-		c.o.Logger.Info("old instances were removed", "processInstances", removed, "endedBefore", time.UnixMilli(before).UTC())
-	}
-	if err != nil && ctx.Err() == nil {
-		c.o.Logger.Warn("cannot remove old instances", "error", err)
-	}
 }

@@ -25,11 +25,11 @@ func (c *Cluster) copyTo(ctx context.Context, w io.Writer) error {
 	if c.nodes == nil || c.nodes.log.Load() == nil {
 		return errors.New("this node has no data yet")
 	}
-	dir, err := c.layOut(ctx, false)
+	dir, err := c.snapshots.layOut(ctx, false)
 	if err != nil {
 		return err
 	}
-	return c.pack(w, dir)
+	return c.snapshots.pack(w, dir)
 }
 
 // fetch lays a copy of another node's data beside this one's.

@@ -15,12 +15,11 @@ type courier struct {
 	c    *Cluster
 	from int32
 
-	mu     sync.Mutex
-	list   []func()
-	wake   chan struct{}
-	closed bool
-	far    map[int32][]state.Outgoing // queues for remote partitions; a key exists while its sender runs
-	again  bool                       // whether a rescan of the outbox is pending
+	mu    sync.Mutex
+	list  []func()
+	wake  chan struct{}
+	far   map[int32][]state.Outgoing // queues for remote partitions; a key exists while its sender runs
+	again bool                       // whether a rescan of the outbox is pending
 }
 
 func newCourier(c *Cluster, from int32) *courier {
@@ -158,35 +157,20 @@ func (k *courier) answer(c *engine.Acknowledge) {
 	}
 }
 
+// run executes queued deliveries and acknowledgments in order until the node has closed its partitions.
 func (k *courier) run() {
-	for range k.wake {
-		for {
-			k.mu.Lock()
-			list := k.list
-			k.list = nil
-			k.mu.Unlock()
-			if len(list) == 0 {
-				break
-			}
-			for _, errand := range list {
-				errand()
-			}
-		}
-		k.mu.Lock()
-		closed := k.closed
-		k.mu.Unlock()
-		if closed {
+	for {
+		select {
+		case <-k.wake:
+		case <-k.c.relayGroup.Stopping():
 			return
 		}
-	}
-}
-
-func (k *courier) close() {
-	k.mu.Lock()
-	k.closed = true
-	k.mu.Unlock()
-	select {
-	case k.wake <- struct{}{}:
-	default:
+		k.mu.Lock()
+		tasks := k.list
+		k.list = nil
+		k.mu.Unlock()
+		for _, task := range tasks {
+			task()
+		}
 	}
 }

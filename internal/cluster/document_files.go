@@ -41,8 +41,7 @@ func (s *sharedDocuments) note(list map[string]bool, name string, isLogged bool)
 
 // attend lets the files here follow the rows, until the cluster closes: contents come, and what was deleted or has expired goes.
 func (s *sharedDocuments) attend() {
-	ctx, cancel := s.n.c.untilStop(context.Background())
-	defer cancel()
+	ctx := s.n.c.background.Context()
 	tick := time.NewTicker(lookAgain)
 	defer tick.Stop()
 	said := false

@@ -168,7 +168,7 @@ func (s *sharedDocuments) propose(ctx context.Context, name string, before, text
 		case <-time.After(wait):
 			continue
 		case <-ctx.Done():
-		case <-s.n.c.stop:
+		case <-s.n.c.background.Stopping():
 		}
 		return false, &engine.Rejection{Code: engine.DeadlineExceeded, Message: "The nodes of the cluster did not agree in time on what was asked of the document. " +
 			"It may be done or not: look whether the document is there before sending it again."}

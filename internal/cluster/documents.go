@@ -12,7 +12,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/tutti-io/tutti/internal/engine/state"
 	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
@@ -73,8 +72,7 @@ func (c *Cluster) openBuckets() error {
 
 // probeBuckets logs a warning for each unavailable store. The outage may be temporary, so startup continues.
 func (c *Cluster) tryBuckets() {
-	ctx, cancel := c.untilStop(context.Background())
-	defer cancel()
+	ctx := c.background.Context()
 	for name, store := range c.buckets {
 		if store == nil {
 			continue
@@ -160,36 +158,4 @@ func (d Documents) Links() bool { return d.bucket != nil }
 // Link returns a presigned download URL and its expiry time.
 func (d Documents) Link(ctx context.Context, of *document.Document, life time.Duration) (address string, until time.Time, err error) {
 	return d.bucket.Link(ctx, of, life)
-}
-
-// Now returns the cluster time in Unix milliseconds: the pinned time, if any, or else the system time.
-func (c *Cluster) Now() int64 {
-	now := c.o.Now()
-	_ = c.journal.View(1, func(tx *state.Tx) {
-		if m := tx.Meta(); m.ClockPinned {
-			now = m.ClockPin
-		}
-	})
-	return now
-}
-
-func (c *Cluster) expireDocuments() {
-	ctx, cancel := c.untilStop(context.Background())
-	defer cancel()
-	tick := time.NewTicker(10 * time.Second)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
-		removed, err := c.documents.Expire(ctx)
-		if removed > 0 {
-			c.o.Logger.Info("expired documents were removed", "documents", removed)
-		}
-		if err != nil && ctx.Err() == nil {
-			c.o.Logger.Warn("expired documents could not be removed", "error", err)
-		}
-	}
 }

@@ -54,7 +54,7 @@ func (c *Cluster) Execute(ctx context.Context, who identity.Principal, cmd engin
 		return c.executeOnAll(ctx, caller, cmd)
 	case commands.Gather:
 		if jobs, ok := cmd.(*engine.ActivateJobs); ok {
-			return c.activateJobs(ctx, caller, jobs)
+			return c.jobs.activateJobs(ctx, caller, jobs)
 		}
 	}
 	return nil, fmt.Errorf("%T is an internal command and cannot be routed", cmd)
@@ -99,3 +99,6 @@ func (c *Cluster) owner(key int64) (*seat, error) {
 	}
 	return c.partitions[n-1], nil
 }
+
+// ReturnJobs releases activated jobs that did not reach their worker, so that other workers can activate them.
+func (c *Cluster) ReturnJobs(jobs []engine.ActivatedJob) { c.jobs.returnJobs(jobs) }

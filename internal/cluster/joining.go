@@ -51,7 +51,7 @@ func (h hello) before(other hello) bool {
 	return h.Address < other.Address
 }
 
-// beginFile lies in the data folder until the node's log has begun where its state is: when a cluster is founded, and when a copy was taken up.
+// beginFile lies in the data directory until the node's log has begun where its state is: when a cluster is founded, and when a copy was taken up.
 const beginFile = "begins"
 
 // What the file says: that this node founds the cluster, and does so still when its first start was cut short, or that its state is a copy of the
@@ -137,7 +137,7 @@ func (c *Cluster) checkNode() error {
 	}
 	id, err := readNode(c.o.Dir)
 	if err == nil && id != 0 {
-		err = fmt.Errorf("the data folder %s belongs to a node of a cluster of several: start it with --peers as before, "+
+		err = fmt.Errorf("the data directory %s belongs to a node of a cluster of several: start it with --peers as before, "+
 			"or make it a cluster of its own with \"tutti cluster recover --alone\"", c.o.Dir)
 	}
 	return err
@@ -149,7 +149,7 @@ func (c *Cluster) hasJournal() bool {
 }
 
 func (n *nodes) hello() hello {
-	h := hello{Node: n.id, Standing: *n.standing.Load(), Address: n.o.Self, First: n.o.Nodes[0] == n.o.Self, Stopping: isClosed(n.c.stop), Ended: n.ended.Load(), Full: n.c.room.IsLow(), Partitions: n.c.o.Partitions}
+	h := hello{Node: n.id, Standing: *n.standing.Load(), Address: n.o.Self, First: n.o.Nodes[0] == n.o.Self, Stopping: n.c.background.IsStopping(), Ended: n.ended.Load(), Full: n.c.room.IsLow(), Partitions: n.c.o.Partitions}
 	if log := n.log.Load(); log != nil {
 		h.Leader = n.address(log.Status().Leader)
 	}
@@ -173,7 +173,7 @@ func (n *nodes) begin() error {
 		first := !slices.ContainsFunc(others, func(h hello) bool { return !n.hello().before(h) })
 		switch {
 		case own == alone && (withData || at >= 0):
-			return errors.New("this data folder holds a cluster of its own, and so does that of another of the nodes: start all but one of them with an empty folder")
+			return errors.New("this data directory holds a cluster of its own, and so does that of another of the nodes: start all but one of them with an empty folder")
 		case at >= 0 && others[at].Partitions > 0 && others[at].Partitions != n.c.o.Partitions: // before it is one of them, whom they wait for
 			return fmt.Errorf("the cluster has %d partitions, but %d were asked for; the number cannot be changed: start with --partitions %[1]d",
 				others[at].Partitions, n.c.o.Partitions)

@@ -36,8 +36,7 @@ func (n *nodes) repeat() {
 
 // attend is what the leader does: it looks after members and owners.
 func (n *nodes) attend() {
-	ctx, cancel := n.c.untilStop(context.Background())
-	defer cancel()
+	ctx := n.c.background.Context()
 	tick := time.NewTicker(n.o.Patience / 5)
 	defer tick.Stop()
 	var spread spreading
@@ -64,8 +63,7 @@ func (n *nodes) attend() {
 
 // belong sees to it, once a second, that this node and the others know each other.
 func (n *nodes) belong() {
-	ctx, cancel := n.c.untilStop(context.Background())
-	defer cancel()
+	ctx := n.c.background.Context()
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
 	for {

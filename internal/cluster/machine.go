@@ -33,7 +33,7 @@ func (m machine) Apply(entries []consensus.Entry) error {
 		return err
 	}
 	if len(entries) > 0 {
-		m.come.reach(entries[len(entries)-1].Index)
+		m.come.Advance(entries[len(entries)-1].Index)
 	}
 	return nil
 }
@@ -146,6 +146,6 @@ func (n *nodes) tellBatch(p *journal.Proposal, records []record.Record) error {
 			return err
 		}
 	}
-	n.c.polls.announce(what.Work)
+	n.c.jobs.polls.announce(what.Work)
 	return nil
 }

@@ -60,7 +60,7 @@ func (n *nodes) sayWhetherLost(ctx context.Context, lost bool) {
 			silent = append(silent, n.address(other.Node))
 		}
 	}
-	if n.lost = !isClosed(n.c.stop); n.lost { // one that stops misses nobody
+	if n.lost = !n.c.background.IsStopping(); n.lost { // one that stops misses nobody
 		n.c.o.Logger.Warn("Too few nodes reach each other to decide anything. Nothing is lost, and the cluster goes on once more of them are back.", "silent", strings.Join(silent, ", "))
 	}
 }

@@ -157,5 +157,5 @@ func (n *nodes) collect(gauge func(*prometheus.Desc, float64, ...string)) {
 	}
 	gauge(commanded, truth(s.Leader == n.id))
 	gauge(majority, truth(s.Leader != 0))
-	gauge(behind, float64(s.Commit-min(s.Commit, n.come.reached())))
+	gauge(behind, float64(s.Commit-min(s.Commit, n.come.Load())))
 }

@@ -25,6 +25,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 	"github.com/tutti-io/tutti/internal/storage/codec"
 	"github.com/tutti-io/tutti/internal/storage/disk"
+	"github.com/tutti-io/tutti/internal/watermark"
 )
 
 // ReplicationOptions configures a node of a multi-node cluster.
@@ -91,9 +92,9 @@ type nodes struct {
 	warned    time.Time   // last clock skew warning; owned by membershipLoop
 	lost      bool        // whether quorum loss was logged; owned by membershipLoop
 	standing  atomic.Pointer[standing]
-	since     atomic.Uint64 // Raft index at startup; 0 until caught up
-	numbering sync.Mutex    // serializes the assignment of node numbers
-	come      progress
+	since     atomic.Uint64          // Raft index at startup; 0 until caught up
+	numbering sync.Mutex             // serializes the assignment of node numbers
+	come      watermark.Mark[uint64] // last Raft index applied to the local state
 	documents *sharedDocuments
 	reopen    chan struct{} // closed when the cluster must be opened again
 	again     sync.Once
@@ -115,7 +116,7 @@ func readNode(dir string) (uint64, error) {
 	}
 	id, err := hex.DecodeString(strings.TrimSpace(string(text)))
 	if err != nil || len(id) != 8 {
-		return 0, fmt.Errorf("%s does not hold a node's id: restore the whole data folder, or remove it to join the cluster as a new node", filepath.Join(dir, nodeFile))
+		return 0, fmt.Errorf("%s does not hold a node's id: restore the whole data directory, or remove it to join the cluster as a new node", filepath.Join(dir, nodeFile))
 	}
 	return binary.BigEndian.Uint64(id), nil
 }
@@ -221,7 +222,7 @@ func (n *nodes) confirm(number int32, epoch int64) error {
 	defer cancel()
 	index, err := n.log.Load().ReadIndex(ctx)
 	if err == nil {
-		err = n.come.wait(ctx, index)
+		err = n.come.Wait(ctx, index, nil)
 	}
 	if n.part.Err() != nil { // the caller retries on another node
 		return partition.ErrStopped
@@ -233,47 +234,4 @@ func (n *nodes) confirm(number int32, epoch int64) error {
 		return partition.ErrStopped
 	}
 	return nil
-}
-
-// progress is how far the log has come into this node's state.
-type progress struct {
-	mu    sync.Mutex
-	index uint64
-	news  chan struct{}
-}
-
-func (p *progress) reach(index uint64) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.index = max(p.index, index)
-	if p.news != nil {
-		close(p.news)
-		p.news = nil
-	}
-}
-
-func (p *progress) reached() uint64 {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.index
-}
-
-func (p *progress) wait(ctx context.Context, index uint64) error {
-	for {
-		p.mu.Lock()
-		if p.index >= index {
-			p.mu.Unlock()
-			return nil
-		}
-		if p.news == nil {
-			p.news = make(chan struct{})
-		}
-		news := p.news
-		p.mu.Unlock()
-		select {
-		case <-news:
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// logFolder lies in the data folder of a node of several.
+// logFolder lies in the data directory of a node of several.
 const logFolder = "raft"
 
 // takePart opens the log that the nodes share. Which partitions are this node's it learns from there.
@@ -43,7 +43,7 @@ func (n *nodes) takePart() error {
 	if err != nil {
 		return err
 	}
-	n.come.reach(mark.Index)
+	n.come.Advance(mark.Index)
 	n.peer.Serve(callHold, n.documents.hold)
 	n.peer.Serve(callPiece, n.documents.give)
 	log, err := consensus.Open(consensus.Options{Node: n.id, Dir: filepath.Join(n.c.o.Dir, logFolder), FS: n.c.o.FS, Logger: n.c.o.Logger, Name: n.address,
@@ -58,7 +58,7 @@ func (n *nodes) takePart() error {
 	n.c.background.Go(n.repeat)
 	n.c.background.Go(n.belong)
 	n.c.background.Go(n.attend)
-	n.c.background.Go(n.flush)
+	n.c.background.Every(30*time.Second, n.flush)
 	if err := n.catchUp(); err != nil {
 		return err
 	}
@@ -83,7 +83,7 @@ func (n *nodes) catchUp() error {
 	for said := false; ; said = true {
 		index, err := n.log.Load().ReadIndex(ctx)
 		if err == nil {
-			err = n.come.wait(ctx, index)
+			err = n.come.Wait(ctx, index, nil)
 		}
 		select {
 		case <-n.reopen:
@@ -154,17 +154,8 @@ func (n *nodes) beginning() (*raftpb.SnapshotMetadata, error) {
 
 // flush makes durable from time to time what the state has, so that the log need not keep it.
 func (n *nodes) flush() {
-	tick := time.NewTicker(30 * time.Second)
-	defer tick.Stop()
-	for {
-		select {
-		case <-tick.C:
-			if err := n.c.journal.Flush(); err != nil {
-				n.c.o.Logger.Warn("the state could not be written out", "error", err)
-			}
-		case <-n.c.stop:
-			return
-		}
+	if err := n.c.journal.Flush(); err != nil {
+		n.c.o.Logger.Warn("the state could not be written out", "error", err)
 	}
 }
 
@@ -178,7 +169,7 @@ func (n *nodes) current(ctx context.Context) error {
 		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "Too few nodes of the cluster reach each other to tell what is true now. Ask again when more of them are back."}
 	}
 	if err == nil {
-		err = n.come.wait(ctx, index)
+		err = n.come.Wait(ctx, index, nil)
 	}
 	return err
 }
@@ -188,7 +179,7 @@ func (n *nodes) visible(ctx context.Context) error {
 	err := n.current(ctx)
 	for _, s := range n.c.partitions {
 		if err == nil {
-			err = s.turned.Wait(ctx, n.c.stop)
+			err = s.turned.Wait(ctx, n.c.background.Stopping())
 		}
 		if err == nil {
 			err = n.c.store.Wait(ctx, s.number, n.c.journal.Position(s.number))

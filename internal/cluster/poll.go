@@ -1,23 +1,16 @@
 package cluster
 
 import (
-	"context"
-	"errors"
-	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/auth/identity"
-	"github.com/tutti-io/tutti/internal/cluster/partition"
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
 // maxPolls limits the number of parked long polls. Further polls return without waiting.
 const maxPolls = 20_000
-
-// overloadRetryTime limits how long a long poll retries backpressure rejections.
-const crowded = 3 * time.Second
 
 // emptyQueueTTL is how long a job queue that was found empty is assumed to stay empty, unless a job is announced.
 // Expiry is only a safeguard.
@@ -56,18 +49,6 @@ type poll struct {
 type given struct {
 	jobs *engine.Activated
 	err  error
-}
-
-// claimPolls returns the oldest parked poll of each queue, so that a partition can activate jobs in the batch that
-// creates them.
-func (c *Cluster) takers(work []engine.JobQueue) (all []partition.Taker) {
-	for _, it := range c.polls.take(work) {
-		all = append(all, partition.Taker{Caller: engine.Caller{Principal: it.who, Access: c.Access(it.who)}, Jobs: it.cmd, Reply: func(v any, err error) {
-			jobs, _ := v.(*engine.Activated)
-			it.given <- given{jobs, err}
-		}})
-	}
-	return all
 }
 
 // claim removes and returns the oldest parked poll of each queue.
@@ -213,160 +194,11 @@ func (p *polls) drop(it *poll) {
 	}
 }
 
-// activateJobs activates jobs on all partitions, waiting up to cmd.Wait if there are none. If ctx is canceled, the jobs
-// are released again.
-func (c *Cluster) activateJobs(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs) (*engine.Activated, error) {
-	out, err := c.awaitJobs(ctx, caller, cmd)
-	if err == nil && ctx.Err() != nil {
-		c.ReturnJobs(out.Jobs)
-		out = &engine.Activated{}
-	}
-	return out, err
-}
-
-// returnJobs releases activated jobs. If that fails, they become available when they time out.
-func (c *Cluster) ReturnJobs(jobs []engine.ActivatedJob) {
-	of := map[int32][]engine.ActivatedJob{}
-	for _, j := range jobs {
-		n := engine.PartitionOf(j.Key)
-		of[n] = append(of[n], j)
-	}
-	for n, some := range of {
-		if err := c.partitions[n-1].Send(&engine.ReturnJobs{Jobs: some}, func(any, error) {}); err != nil {
-			c.o.Logger.Debug("cannot release the jobs of a disconnected worker; they stay locked until they time out", "partition", n, "jobs", len(some), "error", err)
-		}
-	}
-}
-
-// awaitJobs retries activation until it gets jobs, the wait expires, ctx ends or the node stops.
-func (c *Cluster) awaitJobs(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs) (*engine.Activated, error) {
-	if cmd.Wait <= 0 {
-		return c.activateNow(ctx, caller, cmd)
-	}
-	began := time.Now()
-	var wants []engine.JobQueue
-	for _, t := range cmd.Tenants {
-		wants = append(wants, engine.JobQueue{Tenant: t, Type: cmd.Type})
-	}
-	over := time.NewTimer(time.Duration(cmd.Wait) * time.Millisecond)
-	defer over.Stop()
-	for {
-		it := c.polls.enter(wants)
-		if it == nil {
-			return c.activateNow(ctx, caller, cmd)
-		}
-		if !c.polls.idle(wants) {
-			out, err := c.activateSoon(ctx, caller, cmd, wants, began)
-			if err != nil || len(out.Jobs) > 0 {
-				c.polls.leave(it)
-				return out, err
-			}
-			if caller.Access == nil { // a restricted caller may not see all jobs
-				c.polls.nothing(it)
-			}
-		}
-		c.polls.rest(it, caller.Principal, cmd)
-		select {
-		case a := <-it.given:
-			if a.err == nil && len(a.jobs.Jobs) > 0 {
-				return a.jobs, nil
-			} // no permitted jobs, or the partition moved: retry
-		case <-it.woken:
-			caller.Access = c.Access(caller.Principal) // permissions may have changed
-			out, err := c.activateNow(ctx, caller, cmd)
-			if err != nil || caller.Access != nil {
-				c.polls.passOn(it) // other callers may be able to activate the jobs
-			}
-			if err != nil || len(out.Jobs) > 0 {
-				return out, err
-			}
-		case <-over.C:
-			return c.endWait(it), nil
-		case <-ctx.Done():
-			return c.endWait(it), nil
-		case <-c.stop:
-			return c.endWait(it), nil
-		}
-	}
-}
-
-// endWait unregisters a poll and returns any jobs that a partition was already activating for it.
-func (c *Cluster) endWait(it *poll) *engine.Activated {
-	if c.polls.leave(it) {
-		if a := <-it.given; a.err == nil {
-			return a.jobs
-		}
-	}
-	return &engine.Activated{}
-}
-
-// activateWithRetry retries activateNow under backpressure, so that a burst of long polls is not rejected.
-func (c *Cluster) activateSoon(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs, wants []engine.JobQueue, began time.Time) (*engine.Activated, error) {
-	for {
-		out, err := c.activateNow(ctx, caller, cmd)
-		var refused *engine.Rejection
-		if !errors.As(err, &refused) || refused.Code != engine.ResourceExhausted && refused.Code != engine.DeadlineExceeded || time.Since(began) > min(time.Duration(cmd.Wait)*time.Millisecond, crowded) {
-			return out, err
-		}
-		select {
-		case <-time.After(time.Duration(50+rand.IntN(200)) * time.Millisecond):
-			if c.polls.idle(wants) { // another poll found no jobs
-				return &engine.Activated{}, nil
-			}
-		case <-ctx.Done():
-			return &engine.Activated{}, nil
-		case <-c.stop:
-			return out, err
-		}
-	}
-}
-
-// activateNow collects jobs from the partitions without waiting, starting round-robin.
-func (c *Cluster) activateNow(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs) (*engine.Activated, error) {
-	out := &engine.Activated{}
-	if len(cmd.Tenants) == 0 { // a partition would treat an empty list as the default tenant
-		return out, nil
-	}
-	first := int(c.next.Add(1))
-	for i := range c.partitions {
-		p := c.partitions[(first+i)%len(c.partitions)]
-		v, err := look(ctx, caller, p, cmd, cmd.Max-len(out.Jobs))
-		if err != nil {
-			if len(out.Jobs) > 0 {
-				break // activated jobs must reach the worker
-			}
-			return out, err
-		}
-		found := v.(*engine.Activated)
-		if out.Jobs = append(out.Jobs, found.Jobs...); len(out.Jobs) >= cmd.Max || found.Next != nil {
-			c.moreFor(cmd)
-			break
-		}
-	}
-	return out, nil
-}
-
-// activateOnPartition scans a partition page by page until it finds jobs or reaches the end.
-func look(ctx context.Context, caller engine.Caller, p *seat, cmd *engine.ActivateJobs, most int) (any, error) {
-	part := *cmd
-	part.Max = most
-	for {
-		v, err := p.Do(ctx, caller, &part)
-		if err != nil {
-			return v, err
-		}
-		if found := v.(*engine.Activated); found.Next == nil || len(found.Jobs) > 0 {
-			return v, nil
-		}
-		part.From = v.(*engine.Activated).Next
-	}
-}
-
-// moreFor wakes the next poll after one that took as many jobs as it wanted.
-func (c *Cluster) moreFor(cmd *engine.ActivateJobs) {
-	c.polls.mu.Lock()
-	defer c.polls.mu.Unlock()
-	for _, t := range cmd.Tenants {
-		c.polls.wake(engine.JobQueue{Tenant: t, Type: cmd.Type}, c.polls.tickets)
+// wakeNext wakes another poll after cmd reached its job limit, since more jobs may be available.
+func (p *polls) wakeNext(cmd *engine.ActivateJobs) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, tenant := range cmd.Tenants {
+		p.wake(engine.JobQueue{Tenant: tenant, Type: cmd.Type}, p.tickets)
 	}
 }

@@ -151,9 +151,9 @@ func TestAJobComesWithTheBatchThatMakesIt(t *testing.T) {
 
 // resting is how many polls do nothing but wait.
 func resting(c *Cluster) (n int) {
-	c.polls.mu.Lock()
-	defer c.polls.mu.Unlock()
-	for _, q := range c.polls.waiting {
+	c.jobs.polls.mu.Lock()
+	defer c.jobs.polls.mu.Unlock()
+	for _, q := range c.jobs.polls.waiting {
 		for _, it := range q.polls {
 			if it.cmd != nil {
 				n++

@@ -53,7 +53,7 @@ func (c *Cluster) lacks(n int32) (bool, error) {
 	}
 	if seen > done && !c.o.RebuildSearch {
 		return false, fmt.Errorf("the journal is older than the read model beside it: partition %d has done %d batches, and the read model has seen %d; "+
-			"restore the whole data folder from one backup, or start with --reindex to continue from the journal and discard later history", n, done, seen)
+			"restore the whole data directory from one backup, or start with --reindex to continue from the journal and discard later history", n, done, seen)
 	}
 	first, err := c.journal.First(n)
 	return seen < done && (first == 0 || first > seen+1), err

@@ -21,14 +21,14 @@ type Survivor struct {
 	Answering   []string // addresses of others that still listen
 }
 
-// Survey looks at a node's data folder while nobody has it open.
+// Survey looks at a node's data directory while nobody has it open.
 func Survey(dir string) (s Survivor, err error) {
 	id, err := readNode(dir)
 	if err != nil {
 		return s, err
 	}
 	if id == 0 {
-		return s, fmt.Errorf("the data folder %s is not that of a node of several", dir)
+		return s, fmt.Errorf("the data directory %s is not that of a node of several", dir)
 	}
 	log, err := consensus.Read(filepath.Join(dir, logFolder))
 	if err != nil {
@@ -70,7 +70,7 @@ func Survey(dir string) (s Survivor, err error) {
 	return s, nil
 }
 
-// Alone makes the data folder of a node of several one of a cluster of one node, with all that is in its log: also what no majority had confirmed,
+// Alone makes the data directory of a node of several one of a cluster of one node, with all that is in its log: also what no majority had confirmed,
 // as nobody can tell any more. What no survivor had is lost; partitions still agree with each other. It is for when most nodes are gone for good.
 func Alone(dir string, logger *slog.Logger) (err error) {
 	log, err := consensus.Read(filepath.Join(dir, logFolder))

@@ -22,7 +22,7 @@ func TestASurvivorHasWhatItHadFetched(t *testing.T) {
 	if err := f.nodes[0].copyTo(t.Context(), &data); err != nil {
 		t.Fatal(err)
 	}
-	has := f.nodes[0].nodes.come.reached()
+	has := f.nodes[0].nodes.come.Load()
 	f.stop(0)
 	f.stop(1)
 	dir := filepath.Join(f.dirs[2], arrivedFolder)

@@ -31,7 +31,7 @@ func TestRetentionSaysWhatItRemoved(t *testing.T) {
 		t.Fatal(err)
 	}
 	// The cluster itself keeps everything, so that nothing but this test removes instances.
-	keeper := &Cluster{store: c.store, o: Options{Retention: time.Hour, Now: now.Load, Logger: slog.New(slog.NewTextHandler(&log, nil))}}
+	keeper := &housekeeper{store: c.store, o: Options{Retention: time.Hour, Now: now.Load, Logger: slog.New(slog.NewTextHandler(&log, nil))}}
 	keeper.forget()
 	if strings.Contains(log.String(), "removed") {
 		t.Errorf("too early: %s", &log)

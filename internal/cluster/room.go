@@ -26,10 +26,10 @@ func (c *Cluster) full(lane partition.Lane) error {
 	switch {
 	case lane == partition.Internal:
 	case c.room.IsFull():
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The disk of the data folder is full, and nothing can be written: " +
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The disk of the data directory is full, and nothing can be written: " +
 			"the command was not executed. Free disk space and retry."}
 	case c.room.IsLow() && lane == partition.Starting:
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf("The disk of the data folder is nearly full (%s): new work is refused, "+
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf("The disk of the data directory is nearly full (%s): new work is refused, "+
 			"but running work can be finished and data can be deleted. The command was not executed. Free disk space and retry.", c.room)}
 	}
 	return nil
@@ -43,5 +43,5 @@ func (c *Cluster) Full() string {
 	if !c.room.IsLow() {
 		return ""
 	}
-	return "the disk of the data folder is full or nearly so: " + c.room.String()
+	return "the disk of the data directory is full or nearly so: " + c.room.String()
 }

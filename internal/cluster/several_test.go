@@ -363,7 +363,7 @@ func TestWhatANodeHoldsIsCurrent(t *testing.T) {
 		<-time.After(10 * time.Millisecond)
 	}
 	behind := f.nodes[(owner+1)%3]
-	behind.polls.mu.Lock() // who tells of new jobs waits for it
+	behind.jobs.polls.mu.Lock() // who tells of new jobs waits for it
 	for _, name := range []string{"ada", "bob"} {
 		do(t, f.nodes[owner], &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: name, Password: []byte("x")}})
 	}
@@ -372,7 +372,7 @@ func TestWhatANodeHoldsIsCurrent(t *testing.T) {
 	if err := behind.Current(short); err == nil {
 		t.Error("a node that is behind says that it has everything")
 	}
-	behind.polls.mu.Unlock()
+	behind.jobs.polls.mu.Unlock()
 	if err := behind.Current(t.Context()); err != nil {
 		t.Fatal(err)
 	}

@@ -1,10 +1,14 @@
 package cluster
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"path/filepath"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/storage/backup"
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
@@ -22,7 +26,7 @@ func (c *Cluster) openStores() (err error) {
 		return err
 	}
 	if id.Partitions != c.o.Partitions { // routing depends on the partition count
-		return fmt.Errorf("the data folder was made with %d partitions, but %d were asked for; the number cannot be changed: start with --partitions %d",
+		return fmt.Errorf("the data directory was made with %d partitions, but %d were asked for; the number cannot be changed: start with --partitions %d",
 			id.Partitions, c.o.Partitions, id.Partitions)
 	}
 	if id, err = c.branch(id); err != nil {
@@ -59,4 +63,30 @@ func (c *Cluster) openStores() (err error) {
 		}
 	}
 	return nil
+}
+
+// forkIdentity assigns a new cluster id after a restore or a forced rebuild, where history diverges from other copies.
+// This prevents combining a journal and a read model whose keys mean different things.
+func (c *Cluster) branch(id journal.Identity) (journal.Identity, error) {
+	if c.o.Dir == "" {
+		return id, nil
+	}
+	left, _ := filepath.Glob(filepath.Join(c.o.Dir, copiesFolders+"*")) // left by interrupted backups
+	for _, dir := range left {
+		_ = os.RemoveAll(dir)
+	}
+	marker := filepath.Join(c.o.Dir, backup.ManifestFile)
+	if _, err := os.Stat(marker); err != nil && !c.o.RebuildSearch || id.PreviousCluster != "" {
+		return id, nil
+	}
+	id, err := c.journal.BeginIDChange(id)
+	if err != nil {
+		return id, err
+	}
+	for _, file := range []string{filepath.Join(c.o.Dir, backup.SumsFile), marker} { // remove the marker last
+		if err := os.Remove(file); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return id, fmt.Errorf("cannot write to the data directory: %w", err)
+		}
+	}
+	return id, nil
 }

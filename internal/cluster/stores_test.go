@@ -11,7 +11,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// lived makes a data folder in which something happened, and returns it closed.
+// lived makes a data directory in which something happened, and returns it closed.
 func lived(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()

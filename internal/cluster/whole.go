@@ -22,7 +22,7 @@ type Rest struct {
 // passes find the same positions, all partitions were idle between them.
 func (c *Cluster) Settle(ctx context.Context) (Rest, error) {
 	var before []int64
-	if err := c.nothingBehind(ctx); err != nil {
+	if err := c.tasks.wait(ctx); err != nil {
 		return Rest{}, err
 	}
 	for rest := (Rest{}); ; {
@@ -67,7 +67,7 @@ func (c *Cluster) settle(ctx context.Context, p *seat, rest *Rest) (position int
 // not be used concurrently.
 func (c *Cluster) Purge(ctx context.Context) error {
 	if c.o.Dir != "" {
-		return errors.New("a cluster with a data folder cannot be purged: close it and remove the directory")
+		return errors.New("a cluster with a data directory cannot be purged: close it and remove the directory")
 	}
 	if _, err := c.Settle(ctx); err != nil {
 		return err

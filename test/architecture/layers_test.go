@@ -9,6 +9,7 @@ import (
 // layers lists the packages from the bottom up. A package may import only packages of lower layers. An unlisted
 // subdirectory belongs to its closest listed parent.
 var layers = [][]string{
+	{"internal/service", "internal/watermark"},
 	{"api", "docs", "internal/storage/disk", "internal/jsontext", "internal/xmlread"},
 	{"internal/diagnostic"},
 	{"feel", "internal/storage/codec", "internal/gateway/contract", "internal/storage/backup", "internal/cli/catalog",
@@ -50,7 +51,7 @@ var allowedImports = map[string][]string{
 	"internal/diagram":            {"internal/xmlread"},
 	"internal/gateway/management": {"internal/storage/backup"},
 	"internal/cluster/peer":       {},
-	"internal/telemetry":          {"internal/engine/record"},
+	"internal/telemetry":          {"internal/service", "internal/engine/record"},
 	"internal/xmlread":            {},
 }
 

@@ -30,7 +30,6 @@ type answer struct {
 
 // commitLoop waits for each batch to become durable, in order, and then publishes its effects and responses.
 func (p *Partition) commit() {
-	defer p.done.Done()
 	var broken error
 	for c := range p.commits {
 		var doubt error // set if a read-only batch may have seen stale state

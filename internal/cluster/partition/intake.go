@@ -11,7 +11,7 @@ func (p *Partition) first(batch []*request, timer *time.Timer) (_ []*request, st
 	rounds := p.turns && !p.idle && !p.rests()
 	if len(p.apart) > 0 || rounds && !p.behindOthers() {
 		select {
-		case <-p.stop:
+		case <-p.background.Stopping():
 			return batch, true
 		default:
 			return batch, false
@@ -31,7 +31,7 @@ func (p *Partition) first(batch []*request, timer *time.Timer) (_ []*request, st
 	case r := <-p.lanes[Starting]:
 		batch = append(batch, r)
 	case <-timer.C:
-	case <-p.stop:
+	case <-p.background.Stopping():
 		return batch, true
 	}
 	return batch, false

@@ -15,7 +15,6 @@ import (
 
 // processLoop alternates between command batches and scheduling rounds until the partition stops.
 func (p *Partition) loop() {
-	defer p.done.Done()
 	defer close(p.commits)
 	defer p.writer.Close()
 	timer := time.NewTimer(time.Hour)

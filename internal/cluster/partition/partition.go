@@ -16,6 +16,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/commands"
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/engine/state"
+	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
@@ -78,33 +79,33 @@ var ErrStopped = errors.New("the partition has stopped")
 
 // Partition executes the commands of one partition. It is safe for concurrent use.
 type Partition struct {
-	o       Options
-	engine  *engine.Engine
-	writer  *journal.Writer // owned by the processing loop
-	limiter *limiter
-	lanes   [lanes]chan *request
-	commits chan *commit
-	stop    chan struct{}
-	done    sync.WaitGroup
-	stopped sync.Once
+	o          Options
+	engine     *engine.Engine
+	writer     *journal.Writer // owned by the processing loop
+	limiter    *limiter
+	lanes      [lanes]chan *request
+	commits    chan *commit
+	background *service.Group
 
 	mu      sync.Mutex
 	waiting map[uint64]*request // requests that await a response; guarded by mu
 
-	lastID   uint64        // of requests; the loop's
-	nextDue  int64         // the loop's; 0: nothing is due ever
-	since    int64         // the time of the last batch of the node before; 0: there was none
-	pinnedAt int64         // the loop's: where the clock stands
-	pinned   bool          // the loop's: whether it does
-	turns    bool          // the loop's: whether somebody waits for a turn
-	idle     bool          // the loop's: whether the last round led to nothing
-	apart    []*request    // the loop's: commands that are likely to take long; they are done one by one
-	putOff   int           // the loop's: how often turns have waited for commands in a row
-	company  int           // the loop's: for how many more rounds another command is likely
-	under    atomic.Int32  // batches on their way to the disk
-	landed   chan struct{} // has something when there is one less
+	// Owned by the processing loop.
+	lastID   uint64     // last assigned request id
+	nextDue  int64      // next deadline in Unix milliseconds, or 0 if there is none
+	since    int64      // time of the previous leader's last batch, or 0
+	pinned   bool       // whether the clock is pinned
+	pinnedAt int64      // the pinned time
+	turns    bool       // whether stored steps await a scheduling round
+	idle     bool       // whether the last round made no progress
+	apart    []*request // expensive commands, executed one per batch
+	putOff   int        // consecutive batches that postponed a round
+	company  int        // remaining rounds for which clients count as active
+	rested   time.Time  // earliest start of the next round
+
+	under    atomic.Int32  // number of batches that are applied but not yet durable
+	landed   chan struct{} // signaled when that number decreases
 	turned   Turns
-	rested   time.Time // there is no round before; the loop's
 	position atomic.Int64
 	failed   atomic.Pointer[error]
 	stats    Stats
@@ -130,7 +131,7 @@ func Open(o Options) (*Partition, error) {
 	p := &Partition{o: o, writer: o.Journal.Writer(o.Number, o.Epoch), engine: commands.NewEngine(engine.Options{Partition: o.Number, Partitions: o.Partitions, Limits: o.Expressions, UniqueBusinessIDs: o.UniqueBusinessIDs,
 		IDPattern:            o.IDPattern,
 		GatewayDocumentOrder: o.GatewayDocumentOrder}),
-		limiter: newLimiter(o.Lag), commits: make(chan *commit, pipelineDepth), stop: make(chan struct{}), landed: make(chan struct{}, 1), waiting: map[uint64]*request{}}
+		limiter: newLimiter(o.Lag), commits: make(chan *commit, pipelineDepth), background: service.NewGroup(), landed: make(chan struct{}, 1), waiting: map[uint64]*request{}}
 	for i := range p.lanes {
 		p.lanes[i] = make(chan *request, laneCapacity)
 	}
@@ -153,9 +154,8 @@ func Open(o Options) (*Partition, error) {
 	if len(left) > 0 && o.Deliver != nil { // resend first, because receivers require sequence order
 		o.Deliver(left)
 	}
-	p.done.Add(2)
-	go p.loop()
-	go p.commit()
+	p.background.Go(p.commit) // first, because a failing processing loop stops the group
+	p.background.Go(p.loop)
 	return p, nil
 }
 
@@ -245,12 +245,12 @@ func (p *Partition) submit(r *request) error {
 	r.arrived = time.Now()
 	select {
 	case p.lanes[r.lane] <- r:
-	case <-p.stop:
+	case <-p.background.Stopping():
 		p.limiter.leave(r.lane, r.size)
 		return ErrStopped
 	}
 	select {
-	case <-p.stop: // the processing loop may already have exited
+	case <-p.background.Stopping(): // the processing loop may already have exited
 		p.refuseLanes()
 	default:
 	}
@@ -275,14 +275,14 @@ func (p *Partition) fail(err error) {
 	if errors.Is(err, journal.ErrFenced) || errors.Is(err, journal.ErrLeft) {
 		stopped := ErrStopped
 		p.failed.CompareAndSwap(nil, &stopped)
-		p.stopped.Do(func() { close(p.stop) })
+		p.background.Stop()
 		return
 	}
 	err = fmt.Errorf("partition %d has stopped: %w", p.o.Number, err)
 	if p.failed.CompareAndSwap(nil, &err) {
 		p.o.Logger.Error("partition stopped; fix the cause and restart the server", "partition", p.o.Number, "error", err)
 	}
-	p.stopped.Do(func() { close(p.stop) })
+	p.background.Stop()
 }
 
 // Close stops the partition, fails pending requests and returns any earlier failure.
@@ -290,7 +290,7 @@ func (p *Partition) Close() error {
 	err := p.Err()
 	stopped := ErrStopped
 	p.failed.CompareAndSwap(nil, &stopped)
-	p.stopped.Do(func() { close(p.stop) })
-	p.done.Wait()
+	p.background.Stop()
+	p.background.Wait()
 	return err
 }

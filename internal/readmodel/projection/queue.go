@@ -2,10 +2,12 @@ package projection
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/watermark"
 )
 
 // maxRecords bounds what one transaction takes, so that it lasts tens of milliseconds at most.
@@ -95,22 +97,20 @@ func (s *Store) Wait(ctx context.Context, partition int32, position int64) error
 		s.waiting--
 		s.mu.Unlock()
 	}()
-	for s.projected[partition] < position {
-		if s.closed {
-			s.mu.Unlock()
-			return ErrClosed
-		}
-		changed := s.changed
-		s.mu.Unlock()
-		signal(s.hurry)
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return fmt.Errorf("read model: batch %d of partition %d is not visible yet: %w", position, partition, ctx.Err())
-		}
-		s.mu.Lock()
+	mark := s.waitMarks[partition]
+	if mark == nil {
+		mark = new(watermark.Mark[int64])
+		s.waitMarks[partition] = mark
 	}
 	s.mu.Unlock()
+	signal(s.hurry)
+	err := mark.Wait(ctx, position, s.stopped)
+	if errors.Is(err, watermark.ErrStopped) {
+		return ErrClosed
+	}
+	if err != nil {
+		return fmt.Errorf("read model: batch %d of partition %d is not visible yet: %w", position, partition, err)
+	}
 	return nil
 }
 
@@ -137,7 +137,7 @@ func (s *Store) run() {
 		case <-s.hurry: // nothing is queued: what is waited for has yet to come
 		case j := <-s.work:
 			j.done <- j.do(ctx, s.writer)
-		case <-s.stop:
+		case <-s.background.Stopping():
 			s.drain(ctx, retry)
 			return
 		}
@@ -184,7 +184,7 @@ func (s *Store) gather() {
 			return
 		case <-s.hurry:
 			return
-		case <-s.stop: // closed: run sees it too
+		case <-s.background.Stopping(): // closed: run sees it too
 			return
 		case <-s.wake:
 			if _, bytes := s.Pending(); bytes > 300*maxRecords {
@@ -247,6 +247,9 @@ func (s *Store) step(ctx context.Context, retry *time.Timer) bool {
 	s.queueBytes -= bytes
 	for partition, position := range positions {
 		s.projected[partition] = position
+		if mark := s.waitMarks[partition]; mark != nil {
+			mark.Advance(position)
+		}
 	}
 	close(s.changed)
 	s.changed = make(chan struct{})
@@ -275,8 +278,8 @@ func (s *Store) Close() error {
 	s.closed = true
 	s.space.Broadcast()
 	s.mu.Unlock()
-	close(s.stop)
-	<-s.stopped
+	s.background.Stop()
+	s.background.Wait()
 	s.checkpoints.group.Wait()
 	s.mu.Lock()
 	err := s.err

@@ -68,6 +68,7 @@ func (s *Store) Rebuild(ctx context.Context, partitions []Partition) (done Rebui
 	s.mu.Lock()
 	for _, p := range partitions {
 		s.fed[p.Number], s.projected[p.Number] = p.Position, p.Position
+		delete(s.waitMarks, p.Number) // the position may have decreased
 	}
 	s.writer.news.begin(s.projected)
 	s.mu.Unlock()

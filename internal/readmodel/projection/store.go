@@ -12,9 +12,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	_ "modernc.org/sqlite" // the driver "sqlite"
-
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/service"
+	"github.com/tutti-io/tutti/internal/watermark"
 )
 
 // ErrClosed is what Feed, Wait and Retain answer after Close.
@@ -70,11 +70,12 @@ type Store struct {
 	closed     bool
 	unbound    bool // Feed does not wait any more
 
-	wake    chan struct{} // something was queued
-	hurry   chan struct{} // somebody waits
-	work    chan job      // for the writer's connection, between batches
-	stop    chan struct{}
-	stopped chan struct{}
+	wake       chan struct{} // something was queued
+	hurry      chan struct{} // somebody waits
+	work       chan job      // for the writer's connection, between batches
+	background *service.Group
+	waitMarks  map[int32]*watermark.Mark[int64] // committed position per partition, for Wait; guarded by mu
+	stopped    chan struct{}
 
 	checkpoints checkpointer
 	rows        atomic.Int64 // written since the store was opened
@@ -97,7 +98,7 @@ func Open(opts Options) (*Store, error) {
 	s := &Store{
 		fed: Positions{}, projected: Positions{}, durable: Positions{},
 		changed: make(chan struct{}), wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1),
-		work: make(chan job), stop: make(chan struct{}), stopped: make(chan struct{}),
+		work: make(chan job), background: service.NewGroup(), waitMarks: map[int32]*watermark.Mark[int64]{}, stopped: make(chan struct{}),
 		queueLimit: opts.QueueBytes, linger: opts.Linger, seats: newSeats(),
 	}
 	s.space = sync.NewCond(&s.mu)
@@ -125,7 +126,7 @@ func Open(opts Options) (*Store, error) {
 	if err := s.open(context.Background(), opts); err != nil {
 		return nil, errors.Join(explain(s.file, err), s.release())
 	}
-	go s.run()
+	s.background.Go(s.run)
 	return s, nil
 }
 

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
@@ -78,14 +79,12 @@ type Options struct {
 
 // Repository manages a directory of backups. It is safe for concurrent use.
 type Repository struct {
-	opts      Options
-	unlockDir func() // releases the directory lock
-	mu        sync.Mutex
-	backups   map[int64]*Info
-	runMu     sync.Mutex // held while a backup is written
-	ctx       context.Context
-	stop      context.CancelFunc
-	wg        sync.WaitGroup
+	opts       Options
+	unlockDir  func() // releases the directory lock
+	mu         sync.Mutex
+	backups    map[int64]*Info
+	runMu      sync.Mutex // held while a backup is written
+	background *service.Group
 }
 
 // OpenRepository locks and opens a backup directory. Backups that were left in progress are marked as failed.
@@ -101,7 +100,7 @@ func OpenRepository(o Options) (*Repository, error) {
 	if s.unlockDir, err = lockDir(o.Dir, o.Logger); err != nil {
 		return nil, err
 	}
-	s.ctx, s.stop = context.WithCancel(context.Background())
+	s.background = service.NewGroup()
 	for _, file := range files {
 		i := new(Info)
 		text, err := os.ReadFile(file)
@@ -123,9 +122,9 @@ func OpenRepository(o Options) (*Repository, error) {
 // Close cancels unfinished backups, marks them as failed and unlocks the directory.
 func (s *Repository) Close() {
 	s.mu.Lock() // excludes a concurrent Begin
-	s.stop()
+	s.background.Stop()
 	s.mu.Unlock()
-	s.wg.Wait()
+	s.background.Wait()
 	s.unlockDir()
 }
 
@@ -136,7 +135,7 @@ func (s *Repository) Begin(part Part, id int64) (int64, error) { return s.begin(
 func (s *Repository) begin(part Part, id int64, scheduled bool) (int64, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.ctx.Err() != nil {
+	if s.background.IsStopping() {
 		return 0, fmt.Errorf("%w: the server is shutting down", ErrBusy)
 	}
 	newest, last, waiting := int64(0), int64(0), 0
@@ -176,7 +175,7 @@ func (s *Repository) begin(part Part, id int64, scheduled bool) (int64, error) {
 		return 0, fmt.Errorf("cannot write to the backup directory: %w", err)
 	}
 	s.backups[id] = next
-	s.wg.Go(func() { s.run(next) })
+	s.background.Go(func() { s.run(next) })
 	return id, nil
 }
 
@@ -227,7 +226,7 @@ func (s *Repository) deleteExpired() {
 
 // write writes the archive to a temporary file and renames it on success.
 func (s *Repository) write(i *Info) (size int64, err error) {
-	if err := s.ctx.Err(); err != nil {
+	if err := s.background.Context().Err(); err != nil {
 		return 0, errors.New("the server was stopped before the backup began")
 	}
 	file := filepath.Join(s.opts.Dir, i.File())
@@ -236,8 +235,8 @@ func (s *Repository) write(i *Info) (size int64, err error) {
 		return 0, err
 	}
 	counted := &spaceCheckingWriter{File: out, spare: s.opts.Spare}
-	err = s.opts.WriteArchive(s.ctx, counted)
-	if s.ctx.Err() != nil {
+	err = s.opts.WriteArchive(s.background.Context(), counted)
+	if s.background.IsStopping() {
 		err = errors.New("the server was stopped during the backup")
 	}
 	if err = errors.Join(err, out.Sync(), out.Close()); err != nil {
@@ -353,7 +352,7 @@ func (s *Repository) remove(id int64) error {
 // to stop. The first backup, and one missed during downtime, starts immediately.
 func (s *Repository) Schedule(next func(after time.Time) (time.Time, bool)) {
 	last := s.Newest()
-	s.wg.Go(func() {
+	s.background.Go(func() {
 		for ; ; last = time.Now() {
 			if !last.IsZero() {
 				at, ok := next(last)
@@ -361,12 +360,12 @@ func (s *Repository) Schedule(next func(after time.Time) (time.Time, bool)) {
 					return
 				}
 				select {
-				case <-s.ctx.Done():
+				case <-s.background.Stopping():
 					return
 				case <-time.After(time.Until(at)):
 				}
 			}
-			if _, err := s.begin(Runtime, 0, true); err != nil && s.ctx.Err() == nil {
+			if _, err := s.begin(Runtime, 0, true); err != nil && !s.background.IsStopping() {
 				s.opts.Logger.Error("Cannot start a scheduled backup.", "error", err)
 			}
 		}

@@ -46,7 +46,7 @@ func runBackup(t *testing.T, s *Repository, part Part, id int64) Info {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.wg.Wait()
+	s.background.Wait()
 	i, err := s.Get(part, id)
 	if err != nil {
 		t.Fatal(err)
@@ -138,7 +138,7 @@ func TestRepositoryIsLocked(t *testing.T) {
 		t.Errorf("a second server opened the directory: %+v, %v", second, err)
 	}
 	close(on)
-	first.wg.Wait()
+	first.background.Wait()
 	if i, err := first.Get(Runtime, 7); err != nil || i.State != Completed {
 		t.Errorf("%+v, %v", i, err)
 	}
@@ -232,7 +232,7 @@ func TestSchedule(t *testing.T) {
 	s := openRepository(t, options(t.TempDir(), writeSample))
 	left := 2
 	s.Schedule(func(after time.Time) (time.Time, bool) { left--; return after, left >= 0 })
-	s.wg.Wait()
+	s.background.Wait()
 	got := s.List(Runtime)
 	if len(got) != 3 || got[0].State != Completed || !got[0].Scheduled {
 		t.Fatalf("%+v", got)
@@ -245,5 +245,5 @@ func TestSchedule(t *testing.T) {
 		}
 		return after, false
 	})
-	s.wg.Wait()
+	s.background.Wait()
 }

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/tutti-io/tutti/internal/service"
 )
 
 // Upper bounds in bytes. Small disks use a fraction of their size instead.
@@ -45,8 +47,7 @@ type Monitor struct {
 	blocking    atomic.Bool // writes wait for space instead of failing
 	mu          sync.Mutex  // guards the reserve file and hasReserve
 	hasReserve  bool
-	stop        chan struct{}
-	stopped     sync.WaitGroup
+	background  *service.Group
 }
 
 const (
@@ -66,28 +67,15 @@ func Watch(o Options) (*Monitor, error) {
 			return Space{u.AvailBytes, u.TotalBytes}, err
 		}
 	}
-	m := &Monitor{opts: o, reservePath: o.FS.PathJoin(o.Dir, "reserve"), stop: make(chan struct{})}
+	m := &Monitor{opts: o, reservePath: o.FS.PathJoin(o.Dir, "reserve"), background: service.NewGroup()}
 	_, err := o.FS.Stat(m.reservePath)
 	m.hasReserve = err == nil
 	if m.poll(); m.state.Load() == stateFull {
 		return nil, fmt.Errorf("%w: the directory %s needs at least %s free, but has %s: free some space and start again",
 			ErrFull, o.Dir, formatSize(m.fullThreshold()), formatSize(m.free.Load()))
 	}
-	m.stopped.Go(m.watch)
+	m.background.Every(pollInterval, m.poll)
 	return m, nil
-}
-
-func (m *Monitor) watch() {
-	tick := time.NewTicker(pollInterval)
-	defer tick.Stop()
-	for {
-		select {
-		case <-m.stop:
-			return
-		case <-tick.C:
-			m.poll()
-		}
-	}
 }
 
 // Spare returns the bytes that can be written to dir before space is low, or the maximum uint64 if that is unknown.
@@ -222,7 +210,7 @@ func (m *Monitor) waitForSpace() {
 			return
 		}
 		select {
-		case <-m.stop:
+		case <-m.background.Stopping():
 			return
 		case <-time.After(pollInterval):
 		}
@@ -232,8 +220,8 @@ func (m *Monitor) waitForSpace() {
 // Close stops polling and makes blocked writes fail.
 func (m *Monitor) Close() {
 	if m != nil {
-		close(m.stop)
-		m.stopped.Wait()
+		m.background.Stop()
+		m.background.Wait()
 	}
 }
 
