@@ -13,7 +13,7 @@ type rehearsal struct{ *Cluster }
 
 // WaitIdle implements console.SimulationCluster.
 func (r rehearsal) WaitIdle(ctx context.Context) (time.Time, error) {
-	rest, err := r.Settle(ctx)
+	rest, err := r.Cluster.Settle(ctx)
 	return rest.NextDue, err
 }
 

@@ -54,7 +54,7 @@ type Options struct {
 	Several *Several // nil for a single node
 	API     string   // REST address advertised to other nodes
 
-	// DocumentStores lists additional document stores by name. An entry without a kind is an alias of the built-in store.
+	// DocumentStores lists additional document stores by name. A nil entry is an alias of the built-in store.
 	DocumentStores map[string]document.RemoteConfig
 	DocumentStore  string // name of the default store; empty means the built-in store
 }

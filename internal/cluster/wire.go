@@ -73,7 +73,11 @@ func encodeValue(known map[string]reflect.Type, v any) (name string, bytes []byt
 	}
 	switch c := v.(type) {
 	case *deployment.Deploy:
-		v = shipment{Tenant: c.Tenant, Files: c.Files}
+		wire := shipment{Tenant: c.Tenant}
+		for _, f := range c.Files {
+			wire.Files = append(wire.Files, wireFile{Name: f.Name, Content: f.Content})
+		}
+		v = wire
 	case *globaltables.SeedIdentity:
 		v = introduction{Entries: rowsOf(c.Entries), Elsewhere: c.ExternalTypes}
 	}
@@ -111,11 +115,21 @@ func commandOf[T interface {
 // wireDeployment is the wire form of a deployment. The receiver parses the files again.
 type shipment struct {
 	Tenant string
-	Files  []*deployment.File
+	Files  []wireFile
+}
+
+// wireFile is a deployment file without its parsed model, which is cyclic and cannot be encoded.
+type wireFile struct {
+	Name    string
+	Content []byte
 }
 
 func (s shipment) command() (engine.Command, error) {
-	d, refused := deployment.Prepare(s.Tenant, s.Files)
+	files := make([]*deployment.File, len(s.Files))
+	for i, f := range s.Files {
+		files[i] = &deployment.File{Name: f.Name, Content: f.Content}
+	}
+	d, refused := deployment.Prepare(s.Tenant, files)
 	if refused != nil {
 		return nil, refused
 	}
