@@ -8,7 +8,8 @@ VERSION ?= $(shell git describe --tags --always --dirty --abbrev=10 2>/dev/null 
 LDFLAGS := -s -w -X main.version=$(VERSION)
 # Arguments for the binary: make run ARGS="--data memory", make bench ARGS="--duration 30s".
 ARGS    ?=
-# An installed golangci-lint (version 2) is used if there is one; otherwise it is built into bin/.
+# An installed golangci-lint (version 2) is used if there is one; otherwise it is installed into bin/.
+GOLANGCI_VERSION := 2.12.2
 GOLANGCI_LINT ?= $(or $(shell command -v golangci-lint),$(CURDIR)/bin/golangci-lint)
 
 .DEFAULT_GOAL := help
@@ -89,7 +90,10 @@ lint: $(GOLANGCI_LINT) ## Run golangci-lint and check that generated code is up 
 	@.ci/generated-is-fresh
 
 $(CURDIR)/bin/golangci-lint:
-	GOBIN=$(@D) $(GO) install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
+	if command -v micromamba >/dev/null; then \
+		micromamba create -q -y -p $(@D)/linter -c conda-forge golangci-lint=$(GOLANGCI_VERSION) && \
+		ln -s linter/bin/golangci-lint $@; \
+	else GOBIN=$(@D) $(GO) install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v$(GOLANGCI_VERSION); fi
 
 # To limit the platforms: make release TARGETS=linux_amd64,darwin_arm64
 TARGETS ?=

@@ -54,7 +54,7 @@ type attr struct {
 	value string
 }
 
-// attr returns the value of an attribute without namespace, "" when it is not there.
+// attr returns the value of an attribute without namespace, or "" if it is missing.
 func (n *node) attr(name string) string {
 	v, _ := n.lookup(name)
 	return v

@@ -106,7 +106,7 @@ func TestAuthenticatorSelection(t *testing.T) {
 		opts        []Option
 		want        string
 	}{
-		{"nothing said", nil, nil, ""},
+		{"no settings", nil, nil, ""},
 		{"a client's secret", oauth, nil, "Bearer token-"},
 		{"by the older names", old, nil, "Bearer token-"},
 		{"a password", basic, nil, "Basic ZGVtbzpwdw=="},
@@ -245,16 +245,16 @@ func TestTokenIsRefreshedBeforeExpiry(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, step := range []struct {
-			after time.Duration
-			asked int32
+			after        time.Duration
+			wantRequests int32
 		}{{0, 1}, {c.still, 1}, {c.other, 2}} {
 			now = time.Unix(1_000_000, 0).Add(step.after)
 			if err := a.Authenticate(t.Context(), httptest.NewRequest("GET", "/", nil)); err != nil {
 				t.Fatal(err)
 			}
 			waitForRefresh(a.(*tokenSource))
-			if i.requests.Load() != step.asked {
-				t.Errorf("a token of %d s: %d requests after %v, want %d", c.life, i.requests.Load(), step.after, step.asked)
+			if i.requests.Load() != step.wantRequests {
+				t.Errorf("a token of %d s: %d requests after %v, want %d", c.life, i.requests.Load(), step.after, step.wantRequests)
 			}
 		}
 	}
@@ -309,7 +309,7 @@ func TestTokenRequestFailures(t *testing.T) {
 		t.Error(err)
 	}
 	if len(seen()) != 1 {
-		t.Errorf("the cluster was asked %d times", len(seen()))
+		t.Errorf("got %d requests", len(seen()))
 	}
 }
 

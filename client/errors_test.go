@@ -72,7 +72,7 @@ func TestUndocumentedErrorResponses(t *testing.T) {
 			}
 			checkIs(t, err, c.is, c.isNot)
 			if !strings.Contains(err.Error(), c.text) {
-				t.Errorf("%q does not say %q", err, c.text)
+				t.Errorf("%q does not contain %q", err, c.text)
 			}
 		})
 	}
@@ -198,10 +198,12 @@ func TestDeadlineDiffersFromAttemptTimeout(t *testing.T) {
 }
 
 func TestInvalidRequestsAreNotSent(t *testing.T) {
-	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) { t.Errorf("%s was asked for", r.URL) }))
+	c := newTestClient(t, serve(t, func(w http.ResponseWriter, r *http.Request) {
+		t.Errorf("unexpected request to %s", r.URL)
+	}))
 	cases := map[string]error{
-		"expected a value for userTaskKey": c.UpdateUserTask(t.Context(), "", UserTaskUpdateRequest{}),
-		"which is no part of a path":       c.DeleteTenant(t.Context(), ".."),
+		"expected a value for userTaskKey":  c.UpdateUserTask(t.Context(), "", UserTaskUpdateRequest{}),
+		"which is not a valid path segment": c.DeleteTenant(t.Context(), ".."),
 		"found nil": func() error {
 			_, err := c.CreateProcessInstance(t.Context(), nil)
 			return err

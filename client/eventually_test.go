@@ -128,7 +128,7 @@ func TestHooksAndLogReportRetries(t *testing.T) {
 	}
 	for _, text := range []string{"operation=unassignUserTask", "attempts=2", "retrying request", "severity=soft"} {
 		if !strings.Contains(log.String(), text) {
-			t.Errorf("the log does not say %q:\n%s", text, log.String())
+			t.Errorf("the log does not contain %q:\n%s", text, log.String())
 		}
 	}
 }

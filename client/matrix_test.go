@@ -22,7 +22,7 @@ func documentedStatuses(t *testing.T) map[string][]int {
 	t.Helper()
 	data, err := os.ReadFile("../api/openapi.json")
 	if err != nil {
-		t.Skip("SKIPPED: the contract is not beside this module, so there is nothing to compare with: ", err)
+		t.Skip("SKIPPED: the contract is missing: ", err)
 	}
 	var contract struct {
 		Paths map[string]map[string]struct {
@@ -197,7 +197,7 @@ func checkTyped(t *testing.T, op *operation, status int, err error) {
 	}
 	for _, part := range []string{op.phrase, strconv.Itoa(status), "TITLE_", "what was expected"} {
 		if !strings.Contains(err.Error(), part) {
-			t.Errorf("%s, %d: %q does not say %q", op.id, status, err, part)
+			t.Errorf("%s, %d: %q does not contain %q", op.id, status, err, part)
 		}
 	}
 }

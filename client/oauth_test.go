@@ -14,7 +14,7 @@ import (
 // timedSource returns a token source, a function that sets its clock and one that returns its Authorization header.
 func timedSource(
 	t *testing.T, o OAuthConfig,
-) (source *tokenSource, at func(time.Duration), ask func() (string, error)) {
+) (source *tokenSource, at func(time.Duration), getToken func() (string, error)) {
 	t.Helper()
 	start, after := time.Unix(1_000_000, 0), atomic.Int64{}
 	o.now = func() time.Time { return start.Add(time.Duration(after.Load())) }
@@ -49,21 +49,22 @@ func TestTokenRefreshBacksOffDuringOutage(t *testing.T) {
 	}
 	o := i.config()
 	o.RetryMax = 1
-	source, at, ask := timedSource(t, o)
+	source, at, getToken := timedSource(t, o)
 	for _, step := range []struct {
-		after time.Duration
-		asked int32
-		fails bool
+		after        time.Duration
+		wantRequests int32
+		fails        bool
 	}{
 		{0, 1, false}, {3414 * time.Second, 1, false},
 		{3416 * time.Second, 3, false}, {3417 * time.Second, 3, false}, {3420 * time.Second, 3, false},
 		{3421 * time.Second, 5, false}, {3599 * time.Second, 7, false}, {3605 * time.Second, 9, true},
 	} {
 		at(step.after)
-		got, err := ask()
+		got, err := getToken()
 		waitForRefresh(source)
-		if (err != nil) != step.fails || i.requests.Load() != step.asked || !step.fails && got != "Bearer token-1-cluster" {
-			t.Errorf("after %v: %q, %v, %d requests, want %d", step.after, got, err, i.requests.Load(), step.asked)
+		if (err != nil) != step.fails || i.requests.Load() != step.wantRequests ||
+			!step.fails && got != "Bearer token-1-cluster" {
+			t.Errorf("after %v: %q, %v, %d requests, want %d", step.after, got, err, i.requests.Load(), step.wantRequests)
 		}
 	}
 }
@@ -77,26 +78,26 @@ func TestRefreshDoesNotBlockCalls(t *testing.T) {
 		}
 		return false
 	}
-	source, at, ask := timedSource(t, i.config())
-	if got, err := ask(); err != nil || got != "Bearer token-1-cluster" {
+	source, at, getToken := timedSource(t, i.config())
+	if got, err := getToken(); err != nil || got != "Bearer token-1-cluster" {
 		t.Fatal(got, err)
 	}
 	at(3500 * time.Second)
 	for range 10 {
-		if got, err := ask(); err != nil || got != "Bearer token-1-cluster" {
+		if got, err := getToken(); err != nil || got != "Bearer token-1-cluster" {
 			t.Errorf("meanwhile: %q, %v", got, err)
 		}
 	}
 	close(release)
 	waitForRefresh(source)
-	if got, _ := ask(); got != "Bearer token-2-cluster" || i.requests.Load() != 2 {
+	if got, _ := getToken(); got != "Bearer token-2-cluster" || i.requests.Load() != 2 {
 		t.Errorf("then: %q after %d requests", got, i.requests.Load())
 	}
 }
 
 func TestRenewIgnoresStaleToken(t *testing.T) {
 	i := newIssuer(t)
-	s, _, ask := timedSource(t, i.config())
+	s, _, getToken := timedSource(t, i.config())
 	refuse := func(authorization string) {
 		t.Helper()
 		r := httptest.NewRequest("GET", "/", nil)
@@ -110,7 +111,7 @@ func TestRenewIgnoresStaleToken(t *testing.T) {
 		{"Bearer token-1-cluster", "Bearer token-2-cluster"}, {"Bearer token-2-cluster", "Bearer token-3-cluster"},
 	} {
 		refuse(step.refused)
-		if got, err := ask(); err != nil || got != step.want {
+		if got, err := getToken(); err != nil || got != step.want {
 			t.Errorf("after %q was refused: %q, %v, want %q", step.refused, got, err, step.want)
 		}
 	}
@@ -124,24 +125,25 @@ func TestTokenServerResponses(t *testing.T) {
 	}))
 	t.Cleanup(other.Close)
 	for _, c := range []struct {
-		name   string
-		status int
-		body   string
-		want   string // the header
-		text   string // of the error
-		asked  int32
+		name         string
+		status       int
+		body         string
+		want         string // the header
+		text         string // of the error
+		wantRequests int32
 	}{
 		{"a life that is text", 200, `{"access_token":"a","expires_in":"3600"}`, "Bearer a", "", 1},
 		{"no life", 200, `{"access_token":"a"}`, "Bearer a", "", 1},
-		{"a life that is no number", 200, `{"access_token":"a","expires_in":null}`, "Bearer a", "", 1},
+		{"null lifetime", 200, `{"access_token":"a","expires_in":null}`, "Bearer a", "", 1},
 		{"no token", 200, `{"expires_in":3600}`, "", "access_token", 1},
-		{"a token that is no header", 200, `{"access_token":"a\r\nX: y"}`, "", "access_token", 1},
-		{"an endless answer", 200, `{"access_token":"` + strings.Repeat("a", maxTokenResponseSize) + `"}`, "", "access_token",
+		{"token with a line break", 200, `{"access_token":"a\r\nX: y"}`, "", "access_token", 1},
+		{"oversized response", 200, `{"access_token":"` + strings.Repeat("a", maxTokenResponseSize) + `"}`, "",
+			"access_token",
 			1},
 		{"a redirect", 307, "", "", "307", 1},
 		{"too many", 429, "", "", "429", 3},
 		{"broken", 500, "<html>", "", "500", 3},
-		{"the secret told back", 400, `{"error":"invalid_scope","error_description":"s3cret is no scope"}`, "",
+		{"secret in the response", 400, `{"error":"invalid_scope","error_description":"s3cret is no scope"}`, "",
 			"400 invalid_scope: [secret] is no scope", 1},
 		{"a long story", 400, `{"error":"x","error_description":"` + strings.Repeat("ä", 10000) + `"}`, "", "ä...", 1},
 	} {
@@ -152,17 +154,17 @@ func TestTokenServerResponses(t *testing.T) {
 			w.WriteHeader(c.status)
 			fmt.Fprint(w, c.body)
 		}))
-		_, _, ask := timedSource(t, OAuthConfig{
+		_, _, getToken := timedSource(t, OAuthConfig{
 			TokenURL:     server.URL,
 			ClientID:     "worker",
 			ClientSecret: "s3cret",
 			RetryMax:     2,
 			RetryBase:    time.Millisecond,
 		})
-		got, err := ask()
+		got, err := getToken()
 		server.Close()
-		if got != c.want || (err == nil) != (c.text == "") || requests.Load() != c.asked {
-			t.Errorf("%s: %q, %v after %d requests, want %q after %d", c.name, got, err, requests.Load(), c.want, c.asked)
+		if got != c.want || (err == nil) != (c.text == "") || requests.Load() != c.wantRequests {
+			t.Errorf("%s: %q, %v after %d requests, want %q after %d", c.name, got, err, requests.Load(), c.want, c.wantRequests)
 		}
 		var auth *AuthError
 		if err != nil && (!errors.As(err, &auth) || !strings.Contains(err.Error(), c.text) ||

@@ -18,16 +18,16 @@ func TestRenewalBacksOffWhenAllTokensAreRejected(t *testing.T) {
 	start := time.Unix(1_000_000, 0)
 	c.now = func() time.Time { return start.Add(time.Duration(after.Load())) }
 	for _, step := range []struct {
-		after time.Duration
-		asked int32
+		after        time.Duration
+		wantRequests int32
 	}{{0, 2}, {time.Second, 2}, {4 * time.Second, 2}, {5 * time.Second, 3}, {10 * time.Second, 3}, {16 * time.Second, 4}} {
 		after.Store(int64(step.after))
 		for range 10 {
 			_, err := c.GetTopology(t.Context())
 			checkIs(t, err, []error{ErrUnauthorized}, nil)
 		}
-		if i.requests.Load() != step.asked {
-			t.Errorf("after %v: %d requests for a token, want %d", step.after, i.requests.Load(), step.asked)
+		if i.requests.Load() != step.wantRequests {
+			t.Errorf("after %v: %d requests for a token, want %d", step.after, i.requests.Load(), step.wantRequests)
 		}
 	}
 }
@@ -42,8 +42,8 @@ func TestValidTokenIsUsedDuringRefresh(t *testing.T) {
 		}
 		return false
 	}
-	source, at, ask := timedSource(t, i.config())
-	if _, err := ask(); err != nil {
+	source, at, getToken := timedSource(t, i.config())
+	if _, err := getToken(); err != nil {
 		t.Fatal(err)
 	}
 	at(3500 * time.Second)
@@ -68,11 +68,11 @@ func TestCorruptTokenCacheIsIgnored(t *testing.T) {
 		i := newIssuer(t)
 		o := i.config()
 		o.CacheDir = t.TempDir()
-		source, _, ask := timedSource(t, o)
+		source, _, getToken := timedSource(t, o)
 		if err := os.WriteFile(source.cache.path, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if got, err := ask(); err != nil || got != "Bearer token-1-cluster" {
+		if got, err := getToken(); err != nil || got != "Bearer token-1-cluster" {
 			t.Errorf("with %s in %s: %q, %v", text, filepath.Base(source.cache.path), got, err)
 		}
 	}

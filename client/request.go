@@ -74,7 +74,7 @@ func (r *request) segment(name, value string) {
 		r.fail(fmt.Errorf("expected a value for %s, found none", name))
 	}
 	if value == "." || value == ".." {
-		r.fail(fmt.Errorf("expected a key or an id for %s, found %q, which is no part of a path", name, value))
+		r.fail(fmt.Errorf("expected a key or an id for %s, found %q, which is not a valid path segment", name, value))
 	}
 	before, after, _ := strings.Cut(r.pathTemplate, "{"+name+"}")
 	r.path.WriteString(before)

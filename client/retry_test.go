@@ -47,10 +47,10 @@ func TestRetryableFailures(t *testing.T) {
 		{"a search behind a proxy that is down", func(w http.ResponseWriter) { w.WriteHeader(502) }, read, 3},
 		{"a search that the cluster failed", func(w http.ResponseWriter) { problem(w, 500, "INTERNAL", "oops") }, read, 1},
 		{"a search that is invalid", func(w http.ResponseWriter) { problem(w, 400, "INVALID_ARGUMENT", "no") }, read, 1},
-		{"a call that says not to", busy, func(ctx context.Context, c *Client) error {
+		{"retries disabled per call", busy, func(ctx context.Context, c *Client) error {
 			return c.AssignUserTask(ctx, key, UserTaskAssignmentRequest{}, NoRetry())
 		}, 1},
-		{"a call that says how often", busy, func(ctx context.Context, c *Client) error {
+		{"attempts set per call", busy, func(ctx context.Context, c *Client) error {
 			return c.AssignUserTask(ctx, key, UserTaskAssignmentRequest{}, Attempts(2))
 		}, 2},
 		{"a deployment, whose files are read again", busy, func(ctx context.Context, c *Client) error {
@@ -80,7 +80,7 @@ func TestRetryableFailures(t *testing.T) {
 				t.Errorf("%q does not say how often it was tried", err)
 			}
 			if requests.Load() != c.want {
-				t.Errorf("asked %d times, want %d", requests.Load(), c.want)
+				t.Errorf("got %d requests, want %d", requests.Load(), c.want)
 			}
 		})
 	}
@@ -137,7 +137,7 @@ func TestRetryDelays(t *testing.T) {
 			seen[d] = true
 		}
 		if len(seen) < 100 {
-			t.Errorf("after %d attempts only %d different waits of 200: that is no full jitter", attempts+1, len(seen))
+			t.Errorf("after %d attempts only %d different waits of 200: want full jitter", attempts+1, len(seen))
 		}
 	}
 	if d := r.delay(1, 7*time.Second); d < 7*time.Second || d > 8*time.Second {

@@ -109,7 +109,7 @@ func TestEveryEnvironmentVariableIsDocumented(t *testing.T) {
 
 func TestLogLevelFromEnvironment(t *testing.T) {
 	for _, c := range []struct {
-		said  string
+		value string
 		least slog.Level
 		on    bool
 	}{
@@ -120,13 +120,13 @@ func TestLogLevelFromEnvironment(t *testing.T) {
 		{"debug", slog.LevelDebug, true},
 		{"trace", slog.LevelDebug - 4, true},
 	} {
-		s, err := readEnvironment(lookupIn(map[string]string{"CAMUNDA_SDK_LOG_LEVEL": c.said}))
+		s, err := readEnvironment(lookupIn(map[string]string{"CAMUNDA_SDK_LOG_LEVEL": c.value}))
 		if err != nil {
 			t.Error(err)
 		}
 		log := (&config{settings: s}).logger(&bytes.Buffer{})
 		if got := log.Enabled(context.Background(), c.least); got != c.on || log.Enabled(context.Background(), c.least-1) {
-			t.Errorf("%q: level %v is on: %v, want %v, and none below", c.said, c.least, got, c.on)
+			t.Errorf("%q: level %v is on: %v, want %v, and none below", c.value, c.least, got, c.on)
 		}
 	}
 	own := slog.New(slog.DiscardHandler)

@@ -66,15 +66,15 @@ func (d *jobServer) serve(w http.ResponseWriter, r *http.Request) {
 }
 
 func (d *jobServer) activate(w http.ResponseWriter, r *http.Request, body []byte) {
-	var ask struct {
+	var request struct {
 		MaxJobsToActivate int
 		RequestTimeout    int64
 	}
-	_ = json.Unmarshal(body, &ask)
+	_ = json.Unmarshal(body, &request)
 	for {
 		d.mu.Lock()
 		arrived := d.arrived
-		n := min(ask.MaxJobsToActivate, len(d.open))
+		n := min(request.MaxJobsToActivate, len(d.open))
 		jobs := make([]map[string]any, 0, n)
 		for _, k := range d.open[:n] {
 			d.activated[k] = true
@@ -87,7 +87,7 @@ func (d *jobServer) activate(w http.ResponseWriter, r *http.Request, body []byte
 		}
 		d.open = d.open[n:]
 		d.mu.Unlock()
-		if len(jobs) > 0 || ask.RequestTimeout < 0 {
+		if len(jobs) > 0 || request.RequestTimeout < 0 {
 			_ = json.NewEncoder(w).Encode(map[string]any{"jobs": jobs})
 			return
 		}
@@ -173,7 +173,7 @@ func TestJobOutcomes(t *testing.T) {
 		},
 			[]WorkerOption{RetryBackOff(func(*Job) time.Duration { return 3 * time.Second })},
 			`failure {"retries":2,"errorMessage":"no money","retryBackOff":3000}`, WorkerStats{Activated: 1, Failed: 1}},
-		{"a failure says how", func(context.Context, *Job) (Object, error) {
+		{"failure with options", func(context.Context, *Job) (Object, error) {
 			return Object{}, fmt.Errorf("paying: %w", &JobFailure{
 				Err:       errors.New("no money"),
 				Retries:   Some(0),
@@ -188,7 +188,7 @@ func TestJobOutcomes(t *testing.T) {
 			WorkerStats{Activated: 1, Thrown: 1}},
 		{"a panic fails", func(context.Context, *Job) (Object, error) { panic("ouch") }, nil,
 			`failure {"retries":2,"errorMessage":"the handler panicked: ouch"}`, WorkerStats{Activated: 1, Failed: 1}},
-		{"what is answered by hand is not answered again", func(ctx context.Context, job *Job) (Object, error) {
+		{"manual completion is not repeated", func(ctx context.Context, job *Job) (Object, error) {
 			if err := job.Fail(ctx, JobFailRequest{Retries: 7}); err != nil {
 				return Object{}, err
 			}
@@ -197,7 +197,8 @@ func TestJobOutcomes(t *testing.T) {
 			}
 			return Object{}, nil
 		}, nil, `failure {"retries":7}`, WorkerStats{Activated: 1, Failed: 1}},
-		{"a result that is no JSON object fails", func(context.Context, *Job) (Object, error) { return Vars(17), nil }, nil,
+		{"a result that is not a JSON object fails", func(context.Context, *Job) (Object, error) { return Vars(17), nil },
+			nil,
 			`failure {"retries":2,"errorMessage":"completing the job: complete job 1000: not sent: writing its body as JSON: ` +
 				`json: error calling MarshalJSON for type client.Object: ` +
 				`expected a map or a struct, which make a JSON object, found int, which makes 17"}`,
@@ -227,9 +228,9 @@ func TestJobOutcomes(t *testing.T) {
 func TestUnhandledJobErrorsAreLogged(t *testing.T) {
 	quiet := OnJobError(func(*Job, error) {})
 	for _, c := range []struct {
-		err  error
-		opts []WorkerOption
-		said bool
+		err    error
+		opts   []WorkerOption
+		logged bool
 	}{
 		{errors.New("no money"), nil, true},
 		{errors.New("no money"), []WorkerOption{quiet}, false},
@@ -247,7 +248,8 @@ func TestUnhandledJobErrorsAreLogged(t *testing.T) {
 		if err := w.Close(); err != nil {
 			t.Error(err)
 		}
-		if said := strings.Contains(log.String(), `a job failed" type=charge job=1000 error="no money"`); said != c.said {
+		if logged := strings.Contains(log.String(),
+			`a job failed" type=charge job=1000 error="no money"`); logged != c.logged {
 			t.Errorf("%v: the log says %s", c.err, log)
 		}
 	}

@@ -303,7 +303,7 @@ func checkTCK(models map[string]*Requirements, model []byte, all []*part, c tckC
 func TestConformance(t *testing.T) {
 	data, err := os.ReadFile(filepath.Join(tckPath, "reference-passing.json"))
 	if err != nil {
-		t.Skipf("THE CONFORMANCE DATA IS NOT THERE, NOTHING WAS CHECKED: %v", err)
+		t.Skipf("SKIPPED: the conformance data is missing: %v", err)
 	}
 	var reference struct{ Passing map[string][]string }
 	if err := json.Unmarshal(data, &reference); err != nil {

@@ -42,7 +42,7 @@ type node struct {
 	children []*node
 }
 
-// attr returns the value of an attribute without namespace, "" when it is not there.
+// attr returns the value of an attribute without namespace, or "" if it is missing.
 func (n *node) attr(name string) string {
 	for i := range n.attrs {
 		if n.attrs[i].Name == name {

@@ -186,7 +186,7 @@ func render(list []ProcessCoverage) ([]byte, error) {
 
 // diagram renders the model with coverage colors, or returns "" if it has no diagram.
 func (p ProcessCoverage) diagram() template.HTML {
-	type mark struct{ class, tells string }
+	type mark struct{ class, tooltip string }
 	marks := map[string]mark{}
 	note := func(id, title string, times int) {
 		class := "yes"
@@ -202,7 +202,7 @@ func (p ProcessCoverage) diagram() template.HTML {
 		note(f.ID, "%s: taken by %d instances", f.Times)
 	}
 	drawn, err := diagram.Draw(p.model, func(id string) (classes, title string) {
-		return marks[id].class, marks[id].tells
+		return marks[id].class, marks[id].tooltip
 	})
 	if err != nil {
 		return ""
