@@ -13,14 +13,14 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/backup"
 )
 
-// The folders in which a copy of the data comes, and lies once it is whole.
+// Subdirectories for partially and completely downloaded snapshots.
 const (
 	arrivingFolder = "copy-arriving"
 	arrivedFolder  = "copy"
 )
 
-// copyTo writes state and read model as they are at one moment, for another node. Term, vote and log stay here: a copy must not make a node
-// forget what it promised.
+// writeSnapshot archives the state and read model for another node. It excludes the Raft term, vote and log, because
+// the receiver must keep its own.
 func (c *Cluster) copyTo(ctx context.Context, w io.Writer) error {
 	if c.nodes == nil || c.nodes.log.Load() == nil {
 		return errors.New("this node has no data yet")
@@ -32,7 +32,7 @@ func (c *Cluster) copyTo(ctx context.Context, w io.Writer) error {
 	return c.snapshots.pack(w, dir)
 }
 
-// fetch lays a copy of another node's data beside this one's.
+// downloadSnapshot stores another node's snapshot in snapshotDir.
 func (n *nodes) fetch(ctx context.Context, address string) (err error) {
 	arriving, arrived := filepath.Join(n.c.o.Dir, arrivingFolder), filepath.Join(n.c.o.Dir, arrivedFolder)
 	if err := errors.Join(os.RemoveAll(arriving), os.RemoveAll(arrived), os.Mkdir(arriving, 0o700)); err != nil {
@@ -44,15 +44,15 @@ func (n *nodes) fetch(ctx context.Context, address string) (err error) {
 	}
 	defer from.Close()
 	defer func() {
-		if err != nil { // half of it may be what fills the disk
+		if err != nil { // a partial download may be filling the disk
 			err = errors.Join(err, os.RemoveAll(arriving))
 		}
 	}()
-	n.c.o.Logger.Info("A copy of the cluster's data is fetched.", "from", address)
+	n.c.o.Logger.Info("downloading a snapshot", "from", address)
 	if _, err := backup.Unpack(from, arriving); err != nil {
-		return fmt.Errorf("the copy of %s did not arrive: %w", address, err)
+		return fmt.Errorf("downloading a snapshot from %s: %w", address, err)
 	}
-	for _, file := range []string{backup.ManifestFile, backup.SumsFile} { // it is the same cluster, and not one that goes another way from here
+	for _, file := range []string{backup.ManifestFile, backup.SumsFile} { // unlike a restore, keep the cluster id
 		if err := os.Remove(filepath.Join(arriving, file)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
@@ -63,7 +63,8 @@ func (n *nodes) fetch(ctx context.Context, address string) (err error) {
 	return os.Rename(arriving, arrived)
 }
 
-// takeUpCopy puts a copy that has arrived in the place of what is there. What is cut short is done again at the next start.
+// installSnapshot replaces the stores with a downloaded snapshot, if there is one. An interrupted installation resumes
+// at the next start.
 func takeUpCopy(dir string) error {
 	arrived := filepath.Join(dir, arrivedFolder)
 	files, err := os.ReadDir(arrived)
@@ -84,13 +85,13 @@ func takeUpCopy(dir string) error {
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("the copy of the cluster's data in %s cannot be taken up: %w", arrived, err)
+		return fmt.Errorf("installing the snapshot in %s: %w", arrived, err)
 	}
 	return os.Remove(arrived)
 }
 
-// mend fetches a copy of another node's data where this one's read model lacks what its journal has forgotten, such as what had finished: the others
-// still know it. ErrReopen says that it has come; nil: there are no others.
+// repairFromPeer downloads a snapshot to replace an incomplete read model without losing history. It returns ErrReopen
+// on success and nil if there are no peers.
 func (n *nodes) mend() error {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -112,8 +113,8 @@ func (n *nodes) mend() error {
 			}
 		}
 		if !said {
-			n.c.o.Logger.Warn("The read model of this node lacks what its journal has forgotten. It waits for a node that can give it a copy; "+
-				"--reindex goes on without what had finished.", "missing", missing)
+			n.c.o.Logger.Warn("the read model is incomplete; waiting for a snapshot from another node; "+
+				"use --reindex to continue without the missing history", "missing", missing)
 		}
 		select {
 		case <-time.After(n.o.Patience / 2):

@@ -12,19 +12,19 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
-// The names of what nodes ask of each other about documents.
+// Names of the document RPCs.
 const (
-	callHold  = "document"         // take this content from me
-	callPiece = "document content" // give me a piece of it
+	callHold  = "document"         // makes the receiver download a document from the sender
+	callPiece = "document content" // returns one chunk of a document
 )
 
 const (
 	pieceSize     = 1 << 20
-	pieceTime     = 30 * time.Second // in which a piece has to come
-	longestUpload = 30 * time.Minute // until most nodes have a content and agree that there is a document
+	pieceTime     = 30 * time.Second
+	longestUpload = 30 * time.Minute // covers replication and the commit of the row
 )
 
-// content says which content is meant, and where a piece of it begins.
+// contentRef identifies an upload and a byte offset in it.
 type content struct {
 	ID, Upload, Hash string
 	Size, From       int64
@@ -38,12 +38,13 @@ func (c content) document() *document.Document {
 	return &document.Document{ID: c.ID, Upload: c.Upload, Hash: c.Hash, Size: c.Size}
 }
 
-// spread has the other nodes take a content, and returns when most have it on their disks. The rest goes on behind.
+// replicate copies a document's content to the other nodes. It returns once a quorum has it and finishes in the
+// background.
 func (s *sharedDocuments) spread(ctx context.Context, about *document.Document) error {
 	status := s.n.log.Load().Status()
 	members := slices.Concat(status.Members.GetVoters(), status.Members.GetLearners())
 	others := slices.DeleteFunc(members, func(id uint64) bool { return id == s.n.id })
-	missing := max(len(status.Members.GetVoters())/2+1, s.n.quorum()) - 1 // beside this node, so that as many may be lost as of the log
+	missing := max(len(status.Members.GetVoters())/2+1, s.n.quorum()) - 1 // excluding this node
 	body, err := writing.Marshal(contentOf(about))
 	if err != nil {
 		return err
@@ -79,7 +80,7 @@ func (s *sharedDocuments) spread(ctx context.Context, about *document.Document) 
 	return nil
 }
 
-// hold takes a content from another node.
+// handleReplicate downloads a document's content from the sender.
 func (s *sharedDocuments) hold(ctx context.Context, from uint64, body []byte) ([]byte, error) {
 	var c content
 	if err := reading.Unmarshal(body, &c); err != nil {
@@ -88,7 +89,7 @@ func (s *sharedDocuments) hold(ctx context.Context, from uint64, body []byte) ([
 	return nil, s.bring(ctx, c.document(), from)
 }
 
-// give reads a piece of a content for another node.
+// handleChunk returns a chunk of a document's content.
 func (s *sharedDocuments) give(_ context.Context, _ uint64, body []byte) ([]byte, error) {
 	var c content
 	if err := reading.Unmarshal(body, &c); err != nil {
@@ -107,13 +108,12 @@ func (s *sharedDocuments) give(_ context.Context, _ uint64, body []byte) ([]byte
 	return piece[:n], err
 }
 
-// bring fetches a content from a node that has it, if it is not here: first from one that surely has; 0: nobody knows which. However many ask for
-// it at once, it comes once.
+// ensureContent downloads missing content, trying node from first unless it is 0. Concurrent calls share one download.
 func (s *sharedDocuments) bring(ctx context.Context, about *document.Document, from uint64) error {
 	came := s.coming.DoChan(about.Upload+" "+about.ID, func() (any, error) {
 		done := make(chan error, 1)
 		if !s.n.c.Behind(func(ctx context.Context) { done <- s.fetch(ctx, about, from) }) {
-			return nil, &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node is stopping. Ask another one."}
+			return nil, &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node is stopping. Use another node."}
 		}
 		return nil, <-done
 	})
@@ -146,8 +146,8 @@ func (s *sharedDocuments) fetch(ctx context.Context, about *document.Document, f
 		}
 		why = append(why, err)
 	}
-	return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf("The content of the document lies on nodes of the cluster that are not reached at present. "+
-		"Ask again when they are back. (%v)", errors.Join(why...))}
+	return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf("The document is stored only on unreachable nodes. "+
+		"Retry when they are back. (%v)", errors.Join(why...))}
 }
 
 func (s *sharedDocuments) fetchFrom(ctx context.Context, about *document.Document, node uint64) error {
@@ -157,12 +157,12 @@ func (s *sharedDocuments) fetchFrom(ctx context.Context, about *document.Documen
 	}
 	if draft.Hash != about.Hash {
 		draft.Drop()
-		return fmt.Errorf("what %s has is not what was uploaded", s.n.address(node))
+		return fmt.Errorf("the content on %s does not match its hash", s.n.address(node))
 	}
 	return draft.Stage(about)
 }
 
-// pieces reads a content from another node.
+// chunkReader reads a document's content from another node.
 type pieces struct {
 	ctx     context.Context
 	n       *nodes

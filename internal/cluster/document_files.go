@@ -13,12 +13,12 @@ import (
 )
 
 const (
-	mostChanged = 10_000          // rows that are known to have changed; with more, all are looked at
-	stagedFor   = 2 * time.Hour   // after which a content has surely not become a document that nobody knows of; more than an upload may take
-	lookAgain   = 5 * time.Second // for contents that could not be fetched, and what has expired
+	mostChanged = 10_000          // tracked changes; more trigger a full scan
+	stagedFor   = 2 * time.Hour   // age at which staged content is abandoned; exceeds uploadTimeout
+	lookAgain   = 5 * time.Second // time between download retries and expiry checks
 )
 
-// touch notes that the files of a document have to follow its row.
+// markChanged schedules reconciliation of a document's files with its row.
 func (s *sharedDocuments) touch(name string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -29,8 +29,8 @@ func (s *sharedDocuments) touch(name string) {
 	}
 }
 
-// note adds a name to a list, which may get so long that all documents are looked at.
-// isLogged means that this node has seen a log entry that changed the row.
+// track adds name to list, or requests a full scan if list is full. isLogged means that this node applied a log entry
+// that changed the row.
 func (s *sharedDocuments) note(list map[string]bool, name string, isLogged bool) {
 	if len(list) < mostChanged {
 		list[name] = list[name] || isLogged
@@ -39,7 +39,7 @@ func (s *sharedDocuments) note(list map[string]bool, name string, isLogged bool)
 	}
 }
 
-// attend lets the files here follow the rows, until the cluster closes: contents come, and what was deleted or has expired goes.
+// reconcileLoop downloads new documents and removes deleted and expired ones until shutdown.
 func (s *sharedDocuments) attend() {
 	ctx := s.n.c.background.Context()
 	tick := time.NewTicker(lookAgain)
@@ -48,7 +48,7 @@ func (s *sharedDocuments) attend() {
 	for cleared := time.Now(); ; {
 		err := s.follow(ctx)
 		if err != nil && !said && ctx.Err() == nil {
-			s.n.c.o.Logger.Warn("Some documents cannot come to this node at present. It goes on trying.", "why", err)
+			s.n.c.o.Logger.Warn("cannot download some documents; retrying", "error", err)
 		}
 		said = err != nil
 		select {
@@ -61,14 +61,14 @@ func (s *sharedDocuments) attend() {
 			if time.Since(cleared) > stagedFor/4 {
 				cleared = time.Now()
 				if err := s.clear(ctx, cleared.Add(-stagedFor)); err != nil {
-					s.n.c.o.Logger.Info("What is left of uploads that failed is cleared away later.", "why", err)
+					s.n.c.o.Logger.Info("cannot remove abandoned uploads; retrying later", "error", err)
 				}
 			}
 		}
 	}
 }
 
-// retry has the next follow try again what failed.
+// retry requeues the documents whose reconciliation failed.
 func (s *sharedDocuments) retry() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -78,13 +78,13 @@ func (s *sharedDocuments) retry() {
 	clear(s.late)
 }
 
-// complete waits until this node has all documents that there are at present.
+// reconcileNow brings the local files up to date, including earlier failures.
 func (s *sharedDocuments) complete(ctx context.Context) error {
 	s.retry()
 	return s.follow(ctx)
 }
 
-// follow brings the files here to what the rows say, as far as these have changed since the last time.
+// reconcile updates the local files of all changed rows.
 func (s *sharedDocuments) follow(ctx context.Context) error {
 	s.following.Lock()
 	defer s.following.Unlock()
@@ -118,7 +118,7 @@ func (s *sharedDocuments) follow(ctx context.Context) error {
 	return why
 }
 
-// every lists all documents that have a row or files here.
+// allNames returns the documents that have a row or local files.
 func (s *sharedDocuments) every(ctx context.Context) ([]string, error) {
 	names, err := s.n.c.documents.Names(ctx)
 	if err != nil {
@@ -164,7 +164,7 @@ func quarantineDocument(store *document.Store, name string, logger *slog.Logger)
 	return err
 }
 
-// expire removes rows whose time is over, for all nodes.
+// expire proposes the deletion of expired rows if this node is the Raft leader.
 func (s *sharedDocuments) expire() {
 	if s.n.log.Load().Status().Leader != s.n.id {
 		return
@@ -181,12 +181,13 @@ func (s *sharedDocuments) expire() {
 	for _, name := range due {
 		if row, err := s.read(name); err == nil && row.text != nil && !row.there {
 			p := journal.Proposal{Kind: journal.KindCompareAndSwap, Name: documentRows + name, Before: row.text}
-			_ = s.n.Propose(p.Encode()) // else at the next look
+			_ = s.n.Propose(p.Encode()) // retried on the next call
 		}
 	}
 }
 
-// clear removes contents that were staged before a time and did not become documents. Whether they did, this node may have to learn first.
+// removeAbandoned deletes content that was staged before the given time and never committed. It catches up with the log
+// first.
 func (s *sharedDocuments) clear(ctx context.Context, before time.Time) error {
 	files, err := s.n.c.documents.Staged(before)
 	if err != nil || len(files) == 0 {

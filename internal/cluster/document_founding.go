@@ -13,7 +13,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// found makes rows of the documents that a cluster of one node has, when that founds one of several.
+// bootstrap creates rows for the existing documents when a single node seeds a multi-node cluster.
 func (s *sharedDocuments) found() error {
 	if err := s.n.c.journal.DeleteRows(documentRows); err != nil {
 		return err
@@ -35,7 +35,8 @@ func (s *sharedDocuments) found() error {
 	return err
 }
 
-// keepDocuments makes of what a node of several had a folder of documents for one node, and tells how many of them were not on it.
+// recoverDocuments converts a replicated document store to a single-node one and returns the number of missing
+// documents.
 func keepDocuments(j *journal.Journal, dir string, logger *slog.Logger) (lost int, err error) {
 	store, err := document.Open(document.Options{FS: vfs.Default, Dir: dir, Replicated: true})
 	if err != nil {

@@ -19,39 +19,39 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// documentRows is how the names of the documents' rows begin. The name of the files follows.
+// documentRows is the key prefix of document rows. The file name follows it.
 const documentRows = "document/"
 
-// deletedFor is how long the row of a deleted document says so, in milliseconds, before it goes. A proposal that made the document and
-// arrives once more within that time does not make it again.
+// tombstoneMillis is how long a deleted document's row is kept, so that a delayed duplicate proposal cannot recreate
+// it.
 const deletedFor = 10 * 60 * 1000
 
-// sharedDocuments are the documents of several nodes. That there is one is a row that all nodes hold alike, with what is known of it. Its content lies on
-// most of them before there is a row, and comes to the others behind that.
+// replicatedDocuments is the built-in document store of a multi-node cluster. Metadata rows go through Raft. Content
+// reaches a quorum before its row is proposed, and the other nodes afterwards.
 type sharedDocuments struct {
 	n      *nodes
-	coming singleflight.Group // contents on their way here
+	coming singleflight.Group
 
 	mu      sync.Mutex
-	rivals  map[string][]*rival // who wants to change a row, by its name
-	changed map[string]bool     // rows that the files here have not followed yet
-	all     bool                // which rows those are is not known
-	late    map[string]bool     // rows that they could not follow; it is tried again after a while
-	expires map[string]int64    // when rows end that do, in Unix milliseconds
-	news    chan struct{}       // there are changed rows
+	rivals  map[string][]*rival // pending changes by row name
+	changed map[string]bool     // rows that need reconciliation
+	all     bool                // whether all rows need reconciliation
+	late    map[string]bool     // rows whose reconciliation failed
+	expires map[string]int64    // expiry by row name, in Unix milliseconds
+	news    chan struct{}       // signaled when a row changes
 
-	following sync.Mutex // held while files follow the rows
+	following sync.Mutex // serializes reconciliation
 }
 
 func newSharedDocuments(n *nodes) *sharedDocuments {
 	return &sharedDocuments{n: n, rivals: map[string][]*rival{}, changed: map[string]bool{}, late: map[string]bool{}, all: true, expires: map[string]int64{}, news: make(chan struct{}, 1)}
 }
 
-// documentRow is what all nodes know of a document.
+// documentRow is a document's replicated metadata.
 type documentRow struct {
-	text []byte // nil: there is no row
+	text []byte // nil if there is no row
 	document.Document
-	there bool // it was not deleted, and has not expired
+	there bool // neither deleted nor expired
 }
 
 func (s *sharedDocuments) read(name string) (row documentRow, err error) {
@@ -66,7 +66,7 @@ func (s *sharedDocuments) read(name string) (row documentRow, err error) {
 	return row, nil
 }
 
-// keep makes a document of a draft once most nodes have its content.
+// commit replicates a draft's content to a quorum and then writes its row.
 func (s *sharedDocuments) keep(ctx context.Context, draft *document.Draft, about document.Document) (*document.Document, error) {
 	defer draft.Drop()
 	if err := s.n.current(ctx); err != nil {
@@ -84,7 +84,7 @@ func (s *sharedDocuments) keep(ctx context.Context, draft *document.Draft, about
 	}
 	before, err := s.read(document.NameOf(about.ID))
 	if err == nil {
-		err = free(before) // else its content travels for nothing
+		err = free(before) // fail before transferring the content
 	}
 	if err != nil {
 		return nil, err
@@ -97,8 +97,9 @@ func (s *sharedDocuments) keep(ctx context.Context, draft *document.Draft, about
 	if err == nil {
 		err = s.change(ctx, &about, free)
 	}
-	if refused := (*engine.Rejection)(nil); err != nil && !(errors.As(err, &refused) && refused.Code == engine.DeadlineExceeded) { // else there may be a document
-		_ = s.n.c.documents.Unstage(&about) // or it is cleared away later
+	// After a timeout the row may still commit, so the content is kept.
+	if refused := (*engine.Rejection)(nil); err != nil && !(errors.As(err, &refused) && refused.Code == engine.DeadlineExceeded) {
+		_ = s.n.c.documents.Unstage(&about) // removeAbandoned cleans up after a failure
 	}
 	if err != nil {
 		return nil, err
@@ -120,7 +121,7 @@ func (s *sharedDocuments) delete(ctx context.Context, id string) error {
 	})
 }
 
-// change writes the row of a document, if what it says until then is right.
+// updateRow writes a document's row by compare-and-swap if precondition accepts the current row.
 func (s *sharedDocuments) change(ctx context.Context, to *document.Document, right func(before documentRow) error) error {
 	text, err := json.Marshal(to)
 	if err != nil {
@@ -142,26 +143,26 @@ func (s *sharedDocuments) change(ctx context.Context, to *document.Document, rig
 	}
 }
 
-// rival waits for the change of a row by which it wins or loses.
+// pendingSwap waits for the outcome of a compare-and-swap.
 type rival struct {
 	before, text []byte
 	won          chan bool
 }
 
-// propose asks for a row until it has changed, and tells whether it is this one.
+// propose repeats a compare-and-swap until the row changes and reports whether this change won.
 func (s *sharedDocuments) propose(ctx context.Context, name string, before, text []byte) (won bool, err error) {
 	r := &rival{before, text, make(chan bool, 1)}
 	s.mu.Lock()
 	s.rivals[name] = append(s.rivals[name], r)
 	s.mu.Unlock()
 	defer s.withdraw(name, r)
-	if now, err := s.read(name); err != nil || !bytes.Equal(now.text, before) { // it changed before anybody listened
+	if now, err := s.read(name); err != nil || !bytes.Equal(now.text, before) { // changed before r was registered
 		return false, err
 	}
 	p := journal.Proposal{Kind: journal.KindCompareAndSwap, Name: documentRows + name, Before: before, Payload: text}
 	proposal := p.Encode()
 	for wait := repeatedAfter; ; wait = min(2*wait, 10*time.Second) {
-		_ = s.n.Propose(proposal) // else the next time
+		_ = s.n.Propose(proposal) // retried by the loop
 		select {
 		case won := <-r.won:
 			return won, nil
@@ -170,8 +171,8 @@ func (s *sharedDocuments) propose(ctx context.Context, name string, before, text
 		case <-ctx.Done():
 		case <-s.n.c.background.Stopping():
 		}
-		return false, &engine.Rejection{Code: engine.DeadlineExceeded, Message: "The nodes of the cluster did not agree in time on what was asked of the document. " +
-			"It may be done or not: look whether the document is there before sending it again."}
+		return false, &engine.Rejection{Code: engine.DeadlineExceeded, Message: "The document change was not committed in time. " +
+			"It may still succeed: check whether the document exists before sending it again."}
 	}
 }
 
@@ -184,24 +185,24 @@ func (s *sharedDocuments) withdraw(name string, r *rival) {
 	}
 }
 
-// told passes on that a row has changed.
+// onApplied resolves the pending swaps of a changed row and schedules its reconciliation.
 func (s *sharedDocuments) told(p *journal.Proposal) {
 	name := strings.TrimPrefix(p.Name, documentRows)
 	s.mu.Lock()
 	for _, r := range s.rivals[name] {
 		if bytes.Equal(p.Payload, r.before) {
-			continue // the change that led to what it has seen
+			continue // this change produced the expected old value
 		}
 		select {
 		case r.won <- bytes.Equal(p.Payload, r.text):
-		default: // it knows
+		default: // already resolved
 		}
 	}
 	s.mu.Unlock()
 	s.touch(name)
 }
 
-// open finds a document. Its content is fetched if it has not come here yet.
+// open opens a document, downloading its content if necessary.
 func (s *sharedDocuments) open(ctx context.Context, id string) (*document.File, error) {
 	if err := s.n.current(ctx); err != nil {
 		return nil, err
@@ -226,6 +227,6 @@ func (s *sharedDocuments) open(ctx context.Context, id string) (*document.File, 
 		}
 		if now, unread := s.read(document.NameOf(id)); unread != nil || bytes.Equal(now.text, row.text) {
 			return nil, err
-		} // else it was deleted meanwhile
+		} // the row changed concurrently: retry
 	}
 }

@@ -2,11 +2,11 @@ package cluster
 
 import "github.com/tutti-io/tutti/internal/storage/journal"
 
-// idRow holds the cluster's id where there are several nodes. The journal of each bears the one that the founder's had, until its read model is made anew:
-// then that node has another one.
+// idRow stores the replicated cluster id. A journal's own id cannot be used, since it changes when that node is
+// reindexed.
 const idRow = "cluster"
 
-// ID tells this cluster from others, by 32 hexadecimal digits. It is made with the data, and all nodes say the same.
+// ID returns the cluster id, 32 hexadecimal digits that are the same on all nodes.
 func (c *Cluster) ID() string {
 	if c.nodes != nil {
 		c.nodes.mu.RLock()
@@ -18,18 +18,18 @@ func (c *Cluster) ID() string {
 	return c.id
 }
 
-// identify writes down for all which cluster they are, once. It is for the leader.
+// proposeClusterID stores the cluster id if it is not set yet. Only the Raft leader calls it.
 func (n *nodes) identify() {
 	n.mu.RLock()
 	known := n.cluster != ""
 	n.mu.RUnlock()
 	if !known {
 		p := journal.Proposal{Kind: journal.KindRow, Name: idRow, Payload: []byte(n.c.id)}
-		_ = n.Propose(p.Encode()) // else at the next look
+		_ = n.Propose(p.Encode()) // retried on the next call
 	}
 }
 
-// Traceparent is what a job's worker is told, so that its own spans belong to those of the process; empty: nobody traces.
+// Traceparent returns the W3C trace context that links a worker's spans to a job, or "" if tracing is disabled.
 func (c *Cluster) Traceparent(root, job int64) string {
 	if c.o.Traces == nil {
 		return ""

@@ -19,31 +19,31 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// standing is what a node is when another asks.
+// bootstrapState is a node's state during cluster formation.
 type standing string
 
 const (
-	empty  standing = "empty"  // it has nothing and waits
-	alone  standing = "alone"  // it has the data of a cluster of one node, which is to become one of several
-	member standing = "member" // it belongs to a cluster
+	empty  standing = "empty"  // has no data
+	alone  standing = "alone"  // has single-node data, which can seed a new cluster
+	member standing = "member" // belongs to a cluster
 )
 
-// hello is how a node answers who it is.
+// peerStatus is the response to callStatus. Its field names are part of the wire format.
 type hello struct {
 	Node     uint64
 	Standing standing
-	Leader   string // address; empty: none is known
-	Address  string // its own, as it says itself
-	First    bool   // it is the first of its list
-	Stopping bool   // it takes over nothing any more
-	Ended    bool   // nobody waits for its partitions any more
-	Full     bool   // its disk has no space for new work
-	// Partitions is how many it works with; 0: it is older than this question.
+	Leader   string // address of the Raft leader; empty if unknown
+	Address  string // advertised address
+	First    bool   // the node is first in its own member list
+	Stopping bool   // the node is shutting down
+	Ended    bool   // the node has closed its partitions
+	Full     bool   // the node is low on disk space
+	// Partitions is the configured partition count, or 0 from older versions.
 	Partitions int32
 }
 
-// before tells which of two nodes founds a cluster. Who is first of the list does; but on each machine the list may have another order, and then
-// both may be, or neither.
+// precedes reports whether h has priority over other to bootstrap the cluster. The address breaks ties, since member
+// lists may be ordered differently on each node.
 func (h hello) before(other hello) bool {
 	if h.First != other.First {
 		return h.First
@@ -51,17 +51,17 @@ func (h hello) before(other hello) bool {
 	return h.Address < other.Address
 }
 
-// beginFile lies in the data directory until the node's log has begun where its state is: when a cluster is founded, and when a copy was taken up.
+// initMarkerFile exists in the data directory until the Raft log is initialized after a bootstrap or a snapshot
+// installation.
 const beginFile = "begins"
 
-// What the file says: that this node founds the cluster, and does so still when its first start was cut short, or that its state is a copy of the
-// others'.
+// Contents of initMarkerFile.
 const (
 	founding = "founds"
 	joining  = "joins"
 )
 
-// openNodes makes the node one of several: it finds the others, and founds a cluster or joins theirs. The stores are opened after that.
+// openRaftNode starts the peer transport and bootstraps or joins a cluster. It runs before the stores are opened.
 func (c *Cluster) openNodes() error {
 	o := *c.o.Several
 	if o.Patience == 0 {
@@ -79,7 +79,7 @@ func (c *Cluster) openNodes() error {
 	}
 	n.id = id
 	was := member
-	if id == 0 { // what a start has fetched that was cut short then is fetched anew, or nobody's by now
+	if id == 0 { // discard any snapshot from an interrupted join
 		if err := errors.Join(os.RemoveAll(filepath.Join(c.o.Dir, arrivingFolder)), os.RemoveAll(filepath.Join(c.o.Dir, arrivedFolder))); err != nil {
 			return err
 		}
@@ -101,7 +101,7 @@ func (c *Cluster) openNodes() error {
 	return err
 }
 
-// listen begins to speak with the others.
+// listen starts the peer transport and registers the RPC handlers.
 func (n *nodes) listen() (err error) {
 	at, err := n.o.Listen()
 	if err != nil {
@@ -130,15 +130,15 @@ func (n *nodes) listen() (err error) {
 	return nil
 }
 
-// checkNode refuses to open a node of several by itself.
+// checkNode rejects opening a replicated data directory without replication.
 func (c *Cluster) checkNode() error {
 	if c.o.Dir == "" || c.o.Several != nil {
 		return nil
 	}
 	id, err := readNode(c.o.Dir)
 	if err == nil && id != 0 {
-		err = fmt.Errorf("the data directory %s belongs to a node of a cluster of several: start it with --peers as before, "+
-			"or make it a cluster of its own with \"tutti cluster recover --alone\"", c.o.Dir)
+		err = fmt.Errorf("the data directory %s belongs to a multi-node cluster: start it with --peers as before, "+
+			"or convert it to a single node with \"tutti cluster recover --alone\"", c.o.Dir)
 	}
 	return err
 }
@@ -156,11 +156,11 @@ func (n *nodes) hello() hello {
 	return h
 }
 
-// ErrEndedEarly says that a start was ended by Several.Quit. Nothing is wrong.
-var ErrEndedEarly = errors.New("the start was ended while the other nodes were waited for")
+// ErrStartupCanceled is returned by Open if ReplicationOptions.Quit is closed while it waits for other nodes.
+var ErrEndedEarly = errors.New("startup was canceled while waiting for other nodes")
 
-// begin founds a cluster or joins one. Only when all others say that they have nothing is one founded, so that a node whose disk was wiped makes no
-// second one: by the node that has data already, else by the one that comes before all others.
+// bootstrapOrJoin joins an existing cluster or bootstraps one. It bootstraps only if all peers confirm that they are
+// not members, so that a wiped node cannot create a second cluster. A node with data takes priority.
 func (n *nodes) begin() error {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -173,8 +173,8 @@ func (n *nodes) begin() error {
 		first := !slices.ContainsFunc(others, func(h hello) bool { return !n.hello().before(h) })
 		switch {
 		case own == alone && (withData || at >= 0):
-			return errors.New("this data directory holds a cluster of its own, and so does that of another of the nodes: start all but one of them with an empty folder")
-		case at >= 0 && others[at].Partitions > 0 && others[at].Partitions != n.c.o.Partitions: // before it is one of them, whom they wait for
+			return errors.New("this node and another hold data of different clusters: start all but one with an empty data directory")
+		case at >= 0 && others[at].Partitions > 0 && others[at].Partitions != n.c.o.Partitions: // reject before joining
 			return fmt.Errorf("the cluster has %d partitions, but %d were asked for; the number cannot be changed: start with --partitions %[1]d",
 				others[at].Partitions, n.c.o.Partitions)
 		case at >= 0:
@@ -184,15 +184,15 @@ func (n *nodes) begin() error {
 			}
 			if err.Error() != why || time.Since(said) > 5*time.Second {
 				why, said = err.Error(), time.Now()
-				n.c.o.Logger.Info("This node cannot join the cluster yet.", "why", err)
+				n.c.o.Logger.Info("cannot join the cluster yet", "error", err)
 			}
 		case len(missing) == 0 && (own == alone || !withData && first):
-			n.c.o.Logger.Info("This node founds a cluster; the others join it.")
+			n.c.o.Logger.Info("bootstrapping a new cluster")
 			n.founds = true
 			return n.enroll()
 		case time.Since(said) > 5*time.Second:
 			said = time.Now()
-			n.c.o.Logger.Info("A new cluster begins when all of its nodes have been reached.", "missing", strings.Join(missing, ", "))
+			n.c.o.Logger.Info("waiting for all nodes before bootstrapping the cluster", "missing", strings.Join(missing, ", "))
 		}
 		select {
 		case <-time.After(n.o.Patience / 2):
@@ -202,7 +202,7 @@ func (n *nodes) begin() error {
 	}
 }
 
-// enroll writes down that this folder is a node's from now on, whose log begins where its state is.
+// enroll durably marks the data directory as a cluster member's.
 func (n *nodes) enroll() error {
 	how := joining
 	if n.founds {
@@ -219,7 +219,7 @@ func (n *nodes) enroll() error {
 	return nil
 }
 
-// greet asks a node who it is.
+// fetchStatus requests the status of the node at address.
 func (n *nodes) greet(ctx context.Context, address string) (there hello, err error) {
 	answer, err := n.peer.Call(ctx, address, callHello, nil)
 	if err == nil {
@@ -228,7 +228,7 @@ func (n *nodes) greet(ctx context.Context, address string) (there hello, err err
 	return there, err
 }
 
-// look asks all others who they are.
+// discoverPeers requests the status of all configured peers.
 func (n *nodes) look(ctx context.Context) (found []hello, missing []string) {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
@@ -238,7 +238,7 @@ func (n *nodes) look(ctx context.Context) (found []hello, missing []string) {
 		if address == n.o.Self {
 			continue
 		}
-		asking.Go(func() { // at the same time, as one that is off may not even refuse
+		asking.Go(func() { // concurrently, because an unreachable peer may time out
 			answers[i], failed[i] = n.greet(ctx, address)
 		})
 	}
@@ -249,7 +249,7 @@ func (n *nodes) look(ctx context.Context) (found []hello, missing []string) {
 		switch h := answers[i]; {
 		case failed[i] != nil:
 			missing = append(missing, fmt.Sprintf("%s (%v)", address, failed[i]))
-		case address != n.o.Self && h.Node != n.id: // a list may name this node twice
+		case address != n.o.Self && h.Node != n.id: // the list may contain an alias of this node
 			found = append(found, h)
 			n.met[h.Node] = address
 		}
@@ -261,10 +261,10 @@ func (n *nodes) self() Node {
 	return Node{ID: n.id, Address: n.o.Self, API: n.c.o.API, Version: n.c.o.Version, Level: level}
 }
 
-// join asks to be taken up, and fetches a copy of the data.
+// join registers with the Raft leader and downloads a snapshot.
 func (n *nodes) join(ctx context.Context, by hello) error {
 	if by.Leader == "" {
-		return errors.New("its nodes have no leader at present")
+		return errors.New("the cluster has no leader")
 	}
 	if err := n.introduce(ctx, callJoin, by.Leader); err != nil {
 		return err
@@ -272,7 +272,7 @@ func (n *nodes) join(ctx context.Context, by hello) error {
 	return n.fetch(ctx, by.Leader)
 }
 
-// introduce tells the leader who this node is: callJoin for a new one, callMoved for one that has been there.
+// announce sends this node's metadata to the leader, using callJoin for a new node or callUpdateNode for a member.
 func (n *nodes) introduce(ctx context.Context, call, leader string) error {
 	body, err := writing.Marshal(n.self())
 	if err != nil {
@@ -282,15 +282,15 @@ func (n *nodes) introduce(ctx context.Context, call, leader string) error {
 	return err
 }
 
-// follow learns what has changed of a node. One that was removed does not come back by that.
+// handleUpdateNode updates a member's metadata. It rejects removed nodes.
 func (n *nodes) follow(ctx context.Context, from uint64, body []byte) ([]byte, error) {
 	if _, known := n.known(from); !known {
-		return nil, errors.New("it is none of this cluster's nodes")
+		return nil, errors.New("the node is not a member of this cluster")
 	}
 	return n.takeUp(ctx, from, body)
 }
 
-// takeUp adds a node, or learns what has changed of one. One at the address of another takes its place.
+// handleJoin adds or updates a member. A new node replaces an unreachable one with the same address.
 func (n *nodes) takeUp(ctx context.Context, _ uint64, body []byte) ([]byte, error) {
 	var node Node
 	if err := reading.Unmarshal(body, &node); err != nil {
@@ -303,7 +303,7 @@ func (n *nodes) takeUp(ctx context.Context, _ uint64, body []byte) ([]byte, erro
 	n.mu.Lock()
 	delete(n.leaving, node.ID)
 	n.mu.Unlock()
-	if _, known := n.known(n.id); !known { // whoever joins has to find the leader in the table
+	if _, known := n.known(n.id); !known { // the joining node needs the leader's address
 		if err := n.register(ctx, n.self()); err != nil {
 			return nil, err
 		}
@@ -316,7 +316,7 @@ func (n *nodes) takeUp(ctx context.Context, _ uint64, body []byte) ([]byte, erro
 			if slices.ContainsFunc(log.Status().Others, func(o consensus.Other) bool { return o.Node == other.ID && o.Silent < n.o.Patience }) {
 				return nil, fmt.Errorf("another node answers at %s: give this one an address of its own", node.Address)
 			}
-			// First from the log's members: where this ends early, the row tells the next try of it.
+			// Delete the row last, so that a retry after an interruption still finds the old node.
 			if err := log.Change(ctx, consensus.Member{Node: other.ID, Role: consensus.Removed}); err != nil {
 				return nil, err
 			}
@@ -334,8 +334,8 @@ func (n *nodes) takeUp(ctx context.Context, _ uint64, body []byte) ([]byte, erro
 	return nil, log.Change(ctx, consensus.Member{Node: node.ID, Role: consensus.Learner})
 }
 
-// register writes a node into the table of all. A new one has its place in the list as its number, so that --node and "tutti cluster remove" mean the
-// same one; where that is taken, and behind the list, it gets the next that is free.
+// register stores a member. A new node is numbered by its index in the member list, matching --node, or else gets the
+// next free number.
 func (n *nodes) register(ctx context.Context, node Node) error {
 	n.numbering.Lock()
 	defer n.numbering.Unlock()
@@ -359,7 +359,7 @@ func (n *nodes) known(id uint64) (Node, bool) {
 	return node, known
 }
 
-// enter writes a node into the table of all, or out of it, and waits until it is so.
+// writeNodeRow proposes a member's row, or its deletion if row is nil, until the change is applied.
 func (n *nodes) enter(ctx context.Context, node Node, row []byte) error {
 	p := journal.Proposal{Kind: journal.KindRow, Name: nodeRow(node.ID), Payload: row}
 	for {
@@ -376,7 +376,7 @@ func (n *nodes) enter(ctx context.Context, node Node, row []byte) error {
 	}
 }
 
-// spare lets others decide than a node that is about to stop, or has no space for new work, until it introduces itself again.
+// handleDrain excludes the sender from partition leadership until it announces itself again.
 func (n *nodes) spare(_ context.Context, from uint64, _ []byte) ([]byte, error) {
 	log := n.log.Load()
 	if log == nil || log.Status().Leader != n.id {
@@ -388,14 +388,14 @@ func (n *nodes) spare(_ context.Context, from uint64, _ []byte) ([]byte, error) 
 	return nil, nil
 }
 
-var errMisplaced = errors.New("another node answers at the address that this one is said to have: --node has to be another on each machine")
+var errMisplaced = errors.New("another node responds at this node's advertised address: use a different --node on each machine")
 
-// isElsewhere tells whether another node answers at this one's address. If the others learned it they would send to that what is meant for this one.
+// hasAddressConflict reports whether another node responds at this node's advertised address.
 func (n *nodes) isElsewhere(ctx context.Context) bool {
 	there, err := n.greet(ctx, n.o.Self)
-	elsewhere := err == nil && there.Node != n.id // an address need not be reached from behind it
+	elsewhere := err == nil && there.Node != n.id // a node behind NAT may not reach itself
 	if elsewhere && !n.misplaced.Load() {
-		n.c.o.Logger.Error("This node gets no work.", "why", errMisplaced, "address", n.o.Self)
+		n.c.o.Logger.Error("this node cannot lead partitions", "error", errMisplaced, "address", n.o.Self)
 	}
 	n.misplaced.Store(elsewhere)
 	return elsewhere

@@ -14,18 +14,19 @@ import (
 const (
 	retainWord    = "retain"
 	mostVoters    = 5
-	caughtUp      = 1000                   // entries that a node may lack and still take part in everything
-	repeatedAfter = 300 * time.Millisecond // what was proposed and not heard of
+	caughtUp      = 1000                   // entries that a node may lack and still count as caught up
+	repeatedAfter = 300 * time.Millisecond // time until an uncommitted proposal is resent
 )
 
-// repeat proposes again what was lost, as long as the node takes part: also while it stops. Nothing else may keep it waiting, as callers do.
+// retryProposals resends lost proposals until replication stops, including during shutdown. It has its own goroutine
+// because commands depend on it.
 func (n *nodes) repeat() {
 	tick := time.NewTicker(n.o.Patience / 5)
 	defer tick.Stop()
 	for {
 		select {
 		case <-n.log.Load().Leading():
-			n.c.journal.RetryPending(0) // the new leader may never have heard of it
+			n.c.journal.RetryPending(0) // the new leader may not have the proposals
 		case <-tick.C:
 			n.c.journal.RetryPending(repeatedAfter)
 		case <-n.part.Done():
@@ -34,7 +35,7 @@ func (n *nodes) repeat() {
 	}
 }
 
-// attend is what the leader does: it looks after members and owners.
+// leaderLoop manages voters and partition assignment while this node is the Raft leader.
 func (n *nodes) attend() {
 	ctx := n.c.background.Context()
 	tick := time.NewTicker(n.o.Patience / 5)
@@ -61,7 +62,7 @@ func (n *nodes) attend() {
 	}
 }
 
-// belong sees to it, once a second, that this node and the others know each other.
+// membershipLoop checks this node's registration, the quorum and clock skew every second.
 func (n *nodes) belong() {
 	ctx := n.c.background.Context()
 	tick := time.NewTicker(time.Second)
@@ -79,8 +80,8 @@ func (n *nodes) belong() {
 	}
 }
 
-// seek looks for the others at the addresses of the list. This node may be at another one than before, so that their leader does not reach it, or
-// all of them may be.
+// rediscoverLeader finds the leader through the configured addresses and announces this node, whose address may have
+// changed.
 func (n *nodes) seek(ctx context.Context) {
 	found, _ := n.look(ctx)
 	for _, other := range found {
@@ -92,8 +93,8 @@ func (n *nodes) seek(ctx context.Context) {
 	}
 }
 
-// settleIn sees to it that the others know this node as it is, and that it works on the partitions that it is said to have. Each leader is told once
-// in each term, as one may think that this node is about to stop, and one that was started again has forgotten what it was told.
+// reconcileMembership keeps this node's registration current and reclaims its assigned partitions. It announces the
+// node once per term, since the leader's draining state may be stale.
 func (n *nodes) settleIn(whole context.Context, s consensus.Status) {
 	ctx, cancel := context.WithTimeout(whole, time.Second)
 	defer cancel()
@@ -120,7 +121,7 @@ func (n *nodes) settleIn(whole context.Context, s consensus.Status) {
 			err = n.introduce(ctx, callMoved, n.address(s.Leader))
 		}
 		if err != nil {
-			n.c.o.Logger.Debug("the others do not know this node as it is", "error", err)
+			n.c.o.Logger.Debug("cannot update this node's registration", "error", err)
 		}
 		if err == nil {
 			n.greeted, n.spared = s.Term, 0
@@ -129,13 +130,12 @@ func (n *nodes) settleIn(whole context.Context, s consensus.Status) {
 	n.makeWay(ctx, s)
 	for _, seat := range n.c.partitions {
 		if n.since.Load() > 0 && n.c.journal.Owner(seat.number).Node == n.id && seat.here.Load() == nil {
-			n.give(seat.number, n.id) // by an entry of this life
+			n.give(seat.number, n.id) // start a new epoch, which opens the partition
 		}
 	}
 }
 
-// makeWay asks the leader to let other nodes decide while this one has no space for new work. When there is room again, this node introduces itself
-// once more, at the next look.
+// drainIfDiskLow requests draining while disk space is low, and schedules a new announcement once it recovers.
 func (n *nodes) makeWay(ctx context.Context, s consensus.Status) {
 	switch short := n.c.room.IsLow(); {
 	case !short && n.spared != 0:
@@ -149,15 +149,15 @@ func (n *nodes) makeWay(ctx context.Context, s consensus.Status) {
 		}
 		if err == nil {
 			n.spared = s.Term
-			n.c.o.Logger.Warn("The disk of this node is nearly full: others that have space decide for its partitions until there is room.", "free", n.c.room)
+			n.c.o.Logger.Warn("disk is nearly full; moving this node's partitions to other nodes until space is freed", "free", n.c.room)
 		}
 	}
 }
 
-// voting tells whether as many nodes vote as keep safe what is decided: most of those that the cluster was to have.
+// hasEnoughVoters reports whether the voters form a majority of the configured cluster size.
 func (n *nodes) voting(s consensus.Status) bool { return len(s.Members.Voters) >= n.quorum() }
 
-// quorum is most of the nodes that the cluster was to have at its start.
+// quorum returns the majority of the configured number of voters.
 func (n *nodes) quorum() int {
 	want := len(n.o.Nodes)
 	if want%2 == 0 {
@@ -166,7 +166,7 @@ func (n *nodes) quorum() int {
 	return min(want, mostVoters)/2 + 1
 }
 
-// promote lets nodes vote that have caught up, so that an odd number does.
+// promote makes caught-up learners voters, keeping the number of voters odd.
 func (n *nodes) promote(ctx context.Context, s consensus.Status) {
 	var ready []consensus.Member
 	for _, o := range s.Others {
@@ -188,18 +188,18 @@ func (n *nodes) promote(ctx context.Context, s consensus.Status) {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
 	if err := n.log.Load().Change(ctx, ready[:room]...); err != nil {
-		n.c.o.Logger.Debug("nodes do not vote yet", "nodes", room, "error", err)
+		n.c.o.Logger.Debug("cannot promote learners yet", "nodes", room, "error", err)
 	}
 }
 
-// assign gives partitions that nobody decides for to nodes that can, and spreads them evenly, one at a time.
+// assignPartitions gives leaderless partitions to eligible nodes, or else performs one rebalancing move.
 func (n *nodes) assign(s consensus.Status, spread *spreading) {
 	load := n.fit(s)
 	if len(load) == 0 {
 		return
 	}
 	var lost []int32
-	of := map[uint64]int32{} // one of each node's
+	of := map[uint64]int32{} // one partition of each node
 	for _, seat := range n.c.partitions {
 		owner := n.c.journal.Owner(seat.number)
 		if _, fit := load[owner.Node]; !fit {
@@ -219,8 +219,8 @@ func (n *nodes) assign(s consensus.Status, spread *spreading) {
 	}
 }
 
-// fit lists the nodes that can decide for partitions: those that were heard of and have nearly everything. Those that asked to be spared are among
-// them only where all did: on a cluster whose disks are full, work that is under way can still be finished.
+// eligibleNodes returns the responsive, caught-up nodes, each with a load of 0. Draining nodes are included only if all
+// are draining, so that running work can still finish.
 func (n *nodes) fit(s consensus.Status) map[uint64]int {
 	n.mu.RLock()
 	defer n.mu.RUnlock()
@@ -238,14 +238,14 @@ func (n *nodes) fit(s consensus.Status) map[uint64]int {
 	return willing
 }
 
-// give proposes another owner. It counts only if the present one is still the one that this node knows.
+// proposeLeader proposes a new partition leader, conditional on the current epoch.
 func (n *nodes) give(number int32, to uint64) {
 	owner := n.c.journal.Owner(number)
 	p := journal.Proposal{Kind: journal.KindOwner, Partition: number, Node: to, Epoch: owner.Epoch}
-	_ = n.Propose(p.Encode()) // else at the next look
+	_ = n.Propose(p.Encode()) // the caller retries
 }
 
-// forget tells all nodes what may be forgotten, so that they do alike.
+// proposeRetentionCutoff broadcasts the retention cutoff if this node is the Raft leader.
 func (n *nodes) forget(before int64) {
 	if log := n.log.Load(); log != nil && log.Status().Leader == n.id {
 		p := journal.Proposal{Kind: journal.KindBroadcast, Name: retainWord, Payload: strconv.AppendInt(nil, before, 10)}

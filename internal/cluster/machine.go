@@ -18,11 +18,10 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// ErrReopen says that the cluster has to be closed and opened again: the node was away for so long that it needs a copy of the others' data, which
-// it has fetched and takes up when it is opened.
-var ErrReopen = errors.New("the node has fetched a copy of the data and takes it up at its next start")
+// ErrReopen means that a lagging node downloaded a snapshot and must be closed and reopened to install it.
+var ErrReopen = errors.New("the node downloaded a snapshot and must restart to install it")
 
-// machine is a node's state as the log sees it.
+// stateMachine applies committed Raft entries to the node.
 type machine struct{ *nodes }
 
 var _ consensus.Machine = machine{}
@@ -38,7 +37,7 @@ func (m machine) Apply(entries []consensus.Entry) error {
 	return nil
 }
 
-// commit writes entries of the log into a journal.
+// applyEntries writes Raft entries to a journal and calls onApplied for each proposal that takes effect.
 func commit(j *journal.Journal, entries []consensus.Entry, told func(*journal.Proposal, []record.Record) error) (err error) {
 	committed := make([]journal.Committed, len(entries))
 	for i, e := range entries {
@@ -64,7 +63,7 @@ func (m machine) Applied() (index uint64, members *raftpb.ConfState, durable uin
 	return index, members, durable
 }
 
-// metadata is a mark as the log has it.
+// snapshotMetadata converts the journal's applied state to its Raft form.
 func metadata(m journal.AppliedState) *raftpb.SnapshotMetadata {
 	at := &raftpb.SnapshotMetadata{Index: &m.Index, Term: &m.Term}
 	if members := (&raftpb.ConfState{}); len(m.Members) > 0 && proto.Unmarshal(m.Members, members) == nil {
@@ -73,12 +72,13 @@ func metadata(m journal.AppliedState) *raftpb.SnapshotMetadata {
 	return at
 }
 
-// Restore implements consensus.Machine. A copy cannot take the place of stores that are open, so it is laid beside them.
+// Restore implements consensus.Machine. Open stores cannot be replaced, so it downloads the snapshot and requests a
+// reopen.
 func (m machine) Restore(ctx context.Context, from uint64, at *raftpb.SnapshotMetadata) error {
 	if mark, err := m.c.journal.Applied(); err != nil || mark.Index >= at.GetIndex() {
 		return err
 	}
-	m.c.o.Logger.Warn("This node was away for so long that the others have forgotten what it lacks. It fetches a copy of their data.")
+	m.c.o.Logger.Warn("this node is behind the compacted Raft log and needs a snapshot")
 	if err := m.fetch(ctx, m.address(from)); err != nil {
 		return err
 	}
@@ -87,14 +87,14 @@ func (m machine) Restore(ctx context.Context, from uint64, at *raftpb.SnapshotMe
 	return ctx.Err()
 }
 
-// news is what a batch tells all nodes beside what it writes.
+// batchMetadata describes the side effects of a replicated batch.
 type news struct {
-	Work        []engine.JobQueue // jobs that workers may activate
-	People      bool              // what is known of people and programs has changed
-	Owed, Turns int64             // how far the round of those with stored steps has come
+	Work        []engine.JobQueue // queues with new jobs
+	People      bool
+	Owed, Turns int64 // see partition.StepProgress
 }
 
-// Fields visits the fields.
+// Fields encodes or decodes the metadata.
 func (n *news) Fields(c *codec.Codec) {
 	codec.Slice(c, &n.Work, func(c *codec.Codec, w *engine.JobQueue) {
 		c.String(&w.Tenant)
@@ -113,7 +113,7 @@ func note(out *engine.Outcome, round bool) []byte {
 	return codec.Encode(&n)
 }
 
-// told passes on what counts from now on.
+// onApplied triggers the local side effects of an applied proposal.
 func (n *nodes) told(p *journal.Proposal, records []record.Record) error {
 	switch p.Kind {
 	case journal.KindBatch:
@@ -138,7 +138,7 @@ func (n *nodes) tellBatch(p *journal.Proposal, records []record.Record) error {
 	}
 	var what news
 	if err := codec.Decode(p.Payload, &what); err != nil {
-		return fmt.Errorf("what batch %d of partition %d tells: %w", p.Position, p.Partition, err)
+		return fmt.Errorf("decoding metadata of batch %d of partition %d: %w", p.Position, p.Partition, err)
 	}
 	n.c.partitions[p.Partition-1].turned.Note(what.Owed, what.Turns)
 	if what.People && p.Partition == 1 {

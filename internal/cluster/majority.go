@@ -8,25 +8,25 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-var errTooFew = errors.New("too few nodes reach each other to decide anything: start those that are silent, or mend the network between them")
+var errTooFew = errors.New("too few nodes are reachable for a quorum: start the stopped nodes or repair the network")
 
-// Majority says why the cluster cannot decide anything at present; nil: it can.
+// checkQuorum returns a rejection if this node has failed or the cluster has no quorum.
 func (n *nodes) Majority() error {
 	if err := n.Err(); errors.Is(err, ErrReopen) {
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node is being brought up to the others; the command was not executed. Send it again."}
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node is installing a snapshot; the command was not executed. Send it again."}
 	} else if errors.Is(err, ErrRemoved) {
 		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node was removed from its cluster; the command was not executed. Send it to another node."}
 	} else if err != nil {
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node has failed and must be started again, its log tells why; the command was not executed. Send it to another node."}
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node has failed and must be restarted (see its log); the command was not executed. Send it to another node."}
 	}
 	if log := n.log.Load(); log != nil && log.Status().Lost {
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "Too few nodes of the cluster reach each other to decide anything; " +
-			"the command was not executed. Send it again when more of them are back."}
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The cluster has no quorum; " +
+			"the command was not executed. Retry when more nodes are available."}
 	}
 	return nil
 }
 
-// Connected says why a node of several does not take part in their work at present, nil where it does or is alone, and whether only a restart mends that.
+// ReplicationHealth returns the problem that prevents replication, if any, and whether it requires a restart.
 func (c *Cluster) Connected() (problem error, restart bool) {
 	if c.nodes == nil {
 		return nil, false
@@ -42,14 +42,14 @@ func (c *Cluster) Connected() (problem error, restart bool) {
 	return nil, false
 }
 
-// sayWhetherLost tells the log when too few nodes reach each other, with those that this one misses, and when enough do again.
+// logQuorumChange logs the loss or recovery of the quorum.
 func (n *nodes) sayWhetherLost(ctx context.Context, lost bool) {
 	if lost == n.lost || n.removed.Load() {
 		return
 	}
 	if !lost {
 		n.lost = false
-		n.c.o.Logger.Info("Enough nodes reach each other again: the cluster goes on.")
+		n.c.o.Logger.Info("quorum restored")
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, n.o.Patience)
@@ -60,7 +60,7 @@ func (n *nodes) sayWhetherLost(ctx context.Context, lost bool) {
 			silent = append(silent, n.address(other.Node))
 		}
 	}
-	if n.lost = !n.c.background.IsStopping(); n.lost { // one that stops misses nobody
-		n.c.o.Logger.Warn("Too few nodes reach each other to decide anything. Nothing is lost, and the cluster goes on once more of them are back.", "silent", strings.Join(silent, ", "))
+	if n.lost = !n.c.background.IsStopping(); n.lost { // expected during shutdown
+		n.c.o.Logger.Warn("quorum lost; data is safe and processing resumes when more nodes are reachable", "unreachable", strings.Join(silent, ", "))
 	}
 }

@@ -18,10 +18,10 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// logFolder lies in the data directory of a node of several.
+// raftLogDir is the subdirectory of the data directory that holds the Raft log.
 const logFolder = "raft"
 
-// takePart opens the log that the nodes share. Which partitions are this node's it learns from there.
+// start opens the Raft log, starts the background loops and waits until the node has caught up.
 func (n *nodes) takePart() error {
 	for _, s := range n.c.partitions {
 		s.turned = &partition.Turns{}
@@ -62,12 +62,11 @@ func (n *nodes) takePart() error {
 	if err := n.catchUp(); err != nil {
 		return err
 	}
-	n.c.background.Go(n.documents.attend) // not before: what an older state lacks is no document that was deleted
+	n.c.background.Go(n.documents.attend) // only after catching up: stale state lacks rows of existing documents
 	return nil
 }
 
-// catchUp waits until this node has everything that the others had decided when it came. What is told of partitions up to there was meant for a
-// former life of this node.
+// catchUp waits until all entries committed before startup are applied, and records that index as startIndex.
 func (n *nodes) catchUp() error {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -92,7 +91,7 @@ func (n *nodes) catchUp() error {
 		}
 		if err == nil {
 			n.since.Store(index)
-			return n.checkLevel() // which may have risen while this node was away
+			return n.checkLevel() // the level may have risen while the node was offline
 		}
 		if n.removed.Load() {
 			return ErrRemoved
@@ -101,10 +100,10 @@ func (n *nodes) catchUp() error {
 			return ErrEndedEarly
 		}
 		if !errors.Is(err, consensus.ErrNoLeader) {
-			return fmt.Errorf("taking part in the cluster: %w", err)
+			return fmt.Errorf("catching up with the cluster: %w", err)
 		}
 		if !said {
-			n.c.o.Logger.Info("This node waits for the others: too few of them are reached to decide anything.")
+			n.c.o.Logger.Info("waiting for a quorum")
 		}
 		select {
 		case <-time.After(n.o.Patience / 2):
@@ -113,13 +112,14 @@ func (n *nodes) catchUp() error {
 	}
 }
 
-// begins tells whether this node's log is still to begin, in one way or the other.
+// hasInitMarker reports whether initMarkerFile has the given content.
 func (n *nodes) begins(how string) bool {
 	text, err := os.ReadFile(filepath.Join(n.c.o.Dir, beginFile))
 	return err == nil && string(text) == how
 }
 
-// beginning tells where the log begins of a node that has founded the cluster, or taken up a copy; nil: it has begun.
+// initialSnapshot returns where the Raft log starts after a bootstrap or a snapshot installation, or nil if it is
+// already initialized.
 func (n *nodes) beginning() (*raftpb.SnapshotMetadata, error) {
 	how, err := os.ReadFile(filepath.Join(n.c.o.Dir, beginFile))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -132,7 +132,8 @@ func (n *nodes) beginning() (*raftpb.SnapshotMetadata, error) {
 	if err != nil {
 		return nil, err
 	}
-	if begun := metadata(mark); string(how) != founding || slices.Contains(begun.GetConfState().GetVoters(), n.id) { // the latter: by a start that was cut short
+	// Already being a voter means that an interrupted start completed the bootstrap.
+	if begun := metadata(mark); string(how) != founding || slices.Contains(begun.GetConfState().GetVoters(), n.id) {
 		return begun, nil
 	}
 	mark.Index, mark.Term = max(1, mark.Index), max(1, mark.Term)
@@ -152,21 +153,21 @@ func (n *nodes) beginning() (*raftpb.SnapshotMetadata, error) {
 	return metadata(mark), n.c.journal.SetApplied(mark)
 }
 
-// flush makes durable from time to time what the state has, so that the log need not keep it.
+// flush makes the applied state durable so that the Raft log can be compacted.
 func (n *nodes) flush() {
 	if err := n.c.journal.Flush(); err != nil {
-		n.c.o.Logger.Warn("the state could not be written out", "error", err)
+		n.c.o.Logger.Warn("cannot flush the state", "error", err)
 	}
 }
 
-// current waits until this node's state has everything that was acknowledged anywhere before the call.
+// waitApplied blocks until the local state includes every command that any node acknowledged before the call.
 func (n *nodes) current(ctx context.Context) error {
 	if err := n.Majority(); err != nil {
 		return err
 	}
 	index, err := n.log.Load().ReadIndex(ctx)
 	if errors.Is(err, consensus.ErrNoLeader) {
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "Too few nodes of the cluster reach each other to tell what is true now. Ask again when more of them are back."}
+		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The cluster has no quorum. Retry when more nodes are available."}
 	}
 	if err == nil {
 		err = n.come.Wait(ctx, index, nil)
@@ -174,7 +175,7 @@ func (n *nodes) current(ctx context.Context) error {
 	return err
 }
 
-// visible waits until this node's searches see that, too.
+// waitVisible is like waitApplied but also waits for the read model.
 func (n *nodes) visible(ctx context.Context) error {
 	err := n.current(ctx)
 	for _, s := range n.c.partitions {

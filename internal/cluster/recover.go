@@ -14,21 +14,21 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// Survivor is what a node of several has, that is not running.
+// RecoveryInfo describes a stopped node for disaster recovery.
 type Survivor struct {
-	Term, Index uint64 // of the last entry that it has: the highest of all survivors has the most
+	Term, Index uint64 // last log entry; recover from the node with the highest
 	Others      []Node
-	Answering   []string // addresses of others that still listen
+	Answering   []string // addresses of other members that still accept connections
 }
 
-// Survey looks at a node's data directory while nobody has it open.
+// InspectNode reads a stopped node's data directory and probes the other members.
 func Survey(dir string) (s Survivor, err error) {
 	id, err := readNode(dir)
 	if err != nil {
 		return s, err
 	}
 	if id == 0 {
-		return s, fmt.Errorf("the data directory %s is not that of a node of several", dir)
+		return s, fmt.Errorf("the data directory %s does not belong to a multi-node cluster", dir)
 	}
 	log, err := consensus.Read(filepath.Join(dir, logFolder))
 	if err != nil {
@@ -38,7 +38,7 @@ func Survey(dir string) (s Survivor, err error) {
 	if err := log.Close(); err != nil {
 		return s, err
 	}
-	if err := takeUpCopy(dir); err != nil { // as the next start would
+	if err := takeUpCopy(dir); err != nil { // as startup would
 		return s, err
 	}
 	j, err := journal.Open(journal.Options{Dir: filepath.Join(dir, "journal"), Replicated: true})
@@ -50,7 +50,7 @@ func Survey(dir string) (s Survivor, err error) {
 	if err != nil {
 		return s, err
 	}
-	if mark.Term > s.Term || mark.Term == s.Term && mark.Index > s.Index { // it has come by a copy, and the log has not begun behind that yet
+	if mark.Term > s.Term || mark.Term == s.Term && mark.Index > s.Index { // the snapshot is ahead of the log
 		s.Term, s.Index = mark.Term, mark.Index
 	}
 	n := &nodes{c: &Cluster{journal: j}}
@@ -70,8 +70,9 @@ func Survey(dir string) (s Survivor, err error) {
 	return s, nil
 }
 
-// Alone makes the data directory of a node of several one of a cluster of one node, with all that is in its log: also what no majority had confirmed,
-// as nobody can tell any more. What no survivor had is lost; partitions still agree with each other. It is for when most nodes are gone for good.
+// RecoverAsSingleNode converts a member's data directory to a single-node cluster after permanent quorum loss. It
+// applies the whole local log, including uncommitted entries. Entries that this node never received are lost, but the
+// partitions stay consistent.
 func Alone(dir string, logger *slog.Logger) (err error) {
 	log, err := consensus.Read(filepath.Join(dir, logFolder))
 	if err != nil {
@@ -112,7 +113,7 @@ func Alone(dir string, logger *slog.Logger) (err error) {
 	}
 	lost, err := keepDocuments(j, filepath.Join(dir, documentsFolder), logger)
 	if lost > 0 {
-		logger.Warn("The contents of some documents had not come to this node. They are lost, unless another survivor has them.", "documents", lost)
+		logger.Warn("some documents were not replicated to this node; they are lost unless another node has them", "documents", lost)
 	}
 	return err
 }

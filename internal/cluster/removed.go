@@ -7,13 +7,13 @@ import (
 	"time"
 )
 
-// callMember asks whether the one who asks still belongs to the cluster.
+// callMember is the RPC that checks whether the sender is still a member.
 const callMember = "member"
 
-// ErrRemoved says that the others have removed this node for good, or that another took its place while it was away.
-var ErrRemoved = errors.New("this node was removed from its cluster for good: start it with an empty data directory to have it join as a new one")
+// ErrRemoved means that this node was permanently removed or replaced.
+var ErrRemoved = errors.New("this node was removed from its cluster: start it with an empty data directory to have it join as a new one")
 
-// doubt asks the others whether this node was removed. Nobody tells it: the log reaches members only, and without a leader it would wait for ever.
+// checkRemoved queries the peers for this node's membership, because a removed node no longer receives the Raft log.
 func (n *nodes) doubt(ctx context.Context) {
 	if n.removed.Load() {
 		return
@@ -27,13 +27,14 @@ func (n *nodes) doubt(ctx context.Context) {
 		}
 		if answer, err := n.peer.Call(ctx, n.address(other.ID), callMember, so); err == nil && string(answer) == "removed" {
 			n.removed.Store(true)
-			n.c.o.Logger.Error("This node takes part no longer.", "error", ErrRemoved)
+			n.c.o.Logger.Error("this node is no longer a cluster member", "error", ErrRemoved)
 			return
 		}
 	}
 }
 
-// tellMember answers doubt. Only who knows as much of the log as the one who asks can tell: others may not have heard yet that it joined.
+// handleMemberCheck serves callMember. It confirms a removal only if this node has applied at least as much as the
+// sender; otherwise it may have missed the join.
 func (n *nodes) tellMember(_ context.Context, from uint64, body []byte) ([]byte, error) {
 	if _, known := n.known(from); known || len(body) != 8 || n.since.Load() == 0 || n.come.Load() < binary.BigEndian.Uint64(body) {
 		return nil, nil

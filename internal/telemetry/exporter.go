@@ -8,7 +8,6 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -19,6 +18,7 @@ import (
 	tracepb "go.opentelemetry.io/proto/otlp/trace/v1"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/service"
 )
 
 // Options configures an Exporter.
@@ -45,9 +45,7 @@ type Exporter struct {
 	client      otlptrace.Client
 	queue       chan queuedRecord
 	stop        context.CancelFunc // cancels the running request
-	closing     chan struct{}
-	done        chan struct{}
-	once        sync.Once
+	background  *service.Group
 	dropped     atomic.Int64
 	lastWarning time.Time
 }
@@ -67,14 +65,13 @@ func New(o Options) *Exporter {
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	e := &Exporter{
-		opts:    o,
-		client:  newClient(o),
-		queue:   make(chan queuedRecord, queueSize),
-		stop:    stop,
-		closing: make(chan struct{}),
-		done:    make(chan struct{}),
+		opts:       o,
+		client:     newClient(o),
+		queue:      make(chan queuedRecord, queueSize),
+		stop:       stop,
+		background: service.NewGroup(),
 	}
-	go e.run(ctx)
+	e.background.Go(func() { e.run(ctx) })
 	return e
 }
 
@@ -107,14 +104,13 @@ func (e *Exporter) Traceparent(cluster string, root, job int64) string {
 
 // Close exports the queued spans until ctx is done. Export must not be called afterwards.
 func (e *Exporter) Close(ctx context.Context) {
-	e.once.Do(func() { close(e.closing) })
+	e.background.Stop()
 	defer context.AfterFunc(ctx, e.stop)()
-	<-e.done
+	e.background.Wait()
 	e.stop()
 }
 
 func (e *Exporter) run(ctx context.Context) {
-	defer close(e.done)
 	tick := time.NewTicker(flushInterval)
 	defer tick.Stop()
 	var spans []*tracepb.Span
@@ -132,7 +128,7 @@ func (e *Exporter) run(ctx context.Context) {
 			}
 		case <-tick.C:
 			send()
-		case <-e.closing:
+		case <-e.background.Stopping():
 			for len(e.queue) > 0 {
 				i := <-e.queue
 				if spans = append(spans, spanOf(i.cluster, i.record)); len(spans) >= batchSize {
