@@ -9,68 +9,68 @@ import (
 )
 
 // drainGracePeriod is how long requests may run during shutdown before long polls are interrupted.
-const briefly = 250 * time.Millisecond
+const drainGracePeriod = 250 * time.Millisecond
 
 // requestGate tracks requests in flight and rejects new ones during shutdown.
-type gate struct {
-	mu     sync.RWMutex // read-locked by enter, so that no request is admitted during close
-	closed bool
-	inside sync.WaitGroup
+type requestGate struct {
+	mu       sync.RWMutex // read-locked by enter, so that no request is admitted during close
+	closed   bool
+	inFlight sync.WaitGroup
 }
 
 // enter reports whether a request is admitted. If so, the caller must call inFlight.Done.
-func (g *gate) enter() bool {
+func (g *requestGate) enter() bool {
 	g.mu.RLock()
 	defer g.mu.RUnlock()
 	if !g.closed {
-		g.inside.Add(1)
+		g.inFlight.Add(1)
 	}
 	return !g.closed
 }
 
 // close stops admission and returns a channel that is closed when all admitted requests have finished.
-func (g *gate) close() <-chan struct{} {
+func (g *requestGate) close() <-chan struct{} {
 	g.mu.Lock()
 	g.closed = true
 	g.mu.Unlock()
 	empty := make(chan struct{})
 	go func() {
-		g.inside.Wait()
+		g.inFlight.Wait()
 		close(empty)
 	}()
 	return empty
 }
 
-func (g *gate) isClosed() bool {
+func (g *requestGate) isClosed() bool {
 	g.mu.RLock()
 	defer g.mu.RUnlock()
 	return g.closed
 }
 
 // guard wraps next and responds with 503 once the gate is closed.
-func (g *gate) guard(next http.Handler) http.Handler {
+func (g *requestGate) guard(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !g.enter() {
-			refuse(w, r, "The cluster is shutting down and accepts no new requests; nothing was executed. Try again once it is back.")
+			writeUnavailable(w, r, "The cluster is shutting down and accepts no new requests; nothing was executed. Try again once it is back.")
 			return
 		}
-		defer g.inside.Done()
+		defer g.inFlight.Done()
 		next.ServeHTTP(w, r)
 	})
 }
 
 // drain closes the gate, waits up to drainGracePeriod, calls interrupt to unblock the remaining requests, and waits for
 // them until ctx is done.
-func (g *gate) drain(ctx context.Context, end func() error) error {
+func (g *requestGate) drain(ctx context.Context, interrupt func() error) error {
 	empty := g.close()
-	timer := time.NewTimer(briefly)
+	timer := time.NewTimer(drainGracePeriod)
 	defer timer.Stop()
 	select {
 	case <-empty:
 	case <-timer.C:
 	case <-ctx.Done():
 	}
-	err := end()
+	err := interrupt()
 	select {
 	case <-empty:
 	case <-ctx.Done():
@@ -78,7 +78,7 @@ func (g *gate) drain(ctx context.Context, end func() error) error {
 	return err
 }
 
-func refuse(w http.ResponseWriter, r *http.Request, detail string) {
+func writeUnavailable(w http.ResponseWriter, r *http.Request, detail string) {
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.WriteHeader(http.StatusServiceUnavailable)
 	_ = json.NewEncoder(w).Encode(map[string]any{

@@ -10,7 +10,7 @@ import (
 
 // A request that waits is ended, one that works is let finish, and one that comes late is refused.
 func TestTheGateDrains(t *testing.T) {
-	var g gate
+	var g requestGate
 	inside, wake, left := make(chan struct{}), make(chan struct{}), make(chan struct{})
 	h := g.guard(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
 		close(inside)
@@ -44,11 +44,11 @@ func TestTheGateDrains(t *testing.T) {
 }
 
 func TestDrainingGivesUpWithItsContext(t *testing.T) {
-	var g gate
+	var g requestGate
 	if !g.enter() {
 		t.Fatal("the gate is closed from the start")
 	}
-	defer g.inside.Done()
+	defer g.inFlight.Done()
 	ctx, cancel := context.WithTimeout(context.Background(), time.Millisecond)
 	defer cancel()
 	if err := g.drain(ctx, func() error { return nil }); err != nil {

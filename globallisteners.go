@@ -29,24 +29,24 @@ type GlobalListener struct {
 func (c *Cluster) configureListeners() {
 	cmd := &globaltables.ConfigureListeners{}
 	for _, l := range c.options.GlobalListeners {
-		one := globaltables.NewGlobalListener(l.ID, l.Type, l.Events)
+		listener := globaltables.NewGlobalListener(l.ID, l.Type, l.Events)
 		if l.Retries != 0 {
-			one.Retries = int32(l.Retries)
+			listener.Retries = int32(l.Retries)
 		}
-		one.Priority, one.After = int32(l.Priority), l.After
-		cmd.Listeners = append(cmd.Listeners, one)
+		listener.Priority, listener.After = int32(l.Priority), l.After
+		cmd.Listeners = append(cmd.Listeners, listener)
 	}
-	if there, err := c.inner.GlobalListeners(); err == nil && len(cmd.Listeners) == 0 && !anyConfigured(there) {
+	if existing, err := c.inner.GlobalListeners(); err == nil && len(cmd.Listeners) == 0 && !anyConfigured(existing) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
-	answer, err := c.inner.Execute(ctx, identity.Principal{}, cmd)
+	response, err := c.inner.Execute(ctx, identity.Principal{}, cmd)
 	if err != nil {
 		c.options.Logger.Error("cannot configure the global task listeners; keeping the previous ones", "error", err)
 		return
 	}
-	problems, _ := answer.([]string)
+	problems, _ := response.([]string)
 	for _, p := range problems {
 		c.options.Logger.Warn("skipping an invalid global task listener", "reason", p)
 	}

@@ -6,11 +6,11 @@ import (
 
 // Operation is one operation of the REST API.
 type Operation struct {
-	ID     string // "createProcessInstance"
-	Method string // "POST"
-	Path   string // relative to /v2: "/process-instances"
-	Tag    string // OpenAPI tag: "Process instance"
-	Built  bool   // if false, the operation responds with 501
+	ID          string // "createProcessInstance"
+	Method      string // "POST"
+	Path        string // relative to /v2: "/process-instances"
+	Tag         string // OpenAPI tag: "Process instance"
+	Implemented bool   // if false, the operation responds with 501
 }
 
 // Operations returns all operations of the REST API in the order of the OpenAPI contract.
@@ -19,7 +19,7 @@ func (c *Cluster) Operations() []Operation {
 	list := make([]Operation, len(contract.Operations))
 	for i := range contract.Operations {
 		o := &contract.Operations[i]
-		list[i] = Operation{ID: o.ID, Method: o.Method, Path: o.Path, Tag: o.Tag, Built: o.IsImplemented(handlers)}
+		list[i] = Operation{ID: o.ID, Method: o.Method, Path: o.Path, Tag: o.Tag, Implemented: o.IsImplemented(handlers)}
 	}
 	return list
 }

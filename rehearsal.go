@@ -9,20 +9,20 @@ import (
 )
 
 // simulation is an in-memory cluster in which the console runs an undeployed model.
-type rehearsal struct{ *Cluster }
+type simulation struct{ *Cluster }
 
 // WaitIdle implements console.SimulationCluster.
-func (r rehearsal) WaitIdle(ctx context.Context) (time.Time, error) {
-	rest, err := r.Cluster.Settle(ctx)
-	return rest.NextDue, err
+func (r simulation) WaitIdle(ctx context.Context) (time.Time, error) {
+	idle, err := r.Cluster.WaitIdle(ctx)
+	return idle.NextDue, err
 }
 
 // Size returns the amount of history recorded so far, which determines the simulation's memory use.
-func (r rehearsal) Size() int64 { return r.inner.Store().Told() }
+func (r simulation) Size() int64 { return r.inner.Store().Told() }
 
 // openSimulation opens a simulation with the limits of o. Its log is discarded, since errors in a draft do not concern
 // operators.
-func (o Options) stage() (console.SimulationCluster, error) {
+func (o Options) openSimulation() (console.SimulationCluster, error) {
 	c, err := Open(Options{
 		Logger: slog.New(slog.DiscardHandler), Version: o.Version,
 		RequestTimeout: o.RequestTimeout, ExpressionTimeout: o.ExpressionTimeout, BodyLimit: o.BodyLimit,
@@ -31,5 +31,5 @@ func (o Options) stage() (console.SimulationCluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	return rehearsal{c}, nil
+	return simulation{c}, nil
 }

@@ -69,7 +69,7 @@ func TestNoRouteIsWithoutARule(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = cluster.Close(t.Context()) })
 	parameter := regexp.MustCompile(`\{[^}]*\}`)
-	ask := func(method, path string) int {
+	request := func(method, path string) int {
 		w := httptest.NewRecorder()
 		cluster.Handler().ServeHTTP(w, httptest.NewRequest(method, "http://localhost"+parameter.ReplaceAllString(path, "1"), nil))
 		for _, header := range []string{"X-Content-Type-Options", "Content-Security-Policy", "Cache-Control"} {
@@ -79,7 +79,7 @@ func TestNoRouteIsWithoutARule(t *testing.T) {
 		}
 		return w.Code
 	}
-	asked := 0
+	checked := 0
 	for _, route := range routes(t) {
 		open := false
 		for _, o := range openRoutes {
@@ -88,17 +88,17 @@ func TestNoRouteIsWithoutARule(t *testing.T) {
 		if open {
 			continue
 		}
-		asked++
+		checked++
 		method, path, ok := strings.Cut(route, " ")
 		if !ok {
 			method, path = http.MethodGet, route
 		}
-		if got := ask(method, path); got != http.StatusUnauthorized {
+		if got := request(method, path); got != http.StatusUnauthorized {
 			t.Errorf("%s is answered %d to nobody", route, got)
 		}
 	}
-	if asked < 6 {
-		t.Errorf("only %d routes beside the contract were found", asked)
+	if checked < 6 {
+		t.Errorf("only %d routes beside the contract were found", checked)
 	}
 	for _, o := range cluster.Operations() {
 		want := http.StatusUnauthorized
@@ -110,7 +110,7 @@ func TestNoRouteIsWithoutARule(t *testing.T) {
 		case "createAdminUser":
 			want = http.StatusForbidden // it needs the key for it
 		}
-		if got := ask(o.Method, "/v2"+o.Path); got != want {
+		if got := request(o.Method, "/v2"+o.Path); got != want {
 			t.Errorf("%s is answered %d to nobody, want %d", o.ID, got, want)
 		}
 	}

@@ -95,23 +95,23 @@ type Options struct {
 
 	// Traces, if set, exports a span for each finished process instance, element, job and incident. Close it after closing
 	// the cluster.
-	Traces *Traces
+	Traces *TraceExporter
 
 	// Replication, if set, makes this process one node of a multi-node cluster. It requires Data.
-	Several *Several
+	Replication *ReplicationOptions
 
 	// GlobalListeners replaces the listeners configured at the previous start. Listeners created through the API are kept.
 	GlobalListeners []GlobalListener
 }
 
 // TraceExporter sends spans to an OpenTelemetry (OTLP) endpoint.
-type Traces = telemetry.Exporter
+type TraceExporter = telemetry.Exporter
 
 // TraceOptions configures a [TraceExporter].
 type TraceOptions = telemetry.Options
 
 // NewTraceExporter starts an exporter for Options.Traces. The caller must close it.
-func NewTraces(o TraceOptions) *Traces { return telemetry.New(o) }
+func NewTraceExporter(o TraceOptions) *TraceExporter { return telemetry.New(o) }
 
 // OIDC configures an OpenID Connect provider. Issuer is required; browser login also requires ClientID.
 type OIDC = oidc.Config
@@ -120,22 +120,22 @@ type OIDC = oidc.Config
 type DocumentStore = document.RemoteConfig
 
 // ReplicationOptions configures a node of a multi-node cluster. Every node stores all data and serves all requests.
-type Several = cluster.Several
+type ReplicationOptions = cluster.ReplicationOptions
 
 // NodeStatus describes a member of a multi-node cluster.
-type SeenNode = cluster.Seen
+type NodeStatus = cluster.NodeStatus
 
 // Cluster is a running workflow engine, or the local node of a multi-node cluster. It is safe for concurrent use.
 type Cluster struct {
-	options Options
-	lock    io.Closer
-	inner   *cluster.Cluster
-	handler http.Handler
-	api     *rest.API
-	console *console.Console
-	gate    gate
-	closing sync.Once
-	closed  error
+	options   Options
+	lock      io.Closer
+	inner     *cluster.Cluster
+	handler   http.Handler
+	api       *rest.API
+	console   *console.Console
+	gate      requestGate
+	closeOnce sync.Once
+	closeErr  error
 }
 
 // Health is the result of a health check.
@@ -161,7 +161,7 @@ func Open(o Options) (*Cluster, error) {
 	if o.Logger == nil {
 		o.Logger = slog.Default()
 	}
-	if o.Several != nil && o.Data == "" {
+	if o.Replication != nil && o.Data == "" {
 		return nil, errors.New("a node of a multi-node cluster requires a data directory")
 	}
 	c := &Cluster{options: o}
@@ -183,9 +183,9 @@ func Open(o Options) (*Cluster, error) {
 		}
 	}
 	inner, err := cluster.Open(cluster.Options{Dir: o.Data, Partitions: int32(o.Partitions), Version: o.Version, Logger: o.Logger, Retention: o.RetentionAge,
-		IDPattern:  idPattern,
-		Expression: o.ExpressionTimeout, RebuildSearch: o.RebuildSearch, UniqueBusinessIDs: o.UniqueBusinessIDs,
-		GatewayDocumentOrder: o.GatewayDocumentOrder, Several: o.Several, Traces: o.Traces, API: o.Address,
+		IDPattern:         idPattern,
+		ExpressionTimeout: o.ExpressionTimeout, RebuildSearch: o.RebuildSearch, UniqueBusinessIDs: o.UniqueBusinessIDs,
+		GatewayDocumentOrder: o.GatewayDocumentOrder, Replication: o.Replication, Traces: o.Traces, APIAddress: o.Address,
 		DocumentStores: o.DocumentStores, DocumentStore: o.DocumentStore, Checks: identity.Checks{Authorizations: o.Protected && !o.Unrestricted, Tenants: o.Protected && o.Tenants}})
 	if err != nil {
 		return nil, errors.Join(err, c.unlock())
@@ -201,7 +201,7 @@ func Open(o Options) (*Cluster, error) {
 	c.api = rest.NewAPI(inner, rest.APIOptions{Version: o.Version, Host: host, Port: port, RequestTimeout: o.RequestTimeout, Expression: o.ExpressionTimeout,
 		DeploymentLimit: o.DeploymentLimit, Protected: o.Protected, Tenants: o.Tenants,
 		Provider: provider, Logger: o.Logger})
-	if err := c.serve(); err != nil {
+	if err := c.buildHandler(); err != nil {
 		return nil, errors.Join(err, inner.Close(), c.unlock())
 	}
 	if err := c.api.ResumeBatchOperations(); err != nil {
@@ -212,15 +212,15 @@ func Open(o Options) (*Cluster, error) {
 
 // buildHandler assembles the HTTP handler: middleware first, then the console, which passes other paths on to the REST
 // API.
-func (c *Cluster) serve() (err error) {
+func (c *Cluster) buildHandler() (err error) {
 	o, handlers := c.options, c.api.Handlers()
 	c.console, err = console.New(console.Options{
 		Store: c.inner.Store(), Reader: search.NewReader(c.inner.Store(), o.RequestTimeout).For(search.Everything()),
 		CurrentView:    c.api.CurrentView,
 		Info:           console.Info{Version: o.Version, Data: o.Data, Partitions: o.Partitions},
-		DiskSpace:      func() (uint64, bool) { return c.inner.Free(), c.inner.Full() != "" },
+		DiskSpace:      func() (uint64, bool) { return c.inner.FreeDiskBytes(), c.inner.DiskWarning() != "" },
 		Timers:         c.inner.Timers,
-		OpenSimulation: o.stage,
+		OpenSimulation: o.openSimulation,
 		Next: rest.New(rest.Options{Handlers: handlers, MaxBody: o.BodyLimit, MaxForm: o.DeploymentLimit, MaxDocuments: o.DocumentsLimit,
 			Logger: o.Logger, Middleware: c.api.Authenticate, Version: o.Version}),
 	})
@@ -255,16 +255,16 @@ func (c *Cluster) HasUser(username string) bool { return c.inner.Directory().Use
 // SetSetupKey sets the secret needed to create the first administrator of a protected cluster over HTTP, at
 // /setup?key=… or with the X-Setup-Key header of createAdminUser. Call it before serving requests. Without a key, only
 // [Cluster.CreateAdmin] and [Cluster.SeedIdentity] can create one.
-func (c *Cluster) LockSetup(key string) { c.api.SetSetupKey(key) }
+func (c *Cluster) SetSetupKey(key string) { c.api.SetSetupKey(key) }
 
 // CreateAdmin creates an administrator unless one exists, and reports whether it did.
-func (c *Cluster) MakeAdmin(ctx context.Context, username, password string) (made bool, err error) {
+func (c *Cluster) CreateAdmin(ctx context.Context, username, password string) (created bool, err error) {
 	if c.HasAdmin() {
 		return false, nil
 	}
 	_, err = c.inner.Execute(ctx, identity.Principal{}, &globaltables.CreateAdmin{User: identity.User{Username: username, Password: identity.HashPassword(password)}})
-	var refused *engine.Rejection
-	if errors.As(err, &refused) && refused.Code == engine.Forbidden {
+	var rejection *engine.Rejection
+	if errors.As(err, &rejection) && rejection.Code == engine.Forbidden {
 		return false, nil
 	}
 	return err == nil, err
@@ -272,11 +272,11 @@ func (c *Cluster) MakeAdmin(ctx context.Context, username, password string) (mad
 
 // SeedIdentity atomically creates those of the given users, roles and other identity entries that do not exist yet. It
 // is idempotent, and retries during overload or failover until ctx is done.
-func (c *Cluster) Introduce(ctx context.Context, entries ...identity.Entry) error {
+func (c *Cluster) SeedIdentity(ctx context.Context, entries ...identity.Entry) error {
 	for {
 		_, err := c.inner.Execute(ctx, identity.Principal{}, &globaltables.SeedIdentity{Entries: entries, ExternalTypes: c.api.ExternalTypes()})
-		var refused *engine.Rejection
-		if !errors.As(err, &refused) || refused.Code != engine.ResourceExhausted && refused.Code != engine.DeadlineExceeded {
+		var rejection *engine.Rejection
+		if !errors.As(err, &rejection) || rejection.Code != engine.ResourceExhausted && rejection.Code != engine.DeadlineExceeded {
 			return err
 		}
 		select {
@@ -289,18 +289,20 @@ func (c *Cluster) Introduce(ctx context.Context, entries ...identity.Entry) erro
 
 // ReopenRequired returns a channel that is closed when this node has fallen so far behind that it downloaded a
 // snapshot. Close the cluster and open it again to install the snapshot. The channel is nil for a single node.
-func (c *Cluster) Reopen() <-chan struct{} { return c.inner.Reopen() }
+func (c *Cluster) ReopenRequired() <-chan struct{} { return c.inner.ReopenRequired() }
 
 // Nodes returns the members of a multi-node cluster ordered by number, or nil for a single node.
-func (c *Cluster) Nodes(ctx context.Context) []SeenNode { return c.inner.Nodes(ctx) }
+func (c *Cluster) Nodes(ctx context.Context) []NodeStatus { return c.inner.Nodes(ctx) }
 
 // MovePartition makes node the leader of partition and waits for the transfer.
-func (c *Cluster) Move(ctx context.Context, partition, node int32) error {
-	return c.inner.Move(ctx, partition, node)
+func (c *Cluster) MovePartition(ctx context.Context, partition, node int32) error {
+	return c.inner.MovePartition(ctx, partition, node)
 }
 
 // RemoveNode permanently removes a node from the cluster. It can rejoin only with an empty data directory.
-func (c *Cluster) Dismiss(ctx context.Context, node int32) error { return c.inner.Dismiss(ctx, node) }
+func (c *Cluster) RemoveNode(ctx context.Context, node int32) error {
+	return c.inner.RemoveNode(ctx, node)
+}
 
 // Handler returns the handler for the REST API under /v2 and, unless built with the noconsole tag, the console at /. It
 // rejects cross-origin browser requests and hosts that Options.Hosts does not allow.
@@ -308,7 +310,7 @@ func (c *Cluster) Handler() http.Handler { return c.handler }
 
 // InternalHandler returns a handler for in-process components. It skips authentication and executes every request as
 // the caller name with the permissions of role. Never expose it on a network.
-func (c *Cluster) Part(name, role string) http.Handler {
+func (c *Cluster) InternalHandler(name, role string) http.Handler {
 	return rest.AsInternalClient(name, role, c.handler)
 }
 
@@ -322,16 +324,16 @@ func (c *Cluster) Health() Health {
 		}
 		h.Components["partition-"+strconv.Itoa(int(p.Number))] = text
 	}
-	apart, restart := c.inner.Connected()
-	if apart != nil {
-		h.Components["nodes"] = apart.Error()
+	replicationErr, restart := c.inner.ReplicationHealth()
+	if replicationErr != nil {
+		h.Components["nodes"] = replicationErr.Error()
 	}
 	h.Live = h.Live && !restart
-	h.Ready = h.Live && apart == nil && !c.gate.isClosed()
-	if err := c.inner.Damage(); err != nil {
+	h.Ready = h.Live && replicationErr == nil && !c.gate.isClosed()
+	if err := c.inner.JournalErr(); err != nil {
 		h.Components["journal"], h.Ready = err.Error(), false
 	}
-	h.Components["disk"] = c.inner.Full() // low disk space does not affect readiness
+	h.Components["disk"] = c.inner.DiskWarning() // low disk space does not affect readiness
 	if err := c.inner.Store().Err(); err != nil {
 		h.Components["readModel"], h.Ready = err.Error(), false
 	}
@@ -339,10 +341,10 @@ func (c *Cluster) Health() Health {
 }
 
 // RegisterMetrics registers the cluster's Prometheus metrics with r. It panics if they are already registered.
-func (c *Cluster) Metrics(r prometheus.Registerer) { r.MustRegister(c.inner.Collector()) }
+func (c *Cluster) RegisterMetrics(r prometheus.Registerer) { r.MustRegister(c.inner.Collector()) }
 
 // IdleState describes a cluster that has no work in progress.
-type Rest struct {
+type IdleState struct {
 	// NextDue is the cluster time of the next timer, job timeout, retry backoff or message expiry, or zero if there is
 	// none.
 	NextDue time.Time
@@ -351,13 +353,13 @@ type Rest struct {
 
 // WaitIdle blocks until all effects of earlier commands have been processed, so that only a new command or the clock
 // can cause more work. It does not wait for jobs or user tasks to be completed.
-func (c *Cluster) Settle(ctx context.Context) (Rest, error) {
-	inner, err := c.inner.Settle(ctx)
-	rest := Rest{NewJobs: inner.NewJobs}
+func (c *Cluster) WaitIdle(ctx context.Context) (IdleState, error) {
+	inner, err := c.inner.WaitIdle(ctx)
+	idle := IdleState{NewJobs: inner.NewJobs}
 	if inner.NextDue != 0 {
-		rest.NextDue = time.UnixMilli(inner.NextDue)
+		idle.NextDue = time.UnixMilli(inner.NextDue)
 	}
-	return rest, err
+	return idle, err
 }
 
 // Purge deletes all definitions, instances, history, messages and variables of an in-memory cluster and resets its
@@ -372,11 +374,11 @@ func (c *Cluster) Backup(ctx context.Context, w io.Writer) error { return c.inne
 // requests in flight until ctx is done. Acknowledged commands are durable even if ctx ends early. Further calls wait
 // for the first and return its result.
 func (c *Cluster) Close(ctx context.Context) error {
-	c.closing.Do(func() {
+	c.closeOnce.Do(func() {
 		c.console.Close()
-		c.closed = errors.Join(c.gate.drain(ctx, c.inner.Close), c.unlock())
+		c.closeErr = errors.Join(c.gate.drain(ctx, c.inner.Close), c.unlock())
 	})
-	return c.closed
+	return c.closeErr
 }
 
 func (c *Cluster) unlock() error {

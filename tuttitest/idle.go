@@ -18,7 +18,7 @@ func (c *Cluster) WaitIdle() {
 	for done := 0; ; {
 		c.dirty.Store(false)
 		c.adoptExternalClock()
-		rest, err := c.cluster.Settle(ctx)
+		rest, err := c.cluster.WaitIdle(ctx)
 		if err != nil {
 			if ctx.Err() != nil {
 				c.t.Fatalf("the cluster did not become idle within %v: check for a loop through a zero-length timer or a message",

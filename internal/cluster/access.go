@@ -12,58 +12,58 @@ const maxCallers = 10_000
 
 // accessCache caches the permissions of callers for one version of the identity directory, so that a change applies to
 // the next request.
-type callers struct {
+type accessCache struct {
 	mu        sync.Mutex
 	directory *identity.Directory
 	access    map[string]*identity.Access
 }
 
-func (c *callers) find(d *identity.Directory, who string) *identity.Access {
+func (c *accessCache) get(d *identity.Directory, principal string) *identity.Access {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.directory != d {
 		return nil
 	}
-	return c.access[who]
+	return c.access[principal]
 }
 
-func (c *callers) keep(d *identity.Directory, who string, a *identity.Access) {
+func (c *accessCache) put(d *identity.Directory, principal string, a *identity.Access) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.directory != d || len(c.access) >= maxCallers {
 		c.directory, c.access = d, map[string]*identity.Access{}
 	}
-	c.access[who] = a
+	c.access[principal] = a
 }
 
 // Access returns the current permissions of a caller, or nil if access checks are disabled. The result is cached until
 // the directory changes.
-func (c *Cluster) Access(who identity.Principal) *identity.Access {
-	if c.o.Checks == (identity.Checks{}) {
+func (c *Cluster) Access(principal identity.Principal) *identity.Access {
+	if c.opts.Checks == (identity.Checks{}) {
 		return nil
 	}
-	d, key := c.Directory(), callerKey(who)
-	if a := c.callers.find(d, key); a != nil {
+	d, key := c.Directory(), callerKey(principal)
+	if a := c.accessCache.get(d, key); a != nil {
 		return a
 	}
-	a := d.Access(d.Profile(who), c.o.Checks)
-	c.callers.keep(d, key, a)
+	a := d.Access(d.Profile(principal), c.opts.Checks)
+	c.accessCache.put(d, key, a)
 	return a
 }
 
 // callerKey returns a cache key that covers the caller's identity and token claims. Names are quoted so that crafted
 // ones cannot collide.
-func callerKey(who identity.Principal) string {
-	key := strconv.AppendQuote([]byte(who.Type), who.ID)
-	for _, rule := range who.Rules {
+func callerKey(principal identity.Principal) string {
+	key := strconv.AppendQuote([]byte(principal.Type), principal.ID)
+	for _, rule := range principal.Rules {
 		key = strconv.AppendQuote(append(key, 'r'), rule)
 	}
-	if who.Role != "" {
-		key = strconv.AppendQuote(append(key, 'p'), who.Role)
+	if principal.Role != "" {
+		key = strconv.AppendQuote(append(key, 'p'), principal.Role)
 	}
-	if who.Groups != nil {
+	if principal.Groups != nil {
 		key = append(key, 'g')
-		for _, group := range *who.Groups {
+		for _, group := range *principal.Groups {
 			key = strconv.AppendQuote(key, group)
 		}
 	}

@@ -10,15 +10,15 @@ import (
 func TestNobodyIsTakenForAnother(t *testing.T) {
 	user := func(id string) identity.Ref { return identity.Ref{Type: identity.TypeUser, ID: id} }
 	seen := map[string]identity.Principal{}
-	for _, who := range []identity.Principal{
+	for _, principal := range []identity.Principal{
 		{}, {Ref: user("bo")}, {Ref: identity.Ref{Type: identity.TypeClient, ID: "bo"}}, {Ref: user("bo"), Rules: []string{"ops"}}, {Ref: user(`bo"r"ops`)},
 		{Ref: user("bo"), Groups: &[]string{}}, {Ref: user("bo"), Groups: &[]string{"ops"}}, {Ref: user(`bo"g"ops`)}, {Ref: user("bo"), Groups: &[]string{"o", "ps"}},
 		{Ref: user("bo"), Rules: []string{"ops"}, Groups: &[]string{}}, {Ref: user("bo"), Rules: []string{`ops"g`}}, {Ref: user("bo\x00ops")},
 	} {
-		key := callerKey(who)
+		key := callerKey(principal)
 		if other, taken := seen[key]; taken {
-			t.Errorf("%+v is taken for %+v", who, other)
+			t.Errorf("%+v is taken for %+v", principal, other)
 		}
-		seen[key] = who
+		seen[key] = principal
 	}
 }

@@ -13,32 +13,32 @@ import (
 
 // TestABackupHasWhatOtherNodesHaveAnswered asks a node for one that has not heard of everything yet.
 func TestABackupHasWhatOtherNodesHaveAnswered(t *testing.T) {
-	f := newFleet(t, 3, 1)
-	decides := func(c *Cluster) bool { return c.partitions[0].here.Load() != nil }
+	f := newTestCluster(t, 3, 1)
+	decides := func(c *Cluster) bool { return c.partitions[0].local.Load() != nil }
 	owner := slices.IndexFunc(f.nodes, decides)
 	for ; owner < 0; owner = slices.IndexFunc(f.nodes, decides) {
 		<-time.After(10 * time.Millisecond)
 	}
-	behind := f.nodes[(owner+1)%3]
-	behind.jobs.polls.mu.Lock() // who tells of new jobs waits for it
+	lagging := f.nodes[(owner+1)%3]
+	lagging.jobs.polls.mu.Lock() // who tells of new jobs waits for it
 	for _, name := range []string{"ada", "bob"} {
-		do(t, f.nodes[owner], &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: name, Password: []byte("x")}})
+		mustExecute(t, f.nodes[owner], &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: name, Password: []byte("x")}})
 	}
 	var archive bytes.Buffer
 	ended := make(chan error, 1)
-	go func() { ended <- behind.Backup(t.Context(), &archive) }()
+	go func() { ended <- lagging.Backup(t.Context(), &archive) }()
 	waits := func() bool {
-		return behind.nodes.come.HasWaiters()
+		return lagging.raft.applied.HasWaiters()
 	}
 	for len(ended) == 0 && !waits() {
 		<-time.After(time.Millisecond)
 	}
-	behind.jobs.polls.mu.Unlock()
+	lagging.jobs.polls.mu.Unlock()
 	if err := <-ended; err != nil {
 		t.Fatal(err)
 	}
 	restored := openIn(t, unpack(t, &archive), 1)
-	defer closed(t, restored)
+	defer mustClose(t, restored)
 	if restored.Directory().User("bob") == nil {
 		t.Error("the backup lacks a user who was acknowledged before it was asked for")
 	}
@@ -46,7 +46,7 @@ func TestABackupHasWhatOtherNodesHaveAnswered(t *testing.T) {
 
 // TestABackupThatNobodyTakesKeepsNoNodeOut: whoever asked for it has gone to lunch, and a lost node is replaced meanwhile.
 func TestABackupThatNobodyTakesKeepsNoNodeOut(t *testing.T) {
-	f := newFleet(t, 3, 1)
+	f := newTestCluster(t, 3, 1)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	f.stop(2)
 	for _, c := range f.nodes[:2] {
@@ -64,5 +64,5 @@ func TestABackupThatNobodyTakesKeepsNoNodeOut(t *testing.T) {
 	f.dirs[2] = t.TempDir()
 	f.start(2)
 	f.create(2, 1)
-	f.all(1)
+	f.expectInstances(1)
 }

@@ -30,19 +30,19 @@ func unpack(t *testing.T, from io.Reader) (dir string) {
 }
 
 // A marked thing is an instance with a tag and a document by the same name. Its times are numbers that only grow, in whatever goroutine.
-type marked struct{ begun, answered int64 }
+type operationTimes struct{ begun, acknowledged int64 }
 
-// load starts instances on all partitions, and finishes some, until it is stopped. Then it tells which there are.
-type load struct {
+// backupLoad starts instances on all partitions, and finishes some, until it is stopped. Then it tells which there are.
+type backupLoad struct {
 	c       *Cluster
 	t       *testing.T
 	clock   atomic.Int64
 	mu      sync.Mutex
-	marks   map[string]marked
+	marks   map[string]operationTimes
 	workers sync.WaitGroup
 }
 
-func (l *load) work(worker int, stop <-chan struct{}) {
+func (l *backupLoad) work(worker int, stop <-chan struct{}) {
 	for n := 0; ; n++ {
 		select {
 		case <-stop:
@@ -50,22 +50,22 @@ func (l *load) work(worker int, stop <-chan struct{}) {
 		default:
 		}
 		tag := fmt.Sprintf("%d-%d", worker, n)
-		m := marked{begun: l.clock.Add(1)}
-		draft, err := l.c.Documents().Take(strings.NewReader("the order of " + tag))
+		m := operationTimes{begun: l.clock.Add(1)}
+		draft, err := l.c.Documents().NewDraft(strings.NewReader("the order of " + tag))
 		if err == nil {
-			_, err = l.c.Documents().Keep(l.t.Context(), draft, document.Document{ID: tag, FileName: "order.txt"})
+			_, err = l.c.Documents().Commit(l.t.Context(), draft, document.Document{ID: tag, FileName: "order.txt"})
 		}
 		if err != nil {
 			l.t.Error(err)
 			return
 		}
-		do(l.t, l.c, &engine.CreateInstance{ProcessID: "one-task", Version: -1, Tags: []string{tag}, Variables: []byte(`{"order":"` + tag + `"}`)})
-		m.answered = l.clock.Add(1)
+		mustExecute(l.t, l.c, &engine.CreateInstance{ProcessID: "one-task", Version: -1, Tags: []string{tag}, Variables: []byte(`{"order":"` + tag + `"}`)})
+		m.acknowledged = l.clock.Add(1)
 		l.mu.Lock()
 		l.marks[tag] = m
 		l.mu.Unlock()
 		if n%2 == 0 {
-			work(l.t, l.c, 1, 0)
+			completeJobs(l.t, l.c, 1, 0)
 		}
 	}
 }
@@ -73,7 +73,7 @@ func (l *load) work(worker int, stop <-chan struct{}) {
 // tags are those of all process instances that searches find, running or not.
 func tags(t *testing.T, c *Cluster) (found []string) {
 	t.Helper()
-	if err := c.Visible(t.Context()); err != nil {
+	if err := c.WaitVisible(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	rows, err := c.store.Readers().Query("SELECT l.value FROM label l JOIN process_instance p ON p.key = l.owner WHERE l.kind = ?", projection.LabelInstanceTag)
@@ -94,7 +94,7 @@ func tags(t *testing.T, c *Cluster) (found []string) {
 // TestABackupUnderLoadIsOfOneMoment copies a cluster on which instances are started and finished all the time. There must be one moment, after the
 // backup was asked for: all that was answered before it is there, once, with its document, and nothing that began after it.
 func TestABackupUnderLoadIsOfOneMoment(t *testing.T) {
-	l := &load{c: busy(t, t.TempDir()), t: t, marks: map[string]marked{}}
+	l := &backupLoad{c: openPopulated(t, t.TempDir()), t: t, marks: map[string]operationTimes{}}
 	stop := make(chan struct{})
 	for worker := range 4 {
 		l.workers.Go(func() { l.work(worker, stop) })
@@ -120,24 +120,24 @@ func TestABackupUnderLoadIsOfOneMoment(t *testing.T) {
 	}
 	close(stop)
 	l.workers.Wait()
-	closed(t, l.c)
+	mustClose(t, l.c)
 	for _, b := range backups {
 		l.compare(b.asked, b.dir)
 	}
 }
 
-func (l *load) compare(asked int64, dir string) {
+func (l *backupLoad) compare(asked int64, dir string) {
 	t := l.t
 	t.Helper()
 	c := openIn(t, dir, 2)
-	defer closed(t, c)
-	there := map[string]bool{}
+	defer mustClose(t, c)
+	restored := map[string]bool{}
 	latest := asked // when something began that is there
 	for _, tag := range tags(t, c) {
-		if there[tag] {
+		if restored[tag] {
 			t.Errorf("%s is there twice", tag)
 		}
-		there[tag] = true
+		restored[tag] = true
 		latest = max(latest, l.marks[tag].begun)
 		if file, err := c.Documents().Open(t.Context(), tag); err != nil {
 			t.Errorf("%s has lost its document: %v", tag, err)
@@ -146,15 +146,15 @@ func (l *load) compare(asked int64, dir string) {
 		}
 	}
 	for tag, m := range l.marks {
-		if !there[tag] && m.answered < latest {
-			t.Errorf("%s was answered at %d and is missing; the backup was asked for at %d, and has what began at %d", tag, m.answered, asked, latest)
+		if !restored[tag] && m.acknowledged < latest {
+			t.Errorf("%s was answered at %d and is missing; the backup was asked for at %d, and has what began at %d", tag, m.acknowledged, asked, latest)
 		}
 	}
-	if len(there) == 0 || len(there) == len(l.marks) {
-		t.Errorf("%d of %d are in the backup: the load did not go on meanwhile", len(there), len(l.marks))
+	if len(restored) == 0 || len(restored) == len(l.marks) {
+		t.Errorf("%d of %d are in the backup: the load did not go on meanwhile", len(restored), len(l.marks))
 	}
-	work(t, c, 1000, 0)
-	if key := create(t, c, "one-task"); !slices.Contains(seen(t, c, running)["process_instance"], key) {
+	completeJobs(t, c, 1000, 0)
+	if key := create(t, c, "one-task"); !slices.Contains(visibleKeys(t, c, running)["process_instance"], key) {
 		t.Errorf("instance %d was made on the copy and is not found", key)
 	}
 }
@@ -162,22 +162,22 @@ func (l *load) compare(asked int64, dir string) {
 // TestHalvesOfABackupAndItsOriginalAreToldApart lets both go on, and then puts the read model of one beside the journal of the other: equal
 // keys mean different things there.
 func TestHalvesOfABackupAndItsOriginalAreToldApart(t *testing.T) {
-	original := lived(t)
+	original := newUsedDataDir(t)
 	c := openIn(t, original, 1)
 	var archive bytes.Buffer
 	if err := c.Backup(t.Context(), &archive); err != nil {
 		t.Fatal(err)
 	}
-	closed(t, c)
+	mustClose(t, c)
 	restored := unpack(t, &archive)
 	for range 2 {
-		goOn(t, original)
-		goOn(t, restored)
+		addInstances(t, original)
+		addInstances(t, restored)
 	}
 	replace(t, filepath.Join(original, "read.db"), filepath.Join(restored, "read.db"))
 	if mixed, err := Open(Options{Dir: original, Partitions: 1}); !errors.Is(err, projection.ErrForeign) {
 		if err == nil {
-			closed(t, mixed)
+			mustClose(t, mixed)
 		}
 		t.Errorf("expected to be told that the halves are of two clusters, got %v", err)
 	}
@@ -194,7 +194,7 @@ func TestClosingEndsABackup(t *testing.T) {
 			}
 			ended <- err
 		}()
-		closed(t, c)
+		mustClose(t, c)
 		if err := <-ended; !errors.Is(err, ErrNoBackup) {
 			t.Errorf("a backup of a closed cluster: %v", err)
 		}
@@ -203,7 +203,7 @@ func TestClosingEndsABackup(t *testing.T) {
 
 func TestABackupNeedsAFolder(t *testing.T) {
 	c := openIn(t, "", 1)
-	defer closed(t, c)
+	defer mustClose(t, c)
 	var archive bytes.Buffer
 	if err := c.Backup(t.Context(), &archive); !errors.Is(err, ErrNoBackup) || archive.Len() > 0 {
 		t.Errorf("a cluster in memory: %v, and %d bytes", err, archive.Len())

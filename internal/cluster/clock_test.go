@@ -14,12 +14,12 @@ func TestPinClockWaitsForTimerBacklog(t *testing.T) {
 	defer c.Close()
 	deploy(t, c, "testdata/paid.bpmn")
 	const start = 1_900_000_000_000
-	do(t, c, &engine.PinClock{At: start})
-	wait(t, c, 0, 600)
-	if got := settle(t, c, "ACTIVE"); got != 600 {
+	mustExecute(t, c, &engine.PinClock{At: start})
+	startAndCorrelate(t, c, 0, 600)
+	if got := countWhenIdle(t, c, "ACTIVE"); got != 600 {
 		t.Fatalf("%d active instances, want 600", got)
 	}
-	do(t, c, &engine.PinClock{At: start + time.Hour.Milliseconds()})
+	mustExecute(t, c, &engine.PinClock{At: start + time.Hour.Milliseconds()})
 	for partition := int32(1); partition <= 2; partition++ {
 		err := c.journal.View(partition, func(tx *state.Tx) {
 			tx.EachDue(0, func(due state.Due) bool {

@@ -8,7 +8,7 @@ import (
 // TestNodesWhoseClocksDiffer by hours decide one after the other for the same partition: what was answered is there once, work goes on, and who is behind
 // sees that the clocks differ.
 func TestNodesWhoseClocksDiffer(t *testing.T) {
-	f := newFleet(t, 0, 1)
+	f := newTestCluster(t, 0, 1)
 	f.clocks = []time.Duration{0, 2 * time.Hour, -time.Hour}
 	f.add(3)
 	f.startAll()
@@ -19,20 +19,20 @@ func TestNodesWhoseClocksDiffer(t *testing.T) {
 	done := 0
 	for round := range 2 {
 		for i := range int32(3) {
-			if err := f.nodes[0].Move(t.Context(), 1, i); err != nil {
+			if err := f.nodes[0].MovePartition(t.Context(), 1, i); err != nil {
 				t.Fatal(err)
 			}
 			f.create((int(i)+1)%3, 2)
-			done += work(t, f.nodes[i], 1, 10*time.Second)
-			if want := 2 * (3*round + int(i) + 1); f.total(int(i)) != want {
-				t.Errorf("node %d finds %d instances, expected %d", i, f.total(int(i)), want)
+			done += completeJobs(t, f.nodes[i], 1, 10*time.Second)
+			if want := 2 * (3*round + int(i) + 1); f.countInstances(int(i)) != want {
+				t.Errorf("node %d finds %d instances, expected %d", i, f.countInstances(int(i)), want)
 			}
-			if by, _ := f.nodes[2].nodes.ahead(); i == 1 && by < 2*time.Hour {
+			if by, _ := f.nodes[2].raft.clockSkew(); i == 1 && by < 2*time.Hour {
 				t.Errorf("node 2 sees a clock that is ahead by %v, and by that of node 1 it is 3 hours", by)
 			}
 		}
 	}
 	for done < 12 {
-		done += work(t, f.nodes[0], 12, 10*time.Second)
+		done += completeJobs(t, f.nodes[0], 12, 10*time.Second)
 	}
 }

@@ -36,8 +36,8 @@ type Options struct {
 	// RebuildSearch forces a rebuild of the read model from the engine state.
 	RebuildSearch bool
 
-	Retention  time.Duration // how long finished instances are kept; 0 means forever
-	Expression time.Duration // time limit of one FEEL expression; 0 means 5 s
+	Retention         time.Duration // how long finished instances are kept; 0 means forever
+	ExpressionTimeout time.Duration // time limit of one FEEL expression; 0 means 5 s
 	// UniqueBusinessIDs allows only one active root instance per process and business id.
 	UniqueBusinessIDs bool
 	// IDPattern restricts the ids of new users, groups, roles, tenants and mapping rules.
@@ -51,8 +51,8 @@ type Options struct {
 
 	Traces *telemetry.Exporter // optional span exporter
 
-	Several *Several // nil for a single node
-	API     string   // REST address advertised to other nodes
+	Replication *ReplicationOptions // nil for a single node
+	APIAddress  string              // REST address advertised to other nodes
 
 	// DocumentStores lists additional document stores by name. A nil entry is an alias of the built-in store.
 	DocumentStores map[string]document.RemoteConfig
@@ -61,24 +61,24 @@ type Options struct {
 
 // Cluster is the local node: it owns the stores and partitions and routes commands. It is safe for concurrent use.
 type Cluster struct {
-	o          Options
-	room       *disk.Monitor // nil for an in-memory cluster
-	journal    *journal.Journal
-	id         string // cluster id stored in the journal
-	store      *projection.Store
-	documents  *document.Store
-	buckets    map[string]document.Remote // document stores by name; a nil value means the built-in store
-	partitions []*seat
-	nodes      *nodes // nil for a single node
-	couriers   []*courier
-	jobs       jobPoller
-	people     atomic.Pointer[identity.Directory]
-	callers    callers
-	next       atomic.Uint32
-	snapshots  snapshotter
-	background *service.Group
-	relayGroup *service.Group // stopped after the partitions, which send messages until they close
-	tasks      taskSet
+	opts        Options
+	disk        *disk.Monitor // nil for an in-memory cluster
+	journal     *journal.Journal
+	id          string // cluster id stored in the journal
+	store       *projection.Store
+	documents   *document.Store
+	buckets     map[string]document.Remote // document stores by name; a nil value means the built-in store
+	partitions  []*partitionHandle
+	raft        *raftNode // nil for a single node
+	relays      []*outboxRelay
+	jobs        jobPoller
+	directory   atomic.Pointer[identity.Directory]
+	accessCache accessCache
+	roundRobin  atomic.Uint32
+	snapshots   snapshotter
+	background  *service.Group
+	relayGroup  *service.Group // stopped after the partitions, which send messages until they close
+	tasks       taskSet
 }
 
 // Open opens the stores, replays the journal into the read model and starts the partitions. With replication it blocks
@@ -102,7 +102,7 @@ func open(o Options) (*Cluster, error) {
 	if o.Now == nil {
 		o.Now = func() int64 { return time.Now().UnixMilli() }
 	}
-	c := &Cluster{o: o, background: service.NewGroup(), relayGroup: service.NewGroup()}
+	c := &Cluster{opts: o, background: service.NewGroup(), relayGroup: service.NewGroup()}
 	c.snapshots.c = c
 	c.jobs = jobPoller{access: c.Access, stopping: c.background.Stopping(), logger: o.Logger}
 	if err := c.openBuckets(); err != nil {
@@ -112,8 +112,8 @@ func open(o Options) (*Cluster, error) {
 		return nil, err
 	}
 	err := c.checkNode()
-	if err == nil && o.Several != nil {
-		err = c.openNodes()
+	if err == nil && o.Replication != nil {
+		err = c.openRaftNode()
 	}
 	if err == nil {
 		err = c.openStores()
@@ -124,66 +124,66 @@ func open(o Options) (*Cluster, error) {
 	if err != nil {
 		return nil, errors.Join(err, c.Close())
 	}
-	c.room.BlockWhenFull()
-	if err := c.journal.View(1, func(tx *state.Tx) { c.people.Store(engine.ReadDirectory(tx)) }); err != nil {
+	c.disk.BlockWhenFull()
+	if err := c.journal.View(1, func(tx *state.Tx) { c.directory.Store(engine.ReadDirectory(tx)) }); err != nil {
 		return nil, errors.Join(err, c.Close())
 	}
 	for n := int32(1); n <= o.Partitions; n++ {
-		c.couriers = append(c.couriers, newCourier(c, n))
+		c.relays = append(c.relays, newOutboxRelay(c, n))
 	}
 	if err := c.openPartitions(); err != nil {
 		return nil, errors.Join(err, c.Close())
 	}
-	for _, k := range c.couriers {
-		c.relayGroup.Go(k.run)
+	for _, relay := range c.relays {
+		c.relayGroup.Go(relay.run)
 	}
-	keeper := &housekeeper{o: c.o, journal: c.journal, store: c.store, documents: c.documents, nodes: c.nodes, trimming: &c.snapshots.trimming}
+	keeper := &housekeeper{opts: c.opts, journal: c.journal, store: c.store, documents: c.documents, raft: c.raft, trimMu: &c.snapshots.trimMu}
 	keeper.start(c.background)
-	c.background.Go(c.tryBuckets)
+	c.background.Go(c.probeBuckets)
 	return c, nil
 }
 
 // openPartitions starts all partitions on a single node. With replication it starts Raft, which assigns them.
 func (c *Cluster) openPartitions() error {
-	for n := int32(1); n <= c.o.Partitions; n++ {
-		c.partitions = append(c.partitions, &seat{c: c, number: n})
+	for n := int32(1); n <= c.opts.Partitions; n++ {
+		c.partitions = append(c.partitions, &partitionHandle{c: c, number: n})
 	}
 	c.jobs.partitions = c.partitions
-	if c.nodes != nil {
-		return c.nodes.takePart()
+	if c.raft != nil {
+		return c.raft.start()
 	}
 	for _, s := range c.partitions {
 		p, err := c.openPartition(s, 0)
 		if err != nil {
 			return err
 		}
-		s.here.Store(p)
+		s.local.Store(p)
 	}
 	return nil
 }
 
 // openPartition starts a partition on this node for the given leader epoch.
-func (c *Cluster) openPartition(s *seat, epoch int64) (*partition.Partition, error) {
-	o := partition.Options{Number: s.number, Partitions: c.o.Partitions, Journal: c.journal, Now: c.o.Now, Logger: c.o.Logger,
-		Expressions: feel.Limits{Time: c.o.Expression}, UniqueBusinessIDs: c.o.UniqueBusinessIDs,
-		IDPattern:            c.o.IDPattern,
-		GatewayDocumentOrder: c.o.GatewayDocumentOrder,
+func (c *Cluster) openPartition(s *partitionHandle, epoch int64) (*partition.Partition, error) {
+	o := partition.Options{Number: s.number, Partitions: c.opts.Partitions, Journal: c.journal, Now: c.opts.Now, Logger: c.opts.Logger,
+		Expressions: feel.Limits{Time: c.opts.ExpressionTimeout}, UniqueBusinessIDs: c.opts.UniqueBusinessIDs,
+		IDPattern:            c.opts.IDPattern,
+		GatewayDocumentOrder: c.opts.GatewayDocumentOrder,
 		Lag:                  c.store.Lag,
-		Full:                 c.full,
-		Deliver:              c.couriers[s.number-1].outgoing,
-		Takers:               c.jobs.takers}
-	if c.o.Traces != nil {
-		o.Traces = func(records []record.Record) { c.o.Traces.Export(c.ID(), records) }
+		CheckSpace:           c.checkDiskSpace,
+		Deliver:              c.relays[s.number-1].send,
+		ClaimPolls:           c.jobs.claimPolls}
+	if c.opts.Traces != nil {
+		o.Traces = func(records []record.Record) { c.opts.Traces.Export(c.ID(), records) }
 	}
-	if c.nodes != nil { // every node applies the other effects from the Raft log
-		o.Epoch, o.Note = epoch, note
-		o.Confirm = func() error { return c.nodes.confirm(s.number, epoch) }
+	if c.raft != nil { // every node applies the other effects from the Raft log
+		o.Epoch, o.EncodeMetadata = epoch, encodeBatchMetadata
+		o.ConfirmLeadership = func() error { return c.raft.confirmLeadership(s.number, epoch) }
 		return partition.Open(o)
 	}
 	o.Feed = func(position int64, records []record.Record) error {
 		return c.store.Feed(projection.Batch{Partition: s.number, Position: position, Records: records})
 	}
-	o.Work, o.People = c.jobs.polls.announce, c.people.Store
+	o.OnJobsAvailable, o.OnIdentityChange = c.jobs.polls.announce, c.directory.Store
 	return partition.Open(o)
 }
 
@@ -194,14 +194,14 @@ func (c *Cluster) Close() error {
 	}
 	done := make(chan error, 1)
 	go func() { done <- c.close() }()
-	look := time.NewTicker(time.Second)
-	defer look.Stop()
+	ticker := time.NewTicker(time.Second)
+	defer ticker.Stop()
 	for {
 		select {
 		case err := <-done:
 			return err
-		case <-look.C:
-			if c.room.IsFull() { // blocked writes would never finish
+		case <-ticker.C:
+			if c.disk.IsFull() { // blocked writes would never finish
 				return fmt.Errorf("%w, so graceful shutdown failed; no acknowledged command is lost", disk.ErrFull)
 			}
 		}
@@ -213,12 +213,12 @@ func (c *Cluster) close() error {
 		c.store.Unbound()
 	}
 	var errs []error
-	if c.nodes != nil {
-		errs = append(errs, c.nodes.leave())
+	if c.raft != nil {
+		errs = append(errs, c.raft.shutdown())
 	}
 	for _, s := range c.partitions {
-		if p := s.here.Load(); p != nil {
-			if err := p.Close(); c.nodes == nil || !errors.Is(err, partition.ErrStopped) { // ErrStopped: already transferred
+		if p := s.local.Load(); p != nil {
+			if err := p.Close(); c.raft == nil || !errors.Is(err, partition.ErrStopped) { // ErrStopped: already transferred
 				errs = append(errs, err)
 			}
 		}
@@ -226,15 +226,15 @@ func (c *Cluster) close() error {
 	c.relayGroup.Stop()
 	c.relayGroup.Wait()
 	c.background.Wait()
-	c.snapshots.trimming.Lock() // wait for a running snapshot
-	defer c.snapshots.trimming.Unlock()
+	c.snapshots.trimMu.Lock() // wait for a running snapshot
+	defer c.snapshots.trimMu.Unlock()
 	if c.store != nil {
 		errs = append(errs, c.store.Close())
 	}
 	if c.journal != nil {
 		errs = append(errs, c.journal.Close())
 	}
-	c.room.Close()
+	c.disk.Close()
 	return errors.Join(errs...)
 }
 
@@ -242,22 +242,22 @@ func (c *Cluster) close() error {
 func (c *Cluster) Store() *projection.Store { return c.store }
 
 // JournalErr returns the corruption detected in the journal, if any.
-func (c *Cluster) Damage() error { return c.journal.Err() }
+func (c *Cluster) JournalErr() error { return c.journal.Err() }
 
 // Directory returns the current users, roles and authorizations.
-func (c *Cluster) Directory() *identity.Directory { return c.people.Load() }
+func (c *Cluster) Directory() *identity.Directory { return c.directory.Load() }
 
 // PartitionStatus is the health of a partition.
-type Partition struct {
+type PartitionStatus struct {
 	Number int32 // starts at 1
 	Err    error // nil if healthy
 }
 
 // Partitions returns the health of every partition.
-func (c *Cluster) Partitions() []Partition {
-	out := make([]Partition, len(c.partitions))
+func (c *Cluster) Partitions() []PartitionStatus {
+	out := make([]PartitionStatus, len(c.partitions))
 	for i, p := range c.partitions {
-		out[i] = Partition{p.Number(), p.Err()}
+		out[i] = PartitionStatus{p.Number(), p.Err()}
 	}
 	return out
 }
@@ -268,18 +268,18 @@ func (c *Cluster) Err() error {
 	for _, p := range c.partitions {
 		errs = append(errs, p.Err())
 	}
-	if c.nodes != nil {
-		errs = append(errs, c.nodes.Err())
+	if c.raft != nil {
+		errs = append(errs, c.raft.Err())
 	}
 	return errors.Join(append(errs, c.journal.Err(), c.store.Err())...)
 }
 
 // CheckAvailable returns an error if the node cannot execute commands because it has failed or has no quorum.
-func (c *Cluster) Decides() error {
-	if err := c.Err(); err != nil || c.nodes == nil {
+func (c *Cluster) CheckAvailable() error {
+	if err := c.Err(); err != nil || c.raft == nil {
 		return err
 	}
-	if log := c.nodes.log.Load(); log != nil && log.Status().Lost {
+	if log := c.raft.log.Load(); log != nil && log.Status().Lost {
 		return consensus.ErrNoLeader
 	}
 	return nil
@@ -287,21 +287,21 @@ func (c *Cluster) Decides() error {
 
 // WaitApplied blocks until the local engine state and directory include every command acknowledged before the call. On
 // a single node it returns immediately.
-func (c *Cluster) Current(ctx context.Context) error {
-	if c.nodes == nil {
+func (c *Cluster) WaitApplied(ctx context.Context) error {
+	if c.raft == nil {
 		return nil
 	}
-	return c.nodes.current(ctx)
+	return c.raft.waitApplied(ctx)
 }
 
 // WaitVisible blocks until the read model includes every command acknowledged before the call.
-func (c *Cluster) Visible(ctx context.Context) error {
-	if c.nodes != nil {
-		return c.nodes.visible(ctx)
+func (c *Cluster) WaitVisible(ctx context.Context) error {
+	if c.raft != nil {
+		return c.raft.waitVisible(ctx)
 	}
 	for _, s := range c.partitions {
-		p := s.here.Load()
-		if err := p.Served(ctx); err != nil {
+		p := s.local.Load()
+		if err := p.WaitScheduled(ctx); err != nil {
 			return err
 		}
 		if err := c.store.Wait(ctx, p.Number(), p.Position()); err != nil {

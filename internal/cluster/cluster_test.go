@@ -31,25 +31,25 @@ func deploy(t testing.TB, c *Cluster, file string) *deployment.Deployed {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd, refused := deployment.Prepare("", []*deployment.File{{Name: file, Content: content}})
-	if refused != nil {
-		t.Fatal(refused)
+	cmd, rejection := deployment.Prepare("", []*deployment.File{{Name: file, Content: content}})
+	if rejection != nil {
+		t.Fatal(rejection)
 	}
-	return do(t, c, cmd).(*deployment.Deployed)
+	return mustExecute(t, c, cmd).(*deployment.Deployed)
 }
 
 func create(t testing.TB, c *Cluster, process string) int64 {
 	t.Helper()
 	cmd := &engine.CreateInstance{ProcessID: process, Version: -1, Variables: []byte(`{"orderId":"A-17","amount":42}`)}
-	return do(t, c, cmd).(*engine.Created).Key
+	return mustExecute(t, c, cmd).(*engine.Created).Key
 }
 
-func work(t testing.TB, c *Cluster, max int, wait time.Duration) int {
+func completeJobs(t testing.TB, c *Cluster, max int, wait time.Duration) int {
 	t.Helper()
-	out := do(t, c, &engine.ActivateJobs{Type: "work", Worker: "w", Timeout: 60_000, Max: max,
+	out := mustExecute(t, c, &engine.ActivateJobs{Type: "work", Worker: "w", Timeout: 60_000, Max: max,
 		Tenants: []string{engine.DefaultTenant}, Wait: wait.Milliseconds()}).(*engine.Activated)
 	for _, j := range out.Jobs {
-		do(t, c, &engine.CompleteJob{Key: j.Key, Variables: []byte(`{"done":true}`)})
+		mustExecute(t, c, &engine.CompleteJob{Key: j.Key, Variables: []byte(`{"done":true}`)})
 	}
 	return len(out.Jobs)
 }
@@ -63,7 +63,7 @@ func TestInstancesSurviveReopening(t *testing.T) {
 			for range 10 {
 				create(t, c, "one-task")
 			}
-			if n := work(t, c, 4, 0); n != 4 {
+			if n := completeJobs(t, c, 4, 0); n != 4 {
 				t.Fatalf("worked %d jobs, want 4", n)
 			}
 			if err := c.Close(); err != nil {
@@ -71,10 +71,10 @@ func TestInstancesSurviveReopening(t *testing.T) {
 			}
 			c = openIn(t, dir, partitions)
 			defer c.Close()
-			if n := work(t, c, 100, 0); n != 6 {
+			if n := completeJobs(t, c, 100, 0); n != 6 {
 				t.Fatalf("worked %d jobs after reopening, want 6", n)
 			}
-			if err := c.Visible(context.Background()); err != nil {
+			if err := c.WaitVisible(context.Background()); err != nil {
 				t.Fatal(err)
 			}
 			var completed int
@@ -95,12 +95,12 @@ const rateDecision = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/
 func TestClusterVariablesSurviveReopening(t *testing.T) {
 	dir := t.TempDir()
 	c := openIn(t, dir, 3)
-	deployment, refused := deployment.Prepare("", []*deployment.File{{Name: "rate.dmn", Content: []byte(rateDecision)}})
-	if refused != nil {
-		t.Fatal(refused)
+	deployment, rejection := deployment.Prepare("", []*deployment.File{{Name: "rate.dmn", Content: []byte(rateDecision)}})
+	if rejection != nil {
+		t.Fatal(rejection)
 	}
 	for _, cmd := range []engine.Command{deployment, &globaltables.ChangeClusterVariable{Change: globaltables.Create, Name: "rate", Value: []byte("17")}} {
-		do(t, c, cmd)
+		mustExecute(t, c, cmd)
 	}
 	if err := c.Close(); err != nil {
 		t.Fatal(err)
@@ -134,7 +134,7 @@ func benchOneTask(b *testing.B, c *Cluster) {
 	go func() {
 		defer close(done)
 		for n := 0; n < b.N; {
-			n += work(b, c, 64, time.Second)
+			n += completeJobs(b, c, 64, time.Second)
 		}
 	}()
 	b.SetParallelism(32)
@@ -154,7 +154,7 @@ func benchOneTask(b *testing.B, c *Cluster) {
 	})
 	<-done
 	close(stop)
-	if err := c.Visible(context.Background()); err != nil {
+	if err := c.WaitVisible(context.Background()); err != nil {
 		b.Fatal(err)
 	}
 }
@@ -164,13 +164,13 @@ func TestAMessageThatLeadsNowhere(t *testing.T) {
 	c := openIn(t, "", 2)
 	defer c.Close()
 	for _, to := range []int32{-1, 0, 3} {
-		c.couriers[0].deliver(state.Outgoing{To: to, Seq: 1, Payload: []byte("?")})
+		c.relays[0].deliver(state.Outgoing{To: to, Seq: 1, Payload: []byte("?")})
 	}
-	if _, err := c.Settle(t.Context()); err != nil {
+	if _, err := c.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	var aside int64
-	if err := c.journal.View(1, func(tx *state.Tx) { aside = int64(tx.Meta().DeadLetters) }); err != nil || aside != 3 {
-		t.Errorf("%d messages lie aside, want 3; %v", aside, err)
+	var deadLetters int64
+	if err := c.journal.View(1, func(tx *state.Tx) { deadLetters = int64(tx.Meta().DeadLetters) }); err != nil || deadLetters != 3 {
+		t.Errorf("%d messages lie aside, want 3; %v", deadLetters, err)
 	}
 }

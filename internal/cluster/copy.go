@@ -15,26 +15,26 @@ import (
 
 // Subdirectories for partially and completely downloaded snapshots.
 const (
-	arrivingFolder = "copy-arriving"
-	arrivedFolder  = "copy"
+	partialSnapshotDir = "copy-arriving"
+	snapshotDir        = "copy"
 )
 
 // writeSnapshot archives the state and read model for another node. It excludes the Raft term, vote and log, because
 // the receiver must keep its own.
-func (c *Cluster) copyTo(ctx context.Context, w io.Writer) error {
-	if c.nodes == nil || c.nodes.log.Load() == nil {
+func (c *Cluster) writeSnapshot(ctx context.Context, w io.Writer) error {
+	if c.raft == nil || c.raft.log.Load() == nil {
 		return errors.New("this node has no data yet")
 	}
-	dir, err := c.snapshots.layOut(ctx, false)
+	dir, err := c.snapshots.stage(ctx, false)
 	if err != nil {
 		return err
 	}
-	return c.snapshots.pack(w, dir)
+	return c.snapshots.archive(w, dir)
 }
 
 // downloadSnapshot stores another node's snapshot in snapshotDir.
-func (n *nodes) fetch(ctx context.Context, address string) (err error) {
-	arriving, arrived := filepath.Join(n.c.o.Dir, arrivingFolder), filepath.Join(n.c.o.Dir, arrivedFolder)
+func (n *raftNode) downloadSnapshot(ctx context.Context, address string) (err error) {
+	arriving, arrived := filepath.Join(n.c.opts.Dir, partialSnapshotDir), filepath.Join(n.c.opts.Dir, snapshotDir)
 	if err := errors.Join(os.RemoveAll(arriving), os.RemoveAll(arrived), os.Mkdir(arriving, 0o700)); err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (n *nodes) fetch(ctx context.Context, address string) (err error) {
 			err = errors.Join(err, os.RemoveAll(arriving))
 		}
 	}()
-	n.c.o.Logger.Info("downloading a snapshot", "from", address)
+	n.c.opts.Logger.Info("downloading a snapshot", "from", address)
 	if _, err := backup.Unpack(from, arriving); err != nil {
 		return fmt.Errorf("downloading a snapshot from %s: %w", address, err)
 	}
@@ -57,7 +57,7 @@ func (n *nodes) fetch(ctx context.Context, address string) (err error) {
 			return err
 		}
 	}
-	if err := writeDown(n.c.o.Dir, beginFile, joining); err != nil {
+	if err := writeFileSync(n.c.opts.Dir, initMarkerFile, markerJoin); err != nil {
 		return err
 	}
 	return os.Rename(arriving, arrived)
@@ -65,8 +65,8 @@ func (n *nodes) fetch(ctx context.Context, address string) (err error) {
 
 // installSnapshot replaces the stores with a downloaded snapshot, if there is one. An interrupted installation resumes
 // at the next start.
-func takeUpCopy(dir string) error {
-	arrived := filepath.Join(dir, arrivedFolder)
+func installSnapshot(dir string) error {
+	arrived := filepath.Join(dir, snapshotDir)
 	files, err := os.ReadDir(arrived)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -92,34 +92,34 @@ func takeUpCopy(dir string) error {
 
 // repairFromPeer downloads a snapshot to replace an incomplete read model without losing history. It returns ErrReopen
 // on success and nil if there are no peers.
-func (n *nodes) mend() error {
+func (n *raftNode) repairFromPeer() error {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	go func() {
 		select {
-		case <-n.o.Quit:
+		case <-n.opts.Quit:
 			cancel()
 		case <-ctx.Done():
 		}
 	}()
-	for said := false; ; said = true {
-		others, missing := n.look(ctx)
+	for logged := false; ; logged = true {
+		others, missing := n.discoverPeers(ctx)
 		if len(others)+len(missing) == 0 {
 			return nil
 		}
 		for _, other := range others {
-			if other.Standing == member && n.fetch(ctx, n.address(other.Node)) == nil {
+			if other.Standing == stateMember && n.downloadSnapshot(ctx, n.address(other.Node)) == nil {
 				return ErrReopen
 			}
 		}
-		if !said {
-			n.c.o.Logger.Warn("the read model is incomplete; waiting for a snapshot from another node; "+
+		if !logged {
+			n.c.opts.Logger.Warn("the read model is incomplete; waiting for a snapshot from another node; "+
 				"use --reindex to continue without the missing history", "missing", missing)
 		}
 		select {
-		case <-time.After(n.o.Patience / 2):
+		case <-time.After(n.opts.FailureTimeout / 2):
 		case <-ctx.Done():
-			return ErrEndedEarly
+			return ErrStartupCanceled
 		}
 	}
 }

@@ -11,115 +11,115 @@ import (
 
 // outboxRelay delivers one partition's inter-partition messages and returns the acknowledgments to it. Its queue grows
 // with the outbox, which admission control bounds.
-type courier struct {
+type outboxRelay struct {
 	c    *Cluster
 	from int32
 
-	mu    sync.Mutex
-	list  []func()
-	wake  chan struct{}
-	far   map[int32][]state.Outgoing // queues for remote partitions; a key exists while its sender runs
-	again bool                       // whether a rescan of the outbox is pending
+	mu           sync.Mutex
+	tasks        []func()
+	wake         chan struct{}
+	remote       map[int32][]state.Outgoing // queues for remote partitions; a key exists while its sender runs
+	retryPending bool                       // whether a rescan of the outbox is pending
 }
 
-func newCourier(c *Cluster, from int32) *courier {
-	return &courier{c: c, from: from, wake: make(chan struct{}, 1), far: map[int32][]state.Outgoing{}}
+func newOutboxRelay(c *Cluster, from int32) *outboxRelay {
+	return &outboxRelay{c: c, from: from, wake: make(chan struct{}, 1), remote: map[int32][]state.Outgoing{}}
 }
 
 // send queues committed outbox messages for delivery. It does not block.
-func (k *courier) outgoing(messages []state.Outgoing) {
+func (r *outboxRelay) send(messages []state.Outgoing) {
 	for _, m := range messages {
-		k.add(func() { k.deliver(m) })
+		r.enqueue(func() { r.deliver(m) })
 	}
 }
 
-func (k *courier) add(errand func()) {
-	k.mu.Lock()
-	k.list = append(k.list, errand)
-	k.mu.Unlock()
+func (r *outboxRelay) enqueue(task func()) {
+	r.mu.Lock()
+	r.tasks = append(r.tasks, task)
+	r.mu.Unlock()
 	select {
-	case k.wake <- struct{}{}:
+	case r.wake <- struct{}{}:
 	default:
 	}
 }
 
 // deliver submits a message to its target partition, or returns it to the sender if the target does not exist. An
 // undelivered message stays in the outbox until a retry or a restart.
-func (k *courier) deliver(m state.Outgoing) {
-	if m.To < 1 || int(m.To) > len(k.c.partitions) {
-		k.answer(&engine.Acknowledge{To: m.To, Seq: m.Seq, Returned: m.Payload})
+func (r *outboxRelay) deliver(m state.Outgoing) {
+	if m.To < 1 || int(m.To) > len(r.c.partitions) {
+		r.acknowledge(&engine.Acknowledge{To: m.To, Seq: m.Seq, Returned: m.Payload})
 		return
 	}
-	to := k.c.partitions[m.To-1].here.Load()
+	to := r.c.partitions[m.To-1].local.Load()
 	if to == nil {
-		k.forward(m)
+		r.forward(m)
 		return
 	}
-	err := to.Send(&engine.Receive{From: k.from, Seq: m.Seq, Payload: m.Payload}, func(_ any, err error) {
+	err := to.Send(&engine.Receive{From: r.from, Seq: m.Seq, Payload: m.Payload}, func(_ any, err error) {
 		if err != nil {
-			k.retry()
+			r.retry()
 			return
 		}
-		k.add(func() { k.answer(&engine.Acknowledge{To: m.To, Seq: m.Seq}) })
+		r.enqueue(func() { r.acknowledge(&engine.Acknowledge{To: m.To, Seq: m.Seq}) })
 	})
 	if err != nil {
-		k.c.o.Logger.Debug("inter-partition message delayed", "from", k.from, "to", m.To, "error", err)
-		k.retry()
+		r.c.opts.Logger.Debug("inter-partition message delayed", "from", r.from, "to", m.To, "error", err)
+		r.retry()
 	}
 }
 
 // forward queues a message for a remote partition. One goroutine per target preserves the order.
-func (k *courier) forward(m state.Outgoing) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	list, carried := k.far[m.To]
-	k.far[m.To] = append(list, m)
-	if !carried && !k.c.Behind(func(ctx context.Context) { k.carry(ctx, m.To) }) {
-		delete(k.far, m.To)
+func (r *outboxRelay) forward(m state.Outgoing) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	list, sending := r.remote[m.To]
+	r.remote[m.To] = append(list, m)
+	if !sending && !r.c.RunInBackground(func(ctx context.Context) { r.drainRemote(ctx, m.To) }) {
+		delete(r.remote, m.To)
 	}
 }
 
 // drainRemote sends the messages queued for a remote partition until none are left or a request fails.
-func (k *courier) carry(ctx context.Context, to int32) {
+func (r *outboxRelay) drainRemote(ctx context.Context, to int32) {
 	for {
-		k.mu.Lock()
-		list := k.far[to]
+		r.mu.Lock()
+		list := r.remote[to]
 		if len(list) == 0 {
-			delete(k.far, to)
-			k.mu.Unlock()
+			delete(r.remote, to)
+			r.mu.Unlock()
 			return
 		}
-		portion := list[:fitting(list)]
-		k.far[to] = list[len(portion):]
-		k.mu.Unlock()
+		chunk := list[:deliverySize(list)]
+		r.remote[to] = list[len(chunk):]
+		r.mu.Unlock()
 		ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
-		err := k.c.nodes.carry(ctx, to, letters{From: k.from, Messages: portion})
+		err := r.c.raft.sendMessages(ctx, to, deliveryRequest{From: r.from, Messages: chunk})
 		cancel()
 		if err != nil {
-			k.c.o.Logger.Debug("inter-partition messages delayed", "from", k.from, "to", to, "error", err)
-			k.mu.Lock()
-			delete(k.far, to) // later messages must not overtake the failed ones
-			k.mu.Unlock()
-			k.retry()
+			r.c.opts.Logger.Debug("inter-partition messages delayed", "from", r.from, "to", to, "error", err)
+			r.mu.Lock()
+			delete(r.remote, to) // later messages must not overtake the failed ones
+			r.mu.Unlock()
+			r.retry()
 			return
 		}
-		for _, m := range portion {
-			k.add(func() { k.answer(&engine.Acknowledge{To: to, Seq: m.Seq}) })
+		for _, m := range chunk {
+			r.enqueue(func() { r.acknowledge(&engine.Acknowledge{To: to, Seq: m.Seq}) })
 		}
 	}
 }
 
 // Limits of one deliveryRequest. A larger message is sent alone.
 const (
-	carriedBytes    = 4 << 20
-	carriedMessages = 1000
+	maxDeliveryBytes    = 4 << 20
+	maxDeliveryMessages = 1000
 )
 
 // deliverySize returns how many leading messages of list fit into one deliveryRequest.
-func fitting(list []state.Outgoing) int {
+func deliverySize(list []state.Outgoing) int {
 	bytes := 0
 	for i, m := range list {
-		if bytes += len(m.Payload); i > 0 && bytes > carriedBytes || i == carriedMessages {
+		if bytes += len(m.Payload); i > 0 && bytes > maxDeliveryBytes || i == maxDeliveryMessages {
 			return i
 		}
 	}
@@ -128,47 +128,47 @@ func fitting(list []state.Outgoing) int {
 
 // retry schedules redelivery of the whole outbox; receivers ignore duplicates. It does nothing on a single node, where
 // partitions never move.
-func (k *courier) retry() {
-	if k.c.nodes == nil {
+func (r *outboxRelay) retry() {
+	if r.c.raft == nil {
 		return
 	}
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if k.again {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.retryPending {
 		return
 	}
-	k.again = k.c.Behind(func(ctx context.Context) {
+	r.retryPending = r.c.RunInBackground(func(ctx context.Context) {
 		select {
 		case <-time.After(50 * time.Millisecond):
 		case <-ctx.Done():
 		}
-		k.mu.Lock()
-		k.again = false
-		k.mu.Unlock()
-		if k.c.partitions[k.from-1].here.Load() != nil {
-			_ = k.c.journal.View(k.from, func(tx *state.Tx) { k.outgoing(tx.Outbox.Pending()) }) // Err reports failures
+		r.mu.Lock()
+		r.retryPending = false
+		r.mu.Unlock()
+		if r.c.partitions[r.from-1].local.Load() != nil {
+			_ = r.c.journal.View(r.from, func(tx *state.Tx) { r.send(tx.Outbox.Pending()) }) // Err reports failures
 		}
 	})
 }
 
-func (k *courier) answer(c *engine.Acknowledge) {
-	if from := k.c.partitions[k.from-1].here.Load(); from != nil { // otherwise the new leader resends
+func (r *outboxRelay) acknowledge(c *engine.Acknowledge) {
+	if from := r.c.partitions[r.from-1].local.Load(); from != nil { // otherwise the new leader resends
 		_ = from.Send(c, func(any, error) {})
 	}
 }
 
 // run executes queued deliveries and acknowledgments in order until the node has closed its partitions.
-func (k *courier) run() {
+func (r *outboxRelay) run() {
 	for {
 		select {
-		case <-k.wake:
-		case <-k.c.relayGroup.Stopping():
+		case <-r.wake:
+		case <-r.c.relayGroup.Stopping():
 			return
 		}
-		k.mu.Lock()
-		tasks := k.list
-		k.list = nil
-		k.mu.Unlock()
+		r.mu.Lock()
+		tasks := r.tasks
+		r.tasks = nil
+		r.mu.Unlock()
 		for _, task := range tasks {
 			task()
 		}

@@ -15,8 +15,8 @@ func TestMessagesAreCarriedInPortions(t *testing.T) {
 	}
 	list = append(list, make([]state.Outgoing, 5000)...)
 	for calls := 0; len(list) > 0; calls++ {
-		n := fitting(list)
-		body, err := writing.Marshal(letters{Messages: list[:n]})
+		n := deliverySize(list)
+		body, err := wireEncoder.Marshal(deliveryRequest{Messages: list[:n]})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,55 +13,55 @@ import (
 )
 
 const (
-	mostChanged = 10_000          // tracked changes; more trigger a full scan
-	stagedFor   = 2 * time.Hour   // age at which staged content is abandoned; exceeds uploadTimeout
-	lookAgain   = 5 * time.Second // time between download retries and expiry checks
+	maxTrackedChanges = 10_000          // tracked changes; more trigger a full scan
+	stagedTTL         = 2 * time.Hour   // age at which staged content is abandoned; exceeds uploadTimeout
+	reconcileInterval = 5 * time.Second // time between download retries and expiry checks
 )
 
 // markChanged schedules reconciliation of a document's files with its row.
-func (s *sharedDocuments) touch(name string) {
+func (s *replicatedDocuments) markChanged(name string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.note(s.changed, name, true)
+	s.track(s.changed, name, true)
 	select {
-	case s.news <- struct{}{}:
+	case s.wake <- struct{}{}:
 	default:
 	}
 }
 
 // track adds name to list, or requests a full scan if list is full. isLogged means that this node applied a log entry
 // that changed the row.
-func (s *sharedDocuments) note(list map[string]bool, name string, isLogged bool) {
-	if len(list) < mostChanged {
+func (s *replicatedDocuments) track(list map[string]bool, name string, isLogged bool) {
+	if len(list) < maxTrackedChanges {
 		list[name] = list[name] || isLogged
 	} else {
-		s.all = true
+		s.fullScan = true
 	}
 }
 
 // reconcileLoop downloads new documents and removes deleted and expired ones until shutdown.
-func (s *sharedDocuments) attend() {
+func (s *replicatedDocuments) reconcileLoop() {
 	ctx := s.n.c.background.Context()
-	tick := time.NewTicker(lookAgain)
+	tick := time.NewTicker(reconcileInterval)
 	defer tick.Stop()
-	said := false
+	logged := false
 	for cleared := time.Now(); ; {
-		err := s.follow(ctx)
-		if err != nil && !said && ctx.Err() == nil {
-			s.n.c.o.Logger.Warn("cannot download some documents; retrying", "error", err)
+		err := s.reconcile(ctx)
+		if err != nil && !logged && ctx.Err() == nil {
+			s.n.c.opts.Logger.Warn("cannot download some documents; retrying", "error", err)
 		}
-		said = err != nil
+		logged = err != nil
 		select {
 		case <-ctx.Done():
 			return
-		case <-s.news:
+		case <-s.wake:
 		case <-tick.C:
 			s.retry()
 			s.expire()
-			if time.Since(cleared) > stagedFor/4 {
+			if time.Since(cleared) > stagedTTL/4 {
 				cleared = time.Now()
-				if err := s.clear(ctx, cleared.Add(-stagedFor)); err != nil {
-					s.n.c.o.Logger.Info("cannot remove abandoned uploads; retrying later", "error", err)
+				if err := s.removeAbandoned(ctx, cleared.Add(-stagedTTL)); err != nil {
+					s.n.c.opts.Logger.Info("cannot remove abandoned uploads; retrying later", "error", err)
 				}
 			}
 		}
@@ -69,57 +69,57 @@ func (s *sharedDocuments) attend() {
 }
 
 // retry requeues the documents whose reconciliation failed.
-func (s *sharedDocuments) retry() {
+func (s *replicatedDocuments) retry() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for name, isLogged := range s.late {
-		s.note(s.changed, name, isLogged)
+	for name, isLogged := range s.failed {
+		s.track(s.changed, name, isLogged)
 	}
-	clear(s.late)
+	clear(s.failed)
 }
 
 // reconcileNow brings the local files up to date, including earlier failures.
-func (s *sharedDocuments) complete(ctx context.Context) error {
+func (s *replicatedDocuments) reconcileNow(ctx context.Context) error {
 	s.retry()
-	return s.follow(ctx)
+	return s.reconcile(ctx)
 }
 
 // reconcile updates the local files of all changed rows.
-func (s *sharedDocuments) follow(ctx context.Context) error {
-	s.following.Lock()
-	defer s.following.Unlock()
+func (s *replicatedDocuments) reconcile(ctx context.Context) error {
+	s.reconcileMu.Lock()
+	defer s.reconcileMu.Unlock()
 	s.mu.Lock()
-	names, isLogged, all := slices.Collect(maps.Keys(s.changed)), s.changed, s.all
-	s.changed, s.all = map[string]bool{}, false
+	names, isLogged, all := slices.Collect(maps.Keys(s.changed)), s.changed, s.fullScan
+	s.changed, s.fullScan = map[string]bool{}, false
 	s.mu.Unlock()
 	if all {
-		every, err := s.every(ctx)
+		every, err := s.allNames(ctx)
 		if err != nil {
 			s.mu.Lock()
-			s.all = true
+			s.fullScan = true
 			s.mu.Unlock()
 			return err
 		}
 		names = every
 	}
-	var why error
+	var reason error
 	for _, name := range names {
 		err := ctx.Err()
 		if err == nil {
-			err = s.followOne(ctx, name, isLogged[name])
+			err = s.reconcileOne(ctx, name, isLogged[name])
 		}
 		if err != nil {
-			why = err
+			reason = err
 			s.mu.Lock()
-			s.note(s.late, name, isLogged[name])
+			s.track(s.failed, name, isLogged[name])
 			s.mu.Unlock()
 		}
 	}
-	return why
+	return reason
 }
 
 // allNames returns the documents that have a row or local files.
-func (s *sharedDocuments) every(ctx context.Context) ([]string, error) {
+func (s *replicatedDocuments) allNames(ctx context.Context) ([]string, error) {
 	names, err := s.n.c.documents.Names(ctx)
 	if err != nil {
 		return nil, err
@@ -129,7 +129,7 @@ func (s *sharedDocuments) every(ctx context.Context) ([]string, error) {
 	return slices.Compact(names), err
 }
 
-func (s *sharedDocuments) followOne(ctx context.Context, name string, isLogged bool) error {
+func (s *replicatedDocuments) reconcileOne(ctx context.Context, name string, isLogged bool) error {
 	row, err := s.read(name)
 	if err != nil {
 		return err
@@ -140,14 +140,14 @@ func (s *sharedDocuments) followOne(ctx context.Context, name string, isLogged b
 		s.expires[name] = row.ExpiresAt
 	}
 	s.mu.Unlock()
-	if row.text == nil && !isLogged {
-		return quarantineDocument(s.n.c.documents, name, s.n.c.o.Logger)
+	if row.raw == nil && !isLogged {
+		return quarantineDocument(s.n.c.documents, name, s.n.c.opts.Logger)
 	}
-	if !row.there {
+	if !row.exists {
 		return s.n.c.documents.Discard(name)
 	}
 	if !s.n.c.documents.HasContent(&row.Document) {
-		if err := s.bring(ctx, &row.Document, 0); err != nil {
+		if err := s.ensureContent(ctx, &row.Document, 0); err != nil {
 			return err
 		}
 	}
@@ -165,7 +165,7 @@ func quarantineDocument(store *document.Store, name string, logger *slog.Logger)
 }
 
 // expire proposes the deletion of expired rows if this node is the Raft leader.
-func (s *sharedDocuments) expire() {
+func (s *replicatedDocuments) expire() {
 	if s.n.log.Load().Status().Leader != s.n.id {
 		return
 	}
@@ -173,14 +173,14 @@ func (s *sharedDocuments) expire() {
 	s.mu.Lock()
 	var due []string
 	for name, at := range s.expires {
-		if at <= now && len(due) < mostChanged {
+		if at <= now && len(due) < maxTrackedChanges {
 			due = append(due, name)
 		}
 	}
 	s.mu.Unlock()
 	for _, name := range due {
-		if row, err := s.read(name); err == nil && row.text != nil && !row.there {
-			p := journal.Proposal{Kind: journal.KindCompareAndSwap, Name: documentRows + name, Before: row.text}
+		if row, err := s.read(name); err == nil && row.raw != nil && !row.exists {
+			p := journal.Proposal{Kind: journal.KindCompareAndSwap, Name: documentRows + name, Before: row.raw}
 			_ = s.n.Propose(p.Encode()) // retried on the next call
 		}
 	}
@@ -188,18 +188,18 @@ func (s *sharedDocuments) expire() {
 
 // removeAbandoned deletes content that was staged before the given time and never committed. It catches up with the log
 // first.
-func (s *sharedDocuments) clear(ctx context.Context, before time.Time) error {
+func (s *replicatedDocuments) removeAbandoned(ctx context.Context, before time.Time) error {
 	files, err := s.n.c.documents.Staged(before)
 	if err != nil || len(files) == 0 {
 		return err
 	}
-	if err := s.n.current(ctx); err != nil {
+	if err := s.n.waitApplied(ctx); err != nil {
 		return err
 	}
 	s.mu.Lock()
-	s.all = true
+	s.fullScan = true
 	s.mu.Unlock()
-	if err := s.complete(ctx); err != nil {
+	if err := s.reconcileNow(ctx); err != nil {
 		return err
 	}
 	return s.n.c.documents.RemoveStaged(files)

@@ -14,18 +14,18 @@ import (
 )
 
 // bootstrap creates rows for the existing documents when a single node seeds a multi-node cluster.
-func (s *sharedDocuments) found() error {
+func (s *replicatedDocuments) bootstrap() error {
 	if err := s.n.c.journal.DeleteRows(documentRows); err != nil {
 		return err
 	}
 	names, err := s.n.c.documents.Names(context.Background())
 	for _, name := range names {
-		var about *document.Document
+		var metadata *document.Document
 		var text []byte
-		if about, err = s.n.c.documents.Metadata(name); err != nil {
+		if metadata, err = s.n.c.documents.Metadata(name); err != nil {
 			break
 		}
-		if text, err = json.Marshal(about); err != nil {
+		if text, err = json.Marshal(metadata); err != nil {
 			break
 		}
 		if err = s.n.c.journal.SetRow(documentRows+name, text); err != nil {
@@ -37,7 +37,7 @@ func (s *sharedDocuments) found() error {
 
 // recoverDocuments converts a replicated document store to a single-node one and returns the number of missing
 // documents.
-func keepDocuments(j *journal.Journal, dir string, logger *slog.Logger) (lost int, err error) {
+func recoverDocuments(j *journal.Journal, dir string, logger *slog.Logger) (lost int, err error) {
 	store, err := document.Open(document.Options{FS: vfs.Default, Dir: dir, Replicated: true})
 	if err != nil {
 		return 0, err
@@ -52,18 +52,18 @@ func keepDocuments(j *journal.Journal, dir string, logger *slog.Logger) (lost in
 	}
 	var failed []error
 	err = j.Rows(documentRows, func(name string, text []byte) {
-		var about document.Document
-		if err := json.Unmarshal(text, &about); err != nil {
+		var metadata document.Document
+		if err := json.Unmarshal(text, &metadata); err != nil {
 			failed = append(failed, err)
 			return
 		}
 		name = strings.TrimPrefix(name, documentRows)
 		delete(orphans, name)
-		if about.Hash == "" { // the row records a deletion
+		if metadata.Hash == "" { // the row records a deletion
 			failed = append(failed, store.Discard(name))
 			return
 		}
-		switch err := store.CommitStaged(&about); {
+		switch err := store.CommitStaged(&metadata); {
 		case errors.Is(err, document.ErrNotFound):
 			lost++
 		case err != nil:

@@ -24,97 +24,97 @@ const documentRows = "document/"
 
 // tombstoneMillis is how long a deleted document's row is kept, so that a delayed duplicate proposal cannot recreate
 // it.
-const deletedFor = 10 * 60 * 1000
+const tombstoneMillis = 10 * 60 * 1000
 
 // replicatedDocuments is the built-in document store of a multi-node cluster. Metadata rows go through Raft. Content
 // reaches a quorum before its row is proposed, and the other nodes afterwards.
-type sharedDocuments struct {
-	n      *nodes
-	coming singleflight.Group
+type replicatedDocuments struct {
+	n         *raftNode
+	downloads singleflight.Group
 
-	mu      sync.Mutex
-	rivals  map[string][]*rival // pending changes by row name
-	changed map[string]bool     // rows that need reconciliation
-	all     bool                // whether all rows need reconciliation
-	late    map[string]bool     // rows whose reconciliation failed
-	expires map[string]int64    // expiry by row name, in Unix milliseconds
-	news    chan struct{}       // signaled when a row changes
+	mu       sync.Mutex
+	swaps    map[string][]*pendingSwap // pending changes by row name
+	changed  map[string]bool           // rows that need reconciliation
+	fullScan bool                      // whether all rows need reconciliation
+	failed   map[string]bool           // rows whose reconciliation failed
+	expires  map[string]int64          // expiry by row name, in Unix milliseconds
+	wake     chan struct{}             // signaled when a row changes
 
-	following sync.Mutex // serializes reconciliation
+	reconcileMu sync.Mutex // serializes reconciliation
 }
 
-func newSharedDocuments(n *nodes) *sharedDocuments {
-	return &sharedDocuments{n: n, rivals: map[string][]*rival{}, changed: map[string]bool{}, late: map[string]bool{}, all: true, expires: map[string]int64{}, news: make(chan struct{}, 1)}
+func newReplicatedDocuments(n *raftNode) *replicatedDocuments {
+	return &replicatedDocuments{n: n, swaps: map[string][]*pendingSwap{}, changed: map[string]bool{}, failed: map[string]bool{}, fullScan: true, expires: map[string]int64{}, wake: make(chan struct{}, 1)}
 }
 
 // documentRow is a document's replicated metadata.
 type documentRow struct {
-	text []byte // nil if there is no row
+	raw []byte // nil if there is no row
 	document.Document
-	there bool // neither deleted nor expired
+	exists bool // neither deleted nor expired
 }
 
-func (s *sharedDocuments) read(name string) (row documentRow, err error) {
-	row.text, err = s.n.c.journal.Row(documentRows + name)
-	if err != nil || row.text == nil {
+func (s *replicatedDocuments) read(name string) (row documentRow, err error) {
+	row.raw, err = s.n.c.journal.Row(documentRows + name)
+	if err != nil || row.raw == nil {
 		return row, err
 	}
-	if err := json.Unmarshal(row.text, &row.Document); err != nil {
+	if err := json.Unmarshal(row.raw, &row.Document); err != nil {
 		return row, fmt.Errorf("the row of the document %s: %w", name, err)
 	}
-	row.there = row.Hash != "" && (row.ExpiresAt == 0 || row.ExpiresAt > s.n.c.Now())
+	row.exists = row.Hash != "" && (row.ExpiresAt == 0 || row.ExpiresAt > s.n.c.Now())
 	return row, nil
 }
 
 // commit replicates a draft's content to a quorum and then writes its row.
-func (s *sharedDocuments) keep(ctx context.Context, draft *document.Draft, about document.Document) (*document.Document, error) {
+func (s *replicatedDocuments) commit(ctx context.Context, draft *document.Draft, metadata document.Document) (*document.Document, error) {
 	defer draft.Drop()
-	if err := s.n.current(ctx); err != nil {
+	if err := s.n.waitApplied(ctx); err != nil {
 		return nil, err
 	}
-	about.Size, about.Hash, about.Upload = draft.Size, draft.Hash, rand.Text()
+	metadata.Size, metadata.Hash, metadata.Upload = draft.Size, draft.Hash, rand.Text()
 	free := func(before documentRow) error {
-		if about.ExpiresAt != 0 && about.ExpiresAt <= s.n.c.Now() {
+		if metadata.ExpiresAt != 0 && metadata.ExpiresAt <= s.n.c.Now() {
 			return document.ErrExpired
 		}
-		if before.there {
+		if before.exists {
 			return document.ErrExists
 		}
 		return nil
 	}
-	before, err := s.read(document.NameOf(about.ID))
+	before, err := s.read(document.NameOf(metadata.ID))
 	if err == nil {
 		err = free(before) // fail before transferring the content
 	}
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, longestUpload)
+	ctx, cancel := context.WithTimeout(ctx, uploadTimeout)
 	defer cancel()
-	if err = draft.Stage(&about); err == nil {
-		err = s.spread(ctx, &about)
+	if err = draft.Stage(&metadata); err == nil {
+		err = s.replicate(ctx, &metadata)
 	}
 	if err == nil {
-		err = s.change(ctx, &about, free)
+		err = s.updateRow(ctx, &metadata, free)
 	}
 	// After a timeout the row may still commit, so the content is kept.
-	if refused := (*engine.Rejection)(nil); err != nil && !(errors.As(err, &refused) && refused.Code == engine.DeadlineExceeded) {
-		_ = s.n.c.documents.Unstage(&about) // removeAbandoned cleans up after a failure
+	if rejection := (*engine.Rejection)(nil); err != nil && !(errors.As(err, &rejection) && rejection.Code == engine.DeadlineExceeded) {
+		_ = s.n.c.documents.Unstage(&metadata) // removeAbandoned cleans up after a failure
 	}
 	if err != nil {
 		return nil, err
 	}
-	return &about, nil
+	return &metadata, nil
 }
 
 // delete removes a document.
-func (s *sharedDocuments) delete(ctx context.Context, id string) error {
-	if err := s.n.current(ctx); err != nil {
+func (s *replicatedDocuments) delete(ctx context.Context, id string) error {
+	if err := s.n.waitApplied(ctx); err != nil {
 		return err
 	}
-	deleted := &document.Document{ID: id, Upload: rand.Text(), ExpiresAt: s.n.c.Now() + deletedFor}
-	return s.change(ctx, deleted, func(before documentRow) error {
-		if !before.there {
+	deleted := &document.Document{ID: id, Upload: rand.Text(), ExpiresAt: s.n.c.Now() + tombstoneMillis}
+	return s.updateRow(ctx, deleted, func(before documentRow) error {
+		if !before.exists {
 			return document.ErrNotFound
 		}
 		return nil
@@ -122,7 +122,7 @@ func (s *sharedDocuments) delete(ctx context.Context, id string) error {
 }
 
 // updateRow writes a document's row by compare-and-swap if precondition accepts the current row.
-func (s *sharedDocuments) change(ctx context.Context, to *document.Document, right func(before documentRow) error) error {
+func (s *replicatedDocuments) updateRow(ctx context.Context, to *document.Document, precondition func(before documentRow) error) error {
 	text, err := json.Marshal(to)
 	if err != nil {
 		return err
@@ -131,12 +131,12 @@ func (s *sharedDocuments) change(ctx context.Context, to *document.Document, rig
 	for {
 		before, err := s.read(name)
 		if err == nil {
-			err = right(before)
+			err = precondition(before)
 		}
 		if err != nil {
 			return err
 		}
-		won, err := s.propose(ctx, name, before.text, text)
+		won, err := s.propose(ctx, name, before.raw, text)
 		if won || err != nil {
 			return err
 		}
@@ -144,24 +144,24 @@ func (s *sharedDocuments) change(ctx context.Context, to *document.Document, rig
 }
 
 // pendingSwap waits for the outcome of a compare-and-swap.
-type rival struct {
+type pendingSwap struct {
 	before, text []byte
 	won          chan bool
 }
 
 // propose repeats a compare-and-swap until the row changes and reports whether this change won.
-func (s *sharedDocuments) propose(ctx context.Context, name string, before, text []byte) (won bool, err error) {
-	r := &rival{before, text, make(chan bool, 1)}
+func (s *replicatedDocuments) propose(ctx context.Context, name string, before, text []byte) (won bool, err error) {
+	r := &pendingSwap{before, text, make(chan bool, 1)}
 	s.mu.Lock()
-	s.rivals[name] = append(s.rivals[name], r)
+	s.swaps[name] = append(s.swaps[name], r)
 	s.mu.Unlock()
 	defer s.withdraw(name, r)
-	if now, err := s.read(name); err != nil || !bytes.Equal(now.text, before) { // changed before r was registered
+	if now, err := s.read(name); err != nil || !bytes.Equal(now.raw, before) { // changed before r was registered
 		return false, err
 	}
 	p := journal.Proposal{Kind: journal.KindCompareAndSwap, Name: documentRows + name, Before: before, Payload: text}
 	proposal := p.Encode()
-	for wait := repeatedAfter; ; wait = min(2*wait, 10*time.Second) {
+	for wait := proposalRetryInterval; ; wait = min(2*wait, 10*time.Second) {
 		_ = s.n.Propose(proposal) // retried by the loop
 		select {
 		case won := <-r.won:
@@ -176,20 +176,20 @@ func (s *sharedDocuments) propose(ctx context.Context, name string, before, text
 	}
 }
 
-func (s *sharedDocuments) withdraw(name string, r *rival) {
+func (s *replicatedDocuments) withdraw(name string, r *pendingSwap) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	left := slices.DeleteFunc(s.rivals[name], func(other *rival) bool { return other == r })
-	if s.rivals[name] = left; len(left) == 0 {
-		delete(s.rivals, name)
+	left := slices.DeleteFunc(s.swaps[name], func(other *pendingSwap) bool { return other == r })
+	if s.swaps[name] = left; len(left) == 0 {
+		delete(s.swaps, name)
 	}
 }
 
 // onApplied resolves the pending swaps of a changed row and schedules its reconciliation.
-func (s *sharedDocuments) told(p *journal.Proposal) {
+func (s *replicatedDocuments) onApplied(p *journal.Proposal) {
 	name := strings.TrimPrefix(p.Name, documentRows)
 	s.mu.Lock()
-	for _, r := range s.rivals[name] {
+	for _, r := range s.swaps[name] {
 		if bytes.Equal(p.Payload, r.before) {
 			continue // this change produced the expected old value
 		}
@@ -199,12 +199,12 @@ func (s *sharedDocuments) told(p *journal.Proposal) {
 		}
 	}
 	s.mu.Unlock()
-	s.touch(name)
+	s.markChanged(name)
 }
 
 // open opens a document, downloading its content if necessary.
-func (s *sharedDocuments) open(ctx context.Context, id string) (*document.File, error) {
-	if err := s.n.current(ctx); err != nil {
+func (s *replicatedDocuments) open(ctx context.Context, id string) (*document.File, error) {
+	if err := s.n.waitApplied(ctx); err != nil {
 		return nil, err
 	}
 	for {
@@ -212,7 +212,7 @@ func (s *sharedDocuments) open(ctx context.Context, id string) (*document.File, 
 		if err != nil {
 			return nil, err
 		}
-		if !row.there {
+		if !row.exists {
 			return nil, document.ErrNotFound
 		}
 		content, err := s.n.c.documents.Content(&row.Document)
@@ -220,12 +220,12 @@ func (s *sharedDocuments) open(ctx context.Context, id string) (*document.File, 
 			return &document.File{Document: row.Document, ReadCloser: content}, nil
 		}
 		if errors.Is(err, document.ErrNotFound) {
-			err = s.bring(ctx, &row.Document, 0)
+			err = s.ensureContent(ctx, &row.Document, 0)
 		}
 		if err == nil {
 			continue
 		}
-		if now, unread := s.read(document.NameOf(id)); unread != nil || bytes.Equal(now.text, row.text) {
+		if now, unread := s.read(document.NameOf(id)); unread != nil || bytes.Equal(now.raw, row.raw) {
 			return nil, err
 		} // the row changed concurrently: retry
 	}

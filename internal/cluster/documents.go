@@ -16,19 +16,19 @@ import (
 )
 
 // documentsDir is the subdirectory of the data directory that holds the built-in document store.
-const documentsFolder = "documents"
+const documentsDir = "documents"
 
 // inMemoryDocumentBytes limits the total size of the documents of an in-memory cluster.
-const documentsInMemory = 256 << 20
+const inMemoryDocumentBytes = 256 << 20
 
 // openDocuments opens the built-in document store. It bypasses the disk monitor's file system, so uploads fail instead
 // of blocking on a full disk.
 func (c *Cluster) openDocuments(files vfs.FS) (err error) {
-	o := document.Options{FS: files, Dir: filepath.Join(c.o.Dir, documentsFolder), Now: c.Now, Full: c.Full, Replicated: c.nodes != nil}
+	o := document.Options{FS: files, Dir: filepath.Join(c.opts.Dir, documentsDir), Now: c.Now, Full: c.DiskWarning, Replicated: c.raft != nil}
 	switch {
 	case files != nil:
-	case c.o.Dir == "":
-		o.FS, o.Capacity = vfs.NewMem(), documentsInMemory
+	case c.opts.Dir == "":
+		o.FS, o.Capacity = vfs.NewMem(), inMemoryDocumentBytes
 	default:
 		o.FS = vfs.Default
 	}
@@ -37,21 +37,21 @@ func (c *Cluster) openDocuments(files vfs.FS) (err error) {
 }
 
 // LocalDocumentStore is the name of the built-in document store.
-const OwnDocuments = "local"
+const LocalDocumentStore = "local"
 
 // storeName normalizes a store name, because environment variables preserve neither case nor dashes.
 func storeName(name string) string {
 	name = strings.ToLower(strings.ReplaceAll(name, "-", ""))
 	if name == "inmemory" { // Camunda 8's default store ID is an alias of the built-in store
-		return OwnDocuments
+		return LocalDocumentStore
 	}
 	return name
 }
 
 // openBuckets opens the external document stores and verifies that the default store exists.
 func (c *Cluster) openBuckets() error {
-	c.buckets = map[string]document.Remote{storeName(OwnDocuments): nil}
-	for name, o := range c.o.DocumentStores {
+	c.buckets = map[string]document.Remote{storeName(LocalDocumentStore): nil}
+	for name, o := range c.opts.DocumentStores {
 		if o == nil {
 			c.buckets[storeName(name)] = nil
 			continue
@@ -62,23 +62,23 @@ func (c *Cluster) openBuckets() error {
 		}
 		c.buckets[storeName(name)] = store
 	}
-	c.o.DocumentStore = cmp.Or(c.o.DocumentStore, OwnDocuments)
-	if _, there := c.DocumentsIn(""); !there {
+	c.opts.DocumentStore = cmp.Or(c.opts.DocumentStore, LocalDocumentStore)
+	if _, exists := c.DocumentsIn(""); !exists {
 		names, _ := c.DocumentStores()
-		return fmt.Errorf("expected the default document store to be one of %s, found '%s'", strings.Join(names, ", "), c.o.DocumentStore)
+		return fmt.Errorf("expected the default document store to be one of %s, found '%s'", strings.Join(names, ", "), c.opts.DocumentStore)
 	}
 	return nil
 }
 
 // probeBuckets logs a warning for each unavailable store. The outage may be temporary, so startup continues.
-func (c *Cluster) tryBuckets() {
+func (c *Cluster) probeBuckets() {
 	ctx := c.background.Context()
 	for name, store := range c.buckets {
 		if store == nil {
 			continue
 		}
 		if err := store.Ping(ctx); err != nil && ctx.Err() == nil {
-			c.o.Logger.Warn("document store is unavailable", "store", name, "error", err)
+			c.opts.Logger.Warn("document store is unavailable", "store", name, "error", err)
 		}
 	}
 }
@@ -92,42 +92,42 @@ type Documents struct {
 }
 
 // Documents returns the built-in document store.
-func (c *Cluster) Documents() Documents { return Documents{Name: OwnDocuments, c: c} }
+func (c *Cluster) Documents() Documents { return Documents{Name: LocalDocumentStore, c: c} }
 
 // DocumentsIn returns the named store and whether it exists. An empty name selects the default store.
 func (c *Cluster) DocumentsIn(name string) (Documents, bool) {
-	name = cmp.Or(name, c.o.DocumentStore)
-	store, there := c.buckets[storeName(name)]
-	return Documents{Name: name, c: c, bucket: store}, there
+	name = cmp.Or(name, c.opts.DocumentStore)
+	store, exists := c.buckets[storeName(name)]
+	return Documents{Name: name, c: c, bucket: store}, exists
 }
 
 // DocumentStores returns the sorted names of all document stores and the name of the default store.
-func (c *Cluster) DocumentStores() (names []string, standard string) {
+func (c *Cluster) DocumentStores() (names []string, defaultName string) {
 	for name := range c.buckets {
-		if name == storeName(OwnDocuments) {
-			name = OwnDocuments
+		if name == storeName(LocalDocumentStore) {
+			name = LocalDocumentStore
 		}
 		names = append(names, name)
 	}
 	slices.Sort(names)
-	return names, c.o.DocumentStore
+	return names, c.opts.DocumentStore
 }
 
 // NewDraft writes content to a temporary local file. Read errors are returned unwrapped.
-func (d Documents) Take(content io.Reader) (*document.Draft, error) {
+func (d Documents) NewDraft(content io.Reader) (*document.Draft, error) {
 	return d.c.documents.NewDraft(content)
 }
 
 // Commit durably stores a draft as a document, on a quorum if the store is replicated, and consumes the draft. The
 // draft's size and hash override those in metadata.
-func (d Documents) Keep(ctx context.Context, draft *document.Draft, about document.Document) (*document.Document, error) {
+func (d Documents) Commit(ctx context.Context, draft *document.Draft, metadata document.Document) (*document.Document, error) {
 	switch {
 	case d.bucket != nil:
-		return d.bucket.Put(ctx, draft, about)
-	case d.c.nodes != nil:
-		return d.c.nodes.documents.keep(ctx, draft, about)
+		return d.bucket.Put(ctx, draft, metadata)
+	case d.c.raft != nil:
+		return d.c.raft.documents.commit(ctx, draft, metadata)
 	}
-	return draft.Commit(about)
+	return draft.Commit(metadata)
 }
 
 // Open opens a document. The file stays readable if the document is deleted.
@@ -135,8 +135,8 @@ func (d Documents) Open(ctx context.Context, id string) (*document.File, error) 
 	switch {
 	case d.bucket != nil:
 		return d.bucket.Open(ctx, id)
-	case d.c.nodes != nil:
-		return d.c.nodes.documents.open(ctx, id)
+	case d.c.raft != nil:
+		return d.c.raft.documents.open(ctx, id)
 	}
 	return d.c.documents.Open(id)
 }
@@ -146,16 +146,16 @@ func (d Documents) Delete(ctx context.Context, id string) error {
 	switch {
 	case d.bucket != nil:
 		return d.bucket.Delete(ctx, id)
-	case d.c.nodes != nil:
-		return d.c.nodes.documents.delete(ctx, id)
+	case d.c.raft != nil:
+		return d.c.raft.documents.delete(ctx, id)
 	}
 	return d.c.documents.Delete(id)
 }
 
 // SupportsLinks reports whether Link may be called. The built-in store does not support links.
-func (d Documents) Links() bool { return d.bucket != nil }
+func (d Documents) SupportsLinks() bool { return d.bucket != nil }
 
 // Link returns a presigned download URL and its expiry time.
-func (d Documents) Link(ctx context.Context, of *document.Document, life time.Duration) (address string, until time.Time, err error) {
-	return d.bucket.Link(ctx, of, life)
+func (d Documents) Link(ctx context.Context, doc *document.Document, ttl time.Duration) (address string, until time.Time, err error) {
+	return d.bucket.Link(ctx, doc, ttl)
 }

@@ -16,8 +16,8 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
-// finds checks what a node answers for a document; empty: there is none.
-func (f *fleet) finds(i int, id, want string) {
+// expectDocument checks what a node answers for a document; empty: there is none.
+func (f *testCluster) expectDocument(i int, id, want string) {
 	f.t.Helper()
 	file, err := f.nodes[i].Documents().Open(f.t.Context(), id)
 	if errors.Is(err, document.ErrNotFound) && want == "" {
@@ -33,11 +33,11 @@ func (f *fleet) finds(i int, id, want string) {
 	}
 }
 
-// settled waits until a node has on its own disk what it should have, and nothing else.
-func (f *fleet) settled(i int, want int) {
+// expectLocalDocuments waits until a node has on its own disk what it should have, and nothing else.
+func (f *testCluster) expectLocalDocuments(i int, want int) {
 	f.t.Helper()
 	c := f.nodes[i]
-	if err := errors.Join(c.nodes.current(f.t.Context()), c.nodes.documents.complete(f.t.Context())); err != nil {
+	if err := errors.Join(c.raft.waitApplied(f.t.Context()), c.raft.documents.reconcileNow(f.t.Context())); err != nil {
 		f.t.Fatalf("node %d: %v", i, err)
 	}
 	names, err := c.documents.Names(f.t.Context())
@@ -48,58 +48,58 @@ func (f *fleet) settled(i int, want int) {
 }
 
 func TestEveryNodeHasTheDocuments(t *testing.T) {
-	f := newFleet(t, 3, 1)
-	large := strings.Repeat("0123456789abcdef", 3*pieceSize/16) + "end"
-	keep(t, f.nodes[0], "large", large)
-	keep(t, f.nodes[1], "empty", "")
+	f := newTestCluster(t, 3, 1)
+	large := strings.Repeat("0123456789abcdef", 3*chunkSize/16) + "end"
+	putDocument(t, f.nodes[0], "large", large)
+	putDocument(t, f.nodes[1], "empty", "")
 	for i := range 3 {
-		f.finds(i, "large", large)
-		f.settled(i, 2)
+		f.expectDocument(i, "large", large)
+		f.expectLocalDocuments(i, 2)
 	}
 	f.stop(0)
-	f.finds(1, "large", large)
-	keep(t, f.nodes[2], "later", "while one was away")
+	f.expectDocument(1, "large", large)
+	putDocument(t, f.nodes[2], "later", "while one was away")
 	f.dirs[0] = t.TempDir() // the machine is lost, and another takes its place
 	f.start(0)
-	f.finds(0, "large", large)
-	f.settled(0, 3)
+	f.expectDocument(0, "large", large)
+	f.expectLocalDocuments(0, 3)
 	f.stop(1)
-	f.finds(0, "later", "while one was away")
+	f.expectDocument(0, "later", "while one was away")
 }
 
 func TestADocumentIsDeletedOnNodesThatAreAway(t *testing.T) {
-	f := newFleet(t, 3, 1)
-	keep(t, f.nodes[0], "a", "first")
-	keep(t, f.nodes[0], "b", "first")
-	f.settled(2, 2)
+	f := newTestCluster(t, 3, 1)
+	putDocument(t, f.nodes[0], "a", "first")
+	putDocument(t, f.nodes[0], "b", "first")
+	f.expectLocalDocuments(2, 2)
 	f.stop(2)
 	for _, id := range []string{"a", "b"} {
 		if err := f.nodes[1].Documents().Delete(t.Context(), id); err != nil {
 			t.Fatal(err)
 		}
-		f.finds(0, id, "")
+		f.expectDocument(0, id, "")
 	}
 	if err := f.nodes[0].Documents().Delete(t.Context(), "a"); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("deleting it again: %v", err)
 	}
-	keep(t, f.nodes[0], "b", "second")
+	putDocument(t, f.nodes[0], "b", "second")
 	f.start(2)
-	f.finds(2, "a", "")
-	f.finds(2, "b", "second")
-	f.settled(2, 1)
+	f.expectDocument(2, "a", "")
+	f.expectDocument(2, "b", "second")
+	f.expectLocalDocuments(2, 1)
 }
 
 // TestOneOfThoseWhoUploadTheSameIDWins, whichever nodes they speak to.
 func TestOneOfThoseWhoUploadTheSameIDWins(t *testing.T) {
-	f := newFleet(t, 3, 1)
+	f := newTestCluster(t, 3, 1)
 	var won atomic.Pointer[string]
 	var uploads sync.WaitGroup
 	for i := range 9 {
 		uploads.Go(func() {
 			c, content := f.nodes[i%3], strings.Repeat("x", i+1)
-			draft, err := c.Documents().Take(strings.NewReader(content))
+			draft, err := c.Documents().NewDraft(strings.NewReader(content))
 			if err == nil {
-				_, err = c.Documents().Keep(t.Context(), draft, document.Document{ID: "a"})
+				_, err = c.Documents().Commit(t.Context(), draft, document.Document{ID: "a"})
 			}
 			if err == nil && !won.CompareAndSwap(nil, &content) {
 				t.Error("two were told that the document is theirs")
@@ -111,98 +111,98 @@ func TestOneOfThoseWhoUploadTheSameIDWins(t *testing.T) {
 	}
 	uploads.Wait()
 	for i := range 3 {
-		f.finds(i, "a", *won.Load())
+		f.expectDocument(i, "a", *won.Load())
 	}
 }
 
 // TestDocumentsExpireOnAllNodes by the clock of the cluster.
 func TestDocumentsExpireOnAllNodes(t *testing.T) {
-	f := newFleet(t, 3, 1)
+	f := newTestCluster(t, 3, 1)
 	expires := time.Now().Add(time.Hour).UnixMilli()
-	draft, err := f.nodes[0].Documents().Take(strings.NewReader("a"))
+	draft, err := f.nodes[0].Documents().NewDraft(strings.NewReader("a"))
 	if err == nil {
-		_, err = f.nodes[0].Documents().Keep(t.Context(), draft, document.Document{ID: "a", ExpiresAt: expires})
+		_, err = f.nodes[0].Documents().Commit(t.Context(), draft, document.Document{ID: "a", ExpiresAt: expires})
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	f.settled(1, 1)
-	do(t, f.nodes[2], &engine.PinClock{At: expires})
+	f.expectLocalDocuments(1, 1)
+	mustExecute(t, f.nodes[2], &engine.PinClock{At: expires})
 	for i := range 3 {
-		f.finds(i, "a", "")
+		f.expectDocument(i, "a", "")
 	}
 	for i := range 3 {
 		for row := []byte{0}; row != nil; {
 			for _, c := range f.nodes {
-				c.nodes.documents.expire()
+				c.raft.documents.expire()
 			}
-			if err := f.nodes[i].nodes.current(t.Context()); err != nil {
+			if err := f.nodes[i].raft.waitApplied(t.Context()); err != nil {
 				t.Fatal(err)
 			}
 			if row, err = f.nodes[i].journal.Row(documentRows + document.NameOf("a")); err != nil {
 				t.Fatal(err)
 			}
 		}
-		f.settled(i, 0)
+		f.expectLocalDocuments(i, 0)
 	}
 }
 
 // TestDocumentsMoveWithTheirCluster from one node to three and back, when most are lost.
 func TestDocumentsMoveWithTheirCluster(t *testing.T) {
-	f := newFleet(t, 0, 1)
+	f := newTestCluster(t, 0, 1)
 	dir := t.TempDir()
 	one := openIn(t, dir, 1)
-	keep(t, one, "a", "of one node")
-	closed(t, one)
+	putDocument(t, one, "a", "of one node")
+	mustClose(t, one)
 	f.add(3)
 	f.dirs[1] = dir
 	f.startAll()
-	f.finds(0, "a", "of one node")
-	keep(t, f.nodes[2], "b", "of three")
-	keep(t, f.nodes[2], "c", "deleted")
+	f.expectDocument(0, "a", "of one node")
+	putDocument(t, f.nodes[2], "b", "of three")
+	putDocument(t, f.nodes[2], "c", "deleted")
 	if err := f.nodes[0].Documents().Delete(t.Context(), "c"); err != nil {
 		t.Fatal(err)
 	}
-	f.settled(2, 2)
+	f.expectLocalDocuments(2, 2)
 	for i := range 3 {
 		f.stop(i)
 	}
-	if err := Alone(f.dirs[2], slog.New(slog.DiscardHandler)); err != nil {
+	if err := RecoverAsSingleNode(f.dirs[2], slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatal(err)
 	}
 	f.nodes[2] = openIn(t, f.dirs[2], 1)
-	f.finds(2, "a", "of one node")
-	f.finds(2, "b", "of three")
-	f.finds(2, "c", "")
+	f.expectDocument(2, "a", "of one node")
+	f.expectDocument(2, "b", "of three")
+	f.expectDocument(2, "c", "")
 }
 
 func TestADocumentIsRefusedWhenMostNodesAreAway(t *testing.T) {
-	f := newFleet(t, 3, 1)
+	f := newTestCluster(t, 3, 1)
 	f.stop(0)
 	f.stop(1)
-	draft, err := f.nodes[2].Documents().Take(strings.NewReader("a"))
+	draft, err := f.nodes[2].Documents().NewDraft(strings.NewReader("a"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	refused := (*engine.Rejection)(nil)
-	if _, err = f.nodes[2].Documents().Keep(t.Context(), draft, document.Document{ID: "a"}); !errors.As(err, &refused) || refused.Code != engine.ResourceExhausted {
+	rejection := (*engine.Rejection)(nil)
+	if _, err = f.nodes[2].Documents().Commit(t.Context(), draft, document.Document{ID: "a"}); !errors.As(err, &rejection) || rejection.Code != engine.ResourceExhausted {
 		t.Errorf("it is answered with %v", err)
 	}
-	if err := f.nodes[2].Decides(); err == nil || f.nodes[2].Err() != nil {
+	if err := f.nodes[2].CheckAvailable(); err == nil || f.nodes[2].Err() != nil {
 		t.Errorf("the cluster decides %v, and the node has %v", err, f.nodes[2].Err())
 	}
 	f.start(0)
-	f.finds(0, "a", "")
-	f.settled(2, 0)
+	f.expectDocument(0, "a", "")
+	f.expectLocalDocuments(2, 0)
 }
 
 func TestDocumentsSurviveAFailedFirstClusterStart(t *testing.T) {
-	f := newFleet(t, 0, 1)
+	f := newTestCluster(t, 0, 1)
 	f.add(1)
 	single := openIn(t, f.dirs[0], 1)
-	keep(t, single, "a", "content")
-	closed(t, single)
-	metadata := filepath.Join(f.dirs[0], documentsFolder, document.NameOf("a")+".json")
+	putDocument(t, single, "a", "content")
+	mustClose(t, single)
+	metadata := filepath.Join(f.dirs[0], documentsDir, document.NameOf("a")+".json")
 	intact, err := os.ReadFile(metadata)
 	if err != nil {
 		t.Fatal(err)
@@ -217,16 +217,16 @@ func TestDocumentsSurviveAFailedFirstClusterStart(t *testing.T) {
 		t.Fatal(err)
 	}
 	f.startAll()
-	f.settled(0, 1)
-	f.finds(0, "a", "content")
+	f.expectLocalDocuments(0, 1)
+	f.expectDocument(0, "a", "content")
 }
 
 func TestDocumentWithoutRowIsQuarantined(t *testing.T) {
 	for _, isRecovery := range []bool{false, true} {
-		f := newFleet(t, 1, 1)
-		keep(t, f.nodes[0], "orphan", "content")
-		keep(t, f.nodes[0], "deleted", "secret")
-		f.settled(0, 2)
+		f := newTestCluster(t, 1, 1)
+		putDocument(t, f.nodes[0], "orphan", "content")
+		putDocument(t, f.nodes[0], "deleted", "secret")
+		f.expectLocalDocuments(0, 2)
 		if err := f.nodes[0].Documents().Delete(t.Context(), "deleted"); err != nil {
 			t.Fatal(err)
 		}
@@ -236,8 +236,8 @@ func TestDocumentWithoutRowIsQuarantined(t *testing.T) {
 		f.stop(0)
 		if !isRecovery {
 			f.startAll()
-			f.settled(0, 0)
-		} else if err := Alone(f.dirs[0], slog.New(slog.DiscardHandler)); err != nil {
+			f.expectLocalDocuments(0, 0)
+		} else if err := RecoverAsSingleNode(f.dirs[0], slog.New(slog.DiscardHandler)); err != nil {
 			t.Fatal(err)
 		}
 		for id, want := range map[string]string{"orphan": "content", "deleted": ""} {

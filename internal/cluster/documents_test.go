@@ -10,12 +10,12 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
-// keep makes a document.
-func keep(t *testing.T, c *Cluster, id, content string) {
+// putDocument makes a document.
+func putDocument(t *testing.T, c *Cluster, id, content string) {
 	t.Helper()
-	draft, err := c.Documents().Take(strings.NewReader(content))
+	draft, err := c.Documents().NewDraft(strings.NewReader(content))
 	if err == nil {
-		_, err = c.Documents().Keep(t.Context(), draft, document.Document{ID: id})
+		_, err = c.Documents().Commit(t.Context(), draft, document.Document{ID: id})
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -25,14 +25,14 @@ func keep(t *testing.T, c *Cluster, id, content string) {
 // TestABackupHasTheDocuments that were there before it was asked for.
 func TestABackupHasTheDocuments(t *testing.T) {
 	c := openIn(t, t.TempDir(), 1)
-	keep(t, c, "a", "hello")
+	putDocument(t, c, "a", "hello")
 	var backup bytes.Buffer
 	if err := errors.Join(c.Backup(t.Context(), &backup), c.Documents().Delete(t.Context(), "a")); err != nil {
 		t.Fatal(err)
 	}
-	closed(t, c)
+	mustClose(t, c)
 	copied := openIn(t, unpack(t, &backup), 1)
-	defer closed(t, copied)
+	defer mustClose(t, copied)
 	f, err := copied.Documents().Open(t.Context(), "a")
 	if err != nil {
 		t.Fatal(err)
@@ -45,8 +45,8 @@ func TestABackupHasTheDocuments(t *testing.T) {
 
 func TestPurgingRemovesDocuments(t *testing.T) {
 	c := openIn(t, "", 1)
-	defer closed(t, c)
-	keep(t, c, "a", "hello")
+	defer mustClose(t, c)
+	putDocument(t, c, "a", "hello")
 	if err := c.Purge(t.Context()); err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 func TestNestedStructsCanGainFields(t *testing.T) {
-	codectest.CheckNested(t, new(news))
+	codectest.CheckNested(t, new(batchMetadata))
 }
 
 func TestForwardedDeploymentRoundTrips(t *testing.T) {

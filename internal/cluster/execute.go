@@ -22,8 +22,8 @@ func (c *Cluster) GlobalListeners() (all []*state.GlobalListener, err error) {
 }
 
 // Role reports whether the cluster is replicated and whether this node leads partition 1.
-func (c *Cluster) Several() (several, first bool) {
-	return c.nodes != nil, c.partitions[0].here.Load() != nil
+func (c *Cluster) Role() (replicated, leadsFirstPartition bool) {
+	return c.raft != nil, c.partitions[0].local.Load() != nil
 }
 
 // BatchSearches returns the batch operations that are still collecting their items.
@@ -35,19 +35,19 @@ func (c *Cluster) BatchSearches() (all []batchop.PendingSearch, err error) {
 // Execute routes a command to its partition, which authorizes and executes it, and returns the response. Each command
 // documents its response type. Rejections are returned as *engine.Rejection. If ctx ends first, the command may still
 // be executed.
-func (c *Cluster) Execute(ctx context.Context, who identity.Principal, cmd engine.Command) (answer any, err error) {
-	caller := engine.Caller{Principal: who, Access: c.Access(who)}
+func (c *Cluster) Execute(ctx context.Context, principal identity.Principal, cmd engine.Command) (response any, err error) {
+	caller := engine.Caller{Principal: principal, Access: c.Access(principal)}
 	switch route := commands.TraitsOf(cmd).Route; route.To {
 	case commands.AnyPartition:
-		return c.inTurn().Do(ctx, caller, cmd)
+		return c.nextPartition().Do(ctx, caller, cmd)
 	case commands.ByKey:
-		p, err := c.owner(route.Key)
+		p, err := c.partitionForKey(route.Key)
 		if err != nil {
 			return nil, err
 		}
 		return p.Do(ctx, caller, cmd)
 	case commands.ByCorrelation:
-		return c.partitions[engine.CorrelationPartition(route.CorrelationKey, c.o.Partitions)-1].Do(ctx, caller, cmd)
+		return c.partitions[engine.CorrelationPartition(route.CorrelationKey, c.opts.Partitions)-1].Do(ctx, caller, cmd)
 	case commands.FirstPartition:
 		return c.partitions[0].Do(ctx, caller, cmd)
 	case commands.AllPartitions:
@@ -86,12 +86,12 @@ func hasTimerBacklog(response any) bool {
 }
 
 // nextPartition selects a partition round-robin.
-func (c *Cluster) inTurn() *seat {
-	return c.partitions[int(c.next.Add(1)-1)%len(c.partitions)]
+func (c *Cluster) nextPartition() *partitionHandle {
+	return c.partitions[int(c.roundRobin.Add(1)-1)%len(c.partitions)]
 }
 
 // partitionForKey returns the partition that generated key, or a NotFound rejection.
-func (c *Cluster) owner(key int64) (*seat, error) {
+func (c *Cluster) partitionForKey(key int64) (*partitionHandle, error) {
 	n := engine.PartitionOf(key)
 	if n < 1 || int(n) > len(c.partitions) {
 		return nil, &engine.Rejection{Code: engine.NotFound, Message: fmt.Sprintf(

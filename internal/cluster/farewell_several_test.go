@@ -14,11 +14,11 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// ask lets clients create instances at a node until the function that it returns is called, which says how many there are. None of them may be refused.
-func (f *fleet) ask(c *Cluster, clients int) (end func() int) {
-	stop, asking, done := make(chan struct{}), sync.WaitGroup{}, atomic.Int64{}
+// startClients lets clients create instances at a node until the function that it returns is called, which says how many there are. None of them may be refused.
+func (f *testCluster) startClients(c *Cluster, clients int) (end func() int) {
+	stop, requests, done := make(chan struct{}), sync.WaitGroup{}, atomic.Int64{}
 	for range clients {
-		asking.Go(func() {
+		requests.Go(func() {
 			for {
 				select {
 				case <-stop:
@@ -41,13 +41,13 @@ func (f *fleet) ask(c *Cluster, clients int) (end func() int) {
 	}
 	return func() int {
 		close(stop)
-		asking.Wait()
+		requests.Wait()
 		return int(done.Load())
 	}
 }
 
-// together stops nodes at the same time.
-func (f *fleet) together(nodes ...int) {
+// stopConcurrently stops nodes at the same time.
+func (f *testCluster) stopConcurrently(nodes ...int) {
 	f.t.Helper()
 	var stopping sync.WaitGroup
 	for _, i := range nodes {
@@ -58,32 +58,32 @@ func (f *fleet) together(nodes ...int) {
 
 // TestTwoOfFiveStopTogether, the one that leads among them, and the three that stay take over from both.
 func TestTwoOfFiveStopTogether(t *testing.T) {
-	f := newFleet(t, 5, 5)
+	f := newTestCluster(t, 5, 5)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	created := 0
 	for range 3 {
-		for len(f.nodes[0].nodes.log.Load().Status().Members.GetVoters()) < 5 {
+		for len(f.nodes[0].raft.log.Load().Status().Members.GetVoters()) < 5 {
 			<-time.After(10 * time.Millisecond)
 		}
-		leader := f.nodes[0].nodes.log.Load().Status().Leader
+		leader := f.nodes[0].raft.log.Load().Status().Leader
 		first := 0
 		for i, c := range f.nodes {
-			if c.nodes.id == leader {
+			if c.raft.id == leader {
 				first = i
 			}
 		}
-		end := f.ask(f.nodes[(first+2)%5], 8)
-		f.together(first, (first+1)%5)
+		end := f.startClients(f.nodes[(first+2)%5], 8)
+		f.stopConcurrently(first, (first+1)%5)
 		created += end()
 		f.start(first)
 		f.start((first + 1) % 5)
 	}
-	f.all(created)
+	f.expectInstances(created)
 }
 
 // TestCommandsThatANodeHasTakenAreCarriedOut, also when it stops: those that it does not get to any more by who decides then.
 func TestCommandsThatANodeHasTakenAreCarriedOut(t *testing.T) {
-	f := newFleet(t, 3, 3)
+	f := newTestCluster(t, 3, 3)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	created := 0
 	for i, c := range f.nodes {
@@ -115,14 +115,14 @@ func TestCommandsThatANodeHasTakenAreCarriedOut(t *testing.T) {
 		created += int(done.Load())
 		f.start(i)
 	}
-	f.all(created)
+	f.expectInstances(created)
 }
 
 // TestAllStopTogether, while clients ask all of them: no node waits for another that does not stay, and what clients are told is true.
 func TestAllStopTogether(t *testing.T) {
-	f := newFleet(t, 0, 3)
-	said := &heardLog{}
-	f.log = slog.NewTextHandler(said, nil)
+	f := newTestCluster(t, 0, 3)
+	logged := &logBuffer{}
+	f.log = slog.NewTextHandler(logged, nil)
 	f.add(3)
 	f.startAll()
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
@@ -135,15 +135,15 @@ func TestAllStopTogether(t *testing.T) {
 				ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 				_, err := c.Execute(ctx, identity.Principal{}, &engine.CreateInstance{ProcessID: "one-task", Version: -1})
 				cancel()
-				refused := (*engine.Rejection)(nil)
+				rejection := (*engine.Rejection)(nil)
 				switch {
 				case err == nil:
 					done.Add(1)
-				case errors.As(err, &refused) && refused.Code == engine.DeadlineExceeded:
+				case errors.As(err, &rejection) && rejection.Code == engine.DeadlineExceeded:
 					perhaps.Add(1)
 				case errors.Is(err, ErrStopped):
 					return
-				case refused == nil:
+				case rejection == nil:
 					t.Errorf("a client is told: %v", err)
 					return
 				}
@@ -153,13 +153,13 @@ func TestAllStopTogether(t *testing.T) {
 	for done.Load() < 50 {
 		<-time.After(time.Millisecond)
 	}
-	f.together(0, 1, 2)
+	f.stopConcurrently(0, 1, 2)
 	clients.Wait()
-	if strings.Contains(said.String(), "others have not taken over") {
-		t.Errorf("nodes waited for each other, and said:\n%s", said)
+	if strings.Contains(logged.String(), "others have not taken over") {
+		t.Errorf("nodes waited for each other, and said:\n%s", logged)
 	}
 	f.startAll()
-	if n, least, most := f.total(0), int(done.Load()), int(done.Load()+perhaps.Load()); n < least || n > most {
+	if n, least, most := f.countInstances(0), int(done.Load()), int(done.Load()+perhaps.Load()); n < least || n > most {
 		t.Errorf("there are %d instances; clients were told of %d, and that there may be up to %d", n, least, most)
 	}
 }

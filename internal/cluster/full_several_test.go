@@ -11,7 +11,7 @@ import (
 // TestOthersDecideWhileADiskIsFull fills the disk of each node in turn, the leader's among them: its partitions go to others, which take new work, and
 // come back when there is room. Where all disks are full the partitions stay with somebody, as work under way makes room when it is finished.
 func TestOthersDecideWhileADiskIsFull(t *testing.T) {
-	f := &fleet{t: t, partitions: 3}
+	f := &testCluster{t: t, partitions: 3}
 	t.TempDir() // what it removes at the end, it removes after the nodes have stopped
 	t.Cleanup(func() {
 		for i := range f.nodes {
@@ -36,12 +36,12 @@ func TestOthersDecideWhileADiskIsFull(t *testing.T) {
 		taken[i].Store(diskSize - 50<<20)
 	}
 	f.awaitLoad(func(load []int) bool { return load[0]+load[1]+load[2] == 3 }, "nobody decides where all disks are full")
-	f.all(27)
+	f.expectInstances(27)
 }
 
 // TestALeaderThatWasStartedAgainSparesAFullDisk: it has forgotten who asked to be spared, and is told again, although it is the leader that was told.
 func TestALeaderThatWasStartedAgainSparesAFullDisk(t *testing.T) {
-	f := newFleet(t, 0, 2)
+	f := newTestCluster(t, 0, 2)
 	f.add(2) // the first votes alone, so it leads again
 	for i := range f.nodes {
 		f.space = append(f.space, func() (disk.Space, error) {
@@ -51,9 +51,9 @@ func TestALeaderThatWasStartedAgainSparesAFullDisk(t *testing.T) {
 	f.startAll()
 	for range 2 {
 		for begin, asked := time.Now(), false; !asked; <-time.After(20 * time.Millisecond) {
-			leader := f.nodes[0].nodes
+			leader := f.nodes[0].raft
 			leader.mu.Lock()
-			_, asked = leader.leaving[f.nodes[1].nodes.id]
+			_, asked = leader.draining[f.nodes[1].raft.id]
 			leader.mu.Unlock()
 			if time.Since(begin) > 20*time.Second {
 				t.Fatal("the leader does not know that the disk of the other node is nearly full")
@@ -65,14 +65,14 @@ func TestALeaderThatWasStartedAgainSparesAFullDisk(t *testing.T) {
 }
 
 // awaitLoad waits until the nodes decide for so many partitions as is wanted, and all agree on it.
-func (f *fleet) awaitLoad(want func(load []int) bool, otherwise string) {
+func (f *testCluster) awaitLoad(want func(load []int) bool, otherwise string) {
 	f.t.Helper()
 	var load []int
 	for begin := time.Now(); time.Since(begin) < time.Minute; <-time.After(20 * time.Millisecond) {
 		load = make([]int, len(f.nodes))
 		for i, c := range f.nodes {
-			for _, seat := range c.partitions {
-				if seat.here.Load() != nil {
+			for _, handle := range c.partitions {
+				if handle.local.Load() != nil {
 					load[i]++
 				}
 			}

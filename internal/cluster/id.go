@@ -8,18 +8,18 @@ const idRow = "cluster"
 
 // ID returns the cluster id, 32 hexadecimal digits that are the same on all nodes.
 func (c *Cluster) ID() string {
-	if c.nodes != nil {
-		c.nodes.mu.RLock()
-		defer c.nodes.mu.RUnlock()
-		if c.nodes.cluster != "" {
-			return c.nodes.cluster
+	if c.raft != nil {
+		c.raft.mu.RLock()
+		defer c.raft.mu.RUnlock()
+		if c.raft.cluster != "" {
+			return c.raft.cluster
 		}
 	}
 	return c.id
 }
 
 // proposeClusterID stores the cluster id if it is not set yet. Only the Raft leader calls it.
-func (n *nodes) identify() {
+func (n *raftNode) proposeClusterID() {
 	n.mu.RLock()
 	known := n.cluster != ""
 	n.mu.RUnlock()
@@ -31,8 +31,8 @@ func (n *nodes) identify() {
 
 // Traceparent returns the W3C trace context that links a worker's spans to a job, or "" if tracing is disabled.
 func (c *Cluster) Traceparent(root, job int64) string {
-	if c.o.Traces == nil {
+	if c.opts.Traces == nil {
 		return ""
 	}
-	return c.o.Traces.Traceparent(c.ID(), root, job)
+	return c.opts.Traces.Traceparent(c.ID(), root, job)
 }

@@ -10,7 +10,7 @@ func TestAllNodesSayTheSameID(t *testing.T) {
 	if err := one.Close(); err != nil {
 		t.Fatal(err)
 	}
-	f := newFleet(t, 0, 1)
+	f := newTestCluster(t, 0, 1)
 	f.add(3)
 	f.dirs[0] = dir
 	f.startAll()

@@ -15,24 +15,24 @@ import (
 
 // jobPoller activates jobs across all partitions and implements long polling.
 type jobPoller struct {
-	partitions []*seat
+	partitions []*partitionHandle
 	access     func(identity.Principal) *identity.Access // returns a caller's current permissions
 	stopping   <-chan struct{}                           // closed at shutdown to end all long polls
 	logger     *slog.Logger
-	polls      polls
+	polls      pollRegistry
 	next       atomic.Uint32 // round-robin counter for the first partition to try
 }
 
 // overloadRetryTime limits how long a long poll retries backpressure rejections.
-const crowded = 3 * time.Second
+const overloadRetryTime = 3 * time.Second
 
 // claimPolls returns the oldest parked poll of each queue, so that a partition can activate jobs in the batch that
 // creates them.
-func (jp *jobPoller) takers(work []engine.JobQueue) (all []partition.Taker) {
-	for _, it := range jp.polls.take(work) {
-		all = append(all, partition.Taker{Caller: engine.Caller{Principal: it.who, Access: jp.access(it.who)}, Jobs: it.cmd, Reply: func(v any, err error) {
+func (jp *jobPoller) claimPolls(work []engine.JobQueue) (all []partition.JobPoll) {
+	for _, waiter := range jp.polls.claim(work) {
+		all = append(all, partition.JobPoll{Caller: engine.Caller{Principal: waiter.principal, Access: jp.access(waiter.principal)}, Jobs: waiter.cmd, Reply: func(v any, err error) {
 			jobs, _ := v.(*engine.Activated)
-			it.given <- given{jobs, err}
+			waiter.result <- pollResult{jobs, err}
 		}})
 	}
 	return all
@@ -51,14 +51,14 @@ func (jp *jobPoller) activateJobs(ctx context.Context, caller engine.Caller, cmd
 
 // returnJobs releases activated jobs. If that fails, they become available when they time out.
 func (jp *jobPoller) returnJobs(jobs []engine.ActivatedJob) {
-	of := map[int32][]engine.ActivatedJob{}
+	byPartition := map[int32][]engine.ActivatedJob{}
 	for _, j := range jobs {
 		n := engine.PartitionOf(j.Key)
-		of[n] = append(of[n], j)
+		byPartition[n] = append(byPartition[n], j)
 	}
-	for n, some := range of {
-		if err := jp.partitions[n-1].Send(&engine.ReturnJobs{Jobs: some}, func(any, error) {}); err != nil {
-			jp.logger.Debug("cannot release the jobs of a disconnected worker; they stay locked until they time out", "partition", n, "jobs", len(some), "error", err)
+	for n, group := range byPartition {
+		if err := jp.partitions[n-1].Send(&engine.ReturnJobs{Jobs: group}, func(any, error) {}); err != nil {
+			jp.logger.Debug("cannot release the jobs of a disconnected worker; they stay locked until they time out", "partition", n, "jobs", len(group), "error", err)
 		}
 	}
 }
@@ -69,56 +69,56 @@ func (jp *jobPoller) awaitJobs(ctx context.Context, caller engine.Caller, cmd *e
 		return jp.activateNow(ctx, caller, cmd)
 	}
 	began := time.Now()
-	var wants []engine.JobQueue
+	var queues []engine.JobQueue
 	for _, t := range cmd.Tenants {
-		wants = append(wants, engine.JobQueue{Tenant: t, Type: cmd.Type})
+		queues = append(queues, engine.JobQueue{Tenant: t, Type: cmd.Type})
 	}
-	over := time.NewTimer(time.Duration(cmd.Wait) * time.Millisecond)
-	defer over.Stop()
+	timeout := time.NewTimer(time.Duration(cmd.Wait) * time.Millisecond)
+	defer timeout.Stop()
 	for {
-		it := jp.polls.enter(wants)
-		if it == nil {
+		waiter := jp.polls.register(queues)
+		if waiter == nil {
 			return jp.activateNow(ctx, caller, cmd)
 		}
-		if !jp.polls.idle(wants) {
-			out, err := jp.activateSoon(ctx, caller, cmd, wants, began)
+		if !jp.polls.isKnownEmpty(queues) {
+			out, err := jp.activateWithRetry(ctx, caller, cmd, queues, began)
 			if err != nil || len(out.Jobs) > 0 {
-				jp.polls.leave(it)
+				jp.polls.unregister(waiter)
 				return out, err
 			}
 			if caller.Access == nil { // a restricted caller may not see all jobs
-				jp.polls.nothing(it)
+				jp.polls.markEmpty(waiter)
 			}
 		}
-		jp.polls.rest(it, caller.Principal, cmd)
+		jp.polls.park(waiter, caller.Principal, cmd)
 		select {
-		case a := <-it.given:
+		case a := <-waiter.result:
 			if a.err == nil && len(a.jobs.Jobs) > 0 {
 				return a.jobs, nil
 			} // no permitted jobs, or the partition moved: retry
-		case <-it.woken:
+		case <-waiter.woken:
 			caller.Access = jp.access(caller.Principal) // permissions may have changed
 			out, err := jp.activateNow(ctx, caller, cmd)
 			if err != nil || caller.Access != nil {
-				jp.polls.passOn(it) // other callers may be able to activate the jobs
+				jp.polls.forwardWakeup(waiter) // other callers may be able to activate the jobs
 			}
 			if err != nil || len(out.Jobs) > 0 {
 				return out, err
 			}
-		case <-over.C:
-			return jp.endWait(it), nil
+		case <-timeout.C:
+			return jp.endWait(waiter), nil
 		case <-ctx.Done():
-			return jp.endWait(it), nil
+			return jp.endWait(waiter), nil
 		case <-jp.stopping:
-			return jp.endWait(it), nil
+			return jp.endWait(waiter), nil
 		}
 	}
 }
 
 // endWait unregisters a poll and returns any jobs that a partition was already activating for it.
-func (jp *jobPoller) endWait(it *poll) *engine.Activated {
-	if jp.polls.leave(it) {
-		if a := <-it.given; a.err == nil {
+func (jp *jobPoller) endWait(waiter *poll) *engine.Activated {
+	if jp.polls.unregister(waiter) {
+		if a := <-waiter.result; a.err == nil {
 			return a.jobs
 		}
 	}
@@ -126,16 +126,16 @@ func (jp *jobPoller) endWait(it *poll) *engine.Activated {
 }
 
 // activateWithRetry retries activateNow under backpressure, so that a burst of long polls is not rejected.
-func (jp *jobPoller) activateSoon(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs, wants []engine.JobQueue, began time.Time) (*engine.Activated, error) {
+func (jp *jobPoller) activateWithRetry(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs, queues []engine.JobQueue, began time.Time) (*engine.Activated, error) {
 	for {
 		out, err := jp.activateNow(ctx, caller, cmd)
-		var refused *engine.Rejection
-		if !errors.As(err, &refused) || refused.Code != engine.ResourceExhausted && refused.Code != engine.DeadlineExceeded || time.Since(began) > min(time.Duration(cmd.Wait)*time.Millisecond, crowded) {
+		var rejection *engine.Rejection
+		if !errors.As(err, &rejection) || rejection.Code != engine.ResourceExhausted && rejection.Code != engine.DeadlineExceeded || time.Since(began) > min(time.Duration(cmd.Wait)*time.Millisecond, overloadRetryTime) {
 			return out, err
 		}
 		select {
 		case <-time.After(time.Duration(50+rand.IntN(200)) * time.Millisecond):
-			if jp.polls.idle(wants) { // another poll found no jobs
+			if jp.polls.isKnownEmpty(queues) { // another poll found no jobs
 				return &engine.Activated{}, nil
 			}
 		case <-ctx.Done():
@@ -155,7 +155,7 @@ func (jp *jobPoller) activateNow(ctx context.Context, caller engine.Caller, cmd 
 	first := int(jp.next.Add(1))
 	for i := range jp.partitions {
 		p := jp.partitions[(first+i)%len(jp.partitions)]
-		v, err := look(ctx, caller, p, cmd, cmd.Max-len(out.Jobs))
+		v, err := activateOnPartition(ctx, caller, p, cmd, cmd.Max-len(out.Jobs))
 		if err != nil {
 			if len(out.Jobs) > 0 {
 				break // activated jobs must reach the worker
@@ -172,9 +172,9 @@ func (jp *jobPoller) activateNow(ctx context.Context, caller engine.Caller, cmd 
 }
 
 // activateOnPartition scans a partition page by page until it finds jobs or reaches the end.
-func look(ctx context.Context, caller engine.Caller, p *seat, cmd *engine.ActivateJobs, most int) (any, error) {
+func activateOnPartition(ctx context.Context, caller engine.Caller, p *partitionHandle, cmd *engine.ActivateJobs, limit int) (any, error) {
 	part := *cmd
-	part.Max = most
+	part.Max = limit
 	for {
 		v, err := p.Do(ctx, caller, &part)
 		if err != nil {

@@ -15,16 +15,16 @@ const levelRow = "level"
 
 // Level returns the feature level that all nodes support.
 func (c *Cluster) Level() int32 {
-	if c.nodes == nil {
+	if c.raft == nil {
 		return level
 	}
-	c.nodes.mu.RLock()
-	defer c.nodes.mu.RUnlock()
-	return c.nodes.level
+	c.raft.mu.RLock()
+	defer c.raft.mu.RUnlock()
+	return c.raft.level
 }
 
 // checkLevel returns an error if this build is too old for the cluster's feature level.
-func (n *nodes) checkLevel() error {
+func (n *raftNode) checkLevel() error {
 	if now := n.c.Level(); now > level {
 		return fmt.Errorf("the cluster uses feature level %d, but this version supports only up to %d: upgrade this node", now, level)
 	}
@@ -32,9 +32,9 @@ func (n *nodes) checkLevel() error {
 }
 
 // raiseLevel proposes a higher feature level once all nodes support it. Only the Raft leader calls it.
-func (n *nodes) raise() {
+func (n *raftNode) raiseLevel() {
 	least := int32(level)
-	for _, node := range n.all() {
+	for _, node := range n.sortedNodes() {
 		least = min(least, node.Level)
 	}
 	if least > n.c.Level() {
@@ -44,7 +44,7 @@ func (n *nodes) raise() {
 }
 
 // readLevel returns the stored feature level.
-func (n *nodes) readLevel() (now int32, err error) {
+func (n *raftNode) readLevel() (now int32, err error) {
 	err = n.c.journal.Rows(levelRow, func(_ string, value []byte) {
 		if l, err := strconv.ParseInt(string(value), 10, 32); err == nil {
 			now = int32(l)

@@ -12,22 +12,22 @@ import (
 
 // TestAnOlderProgramStaysOutOfANewerCluster has nodes that write in a form which this program does not know.
 func TestAnOlderProgramStaysOutOfANewerCluster(t *testing.T) {
-	f := newFleet(t, 1, 1)
+	f := newTestCluster(t, 1, 1)
 	for f.nodes[0].Level() < level {
-		if err := f.nodes[0].Visible(t.Context()); err != nil {
+		if err := f.nodes[0].WaitVisible(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 	}
 	newer := journal.Proposal{Kind: journal.KindRow, Name: levelRow, Payload: []byte("2")}
 	for f.nodes[0].Level() != 2 {
-		_ = f.nodes[0].nodes.Propose(newer.Encode())
-		if err := f.nodes[0].Visible(t.Context()); err != nil {
+		_ = f.nodes[0].raft.Propose(newer.Encode())
+		if err := f.nodes[0].WaitVisible(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 	}
 	f.stop(0)
-	c, err := Open(Options{Dir: f.dirs[0], Partitions: 1, Logger: slog.New(slog.DiscardHandler), Several: &Several{Nodes: f.addresses, Self: f.addresses[0],
-		Patience: 300 * time.Millisecond, Listen: func() (net.Listener, error) { return net.Listen("tcp", f.addresses[0]) }}})
+	c, err := Open(Options{Dir: f.dirs[0], Partitions: 1, Logger: slog.New(slog.DiscardHandler), Replication: &ReplicationOptions{Nodes: f.addresses, Self: f.addresses[0],
+		FailureTimeout: 300 * time.Millisecond, Listen: func() (net.Listener, error) { return net.Listen("tcp", f.addresses[0]) }}})
 	if err == nil {
 		_ = c.Close()
 	}

@@ -8,10 +8,10 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-var errTooFew = errors.New("too few nodes are reachable for a quorum: start the stopped nodes or repair the network")
+var errNoQuorum = errors.New("too few nodes are reachable for a quorum: start the stopped nodes or repair the network")
 
 // checkQuorum returns a rejection if this node has failed or the cluster has no quorum.
-func (n *nodes) Majority() error {
+func (n *raftNode) checkQuorum() error {
 	if err := n.Err(); errors.Is(err, ErrReopen) {
 		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node is installing a snapshot; the command was not executed. Send it again."}
 	} else if errors.Is(err, ErrRemoved) {
@@ -27,40 +27,40 @@ func (n *nodes) Majority() error {
 }
 
 // ReplicationHealth returns the problem that prevents replication, if any, and whether it requires a restart.
-func (c *Cluster) Connected() (problem error, restart bool) {
-	if c.nodes == nil {
+func (c *Cluster) ReplicationHealth() (problem error, restart bool) {
+	if c.raft == nil {
 		return nil, false
 	}
-	switch err := c.nodes.Err(); {
+	switch err := c.raft.Err(); {
 	case err != nil:
 		return err, !errors.Is(err, ErrReopen) && !errors.Is(err, ErrRemoved)
-	case c.nodes.Majority() != nil:
-		return errTooFew, false
-	case c.nodes.misplaced.Load():
-		return errMisplaced, false
+	case c.raft.checkQuorum() != nil:
+		return errNoQuorum, false
+	case c.raft.addressConflict.Load():
+		return errAddressConflict, false
 	}
 	return nil, false
 }
 
 // logQuorumChange logs the loss or recovery of the quorum.
-func (n *nodes) sayWhetherLost(ctx context.Context, lost bool) {
-	if lost == n.lost || n.removed.Load() {
+func (n *raftNode) logQuorumChange(ctx context.Context, lost bool) {
+	if lost == n.quorumLost || n.removed.Load() {
 		return
 	}
 	if !lost {
-		n.lost = false
-		n.c.o.Logger.Info("quorum restored")
+		n.quorumLost = false
+		n.c.opts.Logger.Info("quorum restored")
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, n.o.Patience)
+	ctx, cancel := context.WithTimeout(ctx, n.opts.FailureTimeout)
 	defer cancel()
 	var silent []string
-	for _, other := range n.reach(ctx) {
+	for _, other := range n.probePeers(ctx) {
 		if other.Silent {
 			silent = append(silent, n.address(other.Node))
 		}
 	}
-	if n.lost = !n.c.background.IsStopping(); n.lost { // expected during shutdown
-		n.c.o.Logger.Warn("quorum lost; data is safe and processing resumes when more nodes are reachable", "unreachable", strings.Join(silent, ", "))
+	if n.quorumLost = !n.c.background.IsStopping(); n.quorumLost { // expected during shutdown
+		n.c.opts.Logger.Warn("quorum lost; data is safe and processing resumes when more nodes are reachable", "unreachable", strings.Join(silent, ", "))
 	}
 }

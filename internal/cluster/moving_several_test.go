@@ -13,19 +13,19 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
-// heardLog is a log that is read while others write into it.
-type heardLog struct {
+// logBuffer is a log that is read while others write into it.
+type logBuffer struct {
 	mu   sync.Mutex
 	text bytes.Buffer
 }
 
-func (h *heardLog) Write(p []byte) (int, error) {
+func (h *logBuffer) Write(p []byte) (int, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.text.Write(p)
 }
 
-func (h *heardLog) String() string {
+func (h *logBuffer) String() string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.text.String()
@@ -34,8 +34,8 @@ func (h *heardLog) String() string {
 // TestPartitionsGoOnlyWhereTheyStay: the leader takes them away at once from a node whose disk is nearly full, and from one that is silent. Whoever wants to
 // move one there is told so, where it went to and fro. Without a majority nothing moves, and the log names those that are missed.
 func TestPartitionsGoOnlyWhereTheyStay(t *testing.T) {
-	f, said, full := newFleet(t, 0, 3), &heardLog{}, atomic.Bool{}
-	f.log = slog.NewTextHandler(said, nil)
+	f, logged, full := newTestCluster(t, 0, 3), &logBuffer{}, atomic.Bool{}
+	f.log = slog.NewTextHandler(logged, nil)
 	f.add(3)
 	for i := range f.nodes {
 		f.space = append(f.space, func() (disk.Space, error) {
@@ -49,28 +49,28 @@ func TestPartitionsGoOnlyWhereTheyStay(t *testing.T) {
 	f.awaitLoad(func(load []int) bool { return load[0] == 1 && load[1] == 1 && load[2] == 1 }, "the partitions are not spread")
 	full.Store(true)
 	f.awaitLoad(func(load []int) bool { return load[1] == 0 }, "a node whose disk is nearly full decides for partitions")
-	refused := func(node int32, why string) {
+	rejection := func(node int32, reason string) {
 		t.Helper()
-		if err := f.nodes[0].Move(t.Context(), 1, node); err == nil || !strings.Contains(err.Error(), why) {
-			t.Errorf("moving a partition to node %d says %v, expected %q", node, err, why)
+		if err := f.nodes[0].MovePartition(t.Context(), 1, node); err == nil || !strings.Contains(err.Error(), reason) {
+			t.Errorf("moving a partition to node %d says %v, expected %q", node, err, reason)
 		}
 	}
-	refused(1, "disk is nearly full")
+	rejection(1, "disk is nearly full")
 	f.stop(1)
-	refused(1, "silent")
+	rejection(1, "silent")
 	f.stop(2)
-	for !strings.Contains(said.String(), "Too few nodes reach each other") {
+	for !strings.Contains(logged.String(), "Too few nodes reach each other") {
 		select {
 		case <-time.After(10 * time.Millisecond):
 		case <-t.Context().Done():
 			t.Fatal("the log does not say that there is no majority")
 		}
 	}
-	refused(1, "too few nodes")
-	if err := f.nodes[0].Dismiss(t.Context(), 2); !errors.Is(err, errTooFew) {
+	rejection(1, "too few nodes")
+	if err := f.nodes[0].RemoveNode(t.Context(), 2); !errors.Is(err, errNoQuorum) {
 		t.Errorf("removing a node without a majority says %v", err)
 	}
-	if missed := f.addresses[1] + ", " + f.addresses[2]; !strings.Contains(said.String(), missed) {
-		t.Errorf("the log does not name %s:\n%s", missed, said)
+	if missed := f.addresses[1] + ", " + f.addresses[2]; !strings.Contains(logged.String(), missed) {
+		t.Errorf("the log does not name %s:\n%s", missed, logged)
 	}
 }

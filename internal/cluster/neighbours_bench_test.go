@@ -30,24 +30,24 @@ const wide = `<bpmn:serviceTask id="a"><bpmn:extensionElements><zeebe:taskDefini
 func BenchmarkNeighbourOfAGiant(b *testing.B) {
 	for range b.N {
 		c := openIn(b, b.TempDir(), 1)
-		deployProcess(b, c, "nothing", pass)
+		deployProcess(b, c, "nothing", manualTask)
 		deployProcess(b, c, "giant", wide)
 		alone := time.Now()
-		small(b, c, "alone", func() bool { return time.Since(alone) > 5*time.Second })
+		measureSmallInstances(b, c, "alone", func() bool { return time.Since(alone) > 5*time.Second })
 		giant := start(b, c.partitions[0], "giant", `{"items":[`+strings.Repeat("1,", 49_999)+`1]}`)
-		small(b, c, "opening", func() bool { return atRest(c) })
+		measureSmallInstances(b, c, "opening", func() bool { return hasNoQueuedSteps(c) })
 		began := time.Now()
-		do(b, c, &modification.ModifyInstance{Key: giant, Activate: []modification.Activation{{ElementID: "e"}}})
+		mustExecute(b, c, &modification.ModifyInstance{Key: giant, Activate: []modification.Activation{{ElementID: "e"}}})
 		b.ReportMetric(float64(time.Since(began).Microseconds())/1000, "ms-modifying")
 		next := deployProcess(b, c, "giant", "<!-- the same -->"+wide)
 		migrated, began := make(chan any, 1), time.Now()
 		go func() {
-			migrated <- do(b, c, &migration.MigrateInstance{Key: giant, Target: next.Processes[0].Key, Mapping: []migration.Mapping{{From: "a", To: "a"}, {From: "e", To: "e"}}})
+			migrated <- mustExecute(b, c, &migration.MigrateInstance{Key: giant, Target: next.Processes[0].Key, Mapping: []migration.Mapping{{From: "a", To: "a"}, {From: "e", To: "e"}}})
 		}()
-		small(b, c, "migrating", func() bool { return len(migrated) > 0 })
+		measureSmallInstances(b, c, "migrating", func() bool { return len(migrated) > 0 })
 		b.ReportMetric(time.Since(began).Seconds(), "s-migrated")
-		do(b, c, &engine.CancelInstance{Key: giant})
-		small(b, c, "cancelling", func() bool { return atRest(c) })
+		mustExecute(b, c, &engine.CancelInstance{Key: giant})
+		measureSmallInstances(b, c, "cancelling", func() bool { return hasNoQueuedSteps(c) })
 		if err := c.Close(); err != nil {
 			b.Fatal(err)
 		}
@@ -62,24 +62,24 @@ const collecting = `<bpmn:serviceTask id="a"><bpmn:extensionElements><zeebe:task
 func BenchmarkNeighbourOfACollector(b *testing.B) {
 	for range b.N {
 		c := openIn(b, b.TempDir(), 1)
-		deployProcess(b, c, "nothing", pass)
+		deployProcess(b, c, "nothing", manualTask)
 		deployProcess(b, c, "giant", collecting)
 		start(b, c.partitions[0], "giant", `{"items":[`+strings.Repeat("1,", 49_999)+`1]}`)
-		for !atRest(c) {
+		for !hasNoQueuedSteps(c) {
 			time.Sleep(time.Millisecond)
 		}
 		var left atomic.Int32
 		left.Store(50_000)
 		go func() {
 			for left.Load() > 0 {
-				jobs := do(b, c, &engine.ActivateJobs{Type: "collect", Max: 100, Timeout: 60_000, Fetch: []string{"item"}, Tenants: []string{engine.DefaultTenant}}).(*engine.Activated).Jobs
+				jobs := mustExecute(b, c, &engine.ActivateJobs{Type: "collect", Max: 100, Timeout: 60_000, Fetch: []string{"item"}, Tenants: []string{engine.DefaultTenant}}).(*engine.Activated).Jobs
 				for _, j := range jobs {
-					do(b, c, &engine.CompleteJob{Key: j.Key, Variables: []byte("{}")})
+					mustExecute(b, c, &engine.CompleteJob{Key: j.Key, Variables: []byte("{}")})
 				}
 				left.Add(-int32(len(jobs)))
 			}
 		}()
-		small(b, c, "collecting", func() bool { return left.Load() <= 0 && atRest(c) })
+		measureSmallInstances(b, c, "collecting", func() bool { return left.Load() <= 0 && hasNoQueuedSteps(c) })
 		if err := c.Close(); err != nil {
 			b.Fatal(err)
 		}
@@ -92,21 +92,21 @@ const costly = `<bpmn:scriptTask id="a"><bpmn:extensionElements><zeebe:script ex
 func BenchmarkNeighbourOfCostlySteps(b *testing.B) {
 	for range b.N {
 		c := openIn(b, b.TempDir(), 1)
-		deployProcess(b, c, "nothing", pass)
+		deployProcess(b, c, "nothing", manualTask)
 		deployProcess(b, c, "costly", costly)
 		began := time.Now()
-		do(b, c, &engine.CreateInstance{ProcessID: "costly", Version: -1, Variables: []byte("{}"), Await: true})
+		mustExecute(b, c, &engine.CreateInstance{ProcessID: "costly", Version: -1, Variables: []byte("{}"), Await: true})
 		b.ReportMetric(float64(time.Since(began).Milliseconds()), "ms-one-costly")
 		var all sync.WaitGroup
 		var left atomic.Int32
 		for range 60 {
 			left.Add(1)
 			all.Go(func() {
-				do(b, c, &engine.CreateInstance{ProcessID: "costly", Version: -1, Variables: []byte("{}"), Await: true})
+				mustExecute(b, c, &engine.CreateInstance{ProcessID: "costly", Version: -1, Variables: []byte("{}"), Await: true})
 				left.Add(-1)
 			})
 		}
-		small(b, c, "small", func() bool { return left.Load() == 0 })
+		measureSmallInstances(b, c, "small", func() bool { return left.Load() == 0 })
 		all.Wait()
 		if err := c.Close(); err != nil {
 			b.Fatal(err)
@@ -138,13 +138,13 @@ func BenchmarkNeighbourOfManyJoins(b *testing.B) {
 	}
 	for range b.N {
 		c := openIn(b, b.TempDir(), 1)
-		deployProcess(b, c, "nothing", pass)
+		deployProcess(b, c, "nothing", manualTask)
 		deployProcess(b, c, "joins", m.String())
 		alone := time.Now()
-		small(b, c, "alone", func() bool { return time.Since(alone) > 5*time.Second })
+		measureSmallInstances(b, c, "alone", func() bool { return time.Since(alone) > 5*time.Second })
 		began := time.Now()
 		start(b, c.partitions[0], "joins", "{}")
-		small(b, c, "joining", func() bool { return atRest(c) })
+		measureSmallInstances(b, c, "joining", func() bool { return hasNoQueuedSteps(c) })
 		b.ReportMetric(time.Since(began).Seconds(), "s-joins")
 		if err := c.Close(); err != nil {
 			b.Fatal(err)
@@ -152,12 +152,12 @@ func BenchmarkNeighbourOfManyJoins(b *testing.B) {
 	}
 }
 
-// small runs small instances one after the other until done says so, and reports the longest time of one, and that which one in a hundred takes.
-func small(b *testing.B, c *Cluster, when string, done func() bool) {
+// measureSmallInstances runs small instances one after the other until done says so, and reports the longest time of one, and that which one in a hundred takes.
+func measureSmallInstances(b *testing.B, c *Cluster, when string, done func() bool) {
 	var took []float64
 	for !done() {
 		began := time.Now()
-		if r := do(b, c, &engine.CreateInstance{ProcessID: "nothing", Version: -1, Variables: []byte("{}"), Await: true}); r == nil {
+		if r := mustExecute(b, c, &engine.CreateInstance{ProcessID: "nothing", Version: -1, Variables: []byte("{}"), Await: true}); r == nil {
 			b.Fatal("a small instance did not end")
 		}
 		took = append(took, float64(time.Since(began).Microseconds())/1000)
@@ -167,8 +167,8 @@ func small(b *testing.B, c *Cluster, when string, done func() bool) {
 	b.ReportMetric(took[len(took)*99/100], "p99-ms-"+when)
 }
 
-// atRest tells that no instance waits for a turn.
-func atRest(c *Cluster) bool {
+// hasNoQueuedSteps tells that no instance waits for a turn.
+func hasNoQueuedSteps(c *Cluster) bool {
 	waits := false
 	if err := c.journal.View(1, func(tx *state.Tx) { _, _, waits = tx.Queues.NextTicket(0, math.MaxInt64) }); err != nil {
 		panic(fmt.Sprint("the state cannot be read: ", err))
@@ -199,7 +199,7 @@ func BenchmarkOneTaskBesideMany(b *testing.B) {
 
 func makeMany(b *testing.B, c *Cluster, many int) {
 	deploy(b, c, "testdata/one-task.bpmn")
-	deployProcess(b, c, "nothing", pass)
+	deployProcess(b, c, "nothing", manualTask)
 	deployProcess(b, c, "waits", `<bpmn:serviceTask id="a"><bpmn:extensionElements><zeebe:taskDefinition type="never"/></bpmn:extensionElements></bpmn:serviceTask>`+toEnd)
 	under := make(chan struct{}, 256) // in the lane that refuses nobody
 	for range many {
@@ -220,7 +220,7 @@ func makeMany(b *testing.B, c *Cluster, many int) {
 	for range cap(under) {
 		under <- struct{}{}
 	}
-	if err := c.Visible(context.Background()); err != nil {
+	if err := c.WaitVisible(context.Background()); err != nil {
 		b.Fatal(err)
 	}
 }

@@ -20,43 +20,43 @@ const (
 <bpmn:definitions xmlns:bpmn="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" id="d" targetNamespace="t">
 <bpmn:message id="m" name="hit"><bpmn:extensionElements><zeebe:subscription correlationKey="=k"/></bpmn:extensionElements></bpmn:message>
 <bpmn:process id="%s" isExecutable="true"><bpmn:startEvent id="s"/><bpmn:sequenceFlow id="f1" sourceRef="s" targetRef="a"/>`
-	foot  = `<bpmn:endEvent id="e"/></bpmn:process></bpmn:definitions>`
-	toEnd = `<bpmn:sequenceFlow id="f2" sourceRef="a" targetRef="e"/>`
-	round = `<bpmn:callActivity id="a"><bpmn:extensionElements><zeebe:calledElement processId="nothing"/></bpmn:extensionElements></bpmn:callActivity>
+	foot        = `<bpmn:endEvent id="e"/></bpmn:process></bpmn:definitions>`
+	toEnd       = `<bpmn:sequenceFlow id="f2" sourceRef="a" targetRef="e"/>`
+	endlessLoop = `<bpmn:callActivity id="a"><bpmn:extensionElements><zeebe:calledElement processId="nothing"/></bpmn:extensionElements></bpmn:callActivity>
 <bpmn:sequenceFlow id="f2" sourceRef="a" targetRef="g"/><bpmn:exclusiveGateway id="g" default="back"/><bpmn:sequenceFlow id="back" sourceRef="g" targetRef="a"/>
 <bpmn:sequenceFlow id="out" sourceRef="g" targetRef="e"><bpmn:conditionExpression xsi:type="bpmn:tFormalExpression">=false</bpmn:conditionExpression></bpmn:sequenceFlow>`
-	pass    = `<bpmn:manualTask id="a"/>` + toEnd
-	timer   = `<bpmn:intermediateCatchEvent id="a"><bpmn:timerEventDefinition><bpmn:timeDuration>PT1H</bpmn:timeDuration></bpmn:timerEventDefinition></bpmn:intermediateCatchEvent>` + toEnd
-	message = `<bpmn:intermediateCatchEvent id="a"><bpmn:messageEventDefinition messageRef="m"/></bpmn:intermediateCatchEvent>` + toEnd
-	decides = `<bpmn:businessRuleTask id="a"><bpmn:extensionElements><zeebe:calledDecision decisionId="rate" resultVariable="r"/></bpmn:extensionElements></bpmn:businessRuleTask>` + toEnd
+	manualTask   = `<bpmn:manualTask id="a"/>` + toEnd
+	timer        = `<bpmn:intermediateCatchEvent id="a"><bpmn:timerEventDefinition><bpmn:timeDuration>PT1H</bpmn:timeDuration></bpmn:timerEventDefinition></bpmn:intermediateCatchEvent>` + toEnd
+	message      = `<bpmn:intermediateCatchEvent id="a"><bpmn:messageEventDefinition messageRef="m"/></bpmn:intermediateCatchEvent>` + toEnd
+	decisionTask = `<bpmn:businessRuleTask id="a"><bpmn:extensionElements><zeebe:calledDecision decisionId="rate" resultVariable="r"/></bpmn:extensionElements></bpmn:businessRuleTask>` + toEnd
 )
 
 // deployProcess deploys a process with a body between its start and its end.
 func deployProcess(t testing.TB, c *Cluster, id, body string) *deployment.Deployed {
 	t.Helper()
-	cmd, refused := deployment.Prepare("", []*deployment.File{{Name: id + ".bpmn", Content: []byte(fmt.Sprintf(head, id) + body + foot)}})
-	if refused != nil {
-		t.Fatal(refused)
+	cmd, rejection := deployment.Prepare("", []*deployment.File{{Name: id + ".bpmn", Content: []byte(fmt.Sprintf(head, id) + body + foot)}})
+	if rejection != nil {
+		t.Fatal(rejection)
 	}
-	return do(t, c, cmd).(*deployment.Deployed)
+	return mustExecute(t, c, cmd).(*deployment.Deployed)
 }
 
-func start(t testing.TB, p *seat, process, vars string) int64 {
+func start(t testing.TB, p *partitionHandle, process, vars string) int64 {
 	t.Helper()
-	return on(t, p, &engine.CreateInstance{ProcessID: process, Version: -1, Variables: []byte(vars)}).(*engine.Created).Key
+	return mustExecuteOn(t, p, &engine.CreateInstance{ProcessID: process, Version: -1, Variables: []byte(vars)}).(*engine.Created).Key
 }
 
-// oneWorks runs a one-task instance from its start to its end.
-func oneWorks(t testing.TB, c *Cluster, when string) {
+// runOneTaskInstance runs a one-task instance from its start to its end.
+func runOneTaskInstance(t testing.TB, c *Cluster, when string) {
 	t.Helper()
 	create(t, c, "one-task")
-	if n := work(t, c, 1, 20*time.Second); n != 1 {
+	if n := completeJobs(t, c, 1, 20*time.Second); n != 1 {
 		t.Fatalf("%s: no worker gets the job of an innocent instance", when)
 	}
 }
 
-// damage removes definitions behind the engine's back. It stands for any defect of ours: what touches their instances panics.
-func damage(t *testing.T, dir string, definitions map[int32]int64) {
+// corruptDefinitions removes definitions behind the engine's back. It stands for any defect of ours: what touches their instances panics.
+func corruptDefinitions(t *testing.T, dir string, definitions map[int32]int64) {
 	t.Helper()
 	j, err := journal.Open(journal.Options{Dir: filepath.Join(dir, "journal")})
 	if err != nil {
@@ -86,20 +86,20 @@ func TestAnInstanceThatGoesRoundHoldsUpNobody(t *testing.T) {
 	dir := t.TempDir()
 	c := openIn(t, dir, 1)
 	deploy(t, c, "testdata/one-task.bpmn")
-	deployProcess(t, c, "nothing", pass)
-	deployProcess(t, c, "round", round)
+	deployProcess(t, c, "nothing", manualTask)
+	deployProcess(t, c, "round", endlessLoop)
 	bad, other := start(t, c.partitions[0], "round", "{}"), start(t, c.partitions[0], "round", "{}")
-	oneWorks(t, c, "beside two that go round")
-	do(t, c, &engine.CancelInstance{Key: bad})
-	oneWorks(t, c, "when one was cancelled")
+	runOneTaskInstance(t, c, "beside two that go round")
+	mustExecute(t, c, &engine.CancelInstance{Key: bad})
+	runOneTaskInstance(t, c, "when one was cancelled")
 	if err := c.Close(); err != nil {
 		t.Fatal(err)
 	}
 	c = openIn(t, dir, 1)
 	defer c.Close()
-	oneWorks(t, c, "after a restart")
-	do(t, c, &engine.CancelInstance{Key: other})
-	settle(t, c, "TERMINATED")
+	runOneTaskInstance(t, c, "after a restart")
+	mustExecute(t, c, &engine.CancelInstance{Key: other})
+	countWhenIdle(t, c, "TERMINATED")
 	c.journal.View(1, func(tx *state.Tx) {
 		if tx.Instance(bad) != nil || tx.Instance(other) != nil {
 			t.Error("an instance that went round lives on after it was cancelled")
@@ -118,11 +118,11 @@ func TestAPanicAtATimerStopsOneInstance(t *testing.T) {
 	if err := c.Close(); err != nil {
 		t.Fatal(err)
 	}
-	damage(t, dir, map[int32]int64{1: bad.Processes[0].Key})
+	corruptDefinitions(t, dir, map[int32]int64{1: bad.Processes[0].Key})
 	c = openIn(t, dir, 1)
 	defer c.Close()
-	do(t, c, &engine.PinClock{At: time.Now().Add(2 * time.Hour).UnixMilli()})
-	if n := settle(t, c, "COMPLETED"); n != 1 {
+	mustExecute(t, c, &engine.PinClock{At: time.Now().Add(2 * time.Hour).UnixMilli()})
+	if n := countWhenIdle(t, c, "COMPLETED"); n != 1 {
 		t.Errorf("%d instances completed when their time came, want the good one", n)
 	}
 	if err := c.Err(); err != nil {
@@ -143,19 +143,19 @@ func TestAPanicAtALetterCutsNoChannel(t *testing.T) {
 		key += "a"
 	}
 	start(t, c.partitions[1], "other", `{"k":"`+key+`"}`)
-	if _, err := c.Settle(t.Context()); err != nil {
+	if _, err := c.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if err := c.Close(); err != nil {
 		t.Fatal(err)
 	}
-	damage(t, dir, map[int32]int64{2: d.Processes[0].Key})
+	corruptDefinitions(t, dir, map[int32]int64{2: d.Processes[0].Key})
 	for _, when := range []string{"at once", "after a restart"} {
 		c = openIn(t, dir, 2)
-		do(t, c, &engine.PublishMessage{Name: "hit", CorrelationKey: key})
-		do(t, c, &engine.BroadcastSignal{Name: "anything"}) // answered by both partitions
-		deployProcess(t, c, "next", pass)
-		if _, err := c.Settle(t.Context()); err != nil {
+		mustExecute(t, c, &engine.PublishMessage{Name: "hit", CorrelationKey: key})
+		mustExecute(t, c, &engine.BroadcastSignal{Name: "anything"}) // answered by both partitions
+		deployProcess(t, c, "next", manualTask)
+		if _, err := c.WaitIdle(t.Context()); err != nil {
 			t.Fatalf("%s: %v", when, err)
 		}
 		if err := c.Close(); err != nil {
@@ -169,12 +169,12 @@ func TestAStoppedInstanceStopsNoOther(t *testing.T) {
 	dir := t.TempDir()
 	c := openIn(t, dir, 1)
 	deploy(t, c, "testdata/one-task.bpmn")
-	rates, refused := deployment.Prepare("", []*deployment.File{{Name: "rate.dmn", Content: []byte(rateDecision)}})
-	if refused != nil {
-		t.Fatal(refused)
+	rates, rejection := deployment.Prepare("", []*deployment.File{{Name: "rate.dmn", Content: []byte(rateDecision)}})
+	if rejection != nil {
+		t.Fatal(rejection)
 	}
-	decision := do(t, c, rates).(*deployment.Deployed).Decisions[0].Key
-	deployProcess(t, c, "decides", decides)
+	decision := mustExecute(t, c, rates).(*deployment.Deployed).Decisions[0].Key
+	deployProcess(t, c, "decides", decisionTask)
 	if err := c.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -201,17 +201,17 @@ func TestAStoppedInstanceStopsNoOther(t *testing.T) {
 	defer c.Close()
 	bad := start(t, c.partitions[0], "decides", "{}")
 	for i := range 5 {
-		oneWorks(t, c, fmt.Sprintf("instance %d after one that fails", i+1))
+		runOneTaskInstance(t, c, fmt.Sprintf("instance %d after one that fails", i+1))
 	}
-	if _, err := c.Settle(context.Background()); err != nil {
+	if _, err := c.WaitIdle(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	_, err = c.partitions[0].Do(t.Context(), engine.Caller{}, &engine.SetVariables{Scope: bad, Variables: []byte(`{"a":1}`)})
 	if r, ok := err.(*engine.Rejection); !ok || r.Code != engine.InvalidState {
 		t.Errorf("a command on the stopped instance: %v, want INVALID_STATE", err)
 	}
-	do(t, c, &engine.CancelInstance{Key: bad})
-	if n := settle(t, c, "TERMINATED"); n != 1 {
+	mustExecute(t, c, &engine.CancelInstance{Key: bad})
+	if n := countWhenIdle(t, c, "TERMINATED"); n != 1 {
 		t.Errorf("%d instances are terminated, want the one that failed", n)
 	}
 }

@@ -29,14 +29,14 @@ import (
 )
 
 // ReplicationOptions configures a node of a multi-node cluster.
-type Several struct {
-	Nodes    []string                     // addresses of the initial members, including this node
-	Self     string                       // advertised address of this node
-	Listen   func() (net.Listener, error) // opens the listener for peer connections
-	Secret   []byte                       // shared secret; may be empty if all nodes are on one host
-	Patience time.Duration                // time until an unresponsive node fails over; 0 means 500 ms
-	Keep     uint64                       // log kept for lagging nodes; 0 means at least 256 MiB
-	Quit     <-chan struct{}              // optional; closing it makes Open stop waiting for peers
+type ReplicationOptions struct {
+	Nodes          []string                     // addresses of the initial members, including this node
+	Self           string                       // advertised address of this node
+	Listen         func() (net.Listener, error) // opens the listener for peer connections
+	Secret         []byte                       // shared secret; may be empty if all nodes are on one host
+	FailureTimeout time.Duration                // time until an unresponsive node fails over; 0 means 500 ms
+	RetainLogBytes uint64                       // log kept for lagging nodes; 0 means at least 256 MiB
+	Quit           <-chan struct{}              // optional; closing it makes Open stop waiting for peers
 }
 
 // Node is a member of the cluster.
@@ -64,41 +64,41 @@ const nodeRows = "node/"
 func nodeRow(id uint64) string { return fmt.Sprintf("%s%016x", nodeRows, id) }
 
 // raftNode holds the Raft log, membership and peer transport of a replicated node.
-type nodes struct {
+type raftNode struct {
 	c    *Cluster
-	o    Several
+	opts ReplicationOptions
 	id   uint64
 	peer *peer.Peer
 	log  atomic.Pointer[consensus.Consensus] // nil until Raft has started
 
-	part context.Context // canceled when replication stops
-	left context.CancelFunc
+	ctx    context.Context // canceled when replication stops
+	cancel context.CancelFunc
 
-	finding atomic.Int64 // number of commands being routed to a partition leader
-	ended   atomic.Bool  // set during shutdown once the local partitions are closed
+	routing          atomic.Int64 // number of commands being routed to a partition leader
+	partitionsClosed atomic.Bool  // set during shutdown once the local partitions are closed
 
-	mu      sync.RWMutex
-	table   map[uint64]Node
-	met     map[uint64]string // discovered addresses; each overrides table until its row changes
-	level   int32             // feature level of the cluster
-	cluster string            // cluster id
-	leaving map[uint64]uint64 // Raft term in which each node requested draining
+	mu         sync.RWMutex
+	table      map[uint64]Node
+	discovered map[uint64]string // discovered addresses; each overrides table until its row changes
+	level      int32             // feature level of the cluster
+	cluster    string            // cluster id
+	draining   map[uint64]uint64 // Raft term in which each node requested draining
 
-	removed   atomic.Bool // this node was permanently removed
-	misplaced atomic.Bool // another node responds at this node's advertised address
-	founds    bool        // this node bootstrapped the cluster
-	greeted   uint64      // last term in which this node announced itself; owned by membershipLoop
-	spared    uint64      // last term in which it reported low disk space; owned by membershipLoop
-	warned    time.Time   // last clock skew warning; owned by membershipLoop
-	lost      bool        // whether quorum loss was logged; owned by membershipLoop
-	standing  atomic.Pointer[standing]
-	since     atomic.Uint64          // Raft index at startup; 0 until caught up
-	numbering sync.Mutex             // serializes the assignment of node numbers
-	come      watermark.Mark[uint64] // last Raft index applied to the local state
-	documents *sharedDocuments
-	reopen    chan struct{} // closed when the cluster must be opened again
-	again     sync.Once
-	old       atomic.Int64 // history that ended before this Unix millisecond may be deleted
+	removed         atomic.Bool // this node was permanently removed
+	addressConflict atomic.Bool // another node responds at this node's advertised address
+	bootstrapped    bool        // this node bootstrapped the cluster
+	announcedTerm   uint64      // last term in which this node announced itself; owned by membershipLoop
+	drainedTerm     uint64      // last term in which it reported low disk space; owned by membershipLoop
+	warned          time.Time   // last clock skew warning; owned by membershipLoop
+	quorumLost      bool        // whether quorum loss was logged; owned by membershipLoop
+	state           atomic.Pointer[bootstrapState]
+	startIndex      atomic.Uint64          // Raft index at startup; 0 until caught up
+	numbering       sync.Mutex             // serializes the assignment of node numbers
+	applied         watermark.Mark[uint64] // last Raft index applied to the local state
+	documents       *replicatedDocuments
+	reopen          chan struct{} // closed when the cluster must be opened again
+	reopenOnce      sync.Once
+	retentionCutoff atomic.Int64 // history that ended before this Unix millisecond may be deleted
 }
 
 // nodeFile stores the node id in the data directory. Snapshots exclude it, so that a new node never inherits the votes
@@ -106,7 +106,7 @@ type nodes struct {
 const nodeFile = "node"
 
 // readNodeID returns the stored node id, or 0 if the directory was never replicated.
-func readNode(dir string) (uint64, error) {
+func readNodeID(dir string) (uint64, error) {
 	text, err := os.ReadFile(filepath.Join(dir, nodeFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return 0, nil
@@ -121,18 +121,18 @@ func readNode(dir string) (uint64, error) {
 	return binary.BigEndian.Uint64(id), nil
 }
 
-func newNode() uint64 {
+func newNodeID() uint64 {
 	var id [8]byte
 	_, _ = rand.Read(id[:]) // it never fails
 	return binary.BigEndian.Uint64(id[:]) | 1
 }
 
-func writeNode(dir string, id uint64) error {
-	return writeDown(dir, nodeFile, hex.EncodeToString(binary.BigEndian.AppendUint64(nil, id))+"\n")
+func writeNodeID(dir string, id uint64) error {
+	return writeFileSync(dir, nodeFile, hex.EncodeToString(binary.BigEndian.AppendUint64(nil, id))+"\n")
 }
 
 // writeFileSync writes a file and syncs it and its directory.
-func writeDown(dir, name, line string) error {
+func writeFileSync(dir, name, line string) error {
 	file, err := os.OpenFile(filepath.Join(dir, name), os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
@@ -145,7 +145,7 @@ func writeDown(dir, name, line string) error {
 }
 
 // Propose implements journal.Log.
-func (n *nodes) Propose(proposal []byte) error {
+func (n *raftNode) Propose(proposal []byte) error {
 	log := n.log.Load()
 	if log == nil {
 		return consensus.ErrNoLeader
@@ -154,14 +154,14 @@ func (n *nodes) Propose(proposal []byte) error {
 }
 
 // address returns the peer address of a node.
-func (n *nodes) address(id uint64) string {
+func (n *raftNode) address(id uint64) string {
 	n.mu.RLock()
 	defer n.mu.RUnlock()
-	return cmp.Or(n.met[id], n.table[id].Address)
+	return cmp.Or(n.discovered[id], n.table[id].Address)
 }
 
 // loadMembership reloads the members, feature level and cluster id from the journal.
-func (n *nodes) load() error {
+func (n *raftNode) loadMembership() error {
 	table := map[uint64]Node{}
 	err := n.c.journal.Rows(nodeRows, func(name string, value []byte) {
 		id, err := hex.DecodeString(strings.TrimPrefix(name, nodeRows))
@@ -177,7 +177,7 @@ func (n *nodes) load() error {
 	defer n.mu.Unlock()
 	for id, node := range table {
 		if n.table[id].Address != node.Address {
-			delete(n.met, id)
+			delete(n.discovered, id)
 		}
 	}
 	n.table, n.level, n.cluster = table, now, string(cluster)
@@ -185,14 +185,14 @@ func (n *nodes) load() error {
 }
 
 // sortedNodes returns the members ordered by number.
-func (n *nodes) all() []Node {
+func (n *raftNode) sortedNodes() []Node {
 	n.mu.RLock()
 	defer n.mu.RUnlock()
 	return slices.SortedFunc(maps.Values(n.table), func(a, b Node) int { return cmp.Compare(a.Number, b.Number) })
 }
 
 // Err returns the reason that replication stopped, or nil while it runs.
-func (n *nodes) Err() error {
+func (n *raftNode) Err() error {
 	select {
 	case <-n.reopen:
 		return ErrReopen
@@ -208,23 +208,23 @@ func (n *nodes) Err() error {
 }
 
 // ReopenRequired returns a channel that is closed when the node must be reopened; see ErrReopen.
-func (c *Cluster) Reopen() <-chan struct{} {
-	if c.nodes == nil {
+func (c *Cluster) ReopenRequired() <-chan struct{} {
+	if c.raft == nil {
 		return nil
 	}
-	return c.nodes.reopen
+	return c.raft.reopen
 }
 
 // confirmLeadership verifies with a quorum that this node still leads the partition in the given epoch, which makes
 // preceding reads linearizable.
-func (n *nodes) confirm(number int32, epoch int64) error {
-	ctx, cancel := context.WithTimeout(n.part, 10*time.Second)
+func (n *raftNode) confirmLeadership(number int32, epoch int64) error {
+	ctx, cancel := context.WithTimeout(n.ctx, 10*time.Second)
 	defer cancel()
 	index, err := n.log.Load().ReadIndex(ctx)
 	if err == nil {
-		err = n.come.Wait(ctx, index, nil)
+		err = n.applied.Wait(ctx, index, nil)
 	}
-	if n.part.Err() != nil { // the caller retries on another node
+	if n.ctx.Err() != nil { // the caller retries on another node
 		return partition.ErrStopped
 	}
 	if err != nil {

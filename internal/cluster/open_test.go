@@ -22,10 +22,10 @@ func TestOpenFailsIfIdentityDataIsUnreadable(t *testing.T) {
 	if err := b.Wait(); err != nil {
 		t.Fatal(err)
 	}
-	closed(t, c)
+	mustClose(t, c)
 	c, err := Open(Options{Dir: dir})
 	if err == nil {
-		closed(t, c)
+		mustClose(t, c)
 	}
 	if !errors.Is(err, codec.ErrCorrupt) {
 		t.Errorf("got %v, want ErrCorrupt", err)

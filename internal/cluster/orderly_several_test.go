@@ -14,7 +14,7 @@ import (
 // TestAnOrderlyStopFailsNoCommand stops and starts nodes, one after the other as an upgrade does, while clients ask the others: each command is
 // carried out once, and nobody is told that it may or may not have been.
 func TestAnOrderlyStopFailsNoCommand(t *testing.T) {
-	f := newFleet(t, 3, 3)
+	f := newTestCluster(t, 3, 3)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	created := 0
 	for i := range f.nodes {
@@ -48,5 +48,5 @@ func TestAnOrderlyStopFailsNoCommand(t *testing.T) {
 		clients.Wait()
 		created += int(done.Load())
 	}
-	f.all(created)
+	f.expectInstances(created)
 }

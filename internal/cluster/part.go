@@ -19,21 +19,21 @@ import (
 )
 
 // raftLogDir is the subdirectory of the data directory that holds the Raft log.
-const logFolder = "raft"
+const raftLogDir = "raft"
 
 // start opens the Raft log, starts the background loops and waits until the node has caught up.
-func (n *nodes) takePart() error {
+func (n *raftNode) start() error {
 	for _, s := range n.c.partitions {
-		s.turned = &partition.Turns{}
+		s.progress = &partition.StepProgress{}
 	}
-	begin, err := n.beginning()
+	begin, err := n.initialSnapshot()
 	if err != nil {
 		return err
 	}
-	if err := n.c.journal.EnableReplication(n, n.c.o.Partitions); err != nil {
+	if err := n.c.journal.EnableReplication(n, n.c.opts.Partitions); err != nil {
 		return err
 	}
-	if err := n.load(); err != nil {
+	if err := n.loadMembership(); err != nil {
 		return err
 	}
 	if err := n.checkLevel(); err != nil {
@@ -43,46 +43,46 @@ func (n *nodes) takePart() error {
 	if err != nil {
 		return err
 	}
-	n.come.Advance(mark.Index)
-	n.peer.Serve(callHold, n.documents.hold)
-	n.peer.Serve(callPiece, n.documents.give)
-	log, err := consensus.Open(consensus.Options{Node: n.id, Dir: filepath.Join(n.c.o.Dir, logFolder), FS: n.c.o.FS, Logger: n.c.o.Logger, Name: n.address,
-		Transport: n.peer, Patience: n.o.Patience, Keep: n.o.Keep, Begin: begin, Machine: machine{n}})
+	n.applied.Advance(mark.Index)
+	n.peer.Serve(callReplicate, n.documents.handleReplicate)
+	n.peer.Serve(callChunk, n.documents.handleChunk)
+	log, err := consensus.Open(consensus.Options{Node: n.id, Dir: filepath.Join(n.c.opts.Dir, raftLogDir), FS: n.c.opts.FS, Logger: n.c.opts.Logger, Name: n.address,
+		Transport: n.peer, Patience: n.opts.FailureTimeout, Keep: n.opts.RetainLogBytes, Begin: begin, Machine: stateMachine{n}})
 	if err != nil {
 		return err
 	}
 	n.log.Store(log)
-	if err := os.Remove(filepath.Join(n.c.o.Dir, beginFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Remove(filepath.Join(n.c.opts.Dir, initMarkerFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	n.c.background.Go(n.repeat)
-	n.c.background.Go(n.belong)
-	n.c.background.Go(n.attend)
+	n.c.background.Go(n.retryProposals)
+	n.c.background.Go(n.membershipLoop)
+	n.c.background.Go(n.leaderLoop)
 	n.c.background.Every(30*time.Second, n.flush)
 	if err := n.catchUp(); err != nil {
 		return err
 	}
-	n.c.background.Go(n.documents.attend) // only after catching up: stale state lacks rows of existing documents
+	n.c.background.Go(n.documents.reconcileLoop) // only after catching up: stale state lacks rows of existing documents
 	return nil
 }
 
 // catchUp waits until all entries committed before startup are applied, and records that index as startIndex.
-func (n *nodes) catchUp() error {
+func (n *raftNode) catchUp() error {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	go func() {
 		select {
-		case <-n.o.Quit:
+		case <-n.opts.Quit:
 			cancel()
 		case <-n.reopen:
 			cancel()
 		case <-ctx.Done():
 		}
 	}()
-	for said := false; ; said = true {
+	for logged := false; ; logged = true {
 		index, err := n.log.Load().ReadIndex(ctx)
 		if err == nil {
-			err = n.come.Wait(ctx, index, nil)
+			err = n.applied.Wait(ctx, index, nil)
 		}
 		select {
 		case <-n.reopen:
@@ -90,38 +90,38 @@ func (n *nodes) catchUp() error {
 		default:
 		}
 		if err == nil {
-			n.since.Store(index)
+			n.startIndex.Store(index)
 			return n.checkLevel() // the level may have risen while the node was offline
 		}
 		if n.removed.Load() {
 			return ErrRemoved
 		}
 		if errors.Is(err, context.Canceled) {
-			return ErrEndedEarly
+			return ErrStartupCanceled
 		}
 		if !errors.Is(err, consensus.ErrNoLeader) {
 			return fmt.Errorf("catching up with the cluster: %w", err)
 		}
-		if !said {
-			n.c.o.Logger.Info("waiting for a quorum")
+		if !logged {
+			n.c.opts.Logger.Info("waiting for a quorum")
 		}
 		select {
-		case <-time.After(n.o.Patience / 2):
+		case <-time.After(n.opts.FailureTimeout / 2):
 		case <-ctx.Done():
 		}
 	}
 }
 
 // hasInitMarker reports whether initMarkerFile has the given content.
-func (n *nodes) begins(how string) bool {
-	text, err := os.ReadFile(filepath.Join(n.c.o.Dir, beginFile))
+func (n *raftNode) hasInitMarker(how string) bool {
+	text, err := os.ReadFile(filepath.Join(n.c.opts.Dir, initMarkerFile))
 	return err == nil && string(text) == how
 }
 
 // initialSnapshot returns where the Raft log starts after a bootstrap or a snapshot installation, or nil if it is
 // already initialized.
-func (n *nodes) beginning() (*raftpb.SnapshotMetadata, error) {
-	how, err := os.ReadFile(filepath.Join(n.c.o.Dir, beginFile))
+func (n *raftNode) initialSnapshot() (*raftpb.SnapshotMetadata, error) {
+	how, err := os.ReadFile(filepath.Join(n.c.opts.Dir, initMarkerFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -133,7 +133,7 @@ func (n *nodes) beginning() (*raftpb.SnapshotMetadata, error) {
 		return nil, err
 	}
 	// Already being a voter means that an interrupted start completed the bootstrap.
-	if begun := metadata(mark); string(how) != founding || slices.Contains(begun.GetConfState().GetVoters(), n.id) {
+	if begun := snapshotMetadata(mark); string(how) != markerBootstrap || slices.Contains(begun.GetConfState().GetVoters(), n.id) {
 		return begun, nil
 	}
 	mark.Index, mark.Term = max(1, mark.Index), max(1, mark.Term)
@@ -146,23 +146,23 @@ func (n *nodes) beginning() (*raftpb.SnapshotMetadata, error) {
 	if err := n.c.journal.DeleteRows(idRow); err != nil {
 		return nil, err
 	}
-	if err := n.documents.found(); err != nil {
+	if err := n.documents.bootstrap(); err != nil {
 		return nil, err
 	}
 	// The mark is written last: once it is stored, later starts skip the steps above.
-	return metadata(mark), n.c.journal.SetApplied(mark)
+	return snapshotMetadata(mark), n.c.journal.SetApplied(mark)
 }
 
 // flush makes the applied state durable so that the Raft log can be compacted.
-func (n *nodes) flush() {
+func (n *raftNode) flush() {
 	if err := n.c.journal.Flush(); err != nil {
-		n.c.o.Logger.Warn("cannot flush the state", "error", err)
+		n.c.opts.Logger.Warn("cannot flush the state", "error", err)
 	}
 }
 
 // waitApplied blocks until the local state includes every command that any node acknowledged before the call.
-func (n *nodes) current(ctx context.Context) error {
-	if err := n.Majority(); err != nil {
+func (n *raftNode) waitApplied(ctx context.Context) error {
+	if err := n.checkQuorum(); err != nil {
 		return err
 	}
 	index, err := n.log.Load().ReadIndex(ctx)
@@ -170,17 +170,17 @@ func (n *nodes) current(ctx context.Context) error {
 		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The cluster has no quorum. Retry when more nodes are available."}
 	}
 	if err == nil {
-		err = n.come.Wait(ctx, index, nil)
+		err = n.applied.Wait(ctx, index, nil)
 	}
 	return err
 }
 
 // waitVisible is like waitApplied but also waits for the read model.
-func (n *nodes) visible(ctx context.Context) error {
-	err := n.current(ctx)
+func (n *raftNode) waitVisible(ctx context.Context) error {
+	err := n.waitApplied(ctx)
 	for _, s := range n.c.partitions {
 		if err == nil {
-			err = s.turned.Wait(ctx, n.c.background.Stopping())
+			err = s.progress.Wait(ctx, n.c.background.Stopping())
 		}
 		if err == nil {
 			err = n.c.store.Wait(ctx, s.number, n.c.journal.Position(s.number))

@@ -14,135 +14,135 @@ const maxPolls = 20_000
 
 // emptyQueueTTL is how long a job queue that was found empty is assumed to stay empty, unless a job is announced.
 // Expiry is only a safeguard.
-const calm = time.Second
+const emptyQueueTTL = time.Second
 
 // pollRegistry holds the long polls that wait for jobs. To avoid a thundering herd, an announcement wakes one poll,
 // which wakes the next if jobs may remain.
-type polls struct {
-	mu      sync.Mutex
-	waiting map[engine.JobQueue]*queue
-	count   int
-	tickets int64
+type pollRegistry struct {
+	mu         sync.Mutex
+	waiting    map[engine.JobQueue]*pollQueue
+	count      int
+	lastTicket int64
 }
 
 // pollQueue holds the polls for one tenant and job type in ticket order. It is deleted when it has none.
-type queue struct {
-	polls []*poll
-	news  int64     // incremented by each announcement
-	empty time.Time // when no jobs were found; reset by an announcement
+type pollQueue struct {
+	polls   []*poll
+	version int64     // incremented by each announcement
+	emptyAt time.Time // when no jobs were found; reset by an announcement
 }
 
 // poll is one registered long poll.
 type poll struct {
-	woken  chan struct{}
-	cmd    *engine.ActivateJobs // nil until the poll is parked
-	who    identity.Principal
-	taken  bool       // a partition is executing cmd
-	given  chan given // receives the result if the poll is claimed
-	wants  []engine.JobQueue
-	seen   []int64 // version of each queue at registration
-	ticket int64
-	news   int64 // last ticket that the wakeup applies to; later polls check for themselves
+	woken     chan struct{}
+	cmd       *engine.ActivateJobs // nil until the poll is parked
+	principal identity.Principal
+	claimed   bool            // a partition is executing cmd
+	result    chan pollResult // receives the result if the poll is claimed
+	queues    []engine.JobQueue
+	versions  []int64 // version of each queue at registration
+	ticket    int64
+	maxTicket int64 // last ticket that the wakeup applies to; later polls check for themselves
 }
 
 // pollResult is a partition's response to a claimed poll.
-type given struct {
+type pollResult struct {
 	jobs *engine.Activated
 	err  error
 }
 
 // claim removes and returns the oldest parked poll of each queue.
-func (p *polls) take(work []engine.JobQueue) (all []*poll) {
+func (p *pollRegistry) claim(queues []engine.JobQueue) (all []*poll) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, w := range work {
+	for _, w := range queues {
 		q := p.waiting[w]
 		if q == nil {
 			continue
 		}
-		if i := slices.IndexFunc(q.polls, func(it *poll) bool { return it.cmd != nil }); i >= 0 {
-			it := q.polls[i]
-			p.drop(it)
-			it.taken = true
-			all = append(all, it)
+		if i := slices.IndexFunc(q.polls, func(waiter *poll) bool { return waiter.cmd != nil }); i >= 0 {
+			waiter := q.polls[i]
+			p.removeLocked(waiter)
+			waiter.claimed = true
+			all = append(all, waiter)
 		}
 	}
 	return all
 }
 
 // park allows partitions to claim a poll whose first attempt found no jobs.
-func (p *polls) rest(it *poll, who identity.Principal, cmd *engine.ActivateJobs) {
+func (p *pollRegistry) park(waiter *poll, principal identity.Principal, cmd *engine.ActivateJobs) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	it.who, it.cmd = who, cmd
+	waiter.principal, waiter.cmd = principal, cmd
 }
 
 // announce wakes one poll for each queue that has new jobs.
-func (p *polls) announce(work []engine.JobQueue) {
+func (p *pollRegistry) announce(queues []engine.JobQueue) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, w := range work {
+	for _, w := range queues {
 		if q := p.waiting[w]; q != nil {
-			q.news++
-			q.empty = time.Time{}
-			p.wake(w, p.tickets)
+			q.version++
+			q.emptyAt = time.Time{}
+			p.wake(w, p.lastTicket)
 		}
 	}
 }
 
 // wake wakes the oldest poll of a queue if its ticket is at most maxTicket. The caller holds mu.
-func (p *polls) wake(w engine.JobQueue, news int64) {
-	if q := p.waiting[w]; q != nil && q.polls[0].ticket <= news {
+func (p *pollRegistry) wake(w engine.JobQueue, maxTicket int64) {
+	if q := p.waiting[w]; q != nil && q.polls[0].ticket <= maxTicket {
 		first := q.polls[0]
-		p.drop(first)
-		first.news = news
+		p.removeLocked(first)
+		first.maxTicket = maxTicket
 		close(first.woken)
 	}
 }
 
 // register adds a poll for the given queues. It returns nil if maxPolls is reached.
-func (p *polls) enter(wants []engine.JobQueue) *poll {
+func (p *pollRegistry) register(queues []engine.JobQueue) *poll {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.count >= maxPolls {
 		return nil
 	}
 	if p.waiting == nil {
-		p.waiting = map[engine.JobQueue]*queue{}
+		p.waiting = map[engine.JobQueue]*pollQueue{}
 	}
-	p.tickets++
-	it := &poll{woken: make(chan struct{}), given: make(chan given, 1), wants: wants, ticket: p.tickets}
+	p.lastTicket++
+	waiter := &poll{woken: make(chan struct{}), result: make(chan pollResult, 1), queues: queues, ticket: p.lastTicket}
 	p.count++
-	for _, w := range wants {
+	for _, w := range queues {
 		q := p.waiting[w]
 		if q == nil {
-			q = &queue{}
+			q = &pollQueue{}
 			p.waiting[w] = q
 		}
-		q.polls = append(q.polls, it)
-		it.seen = append(it.seen, q.news)
+		q.polls = append(q.polls, waiter)
+		waiter.versions = append(waiter.versions, q.version)
 	}
-	return it
+	return waiter
 }
 
 // markEmpty records that a poll with unrestricted access found no jobs. It skips queues with an announcement since the
 // poll registered.
-func (p *polls) nothing(it *poll) {
+func (p *pollRegistry) markEmpty(waiter *poll) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for i, w := range it.wants {
-		if q := p.waiting[w]; q != nil && q.news == it.seen[i] {
-			q.empty = time.Now()
+	for i, w := range waiter.queues {
+		if q := p.waiting[w]; q != nil && q.version == waiter.versions[i] {
+			q.emptyAt = time.Now()
 		}
 	}
 }
 
 // isKnownEmpty reports whether all queues were recently found empty.
-func (p *polls) idle(wants []engine.JobQueue) bool {
+func (p *pollRegistry) isKnownEmpty(queues []engine.JobQueue) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, w := range wants {
-		if q := p.waiting[w]; q == nil || time.Since(q.empty) > calm {
+	for _, w := range queues {
+		if q := p.waiting[w]; q == nil || time.Since(q.emptyAt) > emptyQueueTTL {
 			return false
 		}
 	}
@@ -151,41 +151,41 @@ func (p *polls) idle(wants []engine.JobQueue) bool {
 
 // unregister removes a poll and forwards any unused wakeup. If the poll was claimed, the caller must receive its
 // result.
-func (p *polls) leave(it *poll) (taken bool) {
+func (p *pollRegistry) unregister(waiter *poll) (claimed bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	select {
-	case <-it.woken:
-		p.pass(it)
+	case <-waiter.woken:
+		p.forwardWakeupLocked(waiter)
 	default:
-		if !it.taken {
-			p.drop(it)
+		if !waiter.claimed {
+			p.removeLocked(waiter)
 		}
 	}
-	return it.taken
+	return waiter.claimed
 }
 
 // forwardWakeup wakes the next poll on behalf of one that may have left jobs behind.
-func (p *polls) passOn(it *poll) {
+func (p *pollRegistry) forwardWakeup(waiter *poll) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.pass(it)
+	p.forwardWakeupLocked(waiter)
 }
 
-func (p *polls) pass(it *poll) {
-	for _, w := range it.wants {
-		p.wake(w, it.news)
+func (p *pollRegistry) forwardWakeupLocked(waiter *poll) {
+	for _, w := range waiter.queues {
+		p.wake(w, waiter.maxTicket)
 	}
 }
 
-func (p *polls) drop(it *poll) {
+func (p *pollRegistry) removeLocked(waiter *poll) {
 	p.count--
-	for _, w := range it.wants {
+	for _, w := range waiter.queues {
 		q := p.waiting[w]
 		if q == nil {
 			continue
 		}
-		if i := slices.Index(q.polls, it); i >= 0 {
+		if i := slices.Index(q.polls, waiter); i >= 0 {
 			q.polls = slices.Delete(q.polls, i, i+1)
 		}
 		if len(q.polls) == 0 {
@@ -195,10 +195,10 @@ func (p *polls) drop(it *poll) {
 }
 
 // wakeNext wakes another poll after cmd reached its job limit, since more jobs may be available.
-func (p *polls) wakeNext(cmd *engine.ActivateJobs) {
+func (p *pollRegistry) wakeNext(cmd *engine.ActivateJobs) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, tenant := range cmd.Tenants {
-		p.wake(engine.JobQueue{Tenant: tenant, Type: cmd.Type}, p.tickets)
+		p.wake(engine.JobQueue{Tenant: tenant, Type: cmd.Type}, p.lastTicket)
 	}
 }

@@ -20,19 +20,19 @@ func TestJobsOfPollsThatBreakOff(t *testing.T) {
 	c := openIn(t, "", 2)
 	defer c.Close()
 	deploy(t, c, "testdata/one-task.bpmn")
-	do(t, c, &engine.PinClock{At: 1_900_000_000_000})
+	mustExecute(t, c, &engine.PinClock{At: 1_900_000_000_000})
 	lost := 0
 	for round := range 200 {
 		ctx, leave := context.WithCancel(t.Context())
 		got := make(chan int)
 		go func() {
-			answer, err := c.Execute(ctx, identity.Principal{}, &engine.ActivateJobs{Type: "work", Worker: "gone", Timeout: 60_000, Max: 1,
+			response, err := c.Execute(ctx, identity.Principal{}, &engine.ActivateJobs{Type: "work", Worker: "gone", Timeout: 60_000, Max: 1,
 				Tenants: []string{engine.DefaultTenant}, Wait: 60_000})
 			if err != nil { // it left before anything was handed out
 				got <- 0
 				return
 			}
-			got <- len(answer.(*engine.Activated).Jobs)
+			got <- len(response.(*engine.Activated).Jobs)
 		}()
 		if round%2 == 0 { // now while the job is being made, now just behind it
 			go leave()
@@ -43,7 +43,7 @@ func TestJobsOfPollsThatBreakOff(t *testing.T) {
 			lost++
 			continue
 		}
-		if n := work(t, c, 1, 10*time.Second); n != 1 {
+		if n := completeJobs(t, c, 1, 10*time.Second); n != 1 {
 			t.Fatalf("the job of a poll that broke off is locked: the next one got %d", n)
 		}
 	}
@@ -62,9 +62,9 @@ func TestNewsOfAJobFindsWhoMayWorkOnIt(t *testing.T) {
 	as := func(name string) identity.Principal {
 		return identity.Principal{Ref: identity.Ref{Type: identity.TypeUser, ID: name}}
 	}
-	must := func(who string, cmd engine.Command) any {
+	must := func(principal string, cmd engine.Command) any {
 		t.Helper()
-		v, err := c.Execute(t.Context(), as(who), cmd)
+		v, err := c.Execute(t.Context(), as(principal), cmd)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -83,9 +83,9 @@ func TestNewsOfAJobFindsWhoMayWorkOnIt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	deployment, refused := deployment.Prepare("", []*deployment.File{{Name: "one-task.bpmn", Content: content}})
-	if refused != nil {
-		t.Fatal(refused)
+	deployment, rejection := deployment.Prepare("", []*deployment.File{{Name: "one-task.bpmn", Content: content}})
+	if rejection != nil {
+		t.Fatal(rejection)
 	}
 	must("ada", deployment)
 	may("other", "another-process")
@@ -96,14 +96,14 @@ func TestNewsOfAJobFindsWhoMayWorkOnIt(t *testing.T) {
 	defer end()
 	got := make(chan string, 100)
 	waits := func(name string) {
-		before := resting(c)
+		before := parkedPolls(c)
 		go func() {
 			v, err := c.Execute(ctx, as(name), &engine.ActivateJobs{Type: "work", Worker: name, Timeout: 60_000, Max: 1, Tenants: []string{engine.DefaultTenant}, Wait: 600_000})
 			if err == nil && len(v.(*engine.Activated).Jobs) > 0 {
 				got <- name
 			}
 		}()
-		for resting(c) == before { // whoever still looks for the first time does so with the rights that he came with
+		for parkedPolls(c) == before { // whoever still looks for the first time does so with the rights that he came with
 			runtime.Gosched()
 		}
 	}
@@ -114,8 +114,8 @@ func TestNewsOfAJobFindsWhoMayWorkOnIt(t *testing.T) {
 	must("ada", &globaltables.ChangeAuthorization{Change: globaltables.Delete, Authorization: identity.Authorization{Key: right}})
 	waits("worker")
 	must("ada", &engine.CreateInstance{ProcessID: "one-task", Version: -1})
-	if who := <-got; who != "worker" {
-		t.Errorf("%s got a job that is not for them", who)
+	if principal := <-got; principal != "worker" {
+		t.Errorf("%s got a job that is not for them", principal)
 	}
 }
 
@@ -134,23 +134,23 @@ func TestAJobComesWithTheBatchThatMakesIt(t *testing.T) {
 			got <- len(v.(*engine.Activated).Jobs)
 		}()
 	}
-	for resting(c) < 2 {
+	for parkedPolls(c) < 2 {
 		runtime.Gosched()
 	}
-	before := c.partitions[0].here.Load().Position()
+	before := c.partitions[0].local.Load().Position()
 	for i := range 2 {
 		create(t, c, "one-task")
 		if n := <-got; n != 1 {
 			t.Errorf("%d jobs came", n)
 		}
-		if now := c.partitions[0].here.Load().Position(); now != before+int64(i)+1 {
+		if now := c.partitions[0].local.Load().Position(); now != before+int64(i)+1 {
 			t.Errorf("after %d instances there are %d batches", i+1, now-before)
 		}
 	}
 }
 
-// resting is how many polls do nothing but wait.
-func resting(c *Cluster) (n int) {
+// parkedPolls is how many polls do nothing but wait.
+func parkedPolls(c *Cluster) (n int) {
 	c.jobs.polls.mu.Lock()
 	defer c.jobs.polls.mu.Unlock()
 	for _, q := range c.jobs.polls.waiting {
@@ -165,27 +165,27 @@ func resting(c *Cluster) (n int) {
 
 // TestWhoWaitsDoesNotAskAgain where somebody has just asked in vain, until there is news.
 func TestWhoWaitsDoesNotAskAgain(t *testing.T) {
-	var p polls
-	wants := []engine.JobQueue{{Tenant: "a", Type: "work"}, {Tenant: "b", Type: "work"}}
-	if p.idle(wants) {
+	var p pollRegistry
+	queues := []engine.JobQueue{{Tenant: "a", Type: "work"}, {Tenant: "b", Type: "work"}}
+	if p.isKnownEmpty(queues) {
 		t.Error("nobody has asked, and yet it is known that there is nothing")
 	}
-	first, second := p.enter(wants), p.enter(wants)
-	for !p.idle(wants) { // which is true for a moment only
-		p.nothing(first)
+	first, second := p.register(queues), p.register(queues)
+	for !p.isKnownEmpty(queues) { // which is true for a moment only
+		p.markEmpty(first)
 	}
-	p.announce(wants[1:])
-	if p.idle(wants) {
+	p.announce(queues[1:])
+	if p.isKnownEmpty(queues) {
 		t.Error("there is news of a job, and nobody would ask for it")
 	}
-	p.nothing(second)
-	if p.idle(wants) {
+	p.markEmpty(second)
+	if p.isKnownEmpty(queues) {
 		t.Error("who asked before the news came knows nothing of it")
 	}
 	<-first.woken
-	p.leave(first)
+	p.unregister(first)
 	<-second.woken // the first has left, and passes the news on
-	p.leave(second)
+	p.unregister(second)
 	if len(p.waiting) > 0 || p.count != 0 {
 		t.Errorf("nobody waits, and %d queues and %d polls are left", len(p.waiting), p.count)
 	}

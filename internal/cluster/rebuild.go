@@ -16,19 +16,19 @@ import (
 // openReadModel opens the read model. With RebuildSearch, a corrupt one or one of another cluster is renamed and
 // replaced.
 func (c *Cluster) openReadModel(id journal.Identity) (err error) {
-	o := projection.Options{Dir: c.o.Dir, Cluster: id.Cluster, Formerly: id.PreviousCluster, Logger: c.o.Logger}
+	o := projection.Options{Dir: c.opts.Dir, Cluster: id.Cluster, Formerly: id.PreviousCluster, Logger: c.opts.Logger}
 	c.store, err = projection.Open(o)
-	if err == nil && c.o.RebuildSearch {
+	if err == nil && c.opts.RebuildSearch {
 		if err = c.store.Check(context.Background()); err != nil {
 			_ = c.store.Close() // the check's error takes precedence
 		}
 	}
-	if c.o.RebuildSearch && (errors.Is(err, projection.ErrForeign) || errors.Is(err, projection.ErrDamaged)) {
-		name, aside := projection.SetAside(c.o.Dir)
-		if aside != nil {
-			return aside
+	if c.opts.RebuildSearch && (errors.Is(err, projection.ErrForeign) || errors.Is(err, projection.ErrDamaged)) {
+		name, renameErr := projection.SetAside(c.opts.Dir)
+		if renameErr != nil {
+			return renameErr
 		}
-		c.o.Logger.Warn("the read model is unusable and was renamed; finished instances remain only in that file", "file", name, "reason", err)
+		c.opts.Logger.Warn("the read model is unusable and was renamed; finished instances remain only in that file", "file", name, "reason", err)
 		c.store, err = projection.Open(o)
 	}
 	if err != nil {
@@ -42,16 +42,16 @@ func (c *Cluster) openReadModel(id journal.Identity) (err error) {
 
 // hasReadModelGap reports whether the read model lacks batches of partition n that were trimmed. A read model that is
 // ahead of the journal is an error, because it would skip new batches as duplicates.
-func (c *Cluster) lacks(n int32) (bool, error) {
+func (c *Cluster) hasReadModelGap(n int32) (bool, error) {
 	var done int64
 	if err := c.journal.View(n, func(tx *state.Tx) { done = tx.Meta().Position }); err != nil {
 		return false, err
 	}
 	seen := c.store.Position(n)
-	if seen > done && c.nodes != nil { // the journal will catch up through Raft
+	if seen > done && c.raft != nil { // the journal will catch up through Raft
 		return false, nil
 	}
-	if seen > done && !c.o.RebuildSearch {
+	if seen > done && !c.opts.RebuildSearch {
 		return false, fmt.Errorf("the journal is older than the read model beside it: partition %d has done %d batches, and the read model has seen %d; "+
 			"restore the whole data directory from one backup, or start with --reindex to continue from the journal and discard later history", n, done, seen)
 	}
@@ -60,36 +60,36 @@ func (c *Cluster) lacks(n int32) (bool, error) {
 }
 
 // rebuildReadModel recreates the read model from the engine state. The partitions must not be running.
-func (c *Cluster) rebuild() error {
-	why := "missing batches were trimmed from the journal"
-	if c.o.RebuildSearch {
-		why = "requested"
+func (c *Cluster) rebuildReadModel() error {
+	reason := "missing batches were trimmed from the journal"
+	if c.opts.RebuildSearch {
+		reason = "requested"
 	}
-	c.o.Logger.Warn("rebuilding the read model; searches and commands wait until it is done", "reason", why)
+	c.opts.Logger.Warn("rebuilding the read model; searches and commands wait until it is done", "reason", reason)
 	var partitions []projection.Partition
 	var batches int64
-	for n := int32(1); n <= c.o.Partitions; n++ {
+	for n := int32(1); n <= c.opts.Partitions; n++ {
 		var meta state.Meta
 		if err := c.journal.View(n, func(tx *state.Tx) { meta = tx.Meta() }); err != nil {
 			return err
 		}
 		batches += max(0, meta.Position-c.store.Position(n))
 		partitions = append(partitions, projection.Partition{Number: n, Position: meta.Position, LastKey: engine.Key(n, meta.LastKey),
-			Retell: func(portion func([]record.Record) error) error { return c.retell(n, portion) }})
+			Retell: func(emit func([]record.Record) error) error { return c.reemit(n, emit) }})
 	}
 	done, err := c.store.Rebuild(context.Background(), partitions)
 	if err != nil {
 		return err
 	}
-	c.o.Logger.Warn("rebuilt the read model; the history of instances and elements that finished in the missing batches is lost",
+	c.opts.Logger.Warn("rebuilt the read model; the history of instances and elements that finished in the missing batches is lost",
 		"records", done.Records, "unseenBatches", batches, "instancesGone", done.Gone)
 	return nil
 }
 
 // reemit emits records for all live entities of partition n, in chunks.
-func (c *Cluster) retell(n int32, portion func([]record.Record) error) (err error) {
+func (c *Cluster) reemit(n int32, emit func([]record.Record) error) (err error) {
 	failed := c.journal.View(n, func(tx *state.Tx) {
-		err = commands.NewEngine(engine.Options{Partition: n, Partitions: c.o.Partitions}).Reemit(tx, portion)
+		err = commands.NewEngine(engine.Options{Partition: n, Partitions: c.opts.Partitions}).Reemit(tx, emit)
 	})
 	return errors.Join(failed, err)
 }

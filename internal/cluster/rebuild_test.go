@@ -17,11 +17,11 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// forget closes a cluster whose log holds nothing that the read model has seen, as after some seconds of rest.
-func forget(t *testing.T, c *Cluster) {
+// trimAndClose closes a cluster whose log holds nothing that the read model has seen, as after some seconds of rest.
+func trimAndClose(t *testing.T, c *Cluster) {
 	t.Helper()
 	ctx := context.Background()
-	if err := c.Visible(ctx); err != nil {
+	if err := c.WaitVisible(ctx); err != nil {
 		t.Fatal(err)
 	}
 	if err := c.store.Checkpoint(ctx); err != nil {
@@ -32,13 +32,13 @@ func forget(t *testing.T, c *Cluster) {
 			t.Fatal(err)
 		}
 	}
-	closed(t, c)
+	mustClose(t, c)
 }
 
-// seen lists, by table, the keys that searches see where a condition holds.
-func seen(t *testing.T, c *Cluster, conditions map[string]string) map[string][]int64 {
+// visibleKeys lists, by table, the keys that searches see where a condition holds.
+func visibleKeys(t *testing.T, c *Cluster, conditions map[string]string) map[string][]int64 {
 	t.Helper()
-	if err := c.Visible(context.Background()); err != nil {
+	if err := c.WaitVisible(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	found := map[string][]int64{}
@@ -67,15 +67,15 @@ var running = map[string]string{
 	"variable": "process_instance IN (SELECT key FROM process_instance WHERE ended_at IS NULL)",
 }
 
-// busy opens a cluster on which instances wait for jobs and messages, and others have ended.
-func busy(t *testing.T, dir string) *Cluster {
+// openPopulated opens a cluster on which instances wait for jobs and messages, and others have ended.
+func openPopulated(t *testing.T, dir string) *Cluster {
 	t.Helper()
 	c := openIn(t, dir, 2)
 	deploy(t, c, "testdata/one-task.bpmn")
 	deploy(t, c, "testdata/paid.bpmn")
-	rates, refused := deployment.Prepare("", []*deployment.File{{Name: "rate.dmn", Content: []byte(rateDecision)}})
-	if refused != nil {
-		t.Fatal(refused)
+	rates, rejection := deployment.Prepare("", []*deployment.File{{Name: "rate.dmn", Content: []byte(rateDecision)}})
+	if rejection != nil {
+		t.Fatal(rejection)
 	}
 	for _, cmd := range []engine.Command{rates, &globaltables.ChangeClusterVariable{Change: globaltables.Create, Name: "rate", Value: []byte("17")}} {
 		if _, err := c.partitions[0].Do(context.Background(), engine.Caller{}, cmd); err != nil {
@@ -86,51 +86,51 @@ func busy(t *testing.T, dir string) *Cluster {
 		create(t, c, "one-task")
 		create(t, c, "paid")
 	}
-	work(t, c, 2, 0)
+	completeJobs(t, c, 2, 0)
 	return c
 }
 
 func TestALostReadModelIsBuiltAgain(t *testing.T) {
 	dir := t.TempDir()
-	c := busy(t, dir)
-	before := seen(t, c, running)
-	forget(t, c)
+	c := openPopulated(t, dir)
+	before := visibleKeys(t, c, running)
+	trimAndClose(t, c)
 	if err := os.Remove(filepath.Join(dir, "read.db")); err != nil {
 		t.Fatal(err)
 	}
 	c = openIn(t, dir, 2)
-	after := seen(t, c, running)
+	after := visibleKeys(t, c, running)
 	for table := range running {
 		if len(before[table]) == 0 || !slices.Equal(before[table], after[table]) {
 			t.Errorf("%s: %v before, %v after", table, before[table], after[table])
 		}
 	}
-	work(t, c, 100, 0)
-	if left := seen(t, c, map[string]string{"process_instance": "ended_at IS NOT NULL"})["process_instance"]; len(left) != 4 {
+	completeJobs(t, c, 100, 0)
+	if left := visibleKeys(t, c, map[string]string{"process_instance": "ended_at IS NOT NULL"})["process_instance"]; len(left) != 4 {
 		t.Errorf("%d instances ended after the read model was built again, and 4 should have", len(left))
 	}
-	closed(t, c)
+	mustClose(t, c)
 }
 
 // TestAnOldReadModelIsBuiltAgain puts back a read model of earlier: what it knows of the past stays, what has ended since is gone.
 func TestAnOldReadModelIsBuiltAgain(t *testing.T) {
 	dir := t.TempDir()
-	forget(t, busy(t, dir))
+	trimAndClose(t, openPopulated(t, dir))
 	old := filepath.Join(t.TempDir(), "read.db")
 	replace(t, old, filepath.Join(dir, "read.db"))
 	c := openIn(t, dir, 2)
-	finished := seen(t, c, map[string]string{"process_instance": "ended_at IS NOT NULL"})
-	work(t, c, 3, 0)
+	finished := visibleKeys(t, c, map[string]string{"process_instance": "ended_at IS NOT NULL"})
+	completeJobs(t, c, 3, 0)
 	create(t, c, "one-task")
-	before := seen(t, c, running)
-	forget(t, c)
+	before := visibleKeys(t, c, running)
+	trimAndClose(t, c)
 	replace(t, filepath.Join(dir, "read.db"), old)
 	c = openIn(t, dir, 2)
-	defer closed(t, c)
-	if after := seen(t, c, running); !maps.EqualFunc(before, after, slices.Equal) {
+	defer mustClose(t, c)
+	if after := visibleKeys(t, c, running); !maps.EqualFunc(before, after, slices.Equal) {
 		t.Errorf("%v before, %v after", before, after)
 	}
-	if kept := seen(t, c, map[string]string{"process_instance": "ended_at IS NOT NULL"}); !maps.EqualFunc(finished, kept, slices.Equal) {
+	if kept := visibleKeys(t, c, map[string]string{"process_instance": "ended_at IS NOT NULL"}); !maps.EqualFunc(finished, kept, slices.Equal) {
 		t.Errorf("the old read model knew that %v had finished, now it says %v", finished, kept)
 	}
 }
@@ -138,17 +138,17 @@ func TestAnOldReadModelIsBuiltAgain(t *testing.T) {
 // TestGoingOnFromAnOlderJournal gives up what came after it: its keys are given out again, to other things.
 func TestGoingOnFromAnOlderJournal(t *testing.T) {
 	dir := t.TempDir()
-	forget(t, busy(t, dir))
+	trimAndClose(t, openPopulated(t, dir))
 	old := filepath.Join(t.TempDir(), "journal")
 	replace(t, old, filepath.Join(dir, "journal"))
 	c := openIn(t, dir, 2)
-	before := seen(t, c, running)
-	work(t, c, 3, 0)
+	before := visibleKeys(t, c, running)
+	completeJobs(t, c, 3, 0)
 	deploy(t, c, "testdata/one-task.bpmn")
 	for range 3 {
 		create(t, c, "paid")
 	}
-	forget(t, c)
+	trimAndClose(t, c)
 	givenUp := filepath.Join(t.TempDir(), "read.db")
 	replace(t, givenUp, filepath.Join(dir, "read.db"))
 	replace(t, filepath.Join(dir, "journal"), old)
@@ -159,14 +159,14 @@ func TestGoingOnFromAnOlderJournal(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if after := seen(t, c, running); !maps.EqualFunc(before, after, slices.Equal) {
+	if after := visibleKeys(t, c, running); !maps.EqualFunc(before, after, slices.Equal) {
 		t.Errorf("%v then, %v now", before, after)
 	}
 	key := create(t, c, "one-task")
-	if now := seen(t, c, running)["process_instance"]; !slices.Contains(now, key) {
+	if now := visibleKeys(t, c, running)["process_instance"]; !slices.Contains(now, key) {
 		t.Errorf("instance %d was made and is not found: %v", key, now)
 	}
-	closed(t, c)
+	mustClose(t, c)
 	replace(t, filepath.Join(dir, "read.db"), givenUp)
 	if _, err := Open(Options{Dir: dir, Partitions: 2}); !errors.Is(err, projection.ErrForeign) {
 		t.Errorf("the read model that was given up is taken again: %v", err)
@@ -174,24 +174,24 @@ func TestGoingOnFromAnOlderJournal(t *testing.T) {
 }
 
 func TestAReadModelThatCannotBeUsedIsSetAside(t *testing.T) {
-	dir := lived(t)
-	replace(t, filepath.Join(dir, "read.db"), filepath.Join(lived(t), "read.db"))
+	dir := newUsedDataDir(t)
+	replace(t, filepath.Join(dir, "read.db"), filepath.Join(newUsedDataDir(t), "read.db"))
 	c, err := Open(Options{Dir: dir, Partitions: 1, RebuildSearch: true})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer closed(t, c)
-	if now := seen(t, c, running); len(now["process_instance"]) != 1 {
+	defer mustClose(t, c)
+	if now := visibleKeys(t, c, running); len(now["process_instance"]) != 1 {
 		t.Errorf("one instance runs, and searches see %v", now)
 	}
-	if aside, _ := filepath.Glob(filepath.Join(dir, "read.db-set-aside-*")); len(aside) != 1 {
-		t.Errorf("the other cluster's file is gone: %v", aside)
+	if renamed, _ := filepath.Glob(filepath.Join(dir, "read.db-set-aside-*")); len(renamed) != 1 {
+		t.Errorf("the other cluster's file is gone: %v", renamed)
 	}
 }
 
 // TestAValueThatNobodyWroteIsDamage has a read model that SQLite finds in order, and that makes no sense.
 func TestAValueThatNobodyWroteIsDamage(t *testing.T) {
-	dir := lived(t)
+	dir := newUsedDataDir(t)
 	db, err := sql.Open("sqlite", filepath.Join(dir, "read.db"))
 	if err == nil {
 		_, err = db.Exec("UPDATE position SET position = 'yesterday'")
@@ -206,18 +206,18 @@ func TestAValueThatNobodyWroteIsDamage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	closed(t, c)
+	mustClose(t, c)
 }
 
 // TestADamagedPageIsNoDeadEnd damages a read model where opening it does not look: it is told to be built again, and that has to work.
 func TestADamagedPageIsNoDeadEnd(t *testing.T) {
 	dir := t.TempDir()
-	c := busy(t, dir)
+	c := openPopulated(t, dir)
 	var page, size int
 	if err := c.store.Readers().QueryRow("SELECT rootpage, page_size FROM sqlite_schema, pragma_page_size WHERE name = 'element_instance'").Scan(&page, &size); err != nil {
 		t.Fatal(err)
 	}
-	forget(t, c)
+	trimAndClose(t, c)
 	file := filepath.Join(dir, "read.db")
 	content, err := os.ReadFile(file)
 	if err != nil {
@@ -231,8 +231,8 @@ func TestADamagedPageIsNoDeadEnd(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer closed(t, c)
-	if now := seen(t, c, running); len(now["process_instance"]) != 10 {
+	defer mustClose(t, c)
+	if now := visibleKeys(t, c, running); len(now["process_instance"]) != 10 {
 		t.Errorf("ten instances run, and searches see %v", now["process_instance"])
 	}
 }

@@ -15,22 +15,22 @@ import (
 )
 
 // RecoveryInfo describes a stopped node for disaster recovery.
-type Survivor struct {
+type RecoveryInfo struct {
 	Term, Index uint64 // last log entry; recover from the node with the highest
 	Others      []Node
-	Answering   []string // addresses of other members that still accept connections
+	Reachable   []string // addresses of other members that still accept connections
 }
 
 // InspectNode reads a stopped node's data directory and probes the other members.
-func Survey(dir string) (s Survivor, err error) {
-	id, err := readNode(dir)
+func InspectNode(dir string) (s RecoveryInfo, err error) {
+	id, err := readNodeID(dir)
 	if err != nil {
 		return s, err
 	}
 	if id == 0 {
 		return s, fmt.Errorf("the data directory %s does not belong to a multi-node cluster", dir)
 	}
-	log, err := consensus.Read(filepath.Join(dir, logFolder))
+	log, err := consensus.Read(filepath.Join(dir, raftLogDir))
 	if err != nil {
 		return s, fmt.Errorf("%w; if the node still runs, stop that node first", err)
 	}
@@ -38,7 +38,7 @@ func Survey(dir string) (s Survivor, err error) {
 	if err := log.Close(); err != nil {
 		return s, err
 	}
-	if err := takeUpCopy(dir); err != nil { // as startup would
+	if err := installSnapshot(dir); err != nil { // as startup would
 		return s, err
 	}
 	j, err := journal.Open(journal.Options{Dir: filepath.Join(dir, "journal"), Replicated: true})
@@ -53,18 +53,18 @@ func Survey(dir string) (s Survivor, err error) {
 	if mark.Term > s.Term || mark.Term == s.Term && mark.Index > s.Index { // the snapshot is ahead of the log
 		s.Term, s.Index = mark.Term, mark.Index
 	}
-	n := &nodes{c: &Cluster{journal: j}}
-	if err := n.load(); err != nil {
+	n := &raftNode{c: &Cluster{journal: j}}
+	if err := n.loadMembership(); err != nil {
 		return s, err
 	}
-	for _, node := range n.all() {
+	for _, node := range n.sortedNodes() {
 		if node.ID == id {
 			continue
 		}
 		s.Others = append(s.Others, node)
 		if conn, err := net.DialTimeout("tcp", node.Address, time.Second); err == nil {
 			_ = conn.Close()
-			s.Answering = append(s.Answering, node.Address)
+			s.Reachable = append(s.Reachable, node.Address)
 		}
 	}
 	return s, nil
@@ -73,20 +73,20 @@ func Survey(dir string) (s Survivor, err error) {
 // RecoverAsSingleNode converts a member's data directory to a single-node cluster after permanent quorum loss. It
 // applies the whole local log, including uncommitted entries. Entries that this node never received are lost, but the
 // partitions stay consistent.
-func Alone(dir string, logger *slog.Logger) (err error) {
-	log, err := consensus.Read(filepath.Join(dir, logFolder))
+func RecoverAsSingleNode(dir string, logger *slog.Logger) (err error) {
+	log, err := consensus.Read(filepath.Join(dir, raftLogDir))
 	if err != nil {
 		return err
 	}
 	defer func() {
 		err = errors.Join(err, log.Close())
-		for _, name := range []string{nodeFile, beginFile, logFolder} {
+		for _, name := range []string{nodeFile, initMarkerFile, raftLogDir} {
 			if err == nil {
 				err = os.RemoveAll(filepath.Join(dir, name))
 			}
 		}
 	}()
-	if err := takeUpCopy(dir); err != nil {
+	if err := installSnapshot(dir); err != nil {
 		return err
 	}
 	j, err := journal.Open(journal.Options{Dir: filepath.Join(dir, "journal"), Replicated: true, Logger: logger})
@@ -106,12 +106,12 @@ func Alone(dir string, logger *slog.Logger) (err error) {
 		return err
 	}
 	err = log.Each(mark.Index+1, func(entries []consensus.Entry) error {
-		return commit(j, entries, func(*journal.Proposal, []record.Record) error { return nil })
+		return applyEntries(j, entries, func(*journal.Proposal, []record.Record) error { return nil })
 	})
 	if err != nil {
 		return err
 	}
-	lost, err := keepDocuments(j, filepath.Join(dir, documentsFolder), logger)
+	lost, err := recoverDocuments(j, filepath.Join(dir, documentsDir), logger)
 	if lost > 0 {
 		logger.Warn("some documents were not replicated to this node; they are lost unless another node has them", "documents", lost)
 	}

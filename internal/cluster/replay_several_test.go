@@ -18,15 +18,15 @@ import (
 // TestTheLogLeadsToTheSameStore replays what the nodes have agreed on into an empty store, up to where each node was when it ended. That must be the
 // node's own store, byte for byte: whether it founded the cluster, came by a copy, decided or followed, and was restarted meanwhile.
 func TestTheLogLeadsToTheSameStore(t *testing.T) {
-	f := newFleet(t, 3, 3)
+	f := newTestCluster(t, 3, 3)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	deploy(t, f.nodes[1], "testdata/paid.bpmn")
 	live := func() {
 		for i, c := range f.nodes {
 			f.create(i, 4)
 			create(t, c, "paid")
-			work(t, c, 2, 0)
-			do(t, c, &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: fmt.Sprintf("ada%d-%d", i, f.total(i)), Password: []byte("x")}})
+			completeJobs(t, c, 2, 0)
+			mustExecute(t, c, &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: fmt.Sprintf("ada%d-%d", i, f.countInstances(i)), Password: []byte("x")}})
 		}
 	}
 	live()
@@ -38,7 +38,7 @@ func TestTheLogLeadsToTheSameStore(t *testing.T) {
 		f.stop(i)
 	}
 	for i, dir := range f.dirs {
-		lived, replayed := stored(t, filepath.Join(dir, "journal")), stored(t, replay(t, f.dirs[0], reached(t, dir)))
+		lived, replayed := dumpStore(t, filepath.Join(dir, "journal")), dumpStore(t, replay(t, f.dirs[0], appliedIndex(t, dir)))
 		if len(lived) < 100 {
 			t.Errorf("node %d: the store has %d entries only", i, len(lived))
 		}
@@ -55,8 +55,8 @@ func TestTheLogLeadsToTheSameStore(t *testing.T) {
 	}
 }
 
-// reached is how far the log had come into a node's store.
-func reached(t *testing.T, dir string) uint64 {
+// appliedIndex is how far the log had come into a node's store.
+func appliedIndex(t *testing.T, dir string) uint64 {
 	t.Helper()
 	j, err := journal.OpenReadOnly(filepath.Join(dir, "journal"))
 	if err != nil {
@@ -73,7 +73,7 @@ func reached(t *testing.T, dir string) uint64 {
 // replay makes a store of a node's log, up to an entry.
 func replay(t *testing.T, dir string, upTo uint64) string {
 	t.Helper()
-	log, err := consensus.Read(filepath.Join(dir, logFolder))
+	log, err := consensus.Read(filepath.Join(dir, raftLogDir))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -90,7 +90,7 @@ func replay(t *testing.T, dir string, upTo uint64) string {
 		for len(entries) > 0 && entries[len(entries)-1].Index > upTo {
 			entries = entries[:len(entries)-1]
 		}
-		return commit(j, entries, func(*journal.Proposal, []record.Record) error { return nil })
+		return applyEntries(j, entries, func(*journal.Proposal, []record.Record) error { return nil })
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -101,19 +101,19 @@ func replay(t *testing.T, dir string, upTo uint64) string {
 	return store
 }
 
-// silent is what Pebble may say to.
-type silent struct{}
+// discardLogger is what Pebble may say to.
+type discardLogger struct{}
 
-func (silent) Infof(string, ...any)  {}
-func (silent) Errorf(string, ...any) {}
-func (silent) Fatalf(format string, args ...any) {
+func (discardLogger) Infof(string, ...any)  {}
+func (discardLogger) Errorf(string, ...any) {}
+func (discardLogger) Fatalf(format string, args ...any) {
 	panic(fmt.Sprintf(format, args...))
 }
 
-// stored is everything in a store but its name, which is made by chance.
-func stored(t *testing.T, dir string) map[string][]byte {
+// dumpStore is everything in a store but its name, which is made by chance.
+func dumpStore(t *testing.T, dir string) map[string][]byte {
 	t.Helper()
-	db, err := pebble.Open(dir, &pebble.Options{ReadOnly: true, ErrorIfNotExists: true, Logger: silent{}})
+	db, err := pebble.Open(dir, &pebble.Options{ReadOnly: true, ErrorIfNotExists: true, Logger: discardLogger{}})
 	if err != nil {
 		t.Fatal(err)
 	}

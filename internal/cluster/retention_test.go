@@ -25,23 +25,23 @@ func TestRetentionSaysWhatItRemoved(t *testing.T) {
 		create(t, c, "one-task")
 	}
 	for done := 0; done < 2; {
-		done += work(t, c, 2-done, time.Second)
+		done += completeJobs(t, c, 2-done, time.Second)
 	}
-	if err := c.Visible(context.Background()); err != nil {
+	if err := c.WaitVisible(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	// The cluster itself keeps everything, so that nothing but this test removes instances.
-	keeper := &housekeeper{store: c.store, o: Options{Retention: time.Hour, Now: now.Load, Logger: slog.New(slog.NewTextHandler(&log, nil))}}
-	keeper.forget()
+	keeper := &housekeeper{store: c.store, opts: Options{Retention: time.Hour, Now: now.Load, Logger: slog.New(slog.NewTextHandler(&log, nil))}}
+	keeper.applyRetention()
 	if strings.Contains(log.String(), "removed") {
 		t.Errorf("too early: %s", &log)
 	}
 	now.Add(2 * time.Hour.Milliseconds())
-	keeper.forget()
+	keeper.applyRetention()
 	if !strings.Contains(log.String(), "processInstances=2") {
 		t.Errorf("the log does not say that two went: %s", &log)
 	}
-	if left := settle(t, c, "ACTIVE"); left != 1 {
+	if left := countWhenIdle(t, c, "ACTIVE"); left != 1 {
 		t.Errorf("%d instances are left, want the one that lives", left)
 	}
 }

@@ -48,8 +48,8 @@ func isExhausted(err error) bool {
 	return errors.As(err, &r) && r.Code == engine.ResourceExhausted
 }
 
-// until tries a command until its outcome is the one that is waited for.
-func until(t *testing.T, c *Cluster, cmd engine.Command, what string, reached func(error) bool) {
+// retryUntil tries a command until its outcome is the one that is waited for.
+func retryUntil(t *testing.T, c *Cluster, cmd engine.Command, what string, reached func(error) bool) {
 	t.Helper()
 	var err error
 	for begin := time.Now(); time.Since(begin) < 30*time.Second; {
@@ -72,7 +72,7 @@ func TestAFullDisk(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer closed(t, c)
+	defer mustClose(t, c)
 	deploy(t, c, "testdata/one-task.bpmn")
 	for range 5 {
 		create(t, c, "one-task")
@@ -81,23 +81,23 @@ func TestAFullDisk(t *testing.T) {
 	worked := func(err error) bool { return err == nil }
 
 	d.others.Store(diskSize - diskSize/20)
-	until(t, c, start, "refusing new work", isExhausted)
-	if n := work(t, c, 1, 0); n != 1 || c.Err() != nil || !strings.Contains(c.Full(), "MiB left") {
-		t.Errorf("short of space %d jobs were done, want 1; %v; %q", n, c.Err(), c.Full())
+	retryUntil(t, c, start, "refusing new work", isExhausted)
+	if n := completeJobs(t, c, 1, 0); n != 1 || c.Err() != nil || !strings.Contains(c.DiskWarning(), "MiB left") {
+		t.Errorf("short of space %d jobs were done, want 1; %v; %q", n, c.Err(), c.DiskWarning())
 	}
 
 	d.others.Store(diskSize - diskSize/40) // all but the reserve
-	until(t, c, &engine.SetVariables{}, "refusing everything", func(error) bool { _, err := d.Stat("reserve"); return err != nil })
-	if n := work(t, c, 1, 0); n != 1 {
+	retryUntil(t, c, &engine.SetVariables{}, "refusing everything", func(error) bool { _, err := d.Stat("reserve"); return err != nil })
+	if n := completeJobs(t, c, 1, 0); n != 1 {
 		t.Errorf("with the reserve given up %d jobs were done, want 1", n)
 	}
 
 	d.others.Store(diskSize)
-	until(t, c, &engine.CancelInstance{Key: 1}, "refusing everything", isExhausted)
+	retryUntil(t, c, &engine.CancelInstance{Key: 1}, "refusing everything", isExhausted)
 	d.others.Store(0)
-	until(t, c, start, "taking new work again", worked)
-	if n := work(t, c, 10, 0); n < 4 || c.Err() != nil || c.Full() != "" {
-		t.Errorf("with room again %d jobs were done, want all that were left; %v; %q", n, c.Err(), c.Full())
+	retryUntil(t, c, start, "taking new work again", worked)
+	if n := completeJobs(t, c, 10, 0); n < 4 || c.Err() != nil || c.DiskWarning() != "" {
+		t.Errorf("with room again %d jobs were done, want all that were left; %v; %q", n, c.Err(), c.DiskWarning())
 	}
 }
 
@@ -108,14 +108,14 @@ func TestAWriteWaitsForSpace(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer closed(t, c)
+	defer mustClose(t, c)
 	deploy(t, c, "testdata/one-task.bpmn")
 	answered := make(chan error, 1)
 	d.others.Store(diskSize)
 	if err := c.partitions[0].Send(&engine.CreateInstance{ProcessID: "one-task", Version: -1}, func(_ any, err error) { answered <- err }); err != nil {
 		t.Fatal(err)
 	}
-	until(t, c, &engine.CreateInstance{ProcessID: "one-task", Version: -1}, "refusing everything", isExhausted)
+	retryUntil(t, c, &engine.CreateInstance{ProcessID: "one-task", Version: -1}, "refusing everything", isExhausted)
 	select {
 	case err := <-answered:
 		t.Fatalf("a command was answered while nothing could be written: %v", err)

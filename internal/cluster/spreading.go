@@ -8,34 +8,34 @@ import (
 )
 
 // rebalanceInterval is the minimum time between rebalancing moves.
-const betweenMoves = time.Second
+const rebalanceInterval = time.Second
 
 // rebalancer evens out partition leadership after the set of nodes changes. It then stays inactive, which preserves
 // manual moves.
-type spreading struct {
-	among []uint64 // sorted ids of the eligible nodes
-	over  bool     // whether rebalancing has finished for these nodes
-	moved time.Time
+type rebalancer struct {
+	nodes    []uint64 // sorted ids of the eligible nodes
+	balanced bool     // whether rebalancing has finished for these nodes
+	lastMove time.Time
 }
 
 // next returns the source and target of the next move, or 0, 0 if none is due. load is the partition count by node.
-func (s *spreading) next(load map[uint64]int, now time.Time) (from, to uint64) {
-	if among := slices.Sorted(maps.Keys(load)); !slices.Equal(among, s.among) {
-		s.among, s.over = among, false
+func (s *rebalancer) next(load map[uint64]int, now time.Time) (from, to uint64) {
+	if candidates := slices.Sorted(maps.Keys(load)); !slices.Equal(candidates, s.nodes) {
+		s.nodes, s.balanced = candidates, false
 	}
-	if s.over || now.Sub(s.moved) < betweenMoves {
+	if s.balanced || now.Sub(s.lastMove) < rebalanceInterval {
 		return 0, 0
 	}
-	from, to = slices.MaxFunc(s.among, byLoad(load)), least(load)
-	if s.over = load[from]-load[to] < 2; s.over {
+	from, to = slices.MaxFunc(s.nodes, byLoad(load)), leastLoaded(load)
+	if s.balanced = load[from]-load[to] < 2; s.balanced {
 		return 0, 0
 	}
-	s.moved = now
+	s.lastMove = now
 	return from, to
 }
 
 // leastLoaded returns the node that leads the fewest partitions.
-func least(load map[uint64]int) uint64 {
+func leastLoaded(load map[uint64]int) uint64 {
 	return slices.MinFunc(slices.Sorted(maps.Keys(load)), byLoad(load))
 }
 

@@ -11,28 +11,28 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// lived makes a data directory in which something happened, and returns it closed.
-func lived(t *testing.T) string {
+// newUsedDataDir makes a data directory in which something happened, and returns it closed.
+func newUsedDataDir(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
 	c := openIn(t, dir, 1)
 	deploy(t, c, "testdata/one-task.bpmn")
 	create(t, c, "one-task")
-	closed(t, c)
+	mustClose(t, c)
 	return dir
 }
 
-// goOn opens a folder, starts more instances and closes it again.
-func goOn(t *testing.T, dir string) {
+// addInstances opens a folder, starts more instances and closes it again.
+func addInstances(t *testing.T, dir string) {
 	t.Helper()
 	c := openIn(t, dir, 1)
 	for range 3 {
 		create(t, c, "one-task")
 	}
-	closed(t, c)
+	mustClose(t, c)
 }
 
-func closed(t *testing.T, c *Cluster) {
+func mustClose(t *testing.T, c *Cluster) {
 	t.Helper()
 	if err := c.Close(); err != nil {
 		t.Fatal(err)
@@ -64,8 +64,8 @@ func replace(t *testing.T, to, from string) {
 	}
 }
 
-// scribble damages the middle of each file of a kind.
-func scribble(t *testing.T, pattern string) {
+// corruptFiles damages the middle of each file of a kind.
+func corruptFiles(t *testing.T, pattern string) {
 	t.Helper()
 	files, err := filepath.Glob(pattern)
 	if err != nil || len(files) == 0 {
@@ -97,11 +97,11 @@ func TestHalvesThatDoNotFitAreRefused(t *testing.T) {
 		{"the journal is older than the read model", func(t *testing.T, dir string) {
 			before := filepath.Join(t.TempDir(), "journal")
 			replace(t, before, filepath.Join(dir, "journal"))
-			goOn(t, dir)
+			addInstances(t, dir)
 			replace(t, filepath.Join(dir, "journal"), before)
 		}, nil, "older than the read model"},
 		{"the read model is another cluster's", func(t *testing.T, dir string) {
-			replace(t, filepath.Join(dir, "read.db"), filepath.Join(lived(t), "read.db"))
+			replace(t, filepath.Join(dir, "read.db"), filepath.Join(newUsedDataDir(t), "read.db"))
 		}, projection.ErrForeign, "one backup"},
 		{"the journal begins anew", func(t *testing.T, dir string) {
 			if err := os.RemoveAll(filepath.Join(dir, "journal")); err != nil {
@@ -109,11 +109,11 @@ func TestHalvesThatDoNotFitAreRefused(t *testing.T) {
 			}
 		}, projection.ErrForeign, "one backup"},
 		{"the state is damaged", func(t *testing.T, dir string) {
-			goOn(t, dir) // opening brings what the log held into tables
-			scribble(t, filepath.Join(dir, "journal", "*.sst"))
+			addInstances(t, dir) // opening brings what the log held into tables
+			corruptFiles(t, filepath.Join(dir, "journal", "*.sst"))
 		}, journal.ErrCorrupt, "from a backup"},
 		{"the log is damaged", func(t *testing.T, dir string) {
-			scribble(t, filepath.Join(dir, "journal", "*.log"))
+			corruptFiles(t, filepath.Join(dir, "journal", "*.log"))
 		}, nil, "backup"},
 		{"the journal has lost what says what belongs to it", func(t *testing.T, dir string) {
 			files, _ := filepath.Glob(filepath.Join(dir, "journal", "marker.manifest.*"))
@@ -124,7 +124,7 @@ func TestHalvesThatDoNotFitAreRefused(t *testing.T) {
 			}
 		}, journal.ErrCorrupt, "from a backup"},
 		{"the journal has lost a table", func(t *testing.T, dir string) {
-			goOn(t, dir)
+			addInstances(t, dir)
 			files, _ := filepath.Glob(filepath.Join(dir, "journal", "*.sst"))
 			for _, file := range files {
 				if err := os.Remove(file); err != nil {
@@ -139,7 +139,7 @@ func TestHalvesThatDoNotFitAreRefused(t *testing.T) {
 		}, projection.ErrDamaged, "from a backup"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			dir := lived(t)
+			dir := newUsedDataDir(t)
 			c.spoil(t, dir)
 			opened, err := Open(Options{Dir: dir, Partitions: 1})
 			if err == nil {

@@ -10,7 +10,7 @@ import (
 
 // RunInBackground starts a finite task that outlives the current request. Close cancels its context, and both Close and
 // WaitIdle wait for it. If the cluster is already closing, RunInBackground does nothing and returns false.
-func (c *Cluster) Behind(task func(context.Context)) bool {
+func (c *Cluster) RunInBackground(task func(context.Context)) bool {
 	return c.tasks.start(c.background, task)
 }
 

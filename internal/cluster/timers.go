@@ -16,13 +16,13 @@ type Timer struct {
 
 // Timers returns the timers of the given element instances, earliest first. All must belong to one process instance. It
 // reads the engine state, since the read model has no timers.
-func (c *Cluster) Timers(of ...int64) (found []Timer, err error) {
-	if len(of) == 0 || of[0]>>51 < 1 || of[0]>>51 > int64(c.o.Partitions) {
+func (c *Cluster) Timers(keys ...int64) (found []Timer, err error) {
+	if len(keys) == 0 || keys[0]>>51 < 1 || keys[0]>>51 > int64(c.opts.Partitions) {
 		return nil, nil
 	}
-	err = c.journal.View(int32(of[0]>>51), func(tx *state.Tx) {
+	err = c.journal.View(int32(keys[0]>>51), func(tx *state.Tx) {
 		var names []string // element ids of the process definition
-		for _, instance := range of {
+		for _, instance := range keys {
 			for _, t := range tx.TimersOf(instance) {
 				if names == nil {
 					names = elementsOf(tx, t.Definition)

@@ -10,7 +10,7 @@ import (
 )
 
 // IdleState describes a cluster that has no work in progress.
-type Rest struct {
+type IdleState struct {
 	NextDue int64 // next deadline in Unix milliseconds, or 0 if there is none
 	NewJobs bool  // whether jobs became available since the previous WaitIdle
 }
@@ -20,40 +20,40 @@ type Rest struct {
 //
 // One pass over the partitions is not enough, because a message may reach a partition that was already checked. If two
 // passes find the same positions, all partitions were idle between them.
-func (c *Cluster) Settle(ctx context.Context) (Rest, error) {
+func (c *Cluster) WaitIdle(ctx context.Context) (IdleState, error) {
 	var before []int64
 	if err := c.tasks.wait(ctx); err != nil {
-		return Rest{}, err
+		return IdleState{}, err
 	}
-	for rest := (Rest{}); ; {
-		rest.NextDue = 0
+	for idle := (IdleState{}); ; {
+		idle.NextDue = 0
 		positions := make([]int64, 0, len(c.partitions))
 		for _, p := range c.partitions {
-			position, err := c.settle(ctx, p, &rest)
+			position, err := c.waitPartitionIdle(ctx, p, &idle)
 			if err != nil {
-				return rest, err
+				return idle, err
 			}
 			positions = append(positions, position)
 		}
 		if len(c.partitions) == 1 || slices.Equal(positions, before) {
-			return rest, nil
+			return idle, nil
 		}
 		before = positions
 	}
 }
 
 // waitPartitionIdle blocks until p is idle, merges its status into idle and returns its position.
-func (c *Cluster) settle(ctx context.Context, p *seat, rest *Rest) (position int64, err error) {
+func (c *Cluster) waitPartitionIdle(ctx context.Context, p *partitionHandle, idle *IdleState) (position int64, err error) {
 	for {
 		v, err := p.Do(ctx, engine.Caller{}, &engine.CheckIdle{})
 		if err != nil {
 			return 0, err
 		}
 		r := v.(*engine.IdleStatus)
-		rest.NewJobs = rest.NewJobs || r.NewJobs
+		idle.NewJobs = idle.NewJobs || r.NewJobs
 		if r.IsIdle {
-			if r.NextDue != 0 && (rest.NextDue == 0 || r.NextDue < rest.NextDue) {
-				rest.NextDue = r.NextDue
+			if r.NextDue != 0 && (idle.NextDue == 0 || r.NextDue < idle.NextDue) {
+				idle.NextDue = r.NextDue
 			}
 			return r.Position, nil
 		}
@@ -66,16 +66,16 @@ func (c *Cluster) settle(ctx context.Context, p *seat, rest *Rest) (position int
 // Purge waits until an in-memory cluster is idle and deletes all its data. Key counters are not reset. The cluster must
 // not be used concurrently.
 func (c *Cluster) Purge(ctx context.Context) error {
-	if c.o.Dir != "" {
+	if c.opts.Dir != "" {
 		return errors.New("a cluster with a data directory cannot be purged: close it and remove the directory")
 	}
-	if _, err := c.Settle(ctx); err != nil {
+	if _, err := c.WaitIdle(ctx); err != nil {
 		return err
 	}
 	if _, err := c.Execute(ctx, identity.Principal{}, &engine.Purge{}); err != nil {
 		return err
 	}
-	if err := c.Visible(ctx); err != nil {
+	if err := c.WaitVisible(ctx); err != nil {
 		return err
 	}
 	if err := c.store.Purge(ctx); err != nil {

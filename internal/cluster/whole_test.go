@@ -11,8 +11,8 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// do executes a command that must succeed.
-func do(t testing.TB, c *Cluster, cmd engine.Command) any {
+// mustExecute executes a command that must succeed.
+func mustExecute(t testing.TB, c *Cluster, cmd engine.Command) any {
 	t.Helper()
 	v, err := c.Execute(context.Background(), identity.Principal{}, cmd)
 	if err != nil {
@@ -21,8 +21,8 @@ func do(t testing.TB, c *Cluster, cmd engine.Command) any {
 	return v
 }
 
-// on executes a command on a certain partition.
-func on(t testing.TB, p *seat, cmd engine.Command) any {
+// mustExecuteOn executes a command on a certain partition.
+func mustExecuteOn(t testing.TB, p *partitionHandle, cmd engine.Command) any {
 	t.Helper()
 	v, err := p.Do(context.Background(), engine.Caller{}, cmd)
 	if err != nil {
@@ -31,14 +31,14 @@ func on(t testing.TB, p *seat, cmd engine.Command) any {
 	return v
 }
 
-// settle waits for rest, and tells how many instances the read model has in a state.
-func settle(t testing.TB, c *Cluster, state string) (count int) {
+// countWhenIdle waits for rest, and tells how many instances the read model has in a state.
+func countWhenIdle(t testing.TB, c *Cluster, state string) (count int) {
 	t.Helper()
 	ctx := context.Background()
-	if _, err := c.Settle(ctx); err != nil {
+	if _, err := c.WaitIdle(ctx); err != nil {
 		t.Fatal(err)
 	}
-	if err := c.Visible(ctx); err != nil {
+	if err := c.WaitVisible(ctx); err != nil {
 		t.Fatal(err)
 	}
 	err := c.store.Readers().QueryRow("SELECT count(*) FROM process_instance WHERE state = (SELECT id FROM text WHERE value = ?)", state).Scan(&count)
@@ -48,13 +48,13 @@ func settle(t testing.TB, c *Cluster, state string) (count int) {
 	return count
 }
 
-// wait starts instances that wait for a message each, and sends the messages. Nobody waits for what follows.
-func wait(t testing.TB, c *Cluster, from, to int) {
+// startAndCorrelate starts instances that wait for a message each, and sends the messages. Nobody waits for what follows.
+func startAndCorrelate(t testing.TB, c *Cluster, from, to int) {
 	t.Helper()
 	for i := from; i < to; i++ {
 		key := fmt.Sprintf("order-%d", i)
-		do(t, c, &engine.CreateInstance{ProcessID: "paid", Version: -1, Variables: fmt.Appendf(nil, `{"orderId":%q}`, key)})
-		do(t, c, &engine.PublishMessage{Name: "paid", CorrelationKey: key, TimeToLive: 60_000})
+		mustExecute(t, c, &engine.CreateInstance{ProcessID: "paid", Version: -1, Variables: fmt.Appendf(nil, `{"orderId":%q}`, key)})
+		mustExecute(t, c, &engine.PublishMessage{Name: "paid", CorrelationKey: key, TimeToLive: 60_000})
 	}
 }
 
@@ -66,18 +66,18 @@ func TestSettleWaitsForWhatFollows(t *testing.T) {
 		deploy(t, c, "testdata/paid.bpmn")
 		pin := time.Now().UnixMilli()
 		for round := range 5 {
-			do(t, c, &engine.PinClock{At: pin})
-			wait(t, c, round*50, round*50+50)
-			rest, err := c.Settle(t.Context())
-			if want := (Rest{NextDue: pin + time.Minute.Milliseconds()}); rest != want || err != nil { // the messages are kept as long
-				t.Errorf("%d partitions, round %d: %+v, %v, want %+v", partitions, round, rest, err, want)
+			mustExecute(t, c, &engine.PinClock{At: pin})
+			startAndCorrelate(t, c, round*50, round*50+50)
+			idle, err := c.WaitIdle(t.Context())
+			if want := (IdleState{NextDue: pin + time.Minute.Milliseconds()}); idle != want || err != nil { // the messages are kept as long
+				t.Errorf("%d partitions, round %d: %+v, %v, want %+v", partitions, round, idle, err, want)
 			}
-			if got := settle(t, c, "ACTIVE"); got != 50 {
+			if got := countWhenIdle(t, c, "ACTIVE"); got != 50 {
 				t.Errorf("%d partitions, round %d: %d instances wait for their hour, want 50", partitions, round, got)
 			}
 			pin += time.Hour.Milliseconds()
-			do(t, c, &engine.PinClock{At: pin})
-			if got := settle(t, c, "COMPLETED"); got != round*50+50 {
+			mustExecute(t, c, &engine.PinClock{At: pin})
+			if got := countWhenIdle(t, c, "COMPLETED"); got != round*50+50 {
 				t.Errorf("%d partitions, round %d: %d instances are completed, want %d", partitions, round, got, round*50+50)
 			}
 		}
@@ -94,19 +94,19 @@ func TestAClockThatStandsStillCostsNothing(t *testing.T) {
 	defer c.Close()
 	deploy(t, c, "testdata/paid.bpmn")
 	pin := time.Now().Add(-48 * time.Hour).UnixMilli()
-	do(t, c, &engine.PinClock{At: pin})
-	wait(t, c, 0, 1)
+	mustExecute(t, c, &engine.PinClock{At: pin})
+	startAndCorrelate(t, c, 0, 1)
 	before := c.partitions[0].Stats().Batches.Load()
 	for range 200 {
-		if _, err := c.Settle(t.Context()); err != nil {
+		if _, err := c.WaitIdle(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if n := c.partitions[0].Stats().Batches.Load() - before; n > 210 {
 		t.Errorf("%d batches for 200 commands", n)
 	}
-	do(t, c, &engine.ResetClock{})
-	if got := settle(t, c, "COMPLETED"); got != 1 {
+	mustExecute(t, c, &engine.ResetClock{})
+	if got := countWhenIdle(t, c, "COMPLETED"); got != 1 {
 		t.Errorf("%d instances are completed once the clock goes on, want 1", got)
 	}
 }
@@ -124,15 +124,15 @@ func TestPurgeLeavesNothing(t *testing.T) {
 			last = deployed.Processes[0].Key
 			deploy(t, c, "testdata/one-task.bpmn")
 			create(t, c, "one-task")
-			if rest, err := c.Settle(t.Context()); !rest.NewJobs || err != nil {
-				t.Errorf("round %d: %+v, %v, want new jobs", round, rest, err)
+			if idle, err := c.WaitIdle(t.Context()); !idle.NewJobs || err != nil {
+				t.Errorf("round %d: %+v, %v, want new jobs", round, idle, err)
 			}
-			if rest, err := c.Settle(t.Context()); rest.NewJobs || err != nil {
-				t.Errorf("round %d: %+v, %v, want no new jobs the second time", round, rest, err)
+			if idle, err := c.WaitIdle(t.Context()); idle.NewJobs || err != nil {
+				t.Errorf("round %d: %+v, %v, want no new jobs the second time", round, idle, err)
 			}
-			wait(t, c, 0, 20)
-			do(t, c, &engine.PinClock{At: 1})
-			if got := settle(t, c, "ACTIVE"); got != 21 {
+			startAndCorrelate(t, c, 0, 20)
+			mustExecute(t, c, &engine.PinClock{At: 1})
+			if got := countWhenIdle(t, c, "ACTIVE"); got != 21 {
 				t.Errorf("round %d: %d instances, want 21", round, got)
 			}
 			if err := c.Purge(t.Context()); err != nil {

@@ -21,8 +21,8 @@ import (
 
 // RPCs are encoded as CBOR with field names, so that different versions interoperate during a rolling upgrade.
 var (
-	writing = must(cbor.EncOptions{}.EncMode())
-	reading = must(cbor.DecOptions{MaxArrayElements: 1 << 24, MaxMapPairs: 1 << 24, MaxNestedLevels: 64}.DecMode())
+	wireEncoder = must(cbor.EncOptions{}.EncMode())
+	wireDecoder = must(cbor.DecOptions{MaxArrayElements: 1 << 24, MaxMapPairs: 1 << 24, MaxNestedLevels: 64}.DecMode())
 )
 
 func must[M any](mode M, err error) M {
@@ -33,7 +33,7 @@ func must[M any](mode M, err error) M {
 }
 
 // commandRequest is a command forwarded to a remote partition.
-type asked struct {
+type commandRequest struct {
 	Partition int32
 	Caller    identity.Principal
 	Name      string // Go type of Command
@@ -41,7 +41,7 @@ type asked struct {
 }
 
 // commandResponse is the result of a commandRequest.
-type answered struct {
+type commandResponse struct {
 	Name    string // Go type of Value; empty for a nil response
 	Value   cbor.RawMessage
 	Refused *engine.Rejection
@@ -49,15 +49,15 @@ type answered struct {
 }
 
 // responseTypes lists the types of non-nil command responses by name.
-var replies = named(reflect.TypeFor[int64](), reflect.TypeFor[[]string](), reflect.TypeFor[[]byte](),
+var responseTypes = typesByName(reflect.TypeFor[int64](), reflect.TypeFor[[]string](), reflect.TypeFor[[]byte](),
 	reflect.TypeFor[*engine.Created](), reflect.TypeFor[*deployment.Deployed](), reflect.TypeFor[*engine.Published](), reflect.TypeFor[*engine.Correlated](),
 	reflect.TypeFor[*engine.SignalBroadcast](), reflect.TypeFor[*engine.Evaluated](), reflect.TypeFor[*engine.Activated](), reflect.TypeFor[*engine.IdleStatus](), reflect.TypeFor[*batchop.IncidentsResolved](),
 	reflect.TypeFor[*engine.Ticked](), reflect.TypeFor[*engine.ConditionalsEvaluated](), reflect.TypeFor[*state.GlobalListener](), reflect.TypeFor[*record.ClusterVariable](),
 	reflect.TypeFor[*identity.User](), reflect.TypeFor[*identity.Container](), reflect.TypeFor[*identity.MappingRule](), reflect.TypeFor[*identity.Authorization]())
 
-var commandTypes = named(commands.Types()...)
+var commandTypes = typesByName(commands.Types()...)
 
-func named(types ...reflect.Type) map[string]reflect.Type {
+func typesByName(types ...reflect.Type) map[string]reflect.Type {
 	all := make(map[string]reflect.Type, len(types))
 	for _, t := range types {
 		all[t.String()] = t
@@ -73,15 +73,15 @@ func encodeValue(known map[string]reflect.Type, v any) (name string, bytes []byt
 	}
 	switch c := v.(type) {
 	case *deployment.Deploy:
-		wire := shipment{Tenant: c.Tenant}
+		wire := wireDeployment{Tenant: c.Tenant}
 		for _, f := range c.Files {
 			wire.Files = append(wire.Files, wireFile{Name: f.Name, Content: f.Content})
 		}
 		v = wire
 	case *globaltables.SeedIdentity:
-		v = introduction{Entries: rowsOf(c.Entries), Elsewhere: c.ExternalTypes}
+		v = wireSeedIdentity{Entries: rowsOf(c.Entries), Elsewhere: c.ExternalTypes}
 	}
-	bytes, err = writing.Marshal(v)
+	bytes, err = wireEncoder.Marshal(v)
 	return name, bytes, err
 }
 
@@ -93,12 +93,12 @@ func decodeValue(known map[string]reflect.Type, name string, bytes []byte) (any,
 	}
 	switch t {
 	case reflect.TypeFor[*deployment.Deploy]():
-		return commandOf[shipment](bytes)
+		return commandOf[wireDeployment](bytes)
 	case reflect.TypeFor[*globaltables.SeedIdentity]():
-		return commandOf[introduction](bytes)
+		return commandOf[wireSeedIdentity](bytes)
 	}
 	v := reflect.New(t)
-	err := reading.Unmarshal(bytes, v.Interface())
+	err := wireDecoder.Unmarshal(bytes, v.Interface())
 	return v.Elem().Interface(), err
 }
 
@@ -106,14 +106,14 @@ func commandOf[T interface {
 	command() (engine.Command, error)
 }](bytes []byte) (any, error) {
 	var v T
-	if err := reading.Unmarshal(bytes, &v); err != nil {
+	if err := wireDecoder.Unmarshal(bytes, &v); err != nil {
 		return nil, err
 	}
 	return v.command()
 }
 
 // wireDeployment is the wire form of a deployment. The receiver parses the files again.
-type shipment struct {
+type wireDeployment struct {
 	Tenant string
 	Files  []wireFile
 }
@@ -124,35 +124,35 @@ type wireFile struct {
 	Content []byte
 }
 
-func (s shipment) command() (engine.Command, error) {
+func (s wireDeployment) command() (engine.Command, error) {
 	files := make([]*deployment.File, len(s.Files))
 	for i, f := range s.Files {
 		files[i] = &deployment.File{Name: f.Name, Content: f.Content}
 	}
-	d, refused := deployment.Prepare(s.Tenant, files)
-	if refused != nil {
-		return nil, refused
+	d, rejection := deployment.Prepare(s.Tenant, files)
+	if rejection != nil {
+		return nil, rejection
 	}
 	return d, nil
 }
 
 // wireSeedIdentity is the wire form of SeedIdentity, with entries in their storage encoding.
-type introduction struct {
-	Entries   []row
+type wireSeedIdentity struct {
+	Entries   []wireRow
 	Elsewhere []identity.Type
 }
 
-type row struct{ ID, Value []byte }
+type wireRow struct{ ID, Value []byte }
 
-func rowsOf(entries []identity.Entry) []row {
-	rows := make([]row, len(entries))
+func rowsOf(entries []identity.Entry) []wireRow {
+	rows := make([]wireRow, len(entries))
 	for i, e := range entries {
-		rows[i] = row{identity.RowID(e), codec.Encode(e)}
+		rows[i] = wireRow{identity.RowID(e), codec.Encode(e)}
 	}
 	return rows
 }
 
-func (i introduction) command() (engine.Command, error) {
+func (i wireSeedIdentity) command() (engine.Command, error) {
 	c := &globaltables.SeedIdentity{ExternalTypes: i.Elsewhere}
 	for _, r := range i.Entries {
 		e, err := identity.DecodeRow(r.ID, r.Value)
@@ -165,8 +165,8 @@ func (i introduction) command() (engine.Command, error) {
 }
 
 // encodeResponse encodes the result of a command as a commandResponse.
-func packAnswer(v any, err error) ([]byte, error) {
-	var a answered
+func encodeResponse(v any, err error) ([]byte, error) {
+	var a commandResponse
 	switch {
 	case errors.Is(err, partition.ErrStopped):
 		a.Moved = true
@@ -174,17 +174,17 @@ func packAnswer(v any, err error) ([]byte, error) {
 	case err != nil:
 		return nil, err
 	case v != nil:
-		if a.Name, a.Value, err = encodeValue(replies, v); err != nil {
+		if a.Name, a.Value, err = encodeValue(responseTypes, v); err != nil {
 			return nil, err
 		}
 	}
-	return writing.Marshal(a)
+	return wireEncoder.Marshal(a)
 }
 
 // decodeResponse is the inverse of encodeResponse.
-func unpackAnswer(bytes []byte) (any, error) {
-	var a answered
-	if err := reading.Unmarshal(bytes, &a); err != nil {
+func decodeResponse(bytes []byte) (any, error) {
+	var a commandResponse
+	if err := wireDecoder.Unmarshal(bytes, &a); err != nil {
 		return nil, err
 	}
 	switch {
@@ -195,5 +195,5 @@ func unpackAnswer(bytes []byte) (any, error) {
 	case a.Name == "":
 		return nil, nil
 	}
-	return decodeValue(replies, a.Name, a.Value)
+	return decodeValue(responseTypes, a.Name, a.Value)
 }

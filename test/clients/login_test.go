@@ -39,9 +39,9 @@ func serveWithAuth(t *testing.T, o tutti.Options) string {
 		}
 	})
 	if o.OIDC == nil {
-		_, err = c.MakeAdmin(t.Context(), "robot", password)
+		_, err = c.CreateAdmin(t.Context(), "robot", password)
 	} else {
-		err = c.Introduce(t.Context(), &identity.Membership{
+		err = c.SeedIdentity(t.Context(), &identity.Membership{
 			Member:    identity.Ref{Type: identity.TypeClient, ID: "robot"},
 			Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin},
 		})

@@ -61,7 +61,7 @@ func campaign(t *testing.T, binary string, partitions, rounds int) {
 			t.Fatalf("round %d: %v\n%s", round, err, s.log.String())
 		default:
 		}
-		if found, err := tutti.CheckFolder(t.Context(), data); err != nil { // before recovery can repair anything
+		if found, err := tutti.CheckDataDir(t.Context(), data); err != nil { // before recovery can repair anything
 			t.Errorf("round %d: %+v, %v", round, found, err)
 		}
 		s = start(t, binary, data, partitions)

@@ -46,7 +46,7 @@ func (a api) close() {
 
 func (a api) waitIdle() {
 	a.t.Helper()
-	if _, err := a.cluster.Settle(a.t.Context()); err != nil {
+	if _, err := a.cluster.WaitIdle(a.t.Context()); err != nil {
 		a.t.Fatal(err)
 	}
 }

@@ -26,7 +26,7 @@ func (s *server) bootstrapIdentity() error {
 	if err != nil {
 		return err
 	}
-	if err := s.cluster.Introduce(ctx, entries...); err != nil {
+	if err := s.cluster.SeedIdentity(ctx, entries...); err != nil {
 		return fmt.Errorf("camunda.security.initialization: %w", err)
 	}
 	username, password, hasPassword := strings.Cut(s.cfg.Admin, ":")
@@ -37,10 +37,10 @@ func (s *server) bootstrapIdentity() error {
 		}
 		return nil
 	case hasPassword && s.cfg.AuthMethod != "oidc":
-		_, err := s.cluster.MakeAdmin(ctx, username, password)
+		_, err := s.cluster.CreateAdmin(ctx, username, password)
 		return err
 	case username != "":
-		return s.cluster.Introduce(ctx, &identity.Membership{
+		return s.cluster.SeedIdentity(ctx, &identity.Membership{
 			Member:    identity.Ref{Type: identity.TypeUser, ID: username},
 			Container: identity.Ref{Type: identity.TypeRole, ID: identity.Admin},
 		})
@@ -77,7 +77,7 @@ func (s *server) issueSetupKey() error {
 		}
 		s.keyFile = file
 	}
-	s.cluster.LockSetup(key)
+	s.cluster.SetSetupKey(key)
 	s.setupHint = s.url() + "/setup?key=" + key + "  (one-time link to create the administrator)"
 	return nil
 }

@@ -33,9 +33,9 @@ func (s *server) Brokers(ctx context.Context) (all []management.Broker, problem 
 			API:        n.API,
 			Version:    n.Version,
 			Partitions: n.Partitions,
-			Behind:     n.Behind,
+			Behind:     n.Lag,
 		}
-		if n.Silent {
+		if n.Unreachable {
 			b.State = "SILENT"
 		}
 		all = append(all, b)
@@ -51,7 +51,7 @@ func (s *server) Move(ctx context.Context, partition, node int32) error {
 	if state != serving {
 		return errNotServing
 	}
-	return c.Move(ctx, partition, node)
+	return c.MovePartition(ctx, partition, node)
 }
 
 // Dismiss implements management.Cluster.
@@ -60,7 +60,7 @@ func (s *server) Dismiss(ctx context.Context, node int32) error {
 	if state != serving {
 		return errNotServing
 	}
-	return c.Dismiss(ctx, node)
+	return c.RemoveNode(ctx, node)
 }
 
 func clusterCommand() *cobra.Command {
@@ -153,7 +153,7 @@ return: that would create two clusters.`,
   tutti cluster recover --data /var/lib/tutti --alone`,
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			s, err := cluster.Survey(data)
+			s, err := cluster.InspectNode(data)
 			if err != nil {
 				return err
 			}
@@ -161,11 +161,11 @@ return: that would create two clusters.`,
 				_, err := fmt.Fprintf(c.OutOrStdout(), "term %d, entry %d\n", s.Term, s.Index)
 				return err
 			}
-			if len(s.Answering) > 0 && !force {
+			if len(s.Reachable) > 0 && !force {
 				return fmt.Errorf("other nodes are still running (%s): stop them first, or restart this node",
-					strings.Join(s.Answering, ", "))
+					strings.Join(s.Reachable, ", "))
 			}
-			if err := cluster.Alone(data, slog.New(slog.NewTextHandler(os.Stderr, nil))); err != nil {
+			if err := cluster.RecoverAsSingleNode(data, slog.New(slog.NewTextHandler(os.Stderr, nil))); err != nil {
 				return err
 			}
 			_, err = fmt.Fprintf(c.OutOrStdout(), "%s is now a single-node cluster. Start it without --peers, or with "+

@@ -27,7 +27,7 @@ func coverageCommand() *cobra.Command {
 			operations := cluster.Operations()
 			for _, o := range operations {
 				mark := " 501"
-				if o.Built {
+				if o.Implemented {
 					mark, built = "  ok", built+1
 				}
 				if _, err := fmt.Fprintf(c.OutOrStdout(), "%s  %-36s %-6s %s\n", mark, o.ID, o.Method, o.Path); err != nil {

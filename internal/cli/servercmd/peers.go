@@ -16,7 +16,7 @@ import (
 )
 
 // peerOptions returns the multi-node options, or nil for a single node.
-func (s *server) peerOptions(ctx context.Context) (*tutti.Several, error) {
+func (s *server) peerOptions(ctx context.Context) (*tutti.ReplicationOptions, error) {
 	c := s.cfg
 	if len(c.Peers) == 0 {
 		return nil, nil
@@ -32,13 +32,13 @@ func (s *server) peerOptions(ctx context.Context) (*tutti.Several, error) {
 	listen := func() (net.Listener, error) {
 		return management.Listen(cmp.Or(c.NodeListen, peerListenAddress(self)), "peers")
 	}
-	return &tutti.Several{
-		Nodes:    nodes,
-		Self:     self,
-		Listen:   listen,
-		Secret:   c.ClusterSecret,
-		Patience: c.ElectionTimeout,
-		Quit:     ctx.Done(),
+	return &tutti.ReplicationOptions{
+		Nodes:          nodes,
+		Self:           self,
+		Listen:         listen,
+		Secret:         c.ClusterSecret,
+		FailureTimeout: c.ElectionTimeout,
+		Quit:           ctx.Done(),
 	}, nil
 }
 

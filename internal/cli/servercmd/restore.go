@@ -40,7 +40,7 @@ documents are verified. If verification fails, the data directory is left unchan
 			if err != nil {
 				return fmt.Errorf("nothing was restored: %w", err)
 			}
-			for _, warning := range data.Doubts {
+			for _, warning := range data.Warnings {
 				fmt.Fprintf(c.ErrOrStderr(), "Warning (already present when the backup was taken): %v\n", warning)
 			}
 			out := c.OutOrStdout()
@@ -67,7 +67,7 @@ modified.`,
 			if err != nil {
 				return err
 			}
-			data, err := tutti.CheckFolder(c.Context(), dir)
+			data, err := tutti.CheckDataDir(c.Context(), dir)
 			if err != nil {
 				return err
 			}
@@ -115,7 +115,7 @@ func checkBackup(c *cobra.Command, name string) error {
 		return err
 	}
 	checksums := "all checksums match"
-	if !found.Sums {
+	if !found.HasChecksums {
 		checksums = "no checksums, so only truncation was checked"
 	}
 	_, err = fmt.Fprintf(c.OutOrStdout(), "%s is intact: %s, %d files, %.1f MB; %s.\n",
@@ -123,14 +123,14 @@ func checkBackup(c *cobra.Command, name string) error {
 	return err
 }
 
-func describeBackup(b tutti.BackupContent) string {
+func describeBackup(b tutti.BackupSummary) string {
 	if b.TakenAt.IsZero() {
 		return "taken at an unknown time"
 	}
 	return fmt.Sprintf("taken at %s by version %s", b.TakenAt.Format(time.RFC3339), b.Version)
 }
 
-func describeContents(f tutti.FolderContent) string {
+func describeContents(f tutti.DataDirSummary) string {
 	return strings.Join([]string{countOf(int64(f.Partitions), "partition"), countOf(f.Running, "active process instance"),
 		countOf(f.Ended, "finished instance"), countOf(int64(f.Documents), "document")}, ", ")
 }

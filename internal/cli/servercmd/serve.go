@@ -92,7 +92,7 @@ func serve(
 ) error {
 	for {
 		s, err := startServer(ctx, build, cfg, level)
-		if errors.Is(err, cluster.ErrEndedEarly) {
+		if errors.Is(err, cluster.ErrStartupCanceled) {
 			slog.Info("Stopped before it was ready.", "reason", err)
 			return nil
 		}
@@ -112,7 +112,7 @@ func serve(
 		case <-ctx.Done():
 		case failure = <-s.failed:
 			slog.Error("The server stopped listening.", "error", failure)
-		case <-s.cluster.Reopen():
+		case <-s.cluster.ReopenRequired():
 			slog.Warn("Restarting this node from a snapshot of its peers' data.")
 			if err := s.stop(); err != nil {
 				return err
@@ -139,7 +139,7 @@ type server struct {
 	grpcListener       net.Listener // nil if gRPC is off
 	grpc               *grpc.Server
 	connectors         *connector.Connectors // nil if connectors are off
-	traces             *tutti.Traces         // nil if tracing is off
+	traces             *tutti.TraceExporter  // nil if tracing is off
 	failed             chan error
 	lifecycle          lifecycle
 	authEnabled        bool
@@ -200,7 +200,7 @@ func startServer(
 	s.authEnabled = cfg.Auth == config.On || cfg.Auth == config.Auto && s.isExposed()
 	o := clusterOptions(cfg, build, s.apiListener.Addr().String())
 	o.Protected = s.authEnabled
-	if o.Several, err = s.peerOptions(ctx); err != nil {
+	if o.Replication, err = s.peerOptions(ctx); err != nil {
 		return nil, err
 	}
 	o.Traces = s.startTraces(registry)
@@ -212,7 +212,7 @@ func startServer(
 	if err := s.bootstrapIdentity(); err != nil {
 		return nil, err
 	}
-	cluster.Metrics(registry)
+	cluster.RegisterMetrics(registry)
 	requests := management.NewRequestMetrics()
 	registry.MustRegister(requests)
 	if s.backups != nil {

@@ -13,7 +13,7 @@ import (
 
 // startTraces starts the trace exporter configured by OTEL_* variables. Unsupported values only log a warning, because
 // other programs often share these variables.
-func (s *server) startTraces(registry *prometheus.Registry) *tutti.Traces {
+func (s *server) startTraces(registry *prometheus.Registry) *tutti.TraceExporter {
 	o, err := telemetry.FromEnvironment(os.Environ())
 	if err != nil {
 		slog.Warn("Tracing is disabled: unsupported OpenTelemetry configuration.", "error", err)
@@ -21,7 +21,7 @@ func (s *server) startTraces(registry *prometheus.Registry) *tutti.Traces {
 	if o == nil || err != nil {
 		return nil
 	}
-	s.traces = tutti.NewTraces(*o)
+	s.traces = tutti.NewTraceExporter(*o)
 	registry.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{Name: "tutti_spans_dropped_total",
 		Help: "Spans dropped because the collector did not accept them in time."}, func() float64 {
 		return float64(s.traces.Dropped())

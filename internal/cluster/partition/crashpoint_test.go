@@ -27,21 +27,21 @@ import (
 
 var everyPoint = flag.Bool("everypoint", false, "crash at every operation on the file system, not at some of them")
 
-// points is how many operations a test chooses when it does not take all.
-const points = 60
+// sampledCrashPoints is how many operations a test chooses when it does not take all.
+const sampledCrashPoints = 60
 
-// watch counts the operations on the journal's file system and does something at one of them.
-type watch struct {
+// faultInjector counts the operations on the journal's file system and does something at one of them.
+type faultInjector struct {
 	count atomic.Int64
 	at    int64
 	act   func(errorfs.Op) error
 	kinds func(errorfs.Op) bool // nil: all count
 }
 
-func (w *watch) String() string { return "watch" }
+func (w *faultInjector) String() string { return "watch" }
 
 // MaybeError implements errorfs.Injector.
-func (w *watch) MaybeError(op errorfs.Op) error {
+func (w *faultInjector) MaybeError(op errorfs.Op) error {
 	if w.kinds != nil && !w.kinds(op) {
 		return nil
 	}
@@ -51,63 +51,63 @@ func (w *watch) MaybeError(op errorfs.Op) error {
 	return nil
 }
 
-// promises is what the script was told.
-type promises struct {
+// acknowledged is what the script was told.
+type acknowledged struct {
 	mu       sync.Mutex
 	active   map[int64]bool // instance → it is not known to have ended
 	messages []string
 }
 
-func (p *promises) copy() *promises {
+func (p *acknowledged) copy() *acknowledged {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	c := &promises{active: map[int64]bool{}, messages: append([]string(nil), p.messages...)}
+	c := &acknowledged{active: map[int64]bool{}, messages: append([]string(nil), p.messages...)}
 	for k, v := range p.active {
 		c.active[k] = v
 	}
 	return c
 }
 
-// run is one life of a partition on a file system.
-type run struct {
+// fixture is one life of a partition on a file system.
+type fixture struct {
 	journal   *journal.Journal
 	partition *Partition
 }
 
-func begin(fs vfs.FS) (*run, error) {
+func openFixture(fs vfs.FS) (*fixture, error) {
 	j, err := journal.Open(journal.Options{Dir: "data", FS: fs, CacheBytes: 1 << 20})
 	if err != nil {
 		return nil, err
 	}
 	p, err := Open(Options{Number: 1, Partitions: 1, Journal: j, Now: func() int64 { return 1_000_000 }, Logger: slog.New(slog.DiscardHandler),
 		Feed: func(int64, []record.Record) error { return nil }, Lag: func() time.Duration { return 0 },
-		Deliver: func([]state.Outgoing) {}, Work: func([]engine.JobQueue) {}, People: func(*identity.Directory) {}})
+		Deliver: func([]state.Outgoing) {}, OnJobsAvailable: func([]engine.JobQueue) {}, OnIdentityChange: func(*identity.Directory) {}})
 	if err != nil {
 		return nil, errors.Join(err, j.Close())
 	}
-	return &run{j, p}, nil
+	return &fixture{j, p}, nil
 }
 
-func (r *run) end() {
+func (r *fixture) close() {
 	_ = r.partition.Close()
 	_ = r.journal.Close()
 }
 
-func (r *run) do(cmd engine.Command) (any, error) {
+func (r *fixture) do(cmd engine.Command) (any, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
 	defer cancel()
 	return r.partition.Do(ctx, engine.Caller{}, cmd)
 }
 
-// script is the workload: a deployment, instances, jobs done and not done, messages. It stops at the first error.
-func script(r *run, p *promises) error {
+// runWorkload is the workload: a deployment, instances, jobs done and not done, messages. It stops at the first error.
+func runWorkload(r *fixture, p *acknowledged) error {
 	content, err := os.ReadFile("../testdata/one-task.bpmn")
 	if err != nil {
 		return err
 	}
-	deploy, refused := deployment.Prepare("", []*deployment.File{{Name: "one-task.bpmn", Content: content}})
-	if refused != nil {
-		return refused
+	deploy, rejection := deployment.Prepare("", []*deployment.File{{Name: "one-task.bpmn", Content: content}})
+	if rejection != nil {
+		return rejection
 	}
 	if _, err := r.do(deploy); err != nil {
 		return err
@@ -136,7 +136,7 @@ func script(r *run, p *promises) error {
 	return nil
 }
 
-func workOne(r *run, p *promises) error {
+func workOne(r *fixture, p *acknowledged) error {
 	v, err := r.do(&engine.ActivateJobs{Type: "work", Timeout: 60_000, Max: 1, Tenants: []string{engine.DefaultTenant}})
 	if err != nil {
 		return err
@@ -155,13 +155,13 @@ func workOne(r *run, p *promises) error {
 	return nil
 }
 
-// check opens a file system as a crash left it and looks for what was promised.
-func check(fs vfs.FS, p *promises) error {
-	r, err := begin(fs)
+// checkRecovery opens a file system as a crash left it and looks for what was promised.
+func checkRecovery(fs vfs.FS, p *acknowledged) error {
+	r, err := openFixture(fs)
 	if err != nil {
 		return fmt.Errorf("the store does not open: %w", err)
 	}
-	defer r.end()
+	defer r.close()
 	var problems []error
 	var position int64
 	r.journal.View(1, func(tx *state.Tx) {
@@ -191,28 +191,28 @@ func check(fs vfs.FS, p *promises) error {
 	return errors.Join(append(problems, err)...)
 }
 
-// operations is how many operations on the file system opening takes, and how many the script makes with it.
-func operations(t *testing.T, kinds func(errorfs.Op) bool) (opening, all int64) {
+// countOperations is how many operations on the file system opening takes, and how many the script makes with it.
+func countOperations(t *testing.T, kinds func(errorfs.Op) bool) (opening, all int64) {
 	t.Helper()
-	w := &watch{kinds: kinds}
-	r, err := begin(errorfs.Wrap(vfs.NewCrashableMem(), w))
+	w := &faultInjector{kinds: kinds}
+	r, err := openFixture(errorfs.Wrap(vfs.NewCrashableMem(), w))
 	if err != nil {
 		t.Fatal(err)
 	}
 	opening = w.count.Load()
-	if err := script(r, &promises{active: map[int64]bool{}}); err != nil {
+	if err := runWorkload(r, &acknowledged{active: map[int64]bool{}}); err != nil {
 		t.Fatal(err)
 	}
 	all = w.count.Load()
-	r.end()
+	r.close()
 	return opening, all
 }
 
 // TestACrashAtAnyOperation takes a copy of the disk at an operation, as a power cut would leave it: with what was synced and
 // none, some or all of the rest. All that was promised by then must be in the copy.
 func TestACrashAtAnyOperation(t *testing.T) {
-	_, total := operations(t, nil)
-	step := max(1, total/points)
+	_, total := countOperations(t, nil)
+	step := max(1, total/sampledCrashPoints)
 	if *everyPoint {
 		step = 1
 	}
@@ -225,30 +225,30 @@ func TestACrashAtAnyOperation(t *testing.T) {
 func crashAt(t *testing.T, at int64) {
 	t.Helper()
 	disk := vfs.NewCrashableMem()
-	p := &promises{active: map[int64]bool{}}
+	p := &acknowledged{active: map[int64]bool{}}
 	var once sync.Once
 	var left *vfs.MemFS
-	var told *promises
-	w := &watch{at: at, act: func(errorfs.Op) error {
+	var acked *acknowledged
+	w := &faultInjector{at: at, act: func(errorfs.Op) error {
 		once.Do(func() {
-			told = p.copy() // first what was promised, then the disk: never the other way round
+			acked = p.copy() // first what was promised, then the disk: never the other way round
 			percent := []int{0, 30, 100}[at%3]
 			left = disk.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: percent, RNG: rand.New(rand.NewPCG(uint64(at), 7))})
 		})
 		return nil
 	}}
-	r, err := begin(errorfs.Wrap(disk, w))
+	r, err := openFixture(errorfs.Wrap(disk, w))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := script(r, p); err != nil {
+	if err := runWorkload(r, p); err != nil {
 		t.Fatal(err)
 	}
-	r.end()
+	r.close()
 	if left == nil { // the run took fewer operations than the one that was counted
 		return
 	}
-	if err := check(left, told); err != nil {
+	if err := checkRecovery(left, acked); err != nil {
 		t.Errorf("crash at operation %d: %v", at, err)
 	}
 }
@@ -269,11 +269,11 @@ func TestADiskThatFails(t *testing.T) {
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			opening, total := operations(t, c.kinds)
+			opening, total := countOperations(t, c.kinds)
 			t.Logf("%d operations to open, %d in all", opening, total)
 			for at := int64(1); at <= opening; at += 3 {
-				if r, err := begin(errorfs.Wrap(vfs.NewCrashableMem(), &watch{at: at, kinds: c.kinds, act: func(errorfs.Op) error { return c.err }})); err == nil {
-					r.end()
+				if r, err := openFixture(errorfs.Wrap(vfs.NewCrashableMem(), &faultInjector{at: at, kinds: c.kinds, act: func(errorfs.Op) error { return c.err }})); err == nil {
+					r.close()
 				}
 			}
 			for at := opening + 1; at <= total; at += max(1, (total-opening)/8) {
@@ -286,13 +286,13 @@ func TestADiskThatFails(t *testing.T) {
 func failFrom(t *testing.T, at int64, cause error, kinds func(errorfs.Op) bool) {
 	t.Helper()
 	disk := vfs.NewCrashableMem()
-	p := &promises{active: map[int64]bool{}}
-	w := &watch{at: at, kinds: kinds, act: func(errorfs.Op) error { return cause }}
-	r, err := begin(errorfs.Wrap(disk, w))
+	p := &acknowledged{active: map[int64]bool{}}
+	w := &faultInjector{at: at, kinds: kinds, act: func(errorfs.Op) error { return cause }}
+	r, err := openFixture(errorfs.Wrap(disk, w))
 	if err != nil {
 		t.Fatal(err)
 	}
-	failed := script(r, p)
+	failed := runWorkload(r, p)
 	if failed == nil && w.count.Load() > at {
 		t.Errorf("operation %d failed, and every command was answered as done", at)
 	}
@@ -300,7 +300,7 @@ func failFrom(t *testing.T, at int64, cause error, kinds func(errorfs.Op) bool) 
 		t.Errorf("operation %d failed a command (%v), but the partition goes on", at, failed)
 	}
 	left := disk.CrashClone(vfs.CrashCloneCfg{})
-	if err := check(left, p.copy()); err != nil {
+	if err := checkRecovery(left, p.copy()); err != nil {
 		t.Errorf("failure from operation %d on: %v", at, err)
 	}
 }

@@ -14,31 +14,31 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// majority is a log of one node, which takes what is proposed, or keeps it waiting.
-type majority struct {
+// fakeLog is a log of one node, which takes what is proposed, or keeps it waiting.
+type fakeLog struct {
 	mu      sync.Mutex
 	journal *journal.Journal
 	index   uint64
-	silent  bool
+	stalled bool
 	waiting chan struct{} // has one for each proposal that waits
 }
 
-func (m *majority) Propose(proposal []byte) error {
+func (m *fakeLog) Propose(proposal []byte) error {
 	go m.commit(proposal)
 	return nil
 }
 
-func (m *majority) commit(proposal []byte) {
+func (m *fakeLog) commit(proposal []byte) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.silent {
+	if m.stalled {
 		m.waiting <- struct{}{}
 		return
 	}
-	m.take(proposal)
+	m.apply(proposal)
 }
 
-func (m *majority) take(proposal []byte) {
+func (m *fakeLog) apply(proposal []byte) {
 	m.index++
 	_ = m.journal.Commit([]journal.Committed{{Index: m.index, Term: 1, Data: proposal}}, func(*journal.Proposal, []record.Record) error { return nil })
 }
@@ -51,7 +51,7 @@ func TestADeposedOwnerDoesNotSayThatNothingHappened(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer j.Close()
-	log := &majority{journal: j, waiting: make(chan struct{}, 10)}
+	log := &fakeLog{journal: j, waiting: make(chan struct{}, 10)}
 	if err := j.EnableReplication(log, 1); err != nil {
 		t.Fatal(err)
 	}
@@ -59,7 +59,7 @@ func TestADeposedOwnerDoesNotSayThatNothingHappened(t *testing.T) {
 		p := journal.Proposal{Kind: journal.KindOwner, Partition: 1, Node: node, Epoch: epoch}
 		log.mu.Lock()
 		defer log.mu.Unlock()
-		log.take(p.Encode())
+		log.apply(p.Encode())
 	}
 	owner(0, 1)
 	p, err := Open(Options{Number: 1, Partitions: 1, Journal: j, Epoch: 1, Now: func() int64 { return 1_000_000 }, Logger: slog.New(slog.DiscardHandler),
@@ -68,7 +68,7 @@ func TestADeposedOwnerDoesNotSayThatNothingHappened(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer p.Close()
-	r := &run{j, p}
+	r := &fixture{j, p}
 	content, err := os.ReadFile("../testdata/one-task.bpmn")
 	if err != nil {
 		t.Fatal(err)
@@ -89,7 +89,7 @@ func TestADeposedOwnerDoesNotSayThatNothingHappened(t *testing.T) {
 		t.Fatalf("there is no job: %v", err)
 	}
 	log.mu.Lock()
-	log.silent = true
+	log.stalled = true
 	log.mu.Unlock()
 	if err := p.Send(&engine.CompleteJob{Key: jobs.(*engine.Activated).Jobs[0].Key}, func(_ any, err error) { completed <- err }); err != nil {
 		t.Fatal(err)
@@ -99,8 +99,8 @@ func TestADeposedOwnerDoesNotSayThatNothingHappened(t *testing.T) {
 	if err := <-completed; !errors.Is(err, ErrStopped) {
 		t.Errorf("expected to be told that the job was not completed, got %v", err)
 	}
-	var said *engine.Rejection
-	if err := <-created; !errors.As(err, &said) || said.Code != engine.DeadlineExceeded {
+	var rejection *engine.Rejection
+	if err := <-created; !errors.As(err, &rejection) || rejection.Code != engine.DeadlineExceeded {
 		t.Errorf("expected to be told that it is not known what became of the instance, got %v", err)
 	}
 }

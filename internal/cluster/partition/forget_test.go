@@ -14,11 +14,11 @@ import (
 // TestCallersThatGoLeaveNothing has callers whose time is over before their command, or about when it, is executed. Nobody is
 // waited for in the end, and no place is kept.
 func TestCallersThatGoLeaveNothing(t *testing.T) {
-	r, err := begin(vfs.NewMem())
+	r, err := openFixture(vfs.NewMem())
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer r.end()
+	defer r.close()
 	p := r.partition
 	var callers sync.WaitGroup
 	for range 8 {
@@ -31,8 +31,8 @@ func TestCallersThatGoLeaveNothing(t *testing.T) {
 					go cancel()
 				}
 				_, err := p.Do(ctx, engine.Caller{}, &engine.CheckIdle{})
-				var refused *engine.Rejection
-				if err != nil && !errors.As(err, &refused) { // too late, or too much at once
+				var rejection *engine.Rejection
+				if err != nil && !errors.As(err, &rejection) { // too late, or too much at once
 					t.Error(err)
 				}
 				cancel()
@@ -47,32 +47,32 @@ func TestCallersThatGoLeaveNothing(t *testing.T) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if _, inside := p.Limit(); len(p.waiting) != 0 || inside != 0 {
-		t.Errorf("%d callers are waited for, %d places are taken", len(p.waiting), inside)
+	if _, inFlight := p.Limit(); len(p.waiting) != 0 || inFlight != 0 {
+		t.Errorf("%d callers are waited for, %d places are taken", len(p.waiting), inFlight)
 	}
 }
 
 // TestACommandThatNobodyWaitsForIsNotExecuted puts one into a batch after its caller has gone.
 func TestACommandThatNobodyWaitsForIsNotExecuted(t *testing.T) {
-	r, err := begin(vfs.NewMem())
+	r, err := openFixture(vfs.NewMem())
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer r.end()
+	defer r.close()
 	p := r.partition
 	reply := func(any, error) {}
-	gone := &request{cmd: &engine.PinClock{At: 1}, lane: Finishing, size: 10, reply: reply}
-	waits := &request{cmd: &engine.CheckIdle{}, lane: Finishing, reply: reply}
+	gone := &request{cmd: &engine.PinClock{At: 1}, priority: Finishing, size: 10, reply: reply}
+	waits := &request{cmd: &engine.CheckIdle{}, priority: Finishing, reply: reply}
 	for _, it := range []*request{gone, waits} {
-		if !p.limiter.enter(it.lane, it.size) {
+		if !p.limiter.acquire(it.priority, it.size) {
 			t.Fatal("no place")
 		}
 	}
-	p.forget(gone)
-	if batch := p.admit([]*request{gone, waits}); len(batch) != 1 || batch[0] != waits || p.waiting[waits.id] != waits || gone.id != 0 {
+	p.abandon(gone)
+	if batch := p.registerRequests([]*request{gone, waits}); len(batch) != 1 || batch[0] != waits || p.waiting[waits.id] != waits || gone.id != 0 {
 		t.Errorf("%d commands are admitted", len(batch))
 	}
-	if _, inside := p.Limit(); inside != 1 {
-		t.Errorf("%d places are taken, want 1", inside)
+	if _, inFlight := p.Limit(); inFlight != 1 {
+		t.Errorf("%d places are taken, want 1", inFlight)
 	}
 }

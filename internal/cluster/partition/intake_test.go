@@ -14,15 +14,15 @@ const longDecision = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/
 
 // TestCostlyDecisionsAreMadeOneByOne sends many decisions that take long, and one command behind them, which does not wait for all.
 func TestCostlyDecisionsAreMadeOneByOne(t *testing.T) {
-	r, err := begin(vfs.NewMem())
+	r, err := openFixture(vfs.NewMem())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer r.journal.Close()
 	defer r.partition.Close()
-	deploy, refused := deployment.Prepare("", []*deployment.File{{Name: "long.dmn", Content: []byte(longDecision)}})
-	if refused != nil {
-		t.Fatal(refused)
+	deploy, rejection := deployment.Prepare("", []*deployment.File{{Name: "long.dmn", Content: []byte(longDecision)}})
+	if rejection != nil {
+		t.Fatal(rejection)
 	}
 	if _, err := r.do(deploy); err != nil {
 		t.Fatal(err)
@@ -31,13 +31,13 @@ func TestCostlyDecisionsAreMadeOneByOne(t *testing.T) {
 		t.Fatal(err)
 	}
 	const many = 50
-	answers := make(chan string, many+1)
+	responses := make(chan string, many+1)
 	send := func(name string, cmd engine.Command) {
 		if err := r.partition.Send(cmd, func(_ any, err error) {
 			if err != nil {
 				name = err.Error()
 			}
-			answers <- name
+			responses <- name
 		}); err != nil {
 			t.Fatal(err)
 		}
@@ -48,7 +48,7 @@ func TestCostlyDecisionsAreMadeOneByOne(t *testing.T) {
 	send("short", &engine.CheckIdle{})
 	place := 0
 	for i := range many + 1 {
-		switch got := <-answers; got {
+		switch got := <-responses; got {
 		case "short":
 			place = i
 		case "long":

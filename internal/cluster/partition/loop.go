@@ -14,7 +14,7 @@ import (
 )
 
 // processLoop alternates between command batches and scheduling rounds until the partition stops.
-func (p *Partition) loop() {
+func (p *Partition) processLoop() {
 	defer close(p.commits)
 	defer p.writer.Close()
 	timer := time.NewTimer(time.Hour)
@@ -23,25 +23,25 @@ func (p *Partition) loop() {
 	for {
 		batch = batch[:0]
 		var stopped bool
-		if batch, stopped = p.first(batch, timer); stopped {
-			p.refuseRest()
+		if batch, stopped = p.waitForWork(batch, timer); stopped {
+			p.failPending()
 			return
 		}
-		batch = p.setApart(p.admit(p.take(batch)))
+		batch = p.deferExpensive(p.registerRequests(p.fillBatch(batch)))
 		var err error
-		if len(batch) > 0 || !p.turns || p.isDue() {
-			err = p.work(&effort{batch: batch})
+		if len(batch) > 0 || !p.hasQueuedSteps || p.isDue() {
+			err = p.runBatch(&batchRun{batch: batch})
 		}
-		if err == nil && p.turnsNow(len(batch) > 0) {
-			if err = p.work(&effort{round: true}); err != nil {
+		if err == nil && p.shouldRunRound(len(batch) > 0) {
+			if err = p.runBatch(&batchRun{isRound: true}); err != nil {
 				batch = nil // already applied, so its commands must not be reported as not executed
 			}
-			p.rest()
+			p.throttleRounds()
 		}
 		if err != nil {
 			p.fail(err)
-			p.answerAll(batch, p.fate(err))
-			p.refuseRest()
+			p.failRequests(batch, p.batchError(err))
+			p.failPending()
 			return
 		}
 	}
@@ -49,19 +49,19 @@ func (p *Partition) loop() {
 
 // batchRun is the input of one engine transaction: commands and due timers, or a scheduling round. It persists across
 // retries after a panic.
-type effort struct {
-	batch    []*request
-	round    bool
-	ticked   bool // whether due timers were processed
-	takers   int  // number of claimed long polls at the end of batch
-	attempts engine.PanicTracker
+type batchRun struct {
+	batch        []*request
+	isRound      bool
+	ticked       bool // whether due timers were processed
+	claimedPolls int  // number of claimed long polls at the end of batch
+	attempts     engine.PanicTracker
 }
 
 // runBatch executes a batch, retrying after engine panics, and passes it to the commit loop.
-func (p *Partition) work(e *effort) error {
+func (p *Partition) runBatch(e *batchRun) error {
 	p.stats.Commands.Add(int64(len(e.batch)))
 	for {
-		done, err := p.try(e)
+		done, err := p.tryBatch(e)
 		if err != nil || done {
 			return err
 		}
@@ -69,12 +69,12 @@ func (p *Partition) work(e *effort) error {
 }
 
 // tryBatch executes a batch once. After an engine panic it returns false, and the next attempt skips the cause.
-func (p *Partition) try(e *effort) (done bool, err error) {
+func (p *Partition) tryBatch(e *batchRun) (done bool, err error) {
 	kv, err := p.writer.Begin()
 	if err != nil {
 		return false, err
 	}
-	var b *engine.Tx
+	var tx *engine.Tx
 	defer func() {
 		cause := recover()
 		if cause == nil {
@@ -89,98 +89,98 @@ func (p *Partition) try(e *effort) (done bool, err error) {
 			err = journal.ErrFenced
 			return
 		}
-		p.o.Logger.Error("the engine panicked; this is a bug in Tutti", "partition", p.o.Number, "error", cause, "stack", string(debug.Stack()))
-		if b == nil || !e.attempts.RecordPanic(b) {
+		p.opts.Logger.Error("the engine panicked; this is a bug in Tutti", "partition", p.opts.Number, "error", cause, "stack", string(debug.Stack()))
+		if tx == nil || !e.attempts.RecordPanic(tx) {
 			err = fmt.Errorf("the engine panicked repeatedly: %v", cause)
 		}
 	}()
-	b = p.engine.Begin(state.NewTx(kv, p.o.Number), p.now())
-	e.attempts.Prepare(b)
-	if e.round {
-		p.round(b)
+	tx = p.engine.Begin(state.NewTx(kv, p.opts.Number), p.now())
+	e.attempts.Prepare(tx)
+	if e.isRound {
+		p.runRound(tx)
 	} else {
-		p.decide(e, b)
+		p.executeCommands(e, tx)
 	}
-	return true, p.finish(kv, b, e)
+	return true, p.applyBatch(kv, tx, e)
 }
 
 // maxClockSkewMillis is the largest clock skew for which time stays monotonic across a leader change.
-const skew = 1000
+const maxClockSkewMillis = 1000
 
 // now returns the system time, or the previous leader's last time if that is slightly ahead. A larger difference is
 // ignored, because a wrong clock would delay timers.
 func (p *Partition) now() int64 {
-	now := p.o.Now()
-	if ahead := p.since - now; ahead > 0 && ahead <= skew {
-		return p.since
+	now := p.opts.Now()
+	if ahead := p.prevLeaderTime - now; ahead > 0 && ahead <= maxClockSkewMillis {
+		return p.prevLeaderTime
 	}
 	return now
 }
 
 // executeCommands executes the batch's commands, due timers and claimed long polls.
-func (p *Partition) decide(e *effort, b *engine.Tx) {
-	if len(e.batch) > 1 || p.turns || p.inside() {
-		b.Scheduler.SetContended()
+func (p *Partition) executeCommands(e *batchRun, tx *engine.Tx) {
+	if len(e.batch) > 1 || p.hasQueuedSteps || p.hasQueuedCommands() {
+		tx.Scheduler.SetContended()
 	}
-	all := newSlice(batchTime)
-	own := len(e.batch) - e.takers
+	budget := newTimeSlice(batchTime)
+	own := len(e.batch) - e.claimedPolls
 	for _, r := range e.batch[:own] {
-		process(b, r, min(commandTime, max(leastTime, all.rest())))
+		executeRequest(tx, r, min(commandTime, max(minCommandTime, budget.remaining())))
 	}
-	if e.ticked = p.nextDue != 0 && p.nextDue <= b.Now(); e.ticked {
-		b.Scheduler.LimitTime(newSlice(commandTime).left)
-		b.Process(&engine.Tick{}, engine.Call{Request: tickRequest})
+	if e.ticked = p.nextDue != 0 && p.nextDue <= tx.Now(); e.ticked {
+		tx.Scheduler.LimitTime(newTimeSlice(commandTime).hasTime)
+		tx.Process(&engine.Tick{}, engine.Call{Request: tickRequest})
 	}
 	for _, r := range e.batch[own:] { // polls claimed by an earlier attempt
-		process(b, r, leastTime)
+		executeRequest(tx, r, minCommandTime)
 	}
-	p.handOut(e, b)
+	p.servePolls(e, tx)
 }
 
-func process(b *engine.Tx, r *request, within time.Duration) {
-	b.Scheduler.LimitTime(newSlice(within).left)
+func executeRequest(tx *engine.Tx, r *request, within time.Duration) {
+	tx.Scheduler.LimitTime(newTimeSlice(within).hasTime)
 	call := r.call
 	call.Request = r.id
-	b.Process(r.cmd, call)
+	tx.Process(r.cmd, call)
 }
 
 // maxPollsPerBatch limits the long polls served within a batch. The rest are woken after the commit.
-const maxTakers = 64
+const maxPollsPerBatch = 64
 
 // servePolls activates the batch's new jobs for waiting long polls.
-func (p *Partition) handOut(e *effort, b *engine.Tx) {
-	for all := newSlice(commandTime); p.o.Takers != nil && e.takers < maxTakers && all.left(); {
-		offered := b.AvailableJobs()
-		takers := p.o.Takers(offered[:min(len(offered), maxTakers-e.takers)])
-		if len(takers) == 0 {
+func (p *Partition) servePolls(e *batchRun, tx *engine.Tx) {
+	for budget := newTimeSlice(commandTime); p.opts.ClaimPolls != nil && e.claimedPolls < maxPollsPerBatch && budget.hasTime(); {
+		offered := tx.AvailableJobs()
+		polls := p.opts.ClaimPolls(offered[:min(len(offered), maxPollsPerBatch-e.claimedPolls)])
+		if len(polls) == 0 {
 			return
 		}
-		more := make([]*request, len(takers))
-		for i, t := range takers {
-			more[i] = &request{cmd: t.Jobs, call: engine.Call{Caller: t.Caller, Operation: commands.TraitsOf(t.Jobs).Operation}, lane: Internal, arrived: time.Now(), reply: t.Reply}
+		more := make([]*request, len(polls))
+		for i, t := range polls {
+			more[i] = &request{cmd: t.Jobs, call: engine.Call{Caller: t.Caller, Operation: commands.TraitsOf(t.Jobs).Operation}, priority: Internal, arrived: time.Now(), reply: t.Reply}
 		}
-		more = p.admit(more) // register all first, so that each gets a response after a panic
-		e.batch, e.takers = append(e.batch, more...), e.takers+len(more)
+		more = p.registerRequests(more) // register all first, so that each gets a response after a panic
+		e.batch, e.claimedPolls = append(e.batch, more...), e.claimedPolls+len(more)
 		for _, r := range more {
-			process(b, r, leastTime)
+			executeRequest(tx, r, minCommandTime)
 		}
 	}
 }
 
 // runRound runs queued steps for one time slice.
-func (p *Partition) round(b *engine.Tx) {
+func (p *Partition) runRound(tx *engine.Tx) {
 	length := roundTime
 	switch {
-	case p.inside():
+	case p.hasQueuedCommands():
 		length = busyRoundTime
-	case p.company > 0:
-		length = companyRoundTime
+	case p.contendedRounds > 0:
+		length = contendedRoundTime
 	}
-	b.Scheduler.LimitTime(newSlice(length).left)
-	if p.o.Full != nil && p.o.Full(Starting) != nil {
-		b.Scheduler.SetLowOnSpace()
+	tx.Scheduler.LimitTime(newTimeSlice(length).hasTime)
+	if p.opts.CheckSpace != nil && p.opts.CheckSpace(Starting) != nil {
+		tx.Scheduler.SetLowOnSpace()
 	}
-	b.RunRound()
+	tx.RunRound()
 }
 
 // tickRequest is the request id reserved for the partition's own Tick commands.
@@ -200,19 +200,19 @@ func storeFailure(cause any) error {
 }
 
 // applyBatch writes an executed batch to the journal and passes it to the commit loop.
-func (p *Partition) finish(kv *journal.Batch, b *engine.Tx, e *effort) error {
-	out := b.End()
-	p.turns, p.idle = out.HasQueuedSteps, e.round && out.Position == 0
-	p.pinnedAt, p.pinned = b.PinnedTime()
-	c := &commit{out: out, round: e.round, room: make([]room, len(e.batch))}
+func (p *Partition) applyBatch(kv *journal.Batch, tx *engine.Tx, e *batchRun) error {
+	out := tx.End()
+	p.hasQueuedSteps, p.roundStalled = out.HasQueuedSteps, e.isRound && out.Position == 0
+	p.pinnedAt, p.pinned = tx.PinnedTime()
+	c := &pendingCommit{out: out, isRound: e.isRound, permits: make([]permit, len(e.batch))}
 	for i, r := range e.batch {
-		c.room[i] = room{r.lane, r.size, r}
+		c.permits[i] = permit{r.priority, r.size, r}
 	}
 	if out.Position != 0 {
-		if p.o.Note != nil {
-			kv.SetPayload(p.o.Note(out, e.round))
+		if p.opts.EncodeMetadata != nil {
+			kv.SetPayload(p.opts.EncodeMetadata(out, e.isRound))
 		}
-		if err := kv.Apply(p.o.Number, out.Position, b.Now(), out.Records); err != nil {
+		if err := kv.Apply(p.opts.Number, out.Position, tx.Now(), out.Records); err != nil {
 			return err
 		}
 		c.journal = kv
@@ -226,30 +226,30 @@ func (p *Partition) finish(kv *journal.Batch, b *engine.Tx, e *effort) error {
 		p.nextDue = out.NextDue
 	}
 	for _, r := range out.Replies {
-		p.settle(c, r)
+		p.matchReply(c, r)
 	}
 	p.stats.Batches.Add(1)
 	p.stats.add(&out.Counts)
-	p.report(out)
-	p.under.Add(1)
+	p.logFailures(out)
+	p.unsynced.Add(1)
 	p.commits <- c
 	return nil
 }
 
 // logFailures logs and counts a batch's stopped instances and dead letters.
-func (p *Partition) report(out *engine.Outcome) {
+func (p *Partition) logFailures(out *engine.Outcome) {
 	for _, root := range out.Stopped {
 		p.stats.Stopped.Add(1)
-		p.o.Logger.Error("stopped a process instance after an engine failure; it can be canceled", "partition", p.o.Number, "processInstance", root)
+		p.opts.Logger.Error("stopped a process instance after an engine failure; it can be canceled", "partition", p.opts.Number, "processInstance", root)
 	}
-	for _, what := range out.Alarms {
-		p.stats.Aside.Add(1)
-		p.o.Logger.Error("stored a dead letter that the engine cannot process", "partition", p.o.Number, "detail", what)
+	for _, detail := range out.Alarms {
+		p.stats.DeadLetters.Add(1)
+		p.opts.Logger.Error("stored a dead letter that the engine cannot process", "partition", p.opts.Number, "detail", detail)
 	}
 }
 
 // matchReply adds an engine reply to c if its request is still waiting.
-func (p *Partition) settle(c *commit, r engine.Reply) {
+func (p *Partition) matchReply(c *pendingCommit, r engine.Reply) {
 	if t, ok := r.Value.(*engine.Ticked); ok && t.Next != 0 && (p.nextDue == 0 || t.Next < p.nextDue) {
 		p.nextDue = t.Next
 	}
@@ -260,28 +260,28 @@ func (p *Partition) settle(c *commit, r engine.Reply) {
 		return
 	}
 	if hold, ok := r.Value.(engine.HoldReply); ok {
-		w.held = hold.Value
+		w.heldResponse = hold.Value
 		return
 	}
 	delete(p.waiting, r.Request)
-	a := answer{to: w, value: r.Value}
+	a := response{request: w, value: r.Value}
 	if r.Rejection != nil {
 		a.err = r.Rejection
 		p.stats.Rejected.Add(1)
 	} else if _, ok := r.Value.(engine.ReleaseReply); ok {
-		a.value = w.held
+		a.value = w.heldResponse
 	}
-	c.answers = append(c.answers, a)
+	c.responses = append(c.responses, a)
 }
 
 // failRequests responds with err to the requests of a failed batch.
-func (p *Partition) answerAll(batch []*request, err error) {
+func (p *Partition) failRequests(batch []*request, err error) {
 	for _, r := range batch {
 		p.mu.Lock()
 		_, open := p.waiting[r.id]
 		delete(p.waiting, r.id)
 		p.mu.Unlock()
-		p.limiter.leave(r.lane, r.size)
+		p.limiter.release(r.priority, r.size)
 		if open {
 			r.reply(nil, err)
 		}
@@ -290,11 +290,11 @@ func (p *Partition) answerAll(batch []*request, err error) {
 
 // failPending responds to all remaining requests at shutdown: with ErrStopped if they were not executed, and otherwise
 // with an unknown outcome.
-func (p *Partition) refuseRest() {
-	p.refuseLanes()
+func (p *Partition) failPending() {
+	p.rejectQueued()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, r := range p.apart {
+	for _, r := range p.deferred {
 		if p.waiting[r.id] == r {
 			delete(p.waiting, r.id)
 			r.reply(nil, ErrStopped)
@@ -302,32 +302,32 @@ func (p *Partition) refuseRest() {
 	}
 	for id, r := range p.waiting {
 		delete(p.waiting, id)
-		r.reply(nil, unknown(ErrStopped))
+		r.reply(nil, unknownOutcome(ErrStopped))
 	}
 }
 
 // batchError returns the error for the callers of a batch that failed with err.
-func (p *Partition) fate(err error) error {
+func (p *Partition) batchError(err error) error {
 	if errors.Is(err, journal.ErrFenced) {
 		return ErrStopped
 	}
-	return unknown(p.Err())
+	return unknownOutcome(p.Err())
 }
 
 // unknownOutcome returns the error for a command that may have been executed. It uses DeadlineExceeded because clients
 // automatically retry backpressure errors.
-func unknown(why error) error {
+func unknownOutcome(cause error) error {
 	return &engine.Rejection{Code: engine.DeadlineExceeded, Message: fmt.Sprintf(
-		"The server stopped while the command was in progress (%v). It may have been executed: check the result before sending it again.", why)}
+		"The server stopped while the command was in progress (%v). It may have been executed: check the result before sending it again.", cause)}
 }
 
 // rejectQueued responds with ErrStopped to all queued commands. submit also calls it when racing with shutdown.
-func (p *Partition) refuseLanes() {
-	for _, lane := range p.lanes {
+func (p *Partition) rejectQueued() {
+	for _, queue := range p.queues {
 		for empty := false; !empty; {
 			select {
-			case r := <-lane:
-				p.limiter.leave(r.lane, r.size)
+			case r := <-queue:
+				p.limiter.release(r.priority, r.size)
 				r.reply(nil, ErrStopped)
 			default:
 				empty = true

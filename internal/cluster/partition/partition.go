@@ -33,29 +33,29 @@ type Options struct {
 	UniqueBusinessIDs    bool        // see engine.Options
 	GatewayDocumentOrder bool        // see engine.Options
 
-	Feed    func(position int64, records []record.Record) error // receives durable records in order
-	Traces  func([]record.Record)                               // receives durable records; must not block
-	Lag     func() time.Duration                                // returns the read model's lag
-	Full    func(Lane) error                                    // rejects commands if disk space is low
-	Deliver func([]state.Outgoing)                              // receives inter-partition messages
-	Work    func([]engine.JobQueue)                             // receives the queues with new jobs
-	Takers  func([]engine.JobQueue) []Taker                     // returns waiting polls, each only once
-	People  func(*identity.Directory)                           // receives the new identity directory
+	Feed             func(position int64, records []record.Record) error // receives durable records in order
+	Traces           func([]record.Record)                               // receives durable records; must not block
+	Lag              func() time.Duration                                // returns the read model's lag
+	CheckSpace       func(Priority) error                                // rejects commands if disk space is low
+	Deliver          func([]state.Outgoing)                              // receives inter-partition messages
+	OnJobsAvailable  func([]engine.JobQueue)                             // receives the queues with new jobs
+	ClaimPolls       func([]engine.JobQueue) []JobPoll                   // returns waiting polls, each only once
+	OnIdentityChange func(*identity.Directory)                           // receives the new identity directory
 
-	Epoch   int64                                        // leader epoch; 0 on a single node
-	Note    func(out *engine.Outcome, round bool) []byte // encodes batch metadata for followers
-	Confirm func() error                                 // verifies leadership; nil on a single node
+	Epoch             int64                                        // leader epoch; 0 on a single node
+	EncodeMetadata    func(out *engine.Outcome, round bool) []byte // encodes batch metadata for followers
+	ConfirmLeadership func() error                                 // verifies leadership; nil on a single node
 }
 
 // Priority determines a command's queue and its treatment under load.
-type Lane int
+type Priority int
 
 // The priorities, highest first.
 const (
-	Internal  Lane = iota // sent by the cluster itself; always admitted
-	Finishing             // finishes work or is cheap; rejected last
-	Starting              // starts work; rejected first
-	lanes
+	Internal  Priority = iota // sent by the cluster itself; always admitted
+	Finishing                 // finishes work or is cheap; rejected last
+	Starting                  // starts work; rejected first
+	numPriorities
 )
 
 // Limits of batches and queues.
@@ -63,12 +63,12 @@ const (
 	maxBatchCommands = 256
 	maxBatchBytes    = 8 << 20
 	pipelineDepth    = 3
-	laneCapacity     = 8192 // more than the limiter admits
+	queueCapacity    = 8192 // more than the limiter admits
 )
 
 // JobPoll is a waiting job activation that is executed in the batch that creates its jobs, which saves a sync. Reply is
 // called exactly once.
-type Taker struct {
+type JobPoll struct {
 	Caller engine.Caller
 	Jobs   *engine.ActivateJobs
 	Reply  func(any, error)
@@ -79,33 +79,33 @@ var ErrStopped = errors.New("the partition has stopped")
 
 // Partition executes the commands of one partition. It is safe for concurrent use.
 type Partition struct {
-	o          Options
+	opts       Options
 	engine     *engine.Engine
 	writer     *journal.Writer // owned by the processing loop
 	limiter    *limiter
-	lanes      [lanes]chan *request
-	commits    chan *commit
+	queues     [numPriorities]chan *request
+	commits    chan *pendingCommit
 	background *service.Group
 
 	mu      sync.Mutex
 	waiting map[uint64]*request // requests that await a response; guarded by mu
 
 	// Owned by the processing loop.
-	lastID   uint64     // last assigned request id
-	nextDue  int64      // next deadline in Unix milliseconds, or 0 if there is none
-	since    int64      // time of the previous leader's last batch, or 0
-	pinned   bool       // whether the clock is pinned
-	pinnedAt int64      // the pinned time
-	turns    bool       // whether stored steps await a scheduling round
-	idle     bool       // whether the last round made no progress
-	apart    []*request // expensive commands, executed one per batch
-	putOff   int        // consecutive batches that postponed a round
-	company  int        // remaining rounds for which clients count as active
-	rested   time.Time  // earliest start of the next round
+	lastID          uint64     // last assigned request id
+	nextDue         int64      // next deadline in Unix milliseconds, or 0 if there is none
+	prevLeaderTime  int64      // time of the previous leader's last batch, or 0
+	pinned          bool       // whether the clock is pinned
+	pinnedAt        int64      // the pinned time
+	hasQueuedSteps  bool       // whether stored steps await a scheduling round
+	roundStalled    bool       // whether the last round made no progress
+	deferred        []*request // expensive commands, executed one per batch
+	postponements   int        // consecutive batches that postponed a round
+	contendedRounds int        // remaining rounds for which clients count as active
+	throttledUntil  time.Time  // earliest start of the next round
 
-	under    atomic.Int32  // number of batches that are applied but not yet durable
-	landed   chan struct{} // signaled when that number decreases
-	turned   Turns
+	unsynced atomic.Int32  // number of batches that are applied but not yet durable
+	synced   chan struct{} // signaled when that number decreases
+	progress StepProgress
 	position atomic.Int64
 	failed   atomic.Pointer[error]
 	stats    Stats
@@ -113,54 +113,54 @@ type Partition struct {
 
 // request is a submitted command and its response callback.
 type request struct {
-	cmd     engine.Command
-	call    engine.Call // the request id is filled in at execution
-	lane    Lane
-	size    int
-	arrived time.Time
-	held    any
-	reply   func(any, error)
-	counts  bool // whether its batch is durable; owned by the commit loop
+	cmd          engine.Command
+	call         engine.Call // the request id is filled in at execution
+	priority     Priority
+	size         int
+	arrived      time.Time
+	heldResponse any
+	reply        func(any, error)
+	committed    bool // whether its batch is durable; owned by the commit loop
 
 	id        uint64 // 0 until dequeued; written by the processing loop under mu
-	forgotten bool   // whether the caller stopped waiting; guarded by mu
+	abandoned bool   // whether the caller stopped waiting; guarded by mu
 }
 
 // Open starts a partition from its state in the journal.
 func Open(o Options) (*Partition, error) {
-	p := &Partition{o: o, writer: o.Journal.Writer(o.Number, o.Epoch), engine: commands.NewEngine(engine.Options{Partition: o.Number, Partitions: o.Partitions, Limits: o.Expressions, UniqueBusinessIDs: o.UniqueBusinessIDs,
+	p := &Partition{opts: o, writer: o.Journal.Writer(o.Number, o.Epoch), engine: commands.NewEngine(engine.Options{Partition: o.Number, Partitions: o.Partitions, Limits: o.Expressions, UniqueBusinessIDs: o.UniqueBusinessIDs,
 		IDPattern:            o.IDPattern,
 		GatewayDocumentOrder: o.GatewayDocumentOrder}),
-		limiter: newLimiter(o.Lag), commits: make(chan *commit, pipelineDepth), background: service.NewGroup(), landed: make(chan struct{}, 1), waiting: map[uint64]*request{}}
-	for i := range p.lanes {
-		p.lanes[i] = make(chan *request, laneCapacity)
+		limiter: newLimiter(o.Lag), commits: make(chan *pendingCommit, pipelineDepth), background: service.NewGroup(), synced: make(chan struct{}, 1), waiting: map[uint64]*request{}}
+	for i := range p.queues {
+		p.queues[i] = make(chan *request, queueCapacity)
 	}
 	p.lastID = uint64(o.Now()) << 20 // avoids the request ids of earlier runs
 	if o.Epoch > 0 {                 // clocks differ between nodes, so use the epoch
-		p.since = o.Journal.Time(o.Number)
+		p.prevLeaderTime = o.Journal.Time(o.Number)
 		p.lastID = uint64(o.Epoch) << 40
 	}
-	var left []state.Outgoing
+	var pending []state.Outgoing
 	err := o.Journal.View(o.Number, func(tx *state.Tx) {
 		meta := tx.Meta()
 		p.position.Store(meta.Position)
-		p.pinnedAt, p.pinned, p.turns = meta.ClockPin, meta.ClockPinned, meta.WaitingQueues > 0
+		p.pinnedAt, p.pinned, p.hasQueuedSteps = meta.ClockPin, meta.ClockPinned, meta.WaitingQueues > 0
 		tx.EachDue(math.MinInt64, func(d state.Due) bool { p.nextDue = d.At; return false })
-		left = tx.Outbox.Pending()
+		pending = tx.Outbox.Pending()
 	})
 	if err != nil {
 		return nil, err
 	}
-	if len(left) > 0 && o.Deliver != nil { // resend first, because receivers require sequence order
-		o.Deliver(left)
+	if len(pending) > 0 && o.Deliver != nil { // resend first, because receivers require sequence order
+		o.Deliver(pending)
 	}
-	p.background.Go(p.commit) // first, because a failing processing loop stops the group
-	p.background.Go(p.loop)
+	p.background.Go(p.commitLoop) // first, because a failing processing loop stops the group
+	p.background.Go(p.processLoop)
 	return p, nil
 }
 
 // Number returns the partition number, starting at 1.
-func (p *Partition) Number() int32 { return p.o.Number }
+func (p *Partition) Number() int32 { return p.opts.Number }
 
 // Position returns the position of the last durable, published batch.
 func (p *Partition) Position() int64 { return p.position.Load() }
@@ -169,7 +169,7 @@ func (p *Partition) Position() int64 { return p.position.Load() }
 func (p *Partition) Stats() *Stats { return &p.stats }
 
 // Limit returns the current admission limit and the number of commands in flight.
-func (p *Partition) Limit() (limit, inside int) { return p.limiter.state() }
+func (p *Partition) Limit() (limit, inFlight int) { return p.limiter.state() }
 
 // Err returns the reason that the partition stopped, or nil while it runs.
 func (p *Partition) Err() error {
@@ -182,16 +182,16 @@ func (p *Partition) Err() error {
 // Do executes a command and waits for its response. If ctx ends first, the command may still be executed. A command
 // rejected by the limiter (engine.ResourceExhausted) was not executed.
 func (p *Partition) Do(ctx context.Context, caller engine.Caller, cmd engine.Command) (any, error) {
-	type answer struct {
+	type result struct {
 		value any
 		err   error
 	}
-	ch := make(chan answer, 1)
+	ch := make(chan result, 1)
 	traits := commands.TraitsOf(cmd)
-	r := &request{cmd: cmd, call: engine.Call{Caller: caller, Operation: traits.Operation}, lane: Finishing, size: traits.Size,
-		reply: func(v any, err error) { ch <- answer{v, err} }}
+	r := &request{cmd: cmd, call: engine.Call{Caller: caller, Operation: traits.Operation}, priority: Finishing, size: traits.Size,
+		reply: func(v any, err error) { ch <- result{v, err} }}
 	if traits.StartsWork {
-		r.lane = Starting
+		r.priority = Starting
 	}
 	if err := p.submit(r); err != nil {
 		return nil, err
@@ -205,7 +205,7 @@ func (p *Partition) Do(ctx context.Context, caller engine.Caller, cmd engine.Com
 			return a.value, a.err
 		default:
 		}
-		if taken := p.forget(r); taken {
+		if mustReleaseJobs := p.abandon(r); mustReleaseJobs {
 			go func() { // release the jobs once the activation commits
 				a := <-ch
 				if out, ok := a.value.(*engine.Activated); ok && len(out.Jobs) > 0 {
@@ -220,7 +220,7 @@ func (p *Partition) Do(ctx context.Context, caller engine.Caller, cmd engine.Com
 
 // Send submits an internal command without waiting for the result. reply must not block.
 func (p *Partition) Send(cmd engine.Command, reply func(any, error)) error {
-	return p.submit(&request{cmd: cmd, lane: Internal, reply: reply})
+	return p.submit(&request{cmd: cmd, priority: Internal, reply: reply})
 }
 
 // submit applies admission control and queues the request.
@@ -228,30 +228,30 @@ func (p *Partition) submit(r *request) error {
 	if err := p.Err(); err != nil {
 		return err
 	}
-	if r.lane != Internal {
+	if r.priority != Internal {
 		p.stats.Received.Add(1)
 	}
-	if p.o.Full != nil {
-		if err := p.o.Full(r.lane); err != nil {
-			p.stats.Refused.Add(1)
+	if p.opts.CheckSpace != nil {
+		if err := p.opts.CheckSpace(r.priority); err != nil {
+			p.stats.Dropped.Add(1)
 			return err
 		}
 	}
-	if !p.limiter.enter(r.lane, r.size) {
-		p.stats.Refused.Add(1)
+	if !p.limiter.acquire(r.priority, r.size) {
+		p.stats.Dropped.Add(1)
 		return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf(
-			"Partition %d has more work than it can finish in time; the command was not executed. Send it again after a pause.", p.o.Number)}
+			"Partition %d has more work than it can finish in time; the command was not executed. Send it again after a pause.", p.opts.Number)}
 	}
 	r.arrived = time.Now()
 	select {
-	case p.lanes[r.lane] <- r:
+	case p.queues[r.priority] <- r:
 	case <-p.background.Stopping():
-		p.limiter.leave(r.lane, r.size)
+		p.limiter.release(r.priority, r.size)
 		return ErrStopped
 	}
 	select {
 	case <-p.background.Stopping(): // the processing loop may already have exited
-		p.refuseLanes()
+		p.rejectQueued()
 	default:
 	}
 	return nil
@@ -259,13 +259,13 @@ func (p *Partition) submit(r *request) error {
 
 // abandon records that the caller stopped waiting. For a job activation that was already dequeued it returns true
 // instead: the caller must receive the response and release the jobs.
-func (p *Partition) forget(r *request) (taken bool) {
+func (p *Partition) abandon(r *request) (mustReleaseJobs bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if _, lends := r.cmd.(*engine.ActivateJobs); lends && r.id != 0 {
+	if _, isActivation := r.cmd.(*engine.ActivateJobs); isActivation && r.id != 0 {
 		return true
 	}
-	r.forgotten = true
+	r.abandoned = true
 	delete(p.waiting, r.id)
 	return false
 }
@@ -278,9 +278,9 @@ func (p *Partition) fail(err error) {
 		p.background.Stop()
 		return
 	}
-	err = fmt.Errorf("partition %d has stopped: %w", p.o.Number, err)
+	err = fmt.Errorf("partition %d has stopped: %w", p.opts.Number, err)
 	if p.failed.CompareAndSwap(nil, &err) {
-		p.o.Logger.Error("partition stopped; fix the cause and restart the server", "partition", p.o.Number, "error", err)
+		p.opts.Logger.Error("partition stopped; fix the cause and restart the server", "partition", p.opts.Number, "error", err)
 	}
 	p.background.Stop()
 }

@@ -22,7 +22,7 @@ type stallingFS struct {
 func newStallingFS() *stallingFS { return &stallingFS{FS: vfs.NewMem()} }
 
 // stall lets no sync end until the function it returns is called.
-func (f *stallingFS) stall() (goOn func()) {
+func (f *stallingFS) stall() (resume func()) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	stalled := make(chan struct{})
@@ -86,21 +86,21 @@ func (f stallingFile) SyncTo(length int64) (bool, error) {
 // TestPollsEndWhileTheDiskStandsStill: a command that hands out jobs is answered in its time as any other, though somebody has to know which jobs they are.
 func TestPollsEndWhileTheDiskStandsStill(t *testing.T) {
 	fs := newStallingFS()
-	r, err := begin(fs)
+	r, err := openFixture(fs)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer r.end()
-	goOn := fs.stall()
-	defer goOn()
+	defer r.close()
+	resume := fs.stall()
+	defer resume()
 	if err := r.partition.Send(&engine.BroadcastSignal{Name: "first"}, func(any, error) {}); err != nil { // for which the disk is needed
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
 	defer cancel()
 	_, err = r.partition.Do(ctx, engine.Caller{}, &engine.ActivateJobs{Type: "nothing", Worker: "w", Timeout: 1000, Max: 1, Tenants: []string{engine.DefaultTenant}})
-	var said *engine.Rejection
-	if !errors.As(err, &said) || said.Code != engine.DeadlineExceeded {
+	var rejection *engine.Rejection
+	if !errors.As(err, &rejection) || rejection.Code != engine.DeadlineExceeded {
 		t.Errorf("expected to be told that it took too long, got %v", err)
 	}
 }

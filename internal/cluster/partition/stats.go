@@ -10,59 +10,59 @@ import (
 
 // Stats holds a partition's counters since it was opened.
 type Stats struct {
-	Commands, Batches, Refused, Rejected, Records atomic.Int64
-	Stopped, Aside                                atomic.Int64 // instances and messages on which the engine failed
+	Commands, Batches, Dropped, Rejected, Records atomic.Int64
+	Stopped, DeadLetters                          atomic.Int64 // instances and messages on which the engine failed
 	Received                                      atomic.Int64 // client commands, including dropped ones
 
-	mu       sync.Mutex
-	happened engine.Counts
-	waits    Waits
+	mu      sync.Mutex
+	events  engine.Counts
+	latency QueueLatency
 }
 
 // QueueLatency is a histogram of the time that commands spent queued.
-type Waits struct {
-	Within [len(WaitBounds)]int64 // non-cumulative count per bucket
-	Count  int64
-	Total  time.Duration
+type QueueLatency struct {
+	Buckets [len(LatencyBounds)]int64 // non-cumulative count per bucket
+	Count   int64
+	Total   time.Duration
 }
 
 // LatencyBounds are the inclusive upper bounds of the QueueLatency buckets.
-var WaitBounds = [...]time.Duration{
+var LatencyBounds = [...]time.Duration{
 	100 * time.Microsecond, 250 * time.Microsecond, 500 * time.Microsecond, time.Millisecond, 2500 * time.Microsecond, 5 * time.Millisecond, 10 * time.Millisecond,
 	25 * time.Millisecond, 50 * time.Millisecond, 100 * time.Millisecond, 250 * time.Millisecond, 500 * time.Millisecond, time.Second, 5 * time.Second,
 }
 
-func (w *Waits) add(waited time.Duration) {
+func (w *QueueLatency) add(waited time.Duration) {
 	w.Count++
 	w.Total += waited
-	for i, bound := range WaitBounds {
+	for i, bound := range LatencyBounds {
 		if waited <= bound {
-			w.Within[i]++
+			w.Buckets[i]++
 			return
 		}
 	}
 }
 
 // Events returns the engine's event counts.
-func (s *Stats) Happened() engine.Counts {
+func (s *Stats) Events() engine.Counts {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.happened
+	return s.events
 }
 
 // QueueLatency returns a copy of the queue latency histogram.
-func (s *Stats) Waits() Waits {
+func (s *Stats) QueueLatency() QueueLatency {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.waits
+	return s.latency
 }
 
 // observeLatency records the queue latency of commands dequeued at now.
-func (s *Stats) took(batch []*request, now time.Time) {
+func (s *Stats) observeLatency(batch []*request, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, r := range batch {
-		s.waits.add(now.Sub(r.arrived))
+		s.latency.add(now.Sub(r.arrived))
 	}
 }
 
@@ -71,13 +71,13 @@ func (s *Stats) add(h *engine.Counts) {
 	defer s.mu.Unlock()
 	for t := range h.Elements {
 		for action, n := range h.Elements[t] {
-			s.happened.Elements[t][action] += n
+			s.events.Elements[t][action] += n
 		}
 	}
 	for action, n := range h.Jobs {
-		s.happened.Jobs[action] += n
+		s.events.Jobs[action] += n
 	}
 	for action, n := range h.Incidents {
-		s.happened.Incidents[action] += n
+		s.events.Incidents[action] += n
 	}
 }

@@ -18,8 +18,8 @@ import (
 )
 
 // justStopped gives a partition that has ended, as it is to a command that looked just before: it is taken, and answered at once.
-func justStopped(t *testing.T) *run {
-	r, err := begin(vfs.NewMem())
+func justStopped(t *testing.T) *fixture {
+	r, err := openFixture(vfs.NewMem())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,9 +33,9 @@ func justStopped(t *testing.T) *run {
 func TestACommandThatComesLateIsAnswered(t *testing.T) {
 	r := justStopped(t)
 	for range 50 {
-		answered := false
-		err := r.partition.Send(&engine.CheckIdle{}, func(any, error) { answered = true })
-		if err == nil && !answered {
+		responded := false
+		err := r.partition.Send(&engine.CheckIdle{}, func(any, error) { responded = true })
+		if err == nil && !responded {
 			t.Fatal("a command was taken and nobody answers it")
 		}
 	}
@@ -56,7 +56,7 @@ func TestAnAnswerJustInTimeCounts(t *testing.T) {
 // TestStoppingDoesNotRefuseWhatHasBegun closes a partition while a caller waits for the end of an instance that was created: it must not be
 // told that nothing happened.
 func TestStoppingDoesNotRefuseWhatHasBegun(t *testing.T) {
-	r, err := begin(vfs.NewMem())
+	r, err := openFixture(vfs.NewMem())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -80,8 +80,8 @@ func TestStoppingDoesNotRefuseWhatHasBegun(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = r.partition.Close()
-	var said *engine.Rejection
-	if err := <-answer; !errors.As(err, &said) || said.Code != engine.DeadlineExceeded {
+	var rejection *engine.Rejection
+	if err := <-answer; !errors.As(err, &rejection) || rejection.Code != engine.DeadlineExceeded {
 		t.Errorf("expected to be told that it is not known, got %v", err)
 	}
 }
@@ -110,7 +110,7 @@ func TestOldMessagesGoFirst(t *testing.T) {
 				t.Error("what was due happened before the old message was handed over")
 			case <-time.After(50 * time.Millisecond): // it is ready to happen, and does not
 			}
-		}, Work: func([]engine.JobQueue) {}})
+		}, OnJobsAvailable: func([]engine.JobQueue) {}})
 	if err != nil {
 		t.Fatal(err)
 	}

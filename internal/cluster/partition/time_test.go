@@ -9,7 +9,7 @@ func TestTimeDoesNotGoBackwardsWhereClocksDifferALittle(t *testing.T) {
 		{10_500, 10_400, 10_500},
 		{10_000, 70_000, 10_000}, // or wrong
 	} {
-		p := &Partition{o: Options{Now: func() int64 { return c.machine }}, since: c.before}
+		p := &Partition{opts: Options{Now: func() int64 { return c.machine }}, prevLeaderTime: c.before}
 		if got := p.now(); got != c.want {
 			t.Errorf("at %d, behind a batch of %d, it is %d; expected %d", c.machine, c.before, got, c.want)
 		}

@@ -30,7 +30,7 @@ func openProtected(t *testing.T) testServer {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := cluster.MakeAdmin(t.Context(), "admin", password); err != nil {
+	if _, err := cluster.CreateAdmin(t.Context(), "admin", password); err != nil {
 		t.Fatal(err)
 	}
 	at := httptest.NewServer(cluster.Handler())

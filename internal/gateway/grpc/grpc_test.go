@@ -324,7 +324,7 @@ func TestJobStreamAppliesFlowControl(t *testing.T) {
 
 func TestAuthenticationAndAuthorization(t *testing.T) {
 	s := open(t, tutti.Options{Protected: true})
-	if _, err := s.cluster.MakeAdmin(t.Context(), "ada", "secret"); err != nil {
+	if _, err := s.cluster.CreateAdmin(t.Context(), "ada", "secret"); err != nil {
 		t.Fatal(err)
 	}
 	_, err := s.Topology(t.Context(), &protocol.TopologyRequest{})
@@ -341,7 +341,7 @@ func TestAuthenticationAndAuthorization(t *testing.T) {
 
 func TestDeployProcessUsesDefaultTenant(t *testing.T) {
 	s := open(t, tutti.Options{Protected: true, Tenants: true})
-	if _, err := s.cluster.MakeAdmin(t.Context(), "ada", "secret"); err != nil {
+	if _, err := s.cluster.CreateAdmin(t.Context(), "ada", "secret"); err != nil {
 		t.Fatal(err)
 	}
 	model, err := os.ReadFile("../rest/testdata/files/plain.bpmn")

@@ -117,7 +117,7 @@ func TestLargeMessagesShareMemoryBudget(t *testing.T) {
 
 func TestWorkerOpensManyStreams(t *testing.T) {
 	s := open(t, tutti.Options{Protected: true})
-	if _, err := s.cluster.MakeAdmin(t.Context(), "ada", "secret"); err != nil {
+	if _, err := s.cluster.CreateAdmin(t.Context(), "ada", "secret"); err != nil {
 		t.Fatal(err)
 	}
 	ada := metadata.AppendToOutgoingContext(t.Context(), "authorization", "Basic YWRhOnNlY3JldA==")

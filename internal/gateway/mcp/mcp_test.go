@@ -42,7 +42,7 @@ func open(t *testing.T, o tutti.Options, username string) *testClient {
 		t.Fatal(err)
 	}
 	if username != "" {
-		if _, err := cluster.MakeAdmin(t.Context(), username, "secret"); err != nil {
+		if _, err := cluster.CreateAdmin(t.Context(), username, "secret"); err != nil {
 			t.Fatal(err)
 		}
 	}

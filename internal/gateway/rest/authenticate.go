@@ -45,7 +45,7 @@ func (a *API) Authenticate(op *contract.Operation, next http.Handler) http.Handl
 		}
 		principal, claims, problem := a.admit(op.ID, r)
 		// Retry after catching up: another node may just have created the user or the permission.
-		if problem != nil && !directoryTags[op.Tag] && a.cluster.Current(r.Context()) == nil {
+		if problem != nil && !directoryTags[op.Tag] && a.cluster.WaitApplied(r.Context()) == nil {
 			principal, claims, problem = a.admit(op.ID, r)
 		}
 		if problem == nil {
@@ -80,7 +80,7 @@ var directoryTags = map[string]bool{
 func (a *API) awaitCurrent(w http.ResponseWriter, r *http.Request) bool {
 	ctx, cancel := context.WithTimeout(r.Context(), a.options.RequestTimeout)
 	defer cancel()
-	err := a.cluster.Current(ctx)
+	err := a.cluster.WaitApplied(ctx)
 	if err != nil {
 		WriteProblem(w, r, problemf(http.StatusServiceUnavailable, "UNAVAILABLE",
 			"this node could not catch up with the cluster: %v", err))

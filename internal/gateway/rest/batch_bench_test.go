@@ -93,7 +93,7 @@ func startWaitingInstances(b *testing.B, s *testServer) {
 		})
 	}
 	all.Wait()
-	if err := s.cluster.Visible(context.Background()); err != nil {
+	if err := s.cluster.WaitVisible(context.Background()); err != nil {
 		b.Fatal(err)
 	}
 }

@@ -146,7 +146,7 @@ func TestBatchOperationAddsItemsInPages(t *testing.T) {
 		}
 	}
 	created := s.must("POST", "/process-instances/cancellation", `{"filter":{"processDefinitionId":"plain"}}`)
-	if _, err := s.cluster.Settle(t.Context()); err != nil {
+	if _, err := s.cluster.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	expectCounts(t, s.must("GET", "/batch-operations/"+created.text("batchOperationKey"), ""), 2*itemPageSize+1,
@@ -177,7 +177,7 @@ func TestBatchOperationRetriesAfterOverload(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.cluster.Settle(t.Context()); err != nil {
+	if _, err := s.cluster.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if expectCounts(t, s.must("GET", "/batch-operations/"+created.BatchOperationKey, ""), 2, 2, 0); searches < 3 {
@@ -274,7 +274,7 @@ func TestBatchOperationResumesSearchAfterRestart(t *testing.T) {
 	if err := NewAPI(s.cluster, APIOptions{}).ResumeBatchOperations(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.cluster.Settle(t.Context()); err != nil {
+	if _, err := s.cluster.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	batch := ada.must("GET", "/batch-operations/"+created.BatchOperationKey, "")
@@ -331,7 +331,7 @@ func TestBatchOperationSuspendResumeCancel(t *testing.T) {
 		POST ` + at + `/resumption -> 404
 		POST ` + at + `/suspension -> 404`)
 	close(resume)
-	if _, err := s.cluster.Settle(t.Context()); err != nil {
+	if _, err := s.cluster.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	s.runScript(`

@@ -65,8 +65,8 @@ func (bh batchHandlers) finderFor(kind string) itemFinder {
 // ResumeBatchOperations resumes the item searches that a restart interrupted. Call it once after opening the cluster.
 // With several nodes, only stalled searches are resumed, because another node may still be running them.
 func (a *API) ResumeBatchOperations() error {
-	if several, _ := a.cluster.Several(); several {
-		a.cluster.Behind(a.batches().adoptStalledSearches)
+	if several, _ := a.cluster.Role(); several {
+		a.cluster.RunInBackground(a.batches().adoptStalledSearches)
 		return nil
 	}
 	open, err := a.cluster.BatchSearches()
@@ -88,7 +88,7 @@ func (bh batchHandlers) adoptStalledSearches(ctx context.Context) {
 			return
 		}
 		open, err := bh.api.cluster.BatchSearches()
-		if _, first := bh.api.cluster.Several(); !first || err != nil {
+		if _, first := bh.api.cluster.Role(); !first || err != nil {
 			clear(before)
 			continue
 		}
@@ -111,7 +111,7 @@ func (bh batchHandlers) resumeSearches(open []batchop.PendingSearch) {
 		if err != nil { // the creation was never acknowledged, or a newer version wrote the cursor
 			bh.api.options.Logger.Warn("The item search of a batch operation cannot be resumed.", "batchOperation", o.Batch,
 				"error", err)
-			bh.api.cluster.Behind(func(ctx context.Context) { bh.abandon(ctx, o.Batch) })
+			bh.api.cluster.RunInBackground(func(ctx context.Context) { bh.abandon(ctx, o.Batch) })
 			continue
 		}
 		s.batch, s.find = o.Batch, bh.finderFor(o.Type)
@@ -153,7 +153,7 @@ func (bh batchHandlers) continueSearch(s *itemSearch) {
 	if s.Query.Page.After == "" {
 		return
 	}
-	bh.api.cluster.Behind(func(ctx context.Context) {
+	bh.api.cluster.RunInBackground(func(ctx context.Context) {
 		ctx = context.WithValue(ctx, requestKey{}, requestInfo{principal: s.Who, tenant: s.Tenant})
 		for s.Query.Page.After != "" {
 			if err := bh.addNextPageWithRetry(ctx, s); err != nil {

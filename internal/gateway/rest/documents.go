@@ -60,7 +60,7 @@ func (dh documentHandlers) createDocumentLink(
 	if err != nil {
 		return nil, err
 	}
-	if !documents.Links() {
+	if !documents.SupportsLinks() {
 		return nil, problemf(http.StatusForbidden, TitleForbidden,
 			"the store '%s' does not support links; download the document with getDocument", documents.Name)
 	}

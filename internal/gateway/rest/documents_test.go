@@ -182,7 +182,7 @@ func TestDocumentsOnFullDisk(t *testing.T) {
 	}, APIOptions{})
 	s.expect(s.upload("/documents?documentId=a", "file=a: hello"), 201)
 	free.Store(50 << 20)
-	for s.cluster.Full() == "" {
+	for s.cluster.DiskWarning() == "" {
 		runtime.Gosched()
 	}
 	s.expect(s.upload("/documents", "file=a: hello"), 503, "RESOURCE_EXHAUSTED", "50 MiB left")
@@ -193,7 +193,7 @@ func TestDocumentsOnFullDisk(t *testing.T) {
 
 func TestLargeDocumentIsStreamed(t *testing.T) {
 	s := open(t, cluster.Options{Dir: t.TempDir()}, APIOptions{})
-	s.checkLargeDocument(t, cluster.OwnDocuments)
+	s.checkLargeDocument(t, cluster.LocalDocumentStore)
 }
 
 func (s *testServer) checkLargeDocument(t *testing.T, store string) {

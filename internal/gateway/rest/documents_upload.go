@@ -194,7 +194,7 @@ func (dh documentHandlers) receiveFile(u *uploadForm, part *multipart.Part, rema
 			return unreadableMetadata("header 'X-Document-Metadata' of the file '"+f.name+"'", err)
 		}
 	}
-	f.draft, f.err = dh.api.cluster.Documents().Take(part)
+	f.draft, f.err = dh.api.cluster.Documents().NewDraft(part)
 	if f.err != nil && !errors.Is(f.err, store.ErrFull) && !errors.Is(f.err, store.ErrStorage) {
 		return readProblem(f.err)
 	}
@@ -277,6 +277,6 @@ func (dh documentHandlers) storeDocument(
 	if at, ok := m.ExpiresAt.Get(); ok {
 		metadata.ExpiresAt = max(at.UnixMilli(), 1) // 0 means no expiry
 	}
-	d, err := documents.Keep(ctx, f.draft, metadata)
+	d, err := documents.Commit(ctx, f.draft, metadata)
 	return d, documentProblem(err, id)
 }

@@ -43,9 +43,9 @@ func (a *API) Nodes(path string, next http.Handler) http.Handler {
 			shown = append(shown, nodeResponse{
 				Number:     n.Number,
 				Address:    n.Address,
-				Here:       n.Here,
-				Silent:     n.Silent,
-				Behind:     n.Behind,
+				Here:       n.IsLocal,
+				Silent:     n.Unreachable,
+				Behind:     n.Lag,
 				Partitions: append([]int32{}, n.Partitions...),
 			})
 		}
@@ -65,14 +65,14 @@ func (a *API) transferLeadership(r *http.Request, subpath string) *Problem {
 	if wrongNode != nil || wrongPartition != nil {
 		return problemf(http.StatusBadRequest, TitleBadRequest, "the node and partition IDs must be numbers")
 	}
-	if err := a.cluster.Move(r.Context(), int32(partition), int32(node)); err != nil {
+	if err := a.cluster.MovePartition(r.Context(), int32(partition), int32(node)); err != nil {
 		return problemf(http.StatusConflict, TitleInvalidState, "%v", err)
 	}
 	return nil
 }
 
 // clusterTopology returns the topology of a multi-node cluster, in which every node replicates all partitions.
-func (a *API) clusterTopology(nodes []cluster.Seen) *contract.TopologyResponse {
+func (a *API) clusterTopology(nodes []cluster.NodeStatus) *contract.TopologyResponse {
 	t := &contract.TopologyResponse{
 		ClusterSize:           int32(len(nodes)),
 		ReplicationFactor:     int32(len(nodes)),
@@ -88,12 +88,12 @@ func (a *API) clusterTopology(nodes []cluster.Seen) *contract.TopologyResponse {
 		for _, p := range partitions {
 			role, health := contract.PartitionRoleFollower, contract.PartitionHealthHealthy
 			switch {
-			case node.Silent:
+			case node.Unreachable:
 				role, health = contract.PartitionRoleInactive, contract.PartitionHealthDead
 			case slices.Contains(node.Partitions, p.Number):
 				role = contract.PartitionRoleLeader
 			}
-			if node.Here && p.Err != nil {
+			if node.IsLocal && p.Err != nil {
 				health = contract.PartitionHealthUnhealthy
 			}
 			broker.Partitions = append(broker.Partitions, contract.Partition{PartitionID: p.Number, Role: role, Health: health})
@@ -104,7 +104,7 @@ func (a *API) clusterTopology(nodes []cluster.Seen) *contract.TopologyResponse {
 }
 
 // apiAddress returns the host of a node's cluster address and the port of its API.
-func apiAddress(node cluster.Seen) (string, int32) {
+func apiAddress(node cluster.NodeStatus) (string, int32) {
 	host, _, _ := net.SplitHostPort(node.Address)
 	_, text, _ := net.SplitHostPort(node.API)
 	port, _ := strconv.ParseUint(text, 10, 16)

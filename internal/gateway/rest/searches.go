@@ -36,7 +36,7 @@ func (qh queryHandlers) register(h *contract.Handlers) {
 // timeout.
 func (a *API) awaitReadModel(ctx context.Context) (context.Context, context.CancelFunc, error) {
 	ctx, cancel := context.WithTimeout(ctx, a.options.RequestTimeout)
-	if err := a.cluster.Visible(ctx); err != nil {
+	if err := a.cluster.WaitVisible(ctx); err != nil {
 		cancel()
 		if errors.Is(err, context.DeadlineExceeded) {
 			err = problemf(http.StatusGatewayTimeout, TitleDeadlineExceeded,

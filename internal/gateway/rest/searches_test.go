@@ -124,7 +124,7 @@ func TestReads(t *testing.T) {
 func runCases(t *testing.T, s *testServer, keys map[string]string, cases []requestCase) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
-			if _, err := s.cluster.Settle(t.Context()); err != nil { // wait for the effects of the previous case
+			if _, err := s.cluster.WaitIdle(t.Context()); err != nil { // wait for the effects of the previous case
 				t.Fatal(err)
 			}
 			got := s.send(c.method, expandKeys(t, c.path, keys), expandKeys(t, c.body, keys))

@@ -125,7 +125,7 @@ func (s *Sessions) findSession(r *http.Request) (*identity.Session, bool) {
 		return nil, false
 	}
 	found := s.api.cluster.Directory().Session(sessionID(cookie.Value))
-	if found == nil && s.api.cluster.Current(r.Context()) == nil { // Another node may just have created the session.
+	if found == nil && s.api.cluster.WaitApplied(r.Context()) == nil { // Another node may just have created the session.
 		found = s.api.cluster.Directory().Session(sessionID(cookie.Value))
 	}
 	if found == nil {

@@ -28,7 +28,7 @@ func (a *API) registerSystem(h *contract.Handlers) {
 	}
 	h.GetAuthentication = a.getAuthentication
 	h.GetStatus = func(context.Context, *contract.GetStatusInput) error {
-		if err := a.cluster.Decides(); err != nil {
+		if err := a.cluster.CheckAvailable(); err != nil {
 			return &Problem{Status: http.StatusServiceUnavailable, Title: "UNAVAILABLE", Detail: err.Error()}
 		}
 		return nil
