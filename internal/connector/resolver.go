@@ -28,43 +28,43 @@ type secretResolver struct {
 const minRedactLength = 4
 
 // markSensitive registers value and its URL and base64 encodings for redaction.
-func (secrets *secretResolver) markSensitive(value string) {
+func (sr *secretResolver) markSensitive(value string) {
 	for _, form := range []string{value, url.QueryEscape(value), url.PathEscape(value),
 		base64.StdEncoding.EncodeToString([]byte(value))} {
-		if len(value) >= minRedactLength && !slices.Contains(secrets.sensitive, form) {
-			secrets.sensitive = append(secrets.sensitive, form)
+		if len(value) >= minRedactLength && !slices.Contains(sr.sensitive, form) {
+			sr.sensitive = append(sr.sensitive, form)
 		}
 	}
-	slices.SortFunc(secrets.sensitive, func(a, b string) int { return len(b) - len(a) })
+	slices.SortFunc(sr.sensitive, func(a, b string) int { return len(b) - len(a) })
 }
 
 // redact replaces all sensitive values in text with ***.
-func (secrets *secretResolver) redact(text string) string {
-	for _, secret := range secrets.sensitive {
+func (sr *secretResolver) redact(text string) string {
+	for _, secret := range sr.sensitive {
 		text = strings.ReplaceAll(text, secret, "***")
 	}
 	return text
 }
 
 // resolve substitutes all secret references in a string from the model.
-func (secrets *secretResolver) resolve(text string) (string, error) {
-	return secrets.replaceReferences(text, func(_, value string) string { return value })
+func (sr *secretResolver) resolve(text string) (string, error) {
+	return sr.replaceReferences(text, func(_, value string) string { return value })
 }
 
 // resolveInput returns the value of an input mapping with its secrets. given is the value in the job's variables.
-func (secrets *secretResolver) resolveInput(m bpmn.Mapping, given feel.Value, vars feel.Variables) (feel.Value, error) {
+func (sr *secretResolver) resolveInput(m bpmn.Mapping, given feel.Value, vars feel.Variables) (feel.Value, error) {
 	source := m.Source.Source
-	if len(secrets.secrets.findReferences(source)) == 0 {
+	if len(sr.secrets.findReferences(source)) == 0 {
 		return given, nil
 	}
 	if m.Source.Static {
 		if text, ok := given.AsString(); !ok || text != source {
 			return given, nil // the variable was overwritten after the mapping was applied
 		}
-		text, err := secrets.resolve(source)
+		text, err := sr.resolve(source)
 		return feel.String(text), err
 	}
-	filled, err := secrets.resolveExpressionInput(strings.TrimPrefix(source, "="), given, vars)
+	filled, err := sr.resolveExpressionInput(strings.TrimPrefix(source, "="), given, vars)
 	if err != nil {
 		return filled, fmt.Errorf("the input %s: %w", m.RawTarget, err)
 	}
@@ -72,11 +72,11 @@ func (secrets *secretResolver) resolveInput(m bpmn.Mapping, given feel.Value, va
 }
 
 // resolveExpressionInput substitutes secrets in given, which the engine computed from the expression source.
-func (secrets *secretResolver) resolveExpressionInput(
+func (sr *secretResolver) resolveExpressionInput(
 	source string, given feel.Value, vars feel.Variables,
 ) (feel.Value, error) {
 	var marks, values, texts []string
-	marked, err := secrets.replaceReferences(source, func(reference, value string) string {
+	marked, err := sr.replaceReferences(source, func(reference, value string) string {
 		mark := rand.Text()
 		marks, values, texts = append(marks, reference), append(values, mark, value), append(texts, mark, reference)
 		return mark
@@ -101,8 +101,8 @@ var stringEscaper = strings.NewReplacer(`\`, `\\`, `"`, `\"`, "\n", `\n`, "\r", 
 
 // evaluateWithSecrets substitutes secrets in an expression and evaluates it. References must be inside string literals.
 // This is checked first with a placeholder, so that a syntax error cannot reveal a secret.
-func (secrets *secretResolver) evaluateWithSecrets(source string, vars feel.Variables) (feel.Value, error) {
-	marked, err := secrets.replaceReferences(source, func(_, _ string) string { return "#" })
+func (sr *secretResolver) evaluateWithSecrets(source string, vars feel.Variables) (feel.Value, error) {
+	marked, err := sr.replaceReferences(source, func(_, _ string) string { return "#" })
 	if err != nil || marked == source {
 		return evaluateIfNoError(err, source, vars)
 	}
@@ -110,7 +110,7 @@ func (secrets *secretResolver) evaluateWithSecrets(source string, vars feel.Vari
 		return feel.Null, fmt.Errorf(
 			"expected an expression with its secrets between quotes, such as \"{{secrets.NAME}}\", found another one: %w", err)
 	}
-	filled, err := secrets.replaceReferences(source, func(_, value string) string { return stringEscaper.Replace(value) })
+	filled, err := sr.replaceReferences(source, func(_, value string) string { return stringEscaper.Replace(value) })
 	return evaluateIfNoError(err, filled, vars)
 }
 
@@ -122,15 +122,15 @@ func evaluateIfNoError(err error, source string, vars feel.Variables) (feel.Valu
 }
 
 // replaceReferences replaces each secret reference with the result of by, and marks the secrets as sensitive.
-func (secrets *secretResolver) replaceReferences(text string, by func(reference, value string) string) (string, error) {
+func (sr *secretResolver) replaceReferences(text string, by func(reference, value string) string) (string, error) {
 	var out strings.Builder
 	done := 0
-	for _, n := range secrets.secrets.findReferences(text) {
-		value, ok := secrets.secrets[n.name]
+	for _, n := range sr.secrets.findReferences(text) {
+		value, ok := sr.secrets[n.name]
 		if !ok {
 			return "", unknownSecret(n.name)
 		}
-		secrets.markSensitive(value)
+		sr.markSensitive(value)
 		out.WriteString(text[done:n.from] + by(text[n.from:n.to], value))
 		done = n.to
 	}
