@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// A request that waits is ended, one that works is let finish, and one that comes late is refused.
-func TestTheGateDrains(t *testing.T) {
+// Draining lets admitted requests finish and rejects new ones.
+func TestGateDrainsRequests(t *testing.T) {
 	var g requestGate
 	inside, wake, left := make(chan struct{}), make(chan struct{}), make(chan struct{})
 	h := g.guard(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
@@ -24,7 +24,7 @@ func TestTheGateDrains(t *testing.T) {
 	go func() {
 		defer close(left)
 		if code := serve(); code != 200 {
-			t.Errorf("the request inside got %d", code)
+			t.Errorf("the admitted request got %d", code)
 		}
 	}()
 	<-inside
@@ -43,7 +43,7 @@ func TestTheGateDrains(t *testing.T) {
 	}
 }
 
-func TestDrainingGivesUpWithItsContext(t *testing.T) {
+func TestDrainStopsWhenContextEnds(t *testing.T) {
 	var g requestGate
 	if !g.enter() {
 		t.Fatal("the gate is closed from the start")

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// Configured listeners are what the last start says, whatever the API did to them; those of the API stay.
+// A restart resets configured listeners and keeps those created through the API.
 func TestConfiguredGlobalListenersFollowTheConfiguration(t *testing.T) {
 	dir := t.TempDir()
 	var log bytes.Buffer
@@ -53,7 +53,7 @@ func TestConfiguredGlobalListenersFollowTheConfiguration(t *testing.T) {
 	})
 	for _, problem := range []string{"configured twice", "'sleeping' is not an event type"} {
 		if !strings.Contains(log.String(), problem) {
-			t.Errorf("nobody was told that %s: %s", problem, &log)
+			t.Errorf("the log does not contain %q: %s", problem, &log)
 		}
 	}
 	withCluster([]GlobalListener{audit}, "API CONFIGURATION audit note other own", func(c *Cluster) { request(c, "DELETE", "/audit", "") })

@@ -16,10 +16,10 @@ import (
 	"github.com/tutti-io/tutti"
 )
 
-// openRoutes are there for people who are not logged in: pages, the login itself, and the contract.
+// openRoutes need no authentication: static pages, login and the OpenAPI contract.
 var openRoutes = []string{"/", "GET /{$}", "GET /v2/openapi.json", "GET /setup", "POST /setup", "GET /console/login", "POST /console/login", "POST /login", "POST /console/logout", "POST /logout"}
 
-// routes reads the sources of the gateway for every path that something is served at: patterns of a mux, and cases of a switch.
+// routes extracts all paths from the mux patterns and switch cases in the gateway's source.
 func routes(t *testing.T) (all []string) {
 	pattern := regexp.MustCompile(`^(GET |POST |PUT |PATCH |DELETE )?/[^ ]*$`)
 	err := filepath.WalkDir("internal/gateway", func(path string, _ fs.DirEntry, err error) error {
@@ -61,8 +61,8 @@ func routes(t *testing.T) (all []string) {
 	return all
 }
 
-// TestNoRouteIsWithoutARule asks a protected cluster, as nobody, for everything that it serves: the operations of the contract, and whatever stands beside them.
-func TestNoRouteIsWithoutARule(t *testing.T) {
+// Anonymous requests to a protected cluster must get 401, both for contract operations and for additional routes.
+func TestEveryRouteRequiresAuthentication(t *testing.T) {
 	cluster, err := tutti.Open(tutti.Options{Protected: true})
 	if err != nil {
 		t.Fatal(err)
@@ -74,7 +74,7 @@ func TestNoRouteIsWithoutARule(t *testing.T) {
 		cluster.Handler().ServeHTTP(w, httptest.NewRequest(method, "http://localhost"+parameter.ReplaceAllString(path, "1"), nil))
 		for _, header := range []string{"X-Content-Type-Options", "Content-Security-Policy", "Cache-Control"} {
 			if w.Header().Get(header) == "" {
-				t.Errorf("%s %s: the answer has no %s", method, path, header)
+				t.Errorf("%s %s: the response has no %s", method, path, header)
 			}
 		}
 		return w.Code
@@ -94,7 +94,7 @@ func TestNoRouteIsWithoutARule(t *testing.T) {
 			method, path = http.MethodGet, route
 		}
 		if got := request(method, path); got != http.StatusUnauthorized {
-			t.Errorf("%s is answered %d to nobody", route, got)
+			t.Errorf("%s returned %d to an anonymous caller", route, got)
 		}
 	}
 	if checked < 6 {
@@ -108,10 +108,10 @@ func TestNoRouteIsWithoutARule(t *testing.T) {
 		case "getLicense":
 			want = http.StatusOK
 		case "createAdminUser":
-			want = http.StatusForbidden // it needs the key for it
+			want = http.StatusForbidden // requires the setup key
 		}
 		if got := request(o.Method, "/v2"+o.Path); got != want {
-			t.Errorf("%s is answered %d to nobody, want %d", o.ID, got, want)
+			t.Errorf("%s returned %d to an anonymous caller, want %d", o.ID, got, want)
 		}
 	}
 }

@@ -6,8 +6,8 @@ import (
 	"github.com/tutti-io/tutti/internal/auth/identity"
 )
 
-// TestNobodyIsTakenForAnother gives callers names that look like what is remembered of others.
-func TestNobodyIsTakenForAnother(t *testing.T) {
+// The names are crafted to resemble the cache keys of other callers.
+func TestCallerKeysDoNotCollide(t *testing.T) {
 	user := func(id string) identity.Ref { return identity.Ref{Type: identity.TypeUser, ID: id} }
 	seen := map[string]identity.Principal{}
 	for _, principal := range []identity.Principal{
@@ -17,7 +17,7 @@ func TestNobodyIsTakenForAnother(t *testing.T) {
 	} {
 		key := callerKey(principal)
 		if other, taken := seen[key]; taken {
-			t.Errorf("%+v is taken for %+v", principal, other)
+			t.Errorf("%+v has the same key as %+v", principal, other)
 		}
 		seen[key] = principal
 	}

@@ -19,7 +19,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
-// unpack writes a backup into a new data directory.
+// unpack extracts a backup into a new data directory.
 func unpack(t *testing.T, from io.Reader) (dir string) {
 	t.Helper()
 	dir = t.TempDir()
@@ -29,10 +29,10 @@ func unpack(t *testing.T, from io.Reader) (dir string) {
 	return dir
 }
 
-// A marked thing is an instance with a tag and a document by the same name. Its times are numbers that only grow, in whatever goroutine.
+// operationTimes holds the logical times at which the creation of an instance began and was acknowledged.
 type operationTimes struct{ begun, acknowledged int64 }
 
-// backupLoad starts instances on all partitions, and finishes some, until it is stopped. Then it tells which there are.
+// backupLoad creates tagged instances, each with a document of the same name, and completes some of them.
 type backupLoad struct {
 	c       *Cluster
 	t       *testing.T
@@ -70,7 +70,7 @@ func (l *backupLoad) work(worker int, stop <-chan struct{}) {
 	}
 }
 
-// tags are those of all process instances that searches find, running or not.
+// tags returns the tags of all process instances in the read model.
 func tags(t *testing.T, c *Cluster) (found []string) {
 	t.Helper()
 	if err := c.WaitVisible(t.Context()); err != nil {
@@ -91,9 +91,9 @@ func tags(t *testing.T, c *Cluster) (found []string) {
 	return found
 }
 
-// TestABackupUnderLoadIsOfOneMoment copies a cluster on which instances are started and finished all the time. There must be one moment, after the
-// backup was asked for: all that was answered before it is there, once, with its document, and nothing that began after it.
-func TestABackupUnderLoadIsOfOneMoment(t *testing.T) {
+// A backup must match one point in time after it was requested: it contains every instance acknowledged before that
+// point exactly once, with its document, and none started later.
+func TestBackupUnderLoadIsConsistent(t *testing.T) {
 	l := &backupLoad{c: openPopulated(t, t.TempDir()), t: t, marks: map[string]operationTimes{}}
 	stop := make(chan struct{})
 	for worker := range 4 {
@@ -113,7 +113,8 @@ func TestABackupUnderLoadIsOfOneMoment(t *testing.T) {
 		if err := l.c.Backup(t.Context(), &archive); err != nil {
 			t.Fatal(err)
 		}
-		if done, err := datadir.Restore(t.Context(), &archive, b.dir); err != nil || len(done.Warnings) > 0 { // it compares the state with what searches see
+		// Restore compares the state with the read model.
+		if done, err := datadir.Restore(t.Context(), &archive, b.dir); err != nil || len(done.Warnings) > 0 {
 			t.Fatalf("%+v, %v", done, err)
 		}
 		backups = append(backups, b)
@@ -132,10 +133,10 @@ func (l *backupLoad) compare(asked int64, dir string) {
 	c := openIn(t, dir, 2)
 	defer mustClose(t, c)
 	restored := map[string]bool{}
-	latest := asked // when something began that is there
+	latest := asked // start time of the newest restored instance
 	for _, tag := range tags(t, c) {
 		if restored[tag] {
-			t.Errorf("%s is there twice", tag)
+			t.Errorf("%s is duplicated", tag)
 		}
 		restored[tag] = true
 		latest = max(latest, l.marks[tag].begun)
@@ -147,11 +148,11 @@ func (l *backupLoad) compare(asked int64, dir string) {
 	}
 	for tag, m := range l.marks {
 		if !restored[tag] && m.acknowledged < latest {
-			t.Errorf("%s was answered at %d and is missing; the backup was asked for at %d, and has what began at %d", tag, m.acknowledged, asked, latest)
+			t.Errorf("%s was acknowledged at %d but is missing; the backup was requested at %d and includes a command from %d", tag, m.acknowledged, asked, latest)
 		}
 	}
 	if len(restored) == 0 || len(restored) == len(l.marks) {
-		t.Errorf("%d of %d are in the backup: the load did not go on meanwhile", len(restored), len(l.marks))
+		t.Errorf("%d of %d are in the backup: the load did not overlap it", len(restored), len(l.marks))
 	}
 	completeJobs(t, c, 1000, 0)
 	if key := create(t, c, "one-task"); !slices.Contains(visibleKeys(t, c, running)["process_instance"], key) {
@@ -159,9 +160,8 @@ func (l *backupLoad) compare(asked int64, dir string) {
 	}
 }
 
-// TestHalvesOfABackupAndItsOriginalAreToldApart lets both go on, and then puts the read model of one beside the journal of the other: equal
-// keys mean different things there.
-func TestHalvesOfABackupAndItsOriginalAreToldApart(t *testing.T) {
+// After a restore the two histories diverge, so equal keys mean different things.
+func TestRestoredReadModelIsRejectedByOriginalJournal(t *testing.T) {
 	original := newUsedDataDir(t)
 	c := openIn(t, original, 1)
 	var archive bytes.Buffer
@@ -179,11 +179,11 @@ func TestHalvesOfABackupAndItsOriginalAreToldApart(t *testing.T) {
 		if err == nil {
 			mustClose(t, mixed)
 		}
-		t.Errorf("expected to be told that the halves are of two clusters, got %v", err)
+		t.Errorf("got %v, want ErrForeign", err)
 	}
 }
 
-func TestClosingEndsABackup(t *testing.T) {
+func TestCloseCancelsBackup(t *testing.T) {
 	for range 10 {
 		c := openIn(t, t.TempDir(), 1)
 		ended := make(chan error, 1)
@@ -201,7 +201,7 @@ func TestClosingEndsABackup(t *testing.T) {
 	}
 }
 
-func TestABackupNeedsAFolder(t *testing.T) {
+func TestBackupRequiresDataDir(t *testing.T) {
 	c := openIn(t, "", 1)
 	defer mustClose(t, c)
 	var archive bytes.Buffer

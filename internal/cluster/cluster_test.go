@@ -91,7 +91,6 @@ func TestInstancesSurviveReopening(t *testing.T) {
 const rateDecision = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="drg" name="Rules" namespace="n">
 <decision id="rate" name="Rate"><literalExpression id="l"><text>camunda.vars.env.rate</text></literalExpression></decision></definitions>`
 
-// TestClusterVariablesSurviveReopening asks every partition for a variable that was set before the cluster was closed.
 func TestClusterVariablesSurviveReopening(t *testing.T) {
 	dir := t.TempDir()
 	c := openIn(t, dir, 3)
@@ -118,7 +117,7 @@ func TestClusterVariablesSurviveReopening(t *testing.T) {
 	}
 }
 
-// BenchmarkOneTask is what a one-task instance costs without HTTP: create, activate, complete, project.
+// BenchmarkOneTask measures a one-task instance without HTTP: create, activate, complete and project.
 func BenchmarkOneTask(b *testing.B) {
 	c := openIn(b, b.TempDir(), 1)
 	defer c.Close()
@@ -126,7 +125,7 @@ func BenchmarkOneTask(b *testing.B) {
 	benchOneTask(b, c)
 }
 
-// benchOneTask runs as many one-task instances as the benchmark asks for.
+// benchOneTask runs b.N one-task instances.
 func benchOneTask(b *testing.B, c *Cluster) {
 	var made atomic.Int64
 	stop := make(chan struct{})
@@ -159,8 +158,7 @@ func benchOneTask(b *testing.B, c *Cluster) {
 	}
 }
 
-// A message that leads to no partition is given back to its sender and harms nobody, also when an older version left it in the outbox.
-func TestAMessageThatLeadsNowhere(t *testing.T) {
+func TestMessageToUnknownPartitionBecomesDeadLetter(t *testing.T) {
 	c := openIn(t, "", 2)
 	defer c.Close()
 	for _, to := range []int32{-1, 0, 3} {
@@ -171,6 +169,6 @@ func TestAMessageThatLeadsNowhere(t *testing.T) {
 	}
 	var deadLetters int64
 	if err := c.journal.View(1, func(tx *state.Tx) { deadLetters = int64(tx.Meta().DeadLetters) }); err != nil || deadLetters != 3 {
-		t.Errorf("%d messages lie aside, want 3; %v", deadLetters, err)
+		t.Errorf("got %d dead letters, want 3; %v", deadLetters, err)
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
-// putDocument makes a document.
+// putDocument stores a document in the built-in store.
 func putDocument(t *testing.T, c *Cluster, id, content string) {
 	t.Helper()
 	draft, err := c.Documents().NewDraft(strings.NewReader(content))
@@ -22,8 +22,7 @@ func putDocument(t *testing.T, c *Cluster, id, content string) {
 	}
 }
 
-// TestABackupHasTheDocuments that were there before it was asked for.
-func TestABackupHasTheDocuments(t *testing.T) {
+func TestBackupIncludesDocuments(t *testing.T) {
 	c := openIn(t, t.TempDir(), 1)
 	putDocument(t, c, "a", "hello")
 	var backup bytes.Buffer

@@ -10,8 +10,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// TestAnOlderProgramStaysOutOfANewerCluster has nodes that write in a form which this program does not know.
-func TestAnOlderProgramStaysOutOfANewerCluster(t *testing.T) {
+func TestOpenRejectsNewerFeatureLevel(t *testing.T) {
 	f := newTestCluster(t, 1, 1)
 	for f.nodes[0].Level() < level {
 		if err := f.nodes[0].WaitVisible(t.Context()); err != nil {
@@ -31,7 +30,7 @@ func TestAnOlderProgramStaysOutOfANewerCluster(t *testing.T) {
 	if err == nil {
 		_ = c.Close()
 	}
-	if err == nil || !strings.Contains(err.Error(), "as new as theirs") {
-		t.Errorf("an older program takes part: %v", err)
+	if err == nil || !strings.Contains(err.Error(), "upgrade this node") {
+		t.Errorf("got %v, want a feature level error", err)
 	}
 }

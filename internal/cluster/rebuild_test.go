@@ -17,7 +17,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// trimAndClose closes a cluster whose log holds nothing that the read model has seen, as after some seconds of rest.
+// trimAndClose trims all projected batches from the journal and closes the cluster.
 func trimAndClose(t *testing.T, c *Cluster) {
 	t.Helper()
 	ctx := context.Background()
@@ -35,7 +35,7 @@ func trimAndClose(t *testing.T, c *Cluster) {
 	mustClose(t, c)
 }
 
-// visibleKeys lists, by table, the keys that searches see where a condition holds.
+// visibleKeys returns, by read model table, the keys that match an SQL condition.
 func visibleKeys(t *testing.T, c *Cluster, conditions map[string]string) map[string][]int64 {
 	t.Helper()
 	if err := c.WaitVisible(context.Background()); err != nil {
@@ -67,7 +67,7 @@ var running = map[string]string{
 	"variable": "process_instance IN (SELECT key FROM process_instance WHERE ended_at IS NULL)",
 }
 
-// openPopulated opens a cluster on which instances wait for jobs and messages, and others have ended.
+// openPopulated opens a cluster with finished instances and instances that wait for jobs and messages.
 func openPopulated(t *testing.T, dir string) *Cluster {
 	t.Helper()
 	c := openIn(t, dir, 2)
@@ -90,7 +90,7 @@ func openPopulated(t *testing.T, dir string) *Cluster {
 	return c
 }
 
-func TestALostReadModelIsBuiltAgain(t *testing.T) {
+func TestMissingReadModelIsRebuilt(t *testing.T) {
 	dir := t.TempDir()
 	c := openPopulated(t, dir)
 	before := visibleKeys(t, c, running)
@@ -112,8 +112,8 @@ func TestALostReadModelIsBuiltAgain(t *testing.T) {
 	mustClose(t, c)
 }
 
-// TestAnOldReadModelIsBuiltAgain puts back a read model of earlier: what it knows of the past stays, what has ended since is gone.
-func TestAnOldReadModelIsBuiltAgain(t *testing.T) {
+// The outdated read model keeps its history, but instances that finished later are lost.
+func TestOutdatedReadModelIsRebuilt(t *testing.T) {
 	dir := t.TempDir()
 	trimAndClose(t, openPopulated(t, dir))
 	old := filepath.Join(t.TempDir(), "read.db")
@@ -135,8 +135,8 @@ func TestAnOldReadModelIsBuiltAgain(t *testing.T) {
 	}
 }
 
-// TestGoingOnFromAnOlderJournal gives up what came after it: its keys are given out again, to other things.
-func TestGoingOnFromAnOlderJournal(t *testing.T) {
+// Later history is discarded and its keys are reused.
+func TestReindexAcceptsOlderJournal(t *testing.T) {
 	dir := t.TempDir()
 	trimAndClose(t, openPopulated(t, dir))
 	old := filepath.Join(t.TempDir(), "journal")
@@ -153,7 +153,7 @@ func TestGoingOnFromAnOlderJournal(t *testing.T) {
 	replace(t, givenUp, filepath.Join(dir, "read.db"))
 	replace(t, filepath.Join(dir, "journal"), old)
 	if _, err := Open(Options{Dir: dir, Partitions: 2}); err == nil {
-		t.Fatal("it opened unasked")
+		t.Fatal("Open succeeded without RebuildSearch")
 	}
 	c, err := Open(Options{Dir: dir, Partitions: 2, RebuildSearch: true})
 	if err != nil {
@@ -169,11 +169,11 @@ func TestGoingOnFromAnOlderJournal(t *testing.T) {
 	mustClose(t, c)
 	replace(t, filepath.Join(dir, "read.db"), givenUp)
 	if _, err := Open(Options{Dir: dir, Partitions: 2}); !errors.Is(err, projection.ErrForeign) {
-		t.Errorf("the read model that was given up is taken again: %v", err)
+		t.Errorf("the discarded read model was accepted: %v", err)
 	}
 }
 
-func TestAReadModelThatCannotBeUsedIsSetAside(t *testing.T) {
+func TestReindexRenamesForeignReadModel(t *testing.T) {
 	dir := newUsedDataDir(t)
 	replace(t, filepath.Join(dir, "read.db"), filepath.Join(newUsedDataDir(t), "read.db"))
 	c, err := Open(Options{Dir: dir, Partitions: 1, RebuildSearch: true})
@@ -189,8 +189,8 @@ func TestAReadModelThatCannotBeUsedIsSetAside(t *testing.T) {
 	}
 }
 
-// TestAValueThatNobodyWroteIsDamage has a read model that SQLite finds in order, and that makes no sense.
-func TestAValueThatNobodyWroteIsDamage(t *testing.T) {
+// The file passes SQLite's checks but contains an invalid value.
+func TestInvalidPositionIsReportedAsCorruption(t *testing.T) {
 	dir := newUsedDataDir(t)
 	db, err := sql.Open("sqlite", filepath.Join(dir, "read.db"))
 	if err == nil {
@@ -200,7 +200,7 @@ func TestAValueThatNobodyWroteIsDamage(t *testing.T) {
 		t.Fatal(err)
 	}
 	if c, err := Open(Options{Dir: dir, Partitions: 1}); !errors.Is(err, projection.ErrDamaged) {
-		t.Errorf("expected to be told of the damage, got %v, %v", c, err)
+		t.Errorf("want a corruption error, got %v, %v", c, err)
 	}
 	c, err := Open(Options{Dir: dir, Partitions: 1, RebuildSearch: true})
 	if err != nil {
@@ -209,8 +209,8 @@ func TestAValueThatNobodyWroteIsDamage(t *testing.T) {
 	mustClose(t, c)
 }
 
-// TestADamagedPageIsNoDeadEnd damages a read model where opening it does not look: it is told to be built again, and that has to work.
-func TestADamagedPageIsNoDeadEnd(t *testing.T) {
+// The corrupt page is one that opening the database does not read.
+func TestReindexRepairsCorruptPage(t *testing.T) {
 	dir := t.TempDir()
 	c := openPopulated(t, dir)
 	var page, size int

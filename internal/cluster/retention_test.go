@@ -10,8 +10,7 @@ import (
 	"time"
 )
 
-// TestRetentionSaysWhatItRemoved ends two of three instances and lets the time pass that they are kept for.
-func TestRetentionSaysWhatItRemoved(t *testing.T) {
+func TestRetentionDeletesAndLogsExpiredInstances(t *testing.T) {
 	var log bytes.Buffer
 	var now atomic.Int64
 	now.Store(time.Now().UnixMilli())
@@ -30,7 +29,7 @@ func TestRetentionSaysWhatItRemoved(t *testing.T) {
 	if err := c.WaitVisible(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	// The cluster itself keeps everything, so that nothing but this test removes instances.
+	// The cluster has no retention of its own, so only this housekeeper deletes instances.
 	keeper := &housekeeper{store: c.store, opts: Options{Retention: time.Hour, Now: now.Load, Logger: slog.New(slog.NewTextHandler(&log, nil))}}
 	keeper.applyRetention()
 	if strings.Contains(log.String(), "removed") {
@@ -39,9 +38,9 @@ func TestRetentionSaysWhatItRemoved(t *testing.T) {
 	now.Add(2 * time.Hour.Milliseconds())
 	keeper.applyRetention()
 	if !strings.Contains(log.String(), "processInstances=2") {
-		t.Errorf("the log does not say that two went: %s", &log)
+		t.Errorf("the log does not report two deletions: %s", &log)
 	}
 	if left := countWhenIdle(t, c, "ACTIVE"); left != 1 {
-		t.Errorf("%d instances are left, want the one that lives", left)
+		t.Errorf("%d instances are left, want the active one", left)
 	}
 }

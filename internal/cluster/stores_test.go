@@ -11,7 +11,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// newUsedDataDir makes a data directory in which something happened, and returns it closed.
+// newUsedDataDir returns a closed data directory with one active instance.
 func newUsedDataDir(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -22,7 +22,7 @@ func newUsedDataDir(t *testing.T) string {
 	return dir
 }
 
-// addInstances opens a folder, starts more instances and closes it again.
+// addInstances opens a data directory, creates three instances and closes it.
 func addInstances(t *testing.T, dir string) {
 	t.Helper()
 	c := openIn(t, dir, 1)
@@ -39,7 +39,7 @@ func mustClose(t *testing.T, c *Cluster) {
 	}
 }
 
-// replace puts a copy of one file or folder in the place of another.
+// replace overwrites a file or directory with a copy of another.
 func replace(t *testing.T, to, from string) {
 	t.Helper()
 	if err := os.RemoveAll(to); err != nil {
@@ -64,7 +64,7 @@ func replace(t *testing.T, to, from string) {
 	}
 }
 
-// corruptFiles damages the middle of each file of a kind.
+// corruptFiles flips bytes in the middle of each file that matches pattern.
 func corruptFiles(t *testing.T, pattern string) {
 	t.Helper()
 	files, err := filepath.Glob(pattern)
@@ -85,9 +85,9 @@ func corruptFiles(t *testing.T, pattern string) {
 	}
 }
 
-// TestHalvesThatDoNotFitAreRefused opens folders of which one half is of another time, another cluster, or damaged. None may open, as
-// what was acknowledged from then on could not be found again.
-func TestHalvesThatDoNotFitAreRefused(t *testing.T) {
+// Open must fail if the journal or the read model is outdated, foreign or corrupt; otherwise acknowledged work could be
+// missing from searches.
+func TestOpenRejectsMismatchedOrCorruptStores(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		spoil  func(t *testing.T, dir string)
@@ -103,19 +103,19 @@ func TestHalvesThatDoNotFitAreRefused(t *testing.T) {
 		{"the read model is another cluster's", func(t *testing.T, dir string) {
 			replace(t, filepath.Join(dir, "read.db"), filepath.Join(newUsedDataDir(t), "read.db"))
 		}, projection.ErrForeign, "one backup"},
-		{"the journal begins anew", func(t *testing.T, dir string) {
+		{"the journal is missing", func(t *testing.T, dir string) {
 			if err := os.RemoveAll(filepath.Join(dir, "journal")); err != nil {
 				t.Fatal(err)
 			}
 		}, projection.ErrForeign, "one backup"},
 		{"the state is damaged", func(t *testing.T, dir string) {
-			addInstances(t, dir) // opening brings what the log held into tables
+			addInstances(t, dir) // reopening flushes the WAL into tables
 			corruptFiles(t, filepath.Join(dir, "journal", "*.sst"))
 		}, journal.ErrCorrupt, "from a backup"},
 		{"the log is damaged", func(t *testing.T, dir string) {
 			corruptFiles(t, filepath.Join(dir, "journal", "*.log"))
 		}, nil, "backup"},
-		{"the journal has lost what says what belongs to it", func(t *testing.T, dir string) {
+		{"the journal has lost its manifest marker", func(t *testing.T, dir string) {
 			files, _ := filepath.Glob(filepath.Join(dir, "journal", "marker.manifest.*"))
 			for _, file := range files {
 				if err := os.Remove(file); err != nil {
@@ -153,9 +153,9 @@ func TestHalvesThatDoNotFitAreRefused(t *testing.T) {
 	}
 }
 
-func TestOnlyTheOwnerReadsTheData(t *testing.T) {
+func TestDataFilesAreOwnerOnly(t *testing.T) {
 	dir := t.TempDir()
-	if err := os.Chmod(dir, 0o755); err != nil { // a folder that was there before
+	if err := os.Chmod(dir, 0o755); err != nil { // a preexisting directory
 		t.Fatal(err)
 	}
 	c := openIn(t, dir, 1)
@@ -166,7 +166,7 @@ func TestOnlyTheOwnerReadsTheData(t *testing.T) {
 	}
 	for _, e := range entries {
 		if info, err := e.Info(); err != nil || info.Size() > 0 && info.Mode().Perm()&0o077 != 0 {
-			t.Errorf("%s has the rights %v: %v", e.Name(), info.Mode(), err)
+			t.Errorf("%s has mode %v: %v", e.Name(), info.Mode(), err)
 		}
 	}
 }

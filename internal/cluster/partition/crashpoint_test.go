@@ -27,15 +27,15 @@ import (
 
 var everyPoint = flag.Bool("everypoint", false, "crash at every operation on the file system, not at some of them")
 
-// sampledCrashPoints is how many operations a test chooses when it does not take all.
+// sampledCrashPoints is the number of crash points tested without -everypoint.
 const sampledCrashPoints = 60
 
-// faultInjector counts the operations on the journal's file system and does something at one of them.
+// faultInjector counts file system operations and calls act from operation number at onward.
 type faultInjector struct {
 	count atomic.Int64
 	at    int64
 	act   func(errorfs.Op) error
-	kinds func(errorfs.Op) bool // nil: all count
+	kinds func(errorfs.Op) bool // selects the operations to count; nil means all
 }
 
 func (w *faultInjector) String() string { return "watch" }
@@ -51,10 +51,10 @@ func (w *faultInjector) MaybeError(op errorfs.Op) error {
 	return nil
 }
 
-// acknowledged is what the script was told.
+// acknowledged records the results that the workload received.
 type acknowledged struct {
 	mu       sync.Mutex
-	active   map[int64]bool // instance → it is not known to have ended
+	active   map[int64]bool // by instance key; false once completed
 	messages []string
 }
 
@@ -68,7 +68,7 @@ func (p *acknowledged) copy() *acknowledged {
 	return c
 }
 
-// fixture is one life of a partition on a file system.
+// fixture is an open partition and its journal.
 type fixture struct {
 	journal   *journal.Journal
 	partition *Partition
@@ -99,7 +99,8 @@ func (r *fixture) do(cmd engine.Command) (any, error) {
 	return r.partition.Do(ctx, engine.Caller{}, cmd)
 }
 
-// runWorkload is the workload: a deployment, instances, jobs done and not done, messages. It stops at the first error.
+// runWorkload deploys a process, creates instances, completes some jobs and publishes messages. It stops at the first
+// error.
 func runWorkload(r *fixture, p *acknowledged) error {
 	content, err := os.ReadFile("../testdata/one-task.bpmn")
 	if err != nil {
@@ -143,7 +144,7 @@ func workOne(r *fixture, p *acknowledged) error {
 	}
 	for _, j := range v.(*engine.Activated).Jobs {
 		p.mu.Lock()
-		delete(p.active, j.ProcessInstance) // whether it has ended is open until the answer
+		delete(p.active, j.ProcessInstance) // the outcome is unknown until the response
 		p.mu.Unlock()
 		if _, err := r.do(&engine.CompleteJob{Key: j.Key}); err != nil {
 			return err
@@ -155,7 +156,7 @@ func workOne(r *fixture, p *acknowledged) error {
 	return nil
 }
 
-// checkRecovery opens a file system as a crash left it and looks for what was promised.
+// checkRecovery opens a crashed file system and verifies that all acknowledged results survived.
 func checkRecovery(fs vfs.FS, p *acknowledged) error {
 	r, err := openFixture(fs)
 	if err != nil {
@@ -168,7 +169,7 @@ func checkRecovery(fs vfs.FS, p *acknowledged) error {
 		position = tx.Meta().Position
 		for key, active := range p.active {
 			if got := tx.Instance(key) != nil; got != active {
-				problems = append(problems, fmt.Errorf("instance %d: active %v, promised %v", key, got, active))
+				problems = append(problems, fmt.Errorf("instance %d: active %v, acknowledged %v", key, got, active))
 			}
 		}
 		for _, id := range p.messages {
@@ -191,7 +192,7 @@ func checkRecovery(fs vfs.FS, p *acknowledged) error {
 	return errors.Join(append(problems, err)...)
 }
 
-// countOperations is how many operations on the file system opening takes, and how many the script makes with it.
+// countOperations returns the number of file system operations for opening, and in total with the workload.
 func countOperations(t *testing.T, kinds func(errorfs.Op) bool) (opening, all int64) {
 	t.Helper()
 	w := &faultInjector{kinds: kinds}
@@ -208,9 +209,8 @@ func countOperations(t *testing.T, kinds func(errorfs.Op) bool) (opening, all in
 	return opening, all
 }
 
-// TestACrashAtAnyOperation takes a copy of the disk at an operation, as a power cut would leave it: with what was synced and
-// none, some or all of the rest. All that was promised by then must be in the copy.
-func TestACrashAtAnyOperation(t *testing.T) {
+// Each crash keeps the synced data and none, some or all of the unsynced data, like a power failure.
+func TestAcknowledgedCommandsSurviveCrash(t *testing.T) {
 	_, total := countOperations(t, nil)
 	step := max(1, total/sampledCrashPoints)
 	if *everyPoint {
@@ -231,7 +231,7 @@ func crashAt(t *testing.T, at int64) {
 	var acked *acknowledged
 	w := &faultInjector{at: at, act: func(errorfs.Op) error {
 		once.Do(func() {
-			acked = p.copy() // first what was promised, then the disk: never the other way round
+			acked = p.copy() // must be copied before the disk
 			percent := []int{0, 30, 100}[at%3]
 			left = disk.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: percent, RNG: rand.New(rand.NewPCG(uint64(at), 7))})
 		})
@@ -245,7 +245,7 @@ func crashAt(t *testing.T, at int64) {
 		t.Fatal(err)
 	}
 	r.close()
-	if left == nil { // the run took fewer operations than the one that was counted
+	if left == nil { // this run ended before the crash point
 		return
 	}
 	if err := checkRecovery(left, acked); err != nil {
@@ -253,9 +253,8 @@ func crashAt(t *testing.T, at int64) {
 	}
 }
 
-// TestADiskThatFails lets the operations of a kind fail from one of them on. The partition must say so, and what it had promised must
-// be on the disk; it must never go on as if nothing had happened.
-func TestADiskThatFails(t *testing.T) {
+// After a write or sync error the partition must stop, and all acknowledged results must be durable.
+func TestDiskErrorStopsPartition(t *testing.T) {
 	for _, c := range []struct {
 		name  string
 		err   error
@@ -294,10 +293,10 @@ func failFrom(t *testing.T, at int64, cause error, kinds func(errorfs.Op) bool) 
 	}
 	failed := runWorkload(r, p)
 	if failed == nil && w.count.Load() > at {
-		t.Errorf("operation %d failed, and every command was answered as done", at)
+		t.Errorf("operation %d failed, and every command was acknowledged", at)
 	}
 	if failed != nil && r.partition.Err() == nil {
-		t.Errorf("operation %d failed a command (%v), but the partition goes on", at, failed)
+		t.Errorf("operation %d failed a command (%v), but the partition still runs", at, failed)
 	}
 	left := disk.CrashClone(vfs.CrashCloneCfg{})
 	if err := checkRecovery(left, p.copy()); err != nil {

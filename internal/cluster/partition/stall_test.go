@@ -12,16 +12,16 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// stallingFS is a file system whose disk can be made to stand still: syncs then wait, everything else goes on.
+// stallingFS is a file system whose syncs can be blocked.
 type stallingFS struct {
 	vfs.FS
 	mu      sync.Mutex
-	stalled chan struct{} // closed when syncs may go on; nil when they do
+	stalled chan struct{} // closed to resume; nil when not stalled
 }
 
 func newStallingFS() *stallingFS { return &stallingFS{FS: vfs.NewMem()} }
 
-// stall lets no sync end until the function it returns is called.
+// stall blocks all syncs until resume is called.
 func (f *stallingFS) stall() (resume func()) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -83,8 +83,8 @@ func (f stallingFile) SyncTo(length int64) (bool, error) {
 	return f.File.SyncTo(length)
 }
 
-// TestPollsEndWhileTheDiskStandsStill: a command that hands out jobs is answered in its time as any other, though somebody has to know which jobs they are.
-func TestPollsEndWhileTheDiskStandsStill(t *testing.T) {
+// The activation must time out even though its response is still needed to release the jobs.
+func TestJobActivationTimesOutOnStalledDisk(t *testing.T) {
 	fs := newStallingFS()
 	r, err := openFixture(fs)
 	if err != nil {
@@ -93,7 +93,8 @@ func TestPollsEndWhileTheDiskStandsStill(t *testing.T) {
 	defer r.close()
 	resume := fs.stall()
 	defer resume()
-	if err := r.partition.Send(&engine.BroadcastSignal{Name: "first"}, func(any, error) {}); err != nil { // for which the disk is needed
+	// A write, which blocks the commit loop.
+	if err := r.partition.Send(&engine.BroadcastSignal{Name: "first"}, func(any, error) {}); err != nil {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
@@ -101,6 +102,6 @@ func TestPollsEndWhileTheDiskStandsStill(t *testing.T) {
 	_, err = r.partition.Do(ctx, engine.Caller{}, &engine.ActivateJobs{Type: "nothing", Worker: "w", Timeout: 1000, Max: 1, Tenants: []string{engine.DefaultTenant}})
 	var rejection *engine.Rejection
 	if !errors.As(err, &rejection) || rejection.Code != engine.DeadlineExceeded {
-		t.Errorf("expected to be told that it took too long, got %v", err)
+		t.Errorf("want DeadlineExceeded, got %v", err)
 	}
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// justStopped gives a partition that has ended, as it is to a command that looked just before: it is taken, and answered at once.
+// justStopped returns a closed partition whose Err is still nil, as seen by a command that races with Close.
 func justStopped(t *testing.T) *fixture {
 	r, err := openFixture(vfs.NewMem())
 	if err != nil {
@@ -29,20 +29,18 @@ func justStopped(t *testing.T) *fixture {
 	return r
 }
 
-// TestACommandThatComesLateIsAnswered sends commands at the moment at which the loop has looked for the last time.
-func TestACommandThatComesLateIsAnswered(t *testing.T) {
+func TestCommandRacingWithCloseGetsResponse(t *testing.T) {
 	r := justStopped(t)
 	for range 50 {
 		responded := false
 		err := r.partition.Send(&engine.CheckIdle{}, func(any, error) { responded = true })
 		if err == nil && !responded {
-			t.Fatal("a command was taken and nobody answers it")
+			t.Fatal("an accepted command got no response")
 		}
 	}
 }
 
-// TestAnAnswerJustInTimeCounts: who waits no longer is given the answer that is there, and not told that nobody knows.
-func TestAnAnswerJustInTimeCounts(t *testing.T) {
+func TestAvailableResponseWinsOverCancellation(t *testing.T) {
 	r := justStopped(t)
 	over, end := context.WithCancel(t.Context())
 	end()
@@ -53,9 +51,8 @@ func TestAnAnswerJustInTimeCounts(t *testing.T) {
 	}
 }
 
-// TestStoppingDoesNotRefuseWhatHasBegun closes a partition while a caller waits for the end of an instance that was created: it must not be
-// told that nothing happened.
-func TestStoppingDoesNotRefuseWhatHasBegun(t *testing.T) {
+// The caller awaits the result of an instance that was already created, so ErrStopped would be wrong.
+func TestCloseReportsUnknownOutcomeForStartedCommand(t *testing.T) {
 	r, err := openFixture(vfs.NewMem())
 	if err != nil {
 		t.Fatal(err)
@@ -76,18 +73,18 @@ func TestStoppingDoesNotRefuseWhatHasBegun(t *testing.T) {
 	if err := r.partition.Send(&engine.CreateInstance{ProcessID: "one-task", Version: -1, Await: true}, func(_ any, err error) { answer <- err }); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := r.do(&engine.CheckIdle{}); err != nil { // behind it
+	if _, err := r.do(&engine.CheckIdle{}); err != nil { // waits for the creation
 		t.Fatal(err)
 	}
 	_ = r.partition.Close()
 	var rejection *engine.Rejection
 	if err := <-answer; !errors.As(err, &rejection) || rejection.Code != engine.DeadlineExceeded {
-		t.Errorf("expected to be told that it is not known, got %v", err)
+		t.Errorf("want DeadlineExceeded, got %v", err)
 	}
 }
 
-// TestOldMessagesGoFirst opens a partition that has an old message for another one and something that is due at once, which makes a new one.
-func TestOldMessagesGoFirst(t *testing.T) {
+// At startup the partition has a pending outbox message and an overdue deadline.
+func TestOpenResendsOutboxFirst(t *testing.T) {
 	j, err := journal.Open(journal.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -107,8 +104,8 @@ func TestOldMessagesGoFirst(t *testing.T) {
 		Deliver: func([]state.Outgoing) {
 			select {
 			case <-due:
-				t.Error("what was due happened before the old message was handed over")
-			case <-time.After(50 * time.Millisecond): // it is ready to happen, and does not
+				t.Error("the deadline fired before the pending message was resent")
+			case <-time.After(50 * time.Millisecond): // gives the deadline a chance to fire too early
 			}
 		}, OnJobsAvailable: func([]engine.JobQueue) {}})
 	if err != nil {

@@ -2,12 +2,12 @@ package partition
 
 import "testing"
 
-func TestTimeDoesNotGoBackwardsWhereClocksDifferALittle(t *testing.T) {
+func TestTimeIsMonotonicUnderSmallClockSkew(t *testing.T) {
 	for _, c := range []struct{ machine, before, want int64 }{
-		{10_000, 0, 10_000},      // there was no node before
-		{10_000, 10_400, 10_400}, // its clock was a little ahead
+		{10_000, 0, 10_000},      // no previous leader
+		{10_000, 10_400, 10_400}, // small skew
 		{10_500, 10_400, 10_500},
-		{10_000, 70_000, 10_000}, // or wrong
+		{10_000, 70_000, 10_000}, // large skew is ignored
 	} {
 		p := &Partition{opts: Options{Now: func() int64 { return c.machine }}, prevLeaderTime: c.before}
 		if got := p.now(); got != c.want {

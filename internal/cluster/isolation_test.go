@@ -13,7 +13,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// A cluster on which one instance misbehaves, and what others notice of it: nothing.
+// These tests check that a misbehaving instance does not affect other instances.
 
 const (
 	head = `<?xml version="1.0" encoding="UTF-8"?>
@@ -46,16 +46,16 @@ func start(t testing.TB, p *partitionHandle, process, vars string) int64 {
 	return mustExecuteOn(t, p, &engine.CreateInstance{ProcessID: process, Version: -1, Variables: []byte(vars)}).(*engine.Created).Key
 }
 
-// runOneTaskInstance runs a one-task instance from its start to its end.
+// runOneTaskInstance runs a one-task instance to completion.
 func runOneTaskInstance(t testing.TB, c *Cluster, when string) {
 	t.Helper()
 	create(t, c, "one-task")
 	if n := completeJobs(t, c, 1, 20*time.Second); n != 1 {
-		t.Fatalf("%s: no worker gets the job of an innocent instance", when)
+		t.Fatalf("%s: no worker gets the job of a healthy instance", when)
 	}
 }
 
-// corruptDefinitions removes definitions behind the engine's back. It stands for any defect of ours: what touches their instances panics.
+// corruptDefinitions deletes definitions directly from the store, so that the engine panics on their instances.
 func corruptDefinitions(t *testing.T, dir string, definitions map[int32]int64) {
 	t.Helper()
 	j, err := journal.Open(journal.Options{Dir: filepath.Join(dir, "journal")})
@@ -81,15 +81,15 @@ func corruptDefinitions(t *testing.T, dir string, definitions map[int32]int64) {
 	}
 }
 
-// An instance that goes round without a wait takes its turns and no more; it can be cancelled, before and after a restart.
-func TestAnInstanceThatGoesRoundHoldsUpNobody(t *testing.T) {
+// A looping instance gets only its time slices and can be canceled, also after a restart.
+func TestLoopingInstanceDoesNotBlockPartition(t *testing.T) {
 	dir := t.TempDir()
 	c := openIn(t, dir, 1)
 	deploy(t, c, "testdata/one-task.bpmn")
 	deployProcess(t, c, "nothing", manualTask)
 	deployProcess(t, c, "round", endlessLoop)
 	bad, other := start(t, c.partitions[0], "round", "{}"), start(t, c.partitions[0], "round", "{}")
-	runOneTaskInstance(t, c, "beside two that go round")
+	runOneTaskInstance(t, c, "beside two looping instances")
 	mustExecute(t, c, &engine.CancelInstance{Key: bad})
 	runOneTaskInstance(t, c, "when one was cancelled")
 	if err := c.Close(); err != nil {
@@ -102,13 +102,12 @@ func TestAnInstanceThatGoesRoundHoldsUpNobody(t *testing.T) {
 	countWhenIdle(t, c, "TERMINATED")
 	c.journal.View(1, func(tx *state.Tx) {
 		if tx.Instance(bad) != nil || tx.Instance(other) != nil {
-			t.Error("an instance that went round lives on after it was cancelled")
+			t.Error("a looping instance is still active after cancellation")
 		}
 	})
 }
 
-// A timer on which the engine fails stops its instance, and time goes on for all others.
-func TestAPanicAtATimerStopsOneInstance(t *testing.T) {
+func TestTimerPanicStopsOnlyItsInstance(t *testing.T) {
 	dir := t.TempDir()
 	c := openIn(t, dir, 1)
 	bad := deployProcess(t, c, "bad", timer)
@@ -133,8 +132,8 @@ func TestAPanicAtATimerStopsOneInstance(t *testing.T) {
 	}
 }
 
-// A letter from another partition on which the engine fails is taken all the same, so those behind it come through.
-func TestAPanicAtALetterCutsNoChannel(t *testing.T) {
+// A message that causes a panic is still consumed, so later messages are delivered.
+func TestMessagePanicDoesNotBlockOutbox(t *testing.T) {
 	dir := t.TempDir()
 	c := openIn(t, dir, 2)
 	d := deployProcess(t, c, "other", message)
@@ -153,7 +152,7 @@ func TestAPanicAtALetterCutsNoChannel(t *testing.T) {
 	for _, when := range []string{"at once", "after a restart"} {
 		c = openIn(t, dir, 2)
 		mustExecute(t, c, &engine.PublishMessage{Name: "hit", CorrelationKey: key})
-		mustExecute(t, c, &engine.BroadcastSignal{Name: "anything"}) // answered by both partitions
+		mustExecute(t, c, &engine.BroadcastSignal{Name: "anything"}) // needs both partitions to respond
 		deployProcess(t, c, "next", manualTask)
 		if _, err := c.WaitIdle(t.Context()); err != nil {
 			t.Fatalf("%s: %v", when, err)
@@ -164,8 +163,8 @@ func TestAPanicAtALetterCutsNoChannel(t *testing.T) {
 	}
 }
 
-// An instance on which the engine fails while it is made has a key that nobody else gets.
-func TestAStoppedInstanceStopsNoOther(t *testing.T) {
+// The key of an instance that panics during creation must not be reused.
+func TestCreationPanicStopsOnlyItsInstance(t *testing.T) {
 	dir := t.TempDir()
 	c := openIn(t, dir, 1)
 	deploy(t, c, "testdata/one-task.bpmn")
@@ -184,7 +183,8 @@ func TestAStoppedInstanceStopsNoOther(t *testing.T) {
 	}
 	b := j.Begin()
 	tx := state.NewTx(b, 1)
-	tx.Deployments.DeleteResource(tx.Deployments.Resource(tx.Deployments.Decision(decision).ResourceKey)) // it cannot be read any more
+	// breaks the decision
+	tx.Deployments.DeleteResource(tx.Deployments.Resource(tx.Deployments.Decision(decision).ResourceKey))
 	m := tx.Meta()
 	m.Position++
 	tx.SetMeta(&m)

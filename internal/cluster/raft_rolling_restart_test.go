@@ -1,3 +1,5 @@
+//go:build integration
+
 package cluster
 
 import (
@@ -11,9 +13,8 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// TestAnOrderlyStopFailsNoCommand stops and starts nodes, one after the other as an upgrade does, while clients ask the others: each command is
-// carried out once, and nobody is told that it may or may not have been.
-func TestAnOrderlyStopFailsNoCommand(t *testing.T) {
+// During a rolling restart every command is executed once and none has an unknown outcome.
+func TestRollingRestartFailsNoCommand(t *testing.T) {
 	f := newTestCluster(t, 3, 3)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	created := 0
@@ -32,7 +33,7 @@ func TestAnOrderlyStopFailsNoCommand(t *testing.T) {
 					_, err := asked.Execute(ctx, identity.Principal{}, &engine.CreateInstance{ProcessID: "one-task", Version: -1})
 					cancel()
 					if err != nil {
-						t.Errorf("while node %d stops or starts a client of another is told: %v", i, err)
+						t.Errorf("command failed during the restart of node %d: %v", i, err)
 						return
 					}
 					done.Add(1)

@@ -11,9 +11,8 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// TestCallersThatGoLeaveNothing has callers whose time is over before their command, or about when it, is executed. Nobody is
-// waited for in the end, and no place is kept.
-func TestCallersThatGoLeaveNothing(t *testing.T) {
+// Requests are canceled before or during execution.
+func TestCanceledRequestsDoNotLeak(t *testing.T) {
 	r, err := openFixture(vfs.NewMem())
 	if err != nil {
 		t.Fatal(err)
@@ -32,7 +31,7 @@ func TestCallersThatGoLeaveNothing(t *testing.T) {
 				}
 				_, err := p.Do(ctx, engine.Caller{}, &engine.CheckIdle{})
 				var rejection *engine.Rejection
-				if err != nil && !errors.As(err, &rejection) { // too late, or too much at once
+				if err != nil && !errors.As(err, &rejection) { // timeouts and backpressure are expected
 					t.Error(err)
 				}
 				cancel()
@@ -40,7 +39,7 @@ func TestCallersThatGoLeaveNothing(t *testing.T) {
 		})
 	}
 	callers.Wait()
-	for { // behind all others, once there is room
+	for { // a last command flushes the queues
 		if _, err := p.Do(t.Context(), engine.Caller{}, &engine.BroadcastSignal{Name: "last"}); err == nil {
 			break
 		}
@@ -48,12 +47,11 @@ func TestCallersThatGoLeaveNothing(t *testing.T) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if _, inFlight := p.Limit(); len(p.waiting) != 0 || inFlight != 0 {
-		t.Errorf("%d callers are waited for, %d places are taken", len(p.waiting), inFlight)
+		t.Errorf("leaked %d requests and %d permits", len(p.waiting), inFlight)
 	}
 }
 
-// TestACommandThatNobodyWaitsForIsNotExecuted puts one into a batch after its caller has gone.
-func TestACommandThatNobodyWaitsForIsNotExecuted(t *testing.T) {
+func TestAbandonedRequestIsNotExecuted(t *testing.T) {
 	r, err := openFixture(vfs.NewMem())
 	if err != nil {
 		t.Fatal(err)
@@ -65,7 +63,7 @@ func TestACommandThatNobodyWaitsForIsNotExecuted(t *testing.T) {
 	waits := &request{cmd: &engine.CheckIdle{}, priority: Finishing, reply: reply}
 	for _, it := range []*request{gone, waits} {
 		if !p.limiter.acquire(it.priority, it.size) {
-			t.Fatal("no place")
+			t.Fatal("the limiter rejected the request")
 		}
 	}
 	p.abandon(gone)
@@ -73,6 +71,6 @@ func TestACommandThatNobodyWaitsForIsNotExecuted(t *testing.T) {
 		t.Errorf("%d commands are admitted", len(batch))
 	}
 	if _, inFlight := p.Limit(); inFlight != 1 {
-		t.Errorf("%d places are taken, want 1", inFlight)
+		t.Errorf("%d permits are held, want 1", inFlight)
 	}
 }

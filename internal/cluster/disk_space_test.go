@@ -17,7 +17,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
-// sharedDisk is a disk of 1 GiB on which others write too. It counts what they take and the reserve; when nothing is left, writes fail.
+// sharedDisk simulates a 1 GiB disk that other programs fill. Writes fail when no space is left.
 type sharedDisk struct {
 	vfs.FS
 	others atomic.Uint64
@@ -48,12 +48,12 @@ func isExhausted(err error) bool {
 	return errors.As(err, &r) && r.Code == engine.ResourceExhausted
 }
 
-// retryUntil tries a command until its outcome is the one that is waited for.
+// retryUntil repeats a command until reached accepts its result.
 func retryUntil(t *testing.T, c *Cluster, cmd engine.Command, what string, reached func(error) bool) {
 	t.Helper()
 	var err error
 	for begin := time.Now(); time.Since(begin) < 30*time.Second; {
-		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond) // one that waits for space waits long
+		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond) // a write may block on a full disk
 		_, err = c.partitions[0].Do(ctx, engine.Caller{}, cmd)
 		cancel()
 		if reached(err) {
@@ -64,9 +64,8 @@ func retryUntil(t *testing.T, c *Cluster, cmd engine.Command, what string, reach
 	t.Fatalf("%s: not reached, %v", what, err)
 }
 
-// TestAFullDisk lets others fill the disk step by step: new work is refused first, then everything, and when there is room again all goes
-// on by itself.
-func TestAFullDisk(t *testing.T) {
+// As the disk fills, new work is rejected first, then all commands. The cluster recovers when space is freed.
+func TestFullDiskRejectsCommandsUntilSpaceIsFreed(t *testing.T) {
 	d := &sharedDisk{FS: vfs.NewMem()}
 	c, err := Open(Options{FS: errorfs.Wrap(d.FS, d), Space: d.space})
 	if err != nil {
@@ -101,8 +100,8 @@ func TestAFullDisk(t *testing.T) {
 	}
 }
 
-// TestAWriteWaitsForSpace sends a command that cannot be written before anybody has noticed that the disk is full.
-func TestAWriteWaitsForSpace(t *testing.T) {
+// The command is submitted before the monitor detects the full disk.
+func TestWriteWaitsForDiskSpace(t *testing.T) {
 	d := &sharedDisk{FS: vfs.NewMem()}
 	c, err := Open(Options{FS: errorfs.Wrap(d.FS, d), Space: d.space})
 	if err != nil {
@@ -127,7 +126,7 @@ func TestAWriteWaitsForSpace(t *testing.T) {
 	}
 }
 
-func TestAFullDiskIsNotOpened(t *testing.T) {
+func TestOpenFailsOnFullDisk(t *testing.T) {
 	d := &sharedDisk{FS: vfs.NewMem()}
 	d.others.Store(diskSize)
 	if _, err := Open(Options{FS: errorfs.Wrap(d.FS, d), Space: d.space}); !errors.Is(err, disk.ErrFull) || strings.Contains(err.Error(), "\n") {

@@ -1,3 +1,5 @@
+//go:build integration
+
 package cluster
 
 import (
@@ -8,8 +10,8 @@ import (
 	"time"
 )
 
-// TestAFounderThatStopsWhileItFounds has written down that it is a node, and not yet begun the log.
-func TestAFounderThatStopsWhileItFounds(t *testing.T) {
+// The node stopped after writing its id but before initializing the Raft log.
+func TestInterruptedBootstrapResumes(t *testing.T) {
 	f := newTestCluster(t, 0, 1)
 	f.add(3)
 	if err := writeNodeID(f.dirs[0], newNodeID()); err != nil {
@@ -24,8 +26,8 @@ func TestAFounderThatStopsWhileItFounds(t *testing.T) {
 	f.expectInstances(1)
 }
 
-// TestANodeComesBackElsewhere starts a node again at an address that no other one has heard of, and then all.
-func TestANodeComesBackElsewhere(t *testing.T) {
+// First one node changes its address, then all do.
+func TestNodeRejoinsWithNewAddress(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	f.create(0, 1)
@@ -45,14 +47,14 @@ func TestANodeComesBackElsewhere(t *testing.T) {
 	f.expectInstances(3)
 }
 
-// TestANewNodeTakesThePlaceOfALostOneAtTheSecondTry ends the first try when the old node has left the table of nodes.
-func TestANewNodeTakesThePlaceOfALostOneAtTheSecondTry(t *testing.T) {
+// The first attempt is interrupted once the old node's row is deleted.
+func TestInterruptedNodeReplacementResumes(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	var leader *raftNode
 	lost := 0
 	for deadline := time.Now().Add(30 * time.Second); leader == nil; <-time.After(10 * time.Millisecond) {
 		if time.Now().After(deadline) {
-			t.Fatal("the nodes do not find together")
+			t.Fatal("the nodes did not form a cluster")
 		}
 		for i, c := range f.nodes {
 			if s := c.raft.log.Load().Status(); s.Leader == c.raft.id && len(s.Members.Voters) == 3 && len(c.raft.sortedNodes()) == 3 {
@@ -73,7 +75,8 @@ func TestANewNodeTakesThePlaceOfALostOneAtTheSecondTry(t *testing.T) {
 			<-time.After(time.Millisecond)
 		}
 	}()
-	for err := errors.New("not yet"); err != nil && first.Err() == nil; <-time.After(10 * time.Millisecond) { // it is not silent for long enough at first
+	// Joining fails until the old node's failure timeout expires.
+	for err := errors.New("not yet"); err != nil && first.Err() == nil; <-time.After(10 * time.Millisecond) {
 		_, err = leader.handleJoin(first, 0, body)
 	}
 	second, cancel := context.WithTimeout(t.Context(), 30*time.Second)
@@ -82,6 +85,6 @@ func TestANewNodeTakesThePlaceOfALostOneAtTheSecondTry(t *testing.T) {
 		t.Fatal(err)
 	}
 	if m := leader.log.Load().Status().Members; slices.Contains(m.Voters, gone) {
-		t.Errorf("node %x, which is gone for good, still votes: %v", gone, m)
+		t.Errorf("removed node %x still votes: %v", gone, m)
 	}
 }

@@ -1,3 +1,5 @@
+//go:build integration
+
 package cluster
 
 import (
@@ -11,8 +13,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
 
-// TestABackupHasWhatOtherNodesHaveAnswered asks a node for one that has not heard of everything yet.
-func TestABackupHasWhatOtherNodesHaveAnswered(t *testing.T) {
+func TestBackupOnLaggingNodeIncludesAcknowledgedCommands(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	decides := func(c *Cluster) bool { return c.partitions[0].local.Load() != nil }
 	owner := slices.IndexFunc(f.nodes, decides)
@@ -20,7 +21,7 @@ func TestABackupHasWhatOtherNodesHaveAnswered(t *testing.T) {
 		<-time.After(10 * time.Millisecond)
 	}
 	lagging := f.nodes[(owner+1)%3]
-	lagging.jobs.polls.mu.Lock() // who tells of new jobs waits for it
+	lagging.jobs.polls.mu.Lock() // blocks the node from applying Raft entries
 	for _, name := range []string{"ada", "bob"} {
 		mustExecute(t, f.nodes[owner], &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: name, Password: []byte("x")}})
 	}
@@ -40,12 +41,11 @@ func TestABackupHasWhatOtherNodesHaveAnswered(t *testing.T) {
 	restored := openIn(t, unpack(t, &archive), 1)
 	defer mustClose(t, restored)
 	if restored.Directory().User("bob") == nil {
-		t.Error("the backup lacks a user who was acknowledged before it was asked for")
+		t.Error("the backup lacks a user that was acknowledged before it started")
 	}
 }
 
-// TestABackupThatNobodyTakesKeepsNoNodeOut: whoever asked for it has gone to lunch, and a lost node is replaced meanwhile.
-func TestABackupThatNobodyTakesKeepsNoNodeOut(t *testing.T) {
+func TestStalledBackupDoesNotBlockJoin(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	f.stop(2)

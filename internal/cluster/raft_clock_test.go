@@ -1,3 +1,5 @@
+//go:build integration
+
 package cluster
 
 import (
@@ -5,9 +7,8 @@ import (
 	"time"
 )
 
-// TestNodesWhoseClocksDiffer by hours decide one after the other for the same partition: what was answered is there once, work goes on, and who is behind
-// sees that the clocks differ.
-func TestNodesWhoseClocksDiffer(t *testing.T) {
+// A partition moves between nodes whose clocks differ by hours. No work is lost and the skew is detected.
+func TestClusterToleratesClockSkew(t *testing.T) {
 	f := newTestCluster(t, 0, 1)
 	f.clocks = []time.Duration{0, 2 * time.Hour, -time.Hour}
 	f.add(3)
@@ -28,7 +29,7 @@ func TestNodesWhoseClocksDiffer(t *testing.T) {
 				t.Errorf("node %d finds %d instances, expected %d", i, f.countInstances(int(i)), want)
 			}
 			if by, _ := f.nodes[2].raft.clockSkew(); i == 1 && by < 2*time.Hour {
-				t.Errorf("node 2 sees a clock that is ahead by %v, and by that of node 1 it is 3 hours", by)
+				t.Errorf("node 2 measures a skew of %v, want about 3 hours", by)
 			}
 		}
 	}

@@ -7,8 +7,8 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
-// TestMessagesAreCarriedInPortions has more of them wait than a call between nodes may hold: together they would be refused for ever.
-func TestMessagesAreCarriedInPortions(t *testing.T) {
+// The backlog exceeds the RPC size limit, so it could never be sent in one request.
+func TestRelaySplitsLargeBacklog(t *testing.T) {
 	var list []state.Outgoing
 	for _, size := range []int{10, 48 << 20, 1 << 20, 1 << 20, 40 << 20} {
 		list = append(list, state.Outgoing{Payload: make([]byte, size)})

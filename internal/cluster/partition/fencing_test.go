@@ -14,13 +14,13 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// fakeLog is a log of one node, which takes what is proposed, or keeps it waiting.
+// fakeLog is a replicated log that commits every proposal unless it is stalled.
 type fakeLog struct {
 	mu      sync.Mutex
 	journal *journal.Journal
 	index   uint64
 	stalled bool
-	waiting chan struct{} // has one for each proposal that waits
+	waiting chan struct{} // receives one value per stalled proposal
 }
 
 func (m *fakeLog) Propose(proposal []byte) error {
@@ -43,9 +43,9 @@ func (m *fakeLog) apply(proposal []byte) {
 	_ = m.journal.Commit([]journal.Committed{{Index: m.index, Term: 1, Data: proposal}}, func(*journal.Proposal, []record.Record) error { return nil })
 }
 
-// TestADeposedOwnerDoesNotSayThatNothingHappened loses a partition while the batch is under way that would have answered who waits for the end of an
-// instance. That it was created counts: told that it was not, the cluster would create another one.
-func TestADeposedOwnerDoesNotSayThatNothingHappened(t *testing.T) {
+// The leader is fenced while a caller awaits the result of an instance whose creation is committed. ErrStopped would
+// make the cluster retry and create a duplicate.
+func TestFencedLeaderReportsUnknownOutcome(t *testing.T) {
 	j, err := journal.Open(journal.Options{Replicated: true})
 	if err != nil {
 		t.Fatal(err)
@@ -97,10 +97,10 @@ func TestADeposedOwnerDoesNotSayThatNothingHappened(t *testing.T) {
 	<-log.waiting
 	owner(1, 2)
 	if err := <-completed; !errors.Is(err, ErrStopped) {
-		t.Errorf("expected to be told that the job was not completed, got %v", err)
+		t.Errorf("completing the job: want ErrStopped, got %v", err)
 	}
 	var rejection *engine.Rejection
 	if err := <-created; !errors.As(err, &rejection) || rejection.Code != engine.DeadlineExceeded {
-		t.Errorf("expected to be told that it is not known what became of the instance, got %v", err)
+		t.Errorf("awaiting the instance: want DeadlineExceeded, got %v", err)
 	}
 }

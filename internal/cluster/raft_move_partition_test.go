@@ -1,3 +1,5 @@
+//go:build integration
+
 package cluster
 
 import (
@@ -13,7 +15,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
-// logBuffer is a log that is read while others write into it.
+// logBuffer collects log output and is safe for concurrent use.
 type logBuffer struct {
 	mu   sync.Mutex
 	text bytes.Buffer
@@ -31,9 +33,9 @@ func (h *logBuffer) String() string {
 	return h.text.String()
 }
 
-// TestPartitionsGoOnlyWhereTheyStay: the leader takes them away at once from a node whose disk is nearly full, and from one that is silent. Whoever wants to
-// move one there is told so, where it went to and fro. Without a majority nothing moves, and the log names those that are missed.
-func TestPartitionsGoOnlyWhereTheyStay(t *testing.T) {
+// A move fails if the target is low on disk space or unreachable, or if there is no quorum. The log names the
+// unreachable nodes.
+func TestMovePartitionRejectsIneligibleNode(t *testing.T) {
 	f, logged, full := newTestCluster(t, 0, 3), &logBuffer{}, atomic.Bool{}
 	f.log = slog.NewTextHandler(logged, nil)
 	f.add(3)
@@ -48,25 +50,25 @@ func TestPartitionsGoOnlyWhereTheyStay(t *testing.T) {
 	f.startAll()
 	f.awaitLoad(func(load []int) bool { return load[0] == 1 && load[1] == 1 && load[2] == 1 }, "the partitions are not spread")
 	full.Store(true)
-	f.awaitLoad(func(load []int) bool { return load[1] == 0 }, "a node whose disk is nearly full decides for partitions")
-	rejection := func(node int32, reason string) {
+	f.awaitLoad(func(load []int) bool { return load[1] == 0 }, "a node whose disk is nearly full still leads partitions")
+	expectFailure := func(node int32, reason string) {
 		t.Helper()
 		if err := f.nodes[0].MovePartition(t.Context(), 1, node); err == nil || !strings.Contains(err.Error(), reason) {
 			t.Errorf("moving a partition to node %d says %v, expected %q", node, err, reason)
 		}
 	}
-	rejection(1, "disk is nearly full")
+	expectFailure(1, "disk is nearly full")
 	f.stop(1)
-	rejection(1, "silent")
+	expectFailure(1, "unreachable")
 	f.stop(2)
-	for !strings.Contains(logged.String(), "Too few nodes reach each other") {
+	for !strings.Contains(logged.String(), "quorum lost") {
 		select {
 		case <-time.After(10 * time.Millisecond):
 		case <-t.Context().Done():
 			t.Fatal("the log does not say that there is no majority")
 		}
 	}
-	rejection(1, "too few nodes")
+	expectFailure(1, "too few nodes")
 	if err := f.nodes[0].RemoveNode(t.Context(), 2); !errors.Is(err, errNoQuorum) {
 		t.Errorf("removing a node without a majority says %v", err)
 	}

@@ -21,7 +21,7 @@ func mustExecute(t testing.TB, c *Cluster, cmd engine.Command) any {
 	return v
 }
 
-// mustExecuteOn executes a command on a certain partition.
+// mustExecuteOn is like mustExecute for a specific partition.
 func mustExecuteOn(t testing.TB, p *partitionHandle, cmd engine.Command) any {
 	t.Helper()
 	v, err := p.Do(context.Background(), engine.Caller{}, cmd)
@@ -31,7 +31,7 @@ func mustExecuteOn(t testing.TB, p *partitionHandle, cmd engine.Command) any {
 	return v
 }
 
-// countWhenIdle waits for rest, and tells how many instances the read model has in a state.
+// countWhenIdle waits until the cluster is idle and returns the number of instances in a state.
 func countWhenIdle(t testing.TB, c *Cluster, state string) (count int) {
 	t.Helper()
 	ctx := context.Background()
@@ -48,7 +48,7 @@ func countWhenIdle(t testing.TB, c *Cluster, state string) (count int) {
 	return count
 }
 
-// startAndCorrelate starts instances that wait for a message each, and sends the messages. Nobody waits for what follows.
+// startAndCorrelate creates instances and publishes a message for each, without waiting for the correlation.
 func startAndCorrelate(t testing.TB, c *Cluster, from, to int) {
 	t.Helper()
 	for i := from; i < to; i++ {
@@ -58,9 +58,7 @@ func startAndCorrelate(t testing.TB, c *Cluster, from, to int) {
 	}
 }
 
-// TestSettleWaitsForWhatFollows sends messages between partitions and moves the clock. Once the cluster has settled, all that
-// follows has happened.
-func TestSettleWaitsForWhatFollows(t *testing.T) {
+func TestWaitIdleCoversMessagesAndTimers(t *testing.T) {
 	for _, partitions := range []int32{1, 3} {
 		c := openIn(t, "", partitions)
 		deploy(t, c, "testdata/paid.bpmn")
@@ -69,7 +67,7 @@ func TestSettleWaitsForWhatFollows(t *testing.T) {
 			mustExecute(t, c, &engine.PinClock{At: pin})
 			startAndCorrelate(t, c, round*50, round*50+50)
 			idle, err := c.WaitIdle(t.Context())
-			if want := (IdleState{NextDue: pin + time.Minute.Milliseconds()}); idle != want || err != nil { // the messages are kept as long
+			if want := (IdleState{NextDue: pin + time.Minute.Milliseconds()}); idle != want || err != nil { // the messages' TTL
 				t.Errorf("%d partitions, round %d: %+v, %v, want %+v", partitions, round, idle, err, want)
 			}
 			if got := countWhenIdle(t, c, "ACTIVE"); got != 50 {
@@ -87,9 +85,8 @@ func TestSettleWaitsForWhatFollows(t *testing.T) {
 	}
 }
 
-// TestAClockThatStandsStillCostsNothing has a timer that the machine's clock has passed and the cluster's has not. The
-// partition works only when it is asked.
-func TestAClockThatStandsStillCostsNothing(t *testing.T) {
+// The timer is overdue by the system clock but not by the pinned clock.
+func TestPinnedClockDoesNotBusyLoop(t *testing.T) {
 	c := openIn(t, "", 1)
 	defer c.Close()
 	deploy(t, c, "testdata/paid.bpmn")
@@ -111,8 +108,7 @@ func TestAClockThatStandsStillCostsNothing(t *testing.T) {
 	}
 }
 
-// TestPurgeLeavesNothing fills a cluster, purges it, and looks into every table of both stores. Then it begins anew.
-func TestPurgeLeavesNothing(t *testing.T) {
+func TestPurgeEmptiesAllTables(t *testing.T) {
 	for _, partitions := range []int32{1, 3} {
 		c := openIn(t, "", partitions)
 		var last int64
@@ -147,7 +143,7 @@ func TestPurgeLeavesNothing(t *testing.T) {
 	durable := openIn(t, t.TempDir(), 1)
 	defer durable.Close()
 	if err := durable.Purge(t.Context()); err == nil {
-		t.Error("a cluster with a folder was purged")
+		t.Error("a cluster with a data directory was purged")
 	}
 }
 
@@ -161,7 +157,7 @@ func checkEmpty(t *testing.T, c *Cluster) {
 				}
 			})
 			if tx.Meta().ClockPinned {
-				t.Errorf("the clock of partition %d still stands", p.Number())
+				t.Errorf("the clock of partition %d is still pinned", p.Number())
 			}
 		})
 	}
@@ -170,8 +166,8 @@ func checkEmpty(t *testing.T, c *Cluster) {
 		t.Fatal(err)
 	}
 	defer rows.Close()
-	kept := map[string]bool{"position": true, "cluster": true, // whose it is
-		"text": true, "process": true, "definition": true, "element": true, "tally": true} // what only ever grows, or counts to nothing
+	kept := map[string]bool{"position": true, "cluster": true, // store identity
+		"text": true, "process": true, "definition": true, "element": true, "tally": true} // dictionaries and counters
 	tables := 0
 	for rows.Next() {
 		var name string

@@ -1,9 +1,11 @@
+//go:build integration
+
 package cluster
 
 import "testing"
 
-// TestAllNodesSayTheSameID, also one that joined late, and one that made its read model anew.
-func TestAllNodesSayTheSameID(t *testing.T) {
+// This includes a replaced node and a reindexed node.
+func TestAllNodesReportSameClusterID(t *testing.T) {
 	dir := t.TempDir()
 	one := openIn(t, dir, 1)
 	id := one.ID()
@@ -22,7 +24,7 @@ func TestAllNodesSayTheSameID(t *testing.T) {
 	f.start(2)
 	for i, c := range f.nodes {
 		if len(id) != 32 || c.ID() != id {
-			t.Errorf("node %d has the id %q, expected %q, which the first had by itself", i, c.ID(), id)
+			t.Errorf("node %d has the id %q, expected %q from the standalone node", i, c.ID(), id)
 		}
 	}
 }

@@ -1,3 +1,5 @@
+//go:build integration
+
 package cluster
 
 import (
@@ -8,11 +10,11 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
-// TestOthersDecideWhileADiskIsFull fills the disk of each node in turn, the leader's among them: its partitions go to others, which take new work, and
-// come back when there is room. Where all disks are full the partitions stay with somebody, as work under way makes room when it is finished.
-func TestOthersDecideWhileADiskIsFull(t *testing.T) {
+// Each node's disk fills in turn. Its partitions move away and return when space is freed. If all disks are full, the
+// partitions keep a leader so that running work can finish.
+func TestPartitionsMoveOffFullDisk(t *testing.T) {
 	f := &testCluster{t: t, partitions: 3}
-	t.TempDir() // what it removes at the end, it removes after the nodes have stopped
+	t.TempDir() // registers directory cleanup first, so it runs after the nodes stop
 	t.Cleanup(func() {
 		for i := range f.nodes {
 			f.stop(i)
@@ -26,23 +28,23 @@ func TestOthersDecideWhileADiskIsFull(t *testing.T) {
 	f.startAll()
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	for i := range f.nodes {
-		taken[i].Store(diskSize - 50<<20) // little is left, but not nothing
-		f.awaitLoad(func(load []int) bool { return load[i] == 0 }, "a node whose disk is nearly full decides for partitions")
-		f.create(i, 9) // a client may ask any node, that one too
+		taken[i].Store(diskSize - 50<<20) // low but not full
+		f.awaitLoad(func(load []int) bool { return load[i] == 0 }, "a node whose disk is nearly full still leads partitions")
+		f.create(i, 9) // the node still forwards commands
 		taken[i].Store(0)
 		f.awaitLoad(func(load []int) bool { return load[i] == 1 }, "no partition has come back")
 	}
 	for i := range f.nodes {
 		taken[i].Store(diskSize - 50<<20)
 	}
-	f.awaitLoad(func(load []int) bool { return load[0]+load[1]+load[2] == 3 }, "nobody decides where all disks are full")
+	f.awaitLoad(func(load []int) bool { return load[0]+load[1]+load[2] == 3 }, "partitions have no leader when all disks are full")
 	f.expectInstances(27)
 }
 
-// TestALeaderThatWasStartedAgainSparesAFullDisk: it has forgotten who asked to be spared, and is told again, although it is the leader that was told.
-func TestALeaderThatWasStartedAgainSparesAFullDisk(t *testing.T) {
+// The draining state is not persistent, so the request must be repeated even to the same leader.
+func TestDrainRequestIsRepeatedAfterLeaderRestart(t *testing.T) {
 	f := newTestCluster(t, 0, 2)
-	f.add(2) // the first votes alone, so it leads again
+	f.add(2) // node 0 is the only voter and is reelected
 	for i := range f.nodes {
 		f.space = append(f.space, func() (disk.Space, error) {
 			return disk.Space{Free: []uint64{diskSize, 50 << 20}[i], Total: diskSize}, nil
@@ -64,7 +66,7 @@ func TestALeaderThatWasStartedAgainSparesAFullDisk(t *testing.T) {
 	}
 }
 
-// awaitLoad waits until the nodes decide for so many partitions as is wanted, and all agree on it.
+// awaitLoad waits until want accepts the number of partitions that each node leads.
 func (f *testCluster) awaitLoad(want func(load []int) bool, otherwise string) {
 	f.t.Helper()
 	var load []int
@@ -81,5 +83,5 @@ func (f *testCluster) awaitLoad(want func(load []int) bool, otherwise string) {
 			return
 		}
 	}
-	f.t.Fatalf("%s: they decide for %v", otherwise, load)
+	f.t.Fatalf("%s: partitions per node: %v", otherwise, load)
 }

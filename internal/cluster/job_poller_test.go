@@ -14,9 +14,8 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/globaltables"
 )
 
-// TestJobsOfPollsThatBreakOff come free at once: a worker goes away at the very moment at which a job comes for it, again and again, and the next
-// one gets the job though no time passes.
-func TestJobsOfPollsThatBreakOff(t *testing.T) {
+// A worker disconnects just as a job arrives. The next worker must get the job although the clock is pinned.
+func TestCanceledPollReleasesJobs(t *testing.T) {
 	c := openIn(t, "", 2)
 	defer c.Close()
 	deploy(t, c, "testdata/one-task.bpmn")
@@ -28,32 +27,32 @@ func TestJobsOfPollsThatBreakOff(t *testing.T) {
 		go func() {
 			response, err := c.Execute(ctx, identity.Principal{}, &engine.ActivateJobs{Type: "work", Worker: "gone", Timeout: 60_000, Max: 1,
 				Tenants: []string{engine.DefaultTenant}, Wait: 60_000})
-			if err != nil { // it left before anything was handed out
+			if err != nil { // canceled before activation
 				got <- 0
 				return
 			}
 			got <- len(response.(*engine.Activated).Jobs)
 		}()
-		if round%2 == 0 { // now while the job is being made, now just behind it
+		if round%2 == 0 { // alternate between canceling during and after creation
 			go leave()
 		}
 		create(t, c, "one-task")
 		leave()
-		if <-got > 0 { // it was answered before it left, and lets the job go in the way of transports
+		if <-got > 0 { // the response won the race; releasing is up to the transport
 			lost++
 			continue
 		}
 		if n := completeJobs(t, c, 1, 10*time.Second); n != 1 {
-			t.Fatalf("the job of a poll that broke off is locked: the next one got %d", n)
+			t.Fatalf("the job of a canceled poll is locked: the next one got %d", n)
 		}
 	}
 	if lost == 200 {
-		t.Error("no poll broke off in time")
+		t.Error("no poll was canceled in time")
 	}
 }
 
-// TestNewsOfAJobFindsWhoMayWorkOnIt lets many wait who may work on another process, one whose right was taken away meanwhile, and behind them all one who may.
-func TestNewsOfAJobFindsWhoMayWorkOnIt(t *testing.T) {
+// Polls without permission, including one that lost it while parked, are queued ahead of the authorized poll.
+func TestJobReachesAuthorizedPoll(t *testing.T) {
 	c, err := Open(Options{Partitions: 2, Logger: slog.New(slog.DiscardHandler), Checks: identity.Checks{Authorizations: true}})
 	if err != nil {
 		t.Fatal(err)
@@ -103,7 +102,7 @@ func TestNewsOfAJobFindsWhoMayWorkOnIt(t *testing.T) {
 				got <- name
 			}
 		}()
-		for parkedPolls(c) == before { // whoever still looks for the first time does so with the rights that he came with
+		for parkedPolls(c) == before { // until parked, a poll uses its initial permissions
 			runtime.Gosched()
 		}
 	}
@@ -115,12 +114,11 @@ func TestNewsOfAJobFindsWhoMayWorkOnIt(t *testing.T) {
 	waits("worker")
 	must("ada", &engine.CreateInstance{ProcessID: "one-task", Version: -1})
 	if principal := <-got; principal != "worker" {
-		t.Errorf("%s got a job that is not for them", principal)
+		t.Errorf("%s got a job without permission", principal)
 	}
 }
 
-// TestAJobComesWithTheBatchThatMakesIt to somebody who waits for it, so that the disk is waited for once. What he does not take is for the next.
-func TestAJobComesWithTheBatchThatMakesIt(t *testing.T) {
+func TestParkedPollIsServedInCreatingBatch(t *testing.T) {
 	c := openIn(t, "", 1)
 	defer c.Close()
 	deploy(t, c, "testdata/one-task.bpmn")
@@ -149,7 +147,7 @@ func TestAJobComesWithTheBatchThatMakesIt(t *testing.T) {
 	}
 }
 
-// parkedPolls is how many polls do nothing but wait.
+// parkedPolls returns the number of parked long polls.
 func parkedPolls(c *Cluster) (n int) {
 	c.jobs.polls.mu.Lock()
 	defer c.jobs.polls.mu.Unlock()
@@ -163,30 +161,29 @@ func parkedPolls(c *Cluster) (n int) {
 	return n
 }
 
-// TestWhoWaitsDoesNotAskAgain where somebody has just asked in vain, until there is news.
-func TestWhoWaitsDoesNotAskAgain(t *testing.T) {
+func TestEmptyQueueIsCachedUntilAnnouncement(t *testing.T) {
 	var p pollRegistry
 	queues := []engine.JobQueue{{Tenant: "a", Type: "work"}, {Tenant: "b", Type: "work"}}
 	if p.isKnownEmpty(queues) {
-		t.Error("nobody has asked, and yet it is known that there is nothing")
+		t.Error("queues are known empty before any poll")
 	}
 	first, second := p.register(queues), p.register(queues)
-	for !p.isKnownEmpty(queues) { // which is true for a moment only
+	for !p.isKnownEmpty(queues) { // the mark expires after emptyQueueTTL
 		p.markEmpty(first)
 	}
 	p.announce(queues[1:])
 	if p.isKnownEmpty(queues) {
-		t.Error("there is news of a job, and nobody would ask for it")
+		t.Error("queues are still known empty after an announcement")
 	}
 	p.markEmpty(second)
 	if p.isKnownEmpty(queues) {
-		t.Error("who asked before the news came knows nothing of it")
+		t.Error("a poll from before the announcement marked the queues empty")
 	}
 	<-first.woken
 	p.unregister(first)
-	<-second.woken // the first has left, and passes the news on
+	<-second.woken // forwarded by the first poll
 	p.unregister(second)
 	if len(p.waiting) > 0 || p.count != 0 {
-		t.Errorf("nobody waits, and %d queues and %d polls are left", len(p.waiting), p.count)
+		t.Errorf("after unregistering, %d queues and %d polls are left", len(p.waiting), p.count)
 	}
 }

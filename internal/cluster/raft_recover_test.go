@@ -1,3 +1,5 @@
+//go:build integration
+
 package cluster
 
 import (
@@ -11,8 +13,8 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/datadir"
 )
 
-// TestASurvivorHasWhatItHadFetched: a node was away for long, and has just fetched a copy of the others' data when all are lost but it.
-func TestASurvivorHasWhatItHadFetched(t *testing.T) {
+// The only surviving node has downloaded a snapshot but not installed it.
+func TestRecoveryInstallsDownloadedSnapshot(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	f.create(2, 1)
@@ -39,7 +41,7 @@ func TestASurvivorHasWhatItHadFetched(t *testing.T) {
 		t.Fatal(err)
 	}
 	if s, err := InspectNode(f.dirs[2]); err != nil || s.Index < has {
-		t.Errorf("the survivor says %+v, %v; it has fetched what there was up to entry %d", s, err, has)
+		t.Errorf("got %+v, %v; want an index of at least %d", s, err, has)
 	}
 	if err := RecoverAsSingleNode(f.dirs[2], slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatal(err)
@@ -51,8 +53,7 @@ func TestASurvivorHasWhatItHadFetched(t *testing.T) {
 	}
 }
 
-// TestALostReadModelComesFromTheOthers: they still know what had finished, which this node's journal does not.
-func TestALostReadModelComesFromTheOthers(t *testing.T) {
+func TestMissingReadModelIsRepairedFromPeer(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	f.create(0, 3)
@@ -70,8 +71,8 @@ func TestALostReadModelComesFromTheOthers(t *testing.T) {
 	f.expectInstances(3)
 }
 
-// TestANodeThatWasKilledIsWhole: its journal is some batches older than its read model, until the log that the nodes share gives them again.
-func TestANodeThatWasKilledIsWhole(t *testing.T) {
+// After a crash the journal may be behind the read model until Raft replays the missing batches.
+func TestCrashedNodeReplaysMissingBatches(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	f.create(2, 1)

@@ -1,3 +1,5 @@
+//go:build integration
+
 package cluster
 
 import (
@@ -14,7 +16,8 @@ import (
 	"github.com/tutti-io/tutti/internal/engine"
 )
 
-// startClients lets clients create instances at a node until the function that it returns is called, which says how many there are. None of them may be refused.
+// startClients creates instances concurrently on c; any error fails the test. The returned function stops the clients
+// and returns the number created.
 func (f *testCluster) startClients(c *Cluster, clients int) (end func() int) {
 	stop, requests, done := make(chan struct{}), sync.WaitGroup{}, atomic.Int64{}
 	for range clients {
@@ -29,7 +32,7 @@ func (f *testCluster) startClients(c *Cluster, clients int) (end func() int) {
 				_, err := c.Execute(ctx, identity.Principal{}, &engine.CreateInstance{ProcessID: "one-task", Version: -1})
 				cancel()
 				if err != nil {
-					f.t.Errorf("a client of a node that stays is told: %v", err)
+					f.t.Errorf("command on a running node failed: %v", err)
 					return
 				}
 				done.Add(1)
@@ -46,7 +49,7 @@ func (f *testCluster) startClients(c *Cluster, clients int) (end func() int) {
 	}
 }
 
-// stopConcurrently stops nodes at the same time.
+// stopConcurrently stops the given nodes at the same time.
 func (f *testCluster) stopConcurrently(nodes ...int) {
 	f.t.Helper()
 	var stopping sync.WaitGroup
@@ -56,8 +59,8 @@ func (f *testCluster) stopConcurrently(nodes ...int) {
 	stopping.Wait()
 }
 
-// TestTwoOfFiveStopTogether, the one that leads among them, and the three that stay take over from both.
-func TestTwoOfFiveStopTogether(t *testing.T) {
+// One of the two stopped nodes is the Raft leader.
+func TestStoppingTwoOfFiveNodesFailsNoCommand(t *testing.T) {
 	f := newTestCluster(t, 5, 5)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	created := 0
@@ -81,8 +84,8 @@ func TestTwoOfFiveStopTogether(t *testing.T) {
 	f.expectInstances(created)
 }
 
-// TestCommandsThatANodeHasTakenAreCarriedOut, also when it stops: those that it does not get to any more by who decides then.
-func TestCommandsThatANodeHasTakenAreCarriedOut(t *testing.T) {
+// A stopping node executes accepted commands or forwards them to the new leader.
+func TestShutdownCompletesAcceptedCommands(t *testing.T) {
 	f := newTestCluster(t, 3, 3)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	created := 0
@@ -91,15 +94,15 @@ func TestCommandsThatANodeHasTakenAreCarriedOut(t *testing.T) {
 		stopping, clients, done := atomic.Bool{}, sync.WaitGroup{}, atomic.Int64{}
 		for range 100 {
 			clients.Go(func() {
-				for !stopping.Load() { // as a server does that takes no more requests
+				for !stopping.Load() { // like the request gate
 					ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 					_, err := c.Execute(ctx, identity.Principal{}, &engine.CreateInstance{ProcessID: "one-task", Version: -1})
 					cancel()
 					if busy := (*engine.Rejection)(nil); errors.As(err, &busy) && busy.Code == engine.ResourceExhausted {
-						continue // a slow machine has too many of them
+						continue // backpressure on a slow machine
 					}
 					if err != nil {
-						t.Errorf("a client of node %d, which stops, is told: %v", i, err)
+						t.Errorf("command on stopping node %d failed: %v", i, err)
 						return
 					}
 					done.Add(1)
@@ -118,8 +121,8 @@ func TestCommandsThatANodeHasTakenAreCarriedOut(t *testing.T) {
 	f.expectInstances(created)
 }
 
-// TestAllStopTogether, while clients ask all of them: no node waits for another that does not stay, and what clients are told is true.
-func TestAllStopTogether(t *testing.T) {
+// When all nodes stop under load, none waits for a transfer, and every response is accurate.
+func TestAllNodesShutDownConcurrently(t *testing.T) {
 	f := newTestCluster(t, 0, 3)
 	logged := &logBuffer{}
 	f.log = slog.NewTextHandler(logged, nil)
@@ -144,7 +147,7 @@ func TestAllStopTogether(t *testing.T) {
 				case errors.Is(err, ErrStopped):
 					return
 				case rejection == nil:
-					t.Errorf("a client is told: %v", err)
+					t.Errorf("command failed: %v", err)
 					return
 				}
 			}
@@ -155,11 +158,11 @@ func TestAllStopTogether(t *testing.T) {
 	}
 	f.stopConcurrently(0, 1, 2)
 	clients.Wait()
-	if strings.Contains(logged.String(), "others have not taken over") {
-		t.Errorf("nodes waited for each other, and said:\n%s", logged)
+	if strings.Contains(logged.String(), "before all partitions were transferred") {
+		t.Errorf("nodes waited for each other; log:\n%s", logged)
 	}
 	f.startAll()
 	if n, least, most := f.countInstances(0), int(done.Load()), int(done.Load()+perhaps.Load()); n < least || n > most {
-		t.Errorf("there are %d instances; clients were told of %d, and that there may be up to %d", n, least, most)
+		t.Errorf("got %d instances, want %d to %d", n, least, most)
 	}
 }

@@ -12,8 +12,7 @@ import (
 const longDecision = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="drg" name="Long" namespace="n">
 <decision id="long" name="Long"><literalExpression id="l"><text>count(for i in 1..30000 return i)</text></literalExpression></decision></definitions>`
 
-// TestCostlyDecisionsAreMadeOneByOne sends many decisions that take long, and one command behind them, which does not wait for all.
-func TestCostlyDecisionsAreMadeOneByOne(t *testing.T) {
+func TestCheapCommandOvertakesExpensiveCommands(t *testing.T) {
 	r, err := openFixture(vfs.NewMem())
 	if err != nil {
 		t.Fatal(err)
@@ -27,7 +26,7 @@ func TestCostlyDecisionsAreMadeOneByOne(t *testing.T) {
 	if _, err := r.do(deploy); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := r.do(&engine.EvaluateDecision{ID: "long"}); err != nil { // from which the engine learns
+	if _, err := r.do(&engine.EvaluateDecision{ID: "long"}); err != nil { // marks the decision as expensive
 		t.Fatal(err)
 	}
 	const many = 50

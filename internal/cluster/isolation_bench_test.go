@@ -25,9 +25,9 @@ const wide = `<bpmn:serviceTask id="a"><bpmn:extensionElements><zeebe:taskDefini
 <bpmn:multiInstanceLoopCharacteristics><bpmn:extensionElements><zeebe:loopCharacteristics inputCollection="=items" inputElement="item"/></bpmn:extensionElements>
 </bpmn:multiInstanceLoopCharacteristics></bpmn:serviceTask>` + toEnd
 
-// BenchmarkNeighbourOfAGiant tells how long a small instance takes from its start to its end, at most: alone, while an instance of 50,000 jobs
-// opens on the same partition, while that is migrated, and while it is cancelled.
-func BenchmarkNeighbourOfAGiant(b *testing.B) {
+// BenchmarkLatencyBesideLargeInstance measures a small instance alone and while an instance with 50,000 jobs is
+// started, migrated and canceled.
+func BenchmarkLatencyBesideLargeInstance(b *testing.B) {
 	for range b.N {
 		c := openIn(b, b.TempDir(), 1)
 		deployProcess(b, c, "nothing", manualTask)
@@ -58,8 +58,8 @@ const collecting = `<bpmn:serviceTask id="a"><bpmn:extensionElements><zeebe:task
 <bpmn:multiInstanceLoopCharacteristics><bpmn:extensionElements><zeebe:loopCharacteristics inputCollection="=items" inputElement="item" outputCollection="results" outputElement="=&quot;the result of &quot; + string(item)"/></bpmn:extensionElements>
 </bpmn:multiInstanceLoopCharacteristics></bpmn:serviceTask>` + toEnd
 
-// BenchmarkNeighbourOfACollector tells how long a small instance takes while the 50,000 jobs of another are done, whose results go into one list.
-func BenchmarkNeighbourOfACollector(b *testing.B) {
+// BenchmarkLatencyBesideOutputCollection measures a small instance while another collects 50,000 job results in a list.
+func BenchmarkLatencyBesideOutputCollection(b *testing.B) {
 	for range b.N {
 		c := openIn(b, b.TempDir(), 1)
 		deployProcess(b, c, "nothing", manualTask)
@@ -88,8 +88,8 @@ func BenchmarkNeighbourOfACollector(b *testing.B) {
 
 const costly = `<bpmn:scriptTask id="a"><bpmn:extensionElements><zeebe:script expression="=count(for i in 1..200000 return i)" resultVariable="n"/></bpmn:extensionElements></bpmn:scriptTask>` + toEnd
 
-// BenchmarkNeighbourOfCostlySteps tells how long a small instance takes at most that comes with sixty others, each of which evaluates one long expression.
-func BenchmarkNeighbourOfCostlySteps(b *testing.B) {
+// BenchmarkLatencyBesideExpensiveSteps measures a small instance while 60 others evaluate a slow expression.
+func BenchmarkLatencyBesideExpensiveSteps(b *testing.B) {
 	for range b.N {
 		c := openIn(b, b.TempDir(), 1)
 		deployProcess(b, c, "nothing", manualTask)
@@ -114,8 +114,9 @@ func BenchmarkNeighbourOfCostlySteps(b *testing.B) {
 	}
 }
 
-// BenchmarkNeighbourOfManyJoins tells how long a small instance takes at most while a single token goes a way of 12,000 tasks, for which 4,000 inclusive joins wait.
-func BenchmarkNeighbourOfManyJoins(b *testing.B) {
+// BenchmarkLatencyBesideManyJoins measures a small instance while 4,000 inclusive joins wait for a token that passes
+// 12,000 tasks.
+func BenchmarkLatencyBesideManyJoins(b *testing.B) {
 	const joins, way = 4_000, 12_000
 	var m strings.Builder
 	flow := func(from, to string) {
@@ -152,7 +153,8 @@ func BenchmarkNeighbourOfManyJoins(b *testing.B) {
 	}
 }
 
-// measureSmallInstances runs small instances one after the other until done says so, and reports the longest time of one, and that which one in a hundred takes.
+// measureSmallInstances runs small instances sequentially until done returns true, and reports the maximum and p99
+// latency.
 func measureSmallInstances(b *testing.B, c *Cluster, when string, done func() bool) {
 	var took []float64
 	for !done() {
@@ -167,7 +169,7 @@ func measureSmallInstances(b *testing.B, c *Cluster, when string, done func() bo
 	b.ReportMetric(took[len(took)*99/100], "p99-ms-"+when)
 }
 
-// hasNoQueuedSteps tells that no instance waits for a turn.
+// hasNoQueuedSteps reports whether no instance of partition 1 awaits a time slice.
 func hasNoQueuedSteps(c *Cluster) bool {
 	waits := false
 	if err := c.journal.View(1, func(tx *state.Tx) { _, _, waits = tx.Queues.NextTicket(0, math.MaxInt64) }); err != nil {
@@ -176,8 +178,8 @@ func hasNoQueuedSteps(c *Cluster) bool {
 	return !waits
 }
 
-// BenchmarkOneTaskBesideMany is BenchmarkOneTask on a cluster that has 100,000 instances which wait and as many that have ended, or as TUTTI_MANY says.
-// TUTTI_MANY_DATA names a folder that keeps them for the next run.
+// BenchmarkOneTaskBesideMany is BenchmarkOneTask with 100,000 active and 100,000 finished instances. TUTTI_MANY
+// overrides the number; TUTTI_MANY_DATA names a directory that keeps them between runs.
 func BenchmarkOneTaskBesideMany(b *testing.B) {
 	many := 100_000
 	if s := os.Getenv("TUTTI_MANY"); s != "" {
@@ -201,7 +203,7 @@ func makeMany(b *testing.B, c *Cluster, many int) {
 	deploy(b, c, "testdata/one-task.bpmn")
 	deployProcess(b, c, "nothing", manualTask)
 	deployProcess(b, c, "waits", `<bpmn:serviceTask id="a"><bpmn:extensionElements><zeebe:taskDefinition type="never"/></bpmn:extensionElements></bpmn:serviceTask>`+toEnd)
-	under := make(chan struct{}, 256) // in the lane that refuses nobody
+	under := make(chan struct{}, 256) // bounds concurrency, since Send bypasses the limiter
 	for range many {
 		for _, process := range []string{"nothing", "waits"} {
 			under <- struct{}{}

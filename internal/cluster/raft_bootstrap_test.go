@@ -1,3 +1,5 @@
+//go:build integration
+
 package cluster
 
 import (
@@ -10,8 +12,8 @@ import (
 	"time"
 )
 
-// TestListsInAnotherOrderMakeOneCluster: people name each machine first in its own list.
-func TestListsInAnotherOrderMakeOneCluster(t *testing.T) {
+// Each node lists itself first.
+func TestBootstrapIgnoresMemberListOrder(t *testing.T) {
 	f := newTestCluster(t, 0, 1)
 	f.ownFirst = true
 	f.add(2)
@@ -21,8 +23,8 @@ func TestListsInAnotherOrderMakeOneCluster(t *testing.T) {
 	f.expectInstances(1)
 }
 
-// TestANodeForAnotherNumberOfPartitions is refused before it is one of the cluster's nodes, whom the others would wait for.
-func TestANodeForAnotherNumberOfPartitions(t *testing.T) {
+// The node must be rejected before it becomes a member.
+func TestJoinRejectsWrongPartitionCount(t *testing.T) {
 	f := newTestCluster(t, 1, 1)
 	f.add(1)
 	f.partitions = 3
@@ -31,7 +33,7 @@ func TestANodeForAnotherNumberOfPartitions(t *testing.T) {
 		mustClose(t, c)
 	}
 	if err == nil || !strings.Contains(err.Error(), "start with --partitions 1") {
-		t.Errorf("expected it to be told how to start, found %v", err)
+		t.Errorf("got %v, want an error that names the partition count", err)
 	}
 	if all := f.nodes[0].raft.sortedNodes(); len(all) > 1 {
 		t.Errorf("the cluster has %v", all)
@@ -40,9 +42,8 @@ func TestANodeForAnotherNumberOfPartitions(t *testing.T) {
 	f.start(1)
 }
 
-// TestWhatWasFetchedInVainIsNotTakenUpLater: a node was killed when it had just fetched the data of others, then worked by itself, and is to found a
-// cluster now.
-func TestWhatWasFetchedInVainIsNotTakenUpLater(t *testing.T) {
+// A node crashed after downloading a snapshot, then ran standalone, and now bootstraps a cluster.
+func TestBootstrapDiscardsStaleSnapshot(t *testing.T) {
 	f := newTestCluster(t, 0, 1)
 	f.add(2)
 	trimAndClose(t, openIn(t, f.dirs[0], 1))
@@ -61,8 +62,8 @@ func TestWhatWasFetchedInVainIsNotTakenUpLater(t *testing.T) {
 	f.expectInstances(1)
 }
 
-// TestANodeThatTakesItselfForAnother was started with the --node of its neighbour. Were the others told, they would look for its partitions there.
-func TestANodeThatTakesItselfForAnother(t *testing.T) {
+// A node started with another node's --node must not register that address.
+func TestNodeDetectsAddressConflict(t *testing.T) {
 	f := newTestCluster(t, 3, 3)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	f.create(0, 3)
@@ -76,7 +77,7 @@ func TestANodeThatTakesItselfForAnother(t *testing.T) {
 	problem, _ := c.ReplicationHealth()
 	for begin := time.Now(); !errors.Is(problem, errAddressConflict); problem, _ = c.ReplicationHealth() {
 		if time.Since(begin) > time.Minute {
-			t.Fatalf("its health has %v, expected %v", problem, errAddressConflict)
+			t.Fatalf("health is %v, expected %v", problem, errAddressConflict)
 		}
 		<-time.After(10 * time.Millisecond)
 	}

@@ -1,3 +1,5 @@
+//go:build integration
+
 package cluster
 
 import (
@@ -15,9 +17,9 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/journal"
 )
 
-// TestTheLogLeadsToTheSameStore replays what the nodes have agreed on into an empty store, up to where each node was when it ended. That must be the
-// node's own store, byte for byte: whether it founded the cluster, came by a copy, decided or followed, and was restarted meanwhile.
-func TestTheLogLeadsToTheSameStore(t *testing.T) {
+// Replaying the Raft log into an empty store must reproduce each node's store byte for byte, regardless of snapshots,
+// leadership and restarts.
+func TestLogReplayReproducesStore(t *testing.T) {
 	f := newTestCluster(t, 3, 3)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	deploy(t, f.nodes[1], "testdata/paid.bpmn")
@@ -34,7 +36,7 @@ func TestTheLogLeadsToTheSameStore(t *testing.T) {
 	live()
 	f.restart(0, 0)
 	live()
-	for _, i := range []int{2, 1, 0} { // the founder, whose log has everything, is the last
+	for _, i := range []int{2, 1, 0} { // node 0 has the complete log and stops last
 		f.stop(i)
 	}
 	for i, dir := range f.dirs {
@@ -48,14 +50,14 @@ func TestTheLogLeadsToTheSameStore(t *testing.T) {
 			}
 		}
 		for key := range replayed {
-			if _, there := lived[key]; !there && key[:2] != "\xff\xff" { // what the read model has seen is forgotten there
+			if _, there := lived[key]; !there && key[:2] != "\xff\xff" { // projected batches may be trimmed
 				t.Fatalf("node %d: %x is there only by the log", i, key)
 			}
 		}
 	}
 }
 
-// appliedIndex is how far the log had come into a node's store.
+// appliedIndex returns the last Raft index applied to a stopped node's store.
 func appliedIndex(t *testing.T, dir string) uint64 {
 	t.Helper()
 	j, err := journal.OpenReadOnly(filepath.Join(dir, "journal"))
@@ -70,7 +72,7 @@ func appliedIndex(t *testing.T, dir string) uint64 {
 	return mark.Index
 }
 
-// replay makes a store of a node's log, up to an entry.
+// replay applies a node's Raft log up to an index to a new store and returns its path.
 func replay(t *testing.T, dir string, upTo uint64) string {
 	t.Helper()
 	log, err := consensus.Read(filepath.Join(dir, raftLogDir))
@@ -86,7 +88,7 @@ func replay(t *testing.T, dir string, upTo uint64) string {
 	if err := j.EnableReplication(nil, 3); err != nil {
 		t.Fatal(err)
 	}
-	err = log.Each(2, func(entries []consensus.Entry) error { // the first is the cluster's founding, which nothing came before
+	err = log.Each(2, func(entries []consensus.Entry) error { // entry 1 is the empty bootstrap
 		for len(entries) > 0 && entries[len(entries)-1].Index > upTo {
 			entries = entries[:len(entries)-1]
 		}
@@ -101,7 +103,7 @@ func replay(t *testing.T, dir string, upTo uint64) string {
 	return store
 }
 
-// discardLogger is what Pebble may say to.
+// discardLogger silences Pebble.
 type discardLogger struct{}
 
 func (discardLogger) Infof(string, ...any)  {}
@@ -110,7 +112,7 @@ func (discardLogger) Fatalf(format string, args ...any) {
 	panic(fmt.Sprintf(format, args...))
 }
 
-// dumpStore is everything in a store but its name, which is made by chance.
+// dumpStore returns all entries of a store except its random identity.
 func dumpStore(t *testing.T, dir string) map[string][]byte {
 	t.Helper()
 	db, err := pebble.Open(dir, &pebble.Options{ReadOnly: true, ErrorIfNotExists: true, Logger: discardLogger{}})

@@ -1,3 +1,5 @@
+//go:build integration
+
 package cluster
 
 import (
@@ -16,7 +18,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/document"
 )
 
-// expectDocument checks what a node answers for a document; empty: there is none.
+// expectDocument checks a document's content on node i. An empty want also accepts a missing document.
 func (f *testCluster) expectDocument(i int, id, want string) {
 	f.t.Helper()
 	file, err := f.nodes[i].Documents().Open(f.t.Context(), id)
@@ -33,7 +35,7 @@ func (f *testCluster) expectDocument(i int, id, want string) {
 	}
 }
 
-// expectLocalDocuments waits until a node has on its own disk what it should have, and nothing else.
+// expectLocalDocuments reconciles node i and checks that it stores want documents and no staged files.
 func (f *testCluster) expectLocalDocuments(i int, want int) {
 	f.t.Helper()
 	c := f.nodes[i]
@@ -47,7 +49,7 @@ func (f *testCluster) expectLocalDocuments(i int, want int) {
 	}
 }
 
-func TestEveryNodeHasTheDocuments(t *testing.T) {
+func TestDocumentsReplicateToAllNodes(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	large := strings.Repeat("0123456789abcdef", 3*chunkSize/16) + "end"
 	putDocument(t, f.nodes[0], "large", large)
@@ -59,7 +61,7 @@ func TestEveryNodeHasTheDocuments(t *testing.T) {
 	f.stop(0)
 	f.expectDocument(1, "large", large)
 	putDocument(t, f.nodes[2], "later", "while one was away")
-	f.dirs[0] = t.TempDir() // the machine is lost, and another takes its place
+	f.dirs[0] = t.TempDir() // replace the node with an empty one
 	f.start(0)
 	f.expectDocument(0, "large", large)
 	f.expectLocalDocuments(0, 3)
@@ -67,7 +69,7 @@ func TestEveryNodeHasTheDocuments(t *testing.T) {
 	f.expectDocument(0, "later", "while one was away")
 }
 
-func TestADocumentIsDeletedOnNodesThatAreAway(t *testing.T) {
+func TestDocumentDeletionReachesOfflineNode(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	putDocument(t, f.nodes[0], "a", "first")
 	putDocument(t, f.nodes[0], "b", "first")
@@ -89,8 +91,7 @@ func TestADocumentIsDeletedOnNodesThatAreAway(t *testing.T) {
 	f.expectLocalDocuments(2, 1)
 }
 
-// TestOneOfThoseWhoUploadTheSameIDWins, whichever nodes they speak to.
-func TestOneOfThoseWhoUploadTheSameIDWins(t *testing.T) {
+func TestConcurrentUploadsOfSameIDHaveOneWinner(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	var won atomic.Pointer[string]
 	var uploads sync.WaitGroup
@@ -102,7 +103,7 @@ func TestOneOfThoseWhoUploadTheSameIDWins(t *testing.T) {
 				_, err = c.Documents().Commit(t.Context(), draft, document.Document{ID: "a"})
 			}
 			if err == nil && !won.CompareAndSwap(nil, &content) {
-				t.Error("two were told that the document is theirs")
+				t.Error("two uploads succeeded")
 			}
 			if err != nil && !errors.Is(err, document.ErrExists) {
 				t.Error(err)
@@ -115,7 +116,6 @@ func TestOneOfThoseWhoUploadTheSameIDWins(t *testing.T) {
 	}
 }
 
-// TestDocumentsExpireOnAllNodes by the clock of the cluster.
 func TestDocumentsExpireOnAllNodes(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	expires := time.Now().Add(time.Hour).UnixMilli()
@@ -147,8 +147,7 @@ func TestDocumentsExpireOnAllNodes(t *testing.T) {
 	}
 }
 
-// TestDocumentsMoveWithTheirCluster from one node to three and back, when most are lost.
-func TestDocumentsMoveWithTheirCluster(t *testing.T) {
+func TestDocumentsSurviveScaleOutAndRecovery(t *testing.T) {
 	f := newTestCluster(t, 0, 1)
 	dir := t.TempDir()
 	one := openIn(t, dir, 1)
@@ -176,7 +175,7 @@ func TestDocumentsMoveWithTheirCluster(t *testing.T) {
 	f.expectDocument(2, "c", "")
 }
 
-func TestADocumentIsRefusedWhenMostNodesAreAway(t *testing.T) {
+func TestUploadIsRejectedWithoutQuorum(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	f.stop(0)
 	f.stop(1)
@@ -186,10 +185,10 @@ func TestADocumentIsRefusedWhenMostNodesAreAway(t *testing.T) {
 	}
 	rejection := (*engine.Rejection)(nil)
 	if _, err = f.nodes[2].Documents().Commit(t.Context(), draft, document.Document{ID: "a"}); !errors.As(err, &rejection) || rejection.Code != engine.ResourceExhausted {
-		t.Errorf("it is answered with %v", err)
+		t.Errorf("got %v, want ResourceExhausted", err)
 	}
 	if err := f.nodes[2].CheckAvailable(); err == nil || f.nodes[2].Err() != nil {
-		t.Errorf("the cluster decides %v, and the node has %v", err, f.nodes[2].Err())
+		t.Errorf("CheckAvailable = %v, Err = %v; want an error and nil", err, f.nodes[2].Err())
 	}
 	f.start(0)
 	f.expectDocument(0, "a", "")

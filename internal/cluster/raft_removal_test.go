@@ -1,3 +1,5 @@
+//go:build integration
+
 package cluster
 
 import (
@@ -9,8 +11,8 @@ import (
 	"github.com/tutti-io/tutti/internal/cluster/consensus"
 )
 
-// TestNoNodeIsRemovedThatTheOthersNeed: one of three is lost, and by mistake another one is to be removed, without which nobody could decide.
-func TestNoNodeIsRemovedThatTheOthersNeed(t *testing.T) {
+// With one of three nodes down, removing a healthy node must fail.
+func TestRemoveNodePreservesQuorum(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	status := func(i int) consensus.Status { return f.nodes[i].raft.log.Load().Status() }
@@ -18,7 +20,7 @@ func TestNoNodeIsRemovedThatTheOthersNeed(t *testing.T) {
 		t.Helper()
 		for begin := time.Now(); !reached(); <-time.After(10 * time.Millisecond) {
 			if time.Since(begin) > time.Minute {
-				t.Fatalf("%s never came", what)
+				t.Fatalf("timed out waiting for %s", what)
 			}
 		}
 	}
@@ -28,7 +30,7 @@ func TestNoNodeIsRemovedThatTheOthersNeed(t *testing.T) {
 	await("a leader", func() bool { leader = slices.IndexFunc([]int{0, 1, 2}, leads); return leader >= 0 })
 	needed, lost := (leader+1)%3, (leader+2)%3
 	f.stop(lost)
-	await("the silence of the lost node", func() bool {
+	await("failure detection", func() bool {
 		return slices.ContainsFunc(f.nodes[leader].Nodes(t.Context()), func(n NodeStatus) bool { return n.Number == int32(lost) && n.Unreachable })
 	})
 	if err := f.nodes[leader].RemoveNode(t.Context(), int32(needed)); err == nil || !strings.Contains(err.Error(), "too few") {
