@@ -65,7 +65,7 @@ func TestClusterCommandTransfersLeadership(t *testing.T) {
 		t.Errorf("transfer to an unknown node: %v", err)
 	}
 	_ = servers[0].stop() // the cluster loses its quorum
-	for out := ""; !strings.Contains(out, "too few nodes reach each other"); {
+	for out := ""; !strings.Contains(out, "too few nodes are reachable"); {
 		var err error
 		if out, err = run(t, t.Context(), "cluster", url); err != nil {
 			t.Fatal(err)
