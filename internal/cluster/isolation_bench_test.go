@@ -31,22 +31,22 @@ func BenchmarkLatencyBesideLargeInstance(b *testing.B) {
 	for range b.N {
 		c := openIn(b, b.TempDir(), 1)
 		deployProcess(b, c, "nothing", manualTask)
-		deployProcess(b, c, "giant", wide)
+		deployProcess(b, c, "large", wide)
 		alone := time.Now()
 		measureSmallInstances(b, c, "alone", func() bool { return time.Since(alone) > 5*time.Second })
-		giant := start(b, c.partitions[0], "giant", `{"items":[`+strings.Repeat("1,", 49_999)+`1]}`)
+		large := start(b, c.partitions[0], "large", `{"items":[`+strings.Repeat("1,", 49_999)+`1]}`)
 		measureSmallInstances(b, c, "opening", func() bool { return hasNoQueuedSteps(c) })
 		began := time.Now()
-		mustExecute(b, c, &modification.ModifyInstance{Key: giant, Activate: []modification.Activation{{ElementID: "e"}}})
+		mustExecute(b, c, &modification.ModifyInstance{Key: large, Activate: []modification.Activation{{ElementID: "e"}}})
 		b.ReportMetric(float64(time.Since(began).Microseconds())/1000, "ms-modifying")
-		next := deployProcess(b, c, "giant", "<!-- the same -->"+wide)
+		next := deployProcess(b, c, "large", "<!-- the same -->"+wide)
 		migrated, began := make(chan any, 1), time.Now()
 		go func() {
-			migrated <- mustExecute(b, c, &migration.MigrateInstance{Key: giant, Target: next.Processes[0].Key, Mapping: []migration.Mapping{{From: "a", To: "a"}, {From: "e", To: "e"}}})
+			migrated <- mustExecute(b, c, &migration.MigrateInstance{Key: large, Target: next.Processes[0].Key, Mapping: []migration.Mapping{{From: "a", To: "a"}, {From: "e", To: "e"}}})
 		}()
 		measureSmallInstances(b, c, "migrating", func() bool { return len(migrated) > 0 })
 		b.ReportMetric(time.Since(began).Seconds(), "s-migrated")
-		mustExecute(b, c, &engine.CancelInstance{Key: giant})
+		mustExecute(b, c, &engine.CancelInstance{Key: large})
 		measureSmallInstances(b, c, "cancelling", func() bool { return hasNoQueuedSteps(c) })
 		if err := c.Close(); err != nil {
 			b.Fatal(err)
@@ -63,8 +63,8 @@ func BenchmarkLatencyBesideOutputCollection(b *testing.B) {
 	for range b.N {
 		c := openIn(b, b.TempDir(), 1)
 		deployProcess(b, c, "nothing", manualTask)
-		deployProcess(b, c, "giant", collecting)
-		start(b, c.partitions[0], "giant", `{"items":[`+strings.Repeat("1,", 49_999)+`1]}`)
+		deployProcess(b, c, "large", collecting)
+		start(b, c.partitions[0], "large", `{"items":[`+strings.Repeat("1,", 49_999)+`1]}`)
 		for !hasNoQueuedSteps(c) {
 			time.Sleep(time.Millisecond)
 		}
