@@ -46,9 +46,9 @@ func (p *Partition) commitLoop() {
 		case p.opts.ConfirmLeadership != nil && len(c.responses) > 0:
 			leadershipErr = p.opts.ConfirmLeadership()
 		}
-		p.unsynced.Add(-1)
+		p.rounds.unsynced.Add(-1)
 		select {
-		case p.synced <- struct{}{}:
+		case p.rounds.synced <- struct{}{}:
 		default:
 		}
 		for _, r := range c.permits {

@@ -10,7 +10,7 @@
 // that the limiter rejects has no effect.
 //
 // Each command gets a time slice (timeslice.go). Steps left over are stored and run in scheduling rounds between
-// batches. Rounds are shorter and less frequent while clients send commands (scheduling.go).
+// batches. Rounds are shorter and less frequent while clients send commands (rounds.go).
 //
 // # Example
 //

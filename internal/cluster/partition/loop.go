@@ -29,14 +29,14 @@ func (p *Partition) processLoop() {
 		}
 		batch = p.deferExpensive(p.registerRequests(p.fillBatch(batch)))
 		var err error
-		if len(batch) > 0 || !p.hasQueuedSteps || p.isDue() {
+		if len(batch) > 0 || !p.rounds.hasQueuedSteps || p.isDue() {
 			err = p.runBatch(&batchRun{batch: batch})
 		}
-		if err == nil && p.shouldRunRound(len(batch) > 0) {
+		if err == nil && p.rounds.shouldRunRound(len(batch) > 0) {
 			if err = p.runBatch(&batchRun{isRound: true}); err != nil {
 				batch = nil // already applied, so its commands must not be reported as not executed
 			}
-			p.throttleRounds()
+			p.rounds.throttleRounds(p.opts.Lag())
 		}
 		if err != nil {
 			p.fail(err)
@@ -119,7 +119,7 @@ func (p *Partition) now() int64 {
 
 // executeCommands executes the batch's commands, due timers and claimed long polls.
 func (p *Partition) executeCommands(e *batchRun, tx *engine.Tx) {
-	if len(e.batch) > 1 || p.hasQueuedSteps || p.hasQueuedCommands() {
+	if len(e.batch) > 1 || p.rounds.hasQueuedSteps || p.hasQueuedCommands() {
 		tx.Scheduler.SetContended()
 	}
 	budget := newTimeSlice(batchTime)
@@ -173,7 +173,7 @@ func (p *Partition) runRound(tx *engine.Tx) {
 	switch {
 	case p.hasQueuedCommands():
 		length = busyRoundTime
-	case p.contendedRounds > 0:
+	case p.rounds.contendedRounds > 0:
 		length = contendedRoundTime
 	}
 	tx.Scheduler.LimitTime(newTimeSlice(length).hasTime)
@@ -202,7 +202,7 @@ func storeFailure(cause any) error {
 // applyBatch writes an executed batch to the journal and passes it to the commit loop.
 func (p *Partition) applyBatch(kv *journal.Batch, tx *engine.Tx, e *batchRun) error {
 	out := tx.End()
-	p.hasQueuedSteps, p.roundStalled = out.HasQueuedSteps, e.isRound && out.Position == 0
+	p.rounds.hasQueuedSteps, p.rounds.roundStalled = out.HasQueuedSteps, e.isRound && out.Position == 0
 	p.pinnedAt, p.pinned = tx.PinnedTime()
 	c := &pendingCommit{out: out, isRound: e.isRound, permits: make([]permit, len(e.batch))}
 	for i, r := range e.batch {
@@ -231,7 +231,7 @@ func (p *Partition) applyBatch(kv *journal.Batch, tx *engine.Tx, e *batchRun) er
 	p.stats.Batches.Add(1)
 	p.stats.add(&out.Counts)
 	p.logFailures(out)
-	p.unsynced.Add(1)
+	p.rounds.unsynced.Add(1)
 	p.commits <- c
 	return nil
 }

@@ -91,20 +91,14 @@ type Partition struct {
 	waiting map[uint64]*request // requests that await a response; guarded by mu
 
 	// Owned by the processing loop.
-	lastID          uint64     // last assigned request id
-	nextDue         int64      // next deadline in Unix milliseconds, or 0 if there is none
-	prevLeaderTime  int64      // time of the previous leader's last batch, or 0
-	pinned          bool       // whether the clock is pinned
-	pinnedAt        int64      // the pinned time
-	hasQueuedSteps  bool       // whether stored steps await a scheduling round
-	roundStalled    bool       // whether the last round made no progress
-	deferred        []*request // expensive commands, executed one per batch
-	postponements   int        // consecutive batches that postponed a round
-	contendedRounds int        // remaining rounds for which clients count as active
-	throttledUntil  time.Time  // earliest start of the next round
+	lastID         uint64     // last assigned request id
+	nextDue        int64      // next deadline in Unix milliseconds, or 0 if there is none
+	prevLeaderTime int64      // time of the previous leader's last batch, or 0
+	pinned         bool       // whether the clock is pinned
+	pinnedAt       int64      // the pinned time
+	deferred       []*request // expensive commands, executed one per batch
 
-	unsynced atomic.Int32  // number of batches that are applied but not yet durable
-	synced   chan struct{} // signaled when that number decreases
+	rounds   roundScheduler
 	progress StepProgress
 	position atomic.Int64
 	failed   atomic.Pointer[error]
@@ -131,7 +125,7 @@ func Open(o Options) (*Partition, error) {
 	p := &Partition{opts: o, writer: o.Journal.Writer(o.Number, o.Epoch), engine: commands.NewEngine(engine.Options{Partition: o.Number, Partitions: o.Partitions, Limits: o.Expressions, UniqueBusinessIDs: o.UniqueBusinessIDs,
 		IDPattern:            o.IDPattern,
 		GatewayDocumentOrder: o.GatewayDocumentOrder}),
-		limiter: newLimiter(o.Lag), commits: make(chan *pendingCommit, pipelineDepth), background: service.NewGroup(), synced: make(chan struct{}, 1), waiting: map[uint64]*request{}}
+		limiter: newLimiter(o.Lag), commits: make(chan *pendingCommit, pipelineDepth), background: service.NewGroup(), rounds: roundScheduler{synced: make(chan struct{}, 1)}, waiting: map[uint64]*request{}}
 	for i := range p.queues {
 		p.queues[i] = make(chan *request, queueCapacity)
 	}
@@ -144,7 +138,7 @@ func Open(o Options) (*Partition, error) {
 	err := o.Journal.View(o.Number, func(tx *state.Tx) {
 		meta := tx.Meta()
 		p.position.Store(meta.Position)
-		p.pinnedAt, p.pinned, p.hasQueuedSteps = meta.ClockPin, meta.ClockPinned, meta.WaitingQueues > 0
+		p.pinnedAt, p.pinned, p.rounds.hasQueuedSteps = meta.ClockPin, meta.ClockPinned, meta.WaitingQueues > 0
 		tx.EachDue(math.MinInt64, func(d state.Due) bool { p.nextDue = d.At; return false })
 		pending = tx.Outbox.Pending()
 	})

@@ -8,8 +8,8 @@ import (
 // waitForWork blocks until a command arrives, a deadline is due, a scheduling round can run or the partition stops. A
 // received command is appended to batch.
 func (p *Partition) waitForWork(batch []*request, timer *time.Timer) (_ []*request, stopped bool) {
-	rounds := p.hasQueuedSteps && !p.roundStalled && !p.isThrottled()
-	if len(p.deferred) > 0 || rounds && !p.roundWouldDelayCommands() {
+	rounds := p.rounds.hasQueuedSteps && !p.rounds.roundStalled && !p.rounds.isThrottled()
+	if len(p.deferred) > 0 || rounds && !p.rounds.roundWouldDelayCommands() {
 		select {
 		case <-p.background.Stopping():
 			return batch, true
@@ -19,7 +19,7 @@ func (p *Partition) waitForWork(batch []*request, timer *time.Timer) (_ []*reque
 	}
 	var synced chan struct{}
 	if rounds {
-		synced = p.synced
+		synced = p.rounds.synced
 	}
 	p.resetTimer(timer)
 	select {
@@ -37,54 +37,6 @@ func (p *Partition) waitForWork(batch []*request, timer *time.Timer) (_ []*reque
 	return batch, false
 }
 
-// roundWouldDelayCommands reports whether clients are active and several batches already await a sync. The next command
-// would have to wait for all of them and the round.
-func (p *Partition) roundWouldDelayCommands() bool {
-	return p.contendedRounds > 0 && p.unsynced.Load() > 1
-}
-
-// shouldRunRound reports whether a scheduling round runs next, and updates the fairness counters. Commands can postpone
-// a round at most maxPostponements times.
-func (p *Partition) shouldRunRound(busy bool) bool {
-	if !p.hasQueuedSteps {
-		return false
-	}
-	if busy {
-		p.contendedRounds = contentionWindow
-	}
-	if p.isThrottled() {
-		return false
-	}
-	if p.roundWouldDelayCommands() && p.postponements < maxPostponements {
-		if busy {
-			p.postponements++
-		}
-		return false
-	}
-	p.postponements = 0
-	p.contendedRounds = max(0, p.contendedRounds-1)
-	return true
-}
-
-// throttleLag is the read model lag above which rounds are throttled. It is below the lag at which commands are
-// rejected.
-const throttleLag = lagTarget / 4
-
-// throttleInterval is the pause between throttled rounds.
-const throttleInterval = 50 * time.Millisecond
-
-// throttleRounds pauses rounds while the read model lags, so that a looping process cannot delay searches or cause
-// backpressure.
-func (p *Partition) throttleRounds() {
-	if p.opts.Lag() > throttleLag {
-		p.throttledUntil = time.Now().Add(throttleInterval)
-	}
-}
-
-func (p *Partition) isThrottled() bool {
-	return !p.throttledUntil.IsZero() && time.Now().Before(p.throttledUntil)
-}
-
 // isDue reports whether the next deadline has been reached.
 func (p *Partition) isDue() bool {
 	now := p.pinnedAt
@@ -99,9 +51,9 @@ func (p *Partition) isDue() bool {
 func (p *Partition) resetTimer(timer *time.Timer) {
 	wait := time.Hour
 	switch {
-	case p.roundStalled && p.hasQueuedSteps:
+	case p.rounds.roundStalled && p.rounds.hasQueuedSteps:
 		wait = stallBackoff
-	case p.hasQueuedSteps && p.isThrottled():
+	case p.rounds.hasQueuedSteps && p.rounds.isThrottled():
 		wait = throttleInterval
 		if p.nextDue != 0 && !p.pinned {
 			wait = min(wait, max(0, time.Duration(p.nextDue-p.opts.Now())*time.Millisecond))
