@@ -19,10 +19,15 @@ type ModifyInstance struct {
 	Terminate []Termination
 }
 
-// Size returns the total size of the variables of the activations in bytes.
+// Size returns the total size of the variables of the activations and moves in bytes.
 func (c *ModifyInstance) Size() (bytes int) {
 	for _, a := range c.Activate {
 		for _, v := range a.Variables {
+			bytes += len(v.Variables)
+		}
+	}
+	for _, m := range c.Move {
+		for _, v := range m.To.Variables {
 			bytes += len(v.Variables)
 		}
 	}
