@@ -14,7 +14,7 @@ type Header struct{ Key, Value string }
 // Property is one entry of zeebe:properties, kept for tools that show models.
 type Property struct{ Name, Value string }
 
-// UserTask describes a user task. Without Native its work is a job of type "io.camunda.zeebe:readUserTask",
+// UserTask describes a user task. Without Native its work is a job of type "io.camunda.zeebe:userTask",
 // which Element.Job then holds as well.
 type UserTask struct {
 	Native          bool

@@ -22,7 +22,7 @@ func (pb *processBuilder) readAttributes(e *Element, n *node) {
 	pb.checkExtensions(n)
 	e.Listeners = pb.listeners(n, func(ev ListenerEvent) bool { return ev != ListenerBeforeAll || n.outer == e })
 	pb.checkListeners(e, n)
-	e.Properties = properties(n)
+	e.Properties = readProperties(n)
 	if e.Type == ProcessType {
 		pb.readProcessAttributes(n)
 		return
@@ -108,8 +108,8 @@ func (pb *processBuilder) readUserTask(e *Element, n *node) {
 		u.CandidateUsers = pb.candidates(a, "candidateUsers")
 	}
 	if s := extension(n, "taskSchedule"); s != nil {
-		u.DueDate = pb.dateTime(s, "dueDate")
-		u.FollowUpDate = pb.dateTime(s, "followUpDate")
+		u.DueDate = pb.readDateTimeAttr(s, "dueDate")
+		u.FollowUpDate = pb.readDateTimeAttr(s, "followUpDate")
 	}
 	if p := extension(n, "priorityDefinition"); p != nil {
 		u.Priority = pb.expression(p, "priority", p.attr("priority"), staticOrFEEL)
@@ -147,7 +147,7 @@ func (pb *processBuilder) candidates(n *node, name string) Expression {
 	return x
 }
 
-func (pb *processBuilder) dateTime(n *node, name string) Expression {
+func (pb *processBuilder) readDateTimeAttr(n *node, name string) Expression {
 	x := pb.expression(n, name, n.attr(name), staticOrFEEL)
 	if x.Static {
 		pb.checkStaticDate(n, name, x.Source)

@@ -173,7 +173,7 @@ func (pb *processBuilder) addFlowNode(n *node, t ElementType, scope *Element) {
 func (pb *processBuilder) connectFlows() {
 	for i, f := range pb.p.Flows {
 		n := pb.flows[i]
-		f.Source, f.Target = pb.flowEndpoint(n, "sourceRef"), pb.flowEndpoint(n, "targetRef")
+		f.Source, f.Target = pb.resolveFlowEndpoint(n, "sourceRef"), pb.resolveFlowEndpoint(n, "targetRef")
 		if f.Source == nil || f.Target == nil {
 			continue
 		}
@@ -185,12 +185,12 @@ func (pb *processBuilder) connectFlows() {
 		f.Source.Outgoing = append(f.Source.Outgoing, f)
 		f.Target.Incoming = append(f.Target.Incoming, f)
 		if c := n.child("conditionExpression"); c != nil {
-			pb.condition(f, n, c)
+			pb.readFlowCondition(f, n, c)
 		}
 	}
 }
 
-func (pb *processBuilder) condition(f *Flow, n, c *node) {
+func (pb *processBuilder) readFlowCondition(f *Flow, n, c *node) {
 	src := c.content()
 	if src == "" {
 		pb.addf(n, "the condition is empty; expected an expression, which begins with '='")
@@ -200,7 +200,7 @@ func (pb *processBuilder) condition(f *Flow, n, c *node) {
 	f.Condition = &x
 }
 
-func (pb *processBuilder) flowEndpoint(n *node, attr string) *Element {
+func (pb *processBuilder) resolveFlowEndpoint(n *node, attr string) *Element {
 	ref := n.attr(attr)
 	if ref == "" {
 		pb.addf(n, "%s must be present and not empty", attr)
@@ -252,12 +252,12 @@ func (pb *processBuilder) attachBoundariesAndDefaults() {
 			}
 		}
 		if ref := n.attr("default"); ref != "" && e == n.outer {
-			pb.defaultFlow(e, n, ref)
+			pb.resolveDefaultFlow(e, n, ref)
 		}
 	}
 }
 
-func (pb *processBuilder) defaultFlow(e *Element, n *node, ref string) {
+func (pb *processBuilder) resolveDefaultFlow(e *Element, n *node, ref string) {
 	for _, f := range e.Outgoing {
 		if f.ID == ref {
 			e.Default = f

@@ -8,11 +8,11 @@ import (
 // Dump returns an indented description of the process for tests and debugging. The format is not stable.
 func (p *Process) Dump() string {
 	d := &dumper{}
-	d.line(0, "process %s%s%s", p.ID, quoted(p.Name), optional("version tag", p.VersionTag))
+	d.writeLine(0, "process %s%s%s", p.ID, quoted(p.Name), optional("version tag", p.VersionTag))
 	if p.StartForm != nil {
-		d.line(1, "start form %s", formText(p.StartForm))
+		d.writeLine(1, "start form %s", formText(p.StartForm))
 	}
-	d.extras(1, p.Root)
+	d.writeExtensions(1, p.Root)
 	for _, e := range p.Elements[1:] {
 		if e.Type != AdHocInnerInstance {
 			d.element(e)
@@ -21,14 +21,16 @@ func (p *Process) Dump() string {
 	return d.b.String()
 }
 
+// dumper builds the output of Dump.
 type dumper struct{ b strings.Builder }
 
-func (d *dumper) line(depth int, format string, args ...any) {
+func (d *dumper) writeLine(depth int, format string, args ...any) {
 	d.b.WriteString(strings.Repeat("  ", depth))
 	fmt.Fprintf(&d.b, format, args...)
 	d.b.WriteByte('\n')
 }
 
+// quoted returns s in quotes after a space, or "" if s is empty.
 func quoted(s string) string {
 	if s == "" {
 		return ""
@@ -36,6 +38,7 @@ func quoted(s string) string {
 	return fmt.Sprintf(" %q", s)
 }
 
+// optional formats a labeled value as ", what s", or returns "" if s is empty.
 func optional(what, s string) string {
 	if s == "" {
 		return ""
@@ -43,6 +46,7 @@ func optional(what, s string) string {
 	return ", " + what + " " + s
 }
 
+// optionalExpression is like optional for the source of an expression.
 func optionalExpression(what string, x Expression) string { return optional(what, x.Source) }
 
 func bindingText(b Binding, tag string) string {
@@ -55,7 +59,7 @@ func bindingText(b Binding, tag string) string {
 	return ""
 }
 
-// element writes an element, its flows and what it does.
+// element writes an element with its flows and configuration.
 func (d *dumper) element(e *Element) {
 	var b strings.Builder
 	b.WriteString(e.Type.String())
@@ -76,11 +80,11 @@ func (d *dumper) element(e *Element) {
 		b.WriteString(", waited for by a gateway")
 	}
 	depth := e.Depth
-	d.line(depth, "%s", b.String())
+	d.writeLine(depth, "%s", b.String())
 	depth++
-	d.event(depth, e)
-	d.work(depth, e)
-	d.extras(depth, e)
+	d.writeEventDefinition(depth, e)
+	d.writeImplementation(depth, e)
+	d.writeExtensions(depth, e)
 	for _, f := range e.Outgoing {
 		text := "-> " + f.Target.ID + " by " + f.ID
 		if f.Condition != nil {
@@ -89,74 +93,76 @@ func (d *dumper) element(e *Element) {
 		if f == e.Default {
 			text += " by default"
 		}
-		d.line(depth, "%s", text)
+		d.writeLine(depth, "%s", text)
 	}
 }
 
-func (d *dumper) event(depth int, e *Element) {
+func (d *dumper) writeEventDefinition(depth int, e *Element) {
 	switch {
 	case e.Message != nil:
-		d.line(depth, "message %s%s", e.Message.NameExpr.Source, optionalExpression("key", e.Message.CorrelationKey))
+		d.writeLine(depth, "message %s%s", e.Message.NameExpr.Source, optionalExpression("key", e.Message.CorrelationKey))
 		if p := e.Message.Publish; p != nil {
-			d.line(depth, "publish%s%s%s", optionalExpression("key", p.CorrelationKey), optionalExpression("id", p.MessageID),
+			d.writeLine(depth, "publish%s%s%s",
+				optionalExpression("key", p.CorrelationKey), optionalExpression("id", p.MessageID),
 				optionalExpression("time to live", p.TimeToLive))
 		}
 	case e.Signal != nil:
-		d.line(depth, "signal %s", e.Signal.Name.Source)
+		d.writeLine(depth, "signal %s", e.Signal.Name.Source)
 	case e.Error != nil && e.Error.CatchesAll():
-		d.line(depth, "any error")
+		d.writeLine(depth, "any error")
 	case e.Error != nil:
-		d.line(depth, "error %s", e.Error.Code.Source)
+		d.writeLine(depth, "error %s", e.Error.Code.Source)
 	case e.Escalation != nil && e.Escalation.CatchesAll():
-		d.line(depth, "any escalation")
+		d.writeLine(depth, "any escalation")
 	case e.Escalation != nil:
-		d.line(depth, "escalation %s", e.Escalation.Code.Source)
+		d.writeLine(depth, "escalation %s", e.Escalation.Code.Source)
 	case e.Timer != nil:
-		d.line(depth, "%s %s", e.Timer.Kind, e.Timer.Expr.Source)
+		d.writeLine(depth, "%s %s", e.Timer.Kind, e.Timer.Expr.Source)
 	case e.Condition != nil:
-		d.line(depth, "when %s, on create %t, on update %t",
+		d.writeLine(depth, "when %s, on create %t, on update %t",
 			e.Condition.Expr.Source, e.Condition.OnCreate, e.Condition.OnUpdate)
 	case e.Link != nil:
-		d.line(depth, "link %s", e.Link.Name)
+		d.writeLine(depth, "link %s", e.Link.Name)
 	}
 	if e.Compensate != nil {
-		d.line(depth, "compensate %s", e.Compensate.ID)
+		d.writeLine(depth, "compensate %s", e.Compensate.ID)
 	}
 	if e.Handler != nil {
-		d.line(depth, "handler %s", e.Handler.ID)
+		d.writeLine(depth, "handler %s", e.Handler.ID)
 	}
 }
 
-func (d *dumper) work(depth int, e *Element) {
+func (d *dumper) writeImplementation(depth int, e *Element) {
 	if j := e.Job; j != nil {
-		d.line(depth, "job %s%s%s", j.Type.Source, optionalExpression("retries", j.Retries),
+		d.writeLine(depth, "job %s%s%s", j.Type.Source, optionalExpression("retries", j.Retries),
 			optionalExpression("priority", j.Priority))
 		for _, h := range j.Headers {
-			d.line(depth, "header %s = %q", h.Key, h.Value)
+			d.writeLine(depth, "header %s = %q", h.Key, h.Value)
 		}
 	}
 	if u := e.UserTask; u != nil {
-		d.line(depth, "user task, native %t%s%s%s%s%s%s", u.Native, optionalExpression("assignee", u.Assignee),
+		d.writeLine(depth, "user task, native %t%s%s%s%s%s%s", u.Native, optionalExpression("assignee", u.Assignee),
 			optionalExpression("groups", u.CandidateGroups),
 			optionalExpression("users", u.CandidateUsers), optionalExpression("due", u.DueDate),
 			optionalExpression("follow-up", u.FollowUpDate), optionalExpression("priority", u.Priority))
 		if u.Form != nil {
-			d.line(depth, "form %s", formText(u.Form))
+			d.writeLine(depth, "form %s", formText(u.Form))
 		}
 		if u.Native {
 			for _, h := range u.Headers {
-				d.line(depth, "header %s = %q", h.Key, h.Value)
+				d.writeLine(depth, "header %s = %q", h.Key, h.Value)
 			}
 		}
 	}
 	if s := e.Script; s != nil {
-		d.line(depth, "script %s into %s", s.Expr.Source, s.ResultVariable)
+		d.writeLine(depth, "script %s into %s", s.Expr.Source, s.ResultVariable)
 	}
 	if c := e.Decision; c != nil {
-		d.line(depth, "decision %s into %s%s", c.ID.Source, c.ResultVariable, bindingText(c.Binding, c.VersionTag))
+		d.writeLine(depth, "decision %s into %s%s", c.ID.Source, c.ResultVariable, bindingText(c.Binding, c.VersionTag))
 	}
 	if c := e.Called; c != nil {
-		d.line(depth, "call %s, all variables in %t, out %t%s", c.ProcessID.Source, c.PropagateAllParent, c.PropagateAllChild,
+		d.writeLine(depth, "call %s, all variables in %t, out %t%s",
+			c.ProcessID.Source, c.PropagateAllParent, c.PropagateAllChild,
 			bindingText(c.Binding, c.VersionTag))
 	}
 	if a := e.AdHoc; a != nil {
@@ -164,7 +170,7 @@ func (d *dumper) work(depth int, e *Element) {
 		for _, x := range a.Activities {
 			ids = append(ids, x.ID)
 		}
-		d.line(depth, "ad-hoc [%s]%s%s, cancel remaining %t%s%s",
+		d.writeLine(depth, "ad-hoc [%s]%s%s, cancel remaining %t%s%s",
 			strings.Join(ids, " "), optionalExpression("active", a.ActiveElements),
 			optionalExpression("until", a.CompletionCondition), a.CancelRemaining,
 			optional("output collection", a.OutputCollection), optionalExpression("output element", a.OutputElement))
@@ -174,31 +180,31 @@ func (d *dumper) work(depth int, e *Element) {
 		if l.Sequential {
 			how = "sequential"
 		}
-		d.line(depth, "%s over %s%s%s%s%s", how, l.InputCollection.Source, optional("input element", l.InputElement),
+		d.writeLine(depth, "%s over %s%s%s%s%s", how, l.InputCollection.Source, optional("input element", l.InputElement),
 			optional("output collection", l.OutputCollection), optionalExpression("output element", l.OutputElement),
 			optionalExpression("until", l.CompletionCondition))
 	}
 }
 
-func (d *dumper) extras(depth int, e *Element) {
+func (d *dumper) writeExtensions(depth int, e *Element) {
 	for _, m := range e.Inputs {
-		d.line(depth, "input %s = %s", strings.Join(m.Target, "."), m.Source.Source)
+		d.writeLine(depth, "input %s = %s", strings.Join(m.Target, "."), m.Source.Source)
 	}
 	for _, m := range e.Outputs {
-		d.line(depth, "output %s = %s", strings.Join(m.Target, "."), m.Source.Source)
+		d.writeLine(depth, "output %s = %s", strings.Join(m.Target, "."), m.Source.Source)
 	}
 	for _, l := range e.Listeners {
-		d.line(depth, "listener %s %s%s", l.Event, l.Type.Source, optionalExpression("retries", l.Retries))
+		d.writeLine(depth, "listener %s %s%s", l.Event, l.Type.Source, optionalExpression("retries", l.Retries))
 	}
 	for _, l := range e.TaskListeners {
-		d.line(depth, "task listener %s %s%s", l.Event, l.Type.Source, optionalExpression("retries", l.Retries))
+		d.writeLine(depth, "task listener %s %s%s", l.Event, l.Type.Source, optionalExpression("retries", l.Retries))
 	}
 	for _, r := range e.Resources {
-		d.line(depth, "resource %s of type %s as %s%s",
+		d.writeLine(depth, "resource %s of type %s as %s%s",
 			r.ResourceID.Source, r.ResourceType, r.LinkName, bindingText(r.Binding, r.VersionTag))
 	}
 	for _, p := range e.Properties {
-		d.line(depth, "property %s = %q", p.Name, p.Value)
+		d.writeLine(depth, "property %s = %q", p.Name, p.Value)
 	}
 }
 

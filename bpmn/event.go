@@ -6,6 +6,7 @@ import (
 	"github.com/tutti-io/tutti/bpmn/schedule"
 )
 
+// eventTypeOf maps the XML names of event definitions to their types.
 var eventTypeOf = map[string]EventType{
 	"messageEventDefinition":     MessageEvent,
 	"timerEventDefinition":       TimerEvent,
@@ -32,7 +33,7 @@ func (pb *processBuilder) readEvent(e *Element, n *node) {
 	def := pb.eventDefinition(e, n)
 	if e.Type == StartEvent {
 		e.Interrupting = boolAttr(n, "isInterrupting", true)
-		pb.startForm(e, n)
+		pb.readStartForm(e, n)
 	}
 	if def == nil {
 		return
@@ -48,7 +49,7 @@ func (pb *processBuilder) readEvent(e *Element, n *node) {
 	case TimerEvent:
 		e.Timer = pb.timer(e, def)
 	case SignalEvent:
-		e.Signal = pb.signal(e, def)
+		e.Signal = pb.readSignal(e, def)
 	case ErrorEvent:
 		e.Error = pb.errorRef(def, throws)
 	case EscalationEvent:
@@ -63,7 +64,7 @@ func (pb *processBuilder) readEvent(e *Element, n *node) {
 			pb.addf(def, "waitForCompletion is false, which is not supported; the event always waits")
 		}
 	case ConditionalEvent:
-		e.Condition = pb.conditional(def)
+		e.Condition = pb.readConditionalEvent(def)
 	}
 }
 
@@ -94,7 +95,7 @@ func (pb *processBuilder) eventDefinition(e *Element, n *node) *node {
 	return def
 }
 
-func (pb *processBuilder) startForm(e *Element, n *node) {
+func (pb *processBuilder) readStartForm(e *Element, n *node) {
 	if d := extension(n, "formDefinition"); d != nil && e.Scope == pb.p.Root && e.Event == NoEvent {
 		pb.p.StartForm = pb.form(n, false)
 	}
@@ -175,7 +176,7 @@ func (pb *processBuilder) throwMessage(e *Element, n, at *node) {
 	e.Message = m
 }
 
-func (pb *processBuilder) signal(e *Element, def *node) *Signal {
+func (pb *processBuilder) readSignal(e *Element, def *node) *Signal {
 	r := pb.requiredRef(def, "signalRef", "signal")
 	if r == nil {
 		return nil
@@ -229,7 +230,7 @@ func (pb *processBuilder) code(n *node, what, src string, throws bool) Expressio
 	return pb.expression(n, what, src, staticOrFEEL)
 }
 
-func (pb *processBuilder) conditional(def *node) *Condition {
+func (pb *processBuilder) readConditionalEvent(def *node) *Condition {
 	out := &Condition{OnCreate: true, OnUpdate: true}
 	c := def.child("condition")
 	if c == nil || c.content() == "" {
@@ -244,7 +245,7 @@ func (pb *processBuilder) conditional(def *node) *Condition {
 	if f == nil {
 		return out
 	}
-	events := splitList(f.attr("variableEvents"))
+	events := splitCommaList(f.attr("variableEvents"))
 	if len(events) == 0 {
 		return out
 	}
@@ -262,7 +263,7 @@ func (pb *processBuilder) conditional(def *node) *Condition {
 	return out
 }
 
-func splitList(text string) []string {
+func splitCommaList(text string) []string {
 	var out []string
 	for _, s := range strings.Split(text, ",") {
 		if s = strings.TrimSpace(s); s != "" {

@@ -31,7 +31,7 @@ var singletonExtensions = map[string]bool{
 	"jobPriorityDefinition": true,
 }
 
-// extension finds the zeebe element of that name in n's extensions, nil when there is none.
+// extension returns the named zeebe extension element of n, or nil.
 func extension(n *node, name string) *node {
 	if ext := n.child("extensionElements"); ext != nil {
 		return ext.childIn(spaceZeebe, name)
@@ -123,7 +123,7 @@ func (b *builder) headers(n *node) []Header {
 	return out
 }
 
-func properties(n *node) []Property {
+func readProperties(n *node) []Property {
 	var out []Property
 	eachZeebeChild(extension(n, "properties"), "property", func(c *node) {
 		out = append(out, Property{c.attr("name"), c.attr("value")})
@@ -212,6 +212,7 @@ func (b *builder) listeners(n *node, want func(ListenerEvent) bool) []Listener {
 	return out
 }
 
+// taskListenerEvents maps the values of the eventType attribute, including aliases, to events.
 var taskListenerEvents = map[string]TaskListenerEvent{
 	"creating": TaskCreating, "create": TaskCreating, "assigning": TaskAssigning, "assignment": TaskAssigning,
 	"updating": TaskUpdating, "update": TaskUpdating, "completing": TaskCompleting, "complete": TaskCompleting,

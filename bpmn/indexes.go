@@ -11,10 +11,10 @@ func (p *Process) IndexTable() IndexTable {
 	n := IndexTable{make([]string, len(p.Elements)), make([]string, len(p.Flows))}
 	elements, flows := nameDeduplicator{}, nameDeduplicator{}
 	for i, e := range p.Elements {
-		n.Elements[i] = elements.name(e.stableName())
+		n.Elements[i] = elements.uniqueName(e.stableName())
 	}
 	for i, f := range p.Flows {
-		n.Flows[i] = flows.name(f.stableName())
+		n.Flows[i] = flows.uniqueName(f.stableName())
 	}
 	return n
 }
@@ -40,7 +40,8 @@ func (f *Flow) stableName() string {
 // nameDeduplicator adds a numeric suffix to repeated names.
 type nameDeduplicator map[string]int
 
-func (d nameDeduplicator) name(s string) string {
+// uniqueName returns s on its first occurrence, and then s~2, s~3 and so on.
+func (d nameDeduplicator) uniqueName(s string) string {
 	if d[s]++; d[s] > 1 {
 		return fmt.Sprintf("%s~%d", s, d[s])
 	}

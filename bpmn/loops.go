@@ -66,7 +66,7 @@ type cycleFinder struct {
 	cycles      [][]*Element
 }
 
-// successors returns the elements that pass through and that a token reaches next.
+// successors returns the pass-through elements that directly follow e.
 func successors(e *Element) []*Element {
 	switch {
 	case e.Type == MultiInstanceBody && e.Inner.Type == SubProcess:
@@ -91,11 +91,13 @@ func successors(e *Element) []*Element {
 	return out
 }
 
+// dfsFrame is an element on the depth-first search stack, with its unvisited successors.
 type dfsFrame struct {
 	e    *Element
 	next []*Element
 }
 
+// enter numbers e, pushes it on the component stack and returns its search frame.
 func (g *cycleFinder) enter(e *Element) dfsFrame {
 	g.count++
 	g.number[e.Index], g.low[e.Index] = g.count, g.count
@@ -104,6 +106,7 @@ func (g *cycleFinder) enter(e *Element) dfsFrame {
 	return dfsFrame{e, successors(e)}
 }
 
+// visit finds the strongly connected components that are reachable from root.
 func (g *cycleFinder) visit(root *Element) {
 	frames := []dfsFrame{g.enter(root)}
 	for len(frames) > 0 {

@@ -33,7 +33,7 @@ type Process struct {
 // ByID returns the element with an XML ID, or nil. For a multi-instance activity it returns the body.
 func (p *Process) ByID(id string) *Element { return p.byID[id] }
 
-// FlowByID finds a sequence flow by its XML id, or nil.
+// FlowByID returns the sequence flow with an XML ID, or nil.
 func (p *Process) FlowByID(id string) *Flow { return p.flowByID[id] }
 
 // Element is a node of the process: the process itself, an activity, an event or a gateway. Fields that do not
@@ -140,7 +140,7 @@ type ErrorRef struct {
 // CatchesAll reports whether a catch event matches every error code.
 func (r *ErrorRef) CatchesAll() bool { return r.Code.IsZero() }
 
-// Escalation is the escalation an event throws or catches; without code a catch event takes every one.
+// Escalation is the escalation that an event throws or catches. A catch event without a code catches all escalations.
 type Escalation struct {
 	ID, Name string
 	Code     Expression

@@ -56,11 +56,11 @@ type attr struct {
 
 // attr returns the value of an attribute without namespace, or "" if it is missing.
 func (n *node) attr(name string) string {
-	v, _ := n.lookup(name)
+	v, _ := n.lookupAttr(name)
 	return v
 }
 
-func (n *node) lookup(name string) (string, bool) {
+func (n *node) lookupAttr(name string) (string, bool) {
 	for i := range n.attrs {
 		if n.attrs[i].space == spaceNone && n.attrs[i].name == name {
 			return n.attrs[i].value, true
@@ -75,6 +75,7 @@ func (n *node) is(name string) bool { return n.space == spaceBPMN && n.name == n
 // child finds the first child of that name in the BPMN namespace.
 func (n *node) child(name string) *node { return n.childIn(spaceBPMN, name) }
 
+// childIn returns the first child with the given namespace and name, or nil.
 func (n *node) childIn(s namespace, name string) *node {
 	for c := n.first; c != nil; c = c.next {
 		if c.space == s && c.name == name {

@@ -33,7 +33,7 @@ func (b *builder) checkAttributes(n *node) {
 	}
 }
 
-// knownAttributes are the attributes of the elements that matter for execution, each between blanks.
+// knownAttributes lists the valid attributes of executable elements. Each name is surrounded by spaces.
 var knownAttributes = func() map[string]string {
 	const activity = " isForCompensation startQuantity completionQuantity default "
 	m := map[string]string{

@@ -2,7 +2,7 @@ package bpmn
 
 import "github.com/tutti-io/tutti/bpmn/schedule"
 
-// timer reads a timer definition and checks a static value at once.
+// timer reads a timer definition and validates its value if it is static.
 func (pb *processBuilder) timer(e *Element, def *node) *Timer {
 	t := &Timer{}
 	var src string

@@ -33,13 +33,13 @@ const (
 	InclusiveGateway
 	EventBasedGateway
 	CallActivity
-	elementTypes
+	elementTypeCount
 )
 
 // NumElementTypes is the number of element types.
-const NumElementTypes = int(elementTypes)
+const NumElementTypes = int(elementTypeCount)
 
-var elementTypeNames = [elementTypes]string{
+var elementTypeNames = [elementTypeCount]string{
 	Unspecified:            "UNSPECIFIED",
 	ProcessType:            "PROCESS",
 	SubProcess:             "SUB_PROCESS",
@@ -69,7 +69,7 @@ var elementTypeNames = [elementTypes]string{
 
 // String returns the name the API uses, such as "SERVICE_TASK".
 func (t ElementType) String() string {
-	if t < elementTypes {
+	if t < elementTypeCount {
 		return elementTypeNames[t]
 	}
 	return "UNSPECIFIED"
@@ -112,10 +112,10 @@ const (
 	LinkEvent
 	CompensationEvent
 	ConditionalEvent
-	eventTypes
+	eventTypeCount
 )
 
-var eventTypeNames = [eventTypes]string{
+var eventTypeNames = [eventTypeCount]string{
 	NoEvent: "NONE", MessageEvent: "MESSAGE", TimerEvent: "TIMER", SignalEvent: "SIGNAL",
 	ErrorEvent: "ERROR", EscalationEvent: "ESCALATION", TerminateEvent: "TERMINATE", LinkEvent: "LINK",
 	CompensationEvent: "COMPENSATION", ConditionalEvent: "CONDITIONAL",
@@ -123,7 +123,7 @@ var eventTypeNames = [eventTypes]string{
 
 // String returns the upper-case name, such as "MESSAGE"; "NONE" for an event without definition.
 func (t EventType) String() string {
-	if t < eventTypes {
+	if t < eventTypeCount {
 		return eventTypeNames[t]
 	}
 	return "NONE"

@@ -9,13 +9,13 @@ func (pb *processBuilder) validate() {
 		}
 		switch {
 		case e.Type == StartEvent:
-			pb.checkStart(e, n)
+			pb.checkStartEvent(e, n)
 		case e.Type == EndEvent:
-			pb.checkEnd(e, n)
+			pb.checkEndEvent(e, n)
 		case e.Type == IntermediateCatchEvent:
-			pb.checkCatch(e, n)
+			pb.checkCatchEvent(e, n)
 		case e.Type == IntermediateThrowEvent:
-			pb.checkThrow(e, n)
+			pb.checkThrowEvent(e, n)
 		case e.Type == BoundaryEvent:
 			pb.checkBoundary(e, n)
 		case e.Type == EventBasedGateway:
@@ -94,7 +94,7 @@ func (pb *processBuilder) checkListeners(e *Element, n *node) {
 	}
 }
 
-func (pb *processBuilder) checkStart(e *Element, n *node) {
+func (pb *processBuilder) checkStartEvent(e *Element, n *node) {
 	if len(e.Incoming) > 0 {
 		pb.addf(n, "a start event may not have incoming sequence flows")
 	}
@@ -122,7 +122,7 @@ func (pb *processBuilder) checkStart(e *Element, n *node) {
 	}
 }
 
-func (pb *processBuilder) checkEnd(e *Element, n *node) {
+func (pb *processBuilder) checkEndEvent(e *Element, n *node) {
 	if len(e.Outgoing) > 0 {
 		pb.addf(n, "an end event may not have outgoing sequence flows")
 	}
@@ -133,7 +133,7 @@ func (pb *processBuilder) checkEnd(e *Element, n *node) {
 	}
 }
 
-func (pb *processBuilder) checkCatch(e *Element, n *node) {
+func (pb *processBuilder) checkCatchEvent(e *Element, n *node) {
 	switch e.Event {
 	case MessageEvent, TimerEvent, SignalEvent, ConditionalEvent:
 	case LinkEvent:
@@ -145,7 +145,7 @@ func (pb *processBuilder) checkCatch(e *Element, n *node) {
 	}
 }
 
-func (pb *processBuilder) checkThrow(e *Element, n *node) {
+func (pb *processBuilder) checkThrowEvent(e *Element, n *node) {
 	switch e.Event {
 	case NoEvent, MessageEvent, SignalEvent, EscalationEvent, CompensationEvent:
 	case LinkEvent:
@@ -183,6 +183,7 @@ func (pb *processBuilder) checkBoundary(e *Element, n *node) {
 	}
 }
 
+// canEscalate reports whether e is a sub-process or call activity, from which an escalation can propagate.
 func canEscalate(e *Element) bool {
 	if e.Type == MultiInstanceBody {
 		e = e.Inner

@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	defaultMaxBytes = 4 << 20
+	defaultMaxBytes = 4 << 20 // default limit on the file size
 	maxIDBytes      = 32_768
 )
 
@@ -83,7 +83,7 @@ func (d *document) appendNode(s namespace, e *xmlread.Element) {
 	}
 	d.current = n
 	if s == spaceBPMN {
-		if id, ok := n.lookup("id"); ok {
+		if id, ok := n.lookupAttr("id"); ok {
 			d.registerID(n, id)
 		}
 	}
@@ -139,5 +139,5 @@ func validateID(id string) string {
 	return ""
 }
 
-// clip keeps quoted input in messages short.
+// clip truncates input that is quoted in a message.
 func clip(s string) string { return xmlread.Clip(s) }

@@ -98,7 +98,7 @@ func (m MTLS) decryptKey(text []byte) ([]byte, error) {
 		}
 		rest = after
 		encrypted := block.Type == "ENCRYPTED PRIVATE KEY"
-		old := x509.IsEncryptedPEMBlock(block) //lint:ignore SA1019 the old form is still what many keys come in
+		old := x509.IsEncryptedPEMBlock(block) //lint:ignore SA1019 many keys still use legacy PEM encryption
 		if !encrypted && !old {
 			continue
 		}

@@ -50,7 +50,7 @@ func WithAddress(address string) Option {
 func WithAuth(a Authenticator) Option {
 	return func(c *config) error {
 		if a == nil {
-			return errors.New("WithAuth: expected an Authenticator, found nil: NoAuth is the one that does nothing")
+			return errors.New("WithAuth: expected an Authenticator, found nil: use NoAuth to send no credentials")
 		}
 		c.auth = a
 		return nil

@@ -133,7 +133,7 @@ var feelLanguageIDs = []string{"", "feel", "http://www.omg.org/spec/feel/2014040
 	"https://www.omg.org/spec/dmn/20191111/feel/", "https://www.omg.org/spec/dmn/20211108/feel/",
 	"https://www.omg.org/spec/dmn/20230324/feel/"}
 
-// expression parses the text inside n, nil after a problem.
+// expression parses the FEEL text inside n. It returns nil after reporting a problem.
 func (b *builder) expression(n *node, at string) *feel.Expression {
 	return b.parseFEEL(n, at, b.expressions, feel.Parse)
 }

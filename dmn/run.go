@@ -104,7 +104,7 @@ const (
 	evaluationSteps = 4 // overhead charged per expression and call
 	defaultBytes    = 64 << 20
 	maxEvaluated    = 100_000   // entries of the trace
-	maxTraced       = 1_000_000 // inputs and outputs in it
+	maxTraced       = 1_000_000 // inputs and outputs in the trace
 )
 
 // evalState is the budget and trace that all runs of one evaluation share.

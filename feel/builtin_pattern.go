@@ -76,6 +76,7 @@ func compilePattern(ev *evaluation, src, flags string) (*pattern.Pattern, error)
 	return p, nil
 }
 
+// invalidPattern returns the failure value for a regular expression that does not compile.
 func invalidPattern(p Value, err error) Value {
 	return failuref("the pattern '%s' is invalid: %v", abbreviate(p), err)
 }

@@ -46,6 +46,7 @@ func (azureProvider) metadata(r *blob.Reader) map[string]string {
 	return metadata
 }
 
+// requireVersion makes a delete request conditional on the object's ETag.
 func (azureProvider) requireVersion(request asFunc, version *blob.Attributes) {
 	var options *azblob.DeleteOptions
 	if request(&options) {

@@ -96,7 +96,7 @@ func (f *fixture) get(t *testing.T, id string) (*document.Document, string, erro
 
 func (f *fixture) hasObject(t *testing.T, id string) bool {
 	t.Helper()
-	exists, err := f.bucket.Exists(t.Context(), f.key(id))
+	exists, err := f.bucket.Exists(t.Context(), f.objectName(id))
 	must(t, err)
 	return exists
 }

@@ -57,6 +57,7 @@ func (gcsProvider) metadata(r *blob.Reader) map[string]string {
 	return reader.Metadata()
 }
 
+// requireVersion makes a delete request conditional on the object's generation.
 func (gcsProvider) requireVersion(request asFunc, version *blob.Attributes) {
 	var object **storage.ObjectHandle
 	var attrs storage.ObjectAttrs
@@ -65,7 +66,8 @@ func (gcsProvider) requireVersion(request asFunc, version *blob.Attributes) {
 	}
 }
 
-// The GCS SDK reports a missing bucket as a missing object, except in uploads.
+// errorResponse extracts the server's response from err. The GCS SDK reports a missing bucket as a missing object,
+// except in uploads.
 func (gcsProvider) errorResponse(err error) errorResponse {
 	var apiErr *googleapi.Error
 	var tokenErr *oauth2.RetrieveError

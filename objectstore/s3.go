@@ -58,6 +58,7 @@ func (s3Provider) metadata(r *blob.Reader) map[string]string {
 	return response.Metadata
 }
 
+// requireVersion makes a delete request conditional on the object's ETag.
 func (s3Provider) requireVersion(request asFunc, version *blob.Attributes) {
 	var input *s3.DeleteObjectInput
 	if request(&input) {

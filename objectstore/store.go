@@ -32,12 +32,12 @@ type store struct {
 	now      func() int64 // Unix milliseconds
 }
 
-func (s *store) key(id string) string { return s.config.Prefix + id }
+func (s *store) objectName(id string) string { return s.config.Prefix + id }
 
 // isValidID rejects ids that are too long, and ids that a proxy or server could normalize to another object's name.
 func (s *store) isValidID(id string) bool {
 	isAmbiguous := func(segment string) bool { return segment == "" || segment == "." || segment == ".." }
-	return len(s.key(id)) <= maxKeyBytes && !slices.ContainsFunc(strings.Split(id, "/"), isAmbiguous)
+	return len(s.objectName(id)) <= maxKeyBytes && !slices.ContainsFunc(strings.Split(id, "/"), isAmbiguous)
 }
 
 func (s *store) isExpired(meta *document.Document) bool {
@@ -129,12 +129,12 @@ func (s *store) upload(ctx context.Context, id string, draft *document.Draft, op
 		return err
 	}
 	defer content.Close()
-	return s.bucket.Upload(ctx, s.key(id), content, options)
+	return s.bucket.Upload(ctx, s.objectName(id), content, options)
 }
 
 // stat returns a document's metadata, even if it has expired, and the attributes of its object.
 func (s *store) stat(ctx context.Context, id string) (*document.Document, *blob.Attributes, error) {
-	attrs, err := s.bucket.Attributes(ctx, s.key(id))
+	attrs, err := s.bucket.Attributes(ctx, s.objectName(id))
 	if err != nil {
 		return nil, nil, s.translate(err)
 	}
@@ -146,7 +146,7 @@ func (s *store) Open(ctx context.Context, id string) (*document.File, error) {
 		return nil, document.ErrNotFound
 	}
 	readCtx, cancel := context.WithTimeout(ctx, transferTimeout)
-	reader, err := s.bucket.NewReader(readCtx, s.key(id), nil)
+	reader, err := s.bucket.NewReader(readCtx, s.objectName(id), nil)
 	if err != nil {
 		cancel()
 		return nil, s.translate(err)
@@ -196,7 +196,7 @@ func (s *store) Delete(ctx context.Context, id string) error {
 
 // deleteVersion deletes an object. It returns ErrNotFound if the object has been replaced since version was read.
 func (s *store) deleteVersion(ctx context.Context, id string, version *blob.Attributes) error {
-	err := s.bucket.DeleteWithOptions(ctx, s.key(id), &blob.DeleteOptions{BeforeDelete: func(request asFunc) error {
+	err := s.bucket.DeleteWithOptions(ctx, s.objectName(id), &blob.DeleteOptions{BeforeDelete: func(request asFunc) error {
 		s.provider.requireVersion(request, version)
 		return nil
 	}})
@@ -204,11 +204,12 @@ func (s *store) deleteVersion(ctx context.Context, id string, version *blob.Attr
 	case http.StatusPreconditionFailed:
 		return document.ErrNotFound
 	case http.StatusNotImplemented: // the server has no conditional deletes
-		err = s.bucket.Delete(ctx, s.key(id))
+		err = s.bucket.Delete(ctx, s.objectName(id))
 	}
 	return s.translate(err)
 }
 
+// Link returns a signed download URL and its expiry time.
 func (s *store) Link(ctx context.Context, meta *document.Document, ttl time.Duration) (string, time.Time, error) {
 	if limit := s.provider.maxLinkTTL(); ttl > limit {
 		return "", time.Time{}, fmt.Errorf("%w: links of this store are valid for at most %d milliseconds",
@@ -219,7 +220,7 @@ func (s *store) Link(ctx context.Context, meta *document.Document, ttl time.Dura
 	}
 	ttl = max(ttl.Truncate(time.Second), time.Second) // signatures have a resolution of one second
 	expiresAt := time.Now().UTC().Truncate(time.Second).Add(ttl)
-	link, err := s.bucket.SignedURL(ctx, s.key(meta.ID),
+	link, err := s.bucket.SignedURL(ctx, s.objectName(meta.ID),
 		&blob.SignedURLOptions{Expiry: ttl, BeforeSign: s.config.configureGCSLink})
 	return link, expiresAt, s.translate(err)
 }

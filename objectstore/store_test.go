@@ -167,8 +167,8 @@ func testCamundaObjects(t *testing.T, f *fixture) {
 		metadata = map[string]string{"content-hash": "1234", "filename": "a.txt", "expires-at": "2999-01-01T00:00Z"}
 	}
 	options := &blob.WriterOptions{ContentType: "text/plain", Metadata: metadata}
-	must(t, f.bucket.WriteAll(t.Context(), f.key("a"), []byte("hello"), options))
-	must(t, f.bucket.WriteAll(t.Context(), f.key("foreign"), []byte("not a document"), nil))
+	must(t, f.bucket.WriteAll(t.Context(), f.objectName("a"), []byte("hello"), options))
+	must(t, f.bucket.WriteAll(t.Context(), f.objectName("foreign"), []byte("not a document"), nil))
 	got, content, err := f.get(t, "a")
 	if err != nil || content != "hello" || got.Hash != "1234" || got.FileName != "a.txt" ||
 		got.ContentType != "text/plain" || got.Size != 5 || time.UnixMilli(got.ExpiresAt).UTC().Year() != 2999 {

@@ -78,7 +78,7 @@ func New(t testing.TB, opts ...Option) *Cluster {
 	for _, option := range opts {
 		option(&o)
 	}
-	l, err := lease(o.partitions)
+	l, err := leaseCluster(o.partitions)
 	if err != nil {
 		t.Fatalf("opening a cluster in memory: %v", err)
 	}
@@ -175,6 +175,7 @@ func (c *Cluster) DeployText(name, text string) *client.DeploymentResult {
 	return c.checkDeployment(d, err, name)
 }
 
+// checkDeployment stops the test if err is not nil. Otherwise it waits until the cluster is idle and returns d.
 func (c *Cluster) checkDeployment(d *client.DeploymentResult, err error, what string) *client.DeploymentResult {
 	c.t.Helper()
 	if err != nil {
@@ -330,5 +331,5 @@ func (c *Cluster) vars(v any) client.Object {
 	return o
 }
 
-// Vars is short for the variables of a test.
+// Vars holds process variables by name.
 type Vars = map[string]any

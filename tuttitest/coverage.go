@@ -100,6 +100,7 @@ var coverage = struct {
 	failed    error // why a report could not be written
 }{processes: map[modelID]*ProcessCoverage{}}
 
+// modelID identifies a process by its ID and the hash of its XML.
 type modelID struct {
 	process string
 	model   [sha256.Size]byte

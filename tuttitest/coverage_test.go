@@ -101,14 +101,14 @@ func TestMainReportsAndEnforcesCoverage(t *testing.T) {
 		{50, 2, 2, "not reached"},
 	} {
 		var out bytes.Buffer
-		code := run(tests(tc.code), CoverAtLeast(tc.least), func(o *mainOptions) { o.output = &out })
+		code := runWithCoverage(tests(tc.code), CoverAtLeast(tc.least), func(o *mainOptions) { o.output = &out })
 		if code != tc.want || !strings.Contains(out.String(), tc.text) {
 			t.Errorf("at least %v: code %d, want %d, and %q in:\n%s", tc.least, code, tc.want, tc.text, out.String())
 		}
 	}
 	t.Setenv(coverageDirEnv, filepath.Join("testdata", "order.bpmn", "no-folder"))
 	var out bytes.Buffer
-	if code := run(tests(0), func(o *mainOptions) { o.output = &out }); code != 1 ||
+	if code := runWithCoverage(tests(0), func(o *mainOptions) { o.output = &out }); code != 1 ||
 		!strings.Contains(out.String(), "cannot be written") {
 		t.Errorf("code %d:\n%s", code, out.String())
 	}
@@ -127,7 +127,7 @@ func TestMainReportsMissedBranch(t *testing.T) {
 		return 0
 	}
 	var out bytes.Buffer
-	code := run(tests, CoverFlowsAtLeast(60), func(o *mainOptions) { o.output = &out })
+	code := runWithCoverage(tests, CoverFlowsAtLeast(60), func(o *mainOptions) { o.output = &out })
 	for _, want := range []string{"; not taken between those reached: small\n",
 		"expected the tests to take at least 60 % of all sequence flows, but they take 50 %"} {
 		if code != 1 || !strings.Contains(out.String(), want) {

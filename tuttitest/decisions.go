@@ -82,6 +82,7 @@ func (d *Decision) HasResult(value any) *Decision {
 	return d
 }
 
+// failure returns the evaluation's error as a suffix for a message, or "".
 func (d *Decision) failure() string {
 	if text, ok := d.result.EvaluationFailure.Get(); ok && text != "" {
 		return ": " + text

@@ -14,6 +14,7 @@ type gate struct {
 	inside sync.WaitGroup
 }
 
+// enter admits a request unless the gate is closed. The caller must call leave when the request ends.
 func (g *gate) enter(ctx context.Context) (_ context.Context, leave func(), ok bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

@@ -13,7 +13,7 @@ type Incident struct {
 	result client.IncidentResult
 }
 
-// HasNoIncident asserts that no incident is open, neither of the instance nor of those that it called.
+// HasNoIncident asserts that the instance and its child instances have no open incident.
 func (i *Instance) HasNoIncident() *Instance {
 	i.c.t.Helper()
 	if open := i.openIncidents(); len(open) > 0 {
@@ -59,7 +59,7 @@ func (n *Incident) MessageContains(part string) *Incident {
 	return n
 }
 
-// Resolve resolves the incident, so that what failed is tried again. A job without retries is given one first.
+// Resolve resolves the incident and retries the failed step. A job without retries first gets one retry.
 func (n *Incident) Resolve() {
 	n.i.c.t.Helper()
 	if job, ok := n.result.JobKey.Get(); ok {

@@ -73,7 +73,7 @@ func (j *Job) CompleteWith(body client.JobCompletionRequest) {
 	j.checkAndWait("completing", j.i.c.client.CompleteJob(j.i.c.ctx, j.result.JobKey, body))
 }
 
-// Fail fails the job, with one retry less.
+// Fail fails the job and decrements its retries.
 func (j *Job) Fail(message string) {
 	j.i.c.t.Helper()
 	body := client.JobFailRequest{Retries: max(j.result.Retries-1, 0), ErrorMessage: message}
@@ -87,6 +87,7 @@ func (j *Job) Throw(code string, variables any) {
 	j.checkAndWait("throwing an error from", j.i.c.client.ThrowJobError(j.i.c.ctx, j.result.JobKey, body))
 }
 
+// checkAndWait stops the test if a job command failed, and otherwise waits until the cluster is idle.
 func (j *Job) checkAndWait(what string, err error) {
 	j.i.c.t.Helper()
 	if err != nil {

@@ -102,7 +102,7 @@ func feelLiteral(value any) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	v, err := decode(text)
+	v, err := decodeJSON(text)
 	if err != nil {
 		return "", err
 	}
@@ -157,9 +157,9 @@ func quote(text string) string {
 	return strings.TrimSpace(b.String())
 }
 
-var escaper = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", `"`, "&quot;", "\n", "&#10;", "\t", "&#9;")
+var xmlEscaper = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", `"`, "&quot;", "\n", "&#10;", "\t", "&#9;")
 
-func escapeXML(text string) string { return escaper.Replace(text) }
+func escapeXML(text string) string { return xmlEscaper.Replace(text) }
 
 // fileName replaces the characters of id that are invalid in file names.
 func fileName(id string) string {

@@ -28,7 +28,7 @@ type pooledCluster struct {
 	used       int
 }
 
-func lease(partitions int) (*pooledCluster, error) {
+func leaseCluster(partitions int) (*pooledCluster, error) {
 	pool.Lock()
 	list := pool.idle[partitions]
 	if n := len(list); n > 0 {

@@ -47,13 +47,13 @@ func CoverFlowsAtLeast(percent float64) MainOption {
 //
 // If TUTTI_COVERAGE names a directory, HTML and JSON reports are written there, with or without Main.
 func Main(m *testing.M, opts ...MainOption) int {
-	return run(m.Run, append(opts, func(o *mainOptions) {
+	return runWithCoverage(m.Run, append(opts, func(o *mainOptions) {
 		f := flag.Lookup("test.run") // known once the tests have run
 		o.filtered = f != nil && f.Value.String() != ""
 	})...)
 }
 
-func run(tests func() int, opts ...MainOption) int {
+func runWithCoverage(tests func() int, opts ...MainOption) int {
 	EnableCoverage()
 	code := tests()
 	closeIdle()
@@ -127,7 +127,7 @@ func writeReport(dir string, list []ProcessCoverage) error {
 	if err != nil {
 		return err
 	}
-	page, err := render(list)
+	page, err := renderHTMLReport(list)
 	if err != nil {
 		return err
 	}
@@ -161,11 +161,11 @@ func writeFileAtomic(name string, data []byte) error {
 }
 
 //go:embed report.html
-var reportText string
+var reportTemplateText string
 
-var reportPage = template.Must(template.New("report").Parse(reportText))
+var reportTemplate = template.Must(template.New("report").Parse(reportTemplateText))
 
-func render(list []ProcessCoverage) ([]byte, error) {
+func renderHTMLReport(list []ProcessCoverage) ([]byte, error) {
 	type process struct {
 		ProcessCoverage
 		Diagram template.HTML
@@ -180,7 +180,7 @@ func render(list []ProcessCoverage) ([]byte, error) {
 		data.Processes = append(data.Processes, process{p, p.diagram()})
 	}
 	var b bytes.Buffer
-	err := reportPage.Execute(&b, data)
+	err := reportTemplate.Execute(&b, data)
 	return b.Bytes(), err
 }
 

@@ -67,22 +67,22 @@ func (k *Task) assertDenied(what, reason string, send func(context.Context) erro
 // CannotComplete asserts that a listener denies completion with a message containing reason.
 func (k *Task) CannotComplete(variables any, reason string) *Task {
 	k.i.c.t.Helper()
-	return k.assertDenied("completing", reason, k.completion(variables))
+	return k.assertDenied("completing", reason, k.completeCommand(variables))
 }
 
 // CannotAssign asserts that a listener denies assignment with a message containing reason.
 func (k *Task) CannotAssign(user, reason string) *Task {
 	k.i.c.t.Helper()
-	return k.assertDenied("assigning", reason, k.assignment(user))
+	return k.assertDenied("assigning", reason, k.assignCommand(user))
 }
 
-func (k *Task) completion(variables any) func(context.Context) error {
+func (k *Task) completeCommand(variables any) func(context.Context) error {
 	k.i.c.t.Helper()
 	body := client.UserTaskCompletionRequest{Variables: k.i.c.vars(variables)}
 	return func(ctx context.Context) error { return k.i.c.client.CompleteUserTask(ctx, k.key, body) }
 }
 
-func (k *Task) assignment(user string) func(context.Context) error {
+func (k *Task) assignCommand(user string) func(context.Context) error {
 	return func(ctx context.Context) error {
 		return k.i.c.client.AssignUserTask(ctx, k.key, client.UserTaskAssignmentRequest{Assignee: user})
 	}

@@ -54,13 +54,13 @@ func (k *Task) Result() *client.UserTaskResult {
 // Complete completes the task. variables may be nil. An unhandled listener job leaves the task COMPLETING.
 func (k *Task) Complete(variables any) {
 	k.i.c.t.Helper()
-	k.mustChange("completing", k.completion(variables))
+	k.mustChange("completing", k.completeCommand(variables))
 }
 
 // Assign replaces the task's assignee. An unhandled listener job leaves the task ASSIGNING.
 func (k *Task) Assign(user string) *Task {
 	k.i.c.t.Helper()
-	k.mustChange("assigning", k.assignment(user))
+	k.mustChange("assigning", k.assignCommand(user))
 	return k
 }
 
@@ -70,13 +70,13 @@ func (k *Task) fail(format string, args ...any) *Task {
 	return k
 }
 
-// IsOpen asserts that the task waits to be done.
+// IsOpen asserts that the task is waiting to be completed.
 func (k *Task) IsOpen() *Task {
 	k.i.c.t.Helper()
 	return k.assertState(client.UserTaskCreated)
 }
 
-// IsCompleted asserts that the task was done.
+// IsCompleted asserts that the task was completed.
 func (k *Task) IsCompleted() *Task {
 	k.i.c.t.Helper()
 	return k.assertState(client.UserTaskCompleted)

@@ -46,7 +46,7 @@ func joinNames(variables map[string]json.RawMessage) string {
 	return strings.Join(slices.Sorted(maps.Keys(variables)), ", ")
 }
 
-// shorten keeps a value readable in the message of a test.
+// shorten truncates a long value for a failure message.
 func shorten(text string) string {
 	const most = 300
 	if len(text) <= most {
@@ -57,12 +57,12 @@ func shorten(text string) string {
 
 // sameJSON reports whether a and b are equal, ignoring white space, field order and number format.
 func sameJSON(a, b []byte) bool {
-	x, errX := decode(a)
-	y, errY := decode(b)
+	x, errX := decodeJSON(a)
+	y, errY := decodeJSON(b)
 	return errX == nil && errY == nil && equalValues(x, y)
 }
 
-func decode(text []byte) (v any, err error) {
+func decodeJSON(text []byte) (v any, err error) {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.UseNumber()
 	return v, d.Decode(&v)

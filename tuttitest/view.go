@@ -19,6 +19,7 @@ type view struct {
 	read           struct{ elements, variables, incidents bool }
 }
 
+// view returns the instance's read cache, after waiting until the cluster is idle.
 func (i *Instance) view() *view {
 	i.c.t.Helper()
 	i.c.waitIfDirty()
@@ -30,6 +31,7 @@ func (i *Instance) view() *view {
 	return v
 }
 
+// result returns the process instance as the API reports it.
 func (i *Instance) result() *client.ProcessInstanceResult {
 	i.c.t.Helper()
 	v := i.view()
@@ -43,6 +45,7 @@ func (i *Instance) result() *client.ProcessInstanceResult {
 	return v.result
 }
 
+// elements returns the instance's element instances.
 func (i *Instance) elements() []client.ElementInstanceResult {
 	i.c.t.Helper()
 	v := i.view()

@@ -22,8 +22,10 @@ type workerTracker struct {
 	idle    map[*client.Worker]int // the round of each worker's last empty poll
 }
 
+// shortPollTimeout is the length of the short polls into which a long poll is split.
 const shortPollTimeout = 5 * time.Millisecond
 
+// defaultPollTimeout applies to long polls that do not set a timeout.
 const defaultPollTimeout = 10 * time.Second
 
 // interceptPolls wraps the cluster's handler to track the workers' job activation requests.
@@ -98,6 +100,7 @@ func (w *workerTracker) remove(worker *client.Worker) {
 	w.changed.Broadcast()
 }
 
+// currentRound returns the number of the current idle check, with which empty polls are tagged.
 func (w *workerTracker) currentRound() int {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -31,19 +31,20 @@ type dayRule struct {
 	day  int    // the weekday of lastWeekday and nthWeekday
 }
 
+// dayKind is the form of a dayRule.
 type dayKind uint8
 
 const (
-	plainDays dayKind = iota
-	plainWeekdays
-	lastDay        // n days before the month's last
-	lastWorkday    // the last day from Monday to Friday
-	nearestWorkday // the one nearest to day n
-	lastWeekday    // the last such weekday
-	nthWeekday     // the n-th such weekday
+	plainDays      dayKind = iota // a set of days of the month
+	plainWeekdays                 // a set of days of the week
+	lastDay                       // L-n: n days before the last day of the month
+	lastWorkday                   // LW: the month's last day from Monday to Friday
+	nearestWorkday                // nW: the day from Monday to Friday that is nearest to day n
+	lastWeekday                   // FRIL: the month's last occurrence of a day of the week
+	nthWeekday                    // FRI#n: the month's n-th occurrence of a day of the week
 )
 
-var macros = map[string]string{
+var cronMacros = map[string]string{
 	"@yearly": "0 0 0 1 1 *", "@annually": "0 0 0 1 1 *", "@monthly": "0 0 0 1 * *", "@weekly": "0 0 0 * * 0",
 	"@daily": "0 0 0 * * *", "@midnight": "0 0 0 * * *", "@hourly": "0 0 * * * *",
 }
@@ -51,6 +52,7 @@ var macros = map[string]string{
 var monthNames = numberNames("JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC", 1)
 var weekdayNames = numberNames("SUN MON TUE WED THU FRI SAT", 0)
 
+// numberNames maps the space-separated names in list to consecutive numbers, starting at first.
 func numberNames(list string, first int) map[string]int {
 	m := map[string]int{}
 	for i, name := range strings.Fields(list) {
@@ -78,8 +80,8 @@ var (
 // ParseCron reads a cron expression or macro.
 func ParseCron(text string) (*Cron, error) {
 	const kind = "cron expression"
-	if len(text) > maxText {
-		return nil, invalid(kind, text, "it is longer than %d bytes", maxText)
+	if len(text) > maxInputBytes {
+		return nil, parseErrorf(kind, text, "it is longer than %d bytes", maxInputBytes)
 	}
 	src := strings.TrimSpace(text)
 	c := &Cron{}
@@ -87,16 +89,16 @@ func ParseCron(text string) (*Cron, error) {
 		name, fields, _ := strings.Cut(rest, " ")
 		z, err := findZone(name)
 		if err != nil {
-			return nil, invalid(kind, text, "%v", err)
+			return nil, parseErrorf(kind, text, "%v", err)
 		}
 		c.zone, src = z, strings.TrimSpace(fields)
 	}
-	if m, ok := macros[strings.ToLower(src)]; ok {
+	if m, ok := cronMacros[strings.ToLower(src)]; ok {
 		src = m
 	}
 	f := strings.Fields(src)
 	if len(f) != 6 {
-		return nil, invalid(kind, text,
+		return nil, parseErrorf(kind, text,
 			"it has %d fields; expected six: second, minute, hour, day of month, month, day of week", len(f))
 	}
 	var reason string
@@ -116,7 +118,7 @@ func ParseCron(text string) (*Cron, error) {
 		c.weekdays, reason = parseWeekdays(f[5])
 	}
 	if reason != "" {
-		return nil, invalid(kind, text, "%s", reason)
+		return nil, parseErrorf(kind, text, "%s", reason)
 	}
 	return c, nil
 }
@@ -134,6 +136,7 @@ func (fd field) parse(text string) (uint64, string) {
 	return set, ""
 }
 
+// invalidPart returns the error message for an invalid list entry.
 func (fd field) invalidPart(part, expected string) string {
 	return "the field " + fd.name + " holds '" + part + "'; expected " + expected
 }
@@ -148,12 +151,12 @@ func (fd field) parsePart(part string) (uint64, string) {
 	if span != "*" {
 		first, last, ranged := strings.Cut(span, "-")
 		var ok bool
-		if from, ok = fd.value(first); !ok {
+		if from, ok = fd.parseValue(first); !ok {
 			return 0, fd.invalidPart(part, fd.rangeText())
 		}
 		switch {
 		case ranged:
-			if to, ok = fd.value(last); !ok {
+			if to, ok = fd.parseValue(last); !ok {
 				return 0, fd.invalidPart(part, fd.rangeText())
 			}
 			if fd.isWeekday() && from > to {
@@ -188,11 +191,12 @@ func (fd field) parsePart(part string) (uint64, string) {
 // isWeekday reports whether fd is the day-of-week field, in which 0 and 7 are both Sunday.
 func (fd field) isWeekday() bool { return fd.max == 7 }
 
+// rangeText describes the valid values for an error message.
 func (fd field) rangeText() string {
 	return "a value from " + strconv.Itoa(fd.min) + " to " + strconv.Itoa(fd.max)
 }
 
-func (fd field) value(text string) (int, bool) {
+func (fd field) parseValue(text string) (int, bool) {
 	if v, ok := fd.names[strings.ToUpper(text)]; ok {
 		return v, true
 	}
@@ -203,6 +207,7 @@ func (fd field) value(text string) (int, bool) {
 	return v, err == nil && v >= fd.min && v <= fd.max
 }
 
+// parseDays parses the day-of-month field. The second result is an error message, or "".
 func parseDays(text string) ([]dayRule, string) {
 	if text == "?" {
 		text = "*"
@@ -223,7 +228,7 @@ func parseDays(text string) ([]dayRule, string) {
 			}
 			rules = append(rules, dayRule{kind: lastDay, n: n})
 		case strings.HasSuffix(up, "W"):
-			n, ok := dayField.value(up[:len(up)-1])
+			n, ok := dayField.parseValue(up[:len(up)-1])
 			if !ok {
 				return nil, dayField.invalidPart(part, "a day from 1 to 31 before the W")
 			}
@@ -242,6 +247,7 @@ func parseDays(text string) ([]dayRule, string) {
 	return rules, ""
 }
 
+// parseWeekdays parses the day-of-week field. The second result is an error message, or "".
 func parseWeekdays(text string) ([]dayRule, string) {
 	if text == "?" {
 		text = "*"
@@ -253,14 +259,14 @@ func parseWeekdays(text string) ([]dayRule, string) {
 		name, nth, hash := strings.Cut(up, "#")
 		switch {
 		case hash:
-			d, ok := weekdayField.value(name)
+			d, ok := weekdayField.parseValue(name)
 			n, err := strconv.Atoi(nth)
 			if !ok || err != nil || n < 1 || n > 5 {
 				return nil, weekdayField.invalidPart(part, "a weekday, # and a number from 1 to 5, such as MON#1")
 			}
 			rules = append(rules, dayRule{kind: nthWeekday, day: d % 7, n: n})
 		case len(up) > 1 && strings.HasSuffix(up, "L"):
-			d, ok := weekdayField.value(up[:len(up)-1])
+			d, ok := weekdayField.parseValue(up[:len(up)-1])
 			if !ok {
 				return nil, weekdayField.invalidPart(part, "a weekday before the L, such as FRIL")
 			}
@@ -283,6 +289,7 @@ func parseWeekdays(text string) ([]dayRule, string) {
 // 40 years.
 const maxCronDays = 101 * 366
 
+// everyHour is the bit set of an hour field that matches all 24 hours.
 const everyHour = 1<<24 - 1
 
 // Next returns the first matching instant after the given one, or false if there is none within a century.
@@ -320,7 +327,7 @@ func (c *Cron) nextLocal(after int64) (local int64, ok bool) {
 			inDay = 0
 			continue
 		}
-		if matches(c.days, date, number) && matches(c.weekdays, date, number) {
+		if anyRuleMatches(c.days, date, number) && anyRuleMatches(c.weekdays, date, number) {
 			if s, ok := c.nextSecondOfDay(int(inDay)); ok {
 				return number*day + int64(s)*second, true
 			}
@@ -365,7 +372,7 @@ func nextBit(set uint64, from int) (int, bool) {
 	return bits.TrailingZeros64(set), set != 0
 }
 
-func matches(rules []dayRule, date civil, number int64) bool {
+func anyRuleMatches(rules []dayRule, date civil, number int64) bool {
 	for _, r := range rules {
 		if r.matches(date, number) {
 			return true
@@ -374,6 +381,7 @@ func matches(rules []dayRule, date civil, number int64) bool {
 	return false
 }
 
+// matches reports whether the rule matches date, whose day number is number.
 func (r dayRule) matches(date civil, number int64) bool {
 	last := monthDays(date.year, date.month)
 	switch r.kind {

@@ -21,8 +21,8 @@ type Cycle struct {
 // ParseCycle reads a repeating interval (R/PT10M, R3/PT1H, R5/2026-03-01T09:30:00Z/P1D) or, when the text does not
 // begin with R, a cron expression (0 0 9 * * MON-FRI).
 func ParseCycle(text string) (Cycle, error) {
-	if len(text) > maxText {
-		return Cycle{}, invalid("timer cycle", text, "it is longer than %d bytes", maxText)
+	if len(text) > maxInputBytes {
+		return Cycle{}, parseErrorf("timer cycle", text, "it is longer than %d bytes", maxInputBytes)
 	}
 	if !strings.HasPrefix(text, "R") {
 		cron, err := ParseCron(text)
@@ -30,36 +30,36 @@ func ParseCycle(text string) (Cycle, error) {
 			return Cycle{}, err
 		}
 		if _, ok := cron.Next(0); !ok {
-			return Cycle{}, invalid("timer cycle", text, "no date matches the cron expression, so it would never fire")
+			return Cycle{}, parseErrorf("timer cycle", text, "no date matches the cron expression, so it would never fire")
 		}
 		return Cycle{Repetitions: Forever, Cron: cron}, nil
 	}
 	const kind = "repeating interval"
 	parts := strings.Split(text, "/")
 	if len(parts) < 2 {
-		return Cycle{}, invalid(kind, text, "expected R, a count if there is one, and a duration, such as R3/PT1H")
+		return Cycle{}, parseErrorf(kind, text, "expected R, a count if there is one, and a duration, such as R3/PT1H")
 	}
 	c := Cycle{Repetitions: Forever}
 	if count := parts[0][1:]; count != "" {
 		n, err := strconv.Atoi(count)
 		if err != nil || n < Forever || n > 1<<31-1 {
-			return Cycle{}, invalid(kind, text, "the count '%s' is not an integer", count)
+			return Cycle{}, parseErrorf(kind, text, "the count '%s' is not an integer", count)
 		}
 		c.Repetitions = n
 	}
 	if date := strings.Join(parts[1:len(parts)-1], "/"); date != "" { // a region's name contains slashes
 		start, z, err := parseZonedDate(date)
 		if err != nil {
-			return Cycle{}, invalid(kind, text, "its start %v", err)
+			return Cycle{}, parseErrorf(kind, text, "its start %v", err)
 		}
 		c.HasStart, c.Start, c.zone = true, start, z
 	}
 	interval, err := ParseDuration(parts[len(parts)-1])
 	if err != nil {
-		return Cycle{}, invalid(kind, text, "its interval %v", err)
+		return Cycle{}, parseErrorf(kind, text, "its interval %v", err)
 	}
 	if !interval.Positive() {
-		return Cycle{}, invalid(kind, text, "its interval must be longer than zero")
+		return Cycle{}, parseErrorf(kind, text, "its interval must be longer than zero")
 	}
 	c.Interval = interval
 	return c, nil

@@ -32,20 +32,20 @@ func NormalizeDate(text string) (string, error) {
 
 func parseZonedDate(text string) (int64, zone, error) {
 	const kind = "ISO-8601 date-time with offset"
-	if len(text) > maxText {
-		return 0, zone{}, invalid(kind, text, "it is longer than %d bytes", maxText)
+	if len(text) > maxInputBytes {
+		return 0, zone{}, parseErrorf(kind, text, "it is longer than %d bytes", maxInputBytes)
 	}
 	p := scanner{text, true}
 	year := p.year()
-	p.literal("-")
+	p.expectLiteral("-")
 	month := p.digits(2, 1, 12)
-	p.literal("-")
+	p.expectLiteral("-")
 	dayOfMonth := p.digits(2, 1, 31)
 	if !p.accept('T') {
-		p.literal("t")
+		p.expectLiteral("t")
 	}
 	h := p.digits(2, 0, 23)
-	p.literal(":")
+	p.expectLiteral(":")
 	m := p.digits(2, 0, 59)
 	var s, milli int64
 	if p.accept(':') {
@@ -55,14 +55,14 @@ func parseZonedDate(text string) (int64, zone, error) {
 		}
 	}
 	if p.ok && (p.rest == "" || p.rest[0] == '[') {
-		return 0, zone{}, invalid(kind, text, "the offset is missing; add Z or one such as +01:00")
+		return 0, zone{}, parseErrorf(kind, text, "the offset is missing; add Z or one such as +01:00")
 	}
 	offset, hasOffset, zoneName := p.zoneSuffix()
 	if !p.ok || p.rest != "" {
-		return 0, zone{}, invalid(kind, text, "expected a form like 2026-03-01T09:30:00+01:00")
+		return 0, zone{}, parseErrorf(kind, text, "expected a form like 2026-03-01T09:30:00+01:00")
 	}
 	if int(dayOfMonth) > monthDays(year, int(month)) {
-		return 0, zone{}, invalid(kind, text, "the month has only %d days", monthDays(year, int(month)))
+		return 0, zone{}, parseErrorf(kind, text, "the month has only %d days", monthDays(year, int(month)))
 	}
 	days := civil{year, int(month), int(dayOfMonth)}.dayNumber()
 	local := days*day + h*hour + m*minute + s*second + milli
@@ -71,7 +71,7 @@ func parseZonedDate(text string) (int64, zone, error) {
 	}
 	z, err := findZone(zoneName)
 	if err != nil {
-		return 0, zone{}, invalid(kind, text, "%v", err)
+		return 0, zone{}, parseErrorf(kind, text, "%v", err)
 	}
 	if hasOffset {
 		return local - offset, z, nil
@@ -93,7 +93,7 @@ func (p *scanner) accept(c byte) bool {
 	return false
 }
 
-func (p *scanner) literal(s string) {
+func (p *scanner) expectLiteral(s string) {
 	if !p.ok || !strings.HasPrefix(p.rest, s) {
 		p.ok = false
 		return
@@ -153,7 +153,7 @@ func (p *scanner) offset() int64 {
 	if p.accept('-') {
 		sign = -1
 	} else {
-		p.literal("+")
+		p.expectLiteral("+")
 	}
 	at := p.digits(2, 0, 18) * hour
 	if p.accept(':') {

@@ -12,8 +12,9 @@ import "fmt"
 // MaxYears bounds durations and the instants reached by adding them.
 const MaxYears = 100_000
 
-const maxText = 1_000
+const maxInputBytes = 1_000
 
+// Units of time in milliseconds.
 const (
 	second = int64(1000)
 	minute = 60 * second
@@ -24,7 +25,7 @@ const (
 // maxMillis is about MaxYears years on either side of 1970.
 const maxMillis = MaxYears * 365 * day
 
-func invalid(kind, text, format string, args ...any) error {
+func parseErrorf(kind, text, format string, args ...any) error {
 	if len(text) > 200 {
 		text = text[:200] + "…"
 	}

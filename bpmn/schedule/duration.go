@@ -45,8 +45,8 @@ func (d Duration) AddTo(from int64) (at int64, ok bool) {
 // whole and each number may carry a sign.
 func ParseDuration(text string) (Duration, error) {
 	const kind = "ISO-8601 duration"
-	if len(text) > maxText {
-		return Duration{}, invalid(kind, text, "it is longer than %d bytes", maxText)
+	if len(text) > maxInputBytes {
+		return Duration{}, parseErrorf(kind, text, "it is longer than %d bytes", maxInputBytes)
 	}
 	rest, sign := text, int64(1)
 	switch {
@@ -56,7 +56,7 @@ func ParseDuration(text string) (Duration, error) {
 		rest = rest[1:]
 	}
 	if !strings.HasPrefix(rest, "P") && !strings.HasPrefix(rest, "p") {
-		return Duration{}, invalid(kind, text, "it must begin with P, such as PT10S or P1D")
+		return Duration{}, parseErrorf(kind, text, "it must begin with P, such as PT10S or P1D")
 	}
 	var d Duration
 	rest = rest[1:]
@@ -65,35 +65,36 @@ func ParseDuration(text string) (Duration, error) {
 	for rest != "" {
 		if rest[0] == 'T' || rest[0] == 't' {
 			if len(units) > 0 && units[0].time || len(rest) == 1 {
-				return Duration{}, invalid(kind, text, "T must occur once, before hours, minutes or seconds")
+				return Duration{}, parseErrorf(kind, text, "T must occur once, before hours, minutes or seconds")
 			}
 			rest, units = rest[1:], timeUnits
 			continue
 		}
 		q, n := parseQuantity(rest)
 		if n == 0 || n == len(rest) {
-			return Duration{}, invalid(kind, text, "expected a number and a unit, found '%s'", rest)
+			return Duration{}, parseErrorf(kind, text, "expected a number and a unit, found '%s'", rest)
 		}
 		u := unitIndex(units, rest[n])
 		if u < 0 {
-			return Duration{}, invalid(kind, text,
+			return Duration{}, parseErrorf(kind, text,
 				"the unit '%c' is unknown, repeated or out of order (Y M W D, then T and H M S)", rest[n])
 		}
 		if q.fraction != 0 && units[u].millis != second {
-			return Duration{}, invalid(kind, text, "only seconds may have a fraction")
+			return Duration{}, parseErrorf(kind, text, "only seconds may have a fraction")
 		}
 		if !d.add(q, units[u], sign) {
-			return Duration{}, invalid(kind, text, "it is longer than %d years", MaxYears)
+			return Duration{}, parseErrorf(kind, text, "it is longer than %d years", MaxYears)
 		}
 		rest, units = rest[n+1:], unitsAfter(units, u)
 		parts++
 	}
 	if parts == 0 {
-		return Duration{}, invalid(kind, text, "it needs at least one component, as in PT0S")
+		return Duration{}, parseErrorf(kind, text, "it needs at least one component, as in PT0S")
 	}
 	return d, nil
 }
 
+// unit is a designator of an ISO 8601 duration, such as D, with its length.
 type unit struct {
 	letter byte
 	time   bool // follows the T
@@ -101,6 +102,7 @@ type unit struct {
 	millis int64
 }
 
+// The units before and after the T of a duration, in their required order.
 var (
 	dateUnits = []unit{
 		{'Y', false, 12, 0},

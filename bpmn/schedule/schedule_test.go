@@ -131,7 +131,7 @@ func slowMatch(c *Cron, at int64) bool {
 		return false
 	}
 	date := civil{int64(u.Year()), int(u.Month()), u.Day()}
-	return matches(c.days, date, at/day) && matches(c.weekdays, date, at/day)
+	return anyRuleMatches(c.days, date, at/day) && anyRuleMatches(c.weekdays, date, at/day)
 }
 
 func TestDuration(t *testing.T) {

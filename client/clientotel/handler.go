@@ -19,7 +19,7 @@ func Handler(next client.Handler, opts ...Option) client.Handler {
 	for _, option := range opts {
 		option(&o)
 	}
-	tracer := o.tracers.Tracer(scope, trace.WithInstrumentationVersion(client.Version()))
+	tracer := o.tracers.Tracer(instrumentationScope, trace.WithInstrumentationVersion(client.Version()))
 	return func(ctx context.Context, job *client.Job) (client.Object, error) {
 		var headers struct {
 			Traceparent string `json:"traceparent"`

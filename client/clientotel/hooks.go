@@ -15,7 +15,7 @@ import (
 	"github.com/tutti-io/tutti/client"
 )
 
-const scope = "github.com/tutti-io/tutti/client"
+const instrumentationScope = "github.com/tutti-io/tutti/client"
 
 // Option configures [Hooks] and [Handler].
 type Option func(*options)
@@ -37,7 +37,7 @@ func WithPropagator(p propagation.TextMapPropagator) Option {
 	return func(o *options) { o.propagator = p }
 }
 
-// Hooks makes hooks for [client.WithHooks].
+// Hooks returns the tracing and metrics hooks to pass to [client.WithHooks].
 func Hooks(opts ...Option) client.Hooks {
 	o := options{
 		tracers:    otel.GetTracerProvider(),
@@ -48,9 +48,15 @@ func Hooks(opts ...Option) client.Hooks {
 		option(&o)
 	}
 	t := newTelemetry(o)
-	return client.Hooks{Call: t.call, Attempt: t.attempt, Retry: t.retry, Load: t.load}
+	return client.Hooks{
+		Call:    t.startCallSpan,
+		Attempt: t.injectTraceContext,
+		Retry:   t.recordRetry,
+		Load:    t.recordConcurrencyLimit,
+	}
 }
 
+// telemetry holds the tracer and the metric instruments that the hooks use.
 type telemetry struct {
 	tracer     trace.Tracer
 	propagator propagation.TextMapPropagator
@@ -61,10 +67,10 @@ type telemetry struct {
 
 func newTelemetry(o options) *telemetry {
 	t := &telemetry{
-		tracer:     o.tracers.Tracer(scope, trace.WithInstrumentationVersion(client.Version())),
+		tracer:     o.tracers.Tracer(instrumentationScope, trace.WithInstrumentationVersion(client.Version())),
 		propagator: o.propagator,
 	}
-	meter := o.meters.Meter(scope, metric.WithInstrumentationVersion(client.Version()))
+	meter := o.meters.Meter(instrumentationScope, metric.WithInstrumentationVersion(client.Version()))
 	var err error
 	report := func() { // instruments are usable even after an error
 		if err != nil {
@@ -83,7 +89,7 @@ func newTelemetry(o options) *telemetry {
 	return t
 }
 
-func (t *telemetry) call(ctx context.Context, call client.Call) (context.Context, func(client.Outcome)) {
+func (t *telemetry) startCallSpan(ctx context.Context, call client.Call) (context.Context, func(client.Outcome)) {
 	attributes := []attribute.KeyValue{
 		attribute.String("http.request.method", call.Method), attribute.String("url.template", call.Route),
 	}
@@ -108,14 +114,16 @@ func (t *telemetry) call(ctx context.Context, call client.Call) (context.Context
 	}
 }
 
-func (t *telemetry) attempt(ctx context.Context, r *http.Request, _ int) {
+func (t *telemetry) injectTraceContext(ctx context.Context, r *http.Request, _ int) {
 	t.propagator.Inject(ctx, propagation.HeaderCarrier(r.Header))
 }
 
-func (t *telemetry) retry(ctx context.Context, call client.Call, attempt int, wait time.Duration, err error) {
+func (t *telemetry) recordRetry(ctx context.Context, call client.Call, attempt int, wait time.Duration, err error) {
 	trace.SpanFromContext(ctx).AddEvent("retry", trace.WithAttributes(
 		attribute.Int("attempt", attempt), attribute.Float64("wait", wait.Seconds()), attribute.String("error", err.Error())))
 	t.retries.Add(ctx, 1, metric.WithAttributes(attribute.String("operation", call.Operation)))
 }
 
-func (t *telemetry) load(l client.Load) { t.limit.Record(context.Background(), int64(l.Limit)) }
+func (t *telemetry) recordConcurrencyLimit(l client.Load) {
+	t.limit.Record(context.Background(), int64(l.Limit))
+}

@@ -114,7 +114,7 @@ func (w Warning) String() string { return fmt.Sprintf("%s: %s: %s", w.Source, w.
 func Load(from Sources) (Config, []Warning, error) {
 	c := Default()
 	env := parseEnviron(from.Environ)
-	file, err := fileKeys(from, env)
+	file, err := readConfigFileKeys(from, env)
 	if err != nil {
 		return Config{}, nil, err
 	}
@@ -142,7 +142,7 @@ func Load(from Sources) (Config, []Warning, error) {
 	return c, dedupeWarnings(warnings), nil
 }
 
-func fileKeys(from Sources, env map[string]string) ([]key, error) {
+func readConfigFileKeys(from Sources, env map[string]string) ([]key, error) {
 	path := from.File
 	if path == "" {
 		path = env["TUTTI_CONFIG"]
@@ -177,7 +177,7 @@ func apply(c *Config, keys []key) ([]Warning, error) {
 			if isTuttiKey(k.normalized) != isTutti {
 				continue
 			}
-			warning, err := applyOne(c, k)
+			warning, err := applyKey(c, k)
 			if err != nil {
 				return nil, err
 			}
@@ -189,7 +189,7 @@ func apply(c *Config, keys []key) ([]Warning, error) {
 	return warnings, nil
 }
 
-func applyOne(c *Config, k key) (warning string, err error) {
+func applyKey(c *Config, k key) (warning string, err error) {
 	if set := lookupSetter(k.normalized); set != nil {
 		if err := set(c, k.value); err != nil {
 			return "", fmt.Errorf("%s: %s: %w", k.source, k.name, err)

@@ -46,8 +46,8 @@ var storeKinds = map[string]string{
 
 // storeFields maps Tutti's and Camunda 8's property names to the string fields of a store.
 var storeFields = map[string]func(*DocumentStore) *string{
-	"bucket": bucketName, "bucketname": bucketName, "container": bucketName, "containername": bucketName,
-	"prefix": bucketPrefix, "bucketpath": bucketPrefix, "containerpath": bucketPrefix,
+	"bucket": bucketField, "bucketname": bucketField, "container": bucketField, "containername": bucketField,
+	"prefix": prefixField, "bucketpath": prefixField, "containerpath": prefixField,
 	"endpoint":         func(o *DocumentStore) *string { return &o.Endpoint },
 	"region":           func(o *DocumentStore) *string { return &o.Region },
 	"accesskey":        func(o *DocumentStore) *string { return &o.AccessKey },
@@ -56,8 +56,8 @@ var storeFields = map[string]func(*DocumentStore) *string{
 	"connectionstring": func(o *DocumentStore) *string { return &o.Connection },
 }
 
-func bucketName(o *DocumentStore) *string   { return &o.Bucket }
-func bucketPrefix(o *DocumentStore) *string { return &o.Prefix }
+func bucketField(o *DocumentStore) *string { return &o.Bucket }
+func prefixField(o *DocumentStore) *string { return &o.Prefix }
 
 // parseStoreKey splits a document store key into the store's name, its kind (if the key includes it) and the field.
 func parseStoreKey(normalized string) (name, kind, field string, ok bool) {

@@ -14,10 +14,11 @@ import (
 
 const (
 	maxFileBytes = 1 << 20
-	maxDepth     = 32
-	maxNodes     = 10_000
+	maxYAMLDepth = 32
+	maxYAMLNodes = 10_000
 )
 
+// readBounded reads a file and fails if it exceeds maxFileBytes.
 func readBounded(path string) ([]byte, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -74,11 +75,11 @@ func (w *walker) errorf(node *yaml.Node, format string, args ...any) error {
 }
 
 func (w *walker) walk(node *yaml.Node, name string, depth int) error {
-	if depth > maxDepth {
-		return w.errorf(node, "expected at most %d levels", maxDepth)
+	if depth > maxYAMLDepth {
+		return w.errorf(node, "expected at most %d levels", maxYAMLDepth)
 	}
-	if w.seen++; w.seen > maxNodes {
-		return w.errorf(node, "expected at most %d keys and levels in all", maxNodes)
+	if w.seen++; w.seen > maxYAMLNodes {
+		return w.errorf(node, "expected at most %d keys and levels in all", maxYAMLNodes)
 	}
 	switch node.Kind {
 	case yaml.DocumentNode:
@@ -91,17 +92,17 @@ func (w *walker) walk(node *yaml.Node, name string, depth int) error {
 		return w.walk(node.Alias, name, depth+1)
 	case yaml.MappingNode:
 		for i := 0; i+1 < len(node.Content); i += 2 {
-			if err := w.walk(node.Content[i+1], join(name, node.Content[i].Value), depth+1); err != nil {
+			if err := w.walk(node.Content[i+1], joinKey(name, node.Content[i].Value), depth+1); err != nil {
 				return err
 			}
 		}
 	case yaml.SequenceNode:
-		if w.seen += len(node.Content); len(node.Content) > 0 && w.seen <= maxNodes &&
+		if w.seen += len(node.Content); len(node.Content) > 0 && w.seen <= maxYAMLNodes &&
 			!slices.ContainsFunc(node.Content, isNotScalar) {
 			return w.addList(node, name)
 		}
 		for i, child := range node.Content {
-			if err := w.walk(child, join(name, strconv.Itoa(i)), depth+1); err != nil {
+			if err := w.walk(child, joinKey(name, strconv.Itoa(i)), depth+1); err != nil {
 				return err
 			}
 		}
@@ -172,7 +173,7 @@ func (w *walker) expandPlaceholders(node *yaml.Node) (text string, references []
 	}
 }
 
-func join(name, part string) string {
+func joinKey(name, part string) string {
 	if name == "" {
 		return part
 	}

@@ -19,7 +19,7 @@ type GlobalListener struct {
 }
 
 const (
-	listenersPrefix = "camunda.cluster.globallisteners.usertask"
+	listenersPrefix = "camunda.cluster.globallisteners.usertask" // normalized key prefix of global task listeners
 	maxListeners    = 100
 )
 

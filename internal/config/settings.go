@@ -23,10 +23,12 @@ type partialAlias struct {
 	set   func(c *Config, value string) error
 }
 
-var settings = slices.Concat(storeSettings, documentSettings, clusterSettings, securitySettings, runtimeSettings,
+// settings lists all settings in display order.
+var settings = slices.Concat(serverSettings, documentSettings, clusterSettings, securitySettings, runtimeSettings,
 	connectorSettings)
 
-var storeSettings = []setting{
+// serverSettings covers the data directory and its partitions, listen addresses and backups.
+var serverSettings = []setting{
 	{
 		name: "data", flag: "data", defaultValue: "data",
 		aliases: []string{"camunda.data.primary-storage.directory", "zeebe.broker.data.directory"},
@@ -101,6 +103,7 @@ var storeSettings = []setting{
 	},
 }
 
+// runtimeSettings covers logging, retention, engine behavior, size limits and timeouts.
 var runtimeSettings = []setting{
 	{
 		name: "log.level", flag: "log-level", defaultValue: "info",

@@ -81,9 +81,9 @@ var securitySettings = []setting{
 	oidcSetting("client-secret", "client-secret", "OAuth client secret", func(o *OIDC) *string { return &o.ClientSecret }),
 	oidcSetting("redirect-uri", "redirect-uri", "login redirect URI; defaults to /sso-callback on the requested host",
 		func(o *OIDC) *string { return &o.RedirectURL }),
-	oidcList("audiences", "audiences", "accepted token audiences; empty accepts any",
+	oidcListSetting("audiences", "audiences", "accepted token audiences; empty accepts any",
 		func(o *OIDC) *[]string { return &o.Audiences }),
-	oidcList("scope", "scope", "scopes requested at login; defaults to openid, profile",
+	oidcListSetting("scope", "scope", "scopes requested at login; defaults to openid, profile",
 		func(o *OIDC) *[]string { return &o.Scope }),
 	oidcSetting("username-claim", "username-claim", "name or JSONPath of the username claim; defaults to sub",
 		func(o *OIDC) *string { return &o.UsernameClaim }),
@@ -136,7 +136,7 @@ func oidcSetting(name, alias, usage string, field func(*OIDC) *string) setting {
 		set: optionalStringSetter(func(c *Config) *string { return field(&c.OIDC) })}
 }
 
-func oidcList(name, alias, usage string, field func(*OIDC) *[]string) setting {
+func oidcListSetting(name, alias, usage string, field func(*OIDC) *[]string) setting {
 	return setting{name: "oidc." + name, aliases: []string{"camunda.security.authentication.oidc." + alias}, usage: usage,
 		set: func(c *Config, value string) error {
 			*field(&c.OIDC) = nil
@@ -222,6 +222,7 @@ func setMultiTenancy(c *Config, value string) error {
 	return nil
 }
 
+// setAdmin parses the initial administrator from "username:password".
 func setAdmin(c *Config, value string) error {
 	username, password, ok := strings.Cut(value, ":")
 	if value != "" && (username == "" || ok && password == "") {

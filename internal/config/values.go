@@ -243,22 +243,22 @@ func ParseSize(value string) (int64, error) {
 }
 
 var (
-	isoPattern = regexp.MustCompile(
+	isoDurationPattern = regexp.MustCompile(
 		`^(?i)P(?:(\d{1,9})W)?(?:(\d{1,9})D)?(?:T(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,9})(?:\.(\d{1,9}))?S)?)?$`)
-	plainPattern = regexp.MustCompile(`^(\d{1,15})\s*(ms|s|m|h|d|w)?$`)
+	simpleDurationPattern = regexp.MustCompile(`^(\d{1,15})\s*(ms|s|m|h|d|w)?$`)
 )
 
 // ParseDuration parses a duration such as 5s, 1h30m, 30d, PT5S or P30D. A plain number means milliseconds.
 func ParseDuration(value string) (time.Duration, error) {
 	value = strings.TrimSpace(value)
-	if parts := plainPattern.FindStringSubmatch(strings.ToLower(value)); parts != nil {
+	if parts := simpleDurationPattern.FindStringSubmatch(strings.ToLower(value)); parts != nil {
 		unit := map[string]time.Duration{
 			"": time.Millisecond, "ms": time.Millisecond, "s": time.Second, "m": time.Minute,
 			"h": time.Hour, "d": 24 * time.Hour, "w": 7 * 24 * time.Hour,
 		}[parts[2]]
 		return sumDurations(value, []string{parts[1]}, []time.Duration{unit})
 	}
-	if parts := isoPattern.FindStringSubmatch(value); parts != nil && len(value) > 2 &&
+	if parts := isoDurationPattern.FindStringSubmatch(value); parts != nil && len(value) > 2 &&
 		!strings.HasSuffix(strings.ToUpper(value), "T") {
 		fraction := (parts[6] + "000000000")[:9]
 		units := []time.Duration{7 * 24 * time.Hour, 24 * time.Hour, time.Hour, time.Minute, time.Second, time.Nanosecond}

@@ -45,7 +45,7 @@ func (h *webhook) authenticate(ctx context.Context, c *webhookRequest, secrets *
 	case authBasic:
 		return h.checkPassword(c, secrets)
 	case authAPIKey:
-		return h.checkKey(c, secrets)
+		return h.checkAPIKey(c, secrets)
 	case authJWT:
 		return h.checkToken(ctx, c, secrets)
 	default:
@@ -85,7 +85,7 @@ func (h *webhook) checkPassword(c *webhookRequest, secrets *secretResolver) erro
 	return nil
 }
 
-func (h *webhook) checkKey(c *webhookRequest, secrets *secretResolver) error {
+func (h *webhook) checkAPIKey(c *webhookRequest, secrets *secretResolver) error {
 	key, err := h.credential(secrets, "inbound.auth.apiKey")
 	if err != nil {
 		return err
@@ -152,7 +152,7 @@ func toStrings(v feel.Value) (all []string) {
 	return all
 }
 
-var digests = map[string]func() hash.Hash{"sha_1": sha1.New, "sha_256": sha256.New, "sha_512": sha512.New}
+var hmacAlgorithms = map[string]func() hash.Hash{"sha_1": sha1.New, "sha_256": sha256.New, "sha_512": sha512.New}
 
 // checkSignature verifies the HMAC header, which is in hex or base64 with an optional prefix such as "sha256=".
 func (h *webhook) checkSignature(c *webhookRequest, secrets *secretResolver) error {
@@ -160,7 +160,7 @@ func (h *webhook) checkSignature(c *webhookRequest, secrets *secretResolver) err
 	if err != nil {
 		return err
 	}
-	digest := digests[h.properties["inbound.hmacAlgorithm"]]
+	digest := hmacAlgorithms[h.properties["inbound.hmacAlgorithm"]]
 	if digest == nil || h.properties["inbound.hmacHeader"] == "" {
 		return fmt.Errorf("%s requires a signature: expected the header's name in inbound.hmacHeader, and sha_1, sha_256 "+
 			"or sha_512 in inbound.hmacAlgorithm", h)

@@ -72,6 +72,7 @@ func lookupErrorFunction(name string, args int) *feel.Function {
 	}}
 }
 
+// errorParamKinds maps the parameters of the error functions to their required FEEL types.
 var errorParamKinds = map[string]feel.Kind{
 	"code":         feel.KindString,
 	"message":      feel.KindString,

@@ -307,6 +307,7 @@ func (in *webhookHandler) selectWebhook(
 	return chosen, nil
 }
 
+// unprocessable converts err to a 422 httpError.
 func unprocessable(err error) error {
 	return httpErrorf(http.StatusUnprocessableEntity, "UNPROCESSABLE_CONTENT", "%v", err)
 }

@@ -39,6 +39,7 @@ func (o *outcome) jobResult() (client.Object, error) {
 	return variables, err
 }
 
+// applyExpressions evaluates the result and error expressions and returns the job's variables or error.
 func (o *outcome) applyExpressions() (client.Object, error) {
 	result, err := feel.NewContext(), o.err
 	if err == nil {

@@ -83,7 +83,7 @@ func parseRequest(in feel.Value) (*request, error) {
 }
 
 const (
-	defaultTimeout = 20 * time.Second
+	defaultTimeout = 20 * time.Second // for a timeout that the model does not set
 	maxTimeout     = 10 * time.Minute // for a whole request, regardless of the model
 )
 

@@ -137,7 +137,8 @@ func (sr *secretResolver) replaceReferences(text string, by func(reference, valu
 	return out.String() + text[done:], nil
 }
 
-// markerReplacer resolves the random markers in a re-evaluated input.
+// markerReplacer replaces markers with secrets. A marker is a random string that is substituted for a secret reference
+// before an input is re-evaluated, to distinguish references in the model from those in variables.
 type markerReplacer struct {
 	references              []string          // as written in the expression
 	toSecrets, toReferences *strings.Replacer // replace markers with secrets, and with the references they stand for

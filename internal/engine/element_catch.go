@@ -2,6 +2,7 @@ package engine
 
 import "github.com/tutti-io/tutti/bpmn"
 
+// init registers the element types that this file implements.
 func init() {
 	register(bpmn.IntermediateCatchEvent, elementKind{behavior: catchEvent{},
 		events: eventSet(bpmn.MessageEvent, bpmn.TimerEvent, bpmn.SignalEvent, bpmn.LinkEvent, bpmn.ConditionalEvent)})

@@ -2,6 +2,7 @@ package engine
 
 import "github.com/tutti-io/tutti/bpmn"
 
+// init registers the element types that this file implements.
 func init() {
 	register(bpmn.StartEvent, elementKind{behavior: startEvent{}, ignoresInputs: always,
 		storesPayload: func(el *bpmn.Element) bool { return !startsEventSubProcess(el) },

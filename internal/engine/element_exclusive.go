@@ -7,6 +7,7 @@ import (
 	"github.com/tutti-io/tutti/bpmn"
 )
 
+// init registers the element types that this file implements.
 func init() {
 	register(bpmn.ExclusiveGateway, elementKind{
 		behavior:        exclusiveGateway{},

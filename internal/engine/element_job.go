@@ -9,6 +9,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
+// init registers the element types that this file implements.
 func init() {
 	register(bpmn.ServiceTask, elementKind{behavior: jobTask{}})
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
+// init registers the element types that this file implements.
 func init() {
 	register(bpmn.SendTask, elementKind{behavior: messageThrow{}})
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
+// init registers the element types that this file implements.
 func init() {
 	register(bpmn.MultiInstanceBody, elementKind{
 		behavior:         multiInstance{},

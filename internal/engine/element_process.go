@@ -5,6 +5,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
+// init registers the element types that this file implements.
 func init() {
 	register(bpmn.ProcessType, elementKind{behavior: processRoot{}, isScope: true, subscribesAfterStart: true})
 }

@@ -2,6 +2,7 @@ package engine
 
 import "github.com/tutti-io/tutti/bpmn"
 
+// init registers the element types that this file implements.
 func init() {
 	register(bpmn.ScriptTask, elementKind{behavior: scriptTask{}})
 }

@@ -2,6 +2,7 @@ package engine
 
 import "github.com/tutti-io/tutti/bpmn"
 
+// init registers the element types that this file implements.
 func init() {
 	register(bpmn.IntermediateThrowEvent, elementKind{behavior: throwEvent{}, ignoresInputs: hasNoPayload,
 		events: eventSet(bpmn.NoEvent, bpmn.MessageEvent, bpmn.SignalEvent, bpmn.EscalationEvent, bpmn.LinkEvent,

@@ -3,6 +3,7 @@ package engine
 // A bug or disk corruption can make a deployed model unparsable. Its instances cannot continue, but they can be
 // canceled, because the state records everything that belongs to them.
 
+// init registers the element types that this file implements.
 func init() {
 	register(unreadableType, elementKind{behavior: unreadable{}, isScope: true})
 }

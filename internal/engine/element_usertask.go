@@ -8,6 +8,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/state"
 )
 
+// init registers the behavior of user tasks.
 func init() {
 	register(bpmn.UserTaskType, elementKind{behavior: userTask{}})
 }

@@ -18,7 +18,7 @@ import (
 
 const (
 	byteOrderMark       = "\uFEFF"
-	maxDeclarationBytes = 1000
+	maxDeclarationBytes = 1000 // length of the prefix that is searched for the XML declaration
 )
 
 // wideEncodings are detected from the byte order mark or the first '<' (XML 1.0, appendix F). UTF-32 is listed first
@@ -34,10 +34,12 @@ var wideEncodings = []struct {
 }
 
 var (
-	declaredEncoding = regexp.MustCompile(`^<\?xml\s[^>]*?encoding\s*=\s*["']([^"'>]+)["']`)
-	declaredVersion  = regexp.MustCompile(`^<\?xml\s+version\s*=\s*["'](1\.1)["']`)
-	unicodeName      = regexp.MustCompile(`^(?i)(utf-?(8|(16|32)([lb]e)?))?$`)
-	xml11LineEnds    = strings.NewReplacer("\r\u0085", "\n", "\u0085", "\n", "\u2028", "\n")
+	declaredEncodingPattern = regexp.MustCompile(`^<\?xml\s[^>]*?encoding\s*=\s*["']([^"'>]+)["']`)
+	xml11DeclarationPattern = regexp.MustCompile(`^<\?xml\s+version\s*=\s*["'](1\.1)["']`)
+	// unicodeName matches the name of a UTF encoding, or the empty string.
+	unicodeName = regexp.MustCompile(`^(?i)(utf-?(8|(16|32)([lb]e)?))?$`)
+	// xml11LineEnds replaces the additional line endings of XML 1.1 with newlines.
+	xml11LineEnds = strings.NewReplacer("\r\u0085", "\n", "\u0085", "\n", "\u2028", "\n")
 )
 
 // UTF8 converts a file to XML 1.0 in UTF-8 with a matching declaration. It returns an undecodable file unchanged.
@@ -61,10 +63,11 @@ func decodeText(data []byte) ([]byte, error) {
 		return nil, err
 	}
 	text = bytes.TrimPrefix(text, []byte(byteOrderMark))
-	if from, to := findDeclared(declaredEncoding, text); to > 0 && !bytes.EqualFold(text[from:to], []byte("UTF-8")) {
+	if from, to := findDeclared(declaredEncodingPattern, text); to > 0 &&
+		!bytes.EqualFold(text[from:to], []byte("UTF-8")) {
 		text = slices.Concat(text[:from], []byte("UTF-8"), text[to:])
 	}
-	if from, to := findDeclared(declaredVersion, text); to > 0 { // encoding/xml accepts only version 1.0
+	if from, to := findDeclared(xml11DeclarationPattern, text); to > 0 { // encoding/xml accepts only version 1.0
 		text = slices.Concat(text[:from], []byte("1.0"), []byte(xml11LineEnds.Replace(string(text[to:]))))
 	}
 	return text, nil
@@ -77,7 +80,7 @@ func detectEncoding(data []byte) (name string, enc encoding.Encoding) {
 			return wide.name, wide.encoding
 		}
 	}
-	from, to := findDeclared(declaredEncoding, data)
+	from, to := findDeclared(declaredEncodingPattern, data)
 	name = string(data[from:to])
 	if unicodeName.MatchString(name) { // a client that sends a UTF-16 file as a string does not update its declaration
 		return "UTF-8", unicode.UTF8

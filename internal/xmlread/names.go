@@ -12,20 +12,21 @@ func (r *reader) declareNamespaces(t xml.StartElement) error {
 		switch {
 		case a.Name.Space == "xmlns":
 			if a.Value == "" || a.Name.Local == "xmlns" || (a.Name.Local == "xml") != (a.Value == XML) {
-				return r.fail("the namespace declaration xmlns:%s=\"%s\" is not allowed", Clip(a.Name.Local), Clip(a.Value))
+				return r.errorf("the namespace declaration xmlns:%s=\"%s\" is not allowed", Clip(a.Name.Local), Clip(a.Value))
 			}
 			r.bind(a.Name.Local, a.Value)
-		case isDeclaration(a.Name):
+		case isNamespaceDeclaration(a.Name):
 			r.bind("", a.Value)
 		}
 	}
 	return nil
 }
 
-func isDeclaration(name xml.Name) bool {
+func isNamespaceDeclaration(name xml.Name) bool {
 	return name.Space == "xmlns" || name.Space == "" && name.Local == "xmlns"
 }
 
+// bind maps a prefix to a namespace and saves the previous binding for unbind.
 func (r *reader) bind(prefix, uri string) {
 	r.undo = append(r.undo, binding{prefix, r.bound[prefix]})
 	r.bound[prefix] = uri
@@ -56,16 +57,16 @@ func (r *reader) readAttributes(t xml.StartElement) error {
 	for i := range t.Attr {
 		a := &t.Attr[i]
 		if isDuplicate(t.Attr, i, seen) {
-			return r.fail("<%s> has the attribute %s twice", rawName(t.Name), rawName(a.Name))
+			return r.errorf("<%s> has the attribute %s twice", rawName(t.Name), rawName(a.Name))
 		}
-		if isDeclaration(a.Name) {
+		if isNamespaceDeclaration(a.Name) {
 			continue
 		}
 		uri := ""
 		if a.Name.Space != "" { // the default namespace does not apply to attributes
 			var ok bool
 			if uri, ok = r.resolve(a.Name.Space); !ok {
-				return r.fail("the prefix of the attribute %s is not declared; add %s",
+				return r.errorf("the prefix of the attribute %s is not declared; add %s",
 					rawName(a.Name), suggestedDeclaration(a.Name.Space))
 			}
 		}
@@ -112,6 +113,7 @@ func isDuplicate(attrs []xml.Attr, i int, seen map[xml.Name]bool) bool {
 	return false
 }
 
+// rawName formats n as prefix:local for error messages.
 func rawName(n xml.Name) string {
 	if n.Space != "" {
 		return Clip(n.Space + ":" + n.Local)
@@ -119,7 +121,7 @@ func rawName(n xml.Name) string {
 	return Clip(n.Local)
 }
 
-// Clip keeps quoted input in messages short.
+// Clip truncates input that is quoted in a message.
 func Clip(s string) string {
 	const most = 200
 	if len(s) <= most {

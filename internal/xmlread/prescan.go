@@ -34,7 +34,7 @@ func checkTags(data []byte) error {
 	return nil
 }
 
-// skipPast returns the length of data up to the end of the mark, all of it when the mark is missing.
+// skipPast returns the offset after the first mark in data, or len(data) if there is none.
 func skipPast(data []byte, mark string) int {
 	if i := bytes.Index(data, []byte(mark)); i >= 0 {
 		return i + len(mark)

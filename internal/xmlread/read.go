@@ -64,6 +64,7 @@ type reader struct {
 	element  Element
 }
 
+// openElement is an element whose end tag has not been read yet.
 type openElement struct {
 	name xml.Name
 	undo int // length of reader.undo before this element
@@ -96,42 +97,43 @@ func Read(data []byte, maxBytes int, expected string, b Builder) error {
 		if err != nil {
 			return r.malformed(err)
 		}
-		if err := r.token(tok); err != nil {
+		if err := r.handleToken(tok); err != nil {
 			return err
 		}
 	}
 	switch {
 	case len(r.open) > 0:
-		return r.fail("the file ends inside <%s>; its end tag is missing", rawName(r.open[len(r.open)-1].name))
+		return r.errorf("the file ends inside <%s>; its end tag is missing", rawName(r.open[len(r.open)-1].name))
 	case !r.done:
-		return r.fail("the file contains no XML element; expected %s", expected)
+		return r.errorf("the file contains no XML element; expected %s", expected)
 	}
 	return nil
 }
 
-func (r *reader) fail(format string, args ...any) error {
+func (r *reader) errorf(format string, args ...any) error {
 	line, _ := r.dec.InputPos()
 	return &Error{line, fmt.Sprintf(format, args...)}
 }
 
+// malformed converts a decoder error to an *Error with a line number.
 func (r *reader) malformed(err error) error {
 	var syntax *xml.SyntaxError
 	if errors.As(err, &syntax) {
 		return &Error{syntax.Line, "the XML is not well-formed: " + syntax.Msg}
 	}
-	return r.fail("the XML is not well-formed: %v", err)
+	return r.errorf("the XML is not well-formed: %v", err)
 }
 
-func (r *reader) token(tok xml.Token) error {
+func (r *reader) handleToken(tok xml.Token) error {
 	switch t := tok.(type) {
 	case xml.StartElement:
-		return r.start(t)
+		return r.handleStartTag(t)
 	case xml.EndElement:
-		return r.end(t)
+		return r.handleEndTag(t)
 	case xml.CharData:
 		if len(r.open) == 0 {
 			if len(bytes.TrimSpace(t)) > 0 {
-				return r.fail("there is text outside of the root element")
+				return r.errorf("there is text outside of the root element")
 			}
 			return nil
 		}
@@ -140,12 +142,12 @@ func (r *reader) token(tok xml.Token) error {
 			r.b.Text(t, line-bytes.Count(t, []byte{'\n'}))
 		}
 	case xml.Directive:
-		return r.fail("document type declarations (<!DOCTYPE …>) and entities are not accepted; remove the declaration")
+		return r.errorf("document type declarations (<!DOCTYPE …>) and entities are not accepted; remove the declaration")
 	}
 	return nil
 }
 
-func (r *reader) start(t xml.StartElement) error {
+func (r *reader) handleStartTag(t xml.StartElement) error {
 	if err := r.checkLimits(t); err != nil {
 		return err
 	}
@@ -155,7 +157,7 @@ func (r *reader) start(t xml.StartElement) error {
 	}
 	uri, ok := r.resolve(t.Name.Space)
 	if !ok {
-		return r.fail("the prefix of <%s> is not declared; add %s", rawName(t.Name), suggestedDeclaration(t.Name.Space))
+		return r.errorf("the prefix of <%s> is not declared; add %s", rawName(t.Name), suggestedDeclaration(t.Name.Space))
 	}
 	if err := r.readAttributes(t); err != nil {
 		return err
@@ -176,24 +178,24 @@ func (r *reader) checkLimits(t xml.StartElement) error {
 	r.elements++
 	switch {
 	case r.done:
-		return r.fail("there is a second root element <%s>", rawName(t.Name))
+		return r.errorf("there is a second root element <%s>", rawName(t.Name))
 	case len(r.open) >= maxDepth:
-		return r.fail("elements are nested deeper than %d levels", maxDepth)
+		return r.errorf("elements are nested deeper than %d levels", maxDepth)
 	case r.elements > maxElements:
-		return r.fail("the file has more than %d elements", maxElements)
+		return r.errorf("the file has more than %d elements", maxElements)
 	case len(t.Name.Local)+len(t.Name.Space) > maxNameBytes:
-		return r.fail("an element name is longer than %d bytes", maxNameBytes)
+		return r.errorf("an element name is longer than %d bytes", maxNameBytes)
 	}
 	return nil
 }
 
-func (r *reader) end(t xml.EndElement) error {
+func (r *reader) handleEndTag(t xml.EndElement) error {
 	if len(r.open) == 0 {
-		return r.fail("</%s> closes nothing", rawName(t.Name))
+		return r.errorf("</%s> closes nothing", rawName(t.Name))
 	}
 	top := r.open[len(r.open)-1]
 	if top.name != t.Name {
-		return r.fail("</%s> found where </%s> was expected", rawName(t.Name), rawName(top.name))
+		return r.errorf("</%s> found where </%s> was expected", rawName(t.Name), rawName(top.name))
 	}
 	r.open = r.open[:len(r.open)-1]
 	r.unbind(top.undo)

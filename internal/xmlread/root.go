@@ -11,6 +11,7 @@ func Root(data []byte) (space, name string) {
 	return root.space, root.name
 }
 
+// rootFinder is a Builder that records the root element's name and stops reading.
 type rootFinder struct{ space, name string }
 
 func (r *rootFinder) Begin(e *Element) (bool, error) {

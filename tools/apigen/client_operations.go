@@ -88,6 +88,7 @@ func (c *clientGenerator) emitDescriptor(e *emitter, op *Operation) {
 	e.line("")
 }
 
+// httpMethod returns the Go constant for a method, such as "http.MethodGet" for GET.
 func httpMethod(method string) string {
 	return "http.Method" + method[:1] + strings.ToLower(method[1:])
 }

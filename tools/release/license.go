@@ -29,6 +29,7 @@ var licensePhrases = []struct{ id, text string }{
 	{"BSD-2-Clause", "redistribution and use in source and binary forms"},
 }
 
+// licenseSeparators matches the white space and comment markers that are ignored when comparing license texts.
 var licenseSeparators = regexp.MustCompile(`[\s*#/]+`)
 
 func detectLicenses(text []byte) (ids []string) {

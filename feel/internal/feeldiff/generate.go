@@ -10,62 +10,63 @@ import (
 type kind int
 
 const (
-	number kind = iota
-	text
-	boolean
-	date
-	timeOfDay // time of day
-	dateTime
-	duration
-	period
-	numbers
-	texts
-	booleans
-	context
-	interval // as an argument only
-	kinds
+	kindNumber kind = iota
+	kindString
+	kindBoolean
+	kindDate
+	kindTime
+	kindDateTime
+	kindDuration
+	kindPeriod
+	kindNumberList
+	kindStringList
+	kindBooleanList
+	kindContext
+	kindRange // as an argument only
+	kindCount
 )
 
 // generator produces random expressions. Some are ill-typed to exercise warnings.
 type generator struct {
 	random *rand.Rand
-	locals []local
+	locals []localVariable
 }
 
-type local struct {
+type localVariable struct {
 	name string
 	kind kind
 }
 
 const (
-	maxDepth    = 4
-	wrongType   = 40 // inverse probability of a type error
-	missingName = 150
+	maxDepth    = 4   // nesting depth of generated expressions
+	wrongType   = 40  // inverse probability of a type error
+	missingName = 150 // inverse probability of a reference to an undefined variable
 )
 
+// expression returns a random expression of a random kind.
 func (g *generator) expression() string {
 	g.locals = nil
-	return g.make(kind(g.n(int(interval))), maxDepth)
+	return g.make(kind(g.randomInt(int(kindRange))), maxDepth)
 }
 
-func (g *generator) n(n int) int                { return g.random.IntN(n) }
-func (g *generator) pick(list ...string) string { return list[g.n(len(list))] }
+func (g *generator) randomInt(n int) int        { return g.random.IntN(n) }
+func (g *generator) pick(list ...string) string { return list[g.randomInt(len(list))] }
 
 // make returns an expression of a kind.
 func (g *generator) make(k kind, depth int) string {
-	if g.n(wrongType) == 0 {
-		k = kind(g.n(int(interval)))
+	if g.randomInt(wrongType) == 0 {
+		k = kind(g.randomInt(int(kindRange)))
 	}
-	if g.n(missingName) == 0 {
+	if g.randomInt(missingName) == 0 {
 		return g.pick("missing", "ctx.nope", "s.length", "nope.a.b", "undefined(1)", "null")
 	}
-	if depth <= 0 || g.n(5) == 0 {
+	if depth <= 0 || g.randomInt(5) == 0 {
 		return g.leaf(k)
 	}
-	if g.n(8) == 0 {
+	if g.randomInt(8) == 0 {
 		return g.genericExpression(k, depth-1)
 	}
-	template := templates[k][g.n(len(templates[k]))]
+	template := templates[k][g.randomInt(len(templates[k]))]
 	return g.fill(template, depth-1)
 }
 
@@ -84,7 +85,7 @@ func (g *generator) fill(template string, depth int) string {
 			continue
 		}
 		b.WriteString(template[:i])
-		k, ok := letters[template[i+1]]
+		k, ok := placeholderKinds[template[i+1]]
 		if !ok {
 			panic(fmt.Sprintf("no kind for %q", template[i+1]))
 		}
@@ -93,27 +94,28 @@ func (g *generator) fill(template string, depth int) string {
 	}
 }
 
-var letters = map[byte]kind{
-	'n': number,
-	's': text,
-	'b': boolean,
-	'd': date,
-	't': timeOfDay,
-	'm': dateTime,
-	'u': duration,
-	'p': period,
-	'N': numbers,
-	'S': texts,
-	'B': booleans,
-	'c': context,
-	'r': interval,
+// placeholderKinds maps the letter of a template placeholder, such as {n}, to a kind.
+var placeholderKinds = map[byte]kind{
+	'n': kindNumber,
+	's': kindString,
+	'b': kindBoolean,
+	'd': kindDate,
+	't': kindTime,
+	'm': kindDateTime,
+	'u': kindDuration,
+	'p': kindPeriod,
+	'N': kindNumberList,
+	'S': kindStringList,
+	'B': kindBooleanList,
+	'c': kindContext,
+	'r': kindRange,
 }
 
 // genericExpression returns a construct that works with any kind, such as if-then-else.
 func (g *generator) genericExpression(k kind, depth int) string {
-	switch g.n(6) {
+	switch g.randomInt(6) {
 	case 0:
-		return "if " + g.make(boolean, depth) + " then " + g.make(k, depth) + " else " + g.make(k, depth)
+		return "if " + g.make(kindBoolean, depth) + " then " + g.make(k, depth) + " else " + g.make(k, depth)
 	case 1:
 		return "(" + g.make(k, depth) + ")"
 	case 2:
@@ -124,9 +126,9 @@ func (g *generator) genericExpression(k kind, depth int) string {
 		return "[" + g.make(k, depth) + ", " + g.make(k, depth) + "][" + g.pick("1", "2", "-1") + "]"
 	}
 	v := g.newVariable()
-	bound := kind(g.n(int(interval)))
+	bound := kind(g.randomInt(int(kindRange)))
 	source := g.make(bound, depth)
-	g.locals = append(g.locals, local{v, bound})
+	g.locals = append(g.locals, localVariable{v, bound})
 	body := g.make(k, depth)
 	g.locals = g.locals[:len(g.locals)-1]
 	return "{" + v + ": " + source + ", r: " + body + "}.r"
@@ -134,8 +136,9 @@ func (g *generator) genericExpression(k kind, depth int) string {
 
 func (g *generator) newVariable() string { return fmt.Sprintf("v%d", len(g.locals)) }
 
+// leaf returns a random literal or variable of kind k.
 func (g *generator) leaf(k kind) string {
-	if g.n(3) == 0 {
+	if g.randomInt(3) == 0 {
 		for _, i := range g.random.Perm(len(g.locals)) {
 			if g.locals[i].kind == k {
 				return g.locals[i].name

@@ -86,6 +86,7 @@ func writeRequests(in io.WriteCloser, expressions []string) {
 	}
 }
 
+// parseOutcome parses one output line of the reference program and returns its ID and outcome.
 func parseOutcome(line []byte) (int, outcome, error) {
 	var r struct {
 		ID       int
@@ -118,7 +119,7 @@ func parseOutcome(line []byte) (int, outcome, error) {
 	return r.ID, a, nil
 }
 
-var vars = func() feel.Variables {
+var parsedVariables = func() feel.Variables {
 	v, err := feel.FromJSON([]byte(variables))
 	if err != nil {
 		panic(err)
@@ -138,7 +139,7 @@ func evaluate(src string) outcome {
 	if err != nil {
 		return outcome{Error: "parse", Message: err.Error()}
 	}
-	v, warnings, err := e.Evaluate(vars, nil)
+	v, warnings, err := e.Evaluate(parsedVariables, nil)
 	var a outcome
 	for _, w := range warnings {
 		a.Warnings = append(a.Warnings, string(w.Type))
@@ -157,7 +158,7 @@ func evaluate(src string) outcome {
 	return a
 }
 
-func decode(raw []byte) any {
+func decodeJSON(raw []byte) any {
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.UseNumber()
 	var x any

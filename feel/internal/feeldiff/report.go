@@ -9,6 +9,7 @@ import (
 	"strings"
 )
 
+// report counts matching outcomes, and differences by reason.
 type report struct {
 	show, total             int
 	values, types, warnings int
@@ -16,25 +17,30 @@ type report struct {
 	printed                 int
 }
 
+// newReport returns a report that prints at most show differences.
 func newReport(show int) *report { return &report{show: show, reasons: map[string]int{}} }
 
 // Categories of differences. "Here" is package feel and "there" is the reference.
 const (
-	reasonWrap    = "whole numbers beyond 64 bits: exact here, wrapped around there"
-	reasonThrows  = "null and a warning here, an exception there"
-	reasonOrder   = "entries of contexts: in their order here, in the order of hashes there (five entries and more)"
-	reasonNarrow  = "durations times or divided by numbers: exact here, cut to 32 bits there"
-	reasonLimit   = "a limit is exceeded here; more memory or an exception there"
-	reasonRemove  = "remove with a position between -1 and 1: nothing is removed here, the list comes twice there"
-	reasonUnknown = "not explained"
-	reasonWarning = "same value, other kinds of warnings"
+	reasonIntegerOverflow = "whole numbers beyond 64 bits: exact here, wrapped around there"
+	reasonReferenceThrows = "null and a warning here, an exception there"
+	reasonContextOrder    = "entries of contexts: in their order here, in the order of hashes there (five entries " +
+		"and more)"
+	reasonDurationTruncated    = "durations times or divided by numbers: exact here, cut to 32 bits there"
+	reasonLimitExceeded        = "a limit is exceeded here; more memory or an exception there"
+	reasonRemoveAtPositionZero = "remove with a position between -1 and 1: nothing is removed here, the list comes " +
+		"twice there"
+	reasonUnknown        = "not explained"
+	reasonWarningsDiffer = "same value, other kinds of warnings"
 )
 
+// narrowed lists the result types that the reference's truncated duration arithmetic can affect.
 var narrowed = map[string]bool{"DURATION": true, "PERIOD": true, "DATE": true, "DATE_TIME": true}
 
+// add compares the two outcomes of an expression and classifies any difference.
 func (r *report) add(expression string, theirs, ours outcome) {
 	r.total++
-	same := theirs.Error == ours.Error && (ours.Error != "" || equal(decode(ours.Result), decode(theirs.Result)))
+	same := theirs.Error == ours.Error && (ours.Error != "" || equal(decodeJSON(ours.Result), decodeJSON(theirs.Result)))
 	if same {
 		r.values++
 		if ours.Type == theirs.Type {
@@ -44,25 +50,25 @@ func (r *report) add(expression string, theirs, ours outcome) {
 			r.warnings++
 			return
 		}
-		r.reasons[reasonWarning]++
-		r.printDifference(reasonWarning, expression, theirs, ours)
+		r.reasons[reasonWarningsDiffer]++
+		r.printDifference(reasonWarningsDiffer, expression, theirs, ours)
 		return
 	}
 	reason := reasonUnknown
 	switch {
 	case theirs.Error == "throws" && ours.Error == "":
-		reason = reasonThrows
+		reason = reasonReferenceThrows
 	case ours.Error == "fails" && strings.Contains(ours.Message, "allowed"):
-		reason = reasonLimit
+		reason = reasonLimitExceeded
 	case ours.Error == "" && theirs.Error == "" &&
 		(isPermutation(ours.Result, theirs.Result) || strings.Contains(expression, "get entries(")):
-		reason = reasonOrder
-	case ours.Error == "" && theirs.Error == "" && equal(wrap(decode(ours.Result)), decode(theirs.Result)):
-		reason = reasonWrap
+		reason = reasonContextOrder
+	case ours.Error == "" && theirs.Error == "" && equal(wrap(decodeJSON(ours.Result)), decodeJSON(theirs.Result)):
+		reason = reasonIntegerOverflow
 	case ours.Error == "" && theirs.Error == "" && strings.Contains(expression, "remove("):
-		reason = reasonRemove
+		reason = reasonRemoveAtPositionZero
 	case ours.Error == "" && strings.ContainsAny(expression, "*/") && narrowed[ours.Type] && theirs.Error != "parse":
-		reason = reasonNarrow
+		reason = reasonDurationTruncated
 	}
 	r.reasons[reason]++
 	if reason == reasonUnknown {

@@ -15,10 +15,10 @@ type Pattern struct {
 type opcode uint8
 
 const (
-	opSet opcode = iota
-	opSplit
+	opSet   opcode = iota // consumes one character of a set
+	opSplit               // continues at x, and at y after backtracking
 	opJump
-	opSave
+	opSave // saves the position in a capture slot
 	opAssert
 	opBackref
 	opLookaround
@@ -119,12 +119,14 @@ func (c *compiler) isTooLarge() bool {
 	return c.size > maxInstructions || c.visits > 10*maxInstructions
 }
 
+// add appends an instruction and returns its index.
 func (c *compiler) add(i instruction) int {
 	c.size++
 	c.code = append(c.code, i)
 	return len(c.code) - 1
 }
 
+// emit appends the instructions for t.
 func (c *compiler) emit(t *tree) {
 	c.visits++
 	if c.isTooLarge() {
@@ -138,7 +140,7 @@ func (c *compiler) emit(t *tree) {
 			c.emit(p)
 		}
 	case kindAlternation:
-		c.alternation(t.parts)
+		c.emitAlternation(t.parts)
 	case kindRepeat:
 		c.repeat(t)
 	case kindGroup:
@@ -151,11 +153,11 @@ func (c *compiler) emit(t *tree) {
 		c.pattern.memoizable = false
 		c.add(instruction{op: opBackref, x: t.group, fold: t.fold})
 	case kindLookaround, kindAtomic:
-		c.subprogram(t)
+		c.emitSubprogram(t)
 	}
 }
 
-func (c *compiler) alternation(parts []*tree) {
+func (c *compiler) emitAlternation(parts []*tree) {
 	var jumps []int
 	for i, p := range parts {
 		if i == len(parts)-1 {
@@ -163,7 +165,7 @@ func (c *compiler) alternation(parts []*tree) {
 			break
 		}
 		split := c.add(instruction{op: opSplit})
-		c.set(split, len(c.code), 0)
+		c.setTargets(split, len(c.code), 0)
 		c.emit(p)
 		jumps = append(jumps, c.add(instruction{op: opJump}))
 		c.code[split].y = len(c.code)
@@ -173,9 +175,10 @@ func (c *compiler) alternation(parts []*tree) {
 	}
 }
 
-func (c *compiler) set(at, x, y int) { c.code[at].x, c.code[at].y = x, y }
+func (c *compiler) setTargets(at, x, y int) { c.code[at].x, c.code[at].y = x, y }
 
-func (c *compiler) subprogram(t *tree) {
+// emitSubprogram compiles a lookaround or atomic group into one instruction with nested code.
+func (c *compiler) emitSubprogram(t *tree) {
 	c.pattern.memoizable = false
 	i := instruction{op: opAtomic}
 	if t.kind == kindLookaround {
@@ -197,7 +200,7 @@ func (c *compiler) repeat(t *tree) {
 		c.emit(t.parts[0])
 	}
 	if t.max < 0 {
-		c.loop(t)
+		c.emitLoop(t)
 		return
 	}
 	var splits []int
@@ -208,18 +211,19 @@ func (c *compiler) repeat(t *tree) {
 	}
 	for _, s := range splits {
 		c.code[s].y = len(c.code)
-		c.prefer(s, t.lazy)
+		c.swapTargetsIf(s, t.lazy)
 	}
 }
 
-func (c *compiler) prefer(split int, second bool) {
+// swapTargetsIf makes a split instruction try its second target first if second is true, as lazy quantifiers require.
+func (c *compiler) swapTargetsIf(split int, second bool) {
 	if second {
 		i := &c.code[split]
 		i.x, i.y = i.y, i.x
 	}
 }
 
-func (c *compiler) loop(t *tree) {
+func (c *compiler) emitLoop(t *tree) {
 	minWidth, _ := t.parts[0].width()
 	split := c.add(instruction{op: opSplit})
 	c.code[split].x = len(c.code)
@@ -239,5 +243,5 @@ func (c *compiler) loop(t *tree) {
 	if moved >= 0 {
 		c.code[moved].y = len(c.code)
 	}
-	c.prefer(split, t.lazy)
+	c.swapTargetsIf(split, t.lazy)
 }

@@ -24,6 +24,7 @@ type backtrackEntry struct {
 	slot    int8 // what kind of slot to restore: none, a save, a mark
 }
 
+// The kinds of slot that a backtrackEntry restores: none, a capture or a loop mark.
 const (
 	slotNone int8 = iota
 	slotSave
@@ -31,10 +32,10 @@ const (
 )
 
 const (
-	maxFailedBits       = 1 << 26
-	stepsPerCharge      = 1024
-	instructionsPerStep = 10
-	positionsInStep     = 64
+	maxFailedBits       = 1 << 26 // size limit of the memoization bitmap
+	stepsPerCharge      = 1024    // instructions executed between calls to the budget function
+	instructionsPerStep = 10      // instructions that cost one step of the budget
+	positionsInStep     = 64      // skipped start positions that cost one step of the budget
 )
 
 // Find returns the start and end offsets of the first match at or after from and of each group, or nil. Unmatched
@@ -186,6 +187,7 @@ func (m *machine) dropAlternatives(bottom int) {
 	m.stack = kept
 }
 
+// matchExtended executes an assertion, backreference, atomic group or lookaround and returns the new position.
 func (m *machine) matchExtended(i *instruction, pos int) (int, bool) {
 	switch i.op {
 	case opAssert:
@@ -199,6 +201,7 @@ func (m *machine) matchExtended(i *instruction, pos int) (int, bool) {
 	return pos, m.matchLookaround(i, pos) != i.negative
 }
 
+// runNested is like run for the code of a lookaround or atomic group.
 func (m *machine) runNested(code []instruction, pos int) int {
 	m.nesting++
 	end := m.run(code, pos)
@@ -279,7 +282,7 @@ func (m *machine) matchAssertion(a assertion, pos int) bool {
 		size := m.lineBreakLength(pos)
 		return pos == len(m.input) || size > 0 && pos+size == len(m.input)
 	}
-	word := m.wordAt(pos) != m.wordBefore(pos)
+	word := m.isWordCharAt(pos) != m.isWordCharBefore(pos)
 	return word == (a == assertWord)
 }
 
@@ -290,7 +293,7 @@ func (m *machine) lineBreakLength(pos int) int {
 	}
 	r, size := m.runeAt(pos)
 	switch {
-	case !isBreak(r):
+	case !isLineBreak(r):
 		return 0
 	case r == '\r' && pos+1 < len(m.input) && m.input[pos+1] == '\n':
 		return 2
@@ -302,10 +305,10 @@ func (m *machine) lineBreakLength(pos int) int {
 
 func (m *machine) isAfterLineBreak(pos int) bool {
 	r, _ := m.runeBefore(pos)
-	return isBreak(r) && !(r == '\r' && m.input[pos] == '\n')
+	return isLineBreak(r) && !(r == '\r' && m.input[pos] == '\n')
 }
 
-func (m *machine) wordAt(pos int) bool {
+func (m *machine) isWordCharAt(pos int) bool {
 	if pos >= len(m.input) {
 		return false
 	}
@@ -313,7 +316,7 @@ func (m *machine) wordAt(pos int) bool {
 	return isWord(r)
 }
 
-func (m *machine) wordBefore(pos int) bool {
+func (m *machine) isWordCharBefore(pos int) bool {
 	if pos == 0 {
 		return false
 	}

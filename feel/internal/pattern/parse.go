@@ -20,7 +20,7 @@ const (
 )
 
 const (
-	maxDepth  = 200
+	maxDepth  = 200 // nesting depth of groups and classes
 	maxRepeat = 1 << 30
 )
 
@@ -60,11 +60,11 @@ func parse(src string, flags Flags) (t *tree, p *parser, err error) {
 	return t, p, nil
 }
 
-func (p *parser) has(f Flags) bool { return p.flags&f != 0 }
-func (p *parser) more() bool       { return p.pos < len(p.src) }
+func (p *parser) hasFlag(f Flags) bool { return p.flags&f != 0 }
+func (p *parser) hasMore() bool        { return p.pos < len(p.src) }
 
 func (p *parser) peek() rune {
-	if !p.more() {
+	if !p.hasMore() {
 		return -1
 	}
 	r, _ := utf8.DecodeRuneInString(p.src[p.pos:])
@@ -72,7 +72,7 @@ func (p *parser) peek() rune {
 }
 
 func (p *parser) next() rune {
-	if !p.more() {
+	if !p.hasMore() {
 		p.fail("unexpected end of pattern")
 	}
 	r, size := utf8.DecodeRuneInString(p.src[p.pos:])
@@ -90,15 +90,15 @@ func (p *parser) accept(s string) bool {
 
 // skip skips white space and comments if the Comments flag is set.
 func (p *parser) skip() {
-	if !p.has(Comments) {
+	if !p.hasFlag(Comments) {
 		return
 	}
-	for p.more() {
+	for p.hasMore() {
 		switch c := p.peek(); {
 		case isSpace(c):
 			p.pos++
 		case c == '#':
-			for p.more() && !isBreak(p.peek()) {
+			for p.hasMore() && !isLineBreak(p.peek()) {
 				p.next()
 			}
 		default:
@@ -149,14 +149,16 @@ func (p *parser) quoted(t *tree) {
 		p.pos += 2
 	}
 	for _, r := range text {
-		t.parts = append(t.parts, p.char(r))
+		t.parts = append(t.parts, p.literalNode(r))
 	}
 	if last := len(t.parts) - 1; text != "" {
 		t.parts[last] = p.quantifiers(t.parts[last])
 	}
 }
 
-func (p *parser) char(r rune) *tree { return &tree{kind: kindSet, set: singleChar(r, p.has(FoldCase))} }
+func (p *parser) literalNode(r rune) *tree {
+	return &tree{kind: kindSet, set: singleChar(r, p.hasFlag(FoldCase))}
+}
 
 // quantifiers parses the quantifiers after an atom.
 func (p *parser) quantifiers(t *tree) *tree {
@@ -170,7 +172,7 @@ func (p *parser) quantifiers(t *tree) *tree {
 		case p.accept("?"):
 			high = 1
 		case p.accept("{"):
-			low, high = p.bounds()
+			low, high = p.parseRepeatBounds()
 		default:
 			return t
 		}
@@ -187,13 +189,13 @@ func (p *parser) quantifiers(t *tree) *tree {
 	}
 }
 
-func (p *parser) bounds() (low, high int) {
-	low = p.count()
+func (p *parser) parseRepeatBounds() (low, high int) {
+	low = p.parseRepeatCount()
 	high = low
 	if p.accept(",") {
 		high = unbounded
 		if isDigit(p.peek()) {
-			high = p.count()
+			high = p.parseRepeatCount()
 		}
 	}
 	if !p.accept("}") {
@@ -205,7 +207,7 @@ func (p *parser) bounds() (low, high int) {
 	return low, high
 }
 
-func (p *parser) count() int {
+func (p *parser) parseRepeatCount() int {
 	if !isDigit(p.peek()) {
 		p.fail("a repetition is written {n}, {n,} or {n,m}")
 	}
@@ -225,14 +227,14 @@ func (p *parser) atom() *tree {
 	case '[':
 		return &tree{kind: kindSet, set: p.class()}
 	case '.':
-		return &tree{kind: kindSet, set: p.dot()}
+		return &tree{kind: kindSet, set: p.dotSet()}
 	case '^':
-		if p.has(MultiLine) {
+		if p.hasFlag(MultiLine) {
 			return &tree{kind: kindAssert, assert: assertLineStart}
 		}
 		return &tree{kind: kindAssert, assert: assertStart}
 	case '$':
-		if p.has(MultiLine) {
+		if p.hasFlag(MultiLine) {
 			return &tree{kind: kindAssert, assert: assertLineEnd}
 		}
 		return &tree{kind: kindAssert, assert: assertLastLine}
@@ -245,19 +247,19 @@ func (p *parser) atom() *tree {
 	case '\\':
 		return p.escape()
 	default:
-		return p.char(c)
+		return p.literalNode(c)
 	}
 	return nil
 }
 
-func (p *parser) dot() *set {
+func (p *parser) dotSet() *set {
 	switch {
-	case p.has(DotAll):
+	case p.hasFlag(DotAll):
 		return newSet(func(rune) bool { return true })
-	case p.has(unixLines):
+	case p.hasFlag(unixLines):
 		return newSet(func(r rune) bool { return r != '\n' })
 	}
-	return newSet(func(r rune) bool { return !isBreak(r) })
+	return newSet(func(r rune) bool { return !isLineBreak(r) })
 }
 
 // property parses the name after \p or \P.
@@ -278,6 +280,7 @@ func (p *parser) property(negative bool) *set {
 		return complement(s)
 	}
 	return s
+	// propertySet returns the characters that \p{name} matches, or nil if the name is unknown.
 }
 
 func propertySet(name string) *set {
@@ -310,7 +313,7 @@ func propertySet(name string) *set {
 
 func categorySet(name string) *set {
 	if t, ok := unicode.Categories[name]; ok {
-		return table(t)
+		return rangeTableSet(t)
 	}
 	return nil
 }
@@ -318,7 +321,7 @@ func categorySet(name string) *set {
 func scriptSet(name string) *set {
 	for script, t := range unicode.Scripts {
 		if strings.EqualFold(script, name) {
-			return table(t)
+			return rangeTableSet(t)
 		}
 	}
 	return nil

@@ -18,22 +18,22 @@ func (p *parser) escape() *tree {
 		return &tree{kind: kindSet, set: p.property(c == 'P')}
 	case 'R':
 		p.next()
-		crlf := &tree{kind: kindConcat, parts: []*tree{p.char('\r'), p.char('\n')}}
+		crlf := &tree{kind: kindConcat, parts: []*tree{p.literalNode('\r'), p.literalNode('\n')}}
 		return &tree{kind: kindAlternation, parts: []*tree{crlf, {kind: kindSet, set: newSet(isVerticalSpace)}}}
 	case 'k':
 		return p.namedBackref()
 	}
-	if a, ok := assertions[c]; ok {
+	if a, ok := assertionEscapes[c]; ok {
 		p.next()
 		return &tree{kind: kindAssert, assert: a}
 	}
 	if c >= '1' && c <= '9' {
 		return p.backref()
 	}
-	return p.char(p.escapedChar())
+	return p.literalNode(p.escapedChar())
 }
 
-var assertions = map[rune]assertion{
+var assertionEscapes = map[rune]assertion{
 	'A': assertStart, 'z': assertEnd, 'Z': assertLastLine, 'b': assertWord, 'B': assertNoWord, 'G': assertSearch,
 }
 
@@ -48,7 +48,7 @@ func (p *parser) backref() *tree {
 		n = more
 		p.next()
 	}
-	return &tree{kind: kindBackref, group: n, fold: p.has(FoldCase)}
+	return &tree{kind: kindBackref, group: n, fold: p.hasFlag(FoldCase)}
 }
 
 func (p *parser) namedBackref() *tree {
@@ -61,7 +61,7 @@ func (p *parser) namedBackref() *tree {
 	if !ok {
 		p.fail("there is no group %q before this", name)
 	}
-	return &tree{kind: kindBackref, group: n, fold: p.has(FoldCase)}
+	return &tree{kind: kindBackref, group: n, fold: p.hasFlag(FoldCase)}
 }
 
 // groupName parses a name and the closing >.
@@ -77,12 +77,12 @@ func (p *parser) groupName() string {
 	return name
 }
 
-var controls = map[rune]rune{'t': '\t', 'n': '\n', 'r': '\r', 'f': '\f', 'a': 7, 'e': 0x1B}
+var controlEscapes = map[rune]rune{'t': '\t', 'n': '\n', 'r': '\r', 'f': '\f', 'a': 7, 'e': 0x1B}
 
 // escapedChar reads an escape that stands for one character.
 func (p *parser) escapedChar() rune {
 	c := p.next()
-	if r, ok := controls[c]; ok {
+	if r, ok := controlEscapes[c]; ok {
 		return r
 	}
 	switch c {
@@ -96,11 +96,11 @@ func (p *parser) escapedChar() rune {
 			p.pos += len(text) + 1
 			return rune(n)
 		}
-		return p.hex(2)
+		return p.parseHexEscape(2)
 	case 'u':
-		return p.hex(4)
+		return p.parseHexEscape(4)
 	case '0':
-		return p.octal()
+		return p.parseOctalEscape()
 	case 'c':
 		return p.next() ^ 0x40
 	}
@@ -110,7 +110,7 @@ func (p *parser) escapedChar() rune {
 	return c
 }
 
-func (p *parser) hex(digits int) rune {
+func (p *parser) parseHexEscape(digits int) rune {
 	if p.pos+digits > len(p.src) {
 		p.fail("%d hex digits are expected", digits)
 	}
@@ -122,7 +122,7 @@ func (p *parser) hex(digits int) rune {
 	return rune(n)
 }
 
-func (p *parser) octal() rune {
+func (p *parser) parseOctalEscape() rune {
 	n, digits := rune(0), 0
 	for digits < 3 && p.peek() >= '0' && p.peek() <= '7' && n*8+p.peek()-'0' <= 0o377 {
 		n = n*8 + p.next() - '0'
@@ -242,7 +242,7 @@ func (p *parser) class() *set {
 	for first := true; ; first = false {
 		p.skip()
 		switch {
-		case !p.more():
+		case !p.hasMore():
 			p.fail("a ']' is expected to close the class")
 		case p.peek() == ']' && !first:
 			p.next()
@@ -260,6 +260,7 @@ func (p *parser) class() *set {
 	}
 }
 
+// intersectOptional intersects a and b, ignoring a nil operand.
 func intersectOptional(a, b *set) *set {
 	if a == nil {
 		return b
@@ -270,6 +271,7 @@ func intersectOptional(a, b *set) *set {
 	return intersection(a, b)
 }
 
+// finishClass intersects the last && operand of a class with the earlier ones, and applies negation.
 func finishClass(all, part *set, negative bool) *set {
 	s := intersectOptional(all, part)
 	if s == nil {
@@ -298,19 +300,20 @@ func (p *parser) classItem() *set {
 	rest := p.src[p.pos:]
 	if !strings.HasPrefix(rest, "-") || strings.HasPrefix(rest, "-]") || strings.HasPrefix(rest, "-[") ||
 		strings.HasPrefix(rest, "-&&") {
-		return singleChar(from, p.has(FoldCase))
+		return singleChar(from, p.hasFlag(FoldCase))
 	}
 	p.next()
 	to, s := p.classChar()
 	if s != nil {
-		return union(union(singleChar(from, p.has(FoldCase)), singleChar('-', false)), s)
+		return union(union(singleChar(from, p.hasFlag(FoldCase)), singleChar('-', false)), s)
 	}
 	if to < from {
 		p.fail("the range %c-%c ends before it begins", from, to)
 	}
-	return charRange(from, to, p.has(FoldCase))
+	return charRange(from, to, p.hasFlag(FoldCase))
 }
 
+// classChar parses one character in a class. For an escape such as \d or \p{L} it returns a set instead.
 func (p *parser) classChar() (rune, *set) {
 	c := p.next()
 	if c != '\\' {

@@ -47,15 +47,17 @@ func union(a, b *set) *set {
 func intersection(a, b *set) *set {
 	return newSet(func(r rune) bool { return a.contains(r) && b.contains(r) })
 }
-func table(t *unicode.RangeTable) *set {
+func rangeTableSet(t *unicode.RangeTable) *set {
 	return newSet(func(r rune) bool { return unicode.Is(t, r) })
 }
 
 func isLetter(r rune) bool { return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' }
 func isDigit(r rune) bool  { return r >= '0' && r <= '9' }
 func isWord(r rune) bool   { return isLetter(r) || isDigit(r) || r == '_' }
-func isBreak(r rune) bool  { return r == '\n' || r == '\r' || r == 0x85 || r == 0x2028 || r == 0x2029 }
-func isSpace(r rune) bool  { return r == ' ' || r >= '\t' && r <= '\r' }
+func isLineBreak(r rune) bool {
+	return r == '\n' || r == '\r' || r == 0x85 || r == 0x2028 || r == 0x2029
+}
+func isSpace(r rune) bool { return r == ' ' || r >= '\t' && r <= '\r' }
 
 func isHorizontalSpace(r rune) bool {
 	return r == ' ' || r == '\t' || r == 0xA0 || r == 0x1680 || r == 0x180E || r >= 0x2000 && r <= 0x200A || r == 0x202F ||
@@ -95,6 +97,7 @@ func shorthand(c rune) (*set, bool) {
 
 func isPunct(r rune) bool {
 	return r >= '!' && r <= '/' || r >= ':' && r <= '@' || r >= '[' && r <= '`' || r >= '{' && r <= '~'
+	// namedClasses maps class names, as in \p{Lower}, to their predicates.
 }
 
 var namedClasses = map[string]func(r rune) bool{

@@ -2,6 +2,7 @@ package pattern
 
 // The syntax tree of a pattern.
 
+// kind is the type of a syntax tree node.
 type kind uint8
 
 const (
@@ -17,6 +18,7 @@ const (
 	kindAssert // ^ $ \b …
 )
 
+// tree is a node of a pattern's syntax tree.
 type tree struct {
 	kind     kind
 	set      *set
@@ -30,6 +32,7 @@ type tree struct {
 	fold     bool // kindBackref: letters match in both cases
 }
 
+// assertion is a zero-width test of the current position.
 type assertion uint8
 
 const (
@@ -43,6 +46,7 @@ const (
 	assertSearch                     // \G: where the search began
 )
 
+// unbounded is the maximum of a repetition or match length that has no limit.
 const unbounded = -1
 
 // width returns the minimum and maximum match length in characters. The maximum may be unbounded.
@@ -88,6 +92,8 @@ func (t *tree) width() (minWidth, maxWidth int) {
 	return 0, 0
 }
 
+// widthLimit caps computed match lengths, so that they cannot overflow.
 const widthLimit = 1 << 20
 
+// capWidth limits a match length to widthLimit.
 func capWidth(n int) int { return min(n, widthLimit) }

@@ -42,6 +42,7 @@ func (d *Directory) Profile(p Principal) *Profile {
 	return out
 }
 
+// addOwners adds entries, such as groups or roles, whose authorizations apply to the profile.
 func (p *Profile) addOwners(t Type, ids []string) {
 	for _, id := range ids {
 		p.owners = append(p.owners, Ref{t, id})

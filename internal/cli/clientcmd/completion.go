@@ -17,7 +17,7 @@ func (s *session) registerFlagCompletions(c *cobra.Command) {
 		case f.Name == "profile":
 			choices = func() []string { return suggestProfileNames(c.Context(), s, nil) }
 		case f.Name == "explain" || f.Name == "skip":
-			choices = ruleNames
+			choices = lintRuleCompletions
 		default:
 			return
 		}
@@ -27,7 +27,7 @@ func (s *session) registerFlagCompletions(c *cobra.Command) {
 	})
 }
 
-func ruleNames() (names []string) {
+func lintRuleCompletions() (names []string) {
 	for _, rule := range lint.Rules {
 		names = append(names, rule.Name+"\t"+rule.Title)
 	}

@@ -25,6 +25,7 @@ func overlappingConditions(c *pass) {
 	}
 }
 
+// reportFirstOverlap reports the first pair of a gateway's conditions that can both be true.
 func reportFirstOverlap(c *pass, gateway *bpmn.Element) {
 	flows := slices.DeleteFunc(slices.Clone(gateway.Outgoing), func(f *bpmn.Flow) bool {
 		return f == gateway.Default || f.Condition == nil || f.Condition.Parsed == nil
@@ -90,6 +91,7 @@ func overlapCandidates(a, b *feel.Expression) (paths []string, values []feel.Val
 	return slices.Compact(paths), append(values, feel.Float(numbers[0]-1), feel.Bool(true), feel.Bool(false))
 }
 
+// withPath returns a copy of context with value set at a dotted path.
 func withPath(context feel.Value, path string, value feel.Value) feel.Value {
 	name, rest, isNested := strings.Cut(path, ".")
 	if isNested {

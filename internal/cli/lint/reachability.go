@@ -61,6 +61,7 @@ func entryPoints(scope *bpmn.Element) (list []*bpmn.Element) {
 	return list
 }
 
+// checkDisconnected reports elements that are unreachable from the entry points of their scope.
 func checkDisconnected(c *pass) {
 	for _, scope := range c.Elements {
 		if len(scope.Children) == 0 || scope.Type == bpmn.MultiInstanceBody {
@@ -142,6 +143,7 @@ func areDisjoint(a, b []bool) bool {
 		!slices.ContainsFunc(indexes(a), func(i int) bool { return a[i] && b[i] })
 }
 
+// indexes returns 0 to len(list)-1.
 func indexes(list []bool) (all []int) {
 	for i := range list {
 		all = append(all, i)

@@ -43,7 +43,7 @@ uncaught error creates an incident at the end event.
 Catch the error on an enclosing sub-process, or use a none end event. Ignore this warning if a
 calling process catches the error at its call activity.`,
 	check: checkUncaughtError,
-}, ignoredExtension, unquotedWord, {
+}, ignoredExtensionRule, unquotedWordRule, {
 	Name: "no-disconnected", Title: "Every element can be reached",
 	Why: `No path leads from a start event to this element, so it never runs. Usually a sequence flow is
 missing or connected to the wrong element.`,
@@ -80,6 +80,7 @@ only the element ID.`,
 	check: checkLabel,
 }}
 
+// checkDefaultFlow reports splitting gateways that have only conditional flows and no default flow.
 func checkDefaultFlow(c *pass) {
 	for _, e := range c.flowNodes() {
 		if e.Type != bpmn.ExclusiveGateway && e.Type != bpmn.InclusiveGateway || len(e.Outgoing) < 2 || e.Default != nil {
@@ -95,6 +96,7 @@ func checkDefaultFlow(c *pass) {
 	}
 }
 
+// checkUncaughtError reports error end events whose error the process does not catch.
 func checkUncaughtError(c *pass) {
 	for _, e := range c.flowNodes() {
 		if e.Type != bpmn.EndEvent || e.Event != bpmn.ErrorEvent || !e.Error.Code.Static {
@@ -126,6 +128,7 @@ func isErrorCaught(e *bpmn.Element) bool {
 	return false
 }
 
+// checkMissingProcess reports calls to processes that are not among the linted ones, if several are linted.
 func checkMissingProcess(c *pass) {
 	if len(c.processIDs) < 2 {
 		return
@@ -137,6 +140,7 @@ func checkMissingProcess(c *pass) {
 	}
 }
 
+// checkZeebeUserTask reports user tasks without zeebe:userTask, which create jobs instead of tasks.
 func checkZeebeUserTask(c *pass) {
 	for _, e := range c.Elements {
 		if e.UserTask != nil && !e.UserTask.Native {
@@ -145,6 +149,7 @@ func checkZeebeUserTask(c *pass) {
 	}
 }
 
+// checkSuperfluousGateway reports gateways that neither split nor join.
 func checkSuperfluousGateway(c *pass) {
 	for _, e := range c.flowNodes() {
 		if e.Type.IsGateway() && len(e.Incoming) == 1 && len(e.Outgoing) == 1 {
@@ -153,6 +158,7 @@ func checkSuperfluousGateway(c *pass) {
 	}
 }
 
+// checkImplicitEnd reports paths that end without an end event.
 func checkImplicitEnd(c *pass) {
 	for _, e := range c.flowNodes() {
 		ends := e.Type == bpmn.EndEvent || e.Type == bpmn.EventSubProcess || e.ForCompensation || e.Link != nil ||
@@ -167,6 +173,7 @@ func inAdHoc(e *bpmn.Element) bool {
 	return e.Scope.Type == bpmn.AdHocSubProcess || e.Scope.Type == bpmn.AdHocInnerInstance
 }
 
+// checkLabel reports elements that need a name but have none.
 func checkLabel(c *pass) {
 	for _, e := range c.flowNodes() {
 		name := e.Name

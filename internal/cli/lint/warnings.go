@@ -7,7 +7,7 @@ import (
 	"github.com/tutti-io/tutti/dmn"
 )
 
-var ignoredExtension = Rule{
+var ignoredExtensionRule = Rule{
 	Name: "ignored-extension", Title: "Every extension has an effect",
 	Why: `The engine ignores zeebe: elements and attributes that are unknown or misplaced, and the extensions of other
 engines such as Camunda 7 and Flowable. It treats a JUEL expression such as ${name} as literal text.
@@ -15,7 +15,7 @@ engines such as Camunda 7 and Flowable. It treats a JUEL expression such as ${na
 Correct the spelling, convert the extension or expression, or remove it.`,
 }
 
-var unquotedWord = Rule{
+var unquotedWordRule = Rule{
 	Name: "unquoted-word", Title: "Text in a decision table is quoted",
 	Why: `A word without quotes in an input entry is a variable name. If the variable is not set, the entry never
 matches the text, and it matches every missing input.
@@ -24,23 +24,23 @@ Put the word in double quotes. If it is a variable, declare it as input data in 
 }
 
 func findIgnoredExtensions(model *bpmn.Definitions, skipped []string) (found []Finding) {
-	if slices.Contains(skipped, ignoredExtension.Name) {
+	if slices.Contains(skipped, ignoredExtensionRule.Name) {
 		return nil
 	}
 	for _, w := range model.Warnings {
-		found = append(found, Finding{w.File, w.Line, w.ElementID, ignoredExtension.Name, w.Message})
+		found = append(found, Finding{w.File, w.Line, w.ElementID, ignoredExtensionRule.Name, w.Message})
 	}
 	return found
 }
 
 // FindInDecisions returns the findings in DMN files, except those of skipped rules.
 func FindInDecisions(models []*dmn.Requirements, skipped []string) (found []Finding) {
-	if slices.Contains(skipped, unquotedWord.Name) {
+	if slices.Contains(skipped, unquotedWordRule.Name) {
 		return nil
 	}
 	for _, model := range models {
 		for _, w := range model.Warnings {
-			found = append(found, Finding{w.File, w.Line, w.ElementID, unquotedWord.Name, w.Part + ": " + w.Message})
+			found = append(found, Finding{w.File, w.Line, w.ElementID, unquotedWordRule.Name, w.Part + ": " + w.Message})
 		}
 	}
 	return found

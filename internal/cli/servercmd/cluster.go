@@ -19,7 +19,7 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/management"
 )
 
-// Brokers implements management.Cluster.
+// Brokers lists the nodes of the cluster. It implements management.Cluster.
 func (s *server) Brokers(ctx context.Context) (all []management.Broker, problem string, err error) {
 	state, c := s.lifecycle.get()
 	if state != serving {
@@ -45,7 +45,7 @@ func (s *server) Brokers(ctx context.Context) (all []management.Broker, problem 
 
 var errNotServing = errors.New("the server is starting or stopping: retry when it is ready, or check its log")
 
-// Move implements management.Cluster.
+// Move transfers the leadership of a partition to a node. It implements management.Cluster.
 func (s *server) Move(ctx context.Context, partition, node int32) error {
 	state, c := s.lifecycle.get()
 	if state != serving {
@@ -54,7 +54,7 @@ func (s *server) Move(ctx context.Context, partition, node int32) error {
 	return c.MovePartition(ctx, partition, node)
 }
 
-// Dismiss implements management.Cluster.
+// Dismiss removes a node from the cluster. It implements management.Cluster.
 func (s *server) Dismiss(ctx context.Context, node int32) error {
 	state, c := s.lifecycle.get()
 	if state != serving {
@@ -137,6 +137,7 @@ func requestAndPrintNodes(c *cobra.Command, method, url, path string) error {
 	return err
 }
 
+// recoverCommand returns the command that recovers a cluster from one node after a loss of quorum.
 func recoverCommand() *cobra.Command {
 	var data string
 	var alone, force bool

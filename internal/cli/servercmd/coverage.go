@@ -11,7 +11,8 @@ import (
 	"github.com/tutti-io/tutti"
 )
 
-func coverageCommand() *cobra.Command {
+// apiCoverageCommand returns the hidden command that lists the implemented API operations.
+func apiCoverageCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:    "api-coverage",
 		Short:  "List the implemented API operations",

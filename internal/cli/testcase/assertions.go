@@ -7,9 +7,10 @@ import (
 	"github.com/tutti-io/tutti/tuttitest"
 )
 
+// assertion is an assertion method of tuttitest.Instance without arguments.
 type assertion = func(*tuttitest.Instance) *tuttitest.Instance
 
-func assertInstance(o *object) func(*execution) {
+func readInstanceAssertion(o *object) func(*execution) {
 	i, state, incidents := readInstanceSelector(o), o.string("state"), o.string("hasActiveIncidents")
 	is := map[string]assertion{
 		"":              nil,
@@ -48,13 +49,14 @@ func (o *object) reportUnknownState(state string) {
 	o.r.errorf(o.node, "%s has no state %q", o.description, state)
 }
 
+// elementStates maps the state names of Camunda Process Test to those of the API.
 var elementStates = map[string]client.ElementInstanceState{
 	"IS_ACTIVE":     client.ElementInstanceActive,
 	"IS_COMPLETED":  client.ElementInstanceCompleted,
 	"IS_TERMINATED": client.ElementInstanceTerminated,
 }
 
-func assertElement(o *object) func(*execution) {
+func readElementCountAssertion(o *object) func(*execution) {
 	i, element, name, times := readInstanceSelector(o), readElementRef(o.requiredObject("elementSelector"), "elementName"),
 		o.string("state"), o.number("amount", 1)
 	state, known := elementStates[name]
@@ -74,7 +76,7 @@ func assertElement(o *object) func(*execution) {
 	}
 }
 
-func assertElements(o *object) func(*execution) {
+func readElementsAssertion(o *object) func(*execution) {
 	i, state := readInstanceSelector(o), o.string("state")
 	var elements []func(*execution) string
 	for _, node := range o.items("elementSelectors", true) {
@@ -123,7 +125,7 @@ func (p *execution) elementsInState(i *tuttitest.Instance, state client.ElementI
 	return ids
 }
 
-func assertSubscription(o *object) func(*execution) {
+func readSubscriptionAssertion(o *object) func(*execution) {
 	i, message, state := readInstanceSelector(o), o.requiredObject("messageSelector"), o.string("state")
 	name, key, hasKey := message.requiredString("messageName"), message.string("correlationKey"),
 		message.has("correlationKey")
@@ -154,7 +156,7 @@ func assertSubscription(o *object) func(*execution) {
 	}
 }
 
-func assertTask(o *object) func(*execution) {
+func readTaskAssertion(o *object) func(*execution) {
 	task, state, element := readTaskSelector(o), o.string("state"), o.string("elementId")
 	checks := readTaskChecks(o)
 	states := map[string]client.UserTaskState{
@@ -183,7 +185,7 @@ func assertTask(o *object) func(*execution) {
 	}
 }
 
-func assertVariables(o *object) func(*execution) {
+func readVariablesAssertion(o *object) func(*execution) {
 	i, element := readInstanceSelector(o), readElementSelector(o, "elementSelector")
 	names, variables := o.strings("variableNames"), o.variables("variables")
 	return func(p *execution) {
@@ -203,7 +205,7 @@ func assertVariables(o *object) func(*execution) {
 	}
 }
 
-func assertDecision(o *object) func(*execution) {
+func readDecisionAssertion(o *object) func(*execution) {
 	id := o.requiredObject("decisionSelector").requiredString("decisionDefinitionId")
 	hasOutput, output, none := o.has("output"), o.value("output"), o.bool("noMatchedRules")
 	matched, others := o.ruleNumbers("matchedRules"), o.ruleNumbers("notMatchedRules")

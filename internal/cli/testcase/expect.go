@@ -17,7 +17,7 @@ type check func(*execution, *tuttitest.Instance)
 func readExpect(o *object) func(*execution) {
 	process, node := o.string("process"), o.field("expect")
 	if node.Kind == yaml.ScalarNode { // "expect: completed" is short for {state: completed}
-		is := readState(o, "expect")
+		is := readStateCheck(o, "expect")
 		return func(p *execution) { is(p, p.instance(process)) }
 	}
 	e := o.r.object(node, "expect")
@@ -26,15 +26,15 @@ func readExpect(o *object) func(*execution) {
 		name string
 		read func(*object, string) check
 	}{
-		{"state", readState},
+		{"state", readStateCheck},
 		{"active", listCheckReader((*tuttitest.Instance).WaitsOnlyAt)},
 		{"path", listCheckReader((*tuttitest.Instance).PassedInOrder)},
 		{"terminated", listCheckReader((*tuttitest.Instance).HasTerminatedElements)},
 		{"never", listCheckReader((*tuttitest.Instance).NeverReached)},
-		{"variables", readVariables},
+		{"variables", readVariablesCheck},
 		{"noVariables", listCheckReader((*tuttitest.Instance).HasNoVariable)},
 		{"incident", readIncident},
-		{"message", readMessage},
+		{"message", readMessageCheck},
 		{"task", readTask},
 		{"jobs", readJobs},
 		{"decisions", readDecisions},
@@ -62,7 +62,7 @@ func listCheckReader(assert func(*tuttitest.Instance, ...string) *tuttitest.Inst
 	}
 }
 
-func readState(o *object, name string) check {
+func readStateCheck(o *object, name string) check {
 	states := map[string]func(*tuttitest.Instance) *tuttitest.Instance{"active": (*tuttitest.Instance).IsActive,
 		"completed": (*tuttitest.Instance).IsCompleted, "terminated": (*tuttitest.Instance).IsTerminated}
 	text := o.string(name)
@@ -73,7 +73,7 @@ func readState(o *object, name string) check {
 	return func(_ *execution, i *tuttitest.Instance) { is(i) }
 }
 
-func readVariables(o *object, name string) check {
+func readVariablesCheck(o *object, name string) check {
 	variables := o.variables(name)
 	return func(_ *execution, i *tuttitest.Instance) { i.HasVariables(variables) }
 }
@@ -97,7 +97,7 @@ func readIncident(o *object, name string) check {
 	}
 }
 
-func readMessage(o *object, name string) check {
+func readMessageCheck(o *object, name string) check {
 	m := o.r.object(o.field(name), "message")
 	message, key := m.requiredString("name"), m.string("correlationKey")
 	m.rejectUnknownFields()

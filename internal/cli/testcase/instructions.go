@@ -39,7 +39,7 @@ func readInstruction(r *reader, node *yaml.Node) step {
 
 // instructions maps the instruction types of Camunda Process Test 8.9 to their parsers.
 var instructions = map[string]func(*object) func(*execution){
-	"CREATE_PROCESS_INSTANCE": readCreate,
+	"CREATE_PROCESS_INSTANCE": readCreateInstance,
 	"MOCK_JOB_WORKER_COMPLETE_JOB": func(o *object) func(*execution) {
 		jobType, variables := o.requiredString("jobType"), o.variables("variables")
 		if !o.bool("useExampleData") {
@@ -158,16 +158,16 @@ var instructions = map[string]func(*object) func(*execution){
 		}
 		return func(p *execution) { i(p).SetVariables(variables) }
 	},
-	"ASSERT_PROCESS_INSTANCE":                      assertInstance,
-	"ASSERT_ELEMENT_INSTANCE":                      assertElement,
-	"ASSERT_ELEMENT_INSTANCES":                     assertElements,
-	"ASSERT_PROCESS_INSTANCE_MESSAGE_SUBSCRIPTION": assertSubscription,
-	"ASSERT_USER_TASK":                             assertTask,
-	"ASSERT_VARIABLES":                             assertVariables,
-	"ASSERT_DECISION":                              assertDecision,
+	"ASSERT_PROCESS_INSTANCE":                      readInstanceAssertion,
+	"ASSERT_ELEMENT_INSTANCE":                      readElementCountAssertion,
+	"ASSERT_ELEMENT_INSTANCES":                     readElementsAssertion,
+	"ASSERT_PROCESS_INSTANCE_MESSAGE_SUBSCRIPTION": readSubscriptionAssertion,
+	"ASSERT_USER_TASK":                             readTaskAssertion,
+	"ASSERT_VARIABLES":                             readVariablesAssertion,
+	"ASSERT_DECISION":                              readDecisionAssertion,
 }
 
-func readCreate(o *object) func(*execution) {
+func readCreateInstance(o *object) func(*execution) {
 	creation := client.ProcessInstanceCreationInstructionByID{
 		ProcessDefinitionID: o.requiredObject("processDefinitionSelector").requiredString("processDefinitionId"),
 	}

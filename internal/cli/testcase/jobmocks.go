@@ -40,6 +40,7 @@ var mockBehaviors = []struct {
 	}},
 }
 
+// mockBehaviorNames lists the keywords of mockBehaviors for error messages.
 const mockBehaviorNames = "complete, fail, throw, activate, finish, deny, correct or incident"
 
 // readMockBehaviors parses one behavior or a list. A list applies to successive jobs, and its last entry repeats.

@@ -24,6 +24,7 @@ type reader struct {
 	budget   int
 }
 
+// problem is an error at a line of a test file.
 type problem struct {
 	line    int
 	message string
@@ -63,6 +64,7 @@ type object struct {
 	known       []string
 }
 
+// object wraps a YAML mapping. description names it in error messages.
 func (r *reader) object(node *yaml.Node, description string) *object {
 	o := &object{r: r, node: node, description: description, fields: map[string]*yaml.Node{}}
 	if node.Kind == yaml.AliasNode {

@@ -13,28 +13,29 @@ var stepReaders []struct {
 	read func(*object) func(*execution)
 }
 
+// init fills stepReaders.
 func init() {
 	stepReaders = []struct {
 		name string
 		read func(*object) func(*execution)
 	}{
-		{"start", readStart},
+		{"start", readStartStep},
 		{"expect", readExpect},
 		{"complete", readComplete},
-		{"assign", readAssign},
-		{"throw", readThrow},
-		{"fail", readFail},
-		{"publish", readPublish},
-		{"signal", readSignal},
-		{"advance", readAdvance},
-		{"set", readSet},
-		{"resolve", readResolve},
-		{"cancel", readCancel},
-		{"decide", readDecide},
+		{"assign", readAssignStep},
+		{"throw", readThrowErrorStep},
+		{"fail", readFailJobStep},
+		{"publish", readPublishStep},
+		{"signal", readSignalStep},
+		{"advance", readAdvanceClockStep},
+		{"set", readSetVariablesStep},
+		{"resolve", readResolveIncidentStep},
+		{"cancel", readCancelStep},
+		{"decide", readDecideStep},
 	}
 }
 
-func readStart(o *object) func(*execution) {
+func readStartStep(o *object) func(*execution) {
 	creation := client.ProcessInstanceCreationInstructionByID{
 		ProcessDefinitionID: o.requiredString("start"),
 		BusinessID:          o.string("businessId"),
@@ -75,7 +76,7 @@ func orNil(variables map[string]any) any {
 	return variables
 }
 
-func readAssign(o *object) func(*execution) {
+func readAssignStep(o *object) func(*execution) {
 	element, user, process, denied := o.requiredString("assign"), o.requiredString("assignee"), o.string("process"),
 		o.string("denied")
 	return func(p *execution) {
@@ -88,18 +89,18 @@ func readAssign(o *object) func(*execution) {
 	}
 }
 
-func readThrow(o *object) func(*execution) {
+func readThrowErrorStep(o *object) func(*execution) {
 	element, code, variables, process := o.requiredString("throw"), o.requiredString("errorCode"),
 		o.variables("variables"), o.string("process")
 	return func(p *execution) { p.instance(process).Job(element).Throw(code, orNil(variables)) }
 }
 
-func readFail(o *object) func(*execution) {
+func readFailJobStep(o *object) func(*execution) {
 	element, message, process := o.requiredString("fail"), o.string("errorMessage"), o.string("process")
 	return func(p *execution) { p.instance(process).Job(element).Fail(message) }
 }
 
-func readPublish(o *object) func(*execution) {
+func readPublishStep(o *object) func(*execution) {
 	m := client.MessagePublicationRequest{
 		Name:           o.requiredString("publish"),
 		CorrelationKey: o.string("correlationKey"),
@@ -123,32 +124,32 @@ func readPublish(o *object) func(*execution) {
 	}
 }
 
-func readSignal(o *object) func(*execution) {
+func readSignalStep(o *object) func(*execution) {
 	name, variables := o.requiredString("signal"), o.variables("variables")
 	return func(p *execution) { p.Broadcast(name, orNil(variables)) }
 }
 
-func readAdvance(o *object) func(*execution) {
+func readAdvanceClockStep(o *object) func(*execution) {
 	after := o.timeOffset("advance")
 	return func(p *execution) { p.advanceClock(after) }
 }
 
-func readSet(o *object) func(*execution) {
+func readSetVariablesStep(o *object) func(*execution) {
 	variables, process := o.variables("set"), o.string("process")
 	return func(p *execution) { p.instance(process).SetVariables(variables) }
 }
 
-func readResolve(o *object) func(*execution) {
+func readResolveIncidentStep(o *object) func(*execution) {
 	element, process := o.requiredString("resolve"), o.string("process")
 	return func(p *execution) { p.instance(process).HasIncidentAt(element).Resolve() }
 }
 
-func readCancel(o *object) func(*execution) {
+func readCancelStep(o *object) func(*execution) {
 	process := o.requiredString("cancel")
 	return func(p *execution) { p.instance(process).Cancel() }
 }
 
-func readDecide(o *object) func(*execution) {
+func readDecideStep(o *object) func(*execution) {
 	id, variables := o.requiredString("decide"), o.variables("variables")
 	check := readDecisionChecks(o)
 	return func(p *execution) { check(p.Evaluate(id, orNil(variables))) }

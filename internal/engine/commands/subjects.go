@@ -18,6 +18,7 @@ func subjectOfChange(c globaltables.Change, id string) []identity.Subject {
 // subjectID returns a single subject. An empty id represents an entity that was not found.
 func subjectID(id string) []identity.Subject { return []identity.Subject{{ID: id}} }
 
+// tenantSubject returns the authorization subject for a resource ID in a tenant.
 func tenantSubject(tenant, id string) []identity.Subject {
 	return []identity.Subject{{ID: id, Tenant: tenant}}
 }

@@ -50,6 +50,7 @@ type sessionTally struct {
 	count  int
 }
 
+// add counts s and tracks the oldest session.
 func (o *sessionTally) add(s *identity.Session) {
 	if o.count++; o.oldest == nil || s.CreatedAt < o.oldest.CreatedAt ||
 		s.CreatedAt == o.oldest.CreatedAt && s.ID < o.oldest.ID {

@@ -179,7 +179,7 @@ func (m *plan) moveNext(progress *Progress) {
 // chunkSize returns the number of element instances processed in one step.
 func (m *plan) chunkSize() int { return min(maxChunk, m.tx.Scheduler.InlineLimit()) }
 
-// nextChunk returns the next element instances in depth-first order and advances t.Last.
+// nextChunk returns the next element instances in depth-first order and advances progress.Last.
 func (m *plan) nextChunk(progress *Progress) (out []*engine.Node) {
 	tx, process := m.tx, m.root.Instance.Key
 	tx.Instances.Flush()

@@ -179,6 +179,7 @@ func serveRaw[I any, P input[I]](
 	}, nil
 }
 
+// noContent handles a nil result: it returns a 204 response if the operation allows that, and an error otherwise.
 func noContent(allowed bool) (Response, error) {
 	if !allowed {
 		return Response{}, fmt.Errorf("contract: the handler returned neither a result nor an error")

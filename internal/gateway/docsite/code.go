@@ -70,6 +70,7 @@ func (d *nodeRenderer) renderCode(w util.BufWriter, source []byte, n ast.Node, e
 	return ast.WalkSkipChildren, nil
 }
 
+// commentPatterns match line comments, by language.
 var commentPatterns = map[string]*regexp.Regexp{
 	"sh": regexp.MustCompile(`(?m)(^|\s)(# .*)$`), "go": regexp.MustCompile(`(?m)(^|\s)(// .*)$`),
 }

@@ -13,17 +13,21 @@ type contents struct {
 	sections []section
 }
 
+// section is a group of pages in the table of contents.
 type section struct {
 	Name    string
 	Entries []entry
 }
 
+// entry is a page in the table of contents.
 type entry struct {
 	Title, Path, Source string
 }
 
+// entryPattern matches a list item that starts with a link to a Markdown file.
 var entryPattern = regexp.MustCompile(`^- \[(.+?)\]\(([^)#]+\.md)\)`)
 
+// readContents parses the table of contents from README.md.
 func readContents(pages fs.FS) (*contents, error) {
 	text, err := fs.ReadFile(pages, "README.md")
 	if err != nil {

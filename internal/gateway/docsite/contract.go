@@ -20,6 +20,7 @@ type contract struct {
 	}
 }
 
+// operation is an OpenAPI Operation Object.
 type operation struct {
 	ID          string `json:"operationId"`
 	Summary     string
@@ -40,12 +41,14 @@ type operation struct {
 	Method, Path string `json:"-"`
 }
 
+// response is an OpenAPI Response Object.
 type response struct {
 	Ref         string `json:"$ref"`
 	Description string
 	Content     map[string]struct{ Schema schema }
 }
 
+// schema is an OpenAPI Schema Object.
 type schema struct {
 	Ref         string `json:"$ref"`
 	Type        string

@@ -162,6 +162,7 @@ func plainText(n ast.Node, content []byte) string {
 // headingIDs generates the same heading anchors as GitHub, so that links work in both places.
 type headingIDs map[string]int
 
+// Generate returns a unique anchor for a heading. It implements goldmark's parser.IDs.
 func (all headingIDs) Generate(value []byte, _ ast.NodeKind) []byte {
 	id := strings.Map(func(r rune) rune {
 		switch {
@@ -179,13 +180,15 @@ func (all headingIDs) Generate(value []byte, _ ast.NodeKind) []byte {
 	return []byte(id)
 }
 
+// Put marks an anchor as used. It implements goldmark's parser.IDs.
 func (all headingIDs) Put(value []byte) { all[string(value)]++ }
 
-var heading = regexp.MustCompile(`(?s)<h([23]) id="([^"]+)">(.*?)</h[23]>`)
+// headingPattern matches a rendered h2 or h3 element and captures its level, ID and content.
+var headingPattern = regexp.MustCompile(`(?s)<h([23]) id="([^"]+)">(.*?)</h[23]>`)
 
 // postprocess adds an anchor link to each heading and makes wide tables scrollable.
 func postprocess(body string) string {
-	body = heading.ReplaceAllString(body,
+	body = headingPattern.ReplaceAllString(body,
 		`<h$1 id="$2">$3<a class="anchor" href="#$2" aria-label="Link to this section">#</a></h$1>`)
 	body = strings.ReplaceAll(body, "<table>", `<div class="wide" tabindex="0"><table>`)
 	return strings.ReplaceAll(body, "</table>", "</table></div>")

@@ -38,6 +38,7 @@ func (c *contract) operationPaths() map[string]string {
 	return all
 }
 
+// tagPath returns the path of the reference page for an OpenAPI tag.
 func tagPath(tag string) string {
 	return referencePath + "/" + strings.ReplaceAll(strings.ToLower(tag), " ", "-")
 }
@@ -100,6 +101,7 @@ func (c *contract) pages() ([]*page, error) {
 	return append([]*page{first}, all...), first.renderBody("all", groups)
 }
 
+// renderBody sets p.Body to the output of the named reference template.
 func (p *page) renderBody(name string, data any) error {
 	var out bytes.Buffer
 	err := referenceTemplates.ExecuteTemplate(&out, name, data)

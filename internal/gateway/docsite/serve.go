@@ -88,6 +88,7 @@ func serve(w http.ResponseWriter, r *http.Request) {
 	f.send(w, r, status)
 }
 
+// findFile returns the site's file at a path, or else the 404 page, with the HTTP status to send.
 func findFile(name string) (*file, int, error) {
 	files, err := loadSite()
 	if err != nil {

@@ -23,7 +23,7 @@ const Path = "/docs/"
 //go:embed assets
 var assets embed.FS
 
-var layout = template.Must(template.ParseFS(assets, "assets/page.html"))
+var layoutTemplate = template.Must(template.ParseFS(assets, "assets/page.html"))
 
 // page is the content of one page, without the layout.
 type page struct {
@@ -118,7 +118,7 @@ func addStaticFiles(files map[string]lazyFile, from fs.FS, dir string) error {
 
 func renderLayout(contents *contents, p *page) ([]byte, error) {
 	var out bytes.Buffer
-	err := layout.Execute(&out, struct {
+	err := layoutTemplate.Execute(&out, struct {
 		*page
 		Contents []section
 		Root     string

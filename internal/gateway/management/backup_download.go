@@ -9,9 +9,9 @@ import (
 // Backup writes all data as a tar archive. An error before the first write is reported to the client.
 type Backup func(context.Context, io.Writer) error
 
-// backupRoute registers the endpoint that streams a backup. Cross-origin requests are rejected because backups are
-// expensive.
-func backupRoute(mux *http.ServeMux, backup Backup) {
+// registerBackupRoute registers the endpoint that streams a backup. Cross-origin requests are rejected because backups
+// are expensive.
+func registerBackupRoute(mux *http.ServeMux, backup Backup) {
 	mux.Handle("POST /actuator/backup",
 		http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			out := &archiveWriter{ResponseWriter: w}

@@ -15,9 +15,9 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/backup"
 )
 
-// storedBackupRoutes registers Camunda 8's backup endpoints. Camunda 8 backs up runtime state and history separately
-// under one ID; here either endpoint backs up both.
-func storedBackupRoutes(mux *http.ServeMux, repository *backup.Repository) {
+// registerStoredBackupRoutes registers Camunda 8's backup endpoints. Camunda 8 backs up runtime state and history
+// separately under one ID; here either endpoint backs up both.
+func registerStoredBackupRoutes(mux *http.ServeMux, repository *backup.Repository) {
 	for path, part := range map[string]backup.Part{
 		"backupRuntime": backup.Runtime,
 		"backups":       backup.Runtime,
@@ -63,7 +63,7 @@ type backupEndpoints struct {
 var (
 	errNoBackupDir = errors.New("no backup directory is configured: set tutti.backup.dir (--backup-dir), or download a " +
 		"backup with POST /actuator/backup")
-	errNoID = errors.New("expected a backupId, a whole number greater than 0")
+	errInvalidBackupID = errors.New("expected a backupId, a whole number greater than 0")
 )
 
 // handler adapts an endpoint function to an http.Handler.
@@ -99,7 +99,7 @@ func (b backupEndpoints) errorStatus(err error) int {
 		return http.StatusNotFound
 	case errors.Is(err, backup.ErrIDConflict) && b.part == backup.Runtime:
 		return http.StatusConflict
-	case errors.Is(err, backup.ErrIDConflict), errors.Is(err, errNoID):
+	case errors.Is(err, backup.ErrIDConflict), errors.Is(err, errInvalidBackupID):
 		return http.StatusBadRequest
 	case errors.Is(err, backup.ErrBusy):
 		return http.StatusServiceUnavailable
@@ -113,7 +113,7 @@ func (b backupEndpoints) create(r *http.Request) (int, any, error) {
 		return 0, nil, err
 	}
 	if id == 0 && b.part == backup.History {
-		return 0, nil, errNoID
+		return 0, nil, errInvalidBackupID
 	}
 	if id, err = b.repository.Begin(b.part, id); err != nil {
 		return 0, nil, err
@@ -139,24 +139,24 @@ func requestedID(r *http.Request) (int64, error) {
 	numbers := json.NewDecoder(strings.NewReader(string(text)))
 	numbers.UseNumber()
 	if err := numbers.Decode(&body); err != nil {
-		return 0, fmt.Errorf("%w: %w", errNoID, err)
+		return 0, fmt.Errorf("%w: %w", errInvalidBackupID, err)
 	}
 	if body.BackupID == nil {
 		return 0, nil
 	}
-	return parseID(fmt.Sprint(body.BackupID))
+	return parseBackupID(fmt.Sprint(body.BackupID))
 }
 
-func parseID(text string) (int64, error) {
+func parseBackupID(text string) (int64, error) {
 	id, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || id <= 0 {
-		return 0, fmt.Errorf("%w, found %q", errNoID, text)
+		return 0, fmt.Errorf("%w, found %q", errInvalidBackupID, text)
 	}
 	return id, nil
 }
 
 func (b backupEndpoints) remove(r *http.Request) (int, any, error) {
-	id, err := parseID(r.PathValue("id"))
+	id, err := parseBackupID(r.PathValue("id"))
 	if err == nil {
 		err = b.repository.Delete(b.part, id)
 	}
@@ -175,7 +175,7 @@ func (b backupEndpoints) get(r *http.Request) (int, any, error) {
 	if prefix, many := strings.CutSuffix(r.PathValue("id"), "*"); many {
 		return http.StatusOK, b.toResponses(b.repository.List(b.part), prefix), nil
 	}
-	id, err := parseID(r.PathValue("id"))
+	id, err := parseBackupID(r.PathValue("id"))
 	if err != nil {
 		return 0, nil, err
 	}
@@ -218,6 +218,7 @@ type backupResponse struct {
 	Details []any        `json:"details"`
 }
 
+// toResponses converts the backups whose ID starts with prefix.
 func (b backupEndpoints) toResponses(list []backup.Info, prefix string) []backupResponse {
 	responses := []backupResponse{}
 	for _, i := range list {
@@ -236,6 +237,7 @@ func (b backupEndpoints) toResponses(list []backup.Info, prefix string) []backup
 	return responses
 }
 
+// partitionDetail is the status of one partition in a runtime backup response.
 type partitionDetail struct {
 	Partition int32        `json:"partitionId"`
 	State     backup.State `json:"state"`
@@ -247,6 +249,7 @@ type partitionDetail struct {
 	Version   string       `json:"brokerVersion"`
 }
 
+// partitionDetails returns the details of a runtime backup response, one per partition.
 func partitionDetails(i backup.Info) (details []any) {
 	state := i.State
 	if state == backup.Incomplete {
@@ -258,6 +261,7 @@ func partitionDetails(i backup.Info) (details []any) {
 	return details
 }
 
+// snapshotDetail returns the only detail of a history backup response.
 func snapshotDetail(i backup.Info) any {
 	state, failures := string(i.State), []string{}
 	if i.State == backup.Completed {

@@ -24,6 +24,7 @@ func withBodyTimeout(next http.Handler, timeout time.Duration) http.Handler {
 	})
 }
 
+// deadlineBody is a request body that clears the read deadline once it is fully read.
 type deadlineBody struct {
 	io.ReadCloser
 	control *http.ResponseController

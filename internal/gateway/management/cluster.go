@@ -27,8 +27,8 @@ type Cluster interface {
 	Dismiss(ctx context.Context, node int32) error
 }
 
-// clusterRoutes registers the endpoints that list nodes, remove a node and transfer partition leadership.
-func clusterRoutes(mux *http.ServeMux, c Cluster) {
+// registerClusterRoutes registers the endpoints that list nodes, remove a node and transfer partition leadership.
+func registerClusterRoutes(mux *http.ServeMux, c Cluster) {
 	show := func(w http.ResponseWriter, r *http.Request) {
 		brokers, problem, err := c.Brokers(r.Context())
 		if err != nil {

@@ -58,6 +58,7 @@ func (b *limitListener) Accept() (net.Conn, error) {
 
 func (b *limitListener) Close() error { return b.close() }
 
+// limitedConn frees its limitListener slot when it is closed.
 type limitedConn struct {
 	net.Conn
 	release func()

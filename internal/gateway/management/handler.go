@@ -28,8 +28,8 @@ type Sources struct {
 // Handler serves the management paths.
 func Handler(from Sources) http.Handler {
 	mux := http.NewServeMux()
-	healthRoutes(mux, from.Health)
-	levelRoutes(mux, from.Level)
+	registerHealthRoutes(mux, from.Health)
+	registerLogLevelRoutes(mux, from.Level)
 	mux.HandleFunc("GET /actuator/info", func(w http.ResponseWriter, _ *http.Request) {
 		writeJSON(w, http.StatusOK, map[string]any{"build": from.Build})
 	})
@@ -38,11 +38,11 @@ func Handler(from Sources) http.Handler {
 		ErrorHandling: promhttp.ContinueOnError,
 	}))
 	if from.Backup != nil {
-		backupRoute(mux, from.Backup)
+		registerBackupRoute(mux, from.Backup)
 	}
-	storedBackupRoutes(mux, from.Repository)
+	registerStoredBackupRoutes(mux, from.Repository)
 	if from.Cluster != nil {
-		clusterRoutes(mux, from.Cluster)
+		registerClusterRoutes(mux, from.Cluster)
 	}
 	if from.Pprof {
 		mux.HandleFunc("GET /debug/pprof/", pprof.Index)
@@ -59,6 +59,7 @@ func Handler(from Sources) http.Handler {
 	return mux
 }
 
+// indexLinks returns the endpoint links for GET /actuator.
 func indexLinks(pprof bool) map[string]any {
 	paths := []string{"health", "health/liveness", "health/readiness", "health/startup", "info", "loggers", "prometheus",
 		"backup", "backupRuntime", "backupHistory"}

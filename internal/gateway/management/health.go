@@ -63,7 +63,7 @@ type healthResponse struct {
 	Groups     []string             `json:"groups,omitempty"`
 }
 
-func healthRoutes(mux *http.ServeMux, health Health) {
+func registerHealthRoutes(mux *http.ServeMux, health Health) {
 	mux.HandleFunc("GET /actuator/health", func(w http.ResponseWriter, _ *http.Request) {
 		report := health.Health()
 		response := healthResponse{

@@ -20,7 +20,7 @@ type loggerResponse struct {
 	Effective  string `json:"effectiveLevel"`
 }
 
-func levelRoutes(mux *http.ServeMux, level *slog.LevelVar) {
+func registerLogLevelRoutes(mux *http.ServeMux, level *slog.LevelVar) {
 	start := level.Level()
 	current := func() loggerResponse { return loggerResponse{level.Level().String(), level.Level().String()} }
 	mux.HandleFunc("GET /actuator/loggers", func(w http.ResponseWriter, _ *http.Request) {

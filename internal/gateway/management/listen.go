@@ -35,6 +35,7 @@ func Listen(address, flag string) (net.Listener, error) {
 // handlers set their own.
 func NewServer(handler http.Handler) *http.Server { return newServer(handler, bodyTimeout) }
 
+// newServer is NewServer with a custom timeout for request bodies.
 func newServer(handler http.Handler, bodies time.Duration) *http.Server {
 	return &http.Server{
 		Handler:           withBodyTimeout(handler, bodies),

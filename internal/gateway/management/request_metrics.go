@@ -17,7 +17,7 @@ type RequestMetrics struct {
 	byLabels sync.Map // caches a prometheus.Observer per labels; faster than WithLabelValues
 }
 
-type labels struct {
+type requestLabels struct {
 	pattern string
 	status  int
 }
@@ -59,13 +59,13 @@ func (m *RequestMetrics) Wrap(next http.Handler) http.Handler {
 		response := &statusRecorder{ResponseWriter: w, status: http.StatusOK}
 		defer func() {
 			m.inFlight.Dec()
-			m.observer(labels{r.Pattern, response.status}).Observe(time.Since(start).Seconds())
+			m.observer(requestLabels{r.Pattern, response.status}).Observe(time.Since(start).Seconds())
 		}()
 		next.ServeHTTP(response, r)
 	})
 }
 
-func (m *RequestMetrics) observer(l labels) prometheus.Observer {
+func (m *RequestMetrics) observer(l requestLabels) prometheus.Observer {
 	if found, ok := m.byLabels.Load(l); ok {
 		return found.(prometheus.Observer)
 	}

@@ -29,6 +29,7 @@ type requestInfo struct {
 	tenant    string          // value of tenantHeader; empty means all of the caller's tenants
 }
 
+// requestKey is the context key of requestInfo.
 type requestKey struct{}
 
 func requestInfoFrom(ctx context.Context) requestInfo {

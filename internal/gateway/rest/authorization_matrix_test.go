@@ -262,7 +262,7 @@ func (m *matrix) send(op *contract.Operation, principal string) (got testRespons
 	}
 	path = expandKeys(m.t, path, m.keys)
 	switch {
-	case op.RequestType == formType:
+	case op.RequestType == formContentType:
 		field := map[string]string{
 			"createDeployment": "resources",
 			"createDocument":   "file",

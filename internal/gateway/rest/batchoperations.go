@@ -145,7 +145,7 @@ func (bh batchHandlers) createWithFinder(
 
 // deleteProcessInstance deletes the history of a finished process instance.
 func (bh batchHandlers) deleteProcessInstance(ctx context.Context, in *contract.DeleteProcessInstanceInput) error {
-	r, err := getByKey(ctx, bh.api, processInstance, in.ProcessInstanceKey, bh.api.lookupView(ctx).ProcessInstance,
+	r, err := getByKey(ctx, bh.api, nounProcessInstance, in.ProcessInstanceKey, bh.api.lookupView(ctx).ProcessInstance,
 		func(r *record.ProcessInstance) *record.ProcessInstance { return r })
 	if err != nil {
 		return err
@@ -201,6 +201,7 @@ func parseBatchOperationKey(text string) (batchOperationKey, error) {
 	return batchOperationKey(key), nil
 }
 
+// executeByKey parses a batch operation key and executes the command that cmd builds for it.
 func (bh batchHandlers) executeByKey(ctx context.Context, text string, cmd func(int64) engine.Command) error {
 	key, err := parseBatchOperationKey(text)
 	if err != nil {

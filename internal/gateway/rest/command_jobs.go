@@ -139,12 +139,12 @@ func (a *API) activateJobs(ctx context.Context, in *contract.ActivateJobsInput) 
 // addTraceHeader adds a W3C traceparent custom header to a job, unless the model defines that header.
 func (a *API) addTraceHeader(j *engine.ActivatedJob) {
 	parent := a.cluster.Traceparent(j.RootInstance, j.Key)
-	if parent != "" && !slices.ContainsFunc(j.Headers, func(h record.Header) bool { return h.Name == traceparent }) {
-		j.Headers = append(slices.Clone(j.Headers), record.Header{Name: traceparent, Value: parent})
+	if parent != "" && !slices.ContainsFunc(j.Headers, func(h record.Header) bool { return h.Name == traceparentHeader }) {
+		j.Headers = append(slices.Clone(j.Headers), record.Header{Name: traceparentHeader, Value: parent})
 	}
 }
 
-const traceparent = "traceparent"
+const traceparentHeader = "traceparent"
 
 func fillActivatedJob(r *contract.ActivatedJobResult, j *engine.ActivatedJob) {
 	*r = contract.ActivatedJobResult{
@@ -190,12 +190,12 @@ func encodeHeaders(list []record.Header) contract.JSON {
 		if i > 0 {
 			out = append(out, ',')
 		}
-		out = append(append(append(out, quote(h.Name)...), ':'), quote(h.Value)...)
+		out = append(append(append(out, quoteJSON(h.Name)...), ':'), quoteJSON(h.Value)...)
 	}
 	return append(out, '}')
 }
 
-func quote(s string) []byte {
+func quoteJSON(s string) []byte {
 	q, err := json.Marshal(s)
 	if err != nil {
 		return []byte(`""`)

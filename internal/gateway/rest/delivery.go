@@ -10,6 +10,7 @@ import (
 // jobDelivery releases activated jobs whose response did not reach the worker.
 type jobDelivery struct{ release func(delivered int) }
 
+// deliveryKey is the context key of a request's jobDelivery.
 type deliveryKey struct{}
 
 // activatesJobs reports whether the operation's response carries activated jobs.

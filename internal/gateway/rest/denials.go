@@ -49,7 +49,7 @@ func (r *denialLimiter) allow(principal identity.Ref) (keep bool, missed int) {
 	return true, missed
 }
 
-var lastParameter = regexp.MustCompile(`.*\{(\w+)\}`)
+var lastPathParamPattern = regexp.MustCompile(`.*\{(\w+)\}`)
 
 // auditDenial records in the audit log that the gateway denied an operation. The engine audits its own denials.
 func (a *API) auditDenial(op *contract.Operation, r *http.Request, principal identity.Principal) {
@@ -64,7 +64,7 @@ func (a *API) auditDenial(op *contract.Operation, r *http.Request, principal ide
 		return
 	}
 	cmd := &audit.RecordDenial{Operation: op.ID}
-	if names := lastParameter.FindStringSubmatch(op.Path); names != nil {
+	if names := lastPathParamPattern.FindStringSubmatch(op.Path); names != nil {
 		entity := r.PathValue(names[1])
 		cmd.Entity = strings.ToValidUTF8(entity[:min(len(entity), 256)], "")
 	}

@@ -186,12 +186,12 @@ func (dh documentHandlers) receiveFile(u *uploadForm, part *multipart.Part, rema
 	text := part.Header.Get("X-Document-Metadata")
 	// Names and metadata stay in memory until the last file is received.
 	if *remaining -= int64(len(f.name) + len(f.contentType) + len(text)); *remaining < 0 {
-		return tooMuchMetadata(part.FormName())
+		return metadataTooLargeError(part.FormName())
 	}
 	if text != "" {
 		f.headerMetadata = new(contract.DocumentMetadata)
 		if err := contract.Decode([]byte(text), f.headerMetadata); err != nil {
-			return unreadableMetadata("header 'X-Document-Metadata' of the file '"+f.name+"'", err)
+			return invalidMetadataError("header 'X-Document-Metadata' of the file '"+f.name+"'", err)
 		}
 	}
 	f.draft, f.err = dh.api.cluster.Documents().NewDraft(part)
@@ -209,13 +209,13 @@ func (u *uploadForm) readMetadata(part *multipart.Part, remaining *int64) error 
 		return readProblem(err)
 	}
 	if *remaining -= int64(len(text)); *remaining < 0 {
-		return tooMuchMetadata(part.FormName())
+		return metadataTooLargeError(part.FormName())
 	}
 	where := "part '" + part.FormName() + "'"
 	objects := []json.RawMessage{text}
 	if part.FormName() == "metadataList" && len(text) > 0 && text[0] == '[' {
 		if err := json.Unmarshal(text, &objects); err != nil {
-			return unreadableMetadata(where, err)
+			return invalidMetadataError(where, err)
 		}
 	}
 	if len(u.metadata)+len(objects) > maxDocuments {
@@ -224,19 +224,19 @@ func (u *uploadForm) readMetadata(part *multipart.Part, remaining *int64) error 
 	for _, object := range objects {
 		var m contract.DocumentMetadata
 		if err := contract.Decode(object, &m); err != nil {
-			return unreadableMetadata(where, err)
+			return invalidMetadataError(where, err)
 		}
 		u.metadata = append(u.metadata, m)
 	}
 	return nil
 }
 
-func tooMuchMetadata(part string) error {
+func metadataTooLargeError(part string) error {
 	return invalidField(part, fmt.Sprintf("may have at most %d bytes of names and metadata in one request",
 		maxDocumentsMetadata))
 }
 
-func unreadableMetadata(where string, err error) error {
+func invalidMetadataError(where string, err error) error {
 	return invalidArgument(fmt.Sprintf("The %s must be the metadata of a document in JSON: %v.", where, err))
 }
 

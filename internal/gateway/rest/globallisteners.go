@@ -13,7 +13,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-const globalListener = "global task listener"
+const nounGlobalListener = "global task listener"
 
 // registerGlobalListeners sets the handlers for global task listeners.
 func (a *API) registerGlobalListeners(h *contract.Handlers) {
@@ -53,7 +53,7 @@ func (a *API) registerGlobalListeners(h *contract.Handlers) {
 				return new(toListener(l)), nil
 			}
 		}
-		return nil, describeNotFound(search.ErrNotFound, globalListener, in.ID)
+		return nil, describeNotFound(search.ErrNotFound, nounGlobalListener, in.ID)
 	}
 	h.SearchGlobalTaskListeners = func(
 		ctx context.Context, in *contract.SearchGlobalTaskListenersInput,

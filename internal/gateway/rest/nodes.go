@@ -50,7 +50,7 @@ func (a *API) Nodes(path string, next http.Handler) http.Handler {
 			})
 		}
 		body, _ := json.Marshal(shown) // never fails
-		_ = writeBody(w, http.StatusOK, jsonType, body)
+		_ = writeBody(w, http.StatusOK, jsonContentType, body)
 		return nil
 	})
 }

@@ -42,6 +42,7 @@ func Protect(hosts []string, next http.Handler) http.Handler {
 	})
 }
 
+// originGuard implements the Host and Origin checks of Protect.
 type originGuard struct {
 	hosts map[string]bool
 	cross http.CrossOriginProtection

@@ -40,21 +40,23 @@ type passwordVerifier struct {
 	mu              sync.Mutex
 	verified        map[passwordDigest]bool // cache of correct passwords
 	failures        map[loginSource]failures
-	checks          map[attempt]chan struct{} // checks in progress; closed when finished
-	checksByAddress map[string]int            // number of checks in progress
+	checks          map[loginAttempt]chan struct{} // checks in progress; closed when finished
+	checksByAddress map[string]int                 // number of checks in progress
 }
 
 // passwordDigest is a cache key: an HMAC of a password and the stored hash it was compared with.
 type passwordDigest [sha256.Size]byte
 
+// loginSource is the key by which failed logins are counted.
 type loginSource struct{ username, address string }
 
-type attempt struct {
+type loginAttempt struct {
 	loginSource
 	password passwordDigest
 	isStrong bool
 }
 
+// failures holds the wrong passwords from one loginSource in the current failureWindow.
 type failures struct {
 	wrong []passwordDigest
 	since time.Time
@@ -70,7 +72,7 @@ func newPasswordVerifier(directory func() *identity.Directory, logger *slog.Logg
 		compare:         identity.VerifyPassword,
 		verified:        map[passwordDigest]bool{},
 		failures:        map[loginSource]failures{},
-		checks:          map[attempt]chan struct{}{},
+		checks:          map[loginAttempt]chan struct{}{},
 		checksByAddress: map[string]int{},
 	}
 	_, _ = rand.Read(l.secret) // never fails
@@ -97,12 +99,12 @@ func (l *passwordVerifier) authenticate(r *http.Request) (principal identity.Pri
 type attemptState int
 
 const (
-	attemptNew attemptState = iota // the caller must check the password
-	attemptCorrect
-	attemptWrong
-	attemptLocked
-	attemptThrottled
-	attemptPending
+	attemptNew       attemptState = iota // the caller must check the password
+	attemptCorrect                       // the password is cached as correct
+	attemptWrong                         // the password is cached as wrong
+	attemptLocked                        // too many wrong passwords were tried
+	attemptThrottled                     // too many checks are running or queued
+	attemptPending                       // the caller must wait for a running check
 )
 
 // login verifies a password and returns the user. It takes equally long for unknown users.
@@ -111,7 +113,11 @@ func (l *passwordVerifier) login(r *http.Request, username, password string) (*i
 	if user != nil {
 		hash = user.Password
 	}
-	a := attempt{loginSource{username, clientAddress(r)}, l.digest(hash, password), len(password) >= strongPasswordLength}
+	a := loginAttempt{
+		loginSource{username, clientAddress(r)},
+		l.digest(hash, password),
+		len(password) >= strongPasswordLength,
+	}
 	for r.Context().Err() == nil {
 		switch known, done := l.begin(a); known {
 		case attemptNew:
@@ -156,7 +162,7 @@ func clientAddress(r *http.Request) string {
 
 // begin returns the state of an attempt and registers a new one. For attemptPending it also returns a channel to wait
 // on.
-func (l *passwordVerifier) begin(a attempt) (attemptState, <-chan struct{}) {
+func (l *passwordVerifier) begin(a loginAttempt) (attemptState, <-chan struct{}) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	f := l.failuresOf(a.loginSource)
@@ -179,7 +185,7 @@ func (l *passwordVerifier) begin(a attempt) (attemptState, <-chan struct{}) {
 }
 
 // check waits for a hashing slot, compares the password and caches the result. It gives up if ctx is done first.
-func (l *passwordVerifier) check(ctx context.Context, a attempt, compare func() bool) {
+func (l *passwordVerifier) check(ctx context.Context, a loginAttempt, compare func() bool) {
 	compared, right := false, false
 	select {
 	case l.slots <- struct{}{}:
@@ -213,7 +219,7 @@ func (l *passwordVerifier) failuresOf(c loginSource) failures {
 	return f
 }
 
-func (l *passwordVerifier) recordFailure(a attempt) {
+func (l *passwordVerifier) recordFailure(a loginAttempt) {
 	f := l.failuresOf(a.loginSource)
 	if f.wrong = append(f.wrong, a.password); len(f.wrong) == maxFailures {
 		l.logger.Warn("Login is temporarily locked after too many wrong passwords.", "username", a.username, "address",

@@ -111,7 +111,7 @@ func TestConcurrentLoginsAreLimited(t *testing.T) {
 	}
 	flood := func(address string) (waiting int) {
 		for {
-			a := attempt{loginSource: loginSource{fmt.Sprint(waiting), address}}
+			a := loginAttempt{loginSource: loginSource{fmt.Sprint(waiting), address}}
 			if known, _ := g.begin(a); known != attemptNew {
 				return waiting
 			}

@@ -37,7 +37,7 @@ func (a *API) Permissions(path string, next http.Handler) http.Handler {
 			"tenants": a.tenantsOf(principal),
 			"user":    principal.ID,
 		})
-		_ = writeBody(w, http.StatusOK, jsonType, body)
+		_ = writeBody(w, http.StatusOK, jsonContentType, body)
 	})
 }
 

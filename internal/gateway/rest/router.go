@@ -40,7 +40,7 @@ func (s *Server) serveIndex(w http.ResponseWriter, _ *http.Request) {
 	if err != nil {
 		panic(err)
 	}
-	_ = writeBody(w, http.StatusOK, jsonType, append(text, '\n'))
+	_ = writeBody(w, http.StatusOK, jsonContentType, append(text, '\n'))
 }
 
 // openAPIHandler serves the OpenAPI document.

@@ -60,7 +60,7 @@ func (a *API) serveSavedFilters(
 			all = append(all, savedFilter{v.Name, v.Address})
 		}
 		body, _ := json.Marshal(all) // never fails
-		_ = writeBody(w, http.StatusOK, jsonType, body)
+		_ = writeBody(w, http.StatusOK, jsonContentType, body)
 		return nil
 	case r.Method == http.MethodPut && name != "":
 		var given savedFilter

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	decisionDefinition = "decision definition"
-	requirements       = "decision requirements graph"
+	nounDecisionDefinition   = "decision definition"
+	nounDecisionRequirements = "decision requirements graph"
 )
 
 func (qh queryHandlers) registerDecisions(h *contract.Handlers) {
@@ -24,13 +24,13 @@ func (qh queryHandlers) registerDecisions(h *contract.Handlers) {
 	h.GetDecisionDefinition = func(
 		ctx context.Context, in *contract.GetDecisionDefinitionInput,
 	) (*contract.DecisionDefinitionResult, error) {
-		return getByKey(ctx, qh.api, decisionDefinition, in.DecisionDefinitionKey, qh.api.view(ctx).DecisionDefinition,
+		return getByKey(ctx, qh.api, nounDecisionDefinition, in.DecisionDefinitionKey, qh.api.view(ctx).DecisionDefinition,
 			returningPointer(toDecisionDefinition))
 	}
 	h.GetDecisionDefinitionXML = func(
 		ctx context.Context, in *contract.GetDecisionDefinitionXMLInput,
 	) (*contract.Raw, error) {
-		return getByKey(ctx, qh.api, decisionDefinition, in.DecisionDefinitionKey, qh.api.view(ctx).DecisionDefinitionXML,
+		return getByKey(ctx, qh.api, nounDecisionDefinition, in.DecisionDefinitionKey, qh.api.view(ctx).DecisionDefinitionXML,
 			toXML)
 	}
 	h.SearchDecisionRequirements = func(
@@ -43,13 +43,15 @@ func (qh queryHandlers) registerDecisions(h *contract.Handlers) {
 	h.GetDecisionRequirements = func(
 		ctx context.Context, in *contract.GetDecisionRequirementsInput,
 	) (*contract.DecisionRequirementsResult, error) {
-		return getByKey(ctx, qh.api, requirements, in.DecisionRequirementsKey, qh.api.view(ctx).DecisionRequirement,
+		return getByKey(ctx, qh.api, nounDecisionRequirements, in.DecisionRequirementsKey,
+			qh.api.view(ctx).DecisionRequirement,
 			returningPointer(toRequirements))
 	}
 	h.GetDecisionRequirementsXML = func(
 		ctx context.Context, in *contract.GetDecisionRequirementsXMLInput,
 	) (*contract.Raw, error) {
-		return getByKey(ctx, qh.api, requirements, in.DecisionRequirementsKey, qh.api.view(ctx).DecisionRequirementsXML,
+		return getByKey(ctx, qh.api, nounDecisionRequirements, in.DecisionRequirementsKey,
+			qh.api.view(ctx).DecisionRequirementsXML,
 			toXML)
 	}
 	h.SearchDecisionInstances = func(

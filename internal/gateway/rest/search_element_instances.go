@@ -8,7 +8,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-const elementInstance = "element instance"
+const nounElementInstance = "element instance"
 
 func (qh queryHandlers) registerElementInstances(h *contract.Handlers) {
 	h.SearchElementInstances = func(
@@ -21,13 +21,14 @@ func (qh queryHandlers) registerElementInstances(h *contract.Handlers) {
 	h.GetElementInstance = func(
 		ctx context.Context, in *contract.GetElementInstanceInput,
 	) (*contract.ElementInstanceResult, error) {
-		return getByKey(ctx, qh.api, elementInstance, in.ElementInstanceKey, qh.api.view(ctx).ElementInstance,
+		return getByKey(ctx, qh.api, nounElementInstance, in.ElementInstanceKey, qh.api.view(ctx).ElementInstance,
 			returningPointer(toElementInstance))
 	}
 	h.SearchElementInstanceIncidents = func(
 		ctx context.Context, in *contract.SearchElementInstanceIncidentsInput,
 	) (*contract.IncidentSearchQueryResult, error) {
-		page, items, err := runSearchWithin(ctx, qh.api, elementInstance, in.ElementInstanceKey, search.FromRequest(&in.Body),
+		page, items, err := runSearchWithin(ctx, qh.api, nounElementInstance, in.ElementInstanceKey,
+			search.FromRequest(&in.Body),
 			qh.api.view(ctx).ElementInstanceIncidents, toIncident)
 		return &contract.IncidentSearchQueryResult{Page: page, Items: items}, err
 	}

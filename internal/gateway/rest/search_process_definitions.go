@@ -9,7 +9,7 @@ import (
 	"github.com/tutti-io/tutti/internal/xmlread"
 )
 
-const processDefinition = "process definition"
+const nounProcessDefinition = "process definition"
 
 func (qh queryHandlers) registerProcessDefinitions(h *contract.Handlers) {
 	h.SearchProcessDefinitions = func(
@@ -22,18 +22,19 @@ func (qh queryHandlers) registerProcessDefinitions(h *contract.Handlers) {
 	h.GetProcessDefinition = func(
 		ctx context.Context, in *contract.GetProcessDefinitionInput,
 	) (*contract.ProcessDefinitionResult, error) {
-		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).ProcessDefinition,
+		return getByKey(ctx, qh.api, nounProcessDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).ProcessDefinition,
 			returningPointer(toProcessDefinition))
 	}
 	h.GetProcessDefinitionXML = func(
 		ctx context.Context, in *contract.GetProcessDefinitionXMLInput,
 	) (*contract.Raw, error) {
-		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).ProcessDefinitionXML, toXML)
+		return getByKey(ctx, qh.api, nounProcessDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).ProcessDefinitionXML,
+			toXML)
 	}
 	h.GetStartProcessForm = func(
 		ctx context.Context, in *contract.GetStartProcessFormInput,
 	) (*contract.FormResult, error) {
-		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).StartForm, toForm)
+		return getByKey(ctx, qh.api, nounProcessDefinition, in.ProcessDefinitionKey, qh.api.view(ctx).StartForm, toForm)
 	}
 }
 

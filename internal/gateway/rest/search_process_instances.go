@@ -10,7 +10,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-const processInstance = "process instance"
+const nounProcessInstance = "process instance"
 
 func (qh queryHandlers) registerProcessInstances(h *contract.Handlers) {
 	h.SearchProcessInstances = func(
@@ -23,19 +23,21 @@ func (qh queryHandlers) registerProcessInstances(h *contract.Handlers) {
 	h.GetProcessInstance = func(
 		ctx context.Context, in *contract.GetProcessInstanceInput,
 	) (*contract.ProcessInstanceResult, error) {
-		return getByKey(ctx, qh.api, processInstance, in.ProcessInstanceKey, qh.api.view(ctx).ProcessInstance,
+		return getByKey(ctx, qh.api, nounProcessInstance, in.ProcessInstanceKey, qh.api.view(ctx).ProcessInstance,
 			returningPointer(toProcessInstance))
 	}
 	h.GetProcessInstanceCallHierarchy = func(
 		ctx context.Context, in *contract.GetProcessInstanceCallHierarchyInput,
 	) (*contract.GetProcessInstanceCallHierarchyResult, error) {
-		return getByKey(ctx, qh.api, processInstance, in.ProcessInstanceKey, qh.api.view(ctx).CallHierarchy, toCallHierarchy)
+		return getByKey(ctx, qh.api, nounProcessInstance, in.ProcessInstanceKey, qh.api.view(ctx).CallHierarchy,
+			toCallHierarchy)
 	}
 	h.GetProcessInstanceSequenceFlows = qh.sequenceFlows
 	h.SearchProcessInstanceIncidents = func(
 		ctx context.Context, in *contract.SearchProcessInstanceIncidentsInput,
 	) (*contract.IncidentSearchQueryResult, error) {
-		page, items, err := runSearchWithin(ctx, qh.api, processInstance, in.ProcessInstanceKey, search.FromRequest(&in.Body),
+		page, items, err := runSearchWithin(ctx, qh.api, nounProcessInstance, in.ProcessInstanceKey,
+			search.FromRequest(&in.Body),
 			qh.api.view(ctx).ProcessInstanceIncidents, toIncident)
 		return &contract.IncidentSearchQueryResult{Page: page, Items: items}, err
 	}

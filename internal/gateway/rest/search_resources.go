@@ -9,14 +9,14 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-const resource = "resource"
+const nounResource = "resource"
 
 func (qh queryHandlers) registerResources(h *contract.Handlers) {
 	h.GetResource = func(ctx context.Context, in *contract.GetResourceInput) (*contract.ResourceResult, error) {
-		return getByKey(ctx, qh.api, resource, in.ResourceKey, qh.getGenericResource, returningPointer(toResource))
+		return getByKey(ctx, qh.api, nounResource, in.ResourceKey, qh.getGenericResource, returningPointer(toResource))
 	}
 	h.GetResourceContent = func(ctx context.Context, in *contract.GetResourceContentInput) (*contract.Raw, error) {
-		return getByKey(ctx, qh.api, resource, in.ResourceKey, qh.getGenericResource, toContent)
+		return getByKey(ctx, qh.api, nounResource, in.ResourceKey, qh.getGenericResource, toContent)
 	}
 }
 

@@ -22,7 +22,7 @@ func (qh queryHandlers) registerElementStatistics(h *contract.Handlers) {
 		if in.Body.Filter != nil {
 			q = search.FromRequest(filterRequest{in.Body.Filter})
 		}
-		return getByKey(ctx, qh.api, processDefinition, in.ProcessDefinitionKey,
+		return getByKey(ctx, qh.api, nounProcessDefinition, in.ProcessDefinitionKey,
 			func(ctx context.Context, key int64) ([]search.ElementCount, error) {
 				counts, err := qh.api.view(ctx).DefinitionElements(ctx, key, q)
 				return counts, ignoreNotFound(err)
@@ -33,7 +33,7 @@ func (qh queryHandlers) registerElementStatistics(h *contract.Handlers) {
 	h.GetProcessInstanceStatistics = func(
 		ctx context.Context, in *contract.GetProcessInstanceStatisticsInput,
 	) (*contract.ProcessInstanceElementStatisticsQueryResult, error) {
-		return getByKey(ctx, qh.api, processInstance, in.ProcessInstanceKey,
+		return getByKey(ctx, qh.api, nounProcessInstance, in.ProcessInstanceKey,
 			func(ctx context.Context, key int64) ([]search.ElementCount, error) {
 				counts, err := qh.api.view(ctx).InstanceElements(ctx, key)
 				return counts, ignoreNotFound(err)
@@ -56,7 +56,7 @@ func (qh queryHandlers) registerInstanceStatistics(h *contract.Handlers) {
 	h.GetProcessDefinitionInstanceStatistics = func(
 		ctx context.Context, in *contract.GetProcessDefinitionInstanceStatisticsInput,
 	) (*contract.ProcessDefinitionInstanceStatisticsQueryResult, error) {
-		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).ActiveByProcess, byProcess,
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).ActiveByProcess, definitionCountComparators,
 			func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceStatisticsResult {
 				return contract.ProcessDefinitionInstanceStatisticsResult{
 					ProcessDefinitionID:                 c.Definition.ID,
@@ -74,7 +74,7 @@ func (qh queryHandlers) registerInstanceStatistics(h *contract.Handlers) {
 	h.GetProcessInstanceStatisticsByError = func(
 		ctx context.Context, in *contract.GetProcessInstanceStatisticsByErrorInput,
 	) (*contract.IncidentProcessInstanceStatisticsByErrorQueryResult, error) {
-		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).Errors, byError,
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, qh.api.view(ctx).Errors, errorCountComparators,
 			func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByErrorResult {
 				return contract.IncidentProcessInstanceStatisticsByErrorResult{
 					ErrorHashCode:                 c.Hash,
@@ -90,7 +90,7 @@ func (qh queryHandlers) registerInstanceStatistics(h *contract.Handlers) {
 		read := func(ctx context.Context) ([]search.ErrorCount, error) {
 			return qh.api.view(ctx).ErrorsByDefinition(ctx, in.Body.Filter.ErrorHashCode)
 		}
-		page, items, err := pageCounts(ctx, qh.api, &in.Body, read, byError,
+		page, items, err := pageCounts(ctx, qh.api, &in.Body, read, errorCountComparators,
 			func(c *search.ErrorCount) contract.IncidentProcessInstanceStatisticsByDefinitionResult {
 				return contract.IncidentProcessInstanceStatisticsByDefinitionResult{
 					ProcessDefinitionID:           c.Definition.ID,
@@ -115,7 +115,7 @@ func (qh queryHandlers) countByVersion(
 			return c.Definition.ID != requested.ProcessDefinitionID || c.TenantID != requested.TenantID.Or(c.TenantID)
 		}), err
 	}
-	page, items, err := pageCounts(ctx, qh.api, &in.Body, read, byProcess,
+	page, items, err := pageCounts(ctx, qh.api, &in.Body, read, definitionCountComparators,
 		func(c *search.DefinitionCount) contract.ProcessDefinitionInstanceVersionStatisticsResult {
 			return contract.ProcessDefinitionInstanceVersionStatisticsResult{
 				ProcessDefinitionID:                 c.Definition.ID,
@@ -225,7 +225,7 @@ func toElementCounts(counts []search.ElementCount) []contract.ProcessElementStat
 // comparators maps sort field names to comparison functions.
 type comparators[R any] map[string]func(x, y *R) int
 
-var byProcess = comparators[search.DefinitionCount]{
+var definitionCountComparators = comparators[search.DefinitionCount]{
 	"processDefinitionId": func(x, y *search.DefinitionCount) int {
 		return strings.Compare(x.Definition.ID, y.Definition.ID)
 	},
@@ -246,7 +246,7 @@ var byProcess = comparators[search.DefinitionCount]{
 	},
 }
 
-var byError = comparators[search.ErrorCount]{
+var errorCountComparators = comparators[search.ErrorCount]{
 	"errorMessage":                  func(x, y *search.ErrorCount) int { return strings.Compare(x.Message, y.Message) },
 	"activeInstancesWithErrorCount": func(x, y *search.ErrorCount) int { return cmp.Compare(x.Instances, y.Instances) },
 	"processDefinitionKey": func(x, y *search.ErrorCount) int {

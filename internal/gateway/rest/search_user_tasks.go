@@ -10,7 +10,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/search"
 )
 
-const userTask = "user task"
+const nounUserTask = "user task"
 
 func (qh queryHandlers) registerUserTasks(h *contract.Handlers) {
 	h.SearchUserTasks = func(
@@ -20,10 +20,10 @@ func (qh queryHandlers) registerUserTasks(h *contract.Handlers) {
 		return &contract.UserTaskSearchQueryResult{Page: page, Items: items}, err
 	}
 	h.GetUserTask = func(ctx context.Context, in *contract.GetUserTaskInput) (*contract.UserTaskResult, error) {
-		return getByKey(ctx, qh.api, userTask, in.UserTaskKey, qh.api.view(ctx).UserTask, returningPointer(toUserTask))
+		return getByKey(ctx, qh.api, nounUserTask, in.UserTaskKey, qh.api.view(ctx).UserTask, returningPointer(toUserTask))
 	}
 	h.GetUserTaskForm = func(ctx context.Context, in *contract.GetUserTaskFormInput) (*contract.FormResult, error) {
-		return getByKey(ctx, qh.api, userTask, in.UserTaskKey, qh.api.view(ctx).UserTaskForm, toForm)
+		return getByKey(ctx, qh.api, nounUserTask, in.UserTaskKey, qh.api.view(ctx).UserTaskForm, toForm)
 	}
 	h.SearchUserTaskAuditLogs = qh.searchUserTaskAudits
 	h.SearchUserTaskVariables = func(

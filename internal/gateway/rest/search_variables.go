@@ -34,7 +34,7 @@ func (qh queryHandlers) taskVariables(
 	ctx context.Context, key contract.UserTaskKey, truncate contract.Opt[bool], r contract.SearchRequest,
 	of variableSearch,
 ) (*contract.VariableSearchQueryResult, error) {
-	page, items, err := runSearchWithin(ctx, qh.api, userTask, key, search.FromRequest(r), of, toVariableSearchResult)
+	page, items, err := runSearchWithin(ctx, qh.api, nounUserTask, key, search.FromRequest(r), of, toVariableSearchResult)
 	return qh.variableSearchResult(ctx, page, items, truncate, err)
 }
 
@@ -54,6 +54,7 @@ func (qh queryHandlers) variableSearchResult(
 	return nil, &streamedResponse{func(w io.Writer) error { return qh.writeVariables(ctx, w, page, items) }}
 }
 
+// writeVariables streams a variable search response, loading one full value at a time.
 func (qh queryHandlers) writeVariables(
 	ctx context.Context, w io.Writer, page contract.SearchQueryPageResponse, items []contract.VariableSearchResult,
 ) error {

@@ -77,24 +77,24 @@ func (s *Server) serve(op *contract.Operation, w http.ResponseWriter, r *http.Re
 		sent.finish(deliver(response.Result))
 		return
 	}
-	if cap(response.Body) > cap(*buffer) && response.ContentType == jsonType {
+	if cap(response.Body) > cap(*buffer) && response.ContentType == jsonContentType {
 		*buffer = response.Body[:0]
 	}
 	sent.finish(s.write(w, &response))
 }
 
 const (
-	jsonType = "application/json"
-	formType = "multipart/form-data"
+	jsonContentType = "application/json"
+	formContentType = "multipart/form-data"
 )
 
 func (s *Server) readBody(
 	op *contract.Operation, w http.ResponseWriter, r *http.Request, q *contract.Request,
 ) *Problem {
 	switch op.RequestType {
-	case jsonType:
+	case jsonContentType:
 		return s.readJSON(w, r, q)
-	case formType:
+	case formContentType:
 		limit := s.options.MaxForm
 		if uploadsDocuments(op) {
 			limit = s.options.MaxDocuments
@@ -106,7 +106,7 @@ func (s *Server) readBody(
 
 // uploadsDocuments reports whether the operation streams its form to disk.
 func uploadsDocuments(op *contract.Operation) bool {
-	return op.RequestType == formType && op.Tag == "Document"
+	return op.RequestType == formContentType && op.Tag == "Document"
 }
 
 func (s *Server) readJSON(w http.ResponseWriter, r *http.Request, q *contract.Request) *Problem {
@@ -154,14 +154,14 @@ func checkJSONType(r *http.Request) *Problem {
 		return problemf(http.StatusUnsupportedMediaType, TitleUnsupportedMediaType,
 			"the body must be sent without a content encoding, found %q", encoding)
 	}
-	if given == jsonType {
+	if given == jsonContentType {
 		return nil
 	}
 	mediaType, params, err := mime.ParseMediaType(given)
 	charset := strings.ToLower(params["charset"])
-	if err != nil || mediaType != jsonType || charset != "" && charset != "utf-8" && charset != "us-ascii" {
+	if err != nil || mediaType != jsonContentType || charset != "" && charset != "utf-8" && charset != "us-ascii" {
 		return problemf(http.StatusUnsupportedMediaType, TitleUnsupportedMediaType,
-			"the content type of the body must be %s in UTF-8, found %q", jsonType, given)
+			"the content type of the body must be %s in UTF-8, found %q", jsonContentType, given)
 	}
 	return nil
 }
@@ -169,9 +169,9 @@ func checkJSONType(r *http.Request) *Problem {
 func readForm(w http.ResponseWriter, r *http.Request, q *contract.Request, limit int64) *Problem {
 	given := r.Header.Get("Content-Type")
 	mediaType, params, err := mime.ParseMediaType(given)
-	if err != nil || mediaType != formType || params["boundary"] == "" {
+	if err != nil || mediaType != formContentType || params["boundary"] == "" {
 		return problemf(http.StatusUnsupportedMediaType, TitleUnsupportedMediaType,
-			"the content type of the body must be %s with a boundary, found %q", formType, given)
+			"the content type of the body must be %s with a boundary, found %q", formContentType, given)
 	}
 	if r.ContentLength > limit {
 		return tooLarge(limit)

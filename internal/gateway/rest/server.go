@@ -16,9 +16,9 @@ import (
 const Base = "/v2"
 
 const (
-	defaultMaxBody = 4 << 20
-	defaultMaxForm = 64 << 20
-	defaultMaxDocs = 1 << 30
+	defaultMaxBody        = 4 << 20
+	defaultMaxForm        = 64 << 20
+	defaultMaxUploadBytes = 1 << 30
 )
 
 // Options configures a Server. Only Handlers is required.
@@ -60,7 +60,7 @@ func New(o Options) *Server {
 		o.MaxForm = defaultMaxForm
 	}
 	if o.MaxDocuments == 0 {
-		o.MaxDocuments = defaultMaxDocs
+		o.MaxDocuments = defaultMaxUploadBytes
 	}
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
@@ -103,15 +103,15 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func setSecurityHeaders(h http.Header) {
 	h["X-Content-Type-Options"] = headerNosniff
 	h["Cache-Control"] = headerNoStore
-	h["Content-Security-Policy"] = headerPolicy
-	h["X-Frame-Options"] = headerDeny
+	h["Content-Security-Policy"] = headerContentSecurityPolicy
+	h["X-Frame-Options"] = headerDenyFraming
 }
 
 var (
-	headerNosniff = []string{"nosniff"}
-	headerNoStore = []string{"no-store"}
-	headerPolicy  = []string{"default-src 'none'; frame-ancestors 'none'"}
-	headerDeny    = []string{"DENY"}
+	headerNosniff               = []string{"nosniff"}
+	headerNoStore               = []string{"no-store"}
+	headerContentSecurityPolicy = []string{"default-src 'none'; frame-ancestors 'none'"}
+	headerDenyFraming           = []string{"DENY"}
 )
 
 // recoverPanic logs a handler's panic and responds with a generic 500.

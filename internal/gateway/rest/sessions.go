@@ -32,8 +32,8 @@ const (
 
 	maxReturnURL    = 1000 // bytes; the URL is stored in a cookie during login
 	sessionCookie   = "tutti-session"
-	attemptCookie   = "tutti-login"
-	loggedOutMarker = "left" // value of attemptCookie that prevents an automatic login after logout
+	attemptCookie   = "tutti-login" // holds the state of an OIDC login in progress
+	loggedOutMarker = "left"        // value of attemptCookie that prevents an automatic login after logout
 )
 
 type sessionKey struct{}
@@ -269,7 +269,7 @@ func (s *Sessions) beginProviderLogin(w http.ResponseWriter, r *http.Request) {
 	provider := s.api.options.Provider
 	if isScriptRequest(r) || provider == nil {
 		setSecurityHeaders(w.Header())
-		_ = writeBody(w, http.StatusOK, jsonType, fmt.Appendf(nil, `{"provider": %t}`, provider != nil))
+		_ = writeBody(w, http.StatusOK, jsonContentType, fmt.Appendf(nil, `{"provider": %t}`, provider != nil))
 		return
 	}
 	address, attempt, err := provider.Begin(r.Context(), externalOrigin(r).JoinPath(s.callbackPath()).String())

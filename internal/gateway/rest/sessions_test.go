@@ -61,7 +61,7 @@ func (b *browser) send(method, path, body string, header ...string) (int, http.H
 	}
 	if body != "" {
 		r.Header.Set("Content-Type",
-			map[bool]string{true: jsonType, false: "application/x-www-form-urlencoded"}[body[0] == '{'])
+			map[bool]string{true: jsonContentType, false: "application/x-www-form-urlencoded"}[body[0] == '{'])
 	}
 	r.Header.Set("Sec-Fetch-Site", "same-origin")
 	if r.Header.Set("Sec-Fetch-Mode", "cors"); b.page {

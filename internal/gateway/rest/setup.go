@@ -57,6 +57,7 @@ button,a{display:inline-block;font:inherit;text-decoration:none;color:var(--shee
 </html>
 `))
 
+// pageContent is the data for pageTemplate.
 type pageContent struct {
 	Title, Text, Error, Link string
 	Form                     bool

@@ -115,8 +115,8 @@ func isMemberSearch(op *contract.Operation) bool {
 // sendMalformed calls an operation with an invalid body or, if it has no body, invalid parameters.
 func (m *matrix) sendMalformed(op *contract.Operation) testResponse {
 	switch {
-	case op.RequestType == formType:
-		return m.server.sendAs(op.Method, op.Path, formType+"; boundary=b", strings.NewReader("no form"))
+	case op.RequestType == formContentType:
+		return m.server.sendAs(op.Method, op.Path, formContentType+"; boundary=b", strings.NewReader("no form"))
 	case op.RequestType != "":
 		return m.server.send(op.Method, placeholder.ReplaceAllString(op.Path, "1"), `[]`)
 	}

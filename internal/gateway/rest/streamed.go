@@ -20,7 +20,7 @@ type streamedResponse struct{ write func(io.Writer) error }
 func (*streamedResponse) Error() string { return "the response is streamed" }
 
 func (s *streamedResponse) send(w http.ResponseWriter) {
-	w.Header().Set("Content-Type", jsonType)
+	w.Header().Set("Content-Type", jsonContentType)
 	w.WriteHeader(http.StatusOK)
 	if err := s.write(newDeadlineWriter(w)); err != nil {
 		panic(http.ErrAbortHandler) // the client sees a truncated body

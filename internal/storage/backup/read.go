@@ -206,6 +206,7 @@ func (r *reader) readEntry(header *tar.Header, content io.Reader) error {
 	return nil
 }
 
+// fileError adds the name of an archive entry to err. An unexpected EOF becomes ErrInvalid.
 func fileError(name string, err error) error {
 	if errors.Is(err, io.ErrUnexpectedEOF) {
 		return invalidf("the archive is truncated inside %s", name)

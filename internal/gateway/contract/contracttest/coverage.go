@@ -19,18 +19,18 @@ func compareOutcomes(a, b Outcome) int {
 	return cmp.Or(cmp.Compare(a.Operation, b.Operation), cmp.Compare(a.Status, b.Status))
 }
 
-var reached struct {
+var observedOutcomes struct {
 	sync.Mutex
 	outcomes map[Outcome]bool
 }
 
 func recordOutcome(a Outcome) {
-	reached.Lock()
-	defer reached.Unlock()
-	if reached.outcomes == nil {
-		reached.outcomes = map[Outcome]bool{}
+	observedOutcomes.Lock()
+	defer observedOutcomes.Unlock()
+	if observedOutcomes.outcomes == nil {
+		observedOutcomes.outcomes = map[Outcome]bool{}
 	}
-	reached.outcomes[a] = true
+	observedOutcomes.outcomes[a] = true
 }
 
 // Listed returns all outcomes that the contract lists, sorted.
@@ -49,10 +49,10 @@ func Listed() []Outcome {
 
 // Reached returns the outcomes that Check has seen in this process, sorted. Call it after a package's tests have run.
 func Reached() []Outcome {
-	reached.Lock()
-	defer reached.Unlock()
+	observedOutcomes.Lock()
+	defer observedOutcomes.Unlock()
 	var all []Outcome
-	for a := range reached.outcomes {
+	for a := range observedOutcomes.outcomes {
 		all = append(all, a)
 	}
 	slices.SortFunc(all, compareOutcomes)

@@ -141,49 +141,51 @@ func (b *builder) writeTargetArtifacts(ctx context.Context, t release.Target, bi
 	modules = append(modules, b.console...)
 	name, notices := fmt.Sprintf("tutti_%s_%s", b.Version, t), release.Notices(modules)
 	list, err := release.SBOM(b.Version, b.CommitTime, binary, modules)
-	if err := b.write(name+".cdx.json", list, err); err != nil {
+	if err := b.writeArtifact(name+".cdx.json", list, err); err != nil {
 		return err
 	}
 	if t.OS == "windows" {
 		packed, err := release.Zip(b.CommitTime, name, b.extras.ArchiveFiles(t, binary, notices))
-		return b.write(name+".zip", packed, err)
+		return b.writeArtifact(name+".zip", packed, err)
 	}
 	packed, err := release.TarGz(b.CommitTime, name, b.extras.ArchiveFiles(t, binary, notices))
-	if err := b.write(name+".tar.gz", packed, err); err != nil || t.OS != "linux" {
+	if err := b.writeArtifact(name+".tar.gz", packed, err); err != nil || t.OS != "linux" {
 		return err
 	}
 	p := release.NewPackage(b.Source, t.Arch, b.extras.PackageFiles(binary, notices))
 	packed, err = p.Deb()
-	if err := b.write(name+".deb", packed, err); err != nil {
+	if err := b.writeArtifact(name+".deb", packed, err); err != nil {
 		return err
 	}
 	packed, err = p.RPM()
-	if err := b.write(name+".rpm", packed, err); err != nil {
+	if err := b.writeArtifact(name+".rpm", packed, err); err != nil {
 		return err
 	}
 	image := release.NewImage(b.Source, t.Arch, binary)
 	b.images = append(b.images, image)
 	packed, err = release.ImageArchive(b.CommitTime, "tutti", b.Version, image)
-	return b.write(name+".image.tar", packed, err)
+	return b.writeArtifact(name+".image.tar", packed, err)
 }
 
 // writeSharedArtifacts writes the multi-platform image, the Helm chart and the checksums.
 func (b *builder) writeSharedArtifacts() error {
 	if len(b.images) > 1 {
 		packed, err := release.ImageArchive(b.CommitTime, "tutti", b.Version, b.images...)
-		if err := b.write(fmt.Sprintf("tutti_%s_linux.image.tar", b.Version), packed, err); err != nil {
+		if err := b.writeArtifact(fmt.Sprintf("tutti_%s_linux.image.tar", b.Version), packed, err); err != nil {
 			return err
 		}
 	}
 	chart, err := b.Chart()
-	if err := b.write(fmt.Sprintf("tutti_%s_helm.tgz", b.Version), chart, err); err != nil {
+	if err := b.writeArtifact(fmt.Sprintf("tutti_%s_helm.tgz", b.Version), chart, err); err != nil {
 		return err
 	}
 	slices.SortFunc(b.checksums, func(a, b string) int { return strings.Compare(a[64:], b[64:]) })
 	return os.WriteFile(filepath.Join(b.out, checksumFile), []byte(strings.Join(b.checksums, "")), 0o644)
 }
 
-func (b *builder) write(name string, data []byte, err error) error {
+// writeArtifact saves an artifact and records its checksum. If err, the error from building it, is not nil, it returns
+// err instead.
+func (b *builder) writeArtifact(name string, data []byte, err error) error {
 	if err != nil {
 		return err
 	}
