@@ -41,7 +41,7 @@ func TestHostileXMLIsRejected(t *testing.T) {
 		{"unclosed", head + `<process id="p">`, "inside <process>"},
 		{"crossed tags", head + `<process id="p"></definitions></process>`,
 			"</definitions> found where </process> was expected"},
-		{"end tag only", "</a>", "closes nothing"},
+		{"end tag only", "</a>", "has no matching start tag"},
 		{"undeclared element prefix", head + `<process id="p"><foo:bar/></process></definitions>`,
 			"prefix of <foo:bar> is not declared"},
 		{"undeclared attribute prefix", head + `<process id="p" foo:bar="1"/></definitions>`,

@@ -4,7 +4,7 @@ import "github.com/tutti-io/tutti/feel"
 
 // Requirements is a compiled DMN file: a decision requirements graph. It is immutable and safe for concurrent use.
 type Requirements struct {
-	ID        string // of the definitions element; its name where it has no id
+	ID        string // of the definitions element; defaults to its name
 	Name      string
 	Namespace string
 	Version   string // of DMN: "1.1" to "1.5"
@@ -17,7 +17,7 @@ type Requirements struct {
 
 // Decision is one decision of a file.
 type Decision struct {
-	ID         string // its name where it has no id
+	ID         string // defaults to its name
 	Name       string
 	VersionTag string // as zeebe:versionTag gives it, or ""
 	Type       string // of its logic: one of the Type constants

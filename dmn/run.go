@@ -26,7 +26,7 @@ type EvaluatedDecision struct {
 	Output         feel.Value
 }
 
-// EvaluatedInput is the value of an input. Name is its label, or its expression where it has none.
+// EvaluatedInput is the value of an input. Name is its label, or its expression if it has no label.
 type EvaluatedInput struct {
 	ID, Name string
 	Value    feel.Value
@@ -39,7 +39,7 @@ type MatchedRule struct {
 	Outputs []EvaluatedOutput
 }
 
-// EvaluatedOutput is an output of a rule. Name is its label, or its name where it has none.
+// EvaluatedOutput is an output of a rule. Name is its label, or its name if it has no label.
 type EvaluatedOutput struct {
 	ID, Name string
 	Value    feel.Value

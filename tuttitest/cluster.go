@@ -159,8 +159,7 @@ func (c *Cluster) Deploy(paths ...string) *client.DeploymentResult {
 	return c.checkDeployment(d, err, strings.Join(paths, ", "))
 }
 
-// DeployFS deploys the files of fsys that match one of the patterns, or all that can be deployed where there is no
-// pattern.
+// DeployFS deploys the files of fsys that match one of the patterns. Without patterns it deploys all deployable files.
 func (c *Cluster) DeployFS(fsys fs.FS, patterns ...string) *client.DeploymentResult {
 	c.t.Helper()
 	d, err := c.client.DeployFS(c.ctx, fsys, patterns...)

@@ -41,22 +41,22 @@ func evaluateContext(what, source string, vars feel.Variables) (feel.Value, erro
 
 // Names of the error functions, which are also the errorType values of their results.
 const (
-	thrownError  = "bpmnError"
-	failedJob    = "jobError"
-	ignoredError = "ignoreError"
+	funcBPMNError   = "bpmnError"
+	funcJobError    = "jobError"
+	funcIgnoreError = "ignoreError"
 )
 
 // errorFunctionParams lists the parameters of the error functions. Trailing ones are optional.
 var errorFunctionParams = map[string][]string{
-	thrownError:  {"code", "message", "variables"},
-	failedJob:    {"message", "variables", "retries", "retryBackoff"},
-	ignoredError: {"variables"},
+	funcBPMNError:   {"code", "message", "variables"},
+	funcJobError:    {"message", "variables", "retries", "retryBackoff"},
+	funcIgnoreError: {"variables"},
 }
 
 // lookupErrorFunction returns the error function with the given name and argument count, or nil.
 func lookupErrorFunction(name string, args int) *feel.Function {
 	names, ours := errorFunctionParams[name]
-	if !ours || args > len(names) || args == 0 && name != ignoredError {
+	if !ours || args > len(names) || args == 0 && name != funcIgnoreError {
 		return nil
 	}
 	names = names[:args]

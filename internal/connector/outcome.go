@@ -53,15 +53,15 @@ func (o *outcome) applyExpressions() (client.Object, error) {
 	variables, message := entry(verdict, "variables"),
 		o.secrets.redact(toString(entry(verdict, "message", "errorMessage")))
 	switch toString(entry(verdict, "errorType")) {
-	case thrownError:
+	case funcBPMNError:
 		if code := toString(entry(verdict, "code", "errorCode")); code != "" {
 			return client.Object{}, &client.BPMNError{Code: code, Message: message, Variables: toVariables(variables)}
 		}
-	case failedJob:
+	case funcJobError:
 		retries, _ := entry(verdict, "retries").Int64()
 		return client.Object{}, &client.JobFailure{Err: errors.New(message), Retries: client.Some(int(max(retries, 0))),
 			BackOff: toDuration(entry(verdict, "retryBackoff", "timeout")), Variables: toVariables(variables)}
-	case ignoredError:
+	case funcIgnoreError:
 		return toVariables(variables), nil
 	}
 	if err != nil {

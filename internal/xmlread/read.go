@@ -191,7 +191,7 @@ func (r *reader) checkLimits(t xml.StartElement) error {
 
 func (r *reader) handleEndTag(t xml.EndElement) error {
 	if len(r.open) == 0 {
-		return r.errorf("</%s> closes nothing", rawName(t.Name))
+		return r.errorf("</%s> has no matching start tag", rawName(t.Name))
 	}
 	top := r.open[len(r.open)-1]
 	if top.name != t.Name {

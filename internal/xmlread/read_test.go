@@ -66,7 +66,7 @@ func TestReadRejectsInvalidFiles(t *testing.T) {
 		{"<x>\n<y></x>", 2, "</x> found where </y> was expected"},
 		{"<x>\n", 2, "ends inside <x>"},
 		{"<x/>\n<y/>", 2, "second root element <y>"},
-		{"</x>", 1, "</x> closes nothing"},
+		{"</x>", 1, "</x> has no matching start tag"},
 		{"<x/>text", 1, "text outside"},
 		{"<!DOCTYPE x [<!ENTITY e 'e'>]><x>&e;</x>", 1, "document type declarations"},
 		{"<x>&e;</x>", 1, "not well-formed"},

@@ -26,9 +26,10 @@ const (
 	reasonReferenceThrows = "null and a warning here, an exception there"
 	reasonContextOrder    = "entries of contexts: in their order here, in the order of hashes there (five entries " +
 		"and more)"
-	reasonDurationTruncated    = "durations times or divided by numbers: exact here, cut to 32 bits there"
+	reasonDurationTruncated    = "scaled durations: exact here, truncated to 32 bits there"
 	reasonLimitExceeded        = "a limit is exceeded here; more memory or an exception there"
-	reasonRemoveAtPositionZero = "remove with a position between -1 and 1: nothing is removed here, the list comes " +
+	reasonRemoveAtPositionZero = "remove with a position between -1 and 1: nothing is removed here, the list is " +
+		"returned " +
 		"twice there"
 	reasonUnknown        = "not explained"
 	reasonWarningsDiffer = "same value, other kinds of warnings"

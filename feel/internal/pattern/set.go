@@ -68,7 +68,7 @@ func isVerticalSpace(r rune) bool {
 	return r >= '\n' && r <= '\r' || r == 0x85 || r == 0x2028 || r == 0x2029
 }
 
-// shorthand returns the set of \d, \w and their like.
+// shorthand returns the set of a shorthand class such as \d or \w.
 func shorthand(c rune) (*set, bool) {
 	switch c {
 	case 'd':

@@ -16,8 +16,8 @@ const maxOverlapTrials = 5000
 // conditionToken matches a string literal, a variable path such as order.total, or an unsigned number.
 var conditionToken = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|[\pL_][\pL\d_]*(?:\.[\pL_][\pL\d_]*)*|\d+(?:\.\d+)?`)
 
-// overlappingConditions reports each exclusive gateway for which it finds values that make two conditions true.
-func overlappingConditions(c *pass) {
+// checkOverlappingConditions reports each exclusive gateway for which it finds values that make two conditions true.
+func checkOverlappingConditions(c *pass) {
 	for _, gateway := range c.flowNodes() {
 		if gateway.Type == bpmn.ExclusiveGateway {
 			reportFirstOverlap(c, gateway)

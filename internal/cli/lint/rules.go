@@ -34,7 +34,7 @@ Mark one sequence flow as the default flow. Its condition is ignored.`,
 not show that order. Tutti takes the last such flow, as Camunda 8 does, or the first with --gateway-document-order.
 
 Make the conditions exclude each other, for example "x > 10" and "x > 5 and x <= 10".`,
-	check: overlappingConditions,
+	check: checkOverlappingConditions,
 }, {
 	Name: "uncaught-error", Title: "Every error thrown by an end event is caught",
 	Why: `An error propagates outward until a boundary event or an event sub-process catches its code. An

@@ -130,7 +130,7 @@ func (n *Network) Close() {
 
 // waitForDelivery blocks until size bytes sent at the given time would arrive. It returns false if ctx ends first.
 func (n *Network) waitForDelivery(ctx context.Context, d direction, sent time.Time, size int) bool {
-	unlucky := rand.Float64()
+	lossSample := rand.Float64()
 	for {
 		n.mu.Lock()
 		l, changed := n.links[d], n.changed
@@ -139,7 +139,7 @@ func (n *Network) waitForDelivery(ctx context.Context, d direction, sent time.Ti
 		if l.Rate > 0 {
 			wait = max(wait, 0) + time.Duration(size)*time.Second/time.Duration(l.Rate)
 		}
-		if unlucky < l.Loss {
+		if lossSample < l.Loss {
 			wait += retransmissionDelay
 		}
 		var arrives <-chan time.Time // nil while the link is cut
