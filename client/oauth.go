@@ -121,7 +121,7 @@ func OAuth(o OAuthConfig) (Authenticator, error) {
 	return &tokenSource{config: o, cache: newTokenCache(o)}, nil
 }
 
-// token is an access token. Refresh is when to get another.
+// token is an access token. Refresh is the time at which it is renewed.
 type token struct {
 	Access  string    `json:"accessToken"`
 	Refresh time.Time `json:"refresh"`

@@ -225,7 +225,7 @@ func kindOf(raw []byte) string {
 	return string(raw)
 }
 
-// Map reads the object into a map. Numbers come as json.Number, with all their digits.
+// Map reads the object into a map. Numbers are json.Number values, so they keep their precision.
 func (o Object) Map() (map[string]any, error) {
 	if o.err != nil {
 		return nil, o.err

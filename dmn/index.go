@@ -323,7 +323,7 @@ func (s *segmentTree) find(v feel.Value, out bitset) {
 	}
 }
 
-// compare orders values of one kind, of numbers and dates.
+// compare orders two numbers or two dates.
 func compare(a, b feel.Value) int {
 	c, _ := feel.Compare(a, b)
 	return c

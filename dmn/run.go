@@ -121,7 +121,7 @@ type evalState struct {
 	traced    int // inputs and outputs in evaluated
 }
 
-// run evaluates decisions over one set of variables. Decision services make runs inside a run.
+// run evaluates decisions over one set of variables. Decision services create nested runs.
 type run struct {
 	*evalState
 	root      *scope

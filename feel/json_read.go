@@ -197,7 +197,7 @@ func (j *jsonData) entry(key string) (Value, bool) {
 	return TrustedJSON(raw[start:end]), true
 }
 
-// sameKey compares a name in JSON, quotes and all, with a key.
+// sameKey reports whether a quoted JSON field name equals a key.
 func sameKey(raw []byte, key string) bool {
 	if len(raw) < 2 {
 		return false

@@ -110,7 +110,7 @@ func findZone(name string) (*zone, bool) {
 	return region(name)
 }
 
-// looseOffset reads an offset in the forms that Java takes: also +h, +hh, +hhmm and +hhmmss.
+// looseOffset reads an offset in the forms that Java accepts: also +h, +hh, +hhmm and +hhmmss.
 func looseOffset(s string) (*zone, bool) {
 	if s == "" || s[0] != '+' && s[0] != '-' {
 		return parseOffset(s)

@@ -173,7 +173,7 @@ func (e *element) drawEvent(out *strings.Builder, cx, cy, r float64) {
 		class += " end"
 	}
 	if e.nonInterrupting {
-		class += " gentle"
+		class += " non-interrupting"
 	}
 	_, _ = fmt.Fprintf(out, `<circle class="%s" cx="%s" cy="%s" r="%s"/>`, class, coord(cx), coord(cy), coord(r))
 	if e.kind == "boundaryEvent" || strings.HasPrefix(e.kind, "intermediate") {

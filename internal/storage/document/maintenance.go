@@ -83,7 +83,7 @@ func (s *Store) Metadata(name string) (*Document, error) {
 	return s.readMetadata(name)
 }
 
-// each calls f with the name of each document, which may be deleted by then.
+// each calls f with the name of each document, which may be deleted concurrently.
 func (s *Store) each(ctx context.Context, f func(name string) error) error {
 	names, err := s.opts.FS.List(s.opts.Dir)
 	if err != nil {
