@@ -10,7 +10,7 @@ import (
 // subdirectory belongs to its closest listed parent.
 var layers = [][]string{
 	{"internal/service", "internal/watermark"},
-	{"api", "docs", "internal/storage/disk", "internal/jsontext", "internal/xmlread"},
+	{"api", "docs", "internal/storage/disk", "internal/readmodel/sqlite", "internal/jsontext", "internal/xmlread"},
 	{"internal/diagnostic"},
 	{"feel", "internal/storage/codec", "internal/gateway/contract", "internal/storage/backup", "internal/cli/catalog",
 		"internal/config", "internal/cluster/consensus", "internal/diagram", "internal/gateway/memory",

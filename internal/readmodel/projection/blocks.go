@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // BlockBits defines blocks: process instances whose keys differ only in this many low bits form one block, about a
@@ -20,7 +21,7 @@ const BlockBits = 14
 const createBlocks = `
 CREATE TABLE block (id INTEGER PRIMARY KEY, first_start INTEGER, last_start INTEGER, migrated INTEGER);
 CREATE TABLE block_element (block INTEGER, definition INTEGER, element INTEGER, active INTEGER, failed INTEGER,
-  completed INTEGER, terminated INTEGER, PRIMARY KEY (block, definition, element)) WITHOUT ROWID`
+  completed INTEGER, terminated INTEGER, PRIMARY KEY (block, definition, element))` + sqlite.Clustered
 
 // rebuildBlocks recomputes both tables from the instances.
 var rebuildBlocks = fmt.Sprintf(`
@@ -51,7 +52,7 @@ func (b blockCounts) add(at blockElement, state, incident, n int64) {
 
 // saveBlockCounts applies the collected changes and deletes the counts that have dropped to zero.
 func (w *writer) saveBlockCounts(ctx context.Context) error {
-	const upsert = `INSERT INTO block_element VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET
+	const upsert = `INSERT INTO block_element VALUES (?, ?, ?, ?, ?, ?, ?)` + sqlite.OnConflictUpdate + `
 		active = active + excluded.active, failed = failed + excluded.failed,
 		completed = completed + excluded.completed, terminated = terminated + excluded.terminated`
 	const deleteEmpty = `DELETE FROM block_element WHERE block = ? AND definition = ? AND element = ?
@@ -85,7 +86,7 @@ func (w *writer) extendBlocks(ctx context.Context, instances *changesOf) error {
 			blocks[p.Key>>BlockBits] = bounds{min(b.first, p.StartedAt), max(b.last, p.StartedAt)}
 		}
 	}
-	const upsert = `INSERT INTO block VALUES (?, ?, ?, 0) ON CONFLICT DO UPDATE SET
+	const upsert = `INSERT INTO block VALUES (?, ?, ?, 0)` + sqlite.OnConflictUpdate + `
 		first_start = min(first_start, excluded.first_start), last_start = max(last_start, excluded.last_start)`
 	for id, b := range blocks {
 		if err := w.exec(ctx, upsert, id, b.first, b.last); err != nil {

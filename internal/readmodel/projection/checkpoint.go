@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"net/url"
 	"os"
 	"path/filepath"
 	"sync"
 	"time"
 
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
@@ -86,11 +86,11 @@ func (s *Store) Checkpoint(ctx context.Context) error {
 	s.mu.Lock()
 	maps.Copy(s.durable, positions)
 	s.mu.Unlock()
-	if _, err := s.db.ExecContext(ctx, "PRAGMA wal_checkpoint(PASSIVE)"); err != nil {
+	if _, err := s.db.ExecContext(ctx, sqlite.Checkpoint); err != nil {
 		return fmt.Errorf("the read model's log cannot be copied: %w", err)
 	}
 	return s.withWriter(ctx, func(ctx context.Context, w *writer) error {
-		return w.exec(ctx, "PRAGMA wal_checkpoint(PASSIVE)")
+		return w.exec(ctx, sqlite.Checkpoint)
 	})
 }
 
@@ -122,7 +122,7 @@ func (s *Store) finalCheckpoint(ctx context.Context) error {
 	s.mu.Lock()
 	maps.Copy(s.durable, s.projected)
 	s.mu.Unlock()
-	return s.writer.exec(ctx, "PRAGMA wal_checkpoint(TRUNCATE)")
+	return s.writer.exec(ctx, sqlite.CheckpointAndTruncate)
 }
 
 // withWriter runs do on the writer's connection, between two transactions.
@@ -137,6 +137,3 @@ func (s *Store) withWriter(ctx context.Context, do func(context.Context, *writer
 	}
 	return <-j.done
 }
-
-// path as the driver's URL wants it.
-func escapePath(file string) string { return (&url.URL{Path: filepath.ToSlash(file)}).EscapedPath() }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"os"
+
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // Copy writes the read model as it is now, with the positions it has reached, to a file that does not exist yet. Writing goes on meanwhile.
@@ -11,7 +13,7 @@ func (s *Store) Copy(ctx context.Context, file string) error {
 	if err := makeFile(file); err != nil {
 		return err
 	}
-	if _, err := s.db.ExecContext(ctx, "VACUUM INTO ?", file); err != nil {
+	if _, err := s.db.ExecContext(ctx, sqlite.CopyToFile, file); err != nil {
 		return fmt.Errorf("copy the read model: %w", explain(file, err))
 	}
 	return os.Chmod(file, 0o600)

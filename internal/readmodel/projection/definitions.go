@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // A process definition or decision requirements that is deleted with its history stays readable while instances of it
@@ -14,7 +15,7 @@ const createPendingDeletions = "CREATE TABLE pending_deletion (key INTEGER PRIMA
 func (w *writer) deleteDefinitions(ctx context.Context) error {
 	c := &w.changes
 	for _, key := range c.deletedDefinitions {
-		if err := w.exec(ctx, "INSERT OR IGNORE INTO pending_deletion VALUES (?)", key); err != nil {
+		if err := w.exec(ctx, sqlite.InsertIfAbsent("pending_deletion", "VALUES (?)"), key); err != nil {
 			return err
 		}
 	}

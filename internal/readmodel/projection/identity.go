@@ -6,10 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"strings"
 
-	"modernc.org/sqlite"
-	sqlite3 "modernc.org/sqlite/lib"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 var (
@@ -70,17 +68,10 @@ func (s *Store) Explain(err error) error {
 
 // explain says in words what SQLite found wrong with a file.
 func explain(file string, err error) error {
-	var failed *sqlite.Error
-	if !errors.As(err, &failed) {
-		if err != nil && strings.Contains(err.Error(), "sql: Scan error") { // a value that no program wrote; there is no other sign of it
-			return damaged(file, err)
-		}
-		return err
-	}
-	switch failed.Code() & 0xff {
-	case sqlite3.SQLITE_CORRUPT, sqlite3.SQLITE_NOTADB:
+	switch {
+	case sqlite.IsCorrupt(err):
 		return damaged(file, err)
-	case sqlite3.SQLITE_FULL:
+	case sqlite.IsDiskFull(err):
 		return fmt.Errorf("there is no space left on the disk of %s: make room and start again: %w", file, err)
 	}
 	return err

@@ -35,6 +35,3 @@ func (i index) ddl(table string) string {
 	}
 	return s + " WHERE " + strings.Join(where, " ")
 }
-
-// statistics are the sizes as SQLite keeps them.
-func (i index) statistics() string { return strings.Trim(fmt.Sprint(i.sizes), "[]") }

@@ -8,9 +8,9 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // Seen is what a file knows of process instances, up to the positions that it has reached.
@@ -28,7 +28,7 @@ func Look(ctx context.Context, dir string) (_ *Seen, err error) {
 	if _, err := os.Stat(file); err != nil {
 		return nil, fmt.Errorf("there is no read model; the next start builds one from what runs, and what had finished is lost: %w", err)
 	}
-	db, err := sql.Open("sqlite", dsn(file, "ro", "query_only(1)", "temp_store(memory)"))
+	db, err := sqlite.OpenReadOnly(file, sqlite.DefaultCacheKiB)
 	if err != nil {
 		return nil, err
 	}
@@ -38,12 +38,8 @@ func Look(ctx context.Context, dir string) (_ *Seen, err error) {
 		return nil, err
 	}
 	defer conn.Close()
-	var whole string
-	if err := conn.QueryRowContext(ctx, "PRAGMA integrity_check(1)").Scan(&whole); err != nil {
+	if err := sqlite.CheckPagesAndIndexes(ctx, conn); err != nil {
 		return nil, err
-	}
-	if whole != "ok" {
-		return nil, damaged(file, errors.New(strings.Join(strings.Fields(whole), " ")))
 	}
 	s := &Seen{Positions: Positions{}, Running: map[int64]struct{}{}}
 	if err := conn.QueryRowContext(ctx, "SELECT id FROM cluster").Scan(&s.Cluster); err != nil {
@@ -91,11 +87,11 @@ func FormatOf(ctx context.Context, dir string) (version int, err error) {
 	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {
 		return 0, nil
 	}
-	db, err := sql.Open("sqlite", dsn(file, "ro", "query_only(1)"))
+	db, err := sqlite.OpenReadOnly(file, sqlite.DefaultCacheKiB)
 	if err != nil {
 		return 0, err
 	}
 	defer db.Close()
-	err = db.QueryRowContext(ctx, "PRAGMA user_version").Scan(&version)
+	version, err = sqlite.ReadVersion(ctx, db)
 	return version, explain(file, err)
 }

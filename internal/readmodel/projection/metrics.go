@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // What happened is counted by minute, hour and day at the same time, each length in rows of its own: a window of any length is put together from
@@ -102,7 +103,8 @@ const (
 	addJobs = "UPDATE job_metric SET created = created + ?, completed = completed + ?, failed = failed + ?, created_at = max(created_at, ?), " +
 		"completed_at = max(completed_at, ?), failed_at = max(failed_at, ?) WHERE span = ? AND slice = ? AND type = ? AND worker = ? AND tenant = ?"
 	newJobs  = "INSERT INTO job_metric (created, completed, failed, created_at, completed_at, failed_at, span, slice, type, worker, tenant) VALUES (?,?,?,?,?,?,?,?,?,?,?)"
-	addUsage = "INSERT INTO usage_metric VALUES (?,?,?,?,?,?) ON CONFLICT DO UPDATE SET process_instances = process_instances + excluded.process_instances, " +
+	addUsage = "INSERT INTO usage_metric VALUES (?,?,?,?,?,?)" + sqlite.OnConflictUpdate +
+		"process_instances = process_instances + excluded.process_instances, " +
 		"decision_instances = decision_instances + excluded.decision_instances"
 )
 
@@ -177,10 +179,10 @@ func (w *writer) purgeMetrics(ctx context.Context) error {
 }
 
 // growMetrics makes the tables of counts that a file lacks.
-func (s *schema) growMetrics() (statements []string) {
+func createMetricTables(s *sqlite.Schema) (statements []string) {
 	for name, columns := range metricTables {
-		if s.columns[name] == nil {
-			statements = append(statements, "CREATE TABLE "+name+" ("+columns+") WITHOUT ROWID")
+		if s.Columns[name] == nil {
+			statements = append(statements, "CREATE TABLE "+name+" ("+columns+")"+sqlite.Clustered)
 		}
 	}
 	return statements

@@ -2,12 +2,12 @@ package projection
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // Partition is what Rebuild asks of a partition that stands still.
@@ -158,18 +158,13 @@ func (r rebuilding) finish(ctx context.Context, partitions []Partition) error {
 
 // Check reads the whole file, and says ErrDamaged when some of it cannot be read as it was written: opening a file reads a few of its pages only.
 func (s *Store) Check(ctx context.Context) error {
-	var found string
-	err := s.Readers().QueryRowContext(ctx, "PRAGMA quick_check(1)").Scan(&found)
-	if err == nil && found != "ok" {
-		err = damaged(s.file, errors.New(found))
-	}
-	return explain(s.file, err)
+	return explain(s.file, sqlite.CheckPages(ctx, s.Readers()))
 }
 
 // SetAside renames the file of a read model that cannot be used, and returns its new name; the next Open makes a new one.
 func SetAside(dir string) (name string, err error) {
 	name = fmt.Sprintf("read.db-set-aside-%d", time.Now().Unix())
-	for _, part := range []string{"-wal", "-shm", ""} {
+	for _, part := range []string{sqlite.WALSuffix, sqlite.SharedMemorySuffix, ""} {
 		err := os.Rename(dir+"/read.db"+part, dir+"/"+name+part)
 		if err != nil && !os.IsNotExist(err) {
 			return "", fmt.Errorf("the read model cannot be set aside: %w", err)

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"math"
+
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // instancesPerStep is how many finished roots one transaction of Retain removes: queries and projection go on in between.
@@ -45,12 +47,12 @@ func (s *Store) shrink(ctx context.Context) error {
 		done := false
 		err := s.withWriter(ctx, func(ctx context.Context, w *writer) error {
 			var free, all int64
-			err := w.conn.QueryRowContext(ctx, "SELECT freelist_count, page_count FROM pragma_freelist_count, pragma_page_count").Scan(&free, &all)
+			err := w.conn.QueryRowContext(ctx, sqlite.CountPages).Scan(&free, &all)
 			if done = err != nil || free*100 < all || free >= last; done {
 				return err
 			}
 			last = free
-			return w.exec(ctx, fmt.Sprintf("PRAGMA incremental_vacuum(%d)", pagesPerStep))
+			return w.exec(ctx, sqlite.ReleasePages(pagesPerStep))
 		})
 		if err != nil {
 			return fmt.Errorf("free space cannot be given back: %w", err)

@@ -7,11 +7,17 @@ import (
 	"log/slog"
 	"slices"
 	"strings"
+
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // Format is the version of the schema that this program writes, in the file's user_version. Version 0 is an empty file. It grows only where the lists of columns and indexes
 // cannot say what is different, and so that an older program refuses the file.
 const Format = 5
+
+// oldestFormat is the oldest schema version that can be upgraded. Earlier versions were only written together with
+// journal formats that are no longer supported.
+const oldestFormat = 4
 
 // Interned texts with fixed numbers: partial indexes name them, so they can never change.
 const (
@@ -61,42 +67,42 @@ CREATE TABLE tally (id INTEGER PRIMARY KEY, changes BLOB NOT NULL);
 CREATE INDEX definition_process ON definition (process_id);
 CREATE TABLE element (id INTEGER PRIMARY KEY, definition INTEGER NOT NULL, element_id TEXT, name TEXT, UNIQUE (definition, element_id));
 CREATE INDEX element_id ON element (element_id);
-CREATE TABLE label (kind INTEGER NOT NULL, value TEXT NOT NULL, owner INTEGER NOT NULL, PRIMARY KEY (kind, value, owner)) WITHOUT ROWID;
+CREATE TABLE label (kind INTEGER NOT NULL, value TEXT NOT NULL, owner INTEGER NOT NULL, PRIMARY KEY (kind, value, owner))` + sqlite.Clustered + `;
 CREATE INDEX label_owner ON label (owner, kind);
 `
 
 // planned are the sizes of the dictionaries, as index.go has them for the other tables: table, index, sizes.
-const planned = `label label 100000 50000 100 1
-label label_owner 100000 3 2
-definition definition_process 200 3
-element element_id 4000 10
-text sqlite_autoindex_text_1 500 1
-definition sqlite_autoindex_definition_1 200 1
-element sqlite_autoindex_element_1 4000 20 1`
+var planned = []sqlite.IndexStatistics{
+	{Table: "label", Index: "label", Rows: []int{100_000, 50_000, 100, 1}},
+	{Table: "label", Index: "label_owner", Rows: []int{100_000, 3, 2}},
+	{Table: "definition", Index: "definition_process", Rows: []int{200, 3}},
+	{Table: "element", Index: "element_id", Rows: []int{4000, 10}},
+	{Table: "text", Index: sqlite.UniqueIndexName("text"), Rows: []int{500, 1}},
+	{Table: "definition", Index: sqlite.UniqueIndexName("definition"), Rows: []int{200, 1}},
+	{Table: "element", Index: sqlite.UniqueIndexName("element"), Rows: []int{4000, 20, 1}},
+}
 
 // migrate brings the file to this version's schema, or refuses it.
 func migrate(ctx context.Context, conn *sql.Conn, file string, log *slog.Logger) error {
-	var version int
-	if err := conn.QueryRowContext(ctx, "PRAGMA user_version").Scan(&version); err != nil {
+	version, err := sqlite.ReadVersion(ctx, conn)
+	if err != nil {
 		return fmt.Errorf("read model %s: cannot read its version: %w", file, err)
 	}
 	if version > Format {
 		return fmt.Errorf("read model %s has schema version %d, but this program knows versions up to %d: "+
 			"open the data folder with the newer program that wrote it", file, version, Format)
 	}
-	found, err := look(ctx, conn)
-	if err == nil && version > 0 && version < typedSince {
-		err = run(ctx, conn, "PRAGMA writable_schema = ON", found.retype(), "PRAGMA writable_schema = RESET")
+	if version != 0 && version < oldestFormat {
+		return fmt.Errorf("read model %s has schema version %d, but the oldest supported version is %d: "+
+			"use the version of Tutti that wrote it, or a new data directory", file, version, oldestFormat)
 	}
-	if err == nil && version > 0 && version < belongingSince {
-		err = run(ctx, conn, "", append(found.belong(), fmt.Sprintf("PRAGMA user_version = %d", belongingSince)), "")
-	}
+	existing, err := sqlite.ReadSchema(ctx, conn)
 	if err == nil {
-		changes := found.grow(version)
+		changes := migrationStatements(existing, version)
 		if version > 0 && len(changes) > 0 {
 			log.Info("The read model gets the columns and indexes of this version. With millions of instances that can take minutes.", "file", file)
 		}
-		err = run(ctx, conn, "", changes, "")
+		err = sqlite.ExecAtomically(ctx, conn, changes)
 	}
 	if err != nil {
 		return fmt.Errorf("cannot bring the read model %s to schema version %d: %w", file, Format, err)
@@ -104,51 +110,9 @@ func migrate(ctx context.Context, conn *sql.Conn, file string, log *slog.Logger)
 	return nil
 }
 
-// run runs statements in one transaction, if there are any, and something before and after it.
-func run(ctx context.Context, conn *sql.Conn, before string, statements []string, after string) error {
-	if len(statements) == 0 {
-		return nil
-	}
-	_, err := conn.ExecContext(ctx, before+";BEGIN IMMEDIATE;\n"+strings.Join(statements, ";\n")+";\nCOMMIT;"+after)
-	if err != nil {
-		_, _ = conn.ExecContext(ctx, "ROLLBACK;"+after)
-	}
-	return err
-}
-
-// schema is what a file has: the columns of each table, the statement of each index, and for each index what the planner is
-// told of it.
-type schema struct {
-	columns map[string][]string
-	indexes map[string]string
-	sizes   map[string]string
-}
-
-func look(ctx context.Context, conn *sql.Conn) (found schema, err error) {
-	found = schema{map[string][]string{}, map[string]string{}, map[string]string{}}
-	read := func(query string, use func(a, b string)) {
-		if err != nil {
-			return
-		}
-		err = each(ctx, conn, query, func(rows *sql.Rows) error {
-			var a, b string
-			err := rows.Scan(&a, &b)
-			use(a, b)
-			return err
-		})
-	}
-	read("SELECT t.name, c.name FROM sqlite_schema t CROSS JOIN pragma_table_info(t.name) c WHERE t.type = 'table' ORDER BY t.name, c.cid",
-		func(table, column string) { found.columns[table] = append(found.columns[table], column) })
-	read("SELECT name, sql FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL", func(name, ddl string) { found.indexes[name] = ddl })
-	if found.columns["sqlite_stat1"] != nil {
-		read("SELECT idx, tbl || ' ' || idx || ' ' || stat FROM sqlite_stat1 WHERE idx IS NOT NULL", func(index, sizes string) { found.sizes[index] = sizes })
-	}
-	return found, err
-}
-
 // grow makes what the lists of columns and indexes have and the file has not, and drops indexes that are in no list. A column
 // that no list has any more stays, empty in new rows.
-func (s *schema) grow(version int) (statements []string) {
+func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 	do := func(format string, args ...any) { statements = append(statements, fmt.Sprintf(format, args...)) }
 	if version == 0 {
 		do("%s", strings.TrimSuffix(strings.TrimSpace(dictionaries), ";"))
@@ -156,10 +120,10 @@ func (s *schema) grow(version int) (statements []string) {
 			do("INSERT INTO text VALUES (%d, '%s')", id, seeds[id])
 		}
 	}
-	statements = append(statements, s.growMetrics()...)
-	sizes := strings.Split(planned, "\n")
+	statements = append(statements, createMetricTables(s)...)
+	statistics := slices.Clone(planned)
 	for _, t := range tables {
-		present := s.columns[t.Table]
+		present := s.Columns[t.Table]
 		if present == nil {
 			do("%s", ddl(t.Table, t.stored))
 		}
@@ -170,37 +134,30 @@ func (s *schema) grow(version int) (statements []string) {
 		}
 		for _, i := range t.indexes {
 			name := t.Table + "_" + i.name
-			if s.indexes[name] != "" && s.indexes[name] != i.ddl(t.Table) {
+			if s.Indexes[name] != "" && s.Indexes[name] != i.ddl(t.Table) {
 				do("DROP INDEX %s", name)
 			}
-			if s.indexes[name] != i.ddl(t.Table) {
+			if s.Indexes[name] != i.ddl(t.Table) {
 				do("%s", i.ddl(t.Table))
 			}
-			delete(s.indexes, name)
-			sizes = append(sizes, t.Table+" "+name+" "+i.statistics())
+			delete(s.Indexes, name)
+			statistics = append(statistics, sqlite.IndexStatistics{Table: t.Table, Index: name, Rows: i.sizes})
 		}
 	}
-	if s.columns["pending_deletion"] == nil {
+	if s.Columns["pending_deletion"] == nil {
 		statements = append(statements, createPendingDeletions)
 	}
-	if s.columns["block"] == nil {
+	if s.Columns["block"] == nil {
 		statements = append(statements, createBlocks, rebuildBlocks)
 	}
-	for name, ddl := range s.indexes { // those that are left
+	for name, ddl := range s.Indexes { // indexes that no entity declares
 		if !strings.Contains(dictionaries, ddl+";") {
 			do("DROP INDEX %s", name)
 		}
 	}
-	if len(s.sizes) != len(sizes) || slices.ContainsFunc(sizes, func(size string) bool { return s.sizes[strings.Fields(size)[1]] != size }) {
-		do("ANALYZE sqlite_schema") // makes the table of sizes
-		do("DELETE FROM sqlite_stat1")
-		for _, size := range sizes {
-			words := strings.SplitN(size, " ", 3)
-			do("INSERT INTO sqlite_stat1 (tbl, idx, stat) VALUES ('%s', '%s', '%s')", words[0], words[1], words[2])
-		}
-	}
+	statements = append(statements, s.ReplaceStatistics(statistics)...)
 	if version != Format {
-		do("PRAGMA user_version = %d", Format)
+		statements = append(statements, sqlite.SetVersion(Format))
 	}
 	return statements
 }

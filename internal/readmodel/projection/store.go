@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 	"github.com/tutti-io/tutti/internal/service"
 	"github.com/tutti-io/tutti/internal/watermark"
 )
@@ -131,17 +132,12 @@ func Open(opts Options) (*Store, error) {
 }
 
 func (s *Store) open(ctx context.Context, opts Options) error {
-	synchronous := "normal"
-	if s.temporary != nil {
-		synchronous = "off"
-	}
 	kib := opts.CacheBytes / 1024
 	err := makeFile(s.file)
 	if err != nil {
 		return err
 	}
-	s.db, err = sql.Open("sqlite", dsn(s.file, "rwc", fmt.Sprintf("cache_size(-%d)", kib/2), "auto_vacuum(incremental)", "journal_mode(wal)",
-		"synchronous("+synchronous+")", "wal_autocheckpoint(0)", "journal_size_limit(67108864)", "busy_timeout(10000)", "temp_store(memory)"))
+	s.db, err = sqlite.OpenReadWrite(s.file, kib/2, s.temporary == nil)
 	if err != nil {
 		return fmt.Errorf("cannot open the read model %s: %w", s.file, err)
 	}
@@ -169,9 +165,8 @@ func (s *Store) open(ctx context.Context, opts Options) error {
 		return err
 	}
 	s.writer.news.begin(s.projected)
-	s.checkpoints.wal = s.file + "-wal"
-	s.readers, err = sql.Open("sqlite", dsn(s.file, "ro", fmt.Sprintf("cache_size(-%d)", kib/2/readers), "query_only(1)", "busy_timeout(10000)",
-		"temp_store(memory)"))
+	s.checkpoints.wal = s.file + sqlite.WALSuffix
+	s.readers, err = sqlite.OpenReadOnly(s.file, kib/2/readers)
 	if err != nil {
 		return fmt.Errorf("cannot open the read model %s for reading: %w", s.file, err)
 	}
@@ -269,14 +264,6 @@ func (s *Store) Told() int64 {
 
 // Rows is how many rows were written since the store was opened.
 func (s *Store) Rows() int64 { return s.rows.Load() }
-
-func dsn(file, mode string, pragmas ...string) string {
-	d := "file:" + escapePath(file) + "?mode=" + mode
-	for _, p := range pragmas {
-		d += "&_pragma=" + p
-	}
-	return d
-}
 
 // release closes what open opened.
 func (s *Store) release() error {

@@ -3,11 +3,9 @@ package projection
 import (
 	"bytes"
 	"context"
-	"database/sql"
 	"errors"
 	"fmt"
 	"log/slog"
-	"os"
 	"path/filepath"
 	"reflect"
 	"strings"
@@ -15,6 +13,7 @@ import (
 	"time"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 const (
@@ -282,67 +281,21 @@ func TestWaitAndLag(t *testing.T) {
 	}
 }
 
-func TestNewerFileIsRefused(t *testing.T) {
-	dir := t.TempDir()
-	db, err := sql.Open("sqlite", dsn(filepath.Join(dir, "read.db"), "rwc"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := db.Exec("PRAGMA user_version = 99"); err != nil {
-		t.Fatal(err)
-	}
-	if err := db.Close(); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := Open(Options{Dir: dir}); err == nil || !strings.Contains(err.Error(), "schema version 99") {
-		t.Errorf("opening a newer file: %v", err)
-	}
-}
-
-// TestAnOlderFileIsExtended opens a file as version 2 wrote it, with a record of each kind, and finds all of them in the tables of
-// this version.
-func TestAnOlderFileIsExtended(t *testing.T) {
-	dir := t.TempDir()
-	old, err := os.ReadFile("testdata/version2.sql")
-	if err != nil {
-		t.Fatal(err)
-	}
-	db, err := sql.Open("sqlite", dsn(filepath.Join(dir, "read.db"), "rwc"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := db.Exec(string(old)); err != nil {
-		t.Fatal(err)
-	}
-	if err := db.Close(); err != nil {
-		t.Fatal(err)
-	}
-	for range 2 { // the second time there is nothing left to do
-		s, err := Open(Options{Dir: dir})
+func TestOpenRefusesUnsupportedSchemaVersions(t *testing.T) {
+	for _, version := range []int{3, 99} {
+		dir := t.TempDir()
+		db, err := sqlite.OpenReadWrite(filepath.Join(dir, "read.db"), sqlite.DefaultCacheKiB, true)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, c := range everyKind(t, s) {
-			if got, want := c.read(), reflect.ValueOf(c.want).Elem().Interface(); !reflect.DeepEqual(got, want) {
-				t.Errorf("%T\n got %+v\nwant %+v", want, got, want)
-			}
-		}
-		for _, table := range tables {
-			if n := count(t, s, "SELECT count(*) FROM pragma_table_info(?) WHERE type = ''", table.Table); n != 0 {
-				t.Errorf("%d columns of %s have no type", n, table.Table)
-			}
-		}
-		s.Count(func(c Counts) {
-			if all, one := c.Of(ByProcess, 0), (Count{Failed: 1}); all != one || c.Of(ByElement, 0) != one {
-				t.Errorf("counts %+v, %+v", all, c.Of(ByElement, 0))
-			}
-		})
-		var sound string
-		if err := s.Readers().QueryRow("PRAGMA integrity_check").Scan(&sound); err != nil || sound != "ok" {
-			t.Errorf("the file is %s, %v", sound, err)
-		}
-		if err := s.Close(); err != nil {
+		if _, err := db.Exec(sqlite.SetVersion(version)); err != nil {
 			t.Fatal(err)
+		}
+		if err := db.Close(); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := Open(Options{Dir: dir}); err == nil || !strings.Contains(err.Error(), fmt.Sprint("schema version ", version)) {
+			t.Errorf("version %d: got %v, want a refusal", version, err)
 		}
 	}
 }
@@ -359,7 +312,7 @@ func TestAFileGrows(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
-	db, err := sql.Open("sqlite", dsn(filepath.Join(dir, "read.db"), "rw"))
+	db, err := sqlite.OpenReadWrite(filepath.Join(dir, "read.db"), sqlite.DefaultCacheKiB, true)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -367,7 +320,7 @@ func TestAFileGrows(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	whole, err := look(context.Background(), conn)
+	whole, err := sqlite.ReadSchema(context.Background(), conn)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -390,7 +343,7 @@ func TestAFileGrows(t *testing.T) {
 	if err := s.Readers().QueryRow("SELECT type FROM pragma_table_info('job') WHERE name = 'worker'").Scan(&worker); err != nil || worker != "TEXT" {
 		t.Errorf("the column that was missing: %q, %v", worker, err)
 	}
-	for name, ddl := range whole.indexes {
+	for name, ddl := range whole.Indexes {
 		if n := count(t, s, "SELECT count(*) FROM sqlite_schema WHERE name = ? AND sql = ?", name, ddl); n != 1 {
 			t.Errorf("%s is missing", name)
 		}

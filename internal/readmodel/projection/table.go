@@ -1,11 +1,11 @@
 package projection
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // table is where the records of one kind are kept, as its list of columns describes it. The first column is the key, which is
@@ -96,11 +96,11 @@ var tableOf = func() (of [256]*table) {
 func (c *Column) declaration() string {
 	switch c.Kind {
 	case IsText:
-		return c.Name + " TEXT"
+		return c.Name + " " + sqlite.StringType
 	case isBytes:
-		return c.Name + " BLOB"
+		return c.Name + " " + sqlite.BytesType
 	}
-	return c.Name + " INTEGER"
+	return c.Name + " " + sqlite.IntegerType
 }
 
 // ddl is the statement that makes a table with some columns.
@@ -116,19 +116,10 @@ func ddl(name string, columns []Column) string {
 // upsert is the statement that writes n rows.
 func (t *table) upsert(n int) string {
 	names := make([]string, len(t.stored))
-	var changes []string
 	for i, c := range t.stored {
 		names[i] = c.Name
-		if i >= t.fixed {
-			changes = append(changes, c.Name+" = excluded."+c.Name)
-		}
 	}
-	row := "(?" + strings.Repeat(",?", len(names)-1) + ")"
-	do := "NOTHING"
-	if len(changes) > 0 {
-		do = "UPDATE SET " + strings.Join(changes, ", ")
-	}
-	return fmt.Sprintf("INSERT INTO %s (%s) VALUES %s ON CONFLICT (key) DO %s", t.Table, strings.Join(names, ","), row+strings.Repeat(","+row, n-1), do)
+	return sqlite.Upsert(t.Table, names, names[t.fixed:], n)
 }
 
 // Belongs tells where a record belongs; nowhere, where it has no column for that.

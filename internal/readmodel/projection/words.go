@@ -4,6 +4,8 @@ import (
 	"context"
 	"database/sql"
 	"fmt"
+
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // manyWords is how many texts may be kept as numbers before an opening looks for those that no row has any more; a test lowers it.
@@ -22,19 +24,20 @@ func forgetWords(ctx context.Context, conn *sql.Conn) error {
 	for _, t := range tables {
 		for _, c := range t.stored {
 			if c.Kind == IsWord {
-				kept = append(kept, fmt.Sprintf("INSERT OR IGNORE INTO kept SELECT DISTINCT %s, 0 FROM %s WHERE %[1]s >= %[3]d", c.Name, t.Table, seededTexts))
+				kept = append(kept, sqlite.InsertIfAbsent("kept",
+					fmt.Sprintf("SELECT DISTINCT %s, 0 FROM %s WHERE %[1]s >= %[3]d", c.Name, t.Table, seededTexts)))
 				moved = append(moved, fmt.Sprintf("UPDATE %s SET %s = (SELECT new FROM kept WHERE old = %[2]s) WHERE %[2]s >= %d", t.Table, c.Name, seededTexts))
 			}
 		}
 	}
 	moved = append(moved, fmt.Sprintf("DELETE FROM text WHERE id >= %d AND id NOT IN (SELECT old FROM kept)", seededTexts),
 		fmt.Sprintf("UPDATE text SET id = (SELECT new FROM kept WHERE old = id) WHERE id >= %d", seededTexts))
-	err := run(ctx, conn, "", kept, "")
+	err := sqlite.ExecAtomically(ctx, conn, kept)
 	if err == nil {
 		err = conn.QueryRowContext(ctx, "SELECT count(*) FROM kept").Scan(&used)
 	}
 	if err == nil && used < all/2 {
-		err = run(ctx, conn, "", moved, "")
+		err = sqlite.ExecAtomically(ctx, conn, moved)
 	}
 	if _, dropped := conn.ExecContext(ctx, "DROP TABLE IF EXISTS kept"); err == nil {
 		err = dropped

@@ -9,10 +9,16 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // rowsPerStatement: most rows go through a statement that writes this many at once, the rest through one for a single row.
 const rowsPerStatement = 50
+
+var (
+	insertLabel    = sqlite.InsertIfAbsent("label", "VALUES (?, ?, ?)")
+	upsertPosition = sqlite.Upsert("position", []string{"partition", "position"}, []string{"position"}, 1)
+)
 
 // writer holds the one connection that writes, and its prepared statements. Only the store's goroutine uses it.
 type writer struct {
@@ -94,7 +100,7 @@ func shorten(query string) string {
 
 // transaction runs do between BEGIN and COMMIT. When anything fails nothing has happened, the dictionaries included.
 func (w *writer) transaction(ctx context.Context, committing func(), do func() error) error {
-	if err := w.exec(ctx, "BEGIN IMMEDIATE"); err != nil {
+	if err := w.exec(ctx, sqlite.BeginWrite); err != nil {
 		return err
 	}
 	err := do()
@@ -165,7 +171,7 @@ func (w *writer) write(ctx context.Context, positions Positions) error {
 		return err
 	}
 	for partition, position := range positions {
-		if err := w.exec(ctx, "INSERT INTO position VALUES (?, ?) ON CONFLICT (partition) DO UPDATE SET position = excluded.position", int64(partition), position); err != nil {
+		if err := w.exec(ctx, upsertPosition, int64(partition), position); err != nil {
 			return err
 		}
 	}
@@ -295,7 +301,7 @@ func (w *writer) label(ctx context.Context, t *table, owner int64, labels []labe
 		}
 	}
 	for _, l := range labels {
-		if err := w.exec(ctx, "INSERT OR IGNORE INTO label VALUES (?, ?, ?)", int64(l.kind), l.value, owner); err != nil {
+		if err := w.exec(ctx, insertLabel, int64(l.kind), l.value, owner); err != nil {
 			return err
 		}
 	}

@@ -1,6 +1,10 @@
 package search
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
+)
 
 // indexedFilter is a part of a query that an index can answer, but that may match one row or nearly all of them.
 //
@@ -25,8 +29,8 @@ func workerFilter(conditions []Condition) []indexedFilter {
 	own, rest := partition(conditions, func(c Condition) bool { return c.Field == "worker" })
 	for _, c := range own {
 		if seek, _ := seekText("t.worker", c); seek.sql != "" {
-			check := compareText("+t.worker", own...)
-			return []indexedFilter{{index: "job t INDEXED BY job_worker", seek: concat(seek, " AND t.worker > ''"),
+			check := compareText(sqlite.NoIndex+"t.worker", own...)
+			return []indexedFilter{{index: "job t" + sqlite.UseIndex("job_worker"), seek: concat(seek, " AND t.worker > ''"),
 				verify: check, check: check, isKeyOrder: c.Op == Eq, rest: rest}}
 		}
 	}
@@ -94,7 +98,7 @@ func unindexed(condition statement) statement {
 	if condition.sql == "" {
 		return condition
 	}
-	return concat(" AND +(", condition, ")")
+	return concat(" AND "+sqlite.NoIndex+"(", condition, ")")
 }
 
 // lookup returns the query's matches, read from the index of one filter.
@@ -199,7 +203,7 @@ func (a *adaptiveSearch[T]) lookupKeys(f *indexedFilter) ([]int64, error) {
 	if a.entity.indexed && a.plan.ask.order == "" { // SQLite reads an IN list in key order and stops early
 		var rest statement
 		rest, err = a.otherConditions(f)
-		src = source{from: "process_instance t NOT INDEXED",
+		src = source{from: "process_instance t" + sqlite.UsePrimaryKey,
 			where: concat(" WHERE t.key IN (SELECT ", f.instanceKeys(), ")", unindexed(rest))}
 	}
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // question is what the conditions of a statement are written for.
@@ -128,7 +129,7 @@ func (e *entity[T]) writeBelonging(b *builder, in *belonging, conditions []Condi
 	}
 	switch e.reach(b, numbers, conditions) {
 	case walking:
-		column = "+" + column
+		column = sqlite.NoIndex + column
 	case byInstance:
 		b.WriteString("t.process_instance IN (SELECT p.key FROM process_instance p WHERE p.process")
 		b.among(numbers)
@@ -212,8 +213,6 @@ func (b *builder) among(numbers []int64) {
 		b.WriteString(" IN ")
 		b.params(values)
 	default:
-		b.WriteString(" IN (SELECT value FROM json_each(")
-		b.param(jsonKeys(numbers))
-		b.WriteString("))")
+		b.write(statement{sqlite.InList, []any{sqlite.EncodeList(numbers)}})
 	}
 }

@@ -15,7 +15,7 @@ const maxCursor = 1 << 20
 // cursor is a place between two rows: the sort values and the key of one of them. Values are int64, string or nil.
 type cursor struct {
 	values []any
-	key    int64
+	key    any // the unique tie-breaker: an int64 key, or a string ID in a List
 }
 
 // signature tells orders apart, so that a cursor is only followed in the order that it was made in.
@@ -34,7 +34,7 @@ func (o *order) signature() string {
 
 // encode makes the opaque text of a cursor.
 func (o *order) encode(c cursor) string {
-	list := append(append([]any{o.signature()}, c.values...), strconv.FormatInt(c.key, 10))
+	list := append(append([]any{o.signature()}, c.values...), fmt.Sprint(c.key))
 	data, err := json.Marshal(list)
 	if err != nil {
 		panic(err) // int64, string and nil always have a JSON form
@@ -79,7 +79,10 @@ func (o *order) decode(text string) (c cursor, err error) {
 		c.values = append(c.values, v)
 	}
 	key, ok := list[len(list)-1].(string)
-	if c.key, err = strconv.ParseInt(key, 10, 64); !ok || err != nil {
+	if c.key = key; o.fields[len(o.fields)-1].kind == isKey {
+		c.key, err = strconv.ParseInt(key, 10, 64)
+	}
+	if !ok || err != nil {
 		return c, fmt.Errorf("%w: its key is damaged", ErrCursor)
 	}
 	return c, nil

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // No index has process instances in the order of a property of their definition, such as its name. Instead of sorting
@@ -122,5 +123,5 @@ func (e *entity[T]) instancesOf(
 	b := builder{question: &p.ask}
 	b.write(concat(" WHERE ", restrict))
 	err := e.others(&b, conditions, conditions, false)
-	return source{from: "process_instance t INDEXED BY process_instance_" + index, where: b.statement()}, err
+	return source{from: "process_instance t" + sqlite.UseIndex("process_instance_"+index), where: b.statement()}, err
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 var elementID = &field{name: "elementId", kind: isText, column: "x.element", path: "SELECT id FROM element WHERE ", inner: "element_id"}
@@ -47,7 +48,7 @@ func atElements(b *builder, in *belonging, conditions []Condition) (rest []Condi
 		return conditions, false
 	}
 	if b.walksElements(numbers, conditions) {
-		b.WriteByte('+')
+		b.WriteString(sqlite.NoIndex)
 	}
 	b.WriteString("t.element")
 	b.among(numbers)
@@ -96,7 +97,7 @@ func onElements(b *builder, conditions, all []Condition) error {
 					return elementID.condition(b, c)
 				}
 				if asks && len(numbers) > 1 {
-					b.WriteByte('+') // else each of them would be looked up for each instance
+					b.WriteString(sqlite.NoIndex) // else each of them would be looked up for each instance
 				}
 				b.WriteString("x.element")
 				b.among(numbers)

@@ -61,14 +61,11 @@ type order struct {
 
 // plan is a query made into statements.
 type plan struct {
-	page      statement
-	count     func() (statement, error)
-	order     order
-	limit     int
-	ask       question
-	cursor    *cursor // nil for the first page
-	isNarrow  bool    // the conditions leave few rows, so the static statements are always used
-	backwards bool    // the page's rows come in opposite order
+	pager
+	page     statement
+	count    func() (statement, error)
+	ask      question
+	isNarrow bool // the conditions match few rows, so the static statements are always used
 }
 
 var keyField = plain("key", isKey, "t.key")
@@ -78,15 +75,15 @@ func (e *entity[T]) plan(ask question, q Query, restrict *statement) (*plan, err
 	if err := q.check(); err != nil {
 		return nil, err
 	}
-	p := &plan{limit: q.Page.Limit, backwards: q.Page.Before != ""}
-	if p.limit == 0 {
-		p.limit = DefaultLimit
-	}
-	var err error
-	if p.order, err = e.order(q.Sort); err != nil {
+	sortOrder, err := e.order(q.Sort)
+	if err != nil {
 		return nil, err
 	}
-	ask.rows, ask.order = int64(p.limit+q.Page.From), ""
+	p := &plan{}
+	if p.pager, err = newPager(sortOrder, q.Page); err != nil {
+		return nil, err
+	}
+	ask.rows, ask.order = int64(p.limit+p.offset), ""
 	if first := p.order.fields[0]; first != keyField {
 		ask.order = first.name
 	}
@@ -95,14 +92,7 @@ func (e *entity[T]) plan(ask question, q Query, restrict *statement) (*plan, err
 	if err != nil {
 		return nil, err
 	}
-	if text := q.Page.After + q.Page.Before; text != "" {
-		c, err := p.order.decode(text)
-		if err != nil {
-			return nil, err
-		}
-		p.cursor = &c
-	}
-	p.page = e.pageStatement(p, src, q.Page.From)
+	p.page = e.pageStatement(p, src)
 	p.count = func() (statement, error) { return e.countStatement(ask, q, restrict) }
 	return p, nil
 }
@@ -304,7 +294,7 @@ func (o *order) write(b *builder, backwards bool, term func(int, *field) string)
 
 // behind writes what holds for all rows behind a cursor, or before it.
 func (o *order) behind(b *builder, c cursor, backwards bool) {
-	values := append(append([]any{}, c.values...), any(c.key))
+	values := append(append([]any{}, c.values...), c.key)
 	if first := o.fields[0]; len(o.fields) > 1 && !first.null {
 		// Implied by the rest, but this is what an index can start from.
 		b.WriteString(first.value)

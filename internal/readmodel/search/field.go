@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // field is one name of the API and what stands for it in SQL.
@@ -283,20 +284,8 @@ func compare(b *builder, expr string, k kind, op Op, values []bound) {
 
 // alike compares with a pattern. As far as its first * the database does it, which may have an index for that and reads each value once.
 func alike(b *builder, expr, pattern string) {
-	beginning, whole := glob(pattern)
-	if whole || beginning != "*" {
-		b.WriteString(expr + " GLOB ")
-		b.param(beginning)
-	}
-	if whole {
-		return
-	}
-	if beginning != "*" {
-		b.WriteString(" AND ")
-	}
-	b.WriteString(projection.LikeFunction + "(" + expr + ",")
-	b.param(pattern)
-	b.WriteByte(')')
+	condition, args := sqlite.MatchPattern(expr, pattern)
+	b.write(statement{condition, args})
 }
 
 // oneOf asks whether the value is, or with not is not, among some. An empty text asks for no value.

@@ -16,15 +16,15 @@ func find[T any](ctx context.Context, v *View, e *entity[T], q Query, restrict *
 	}
 	errand := e.errand(q)
 	var first, last cursor
-	whole, complete := q.Page.After == "" && q.Page.Before == "" && !q.Page.CountOnly, false
+	whole, complete := p.cursor == nil && !q.Page.CountOnly, false
 	page := func(s *snapshot) (err error) {
 		chosen, err := e.choosePage(s, q, p)
 		if err != nil {
 			return err
 		}
 		res.Items, first, last, err = fetch(s, e, p, chosen)
-		if complete = whole && len(res.Items) < p.limit && (len(res.Items) > 0 || q.Page.From == 0); complete {
-			res.Total = int64(q.Page.From + len(res.Items))
+		if complete = whole && len(res.Items) < p.limit && (len(res.Items) > 0 || p.offset == 0); complete {
+			res.Total = int64(p.offset + len(res.Items))
 		}
 		return err
 	}
@@ -44,13 +44,7 @@ func find[T any](ctx context.Context, v *View, e *entity[T], q Query, restrict *
 	if err != nil {
 		return Result[T]{}, err
 	}
-	if len(res.Items) > 0 {
-		res.Start, res.End = p.order.encode(first), p.order.encode(last)
-	}
-	if res.Total > MaxTotal {
-		res.Total, res.More = MaxTotal, true
-	}
-	return res, nil
+	return newResult(&p.pager, res.Items, first, last, res.Total), nil
 }
 
 // total counts the matches, or knows how many there are.

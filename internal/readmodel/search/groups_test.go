@@ -1,7 +1,6 @@
 package search
 
 import (
-	"cmp"
 	"context"
 	"reflect"
 	"slices"
@@ -34,36 +33,6 @@ type placed[T any] struct {
 	item T
 	at   cursor
 	text string // the place as a cursor that clients have
-}
-
-// compare tells which of two places comes first. What has no value comes last.
-func (o *order) compare(a, b cursor) int {
-	for i, x := range append(slices.Clone(a.values), a.key) {
-		y, by := append(slices.Clone(b.values), b.key)[i], 0
-		switch x := x.(type) {
-		case nil:
-			if y != nil {
-				return 1
-			}
-		case string:
-			if y == nil {
-				return -1
-			}
-			by = cmp.Compare(x, y.(string))
-		case int64:
-			if y == nil {
-				return -1
-			}
-			by = cmp.Compare(x, y.(int64))
-		}
-		if o.desc[i] {
-			by = -by
-		}
-		if by != 0 {
-			return by
-		}
-	}
-	return 0
 }
 
 // merged is a page of all groups, made of one of each.

@@ -2,11 +2,11 @@ package search
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // maxDepth bounds how deep scopes and calls are followed; the engine allows no deeper nesting.
@@ -75,8 +75,8 @@ func (v *View) UserTaskVariables(ctx context.Context, taskKey int64, q Query) (R
 	if err != nil {
 		return Result[record.Variable]{}, err
 	}
-	list := jsonKeys(scopes)
-	return find(ctx, v.following(), variables, q, &statement{"(t.scope IN (SELECT value FROM json_each(?)) OR t.scope IS NULL AND t.process_instance IN (SELECT value FROM json_each(?)))", []any{list, list}})
+	list := sqlite.EncodeList(scopes)
+	return find(ctx, v.following(), variables, q, &statement{"(t.scope" + sqlite.InList + " OR t.scope IS NULL AND t.process_instance" + sqlite.InList + ")", []any{list, list}})
 }
 
 // EffectiveVariables searches the variables as a user task sees them: of each name that of the innermost scope.
@@ -85,22 +85,14 @@ func (v *View) EffectiveVariables(ctx context.Context, taskKey int64, q Query) (
 	if err != nil {
 		return Result[record.Variable]{}, err
 	}
-	list := jsonKeys(scopes) // in order from the innermost, so the smallest index wins
-	keys, err := v.keys(ctx, "SELECT key FROM (SELECT v.key, v.name, s.key AS depth FROM json_each(?) s CROSS JOIN variable v ON v.scope = s.value "+
-		"UNION ALL SELECT v.key, v.name, s.key FROM json_each(?) s CROSS JOIN variable v ON v.process_instance = s.value AND v.scope IS NULL) "+
+	list := sqlite.EncodeList(scopes) // innermost scope first, so the smallest index wins
+	keys, err := v.keys(ctx, "SELECT key FROM (SELECT v.key, v.name, s.key AS depth FROM "+sqlite.ListTable+" s CROSS JOIN variable v ON v.scope = s.value "+
+		"UNION ALL SELECT v.key, v.name, s.key FROM "+sqlite.ListTable+" s CROSS JOIN variable v ON v.process_instance = s.value AND v.scope IS NULL) "+
 		"GROUP BY name HAVING depth = min(depth)", list, list)
 	if err != nil {
 		return Result[record.Variable]{}, err
 	}
-	return find(ctx, v.following(), variables, q, &statement{"t.key IN (SELECT value FROM json_each(?))", []any{jsonKeys(keys)}})
-}
-
-func jsonKeys(keys []int64) string {
-	if keys == nil {
-		return "[]"
-	}
-	data, _ := json.Marshal(keys) // numbers always have a JSON form
-	return string(data)
+	return find(ctx, v.following(), variables, q, &statement{"t.key" + sqlite.InList, []any{sqlite.EncodeList(keys)}})
 }
 
 // keys reads one column of keys.

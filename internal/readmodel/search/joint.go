@@ -1,10 +1,10 @@
 package search
 
 import (
-	"encoding/json"
 	"fmt"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // constant is for flags that partial indexes name: true is then written as a number, not as a parameter.
@@ -155,13 +155,12 @@ func containsPhrase(b *builder, c Condition) error {
 			patterns[i] = "*" + escapePattern(phrase.(string)) + "*"
 		}
 	}
-	list, err := json.Marshal(patterns)
 	if isNegated {
 		b.WriteString("NOT ")
 	}
-	b.write(statement{"EXISTS (SELECT 1 FROM json_each(?) p WHERE " + projection.LikeFunction +
-		"(ifnull(x.message,''), p.value))", []any{string(list)}})
-	return err
+	b.write(statement{"EXISTS (SELECT 1 FROM " + sqlite.ListTable + " p WHERE " +
+		sqlite.MatchExpression("ifnull(x.message,'')", "p.value") + ")", []any{sqlite.EncodeList(patterns)}})
+	return nil
 }
 
 var activeText = fmt.Sprint(projection.TextActive)

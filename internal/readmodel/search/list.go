@@ -1,15 +1,11 @@
 package search
 
 import (
-	"cmp"
-	"encoding/base64"
-	"encoding/json"
-	"fmt"
 	"iter"
 	"slices"
 	"strings"
 
-	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // Several stands between the values of a field that can have more than one: a condition holds when it does for one of them.
@@ -24,138 +20,73 @@ func List[T any](all iter.Seq[T], id func(T) string, fields Texts[T], q Query) (
 	if err := q.check(); err != nil {
 		return r, err
 	}
-	l := &listing[T]{id: id, fields: fields, sort: q.Sort}
-	for _, s := range q.Sort {
-		if fields[s.Field] == nil {
-			return r, &FieldError{"sort." + s.Field, "is no field that can be sorted by here"}
-		}
+	sortOrder, err := fields.order(q.Sort)
+	if err != nil {
+		return r, err
 	}
-	var found []T
+	p, err := newPager(sortOrder, q.Page)
+	if err != nil {
+		return r, err
+	}
+	var matches []positioned[T]
 	for item := range all {
-		ok, err := l.matches(item, q)
+		ok, err := fields.matches(item, q)
 		if err != nil {
 			return r, err
 		}
 		if ok {
-			found = append(found, item)
+			matches = append(matches, positioned[T]{item, cursor{fields.sortValues(item, q.Sort), id(item)}})
 		}
 	}
-	slices.SortFunc(found, func(a, b T) int { return l.compare(l.place(a), l.place(b)) })
-	if r.Total, r.More = int64(len(found)), len(found) > MaxTotal; r.More {
-		r.Total = MaxTotal
-	}
-	if q.Page.CountOnly {
-		return r, nil
-	}
-	if r.Items, err = l.page(found, q.Page); err != nil || len(r.Items) == 0 {
-		return r, err
-	}
-	r.Start, r.End = l.cursor(r.Items[0]), l.cursor(r.Items[len(r.Items)-1])
-	return r, nil
-}
-
-// listing is one search of a list.
-type listing[T any] struct {
-	id     func(T) string
-	fields Texts[T]
-	sort   []SortField
-}
-
-// place is where an item stands: what it is sorted by, and its id.
-func (l *listing[T]) place(item T) []string {
-	place := make([]string, 0, len(l.sort)+1)
-	for _, s := range l.sort {
-		place = append(place, l.fields[s.Field](item))
-	}
-	return append(place, l.id(item))
-}
-
-// compare orders places. What has no value comes last, whichever way the others go.
-func (l *listing[T]) compare(a, b []string) int {
-	for i, s := range l.sort {
-		switch {
-		case a[i] == b[i]:
-			continue
-		case a[i] == "":
-			return 1
-		case b[i] == "":
-			return -1
-		case s.Desc:
-			return cmp.Compare(b[i], a[i])
-		}
-		return cmp.Compare(a[i], b[i])
-	}
-	return cmp.Compare(a[len(a)-1], b[len(b)-1])
-}
-
-func (l *listing[T]) page(found []T, p Page) ([]T, error) {
-	limit := p.Limit
-	if limit == 0 {
-		limit = DefaultLimit
-	}
-	from := p.From
-	if text := p.After + p.Before; text != "" {
-		place, err := l.read(text)
-		if err != nil {
-			return nil, err
-		}
-		at, is := slices.BinarySearchFunc(found, place, func(item T, place []string) int { return l.compare(l.place(item), place) })
-		if p.Before != "" {
-			return found[max(0, at-limit):at], nil
-		}
-		if from = at; is {
-			from++
+	var items []T
+	var first, last cursor
+	if !q.Page.CountOnly {
+		page := selectPage(&p, matches)
+		for _, m := range page {
+			items, first, last = append(items, m.item), page[0].position, m.position
 		}
 	}
-	from = min(from, len(found))
-	return found[from:min(len(found), from+limit)], nil
+	return newResult(&p, items, first, last, int64(len(matches))), nil
 }
 
-// signature tells orders apart, so that a cursor is only followed in the order that it was made in.
-func (l *listing[T]) signature() string {
-	var b strings.Builder
-	for _, s := range l.sort {
-		fmt.Fprintf(&b, "%s %t,", s.Field, s.Desc)
+// order validates the sort fields and appends the ID as an ascending tie-breaker.
+func (f Texts[T]) order(sort []SortField) (o order, err error) {
+	for _, s := range sort {
+		if f[s.Field] == nil {
+			return o, &FieldError{"sort." + s.Field, "is not a sort field of this search"}
+		}
+		o.fields, o.desc = append(o.fields, &field{name: s.Field, kind: isText, null: true}), append(o.desc, s.Desc)
 	}
-	return b.String()
+	return order{append(o.fields, &field{name: "id", kind: isText}), append(o.desc, false)}, nil
 }
 
-func (l *listing[T]) cursor(item T) string {
-	data, err := json.Marshal(append([]string{l.signature()}, l.place(item)...))
-	if err != nil {
-		panic(err) // texts always have a JSON form
+// sortValues returns an item's values of the sort fields, with nil for an empty string.
+func (f Texts[T]) sortValues(item T, sort []SortField) []any {
+	values := make([]any, len(sort))
+	for i, s := range sort {
+		if value := f[s.Field](item); value != "" {
+			values[i] = value
+		}
 	}
-	return base64.StdEncoding.EncodeToString(data)
+	return values
 }
 
-func (l *listing[T]) read(text string) ([]string, error) {
-	data, err := base64.StdEncoding.DecodeString(text)
-	var list []string
-	if err != nil || len(text) > maxCursor || json.Unmarshal(data, &list) != nil {
-		return nil, fmt.Errorf("%w: it is damaged", ErrCursor)
-	}
-	if len(list) != len(l.sort)+2 || list[0] != l.signature() {
-		return nil, fmt.Errorf("%w: it belongs to another order; use it with the sort that it came from", ErrCursor)
-	}
-	return list[1:], nil
-}
-
-func (l *listing[T]) matches(item T, q Query) (bool, error) {
-	ok, err := l.all(item, q.Conditions)
+func (f Texts[T]) matches(item T, q Query) (bool, error) {
+	ok, err := f.matchesAll(item, q.Conditions)
 	if !ok || err != nil || len(q.Or) == 0 {
 		return ok, err
 	}
 	for _, group := range q.Or {
-		if ok, err := l.all(item, group); ok || err != nil {
+		if ok, err := f.matchesAll(item, group); ok || err != nil {
 			return ok, err
 		}
 	}
 	return false, nil
 }
 
-func (l *listing[T]) all(item T, conditions []Condition) (bool, error) {
+func (f Texts[T]) matchesAll(item T, conditions []Condition) (bool, error) {
 	for _, c := range conditions {
-		field := l.fields[c.Field]
+		field := f[c.Field]
 		if field == nil {
 			return false, &FieldError{c.Field, "is no field that can be filtered by here"}
 		}
@@ -186,7 +117,7 @@ func holds(op Op, text string, values []bound) bool {
 	case text == "":
 		return false
 	case op == Like:
-		return projection.Like(text, value)
+		return sqlite.Like(text, value)
 	case op == Gt:
 		return text > value
 	case op == Gte:

@@ -3,6 +3,8 @@ package search
 import (
 	"strconv"
 	"strings"
+
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // source is the FROM and WHERE clauses of a statement in which t is the entity's row.
@@ -79,10 +81,10 @@ func (e *entity[T]) joinByKey() string { return " CROSS JOIN " + e.rows.Table + 
 //
 // The driver can interrupt a statement only until it returns its first row. Materializing the keys completes the
 // whole search by then, so that cancellation and the time limit work even if the first match is found early.
-func (e *entity[T]) pageStatement(p *plan, src source, offset int) statement {
+func (e *entity[T]) pageStatement(p *plan, src source) statement {
 	keys := p.selectKeys(src, int64(p.limit))
-	if offset > 0 {
-		keys = concat(keys, " OFFSET ", int64(offset))
+	if p.offset > 0 {
+		keys = concat(keys, " OFFSET ", int64(p.offset))
 	}
 	columns := e.rows.Select
 	for i := range len(p.order.fields) - 1 {
@@ -99,7 +101,7 @@ const maxLeadingKeys = 2 * MaxLimit
 func (e *entity[T]) choosePage(s *snapshot, q Query, p *plan) (_ statement, err error) {
 	var keys []int64
 	switch adaptive := e.adaptive(s, q, p); {
-	case p.isNarrow || q.Page.From > maxLeadingKeys-p.limit:
+	case p.isNarrow || p.offset > maxLeadingKeys-p.limit:
 		return p.page, nil
 	case adaptive != nil:
 		keys, err = adaptive.leadingKeys()
@@ -108,6 +110,6 @@ func (e *entity[T]) choosePage(s *snapshot, q Query, p *plan) (_ statement, err 
 	default:
 		return p.page, nil
 	}
-	found := source{from: e.rows.Table + " t NOT INDEXED", where: concat(" WHERE ", inNumbers("t.key", keys))}
-	return e.pageStatement(p, found, q.Page.From), err
+	found := source{from: e.rows.Table + " t" + sqlite.UsePrimaryKey, where: concat(" WHERE ", inNumbers("t.key", keys))}
+	return e.pageStatement(p, found), err
 }

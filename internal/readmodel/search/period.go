@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // isStartPeriod reports whether a query has no conditions other than bounds on the start date.
@@ -36,7 +37,7 @@ func countElementsInPeriod(definition int64, bounds []Condition) statement {
 		CROSS JOIN block_element c ON c.block = b.id CROSS JOIN element e ON e.id = c.element
 		WHERE c.definition = `, definition, " AND ", isCounted, `
 		UNION ALL `+elementSums+`FROM block b
-		CROSS JOIN process_instance t INDEXED BY process_instance_definition ON `+inBlock+joinElementInstances+`
+		CROSS JOIN process_instance t`+sqlite.UseIndex("process_instance_definition")+` ON `+inBlock+joinElementInstances+`
 		WHERE t.definition > 0 AND t.definition = `, definition, " AND NOT (", isCounted, ") AND ",
 		and(within("b.last_start", "b.first_start"), within("t.started_at", "t.started_at")), ` GROUP BY e.element_id
 		) GROUP BY id ORDER BY id`)

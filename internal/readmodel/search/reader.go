@@ -3,12 +3,12 @@ package search
 import (
 	"context"
 	"database/sql"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"time"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // Reader answers queries over one store. It is safe for concurrent use.
@@ -159,12 +159,8 @@ func (s *snapshot) number(query statement) (n int64, err error) {
 
 // keys returns the column k of a query, in any order. It fetches a single row, so it can be cancelled at any time.
 func (s *snapshot) keys(query statement) (keys []int64, err error) {
-	err = s.first("SELECT json_group_array(k) FROM ("+query.sql+")", query.args, func(scan func(...any) error) error {
-		var list []byte
-		if err := scan(&list); err != nil {
-			return err
-		}
-		return json.Unmarshal(list, &keys)
+	err = s.first("SELECT "+sqlite.AggregateIntegers("k")+" FROM ("+query.sql+")", query.args, func(scan func(...any) error) error {
+		return scan((*sqlite.IntegerList)(&keys))
 	})
 	return keys, err
 }

@@ -3,13 +3,13 @@ package search
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/engine/record"
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // ElementCount tells how many instances of an element there are, by what became of them. An active one that has an
@@ -155,14 +155,10 @@ func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
 		return nil, err
 	}
 	b := builder{args: where.args}
-	b.WriteString("SELECT json_group_array(t.key) FROM process_definition t" + where.String()) // thousands of rows would take longer
+	b.WriteString("SELECT " + sqlite.AggregateIntegers("t.key") + " FROM process_definition t" + where.String()) // thousands of rows would take longer
 	var keys []int64
 	err := v.rows(ctx, projection.Search, "counting process instances", &b, func(scan func(...any) error) error {
-		var list []byte
-		if err := scan(&list); err != nil {
-			return err
-		}
-		return json.Unmarshal(list, &keys)
+		return scan((*sqlite.IntegerList)(&keys))
 	})
 	names := v.names()
 	counts := make([]DefinitionCount, len(keys))

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"strconv"
-	"strings"
 	"time"
 	"unicode/utf8"
 )
@@ -102,36 +101,4 @@ func bindAll(c Condition, k kind) ([]bound, error) {
 		return nil, &FieldError{c.Field, fmt.Sprintf("$like has a pattern of more than %d characters", maxPattern)}
 	}
 	return out, nil
-}
-
-// glob turns a $like pattern, up to its first *, into SQLite's: \ quotes the next character there, a set of one does here. Whole: nothing else
-// follows.
-func glob(pattern string) (beginning string, whole bool) {
-	var b strings.Builder
-	quoted := false
-	for i, r := range pattern {
-		switch {
-		case !quoted && r == '\\':
-			quoted = true
-			continue
-		case !quoted && r == '*':
-			return b.String() + "*", strings.Trim(pattern[i:], "*") == ""
-		case quoted && (r == '*' || r == '?'):
-			b.WriteString("[" + string(r) + "]")
-		default:
-			if quoted && r != '\\' {
-				b.WriteByte('\\') // it quoted nothing, so it stands for itself
-			}
-			if r == '[' {
-				b.WriteString("[[]")
-			} else {
-				b.WriteRune(r)
-			}
-		}
-		quoted = false
-	}
-	if quoted {
-		b.WriteByte('\\')
-	}
-	return b.String(), true
 }

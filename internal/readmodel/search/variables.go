@@ -6,9 +6,10 @@ import (
 	"unicode/utf8"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-const valueIndex = " INDEXED BY variable_value"
+var valueIndex = sqlite.UseIndex("variable_value")
 
 // variablesOf filters an entity by one of its variables. In the SQL, t is the entity's row and v is the variable.
 type variablesOf struct {
@@ -55,7 +56,7 @@ func isEquality(c Condition) bool { return c.Op == Eq || c.Op == In }
 
 // exists returns the condition that the row t has a matching variable.
 func (v variablesOf) exists(name string, conditions []Condition) statement {
-	return concat("EXISTS (SELECT 1 FROM variable v WHERE ", and(statement{v.joined + " AND +v.name = ?", []any{name}},
+	return concat("EXISTS (SELECT 1 FROM variable v WHERE ", and(statement{v.joined + " AND " + sqlite.NoIndex + "v.name = ?", []any{name}},
 		statement{sql: v.only}, compareText("v.value", conditions...)), " LIMIT 1)")
 }
 
@@ -95,7 +96,7 @@ func nameAndValueFilter(conditions []Condition) []indexedFilter {
 		name = names[i].Values[0].(string)
 	}
 	f := indexedFilter{index: "variable t" + valueIndex, rest: rest,
-		check: and(compareText("+t.name", names...), compareText("t.value", values...))}
+		check: and(compareText(sqlite.NoIndex+"t.name", names...), compareText("t.value", values...))}
 	f.seek, f.verify = seekValue("t", name, values)
 	byValue := f.seek.sql != ""
 	for _, c := range names {
@@ -104,7 +105,7 @@ func nameAndValueFilter(conditions []Condition) []indexedFilter {
 			seek, isExact = statement{}, false
 		}
 		if f.seek = and(f.seek, seek); !isExact {
-			f.verify = and(compareText("+t.name", c), f.verify)
+			f.verify = and(compareText(sqlite.NoIndex+"t.name", c), f.verify)
 		}
 	}
 	if f.seek.sql == "" {

@@ -1,4 +1,4 @@
-package projection
+package sqlite
 
 import (
 	"database/sql/driver"
