@@ -21,7 +21,7 @@ func cpuSeconds() float64 {
 	return float64(r.Utime.Nano()+r.Stime.Nano()) / 1e9
 }
 
-// written is how many bytes the process has sent to disk, where the system tells.
+// bytesWritten returns the number of bytes that the process has written, or 0 if the system does not report it.
 func written() (n float64) {
 	data, err := os.ReadFile("/proc/self/io")
 	if err != nil {
@@ -46,8 +46,8 @@ func splitLines(s string) (lines []string) {
 	return lines
 }
 
-// BenchmarkProject measures process instances (one service task, two variables: seven rows). Together: an instance ends in
-// the transaction in which it began; apart: its end comes so much later that each of its rows is written and then changed.
+// BenchmarkProject writes process instances of seven rows each. In "together", an instance starts and ends in one
+// transaction. In "apart", it ends later, so its rows are inserted and then updated.
 func BenchmarkProject(b *testing.B) {
 	for name, distance := range map[string]int64{"together": 0, "apart": 5000} {
 		b.Run(name, func(b *testing.B) {
@@ -88,7 +88,7 @@ func BenchmarkProject(b *testing.B) {
 	}
 }
 
-// BenchmarkRetain measures the removal of finished process instances.
+// BenchmarkDeleteExpired measures the deletion of finished process instances.
 func BenchmarkRetain(b *testing.B) {
 	s := open(b, Options{Dir: b.TempDir()})
 	for i := int64(1); i <= int64(b.N); i++ {

@@ -6,7 +6,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// changes is what many batches come to: of each entity its last record, and which entities are gone.
+// changes coalesces the batches of one transaction: it holds the last record of each entity, and the deletions.
 type changes struct {
 	of    [256]changesOf
 	count int
@@ -15,8 +15,9 @@ type changes struct {
 	deletedDefinitions []int64 // see definitions.go
 }
 
+// tableChanges holds the coalesced changes of one table.
 type changesOf struct {
-	rows      []record.Record // nil where it was deleted later on
+	rows      []record.Record // nil for a row that a later record deleted
 	at        map[int64]int   // key → index in rows
 	gone      []int64
 	rewritten []int64 // rows that are deleted and inserted again, because columns change that an update leaves alone
@@ -34,6 +35,7 @@ func (c *changes) reset() {
 	}
 }
 
+// add merges a record into the changes, replacing any earlier record of the same entity.
 func (c *changes) add(r record.Record) error {
 	if m, ok := r.(*record.Metrics); ok {
 		c.metrics.add(m)

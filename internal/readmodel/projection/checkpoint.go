@@ -15,16 +15,16 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/disk"
 )
 
-// A checkpoint copies the file's write-ahead log into the file. It runs every checkpointEvery, or sooner after
-// checkpointRows: rarely enough that a page which is written again and again is copied once, often enough that the log
-// stays small. First a pass beside the writer copies nearly everything, then a short one between two transactions
-// catches the rest, after which the write-ahead log starts again from its beginning.
+// A checkpoint copies the write-ahead log (WAL) into the database file. It runs after checkpointInterval or after
+// checkpointRows rows, whichever comes first. That is rare enough to copy a frequently written page only once, and
+// frequent enough to keep the WAL small. A first pass runs concurrently with the writer and copies nearly everything. A
+// short second pass between two transactions copies the rest, so that SQLite can restart the WAL.
 const (
 	checkpointEvery = 2 * time.Second
 	checkpointRows  = 150_000
 )
 
-// checkpointer knows when the next checkpoint is due. Its fields are guarded by Store.mu.
+// checkpointer schedules background checkpoints. Store.mu guards its fields.
 type checkpointer struct {
 	wal     string
 	timer   *time.Timer
@@ -34,7 +34,7 @@ type checkpointer struct {
 	group   sync.WaitGroup
 }
 
-// startCheckpoint counts rows just committed and starts a checkpoint when one is due. Store.mu is held.
+// scheduleCheckpoint counts committed rows and starts or schedules a checkpoint. The caller must hold s.mu.
 func (s *Store) startCheckpoint(rows int64) {
 	c := &s.checkpoints
 	c.rows += rows
@@ -53,7 +53,7 @@ func (s *Store) startCheckpoint(rows int64) {
 	}
 }
 
-// beginCheckpoint starts the goroutine of a checkpoint. Store.mu is held.
+// beginCheckpoint starts a checkpoint in the background. The caller must hold s.mu.
 func (s *Store) beginCheckpoint() {
 	c := &s.checkpoints
 	if c.timer != nil {
@@ -75,34 +75,34 @@ func (s *Store) beginCheckpoint() {
 	})
 }
 
-// Checkpoint makes everything that is visible now durable, and moves Durable there. It runs by itself.
+// Checkpoint makes all committed transactions durable and advances Durable. The store also calls it periodically.
 func (s *Store) Checkpoint(ctx context.Context) error {
 	s.mu.Lock()
 	positions := maps.Clone(s.projected)
 	s.mu.Unlock()
 	if err := s.syncLog(); err != nil {
-		return fmt.Errorf("the read model's log cannot be made durable: %w", err)
+		return fmt.Errorf("sync the read model's write-ahead log: %w", err)
 	}
 	s.mu.Lock()
 	maps.Copy(s.durable, positions)
 	s.mu.Unlock()
 	if _, err := s.db.ExecContext(ctx, sqlite.Checkpoint); err != nil {
-		return fmt.Errorf("the read model's log cannot be copied: %w", err)
+		return fmt.Errorf("checkpoint the read model: %w", err)
 	}
 	return s.withWriter(ctx, func(ctx context.Context, w *writer) error {
 		return w.exec(ctx, sqlite.Checkpoint)
 	})
 }
 
-// syncLog makes every transaction committed so far durable: it is in the write-ahead log, or a checkpoint has synced the
-// file before the log was begun anew.
+// syncWAL makes all committed transactions durable. Each is either still in the WAL, or a checkpoint synced it to the
+// database file before the WAL was restarted.
 func (s *Store) syncLog() error {
 	if s.temporary != nil {
 		return nil
 	}
 	f, err := os.OpenFile(s.checkpoints.wal, os.O_RDWR, 0)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil // nothing was written since the file was closed in order
+		return nil // nothing was written since the last clean shutdown
 	}
 	if err != nil {
 		return err
@@ -111,7 +111,7 @@ func (s *Store) syncLog() error {
 	return errors.Join(err, f.Close(), disk.SyncDir(filepath.Dir(s.file)))
 }
 
-// finalCheckpoint runs after the writing goroutine has ended.
+// finalCheckpoint syncs and truncates the WAL. The writer goroutine must have exited.
 func (s *Store) finalCheckpoint(ctx context.Context) error {
 	if s.temporary != nil {
 		return nil

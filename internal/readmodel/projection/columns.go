@@ -7,65 +7,67 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// Kind is what the values of a column are.
+// Kind is the logical type of a column.
 type Kind uint8
 
 // The kinds of columns.
 const (
-	IsKey             Kind = iota // of an entity
-	IsNumber                      // a whole number
+	IsKey             Kind = iota // an entity key
+	IsNumber                      // an integer
 	IsTime                        // Unix milliseconds
 	IsFlag                        // 0 or 1
-	IsText                        // NULL where it is empty
-	IsWord                        // a text of which there are few: its number
-	IsDefinition                  // the number of a process definition
-	IsElement                     // the number of an element of a process definition
-	IsElementInstance             // the key of an element instance in the process instance that the row belongs to
-	IsProcess                     // the number of a tenant and the id of a process or decision there
-	IsLabels                      // no column: any number of texts in the table label
+	IsText                        // a string; NULL if empty
+	IsWord                        // the number of an interned string
+	IsDefinition                  // the number of an interned process definition
+	IsElement                     // the number of an interned element
+	IsElementInstance             // the key of an element instance in the row's process instance
+	IsProcess                     // the number of an interned Process
+	IsLabels                      // a set of strings, stored in the table label
 	isBytes
 )
 
-// Column is what a list of columns says of one.
+// Column describes one entry of an entity's column list.
 type Column struct {
-	Name  string // in the table; empty for labels
-	Field string // in the API; empty where nobody asks for it
+	Name  string // the SQL name; empty for labels
+	Field string // the API name; empty if the column is not searchable
 	Kind  Kind
-	Null  bool   // there can be no value
-	Else  string // the column whose value it has where it is NULL
-	Label int    // which kind of labels
-	read  string // what is selected to read it; empty where it follows from the others
+	Null  bool   // the value can be missing
+	Else  string // the column that supplies the value if this one is NULL
+	Label int    // the label kind, for KindLabels
+	read  string // the SELECT expression; empty for a computed column
 }
 
-// columns visits what one record puts into its row, as codec.Codec visits its fields: one list describes the table, writes
-// rows and reads them.
+// columns is the visitor for an entity's column list, as codec.Codec is for a record's fields. Depending on the mode,
+// the same list describes the table, writes a row or reads a row. Each field's comment names the mode that uses it.
 type columns struct {
 	doing   doing
 	in      *interner   // writing
-	args    []any       // writing: values; reading: where they go
+	args    []any       // writing: the values; reading: the scan destinations
 	labels  []label     // writing
-	process int64       // writing: where the row belongs
-	belongs Process     // asking
-	names   *Names      // naming
-	numbers []int64     // reading: of what is interned; it has room for all of a row
-	more    []byte      // reading: the column of Rest
-	err     error       // naming
+	process int64       // writing: the number of the row's Process
+	belongs Process     // findingOwner
+	names   *Names      // resolving
+	numbers []int64     // reading: interned numbers; must have capacity for a whole row
+	more    []byte      // reading: the value of the Extra or List column
+	err     error       // resolving
 	list    []Column    // describing
-	of      map[any]int // describing: which column has a field
-	fixed   int         // describing: how many columns never change once the row is made; 0: all
+	of      map[any]int // describing: the index in list for each field pointer
+	fixed   int         // describing: the number of leading immutable columns; 0 means all
 	relabel bool        // describing: labels can change
 }
 
+// visitMode selects the operation that a visit of a column list performs.
 type doing uint8
 
 const (
 	describing doing = iota
 	writing
-	reading // hands out where the values go
-	naming  // has the values, and turns numbers into what they stand for
-	asking  // only where the record belongs
+	reading // collects the scan destinations
+	naming  // after the scan, replaces interned numbers with their values
+	asking  // only extracts the record's Process
 )
 
+// label is one element of a multi-valued field, such as a tag.
 type label struct {
 	kind  int
 	value string
@@ -78,14 +80,14 @@ func (c *columns) describe(field any, column Column) {
 	c.list = append(c.list, column)
 }
 
-// Changing says that what was listed until here never changes once the row is made: an update leaves it alone.
+// BeginMutable marks the following columns as mutable. An update does not touch the preceding columns.
 func (c *columns) Changing() {
 	if c.doing == describing {
 		c.fixed = len(c.list)
 	}
 }
 
-// Key is a key, or NULL where it is 0. The first one is the row's own.
+// Key declares a key column, which stores 0 as NULL. The first column of a table is its primary key.
 func (c *columns) Key(name, field string, v *int64) {
 	switch c.doing {
 	case describing:
@@ -97,7 +99,7 @@ func (c *columns) Key(name, field string, v *int64) {
 	}
 }
 
-// KeyElse is a key that is mostly another one of the record, and NULL then.
+// KeyWithFallback declares a key that usually equals another key of the record, and is then stored as NULL.
 func (c *columns) KeyElse(name, field string, v, usual *int64) {
 	switch c.doing {
 	case describing:
@@ -114,7 +116,7 @@ func (c *columns) KeyElse(name, field string, v, usual *int64) {
 	}
 }
 
-// ElementInstance is the key of an element instance, or of the process instance itself, in a row of that process instance.
+// ElementInstance declares the key of an element instance, or of the row's process instance itself.
 func (c *columns) ElementInstance(v *int64) {
 	if c.doing == describing {
 		c.describe(v, Column{Name: "element_instance", Field: "elementInstanceKey", Kind: IsElementInstance, Null: true, read: "ifnull(t.element_instance,0)"})
@@ -123,7 +125,7 @@ func (c *columns) ElementInstance(v *int64) {
 	c.Key("element_instance", "elementInstanceKey", v)
 }
 
-// Time is one that every row has.
+// Time declares a required timestamp.
 func (c *columns) Time(name, field string, v *int64) {
 	switch c.doing {
 	case describing:
@@ -135,7 +137,7 @@ func (c *columns) Time(name, field string, v *int64) {
 	}
 }
 
-// TimeOrNone is a time, or NULL where it is 0.
+// OptionalTime declares a timestamp that stores 0 as NULL.
 func (c *columns) TimeOrNone(name, field string, v *int64) {
 	if c.doing == describing {
 		c.describe(v, Column{Name: name, Field: field, Kind: IsTime, Null: true, read: "ifnull(t." + name + ",0)"})
@@ -144,7 +146,7 @@ func (c *columns) TimeOrNone(name, field string, v *int64) {
 	c.Key(name, field, v)
 }
 
-// Number is a whole number.
+// Number declares an integer column.
 func (c *columns) Number(name, field string, v *int32) {
 	switch c.doing {
 	case describing:
@@ -156,7 +158,7 @@ func (c *columns) Number(name, field string, v *int32) {
 	}
 }
 
-// Flag is true or false.
+// Bool declares a boolean column.
 func (c *columns) Flag(name, field string, v *bool) {
 	switch c.doing {
 	case describing:
@@ -168,7 +170,7 @@ func (c *columns) Flag(name, field string, v *bool) {
 	}
 }
 
-// Text is a text, or NULL where it is empty: an empty text is no value.
+// String declares a string column, which stores "" as NULL.
 func (c *columns) Text(name, field string, v *string) {
 	switch c.doing {
 	case describing:
@@ -180,7 +182,7 @@ func (c *columns) Text(name, field string, v *string) {
 	}
 }
 
-// Word is a text of which there are few, kept as a number.
+// Interned declares a string column with few distinct values, which are stored as numbers.
 func (c *columns) Word(name, field string, v *string) {
 	switch c.doing {
 	case describing:
@@ -194,7 +196,7 @@ func (c *columns) Word(name, field string, v *string) {
 	}
 }
 
-// JSON is a text that is long, and never nobody's business: what the record has, also where that is empty.
+// JSON declares a column of JSON text that is never NULL.
 func (c *columns) JSON(name, field string, v *[]byte) {
 	switch c.doing {
 	case describing:
@@ -206,7 +208,7 @@ func (c *columns) JSON(name, field string, v *[]byte) {
 	}
 }
 
-// Bytes are kept as they are.
+// Bytes declares a binary column.
 func (c *columns) Bytes(name string, v *[]byte) {
 	switch c.doing {
 	case describing:
@@ -218,7 +220,7 @@ func (c *columns) Bytes(name string, v *[]byte) {
 	}
 }
 
-// Computed is a column that follows from the others, so it is not read again. A time that is 0 is none.
+// Computed declares a column that is derived from other fields and not read back. A time of 0 is stored as NULL.
 func (c *columns) Computed(name, field string, kind Kind, value func() int64) {
 	switch c.doing {
 	case describing:
@@ -232,8 +234,8 @@ func (c *columns) Computed(name, field string, kind Kind, value func() int64) {
 	}
 }
 
-// Belongs tells where the row belongs, and so who may see it: the tenant, and the id of its process or decision, as one number.
-// It stands before what is a part of that.
+// OwnedBy declares the row's owner, which determines the permission needed to read the row. It stores the tenant and
+// the process or decision ID as one interned number. It must precede the Definition and Element columns.
 func (c *columns) Belongs(name, field string, tenant, id *string) {
 	switch c.doing {
 	case describing:
@@ -251,7 +253,7 @@ func (c *columns) Belongs(name, field string, tenant, id *string) {
 	}
 }
 
-// Definition is the process definition that the row belongs to, as much of it as the record knows.
+// Definition declares the row's interned process definition. The record may know only some of its properties.
 func (c *columns) Definition(d *record.Definition) {
 	switch c.doing {
 	case describing:
@@ -265,7 +267,7 @@ func (c *columns) Definition(d *record.Definition) {
 	}
 }
 
-// DefinitionOf is the same where the record has only the key and the process id.
+// DefinitionOf is like Definition for records that contain only the definition key and the process ID.
 func (c *columns) DefinitionOf(key *int64, id *string) {
 	switch c.doing {
 	case describing:
@@ -280,7 +282,7 @@ func (c *columns) DefinitionOf(key *int64, id *string) {
 	}
 }
 
-// Element is an element of a process definition. Version and name may be nil, where the record has none.
+// Element declares an interned BPMN element. version and name are nil if the record has no such fields.
 func (c *columns) Element(key *int64, id *string, version *int32, element, name *string) {
 	switch c.doing {
 	case describing:
@@ -312,7 +314,7 @@ func (c *columns) Element(key *int64, id *string, version *int32, element, name 
 	}
 }
 
-// Labels are texts of which a record has any number. Those listed behind Changing are replaced when the record is.
+// Labels declares a searchable set of strings. An update replaces labels that are declared after BeginMutable.
 func (c *columns) Labels(field string, kind int, values []string) {
 	switch c.doing {
 	case describing:
@@ -325,7 +327,7 @@ func (c *columns) Labels(field string, kind int, values []string) {
 	}
 }
 
-// List is a list of texts as JSON, or NULL where it is empty.
+// List declares a list of strings stored as JSON, or as NULL if it is empty.
 func (c *columns) List(name string, v *[]string) {
 	switch c.doing {
 	case describing:
@@ -335,7 +337,7 @@ func (c *columns) List(name string, v *[]string) {
 			c.args = append(c.args, nil)
 			return
 		}
-		data, _ := json.Marshal(*v) // a list of strings always has a JSON form
+		data, _ := json.Marshal(*v) // cannot fail for strings
 		c.args = append(c.args, string(data))
 	case reading:
 		c.args = append(c.args, &c.more)
@@ -346,8 +348,8 @@ func (c *columns) List(name string, v *[]string) {
 	}
 }
 
-// Rest keeps, as one value, what nobody filters or sorts by; it is NULL where all of it is empty. A row has one of Rest and
-// List at most.
+// Extra declares one binary column for all fields that are not searchable. A table can have at most one Extra or List
+// column.
 func (c *columns) Rest(v codec.Fields) {
 	switch c.doing {
 	case describing:
@@ -361,7 +363,7 @@ func (c *columns) Rest(v codec.Fields) {
 	}
 }
 
-// rest is the encoded value, or NULL where every field is empty: then every byte is zero.
+// encodeExtra returns the encoded fields, or nil if all are empty, in which case every encoded byte is zero.
 func rest(v codec.Fields) any {
 	data := codec.Encode(v)
 	for _, b := range data {
@@ -372,20 +374,19 @@ func rest(v codec.Fields) any {
 	return nil
 }
 
-// numbered reads the number of something interned.
+// scanInterned adds a scan destination for an interned number.
 func (c *columns) numbered() {
 	c.numbers = append(c.numbers, 0)
 	c.args = append(c.args, &c.numbers[len(c.numbers)-1])
 }
 
-// next is the number that was read first of those not yet named.
+// nextInterned returns the next scanned number that has not been resolved.
 func (c *columns) next() int64 {
 	n := c.numbers[0]
 	c.numbers = c.numbers[1:]
 	return n
 }
 
-// number is v, or NULL where 0 means that there is none (keys and times).
 func number(v int64) any {
 	if v == 0 {
 		return nil
@@ -393,7 +394,6 @@ func number(v int64) any {
 	return v
 }
 
-// text is s, or NULL where it is empty.
 func text(s string) any {
 	if s == "" {
 		return nil

@@ -11,7 +11,6 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// TestFeedBlocksWhileTheQueueIsFull and goes on when there is room again; Close ends it.
 func TestFeedBlocksWhileTheQueueIsFull(t *testing.T) {
 	s, err := Open(Options{QueueBytes: 1000, Linger: -1})
 	if err != nil {
@@ -25,9 +24,9 @@ func TestFeedBlocksWhileTheQueueIsFull(t *testing.T) {
 			return nil
 		})
 	}()
-	<-held // nothing is written from now on
+	<-held // the writer is now blocked
 	created, _ := oneTask(firstKey + 100)
-	feed(t, s, 1, 1, created...) // larger than the queue, but the only one
+	feed(t, s, 1, 1, created...) // an empty queue accepts an oversized batch
 	second := make(chan error)
 	go func() { second <- s.Feed(Batch{Partition: 1, Position: 2, Records: created}) }()
 	select {
@@ -47,14 +46,14 @@ func TestFeedBlocksWhileTheQueueIsFull(t *testing.T) {
 		t.Errorf("Wait after Close: %v", err)
 	}
 	if _, err := s.Retain(context.Background(), 1); !errors.Is(err, ErrClosed) {
-		t.Errorf("Retain after Close: %v", err)
+		t.Errorf("DeleteExpired after Close: %v", err)
 	}
 	if _, err := os.Stat(s.temporary.path); !errors.Is(err, os.ErrNotExist) {
-		t.Errorf("the temporary folder is still there: %v", err)
+		t.Errorf("the temporary directory still exists: %v", err)
 	}
 }
 
-// TestReadersSeeWholeBatches: while several partitions write, a reader sees an instance with all of its batch or not at all.
+// While several partitions write, a reader sees either all rows of a batch or none.
 func TestReadersSeeWholeBatches(t *testing.T) {
 	s := open(t, Options{Dir: t.TempDir(), Linger: -1})
 	const partitions, batches = 3, 60
@@ -129,8 +128,8 @@ func TestReadersSeeWholeBatches(t *testing.T) {
 	}
 }
 
-// TestAbandonedFile opens a copy of the file and its write-ahead log taken while the store was writing, as a crash would
-// leave them: it holds exactly the batches up to its position.
+// A copy of the database and its WAL, taken while the store is open, simulates a crash. The copy must contain exactly
+// the batches up to its position.
 func TestAbandonedFile(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, Options{Dir: dir, Linger: -1})
@@ -165,7 +164,7 @@ func TestAbandonedFile(t *testing.T) {
 		}
 		at := found.Position(1)
 		if at < s.Durable(1) || at > i || at < i && i != 30 {
-			t.Errorf("after batch %d the copy is at %d, durable were %d", i, at, s.Durable(1))
+			t.Errorf("after batch %d the copy is at %d, the durable position is %d", i, at, s.Durable(1))
 		}
 		if n := count(t, found, "SELECT count(*) FROM process_instance"); n != at {
 			t.Errorf("the copy holds %d instances at position %d", n, at)
@@ -185,7 +184,6 @@ func TestAbandonedFile(t *testing.T) {
 	}
 }
 
-// TestVacuum: removed instances give their pages back.
 func TestVacuum(t *testing.T) {
 	s := open(t, Options{Dir: t.TempDir()})
 	var records []record.Record

@@ -8,7 +8,8 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// Copy writes the read model as it is now, with the positions it has reached, to a file that does not exist yet. Writing goes on meanwhile.
+// Copy writes a consistent snapshot of the read model, including its positions, to a new file. It does not block
+// writes.
 func (s *Store) Copy(ctx context.Context, file string) error {
 	if err := makeFile(file); err != nil {
 		return err

@@ -1,26 +1,28 @@
-// Package projection keeps the read model: it turns the records that partitions made durable into rows of a SQLite file.
+// Package projection maintains the read model: it turns the durable records of all partitions into rows of a SQLite
+// database. Package search queries these rows, using the table descriptions that this package exports.
 //
-// A partition feeds each batch of records after its sync, in order, and goes on at once. One goroutine takes everything
-// that waits, keeps only the last record of each entity (an instance that was created and finished meanwhile is written
-// once, finished), writes the rows and the positions it reached in one transaction, and wakes whoever waited for them.
+// A partition calls Feed with each batch after syncing it, and does not wait for the write. One goroutine takes the
+// queued batches and keeps only the last record of each entity, so a short-lived instance is written once. It commits
+// the rows together with the partitions' positions and then wakes the callers of Wait.
 //
-// Invariants:
-//   - The file always holds exactly the effects of the batches up to the position it names for each partition. So after
-//     a crash the log is read again from Position on, and a batch that comes twice is recognised and skipped.
-//   - Finished instances live nowhere else: this is history, not a cache. The log may be trimmed only below Durable,
-//     which moves when the file's write-ahead log has been synced.
-//   - Nothing is dropped. When rows cannot be written (a full disk) the batches stay queued and are tried again, Err
-//     tells why, and Feed blocks once the queue is full.
-//   - A row is found by its entity's key, which is the table's rowid. Texts that repeat (states, types), process definitions
-//     and elements are interned: rows hold small numbers, Names knows what they mean. So is where a row belongs: a tenant and
-//     a process, or decision, there.
-//   - Each entity lists its columns once (entity_….go). The table, its growth in files that exist, writing, reading and what
-//     can be searched for follow from the list.
-//   - The counts of instances (tally.go) equal the rows, always.
+// # Invariants
 //
-// What makes it fast is what it leaves out: there are few indexes, and those that every instance pays for grow at their
-// end (they follow keys or times); the others are partial and hold only the few rows that are open, failed or nested.
+//   - The database contains exactly the effects of the batches up to each partition's stored position. After a crash,
+//     the caller replays the log from Position. Duplicate batches are skipped.
+//   - The read model is the only store of finished instances, so it is not a cache. A partition's log may be trimmed
+//     only up to Durable.
+//   - No batch is dropped. If a write fails, the batches stay queued and are retried, Err returns the cause, and Feed
+//     blocks once the queue is full.
+//   - The instance counters (counters.go) always match the rows.
 //
-// It does not answer questions: internal/readmodel/search does, on read-only connections to the same file, with the tables, columns
-// and readers that this package exports beside the code that writes them.
+// # Tables
+//
+// Each entity declares its columns once, in entity_*.go. The DDL, schema migration, reads, writes and search fields are
+// derived from that list. The entity's key is the primary key.
+//
+// Repeated strings, process definitions and elements are interned: rows store small numbers, which a Dictionary
+// resolves. A row's owner, the tenant plus the process or decision ID that permissions refer to, is interned too.
+//
+// Writes are fast because there are few indexes. Full indexes follow keys or times, so they grow at the end. The others
+// are partial and contain only active, failed or nested rows.
 package projection

@@ -2,7 +2,7 @@ package projection
 
 import "github.com/tutti-io/tutti/internal/engine/record"
 
-// Audits are the rows of what somebody did.
+// Audits is the table of audit log entries.
 var Audits = entity(record.KindAudit, "audit", func(r *record.Audit, c *columns) {
 	c.Key("key", "auditLogKey", &r.Key)
 	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)

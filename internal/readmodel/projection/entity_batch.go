@@ -2,7 +2,7 @@ package projection
 
 import "github.com/tutti-io/tutti/internal/engine/record"
 
-// BatchOperations are the rows of operations on many things.
+// BatchOperations is the table of batch operations.
 var BatchOperations = entity(record.KindBatchOperation, "batch_operation", func(r *record.BatchOperation, c *columns) {
 	c.Key("key", "batchOperationKey", &r.Key)
 	c.Word("type", "operationType", &r.Type)
@@ -17,7 +17,7 @@ var BatchOperations = entity(record.KindBatchOperation, "batch_operation", func(
 	c.Number("failed", "", &r.Failed)
 })
 
-// BatchItems are the rows of what they work on.
+// BatchItems is the table of batch operation items.
 var BatchItems = entity(record.KindBatchItem, "batch_item", func(r *record.BatchItem, c *columns) {
 	c.Key("key", "", &r.Key)
 	c.Key("batch", "batchOperationKey", &r.Batch)

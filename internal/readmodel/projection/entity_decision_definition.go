@@ -2,7 +2,7 @@ package projection
 
 import "github.com/tutti-io/tutti/internal/engine/record"
 
-// DecisionRequirements are the rows of decision requirements.
+// DecisionRequirements is the table of decision requirements definitions.
 var DecisionRequirements = entity(record.KindDecisionRequirements, "decision_requirements", func(r *record.DecisionRequirements, c *columns) {
 	c.Key("key", "decisionRequirementsKey", &r.Key)
 	c.Belongs("decision", "decisionRequirementsId", &r.TenantID, &r.ID)
@@ -15,7 +15,7 @@ var DecisionRequirements = entity(record.KindDecisionRequirements, "decision_req
 	c.Flag("deleted", "", &r.Deleted)
 })
 
-// DecisionDefinitions are the rows of decisions.
+// DecisionDefinitions is the table of decision definitions.
 var DecisionDefinitions = entity(record.KindDecisionDefinition, "decision_definition", func(r *record.DecisionDefinition, c *columns) {
 	c.Key("key", "decisionDefinitionKey", &r.Key)
 	c.Belongs("decision", "decisionDefinitionId", &r.TenantID, &r.ID)

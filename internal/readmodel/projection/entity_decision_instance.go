@@ -5,7 +5,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// DecisionInstances are the rows of evaluated decisions.
+// DecisionInstances is the table of evaluated decisions.
 var DecisionInstances = entity(record.KindDecisionInstance, "decision_instance", func(r *record.DecisionInstance, c *columns) {
 	c.Key("key", "", &r.Key)
 	c.Key("evaluation", "decisionEvaluationKey", &r.EvaluationKey)
@@ -34,6 +34,7 @@ var DecisionInstances = entity(record.KindDecisionInstance, "decision_instance",
 	on("name", "evaluation_instance", 100_000, 1),
 )
 
+// decisionExtra encodes the fields of a decision instance that are not searchable.
 type decisionRest record.DecisionInstance
 
 func (r *decisionRest) Fields(c *codec.Codec) {

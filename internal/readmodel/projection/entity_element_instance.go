@@ -2,7 +2,7 @@ package projection
 
 import "github.com/tutti-io/tutti/internal/engine/record"
 
-// ElementInstances are the rows of element instances.
+// ElementInstances is the table of element instances.
 var ElementInstances = entity(record.KindElementInstance, "element_instance", func(r *record.ElementInstance, c *columns) {
 	c.Key("key", "elementInstanceKey", &r.Key)
 	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)

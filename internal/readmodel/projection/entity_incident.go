@@ -6,7 +6,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// Incidents are the rows of incidents.
+// Incidents is the table of incidents.
 var Incidents = entity(record.KindIncident, "incident", func(r *record.Incident, c *columns) {
 	c.Key("key", "incidentKey", &r.Key)
 	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
@@ -28,7 +28,7 @@ var Incidents = entity(record.KindIncident, "incident", func(r *record.Incident,
 	only("state = ACTIVE", "hash", "hash, process_instance", 1_000, 20, 1),
 )
 
-// MessageHash is the number by which the API groups equal error messages: 31-polynomial over UTF-16 units, wrapping at 32 bits.
+// MessageHash returns the hash by which the API groups error messages. It equals Java's String.hashCode.
 func MessageHash(message string) (hash int32) {
 	for _, unit := range utf16.Encode([]rune(message)) {
 		hash = hash*31 + int32(unit)

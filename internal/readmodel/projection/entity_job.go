@@ -5,7 +5,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// Jobs are the rows of jobs.
+// Jobs is the table of jobs.
 var Jobs = entity(record.KindJob, "job", func(r *record.Job, c *columns) {
 	c.Key("key", "jobKey", &r.Key)
 	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
@@ -40,6 +40,7 @@ var Jobs = entity(record.KindJob, "job", func(r *record.Job, c *columns) {
 	only("failed_retries_left = 1", "retries_left", "process_instance", 500, 2),
 )
 
+// jobExtra encodes the fields of a job that are not searchable.
 type jobRest record.Job
 
 func (r *jobRest) Fields(c *codec.Codec) {

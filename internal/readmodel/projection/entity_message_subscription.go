@@ -2,7 +2,7 @@ package projection
 
 import "github.com/tutti-io/tutti/internal/engine/record"
 
-// MessageSubscriptions are the rows of what waits for a message.
+// MessageSubscriptions is the table of message subscriptions.
 var MessageSubscriptions = entity(record.KindMessageSubscription, "message_subscription", func(r *record.MessageSubscription, c *columns) {
 	c.Key("key", "messageSubscriptionKey", &r.Key)
 	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
@@ -20,7 +20,7 @@ var MessageSubscriptions = entity(record.KindMessageSubscription, "message_subsc
 	only("state = CREATED", "open", "message_name", 10_000, 200),
 )
 
-// Correlations are the rows of messages that reached a subscription.
+// Correlations is the table of correlated message subscriptions.
 var Correlations = entity(record.KindCorrelation, "correlation", func(r *record.Correlation, c *columns) {
 	c.Key("key", "", &r.Key)
 	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)

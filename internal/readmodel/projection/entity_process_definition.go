@@ -2,7 +2,7 @@ package projection
 
 import "github.com/tutti-io/tutti/internal/engine/record"
 
-// ProcessDefinitions are the rows of process definitions.
+// ProcessDefinitions is the table of process definitions.
 var ProcessDefinitions = entity(record.KindProcessDefinition, "process_definition", func(r *record.ProcessDefinition, c *columns) {
 	c.Key("key", "processDefinitionKey", &r.Key)
 	c.Changing()
@@ -17,7 +17,7 @@ var ProcessDefinitions = entity(record.KindProcessDefinition, "process_definitio
 	c.Text("start_form", "", &r.StartFormID)
 	c.Flag("latest", "isLatestVersion", &r.Latest)
 	c.TimeOrNone("deployed_at", "", &r.DeployedAt)
-	if c.doing == writing { // what all rows of its instances lean on
+	if c.doing == writing { // intern the complete definition for the rows that refer to it
 		c.in.definition(record.Definition{Key: r.Key, ID: r.ID, Name: r.Name, Version: r.Version, VersionTag: r.VersionTag}, c.process)
 	}
 })

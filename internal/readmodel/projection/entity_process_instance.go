@@ -2,8 +2,8 @@ package projection
 
 import "github.com/tutti-io/tutti/internal/engine/record"
 
-// ProcessInstances are the rows of process instances. Process is the same for all versions, so one index
-// serves them. The row of a migrated instance is made anew, as its definition is fixed.
+// ProcessInstances is the table of process instances. All versions of a process share the value of the process column,
+// so one index range covers them. The definition is immutable, so a migration deletes and reinserts the row.
 var ProcessInstances = entity(record.KindProcessInstance, "process_instance", func(r *record.ProcessInstance, c *columns) {
 	c.Key("key", "processInstanceKey", &r.Key)
 	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.Definition.ID)

@@ -2,7 +2,7 @@ package projection
 
 import "github.com/tutti-io/tutti/internal/engine/record"
 
-// Resources are the rows of deployed files, with their content.
+// Resources is the table of deployed files and their content.
 var Resources = entity(record.KindResource, "resource", func(r *record.Resource, c *columns) {
 	c.Key("key", "", &r.Key)
 	c.Text("resource_id", "", &r.ID)
@@ -17,7 +17,7 @@ var Resources = entity(record.KindResource, "resource", func(r *record.Resource,
 	c.Flag("deleted", "", &r.Deleted)
 })
 
-// Forms are the rows of forms, with their schemas.
+// Forms is the table of forms and their schemas.
 var Forms = entity(record.KindForm, "form", func(r *record.Form, c *columns) {
 	c.Key("key", "", &r.Key)
 	c.Text("form_id", "", &r.ID)

@@ -8,7 +8,7 @@ import (
 	"github.com/tutti-io/tutti/internal/storage/codec"
 )
 
-// UserTasks are the rows of user tasks. Their dates are kept as they were given and, to compare them, as milliseconds.
+// UserTasks is the table of user tasks. Dates are stored both verbatim and, for comparisons, as Unix milliseconds.
 var UserTasks = entity(record.KindUserTask, "user_task", func(r *record.UserTask, c *columns) {
 	c.Key("key", "userTaskKey", &r.Key)
 	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
@@ -41,6 +41,7 @@ var UserTasks = entity(record.KindUserTask, "user_task", func(r *record.UserTask
 	only("state = CREATED", "assignee", "assignee", 20_000, 100),
 )
 
+// taskExtra encodes the fields of a user task that have no column of their own.
 type taskRest record.UserTask
 
 func (r *taskRest) Fields(c *codec.Codec) {
@@ -52,12 +53,12 @@ func (r *taskRest) Fields(c *codec.Codec) {
 	c.String(&r.ProcessName)
 }
 
-// Millis is an ISO 8601 date-time as Unix milliseconds; 0 where it is none.
+// ParseMillis converts an ISO 8601 date-time to Unix milliseconds. It returns 0 for an empty or invalid date.
 func Millis(date string) int64 {
 	if date == "" {
 		return 0
 	}
-	date, _, _ = strings.Cut(date, "[") // a zone name behind the offset changes nothing
+	date, _, _ = strings.Cut(date, "[") // ignore a zone name after the offset
 	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04Z07:00", "2006-01-02T15:04:05.999999999Z0700", "2006-01-02T15:04:05", "2006-01-02"} {
 		if t, err := time.Parse(layout, date); err == nil {
 			return t.UnixMilli()

@@ -9,7 +9,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// ValueLimit is how many characters of a variable's value a search shows unless it is asked for all of them.
+// ValueLimit is the number of characters to which searches truncate variable values by default.
 const ValueLimit = 8191
 
 // IndexedPrefixLength is the number of leading characters of a variable's value that the value index stores.
@@ -20,7 +20,7 @@ func IndexedPrefix(column string) string {
 	return fmt.Sprintf("substr(%s,1,%d)", column, IndexedPrefixLength)
 }
 
-// Variables are the rows of variables, with their whole values.
+// Variables is the table of variables, with untruncated values.
 //
 // The value index starts with a bucket number shared by all variables created at about the same time. An index on
 // values alone would touch a random page for every write; this one touches only the pages of the current bucket. A
@@ -45,10 +45,10 @@ var Variables = entity(record.KindVariable, "variable", func(r *record.Variable,
 	only("scope IS NOT NULL", "scope", "scope", 100_000, 2),
 )
 
-// ShortVariables are the same with at most ValueLimit+1 characters of their values: what is longer than ValueLimit was cut.
+// TruncatedVariables reads at most ValueLimit+1 characters of each value. The extra character signals truncation.
 var ShortVariables = cut(Variables)
 
-// ClusterVariables are the rows of cluster variables, with their whole values, ShortClusterVariables the same with short ones.
+// ClusterVariables is the table of cluster variables. TruncatedClusterVariables reads it like TruncatedVariables.
 var (
 	ClusterVariables = entity(record.KindClusterVariable, "cluster_variable", func(r *record.ClusterVariable, c *columns) {
 		c.Key("key", "", &r.Key)
@@ -67,6 +67,7 @@ func cut[T any](r *Rows[T]) *Rows[T] {
 	return &short
 }
 
+// exceedsValueLimit returns 1 if searches truncate the value, and otherwise 0.
 func isLong(value []byte) int64 {
 	if len(value) > ValueLimit && utf8.RuneCount(value) > ValueLimit {
 		return 1
@@ -74,7 +75,7 @@ func isLong(value []byte) int64 {
 	return 0
 }
 
-// VariableHash is what the hash column holds for a variable.
+// VariableHash returns the value of a variable's hash column.
 func VariableHash(name, value string) int64 {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(name))

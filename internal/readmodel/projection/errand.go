@@ -2,31 +2,32 @@ package projection
 
 import "context"
 
-// Errand is what a read is about, as far as that tells how long it may keep its connection. Reads of one kind wait for each other, so that
-// slow ones never take all connections, however many there are.
+// QueryClass classifies a query by how long it may hold a connection. The slower classes have concurrency limits, so
+// they can never occupy all connections.
 type Errand uint8
 
 const (
-	LookUp Errand = iota // of few rows, by key or of one process instance
-	Search               // by what indexes help with
-	Scan                 // of texts or values, one after the other
+	LookUp Errand = iota // reads a few rows, by key or by process instance
+	Search               // can use an index
+	Scan                 // matches or sorts the rows of a whole table
 )
 
-// How many connections there are for reads, and how many of them a kind may have at the same time.
+// The size of the read connection pool, and the concurrency limits of the query classes.
 const (
 	readers   = 6
-	searching = 4 // Search and Scan
+	searching = 4 // Search and Scan together
 	scanning  = 2
 )
 
-// seats are free while their channels have room.
+// connectionSlots holds one semaphore for each concurrency limit.
 type seats struct{ searching, scanning chan struct{} }
 
 func newSeats() seats {
 	return seats{searching: make(chan struct{}, searching), scanning: make(chan struct{}, scanning)}
 }
 
-// Sit waits until a read may ask for a connection; leave says that it has given it back. Who sits must not ask for another seat.
+// AcquireSlot blocks until a query of the given class may use a read connection. The caller must call release
+// afterwards, and must not acquire a second slot before that, which could deadlock.
 func (s *Store) Sit(ctx context.Context, e Errand) (leave func(), err error) {
 	taken := make([]chan struct{}, 0, 2)
 	leave = func() {

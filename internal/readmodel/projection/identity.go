@@ -11,51 +11,53 @@ import (
 )
 
 var (
-	// ErrForeign is wrapped by Open's error when the file is the read model of another cluster.
+	// ErrForeign means that the database file was written by another cluster.
 	ErrForeign = errors.New("the read model belongs to another cluster")
-	// ErrDamaged is wrapped by Open's error when the file is not what was written.
+	// ErrDamaged means that the database file is corrupt.
 	ErrDamaged = errors.New("the read model is damaged")
 )
 
-// makeFile makes an empty file that only its owner reads; what SQLite puts beside it has the same rights.
+// createPrivateFile creates a file with mode 0600 unless it exists. SQLite gives its WAL the same mode.
 func makeFile(file string) error {
 	f, err := os.OpenFile(file, os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
-		return fmt.Errorf("cannot make the read model: %w", err)
+		return fmt.Errorf("create the read model: %w", err)
 	}
 	return f.Close()
 }
 
-// claim notes in a file whose read model it is, if it has no owner or its owner has another name now, and refuses one of somebody else.
+// claimForCluster stores the cluster ID in a database that has no ID or the previous one. It returns ErrForeign for any
+// other ID.
 func claim(ctx context.Context, conn *sql.Conn, cluster, formerly string) error {
 	if _, err := conn.ExecContext(ctx, "CREATE TABLE IF NOT EXISTS cluster (id TEXT NOT NULL)"); err != nil {
-		return fmt.Errorf("cannot note whose read model it is: %w", err)
+		return fmt.Errorf("store the read model's cluster ID: %w", err)
 	}
 	var owner string
 	err := conn.QueryRowContext(ctx, "SELECT id FROM cluster").Scan(&owner)
 	switch {
 	case errors.Is(err, sql.ErrNoRows):
 		if _, err := conn.ExecContext(ctx, "INSERT INTO cluster VALUES (?)", cluster); err != nil {
-			return fmt.Errorf("cannot note whose read model it is: %w", err)
+			return fmt.Errorf("store the read model's cluster ID: %w", err)
 		}
 		return nil
 	case err != nil:
-		return fmt.Errorf("cannot read whose read model it is: %w", err)
+		return fmt.Errorf("read the read model's cluster ID: %w", err)
 	case owner == formerly:
 		if _, err := conn.ExecContext(ctx, "UPDATE cluster SET id = ?", cluster); err != nil {
-			return fmt.Errorf("cannot note whose read model it is: %w", err)
+			return fmt.Errorf("store the read model's cluster ID: %w", err)
 		}
 	case owner != cluster:
-		return fmt.Errorf("%w than the journal beside it: restore the whole data folder from one backup, or start with --reindex, which sets it aside", ErrForeign)
+		return fmt.Errorf("%w and does not match the journal: restore the whole data directory from one backup, or start with --reindex to rename the file and build a new one", ErrForeign)
 	}
 	return nil
 }
 
 func damaged(file string, why error) error {
-	return fmt.Errorf("%w: %s cannot be read as it was written: restore the whole data folder from a backup, or start with --reindex, which sets it aside: %w", ErrDamaged, file, why)
+	return fmt.Errorf("%w: %s is corrupt: restore the whole data directory from a backup, or start with --reindex to rename the file and build a new one: %w", ErrDamaged, file, why)
 }
 
-// Explain says in words what is wrong with the file where a query failed on it, and what to do. A damage that it shows is in Err from then on.
+// Diagnose adds the cause and the remedy to a query's error. If the error shows corruption, Err returns it from then
+// on.
 func (s *Store) Explain(err error) error {
 	err = explain(s.file, err)
 	if errors.Is(err, ErrDamaged) {
@@ -66,13 +68,13 @@ func (s *Store) Explain(err error) error {
 	return err
 }
 
-// explain says in words what SQLite found wrong with a file.
+// diagnose adds the cause and the remedy to errors that indicate corruption or a full disk.
 func explain(file string, err error) error {
 	switch {
 	case sqlite.IsCorrupt(err):
 		return damaged(file, err)
 	case sqlite.IsDiskFull(err):
-		return fmt.Errorf("there is no space left on the disk of %s: make room and start again: %w", file, err)
+		return fmt.Errorf("there is no space left on the disk of %s: free some space and start again: %w", file, err)
 	}
 	return err
 }

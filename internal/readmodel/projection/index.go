@@ -5,23 +5,23 @@ import (
 	"strings"
 )
 
-// index of a table, beside its rowid. Sizes is what SQLite's planner is told: how many rows the index has, then how many have
-// an equal first column, equal first two, and so on. They are what a long-lived system looks like and never change, so that the
-// same question takes the same way from the first day on; above all they say that partial indexes are small.
+// index describes a secondary index. sizes holds its planner statistics (see sqlite.IndexStatistics). They describe a
+// typical long-running system and never change, so query plans do not depend on the database's age. Most importantly,
+// they tell the planner that partial indexes are small.
 type index struct {
-	name    string // behind the table's
+	name    string // appended to the table name
 	columns string
-	where   string // a condition on the rows that it holds, words in capitals being interned texts; empty: it holds all
+	where   string // the condition of a partial index; upper-case words are seeded strings
 	sizes   []int
 }
 
-// on makes an index of all rows: each of them pays for it.
+// fullIndex declares an index of all rows.
 func on(name, columns string, sizes ...int) index { return index{name, columns, "", sizes} }
 
-// only makes an index of some rows: only these pay for it, and only questions with that very condition use it.
+// partialIndex declares an index of the rows that meet a condition. Only queries that repeat the condition use it.
 func only(where, name, columns string, sizes ...int) index { return index{name, columns, where, sizes} }
 
-// ddl is the statement that makes the index, as SQLite keeps it.
+// ddl returns the CREATE INDEX statement, exactly as SQLite's catalog stores it.
 func (i index) ddl(table string) string {
 	s := fmt.Sprintf("CREATE INDEX %s_%s ON %s (%s)", table, i.name, table, i.columns)
 	if i.where == "" {

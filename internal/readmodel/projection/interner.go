@@ -8,21 +8,21 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// interner gives texts, processes, definitions and elements their numbers, inside the writer's transaction.
+// interner assigns numbers to strings, processes, definitions and elements within the writer's transaction.
 type interner struct {
 	exec  func(query string, args ...any) error
-	err   error // the first failed insert: numbers given out since then are wrong, and the transaction must not commit
+	err   error // the first failed write; if set, the transaction must not commit
 	names Names
 	dirty bool
 	*numbers
-	bucket   int64 // of the variables that are inserted now
+	bucket   int64 // the value index bucket for new variables
 	inBucket int
 }
 
 // variablesPerBucket bounds how many variables share a bucket of the value index; see entity_variable.go.
 const variablesPerBucket = 16384
 
-// load reads what the file holds, forgetting everything else.
+// load replaces the in-memory dictionary with the one in the database.
 func (in *interner) load(ctx context.Context, conn *sql.Conn) (err error) {
 	in.err, in.dirty, in.numbers = nil, false, newNumbers()
 	in.names = Names{texts: []string{""}, processes: []Process{{}}, definitions: []record.Definition{{}}, of: []int64{0}, elements: []Element{{}}, numbers: in.numbers}
@@ -66,7 +66,7 @@ func (in *interner) load(ctx context.Context, conn *sql.Conn) (err error) {
 	return nil
 }
 
-// each gives all rows of a query to scan.
+// forEachRow runs a query and calls scan for each row.
 func each(ctx context.Context, conn *sql.Conn, query string, scan func(*sql.Rows) error) error {
 	rows, err := conn.QueryContext(ctx, query)
 	if err != nil {
@@ -115,6 +115,7 @@ func (in *interner) learnElement(e Element) (number int64) {
 	return number
 }
 
+// write runs a statement that changes the stored dictionary and remembers the first error.
 func (in *interner) write(query string, args ...any) {
 	in.dirty = true
 	if in.err == nil {
@@ -122,7 +123,7 @@ func (in *interner) write(query string, args ...any) {
 	}
 }
 
-// text interns a text; an empty one is NULL.
+// internString returns the number of a string, or nil for the empty string.
 func (in *interner) text(s string) any {
 	if s == "" {
 		return nil
@@ -135,7 +136,7 @@ func (in *interner) text(s string) any {
 	return id
 }
 
-// process interns where a row belongs.
+// internProcess returns the number of a process.
 func (in *interner) process(p Process) int64 {
 	id, ok := in.processes[p]
 	if !ok {
@@ -145,8 +146,7 @@ func (in *interner) process(p Process) int64 {
 	return id
 }
 
-// definition interns a process definition, a version of a process; where a record knows only a part of it, what is missing is
-// filled in later.
+// internDefinition returns the number of a process definition. It fills in properties that earlier records lacked.
 func (in *interner) definition(d record.Definition, process int64) int64 {
 	id, ok := in.definitions[d.Key]
 	if !ok {
@@ -175,7 +175,7 @@ func (in *interner) definition(d record.Definition, process int64) int64 {
 	return id
 }
 
-// element interns an element of a definition; key 0 stands for no definition and gives NULL.
+// internElement returns the number of an element, or nil if there is neither a definition nor an element ID.
 func (in *interner) element(d record.Definition, process int64, id, name string) any {
 	if d.Key == 0 && id == "" {
 		return nil
@@ -196,7 +196,7 @@ func (in *interner) element(d record.Definition, process int64, id, name string)
 	return n
 }
 
-// nextBucket counts one more variable into the present bucket and tells which one it is.
+// nextBucket returns the value index bucket for one more variable.
 func (in *interner) nextBucket() int64 {
 	if in.inBucket >= variablesPerBucket {
 		in.bucket++

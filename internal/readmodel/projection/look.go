@@ -13,20 +13,20 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// Seen is what a file knows of process instances, up to the positions that it has reached.
+// Summary describes the process instances in a read model at its stored positions.
 type Seen struct {
-	Cluster   string // whose read model it is
+	Cluster   string // the cluster ID
 	Positions Positions
-	Running   map[int64]struct{} // keys
-	Ended     int64              // how many
+	Running   map[int64]struct{} // the keys of active process instances
+	Ended     int64              // the number of finished process instances
 }
 
-// Look reads the whole file of a closed read model, whatever version wrote it, and changes nothing. What cannot be read as it was written
-// is ErrDamaged.
+// Inspect verifies and summarizes a closed read model of any version without changing it. It returns ErrDamaged for a
+// corrupt file.
 func Look(ctx context.Context, dir string) (_ *Seen, err error) {
 	file := filepath.Join(dir, "read.db")
 	if _, err := os.Stat(file); err != nil {
-		return nil, fmt.Errorf("there is no read model; the next start builds one from what runs, and what had finished is lost: %w", err)
+		return nil, fmt.Errorf("the read model is missing; the next start rebuilds it without the finished instances: %w", err)
 	}
 	db, err := sqlite.OpenReadOnly(file, sqlite.DefaultCacheKiB)
 	if err != nil {
@@ -66,7 +66,7 @@ func Look(ctx context.Context, dir string) (_ *Seen, err error) {
 	})
 }
 
-// See adds what the journal's log has told since.
+// Apply updates the summary with records that follow its positions.
 func (s *Seen) See(records []record.Record) {
 	for _, r := range records {
 		p, ok := r.(*record.ProcessInstance)
@@ -81,7 +81,7 @@ func (s *Seen) See(records []record.Record) {
 	}
 }
 
-// FormatOf reads the version that a closed file's schema has; 0 when there is no file.
+// FormatOf returns the schema version of a closed read model, or 0 if the directory contains none.
 func FormatOf(ctx context.Context, dir string) (version int, err error) {
 	file := filepath.Join(dir, "read.db")
 	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {

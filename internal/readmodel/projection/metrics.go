@@ -9,24 +9,24 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// What happened is counted by minute, hour and day at the same time, each length in rows of its own: a window of any length is put together from
-// few of them. Minutes are kept for two days and hours for two months; older windows are right to the hour, and then to the day.
+// Metrics are aggregated per minute, hour and day, so any window can be computed from a few rows. Minutes are retained
+// for two days and hours for two months. Older windows are accurate only to the hour or the day.
 
-// Spans are the lengths of the slices of time, in minutes, with how many of the latest are kept; 0: all.
+// Spans lists the resolutions of the metrics, finest first.
 var Spans = []Span{{Minutes: 1, Kept: 2 * 24 * 60}, {Minutes: 60, Kept: 62 * 24}, {Minutes: 24 * 60}}
 
-// Span is a length of time that things are counted by.
+// Span is a resolution of the metrics: the length of a time slice, and the number of slices retained (0 for all).
 type Span struct{ Minutes, Kept int64 }
 
-// Bounds of what jobs are counted by; what is beyond is not counted, and shown as missing.
+// Limits of the metrics' dimensions. Jobs that exceed a limit are not counted, and the result is marked incomplete.
 const (
 	MaxJobType    = 100
 	MaxWorker     = 100
-	MaxMetricRows = 9_500 // of one slice
-	maxAssignee   = 256   // bytes by which people are told apart
+	MaxMetricRows = 9_500 // per time slice
+	maxAssignee   = 256   // the leading bytes that distinguish assignees
 )
 
-// metricTables are the tables of counts. A row of job_metric without a tenant says that some of its slice are missing.
+// metricTables maps the metric tables to their columns. A job_metric row without a tenant marks its slice incomplete.
 var metricTables = map[string]string{
 	"job_metric": "span INTEGER, slice INTEGER, type TEXT, worker TEXT, tenant TEXT, created INTEGER, completed INTEGER, failed INTEGER, " +
 		"created_at INTEGER, completed_at INTEGER, failed_at INTEGER, PRIMARY KEY (span, slice, type, worker, tenant)",
@@ -34,11 +34,11 @@ var metricTables = map[string]string{
 		"PRIMARY KEY (span, slice, assignee, tenant)",
 }
 
-// metrics is what the transactions have counted lately.
+// metrics accumulates the metrics of the current transaction.
 type metrics struct {
 	jobs  map[jobMetric]*jobCounts
 	usage map[usageMetric]*[2]int64 // process instances, decision instances
-	rows  map[int64]*sliceRows      // by the span's length
+	rows  map[int64]*sliceRows      // by Span.Minutes; kept across transactions
 }
 
 type jobMetric struct {
@@ -46,15 +46,15 @@ type jobMetric struct {
 	tenant, typ, worker string
 }
 
-// jobCounts are how often jobs were created, completed and failed, and when that was last.
+// jobCounts holds the count and the latest time of job creations, completions and failures, in that order.
 type jobCounts struct{ counts, last [3]int64 }
 
 type usageMetric struct {
 	minute           int64
-	tenant, assignee string // no assignee: the counts
+	tenant, assignee string // the entry without an assignee holds the instance counts
 }
 
-// sliceRows is how many rows the slice has that was written last.
+// sliceRows caches the row count of the most recently written time slice.
 type sliceRows struct{ slice, rows int64 }
 
 func (m *metrics) reset() {
@@ -65,7 +65,7 @@ func (m *metrics) reset() {
 	clear(m.usage)
 }
 
-// add adds what one batch counted.
+// add accumulates the metrics of one batch.
 func (m *metrics) add(r *record.Metrics) {
 	minute := r.At / 60_000
 	for _, j := range r.Jobs {
@@ -108,7 +108,7 @@ const (
 		"decision_instances = decision_instances + excluded.decision_instances"
 )
 
-// write adds what was counted to the rows of all spans.
+// write adds the accumulated metrics to the rows of every span.
 func (m *metrics) write(ctx context.Context, w *writer) error {
 	for _, span := range Spans {
 		for key, c := range m.jobs {
@@ -125,6 +125,7 @@ func (m *metrics) write(ctx context.Context, w *writer) error {
 	return nil
 }
 
+// writeJobs adds counts to one job_metric row, or to the overflow row if the time slice is full.
 func (m *metrics) writeJobs(ctx context.Context, w *writer, span Span, key jobMetric, c *jobCounts) error {
 	slice := key.minute / span.Minutes
 	args := []any{c.counts[0], c.counts[1], c.counts[2], c.last[0], c.last[1], c.last[2], span.Minutes, slice, key.typ, key.worker, key.tenant}
@@ -142,7 +143,7 @@ func (m *metrics) writeJobs(ctx context.Context, w *writer, span Span, key jobMe
 	return w.exec(ctx, newJobs, args...)
 }
 
-// begin tells how many rows a slice has. With a new one the oldest go.
+// openSlice returns the row count of a time slice. If the slice is new, it deletes the expired slices.
 func (m *metrics) begin(ctx context.Context, w *writer, span Span, slice int64) (*sliceRows, error) {
 	in := m.rows[span.Minutes]
 	if in != nil && in.slice == slice {
@@ -150,7 +151,7 @@ func (m *metrics) begin(ctx context.Context, w *writer, span Span, slice int64) 
 	}
 	in = &sliceRows{slice: slice}
 	if err := w.conn.QueryRowContext(ctx, "SELECT count(*) FROM job_metric WHERE span = ? AND slice = ?", span.Minutes, slice).Scan(&in.rows); err != nil {
-		return nil, fmt.Errorf("cannot count the rows of a slice of time: %w", err)
+		return nil, fmt.Errorf("cannot count the rows of a time slice: %w", err)
 	}
 	if m.rows == nil {
 		m.rows = map[int64]*sliceRows{}
@@ -168,7 +169,7 @@ func (m *metrics) begin(ctx context.Context, w *writer, span Span, slice int64) 
 	return in, nil
 }
 
-// purgeMetrics removes all counts.
+// purgeMetrics deletes all metrics.
 func (w *writer) purgeMetrics(ctx context.Context) error {
 	clear(w.changes.metrics.rows)
 	var errs []error
@@ -178,7 +179,7 @@ func (w *writer) purgeMetrics(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// growMetrics makes the tables of counts that a file lacks.
+// createMetricTables returns the statements that create the missing metric tables.
 func createMetricTables(s *sqlite.Schema) (statements []string) {
 	for name, columns := range metricTables {
 		if s.Columns[name] == nil {

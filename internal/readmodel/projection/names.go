@@ -7,7 +7,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// Process is where a row belongs: a tenant, and the id of a process there, or of a decision.
+// Process identifies the owner of a row: a tenant and a process ID or decision ID.
 type Process struct{ Tenant, ID string }
 
 // Element is an interned element of a process definition.
@@ -17,27 +17,27 @@ type Element struct {
 	Name       string
 }
 
-// Names tells what interned numbers mean, and which number something has. It only ever grows, and a number is known before
-// a row with it can be read.
+// Dictionary is an immutable snapshot of the interned values and their numbers. A number is published before any row
+// that contains it becomes visible. Number 0 stands for NULL, and unknown numbers resolve to zero values.
 type Names struct {
 	texts       []string
 	processes   []Process
 	definitions []record.Definition
-	of          []int64 // which process each definition is a version of
+	of          []int64 // the process number of each definition
 	elements    []Element
 	numbers     *numbers
 }
 
-// numbers is the opposite direction, which all versions of Names share: what a version does not know yet has a greater
-// number than it has room for. Only the writer changes it.
+// reverseIndex maps interned values to their numbers. All Dictionary snapshots share it, and each ignores numbers
+// beyond its own length. Only the writer changes it.
 type numbers struct {
-	mu          sync.RWMutex // held by readers, and by the writer where it changes something
+	mu          sync.RWMutex // the writer reads without the lock
 	texts       map[string]int64
 	processes   map[Process]int64
 	definitions map[int64]int64
 	elements    map[elementRef]int64
-	byProcess   map[string][]int64 // process id → processes with it, of all tenants
-	byElement   map[string][]int64 // element id → elements with it, of all definitions
+	byProcess   map[string][]int64 // process ID → process numbers, across tenants
+	byElement   map[string][]int64 // element ID → element numbers, across definitions
 }
 
 type elementRef struct {
@@ -50,7 +50,7 @@ func newNumbers() *numbers {
 		byProcess: map[string][]int64{}, byElement: map[string][]int64{}}
 }
 
-// Text of a number; empty for 0 (NULL) and for what is not known.
+// Text returns the interned string with the given number.
 func (n *Names) Text(id int64) string {
 	if id <= 0 || id >= int64(len(n.texts)) {
 		return ""
@@ -58,7 +58,7 @@ func (n *Names) Text(id int64) string {
 	return n.texts[id]
 }
 
-// Process of a number.
+// Process returns the process with the given number.
 func (n *Names) Process(id int64) Process {
 	if id <= 0 || id >= int64(len(n.processes)) {
 		return Process{}
@@ -66,7 +66,7 @@ func (n *Names) Process(id int64) Process {
 	return n.processes[id]
 }
 
-// Definition of a number.
+// Definition returns the process definition with the given number.
 func (n *Names) Definition(id int64) record.Definition {
 	if id <= 0 || id >= int64(len(n.definitions)) {
 		return record.Definition{}
@@ -74,7 +74,7 @@ func (n *Names) Definition(id int64) record.Definition {
 	return n.definitions[id]
 }
 
-// ProcessOf is the number of the process that a definition's number is a version of; 0 where that is not known.
+// ProcessOf returns the process number for a definition number, or 0 if it is unknown.
 func (n *Names) ProcessOf(definition int64) int64 {
 	if definition <= 0 || definition >= int64(len(n.of)) {
 		return 0
@@ -82,7 +82,7 @@ func (n *Names) ProcessOf(definition int64) int64 {
 	return n.of[definition]
 }
 
-// Element of a number, and the definition that it belongs to.
+// Element returns the element with the given number, and its process definition.
 func (n *Names) Element(id int64) (Element, record.Definition) {
 	if id <= 0 || id >= int64(len(n.elements)) {
 		return Element{}, record.Definition{}
@@ -91,21 +91,21 @@ func (n *Names) Element(id int64) (Element, record.Definition) {
 	return e, n.Definition(e.Definition)
 }
 
-// Number of a text; 0 where no row can have it.
+// Number returns the number of a string, or 0 if the string is not interned.
 func (n *Names) Number(text string) int64 {
 	n.numbers.mu.RLock()
 	defer n.numbers.mu.RUnlock()
 	return within(n.numbers.texts[text], len(n.texts))
 }
 
-// DefinitionNumber is the number of a process definition's key; 0 where no row can have it.
+// DefinitionNumber returns the number for a process definition key, or 0 if the key is not interned.
 func (n *Names) DefinitionNumber(key int64) int64 {
 	n.numbers.mu.RLock()
 	defer n.numbers.mu.RUnlock()
 	return within(n.numbers.definitions[key], len(n.definitions))
 }
 
-// Processes are the numbers of those that fit, in order. With ids only processes with one of them are looked at.
+// Processes returns the numbers of the matching processes. If ids is not nil, it considers only those process IDs.
 func (n *Names) Processes(ids []string, fits func(Process) bool) (found []int64) {
 	if ids == nil {
 		for i := 1; i < len(n.processes); i++ {
@@ -127,10 +127,10 @@ func (n *Names) Processes(ids []string, fits func(Process) bool) (found []int64)
 	return found
 }
 
-// AllProcesses is how many there are.
+// ProcessCount returns the number of interned processes.
 func (n *Names) AllProcesses() int { return len(n.processes) - 1 }
 
-// Elements are the numbers of those with an id, in the process definitions whose numbers fit.
+// Elements returns the numbers of the elements with the given ID in the matching definitions.
 func (n *Names) Elements(id string, fits func(definition int64) bool) (found []int64) {
 	n.numbers.mu.RLock()
 	defer n.numbers.mu.RUnlock()
@@ -142,7 +142,7 @@ func (n *Names) Elements(id string, fits func(definition int64) bool) (found []i
 	return found
 }
 
-// ElementsIn are the numbers of the elements of all versions of some processes, whose numbers are in order.
+// ElementsOfProcesses returns the element numbers of all versions of the processes, which must be sorted.
 func (n *Names) ElementsIn(processes []int64) (found []int64) {
 	for i := 1; i < len(n.elements); i++ {
 		if _, in := slices.BinarySearch(processes, n.of[n.elements[i].Definition]); in {
@@ -152,7 +152,7 @@ func (n *Names) ElementsIn(processes []int64) (found []int64) {
 	return found
 }
 
-// ElementsOf are the numbers of the elements of a definition.
+// ElementsOfDefinition returns the element numbers of a definition.
 func (n *Names) ElementsOf(definition int64) (found []int64) {
 	for i := 1; i < len(n.elements); i++ {
 		if n.elements[i].Definition == definition {
@@ -162,6 +162,7 @@ func (n *Names) ElementsOf(definition int64) (found []int64) {
 	return found
 }
 
+// zeroIfUnknown returns 0 for a number that was assigned after the snapshot was taken.
 func within(number int64, known int) int64 {
 	if number >= int64(known) {
 		return 0

@@ -9,58 +9,58 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// Change says that an entity has a new row, another one, or none any more.
+// Change is an entry of the change feed: a row was inserted, updated or deleted.
 type Change struct {
 	Kind     record.Kind
 	Gone     bool
-	Process  int32 // the process or decision that it belongs to, as Names has it; 0 where there is none
+	Process  int32 // the number of the row's Process, or 0
 	Key      int64
-	Instance int64 // the process instance that it belongs to; 0 where there is none
+	Instance int64 // the key of the row's process instance, or 0
 	People   *People
 }
 
-// People are those whom a user task names, as they may see it for that. Other rows have none.
+// Assignment lists the users and groups that may see a user task because it names them.
 type People struct {
-	Open          bool // the task waits for them
+	Open          bool // the task is in the state CREATED
 	Assignee      string
 	Users, Groups []string
 }
 
-// Positions are places in the logs of partitions.
+// Positions maps partitions to positions in their logs.
 type Positions map[int32]int64
 
-// How much news is kept: 2 MB, and of how many transactions.
+// The change feed retains at most this many changes (2 MB) and transactions.
 const (
 	NewsKept         = 1 << 16
 	transactionsKept = 1 << 12
 )
 
-// news keeps what changed last, for those who come and look. The writer knows none of them, so nobody can hold it up: who comes
-// too late is told so.
+// changeFeed is a ring buffer of recent changes. Consumers poll it, so they cannot block the writer. A consumer that
+// falls behind is notified that it has lost changes.
 type news struct {
 	mu      sync.Mutex
-	next    []Change // of the transaction under way; only the writer's
+	next    []Change // the current transaction's changes; only the writer uses it
 	ring    []Change
-	count   int64 // how many there ever were; the last one is at (count-1) % NewsKept
+	count   int64 // the number of changes ever published
 	told    []told
-	forgot  Positions // up to where news is gone
-	reached Positions // up to where there is some
+	forgot  Positions // changes up to these positions have been evicted
+	reached Positions // the positions of the latest published changes
 }
 
-// told is what one transaction has told.
+// feedTransaction is the range of changes that one transaction published.
 type told struct {
 	begin, end int64
-	reached    Positions // of the partitions that it took batches of
+	reached    Positions // only of the partitions in the transaction
 }
 
-// begin forgets everything: there is news of what comes after some positions.
+// reset empties the feed and restarts it after the given positions.
 func (n *news) begin(after Positions) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.told, n.forgot, n.reached = nil, maps.Clone(after), maps.Clone(after)
 }
 
-// add notes a row that is about to be written.
+// add records a row that is about to be written.
 func (n *news) add(t *table, r record.Record, row []any) {
 	c := Change{Kind: t.kind, Key: r.RecordKey()}
 	if t.at.belongs >= 0 {
@@ -77,7 +77,7 @@ func (n *news) add(t *table, r record.Record, row []any) {
 	n.next = append(n.next, c)
 }
 
-// gone notes rows that are about to be removed. Where they belonged can only be read before that.
+// recordDeletions adds rows to the change feed. It must run before they are deleted, because it reads their owners.
 func (w *writer) gone(ctx context.Context, t *table, keys []int64) error {
 	belongs, instance := "0", "0"
 	if t.at.belongs >= 0 {
@@ -103,7 +103,7 @@ func (w *writer) gone(ctx context.Context, t *table, keys []int64) error {
 	return nil
 }
 
-// tell lets others see what the transaction has changed, once it is committed.
+// publish makes the changes of a committed transaction visible and evicts the oldest transactions.
 func (n *news) tell(reached Positions) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -126,9 +126,10 @@ func (n *news) tell(reached Positions) {
 	n.told = n.told[old:]
 }
 
-// Changes copies what changed behind some positions, in order, as many whole transactions of it as there is room for, and tells
-// how many changes that were and up to where they lead: from there one goes on. Lost: what follows is gone, or one transaction
-// is more than there is room for; look at everything, and go on from upTo. Rows that Retain and Purge remove are not told.
+// Changes copies the changes after the given positions into a buffer, in order and in whole transactions. It returns
+// their number and the positions for the next call. lost is true if the changes were evicted or the first transaction
+// exceeds the buffer; the caller must then reload its data and continue from upTo. Rows that DeleteExpired and Purge
+// remove are not reported.
 func (s *Store) Changes(after Positions, into []Change) (n int, upTo Positions, lost bool) {
 	w := &s.writer.news
 	w.mu.Lock()
@@ -159,7 +160,7 @@ func (s *Store) Changes(after Positions, into []Change) (n int, upTo Positions, 
 	return n, upTo, false
 }
 
-// beyond tells whether some positions lead behind others anywhere.
+// isAhead reports whether a is greater than b for any partition.
 func beyond(these, those Positions) bool {
 	for partition, position := range these {
 		if position > those[partition] {
@@ -169,7 +170,7 @@ func beyond(these, those Positions) bool {
 	return false
 }
 
-// Positions are those up to where searches see everything.
+// Positions returns the positions up to which all batches are visible to searches.
 func (s *Store) Positions() Positions {
 	s.mu.Lock()
 	defer s.mu.Unlock()

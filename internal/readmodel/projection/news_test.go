@@ -27,26 +27,25 @@ func TestNewsOfWhatChanged(t *testing.T) {
 		t.Errorf("there is no %+v in %+v", job, into[:n])
 	}
 	gone := Change{Kind: record.KindJob, Gone: true, Process: into[0].Process, Key: firstKey + 105, Instance: firstKey + 100}
-	if last := into[n-1]; last != gone { // what was not there is no news
+	if last := into[n-1]; last != gone { // deleting a missing row is not reported
 		t.Errorf("the last change is %+v, want %+v", last, gone)
 	}
 	if n, _, lost := s.Changes(upTo, into); n != 0 || lost {
 		t.Errorf("nothing has changed since, but there are %d changes, lost %v", n, lost)
 	}
 	if n, _, lost := s.Changes(Positions{1: 1}, into); n != 1 || lost {
-		t.Errorf("%d changes behind those of partition 1, lost %v", n, lost)
+		t.Errorf("%d changes after those of partition 1, lost %v", n, lost)
 	}
 	feed(t, s, 1, 2, completed...)
 	wait(t, s, 1, 2)
 	if n, upTo, lost := s.Changes(start, into[:len(created)]); n != len(created) || lost || upTo[1] != 1 || upTo[2] != 0 {
-		t.Errorf("as there is room for one transaction: %d changes up to %v, lost %v", n, upTo, lost)
+		t.Errorf("buffer for one transaction: %d changes up to %v, lost %v", n, upTo, lost)
 	}
 	if n, upTo, lost := s.Changes(start, into[:1]); n != 0 || !lost || upTo[1] != 2 {
-		t.Errorf("as there is room for none: %d changes up to %v, lost %v", n, upTo, lost)
+		t.Errorf("buffer too small: %d changes up to %v, lost %v", n, upTo, lost)
 	}
 }
 
-// Who comes too late is told so, and may go on from there; so is who comes with positions of before the store was opened.
 func TestNewsIsForgotten(t *testing.T) {
 	s := open(t, Options{Linger: -1})
 	const perBatch = 5000

@@ -4,8 +4,8 @@ import (
 	"context"
 )
 
-// Purge removes every row. What interned numbers mean and the positions stay, as both only ever grow. Batches that are fed
-// before Purge returns may or may not be removed with the rest.
+// Purge deletes all entities and metrics, but keeps the dictionary and the positions. Batches that are fed before Purge
+// returns may or may not be deleted too.
 func (s *Store) Purge(ctx context.Context) error {
 	return s.withWriter(ctx, func(ctx context.Context, w *writer) error {
 		return w.transaction(ctx, func() {}, func() error {

@@ -10,17 +10,17 @@ import (
 	"github.com/tutti-io/tutti/internal/watermark"
 )
 
-// maxRecords bounds what one transaction takes, so that it lasts tens of milliseconds at most.
+// maxTransactionRecords limits a transaction to a few tens of milliseconds.
 const maxRecords = 8000
 
-// askedLately is how long a question makes others likely.
+// recentWaitWindow is how long after a blocked Wait the store expects another one.
 const askedLately = time.Second
 
-// retryAfter a failed transaction.
+// retryDelay is the pause after a failed transaction.
 const retryAfter = 500 * time.Millisecond
 
-// Feed queues a durable batch and returns; it blocks while the queue is full. A batch that the file holds already is
-// skipped. A gap in the positions is an error: the caller has to feed what is missing first.
+// Feed queues a durable batch. It blocks while the queue is full, skips a batch that was already fed, and returns an
+// error if there is a gap in the positions.
 func (s *Store) Feed(b Batch) error {
 	item := queued{Batch: b, bytes: size(b.Records)}
 	s.mu.Lock()
@@ -36,7 +36,7 @@ func (s *Store) Feed(b Batch) error {
 		return nil
 	}
 	if b.Position != last+1 {
-		return fmt.Errorf("read model: batch %d of partition %d does not follow batch %d, the last one it was given", b.Position, b.Partition, last)
+		return fmt.Errorf("read model: batch %d of partition %d does not follow the previous batch %d", b.Position, b.Partition, last)
 	}
 	for _, r := range b.Records {
 		kind := r.Kind()
@@ -56,7 +56,7 @@ func (s *Store) Feed(b Batch) error {
 	return nil
 }
 
-// size of records in memory, roughly.
+// estimateSize returns the approximate memory use of records in bytes.
 func size(records []record.Record) (n int64) {
 	for _, r := range records {
 		n += 300
@@ -76,6 +76,7 @@ func size(records []record.Record) (n int64) {
 	return n + 100
 }
 
+// signal sends on a channel without blocking.
 func signal(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
@@ -83,7 +84,7 @@ func signal(c chan struct{}) {
 	}
 }
 
-// Wait returns when queries see everything up to a position of a partition, or with ctx's error, or ErrClosed.
+// Wait blocks until queries see a partition's batches up to position. It fails with ctx's error or ErrClosed.
 func (s *Store) Wait(ctx context.Context, partition int32, position int64) error {
 	s.mu.Lock()
 	if s.projected[partition] >= position {
@@ -114,14 +115,14 @@ func (s *Store) Wait(ctx context.Context, partition int32, position int64) error
 	return nil
 }
 
-// Changed is closed when queries see more than when it was asked for, and when the store is closed.
+// Changed returns a channel that is closed when the next batches are committed or the store is closed.
 func (s *Store) Changed() <-chan struct{} {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.changed
 }
 
-// run is the one goroutine that writes.
+// run is the main loop of the writer goroutine.
 func (s *Store) run() {
 	defer close(s.stopped)
 	ctx := context.Background()
@@ -134,7 +135,7 @@ func (s *Store) run() {
 			s.drain(ctx, retry)
 		case <-retry.C:
 			s.drain(ctx, retry)
-		case <-s.hurry: // nothing is queued: what is waited for has yet to come
+		case <-s.hurry: // the awaited batch has not been fed yet
 		case j := <-s.work:
 			j.done <- j.do(ctx, s.writer)
 		case <-s.background.Stopping():
@@ -144,7 +145,7 @@ func (s *Store) run() {
 	}
 }
 
-// drain writes until nothing waits, and does other work of the connection between two transactions.
+// drain writes until the queue is empty or a write fails. It runs writer tasks between transactions.
 func (s *Store) drain(ctx context.Context, retry *time.Timer) {
 	for s.step(ctx, retry) {
 		select {
@@ -155,8 +156,8 @@ func (s *Store) drain(ctx context.Context, retry *time.Timer) {
 	}
 }
 
-// gather lets records gather company while nobody waits: an instance that runs to its end meanwhile costs one write
-// instead of several. Where somebody waited a moment ago the next will too, and finds less left to be written.
+// awaitMoreBatches delays a write while no caller is in Wait, so that a short-lived instance is written only once. The
+// delay is shorter after a recent Wait, so that the next one finds a smaller backlog.
 func (s *Store) gather() {
 	s.mu.Lock()
 	linger := s.linger
@@ -184,7 +185,7 @@ func (s *Store) gather() {
 			return
 		case <-s.hurry:
 			return
-		case <-s.background.Stopping(): // closed: run sees it too
+		case <-s.background.Stopping(): // the channel is closed, so run sees it too
 			return
 		case <-s.wake:
 			if _, bytes := s.Pending(); bytes > 300*maxRecords {
@@ -194,7 +195,7 @@ func (s *Store) gather() {
 	}
 }
 
-// take removes from the queue what one transaction writes.
+// dequeue removes and returns the batches for one transaction.
 func (s *Store) take() []queued {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -214,7 +215,8 @@ func (s *Store) take() []queued {
 	return taken
 }
 
-// step writes one transaction and tells whether there may be more to write.
+// writeNext writes one transaction and reports whether it did. After a failure it requeues the batches and sets the
+// retry timer.
 func (s *Store) step(ctx context.Context, retry *time.Timer) bool {
 	taken := s.take()
 	if taken == nil {
@@ -258,8 +260,8 @@ func (s *Store) step(ctx context.Context, retry *time.Timer) bool {
 	return true
 }
 
-// Unbound lets Feed go on though the queue is full. It is for the end: a partition that waits for a file that cannot be written would
-// never come to its own.
+// DisableBackpressure stops Feed from blocking on a full queue. Shutdown needs it, because a partition could otherwise
+// wait forever for a database that cannot be written.
 func (s *Store) Unbound() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -267,8 +269,8 @@ func (s *Store) Unbound() {
 	s.space.Broadcast()
 }
 
-// Close projects what was fed, makes it durable and closes the file. When that cannot be written it says so; the log
-// still has it.
+// Close writes the queued batches, makes them durable and closes the database. If it fails, the batches can still be
+// replayed from the partitions' logs.
 func (s *Store) Close() error {
 	s.mu.Lock()
 	if s.closed {

@@ -10,24 +10,24 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// Partition is what Rebuild asks of a partition that stands still.
+// Partition is the input of Rebuild for one paused partition.
 type Partition struct {
 	Number   int32
-	Position int64                                           // of its last batch
-	LastKey  int64                                           // the greatest key that it has given out
-	Retell   func(portion func([]record.Record) error) error // tells everything that lives
+	Position int64                                           // the position of the last batch
+	LastKey  int64                                           // the highest key generated
+	Retell   func(portion func([]record.Record) error) error // emits the records of all live entities
 }
 
-// Rebuilt is what Rebuild did.
+// RebuildStats is the result of Rebuild.
 type Rebuilt struct {
-	Records int64 // told of what lives
-	Gone    int64 // process instances that the file called running, and that nobody knows any more
+	Records int64 // the number of records emitted
+	Gone    int64 // the number of deleted active instances that no partition knows
 }
 
-// marked is the value of a column that tells whether something lives, while it is not known whether it still does.
+// unconfirmed is the value that marks a live row until its partition emits the entity again.
 const marked = -1
 
-// living lists how each table tells that something lives: the column says so by itself, and every new record sets it.
+// livenessColumns lists, for each table, the condition for live rows and a column that every update overwrites.
 var living = []struct{ table, column, lives string }{
 	{"process_instance", "ended_at", "ended_at IS NULL"},
 	{"element_instance", "ended_at", "ended_at IS NULL"},
@@ -36,16 +36,16 @@ var living = []struct{ table, column, lives string }{
 	{"incident", "resolved_at", "resolved_at IS NULL"},
 	{"message_subscription", "state", fmt.Sprintf("state = %d", TextCreated)},
 	{"process_definition", "state", "state IS NOT (SELECT id FROM text WHERE value = 'DELETED')"},
-	{"resource", "deleted", "deleted = 0 AND type IS NOT 'bpmn'"}, // a model outlives its definitions here, with their history
+	{"resource", "deleted", "deleted = 0 AND type IS NOT 'bpmn'"}, // BPMN files are kept with the history
 	{"form", "deleted", "deleted = 0"},
 	{"decision_requirements", "deleted", "deleted = 0"},
 	{"decision_definition", "deleted", "deleted = 0"},
 	{"cluster_variable", "long", "TRUE"},
 }
 
-// Rebuild makes anew what the file says of everything that lives. Of what has ended it keeps what it has; what came after the
-// partitions' last keys belongs to a past that was given up, and goes. It is for a store that nobody uses yet. When it does not come
-// to its end, the file holds no positions, and it has to be done again.
+// Rebuild rewrites the rows of all live entities from the partitions' state, by mark and sweep. It keeps finished
+// entities, except those with keys above LastKey, which belong to a history that was rolled back. The store must not be
+// in use yet. An interrupted rebuild leaves no positions in the database and must be repeated.
 func (s *Store) Rebuild(ctx context.Context, partitions []Partition) (done Rebuilt, err error) {
 	err = s.withWriter(ctx, func(ctx context.Context, w *writer) error {
 		r := rebuilding{s, w, &done}
@@ -63,7 +63,7 @@ func (s *Store) Rebuild(ctx context.Context, partitions []Partition) (done Rebui
 		return r.transaction(ctx, func() error { return r.finish(ctx, partitions) })
 	})
 	if err != nil {
-		return done, fmt.Errorf("the read model cannot be built again: %w", explain(s.file, err))
+		return done, fmt.Errorf("rebuild the read model: %w", explain(s.file, err))
 	}
 	s.mu.Lock()
 	for _, p := range partitions {
@@ -75,6 +75,7 @@ func (s *Store) Rebuild(ctx context.Context, partitions []Partition) (done Rebui
 	return done, s.Checkpoint(ctx)
 }
 
+// rebuilder holds the state of one Rebuild.
 type rebuilding struct {
 	*Store
 	w    *writer
@@ -85,7 +86,7 @@ func (r rebuilding) transaction(ctx context.Context, do func() error) error {
 	return r.w.transaction(ctx, r.publish, do)
 }
 
-// begin marks what lives, and removes what was made after the partitions' last keys.
+// mark flags all live rows as unconfirmed and deletes the rows with keys above the partitions' last keys.
 func (r rebuilding) begin(ctx context.Context, partitions []Partition) error {
 	if err := r.w.exec(ctx, "DELETE FROM position"); err != nil {
 		return err
@@ -102,7 +103,7 @@ func (r rebuilding) begin(ctx context.Context, partitions []Partition) error {
 				return err
 			}
 		}
-		// The numbers of definitions have no gaps, so the entry stays, and the key is free for another definition.
+		// Definition numbers must have no gaps, so keep the entry and only release its key.
 		if err := r.w.exec(ctx, "UPDATE definition SET key = -id WHERE key > ? AND key < ?", p.LastKey, next); err != nil {
 			return err
 		}
@@ -110,7 +111,7 @@ func (r rebuilding) begin(ctx context.Context, partitions []Partition) error {
 	return nil
 }
 
-// keyBits is how many bits of a key count; the bits above are the partition.
+// keyBits is the width of a key's counter. The higher bits hold the partition number.
 const keyBits = 51
 
 func (r rebuilding) tell(ctx context.Context, records []record.Record) error {
@@ -126,7 +127,7 @@ func (r rebuilding) tell(ctx context.Context, records []record.Record) error {
 	})
 }
 
-// finish removes what is still marked, with all that belongs to process instances that are gone, and writes where the file stands now.
+// sweep deletes unconfirmed and orphaned rows, recomputes the counters and stores the positions.
 func (r rebuilding) finish(ctx context.Context, partitions []Partition) error {
 	for _, l := range living {
 		result, err := r.w.conn.ExecContext(ctx, fmt.Sprintf("DELETE FROM %s WHERE %s = %d", l.table, l.column, marked))
@@ -156,18 +157,18 @@ func (r rebuilding) finish(ctx context.Context, partitions []Partition) error {
 	return r.w.write(ctx, positions)
 }
 
-// Check reads the whole file, and says ErrDamaged when some of it cannot be read as it was written: opening a file reads a few of its pages only.
+// Check reads every page, unlike Open, and returns ErrDamaged if one is corrupt.
 func (s *Store) Check(ctx context.Context) error {
 	return explain(s.file, sqlite.CheckPages(ctx, s.Readers()))
 }
 
-// SetAside renames the file of a read model that cannot be used, and returns its new name; the next Open makes a new one.
+// Quarantine renames the files of an unusable read model and returns the new name. The next Open creates an empty one.
 func SetAside(dir string) (name string, err error) {
 	name = fmt.Sprintf("read.db-set-aside-%d", time.Now().Unix())
 	for _, part := range []string{sqlite.WALSuffix, sqlite.SharedMemorySuffix, ""} {
 		err := os.Rename(dir+"/read.db"+part, dir+"/"+name+part)
 		if err != nil && !os.IsNotExist(err) {
-			return "", fmt.Errorf("the read model cannot be set aside: %w", err)
+			return "", fmt.Errorf("rename the unusable read model: %w", err)
 		}
 	}
 	return name, nil

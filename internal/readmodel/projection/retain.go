@@ -8,19 +8,19 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// instancesPerStep is how many finished roots one transaction of Retain removes: queries and projection go on in between.
+// instancesPerStep is the number of root instances that DeleteExpired deletes per transaction.
 const instancesPerStep = 500
 
-// pagesPerStep is how many free pages one step gives back to the file system, which takes some 10 ms.
+// pagesPerStep is the number of free pages that shrink releases at once, which takes about 10 ms.
 const pagesPerStep = 500
 
-// below lists what belongs to process instances and goes with them.
+// instanceChildTables lists the tables whose rows are deleted with their process instance.
 var below = []*table{ElementInstances.table, Variables.table, Jobs.table, UserTasks.table, Incidents.table, MessageSubscriptions.table, Correlations.table,
 	DecisionInstances.table, Audits.table}
 
-// Retain removes the root process instances that ended before a time (Unix milliseconds), with all that belongs to them
-// and to the instances that they called, in small transactions, and gives the space back, also what earlier rounds left. It tells
-// how many process instances went.
+// DeleteExpired deletes the root process instances that ended before a time in Unix milliseconds, with their child
+// instances and dependent rows. It uses small transactions and then shrinks the file. It returns the number of deleted
+// process instances.
 func (s *Store) Retain(ctx context.Context, before int64) (removed int, err error) {
 	for {
 		n, more := 0, false
@@ -31,7 +31,7 @@ func (s *Store) Retain(ctx context.Context, before int64) (removed int, err erro
 			})
 		})
 		if err != nil {
-			return removed, fmt.Errorf("finished instances cannot be removed: %w", err)
+			return removed, fmt.Errorf("delete expired process instances: %w", err)
 		}
 		removed += n
 		if !more {
@@ -41,7 +41,7 @@ func (s *Store) Retain(ctx context.Context, before int64) (removed int, err erro
 	return removed, s.shrink(ctx)
 }
 
-// shrink gives free pages back until less than a hundredth of the file is free.
+// shrink releases free pages to the file system until less than 1% of the file is free.
 func (s *Store) shrink(ctx context.Context) error {
 	for last := int64(math.MaxInt64); ; {
 		done := false
@@ -55,7 +55,7 @@ func (s *Store) shrink(ctx context.Context) error {
 			return w.exec(ctx, sqlite.ReleasePages(pagesPerStep))
 		})
 		if err != nil {
-			return fmt.Errorf("free space cannot be given back: %w", err)
+			return fmt.Errorf("shrink the read model: %w", err)
 		}
 		if done {
 			return nil
@@ -63,7 +63,7 @@ func (s *Store) shrink(ctx context.Context) error {
 	}
 }
 
-// retain removes one step's worth of instances.
+// deleteExpired deletes up to instancesPerStep expired root instances and reports whether there may be more.
 func (w *writer) retain(ctx context.Context, before int64) (removed int, more bool, err error) {
 	roots, err := w.keys(ctx, "SELECT key FROM process_instance WHERE ended_at < ? AND root IS NULL ORDER BY ended_at LIMIT ?", before, int64(instancesPerStep))
 	if err != nil || len(roots) == 0 {
@@ -83,9 +83,9 @@ func (w *writer) retain(ctx context.Context, before int64) (removed int, more bo
 	return len(instances), len(roots) == instancesPerStep, w.deleteUnusedDefinitions(ctx)
 }
 
-// removeInstances removes process instances with all that belongs to them.
+// removeInstances deletes process instances and their dependent rows.
 func (w *writer) removeInstances(ctx context.Context, t *table, instances []int64) error {
-	w.forget(true) // element instances that an ended instance left active go too
+	w.forget(true) // a finished instance can still have active element instances
 	for start := 0; start < len(instances); start += rowsPerStatement {
 		some := instances[start:min(start+rowsPerStatement, len(instances))]
 		if err := w.execIn(ctx, "DELETE FROM label WHERE owner IN (SELECT key FROM user_task WHERE process_instance IN ", some, ")"); err != nil {

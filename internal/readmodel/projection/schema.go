@@ -11,15 +11,15 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// Format is the version of the schema that this program writes, in the file's user_version. Version 0 is an empty file. It grows only where the lists of columns and indexes
-// cannot say what is different, and so that an older program refuses the file.
+// Format is the current schema version. Version 0 is an empty database. New columns and indexes are added
+// automatically, so raise it only for other changes, or to make older programs refuse the file.
 const Format = 5
 
 // oldestFormat is the oldest schema version that can be upgraded. Earlier versions were only written together with
 // journal formats that are no longer supported.
 const oldestFormat = 4
 
-// Interned texts with fixed numbers: partial indexes name them, so they can never change.
+// The numbers of the seeded strings. Partial indexes contain these numbers, so they must never change.
 const (
 	TextActive = iota + 1
 	TextCompleted
@@ -32,13 +32,13 @@ const (
 	seededTexts
 )
 
-// seeds are the texts of the numbers above.
+// seeds lists the strings that every database interns at fixed numbers.
 var seeds = [seededTexts]string{
 	TextActive: "ACTIVE", TextCompleted: "COMPLETED", TextTerminated: "TERMINATED", TextCreated: "CREATED",
 	TextFailed: "FAILED", TextErrorThrown: "ERROR_THROWN", TextResolved: "RESOLVED", TextDefaultTenant: "<default>",
 }
 
-// SeededText tells the fixed number of a text that has one.
+// SeededText returns the fixed number of a seeded string.
 func SeededText(text string) (int64, bool) {
 	for id := 1; id < len(seeds); id++ {
 		if seeds[id] == text {
@@ -48,7 +48,7 @@ func SeededText(text string) (int64, bool) {
 	return 0, false
 }
 
-// The kinds of labels: texts of which an entity has any number.
+// The label kinds, one for each multi-valued field.
 const (
 	LabelInstanceTag    = 1
 	LabelTaskTag        = 2
@@ -56,7 +56,7 @@ const (
 	LabelCandidateUser  = 4
 )
 
-// dictionaries are the tables that all others lean on.
+// createSharedTables is the DDL for the positions, dictionary, counters and labels.
 const dictionaries = `
 CREATE TABLE position (partition INTEGER PRIMARY KEY, position INTEGER NOT NULL);
 CREATE TABLE text (id INTEGER PRIMARY KEY, value TEXT NOT NULL UNIQUE);
@@ -71,7 +71,7 @@ CREATE TABLE label (kind INTEGER NOT NULL, value TEXT NOT NULL, owner INTEGER NO
 CREATE INDEX label_owner ON label (owner, kind);
 `
 
-// planned are the sizes of the dictionaries, as index.go has them for the other tables: table, index, sizes.
+// sharedTableStatistics holds the planner statistics for the indexes in createSharedTables.
 var planned = []sqlite.IndexStatistics{
 	{Table: "label", Index: "label", Rows: []int{100_000, 50_000, 100, 1}},
 	{Table: "label", Index: "label_owner", Rows: []int{100_000, 3, 2}},
@@ -82,15 +82,15 @@ var planned = []sqlite.IndexStatistics{
 	{Table: "element", Index: sqlite.UniqueIndexName("element"), Rows: []int{4000, 20, 1}},
 }
 
-// migrate brings the file to this version's schema, or refuses it.
+// migrate creates or upgrades the schema. It refuses unsupported versions.
 func migrate(ctx context.Context, conn *sql.Conn, file string, log *slog.Logger) error {
 	version, err := sqlite.ReadVersion(ctx, conn)
 	if err != nil {
 		return fmt.Errorf("read model %s: cannot read its version: %w", file, err)
 	}
 	if version > Format {
-		return fmt.Errorf("read model %s has schema version %d, but this program knows versions up to %d: "+
-			"open the data folder with the newer program that wrote it", file, version, Format)
+		return fmt.Errorf("read model %s has schema version %d, but this program supports versions up to %d: "+
+			"open the data directory with the newer program that wrote it", file, version, Format)
 	}
 	if version != 0 && version < oldestFormat {
 		return fmt.Errorf("read model %s has schema version %d, but the oldest supported version is %d: "+
@@ -100,18 +100,18 @@ func migrate(ctx context.Context, conn *sql.Conn, file string, log *slog.Logger)
 	if err == nil {
 		changes := migrationStatements(existing, version)
 		if version > 0 && len(changes) > 0 {
-			log.Info("The read model gets the columns and indexes of this version. With millions of instances that can take minutes.", "file", file)
+			log.Info("Upgrading the read model's columns and indexes. This can take minutes for millions of instances.", "file", file)
 		}
 		err = sqlite.ExecAtomically(ctx, conn, changes)
 	}
 	if err != nil {
-		return fmt.Errorf("cannot bring the read model %s to schema version %d: %w", file, Format, err)
+		return fmt.Errorf("upgrade the read model %s to schema version %d: %w", file, Format, err)
 	}
 	return nil
 }
 
-// grow makes what the lists of columns and indexes have and the file has not, and drops indexes that are in no list. A column
-// that no list has any more stays, empty in new rows.
+// migrationStatements returns the DDL that adds missing tables, columns and indexes and drops obsolete indexes.
+// Obsolete columns remain, and are NULL in new rows.
 func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 	do := func(format string, args ...any) { statements = append(statements, fmt.Sprintf(format, args...)) }
 	if version == 0 {

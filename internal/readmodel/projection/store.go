@@ -18,21 +18,21 @@ import (
 	"github.com/tutti-io/tutti/internal/watermark"
 )
 
-// ErrClosed is what Feed, Wait and Retain answer after Close.
+// ErrClosed is returned by Feed, Wait and DeleteExpired after Close.
 var ErrClosed = errors.New("the read model is closed")
 
-// Options of a store; the zero value of a number means its default.
+// Options configures a Store. Zero values select the defaults.
 type Options struct {
-	Dir        string        // folder of read.db; empty: a temporary folder that Close removes
-	Cluster    string        // whose read model it is; empty: nobody asks
-	Formerly   string        // the name that it may still have
-	CacheBytes int64         // page cache of the writer and of all readers together; default 64 MiB
-	QueueBytes int64         // how much may wait to be projected before Feed blocks, about; default 64 MiB
-	Linger     time.Duration // how long records may wait for company while nobody asks for them; default 80 ms; negative: not at all
-	Logger     *slog.Logger  // nil: nobody is told
+	Dir        string        // the directory of read.db; default: a temporary one that Close removes
+	Cluster    string        // the cluster ID that the database must have; empty skips the check
+	Formerly   string        // an earlier cluster ID that is accepted and replaced
+	CacheBytes int64         // the total page cache of all connections; default 64 MiB
+	QueueBytes int64         // the approximate queue size at which Feed blocks; default 64 MiB
+	Linger     time.Duration // the delay for coalescing writes; default 80 ms; negative for none
+	Logger     *slog.Logger  // nil discards the log
 }
 
-// Batch is what one partition made durable in one step. Positions of a partition grow by 1 from batch to batch.
+// Batch holds the records of one durable write of a partition. A partition's positions increase by 1 per batch.
 type Batch struct {
 	Partition int32
 	Position  int64
@@ -42,7 +42,7 @@ type Batch struct {
 // Store is the read model of one node.
 type Store struct {
 	file      string
-	temporary *temporaryFolder // nil: the folder stays
+	temporary *temporaryFolder // nil for a persistent store
 	linger    time.Duration
 	db        *sql.DB // two connections: the writer's and the checkpoint's
 	readers   *sql.DB
@@ -51,7 +51,7 @@ type Store struct {
 	names     atomic.Pointer[Names]
 
 	mu         sync.Mutex
-	space      *sync.Cond // signalled when the queue got shorter
+	space      *sync.Cond // signaled when the queue shrinks
 	queue      []queued
 	queueBytes int64
 	queueLimit int64
@@ -60,20 +60,20 @@ type Store struct {
 	projected  Positions // last position committed
 	durable    Positions
 	changed    chan struct{} // closed when projected moves
-	waiting    int           // callers of Wait
-	asked      time.Time     // when Wait had to wait last
-	gathering  bool          // the queue waits by choice
-	gathered   time.Time     // when that ended last
-	oldest     time.Time     // when the oldest batch that is being written was fed; zero: none is
+	waiting    int           // the number of callers blocked in Wait
+	asked      time.Time     // when Wait last blocked
+	gathering  bool          // the writer is in awaitMoreBatches
+	gathered   time.Time     // when awaitMoreBatches last returned
+	oldest     time.Time     // when the oldest batch in flight was fed; zero if there is none
 	inFlight   int
 	err        error
-	damage     error // found by a query
+	damage     error // corruption that a query detected
 	closed     bool
-	unbound    bool // Feed does not wait any more
+	unbound    bool // Feed no longer blocks
 
-	wake       chan struct{} // something was queued
-	hurry      chan struct{} // somebody waits
-	work       chan job      // for the writer's connection, between batches
+	wake       chan struct{} // a batch was queued
+	hurry      chan struct{} // a caller is blocked in Wait
+	work       chan job      // run between transactions
 	background *service.Group
 	waitMarks  map[int32]*watermark.Mark[int64] // committed position per partition, for Wait; guarded by mu
 	stopped    chan struct{}
@@ -88,13 +88,13 @@ type queued struct {
 	bytes int64
 }
 
-// job is something else that needs the writer's connection.
+// writerTask is a function that needs exclusive use of the writer's connection.
 type job struct {
 	do   func(context.Context, *writer) error
 	done chan error
 }
 
-// Open opens the read model in a folder, or makes it.
+// Open opens or creates the read model and starts its writer goroutine.
 func Open(opts Options) (*Store, error) {
 	s := &Store{
 		fed: Positions{}, projected: Positions{}, durable: Positions{},
@@ -187,46 +187,47 @@ func (s *Store) loadPositions(ctx context.Context, conn *sql.Conn) error {
 		if err := rows.Scan(&partition, &position); err != nil {
 			return err
 		}
-		// What is in the file at open was found there by recovery; it is durable once the log is synced, which open does.
+		// Recovered transactions count as durable only after the next checkpoint has synced the WAL.
 		s.fed[partition], s.projected[partition], s.durable[partition] = position, position, 0
 	}
 	return rows.Err()
 }
 
-// Readers is the pool of read-only connections, for which a read takes a seat first (Sit); Names what interned numbers mean at least as new as any row read before.
+// Readers returns the pool of read-only connections. Call AcquireSlot before using it.
 func (s *Store) Readers() *sql.DB { return s.readers }
 
-// Names tells what interned numbers mean. Call it after the rows were read.
+// Dictionary returns the current dictionary, which resolves the numbers in all rows read before the call.
 func (s *Store) Names() *Names { return s.names.Load() }
 
+// publishDictionary makes the writer's dictionary visible to readers. It must run before the commit.
 func (s *Store) publish() {
 	n := s.writer.in.names
 	s.names.Store(&n)
 }
 
-// Position is the last position of a partition that the file holds; 0 where it holds none.
+// Position returns a partition's last committed position, or 0.
 func (s *Store) Position(partition int32) int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.projected[partition]
 }
 
-// Durable is the position up to which a partition's log is no longer needed.
+// Durable returns the position up to which the read model no longer needs a partition's log.
 func (s *Store) Durable(partition int32) int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.durable[partition]
 }
 
-// Err tells why rows cannot be written at present, or that the file is damaged; nil when all is well. The store tries again by itself to write.
+// Err returns the current write or checkpoint error, or detected corruption. Failed writes are retried automatically.
 func (s *Store) Err() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return cmp.Or(s.err, s.checkpoints.err, s.damage)
 }
 
-// Lag is how far writing is behind: the age of the oldest batch that queries cannot see yet, less the time that it waited
-// for company because nobody asked. 0 when there is none.
+// Lag returns the age of the oldest uncommitted batch, excluding the deliberate delay of Options.Linger. It returns 0
+// if there is no such batch.
 func (s *Store) Lag() time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -248,24 +249,24 @@ func later(a, b time.Time) time.Time {
 	return b
 }
 
-// Pending is how many batches, and about how many bytes of records, queries cannot see yet.
+// Pending returns the number and approximate size of the uncommitted batches.
 func (s *Store) Pending() (batches int, bytes int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return len(s.queue) + s.inFlight, s.queueBytes
 }
 
-// Told is how many bytes of records, about, the store was given since it was opened.
+// BytesFed returns the approximate size of all records fed since Open.
 func (s *Store) Told() int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.told
 }
 
-// Rows is how many rows were written since the store was opened.
+// Rows returns the number of records written since Open.
 func (s *Store) Rows() int64 { return s.rows.Load() }
 
-// release closes what open opened.
+// release closes the statements and connections, and removes a temporary directory.
 func (s *Store) release() error {
 	var errs []error
 	if s.readers != nil {

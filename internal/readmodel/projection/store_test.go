@@ -23,8 +23,8 @@ const (
 
 var orderProcess = record.Definition{Key: firstKey + 1, ID: "order", Name: "Order", Version: 3, VersionTag: "stable"}
 
-// oneTask is what a process of a start event, a service task and an end event tells: what it says when it is created, and
-// what when its job is completed. Its keys are the twenty from first on.
+// oneTaskInstance returns the records that an instance with one service task emits when it starts and when its job
+// completes. It uses up to 20 keys, starting at first.
 func oneTask(first int64) (created, completed []record.Record) {
 	d := orderProcess
 	at := someTime + first%1e9
@@ -81,7 +81,7 @@ func wait(t testing.TB, s *Store, partition int32, position int64) {
 	}
 }
 
-// all reads a whole table in key order.
+// readAll reads a whole table in key order.
 func all[T any](t testing.TB, s *Store, r *Rows[T]) (items []T) {
 	t.Helper()
 	scanner := r.Scanner(s.Names)
@@ -142,7 +142,7 @@ type kept struct {
 	read func() any
 }
 
-// everyKind is a record of each kind with every field set, and how it is read.
+// roundTripCases returns a fully populated record of each kind, with a function that reads it back.
 func everyKind(t *testing.T, s *Store) []kept {
 	process := record.ProcessDefinition{Key: firstKey + 1, ID: "order", Name: "Order", Version: 3, VersionTag: "stable", ResourceName: "order.bpmn", ResourceKey: 7,
 		DeploymentKey: 8, TenantID: "a", State: "ACTIVE", StartFormID: "f", Latest: true, DeployedAt: someTime}
@@ -251,7 +251,8 @@ func TestPositionsSurvive(t *testing.T) {
 	if s.Position(1) != 1 || s.Position(2) != 2 || s.Position(3) != 0 {
 		t.Errorf("positions: %d, %d, %d", s.Position(1), s.Position(2), s.Position(3))
 	}
-	feed(t, s, 1, 1, &record.Deletion{Of: record.KindProcessInstance, Key: firstKey + 100}) // comes again, and is skipped
+	// a duplicate, which is skipped
+	feed(t, s, 1, 1, &record.Deletion{Of: record.KindProcessInstance, Key: firstKey + 100})
 	feed(t, s, 1, 2, completed...)
 	wait(t, s, 1, 2)
 	got := all(t, s, ProcessInstances)
@@ -265,17 +266,17 @@ func TestWaitAndLag(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	if err := s.Wait(ctx, 1, 1); !errors.Is(err, context.Canceled) {
-		t.Errorf("waiting for what never comes: %v", err)
+		t.Errorf("Wait with a canceled context: %v", err)
 	}
 	if s.Lag() != 0 {
-		t.Errorf("lag of nothing: %v", s.Lag())
+		t.Errorf("lag of an empty queue: %v", s.Lag())
 	}
 	created, _ := oneTask(firstKey + 100)
 	feed(t, s, 1, 1, created...)
 	if n, bytes := s.Pending(); n != 1 || bytes == 0 {
 		t.Errorf("pending %d batches, %d bytes, lag %v", n, bytes, s.Lag())
 	}
-	wait(t, s, 1, 1) // ends the hour
+	wait(t, s, 1, 1) // interrupts the linger delay
 	if n, bytes := s.Pending(); n != 0 || bytes != 0 || s.Lag() != 0 {
 		t.Errorf("pending %d batches, %d bytes, lag %v", n, bytes, s.Lag())
 	}
@@ -300,7 +301,7 @@ func TestOpenRefusesUnsupportedSchemaVersions(t *testing.T) {
 	}
 }
 
-// TestAFileGrows opens a file that lacks what later lists of columns and indexes have, and has an index that they have not.
+// The database lacks a table, a column and two indexes, and has one obsolete index.
 func TestAFileGrows(t *testing.T) {
 	dir := t.TempDir()
 	s, err := Open(Options{Dir: dir})
@@ -334,7 +335,7 @@ func TestAFileGrows(t *testing.T) {
 	var said bytes.Buffer
 	s = open(t, Options{Dir: dir, Logger: slog.New(slog.NewTextHandler(&said, nil))})
 	if !strings.Contains(said.String(), "indexes") {
-		t.Errorf("nobody is told what takes so long: %q", &said)
+		t.Errorf("the migration was not logged: %q", &said)
 	}
 	if got := all(t, s, Jobs); len(got) != 1 || !reflect.DeepEqual(&got[0], created[5]) {
 		t.Errorf("jobs %+v, want %+v", got, created[5])
@@ -349,11 +350,10 @@ func TestAFileGrows(t *testing.T) {
 		}
 	}
 	if n := count(t, s, "SELECT count(*) FROM sqlite_schema WHERE name = 'job_late'"); n != 0 {
-		t.Error("an index is left that is in no list")
+		t.Error("the obsolete index was not dropped")
 	}
 }
 
-// TestFailureKeepsWhatWasFed makes writing impossible for a while.
 func TestFailureKeepsWhatWasFed(t *testing.T) {
 	s := open(t, Options{Linger: -1})
 	limit := func(pages int) {
@@ -365,7 +365,7 @@ func TestFailureKeepsWhatWasFed(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	limit(1) // SQLite takes the present size: the file is full
+	limit(1) // SQLite raises the limit to the current size, so the database is full
 	var position int64
 	for s.Err() == nil {
 		position++
@@ -395,7 +395,7 @@ func TestRetain(t *testing.T) {
 		created, completed := oneTask(firstKey + 100*i)
 		pi := completed[2].(*record.ProcessInstance)
 		pi.EndedAt = i
-		if i%2 == 0 { // the odd ones are called by the even ones before them
+		if i%2 == 0 { // every second instance has a child instance
 			called := *pi
 			called.Key, called.RootKey, called.ParentKey = pi.Key+50, pi.Key, pi.Key
 			completed = append(completed, &called, &record.Variable{Key: pi.Key + 51, Name: "n", Value: []byte("1"), ProcessInstance: called.Key, ScopeKey: called.Key, RootInstance: pi.Key},
@@ -419,7 +419,6 @@ func TestRetain(t *testing.T) {
 	}
 }
 
-// TestRetentionGivesSpaceBack removes nearly all there is: the file becomes as small as what is left.
 func TestRetentionGivesSpaceBack(t *testing.T) {
 	s := open(t, Options{Dir: t.TempDir()})
 	var position int64

@@ -8,37 +8,36 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// table is where the records of one kind are kept, as its list of columns describes it. The first column is the key, which is
-// the rowid.
+// table describes the SQL table for one record kind. Its first column is the primary key.
 type table struct {
-	Table   string   // its name
-	Columns []Column // with labels, which stand in a table of their own
+	Table   string   // the SQL name
+	Columns []Column // including labels
 	kind    record.Kind
-	stored  []Column // those that are columns
-	fixed   int      // how many of these never change once a row is made
-	labels  bool     // there are some
-	relabel bool     // they can change, so old ones are removed first
+	stored  []Column // excluding labels
+	fixed   int      // the number of leading stored columns that an update skips
+	labels  bool
+	relabel bool // an update deletes the old labels first
 	indexes []index
 	write   func(*columns, record.Record)
 	at      places
-	many    string // the statement that writes rowsPerStatement rows
-	one     string // the statement that writes one
+	many    string // writes rowsPerStatement rows
+	one     string // writes one row
 }
 
-// places are those of some columns in a row; -1 where the table has none.
+// columnIndexes holds the indexes of well-known columns in a row, or -1 for those that the table lacks.
 type places struct {
-	belongs, instance, state, incident int   // belongs: the process or decision that tells who may see a row
+	belongs, instance, state, incident int   // owner is the process or decision column
 	counted                            []int // in the order of countedBy
 }
 
-// Rows is how records of one kind become rows, and rows become records again.
+// Rows maps records of type T to table rows and back.
 type Rows[T any] struct {
 	*table
-	Select string // what a Scanner reads, of a table with the alias t
+	Select string // the SELECT list for a Scanner, for the table alias t
 	visit  func(*T, *columns)
 }
 
-// entity makes the table of one kind of records out of the list of its columns.
+// defineTable derives the table for a record kind from its column list.
 func entity[T any](kind record.Kind, name string, visit func(*T, *columns), indexes ...index) *Rows[T] {
 	c := columns{doing: describing, of: map[any]int{}}
 	visit(new(T), &c)
@@ -76,7 +75,7 @@ func entity[T any](kind record.Kind, name string, visit func(*T, *columns), inde
 	return &Rows[T]{table: t, Select: strings.Join(selected, ", "), visit: visit}
 }
 
-// tables in the order in which a transaction writes them. Definitions come first, so that what leans on them finds them.
+// tables lists all entity tables in write order. Definitions come first, because other rows refer to them.
 var tables = []*table{
 	ProcessDefinitions.table, Resources.table, Forms.table, DecisionRequirements.table, DecisionDefinitions.table,
 	ProcessInstances.table, ElementInstances.table, Variables.table, Jobs.table, UserTasks.table, Incidents.table,
@@ -84,7 +83,7 @@ var tables = []*table{
 	BatchOperations.table, BatchItems.table,
 }
 
-// tableOf finds the table of a kind of records.
+// tableOf maps record kinds to their tables.
 var tableOf = func() (of [256]*table) {
 	for _, t := range tables {
 		of[t.kind] = t
@@ -92,7 +91,7 @@ var tableOf = func() (of [256]*table) {
 	return of
 }()
 
-// declaration of the column. Without a type SQLite passes over an index wherever a column meets one of another table.
+// declaration returns the column's name and SQL type. SQLite ignores the indexes of untyped columns in joins.
 func (c *Column) declaration() string {
 	switch c.Kind {
 	case IsText:
@@ -103,7 +102,7 @@ func (c *Column) declaration() string {
 	return c.Name + " " + sqlite.IntegerType
 }
 
-// ddl is the statement that makes a table with some columns.
+// createTable returns the CREATE TABLE statement for the columns.
 func ddl(name string, columns []Column) string {
 	declared := make([]string, len(columns))
 	for i, c := range columns {
@@ -113,7 +112,7 @@ func ddl(name string, columns []Column) string {
 	return "CREATE TABLE " + name + " (" + strings.Join(declared, ", ") + ")"
 }
 
-// upsert is the statement that writes n rows.
+// upsert returns the statement that inserts or updates n rows.
 func (t *table) upsert(n int) string {
 	names := make([]string, len(t.stored))
 	for i, c := range t.stored {
@@ -122,14 +121,14 @@ func (t *table) upsert(n int) string {
 	return sqlite.Upsert(t.Table, names, names[t.fixed:], n)
 }
 
-// Belongs tells where a record belongs; nowhere, where it has no column for that.
+// Owner returns the process or decision that owns a record, or the zero value if the table has no owner column.
 func (r *Rows[T]) Belongs(item *T) Process {
 	c := columns{doing: asking}
 	r.visit(item, &c)
 	return c.belongs
 }
 
-// Scanner reads rows into records, one after the other. One goroutine uses it at a time.
+// Scanner decodes rows into records. It is not safe for concurrent use.
 type Scanner[T any] struct {
 	rows    *Rows[T]
 	names   func() *Names
@@ -137,12 +136,13 @@ type Scanner[T any] struct {
 	numbers []int64
 }
 
-// Scanner of rows that were selected by Select. Names is asked for each row after it was read, and so knows all numbers in it.
+// Scanner returns a scanner for rows selected with r.Select. It fetches the dictionary after reading each row, so that
+// the dictionary contains all of the row's numbers.
 func (r *Rows[T]) Scanner(names func() *Names) *Scanner[T] {
 	return &Scanner[T]{rows: r, names: names, numbers: make([]int64, len(r.stored)), c: columns{args: make([]any, 0, len(r.stored)+8)}}
 }
 
-// Scan reads one row into an empty record; scan is what sql.Rows and sql.Row have.
+// Scan reads one row into a zero record. scan is the Scan method of sql.Rows or sql.Row.
 func (s *Scanner[T]) Scan(into *T, scan func(dest ...any) error) error {
 	s.c.doing, s.c.args, s.c.numbers, s.c.more, s.c.err = reading, s.c.args[:0], s.numbers[:0], nil, nil
 	s.rows.visit(into, &s.c)

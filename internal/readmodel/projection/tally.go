@@ -12,13 +12,13 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// Count is how many instances there are, by what became of them. An active one that has an incident counts as Failed only.
+// Count is a number of instances by state. An active instance with an incident counts only as Failed.
 type Count struct{ Active, Failed, Completed, Terminated int64 }
 
-// All of them.
+// All returns the sum over all states.
 func (c Count) All() int64 { return c.Active + c.Failed + c.Completed + c.Terminated }
 
-// By is what instances are counted by.
+// Dimension is the attribute by which instances are counted.
 type By uint8
 
 // Process instances are counted by process and by process definition, element instances by element.
@@ -29,36 +29,37 @@ const (
 	bys
 )
 
-// counted is a column that rows are counted by.
+// countedColumn links a dimension to the column that holds its interned number.
 type counted struct {
 	by     By
 	column string
 }
 
+// countedBy lists the dimensions of each counted record kind.
 var countedBy = map[record.Kind][]counted{
 	record.KindProcessInstance: {{ByProcess, "process"}, {ByDefinition, "definition"}},
 	record.KindElementInstance: {{ByElement, "element"}},
 }
 
-// tally counts instances, always as many as there are rows. The counts live in memory and change when a transaction is
-// committed. On disk each transaction adds one row with all its changes; once these are longer than the counts themselves,
-// one row with the counts takes their place. So a transaction costs one small write, however many counts it changes, and an
-// opening reads little.
+// counters holds the exact instance counts in memory and updates them at each commit. Each transaction appends one row
+// of deltas to the table tally. When the deltas outgrow the totals, one row of totals replaces them. A transaction
+// therefore costs one small write however many counts it changes, and Open reads little.
 type tally struct {
-	mu       sync.RWMutex // for sums and sequence, which readers see
-	sums     [bys][]Count // by number; at 0 stand all together
-	sequence int64        // the id of the last row
-	added    [bys][]Count // by the transaction under way
-	touched  [bys][]int64 // where that has added something
-	whole    int          // bytes of the row that holds counts
-	changes  int          // bytes of the rows behind it
+	mu       sync.RWMutex // guards sums and sequence
+	sums     [bys][]Count // by interned number; index 0 is the grand total
+	sequence int64        // the ID of the last stored row
+	added    [bys][]Count // the current transaction's deltas
+	touched  [bys][]int64 // the indexes of added that may be non-zero
+	whole    int          // the size of the row of totals
+	changes  int          // the size of the rows after it
 	row      []byte
-	saved    bool // the transaction under way has written a row
+	saved    bool // the current transaction has written a row
 }
 
-// smallTally is how long the rows of changes may grow in any case.
+// minCompactionBytes is the size up to which deltas are never compacted.
 const smallTally = 16 << 10
 
+// counterFor returns the field of c that counts a state, or nil if the state is not counted.
 func slot(c *Count, state, incident int64) *int64 {
 	switch {
 	case state == TextActive && incident == 1:
@@ -73,13 +74,13 @@ func slot(c *Count, state, incident int64) *int64 {
 	return nil
 }
 
-// add counts n instances more, or fewer.
+// add adds n, which may be negative, to a counter and to its dimension's total.
 func (t *tally) add(by By, number, state, incident, n int64) {
 	for _, i := range [...]int64{0, number} {
 		t.grow(by, i)
 		c := &t.added[by][i]
 		if *c == (Count{}) {
-			t.touched[by] = append(t.touched[by], i) // perhaps once more, where it came back to nothing
+			t.touched[by] = append(t.touched[by], i) // a duplicate if the delta had returned to zero
 		}
 		if s := slot(c, state, incident); s != nil {
 			*s += n
@@ -90,7 +91,7 @@ func (t *tally) add(by By, number, state, incident, n int64) {
 	}
 }
 
-// save writes what the transaction has changed, as its last row.
+// save stores the transaction's deltas, or compacts all rows into one.
 func (t *tally) save(ctx context.Context, w *writer) error {
 	t.row = t.row[:0]
 	for by := range t.touched {
@@ -98,7 +99,7 @@ func (t *tally) save(ctx context.Context, w *writer) error {
 		t.touched[by] = slices.Compact(t.touched[by])
 		t.row = appendCounts(t.row, t.added[by], t.touched[by])
 	}
-	if len(t.row) == int(bys) { // three lists of nothing
+	if len(t.row) == int(bys) { // only empty lists
 		return nil
 	}
 	t.saved = true
@@ -127,7 +128,7 @@ func (t *tally) save(ctx context.Context, w *writer) error {
 	return w.exec(ctx, "INSERT INTO tally VALUES (?, ?)", t.sequence+1, t.row)
 }
 
-// end makes the transaction's changes seen, or forgets them.
+// endTransaction applies the deltas of a committed transaction and discards those of a failed one.
 func (t *tally) end(committed bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -156,6 +157,7 @@ func (c *Count) add(o Count) {
 	c.Terminated += o.Terminated
 }
 
+// appendCounts encodes the counts at the given indexes.
 func appendCounts(dst []byte, counts []Count, some []int64) []byte {
 	dst = binary.AppendUvarint(dst, uint64(len(some)))
 	for _, i := range some {
@@ -168,7 +170,7 @@ func appendCounts(dst []byte, counts []Count, some []int64) []byte {
 	return dst
 }
 
-// load reads the counts. A file that has none, as it is older than they are, is counted once.
+// load reads the stored counters. If there are none, it counts the rows.
 func (t *tally) load(ctx context.Context, w *writer) error {
 	err := each(ctx, w.conn, "SELECT id, changes FROM tally ORDER BY id", func(rows *sql.Rows) error {
 		var row []byte
@@ -189,7 +191,7 @@ func (t *tally) load(ctx context.Context, w *writer) error {
 	return w.transaction(ctx, func() {}, func() error { return w.countAnew(ctx) })
 }
 
-// read adds what appendCounts wrote.
+// decode adds the counts in a stored row to the current deltas.
 func (t *tally) read(row []byte) error {
 	r := bytes.NewReader(row)
 	for by := range bys {
@@ -214,7 +216,7 @@ func (t *tally) read(row []byte) error {
 	return nil
 }
 
-// countAnew counts all rows, whatever the counts were.
+// recountAll recomputes the counters and blocks from the rows.
 func (w *writer) countAnew(ctx context.Context) error {
 	w.forget(true)
 	t := &w.tally
@@ -236,14 +238,14 @@ func (w *writer) countAnew(ctx context.Context) error {
 	return w.exec(ctx, rebuildBlocks)
 }
 
-// grow makes room for a number.
+// grow extends the deltas of a dimension to include number.
 func (t *tally) grow(by By, number int64) {
 	if missing := number + 1 - int64(len(t.added[by])); missing > 0 {
 		t.added[by] = append(t.added[by], make([]Count, missing)...)
 	}
 }
 
-// count adds n for each row of a table that a condition with keys holds for; an empty one holds for all.
+// countStoredRows adds n to the counters for each row that where and keys select. An empty where selects all rows.
 func (w *writer) count(ctx context.Context, t *table, where string, keys []int64, n int64) error {
 	by := countedBy[t.kind]
 	if by == nil || len(keys) == 0 && where != "" {
@@ -277,10 +279,10 @@ func (w *writer) count(ctx context.Context, t *table, where string, keys []int64
 	})
 }
 
-// Counts are read while nothing changes them.
+// Counts gives read access to the instance counters. It is valid only within the callback of Store.Count.
 type Counts struct{ t *tally }
 
-// Of a number: of the process, the definition or the element; of 0 those of all together.
+// Of returns the count for the number of a process, definition or element. Number 0 returns the grand total.
 func (c Counts) Of(by By, number int64) Count {
 	if sums := c.t.sums[by]; number < int64(len(sums)) {
 		return sums[number]
@@ -288,7 +290,7 @@ func (c Counts) Of(by By, number int64) Count {
 	return Count{}
 }
 
-// Sum of some numbers.
+// Sum returns the combined count for several numbers.
 func (c Counts) Sum(by By, numbers []int64) (sum Count) {
 	for _, n := range numbers {
 		sum.add(c.Of(by, n))
@@ -296,11 +298,11 @@ func (c Counts) Sum(by By, numbers []int64) (sum Count) {
 	return sum
 }
 
-// Sequence is the id of the newest row of the table tally that the counts have: a reader that finds the same one there sees
-// as many rows.
+// Sequence returns the ID of the last row of the table tally that the counts include. The counts are exact for a
+// snapshot whose last row has the same ID.
 func (c Counts) Sequence() int64 { return c.t.sequence }
 
-// Count gives the counts to read, which must not take long.
+// Count calls read with the current counters. read must be fast, because it blocks the writer.
 func (s *Store) Count(read func(Counts)) {
 	t := &s.writer.tally
 	t.mu.RLock()

@@ -9,8 +9,8 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// TestCountsEqualTheRows does anything that can happen to instances, in any order, and counts the rows after each step: in the same
-// store, and after it was opened again.
+// The test applies random writes, migrations, deletions and restarts, and compares the counters with the rows after
+// each step.
 func TestCountsEqualTheRows(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	dir := t.TempDir()
@@ -19,7 +19,8 @@ func TestCountsEqualTheRows(t *testing.T) {
 		t.Fatal(err)
 	}
 	states := []string{"ACTIVE", "ACTIVE", "COMPLETED", "TERMINATED"}
-	migrated := map[record.Kind]map[int64]int64{record.KindProcessInstance: {}, record.KindElementInstance: {}} // how often
+	// migrations per key
+	migrated := map[record.Kind]map[int64]int64{record.KindProcessInstance: {}, record.KindElementInstance: {}}
 	var position int64
 	for step := range 120 {
 		var records []record.Record
@@ -75,14 +76,14 @@ func TestCountsEqualTheRows(t *testing.T) {
 	}
 }
 
-// TestCountsThatComeBackToNothing deletes all that there is in the transaction that writes the counts as a whole.
+// All rows are deleted in the transaction that compacts the counters.
 func TestCountsThatComeBackToNothing(t *testing.T) {
 	s, err := Open(Options{Linger: -1})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	var come, gone []record.Record // each more than half as long as the changes may grow
+	var come, gone []record.Record // the deltas of each exceed half of minCompactionBytes
 	for key := int64(1); key <= 2_000; key++ {
 		come = append(come, &record.ElementInstance{Key: key, ProcessInstance: 1, DefinitionKey: 1, DefinitionID: "p", ElementID: fmt.Sprint("e", key), State: "ACTIVE"})
 		gone = append(gone, &record.Deletion{Of: record.KindElementInstance, Key: key})

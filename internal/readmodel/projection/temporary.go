@@ -14,10 +14,10 @@ import (
 
 const (
 	temporaryPrefix = "tutti-read-"
-	temporaryOwner  = "owner" // locked by the process that uses the folder; the lock ends with it, however it ends
+	temporaryOwner  = "owner" // locked for as long as the owning process uses the directory
 )
 
-// temporaryFolder is a folder of its own for a read model that lives as long as the store.
+// tempDir is the directory of a read model that is deleted on Close.
 type temporaryFolder struct {
 	path string
 	lock io.Closer
@@ -25,14 +25,14 @@ type temporaryFolder struct {
 
 var sweepOnce sync.Once
 
-// makeTemporary makes a folder, and once a process removes what others left that were killed.
+// createTempDir creates and locks a directory. The first call also removes directories left by killed processes.
 func makeTemporary() (*temporaryFolder, error) {
 	sweepOnce.Do(func() { sweepTemporary(os.TempDir()) })
 	var errs []error
-	for range 3 { // a process that sweeps may take the folder before it is locked
+	for range 3 { // another process's cleanup can remove the directory before it is locked
 		dir, err := os.MkdirTemp("", temporaryPrefix)
 		if err != nil {
-			return nil, fmt.Errorf("cannot make a temporary folder for the read model: %w", err)
+			return nil, fmt.Errorf("cannot create a temporary directory for the read model: %w", err)
 		}
 		lock, err := vfs.Default.Lock(filepath.Join(dir, temporaryOwner))
 		if err == nil {
@@ -40,11 +40,11 @@ func makeTemporary() (*temporaryFolder, error) {
 		}
 		errs = append(errs, err, os.RemoveAll(dir))
 	}
-	return nil, fmt.Errorf("cannot lock a temporary folder for the read model: %w", errors.Join(errs...))
+	return nil, fmt.Errorf("cannot lock a temporary directory for the read model: %w", errors.Join(errs...))
 }
 
-// remove removes the folder before the lock ends, so that nobody sees one without an owner. Where a locked file cannot be
-// removed it does so after that.
+// remove deletes the directory while it is still locked. Where the operating system cannot delete a locked file, it
+// tries again after unlocking.
 func (f *temporaryFolder) remove() error {
 	first := os.RemoveAll(f.path)
 	err := f.lock.Close()
@@ -54,7 +54,7 @@ func (f *temporaryFolder) remove() error {
 	return err
 }
 
-// sweepTemporary removes the folders whose owner is gone. What cannot be removed stays.
+// removeAbandonedDirs deletes temporary read models that no process has locked. It ignores errors.
 func sweepTemporary(parent string) {
 	entries, err := os.ReadDir(parent)
 	if err != nil {
@@ -67,7 +67,7 @@ func sweepTemporary(parent string) {
 		dir := filepath.Join(parent, e.Name())
 		owner := filepath.Join(dir, temporaryOwner)
 		if _, err := os.Stat(owner); err != nil {
-			continue // it is just being made
+			continue // still being created
 		}
 		if lock, err := vfs.Default.Lock(owner); err == nil {
 			_ = (&temporaryFolder{dir, lock}).remove()

@@ -8,8 +8,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// TestWhatKilledProcessesLeftIsSwept has a folder whose owner is gone, one whose owner lives, one that is being made, and one
-// of somebody else.
+// The four directories are abandoned, locked, still being created, and unrelated.
 func TestWhatKilledProcessesLeftIsSwept(t *testing.T) {
 	parent := t.TempDir()
 	for _, name := range []string{"tutti-read-1", "tutti-read-2", "other"} {
@@ -33,7 +32,7 @@ func TestWhatKilledProcessesLeftIsSwept(t *testing.T) {
 	sweepTemporary(parent)
 	for name, want := range map[string]bool{"tutti-read-1": false, "tutti-read-2": true, "tutti-read-3": true, "other": true} {
 		if _, err := os.Stat(filepath.Join(parent, name)); (err == nil) != want {
-			t.Errorf("%s: %v, want it there: %v", name, err, want)
+			t.Errorf("%s: %v, should exist: %v", name, err, want)
 		}
 	}
 }

@@ -8,11 +8,11 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// manyWords is how many texts may be kept as numbers before an opening looks for those that no row has any more; a test lowers it.
+// stringCompactionThreshold is the number of interned strings at which Open looks for unused ones. Tests lower it.
 var manyWords = 10_000
 
-// forgetWords drops the words that no row has any more, where that is most of them, and gives the others numbers without gaps. Words are
-// few as a rule, but a model may compute its job types, and where each order has one of its own they would outlive their jobs for ever.
+// compactStrings deletes the unused interned strings if they are the majority, and renumbers the rest without gaps.
+// Otherwise a model that computes a job type per instance would make the dictionary grow forever.
 func forgetWords(ctx context.Context, conn *sql.Conn) error {
 	var all, used int
 	if err := conn.QueryRowContext(ctx, "SELECT count(*) FROM text").Scan(&all); err != nil || all < manyWords {
@@ -43,7 +43,7 @@ func forgetWords(ctx context.Context, conn *sql.Conn) error {
 		err = dropped
 	}
 	if err != nil {
-		return fmt.Errorf("cannot forget words that are not used any more: %w", err)
+		return fmt.Errorf("delete unused interned strings: %w", err)
 	}
 	return nil
 }

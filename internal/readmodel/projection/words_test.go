@@ -7,8 +7,8 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// TestWordsGoWithTheirRows gives each of many jobs a type of its own and removes most of them with their instances. After the next opening
-// only the types that are left are known, and each job still has its own.
+// Each job has a unique type, and most jobs expire. After reopening, the unused types must be gone and each remaining
+// job must still have its type.
 func TestWordsGoWithTheirRows(t *testing.T) {
 	many := manyWords
 	manyWords = 100
@@ -35,7 +35,7 @@ func TestWordsGoWithTheirRows(t *testing.T) {
 	}
 	s = open(t, Options{Dir: dir})
 	if words := count(t, s, "SELECT count(*) FROM text"); words > 3*left {
-		t.Errorf("%d words are kept for %d jobs", words, left)
+		t.Errorf("%d strings are kept for %d jobs", words, left)
 	}
 	right := fmt.Sprintf("SELECT count(*) FROM job j JOIN text w ON w.id = j.type WHERE w.value = 'order-' || ((j.process_instance - %d) / 100)", firstKey)
 	if n := count(t, s, right); n != left {
@@ -45,6 +45,6 @@ func TestWordsGoWithTheirRows(t *testing.T) {
 	feed(t, s, 1, jobs+1, created...)
 	wait(t, s, 1, jobs+1)
 	if numbers, words := count(t, s, "SELECT max(id) FROM text"), count(t, s, "SELECT count(*) FROM text"); numbers != words {
-		t.Errorf("%d words have numbers up to %d", words, numbers)
+		t.Errorf("%d strings have numbers up to %d", words, numbers)
 	}
 }

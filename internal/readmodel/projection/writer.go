@@ -12,7 +12,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// rowsPerStatement: most rows go through a statement that writes this many at once, the rest through one for a single row.
+// rowsPerStatement is the size of a multi-row statement. Remaining rows are written one at a time.
 const rowsPerStatement = 50
 
 var (
@@ -20,7 +20,7 @@ var (
 	upsertPosition = sqlite.Upsert("position", []string{"partition", "position"}, []string{"position"}, 1)
 )
 
-// writer holds the one connection that writes, and its prepared statements. Only the store's goroutine uses it.
+// writer holds the only write connection and its prepared statements. Only the writer goroutine uses it.
 type writer struct {
 	conn       *sql.Conn
 	statements map[string]*sql.Stmt
@@ -28,8 +28,8 @@ type writer struct {
 	tally      tally
 	blocks     blockCounts
 	news       news
-	last       map[lastOf]int64                // the greatest key that a table has of a partition
-	active     map[record.Kind]map[int64]int64 // of counted rows, those that were active when they were written lately, and whether failed
+	last       map[lastOf]int64                // the highest key written, by table and partition
+	active     map[record.Kind]map[int64]int64 // recently written active rows: key → has_incident
 	changes    changes
 	args       []any
 }
@@ -52,7 +52,7 @@ func newWriter(ctx context.Context, conn *sql.Conn) (*writer, error) {
 	return w, w.tally.load(ctx, w)
 }
 
-// prepare prepares a statement the first time.
+// prepare returns the cached statement for a query, and prepares it on first use.
 func (w *writer) prepare(ctx context.Context, query string) (*sql.Stmt, error) {
 	s := w.statements[query]
 	if s == nil {
@@ -77,7 +77,7 @@ func (w *writer) exec(ctx context.Context, query string, args ...any) error {
 	return nil
 }
 
-// changed runs a statement and tells whether it changed a row.
+// execAffectsRows runs a statement and reports whether it changed any row.
 func (w *writer) changed(ctx context.Context, query string, args ...any) (bool, error) {
 	s, err := w.prepare(ctx, query)
 	if err != nil {
@@ -98,7 +98,8 @@ func shorten(query string) string {
 	return query
 }
 
-// transaction runs do between BEGIN and COMMIT. When anything fails nothing has happened, the dictionaries included.
+// transaction runs do in a transaction and calls beforeCommit if it succeeds. A failure also rolls back the in-memory
+// dictionary and counters.
 func (w *writer) transaction(ctx context.Context, committing func(), do func() error) error {
 	if err := w.exec(ctx, sqlite.BeginWrite); err != nil {
 		return err
@@ -127,7 +128,7 @@ func (w *writer) transaction(ctx context.Context, committing func(), do func() e
 		w.in.dirty = false
 		return nil
 	}
-	// SQLite itself has rolled back after some errors, so the answer of ROLLBACK tells nothing.
+	// ROLLBACK fails if SQLite has already rolled back, so its error is meaningless.
 	_, _ = w.conn.ExecContext(ctx, "ROLLBACK")
 	if w.in.dirty {
 		err = errors.Join(err, w.in.load(ctx, w.conn))
@@ -135,7 +136,7 @@ func (w *writer) transaction(ctx context.Context, committing func(), do func() e
 	return err
 }
 
-// write puts the collected changes and the positions they reach into the file.
+// write stores the coalesced changes and the positions in the current transaction.
 func (w *writer) write(ctx context.Context, positions Positions) error {
 	w.news.next = w.news.next[:0]
 	for _, t := range tables {
@@ -178,9 +179,10 @@ func (w *writer) write(ctx context.Context, positions Positions) error {
 	return nil
 }
 
+// upsert writes records to a table and updates their labels, the counters and the change feed.
 func (w *writer) upsert(ctx context.Context, t *table, rows []record.Record) error {
 	c := columns{doing: writing, in: &w.in, args: w.args[:0]}
-	var known []int64 // which of the rows under way may be there already
+	var known []int64 // keys of buffered rows that may replace a stored row
 	n, width := 0, len(t.stored)
 	flush := func(statement string, size int) error {
 		err := w.count(ctx, t, " WHERE key IN ", known, -1)
@@ -188,7 +190,7 @@ func (w *writer) upsert(ctx context.Context, t *table, rows []record.Record) err
 			err = w.exec(ctx, statement, c.args[begin:begin+size*width]...)
 		}
 		c.args, n, known = c.args[:0], 0, known[:0]
-		runtime.Gosched() // who waits for a processor is somebody's command, or his answer
+		runtime.Gosched() // let command processing run
 		return err
 	}
 	for _, r := range rows {
@@ -226,8 +228,8 @@ func (w *writer) upsert(ctx context.Context, t *table, rows []record.Record) err
 	return err
 }
 
-// recount counts a row that is about to be written, and no longer counts the one that it replaces. Where it cannot tell what that
-// was, found is false: the caller has to look.
+// countUpsert counts a row that is about to be written and subtracts the row that it replaces. If the previous state is
+// unknown, found is false and the caller must subtract the stored row.
 func (w *writer) recount(ctx context.Context, t *table, key int64, row []any) (found bool, err error) {
 	lately := w.active[t.kind]
 	failed, active := lately[key]
@@ -240,7 +242,7 @@ func (w *writer) recount(ctx context.Context, t *table, key int64, row []any) (f
 	}
 	state, incident := whole(row[t.at.state]), whole(row[t.at.incident])
 	for i, by := range countedBy[t.kind] {
-		number := whole(row[t.at.counted[i]]) // it never changes
+		number := whole(row[t.at.counted[i]]) // immutable, so the replaced row has the same number
 		w.tally.add(by.by, number, state, incident, 1)
 		if active {
 			w.tally.add(by.by, number, TextActive, failed, -1)
@@ -261,10 +263,10 @@ func (w *writer) recount(ctx context.Context, t *table, key int64, row []any) (f
 	return found, nil
 }
 
-// activeKept is how many active rows of a table are remembered.
+// maxCachedActiveRows bounds writer.active for each table.
 const activeKept = 1 << 17
 
-// forget forgets which rows were active, where they are too many or all of them may be wrong.
+// trimActiveCache clears the caches of active rows that exceed their bound, or all of them.
 func (w *writer) forget(all bool) {
 	for _, lately := range w.active {
 		if all || len(lately) > activeKept {
@@ -273,13 +275,14 @@ func (w *writer) forget(all bool) {
 	}
 }
 
-// whole is the number that is bound; 0 where there is none.
+// int64OrZero returns the value of an integer parameter, or 0 for NULL.
 func whole(v any) int64 {
 	n, _ := v.(int64)
 	return n
 }
 
-// mayHave tells whether a table may have a row with a key: one that is greater than all that its partition wrote before is new.
+// mayExist reports whether a table may already contain a key, and records the key as written. A key above all earlier
+// keys of its partition is new.
 func (w *writer) mayHave(ctx context.Context, t *table, key int64) (bool, error) {
 	of := lastOf{t.kind, key >> 51}
 	last, ok := w.last[of]
@@ -293,7 +296,7 @@ func (w *writer) mayHave(ctx context.Context, t *table, key int64) (bool, error)
 	return key <= last, nil
 }
 
-// label writes the texts of which an entity has any number.
+// writeLabels stores the labels of one entity.
 func (w *writer) label(ctx context.Context, t *table, owner int64, labels []label) error {
 	if t.relabel {
 		if err := w.exec(ctx, "DELETE FROM label WHERE owner = ? AND kind BETWEEN ? AND ?", owner, int64(LabelTaskTag), int64(LabelCandidateUser)); err != nil {
@@ -331,13 +334,13 @@ func (w *writer) remove(ctx context.Context, t *table, keys []int64) error {
 	return nil
 }
 
-// execIn runs a statement with a list of keys in it, of one of two lengths so that few statements are prepared.
+// execIn runs the statement that consists of query, a list of keys, and end.
 func (w *writer) execIn(ctx context.Context, query string, keys []int64, end string) error {
 	list, args := listed(keys)
 	return w.exec(ctx, query+list+end, args...)
 }
 
-// queryIn runs a query with such a list in it, or with none where there are no keys, and gives each row to use.
+// queryIn is like execIn for a query, and calls visit for each row. It omits the list if there are no keys.
 func (w *writer) queryIn(ctx context.Context, query string, keys []int64, end string, use func(scan func(...any) error) error) error {
 	list, args := listed(keys)
 	s, err := w.prepare(ctx, query+list+end)
@@ -357,6 +360,8 @@ func (w *writer) queryIn(ctx context.Context, query string, keys []int64, end st
 	return rows.Err()
 }
 
+// keyList returns the placeholders and parameters for up to rowsPerStatement keys. It uses only two list lengths, so
+// that few statements are prepared.
 func listed(keys []int64) (list string, args []any) {
 	switch len(keys) {
 	case 0:
@@ -366,7 +371,7 @@ func listed(keys []int64) (list string, args []any) {
 	}
 	args = make([]any, rowsPerStatement)
 	for i := range args {
-		args[i] = keys[min(i, len(keys)-1)] // the last key again fills the rest
+		args[i] = keys[min(i, len(keys)-1)] // pad with the last key
 	}
 	return manyKeys, args
 }

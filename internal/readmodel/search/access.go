@@ -7,31 +7,31 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// Access is what identity says of a caller, asked anew for each request. The zero value sees nothing.
+// Access describes the data that a caller may read. It is computed for each request. The zero value permits nothing.
 type Access struct {
-	Tenants Ids                // whose rows exist for the caller, "" among them for those of nobody; All while tenants are not checked
-	May     map[Permission]Ids // which ids each permission is for: process ids, decision ids, names
-	Own     TaskProperties     // which properties of a user task show it to whom they name, without any permission
+	Tenants Ids                // the visible tenants; "" for rows without one; All if tenant checks are off
+	May     map[Permission]Ids // the process IDs, decision IDs or names covered by each permission
+	Own     TaskProperties     // the properties that make a user task visible to the users they name
 	User    string
 	Groups  []string
 }
 
-// Ids are some ids, or all.
+// IDSet is a set of resource IDs, or the wildcard that covers all of them.
 type Ids struct {
 	All  bool
 	Some []string
 }
 
-// Has tells whether an id is among them.
+// Has reports whether the set contains id.
 func (i Ids) Has(id string) bool { return i.All || slices.Contains(i.Some, id) }
 
-// TaskProperties are those of a user task that name people.
+// TaskProperties selects the user task properties that grant access.
 type TaskProperties struct{ Assignee, CandidateUsers, CandidateGroups bool }
 
-// Permission to read one kind of things.
+// Permission is the permission to read one kind of entity.
 type Permission uint8
 
-// The permissions, as the API names them with the resource that they are for.
+// The read permissions. Each comment gives the API's permission type and resource type.
 const (
 	ReadProcessDefinition    Permission = iota // READ_PROCESS_DEFINITION of PROCESS_DEFINITION, by process id
 	ReadProcessInstance                        // READ_PROCESS_INSTANCE of PROCESS_DEFINITION, by process id
@@ -52,7 +52,7 @@ var permissionNames = [permissions]string{"READ_PROCESS_DEFINITION", "READ_PROCE
 
 func (p Permission) String() string { return permissionNames[p] }
 
-// Everything is the access of who may see all there is.
+// FullAccess returns an Access that permits every read.
 func Everything() Access {
 	a := Access{Tenants: Ids{All: true}, May: map[Permission]Ids{}}
 	for p := range permissions {
@@ -61,35 +61,35 @@ func Everything() Access {
 	return a
 }
 
-// ForbiddenError says that something is there, but the caller lacks the permission to see it.
+// ForbiddenError means that the entity exists, but the caller lacks the permission to read it.
 type ForbiddenError struct {
 	Permission Permission
-	ID         string // what the permission would have to be for
+	ID         string // the resource ID for which the permission is missing
 }
 
 func (e *ForbiddenError) Error() string {
 	return fmt.Sprintf("the permission %s for '%s' is missing", e.Permission, e.ID)
 }
 
-// all tells whether a permission leaves nothing out.
+// allowsAll reports whether the caller has a permission for all IDs in all tenants.
 func (a *Access) all(p Permission) bool { return a.Tenants.All && a.May[p].All }
 
-// sees tells whether rows that belong somewhere can be seen by a permission.
+// processFilter returns a function that reports whether the caller has a permission for a process.
 func (a *Access) sees(p Permission) func(projection.Process) bool {
 	may := a.May[p]
-	ids := make(map[string]bool, len(may.Some)) // there may be thousands, and as many processes
+	ids := make(map[string]bool, len(may.Some)) // there can be thousands of IDs and processes
 	for _, id := range may.Some {
 		ids[id] = true
 	}
 	return func(of projection.Process) bool { return (may.All || ids[of.ID]) && a.Tenants.Has(of.Tenant) }
 }
 
-// rights say what it takes to see an entity's rows. Each entity has some.
+// accessRule defines how the rows of an entity are authorized.
 type rights struct {
 	needs Permission
-	by    string // the column that tells where a row belongs; empty: name and tenant do
-	own   bool   // a user task is also seen by those whom it names
-	whole bool   // rows belong to nobody: who may see one sees all
+	by    string // empty if rows are authorized by name and tenant
+	own   bool   // a user task is also visible to its assignee and candidates
+	whole bool   // the permission applies to all rows or none
 }
 
 func byProcess(needs Permission) rights  { return rights{needs: needs, by: "t.process"} }
@@ -97,11 +97,11 @@ func byDecision(needs Permission) rights { return rights{needs: needs, by: "t.de
 func byName(needs Permission) rights     { return rights{needs: needs} }
 func allOrNone(needs Permission) rights  { return rights{needs: needs, whole: true} }
 
-// ownTasks are of user tasks, which are also seen by those whom they name.
+// byProcessOrAssignment returns the access rule for user tasks.
 func ownTasks() rights { return rights{needs: ReadUserTask, by: "t.process", own: true} }
 
-// mine writes what selects the keys of the user tasks that name the caller; created says that only those are asked for that wait for
-// somebody, whose assignees are indexed. It tells whether there can be any.
+// writeOwnTaskKeys writes a query for the keys of the user tasks that name the caller, and reports whether it wrote
+// one. created means that only open tasks are needed, whose assignees are indexed.
 func (a *Access) mine(b *builder, created bool) (some bool) {
 	or := func() {
 		if some {
@@ -139,7 +139,8 @@ func listed(list []string) []any {
 	return out
 }
 
-// admits decides on a row that was read by its key.
+// authorize checks access to one row. It returns ErrNotFound for another tenant's row, and a ForbiddenError if the
+// permission is missing.
 func (a *Access) admits(needs Permission, of projection.Process) error {
 	switch {
 	case !a.Tenants.Has(of.Tenant):
@@ -150,13 +151,14 @@ func (a *Access) admits(needs Permission, of projection.Process) error {
 	return nil
 }
 
-// named tells whether a user task is seen by the caller as it names them.
+// isOwnTask reports whether a user task is visible to the caller as its assignee or candidate.
 func (a *Access) named(assignee string, users, groups []string) bool {
 	return a.User != "" && (a.Own.Assignee && assignee == a.User || a.Own.CandidateUsers && slices.Contains(users, a.User)) ||
 		a.Own.CandidateGroups && slices.ContainsFunc(groups, func(g string) bool { return slices.Contains(a.Groups, g) })
 }
 
-// writeNamed writes a condition on rows that have a name and a tenant, or none where they are for all. It tells whether it wrote one.
+// writeNameFilter writes the authorization condition for an entity without an owner column, and reports whether it
+// wrote one.
 func (a *Access) writeNamed(b *builder, r rights) bool {
 	may := a.May[r.needs]
 	if r.whole {

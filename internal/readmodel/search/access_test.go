@@ -13,7 +13,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// kept leaves the records that an access shows.
+// visibleRecords returns the records that an access permits.
 func kept[T any](a *Access, e *entity[T], items []T) (some []T) {
 	for i := range items {
 		of := e.rows.Belongs(&items[i])
@@ -25,7 +25,7 @@ func kept[T any](a *Access, e *entity[T], items []T) (some []T) {
 	return some
 }
 
-// shownTo is the part of the world that an access shows, as a world of its own.
+// visibleTo returns the subset of the dataset that an access permits.
 func (w *world) shownTo(a *Access) *world {
 	part := *w
 	part.definitions = kept(a, processDefinitions, w.definitions)
@@ -54,8 +54,8 @@ func (w *world) access() Access {
 	return a
 }
 
-// TestTwoWorlds asks a full world as somebody who may see a part of it, and a world that has only this part as somebody who may see
-// everything. Pages, totals, cursors and statistics are the same, so nothing goes round the rights.
+// A restricted view of a full dataset must return the same pages, totals, cursors and statistics as an unrestricted
+// view of only the permitted records.
 func TestTwoWorlds(t *testing.T) {
 	seeds := uint64(4)
 	if testing.Short() {
@@ -77,7 +77,7 @@ func TestTwoWorlds(t *testing.T) {
 		compareWorlds(t, w, restricted, whole, audits, w.auditRows())
 		compareWorlds(t, w, restricted, whole, decisionDefinitions, w.decisionDefinitions())
 		compareWorlds(t, w, restricted, whole, decisionRequirements, w.decisionRequirements())
-		// A decision's evaluation or a task may be seen though its process may not; what belongs to it follows it.
+		// A decision instance or user task can be visible without its process, so their related rows must remain.
 		evaluations := *w
 		evaluations.evaluations = kept(&a, decisionInstances, w.evaluations)
 		compareWorlds(t, w, restricted, project(t, evaluations.records()...), decisionInstances, w.decisionInstances())
@@ -111,7 +111,7 @@ func compareWorlds[T any](t *testing.T, w *world, restricted, whole *View, e *en
 	}
 }
 
-// compareByKey: another tenant's is not there, a missing permission is said to be missing.
+// compareByKey expects ErrNotFound for another tenant's instance and a ForbiddenError for a missing permission.
 func compareByKey(t *testing.T, w *world, restricted, whole *View) {
 	t.Helper()
 	ctx := context.Background()
@@ -168,8 +168,8 @@ func compareStatistics(t *testing.T, w *world, restricted, whole *View) {
 	}
 }
 
-// TestItemsOfBatchOperationsBelongSomewhere: who may read batch operations finds and counts only those things in them that he may see. A process and a decision
-// with one name are two.
+// Items are found and counted only if the caller may read their instances. A permission for a process does not cover a
+// decision with the same ID.
 func TestItemsOfBatchOperationsBelongSomewhere(t *testing.T) {
 	ctx := context.Background()
 	for seed := range uint64(8) {
@@ -226,11 +226,11 @@ func TestItemsOfBatchOperationsBelongSomewhere(t *testing.T) {
 			}
 		}
 		if o, err := whole.BatchOperation(ctx, 7); err != nil || o.Total != 1000 {
-			t.Errorf("who may see all is told %+v, %v, want what the operation itself has counted", o, err)
+			t.Errorf("full access: got %+v, %v, want the stored counts", o, err)
 		}
 		a.May[ReadBatch] = Ids{}
 		if found, err := whole.reader.For(a).BatchItems(ctx, Query{}); err != nil || found.Total != 0 {
-			t.Errorf("who may not read batch operations finds %d items, %v", found.Total, err)
+			t.Errorf("a caller without permission finds %d items, %v", found.Total, err)
 		}
 	}
 }

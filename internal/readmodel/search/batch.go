@@ -8,13 +8,13 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// Batch operations belong to no process and no tenant: who may read any may read all. What they work on belongs somewhere.
+// Batch operations have no process or tenant, so one permission covers all. visibleItems further restricts their items.
 var (
 	batchOperations = entityOf("batch operations", projection.BatchOperations, allOrNone(ReadBatch))
 	batchItems      = entityOf("items of batch operations", projection.BatchItems, allOrNone(ReadBatch))
 )
 
-// BatchOperations searches them. Their counts are of the items that the caller may see.
+// BatchOperations searches batch operations. Their counts include only the items that the caller may read.
 func (v *View) BatchOperations(ctx context.Context, q Query) (Result[record.BatchOperation], error) {
 	found, err := find(ctx, v, batchOperations, q, nil)
 	if err == nil {
@@ -23,7 +23,7 @@ func (v *View) BatchOperations(ctx context.Context, q Query) (Result[record.Batc
 	return found, err
 }
 
-// BatchOperation by key, or ErrNotFound. Its counts are of the items that the caller may see.
+// BatchOperation returns a batch operation, or ErrNotFound. Its counts include only the items that the caller may read.
 func (v *View) BatchOperation(ctx context.Context, key int64) (*record.BatchOperation, error) {
 	o, err := get(ctx, v, batchOperations, key)
 	if err != nil {
@@ -34,15 +34,15 @@ func (v *View) BatchOperation(ctx context.Context, key int64) (*record.BatchOper
 	return &one[0], err
 }
 
-// BatchItems searches what batch operations work on, as far as the caller may see that.
+// BatchItems searches the batch operation items that the caller may read.
 func (v *View) BatchItems(ctx context.Context, q Query) (Result[record.BatchItem], error) {
 	return find(ctx, v, batchItems, q, v.itemsSeen())
 }
 
-// deletesDecisions is the type of the batch operations whose items are decision instances; those of all others are in process instances.
+// deleteDecisionsType is the SQL literal for the only batch operation type whose items are decision instances.
 const deletesDecisions = "'DELETE_DECISION_INSTANCE'"
 
-// itemsSeen is the condition on items whose process instance or decision instance the caller may see; nil: all.
+// visibleItems returns the condition for items whose process or decision instance the caller may read, or nil for all.
 func (v *View) itemsSeen() *statement {
 	if v.access.all(ReadProcessInstance) && v.access.all(ReadDecisionInstance) {
 		return nil
@@ -67,7 +67,7 @@ func (v *View) itemsSeen() *statement {
 	return &statement{b.String(), b.args}
 }
 
-// countItems puts what the caller may see in the place of the counts of some batch operations, who else would tell how much there is of others.
+// countVisibleItems recomputes the counts of batch operations, so that they do not reveal unauthorized items.
 func (v *View) countItems(ctx context.Context, operations []record.BatchOperation) error {
 	seen := v.itemsSeen()
 	if seen == nil || len(operations) == 0 {

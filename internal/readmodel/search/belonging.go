@@ -8,32 +8,34 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// question is what the conditions of a statement are written for.
+// planContext holds the inputs, other than the conditions, that determine the generated SQL.
 type question struct {
 	names  *projection.Names
-	counts func(func(projection.Counts)) // nil: nothing is known of how many there are
+	counts func(func(projection.Counts)) // nil if the counters must not be used
 	access *Access
-	rows   int64  // how many rows are wanted
-	order  string // the field in whose order they are wanted first; anyOrder where that does not matter
+	rows   int64  // the number of rows needed
+	order  string // the first sort field, "" for the key, or anyOrder
 
 	checksEachRow bool // another index selects the rows, so filters on variables must not use the value index
 }
 
+// anyOrder is the value of planContext.order if the order of the rows is irrelevant.
 const anyOrder = "-"
 
-// belonging is what conditions and rights leave of all processes, or decisions: one condition on one number stands for a
-// filter by tenant or process id and for what the caller may see.
+// ownerFilter is the set of processes or decisions that remain after applying the conditions on tenant, process ID and
+// definition key, and the caller's permissions. It becomes a single SQL condition on the owner column.
 type belonging struct {
-	ids  []string // the only ones that can fit; nil: any
+	ids  []string // the candidate process IDs; nil for any
 	fits []func(projection.Process) bool
-	own  bool // rows that name the caller are seen as well
+	own  bool // user tasks that name the caller are visible too
 
-	versions []int64 // the only process definitions that can fit; nil: any
-	found    []int64 // the numbers, once they are known
+	versions []int64 // the candidate definition numbers; nil for any
+	found    []int64 // the cached result of numbers
 	known    bool
 }
 
-// belongs takes the conditions on where a row belongs out of some that must all hold.
+// splitOwnerFilter separates a conjunction into an ownerFilter and the remaining conditions. If restricted is true, the
+// filter includes the caller's permissions.
 func (e *entity[T]) belongs(b *builder, conditions []Condition, restricted bool) (in belonging, rest []Condition, err error) {
 	for _, c := range conditions {
 		f := e.fields[c.Field]
@@ -65,7 +67,7 @@ func (e *entity[T]) belongs(b *builder, conditions []Condition, restricted bool)
 	return in, rest, nil
 }
 
-// only leaves some versions of processes, by their keys.
+// restrictToDefinitions limits the filter to the process definitions with the given keys.
 func (in *belonging) only(names *projection.Names, keys []bound) {
 	versions, ids, of := []int64{}, []string{}, []projection.Process{}
 	for _, key := range keys {
@@ -80,7 +82,7 @@ func (in *belonging) only(names *projection.Names, keys []bound) {
 	in.fits = append(in.fits, func(p projection.Process) bool { return slices.Contains(of, p) })
 }
 
-// narrow adds a condition on a text of where a row belongs; an empty one is none.
+// addCondition adds a condition on the tenant or the process ID.
 func (in *belonging) narrow(f *field, op Op, values []bound) {
 	if op == Exists {
 		in.fits = append(in.fits, func(p projection.Process) bool { return (f.part(p) != "") == (values[0].v == int64(1)) })
@@ -100,7 +102,7 @@ func (in *belonging) narrow(f *field, op Op, values []bound) {
 
 const processID = "process.process_id"
 
-// numbers of the processes that are left.
+// numbers returns the sorted numbers of the matching processes.
 func (in *belonging) numbers(names *projection.Names) []int64 {
 	if in.known {
 		return in.found
@@ -110,11 +112,11 @@ func (in *belonging) numbers(names *projection.Names) []int64 {
 		return !slices.ContainsFunc(in.fits, func(fits func(projection.Process) bool) bool { return !fits(p) })
 	})
 	slices.Sort(in.found)
-	in.found = slices.Compact(in.found) // two tenants may have processes with one id, which is asked for twice then
+	in.found = slices.Compact(in.found) // ids repeats an ID that several tenants use
 	return in.found
 }
 
-// writeBelonging writes the condition, or nothing where all processes are left.
+// writeOwnerFilter writes the filter's condition unless all processes match, and reports whether it did.
 func (e *entity[T]) writeBelonging(b *builder, in *belonging, conditions []Condition) bool {
 	if len(in.fits) == 0 && !in.own {
 		return false
@@ -145,8 +147,8 @@ func (e *entity[T]) writeBelonging(b *builder, in *belonging, conditions []Condi
 	return true
 }
 
-// writeOwn asks for tasks of processes that the caller may see, and for those that name the caller. Where these are few, their keys are
-// collected first.
+// writeTaskAccess writes the condition for user tasks that belong to a permitted process or name the caller. If the
+// permitted processes have few instances, the SQL collects the task keys first.
 func (e *entity[T]) writeOwn(b *builder, in *belonging, conditions []Condition) {
 	sees, tenants := b.access.sees(e.rights.needs), b.access.Tenants
 	var may, all []int64
@@ -173,7 +175,7 @@ func (e *entity[T]) writeOwn(b *builder, in *belonging, conditions []Condition) 
 	if len(may) == len(all) {
 		return
 	}
-	if instances.All() > 4*maxInstances { // few of them have tasks
+	if instances.All() > 4*maxInstances { // the limit is higher because few instances have tasks
 		b.WriteString(" AND (t.process")
 		b.among(may)
 		b.WriteString(" OR t.key IN (")
@@ -196,10 +198,10 @@ func (e *entity[T]) writeOwn(b *builder, in *belonging, conditions []Condition) 
 	b.WriteByte(')')
 }
 
-// maxInline is how many numbers stand in a statement as parameters of their own; more are one parameter.
+// maxInlineParams is the longest list that gets one parameter per number. A longer list is a single parameter.
 const maxInline = 20
 
-// among ends a condition on a column: it has one of some numbers.
+// writeIn continues a column name with the condition that its value is one of the numbers.
 func (b *builder) among(numbers []int64) {
 	switch {
 	case len(numbers) == 1:

@@ -7,7 +7,6 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// TestSeveralConditionsOnVersions asks for one version, for both, and for what is of one and of the other.
 func TestSeveralConditionsOnVersions(t *testing.T) {
 	var records []record.Record
 	for version := range int64(3) {
@@ -23,20 +22,20 @@ func TestSeveralConditionsOnVersions(t *testing.T) {
 		conditions []Condition
 		want       int64
 	}{
-		"one version":                        {[]Condition{version(Eq, 10)}, 1},
-		"two, of two tenants":                {[]Condition{version(In, 10, 12)}, 2},
-		"one and another":                    {[]Condition{version(Eq, 10), version(Eq, 11)}, 0},
-		"two, but not one of them":           {[]Condition{version(In, 10, 11), version(Neq, 11)}, 1},
-		"two, that both know":                {[]Condition{version(In, 10, 11), version(In, 11, 12)}, 1},
-		"one, of another tenant":             {[]Condition{version(Eq, 10), {Field: "tenantId", Op: Eq, Values: []any{"b"}}}, 0},
-		"a process of all tenants":           {[]Condition{{Field: "processDefinitionId", Op: Eq, Values: []any{"order"}}}, 3},
-		"a process of one, asked for twice":  {[]Condition{{Field: "processDefinitionId", Op: In, Values: []any{"order", "order"}}, {Field: "tenantId", Op: Eq, Values: []any{"a"}}}, 2},
-		"a version that there never was":     {[]Condition{version(Eq, 99)}, 0},
-		"several, some of which never were":  {[]Condition{version(In, 98, 10, 99)}, 1},
-		"any but a version that never was":   {[]Condition{version(Neq, 99)}, 3},
-		"a process id that there never was":  {[]Condition{{Field: "processDefinitionId", Op: Eq, Values: []any{"none"}}}, 0},
-		"a process id that is not that one":  {[]Condition{{Field: "processDefinitionId", Op: Neq, Values: []any{"order"}}}, 0},
-		"a process id like this, one tenant": {[]Condition{{Field: "processDefinitionId", Op: Like, Values: []any{"or*"}}, {Field: "tenantId", Op: Neq, Values: []any{"a"}}}, 1},
+		"one version":                      {[]Condition{version(Eq, 10)}, 1},
+		"two, of two tenants":              {[]Condition{version(In, 10, 12)}, 2},
+		"one and another":                  {[]Condition{version(Eq, 10), version(Eq, 11)}, 0},
+		"two, but not one of them":         {[]Condition{version(In, 10, 11), version(Neq, 11)}, 1},
+		"overlapping lists":                {[]Condition{version(In, 10, 11), version(In, 11, 12)}, 1},
+		"one, of another tenant":           {[]Condition{version(Eq, 10), {Field: "tenantId", Op: Eq, Values: []any{"b"}}}, 0},
+		"a process of all tenants":         {[]Condition{{Field: "processDefinitionId", Op: Eq, Values: []any{"order"}}}, 3},
+		"duplicate process ID, one tenant": {[]Condition{{Field: "processDefinitionId", Op: In, Values: []any{"order", "order"}}, {Field: "tenantId", Op: Eq, Values: []any{"a"}}}, 2},
+		"unknown version":                  {[]Condition{version(Eq, 99)}, 0},
+		"known and unknown versions":       {[]Condition{version(In, 98, 10, 99)}, 1},
+		"excluded unknown version":         {[]Condition{version(Neq, 99)}, 3},
+		"unknown process ID":               {[]Condition{{Field: "processDefinitionId", Op: Eq, Values: []any{"none"}}}, 0},
+		"excluded process ID":              {[]Condition{{Field: "processDefinitionId", Op: Neq, Values: []any{"order"}}}, 0},
+		"process ID pattern, one tenant":   {[]Condition{{Field: "processDefinitionId", Op: Like, Values: []any{"or*"}}, {Field: "tenantId", Op: Neq, Values: []any{"a"}}}, 1},
 	} {
 		at := append([]Condition{{Field: "elementId", Op: Eq, Values: []any{"work"}}}, c.conditions...)
 		for _, page := range []Page{{}, {CountOnly: true}} {
@@ -44,7 +43,7 @@ func TestSeveralConditionsOnVersions(t *testing.T) {
 			standing, err2 := v.ProcessInstances(context.Background(), Query{Conditions: append(at, Condition{Field: "elementInstanceState", Op: Eq, Values: []any{"ACTIVE"}}), Page: page})
 			elements, err3 := v.ElementInstances(context.Background(), Query{Conditions: at, Page: page})
 			if err1 != nil || err2 != nil || err3 != nil || instances.Total != c.want || standing.Total != c.want || elements.Total != c.want {
-				t.Errorf("%s, %+v: %d instances, %d that stand there, %d elements, want %d; %v %v %v", name, page, instances.Total, standing.Total, elements.Total, c.want, err1, err2, err3)
+				t.Errorf("%s, %+v: %d instances, %d at the element, %d elements, want %d; %v %v %v", name, page, instances.Total, standing.Total, elements.Total, c.want, err1, err2, err3)
 			}
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// history fills a store with n finished instances of a one-task process in ten definitions, and some that are not finished.
+// newHistory fills a store with n mostly finished instances of ten one-task processes.
 func history(b *testing.B, dir string, n int64) *View {
 	s, err := projection.Open(projection.Options{Dir: dir, CacheBytes: 128 << 20})
 	if err != nil {
@@ -43,8 +43,8 @@ func history(b *testing.B, dir string, n int64) *View {
 	return NewReader(s, time.Minute).For(Everything())
 }
 
-// finished is the records of the i-th instance: one of a hundred still waits in its task, one of a thousand was ended, one
-// of two thousand has an incident.
+// historyRecords returns the records of instance i. One in 100 is active, one in 1,000 is terminated, and one in 2,000
+// has an incident.
 func finished(first, i int64) []record.Record {
 	d := record.Definition{Key: firstKey + 1 + i%10, ID: fmt.Sprintf("process-%d", i%10), Name: "Process", Version: 1}
 	at := int64(1_763_885_000_000) + i
@@ -79,7 +79,7 @@ func finished(first, i int64) []record.Record {
 	return out
 }
 
-// BenchmarkQueries reports the median of each question over a history of 100,000 instances (with -short: 10,000).
+// BenchmarkQueries reports query latencies for 100,000 instances, or 10,000 with -short.
 func BenchmarkQueries(b *testing.B) {
 	n := int64(benchInstances)
 	if testing.Short() {

@@ -7,7 +7,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// ClusterVariables searches cluster variables; whole: with their whole values.
+// ClusterVariables searches cluster variables. Values are truncated as in Variables unless fullValues is true.
 func (v *View) ClusterVariables(ctx context.Context, q Query, whole bool) (Result[record.ClusterVariable], error) {
 	if whole {
 		return find(ctx, v, wholeClusterVariables, q, nil)
@@ -15,7 +15,7 @@ func (v *View) ClusterVariables(ctx context.Context, q Query, whole bool) (Resul
 	return find(ctx, v, clusterVariables, q, nil)
 }
 
-// ClusterVariable of a tenant (empty: of all tenants) by name, with its whole value, or ErrNotFound.
+// ClusterVariable returns a variable with its full value, or ErrNotFound. An empty tenant selects the global scope.
 func (v *View) ClusterVariable(ctx context.Context, tenant, name string) (*record.ClusterVariable, error) {
 	if tenant != "" && !v.access.Tenants.Has(tenant) {
 		return nil, ErrNotFound
@@ -35,8 +35,8 @@ func (v *View) ofTenant(tenant string) (where string, args []any) {
 	return " WHERE t.tenant = ?", []any{v.names().Number(tenant)}
 }
 
-// ClusterValues are the cluster variables of all tenants, and those of one, by name: what expressions of that tenant see, whoever
-// asks for them to be evaluated.
+// ClusterValues returns the global cluster variables and those of a tenant, by name. It checks no permissions, because
+// every expression of the tenant can read them.
 func (v *View) ClusterValues(ctx context.Context, tenant string) (all, own map[string][]byte, err error) {
 	all, own = map[string][]byte{}, map[string][]byte{}
 	err = v.read(ctx, projection.LookUp, "reading cluster variables", func(s *snapshot) error {

@@ -8,7 +8,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// Resource by key with its content, or ErrNotFound, also when it was deleted.
+// Resource returns a resource with its content, or ErrNotFound if it is unknown or deleted.
 func (v *View) Resource(ctx context.Context, key int64) (*record.Resource, error) {
 	r, err := one(ctx, v, "resource", projection.Resources, " WHERE t.key = ? AND t.deleted = 0", key)
 	if err != nil {
@@ -17,7 +17,7 @@ func (v *View) Resource(ctx context.Context, key int64) (*record.Resource, error
 	return r, v.access.admits(ReadResource, projection.Process{Tenant: r.TenantID, ID: r.ID})
 }
 
-// ProcessDefinitionXML is the BPMN text that a process definition was deployed with, or ErrNotFound.
+// ProcessDefinitionXML returns the deployed BPMN of a process definition, or ErrNotFound.
 func (v *View) ProcessDefinitionXML(ctx context.Context, key int64) ([]byte, error) {
 	d, err := v.ProcessDefinition(ctx, key)
 	if err != nil {
@@ -26,9 +26,9 @@ func (v *View) ProcessDefinitionXML(ctx context.Context, key int64) ([]byte, err
 	return v.content(ctx, "?", d.ResourceKey)
 }
 
-// DecisionDefinitionXML is the DMN text that a decision was deployed with, or ErrNotFound.
+// DecisionDefinitionXML returns the deployed DMN of a decision, even a deleted one, or ErrNotFound.
 func (v *View) DecisionDefinitionXML(ctx context.Context, key int64) ([]byte, error) {
-	d, err := one(ctx, v, "decision definition", projection.DecisionDefinitions, " WHERE t.key = ?", key) // also of a deleted one
+	d, err := one(ctx, v, "decision definition", projection.DecisionDefinitions, " WHERE t.key = ?", key)
 	if err != nil {
 		return nil, err
 	}
@@ -38,7 +38,7 @@ func (v *View) DecisionDefinitionXML(ctx context.Context, key int64) ([]byte, er
 	return v.content(ctx, "SELECT resource FROM decision_requirements WHERE key = ?", d.RequirementsKey)
 }
 
-// DecisionRequirementsXML is the DMN text that decision requirements were deployed with, or ErrNotFound.
+// DecisionRequirementsXML returns the deployed DMN of a decision requirements definition, or ErrNotFound.
 func (v *View) DecisionRequirementsXML(ctx context.Context, key int64) ([]byte, error) {
 	d, err := one(ctx, v, "decision requirements", projection.DecisionRequirements, " WHERE t.key = ?", key)
 	if err != nil {
@@ -50,7 +50,8 @@ func (v *View) DecisionRequirementsXML(ctx context.Context, key int64) ([]byte, 
 	return v.content(ctx, "?", d.ResourceKey)
 }
 
-// content of a definition's resource. The text of a deleted definition is still there: its instances are.
+// resourceContent returns the content of the resource whose key an SQL expression selects. It includes deleted
+// resources, because instances of their definitions may remain.
 func (v *View) content(ctx context.Context, resource string, key int64) ([]byte, error) {
 	found, err := one(ctx, v, "resource", projection.Resources, " WHERE t.key = ("+resource+")", key)
 	if err != nil {
@@ -59,12 +60,13 @@ func (v *View) content(ctx context.Context, resource string, key int64) ([]byte,
 	return found.Content, nil
 }
 
-// Form by key, or ErrNotFound.
+// Form returns a form, or ErrNotFound.
 func (v *View) Form(ctx context.Context, key int64) (*record.Form, error) {
 	return one(ctx, v, "form", projection.Forms, " WHERE t.key = ?", key)
 }
 
-// StartForm is the latest version of a process definition's start form; nil when it has none. ErrNotFound: no definition.
+// StartForm returns the latest version of a process definition's start form, or nil if it has none. It returns
+// ErrNotFound if the definition does not exist.
 func (v *View) StartForm(ctx context.Context, definitionKey int64) (*record.Form, error) {
 	d, err := v.ProcessDefinition(ctx, definitionKey)
 	if err != nil || d.StartFormID == "" {
@@ -74,7 +76,7 @@ func (v *View) StartForm(ctx context.Context, definitionKey int64) (*record.Form
 		" WHERE t.form_id = ? AND t.deleted = 0 AND t.tenant IS nullif(?, 0) ORDER BY t.version DESC LIMIT 1", d.StartFormID, v.names().Number(d.TenantID)))
 }
 
-// UserTaskForm is the form of a user task; nil when it has none. ErrNotFound: no such task.
+// UserTaskForm returns a user task's form, or nil if it has none. It returns ErrNotFound if the task does not exist.
 func (v *View) UserTaskForm(ctx context.Context, taskKey int64) (*record.Form, error) {
 	t, err := v.UserTask(ctx, taskKey)
 	if err != nil || t.FormKey == 0 {

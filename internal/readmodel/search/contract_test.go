@@ -11,7 +11,7 @@ import (
 	"github.com/tutti-io/tutti/internal/gateway/contract"
 )
 
-// schema is as much of OpenAPI as tells a search's fields.
+// schema is the subset of an OpenAPI schema that describes search fields.
 type schema struct {
 	Ref        string `json:"$ref"`
 	AllOf      []schema
@@ -46,7 +46,7 @@ func (d *document) properties(s schema) map[string]schema {
 	return all
 }
 
-// resolve follows references to what is not an object.
+// resolve follows $ref and single-element allOf.
 func (d *document) resolve(s schema) schema {
 	for s.Ref != "" || len(s.AllOf) == 1 {
 		if s.Ref != "" {
@@ -58,7 +58,6 @@ func (d *document) resolve(s schema) schema {
 	return s
 }
 
-// TestEveryFieldOfTheContract: whatever the contract lets filter or sort by is in the tables.
 func TestEveryFieldOfTheContract(t *testing.T) {
 	var d document
 	if err := json.Unmarshal(api.OpenAPI, &d); err != nil {

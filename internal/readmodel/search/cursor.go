@@ -9,16 +9,17 @@ import (
 	"strings"
 )
 
-// maxCursor bounds the text of a cursor: sort values of at most 8,191 characters each, in base64.
+// maxCursorLength bounds an encoded cursor, whose sort values can have 8,191 characters each.
 const maxCursor = 1 << 20
 
-// cursor is a place between two rows: the sort values and the key of one of them. Values are int64, string or nil.
+// cursor is a position in a sort order: an item's sort values (int64, string or nil) and its key. It remains valid
+// after the item is deleted.
 type cursor struct {
 	values []any
 	key    any // the unique tie-breaker: an int64 key, or a string ID in a List
 }
 
-// signature tells orders apart, so that a cursor is only followed in the order that it was made in.
+// signature identifies the order, so that decode can refuse a cursor of a different order.
 func (o *order) signature() string {
 	var b strings.Builder
 	for i, f := range o.fields {
@@ -32,17 +33,17 @@ func (o *order) signature() string {
 	return b.String()
 }
 
-// encode makes the opaque text of a cursor.
+// encode returns a cursor as a base64-encoded JSON array of the signature, the sort values and the key.
 func (o *order) encode(c cursor) string {
 	list := append(append([]any{o.signature()}, c.values...), fmt.Sprint(c.key))
 	data, err := json.Marshal(list)
 	if err != nil {
-		panic(err) // int64, string and nil always have a JSON form
+		panic(err) // cannot fail for int64, string and nil
 	}
 	return base64.StdEncoding.EncodeToString(data)
 }
 
-// decode reads what encode wrote for the same order.
+// decode parses a cursor that encode produced for the same order. Its errors wrap ErrCursor.
 func (o *order) decode(text string) (c cursor, err error) {
 	if len(text) > maxCursor {
 		return c, fmt.Errorf("%w: it has %d characters", ErrCursor, len(text))
@@ -55,10 +56,10 @@ func (o *order) decode(text string) (c cursor, err error) {
 	d := json.NewDecoder(bytes.NewReader(data))
 	d.UseNumber()
 	if err := d.Decode(&list); err != nil || d.More() {
-		return c, fmt.Errorf("%w: it is damaged", ErrCursor)
+		return c, fmt.Errorf("%w: it is malformed", ErrCursor)
 	}
 	if len(list) != len(o.fields)+1 || list[0] != o.signature() {
-		return c, fmt.Errorf("%w: it belongs to another order; use it with the sort that it came from", ErrCursor)
+		return c, fmt.Errorf("%w: it belongs to a different sort order; repeat the sort of the request that returned it", ErrCursor)
 	}
 	for i, f := range o.fields[:len(o.fields)-1] {
 		v, ok := list[i+1], true
@@ -74,7 +75,7 @@ func (o *order) decode(text string) (c cursor, err error) {
 			ok = false
 		}
 		if !ok {
-			return c, fmt.Errorf("%w: its value for %s is damaged", ErrCursor, f.name)
+			return c, fmt.Errorf("%w: its value for %s is malformed", ErrCursor, f.name)
 		}
 		c.values = append(c.values, v)
 	}
@@ -83,7 +84,7 @@ func (o *order) decode(text string) (c cursor, err error) {
 		c.key, err = strconv.ParseInt(key, 10, 64)
 	}
 	if !ok || err != nil {
-		return c, fmt.Errorf("%w: its key is damaged", ErrCursor)
+		return c, fmt.Errorf("%w: its key is malformed", ErrCursor)
 	}
 	return c, nil
 }

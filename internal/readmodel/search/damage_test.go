@@ -14,7 +14,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// TestDamageThatASearchFindsIsTold damages the file under an open store, which writes on without noticing: whoever asks how it is must hear of it.
+// The test corrupts pages that Open does not read. Once a search reads them, Store.Err must report the corruption.
 func TestDamageThatASearchFindsIsTold(t *testing.T) {
 	dir := t.TempDir()
 	s, err := projection.Open(projection.Options{Dir: dir})
@@ -37,7 +37,7 @@ func TestDamageThatASearchFindsIsTold(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for page := 4096; page+4096 <= len(content); page += 4096 { // the head of every page that is full of values
+	for page := 4096; page+4096 <= len(content); page += 4096 { // overwrite the header of every page with values
 		if bytes.Contains(content[page:page+4096], value[:1000]) {
 			copy(content[page:], bytes.Repeat([]byte{0xff}, 64))
 		}
@@ -50,10 +50,10 @@ func TestDamageThatASearchFindsIsTold(t *testing.T) {
 	}
 	defer s.Close()
 	if err := s.Err(); err != nil {
-		t.Fatal("nobody has read the damaged pages yet, but", err)
+		t.Fatal("unexpected error before the first search:", err)
 	}
 	_, err = NewReader(s, time.Minute).For(Everything()).Variables(context.Background(), Query{Page: Page{Limit: 4000}})
 	if !errors.Is(err, projection.ErrDamaged) || !errors.Is(s.Err(), projection.ErrDamaged) {
-		t.Errorf("a search of damaged pages gave %v, and the store says %v", err, s.Err())
+		t.Errorf("a search of damaged pages gave %v, and the store reports %v", err, s.Err())
 	}
 }

@@ -9,8 +9,8 @@ import (
 
 var elementID = &field{name: "elementId", kind: isText, column: "x.element", path: "SELECT id FROM element WHERE ", inner: "element_id"}
 
-// elements are the numbers of those that a condition names by their ids, in the processes and versions that others leave. Ok is
-// false where it names none.
+// elements resolves an equality condition on elementId to the element numbers within the filter's processes and
+// definitions. ok is false for any other condition.
 func (in *belonging) elements(names *projection.Names, c Condition) (numbers []int64, ok bool) {
 	if c.Field != "elementId" || c.Op != Eq && c.Op != In {
 		return nil, false
@@ -36,8 +36,8 @@ func (in *belonging) elements(names *projection.Names, c Condition) (numbers []i
 	return slices.Compact(numbers), true
 }
 
-// atElements writes a condition on an element instance's element, in place of those that name it by its id, version and process. It
-// returns the others.
+// writeElementFilter merges the conditions on element ID, definition and owner into one condition on the element
+// column, if possible. It returns the remaining conditions.
 func atElements(b *builder, in *belonging, conditions []Condition) (rest []Condition, written bool) {
 	at := slices.IndexFunc(conditions, func(c Condition) bool { return c.Field == "elementId" })
 	if at < 0 || in.own {
@@ -56,12 +56,12 @@ func atElements(b *builder, in *belonging, conditions []Condition) (rest []Condi
 	return slices.DeleteFunc(rest, func(c Condition) bool { return namesVersions(c) }), true
 }
 
-// namesVersions tells whether a condition names process definitions, which belonging.versions has then.
+// selectsDefinitions reports whether a condition lists definition keys, which ownerFilter.versions then covers.
 func namesVersions(c Condition) bool {
 	return c.Field == "processDefinitionKey" && (c.Op == Eq || c.Op == In)
 }
 
-// walksElements tells whether to walk through element instances in the order that is wanted.
+// prefersElementScan reports whether an ordered scan of element instances is cheaper than a lookup by element.
 func (b *builder) walksElements(numbers []int64, conditions []Condition) bool {
 	active := slices.ContainsFunc(conditions, func(c Condition) bool {
 		return c.Field == "state" && c.Op == Eq && c.Values[0] == "ACTIVE"
@@ -73,14 +73,14 @@ func (b *builder) walksElements(numbers []int64, conditions []Condition) bool {
 	b.counts(func(c projection.Counts) {
 		some, all = c.Sum(projection.ByElement, numbers), c.Of(projection.ByElement, 0)
 	})
-	if active && b.order == "startDate" { // there is an index of these alone
+	if active && b.order == "startDate" { // a partial index contains only the active rows
 		return b.walks(fitting(some, conditions), fitting(all, conditions))
 	}
 	return b.walks(fitting(some, conditions), all.All())
 }
 
-// onElements asks for an element instance of the process instance that meets all conditions. Either each process instance is asked
-// for one, or those that there are lead to process instances.
+// writeHasElementInstance writes the condition that the process instance has an element instance that meets all
+// conditions. The subquery is correlated if checking each process instance is cheaper.
 func onElements(b *builder, conditions, all []Condition) error {
 	fields := fieldsOf(
 		elementID,
@@ -97,7 +97,7 @@ func onElements(b *builder, conditions, all []Condition) error {
 					return elementID.condition(b, c)
 				}
 				if asks && len(numbers) > 1 {
-					b.WriteString(sqlite.NoIndex) // else each of them would be looked up for each instance
+					b.WriteString(sqlite.NoIndex) // avoid one index lookup per element and instance
 				}
 				b.WriteString("x.element")
 				b.among(numbers)
@@ -113,8 +113,8 @@ func onElements(b *builder, conditions, all []Condition) error {
 	return onRows(b, fields, conditions)
 }
 
-// countAtElements counts the process instances that stand at some elements, where nothing else is asked of them: from the element
-// instances on, and only as many as are counted. Nil: something else is asked.
+// countAtElements returns a statement that counts the process instances that are active at given elements, using only
+// the element index. It returns nil if there are other conditions.
 func countAtElements(ask question, in *belonging, rest []Condition) *statement {
 	var numbers []int64
 	named, active := false, false
@@ -125,7 +125,7 @@ func countAtElements(ask question, in *belonging, rest []Condition) *statement {
 			numbers, named = some, true
 		case c.Field == "elementInstanceState" && c.Op == Eq && c.Values[0] == "ACTIVE":
 			active = true
-		case !namesVersions(c): // those are in the numbers already
+		case !namesVersions(c): // the element numbers already imply the definitions
 			return nil
 		}
 	}
@@ -141,7 +141,7 @@ func countAtElements(ask question, in *belonging, rest []Condition) *statement {
 	return &statement{b.String(), b.args}
 }
 
-// asksInstances tells whether to ask each process instance for its elements, rather than to begin with the elements.
+// prefersCheckPerInstance reports whether checking each process instance is cheaper than starting from the elements.
 func (b *builder) asksInstances(numbers []int64, named bool, conditions, all []Condition) bool {
 	if b.counts == nil || narrow(all) {
 		return true
@@ -165,7 +165,7 @@ func (b *builder) asksInstances(numbers []int64, named bool, conditions, all []C
 	return b.walks(some, fitting(instances, all))
 }
 
-// fewInstances tells whether conditions leave so few process instances that each can be asked.
+// matchesFewInstances reports whether the conditions leave few enough process instances to check each one.
 func (b *builder) fewInstances(conditions []Condition) bool {
 	if narrow(conditions) {
 		return true

@@ -5,7 +5,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// What can be searched for. The fields are those of the tables' columns; here stand only the others.
+// The searchable entities. Fields that correspond to columns are derived, so only additional fields are listed.
 var (
 	processDefinitions   = entityOf("process definitions", projection.ProcessDefinitions, byProcess(ReadProcessDefinition), plain("hasStartForm", isFlag, "(t.start_form IS NOT NULL)"))
 	incidents            = inInstance(entityOf("incidents", projection.Incidents, byProcess(ReadProcessInstance)))
@@ -16,13 +16,13 @@ var (
 	decisionInstances    = entityOf("decision instances", projection.DecisionInstances, byDecision(ReadDecisionInstance))
 )
 
-// existing leaves out what was deleted.
+// excludeDeleted hides the rows that are marked as deleted.
 func existing[T any](e *entity[T]) *entity[T] {
 	e.always = "t.deleted = 0"
 	return e
 }
 
-// inInstance says that each row belongs to a process instance.
+// childOfInstance declares that an entity's rows are indexed by their process instance.
 func inInstance[T any](e *entity[T]) *entity[T] {
 	e.instance = true
 	return e
@@ -78,7 +78,7 @@ var userTasks = func() *entity[record.UserTask] {
 	return e
 }()
 
-// Searches show the beginnings of values, unless they are asked for whole ones.
+// Variables have separate entities for truncated and full values.
 var (
 	variables             = valued(projection.ShortVariables)
 	wholeVariables        = valued(projection.Variables)
@@ -86,6 +86,7 @@ var (
 	wholeClusterVariables = shared(projection.ClusterVariables)
 )
 
+// variableValueField sorts by the truncated value, which bounds the cursor, but filters by the full value.
 var shownValue = &field{name: "value", kind: isText, value: "substr(t.value,1,8191)", compared: "t.value"}
 
 func valued(rows *projection.Rows[record.Variable]) *entity[record.Variable] {
@@ -99,4 +100,4 @@ func shared(rows *projection.Rows[record.ClusterVariable]) *entity[record.Cluste
 }
 
 var audits = entityOf("audit entries", projection.Audits, byProcess(ReadProcessInstance),
-	nullable("agentElementId", isText, "NULL")) // nobody acts for an agent yet
+	nullable("agentElementId", isText, "NULL")) // not recorded yet

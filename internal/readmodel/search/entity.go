@@ -8,31 +8,31 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// entity is one kind of thing that can be searched for.
+// entity describes how to filter, sort and authorize the rows of one table.
 type entity[T any] struct {
 	name   string
 	rows   *projection.Rows[T]
 	rights rights
-	always string            // a condition on all rows
-	fields map[string]*field // those of the table's columns, and others
-	// How the rows of some processes can be found: by an index that begins with where they belong, by process instance, or by
-	// element; and by which fields all rows are in order in some index, the key being the empty one.
+	always string            // an SQL condition that every query includes
+	fields map[string]*field // by API name
+	// The flags describe the table's indexes. indexedOrders lists the sort fields that have an index, with "" for the key.
 	indexed, instance, byElement bool
 	sorted                       []string
-	// joint fields are about other rows that belong to the entity: all conditions on them together are one question.
+	// related holds the fields that filter by rows of other tables.
 	joint map[string]jointly
 	// indexedFilters, if set, returns the parts of a query for which the plan is chosen at run time.
 	indexedFilters func(conditions []Condition) []indexedFilter
 }
 
-// jointly writes the conditions of one group of fields. All conditions beside them tell how selective the rest is.
+// relatedField filters by rows of another table. All conditions of one group must hold for the same related row, so
+// where receives them together. It also receives all conditions of the query, to estimate their selectivity.
 type jointly struct {
 	group     string
 	where     func(b *builder, conditions, all []Condition) error
 	variables *variablesOf // set for fields that filter by a variable
 }
 
-// entityOf has a field for each column that the API knows, and more: those that are no column, or another one than it seems.
+// newEntity derives a field from each searchable column. The fields in more add to or override the derived ones.
 func entityOf[T any](name string, rows *projection.Rows[T], rights rights, more ...*field) *entity[T] {
 	fields := fieldsOf(more...)
 	for _, c := range rows.Columns {
@@ -53,13 +53,13 @@ func fieldsOf(lists ...*field) map[string]*field {
 	return m
 }
 
-// order is what a query sorts by, the key at its end.
+// order is a validated sort order. Its last field is the unique key.
 type order struct {
 	fields []*field
 	desc   []bool
 }
 
-// plan is a query made into statements.
+// plan is a query compiled to SQL.
 type plan struct {
 	pager
 	page     statement
@@ -70,7 +70,7 @@ type plan struct {
 
 var keyField = plain("key", isKey, "t.key")
 
-// plan makes the statements of a query. Restrict, if set, is a condition of the operation itself.
+// plan validates and compiles a query. restrict is an optional additional condition.
 func (e *entity[T]) plan(ask question, q Query, restrict *statement) (*plan, error) {
 	if err := q.check(); err != nil {
 		return nil, err
@@ -97,7 +97,7 @@ func (e *entity[T]) plan(ask question, q Query, restrict *statement) (*plan, err
 	return p, nil
 }
 
-// countStatement counts the matches of a query, as far as totals go.
+// countStatement returns the statement that counts a query's matches up to MaxTotal+1.
 func (e *entity[T]) countStatement(ask question, q Query, restrict *statement) (statement, error) {
 	ask.rows, ask.order = MaxTotal+1, anyOrder
 	where, count := builder{question: &ask}, builder{}
@@ -117,7 +117,7 @@ func (e *entity[T]) countStatement(ask question, q Query, restrict *statement) (
 	return statement{count.String(), where.args}, nil
 }
 
-// joins that the values of fields need, each once.
+// joins returns the JOIN clauses that the fields need, without duplicates.
 func joins(fields []*field) (sql string) {
 	for _, f := range fields {
 		if f.join == "" || strings.Contains(sql, f.join) {
@@ -132,7 +132,7 @@ func joins(fields []*field) (sql string) {
 	return sql
 }
 
-// where writes the whole condition of a query, or nothing.
+// writeWhere writes a query's WHERE clause, including the caller's permissions, if one is needed.
 func (e *entity[T]) where(b *builder, q Query, restrict *statement) error {
 	var parts []string
 	if e.always != "" {
@@ -163,7 +163,7 @@ func (e *entity[T]) where(b *builder, q Query, restrict *statement) error {
 				return err
 			}
 			if groups[i] == "" {
-				groups[i] = "1" // a group without conditions holds always
+				groups[i] = "1" // an empty group always matches
 			}
 		}
 		parts = append(parts, "(("+strings.Join(groups, ") OR (")+"))")
@@ -174,7 +174,7 @@ func (e *entity[T]) where(b *builder, q Query, restrict *statement) error {
 	return nil
 }
 
-// all writes conditions that must all hold; restricted: with what the caller may see.
+// writeConjunction writes conditions joined by AND. If restricted is true, it includes the caller's permissions.
 func (e *entity[T]) all(b *builder, conditions []Condition, restricted bool) error {
 	in, rest, err := e.belongs(b, conditions, restricted)
 	if err != nil {
@@ -192,7 +192,7 @@ func (e *entity[T]) all(b *builder, conditions []Condition, restricted bool) err
 	return e.others(b, rest, conditions, !written)
 }
 
-// others writes the conditions that are not on where a row belongs.
+// writeFieldConditions writes the conditions outside the owner filter. first means that no condition precedes them.
 func (e *entity[T]) others(b *builder, conditions, all []Condition, first bool) error {
 	groups := map[string][]Condition{}
 	and := func() {
@@ -216,7 +216,7 @@ func (e *entity[T]) others(b *builder, conditions, all []Condition, first bool) 
 		}
 		f := e.fields[c.Field]
 		if f == nil {
-			return &FieldError{c.Field, "is no field that " + e.name + " can be filtered by; there are " + e.names(false)}
+			return &FieldError{c.Field, "is not a filter field of " + e.name + "; expected one of " + e.names(false)}
 		}
 		and()
 		if err := f.condition(b, c); err != nil {
@@ -234,6 +234,7 @@ func (e *entity[T]) others(b *builder, conditions, all []Condition, first bool) 
 	return nil
 }
 
+// fieldNames lists the filter fields or sort fields for an error message.
 func (e *entity[T]) names(sortable bool) string {
 	var names []string
 	for name, f := range e.fields {
@@ -250,14 +251,14 @@ func (e *entity[T]) names(sortable bool) string {
 	return strings.Join(names, ", ")
 }
 
-// order checks the sort fields and puts the key behind them. What stands behind the key itself decides nothing.
+// order validates the sort fields and appends the key. It drops duplicates and any fields after the key.
 func (e *entity[T]) order(fields []SortField) (o order, err error) {
 	desc := false
 	seen := map[string]bool{}
 	for _, s := range fields {
 		f := e.fields[s.Field]
 		if f == nil || f.value == "" {
-			return o, &FieldError{"sort." + s.Field, "is no field that " + e.name + " can be sorted by; there are " + e.names(true)}
+			return o, &FieldError{"sort." + s.Field, "is not a sort field of " + e.name + "; expected one of " + e.names(true)}
 		}
 		if seen[s.Field] {
 			continue
@@ -272,7 +273,7 @@ func (e *entity[T]) order(fields []SortField) (o order, err error) {
 	return o, nil
 }
 
-// write writes the order's terms. Those without a value come last, and so first when read backwards.
+// write writes the ORDER BY terms. NULL sorts last, and therefore first when reading backwards.
 func (o *order) write(b *builder, backwards bool, term func(int, *field) string) {
 	for i, f := range o.fields {
 		if i > 0 {
@@ -292,11 +293,11 @@ func (o *order) write(b *builder, backwards bool, term func(int, *field) string)
 	}
 }
 
-// behind writes what holds for all rows behind a cursor, or before it.
+// writeAfterCursor writes the keyset condition for the rows that follow a cursor in reading direction.
 func (o *order) behind(b *builder, c cursor, backwards bool) {
 	values := append(append([]any{}, c.values...), c.key)
 	if first := o.fields[0]; len(o.fields) > 1 && !first.null {
-		// Implied by the rest, but this is what an index can start from.
+		// This bound is redundant, but lets SQLite seek in an index.
 		b.WriteString(first.value)
 		if o.desc[0] != backwards {
 			b.WriteString(" <= ")
@@ -326,7 +327,7 @@ func (o *order) behind(b *builder, c cursor, backwards bool) {
 	b.WriteString(strings.Repeat("))", len(o.fields)-1))
 }
 
-// beyond writes what holds for the values that come strictly after v in the direction of reading.
+// writeAfter writes the condition that the field's value strictly follows v in reading direction.
 func (f *field) beyond(b *builder, v any, desc, backwards bool) {
 	switch {
 	case v == nil && backwards:

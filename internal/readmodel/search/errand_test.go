@@ -9,14 +9,14 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// long is a process instance with a variable of a million times a.
+// projectLongVariable returns a view of one process instance with a variable of two million "a" characters.
 func long(t *testing.T) *View {
 	d := record.Definition{Key: 1, ID: "order"}
 	return project(t, &record.ProcessInstance{Key: 10, RootKey: 10, State: "ACTIVE", Definition: d},
 		&record.Variable{Key: 11, Name: "text", Value: bytes.Repeat([]byte("a"), 2_000_000), ProcessInstance: 10, ScopeKey: 10, DefinitionKey: 1, DefinitionID: "order"})
 }
 
-// TestPatternsThatAlmostFit: a comparison that begins again at each place of a long value takes minutes, and nobody can end it.
+// A backtracking matcher would need minutes for these patterns and could not be interrupted.
 func TestPatternsThatAlmostFit(t *testing.T) {
 	v := long(t)
 	for pattern, want := range map[string]int64{
@@ -33,7 +33,7 @@ func TestPatternsThatAlmostFit(t *testing.T) {
 	}
 }
 
-// TestSlowSearchesLeaveRoom holds searches while they read a row, so that each keeps its connection: what others ask is answered meanwhile.
+// The test blocks searches while they hold a connection. Queries of a faster class must still complete.
 func TestSlowSearchesLeaveRoom(t *testing.T) {
 	v := long(t)
 	eq := func(field string, value any) []Condition {
@@ -41,11 +41,11 @@ func TestSlowSearchesLeaveRoom(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		slow    []Condition
-		reading int // how many of them get as far as to read
+		reading int // the number of slow searches that get a connection
 		others  []Condition
 	}{
-		"patterns and a search":          {[]Condition{{Field: "value", Op: Like, Values: []any{"*a"}}}, 2, eq("processDefinitionId", "order")},
-		"searches and one of few things": {eq("name", "text"), 4, eq("processInstanceKey", int64(10))},
+		"search during scans":    {[]Condition{{Field: "value", Op: Like, Values: []any{"*a"}}}, 2, eq("processDefinitionId", "order")},
+		"lookup during searches": {eq("name", "text"), 4, eq("processInstanceKey", int64(10))},
 	} {
 		reading, release, ended := make(chan struct{}), make(chan struct{}), make(chan error)
 		ctx := Charged(context.Background(), func(int) error {

@@ -8,27 +8,28 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// field is one name of the API and what stands for it in SQL.
+// field maps a filter or sort field of the API to SQL.
 type field struct {
 	name string
 	kind kind
-	// value is the SQL of its value, in terms of the row t; empty for what can only be filtered by.
+	// value is the SQL expression in terms of the row t. It is empty if the field is not sortable.
 	value string
-	// join, if set, is what value needs to be joined to t.
+	// join is the JOIN clause that value needs, if any.
 	join string
-	// null: it can have no value.
+	// nullable means that the value can be missing.
 	null bool
-	// compared, if set, is compared instead of value.
+	// filterExpr, if set, replaces value in conditions.
 	compared string
-	// An interned field: column holds a number of the rows that path selects, and inner is compared there.
+	// For an interned field, column holds the number, lookupQuery starts the subquery on the dictionary table, and
+	// lookupColumn is compared in that subquery.
 	column, path, inner string
-	// part, if set, is the field's part of where a row belongs, and version says that it is the key of a process definition:
-	// conditions on these are written together, see belonging.go.
+	// ownerPart, if set, extracts the field from the row's owner. Conditions on such fields and on the definition key are
+	// merged into an ownerFilter.
 	part    func(projection.Process) string
 	version bool
-	// hint, if set, adds what the condition implies, so that an index can be used.
+	// hint, if set, writes a redundant condition that lets an equality use an index.
 	hint func(b *builder, values []bound)
-	// where, if set, stands for all of the above.
+	// where, if set, replaces the default translation of conditions.
 	where func(b *builder, c Condition) error
 }
 
@@ -36,13 +37,14 @@ type field struct {
 type builder struct {
 	strings.Builder
 	*question
-	in   *belonging // what the conditions that are written now leave of the processes
+	in   *belonging // the filter of the conjunction being written
 	args []any
 }
 
-// constant is a number that partial indexes name: it stands in the statement itself.
+// literal is a number that is written into the SQL instead of being bound, so that partial indexes apply.
 type constant int64
 
+// param writes a placeholder and binds v to it.
 func (b *builder) param(v any) {
 	if c, ok := v.(constant); ok {
 		b.WriteString(strconv.FormatInt(int64(c), 10))
@@ -52,6 +54,7 @@ func (b *builder) param(v any) {
 	b.args = append(b.args, v)
 }
 
+// params writes a parenthesized list of parameters.
 func (b *builder) params(values []any) {
 	b.WriteByte('(')
 	for i, v := range values {
@@ -63,7 +66,7 @@ func (b *builder) params(values []any) {
 	b.WriteByte(')')
 }
 
-// ofColumn is what the API can ask of a column.
+// fieldsForColumn returns the API fields that a column provides.
 func ofColumn(c projection.Column) []*field {
 	value := "t." + c.Name
 	if c.Kind == projection.IsElement {
@@ -105,14 +108,14 @@ func nullable(name string, k kind, value string) *field {
 	return &field{name: name, kind: k, value: value, null: true}
 }
 
-// interned is a text that rows hold the number of.
+// internedField returns the field for a column of interned strings.
 func interned(name, column string) *field {
 	alias := "text_" + strings.TrimPrefix(column, "t.")
 	return &field{name: name, kind: isText, null: true, value: alias + ".value", join: " LEFT JOIN text " + alias + " ON " + alias + ".id = " + column,
 		column: column, path: "SELECT id FROM text WHERE ", inner: "value"}
 }
 
-// ofProcess are the two parts of where a row belongs.
+// ownerFields returns the ID field and the tenant field of an owner column.
 func ofProcess(column, id string) []*field {
 	f := field{kind: isText, null: true, join: " LEFT JOIN process ON process.id = " + column, column: column, path: "SELECT id FROM process WHERE "}
 	of, tenant := f, f
@@ -121,13 +124,13 @@ func ofProcess(column, id string) []*field {
 	return []*field{&of, &tenant}
 }
 
-// ofDefinition is a property of the process definition whose number the row holds.
+// definitionField returns the field for a property of the row's process definition.
 func ofDefinition(name string, k kind, inner string) *field {
 	return &field{name: name, kind: k, null: true, value: "d." + inner, join: " LEFT JOIN definition d ON d.id = t.definition",
 		column: "t.definition", path: "SELECT id FROM definition WHERE ", inner: inner, version: inner == "key"}
 }
 
-// ofElement is a property of the element whose number the row holds.
+// elementField returns the field for a property of the row's element.
 func ofElement(name, inner string) *field {
 	return &field{name: name, kind: isText, null: true, value: "e." + inner, join: joinElement,
 		column: "t.element", path: "SELECT id FROM element WHERE ", inner: inner}
@@ -135,14 +138,14 @@ func ofElement(name, inner string) *field {
 
 const joinElement = " LEFT JOIN element e ON e.id = t.element"
 
-// ofElementsDefinition is a property of the process definition of that element.
+// elementDefinitionField returns the field for a property of the process definition that contains the row's element.
 func ofElementsDefinition(name string, k kind, inner string) *field {
 	return &field{name: name, kind: k, null: true, value: "d." + inner, join: joinElement + " LEFT JOIN definition d ON d.id = e.definition",
 		column: "t.element", path: "SELECT id FROM element WHERE definition IN (SELECT id FROM definition WHERE ", inner: inner, version: inner == "key"}
 }
 
-// elementKey is a key of an element instance in a table that is indexed by process instance only. A job or incident of a
-// process instance itself has its key instead.
+// elementInstanceKeyField returns the field for an element instance key in a table that is indexed only by process
+// instance. For a job or incident at process level, the value is the process instance key.
 func elementKey(name string) *field {
 	f := nullable(name, isKey, "t.element_instance")
 	f.hint = func(b *builder, values []bound) {
@@ -165,7 +168,7 @@ func unbind(values []bound) []any {
 	return out
 }
 
-// condition writes one condition on the field.
+// writeCondition validates and writes one condition on the field.
 func (f *field) condition(b *builder, c Condition) error {
 	if f.where != nil {
 		return f.where(b, c)
@@ -190,8 +193,8 @@ func (f *field) condition(b *builder, c Condition) error {
 	return nil
 }
 
-// lookUp compares an interned field. Texts that are looked for themselves are compared as their numbers; else the few
-// interned rows are compared, and the row's number is looked up among them.
+// writeInterned writes a condition on an interned field. Where possible it resolves the operands to numbers in advance;
+// otherwise it uses a subquery on the dictionary table.
 func (f *field) lookUp(b *builder, op Op, values []bound) {
 	switch {
 	case f.inner == "value" && op == Exists:
@@ -215,7 +218,7 @@ func (f *field) lookUp(b *builder, op Op, values []bound) {
 	}
 }
 
-// numbered has the numbers of texts in their place. A text that no row can have is left out, an empty one stays.
+// toInternedNumbers replaces strings with their numbers. It drops unknown strings and keeps empty ones.
 func numbered(names *projection.Names, values []bound) (numbers []bound) {
 	for _, v := range values {
 		text := v.v.(string)
@@ -230,8 +233,8 @@ func numbered(names *projection.Names, values []bound) (numbers []bound) {
 	return numbers
 }
 
-// among asks whether the row's number is, or with not is not, one of those whose rows meet a condition. No number is
-// like a row without a value.
+// writeDictionarySubquery writes the condition that the row refers to a matching dictionary entry, or its negation. A
+// NULL reference counts as a missing value.
 func (f *field) among(b *builder, op Op, values []bound, not bool) {
 	null, in := f.column+" IS NULL OR ", f.column+" IN ("
 	asksForNone := f.kind == isText && (op == Eq || op == In) && hasEmpty(values)
@@ -258,7 +261,7 @@ func hasEmpty(values []bound) bool {
 	return false
 }
 
-// compare writes what is true, false, or NULL in place of false.
+// writeComparison writes a comparison. The SQL can evaluate to NULL instead of false, so it must not be negated.
 func compare(b *builder, expr string, k kind, op Op, values []bound) {
 	switch op {
 	case Exists:
@@ -275,20 +278,21 @@ func compare(b *builder, expr string, k kind, op Op, values []bound) {
 		v := values[0]
 		n, isInt := v.v.(int64)
 		if v.inexact && isInt && (op == Gte || op == Lt) {
-			v.v = n + 1 // the first whole millisecond behind it
+			v.v = n + 1 // round up to a whole millisecond
 		}
 		b.WriteString(expr + map[Op]string{Gt: " > ", Gte: " >= ", Lt: " < ", Lte: " <= "}[op])
 		b.param(v.v)
 	}
 }
 
-// alike compares with a pattern. As far as its first * the database does it, which may have an index for that and reads each value once.
+// writeLike writes the condition that an expression matches a $like pattern.
 func alike(b *builder, expr, pattern string) {
 	condition, args := sqlite.MatchPattern(expr, pattern)
 	b.write(statement{condition, args})
 }
 
-// oneOf asks whether the value is, or with not is not, among some. An empty text asks for no value.
+// writeMembership writes the condition that an expression is one of the values, or its negation. An empty string
+// matches NULL.
 func oneOf(b *builder, expr string, k kind, not bool, values []bound) {
 	var list []any
 	empty := false
@@ -296,7 +300,7 @@ func oneOf(b *builder, expr string, k kind, not bool, values []bound) {
 		switch {
 		case k == isText && v.v == "":
 			empty = true
-		case !v.inexact: // no time is between two milliseconds
+		case !v.inexact: // stored times are whole milliseconds
 			list = append(list, v.v)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// find runs a query: its page and its total see the same state.
+// find runs a query and reads its page and its total from the same snapshot.
 func find[T any](ctx context.Context, v *View, e *entity[T], q Query, restrict *statement) (res Result[T], err error) {
 	p, err := e.plan(v.ask(), q, restrict)
 	if err != nil {
@@ -28,7 +28,7 @@ func find[T any](ctx context.Context, v *View, e *entity[T], q Query, restrict *
 		}
 		return err
 	}
-	if whole && narrow(q.Conditions) { // there will hardly be more than a page, and so nothing to ask but that
+	if whole && narrow(q.Conditions) { // a page that is not full gives the total without a transaction
 		err = v.once(ctx, errand, "searching "+e.name, page)
 	}
 	if err == nil && !complete {
@@ -47,7 +47,7 @@ func find[T any](ctx context.Context, v *View, e *entity[T], q Query, restrict *
 	return newResult(&p.pager, res.Items, first, last, res.Total), nil
 }
 
-// total counts the matches, or knows how many there are.
+// countMatches computes a query's total, from the instance counters if possible.
 func total[T any](s *snapshot, v *View, e *entity[T], p *plan, q Query, restrict *statement, total *int64) error {
 	if restrict == nil {
 		if known := e.counted(v.ask(), q); known != nil {
@@ -69,7 +69,7 @@ func total[T any](s *snapshot, v *View, e *entity[T], p *plan, q Query, restrict
 	return s.first(count.sql, count.args, func(scan func(...any) error) error { return scan(total) })
 }
 
-// fetch reads the rows of a page, and where it begins and ends.
+// fetchPage returns the rows of a page and the positions of its first and last row.
 func fetch[T any](s *snapshot, e *entity[T], p *plan, page statement) (items []T, first, last cursor, err error) {
 	sorts := make([]any, len(p.order.fields)-1)
 	targets := make([]any, len(sorts))
@@ -103,7 +103,8 @@ func fetch[T any](s *snapshot, e *entity[T], p *plan, page statement) (items []T
 	return items, first, last, err
 }
 
-// get reads one entity by its key. ErrNotFound: there is none, or it is another tenant's. A ForbiddenError: it is there.
+// get returns the entity with a key. It returns ErrNotFound if there is none in the caller's tenants, and a
+// ForbiddenError if the caller lacks the permission.
 func get[T any](ctx context.Context, v *View, e *entity[T], key int64) (*T, error) {
 	where := " WHERE t.key = ?"
 	if e.always != "" {
@@ -119,7 +120,7 @@ func get[T any](ctx context.Context, v *View, e *entity[T], key int64) (*T, erro
 	return item, v.access.admits(e.rights.needs, e.rows.Belongs(item))
 }
 
-// one reads the first row that meets a condition, or ErrNotFound.
+// selectOne returns the first row that matches a WHERE clause, or ErrNotFound. It does not check permissions.
 func one[T any](ctx context.Context, v *View, name string, rows *projection.Rows[T], where string, args ...any) (*T, error) {
 	item := new(T)
 	err := v.once(ctx, projection.LookUp, "reading "+name, func(s *snapshot) error {
@@ -139,7 +140,8 @@ func one[T any](ctx context.Context, v *View, name string, rows *projection.Rows
 	return item, nil
 }
 
-// counted is how the store's counts answer how many rows a query matches; nil where they cannot.
+// totalFromCounters returns a function that computes a query's total from the instance counters, or nil if the counters
+// cannot express the conditions.
 func (e *entity[T]) counted(ask question, q Query) func(projection.Counts) int64 {
 	if !e.indexed && !e.byElement || len(q.Or) > 0 {
 		return nil

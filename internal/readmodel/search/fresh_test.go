@@ -10,8 +10,8 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// BenchmarkFreshness offers 5,000 process instances a second, over a history of 100,000, and asks for some of them at once:
-// how long until they are found, and how long an indexed search takes meanwhile.
+// BenchmarkFreshness feeds 5,000 process instances per second into a history of 100,000. It measures the time until a
+// new instance is visible, and the latency of an indexed search.
 func BenchmarkFreshness(b *testing.B) {
 	const perBatch, every = 20, 4 * time.Millisecond
 	r := history(b, b.TempDir(), 100_000)

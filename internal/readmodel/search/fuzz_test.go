@@ -10,7 +10,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// FuzzCursor: no text is followed that the order did not make, and what it made reads back.
+// FuzzCursor checks that every input either fails with ErrCursor or survives a round trip.
 func FuzzCursor(f *testing.F) {
 	o, err := processInstances.order([]SortField{{"state", false}, {"endDate", true}})
 	if err != nil {
@@ -23,7 +23,7 @@ func FuzzCursor(f *testing.F) {
 		c, err := o.decode(text)
 		if err != nil {
 			if !errors.Is(err, ErrCursor) {
-				t.Fatalf("%v is no ErrCursor", err)
+				t.Fatalf("%v does not wrap ErrCursor", err)
 			}
 			return
 		}
@@ -34,7 +34,7 @@ func FuzzCursor(f *testing.F) {
 	})
 }
 
-// FuzzFilter: whatever is asked gives an answer or a FieldError or ErrCursor, never an error of the database.
+// FuzzFilter checks that no query causes an error other than a FieldError or ErrCursor.
 func FuzzFilter(f *testing.F) {
 	w := newWorld(1, 10)
 	r := project(f, w.records()...)
@@ -62,20 +62,20 @@ func ask[T any](r *View, e *entity[T], q Query) error {
 	return err
 }
 
-// FuzzLike: a pattern means the same to the database as it does when spelled out.
+// FuzzLike compares the SQL for $like with the reference implementation.
 func FuzzLike(f *testing.F) {
 	f.Add(`a*b?\*[`, "axb")
 	f.Add(`\`, `\`)
 	r := project(f, &record.Job{Key: 1, Worker: "x"})
 	f.Fuzz(func(t *testing.T, pattern, text string) {
 		if len(pattern) > 12 || len(text) > 30 || !valid(pattern) || !valid(text) {
-			return // the oracle is slow, and the API lets no broken text in
+			return // the reference is slow, and the API rejects invalid strings
 		}
 		sameAsSpelledOut(t, r, pattern, text)
 	})
 }
 
-// TestLikeMeansWhatItSays asks about patterns and texts of few characters, so that many match.
+// The alphabet is small, so that many patterns match.
 func TestLikeMeansWhatItSays(t *testing.T) {
 	r := project(t, &record.Job{Key: 1, Worker: "x"})
 	patterns, texts := rapid.StringMatching(`[abä*?\\\[]{0,9}`), rapid.StringMatching(`([abä*?\\\[]{0,9}|[ab]{0,14})`)

@@ -9,11 +9,10 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-// Beyond about seven nodes a cluster would be several groups of them, each with partitions of its own (docs/architecture.md). What this needs of searches
-// is simulated here, so that nothing closes the door: a page of all is merged from a page of each group, and its cursor is good for every group, as it names
-// a place in the order and no row.
+// These tests keep sharding of the read model possible: a global page can be merged from one page per shard, and a
+// cursor is valid for every shard because it is a position in the order, not a reference to a row.
 
-// groupOf says in which group something lies: with its process instance, and that with the one that called it. Models are in all groups.
+// shardOf assigns a record to the shard of its root process instance. Definitions are in every shard.
 func groupOf(w *world, r record.Record, groups int64) (group int, everywhere bool) {
 	fields := reflect.ValueOf(r).Elem()
 	instance := fields.FieldByName("Key")
@@ -28,14 +27,14 @@ func groupOf(w *world, r record.Record, groups int64) (group int, everywhere boo
 	return 0, false
 }
 
-// placed is an item with its place in the order.
+// shardItem is an item with its position in the order.
 type placed[T any] struct {
 	item T
 	at   cursor
-	text string // the place as a cursor that clients have
+	text string // the encoded cursor
 }
 
-// merged is a page of all groups, made of one of each.
+// mergePages builds a global page from one page of each shard.
 func merged[T any](groups []*View, e *entity[T], q Query) (items []T, total int64, end string, err error) {
 	o, err := e.order(q.Sort)
 	if err != nil {
@@ -44,7 +43,7 @@ func merged[T any](groups []*View, e *entity[T], q Query) (items []T, total int6
 	var all []placed[T]
 	for _, group := range groups {
 		one := q
-		one.Page.Limit = 1 // as a page tells the places of its first and last item only
+		one.Page.Limit = 1 // a result has cursors only for its first and last item
 		for n := range q.Page.Limit {
 			found, err := find(context.Background(), group, e, one, nil)
 			if err != nil {
@@ -94,7 +93,7 @@ func TestPagesOfSeveralGroupsMerge(t *testing.T) {
 	mergesAll(t, w, groups, incidents, w.incidentRows())
 }
 
-// mergesAll asks random questions of the groups, page by page, and of a plain scan over everything.
+// checkMergedPages compares the merged pages of random queries with the oracle.
 func mergesAll[T any](t *testing.T, w *world, groups []*View, e *entity[T], o *oracle[T]) {
 	t.Helper()
 	some := 0
@@ -109,7 +108,7 @@ func mergesAll[T any](t *testing.T, w *world, groups []*View, e *entity[T], o *o
 				t.Fatalf("%s: %v\n%+v", e.name, err, q)
 			}
 			if total != int64(len(want)) {
-				t.Fatalf("%s: the groups have %d together, expected %d\n%+v", e.name, total, len(want), q)
+				t.Fatalf("%s: the shards have %d matches, want %d\n%+v", e.name, total, len(want), q)
 			}
 			if len(items) == 0 {
 				break
@@ -122,6 +121,6 @@ func mergesAll[T any](t *testing.T, w *world, groups []*View, e *entity[T], o *o
 		some += min(len(want), 1)
 	}
 	if some == 0 {
-		t.Errorf("%s: no question had an answer", e.name)
+		t.Errorf("%s: no query had a match", e.name)
 	}
 }

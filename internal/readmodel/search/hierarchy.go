@@ -9,11 +9,11 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// maxDepth bounds how deep scopes and calls are followed; the engine allows no deeper nesting.
+// maxDepth bounds the traversal of scopes and calls. The engine allows no deeper nesting.
 const maxDepth = 1100
 
-// CallHierarchy is the chain of process instances from the root down to one, or ErrNotFound. Ancestors that the caller may not see
-// are left out.
+// CallHierarchy returns the process instances from the root down to the given one, or ErrNotFound. It omits ancestors
+// that the caller may not read.
 func (v *View) CallHierarchy(ctx context.Context, processInstanceKey int64) ([]record.ProcessInstance, error) {
 	instance, err := v.ProcessInstance(ctx, processInstanceKey)
 	if err != nil {
@@ -32,8 +32,8 @@ func (v *View) CallHierarchy(ctx context.Context, processInstanceKey int64) ([]r
 	return up, nil
 }
 
-// ProcessInstanceIncidents searches the incidents of a process instance and of those that it called, at any depth.
-// ErrNotFound: there is no such instance.
+// ProcessInstanceIncidents searches the incidents of a process instance and all its descendants. It returns ErrNotFound
+// if the instance does not exist.
 func (v *View) ProcessInstanceIncidents(ctx context.Context, key int64, q Query) (Result[record.Incident], error) {
 	if _, err := v.ProcessInstance(ctx, key); err != nil {
 		return Result[record.Incident]{}, err
@@ -42,14 +42,14 @@ func (v *View) ProcessInstanceIncidents(ctx context.Context, key int64, q Query)
 		"SELECT p.key FROM called CROSS JOIN process_instance p ON p.parent = called.k) SELECT k FROM called)", []any{key}})
 }
 
-// ElementInstanceIncidents searches the incidents of an element instance, of what is inside it, and of the process
-// instances called from there. ErrNotFound: there is no such element instance.
+// ElementInstanceIncidents searches the incidents of an element instance, its nested elements and the process instances
+// that they call. It returns ErrNotFound if the element instance does not exist.
 func (v *View) ElementInstanceIncidents(ctx context.Context, key int64, q Query) (Result[record.Incident], error) {
 	element, err := v.ElementInstance(ctx, key)
 	if err != nil {
 		return Result[record.Incident]{}, err
 	}
-	// Incidents are indexed by process instance: it is this one, or one called by it.
+	// The condition on the process instance is redundant, but has an index.
 	return find(ctx, v, incidents, q, &statement{"t.process_instance IN (WITH RECURSIVE called(k) AS (SELECT ? UNION " +
 		"SELECT p.key FROM called CROSS JOIN process_instance p ON p.parent = called.k) SELECT k FROM called)" +
 		" AND t.element_instance IN (WITH RECURSIVE inside(k) AS (SELECT ?" +
@@ -59,7 +59,7 @@ func (v *View) ElementInstanceIncidents(ctx context.Context, key int64, q Query)
 		[]any{element.ProcessInstance, key}})
 }
 
-// scopes of a user task, from its own element instance up to the process instance. ErrNotFound: no such task.
+// taskScopes returns the scope keys from a user task's element instance up to its process instance, or ErrNotFound.
 func (v *View) scopes(ctx context.Context, taskKey int64) ([]int64, error) {
 	task, err := v.UserTask(ctx, taskKey)
 	if err != nil {
@@ -69,7 +69,7 @@ func (v *View) scopes(ctx context.Context, taskKey int64) ([]int64, error) {
 		"FROM up CROSS JOIN element_instance e ON e.key = up.k WHERE depth < ?) SELECT k FROM up ORDER BY depth", task.ElementInstance, maxDepth)
 }
 
-// UserTaskVariables searches the variables of all scopes that a user task can see, also those that an inner scope hides.
+// UserTaskVariables searches the variables in all scopes of a user task, including shadowed ones.
 func (v *View) UserTaskVariables(ctx context.Context, taskKey int64, q Query) (Result[record.Variable], error) {
 	scopes, err := v.scopes(ctx, taskKey)
 	if err != nil {
@@ -79,7 +79,7 @@ func (v *View) UserTaskVariables(ctx context.Context, taskKey int64, q Query) (R
 	return find(ctx, v.following(), variables, q, &statement{"(t.scope" + sqlite.InList + " OR t.scope IS NULL AND t.process_instance" + sqlite.InList + ")", []any{list, list}})
 }
 
-// EffectiveVariables searches the variables as a user task sees them: of each name that of the innermost scope.
+// EffectiveVariables searches the variables of a user task, taking each name from its innermost scope.
 func (v *View) EffectiveVariables(ctx context.Context, taskKey int64, q Query) (Result[record.Variable], error) {
 	scopes, err := v.scopes(ctx, taskKey)
 	if err != nil {
@@ -95,7 +95,7 @@ func (v *View) EffectiveVariables(ctx context.Context, taskKey int64, q Query) (
 	return find(ctx, v.following(), variables, q, &statement{"t.key" + sqlite.InList, []any{sqlite.EncodeList(keys)}})
 }
 
-// keys reads one column of keys.
+// keys runs a query with one integer column and returns its values in order.
 func (v *View) keys(ctx context.Context, query string, args ...any) (keys []int64, err error) {
 	b := builder{args: args}
 	b.WriteString(query)

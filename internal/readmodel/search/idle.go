@@ -9,19 +9,19 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// Idle is a type of jobs that nobody takes.
+// Idle describes a job type that has waiting jobs but no active worker.
 type Idle struct {
-	First *record.Job // of those that wait, the one that was made first
-	Jobs  int64       // how many wait
-	More  bool        // than that
+	First *record.Job // the oldest waiting job
+	Jobs  int64       // the number of waiting jobs
+	More  bool        // Jobs is capped at MaxTotal
 }
 
-// maxIdle is how many types are looked at, as each is a search of its own.
+// maxIdleTypes bounds the job types that IdleJobs examines, because each needs a search.
 const maxIdle = 100
 
-// idleTypes are those of which jobs wait while none was completed and none failed since some time, and no worker has one of the first: those go out
-// first, and some take long. They are found by jumping from one to the next in the index of those that wait, so it does not matter how many jobs
-// there are.
+// selectIdleTypes selects the job types with waiting jobs and no completion or failure since a given time. It skips a
+// type if a worker holds one of its oldest jobs, which may just be slow. A skip scan of the index of waiting jobs makes
+// the cost independent of the number of jobs.
 var idleTypes = fmt.Sprintf(`WITH RECURSIVE waiting(type) AS (
 	SELECT (SELECT type FROM job WHERE state = %d ORDER BY type LIMIT 1)
 	UNION ALL SELECT (SELECT type FROM job WHERE state = %[1]d AND type > waiting.type ORDER BY type LIMIT 1) FROM waiting WHERE waiting.type IS NOT NULL)
@@ -29,11 +29,11 @@ var idleTypes = fmt.Sprintf(`WITH RECURSIVE waiting(type) AS (
 	WHERE t.value NOT IN (SELECT type FROM job_metric WHERE span = 1 AND slice >= ? AND (completed_at >= ? OR failed_at >= ?))
 	AND NOT EXISTS (SELECT 1 FROM (SELECT worker FROM job WHERE state = %[1]d AND type = waiting.type ORDER BY key LIMIT 100) WHERE worker IS NOT NULL) LIMIT %[2]d`, projection.TextCreated, maxIdle)
 
-// IdleJobs finds the types of which jobs have waited since before a time, in Unix milliseconds, and no worker was heard of from then on; those
-// first of which most wait.
+// IdleJobs returns the job types with jobs created before a time in Unix milliseconds and no worker activity since
+// then. The types with the most waiting jobs come first.
 func (v *View) IdleJobs(ctx context.Context, before int64) (idle []Idle, err error) {
 	var types []string
-	err = v.once(ctx, projection.Search, "looking for jobs that nobody takes", func(s *snapshot) error {
+	err = v.once(ctx, projection.Search, "searching job types without workers", func(s *snapshot) error {
 		return s.rows(idleTypes, []any{before / 60_000, before, before}, func(scan func(...any) error) error {
 			types = append(types, "")
 			return scan(&types[len(types)-1])

@@ -46,10 +46,10 @@ func TestJobsThatNobodyTakes(t *testing.T) {
 	}
 	other := Access{Tenants: Ids{All: true}, May: map[Permission]Ids{ReadProcessInstance: {Some: []string{"refund"}}}}
 	if got := idle(all.reader.For(other)); len(got) > 0 {
-		t.Errorf("who may see other processes only is told of %q", got)
+		t.Errorf("a caller without permission got %q", got)
 	}
 
-	// Otherwise it would read all jobs that wait.
+	// Without the index, the query would read all waiting jobs.
 	steps := explain(t, all, statement{idleTypes, []any{0, 0, 0}})
 	if slices.ContainsFunc(steps, func(step string) bool {
 		return strings.Contains(step, " job ") && !strings.Contains(step, "COVERING INDEX") && !strings.Contains(step, "INDEX job_created (type=?)")

@@ -7,7 +7,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// constant is for flags that partial indexes name: true is then written as a number, not as a parameter.
+// withLiteralTrue makes a boolean field write true as a literal, so that partial indexes apply.
 func (f *field) constant() *field {
 	expr := f.value
 	f.where = func(b *builder, c Condition) error {
@@ -25,7 +25,7 @@ func (f *field) constant() *field {
 	return f
 }
 
-// keyElse is a key that is stored only where it is not the usual one.
+// fallbackKeyField returns the field for a key column that is NULL when it equals the fallback column.
 func keyElse(name, column, usual string) *field {
 	value := "ifnull(" + column + "," + usual + ")"
 	f := nullable(name, isKey, value)
@@ -50,17 +50,18 @@ func keyElse(name, column, usual string) *field {
 	return f
 }
 
-// labelled is a field with any number of texts.
+// labelField returns the field for one kind of label.
 func labelled(name string, kind int) *field {
 	return several(name, fmt.Sprintf("SELECT owner FROM label WHERE kind = %d", kind), "value")
 }
 
-// touchedBy is the field of the batch operations that have worked on a process instance.
+// batchOperationField returns the field for the keys of the batch operations that include a process instance.
 func touchedBy(name string) *field {
 	return several(name, "SELECT process_instance FROM batch_item WHERE process_instance IS NOT NULL", "batch")
 }
 
-// several is a field with any number of values, which lie in rows of their own: owners selects whose they are.
+// multiValuedField returns a field whose values are rows of another table. owners is the query that selects the entity
+// keys from that table, and value is the column to compare.
 func several(name, owners, value string) *field {
 	in := func(b *builder, op Op, values []bound, not bool) {
 		b.WriteString("t.key ")
@@ -96,6 +97,7 @@ func several(name, owners, value string) *field {
 	}}
 }
 
+// writeHasAllLabels writes the condition that a row has every one of the condition's values.
 func allLabels(b *builder, c Condition, in func(*builder, Op, []bound, bool)) error {
 	values, err := bindAll(Condition{Field: c.Field, Op: In, Values: c.Values}, isText)
 	if err != nil {
@@ -109,10 +111,10 @@ func allLabels(b *builder, c Condition, in func(*builder, Op, []bound, bool)) er
 	return nil
 }
 
-// hasRetriesLeft tells whether a job of the instance failed and will be tried again.
+// hasRetriesLeft is the condition that a process instance has a failed job that will be retried.
 const hasRetriesLeft = "(t.key IN (SELECT process_instance FROM job WHERE failed_retries_left = 1 AND process_instance IS NOT NULL))"
 
-// onIncidents asks for an active incident of the process instance that meets all conditions.
+// writeHasIncident writes the condition that the process instance has an active incident that meets all conditions.
 func onIncidents(b *builder, conditions, all []Condition) error {
 	fields := fieldsOf(
 		&field{name: "errorMessage", kind: isText, where: containsPhrase},
@@ -123,7 +125,7 @@ func onIncidents(b *builder, conditions, all []Condition) error {
 		if err != nil {
 			return err
 		}
-		if c.Op == Exists && values[0].v == int64(0) { // without any message is without an active incident
+		if c.Op == Exists && values[0].v == int64(0) { // no active incident may have a message
 			b.WriteString("t.key NOT IN (SELECT process_instance FROM incident WHERE state = " + activeText + " AND message IS NOT NULL AND process_instance IS NOT NULL) AND ")
 			rest := append(append([]Condition{}, conditions[:i]...), conditions[i+1:]...)
 			if len(rest) == 0 {
@@ -163,9 +165,10 @@ func containsPhrase(b *builder, c Condition) error {
 	return nil
 }
 
+// activeLiteral is the interned state ACTIVE as an SQL literal.
 var activeText = fmt.Sprint(projection.TextActive)
 
-// onRows ends a sub-select that was begun with WHERE and a first condition.
+// finishSubquery appends conditions to the WHERE clause of an open subquery and closes it.
 func onRows(b *builder, fields map[string]*field, conditions []Condition) error {
 	for _, c := range conditions {
 		b.WriteString(" AND ")
@@ -177,7 +180,7 @@ func onRows(b *builder, fields map[string]*field, conditions []Condition) error 
 	return nil
 }
 
-// narrow tells whether conditions leave only a few rows, so that looking at each of them is cheap.
+// isNarrow reports whether the conditions include an equality on a key or ID that matches only a few rows.
 func narrow(conditions []Condition) bool {
 	for _, c := range conditions {
 		if c.Op != Eq && c.Op != In {

@@ -8,14 +8,14 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// Several stands between the values of a field that can have more than one: a condition holds when it does for one of them.
+// ValueSeparator joins the values of a multi-valued field in ListFields. A condition holds if any value matches.
 const Several = "\x00"
 
-// Texts tells the fields of something that is kept in memory, as texts, by their names in the API. An empty text is no value.
+// ListFields maps API field names to the accessors of an item in memory. An empty string is a missing value.
 type Texts[T any] map[string]func(T) string
 
-// List searches what is kept in memory, by the same rules as what lies in the read model. What is equal in all that is sorted by comes in the
-// order of id, which must be unique.
+// List searches items in memory with the same operators and paging as the read model. id must be unique; it breaks ties
+// in ascending order.
 func List[T any](all iter.Seq[T], id func(T) string, fields Texts[T], q Query) (r Result[T], err error) {
 	if err := q.check(); err != nil {
 		return r, err
@@ -88,7 +88,7 @@ func (f Texts[T]) matchesAll(item T, conditions []Condition) (bool, error) {
 	for _, c := range conditions {
 		field := f[c.Field]
 		if field == nil {
-			return false, &FieldError{c.Field, "is no field that can be filtered by here"}
+			return false, &FieldError{c.Field, "is not a filter field of this search"}
 		}
 		values, err := bindAll(c, isText)
 		if err != nil {
@@ -101,7 +101,7 @@ func (f Texts[T]) matchesAll(item T, conditions []Condition) (bool, error) {
 	return true, nil
 }
 
-// holds compares a text. An empty one is no value, and asks for none.
+// matchesString evaluates an operator for a string. An empty string is a missing value.
 func holds(op Op, text string, values []bound) bool {
 	in := slices.ContainsFunc(values, func(v bound) bool { return v.v == text })
 	switch op {

@@ -8,7 +8,6 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestListLikeTheReadModel asks random questions of a list in memory and of the rules that the read model is tested with.
 func TestListLikeTheReadModel(t *testing.T) {
 	type person struct{ name, team string }
 	id := func(p person) string { return p.name }

@@ -2,18 +2,18 @@ package search
 
 import "context"
 
-// chargedAtOnce is how many bytes of rows are read before somebody is asked whether there may be more.
+// reservationStep is the number of row bytes that a query reads between two memory reservations.
 const chargedAtOnce = 1 << 20
 
 type chargeKey struct{}
 
-// Charged returns a context whose queries ask charge before they hold more memory: with the bytes of rows to come, in steps of 1 MiB, the first
-// of which is free. An error of charge ends the query and is in the query's error.
+// WithMemoryBudget returns a context whose queries call reserve for about every MiB of rows that they read. Smaller
+// results need no reservation. If reserve fails, the query stops and wraps the error.
 func Charged(ctx context.Context, charge func(bytes int) error) context.Context {
 	return context.WithValue(ctx, chargeKey{}, charge)
 }
 
-// Charge asks for the memory of something else than rows, as queries do for theirs.
+// ReserveMemory reserves bytes from the context's memory budget, if it has one.
 func Charge(ctx context.Context, bytes int) error {
 	if charge, ok := ctx.Value(chargeKey{}).(func(int) error); ok {
 		return charge(bytes)
@@ -21,13 +21,13 @@ func Charge(ctx context.Context, bytes int) error {
 	return nil
 }
 
-// meter adds up what the rows of a query hold.
+// memoryMeter tracks the size of the rows that a query has read.
 type meter struct {
 	ctx   context.Context
-	bytes int // since the last charge
+	bytes int // since the last reservation
 }
 
-// add counts the columns of a row.
+// add counts a scanned row and reserves memory once a whole step has accumulated.
 func (m *meter) add(columns []any) error {
 	for _, c := range columns {
 		switch c := c.(type) {

@@ -8,25 +8,25 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// Metric is how often something happened, and when last; 0: never.
+// Metric is a number of events and the time of the latest one, or 0.
 type Metric struct{ Count, LastAt int64 }
 
-// JobMetrics count what happened to jobs: to all of a type, of a worker, or of a slice of time.
+// JobMetrics holds the job events of one group: a job type, a worker or a time slice.
 type JobMetrics struct {
 	Type, Worker               string
-	Time                       int64 // the slice's beginning
+	Time                       int64 // the start of the time slice
 	Created, Completed, Failed Metric
-	Workers                    int32 // that completed or failed some
+	Workers                    int32 // the number of workers that completed or failed jobs
 }
 
-// Window is a length of time in Unix milliseconds, To not being in it. What happened is counted by the minute, so it begins and ends with
-// one; long ago by the hour and by the day.
+// Window is the interval [From, To) in Unix milliseconds. It is widened to whole minutes, or to hours or days for old
+// data (see projection.Spans).
 type Window struct{ From, To int64 }
 
-// By is what job metrics are put together by.
+// Grouping selects how job metrics are aggregated.
 type By uint8
 
-// The ways to put job metrics together.
+// The groupings of job metrics.
 const (
 	Together By = iota
 	ByType
@@ -34,18 +34,18 @@ const (
 	ByTime
 )
 
-// JobMetricsQuery asks for job metrics. Conditions may be on jobType.
+// JobMetricsQuery selects job metrics. Conditions apply to the job type.
 type JobMetricsQuery struct {
 	Window
 	By         By
-	Resolution int64 // of ByTime, in minutes
+	Resolution int64 // minutes per group, for ByTime
 	Conditions []Condition
 }
 
 var jobTypeField = plain("jobType", isText, "m.type")
 
-// JobMetrics of a window, in the order of what they are put together by; of nothing there are none. Incomplete: there were too many
-// different types and workers to count all.
+// JobMetrics returns the non-empty groups of a window, sorted by the grouping value. incomplete means that some jobs
+// exceeded the limits on types and workers and were not counted.
 func (v *View) JobMetrics(ctx context.Context, q JobMetricsQuery) (found []JobMetrics, incomplete bool, err error) {
 	if !v.access.May[ReadJobMetric].All {
 		return nil, false, nil
@@ -54,7 +54,7 @@ func (v *View) JobMetrics(ctx context.Context, q JobMetricsQuery) (found []JobMe
 	for q.By == ByTime && q.Resolution%projection.Spans[largest].Minutes != 0 {
 		largest--
 	}
-	err = v.read(ctx, projection.Search, "counting what happened to jobs", func(s *snapshot) error {
+	err = v.read(ctx, projection.Search, "reading job metrics", func(s *snapshot) error {
 		b := builder{}
 		b.WriteString("SELECT " + by + ", sum(m.created), sum(m.completed), sum(m.failed), max(m.created_at), max(m.completed_at), max(m.failed_at), count(DISTINCT nullif(m.worker, ''))")
 		if err := s.slices(&b, "job_metric", q.Window, largest); err != nil {
@@ -89,16 +89,17 @@ func (v *View) JobMetrics(ctx context.Context, q JobMetricsQuery) (found []JobMe
 	return found, incomplete, err
 }
 
-// UsageMetrics count what a tenant did.
+// UsageMetrics holds the number of instances and of distinct assignees.
 type UsageMetrics struct{ ProcessInstances, DecisionInstances, Assignees int64 }
 
-// UsageMetrics of a window, of one tenant or all: together, where somebody counts once who is assigned tasks in two tenants, and by tenant.
+// UsageMetrics returns the usage in a window, in total and by tenant. An empty tenant selects all visible tenants. The
+// total counts an assignee once, even across tenants.
 func (v *View) UsageMetrics(ctx context.Context, w Window, tenant string) (all UsageMetrics, tenants map[string]UsageMetrics, err error) {
 	tenants = map[string]UsageMetrics{}
 	if !v.access.May[ReadUsageMetric].All {
 		return all, tenants, nil
 	}
-	err = v.read(ctx, projection.Search, "counting what tenants did", func(s *snapshot) error {
+	err = v.read(ctx, projection.Search, "reading usage metrics", func(s *snapshot) error {
 		for _, by := range [...]string{"''", "m.tenant"} {
 			b := builder{}
 			b.WriteString("SELECT " + by + ", sum(m.process_instances), sum(m.decision_instances), count(DISTINCT nullif(m.assignee, ''))")
@@ -128,7 +129,7 @@ func (v *View) UsageMetrics(ctx context.Context, w Window, tenant string) (all U
 	return all, tenants, err
 }
 
-// writeTenants writes a condition on metrics: they are of tenants that the caller may see.
+// writeTenantFilter restricts the metric row m to the caller's tenants.
 func (a *Access) writeTenants(b *builder) {
 	b.WriteString(" AND m.tenant <> ''")
 	if !a.Tenants.All {
@@ -137,7 +138,8 @@ func (a *Access) writeTenants(b *builder) {
 	}
 }
 
-// slices writes which rows of a table of metrics make up a window, by slices no longer than the largest.
+// writeWindowSource writes the FROM and WHERE clauses for the metric rows m that cover a window. largest is the index
+// of the coarsest span to use while finer data is retained.
 func (s *snapshot) slices(b *builder, table string, w Window, largest int) error {
 	c := cover{}
 	var newest strings.Builder
@@ -174,16 +176,16 @@ func (s *snapshot) slices(b *builder, table string, w Window, largest int) error
 	return nil
 }
 
-// cover puts a window together from slices of different length.
+// windowCover decomposes a window into time slices of different spans.
 type cover struct {
-	kept   [3]int64 // from which minute on slices of each span are kept
+	kept   [3]int64 // the first retained minute of each span
 	pieces []piece
 }
 
-// piece is a row of slices of the same span.
+// sliceRange is the consecutive time slices [from, to) of one span.
 type piece struct{ span, from, to int64 }
 
-// series covers a window with slices of a level, and with longer ones only where those are gone.
+// cover covers a window, in minutes, with the span at index level, and with coarser spans where that one has expired.
 func (c *cover) series(level int, from, to int64) {
 	if level+1 < len(projection.Spans) {
 		if kept := roundUp(c.kept[level], projection.Spans[level+1].Minutes); from < kept {
@@ -194,7 +196,8 @@ func (c *cover) series(level int, from, to int64) {
 	c.with(level, from, to)
 }
 
-// with covers a window with slices of a level and, where it begins and ends, with shorter ones. Where those are gone the window gets longer.
+// coverAtLevel covers a window with the span at index level, and its two ends with finer spans. It widens the window
+// where the finer slices have expired.
 func (c *cover) with(level int, from, to int64) {
 	if from >= to {
 		return
@@ -223,14 +226,14 @@ func (c *cover) with(level int, from, to int64) {
 
 func roundUp(n, to int64) int64 { return (n + to - 1) / to * to }
 
-// JobError is an error that jobs had, and how many workers it came from.
+// JobError is a job error and the number of workers that reported it.
 type JobError struct {
 	Code, Message string
 	Workers       int32
 }
 
-// JobErrors of the jobs of a type whose last change lies in a window, in the order of code and message. Conditions may be on errorCode and
-// errorMessage. They come from the jobs themselves, so they go with them.
+// JobErrors returns the errors of a type's jobs that were last updated in a window, sorted by code and message.
+// Conditions may use errorCode and errorMessage. The errors are read from the jobs, so they expire with them.
 func (v *View) JobErrors(ctx context.Context, w Window, jobType string, conditions []Condition) (found []JobError, err error) {
 	q := Query{Conditions: append([]Condition{{Field: "type", Op: Eq, Values: []any{jobType}}, {Field: "lastUpdateTime", Op: Gte, Values: []any{w.From}},
 		{Field: "lastUpdateTime", Op: Lt, Values: []any{w.To}}}, conditions...)}

@@ -14,7 +14,7 @@ const (
 	day    = 24 * 60 * minute
 )
 
-// metricsStore is a read model that is given metrics only.
+// metricsStore is a read model that contains only metrics.
 type metricsStore struct {
 	*projection.Store
 	t        *testing.T
@@ -46,7 +46,7 @@ func (s *metricsStore) reopen() {
 	}
 }
 
-// count gives the read model what happened at a time, and waits until it is seen.
+// feedMetrics feeds metrics with a timestamp and waits until they are visible.
 func (s *metricsStore) count(at int64, jobs ...record.JobMetrics) {
 	s.t.Helper()
 	s.position++
@@ -71,8 +71,8 @@ func (s *metricsStore) created(q JobMetricsQuery) (sum int64, incomplete bool) {
 	return sum, incomplete
 }
 
-// TestAnyWindowOfMetrics compares the counts of windows with what happened in them: to the minute within two days, to the hour within two
-// months, then to the day; and again after the file was closed and opened.
+// Windows must be exact to the minute for two days, to the hour for two months, and then to the day, also after
+// reopening the store.
 func TestAnyWindowOfMetrics(t *testing.T) {
 	s := openMetrics(t)
 	random := rand.New(rand.NewPCG(1, 2))
@@ -106,7 +106,6 @@ func TestAnyWindowOfMetrics(t *testing.T) {
 	}
 }
 
-// TestTooManyTypes counts as many as there may be and says that some are missing, from then on until the next slice of time.
 func TestTooManyTypes(t *testing.T) {
 	s := openMetrics(t)
 	all := make([]record.JobMetrics, projection.MaxMetricRows+7)

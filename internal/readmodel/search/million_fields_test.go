@@ -136,7 +136,7 @@ func (e *entity[T]) sampleValues(b *testing.B, v *View, name string) []any {
 	}
 	values := []any{int64(-1)}
 	if f.kind == isText {
-		values[0] = "TERMINATED" // interned but in no row; an unknown word is answered without reading the table
+		values[0] = "TERMINATED" // interned but in no row; an unknown string would not read the table
 	}
 	if f.value == "" {
 		return values

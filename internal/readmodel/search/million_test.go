@@ -30,14 +30,15 @@ const (
 	millionProcesses = 4_000
 	copiesFrom       = firstKey + 10_000_000
 	millionStart     = int64(1_763_885_000_000)
-	millisPerCopy    = 8_640 // so all of them began within 100 days
+	millisPerCopy    = 8_640 // spreads the start dates over 100 days
 )
 
-// patternKey is the key of a process's live (0) or finished (1) first instance.
+// templateKey returns the key of a process's active (0) or finished (1) template instance.
 func patternKey(process, finished int64) int64 {
 	return firstKey + 100_000 + 40*process + 20*finished
 }
 
+// templateRecords returns the records of a template instance.
 func pattern(process, finished int64) []record.Record {
 	first := patternKey(process, finished)
 	d := record.Definition{Key: firstKey + 1 + process, ID: fmt.Sprintf("process-%d", process), Version: 1}
@@ -84,7 +85,7 @@ func pattern(process, finished int64) []record.Record {
 	return out
 }
 
-// million opens the system in a folder, and makes it first where there is none.
+// openMillion opens the benchmark history in a directory, and generates it on first use.
 func million(b *testing.B, dir string) *projection.Store {
 	done := filepath.Join(dir, "made")
 	if _, err := os.Stat(done); errors.Is(err, os.ErrNotExist) {
@@ -119,7 +120,7 @@ func million(b *testing.B, dir string) *projection.Store {
 	return s
 }
 
-// Which columns hold keys and times of the instance itself, and what is different from copy to copy; i is its number.
+// The key and time columns that are offset for each copy.
 const (
 	shiftedKeys  = " key process_instance root element_instance job incident owner evaluation item "
 	shiftedTimes = " started_at ended_at created_at completed_at resolved_at updated_at correlated_at evaluated_at at "
@@ -130,6 +131,7 @@ const copiedValue = `CASE t.name WHEN 'orderId' THEN '"order-' || i || '"' WHEN 
 	WHEN 'approved' THEN iif(i % 100 = 7, 'false', 'true')
 	ELSE CASE WHEN i < 20000 THEN '"fax"' WHEN i % 20 = 3 THEN '"phone"' ELSE '"web"' END END`
 
+// copiedColumns holds the expressions for other columns that vary. i is the number of the copy.
 var madeAnew = map[string]string{
 	"variable.value":                copiedValue,
 	"variable.hash":                 "variable_hash(t.name, " + copiedValue + ")",
@@ -142,6 +144,7 @@ var madeAnew = map[string]string{
 	"label.value":                   "'group-' || (i / 10 % 200)",
 }
 
+// copyConditions limits some tables to a fraction of the copies.
 var some = map[string]string{"user_task": "i % 10 = 0", "label": "i % 10 = 0", "incident": "i % 1000 = 0",
 	"message_subscription": "i % 10 = 0", "correlation": "i % 10 = 0", "decision_instance": "i % 10 = 0",
 	"audit": "i % 10 = 0", "batch_item": "i % 10 = 0"}
@@ -216,11 +219,11 @@ func copyPatterns(file string) error {
 	return nil
 }
 
-// millionReader opens the history in the folder that TUTTI_MILLION names, or skips the benchmark.
+// millionReader opens the history in the directory that TUTTI_MILLION names, or skips the benchmark.
 func millionReader(b *testing.B, limit time.Duration) *Reader {
 	dir := os.Getenv("TUTTI_MILLION")
 	if dir == "" {
-		b.Skip("TUTTI_MILLION names no folder")
+		b.Skip("TUTTI_MILLION is not set")
 	}
 	return NewReader(million(b, dir), limit)
 }
@@ -256,7 +259,7 @@ func measure(b *testing.B, runs int, search func() (int64, error)) {
 	}
 }
 
-// processorTime is what the process has used up: on a machine that others use it says more than the clock.
+// cpuTime returns the process's CPU time, which is more stable than wall time on a shared machine.
 func processorTime(b *testing.B) time.Duration {
 	var u syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
@@ -299,17 +302,17 @@ func millionQuestions(r *View) []asked {
 		{"instances, ACTIVE", instances(newest, eq("state", "ACTIVE"))},
 		{"instances, COMPLETED", instances(newest, eq("state", "COMPLETED"))},
 		{"instances with an incident", instances(newest, eq("hasIncident", true))},
-		{"instances of a great process", instances(newest, eq("processDefinitionId", great))},
-		{"instances of a great process, ACTIVE", instances(newest, eq("processDefinitionId", great), eq("state", "ACTIVE"))},
-		{"instances of a great process, COMPLETED", instances(newest, eq("processDefinitionId", great), eq("state", "COMPLETED"))},
-		{"instances of a usual process, ACTIVE", instances(newest, eq("processDefinitionId", usual), eq("state", "ACTIVE"))},
+		{"instances of a large process", instances(newest, eq("processDefinitionId", great))},
+		{"instances of a large process, ACTIVE", instances(newest, eq("processDefinitionId", great), eq("state", "ACTIVE"))},
+		{"instances of a large process, COMPLETED", instances(newest, eq("processDefinitionId", great), eq("state", "COMPLETED"))},
+		{"instances of a typical process, ACTIVE", instances(newest, eq("processDefinitionId", usual), eq("state", "ACTIVE"))},
 		{"instances of a rare process, COMPLETED", instances(newest, eq("processDefinitionId", rare), eq("state", "COMPLETED"))},
 		{"instances of a definition", instances(newest, eq("processDefinitionKey", firstKey+1+500))},
-		{"instances of a usual process and one day, oldest", instances([]SortField{{"startDate", false}}, append(day(50), eq("processDefinitionId", usual))...)},
+		{"instances of a typical process and one day, oldest", instances([]SortField{{"startDate", false}}, append(day(50), eq("processDefinitionId", usual))...)},
 		{"instances of a rare process that passed an element", instances(newest, eq("processDefinitionId", rare), eq("elementId", "end"))},
-		{"instances of a usual process at an element", instances(newest, eq("processDefinitionId", usual), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
+		{"instances of a typical process at an element", instances(newest, eq("processDefinitionId", usual), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
 		{"instances at an element", instances(newest, eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
-		{"instances of a great process at an element", instances(newest, eq("processDefinitionId", great), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
+		{"instances of a large process at an element", instances(newest, eq("processDefinitionId", great), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
 		{"instances of a rare process, variable like", instances(newest, eq("processDefinitionId", rare), Condition{Field: "variables", Name: "orderId", Op: Like, Values: []any{"*7*"}})},
 		{"instances of a rare process by error message", instances(newest, eq("processDefinitionId", rare), eq("errorMessage", "connection refused"))},
 		{"instances by variable", instances(nil, whereVariable("orderId", Eq, `"order-500000"`))},
@@ -319,8 +322,8 @@ func millionQuestions(r *View) []asked {
 		{"elements of some day", elements(day(50)...)},
 		{"elements by id, ACTIVE", elements(eq("elementId", "work"), eq("state", "ACTIVE"))},
 		{"elements by id, COMPLETED", elements(eq("elementId", "work"), eq("state", "COMPLETED"))},
-		{"elements of a usual process by id, COMPLETED", elements(eq("processDefinitionId", usual), eq("elementId", "work"), eq("state", "COMPLETED"))},
-		{"elements of a great process by id, COMPLETED", elements(eq("processDefinitionId", great), eq("elementId", "work"), eq("state", "COMPLETED"))},
+		{"elements of a typical process by id, COMPLETED", elements(eq("processDefinitionId", usual), eq("elementId", "work"), eq("state", "COMPLETED"))},
+		{"elements of a large process by id, COMPLETED", elements(eq("processDefinitionId", great), eq("elementId", "work"), eq("state", "COMPLETED"))},
 		{"elements of a rare process", elements(eq("processDefinitionId", rare))},
 		{"jobs of a type, CREATED", func() (int64, error) {
 			res, err := r.Jobs(ctx, Query{Conditions: []Condition{eq("type", "work-50"), eq("state", "CREATED")}, Page: page})
@@ -338,22 +341,22 @@ func millionQuestions(r *View) []asked {
 			res, err := r.Incidents(ctx, Query{Conditions: []Condition{eq("state", "ACTIVE")}, Sort: []SortField{{"creationTime", true}}, Page: page})
 			return res.Total, err
 		}},
-		{"statistics by element, great process", counted(r, firstKey+1)},
-		{"statistics by element, usual process", counted(r, firstKey+1+500)},
-		{"statistics by element, usual process, one day", counted(r, firstKey+1+500, day(50)...)},
+		{"statistics by element, large process", counted(r, firstKey+1)},
+		{"statistics by element, typical process", counted(r, firstKey+1+500)},
+		{"statistics by element, typical process, one day", counted(r, firstKey+1+500, day(50)...)},
 		{"statistics of all processes", func() (int64, error) { all, err := r.ActiveByProcess(ctx); return int64(len(all)), err }},
 		{"statistics of errors", func() (int64, error) { all, err := r.Errors(ctx); return int64(len(all)), err }},
 		{"instances, variable like (free text)", instances(nil, Condition{Field: "variables", Name: "orderId", Op: Like, Values: []any{`*99999*`}})},
 	}
 }
 
-// restrictedQuestions are what callers ask who may see some processes only.
+// restrictedQueries returns queries of callers that may read only some processes.
 func restrictedQuestions(r *Reader) (questions []asked) {
 	newest := Query{Sort: []SortField{{"startDate", true}}, Page: Page{Limit: 50}}
 	for _, c := range []struct {
 		name        string
 		first, last int
-	}{{"none", 1, 0}, {"a rare one", 3990, 3990}, {"a usual one", 500, 500}, {"the great one", 0, 0}, {"50", 500, 549}, {"50 rare ones", 3900, 3949}, {"2000", 1, 2000}, {"2000 and the great one", 0, 2000}} {
+	}{{"none", 1, 0}, {"a rare one", 3990, 3990}, {"a typical one", 500, 500}, {"the large one", 0, 0}, {"50", 500, 549}, {"50 rare ones", 3900, 3949}, {"2000", 1, 2000}, {"2000 and the large one", 0, 2000}} {
 		var ids Ids
 		for i := c.first; i <= c.last; i++ {
 			ids.Some = append(ids.Some, fmt.Sprintf("process-%d", i))

@@ -15,7 +15,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// outside tells the scope around an element instance, then the one around that, up to the process instance.
+// enclosingScopes returns an element instance and its ancestors up to the process instance.
 func (w *world) outside(element int64) (scopes []int64) {
 	for scopes = []int64{element}; ; {
 		i := slices.IndexFunc(w.elements, func(e record.ElementInstance) bool { return e.Key == scopes[len(scopes)-1] })
@@ -26,7 +26,7 @@ func (w *world) outside(element int64) (scopes []int64) {
 	}
 }
 
-// callers tells the process instance and those that called it, the nearest first, and the element instances around it.
+// callers returns a process instance and its ancestors, nearest first, and the scopes of their call activities.
 func (w *world) callers(instance int64) (instances, elements []int64) {
 	for instance != 0 {
 		instances = append(instances, instance)
@@ -53,7 +53,7 @@ func filter[T any](items []T, keep func(T) bool) (kept []T) {
 	return kept
 }
 
-// shortened are variables as a search shows them.
+// truncateValues truncates variables as a search response does.
 func shortened(list []record.Variable) []record.Variable {
 	list = slices.Clone(list)
 	for i := range list {
@@ -83,7 +83,7 @@ func TestVariablesOfTasks(t *testing.T) {
 				return inner.Name == v.Name && (slices.Index(scopes, inner.ScopeKey) < slices.Index(scopes, v.ScopeKey))
 			})
 		})
-		// The world makes several variables of one name in one scope, which an engine never does: any of them will do.
+		// Unlike the engine, the dataset can repeat a name within a scope. Any of the duplicates is acceptable.
 		once := map[string]bool{}
 		for _, v := range effective {
 			once[v.Name+fmt.Sprint(v.ScopeKey)] = true
@@ -101,7 +101,7 @@ func TestVariablesOfTasks(t *testing.T) {
 		}
 	}
 	if _, err := r.UserTaskVariables(ctx, 1, Query{}); !errors.Is(err, ErrNotFound) {
-		t.Errorf("variables of no task: %v", err)
+		t.Errorf("variables of an unknown task: %v", err)
 	}
 }
 
@@ -137,7 +137,7 @@ func TestIncidentsBelow(t *testing.T) {
 		}
 	}
 	if nested < 3 {
-		t.Error("the world has no nested calls")
+		t.Error("the dataset has no nested calls")
 	}
 	for _, e := range w.elements {
 		want := byKey(filter(w.incidents, func(i record.Incident) bool {
@@ -153,7 +153,7 @@ func TestIncidentsBelow(t *testing.T) {
 		}
 	}
 	if _, err := r.ProcessInstanceIncidents(ctx, 1, Query{}); !errors.Is(err, ErrNotFound) {
-		t.Errorf("incidents of no instance: %v", err)
+		t.Errorf("incidents of an unknown instance: %v", err)
 	}
 }
 
@@ -290,13 +290,13 @@ func TestContents(t *testing.T) {
 		{"BPMN", text(r.ProcessDefinitionXML(ctx, 10)), "<bpmn/><nil>"},
 		{"DMN of a decision", text(r.DecisionDefinitionXML(ctx, 21)), "<dmn/><nil>"},
 		{"DMN of requirements", text(r.DecisionRequirementsXML(ctx, 20)), "<dmn/><nil>"},
-		{"BPMN of nothing", text(r.ProcessDefinitionXML(ctx, 99)), "not found"},
+		{"BPMN of an unknown key", text(r.ProcessDefinitionXML(ctx, 99)), "not found"},
 		{"start form", form(r.StartForm(ctx, 10)), int64(31)},
 		{"no start form", form(r.StartForm(ctx, 11)), nil},
-		{"start form of nothing", form(r.StartForm(ctx, 99)), ErrNotFound},
+		{"start form of an unknown key", form(r.StartForm(ctx, 99)), ErrNotFound},
 		{"task form", form(r.UserTaskForm(ctx, 40)), int64(30)},
 		{"no task form", form(r.UserTaskForm(ctx, 41)), nil},
-		{"task form of nothing", form(r.UserTaskForm(ctx, 99)), ErrNotFound},
+		{"task form of an unknown key", form(r.UserTaskForm(ctx, 99)), ErrNotFound},
 		{"resource", found(r.Resource(ctx, 1)), nil},
 		{"deleted resource", found(r.Resource(ctx, 2)), ErrNotFound},
 		{"decision", found(r.DecisionDefinition(ctx, 21)), nil},
@@ -336,18 +336,17 @@ func TestTotalsAndBudget(t *testing.T) {
 	}
 	hurried := NewReader(r.reader.store, time.Nanosecond).For(Everything())
 	if _, err := hurried.Jobs(ctx, Query{Sort: []SortField{{"worker", false}}}); !errors.Is(err, ErrTooSlow) {
-		t.Errorf("a query without time: %v", err)
+		t.Errorf("expired timeout: %v", err)
 	}
 	gone, cancel := context.WithCancel(ctx)
 	cancel()
 	if _, err := r.Jobs(gone, Query{}); !errors.Is(err, context.Canceled) {
-		t.Errorf("a query whose caller has gone: %v", err)
+		t.Errorf("canceled context: %v", err)
 	}
 }
 
-// TestVariablesByValueInAllBuckets: the index over values is kept in buckets, and every one of them is asked.
 func TestVariablesByValueInAllBuckets(t *testing.T) {
-	const n = 50_000 // a bucket has some 16,000
+	const n = 50_000 // a bucket holds 16,384 variables
 	var records []record.Record
 	for i := range int64(n) {
 		records = append(records, &record.Variable{Key: firstKey + i, Name: "v", Value: fmt.Append(nil, i), ProcessInstance: firstKey - i, ScopeKey: firstKey - i})
@@ -400,7 +399,7 @@ func TestCutValue(t *testing.T) {
 				t.Fatal(res, err)
 			}
 			if again, cut := CutValue(res.Items[0].Value); again != shown || !cut {
-				t.Errorf("of a short reading: shown %d, cut %v", len(again), cut)
+				t.Errorf("search result: shown %d, cut %v", len(again), cut)
 			}
 		}
 	}

@@ -9,16 +9,16 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// oracle answers the same questions by looking at every record. Values are int64, string or nil.
+// oracle is the brute-force reference implementation of a search. Values are int64, string or nil.
 type oracle[T any] struct {
 	rows   []T
 	key    func(*T) int64
 	values map[string]func(*T) any      // fields with one value
-	lists  map[string]func(*T) []string // fields with many
+	lists  map[string]func(*T) []string // multi-valued fields
 	joint  func(r *T, group string, name string, conditions []Condition) bool
 }
 
-// match is one comparison of a value; an empty text is none.
+// match evaluates a condition for one value. An empty string is a missing value.
 func match(v any, c Condition) bool {
 	if v == "" {
 		v = nil
@@ -77,7 +77,7 @@ func compareValues(a, b any) int {
 	return cmp.Compare(a.(int64), b.(int64))
 }
 
-// like is the meaning of $like, spelled out.
+// like is the reference implementation of $like.
 func like(s, p []rune) bool {
 	switch {
 	case len(p) == 0:
@@ -145,7 +145,7 @@ func matchList(items []string, c Condition) bool {
 	return slices.ContainsFunc(items, func(item string) bool { return match(item, c) })
 }
 
-// find gives all matches in order.
+// find returns all matches in order.
 func (o *oracle[T]) find(q Query) []T {
 	var found []T
 	for i := range o.rows {
@@ -188,7 +188,7 @@ func (o *oracle[T]) sortValue(r *T, field string) any {
 	if v == "" {
 		return nil
 	}
-	if text, ok := v.(string); ok && field == "value" { // long values are in the order of what is shown of them
+	if text, ok := v.(string); ok && field == "value" { // values sort by their truncated form
 		shown, _ := CutValue([]byte(text))
 		return shown
 	}
@@ -213,7 +213,7 @@ func (w *world) definition(key int64) record.ProcessDefinition {
 	return record.ProcessDefinition{}
 }
 
-// elementsMatch: one element instance of the process instance meets all conditions.
+// elementsMatch reports whether one element instance of the process instance meets all conditions.
 func (w *world) elementsMatch(instance int64, conditions []Condition) bool {
 	return slices.ContainsFunc(w.elements, func(e record.ElementInstance) bool {
 		return e.ProcessInstance == instance && !slices.ContainsFunc(conditions, func(c Condition) bool {
@@ -248,7 +248,7 @@ func (w *world) incidentsMatch(instance int64, conditions []Condition) bool {
 	})
 }
 
-// variablesMatch: one variable of the name meets all conditions.
+// variablesMatch reports whether one variable with the name meets all conditions.
 func (w *world) variablesMatch(name string, conditions []Condition, belongs func(record.Variable) bool) bool {
 	absent := slices.ContainsFunc(conditions, func(c Condition) bool { return c.Op == Exists && c.Values[0] == false })
 	found := slices.ContainsFunc(w.variables, func(v record.Variable) bool {

@@ -15,10 +15,9 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-var update = flag.Bool("update", false, "write the expected SQL anew")
+var update = flag.Bool("update", false, "rewrite the golden file")
 
-// TestStatements compares the SQL of typical questions with what it was when somebody last looked at it, and looks whether
-// the database would read a whole large table for one of them.
+// The test compares the SQL of typical queries with a golden file, and checks their plans for full table scans.
 func TestStatements(t *testing.T) {
 	d := record.Definition{Key: firstKey, ID: "order", Version: 1}
 	r := project(t, &record.ProcessDefinition{Key: firstKey + 1, ID: "another", TenantID: "<default>"}, &record.ProcessInstance{Key: 100, Definition: d, State: "ACTIVE", TenantID: "<default>"},
@@ -36,9 +35,8 @@ func TestStatements(t *testing.T) {
 		t.Fatal(err)
 	}
 	cursor := order.encode(cursor{[]any{nil, "ACTIVE"}, 42})
-	// What no index helps with walks through the table in the order that was asked for, until the page is full; what cannot
-	// be ends before it begins.
-	walks := []string{"everything", "completed instances, newest first", "what cannot be", "opposites", "behind a cursor, two fields with empty values", "before a cursor"}
+	// These plans may contain a scan. It stops when the page is full, or never starts if the condition is constant false.
+	walks := []string{"everything", "completed instances, newest first", "unknown process", "negations", "after a cursor, two fields with empty values", "before a cursor"}
 	cases := []struct {
 		name string
 		plan func() (*plan, error)
@@ -53,8 +51,8 @@ func TestStatements(t *testing.T) {
 		{"completed instances, newest first", func() (*plan, error) {
 			return instances(Query{Conditions: []Condition{eq("state", "COMPLETED")}, Sort: newest})
 		}},
-		{"what cannot be", func() (*plan, error) {
-			return instances(Query{Conditions: []Condition{eq("processDefinitionId", "unheard of"), op("tenantId", In, "<default>", "unheard of")}})
+		{"unknown process", func() (*plan, error) {
+			return instances(Query{Conditions: []Condition{eq("processDefinitionId", "unknown"), op("tenantId", In, "<default>", "unknown")}})
 		}},
 		{"instances of a process that wait at an element", func() (*plan, error) {
 			return instances(Query{Conditions: []Condition{eq("processDefinitionId", "order"), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE")}, Sort: newest})
@@ -74,10 +72,10 @@ func TestStatements(t *testing.T) {
 		{"waiting at an element or failed", func() (*plan, error) {
 			return instances(Query{Or: [][]Condition{{eq("elementId", "work"), eq("elementInstanceState", "ACTIVE")}, {op("errorMessage", Like, "*refused*"), eq("hasRetriesLeft", false)}}})
 		}},
-		{"opposites", func() (*plan, error) {
+		{"negations", func() (*plan, error) {
 			return instances(Query{Conditions: []Condition{op("state", Neq, "ACTIVE"), op("processDefinitionVersionTag", NotIn, "a", ""), op("parentProcessInstanceKey", Exists, false), op("businessId", Neq, "x")}})
 		}},
-		{"behind a cursor, two fields with empty values", func() (*plan, error) {
+		{"after a cursor, two fields with empty values", func() (*plan, error) {
 			return instances(Query{Sort: []SortField{{"endDate", false}, {"state", true}}, Page: Page{After: cursor}})
 		}},
 		{"before a cursor", func() (*plan, error) {
@@ -107,7 +105,7 @@ func TestStatements(t *testing.T) {
 		}
 		scanned := scans(t, r, p.page) + scans(t, r, count)
 		if may := slices.Contains(walks, c.name); (scanned != "") != may {
-			t.Errorf("%s: the database reads whole tables (%s), and may do so: %v\n%s", c.name, scanned, may, p.page.sql)
+			t.Errorf("%s: full scans %q, expected any: %v\n%s", c.name, scanned, may, p.page.sql)
 		}
 		fmt.Fprintf(&b, "# %s\n%s\n%v\n%s\n%v\n\n", c.name, page, p.page.args, count.sql, count.args)
 	}
@@ -147,7 +145,7 @@ func texts(db *sql.DB, query string, into *[]string) error {
 	return rows.Err()
 }
 
-// TestElementsComeInOrderOfTime looks whether an index has them in the order of a page: collecting all that fit and sorting them takes seconds where there are millions.
+// Sorting all matches instead of reading an index in order takes seconds for millions of rows.
 func TestElementsComeInOrderOfTime(t *testing.T) {
 	var records []record.Record
 	for i, process := range []string{"order", "invoice"} {
@@ -179,7 +177,7 @@ func TestElementsComeInOrderOfTime(t *testing.T) {
 	}
 }
 
-// scans tells which large tables a statement reads from one end to the other; empty where there are none.
+// fullScans returns the plan steps that scan a large table, or "".
 func scans(t *testing.T, r *View, s statement) (found string) {
 	t.Helper()
 	partial := map[string]bool{}
@@ -191,8 +189,7 @@ func scans(t *testing.T, r *View, s statement) (found string) {
 		partial[name] = true
 	}
 	for _, step := range explain(t, r, s) {
-		// The other aliases are of what is small: the page itself, interned names, lists of parameters. So is an index that
-		// holds only some rows.
+		// Other aliases refer to small inputs: the page, the dictionary and lists. Partial indexes are small too.
 		words := strings.Fields(step)
 		if words[0] == "SCAN" && slices.Contains([]string{"t", "x", "v"}, words[1]) && !partial[words[len(words)-1]] {
 			found += step + "; "
@@ -201,7 +198,7 @@ func scans(t *testing.T, r *View, s statement) (found string) {
 	return found
 }
 
-// explain tells by which steps the database would run a statement.
+// explain returns the steps of a statement's query plan.
 func explain(t *testing.T, r *View, s statement) (steps []string) {
 	t.Helper()
 	rows, err := r.reader.store.Readers().Query("EXPLAIN QUERY PLAN "+s.sql, s.args...)
@@ -233,23 +230,23 @@ func TestRefusals(t *testing.T) {
 		query Query
 		field string
 	}{
-		"unknown field":         {Query{Conditions: []Condition{{Field: "color", Op: Eq, Values: []any{"x"}}}}, "color"},
-		"unknown sort":          {Query{Sort: []SortField{{Field: "tags"}}}, "sort.tags"},
-		"text for a key":        {Query{Conditions: []Condition{{Field: "processInstanceKey", Op: Eq, Values: []any{"x"}}}}, "processInstanceKey"},
-		"key out of range":      {Query{Conditions: []Condition{{Field: "processInstanceKey", Op: Eq, Values: []any{"9223372036854775808"}}}}, "processInstanceKey"},
-		"text for a time":       {Query{Conditions: []Condition{{Field: "startDate", Op: Gt, Values: []any{"yesterday"}}}}, "startDate"},
-		"number for a text":     {Query{Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{int64(1)}}}}, "state"},
-		"no value":              {Query{Conditions: []Condition{{Field: "state", Op: Eq}}}, "state"},
-		"like on a key":         {Query{Conditions: []Condition{{Field: "processInstanceKey", Op: Like, Values: []any{"2*"}}}}, "processInstanceKey"},
-		"long pattern":          {Query{Conditions: []Condition{{Field: "state", Op: Like, Values: []any{strings.Repeat("x", maxPattern+1)}}}}, "state"},
-		"exists takes a flag":   {Query{Conditions: []Condition{{Field: "endDate", Op: Exists, Values: []any{"yes"}}}}, "endDate"},
-		"too many values":       {Query{Conditions: []Condition{{Field: "state", Op: In, Values: many}}}, "state"},
-		"too many conditions":   {Query{Or: [][]Condition{make([]Condition, maxConditions)}}, "filter"},
-		"unknown operator":      {Query{Conditions: []Condition{{Field: "state", Op: 99, Values: []any{"x"}}}}, "state"},
-		"variable without name": {Query{Conditions: []Condition{{Field: "variables", Op: Eq, Values: []any{"1"}}}}, "variables"},
-		"limit":                 {Query{Page: Page{Limit: MaxLimit + 1}}, "page.limit"},
-		"negative from":         {Query{Page: Page{From: -1}}, "page.from"},
-		"two cursors":           {Query{Page: Page{After: "a", Before: "b"}}, "page"},
+		"unknown field":          {Query{Conditions: []Condition{{Field: "color", Op: Eq, Values: []any{"x"}}}}, "color"},
+		"unknown sort":           {Query{Sort: []SortField{{Field: "tags"}}}, "sort.tags"},
+		"string for a key":       {Query{Conditions: []Condition{{Field: "processInstanceKey", Op: Eq, Values: []any{"x"}}}}, "processInstanceKey"},
+		"key out of range":       {Query{Conditions: []Condition{{Field: "processInstanceKey", Op: Eq, Values: []any{"9223372036854775808"}}}}, "processInstanceKey"},
+		"string for a time":      {Query{Conditions: []Condition{{Field: "startDate", Op: Gt, Values: []any{"yesterday"}}}}, "startDate"},
+		"number for a string":    {Query{Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{int64(1)}}}}, "state"},
+		"no value":               {Query{Conditions: []Condition{{Field: "state", Op: Eq}}}, "state"},
+		"like on a key":          {Query{Conditions: []Condition{{Field: "processInstanceKey", Op: Like, Values: []any{"2*"}}}}, "processInstanceKey"},
+		"long pattern":           {Query{Conditions: []Condition{{Field: "state", Op: Like, Values: []any{strings.Repeat("x", maxPattern+1)}}}}, "state"},
+		"exists takes a boolean": {Query{Conditions: []Condition{{Field: "endDate", Op: Exists, Values: []any{"yes"}}}}, "endDate"},
+		"too many values":        {Query{Conditions: []Condition{{Field: "state", Op: In, Values: many}}}, "state"},
+		"too many conditions":    {Query{Or: [][]Condition{make([]Condition, maxConditions)}}, "filter"},
+		"unknown operator":       {Query{Conditions: []Condition{{Field: "state", Op: 99, Values: []any{"x"}}}}, "state"},
+		"variable without name":  {Query{Conditions: []Condition{{Field: "variables", Op: Eq, Values: []any{"1"}}}}, "variables"},
+		"limit":                  {Query{Page: Page{Limit: MaxLimit + 1}}, "page.limit"},
+		"negative from":          {Query{Page: Page{From: -1}}, "page.from"},
+		"two cursors":            {Query{Page: Page{After: "a", Before: "b"}}, "page"},
 	} {
 		_, err := processInstances.plan(nothing, c.query, nil)
 		var wrong *FieldError

@@ -7,21 +7,22 @@ import (
 	"sync"
 )
 
-// maxPrepared is how many statements stay prepared, on each connection that has run them. A cluster is asked in few shapes again and
-// again, and reading the text of a small question costs as much as answering it.
+// maxPrepared is the capacity of the statement cache. Clients repeat a few query shapes, and parsing a small query
+// costs as much as running it.
 const maxPrepared = 64
 
-// prepared keeps the statements that were used last. A text is kept when it comes again, and only once the transaction that it came in
-// has ended: to prepare takes a connection, and who waits for one must hold none.
+// statementCache is an LRU cache of prepared statements. A statement is added on its second use, after its transaction
+// has ended: preparing needs a connection, and waiting for one while holding another could deadlock.
 type prepared struct {
 	db     *sql.DB
 	mu     sync.Mutex
-	byText map[string]*list.Element // of a *statementInUse
-	order  *list.List               // the one used last in front
-	once   map[string]bool          // texts that came once; emptied when there are many
+	byText map[string]*list.Element // the values are *cachedStatement
+	order  *list.List               // most recently used first
+	once   map[string]bool          // cleared when it grows too large
 }
 
-// statementInUse is closed when it is dropped and nobody is about to run it. Rows that it gave are the driver's own matter.
+// cachedStatement is a reference-counted statement. It is closed once it is evicted and unused. Its open rows remain
+// valid.
 type statementInUse struct {
 	text    string
 	stmt    *sql.Stmt
@@ -33,7 +34,7 @@ func newPrepared(db *sql.DB) *prepared {
 	return &prepared{db: db, byText: map[string]*list.Element{}, order: list.New(), once: map[string]bool{}}
 }
 
-// query runs a statement, in a transaction if there is one, and tells whether to keep it afterwards.
+// query runs a statement, in tx unless that is nil. shouldCache reports whether the caller should call add later.
 func (p *prepared) query(ctx context.Context, tx *sql.Tx, text string, args ...any) (rows *sql.Rows, again bool, err error) {
 	s, again := p.take(text)
 	switch {
@@ -53,6 +54,8 @@ func (p *prepared) query(ctx context.Context, tx *sql.Tx, text string, args ...a
 	return rows, false, err
 }
 
+// acquire returns a cached statement, which the caller must release. On a miss it reports whether the SQL was seen
+// before.
 func (p *prepared) take(text string) (s *statementInUse, again bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -70,7 +73,7 @@ func (p *prepared) take(text string) (s *statementInUse, again bool) {
 	return nil, again
 }
 
-// keep prepares a statement for those who come next. When that fails it is prepared each time, as before.
+// add prepares and caches a statement. It ignores errors, because the statement also works uncached.
 func (p *prepared) keep(ctx context.Context, text string) {
 	stmt, err := p.db.PrepareContext(ctx, text)
 	if err != nil {
@@ -78,7 +81,7 @@ func (p *prepared) keep(ctx context.Context, text string) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.byText[text] != nil { // somebody was as quick
+	if p.byText[text] != nil { // added concurrently
 		_ = stmt.Close()
 		return
 	}

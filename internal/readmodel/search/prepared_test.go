@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// number runs a statement in a transaction of its own and reads one number.
+// queryInt runs a statement in its own transaction and returns one integer.
 func number(ctx context.Context, p *prepared, text string, args ...any) (n int, err error) {
 	tx, err := p.db.BeginTx(ctx, nil)
 	if err != nil {
@@ -27,7 +27,7 @@ func number(ctx context.Context, p *prepared, text string, args ...any) (n int, 
 	return n, err
 }
 
-// TestStatementsStayPrepared runs more texts than are kept, from several goroutines, and texts that are wrong.
+// Several goroutines run more distinct statements than the cache holds. Failed queries must leave the cache usable.
 func TestStatementsStayPrepared(t *testing.T) {
 	db, err := sql.Open("sqlite", "file::memory:")
 	if err != nil {
@@ -49,7 +49,7 @@ func TestStatementsStayPrepared(t *testing.T) {
 	}
 	all.Wait()
 	if len(p.byText) != maxPrepared || p.order.Len() != maxPrepared {
-		t.Errorf("%d texts and %d statements are kept, want %d", len(p.byText), p.order.Len(), maxPrepared)
+		t.Errorf("the map has %d entries and the list %d, want %d", len(p.byText), p.order.Len(), maxPrepared)
 	}
 	for e := p.order.Front(); e != nil; e = e.Next() {
 		if s := e.Value.(*statementInUse); s.users != 0 || s.dropped || p.byText[s.text] != e {
@@ -57,7 +57,7 @@ func TestStatementsStayPrepared(t *testing.T) {
 		}
 	}
 	if _, err := number(t.Context(), p, "SELECT nonsense"); err == nil {
-		t.Error("a wrong text gives rows")
+		t.Error("invalid SQL succeeded")
 	}
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
@@ -65,11 +65,10 @@ func TestStatementsStayPrepared(t *testing.T) {
 		t.Errorf("after the context ended: %v", err)
 	}
 	if one, err := number(t.Context(), p, "SELECT 1"); err != nil || one != 1 {
-		t.Errorf("and then: %d, %v", one, err)
+		t.Errorf("after the failures: %d, %v", one, err)
 	}
 }
 
-// TestRowsOutliveTheirStatement reads rows while so many other texts are run that theirs is dropped.
 func TestRowsOutliveTheirStatement(t *testing.T) {
 	db, err := sql.Open("sqlite", "file::memory:")
 	if err != nil {
@@ -78,7 +77,7 @@ func TestRowsOutliveTheirStatement(t *testing.T) {
 	defer db.Close()
 	p := newPrepared(db)
 	numbers := "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 100) SELECT i FROM n"
-	for range 2 { // so that it is kept
+	for range 2 { // the second use caches the statement
 		if _, err := number(t.Context(), p, numbers); err != nil {
 			t.Fatal(err)
 		}

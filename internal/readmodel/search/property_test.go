@@ -11,8 +11,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// TestEveryFieldAgainstBruteForce asks random questions, about all entities and all fields, of the read model and of a
-// plain scan over the records.
+// The test compares random queries on all entities and fields with the oracle.
 func TestEveryFieldAgainstBruteForce(t *testing.T) {
 	seeds, queries := uint64(3), 100
 	if testing.Short() {
@@ -54,7 +53,7 @@ func agree[T any](t *testing.T, w *world, r *View, e *entity[T], o *oracle[T], q
 	}
 }
 
-// checkPages reads the matches page by page, forwards and backwards, and once by from.
+// checkPages reads the matches page by page, forwards and backwards, and once by offset.
 func checkPages[T any](w *world, r *View, e *entity[T], q Query, want []T) error {
 	ctx := context.Background()
 	q.Page = Page{Limit: 1 + w.rand.IntN(max(1, len(want))+2)}
@@ -130,7 +129,7 @@ func randomQuery[T any](w *world, e *entity[T], o *oracle[T]) (q Query) {
 	conditions := func(n int) (out []Condition) {
 		for range n {
 			field := pick(w, fields...)
-			if len(out) > 0 && w.rand.IntN(3) == 0 { // a filter has several operators for one field, too
+			if len(out) > 0 && w.rand.IntN(3) == 0 { // several operators on the same field
 				field = out[len(out)-1].Field
 			}
 			out = append(out, randomCondition(w, e, o, field))

@@ -5,22 +5,22 @@ import (
 	"fmt"
 )
 
-// Errors that a caller tells apart.
+// Errors that callers can test with errors.Is.
 var (
 	ErrNotFound = errors.New("not found")
-	ErrCursor   = errors.New("the cursor is not one of this search")
+	ErrCursor   = errors.New("the cursor is not valid for this search")
 	ErrTooSlow  = errors.New("the search took too long")
 )
 
-// FieldError says what is wrong with one part of a query.
+// FieldError describes an invalid part of a query.
 type FieldError struct{ Field, Reason string }
 
 func (e *FieldError) Error() string { return e.Field + ": " + e.Reason }
 
-// Op is how a field is compared.
+// Op is a comparison operator.
 type Op uint8
 
-// The operators of the API, in its order.
+// The filter operators of the API.
 const (
 	Eq Op = iota
 	Neq
@@ -43,7 +43,7 @@ func (o Op) String() string {
 	return fmt.Sprintf("Op(%d)", o)
 }
 
-// ParseOp finds an operator by its name in the API, such as $eq.
+// ParseOp returns the operator with an API name such as $eq.
 func ParseOp(name string) (Op, bool) {
 	for i, n := range opNames {
 		if n == name {
@@ -53,24 +53,25 @@ func ParseOp(name string) (Op, bool) {
 	return 0, false
 }
 
-// MarshalText writes the operator's name, so that a query can be kept.
+// MarshalText returns the operator's API name, which stored queries use.
 func (o Op) MarshalText() ([]byte, error) { return []byte(o.String()), nil }
 
-// UnmarshalText reads it.
+// UnmarshalText parses an operator's API name.
 func (o *Op) UnmarshalText(name []byte) error {
 	found, ok := ParseOp(string(name))
 	if !ok {
-		return fmt.Errorf("there is no operator %q", name)
+		return fmt.Errorf("unknown operator %q", name)
 	}
 	*o = found
 	return nil
 }
 
-// Condition compares one field. Exists has one bool; In and NotIn have any number of values; all others have one.
+// Condition compares one field. Exists takes one bool, In and NotIn take any number of values, and the other operators
+// take one value.
 //
-// Values are string, int, int32, int64, bool or time.Time. Keys may be decimal texts, times RFC 3339 texts or Unix
-// milliseconds. For the fields that hold variables, Name is the variable's name and Values are JSON texts. For tags, Eq
-// takes any number of values, all of which must be there.
+// Values are string, int, int32, int64, bool or time.Time. Keys may be decimal strings, and times may be RFC 3339
+// strings or Unix milliseconds. For variable filters, Name is the variable's name and Values are JSON. For tags, Eq
+// takes any number of values and requires all of them.
 type Condition struct {
 	Field  string
 	Name   string
@@ -88,13 +89,13 @@ type SortField struct {
 // each other and From.
 type Page struct {
 	From      int
-	Limit     int // 0: 100; at most 10,000
+	Limit     int // 0 means DefaultLimit; at most MaxLimit
 	After     string
 	Before    string
 	CountOnly bool // no items, only the total
 }
 
-// Query asks for entities that meet all Conditions and, where Or has groups, all conditions of at least one group.
+// Query selects the entities that meet all Conditions and, if Or is not empty, all conditions of one of its groups.
 type Query struct {
 	Conditions []Condition
 	Or         [][]Condition
@@ -108,7 +109,7 @@ const (
 	MaxLimit      = 10_000
 	MaxTotal      = 10_000
 	maxConditions = 200
-	maxValues     = 1_000 // of one list
+	maxValues     = 1_000 // per $in or $notIn
 	maxSort       = 20
 	maxPattern    = 1_000 // characters of a $like pattern
 )
@@ -116,13 +117,13 @@ const (
 // Result is one page of matches.
 type Result[T any] struct {
 	Items []T
-	Total int64 // how many match in all; MaxTotal when More
+	Total int64 // the number of matches, capped at MaxTotal
 	More  bool  // there are more matches than MaxTotal
 	Start string
-	End   string // cursors of the first and last item; empty when there is none
+	End   string // Start and End are the cursors of the first and last item, if any
 }
 
-// check refuses a query that is too large, before any SQL is made of it.
+// validate checks a query's size limits and paging parameters.
 func (q *Query) check() error {
 	n := len(q.Conditions)
 	for _, group := range q.Or {
@@ -138,9 +139,9 @@ func (q *Query) check() error {
 	case q.Page.From < 0:
 		return &FieldError{"page.from", fmt.Sprintf("is %d, but must not be negative", q.Page.From)}
 	case q.Page.After != "" && q.Page.Before != "":
-		return &FieldError{"page", "has both after and before, but only one of them can be followed"}
+		return &FieldError{"page", "has both after and before, but only one is allowed"}
 	case q.Page.From > 0 && (q.Page.After != "" || q.Page.Before != ""):
-		return &FieldError{"page", "has both from and a cursor, but only one of them can be followed"}
+		return &FieldError{"page", "has both from and a cursor, but only one is allowed"}
 	}
 	return nil
 }

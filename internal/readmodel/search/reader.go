@@ -11,14 +11,14 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// Reader answers queries over one store. It is safe for concurrent use.
+// Reader runs queries against one store. It is safe for concurrent use.
 type Reader struct {
 	store    *projection.Store
 	prepared *prepared
 	budget   time.Duration
 }
 
-// NewReader answers queries over a store; each may take as long as budget (0: 10 s).
+// NewReader returns a reader with a timeout per query. A timeout of 0 means 10 seconds.
 func NewReader(store *projection.Store, budget time.Duration) *Reader {
 	if budget <= 0 {
 		budget = 10 * time.Second
@@ -26,36 +26,36 @@ func NewReader(store *projection.Store, budget time.Duration) *Reader {
 	return &Reader{store: store, prepared: newPrepared(store.Readers()), budget: budget}
 }
 
-// For is what a caller with some access sees. There is no other way to read.
+// For returns the view of a caller with the given access.
 func (r *Reader) For(a Access) *View { return &View{reader: r, access: a} }
 
-// View is the read model as one caller sees it: every read is a method of it. It is safe for concurrent use.
+// View is the read model restricted to one caller's permissions. It is safe for concurrent use.
 type View struct {
 	reader *Reader
 	access Access
 }
 
-// following sees everything: for what belongs to something that the caller was found to be allowed to see.
+// unrestricted returns a view with full access. Use it only for data that the calling method authorizes itself.
 func (v *View) following() *View { return &View{reader: v.reader, access: everything} }
 
 var everything = Everything()
 
 func (v *View) names() *projection.Names { return v.reader.store.Names() }
 
-// ask is what conditions are written for.
+// newPlanContext returns the planning inputs for the view's caller.
 func (v *View) ask() question {
 	return question{names: v.names(), counts: v.reader.store.Count, access: &v.access}
 }
 
-// snapshot is one state of the read model, which all statements in it see. Whatever this package asks the database goes through one.
+// snapshot runs statements against one consistent state of the read model. All queries of this package use one.
 type snapshot struct {
 	ctx    context.Context
-	tx     *sql.Tx // nil: there is only one statement
+	tx     *sql.Tx // nil if there is only one statement
 	reader *Reader
-	again  []string // statements to keep, as they were not asked for the first time
+	again  []string // repeated statements, to be cached after the transaction
 }
 
-// read runs statements on one state of the read model, within the time that a query has.
+// inTransaction runs do in a read-only transaction. operation describes the read in error messages.
 func (v *View) read(ctx context.Context, errand projection.Errand, what string, do func(*snapshot) error) error {
 	return v.within(ctx, errand, what, func(ctx context.Context) error {
 		tx, err := v.reader.store.Readers().BeginTx(ctx, &sql.TxOptions{ReadOnly: true})
@@ -64,13 +64,14 @@ func (v *View) read(ctx context.Context, errand projection.Errand, what string, 
 		}
 		s := &snapshot{ctx: ctx, tx: tx, reader: v.reader}
 		err = do(s)
-		_ = tx.Rollback() // nothing was written; after its time is over it has ended already
+		_ = tx.Rollback() // fails only if the context has already ended the transaction
 		s.keep()
 		return err
 	})
 }
 
-// once is read for a single statement, which sees one state by itself: a transaction would take as long as a look-up by key.
+// withoutTransaction is like inTransaction for a single statement, which is consistent by itself. A transaction would
+// cost as much as a lookup by key.
 func (v *View) once(ctx context.Context, errand projection.Errand, what string, do func(*snapshot) error) error {
 	return v.within(ctx, errand, what, func(ctx context.Context) error {
 		s := &snapshot{ctx: ctx, reader: v.reader}
@@ -80,7 +81,7 @@ func (v *View) once(ctx context.Context, errand projection.Errand, what string, 
 	})
 }
 
-// within waits for a seat and gives the read the rest of its time.
+// withSlot acquires a connection slot and runs do. The timeout covers both.
 func (v *View) within(ctx context.Context, errand projection.Errand, what string, do func(context.Context) error) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, v.reader.budget, ErrTooSlow)
 	defer cancel()
@@ -98,26 +99,26 @@ func (s *snapshot) keep() {
 	}
 }
 
-// rows runs one statement, and gives each row to use.
+// rows runs one statement and calls visit for each row.
 func (v *View) rows(ctx context.Context, errand projection.Errand, what string, b *builder, use func(scan func(...any) error) error) error {
 	return v.once(ctx, errand, what, func(s *snapshot) error { return s.rows(b.String(), b.args, use) })
 }
 
-// failure says what a database error means.
+// wrapError adds the operation to an error and distinguishes timeouts, cancellation and database failures.
 func (r *Reader) failure(ctx context.Context, what string, err error) error {
 	var field *FieldError
 	switch {
 	case err == nil || errors.Is(err, ErrNotFound) || errors.As(err, &field):
 		return err
 	case errors.Is(context.Cause(ctx), ErrTooSlow):
-		return fmt.Errorf("%w: %s took more than %v; a narrower filter, or a sort by key, takes less", ErrTooSlow, what, r.budget)
+		return fmt.Errorf("%w: %s took more than %v; use a narrower filter or sort by key", ErrTooSlow, what, r.budget)
 	case ctx.Err() != nil:
 		return fmt.Errorf("%s: %w", what, ctx.Err())
 	}
 	return fmt.Errorf("%s: the read model cannot be read: %w", what, r.store.Explain(err))
 }
 
-// rows runs a statement and gives each row to use.
+// rows runs a statement and calls visit for each row.
 func (s *snapshot) rows(text string, args []any, use func(scan func(...any) error) error) error {
 	rows, again, err := s.reader.prepared.query(s.ctx, s.tx, text, args...)
 	if err != nil {
@@ -135,7 +136,7 @@ func (s *snapshot) rows(text string, args []any, use func(scan func(...any) erro
 	return rows.Err()
 }
 
-// first runs a statement of which one row counts. ErrNotFound: there is none.
+// firstRow runs a statement and calls visit for its first row. It returns ErrNotFound if there is none.
 func (s *snapshot) first(text string, args []any, use func(scan func(...any) error) error) error {
 	found := false
 	err := s.rows(text, args, func(scan func(...any) error) error {
@@ -157,7 +158,7 @@ func (s *snapshot) number(query statement) (n int64, err error) {
 	return n, err
 }
 
-// keys returns the column k of a query, in any order. It fetches a single row, so it can be cancelled at any time.
+// keys returns the column k of a query, in any order. It fetches a single row, so it can be canceled at any time.
 func (s *snapshot) keys(query statement) (keys []int64, err error) {
 	err = s.first("SELECT "+sqlite.AggregateIntegers("k")+" FROM ("+query.sql+")", query.args, func(scan func(...any) error) error {
 		return scan((*sqlite.IntegerList)(&keys))
@@ -165,7 +166,7 @@ func (s *snapshot) keys(query statement) (keys []int64, err error) {
 	return keys, err
 }
 
-// count asks the store's counts, if they are those of this state.
+// readCounters evaluates read on the instance counters. ok is false if they do not match this snapshot.
 func (s *snapshot) count(read func(projection.Counts) int64) (n int64, ok bool) {
 	var sequence int64
 	err := s.first("SELECT ifnull(max(id), 0) FROM tally", nil, func(scan func(...any) error) error { return scan(&sequence) })

@@ -7,7 +7,7 @@ import (
 	"github.com/tutti-io/tutti/internal/jsontext"
 )
 
-// FromRequest makes a query of a search request of the API.
+// FromRequest converts an API search request to a Query.
 func FromRequest(r contract.SearchRequest) Query {
 	page := r.Paging()
 	q := Query{Page: Page{Limit: int(page.Limit), From: int(page.From.Value()), After: page.After.Value(), Before: page.Before.Value(), CountOnly: page.CountOnly}}
@@ -38,7 +38,7 @@ var fromOp = map[contract.Op]Op{
 	contract.OpGt: Gt, contract.OpGte: Gte, contract.OpLt: Lt, contract.OpLte: Lte, contract.OpHasAll: Eq,
 }
 
-// fromCondition makes one condition of one of the API, and as many as there are for a variable's value.
+// fromCondition converts an API condition. A variable filter yields one condition per operator.
 func fromCondition(c contract.Condition) []Condition {
 	if c.Op == contract.OpVariable {
 		values := fromConditions(c.All)
@@ -46,7 +46,7 @@ func fromCondition(c contract.Condition) []Condition {
 			values[i].Field, values[i].Name = c.Field, c.Name
 			normalizeJSONValues(values[i])
 		}
-		if len(values) == 0 { // of any value
+		if len(values) == 0 { // the variable only has to exist
 			values = []Condition{{Field: c.Field, Name: c.Name, Op: Exists, Values: []any{true}}}
 		}
 		return values

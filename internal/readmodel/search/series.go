@@ -10,17 +10,17 @@ import (
 // SlotMillis is the length of a Slot.
 const SlotMillis = 30_000
 
-// Slot tells what happened to the instances of a process within half a minute.
+// Slot counts the events of one process within 30 seconds.
 type Slot struct {
-	Slot      int64 // since 1970, in half minutes
+	Slot      int64 // Unix milliseconds divided by SlotMillis
 	Process   projection.Process
 	Started   int64
 	Ended     int64
-	Incidents int64 // made then and still open
+	Incidents int64 // created in the slot and still active
 }
 
-// Slots counts what happened in the half minutes from from up to, but without, to. A process may come several times in one:
-// its numbers add up.
+// Slots returns the event counts for the slots [from, to). The caller must add up entries with the same slot and
+// process.
 func (v *View) Slots(ctx context.Context, from, to int64) (slots []Slot, err error) {
 	within := func(field string, more ...Condition) Query {
 		return Query{Conditions: append(more, Condition{Field: field, Op: Gte, Values: []any{from * SlotMillis}}, Condition{Field: field, Op: Lt, Values: []any{to * SlotMillis}})}

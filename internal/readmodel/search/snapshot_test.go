@@ -8,8 +8,8 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// TestPageAndTotalSeeTheSameState lets a store change all the time between ten process instances of one process and twenty of another,
-// with a variable each, while somebody looks at the first five: of whichever they are, the total tells.
+// The store alternates between 10 instances of one process and 20 of another. The total of each search must match the
+// process on its page.
 func TestPageAndTotalSeeTheSameState(t *testing.T) {
 	v := project(t)
 	store := v.reader.store

@@ -12,8 +12,8 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-// ElementCount tells how many instances of an element there are, by what became of them. An active one that has an
-// incident counts as an incident, not as active.
+// ElementCount is the number of an element's instances by state. An active instance with an incident counts only under
+// Incidents.
 type ElementCount struct {
 	ElementID string
 	Active    int64
@@ -22,14 +22,15 @@ type ElementCount struct {
 	Completed int64
 }
 
+// elementSums is the SELECT list for an ElementCount.
 var elementSums = fmt.Sprintf("SELECT e.element_id, sum(x.state = %d AND x.has_incident = 0), sum(x.state = %d), sum(x.state = %d AND x.has_incident = 1), sum(x.state = %d) ",
 	projection.TextActive, projection.TextTerminated, projection.TextActive, projection.TextCompleted)
 
 const joinElementInstances = " CROSS JOIN element_instance x ON x.process_instance = t.key" +
 	" CROSS JOIN element e ON e.id = x.element"
 
-// DefinitionElements counts the element instances of a process definition, over the process instances that meet the
-// query's conditions; its sort and page mean nothing. ErrNotFound: there is no such definition.
+// DefinitionElements counts the element instances in a definition's process instances that match the query. It ignores
+// sorting and paging, and returns ErrNotFound if the definition does not exist.
 func (v *View) DefinitionElements(ctx context.Context, definitionKey int64, q Query) ([]ElementCount, error) {
 	d, err := v.following().ProcessDefinition(ctx, definitionKey)
 	if err == nil {
@@ -62,7 +63,7 @@ func (v *View) DefinitionElements(ctx context.Context, definitionKey int64, q Qu
 	return v.elementCounts(ctx, &b)
 }
 
-// allElements are those of a process definition that have instances, as the store has counted them.
+// elementsFromCounters returns the unfiltered counts for the elements of a definition that have instances.
 func (v *View) allElements(definitionKey int64) (counts []ElementCount) {
 	names := v.names()
 	numbers := names.ElementsOf(names.DefinitionNumber(definitionKey))
@@ -78,7 +79,7 @@ func (v *View) allElements(definitionKey int64) (counts []ElementCount) {
 	return counts
 }
 
-// InstanceElements counts the element instances of a process instance. ErrNotFound: there is no such instance.
+// InstanceElements counts the element instances of a process instance, or returns ErrNotFound.
 func (v *View) InstanceElements(ctx context.Context, processInstanceKey int64) ([]ElementCount, error) {
 	if _, err := v.ProcessInstance(ctx, processInstanceKey); err != nil {
 		return nil, err
@@ -90,7 +91,7 @@ func (v *View) InstanceElements(ctx context.Context, processInstanceKey int64) (
 	return v.elementCounts(ctx, &b)
 }
 
-// SequenceFlows tells which sequence flows a process instance took, each once, by their ids in the order of first taking.
+// SequenceFlows returns the distinct IDs of the sequence flows that a process instance took, in order of first use.
 func (v *View) SequenceFlows(ctx context.Context, i *record.ProcessInstance) (flows []string, err error) {
 	var b builder
 	b.WriteString("SELECT w.value FROM (SELECT flows, min(ended_at) AS first, min(key) AS key FROM element_instance WHERE process_instance = ")
@@ -119,22 +120,22 @@ func (v *View) elementCounts(ctx context.Context, b *builder) (counts []ElementC
 	return counts, err
 }
 
-// DefinitionCount tells how many process instances of a definition are active.
+// DefinitionCount holds the active process instances and message subscriptions of a process definition.
 type DefinitionCount struct {
 	Definition       record.Definition
 	TenantID         string
-	Versions         int64 // of that process id and tenant
+	Versions         int64 // the number of versions included
 	WithIncident     int64
 	WithoutIncident  int64
 	Subscriptions    int64 // open message subscriptions
-	WithSubscription int64 // process instances that have one
+	WithSubscription int64 // process instances with an open subscription
 }
 
-// ActiveByProcess counts active process instances by process id and tenant; Definition is the latest version there is.
+// ActiveByProcess counts active process instances by process ID and tenant. Definition is the latest version.
 func (v *View) ActiveByProcess(ctx context.Context) ([]DefinitionCount, error) {
 	versions, err := v.ActiveByVersion(ctx)
 	var counts []DefinitionCount
-	for _, c := range versions { // the versions of a process stand together, the latest last
+	for _, c := range versions { // the versions of a process are adjacent and ascending
 		if n := len(counts); n > 0 && counts[n-1].Definition.ID == c.Definition.ID && counts[n-1].TenantID == c.TenantID {
 			c.Versions += counts[n-1].Versions
 			c.WithIncident += counts[n-1].WithIncident
@@ -146,8 +147,8 @@ func (v *View) ActiveByProcess(ctx context.Context) ([]DefinitionCount, error) {
 	return counts, err
 }
 
-// ActiveByVersion counts active process instances by process definition, in the order of process id, tenant and version. One without
-// active instances counts too.
+// ActiveByVersion counts active process instances by definition, sorted by process ID, tenant and version. It includes
+// definitions without active instances.
 func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
 	ask := v.ask()
 	where := builder{question: &ask}
@@ -175,7 +176,7 @@ func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
 	return counts, err
 }
 
-// processInstancesOf are the process definitions whose instances the caller may see.
+// definitionsWithReadableInstances selects the process definitions whose instances the caller may read.
 var processInstancesOf = entityOf("process definitions", projection.ProcessDefinitions, byProcess(ReadProcessInstance))
 
 // SubscriptionsByDefinition counts the open message subscriptions that meet a query's conditions, by definition and tenant.
@@ -193,12 +194,12 @@ func (v *View) SubscriptionsByDefinition(ctx context.Context, q Query) (counts [
 	return counts, err
 }
 
-// ErrorCount tells how many active process instances have an active incident with a message.
+// ErrorCount is the number of process instances that have an active incident with a given message.
 type ErrorCount struct {
 	Hash       int32
 	Message    string
-	Definition record.Definition // of ErrorsByDefinition
-	TenantID   string            // of ErrorsByDefinition
+	Definition record.Definition // set only by ErrorsByDefinition
+	TenantID   string            // set only by ErrorsByDefinition
 	Instances  int64
 }
 
@@ -231,7 +232,7 @@ func (v *View) ErrorsByDefinition(ctx context.Context, hash int32) (counts []Err
 	return counts, err
 }
 
-// grouped runs a statement over the rows that meet a query's conditions and that the caller may see.
+// aggregate runs the statement that consists of prefix, the query's authorized WHERE clause, and suffix.
 func grouped[T any](ctx context.Context, v *View, e *entity[T], q Query, before, behind string, use func(scan func(...any) error) error) error {
 	if err := q.check(); err != nil {
 		return err

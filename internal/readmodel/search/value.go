@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// kind of a field's values.
+// kind is the type of a field's values.
 type kind uint8
 
 const (
@@ -19,15 +19,15 @@ const (
 	isText
 )
 
-var kindNames = [...]string{"a key", "a whole number", "a date-time", "true or false", "a text"}
+var kindNames = [...]string{"a key", "an integer", "a date-time", "true or false", "a string"}
 
-// bound is a value ready to be bound: int64 or string. An inexact time lies between ms and ms+1.
+// operand is a condition's value as an SQL parameter: int64 or string. An inexact time lies between v and v+1 ms.
 type bound struct {
 	v       any
 	inexact bool
 }
 
-// bind turns a condition's value into what the database compares with.
+// bind converts a condition's value to an operand of the given kind, or returns a FieldError.
 func bind(field string, k kind, value any) (bound, error) {
 	switch v := value.(type) {
 	case string:
@@ -67,14 +67,14 @@ func bind(field string, k kind, value any) (bound, error) {
 			return bindTime(v), nil
 		}
 	}
-	return bound{}, &FieldError{field, fmt.Sprintf("is compared with %#v, but its values are of another kind: %s", value, kindNames[k])}
+	return bound{}, &FieldError{field, fmt.Sprintf("is compared with %#v, but expects %s", value, kindNames[k])}
 }
 
 func bindTime(t time.Time) bound {
 	return bound{v: t.UnixMilli(), inexact: t.Nanosecond()%int(time.Millisecond) != 0}
 }
 
-// bindAll binds the values of a condition and checks that they are as many as the operator takes.
+// bindAll converts all values of a condition and validates them for its operator.
 func bindAll(c Condition, k kind) ([]bound, error) {
 	switch {
 	case c.Op == Exists:
@@ -88,7 +88,7 @@ func bindAll(c Condition, k kind) ([]bound, error) {
 		return nil, &FieldError{c.Field, fmt.Sprintf("%s has %d values, but at most %d are allowed", c.Op, len(c.Values), maxValues)}
 	}
 	if c.Op == Like && k != isText {
-		return nil, &FieldError{c.Field, "$like compares texts, but its values are " + kindNames[k]}
+		return nil, &FieldError{c.Field, "$like requires a string field, but this field is " + kindNames[k]}
 	}
 	out := make([]bound, len(c.Values))
 	for i, v := range c.Values {

@@ -26,7 +26,7 @@ func (v variablesOf) joint(field string) jointly {
 func (v variablesOf) where(b *builder, conditions, all []Condition) error {
 	name := conditions[0].Name
 	if name == "" {
-		return &FieldError{conditions[0].Field, "names no variable"}
+		return &FieldError{conditions[0].Field, "requires a variable name"}
 	}
 	for _, c := range conditions {
 		if _, err := bindAll(c, isText); err != nil {

@@ -8,25 +8,25 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// Watch sorts out of what changed what its caller may know of: the rows that a search would show them, and the tasks that it showed them until
-// then. One goroutine uses it at a time.
+// Watch filters the change feed for one caller. It passes changes of rows that the caller may read, and the change that
+// takes a user task away from the caller. It is not safe for concurrent use.
 type Watch struct {
 	view *View
-	sees map[place]bool // what was decided on so far
-	mine map[int64]bool // open tasks that are seen as they name the caller: when they no longer do, that is news as well
+	sees map[place]bool // cached authorization decisions
+	mine map[int64]bool // the keys of open user tasks that name the caller
 }
 
-// place is where rows of one kind belong.
+// changeScope is the unit in which changes are authorized: a record kind and its owner.
 type place struct {
 	kind    record.Kind
 	process int32
 }
 
-// maxMine bounds the tasks of one caller that are remembered. Of more, the caller does not hear when they no longer name them.
+// maxOwnTasks bounds Watch.ownTasks. The caller is not notified when a task beyond the bound is reassigned.
 const maxMine = 1000
 
-// rightsTo are those to the rows of each kind. What has a name in the place of a process, such as cluster variables, is only told to those who
-// may see all of it: a change does not know the name.
+// accessRules maps record kinds to their access rules. A change carries no name, so kinds that are authorized by name,
+// such as cluster variables, require the permission for all names.
 var rightsTo = func() map[record.Kind]rights {
 	of := map[record.Kind]rights{record.KindResource: byName(ReadResource), record.KindForm: byName(ReadResource)}
 	toRowsOf(of, processDefinitions)
@@ -52,7 +52,7 @@ func toRowsOf[T any](of map[record.Kind]rights, e *entity[T]) {
 	of[any(new(T)).(record.Record).Kind()] = e.rights
 }
 
-// Watch begins to watch as the view's caller.
+// Watch returns a change filter for the view's caller.
 func (v *View) Watch(ctx context.Context) (*Watch, error) {
 	w := &Watch{view: v, sees: map[place]bool{}, mine: map[int64]bool{}}
 	named := v.access.naming()
@@ -67,7 +67,7 @@ func (v *View) Watch(ctx context.Context) (*Watch, error) {
 	return w, err
 }
 
-// naming are the conditions by which user tasks name the caller, as far as that shows them.
+// ownTaskConditions returns the alternatives for Query.Or that select the user tasks that name the caller.
 func (a *Access) naming() (or [][]Condition) {
 	add := func(counts bool, field string, names ...string) {
 		if counts && len(names) > 0 && names[0] != "" {
@@ -80,12 +80,12 @@ func (a *Access) naming() (or [][]Condition) {
 	return or
 }
 
-// IsFor tells whether another view shows the same as the one that is watched.
+// IsFor reports whether a view has the same access as the watch.
 func (w *Watch) IsFor(v *View) bool {
 	return w.view == v || reflect.DeepEqual(w.view.access, v.access)
 }
 
-// Seen leaves of some changes those that the caller may know of, in their place.
+// Filter removes, in place, the changes that the caller may not see.
 func (w *Watch) Seen(changes []projection.Change) []projection.Change {
 	seen := changes[:0]
 	for _, c := range changes {
@@ -115,7 +115,7 @@ func (a *Access) seesAt(at place, names *projection.Names) bool {
 	return a.admits(r.needs, names.Process(int64(at.process))) == nil
 }
 
-// own tells whether a change is of a task that names the caller, or did so until now.
+// trackOwnTask updates ownTasks and reports whether a user task names the caller before or after a change.
 func (w *Watch) own(c projection.Change) bool {
 	if c.Kind != record.KindUserTask {
 		return false
@@ -130,10 +130,10 @@ func (w *Watch) own(c projection.Change) bool {
 	return did || does
 }
 
-// SeesAll tells whether all process instances are shown.
+// CanReadAllInstances reports whether the caller may read every process instance.
 func (v *View) SeesAll() bool { return v.access.all(ReadProcessInstance) }
 
-// SeesInstancesOf tells whether the process instances of a process are shown.
+// CanReadInstancesOf reports whether the caller may read the instances of a process.
 func (v *View) SeesInstancesOf(p projection.Process) bool {
 	return v.access.admits(ReadProcessInstance, p) == nil
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// TestAWatchTellsWhatASearchWouldShow lets everything in a random world change, and compares what somebody hears of with what they see.
 func TestAWatchTellsWhatASearchWouldShow(t *testing.T) {
 	ctx := context.Background()
 	for seed := range uint64(6) {
@@ -41,13 +40,13 @@ func TestAWatchTellsWhatASearchWouldShow(t *testing.T) {
 			slices.Sort(got[kind])
 			slices.Sort(want[kind])
 			if !slices.Equal(got[kind], slices.Compact(want[kind])) {
-				t.Errorf("seed %d, kind %d: heard of %d, may see %d", seed, kind, len(got[kind]), len(want[kind]))
+				t.Errorf("seed %d, kind %d: received %d, may see %d", seed, kind, len(got[kind]), len(want[kind]))
 			}
 		}
 	}
 }
 
-// TestATaskThatIsTakenAwayIsNews: whoever saw a task as it named them has to learn that it no longer does, and nothing after that.
+// The previous assignee must receive the reassignment, but no later change.
 func TestATaskThatIsTakenAwayIsNews(t *testing.T) {
 	ctx := context.Background()
 	task := record.UserTask{Key: firstKey + 3, ProcessInstance: firstKey + 1, ElementInstance: firstKey + 2, TenantID: "<default>", DefinitionID: "order", State: "CREATED", Assignee: "mia"}
@@ -72,7 +71,7 @@ func TestATaskThatIsTakenAwayIsNews(t *testing.T) {
 		}
 		n, _, _ := store.Changes(projection.Positions{1: next - 1}, room)
 		if seen := watch.Seen(room[:n]); len(seen) != told {
-			t.Errorf("change %d: heard of %d, want %d", position, len(seen), told)
+			t.Errorf("change %d: received %d, want %d", position, len(seen), told)
 		}
 	}
 }

@@ -6,22 +6,22 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-// way is how the rows of some processes, or elements, are found. Either one looks them up by an index and sorts them, or walks
-// through all rows in the order that is wanted and leaves out what does not fit. With n rows of which m fit, the first reads m and
-// the second as many as are wanted times n/m. The counts know both, the database does not.
+// accessPath is a strategy for finding the rows of some processes. If m of n rows match, an index lookup reads and
+// sorts m rows, while an ordered scan reads n/m rows for each row needed. The instance counters provide m and n, which
+// SQLite's planner does not know.
 type way uint8
 
 const (
-	lookingUp  way = iota // by an index that begins with the column
-	walking               // in the order that is wanted
-	filtering             // there is no such index, so the column is looked at in whatever rows others find
-	byInstance            // there is none, but one by process instance
+	lookingUp  way = iota // use an index that starts with the owner column
+	walking               // read in the requested order and skip other rows
+	filtering             // check the rows that other conditions select
+	byInstance            // find the process instances first, then their rows
 )
 
-// walks tells whether to walk, where some of all rows fit.
+// prefersScan reports whether an ordered scan is expected to read no more rows than an index lookup.
 func (q *question) walks(some, all int64) bool { return q.rows*all <= some*some }
 
-// reach tells how the rows of some processes are found best.
+// chooseAccessPath returns the cheapest way to find the rows of the given processes.
 func (e *entity[T]) reach(b *builder, processes []int64, conditions []Condition) way {
 	if b.counts == nil || !e.indexed && !e.instance || narrow(conditions) {
 		return filtering
@@ -43,10 +43,10 @@ func (e *entity[T]) reach(b *builder, processes []int64, conditions []Condition)
 	return byInstance
 }
 
-// maxInstances is how many process instances are looked up to find what belongs to them.
+// maxInstanceLookups is the largest number of process instances for which related rows are looked up individually.
 const maxInstances = 5_000
 
-// fitting is how many of those counted a condition on their state leaves.
+// countInState returns the part of a count that matches an equality condition on the state, or the whole count.
 func fitting(c projection.Count, conditions []Condition) int64 {
 	for _, condition := range conditions {
 		if condition.Op != Eq || len(condition.Values) != 1 {
@@ -65,8 +65,7 @@ func fitting(c projection.Count, conditions []Condition) int64 {
 	return c.All()
 }
 
-// errand tells what a query may take: whoever wants many texts compared with a pattern, or all rows in an order that no index has, may
-// have to wait for each other.
+// queryClass estimates a query's cost. Pattern matches and unindexed sorts over large tables are scans.
 func (e *entity[T]) errand(q Query) projection.Errand {
 	few := narrow(q.Conditions)
 	patterns := slices.ContainsFunc(slices.Concat(append(slices.Clone(q.Or), q.Conditions)...), func(c Condition) bool { return c.Op == Like })
@@ -81,6 +80,7 @@ func (e *entity[T]) errand(q Query) projection.Errand {
 	return projection.Search
 }
 
+// sortsWholeTable reports whether a query has neither a selective filter nor an index for its order.
 func (e *entity[T]) sortsAll(q Query) bool {
 	if len(q.Sort) == 0 || slices.Contains(e.sorted, q.Sort[0].Field) || slices.ContainsFunc(q.Conditions, func(c Condition) bool { return c.Field != "state" }) {
 		return false

@@ -14,7 +14,7 @@ import (
 
 const firstKey = int64(1) << 51
 
-// world is a small set of random entities that fit together as the engine's do.
+// dataset is a small set of random entities with consistent references.
 type world struct {
 	rand          *rand.Rand
 	next          int64
@@ -43,7 +43,7 @@ func pick[T any](w *world, items ...T) T { return items[w.rand.IntN(len(items))]
 
 func (w *world) time() int64 { return 1_763_885_000_000 + w.rand.Int64N(20) }
 
-// sometimes is a time or none.
+// optionalTime returns a random time or 0.
 func (w *world) sometimes() int64 { return pick(w, 0, w.time()) }
 
 func (w *world) word() string {
@@ -125,7 +125,7 @@ func (w *world) instance() {
 	}
 }
 
-// work makes what belongs to an element instance.
+// addElementChildren adds random jobs, user tasks, incidents, audit entries and subscriptions to an element instance.
 func (w *world) work(e record.ElementInstance) {
 	if w.rand.IntN(2) == 0 {
 		w.jobs = append(w.jobs, record.Job{Key: w.key(), Type: w.name(), JobKind: pick(w, "BPMN_ELEMENT", "TASK_LISTENER"), ListenerEvent: pick(w, "UNSPECIFIED", "START", ""),
@@ -174,7 +174,7 @@ func addRecords[T any](out []record.Record, items []T) []record.Record {
 	return out
 }
 
-// records of the world in random order.
+// records returns all records in random order.
 func (w *world) records() []record.Record {
 	var out []record.Record
 	out = addRecords(out, w.definitions)
@@ -195,7 +195,7 @@ func (w *world) records() []record.Record {
 	return out
 }
 
-// project opens a read model that holds some records.
+// project returns an unrestricted view of a temporary read model with the given records.
 func project(t testing.TB, records ...record.Record) *View {
 	t.Helper()
 	s, err := projection.Open(projection.Options{})

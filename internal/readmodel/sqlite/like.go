@@ -9,8 +9,8 @@ import (
 	"modernc.org/sqlite"
 )
 
-// LikeFunction is the name that Like has in SQL, with the same order of arguments. The database's own GLOB goes back and tries again from
-// each place of a text, so one long value can keep it busy for minutes, and a query can only be ended between two values.
+// likeFunction is the SQL name of Like. SQLite's GLOB backtracks, so one long value can take minutes, and a query
+// cannot be interrupted in the middle of a value.
 const LikeFunction = "tutti_like"
 
 func init() {
@@ -28,8 +28,8 @@ func init() {
 		}})
 }
 
-// Like matches a $like pattern: * stands for any characters and ? for one, unless a backslash stands before it. The pieces between the *
-// are looked for one after the other, each at the first place where it fits, so the text is gone through once.
+// Like reports whether text matches a $like pattern, in which * matches any characters, ? matches one character, and a
+// backslash escapes. It matches each segment between two * at its earliest position, so it reads the text once.
 func Like(text, pattern string) bool {
 	piece, pattern, more := untilStar(pattern)
 	text, ok := begins(text, piece)
@@ -45,7 +45,7 @@ func Like(text, pattern string) bool {
 	return false
 }
 
-// untilStar cuts a pattern at its first * that stands for something.
+// cutAtStar splits a pattern at its first unescaped *.
 func untilStar(pattern string) (piece, rest string, found bool) {
 	for i := 0; i < len(pattern); i++ {
 		switch {
@@ -58,15 +58,15 @@ func untilStar(pattern string) (piece, rest string, found bool) {
 	return pattern, "", false
 }
 
-// quotes tells whether a pattern begins with a backslash and what it takes the meaning from.
+// startsWithEscape reports whether a pattern starts with an escape sequence.
 func quotes(pattern string) bool {
 	return len(pattern) > 1 && pattern[0] == '\\' && strings.IndexByte(`*?\`, pattern[1]) >= 0
 }
 
-// anyone is what a ? becomes: no character.
+// anyRune represents the wildcard ?.
 const anyone rune = -1
 
-// first cuts the first character off a piece that is not empty.
+// nextRune decodes the first character of a non-empty segment.
 func first(piece string) (r rune, rest string) {
 	if piece[0] == '?' {
 		return anyone, piece[1:]
@@ -78,7 +78,7 @@ func first(piece string) (r rune, rest string) {
 	return r, piece[size:]
 }
 
-// begins tells whether a text begins with a piece, and what follows.
+// matchPrefix reports whether text starts with a match of the segment, and returns the remaining text.
 func begins(text, piece string) (rest string, ok bool) {
 	for piece != "" {
 		var want rune
@@ -92,6 +92,7 @@ func begins(text, piece string) (rest string, ok bool) {
 	return text, true
 }
 
+// matchSuffix reports whether text ends with a match of the segment.
 func ends(text, piece string) bool {
 	from := len(text)
 	for left := piece; left != ""; _, left = first(left) {
@@ -105,7 +106,7 @@ func ends(text, piece string) bool {
 	return ok && rest == ""
 }
 
-// behind is what follows the first place where a piece fits.
+// skipPast returns the text after the first match of the segment.
 func behind(text, piece string) (rest string, ok bool) {
 	if strings.IndexByte(piece, '?') >= 0 {
 		return behindAny(text, piece)
@@ -123,8 +124,8 @@ func behind(text, piece string) (rest string, ok bool) {
 	return rest, ok
 }
 
-// behindAny is behind for a piece with characters that stand for any. It follows all places where the piece may have begun at once: bit i
-// of fits says that its first i+1 characters are the last ones read.
+// skipPastWildcards is skipPast for a segment that contains ?. It uses the Shift-And algorithm: bit i of state is set
+// if the last i+1 characters read match the start of the segment.
 func behindAny(text, piece string) (rest string, ok bool) {
 	var want []rune
 	for piece != "" {
@@ -133,8 +134,8 @@ func behindAny(text, piece string) (rest string, ok bool) {
 		want = append(want, r)
 	}
 	words := (len(want) + 63) / 64
-	others := make([]uint64, words) // where a character fits that the piece does not name
-	places := map[rune][]uint64{}   // where those fit that it does
+	others := make([]uint64, words) // the mask for characters that are not in the segment
+	places := map[rune][]uint64{}   // the mask for each character of the segment
 	for i, r := range want {
 		if r == anyone {
 			others[i/64] |= 1 << (i % 64)
