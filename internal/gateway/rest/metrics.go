@@ -2,10 +2,8 @@ package rest
 
 import (
 	"context"
-	"encoding/base64"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/tutti-io/tutti/feel"
@@ -39,9 +37,12 @@ func (qh queryHandlers) registerMetrics(h *contract.Handlers) {
 			By:         search.ByWorker,
 			Conditions: []search.Condition{equals("jobType", f.JobType)},
 		})
+		if err != nil {
+			return nil, err
+		}
 		out := &contract.JobWorkerStatisticsQueryResult{}
-		out.Page, out.Items = pageByName(found, in.Body.Page, func(m *search.JobMetrics) string { return m.Worker },
-			func(m *search.JobMetrics) contract.JobWorkerStatisticsItem {
+		out.Page, out.Items, err = pageByName(found, in.Body.Page, func(m search.JobMetrics) string { return m.Worker },
+			func(m search.JobMetrics) contract.JobWorkerStatisticsItem {
 				return contract.JobWorkerStatisticsItem{
 					Worker:    m.Worker,
 					Created:   toStatusMetric(m.Created),
@@ -67,9 +68,12 @@ func (qh queryHandlers) jobsByType(
 		By:         search.ByType,
 		Conditions: conditionsOn(&in.Body, "jobType"),
 	})
+	if err != nil {
+		return nil, err
+	}
 	out := &contract.JobTypeStatisticsQueryResult{}
-	out.Page, out.Items = pageByName(found, in.Body.Page, func(m *search.JobMetrics) string { return m.Type },
-		func(m *search.JobMetrics) contract.JobTypeStatisticsItem {
+	out.Page, out.Items, err = pageByName(found, in.Body.Page, func(m search.JobMetrics) string { return m.Type },
+		func(m search.JobMetrics) contract.JobTypeStatisticsItem {
 			return contract.JobTypeStatisticsItem{
 				JobType:   m.Type,
 				Created:   toStatusMetric(m.Created),
@@ -94,10 +98,13 @@ func (qh queryHandlers) jobsByTime(
 		Resolution: minutes,
 		Conditions: []search.Condition{equals("jobType", f.JobType)},
 	})
+	if err != nil {
+		return nil, err
+	}
 	out := &contract.JobTimeSeriesStatisticsQueryResult{}
-	out.Page, out.Items = pageByName(found, in.Body.Page, func(m *search.JobMetrics) string {
+	out.Page, out.Items, err = pageByName(found, in.Body.Page, func(m search.JobMetrics) string {
 		return fmt.Sprintf("%020d", m.Time)
-	}, func(m *search.JobMetrics) contract.JobTimeSeriesStatisticsItem {
+	}, func(m search.JobMetrics) contract.JobTimeSeriesStatisticsItem {
 		return contract.JobTimeSeriesStatisticsItem{
 			Time:      toTime(m.Time),
 			Created:   toStatusMetric(m.Created),
@@ -149,12 +156,12 @@ func (qh queryHandlers) jobErrors(
 		return nil, searchProblem(err)
 	}
 	out := &contract.JobErrorStatisticsQueryResult{}
-	out.Page, out.Items = pageByName(found, in.Body.Page, func(e *search.JobError) string {
+	out.Page, out.Items, err = pageByName(found, in.Body.Page, func(e search.JobError) string {
 		return e.Code + "\x00" + e.Message
-	}, func(e *search.JobError) contract.JobErrorStatisticsItem {
+	}, func(e search.JobError) contract.JobErrorStatisticsItem {
 		return contract.JobErrorStatisticsItem{ErrorCode: e.Code, ErrorMessage: e.Message, Workers: e.Workers}
 	})
-	return out, nil
+	return out, err
 }
 
 func (qh queryHandlers) usageMetrics(
@@ -226,28 +233,18 @@ func toStatusMetric(m search.Metric) contract.StatusMetric {
 	return contract.StatusMetric{Count: m.Count, LastUpdatedAt: optionalTime(m.LastAt)}
 }
 
-// cursorPrefix keeps the cursor of an empty name from being empty.
-const cursorPrefix = "="
-
-// pageByName returns one page of a list that is sorted by name. A cursor encodes the last name returned.
+// pageByName returns one page of a list, sorted by a unique name. Unlike that of a search, the total is not capped.
 func pageByName[R, T any](
-	all []R, requested contract.Page, name func(*R) string, convert func(*R) T,
-) (page contract.SearchQueryPageResponse, items []T) {
-	cursor, _ := base64.StdEncoding.DecodeString(requested.After.Value()) // validated by the decoder
-	after := strings.TrimPrefix(string(cursor), cursorPrefix)
-	page.TotalItems = int64(len(all))
-	for i := range all {
-		if requested.After.IsSet() && name(&all[i]) <= after {
-			continue
-		}
-		if len(items) == int(requested.Limit) {
-			break
-		}
-		at := contract.Some(base64.StdEncoding.EncodeToString([]byte(cursorPrefix + name(&all[i]))))
-		if page.EndCursor = at; len(items) == 0 {
-			page.StartCursor = at
-		}
-		items = append(items, convert(&all[i]))
-	}
-	return page, items
+	all []R, requested contract.Page, name func(R) string, convert func(R) T,
+) (contract.SearchQueryPageResponse, []T, error) {
+	page, items, err := searchInMemory(slices.Values(all), name, nil, pageRequest{requested}, convert)
+	page.TotalItems, page.HasMoreTotalItems = int64(len(all)), false
+	return page, items, err
 }
+
+// pageRequest adapts a page to contract.SearchRequest, without a filter or sorting.
+type pageRequest struct{ page contract.Page }
+
+func (r pageRequest) Paging() contract.Page            { return r.page }
+func (r pageRequest) Sorting() []contract.SortField    { return nil }
+func (r pageRequest) Conditions() []contract.Condition { return nil }

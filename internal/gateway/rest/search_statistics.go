@@ -3,7 +3,6 @@ package rest
 import (
 	"cmp"
 	"context"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"slices"
@@ -134,10 +133,6 @@ func (qh queryHandlers) countByVersion(
 func (qh queryHandlers) countSubscriptions(
 	ctx context.Context, in *contract.GetProcessDefinitionMessageSubscriptionStatisticsInput,
 ) (*contract.ProcessDefinitionMessageSubscriptionStatisticsQueryResult, error) {
-	after, err := readCountCursor(in.Body.Page.After)
-	if err != nil {
-		return nil, err
-	}
 	ctx, cancel, err := qh.api.awaitReadModel(ctx)
 	if err != nil {
 		return nil, err
@@ -148,55 +143,18 @@ func (qh queryHandlers) countSubscriptions(
 	if err != nil {
 		return nil, searchProblem(err)
 	}
-	slices.SortFunc(counts, func(x, y search.DefinitionCount) int {
-		return cmp.Or(cmp.Compare(x.Definition.Key, y.Definition.Key), strings.Compare(x.TenantID, y.TenantID))
-	})
-	out := &contract.ProcessDefinitionMessageSubscriptionStatisticsQueryResult{
-		Page: contract.SearchQueryPageResponse{TotalItems: int64(len(counts))},
-	}
-	for _, c := range counts {
-		if cmp.Or(cmp.Compare(c.Definition.Key, after.key), strings.Compare(c.TenantID, after.tenant)) <= 0 {
-			continue
-		}
-		if len(out.Items) == int(in.Body.Paging().Limit) {
-			break
-		}
-		at := contract.Some(countCursor{c.Definition.Key, c.TenantID}.String())
-		if out.Page.EndCursor = at; len(out.Items) == 0 {
-			out.Page.StartCursor = at
-		}
-		out.Items = append(out.Items, contract.ProcessDefinitionMessageSubscriptionStatisticsResult{
-			ProcessDefinitionID:                     c.Definition.ID,
-			TenantID:                                c.TenantID,
-			ProcessDefinitionKey:                    contract.ProcessDefinitionKey(c.Definition.Key),
-			ActiveSubscriptions:                     c.Subscriptions,
-			ProcessInstancesWithActiveSubscriptions: c.WithSubscription,
+	name := func(c search.DefinitionCount) string { return fmt.Sprintf("%020d %s", c.Definition.Key, c.TenantID) }
+	page, items, err := pageByName(counts, in.Body.Paging(), name,
+		func(c search.DefinitionCount) contract.ProcessDefinitionMessageSubscriptionStatisticsResult {
+			return contract.ProcessDefinitionMessageSubscriptionStatisticsResult{
+				ProcessDefinitionID:                     c.Definition.ID,
+				TenantID:                                c.TenantID,
+				ProcessDefinitionKey:                    contract.ProcessDefinitionKey(c.Definition.Key),
+				ActiveSubscriptions:                     c.Subscriptions,
+				ProcessInstancesWithActiveSubscriptions: c.WithSubscription,
+			}
 		})
-	}
-	return out, nil
-}
-
-// countCursor is a position in the results of countSubscriptions.
-type countCursor struct {
-	key    int64
-	tenant string
-}
-
-func (c countCursor) String() string {
-	return base64.StdEncoding.EncodeToString(fmt.Appendf(nil, "%d %s", c.key, c.tenant))
-}
-
-func readCountCursor(text contract.Opt[string]) (c countCursor, err error) {
-	if !text.IsSet() {
-		return c, nil
-	}
-	data, err := base64.StdEncoding.DecodeString(text.Value())
-	key, tenant, _ := strings.Cut(string(data), " ")
-	if _, bad := fmt.Sscan(key, &c.key); err != nil || bad != nil {
-		return c, searchProblem(search.ErrCursor)
-	}
-	c.tenant = tenant
-	return c, nil
+	return &contract.ProcessDefinitionMessageSubscriptionStatisticsQueryResult{Page: page, Items: items}, err
 }
 
 // filterRequest adapts a filter to contract.SearchRequest, without sorting or paging.
