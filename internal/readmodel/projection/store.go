@@ -99,7 +99,8 @@ func Open(opts Options) (*Store, error) {
 	s := &Store{
 		fed: Positions{}, projected: Positions{}, durable: Positions{},
 		changed: make(chan struct{}), wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1),
-		work: make(chan job), background: service.NewGroup(), waitMarks: map[int32]*watermark.Mark[int64]{}, stopped: make(chan struct{}),
+		work: make(chan job), background: service.NewGroup(),
+		waitMarks: map[int32]*watermark.Mark[int64]{}, stopped: make(chan struct{}),
 		queueLimit: opts.QueueBytes, linger: opts.Linger, seats: newSeats(),
 	}
 	s.space = sync.NewCond(&s.mu)

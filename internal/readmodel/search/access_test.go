@@ -58,7 +58,7 @@ func (w *world) access() Access {
 // view of only the permitted records.
 func TestTwoWorlds(t *testing.T) {
 	seeds := uint64(4)
-	if testing.Short() {
+	if !isExhaustive {
 		seeds = 1
 	}
 	for seed := range seeds {

@@ -14,7 +14,7 @@ import (
 // The test compares random queries on all entities and fields with the oracle.
 func TestEveryFieldAgainstBruteForce(t *testing.T) {
 	seeds, queries := uint64(3), 100
-	if testing.Short() {
+	if !isExhaustive {
 		seeds = 1
 	}
 	for seed := range seeds {

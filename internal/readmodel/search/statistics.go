@@ -156,7 +156,7 @@ func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
 		return nil, err
 	}
 	b := builder{args: where.args}
-	b.WriteString("SELECT " + sqlite.AggregateIntegers("t.key") + " FROM process_definition t" + where.String()) // thousands of rows would take longer
+	b.WriteString("SELECT " + sqlite.AggregateIntegers("t.key") + " FROM process_definition t" + where.String()) // one row is faster than thousands
 	var keys []int64
 	err := v.rows(ctx, projection.Search, "counting process instances", &b, func(scan func(...any) error) error {
 		return scan((*sqlite.IntegerList)(&keys))
