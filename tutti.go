@@ -215,7 +215,7 @@ func Open(o Options) (*Cluster, error) {
 func (c *Cluster) buildHandler() (err error) {
 	o, handlers := c.options, c.api.Handlers()
 	c.console, err = console.New(console.Options{
-		Store: c.inner.Store(), Reader: search.NewReader(c.inner.Store(), o.RequestTimeout).For(search.Everything()),
+		Store: c.inner.Store(), Reader: search.NewReader(c.inner.Store(), o.RequestTimeout).For(search.FullAccess()),
 		CurrentView:    c.api.CurrentView,
 		Info:           console.Info{Version: o.Version, Data: o.Data, Partitions: o.Partitions},
 		DiskSpace:      func() (uint64, bool) { return c.inner.FreeDiskBytes(), c.inner.DiskWarning() != "" },

@@ -210,7 +210,7 @@ func (c *Cluster) Close() error {
 
 func (c *Cluster) close() error {
 	if c.store != nil {
-		c.store.Unbound()
+		c.store.DisableBackpressure()
 	}
 	var errs []error
 	if c.raft != nil {

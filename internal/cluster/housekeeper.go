@@ -70,7 +70,7 @@ func (h *housekeeper) applyRetention() {
 func (h *housekeeper) deleteHistory(before int64) {
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 	defer cancel()
-	removed, err := h.store.Retain(ctx, before)
+	removed, err := h.store.DeleteExpired(ctx, before)
 	if removed > 0 {
 		h.opts.Logger.Info("old instances were removed", "processInstances", removed, "endedBefore", time.UnixMilli(before).UTC())
 	}

@@ -16,7 +16,7 @@ import (
 // openReadModel opens the read model. With RebuildSearch, a corrupt one or one of another cluster is renamed and
 // replaced.
 func (c *Cluster) openReadModel(id journal.Identity) (err error) {
-	o := projection.Options{Dir: c.opts.Dir, Cluster: id.Cluster, Formerly: id.PreviousCluster, Logger: c.opts.Logger}
+	o := projection.Options{Dir: c.opts.Dir, Cluster: id.Cluster, PreviousCluster: id.PreviousCluster, Logger: c.opts.Logger}
 	c.store, err = projection.Open(o)
 	if err == nil && c.opts.RebuildSearch {
 		if err = c.store.Check(context.Background()); err != nil {
@@ -24,7 +24,7 @@ func (c *Cluster) openReadModel(id journal.Identity) (err error) {
 		}
 	}
 	if c.opts.RebuildSearch && (errors.Is(err, projection.ErrForeign) || errors.Is(err, projection.ErrDamaged)) {
-		name, renameErr := projection.SetAside(c.opts.Dir)
+		name, renameErr := projection.Quarantine(c.opts.Dir)
 		if renameErr != nil {
 			return renameErr
 		}
@@ -75,14 +75,14 @@ func (c *Cluster) rebuildReadModel() error {
 		}
 		batches += max(0, meta.Position-c.store.Position(n))
 		partitions = append(partitions, projection.Partition{Number: n, Position: meta.Position, LastKey: engine.Key(n, meta.LastKey),
-			Retell: func(emit func([]record.Record) error) error { return c.reemit(n, emit) }})
+			EmitState: func(emit func([]record.Record) error) error { return c.reemit(n, emit) }})
 	}
 	done, err := c.store.Rebuild(context.Background(), partitions)
 	if err != nil {
 		return err
 	}
 	c.opts.Logger.Warn("rebuilt the read model; the history of instances and elements that finished in the missing batches is lost",
-		"records", done.Records, "unseenBatches", batches, "instancesGone", done.Gone)
+		"records", done.Records, "unseenBatches", batches, "instancesGone", done.Deleted)
 	return nil
 }
 

@@ -39,7 +39,7 @@ func (l *changeReader) next(r *http.Request) (event *changeEvent, ok bool) {
 	case view == nil:
 		return nil, false
 	case l.watch != nil && l.watch.IsFor(view):
-		return l.advance(view.SeesAll()), true
+		return l.advance(view.CanReadAllInstances()), true
 	}
 	first := l.watch == nil
 	_, l.positions, _ = l.options.Store.Changes(nil, nil)
@@ -59,14 +59,14 @@ func (l *changeReader) advance(all bool) *changeEvent {
 	l.changeBuffer.mu.Lock()
 	defer l.changeBuffer.mu.Unlock()
 	if l.changeBuffer.changes == nil {
-		l.changeBuffer.changes = make([]projection.Change, projection.NewsKept)
+		l.changeBuffer.changes = make([]projection.Change, projection.ChangeFeedCapacity)
 	}
 	n, upTo, lost := l.options.Store.Changes(l.positions, l.changeBuffer.changes)
 	l.positions = upTo
 	if lost {
 		return &changeEvent{}
 	}
-	seen := l.watch.Seen(l.changeBuffer.changes[:n])
+	seen := l.watch.Filter(l.changeBuffer.changes[:n])
 	if len(seen) == 0 && !all {
 		return nil
 	}

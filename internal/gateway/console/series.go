@@ -89,7 +89,7 @@ func (s *seriesCache) recent(ctx context.Context, view *search.View, now time.Ti
 	a.Complete = s.fill(ctx, &s.pace[1], first, past-1) && a.Complete
 	for slot := first; slot <= current; slot++ {
 		for _, found := range s.known[slot] {
-			if view.SeesInstancesOf(found.Process) {
+			if view.CanReadInstancesOf(found.Process) {
 				a.add(found, slot-first, count)
 			}
 		}

@@ -122,38 +122,38 @@ func (a *API) tenantView(access *identity.Access) *search.View {
 	if access == nil {
 		return a.unrestricted
 	}
-	all := search.Everything()
+	all := search.FullAccess()
 	all.Tenants = tenantIDs(access)
 	return a.reader.For(all)
 }
 
 // tenantIDs returns the tenants whose rows are visible. Rows without a tenant are visible to all callers.
-func tenantIDs(a *identity.Access) search.Ids {
+func tenantIDs(a *identity.Access) search.IDSet {
 	all, some := a.Tenants()
-	return search.Ids{All: all, Some: append([]string{""}, some...)}
+	return search.IDSet{All: all, Some: append([]string{""}, some...)}
 }
 
 // searchAccess converts a caller's permissions to search filters.
 func searchAccess(a *identity.Access) search.Access {
-	out := search.Access{Tenants: tenantIDs(a), May: make(map[search.Permission]search.Ids, len(readPermissions))}
+	out := search.Access{Tenants: tenantIDs(a), Permissions: make(map[search.Permission]search.IDSet, len(readPermissions))}
 	out.User, out.Groups = a.Caller()
 	for p, r := range readPermissions {
 		all, some := a.PermittedIDs(r.permission, r.resource)
-		out.May[p] = search.Ids{All: all, Some: some}
+		out.Permissions[p] = search.IDSet{All: all, Some: some}
 	}
 	// Batch operations have no resource ID, so only a wildcard grant applies.
-	out.May[search.ReadBatch] = search.Ids{All: out.May[search.ReadBatch].All}
+	out.Permissions[search.ReadBatch] = search.IDSet{All: out.Permissions[search.ReadBatch].All}
 	if a.HasPermission(contract.PermissionTypeRead, contract.ResourceTypeUserTask, identity.All) {
-		out.May[search.ReadUserTask] = search.Ids{All: true}
+		out.Permissions[search.ReadUserTask] = search.IDSet{All: true}
 	}
 	for _, property := range a.TaskProperties(contract.PermissionTypeRead) {
 		switch property {
 		case "assignee":
-			out.Own.Assignee = true
+			out.OwnTasks.Assignee = true
 		case "candidateUsers":
-			out.Own.CandidateUsers = true
+			out.OwnTasks.CandidateUsers = true
 		case "candidateGroups":
-			out.Own.CandidateGroups = true
+			out.OwnTasks.CandidateGroups = true
 		}
 	}
 	return out

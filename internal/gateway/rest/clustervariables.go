@@ -122,7 +122,7 @@ func clusterVariableConverter(whole bool) func(*record.ClusterVariable) contract
 		if whole {
 			out.Value = string(r.Value)
 		} else {
-			out.Value, out.IsTruncated = search.CutValue(r.Value)
+			out.Value, out.IsTruncated = search.TruncateValue(r.Value)
 		}
 		return out
 	}

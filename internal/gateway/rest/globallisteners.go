@@ -113,14 +113,14 @@ func sourceOf(l *state.GlobalListener) contract.GlobalListenerSource {
 }
 
 // listenerFields exposes the searchable fields as strings. Numbers are zero-padded so that they sort correctly.
-var listenerFields = search.Texts[*state.GlobalListener]{
+var listenerFields = search.ListFields[*state.GlobalListener]{
 	"id":             func(l *state.GlobalListener) string { return l.ID },
 	"type":           func(l *state.GlobalListener) string { return l.Type },
 	"retries":        func(l *state.GlobalListener) string { return zeroPad(l.Retries) },
 	"priority":       func(l *state.GlobalListener) string { return zeroPad(l.Priority) },
 	"afterNonGlobal": func(l *state.GlobalListener) string { return fmt.Sprint(l.After) },
 	"source":         func(l *state.GlobalListener) string { return string(sourceOf(l)) },
-	"eventTypes":     func(l *state.GlobalListener) string { return strings.Join(l.Events, search.Several) },
+	"eventTypes":     func(l *state.GlobalListener) string { return strings.Join(l.Events, search.ValueSeparator) },
 }
 
 func zeroPad(number any) string { return fmt.Sprintf("%010d", number) }

@@ -58,7 +58,7 @@ func NewAPI(c *cluster.Cluster, o APIOptions) *API {
 	return &API{
 		cluster:      c,
 		reader:       reader,
-		unrestricted: reader.For(search.Everything()),
+		unrestricted: reader.For(search.FullAccess()),
 		options:      o,
 		passwords:    newPasswordVerifier(c.Directory, o.Logger),
 		denials:      denialLimiter{now: time.Now},

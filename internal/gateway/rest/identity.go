@@ -27,7 +27,7 @@ func (ih identityHandlers) register(h *contract.Handlers) {
 
 // searchPermitted searches the in-memory entries that the caller may read.
 func searchPermitted[E, T any](
-	ctx context.Context, a *API, all iter.Seq[E], id func(E) string, fields search.Texts[E], r contract.SearchRequest,
+	ctx context.Context, a *API, all iter.Seq[E], id func(E) string, fields search.ListFields[E], r contract.SearchRequest,
 	convert func(E) T,
 ) (contract.SearchQueryPageResponse, []T, error) {
 	request := requestInfoFrom(ctx)
@@ -46,7 +46,7 @@ func searchPermitted[E, T any](
 
 // searchInMemory filters, sorts and pages entries and converts the results.
 func searchInMemory[E, T any](
-	all iter.Seq[E], id func(E) string, fields search.Texts[E], r contract.SearchRequest, convert func(E) T,
+	all iter.Seq[E], id func(E) string, fields search.ListFields[E], r contract.SearchRequest, convert func(E) T,
 ) (page contract.SearchQueryPageResponse, items []T, err error) {
 	result, err := search.List(all, id, fields, search.FromRequest(r))
 	if err != nil {
@@ -123,7 +123,7 @@ func (ih identityHandlers) registerUsers(h *contract.Handlers) {
 		}
 		return toUser(u), nil
 	}
-	fields := search.Texts[*identity.User]{
+	fields := search.ListFields[*identity.User]{
 		"username": func(u *identity.User) string { return u.Username },
 		"name":     func(u *identity.User) string { return u.Name },
 		"email":    func(u *identity.User) string { return u.Email },

@@ -38,8 +38,8 @@ func (ih identityHandlers) getContainer(
 func idOf(b *identity.Container) string { return b.ID }
 
 // containerFields returns the searchable fields of a group, role or tenant; id is the name of its ID field.
-func containerFields(id string) search.Texts[*identity.Container] {
-	return search.Texts[*identity.Container]{id: idOf, "name": func(b *identity.Container) string { return b.Name }}
+func containerFields(id string) search.ListFields[*identity.Container] {
+	return search.ListFields[*identity.Container]{id: idOf, "name": func(b *identity.Container) string { return b.Name }}
 }
 
 func toGroup(b *identity.Container) contract.GroupResult {

@@ -73,7 +73,7 @@ func toRule(r *identity.MappingRule) contract.MappingRuleResult {
 func (ih identityHandlers) searchRules(
 	ctx context.Context, all iter.Seq[*identity.MappingRule], r contract.SearchRequest,
 ) (*contract.RoleMappingRuleSearchResult, error) {
-	fields := search.Texts[*identity.MappingRule]{
+	fields := search.ListFields[*identity.MappingRule]{
 		"mappingRuleId": func(r *identity.MappingRule) string { return r.RuleID },
 		"name":          func(r *identity.MappingRule) string { return r.Name },
 		"claimName":     func(r *identity.MappingRule) string { return r.ClaimName },
@@ -124,7 +124,7 @@ func (ih identityHandlers) registerAuthorizations(h *contract.Handlers) {
 		}
 		return returningPointer(toAuthorization)(found), nil
 	}
-	fields := search.Texts[*identity.Authorization]{
+	fields := search.ListFields[*identity.Authorization]{
 		"ownerId":               func(a *identity.Authorization) string { return a.Owner.ID },
 		"ownerType":             func(a *identity.Authorization) string { return string(a.Owner.Type) },
 		"resourceType":          func(a *identity.Authorization) string { return string(a.Resource) },

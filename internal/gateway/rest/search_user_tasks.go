@@ -72,7 +72,7 @@ func optionalDate(text string) contract.Opt[time.Time] {
 	if text == "" {
 		return contract.Opt[time.Time]{}
 	}
-	return optionalTime(projection.Millis(text))
+	return optionalTime(projection.ParseMillis(text))
 }
 
 func customHeaders(list []record.Header) map[string]string {

@@ -48,7 +48,7 @@ func (qh queryHandlers) variableSearchResult(
 	if err != nil || truncate.Or(true) || !slices.ContainsFunc(items, long) {
 		return &contract.VariableSearchQueryResult{Page: page, Items: items}, err
 	}
-	if err := search.Charge(ctx, maxVariableSize); err != nil {
+	if err := search.ReserveMemory(ctx, maxVariableSize); err != nil {
 		return nil, err
 	}
 	return nil, &streamedResponse{func(w io.Writer) error { return qh.writeVariables(ctx, w, page, items) }}
@@ -59,7 +59,7 @@ func (qh queryHandlers) writeVariables(
 	ctx context.Context, w io.Writer, page contract.SearchQueryPageResponse, items []contract.VariableSearchResult,
 ) error {
 	// Memory for the largest value is already reserved, and only one is held at a time.
-	ctx = search.Charged(ctx, func(int) error { return nil })
+	ctx = search.WithMemoryBudget(ctx, func(int) error { return nil })
 	chunk := append(page.AppendJSON([]byte(`{"page":`)), `,"items":[`...)
 	separator := ""
 	for i := range items {
@@ -97,7 +97,7 @@ func toVariable(r *record.Variable) contract.VariableResult {
 
 // toVariableSearchResult converts a variable and truncates a long value.
 func toVariableSearchResult(r *record.Variable) contract.VariableSearchResult {
-	value, cut := search.CutValue(r.Value)
+	value, cut := search.TruncateValue(r.Value)
 	return contract.VariableSearchResult{
 		VariableKey:            contract.VariableKey(r.Key),
 		Name:                   r.Name,

@@ -50,7 +50,7 @@ func (s *Server) serve(op *contract.Operation, w http.ResponseWriter, r *http.Re
 	}
 	ctx := r.Context()
 	if op.EventuallyConsistent { // queries reserve memory while they read
-		ctx = search.Charged(ctx, func(bytes int) error { return reserveForQuery(reservation, bytes) })
+		ctx = search.WithMemoryBudget(ctx, func(bytes int) error { return reserveForQuery(reservation, bytes) })
 	}
 	var sent jobDelivery
 	if activatesJobs(op.ID) {

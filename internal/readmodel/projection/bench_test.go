@@ -22,7 +22,7 @@ func cpuSeconds() float64 {
 }
 
 // bytesWritten returns the number of bytes that the process has written, or 0 if the system does not report it.
-func written() (n float64) {
+func bytesWritten() (n float64) {
 	data, err := os.ReadFile("/proc/self/io")
 	if err != nil {
 		return 0
@@ -53,14 +53,14 @@ func BenchmarkProject(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			s := open(b, Options{Dir: b.TempDir()})
 			b.ResetTimer()
-			cpu, bytes := cpuSeconds(), written()
+			cpu, bytes := cpuSeconds(), bytesWritten()
 			position := int64(0)
 			const perBatch = 20
 			var batch []record.Record
 			ends := make([][]record.Record, b.N+int(distance)+perBatch)
 			for i := int64(0); i < int64(b.N)+distance; i++ {
 				if i < int64(b.N) {
-					created, completed := oneTask(firstKey + 20*(i+1))
+					created, completed := oneTaskInstance(firstKey + 20*(i+1))
 					batch = append(batch, created...)
 					ends[i+distance] = completed
 				}
@@ -77,7 +77,7 @@ func BenchmarkProject(b *testing.B) {
 			cpu = cpuSeconds() - cpu
 			b.ReportMetric(float64(b.N)/cpu, "PI/cpu-s")
 			b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "PI/s")
-			b.ReportMetric((written()-bytes)/float64(b.N), "B-written/PI")
+			b.ReportMetric((bytesWritten()-bytes)/float64(b.N), "B-written/PI")
 			if info, err := os.Stat(filepath.Join(s.file)); err == nil {
 				b.ReportMetric(float64(info.Size())/float64(b.N), "B-file/PI")
 			}
@@ -89,16 +89,16 @@ func BenchmarkProject(b *testing.B) {
 }
 
 // BenchmarkDeleteExpired measures the deletion of finished process instances.
-func BenchmarkRetain(b *testing.B) {
+func BenchmarkDeleteExpired(b *testing.B) {
 	s := open(b, Options{Dir: b.TempDir()})
 	for i := int64(1); i <= int64(b.N); i++ {
-		created, completed := oneTask(firstKey + 20*i)
+		created, completed := oneTaskInstance(firstKey + 20*i)
 		feed(b, s, 1, i, append(created, completed...)...)
 	}
 	wait(b, s, 1, int64(b.N))
 	b.ResetTimer()
 	cpu := cpuSeconds()
-	removed, err := s.Retain(context.Background(), 2*someTime)
+	removed, err := s.DeleteExpired(context.Background(), 2*someTime)
 	if err != nil || removed != b.N {
 		b.Fatalf("removed %d of %d, %v", removed, b.N, err)
 	}

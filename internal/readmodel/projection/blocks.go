@@ -44,7 +44,7 @@ type blockElement struct{ block, element int64 }
 
 func (b blockCounts) add(at blockElement, state, incident, n int64) {
 	count := b[at]
-	if s := slot(&count, state, incident); s != nil && at.element != 0 {
+	if s := counterFor(&count, state, incident); s != nil && at.element != 0 {
 		*s += n
 		b[at] = count
 	}
@@ -61,7 +61,7 @@ func (w *writer) saveBlockCounts(ctx context.Context) error {
 		if c == (Count{}) {
 			continue
 		}
-		definition := w.in.names.elements[at.element].Definition
+		definition := w.interner.dict.elements[at.element].Definition
 		err := w.exec(ctx, upsert, at.block, definition, at.element, c.Active, c.Failed, c.Completed, c.Terminated)
 		if err == nil && c.All() < 0 {
 			err = w.exec(ctx, deleteEmpty, at.block, definition, at.element)
@@ -74,7 +74,7 @@ func (w *writer) saveBlockCounts(ctx context.Context) error {
 }
 
 // extendBlocks widens the blocks' start time bounds to cover the written process instances and marks migrations.
-func (w *writer) extendBlocks(ctx context.Context, instances *changesOf) error {
+func (w *writer) extendBlocks(ctx context.Context, instances *tableChanges) error {
 	type bounds struct{ first, last int64 }
 	blocks := map[int64]bounds{}
 	for _, r := range instances.rows {

@@ -8,30 +8,30 @@ import (
 
 // changes coalesces the batches of one transaction: it holds the last record of each entity, and the deletions.
 type changes struct {
-	of    [256]changesOf
-	count int
+	byKind [256]tableChanges
+	count  int
 	metrics
 
 	deletedDefinitions []int64 // see definitions.go
 }
 
 // tableChanges holds the coalesced changes of one table.
-type changesOf struct {
+type tableChanges struct {
 	rows      []record.Record // nil for a row that a later record deleted
-	at        map[int64]int   // key → index in rows
-	gone      []int64
+	indexOf   map[int64]int   // key → index in rows
+	deleted   []int64
 	rewritten []int64 // rows that are deleted and inserted again, because columns change that an update leaves alone
-	alive     int
+	rowCount  int
 }
 
 func (c *changes) reset() {
 	c.count, c.deletedDefinitions = 0, nil
 	c.metrics.reset()
-	for i := range c.of {
-		o := &c.of[i]
+	for i := range c.byKind {
+		o := &c.byKind[i]
 		clear(o.rows)
-		o.rows, o.gone, o.rewritten, o.alive = o.rows[:0], o.gone[:0], o.rewritten[:0], 0
-		clear(o.at)
+		o.rows, o.deleted, o.rewritten, o.rowCount = o.rows[:0], o.deleted[:0], o.rewritten[:0], 0
+		clear(o.indexOf)
 	}
 }
 
@@ -49,8 +49,8 @@ func (c *changes) add(r record.Record) error {
 		return fmt.Errorf("records of kind %d have no table", kind)
 	}
 	c.count++
-	o := &c.of[kind]
-	i, known := o.at[key]
+	o := &c.byKind[kind]
+	i, known := o.indexOf[key]
 	if d, ok := r.(*record.Deletion); ok {
 		if d.Rewrite {
 			o.rewritten = append(o.rewritten, key)
@@ -60,11 +60,11 @@ func (c *changes) add(r record.Record) error {
 			c.deletedDefinitions = append(c.deletedDefinitions, key)
 			return nil
 		}
-		o.gone = append(o.gone, key)
+		o.deleted = append(o.deleted, key)
 		if known {
 			o.rows[i] = nil
-			o.alive--
-			delete(o.at, key)
+			o.rowCount--
+			delete(o.indexOf, key)
 		}
 		return nil
 	}
@@ -72,11 +72,11 @@ func (c *changes) add(r record.Record) error {
 		o.rows[i] = r
 		return nil
 	}
-	if o.at == nil {
-		o.at = make(map[int64]int, 1024)
+	if o.indexOf == nil {
+		o.indexOf = make(map[int64]int, 1024)
 	}
-	o.at[key] = len(o.rows)
+	o.indexOf[key] = len(o.rows)
 	o.rows = append(o.rows, r)
-	o.alive++
+	o.rowCount++
 	return nil
 }

@@ -20,8 +20,8 @@ import (
 // frequent enough to keep the WAL small. A first pass runs concurrently with the writer and copies nearly everything. A
 // short second pass between two transactions copies the rest, so that SQLite can restart the WAL.
 const (
-	checkpointEvery = 2 * time.Second
-	checkpointRows  = 150_000
+	checkpointInterval = 2 * time.Second
+	checkpointRows     = 150_000
 )
 
 // checkpointer schedules background checkpoints. Store.mu guards its fields.
@@ -35,7 +35,7 @@ type checkpointer struct {
 }
 
 // scheduleCheckpoint counts committed rows and starts or schedules a checkpoint. The caller must hold s.mu.
-func (s *Store) startCheckpoint(rows int64) {
+func (s *Store) scheduleCheckpoint(rows int64) {
 	c := &s.checkpoints
 	c.rows += rows
 	switch {
@@ -43,7 +43,7 @@ func (s *Store) startCheckpoint(rows int64) {
 	case c.rows >= checkpointRows:
 		s.beginCheckpoint()
 	case c.timer == nil:
-		c.timer = time.AfterFunc(checkpointEvery, func() {
+		c.timer = time.AfterFunc(checkpointInterval, func() {
 			s.mu.Lock()
 			defer s.mu.Unlock()
 			if !s.closed && !c.running {
@@ -70,7 +70,7 @@ func (s *Store) beginCheckpoint() {
 			c.err = err
 		}
 		if err != nil || c.rows > 0 { // there may be no further write that schedules the next checkpoint
-			s.startCheckpoint(0)
+			s.scheduleCheckpoint(0)
 		}
 	})
 }
@@ -80,7 +80,7 @@ func (s *Store) Checkpoint(ctx context.Context) error {
 	s.mu.Lock()
 	positions := maps.Clone(s.projected)
 	s.mu.Unlock()
-	if err := s.syncLog(); err != nil {
+	if err := s.syncWAL(); err != nil {
 		return fmt.Errorf("sync the read model's write-ahead log: %w", err)
 	}
 	s.mu.Lock()
@@ -96,7 +96,7 @@ func (s *Store) Checkpoint(ctx context.Context) error {
 
 // syncWAL makes all committed transactions durable. Each is either still in the WAL, or a checkpoint synced it to the
 // database file before the WAL was restarted.
-func (s *Store) syncLog() error {
+func (s *Store) syncWAL() error {
 	if s.temporary != nil {
 		return nil
 	}
@@ -116,7 +116,7 @@ func (s *Store) finalCheckpoint(ctx context.Context) error {
 	if s.temporary != nil {
 		return nil
 	}
-	if err := s.syncLog(); err != nil {
+	if err := s.syncWAL(); err != nil {
 		return err
 	}
 	s.mu.Lock()
@@ -127,9 +127,9 @@ func (s *Store) finalCheckpoint(ctx context.Context) error {
 
 // withWriter runs do on the writer's connection, between two transactions.
 func (s *Store) withWriter(ctx context.Context, do func(context.Context, *writer) error) error {
-	j := job{do: do, done: make(chan error, 1)}
+	j := writerTask{do: do, done: make(chan error, 1)}
 	select {
-	case s.work <- j:
+	case s.tasks <- j:
 	case <-s.stopped:
 		return ErrClosed
 	case <-ctx.Done():

@@ -9,14 +9,14 @@ import (
 func TestFailedCheckpointIsRetriedWithoutAWrite(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := open(t, Options{Dir: t.TempDir()})
-		created, _ := oneTask(firstKey + 20)
+		created, _ := oneTaskInstance(firstKey + 20)
 		feed(t, s, 1, 1, created...)
 		wait(t, s, 1, 1)
 		runCheckpoints := func(wal string) {
 			s.mu.Lock()
 			s.checkpoints.wal = wal
 			s.mu.Unlock()
-			time.Sleep(3 * checkpointEvery) // advances the fake clock
+			time.Sleep(3 * checkpointInterval) // advances the fake clock
 			synctest.Wait()
 		}
 		runCheckpoints(t.TempDir()) // a directory cannot be opened for writing

@@ -25,7 +25,7 @@ func TestFeedBlocksWhileTheQueueIsFull(t *testing.T) {
 		})
 	}()
 	<-held // the writer is now blocked
-	created, _ := oneTask(firstKey + 100)
+	created, _ := oneTaskInstance(firstKey + 100)
 	feed(t, s, 1, 1, created...) // an empty queue accepts an oversized batch
 	second := make(chan error)
 	go func() { second <- s.Feed(Batch{Partition: 1, Position: 2, Records: created}) }()
@@ -45,7 +45,7 @@ func TestFeedBlocksWhileTheQueueIsFull(t *testing.T) {
 	if err := s.Wait(context.Background(), 1, 3); !errors.Is(err, ErrClosed) {
 		t.Errorf("Wait after Close: %v", err)
 	}
-	if _, err := s.Retain(context.Background(), 1); !errors.Is(err, ErrClosed) {
+	if _, err := s.DeleteExpired(context.Background(), 1); !errors.Is(err, ErrClosed) {
 		t.Errorf("DeleteExpired after Close: %v", err)
 	}
 	if _, err := os.Stat(s.temporary.path); !errors.Is(err, os.ErrNotExist) {
@@ -62,7 +62,7 @@ func TestReadersSeeWholeBatches(t *testing.T) {
 	for p := int64(1); p <= partitions; p++ {
 		writers.Go(func() {
 			for i := int64(1); i <= batches; i++ {
-				created, completed := oneTask(p<<51 + 100*i)
+				created, completed := oneTaskInstance(p<<51 + 100*i)
 				if err := s.Feed(Batch{Partition: int32(p), Position: i, Records: append(created, completed...)}); err != nil {
 					t.Error(err)
 					return
@@ -89,7 +89,7 @@ func TestReadersSeeWholeBatches(t *testing.T) {
 					t.Errorf("a reader sees half a batch: %d", n)
 					return
 				}
-				for _, i := range all(t, s, ProcessInstances) {
+				for _, i := range readAll(t, s, ProcessInstances) {
 					if i.Definition != orderProcess || i.State != "COMPLETED" {
 						t.Errorf("a reader sees %+v", i)
 						return
@@ -109,7 +109,7 @@ func TestReadersSeeWholeBatches(t *testing.T) {
 				t.Error(err)
 				return
 			}
-			if _, err := s.Retain(context.Background(), 0); err != nil {
+			if _, err := s.DeleteExpired(context.Background(), 0); err != nil {
 				t.Error(err)
 				return
 			}
@@ -130,11 +130,11 @@ func TestReadersSeeWholeBatches(t *testing.T) {
 
 // A copy of the database and its WAL, taken while the store is open, simulates a crash. The copy must contain exactly
 // the batches up to its position.
-func TestAbandonedFile(t *testing.T) {
+func TestCrashedStoreMatchesItsPosition(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, Options{Dir: dir, Linger: -1})
 	for i := int64(1); i <= 50; i++ {
-		created, _ := oneTask(firstKey + 100*i)
+		created, _ := oneTaskInstance(firstKey + 100*i)
 		feed(t, s, 1, i, created...)
 		wait(t, s, 1, i)
 		if i%17 == 0 {
@@ -171,7 +171,7 @@ func TestAbandonedFile(t *testing.T) {
 		}
 		var records []record.Record
 		for missing := at + 1; missing <= i; missing++ {
-			records, _ = oneTask(firstKey + 100*missing)
+			records, _ = oneTaskInstance(firstKey + 100*missing)
 			feed(t, found, 1, missing, records...)
 		}
 		wait(t, found, 1, i)
@@ -184,17 +184,17 @@ func TestAbandonedFile(t *testing.T) {
 	}
 }
 
-func TestVacuum(t *testing.T) {
+func TestDeleteExpiredShrinksTheFile(t *testing.T) {
 	s := open(t, Options{Dir: t.TempDir()})
 	var records []record.Record
 	for i := int64(1); i <= 2000; i++ {
-		created, completed := oneTask(firstKey + 100*i)
+		created, completed := oneTaskInstance(firstKey + 100*i)
 		records = append(append(records, created...), completed...)
 	}
 	feed(t, s, 1, 1, records...)
 	wait(t, s, 1, 1)
 	before := count(t, s, "SELECT page_count FROM pragma_page_count")
-	if removed, err := s.Retain(context.Background(), someTime*2); err != nil || removed != 2000 {
+	if removed, err := s.DeleteExpired(context.Background(), someTime*2); err != nil || removed != 2000 {
 		t.Fatalf("removed %d, %v", removed, err)
 	}
 	if after := count(t, s, "SELECT page_count FROM pragma_page_count"); after >= before/2 {

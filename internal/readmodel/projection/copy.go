@@ -11,11 +11,11 @@ import (
 // Copy writes a consistent snapshot of the read model, including its positions, to a new file. It does not block
 // writes.
 func (s *Store) Copy(ctx context.Context, file string) error {
-	if err := makeFile(file); err != nil {
+	if err := createPrivateFile(file); err != nil {
 		return err
 	}
 	if _, err := s.db.ExecContext(ctx, sqlite.CopyToFile, file); err != nil {
-		return fmt.Errorf("copy the read model: %w", explain(file, err))
+		return fmt.Errorf("copy the read model: %w", diagnose(file, err))
 	}
 	return os.Chmod(file, 0o600)
 }

@@ -19,14 +19,14 @@ func (w *writer) deleteDefinitions(ctx context.Context) error {
 			return err
 		}
 	}
-	instances, decisions := &c.of[record.KindProcessInstance], &c.of[record.KindDecisionInstance]
-	if len(c.deletedDefinitions)+len(instances.gone)+len(instances.rewritten)+len(decisions.gone) == 0 {
+	instances, decisions := &c.byKind[record.KindProcessInstance], &c.byKind[record.KindDecisionInstance]
+	if len(c.deletedDefinitions)+len(instances.deleted)+len(instances.rewritten)+len(decisions.deleted) == 0 {
 		return nil
 	}
-	unused, err := w.keys(ctx, selectUnusedDefinitions)
+	unused, err := w.selectKeys(ctx, selectUnusedDefinitions)
 	for _, t := range []*table{ProcessDefinitions.table, DecisionRequirements.table} {
 		if err == nil {
-			err = w.gone(ctx, t, unused)
+			err = w.recordDeletions(ctx, t, unused)
 		}
 	}
 	if err != nil {
@@ -43,7 +43,7 @@ const selectUnusedDefinitions = `SELECT key FROM pending_deletion p
 
 // deleteUnusedDefinitions deletes the pending definitions that have no instances, with the files that only they use.
 func (w *writer) deleteUnusedDefinitions(ctx context.Context) error {
-	keys, err := w.keys(ctx, selectUnusedDefinitions)
+	keys, err := w.selectKeys(ctx, selectUnusedDefinitions)
 	if err != nil {
 		return err
 	}

@@ -30,7 +30,7 @@ func TestFileIsDeletedWithItsLastDefinition(t *testing.T) {
 		t.Fatal(err)
 	}
 	expect(1)
-	if _, err := s.Retain(t.Context(), 11); err != nil {
+	if _, err := s.DeleteExpired(t.Context(), 11); err != nil {
 		t.Fatal(err)
 	}
 	expect(0)

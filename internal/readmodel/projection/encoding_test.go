@@ -7,5 +7,5 @@ import (
 )
 
 func TestNestedStructsCanGainFields(t *testing.T) {
-	codectest.CheckNested(t, new(decisionRest), new(jobRest), new(taskRest))
+	codectest.CheckNested(t, new(decisionExtra), new(jobExtra), new(taskExtra))
 }

@@ -6,48 +6,48 @@ import (
 )
 
 // DecisionInstances is the table of evaluated decisions.
-var DecisionInstances = entity(record.KindDecisionInstance, "decision_instance", func(r *record.DecisionInstance, c *columns) {
+var DecisionInstances = defineTable(record.KindDecisionInstance, "decision_instance", func(r *record.DecisionInstance, c *columns) {
 	c.Key("key", "", &r.Key)
 	c.Key("evaluation", "decisionEvaluationKey", &r.EvaluationKey)
-	c.Text("evaluation_instance", "decisionEvaluationInstanceKey", &r.EvaluationInstanceKey)
+	c.String("evaluation_instance", "decisionEvaluationInstanceKey", &r.EvaluationInstanceKey)
 	c.Time("evaluated_at", "evaluationDate", &r.EvaluatedAt)
-	c.Text("failure", "evaluationFailure", &r.Failure)
-	c.Word("state", "state", &r.State)
+	c.String("failure", "evaluationFailure", &r.Failure)
+	c.Interned("state", "state", &r.State)
 	c.Key("definition", "decisionDefinitionKey", &r.DefinitionKey)
-	c.Belongs("decision", "decisionDefinitionId", &r.TenantID, &r.DefinitionID)
-	c.Text("name", "decisionDefinitionName", &r.DefinitionName)
+	c.OwnedBy("decision", "decisionDefinitionId", &r.TenantID, &r.DefinitionID)
+	c.String("name", "decisionDefinitionName", &r.DefinitionName)
 	c.Number("version", "decisionDefinitionVersion", &r.DefinitionVersion)
-	c.Word("type", "decisionDefinitionType", &r.DefinitionType)
+	c.Interned("type", "decisionDefinitionType", &r.DefinitionType)
 	c.Key("root_definition", "rootDecisionDefinitionKey", &r.RootDefinitionKey)
 	c.Key("requirements", "decisionRequirementsKey", &r.RequirementsKey)
-	c.Text("requirements_id", "", &r.RequirementsID)
+	c.String("requirements_id", "", &r.RequirementsID)
 	c.Key("process_definition", "processDefinitionKey", &r.ProcessDefinitionKey)
 	c.Key("process_instance", "processInstanceKey", &r.ProcessInstanceKey)
-	c.KeyElse("root", "", &r.RootProcessInstance, &r.ProcessInstanceKey)
+	c.KeyWithFallback("root", "", &r.RootProcessInstance, &r.ProcessInstanceKey)
 	c.ElementInstance(&r.ElementInstanceKey)
-	c.Text("result", "", &r.Result)
-	c.Rest((*decisionRest)(r))
+	c.String("result", "", &r.Result)
+	c.Extra((*decisionExtra)(r))
 },
-	only("process_instance IS NOT NULL", "instance", "process_instance", 100_000, 2),
-	on("definition", "definition", 100_000, 5_000),
-	on("evaluation", "evaluation", 100_000, 2),
-	on("name", "evaluation_instance", 100_000, 1),
+	partialIndex("process_instance IS NOT NULL", "instance", "process_instance", 100_000, 2),
+	fullIndex("definition", "definition", 100_000, 5_000),
+	fullIndex("evaluation", "evaluation", 100_000, 2),
+	fullIndex("name", "evaluation_instance", 100_000, 1),
 )
 
 // decisionExtra encodes the fields of a decision instance that are not searchable.
-type decisionRest record.DecisionInstance
+type decisionExtra record.DecisionInstance
 
-func (r *decisionRest) Fields(c *codec.Codec) {
+func (r *decisionExtra) Fields(c *codec.Codec) {
 	c.String(&r.FailedDecisionID)
-	decisionInputs(c, &r.Inputs)
+	visitDecisionInputs(c, &r.Inputs)
 	codec.Slice(c, &r.Rules, func(c *codec.Codec, u *record.DecisionRule) {
 		c.String(&u.ID)
 		c.Int32(&u.Index)
-		decisionInputs(c, &u.Outputs)
+		visitDecisionInputs(c, &u.Outputs)
 	})
 }
 
-func decisionInputs(c *codec.Codec, inputs *[]record.DecisionInput) {
+func visitDecisionInputs(c *codec.Codec, inputs *[]record.DecisionInput) {
 	codec.Slice(c, inputs, func(c *codec.Codec, i *record.DecisionInput) {
 		c.String(&i.ID)
 		c.String(&i.Name)

@@ -7,25 +7,25 @@ import (
 )
 
 // Incidents is the table of incidents.
-var Incidents = entity(record.KindIncident, "incident", func(r *record.Incident, c *columns) {
+var Incidents = defineTable(record.KindIncident, "incident", func(r *record.Incident, c *columns) {
 	c.Key("key", "incidentKey", &r.Key)
-	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
+	c.OwnedBy("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
 	c.Element(&r.DefinitionKey, &r.DefinitionID, nil, &r.ElementID, nil)
 	c.Key("process_instance", "processInstanceKey", &r.ProcessInstance)
-	c.KeyElse("root", "", &r.RootInstance, &r.ProcessInstance)
+	c.KeyWithFallback("root", "", &r.RootInstance, &r.ProcessInstance)
 	c.ElementInstance(&r.ElementInstance)
 	c.Key("job", "jobKey", &r.JobKey)
-	c.Word("error_type", "errorType", &r.ErrorType)
+	c.Interned("error_type", "errorType", &r.ErrorType)
 	c.Time("created_at", "creationTime", &r.CreatedAt)
-	c.Changing()
-	c.Text("message", "errorMessage", &r.Message)
-	c.Computed("hash", "", IsNumber, func() int64 { return int64(MessageHash(r.Message)) })
-	c.Word("state", "state", &r.State)
-	c.TimeOrNone("resolved_at", "", &r.ResolvedAt)
+	c.BeginMutable()
+	c.String("message", "errorMessage", &r.Message)
+	c.Computed("hash", "", KindNumber, func() int64 { return int64(MessageHash(r.Message)) })
+	c.Interned("state", "state", &r.State)
+	c.OptionalTime("resolved_at", "", &r.ResolvedAt)
 },
-	on("instance", "process_instance", 10_000, 2),
-	only("state = ACTIVE", "active", "created_at", 1_000, 2),
-	only("state = ACTIVE", "hash", "hash, process_instance", 1_000, 20, 1),
+	fullIndex("instance", "process_instance", 10_000, 2),
+	partialIndex("state = ACTIVE", "active", "created_at", 1_000, 2),
+	partialIndex("state = ACTIVE", "hash", "hash, process_instance", 1_000, 20, 1),
 )
 
 // MessageHash returns the hash by which the API groups error messages. It equals Java's String.hashCode.

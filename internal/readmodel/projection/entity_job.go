@@ -6,45 +6,45 @@ import (
 )
 
 // Jobs is the table of jobs.
-var Jobs = entity(record.KindJob, "job", func(r *record.Job, c *columns) {
+var Jobs = defineTable(record.KindJob, "job", func(r *record.Job, c *columns) {
 	c.Key("key", "jobKey", &r.Key)
-	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
-	c.Word("type", "type", &r.Type)
-	c.Word("job_kind", "kind", &r.JobKind)
-	c.Word("listener_event", "listenerEventType", &r.ListenerEvent)
+	c.OwnedBy("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
+	c.Interned("type", "type", &r.Type)
+	c.Interned("job_kind", "kind", &r.JobKind)
+	c.Interned("listener_event", "listenerEventType", &r.ListenerEvent)
 	c.Element(&r.DefinitionKey, &r.DefinitionID, &r.DefinitionVersion, &r.ElementID, nil)
 	c.Key("process_instance", "processInstanceKey", &r.ProcessInstance)
-	c.KeyElse("root", "", &r.RootInstance, &r.ProcessInstance)
+	c.KeyWithFallback("root", "", &r.RootInstance, &r.ProcessInstance)
 	c.ElementInstance(&r.ElementInstance)
 	c.Time("created_at", "creationTime", &r.CreatedAt)
-	c.Changing()
-	c.Word("state", "state", &r.State)
-	c.Text("worker", "worker", &r.Worker)
+	c.BeginMutable()
+	c.Interned("state", "state", &r.State)
+	c.String("worker", "worker", &r.Worker)
 	c.Number("retries", "retries", &r.Retries)
-	c.TimeOrNone("deadline", "deadline", &r.Deadline)
-	c.Text("error_message", "errorMessage", &r.ErrorMessage)
-	c.Text("error_code", "errorCode", &r.ErrorCode)
-	c.Flag("denied", "isDenied", &r.Denied)
-	c.Text("denied_reason", "deniedReason", &r.DeniedReason)
-	c.Flag("failed_retries_left", "hasFailedWithRetriesLeft", &r.FailedRetriesLeft)
-	c.TimeOrNone("updated_at", "lastUpdateTime", &r.UpdatedAt)
-	c.TimeOrNone("ended_at", "endTime", &r.EndedAt)
-	c.Rest((*jobRest)(r))
+	c.OptionalTime("deadline", "deadline", &r.Deadline)
+	c.String("error_message", "errorMessage", &r.ErrorMessage)
+	c.String("error_code", "errorCode", &r.ErrorCode)
+	c.Bool("denied", "isDenied", &r.Denied)
+	c.String("denied_reason", "deniedReason", &r.DeniedReason)
+	c.Bool("failed_retries_left", "hasFailedWithRetriesLeft", &r.FailedRetriesLeft)
+	c.OptionalTime("updated_at", "lastUpdateTime", &r.UpdatedAt)
+	c.OptionalTime("ended_at", "endTime", &r.EndedAt)
+	c.Extra((*jobExtra)(r))
 },
-	on("instance", "process_instance", 1_000_000, 2),
-	on("ended", "ended_at", 1_000_000, 2),
-	only("worker > ''", "worker", "worker", 1_000_000, 10_000), // only for statements that repeat the condition
-	only("state = CREATED", "created", "type", 20_000, 1_000),
-	only("state = FAILED OR state = ERROR_THROWN", "failed", "type", 1_000, 100),
-	only("error_message IS NOT NULL OR error_code IS NOT NULL", "errors", "type, updated_at", 1_000, 100, 1),
-	only("failed_retries_left = 1", "retries_left", "process_instance", 500, 2),
+	fullIndex("instance", "process_instance", 1_000_000, 2),
+	fullIndex("ended", "ended_at", 1_000_000, 2),
+	partialIndex("worker > ''", "worker", "worker", 1_000_000, 10_000), // only for statements that repeat the condition
+	partialIndex("state = CREATED", "created", "type", 20_000, 1_000),
+	partialIndex("state = FAILED OR state = ERROR_THROWN", "failed", "type", 1_000, 100),
+	partialIndex("error_message IS NOT NULL OR error_code IS NOT NULL", "errors", "type, updated_at", 1_000, 100, 1),
+	partialIndex("failed_retries_left = 1", "retries_left", "process_instance", 500, 2),
 )
 
 // jobExtra encodes the fields of a job that are not searchable.
-type jobRest record.Job
+type jobExtra record.Job
 
-func (r *jobRest) Fields(c *codec.Codec) {
-	headers(c, &r.Headers)
+func (r *jobExtra) Fields(c *codec.Codec) {
+	visitHeaders(c, &r.Headers)
 	c.Strings(&r.Tags)
 	c.Int32(&r.Priority)
 	c.Int64(&r.RetryAt)
@@ -53,7 +53,7 @@ func (r *jobRest) Fields(c *codec.Codec) {
 	c.Int64(&r.UserTaskKey)
 }
 
-func headers(c *codec.Codec, h *[]record.Header) {
+func visitHeaders(c *codec.Codec, h *[]record.Header) {
 	codec.Slice(c, h, func(c *codec.Codec, x *record.Header) {
 		c.String(&x.Name)
 		c.String(&x.Value)

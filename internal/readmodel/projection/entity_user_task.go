@@ -9,43 +9,43 @@ import (
 )
 
 // UserTasks is the table of user tasks. Dates are stored both verbatim and, for comparisons, as Unix milliseconds.
-var UserTasks = entity(record.KindUserTask, "user_task", func(r *record.UserTask, c *columns) {
+var UserTasks = defineTable(record.KindUserTask, "user_task", func(r *record.UserTask, c *columns) {
 	c.Key("key", "userTaskKey", &r.Key)
-	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
+	c.OwnedBy("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
 	c.Element(&r.DefinitionKey, &r.DefinitionID, &r.DefinitionVersion, &r.ElementID, nil)
 	c.Key("process_instance", "processInstanceKey", &r.ProcessInstance)
-	c.KeyElse("root", "", &r.RootInstance, &r.ProcessInstance)
+	c.KeyWithFallback("root", "", &r.RootInstance, &r.ProcessInstance)
 	c.ElementInstance(&r.ElementInstance)
 	c.Time("created_at", "creationDate", &r.CreatedAt)
-	c.Text("name", "name", &r.Name)
-	c.Changing()
-	c.Word("state", "state", &r.State)
-	c.Text("assignee", "assignee", &r.Assignee)
-	c.Text("due_date", "", &r.DueDate)
-	c.Computed("due_at", "dueDate", IsTime, func() int64 { return Millis(r.DueDate) })
-	c.Text("follow_up_date", "", &r.FollowUpDate)
-	c.Computed("follow_up_at", "followUpDate", IsTime, func() int64 { return Millis(r.FollowUpDate) })
+	c.String("name", "name", &r.Name)
+	c.BeginMutable()
+	c.Interned("state", "state", &r.State)
+	c.String("assignee", "assignee", &r.Assignee)
+	c.String("due_date", "", &r.DueDate)
+	c.Computed("due_at", "dueDate", KindTime, func() int64 { return ParseMillis(r.DueDate) })
+	c.String("follow_up_date", "", &r.FollowUpDate)
+	c.Computed("follow_up_at", "followUpDate", KindTime, func() int64 { return ParseMillis(r.FollowUpDate) })
 	c.Number("priority", "priority", &r.Priority)
 	c.Key("form", "", &r.FormKey)
-	c.Text("external_form", "", &r.ExternalForm)
-	c.TimeOrNone("completed_at", "completionDate", &r.CompletedAt)
-	c.Rest((*taskRest)(r))
+	c.String("external_form", "", &r.ExternalForm)
+	c.OptionalTime("completed_at", "completionDate", &r.CompletedAt)
+	c.Extra((*taskExtra)(r))
 	c.Labels("tags", LabelTaskTag, r.Tags)
 	c.Labels("candidateGroup", LabelCandidateGroup, r.CandidateGroups)
 	c.Labels("candidateUser", LabelCandidateUser, r.CandidateUsers)
 },
-	on("instance", "process_instance", 500_000, 2),
-	on("created", "created_at", 500_000, 2),
-	only("state = CREATED", "open", "created_at", 20_000, 2),
-	only("state = CREATED", "process", "process", 20_000, 20),
-	only("state = CREATED", "assignee", "assignee", 20_000, 100),
+	fullIndex("instance", "process_instance", 500_000, 2),
+	fullIndex("created", "created_at", 500_000, 2),
+	partialIndex("state = CREATED", "open", "created_at", 20_000, 2),
+	partialIndex("state = CREATED", "process", "process", 20_000, 20),
+	partialIndex("state = CREATED", "assignee", "assignee", 20_000, 100),
 )
 
 // taskExtra encodes the fields of a user task that have no column of their own.
-type taskRest record.UserTask
+type taskExtra record.UserTask
 
-func (r *taskRest) Fields(c *codec.Codec) {
-	headers(c, &r.Headers)
+func (r *taskExtra) Fields(c *codec.Codec) {
+	visitHeaders(c, &r.Headers)
 	c.Strings(&r.CandidateGroups)
 	c.Strings(&r.CandidateUsers)
 	c.Strings(&r.Tags)
@@ -54,7 +54,7 @@ func (r *taskRest) Fields(c *codec.Codec) {
 }
 
 // ParseMillis converts an ISO 8601 date-time to Unix milliseconds. It returns 0 for an empty or invalid date.
-func Millis(date string) int64 {
+func ParseMillis(date string) int64 {
 	if date == "" {
 		return 0
 	}

@@ -26,49 +26,49 @@ func IndexedPrefix(column string) string {
 // values alone would touch a random page for every write; this one touches only the pages of the current bucket. A
 // lookup visits every bucket, about sixty per million variables. The index stores a prefix of the value, and a hash
 // that distinguishes longer values with the same prefix.
-var Variables = entity(record.KindVariable, "variable", func(r *record.Variable, c *columns) {
+var Variables = defineTable(record.KindVariable, "variable", func(r *record.Variable, c *columns) {
 	c.Key("key", "variableKey", &r.Key)
-	c.Belongs("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
-	c.Text("name", "name", &r.Name)
+	c.OwnedBy("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
+	c.String("name", "name", &r.Name)
 	c.Key("process_instance", "processInstanceKey", &r.ProcessInstance)
-	c.KeyElse("root", "", &r.RootInstance, &r.ProcessInstance)
-	c.KeyElse("scope", "scopeKey", &r.ScopeKey, &r.ProcessInstance)
+	c.KeyWithFallback("root", "", &r.RootInstance, &r.ProcessInstance)
+	c.KeyWithFallback("scope", "scopeKey", &r.ScopeKey, &r.ProcessInstance)
 	c.DefinitionOf(&r.DefinitionKey, &r.DefinitionID)
-	c.Computed("bucket", "", IsNumber, func() int64 { return c.in.nextBucket() })
-	c.Changing()
+	c.Computed("bucket", "", KindNumber, func() int64 { return c.interner.nextBucket() })
+	c.BeginMutable()
 	c.JSON("value", "value", &r.Value)
-	c.Computed("hash", "", IsNumber, func() int64 { return VariableHash(r.Name, string(r.Value)) })
-	c.Computed("long", "isTruncated", IsFlag, func() int64 { return isLong(r.Value) })
+	c.Computed("hash", "", KindNumber, func() int64 { return VariableHash(r.Name, string(r.Value)) })
+	c.Computed("long", "isTruncated", KindBool, func() int64 { return exceedsValueLimit(r.Value) })
 },
-	on("instance", "process_instance", 2_000_000, 3),
-	on("value", "bucket, name, "+IndexedPrefix("value")+", hash, process_instance", 2_000_000, 16_384, 2_000, 4, 2, 1),
-	only("scope IS NOT NULL", "scope", "scope", 100_000, 2),
+	fullIndex("instance", "process_instance", 2_000_000, 3),
+	fullIndex("value", "bucket, name, "+IndexedPrefix("value")+", hash, process_instance", 2_000_000, 16_384, 2_000, 4, 2, 1),
+	partialIndex("scope IS NOT NULL", "scope", "scope", 100_000, 2),
 )
 
 // TruncatedVariables reads at most ValueLimit+1 characters of each value. The extra character signals truncation.
-var ShortVariables = cut(Variables)
+var TruncatedVariables = withTruncatedValues(Variables)
 
 // ClusterVariables is the table of cluster variables. TruncatedClusterVariables reads it like TruncatedVariables.
 var (
-	ClusterVariables = entity(record.KindClusterVariable, "cluster_variable", func(r *record.ClusterVariable, c *columns) {
+	ClusterVariables = defineTable(record.KindClusterVariable, "cluster_variable", func(r *record.ClusterVariable, c *columns) {
 		c.Key("key", "", &r.Key)
-		c.Text("name", "name", &r.Name)
-		c.Word("tenant", "tenantId", &r.TenantID)
-		c.Changing()
+		c.String("name", "name", &r.Name)
+		c.Interned("tenant", "tenantId", &r.TenantID)
+		c.BeginMutable()
 		c.JSON("value", "value", &r.Value)
-		c.Computed("long", "isTruncated", IsFlag, func() int64 { return isLong(r.Value) })
+		c.Computed("long", "isTruncated", KindBool, func() int64 { return exceedsValueLimit(r.Value) })
 	})
-	ShortClusterVariables = cut(ClusterVariables)
+	TruncatedClusterVariables = withTruncatedValues(ClusterVariables)
 )
 
-func cut[T any](r *Rows[T]) *Rows[T] {
+func withTruncatedValues[T any](r *Rows[T]) *Rows[T] {
 	short := *r
 	short.Select = strings.Replace(r.Select, "t.value", "CASE t.long WHEN 1 THEN substr(t.value,1,8192) ELSE t.value END", 1)
 	return &short
 }
 
 // exceedsValueLimit returns 1 if searches truncate the value, and otherwise 0.
-func isLong(value []byte) int64 {
+func exceedsValueLimit(value []byte) int64 {
 	if len(value) > ValueLimit && utf8.RuneCount(value) > ValueLimit {
 		return 1
 	}

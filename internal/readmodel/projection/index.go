@@ -16,10 +16,12 @@ type index struct {
 }
 
 // fullIndex declares an index of all rows.
-func on(name, columns string, sizes ...int) index { return index{name, columns, "", sizes} }
+func fullIndex(name, columns string, sizes ...int) index { return index{name, columns, "", sizes} }
 
 // partialIndex declares an index of the rows that meet a condition. Only queries that repeat the condition use it.
-func only(where, name, columns string, sizes ...int) index { return index{name, columns, where, sizes} }
+func partialIndex(where, name, columns string, sizes ...int) index {
+	return index{name, columns, where, sizes}
+}
 
 // ddl returns the CREATE INDEX statement, exactly as SQLite's catalog stores it.
 func (i index) ddl(table string) string {

@@ -12,9 +12,9 @@ import (
 type interner struct {
 	exec  func(query string, args ...any) error
 	err   error // the first failed write; if set, the transaction must not commit
-	names Names
+	dict  Dictionary
 	dirty bool
-	*numbers
+	*reverseIndex
 	bucket   int64 // the value index bucket for new variables
 	inBucket int
 }
@@ -24,36 +24,36 @@ const variablesPerBucket = 16384
 
 // load replaces the in-memory dictionary with the one in the database.
 func (in *interner) load(ctx context.Context, conn *sql.Conn) (err error) {
-	in.err, in.dirty, in.numbers = nil, false, newNumbers()
-	in.names = Names{texts: []string{""}, processes: []Process{{}}, definitions: []record.Definition{{}}, of: []int64{0}, elements: []Element{{}}, numbers: in.numbers}
+	in.err, in.dirty, in.reverseIndex = nil, false, newReverseIndex()
+	in.dict = Dictionary{texts: []string{""}, processes: []Process{{}}, definitions: []record.Definition{{}}, processOf: []int64{0}, elements: []Element{{}}, reverse: in.reverseIndex}
 	read := func(query string, scan func(*sql.Rows) error) {
 		if err == nil {
-			err = each(ctx, conn, query, scan)
+			err = forEachRow(ctx, conn, query, scan)
 		}
 	}
 	read("SELECT value FROM text ORDER BY id", func(rows *sql.Rows) error {
 		var value string
 		err := rows.Scan(&value)
-		in.learnText(value)
+		in.addString(value)
 		return err
 	})
 	read("SELECT ifnull(tenant, ''), ifnull(process_id, '') FROM process ORDER BY id", func(rows *sql.Rows) error {
 		var p Process
 		err := rows.Scan(&p.Tenant, &p.ID)
-		in.learnProcess(p)
+		in.addProcess(p)
 		return err
 	})
 	read("SELECT key, ifnull(process_id, ''), ifnull(name, ''), version, ifnull(version_tag, ''), ifnull(process, 0) FROM definition ORDER BY id", func(rows *sql.Rows) error {
 		var d record.Definition
 		var process int64
 		err := rows.Scan(&d.Key, &d.ID, &d.Name, &d.Version, &d.VersionTag, &process)
-		in.learnDefinition(d, process)
+		in.addDefinition(d, process)
 		return err
 	})
 	read("SELECT definition, ifnull(element_id, ''), ifnull(name, '') FROM element ORDER BY id", func(rows *sql.Rows) error {
 		var e Element
 		err := rows.Scan(&e.Definition, &e.ID, &e.Name)
-		in.learnElement(e)
+		in.addElement(e)
 		return err
 	})
 	read("SELECT ifnull(max(bucket), 0) FROM variable", func(rows *sql.Rows) error { return rows.Scan(&in.bucket) })
@@ -67,7 +67,7 @@ func (in *interner) load(ctx context.Context, conn *sql.Conn) (err error) {
 }
 
 // forEachRow runs a query and calls scan for each row.
-func each(ctx context.Context, conn *sql.Conn, query string, scan func(*sql.Rows) error) error {
+func forEachRow(ctx context.Context, conn *sql.Conn, query string, scan func(*sql.Rows) error) error {
 	rows, err := conn.QueryContext(ctx, query)
 	if err != nil {
 		return err
@@ -81,36 +81,36 @@ func each(ctx context.Context, conn *sql.Conn, query string, scan func(*sql.Rows
 	return rows.Err()
 }
 
-func (in *interner) learnText(s string) (number int64) {
+func (in *interner) addString(s string) (number int64) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	number = int64(len(in.names.texts))
-	in.names.texts, in.texts[s] = append(in.names.texts, s), number
+	number = int64(len(in.dict.texts))
+	in.dict.texts, in.texts[s] = append(in.dict.texts, s), number
 	return number
 }
 
-func (in *interner) learnProcess(p Process) (number int64) {
+func (in *interner) addProcess(p Process) (number int64) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	number = int64(len(in.names.processes))
-	in.names.processes, in.processes[p] = append(in.names.processes, p), number
+	number = int64(len(in.dict.processes))
+	in.dict.processes, in.processes[p] = append(in.dict.processes, p), number
 	in.byProcess[p.ID] = append(in.byProcess[p.ID], number)
 	return number
 }
 
-func (in *interner) learnDefinition(d record.Definition, process int64) (number int64) {
+func (in *interner) addDefinition(d record.Definition, process int64) (number int64) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	number = int64(len(in.names.definitions))
-	in.names.definitions, in.names.of, in.definitions[d.Key] = append(in.names.definitions, d), append(in.names.of, process), number
+	number = int64(len(in.dict.definitions))
+	in.dict.definitions, in.dict.processOf, in.definitions[d.Key] = append(in.dict.definitions, d), append(in.dict.processOf, process), number
 	return number
 }
 
-func (in *interner) learnElement(e Element) (number int64) {
+func (in *interner) addElement(e Element) (number int64) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	number = int64(len(in.names.elements))
-	in.names.elements, in.elements[elementRef{e.Definition, e.ID}] = append(in.names.elements, e), number
+	number = int64(len(in.dict.elements))
+	in.dict.elements, in.elements[elementRef{e.Definition, e.ID}] = append(in.dict.elements, e), number
 	in.byElement[e.ID] = append(in.byElement[e.ID], number)
 	return number
 }
@@ -124,38 +124,38 @@ func (in *interner) write(query string, args ...any) {
 }
 
 // internString returns the number of a string, or nil for the empty string.
-func (in *interner) text(s string) any {
+func (in *interner) internString(s string) any {
 	if s == "" {
 		return nil
 	}
 	id, ok := in.texts[s]
 	if !ok {
-		id = in.learnText(s)
+		id = in.addString(s)
 		in.write("INSERT INTO text VALUES (?, ?)", id, s)
 	}
 	return id
 }
 
 // internProcess returns the number of a process.
-func (in *interner) process(p Process) int64 {
+func (in *interner) internProcess(p Process) int64 {
 	id, ok := in.processes[p]
 	if !ok {
-		id = in.learnProcess(p)
-		in.write("INSERT INTO process VALUES (?, ?, ?)", id, text(p.Tenant), text(p.ID))
+		id = in.addProcess(p)
+		in.write("INSERT INTO process VALUES (?, ?, ?)", id, nullIfEmpty(p.Tenant), nullIfEmpty(p.ID))
 	}
 	return id
 }
 
 // internDefinition returns the number of a process definition. It fills in properties that earlier records lacked.
-func (in *interner) definition(d record.Definition, process int64) int64 {
+func (in *interner) internDefinition(d record.Definition, process int64) int64 {
 	id, ok := in.definitions[d.Key]
 	if !ok {
-		id = in.learnDefinition(d, process)
+		id = in.addDefinition(d, process)
 		in.write("INSERT INTO definition (id, key, process, process_id, name, version, version_tag) VALUES (?, ?, ?, ?, ?, ?, ?)",
-			id, d.Key, process, text(d.ID), text(d.Name), int64(d.Version), text(d.VersionTag))
+			id, d.Key, process, nullIfEmpty(d.ID), nullIfEmpty(d.Name), int64(d.Version), nullIfEmpty(d.VersionTag))
 		return id
 	}
-	known := in.names.definitions[id]
+	known := in.dict.definitions[id]
 	if known == d || (d.Version == 0 || known.Version != 0) && (known.Name != "" || d.Name == "") && (known.VersionTag != "" || d.VersionTag == "") {
 		return id
 	}
@@ -169,28 +169,28 @@ func (in *interner) definition(d record.Definition, process int64) int64 {
 		d.VersionTag = known.VersionTag
 	}
 	// Readers may hold the old slice, so it is copied, not changed.
-	in.names.definitions = append([]record.Definition(nil), in.names.definitions...)
-	in.names.definitions[id] = d
-	in.write("UPDATE definition SET name = ?, version = ?, version_tag = ? WHERE id = ?", text(d.Name), int64(d.Version), text(d.VersionTag), id)
+	in.dict.definitions = append([]record.Definition(nil), in.dict.definitions...)
+	in.dict.definitions[id] = d
+	in.write("UPDATE definition SET name = ?, version = ?, version_tag = ? WHERE id = ?", nullIfEmpty(d.Name), int64(d.Version), nullIfEmpty(d.VersionTag), id)
 	return id
 }
 
 // internElement returns the number of an element, or nil if there is neither a definition nor an element ID.
-func (in *interner) element(d record.Definition, process int64, id, name string) any {
+func (in *interner) internElement(d record.Definition, process int64, id, name string) any {
 	if d.Key == 0 && id == "" {
 		return nil
 	}
-	ref := elementRef{in.definition(d, process), id}
+	ref := elementRef{in.internDefinition(d, process), id}
 	n, ok := in.elements[ref]
 	if !ok {
-		n = in.learnElement(Element{Definition: ref.definition, ID: id, Name: name})
-		in.write("INSERT INTO element VALUES (?, ?, ?, ?)", n, ref.definition, text(id), text(name))
+		n = in.addElement(Element{Definition: ref.definition, ID: id, Name: name})
+		in.write("INSERT INTO element VALUES (?, ?, ?, ?)", n, ref.definition, nullIfEmpty(id), nullIfEmpty(name))
 		return n
 	}
-	if known := in.names.elements[n]; name != "" && known.Name == "" {
+	if known := in.dict.elements[n]; name != "" && known.Name == "" {
 		known.Name = name
-		in.names.elements = append([]Element(nil), in.names.elements...)
-		in.names.elements[n] = known
+		in.dict.elements = append([]Element(nil), in.dict.elements...)
+		in.dict.elements[n] = known
 		in.write("UPDATE element SET name = ? WHERE id = ?", name, n)
 	}
 	return n

@@ -13,10 +13,10 @@ import (
 // for two days and hours for two months. Older windows are accurate only to the hour or the day.
 
 // Spans lists the resolutions of the metrics, finest first.
-var Spans = []Span{{Minutes: 1, Kept: 2 * 24 * 60}, {Minutes: 60, Kept: 62 * 24}, {Minutes: 24 * 60}}
+var Spans = []Span{{Minutes: 1, Retained: 2 * 24 * 60}, {Minutes: 60, Retained: 62 * 24}, {Minutes: 24 * 60}}
 
 // Span is a resolution of the metrics: the length of a time slice, and the number of slices retained (0 for all).
-type Span struct{ Minutes, Kept int64 }
+type Span struct{ Minutes, Retained int64 }
 
 // Limits of the metrics' dimensions. Jobs that exceed a limit are not counted, and the result is marked incomplete.
 const (
@@ -85,14 +85,14 @@ func (m *metrics) add(r *record.Metrics) {
 		}
 	}
 	for _, u := range r.Usage {
-		for _, who := range append([]string{""}, u.Assignees...) {
-			who = who[:min(len(who), maxAssignee)]
-			c := m.usage[usageMetric{minute, u.TenantID, who}]
+		for _, assignee := range append([]string{""}, u.Assignees...) {
+			assignee = assignee[:min(len(assignee), maxAssignee)]
+			c := m.usage[usageMetric{minute, u.TenantID, assignee}]
 			if c == nil {
 				c = &[2]int64{}
-				m.usage[usageMetric{minute, u.TenantID, who}] = c
+				m.usage[usageMetric{minute, u.TenantID, assignee}] = c
 			}
-			if who == "" {
+			if assignee == "" {
 				c[0], c[1] = c[0]+u.ProcessInstances, c[1]+u.DecisionInstances
 			}
 		}
@@ -100,10 +100,10 @@ func (m *metrics) add(r *record.Metrics) {
 }
 
 const (
-	addJobs = "UPDATE job_metric SET created = created + ?, completed = completed + ?, failed = failed + ?, created_at = max(created_at, ?), " +
+	updateJobMetric = "UPDATE job_metric SET created = created + ?, completed = completed + ?, failed = failed + ?, created_at = max(created_at, ?), " +
 		"completed_at = max(completed_at, ?), failed_at = max(failed_at, ?) WHERE span = ? AND slice = ? AND type = ? AND worker = ? AND tenant = ?"
-	newJobs  = "INSERT INTO job_metric (created, completed, failed, created_at, completed_at, failed_at, span, slice, type, worker, tenant) VALUES (?,?,?,?,?,?,?,?,?,?,?)"
-	addUsage = "INSERT INTO usage_metric VALUES (?,?,?,?,?,?)" + sqlite.OnConflictUpdate +
+	insertJobMetric   = "INSERT INTO job_metric (created, completed, failed, created_at, completed_at, failed_at, span, slice, type, worker, tenant) VALUES (?,?,?,?,?,?,?,?,?,?,?)"
+	upsertUsageMetric = "INSERT INTO usage_metric VALUES (?,?,?,?,?,?)" + sqlite.OnConflictUpdate +
 		"process_instances = process_instances + excluded.process_instances, " +
 		"decision_instances = decision_instances + excluded.decision_instances"
 )
@@ -117,7 +117,7 @@ func (m *metrics) write(ctx context.Context, w *writer) error {
 			}
 		}
 		for key, c := range m.usage {
-			if err := w.exec(ctx, addUsage, span.Minutes, key.minute/span.Minutes, key.assignee, key.tenant, c[0], c[1]); err != nil {
+			if err := w.exec(ctx, upsertUsageMetric, span.Minutes, key.minute/span.Minutes, key.assignee, key.tenant, c[0], c[1]); err != nil {
 				return err
 			}
 		}
@@ -129,44 +129,44 @@ func (m *metrics) write(ctx context.Context, w *writer) error {
 func (m *metrics) writeJobs(ctx context.Context, w *writer, span Span, key jobMetric, c *jobCounts) error {
 	slice := key.minute / span.Minutes
 	args := []any{c.counts[0], c.counts[1], c.counts[2], c.last[0], c.last[1], c.last[2], span.Minutes, slice, key.typ, key.worker, key.tenant}
-	if added, err := w.changed(ctx, addJobs, args...); added || err != nil {
+	if added, err := w.execAffectsRows(ctx, updateJobMetric, args...); added || err != nil {
 		return err
 	}
-	in, err := m.begin(ctx, w, span, slice)
+	current, err := m.openSlice(ctx, w, span, slice)
 	if err != nil {
 		return err
 	}
-	if in.rows >= MaxMetricRows && key != (jobMetric{minute: key.minute}) {
+	if current.rows >= MaxMetricRows && key != (jobMetric{minute: key.minute}) {
 		return m.writeJobs(ctx, w, span, jobMetric{minute: key.minute}, c)
 	}
-	in.rows++
-	return w.exec(ctx, newJobs, args...)
+	current.rows++
+	return w.exec(ctx, insertJobMetric, args...)
 }
 
 // openSlice returns the row count of a time slice. If the slice is new, it deletes the expired slices.
-func (m *metrics) begin(ctx context.Context, w *writer, span Span, slice int64) (*sliceRows, error) {
-	in := m.rows[span.Minutes]
-	if in != nil && in.slice == slice {
-		return in, nil
+func (m *metrics) openSlice(ctx context.Context, w *writer, span Span, slice int64) (*sliceRows, error) {
+	current := m.rows[span.Minutes]
+	if current != nil && current.slice == slice {
+		return current, nil
 	}
-	in = &sliceRows{slice: slice}
-	if err := w.conn.QueryRowContext(ctx, "SELECT count(*) FROM job_metric WHERE span = ? AND slice = ?", span.Minutes, slice).Scan(&in.rows); err != nil {
+	current = &sliceRows{slice: slice}
+	if err := w.conn.QueryRowContext(ctx, "SELECT count(*) FROM job_metric WHERE span = ? AND slice = ?", span.Minutes, slice).Scan(&current.rows); err != nil {
 		return nil, fmt.Errorf("cannot count the rows of a time slice: %w", err)
 	}
 	if m.rows == nil {
 		m.rows = map[int64]*sliceRows{}
 	}
-	m.rows[span.Minutes] = in
-	if span.Kept == 0 || in.rows > 0 {
-		return in, nil
+	m.rows[span.Minutes] = current
+	if span.Retained == 0 || current.rows > 0 {
+		return current, nil
 	}
 	for _, table := range []string{"job_metric", "usage_metric"} {
-		err := w.exec(ctx, "DELETE FROM "+table+" WHERE span = ? AND slice <= ?", span.Minutes, slice-span.Kept)
+		err := w.exec(ctx, "DELETE FROM "+table+" WHERE span = ? AND slice <= ?", span.Minutes, slice-span.Retained)
 		if err != nil {
-			return in, err
+			return current, err
 		}
 	}
-	return in, nil
+	return current, nil
 }
 
 // purgeMetrics deletes all metrics.

@@ -9,13 +9,13 @@ import (
 func (s *Store) Purge(ctx context.Context) error {
 	return s.withWriter(ctx, func(ctx context.Context, w *writer) error {
 		return w.transaction(ctx, func() {}, func() error {
-			w.forget(true)
+			w.trimActiveCache(true)
 			err := w.exec(ctx, "DELETE FROM block; DELETE FROM block_element; DELETE FROM pending_deletion")
 			if err != nil {
 				return err
 			}
 			for _, t := range tables {
-				if err := w.count(ctx, t, "", nil, -1); err != nil {
+				if err := w.countStoredRows(ctx, t, "", nil, -1); err != nil {
 					return err
 				}
 				if err := w.exec(ctx, "DELETE FROM "+t.Table); err != nil {

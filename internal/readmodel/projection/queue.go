@@ -11,21 +11,21 @@ import (
 )
 
 // maxTransactionRecords limits a transaction to a few tens of milliseconds.
-const maxRecords = 8000
+const maxTransactionRecords = 8000
 
 // recentWaitWindow is how long after a blocked Wait the store expects another one.
-const askedLately = time.Second
+const recentWaitWindow = time.Second
 
 // retryDelay is the pause after a failed transaction.
-const retryAfter = 500 * time.Millisecond
+const retryDelay = 500 * time.Millisecond
 
 // Feed queues a durable batch. It blocks while the queue is full, skips a batch that was already fed, and returns an
 // error if there is a gap in the positions.
 func (s *Store) Feed(b Batch) error {
-	item := queued{Batch: b, bytes: size(b.Records)}
+	item := queuedBatch{Batch: b, bytes: estimateSize(b.Records)}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for s.queueBytes > 0 && s.queueBytes+item.bytes > s.queueLimit && !s.closed && !s.unbound {
+	for s.queueBytes > 0 && s.queueBytes+item.bytes > s.queueLimit && !s.closed && !s.noBackpressure {
 		s.space.Wait()
 	}
 	if s.closed {
@@ -51,13 +51,13 @@ func (s *Store) Feed(b Batch) error {
 	s.fed[b.Partition] = b.Position
 	s.queue = append(s.queue, item)
 	s.queueBytes += item.bytes
-	s.told += item.bytes
+	s.bytesFed += item.bytes
 	signal(s.wake)
 	return nil
 }
 
 // estimateSize returns the approximate memory use of records in bytes.
-func size(records []record.Record) (n int64) {
+func estimateSize(records []record.Record) (n int64) {
 	for _, r := range records {
 		n += 300
 		switch r := r.(type) {
@@ -92,7 +92,7 @@ func (s *Store) Wait(ctx context.Context, partition int32, position int64) error
 		return nil
 	}
 	s.waiting++
-	s.asked = time.Now()
+	s.lastWaitAt = time.Now()
 	defer func() {
 		s.mu.Lock()
 		s.waiting--
@@ -104,7 +104,7 @@ func (s *Store) Wait(ctx context.Context, partition int32, position int64) error
 		s.waitMarks[partition] = mark
 	}
 	s.mu.Unlock()
-	signal(s.hurry)
+	signal(s.flushNow)
 	err := mark.Wait(ctx, position, s.stopped)
 	if errors.Is(err, watermark.ErrStopped) {
 		return ErrClosed
@@ -131,12 +131,12 @@ func (s *Store) run() {
 	for {
 		select {
 		case <-s.wake:
-			s.gather()
+			s.awaitMoreBatches()
 			s.drain(ctx, retry)
 		case <-retry.C:
 			s.drain(ctx, retry)
-		case <-s.hurry: // the awaited batch has not been fed yet
-		case j := <-s.work:
+		case <-s.flushNow: // the awaited batch has not been fed yet
+		case j := <-s.tasks:
 			j.done <- j.do(ctx, s.writer)
 		case <-s.background.Stopping():
 			s.drain(ctx, retry)
@@ -147,9 +147,9 @@ func (s *Store) run() {
 
 // drain writes until the queue is empty or a write fails. It runs writer tasks between transactions.
 func (s *Store) drain(ctx context.Context, retry *time.Timer) {
-	for s.step(ctx, retry) {
+	for s.writeNext(ctx, retry) {
 		select {
-		case j := <-s.work:
+		case j := <-s.tasks:
 			j.done <- j.do(ctx, s.writer)
 		default:
 		}
@@ -158,23 +158,23 @@ func (s *Store) drain(ctx context.Context, retry *time.Timer) {
 
 // awaitMoreBatches delays a write while no caller is in Wait, so that a short-lived instance is written only once. The
 // delay is shorter after a recent Wait, so that the next one finds a smaller backlog.
-func (s *Store) gather() {
+func (s *Store) awaitMoreBatches() {
 	s.mu.Lock()
 	linger := s.linger
-	if time.Since(s.asked) < askedLately {
+	if time.Since(s.lastWaitAt) < recentWaitWindow {
 		linger /= 16
 	}
 	if s.waiting > 0 || len(s.queue) == 0 {
 		linger = 0
 	}
-	s.gathering = linger > 0
+	s.isLingering = linger > 0
 	s.mu.Unlock()
 	if linger <= 0 {
 		return
 	}
 	defer func() {
 		s.mu.Lock()
-		s.gathering, s.gathered = false, time.Now()
+		s.isLingering, s.lingerEndedAt = false, time.Now()
 		s.mu.Unlock()
 	}()
 	timer := time.NewTimer(linger)
@@ -183,12 +183,12 @@ func (s *Store) gather() {
 		select {
 		case <-timer.C:
 			return
-		case <-s.hurry:
+		case <-s.flushNow:
 			return
 		case <-s.background.Stopping(): // the channel is closed, so run sees it too
 			return
 		case <-s.wake:
-			if _, bytes := s.Pending(); bytes > 300*maxRecords {
+			if _, bytes := s.Pending(); bytes > 300*maxTransactionRecords {
 				return
 			}
 		}
@@ -196,11 +196,11 @@ func (s *Store) gather() {
 }
 
 // dequeue removes and returns the batches for one transaction.
-func (s *Store) take() []queued {
+func (s *Store) dequeue() []queuedBatch {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	n, records := 0, 0
-	for n < len(s.queue) && (n == 0 || records+len(s.queue[n].Records) <= maxRecords) {
+	for n < len(s.queue) && (n == 0 || records+len(s.queue[n].Records) <= maxTransactionRecords) {
 		records += len(s.queue[n].Records)
 		n++
 	}
@@ -208,7 +208,7 @@ func (s *Store) take() []queued {
 		return nil
 	}
 	s.oldest, s.inFlight = s.queue[0].at, n
-	taken := append([]queued(nil), s.queue[:n]...)
+	taken := append([]queuedBatch(nil), s.queue[:n]...)
 	rest := copy(s.queue, s.queue[n:])
 	clear(s.queue[rest:])
 	s.queue = s.queue[:rest]
@@ -217,8 +217,8 @@ func (s *Store) take() []queued {
 
 // writeNext writes one transaction and reports whether it did. After a failure it requeues the batches and sets the
 // retry timer.
-func (s *Store) step(ctx context.Context, retry *time.Timer) bool {
-	taken := s.take()
+func (s *Store) writeNext(ctx context.Context, retry *time.Timer) bool {
+	taken := s.dequeue()
 	if taken == nil {
 		return false
 	}
@@ -232,9 +232,9 @@ func (s *Store) step(ctx context.Context, retry *time.Timer) bool {
 			_ = s.writer.changes.add(r) // Feed has refused kinds without a table
 		}
 	}
-	err := s.writer.transaction(ctx, s.publish, func() error { return s.writer.write(ctx, positions) })
+	err := s.writer.transaction(ctx, s.publishDictionary, func() error { return s.writer.write(ctx, positions) })
 	if err == nil {
-		s.writer.news.tell(positions)
+		s.writer.changeFeed.publish(positions)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -242,7 +242,7 @@ func (s *Store) step(ctx context.Context, retry *time.Timer) bool {
 	if err != nil {
 		s.err = fmt.Errorf("the read model cannot be written: %w", err)
 		s.queue = append(taken, s.queue...)
-		retry.Reset(retryAfter)
+		retry.Reset(retryDelay)
 		return false
 	}
 	s.rows.Add(int64(s.writer.changes.count))
@@ -256,16 +256,16 @@ func (s *Store) step(ctx context.Context, retry *time.Timer) bool {
 	close(s.changed)
 	s.changed = make(chan struct{})
 	s.space.Broadcast()
-	s.startCheckpoint(int64(s.writer.changes.count))
+	s.scheduleCheckpoint(int64(s.writer.changes.count))
 	return true
 }
 
 // DisableBackpressure stops Feed from blocking on a full queue. Shutdown needs it, because a partition could otherwise
 // wait forever for a database that cannot be written.
-func (s *Store) Unbound() {
+func (s *Store) DisableBackpressure() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.unbound = true
+	s.noBackpressure = true
 	s.space.Broadcast()
 }
 

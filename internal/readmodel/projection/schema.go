@@ -57,7 +57,7 @@ const (
 )
 
 // createSharedTables is the DDL for the positions, dictionary, counters and labels.
-const dictionaries = `
+const createSharedTables = `
 CREATE TABLE position (partition INTEGER PRIMARY KEY, position INTEGER NOT NULL);
 CREATE TABLE text (id INTEGER PRIMARY KEY, value TEXT NOT NULL UNIQUE);
 CREATE TABLE definition (id INTEGER PRIMARY KEY, key INTEGER NOT NULL UNIQUE, process INTEGER, process_id TEXT, name TEXT,
@@ -72,7 +72,7 @@ CREATE INDEX label_owner ON label (owner, kind);
 `
 
 // sharedTableStatistics holds the planner statistics for the indexes in createSharedTables.
-var planned = []sqlite.IndexStatistics{
+var sharedTableStatistics = []sqlite.IndexStatistics{
 	{Table: "label", Index: "label", Rows: []int{100_000, 50_000, 100, 1}},
 	{Table: "label", Index: "label_owner", Rows: []int{100_000, 3, 2}},
 	{Table: "definition", Index: "definition_process", Rows: []int{200, 3}},
@@ -115,17 +115,17 @@ func migrate(ctx context.Context, conn *sql.Conn, file string, log *slog.Logger)
 func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 	do := func(format string, args ...any) { statements = append(statements, fmt.Sprintf(format, args...)) }
 	if version == 0 {
-		do("%s", strings.TrimSuffix(strings.TrimSpace(dictionaries), ";"))
+		do("%s", strings.TrimSuffix(strings.TrimSpace(createSharedTables), ";"))
 		for id := 1; id < len(seeds); id++ {
 			do("INSERT INTO text VALUES (%d, '%s')", id, seeds[id])
 		}
 	}
 	statements = append(statements, createMetricTables(s)...)
-	statistics := slices.Clone(planned)
+	statistics := slices.Clone(sharedTableStatistics)
 	for _, t := range tables {
 		present := s.Columns[t.Table]
 		if present == nil {
-			do("%s", ddl(t.Table, t.stored))
+			do("%s", createTable(t.Table, t.stored))
 		}
 		for _, c := range t.stored {
 			if present != nil && !slices.Contains(present, c.Name) {
@@ -151,7 +151,7 @@ func migrationStatements(s *sqlite.Schema, version int) (statements []string) {
 		statements = append(statements, createBlocks, rebuildBlocks)
 	}
 	for name, ddl := range s.Indexes { // indexes that no entity declares
-		if !strings.Contains(dictionaries, ddl+";") {
+		if !strings.Contains(createSharedTables, ddl+";") {
 			do("DROP INDEX %s", name)
 		}
 	}

@@ -23,13 +23,13 @@ var ErrClosed = errors.New("the read model is closed")
 
 // Options configures a Store. Zero values select the defaults.
 type Options struct {
-	Dir        string        // the directory of read.db; default: a temporary one that Close removes
-	Cluster    string        // the cluster ID that the database must have; empty skips the check
-	Formerly   string        // an earlier cluster ID that is accepted and replaced
-	CacheBytes int64         // the total page cache of all connections; default 64 MiB
-	QueueBytes int64         // the approximate queue size at which Feed blocks; default 64 MiB
-	Linger     time.Duration // the delay for coalescing writes; default 80 ms; negative for none
-	Logger     *slog.Logger  // nil discards the log
+	Dir             string        // the directory of read.db; default: a temporary one that Close removes
+	Cluster         string        // the cluster ID that the database must have; empty skips the check
+	PreviousCluster string        // an earlier cluster ID that is accepted and replaced
+	CacheBytes      int64         // the total page cache of all connections; default 64 MiB
+	QueueBytes      int64         // the approximate queue size at which Feed blocks; default 64 MiB
+	Linger          time.Duration // the delay for coalescing writes; default 80 ms; negative for none
+	Logger          *slog.Logger  // nil discards the log
 }
 
 // Batch holds the records of one durable write of a partition. A partition's positions increase by 1 per batch.
@@ -42,38 +42,38 @@ type Batch struct {
 // Store is the read model of one node.
 type Store struct {
 	file      string
-	temporary *temporaryFolder // nil for a persistent store
+	temporary *tempDir // nil for a persistent store
 	linger    time.Duration
 	db        *sql.DB // two connections: the writer's and the checkpoint's
 	readers   *sql.DB
-	seats     seats
+	slots     connectionSlots
 	writer    *writer
-	names     atomic.Pointer[Names]
+	dict      atomic.Pointer[Dictionary]
 
-	mu         sync.Mutex
-	space      *sync.Cond // signaled when the queue shrinks
-	queue      []queued
-	queueBytes int64
-	queueLimit int64
-	told       int64     // bytes of all records queued since the store was opened
-	fed        Positions // last position queued
-	projected  Positions // last position committed
-	durable    Positions
-	changed    chan struct{} // closed when projected moves
-	waiting    int           // the number of callers blocked in Wait
-	asked      time.Time     // when Wait last blocked
-	gathering  bool          // the writer is in awaitMoreBatches
-	gathered   time.Time     // when awaitMoreBatches last returned
-	oldest     time.Time     // when the oldest batch in flight was fed; zero if there is none
-	inFlight   int
-	err        error
-	damage     error // corruption that a query detected
-	closed     bool
-	unbound    bool // Feed no longer blocks
+	mu             sync.Mutex
+	space          *sync.Cond // signaled when the queue shrinks
+	queue          []queuedBatch
+	queueBytes     int64
+	queueLimit     int64
+	bytesFed       int64     // bytes of all records queued since the store was opened
+	fed            Positions // last position queued
+	projected      Positions // last position committed
+	durable        Positions
+	changed        chan struct{} // closed when projected moves
+	waiting        int           // the number of callers blocked in Wait
+	lastWaitAt     time.Time     // when Wait last blocked
+	isLingering    bool          // the writer is in awaitMoreBatches
+	lingerEndedAt  time.Time     // when awaitMoreBatches last returned
+	oldest         time.Time     // when the oldest batch in flight was fed; zero if there is none
+	inFlight       int
+	err            error
+	damage         error // corruption that a query detected
+	closed         bool
+	noBackpressure bool // Feed no longer blocks
 
-	wake       chan struct{} // a batch was queued
-	hurry      chan struct{} // a caller is blocked in Wait
-	work       chan job      // run between transactions
+	wake       chan struct{}   // a batch was queued
+	flushNow   chan struct{}   // a caller is blocked in Wait
+	tasks      chan writerTask // run between transactions
 	background *service.Group
 	waitMarks  map[int32]*watermark.Mark[int64] // committed position per partition, for Wait; guarded by mu
 	stopped    chan struct{}
@@ -82,14 +82,14 @@ type Store struct {
 	rows        atomic.Int64 // written since the store was opened
 }
 
-type queued struct {
+type queuedBatch struct {
 	Batch
 	at    time.Time
 	bytes int64
 }
 
 // writerTask is a function that needs exclusive use of the writer's connection.
-type job struct {
+type writerTask struct {
 	do   func(context.Context, *writer) error
 	done chan error
 }
@@ -98,10 +98,10 @@ type job struct {
 func Open(opts Options) (*Store, error) {
 	s := &Store{
 		fed: Positions{}, projected: Positions{}, durable: Positions{},
-		changed: make(chan struct{}), wake: make(chan struct{}, 1), hurry: make(chan struct{}, 1),
-		work: make(chan job), background: service.NewGroup(),
+		changed: make(chan struct{}), wake: make(chan struct{}, 1), flushNow: make(chan struct{}, 1),
+		tasks: make(chan writerTask), background: service.NewGroup(),
 		waitMarks: map[int32]*watermark.Mark[int64]{}, stopped: make(chan struct{}),
-		queueLimit: opts.QueueBytes, linger: opts.Linger, seats: newSeats(),
+		queueLimit: opts.QueueBytes, linger: opts.Linger, slots: newConnectionSlots(),
 	}
 	s.space = sync.NewCond(&s.mu)
 	if s.queueLimit <= 0 {
@@ -118,15 +118,15 @@ func Open(opts Options) (*Store, error) {
 	}
 	dir := opts.Dir
 	if dir == "" {
-		folder, err := makeTemporary()
+		temp, err := createTempDir()
 		if err != nil {
 			return nil, err
 		}
-		s.temporary, dir = folder, folder.path
+		s.temporary, dir = temp, temp.path
 	}
 	s.file = filepath.Join(dir, "read.db")
 	if err := s.open(context.Background(), opts); err != nil {
-		return nil, errors.Join(explain(s.file, err), s.release())
+		return nil, errors.Join(diagnose(s.file, err), s.release())
 	}
 	s.background.Go(s.run)
 	return s, nil
@@ -134,7 +134,7 @@ func Open(opts Options) (*Store, error) {
 
 func (s *Store) open(ctx context.Context, opts Options) error {
 	kib := opts.CacheBytes / 1024
-	err := makeFile(s.file)
+	err := createPrivateFile(s.file)
 	if err != nil {
 		return err
 	}
@@ -151,28 +151,28 @@ func (s *Store) open(ctx context.Context, opts Options) error {
 		return errors.Join(err, conn.Close())
 	}
 	if opts.Cluster != "" {
-		if err := claim(ctx, conn, opts.Cluster, opts.Formerly); err != nil {
+		if err := claimForCluster(ctx, conn, opts.Cluster, opts.PreviousCluster); err != nil {
 			return errors.Join(err, conn.Close())
 		}
 	}
-	if err := forgetWords(ctx, conn); err != nil {
+	if err := compactStrings(ctx, conn); err != nil {
 		return errors.Join(err, conn.Close())
 	}
 	if s.writer, err = newWriter(ctx, conn); err != nil {
 		return err
 	}
-	s.publish()
+	s.publishDictionary()
 	if err := s.loadPositions(ctx, conn); err != nil {
 		return err
 	}
-	s.writer.news.begin(s.projected)
+	s.writer.changeFeed.reset(s.projected)
 	s.checkpoints.wal = s.file + sqlite.WALSuffix
-	s.readers, err = sqlite.OpenReadOnly(s.file, kib/2/readers)
+	s.readers, err = sqlite.OpenReadOnly(s.file, kib/2/readConnections)
 	if err != nil {
 		return fmt.Errorf("cannot open the read model %s for reading: %w", s.file, err)
 	}
-	s.readers.SetMaxOpenConns(readers)
-	s.readers.SetMaxIdleConns(readers)
+	s.readers.SetMaxOpenConns(readConnections)
+	s.readers.SetMaxIdleConns(readConnections)
 	return nil
 }
 
@@ -198,12 +198,12 @@ func (s *Store) loadPositions(ctx context.Context, conn *sql.Conn) error {
 func (s *Store) Readers() *sql.DB { return s.readers }
 
 // Dictionary returns the current dictionary, which resolves the numbers in all rows read before the call.
-func (s *Store) Names() *Names { return s.names.Load() }
+func (s *Store) Dictionary() *Dictionary { return s.dict.Load() }
 
 // publishDictionary makes the writer's dictionary visible to readers. It must run before the commit.
-func (s *Store) publish() {
-	n := s.writer.in.names
-	s.names.Store(&n)
+func (s *Store) publishDictionary() {
+	n := s.writer.interner.dict
+	s.dict.Store(&n)
 }
 
 // Position returns a partition's last committed position, or 0.
@@ -236,14 +236,14 @@ func (s *Store) Lag() time.Duration {
 	case s.err != nil && len(s.queue) > 0:
 		return time.Since(s.queue[0].at)
 	case !s.oldest.IsZero():
-		return time.Since(later(s.oldest, s.gathered))
-	case len(s.queue) > 0 && !s.gathering:
-		return time.Since(later(s.queue[0].at, s.gathered))
+		return time.Since(laterTime(s.oldest, s.lingerEndedAt))
+	case len(s.queue) > 0 && !s.isLingering:
+		return time.Since(laterTime(s.queue[0].at, s.lingerEndedAt))
 	}
 	return 0
 }
 
-func later(a, b time.Time) time.Time {
+func laterTime(a, b time.Time) time.Time {
 	if a.After(b) {
 		return a
 	}
@@ -258,10 +258,10 @@ func (s *Store) Pending() (batches int, bytes int64) {
 }
 
 // BytesFed returns the approximate size of all records fed since Open.
-func (s *Store) Told() int64 {
+func (s *Store) BytesFed() int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.told
+	return s.bytesFed
 }
 
 // Rows returns the number of records written since Open.

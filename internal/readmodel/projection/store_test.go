@@ -25,7 +25,7 @@ var orderProcess = record.Definition{Key: firstKey + 1, ID: "order", Name: "Orde
 
 // oneTaskInstance returns the records that an instance with one service task emits when it starts and when its job
 // completes. It uses up to 20 keys, starting at first.
-func oneTask(first int64) (created, completed []record.Record) {
+func oneTaskInstance(first int64) (created, completed []record.Record) {
 	d := orderProcess
 	at := someTime + first%1e9
 	element := func(i int64, id, kind, state string) *record.ElementInstance {
@@ -82,9 +82,9 @@ func wait(t testing.TB, s *Store, partition int32, position int64) {
 }
 
 // readAll reads a whole table in key order.
-func all[T any](t testing.TB, s *Store, r *Rows[T]) (items []T) {
+func readAll[T any](t testing.TB, s *Store, r *Rows[T]) (items []T) {
 	t.Helper()
-	scanner := r.Scanner(s.Names)
+	scanner := r.Scanner(s.Dictionary)
 	rows, err := s.Readers().Query("SELECT " + r.Select + " FROM " + r.Table + " t ORDER BY t.key")
 	if err != nil {
 		t.Fatal(err)
@@ -114,7 +114,7 @@ func count(t testing.TB, s *Store, query string, args ...any) (n int64) {
 func TestLastRecordWins(t *testing.T) {
 	for _, together := range []bool{true, false} {
 		s := open(t, Options{Linger: -1})
-		created, completed := oneTask(firstKey + 100)
+		created, completed := oneTaskInstance(firstKey + 100)
 		if together {
 			feed(t, s, 1, 1, append(append([]record.Record{}, created...), completed...)...)
 			wait(t, s, 1, 1)
@@ -124,26 +124,26 @@ func TestLastRecordWins(t *testing.T) {
 			feed(t, s, 1, 2, completed...)
 			wait(t, s, 1, 2)
 		}
-		if got, want := all(t, s, ProcessInstances), []record.ProcessInstance{*completed[2].(*record.ProcessInstance)}; !reflect.DeepEqual(got, want) {
+		if got, want := readAll(t, s, ProcessInstances), []record.ProcessInstance{*completed[2].(*record.ProcessInstance)}; !reflect.DeepEqual(got, want) {
 			t.Errorf("together=%v: process instances\n got %+v\nwant %+v", together, got, want)
 		}
-		if got, want := all(t, s, Jobs), []record.Job{*completed[3].(*record.Job)}; !reflect.DeepEqual(got, want) {
+		if got, want := readAll(t, s, Jobs), []record.Job{*completed[3].(*record.Job)}; !reflect.DeepEqual(got, want) {
 			t.Errorf("together=%v: jobs\n got %+v\nwant %+v", together, got, want)
 		}
 		elements := []record.ElementInstance{*created[1].(*record.ElementInstance), *completed[0].(*record.ElementInstance), *completed[1].(*record.ElementInstance)}
-		if got := all(t, s, ElementInstances); !reflect.DeepEqual(got, elements) {
+		if got := readAll(t, s, ElementInstances); !reflect.DeepEqual(got, elements) {
 			t.Errorf("together=%v: elements\n got %+v\nwant %+v", together, got, elements)
 		}
 	}
 }
 
-type kept struct {
+type roundTripCase struct {
 	want record.Record
 	read func() any
 }
 
 // roundTripCases returns a fully populated record of each kind, with a function that reads it back.
-func everyKind(t *testing.T, s *Store) []kept {
+func roundTripCases(t *testing.T, s *Store) []roundTripCase {
 	process := record.ProcessDefinition{Key: firstKey + 1, ID: "order", Name: "Order", Version: 3, VersionTag: "stable", ResourceName: "order.bpmn", ResourceKey: 7,
 		DeploymentKey: 8, TenantID: "a", State: "ACTIVE", StartFormID: "f", Latest: true, DeployedAt: someTime}
 	job := record.Job{Key: 30, Type: "x", JobKind: "TASK_LISTENER", ListenerEvent: "CREATING", State: "FAILED", Worker: "w", Retries: -1, Priority: 4, Deadline: 5, RetryAt: 6,
@@ -158,34 +158,34 @@ func everyKind(t *testing.T, s *Store) []kept {
 		DefinitionID: "d", DefinitionName: "D", DefinitionVersion: 2, DefinitionType: "DECISION_TABLE", RootDefinitionKey: 47, RequirementsKey: 46, RequirementsID: "r", ProcessDefinitionKey: 1,
 		ProcessInstanceKey: 10, RootProcessInstance: 9, ElementInstanceKey: 11, TenantID: "a", Result: "1", Inputs: []record.DecisionInput{{ID: "i", Name: "n", Value: "1"}},
 		Rules: []record.DecisionRule{{ID: "r", Index: 1, Outputs: []record.DecisionInput{{ID: "o", Name: "n", Value: "2"}}}}}
-	return []kept{
-		{&process, func() any { return all(t, s, ProcessDefinitions)[0] }},
-		{&record.Resource{Key: 7, ID: "r", Name: "n", Type: "bpmn", Version: 2, VersionTag: "v", DeploymentKey: 8, TenantID: "a", Content: []byte("<x/>"), Deleted: true}, func() any { return all(t, s, Resources)[0] }},
-		{&record.Form{Key: 5, ID: "f", Version: 2, VersionTag: "v", ResourceName: "r", ResourceKey: 6, DeploymentKey: 8, TenantID: "a", Schema: "{}", Deleted: true}, func() any { return all(t, s, Forms)[0] }},
-		{&record.DecisionRequirements{Key: 46, ID: "r", Name: "n", Version: 2, ResourceName: "x", ResourceKey: 6, DeploymentKey: 8, TenantID: "a", Deleted: true}, func() any { return all(t, s, DecisionRequirements)[0] }},
+	return []roundTripCase{
+		{&process, func() any { return readAll(t, s, ProcessDefinitions)[0] }},
+		{&record.Resource{Key: 7, ID: "r", Name: "n", Type: "bpmn", Version: 2, VersionTag: "v", DeploymentKey: 8, TenantID: "a", Content: []byte("<x/>"), Deleted: true}, func() any { return readAll(t, s, Resources)[0] }},
+		{&record.Form{Key: 5, ID: "f", Version: 2, VersionTag: "v", ResourceName: "r", ResourceKey: 6, DeploymentKey: 8, TenantID: "a", Schema: "{}", Deleted: true}, func() any { return readAll(t, s, Forms)[0] }},
+		{&record.DecisionRequirements{Key: 46, ID: "r", Name: "n", Version: 2, ResourceName: "x", ResourceKey: 6, DeploymentKey: 8, TenantID: "a", Deleted: true}, func() any { return readAll(t, s, DecisionRequirements)[0] }},
 		{&record.DecisionDefinition{Key: 48, ID: "d", Name: "n", Version: 2, VersionTag: "v", RequirementsKey: 46, RequirementsID: "r", RequirementsName: "R", RequirementsVersion: 2, DeploymentKey: 8,
-			TenantID: "a", Latest: true, Deleted: true}, func() any { return all(t, s, DecisionDefinitions)[0] }},
+			TenantID: "a", Latest: true, Deleted: true}, func() any { return readAll(t, s, DecisionDefinitions)[0] }},
 		{&record.ProcessInstance{Key: 10, Definition: orderProcess, State: "ACTIVE", StartedAt: 1, EndedAt: 2, ParentKey: 9, ParentElement: 8, RootKey: 7, HasIncident: true, TenantID: "a",
-			BusinessID: "b", Tags: []string{"x", "y"}}, func() any { return all(t, s, ProcessInstances)[0] }},
+			BusinessID: "b", Tags: []string{"x", "y"}}, func() any { return readAll(t, s, ProcessInstances)[0] }},
 		{&record.ElementInstance{Key: 11, DefinitionKey: process.Key, DefinitionID: "order", ProcessInstance: 10, RootInstance: 7, ScopeKey: 12, ElementID: "e", ElementName: "E", Type: "USER_TASK",
-			State: "ACTIVE", StartedAt: 1, EndedAt: 2, HasIncident: true, IncidentKey: 3, TenantID: "a"}, func() any { return all(t, s, ElementInstances)[0] }},
+			State: "ACTIVE", StartedAt: 1, EndedAt: 2, HasIncident: true, IncidentKey: 3, TenantID: "a"}, func() any { return readAll(t, s, ElementInstances)[0] }},
 		{&record.Variable{Key: 20, Name: "v", Value: []byte(`"x"`), ScopeKey: 11, ProcessInstance: 10, RootInstance: 7, DefinitionKey: process.Key, DefinitionID: "order", TenantID: "a"},
-			func() any { return all(t, s, Variables)[0] }},
-		{&job, func() any { return all(t, s, Jobs)[0] }},
-		{&task, func() any { return all(t, s, UserTasks)[0] }},
+			func() any { return readAll(t, s, Variables)[0] }},
+		{&job, func() any { return readAll(t, s, Jobs)[0] }},
+		{&task, func() any { return readAll(t, s, UserTasks)[0] }},
 		{&record.Incident{Key: 40, DefinitionKey: process.Key, DefinitionID: "order", ProcessInstance: 10, RootInstance: 7, ElementInstance: 11, ElementID: "e", JobKey: 30, ErrorType: "UNKNOWN",
-			Message: "m", State: "RESOLVED", CreatedAt: 1, ResolvedAt: 2, TenantID: "a"}, func() any { return all(t, s, Incidents)[0] }},
+			Message: "m", State: "RESOLVED", CreatedAt: 1, ResolvedAt: 2, TenantID: "a"}, func() any { return readAll(t, s, Incidents)[0] }},
 		{&record.MessageSubscription{Key: 41, DefinitionKey: process.Key, DefinitionID: "order", ProcessInstance: 10, RootInstance: 7, ElementInstance: 11, ElementID: "e", State: "CREATED",
-			MessageName: "m", CorrelationKey: "c", UpdatedAt: 3, TenantID: "a"}, func() any { return all(t, s, MessageSubscriptions)[0] }},
+			MessageName: "m", CorrelationKey: "c", UpdatedAt: 3, TenantID: "a"}, func() any { return readAll(t, s, MessageSubscriptions)[0] }},
 		{&record.Correlation{Key: 42, SubscriptionKey: 41, MessageKey: 43, MessageName: "m", CorrelationKey: "c", CorrelatedAt: 3, Partition: 2, DefinitionKey: process.Key, DefinitionID: "order",
-			ProcessInstance: 10, RootInstance: 7, ElementInstance: 11, ElementID: "e", TenantID: "a"}, func() any { return all(t, s, Correlations)[0] }},
-		{&decision, func() any { return all(t, s, DecisionInstances)[0] }},
+			ProcessInstance: 10, RootInstance: 7, ElementInstance: 11, ElementID: "e", TenantID: "a"}, func() any { return readAll(t, s, Correlations)[0] }},
+		{&decision, func() any { return readAll(t, s, DecisionInstances)[0] }},
 	}
 }
 
 func TestEveryKindReadsBack(t *testing.T) {
 	s := open(t, Options{})
-	cases := everyKind(t, s)
+	cases := roundTripCases(t, s)
 	var records []record.Record
 	for _, c := range cases {
 		records = append(records, c.want)
@@ -210,7 +210,7 @@ func TestDeletionAndReplacement(t *testing.T) {
 	feed(t, s, 1, 1, &a)
 	feed(t, s, 1, 2, &record.Deletion{Of: record.KindProcessInstance, Key: 10}, &moved)
 	wait(t, s, 1, 2)
-	if got := all(t, s, ProcessInstances); len(got) != 1 || got[0].Definition != moved.Definition {
+	if got := readAll(t, s, ProcessInstances); len(got) != 1 || got[0].Definition != moved.Definition {
 		t.Errorf("after a deletion and a new record: %+v", got)
 	}
 	feed(t, s, 1, 3, &moved, &record.Deletion{Of: record.KindProcessInstance, Key: 10})
@@ -220,13 +220,13 @@ func TestDeletionAndReplacement(t *testing.T) {
 	}
 }
 
-func TestPositionsSurvive(t *testing.T) {
+func TestPositionsSurviveReopening(t *testing.T) {
 	dir := t.TempDir()
 	s, err := Open(Options{Dir: dir})
 	if err != nil {
 		t.Fatal(err)
 	}
-	created, completed := oneTask(firstKey + 100)
+	created, completed := oneTaskInstance(firstKey + 100)
 	feed(t, s, 1, 1, created...)
 	feed(t, s, 2, 1)
 	feed(t, s, 2, 2)
@@ -255,7 +255,7 @@ func TestPositionsSurvive(t *testing.T) {
 	feed(t, s, 1, 1, &record.Deletion{Of: record.KindProcessInstance, Key: firstKey + 100})
 	feed(t, s, 1, 2, completed...)
 	wait(t, s, 1, 2)
-	got := all(t, s, ProcessInstances)
+	got := readAll(t, s, ProcessInstances)
 	if len(got) != 1 || got[0].State != "COMPLETED" || got[0].Definition != orderProcess {
 		t.Errorf("after reopening: %+v", got)
 	}
@@ -271,7 +271,7 @@ func TestWaitAndLag(t *testing.T) {
 	if s.Lag() != 0 {
 		t.Errorf("lag of an empty queue: %v", s.Lag())
 	}
-	created, _ := oneTask(firstKey + 100)
+	created, _ := oneTaskInstance(firstKey + 100)
 	feed(t, s, 1, 1, created...)
 	if n, bytes := s.Pending(); n != 1 || bytes == 0 {
 		t.Errorf("pending %d batches, %d bytes, lag %v", n, bytes, s.Lag())
@@ -302,13 +302,13 @@ func TestOpenRefusesUnsupportedSchemaVersions(t *testing.T) {
 }
 
 // The database lacks a table, a column and two indexes, and has one obsolete index.
-func TestAFileGrows(t *testing.T) {
+func TestOpenMigratesColumnsAndIndexes(t *testing.T) {
 	dir := t.TempDir()
 	s, err := Open(Options{Dir: dir})
 	if err != nil {
 		t.Fatal(err)
 	}
-	created, _ := oneTask(firstKey + 100)
+	created, _ := oneTaskInstance(firstKey + 100)
 	feed(t, s, 1, 1, created...)
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
@@ -332,12 +332,12 @@ func TestAFileGrows(t *testing.T) {
 	if err := errors.Join(conn.Close(), db.Close()); err != nil {
 		t.Fatal(err)
 	}
-	var said bytes.Buffer
-	s = open(t, Options{Dir: dir, Logger: slog.New(slog.NewTextHandler(&said, nil))})
-	if !strings.Contains(said.String(), "indexes") {
-		t.Errorf("the migration was not logged: %q", &said)
+	var logged bytes.Buffer
+	s = open(t, Options{Dir: dir, Logger: slog.New(slog.NewTextHandler(&logged, nil))})
+	if !strings.Contains(logged.String(), "indexes") {
+		t.Errorf("the migration was not logged: %q", &logged)
 	}
-	if got := all(t, s, Jobs); len(got) != 1 || !reflect.DeepEqual(&got[0], created[5]) {
+	if got := readAll(t, s, Jobs); len(got) != 1 || !reflect.DeepEqual(&got[0], created[5]) {
 		t.Errorf("jobs %+v, want %+v", got, created[5])
 	}
 	var worker string
@@ -354,7 +354,7 @@ func TestAFileGrows(t *testing.T) {
 	}
 }
 
-func TestFailureKeepsWhatWasFed(t *testing.T) {
+func TestFailedWriteIsRetried(t *testing.T) {
 	s := open(t, Options{Linger: -1})
 	limit := func(pages int) {
 		err := s.withWriter(context.Background(), func(ctx context.Context, w *writer) error {
@@ -369,7 +369,7 @@ func TestFailureKeepsWhatWasFed(t *testing.T) {
 	var position int64
 	for s.Err() == nil {
 		position++
-		created, _ := oneTask(firstKey + 100*position)
+		created, _ := oneTaskInstance(firstKey + 100*position)
 		feed(t, s, 1, position, created...)
 	}
 	if s.Lag() <= 0 {
@@ -383,16 +383,16 @@ func TestFailureKeepsWhatWasFed(t *testing.T) {
 	if err := s.Err(); err != nil {
 		t.Errorf("still unhealthy: %v", err)
 	}
-	if got := all(t, s, ProcessInstances)[0].Definition; got != orderProcess {
+	if got := readAll(t, s, ProcessInstances)[0].Definition; got != orderProcess {
 		t.Errorf("definition after the failure: %+v", got)
 	}
 }
 
-func TestRetain(t *testing.T) {
+func TestDeleteExpiredRemovesChildInstances(t *testing.T) {
 	s := open(t, Options{})
 	var position int64
 	for i := int64(1); i <= 1200; i++ {
-		created, completed := oneTask(firstKey + 100*i)
+		created, completed := oneTaskInstance(firstKey + 100*i)
 		pi := completed[2].(*record.ProcessInstance)
 		pi.EndedAt = i
 		if i%2 == 0 { // every second instance has a child instance
@@ -404,11 +404,11 @@ func TestRetain(t *testing.T) {
 		position++
 		feed(t, s, 1, position, append(created, completed...)...)
 	}
-	running, _ := oneTask(firstKey + 1)
+	running, _ := oneTaskInstance(firstKey + 1)
 	position++
 	feed(t, s, 1, position, running...)
 	wait(t, s, 1, position)
-	removed, err := s.Retain(context.Background(), 1101)
+	removed, err := s.DeleteExpired(context.Background(), 1101)
 	if err != nil || removed != 1100+550 {
 		t.Fatalf("removed %d, %v; want 1650", removed, err)
 	}
@@ -419,11 +419,11 @@ func TestRetain(t *testing.T) {
 	}
 }
 
-func TestRetentionGivesSpaceBack(t *testing.T) {
+func TestDeleteExpiredReleasesFreePages(t *testing.T) {
 	s := open(t, Options{Dir: t.TempDir()})
 	var position int64
 	for i := int64(1); i <= 2000; i++ {
-		created, completed := oneTask(firstKey + 100*i)
+		created, completed := oneTaskInstance(firstKey + 100*i)
 		created = append(created, &record.Variable{Key: firstKey + 100*i + 50, Name: "long", Value: []byte(strings.Repeat("x", 4000)), ProcessInstance: firstKey + 100*i})
 		position++
 		feed(t, s, 1, position, append(created, completed...)...)
@@ -431,7 +431,7 @@ func TestRetentionGivesSpaceBack(t *testing.T) {
 	wait(t, s, 1, position)
 	pages := func() int64 { return count(t, s, "SELECT page_count FROM pragma_page_count") }
 	full := pages()
-	if removed, err := s.Retain(context.Background(), someTime+firstKey%1e9+100*1990); err != nil || removed < 1900 {
+	if removed, err := s.DeleteExpired(context.Background(), someTime+firstKey%1e9+100*1990); err != nil || removed < 1900 {
 		t.Fatalf("removed %d, %v", removed, err)
 	}
 	if free, left := count(t, s, "SELECT freelist_count FROM pragma_freelist_count"), pages(); free*100 >= left || left*5 > full {

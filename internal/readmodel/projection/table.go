@@ -10,24 +10,24 @@ import (
 
 // table describes the SQL table for one record kind. Its first column is the primary key.
 type table struct {
-	Table   string   // the SQL name
-	Columns []Column // including labels
-	kind    record.Kind
-	stored  []Column // excluding labels
-	fixed   int      // the number of leading stored columns that an update skips
-	labels  bool
-	relabel bool // an update deletes the old labels first
-	indexes []index
-	write   func(*columns, record.Record)
-	at      places
-	many    string // writes rowsPerStatement rows
-	one     string // writes one row
+	Table            string   // the SQL name
+	Columns          []Column // including labels
+	kind             record.Kind
+	stored           []Column // excluding labels
+	immutable        int      // the number of leading stored columns that an update skips
+	hasLabels        bool
+	hasMutableLabels bool // an update deletes the old labels first
+	indexes          []index
+	write            func(*columns, record.Record)
+	indexOf          columnIndexes
+	upsertMany       string // writes rowsPerStatement rows
+	upsertOne        string // writes one row
 }
 
 // columnIndexes holds the indexes of well-known columns in a row, or -1 for those that the table lacks.
-type places struct {
-	belongs, instance, state, incident int   // owner is the process or decision column
-	counted                            []int // in the order of countedBy
+type columnIndexes struct {
+	owner, instance, state, incident int   // owner is the process or decision column
+	counted                          []int // in the order of countedBy
 }
 
 // Rows maps records of type T to table rows and back.
@@ -38,40 +38,40 @@ type Rows[T any] struct {
 }
 
 // defineTable derives the table for a record kind from its column list.
-func entity[T any](kind record.Kind, name string, visit func(*T, *columns), indexes ...index) *Rows[T] {
-	c := columns{doing: describing, of: map[any]int{}}
+func defineTable[T any](kind record.Kind, name string, visit func(*T, *columns), indexes ...index) *Rows[T] {
+	c := columns{mode: describing, indexOf: map[any]int{}}
 	visit(new(T), &c)
-	t := &table{Table: name, Columns: c.list, kind: kind, relabel: c.relabel, indexes: indexes,
+	t := &table{Table: name, Columns: c.list, kind: kind, hasMutableLabels: c.hasMutableLabels, indexes: indexes,
 		write: func(c *columns, r record.Record) { visit(any(r).(*T), c) }}
 	var selected []string
 	for i, column := range c.list {
-		if i == c.fixed && c.fixed > 0 {
-			t.fixed = len(t.stored)
+		if i == c.immutable && c.immutable > 0 {
+			t.immutable = len(t.stored)
 		}
-		if column.Kind == IsLabels {
-			t.labels = true
+		if column.Kind == KindLabels {
+			t.hasLabels = true
 			continue
 		}
 		t.stored = append(t.stored, column)
-		if column.read != "" {
-			selected = append(selected, column.read)
+		if column.selectExpr != "" {
+			selected = append(selected, column.selectExpr)
 		}
 	}
-	if t.fixed == 0 {
-		t.fixed = len(t.stored)
+	if t.immutable == 0 {
+		t.immutable = len(t.stored)
 	}
-	place := func(name string) int {
+	indexOf := func(name string) int {
 		return slices.IndexFunc(t.stored, func(c Column) bool { return c.Name == name })
 	}
-	belongs := place("decision")
-	if belongs < 0 {
-		belongs = place("process")
+	owner := indexOf("decision")
+	if owner < 0 {
+		owner = indexOf("process")
 	}
-	t.at = places{belongs: belongs, instance: place("process_instance"), state: place("state"), incident: place("has_incident")}
+	t.indexOf = columnIndexes{owner: owner, instance: indexOf("process_instance"), state: indexOf("state"), incident: indexOf("has_incident")}
 	for _, c := range countedBy[kind] {
-		t.at.counted = append(t.at.counted, place(c.column))
+		t.indexOf.counted = append(t.indexOf.counted, indexOf(c.column))
 	}
-	t.many, t.one = t.upsert(rowsPerStatement), t.upsert(1)
+	t.upsertMany, t.upsertOne = t.upsert(rowsPerStatement), t.upsert(1)
 	return &Rows[T]{table: t, Select: strings.Join(selected, ", "), visit: visit}
 }
 
@@ -94,16 +94,16 @@ var tableOf = func() (of [256]*table) {
 // declaration returns the column's name and SQL type. SQLite ignores the indexes of untyped columns in joins.
 func (c *Column) declaration() string {
 	switch c.Kind {
-	case IsText:
+	case KindString:
 		return c.Name + " " + sqlite.StringType
-	case isBytes:
+	case kindBytes:
 		return c.Name + " " + sqlite.BytesType
 	}
 	return c.Name + " " + sqlite.IntegerType
 }
 
 // createTable returns the CREATE TABLE statement for the columns.
-func ddl(name string, columns []Column) string {
+func createTable(name string, columns []Column) string {
 	declared := make([]string, len(columns))
 	for i, c := range columns {
 		declared[i] = c.declaration()
@@ -118,38 +118,38 @@ func (t *table) upsert(n int) string {
 	for i, c := range t.stored {
 		names[i] = c.Name
 	}
-	return sqlite.Upsert(t.Table, names, names[t.fixed:], n)
+	return sqlite.Upsert(t.Table, names, names[t.immutable:], n)
 }
 
 // Owner returns the process or decision that owns a record, or the zero value if the table has no owner column.
-func (r *Rows[T]) Belongs(item *T) Process {
-	c := columns{doing: asking}
+func (r *Rows[T]) Owner(item *T) Process {
+	c := columns{mode: findingOwner}
 	r.visit(item, &c)
-	return c.belongs
+	return c.owner
 }
 
 // Scanner decodes rows into records. It is not safe for concurrent use.
 type Scanner[T any] struct {
 	rows    *Rows[T]
-	names   func() *Names
+	dict    func() *Dictionary
 	c       columns
 	numbers []int64
 }
 
 // Scanner returns a scanner for rows selected with r.Select. It fetches the dictionary after reading each row, so that
 // the dictionary contains all of the row's numbers.
-func (r *Rows[T]) Scanner(names func() *Names) *Scanner[T] {
-	return &Scanner[T]{rows: r, names: names, numbers: make([]int64, len(r.stored)), c: columns{args: make([]any, 0, len(r.stored)+8)}}
+func (r *Rows[T]) Scanner(dict func() *Dictionary) *Scanner[T] {
+	return &Scanner[T]{rows: r, dict: dict, numbers: make([]int64, len(r.stored)), c: columns{args: make([]any, 0, len(r.stored)+8)}}
 }
 
 // Scan reads one row into a zero record. scan is the Scan method of sql.Rows or sql.Row.
 func (s *Scanner[T]) Scan(into *T, scan func(dest ...any) error) error {
-	s.c.doing, s.c.args, s.c.numbers, s.c.more, s.c.err = reading, s.c.args[:0], s.numbers[:0], nil, nil
+	s.c.mode, s.c.args, s.c.numbers, s.c.encoded, s.c.err = reading, s.c.args[:0], s.numbers[:0], nil, nil
 	s.rows.visit(into, &s.c)
 	if err := scan(s.c.args...); err != nil {
 		return err
 	}
-	s.c.doing, s.c.names, s.c.numbers = naming, s.names(), s.numbers
+	s.c.mode, s.c.dict, s.c.numbers = resolving, s.dict(), s.numbers
 	s.rows.visit(into, &s.c)
 	return s.c.err
 }

@@ -24,32 +24,32 @@ var (
 type writer struct {
 	conn       *sql.Conn
 	statements map[string]*sql.Stmt
-	in         interner
-	tally      tally
+	interner   interner
+	counters   counters
 	blocks     blockCounts
-	news       news
-	last       map[lastOf]int64                // the highest key written, by table and partition
+	changeFeed changeFeed
+	highestKey map[tablePartition]int64        // the highest key written, by table and partition
 	active     map[record.Kind]map[int64]int64 // recently written active rows: key → has_incident
 	changes    changes
 	args       []any
 }
 
-type lastOf struct {
+type tablePartition struct {
 	kind      record.Kind
 	partition int64
 }
 
 func newWriter(ctx context.Context, conn *sql.Conn) (*writer, error) {
-	w := &writer{conn: conn, statements: map[string]*sql.Stmt{}, last: map[lastOf]int64{}, active: map[record.Kind]map[int64]int64{}}
+	w := &writer{conn: conn, statements: map[string]*sql.Stmt{}, highestKey: map[tablePartition]int64{}, active: map[record.Kind]map[int64]int64{}}
 	w.blocks = blockCounts{}
 	for kind := range countedBy {
 		w.active[kind] = map[int64]int64{}
 	}
-	w.in.exec = func(query string, args ...any) error { return w.exec(context.Background(), query, args...) }
-	if err := w.in.load(ctx, conn); err != nil {
+	w.interner.exec = func(query string, args ...any) error { return w.exec(context.Background(), query, args...) }
+	if err := w.interner.load(ctx, conn); err != nil {
 		return w, err
 	}
-	return w, w.tally.load(ctx, w)
+	return w, w.counters.load(ctx, w)
 }
 
 // prepare returns the cached statement for a query, and prepares it on first use.
@@ -58,7 +58,7 @@ func (w *writer) prepare(ctx context.Context, query string) (*sql.Stmt, error) {
 	if s == nil {
 		var err error
 		if s, err = w.conn.PrepareContext(ctx, query); err != nil {
-			return nil, fmt.Errorf("preparing %q: %w", shorten(query), err)
+			return nil, fmt.Errorf("preparing %q: %w", abbreviateSQL(query), err)
 		}
 		w.statements[query] = s
 	}
@@ -72,26 +72,26 @@ func (w *writer) exec(ctx context.Context, query string, args ...any) error {
 		return err
 	}
 	if _, err := s.ExecContext(ctx, args...); err != nil {
-		return fmt.Errorf("running %q: %w", shorten(query), err)
+		return fmt.Errorf("running %q: %w", abbreviateSQL(query), err)
 	}
 	return nil
 }
 
 // execAffectsRows runs a statement and reports whether it changed any row.
-func (w *writer) changed(ctx context.Context, query string, args ...any) (bool, error) {
+func (w *writer) execAffectsRows(ctx context.Context, query string, args ...any) (bool, error) {
 	s, err := w.prepare(ctx, query)
 	if err != nil {
 		return false, err
 	}
 	result, err := s.ExecContext(ctx, args...)
 	if err != nil {
-		return false, fmt.Errorf("running %q: %w", shorten(query), err)
+		return false, fmt.Errorf("running %q: %w", abbreviateSQL(query), err)
 	}
 	n, err := result.RowsAffected()
 	return n > 0, err
 }
 
-func shorten(query string) string {
+func abbreviateSQL(query string) string {
 	if len(query) > 60 {
 		return query[:60] + "…"
 	}
@@ -100,69 +100,69 @@ func shorten(query string) string {
 
 // transaction runs do in a transaction and calls beforeCommit if it succeeds. A failure also rolls back the in-memory
 // dictionary and counters.
-func (w *writer) transaction(ctx context.Context, committing func(), do func() error) error {
+func (w *writer) transaction(ctx context.Context, beforeCommit func(), do func() error) error {
 	if err := w.exec(ctx, sqlite.BeginWrite); err != nil {
 		return err
 	}
 	err := do()
 	if err == nil {
-		err = w.in.err
+		err = w.interner.err
 	}
 	if err == nil {
 		err = w.saveBlockCounts(ctx)
 	}
 	clear(w.blocks)
 	if err == nil {
-		err = w.tally.save(ctx, w)
+		err = w.counters.save(ctx, w)
 	}
 	if err == nil {
-		committing()
+		beforeCommit()
 		err = w.exec(ctx, "COMMIT")
 	}
-	w.tally.end(err == nil)
-	w.forget(err != nil)
+	w.counters.endTransaction(err == nil)
+	w.trimActiveCache(err != nil)
 	if err != nil {
 		clear(w.changes.metrics.rows)
 	}
 	if err == nil {
-		w.in.dirty = false
+		w.interner.dirty = false
 		return nil
 	}
 	// ROLLBACK fails if SQLite has already rolled back, so its error is meaningless.
 	_, _ = w.conn.ExecContext(ctx, "ROLLBACK")
-	if w.in.dirty {
-		err = errors.Join(err, w.in.load(ctx, w.conn))
+	if w.interner.dirty {
+		err = errors.Join(err, w.interner.load(ctx, w.conn))
 	}
 	return err
 }
 
 // write stores the coalesced changes and the positions in the current transaction.
 func (w *writer) write(ctx context.Context, positions Positions) error {
-	w.news.next = w.news.next[:0]
+	w.changeFeed.pending = w.changeFeed.pending[:0]
 	for _, t := range tables {
-		o := &w.changes.of[t.kind]
-		if len(o.gone) > 0 {
-			if err := w.gone(ctx, t, o.gone); err != nil {
+		o := &w.changes.byKind[t.kind]
+		if len(o.deleted) > 0 {
+			if err := w.recordDeletions(ctx, t, o.deleted); err != nil {
 				return err
 			}
 			remove := w.remove
 			if t == ProcessInstances.table {
 				remove = w.removeInstances
 			}
-			if err := remove(ctx, t, o.gone); err != nil {
+			if err := remove(ctx, t, o.deleted); err != nil {
 				return err
 			}
 		}
 		if err := w.remove(ctx, t, o.rewritten); err != nil {
 			return err
 		}
-		if o.alive > 0 {
+		if o.rowCount > 0 {
 			if err := w.upsert(ctx, t, o.rows); err != nil {
 				return err
 			}
 		}
 	}
-	if err := w.extendBlocks(ctx, &w.changes.of[record.KindProcessInstance]); err != nil {
+	if err := w.extendBlocks(ctx, &w.changes.byKind[record.KindProcessInstance]); err != nil {
 		return err
 	}
 	if err := w.deleteDefinitions(ctx); err != nil {
@@ -181,15 +181,15 @@ func (w *writer) write(ctx context.Context, positions Positions) error {
 
 // upsert writes records to a table and updates their labels, the counters and the change feed.
 func (w *writer) upsert(ctx context.Context, t *table, rows []record.Record) error {
-	c := columns{doing: writing, in: &w.in, args: w.args[:0]}
-	var known []int64 // keys of buffered rows that may replace a stored row
+	c := columns{mode: writing, interner: &w.interner, args: w.args[:0]}
+	var maybeStored []int64 // keys of buffered rows that may replace a stored row
 	n, width := 0, len(t.stored)
 	flush := func(statement string, size int) error {
-		err := w.count(ctx, t, " WHERE key IN ", known, -1)
+		err := w.countStoredRows(ctx, t, " WHERE key IN ", maybeStored, -1)
 		for begin := 0; begin < len(c.args) && err == nil; begin += size * width {
 			err = w.exec(ctx, statement, c.args[begin:begin+size*width]...)
 		}
-		c.args, n, known = c.args[:0], 0, known[:0]
+		c.args, n, maybeStored = c.args[:0], 0, maybeStored[:0]
 		runtime.Gosched() // let command processing run
 		return err
 	}
@@ -201,28 +201,28 @@ func (w *writer) upsert(ctx context.Context, t *table, rows []record.Record) err
 		c.labels = c.labels[:0]
 		t.write(&c, r)
 		row := c.args[begin:]
-		w.news.add(t, r, row)
-		if t.labels {
-			if err := w.label(ctx, t, r.RecordKey(), c.labels); err != nil {
+		w.changeFeed.add(t, r, row)
+		if t.hasLabels {
+			if err := w.writeLabels(ctx, t, r.RecordKey(), c.labels); err != nil {
 				return err
 			}
 		}
-		if t.at.counted != nil {
-			found, err := w.recount(ctx, t, r.RecordKey(), row)
+		if t.indexOf.counted != nil {
+			found, err := w.countUpsert(ctx, t, r.RecordKey(), row)
 			if err != nil {
 				return err
 			}
 			if !found {
-				known = append(known, r.RecordKey())
+				maybeStored = append(maybeStored, r.RecordKey())
 			}
 		}
 		if n++; n == rowsPerStatement {
-			if err := flush(t.many, rowsPerStatement); err != nil {
+			if err := flush(t.upsertMany, rowsPerStatement); err != nil {
 				return err
 			}
 		}
 	}
-	err := flush(t.one, 1)
+	err := flush(t.upsertOne, 1)
 	w.args = c.args
 	clear(w.args[:cap(w.args)])
 	return err
@@ -230,75 +230,75 @@ func (w *writer) upsert(ctx context.Context, t *table, rows []record.Record) err
 
 // countUpsert counts a row that is about to be written and subtracts the row that it replaces. If the previous state is
 // unknown, found is false and the caller must subtract the stored row.
-func (w *writer) recount(ctx context.Context, t *table, key int64, row []any) (found bool, err error) {
-	lately := w.active[t.kind]
-	failed, active := lately[key]
+func (w *writer) countUpsert(ctx context.Context, t *table, key int64, row []any) (found bool, err error) {
+	cache := w.active[t.kind]
+	failed, active := cache[key]
 	if found = active; !found {
 		var old bool
-		if old, err = w.mayHave(ctx, t, key); err != nil {
+		if old, err = w.mayExist(ctx, t, key); err != nil {
 			return false, err
 		}
 		found = !old
 	}
-	state, incident := whole(row[t.at.state]), whole(row[t.at.incident])
+	state, incident := int64OrZero(row[t.indexOf.state]), int64OrZero(row[t.indexOf.incident])
 	for i, by := range countedBy[t.kind] {
-		number := whole(row[t.at.counted[i]]) // immutable, so the replaced row has the same number
-		w.tally.add(by.by, number, state, incident, 1)
+		number := int64OrZero(row[t.indexOf.counted[i]]) // immutable, so the replaced row has the same number
+		w.counters.add(by.by, number, state, incident, 1)
 		if active {
-			w.tally.add(by.by, number, TextActive, failed, -1)
+			w.counters.add(by.by, number, TextActive, failed, -1)
 		}
 	}
 	if t == ElementInstances.table {
-		at := blockElement{whole(row[t.at.instance]) >> BlockBits, whole(row[t.at.counted[0]])}
+		at := blockElement{int64OrZero(row[t.indexOf.instance]) >> BlockBits, int64OrZero(row[t.indexOf.counted[0]])}
 		w.blocks.add(at, state, incident, 1)
 		if active {
 			w.blocks.add(at, TextActive, failed, -1)
 		}
 	}
 	if state == TextActive {
-		lately[key] = incident
+		cache[key] = incident
 	} else if active {
-		delete(lately, key)
+		delete(cache, key)
 	}
 	return found, nil
 }
 
 // maxCachedActiveRows bounds writer.active for each table.
-const activeKept = 1 << 17
+const maxCachedActiveRows = 1 << 17
 
 // trimActiveCache clears the caches of active rows that exceed their bound, or all of them.
-func (w *writer) forget(all bool) {
-	for _, lately := range w.active {
-		if all || len(lately) > activeKept {
-			clear(lately)
+func (w *writer) trimActiveCache(all bool) {
+	for _, cache := range w.active {
+		if all || len(cache) > maxCachedActiveRows {
+			clear(cache)
 		}
 	}
 }
 
 // int64OrZero returns the value of an integer parameter, or 0 for NULL.
-func whole(v any) int64 {
+func int64OrZero(v any) int64 {
 	n, _ := v.(int64)
 	return n
 }
 
 // mayExist reports whether a table may already contain a key, and records the key as written. A key above all earlier
 // keys of its partition is new.
-func (w *writer) mayHave(ctx context.Context, t *table, key int64) (bool, error) {
-	of := lastOf{t.kind, key >> 51}
-	last, ok := w.last[of]
+func (w *writer) mayExist(ctx context.Context, t *table, key int64) (bool, error) {
+	of := tablePartition{t.kind, key >> 51}
+	last, ok := w.highestKey[of]
 	if !ok {
 		err := w.conn.QueryRowContext(ctx, "SELECT ifnull(max(key), 0) FROM "+t.Table+" WHERE key BETWEEN ? AND ?", of.partition<<51, of.partition<<51+1<<51-1).Scan(&last)
 		if err != nil {
 			return false, err
 		}
 	}
-	w.last[of] = max(last, key)
+	w.highestKey[of] = max(last, key)
 	return key <= last, nil
 }
 
 // writeLabels stores the labels of one entity.
-func (w *writer) label(ctx context.Context, t *table, owner int64, labels []label) error {
-	if t.relabel {
+func (w *writer) writeLabels(ctx context.Context, t *table, owner int64, labels []label) error {
+	if t.hasMutableLabels {
 		if err := w.exec(ctx, "DELETE FROM label WHERE owner = ? AND kind BETWEEN ? AND ?", owner, int64(LabelTaskTag), int64(LabelCandidateUser)); err != nil {
 			return err
 		}
@@ -315,7 +315,7 @@ func (w *writer) label(ctx context.Context, t *table, owner int64, labels []labe
 func (w *writer) remove(ctx context.Context, t *table, keys []int64) error {
 	for len(keys) > 0 {
 		n := min(len(keys), rowsPerStatement)
-		if err := w.count(ctx, t, " WHERE key IN ", keys[:n], -1); err != nil {
+		if err := w.countStoredRows(ctx, t, " WHERE key IN ", keys[:n], -1); err != nil {
 			return err
 		}
 		if err := w.execIn(ctx, "DELETE FROM "+t.Table+" WHERE key IN ", keys[:n], ""); err != nil {
@@ -324,7 +324,7 @@ func (w *writer) remove(ctx context.Context, t *table, keys []int64) error {
 		for _, key := range keys[:n] {
 			delete(w.active[t.kind], key)
 		}
-		if t.labels {
+		if t.hasLabels {
 			if err := w.execIn(ctx, "DELETE FROM label WHERE owner IN ", keys[:n], ""); err != nil {
 				return err
 			}
@@ -336,24 +336,24 @@ func (w *writer) remove(ctx context.Context, t *table, keys []int64) error {
 
 // execIn runs the statement that consists of query, a list of keys, and end.
 func (w *writer) execIn(ctx context.Context, query string, keys []int64, end string) error {
-	list, args := listed(keys)
+	list, args := keyList(keys)
 	return w.exec(ctx, query+list+end, args...)
 }
 
 // queryIn is like execIn for a query, and calls visit for each row. It omits the list if there are no keys.
-func (w *writer) queryIn(ctx context.Context, query string, keys []int64, end string, use func(scan func(...any) error) error) error {
-	list, args := listed(keys)
+func (w *writer) queryIn(ctx context.Context, query string, keys []int64, end string, visit func(scan func(...any) error) error) error {
+	list, args := keyList(keys)
 	s, err := w.prepare(ctx, query+list+end)
 	if err != nil {
 		return err
 	}
 	rows, err := s.QueryContext(ctx, args...)
 	if err != nil {
-		return fmt.Errorf("running %q: %w", shorten(query), err)
+		return fmt.Errorf("running %q: %w", abbreviateSQL(query), err)
 	}
 	defer rows.Close()
 	for rows.Next() {
-		if err := use(rows.Scan); err != nil {
+		if err := visit(rows.Scan); err != nil {
 			return err
 		}
 	}
@@ -362,7 +362,7 @@ func (w *writer) queryIn(ctx context.Context, query string, keys []int64, end st
 
 // keyList returns the placeholders and parameters for up to rowsPerStatement keys. It uses only two list lengths, so
 // that few statements are prepared.
-func listed(keys []int64) (list string, args []any) {
+func keyList(keys []int64) (list string, args []any) {
 	switch len(keys) {
 	case 0:
 		return "", nil
@@ -373,7 +373,7 @@ func listed(keys []int64) (list string, args []any) {
 	for i := range args {
 		args[i] = keys[min(i, len(keys)-1)] // pad with the last key
 	}
-	return manyKeys, args
+	return fullKeyList, args
 }
 
-var manyKeys = "(?" + strings.Repeat(",?", rowsPerStatement-1) + ")"
+var fullKeyList = "(?" + strings.Repeat(",?", rowsPerStatement-1) + ")"

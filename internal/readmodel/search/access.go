@@ -9,21 +9,21 @@ import (
 
 // Access describes the data that a caller may read. It is computed for each request. The zero value permits nothing.
 type Access struct {
-	Tenants Ids                // the visible tenants; "" for rows without one; All if tenant checks are off
-	May     map[Permission]Ids // the process IDs, decision IDs or names covered by each permission
-	Own     TaskProperties     // the properties that make a user task visible to the users they name
-	User    string
-	Groups  []string
+	Tenants     IDSet                // the visible tenants; "" for rows without one; All if tenant checks are off
+	Permissions map[Permission]IDSet // the process IDs, decision IDs or names covered by each permission
+	OwnTasks    TaskProperties       // the properties that make a user task visible to the users they name
+	User        string
+	Groups      []string
 }
 
 // IDSet is a set of resource IDs, or the wildcard that covers all of them.
-type Ids struct {
+type IDSet struct {
 	All  bool
 	Some []string
 }
 
 // Has reports whether the set contains id.
-func (i Ids) Has(id string) bool { return i.All || slices.Contains(i.Some, id) }
+func (i IDSet) Has(id string) bool { return i.All || slices.Contains(i.Some, id) }
 
 // TaskProperties selects the user task properties that grant access.
 type TaskProperties struct{ Assignee, CandidateUsers, CandidateGroups bool }
@@ -44,19 +44,19 @@ const (
 	ReadBatch                                  // READ of BATCH: all or none
 	ReadJobMetric                              // READ_JOB_METRIC of SYSTEM: all or none
 	ReadUsageMetric                            // READ_USAGE_METRIC of SYSTEM: all or none
-	permissions
+	permissionCount
 )
 
-var permissionNames = [permissions]string{"READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USER_TASK", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ", "READ", "READ", "READ",
+var permissionNames = [permissionCount]string{"READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USER_TASK", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ", "READ", "READ", "READ",
 	"READ_JOB_METRIC", "READ_USAGE_METRIC"}
 
 func (p Permission) String() string { return permissionNames[p] }
 
 // FullAccess returns an Access that permits every read.
-func Everything() Access {
-	a := Access{Tenants: Ids{All: true}, May: map[Permission]Ids{}}
-	for p := range permissions {
-		a.May[p] = Ids{All: true}
+func FullAccess() Access {
+	a := Access{Tenants: IDSet{All: true}, Permissions: map[Permission]IDSet{}}
+	for p := range permissionCount {
+		a.Permissions[p] = IDSet{All: true}
 	}
 	return a
 }
@@ -72,49 +72,59 @@ func (e *ForbiddenError) Error() string {
 }
 
 // allowsAll reports whether the caller has a permission for all IDs in all tenants.
-func (a *Access) all(p Permission) bool { return a.Tenants.All && a.May[p].All }
+func (a *Access) allowsAll(p Permission) bool { return a.Tenants.All && a.Permissions[p].All }
 
 // processFilter returns a function that reports whether the caller has a permission for a process.
-func (a *Access) sees(p Permission) func(projection.Process) bool {
-	may := a.May[p]
-	ids := make(map[string]bool, len(may.Some)) // there can be thousands of IDs and processes
-	for _, id := range may.Some {
+func (a *Access) processFilter(p Permission) func(projection.Process) bool {
+	permitted := a.Permissions[p]
+	ids := make(map[string]bool, len(permitted.Some)) // there can be thousands of IDs and processes
+	for _, id := range permitted.Some {
 		ids[id] = true
 	}
-	return func(of projection.Process) bool { return (may.All || ids[of.ID]) && a.Tenants.Has(of.Tenant) }
+	return func(owner projection.Process) bool {
+		return (permitted.All || ids[owner.ID]) && a.Tenants.Has(owner.Tenant)
+	}
 }
 
 // accessRule defines how the rows of an entity are authorized.
-type rights struct {
-	needs Permission
-	by    string // empty if rows are authorized by name and tenant
-	own   bool   // a user task is also visible to its assignee and candidates
-	whole bool   // the permission applies to all rows or none
+type accessRule struct {
+	permission       Permission
+	ownerColumn      string // empty if rows are authorized by name and tenant
+	includesOwnTasks bool   // a user task is also visible to its assignee and candidates
+	isGlobal         bool   // the permission applies to all rows or none
 }
 
-func byProcess(needs Permission) rights  { return rights{needs: needs, by: "t.process"} }
-func byDecision(needs Permission) rights { return rights{needs: needs, by: "t.decision"} }
-func byName(needs Permission) rights     { return rights{needs: needs} }
-func allOrNone(needs Permission) rights  { return rights{needs: needs, whole: true} }
+func byProcess(permission Permission) accessRule {
+	return accessRule{permission: permission, ownerColumn: "t.process"}
+}
+func byDecision(permission Permission) accessRule {
+	return accessRule{permission: permission, ownerColumn: "t.decision"}
+}
+func byName(permission Permission) accessRule { return accessRule{permission: permission} }
+func allOrNone(permission Permission) accessRule {
+	return accessRule{permission: permission, isGlobal: true}
+}
 
 // byProcessOrAssignment returns the access rule for user tasks.
-func ownTasks() rights { return rights{needs: ReadUserTask, by: "t.process", own: true} }
+func byProcessOrAssignment() accessRule {
+	return accessRule{permission: ReadUserTask, ownerColumn: "t.process", includesOwnTasks: true}
+}
 
 // writeOwnTaskKeys writes a query for the keys of the user tasks that name the caller, and reports whether it wrote
 // one. created means that only open tasks are needed, whose assignees are indexed.
-func (a *Access) mine(b *builder, created bool) (some bool) {
+func (a *Access) writeOwnTaskKeys(b *builder, created bool) (written bool) {
 	or := func() {
-		if some {
+		if written {
 			b.WriteString(" UNION ALL ")
 		}
-		some = true
+		written = true
 	}
-	labelled := func(kind int, names ...string) {
+	selectByLabel := func(kind int, names ...string) {
 		or()
 		fmt.Fprintf(b, "SELECT owner FROM label WHERE kind = %d AND value IN ", kind)
-		b.params(listed(names))
+		b.params(toAnySlice(names))
 	}
-	if a.Own.Assignee && a.User != "" {
+	if a.OwnTasks.Assignee && a.User != "" {
 		or()
 		b.WriteString("SELECT key FROM user_task WHERE assignee = ")
 		b.param(a.User)
@@ -122,16 +132,16 @@ func (a *Access) mine(b *builder, created bool) (some bool) {
 			fmt.Fprintf(b, " AND state = %d", projection.TextCreated)
 		}
 	}
-	if a.Own.CandidateUsers && a.User != "" {
-		labelled(projection.LabelCandidateUser, a.User)
+	if a.OwnTasks.CandidateUsers && a.User != "" {
+		selectByLabel(projection.LabelCandidateUser, a.User)
 	}
-	if a.Own.CandidateGroups && len(a.Groups) > 0 {
-		labelled(projection.LabelCandidateGroup, a.Groups...)
+	if a.OwnTasks.CandidateGroups && len(a.Groups) > 0 {
+		selectByLabel(projection.LabelCandidateGroup, a.Groups...)
 	}
-	return some
+	return written
 }
 
-func listed(list []string) []any {
+func toAnySlice(list []string) []any {
 	out := make([]any, len(list))
 	for i, s := range list {
 		out[i] = s
@@ -141,45 +151,45 @@ func listed(list []string) []any {
 
 // authorize checks access to one row. It returns ErrNotFound for another tenant's row, and a ForbiddenError if the
 // permission is missing.
-func (a *Access) admits(needs Permission, of projection.Process) error {
+func (a *Access) authorize(permission Permission, owner projection.Process) error {
 	switch {
-	case !a.Tenants.Has(of.Tenant):
+	case !a.Tenants.Has(owner.Tenant):
 		return ErrNotFound
-	case !a.May[needs].Has(of.ID):
-		return &ForbiddenError{needs, of.ID}
+	case !a.Permissions[permission].Has(owner.ID):
+		return &ForbiddenError{permission, owner.ID}
 	}
 	return nil
 }
 
 // isOwnTask reports whether a user task is visible to the caller as its assignee or candidate.
-func (a *Access) named(assignee string, users, groups []string) bool {
-	return a.User != "" && (a.Own.Assignee && assignee == a.User || a.Own.CandidateUsers && slices.Contains(users, a.User)) ||
-		a.Own.CandidateGroups && slices.ContainsFunc(groups, func(g string) bool { return slices.Contains(a.Groups, g) })
+func (a *Access) isOwnTask(assignee string, users, groups []string) bool {
+	return a.User != "" && (a.OwnTasks.Assignee && assignee == a.User || a.OwnTasks.CandidateUsers && slices.Contains(users, a.User)) ||
+		a.OwnTasks.CandidateGroups && slices.ContainsFunc(groups, func(g string) bool { return slices.Contains(a.Groups, g) })
 }
 
 // writeNameFilter writes the authorization condition for an entity without an owner column, and reports whether it
 // wrote one.
-func (a *Access) writeNamed(b *builder, r rights) bool {
-	may := a.May[r.needs]
-	if r.whole {
-		if !may.All {
+func (a *Access) writeNameFilter(b *builder, r accessRule) bool {
+	permitted := a.Permissions[r.permission]
+	if r.isGlobal {
+		if !permitted.All {
 			b.WriteByte('0')
 		}
-		return !may.All
+		return !permitted.All
 	}
-	list := func(column string, ids Ids) {
+	list := func(column string, ids IDSet) {
 		b.WriteString(column)
-		b.params(listed(ids.Some))
+		b.params(toAnySlice(ids.Some))
 	}
 	if !a.Tenants.All {
 		list("(t.tenant IS NULL OR t.tenant IN (SELECT id FROM text WHERE value IN ", a.Tenants)
 		b.WriteString("))")
 	}
-	if !may.All {
+	if !permitted.All {
 		if !a.Tenants.All {
 			b.WriteString(" AND ")
 		}
-		list("t.name IN ", may)
+		list("t.name IN ", permitted)
 	}
 	return true
 }

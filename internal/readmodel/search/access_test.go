@@ -14,11 +14,11 @@ import (
 )
 
 // visibleRecords returns the records that an access permits.
-func kept[T any](a *Access, e *entity[T], items []T) (some []T) {
+func visibleRecords[T any](a *Access, e *entity[T], items []T) (some []T) {
 	for i := range items {
-		of := e.rows.Belongs(&items[i])
+		of := e.rows.Owner(&items[i])
 		task, _ := any(&items[i]).(*record.UserTask)
-		if a.admits(e.rights.needs, of) == nil || task != nil && e.rights.own && a.Tenants.Has(of.Tenant) && a.named(task.Assignee, task.CandidateUsers, task.CandidateGroups) {
+		if a.authorize(e.rule.permission, of) == nil || task != nil && e.rule.includesOwnTasks && a.Tenants.Has(of.Tenant) && a.isOwnTask(task.Assignee, task.CandidateUsers, task.CandidateGroups) {
 			some = append(some, items[i])
 		}
 	}
@@ -26,64 +26,64 @@ func kept[T any](a *Access, e *entity[T], items []T) (some []T) {
 }
 
 // visibleTo returns the subset of the dataset that an access permits.
-func (w *world) shownTo(a *Access) *world {
+func (w *dataset) visibleTo(a *Access) *dataset {
 	part := *w
-	part.definitions = kept(a, processDefinitions, w.definitions)
-	part.instances = kept(a, processInstances, w.instances)
-	part.elements = kept(a, elementInstances, w.elements)
-	part.variables = kept(a, variables, w.variables)
-	part.jobs = kept(a, jobs, w.jobs)
-	part.incidents = kept(a, incidents, w.incidents)
-	part.subscriptions = kept(a, messageSubscriptions, w.subscriptions)
-	part.correlations = kept(a, correlations, w.correlations)
-	part.audits = kept(a, audits, w.audits)
-	part.decisions = kept(a, decisionDefinitions, w.decisions)
-	part.requirements = kept(a, decisionRequirements, w.requirements)
-	part.evaluations = kept(a, decisionInstances, w.evaluations)
+	part.definitions = visibleRecords(a, processDefinitions, w.definitions)
+	part.instances = visibleRecords(a, processInstances, w.instances)
+	part.elements = visibleRecords(a, elementInstances, w.elements)
+	part.variables = visibleRecords(a, variables, w.variables)
+	part.jobs = visibleRecords(a, jobs, w.jobs)
+	part.incidents = visibleRecords(a, incidents, w.incidents)
+	part.subscriptions = visibleRecords(a, messageSubscriptions, w.subscriptions)
+	part.correlations = visibleRecords(a, correlations, w.correlations)
+	part.audits = visibleRecords(a, audits, w.audits)
+	part.decisions = visibleRecords(a, decisionDefinitions, w.decisions)
+	part.requirements = visibleRecords(a, decisionRequirements, w.requirements)
+	part.evaluations = visibleRecords(a, decisionInstances, w.evaluations)
 	return &part
 }
 
-func (w *world) access() Access {
-	ids := func(some ...string) Ids {
-		return Ids{All: w.rand.IntN(4) == 0, Some: slices.DeleteFunc(some, func(string) bool { return w.rand.IntN(2) == 0 })}
+func (w *dataset) randomAccess() Access {
+	ids := func(some ...string) IDSet {
+		return IDSet{All: w.rand.IntN(4) == 0, Some: slices.DeleteFunc(some, func(string) bool { return w.rand.IntN(2) == 0 })}
 	}
 	processes, decisions := ids("a", "b", "ab", "order", "none"), ids("a", "b", "ab", "order", "Ä")
-	a := Access{Tenants: ids("<default>", "t1", "t2"), User: "a", Groups: []string{"b", "x:y"}, Own: TaskProperties{Assignee: true, CandidateUsers: w.rand.IntN(2) == 0, CandidateGroups: w.rand.IntN(2) == 0}}
-	a.May = map[Permission]Ids{ReadProcessDefinition: processes, ReadProcessInstance: processes, ReadUserTask: processes,
+	a := Access{Tenants: ids("<default>", "t1", "t2"), User: "a", Groups: []string{"b", "x:y"}, OwnTasks: TaskProperties{Assignee: true, CandidateUsers: w.rand.IntN(2) == 0, CandidateGroups: w.rand.IntN(2) == 0}}
+	a.Permissions = map[Permission]IDSet{ReadProcessDefinition: processes, ReadProcessInstance: processes, ReadUserTask: processes,
 		ReadDecisionDefinition: decisions, ReadDecisionInstance: decisions, ReadDecisionRequirements: decisions}
 	return a
 }
 
 // A restricted view of a full dataset must return the same pages, totals, cursors and statistics as an unrestricted
 // view of only the permitted records.
-func TestTwoWorlds(t *testing.T) {
+func TestRestrictedViewEqualsFilteredDataset(t *testing.T) {
 	seeds := uint64(4)
 	if !isExhaustive {
 		seeds = 1
 	}
 	for seed := range seeds {
-		w := newWorld(seed+100, 60)
-		a := w.access()
-		part := w.shownTo(&a)
+		w := newDataset(seed+100, 60)
+		a := w.randomAccess()
+		part := w.visibleTo(&a)
 		restricted, whole := project(t, w.records()...).reader.For(a), project(t, part.records()...)
-		compareWorlds(t, w, restricted, whole, processDefinitions, w.processDefinitions())
-		compareWorlds(t, w, restricted, whole, processInstances, w.processInstances())
-		compareWorlds(t, w, restricted, whole, elementInstances, w.elementInstances())
-		compareWorlds(t, w, restricted, whole, jobs, w.jobRows())
-		compareWorlds(t, w, restricted, whole, variables, w.variableRows())
-		compareWorlds(t, w, restricted, whole, incidents, w.incidentRows())
-		compareWorlds(t, w, restricted, whole, messageSubscriptions, w.messageSubscriptions())
-		compareWorlds(t, w, restricted, whole, correlations, w.correlationRows())
-		compareWorlds(t, w, restricted, whole, audits, w.auditRows())
-		compareWorlds(t, w, restricted, whole, decisionDefinitions, w.decisionDefinitions())
-		compareWorlds(t, w, restricted, whole, decisionRequirements, w.decisionRequirements())
+		compareViews(t, w, restricted, whole, processDefinitions, w.processDefinitions())
+		compareViews(t, w, restricted, whole, processInstances, w.processInstances())
+		compareViews(t, w, restricted, whole, elementInstances, w.elementInstances())
+		compareViews(t, w, restricted, whole, jobs, w.jobRows())
+		compareViews(t, w, restricted, whole, variables, w.variableRows())
+		compareViews(t, w, restricted, whole, incidents, w.incidentRows())
+		compareViews(t, w, restricted, whole, messageSubscriptions, w.messageSubscriptions())
+		compareViews(t, w, restricted, whole, correlations, w.correlationRows())
+		compareViews(t, w, restricted, whole, audits, w.auditRows())
+		compareViews(t, w, restricted, whole, decisionDefinitions, w.decisionDefinitions())
+		compareViews(t, w, restricted, whole, decisionRequirements, w.decisionRequirements())
 		// A decision instance or user task can be visible without its process, so their related rows must remain.
 		evaluations := *w
-		evaluations.evaluations = kept(&a, decisionInstances, w.evaluations)
-		compareWorlds(t, w, restricted, project(t, evaluations.records()...), decisionInstances, w.decisionInstances())
+		evaluations.evaluations = visibleRecords(&a, decisionInstances, w.evaluations)
+		compareViews(t, w, restricted, project(t, evaluations.records()...), decisionInstances, w.decisionInstances())
 		tasks := *w
-		tasks.tasks = kept(&a, userTasks, w.tasks)
-		compareWorlds(t, w, restricted, project(t, tasks.records()...), userTasks, w.userTasks())
+		tasks.tasks = visibleRecords(&a, userTasks, w.tasks)
+		compareViews(t, w, restricted, project(t, tasks.records()...), userTasks, w.userTasks())
 		compareByKey(t, w, restricted, whole)
 		compareStatistics(t, w, restricted, whole)
 		if t.Failed() {
@@ -92,7 +92,7 @@ func TestTwoWorlds(t *testing.T) {
 	}
 }
 
-func compareWorlds[T any](t *testing.T, w *world, restricted, whole *View, e *entity[T], o *oracle[T]) {
+func compareViews[T any](t *testing.T, w *dataset, restricted, whole *View, e *entity[T], o *oracle[T]) {
 	t.Helper()
 	for i := range 60 {
 		q := randomQuery(w, e, o)
@@ -101,7 +101,7 @@ func compareWorlds[T any](t *testing.T, w *world, restricted, whole *View, e *en
 			got, err1 := find(context.Background(), restricted, e, q, nil)
 			want, err2 := find(context.Background(), whole, e, q, nil)
 			if err1 != nil || err2 != nil || !reflect.DeepEqual(got, want) {
-				p, _ := e.plan(restricted.ask(), q, nil)
+				p, _ := e.plan(restricted.newPlanContext(), q, nil)
 				t.Fatalf("%s, query %d, page %d: %+v\n got %+v, %v\nwant %+v, %v\n%s\n%v", e.name, i, page, q, got, err1, want, err2, p.page.sql, p.page.args)
 			}
 			if q.Page.After = got.End; got.End == "" {
@@ -112,7 +112,7 @@ func compareWorlds[T any](t *testing.T, w *world, restricted, whole *View, e *en
 }
 
 // compareByKey expects ErrNotFound for another tenant's instance and a ForbiddenError for a missing permission.
-func compareByKey(t *testing.T, w *world, restricted, whole *View) {
+func compareByKey(t *testing.T, w *dataset, restricted, whole *View) {
 	t.Helper()
 	ctx := context.Background()
 	for _, p := range w.instances {
@@ -134,12 +134,12 @@ func compareByKey(t *testing.T, w *world, restricted, whole *View) {
 	}
 }
 
-func compareStatistics(t *testing.T, w *world, restricted, whole *View) {
+func compareStatistics(t *testing.T, w *dataset, restricted, whole *View) {
 	t.Helper()
 	ctx := context.Background()
-	same := func(what string, ask func(v *View) (any, error)) {
-		got, err1 := ask(restricted)
-		want, err2 := ask(whole)
+	same := func(what string, query func(v *View) (any, error)) {
+		got, err1 := query(restricted)
+		want, err2 := query(whole)
 		if err1 != nil || err2 != nil || fmt.Sprintf("%+v", got) != fmt.Sprintf("%+v", want) {
 			t.Errorf("%s\n got %+v, %v\nwant %+v, %v", what, got, err1, want, err2)
 		}
@@ -170,15 +170,15 @@ func compareStatistics(t *testing.T, w *world, restricted, whole *View) {
 
 // Items are found and counted only if the caller may read their instances. A permission for a process does not cover a
 // decision with the same ID.
-func TestItemsOfBatchOperationsBelongSomewhere(t *testing.T) {
+func TestBatchOperationItemsAreAuthorized(t *testing.T) {
 	ctx := context.Background()
 	for seed := range uint64(8) {
-		w := newWorld(seed+300, 60)
+		w := newDataset(seed+300, 60)
 		for _, e := range w.evaluations {
 			w.items = append(w.items, record.BatchItem{Key: w.key(), Batch: 8, Type: "DELETE_DECISION_INSTANCE", Item: e.Key, State: "COMPLETED", TenantID: e.TenantID, DefinitionID: e.DefinitionID})
 		}
-		a := w.access()
-		a.May[ReadBatch], a.Tenants.Some = Ids{All: true}, append(a.Tenants.Some, "")
+		a := w.randomAccess()
+		a.Permissions[ReadBatch], a.Tenants.Some = IDSet{All: true}, append(a.Tenants.Some, "")
 		var records []record.Record
 		want := map[int64]*record.BatchOperation{}
 		for key := range int64(3) {
@@ -190,11 +190,11 @@ func TestItemsOfBatchOperationsBelongSomewhere(t *testing.T) {
 		for i := range w.items {
 			item := &w.items[i]
 			records = append(records, item)
-			needs := ReadProcessInstance
+			permission := ReadProcessInstance
 			if item.Type == "DELETE_DECISION_INSTANCE" {
-				needs = ReadDecisionInstance
+				permission = ReadDecisionInstance
 			}
-			if a.admits(needs, projection.Process{Tenant: item.TenantID, ID: item.DefinitionID}) != nil {
+			if a.authorize(permission, projection.Process{Tenant: item.TenantID, ID: item.DefinitionID}) != nil {
 				continue
 			}
 			seen[item.Key] = true
@@ -208,7 +208,7 @@ func TestItemsOfBatchOperationsBelongSomewhere(t *testing.T) {
 		}
 		whole := project(t, records...)
 		view := whole.reader.For(a)
-		if a.all(ReadProcessInstance) && a.all(ReadDecisionInstance) {
+		if a.allowsAll(ReadProcessInstance) && a.allowsAll(ReadDecisionInstance) {
 			continue
 		}
 		found, err := view.BatchItems(ctx, Query{Page: Page{Limit: 10}})
@@ -228,7 +228,7 @@ func TestItemsOfBatchOperationsBelongSomewhere(t *testing.T) {
 		if o, err := whole.BatchOperation(ctx, 7); err != nil || o.Total != 1000 {
 			t.Errorf("full access: got %+v, %v, want the stored counts", o, err)
 		}
-		a.May[ReadBatch] = Ids{}
+		a.Permissions[ReadBatch] = IDSet{}
 		if found, err := whole.reader.For(a).BatchItems(ctx, Query{}); err != nil || found.Total != 0 {
 			t.Errorf("a caller without permission finds %d items, %v", found.Total, err)
 		}

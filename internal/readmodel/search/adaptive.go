@@ -26,7 +26,7 @@ const lookupsPerScannedRow = 16
 
 // workerFilter returns the filter for a job's worker, if the worker index can serve it.
 func workerFilter(conditions []Condition) []indexedFilter {
-	own, rest := partition(conditions, func(c Condition) bool { return c.Field == "worker" })
+	own, rest := splitConditions(conditions, func(c Condition) bool { return c.Field == "worker" })
 	for _, c := range own {
 		if seek, _ := seekText("t.worker", c); seek.sql != "" {
 			check := compareText(sqlite.NoIndex+"t.worker", own...)
@@ -37,7 +37,7 @@ func workerFilter(conditions []Condition) []indexedFilter {
 	return nil
 }
 
-func partition(conditions []Condition, matches func(Condition) bool) (matching, rest []Condition) {
+func splitConditions(conditions []Condition, matches func(Condition) bool) (matching, rest []Condition) {
 	for _, c := range conditions {
 		if matches(c) {
 			matching = append(matching, c)
@@ -86,9 +86,9 @@ func (s *snapshot) hasAtMost(query statement, limit int64) (bool, error) {
 
 // otherConditions returns what a row found by a filter must meet in addition, including the caller's permissions.
 func (a *adaptiveSearch[T]) otherConditions(f *indexedFilter) (statement, error) {
-	ask := a.plan.ask
-	ask.checksEachRow, ask.counts = true, nil
-	src, err := a.entity.source(ask, Query{Conditions: f.rest, Or: a.query.Or}, nil)
+	pc := a.plan.pc
+	pc.checksEachRow, pc.counts = true, nil
+	src, err := a.entity.source(pc, Query{Conditions: f.rest, Or: a.query.Or}, nil)
 	return src.condition(), err
 }
 
@@ -109,27 +109,27 @@ func (a *adaptiveSearch[T]) lookup(f *indexedFilter) (source, error) {
 }
 
 // candidates returns the rows that meet all conditions outside the filters, and the check for the filters.
-func (a *adaptiveSearch[T]) candidates(ask question) (src source, check statement, err error) {
+func (a *adaptiveSearch[T]) candidates(pc planContext) (src source, check statement, err error) {
 	rest := a.query.Conditions
 	for filters := a.filters; len(filters) > 0; filters = a.entity.indexedFilters(rest) {
 		rest, check = filters[0].rest, and(check, filters[0].check)
 	}
-	src, err = a.entity.source(ask, Query{Conditions: rest, Or: a.query.Or}, nil)
+	src, err = a.entity.source(pc, Query{Conditions: rest, Or: a.query.Or}, nil)
 	return src, check, err
 }
 
 // leadingKeys returns the keys of the matches up to the end of the requested page.
 func (a *adaptiveSearch[T]) leadingKeys() ([]int64, error) {
-	p, wanted := a.plan, a.plan.ask.rows
-	candidates, check, err := a.candidates(p.ask)
+	p, wanted := a.plan, a.plan.pc.rows
+	candidates, check, err := a.candidates(p.pc)
 	if err != nil {
 		return nil, err
 	}
-	isOrdered, isUnfiltered := slices.Contains(a.entity.sorted, p.ask.order), candidates.where.sql == ""
-	if len(a.filters) == 1 && isUnfiltered && (!isOrdered || a.filters[0].isKeyOrder && p.ask.order == "") {
+	isOrdered, isUnfiltered := slices.Contains(a.entity.indexedOrders, p.pc.order), candidates.where.sql == ""
+	if len(a.filters) == 1 && isUnfiltered && (!isOrdered || a.filters[0].isKeyOrder && p.pc.order == "") {
 		return a.lookupKeys(&a.filters[0])
 	}
-	if isUnfiltered && p.ask.order == "" && a.filters[0].join == "" {
+	if isUnfiltered && p.pc.order == "" && a.filters[0].join == "" {
 		return a.leadingKeysByKey(candidates, check)
 	}
 	var keys []int64
@@ -142,7 +142,7 @@ func (a *adaptiveSearch[T]) leadingKeys() ([]int64, error) {
 		switch {
 		case err != nil:
 			return nil, err
-		case rare != nil && a.entity.indexed && p.ask.order == "startDate" && entries <= maxMatchingKeys:
+		case rare != nil && a.entity.hasOwnerIndex && p.pc.order == "startDate" && entries <= maxMatchingKeys:
 			return a.leadingKeysByStart(rare)
 		case rare != nil:
 			return a.lookupKeys(rare)
@@ -174,7 +174,7 @@ func (a *adaptiveSearch[T]) leadingKeysByKey(table source, check statement) (key
 	if p.order.desc[0] != p.backwards {
 		upTo = " AND t.key >= "
 	}
-	for limit := 6 * p.ask.rows; ; limit *= 8 {
+	for limit := 6 * p.pc.rows; ; limit *= 8 {
 		matches := source{from: table.from, where: concat(" WHERE ", check)}
 		end, err := a.keys(concat(p.selectKeys(table, 1), " OFFSET ", limit))
 		if err != nil {
@@ -183,8 +183,8 @@ func (a *adaptiveSearch[T]) leadingKeysByKey(table source, check statement) (key
 		if len(end) > 0 {
 			matches.where = concat(matches.where, upTo, end[0])
 		}
-		found, err := a.keys(p.selectKeys(matches, p.ask.rows-int64(len(keys))))
-		if keys = append(keys, found...); err != nil || len(end) == 0 || int64(len(keys)) == p.ask.rows {
+		found, err := a.keys(p.selectKeys(matches, p.pc.rows-int64(len(keys))))
+		if keys = append(keys, found...); err != nil || len(end) == 0 || int64(len(keys)) == p.pc.rows {
 			return keys, err
 		}
 		p.cursor = &cursor{key: end[0]}
@@ -200,7 +200,7 @@ func (a *adaptiveSearch[T]) leadingKeysByKey(table source, check statement) (key
 
 func (a *adaptiveSearch[T]) lookupKeys(f *indexedFilter) ([]int64, error) {
 	src, err := a.lookup(f)
-	if a.entity.indexed && a.plan.ask.order == "" { // SQLite reads an IN list in key order and stops early
+	if a.entity.hasOwnerIndex && a.plan.pc.order == "" { // SQLite reads an IN list in key order and stops early
 		var rest statement
 		rest, err = a.otherConditions(f)
 		src = source{from: "process_instance t" + sqlite.UsePrimaryKey,
@@ -209,7 +209,7 @@ func (a *adaptiveSearch[T]) lookupKeys(f *indexedFilter) ([]int64, error) {
 	if err != nil {
 		return nil, err
 	}
-	return a.keys(a.plan.selectKeys(src, a.plan.ask.rows))
+	return a.keys(a.plan.selectKeys(src, a.plan.pc.rows))
 }
 
 // instanceKeys continues a SELECT with the keys of the process instances that match a filter on a variable.
@@ -219,14 +219,14 @@ func (f *indexedFilter) instanceKeys() statement {
 
 // total counts the matches up to MaxTotal+1. It uses a lookup unless the candidates are few or mostly match.
 func (a *adaptiveSearch[T]) total() (int64, error) {
-	ask, first := a.plan.ask, &a.filters[0]
-	ask.rows, ask.order = MaxTotal+1, anyOrder
-	candidates, check, err := a.candidates(ask)
+	pc, first := a.plan.pc, &a.filters[0]
+	pc.rows, pc.order = MaxTotal+1, anyOrder
+	candidates, check, err := a.candidates(pc)
 	if err != nil {
 		return 0, err
 	}
 	if len(a.filters) == 1 && candidates.where.sql == "" {
-		if a.entity.indexed {
+		if a.entity.hasOwnerIndex {
 			return a.number(countUpTo(concat("SELECT DISTINCT ", first.instanceKeys()), MaxTotal+1))
 		}
 		return a.countByLookup(first)
@@ -235,7 +235,7 @@ func (a *adaptiveSearch[T]) total() (int64, error) {
 		return a.number(countUpTo(concat("SELECT 1 FROM (", candidates.selectAll(), " LIMIT ", limit,
 			") q"+a.entity.joinByKey()+" WHERE ", check), MaxTotal+1))
 	}
-	for _, limit := range []int64{10 * min(a.plan.ask.rows, DefaultLimit), MaxTotal} {
+	for _, limit := range []int64{10 * min(a.plan.pc.rows, DefaultLimit), MaxTotal} {
 		rare, err := a.rareFilter(2 * limit)
 		if err != nil {
 			return 0, err

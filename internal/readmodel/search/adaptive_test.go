@@ -25,7 +25,7 @@ func whereVariable(name string, op Op, values ...any) Condition {
 }
 
 // checkSmallPages compares the first pages with the oracle. With small pages, a few matches make a value common.
-func checkSmallPages[T any](t *testing.T, w *world, v *View, e *entity[T], o *oracle[T], q Query) {
+func checkSmallPages[T any](t *testing.T, w *dataset, v *View, e *entity[T], o *oracle[T], q Query) {
 	t.Helper()
 	want := o.find(q)
 	err := checkPages(w, v, e, q, want)
@@ -49,7 +49,7 @@ func checkSmallPages[T any](t *testing.T, w *world, v *View, e *entity[T], o *or
 }
 
 func TestAdaptivePlansAgainstBruteForce(t *testing.T) {
-	w := newWorld(7, 120)
+	w := newDataset(7, 120)
 	long := strings.Repeat("ä", 39) // one character less than the index stores
 	for i := range w.variables {
 		v := &w.variables[i]
@@ -74,7 +74,7 @@ func TestAdaptivePlansAgainstBruteForce(t *testing.T) {
 			checkSmallPages(t, w, v, processInstances, w.processInstances(), query("variables", "a",
 				[]string{"processInstanceKey", "startDate", "endDate", "state"},
 				where("state", Eq, "ACTIVE"), whereVariable("ab", Like, "1*")))
-			checkSmallPages(t, w, v, wholeVariables, w.variableRows(), query("value", "",
+			checkSmallPages(t, w, v, fullVariables, w.variableRows(), query("value", "",
 				[]string{"variableKey", "name"},
 				where("name", Eq, "a"), where("name", Like, "a*"), where("tenantId", Eq, "<default>")))
 			checkSmallPages(t, w, v, jobs, w.jobRows(), query("worker", "",
@@ -87,7 +87,7 @@ func TestAdaptivePlansAgainstBruteForce(t *testing.T) {
 
 // Blocks overlap in time when there are several partitions or the clock is set back.
 func TestStartOrderAcrossBlocks(t *testing.T) {
-	w := newWorld(9, 1)
+	w := newDataset(9, 1)
 	instance := w.instances[0]
 	w.variables = nil
 	for i := range int64(150) {
@@ -106,7 +106,7 @@ func TestStartOrderAcrossBlocks(t *testing.T) {
 }
 
 func TestDefinitionOrderAgainstBruteForce(t *testing.T) {
-	w := newWorld(8, 80)
+	w := newDataset(8, 80)
 	v := project(t, w.records()...)
 	for range 60 {
 		d := pick(w, w.definitions...)
@@ -146,7 +146,7 @@ func TestLeadingWildcardCanBeCancelled(t *testing.T) {
 		runtime.Gosched()
 	}
 	endless := *variables
-	endless.always = `(t.key = 1 OR (WITH RECURSIVE n(i) AS (SELECT t.key UNION ALL SELECT i FROM n WHERE visit_row(i))
+	endless.baseCondition = `(t.key = 1 OR (WITH RECURSIVE n(i) AS (SELECT t.key UNION ALL SELECT i FROM n WHERE visit_row(i))
 		SELECT count(*) FROM n))`
 	q := Query{Conditions: []Condition{where("value", Like, "*x*")}}
 	if _, err := find(ctx, v, &endless, q, nil); !errors.Is(err, context.Canceled) {

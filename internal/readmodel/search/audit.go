@@ -11,7 +11,7 @@ func (v *View) UserTaskAudits(ctx context.Context, taskKey int64, q Query) (Resu
 	if _, err := v.UserTask(ctx, taskKey); err != nil {
 		return Result[record.Audit]{}, err
 	}
-	return find(ctx, v.following(), audits, q, &statement{"t.user_task = ?", []any{taskKey}})
+	return find(ctx, v.unrestricted(), audits, q, &statement{"t.user_task = ?", []any{taskKey}})
 }
 
 // Audits searches the audit log. Entries without a process require the permission for all processes.

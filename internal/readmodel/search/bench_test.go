@@ -12,7 +12,7 @@ import (
 )
 
 // newHistory fills a store with n mostly finished instances of ten one-task processes.
-func history(b *testing.B, dir string, n int64) *View {
+func newHistory(b *testing.B, dir string, n int64) *View {
 	s, err := projection.Open(projection.Options{Dir: dir, CacheBytes: 128 << 20})
 	if err != nil {
 		b.Fatal(err)
@@ -25,7 +25,7 @@ func history(b *testing.B, dir string, n int64) *View {
 	position := int64(0)
 	var batch []record.Record
 	for i := range n {
-		batch = append(batch, finished(firstKey+1000+20*i, i)...)
+		batch = append(batch, historyRecords(firstKey+1000+20*i, i)...)
 		if i%200 == 199 || i == n-1 {
 			position++
 			if err := s.Feed(projection.Batch{Partition: 1, Position: position, Records: batch}); err != nil {
@@ -40,12 +40,12 @@ func history(b *testing.B, dir string, n int64) *View {
 	if err := s.Checkpoint(context.Background()); err != nil {
 		b.Fatal(err)
 	}
-	return NewReader(s, time.Minute).For(Everything())
+	return NewReader(s, time.Minute).For(FullAccess())
 }
 
 // historyRecords returns the records of instance i. One in 100 is active, one in 1,000 is terminated, and one in 2,000
 // has an incident.
-func finished(first, i int64) []record.Record {
+func historyRecords(first, i int64) []record.Record {
 	d := record.Definition{Key: firstKey + 1 + i%10, ID: fmt.Sprintf("process-%d", i%10), Name: "Process", Version: 1}
 	at := int64(1_763_885_000_000) + i
 	p := &record.ProcessInstance{Key: first, Definition: d, State: "COMPLETED", StartedAt: at, EndedAt: at + 50, RootKey: first, TenantID: "<default>"}
@@ -85,7 +85,7 @@ func BenchmarkQueries(b *testing.B) {
 	if testing.Short() {
 		n = 10_000
 	}
-	r := history(b, b.TempDir(), n)
+	r := newHistory(b, b.TempDir(), n)
 	eq := func(field string, value any) Condition { return Condition{Field: field, Op: Eq, Values: []any{value}} }
 	newest := []SortField{{"startDate", true}}
 	instances := func(sort []SortField, conditions ...Condition) func() (int64, error) {
@@ -96,8 +96,8 @@ func BenchmarkQueries(b *testing.B) {
 	}
 	some := firstKey + 1000 + 20*(n/3)
 	cases := []struct {
-		name string
-		ask  func() (int64, error)
+		name  string
+		query func() (int64, error)
 	}{
 		{"instances, newest", instances(newest)},
 		{"instances, oldest", instances([]SortField{{"startDate", false}})},
@@ -160,7 +160,7 @@ func BenchmarkQueries(b *testing.B) {
 			var total int64
 			for b.Loop() {
 				begin := time.Now()
-				n, err := c.ask()
+				n, err := c.query()
 				if err != nil {
 					b.Fatal(err)
 				}

@@ -10,11 +10,11 @@ import (
 
 // Resource returns a resource with its content, or ErrNotFound if it is unknown or deleted.
 func (v *View) Resource(ctx context.Context, key int64) (*record.Resource, error) {
-	r, err := one(ctx, v, "resource", projection.Resources, " WHERE t.key = ? AND t.deleted = 0", key)
+	r, err := selectOne(ctx, v, "resource", projection.Resources, " WHERE t.key = ? AND t.deleted = 0", key)
 	if err != nil {
 		return nil, err
 	}
-	return r, v.access.admits(ReadResource, projection.Process{Tenant: r.TenantID, ID: r.ID})
+	return r, v.access.authorize(ReadResource, projection.Process{Tenant: r.TenantID, ID: r.ID})
 }
 
 // ProcessDefinitionXML returns the deployed BPMN of a process definition, or ErrNotFound.
@@ -23,37 +23,37 @@ func (v *View) ProcessDefinitionXML(ctx context.Context, key int64) ([]byte, err
 	if err != nil {
 		return nil, err
 	}
-	return v.content(ctx, "?", d.ResourceKey)
+	return v.resourceContent(ctx, "?", d.ResourceKey)
 }
 
 // DecisionDefinitionXML returns the deployed DMN of a decision, even a deleted one, or ErrNotFound.
 func (v *View) DecisionDefinitionXML(ctx context.Context, key int64) ([]byte, error) {
-	d, err := one(ctx, v, "decision definition", projection.DecisionDefinitions, " WHERE t.key = ?", key)
+	d, err := selectOne(ctx, v, "decision definition", projection.DecisionDefinitions, " WHERE t.key = ?", key)
 	if err != nil {
 		return nil, err
 	}
-	if err := v.access.admits(ReadDecisionDefinition, projection.DecisionDefinitions.Belongs(d)); err != nil {
+	if err := v.access.authorize(ReadDecisionDefinition, projection.DecisionDefinitions.Owner(d)); err != nil {
 		return nil, err
 	}
-	return v.content(ctx, "SELECT resource FROM decision_requirements WHERE key = ?", d.RequirementsKey)
+	return v.resourceContent(ctx, "SELECT resource FROM decision_requirements WHERE key = ?", d.RequirementsKey)
 }
 
 // DecisionRequirementsXML returns the deployed DMN of a decision requirements definition, or ErrNotFound.
 func (v *View) DecisionRequirementsXML(ctx context.Context, key int64) ([]byte, error) {
-	d, err := one(ctx, v, "decision requirements", projection.DecisionRequirements, " WHERE t.key = ?", key)
+	d, err := selectOne(ctx, v, "decision requirements", projection.DecisionRequirements, " WHERE t.key = ?", key)
 	if err != nil {
 		return nil, err
 	}
-	if err := v.access.admits(ReadDecisionRequirements, projection.DecisionRequirements.Belongs(d)); err != nil {
+	if err := v.access.authorize(ReadDecisionRequirements, projection.DecisionRequirements.Owner(d)); err != nil {
 		return nil, err
 	}
-	return v.content(ctx, "?", d.ResourceKey)
+	return v.resourceContent(ctx, "?", d.ResourceKey)
 }
 
 // resourceContent returns the content of the resource whose key an SQL expression selects. It includes deleted
 // resources, because instances of their definitions may remain.
-func (v *View) content(ctx context.Context, resource string, key int64) ([]byte, error) {
-	found, err := one(ctx, v, "resource", projection.Resources, " WHERE t.key = ("+resource+")", key)
+func (v *View) resourceContent(ctx context.Context, resource string, key int64) ([]byte, error) {
+	found, err := selectOne(ctx, v, "resource", projection.Resources, " WHERE t.key = ("+resource+")", key)
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +62,7 @@ func (v *View) content(ctx context.Context, resource string, key int64) ([]byte,
 
 // Form returns a form, or ErrNotFound.
 func (v *View) Form(ctx context.Context, key int64) (*record.Form, error) {
-	return one(ctx, v, "form", projection.Forms, " WHERE t.key = ?", key)
+	return selectOne(ctx, v, "form", projection.Forms, " WHERE t.key = ?", key)
 }
 
 // StartForm returns the latest version of a process definition's start form, or nil if it has none. It returns
@@ -72,8 +72,8 @@ func (v *View) StartForm(ctx context.Context, definitionKey int64) (*record.Form
 	if err != nil || d.StartFormID == "" {
 		return nil, err
 	}
-	return orNone(one(ctx, v, "form", projection.Forms,
-		" WHERE t.form_id = ? AND t.deleted = 0 AND t.tenant IS nullif(?, 0) ORDER BY t.version DESC LIMIT 1", d.StartFormID, v.names().Number(d.TenantID)))
+	return nilIfNotFound(selectOne(ctx, v, "form", projection.Forms,
+		" WHERE t.form_id = ? AND t.deleted = 0 AND t.tenant IS nullif(?, 0) ORDER BY t.version DESC LIMIT 1", d.StartFormID, v.dict().Number(d.TenantID)))
 }
 
 // UserTaskForm returns a user task's form, or nil if it has none. It returns ErrNotFound if the task does not exist.
@@ -82,10 +82,10 @@ func (v *View) UserTaskForm(ctx context.Context, taskKey int64) (*record.Form, e
 	if err != nil || t.FormKey == 0 {
 		return nil, err
 	}
-	return orNone(v.Form(ctx, t.FormKey))
+	return nilIfNotFound(v.Form(ctx, t.FormKey))
 }
 
-func orNone(f *record.Form, err error) (*record.Form, error) {
+func nilIfNotFound(f *record.Form, err error) (*record.Form, error) {
 	if errors.Is(err, ErrNotFound) {
 		return nil, nil
 	}

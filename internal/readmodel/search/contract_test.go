@@ -58,7 +58,7 @@ func (d *document) resolve(s schema) schema {
 	return s
 }
 
-func TestEveryFieldOfTheContract(t *testing.T) {
+func TestEveryContractFieldIsSearchable(t *testing.T) {
 	var d document
 	if err := json.Unmarshal(api.OpenAPI, &d); err != nil {
 		t.Fatal(err)
@@ -68,24 +68,24 @@ func TestEveryFieldOfTheContract(t *testing.T) {
 		sort   func(string) bool
 	}
 	for path, e := range map[string]entry{
-		"/process-definitions/search":                                              {processDefinitions.filters, processDefinitions.sorts},
-		"/process-instances/search":                                                {processInstances.filters, processInstances.sorts},
-		"/element-instances/search":                                                {elementInstances.filters, elementInstances.sorts},
-		"/variables/search":                                                        {variables.filters, variables.sorts},
-		"/user-tasks/{userTaskKey}/variables/search":                               {variables.filters, variables.sorts},
-		"/user-tasks/{userTaskKey}/effective-variables/search":                     {variables.filters, variables.sorts},
-		"/jobs/search":                                                             {jobs.filters, jobs.sorts},
-		"/user-tasks/{userTaskKey}/audit-logs/search":                              {audits.filters, audits.sorts},
-		"/user-tasks/search":                                                       {userTasks.filters, userTasks.sorts},
-		"/incidents/search":                                                        {incidents.filters, incidents.sorts},
-		"/process-instances/{processInstanceKey}/incidents/search":                 {incidents.filters, incidents.sorts},
-		"/element-instances/{elementInstanceKey}/incidents/search":                 {incidents.filters, incidents.sorts},
-		"/message-subscriptions/search":                                            {messageSubscriptions.filters, messageSubscriptions.sorts},
-		"/correlated-message-subscriptions/search":                                 {correlations.filters, correlations.sorts},
-		"/decision-definitions/search":                                             {decisionDefinitions.filters, decisionDefinitions.sorts},
-		"/decision-requirements/search":                                            {decisionRequirements.filters, decisionRequirements.sorts},
-		"/decision-instances/search":                                               {decisionInstances.filters, decisionInstances.sorts},
-		"/process-definitions/{processDefinitionKey}/statistics/element-instances": {processInstances.filters, nil},
+		"/process-definitions/search":                                              {processDefinitions.canFilterBy, processDefinitions.canSortBy},
+		"/process-instances/search":                                                {processInstances.canFilterBy, processInstances.canSortBy},
+		"/element-instances/search":                                                {elementInstances.canFilterBy, elementInstances.canSortBy},
+		"/variables/search":                                                        {variables.canFilterBy, variables.canSortBy},
+		"/user-tasks/{userTaskKey}/variables/search":                               {variables.canFilterBy, variables.canSortBy},
+		"/user-tasks/{userTaskKey}/effective-variables/search":                     {variables.canFilterBy, variables.canSortBy},
+		"/jobs/search":                                                             {jobs.canFilterBy, jobs.canSortBy},
+		"/user-tasks/{userTaskKey}/audit-logs/search":                              {audits.canFilterBy, audits.canSortBy},
+		"/user-tasks/search":                                                       {userTasks.canFilterBy, userTasks.canSortBy},
+		"/incidents/search":                                                        {incidents.canFilterBy, incidents.canSortBy},
+		"/process-instances/{processInstanceKey}/incidents/search":                 {incidents.canFilterBy, incidents.canSortBy},
+		"/element-instances/{elementInstanceKey}/incidents/search":                 {incidents.canFilterBy, incidents.canSortBy},
+		"/message-subscriptions/search":                                            {messageSubscriptions.canFilterBy, messageSubscriptions.canSortBy},
+		"/correlated-message-subscriptions/search":                                 {correlations.canFilterBy, correlations.canSortBy},
+		"/decision-definitions/search":                                             {decisionDefinitions.canFilterBy, decisionDefinitions.canSortBy},
+		"/decision-requirements/search":                                            {decisionRequirements.canFilterBy, decisionRequirements.canSortBy},
+		"/decision-instances/search":                                               {decisionInstances.canFilterBy, decisionInstances.canSortBy},
+		"/process-definitions/{processDefinitionKey}/statistics/element-instances": {processInstances.canFilterBy, nil},
 	} {
 		body := d.properties(d.Paths[path]["post"].RequestBody.Content["application/json"].Schema)
 		filters := d.properties(body["filter"])
@@ -113,12 +113,12 @@ func TestEveryFieldOfTheContract(t *testing.T) {
 	}
 }
 
-func (e *entity[T]) filters(name string) bool {
-	_, joint := e.joint[name]
+func (e *entity[T]) canFilterBy(name string) bool {
+	_, joint := e.related[name]
 	return joint || e.fields[name] != nil
 }
 
-func (e *entity[T]) sorts(name string) bool {
+func (e *entity[T]) canSortBy(name string) bool {
 	return e.fields[name] != nil && e.fields[name].value != ""
 }
 
@@ -148,7 +148,7 @@ func TestFromRequest(t *testing.T) {
 				{{Field: "hasIncident", Op: contract.OpEq, Values: []contract.Value{{Kind: contract.Flag, Flag: true}}}}}},
 		},
 	})
-	p, err := processInstances.plan(project(t).ask(), q, nil)
+	p, err := processInstances.plan(project(t).newPlanContext(), q, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

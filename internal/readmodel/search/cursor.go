@@ -10,7 +10,7 @@ import (
 )
 
 // maxCursorLength bounds an encoded cursor, whose sort values can have 8,191 characters each.
-const maxCursor = 1 << 20
+const maxCursorLength = 1 << 20
 
 // cursor is a position in a sort order: an item's sort values (int64, string or nil) and its key. It remains valid
 // after the item is deleted.
@@ -45,7 +45,7 @@ func (o *order) encode(c cursor) string {
 
 // decode parses a cursor that encode produced for the same order. Its errors wrap ErrCursor.
 func (o *order) decode(text string) (c cursor, err error) {
-	if len(text) > maxCursor {
+	if len(text) > maxCursorLength {
 		return c, fmt.Errorf("%w: it has %d characters", ErrCursor, len(text))
 	}
 	data, err := base64.StdEncoding.DecodeString(text)
@@ -66,11 +66,11 @@ func (o *order) decode(text string) (c cursor, err error) {
 		switch x := v.(type) {
 		case json.Number:
 			n, err := x.Int64()
-			v, ok = n, err == nil && f.kind != isText
+			v, ok = n, err == nil && f.kind != kindString
 		case string:
-			ok = f.kind == isText
+			ok = f.kind == kindString
 		case nil:
-			ok = f.null
+			ok = f.nullable
 		default:
 			ok = false
 		}
@@ -80,7 +80,7 @@ func (o *order) decode(text string) (c cursor, err error) {
 		c.values = append(c.values, v)
 	}
 	key, ok := list[len(list)-1].(string)
-	if c.key = key; o.fields[len(o.fields)-1].kind == isKey {
+	if c.key = key; o.fields[len(o.fields)-1].kind == kindKey {
 		c.key, err = strconv.ParseInt(key, 10, 64)
 	}
 	if !ok || err != nil {

@@ -10,53 +10,47 @@ import (
 
 // entity describes how to filter, sort and authorize the rows of one table.
 type entity[T any] struct {
-	name   string
-	rows   *projection.Rows[T]
-	rights rights
-	always string            // an SQL condition that every query includes
-	fields map[string]*field // by API name
+	name          string
+	rows          *projection.Rows[T]
+	rule          accessRule
+	baseCondition string            // an SQL condition that every query includes
+	fields        map[string]*field // by API name
 	// The flags describe the table's indexes. indexedOrders lists the sort fields that have an index, with "" for the key.
-	indexed, instance, byElement bool
-	sorted                       []string
+	hasOwnerIndex, hasInstanceIndex, hasElementIndex bool
+	indexedOrders                                    []string
 	// related holds the fields that filter by rows of other tables.
-	joint map[string]jointly
+	related map[string]relatedField
 	// indexedFilters, if set, returns the parts of a query for which the plan is chosen at run time.
 	indexedFilters func(conditions []Condition) []indexedFilter
 }
 
 // relatedField filters by rows of another table. All conditions of one group must hold for the same related row, so
 // where receives them together. It also receives all conditions of the query, to estimate their selectivity.
-type jointly struct {
+type relatedField struct {
 	group     string
 	where     func(b *builder, conditions, all []Condition) error
 	variables *variablesOf // set for fields that filter by a variable
 }
 
 // newEntity derives a field from each searchable column. The fields in more add to or override the derived ones.
-func entityOf[T any](name string, rows *projection.Rows[T], rights rights, more ...*field) *entity[T] {
-	fields := fieldsOf(more...)
+func newEntity[T any](name string, rows *projection.Rows[T], rule accessRule, more ...*field) *entity[T] {
+	fields := fieldsByName(more...)
 	for _, c := range rows.Columns {
-		for _, f := range ofColumn(c) {
+		for _, f := range fieldsForColumn(c) {
 			if fields[f.name] == nil {
 				fields[f.name] = f
 			}
 		}
 	}
-	return &entity[T]{name: name, rows: rows, rights: rights, fields: fields, sorted: []string{""}}
+	return &entity[T]{name: name, rows: rows, rule: rule, fields: fields, indexedOrders: []string{""}}
 }
 
-func fieldsOf(lists ...*field) map[string]*field {
-	m := make(map[string]*field, len(lists))
-	for _, f := range lists {
+func fieldsByName(fields ...*field) map[string]*field {
+	m := make(map[string]*field, len(fields))
+	for _, f := range fields {
 		m[f.name] = f
 	}
 	return m
-}
-
-// order is a validated sort order. Its last field is the unique key.
-type order struct {
-	fields []*field
-	desc   []bool
 }
 
 // plan is a query compiled to SQL.
@@ -64,15 +58,13 @@ type plan struct {
 	pager
 	page     statement
 	count    func() (statement, error)
-	ask      question
+	pc       planContext
 	isNarrow bool // the conditions match few rows, so the static statements are always used
 }
 
-var keyField = plain("key", isKey, "t.key")
-
 // plan validates and compiles a query. restrict is an optional additional condition.
-func (e *entity[T]) plan(ask question, q Query, restrict *statement) (*plan, error) {
-	if err := q.check(); err != nil {
+func (e *entity[T]) plan(pc planContext, q Query, restrict *statement) (*plan, error) {
+	if err := q.validate(); err != nil {
 		return nil, err
 	}
 	sortOrder, err := e.order(q.Sort)
@@ -83,34 +75,34 @@ func (e *entity[T]) plan(ask question, q Query, restrict *statement) (*plan, err
 	if p.pager, err = newPager(sortOrder, q.Page); err != nil {
 		return nil, err
 	}
-	ask.rows, ask.order = int64(p.limit+p.offset), ""
+	pc.rows, pc.order = int64(p.limit+p.offset), ""
 	if first := p.order.fields[0]; first != keyField {
-		ask.order = first.name
+		pc.order = first.name
 	}
-	p.ask, p.isNarrow = ask, restrict != nil || narrow(q.Conditions)
-	src, err := e.source(ask, q, restrict)
+	p.pc, p.isNarrow = pc, restrict != nil || isNarrow(q.Conditions)
+	src, err := e.source(pc, q, restrict)
 	if err != nil {
 		return nil, err
 	}
 	p.page = e.pageStatement(p, src)
-	p.count = func() (statement, error) { return e.countStatement(ask, q, restrict) }
+	p.count = func() (statement, error) { return e.countStatement(pc, q, restrict) }
 	return p, nil
 }
 
 // countStatement returns the statement that counts a query's matches up to MaxTotal+1.
-func (e *entity[T]) countStatement(ask question, q Query, restrict *statement) (statement, error) {
-	ask.rows, ask.order = MaxTotal+1, anyOrder
-	where, count := builder{question: &ask}, builder{}
-	if e.joint["elementId"].where != nil && len(q.Or) == 0 && restrict == nil {
-		in, rest, err := e.belongs(&where, q.Conditions, true)
+func (e *entity[T]) countStatement(pc planContext, q Query, restrict *statement) (statement, error) {
+	pc.rows, pc.order = MaxTotal+1, anyOrder
+	where, count := builder{planContext: &pc}, builder{}
+	if e.related["elementId"].where != nil && len(q.Or) == 0 && restrict == nil {
+		owners, rest, err := e.splitOwnerFilter(&where, q.Conditions, true)
 		if err != nil {
 			return statement{}, err
 		}
-		if s := countAtElements(ask, &in, rest); s != nil {
+		if s := countAtElements(pc, &owners, rest); s != nil {
 			return *s, nil
 		}
 	}
-	if err := e.where(&where, q, restrict); err != nil {
+	if err := e.writeWhere(&where, q, restrict); err != nil {
 		return statement{}, err
 	}
 	fmt.Fprintf(&count, "SELECT count(*) FROM (SELECT 1 FROM %s t%s LIMIT %d)", e.rows.Table, where.String(), MaxTotal+1)
@@ -133,18 +125,18 @@ func joins(fields []*field) (sql string) {
 }
 
 // writeWhere writes a query's WHERE clause, including the caller's permissions, if one is needed.
-func (e *entity[T]) where(b *builder, q Query, restrict *statement) error {
+func (e *entity[T]) writeWhere(b *builder, q Query, restrict *statement) error {
 	var parts []string
-	if e.always != "" {
-		parts = append(parts, e.always)
+	if e.baseCondition != "" {
+		parts = append(parts, e.baseCondition)
 	}
 	if restrict != nil {
 		parts = append(parts, restrict.sql)
 		b.args = append(b.args, restrict.args...)
 	}
 	add := func(conditions []Condition, restricted bool) (string, error) {
-		part := builder{question: b.question, args: b.args}
-		err := e.all(&part, conditions, restricted)
+		part := builder{planContext: b.planContext, args: b.args}
+		err := e.writeConjunction(&part, conditions, restricted)
 		b.args = part.args
 		return part.String(), err
 	}
@@ -175,25 +167,25 @@ func (e *entity[T]) where(b *builder, q Query, restrict *statement) error {
 }
 
 // writeConjunction writes conditions joined by AND. If restricted is true, it includes the caller's permissions.
-func (e *entity[T]) all(b *builder, conditions []Condition, restricted bool) error {
-	in, rest, err := e.belongs(b, conditions, restricted)
+func (e *entity[T]) writeConjunction(b *builder, conditions []Condition, restricted bool) error {
+	owners, rest, err := e.splitOwnerFilter(b, conditions, restricted)
 	if err != nil {
 		return err
 	}
-	b.in = &in
+	b.owners = &owners
 	written := false
-	if e.byElement {
-		rest, written = atElements(b, &in, rest)
+	if e.hasElementIndex {
+		rest, written = writeElementFilter(b, &owners, rest)
 	}
-	written = written || e.writeBelonging(b, &in, conditions)
-	if restricted && e.rights.by == "" && !b.access.all(e.rights.needs) {
-		written = b.access.writeNamed(b, e.rights)
+	written = written || e.writeOwnerFilter(b, &owners, conditions)
+	if restricted && e.rule.ownerColumn == "" && !b.access.allowsAll(e.rule.permission) {
+		written = b.access.writeNameFilter(b, e.rule)
 	}
-	return e.others(b, rest, conditions, !written)
+	return e.writeFieldConditions(b, rest, conditions, !written)
 }
 
 // writeFieldConditions writes the conditions outside the owner filter. first means that no condition precedes them.
-func (e *entity[T]) others(b *builder, conditions, all []Condition, first bool) error {
+func (e *entity[T]) writeFieldConditions(b *builder, conditions, all []Condition, first bool) error {
 	groups := map[string][]Condition{}
 	and := func() {
 		if !first {
@@ -201,29 +193,29 @@ func (e *entity[T]) others(b *builder, conditions, all []Condition, first bool) 
 		}
 		first = false
 	}
-	var joints []jointly
+	var related []relatedField
 	for _, c := range conditions {
 		if int(c.Op) >= len(opNames) {
 			return &FieldError{c.Field, "has an unknown operator"}
 		}
-		if j, ok := e.joint[c.Field]; ok {
+		if j, ok := e.related[c.Field]; ok {
 			id := j.group + "\x00" + c.Name
 			if groups[id] == nil {
-				joints = append(joints, jointly{group: id, where: j.where})
+				related = append(related, relatedField{group: id, where: j.where})
 			}
 			groups[id] = append(groups[id], c)
 			continue
 		}
 		f := e.fields[c.Field]
 		if f == nil {
-			return &FieldError{c.Field, "is not a filter field of " + e.name + "; expected one of " + e.names(false)}
+			return &FieldError{c.Field, "is not a filter field of " + e.name + "; expected one of " + e.fieldNames(false)}
 		}
 		and()
-		if err := f.condition(b, c); err != nil {
+		if err := f.writeCondition(b, c); err != nil {
 			return err
 		}
 	}
-	for _, j := range joints {
+	for _, j := range related {
 		and()
 		b.WriteByte('(')
 		if err := j.where(b, groups[j.group], all); err != nil {
@@ -235,7 +227,7 @@ func (e *entity[T]) others(b *builder, conditions, all []Condition, first bool) 
 }
 
 // fieldNames lists the filter fields or sort fields for an error message.
-func (e *entity[T]) names(sortable bool) string {
+func (e *entity[T]) fieldNames(sortable bool) string {
 	var names []string
 	for name, f := range e.fields {
 		if f.value != "" || !sortable {
@@ -243,110 +235,10 @@ func (e *entity[T]) names(sortable bool) string {
 		}
 	}
 	if !sortable {
-		for name := range e.joint {
+		for name := range e.related {
 			names = append(names, name)
 		}
 	}
 	sort.Strings(names)
 	return strings.Join(names, ", ")
-}
-
-// order validates the sort fields and appends the key. It drops duplicates and any fields after the key.
-func (e *entity[T]) order(fields []SortField) (o order, err error) {
-	desc := false
-	seen := map[string]bool{}
-	for _, s := range fields {
-		f := e.fields[s.Field]
-		if f == nil || f.value == "" {
-			return o, &FieldError{"sort." + s.Field, "is not a sort field of " + e.name + "; expected one of " + e.names(true)}
-		}
-		if seen[s.Field] {
-			continue
-		}
-		seen[s.Field], desc = true, s.Desc
-		if f.value == keyField.value {
-			break
-		}
-		o.fields, o.desc = append(o.fields, f), append(o.desc, s.Desc)
-	}
-	o.fields, o.desc = append(o.fields, keyField), append(o.desc, desc)
-	return o, nil
-}
-
-// write writes the ORDER BY terms. NULL sorts last, and therefore first when reading backwards.
-func (o *order) write(b *builder, backwards bool, term func(int, *field) string) {
-	for i, f := range o.fields {
-		if i > 0 {
-			b.WriteString(", ")
-		}
-		b.WriteString(term(i, f))
-		desc := o.desc[i] != backwards
-		if desc {
-			b.WriteString(" DESC")
-		}
-		switch {
-		case f.null && !desc && !backwards:
-			b.WriteString(" NULLS LAST")
-		case f.null && desc && backwards:
-			b.WriteString(" NULLS FIRST")
-		}
-	}
-}
-
-// writeAfterCursor writes the keyset condition for the rows that follow a cursor in reading direction.
-func (o *order) behind(b *builder, c cursor, backwards bool) {
-	values := append(append([]any{}, c.values...), c.key)
-	if first := o.fields[0]; len(o.fields) > 1 && !first.null {
-		// This bound is redundant, but lets SQLite seek in an index.
-		b.WriteString(first.value)
-		if o.desc[0] != backwards {
-			b.WriteString(" <= ")
-		} else {
-			b.WriteString(" >= ")
-		}
-		b.param(values[0])
-		b.WriteString(" AND ")
-	}
-	for i, f := range o.fields {
-		last := i == len(o.fields)-1
-		if !last {
-			b.WriteByte('(')
-		}
-		f.beyond(b, values[i], o.desc[i] != backwards, backwards)
-		if !last {
-			b.WriteString(" OR (")
-			if values[i] == nil {
-				b.WriteString(f.value + " IS NULL")
-			} else {
-				b.WriteString(f.value + " = ")
-				b.param(values[i])
-			}
-			b.WriteString(" AND ")
-		}
-	}
-	b.WriteString(strings.Repeat("))", len(o.fields)-1))
-}
-
-// writeAfter writes the condition that the field's value strictly follows v in reading direction.
-func (f *field) beyond(b *builder, v any, desc, backwards bool) {
-	switch {
-	case v == nil && backwards:
-		b.WriteString(f.value + " IS NOT NULL")
-		return
-	case v == nil:
-		b.WriteByte('0')
-		return
-	}
-	sign := " > "
-	if desc {
-		sign = " < "
-	}
-	if f.null && !backwards {
-		b.WriteString("(" + f.value + sign)
-		b.param(v)
-		b.WriteString(" OR " + f.value + " IS NULL)")
-		return
-	}
-	b.WriteString(f.value + sign)
-	b.param(v)
 }

@@ -1,7 +1,6 @@
 package search
 
 import (
-	"strconv"
 	"strings"
 
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
@@ -17,62 +16,29 @@ type field struct {
 	// join is the JOIN clause that value needs, if any.
 	join string
 	// nullable means that the value can be missing.
-	null bool
+	nullable bool
 	// filterExpr, if set, replaces value in conditions.
-	compared string
+	filterExpr string
 	// For an interned field, column holds the number, lookupQuery starts the subquery on the dictionary table, and
 	// lookupColumn is compared in that subquery.
-	column, path, inner string
+	column, lookupQuery, lookupColumn string
 	// ownerPart, if set, extracts the field from the row's owner. Conditions on such fields and on the definition key are
 	// merged into an ownerFilter.
-	part    func(projection.Process) string
-	version bool
+	ownerPart       func(projection.Process) string
+	isDefinitionKey bool
 	// hint, if set, writes a redundant condition that lets an equality use an index.
-	hint func(b *builder, values []bound)
+	hint func(b *builder, values []operand)
 	// where, if set, replaces the default translation of conditions.
 	where func(b *builder, c Condition) error
 }
 
-// builder collects SQL and its parameters.
-type builder struct {
-	strings.Builder
-	*question
-	in   *belonging // the filter of the conjunction being written
-	args []any
-}
-
-// literal is a number that is written into the SQL instead of being bound, so that partial indexes apply.
-type constant int64
-
-// param writes a placeholder and binds v to it.
-func (b *builder) param(v any) {
-	if c, ok := v.(constant); ok {
-		b.WriteString(strconv.FormatInt(int64(c), 10))
-		return
-	}
-	b.WriteByte('?')
-	b.args = append(b.args, v)
-}
-
-// params writes a parenthesized list of parameters.
-func (b *builder) params(values []any) {
-	b.WriteByte('(')
-	for i, v := range values {
-		if i > 0 {
-			b.WriteByte(',')
-		}
-		b.param(v)
-	}
-	b.WriteByte(')')
-}
-
 // fieldsForColumn returns the API fields that a column provides.
-func ofColumn(c projection.Column) []*field {
+func fieldsForColumn(c projection.Column) []*field {
 	value := "t." + c.Name
-	if c.Kind == projection.IsElement {
-		fields := []*field{ofElement("elementId", "element_id"), ofElementsDefinition("processDefinitionKey", isKey, "key")}
+	if c.Kind == projection.KindElement {
+		fields := []*field{elementField("elementId", "element_id"), elementDefinitionField("processDefinitionKey", kindKey, "key")}
 		if c.Field != "" {
-			fields = append(fields, ofElement(c.Field, "name"))
+			fields = append(fields, elementField(c.Field, "name"))
 		}
 		return fields
 	}
@@ -81,76 +47,76 @@ func ofColumn(c projection.Column) []*field {
 	}
 	var f *field
 	switch c.Kind {
-	case projection.IsFlag:
-		f = plain(c.Field, isFlag, value).constant()
-	case projection.IsWord:
-		f = interned(c.Field, value)
-	case projection.IsProcess:
-		return ofProcess(value, c.Field)
-	case projection.IsElementInstance:
-		f = elementKey(c.Field)
-	case projection.IsLabels:
-		f = labelled(c.Field, c.Label)
+	case projection.KindBool:
+		f = requiredField(c.Field, kindBool, value).withLiteralTrue()
+	case projection.KindInterned:
+		f = internedField(c.Field, value)
+	case projection.KindOwner:
+		return ownerFields(value, c.Field)
+	case projection.KindElementInstance:
+		f = elementInstanceKeyField(c.Field)
+	case projection.KindLabels:
+		f = labelField(c.Field, c.Label)
 	default:
-		f = &field{name: c.Field, kind: map[projection.Kind]kind{projection.IsKey: isKey, projection.IsNumber: isNumber, projection.IsTime: isTime, projection.IsText: isText}[c.Kind], value: value, null: c.Null}
-		if c.Else != "" {
-			f = keyElse(c.Field, value, "t."+c.Else)
+		f = &field{name: c.Field, kind: map[projection.Kind]kind{projection.KindKey: kindKey, projection.KindNumber: kindNumber, projection.KindTime: kindTime, projection.KindString: kindString}[c.Kind], value: value, nullable: c.Nullable}
+		if c.Fallback != "" {
+			f = fallbackKeyField(c.Field, value, "t."+c.Fallback)
 		}
 	}
 	return []*field{f}
 }
 
-func plain(name string, k kind, value string) *field {
+func requiredField(name string, k kind, value string) *field {
 	return &field{name: name, kind: k, value: value}
 }
 
-func nullable(name string, k kind, value string) *field {
-	return &field{name: name, kind: k, value: value, null: true}
+func nullableField(name string, k kind, value string) *field {
+	return &field{name: name, kind: k, value: value, nullable: true}
 }
 
 // internedField returns the field for a column of interned strings.
-func interned(name, column string) *field {
+func internedField(name, column string) *field {
 	alias := "text_" + strings.TrimPrefix(column, "t.")
-	return &field{name: name, kind: isText, null: true, value: alias + ".value", join: " LEFT JOIN text " + alias + " ON " + alias + ".id = " + column,
-		column: column, path: "SELECT id FROM text WHERE ", inner: "value"}
+	return &field{name: name, kind: kindString, nullable: true, value: alias + ".value", join: " LEFT JOIN text " + alias + " ON " + alias + ".id = " + column,
+		column: column, lookupQuery: "SELECT id FROM text WHERE ", lookupColumn: "value"}
 }
 
 // ownerFields returns the ID field and the tenant field of an owner column.
-func ofProcess(column, id string) []*field {
-	f := field{kind: isText, null: true, join: " LEFT JOIN process ON process.id = " + column, column: column, path: "SELECT id FROM process WHERE "}
-	of, tenant := f, f
-	of.name, of.value, of.inner, of.part = id, processID, "process_id", func(p projection.Process) string { return p.ID }
-	tenant.name, tenant.value, tenant.inner, tenant.part = "tenantId", "process.tenant", "tenant", func(p projection.Process) string { return p.Tenant }
-	return []*field{&of, &tenant}
+func ownerFields(column, id string) []*field {
+	f := field{kind: kindString, nullable: true, join: " LEFT JOIN process ON process.id = " + column, column: column, lookupQuery: "SELECT id FROM process WHERE "}
+	idField, tenant := f, f
+	idField.name, idField.value, idField.lookupColumn, idField.ownerPart = id, processIDColumn, "process_id", func(p projection.Process) string { return p.ID }
+	tenant.name, tenant.value, tenant.lookupColumn, tenant.ownerPart = "tenantId", "process.tenant", "tenant", func(p projection.Process) string { return p.Tenant }
+	return []*field{&idField, &tenant}
 }
 
 // definitionField returns the field for a property of the row's process definition.
-func ofDefinition(name string, k kind, inner string) *field {
-	return &field{name: name, kind: k, null: true, value: "d." + inner, join: " LEFT JOIN definition d ON d.id = t.definition",
-		column: "t.definition", path: "SELECT id FROM definition WHERE ", inner: inner, version: inner == "key"}
+func definitionField(name string, k kind, inner string) *field {
+	return &field{name: name, kind: k, nullable: true, value: "d." + inner, join: " LEFT JOIN definition d ON d.id = t.definition",
+		column: "t.definition", lookupQuery: "SELECT id FROM definition WHERE ", lookupColumn: inner, isDefinitionKey: inner == "key"}
 }
 
 // elementField returns the field for a property of the row's element.
-func ofElement(name, inner string) *field {
-	return &field{name: name, kind: isText, null: true, value: "e." + inner, join: joinElement,
-		column: "t.element", path: "SELECT id FROM element WHERE ", inner: inner}
+func elementField(name, inner string) *field {
+	return &field{name: name, kind: kindString, nullable: true, value: "e." + inner, join: joinElement,
+		column: "t.element", lookupQuery: "SELECT id FROM element WHERE ", lookupColumn: inner}
 }
 
 const joinElement = " LEFT JOIN element e ON e.id = t.element"
 
 // elementDefinitionField returns the field for a property of the process definition that contains the row's element.
-func ofElementsDefinition(name string, k kind, inner string) *field {
-	return &field{name: name, kind: k, null: true, value: "d." + inner, join: joinElement + " LEFT JOIN definition d ON d.id = e.definition",
-		column: "t.element", path: "SELECT id FROM element WHERE definition IN (SELECT id FROM definition WHERE ", inner: inner, version: inner == "key"}
+func elementDefinitionField(name string, k kind, inner string) *field {
+	return &field{name: name, kind: k, nullable: true, value: "d." + inner, join: joinElement + " LEFT JOIN definition d ON d.id = e.definition",
+		column: "t.element", lookupQuery: "SELECT id FROM element WHERE definition IN (SELECT id FROM definition WHERE ", lookupColumn: inner, isDefinitionKey: inner == "key"}
 }
 
 // elementInstanceKeyField returns the field for an element instance key in a table that is indexed only by process
 // instance. For a job or incident at process level, the value is the process instance key.
-func elementKey(name string) *field {
-	f := nullable(name, isKey, "t.element_instance")
-	f.hint = func(b *builder, values []bound) {
+func elementInstanceKeyField(name string) *field {
+	f := nullableField(name, kindKey, "t.element_instance")
+	f.hint = func(b *builder, values []operand) {
 		b.WriteString(" AND t.process_instance IN (SELECT process_instance FROM element_instance WHERE key IN ")
-		b.params(unbind(values))
+		b.params(operandValues(values))
 		for _, v := range values {
 			b.WriteString(" UNION ALL SELECT ")
 			b.param(v.v)
@@ -160,7 +126,7 @@ func elementKey(name string) *field {
 	return f
 }
 
-func unbind(values []bound) []any {
+func operandValues(values []operand) []any {
 	out := make([]any, len(values))
 	for i, v := range values {
 		out[i] = v.v
@@ -169,7 +135,7 @@ func unbind(values []bound) []any {
 }
 
 // writeCondition validates and writes one condition on the field.
-func (f *field) condition(b *builder, c Condition) error {
+func (f *field) writeCondition(b *builder, c Condition) error {
 	if f.where != nil {
 		return f.where(b, c)
 	}
@@ -180,11 +146,11 @@ func (f *field) condition(b *builder, c Condition) error {
 	b.WriteByte('(')
 	switch {
 	case f.column != "":
-		f.lookUp(b, c.Op, values)
-	case f.compared != "":
-		compare(b, f.compared, f.kind, c.Op, values)
+		f.writeInterned(b, c.Op, values)
+	case f.filterExpr != "":
+		writeComparison(b, f.filterExpr, f.kind, c.Op, values)
 	default:
-		compare(b, f.value, f.kind, c.Op, values)
+		writeComparison(b, f.value, f.kind, c.Op, values)
 	}
 	if f.hint != nil && (c.Op == Eq || c.Op == In && len(values) > 0) {
 		f.hint(b, values)
@@ -195,37 +161,37 @@ func (f *field) condition(b *builder, c Condition) error {
 
 // writeInterned writes a condition on an interned field. Where possible it resolves the operands to numbers in advance;
 // otherwise it uses a subquery on the dictionary table.
-func (f *field) lookUp(b *builder, op Op, values []bound) {
+func (f *field) writeInterned(b *builder, op Op, values []operand) {
 	switch {
-	case f.inner == "value" && op == Exists:
-		compare(b, f.column, isNumber, op, values)
-	case f.inner == "value" && (op == Eq || op == Neq || op == In || op == NotIn):
-		oneOf(b, f.column, isText, op == Neq || op == NotIn, numbered(b.names, values))
-	case f.version && f.column == "t.definition" && (op == Eq || op == In):
-		versions := make([]bound, len(values))
+	case f.lookupColumn == "value" && op == Exists:
+		writeComparison(b, f.column, kindNumber, op, values)
+	case f.lookupColumn == "value" && (op == Eq || op == Neq || op == In || op == NotIn):
+		writeMembership(b, f.column, kindString, op == Neq || op == NotIn, toInternedNumbers(b.dict, values))
+	case f.isDefinitionKey && f.column == "t.definition" && (op == Eq || op == In):
+		versions := make([]operand, len(values))
 		for i, v := range values {
-			versions[i] = bound{v: b.names.DefinitionNumber(v.v.(int64))}
+			versions[i] = operand{v: b.dict.DefinitionNumber(v.v.(int64))}
 		}
-		oneOf(b, f.column, isNumber, false, versions)
+		writeMembership(b, f.column, kindNumber, false, versions)
 	case op == Neq:
-		f.among(b, Eq, values, true)
+		f.writeDictionarySubquery(b, Eq, values, true)
 	case op == NotIn:
-		f.among(b, In, values, true)
+		f.writeDictionarySubquery(b, In, values, true)
 	case op == Exists:
-		f.among(b, Exists, []bound{{v: int64(1)}}, values[0].v == int64(0))
+		f.writeDictionarySubquery(b, Exists, []operand{{v: int64(1)}}, values[0].v == int64(0))
 	default:
-		f.among(b, op, values, false)
+		f.writeDictionarySubquery(b, op, values, false)
 	}
 }
 
 // toInternedNumbers replaces strings with their numbers. It drops unknown strings and keeps empty ones.
-func numbered(names *projection.Names, values []bound) (numbers []bound) {
+func toInternedNumbers(dict *projection.Dictionary, values []operand) (numbers []operand) {
 	for _, v := range values {
 		text := v.v.(string)
 		if seeded, ok := projection.SeededText(text); ok {
-			numbers = append(numbers, bound{v: constant(seeded)})
-		} else if number := names.Number(text); number != 0 {
-			numbers = append(numbers, bound{v: number})
+			numbers = append(numbers, operand{v: literal(seeded)})
+		} else if number := dict.Number(text); number != 0 {
+			numbers = append(numbers, operand{v: number})
 		} else if text == "" {
 			numbers = append(numbers, v)
 		}
@@ -235,24 +201,24 @@ func numbered(names *projection.Names, values []bound) (numbers []bound) {
 
 // writeDictionarySubquery writes the condition that the row refers to a matching dictionary entry, or its negation. A
 // NULL reference counts as a missing value.
-func (f *field) among(b *builder, op Op, values []bound, not bool) {
+func (f *field) writeDictionarySubquery(b *builder, op Op, values []operand, negated bool) {
 	null, in := f.column+" IS NULL OR ", f.column+" IN ("
-	asksForNone := f.kind == isText && (op == Eq || op == In) && hasEmpty(values)
-	if not {
+	matchesMissing := f.kind == kindString && (op == Eq || op == In) && hasEmptyString(values)
+	if negated {
 		in = f.column + " NOT IN ("
 	}
 	switch {
-	case not && asksForNone:
+	case negated && matchesMissing:
 		b.WriteString(f.column + " IS NOT NULL AND ")
-	case not || asksForNone:
+	case negated || matchesMissing:
 		b.WriteString(null)
 	}
-	b.WriteString(in + f.path)
-	compare(b, f.inner, f.kind, op, values)
-	b.WriteString(strings.Repeat(")", 1+strings.Count(f.path, "(")))
+	b.WriteString(in + f.lookupQuery)
+	writeComparison(b, f.lookupColumn, f.kind, op, values)
+	b.WriteString(strings.Repeat(")", 1+strings.Count(f.lookupQuery, "(")))
 }
 
-func hasEmpty(values []bound) bool {
+func hasEmptyString(values []operand) bool {
 	for _, v := range values {
 		if v.v == "" {
 			return true
@@ -262,7 +228,7 @@ func hasEmpty(values []bound) bool {
 }
 
 // writeComparison writes a comparison. The SQL can evaluate to NULL instead of false, so it must not be negated.
-func compare(b *builder, expr string, k kind, op Op, values []bound) {
+func writeComparison(b *builder, expr string, k kind, op Op, values []operand) {
 	switch op {
 	case Exists:
 		if values[0].v == int64(1) {
@@ -271,9 +237,9 @@ func compare(b *builder, expr string, k kind, op Op, values []bound) {
 			b.WriteString(expr + " IS NULL")
 		}
 	case Eq, Neq, In, NotIn:
-		oneOf(b, expr, k, op == Neq || op == NotIn, values)
+		writeMembership(b, expr, k, op == Neq || op == NotIn, values)
 	case Like:
-		alike(b, expr, values[0].v.(string))
+		writeLike(b, expr, values[0].v.(string))
 	default:
 		v := values[0]
 		n, isInt := v.v.(int64)
@@ -286,34 +252,34 @@ func compare(b *builder, expr string, k kind, op Op, values []bound) {
 }
 
 // writeLike writes the condition that an expression matches a $like pattern.
-func alike(b *builder, expr, pattern string) {
+func writeLike(b *builder, expr, pattern string) {
 	condition, args := sqlite.MatchPattern(expr, pattern)
 	b.write(statement{condition, args})
 }
 
 // writeMembership writes the condition that an expression is one of the values, or its negation. An empty string
 // matches NULL.
-func oneOf(b *builder, expr string, k kind, not bool, values []bound) {
+func writeMembership(b *builder, expr string, k kind, negated bool, values []operand) {
 	var list []any
 	empty := false
 	for _, v := range values {
 		switch {
-		case k == isText && v.v == "":
+		case k == kindString && v.v == "":
 			empty = true
 		case !v.inexact: // stored times are whole milliseconds
 			list = append(list, v.v)
 		}
 	}
 	switch {
-	case !not && !empty && len(list) == 1:
+	case !negated && !empty && len(list) == 1:
 		b.WriteString(expr + " = ")
 		b.param(list[0])
-	case !not && !empty && len(list) == 0:
+	case !negated && !empty && len(list) == 0:
 		b.WriteByte('0')
-	case !not && !empty:
+	case !negated && !empty:
 		b.WriteString(expr + " IN ")
 		b.params(list)
-	case !not:
+	case !negated:
 		b.WriteString("(" + expr + " IS NULL OR " + expr + " IN ")
 		b.params(list)
 		b.WriteByte(')')
@@ -329,4 +295,47 @@ func oneOf(b *builder, expr string, k kind, not bool, values []bound) {
 		b.params(list)
 		b.WriteByte(')')
 	}
+}
+
+// withLiteralTrue makes a boolean field write true as a literal, so that partial indexes apply.
+func (f *field) withLiteralTrue() *field {
+	expr := f.value
+	f.where = func(b *builder, c Condition) error {
+		values, err := bindAll(c, kindBool)
+		if err != nil {
+			return err
+		}
+		if c.Op == Eq && values[0].v == int64(1) {
+			b.WriteString(expr + " = 1")
+			return nil
+		}
+		writeComparison(b, expr, kindBool, c.Op, values)
+		return nil
+	}
+	return f
+}
+
+// fallbackKeyField returns the field for a key column that is NULL when it equals the fallback column.
+func fallbackKeyField(name, column, fallback string) *field {
+	value := "ifnull(" + column + "," + fallback + ")"
+	f := nullableField(name, kindKey, value)
+	f.where = func(b *builder, c Condition) error {
+		values, err := bindAll(c, kindKey)
+		if err != nil {
+			return err
+		}
+		if c.Op != Eq && (c.Op != In || len(values) == 0) {
+			b.WriteByte('(')
+			writeComparison(b, value, kindKey, c.Op, values)
+			b.WriteByte(')')
+			return nil
+		}
+		b.WriteString("(" + column + " IN ")
+		b.params(operandValues(values))
+		b.WriteString(" OR " + column + " IS NULL AND " + fallback + " IN ")
+		b.params(operandValues(values))
+		b.WriteByte(')')
+		return nil
+	}
+	return f
 }

@@ -10,35 +10,35 @@ import (
 
 // find runs a query and reads its page and its total from the same snapshot.
 func find[T any](ctx context.Context, v *View, e *entity[T], q Query, restrict *statement) (res Result[T], err error) {
-	p, err := e.plan(v.ask(), q, restrict)
+	p, err := e.plan(v.newPlanContext(), q, restrict)
 	if err != nil {
 		return res, err
 	}
-	errand := e.errand(q)
+	class := e.queryClass(q)
 	var first, last cursor
-	whole, complete := p.cursor == nil && !q.Page.CountOnly, false
+	pagesByOffset, hasTotal := p.cursor == nil && !q.Page.CountOnly, false
 	page := func(s *snapshot) (err error) {
 		chosen, err := e.choosePage(s, q, p)
 		if err != nil {
 			return err
 		}
-		res.Items, first, last, err = fetch(s, e, p, chosen)
-		if complete = whole && len(res.Items) < p.limit && (len(res.Items) > 0 || p.offset == 0); complete {
+		res.Items, first, last, err = fetchPage(s, e, p, chosen)
+		if hasTotal = pagesByOffset && len(res.Items) < p.limit && (len(res.Items) > 0 || p.offset == 0); hasTotal {
 			res.Total = int64(p.offset + len(res.Items))
 		}
 		return err
 	}
-	if whole && narrow(q.Conditions) { // a page that is not full gives the total without a transaction
-		err = v.once(ctx, errand, "searching "+e.name, page)
+	if pagesByOffset && isNarrow(q.Conditions) { // a page that is not full gives the total without a transaction
+		err = v.withoutTransaction(ctx, class, "searching "+e.name, page)
 	}
-	if err == nil && !complete {
-		err = v.read(ctx, errand, "searching "+e.name, func(s *snapshot) error {
+	if err == nil && !hasTotal {
+		err = v.inTransaction(ctx, class, "searching "+e.name, func(s *snapshot) error {
 			if !q.Page.CountOnly {
-				if err := page(s); err != nil || complete {
+				if err := page(s); err != nil || hasTotal {
 					return err
 				}
 			}
-			return total(s, v, e, p, q, restrict, &res.Total)
+			return countMatches(s, v, e, p, q, restrict, &res.Total)
 		})
 	}
 	if err != nil {
@@ -48,10 +48,10 @@ func find[T any](ctx context.Context, v *View, e *entity[T], q Query, restrict *
 }
 
 // countMatches computes a query's total, from the instance counters if possible.
-func total[T any](s *snapshot, v *View, e *entity[T], p *plan, q Query, restrict *statement, total *int64) error {
+func countMatches[T any](s *snapshot, v *View, e *entity[T], p *plan, q Query, restrict *statement, total *int64) error {
 	if restrict == nil {
-		if known := e.counted(v.ask(), q); known != nil {
-			if n, ok := s.count(known); ok {
+		if known := e.totalFromCounters(v.newPlanContext(), q); known != nil {
+			if n, ok := s.readCounters(known); ok {
 				*total = n
 				return nil
 			}
@@ -66,18 +66,18 @@ func total[T any](s *snapshot, v *View, e *entity[T], p *plan, q Query, restrict
 	if err != nil {
 		return err
 	}
-	return s.first(count.sql, count.args, func(scan func(...any) error) error { return scan(total) })
+	return s.firstRow(count.sql, count.args, func(scan func(...any) error) error { return scan(total) })
 }
 
 // fetchPage returns the rows of a page and the positions of its first and last row.
-func fetch[T any](s *snapshot, e *entity[T], p *plan, page statement) (items []T, first, last cursor, err error) {
+func fetchPage[T any](s *snapshot, e *entity[T], p *plan, page statement) (items []T, first, last cursor, err error) {
 	sorts := make([]any, len(p.order.fields)-1)
 	targets := make([]any, len(sorts))
 	for i := range sorts {
 		targets[i] = &sorts[i]
 	}
-	memory := meter{ctx: s.ctx}
-	scanner := e.rows.Scanner(s.reader.store.Names)
+	memory := memoryMeter{ctx: s.ctx}
+	scanner := e.rows.Scanner(s.reader.store.Dictionary)
 	err = s.rows(page.sql, page.args, func(scan func(...any) error) error {
 		items = append(items, *new(T))
 		item := &items[len(items)-1]
@@ -107,26 +107,26 @@ func fetch[T any](s *snapshot, e *entity[T], p *plan, page statement) (items []T
 // ForbiddenError if the caller lacks the permission.
 func get[T any](ctx context.Context, v *View, e *entity[T], key int64) (*T, error) {
 	where := " WHERE t.key = ?"
-	if e.always != "" {
-		where += " AND " + e.always
+	if e.baseCondition != "" {
+		where += " AND " + e.baseCondition
 	}
-	item, err := one(ctx, v, e.name, e.rows, where, key)
+	item, err := selectOne(ctx, v, e.name, e.rows, where, key)
 	if err != nil {
 		return nil, err
 	}
-	if task, ok := any(item).(*record.UserTask); ok && v.access.Tenants.Has(task.TenantID) && v.access.named(task.Assignee, task.CandidateUsers, task.CandidateGroups) {
+	if task, ok := any(item).(*record.UserTask); ok && v.access.Tenants.Has(task.TenantID) && v.access.isOwnTask(task.Assignee, task.CandidateUsers, task.CandidateGroups) {
 		return item, nil
 	}
-	return item, v.access.admits(e.rights.needs, e.rows.Belongs(item))
+	return item, v.access.authorize(e.rule.permission, e.rows.Owner(item))
 }
 
 // selectOne returns the first row that matches a WHERE clause, or ErrNotFound. It does not check permissions.
-func one[T any](ctx context.Context, v *View, name string, rows *projection.Rows[T], where string, args ...any) (*T, error) {
+func selectOne[T any](ctx context.Context, v *View, name string, rows *projection.Rows[T], where string, args ...any) (*T, error) {
 	item := new(T)
-	err := v.once(ctx, projection.LookUp, "reading "+name, func(s *snapshot) error {
-		return s.first("SELECT "+rows.Select+" FROM "+rows.Table+" t"+where, args, func(scan func(...any) error) error {
-			memory := meter{ctx: s.ctx}
-			return rows.Scanner(s.reader.store.Names).Scan(item, func(dest ...any) error {
+	err := v.withoutTransaction(ctx, projection.Lookup, "reading "+name, func(s *snapshot) error {
+		return s.firstRow("SELECT "+rows.Select+" FROM "+rows.Table+" t"+where, args, func(scan func(...any) error) error {
+			memory := memoryMeter{ctx: s.ctx}
+			return rows.Scanner(s.reader.store.Dictionary).Scan(item, func(dest ...any) error {
 				if err := scan(dest...); err != nil {
 					return err
 				}
@@ -142,36 +142,36 @@ func one[T any](ctx context.Context, v *View, name string, rows *projection.Rows
 
 // totalFromCounters returns a function that computes a query's total from the instance counters, or nil if the counters
 // cannot express the conditions.
-func (e *entity[T]) counted(ask question, q Query) func(projection.Counts) int64 {
-	if !e.indexed && !e.byElement || len(q.Or) > 0 {
+func (e *entity[T]) totalFromCounters(pc planContext, q Query) func(projection.Counts) int64 {
+	if !e.hasOwnerIndex && !e.hasElementIndex || len(q.Or) > 0 {
 		return nil
 	}
-	b := builder{question: &ask}
-	in, rest, err := e.belongs(&b, q.Conditions, true)
-	if err != nil || in.own {
+	b := builder{planContext: &pc}
+	owners, rest, err := e.splitOwnerFilter(&b, q.Conditions, true)
+	if err != nil || owners.includesOwnTasks {
 		return nil
 	}
 	by, numbers := projection.ByProcess, []int64{0}
-	if len(in.fits) > 0 {
-		numbers = in.numbers(ask.names)
+	if len(owners.predicates) > 0 {
+		numbers = owners.numbers(pc.dict)
 	}
-	if in.versions != nil {
+	if owners.versions != nil {
 		by = projection.ByDefinition
-		numbers = slices.DeleteFunc(slices.Clone(in.versions), func(version int64) bool {
-			return !slices.Contains(in.numbers(ask.names), ask.names.ProcessOf(version))
+		numbers = slices.DeleteFunc(slices.Clone(owners.versions), func(version int64) bool {
+			return !slices.Contains(owners.numbers(pc.dict), pc.dict.ProcessOf(version))
 		})
 		slices.Sort(numbers)
 		numbers = slices.Compact(numbers)
 	}
-	if e.byElement {
+	if e.hasElementIndex {
 		by = projection.ByElement
 		at := slices.IndexFunc(rest, func(c Condition) bool { return c.Field == "elementId" })
-		ok := at < 0 && in.versions == nil
+		ok := at < 0 && owners.versions == nil
 		switch {
-		case ok && len(in.fits) > 0:
-			numbers = ask.names.ElementsIn(in.numbers(ask.names))
+		case ok && len(owners.predicates) > 0:
+			numbers = pc.dict.ElementsOfProcesses(owners.numbers(pc.dict))
 		case at >= 0:
-			numbers, ok = in.elements(ask.names, rest[at])
+			numbers, ok = owners.elements(pc.dict, rest[at])
 			rest = slices.Delete(slices.Clone(rest), at, at+1)
 		}
 		if !ok {
@@ -181,7 +181,7 @@ func (e *entity[T]) counted(ask question, q Query) func(projection.Counts) int64
 	states := 0
 	for _, c := range rest {
 		isState := c.Field == "state" && c.Op == Eq && slices.Contains([]any{"ACTIVE", "COMPLETED", "TERMINATED"}, c.Values[0])
-		if !isState && !namesVersions(c) {
+		if !isState && !selectsDefinitions(c) {
 			return nil
 		}
 		if isState {
@@ -191,5 +191,5 @@ func (e *entity[T]) counted(ask question, q Query) func(projection.Counts) int64
 	if states > 1 {
 		return nil
 	}
-	return func(c projection.Counts) int64 { return fitting(c.Sum(by, numbers), q.Conditions) }
+	return func(c projection.Counts) int64 { return countInState(c.Sum(by, numbers), q.Conditions) }
 }

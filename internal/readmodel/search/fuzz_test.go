@@ -36,7 +36,7 @@ func FuzzCursor(f *testing.F) {
 
 // FuzzFilter checks that no query causes an error other than a FieldError or ErrCursor.
 func FuzzFilter(f *testing.F) {
-	w := newWorld(1, 10)
+	w := newDataset(1, 10)
 	r := project(f, w.records()...)
 	f.Add("processDefinitionId", "v", uint8(Like), "a*", int64(0), true, "state", "")
 	f.Add("variables", "order", uint8(Eq), "1", int64(0), false, "processDefinitionKey", "W10=")
@@ -46,7 +46,7 @@ func FuzzFilter(f *testing.F) {
 			conditions := []Condition{{Field: field, Name: name, Op: Op(op), Values: values}}
 			q := Query{Conditions: conditions, Or: [][]Condition{conditions, nil}, Sort: []SortField{{sort, flag}}, Page: Page{After: after, Limit: 3}}
 			for _, err := range []error{
-				ask(r, processInstances, q), ask(r, userTasks, q), ask(r, jobs, q), ask(r, variables, q), ask(r, elementInstances, q),
+				searchError(r, processInstances, q), searchError(r, userTasks, q), searchError(r, jobs, q), searchError(r, variables, q), searchError(r, elementInstances, q),
 			} {
 				var wrong *FieldError
 				if err != nil && !errors.As(err, &wrong) && !errors.Is(err, ErrCursor) {
@@ -57,7 +57,7 @@ func FuzzFilter(f *testing.F) {
 	})
 }
 
-func ask[T any](r *View, e *entity[T], q Query) error {
+func searchError[T any](r *View, e *entity[T], q Query) error {
 	_, err := find(context.Background(), r, e, q, nil)
 	return err
 }
@@ -68,23 +68,23 @@ func FuzzLike(f *testing.F) {
 	f.Add(`\`, `\`)
 	r := project(f, &record.Job{Key: 1, Worker: "x"})
 	f.Fuzz(func(t *testing.T, pattern, text string) {
-		if len(pattern) > 12 || len(text) > 30 || !valid(pattern) || !valid(text) {
+		if len(pattern) > 12 || len(text) > 30 || !isValidString(pattern) || !isValidString(text) {
 			return // the reference is slow, and the API rejects invalid strings
 		}
-		sameAsSpelledOut(t, r, pattern, text)
+		checkLike(t, r, pattern, text)
 	})
 }
 
 // The alphabet is small, so that many patterns match.
-func TestLikeMeansWhatItSays(t *testing.T) {
+func TestLikeMatchesReference(t *testing.T) {
 	r := project(t, &record.Job{Key: 1, Worker: "x"})
 	patterns, texts := rapid.StringMatching(`[abä*?\\\[]{0,9}`), rapid.StringMatching(`([abä*?\\\[]{0,9}|[ab]{0,14})`)
-	rapid.Check(t, func(t *rapid.T) { sameAsSpelledOut(t, r, patterns.Draw(t, "pattern"), texts.Draw(t, "text")) })
+	rapid.Check(t, func(t *rapid.T) { checkLike(t, r, patterns.Draw(t, "pattern"), texts.Draw(t, "text")) })
 }
 
-func sameAsSpelledOut(t interface{ Fatalf(string, ...any) }, r *View, pattern, text string) {
+func checkLike(t interface{ Fatalf(string, ...any) }, r *View, pattern, text string) {
 	b, got := builder{args: []any{text}}, false
-	alike(&b, "text.value", pattern)
+	writeLike(&b, "text.value", pattern)
 	if err := r.reader.store.Readers().QueryRow("WITH text(value) AS (SELECT ?) SELECT "+b.String()+" FROM text", b.args...).Scan(&got); err != nil {
 		t.Fatalf("%q like %q: %v", text, pattern, err)
 	}
@@ -93,7 +93,7 @@ func sameAsSpelledOut(t interface{ Fatalf(string, ...any) }, r *View, pattern, t
 	}
 }
 
-func valid(s string) bool {
+func isValidString(s string) bool {
 	for _, r := range s {
 		if r == 0xFFFD || r == 0 {
 			return false

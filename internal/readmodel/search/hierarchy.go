@@ -19,17 +19,17 @@ func (v *View) CallHierarchy(ctx context.Context, processInstanceKey int64) ([]r
 	if err != nil {
 		return nil, err
 	}
-	up := []record.ProcessInstance{*instance}
+	chain := []record.ProcessInstance{*instance}
 	for depth := 0; instance.ParentKey != 0 && depth < maxDepth; depth++ {
-		if instance, err = v.following().ProcessInstance(ctx, instance.ParentKey); err != nil {
+		if instance, err = v.unrestricted().ProcessInstance(ctx, instance.ParentKey); err != nil {
 			return nil, err
 		}
-		if v.access.admits(ReadProcessInstance, projection.ProcessInstances.Belongs(instance)) == nil {
-			up = append(up, *instance)
+		if v.access.authorize(ReadProcessInstance, projection.ProcessInstances.Owner(instance)) == nil {
+			chain = append(chain, *instance)
 		}
 	}
-	slices.Reverse(up)
-	return up, nil
+	slices.Reverse(chain)
+	return chain, nil
 }
 
 // ProcessInstanceIncidents searches the incidents of a process instance and all its descendants. It returns ErrNotFound
@@ -60,7 +60,7 @@ func (v *View) ElementInstanceIncidents(ctx context.Context, key int64, q Query)
 }
 
 // taskScopes returns the scope keys from a user task's element instance up to its process instance, or ErrNotFound.
-func (v *View) scopes(ctx context.Context, taskKey int64) ([]int64, error) {
+func (v *View) taskScopes(ctx context.Context, taskKey int64) ([]int64, error) {
 	task, err := v.UserTask(ctx, taskKey)
 	if err != nil {
 		return nil, err
@@ -71,17 +71,17 @@ func (v *View) scopes(ctx context.Context, taskKey int64) ([]int64, error) {
 
 // UserTaskVariables searches the variables in all scopes of a user task, including shadowed ones.
 func (v *View) UserTaskVariables(ctx context.Context, taskKey int64, q Query) (Result[record.Variable], error) {
-	scopes, err := v.scopes(ctx, taskKey)
+	scopes, err := v.taskScopes(ctx, taskKey)
 	if err != nil {
 		return Result[record.Variable]{}, err
 	}
 	list := sqlite.EncodeList(scopes)
-	return find(ctx, v.following(), variables, q, &statement{"(t.scope" + sqlite.InList + " OR t.scope IS NULL AND t.process_instance" + sqlite.InList + ")", []any{list, list}})
+	return find(ctx, v.unrestricted(), variables, q, &statement{"(t.scope" + sqlite.InList + " OR t.scope IS NULL AND t.process_instance" + sqlite.InList + ")", []any{list, list}})
 }
 
 // EffectiveVariables searches the variables of a user task, taking each name from its innermost scope.
 func (v *View) EffectiveVariables(ctx context.Context, taskKey int64, q Query) (Result[record.Variable], error) {
-	scopes, err := v.scopes(ctx, taskKey)
+	scopes, err := v.taskScopes(ctx, taskKey)
 	if err != nil {
 		return Result[record.Variable]{}, err
 	}
@@ -92,14 +92,14 @@ func (v *View) EffectiveVariables(ctx context.Context, taskKey int64, q Query) (
 	if err != nil {
 		return Result[record.Variable]{}, err
 	}
-	return find(ctx, v.following(), variables, q, &statement{"t.key" + sqlite.InList, []any{sqlite.EncodeList(keys)}})
+	return find(ctx, v.unrestricted(), variables, q, &statement{"t.key" + sqlite.InList, []any{sqlite.EncodeList(keys)}})
 }
 
 // keys runs a query with one integer column and returns its values in order.
 func (v *View) keys(ctx context.Context, query string, args ...any) (keys []int64, err error) {
 	b := builder{args: args}
 	b.WriteString(query)
-	err = v.rows(ctx, projection.LookUp, "reading keys", &b, func(scan func(...any) error) error {
+	err = v.rows(ctx, projection.Lookup, "reading keys", &b, func(scan func(...any) error) error {
 		var key int64
 		err := scan(&key)
 		keys = append(keys, key)

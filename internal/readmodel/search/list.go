@@ -9,15 +9,15 @@ import (
 )
 
 // ValueSeparator joins the values of a multi-valued field in ListFields. A condition holds if any value matches.
-const Several = "\x00"
+const ValueSeparator = "\x00"
 
 // ListFields maps API field names to the accessors of an item in memory. An empty string is a missing value.
-type Texts[T any] map[string]func(T) string
+type ListFields[T any] map[string]func(T) string
 
 // List searches items in memory with the same operators and paging as the read model. id must be unique; it breaks ties
 // in ascending order.
-func List[T any](all iter.Seq[T], id func(T) string, fields Texts[T], q Query) (r Result[T], err error) {
-	if err := q.check(); err != nil {
+func List[T any](all iter.Seq[T], id func(T) string, fields ListFields[T], q Query) (r Result[T], err error) {
+	if err := q.validate(); err != nil {
 		return r, err
 	}
 	sortOrder, err := fields.order(q.Sort)
@@ -50,18 +50,18 @@ func List[T any](all iter.Seq[T], id func(T) string, fields Texts[T], q Query) (
 }
 
 // order validates the sort fields and appends the ID as an ascending tie-breaker.
-func (f Texts[T]) order(sort []SortField) (o order, err error) {
+func (f ListFields[T]) order(sort []SortField) (o order, err error) {
 	for _, s := range sort {
 		if f[s.Field] == nil {
 			return o, &FieldError{"sort." + s.Field, "is not a sort field of this search"}
 		}
-		o.fields, o.desc = append(o.fields, &field{name: s.Field, kind: isText, null: true}), append(o.desc, s.Desc)
+		o.fields, o.desc = append(o.fields, &field{name: s.Field, kind: kindString, nullable: true}), append(o.desc, s.Desc)
 	}
-	return order{append(o.fields, &field{name: "id", kind: isText}), append(o.desc, false)}, nil
+	return order{append(o.fields, &field{name: "id", kind: kindString}), append(o.desc, false)}, nil
 }
 
 // sortValues returns an item's values of the sort fields, with nil for an empty string.
-func (f Texts[T]) sortValues(item T, sort []SortField) []any {
+func (f ListFields[T]) sortValues(item T, sort []SortField) []any {
 	values := make([]any, len(sort))
 	for i, s := range sort {
 		if value := f[s.Field](item); value != "" {
@@ -71,7 +71,7 @@ func (f Texts[T]) sortValues(item T, sort []SortField) []any {
 	return values
 }
 
-func (f Texts[T]) matches(item T, q Query) (bool, error) {
+func (f ListFields[T]) matches(item T, q Query) (bool, error) {
 	ok, err := f.matchesAll(item, q.Conditions)
 	if !ok || err != nil || len(q.Or) == 0 {
 		return ok, err
@@ -84,17 +84,17 @@ func (f Texts[T]) matches(item T, q Query) (bool, error) {
 	return false, nil
 }
 
-func (f Texts[T]) matchesAll(item T, conditions []Condition) (bool, error) {
+func (f ListFields[T]) matchesAll(item T, conditions []Condition) (bool, error) {
 	for _, c := range conditions {
 		field := f[c.Field]
 		if field == nil {
 			return false, &FieldError{c.Field, "is not a filter field of this search"}
 		}
-		values, err := bindAll(c, isText)
+		values, err := bindAll(c, kindString)
 		if err != nil {
 			return false, err
 		}
-		if !slices.ContainsFunc(strings.Split(field(item), Several), func(text string) bool { return holds(c.Op, text, values) }) {
+		if !slices.ContainsFunc(strings.Split(field(item), ValueSeparator), func(text string) bool { return matchesString(c.Op, text, values) }) {
 			return false, nil
 		}
 	}
@@ -102,8 +102,8 @@ func (f Texts[T]) matchesAll(item T, conditions []Condition) (bool, error) {
 }
 
 // matchesString evaluates an operator for a string. An empty string is a missing value.
-func holds(op Op, text string, values []bound) bool {
-	in := slices.ContainsFunc(values, func(v bound) bool { return v.v == text })
+func matchesString(op Op, text string, values []operand) bool {
+	in := slices.ContainsFunc(values, func(v operand) bool { return v.v == text })
 	switch op {
 	case Exists:
 		return (text != "") == (values[0].v != int64(0))

@@ -8,10 +8,10 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestListLikeTheReadModel(t *testing.T) {
+func TestListMatchesOracle(t *testing.T) {
 	type person struct{ name, team string }
 	id := func(p person) string { return p.name }
-	fields := Texts[person]{"name": id, "team": func(p person) string { return p.team }}
+	fields := ListFields[person]{"name": id, "team": func(p person) string { return p.team }}
 	texts := rapid.StringMatching(`[ab*?\\]{0,4}`)
 	rapid.Check(t, func(t *rapid.T) {
 		people := rapid.SliceOfNDistinct(rapid.Custom(func(t *rapid.T) person { return person{texts.Draw(t, "name"), texts.Draw(t, "team")} }), 0, 12, id).Draw(t, "people")
@@ -53,16 +53,16 @@ func TestListLikeTheReadModel(t *testing.T) {
 	})
 }
 
-func TestAListCountsWithoutItems(t *testing.T) {
-	fields := Texts[string]{"name": func(s string) string { return s }}
+func TestListCountsWithoutItems(t *testing.T) {
+	fields := ListFields[string]{"name": func(s string) string { return s }}
 	r, err := List(slices.Values([]string{"a", "b"}), fields["name"], fields, Query{Page: Page{CountOnly: true}})
 	if err != nil || r.Total != 2 || len(r.Items) > 0 || r.Start != "" {
 		t.Errorf("%+v, %v", r, err)
 	}
 }
 
-func TestListRefusesWhatItDoesNotKnow(t *testing.T) {
-	fields := Texts[string]{"name": func(s string) string { return s }}
+func TestListRejectsInvalidQueries(t *testing.T) {
+	fields := ListFields[string]{"name": func(s string) string { return s }}
 	for _, q := range []Query{
 		{Conditions: []Condition{{Field: "age", Values: []any{"1"}}}},
 		{Sort: []SortField{{Field: "age"}}},

@@ -9,14 +9,14 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-func TestAQueryAsksBeforeItHoldsMuch(t *testing.T) {
+func TestLargeResultsReserveMemory(t *testing.T) {
 	var records []record.Record
 	for key := range int64(300) {
 		records = append(records, &record.Incident{Key: key + 1, Message: strings.Repeat("x", 10_000), ProcessInstance: 100})
 	}
 	r := project(t, records...)
 	charged := 0
-	ctx := Charged(context.Background(), func(bytes int) error {
+	ctx := WithMemoryBudget(context.Background(), func(bytes int) error {
 		charged += bytes
 		return nil
 	})
@@ -29,7 +29,7 @@ func TestAQueryAsksBeforeItHoldsMuch(t *testing.T) {
 		t.Errorf("0.5 MB of rows: %v, charged %d bytes", err, charged)
 	}
 	full := errors.New("no more memory")
-	ctx = Charged(context.Background(), func(int) error { return full })
+	ctx = WithMemoryBudget(context.Background(), func(int) error { return full })
 	if _, err := r.Incidents(ctx, Query{Page: Page{Limit: 300}}); !errors.Is(err, full) {
 		t.Errorf("refused: %v", err)
 	}

@@ -24,11 +24,11 @@ type JobMetrics struct {
 type Window struct{ From, To int64 }
 
 // Grouping selects how job metrics are aggregated.
-type By uint8
+type Grouping uint8
 
 // The groupings of job metrics.
 const (
-	Together By = iota
+	Ungrouped Grouping = iota
 	ByType
 	ByWorker
 	ByTime
@@ -37,33 +37,33 @@ const (
 // JobMetricsQuery selects job metrics. Conditions apply to the job type.
 type JobMetricsQuery struct {
 	Window
-	By         By
+	By         Grouping
 	Resolution int64 // minutes per group, for ByTime
 	Conditions []Condition
 }
 
-var jobTypeField = plain("jobType", isText, "m.type")
+var jobTypeField = requiredField("jobType", kindString, "m.type")
 
 // JobMetrics returns the non-empty groups of a window, sorted by the grouping value. incomplete means that some jobs
 // exceeded the limits on types and workers and were not counted.
 func (v *View) JobMetrics(ctx context.Context, q JobMetricsQuery) (found []JobMetrics, incomplete bool, err error) {
-	if !v.access.May[ReadJobMetric].All {
+	if !v.access.Permissions[ReadJobMetric].All {
 		return nil, false, nil
 	}
 	by, largest := [...]string{"''", "m.type", "m.worker", fmt.Sprintf("m.slice * m.span / %d * %[1]d", max(q.Resolution, 1))}[q.By], len(projection.Spans)-1
 	for q.By == ByTime && q.Resolution%projection.Spans[largest].Minutes != 0 {
 		largest--
 	}
-	err = v.read(ctx, projection.Search, "reading job metrics", func(s *snapshot) error {
+	err = v.inTransaction(ctx, projection.Search, "reading job metrics", func(s *snapshot) error {
 		b := builder{}
 		b.WriteString("SELECT " + by + ", sum(m.created), sum(m.completed), sum(m.failed), max(m.created_at), max(m.completed_at), max(m.failed_at), count(DISTINCT nullif(m.worker, ''))")
-		if err := s.slices(&b, "job_metric", q.Window, largest); err != nil {
+		if err := s.writeWindowSource(&b, "job_metric", q.Window, largest); err != nil {
 			return err
 		}
-		v.access.writeTenants(&b)
+		v.access.writeTenantFilter(&b)
 		for _, c := range q.Conditions {
 			b.WriteString(" AND ")
-			if err := jobTypeField.condition(&b, c); err != nil {
+			if err := jobTypeField.writeCondition(&b, c); err != nil {
 				return err
 			}
 		}
@@ -80,11 +80,11 @@ func (v *View) JobMetrics(ctx context.Context, q JobMetricsQuery) (found []JobMe
 		}
 		missing := builder{}
 		missing.WriteString("SELECT count(*)")
-		if err := s.slices(&missing, "job_metric", q.Window, largest); err != nil {
+		if err := s.writeWindowSource(&missing, "job_metric", q.Window, largest); err != nil {
 			return err
 		}
 		missing.WriteString(" AND m.tenant = ''")
-		return s.first(missing.String(), missing.args, func(scan func(...any) error) error { return scan(&incomplete) })
+		return s.firstRow(missing.String(), missing.args, func(scan func(...any) error) error { return scan(&incomplete) })
 	})
 	return found, incomplete, err
 }
@@ -96,17 +96,17 @@ type UsageMetrics struct{ ProcessInstances, DecisionInstances, Assignees int64 }
 // total counts an assignee once, even across tenants.
 func (v *View) UsageMetrics(ctx context.Context, w Window, tenant string) (all UsageMetrics, tenants map[string]UsageMetrics, err error) {
 	tenants = map[string]UsageMetrics{}
-	if !v.access.May[ReadUsageMetric].All {
+	if !v.access.Permissions[ReadUsageMetric].All {
 		return all, tenants, nil
 	}
-	err = v.read(ctx, projection.Search, "reading usage metrics", func(s *snapshot) error {
+	err = v.inTransaction(ctx, projection.Search, "reading usage metrics", func(s *snapshot) error {
 		for _, by := range [...]string{"''", "m.tenant"} {
 			b := builder{}
 			b.WriteString("SELECT " + by + ", sum(m.process_instances), sum(m.decision_instances), count(DISTINCT nullif(m.assignee, ''))")
-			if err := s.slices(&b, "usage_metric", w, len(projection.Spans)-1); err != nil {
+			if err := s.writeWindowSource(&b, "usage_metric", w, len(projection.Spans)-1); err != nil {
 				return err
 			}
-			v.access.writeTenants(&b)
+			v.access.writeTenantFilter(&b)
 			if tenant != "" {
 				b.WriteString(" AND m.tenant = ")
 				b.param(tenant)
@@ -130,37 +130,37 @@ func (v *View) UsageMetrics(ctx context.Context, w Window, tenant string) (all U
 }
 
 // writeTenantFilter restricts the metric row m to the caller's tenants.
-func (a *Access) writeTenants(b *builder) {
+func (a *Access) writeTenantFilter(b *builder) {
 	b.WriteString(" AND m.tenant <> ''")
 	if !a.Tenants.All {
 		b.WriteString(" AND m.tenant IN ")
-		b.params(listed(a.Tenants.Some))
+		b.params(toAnySlice(a.Tenants.Some))
 	}
 }
 
 // writeWindowSource writes the FROM and WHERE clauses for the metric rows m that cover a window. largest is the index
 // of the coarsest span to use while finer data is retained.
-func (s *snapshot) slices(b *builder, table string, w Window, largest int) error {
-	c := cover{}
+func (s *snapshot) writeWindowSource(b *builder, table string, w Window, largest int) error {
+	c := windowCover{}
 	var newest strings.Builder
 	for i, span := range projection.Spans {
 		fmt.Fprintf(&newest, "%s(SELECT ifnull(max(slice), 0) FROM %s WHERE span = %d)", [...]string{"SELECT ", ", "}[min(i, 1)], table, span.Minutes)
 	}
 	into := make([]any, len(projection.Spans))
 	for i := range into {
-		into[i] = &c.kept[i]
+		into[i] = &c.retainedFrom[i]
 	}
-	if err := s.first(newest.String(), nil, func(scan func(...any) error) error { return scan(into...) }); err != nil {
+	if err := s.firstRow(newest.String(), nil, func(scan func(...any) error) error { return scan(into...) }); err != nil {
 		return err
 	}
 	for i, span := range projection.Spans {
-		if c.kept[i] = (c.kept[i] - span.Kept + 1) * span.Minutes; span.Kept == 0 {
-			c.kept[i] = 0
+		if c.retainedFrom[i] = (c.retainedFrom[i] - span.Retained + 1) * span.Minutes; span.Retained == 0 {
+			c.retainedFrom[i] = 0
 		}
 	}
-	c.series(largest, w.From/60_000, (w.To+59_999)/60_000)
+	c.cover(largest, w.From/60_000, (w.To+59_999)/60_000)
 	b.WriteString(" FROM (")
-	for i, p := range c.pieces {
+	for i, p := range c.ranges {
 		if i > 0 {
 			b.WriteString(" UNION ALL ")
 		}
@@ -169,7 +169,7 @@ func (s *snapshot) slices(b *builder, table string, w Window, largest int) error
 		b.WriteString(" AND slice < ")
 		b.param(p.to)
 	}
-	if len(c.pieces) == 0 {
+	if len(c.ranges) == 0 {
 		b.WriteString("SELECT * FROM " + table + " WHERE 0")
 	}
 	b.WriteString(") m WHERE 1")
@@ -177,35 +177,35 @@ func (s *snapshot) slices(b *builder, table string, w Window, largest int) error
 }
 
 // windowCover decomposes a window into time slices of different spans.
-type cover struct {
-	kept   [3]int64 // the first retained minute of each span
-	pieces []piece
+type windowCover struct {
+	retainedFrom [3]int64 // the first retained minute of each span
+	ranges       []sliceRange
 }
 
 // sliceRange is the consecutive time slices [from, to) of one span.
-type piece struct{ span, from, to int64 }
+type sliceRange struct{ span, from, to int64 }
 
 // cover covers a window, in minutes, with the span at index level, and with coarser spans where that one has expired.
-func (c *cover) series(level int, from, to int64) {
+func (c *windowCover) cover(level int, from, to int64) {
 	if level+1 < len(projection.Spans) {
-		if kept := roundUp(c.kept[level], projection.Spans[level+1].Minutes); from < kept {
-			c.series(level+1, from, min(to, kept))
+		if kept := roundUp(c.retainedFrom[level], projection.Spans[level+1].Minutes); from < kept {
+			c.cover(level+1, from, min(to, kept))
 			from = min(to, kept)
 		}
 	}
-	c.with(level, from, to)
+	c.coverAtLevel(level, from, to)
 }
 
 // coverAtLevel covers a window with the span at index level, and its two ends with finer spans. It widens the window
 // where the finer slices have expired.
-func (c *cover) with(level int, from, to int64) {
+func (c *windowCover) coverAtLevel(level int, from, to int64) {
 	if from >= to {
 		return
 	}
 	length := projection.Spans[level].Minutes
 	first, end := roundUp(from, length), to/length*length
 	if level > 0 {
-		kept := roundUp(c.kept[level-1], length)
+		kept := roundUp(c.retainedFrom[level-1], length)
 		if from < kept {
 			first = from / length * length
 		}
@@ -213,14 +213,14 @@ func (c *cover) with(level int, from, to int64) {
 			end = roundUp(to, length)
 		}
 		if first >= end {
-			c.with(level-1, from, to)
+			c.coverAtLevel(level-1, from, to)
 			return
 		}
-		c.with(level-1, from, first)
+		c.coverAtLevel(level-1, from, first)
 	}
-	c.pieces = append(c.pieces, piece{length, first / length, end / length})
+	c.ranges = append(c.ranges, sliceRange{length, first / length, end / length})
 	if level > 0 {
-		c.with(level-1, end, to)
+		c.coverAtLevel(level-1, end, to)
 	}
 }
 
@@ -237,7 +237,7 @@ type JobError struct {
 func (v *View) JobErrors(ctx context.Context, w Window, jobType string, conditions []Condition) (found []JobError, err error) {
 	q := Query{Conditions: append([]Condition{{Field: "type", Op: Eq, Values: []any{jobType}}, {Field: "lastUpdateTime", Op: Gte, Values: []any{w.From}},
 		{Field: "lastUpdateTime", Op: Lt, Values: []any{w.To}}}, conditions...)}
-	err = grouped(ctx, v, jobs, q, "SELECT ifnull(t.error_code, ''), ifnull(t.error_message, ''), count(DISTINCT t.worker) FROM job t",
+	err = aggregate(ctx, v, jobs, q, "SELECT ifnull(t.error_code, ''), ifnull(t.error_message, ''), count(DISTINCT t.worker) FROM job t",
 		" AND (error_message IS NOT NULL OR error_code IS NOT NULL) GROUP BY 1, 2 ORDER BY 1, 2", func(scan func(...any) error) error {
 			var e JobError
 			err := scan(&e.Code, &e.Message, &e.Workers)

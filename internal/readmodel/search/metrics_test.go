@@ -47,7 +47,7 @@ func (s *metricsStore) reopen() {
 }
 
 // feedMetrics feeds metrics with a timestamp and waits until they are visible.
-func (s *metricsStore) count(at int64, jobs ...record.JobMetrics) {
+func (s *metricsStore) feedMetrics(at int64, jobs ...record.JobMetrics) {
 	s.t.Helper()
 	s.position++
 	m := &record.Metrics{Key: s.position, At: at, Jobs: jobs, Usage: []record.UsageMetrics{{TenantID: "a", ProcessInstances: 1}}}
@@ -61,7 +61,7 @@ func (s *metricsStore) count(at int64, jobs ...record.JobMetrics) {
 
 func (s *metricsStore) created(q JobMetricsQuery) (sum int64, incomplete bool) {
 	s.t.Helper()
-	found, incomplete, err := NewReader(s.Store, 0).For(Everything()).JobMetrics(s.t.Context(), q)
+	found, incomplete, err := NewReader(s.Store, 0).For(FullAccess()).JobMetrics(s.t.Context(), q)
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -73,16 +73,16 @@ func (s *metricsStore) created(q JobMetricsQuery) (sum int64, incomplete bool) {
 
 // Windows must be exact to the minute for two days, to the hour for two months, and then to the day, also after
 // reopening the store.
-func TestAnyWindowOfMetrics(t *testing.T) {
+func TestJobMetricsMatchRandomWindows(t *testing.T) {
 	s := openMetrics(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	const last = 100 * day
 	var times []int64
 	for at := int64(0); at <= last; at += random.Int64N(10 * 60 * minute) {
 		times = append(times, at)
-		s.count(at, record.JobMetrics{TenantID: "a", Type: "work", Created: 1})
+		s.feedMetrics(at, record.JobMetrics{TenantID: "a", Type: "work", Created: 1})
 	}
-	s.count(last, record.JobMetrics{TenantID: "a", Type: "work", Created: 1})
+	s.feedMetrics(last, record.JobMetrics{TenantID: "a", Type: "work", Created: 1})
 	times = append(times, last)
 	for _, round := range []string{"first", "reopened"} {
 		for range 300 {
@@ -106,22 +106,36 @@ func TestAnyWindowOfMetrics(t *testing.T) {
 	}
 }
 
-func TestTooManyTypes(t *testing.T) {
+func TestTooManyJobTypesMarkMetricsIncomplete(t *testing.T) {
 	s := openMetrics(t)
 	all := make([]record.JobMetrics, projection.MaxMetricRows+7)
 	for i := range all {
 		all[i] = record.JobMetrics{TenantID: "a", Type: fmt.Sprint(i), Created: 1}
 	}
-	s.count(day, all[:10]...)
+	s.feedMetrics(day, all[:10]...)
 	if got, incomplete := s.created(JobMetricsQuery{Window: Window{0, 2 * day}}); got != 10 || incomplete {
 		t.Errorf("%d created, incomplete %v", got, incomplete)
 	}
-	s.count(day, all[10:]...)
+	s.feedMetrics(day, all[10:]...)
 	if got, incomplete := s.created(JobMetricsQuery{Window: Window{0, 2 * day}}); got != projection.MaxMetricRows || !incomplete {
 		t.Errorf("%d created, incomplete %v", got, incomplete)
 	}
-	s.count(2*day, all[len(all)-1])
+	s.feedMetrics(2*day, all[len(all)-1])
 	if got, incomplete := s.created(JobMetricsQuery{Window: Window{2 * day, 3 * day}}); got != 1 || incomplete {
 		t.Errorf("%d created the next day, incomplete %v", got, incomplete)
+	}
+}
+
+func TestUsageMetricsTotalCoversAllTenants(t *testing.T) {
+	v := project(t, &record.Metrics{Key: 1, At: day, Usage: []record.UsageMetrics{
+		{TenantID: "a", ProcessInstances: 1, DecisionInstances: 10, Assignees: []string{"ada", "bob"}},
+		{TenantID: "b", ProcessInstances: 2, DecisionInstances: 20, Assignees: []string{"ada"}},
+	}})
+	total, tenants, err := v.UsageMetrics(t.Context(), Window{0, 2 * day}, "")
+	if want := (UsageMetrics{3, 30, 2}); err != nil || total != want {
+		t.Errorf("total %+v, %v; want %+v", total, err, want)
+	}
+	if tenants["a"] != (UsageMetrics{1, 10, 2}) || tenants["b"] != (UsageMetrics{2, 20, 1}) {
+		t.Errorf("by tenant: %+v", tenants)
 	}
 }

@@ -25,7 +25,7 @@ func benchmarkSearch[T any](b *testing.B, v *View, e *entity[T], name string, so
 // BenchmarkMillionDistributions measures searches whose best plan depends on how many rows match, and where they are.
 // The target for the first page of 100 with its total is 100 ms, except for a leading wildcard.
 func BenchmarkMillionDistributions(b *testing.B) {
-	v := millionReader(b, time.Minute).For(Everything())
+	v := millionReader(b, time.Minute).For(FullAccess())
 	newest, completed := []SortField{{"startDate", true}}, where("state", Eq, "COMPLETED")
 	for _, c := range [][3]string{{"unique", "orderId", `"order-7"`}, {"0.1%", "amount", "7"},
 		{"1%", "approved", "false"}, {"oldest 2%", "channel", `"fax"`}, {"5%", "channel", `"phone"`},
@@ -61,7 +61,7 @@ func BenchmarkMillionDistributions(b *testing.B) {
 	for _, days := range []int64{1, 50, 99} {
 		const day = 86_400_000
 		b.Run(fmt.Sprint("element statistics days=", days), func(b *testing.B) {
-			measure(b, 5, counted(v, firstKey+1, where("startDate", Gte, millionStart+day),
+			measure(b, 5, elementStatisticsQuery(v, firstKey+1, where("startDate", Gte, millionStart+day),
 				where("startDate", Lt, millionStart+day+days*day)))
 		})
 	}
@@ -70,7 +70,7 @@ func BenchmarkMillionDistributions(b *testing.B) {
 // BenchmarkMillionFields filters and sorts by every field of every entity. The fields come from the column lists, so
 // a new column is measured automatically. A search that is reported as stopped has used more than fieldBudget.
 func BenchmarkMillionFields(b *testing.B) {
-	v := millionReader(b, time.Minute).For(Everything())
+	v := millionReader(b, time.Minute).For(FullAccess())
 	for _, e := range []interface{ benchmarkFields(*testing.B, *View) }{
 		processInstances, elementInstances, variables, jobs, userTasks, incidents, messageSubscriptions, correlations,
 		decisionInstances, audits, batchItems, batchOperations, processDefinitions, decisionDefinitions,
@@ -89,16 +89,16 @@ func (e *entity[T]) benchmarkFields(b *testing.B, v *View) {
 			measure(b, 1, func() (int64, error) {
 				ctx, cancel := context.WithCancel(b.Context())
 				defer cancel()
-				go cancelAfterCPU(ctx, b, cancel, processorTime(b)+fieldBudget)
+				go cancelAfterCPU(ctx, b, cancel, cpuTime(b)+fieldBudget)
 				res, err := find(ctx, v, e, q, nil)
 				return res.Total, err
 			})
 		})
 	}
-	for _, name := range slices.Concat(slices.Sorted(maps.Keys(e.fields)), slices.Sorted(maps.Keys(e.joint))) {
+	for _, name := range slices.Concat(slices.Sorted(maps.Keys(e.fields)), slices.Sorted(maps.Keys(e.related))) {
 		for i, value := range e.sampleValues(b, v, name) {
 			c := where(name, Eq, value)
-			if e.joint[name].variables != nil {
+			if e.related[name].variables != nil {
 				c.Name = "approved"
 			}
 			run(name+[]string{"/rare", "/common"}[i], Query{Conditions: []Condition{c}})
@@ -112,7 +112,7 @@ func (e *entity[T]) benchmarkFields(b *testing.B, v *View) {
 
 func cancelAfterCPU(ctx context.Context, b *testing.B, cancel func(), limit time.Duration) {
 	defer cancel()
-	for tick := time.Tick(10 * time.Millisecond); ctx.Err() == nil && processorTime(b) < limit; {
+	for tick := time.Tick(10 * time.Millisecond); ctx.Err() == nil && cpuTime(b) < limit; {
 		<-tick
 	}
 }
@@ -121,7 +121,7 @@ func cancelAfterCPU(ctx context.Context, b *testing.B, cancel func(), limit time
 func (e *entity[T]) sampleValues(b *testing.B, v *View, name string) []any {
 	f := e.fields[name]
 	switch {
-	case e.joint[name].variables != nil:
+	case e.related[name].variables != nil:
 		return []any{"null", "true"}
 	case f == nil:
 		values, ok := map[string][]any{"elementId": {"none", "work"}, "elementInstanceState": {"TERMINATED", "ACTIVE"},
@@ -131,11 +131,11 @@ func (e *entity[T]) sampleValues(b *testing.B, v *View, name string) []any {
 			b.Fatalf("add sample values for the field %s of %s", name, e.name)
 		}
 		return values
-	case f.kind == isFlag:
+	case f.kind == kindBool:
 		return []any{true, false}
 	}
 	values := []any{int64(-1)}
-	if f.kind == isText {
+	if f.kind == kindString {
 		values[0] = "TERMINATED" // interned but in no row; an unknown string would not read the table
 	}
 	if f.value == "" {

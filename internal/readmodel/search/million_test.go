@@ -34,13 +34,13 @@ const (
 )
 
 // templateKey returns the key of a process's active (0) or finished (1) template instance.
-func patternKey(process, finished int64) int64 {
+func templateKey(process, finished int64) int64 {
 	return firstKey + 100_000 + 40*process + 20*finished
 }
 
 // templateRecords returns the records of a template instance.
-func pattern(process, finished int64) []record.Record {
-	first := patternKey(process, finished)
+func templateRecords(process, finished int64) []record.Record {
+	first := templateKey(process, finished)
 	d := record.Definition{Key: firstKey + 1 + process, ID: fmt.Sprintf("process-%d", process), Version: 1}
 	d.Name = fmt.Sprint("Process ", process)
 	p := &record.ProcessInstance{Key: first, Definition: d, State: "ACTIVE", StartedAt: 1, RootKey: first, TenantID: "<default>"}
@@ -86,7 +86,7 @@ func pattern(process, finished int64) []record.Record {
 }
 
 // openMillion opens the benchmark history in a directory, and generates it on first use.
-func million(b *testing.B, dir string) *projection.Store {
+func openMillion(b *testing.B, dir string) *projection.Store {
 	done := filepath.Join(dir, "made")
 	if _, err := os.Stat(done); errors.Is(err, os.ErrNotExist) {
 		s, err := projection.Open(projection.Options{Dir: dir})
@@ -94,14 +94,14 @@ func million(b *testing.B, dir string) *projection.Store {
 			b.Fatal(err)
 		}
 		for p := range int64(millionProcesses) {
-			if err := s.Feed(projection.Batch{Partition: 1, Position: p + 1, Records: append(pattern(p, 0), pattern(p, 1)...)}); err != nil {
+			if err := s.Feed(projection.Batch{Partition: 1, Position: p + 1, Records: append(templateRecords(p, 0), templateRecords(p, 1)...)}); err != nil {
 				b.Fatal(err)
 			}
 		}
 		if err := s.Close(); err != nil {
 			b.Fatal(err)
 		}
-		if err := copyPatterns(filepath.Join(dir, "read.db")); err != nil {
+		if err := copyTemplates(filepath.Join(dir, "read.db")); err != nil {
 			b.Fatal(err)
 		}
 		if err := os.WriteFile(done, nil, 0o600); err != nil {
@@ -132,7 +132,7 @@ const copiedValue = `CASE t.name WHEN 'orderId' THEN '"order-' || i || '"' WHEN 
 	ELSE CASE WHEN i < 20000 THEN '"fax"' WHEN i % 20 = 3 THEN '"phone"' ELSE '"web"' END END`
 
 // copiedColumns holds the expressions for other columns that vary. i is the number of the copy.
-var madeAnew = map[string]string{
+var copiedColumns = map[string]string{
 	"variable.value":                copiedValue,
 	"variable.hash":                 "variable_hash(t.name, " + copiedValue + ")",
 	"variable.bucket":               "i / 4096",
@@ -145,11 +145,11 @@ var madeAnew = map[string]string{
 }
 
 // copyConditions limits some tables to a fraction of the copies.
-var some = map[string]string{"user_task": "i % 10 = 0", "label": "i % 10 = 0", "incident": "i % 1000 = 0",
+var copyConditions = map[string]string{"user_task": "i % 10 = 0", "label": "i % 10 = 0", "incident": "i % 1000 = 0",
 	"message_subscription": "i % 10 = 0", "correlation": "i % 10 = 0", "decision_instance": "i % 10 = 0",
 	"audit": "i % 10 = 0", "batch_item": "i % 10 = 0"}
 
-func copyPatterns(file string) error {
+func copyTemplates(file string) error {
 	sqlite.MustRegisterDeterministicScalarFunction("variable_hash", 2, func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
 		return projection.VariableHash(fmt.Sprint(args[0]), fmt.Sprint(args[1])), nil
 	})
@@ -160,7 +160,7 @@ func copyPatterns(file string) error {
 	defer db.Close()
 	db.SetMaxOpenConns(1)
 	var indexes []string
-	if err := texts(db, "SELECT sql FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL", &indexes); err != nil {
+	if err := queryStrings(db, "SELECT sql FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL", &indexes); err != nil {
 		return err
 	}
 	statements := []string{"CREATE TEMP TABLE planned AS SELECT * FROM sqlite_stat1"}
@@ -172,14 +172,14 @@ func copyPatterns(file string) error {
 	for _, table := range []string{"process_instance", "element_instance", "variable", "job", "user_task", "incident",
 		"label", "message_subscription", "correlation", "decision_instance", "audit", "batch_item"} {
 		var columns, values []string
-		if err := texts(db, "SELECT name FROM pragma_table_info('"+table+"')", &columns); err != nil {
+		if err := queryStrings(db, "SELECT name FROM pragma_table_info('"+table+"')", &columns); err != nil {
 			return err
 		}
 		for _, c := range columns {
 			value := "t." + c
 			switch {
-			case madeAnew[table+"."+c] != "":
-				value = madeAnew[table+"."+c]
+			case copiedColumns[table+"."+c] != "":
+				value = copiedColumns[table+"."+c]
 			case strings.Contains(shiftedKeys, " "+c+" "):
 				value += fmt.Sprintf(" - pattern + %d + 20 * i", copiesFrom)
 			case strings.Contains(shiftedTimes, " "+c+" "):
@@ -191,8 +191,8 @@ func copyPatterns(file string) error {
 		if table == "label" {
 			key = "owner"
 		}
-		if some[table] != "" {
-			where = some[table]
+		if copyConditions[table] != "" {
+			where = copyConditions[table]
 		}
 		// Half of all instances belong to the first process; the n-th other one has about 1/sqrt(n) of the second's.
 		statements = append(statements, fmt.Sprintf(`INSERT INTO %s (%s)
@@ -200,7 +200,7 @@ func copyPatterns(file string) error {
 			chance(i, c) AS (SELECT i, i * 2654435761 %% 4294967296 FROM number WHERE %s),
 			copy(i, pattern) AS (SELECT i, %d + 20 * (i %% 2) + 40 * (CASE WHEN c < 2147483648 THEN 0 ELSE 1 + (c - 2147483648) * (c - 2147483648) / 2147483648 * %d / 2147483648 END) FROM chance)
 			SELECT %s FROM copy CROSS JOIN %s t ON t.%s BETWEEN pattern AND pattern + 19`,
-			table, strings.Join(columns, ","), millionInstances-1, where, patternKey(0, 0), millionProcesses-1, strings.Join(values, ","), from, key))
+			table, strings.Join(columns, ","), millionInstances-1, where, templateKey(0, 0), millionProcesses-1, strings.Join(values, ","), from, key))
 	}
 	for _, index := range indexes {
 		statements = append(statements, strings.Replace(index, "CREATE INDEX", "CREATE INDEX IF NOT EXISTS", 1))
@@ -225,24 +225,24 @@ func millionReader(b *testing.B, limit time.Duration) *Reader {
 	if dir == "" {
 		b.Skip("TUTTI_MILLION is not set")
 	}
-	return NewReader(million(b, dir), limit)
+	return NewReader(openMillion(b, dir), limit)
 }
 
 // BenchmarkMillionTypical measures the searches that the console and typical clients send.
 func BenchmarkMillionTypical(b *testing.B) {
 	r := millionReader(b, 20*time.Second)
-	for _, c := range append(millionQuestions(r.For(Everything())), restrictedQuestions(r)...) {
-		b.Run(c.name, func(b *testing.B) { measure(b, 9, c.ask) })
+	for _, c := range append(typicalQueries(r.For(FullAccess())), restrictedQueries(r)...) {
+		b.Run(c.name, func(b *testing.B) { measure(b, 9, c.run) })
 	}
 }
 
 // measure reports the median wall time and CPU time of up to the given number of runs.
 func measure(b *testing.B, runs int, search func() (int64, error)) {
 	var wall, cpu []time.Duration
-	for begin := processorTime(b); len(wall) < runs && processorTime(b)-begin < time.Second/2; {
-		start, used := time.Now(), processorTime(b)
+	for begin := cpuTime(b); len(wall) < runs && cpuTime(b)-begin < time.Second/2; {
+		start, used := time.Now(), cpuTime(b)
 		matches, err := search()
-		wall, cpu = append(wall, time.Since(start)), append(cpu, processorTime(b)-used)
+		wall, cpu = append(wall, time.Since(start)), append(cpu, cpuTime(b)-used)
 		if errors.Is(err, ErrTooSlow) || errors.Is(err, context.Canceled) {
 			b.ReportMetric(1, "stopped")
 			break
@@ -260,7 +260,7 @@ func measure(b *testing.B, runs int, search func() (int64, error)) {
 }
 
 // cpuTime returns the process's CPU time, which is more stable than wall time on a shared machine.
-func processorTime(b *testing.B) time.Duration {
+func cpuTime(b *testing.B) time.Duration {
 	var u syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
 		b.Error(err)
@@ -268,17 +268,17 @@ func processorTime(b *testing.B) time.Duration {
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
 
-type asked struct {
+type benchmarkQuery struct {
 	name string
-	ask  func() (int64, error)
+	run  func() (int64, error)
 }
 
-func millionQuestions(r *View) []asked {
+func typicalQueries(r *View) []benchmarkQuery {
 	ctx := context.Background()
 	eq := func(field string, value any) Condition { return Condition{Field: field, Op: Eq, Values: []any{value}} }
 	newest := []SortField{{"startDate", true}}
 	page := Page{Limit: 50}
-	const great, usual, rare = "process-0", "process-500", "process-3990"
+	const large, usual, rare = "process-0", "process-500", "process-3990"
 	instances := func(sort []SortField, conditions ...Condition) func() (int64, error) {
 		return func() (int64, error) {
 			res, err := r.ProcessInstances(ctx, Query{Conditions: conditions, Sort: sort, Page: page})
@@ -296,15 +296,15 @@ func millionQuestions(r *View) []asked {
 		return []Condition{{Field: "startDate", Op: Gte, Values: []any{at}}, {Field: "startDate", Op: Lt, Values: []any{at + 86_400_000}}}
 	}
 	some := int64(copiesFrom + 20*(millionInstances/3))
-	return []asked{
+	return []benchmarkQuery{
 		{"instance by key", func() (int64, error) { _, err := r.ProcessInstance(ctx, some); return 1, err }},
 		{"instances, newest", instances(newest)},
 		{"instances, ACTIVE", instances(newest, eq("state", "ACTIVE"))},
 		{"instances, COMPLETED", instances(newest, eq("state", "COMPLETED"))},
 		{"instances with an incident", instances(newest, eq("hasIncident", true))},
-		{"instances of a large process", instances(newest, eq("processDefinitionId", great))},
-		{"instances of a large process, ACTIVE", instances(newest, eq("processDefinitionId", great), eq("state", "ACTIVE"))},
-		{"instances of a large process, COMPLETED", instances(newest, eq("processDefinitionId", great), eq("state", "COMPLETED"))},
+		{"instances of a large process", instances(newest, eq("processDefinitionId", large))},
+		{"instances of a large process, ACTIVE", instances(newest, eq("processDefinitionId", large), eq("state", "ACTIVE"))},
+		{"instances of a large process, COMPLETED", instances(newest, eq("processDefinitionId", large), eq("state", "COMPLETED"))},
 		{"instances of a typical process, ACTIVE", instances(newest, eq("processDefinitionId", usual), eq("state", "ACTIVE"))},
 		{"instances of a rare process, COMPLETED", instances(newest, eq("processDefinitionId", rare), eq("state", "COMPLETED"))},
 		{"instances of a definition", instances(newest, eq("processDefinitionKey", firstKey+1+500))},
@@ -312,7 +312,7 @@ func millionQuestions(r *View) []asked {
 		{"instances of a rare process that passed an element", instances(newest, eq("processDefinitionId", rare), eq("elementId", "end"))},
 		{"instances of a typical process at an element", instances(newest, eq("processDefinitionId", usual), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
 		{"instances at an element", instances(newest, eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
-		{"instances of a large process at an element", instances(newest, eq("processDefinitionId", great), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
+		{"instances of a large process at an element", instances(newest, eq("processDefinitionId", large), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
 		{"instances of a rare process, variable like", instances(newest, eq("processDefinitionId", rare), Condition{Field: "variables", Name: "orderId", Op: Like, Values: []any{"*7*"}})},
 		{"instances of a rare process by error message", instances(newest, eq("processDefinitionId", rare), eq("errorMessage", "connection refused"))},
 		{"instances by variable", instances(nil, whereVariable("orderId", Eq, `"order-500000"`))},
@@ -323,7 +323,7 @@ func millionQuestions(r *View) []asked {
 		{"elements by id, ACTIVE", elements(eq("elementId", "work"), eq("state", "ACTIVE"))},
 		{"elements by id, COMPLETED", elements(eq("elementId", "work"), eq("state", "COMPLETED"))},
 		{"elements of a typical process by id, COMPLETED", elements(eq("processDefinitionId", usual), eq("elementId", "work"), eq("state", "COMPLETED"))},
-		{"elements of a large process by id, COMPLETED", elements(eq("processDefinitionId", great), eq("elementId", "work"), eq("state", "COMPLETED"))},
+		{"elements of a large process by id, COMPLETED", elements(eq("processDefinitionId", large), eq("elementId", "work"), eq("state", "COMPLETED"))},
 		{"elements of a rare process", elements(eq("processDefinitionId", rare))},
 		{"jobs of a type, CREATED", func() (int64, error) {
 			res, err := r.Jobs(ctx, Query{Conditions: []Condition{eq("type", "work-50"), eq("state", "CREATED")}, Page: page})
@@ -341,9 +341,9 @@ func millionQuestions(r *View) []asked {
 			res, err := r.Incidents(ctx, Query{Conditions: []Condition{eq("state", "ACTIVE")}, Sort: []SortField{{"creationTime", true}}, Page: page})
 			return res.Total, err
 		}},
-		{"statistics by element, large process", counted(r, firstKey+1)},
-		{"statistics by element, typical process", counted(r, firstKey+1+500)},
-		{"statistics by element, typical process, one day", counted(r, firstKey+1+500, day(50)...)},
+		{"statistics by element, large process", elementStatisticsQuery(r, firstKey+1)},
+		{"statistics by element, typical process", elementStatisticsQuery(r, firstKey+1+500)},
+		{"statistics by element, typical process, one day", elementStatisticsQuery(r, firstKey+1+500, day(50)...)},
 		{"statistics of all processes", func() (int64, error) { all, err := r.ActiveByProcess(ctx); return int64(len(all)), err }},
 		{"statistics of errors", func() (int64, error) { all, err := r.Errors(ctx); return int64(len(all)), err }},
 		{"instances, variable like (free text)", instances(nil, Condition{Field: "variables", Name: "orderId", Op: Like, Values: []any{`*99999*`}})},
@@ -351,35 +351,35 @@ func millionQuestions(r *View) []asked {
 }
 
 // restrictedQueries returns queries of callers that may read only some processes.
-func restrictedQuestions(r *Reader) (questions []asked) {
+func restrictedQueries(r *Reader) (queries []benchmarkQuery) {
 	newest := Query{Sort: []SortField{{"startDate", true}}, Page: Page{Limit: 50}}
 	for _, c := range []struct {
 		name        string
 		first, last int
 	}{{"none", 1, 0}, {"a rare one", 3990, 3990}, {"a typical one", 500, 500}, {"the large one", 0, 0}, {"50", 500, 549}, {"50 rare ones", 3900, 3949}, {"2000", 1, 2000}, {"2000 and the large one", 0, 2000}} {
-		var ids Ids
+		var ids IDSet
 		for i := c.first; i <= c.last; i++ {
 			ids.Some = append(ids.Some, fmt.Sprintf("process-%d", i))
 		}
-		v := r.For(Access{Tenants: Ids{All: true}, May: map[Permission]Ids{ReadProcessInstance: ids, ReadUserTask: ids}, Own: TaskProperties{CandidateGroups: true}, Groups: []string{"group-1", "group-2", "group-3"}})
-		questions = append(questions,
-			asked{"may see " + c.name + ", instances", func() (int64, error) {
+		v := r.For(Access{Tenants: IDSet{All: true}, Permissions: map[Permission]IDSet{ReadProcessInstance: ids, ReadUserTask: ids}, OwnTasks: TaskProperties{CandidateGroups: true}, Groups: []string{"group-1", "group-2", "group-3"}})
+		queries = append(queries,
+			benchmarkQuery{"may see " + c.name + ", instances", func() (int64, error) {
 				res, err := v.ProcessInstances(context.Background(), newest)
 				return res.Total, err
 			}},
-			asked{"may see " + c.name + ", elements", func() (int64, error) {
+			benchmarkQuery{"may see " + c.name + ", elements", func() (int64, error) {
 				res, err := v.ElementInstances(context.Background(), Query{Page: newest.Page})
 				return res.Total, err
 			}},
-			asked{"may see " + c.name + ", tasks", func() (int64, error) {
+			benchmarkQuery{"may see " + c.name + ", tasks", func() (int64, error) {
 				res, err := v.UserTasks(context.Background(), Query{Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{"CREATED"}}}, Sort: []SortField{{"creationDate", true}}, Page: newest.Page})
 				return res.Total, err
 			}})
 	}
-	return questions
+	return queries
 }
 
-func counted(r *View, definition int64, conditions ...Condition) func() (int64, error) {
+func elementStatisticsQuery(r *View, definition int64, conditions ...Condition) func() (int64, error) {
 	return func() (int64, error) {
 		all, err := r.DefinitionElements(context.Background(), definition, Query{Conditions: conditions})
 		total := int64(0)

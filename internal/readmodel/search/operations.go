@@ -44,11 +44,11 @@ func (v *View) Variables(ctx context.Context, q Query) (Result[record.Variable],
 
 // Variable returns a variable with its full value, or ErrNotFound.
 func (v *View) Variable(ctx context.Context, key int64) (*record.Variable, error) {
-	return get(ctx, v, wholeVariables, key)
+	return get(ctx, v, fullVariables, key)
 }
 
 // TruncateValue limits a value to projection.ValueLimit characters and reports whether it was longer.
-func CutValue(value []byte) (shown string, cut bool) {
+func TruncateValue(value []byte) (shown string, cut bool) {
 	if len(value) <= projection.ValueLimit {
 		return string(value), false
 	}
@@ -129,9 +129,9 @@ func (v *View) DecisionInstances(ctx context.Context, q Query) (Result[record.De
 
 // DecisionInstance returns the decision instance with a key such as 2251799813685249-1, or ErrNotFound.
 func (v *View) DecisionInstance(ctx context.Context, evaluationInstanceKey string) (*record.DecisionInstance, error) {
-	d, err := one(ctx, v, decisionInstances.name, projection.DecisionInstances, " WHERE t.evaluation_instance = ?", evaluationInstanceKey)
+	d, err := selectOne(ctx, v, decisionInstances.name, projection.DecisionInstances, " WHERE t.evaluation_instance = ?", evaluationInstanceKey)
 	if err != nil {
 		return nil, err
 	}
-	return d, v.access.admits(ReadDecisionInstance, projection.DecisionInstances.Belongs(d))
+	return d, v.access.authorize(ReadDecisionInstance, projection.DecisionInstances.Owner(d))
 }

@@ -16,7 +16,7 @@ import (
 )
 
 // enclosingScopes returns an element instance and its ancestors up to the process instance.
-func (w *world) outside(element int64) (scopes []int64) {
+func (w *dataset) enclosingScopes(element int64) (scopes []int64) {
 	for scopes = []int64{element}; ; {
 		i := slices.IndexFunc(w.elements, func(e record.ElementInstance) bool { return e.Key == scopes[len(scopes)-1] })
 		if i < 0 {
@@ -27,12 +27,12 @@ func (w *world) outside(element int64) (scopes []int64) {
 }
 
 // callers returns a process instance and its ancestors, nearest first, and the scopes of their call activities.
-func (w *world) callers(instance int64) (instances, elements []int64) {
+func (w *dataset) callers(instance int64) (instances, elements []int64) {
 	for instance != 0 {
 		instances = append(instances, instance)
 		i := slices.IndexFunc(w.instances, func(p record.ProcessInstance) bool { return p.Key == instance })
 		if w.instances[i].ParentElement != 0 {
-			elements = append(elements, w.outside(w.instances[i].ParentElement)...)
+			elements = append(elements, w.enclosingScopes(w.instances[i].ParentElement)...)
 		}
 		instance = w.instances[i].ParentKey
 	}
@@ -54,28 +54,28 @@ func filter[T any](items []T, keep func(T) bool) (kept []T) {
 }
 
 // truncateValues truncates variables as a search response does.
-func shortened(list []record.Variable) []record.Variable {
+func truncateValues(list []record.Variable) []record.Variable {
 	list = slices.Clone(list)
 	for i := range list {
-		value, _ := CutValue(list[i].Value)
+		value, _ := TruncateValue(list[i].Value)
 		list[i].Value = []byte(value)
 	}
 	return list
 }
 
-func TestVariablesOfTasks(t *testing.T) {
-	w := newWorld(11, 80)
+func TestUserTaskVariablesFollowScopes(t *testing.T) {
+	w := newDataset(11, 80)
 	r := project(t, w.records()...)
 	ctx := context.Background()
 	key := func(v record.Variable) int64 { return v.Key }
 	for _, task := range w.tasks {
-		scopes := w.outside(task.ElementInstance)
+		scopes := w.enclosingScopes(task.ElementInstance)
 		want := byKey(filter(w.variables, func(v record.Variable) bool { return slices.Contains(scopes, v.ScopeKey) }), key)
 		got, err := r.UserTaskVariables(ctx, task.Key, Query{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := equal("variables of a task", shortened(got.Items), shortened(want)); err != nil {
+		if err := equal("variables of a task", truncateValues(got.Items), truncateValues(want)); err != nil {
 			t.Error(err)
 		}
 		effective := filter(want, func(v record.Variable) bool {
@@ -105,8 +105,8 @@ func TestVariablesOfTasks(t *testing.T) {
 	}
 }
 
-func TestIncidentsBelow(t *testing.T) {
-	w := newWorld(12, 80)
+func TestIncidentSearchIncludesDescendants(t *testing.T) {
+	w := newDataset(12, 80)
 	r := project(t, w.records()...)
 	ctx := context.Background()
 	key := func(i record.Incident) int64 { return i.Key }
@@ -142,7 +142,7 @@ func TestIncidentsBelow(t *testing.T) {
 	for _, e := range w.elements {
 		want := byKey(filter(w.incidents, func(i record.Incident) bool {
 			_, elements := w.callers(i.ProcessInstance)
-			return slices.Contains(append(elements, w.outside(i.ElementInstance)...), e.Key)
+			return slices.Contains(append(elements, w.enclosingScopes(i.ElementInstance)...), e.Key)
 		}), key)
 		got, err := r.ElementInstanceIncidents(ctx, e.Key, Query{Page: Page{Limit: 1000}})
 		if err != nil {
@@ -157,7 +157,7 @@ func TestIncidentsBelow(t *testing.T) {
 	}
 }
 
-func (w *world) countElements(keep func(record.ElementInstance) bool) []ElementCount {
+func (w *dataset) countElements(keep func(record.ElementInstance) bool) []ElementCount {
 	counts := map[string]*ElementCount{}
 	for _, e := range filter(w.elements, keep) {
 		c := counts[e.ElementID]
@@ -185,7 +185,7 @@ func (w *world) countElements(keep func(record.ElementInstance) bool) []ElementC
 }
 
 func TestStatistics(t *testing.T) {
-	w := newWorld(13, 120)
+	w := newDataset(13, 120)
 	r := project(t, w.records()...)
 	ctx := context.Background()
 	active := Query{Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{"ACTIVE"}}}}
@@ -266,7 +266,7 @@ func TestStatistics(t *testing.T) {
 	}
 }
 
-func TestContents(t *testing.T) {
+func TestResourceAndFormLookups(t *testing.T) {
 	r := project(t,
 		&record.Resource{Key: 1, Name: "a.bpmn", Type: "bpmn", Content: []byte("<bpmn/>")}, &record.Resource{Key: 2, Name: "d.dmn", Type: "dmn", Content: []byte("<dmn/>"), Deleted: true},
 		&record.ProcessDefinition{Key: 10, ID: "a", ResourceKey: 1, StartFormID: "f", TenantID: "t"}, &record.ProcessDefinition{Key: 11, ID: "b", ResourceKey: 1},
@@ -310,7 +310,7 @@ func TestContents(t *testing.T) {
 	}
 }
 
-func TestTotalsAndBudget(t *testing.T) {
+func TestTotalCapAndTimeout(t *testing.T) {
 	var records []record.Record
 	for i := range int64(MaxTotal + 50) {
 		records = append(records, &record.Job{Key: firstKey + i, Type: "t", State: "CREATED", Worker: strings.Repeat("w", int(i%7))})
@@ -334,7 +334,7 @@ func TestTotalsAndBudget(t *testing.T) {
 			t.Errorf("%+v: total %d, more %v, %d items, %v", c.query, res.Total, res.More, len(res.Items), err)
 		}
 	}
-	hurried := NewReader(r.reader.store, time.Nanosecond).For(Everything())
+	hurried := NewReader(r.reader.store, time.Nanosecond).For(FullAccess())
 	if _, err := hurried.Jobs(ctx, Query{Sort: []SortField{{"worker", false}}}); !errors.Is(err, ErrTooSlow) {
 		t.Errorf("expired timeout: %v", err)
 	}
@@ -379,7 +379,7 @@ func countRows(t *testing.T, r *View, query string) (n int64) {
 	return n
 }
 
-func TestCutValue(t *testing.T) {
+func TestTruncateValue(t *testing.T) {
 	for _, c := range []struct {
 		value string
 		shown int
@@ -388,7 +388,7 @@ func TestCutValue(t *testing.T) {
 		{"", 0, false}, {strings.Repeat("x", projection.ValueLimit), projection.ValueLimit, false}, {strings.Repeat("x", projection.ValueLimit+1), projection.ValueLimit, true},
 		{strings.Repeat("ä", projection.ValueLimit), 2 * projection.ValueLimit, false}, {strings.Repeat("ä", projection.ValueLimit+5), 2 * projection.ValueLimit, true},
 	} {
-		shown, cut := CutValue([]byte(c.value))
+		shown, cut := TruncateValue([]byte(c.value))
 		if len(shown) != c.shown || cut != c.cut {
 			t.Errorf("%d bytes: shown %d, cut %v", len(c.value), len(shown), cut)
 		}
@@ -398,7 +398,7 @@ func TestCutValue(t *testing.T) {
 			if err != nil || len(res.Items) != 1 {
 				t.Fatal(res, err)
 			}
-			if again, cut := CutValue(res.Items[0].Value); again != shown || !cut {
+			if again, cut := TruncateValue(res.Items[0].Value); again != shown || !cut {
 				t.Errorf("search result: shown %d, cut %v", len(again), cut)
 			}
 		}

@@ -11,11 +11,11 @@ import (
 
 // oracle is the brute-force reference implementation of a search. Values are int64, string or nil.
 type oracle[T any] struct {
-	rows   []T
-	key    func(*T) int64
-	values map[string]func(*T) any      // fields with one value
-	lists  map[string]func(*T) []string // multi-valued fields
-	joint  func(r *T, group string, name string, conditions []Condition) bool
+	rows    []T
+	key     func(*T) int64
+	values  map[string]func(*T) any      // fields with one value
+	lists   map[string]func(*T) []string // multi-valued fields
+	related func(r *T, group string, name string, conditions []Condition) bool
 }
 
 // match evaluates a condition for one value. An empty string is a missing value.
@@ -90,7 +90,7 @@ func like(s, p []rune) bool {
 	return len(s) > 0 && (p[0] == '?' || s[0] == p[0]) && like(s[1:], p[1:])
 }
 
-func (o *oracle[T]) all(r *T, conditions []Condition) bool {
+func (o *oracle[T]) matchesAll(r *T, conditions []Condition) bool {
 	groups := map[string][]Condition{}
 	for _, c := range conditions {
 		if value, ok := o.values[c.Field]; ok {
@@ -119,7 +119,7 @@ func (o *oracle[T]) all(r *T, conditions []Condition) bool {
 		merged[[2]string{field, name}] = append(merged[[2]string{field, name}], cs...)
 	}
 	for id, cs := range merged {
-		if !o.joint(r, id[0], id[1], cs) {
+		if !o.related(r, id[0], id[1], cs) {
 			return false
 		}
 	}
@@ -150,7 +150,7 @@ func (o *oracle[T]) find(q Query) []T {
 	var found []T
 	for i := range o.rows {
 		r := &o.rows[i]
-		if o.all(r, q.Conditions) && (len(q.Or) == 0 || slices.ContainsFunc(q.Or, func(g []Condition) bool { return o.all(r, g) })) {
+		if o.matchesAll(r, q.Conditions) && (len(q.Or) == 0 || slices.ContainsFunc(q.Or, func(g []Condition) bool { return o.matchesAll(r, g) })) {
 			found = append(found, *r)
 		}
 	}
@@ -189,22 +189,22 @@ func (o *oracle[T]) sortValue(r *T, field string) any {
 		return nil
 	}
 	if text, ok := v.(string); ok && field == "value" { // values sort by their truncated form
-		shown, _ := CutValue([]byte(text))
+		shown, _ := TruncateValue([]byte(text))
 		return shown
 	}
 	return v
 }
 
-func none(v int64) any {
+func nilIfZero(v int64) any {
 	if v == 0 {
 		return nil
 	}
 	return v
 }
 
-func truth(v bool) any { return plainValue(v) }
+func boolValue(v bool) any { return plainValue(v) }
 
-func (w *world) definition(key int64) record.ProcessDefinition {
+func (w *dataset) definition(key int64) record.ProcessDefinition {
 	for _, d := range w.definitions {
 		if d.Key == key {
 			return d
@@ -214,15 +214,15 @@ func (w *world) definition(key int64) record.ProcessDefinition {
 }
 
 // elementsMatch reports whether one element instance of the process instance meets all conditions.
-func (w *world) elementsMatch(instance int64, conditions []Condition) bool {
+func (w *dataset) elementsMatch(instance int64, conditions []Condition) bool {
 	return slices.ContainsFunc(w.elements, func(e record.ElementInstance) bool {
 		return e.ProcessInstance == instance && !slices.ContainsFunc(conditions, func(c Condition) bool {
-			return !match(map[string]any{"elementId": e.ElementID, "elementInstanceState": e.State, "hasElementInstanceIncident": truth(e.HasIncident)}[c.Field], c)
+			return !match(map[string]any{"elementId": e.ElementID, "elementInstanceState": e.State, "hasElementInstanceIncident": boolValue(e.HasIncident)}[c.Field], c)
 		})
 	})
 }
 
-func (w *world) incidentsMatch(instance int64, conditions []Condition) bool {
+func (w *dataset) incidentsMatch(instance int64, conditions []Condition) bool {
 	var positive []Condition
 	for _, c := range conditions {
 		if c.Op == Exists && c.Values[0] == false {
@@ -249,7 +249,7 @@ func (w *world) incidentsMatch(instance int64, conditions []Condition) bool {
 }
 
 // variablesMatch reports whether one variable with the name meets all conditions.
-func (w *world) variablesMatch(name string, conditions []Condition, belongs func(record.Variable) bool) bool {
+func (w *dataset) variablesMatch(name string, conditions []Condition, belongs func(record.Variable) bool) bool {
 	absent := slices.ContainsFunc(conditions, func(c Condition) bool { return c.Op == Exists && c.Values[0] == false })
 	found := slices.ContainsFunc(w.variables, func(v record.Variable) bool {
 		return v.Name == name && belongs(v) && (absent || !slices.ContainsFunc(conditions, func(c Condition) bool { return !match(string(v.Value), c) }))

@@ -15,9 +15,9 @@ type source struct {
 }
 
 // source returns the rows that match a query and an optional further condition.
-func (e *entity[T]) source(ask question, q Query, restrict *statement) (source, error) {
-	b := builder{question: &ask}
-	err := e.where(&b, q, restrict)
+func (e *entity[T]) source(pc planContext, q Query, restrict *statement) (source, error) {
+	b := builder{planContext: &pc}
+	err := e.writeWhere(&b, q, restrict)
 	return source{from: e.rows.Table + " t", where: b.statement()}, err
 }
 
@@ -52,8 +52,8 @@ func (p *plan) selectKeys(src source, limit int64) statement {
 	switch first := p.order.fields[0]; {
 	case p.cursor != nil:
 		b.WriteString(conjunction)
-		p.order.behind(&b, *p.cursor, p.backwards)
-	case first.kind == isTime && !first.null:
+		p.order.writeAfterCursor(&b, *p.cursor, p.backwards)
+	case first.kind == kindTime && !first.nullable:
 		b.WriteString(conjunction + first.value + " >= 0") // always true; makes SQLite prefer the index on the time
 	}
 	b.WriteString(" ORDER BY ")

@@ -60,31 +60,3 @@ func newResult[T any](p *pager, items []T, first, last cursor, total int64) Resu
 	}
 	return r
 }
-
-// compare orders two positions in the same way as the ORDER BY clause.
-func (o *order) compare(a, b cursor) int {
-	for i := range a.values {
-		if c := compareSortValues(a.values[i], b.values[i], o.desc[i]); c != 0 {
-			return c
-		}
-	}
-	return compareSortValues(a.key, b.key, o.desc[len(a.values)])
-}
-
-// compareSortValues compares two strings or two int64 values. nil sorts last in both directions.
-func compareSortValues(a, b any, desc bool) int {
-	switch {
-	case a == b:
-		return 0
-	case a == nil:
-		return 1
-	case b == nil:
-		return -1
-	case desc:
-		a, b = b, a
-	}
-	if s, ok := a.(string); ok {
-		return cmp.Compare(s, b.(string))
-	}
-	return cmp.Compare(a.(int64), b.(int64))
-}

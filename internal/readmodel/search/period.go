@@ -9,7 +9,7 @@ import (
 
 // isStartPeriod reports whether a query has no conditions other than bounds on the start date.
 func isStartPeriod(q Query) bool {
-	_, rest := partition(q.Conditions, func(c Condition) bool { return c.Field == "startDate" && c.Op >= Gt })
+	_, rest := splitConditions(q.Conditions, func(c Condition) bool { return c.Field == "startDate" && c.Op >= Gt })
 	return len(rest) == 0 && len(q.Or) == 0
 }
 
@@ -24,8 +24,8 @@ func countElementsInPeriod(definition int64, bounds []Condition) statement {
 				column = lower
 			}
 			var b builder
-			values, _ := bindAll(c, isTime)
-			compare(&b, column, isTime, c.Op, values)
+			values, _ := bindAll(c, kindTime)
+			writeComparison(&b, column, kindTime, c.Op, values)
 			all = and(all, b.statement())
 		}
 		return all

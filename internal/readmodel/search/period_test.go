@@ -63,7 +63,7 @@ func TestElementStatisticsOfAPeriod(t *testing.T) {
 	check("migrated", &record.Deletion{Of: record.KindProcessInstance, Key: key(17), Rewrite: true},
 		instance(17, 2, "ACTIVE")[0])
 	check("deleted", &record.Deletion{Of: record.KindProcessInstance, Key: key(9)})
-	_, err := store.Retain(t.Context(), 206)
+	_, err := store.DeleteExpired(t.Context(), 206)
 	must(err)
 	check("expired")
 	must(store.Purge(t.Context()))

@@ -18,17 +18,17 @@ import (
 var update = flag.Bool("update", false, "rewrite the golden file")
 
 // The test compares the SQL of typical queries with a golden file, and checks their plans for full table scans.
-func TestStatements(t *testing.T) {
+func TestStatementsMatchGoldenFile(t *testing.T) {
 	d := record.Definition{Key: firstKey, ID: "order", Version: 1}
 	r := project(t, &record.ProcessDefinition{Key: firstKey + 1, ID: "another", TenantID: "<default>"}, &record.ProcessInstance{Key: 100, Definition: d, State: "ACTIVE", TenantID: "<default>"},
 		&record.ElementInstance{Key: 101, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: 100, ElementID: "work", Type: "SERVICE_TASK", State: "ACTIVE", TenantID: "<default>"},
 		&record.Job{Key: 102, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: 100, ElementInstance: 101, ElementID: "work", Type: "ship", State: "CREATED", TenantID: "<default>"})
-	names := r.ask()
+	pc := r.newPlanContext()
 	eq := func(field string, value any) Condition { return Condition{Field: field, Op: Eq, Values: []any{value}} }
 	op := func(field string, op Op, values ...any) Condition {
 		return Condition{Field: field, Op: op, Values: values}
 	}
-	instances := func(q Query) (*plan, error) { return processInstances.plan(names, q, nil) }
+	instances := func(q Query) (*plan, error) { return processInstances.plan(pc, q, nil) }
 	newest := []SortField{{"startDate", true}}
 	order, err := processInstances.order([]SortField{{"endDate", false}, {"state", true}})
 	if err != nil {
@@ -36,7 +36,7 @@ func TestStatements(t *testing.T) {
 	}
 	cursor := order.encode(cursor{[]any{nil, "ACTIVE"}, 42})
 	// These plans may contain a scan. It stops when the page is full, or never starts if the condition is constant false.
-	walks := []string{"everything", "completed instances, newest first", "unknown process", "negations", "after a cursor, two fields with empty values", "before a cursor"}
+	mayScan := []string{"everything", "completed instances, newest first", "unknown process", "negations", "after a cursor, two fields with empty values", "before a cursor"}
 	cases := []struct {
 		name string
 		plan func() (*plan, error)
@@ -61,10 +61,10 @@ func TestStatements(t *testing.T) {
 			return instances(Query{Conditions: []Condition{eq("processDefinitionKey", firstKey), eq("elementId", "work"), eq("hasElementInstanceIncident", true), eq("errorMessage", "refused")}, Sort: newest})
 		}},
 		{"elements of a process", func() (*plan, error) {
-			return elementInstances.plan(names, Query{Conditions: []Condition{eq("processDefinitionId", "order"), eq("elementId", "work"), eq("state", "COMPLETED")}, Sort: newest}, nil)
+			return elementInstances.plan(pc, Query{Conditions: []Condition{eq("processDefinitionId", "order"), eq("elementId", "work"), eq("state", "COMPLETED")}, Sort: newest}, nil)
 		}},
 		{"jobs that wait, of a type", func() (*plan, error) {
-			return jobs.plan(names, Query{Conditions: []Condition{eq("type", "ship"), eq("state", "CREATED")}}, nil)
+			return jobs.plan(pc, Query{Conditions: []Condition{eq("type", "ship"), eq("state", "CREATED")}}, nil)
 		}},
 		{"by two variables and a tag", func() (*plan, error) {
 			return instances(Query{Conditions: []Condition{{Field: "variables", Name: "a", Op: Eq, Values: []any{"1"}}, {Field: "variables", Name: "b", Op: Like, Values: []any{`x*\*?[`}}, eq("tags", "vip")}})
@@ -82,13 +82,13 @@ func TestStatements(t *testing.T) {
 			return instances(Query{Sort: []SortField{{"endDate", false}, {"state", true}}, Page: Page{Before: cursor}})
 		}},
 		{"jobs of an element instance", func() (*plan, error) {
-			return jobs.plan(names, Query{Conditions: []Condition{eq("elementInstanceKey", "7"), eq("type", "ship")}}, nil)
+			return jobs.plan(pc, Query{Conditions: []Condition{eq("elementInstanceKey", "7"), eq("type", "ship")}}, nil)
 		}},
 		{"tasks of a group, by due date", func() (*plan, error) {
-			return userTasks.plan(names, Query{Conditions: []Condition{op("candidateGroup", In, "a", "b"), op("candidateUser", Neq, "c"), eq("state", "CREATED")}, Sort: []SortField{{"dueDate", false}}}, nil)
+			return userTasks.plan(pc, Query{Conditions: []Condition{op("candidateGroup", In, "a", "b"), op("candidateUser", Neq, "c"), eq("state", "CREATED")}, Sort: []SortField{{"dueDate", false}}}, nil)
 		}},
 		{"a variable by name and value", func() (*plan, error) {
-			return variables.plan(names, Query{Conditions: []Condition{eq("name", "orderId"), eq("value", `"x"`), eq("scopeKey", int64(5))}}, nil)
+			return variables.plan(pc, Query{Conditions: []Condition{eq("name", "orderId"), eq("value", `"x"`), eq("scopeKey", int64(5))}}, nil)
 		}},
 	}
 	var b strings.Builder
@@ -103,9 +103,9 @@ func TestStatements(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		scanned := scans(t, r, p.page) + scans(t, r, count)
-		if may := slices.Contains(walks, c.name); (scanned != "") != may {
-			t.Errorf("%s: full scans %q, expected any: %v\n%s", c.name, scanned, may, p.page.sql)
+		scanned := fullScans(t, r, p.page) + fullScans(t, r, count)
+		if permitted := slices.Contains(mayScan, c.name); (scanned != "") != permitted {
+			t.Errorf("%s: full scans %q, expected any: %v\n%s", c.name, scanned, permitted, p.page.sql)
 		}
 		fmt.Fprintf(&b, "# %s\n%s\n%v\n%s\n%v\n\n", c.name, page, p.page.args, count.sql, count.args)
 	}
@@ -129,7 +129,7 @@ func keySelection(p *plan) string {
 	return strings.TrimPrefix(p.page.sql[:strings.LastIndex(p.page.sql, ") SELECT ")], "WITH q AS MATERIALIZED (")
 }
 
-func texts(db *sql.DB, query string, into *[]string) error {
+func queryStrings(db *sql.DB, query string, into *[]string) error {
 	rows, err := db.QueryContext(context.Background(), query)
 	if err != nil {
 		return err
@@ -146,7 +146,7 @@ func texts(db *sql.DB, query string, into *[]string) error {
 }
 
 // Sorting all matches instead of reading an index in order takes seconds for millions of rows.
-func TestElementsComeInOrderOfTime(t *testing.T) {
+func TestElementStartOrderUsesAnIndex(t *testing.T) {
 	var records []record.Record
 	for i, process := range []string{"order", "invoice"} {
 		d := record.Definition{Key: firstKey + int64(i), ID: process, Version: 1}
@@ -165,7 +165,7 @@ func TestElementsComeInOrderOfTime(t *testing.T) {
 		"waiting, of an id in several":  {eq("elementId", "work"), eq("state", "ACTIVE")},
 	} {
 		for _, newest := range []bool{true, false} {
-			p, err := elementInstances.plan(r.ask(), Query{Conditions: conditions, Sort: []SortField{{"startDate", newest}}, Page: Page{Limit: 2}}, nil)
+			p, err := elementInstances.plan(r.newPlanContext(), Query{Conditions: conditions, Sort: []SortField{{"startDate", newest}}, Page: Page{Limit: 2}}, nil)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -178,11 +178,11 @@ func TestElementsComeInOrderOfTime(t *testing.T) {
 }
 
 // fullScans returns the plan steps that scan a large table, or "".
-func scans(t *testing.T, r *View, s statement) (found string) {
+func fullScans(t *testing.T, r *View, s statement) (found string) {
 	t.Helper()
 	partial := map[string]bool{}
 	var indexes []string
-	if err := texts(r.reader.store.Readers(), "SELECT name FROM sqlite_schema WHERE type = 'index' AND sql LIKE '% WHERE %'", &indexes); err != nil {
+	if err := queryStrings(r.reader.store.Readers(), "SELECT name FROM sqlite_schema WHERE type = 'index' AND sql LIKE '% WHERE %'", &indexes); err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range indexes {
@@ -220,8 +220,8 @@ func explain(t *testing.T, r *View, s statement) (steps []string) {
 	return steps
 }
 
-func TestRefusals(t *testing.T) {
-	nothing := project(t).ask()
+func TestPlanRejectsInvalidQueries(t *testing.T) {
+	pc := project(t).newPlanContext()
 	many := make([]any, maxValues+1)
 	for i := range many {
 		many[i] = "x"
@@ -248,7 +248,7 @@ func TestRefusals(t *testing.T) {
 		"negative from":          {Query{Page: Page{From: -1}}, "page.from"},
 		"two cursors":            {Query{Page: Page{After: "a", Before: "b"}}, "page"},
 	} {
-		_, err := processInstances.plan(nothing, c.query, nil)
+		_, err := processInstances.plan(pc, c.query, nil)
 		var wrong *FieldError
 		if !errors.As(err, &wrong) || wrong.Field != c.field {
 			t.Errorf("%s: %v, want an error at %s", name, err, c.field)
@@ -257,7 +257,7 @@ func TestRefusals(t *testing.T) {
 }
 
 func TestCursorsOfAnotherOrderAreRefused(t *testing.T) {
-	nothing := project(t).ask()
+	pc := project(t).newPlanContext()
 	byState, _ := processInstances.order([]SortField{{"state", false}})
 	byStart, _ := processInstances.order([]SortField{{"startDate", true}})
 	for name, text := range map[string]string{
@@ -266,9 +266,9 @@ func TestCursorsOfAnotherOrderAreRefused(t *testing.T) {
 		"no value":      byStart.encode(cursor{[]any{nil}, 1}),
 		"not base64":    "!",
 		"not JSON":      "AAAA",
-		"huge":          strings.Repeat("A", maxCursor+1),
+		"huge":          strings.Repeat("A", maxCursorLength+1),
 	} {
-		if _, err := processInstances.plan(nothing, Query{Sort: []SortField{{"startDate", true}}, Page: Page{After: text}}, nil); !errors.Is(err, ErrCursor) {
+		if _, err := processInstances.plan(pc, Query{Sort: []SortField{{"startDate", true}}, Page: Page{After: text}}, nil); !errors.Is(err, ErrCursor) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -13,39 +13,39 @@ const maxPrepared = 64
 
 // statementCache is an LRU cache of prepared statements. A statement is added on its second use, after its transaction
 // has ended: preparing needs a connection, and waiting for one while holding another could deadlock.
-type prepared struct {
-	db     *sql.DB
-	mu     sync.Mutex
-	byText map[string]*list.Element // the values are *cachedStatement
-	order  *list.List               // most recently used first
-	once   map[string]bool          // cleared when it grows too large
+type statementCache struct {
+	db       *sql.DB
+	mu       sync.Mutex
+	byText   map[string]*list.Element // the values are *cachedStatement
+	order    *list.List               // most recently used first
+	seenOnce map[string]bool          // cleared when it grows too large
 }
 
 // cachedStatement is a reference-counted statement. It is closed once it is evicted and unused. Its open rows remain
 // valid.
-type statementInUse struct {
+type cachedStatement struct {
 	text    string
 	stmt    *sql.Stmt
 	users   int
-	dropped bool
+	evicted bool
 }
 
-func newPrepared(db *sql.DB) *prepared {
-	return &prepared{db: db, byText: map[string]*list.Element{}, order: list.New(), once: map[string]bool{}}
+func newStatementCache(db *sql.DB) *statementCache {
+	return &statementCache{db: db, byText: map[string]*list.Element{}, order: list.New(), seenOnce: map[string]bool{}}
 }
 
 // query runs a statement, in tx unless that is nil. shouldCache reports whether the caller should call add later.
-func (p *prepared) query(ctx context.Context, tx *sql.Tx, text string, args ...any) (rows *sql.Rows, again bool, err error) {
-	s, again := p.take(text)
+func (p *statementCache) query(ctx context.Context, tx *sql.Tx, text string, args ...any) (rows *sql.Rows, shouldCache bool, err error) {
+	s, shouldCache := p.acquire(text)
 	switch {
 	case s == nil && tx == nil:
 		rows, err = p.db.QueryContext(ctx, text, args...)
-		return rows, again, err
+		return rows, shouldCache, err
 	case s == nil:
 		rows, err = tx.QueryContext(ctx, text, args...)
-		return rows, again, err
+		return rows, shouldCache, err
 	}
-	defer p.giveBack(s)
+	defer p.release(s)
 	stmt := s.stmt
 	if tx != nil {
 		stmt = tx.StmtContext(ctx, stmt)
@@ -56,25 +56,25 @@ func (p *prepared) query(ctx context.Context, tx *sql.Tx, text string, args ...a
 
 // acquire returns a cached statement, which the caller must release. On a miss it reports whether the SQL was seen
 // before.
-func (p *prepared) take(text string) (s *statementInUse, again bool) {
+func (p *statementCache) acquire(text string) (s *cachedStatement, shouldCache bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if e := p.byText[text]; e != nil {
 		p.order.MoveToFront(e)
-		s = e.Value.(*statementInUse)
+		s = e.Value.(*cachedStatement)
 		s.users++
 		return s, false
 	}
-	again = p.once[text]
-	if len(p.once) > 4*maxPrepared {
-		clear(p.once)
+	shouldCache = p.seenOnce[text]
+	if len(p.seenOnce) > 4*maxPrepared {
+		clear(p.seenOnce)
 	}
-	p.once[text] = true
-	return nil, again
+	p.seenOnce[text] = true
+	return nil, shouldCache
 }
 
 // add prepares and caches a statement. It ignores errors, because the statement also works uncached.
-func (p *prepared) keep(ctx context.Context, text string) {
+func (p *statementCache) add(ctx context.Context, text string) {
 	stmt, err := p.db.PrepareContext(ctx, text)
 	if err != nil {
 		return
@@ -85,26 +85,26 @@ func (p *prepared) keep(ctx context.Context, text string) {
 		_ = stmt.Close()
 		return
 	}
-	delete(p.once, text)
-	p.byText[text] = p.order.PushFront(&statementInUse{text: text, stmt: stmt})
+	delete(p.seenOnce, text)
+	p.byText[text] = p.order.PushFront(&cachedStatement{text: text, stmt: stmt})
 	if p.order.Len() > maxPrepared {
-		p.drop(p.order.Back())
+		p.evict(p.order.Back())
 	}
 }
 
-func (p *prepared) drop(e *list.Element) {
-	s := p.order.Remove(e).(*statementInUse)
+func (p *statementCache) evict(e *list.Element) {
+	s := p.order.Remove(e).(*cachedStatement)
 	delete(p.byText, s.text)
-	s.dropped = true
+	s.evicted = true
 	if s.users == 0 {
 		_ = s.stmt.Close()
 	}
 }
 
-func (p *prepared) giveBack(s *statementInUse) {
+func (p *statementCache) release(s *cachedStatement) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if s.users--; s.users == 0 && s.dropped {
+	if s.users--; s.users == 0 && s.evicted {
 		_ = s.stmt.Close()
 	}
 }

@@ -10,19 +10,19 @@ import (
 )
 
 // queryInt runs a statement in its own transaction and returns one integer.
-func number(ctx context.Context, p *prepared, text string, args ...any) (n int, err error) {
+func queryInt(ctx context.Context, p *statementCache, text string, args ...any) (n int, err error) {
 	tx, err := p.db.BeginTx(ctx, nil)
 	if err != nil {
 		return 0, err
 	}
-	rows, again, err := p.query(ctx, tx, text, args...)
+	rows, shouldCache, err := p.query(ctx, tx, text, args...)
 	if err == nil {
 		rows.Next()
 		err = errors.Join(rows.Scan(&n), rows.Close())
 	}
 	err = errors.Join(err, tx.Rollback())
-	if again {
-		p.keep(ctx, text)
+	if shouldCache {
+		p.add(ctx, text)
 	}
 	return n, err
 }
@@ -35,13 +35,13 @@ func TestStatementsStayPrepared(t *testing.T) {
 	}
 	defer db.Close()
 	db.SetMaxOpenConns(4)
-	p := newPrepared(db)
+	p := newStatementCache(db)
 	var all sync.WaitGroup
 	for g := range 8 {
 		all.Go(func() {
 			for i := range 500 {
 				n := (i*7 + g) % (maxPrepared + 20)
-				if got, err := number(t.Context(), p, fmt.Sprintf("SELECT ? + %d", n), i); err != nil || got != n+i {
+				if got, err := queryInt(t.Context(), p, fmt.Sprintf("SELECT ? + %d", n), i); err != nil || got != n+i {
 					t.Errorf("%d + %d: %d, %v", i, n, got, err)
 				}
 			}
@@ -52,19 +52,19 @@ func TestStatementsStayPrepared(t *testing.T) {
 		t.Errorf("the map has %d entries and the list %d, want %d", len(p.byText), p.order.Len(), maxPrepared)
 	}
 	for e := p.order.Front(); e != nil; e = e.Next() {
-		if s := e.Value.(*statementInUse); s.users != 0 || s.dropped || p.byText[s.text] != e {
+		if s := e.Value.(*cachedStatement); s.users != 0 || s.evicted || p.byText[s.text] != e {
 			t.Errorf("%+v", s)
 		}
 	}
-	if _, err := number(t.Context(), p, "SELECT nonsense"); err == nil {
+	if _, err := queryInt(t.Context(), p, "SELECT nonsense"); err == nil {
 		t.Error("invalid SQL succeeded")
 	}
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := number(ended, p, "SELECT 1"); !errors.Is(err, context.Canceled) {
+	if _, err := queryInt(ended, p, "SELECT 1"); !errors.Is(err, context.Canceled) {
 		t.Errorf("after the context ended: %v", err)
 	}
-	if one, err := number(t.Context(), p, "SELECT 1"); err != nil || one != 1 {
+	if one, err := queryInt(t.Context(), p, "SELECT 1"); err != nil || one != 1 {
 		t.Errorf("after the failures: %d, %v", one, err)
 	}
 }
@@ -75,10 +75,10 @@ func TestRowsOutliveTheirStatement(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer db.Close()
-	p := newPrepared(db)
+	p := newStatementCache(db)
 	numbers := "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 100) SELECT i FROM n"
 	for range 2 { // the second use caches the statement
-		if _, err := number(t.Context(), p, numbers); err != nil {
+		if _, err := queryInt(t.Context(), p, numbers); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -96,7 +96,7 @@ func TestRowsOutliveTheirStatement(t *testing.T) {
 	for rows.Next() {
 		count++
 		for range 2 {
-			if got, err := number(t.Context(), p, fmt.Sprintf("SELECT %d", count)); err != nil || got != count {
+			if got, err := queryInt(t.Context(), p, fmt.Sprintf("SELECT %d", count)); err != nil || got != count {
 				t.Error(got, err)
 			}
 		}

@@ -18,25 +18,25 @@ func TestEveryFieldAgainstBruteForce(t *testing.T) {
 		seeds = 1
 	}
 	for seed := range seeds {
-		w := newWorld(seed, 60)
+		w := newDataset(seed, 60)
 		r := project(t, w.records()...)
-		agree(t, w, r, processDefinitions, w.processDefinitions(), queries/4)
-		agree(t, w, r, processInstances, w.processInstances(), queries*2)
-		agree(t, w, r, elementInstances, w.elementInstances(), queries)
-		agree(t, w, r, wholeVariables, w.variableRows(), queries)
-		agree(t, w, r, jobs, w.jobRows(), queries)
-		agree(t, w, r, userTasks, w.userTasks(), queries)
-		agree(t, w, r, incidents, w.incidentRows(), queries)
-		agree(t, w, r, messageSubscriptions, w.messageSubscriptions(), queries)
-		agree(t, w, r, correlations, w.correlationRows(), queries)
-		agree(t, w, r, audits, w.auditRows(), queries)
-		agree(t, w, r, decisionDefinitions, w.decisionDefinitions(), queries/4)
-		agree(t, w, r, decisionRequirements, w.decisionRequirements(), queries/4)
-		agree(t, w, r, decisionInstances, w.decisionInstances(), queries)
+		checkAgainstOracle(t, w, r, processDefinitions, w.processDefinitions(), queries/4)
+		checkAgainstOracle(t, w, r, processInstances, w.processInstances(), queries*2)
+		checkAgainstOracle(t, w, r, elementInstances, w.elementInstances(), queries)
+		checkAgainstOracle(t, w, r, fullVariables, w.variableRows(), queries)
+		checkAgainstOracle(t, w, r, jobs, w.jobRows(), queries)
+		checkAgainstOracle(t, w, r, userTasks, w.userTasks(), queries)
+		checkAgainstOracle(t, w, r, incidents, w.incidentRows(), queries)
+		checkAgainstOracle(t, w, r, messageSubscriptions, w.messageSubscriptions(), queries)
+		checkAgainstOracle(t, w, r, correlations, w.correlationRows(), queries)
+		checkAgainstOracle(t, w, r, audits, w.auditRows(), queries)
+		checkAgainstOracle(t, w, r, decisionDefinitions, w.decisionDefinitions(), queries/4)
+		checkAgainstOracle(t, w, r, decisionRequirements, w.decisionRequirements(), queries/4)
+		checkAgainstOracle(t, w, r, decisionInstances, w.decisionInstances(), queries)
 	}
 }
 
-func agree[T any](t *testing.T, w *world, r *View, e *entity[T], o *oracle[T], queries int) {
+func checkAgainstOracle[T any](t *testing.T, w *dataset, r *View, e *entity[T], o *oracle[T], queries int) {
 	t.Helper()
 	for name := range e.fields {
 		if o.values[name] == nil && o.lists[name] == nil {
@@ -47,14 +47,14 @@ func agree[T any](t *testing.T, w *world, r *View, e *entity[T], o *oracle[T], q
 		q := randomQuery(w, e, o)
 		want := o.find(q)
 		if err := checkPages(w, r, e, q, want); err != nil {
-			p, _ := e.plan(r.ask(), q, nil)
+			p, _ := e.plan(r.newPlanContext(), q, nil)
 			t.Fatalf("%s, query %d: %v\n%+v\n%s\n%v", e.name, i, err, q, p.page.sql, p.page.args)
 		}
 	}
 }
 
 // checkPages reads the matches page by page, forwards and backwards, and once by offset.
-func checkPages[T any](w *world, r *View, e *entity[T], q Query, want []T) error {
+func checkPages[T any](w *dataset, r *View, e *entity[T], q Query, want []T) error {
 	ctx := context.Background()
 	q.Page = Page{Limit: 1 + w.rand.IntN(max(1, len(want))+2)}
 	var got []T
@@ -123,9 +123,9 @@ func equal[T any](how string, got, want []T) error {
 	return nil
 }
 
-func randomQuery[T any](w *world, e *entity[T], o *oracle[T]) (q Query) {
+func randomQuery[T any](w *dataset, e *entity[T], o *oracle[T]) (q Query) {
 	fields := slices.Sorted(maps.Keys(e.fields))
-	fields = append(fields, slices.Sorted(maps.Keys(e.joint))...)
+	fields = append(fields, slices.Sorted(maps.Keys(e.related))...)
 	conditions := func(n int) (out []Condition) {
 		for range n {
 			field := pick(w, fields...)
@@ -148,29 +148,29 @@ func randomQuery[T any](w *world, e *entity[T], o *oracle[T]) (q Query) {
 	return q
 }
 
-func randomCondition[T any](w *world, e *entity[T], o *oracle[T], field string) Condition {
+func randomCondition[T any](w *dataset, e *entity[T], o *oracle[T], field string) Condition {
 	c := Condition{Field: field}
-	k := isText
+	k := kindString
 	if f := e.fields[field]; f != nil {
 		k = f.kind
 	}
 	value := func() any {
 		if get := o.values[field]; get != nil && len(o.rows) > 0 && w.rand.IntN(4) > 0 {
 			if v := get(&o.rows[w.rand.IntN(len(o.rows))]); v != nil {
-				if k == isFlag {
+				if k == kindBool {
 					return v == int64(1)
 				}
 				return v
 			}
 		}
 		switch k {
-		case isKey:
+		case kindKey:
 			return firstKey + w.rand.Int64N(w.next-firstKey)
-		case isNumber:
+		case kindNumber:
 			return w.rand.Int64N(4) - 1
-		case isTime:
+		case kindTime:
 			return w.time()
-		case isFlag:
+		case kindBool:
 			return w.rand.IntN(2) == 0
 		}
 		return w.word()
@@ -182,17 +182,17 @@ func randomCondition[T any](w *world, e *entity[T], o *oracle[T], field string) 
 	case "batchOperationId", "batchOperationKey":
 		value = func() any { return pick(w, "7", "8", "9", "?", "*8", "x", "") }
 	case "hasElementInstanceIncident":
-		k, value = isFlag, func() any { return w.rand.IntN(2) == 0 }
+		k, value = kindBool, func() any { return w.rand.IntN(2) == 0 }
 	case "elementInstanceState":
 		value = func() any { return pick(w, elementStates...) }
 	case "incidentErrorHashCode":
-		k, value = isNumber, func() any { return int64(projection.MessageHash(w.word())) }
+		k, value = kindNumber, func() any { return int64(projection.MessageHash(w.word())) }
 	}
 	ops := []Op{Eq, Eq, Neq, Exists, In, NotIn}
 	switch k {
-	case isText:
+	case kindString:
 		ops = append(ops, Like, Like)
-	case isKey, isNumber, isTime:
+	case kindKey, kindNumber, kindTime:
 		ops = append(ops, Gt, Gte, Lt, Lte)
 	}
 	c.Op = pick(w, ops...)

@@ -124,7 +124,7 @@ type Result[T any] struct {
 }
 
 // validate checks a query's size limits and paging parameters.
-func (q *Query) check() error {
+func (q *Query) validate() error {
 	n := len(q.Conditions)
 	for _, group := range q.Or {
 		n += len(group) + 1

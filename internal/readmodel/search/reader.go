@@ -13,17 +13,17 @@ import (
 
 // Reader runs queries against one store. It is safe for concurrent use.
 type Reader struct {
-	store    *projection.Store
-	prepared *prepared
-	budget   time.Duration
+	store      *projection.Store
+	statements *statementCache
+	timeout    time.Duration
 }
 
 // NewReader returns a reader with a timeout per query. A timeout of 0 means 10 seconds.
-func NewReader(store *projection.Store, budget time.Duration) *Reader {
-	if budget <= 0 {
-		budget = 10 * time.Second
+func NewReader(store *projection.Store, timeout time.Duration) *Reader {
+	if timeout <= 0 {
+		timeout = 10 * time.Second
 	}
-	return &Reader{store: store, prepared: newPrepared(store.Readers()), budget: budget}
+	return &Reader{store: store, statements: newStatementCache(store.Readers()), timeout: timeout}
 }
 
 // For returns the view of a caller with the given access.
@@ -36,28 +36,28 @@ type View struct {
 }
 
 // unrestricted returns a view with full access. Use it only for data that the calling method authorizes itself.
-func (v *View) following() *View { return &View{reader: v.reader, access: everything} }
+func (v *View) unrestricted() *View { return &View{reader: v.reader, access: fullAccess} }
 
-var everything = Everything()
+var fullAccess = FullAccess()
 
-func (v *View) names() *projection.Names { return v.reader.store.Names() }
+func (v *View) dict() *projection.Dictionary { return v.reader.store.Dictionary() }
 
 // newPlanContext returns the planning inputs for the view's caller.
-func (v *View) ask() question {
-	return question{names: v.names(), counts: v.reader.store.Count, access: &v.access}
+func (v *View) newPlanContext() planContext {
+	return planContext{dict: v.dict(), counts: v.reader.store.Count, access: &v.access}
 }
 
 // snapshot runs statements against one consistent state of the read model. All queries of this package use one.
 type snapshot struct {
-	ctx    context.Context
-	tx     *sql.Tx // nil if there is only one statement
-	reader *Reader
-	again  []string // repeated statements, to be cached after the transaction
+	ctx     context.Context
+	tx      *sql.Tx // nil if there is only one statement
+	reader  *Reader
+	toCache []string // repeated statements, to be cached after the transaction
 }
 
 // inTransaction runs do in a read-only transaction. operation describes the read in error messages.
-func (v *View) read(ctx context.Context, errand projection.Errand, what string, do func(*snapshot) error) error {
-	return v.within(ctx, errand, what, func(ctx context.Context) error {
+func (v *View) inTransaction(ctx context.Context, class projection.QueryClass, operation string, do func(*snapshot) error) error {
+	return v.withSlot(ctx, class, operation, func(ctx context.Context) error {
 		tx, err := v.reader.store.Readers().BeginTx(ctx, &sql.TxOptions{ReadOnly: true})
 		if err != nil {
 			return err
@@ -65,71 +65,71 @@ func (v *View) read(ctx context.Context, errand projection.Errand, what string, 
 		s := &snapshot{ctx: ctx, tx: tx, reader: v.reader}
 		err = do(s)
 		_ = tx.Rollback() // fails only if the context has already ended the transaction
-		s.keep()
+		s.cacheStatements()
 		return err
 	})
 }
 
 // withoutTransaction is like inTransaction for a single statement, which is consistent by itself. A transaction would
 // cost as much as a lookup by key.
-func (v *View) once(ctx context.Context, errand projection.Errand, what string, do func(*snapshot) error) error {
-	return v.within(ctx, errand, what, func(ctx context.Context) error {
+func (v *View) withoutTransaction(ctx context.Context, class projection.QueryClass, operation string, do func(*snapshot) error) error {
+	return v.withSlot(ctx, class, operation, func(ctx context.Context) error {
 		s := &snapshot{ctx: ctx, reader: v.reader}
 		err := do(s)
-		s.keep()
+		s.cacheStatements()
 		return err
 	})
 }
 
 // withSlot acquires a connection slot and runs do. The timeout covers both.
-func (v *View) within(ctx context.Context, errand projection.Errand, what string, do func(context.Context) error) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, v.reader.budget, ErrTooSlow)
+func (v *View) withSlot(ctx context.Context, class projection.QueryClass, operation string, do func(context.Context) error) error {
+	ctx, cancel := context.WithTimeoutCause(ctx, v.reader.timeout, ErrTooSlow)
 	defer cancel()
-	leave, err := v.reader.store.Sit(ctx, errand)
+	release, err := v.reader.store.AcquireSlot(ctx, class)
 	if err == nil {
-		defer leave()
+		defer release()
 		err = do(ctx)
 	}
-	return v.reader.failure(ctx, what, err)
+	return v.reader.wrapError(ctx, operation, err)
 }
 
-func (s *snapshot) keep() {
-	for _, text := range s.again {
-		s.reader.prepared.keep(s.ctx, text)
+func (s *snapshot) cacheStatements() {
+	for _, text := range s.toCache {
+		s.reader.statements.add(s.ctx, text)
 	}
 }
 
 // rows runs one statement and calls visit for each row.
-func (v *View) rows(ctx context.Context, errand projection.Errand, what string, b *builder, use func(scan func(...any) error) error) error {
-	return v.once(ctx, errand, what, func(s *snapshot) error { return s.rows(b.String(), b.args, use) })
+func (v *View) rows(ctx context.Context, class projection.QueryClass, operation string, b *builder, visit func(scan func(...any) error) error) error {
+	return v.withoutTransaction(ctx, class, operation, func(s *snapshot) error { return s.rows(b.String(), b.args, visit) })
 }
 
 // wrapError adds the operation to an error and distinguishes timeouts, cancellation and database failures.
-func (r *Reader) failure(ctx context.Context, what string, err error) error {
+func (r *Reader) wrapError(ctx context.Context, operation string, err error) error {
 	var field *FieldError
 	switch {
 	case err == nil || errors.Is(err, ErrNotFound) || errors.As(err, &field):
 		return err
 	case errors.Is(context.Cause(ctx), ErrTooSlow):
-		return fmt.Errorf("%w: %s took more than %v; use a narrower filter or sort by key", ErrTooSlow, what, r.budget)
+		return fmt.Errorf("%w: %s took more than %v; use a narrower filter or sort by key", ErrTooSlow, operation, r.timeout)
 	case ctx.Err() != nil:
-		return fmt.Errorf("%s: %w", what, ctx.Err())
+		return fmt.Errorf("%s: %w", operation, ctx.Err())
 	}
-	return fmt.Errorf("%s: the read model cannot be read: %w", what, r.store.Explain(err))
+	return fmt.Errorf("%s: the read model cannot be read: %w", operation, r.store.Diagnose(err))
 }
 
 // rows runs a statement and calls visit for each row.
-func (s *snapshot) rows(text string, args []any, use func(scan func(...any) error) error) error {
-	rows, again, err := s.reader.prepared.query(s.ctx, s.tx, text, args...)
+func (s *snapshot) rows(text string, args []any, visit func(scan func(...any) error) error) error {
+	rows, shouldCache, err := s.reader.statements.query(s.ctx, s.tx, text, args...)
 	if err != nil {
 		return err
 	}
-	if again {
-		s.again = append(s.again, text)
+	if shouldCache {
+		s.toCache = append(s.toCache, text)
 	}
 	defer rows.Close()
 	for rows.Next() {
-		if err := use(rows.Scan); err != nil {
+		if err := visit(rows.Scan); err != nil {
 			return err
 		}
 	}
@@ -137,14 +137,14 @@ func (s *snapshot) rows(text string, args []any, use func(scan func(...any) erro
 }
 
 // firstRow runs a statement and calls visit for its first row. It returns ErrNotFound if there is none.
-func (s *snapshot) first(text string, args []any, use func(scan func(...any) error) error) error {
+func (s *snapshot) firstRow(text string, args []any, visit func(scan func(...any) error) error) error {
 	found := false
 	err := s.rows(text, args, func(scan func(...any) error) error {
 		if found {
 			return nil
 		}
 		found = true
-		return use(scan)
+		return visit(scan)
 	})
 	if err == nil && !found {
 		return ErrNotFound
@@ -154,22 +154,22 @@ func (s *snapshot) first(text string, args []any, use func(scan func(...any) err
 
 // number runs a statement that returns one integer.
 func (s *snapshot) number(query statement) (n int64, err error) {
-	err = s.first(query.sql, query.args, func(scan func(...any) error) error { return scan(&n) })
+	err = s.firstRow(query.sql, query.args, func(scan func(...any) error) error { return scan(&n) })
 	return n, err
 }
 
 // keys returns the column k of a query, in any order. It fetches a single row, so it can be canceled at any time.
 func (s *snapshot) keys(query statement) (keys []int64, err error) {
-	err = s.first("SELECT "+sqlite.AggregateIntegers("k")+" FROM ("+query.sql+")", query.args, func(scan func(...any) error) error {
+	err = s.firstRow("SELECT "+sqlite.AggregateIntegers("k")+" FROM ("+query.sql+")", query.args, func(scan func(...any) error) error {
 		return scan((*sqlite.IntegerList)(&keys))
 	})
 	return keys, err
 }
 
 // readCounters evaluates read on the instance counters. ok is false if they do not match this snapshot.
-func (s *snapshot) count(read func(projection.Counts) int64) (n int64, ok bool) {
+func (s *snapshot) readCounters(read func(projection.Counts) int64) (n int64, ok bool) {
 	var sequence int64
-	err := s.first("SELECT ifnull(max(id), 0) FROM tally", nil, func(scan func(...any) error) error { return scan(&sequence) })
+	err := s.firstRow("SELECT ifnull(max(id), 0) FROM tally", nil, func(scan func(...any) error) error { return scan(&sequence) })
 	if err == nil {
 		s.reader.store.Count(func(c projection.Counts) {
 			if ok = c.Sequence() == sequence; ok {

@@ -30,18 +30,18 @@ func (v *View) Slots(ctx context.Context, from, to int64) (slots []Slot, err err
 			var s Slot
 			var process int64
 			err := scan(&s.Slot, &process, number(&s))
-			s.Process = v.names().Process(process)
+			s.Process = v.dict().Process(process)
 			slots = append(slots, s)
 			return err
 		}
 	}
 	const counted = "SELECT t.%s / %d, t.process, count(*) FROM %s t"
-	err = grouped(ctx, v, processInstances, within("startDate"), fmt.Sprintf(counted, "started_at", SlotMillis, "process_instance"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Started }))
+	err = aggregate(ctx, v, processInstances, within("startDate"), fmt.Sprintf(counted, "started_at", SlotMillis, "process_instance"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Started }))
 	if err == nil {
-		err = grouped(ctx, v, processInstances, within("endDate"), fmt.Sprintf(counted, "ended_at", SlotMillis, "process_instance"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Ended }))
+		err = aggregate(ctx, v, processInstances, within("endDate"), fmt.Sprintf(counted, "ended_at", SlotMillis, "process_instance"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Ended }))
 	}
 	if err == nil {
-		err = grouped(ctx, v, incidents, within("creationTime", activeIncidents.Conditions...), fmt.Sprintf(counted, "created_at", SlotMillis, "incident"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Incidents }))
+		err = aggregate(ctx, v, incidents, within("creationTime", activeIncidents.Conditions...), fmt.Sprintf(counted, "created_at", SlotMillis, "incident"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Incidents }))
 	}
 	return slots, err
 }

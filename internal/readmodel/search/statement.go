@@ -2,7 +2,10 @@ package search
 
 import (
 	"slices"
+	"strconv"
 	"strings"
+
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 // statement is SQL, or a fragment of it, with its parameters.
@@ -55,7 +58,7 @@ func countUpTo(query statement, limit int64) statement {
 func inNumbers(column string, numbers []int64) statement {
 	var b builder
 	b.WriteString(column)
-	b.among(numbers)
+	b.writeIn(numbers)
 	return b.statement()
 }
 
@@ -63,8 +66,8 @@ func inNumbers(column string, numbers []int64) statement {
 func compareText(column string, conditions ...Condition) (all statement) {
 	for _, c := range conditions {
 		var b builder
-		values, _ := bindAll(c, isText)
-		compare(&b, column, isText, c.Op, values)
+		values, _ := bindAll(c, kindString)
+		writeComparison(&b, column, kindString, c.Op, values)
 		all = and(all, concat("(", b.statement(), ")"))
 	}
 	return all
@@ -101,4 +104,58 @@ func literalPrefix(pattern string) (prefix, rest string) {
 		pattern = pattern[1:]
 	}
 	return b.String(), pattern
+}
+
+// builder collects SQL and its parameters.
+type builder struct {
+	strings.Builder
+	*planContext
+	owners *ownerFilter // the filter of the conjunction being written
+	args   []any
+}
+
+// literal is a number that is written into the SQL instead of being bound, so that partial indexes apply.
+type literal int64
+
+// param writes a placeholder and binds v to it.
+func (b *builder) param(v any) {
+	if c, ok := v.(literal); ok {
+		b.WriteString(strconv.FormatInt(int64(c), 10))
+		return
+	}
+	b.WriteByte('?')
+	b.args = append(b.args, v)
+}
+
+// params writes a parenthesized list of parameters.
+func (b *builder) params(values []any) {
+	b.WriteByte('(')
+	for i, v := range values {
+		if i > 0 {
+			b.WriteByte(',')
+		}
+		b.param(v)
+	}
+	b.WriteByte(')')
+}
+
+// maxInlineParams is the longest list that gets one parameter per number. A longer list is a single parameter.
+const maxInlineParams = 20
+
+// writeIn continues a column name with the condition that its value is one of the numbers.
+func (b *builder) writeIn(numbers []int64) {
+	switch {
+	case len(numbers) == 1:
+		b.WriteString(" = ")
+		b.param(numbers[0])
+	case len(numbers) <= maxInlineParams:
+		values := make([]any, len(numbers))
+		for i, n := range numbers {
+			values[i] = n
+		}
+		b.WriteString(" IN ")
+		b.params(values)
+	default:
+		b.write(statement{sqlite.InList, []any{sqlite.EncodeList(numbers)}})
+	}
 }

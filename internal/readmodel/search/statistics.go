@@ -32,30 +32,30 @@ const joinElementInstances = " CROSS JOIN element_instance x ON x.process_instan
 // DefinitionElements counts the element instances in a definition's process instances that match the query. It ignores
 // sorting and paging, and returns ErrNotFound if the definition does not exist.
 func (v *View) DefinitionElements(ctx context.Context, definitionKey int64, q Query) ([]ElementCount, error) {
-	d, err := v.following().ProcessDefinition(ctx, definitionKey)
+	d, err := v.unrestricted().ProcessDefinition(ctx, definitionKey)
 	if err == nil {
-		err = v.access.admits(ReadProcessInstance, projection.ProcessDefinitions.Belongs(d))
+		err = v.access.authorize(ReadProcessInstance, projection.ProcessDefinitions.Owner(d))
 	}
 	if err == nil {
-		err = q.check()
+		err = q.validate()
 	}
 	if err != nil {
 		return nil, err
 	}
 	if len(q.Conditions) == 0 && len(q.Or) == 0 {
-		return v.allElements(definitionKey), nil
+		return v.elementsFromCounters(definitionKey), nil
 	}
 	filter := q
 	q.Conditions = append([]Condition{{Field: "processDefinitionKey", Op: Eq, Values: []any{definitionKey}}}, q.Conditions...)
-	ask := v.ask()
-	ask.rows, ask.order = MaxTotal, anyOrder
-	where := builder{question: &ask}
-	if err := processInstances.where(&where, q, nil); err != nil {
+	pc := v.newPlanContext()
+	pc.rows, pc.order = MaxTotal, anyOrder
+	where := builder{planContext: &pc}
+	if err := processInstances.writeWhere(&where, q, nil); err != nil {
 		return nil, err
 	}
 	var b builder
 	if isStartPeriod(filter) {
-		b.write(countElementsInPeriod(ask.names.DefinitionNumber(definitionKey), filter.Conditions))
+		b.write(countElementsInPeriod(pc.dict.DefinitionNumber(definitionKey), filter.Conditions))
 	} else {
 		b.write(concat(elementSums+"FROM process_instance t"+joinElementInstances, where.statement(),
 			" GROUP BY e.element_id ORDER BY e.element_id"))
@@ -64,14 +64,14 @@ func (v *View) DefinitionElements(ctx context.Context, definitionKey int64, q Qu
 }
 
 // elementsFromCounters returns the unfiltered counts for the elements of a definition that have instances.
-func (v *View) allElements(definitionKey int64) (counts []ElementCount) {
-	names := v.names()
-	numbers := names.ElementsOf(names.DefinitionNumber(definitionKey))
+func (v *View) elementsFromCounters(definitionKey int64) (counts []ElementCount) {
+	dict := v.dict()
+	numbers := dict.ElementsOfDefinition(dict.DefinitionNumber(definitionKey))
 	v.reader.store.Count(func(c projection.Counts) {
 		for _, n := range numbers {
-			if of := c.Of(projection.ByElement, n); of.All() > 0 {
-				e, _ := names.Element(n)
-				counts = append(counts, ElementCount{e.ID, of.Active, of.Terminated, of.Failed, of.Completed})
+			if count := c.Of(projection.ByElement, n); count.All() > 0 {
+				e, _ := dict.Element(n)
+				counts = append(counts, ElementCount{e.ID, count.Active, count.Terminated, count.Failed, count.Completed})
 			}
 		}
 	})
@@ -150,9 +150,9 @@ func (v *View) ActiveByProcess(ctx context.Context) ([]DefinitionCount, error) {
 // ActiveByVersion counts active process instances by definition, sorted by process ID, tenant and version. It includes
 // definitions without active instances.
 func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
-	ask := v.ask()
-	where := builder{question: &ask}
-	if err := processInstancesOf.where(&where, Query{}, nil); err != nil {
+	pc := v.newPlanContext()
+	where := builder{planContext: &pc}
+	if err := definitionsWithReadableInstances.writeWhere(&where, Query{}, nil); err != nil {
 		return nil, err
 	}
 	b := builder{args: where.args}
@@ -161,13 +161,13 @@ func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
 	err := v.rows(ctx, projection.Search, "counting process instances", &b, func(scan func(...any) error) error {
 		return scan((*sqlite.IntegerList)(&keys))
 	})
-	names := v.names()
+	dict := v.dict()
 	counts := make([]DefinitionCount, len(keys))
 	v.reader.store.Count(func(c projection.Counts) {
 		for i, key := range keys {
-			n := names.DefinitionNumber(key)
-			of := c.Of(projection.ByDefinition, n)
-			counts[i] = DefinitionCount{Definition: names.Definition(n), TenantID: names.Process(names.ProcessOf(n)).Tenant, Versions: 1, WithIncident: of.Failed, WithoutIncident: of.Active}
+			n := dict.DefinitionNumber(key)
+			count := c.Of(projection.ByDefinition, n)
+			counts[i] = DefinitionCount{Definition: dict.Definition(n), TenantID: dict.Process(dict.ProcessOf(n)).Tenant, Versions: 1, WithIncident: count.Failed, WithoutIncident: count.Active}
 		}
 	})
 	slices.SortFunc(counts, func(a, b DefinitionCount) int {
@@ -177,17 +177,17 @@ func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
 }
 
 // definitionsWithReadableInstances selects the process definitions whose instances the caller may read.
-var processInstancesOf = entityOf("process definitions", projection.ProcessDefinitions, byProcess(ReadProcessInstance))
+var definitionsWithReadableInstances = newEntity("process definitions", projection.ProcessDefinitions, byProcess(ReadProcessInstance))
 
 // SubscriptionsByDefinition counts the open message subscriptions that meet a query's conditions, by definition and tenant.
 func (v *View) SubscriptionsByDefinition(ctx context.Context, q Query) (counts []DefinitionCount, err error) {
 	q.Conditions = append([]Condition{{Field: "messageSubscriptionState", Op: Eq, Values: []any{"CREATED"}}}, q.Conditions...)
-	err = grouped(ctx, v, messageSubscriptions, q, "SELECT e.definition, t.process, count(*), count(DISTINCT t.process_instance) FROM message_subscription t CROSS JOIN element e ON e.id = t.element",
+	err = aggregate(ctx, v, messageSubscriptions, q, "SELECT e.definition, t.process, count(*), count(DISTINCT t.process_instance) FROM message_subscription t CROSS JOIN element e ON e.id = t.element",
 		" GROUP BY e.definition, t.process ORDER BY e.definition, t.process", func(scan func(...any) error) error {
 			var c DefinitionCount
 			var definition, process int64
 			err := scan(&definition, &process, &c.Subscriptions, &c.WithSubscription)
-			c.Definition, c.TenantID = v.names().Definition(definition), v.names().Process(process).Tenant
+			c.Definition, c.TenantID = v.dict().Definition(definition), v.dict().Process(process).Tenant
 			counts = append(counts, c)
 			return err
 		})
@@ -208,7 +208,7 @@ var activeIncidents = Query{Conditions: []Condition{{Field: "state", Op: Eq, Val
 // Errors counts process instances by the message of their active incidents, most first.
 func (v *View) Errors(ctx context.Context) (counts []ErrorCount, err error) {
 	message := fmt.Sprintf("(SELECT m.message FROM incident m WHERE m.hash = g.hash AND m.state = %d LIMIT 1)", projection.TextActive)
-	err = grouped(ctx, v, incidents, activeIncidents, "SELECT g.hash, ifnull("+message+",''), g.n FROM (SELECT t.hash, count(DISTINCT t.process_instance) AS n FROM incident t",
+	err = aggregate(ctx, v, incidents, activeIncidents, "SELECT g.hash, ifnull("+message+",''), g.n FROM (SELECT t.hash, count(DISTINCT t.process_instance) AS n FROM incident t",
 		" GROUP BY t.hash) g ORDER BY 3 DESC, 2", func(scan func(...any) error) error {
 			var c ErrorCount
 			err := scan(&c.Hash, &c.Message, &c.Instances)
@@ -220,12 +220,12 @@ func (v *View) Errors(ctx context.Context) (counts []ErrorCount, err error) {
 
 // ErrorsByDefinition counts process instances that have an active incident with a message of that hash, by definition.
 func (v *View) ErrorsByDefinition(ctx context.Context, hash int32) (counts []ErrorCount, err error) {
-	err = grouped(ctx, v, incidents, activeIncidents, "SELECT e.definition, t.process, count(DISTINCT t.process_instance) AS n FROM incident t CROSS JOIN element e ON e.id = t.element",
+	err = aggregate(ctx, v, incidents, activeIncidents, "SELECT e.definition, t.process, count(DISTINCT t.process_instance) AS n FROM incident t CROSS JOIN element e ON e.id = t.element",
 		fmt.Sprintf(" AND t.hash = %d GROUP BY e.definition, t.process ORDER BY n DESC, e.definition", hash), func(scan func(...any) error) error {
 			c := ErrorCount{Hash: hash}
 			var definition, process int64
 			err := scan(&definition, &process, &c.Instances)
-			c.Definition, c.TenantID = v.names().Definition(definition), v.names().Process(process).Tenant
+			c.Definition, c.TenantID = v.dict().Definition(definition), v.dict().Process(process).Tenant
 			counts = append(counts, c)
 			return err
 		})
@@ -233,17 +233,17 @@ func (v *View) ErrorsByDefinition(ctx context.Context, hash int32) (counts []Err
 }
 
 // aggregate runs the statement that consists of prefix, the query's authorized WHERE clause, and suffix.
-func grouped[T any](ctx context.Context, v *View, e *entity[T], q Query, before, behind string, use func(scan func(...any) error) error) error {
-	if err := q.check(); err != nil {
+func aggregate[T any](ctx context.Context, v *View, e *entity[T], q Query, prefix, suffix string, visit func(scan func(...any) error) error) error {
+	if err := q.validate(); err != nil {
 		return err
 	}
-	ask := v.ask()
-	ask.rows, ask.order = MaxTotal, anyOrder
-	where := builder{question: &ask}
-	if err := e.where(&where, q, nil); err != nil {
+	pc := v.newPlanContext()
+	pc.rows, pc.order = MaxTotal, anyOrder
+	where := builder{planContext: &pc}
+	if err := e.writeWhere(&where, q, nil); err != nil {
 		return err
 	}
 	b := builder{args: where.args}
-	b.WriteString(before + where.String() + behind)
-	return v.rows(ctx, e.errand(q), "counting "+e.name, &b, use)
+	b.WriteString(prefix + where.String() + suffix)
+	return v.rows(ctx, e.queryClass(q), "counting "+e.name, &b, visit)
 }

@@ -12,73 +12,73 @@ import (
 type kind uint8
 
 const (
-	isKey kind = iota
-	isNumber
-	isTime
-	isFlag
-	isText
+	kindKey kind = iota
+	kindNumber
+	kindTime
+	kindBool
+	kindString
 )
 
 var kindNames = [...]string{"a key", "an integer", "a date-time", "true or false", "a string"}
 
 // operand is a condition's value as an SQL parameter: int64 or string. An inexact time lies between v and v+1 ms.
-type bound struct {
+type operand struct {
 	v       any
 	inexact bool
 }
 
 // bind converts a condition's value to an operand of the given kind, or returns a FieldError.
-func bind(field string, k kind, value any) (bound, error) {
+func bind(field string, k kind, value any) (operand, error) {
 	switch v := value.(type) {
 	case string:
 		switch k {
-		case isText:
-			return bound{v: v}, nil
-		case isKey:
+		case kindString:
+			return operand{v: v}, nil
+		case kindKey:
 			if n, err := strconv.ParseInt(v, 10, 64); err == nil {
-				return bound{v: n}, nil
+				return operand{v: n}, nil
 			}
-		case isTime:
+		case kindTime:
 			if t, err := time.Parse(time.RFC3339Nano, v); err == nil {
 				return bindTime(t), nil
 			}
 		}
 	case int64:
-		if k == isKey || k == isNumber || k == isTime {
-			return bound{v: v}, nil
+		if k == kindKey || k == kindNumber || k == kindTime {
+			return operand{v: v}, nil
 		}
 	case int:
 		return bind(field, k, int64(v))
 	case int32:
 		return bind(field, k, int64(v))
 	case float64:
-		if k == isNumber && v == math.Trunc(v) && math.Abs(v) < 1<<53 {
-			return bound{v: int64(v)}, nil
+		if k == kindNumber && v == math.Trunc(v) && math.Abs(v) < 1<<53 {
+			return operand{v: int64(v)}, nil
 		}
 	case bool:
-		if k == isFlag {
+		if k == kindBool {
 			if v {
-				return bound{v: int64(1)}, nil
+				return operand{v: int64(1)}, nil
 			}
-			return bound{v: int64(0)}, nil
+			return operand{v: int64(0)}, nil
 		}
 	case time.Time:
-		if k == isTime {
+		if k == kindTime {
 			return bindTime(v), nil
 		}
 	}
-	return bound{}, &FieldError{field, fmt.Sprintf("is compared with %#v, but expects %s", value, kindNames[k])}
+	return operand{}, &FieldError{field, fmt.Sprintf("is compared with %#v, but expects %s", value, kindNames[k])}
 }
 
-func bindTime(t time.Time) bound {
-	return bound{v: t.UnixMilli(), inexact: t.Nanosecond()%int(time.Millisecond) != 0}
+func bindTime(t time.Time) operand {
+	return operand{v: t.UnixMilli(), inexact: t.Nanosecond()%int(time.Millisecond) != 0}
 }
 
 // bindAll converts all values of a condition and validates them for its operator.
-func bindAll(c Condition, k kind) ([]bound, error) {
+func bindAll(c Condition, k kind) ([]operand, error) {
 	switch {
 	case c.Op == Exists:
-		k = isFlag
+		k = kindBool
 		fallthrough
 	case c.Op != In && c.Op != NotIn:
 		if len(c.Values) != 1 {
@@ -87,10 +87,10 @@ func bindAll(c Condition, k kind) ([]bound, error) {
 	case len(c.Values) > maxValues:
 		return nil, &FieldError{c.Field, fmt.Sprintf("%s has %d values, but at most %d are allowed", c.Op, len(c.Values), maxValues)}
 	}
-	if c.Op == Like && k != isText {
+	if c.Op == Like && k != kindString {
 		return nil, &FieldError{c.Field, "$like requires a string field, but this field is " + kindNames[k]}
 	}
-	out := make([]bound, len(c.Values))
+	out := make([]operand, len(c.Values))
 	for i, v := range c.Values {
 		var err error
 		if out[i], err = bind(c.Field, k, v); err != nil {

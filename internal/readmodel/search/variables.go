@@ -15,11 +15,11 @@ var valueIndex = sqlite.UseIndex("variable_value")
 type variablesOf struct {
 	outer, inner string // the columns of t and v that must be equal
 	joined       string // the complete join condition
-	only         string // a condition on the variable's scope; may be empty
+	scope        string // a condition on the variable's scope; may be empty
 }
 
-func (v variablesOf) joint(field string) jointly {
-	return jointly{group: field, where: v.where, variables: &v}
+func (v variablesOf) asField(field string) relatedField {
+	return relatedField{group: field, where: v.where, variables: &v}
 }
 
 // where writes the conditions on one named variable.
@@ -29,7 +29,7 @@ func (v variablesOf) where(b *builder, conditions, all []Condition) error {
 		return &FieldError{conditions[0].Field, "requires a variable name"}
 	}
 	for _, c := range conditions {
-		if _, err := bindAll(c, isText); err != nil {
+		if _, err := bindAll(c, kindString); err != nil {
 			return err
 		}
 	}
@@ -41,7 +41,7 @@ func (v variablesOf) where(b *builder, conditions, all []Condition) error {
 		b.WriteString("NOT ")
 		conditions = nil
 	}
-	if slices.ContainsFunc(conditions, isEquality) && !narrow(all) && !b.checksEachRow {
+	if slices.ContainsFunc(conditions, isEquality) && !isNarrow(all) && !b.checksEachRow {
 		seek, verify := v.lookup(conditions)
 		b.write(concat(v.outer+" IN (SELECT "+v.inner+" FROM variable v"+valueIndex+" WHERE ", and(seek, verify), ")"))
 		return nil
@@ -57,25 +57,25 @@ func isEquality(c Condition) bool { return c.Op == Eq || c.Op == In }
 // exists returns the condition that the row t has a matching variable.
 func (v variablesOf) exists(name string, conditions []Condition) statement {
 	return concat("EXISTS (SELECT 1 FROM variable v WHERE ", and(statement{v.joined + " AND " + sqlite.NoIndex + "v.name = ?", []any{name}},
-		statement{sql: v.only}, compareText("v.value", conditions...)), " LIMIT 1)")
+		statement{sql: v.scope}, compareText("v.value", conditions...)), " LIMIT 1)")
 }
 
 // lookup returns the conditions that find matching variables in the value index.
 func (v variablesOf) lookup(conditions []Condition) (seek, verify statement) {
 	name := conditions[0].Name
 	seek, verify = seekValue("v", name, conditions)
-	return and(statement{"v.name = ?", []any{name}}, seek), and(statement{sql: v.only}, verify)
+	return and(statement{"v.name = ?", []any{name}}, seek), and(statement{sql: v.scope}, verify)
 }
 
 // variableFilters returns one filter for each variable that the rows of an entity must have.
 func (e *entity[T]) variableFilters(conditions []Condition) (filters []indexedFilter) {
 	for i, first := range conditions {
-		v := e.joint[first.Field].variables
+		v := e.related[first.Field].variables
 		same := func(c Condition) bool { return c.Field == first.Field && c.Name == first.Name }
 		if v == nil || slices.IndexFunc(conditions, same) != i {
 			continue
 		}
-		own, rest := partition(conditions, same)
+		own, rest := splitConditions(conditions, same)
 		if slices.ContainsFunc(own, requiresAbsence) {
 			continue
 		}
@@ -89,8 +89,8 @@ func (e *entity[T]) variableFilters(conditions []Condition) (filters []indexedFi
 
 // nameAndValueFilter returns the filter for a search of the variables themselves, if the value index can serve it.
 func nameAndValueFilter(conditions []Condition) []indexedFilter {
-	names, rest := partition(conditions, func(c Condition) bool { return c.Field == "name" })
-	values, rest := partition(rest, func(c Condition) bool { return c.Field == "value" })
+	names, rest := splitConditions(conditions, func(c Condition) bool { return c.Field == "name" })
+	values, rest := splitConditions(rest, func(c Condition) bool { return c.Field == "value" })
 	name := ""
 	if i := slices.IndexFunc(names, func(c Condition) bool { return c.Op == Eq }); i >= 0 {
 		name = names[i].Values[0].(string)

@@ -9,34 +9,34 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/projection"
 )
 
-func TestAWatchTellsWhatASearchWouldShow(t *testing.T) {
+func TestWatchPassesOnlyVisibleChanges(t *testing.T) {
 	ctx := context.Background()
 	for seed := range uint64(6) {
-		w := newWorld(seed, 40)
+		w := newDataset(seed, 40)
 		whole := project(t, w.records()...)
 		store := whole.reader.store
-		room := make([]projection.Change, 1<<16)
-		n, _, lost := store.Changes(nil, room)
+		buffer := make([]projection.Change, 1<<16)
+		n, _, lost := store.Changes(nil, buffer)
 		if lost || n == 0 {
 			t.Fatalf("seed %d: %d changes, lost %v", seed, n, lost)
 		}
-		a := w.access()
+		a := w.randomAccess()
 		watch, err := whole.reader.For(a).Watch(ctx)
 		if err != nil {
 			t.Fatal(err)
 		}
 		got := map[record.Kind][]int64{}
-		for _, c := range watch.Seen(room[:n]) {
+		for _, c := range watch.Filter(buffer[:n]) {
 			got[c.Kind] = append(got[c.Kind], c.Key)
 		}
 		want := map[record.Kind][]int64{}
-		part := w.shownTo(&a)
-		part.tasks = kept(&a, userTasks, w.tasks)
+		part := w.visibleTo(&a)
+		part.tasks = visibleRecords(&a, userTasks, w.tasks)
 		part.items = nil
 		for _, r := range part.records() {
 			want[r.Kind()] = append(want[r.Kind()], r.RecordKey())
 		}
-		for kind := range rightsTo {
+		for kind := range accessRules {
 			slices.Sort(got[kind])
 			slices.Sort(want[kind])
 			if !slices.Equal(got[kind], slices.Compact(want[kind])) {
@@ -47,18 +47,18 @@ func TestAWatchTellsWhatASearchWouldShow(t *testing.T) {
 }
 
 // The previous assignee must receive the reassignment, but no later change.
-func TestATaskThatIsTakenAwayIsNews(t *testing.T) {
+func TestWatchReportsReassignment(t *testing.T) {
 	ctx := context.Background()
 	task := record.UserTask{Key: firstKey + 3, ProcessInstance: firstKey + 1, ElementInstance: firstKey + 2, TenantID: "<default>", DefinitionID: "order", State: "CREATED", Assignee: "mia"}
 	whole := project(t, &task)
 	store := whole.reader.store
-	mia := whole.reader.For(Access{Tenants: Ids{All: true}, User: "mia", Own: TaskProperties{Assignee: true}})
+	mia := whole.reader.For(Access{Tenants: IDSet{All: true}, User: "mia", OwnTasks: TaskProperties{Assignee: true}})
 	watch, err := mia.Watch(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
-	room := make([]projection.Change, 10)
-	for position, told := range []int{1, 0} {
+	buffer := make([]projection.Change, 10)
+	for position, wantChanges := range []int{1, 0} {
 		taken := task
 		taken.Assignee = "tom"
 		taken.Priority = int32(position)
@@ -69,9 +69,9 @@ func TestATaskThatIsTakenAwayIsNews(t *testing.T) {
 		if err := store.Wait(ctx, 1, next); err != nil {
 			t.Fatal(err)
 		}
-		n, _, _ := store.Changes(projection.Positions{1: next - 1}, room)
-		if seen := watch.Seen(room[:n]); len(seen) != told {
-			t.Errorf("change %d: received %d, want %d", position, len(seen), told)
+		n, _, _ := store.Changes(projection.Positions{1: next - 1}, buffer)
+		if seen := watch.Filter(buffer[:n]); len(seen) != wantChanges {
+			t.Errorf("change %d: received %d, want %d", position, len(seen), wantChanges)
 		}
 	}
 }

@@ -82,14 +82,14 @@ func (l *IntegerList) Scan(src any) error {
 
 // MatchExpression returns the condition that one SQL expression matches the $like pattern in another.
 func MatchExpression(expr, pattern string) string {
-	return LikeFunction + "(" + expr + ", " + pattern + ")"
+	return likeFunction + "(" + expr + ", " + pattern + ")"
 }
 
 // MatchPattern returns the condition that an expression matches a $like pattern. GLOB checks the part up to the
 // first *, for which it can use an index and needs no backtracking. Like checks the rest.
 func MatchPattern(expr, pattern string) (condition string, args []any) {
-	byGlob, byFunction := expr+" GLOB ?", LikeFunction+"("+expr+",?)"
-	switch prefix, isComplete := glob(pattern); {
+	byGlob, byFunction := expr+" GLOB ?", likeFunction+"("+expr+",?)"
+	switch prefix, isComplete := globPrefix(pattern); {
 	case isComplete:
 		return byGlob, []any{prefix}
 	case prefix == "*":
@@ -101,20 +101,20 @@ func MatchPattern(expr, pattern string) (condition string, args []any) {
 
 // globPrefix translates a $like pattern, up to and including its first *, to GLOB syntax. isComplete reports whether
 // the result is equivalent to the whole pattern.
-func glob(pattern string) (beginning string, whole bool) {
+func globPrefix(pattern string) (prefix string, isComplete bool) {
 	var b strings.Builder
-	quoted := false
+	escaped := false
 	for i, r := range pattern {
 		switch {
-		case !quoted && r == '\\':
-			quoted = true
+		case !escaped && r == '\\':
+			escaped = true
 			continue
-		case !quoted && r == '*':
+		case !escaped && r == '*':
 			return b.String() + "*", strings.Trim(pattern[i:], "*") == ""
-		case quoted && (r == '*' || r == '?'):
+		case escaped && (r == '*' || r == '?'):
 			b.WriteString("[" + string(r) + "]")
 		default:
-			if quoted && r != '\\' {
+			if escaped && r != '\\' {
 				b.WriteByte('\\') // the backslash escapes nothing, so it is a literal
 			}
 			if r == '[' {
@@ -123,9 +123,9 @@ func glob(pattern string) (beginning string, whole bool) {
 				b.WriteRune(r)
 			}
 		}
-		quoted = false
+		escaped = false
 	}
-	if quoted {
+	if escaped {
 		b.WriteByte('\\')
 	}
 	return b.String(), true

@@ -11,10 +11,10 @@ import (
 
 // likeFunction is the SQL name of Like. SQLite's GLOB backtracks, so one long value can take minutes, and a query
 // cannot be interrupted in the middle of a value.
-const LikeFunction = "tutti_like"
+const likeFunction = "tutti_like"
 
 func init() {
-	sqlite.MustRegisterFunction(LikeFunction, &sqlite.FunctionImpl{NArgs: 2, Deterministic: true, VolatileArgs: true,
+	sqlite.MustRegisterFunction(likeFunction, &sqlite.FunctionImpl{NArgs: 2, Deterministic: true, VolatileArgs: true,
 		Scalar: func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
 			pattern, _ := args[1].(string)
 			switch text := args[0].(type) {
@@ -31,27 +31,27 @@ func init() {
 // Like reports whether text matches a $like pattern, in which * matches any characters, ? matches one character, and a
 // backslash escapes. It matches each segment between two * at its earliest position, so it reads the text once.
 func Like(text, pattern string) bool {
-	piece, pattern, more := untilStar(pattern)
-	text, ok := begins(text, piece)
+	segment, pattern, more := cutAtStar(pattern)
+	text, ok := matchPrefix(text, segment)
 	if !more {
 		return ok && text == ""
 	}
 	for ok {
-		if piece, pattern, more = untilStar(pattern); !more {
-			return ends(text, piece)
+		if segment, pattern, more = cutAtStar(pattern); !more {
+			return matchSuffix(text, segment)
 		}
-		text, ok = behind(text, piece)
+		text, ok = skipPast(text, segment)
 	}
 	return false
 }
 
 // cutAtStar splits a pattern at its first unescaped *.
-func untilStar(pattern string) (piece, rest string, found bool) {
+func cutAtStar(pattern string) (segment, rest string, found bool) {
 	for i := 0; i < len(pattern); i++ {
 		switch {
 		case pattern[i] == '*':
 			return pattern[:i], pattern[i+1:], true
-		case quotes(pattern[i:]):
+		case startsWithEscape(pattern[i:]):
 			i++
 		}
 	}
@@ -59,32 +59,32 @@ func untilStar(pattern string) (piece, rest string, found bool) {
 }
 
 // startsWithEscape reports whether a pattern starts with an escape sequence.
-func quotes(pattern string) bool {
+func startsWithEscape(pattern string) bool {
 	return len(pattern) > 1 && pattern[0] == '\\' && strings.IndexByte(`*?\`, pattern[1]) >= 0
 }
 
 // anyRune represents the wildcard ?.
-const anyone rune = -1
+const anyRune rune = -1
 
 // nextRune decodes the first character of a non-empty segment.
-func first(piece string) (r rune, rest string) {
-	if piece[0] == '?' {
-		return anyone, piece[1:]
+func nextRune(segment string) (r rune, rest string) {
+	if segment[0] == '?' {
+		return anyRune, segment[1:]
 	}
-	if quotes(piece) {
-		return rune(piece[1]), piece[2:]
+	if startsWithEscape(segment) {
+		return rune(segment[1]), segment[2:]
 	}
-	r, size := utf8.DecodeRuneInString(piece)
-	return r, piece[size:]
+	r, size := utf8.DecodeRuneInString(segment)
+	return r, segment[size:]
 }
 
 // matchPrefix reports whether text starts with a match of the segment, and returns the remaining text.
-func begins(text, piece string) (rest string, ok bool) {
-	for piece != "" {
+func matchPrefix(text, segment string) (rest string, ok bool) {
+	for segment != "" {
 		var want rune
-		want, piece = first(piece)
+		want, segment = nextRune(segment)
 		got, size := utf8.DecodeRuneInString(text)
-		if size == 0 || want != anyone && want != got {
+		if size == 0 || want != anyRune && want != got {
 			return "", false
 		}
 		text = text[size:]
@@ -93,78 +93,78 @@ func begins(text, piece string) (rest string, ok bool) {
 }
 
 // matchSuffix reports whether text ends with a match of the segment.
-func ends(text, piece string) bool {
+func matchSuffix(text, segment string) bool {
 	from := len(text)
-	for left := piece; left != ""; _, left = first(left) {
+	for left := segment; left != ""; _, left = nextRune(left) {
 		_, size := utf8.DecodeLastRuneInString(text[:from])
 		if size == 0 {
 			return false
 		}
 		from -= size
 	}
-	rest, ok := begins(text[from:], piece)
+	rest, ok := matchPrefix(text[from:], segment)
 	return ok && rest == ""
 }
 
 // skipPast returns the text after the first match of the segment.
-func behind(text, piece string) (rest string, ok bool) {
-	if strings.IndexByte(piece, '?') >= 0 {
-		return behindAny(text, piece)
+func skipPast(text, segment string) (rest string, ok bool) {
+	if strings.IndexByte(segment, '?') >= 0 {
+		return skipPastWildcards(text, segment)
 	}
-	if strings.IndexByte(piece, '\\') >= 0 {
+	if strings.IndexByte(segment, '\\') >= 0 {
 		var plain strings.Builder
-		for piece != "" {
+		for segment != "" {
 			var r rune
-			r, piece = first(piece)
+			r, segment = nextRune(segment)
 			plain.WriteRune(r)
 		}
-		piece = plain.String()
+		segment = plain.String()
 	}
-	_, rest, ok = strings.Cut(text, piece)
+	_, rest, ok = strings.Cut(text, segment)
 	return rest, ok
 }
 
 // skipPastWildcards is skipPast for a segment that contains ?. It uses the Shift-And algorithm: bit i of state is set
 // if the last i+1 characters read match the start of the segment.
-func behindAny(text, piece string) (rest string, ok bool) {
+func skipPastWildcards(text, segment string) (rest string, ok bool) {
 	var want []rune
-	for piece != "" {
+	for segment != "" {
 		var r rune
-		r, piece = first(piece)
+		r, segment = nextRune(segment)
 		want = append(want, r)
 	}
 	words := (len(want) + 63) / 64
-	others := make([]uint64, words) // the mask for characters that are not in the segment
-	places := map[rune][]uint64{}   // the mask for each character of the segment
+	defaultMask := make([]uint64, words) // the mask for characters that are not in the segment
+	masks := map[rune][]uint64{}         // the mask for each character of the segment
 	for i, r := range want {
-		if r == anyone {
-			others[i/64] |= 1 << (i % 64)
+		if r == anyRune {
+			defaultMask[i/64] |= 1 << (i % 64)
 		}
 	}
 	for i, r := range want {
-		if r == anyone {
+		if r == anyRune {
 			continue
 		}
-		if places[r] == nil {
-			places[r] = append([]uint64(nil), others...)
+		if masks[r] == nil {
+			masks[r] = append([]uint64(nil), defaultMask...)
 		}
-		places[r][i/64] |= 1 << (i % 64)
+		masks[r][i/64] |= 1 << (i % 64)
 	}
-	fits, last := make([]uint64, words), uint64(1)<<((len(want)-1)%64)
+	state, last := make([]uint64, words), uint64(1)<<((len(want)-1)%64)
 	for text != "" {
 		r, size := utf8.DecodeRuneInString(text)
 		text = text[size:]
-		at := places[r]
-		if at == nil {
-			at = others
+		mask := masks[r]
+		if mask == nil {
+			mask = defaultMask
 		}
-		begun := uint64(1)
-		for i := range fits {
-			carried := fits[i] >> 63
-			fits[i] = (fits[i]<<1 | begun) & at[i]
-			begun = carried
+		carryIn := uint64(1)
+		for i := range state {
+			carryOut := state[i] >> 63
+			state[i] = (state[i]<<1 | carryIn) & mask[i]
+			carryIn = carryOut
 		}
-		if fits[words-1]&last != 0 {
+		if state[words-1]&last != 0 {
 			return text, true
 		}
 	}

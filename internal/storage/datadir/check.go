@@ -45,7 +45,7 @@ func inspect(ctx context.Context, dir string) (found Report, err error) {
 	if documentErr != nil {
 		found.Warnings = append(found.Warnings, documentErr)
 	}
-	readModel, readModelErr := projection.Look(ctx, dir)
+	readModel, readModelErr := projection.Inspect(ctx, dir)
 	if ctx.Err() != nil {
 		return found, ctx.Err()
 	}
@@ -93,7 +93,7 @@ const nodeFile = "node"
 // checkPartition reads a partition's state and log and compares them with the read model, if there is one. On a
 // replicated node the journal may lag after a crash, because Raft replays the missing batches.
 func checkPartition(
-	j *journal.Journal, n int32, readModel *projection.Seen, replicated bool,
+	j *journal.Journal, n int32, readModel *projection.Summary, replicated bool,
 ) (running int64, err error) {
 	var statePosition int64
 	instances := map[int64]struct{}{}
@@ -119,7 +119,7 @@ func checkPartition(
 				return fmt.Errorf("%w: the read model is at position %d, but the log starts at %d; the read model will be "+
 					"rebuilt at the next start", errOutOfSync, readModel.Positions[n], last)
 			}
-			readModel.See(e.Records)
+			readModel.Apply(e.Records)
 			readModel.Positions[n] = last
 		}
 		return nil

@@ -6,8 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-
-	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
 var (
@@ -18,7 +16,7 @@ var (
 )
 
 // createPrivateFile creates a file with mode 0600 unless it exists. SQLite gives its WAL the same mode.
-func makeFile(file string) error {
+func createPrivateFile(file string) error {
 	f, err := os.OpenFile(file, os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
 		return fmt.Errorf("create the read model: %w", err)
@@ -28,7 +26,7 @@ func makeFile(file string) error {
 
 // claimForCluster stores the cluster ID in a database that has no ID or the previous one. It returns ErrForeign for any
 // other ID.
-func claim(ctx context.Context, conn *sql.Conn, cluster, formerly string) error {
+func claimForCluster(ctx context.Context, conn *sql.Conn, cluster, previous string) error {
 	if _, err := conn.ExecContext(ctx, "CREATE TABLE IF NOT EXISTS cluster (id TEXT NOT NULL)"); err != nil {
 		return fmt.Errorf("store the read model's cluster ID: %w", err)
 	}
@@ -42,7 +40,7 @@ func claim(ctx context.Context, conn *sql.Conn, cluster, formerly string) error 
 		return nil
 	case err != nil:
 		return fmt.Errorf("read the read model's cluster ID: %w", err)
-	case owner == formerly:
+	case owner == previous:
 		if _, err := conn.ExecContext(ctx, "UPDATE cluster SET id = ?", cluster); err != nil {
 			return fmt.Errorf("store the read model's cluster ID: %w", err)
 		}
@@ -50,31 +48,4 @@ func claim(ctx context.Context, conn *sql.Conn, cluster, formerly string) error 
 		return fmt.Errorf("%w and does not match the journal: restore the whole data directory from one backup, or start with --reindex to rename the file and build a new one", ErrForeign)
 	}
 	return nil
-}
-
-func damaged(file string, why error) error {
-	return fmt.Errorf("%w: %s is corrupt: restore the whole data directory from a backup, or start with --reindex to rename the file and build a new one: %w", ErrDamaged, file, why)
-}
-
-// Diagnose adds the cause and the remedy to a query's error. If the error shows corruption, Err returns it from then
-// on.
-func (s *Store) Explain(err error) error {
-	err = explain(s.file, err)
-	if errors.Is(err, ErrDamaged) {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		s.damage = err
-	}
-	return err
-}
-
-// diagnose adds the cause and the remedy to errors that indicate corruption or a full disk.
-func explain(file string, err error) error {
-	switch {
-	case sqlite.IsCorrupt(err):
-		return damaged(file, err)
-	case sqlite.IsDiskFull(err):
-		return fmt.Errorf("there is no space left on the disk of %s: free some space and start again: %w", file, err)
-	}
-	return err
 }

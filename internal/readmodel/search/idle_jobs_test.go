@@ -9,7 +9,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-func TestJobsThatNobodyTakes(t *testing.T) {
+func TestIdleJobsFindsTypesWithoutWorkers(t *testing.T) {
 	const now = 100 * minute
 	key := int64(0)
 	var records []record.Record
@@ -44,13 +44,13 @@ func TestJobsThatNobodyTakes(t *testing.T) {
 	if got, want := idle(all), []string{"3 pack from job 4 on", "2 pay from job 1 on"}; !slices.Equal(got, want) {
 		t.Errorf("found %q, want %q", got, want)
 	}
-	other := Access{Tenants: Ids{All: true}, May: map[Permission]Ids{ReadProcessInstance: {Some: []string{"refund"}}}}
+	other := Access{Tenants: IDSet{All: true}, Permissions: map[Permission]IDSet{ReadProcessInstance: {Some: []string{"refund"}}}}
 	if got := idle(all.reader.For(other)); len(got) > 0 {
 		t.Errorf("a caller without permission got %q", got)
 	}
 
 	// Without the index, the query would read all waiting jobs.
-	steps := explain(t, all, statement{idleTypes, []any{0, 0, 0}})
+	steps := explain(t, all, statement{selectIdleTypes, []any{0, 0, 0}})
 	if slices.ContainsFunc(steps, func(step string) bool {
 		return strings.Contains(step, " job ") && !strings.Contains(step, "COVERING INDEX") && !strings.Contains(step, "INDEX job_created (type=?)")
 	}) {

@@ -15,7 +15,7 @@ import (
 const firstKey = int64(1) << 51
 
 // dataset is a small set of random entities with consistent references.
-type world struct {
+type dataset struct {
 	rand          *rand.Rand
 	next          int64
 	definitions   []record.ProcessDefinition
@@ -34,27 +34,27 @@ type world struct {
 	items         []record.BatchItem
 }
 
-func (w *world) key() int64 {
+func (w *dataset) key() int64 {
 	w.next += 1 + w.rand.Int64N(3)
 	return w.next
 }
 
-func pick[T any](w *world, items ...T) T { return items[w.rand.IntN(len(items))] }
+func pick[T any](w *dataset, items ...T) T { return items[w.rand.IntN(len(items))] }
 
-func (w *world) time() int64 { return 1_763_885_000_000 + w.rand.Int64N(20) }
+func (w *dataset) time() int64 { return 1_763_885_000_000 + w.rand.Int64N(20) }
 
 // optionalTime returns a random time or 0.
-func (w *world) sometimes() int64 { return pick(w, 0, w.time()) }
+func (w *dataset) optionalTime() int64 { return pick(w, 0, w.time()) }
 
-func (w *world) word() string {
+func (w *dataset) word() string {
 	return pick(w, "", "a", "b", "ab", "abc", "A", "x*y", "x?y", `x\y`, "[a]", "ä", "x.y", "order")
 }
 
-func (w *world) name() string { return pick(w, "a", "b", "ab", "order", "Ä") }
+func (w *dataset) name() string { return pick(w, "a", "b", "ab", "order", "Ä") }
 
-func (w *world) tenant() string { return pick(w, "<default>", "<default>", "t1", "t2") }
+func (w *dataset) tenant() string { return pick(w, "<default>", "<default>", "t1", "t2") }
 
-func (w *world) words() (some []string) {
+func (w *dataset) words() (some []string) {
 	for _, word := range []string{"a", "b", "ab", "x:y"} {
 		if w.rand.IntN(3) == 0 {
 			some = append(some, word)
@@ -63,14 +63,14 @@ func (w *world) words() (some []string) {
 	return some
 }
 
-func (w *world) value() string {
+func (w *dataset) value() string {
 	return pick(w, `"a"`, `"b"`, `"abc"`, "1", "1.0", "null", "true", `{"a":1}`, `"`+strings.Repeat("long", 2100)+`"`, `"`+strings.Repeat("ä", 8189)+`"`, `"*"`)
 }
 
 var elementStates = []string{"ACTIVE", "COMPLETED", "TERMINATED"}
 
-func newWorld(seed uint64, instances int) *world {
-	w := &world{rand: rand.New(rand.NewPCG(seed, 0)), next: firstKey}
+func newDataset(seed uint64, instances int) *dataset {
+	w := &dataset{rand: rand.New(rand.NewPCG(seed, 0)), next: firstKey}
 	for i := range 5 {
 		w.definitions = append(w.definitions, record.ProcessDefinition{Key: w.key(), ID: []string{"a", "a", "order", "b", "ab"}[i], Name: w.word(), Version: int32(1 + i%2), VersionTag: w.word(),
 			ResourceName: w.name(), TenantID: w.tenant(), State: pick(w, "ACTIVE", "DELETED"), StartFormID: pick(w, "", "f"), Latest: i > 0})
@@ -80,15 +80,15 @@ func newWorld(seed uint64, instances int) *world {
 			RequirementsVersion: q.Version, TenantID: w.tenant(), Latest: i%2 == 0})
 	}
 	for range instances {
-		w.instance()
+		w.addInstance()
 	}
 	return w
 }
 
-func (w *world) instance() {
+func (w *dataset) addInstance() {
 	d := pick(w, w.definitions...)
 	p := record.ProcessInstance{Key: w.key(), Definition: record.Definition{Key: d.Key, ID: d.ID, Name: d.Name, Version: d.Version, VersionTag: d.VersionTag}, State: pick(w, elementStates...),
-		StartedAt: w.time(), EndedAt: w.sometimes(), HasIncident: w.rand.IntN(3) == 0, TenantID: d.TenantID, BusinessID: w.word(), Tags: w.words()}
+		StartedAt: w.time(), EndedAt: w.optionalTime(), HasIncident: w.rand.IntN(3) == 0, TenantID: d.TenantID, BusinessID: w.word(), Tags: w.words()}
 	p.RootKey = p.Key
 	if len(w.elements) > 0 && w.rand.IntN(3) == 0 {
 		caller := pick(w, w.elements...)
@@ -98,14 +98,14 @@ func (w *world) instance() {
 	scopes := []int64{p.Key}
 	for range w.rand.IntN(4) {
 		e := record.ElementInstance{Key: w.key(), DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: p.Key, RootInstance: p.RootKey, ScopeKey: pick(w, scopes...), ElementID: w.name(),
-			Type: pick(w, "USER_TASK", "SERVICE_TASK", "SUB_PROCESS"), State: pick(w, elementStates...), StartedAt: w.time(), EndedAt: w.sometimes(), HasIncident: w.rand.IntN(3) == 0, TenantID: p.TenantID}
+			Type: pick(w, "USER_TASK", "SERVICE_TASK", "SUB_PROCESS"), State: pick(w, elementStates...), StartedAt: w.time(), EndedAt: w.optionalTime(), HasIncident: w.rand.IntN(3) == 0, TenantID: p.TenantID}
 		e.ElementName = "Name of " + e.ElementID
 		if e.HasIncident {
 			e.IncidentKey = w.key()
 		}
 		w.elements = append(w.elements, e)
 		scopes = append(scopes, e.Key)
-		w.work(e)
+		w.addElementChildren(e)
 	}
 	for range w.rand.IntN(4) {
 		w.variables = append(w.variables, record.Variable{Key: w.key(), Name: w.name(), Value: []byte(w.value()), ScopeKey: pick(w, scopes...), ProcessInstance: p.Key, RootInstance: p.RootKey,
@@ -126,24 +126,24 @@ func (w *world) instance() {
 }
 
 // addElementChildren adds random jobs, user tasks, incidents, audit entries and subscriptions to an element instance.
-func (w *world) work(e record.ElementInstance) {
+func (w *dataset) addElementChildren(e record.ElementInstance) {
 	if w.rand.IntN(2) == 0 {
 		w.jobs = append(w.jobs, record.Job{Key: w.key(), Type: w.name(), JobKind: pick(w, "BPMN_ELEMENT", "TASK_LISTENER"), ListenerEvent: pick(w, "UNSPECIFIED", "START", ""),
-			State: pick(w, "CREATED", "FAILED", "COMPLETED", "ERROR_THROWN", "TIMED_OUT"), Worker: w.word(), Retries: w.rand.Int32N(4) - 1, Deadline: w.sometimes(), ErrorMessage: w.word(), ErrorCode: w.word(),
-			Denied: w.rand.IntN(2) == 0, DeniedReason: w.word(), CreatedAt: w.time(), UpdatedAt: w.sometimes(), EndedAt: w.sometimes(), DefinitionKey: e.DefinitionKey, DefinitionID: e.DefinitionID, DefinitionVersion: w.definition(e.DefinitionKey).Version,
+			State: pick(w, "CREATED", "FAILED", "COMPLETED", "ERROR_THROWN", "TIMED_OUT"), Worker: w.word(), Retries: w.rand.Int32N(4) - 1, Deadline: w.optionalTime(), ErrorMessage: w.word(), ErrorCode: w.word(),
+			Denied: w.rand.IntN(2) == 0, DeniedReason: w.word(), CreatedAt: w.time(), UpdatedAt: w.optionalTime(), EndedAt: w.optionalTime(), DefinitionKey: e.DefinitionKey, DefinitionID: e.DefinitionID, DefinitionVersion: w.definition(e.DefinitionKey).Version,
 			ProcessInstance: e.ProcessInstance, RootInstance: e.RootInstance, ElementInstance: pick(w, e.Key, e.Key, e.ProcessInstance), ElementID: e.ElementID, TenantID: e.TenantID,
 			FailedRetriesLeft: w.rand.IntN(4) == 0})
 	}
 	if w.rand.IntN(2) == 0 {
 		w.tasks = append(w.tasks, record.UserTask{Key: w.key(), Name: w.word(), State: pick(w, "CREATED", "COMPLETED", "CANCELED"), Assignee: w.word(), CandidateGroups: w.words(), CandidateUsers: w.words(),
 			DueDate: pick(w, "", time.UnixMilli(w.time()).UTC().Format(time.RFC3339Nano)), FollowUpDate: pick(w, "", time.UnixMilli(w.time()).UTC().Format(time.RFC3339Nano)), Priority: w.rand.Int32N(3),
-			CreatedAt: w.time(), CompletedAt: w.sometimes(), DefinitionKey: e.DefinitionKey, DefinitionID: e.DefinitionID, DefinitionVersion: w.definition(e.DefinitionKey).Version, ProcessInstance: e.ProcessInstance, RootInstance: e.RootInstance,
+			CreatedAt: w.time(), CompletedAt: w.optionalTime(), DefinitionKey: e.DefinitionKey, DefinitionID: e.DefinitionID, DefinitionVersion: w.definition(e.DefinitionKey).Version, ProcessInstance: e.ProcessInstance, RootInstance: e.RootInstance,
 			ElementInstance: e.Key, ElementID: e.ElementID, TenantID: e.TenantID, Tags: w.words()})
 	}
 	if w.rand.IntN(2) == 0 {
 		w.incidents = append(w.incidents, record.Incident{Key: w.key(), DefinitionKey: e.DefinitionKey, DefinitionID: e.DefinitionID, ProcessInstance: e.ProcessInstance, RootInstance: e.RootInstance,
 			ElementInstance: pick(w, e.Key, e.Key, e.ProcessInstance), ElementID: e.ElementID, JobKey: pick(w, 0, w.next), ErrorType: pick(w, "JOB_NO_RETRIES", "UNKNOWN"), Message: w.word(),
-			State: pick(w, "ACTIVE", "RESOLVED"), CreatedAt: w.time(), ResolvedAt: w.sometimes(), TenantID: e.TenantID})
+			State: pick(w, "ACTIVE", "RESOLVED"), CreatedAt: w.time(), ResolvedAt: w.optionalTime(), TenantID: e.TenantID})
 	}
 	if w.rand.IntN(3) == 0 {
 		key := w.key()
@@ -175,7 +175,7 @@ func addRecords[T any](out []record.Record, items []T) []record.Record {
 }
 
 // records returns all records in random order.
-func (w *world) records() []record.Record {
+func (w *dataset) records() []record.Record {
 	var out []record.Record
 	out = addRecords(out, w.definitions)
 	out = addRecords(out, w.instances)
@@ -213,5 +213,5 @@ func project(t testing.TB, records ...record.Record) *View {
 	if err := s.Wait(context.Background(), 1, 1); err != nil {
 		t.Fatal(err)
 	}
-	return NewReader(s, time.Minute).For(Everything())
+	return NewReader(s, time.Minute).For(FullAccess())
 }

@@ -14,7 +14,7 @@ import (
 // new instance is visible, and the latency of an indexed search.
 func BenchmarkFreshness(b *testing.B) {
 	const perBatch, every = 20, 4 * time.Millisecond
-	r := history(b, b.TempDir(), 100_000)
+	r := newHistory(b, b.TempDir(), 100_000)
 	first, position := firstKey+1000+20*100_000, r.reader.store.Position(1)
 	var found, searched []time.Duration
 	ticker := time.NewTicker(every)
@@ -25,7 +25,7 @@ func BenchmarkFreshness(b *testing.B) {
 		<-ticker.C
 		var batch []record.Record
 		for range perBatch {
-			batch = append(batch, finished(first+20*i, i)...)
+			batch = append(batch, historyRecords(first+20*i, i)...)
 			i++
 		}
 		position++

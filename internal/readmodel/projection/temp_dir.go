@@ -14,11 +14,11 @@ import (
 
 const (
 	temporaryPrefix = "tutti-read-"
-	temporaryOwner  = "owner" // locked for as long as the owning process uses the directory
+	lockFileName    = "owner" // locked for as long as the owning process uses the directory
 )
 
 // tempDir is the directory of a read model that is deleted on Close.
-type temporaryFolder struct {
+type tempDir struct {
 	path string
 	lock io.Closer
 }
@@ -26,17 +26,17 @@ type temporaryFolder struct {
 var sweepOnce sync.Once
 
 // createTempDir creates and locks a directory. The first call also removes directories left by killed processes.
-func makeTemporary() (*temporaryFolder, error) {
-	sweepOnce.Do(func() { sweepTemporary(os.TempDir()) })
+func createTempDir() (*tempDir, error) {
+	sweepOnce.Do(func() { removeAbandonedDirs(os.TempDir()) })
 	var errs []error
 	for range 3 { // another process's cleanup can remove the directory before it is locked
 		dir, err := os.MkdirTemp("", temporaryPrefix)
 		if err != nil {
 			return nil, fmt.Errorf("cannot create a temporary directory for the read model: %w", err)
 		}
-		lock, err := vfs.Default.Lock(filepath.Join(dir, temporaryOwner))
+		lock, err := vfs.Default.Lock(filepath.Join(dir, lockFileName))
 		if err == nil {
-			return &temporaryFolder{dir, lock}, nil
+			return &tempDir{dir, lock}, nil
 		}
 		errs = append(errs, err, os.RemoveAll(dir))
 	}
@@ -45,7 +45,7 @@ func makeTemporary() (*temporaryFolder, error) {
 
 // remove deletes the directory while it is still locked. Where the operating system cannot delete a locked file, it
 // tries again after unlocking.
-func (f *temporaryFolder) remove() error {
+func (f *tempDir) remove() error {
 	first := os.RemoveAll(f.path)
 	err := f.lock.Close()
 	if first != nil {
@@ -55,7 +55,7 @@ func (f *temporaryFolder) remove() error {
 }
 
 // removeAbandonedDirs deletes temporary read models that no process has locked. It ignores errors.
-func sweepTemporary(parent string) {
+func removeAbandonedDirs(parent string) {
 	entries, err := os.ReadDir(parent)
 	if err != nil {
 		return
@@ -65,12 +65,12 @@ func sweepTemporary(parent string) {
 			continue
 		}
 		dir := filepath.Join(parent, e.Name())
-		owner := filepath.Join(dir, temporaryOwner)
+		owner := filepath.Join(dir, lockFileName)
 		if _, err := os.Stat(owner); err != nil {
 			continue // still being created
 		}
 		if lock, err := vfs.Default.Lock(owner); err == nil {
-			_ = (&temporaryFolder{dir, lock}).remove()
+			_ = (&tempDir{dir, lock}).remove()
 		}
 	}
 }

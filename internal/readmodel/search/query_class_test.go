@@ -10,15 +10,15 @@ import (
 )
 
 // projectLongVariable returns a view of one process instance with a variable of two million "a" characters.
-func long(t *testing.T) *View {
+func projectLongVariable(t *testing.T) *View {
 	d := record.Definition{Key: 1, ID: "order"}
 	return project(t, &record.ProcessInstance{Key: 10, RootKey: 10, State: "ACTIVE", Definition: d},
 		&record.Variable{Key: 11, Name: "text", Value: bytes.Repeat([]byte("a"), 2_000_000), ProcessInstance: 10, ScopeKey: 10, DefinitionKey: 1, DefinitionID: "order"})
 }
 
 // A backtracking matcher would need minutes for these patterns and could not be interrupted.
-func TestPatternsThatAlmostFit(t *testing.T) {
-	v := long(t)
+func TestLikeDoesNotBacktrack(t *testing.T) {
+	v := projectLongVariable(t)
 	for pattern, want := range map[string]int64{
 		"*" + strings.Repeat("a", 980) + "b*":  0,
 		"*" + strings.Repeat("a?", 490) + "b*": 0,
@@ -34,8 +34,8 @@ func TestPatternsThatAlmostFit(t *testing.T) {
 }
 
 // The test blocks searches while they hold a connection. Queries of a faster class must still complete.
-func TestSlowSearchesLeaveRoom(t *testing.T) {
-	v := long(t)
+func TestSlowSearchesDoNotExhaustConnections(t *testing.T) {
+	v := projectLongVariable(t)
 	eq := func(field string, value any) []Condition {
 		return []Condition{{Field: field, Op: Eq, Values: []any{value}}}
 	}
@@ -48,7 +48,7 @@ func TestSlowSearchesLeaveRoom(t *testing.T) {
 		"lookup during searches": {eq("name", "text"), 4, eq("processInstanceKey", int64(10))},
 	} {
 		reading, release, ended := make(chan struct{}), make(chan struct{}), make(chan error)
-		ctx := Charged(context.Background(), func(int) error {
+		ctx := WithMemoryBudget(context.Background(), func(int) error {
 			select {
 			case reading <- struct{}{}:
 				<-release
@@ -59,7 +59,7 @@ func TestSlowSearchesLeaveRoom(t *testing.T) {
 		const slow = 8
 		for range slow {
 			go func() {
-				_, err := find(ctx, v, wholeVariables, Query{Conditions: c.slow}, nil)
+				_, err := find(ctx, v, fullVariables, Query{Conditions: c.slow}, nil)
 				ended <- err
 			}()
 		}

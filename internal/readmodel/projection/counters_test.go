@@ -49,7 +49,7 @@ func TestCountsEqualTheRows(t *testing.T) {
 		feed(t, s, 1, position, records...)
 		wait(t, s, 1, position)
 		if step%20 == 19 {
-			if _, err := s.Retain(context.Background(), int64(random.IntN(20))); err != nil {
+			if _, err := s.DeleteExpired(context.Background(), int64(random.IntN(20))); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -77,18 +77,18 @@ func TestCountsEqualTheRows(t *testing.T) {
 }
 
 // All rows are deleted in the transaction that compacts the counters.
-func TestCountsThatComeBackToNothing(t *testing.T) {
+func TestCompactionHandlesZeroCounts(t *testing.T) {
 	s, err := Open(Options{Linger: -1})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	var come, gone []record.Record // the deltas of each exceed half of minCompactionBytes
+	var inserts, gone []record.Record // the deltas of each exceed half of minCompactionBytes
 	for key := int64(1); key <= 2_000; key++ {
-		come = append(come, &record.ElementInstance{Key: key, ProcessInstance: 1, DefinitionKey: 1, DefinitionID: "p", ElementID: fmt.Sprint("e", key), State: "ACTIVE"})
+		inserts = append(inserts, &record.ElementInstance{Key: key, ProcessInstance: 1, DefinitionKey: 1, DefinitionID: "p", ElementID: fmt.Sprint("e", key), State: "ACTIVE"})
 		gone = append(gone, &record.Deletion{Of: record.KindElementInstance, Key: key})
 	}
-	for position, records := range [][]record.Record{come, gone, come} {
+	for position, records := range [][]record.Record{inserts, gone, inserts} {
 		feed(t, s, 1, int64(position+1), records...)
 		wait(t, s, 1, int64(position+1))
 		compareCounts(t, s)

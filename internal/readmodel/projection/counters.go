@@ -19,24 +19,24 @@ type Count struct{ Active, Failed, Completed, Terminated int64 }
 func (c Count) All() int64 { return c.Active + c.Failed + c.Completed + c.Terminated }
 
 // Dimension is the attribute by which instances are counted.
-type By uint8
+type Dimension uint8
 
 // Process instances are counted by process and by process definition, element instances by element.
 const (
-	ByProcess By = iota
+	ByProcess Dimension = iota
 	ByDefinition
 	ByElement
-	bys
+	dimensionCount
 )
 
 // countedColumn links a dimension to the column that holds its interned number.
-type counted struct {
-	by     By
+type countedColumn struct {
+	by     Dimension
 	column string
 }
 
 // countedBy lists the dimensions of each counted record kind.
-var countedBy = map[record.Kind][]counted{
+var countedBy = map[record.Kind][]countedColumn{
 	record.KindProcessInstance: {{ByProcess, "process"}, {ByDefinition, "definition"}},
 	record.KindElementInstance: {{ByElement, "element"}},
 }
@@ -44,23 +44,23 @@ var countedBy = map[record.Kind][]counted{
 // counters holds the exact instance counts in memory and updates them at each commit. Each transaction appends one row
 // of deltas to the table tally. When the deltas outgrow the totals, one row of totals replaces them. A transaction
 // therefore costs one small write however many counts it changes, and Open reads little.
-type tally struct {
-	mu       sync.RWMutex // guards sums and sequence
-	sums     [bys][]Count // by interned number; index 0 is the grand total
-	sequence int64        // the ID of the last stored row
-	added    [bys][]Count // the current transaction's deltas
-	touched  [bys][]int64 // the indexes of added that may be non-zero
-	whole    int          // the size of the row of totals
-	changes  int          // the size of the rows after it
-	row      []byte
-	saved    bool // the current transaction has written a row
+type counters struct {
+	mu          sync.RWMutex            // guards sums and sequence
+	sums        [dimensionCount][]Count // by interned number; index 0 is the grand total
+	sequence    int64                   // the ID of the last stored row
+	added       [dimensionCount][]Count // the current transaction's deltas
+	touched     [dimensionCount][]int64 // the indexes of added that may be non-zero
+	totalsBytes int                     // the size of the row of totals
+	deltaBytes  int                     // the size of the rows after it
+	row         []byte
+	saved       bool // the current transaction has written a row
 }
 
 // minCompactionBytes is the size up to which deltas are never compacted.
-const smallTally = 16 << 10
+const minCompactionBytes = 16 << 10
 
 // counterFor returns the field of c that counts a state, or nil if the state is not counted.
-func slot(c *Count, state, incident int64) *int64 {
+func counterFor(c *Count, state, incident int64) *int64 {
 	switch {
 	case state == TextActive && incident == 1:
 		return &c.Failed
@@ -75,14 +75,14 @@ func slot(c *Count, state, incident int64) *int64 {
 }
 
 // add adds n, which may be negative, to a counter and to its dimension's total.
-func (t *tally) add(by By, number, state, incident, n int64) {
+func (t *counters) add(by Dimension, number, state, incident, n int64) {
 	for _, i := range [...]int64{0, number} {
 		t.grow(by, i)
 		c := &t.added[by][i]
 		if *c == (Count{}) {
 			t.touched[by] = append(t.touched[by], i) // a duplicate if the delta had returned to zero
 		}
-		if s := slot(c, state, incident); s != nil {
+		if s := counterFor(c, state, incident); s != nil {
 			*s += n
 		}
 		if number == 0 {
@@ -92,36 +92,36 @@ func (t *tally) add(by By, number, state, incident, n int64) {
 }
 
 // save stores the transaction's deltas, or compacts all rows into one.
-func (t *tally) save(ctx context.Context, w *writer) error {
+func (t *counters) save(ctx context.Context, w *writer) error {
 	t.row = t.row[:0]
 	for by := range t.touched {
 		slices.Sort(t.touched[by])
 		t.touched[by] = slices.Compact(t.touched[by])
 		t.row = appendCounts(t.row, t.added[by], t.touched[by])
 	}
-	if len(t.row) == int(bys) { // only empty lists
+	if len(t.row) == int(dimensionCount) { // only empty lists
 		return nil
 	}
 	t.saved = true
-	if t.changes += len(t.row); t.changes <= max(t.whole, smallTally) {
+	if t.deltaBytes += len(t.row); t.deltaBytes <= max(t.totalsBytes, minCompactionBytes) {
 		return w.exec(ctx, "INSERT INTO tally VALUES (?, ?)", t.sequence+1, t.row)
 	}
 	t.row = t.row[:0]
 	for by := range t.sums {
 		sums := make([]Count, max(len(t.sums[by]), len(t.added[by])))
 		copy(sums, t.sums[by])
-		var some []int64
+		var indexes []int64
 		for i := range sums {
 			if i < len(t.added[by]) {
 				sums[i].add(t.added[by][i])
 			}
 			if sums[i] != (Count{}) {
-				some = append(some, int64(i))
+				indexes = append(indexes, int64(i))
 			}
 		}
-		t.row = appendCounts(t.row, sums, some)
+		t.row = appendCounts(t.row, sums, indexes)
 	}
-	t.whole, t.changes = len(t.row), 0
+	t.totalsBytes, t.deltaBytes = len(t.row), 0
 	if err := w.exec(ctx, "DELETE FROM tally"); err != nil {
 		return err
 	}
@@ -129,7 +129,7 @@ func (t *tally) save(ctx context.Context, w *writer) error {
 }
 
 // endTransaction applies the deltas of a committed transaction and discards those of a failed one.
-func (t *tally) end(committed bool) {
+func (t *counters) endTransaction(committed bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for by := range t.touched {
@@ -158,9 +158,9 @@ func (c *Count) add(o Count) {
 }
 
 // appendCounts encodes the counts at the given indexes.
-func appendCounts(dst []byte, counts []Count, some []int64) []byte {
-	dst = binary.AppendUvarint(dst, uint64(len(some)))
-	for _, i := range some {
+func appendCounts(dst []byte, counts []Count, indexes []int64) []byte {
+	dst = binary.AppendUvarint(dst, uint64(len(indexes)))
+	for _, i := range indexes {
 		c := counts[i]
 		dst = binary.AppendUvarint(dst, uint64(i))
 		for _, n := range [...]int64{c.Active, c.Failed, c.Completed, c.Terminated} {
@@ -171,32 +171,32 @@ func appendCounts(dst []byte, counts []Count, some []int64) []byte {
 }
 
 // load reads the stored counters. If there are none, it counts the rows.
-func (t *tally) load(ctx context.Context, w *writer) error {
-	err := each(ctx, w.conn, "SELECT id, changes FROM tally ORDER BY id", func(rows *sql.Rows) error {
+func (t *counters) load(ctx context.Context, w *writer) error {
+	err := forEachRow(ctx, w.conn, "SELECT id, changes FROM tally ORDER BY id", func(rows *sql.Rows) error {
 		var row []byte
 		if err := rows.Scan(&t.sequence, &row); err != nil {
 			return err
 		}
-		if t.whole == 0 {
-			t.whole = len(row)
+		if t.totalsBytes == 0 {
+			t.totalsBytes = len(row)
 		} else {
-			t.changes += len(row)
+			t.deltaBytes += len(row)
 		}
-		return t.read(row)
+		return t.decode(row)
 	})
-	t.end(true)
+	t.endTransaction(true)
 	if err != nil || t.sequence > 0 {
 		return err
 	}
-	return w.transaction(ctx, func() {}, func() error { return w.countAnew(ctx) })
+	return w.transaction(ctx, func() {}, func() error { return w.recountAll(ctx) })
 }
 
 // decode adds the counts in a stored row to the current deltas.
-func (t *tally) read(row []byte) error {
+func (t *counters) decode(row []byte) error {
 	r := bytes.NewReader(row)
-	for by := range bys {
-		many, err := binary.ReadUvarint(r)
-		for range many {
+	for by := range dimensionCount {
+		length, err := binary.ReadUvarint(r)
+		for range length {
 			var number uint64
 			var n [4]int64
 			if number, err = binary.ReadUvarint(r); err != nil || number > 1<<31 {
@@ -217,21 +217,21 @@ func (t *tally) read(row []byte) error {
 }
 
 // recountAll recomputes the counters and blocks from the rows.
-func (w *writer) countAnew(ctx context.Context) error {
-	w.forget(true)
-	t := &w.tally
+func (w *writer) recountAll(ctx context.Context) error {
+	w.trimActiveCache(true)
+	t := &w.counters
 	for by := range t.sums {
 		clear(t.added[by])
 		for i, c := range t.sums[by] {
 			if c != (Count{}) {
-				t.grow(By(by), int64(i))
+				t.grow(Dimension(by), int64(i))
 				t.touched[by] = append(t.touched[by], int64(i))
 				t.added[by][i] = Count{-c.Active, -c.Failed, -c.Completed, -c.Terminated}
 			}
 		}
 	}
 	for _, counted := range []*table{ProcessInstances.table, ElementInstances.table} {
-		if err := w.count(ctx, counted, "", nil, 1); err != nil {
+		if err := w.countStoredRows(ctx, counted, "", nil, 1); err != nil {
 			return err
 		}
 	}
@@ -239,14 +239,14 @@ func (w *writer) countAnew(ctx context.Context) error {
 }
 
 // grow extends the deltas of a dimension to include number.
-func (t *tally) grow(by By, number int64) {
+func (t *counters) grow(by Dimension, number int64) {
 	if missing := number + 1 - int64(len(t.added[by])); missing > 0 {
 		t.added[by] = append(t.added[by], make([]Count, missing)...)
 	}
 }
 
 // countStoredRows adds n to the counters for each row that where and keys select. An empty where selects all rows.
-func (w *writer) count(ctx context.Context, t *table, where string, keys []int64, n int64) error {
+func (w *writer) countStoredRows(ctx context.Context, t *table, where string, keys []int64, n int64) error {
 	by := countedBy[t.kind]
 	if by == nil || len(keys) == 0 && where != "" {
 		return nil
@@ -270,7 +270,7 @@ func (w *writer) count(ctx context.Context, t *table, where string, keys []int64
 	return w.queryIn(ctx, query+" FROM "+t.Table+where, keys, group, func(scan func(...any) error) error {
 		err := scan(into...)
 		for i, c := range by {
-			w.tally.add(c.by, numbers[i], state, incident, n*rows)
+			w.counters.add(c.by, numbers[i], state, incident, n*rows)
 		}
 		if byBlock {
 			w.blocks.add(blockElement{block, numbers[0]}, state, incident, n*rows)
@@ -280,10 +280,10 @@ func (w *writer) count(ctx context.Context, t *table, where string, keys []int64
 }
 
 // Counts gives read access to the instance counters. It is valid only within the callback of Store.Count.
-type Counts struct{ t *tally }
+type Counts struct{ t *counters }
 
 // Of returns the count for the number of a process, definition or element. Number 0 returns the grand total.
-func (c Counts) Of(by By, number int64) Count {
+func (c Counts) Of(by Dimension, number int64) Count {
 	if sums := c.t.sums[by]; number < int64(len(sums)) {
 		return sums[number]
 	}
@@ -291,7 +291,7 @@ func (c Counts) Of(by By, number int64) Count {
 }
 
 // Sum returns the combined count for several numbers.
-func (c Counts) Sum(by By, numbers []int64) (sum Count) {
+func (c Counts) Sum(by Dimension, numbers []int64) (sum Count) {
 	for _, n := range numbers {
 		sum.add(c.Of(by, n))
 	}
@@ -304,7 +304,7 @@ func (c Counts) Sequence() int64 { return c.t.sequence }
 
 // Count calls read with the current counters. read must be fast, because it blocks the writer.
 func (s *Store) Count(read func(Counts)) {
-	t := &s.writer.tally
+	t := &s.writer.counters
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	read(Counts{t})

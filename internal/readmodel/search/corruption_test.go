@@ -15,7 +15,7 @@ import (
 )
 
 // The test corrupts pages that Open does not read. Once a search reads them, Store.Err must report the corruption.
-func TestDamageThatASearchFindsIsTold(t *testing.T) {
+func TestSearchReportsCorruptionToTheStore(t *testing.T) {
 	dir := t.TempDir()
 	s, err := projection.Open(projection.Options{Dir: dir})
 	if err != nil {
@@ -52,7 +52,7 @@ func TestDamageThatASearchFindsIsTold(t *testing.T) {
 	if err := s.Err(); err != nil {
 		t.Fatal("unexpected error before the first search:", err)
 	}
-	_, err = NewReader(s, time.Minute).For(Everything()).Variables(context.Background(), Query{Page: Page{Limit: 4000}})
+	_, err = NewReader(s, time.Minute).For(FullAccess()).Variables(context.Background(), Query{Page: Page{Limit: 4000}})
 	if !errors.Is(err, projection.ErrDamaged) || !errors.Is(s.Err(), projection.ErrDamaged) {
 		t.Errorf("a search of damaged pages gave %v, and the store reports %v", err, s.Err())
 	}

@@ -17,24 +17,24 @@ type Idle struct {
 }
 
 // maxIdleTypes bounds the job types that IdleJobs examines, because each needs a search.
-const maxIdle = 100
+const maxIdleTypes = 100
 
 // selectIdleTypes selects the job types with waiting jobs and no completion or failure since a given time. It skips a
 // type if a worker holds one of its oldest jobs, which may just be slow. A skip scan of the index of waiting jobs makes
 // the cost independent of the number of jobs.
-var idleTypes = fmt.Sprintf(`WITH RECURSIVE waiting(type) AS (
+var selectIdleTypes = fmt.Sprintf(`WITH RECURSIVE waiting(type) AS (
 	SELECT (SELECT type FROM job WHERE state = %d ORDER BY type LIMIT 1)
 	UNION ALL SELECT (SELECT type FROM job WHERE state = %[1]d AND type > waiting.type ORDER BY type LIMIT 1) FROM waiting WHERE waiting.type IS NOT NULL)
 	SELECT t.value FROM waiting CROSS JOIN text t ON t.id = waiting.type
 	WHERE t.value NOT IN (SELECT type FROM job_metric WHERE span = 1 AND slice >= ? AND (completed_at >= ? OR failed_at >= ?))
-	AND NOT EXISTS (SELECT 1 FROM (SELECT worker FROM job WHERE state = %[1]d AND type = waiting.type ORDER BY key LIMIT 100) WHERE worker IS NOT NULL) LIMIT %[2]d`, projection.TextCreated, maxIdle)
+	AND NOT EXISTS (SELECT 1 FROM (SELECT worker FROM job WHERE state = %[1]d AND type = waiting.type ORDER BY key LIMIT 100) WHERE worker IS NOT NULL) LIMIT %[2]d`, projection.TextCreated, maxIdleTypes)
 
 // IdleJobs returns the job types with jobs created before a time in Unix milliseconds and no worker activity since
 // then. The types with the most waiting jobs come first.
 func (v *View) IdleJobs(ctx context.Context, before int64) (idle []Idle, err error) {
 	var types []string
-	err = v.once(ctx, projection.Search, "searching job types without workers", func(s *snapshot) error {
-		return s.rows(idleTypes, []any{before / 60_000, before, before}, func(scan func(...any) error) error {
+	err = v.withoutTransaction(ctx, projection.Search, "searching job types without workers", func(s *snapshot) error {
+		return s.rows(selectIdleTypes, []any{before / 60_000, before, before}, func(scan func(...any) error) error {
 			types = append(types, "")
 			return scan(&types[len(types)-1])
 		})

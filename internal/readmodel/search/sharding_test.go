@@ -13,7 +13,7 @@ import (
 // cursor is valid for every shard because it is a position in the order, not a reference to a row.
 
 // shardOf assigns a record to the shard of its root process instance. Definitions are in every shard.
-func groupOf(w *world, r record.Record, groups int64) (group int, everywhere bool) {
+func shardOf(w *dataset, r record.Record, shards int64) (shard int, everywhere bool) {
 	fields := reflect.ValueOf(r).Elem()
 	instance := fields.FieldByName("Key")
 	if r.Kind() != record.KindProcessInstance {
@@ -22,30 +22,30 @@ func groupOf(w *world, r record.Record, groups int64) (group int, everywhere boo
 		}
 	}
 	if at := slices.IndexFunc(w.instances, func(p record.ProcessInstance) bool { return p.Key == instance.Int() }); at >= 0 {
-		return int(w.instances[at].RootKey % groups), false
+		return int(w.instances[at].RootKey % shards), false
 	}
 	return 0, false
 }
 
 // shardItem is an item with its position in the order.
-type placed[T any] struct {
+type shardItem[T any] struct {
 	item T
 	at   cursor
 	text string // the encoded cursor
 }
 
 // mergePages builds a global page from one page of each shard.
-func merged[T any](groups []*View, e *entity[T], q Query) (items []T, total int64, end string, err error) {
+func mergePages[T any](shards []*View, e *entity[T], q Query) (items []T, total int64, end string, err error) {
 	o, err := e.order(q.Sort)
 	if err != nil {
 		return nil, 0, "", err
 	}
-	var all []placed[T]
-	for _, group := range groups {
+	var all []shardItem[T]
+	for _, shard := range shards {
 		one := q
 		one.Page.Limit = 1 // a result has cursors only for its first and last item
 		for n := range q.Page.Limit {
-			found, err := find(context.Background(), group, e, one, nil)
+			found, err := find(context.Background(), shard, e, one, nil)
 			if err != nil {
 				return nil, 0, "", err
 			}
@@ -59,42 +59,42 @@ func merged[T any](groups []*View, e *entity[T], q Query) (items []T, total int6
 			if err != nil {
 				return nil, 0, "", err
 			}
-			all = append(all, placed[T]{found.Items[0], at, found.End})
+			all = append(all, shardItem[T]{found.Items[0], at, found.End})
 			one.Page.After = found.End
 		}
 	}
-	slices.SortFunc(all, func(a, b placed[T]) int { return o.compare(a.at, b.at) })
+	slices.SortFunc(all, func(a, b shardItem[T]) int { return o.compare(a.at, b.at) })
 	for _, p := range all[:min(len(all), q.Page.Limit)] {
 		items, end = append(items, p.item), p.text
 	}
 	return items, total, end, nil
 }
 
-func TestPagesOfSeveralGroupsMerge(t *testing.T) {
-	w := newWorld(7, 40)
+func TestPagesOfShardsCanBeMerged(t *testing.T) {
+	w := newDataset(7, 40)
 	parts := make([][]record.Record, 3)
 	for _, r := range w.records() {
-		group, everywhere := groupOf(w, r, int64(len(parts)))
+		shard, everywhere := shardOf(w, r, int64(len(parts)))
 		for i := range parts {
-			if i == group || everywhere {
+			if i == shard || everywhere {
 				parts[i] = append(parts[i], r)
 			}
 		}
 	}
-	var groups []*View
+	var shards []*View
 	for _, records := range parts {
-		groups = append(groups, project(t, records...))
+		shards = append(shards, project(t, records...))
 	}
-	mergesAll(t, w, groups, processInstances, w.processInstances())
-	mergesAll(t, w, groups, elementInstances, w.elementInstances())
-	mergesAll(t, w, groups, wholeVariables, w.variableRows())
-	mergesAll(t, w, groups, jobs, w.jobRows())
-	mergesAll(t, w, groups, userTasks, w.userTasks())
-	mergesAll(t, w, groups, incidents, w.incidentRows())
+	checkMergedPages(t, w, shards, processInstances, w.processInstances())
+	checkMergedPages(t, w, shards, elementInstances, w.elementInstances())
+	checkMergedPages(t, w, shards, fullVariables, w.variableRows())
+	checkMergedPages(t, w, shards, jobs, w.jobRows())
+	checkMergedPages(t, w, shards, userTasks, w.userTasks())
+	checkMergedPages(t, w, shards, incidents, w.incidentRows())
 }
 
 // checkMergedPages compares the merged pages of random queries with the oracle.
-func mergesAll[T any](t *testing.T, w *world, groups []*View, e *entity[T], o *oracle[T]) {
+func checkMergedPages[T any](t *testing.T, w *dataset, shards []*View, e *entity[T], o *oracle[T]) {
 	t.Helper()
 	some := 0
 	for range 25 {
@@ -103,7 +103,7 @@ func mergesAll[T any](t *testing.T, w *world, groups []*View, e *entity[T], o *o
 		q.Page = Page{Limit: 1 + w.rand.IntN(9)}
 		var got []T
 		for {
-			items, total, end, err := merged(groups, e, q)
+			items, total, end, err := mergePages(shards, e, q)
 			if err != nil {
 				t.Fatalf("%s: %v\n%+v", e.name, err, q)
 			}

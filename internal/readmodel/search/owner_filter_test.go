@@ -7,7 +7,7 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-func TestSeveralConditionsOnVersions(t *testing.T) {
+func TestOwnerFilterCombinesConditions(t *testing.T) {
 	var records []record.Record
 	for version := range int64(3) {
 		d := record.Definition{Key: 10 + version, ID: "order", Version: int32(version)}
@@ -40,10 +40,10 @@ func TestSeveralConditionsOnVersions(t *testing.T) {
 		at := append([]Condition{{Field: "elementId", Op: Eq, Values: []any{"work"}}}, c.conditions...)
 		for _, page := range []Page{{}, {CountOnly: true}} {
 			instances, err1 := v.ProcessInstances(context.Background(), Query{Conditions: c.conditions, Page: page})
-			standing, err2 := v.ProcessInstances(context.Background(), Query{Conditions: append(at, Condition{Field: "elementInstanceState", Op: Eq, Values: []any{"ACTIVE"}}), Page: page})
+			atElement, err2 := v.ProcessInstances(context.Background(), Query{Conditions: append(at, Condition{Field: "elementInstanceState", Op: Eq, Values: []any{"ACTIVE"}}), Page: page})
 			elements, err3 := v.ElementInstances(context.Background(), Query{Conditions: at, Page: page})
-			if err1 != nil || err2 != nil || err3 != nil || instances.Total != c.want || standing.Total != c.want || elements.Total != c.want {
-				t.Errorf("%s, %+v: %d instances, %d at the element, %d elements, want %d; %v %v %v", name, page, instances.Total, standing.Total, elements.Total, c.want, err1, err2, err3)
+			if err1 != nil || err2 != nil || err3 != nil || instances.Total != c.want || atElement.Total != c.want || elements.Total != c.want {
+				t.Errorf("%s, %+v: %d instances, %d at the element, %d elements, want %d; %v %v %v", name, page, instances.Total, atElement.Total, elements.Total, c.want, err1, err2, err3)
 			}
 		}
 	}

@@ -15,18 +15,18 @@ const instancesPerStep = 500
 const pagesPerStep = 500
 
 // instanceChildTables lists the tables whose rows are deleted with their process instance.
-var below = []*table{ElementInstances.table, Variables.table, Jobs.table, UserTasks.table, Incidents.table, MessageSubscriptions.table, Correlations.table,
+var instanceChildTables = []*table{ElementInstances.table, Variables.table, Jobs.table, UserTasks.table, Incidents.table, MessageSubscriptions.table, Correlations.table,
 	DecisionInstances.table, Audits.table}
 
 // DeleteExpired deletes the root process instances that ended before a time in Unix milliseconds, with their child
 // instances and dependent rows. It uses small transactions and then shrinks the file. It returns the number of deleted
 // process instances.
-func (s *Store) Retain(ctx context.Context, before int64) (removed int, err error) {
+func (s *Store) DeleteExpired(ctx context.Context, before int64) (removed int, err error) {
 	for {
 		n, more := 0, false
 		err := s.withWriter(ctx, func(ctx context.Context, w *writer) error {
 			return w.transaction(ctx, func() {}, func() (err error) {
-				n, more, err = w.retain(ctx, before)
+				n, more, err = w.deleteExpired(ctx, before)
 				return err
 			})
 		})
@@ -64,14 +64,14 @@ func (s *Store) shrink(ctx context.Context) error {
 }
 
 // deleteExpired deletes up to instancesPerStep expired root instances and reports whether there may be more.
-func (w *writer) retain(ctx context.Context, before int64) (removed int, more bool, err error) {
-	roots, err := w.keys(ctx, "SELECT key FROM process_instance WHERE ended_at < ? AND root IS NULL ORDER BY ended_at LIMIT ?", before, int64(instancesPerStep))
+func (w *writer) deleteExpired(ctx context.Context, before int64) (removed int, more bool, err error) {
+	roots, err := w.selectKeys(ctx, "SELECT key FROM process_instance WHERE ended_at < ? AND root IS NULL ORDER BY ended_at LIMIT ?", before, int64(instancesPerStep))
 	if err != nil || len(roots) == 0 {
 		return 0, false, err
 	}
 	instances := roots
 	for _, root := range roots {
-		called, err := w.keys(ctx, "SELECT key FROM process_instance WHERE root = ?", root)
+		called, err := w.selectKeys(ctx, "SELECT key FROM process_instance WHERE root = ?", root)
 		if err != nil {
 			return 0, false, err
 		}
@@ -85,17 +85,17 @@ func (w *writer) retain(ctx context.Context, before int64) (removed int, more bo
 
 // removeInstances deletes process instances and their dependent rows.
 func (w *writer) removeInstances(ctx context.Context, t *table, instances []int64) error {
-	w.forget(true) // a finished instance can still have active element instances
+	w.trimActiveCache(true) // a finished instance can still have active element instances
 	for start := 0; start < len(instances); start += rowsPerStatement {
-		some := instances[start:min(start+rowsPerStatement, len(instances))]
-		if err := w.execIn(ctx, "DELETE FROM label WHERE owner IN (SELECT key FROM user_task WHERE process_instance IN ", some, ")"); err != nil {
+		chunk := instances[start:min(start+rowsPerStatement, len(instances))]
+		if err := w.execIn(ctx, "DELETE FROM label WHERE owner IN (SELECT key FROM user_task WHERE process_instance IN ", chunk, ")"); err != nil {
 			return err
 		}
-		for _, t := range below {
-			if err := w.count(ctx, t, " WHERE process_instance IN ", some, -1); err != nil {
+		for _, t := range instanceChildTables {
+			if err := w.countStoredRows(ctx, t, " WHERE process_instance IN ", chunk, -1); err != nil {
 				return err
 			}
-			if err := w.execIn(ctx, "DELETE FROM "+t.Table+" WHERE process_instance IN ", some, ""); err != nil {
+			if err := w.execIn(ctx, "DELETE FROM "+t.Table+" WHERE process_instance IN ", chunk, ""); err != nil {
 				return err
 			}
 		}
@@ -106,7 +106,7 @@ func (w *writer) removeInstances(ctx context.Context, t *table, instances []int6
 	return w.execPerBlock(ctx, deleteEmptyBlock, instances)
 }
 
-func (w *writer) keys(ctx context.Context, query string, args ...any) (keys []int64, err error) {
+func (w *writer) selectKeys(ctx context.Context, query string, args ...any) (keys []int64, err error) {
 	rows, err := w.conn.QueryContext(ctx, query, args...)
 	if err != nil {
 		return nil, err

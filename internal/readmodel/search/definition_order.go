@@ -21,18 +21,18 @@ type definitionGroup struct {
 // conditions for which the store's counts predict the number of matches.
 func (e *entity[T]) sortsByDefinition(q Query, p *plan) bool {
 	column := p.order.fields[0].column
-	return e.indexed && (column == "t.definition" || column == "t.process") && e.counted(p.ask, q) != nil
+	return e.hasOwnerIndex && (column == "t.definition" || column == "t.process") && e.totalFromCounters(p.pc, q) != nil
 }
 
 // definitionGroups returns the groups in reading order, starting with the group of the plan's cursor.
-func definitionGroups(s *snapshot, p *plan, in *belonging) (groups []definitionGroup, err error) {
+func definitionGroups(s *snapshot, p *plan, owners *ownerFilter) (groups []definitionGroup, err error) {
 	first := p.order.fields[0]
 	var b builder
 	b.WriteString("SELECT t.definition, ifnull(t.process,0), " + first.value +
 		" FROM (SELECT id AS definition, process FROM definition) t" + first.join)
 	if p.cursor != nil {
 		b.write(statement{" WHERE " + first.value + " IS ? OR ", p.cursor.values[:1]})
-		first.beyond(&b, p.cursor.values[0], p.order.desc[0] != p.backwards, p.backwards)
+		first.writeAfter(&b, p.cursor.values[0], p.order.desc[0] != p.backwards, p.backwards)
 	}
 	b.WriteString(" ORDER BY ")
 	byFirst := order{p.order.fields[:1], p.order.desc[:1]}
@@ -43,8 +43,8 @@ func definitionGroups(s *snapshot, p *plan, in *belonging) (groups []definitionG
 		if err := scan(&definition, &process, &value); err != nil {
 			return err
 		}
-		_, isAllowed := slices.BinarySearch(in.numbers(p.ask.names), process)
-		if len(in.fits) > 0 && !isAllowed || in.versions != nil && !slices.Contains(in.versions, definition) {
+		_, isAllowed := slices.BinarySearch(owners.numbers(p.pc.dict), process)
+		if len(owners.predicates) > 0 && !isAllowed || owners.versions != nil && !slices.Contains(owners.versions, definition) {
 			return nil
 		}
 		if len(groups) == 0 || groups[len(groups)-1].value != value {
@@ -59,24 +59,24 @@ func definitionGroups(s *snapshot, p *plan, in *belonging) (groups []definitionG
 
 // leadingKeysByDefinition returns the keys of the matches up to the end of the requested page.
 func (e *entity[T]) leadingKeysByDefinition(s *snapshot, q Query, p *plan) (keys []int64, err error) {
-	in, rest, err := e.belongs(&builder{question: &p.ask}, q.Conditions, true)
+	owners, rest, err := e.splitOwnerFilter(&builder{planContext: &p.pc}, q.Conditions, true)
 	if err != nil {
 		return nil, err
 	}
-	groups, err := definitionGroups(s, p, &in)
-	for err == nil && len(groups) > 0 && int64(len(keys)) < p.ask.rows {
+	groups, err := definitionGroups(s, p, &owners)
+	for err == nil && len(groups) > 0 && int64(len(keys)) < p.pc.rows {
 		// Small groups share one statement. The counts may be newer than the snapshot, so they only guide this choice.
-		missing, n := p.ask.rows-int64(len(keys)), 0
+		missing, n := p.pc.rows-int64(len(keys)), 0
 		var definitions, found []int64
 		var matching, all int64
-		p.ask.counts(func(c projection.Counts) {
+		p.pc.counts(func(c projection.Counts) {
 			for ; n < len(groups); n++ {
 				count := c.Sum(projection.ByDefinition, groups[n].definitions)
-				if n > 0 && matching+fitting(count, rest) > missing {
+				if n > 0 && matching+countInState(count, rest) > missing {
 					break
 				}
 				definitions = append(definitions, groups[n].definitions...)
-				matching, all = matching+fitting(count, rest), all+count.All()
+				matching, all = matching+countInState(count, rest), all+count.All()
 			}
 		})
 		part := p
@@ -110,7 +110,7 @@ func (e *entity[T]) instancesOf(
 	if !manyMatch || p.order.fields[0].name == "startDate" {
 		var processes []int64
 		for _, definition := range definitions {
-			processes = append(processes, s.reader.store.Names().ProcessOf(definition))
+			processes = append(processes, s.reader.store.Dictionary().ProcessOf(definition))
 		}
 		slices.Sort(processes)
 		index, restrict = "process", and(restrict, inNumbers("t.process", slices.Compact(processes)))
@@ -120,8 +120,8 @@ func (e *entity[T]) instancesOf(
 			}
 		}
 	}
-	b := builder{question: &p.ask}
+	b := builder{planContext: &p.pc}
 	b.write(concat(" WHERE ", restrict))
-	err := e.others(&b, conditions, conditions, false)
+	err := e.writeFieldConditions(&b, conditions, conditions, false)
 	return source{from: "process_instance t" + sqlite.UseIndex("process_instance_"+index), where: b.statement()}, err
 }

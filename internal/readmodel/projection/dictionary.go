@@ -19,18 +19,18 @@ type Element struct {
 
 // Dictionary is an immutable snapshot of the interned values and their numbers. A number is published before any row
 // that contains it becomes visible. Number 0 stands for NULL, and unknown numbers resolve to zero values.
-type Names struct {
+type Dictionary struct {
 	texts       []string
 	processes   []Process
 	definitions []record.Definition
-	of          []int64 // the process number of each definition
+	processOf   []int64 // the process number of each definition
 	elements    []Element
-	numbers     *numbers
+	reverse     *reverseIndex
 }
 
 // reverseIndex maps interned values to their numbers. All Dictionary snapshots share it, and each ignores numbers
 // beyond its own length. Only the writer changes it.
-type numbers struct {
+type reverseIndex struct {
 	mu          sync.RWMutex // the writer reads without the lock
 	texts       map[string]int64
 	processes   map[Process]int64
@@ -45,13 +45,13 @@ type elementRef struct {
 	id         string
 }
 
-func newNumbers() *numbers {
-	return &numbers{texts: map[string]int64{}, processes: map[Process]int64{}, definitions: map[int64]int64{}, elements: map[elementRef]int64{},
+func newReverseIndex() *reverseIndex {
+	return &reverseIndex{texts: map[string]int64{}, processes: map[Process]int64{}, definitions: map[int64]int64{}, elements: map[elementRef]int64{},
 		byProcess: map[string][]int64{}, byElement: map[string][]int64{}}
 }
 
 // Text returns the interned string with the given number.
-func (n *Names) Text(id int64) string {
+func (n *Dictionary) Text(id int64) string {
 	if id <= 0 || id >= int64(len(n.texts)) {
 		return ""
 	}
@@ -59,7 +59,7 @@ func (n *Names) Text(id int64) string {
 }
 
 // Process returns the process with the given number.
-func (n *Names) Process(id int64) Process {
+func (n *Dictionary) Process(id int64) Process {
 	if id <= 0 || id >= int64(len(n.processes)) {
 		return Process{}
 	}
@@ -67,7 +67,7 @@ func (n *Names) Process(id int64) Process {
 }
 
 // Definition returns the process definition with the given number.
-func (n *Names) Definition(id int64) record.Definition {
+func (n *Dictionary) Definition(id int64) record.Definition {
 	if id <= 0 || id >= int64(len(n.definitions)) {
 		return record.Definition{}
 	}
@@ -75,15 +75,15 @@ func (n *Names) Definition(id int64) record.Definition {
 }
 
 // ProcessOf returns the process number for a definition number, or 0 if it is unknown.
-func (n *Names) ProcessOf(definition int64) int64 {
-	if definition <= 0 || definition >= int64(len(n.of)) {
+func (n *Dictionary) ProcessOf(definition int64) int64 {
+	if definition <= 0 || definition >= int64(len(n.processOf)) {
 		return 0
 	}
-	return n.of[definition]
+	return n.processOf[definition]
 }
 
 // Element returns the element with the given number, and its process definition.
-func (n *Names) Element(id int64) (Element, record.Definition) {
+func (n *Dictionary) Element(id int64) (Element, record.Definition) {
 	if id <= 0 || id >= int64(len(n.elements)) {
 		return Element{}, record.Definition{}
 	}
@@ -92,34 +92,34 @@ func (n *Names) Element(id int64) (Element, record.Definition) {
 }
 
 // Number returns the number of a string, or 0 if the string is not interned.
-func (n *Names) Number(text string) int64 {
-	n.numbers.mu.RLock()
-	defer n.numbers.mu.RUnlock()
-	return within(n.numbers.texts[text], len(n.texts))
+func (n *Dictionary) Number(text string) int64 {
+	n.reverse.mu.RLock()
+	defer n.reverse.mu.RUnlock()
+	return zeroIfUnknown(n.reverse.texts[text], len(n.texts))
 }
 
 // DefinitionNumber returns the number for a process definition key, or 0 if the key is not interned.
-func (n *Names) DefinitionNumber(key int64) int64 {
-	n.numbers.mu.RLock()
-	defer n.numbers.mu.RUnlock()
-	return within(n.numbers.definitions[key], len(n.definitions))
+func (n *Dictionary) DefinitionNumber(key int64) int64 {
+	n.reverse.mu.RLock()
+	defer n.reverse.mu.RUnlock()
+	return zeroIfUnknown(n.reverse.definitions[key], len(n.definitions))
 }
 
 // Processes returns the numbers of the matching processes. If ids is not nil, it considers only those process IDs.
-func (n *Names) Processes(ids []string, fits func(Process) bool) (found []int64) {
+func (n *Dictionary) Processes(ids []string, matches func(Process) bool) (found []int64) {
 	if ids == nil {
 		for i := 1; i < len(n.processes); i++ {
-			if fits(n.processes[i]) {
+			if matches(n.processes[i]) {
 				found = append(found, int64(i))
 			}
 		}
 		return found
 	}
-	n.numbers.mu.RLock()
-	defer n.numbers.mu.RUnlock()
+	n.reverse.mu.RLock()
+	defer n.reverse.mu.RUnlock()
 	for _, id := range ids {
-		for _, i := range n.numbers.byProcess[id] {
-			if i < int64(len(n.processes)) && fits(n.processes[i]) {
+		for _, i := range n.reverse.byProcess[id] {
+			if i < int64(len(n.processes)) && matches(n.processes[i]) {
 				found = append(found, i)
 			}
 		}
@@ -128,14 +128,14 @@ func (n *Names) Processes(ids []string, fits func(Process) bool) (found []int64)
 }
 
 // ProcessCount returns the number of interned processes.
-func (n *Names) AllProcesses() int { return len(n.processes) - 1 }
+func (n *Dictionary) ProcessCount() int { return len(n.processes) - 1 }
 
 // Elements returns the numbers of the elements with the given ID in the matching definitions.
-func (n *Names) Elements(id string, fits func(definition int64) bool) (found []int64) {
-	n.numbers.mu.RLock()
-	defer n.numbers.mu.RUnlock()
-	for _, i := range n.numbers.byElement[id] {
-		if i < int64(len(n.elements)) && fits(n.elements[i].Definition) {
+func (n *Dictionary) Elements(id string, matches func(definition int64) bool) (found []int64) {
+	n.reverse.mu.RLock()
+	defer n.reverse.mu.RUnlock()
+	for _, i := range n.reverse.byElement[id] {
+		if i < int64(len(n.elements)) && matches(n.elements[i].Definition) {
 			found = append(found, i)
 		}
 	}
@@ -143,9 +143,9 @@ func (n *Names) Elements(id string, fits func(definition int64) bool) (found []i
 }
 
 // ElementsOfProcesses returns the element numbers of all versions of the processes, which must be sorted.
-func (n *Names) ElementsIn(processes []int64) (found []int64) {
+func (n *Dictionary) ElementsOfProcesses(processes []int64) (found []int64) {
 	for i := 1; i < len(n.elements); i++ {
-		if _, in := slices.BinarySearch(processes, n.of[n.elements[i].Definition]); in {
+		if _, in := slices.BinarySearch(processes, n.processOf[n.elements[i].Definition]); in {
 			found = append(found, int64(i))
 		}
 	}
@@ -153,7 +153,7 @@ func (n *Names) ElementsIn(processes []int64) (found []int64) {
 }
 
 // ElementsOfDefinition returns the element numbers of a definition.
-func (n *Names) ElementsOf(definition int64) (found []int64) {
+func (n *Dictionary) ElementsOfDefinition(definition int64) (found []int64) {
 	for i := 1; i < len(n.elements); i++ {
 		if n.elements[i].Definition == definition {
 			found = append(found, int64(i))
@@ -163,7 +163,7 @@ func (n *Names) ElementsOf(definition int64) (found []int64) {
 }
 
 // zeroIfUnknown returns 0 for a number that was assigned after the snapshot was taken.
-func within(number int64, known int) int64 {
+func zeroIfUnknown(number int64, known int) int64 {
 	if number >= int64(known) {
 		return 0
 	}

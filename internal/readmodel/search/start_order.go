@@ -30,7 +30,7 @@ func (a *adaptiveSearch[T]) leadingKeysByStart(f *indexedFilter) ([]int64, error
 		return nil, err
 	}
 	var candidates []int64
-	for wanted, limit := a.plan.ask.rows, 2*a.plan.ask.rows; ; limit *= 4 {
+	for wanted, limit := a.plan.pc.rows, 2*a.plan.pc.rows; ; limit *= 4 {
 		for ; len(blocks) > 0 && int64(len(candidates)) < limit; blocks = blocks[1:] {
 			from, _ := slices.BinarySearch(matches, blocks[0].block<<projection.BlockBits)
 			to, _ := slices.BinarySearch(matches, (blocks[0].block+1)<<projection.BlockBits)

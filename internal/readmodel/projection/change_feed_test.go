@@ -7,10 +7,10 @@ import (
 	"github.com/tutti-io/tutti/internal/engine/record"
 )
 
-func TestNewsOfWhatChanged(t *testing.T) {
+func TestChangeFeedReportsWritesAndDeletions(t *testing.T) {
 	s := open(t, Options{Linger: -1})
 	start := s.Positions()
-	created, completed := oneTask(firstKey + 100)
+	created, completed := oneTaskInstance(firstKey + 100)
 	feed(t, s, 1, 1, created...)
 	wait(t, s, 1, 1)
 	feed(t, s, 2, 1, &record.Deletion{Of: record.KindJob, Key: firstKey + 105}, &record.Deletion{Of: record.KindJob, Key: 7})
@@ -20,13 +20,13 @@ func TestNewsOfWhatChanged(t *testing.T) {
 	if n != len(created)+1 || lost || upTo[1] != 1 || upTo[2] != 1 {
 		t.Fatalf("%d changes up to %v, lost %v", n, upTo, lost)
 	}
-	if first := into[0]; first.Kind != record.KindProcessInstance || first.Key != firstKey+100 || first.Instance != first.Key || s.Names().Process(int64(first.Process)) != (Process{"<default>", "order"}) {
+	if first := into[0]; first.Kind != record.KindProcessInstance || first.Key != firstKey+100 || first.Instance != first.Key || s.Dictionary().Process(int64(first.Process)) != (Process{"<default>", "order"}) {
 		t.Errorf("the first change is %+v", first)
 	}
 	if job := (Change{Kind: record.KindJob, Process: into[0].Process, Key: firstKey + 105, Instance: firstKey + 100}); !slices.Contains(into[:n], job) {
 		t.Errorf("there is no %+v in %+v", job, into[:n])
 	}
-	gone := Change{Kind: record.KindJob, Gone: true, Process: into[0].Process, Key: firstKey + 105, Instance: firstKey + 100}
+	gone := Change{Kind: record.KindJob, Deleted: true, Process: into[0].Process, Key: firstKey + 105, Instance: firstKey + 100}
 	if last := into[n-1]; last != gone { // deleting a missing row is not reported
 		t.Errorf("the last change is %+v, want %+v", last, gone)
 	}
@@ -46,11 +46,11 @@ func TestNewsOfWhatChanged(t *testing.T) {
 	}
 }
 
-func TestNewsIsForgotten(t *testing.T) {
+func TestChangeFeedReportsEvictedChanges(t *testing.T) {
 	s := open(t, Options{Linger: -1})
 	const perBatch = 5000
 	var position int64
-	for range NewsKept/perBatch + 2 {
+	for range ChangeFeedCapacity/perBatch + 2 {
 		batch := make([]record.Record, perBatch)
 		for i := range batch {
 			batch[i] = &record.Variable{Key: position*perBatch + int64(i) + 1, ProcessInstance: 1}
@@ -59,7 +59,7 @@ func TestNewsIsForgotten(t *testing.T) {
 		feed(t, s, 1, position, batch...)
 	}
 	wait(t, s, 1, position)
-	into := make([]Change, NewsKept)
+	into := make([]Change, ChangeFeedCapacity)
 	if _, upTo, lost := s.Changes(nil, into); !lost || upTo[1] != position {
 		t.Errorf("from the beginning: up to %v, lost %v", upTo, lost)
 	}

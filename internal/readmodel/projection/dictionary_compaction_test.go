@@ -9,15 +9,15 @@ import (
 
 // Each job has a unique type, and most jobs expire. After reopening, the unused types must be gone and each remaining
 // job must still have its type.
-func TestWordsGoWithTheirRows(t *testing.T) {
-	many := manyWords
-	manyWords = 100
-	defer func() { manyWords = many }()
+func TestOpenDeletesUnusedStrings(t *testing.T) {
+	many := stringCompactionThreshold
+	stringCompactionThreshold = 100
+	defer func() { stringCompactionThreshold = many }()
 	dir := t.TempDir()
 	s := open(t, Options{Dir: dir})
 	const jobs, left = 300, 20
 	for i := int64(1); i <= jobs; i++ {
-		created, completed := oneTask(firstKey + 100*i)
+		created, completed := oneTaskInstance(firstKey + 100*i)
 		completed[2].(*record.ProcessInstance).EndedAt = i
 		for _, r := range append(created, completed...) {
 			if j, ok := r.(*record.Job); ok {
@@ -27,7 +27,7 @@ func TestWordsGoWithTheirRows(t *testing.T) {
 		feed(t, s, 1, i, append(created, completed...)...)
 	}
 	wait(t, s, 1, jobs)
-	if removed, err := s.Retain(t.Context(), jobs-left+1); err != nil || removed != jobs-left {
+	if removed, err := s.DeleteExpired(t.Context(), jobs-left+1); err != nil || removed != jobs-left {
 		t.Fatal(removed, err)
 	}
 	if err := s.Close(); err != nil {
@@ -41,7 +41,7 @@ func TestWordsGoWithTheirRows(t *testing.T) {
 	if n := count(t, s, right); n != left {
 		t.Errorf("%d jobs have their own type, want %d", n, left)
 	}
-	created, _ := oneTask(firstKey + 100*(jobs+1))
+	created, _ := oneTaskInstance(firstKey + 100*(jobs+1))
 	feed(t, s, 1, jobs+1, created...)
 	wait(t, s, 1, jobs+1)
 	if numbers, words := count(t, s, "SELECT max(id) FROM text"), count(t, s, "SELECT count(*) FROM text"); numbers != words {

@@ -14,7 +14,7 @@ import (
 )
 
 // Summary describes the process instances in a read model at its stored positions.
-type Seen struct {
+type Summary struct {
 	Cluster   string // the cluster ID
 	Positions Positions
 	Running   map[int64]struct{} // the keys of active process instances
@@ -23,7 +23,7 @@ type Seen struct {
 
 // Inspect verifies and summarizes a closed read model of any version without changing it. It returns ErrDamaged for a
 // corrupt file.
-func Look(ctx context.Context, dir string) (_ *Seen, err error) {
+func Inspect(ctx context.Context, dir string) (_ *Summary, err error) {
 	file := filepath.Join(dir, "read.db")
 	if _, err := os.Stat(file); err != nil {
 		return nil, fmt.Errorf("the read model is missing; the next start rebuilds it without the finished instances: %w", err)
@@ -32,7 +32,7 @@ func Look(ctx context.Context, dir string) (_ *Seen, err error) {
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(explain(file, err), db.Close()) }()
+	defer func() { err = errors.Join(diagnose(file, err), db.Close()) }()
 	conn, err := db.Conn(ctx)
 	if err != nil {
 		return nil, err
@@ -41,14 +41,14 @@ func Look(ctx context.Context, dir string) (_ *Seen, err error) {
 	if err := sqlite.CheckPagesAndIndexes(ctx, conn); err != nil {
 		return nil, err
 	}
-	s := &Seen{Positions: Positions{}, Running: map[int64]struct{}{}}
+	s := &Summary{Positions: Positions{}, Running: map[int64]struct{}{}}
 	if err := conn.QueryRowContext(ctx, "SELECT id FROM cluster").Scan(&s.Cluster); err != nil {
 		return nil, err
 	}
 	if err := conn.QueryRowContext(ctx, "SELECT count(*) FROM process_instance WHERE ended_at IS NOT NULL").Scan(&s.Ended); err != nil {
 		return nil, err
 	}
-	err = each(ctx, conn, "SELECT key FROM process_instance WHERE ended_at IS NULL", func(rows *sql.Rows) error {
+	err = forEachRow(ctx, conn, "SELECT key FROM process_instance WHERE ended_at IS NULL", func(rows *sql.Rows) error {
 		var key int64
 		err := rows.Scan(&key)
 		s.Running[key] = struct{}{}
@@ -57,7 +57,7 @@ func Look(ctx context.Context, dir string) (_ *Seen, err error) {
 	if err != nil {
 		return nil, err
 	}
-	return s, each(ctx, conn, "SELECT partition, position FROM position", func(rows *sql.Rows) error {
+	return s, forEachRow(ctx, conn, "SELECT partition, position FROM position", func(rows *sql.Rows) error {
 		var partition int32
 		var position int64
 		err := rows.Scan(&partition, &position)
@@ -67,7 +67,7 @@ func Look(ctx context.Context, dir string) (_ *Seen, err error) {
 }
 
 // Apply updates the summary with records that follow its positions.
-func (s *Seen) See(records []record.Record) {
+func (s *Summary) Apply(records []record.Record) {
 	for _, r := range records {
 		p, ok := r.(*record.ProcessInstance)
 		switch {
@@ -93,5 +93,5 @@ func FormatOf(ctx context.Context, dir string) (version int, err error) {
 	}
 	defer db.Close()
 	version, err = sqlite.ReadVersion(ctx, db)
-	return version, explain(file, err)
+	return version, diagnose(file, err)
 }

@@ -1,0 +1,138 @@
+package search
+
+import (
+	"fmt"
+
+	"github.com/tutti-io/tutti/internal/readmodel/projection"
+	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
+)
+
+// labelField returns the field for one kind of label.
+func labelField(name string, kind int) *field {
+	return multiValuedField(name, fmt.Sprintf("SELECT owner FROM label WHERE kind = %d", kind), "value")
+}
+
+// batchOperationField returns the field for the keys of the batch operations that include a process instance.
+func batchOperationField(name string) *field {
+	return multiValuedField(name, "SELECT process_instance FROM batch_item WHERE process_instance IS NOT NULL", "batch")
+}
+
+// multiValuedField returns a field whose values are rows of another table. owners is the query that selects the entity
+// keys from that table, and value is the column to compare.
+func multiValuedField(name, owners, value string) *field {
+	in := func(b *builder, op Op, values []operand, negated bool) {
+		b.WriteString("t.key ")
+		if negated {
+			b.WriteString("NOT ")
+		}
+		b.WriteString("IN (" + owners)
+		if op != Exists {
+			b.WriteString(" AND ")
+			writeComparison(b, value, kindString, op, values)
+		}
+		b.WriteByte(')')
+	}
+	return &field{name: name, kind: kindString, where: func(b *builder, c Condition) error {
+		if name == "tags" && c.Op == Eq {
+			return writeHasAllLabels(b, c, in)
+		}
+		values, err := bindAll(c, kindString)
+		if err != nil {
+			return err
+		}
+		switch c.Op {
+		case Neq:
+			in(b, Eq, values, true)
+		case NotIn:
+			in(b, In, values, true)
+		case Exists:
+			in(b, Exists, nil, values[0].v == int64(0))
+		default:
+			in(b, c.Op, values, false)
+		}
+		return nil
+	}}
+}
+
+// writeHasAllLabels writes the condition that a row has every one of the condition's values.
+func writeHasAllLabels(b *builder, c Condition, in func(*builder, Op, []operand, bool)) error {
+	values, err := bindAll(Condition{Field: c.Field, Op: In, Values: c.Values}, kindString)
+	if err != nil {
+		return err
+	}
+	b.WriteByte('1')
+	for _, v := range values {
+		b.WriteString(" AND ")
+		in(b, Eq, []operand{v}, false)
+	}
+	return nil
+}
+
+// hasRetriesLeft is the condition that a process instance has a failed job that will be retried.
+const hasRetriesLeft = "(t.key IN (SELECT process_instance FROM job WHERE failed_retries_left = 1 AND process_instance IS NOT NULL))"
+
+// writeHasIncident writes the condition that the process instance has an active incident that meets all conditions.
+func writeHasIncident(b *builder, conditions, all []Condition) error {
+	fields := fieldsByName(
+		&field{name: "errorMessage", kind: kindString, where: containsPhrase},
+		requiredField("incidentErrorHashCode", kindNumber, "x.hash"),
+	)
+	for i, c := range conditions {
+		values, err := bindAll(c, fields[c.Field].kind)
+		if err != nil {
+			return err
+		}
+		if c.Op == Exists && values[0].v == int64(0) { // no active incident may have a message
+			b.WriteString("t.key NOT IN (SELECT process_instance FROM incident WHERE state = " + activeLiteral + " AND message IS NOT NULL AND process_instance IS NOT NULL) AND ")
+			rest := append(append([]Condition{}, conditions[:i]...), conditions[i+1:]...)
+			if len(rest) == 0 {
+				b.WriteByte('1')
+				return nil
+			}
+			return writeHasIncident(b, rest, all)
+		}
+	}
+	if b.matchesFewInstances(all) {
+		b.WriteString("EXISTS (SELECT 1 FROM incident x WHERE x.process_instance = t.key AND x.state = " + activeLiteral)
+	} else {
+		b.WriteString("t.key IN (SELECT x.process_instance FROM incident x WHERE x.state = " + activeLiteral)
+	}
+	return finishSubquery(b, fields, conditions)
+}
+
+// containsPhrase writes a condition on the message of the incident x. Equality means that the message contains the
+// text. As everywhere, an empty text matches only a missing value.
+func containsPhrase(b *builder, c Condition) error {
+	isNegated := c.Op == Neq || c.Op == NotIn
+	if !isEquality(c) && !isNegated {
+		b.write(compareText("x.message", c))
+		return nil
+	}
+	patterns := make([]string, len(c.Values))
+	for i, phrase := range c.Values {
+		if phrase != "" {
+			patterns[i] = "*" + escapePattern(phrase.(string)) + "*"
+		}
+	}
+	if isNegated {
+		b.WriteString("NOT ")
+	}
+	b.write(statement{"EXISTS (SELECT 1 FROM " + sqlite.ListTable + " p WHERE " +
+		sqlite.MatchExpression("ifnull(x.message,'')", "p.value") + ")", []any{sqlite.EncodeList(patterns)}})
+	return nil
+}
+
+// activeLiteral is the interned state ACTIVE as an SQL literal.
+var activeLiteral = fmt.Sprint(projection.TextActive)
+
+// finishSubquery appends conditions to the WHERE clause of an open subquery and closes it.
+func finishSubquery(b *builder, fields map[string]*field, conditions []Condition) error {
+	for _, c := range conditions {
+		b.WriteString(" AND ")
+		if err := fields[c.Field].writeCondition(b, c); err != nil {
+			return err
+		}
+	}
+	b.WriteByte(')')
+	return nil
+}
