@@ -113,11 +113,13 @@ func (v *View) UsageMetrics(ctx context.Context, w Window, tenant string) (all U
 			}
 			b.WriteString(" GROUP BY 1")
 			if err := s.rows(b.String(), b.args, func(scan func(...any) error) error {
-				var of string
+				var tenantID string
 				var u UsageMetrics
-				err := scan(&of, &u.ProcessInstances, &u.DecisionInstances, &u.Assignees)
-				if all = u; by != "''" {
-					tenants[of] = u
+				err := scan(&tenantID, &u.ProcessInstances, &u.DecisionInstances, &u.Assignees)
+				if by == "''" {
+					all = u
+				} else {
+					tenants[tenantID] = u
 				}
 				return err
 			}); err != nil {

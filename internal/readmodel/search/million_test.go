@@ -58,7 +58,7 @@ func templateRecords(process, finished int64) []record.Record {
 	task := element(2, "work", "SERVICE_TASK", "ACTIVE")
 	job := &record.Job{Key: first + 3, Type: fmt.Sprintf("work-%d", process%100), JobKind: "BPMN_ELEMENT", ListenerEvent: "UNSPECIFIED", State: "CREATED", Retries: 3, CreatedAt: 1, DefinitionKey: d.Key,
 		DefinitionID: d.ID, DefinitionVersion: 1, ProcessInstance: first, RootInstance: first, ElementInstance: task.Key, ElementID: "work", TenantID: "<default>"}
-	person := &record.UserTask{Key: first + 4, Name: "Check", State: "CREATED", Assignee: "nobody", CandidateGroups: []string{"nobody"}, Priority: 50, CreatedAt: 1, DefinitionKey: d.Key, DefinitionID: d.ID,
+	person := &record.UserTask{Key: first + 4, Name: "Check", State: "CREATED", Assignee: "template", CandidateGroups: []string{"template"}, Priority: 50, CreatedAt: 1, DefinitionKey: d.Key, DefinitionID: d.ID,
 		ProcessInstance: first, RootInstance: first, ElementInstance: task.Key, ElementID: "work", TenantID: "<default>"}
 	incident := &record.Incident{Key: first + 5, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: first, RootInstance: first, ElementInstance: task.Key, ElementID: "work", JobKey: job.Key,
 		ErrorType: "JOB_NO_RETRIES", Message: "connection refused", State: "ACTIVE", CreatedAt: 1, TenantID: "<default>"}
