@@ -21,14 +21,6 @@ type ActivateActivities struct {
 	CancelRemaining bool // terminate the currently active children
 }
 
-// Size returns the total size of the variables in bytes.
-func (c *ActivateActivities) Size() (bytes int) {
-	for _, a := range c.Activities {
-		bytes += len(a.Variables)
-	}
-	return bytes
-}
-
 // Execute implements Command.
 func (c *ActivateActivities) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	n, r := tx.Instances.ForCommand(c.AdHoc)

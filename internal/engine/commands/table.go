@@ -51,7 +51,9 @@ func TraitsOf(cmd engine.Command) Traits {
 	if !ok {
 		panic(fmt.Sprintf("%T is missing from the command table", cmd))
 	}
-	return row.traits(cmd)
+	traits := row.traits(cmd)
+	traits.Size = sizeOf(cmd)
+	return traits
 }
 
 // subjectsOf returns the resources on which the caller of cmd needs permission.
@@ -78,7 +80,7 @@ var table = indexByType(
 		if c.BusinessID != "" { // one partition per business id can enforce uniqueness
 			route = Route{To: ByCorrelation, CorrelationKey: c.BusinessID}
 		}
-		return Traits{Operation: "createProcessInstance", Route: route, StartsWork: true, Size: 64 + len(c.Variables)}
+		return Traits{Operation: "createProcessInstance", Route: route, StartsWork: true}
 	}, func(tx *engine.Tx, c *engine.CreateInstance) []identity.Subject {
 		return processSubject(tx, c.ProcessID, c.DefinitionKey)
 	}),
@@ -86,10 +88,10 @@ var table = indexByType(
 		return Traits{Operation: "cancelProcessInstance", Route: byKey(c.Key)}
 	}, func(tx *engine.Tx, c *engine.CancelInstance) []identity.Subject { return instanceSubject(tx, c.Key) }),
 	command(func(c *engine.SetVariables) Traits {
-		return Traits{Operation: "createElementInstanceVariables", Route: byKey(c.Scope), Size: len(c.Variables)}
+		return Traits{Operation: "createElementInstanceVariables", Route: byKey(c.Scope)}
 	}, func(tx *engine.Tx, c *engine.SetVariables) []identity.Subject { return instanceSubject(tx, c.Scope) }),
 	command(func(c *engine.ActivateActivities) Traits {
-		return Traits{Operation: "activateAdHocSubProcessActivities", Route: byKey(c.AdHoc), Size: c.Size()}
+		return Traits{Operation: "activateAdHocSubProcessActivities", Route: byKey(c.AdHoc)}
 	}, func(tx *engine.Tx, c *engine.ActivateActivities) []identity.Subject {
 		return instanceSubject(tx, c.AdHoc)
 	}),
@@ -102,7 +104,7 @@ var table = indexByType(
 		return instanceSubject(tx, c.ProcessInstance)
 	}),
 	command(func(c *modification.ModifyInstance) Traits {
-		return Traits{Operation: "modifyProcessInstance", Route: byKey(c.Key), Size: c.Size()}
+		return Traits{Operation: "modifyProcessInstance", Route: byKey(c.Key)}
 	}, func(tx *engine.Tx, c *modification.ModifyInstance) []identity.Subject {
 		return instanceSubject(tx, c.Key)
 	}),
@@ -112,29 +114,19 @@ var table = indexByType(
 		return instanceSubject(tx, c.Key)
 	}),
 	command(func(c *engine.DeleteInstanceHistory) Traits {
-		return Traits{Operation: "deleteProcessInstance", Route: byKey(firstKey(c.Keys)), Size: 8 * len(c.Keys)}
+		return Traits{Operation: "deleteProcessInstance", Route: byKey(firstKey(c.Keys))}
 	}, func(_ *engine.Tx, c *engine.DeleteInstanceHistory) []identity.Subject { return subjectID(c.ProcessID) }),
-	command(func(c *engine.EvaluateConditionals) Traits {
-		return Traits{
-			Operation:  "evaluateConditionals",
-			Route:      Route{To: FirstPartition},
-			StartsWork: true,
-			Size:       len(c.Variables),
-		}
+	command(func(*engine.EvaluateConditionals) Traits {
+		return Traits{Operation: "evaluateConditionals", Route: Route{To: FirstPartition}, StartsWork: true}
 	}, func(tx *engine.Tx, c *engine.EvaluateConditionals) []identity.Subject {
 		return conditionalSubjects(tx, c.DefinitionKey)
 	}),
 
 	command(func(c *batchop.Create) Traits {
-		return Traits{
-			Operation:  c.Operation(),
-			Route:      Route{To: FirstPartition},
-			StartsWork: true,
-			Size:       64 * len(c.Mappings),
-		}
+		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}, StartsWork: true}
 	}, func(*engine.Tx, *batchop.Create) []identity.Subject { return wildcardSubject }),
-	command(func(c *batchop.AddItems) Traits {
-		return Traits{Route: Route{To: FirstPartition}, Size: 24 * len(c.Items)}
+	command(func(*batchop.AddItems) Traits {
+		return Traits{Route: Route{To: FirstPartition}}
 	}, nil),
 	command(func(*batchop.Abandon) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*batchop.Suspend) Traits {
@@ -149,13 +141,13 @@ var table = indexByType(
 
 	command(func(*engine.ActivateJobs) Traits { return Traits{Operation: "activateJobs", Route: Route{To: Gather}} }, nil),
 	command(func(c *engine.CompleteJob) Traits {
-		return Traits{Operation: "completeJob", Route: byKey(c.Key), Size: len(c.Variables)}
+		return Traits{Operation: "completeJob", Route: byKey(c.Key)}
 	}, func(tx *engine.Tx, c *engine.CompleteJob) []identity.Subject { return jobSubject(tx, c.Key) }),
 	command(func(c *engine.FailJob) Traits {
-		return Traits{Operation: "failJob", Route: byKey(c.Key), Size: len(c.Variables)}
+		return Traits{Operation: "failJob", Route: byKey(c.Key)}
 	}, func(tx *engine.Tx, c *engine.FailJob) []identity.Subject { return jobSubject(tx, c.Key) }),
 	command(func(c *engine.ThrowError) Traits {
-		return Traits{Operation: "throwJobError", Route: byKey(c.Key), Size: len(c.Variables)}
+		return Traits{Operation: "throwJobError", Route: byKey(c.Key)}
 	}, func(tx *engine.Tx, c *engine.ThrowError) []identity.Subject { return jobSubject(tx, c.Key) }),
 	command(func(c *engine.UpdateJob) Traits { return Traits{Operation: "updateJob", Route: byKey(c.Key)} },
 		func(tx *engine.Tx, c *engine.UpdateJob) []identity.Subject { return jobSubject(tx, c.Key) }),
@@ -169,7 +161,7 @@ var table = indexByType(
 	command(func(c *engine.UpdateTask) Traits { return Traits{Operation: "updateUserTask", Route: byKey(c.Key)} },
 		func(tx *engine.Tx, c *engine.UpdateTask) []identity.Subject { return taskSubject(tx, c.Key) }),
 	command(func(c *engine.CompleteTask) Traits {
-		return Traits{Operation: "completeUserTask", Route: byKey(c.Key), Size: len(c.Variables)}
+		return Traits{Operation: "completeUserTask", Route: byKey(c.Key)}
 	}, func(tx *engine.Tx, c *engine.CompleteTask) []identity.Subject { return taskSubject(tx, c.Key) }),
 
 	command(func(c *engine.PublishMessage) Traits {
@@ -177,7 +169,6 @@ var table = indexByType(
 			Operation:  "publishMessage",
 			Route:      Route{To: ByCorrelation, CorrelationKey: c.CorrelationKey},
 			StartsWork: true,
-			Size:       len(c.Variables),
 		}
 	}, func(_ *engine.Tx, c *engine.PublishMessage) []identity.Subject { return subjectID(c.Name) }),
 	command(func(c *engine.CorrelateMessage) Traits {
@@ -185,35 +176,29 @@ var table = indexByType(
 			Operation:  "correlateMessage",
 			Route:      Route{To: ByCorrelation, CorrelationKey: c.CorrelationKey},
 			StartsWork: true,
-			Size:       len(c.Variables),
 		}
 	}, func(tx *engine.Tx, c *engine.CorrelateMessage) []identity.Subject {
 		return correlationSubjects(tx, engine.TenantOrDefault(c.Tenant), c.Name, c.CorrelationKey)
 	}),
-	command(func(c *engine.BroadcastSignal) Traits {
-		return Traits{
-			Operation:  "broadcastSignal",
-			Route:      Route{To: FirstPartition},
-			StartsWork: true,
-			Size:       len(c.Variables),
-		}
+	command(func(*engine.BroadcastSignal) Traits {
+		return Traits{Operation: "broadcastSignal", Route: Route{To: FirstPartition}, StartsWork: true}
 	}, func(*engine.Tx, *engine.BroadcastSignal) []identity.Subject { return allProcesses }),
 
-	command(func(c *deployment.Deploy) Traits {
-		return Traits{Operation: "createDeployment", Route: Route{To: FirstPartition}, StartsWork: true, Size: c.Size()}
+	command(func(*deployment.Deploy) Traits {
+		return Traits{Operation: "createDeployment", Route: Route{To: FirstPartition}, StartsWork: true}
 	}, func(*engine.Tx, *deployment.Deploy) []identity.Subject { return wildcardSubject }),
 	command(func(*deployment.DeleteResource) Traits {
 		return Traits{Operation: "deleteResource", Route: Route{To: FirstPartition}}
 	}, func(tx *engine.Tx, c *deployment.DeleteResource) []identity.Subject {
 		return resourceSubject(tx, c.Key)
 	}),
-	command(func(c *engine.EvaluateDecision) Traits {
-		return Traits{Operation: "evaluateDecision", Route: Route{To: AnyPartition}, StartsWork: true, Size: len(c.Variables)}
+	command(func(*engine.EvaluateDecision) Traits {
+		return Traits{Operation: "evaluateDecision", Route: Route{To: AnyPartition}, StartsWork: true}
 	}, func(tx *engine.Tx, c *engine.EvaluateDecision) []identity.Subject {
 		return decisionSubject(tx, c.ID, c.Key)
 	}),
 	command(func(c *engine.DeleteDecisionHistory) Traits {
-		return Traits{Operation: "deleteDecisionInstance", Route: byKey(firstKey(c.Keys)), Size: 8 * len(c.Keys)}
+		return Traits{Operation: "deleteDecisionInstance", Route: byKey(firstKey(c.Keys))}
 	}, func(_ *engine.Tx, c *engine.DeleteDecisionHistory) (all []identity.Subject) {
 		for _, id := range c.Decisions {
 			all = append(all, identity.Subject{ID: id})
@@ -221,7 +206,7 @@ var table = indexByType(
 		return all
 	}),
 	command(func(c *globaltables.ChangeClusterVariable) Traits {
-		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}, StartsWork: true, Size: len(c.Value)}
+		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}, StartsWork: true}
 	}, func(_ *engine.Tx, c *globaltables.ChangeClusterVariable) []identity.Subject { return subjectID(c.Name) }),
 
 	command(func(c *globaltables.ChangeUser) Traits {
@@ -229,11 +214,11 @@ var table = indexByType(
 	}, func(_ *engine.Tx, c *globaltables.ChangeUser) []identity.Subject {
 		return subjectOfChange(c.Change, c.User.Username)
 	}),
-	command(func(c *globaltables.CreateAdmin) Traits {
+	command(func(*globaltables.CreateAdmin) Traits {
 		return Traits{Operation: "createAdminUser", Route: Route{To: FirstPartition}}
 	}, nil),
-	command(func(c *globaltables.OpenSession) Traits {
-		return Traits{Route: Route{To: FirstPartition}, Size: len(c.Session.Token)}
+	command(func(*globaltables.OpenSession) Traits {
+		return Traits{Route: Route{To: FirstPartition}}
 	}, nil),
 	command(func(*globaltables.EndSession) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
 	command(func(*globaltables.SaveView) Traits { return Traits{Route: Route{To: FirstPartition}} }, nil),
@@ -259,15 +244,11 @@ var table = indexByType(
 	}, func(*engine.Tx, *globaltables.ChangeAuthorization) []identity.Subject { return wildcardSubject }),
 
 	command(func(c *globaltables.ChangeGlobalListener) Traits {
-		return Traits{
-			Operation: c.Operation(),
-			Route:     Route{To: FirstPartition},
-			Size:      len(c.Listener.ID) + len(c.Listener.Type),
-		}
+		return Traits{Operation: c.Operation(), Route: Route{To: FirstPartition}}
 	}, func(*engine.Tx, *globaltables.ChangeGlobalListener) []identity.Subject { return wildcardSubject }),
 
-	command(func(c *globaltables.ConfigureListeners) Traits {
-		return Traits{Route: Route{To: FirstPartition}, Size: 64 * len(c.Listeners)}
+	command(func(*globaltables.ConfigureListeners) Traits {
+		return Traits{Route: Route{To: FirstPartition}}
 	}, nil),
 
 	command(func(*engine.PinClock) Traits { return Traits{Operation: "pinClock", Route: Route{To: AllPartitions}} },
@@ -280,7 +261,7 @@ var table = indexByType(
 	command(func(*engine.ReturnJobs) Traits { return Traits{} }, nil),
 	command(func(*engine.CheckIdle) Traits { return Traits{} }, nil),
 	command(func(*engine.Tick) Traits { return Traits{} }, nil),
-	command(func(c *engine.Receive) Traits { return Traits{Size: len(c.Payload)} }, nil),
+	command(func(*engine.Receive) Traits { return Traits{} }, nil),
 	command(func(*engine.Acknowledge) Traits { return Traits{} }, nil),
 )
 
