@@ -3,6 +3,7 @@ package engine
 import (
 	"bytes"
 	"encoding/json"
+	"slices"
 
 	"github.com/tutti-io/tutti/feel"
 )
@@ -187,18 +188,27 @@ func stringEnd(list []byte, at int) int {
 	}
 }
 
-// MergeObjects merges two JSON objects. Fields of over replace those of under.
-func MergeObjects(under, over []byte) []byte {
-	if len(over) == 0 {
-		return under
+// MergeObjects merges JSON objects in linear time. A field replaces those of the same name in earlier objects. Empty
+// arguments are skipped, and the result is nil if all are empty.
+func MergeObjects(objects ...[]byte) []byte {
+	objects = slices.DeleteFunc(slices.Clone(objects), func(object []byte) bool { return len(object) == 0 })
+	switch len(objects) {
+	case 0:
+		return nil
+	case 1:
+		return objects[0]
+	}
+	lastObject := map[string]int{}
+	for i := 1; i < len(objects); i++ {
+		EachField(objects[i], func(name string, _ []byte) { lastObject[name] = i })
 	}
 	doc := []byte{'{'}
-	hidden := JSONVariables(over)
-	EachField(under, func(name string, value []byte) {
-		if _, found := hidden.Lookup(name); !found {
-			doc = append(appendName(doc, name), value...)
-		}
-	})
-	EachField(over, func(name string, value []byte) { doc = append(appendName(doc, name), value...) })
+	for i, object := range objects {
+		EachField(object, func(name string, value []byte) {
+			if lastObject[name] == i {
+				doc = append(appendName(doc, name), value...)
+			}
+		})
+	}
 	return append(doc, '}')
 }

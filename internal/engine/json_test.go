@@ -3,6 +3,7 @@ package engine
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"math/rand/v2"
 	"reflect"
 	"strings"
@@ -66,5 +67,22 @@ func TestReplaceItemsMatchesDecoding(t *testing.T) {
 		if err := json.Unmarshal(got, &is); err != nil || length != len(list) || !reflect.DeepEqual(is, want) {
 			t.Fatalf("%s with %v at %v is %s of length %d: %v", text, with, places, got, length, err)
 		}
+	}
+}
+
+func TestMergeObjects(t *testing.T) {
+	got := MergeObjects([]byte(`{"a":1,"b":1,"c":1}`), nil, []byte(`{"a":2,"b":2}`), []byte(`{"a":3}`))
+	if want := `{"c":1,"b":2,"a":3}`; string(got) != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	const fields = 500
+	object := []byte{'{'}
+	for i := range fields {
+		object = append(appendName(object, fmt.Sprint("name", i)), '1')
+	}
+	object = append(object, '}')
+	// Every visit of a field allocates its name.
+	if visits := testing.AllocsPerRun(1, func() { MergeObjects(object, object) }); visits > 10*fields {
+		t.Errorf("merging %d fields took %.0f allocations, want a linear number", fields, visits)
 	}
 }

@@ -48,7 +48,9 @@ func (m *plan) activate(a Activation, in *engine.Node) {
 	}
 	if m.checkScopePath(el, in, a.Variables) && m.checkVariableScopes(el, a.Variables) {
 		m.activations = append(m.activations, plannedActivation{el, in, a.Variables})
-		m.processVariables = engine.MergeObjects(m.processVariables, variablesFor(m.root.Element, a.Variables))
+		engine.EachField(variablesFor(m.root.Element, a.Variables), func(name string, value []byte) {
+			m.processVariables[name] = value
+		})
 	}
 }
 
@@ -114,26 +116,28 @@ func (m *plan) checkScopePath(el *bpmn.Element, in *engine.Node, vars []ScopedVa
 // plannedVariables returns the variables that an instance of scope will see once vars are set. innermost is the
 // innermost instance that already exists of scope or of a scope around it.
 func (m *plan) plannedVariables(innermost *engine.Node, scope *bpmn.Element, vars []ScopedVariables) feel.Variables {
-	var doc []byte
+	var objects [][]byte
 	for _, s := range append(scopesOf(scope), scope) {
-		if s.Scope == nil { // earlier instructions are applied first
-			doc = m.processVariables
-		}
-		doc = engine.MergeObjects(doc, variablesFor(s, vars))
+		objects = append(objects, variablesFor(s, vars))
 	}
-	return overlayVariables{m.tx.Variables.InScope(innermost.Instance.Key), doc}
+	existing := m.tx.Variables.InScope(innermost.Instance.Key)
+	return overlayVariables{existing, m.processVariables, engine.MergeObjects(objects...)}
 }
 
-// overlayVariables are the variables of a scope, overridden by those of a JSON object.
+// overlayVariables are the variables of a scope, overridden by those that a modification sets.
 type overlayVariables struct {
 	engine.ScopeVariables
-	overrides engine.JSONVariables
+	earlier   map[string][]byte    // from earlier instructions
+	overrides engine.JSONVariables // from the current instruction
 }
 
 // Lookup implements feel.Variables.
 func (o overlayVariables) Lookup(name string) (feel.Value, bool) {
 	if v, ok := o.overrides.Lookup(name); ok {
 		return v, true
+	}
+	if raw, ok := o.earlier[name]; ok {
+		return feel.TrustedJSON(raw), true
 	}
 	return o.ScopeVariables.Lookup(name)
 }

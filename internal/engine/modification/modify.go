@@ -19,21 +19,6 @@ type ModifyInstance struct {
 	Terminate []Termination
 }
 
-// Size returns the total size of the variables of the activations and moves in bytes.
-func (c *ModifyInstance) Size() (bytes int) {
-	for _, a := range c.Activate {
-		for _, v := range a.Variables {
-			bytes += len(v.Variables)
-		}
-	}
-	for _, m := range c.Move {
-		for _, v := range m.To.Variables {
-			bytes += len(v.Variables)
-		}
-	}
-	return bytes
-}
-
 // Activation is an instruction to activate an element.
 type Activation struct {
 	ElementID string
@@ -73,7 +58,7 @@ type plan struct {
 	lastScopePath []int64                          // scopes of the last activation, outermost first
 	problems      []string
 
-	processVariables []byte // JSON object of what the activations planned so far set on the process instance
+	processVariables map[string][]byte // the variables that the activations planned so far set on the process instance
 }
 
 // scopedElement identifies an element within one scope instance.
@@ -83,7 +68,8 @@ type scopedElement struct {
 }
 
 func newPlan(tx *engine.Tx, root *engine.Node) *plan {
-	return &plan{tx: tx, root: root, isTerminated: map[int64]bool{}, activeScopes: map[scopedElement][]*engine.Node{}}
+	return &plan{tx: tx, root: root, isTerminated: map[int64]bool{}, processVariables: map[string][]byte{},
+		activeScopes: map[scopedElement][]*engine.Node{}}
 }
 
 type plannedActivation struct {
@@ -247,11 +233,12 @@ func (m *plan) apply() {
 }
 
 // variablesFor merges the entries of vars that name el as their scope into one JSON object; nil if there are none.
-func variablesFor(el *bpmn.Element, vars []ScopedVariables) (doc []byte) {
+func variablesFor(el *bpmn.Element, vars []ScopedVariables) []byte {
+	var objects [][]byte
 	for _, v := range vars {
 		if v.ScopeID == el.ID || v.ScopeID == "" && el.Scope == nil {
-			doc = engine.MergeObjects(doc, v.Variables)
+			objects = append(objects, v.Variables)
 		}
 	}
-	return doc
+	return engine.MergeObjects(objects...)
 }
