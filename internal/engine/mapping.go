@@ -80,8 +80,14 @@ func (vs *Variables) applyOutputs(n *Node) *Failure {
 	n.Instance.Payload = nil
 	switch {
 	case len(n.Element.Outputs) > 0 && !kindOf(n.Element).ignoresMappings:
+		lastKey := vs.tx.LastKey()
 		vs.SetLocals(n, result)
-		return vs.mapOutputs(n)
+		f := vs.mapOutputs(n)
+		if f != nil {
+			vs.prepareOutputRetry(n, result, lastKey)
+		}
+		n.Instance.Inherited = nil
+		return f
 	case takesEventVariables(n.Element):
 		// an error's variables stay local unless they are mapped
 		if n.Instance.HasLocals && n.Element.Event != bpmn.ErrorEvent {
@@ -95,8 +101,27 @@ func (vs *Variables) applyOutputs(n *Node) *Failure {
 		vs.SetLocals(n, result) // for the end listeners and the output element
 	default:
 		vs.propagateResult(n, result)
+		for _, name := range n.Instance.UnmappedResults {
+			vs.setNearest(vs.tx.Instances.Parent(n), name, bytes.Clone(vs.local(n, name).Value))
+		}
 	}
 	return nil
+}
+
+// prepareOutputRetry keeps the sources of failed output mappings where an operator can see and correct them. Variables
+// with a key above lastKey were created from result. A called process's copy of a variable becomes local only if it
+// differs from the outer variable, so that correcting the outer variable otherwise takes effect.
+func (vs *Variables) prepareOutputRetry(n *Node, result []byte, lastKey int64) {
+	EachField(result, func(name string, _ []byte) {
+		if vs.local(n, name).Key > lastKey {
+			n.Instance.UnmappedResults = append(n.Instance.UnmappedResults, name)
+		}
+	})
+	EachField(n.Instance.Inherited, func(name string, value []byte) {
+		if vs.local(n, name) == nil && !bytes.Equal(vs.lookup(n.Instance.Key, name), value) {
+			vs.SetLocal(n, name, value)
+		}
+	})
 }
 
 func (vs *Variables) mapOutputs(n *Node) *Failure {
@@ -111,11 +136,7 @@ func (vs *Variables) mapOutputs(n *Node) *Failure {
 	if f := vs.evaluateMappings(n.Element.Outputs, &results); f != nil {
 		return f
 	}
-	if f := results.each(func(name string, value []byte) { vs.setResult(target, name, value) }); f != nil {
-		return f
-	}
-	n.Instance.Inherited = nil
-	return nil
+	return results.each(func(name string, value []byte) { vs.setResult(target, name, value) })
 }
 
 // variablesAfterCall is the view that the output mappings of a call activity have: its local variables, then the

@@ -92,9 +92,17 @@ func (vs *Variables) propagate(n *Node, doc []byte) {
 }
 
 // setNearest writes a variable to the nearest scope from n upwards that has it, or else to the process instance.
+// An iteration's copy of a variable is updated together with the original.
 func (vs *Variables) setNearest(n *Node, name string, value []byte) {
-	for n.Instance.Scope != 0 && vs.local(n, name) == nil {
-		n = vs.tx.Instances.Parent(n)
+	for ; n.Instance.Scope != 0; n = vs.tx.Instances.Parent(n) {
+		old := vs.local(n, name)
+		if old == nil {
+			continue
+		}
+		if old.Origin != state.OriginIterationCopy {
+			break
+		}
+		vs.write(n, name, old, state.Variable{Value: value, Origin: old.Origin})
 	}
 	vs.SetLocal(n, name, value)
 }

@@ -76,8 +76,11 @@ type Instance struct {
 	// ModificationsAtProgress is the value that Process.Modifications had when a child of this scope last completed.
 	ModificationsAtProgress int32
 	// Inherited is a JSON object of the variables that a completed child process received and never wrote, as far as
-	// the output mappings of its call activity read them. It is kept until the mappings have been applied.
+	// the output mappings of its call activity read them. It is kept until the mappings have been evaluated.
 	Inherited []byte
+	// UnmappedResults names the local variables that were created from the element's result for output mappings that
+	// then failed. They are propagated if a migration removes the mappings.
+	UnmappedResults []string
 }
 
 // ScanState is the state of a scope's multi-step scan of inclusive joins. The numbers are stored.
@@ -129,6 +132,7 @@ func (i *Instance) Fields(c *codec.Codec) {
 	c.Bool(&i.StaleInputs)
 	c.Int32(&i.ModificationsAtProgress)
 	c.Bytes(&i.Inherited)
+	c.Strings(&i.UnmappedResults)
 }
 
 // Instance returns an element instance, or nil.
