@@ -75,10 +75,12 @@ func readFilter[T any](r *reader, ops filterOps, read func(*reader) T) Filter[T]
 		return f
 	}
 	var seen uint64
+	hasUnknown := false
 	for r.nextField() {
 		op := parseOp(r.name)
 		if op == 0 || !ops.has(op) {
 			r.violate("is not an operator of this field; supported operators: " + ops.names())
+			hasUnknown = true
 			r.peek()
 			r.skip()
 			continue
@@ -86,6 +88,9 @@ func readFilter[T any](r *reader, ops filterOps, read func(*reader) T) Filter[T]
 		if r.optional(&seen, uint(op)) {
 			f.Terms = append(f.Terms, readTerm(r, op, read))
 		}
+	}
+	if r.rejectsEmptyIn && len(f.Terms) == 0 && !hasUnknown {
+		r.violate("must have an operator with a value in a batch operation: set one or omit the field")
 	}
 	if r.rejectsEmptyIn && f.hasOnlyEmptyIn() {
 		r.violate("must not have only an empty $in in a batch operation: list at least one value")

@@ -357,6 +357,9 @@ func TestBatchOperationRejectsEmptyIn(t *testing.T) {
 	}
 	s.runScript(`
 		POST /decision-instances/deletion {"filter":{"decisionDefinitionId":"d","state":{"$in":[]}}} -> 400 empty $in
+		POST /process-instances/cancellation {"filter":{"state":"ACTIVE","businessId":{"$eq":null}}} -> 400 an operator
+		POST /process-instances/deletion {"filter":{"state":"COMPLETED","endDate":{}}} -> 400 an operator
+		POST /process-instances/modification {"filter":{"state":"ACTIVE"},"moveInstructions":[]} -> 400 moveInstructions
 		POST /process-instances/cancellation {"filter":{"$or":[{},{"hasIncident":true}]}} -> 400 selects everything
 		POST /batch-operations/search {"filter":{"state":{"$in":[]}}} -> 200 "totalItems":0
 		POST /process-instances/search {"filter":{"processInstanceKey":{"$in":[]}}} -> 200 "totalItems":2`)

@@ -44,6 +44,9 @@ func (bh batchHandlers) register(h *contract.Handlers) {
 	h.ModifyProcessInstancesBatchOperation = func(
 		ctx context.Context, in *contract.ModifyProcessInstancesBatchOperationInput,
 	) (*contract.BatchOperationCreatedResult, error) {
+		if len(in.Body.MoveInstructions) == 0 {
+			return nil, invalidField("moveInstructions", "must have at least one instruction")
+		}
 		cmd := &batchop.Create{Type: record.BatchModify}
 		for _, m := range in.Body.MoveInstructions {
 			cmd.Mappings = append(cmd.Mappings, migration.Mapping{From: m.SourceElementID, To: m.TargetElementID})
@@ -168,21 +171,28 @@ func (bh batchHandlers) prepareHistoryDeletion(
 	}
 	defer cancel()
 	key := int64(in.ResourceKey)
-	_, err = bh.api.view(ctx).ProcessDefinition(ctx, key)
+	process, err := bh.api.view(ctx).ProcessDefinition(ctx, key)
 	if err == nil {
+		if err := bh.authorizeProcessHistoryDeletion(ctx, process); err != nil {
+			return nil, err
+		}
 		q := search.Query{Conditions: []search.Condition{equals("processDefinitionKey", key)}}
 		return func(ctx context.Context) (*contract.BatchOperationCreatedResult, error) {
 			return bh.create(ctx, &batchop.Create{Type: record.BatchDelete, Resource: key}, q)
 		}, nil
 	}
+	var requirements *record.DecisionRequirements
 	if errors.Is(err, search.ErrNotFound) {
-		_, err = bh.api.view(ctx).DecisionRequirement(ctx, key)
+		requirements, err = bh.api.view(ctx).DecisionRequirement(ctx, key)
 	}
 	switch {
 	case errors.Is(err, search.ErrNotFound):
 		return nil, nil
 	case err != nil:
 		return nil, searchProblem(err)
+	}
+	if err := bh.authorizeDecisionHistoryDeletion(ctx, requirements); err != nil {
+		return nil, err
 	}
 	q := search.Query{Conditions: []search.Condition{equals("decisionRequirementsKey", key)}}
 	return func(ctx context.Context) (*contract.BatchOperationCreatedResult, error) {

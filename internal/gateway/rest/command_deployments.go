@@ -24,7 +24,10 @@ func (a *API) registerDeployments(h *contract.Handlers) {
 		if err != nil {
 			return nil, err
 		}
-		if _, err := execute[any](ctx, a, &deployment.DeleteResource{Key: int64(in.ResourceKey)}); err != nil {
+		_, err = execute[any](ctx, a, &deployment.DeleteResource{Key: int64(in.ResourceKey)})
+		var problem *Problem
+		hasOnlyHistory := history != nil && errors.As(err, &problem) && problem.Status == http.StatusNotFound
+		if err != nil && !hasOnlyHistory {
 			return nil, err
 		}
 		out := &contract.DeleteResourceResponse{ResourceKey: in.ResourceKey}

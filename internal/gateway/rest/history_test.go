@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/tutti-io/tutti/internal/auth/identity"
 	"github.com/tutti-io/tutti/internal/cluster"
 )
 
@@ -94,4 +95,37 @@ func TestDeleteHistoryDeletesTheDefinition(t *testing.T) {
 		POST /audit-logs/search {"filter":{"entityType":"DECISION","operationType":"DELETE"}} -> 200 "rate"
 		GET /decision-definitions/` + evaluated.text("decisionDefinitionKey") + `/xml -> 404
 		GET /decision-requirements/` + evaluated.text("decisionRequirementsKey") + "/xml -> 404")
+}
+
+func TestDeleteHistoryChecksPermissionsFirstAndWorksAfterDeletion(t *testing.T) {
+	s := openProtected(t)
+	admin, user, owner := s.as("ada"), s.as("bo"), identity.Ref{Type: identity.TypeUser, ID: "bo"}
+	admin.runScript(`POST /users {"username":"bo","password":"secret"} -> 201`)
+	s.grant(owner, "RESOURCE", "*", "DELETE_PROCESS", "DELETE_DRD")
+	s.grant(owner, "PROCESS_DEFINITION", "*", "READ_PROCESS_DEFINITION")
+	s.grant(owner, "DECISION_REQUIREMENTS_DEFINITION", "*", "READ")
+	process := admin.deploy("plain.bpmn").text("deployments", 0, "processDefinition", "processDefinitionKey")
+	admin.runScript("POST /process-instances/" + admin.start("plain", `{}`) + "/cancellation {} -> 204")
+	admin.deploy("rating.dmn")
+	evaluated := admin.must("POST", "/decision-definitions/evaluation", `{"decisionDefinitionId":"rate"}`)
+
+	for kind, key := range map[string]string{"PROCESS": process, "DECISION": evaluated.text("decisionRequirementsKey")} {
+		path := "/resources/" + key + "/deletion"
+		for _, missing := range []struct{ resource, permission string }{
+			{"BATCH", "CREATE_BATCH_OPERATION_DELETE_" + kind + "_INSTANCE"},
+			{kind + "_DEFINITION", "READ_" + kind + "_INSTANCE"},
+			{kind + "_DEFINITION", "DELETE_" + kind + "_INSTANCE"},
+		} {
+			user.runScript("POST " + path + ` {"deleteHistory":true} -> 403 ` + missing.permission)
+			s.grant(owner, identity.Resource(missing.resource), "*", identity.Permission(missing.permission))
+		}
+		if kind == "PROCESS" { // the rejected requests deleted nothing, and the history can be deleted separately
+			user.runScript("POST " + path + " {} -> 200")
+		}
+		deleted := user.must("POST", path, `{"deleteHistory":true}`)
+		admin.awaitBatchOperation(testResponse{200, deleted.at("batchOperation")})
+		user.runScript("POST " + path + ` {"deleteHistory":true} -> 404`)
+	}
+	admin.runScript(`POST /process-instances/search {} -> 200 "totalItems":0
+		POST /decision-instances/search {} -> 200 "totalItems":0`)
 }
