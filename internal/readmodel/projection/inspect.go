@@ -26,7 +26,7 @@ type Summary struct {
 func Inspect(ctx context.Context, dir string) (_ *Summary, err error) {
 	file := filepath.Join(dir, "read.db")
 	if _, err := os.Stat(file); err != nil {
-		return nil, fmt.Errorf("the read model is missing; the next start rebuilds it without the finished instances: %w", err)
+		return nil, fmt.Errorf("there is no read model; the next start rebuilds it without the finished instances: %w", err)
 	}
 	db, err := sqlite.OpenReadOnly(file, sqlite.DefaultCacheKiB)
 	if err != nil {

@@ -85,7 +85,8 @@ type SortField struct {
 	Desc  bool
 }
 
-// Page selects a part of the matches. After and Before are cursors of an earlier result with the same order; they exclude
+// Page selects a part of the matches. After and Before are cursors from a result with the same order. At most one of
+// From, After and Before may be set.
 // each other and From.
 type Page struct {
 	From      int

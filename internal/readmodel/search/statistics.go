@@ -179,7 +179,7 @@ func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
 // definitionsWithReadableInstances selects the process definitions whose instances the caller may read.
 var definitionsWithReadableInstances = newEntity("process definitions", projection.ProcessDefinitions, byProcess(ReadProcessInstance))
 
-// SubscriptionsByDefinition counts the open message subscriptions that meet a query's conditions, by definition and tenant.
+// SubscriptionsByDefinition counts the matching open message subscriptions by definition and tenant.
 func (v *View) SubscriptionsByDefinition(ctx context.Context, q Query) (counts []DefinitionCount, err error) {
 	q.Conditions = append([]Condition{{Field: "messageSubscriptionState", Op: Eq, Values: []any{"CREATED"}}}, q.Conditions...)
 	err = aggregate(ctx, v, messageSubscriptions, q, "SELECT e.definition, t.process, count(*), count(DISTINCT t.process_instance) FROM message_subscription t CROSS JOIN element e ON e.id = t.element",
