@@ -51,7 +51,8 @@ func (g *requestGate) isClosed() bool {
 func (g *requestGate) guard(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !g.enter() {
-			writeUnavailable(w, r, "The cluster is shutting down and accepts no new requests; nothing was executed. Try again once it is back.")
+			writeUnavailable(w, r,
+				"The cluster is shutting down and accepts no new requests; nothing was executed. Try again once it is back.")
 			return
 		}
 		defer g.inFlight.Done()
@@ -82,6 +83,10 @@ func writeUnavailable(w http.ResponseWriter, r *http.Request, detail string) {
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.WriteHeader(http.StatusServiceUnavailable)
 	_ = json.NewEncoder(w).Encode(map[string]any{
-		"type": "about:blank", "title": "UNAVAILABLE", "status": http.StatusServiceUnavailable, "detail": detail, "instance": r.URL.Path,
+		"type":     "about:blank",
+		"title":    "UNAVAILABLE",
+		"status":   http.StatusServiceUnavailable,
+		"detail":   detail,
+		"instance": r.URL.Path,
 	})
 }

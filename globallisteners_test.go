@@ -31,11 +31,17 @@ func TestConfiguredGlobalListenersFollowTheConfiguration(t *testing.T) {
 	}
 	withCluster := func(configured []GlobalListener, want string, then func(*Cluster)) {
 		t.Helper()
-		c, err := Open(Options{Data: dir, Partitions: 2, GlobalListeners: configured, Logger: slog.New(slog.NewTextHandler(&log, nil))})
+		c, err := Open(Options{
+			Data:            dir,
+			Partitions:      2,
+			GlobalListeners: configured,
+			Logger:          slog.New(slog.NewTextHandler(&log, nil)),
+		})
 		if err != nil {
 			t.Fatal(err)
 		}
-		found := regexp.MustCompile(`"(API|CONFIGURATION|audit|note|own|other|second)"`).FindAllString(request(c, "POST", "/search", `{}`), -1)
+		found := regexp.MustCompile(`"(API|CONFIGURATION|audit|note|own|other|second)"`).FindAllString(request(c, "POST",
+			"/search", `{}`), -1)
 		slices.Sort(found)
 		if got := strings.ReplaceAll(strings.Join(found, " "), `"`, ""); got != want {
 			t.Errorf("with %v there are %s, want %s", configured, got, want)
@@ -47,16 +53,19 @@ func TestConfiguredGlobalListenersFollowTheConfiguration(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	withCluster([]GlobalListener{audit, audit, {ID: "second", Type: "note", Events: []string{"sleeping"}}}, "CONFIGURATION audit note", func(c *Cluster) {
-		request(c, "POST", "", `{"id":"own","type":"other","eventTypes":["all"]}`)
-		request(c, "PUT", "/audit", `{"type":"other","eventTypes":["creating"]}`)
-	})
+	withCluster([]GlobalListener{audit, audit, {ID: "second", Type: "note", Events: []string{"sleeping"}}},
+		"CONFIGURATION audit note", func(c *Cluster) {
+			request(c, "POST", "", `{"id":"own","type":"other","eventTypes":["all"]}`)
+			request(c, "PUT", "/audit", `{"type":"other","eventTypes":["creating"]}`)
+		})
 	for _, problem := range []string{"configured twice", "'sleeping' is not an event type"} {
 		if !strings.Contains(log.String(), problem) {
 			t.Errorf("the log does not contain %q: %s", problem, &log)
 		}
 	}
-	withCluster([]GlobalListener{audit}, "API CONFIGURATION audit note other own", func(c *Cluster) { request(c, "DELETE", "/audit", "") })
+	withCluster([]GlobalListener{audit}, "API CONFIGURATION audit note other own", func(c *Cluster) {
+		request(c, "DELETE", "/audit", "")
+	})
 	withCluster([]GlobalListener{audit}, "API CONFIGURATION audit note other own", nil)
 	withCluster(nil, "API other own", nil)
 }

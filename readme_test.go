@@ -13,7 +13,8 @@ func TestREADMEGoSnippets(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	blocks := regexp.MustCompile("(?s)(?:<!-- file: (\\S+) -->\n)?```go\n(.*?)```").FindAllStringSubmatch(string(readme), -1)
+	blocks := regexp.MustCompile("(?s)(?:<!-- file: (\\S+) -->\n)?```go\n(.*?)```").FindAllStringSubmatch(string(readme),
+		-1)
 	if len(blocks) == 0 {
 		t.Error("the README has no Go example")
 	}

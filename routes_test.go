@@ -17,7 +17,8 @@ import (
 )
 
 // openRoutes need no authentication: static pages, login and the OpenAPI contract.
-var openRoutes = []string{"/", "GET /{$}", "GET /v2/openapi.json", "GET /setup", "POST /setup", "GET /console/login", "POST /console/login", "POST /login", "POST /console/logout", "POST /logout"}
+var openRoutes = []string{"/", "GET /{$}", "GET /v2/openapi.json", "GET /setup", "POST /setup", "GET /console/login",
+	"POST /console/login", "POST /login", "POST /console/logout", "POST /logout"}
 
 // routes extracts all paths from the mux patterns and switch cases in the gateway's source.
 func routes(t *testing.T) (all []string) {
@@ -71,7 +72,8 @@ func TestEveryRouteRequiresAuthentication(t *testing.T) {
 	parameter := regexp.MustCompile(`\{[^}]*\}`)
 	request := func(method, path string) int {
 		w := httptest.NewRecorder()
-		cluster.Handler().ServeHTTP(w, httptest.NewRequest(method, "http://localhost"+parameter.ReplaceAllString(path, "1"), nil))
+		cluster.Handler().ServeHTTP(w, httptest.NewRequest(method, "http://localhost"+parameter.ReplaceAllString(path, "1"),
+			nil))
 		for _, header := range []string{"X-Content-Type-Options", "Content-Security-Policy", "Cache-Control"} {
 			if w.Header().Get(header) == "" {
 				t.Errorf("%s %s: the response has no %s", method, path, header)

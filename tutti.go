@@ -182,11 +182,27 @@ func Open(o Options) (*Cluster, error) {
 			return nil, errors.Join(err, c.unlock())
 		}
 	}
-	inner, err := cluster.Open(cluster.Options{Dir: o.Data, Partitions: int32(o.Partitions), Version: o.Version, Logger: o.Logger, Retention: o.RetentionAge,
-		IDPattern:         idPattern,
-		ExpressionTimeout: o.ExpressionTimeout, RebuildSearch: o.RebuildSearch, UniqueBusinessIDs: o.UniqueBusinessIDs,
-		GatewayDocumentOrder: o.GatewayDocumentOrder, Replication: o.Replication, Traces: o.Traces, APIAddress: o.Address,
-		DocumentStores: o.DocumentStores, DocumentStore: o.DocumentStore, Checks: identity.Checks{Authorizations: o.Protected && !o.Unrestricted, Tenants: o.Protected && o.Tenants}})
+	inner, err := cluster.Open(cluster.Options{
+		Dir:                  o.Data,
+		Partitions:           int32(o.Partitions),
+		Version:              o.Version,
+		Logger:               o.Logger,
+		Retention:            o.RetentionAge,
+		IDPattern:            idPattern,
+		ExpressionTimeout:    o.ExpressionTimeout,
+		RebuildSearch:        o.RebuildSearch,
+		UniqueBusinessIDs:    o.UniqueBusinessIDs,
+		GatewayDocumentOrder: o.GatewayDocumentOrder,
+		Replication:          o.Replication,
+		Traces:               o.Traces,
+		APIAddress:           o.Address,
+		DocumentStores:       o.DocumentStores,
+		DocumentStore:        o.DocumentStore,
+		Checks: identity.Checks{
+			Authorizations: o.Protected && !o.Unrestricted,
+			Tenants:        o.Protected && o.Tenants,
+		},
+	})
 	if err != nil {
 		return nil, errors.Join(err, c.unlock())
 	}
@@ -198,9 +214,18 @@ func Open(o Options) (*Cluster, error) {
 	}
 	c.configureListeners()
 	host, port := splitAddress(o.Address)
-	c.api = rest.NewAPI(inner, rest.APIOptions{Version: o.Version, Host: host, Port: port, RequestTimeout: o.RequestTimeout, Expression: o.ExpressionTimeout,
-		DeploymentLimit: o.DeploymentLimit, Protected: o.Protected, Tenants: o.Tenants,
-		Provider: provider, Logger: o.Logger})
+	c.api = rest.NewAPI(inner, rest.APIOptions{
+		Version:         o.Version,
+		Host:            host,
+		Port:            port,
+		RequestTimeout:  o.RequestTimeout,
+		Expression:      o.ExpressionTimeout,
+		DeploymentLimit: o.DeploymentLimit,
+		Protected:       o.Protected,
+		Tenants:         o.Tenants,
+		Provider:        provider,
+		Logger:          o.Logger,
+	})
 	if err := c.buildHandler(); err != nil {
 		return nil, errors.Join(err, inner.Close(), c.unlock())
 	}
@@ -221,13 +246,23 @@ func (c *Cluster) buildHandler() (err error) {
 		DiskSpace:      func() (uint64, bool) { return c.inner.FreeDiskBytes(), c.inner.DiskWarning() != "" },
 		Timers:         c.inner.Timers,
 		OpenSimulation: o.openSimulation,
-		Next: rest.New(rest.Options{Handlers: handlers, MaxBody: o.BodyLimit, MaxForm: o.DeploymentLimit, MaxDocuments: o.DocumentsLimit,
-			Logger: o.Logger, Middleware: c.api.Authenticate, Version: o.Version}),
+		Next: rest.New(rest.Options{
+			Handlers:     handlers,
+			MaxBody:      o.BodyLimit,
+			MaxForm:      o.DeploymentLimit,
+			MaxDocuments: o.DocumentsLimit,
+			Logger:       o.Logger,
+			Middleware:   c.api.Authenticate,
+			Version:      o.Version,
+		}),
 	})
 	if err != nil {
 		return err
 	}
-	c.handler = rest.TrustProxies(o.TrustedProxies, rest.Protect(o.Hosts, c.gate.guard(c.api.Sessions(c.api.Permissions("/console/rights", c.api.SavedFilters("/console/views", c.api.Nodes("/console/nodes", c.api.RequireFullAccess("/console/", c.console, "/console/events", "/console/series", "/console/idle", "/console/timers"))))))))
+	c.handler = rest.TrustProxies(o.TrustedProxies,
+		rest.Protect(o.Hosts, c.gate.guard(c.api.Sessions(c.api.Permissions("/console/rights",
+			c.api.SavedFilters("/console/views", c.api.Nodes("/console/nodes", c.api.RequireFullAccess("/console/", c.console,
+				"/console/events", "/console/series", "/console/idle", "/console/timers"))))))))
 	return nil
 }
 
@@ -262,7 +297,9 @@ func (c *Cluster) CreateAdmin(ctx context.Context, username, password string) (c
 	if c.HasAdmin() {
 		return false, nil
 	}
-	_, err = c.inner.Execute(ctx, identity.Principal{}, &globaltables.CreateAdmin{User: identity.User{Username: username, Password: identity.HashPassword(password)}})
+	_, err = c.inner.Execute(ctx, identity.Principal{}, &globaltables.CreateAdmin{
+		User: identity.User{Username: username, Password: identity.HashPassword(password)},
+	})
 	var rejection *engine.Rejection
 	if errors.As(err, &rejection) && rejection.Code == engine.Forbidden {
 		return false, nil
@@ -274,9 +311,11 @@ func (c *Cluster) CreateAdmin(ctx context.Context, username, password string) (c
 // is idempotent, and retries during overload or failover until ctx is done.
 func (c *Cluster) SeedIdentity(ctx context.Context, entries ...identity.Entry) error {
 	for {
-		_, err := c.inner.Execute(ctx, identity.Principal{}, &globaltables.SeedIdentity{Entries: entries, ExternalTypes: c.api.ExternalTypes()})
+		_, err := c.inner.Execute(ctx, identity.Principal{},
+			&globaltables.SeedIdentity{Entries: entries, ExternalTypes: c.api.ExternalTypes()})
 		var rejection *engine.Rejection
-		if !errors.As(err, &rejection) || rejection.Code != engine.ResourceExhausted && rejection.Code != engine.DeadlineExceeded {
+		if !errors.As(err, &rejection) || rejection.Code != engine.ResourceExhausted &&
+			rejection.Code != engine.DeadlineExceeded {
 			return err
 		}
 		select {

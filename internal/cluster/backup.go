@@ -69,7 +69,11 @@ func (s *snapshotter) stage(ctx context.Context, documents bool) (dir string, er
 
 // archive writes a staging directory to w and removes the directory.
 func (s *snapshotter) archive(w io.Writer, dir string) error {
-	metadata := backup.Manifest{TakenAt: time.UnixMilli(s.c.opts.Now()), Version: s.c.opts.Version, Partitions: s.c.opts.Partitions}
+	metadata := backup.Manifest{
+		TakenAt:    time.UnixMilli(s.c.opts.Now()),
+		Version:    s.c.opts.Version,
+		Partitions: s.c.opts.Partitions,
+	}
 	return errors.Join(backup.Write(w, metadata, os.DirFS(dir)), os.RemoveAll(dir))
 }
 

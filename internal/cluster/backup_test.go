@@ -59,7 +59,12 @@ func (l *backupLoad) work(worker int, stop <-chan struct{}) {
 			l.t.Error(err)
 			return
 		}
-		mustExecute(l.t, l.c, &engine.CreateInstance{ProcessID: "one-task", Version: -1, Tags: []string{tag}, Variables: []byte(`{"order":"` + tag + `"}`)})
+		mustExecute(l.t, l.c, &engine.CreateInstance{
+			ProcessID: "one-task",
+			Version:   -1,
+			Tags:      []string{tag},
+			Variables: []byte(`{"order":"` + tag + `"}`),
+		})
 		m.acknowledged = l.clock.Add(1)
 		l.mu.Lock()
 		l.marks[tag] = m
@@ -76,7 +81,9 @@ func tags(t *testing.T, c *Cluster) (found []string) {
 	if err := c.WaitVisible(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	rows, err := c.store.Readers().Query("SELECT l.value FROM label l JOIN process_instance p ON p.key = l.owner WHERE l.kind = ?", projection.LabelInstanceTag)
+	rows, err := c.store.Readers().Query(
+		"SELECT l.value FROM label l JOIN process_instance p ON p.key = l.owner WHERE l.kind = ?",
+		projection.LabelInstanceTag)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -148,7 +155,8 @@ func (l *backupLoad) compare(asked int64, dir string) {
 	}
 	for tag, m := range l.marks {
 		if !restored[tag] && m.acknowledged < latest {
-			t.Errorf("%s was acknowledged at %d but is missing; the backup was requested at %d and includes a command from %d", tag, m.acknowledged, asked, latest)
+			t.Errorf("%s was acknowledged at %d but is missing; the backup was requested at %d and includes a command from %d",
+				tag, m.acknowledged, asked, latest)
 		}
 	}
 	if len(restored) == 0 || len(restored) == len(l.marks) {

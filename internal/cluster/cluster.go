@@ -137,7 +137,14 @@ func open(o Options) (*Cluster, error) {
 	for _, relay := range c.relays {
 		c.relayGroup.Go(relay.run)
 	}
-	keeper := &housekeeper{opts: c.opts, journal: c.journal, store: c.store, documents: c.documents, raft: c.raft, trimMu: &c.snapshots.trimMu}
+	keeper := &housekeeper{
+		opts:      c.opts,
+		journal:   c.journal,
+		store:     c.store,
+		documents: c.documents,
+		raft:      c.raft,
+		trimMu:    &c.snapshots.trimMu,
+	}
 	keeper.start(c.background)
 	c.background.Go(c.probeBuckets)
 	return c, nil
@@ -164,14 +171,21 @@ func (c *Cluster) openPartitions() error {
 
 // openPartition starts a partition on this node for the given leader epoch.
 func (c *Cluster) openPartition(s *partitionHandle, epoch int64) (*partition.Partition, error) {
-	o := partition.Options{Number: s.number, Partitions: c.opts.Partitions, Journal: c.journal, Now: c.opts.Now, Logger: c.opts.Logger,
-		Expressions: feel.Limits{Time: c.opts.ExpressionTimeout}, UniqueBusinessIDs: c.opts.UniqueBusinessIDs,
+	o := partition.Options{
+		Number:               s.number,
+		Partitions:           c.opts.Partitions,
+		Journal:              c.journal,
+		Now:                  c.opts.Now,
+		Logger:               c.opts.Logger,
+		Expressions:          feel.Limits{Time: c.opts.ExpressionTimeout},
+		UniqueBusinessIDs:    c.opts.UniqueBusinessIDs,
 		IDPattern:            c.opts.IDPattern,
 		GatewayDocumentOrder: c.opts.GatewayDocumentOrder,
 		Lag:                  c.store.Lag,
 		CheckSpace:           c.checkDiskSpace,
 		Deliver:              c.relays[s.number-1].send,
-		ClaimPolls:           c.jobs.claimPolls}
+		ClaimPolls:           c.jobs.claimPolls,
+	}
 	if c.opts.Traces != nil {
 		o.Traces = func(records []record.Record) { c.opts.Traces.Export(c.ID(), records) }
 	}

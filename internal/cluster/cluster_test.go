@@ -78,7 +78,8 @@ func TestInstancesSurviveReopening(t *testing.T) {
 				t.Fatal(err)
 			}
 			var completed int
-			if err := c.Store().Readers().QueryRow(`select count(*) from process_instance where ended_at is not null`).Scan(&completed); err != nil {
+			if err := c.Store().Readers().QueryRow(`select count(*) from process_instance where ended_at is not null`).Scan(
+				&completed); err != nil {
 				t.Fatal(err)
 			}
 			if completed != 10 {
@@ -98,7 +99,11 @@ func TestClusterVariablesSurviveReopening(t *testing.T) {
 	if rejection != nil {
 		t.Fatal(rejection)
 	}
-	for _, cmd := range []engine.Command{deployment, &globaltables.ChangeClusterVariable{Change: globaltables.Create, Name: "rate", Value: []byte("17")}} {
+	for _, cmd := range []engine.Command{deployment, &globaltables.ChangeClusterVariable{
+		Change: globaltables.Create,
+		Name:   "rate",
+		Value:  []byte("17"),
+	}} {
 		mustExecute(t, c, cmd)
 	}
 	if err := c.Close(); err != nil {
@@ -141,8 +146,11 @@ func benchOneTask(b *testing.B, c *Cluster) {
 	b.RunParallel(func(pb *testing.PB) {
 		for pb.Next() {
 			for {
-				_, err := c.Execute(context.Background(), identity.Principal{}, &engine.CreateInstance{ProcessID: "one-task", Version: -1,
-					Variables: []byte(`{"orderId":"A-17","amount":42}`)})
+				_, err := c.Execute(context.Background(), identity.Principal{}, &engine.CreateInstance{
+					ProcessID: "one-task",
+					Version:   -1,
+					Variables: []byte(`{"orderId":"A-17","amount":42}`),
+				})
 				if err == nil {
 					break
 				}
@@ -168,7 +176,8 @@ func TestMessageToUnknownPartitionBecomesDeadLetter(t *testing.T) {
 		t.Fatal(err)
 	}
 	var deadLetters int64
-	if err := c.journal.View(1, func(tx *state.Tx) { deadLetters = int64(tx.Meta().DeadLetters) }); err != nil || deadLetters != 3 {
+	if err := c.journal.View(1, func(tx *state.Tx) { deadLetters = int64(tx.Meta().DeadLetters) }); err != nil ||
+		deadLetters != 3 {
 		t.Errorf("got %d dead letters, want 3; %v", deadLetters, err)
 	}
 }

@@ -26,11 +26,19 @@ func (c *Cluster) checkDiskSpace(priority partition.Priority) error {
 	switch {
 	case priority == partition.Internal:
 	case c.disk.IsFull():
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The disk of the data directory is full, and nothing can be written: " +
-			"the command was not executed. Free disk space and retry."}
+		return &engine.Rejection{
+			Code: engine.ResourceExhausted,
+			Message: "The disk of the data directory is full, and nothing can be written: " +
+				"the command was not executed. Free disk space and retry.",
+		}
 	case c.disk.IsLow() && priority == partition.Starting:
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf("The disk of the data directory is nearly full (%s): new work is refused, "+
-			"but running work can be finished and data can be deleted. The command was not executed. Free disk space and retry.", c.disk)}
+		return &engine.Rejection{
+			Code: engine.ResourceExhausted,
+			Message: fmt.Sprintf("The disk of the data directory is nearly full (%s): new work is refused, "+
+				"but running work can be finished and data can be deleted. The command was not executed. "+
+				"Free disk space and retry.",
+				c.disk),
+		}
 	}
 	return nil
 }

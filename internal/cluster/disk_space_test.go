@@ -86,7 +86,10 @@ func TestFullDiskRejectsCommandsUntilSpaceIsFreed(t *testing.T) {
 	}
 
 	d.others.Store(diskSize - diskSize/40) // all but the reserve
-	retryUntil(t, c, &engine.SetVariables{}, "refusing everything", func(error) bool { _, err := d.Stat("reserve"); return err != nil })
+	retryUntil(t, c, &engine.SetVariables{}, "refusing everything", func(error) bool {
+		_, err := d.Stat("reserve")
+		return err != nil
+	})
 	if n := completeJobs(t, c, 1, 0); n != 1 {
 		t.Errorf("with the reserve given up %d jobs were done, want 1", n)
 	}
@@ -111,7 +114,8 @@ func TestWriteWaitsForDiskSpace(t *testing.T) {
 	deploy(t, c, "testdata/one-task.bpmn")
 	answered := make(chan error, 1)
 	d.others.Store(diskSize)
-	if err := c.partitions[0].Send(&engine.CreateInstance{ProcessID: "one-task", Version: -1}, func(_ any, err error) { answered <- err }); err != nil {
+	if err := c.partitions[0].Send(&engine.CreateInstance{ProcessID: "one-task", Version: -1},
+		func(_ any, err error) { answered <- err }); err != nil {
 		t.Fatal(err)
 	}
 	retryUntil(t, c, &engine.CreateInstance{ProcessID: "one-task", Version: -1}, "refusing everything", isExhausted)
@@ -129,7 +133,8 @@ func TestWriteWaitsForDiskSpace(t *testing.T) {
 func TestOpenFailsOnFullDisk(t *testing.T) {
 	d := &sharedDisk{FS: vfs.NewMem()}
 	d.others.Store(diskSize)
-	if _, err := Open(Options{FS: errorfs.Wrap(d.FS, d), Space: d.space}); !errors.Is(err, disk.ErrFull) || strings.Contains(err.Error(), "\n") {
+	if _, err := Open(Options{FS: errorfs.Wrap(d.FS, d), Space: d.space}); !errors.Is(err, disk.ErrFull) ||
+		strings.Contains(err.Error(), "\n") {
 		t.Errorf("expected one sentence that the disk is full, got: %v", err)
 	}
 }

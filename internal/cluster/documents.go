@@ -24,7 +24,13 @@ const inMemoryDocumentBytes = 256 << 20
 // openDocuments opens the built-in document store. It bypasses the disk monitor's file system, so uploads fail instead
 // of blocking on a full disk.
 func (c *Cluster) openDocuments(files vfs.FS) (err error) {
-	o := document.Options{FS: files, Dir: filepath.Join(c.opts.Dir, documentsDir), Now: c.Now, Full: c.DiskWarning, Replicated: c.raft != nil}
+	o := document.Options{
+		FS:         files,
+		Dir:        filepath.Join(c.opts.Dir, documentsDir),
+		Now:        c.Now,
+		Full:       c.DiskWarning,
+		Replicated: c.raft != nil,
+	}
 	switch {
 	case files != nil:
 	case c.opts.Dir == "":
@@ -65,7 +71,8 @@ func (c *Cluster) openBuckets() error {
 	c.opts.DocumentStore = cmp.Or(c.opts.DocumentStore, LocalDocumentStore)
 	if _, exists := c.DocumentsIn(""); !exists {
 		names, _ := c.DocumentStores()
-		return fmt.Errorf("expected the default document store to be one of %s, found '%s'", strings.Join(names, ", "), c.opts.DocumentStore)
+		return fmt.Errorf("expected the default document store to be one of %s, found '%s'",
+			strings.Join(names, ", "), c.opts.DocumentStore)
 	}
 	return nil
 }
@@ -120,7 +127,9 @@ func (d Documents) NewDraft(content io.Reader) (*document.Draft, error) {
 
 // Commit durably stores a draft as a document, on a quorum if the store is replicated, and consumes the draft. The
 // draft's size and hash override those in metadata.
-func (d Documents) Commit(ctx context.Context, draft *document.Draft, metadata document.Document) (*document.Document, error) {
+func (d Documents) Commit(
+	ctx context.Context, draft *document.Draft, metadata document.Document,
+) (*document.Document, error) {
 	switch {
 	case d.bucket != nil:
 		return d.bucket.Put(ctx, draft, metadata)
@@ -156,6 +165,8 @@ func (d Documents) Delete(ctx context.Context, id string) error {
 func (d Documents) SupportsLinks() bool { return d.bucket != nil }
 
 // Link returns a presigned download URL and its expiry time.
-func (d Documents) Link(ctx context.Context, doc *document.Document, ttl time.Duration) (address string, until time.Time, err error) {
+func (d Documents) Link(
+	ctx context.Context, doc *document.Document, ttl time.Duration,
+) (address string, until time.Time, err error) {
 	return d.bucket.Link(ctx, doc, ttl)
 }

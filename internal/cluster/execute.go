@@ -35,7 +35,9 @@ func (c *Cluster) BatchSearches() (all []batchop.PendingSearch, err error) {
 // Execute routes a command to its partition, which authorizes and executes it, and returns the response. Each command
 // documents its response type. Rejections are returned as *engine.Rejection. If ctx ends first, the command may still
 // be executed.
-func (c *Cluster) Execute(ctx context.Context, principal identity.Principal, cmd engine.Command) (response any, err error) {
+func (c *Cluster) Execute(
+	ctx context.Context, principal identity.Principal, cmd engine.Command,
+) (response any, err error) {
 	caller := engine.Caller{Principal: principal, Access: c.Access(principal)}
 	switch route := commands.TraitsOf(cmd).Route; route.To {
 	case commands.AnyPartition:

@@ -72,7 +72,8 @@ func (h *housekeeper) deleteHistory(before int64) {
 	defer cancel()
 	removed, err := h.store.DeleteExpired(ctx, before)
 	if removed > 0 {
-		h.opts.Logger.Info("old instances were removed", "processInstances", removed, "endedBefore", time.UnixMilli(before).UTC())
+		h.opts.Logger.Info("old instances were removed", "processInstances", removed, "endedBefore",
+			time.UnixMilli(before).UTC())
 	}
 	if err != nil && ctx.Err() == nil {
 		h.opts.Logger.Warn("cannot remove old instances", "error", err)

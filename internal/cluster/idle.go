@@ -43,7 +43,9 @@ func (c *Cluster) WaitIdle(ctx context.Context) (IdleState, error) {
 }
 
 // waitPartitionIdle blocks until p is idle, merges its status into idle and returns its position.
-func (c *Cluster) waitPartitionIdle(ctx context.Context, p *partitionHandle, idle *IdleState) (position int64, err error) {
+func (c *Cluster) waitPartitionIdle(
+	ctx context.Context, p *partitionHandle, idle *IdleState,
+) (position int64, err error) {
 	for {
 		v, err := p.Do(ctx, engine.Caller{}, &engine.CheckIdle{})
 		if err != nil {

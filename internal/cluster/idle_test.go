@@ -41,7 +41,8 @@ func countWhenIdle(t testing.TB, c *Cluster, state string) (count int) {
 	if err := c.WaitVisible(ctx); err != nil {
 		t.Fatal(err)
 	}
-	err := c.store.Readers().QueryRow("SELECT count(*) FROM process_instance WHERE state = (SELECT id FROM text WHERE value = ?)", state).Scan(&count)
+	err := c.store.Readers().QueryRow(
+		"SELECT count(*) FROM process_instance WHERE state = (SELECT id FROM text WHERE value = ?)", state).Scan(&count)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,7 +54,11 @@ func startAndCorrelate(t testing.TB, c *Cluster, from, to int) {
 	t.Helper()
 	for i := from; i < to; i++ {
 		key := fmt.Sprintf("order-%d", i)
-		mustExecute(t, c, &engine.CreateInstance{ProcessID: "paid", Version: -1, Variables: fmt.Appendf(nil, `{"orderId":%q}`, key)})
+		mustExecute(t, c, &engine.CreateInstance{
+			ProcessID: "paid",
+			Version:   -1,
+			Variables: fmt.Appendf(nil, `{"orderId":%q}`, key),
+		})
 		mustExecute(t, c, &engine.PublishMessage{Name: "paid", CorrelationKey: key, TimeToLive: 60_000})
 	}
 }

@@ -42,7 +42,11 @@ func BenchmarkLatencyBesideLargeInstance(b *testing.B) {
 		next := deployProcess(b, c, "large", "<!-- the same -->"+wide)
 		migrated, began := make(chan any, 1), time.Now()
 		go func() {
-			migrated <- mustExecute(b, c, &migration.MigrateInstance{Key: large, Target: next.Processes[0].Key, Mapping: []migration.Mapping{{From: "a", To: "a"}, {From: "e", To: "e"}}})
+			migrated <- mustExecute(b, c, &migration.MigrateInstance{
+				Key:     large,
+				Target:  next.Processes[0].Key,
+				Mapping: []migration.Mapping{{From: "a", To: "a"}, {From: "e", To: "e"}},
+			})
 		}()
 		measureSmallInstances(b, c, "migrating", func() bool { return len(migrated) > 0 })
 		b.ReportMetric(time.Since(began).Seconds(), "s-migrated")
@@ -72,7 +76,13 @@ func BenchmarkLatencyBesideOutputCollection(b *testing.B) {
 		left.Store(50_000)
 		go func() {
 			for left.Load() > 0 {
-				jobs := mustExecute(b, c, &engine.ActivateJobs{Type: "collect", Max: 100, Timeout: 60_000, Fetch: []string{"item"}, Tenants: []string{engine.DefaultTenant}}).(*engine.Activated).Jobs
+				jobs := mustExecute(b, c, &engine.ActivateJobs{
+					Type:    "collect",
+					Max:     100,
+					Timeout: 60_000,
+					Fetch:   []string{"item"},
+					Tenants: []string{engine.DefaultTenant},
+				}).(*engine.Activated).Jobs
 				for _, j := range jobs {
 					mustExecute(b, c, &engine.CompleteJob{Key: j.Key, Variables: []byte("{}")})
 				}
@@ -86,7 +96,8 @@ func BenchmarkLatencyBesideOutputCollection(b *testing.B) {
 	}
 }
 
-const costly = `<bpmn:scriptTask id="a"><bpmn:extensionElements><zeebe:script expression="=count(for i in 1..200000 return i)" resultVariable="n"/></bpmn:extensionElements></bpmn:scriptTask>` + toEnd
+const costly = `<bpmn:scriptTask id="a"><bpmn:extensionElements><zeebe:script expression="=count(for i in 1..200000 ` +
+	`return i)" resultVariable="n"/></bpmn:extensionElements></bpmn:scriptTask>` + toEnd
 
 // BenchmarkLatencyBesideExpensiveSteps measures a small instance while 60 others evaluate a slow expression.
 func BenchmarkLatencyBesideExpensiveSteps(b *testing.B) {
@@ -159,7 +170,12 @@ func measureSmallInstances(b *testing.B, c *Cluster, when string, done func() bo
 	var took []float64
 	for !done() {
 		began := time.Now()
-		if r := mustExecute(b, c, &engine.CreateInstance{ProcessID: "nothing", Version: -1, Variables: []byte("{}"), Await: true}); r == nil {
+		if r := mustExecute(b, c, &engine.CreateInstance{
+			ProcessID: "nothing",
+			Version:   -1,
+			Variables: []byte("{}"),
+			Await:     true,
+		}); r == nil {
 			b.Fatal("a small instance did not end")
 		}
 		took = append(took, float64(time.Since(began).Microseconds())/1000)
@@ -202,7 +218,8 @@ func BenchmarkOneTaskBesideMany(b *testing.B) {
 func makeMany(b *testing.B, c *Cluster, many int) {
 	deploy(b, c, "testdata/one-task.bpmn")
 	deployProcess(b, c, "nothing", manualTask)
-	deployProcess(b, c, "waits", `<bpmn:serviceTask id="a"><bpmn:extensionElements><zeebe:taskDefinition type="never"/></bpmn:extensionElements></bpmn:serviceTask>`+toEnd)
+	deployProcess(b, c, "waits", `<bpmn:serviceTask id="a"><bpmn:extensionElements>`+
+		`<zeebe:taskDefinition type="never"/></bpmn:extensionElements></bpmn:serviceTask>`+toEnd)
 	under := make(chan struct{}, 256) // bounds concurrency, since Send bypasses the limiter
 	for range many {
 		for _, process := range []string{"nothing", "waits"} {

@@ -25,16 +25,22 @@ const (
 	endlessLoop = `<bpmn:callActivity id="a"><bpmn:extensionElements><zeebe:calledElement processId="nothing"/></bpmn:extensionElements></bpmn:callActivity>
 <bpmn:sequenceFlow id="f2" sourceRef="a" targetRef="g"/><bpmn:exclusiveGateway id="g" default="back"/><bpmn:sequenceFlow id="back" sourceRef="g" targetRef="a"/>
 <bpmn:sequenceFlow id="out" sourceRef="g" targetRef="e"><bpmn:conditionExpression xsi:type="bpmn:tFormalExpression">=false</bpmn:conditionExpression></bpmn:sequenceFlow>`
-	manualTask   = `<bpmn:manualTask id="a"/>` + toEnd
-	timer        = `<bpmn:intermediateCatchEvent id="a"><bpmn:timerEventDefinition><bpmn:timeDuration>PT1H</bpmn:timeDuration></bpmn:timerEventDefinition></bpmn:intermediateCatchEvent>` + toEnd
-	message      = `<bpmn:intermediateCatchEvent id="a"><bpmn:messageEventDefinition messageRef="m"/></bpmn:intermediateCatchEvent>` + toEnd
-	decisionTask = `<bpmn:businessRuleTask id="a"><bpmn:extensionElements><zeebe:calledDecision decisionId="rate" resultVariable="r"/></bpmn:extensionElements></bpmn:businessRuleTask>` + toEnd
+	manualTask = `<bpmn:manualTask id="a"/>` + toEnd
+	timer      = `<bpmn:intermediateCatchEvent id="a"><bpmn:timerEventDefinition>` +
+		`<bpmn:timeDuration>PT1H</bpmn:timeDuration></bpmn:timerEventDefinition></bpmn:intermediateCatchEvent>` + toEnd
+	message = `<bpmn:intermediateCatchEvent id="a"><bpmn:messageEventDefinition messageRef="m"/>` +
+		`</bpmn:intermediateCatchEvent>` + toEnd
+	decisionTask = `<bpmn:businessRuleTask id="a"><bpmn:extensionElements>` +
+		`<zeebe:calledDecision decisionId="rate" resultVariable="r"/></bpmn:extensionElements></bpmn:businessRuleTask>` +
+		toEnd
 )
 
 // deployProcess deploys a process with a body between its start and its end.
 func deployProcess(t testing.TB, c *Cluster, id, body string) *deployment.Deployed {
 	t.Helper()
-	cmd, rejection := deployment.Prepare("", []*deployment.File{{Name: id + ".bpmn", Content: []byte(fmt.Sprintf(head, id) + body + foot)}})
+	cmd, rejection := deployment.Prepare("", []*deployment.File{
+		{Name: id + ".bpmn", Content: []byte(fmt.Sprintf(head, id) + body + foot)},
+	})
 	if rejection != nil {
 		t.Fatal(rejection)
 	}
@@ -43,7 +49,8 @@ func deployProcess(t testing.TB, c *Cluster, id, body string) *deployment.Deploy
 
 func start(t testing.TB, p *partitionHandle, process, vars string) int64 {
 	t.Helper()
-	return mustExecuteOn(t, p, &engine.CreateInstance{ProcessID: process, Version: -1, Variables: []byte(vars)}).(*engine.Created).Key
+	return mustExecuteOn(t, p,
+		&engine.CreateInstance{ProcessID: process, Version: -1, Variables: []byte(vars)}).(*engine.Created).Key
 }
 
 // runOneTaskInstance runs a one-task instance to completion.
@@ -206,7 +213,8 @@ func TestCreationPanicStopsOnlyItsInstance(t *testing.T) {
 	if _, err := c.WaitIdle(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	_, err = c.partitions[0].Do(t.Context(), engine.Caller{}, &engine.SetVariables{Scope: bad, Variables: []byte(`{"a":1}`)})
+	_, err = c.partitions[0].Do(t.Context(), engine.Caller{},
+		&engine.SetVariables{Scope: bad, Variables: []byte(`{"a":1}`)})
 	if r, ok := err.(*engine.Rejection); !ok || r.Code != engine.InvalidState {
 		t.Errorf("a command on the stopped instance: %v, want INVALID_STATE", err)
 	}

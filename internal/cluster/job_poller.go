@@ -30,17 +30,23 @@ const overloadRetryTime = 3 * time.Second
 // creates them.
 func (jp *jobPoller) claimPolls(work []engine.JobQueue) (all []partition.JobPoll) {
 	for _, waiter := range jp.polls.claim(work) {
-		all = append(all, partition.JobPoll{Caller: engine.Caller{Principal: waiter.principal, Access: jp.access(waiter.principal)}, Jobs: waiter.cmd, Reply: func(v any, err error) {
-			jobs, _ := v.(*engine.Activated)
-			waiter.result <- pollResult{jobs, err}
-		}})
+		all = append(all, partition.JobPoll{
+			Caller: engine.Caller{Principal: waiter.principal, Access: jp.access(waiter.principal)},
+			Jobs:   waiter.cmd,
+			Reply: func(v any, err error) {
+				jobs, _ := v.(*engine.Activated)
+				waiter.result <- pollResult{jobs, err}
+			},
+		})
 	}
 	return all
 }
 
 // activateJobs activates jobs on all partitions, waiting up to cmd.Wait if there are none. If ctx is canceled, the jobs
 // are released again.
-func (jp *jobPoller) activateJobs(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs) (*engine.Activated, error) {
+func (jp *jobPoller) activateJobs(
+	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs,
+) (*engine.Activated, error) {
 	out, err := jp.awaitJobs(ctx, caller, cmd)
 	if err == nil && ctx.Err() != nil {
 		jp.returnJobs(out.Jobs)
@@ -58,13 +64,16 @@ func (jp *jobPoller) returnJobs(jobs []engine.ActivatedJob) {
 	}
 	for n, group := range byPartition {
 		if err := jp.partitions[n-1].Send(&engine.ReturnJobs{Jobs: group}, func(any, error) {}); err != nil {
-			jp.logger.Debug("cannot release the jobs of a disconnected worker; they stay locked until they time out", "partition", n, "jobs", len(group), "error", err)
+			jp.logger.Debug("cannot release the jobs of a disconnected worker; they stay locked until they time out",
+				"partition", n, "jobs", len(group), "error", err)
 		}
 	}
 }
 
 // awaitJobs retries activation until it gets jobs, the wait expires, ctx ends or the node stops.
-func (jp *jobPoller) awaitJobs(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs) (*engine.Activated, error) {
+func (jp *jobPoller) awaitJobs(
+	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs,
+) (*engine.Activated, error) {
 	if cmd.Wait <= 0 {
 		return jp.activateNow(ctx, caller, cmd)
 	}
@@ -126,11 +135,15 @@ func (jp *jobPoller) endWait(waiter *poll) *engine.Activated {
 }
 
 // activateWithRetry retries activateNow under backpressure, so that a burst of long polls is not rejected.
-func (jp *jobPoller) activateWithRetry(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs, queues []engine.JobQueue, began time.Time) (*engine.Activated, error) {
+func (jp *jobPoller) activateWithRetry(
+	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs, queues []engine.JobQueue, began time.Time,
+) (*engine.Activated, error) {
 	for {
 		out, err := jp.activateNow(ctx, caller, cmd)
 		var rejection *engine.Rejection
-		if !errors.As(err, &rejection) || rejection.Code != engine.ResourceExhausted && rejection.Code != engine.DeadlineExceeded || time.Since(began) > min(time.Duration(cmd.Wait)*time.Millisecond, overloadRetryTime) {
+		if !errors.As(err, &rejection) || rejection.Code != engine.ResourceExhausted &&
+			rejection.Code != engine.DeadlineExceeded ||
+			time.Since(began) > min(time.Duration(cmd.Wait)*time.Millisecond, overloadRetryTime) {
 			return out, err
 		}
 		select {
@@ -147,7 +160,9 @@ func (jp *jobPoller) activateWithRetry(ctx context.Context, caller engine.Caller
 }
 
 // activateNow collects jobs from the partitions without waiting, starting round-robin.
-func (jp *jobPoller) activateNow(ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs) (*engine.Activated, error) {
+func (jp *jobPoller) activateNow(
+	ctx context.Context, caller engine.Caller, cmd *engine.ActivateJobs,
+) (*engine.Activated, error) {
 	out := &engine.Activated{}
 	if len(cmd.Tenants) == 0 { // a partition would treat an empty list as the default tenant
 		return out, nil
@@ -172,7 +187,9 @@ func (jp *jobPoller) activateNow(ctx context.Context, caller engine.Caller, cmd 
 }
 
 // activateOnPartition scans a partition page by page until it finds jobs or reaches the end.
-func activateOnPartition(ctx context.Context, caller engine.Caller, p *partitionHandle, cmd *engine.ActivateJobs, limit int) (any, error) {
+func activateOnPartition(
+	ctx context.Context, caller engine.Caller, p *partitionHandle, cmd *engine.ActivateJobs, limit int,
+) (any, error) {
 	part := *cmd
 	part.Max = limit
 	for {

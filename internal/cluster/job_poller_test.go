@@ -25,8 +25,14 @@ func TestCanceledPollReleasesJobs(t *testing.T) {
 		ctx, leave := context.WithCancel(t.Context())
 		got := make(chan int)
 		go func() {
-			response, err := c.Execute(ctx, identity.Principal{}, &engine.ActivateJobs{Type: "work", Worker: "gone", Timeout: 60_000, Max: 1,
-				Tenants: []string{engine.DefaultTenant}, Wait: 60_000})
+			response, err := c.Execute(ctx, identity.Principal{}, &engine.ActivateJobs{
+				Type:    "work",
+				Worker:  "gone",
+				Timeout: 60_000,
+				Max:     1,
+				Tenants: []string{engine.DefaultTenant},
+				Wait:    60_000,
+			})
 			if err != nil { // canceled before activation
 				got <- 0
 				return
@@ -53,7 +59,11 @@ func TestCanceledPollReleasesJobs(t *testing.T) {
 
 // Polls without permission, including one that lost it while parked, are queued ahead of the authorized poll.
 func TestJobReachesAuthorizedPoll(t *testing.T) {
-	c, err := Open(Options{Partitions: 2, Logger: slog.New(slog.DiscardHandler), Checks: identity.Checks{Authorizations: true}})
+	c, err := Open(Options{
+		Partitions: 2,
+		Logger:     slog.New(slog.DiscardHandler),
+		Checks:     identity.Checks{Authorizations: true},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,12 +81,18 @@ func TestJobReachesAuthorizedPoll(t *testing.T) {
 	}
 	must("", &globaltables.CreateAdmin{User: identity.User{Username: "ada", Password: []byte("hash")}})
 	may := func(name, process string) int64 {
-		v := must("ada", &globaltables.ChangeAuthorization{Change: globaltables.Create, Authorization: identity.Authorization{Owner: as(name).Ref, Resource: "PROCESS_DEFINITION", ID: process,
-			Permissions: []identity.Permission{"UPDATE_PROCESS_INSTANCE"}}})
+		v := must("ada", &globaltables.ChangeAuthorization{
+			Change: globaltables.Create,
+			Authorization: identity.Authorization{Owner: as(name).Ref, Resource: "PROCESS_DEFINITION", ID: process,
+				Permissions: []identity.Permission{"UPDATE_PROCESS_INSTANCE"}},
+		})
 		return v.(*identity.Authorization).Key
 	}
 	for _, name := range []string{"other", "former", "worker"} {
-		must("ada", &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: name, Password: []byte("hash")}})
+		must("ada", &globaltables.ChangeUser{
+			Change: globaltables.Create,
+			User:   identity.User{Username: name, Password: []byte("hash")},
+		})
 	}
 	content, err := os.ReadFile("testdata/one-task.bpmn")
 	if err != nil {
@@ -97,7 +113,14 @@ func TestJobReachesAuthorizedPoll(t *testing.T) {
 	waits := func(name string) {
 		before := parkedPolls(c)
 		go func() {
-			v, err := c.Execute(ctx, as(name), &engine.ActivateJobs{Type: "work", Worker: name, Timeout: 60_000, Max: 1, Tenants: []string{engine.DefaultTenant}, Wait: 600_000})
+			v, err := c.Execute(ctx, as(name), &engine.ActivateJobs{
+				Type:    "work",
+				Worker:  name,
+				Timeout: 60_000,
+				Max:     1,
+				Tenants: []string{engine.DefaultTenant},
+				Wait:    600_000,
+			})
 			if err == nil && len(v.(*engine.Activated).Jobs) > 0 {
 				got <- name
 			}
@@ -110,7 +133,10 @@ func TestJobReachesAuthorizedPoll(t *testing.T) {
 		waits("other")
 	}
 	waits("former")
-	must("ada", &globaltables.ChangeAuthorization{Change: globaltables.Delete, Authorization: identity.Authorization{Key: right}})
+	must("ada", &globaltables.ChangeAuthorization{
+		Change:        globaltables.Delete,
+		Authorization: identity.Authorization{Key: right},
+	})
 	waits("worker")
 	must("ada", &engine.CreateInstance{ProcessID: "one-task", Version: -1})
 	if principal := <-got; principal != "worker" {
@@ -125,7 +151,14 @@ func TestParkedPollIsServedInCreatingBatch(t *testing.T) {
 	got := make(chan int)
 	for _, most := range []int{1, 5} {
 		go func() {
-			v, err := c.Execute(t.Context(), identity.Principal{}, &engine.ActivateJobs{Type: "work", Worker: "w", Timeout: 60_000, Max: most, Tenants: []string{engine.DefaultTenant}, Wait: 600_000})
+			v, err := c.Execute(t.Context(), identity.Principal{}, &engine.ActivateJobs{
+				Type:    "work",
+				Worker:  "w",
+				Timeout: 60_000,
+				Max:     most,
+				Tenants: []string{engine.DefaultTenant},
+				Wait:    600_000,
+			})
 			if err != nil {
 				t.Error(err)
 			}

@@ -26,7 +26,8 @@ func (c *Cluster) Level() int32 {
 // checkLevel returns an error if this build is too old for the cluster's feature level.
 func (n *raftNode) checkLevel() error {
 	if now := n.c.Level(); now > level {
-		return fmt.Errorf("the cluster uses feature level %d, but this version supports only up to %d: upgrade this node", now, level)
+		return fmt.Errorf("the cluster uses feature level %d, but this version supports only up to %d: upgrade this node",
+			now, level)
 	}
 	return nil
 }

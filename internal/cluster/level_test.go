@@ -25,8 +25,15 @@ func TestOpenRejectsNewerFeatureLevel(t *testing.T) {
 		}
 	}
 	f.stop(0)
-	c, err := Open(Options{Dir: f.dirs[0], Partitions: 1, Logger: slog.New(slog.DiscardHandler), Replication: &ReplicationOptions{Nodes: f.addresses, Self: f.addresses[0],
-		FailureTimeout: 300 * time.Millisecond, Listen: func() (net.Listener, error) { return net.Listen("tcp", f.addresses[0]) }}})
+	c, err := Open(Options{
+		Dir:        f.dirs[0],
+		Partitions: 1,
+		Logger:     slog.New(slog.DiscardHandler),
+		Replication: &ReplicationOptions{Nodes: f.addresses, Self: f.addresses[0],
+			FailureTimeout: 300 * time.Millisecond, Listen: func() (net.Listener, error) {
+				return net.Listen("tcp", f.addresses[0])
+			}},
+	})
 	if err == nil {
 		_ = c.Close()
 	}

@@ -23,36 +23,47 @@ func desc(name, help string, labels ...string) *prometheus.Desc {
 }
 
 var (
-	roleDesc        = desc("atomix_role", "3 if this node leads the partition, 1 if it is a follower.", "partition", "partitionGroupName")
-	processedDesc   = desc("zeebe_stream_processor_records_total", "Commands processed and records written.", "partition", "action")
-	elementsDesc    = desc("zeebe_element_instance_events_total", "Lifecycle events of element and process instances.", "partition", "type", "action")
-	jobsDesc        = desc("zeebe_job_events_total", "Lifecycle events of jobs.", "partition", "action")
-	incidentsDesc   = desc("zeebe_incident_events_total", "Incidents created and resolved.", "partition", "action")
-	receivedDesc    = desc("zeebe_received_request_count_total", "Client commands received, including dropped ones.", "partition")
-	latencyDesc     = desc("zeebe_stream_processor_latency", "Time that commands spent queued, in seconds.", "partition")
-	batchesDesc     = desc("tutti_batches_total", "Batches of commands, each one durable write.", "partition")
-	droppedDesc     = desc("zeebe_dropped_request_count_total", "Commands dropped by backpressure.", "partition")
-	rejectedDesc    = desc("tutti_rejections_total", "Commands that the engine rejected.", "partition")
-	stoppedDesc     = desc("tutti_stopped_instances_total", "Process instances that were stopped because the engine failed on them; the log names them.", "partition")
-	deadLettersDesc = desc("tutti_set_aside_total", "Dead letters, such as inter-partition messages that could not be processed; the log names them.", "partition")
-	exportedDesc    = desc("zeebe_exporter_events_total", "Records sent to the read model.", "partition", "action")
-	positionDesc    = desc("zeebe_log_appender_last_committed_position", "Position of the last durable batch.", "partition")
-	inFlightDesc    = desc("zeebe_backpressure_inflight_requests_count", "Commands in flight.", "partition")
-	limitDesc       = desc("zeebe_backpressure_requests_limit", "Current limit on commands in flight.", "partition")
-	healthDesc      = desc("zeebe_health", "1 while the partition works, 0 when it has stopped.", "partition")
-	instancesDesc   = desc("tutti_process_instances", "Stored process instances by state. Every node reports all partitions.", "state")
-	lagDesc         = desc("tutti_read_model_lag_seconds", "Age of the oldest durable batch that searches do not see yet.")
-	pendingDesc     = desc("tutti_read_model_pending_bytes", "Records that wait to be projected, in bytes.")
-	raftLeaderDesc  = desc("tutti_node_leads_log", "1 while this node is the Raft leader.")
-	quorumDesc      = desc("tutti_node_has_majority", "1 while the cluster has a quorum.")
-	raftLagDesc     = desc("tutti_node_log_behind_entries", "Committed Raft entries that this node has not applied.")
-	diskFreeDesc    = desc("tutti_data_disk_free_bytes", "Free disk space in the data directory.")
-	diskUsedDesc    = desc("tutti_journal_disk_bytes", "Size of state and log on disk.")
+	roleDesc = desc("atomix_role", "3 if this node leads the partition, 1 if it is a follower.", "partition",
+		"partitionGroupName")
+	processedDesc = desc("zeebe_stream_processor_records_total", "Commands processed and records written.", "partition",
+		"action")
+	elementsDesc = desc("zeebe_element_instance_events_total", "Lifecycle events of element and process instances.",
+		"partition", "type", "action")
+	jobsDesc      = desc("zeebe_job_events_total", "Lifecycle events of jobs.", "partition", "action")
+	incidentsDesc = desc("zeebe_incident_events_total", "Incidents created and resolved.", "partition", "action")
+	receivedDesc  = desc("zeebe_received_request_count_total", "Client commands received, including dropped ones.",
+		"partition")
+	latencyDesc  = desc("zeebe_stream_processor_latency", "Time that commands spent queued, in seconds.", "partition")
+	batchesDesc  = desc("tutti_batches_total", "Batches of commands, each one durable write.", "partition")
+	droppedDesc  = desc("zeebe_dropped_request_count_total", "Commands dropped by backpressure.", "partition")
+	rejectedDesc = desc("tutti_rejections_total", "Commands that the engine rejected.", "partition")
+	stoppedDesc  = desc("tutti_stopped_instances_total",
+		"Process instances that were stopped because the engine failed on them; the log names them.", "partition")
+	deadLettersDesc = desc("tutti_set_aside_total",
+		"Dead letters, such as inter-partition messages that could not be processed; the log names them.", "partition")
+	exportedDesc = desc("zeebe_exporter_events_total", "Records sent to the read model.", "partition", "action")
+	positionDesc = desc("zeebe_log_appender_last_committed_position", "Position of the last durable batch.",
+		"partition")
+	inFlightDesc  = desc("zeebe_backpressure_inflight_requests_count", "Commands in flight.", "partition")
+	limitDesc     = desc("zeebe_backpressure_requests_limit", "Current limit on commands in flight.", "partition")
+	healthDesc    = desc("zeebe_health", "1 while the partition works, 0 when it has stopped.", "partition")
+	instancesDesc = desc("tutti_process_instances",
+		"Stored process instances by state. Every node reports all partitions.", "state")
+	lagDesc        = desc("tutti_read_model_lag_seconds", "Age of the oldest durable batch that searches do not see yet.")
+	pendingDesc    = desc("tutti_read_model_pending_bytes", "Records that wait to be projected, in bytes.")
+	raftLeaderDesc = desc("tutti_node_leads_log", "1 while this node is the Raft leader.")
+	quorumDesc     = desc("tutti_node_has_majority", "1 while the cluster has a quorum.")
+	raftLagDesc    = desc("tutti_node_log_behind_entries", "Committed Raft entries that this node has not applied.")
+	diskFreeDesc   = desc("tutti_data_disk_free_bytes", "Free disk space in the data directory.")
+	diskUsedDesc   = desc("tutti_journal_disk_bytes", "Size of state and log on disk.")
 )
 
 // Describe implements prometheus.Collector.
 func (Collector) Describe(ch chan<- *prometheus.Desc) {
-	for _, d := range []*prometheus.Desc{roleDesc, processedDesc, elementsDesc, jobsDesc, incidentsDesc, receivedDesc, latencyDesc, instancesDesc, batchesDesc, droppedDesc, rejectedDesc, stoppedDesc, deadLettersDesc, exportedDesc, positionDesc, inFlightDesc, limitDesc, healthDesc, lagDesc, pendingDesc, diskUsedDesc, diskFreeDesc, raftLeaderDesc, quorumDesc, raftLagDesc} {
+	for _, d := range []*prometheus.Desc{roleDesc, processedDesc, elementsDesc, jobsDesc, incidentsDesc, receivedDesc,
+		latencyDesc, instancesDesc, batchesDesc, droppedDesc, rejectedDesc, stoppedDesc, deadLettersDesc, exportedDesc,
+		positionDesc, inFlightDesc, limitDesc, healthDesc, lagDesc, pendingDesc, diskUsedDesc, diskFreeDesc, raftLeaderDesc,
+		quorumDesc, raftLagDesc} {
 		ch <- d
 	}
 }

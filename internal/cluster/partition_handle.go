@@ -69,7 +69,9 @@ func (s *partitionHandle) Send(cmd engine.Command, reply func(any, error)) error
 
 // routeToLeader calls local or remote, depending on the current leader, and retries as long as the command was
 // certainly not executed. Graceful shutdown waits for it.
-func (s *partitionHandle) routeToLeader(ctx context.Context, local func(*partition.Partition) (any, error), remote func(node uint64) (any, error)) (any, error) {
+func (s *partitionHandle) routeToLeader(
+	ctx context.Context, local func(*partition.Partition) (any, error), remote func(node uint64) (any, error),
+) (any, error) {
 	s.c.raft.routing.Add(1)
 	defer s.c.raft.routing.Add(-1)
 	for {
@@ -122,7 +124,8 @@ func (s *partitionHandle) onLeaderChange(index uint64, epoch int64) {
 		}
 		p, err := s.c.openPartition(s, owner.Epoch)
 		if err != nil {
-			s.c.opts.Logger.Error("cannot open partition; fix the cause and restart the server", "partition", s.number, "error", err)
+			s.c.opts.Logger.Error("cannot open partition; fix the cause and restart the server", "partition", s.number, "error",
+				err)
 			return
 		}
 		s.epoch = owner.Epoch

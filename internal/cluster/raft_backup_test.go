@@ -23,7 +23,10 @@ func TestBackupOnLaggingNodeIncludesAcknowledgedCommands(t *testing.T) {
 	lagging := f.nodes[(owner+1)%3]
 	lagging.jobs.polls.mu.Lock() // blocks the node from applying Raft entries
 	for _, name := range []string{"ada", "bob"} {
-		mustExecute(t, f.nodes[owner], &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: name, Password: []byte("x")}})
+		mustExecute(t, f.nodes[owner], &globaltables.ChangeUser{
+			Change: globaltables.Create,
+			User:   identity.User{Username: name, Password: []byte("x")},
+		})
 	}
 	var archive bytes.Buffer
 	ended := make(chan error, 1)

@@ -70,7 +70,14 @@ func (c *Cluster) openRaftNode() error {
 	if !slices.Contains(o.Nodes, o.Self) {
 		o.Nodes = append(slices.Clone(o.Nodes), o.Self)
 	}
-	n := &raftNode{c: c, opts: o, table: map[uint64]Node{}, discovered: map[uint64]string{}, draining: map[uint64]uint64{}, reopen: make(chan struct{})}
+	n := &raftNode{
+		c:          c,
+		opts:       o,
+		table:      map[uint64]Node{},
+		discovered: map[uint64]string{},
+		draining:   map[uint64]uint64{},
+		reopen:     make(chan struct{}),
+	}
 	n.documents = newReplicatedDocuments(n)
 	n.ctx, n.cancel = context.WithCancel(context.Background())
 	id, err := readNodeID(c.opts.Dir)
@@ -80,7 +87,8 @@ func (c *Cluster) openRaftNode() error {
 	n.id = id
 	was := stateMember
 	if id == 0 { // discard any snapshot from an interrupted join
-		if err := errors.Join(os.RemoveAll(filepath.Join(c.opts.Dir, partialSnapshotDir)), os.RemoveAll(filepath.Join(c.opts.Dir, snapshotDir))); err != nil {
+		if err := errors.Join(os.RemoveAll(filepath.Join(c.opts.Dir, partialSnapshotDir)),
+			os.RemoveAll(filepath.Join(c.opts.Dir, snapshotDir))); err != nil {
 			return err
 		}
 		n.id = newNodeID()
@@ -107,18 +115,27 @@ func (n *raftNode) listen() (err error) {
 	if err != nil {
 		return err
 	}
-	n.peer, err = peer.Open(peer.Options{Listener: at, Secret: n.opts.Secret, Node: n.id, Address: n.address, Patience: n.opts.FailureTimeout, Logger: n.c.opts.Logger,
+	n.peer, err = peer.Open(peer.Options{
+		Listener: at,
+		Secret:   n.opts.Secret,
+		Node:     n.id,
+		Address:  n.address,
+		Patience: n.opts.FailureTimeout,
+		Logger:   n.c.opts.Logger,
 		Raft: func(m *raftpb.Message) {
 			if log := n.log.Load(); log != nil {
 				log.Step(m)
 			}
 		},
-		Copy: n.c.writeSnapshot})
+		Copy: n.c.writeSnapshot,
+	})
 	if err != nil {
 		return err
 	}
 	n.c.raft = n
-	n.peer.Serve(callStatus, func(context.Context, uint64, []byte) ([]byte, error) { return wireEncoder.Marshal(n.status()) })
+	n.peer.Serve(callStatus, func(context.Context, uint64, []byte) ([]byte, error) {
+		return wireEncoder.Marshal(n.status())
+	})
 	n.peer.Serve(callJoin, n.handleJoin)
 	n.peer.Serve(callUpdateNode, n.handleUpdateNode)
 	n.peer.Serve(callDrain, n.handleDrain)
@@ -149,7 +166,16 @@ func (c *Cluster) hasJournal() bool {
 }
 
 func (n *raftNode) status() peerStatus {
-	h := peerStatus{Node: n.id, Standing: *n.state.Load(), Address: n.opts.Self, First: n.opts.Nodes[0] == n.opts.Self, Stopping: n.c.background.IsStopping(), Ended: n.partitionsClosed.Load(), Full: n.c.disk.IsLow(), Partitions: n.c.opts.Partitions}
+	h := peerStatus{
+		Node:       n.id,
+		Standing:   *n.state.Load(),
+		Address:    n.opts.Self,
+		First:      n.opts.Nodes[0] == n.opts.Self,
+		Stopping:   n.c.background.IsStopping(),
+		Ended:      n.partitionsClosed.Load(),
+		Full:       n.c.disk.IsLow(),
+		Partitions: n.c.opts.Partitions,
+	}
 	if log := n.log.Load(); log != nil {
 		h.Leader = n.address(log.Status().Leader)
 	}
@@ -173,9 +199,11 @@ func (n *raftNode) bootstrapOrJoin() error {
 		first := !slices.ContainsFunc(others, func(h peerStatus) bool { return !n.status().precedes(h) })
 		switch {
 		case own == stateStandalone && (withData || at >= 0):
-			return errors.New("this node and another hold data of different clusters: start all but one with an empty data directory")
+			return errors.New(
+				"this node and another hold data of different clusters: start all but one with an empty data directory")
 		case at >= 0 && others[at].Partitions > 0 && others[at].Partitions != n.c.opts.Partitions: // reject before joining
-			return fmt.Errorf("the cluster has %d partitions, but %d were asked for; the number cannot be changed: start with --partitions %[1]d",
+			return fmt.Errorf("the cluster has %d partitions, but %d were asked for; the number cannot be changed: start "+
+				"with --partitions %[1]d",
 				others[at].Partitions, n.c.opts.Partitions)
 		case at >= 0:
 			err := n.join(ctx, others[at])
@@ -192,7 +220,8 @@ func (n *raftNode) bootstrapOrJoin() error {
 			return n.enroll()
 		case time.Since(logged) > 5*time.Second:
 			logged = time.Now()
-			n.c.opts.Logger.Info("waiting for all nodes before bootstrapping the cluster", "missing", strings.Join(missing, ", "))
+			n.c.opts.Logger.Info("waiting for all nodes before bootstrapping the cluster", "missing",
+				strings.Join(missing, ", "))
 		}
 		select {
 		case <-time.After(n.opts.FailureTimeout / 2):
@@ -313,7 +342,9 @@ func (n *raftNode) handleJoin(ctx context.Context, _ uint64, body []byte) ([]byt
 			if other.Address != node.Address {
 				continue
 			}
-			if slices.ContainsFunc(log.Status().Others, func(o consensus.Other) bool { return o.Node == other.ID && o.Silent < n.opts.FailureTimeout }) {
+			if slices.ContainsFunc(log.Status().Others, func(o consensus.Other) bool {
+				return o.Node == other.ID && o.Silent < n.opts.FailureTimeout
+			}) {
 				return nil, fmt.Errorf("another node answers at %s: give this one an address of its own", node.Address)
 			}
 			// Delete the row last, so that a retry after an interruption still finds the old node.
@@ -388,7 +419,8 @@ func (n *raftNode) handleDrain(_ context.Context, from uint64, _ []byte) ([]byte
 	return nil, nil
 }
 
-var errAddressConflict = errors.New("another node responds at this node's advertised address: use a different --node on each machine")
+var errAddressConflict = errors.New(
+	"another node responds at this node's advertised address: use a different --node on each machine")
 
 // hasAddressConflict reports whether another node responds at this node's advertised address.
 func (n *raftNode) hasAddressConflict(ctx context.Context) bool {

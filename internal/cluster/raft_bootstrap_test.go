@@ -68,8 +68,16 @@ func TestNodeDetectsAddressConflict(t *testing.T) {
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
 	f.create(0, 3)
 	f.stop(2)
-	c, err := Open(Options{Dir: f.dirs[2], Partitions: 3, Replication: &ReplicationOptions{Nodes: f.addresses, Self: f.addresses[1],
-		Listen: func() (net.Listener, error) { return net.Listen("tcp", f.addresses[2]) }, FailureTimeout: 300 * time.Millisecond}})
+	c, err := Open(Options{
+		Dir:        f.dirs[2],
+		Partitions: 3,
+		Replication: &ReplicationOptions{
+			Nodes:          f.addresses,
+			Self:           f.addresses[1],
+			Listen:         func() (net.Listener, error) { return net.Listen("tcp", f.addresses[2]) },
+			FailureTimeout: 300 * time.Millisecond,
+		},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,7 +23,9 @@ func TestPartitionsMoveOffFullDisk(t *testing.T) {
 	f.add(3)
 	taken := make([]atomic.Uint64, 3)
 	for i := range taken {
-		f.space = append(f.space, func() (disk.Space, error) { return disk.Space{Free: diskSize - taken[i].Load(), Total: diskSize}, nil })
+		f.space = append(f.space, func() (disk.Space, error) {
+			return disk.Space{Free: diskSize - taken[i].Load(), Total: diskSize}, nil
+		})
 	}
 	f.startAll()
 	deploy(t, f.nodes[0], "testdata/one-task.bpmn")
@@ -37,7 +39,8 @@ func TestPartitionsMoveOffFullDisk(t *testing.T) {
 	for i := range f.nodes {
 		taken[i].Store(diskSize - 50<<20)
 	}
-	f.awaitLoad(func(load []int) bool { return load[0]+load[1]+load[2] == 3 }, "partitions have no leader when all disks are full")
+	f.awaitLoad(func(load []int) bool { return load[0]+load[1]+load[2] == 3 },
+		"partitions have no leader when all disks are full")
 	f.expectInstances(27)
 }
 

@@ -64,7 +64,8 @@ func (s *replicatedDocuments) replicate(ctx context.Context, metadata *document.
 	for open := len(others); missing > 0; open-- {
 		if open < missing {
 			return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf(
-				"The document was not stored, as too few nodes of the cluster could take it. Send it again when more of them are back. (%v)", errors.Join(failed...))}
+				"The document was not stored, as too few nodes of the cluster could take it. "+
+					"Send it again when more of them are back. (%v)", errors.Join(failed...))}
 		}
 		select {
 		case err := <-took:
@@ -74,7 +75,10 @@ func (s *replicatedDocuments) replicate(ctx context.Context, metadata *document.
 				failed = append(failed, err)
 			}
 		case <-ctx.Done():
-			return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The document was not stored, as the other nodes of the cluster did not take it in time. Send it again."}
+			return &engine.Rejection{
+				Code:    engine.ResourceExhausted,
+				Message: "The document was not stored, as the other nodes of the cluster did not take it in time. Send it again.",
+			}
 		}
 	}
 	return nil
@@ -146,12 +150,20 @@ func (s *replicatedDocuments) fetch(ctx context.Context, metadata *document.Docu
 		}
 		reason = append(reason, err)
 	}
-	return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf("The document is stored only on unreachable nodes. "+
-		"Retry when they are back. (%v)", errors.Join(reason...))}
+	return &engine.Rejection{
+		Code: engine.ResourceExhausted,
+		Message: fmt.Sprintf("The document is stored only on unreachable nodes. "+
+			"Retry when they are back. (%v)", errors.Join(reason...)),
+	}
 }
 
 func (s *replicatedDocuments) fetchFrom(ctx context.Context, metadata *document.Document, node uint64) error {
-	draft, err := s.n.c.documents.NewDraft(&chunkReader{ctx: ctx, n: s.n, address: s.n.address(node), next: contentOf(metadata)})
+	draft, err := s.n.c.documents.NewDraft(&chunkReader{
+		ctx:     ctx,
+		n:       s.n,
+		address: s.n.address(node),
+		next:    contentOf(metadata),
+	})
 	if err != nil {
 		return err
 	}

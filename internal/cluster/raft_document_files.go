@@ -124,7 +124,9 @@ func (s *replicatedDocuments) allNames(ctx context.Context) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = s.n.c.journal.Rows(documentRows, func(name string, _ []byte) { names = append(names, strings.TrimPrefix(name, documentRows)) })
+	err = s.n.c.journal.Rows(documentRows, func(name string, _ []byte) {
+		names = append(names, strings.TrimPrefix(name, documentRows))
+	})
 	slices.Sort(names)
 	return slices.Compact(names), err
 }

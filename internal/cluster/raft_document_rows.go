@@ -44,7 +44,15 @@ type replicatedDocuments struct {
 }
 
 func newReplicatedDocuments(n *raftNode) *replicatedDocuments {
-	return &replicatedDocuments{n: n, swaps: map[string][]*pendingSwap{}, changed: map[string]bool{}, failed: map[string]bool{}, fullScan: true, expires: map[string]int64{}, wake: make(chan struct{}, 1)}
+	return &replicatedDocuments{
+		n:        n,
+		swaps:    map[string][]*pendingSwap{},
+		changed:  map[string]bool{},
+		failed:   map[string]bool{},
+		fullScan: true,
+		expires:  map[string]int64{},
+		wake:     make(chan struct{}, 1),
+	}
 }
 
 // documentRow is a document's replicated metadata.
@@ -67,7 +75,9 @@ func (s *replicatedDocuments) read(name string) (row documentRow, err error) {
 }
 
 // commit replicates a draft's content to a quorum and then writes its row.
-func (s *replicatedDocuments) commit(ctx context.Context, draft *document.Draft, metadata document.Document) (*document.Document, error) {
+func (s *replicatedDocuments) commit(
+	ctx context.Context, draft *document.Draft, metadata document.Document,
+) (*document.Document, error) {
 	defer draft.Drop()
 	if err := s.n.waitApplied(ctx); err != nil {
 		return nil, err
@@ -98,7 +108,8 @@ func (s *replicatedDocuments) commit(ctx context.Context, draft *document.Draft,
 		err = s.updateRow(ctx, &metadata, free)
 	}
 	// After a timeout the row may still commit, so the content is kept.
-	if rejection := (*engine.Rejection)(nil); err != nil && !(errors.As(err, &rejection) && rejection.Code == engine.DeadlineExceeded) {
+	if rejection := (*engine.Rejection)(nil); err != nil &&
+		!(errors.As(err, &rejection) && rejection.Code == engine.DeadlineExceeded) {
 		_ = s.n.c.documents.Unstage(&metadata) // removeAbandoned cleans up after a failure
 	}
 	if err != nil {
@@ -122,7 +133,9 @@ func (s *replicatedDocuments) delete(ctx context.Context, id string) error {
 }
 
 // updateRow writes a document's row by compare-and-swap if precondition accepts the current row.
-func (s *replicatedDocuments) updateRow(ctx context.Context, to *document.Document, precondition func(before documentRow) error) error {
+func (s *replicatedDocuments) updateRow(
+	ctx context.Context, to *document.Document, precondition func(before documentRow) error,
+) error {
 	text, err := json.Marshal(to)
 	if err != nil {
 		return err
@@ -171,8 +184,11 @@ func (s *replicatedDocuments) propose(ctx context.Context, name string, before, 
 		case <-ctx.Done():
 		case <-s.n.c.background.Stopping():
 		}
-		return false, &engine.Rejection{Code: engine.DeadlineExceeded, Message: "The document change was not committed in time. " +
-			"It may still succeed: check whether the document exists before sending it again."}
+		return false, &engine.Rejection{
+			Code: engine.DeadlineExceeded,
+			Message: "The document change was not committed in time. " +
+				"It may still succeed: check whether the document exists before sending it again.",
+		}
 	}
 }
 

@@ -45,7 +45,8 @@ func (f *testCluster) expectLocalDocuments(i int, want int) {
 	names, err := c.documents.Names(f.t.Context())
 	staged, err2 := c.documents.Staged(time.Now().Add(time.Hour))
 	if len(names) != want || len(staged) > 0 || err != nil || err2 != nil {
-		f.t.Errorf("node %d has the documents %v and the staged files %v, expected %d documents; %v, %v", i, names, staged, want, err, err2)
+		f.t.Errorf("node %d has the documents %v and the staged files %v, expected %d documents; %v, %v",
+			i, names, staged, want, err, err2)
 	}
 }
 
@@ -184,7 +185,8 @@ func TestUploadIsRejectedWithoutQuorum(t *testing.T) {
 		t.Fatal(err)
 	}
 	rejection := (*engine.Rejection)(nil)
-	if _, err = f.nodes[2].Documents().Commit(t.Context(), draft, document.Document{ID: "a"}); !errors.As(err, &rejection) || rejection.Code != engine.ResourceExhausted {
+	if _, err = f.nodes[2].Documents().Commit(t.Context(), draft,
+		document.Document{ID: "a"}); !errors.As(err, &rejection) || rejection.Code != engine.ResourceExhausted {
 		t.Errorf("got %v, want ResourceExhausted", err)
 	}
 	if err := f.nodes[2].CheckAvailable(); err == nil || f.nodes[2].Err() != nil {

@@ -149,7 +149,8 @@ func (n *raftNode) drainIfDiskLow(ctx context.Context, s consensus.Status) {
 		}
 		if err == nil {
 			n.drainedTerm = s.Term
-			n.c.opts.Logger.Warn("disk is nearly full; moving this node's partitions to other nodes until space is freed", "free", n.c.disk)
+			n.c.opts.Logger.Warn("disk is nearly full; moving this node's partitions to other nodes until space is freed",
+				"free", n.c.disk)
 		}
 	}
 }
@@ -250,7 +251,11 @@ func (n *raftNode) proposeLeader(number int32, to uint64) {
 // proposeRetentionCutoff broadcasts the retention cutoff if this node is the Raft leader.
 func (n *raftNode) proposeRetentionCutoff(before int64) {
 	if log := n.log.Load(); log != nil && log.Status().Leader == n.id {
-		p := journal.Proposal{Kind: journal.KindBroadcast, Name: retentionBroadcast, Payload: strconv.AppendInt(nil, before, 10)}
+		p := journal.Proposal{
+			Kind:    journal.KindBroadcast,
+			Name:    retentionBroadcast,
+			Payload: strconv.AppendInt(nil, before, 10),
+		}
 		_ = n.Propose(p.Encode())
 	}
 }

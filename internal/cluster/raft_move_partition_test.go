@@ -48,7 +48,8 @@ func TestMovePartitionRejectsIneligibleNode(t *testing.T) {
 		})
 	}
 	f.startAll()
-	f.awaitLoad(func(load []int) bool { return load[0] == 1 && load[1] == 1 && load[2] == 1 }, "the partitions are not spread")
+	f.awaitLoad(func(load []int) bool { return load[0] == 1 && load[1] == 1 && load[2] == 1 },
+		"the partitions are not spread")
 	full.Store(true)
 	f.awaitLoad(func(load []int) bool { return load[1] == 0 }, "a node whose disk is nearly full still leads partitions")
 	expectFailure := func(node int32, reason string) {

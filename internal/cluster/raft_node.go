@@ -116,7 +116,9 @@ func readNodeID(dir string) (uint64, error) {
 	}
 	id, err := hex.DecodeString(strings.TrimSpace(string(text)))
 	if err != nil || len(id) != 8 {
-		return 0, fmt.Errorf("%s does not hold a node's id: restore the whole data directory, or remove it to join the cluster as a new node", filepath.Join(dir, nodeFile))
+		return 0, fmt.Errorf(
+			"%s does not hold a node's id: restore the whole data directory, or remove it to join the cluster as a new node",
+			filepath.Join(dir, nodeFile))
 	}
 	return binary.BigEndian.Uint64(id), nil
 }
@@ -228,7 +230,11 @@ func (n *raftNode) confirmLeadership(number int32, epoch int64) error {
 		return partition.ErrStopped
 	}
 	if err != nil {
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The cluster could not confirm the answer, as too few of its nodes reach each other; nothing was executed. Send the command again."}
+		return &engine.Rejection{
+			Code: engine.ResourceExhausted,
+			Message: "The cluster could not confirm the answer, as too few of its nodes reach each other; nothing was " +
+				"executed. Send the command again.",
+		}
 	}
 	if n.c.journal.Owner(number).Epoch != epoch {
 		return partition.ErrStopped

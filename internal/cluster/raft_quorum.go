@@ -13,11 +13,21 @@ var errNoQuorum = errors.New("too few nodes are reachable for a quorum: start th
 // checkQuorum returns a rejection if this node has failed or the cluster has no quorum.
 func (n *raftNode) checkQuorum() error {
 	if err := n.Err(); errors.Is(err, ErrReopen) {
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node is installing a snapshot; the command was not executed. Send it again."}
+		return &engine.Rejection{
+			Code:    engine.ResourceExhausted,
+			Message: "This node is installing a snapshot; the command was not executed. Send it again.",
+		}
 	} else if errors.Is(err, ErrRemoved) {
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node was removed from its cluster; the command was not executed. Send it to another node."}
+		return &engine.Rejection{
+			Code:    engine.ResourceExhausted,
+			Message: "This node was removed from its cluster; the command was not executed. Send it to another node.",
+		}
 	} else if err != nil {
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "This node has failed and must be restarted (see its log); the command was not executed. Send it to another node."}
+		return &engine.Rejection{
+			Code: engine.ResourceExhausted,
+			Message: "This node has failed and must be restarted (see its log); the command was not executed. " +
+				"Send it to another node.",
+		}
 	}
 	if log := n.log.Load(); log != nil && log.Status().Lost {
 		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The cluster has no quorum; " +
@@ -61,6 +71,7 @@ func (n *raftNode) logQuorumChange(ctx context.Context, lost bool) {
 		}
 	}
 	if n.quorumLost = !n.c.background.IsStopping(); n.quorumLost { // expected during shutdown
-		n.c.opts.Logger.Warn("quorum lost; data is safe and processing resumes when more nodes are reachable", "unreachable", strings.Join(silent, ", "))
+		n.c.opts.Logger.Warn("quorum lost; data is safe and processing resumes when more nodes are reachable", "unreachable",
+			strings.Join(silent, ", "))
 	}
 }

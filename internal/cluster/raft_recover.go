@@ -113,7 +113,8 @@ func RecoverAsSingleNode(dir string, logger *slog.Logger) (err error) {
 	}
 	lost, err := recoverDocuments(j, filepath.Join(dir, documentsDir), logger)
 	if lost > 0 {
-		logger.Warn("some documents were not replicated to this node; they are lost unless another node has them", "documents", lost)
+		logger.Warn("some documents were not replicated to this node; they are lost unless another node has them",
+			"documents", lost)
 	}
 	return err
 }

@@ -57,7 +57,8 @@ func TestInterruptedNodeReplacementResumes(t *testing.T) {
 			t.Fatal("the nodes did not form a cluster")
 		}
 		for i, c := range f.nodes {
-			if s := c.raft.log.Load().Status(); s.Leader == c.raft.id && len(s.Members.Voters) == 3 && len(c.raft.sortedNodes()) == 3 {
+			if s := c.raft.log.Load().Status(); s.Leader == c.raft.id && len(s.Members.Voters) == 3 &&
+				len(c.raft.sortedNodes()) == 3 {
 				leader, lost = c.raft, (i+1)%3
 			}
 		}

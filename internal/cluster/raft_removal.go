@@ -11,7 +11,8 @@ import (
 const callMember = "member"
 
 // ErrRemoved means that this node was permanently removed or replaced.
-var ErrRemoved = errors.New("this node was removed from its cluster: start it with an empty data directory to have it join as a new one")
+var ErrRemoved = errors.New(
+	"this node was removed from its cluster: start it with an empty data directory to have it join as a new one")
 
 // checkRemoved queries the peers for this node's membership, because a removed node no longer receives the Raft log.
 func (n *raftNode) checkRemoved(ctx context.Context) {
@@ -25,7 +26,8 @@ func (n *raftNode) checkRemoved(ctx context.Context) {
 		if other.ID == n.id {
 			continue
 		}
-		if response, err := n.peer.Call(ctx, n.address(other.ID), callMember, applied); err == nil && string(response) == "removed" {
+		if response, err := n.peer.Call(ctx, n.address(other.ID), callMember, applied); err == nil &&
+			string(response) == "removed" {
 			n.removed.Store(true)
 			n.c.opts.Logger.Error("this node is no longer a cluster member", "error", ErrRemoved)
 			return
@@ -36,7 +38,8 @@ func (n *raftNode) checkRemoved(ctx context.Context) {
 // handleMemberCheck serves callMember. It confirms a removal only if this node has applied at least as much as the
 // sender; otherwise it may have missed the join.
 func (n *raftNode) handleMemberCheck(_ context.Context, from uint64, body []byte) ([]byte, error) {
-	if _, known := n.nodeByID(from); known || len(body) != 8 || n.startIndex.Load() == 0 || n.applied.Load() < binary.BigEndian.Uint64(body) {
+	if _, known := n.nodeByID(from); known || len(body) != 8 || n.startIndex.Load() == 0 ||
+		n.applied.Load() < binary.BigEndian.Uint64(body) {
 		return nil, nil
 	}
 	return []byte("removed"), nil

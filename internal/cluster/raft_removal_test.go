@@ -31,9 +31,12 @@ func TestRemoveNodePreservesQuorum(t *testing.T) {
 	needed, lost := (leader+1)%3, (leader+2)%3
 	f.stop(lost)
 	await("failure detection", func() bool {
-		return slices.ContainsFunc(f.nodes[leader].Nodes(t.Context()), func(n NodeStatus) bool { return n.Number == int32(lost) && n.Unreachable })
+		return slices.ContainsFunc(f.nodes[leader].Nodes(t.Context()), func(n NodeStatus) bool {
+			return n.Number == int32(lost) && n.Unreachable
+		})
 	})
-	if err := f.nodes[leader].RemoveNode(t.Context(), int32(needed)); err == nil || !strings.Contains(err.Error(), "too few") {
+	if err := f.nodes[leader].RemoveNode(t.Context(), int32(needed)); err == nil ||
+		!strings.Contains(err.Error(), "too few") {
 		t.Errorf("removing a node that the others need: %v", err)
 	}
 	f.create(needed, 1)

@@ -28,7 +28,10 @@ func TestLogReplayReproducesStore(t *testing.T) {
 			f.create(i, 4)
 			create(t, c, "paid")
 			completeJobs(t, c, 2, 0)
-			mustExecute(t, c, &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: fmt.Sprintf("ada%d-%d", i, f.countInstances(i)), Password: []byte("x")}})
+			mustExecute(t, c, &globaltables.ChangeUser{
+				Change: globaltables.Create,
+				User:   identity.User{Username: fmt.Sprintf("ada%d-%d", i, f.countInstances(i)), Password: []byte("x")},
+			})
 		}
 	}
 	live()
@@ -40,7 +43,8 @@ func TestLogReplayReproducesStore(t *testing.T) {
 		f.stop(i)
 	}
 	for i, dir := range f.dirs {
-		lived, replayed := dumpStore(t, filepath.Join(dir, "journal")), dumpStore(t, replay(t, f.dirs[0], appliedIndex(t, dir)))
+		lived, replayed := dumpStore(t, filepath.Join(dir, "journal")),
+			dumpStore(t, replay(t, f.dirs[0], appliedIndex(t, dir)))
 		if len(lived) < 100 {
 			t.Errorf("node %d: the store has %d entries only", i, len(lived))
 		}

@@ -46,8 +46,18 @@ func (n *raftNode) start() error {
 	n.applied.Advance(mark.Index)
 	n.peer.Serve(callReplicate, n.documents.handleReplicate)
 	n.peer.Serve(callChunk, n.documents.handleChunk)
-	log, err := consensus.Open(consensus.Options{Node: n.id, Dir: filepath.Join(n.c.opts.Dir, raftLogDir), FS: n.c.opts.FS, Logger: n.c.opts.Logger, Name: n.address,
-		Transport: n.peer, Patience: n.opts.FailureTimeout, Keep: n.opts.RetainLogBytes, Begin: begin, Machine: stateMachine{n}})
+	log, err := consensus.Open(consensus.Options{
+		Node:      n.id,
+		Dir:       filepath.Join(n.c.opts.Dir, raftLogDir),
+		FS:        n.c.opts.FS,
+		Logger:    n.c.opts.Logger,
+		Name:      n.address,
+		Transport: n.peer,
+		Patience:  n.opts.FailureTimeout,
+		Keep:      n.opts.RetainLogBytes,
+		Begin:     begin,
+		Machine:   stateMachine{n},
+	})
 	if err != nil {
 		return err
 	}
@@ -133,7 +143,8 @@ func (n *raftNode) initialSnapshot() (*raftpb.SnapshotMetadata, error) {
 		return nil, err
 	}
 	// Already being a voter means that an interrupted start completed the bootstrap.
-	if begun := snapshotMetadata(mark); string(how) != markerBootstrap || slices.Contains(begun.GetConfState().GetVoters(), n.id) {
+	if begun := snapshotMetadata(mark); string(how) != markerBootstrap || slices.Contains(begun.GetConfState().GetVoters(),
+		n.id) {
 		return begun, nil
 	}
 	mark.Index, mark.Term = max(1, mark.Index), max(1, mark.Term)
@@ -167,7 +178,10 @@ func (n *raftNode) waitApplied(ctx context.Context) error {
 	}
 	index, err := n.log.Load().ReadIndex(ctx)
 	if errors.Is(err, consensus.ErrNoLeader) {
-		return &engine.Rejection{Code: engine.ResourceExhausted, Message: "The cluster has no quorum. Retry when more nodes are available."}
+		return &engine.Rejection{
+			Code:    engine.ResourceExhausted,
+			Message: "The cluster has no quorum. Retry when more nodes are available.",
+		}
 	}
 	if err == nil {
 		err = n.applied.Wait(ctx, index, nil)

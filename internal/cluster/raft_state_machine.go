@@ -38,7 +38,9 @@ func (m stateMachine) Apply(entries []consensus.Entry) error {
 }
 
 // applyEntries writes Raft entries to a journal and calls onApplied for each proposal that takes effect.
-func applyEntries(j *journal.Journal, entries []consensus.Entry, onApplied func(*journal.Proposal, []record.Record) error) (err error) {
+func applyEntries(
+	j *journal.Journal, entries []consensus.Entry, onApplied func(*journal.Proposal, []record.Record) error,
+) (err error) {
 	committed := make([]journal.Committed, len(entries))
 	for i, e := range entries {
 		committed[i] = journal.Committed{Index: e.Index, Term: e.Term, Data: e.Data}
@@ -106,7 +108,12 @@ func (n *batchMetadata) Fields(c *codec.Codec) {
 }
 
 func encodeBatchMetadata(out *engine.Outcome, round bool) []byte {
-	n := batchMetadata{AvailableJobs: out.AvailableJobs, IdentityChanged: out.Identity != nil, LastTicket: out.LastTicket, ServedBefore: out.ServedBefore}
+	n := batchMetadata{
+		AvailableJobs:   out.AvailableJobs,
+		IdentityChanged: out.Identity != nil,
+		LastTicket:      out.LastTicket,
+		ServedBefore:    out.ServedBefore,
+	}
 	if round {
 		n.LastTicket = 0
 	}
@@ -133,7 +140,11 @@ func (n *raftNode) onApplied(p *journal.Proposal, records []record.Record) error
 }
 
 func (n *raftNode) onBatchApplied(p *journal.Proposal, records []record.Record) error {
-	if err := n.c.store.Feed(projection.Batch{Partition: p.Partition, Position: p.Position, Records: records}); err != nil {
+	if err := n.c.store.Feed(projection.Batch{
+		Partition: p.Partition,
+		Position:  p.Position,
+		Records:   records,
+	}); err != nil {
 		return err
 	}
 	var meta batchMetadata

@@ -150,8 +150,16 @@ func TestRemovedNodeReportsRemoval(t *testing.T) {
 		t.Errorf("health is %v, restart %v; want %v, false", problem, restart, ErrRemoved)
 	}
 	f.stop(at)
-	_, err := Open(Options{Dir: f.dirs[at], Partitions: 3, Replication: &ReplicationOptions{Nodes: f.addresses, Self: f.addresses[at],
-		Listen: func() (net.Listener, error) { return net.Listen("tcp", f.addresses[at]) }, FailureTimeout: 300 * time.Millisecond}})
+	_, err := Open(Options{
+		Dir:        f.dirs[at],
+		Partitions: 3,
+		Replication: &ReplicationOptions{
+			Nodes:          f.addresses,
+			Self:           f.addresses[at],
+			Listen:         func() (net.Listener, error) { return net.Listen("tcp", f.addresses[at]) },
+			FailureTimeout: 300 * time.Millisecond,
+		},
+	})
 	if !errors.Is(err, ErrRemoved) {
 		t.Errorf("after a restart got %v, expected %v", err, ErrRemoved)
 	}
@@ -189,7 +197,8 @@ func TestRecoverAsSingleNodeAfterQuorumLoss(t *testing.T) {
 		t.Errorf("with two of three nodes the health has %v", problem)
 	}
 	f.stop(1)
-	for problem, restart := f.nodes[2].ReplicationHealth(); problem == nil || restart; problem, restart = f.nodes[2].ReplicationHealth() {
+	for problem, restart := f.nodes[2].ReplicationHealth(); problem == nil ||
+		restart; problem, restart = f.nodes[2].ReplicationHealth() {
 		select {
 		case <-time.After(10 * time.Millisecond):
 		case <-t.Context().Done():
@@ -214,13 +223,18 @@ func TestRecoverAsSingleNodeAfterQuorumLoss(t *testing.T) {
 func TestWaitAppliedBlocksOnLaggingNode(t *testing.T) {
 	f := newTestCluster(t, 3, 1)
 	owner := slices.IndexFunc(f.nodes, func(c *Cluster) bool { return c.partitions[0].local.Load() != nil })
-	for ; owner < 0; owner = slices.IndexFunc(f.nodes, func(c *Cluster) bool { return c.partitions[0].local.Load() != nil }) {
+	for ; owner < 0; owner = slices.IndexFunc(f.nodes, func(c *Cluster) bool {
+		return c.partitions[0].local.Load() != nil
+	}) {
 		<-time.After(10 * time.Millisecond)
 	}
 	lagging := f.nodes[(owner+1)%3]
 	lagging.jobs.polls.mu.Lock() // blocks the node from applying Raft entries
 	for _, name := range []string{"ada", "bob"} {
-		mustExecute(t, f.nodes[owner], &globaltables.ChangeUser{Change: globaltables.Create, User: identity.User{Username: name, Password: []byte("x")}})
+		mustExecute(t, f.nodes[owner], &globaltables.ChangeUser{
+			Change: globaltables.Create,
+			User:   identity.User{Username: name, Password: []byte("x")},
+		})
 	}
 	short, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 	defer cancel()

@@ -16,7 +16,12 @@ import (
 // openReadModel opens the read model. With RebuildSearch, a corrupt one or one of another cluster is renamed and
 // replaced.
 func (c *Cluster) openReadModel(id journal.Identity) (err error) {
-	o := projection.Options{Dir: c.opts.Dir, Cluster: id.Cluster, PreviousCluster: id.PreviousCluster, Logger: c.opts.Logger}
+	o := projection.Options{
+		Dir:             c.opts.Dir,
+		Cluster:         id.Cluster,
+		PreviousCluster: id.PreviousCluster,
+		Logger:          c.opts.Logger,
+	}
 	c.store, err = projection.Open(o)
 	if err == nil && c.opts.RebuildSearch {
 		if err = c.store.Check(context.Background()); err != nil {
@@ -28,7 +33,8 @@ func (c *Cluster) openReadModel(id journal.Identity) (err error) {
 		if renameErr != nil {
 			return renameErr
 		}
-		c.opts.Logger.Warn("the read model is unusable and was renamed; finished instances remain only in that file", "file", name, "reason", err)
+		c.opts.Logger.Warn("the read model is unusable and was renamed; finished instances remain only in that file", "file",
+			name, "reason", err)
 		c.store, err = projection.Open(o)
 	}
 	if err != nil {
@@ -52,8 +58,10 @@ func (c *Cluster) hasReadModelGap(n int32) (bool, error) {
 		return false, nil
 	}
 	if seen > done && !c.opts.RebuildSearch {
-		return false, fmt.Errorf("the journal is older than the read model beside it: partition %d has done %d batches, and the read model has seen %d; "+
-			"restore the whole data directory from one backup, or start with --reindex to continue from the journal and discard later history", n, done, seen)
+		return false, fmt.Errorf("the journal is older than the read model beside it: partition %d has done %d batches, "+
+			"and the read model has seen %d; "+
+			"restore the whole data directory from one backup, or start with --reindex to continue from the journal and "+
+			"discard later history", n, done, seen)
 	}
 	first, err := c.journal.First(n)
 	return seen < done && (first == 0 || first > seen+1), err
@@ -74,14 +82,19 @@ func (c *Cluster) rebuildReadModel() error {
 			return err
 		}
 		batches += max(0, meta.Position-c.store.Position(n))
-		partitions = append(partitions, projection.Partition{Number: n, Position: meta.Position, LastKey: engine.Key(n, meta.LastKey),
-			EmitState: func(emit func([]record.Record) error) error { return c.reemit(n, emit) }})
+		partitions = append(partitions, projection.Partition{
+			Number:    n,
+			Position:  meta.Position,
+			LastKey:   engine.Key(n, meta.LastKey),
+			EmitState: func(emit func([]record.Record) error) error { return c.reemit(n, emit) },
+		})
 	}
 	done, err := c.store.Rebuild(context.Background(), partitions)
 	if err != nil {
 		return err
 	}
-	c.opts.Logger.Warn("rebuilt the read model; the history of instances and elements that finished in the missing batches is lost",
+	c.opts.Logger.Warn(
+		"rebuilt the read model; the history of instances and elements that finished in the missing batches is lost",
 		"records", done.Records, "unseenBatches", batches, "instancesGone", done.Deleted)
 	return nil
 }

@@ -62,9 +62,16 @@ func visibleKeys(t *testing.T, c *Cluster, conditions map[string]string) map[str
 }
 
 var running = map[string]string{
-	"process_definition": "TRUE", "resource": "TRUE", "decision_definition": "TRUE", "decision_requirements": "TRUE", "cluster_variable": "TRUE",
-	"process_instance": "ended_at IS NULL", "element_instance": "ended_at IS NULL", "job": "ended_at IS NULL", "message_subscription": "state = 4",
-	"variable": "process_instance IN (SELECT key FROM process_instance WHERE ended_at IS NULL)",
+	"process_definition":    "TRUE",
+	"resource":              "TRUE",
+	"decision_definition":   "TRUE",
+	"decision_requirements": "TRUE",
+	"cluster_variable":      "TRUE",
+	"process_instance":      "ended_at IS NULL",
+	"element_instance":      "ended_at IS NULL",
+	"job":                   "ended_at IS NULL",
+	"message_subscription":  "state = 4",
+	"variable":              "process_instance IN (SELECT key FROM process_instance WHERE ended_at IS NULL)",
 }
 
 // openPopulated opens a cluster with finished instances and instances that wait for jobs and messages.
@@ -77,7 +84,11 @@ func openPopulated(t *testing.T, dir string) *Cluster {
 	if rejection != nil {
 		t.Fatal(rejection)
 	}
-	for _, cmd := range []engine.Command{rates, &globaltables.ChangeClusterVariable{Change: globaltables.Create, Name: "rate", Value: []byte("17")}} {
+	for _, cmd := range []engine.Command{rates, &globaltables.ChangeClusterVariable{
+		Change: globaltables.Create,
+		Name:   "rate",
+		Value:  []byte("17"),
+	}} {
 		if _, err := c.partitions[0].Do(context.Background(), engine.Caller{}, cmd); err != nil {
 			t.Fatal(err)
 		}
@@ -106,7 +117,8 @@ func TestMissingReadModelIsRebuilt(t *testing.T) {
 		}
 	}
 	completeJobs(t, c, 100, 0)
-	if left := visibleKeys(t, c, map[string]string{"process_instance": "ended_at IS NOT NULL"})["process_instance"]; len(left) != 4 {
+	if left := visibleKeys(t, c, map[string]string{"process_instance": "ended_at IS NOT NULL"})["process_instance"]; len(
+		left) != 4 {
 		t.Errorf("%d instances ended after the read model was built again, and 4 should have", len(left))
 	}
 	mustClose(t, c)
@@ -130,7 +142,8 @@ func TestOutdatedReadModelIsRebuilt(t *testing.T) {
 	if after := visibleKeys(t, c, running); !maps.EqualFunc(before, after, slices.Equal) {
 		t.Errorf("%v before, %v after", before, after)
 	}
-	if kept := visibleKeys(t, c, map[string]string{"process_instance": "ended_at IS NOT NULL"}); !maps.EqualFunc(finished, kept, slices.Equal) {
+	if kept := visibleKeys(t, c, map[string]string{"process_instance": "ended_at IS NOT NULL"}); !maps.EqualFunc(finished,
+		kept, slices.Equal) {
 		t.Errorf("the old read model knew that %v had finished, now it says %v", finished, kept)
 	}
 }
@@ -214,7 +227,9 @@ func TestReindexRepairsCorruptPage(t *testing.T) {
 	dir := t.TempDir()
 	c := openPopulated(t, dir)
 	var page, size int
-	if err := c.store.Readers().QueryRow("SELECT rootpage, page_size FROM sqlite_schema, pragma_page_size WHERE name = 'element_instance'").Scan(&page, &size); err != nil {
+	if err := c.store.Readers().QueryRow(
+		"SELECT rootpage, page_size FROM sqlite_schema, pragma_page_size WHERE name = 'element_instance'").Scan(&page,
+		&size); err != nil {
 		t.Fatal(err)
 	}
 	trimAndClose(t, c)

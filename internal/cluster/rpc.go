@@ -23,7 +23,9 @@ const (
 )
 
 // forwardCommand executes a command on a partition that another node leads.
-func (n *raftNode) forwardCommand(ctx context.Context, node uint64, number int32, principal identity.Principal, cmd engine.Command) (any, error) {
+func (n *raftNode) forwardCommand(
+	ctx context.Context, node uint64, number int32, principal identity.Principal, cmd engine.Command,
+) (any, error) {
 	name, bytes, err := encodeValue(commandTypes, cmd)
 	if err != nil {
 		return nil, err
@@ -52,8 +54,11 @@ func (n *raftNode) call(ctx context.Context, node uint64, name string, body []by
 	case errors.As(err, &refusal):
 		return nil, fmt.Errorf("request failed on another node: %w", err)
 	}
-	return nil, &engine.Rejection{Code: engine.DeadlineExceeded, Message: "The partition leader did not respond in time. " +
-		"The command may have been executed: check the result before sending it again."}
+	return nil, &engine.Rejection{
+		Code: engine.DeadlineExceeded,
+		Message: "The partition leader did not respond in time. " +
+			"The command may have been executed: check the result before sending it again.",
+	}
 }
 
 // handleCommand executes a command forwarded by another node.
@@ -76,7 +81,8 @@ func (n *raftNode) handleCommand(ctx context.Context, from uint64, body []byte) 
 	if p == nil {
 		return encodeResponse(nil, partition.ErrStopped)
 	}
-	return encodeResponse(p.Do(ctx, engine.Caller{Principal: a.Caller, Access: n.c.Access(a.Caller)}, cmd.(engine.Command)))
+	return encodeResponse(p.Do(ctx, engine.Caller{Principal: a.Caller, Access: n.c.Access(a.Caller)},
+		cmd.(engine.Command)))
 }
 
 // localPartition returns the partition if this node leads it, and nil otherwise.
@@ -119,7 +125,8 @@ func (n *raftNode) handleMessages(ctx context.Context, _ uint64, body []byte) ([
 		if p == nil {
 			return nil, partition.ErrStopped
 		}
-		if err := p.Send(&engine.Receive{From: l.From, Seq: m.Seq, Payload: m.Payload}, func(_ any, err error) { taken <- err }); err != nil {
+		if err := p.Send(&engine.Receive{From: l.From, Seq: m.Seq, Payload: m.Payload},
+			func(_ any, err error) { taken <- err }); err != nil {
 			return nil, err
 		}
 	}

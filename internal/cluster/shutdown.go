@@ -19,12 +19,14 @@ func (n *raftNode) shutdown() error {
 	if log == nil {
 		return n.peer.Close()
 	}
-	if s := log.Status(); len(s.Members.GetVoters())+len(s.Members.GetLearners()) > 1 && log.Err() == nil && !n.removed.Load() {
+	if s := log.Status(); len(s.Members.GetVoters())+len(s.Members.GetLearners()) > 1 && log.Err() == nil &&
+		!n.removed.Load() {
 		ctx, cancel := context.WithTimeout(context.Background(), shutdownTimeout)
 		defer cancel()
 		others := n.transferPartitions(ctx)
 		if ctx.Err() != nil && n.leadsAnyPartition() {
-			n.c.opts.Logger.Warn("stopping before all partitions were transferred; the rest will fail over", "waited", shutdownTimeout)
+			n.c.opts.Logger.Warn("stopping before all partitions were transferred; the rest will fail over", "waited",
+				shutdownTimeout)
 		}
 		n.closePartitions(log)
 		n.partitionsClosed.Store(true)

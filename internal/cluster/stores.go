@@ -18,7 +18,12 @@ func (c *Cluster) openStores() (err error) {
 	if c.opts.Dir != "" {
 		dir = filepath.Join(c.opts.Dir, "journal")
 	}
-	if c.journal, err = journal.Open(journal.Options{Dir: dir, FS: c.opts.FS, Logger: c.opts.Logger, Replicated: c.raft != nil}); err != nil {
+	if c.journal, err = journal.Open(journal.Options{
+		Dir:        dir,
+		FS:         c.opts.FS,
+		Logger:     c.opts.Logger,
+		Replicated: c.raft != nil,
+	}); err != nil {
 		return err
 	}
 	id, err := c.journal.EnsureIdentity(c.opts.Partitions)
@@ -26,7 +31,8 @@ func (c *Cluster) openStores() (err error) {
 		return err
 	}
 	if id.Partitions != c.opts.Partitions { // routing depends on the partition count
-		return fmt.Errorf("the data directory was made with %d partitions, but %d were asked for; the number cannot be changed: start with --partitions %d",
+		return fmt.Errorf("the data directory was made with %d partitions, but %d were asked for; the number cannot be "+
+			"changed: start with --partitions %d",
 			id.Partitions, c.opts.Partitions, id.Partitions)
 	}
 	if id, err = c.forkIdentity(id); err != nil {

@@ -133,7 +133,8 @@ func TestOpenRejectsMismatchedOrCorruptStores(t *testing.T) {
 			}
 		}, journal.ErrCorrupt, "from a backup"},
 		{"the read model is no database", func(t *testing.T, dir string) {
-			if err := os.WriteFile(filepath.Join(dir, "read.db"), []byte(strings.Repeat("What is this? ", 1000)), 0o600); err != nil {
+			if err := os.WriteFile(filepath.Join(dir, "read.db"), []byte(strings.Repeat("What is this? ", 1000)),
+				0o600); err != nil {
 				t.Fatal(err)
 			}
 		}, projection.ErrDamaged, "from a backup"},
@@ -146,7 +147,8 @@ func TestOpenRejectsMismatchedOrCorruptStores(t *testing.T) {
 				_ = opened.Close()
 				t.Fatal("the cluster opened")
 			}
-			if c.wants != nil && !errors.Is(err, c.wants) || !strings.Contains(err.Error(), c.saying) || strings.Contains(err.Error(), "\n") {
+			if c.wants != nil && !errors.Is(err, c.wants) || !strings.Contains(err.Error(), c.saying) ||
+				strings.Contains(err.Error(), "\n") {
 				t.Errorf("expected one sentence with %q, got: %v", c.saying, err)
 			}
 		})

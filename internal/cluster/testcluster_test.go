@@ -48,7 +48,8 @@ func (f *testCluster) add(nodes int) {
 		if err != nil {
 			f.t.Fatal(err)
 		}
-		f.addresses, f.dirs, f.nodes = append(f.addresses, l.Addr().String()), append(f.dirs, f.t.TempDir()), append(f.nodes, nil)
+		f.addresses, f.dirs, f.nodes = append(f.addresses, l.Addr().String()), append(f.dirs, f.t.TempDir()),
+			append(f.nodes, nil)
 		_ = l.Close()
 	}
 }
@@ -89,7 +90,13 @@ func (f *testCluster) open(i int) (*Cluster, error) {
 		list = slices.Concat(f.addresses[i:], f.addresses[:i])
 	}
 	o := Options{Dir: f.dirs[i], Partitions: f.partitions, Logger: log, RebuildSearch: f.rebuild,
-		Replication: &ReplicationOptions{Nodes: list, Self: f.addresses[i], Listen: func() (net.Listener, error) { return net.Listen("tcp", f.addresses[i]) }, FailureTimeout: 300 * time.Millisecond, RetainLogBytes: f.retainLogBytes}}
+		Replication: &ReplicationOptions{
+			Nodes:          list,
+			Self:           f.addresses[i],
+			Listen:         func() (net.Listener, error) { return net.Listen("tcp", f.addresses[i]) },
+			FailureTimeout: 300 * time.Millisecond,
+			RetainLogBytes: f.retainLogBytes,
+		}}
 	if f.clocks != nil {
 		o.Now = func() int64 { return time.Now().Add(f.clocks[i]).UnixMilli() }
 	}
@@ -116,7 +123,8 @@ func (f *testCluster) countInstances(i int) (n int) {
 	if err := f.nodes[i].WaitVisible(ctx); err != nil {
 		f.t.Fatalf("node %d cannot search: %v", i, err)
 	}
-	if err := f.nodes[i].Store().Readers().QueryRowContext(ctx, "SELECT count(*) FROM process_instance").Scan(&n); err != nil {
+	if err := f.nodes[i].Store().Readers().QueryRowContext(ctx, "SELECT count(*) FROM process_instance").Scan(
+		&n); err != nil {
 		f.t.Fatal(err)
 	}
 	return n

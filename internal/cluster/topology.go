@@ -64,7 +64,11 @@ func (n *raftNode) fetchPeerHealth(ctx context.Context) (others []peerHealth) {
 	s := n.log.Load().Status()
 	if s.Leader == n.id {
 		for _, o := range s.Others {
-			others = append(others, peerHealth{Node: o.Node, Silent: o.Silent >= n.opts.FailureTimeout, Behind: s.Commit - min(o.Match, s.Commit)})
+			others = append(others, peerHealth{
+				Node:   o.Node,
+				Silent: o.Silent >= n.opts.FailureTimeout,
+				Behind: s.Commit - min(o.Match, s.Commit),
+			})
 		}
 		return others
 	}
@@ -73,7 +77,8 @@ func (n *raftNode) fetchPeerHealth(ctx context.Context) (others []peerHealth) {
 	if s.Leader != 0 {
 		first, cancel := context.WithTimeout(ctx, time.Second)
 		defer cancel()
-		if response, err := n.peer.Call(first, n.address(s.Leader), callPeerHealth, nil); err == nil && wireDecoder.Unmarshal(response, &others) == nil {
+		if response, err := n.peer.Call(first, n.address(s.Leader), callPeerHealth, nil); err == nil &&
+			wireDecoder.Unmarshal(response, &others) == nil {
 			return others
 		}
 	}
@@ -157,15 +162,19 @@ func (n *raftNode) checkRemovable(node uint64, s consensus.Status) error {
 			continue
 		}
 		left++
-		if !slices.ContainsFunc(s.Others, func(o consensus.Other) bool { return o.Node == voter && o.Silent >= n.opts.FailureTimeout }) {
+		if !slices.ContainsFunc(s.Others, func(o consensus.Other) bool {
+			return o.Node == voter && o.Silent >= n.opts.FailureTimeout
+		}) {
 			reached++
 		}
 	}
 	switch need := n.quorum(); {
 	case reached <= left/2:
-		return fmt.Errorf("without it %d of %d voters would be reachable, too few for a quorum: start the unreachable nodes, or remove them first", reached, left)
+		return fmt.Errorf("without it %d of %d voters would be reachable, too few for a quorum: start the unreachable "+
+			"nodes, or remove them first", reached, left)
 	case left < need:
-		return fmt.Errorf("without it %d nodes would vote, too few for a list of %d: start the others with the shorter list in --peers first", left, len(n.opts.Nodes))
+		return fmt.Errorf("without it %d nodes would vote, too few for a list of %d: start the others with the shorter "+
+			"list in --peers first", left, len(n.opts.Nodes))
 	}
 	return nil
 }

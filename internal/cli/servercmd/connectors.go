@@ -48,7 +48,9 @@ func (s *server) startConnectors(o connector.Options) (err error) {
 	}
 	o.Cluster, err = client.New(client.WithoutEnvironment(), client.WithAuth(client.NoAuth()),
 		client.WithLogger(slog.Default()), client.WithMaxResponseSize(1<<30),
-		client.WithHTTPClient(&http.Client{Transport: local.Transport{Handler: s.cluster.InternalHandler("connectors", "connectors")}}))
+		client.WithHTTPClient(&http.Client{
+			Transport: local.Transport{Handler: s.cluster.InternalHandler("connectors", "connectors")},
+		}))
 	if err != nil {
 		return err
 	}

@@ -66,11 +66,11 @@ func (a *applier) settled() uint64 {
 	return a.durable
 }
 
-// reach answers a leader that has no entries any more for this node. It returns the snapshot from which the log can go on, as the state is
-// at least there; or nil, and the state is brought there meanwhile.
+// reach answers a leader that has no entries any more for this node. It returns the snapshot from which the log can go
+// on, as the state is at least there; or nil, and the state is brought there meanwhile.
 //
-// While a copy is made the leader goes on, and the snapshot that it offers next is newer than the copy. So the one that the copy was made
-// for is taken instead: the leader most probably has what followed it.
+// While a copy is made the leader goes on, and the snapshot that it offers next is newer than the copy. So the one that
+// the copy was made for is taken instead: the leader most probably has what followed it.
 func (a *applier) reach(m *raftpb.Message, commit uint64) *raftpb.SnapshotMetadata {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -131,8 +131,9 @@ func (a *applier) apply(entries []*raftpb.Entry) error {
 	return nil
 }
 
-// restore fetches a copy. When that fails the node stays where it was, and the leader offers a snapshot again. So it does when the copy is too
-// old, as the other node may have crashed since it offered the snapshot, and come back with less.
+// restore fetches a copy. When that fails the node stays where it was, and the leader offers a snapshot again. So it
+// does when the copy is too old, as the other node may have crashed since it offered the snapshot, and come back with
+// less.
 func (a *applier) restore(ctx context.Context, m *raftpb.Message) error {
 	at, before := m.GetSnapshot().GetMetadata(), a.note()
 	err := a.machine.Restore(ctx, m.GetFrom(), at)

@@ -35,7 +35,8 @@ func (s *counter) Restore(context.Context, uint64, *raftpb.SnapshotMetadata) err
 
 func (s *counter) Applied() (uint64, *raftpb.ConfState, uint64) { return s.applied, nil, s.applied }
 
-// BenchmarkPropose measures the log alone, on this machine's disk, with all nodes in this process: entries of 8 KB, ten under way.
+// BenchmarkPropose measures the log alone, on this machine's disk, with all nodes in this process: entries of 8 KB, ten
+// under way.
 //
 //	go test ./internal/cluster/consensus -run '^$' -bench Propose
 func BenchmarkPropose(b *testing.B) {

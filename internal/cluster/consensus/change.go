@@ -25,9 +25,9 @@ type Member struct {
 	Role Role
 }
 
-// Change gives nodes their roles, several in one step, and returns when these count. It is for the leader only, and not about the leader itself:
-// that has to give the leadership away first. A node that is new should be a learner until it has caught up, as a voter without the log
-// counts for a majority and cannot help it.
+// Change gives nodes their roles, several in one step, and returns when these count. It is for the leader only, and not
+// about the leader itself: that has to give the leadership away first. A node that is new should be a learner until it
+// has caught up, as a voter without the log counts for a majority and cannot help it.
 func (c *Consensus) Change(ctx context.Context, members ...Member) error {
 	select {
 	case c.changing <- struct{}{}:
@@ -59,7 +59,8 @@ func (c *Consensus) Change(ctx context.Context, members ...Member) error {
 
 var errChanging = errors.New("the members are being changed")
 
-// change proposes what is missing; nil: nothing is. Raft drops it while another change is under way, so it is called again.
+// change proposes what is missing; nil: nothing is. Raft drops it while another change is under way, so it is called
+// again.
 func (c *core) change(members []Member) error {
 	if !c.leads() || c.role(c.node) != Voter { // one that was removed leads until another does
 		return ErrNotLeader
@@ -75,7 +76,11 @@ func (c *core) change(members []Member) error {
 		if m.Node == c.node {
 			return fmt.Errorf("node %x leads the cluster, and cannot remove itself: transfer the leadership first", m.Node)
 		}
-		kind := map[Role]raftpb.ConfChangeType{Removed: raftpb.ConfChangeRemoveNode, Learner: raftpb.ConfChangeAddLearnerNode, Voter: raftpb.ConfChangeAddNode}[m.Role]
+		kind := map[Role]raftpb.ConfChangeType{
+			Removed: raftpb.ConfChangeRemoveNode,
+			Learner: raftpb.ConfChangeAddLearnerNode,
+			Voter:   raftpb.ConfChangeAddNode,
+		}[m.Role]
 		change.Changes = append(change.Changes, &raftpb.ConfChangeSingle{Type: kind.Enum(), NodeId: &m.Node})
 	}
 	if len(change.Changes) == 0 {

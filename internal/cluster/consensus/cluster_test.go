@@ -141,7 +141,10 @@ func (s *notes) until(t *testing.T, line string) {
 
 func (n *network) open(t *testing.T, id uint64, found *raftpb.ConfState) *member {
 	t.Helper()
-	return n.reopen(t, id, &member{disk: vfs.NewMem(), state: &notes{network: n, changed: make(chan struct{})}}, founding(found))
+	return n.reopen(t, id, &member{
+		disk:  vfs.NewMem(),
+		state: &notes{network: n, changed: make(chan struct{})},
+	}, founding(found))
 }
 
 // founding is where a cluster of these members begins; nil: it is another's.
@@ -154,7 +157,15 @@ func founding(members *raftpb.ConfState) *raftpb.SnapshotMetadata {
 
 func (n *network) reopen(t *testing.T, id uint64, m *member, begin *raftpb.SnapshotMetadata) *member {
 	t.Helper()
-	c, err := Open(Options{Node: id, Dir: "raft", FS: m.disk, Transport: n, Patience: patience, Begin: begin, Machine: m.state})
+	c, err := Open(Options{
+		Node:      id,
+		Dir:       "raft",
+		FS:        m.disk,
+		Transport: n,
+		Patience:  patience,
+		Begin:     begin,
+		Machine:   m.state,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -184,7 +195,8 @@ func (n *network) stopAll(t *testing.T) {
 	}
 }
 
-// write proposes a line at a node until it is there, as a proposal may be lost. A question for the read index must know of it then.
+// write proposes a line at a node until it is there, as a proposal may be lost. A question for the read index must know
+// of it then.
 func (m *member) write(t *testing.T, line string) {
 	t.Helper()
 	for {
@@ -237,8 +249,8 @@ func TestOneNodeAlone(t *testing.T) {
 	a.state.until(t, "one")
 }
 
-// TestAClusterThroughItsLife founds three nodes, writes at each, loses its leader, gets it back, takes in a fourth node that knows nothing,
-// makes it a voter and removes another.
+// TestAClusterThroughItsLife founds three nodes, writes at each, loses its leader, gets it back, takes in a fourth node
+// that knows nothing, makes it a voter and removes another.
 func TestAClusterThroughItsLife(t *testing.T) {
 	n := &network{nodes: map[uint64]*member{}}
 	defer n.stopAll(t)
@@ -289,7 +301,8 @@ func change(t *testing.T, leader *member, members ...Member) {
 	}
 }
 
-// TestACopyTakenUpWhileClosed gives a new node, and one that was away, the state of another while they are closed. Neither needs the log from before.
+// TestACopyTakenUpWhileClosed gives a new node, and one that was away, the state of another while they are closed.
+// Neither needs the log from before.
 func TestACopyTakenUpWhileClosed(t *testing.T) {
 	n := &network{nodes: map[uint64]*member{}}
 	defer n.stopAll(t)

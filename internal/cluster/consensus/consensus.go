@@ -36,13 +36,14 @@ type Transport interface {
 
 // Machine is the state that the log leads to. All methods are called from one goroutine, in order.
 type Machine interface {
-	// Apply is given committed entries in order, each index once in a process. An error ends the node: it never tries again.
+	// Apply is given committed entries in order, each index once in a process. An error ends the node: it never tries
+	// again.
 	Apply(entries []Entry) error
-	// Restore brings the state to a copy at least as new as an index, from the node that offered it, and returns when the copy is durable.
-	// After an error the state is what it was; Restore is called again then.
+	// Restore brings the state to a copy at least as new as an index, from the node that offered it, and returns when the
+	// copy is durable. After an error the state is what it was; Restore is called again then.
 	Restore(ctx context.Context, from uint64, at *raftpb.SnapshotMetadata) error
-	// Applied is what the state has applied, with the members as of then (nil: not known), and what would be left of it after a crash now. The
-	// log is trimmed below that only.
+	// Applied is what the state has applied, with the members as of then (nil: not known), and what would be left of it
+	// after a crash now. The log is trimmed below that only.
 	Applied() (index uint64, members *raftpb.ConfState, durable uint64)
 }
 
@@ -63,12 +64,12 @@ type Options struct {
 	Name      func(node uint64) string // what the log calls a node; nil, or empty: its id
 	Transport Transport
 	Patience  time.Duration // without a leader until nodes want to be it, which they do within twice as long; 0: 500 ms
-	// Begin lets the log go on behind a state that came by another way: of a cluster that is founded, or as a copy from another node. It counts
-	// only where the log has not come so far. nil and no log: wait to be taken up by others.
+	// Begin lets the log go on behind a state that came by another way: of a cluster that is founded, or as a copy from
+	// another node. It counts only where the log has not come so far. nil and no log: wait to be taken up by others.
 	Begin   *raftpb.SnapshotMetadata
 	Machine Machine
-	// Keep is how many bytes of the log stay for nodes that were away, whoever lacks them. 0: 256 MiB, and up to 4 GiB or an hour for a member that
-	// has not got them.
+	// Keep is how many bytes of the log stay for nodes that were away, whoever lacks them. 0: 256 MiB, and up to 4 GiB or
+	// an hour for a member that has not got them.
 	Keep uint64
 }
 
@@ -112,7 +113,13 @@ func Open(o Options) (*Consensus, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Consensus{o: o, core: core, in: inbox{signal: make(chan struct{}, 1)}, changing: make(chan struct{}, 1), news: make(chan struct{})}
+	c := &Consensus{
+		o:        o,
+		core:     core,
+		in:       inbox{signal: make(chan struct{}, 1)},
+		changing: make(chan struct{}, 1),
+		news:     make(chan struct{}),
+	}
 	c.ctx, c.stop = context.WithCancel(context.Background())
 	c.publish()
 	if m := core.members; len(m.Voters) == 1 && m.Voters[0] == o.Node && len(m.VotersOutgoing) == 0 {
@@ -145,7 +152,16 @@ func openCore(o Options, life uint64, election int, b bounds) (c *core, err erro
 	if err := fits(s, o.Dir, applied, members); err != nil {
 		return nil, err
 	}
-	a := &applier{machine: o.Machine, store: s, log: o.Logger, bounds: b, news: make(chan struct{}, 1), taken: applied, given: applied, durable: durable}
+	a := &applier{
+		machine: o.Machine,
+		store:   s,
+		log:     o.Logger,
+		bounds:  b,
+		news:    make(chan struct{}, 1),
+		taken:   applied,
+		given:   applied,
+		durable: durable,
+	}
 	return newCore(o.Node, life, s, a, o.Transport, election, raftLogger{o.Logger})
 }
 
@@ -168,9 +184,13 @@ func begin(s *store, o Options, applied uint64) error {
 	case owner == o.Node:
 		return nil
 	case owner != 0:
-		return fmt.Errorf("the cluster's log in %s is node %x's and not this node's, %x: remove the folder to join as a new node", o.Dir, owner, o.Node)
+		return fmt.Errorf(
+			"the cluster's log in %s is node %x's and not this node's, %x: remove the folder to join as a new node",
+			o.Dir, owner, o.Node)
 	case applied > 0:
-		return fmt.Errorf("%w: there is a state up to entry %d and no log in %s: remove the data folder to join as a new node", ErrLogLost, applied, o.Dir)
+		return fmt.Errorf(
+			"%w: there is a state up to entry %d and no log in %s: remove the data folder to join as a new node",
+			ErrLogLost, applied, o.Dir)
 	}
 	return s.make(o.Node, nil)
 }
@@ -179,7 +199,8 @@ func begin(s *store, o Options, applied uint64) error {
 func fits(s *store, dir string, applied uint64, members *raftpb.ConfState) error {
 	start := s.start.GetIndex()
 	if applied < start && start > 1 {
-		return fmt.Errorf("the state is at entry %d, and the log in %s begins behind %d: restore both, or join as a new node", applied, dir, start)
+		return fmt.Errorf("the state is at entry %d, and the log in %s begins behind %d: restore both, or join as a new node",
+			applied, dir, start)
 	}
 	if members == nil || applied < start || applied > s.hard.GetCommit() {
 		return nil
@@ -189,7 +210,8 @@ func fits(s *store, dir string, applied uint64, members *raftpb.ConfState) error
 		return err
 	}
 	if err := ours.Equivalent(members); err != nil {
-		return fmt.Errorf("the state is not the one that the log in %s leads to: at entry %d its members are %s, the log's %s", dir, applied,
+		return fmt.Errorf(
+			"the state is not the one that the log in %s leads to: at entry %d its members are %s, the log's %s", dir, applied,
 			raft.DescribeConfState(members), raft.DescribeConfState(ours))
 	}
 	return nil
@@ -198,8 +220,8 @@ func fits(s *store, dir string, applied uint64, members *raftpb.ConfState) error
 // Step takes a message from the transport. It does not block, and drops what does not fit.
 func (c *Consensus) Step(m *raftpb.Message) { c.in.message(m) }
 
-// Propose asks for an entry and returns at once. It comes back through Apply, once, more than once when it is proposed again, or never. An
-// error says that it surely does not.
+// Propose asks for an entry and returns at once. It comes back through Apply, once, more than once when it is proposed
+// again, or never. An error says that it surely does not.
 func (c *Consensus) Propose(data []byte) error {
 	if c.ctx.Err() != nil {
 		return ErrClosed
@@ -210,8 +232,8 @@ func (c *Consensus) Propose(data []byte) error {
 	return c.in.propose(data)
 }
 
-// ReadIndex returns an index that is not below anything that was committed anywhere before the call. It waits for a leader as long as ctx
-// lasts, but not where there has been no majority for two seconds: then it returns ErrNoLeader.
+// ReadIndex returns an index that is not below anything that was committed anywhere before the call. It waits for a
+// leader as long as ctx lasts, but not where there has been no majority for two seconds: then it returns ErrNoLeader.
 func (c *Consensus) ReadIndex(ctx context.Context) (uint64, error) {
 	answer := make(chan readAnswer, 1)
 	c.in.do(func(core *core) { core.read(answer) })
@@ -230,7 +252,8 @@ func (c *Consensus) TransferLeadership(to uint64) {
 	c.in.do(func(core *core) { core.raft.TransferLeader(to) })
 }
 
-// Leading returns a channel that is closed when there is news after this call: another leader, other members, or the node's end.
+// Leading returns a channel that is closed when there is news after this call: another leader, other members, or the
+// node's end.
 func (c *Consensus) Leading() <-chan struct{} {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -33,7 +33,16 @@ type bounds struct {
 	ticks  uint64 // the same, in time
 }
 
-var usual = bounds{buffer: 32 << 20, message: 1 << 20, uncommitted: 256 << 20, portion: 4 << 20, recent: 64 << 20, always: 256 << 20, atMost: 4 << 30, ticks: 72_000}
+var usual = bounds{
+	buffer:      32 << 20,
+	message:     1 << 20,
+	uncommitted: 256 << 20,
+	portion:     4 << 20,
+	recent:      64 << 20,
+	always:      256 << 20,
+	atMost:      4 << 30,
+	ticks:       72_000,
+}
 
 // core is raft with its log: no goroutine, no clock, no socket, so that a simulation can drive it.
 type core struct {
@@ -54,8 +63,8 @@ type core struct {
 	told    uint64 // the commit of which a leader was told that wanted this node to have a copy
 }
 
-// newCore begins where the state is, or where the log is known to be committed: the state may be ahead of that, as it may come from a
-// copy, and the log knows of a commit only a little later.
+// newCore begins where the state is, or where the log is known to be committed: the state may be ahead of that, as it
+// may come from a copy, and the log knows of a commit only a little later.
 func newCore(node, life uint64, s *store, a *applier, t Transport, election int, logger raft.Logger) (*core, error) {
 	from := max(s.start.GetIndex(), min(a.given, s.hard.GetCommit()))
 	members, err := s.membersAt(from)
@@ -63,13 +72,30 @@ func newCore(node, life uint64, s *store, a *applier, t Transport, election int,
 		return nil, err
 	}
 	a.committed, a.taken, a.given = from, max(from, a.taken), max(from, a.given)
-	c := &core{node: node, store: s, applier: a, transport: t, bounds: a.bounds, reads: reads{life: life}, seen: map[uint64]uint64{}}
+	c := &core{
+		node:      node,
+		store:     s,
+		applier:   a,
+		transport: t,
+		bounds:    a.bounds,
+		reads:     reads{life: life},
+		seen:      map[uint64]uint64{},
+	}
 	c.meet(members)
 	c.raft, err = raft.NewRawNode(&raft.Config{
-		ID: node, Storage: &view{store: s, from: from, given: a.position}, Applied: from,
-		ElectionTick: election, HeartbeatTick: heartbeatTicks, PreVote: true, CheckQuorum: true,
-		MaxSizePerMsg: uint64(a.bounds.message), MaxCommittedSizePerReady: a.bounds.portion, MaxUncommittedEntriesSize: a.bounds.uncommitted,
-		MaxInflightMsgs: 256, MaxInflightBytes: maxInflight, Logger: logger,
+		ID:                        node,
+		Storage:                   &view{store: s, from: from, given: a.position},
+		Applied:                   from,
+		ElectionTick:              election,
+		HeartbeatTick:             heartbeatTicks,
+		PreVote:                   true,
+		CheckQuorum:               true,
+		MaxSizePerMsg:             uint64(a.bounds.message),
+		MaxCommittedSizePerReady:  a.bounds.portion,
+		MaxUncommittedEntriesSize: a.bounds.uncommitted,
+		MaxInflightMsgs:           256,
+		MaxInflightBytes:          maxInflight,
+		Logger:                    logger,
 	})
 	return c, err
 }
@@ -89,7 +115,8 @@ func (c *core) step(m *raftpb.Message) {
 		}
 		c.heard = c.now
 		if commit := status.GetCommit(); m.GetSnapshot().GetMetadata().GetIndex() > commit {
-			// The leader may only not know how far this node is: it has taken up a copy while it was closed. A snapshot that it has already makes raft say so.
+			// The leader may only not know how far this node is: it has taken up a copy while it was closed. A snapshot that it
+			// has already makes raft say so.
 			at := &raftpb.SnapshotMetadata{Index: &commit}
 			if c.told >= commit {
 				at = c.applier.reach(m, commit)
@@ -105,7 +132,8 @@ func (c *core) step(m *raftpb.Message) {
 			c.heard = c.now
 		}
 	}
-	_ = c.raft.Step(m) // an error says that it was not for us, or a proposal that cannot be taken: whoever sent it sends it again
+	// an error says that it was not for us, or a proposal that cannot be taken: whoever sent it sends it again
+	_ = c.raft.Step(m)
 }
 
 // propose gives raft new entries, many in one message.
@@ -132,8 +160,8 @@ func (c *core) tick() error {
 		c.reads.fail(ErrNoLeader)
 	}
 	if leads && c.now%offerAgain == 0 {
-		// The snapshot is an index, and the copy goes another way: whether the other node has it is seen by its answer only. It may never have
-		// heard of it, too.
+		// The snapshot is an index, and the copy goes another way: whether the other node has it is seen by its answer only.
+		// It may never have heard of it, too.
 		var waiting []uint64
 		c.raft.WithProgress(func(id uint64, _ raft.ProgressType, p tracker.Progress) {
 			if p.State == tracker.StateSnapshot {
@@ -191,9 +219,11 @@ func (c *core) handle(r raft.Ready) error {
 		}
 	}
 	c.send(early)
-	// Raft does not ask for a commit to be durable. But whoever was removed may be thrown away as soon as that counts here, and a node that
-	// forgets it would wait for the other's vote for ever.
-	hard, turn := r.HardState, slices.ContainsFunc(r.CommittedEntries, func(e *raftpb.Entry) bool { return e.GetType() != raftpb.EntryNormal })
+	// Raft does not ask for a commit to be durable. But whoever was removed may be thrown away as soon as that counts
+	// here, and a node that forgets it would wait for the other's vote for ever.
+	hard, turn := r.HardState, slices.ContainsFunc(r.CommittedEntries, func(e *raftpb.Entry) bool {
+		return e.GetType() != raftpb.EntryNormal
+	})
 	if turn && hard == nil {
 		hard = c.store.hard
 	}

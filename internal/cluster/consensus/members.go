@@ -9,8 +9,8 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// membersAt follows from the log alone: those before its first entry, and every change up to an index. So there is nothing that could
-// be lost or be out of step with it.
+// membersAt follows from the log alone: those before its first entry, and every change up to an index. So there is
+// nothing that could be lost or be out of step with it.
 func (s *store) membersAt(index uint64) (*raftpb.ConfState, error) {
 	s.mu.RLock()
 	members, changes := s.start.GetConfState(), s.changes

@@ -11,10 +11,12 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// never is so many ticks that raft's own timers, which have a chance of their own, play no part. The seed decides who wants to lead.
+// never is so many ticks that raft's own timers, which have a chance of their own, play no part. The seed decides who
+// wants to lead.
 const never = 1 << 40
 
-// node is one of a simulation. Its state is the index up to which it has applied, as the world knows what each entry was.
+// node is one of a simulation. Its state is the index up to which it has applied, as the world knows what each entry
+// was.
 type node struct {
 	w    *world
 	id   uint64
@@ -45,7 +47,15 @@ func (w *world) addNode(found *raftpb.ConfState) *node {
 
 func (n *node) open(begin *raftpb.SnapshotMetadata) {
 	n.w.say("%d opens with a state at %d", n.id, n.applied)
-	o := Options{Node: n.id, Dir: "raft", FS: n.disk, Logger: slog.New(slog.DiscardHandler), Transport: n, Begin: begin, Machine: n}
+	o := Options{
+		Node:      n.id,
+		Dir:       "raft",
+		FS:        n.disk,
+		Logger:    slog.New(slog.DiscardHandler),
+		Transport: n,
+		Begin:     begin,
+		Machine:   n,
+	}
 	core, err := openCore(o, n.w.rng.Uint64(), never, n.w.bounds)
 	if err != nil {
 		n.w.problem("%d does not open: %v", n.id, err)
@@ -137,7 +147,10 @@ func (n *node) ask() {
 
 // checkQuorum is what raft does when an election's time has passed: a leader without a majority steps down.
 func (n *node) checkQuorum() {
-	n.fatal(n.core.raft.Step(&raftpb.Message{Type: raftpb.MsgCheckQuorum.Enum(), From: new(uint64(raft.LocalAppendThread))}))
+	n.fatal(n.core.raft.Step(&raftpb.Message{
+		Type: raftpb.MsgCheckQuorum.Enum(),
+		From: new(uint64(raft.LocalAppendThread)),
+	}))
 }
 
 func (n *node) trim() {

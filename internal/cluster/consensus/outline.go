@@ -8,7 +8,8 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// outline is what the store knows of its entries without reading them. Slices are never written in place, as readers may have them.
+// outline is what the store knows of its entries without reading them. Slices are never written in place, as readers
+// may have them.
 type outline struct {
 	start   *raftpb.SnapshotMetadata // what came before the first entry
 	last    uint64
@@ -27,8 +28,8 @@ func (o *outline) restart(w *writer, at *raftpb.SnapshotMetadata) {
 	*o = outline{start: at, last: at.GetIndex()}
 }
 
-// append adds entries. What was there from the first one's index on goes, all of it: a log that kept some would have entries of a
-// deposed leader behind those of its successor.
+// append adds entries. What was there from the first one's index on goes, all of it: a log that kept some would have
+// entries of a deposed leader behind those of its successor.
 func (o *outline) append(w *writer, entries []*raftpb.Entry) {
 	if len(entries) == 0 {
 		return

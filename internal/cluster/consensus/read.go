@@ -73,8 +73,8 @@ func (s *store) bounds() (start, last uint64) {
 	return s.start.GetIndex(), s.last
 }
 
-// view is the log as raft reads it: with the members as of where it begins to apply, and with a snapshot that is only an index with
-// members, up to which this node has the state.
+// view is the log as raft reads it: with the members as of where it begins to apply, and with a snapshot that is only
+// an index with members, up to which this node has the state.
 type view struct {
 	*store
 	from  uint64        // raft gets what is committed behind it
@@ -104,8 +104,8 @@ func (v *view) FirstIndex() (uint64, error) {
 	return start + 1, nil
 }
 
-// Snapshot implements raft.Storage. Whoever gets it may be a member only since an entry that the state has not reached yet: then it has to
-// wait, as a snapshot without the one it is for is refused.
+// Snapshot implements raft.Storage. Whoever gets it may be a member only since an entry that the state has not reached
+// yet: then it has to wait, as a snapshot without the one it is for is refused.
 func (v *view) Snapshot() (*raftpb.Snapshot, error) {
 	v.mu.RLock()
 	commit := v.hard.GetCommit()

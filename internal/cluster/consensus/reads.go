@@ -7,8 +7,8 @@ const (
 	askAgain     = 10 // ticks after the last question, when no answer came
 )
 
-// reads are those that wait for a read index. One question serves all that wait when it is asked, and each question has a name of its
-// own: the answer to an earlier try must never pass for one to a later reader.
+// reads are those that wait for a read index. One question serves all that wait when it is asked, and each question has
+// a name of its own: the answer to an earlier try must never pass for one to a later reader.
 type reads struct {
 	life     uint64 // of this process: answers to a former life are not for this one
 	waiting  []reader

@@ -26,7 +26,8 @@ func (w *world) settle() {
 		switch l := slices.IndexFunc(there, func(n *node) bool { return n.core.leads() }); {
 		case l < 0 && round%3 == 0:
 			w.elect(there[w.rng.IntN(len(there))], 100)
-		case l >= 0 && round%100 == 99: // it may wait for one that it gives way to, until raft's timer ends that, which is off here
+		// it may wait for one that it gives way to, until raft's timer ends that, which is off here
+		case l >= 0 && round%100 == 99:
 			there[l].crash(true)
 			continue
 		}
@@ -53,7 +54,8 @@ func (w *world) positions() (told []string) {
 		case n.gone:
 			told = append(told, sprint("%d is gone", n.id))
 		case n.core != nil:
-			told = append(told, sprint("%d leads %v, its state is at %d, its members are %v", n.id, n.core.leads(), n.applied, n.core.members))
+			told = append(told, sprint("%d leads %v, its state is at %d, its members are %v",
+				n.id, n.core.leads(), n.applied, n.core.members))
 		}
 	}
 	return told

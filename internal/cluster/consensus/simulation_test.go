@@ -15,9 +15,10 @@ var (
 	simulationTime = flag.Duration("simulate", 0, "how long to simulate; also TUTTI_SIMULATE")
 )
 
-// TestSimulation drives nodes through faults, each simulation from one seed: messages lost, doubled, reordered and late, cuts between nodes,
-// also one way, nodes that stand still, crashes between any write and any message, with and without what was not synced, elections at
-// any moment, members that come and go, states that are slow, forget what was not durable, and have to be copied. All the while:
+// TestSimulation drives nodes through faults, each simulation from one seed: messages lost, doubled, reordered and
+// late, cuts between nodes, also one way, nodes that stand still, crashes between any write and any message, with and
+// without what was not synced, elections at any moment, members that come and go, states that are slow, forget what was
+// not durable, and have to be copied. All the while:
 //
 //   - a term has one leader at most;
 //   - all states get the same entries, in the same order, without a gap;

@@ -37,7 +37,8 @@ func (c *Consensus) Status() Status { return *c.status.Load() }
 func (c *Consensus) publish() {
 	old, now := c.status.Load(), c.core.status(c.o.Patience/electionTicks)
 	c.status.Store(&now)
-	if old != nil && (old.Leader != now.Leader || old.Term != now.Term || old.Members != now.Members && !proto.Equal(old.Members, now.Members)) {
+	if old != nil && (old.Leader != now.Leader || old.Term != now.Term ||
+		old.Members != now.Members && !proto.Equal(old.Members, now.Members)) {
 		if old.Leader != now.Leader {
 			c.sayLeader(now)
 		}
@@ -50,8 +51,15 @@ func (c *Consensus) publish() {
 func (c *core) status(tick time.Duration) Status {
 	basic := c.raft.BasicStatus()
 	start, _ := c.store.bounds()
-	s := Status{Node: c.node, First: start + 1, Leader: basic.Lead, Term: basic.GetTerm(), Commit: basic.GetCommit(), Members: c.members,
-		Lost: c.now-c.heard >= hopeless}
+	s := Status{
+		Node:    c.node,
+		First:   start + 1,
+		Leader:  basic.Lead,
+		Term:    basic.GetTerm(),
+		Commit:  basic.GetCommit(),
+		Members: c.members,
+		Lost:    c.now-c.heard >= hopeless,
+	}
 	if basic.RaftState != raft.StateLeader {
 		return s
 	}
@@ -73,5 +81,6 @@ func (c *Consensus) sayLeader(s Status) {
 	if c.o.Name != nil {
 		name = c.o.Name(s.Leader)
 	}
-	c.o.Logger.Info("the cluster's leader has changed", "leader", cmp.Or(name, fmt.Sprintf("%016x", s.Leader)), "term", s.Term)
+	c.o.Logger.Info("the cluster's leader has changed", "leader", cmp.Or(name, fmt.Sprintf("%016x", s.Leader)), "term",
+		s.Term)
 }

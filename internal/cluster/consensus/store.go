@@ -131,7 +131,8 @@ func (s *store) owner() (node uint64, err error) {
 	return node, err
 }
 
-// make begins the log anew for a node, after a state that others need not have seen. start may be nil: nothing is known yet.
+// make begins the log anew for a node, after a state that others need not have seen. start may be nil: nothing is known
+// yet.
 func (s *store) make(node uint64, start *raftpb.SnapshotMetadata) error {
 	b := s.db.NewBatch()
 	defer b.Close()
@@ -189,7 +190,8 @@ func (s *store) save(hard *raftpb.HardState, snapshot *raftpb.Snapshot, entries 
 	return nil
 }
 
-// trim forgets the entries up to and including an index. It need not be durable: what comes back after a crash is trimmed again.
+// trim forgets the entries up to and including an index. It need not be durable: what comes back after a crash is
+// trimmed again.
 func (s *store) trim(to uint64) error {
 	members, err := s.membersAt(to)
 	if err != nil {

@@ -51,8 +51,8 @@ func (c *crashAt) MaybeError(errorfs.Op) error {
 	return nil
 }
 
-// TestACrashAtAnyOperation crashes the store at operations on its file system, with none, some or all of what was not synced. What save had
-// promised is there, and the log has no gap and no two ends.
+// TestACrashAtAnyOperation crashes the store at operations on its file system, with none, some or all of what was not
+// synced. What save had promised is there, and the log has no gap and no two ends.
 func TestACrashAtAnyOperation(t *testing.T) {
 	count := &crashAt{}
 	script(t, errorfs.Wrap(vfs.NewCrashableMem(), count), func(uint64, uint64) {})
@@ -68,7 +68,10 @@ func TestACrashAtAnyOperation(t *testing.T) {
 			mu.Lock()
 			promisedTerm, promisedLast = term, last // first what was promised, then the disk
 			mu.Unlock()
-			left = disk.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: []int{0, 30, 100}[at%3], RNG: rand.New(rand.NewPCG(uint64(at), 7))})
+			left = disk.CrashClone(vfs.CrashCloneCfg{
+				UnsyncedDataPercent: []int{0, 30, 100}[at%3],
+				RNG:                 rand.New(rand.NewPCG(uint64(at), 7)),
+			})
 		}
 		script(t, errorfs.Wrap(disk, crash), func(t, l uint64) {
 			mu.Lock()

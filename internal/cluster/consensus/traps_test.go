@@ -13,7 +13,8 @@ import (
 
 // What others fell into with raft. The simulation would meet most of it too, sooner or later; here each has its name.
 
-// TestWritingAtAnIndexRemovesAllBehindIt: a log that keeps some of what a deposed leader wrote has entries that nobody else has.
+// TestWritingAtAnIndexRemovesAllBehindIt: a log that keeps some of what a deposed leader wrote has entries that nobody
+// else has.
 func TestWritingAtAnIndexRemovesAllBehindIt(t *testing.T) {
 	disk := vfs.NewMem()
 	s := openTestStore(t, disk)
@@ -52,7 +53,11 @@ func TestANodeThatForgotItsPromisesStaysOut(t *testing.T) {
 		{"the log is gone", Options{Node: 1, FS: vfs.NewMem(), Machine: a.state}, ErrLogLost.Error()},
 		{"another node's log", Options{Node: 2, FS: a.disk, Machine: a.state}, "is node 1's"},
 		{"an older state", Options{Node: 1, FS: trimmed(t, a), Machine: &notes{}}, "begins behind"},
-		{"another cluster's state", Options{Node: 1, FS: a.disk, Machine: &notes{applied: 2, members: &raftpb.ConfState{Voters: []uint64{7}}}}, "its members are"},
+		{"another cluster's state", Options{
+			Node:    1,
+			FS:      a.disk,
+			Machine: &notes{applied: 2, members: &raftpb.ConfState{Voters: []uint64{7}}},
+		}, "its members are"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			c.o.Dir, c.o.Transport = "raft", n
@@ -122,12 +127,16 @@ func TestWithoutAMajority(t *testing.T) {
 	}
 }
 
-// TestADiskThatFailsEndsItsNode: what a failed sync has left on the disk is unknown, so the node never tries again. The others go on.
+// TestADiskThatFailsEndsItsNode: what a failed sync has left on the disk is unknown, so the node never tries again. The
+// others go on.
 func TestADiskThatFailsEndsItsNode(t *testing.T) {
 	n := &network{nodes: map[uint64]*member{}}
 	first := n.open(t, 1, &raftpb.ConfState{Voters: []uint64{1}})
 	fails := errorfs.Toggle{Injector: errorfs.ErrInjected}
-	n.reopen(t, 2, &member{disk: errorfs.Wrap(vfs.NewMem(), &fails), state: &notes{network: n, changed: make(chan struct{})}}, nil)
+	n.reopen(t, 2, &member{
+		disk:  errorfs.Wrap(vfs.NewMem(), &fails),
+		state: &notes{network: n, changed: make(chan struct{})},
+	}, nil)
 	n.open(t, 3, nil)
 	defer n.stopAll(t)
 	change(t, first, Member{2, Voter}, Member{3, Voter})
@@ -171,7 +180,8 @@ func TestASlowDiskGivesWay(t *testing.T) {
 	n.member(2).write(t, "at the new leader")
 }
 
-// TestARemovalThatCountsIsNotForgotten: the removed node may be gone, so the other cannot ask for its vote after a power cut.
+// TestARemovalThatCountsIsNotForgotten: the removed node may be gone, so the other cannot ask for its vote after a
+// power cut.
 func TestARemovalThatCountsIsNotForgotten(t *testing.T) {
 	w := emptyWorld(1, t.Logf)
 	w.found(1, 2)

@@ -73,8 +73,16 @@ func newWorld(seed uint64, tell func(string, ...any)) *world {
 	w := emptyWorld(seed, tell)
 	w.loss, w.twice = w.rng.IntN(20), w.rng.IntN(20)
 	some := func(most int) int { return 1 + w.rng.IntN(most) }
-	w.bounds = bounds{buffer: 64 << 10, message: some(400), uncommitted: uint64(some(4000)), portion: uint64(some(1000)), recent: some(1000),
-		always: uint64(some(1000)), atMost: uint64(some(4000)), ticks: uint64(some(400))}
+	w.bounds = bounds{
+		buffer:      64 << 10,
+		message:     some(400),
+		uncommitted: uint64(some(4000)),
+		portion:     uint64(some(1000)),
+		recent:      some(1000),
+		always:      uint64(some(1000)),
+		atMost:      uint64(some(4000)),
+		ticks:       uint64(some(400)),
+	}
 	if w.chance(50) {
 		w.found(1)
 	} else {
@@ -84,8 +92,15 @@ func newWorld(seed uint64, tell func(string, ...any)) *world {
 }
 
 func emptyWorld(seed uint64, tell func(string, ...any)) *world {
-	return &world{seed: seed, rng: rand.New(rand.NewPCG(seed, 0)), tell: tell, bounds: usual, cuts: map[[2]uint64]bool{}, entries: map[uint64]string{},
-		leaders: map[uint64]uint64{}}
+	return &world{
+		seed:    seed,
+		rng:     rand.New(rand.NewPCG(seed, 0)),
+		tell:    tell,
+		bounds:  usual,
+		cuts:    map[[2]uint64]bool{},
+		entries: map[uint64]string{},
+		leaders: map[uint64]uint64{},
+	}
 }
 
 func (w *world) found(voters ...uint64) {
@@ -206,8 +221,8 @@ func (w *world) led() bool {
 	return slices.ContainsFunc(w.nodes, func(n *node) bool { return n.core != nil && n.core.leads() })
 }
 
-// Send is the transport of node n: what it sends is on its way until it is delivered, in any order, twice, or never. The state works beside
-// the log, so it may get on in the middle of a turn.
+// Send is the transport of node n: what it sends is on its way until it is delivered, in any order, twice, or never.
+// The state works beside the log, so it may get on in the middle of a turn.
 func (n *node) Send(messages []*raftpb.Message) {
 	if n.w.chance(10) {
 		n.work()
@@ -260,11 +275,13 @@ func (w *world) deliver() {
 }
 
 func describe(m *raftpb.Message) string {
-	return sprint("%s from %d, term %d, index %d/%d, %d entries, commit %d, reject %v, snapshot %d", m.GetType(), m.GetFrom(), m.GetTerm(), m.GetLogTerm(), m.GetIndex(),
+	return sprint("%s from %d, term %d, index %d/%d, %d entries, commit %d, reject %v, snapshot %d",
+		m.GetType(), m.GetFrom(), m.GetTerm(), m.GetLogTerm(), m.GetIndex(),
 		len(m.GetEntries()), m.GetCommit(), m.GetReject(), m.GetSnapshot().GetMetadata().GetIndex())
 }
 
-// elect lets a node want to lead, and so many percent of the others think that there is no leader: their timers ran out as well.
+// elect lets a node want to lead, and so many percent of the others think that there is no leader: their timers ran out
+// as well.
 func (w *world) elect(n *node, others int) {
 	for _, other := range w.nodes {
 		if other.core != nil && w.chance(others) {
@@ -288,10 +305,12 @@ func (w *world) cut(n *node) {
 	}
 }
 
-// throwAway ends nodes for good whose removal counts at a leader. One that has not got to the end of the log yet may know nothing of a member.
+// throwAway ends nodes for good whose removal counts at a leader. One that has not got to the end of the log yet may
+// know nothing of a member.
 func (w *world) throwAway() {
 	for _, n := range w.nodes {
-		if n.core == nil || !n.core.leads() || n.core.role(n.id) != Voter || len(n.core.members.VotersOutgoing) > 0 || n.applied < w.commit {
+		if n.core == nil || !n.core.leads() || n.core.role(n.id) != Voter || len(n.core.members.VotersOutgoing) > 0 ||
+			n.applied < w.commit {
 			continue
 		}
 		for _, other := range w.nodes {

@@ -14,9 +14,9 @@ const (
 	giveWayAgain = 1_200 // ticks, as the others' disks may be no better
 )
 
-// giveWay hands the leadership over if the disk has been slow, or if this node is no voter any more. Raft could have a leader step down as soon as
-// it is removed, but then nobody may know yet that the removal counts, and the others may need its vote, which it refuses as it has the
-// longest log. So it leads until another does.
+// giveWay hands the leadership over if the disk has been slow, or if this node is no voter any more. Raft could have a
+// leader step down as soon as it is removed, but then nobody may know yet that the removal counts, and the others may
+// need its vote, which it refuses as it has the longest log. So it leads until another does.
 func (c *core) giveWay() {
 	if !c.leads() {
 		return

@@ -67,7 +67,8 @@ func TestAbandonedRequestIsNotExecuted(t *testing.T) {
 		}
 	}
 	p.abandon(gone)
-	if batch := p.registerRequests([]*request{gone, waits}); len(batch) != 1 || batch[0] != waits || p.waiting[waits.id] != waits || gone.id != 0 {
+	if batch := p.registerRequests([]*request{gone, waits}); len(batch) != 1 || batch[0] != waits ||
+		p.waiting[waits.id] != waits || gone.id != 0 {
 		t.Errorf("%d commands are admitted", len(batch))
 	}
 	if _, inFlight := p.Limit(); inFlight != 1 {

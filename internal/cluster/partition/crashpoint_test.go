@@ -79,9 +79,18 @@ func openFixture(fs vfs.FS) (*fixture, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, err := Open(Options{Number: 1, Partitions: 1, Journal: j, Now: func() int64 { return 1_000_000 }, Logger: slog.New(slog.DiscardHandler),
-		Feed: func(int64, []record.Record) error { return nil }, Lag: func() time.Duration { return 0 },
-		Deliver: func([]state.Outgoing) {}, OnJobsAvailable: func([]engine.JobQueue) {}, OnIdentityChange: func(*identity.Directory) {}})
+	p, err := Open(Options{
+		Number:           1,
+		Partitions:       1,
+		Journal:          j,
+		Now:              func() int64 { return 1_000_000 },
+		Logger:           slog.New(slog.DiscardHandler),
+		Feed:             func(int64, []record.Record) error { return nil },
+		Lag:              func() time.Duration { return 0 },
+		Deliver:          func([]state.Outgoing) {},
+		OnJobsAvailable:  func([]engine.JobQueue) {},
+		OnIdentityChange: func(*identity.Directory) {},
+	})
 	if err != nil {
 		return nil, errors.Join(err, j.Close())
 	}
@@ -271,7 +280,11 @@ func TestDiskErrorStopsPartition(t *testing.T) {
 			opening, total := countOperations(t, c.kinds)
 			t.Logf("%d operations to open, %d in all", opening, total)
 			for at := int64(1); at <= opening; at += 3 {
-				if r, err := openFixture(errorfs.Wrap(vfs.NewCrashableMem(), &faultInjector{at: at, kinds: c.kinds, act: func(errorfs.Op) error { return c.err }})); err == nil {
+				if r, err := openFixture(errorfs.Wrap(vfs.NewCrashableMem(), &faultInjector{
+					at:    at,
+					kinds: c.kinds,
+					act:   func(errorfs.Op) error { return c.err },
+				})); err == nil {
 					r.close()
 				}
 			}

@@ -40,7 +40,8 @@ func (m *fakeLog) commit(proposal []byte) {
 
 func (m *fakeLog) apply(proposal []byte) {
 	m.index++
-	_ = m.journal.Commit([]journal.Committed{{Index: m.index, Term: 1, Data: proposal}}, func(*journal.Proposal, []record.Record) error { return nil })
+	_ = m.journal.Commit([]journal.Committed{{Index: m.index, Term: 1, Data: proposal}},
+		func(*journal.Proposal, []record.Record) error { return nil })
 }
 
 // The leader is fenced while a caller awaits the result of an instance whose creation is committed. ErrStopped would
@@ -62,8 +63,15 @@ func TestFencedLeaderReportsUnknownOutcome(t *testing.T) {
 		log.apply(p.Encode())
 	}
 	owner(0, 1)
-	p, err := Open(Options{Number: 1, Partitions: 1, Journal: j, Epoch: 1, Now: func() int64 { return 1_000_000 }, Logger: slog.New(slog.DiscardHandler),
-		Lag: func() time.Duration { return 0 }})
+	p, err := Open(Options{
+		Number:     1,
+		Partitions: 1,
+		Journal:    j,
+		Epoch:      1,
+		Now:        func() int64 { return 1_000_000 },
+		Logger:     slog.New(slog.DiscardHandler),
+		Lag:        func() time.Duration { return 0 },
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -81,17 +89,25 @@ func TestFencedLeaderReportsUnknownOutcome(t *testing.T) {
 		t.Fatal(err)
 	}
 	created, completed := make(chan error, 1), make(chan error, 1)
-	if err := p.Send(&engine.CreateInstance{ProcessID: "one-task", Version: -1, Await: true}, func(_ any, err error) { created <- err }); err != nil {
+	if err := p.Send(&engine.CreateInstance{ProcessID: "one-task", Version: -1, Await: true},
+		func(_ any, err error) { created <- err }); err != nil {
 		t.Fatal(err)
 	}
-	jobs, err := r.do(&engine.ActivateJobs{Type: "work", Worker: "w", Timeout: 60_000, Max: 1, Tenants: []string{engine.DefaultTenant}})
+	jobs, err := r.do(&engine.ActivateJobs{
+		Type:    "work",
+		Worker:  "w",
+		Timeout: 60_000,
+		Max:     1,
+		Tenants: []string{engine.DefaultTenant},
+	})
 	if err != nil || len(jobs.(*engine.Activated).Jobs) != 1 {
 		t.Fatalf("there is no job: %v", err)
 	}
 	log.mu.Lock()
 	log.stalled = true
 	log.mu.Unlock()
-	if err := p.Send(&engine.CompleteJob{Key: jobs.(*engine.Activated).Jobs[0].Key}, func(_ any, err error) { completed <- err }); err != nil {
+	if err := p.Send(&engine.CompleteJob{Key: jobs.(*engine.Activated).Jobs[0].Key},
+		func(_ any, err error) { completed <- err }); err != nil {
 		t.Fatal(err)
 	}
 	<-log.waiting

@@ -89,7 +89,8 @@ func (p *Partition) tryBatch(e *batchRun) (done bool, err error) {
 			err = journal.ErrFenced
 			return
 		}
-		p.opts.Logger.Error("the engine panicked; this is a bug in Tutti", "partition", p.opts.Number, "error", cause, "stack", string(debug.Stack()))
+		p.opts.Logger.Error("the engine panicked; this is a bug in Tutti", "partition", p.opts.Number, "error", cause,
+			"stack", string(debug.Stack()))
 		if tx == nil || !e.attempts.RecordPanic(tx) {
 			err = fmt.Errorf("the engine panicked repeatedly: %v", cause)
 		}
@@ -149,7 +150,8 @@ const maxPollsPerBatch = 64
 
 // servePolls activates the batch's new jobs for waiting long polls.
 func (p *Partition) servePolls(e *batchRun, tx *engine.Tx) {
-	for budget := newTimeSlice(commandTime); p.opts.ClaimPolls != nil && e.claimedPolls < maxPollsPerBatch && budget.hasTime(); {
+	for budget := newTimeSlice(commandTime); p.opts.ClaimPolls != nil && e.claimedPolls < maxPollsPerBatch &&
+		budget.hasTime(); {
 		offered := tx.AvailableJobs()
 		polls := p.opts.ClaimPolls(offered[:min(len(offered), maxPollsPerBatch-e.claimedPolls)])
 		if len(polls) == 0 {
@@ -157,7 +159,13 @@ func (p *Partition) servePolls(e *batchRun, tx *engine.Tx) {
 		}
 		more := make([]*request, len(polls))
 		for i, t := range polls {
-			more[i] = &request{cmd: t.Jobs, call: engine.Call{Caller: t.Caller, Operation: commands.TraitsOf(t.Jobs).Operation}, priority: Internal, arrived: time.Now(), reply: t.Reply}
+			more[i] = &request{
+				cmd:      t.Jobs,
+				call:     engine.Call{Caller: t.Caller, Operation: commands.TraitsOf(t.Jobs).Operation},
+				priority: Internal,
+				arrived:  time.Now(),
+				reply:    t.Reply,
+			}
 		}
 		more = p.registerRequests(more) // register all first, so that each gets a response after a panic
 		e.batch, e.claimedPolls = append(e.batch, more...), e.claimedPolls+len(more)
@@ -240,11 +248,13 @@ func (p *Partition) applyBatch(kv *journal.Batch, tx *engine.Tx, e *batchRun) er
 func (p *Partition) logFailures(out *engine.Outcome) {
 	for _, root := range out.Stopped {
 		p.stats.Stopped.Add(1)
-		p.opts.Logger.Error("stopped a process instance after an engine failure; it can be canceled", "partition", p.opts.Number, "processInstance", root)
+		p.opts.Logger.Error("stopped a process instance after an engine failure; it can be canceled", "partition",
+			p.opts.Number, "processInstance", root)
 	}
 	for _, detail := range out.Alarms {
 		p.stats.DeadLetters.Add(1)
-		p.opts.Logger.Error("stored a dead letter that the engine cannot process", "partition", p.opts.Number, "detail", detail)
+		p.opts.Logger.Error("stored a dead letter that the engine cannot process", "partition", p.opts.Number, "detail",
+			detail)
 	}
 }
 
@@ -318,7 +328,8 @@ func (p *Partition) batchError(err error) error {
 // automatically retry backpressure errors.
 func unknownOutcome(cause error) error {
 	return &engine.Rejection{Code: engine.DeadlineExceeded, Message: fmt.Sprintf(
-		"The server stopped while the command was in progress (%v). It may have been executed: check the result before sending it again.", cause)}
+		"The server stopped while the command was in progress (%v). "+
+			"It may have been executed: check the result before sending it again.", cause)}
 }
 
 // rejectQueued responds with ErrStopped to all queued commands. submit also calls it when racing with shutdown.

@@ -122,10 +122,23 @@ type request struct {
 
 // Open starts a partition from its state in the journal.
 func Open(o Options) (*Partition, error) {
-	p := &Partition{opts: o, writer: o.Journal.Writer(o.Number, o.Epoch), engine: commands.NewEngine(engine.Options{Partition: o.Number, Partitions: o.Partitions, Limits: o.Expressions, UniqueBusinessIDs: o.UniqueBusinessIDs,
-		IDPattern:            o.IDPattern,
-		GatewayDocumentOrder: o.GatewayDocumentOrder}),
-		limiter: newLimiter(o.Lag), commits: make(chan *pendingCommit, pipelineDepth), background: service.NewGroup(), rounds: roundScheduler{synced: make(chan struct{}, 1)}, waiting: map[uint64]*request{}}
+	p := &Partition{
+		opts:   o,
+		writer: o.Journal.Writer(o.Number, o.Epoch),
+		engine: commands.NewEngine(engine.Options{
+			Partition:            o.Number,
+			Partitions:           o.Partitions,
+			Limits:               o.Expressions,
+			UniqueBusinessIDs:    o.UniqueBusinessIDs,
+			IDPattern:            o.IDPattern,
+			GatewayDocumentOrder: o.GatewayDocumentOrder,
+		}),
+		limiter:    newLimiter(o.Lag),
+		commits:    make(chan *pendingCommit, pipelineDepth),
+		background: service.NewGroup(),
+		rounds:     roundScheduler{synced: make(chan struct{}, 1)},
+		waiting:    map[uint64]*request{},
+	}
 	for i := range p.queues {
 		p.queues[i] = make(chan *request, queueCapacity)
 	}
@@ -182,8 +195,13 @@ func (p *Partition) Do(ctx context.Context, caller engine.Caller, cmd engine.Com
 	}
 	ch := make(chan result, 1)
 	traits := commands.TraitsOf(cmd)
-	r := &request{cmd: cmd, call: engine.Call{Caller: caller, Operation: traits.Operation}, priority: Finishing, size: traits.Size,
-		reply: func(v any, err error) { ch <- result{v, err} }}
+	r := &request{
+		cmd:      cmd,
+		call:     engine.Call{Caller: caller, Operation: traits.Operation},
+		priority: Finishing,
+		size:     traits.Size,
+		reply:    func(v any, err error) { ch <- result{v, err} },
+	}
 	if traits.StartsWork {
 		r.priority = Starting
 	}
@@ -207,8 +225,11 @@ func (p *Partition) Do(ctx context.Context, caller engine.Caller, cmd engine.Com
 				}
 			}()
 		}
-		return nil, &engine.Rejection{Code: engine.DeadlineExceeded, Message: "The command was not finished in the time the request allows. " +
-			"It may still be executed: check the result before sending it again."}
+		return nil, &engine.Rejection{
+			Code: engine.DeadlineExceeded,
+			Message: "The command was not finished in the time the request allows. " +
+				"It may still be executed: check the result before sending it again.",
+		}
 	}
 }
 
@@ -234,7 +255,8 @@ func (p *Partition) submit(r *request) error {
 	if !p.limiter.acquire(r.priority, r.size) {
 		p.stats.Dropped.Add(1)
 		return &engine.Rejection{Code: engine.ResourceExhausted, Message: fmt.Sprintf(
-			"Partition %d has more work than it can finish in time; the command was not executed. Send it again after a pause.", p.opts.Number)}
+			"Partition %d has more work than it can finish in time; the command was not executed. Send it again after a pause.",
+			p.opts.Number)}
 	}
 	r.arrived = time.Now()
 	select {
@@ -274,7 +296,8 @@ func (p *Partition) fail(err error) {
 	}
 	err = fmt.Errorf("partition %d has stopped: %w", p.opts.Number, err)
 	if p.failed.CompareAndSwap(nil, &err) {
-		p.opts.Logger.Error("partition stopped; fix the cause and restart the server", "partition", p.opts.Number, "error", err)
+		p.opts.Logger.Error("partition stopped; fix the cause and restart the server", "partition", p.opts.Number, "error",
+			err)
 	}
 	p.background.Stop()
 }

@@ -99,7 +99,13 @@ func TestJobActivationTimesOutOnStalledDisk(t *testing.T) {
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
 	defer cancel()
-	_, err = r.partition.Do(ctx, engine.Caller{}, &engine.ActivateJobs{Type: "nothing", Worker: "w", Timeout: 1000, Max: 1, Tenants: []string{engine.DefaultTenant}})
+	_, err = r.partition.Do(ctx, engine.Caller{}, &engine.ActivateJobs{
+		Type:    "nothing",
+		Worker:  "w",
+		Timeout: 1000,
+		Max:     1,
+		Tenants: []string{engine.DefaultTenant},
+	})
 	var rejection *engine.Rejection
 	if !errors.As(err, &rejection) || rejection.Code != engine.DeadlineExceeded {
 		t.Errorf("want DeadlineExceeded, got %v", err)

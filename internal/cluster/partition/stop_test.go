@@ -70,7 +70,8 @@ func TestCloseReportsUnknownOutcomeForStartedCommand(t *testing.T) {
 		t.Fatal(err)
 	}
 	answer := make(chan error, 1)
-	if err := r.partition.Send(&engine.CreateInstance{ProcessID: "one-task", Version: -1, Await: true}, func(_ any, err error) { answer <- err }); err != nil {
+	if err := r.partition.Send(&engine.CreateInstance{ProcessID: "one-task", Version: -1, Await: true},
+		func(_ any, err error) { answer <- err }); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := r.do(&engine.CheckIdle{}); err != nil { // waits for the creation
@@ -99,15 +100,23 @@ func TestOpenResendsOutboxFirst(t *testing.T) {
 		t.Fatal(err)
 	}
 	due := make(chan struct{}, 10)
-	p, err := Open(Options{Number: 1, Partitions: 2, Journal: j, Now: func() int64 { return 1_000 }, Logger: slog.New(slog.DiscardHandler), Lag: func() time.Duration { return 0 },
-		Feed: func(int64, []record.Record) error { due <- struct{}{}; return nil },
+	p, err := Open(Options{
+		Number:     1,
+		Partitions: 2,
+		Journal:    j,
+		Now:        func() int64 { return 1_000 },
+		Logger:     slog.New(slog.DiscardHandler),
+		Lag:        func() time.Duration { return 0 },
+		Feed:       func(int64, []record.Record) error { due <- struct{}{}; return nil },
 		Deliver: func([]state.Outgoing) {
 			select {
 			case <-due:
 				t.Error("the deadline fired before the pending message was resent")
 			case <-time.After(50 * time.Millisecond): // gives the deadline a chance to fire too early
 			}
-		}, OnJobsAvailable: func([]engine.JobQueue) {}})
+		},
+		OnJobsAvailable: func([]engine.JobQueue) {},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

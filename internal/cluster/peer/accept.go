@@ -47,7 +47,8 @@ func (p *Peer) welcome(conn net.Conn) {
 	if p.door.leave(conn); err != nil {
 		if p.ctx.Err() == nil && err != io.EOF { // who only looks whether somebody listens is no news
 			p.door.tell(func(unheard int) {
-				p.log.Warn("refused a connection to the port for nodes", "from", conn.RemoteAddr().String(), "error", explain(err), "unheard", unheard)
+				p.log.Warn("refused a connection to the port for nodes", "from", conn.RemoteAddr().String(), "error", explain(err),
+					"unheard", unheard)
 			})
 		}
 		return
@@ -100,8 +101,8 @@ func (p *Peer) greet(l *line, secure *tls.Conn) (protocol string, err error) {
 	return protocol, nil
 }
 
-// A door bounds who stands in front of it. Whoever has stood there for longest must go when it is full: nodes are through in a moment, so strangers
-// would have to come faster than that to keep them out.
+// A door bounds who stands in front of it. Whoever has stood there for longest must go when it is full: nodes are
+// through in a moment, so strangers would have to come faster than that to keep them out.
 type door struct {
 	mu      sync.Mutex
 	waiting []net.Conn

@@ -13,8 +13,8 @@ import (
 
 const (
 	maxName = 100 // characters of a call's name
-	// maxAsked bounds what the requests on a line take together until they are answered, in bytes, and maxAnswers the answers that have not left
-	// yet. A call counts for callCost at least, so that their number has a bound too.
+	// maxAsked bounds what the requests on a line take together until they are answered, in bytes, and maxAnswers the
+	// answers that have not left yet. A call counts for callCost at least, so that their number has a bound too.
 	maxAsked   = 2 * MaxBody
 	maxAnswers = 2 * MaxBody
 	callCost   = 16 << 10
@@ -22,8 +22,8 @@ const (
 
 func cost(body int) int64 { return int64(max(body, callCost)) }
 
-// Call asks the node at an address and waits for its answer until ctx ends; then the other's handler is told so. It may be called by many at once.
-// The body must not be changed before it returns.
+// Call asks the node at an address and waits for its answer until ctx ends; then the other's handler is told so. It may
+// be called by many at once. The body must not be changed before it returns.
 func (p *Peer) Call(ctx context.Context, address, name string, body []byte) ([]byte, error) {
 	if len(body) > MaxBody || len(name) > maxName {
 		return nil, &Refusal{fmt.Sprintf("the request %.100s has %d bytes, and a node takes %d", name, len(body), MaxBody)}

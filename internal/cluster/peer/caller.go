@@ -79,7 +79,13 @@ func (c *caller) try(a *attempt) {
 	defer close(a.done)
 	line, err := c.p.dial(c.p.ctx, c.address, protocolCalls, 0)
 	if err == nil {
-		a.calls = &calls{address: c.address, line: line, out: outbox{line: line}, room: semaphore.NewWeighted(maxAsked), open: map[uint64]*call{}}
+		a.calls = &calls{
+			address: c.address,
+			line:    line,
+			out:     outbox{line: line},
+			room:    semaphore.NewWeighted(maxAsked),
+			open:    map[uint64]*call{},
+		}
 		line.unused = a.calls.unused
 		err = c.p.keep(line)
 	}

@@ -69,7 +69,8 @@ func (w *copyWriter) flush() error {
 	return w.send(data)
 }
 
-// send closes the frame and writes it, beside the beats of the line. Whoever takes nothing for long must not hold up what stands still for its copy.
+// send closes the frame and writes it, beside the beats of the line. Whoever takes nothing for long must not hold up
+// what stands still for its copy.
 func (w *copyWriter) send(k kind) error {
 	_ = w.line.conn.SetWriteDeadline(time.Now().Add(slowest))
 	_, err := w.line.conn.Write(closeFrame(w.buf, 0, k))
@@ -81,8 +82,8 @@ func (w *copyWriter) send(k kind) error {
 	return err
 }
 
-// Fetch asks the node at an address for a copy of its data. Reading gives io.EOF when it is whole, and ErrBroken or a *Refusal when it is not.
-// ctx is for the whole copy. Close when done.
+// Fetch asks the node at an address for a copy of its data. Reading gives io.EOF when it is whole, and ErrBroken or a
+// *Refusal when it is not. ctx is for the whole copy. Close when done.
 func (p *Peer) Fetch(ctx context.Context, address string) (io.ReadCloser, error) {
 	l, err := p.dial(ctx, address, protocolCopy, 0)
 	if err == nil {

@@ -7,7 +7,8 @@ import (
 
 // What came of a call that brought no answer. All errors of Call and Fetch are one of these three, and wrap the reason.
 var (
-	ErrUnreachable = errors.New("the node was not reached")                      // surely nothing was done; another try is safe
+	// surely nothing was done; another try is safe
+	ErrUnreachable = errors.New("the node was not reached")
 	ErrBroken      = errors.New("the node was asked, and its answer never came") // nobody knows whether anything was done
 )
 

@@ -25,9 +25,15 @@ func (s *said) Write(b []byte) (int, error)      { return len(b), nil }
 func (s *said) Close() error                     { return nil }
 func (s *said) SetWriteDeadline(time.Time) error { return nil }
 
-// FuzzLines has another node say anything on each protocol: it may be refused, and must neither bring this one down nor take more memory than it sends.
+// FuzzLines has another node say anything on each protocol: it may be refused, and must neither bring this one down nor
+// take more memory than it sends.
 func FuzzLines(f *testing.F) {
-	ask := &parcel{kind: request, id: 1, head: appendHead(nil, context.Background(), "echo"), body: bytes.Repeat([]byte("x"), 100)}
+	ask := &parcel{
+		kind: request,
+		id:   1,
+		head: appendHead(nil, context.Background(), "echo"),
+		body: bytes.Repeat([]byte("x"), 100),
+	}
 	heartbeat, err := proto.Marshal(&raftpb.Message{To: new(uint64(1)), Type: new(raftpb.MsgHeartbeat)})
 	if err != nil {
 		f.Fatal(err)
@@ -73,10 +79,16 @@ func FuzzLines(f *testing.F) {
 
 // closed is a peer without a listener.
 func closed(t *testing.T) *Peer {
-	p := &Peer{o: Options{Node: 1, Patience: time.Minute, Raft: func(*raftpb.Message) {}}, log: slog.New(slog.DiscardHandler), alone: make(chan struct{}),
-		served: map[*served]struct{}{}}
+	p := &Peer{
+		o:      Options{Node: 1, Patience: time.Minute, Raft: func(*raftpb.Message) {}},
+		log:    slog.New(slog.DiscardHandler),
+		alone:  make(chan struct{}),
+		served: map[*served]struct{}{},
+	}
 	p.ctx, p.stop = context.WithCancel(t.Context())
 	p.handling, p.hurry = context.WithCancel(p.ctx)
-	p.handlers = map[string]Handler{"echo": func(_ context.Context, _ uint64, body []byte) ([]byte, error) { return body, nil }}
+	p.handlers = map[string]Handler{
+		"echo": func(_ context.Context, _ uint64, body []byte) ([]byte, error) { return body, nil },
+	}
 	return p
 }

@@ -10,7 +10,8 @@ import (
 	"time"
 )
 
-// The protocols that share the port. Who changes what is said on one gives it another name, and serves the old one for a version.
+// The protocols that share the port. Who changes what is said on one gives it another name, and serves the old one for
+// a version.
 const (
 	protocolRaft  = "tutti-raft/2"
 	protocolCalls = "tutti-calls/2"
@@ -19,8 +20,8 @@ const (
 
 var protocols = []string{protocolRaft, protocolCalls, protocolCopy}
 
-// A greeting is the id of the node that speaks and of the one it wants to speak to (0: whoever is there), 8 bytes each. More may follow in a later
-// version.
+// A greeting is the id of the node that speaks and of the one it wants to speak to (0: whoever is there), 8 bytes each.
+// More may follow in a later version.
 const greetingSize, longestGreeting = 16, 1 << 10
 
 func appendGreeting(buf []byte, from, to uint64) []byte {
@@ -40,15 +41,18 @@ func (l *line) readGreeting() (from, to uint64, err error) {
 	return binary.BigEndian.Uint64(payload), binary.BigEndian.Uint64(payload[8:]), nil
 }
 
-// greetingTime is how long it may take to connect, and to greet each other. Busy machines need a while for the first and are not gone.
+// greetingTime is how long it may take to connect, and to greet each other. Busy machines need a while for the first
+// and are not gone.
 func (p *Peer) greetingTime() time.Duration { return 4 * p.o.Patience }
 
-// dial connects to a node for one of the protocols. to is who is expected there, or 0. Whoever gets the line gives it to keep.
+// dial connects to a node for one of the protocols. to is who is expected there, or 0. Whoever gets the line gives it
+// to keep.
 func (p *Peer) dial(ctx context.Context, address, protocol string, to uint64) (*line, error) {
 	ctx, cancel := context.WithTimeout(ctx, p.greetingTime())
 	defer cancel()
 	defer context.AfterFunc(p.ctx, cancel)()
-	// A machine that is there answers at once, however busy it is. One that comes back should not be missed by a try that began before.
+	// A machine that is there answers at once, however busy it is. One that comes back should not be missed by a try that
+	// began before.
 	conn, err := (&net.Dialer{Timeout: 2 * p.o.Patience}).DialContext(ctx, "tcp", address)
 	if err != nil {
 		return nil, err

@@ -14,8 +14,8 @@ const (
 	maxWaitingBytes = 64 << 20
 )
 
-// quick is the stream for what decides whether a leader is alive; heavy is for what may be large, and for what must not overtake it: an append
-// that comes before the one it builds on is refused, and costs a round.
+// quick is the stream for what decides whether a leader is alive; heavy is for what may be large, and for what must not
+// overtake it: an append that comes before the one it builds on is refused, and costs a round.
 const (
 	quick = iota
 	heavy
@@ -41,8 +41,8 @@ type lane struct {
 	over  bool  // the lane takes nothing any more; the next message makes another one
 }
 
-// Send gives messages on their way and returns at once. What cannot be sent is lost, and so is what was on a connection that breaks. The messages
-// must not be changed any more.
+// Send gives messages on their way and returns at once. What cannot be sent is lost, and so is what was on a connection
+// that breaks. The messages must not be changed any more.
 func (p *Peer) Send(messages []*raftpb.Message) {
 	for _, m := range messages {
 		key := laneKey{m.GetTo(), quick}

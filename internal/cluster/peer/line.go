@@ -7,7 +7,8 @@ import (
 	"sync/atomic"
 )
 
-// A line is one connection between two nodes that have greeted each other. One goroutine writes to it (write), one reads (in).
+// A line is one connection between two nodes that have greeted each other. One goroutine writes to it (write), one
+// reads (in).
 type line struct {
 	conn  net.Conn
 	in    *bufio.Reader
@@ -30,14 +31,15 @@ func newLine(ctx context.Context, conn net.Conn, p *pulse) *line {
 	return l
 }
 
-// end ends the line for a reason; only the first one counts. It goes round TLS, whose goodbye could wait for a peer that does not read.
+// end ends the line for a reason; only the first one counts. It goes round TLS, whose goodbye could wait for a peer
+// that does not read.
 func (l *line) end(cause error) {
 	l.stop(cause)
 	_ = l.pulse.Close()
 }
 
-// write sends what next gives until the line ends. next appends frames to a buffer, about a piece at a time; none when there is nothing to say.
-// Whoever puts something where next finds it signals wake.
+// write sends what next gives until the line ends. next appends frames to a buffer, about a piece at a time; none when
+// there is nothing to say. Whoever puts something where next finds it signals wake.
 func (l *line) write(next func([]byte) []byte) {
 	var buf []byte
 	for l.ctx.Err() == nil {

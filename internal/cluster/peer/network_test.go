@@ -32,7 +32,8 @@ func patience(d time.Duration) func(*peer.Options) {
 	return func(o *peer.Options) { o.Patience = d }
 }
 
-// fallSilent cuts b off and returns when a has noticed: the connection stands, nobody says that it does not, and the call has no end of its own.
+// fallSilent cuts b off and returns when a has noticed: the connection stands, nobody says that it does not, and the
+// call has no end of its own.
 func fallSilent(t *testing.T, n *faultnet.Network, a *node, b string, begun chan bool) {
 	t.Helper()
 	go func() {

@@ -20,7 +20,8 @@ type parcel struct {
 	begun, gone bool // a part of it has left, all of it has
 }
 
-// An outbox holds the parcels of a line. They leave piece by piece in turns, so that a small one need not wait for a large one.
+// An outbox holds the parcels of a line. They leave piece by piece in turns, so that a small one need not wait for a
+// large one.
 type outbox struct {
 	line  *line
 	mu    sync.Mutex
@@ -44,8 +45,8 @@ func (o *outbox) withdraw(p *parcel) (begun, gone bool) {
 	return p.begun, p.gone
 }
 
-// crowd is from how many open calls on the writer lets others run first, so that more of them have something for it: together they cost a third of the
-// processor time that each would take alone. With fewer it would only make them wait.
+// crowd is from how many open calls on the writer lets others run first, so that more of them have something for it:
+// together they cost a third of the processor time that each would take alone. With fewer it would only make them wait.
 const crowd = 8
 
 // write appends what leaves next to the line's buffer.

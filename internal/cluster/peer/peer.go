@@ -24,8 +24,10 @@ const defaultPatience = 500 * time.Millisecond
 
 // Options of a Peer. Listener and Node are needed; what a node does not offer to others may be nil.
 type Options struct {
-	Listener net.Listener             // Close closes it
-	Secret   []byte                   // of the cluster, 32 characters at least. Further lines are secrets that are taken too. Empty: only nodes on this machine
+	Listener net.Listener // Close closes it
+	// of the cluster, 32 characters at least. Further lines are secrets that are taken too. Empty: only nodes on this
+	// machine
+	Secret   []byte
 	Node     uint64                   // this node's id, told to the others in each greeting
 	Address  func(node uint64) string // where a node is, as host:port; empty: unknown. Asked before each connection
 	Raft     func(m *raftpb.Message)  // a message came in; the next one of the same stream waits until it returns
@@ -34,7 +36,8 @@ type Options struct {
 	Logger   *slog.Logger  // nil: the default one
 }
 
-// A Handler answers a call of a node. ctx ends when the caller does not wait any longer. An error reaches the caller as a *Refusal.
+// A Handler answers a call of a node. ctx ends when the caller does not wait any longer. An error reaches the caller as
+// a *Refusal.
 type Handler = func(ctx context.Context, from uint64, body []byte) ([]byte, error)
 
 // Peer is this node's side of all that nodes say to each other.
@@ -80,10 +83,20 @@ func Open(o Options) (*Peer, error) {
 		return nil, err
 	}
 	if t.open && !isLoopback(o.Listener.Addr()) {
-		return nil, fmt.Errorf("nodes on several machines need a secret: %v can be reached from others, and without a secret everybody there could join; make one with: openssl rand -hex 32", o.Listener.Addr())
+		return nil, fmt.Errorf("nodes on several machines need a secret: %v can be reached from others, and without a "+
+			"secret everybody there could join; make one with: openssl rand -hex 32", o.Listener.Addr())
 	}
-	p := &Peer{o: o, trust: t, log: o.Logger, alone: make(chan struct{}), handlers: map[string]Handler{},
-		lines: map[*line]struct{}{}, served: map[*served]struct{}{}, lanes: map[laneKey]*lane{}, callers: map[string]*caller{}}
+	p := &Peer{
+		o:        o,
+		trust:    t,
+		log:      o.Logger,
+		alone:    make(chan struct{}),
+		handlers: map[string]Handler{},
+		lines:    map[*line]struct{}{},
+		served:   map[*served]struct{}{},
+		lanes:    map[laneKey]*lane{},
+		callers:  map[string]*caller{},
+	}
 	p.ctx, p.stop = context.WithCancel(context.Background())
 	p.handling, p.hurry = context.WithCancel(p.ctx)
 	p.running.Go(p.watch)
@@ -91,8 +104,8 @@ func Open(o Options) (*Peer, error) {
 	return p, nil
 }
 
-// Close takes no more calls, ends the contexts of those that are being handled, waits for their handlers, gives the callers a moment to take the
-// answers, and ends everything else.
+// Close takes no more calls, ends the contexts of those that are being handled, waits for their handlers, gives the
+// callers a moment to take the answers, and ends everything else.
 func (p *Peer) Close() error {
 	p.mu.Lock()
 	before := p.closing

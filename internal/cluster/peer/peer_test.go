@@ -49,9 +49,15 @@ func (w *world) open(id uint64, change ...func(*peer.Options)) *node {
 	}
 	n.address = listener.Addr().String()
 	w.addresses[id] = n.address
-	o := peer.Options{Listener: listener, Secret: []byte(secret), Node: id, Patience: patient, Logger: slog.New(slog.NewTextHandler(w.t.Output(), nil)),
-		Address: func(node uint64) string { return w.addresses[node] },
-		Raft:    func(m *raftpb.Message) { n.messages <- m }}
+	o := peer.Options{
+		Listener: listener,
+		Secret:   []byte(secret),
+		Node:     id,
+		Patience: patient,
+		Logger:   slog.New(slog.NewTextHandler(w.t.Output(), nil)),
+		Address:  func(node uint64) string { return w.addresses[node] },
+		Raft:     func(m *raftpb.Message) { n.messages <- m },
+	}
 	for _, c := range change {
 		c(&o)
 	}
@@ -62,7 +68,9 @@ func (w *world) open(id uint64, change ...func(*peer.Options)) *node {
 	n.Serve("echo", func(_ context.Context, from uint64, body []byte) ([]byte, error) {
 		return fmt.Appendf(nil, "%d says %s", from, body), nil
 	})
-	n.Serve("size", func(_ context.Context, _ uint64, body []byte) ([]byte, error) { return fmt.Append(nil, len(body)), nil })
+	n.Serve("size", func(_ context.Context, _ uint64, body []byte) ([]byte, error) {
+		return fmt.Append(nil, len(body)), nil
+	})
 	n.Serve("same", func(_ context.Context, _ uint64, body []byte) ([]byte, error) { return body, nil })
 	n.Serve("refuse", func(context.Context, uint64, []byte) ([]byte, error) { return nil, errors.New("not today") })
 	return n

@@ -75,13 +75,15 @@ type voter struct {
 	*book
 }
 
-// TestRaftAgreesThroughCuts has three nodes agree over real connections, and cuts off the one that leads, again and again.
+// TestRaftAgreesThroughCuts has three nodes agree over real connections, and cuts off the one that leads, again and
+// again.
 func TestRaftAgreesThroughCuts(t *testing.T) {
 	t.Parallel()
 	w, n := newWorld(t), faultnet.New()
 	t.Cleanup(n.Close)
 	const size = 3
-	// Everybody has an address of its own for everybody else, as all are one process and the network could not tell them apart.
+	// Everybody has an address of its own for everybody else, as all are one process and the network could not tell them
+	// apart.
 	addresses, cables := map[[2]uint64]string{}, map[uint64][]string{}
 	voters, ready := map[uint64]*voter{}, make(chan struct{})
 	for id := uint64(1); id <= size; id++ {
@@ -106,8 +108,19 @@ func TestRaftAgreesThroughCuts(t *testing.T) {
 	}
 	for id, v := range voters {
 		var err error
-		v.Consensus, err = consensus.Open(consensus.Options{Node: id, Dir: "raft", FS: vfs.NewMem(), Transport: v.node, Patience: 300 * time.Millisecond,
-			Begin: &raftpb.SnapshotMetadata{Index: new(uint64(1)), Term: new(uint64(1)), ConfState: &raftpb.ConfState{Voters: []uint64{1, 2, 3}}}, Machine: v.book})
+		v.Consensus, err = consensus.Open(consensus.Options{
+			Node:      id,
+			Dir:       "raft",
+			FS:        vfs.NewMem(),
+			Transport: v.node,
+			Patience:  300 * time.Millisecond,
+			Begin: &raftpb.SnapshotMetadata{
+				Index:     new(uint64(1)),
+				Term:      new(uint64(1)),
+				ConfState: &raftpb.ConfState{Voters: []uint64{1, 2, 3}},
+			},
+			Machine: v.book,
+		})
 		if err != nil {
 			t.Fatal(err)
 		}

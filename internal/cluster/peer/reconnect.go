@@ -94,7 +94,8 @@ func (l *lane) connect() error {
 	return nil
 }
 
-// hangUp forgets the connection. When it broke, what waits is old by the time of the next one: raft would rather begin anew.
+// hangUp forgets the connection. When it broke, what waits is old by the time of the next one: raft would rather begin
+// anew.
 func (l *lane) hangUp(away bool) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -8,7 +8,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// TestANodeThatIsAwayIsTriedNowAndThen goes through minutes in no time: nobody dials in it, as the address is not known.
+// TestANodeThatIsAwayIsTriedNowAndThen goes through minutes in no time: nobody dials in it, as the address is not
+// known.
 func TestANodeThatIsAwayIsTriedNowAndThen(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := closed(t)

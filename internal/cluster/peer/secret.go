@@ -16,11 +16,12 @@ import (
 	"time"
 )
 
-// shortestSecret is in bytes. Whoever reaches the port is shown a certificate, and can try at home which secret signs such a one: only
-// length helps against that.
+// shortestSecret is in bytes. Whoever reaches the port is shown a certificate, and can try at home which secret signs
+// such a one: only length helps against that.
 const shortestSecret = 32
 
-// everybodyKnows takes the place of a missing secret, so that there is one way to connect and not two. It protects nothing.
+// everybodyKnows takes the place of a missing secret, so that there is one way to connect and not two. It protects
+// nothing.
 const everybodyKnows = "nodes on one machine need no secret"
 
 const serverName = "tutti"
@@ -47,7 +48,8 @@ func newTrust(secret []byte) (*trust, error) {
 	}
 	for i, s := range secrets {
 		if len(s) < shortestSecret {
-			return nil, fmt.Errorf("the cluster's secret has %d characters and needs %d, as a short one can be guessed; make one with: openssl rand -hex 32", len(s), shortestSecret)
+			return nil, fmt.Errorf("the cluster's secret has %d characters and needs %d, as a short one can be guessed; make "+
+				"one with: openssl rand -hex 32", len(s), shortestSecret)
 		}
 		authority, key, err := newAuthority(s)
 		if err != nil {
@@ -63,7 +65,8 @@ func newTrust(secret []byte) (*trust, error) {
 	return t, nil
 }
 
-// newAuthority makes of a secret the same authority everywhere. Its certificate holds at all times, as clocks may be wrong.
+// newAuthority makes of a secret the same authority everywhere. Its certificate holds at all times, as clocks may be
+// wrong.
 func newAuthority(secret []byte) (*x509.Certificate, ed25519.PrivateKey, error) {
 	seed, err := hkdf.Key(sha256.New, secret, nil, "tutti: the authority of a cluster's nodes, 1", ed25519.SeedSize)
 	if err != nil {
@@ -127,8 +130,8 @@ func (t *trust) config(protocols ...string) *tls.Config {
 	}
 }
 
-// explain says what a failed handshake means. Its client finds out by the server's certificate, its server by the client's, and each tells the
-// other with an alert.
+// explain says what a failed handshake means. Its client finds out by the server's certificate, its server by the
+// client's, and each tells the other with an alert.
 func explain(err error) error {
 	var unknown x509.UnknownAuthorityError
 	var told *net.OpError

@@ -31,7 +31,8 @@ func TestAnotherSecretIsAnotherCluster(t *testing.T) {
 	}
 }
 
-// TestTheSecretCanBeChangedNodeByNode goes through the steps of docs/security.md with three nodes that are at different ones.
+// TestTheSecretCanBeChangedNodeByNode goes through the steps of docs/security.md with three nodes that are at different
+// ones.
 func TestTheSecretCanBeChangedNodeByNode(t *testing.T) {
 	const next = "the secret that comes after the first one"
 	steps := []string{secret, secret + "\n" + next + "\n", next + "\n" + secret, next}
@@ -57,7 +58,8 @@ func TestWithoutASecretNodesStayOnTheirMachine(t *testing.T) {
 	}
 	defer everywhere.Close()
 	for secret, want := range map[string]string{"": "need a secret", "swordfish": "has 9 characters"} {
-		if _, err := peer.Open(peer.Options{Listener: everywhere, Secret: []byte(secret)}); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := peer.Open(peer.Options{Listener: everywhere, Secret: []byte(secret)}); err == nil ||
+			!strings.Contains(err.Error(), want) {
 			t.Errorf("secret %q: %v, want that it %s", secret, err, want)
 		}
 	}
@@ -77,7 +79,8 @@ func TestStrangersLearnNothingAndDisturbNobody(t *testing.T) {
 	for range 200 { // more than there is room for
 		hold()
 	}
-	for _, rubbish := range []string{"GET / HTTP/1.1\r\n\r\n", "\x16\x03\x01\xff\xff" + strings.Repeat("\x01", 70_000), "\x00"} {
+	for _, rubbish := range []string{"GET / HTTP/1.1\r\n\r\n", "\x16\x03\x01\xff\xff" + strings.Repeat("\x01", 70_000),
+		"\x00"} {
 		_, _ = io.WriteString(hold(), rubbish)
 	}
 	for _, protocol := range []string{"tutti-copy/1", "h2", ""} {

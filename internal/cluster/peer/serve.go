@@ -10,7 +10,8 @@ import (
 	"golang.org/x/sync/semaphore"
 )
 
-// Serve has a handler answer the calls of a name. Until then, callers get ErrUnreachable, as nothing was done and it may be about to come.
+// Serve has a handler answer the calls of a name. Until then, callers get ErrUnreachable, as nothing was done and it
+// may be about to come.
 func (p *Peer) Serve(name string, handle Handler) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -12,9 +12,9 @@ const (
 	idleTime = time.Minute // after this long a line that nobody uses is closed
 )
 
-// watch finds the lines whose other end has fallen silent: both ends say something at every tick, so that hearing nothing for the patience of
-// the cluster means that the other is gone, whatever the system still believes about the connection. Ticks that this process slept through are
-// not counted, as it may have been the one that stood still.
+// watch finds the lines whose other end has fallen silent: both ends say something at every tick, so that hearing
+// nothing for the patience of the cluster means that the other is gone, whatever the system still believes about the
+// connection. Ticks that this process slept through are not counted, as it may have been the one that stood still.
 func (p *Peer) watch() {
 	ticker := time.NewTicker(p.o.Patience / beats)
 	defer ticker.Stop()

@@ -135,7 +135,10 @@ func tenantIDs(a *identity.Access) search.IDSet {
 
 // searchAccess converts a caller's permissions to search filters.
 func searchAccess(a *identity.Access) search.Access {
-	out := search.Access{Tenants: tenantIDs(a), Permissions: make(map[search.Permission]search.IDSet, len(readPermissions))}
+	out := search.Access{
+		Tenants:     tenantIDs(a),
+		Permissions: make(map[search.Permission]search.IDSet, len(readPermissions)),
+	}
 	out.User, out.Groups = a.Caller()
 	for p, r := range readPermissions {
 		all, some := a.PermittedIDs(r.permission, r.resource)

@@ -24,8 +24,16 @@ func openThreeNodes(t *testing.T) (servers [3]*testServer) {
 	}
 	var opening sync.WaitGroup
 	for i := range servers {
-		o := cluster.Options{Dir: t.TempDir(), Partitions: 3, Replication: &cluster.ReplicationOptions{Nodes: addresses, Self: addresses[i],
-			Listen: func() (net.Listener, error) { return net.Listen("tcp", addresses[i]) }, FailureTimeout: 300 * time.Millisecond}}
+		o := cluster.Options{
+			Dir:        t.TempDir(),
+			Partitions: 3,
+			Replication: &cluster.ReplicationOptions{
+				Nodes:          addresses,
+				Self:           addresses[i],
+				Listen:         func() (net.Listener, error) { return net.Listen("tcp", addresses[i]) },
+				FailureTimeout: 300 * time.Millisecond,
+			},
+		}
 		opening.Go(func() {
 			c, err := cluster.Open(o)
 			if err != nil {
