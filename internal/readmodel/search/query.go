@@ -87,7 +87,6 @@ type SortField struct {
 
 // Page selects a part of the matches. After and Before are cursors from a result with the same order. At most one of
 // From, After and Before may be set.
-// each other and From.
 type Page struct {
 	From      int
 	Limit     int // 0 means DefaultLimit; at most MaxLimit
