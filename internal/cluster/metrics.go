@@ -39,7 +39,7 @@ var (
 	rejectedDesc = desc("tutti_rejections_total", "Commands that the engine rejected.", "partition")
 	stoppedDesc  = desc("tutti_stopped_instances_total",
 		"Process instances that were stopped because the engine failed on them; the log names them.", "partition")
-	deadLettersDesc = desc("tutti_set_aside_total",
+	deadLettersDesc = desc("tutti_dead_letters_total",
 		"Dead letters, such as inter-partition messages that could not be processed; the log names them.", "partition")
 	exportedDesc = desc("zeebe_exporter_events_total", "Records sent to the read model.", "partition", "action")
 	positionDesc = desc("zeebe_log_appender_last_committed_position", "Position of the last durable batch.",

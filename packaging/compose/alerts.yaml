@@ -22,7 +22,7 @@ groups:
         for: 10m
         annotations: {summary: "Partition {{ $labels.partition }} rejects commands because of overload."}
       - alert: TuttiEngineFailure
-        expr: increase(tutti_stopped_instances_total[1h]) > 0 or increase(tutti_set_aside_total[1h]) > 0
+        expr: increase(tutti_stopped_instances_total[1h]) > 0 or increase(tutti_dead_letters_total[1h]) > 0
         annotations: {summary: "The engine panicked. Please report the log entry as a bug."}
       - alert: TuttiHasNoNewBackup
         expr: time() - tutti_last_backup_timestamp_seconds > 2 * 86400

@@ -7,14 +7,13 @@ import (
 	"testing"
 )
 
-// maxMethods keeps the types of the engine and the gateways from accumulating unrelated responsibilities.
+// maxMethods keeps hand-written types from accumulating unrelated responsibilities.
 const maxMethods = 80
 
 func TestTypesHaveFewMethods(t *testing.T) {
 	counts := map[string]int{}
 	for _, s := range sources(t) {
-		isChecked := strings.HasPrefix(s.pkg, "internal/engine") || strings.HasPrefix(s.pkg, "internal/gateway")
-		if s.test || !isChecked {
+		if s.test || s.generated || !strings.HasPrefix(s.pkg, "internal/") {
 			continue
 		}
 		for _, decl := range s.file.Decls {
