@@ -90,12 +90,13 @@ func (w *writer) recordDeletions(ctx context.Context, t *table, keys []int64) er
 		instance = "key"
 	}
 	for chunk := range slices.Chunk(keys, rowsPerStatement) {
-		err := w.queryIn(ctx, "SELECT key, ifnull("+owner+", 0), ifnull("+instance+", 0) FROM "+t.Table+" WHERE key IN ", chunk, "", func(scan func(...any) error) error {
-			c := Change{Kind: t.kind, Deleted: true}
-			err := scan(&c.Key, &c.Process, &c.Instance)
-			w.changeFeed.pending = append(w.changeFeed.pending, c)
-			return err
-		})
+		err := w.queryIn(ctx, "SELECT key, ifnull("+owner+", 0), ifnull("+instance+", 0) FROM "+t.Table+" WHERE key IN ",
+			chunk, "", func(scan func(...any) error) error {
+				c := Change{Kind: t.kind, Deleted: true}
+				err := scan(&c.Key, &c.Process, &c.Instance)
+				w.changeFeed.pending = append(w.changeFeed.pending, c)
+				return err
+			})
 		if err != nil {
 			return err
 		}
@@ -119,7 +120,8 @@ func (f *changeFeed) publish(reached Positions) {
 	f.pending = f.pending[:0]
 	maps.Copy(f.reached, reached)
 	old := 0
-	for old < len(f.transactions) && (f.count-f.transactions[old].begin > ChangeFeedCapacity || len(f.transactions)-old > maxFeedTransactions) {
+	for old < len(f.transactions) &&
+		(f.count-f.transactions[old].begin > ChangeFeedCapacity || len(f.transactions)-old > maxFeedTransactions) {
 		maps.Copy(f.evicted, f.transactions[old].reached)
 		old++
 	}

@@ -13,20 +13,33 @@ func TestChangeFeedReportsWritesAndDeletions(t *testing.T) {
 	created, completed := oneTaskInstance(firstKey + 100)
 	feed(t, s, 1, 1, created...)
 	wait(t, s, 1, 1)
-	feed(t, s, 2, 1, &record.Deletion{Of: record.KindJob, Key: firstKey + 105}, &record.Deletion{Of: record.KindJob, Key: 7})
+	feed(t, s, 2, 1, &record.Deletion{Of: record.KindJob, Key: firstKey + 105},
+		&record.Deletion{Of: record.KindJob, Key: 7})
 	wait(t, s, 2, 1)
 	into := make([]Change, 100)
 	n, upTo, lost := s.Changes(start, into)
 	if n != len(created)+1 || lost || upTo[1] != 1 || upTo[2] != 1 {
 		t.Fatalf("%d changes up to %v, lost %v", n, upTo, lost)
 	}
-	if first := into[0]; first.Kind != record.KindProcessInstance || first.Key != firstKey+100 || first.Instance != first.Key || s.Dictionary().Process(int64(first.Process)) != (Process{"<default>", "order"}) {
+	if first := into[0]; first.Kind != record.KindProcessInstance || first.Key != firstKey+100 ||
+		first.Instance != first.Key || s.Dictionary().Process(int64(first.Process)) != (Process{"<default>", "order"}) {
 		t.Errorf("the first change is %+v", first)
 	}
-	if job := (Change{Kind: record.KindJob, Process: into[0].Process, Key: firstKey + 105, Instance: firstKey + 100}); !slices.Contains(into[:n], job) {
+	if job := (Change{
+		Kind:     record.KindJob,
+		Process:  into[0].Process,
+		Key:      firstKey + 105,
+		Instance: firstKey + 100,
+	}); !slices.Contains(into[:n], job) {
 		t.Errorf("there is no %+v in %+v", job, into[:n])
 	}
-	gone := Change{Kind: record.KindJob, Deleted: true, Process: into[0].Process, Key: firstKey + 105, Instance: firstKey + 100}
+	gone := Change{
+		Kind:     record.KindJob,
+		Deleted:  true,
+		Process:  into[0].Process,
+		Key:      firstKey + 105,
+		Instance: firstKey + 100,
+	}
 	if last := into[n-1]; last != gone { // deleting a missing row is not reported
 		t.Errorf("the last change is %+v, want %+v", last, gone)
 	}
@@ -64,7 +77,8 @@ func TestChangeFeedReportsEvictedChanges(t *testing.T) {
 		t.Errorf("from the beginning: up to %v, lost %v", upTo, lost)
 	}
 	n, upTo, lost := s.Changes(Positions{1: position - 1}, into)
-	if n != perBatch || lost || upTo[1] != position || into[0].Key != (position-1)*perBatch+1 || into[n-1].Key != position*perBatch {
+	if n != perBatch || lost || upTo[1] != position || into[0].Key != (position-1)*perBatch+1 ||
+		into[n-1].Key != position*perBatch {
 		t.Errorf("%d changes up to %v, lost %v", n, upTo, lost)
 	}
 }

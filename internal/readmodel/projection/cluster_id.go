@@ -45,7 +45,8 @@ func claimForCluster(ctx context.Context, conn *sql.Conn, cluster, previous stri
 			return fmt.Errorf("store the read model's cluster ID: %w", err)
 		}
 	case owner != cluster:
-		return fmt.Errorf("%w and does not match the journal: restore the whole data directory from one backup, or start with --reindex to rename the file and build a new one", ErrForeign)
+		return fmt.Errorf("%w and does not match the journal: restore the whole data directory from one backup, or start "+
+			"with --reindex to rename the file and build a new one", ErrForeign)
 	}
 	return nil
 }

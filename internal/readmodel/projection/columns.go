@@ -91,7 +91,13 @@ func (c *columns) BeginMutable() {
 func (c *columns) Key(name, field string, v *int64) {
 	switch c.mode {
 	case describing:
-		c.describe(v, Column{Name: name, Field: field, Kind: KindKey, Nullable: len(c.list) > 0, selectExpr: "ifnull(t." + name + ",0)"})
+		c.describe(v, Column{
+			Name:       name,
+			Field:      field,
+			Kind:       KindKey,
+			Nullable:   len(c.list) > 0,
+			selectExpr: "ifnull(t." + name + ",0)",
+		})
 	case writing:
 		c.args = append(c.args, nullIfZero(*v))
 	case reading:
@@ -104,7 +110,14 @@ func (c *columns) KeyWithFallback(name, field string, v, fallback *int64) {
 	switch c.mode {
 	case describing:
 		other := c.list[c.indexOf[fallback]].Name
-		c.describe(v, Column{Name: name, Field: field, Kind: KindKey, Nullable: true, Fallback: other, selectExpr: "coalesce(t." + name + ",t." + other + ",0)"})
+		c.describe(v, Column{
+			Name:       name,
+			Field:      field,
+			Kind:       KindKey,
+			Nullable:   true,
+			Fallback:   other,
+			selectExpr: "coalesce(t." + name + ",t." + other + ",0)",
+		})
 	case writing:
 		if *v == *fallback {
 			c.args = append(c.args, nil)
@@ -119,7 +132,13 @@ func (c *columns) KeyWithFallback(name, field string, v, fallback *int64) {
 // ElementInstance declares the key of an element instance, or of the row's process instance itself.
 func (c *columns) ElementInstance(v *int64) {
 	if c.mode == describing {
-		c.describe(v, Column{Name: "element_instance", Field: "elementInstanceKey", Kind: KindElementInstance, Nullable: true, selectExpr: "ifnull(t.element_instance,0)"})
+		c.describe(v, Column{
+			Name:       "element_instance",
+			Field:      "elementInstanceKey",
+			Kind:       KindElementInstance,
+			Nullable:   true,
+			selectExpr: "ifnull(t.element_instance,0)",
+		})
 		return
 	}
 	c.Key("element_instance", "elementInstanceKey", v)
@@ -140,7 +159,13 @@ func (c *columns) Time(name, field string, v *int64) {
 // OptionalTime declares a timestamp that stores 0 as NULL.
 func (c *columns) OptionalTime(name, field string, v *int64) {
 	if c.mode == describing {
-		c.describe(v, Column{Name: name, Field: field, Kind: KindTime, Nullable: true, selectExpr: "ifnull(t." + name + ",0)"})
+		c.describe(v, Column{
+			Name:       name,
+			Field:      field,
+			Kind:       KindTime,
+			Nullable:   true,
+			selectExpr: "ifnull(t." + name + ",0)",
+		})
 		return
 	}
 	c.Key(name, field, v)
@@ -174,7 +199,13 @@ func (c *columns) Bool(name, field string, v *bool) {
 func (c *columns) String(name, field string, v *string) {
 	switch c.mode {
 	case describing:
-		c.describe(v, Column{Name: name, Field: field, Kind: KindString, Nullable: true, selectExpr: "ifnull(t." + name + ",'')"})
+		c.describe(v, Column{
+			Name:       name,
+			Field:      field,
+			Kind:       KindString,
+			Nullable:   true,
+			selectExpr: "ifnull(t." + name + ",'')",
+		})
 	case writing:
 		c.args = append(c.args, nullIfEmpty(*v))
 	case reading:
@@ -186,7 +217,13 @@ func (c *columns) String(name, field string, v *string) {
 func (c *columns) Interned(name, field string, v *string) {
 	switch c.mode {
 	case describing:
-		c.describe(v, Column{Name: name, Field: field, Kind: KindInterned, Nullable: true, selectExpr: "ifnull(t." + name + ",0)"})
+		c.describe(v, Column{
+			Name:       name,
+			Field:      field,
+			Kind:       KindInterned,
+			Nullable:   true,
+			selectExpr: "ifnull(t." + name + ",0)",
+		})
 	case writing:
 		c.args = append(c.args, c.interner.internString(*v))
 	case reading:
@@ -271,7 +308,12 @@ func (c *columns) Definition(d *record.Definition) {
 func (c *columns) DefinitionOf(key *int64, id *string) {
 	switch c.mode {
 	case describing:
-		c.describe(key, Column{Name: "definition", Kind: KindDefinition, Nullable: true, selectExpr: "ifnull(t.definition,0)"})
+		c.describe(key, Column{
+			Name:       "definition",
+			Kind:       KindDefinition,
+			Nullable:   true,
+			selectExpr: "ifnull(t.definition,0)",
+		})
 	case writing:
 		c.args = append(c.args, c.interner.internDefinition(record.Definition{Key: *key, ID: *id}, c.process))
 	case reading:

@@ -85,7 +85,8 @@ func TestReadersSeeWholeBatches(t *testing.T) {
 					return
 				default:
 				}
-				if n := count(t, s, "SELECT (SELECT count(*) FROM process_instance) * 3 - (SELECT count(*) FROM element_instance)"); n != 0 {
+				if n := count(t, s,
+					"SELECT (SELECT count(*) FROM process_instance) * 3 - (SELECT count(*) FROM element_instance)"); n != 0 {
 					t.Errorf("a reader sees half a batch: %d", n)
 					return
 				}

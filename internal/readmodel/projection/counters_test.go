@@ -39,10 +39,26 @@ func TestCountsEqualTheRows(t *testing.T) {
 				records = append(records, &record.Deletion{Of: record.KindProcessInstance, Key: key})
 			case 1, 2:
 				d := definition(record.KindProcessInstance, key)
-				records = append(records, &record.ProcessInstance{Key: key, RootKey: key, Definition: d, TenantID: []string{"a", "b"}[d.Key%2], State: state, HasIncident: failed, EndedAt: ended})
+				records = append(records, &record.ProcessInstance{
+					Key:         key,
+					RootKey:     key,
+					Definition:  d,
+					TenantID:    []string{"a", "b"}[d.Key%2],
+					State:       state,
+					HasIncident: failed,
+					EndedAt:     ended,
+				})
 			default:
 				d := definition(record.KindElementInstance, key)
-				records = append(records, &record.ElementInstance{Key: key, ProcessInstance: key + 1, DefinitionKey: d.Key, DefinitionID: d.ID, ElementID: []string{"x", "y"}[key%2], State: state, HasIncident: failed})
+				records = append(records, &record.ElementInstance{
+					Key:             key,
+					ProcessInstance: key + 1,
+					DefinitionKey:   d.Key,
+					DefinitionID:    d.ID,
+					ElementID:       []string{"x", "y"}[key%2],
+					State:           state,
+					HasIncident:     failed,
+				})
 			}
 		}
 		position++
@@ -85,7 +101,14 @@ func TestCompactionHandlesZeroCounts(t *testing.T) {
 	defer s.Close()
 	var inserts, gone []record.Record // the deltas of each exceed half of minCompactionBytes
 	for key := int64(1); key <= 2_000; key++ {
-		inserts = append(inserts, &record.ElementInstance{Key: key, ProcessInstance: 1, DefinitionKey: 1, DefinitionID: "p", ElementID: fmt.Sprint("e", key), State: "ACTIVE"})
+		inserts = append(inserts, &record.ElementInstance{
+			Key:             key,
+			ProcessInstance: 1,
+			DefinitionKey:   1,
+			DefinitionID:    "p",
+			ElementID:       fmt.Sprint("e", key),
+			State:           "ACTIVE",
+		})
 		gone = append(gone, &record.Deletion{Of: record.KindElementInstance, Key: key})
 	}
 	for position, records := range [][]record.Record{inserts, gone, inserts} {
@@ -101,7 +124,8 @@ func compareCounts(t *testing.T, s *Store) {
 		for _, c := range by {
 			want := map[int64]Count{}
 			table := tableOf[kind].Table
-			rows, err := s.Readers().Query("SELECT " + c.column + ", sum(state = 1 AND has_incident = 0), sum(state = 1 AND has_incident = 1), sum(state = 2), sum(state = 3) FROM " + table + " GROUP BY 1")
+			rows, err := s.Readers().Query("SELECT " + c.column + ", sum(state = 1 AND has_incident = 0), sum(state = 1 AND " +
+				"has_incident = 1), sum(state = 2), sum(state = 3) FROM " + table + " GROUP BY 1")
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -46,8 +46,14 @@ type elementRef struct {
 }
 
 func newReverseIndex() *reverseIndex {
-	return &reverseIndex{texts: map[string]int64{}, processes: map[Process]int64{}, definitions: map[int64]int64{}, elements: map[elementRef]int64{},
-		byProcess: map[string][]int64{}, byElement: map[string][]int64{}}
+	return &reverseIndex{
+		texts:       map[string]int64{},
+		processes:   map[Process]int64{},
+		definitions: map[int64]int64{},
+		elements:    map[elementRef]int64{},
+		byProcess:   map[string][]int64{},
+		byElement:   map[string][]int64{},
+	}
 }
 
 // Text returns the interned string with the given number.

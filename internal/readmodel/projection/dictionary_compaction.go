@@ -15,22 +15,26 @@ var stringCompactionThreshold = 10_000
 // Otherwise a model that computes a job type per instance would make the dictionary grow forever.
 func compactStrings(ctx context.Context, conn *sql.Conn) error {
 	var all, used int
-	if err := conn.QueryRowContext(ctx, "SELECT count(*) FROM text").Scan(&all); err != nil || all < stringCompactionThreshold {
+	if err := conn.QueryRowContext(ctx, "SELECT count(*) FROM text").Scan(&all); err != nil ||
+		all < stringCompactionThreshold {
 		return err
 	}
 	collect := []string{"CREATE TEMP TABLE kept (old INTEGER PRIMARY KEY, new INTEGER)"}
-	renumber := []string{fmt.Sprintf("UPDATE kept SET new = n.new FROM (SELECT old, row_number() OVER (ORDER BY old) + %d AS new FROM kept) n WHERE n.old = kept.old",
+	renumber := []string{fmt.Sprintf("UPDATE kept SET new = n.new FROM (SELECT old, row_number() OVER (ORDER BY old) + "+
+		"%d AS new FROM kept) n WHERE n.old = kept.old",
 		seededTexts-1)}
 	for _, t := range tables {
 		for _, c := range t.stored {
 			if c.Kind == KindInterned {
 				collect = append(collect, sqlite.InsertIfAbsent("kept",
 					fmt.Sprintf("SELECT DISTINCT %s, 0 FROM %s WHERE %[1]s >= %[3]d", c.Name, t.Table, seededTexts)))
-				renumber = append(renumber, fmt.Sprintf("UPDATE %s SET %s = (SELECT new FROM kept WHERE old = %[2]s) WHERE %[2]s >= %d", t.Table, c.Name, seededTexts))
+				renumber = append(renumber, fmt.Sprintf(
+					"UPDATE %s SET %s = (SELECT new FROM kept WHERE old = %[2]s) WHERE %[2]s >= %d", t.Table, c.Name, seededTexts))
 			}
 		}
 	}
-	renumber = append(renumber, fmt.Sprintf("DELETE FROM text WHERE id >= %d AND id NOT IN (SELECT old FROM kept)", seededTexts),
+	renumber = append(renumber, fmt.Sprintf("DELETE FROM text WHERE id >= %d AND id NOT IN (SELECT old FROM kept)",
+		seededTexts),
 		fmt.Sprintf("UPDATE text SET id = (SELECT new FROM kept WHERE old = id) WHERE id >= %d", seededTexts))
 	err := sqlite.ExecAtomically(ctx, conn, collect)
 	if err == nil {

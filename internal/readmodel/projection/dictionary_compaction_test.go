@@ -37,14 +37,16 @@ func TestOpenDeletesUnusedStrings(t *testing.T) {
 	if words := count(t, s, "SELECT count(*) FROM text"); words > 3*left {
 		t.Errorf("%d strings are kept for %d jobs", words, left)
 	}
-	right := fmt.Sprintf("SELECT count(*) FROM job j JOIN text w ON w.id = j.type WHERE w.value = 'order-' || ((j.process_instance - %d) / 100)", firstKey)
+	right := fmt.Sprintf("SELECT count(*) FROM job j JOIN text w ON w.id = j.type WHERE w.value = 'order-' || "+
+		"((j.process_instance - %d) / 100)", firstKey)
 	if n := count(t, s, right); n != left {
 		t.Errorf("%d jobs have their own type, want %d", n, left)
 	}
 	created, _ := oneTaskInstance(firstKey + 100*(jobs+1))
 	feed(t, s, 1, jobs+1, created...)
 	wait(t, s, 1, jobs+1)
-	if numbers, words := count(t, s, "SELECT max(id) FROM text"), count(t, s, "SELECT count(*) FROM text"); numbers != words {
+	if numbers, words := count(t, s, "SELECT max(id) FROM text"),
+		count(t, s, "SELECT count(*) FROM text"); numbers != words {
 		t.Errorf("%d strings have numbers up to %d", words, numbers)
 	}
 }

@@ -3,19 +3,20 @@ package projection
 import "github.com/tutti-io/tutti/internal/engine/record"
 
 // MessageSubscriptions is the table of message subscriptions.
-var MessageSubscriptions = defineTable(record.KindMessageSubscription, "message_subscription", func(r *record.MessageSubscription, c *columns) {
-	c.Key("key", "messageSubscriptionKey", &r.Key)
-	c.OwnedBy("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
-	c.Element(&r.DefinitionKey, &r.DefinitionID, nil, &r.ElementID, nil)
-	c.Key("process_instance", "processInstanceKey", &r.ProcessInstance)
-	c.KeyWithFallback("root", "", &r.RootInstance, &r.ProcessInstance)
-	c.ElementInstance(&r.ElementInstance)
-	c.String("message_name", "messageName", &r.MessageName)
-	c.String("correlation_key", "correlationKey", &r.CorrelationKey)
-	c.BeginMutable()
-	c.Interned("state", "messageSubscriptionState", &r.State)
-	c.Time("updated_at", "lastUpdatedDate", &r.UpdatedAt)
-},
+var MessageSubscriptions = defineTable(record.KindMessageSubscription, "message_subscription",
+	func(r *record.MessageSubscription, c *columns) {
+		c.Key("key", "messageSubscriptionKey", &r.Key)
+		c.OwnedBy("process", "processDefinitionId", &r.TenantID, &r.DefinitionID)
+		c.Element(&r.DefinitionKey, &r.DefinitionID, nil, &r.ElementID, nil)
+		c.Key("process_instance", "processInstanceKey", &r.ProcessInstance)
+		c.KeyWithFallback("root", "", &r.RootInstance, &r.ProcessInstance)
+		c.ElementInstance(&r.ElementInstance)
+		c.String("message_name", "messageName", &r.MessageName)
+		c.String("correlation_key", "correlationKey", &r.CorrelationKey)
+		c.BeginMutable()
+		c.Interned("state", "messageSubscriptionState", &r.State)
+		c.Time("updated_at", "lastUpdatedDate", &r.UpdatedAt)
+	},
 	fullIndex("instance", "process_instance", 100_000, 2),
 	partialIndex("state = CREATED", "open", "message_name", 10_000, 200),
 )

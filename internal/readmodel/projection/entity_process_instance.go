@@ -4,26 +4,28 @@ import "github.com/tutti-io/tutti/internal/engine/record"
 
 // ProcessInstances is the table of process instances. All versions of a process share the value of the process column,
 // so one index range covers them. The definition is immutable, so a migration deletes and reinserts the row.
-var ProcessInstances = defineTable(record.KindProcessInstance, "process_instance", func(r *record.ProcessInstance, c *columns) {
-	c.Key("key", "processInstanceKey", &r.Key)
-	c.OwnedBy("process", "processDefinitionId", &r.TenantID, &r.Definition.ID)
-	c.Definition(&r.Definition)
-	c.Time("started_at", "startDate", &r.StartedAt)
-	c.Key("parent", "parentProcessInstanceKey", &r.ParentKey)
-	c.Key("parent_element", "parentElementInstanceKey", &r.ParentElement)
-	c.KeyWithFallback("root", "", &r.RootKey, &r.Key)
-	c.String("business_id", "businessId", &r.BusinessID)
-	c.List("tags", &r.Tags)
-	c.Labels("tags", LabelInstanceTag, r.Tags)
-	c.BeginMutable()
-	c.Interned("state", "state", &r.State)
-	c.OptionalTime("ended_at", "endDate", &r.EndedAt)
-	c.Bool("has_incident", "hasIncident", &r.HasIncident)
-},
+var ProcessInstances = defineTable(record.KindProcessInstance, "process_instance",
+	func(r *record.ProcessInstance, c *columns) {
+		c.Key("key", "processInstanceKey", &r.Key)
+		c.OwnedBy("process", "processDefinitionId", &r.TenantID, &r.Definition.ID)
+		c.Definition(&r.Definition)
+		c.Time("started_at", "startDate", &r.StartedAt)
+		c.Key("parent", "parentProcessInstanceKey", &r.ParentKey)
+		c.Key("parent_element", "parentElementInstanceKey", &r.ParentElement)
+		c.KeyWithFallback("root", "", &r.RootKey, &r.Key)
+		c.String("business_id", "businessId", &r.BusinessID)
+		c.List("tags", &r.Tags)
+		c.Labels("tags", LabelInstanceTag, r.Tags)
+		c.BeginMutable()
+		c.Interned("state", "state", &r.State)
+		c.OptionalTime("ended_at", "endDate", &r.EndedAt)
+		c.Bool("has_incident", "hasIncident", &r.HasIncident)
+	},
 	fullIndex("process", "process, started_at, definition", 1_000_000, 50_000, 2, 2),
 	fullIndex("started", "started_at, process", 1_000_000, 2, 1),
 	fullIndex("ended", "ended_at", 1_000_000, 2),
-	partialIndex("definition > 0", "definition", "definition", 1_000_000, 100), // only for statements that repeat the condition
+	// only for statements that repeat the condition
+	partialIndex("definition > 0", "definition", "definition", 1_000_000, 100),
 	partialIndex("state = ACTIVE", "active", "process, started_at, definition", 20_000, 2_000, 2, 2),
 	partialIndex("state = ACTIVE", "live", "started_at, process", 20_000, 2, 1),
 	partialIndex("state = TERMINATED", "terminated", "process, started_at, definition", 5_000, 500, 2, 2),

@@ -59,7 +59,8 @@ func ParseMillis(date string) int64 {
 		return 0
 	}
 	date, _, _ = strings.Cut(date, "[") // ignore a zone name after the offset
-	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04Z07:00", "2006-01-02T15:04:05.999999999Z0700", "2006-01-02T15:04:05", "2006-01-02"} {
+	for _, layout := range []string{time.RFC3339Nano, "2006-01-02T15:04Z07:00", "2006-01-02T15:04:05.999999999Z0700",
+		"2006-01-02T15:04:05", "2006-01-02"} {
 		if t, err := time.Parse(layout, date); err == nil {
 			return t.UnixMilli()
 		}

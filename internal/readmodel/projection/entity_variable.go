@@ -41,7 +41,8 @@ var Variables = defineTable(record.KindVariable, "variable", func(r *record.Vari
 	c.Computed("long", "isTruncated", KindBool, func() int64 { return exceedsValueLimit(r.Value) })
 },
 	fullIndex("instance", "process_instance", 2_000_000, 3),
-	fullIndex("value", "bucket, name, "+IndexedPrefix("value")+", hash, process_instance", 2_000_000, 16_384, 2_000, 4, 2, 1),
+	fullIndex("value", "bucket, name, "+IndexedPrefix("value")+", hash, process_instance", 2_000_000, 16_384, 2_000, 4, 2,
+		1),
 	partialIndex("scope IS NOT NULL", "scope", "scope", 100_000, 2),
 )
 
@@ -50,20 +51,22 @@ var TruncatedVariables = withTruncatedValues(Variables)
 
 // ClusterVariables is the table of cluster variables. TruncatedClusterVariables reads it like TruncatedVariables.
 var (
-	ClusterVariables = defineTable(record.KindClusterVariable, "cluster_variable", func(r *record.ClusterVariable, c *columns) {
-		c.Key("key", "", &r.Key)
-		c.String("name", "name", &r.Name)
-		c.Interned("tenant", "tenantId", &r.TenantID)
-		c.BeginMutable()
-		c.JSON("value", "value", &r.Value)
-		c.Computed("long", "isTruncated", KindBool, func() int64 { return exceedsValueLimit(r.Value) })
-	})
+	ClusterVariables = defineTable(record.KindClusterVariable, "cluster_variable",
+		func(r *record.ClusterVariable, c *columns) {
+			c.Key("key", "", &r.Key)
+			c.String("name", "name", &r.Name)
+			c.Interned("tenant", "tenantId", &r.TenantID)
+			c.BeginMutable()
+			c.JSON("value", "value", &r.Value)
+			c.Computed("long", "isTruncated", KindBool, func() int64 { return exceedsValueLimit(r.Value) })
+		})
 	TruncatedClusterVariables = withTruncatedValues(ClusterVariables)
 )
 
 func withTruncatedValues[T any](r *Rows[T]) *Rows[T] {
 	short := *r
-	short.Select = strings.Replace(r.Select, "t.value", "CASE t.long WHEN 1 THEN substr(t.value,1,8192) ELSE t.value END", 1)
+	short.Select = strings.Replace(r.Select, "t.value", "CASE t.long WHEN 1 THEN substr(t.value,1,8192) ELSE t.value END",
+		1)
 	return &short
 }
 

@@ -8,7 +8,8 @@ import (
 )
 
 func damagedError(file string, cause error) error {
-	return fmt.Errorf("%w: %s is corrupt: restore the whole data directory from a backup, or start with --reindex to rename the file and build a new one: %w", ErrDamaged, file, cause)
+	return fmt.Errorf("%w: %s is corrupt: restore the whole data directory from a backup, or start with --reindex to "+
+		"rename the file and build a new one: %w", ErrDamaged, file, cause)
 }
 
 // Diagnose adds the cause and the remedy to a query's error. If the error shows corruption, Err returns it from then

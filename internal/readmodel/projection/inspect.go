@@ -45,7 +45,8 @@ func Inspect(ctx context.Context, dir string) (_ *Summary, err error) {
 	if err := conn.QueryRowContext(ctx, "SELECT id FROM cluster").Scan(&s.Cluster); err != nil {
 		return nil, err
 	}
-	if err := conn.QueryRowContext(ctx, "SELECT count(*) FROM process_instance WHERE ended_at IS NOT NULL").Scan(&s.Ended); err != nil {
+	if err := conn.QueryRowContext(ctx, "SELECT count(*) FROM process_instance WHERE ended_at IS NOT NULL").Scan(
+		&s.Ended); err != nil {
 		return nil, err
 	}
 	err = forEachRow(ctx, conn, "SELECT key FROM process_instance WHERE ended_at IS NULL", func(rows *sql.Rows) error {

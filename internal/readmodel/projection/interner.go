@@ -25,7 +25,14 @@ const variablesPerBucket = 16384
 // load replaces the in-memory dictionary with the one in the database.
 func (in *interner) load(ctx context.Context, conn *sql.Conn) (err error) {
 	in.err, in.dirty, in.reverseIndex = nil, false, newReverseIndex()
-	in.dict = Dictionary{texts: []string{""}, processes: []Process{{}}, definitions: []record.Definition{{}}, processOf: []int64{0}, elements: []Element{{}}, reverse: in.reverseIndex}
+	in.dict = Dictionary{
+		texts:       []string{""},
+		processes:   []Process{{}},
+		definitions: []record.Definition{{}},
+		processOf:   []int64{0},
+		elements:    []Element{{}},
+		reverse:     in.reverseIndex,
+	}
 	read := func(query string, scan func(*sql.Rows) error) {
 		if err == nil {
 			err = forEachRow(ctx, conn, query, scan)
@@ -43,19 +50,21 @@ func (in *interner) load(ctx context.Context, conn *sql.Conn) (err error) {
 		in.addProcess(p)
 		return err
 	})
-	read("SELECT key, ifnull(process_id, ''), ifnull(name, ''), version, ifnull(version_tag, ''), ifnull(process, 0) FROM definition ORDER BY id", func(rows *sql.Rows) error {
+	read("SELECT key, ifnull(process_id, ''), ifnull(name, ''), version, ifnull(version_tag, ''), ifnull(process, 0) "+
+		"FROM definition ORDER BY id", func(rows *sql.Rows) error {
 		var d record.Definition
 		var process int64
 		err := rows.Scan(&d.Key, &d.ID, &d.Name, &d.Version, &d.VersionTag, &process)
 		in.addDefinition(d, process)
 		return err
 	})
-	read("SELECT definition, ifnull(element_id, ''), ifnull(name, '') FROM element ORDER BY id", func(rows *sql.Rows) error {
-		var e Element
-		err := rows.Scan(&e.Definition, &e.ID, &e.Name)
-		in.addElement(e)
-		return err
-	})
+	read("SELECT definition, ifnull(element_id, ''), ifnull(name, '') FROM element ORDER BY id",
+		func(rows *sql.Rows) error {
+			var e Element
+			err := rows.Scan(&e.Definition, &e.ID, &e.Name)
+			in.addElement(e)
+			return err
+		})
 	read("SELECT ifnull(max(bucket), 0) FROM variable", func(rows *sql.Rows) error { return rows.Scan(&in.bucket) })
 	if err == nil {
 		err = conn.QueryRowContext(ctx, "SELECT count(*) FROM variable WHERE bucket = ?", in.bucket).Scan(&in.inBucket)
@@ -102,7 +111,8 @@ func (in *interner) addDefinition(d record.Definition, process int64) (number in
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	number = int64(len(in.dict.definitions))
-	in.dict.definitions, in.dict.processOf, in.definitions[d.Key] = append(in.dict.definitions, d), append(in.dict.processOf, process), number
+	in.dict.definitions, in.dict.processOf, in.definitions[d.Key] = append(in.dict.definitions, d),
+		append(in.dict.processOf, process), number
 	return number
 }
 
@@ -151,12 +161,14 @@ func (in *interner) internDefinition(d record.Definition, process int64) int64 {
 	id, ok := in.definitions[d.Key]
 	if !ok {
 		id = in.addDefinition(d, process)
-		in.write("INSERT INTO definition (id, key, process, process_id, name, version, version_tag) VALUES (?, ?, ?, ?, ?, ?, ?)",
+		in.write(
+			"INSERT INTO definition (id, key, process, process_id, name, version, version_tag) VALUES (?, ?, ?, ?, ?, ?, ?)",
 			id, d.Key, process, nullIfEmpty(d.ID), nullIfEmpty(d.Name), int64(d.Version), nullIfEmpty(d.VersionTag))
 		return id
 	}
 	known := in.dict.definitions[id]
-	if known == d || (d.Version == 0 || known.Version != 0) && (known.Name != "" || d.Name == "") && (known.VersionTag != "" || d.VersionTag == "") {
+	if known == d || (d.Version == 0 || known.Version != 0) && (known.Name != "" || d.Name == "") &&
+		(known.VersionTag != "" || d.VersionTag == "") {
 		return id
 	}
 	if d.Version == 0 {
@@ -171,7 +183,8 @@ func (in *interner) internDefinition(d record.Definition, process int64) int64 {
 	// Readers may hold the old slice, so it is copied, not changed.
 	in.dict.definitions = append([]record.Definition(nil), in.dict.definitions...)
 	in.dict.definitions[id] = d
-	in.write("UPDATE definition SET name = ?, version = ?, version_tag = ? WHERE id = ?", nullIfEmpty(d.Name), int64(d.Version), nullIfEmpty(d.VersionTag), id)
+	in.write("UPDATE definition SET name = ?, version = ?, version_tag = ? WHERE id = ?", nullIfEmpty(d.Name),
+		int64(d.Version), nullIfEmpty(d.VersionTag), id)
 	return id
 }
 

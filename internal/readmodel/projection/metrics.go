@@ -28,9 +28,11 @@ const (
 
 // metricTables maps the metric tables to their columns. A job_metric row without a tenant marks its slice incomplete.
 var metricTables = map[string]string{
-	"job_metric": "span INTEGER, slice INTEGER, type TEXT, worker TEXT, tenant TEXT, created INTEGER, completed INTEGER, failed INTEGER, " +
+	"job_metric": "span INTEGER, slice INTEGER, type TEXT, worker TEXT, tenant TEXT, created INTEGER, completed " +
+		"INTEGER, failed INTEGER, " +
 		"created_at INTEGER, completed_at INTEGER, failed_at INTEGER, PRIMARY KEY (span, slice, type, worker, tenant)",
-	"usage_metric": "span INTEGER, slice INTEGER, assignee TEXT, tenant TEXT, process_instances INTEGER, decision_instances INTEGER, " +
+	"usage_metric": "span INTEGER, slice INTEGER, assignee TEXT, tenant TEXT, process_instances INTEGER, " +
+		"decision_instances INTEGER, " +
 		"PRIMARY KEY (span, slice, assignee, tenant)",
 }
 
@@ -100,9 +102,12 @@ func (m *metrics) add(r *record.Metrics) {
 }
 
 const (
-	updateJobMetric = "UPDATE job_metric SET created = created + ?, completed = completed + ?, failed = failed + ?, created_at = max(created_at, ?), " +
-		"completed_at = max(completed_at, ?), failed_at = max(failed_at, ?) WHERE span = ? AND slice = ? AND type = ? AND worker = ? AND tenant = ?"
-	insertJobMetric   = "INSERT INTO job_metric (created, completed, failed, created_at, completed_at, failed_at, span, slice, type, worker, tenant) VALUES (?,?,?,?,?,?,?,?,?,?,?)"
+	updateJobMetric = "UPDATE job_metric SET created = created + ?, completed = completed + ?, failed = failed + ?, " +
+		"created_at = max(created_at, ?), " +
+		"completed_at = max(completed_at, ?), failed_at = max(failed_at, ?) WHERE span = ? AND slice = ? AND type = ? AND " +
+		"worker = ? AND tenant = ?"
+	insertJobMetric = "INSERT INTO job_metric (created, completed, failed, created_at, completed_at, failed_at, " +
+		"span, slice, type, worker, tenant) VALUES (?,?,?,?,?,?,?,?,?,?,?)"
 	upsertUsageMetric = "INSERT INTO usage_metric VALUES (?,?,?,?,?,?)" + sqlite.OnConflictUpdate +
 		"process_instances = process_instances + excluded.process_instances, " +
 		"decision_instances = decision_instances + excluded.decision_instances"
@@ -117,7 +122,8 @@ func (m *metrics) write(ctx context.Context, w *writer) error {
 			}
 		}
 		for key, c := range m.usage {
-			if err := w.exec(ctx, upsertUsageMetric, span.Minutes, key.minute/span.Minutes, key.assignee, key.tenant, c[0], c[1]); err != nil {
+			if err := w.exec(ctx, upsertUsageMetric, span.Minutes, key.minute/span.Minutes, key.assignee, key.tenant, c[0],
+				c[1]); err != nil {
 				return err
 			}
 		}
@@ -128,7 +134,8 @@ func (m *metrics) write(ctx context.Context, w *writer) error {
 // writeJobs adds counts to one job_metric row, or to the overflow row if the time slice is full.
 func (m *metrics) writeJobs(ctx context.Context, w *writer, span Span, key jobMetric, c *jobCounts) error {
 	slice := key.minute / span.Minutes
-	args := []any{c.counts[0], c.counts[1], c.counts[2], c.last[0], c.last[1], c.last[2], span.Minutes, slice, key.typ, key.worker, key.tenant}
+	args := []any{c.counts[0], c.counts[1], c.counts[2], c.last[0], c.last[1], c.last[2], span.Minutes, slice, key.typ,
+		key.worker, key.tenant}
 	if added, err := w.execAffectsRows(ctx, updateJobMetric, args...); added || err != nil {
 		return err
 	}
@@ -150,7 +157,8 @@ func (m *metrics) openSlice(ctx context.Context, w *writer, span Span, slice int
 		return current, nil
 	}
 	current = &sliceRows{slice: slice}
-	if err := w.conn.QueryRowContext(ctx, "SELECT count(*) FROM job_metric WHERE span = ? AND slice = ?", span.Minutes, slice).Scan(&current.rows); err != nil {
+	if err := w.conn.QueryRowContext(ctx, "SELECT count(*) FROM job_metric WHERE span = ? AND slice = ?", span.Minutes,
+		slice).Scan(&current.rows); err != nil {
 		return nil, fmt.Errorf("cannot count the rows of a time slice: %w", err)
 	}
 	if m.rows == nil {

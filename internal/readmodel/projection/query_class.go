@@ -35,7 +35,11 @@ func (s *Store) AcquireSlot(ctx context.Context, class QueryClass) (release func
 			<-slot
 		}
 	}
-	for _, slot := range [...][]chan struct{}{Lookup: nil, Search: {s.slots.searches}, Scan: {s.slots.scans, s.slots.searches}}[class] {
+	for _, slot := range [...][]chan struct{}{
+		Lookup: nil,
+		Search: {s.slots.searches},
+		Scan:   {s.slots.scans, s.slots.searches},
+	}[class] {
 		select {
 		case slot <- struct{}{}:
 			taken = append(taken, slot)

@@ -36,7 +36,8 @@ func (s *Store) Feed(b Batch) error {
 		return nil
 	}
 	if b.Position != last+1 {
-		return fmt.Errorf("read model: batch %d of partition %d does not follow the previous batch %d", b.Position, b.Partition, last)
+		return fmt.Errorf("read model: batch %d of partition %d does not follow the previous batch %d",
+			b.Position, b.Partition, last)
 	}
 	for _, r := range b.Records {
 		kind := r.Kind()
@@ -44,7 +45,8 @@ func (s *Store) Feed(b Batch) error {
 			kind = d.Of
 		}
 		if tableOf[kind] == nil && kind != record.KindMetrics {
-			return fmt.Errorf("read model: batch %d of partition %d has a record of kind %d, for which there is no table", b.Position, b.Partition, kind)
+			return fmt.Errorf("read model: batch %d of partition %d has a record of kind %d, for which there is no table",
+				b.Position, b.Partition, kind)
 		}
 	}
 	item.at = time.Now()

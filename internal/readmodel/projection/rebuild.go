@@ -92,7 +92,8 @@ func (r rebuilder) mark(ctx context.Context, partitions []Partition) error {
 		return err
 	}
 	for _, l := range livenessColumns {
-		if err := r.w.exec(ctx, fmt.Sprintf("UPDATE %s SET %s = %d WHERE %s", l.table, l.column, unconfirmed, l.isLive)); err != nil {
+		if err := r.w.exec(ctx, fmt.Sprintf("UPDATE %s SET %s = %d WHERE %s",
+			l.table, l.column, unconfirmed, l.isLive)); err != nil {
 			return err
 		}
 	}
@@ -139,11 +140,13 @@ func (r rebuilder) sweep(ctx context.Context, partitions []Partition) error {
 		}
 	}
 	for _, t := range instanceChildTables {
-		if err := r.w.exec(ctx, "DELETE FROM "+t.Table+" WHERE process_instance NOT IN (SELECT key FROM process_instance)"); err != nil {
+		if err := r.w.exec(ctx,
+			"DELETE FROM "+t.Table+" WHERE process_instance NOT IN (SELECT key FROM process_instance)"); err != nil {
 			return err
 		}
 	}
-	if err := r.w.exec(ctx, "DELETE FROM label WHERE owner NOT IN (SELECT key FROM process_instance) AND owner NOT IN (SELECT key FROM user_task)"); err != nil {
+	if err := r.w.exec(ctx, "DELETE FROM label WHERE owner NOT IN (SELECT key FROM process_instance) AND owner NOT IN "+
+		"(SELECT key FROM user_task)"); err != nil {
 		return err
 	}
 	if err := r.w.recountAll(ctx); err != nil {

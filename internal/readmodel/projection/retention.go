@@ -15,7 +15,8 @@ const instancesPerStep = 500
 const pagesPerStep = 500
 
 // instanceChildTables lists the tables whose rows are deleted with their process instance.
-var instanceChildTables = []*table{ElementInstances.table, Variables.table, Jobs.table, UserTasks.table, Incidents.table, MessageSubscriptions.table, Correlations.table,
+var instanceChildTables = []*table{ElementInstances.table, Variables.table, Jobs.table, UserTasks.table,
+	Incidents.table, MessageSubscriptions.table, Correlations.table,
 	DecisionInstances.table, Audits.table}
 
 // DeleteExpired deletes the root process instances that ended before a time in Unix milliseconds, with their child
@@ -65,7 +66,9 @@ func (s *Store) shrink(ctx context.Context) error {
 
 // deleteExpired deletes up to instancesPerStep expired root instances and reports whether there may be more.
 func (w *writer) deleteExpired(ctx context.Context, before int64) (removed int, more bool, err error) {
-	roots, err := w.selectKeys(ctx, "SELECT key FROM process_instance WHERE ended_at < ? AND root IS NULL ORDER BY ended_at LIMIT ?", before, int64(instancesPerStep))
+	roots, err := w.selectKeys(ctx,
+		"SELECT key FROM process_instance WHERE ended_at < ? AND root IS NULL ORDER BY ended_at LIMIT ?", before,
+		int64(instancesPerStep))
 	if err != nil || len(roots) == 0 {
 		return 0, false, err
 	}
@@ -88,7 +91,8 @@ func (w *writer) removeInstances(ctx context.Context, t *table, instances []int6
 	w.trimActiveCache(true) // a finished instance can still have active element instances
 	for start := 0; start < len(instances); start += rowsPerStatement {
 		chunk := instances[start:min(start+rowsPerStatement, len(instances))]
-		if err := w.execIn(ctx, "DELETE FROM label WHERE owner IN (SELECT key FROM user_task WHERE process_instance IN ", chunk, ")"); err != nil {
+		if err := w.execIn(ctx, "DELETE FROM label WHERE owner IN (SELECT key FROM user_task WHERE process_instance IN ",
+			chunk, ")"); err != nil {
 			return err
 		}
 		for _, t := range instanceChildTables {

@@ -100,7 +100,8 @@ func migrate(ctx context.Context, conn *sql.Conn, file string, log *slog.Logger)
 	if err == nil {
 		changes := migrationStatements(existing, version)
 		if version > 0 && len(changes) > 0 {
-			log.Info("Upgrading the read model's columns and indexes. This can take minutes for millions of instances.", "file", file)
+			log.Info("Upgrading the read model's columns and indexes. This can take minutes for millions of instances.", "file",
+				file)
 		}
 		err = sqlite.ExecAtomically(ctx, conn, changes)
 	}

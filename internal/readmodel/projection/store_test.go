@@ -29,26 +29,71 @@ func oneTaskInstance(first int64) (created, completed []record.Record) {
 	d := orderProcess
 	at := someTime + first%1e9
 	element := func(i int64, id, kind, state string) *record.ElementInstance {
-		e := &record.ElementInstance{Key: first + i, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: first, RootInstance: first, ScopeKey: first,
-			ElementID: id, ElementName: id, Type: kind, State: state, StartedAt: at, TenantID: "<default>"}
+		e := &record.ElementInstance{
+			Key:             first + i,
+			DefinitionKey:   d.Key,
+			DefinitionID:    d.ID,
+			ProcessInstance: first,
+			RootInstance:    first,
+			ScopeKey:        first,
+			ElementID:       id,
+			ElementName:     id,
+			Type:            kind,
+			State:           state,
+			StartedAt:       at,
+			TenantID:        "<default>",
+		}
 		if state != "ACTIVE" {
 			e.EndedAt = at + 5
 		}
 		return e
 	}
-	instance := record.ProcessInstance{Key: first, Definition: d, State: "ACTIVE", StartedAt: at, RootKey: first, TenantID: "<default>"}
-	job := record.Job{Key: first + 5, Type: "ship", JobKind: "BPMN_ELEMENT", ListenerEvent: "UNSPECIFIED", State: "CREATED", Retries: 3, CreatedAt: at,
-		DefinitionKey: d.Key, DefinitionID: d.ID, DefinitionVersion: d.Version, ProcessInstance: first, RootInstance: first, ElementInstance: first + 4, ElementID: "ship", TenantID: "<default>"}
+	instance := record.ProcessInstance{
+		Key:        first,
+		Definition: d,
+		State:      "ACTIVE",
+		StartedAt:  at,
+		RootKey:    first,
+		TenantID:   "<default>",
+	}
+	job := record.Job{
+		Key:               first + 5,
+		Type:              "ship",
+		JobKind:           "BPMN_ELEMENT",
+		ListenerEvent:     "UNSPECIFIED",
+		State:             "CREATED",
+		Retries:           3,
+		CreatedAt:         at,
+		DefinitionKey:     d.Key,
+		DefinitionID:      d.ID,
+		DefinitionVersion: d.Version,
+		ProcessInstance:   first,
+		RootInstance:      first,
+		ElementInstance:   first + 4,
+		ElementID:         "ship",
+		TenantID:          "<default>",
+	}
 	variable := func(i int64, name, value string) *record.Variable {
-		return &record.Variable{Key: first + i, Name: name, Value: []byte(value), ScopeKey: first, ProcessInstance: first, RootInstance: first,
-			DefinitionKey: d.Key, DefinitionID: d.ID, TenantID: "<default>"}
+		return &record.Variable{
+			Key:             first + i,
+			Name:            name,
+			Value:           []byte(value),
+			ScopeKey:        first,
+			ProcessInstance: first,
+			RootInstance:    first,
+			DefinitionKey:   d.Key,
+			DefinitionID:    d.ID,
+			TenantID:        "<default>",
+		}
 	}
 	open, done, worked := instance, instance, job
 	done.State, done.EndedAt = "COMPLETED", at+5
 	worked.State, worked.EndedAt, worked.Worker = "COMPLETED", at+5, "shipper"
-	return []record.Record{&open, element(3, "start", "START_EVENT", "COMPLETED"), element(4, "ship", "SERVICE_TASK", "ACTIVE"),
+	return []record.Record{&open, element(3, "start", "START_EVENT", "COMPLETED"),
+			element(4, "ship", "SERVICE_TASK", "ACTIVE"),
 			variable(1, "orderId", fmt.Sprintf(`"order-%d"`, first)), variable(2, "amount", "42"), &job},
-		[]record.Record{element(4, "ship", "SERVICE_TASK", "COMPLETED"), element(7, "end", "END_EVENT", "COMPLETED"), &done, &worked}
+		[]record.Record{element(4, "ship", "SERVICE_TASK", "COMPLETED"), element(7, "end", "END_EVENT", "COMPLETED"), &done,
+			&worked}
 }
 
 func open(t testing.TB, opts Options) *Store {
@@ -124,13 +169,15 @@ func TestLastRecordWins(t *testing.T) {
 			feed(t, s, 1, 2, completed...)
 			wait(t, s, 1, 2)
 		}
-		if got, want := readAll(t, s, ProcessInstances), []record.ProcessInstance{*completed[2].(*record.ProcessInstance)}; !reflect.DeepEqual(got, want) {
+		if got, want := readAll(t, s, ProcessInstances),
+			[]record.ProcessInstance{*completed[2].(*record.ProcessInstance)}; !reflect.DeepEqual(got, want) {
 			t.Errorf("together=%v: process instances\n got %+v\nwant %+v", together, got, want)
 		}
 		if got, want := readAll(t, s, Jobs), []record.Job{*completed[3].(*record.Job)}; !reflect.DeepEqual(got, want) {
 			t.Errorf("together=%v: jobs\n got %+v\nwant %+v", together, got, want)
 		}
-		elements := []record.ElementInstance{*created[1].(*record.ElementInstance), *completed[0].(*record.ElementInstance), *completed[1].(*record.ElementInstance)}
+		elements := []record.ElementInstance{*created[1].(*record.ElementInstance), *completed[0].(*record.ElementInstance),
+			*completed[1].(*record.ElementInstance)}
 		if got := readAll(t, s, ElementInstances); !reflect.DeepEqual(got, elements) {
 			t.Errorf("together=%v: elements\n got %+v\nwant %+v", together, got, elements)
 		}
@@ -144,41 +191,251 @@ type roundTripCase struct {
 
 // roundTripCases returns a fully populated record of each kind, with a function that reads it back.
 func roundTripCases(t *testing.T, s *Store) []roundTripCase {
-	process := record.ProcessDefinition{Key: firstKey + 1, ID: "order", Name: "Order", Version: 3, VersionTag: "stable", ResourceName: "order.bpmn", ResourceKey: 7,
-		DeploymentKey: 8, TenantID: "a", State: "ACTIVE", StartFormID: "f", Latest: true, DeployedAt: someTime}
-	job := record.Job{Key: 30, Type: "x", JobKind: "TASK_LISTENER", ListenerEvent: "CREATING", State: "FAILED", Worker: "w", Retries: -1, Priority: 4, Deadline: 5, RetryAt: 6,
-		Headers: []record.Header{{Name: "a", Value: "b"}}, ErrorMessage: "m", ErrorCode: "c", Denied: true, DeniedReason: "r", CreatedAt: 1, UpdatedAt: 2, EndedAt: 3,
-		DefinitionKey: process.Key, DefinitionID: "order", DefinitionVersion: 3, ProcessInstance: 10, RootInstance: 9, ElementInstance: 11, ElementID: "e", TenantID: "a",
-		Tags: []string{"x"}, ListenerIndex: 2, Activated: true, UserTaskKey: 31, FailedRetriesLeft: true}
-	task := record.UserTask{Key: 31, Name: "n", State: "CREATED", Assignee: "ada", CandidateGroups: []string{"g", "h"}, CandidateUsers: []string{"u"}, DueDate: "2026-01-02T03:04:05+01:00",
-		FollowUpDate: "2026-01-02T03:04Z", Priority: 50, FormKey: 5, ExternalForm: "x", Headers: []record.Header{{Name: "a", Value: "b"}}, Action: "complete", CreatedAt: 1, CompletedAt: 2,
-		DefinitionKey: process.Key, DefinitionID: "order", DefinitionVersion: 3, ProcessName: "Order", ProcessInstance: 10, RootInstance: 10, ElementInstance: 11, ElementID: "e", TenantID: "a",
-		Tags: []string{"t"}}
-	decision := record.DecisionInstance{Key: 50, EvaluationKey: 49, EvaluationInstanceKey: "49-1", EvaluatedAt: 3, Failure: "f", FailedDecisionID: "d", State: "FAILED", DefinitionKey: 48,
-		DefinitionID: "d", DefinitionName: "D", DefinitionVersion: 2, DefinitionType: "DECISION_TABLE", RootDefinitionKey: 47, RequirementsKey: 46, RequirementsID: "r", ProcessDefinitionKey: 1,
-		ProcessInstanceKey: 10, RootProcessInstance: 9, ElementInstanceKey: 11, TenantID: "a", Result: "1", Inputs: []record.DecisionInput{{ID: "i", Name: "n", Value: "1"}},
-		Rules: []record.DecisionRule{{ID: "r", Index: 1, Outputs: []record.DecisionInput{{ID: "o", Name: "n", Value: "2"}}}}}
+	process := record.ProcessDefinition{
+		Key:           firstKey + 1,
+		ID:            "order",
+		Name:          "Order",
+		Version:       3,
+		VersionTag:    "stable",
+		ResourceName:  "order.bpmn",
+		ResourceKey:   7,
+		DeploymentKey: 8,
+		TenantID:      "a",
+		State:         "ACTIVE",
+		StartFormID:   "f",
+		Latest:        true,
+		DeployedAt:    someTime,
+	}
+	job := record.Job{
+		Key:               30,
+		Type:              "x",
+		JobKind:           "TASK_LISTENER",
+		ListenerEvent:     "CREATING",
+		State:             "FAILED",
+		Worker:            "w",
+		Retries:           -1,
+		Priority:          4,
+		Deadline:          5,
+		RetryAt:           6,
+		Headers:           []record.Header{{Name: "a", Value: "b"}},
+		ErrorMessage:      "m",
+		ErrorCode:         "c",
+		Denied:            true,
+		DeniedReason:      "r",
+		CreatedAt:         1,
+		UpdatedAt:         2,
+		EndedAt:           3,
+		DefinitionKey:     process.Key,
+		DefinitionID:      "order",
+		DefinitionVersion: 3,
+		ProcessInstance:   10,
+		RootInstance:      9,
+		ElementInstance:   11,
+		ElementID:         "e",
+		TenantID:          "a",
+		Tags:              []string{"x"},
+		ListenerIndex:     2,
+		Activated:         true,
+		UserTaskKey:       31,
+		FailedRetriesLeft: true,
+	}
+	task := record.UserTask{
+		Key:               31,
+		Name:              "n",
+		State:             "CREATED",
+		Assignee:          "ada",
+		CandidateGroups:   []string{"g", "h"},
+		CandidateUsers:    []string{"u"},
+		DueDate:           "2026-01-02T03:04:05+01:00",
+		FollowUpDate:      "2026-01-02T03:04Z",
+		Priority:          50,
+		FormKey:           5,
+		ExternalForm:      "x",
+		Headers:           []record.Header{{Name: "a", Value: "b"}},
+		Action:            "complete",
+		CreatedAt:         1,
+		CompletedAt:       2,
+		DefinitionKey:     process.Key,
+		DefinitionID:      "order",
+		DefinitionVersion: 3,
+		ProcessName:       "Order",
+		ProcessInstance:   10,
+		RootInstance:      10,
+		ElementInstance:   11,
+		ElementID:         "e",
+		TenantID:          "a",
+		Tags:              []string{"t"},
+	}
+	decision := record.DecisionInstance{
+		Key:                   50,
+		EvaluationKey:         49,
+		EvaluationInstanceKey: "49-1",
+		EvaluatedAt:           3,
+		Failure:               "f",
+		FailedDecisionID:      "d",
+		State:                 "FAILED",
+		DefinitionKey:         48,
+		DefinitionID:          "d",
+		DefinitionName:        "D",
+		DefinitionVersion:     2,
+		DefinitionType:        "DECISION_TABLE",
+		RootDefinitionKey:     47,
+		RequirementsKey:       46,
+		RequirementsID:        "r",
+		ProcessDefinitionKey:  1,
+		ProcessInstanceKey:    10,
+		RootProcessInstance:   9,
+		ElementInstanceKey:    11,
+		TenantID:              "a",
+		Result:                "1",
+		Inputs:                []record.DecisionInput{{ID: "i", Name: "n", Value: "1"}},
+		Rules: []record.DecisionRule{
+			{ID: "r", Index: 1, Outputs: []record.DecisionInput{{ID: "o", Name: "n", Value: "2"}}},
+		},
+	}
 	return []roundTripCase{
 		{&process, func() any { return readAll(t, s, ProcessDefinitions)[0] }},
-		{&record.Resource{Key: 7, ID: "r", Name: "n", Type: "bpmn", Version: 2, VersionTag: "v", DeploymentKey: 8, TenantID: "a", Content: []byte("<x/>"), Deleted: true}, func() any { return readAll(t, s, Resources)[0] }},
-		{&record.Form{Key: 5, ID: "f", Version: 2, VersionTag: "v", ResourceName: "r", ResourceKey: 6, DeploymentKey: 8, TenantID: "a", Schema: "{}", Deleted: true}, func() any { return readAll(t, s, Forms)[0] }},
-		{&record.DecisionRequirements{Key: 46, ID: "r", Name: "n", Version: 2, ResourceName: "x", ResourceKey: 6, DeploymentKey: 8, TenantID: "a", Deleted: true}, func() any { return readAll(t, s, DecisionRequirements)[0] }},
-		{&record.DecisionDefinition{Key: 48, ID: "d", Name: "n", Version: 2, VersionTag: "v", RequirementsKey: 46, RequirementsID: "r", RequirementsName: "R", RequirementsVersion: 2, DeploymentKey: 8,
-			TenantID: "a", Latest: true, Deleted: true}, func() any { return readAll(t, s, DecisionDefinitions)[0] }},
-		{&record.ProcessInstance{Key: 10, Definition: orderProcess, State: "ACTIVE", StartedAt: 1, EndedAt: 2, ParentKey: 9, ParentElement: 8, RootKey: 7, HasIncident: true, TenantID: "a",
-			BusinessID: "b", Tags: []string{"x", "y"}}, func() any { return readAll(t, s, ProcessInstances)[0] }},
-		{&record.ElementInstance{Key: 11, DefinitionKey: process.Key, DefinitionID: "order", ProcessInstance: 10, RootInstance: 7, ScopeKey: 12, ElementID: "e", ElementName: "E", Type: "USER_TASK",
-			State: "ACTIVE", StartedAt: 1, EndedAt: 2, HasIncident: true, IncidentKey: 3, TenantID: "a"}, func() any { return readAll(t, s, ElementInstances)[0] }},
-		{&record.Variable{Key: 20, Name: "v", Value: []byte(`"x"`), ScopeKey: 11, ProcessInstance: 10, RootInstance: 7, DefinitionKey: process.Key, DefinitionID: "order", TenantID: "a"},
+		{&record.Resource{
+			Key:           7,
+			ID:            "r",
+			Name:          "n",
+			Type:          "bpmn",
+			Version:       2,
+			VersionTag:    "v",
+			DeploymentKey: 8,
+			TenantID:      "a",
+			Content:       []byte("<x/>"),
+			Deleted:       true,
+		}, func() any { return readAll(t, s, Resources)[0] }},
+		{&record.Form{
+			Key:           5,
+			ID:            "f",
+			Version:       2,
+			VersionTag:    "v",
+			ResourceName:  "r",
+			ResourceKey:   6,
+			DeploymentKey: 8,
+			TenantID:      "a",
+			Schema:        "{}",
+			Deleted:       true,
+		}, func() any { return readAll(t, s, Forms)[0] }},
+		{&record.DecisionRequirements{
+			Key:           46,
+			ID:            "r",
+			Name:          "n",
+			Version:       2,
+			ResourceName:  "x",
+			ResourceKey:   6,
+			DeploymentKey: 8,
+			TenantID:      "a",
+			Deleted:       true,
+		}, func() any { return readAll(t, s, DecisionRequirements)[0] }},
+		{&record.DecisionDefinition{
+			Key:                 48,
+			ID:                  "d",
+			Name:                "n",
+			Version:             2,
+			VersionTag:          "v",
+			RequirementsKey:     46,
+			RequirementsID:      "r",
+			RequirementsName:    "R",
+			RequirementsVersion: 2,
+			DeploymentKey:       8,
+			TenantID:            "a",
+			Latest:              true,
+			Deleted:             true,
+		}, func() any { return readAll(t, s, DecisionDefinitions)[0] }},
+		{&record.ProcessInstance{
+			Key:           10,
+			Definition:    orderProcess,
+			State:         "ACTIVE",
+			StartedAt:     1,
+			EndedAt:       2,
+			ParentKey:     9,
+			ParentElement: 8,
+			RootKey:       7,
+			HasIncident:   true,
+			TenantID:      "a",
+			BusinessID:    "b",
+			Tags:          []string{"x", "y"},
+		}, func() any { return readAll(t, s, ProcessInstances)[0] }},
+		{&record.ElementInstance{
+			Key:             11,
+			DefinitionKey:   process.Key,
+			DefinitionID:    "order",
+			ProcessInstance: 10,
+			RootInstance:    7,
+			ScopeKey:        12,
+			ElementID:       "e",
+			ElementName:     "E",
+			Type:            "USER_TASK",
+			State:           "ACTIVE",
+			StartedAt:       1,
+			EndedAt:         2,
+			HasIncident:     true,
+			IncidentKey:     3,
+			TenantID:        "a",
+		}, func() any { return readAll(t, s, ElementInstances)[0] }},
+		{&record.Variable{
+			Key:             20,
+			Name:            "v",
+			Value:           []byte(`"x"`),
+			ScopeKey:        11,
+			ProcessInstance: 10,
+			RootInstance:    7,
+			DefinitionKey:   process.Key,
+			DefinitionID:    "order",
+			TenantID:        "a",
+		},
 			func() any { return readAll(t, s, Variables)[0] }},
 		{&job, func() any { return readAll(t, s, Jobs)[0] }},
 		{&task, func() any { return readAll(t, s, UserTasks)[0] }},
-		{&record.Incident{Key: 40, DefinitionKey: process.Key, DefinitionID: "order", ProcessInstance: 10, RootInstance: 7, ElementInstance: 11, ElementID: "e", JobKey: 30, ErrorType: "UNKNOWN",
-			Message: "m", State: "RESOLVED", CreatedAt: 1, ResolvedAt: 2, TenantID: "a"}, func() any { return readAll(t, s, Incidents)[0] }},
-		{&record.MessageSubscription{Key: 41, DefinitionKey: process.Key, DefinitionID: "order", ProcessInstance: 10, RootInstance: 7, ElementInstance: 11, ElementID: "e", State: "CREATED",
-			MessageName: "m", CorrelationKey: "c", UpdatedAt: 3, TenantID: "a"}, func() any { return readAll(t, s, MessageSubscriptions)[0] }},
-		{&record.Correlation{Key: 42, SubscriptionKey: 41, MessageKey: 43, MessageName: "m", CorrelationKey: "c", CorrelatedAt: 3, Partition: 2, DefinitionKey: process.Key, DefinitionID: "order",
-			ProcessInstance: 10, RootInstance: 7, ElementInstance: 11, ElementID: "e", TenantID: "a"}, func() any { return readAll(t, s, Correlations)[0] }},
+		{&record.Incident{
+			Key:             40,
+			DefinitionKey:   process.Key,
+			DefinitionID:    "order",
+			ProcessInstance: 10,
+			RootInstance:    7,
+			ElementInstance: 11,
+			ElementID:       "e",
+			JobKey:          30,
+			ErrorType:       "UNKNOWN",
+			Message:         "m",
+			State:           "RESOLVED",
+			CreatedAt:       1,
+			ResolvedAt:      2,
+			TenantID:        "a",
+		}, func() any { return readAll(t, s, Incidents)[0] }},
+		{&record.MessageSubscription{
+			Key:             41,
+			DefinitionKey:   process.Key,
+			DefinitionID:    "order",
+			ProcessInstance: 10,
+			RootInstance:    7,
+			ElementInstance: 11,
+			ElementID:       "e",
+			State:           "CREATED",
+			MessageName:     "m",
+			CorrelationKey:  "c",
+			UpdatedAt:       3,
+			TenantID:        "a",
+		}, func() any { return readAll(t, s, MessageSubscriptions)[0] }},
+		{&record.Correlation{
+			Key:             42,
+			SubscriptionKey: 41,
+			MessageKey:      43,
+			MessageName:     "m",
+			CorrelationKey:  "c",
+			CorrelatedAt:    3,
+			Partition:       2,
+			DefinitionKey:   process.Key,
+			DefinitionID:    "order",
+			ProcessInstance: 10,
+			RootInstance:    7,
+			ElementInstance: 11,
+			ElementID:       "e",
+			TenantID:        "a",
+		}, func() any { return readAll(t, s, Correlations)[0] }},
 		{&decision, func() any { return readAll(t, s, DecisionInstances)[0] }},
 	}
 }
@@ -295,7 +552,8 @@ func TestOpenRefusesUnsupportedSchemaVersions(t *testing.T) {
 		if err := db.Close(); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := Open(Options{Dir: dir}); err == nil || !strings.Contains(err.Error(), fmt.Sprint("schema version ", version)) {
+		if _, err := Open(Options{Dir: dir}); err == nil ||
+			!strings.Contains(err.Error(), fmt.Sprint("schema version ", version)) {
 			t.Errorf("version %d: got %v, want a refusal", version, err)
 		}
 	}
@@ -341,7 +599,8 @@ func TestOpenMigratesColumnsAndIndexes(t *testing.T) {
 		t.Errorf("jobs %+v, want %+v", got, created[5])
 	}
 	var worker string
-	if err := s.Readers().QueryRow("SELECT type FROM pragma_table_info('job') WHERE name = 'worker'").Scan(&worker); err != nil || worker != "TEXT" {
+	if err := s.Readers().QueryRow("SELECT type FROM pragma_table_info('job') WHERE name = 'worker'").Scan(
+		&worker); err != nil || worker != "TEXT" {
 		t.Errorf("the column that was missing: %q, %v", worker, err)
 	}
 	for name, ddl := range whole.Indexes {
@@ -398,8 +657,20 @@ func TestDeleteExpiredRemovesChildInstances(t *testing.T) {
 		if i%2 == 0 { // every second instance has a child instance
 			called := *pi
 			called.Key, called.RootKey, called.ParentKey = pi.Key+50, pi.Key, pi.Key
-			completed = append(completed, &called, &record.Variable{Key: pi.Key + 51, Name: "n", Value: []byte("1"), ProcessInstance: called.Key, ScopeKey: called.Key, RootInstance: pi.Key},
-				&record.UserTask{Key: pi.Key + 52, CandidateGroups: []string{"g"}, ProcessInstance: called.Key, RootInstance: pi.Key})
+			completed = append(completed, &called, &record.Variable{
+				Key:             pi.Key + 51,
+				Name:            "n",
+				Value:           []byte("1"),
+				ProcessInstance: called.Key,
+				ScopeKey:        called.Key,
+				RootInstance:    pi.Key,
+			},
+				&record.UserTask{
+					Key:             pi.Key + 52,
+					CandidateGroups: []string{"g"},
+					ProcessInstance: called.Key,
+					RootInstance:    pi.Key,
+				})
 		}
 		position++
 		feed(t, s, 1, position, append(created, completed...)...)
@@ -412,7 +683,14 @@ func TestDeleteExpiredRemovesChildInstances(t *testing.T) {
 	if err != nil || removed != 1100+550 {
 		t.Fatalf("removed %d, %v; want 1650", removed, err)
 	}
-	for table, want := range map[string]int64{"process_instance": 151, "element_instance": 302, "variable": 252, "job": 101, "user_task": 50, "label": 50} {
+	for table, want := range map[string]int64{
+		"process_instance": 151,
+		"element_instance": 302,
+		"variable":         252,
+		"job":              101,
+		"user_task":        50,
+		"label":            50,
+	} {
 		if n := count(t, s, "SELECT count(*) FROM "+table); n != want {
 			t.Errorf("%d rows are left in %s, want %d", n, table, want)
 		}
@@ -424,17 +702,24 @@ func TestDeleteExpiredReleasesFreePages(t *testing.T) {
 	var position int64
 	for i := int64(1); i <= 2000; i++ {
 		created, completed := oneTaskInstance(firstKey + 100*i)
-		created = append(created, &record.Variable{Key: firstKey + 100*i + 50, Name: "long", Value: []byte(strings.Repeat("x", 4000)), ProcessInstance: firstKey + 100*i})
+		created = append(created, &record.Variable{
+			Key:             firstKey + 100*i + 50,
+			Name:            "long",
+			Value:           []byte(strings.Repeat("x", 4000)),
+			ProcessInstance: firstKey + 100*i,
+		})
 		position++
 		feed(t, s, 1, position, append(created, completed...)...)
 	}
 	wait(t, s, 1, position)
 	pages := func() int64 { return count(t, s, "SELECT page_count FROM pragma_page_count") }
 	full := pages()
-	if removed, err := s.DeleteExpired(context.Background(), someTime+firstKey%1e9+100*1990); err != nil || removed < 1900 {
+	if removed, err := s.DeleteExpired(context.Background(), someTime+firstKey%1e9+100*1990); err != nil ||
+		removed < 1900 {
 		t.Fatalf("removed %d, %v", removed, err)
 	}
-	if free, left := count(t, s, "SELECT freelist_count FROM pragma_freelist_count"), pages(); free*100 >= left || left*5 > full {
+	if free, left := count(t, s, "SELECT freelist_count FROM pragma_freelist_count"), pages(); free*100 >= left ||
+		left*5 > full {
 		t.Errorf("%d pages are left of %d, %d of them free", left, full, free)
 	}
 }

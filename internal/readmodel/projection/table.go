@@ -67,7 +67,12 @@ func defineTable[T any](kind record.Kind, name string, visit func(*T, *columns),
 	if owner < 0 {
 		owner = indexOf("process")
 	}
-	t.indexOf = columnIndexes{owner: owner, instance: indexOf("process_instance"), state: indexOf("state"), incident: indexOf("has_incident")}
+	t.indexOf = columnIndexes{
+		owner:    owner,
+		instance: indexOf("process_instance"),
+		state:    indexOf("state"),
+		incident: indexOf("has_incident"),
+	}
 	for _, c := range countedBy[kind] {
 		t.indexOf.counted = append(t.indexOf.counted, indexOf(c.column))
 	}
@@ -139,7 +144,12 @@ type Scanner[T any] struct {
 // Scanner returns a scanner for rows selected with r.Select. It fetches the dictionary after reading each row, so that
 // the dictionary contains all of the row's numbers.
 func (r *Rows[T]) Scanner(dict func() *Dictionary) *Scanner[T] {
-	return &Scanner[T]{rows: r, dict: dict, numbers: make([]int64, len(r.stored)), c: columns{args: make([]any, 0, len(r.stored)+8)}}
+	return &Scanner[T]{
+		rows:    r,
+		dict:    dict,
+		numbers: make([]int64, len(r.stored)),
+		c:       columns{args: make([]any, 0, len(r.stored)+8)},
+	}
 }
 
 // Scan reads one row into a zero record. scan is the Scan method of sql.Rows or sql.Row.

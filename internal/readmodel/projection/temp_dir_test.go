@@ -30,7 +30,12 @@ func TestOnlyAbandonedDirectoriesAreRemoved(t *testing.T) {
 	}
 	defer lock.Close()
 	removeAbandonedDirs(parent)
-	for name, want := range map[string]bool{"tutti-read-1": false, "tutti-read-2": true, "tutti-read-3": true, "other": true} {
+	for name, want := range map[string]bool{
+		"tutti-read-1": false,
+		"tutti-read-2": true,
+		"tutti-read-3": true,
+		"other":        true,
+	} {
 		if _, err := os.Stat(filepath.Join(parent, name)); (err == nil) != want {
 			t.Errorf("%s: %v, should exist: %v", name, err, want)
 		}

@@ -40,7 +40,12 @@ type tablePartition struct {
 }
 
 func newWriter(ctx context.Context, conn *sql.Conn) (*writer, error) {
-	w := &writer{conn: conn, statements: map[string]*sql.Stmt{}, highestKey: map[tablePartition]int64{}, active: map[record.Kind]map[int64]int64{}}
+	w := &writer{
+		conn:       conn,
+		statements: map[string]*sql.Stmt{},
+		highestKey: map[tablePartition]int64{},
+		active:     map[record.Kind]map[int64]int64{},
+	}
 	w.blocks = blockCounts{}
 	for kind := range countedBy {
 		w.active[kind] = map[int64]int64{}
@@ -287,7 +292,8 @@ func (w *writer) mayExist(ctx context.Context, t *table, key int64) (bool, error
 	of := tablePartition{t.kind, key >> 51}
 	last, ok := w.highestKey[of]
 	if !ok {
-		err := w.conn.QueryRowContext(ctx, "SELECT ifnull(max(key), 0) FROM "+t.Table+" WHERE key BETWEEN ? AND ?", of.partition<<51, of.partition<<51+1<<51-1).Scan(&last)
+		err := w.conn.QueryRowContext(ctx, "SELECT ifnull(max(key), 0) FROM "+t.Table+" WHERE key BETWEEN ? AND ?",
+			of.partition<<51, of.partition<<51+1<<51-1).Scan(&last)
 		if err != nil {
 			return false, err
 		}
@@ -299,7 +305,8 @@ func (w *writer) mayExist(ctx context.Context, t *table, key int64) (bool, error
 // writeLabels stores the labels of one entity.
 func (w *writer) writeLabels(ctx context.Context, t *table, owner int64, labels []label) error {
 	if t.hasMutableLabels {
-		if err := w.exec(ctx, "DELETE FROM label WHERE owner = ? AND kind BETWEEN ? AND ?", owner, int64(LabelTaskTag), int64(LabelCandidateUser)); err != nil {
+		if err := w.exec(ctx, "DELETE FROM label WHERE owner = ? AND kind BETWEEN ? AND ?", owner, int64(LabelTaskTag),
+			int64(LabelCandidateUser)); err != nil {
 			return err
 		}
 	}
@@ -341,7 +348,9 @@ func (w *writer) execIn(ctx context.Context, query string, keys []int64, end str
 }
 
 // queryIn is like execIn for a query, and calls visit for each row. It omits the list if there are no keys.
-func (w *writer) queryIn(ctx context.Context, query string, keys []int64, end string, visit func(scan func(...any) error) error) error {
+func (w *writer) queryIn(
+	ctx context.Context, query string, keys []int64, end string, visit func(scan func(...any) error) error,
+) error {
 	list, args := keyList(keys)
 	s, err := w.prepare(ctx, query+list+end)
 	if err != nil {

@@ -47,7 +47,8 @@ const (
 	permissionCount
 )
 
-var permissionNames = [permissionCount]string{"READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USER_TASK", "READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ", "READ", "READ", "READ",
+var permissionNames = [permissionCount]string{"READ_PROCESS_DEFINITION", "READ_PROCESS_INSTANCE", "READ_USER_TASK",
+	"READ_DECISION_DEFINITION", "READ_DECISION_INSTANCE", "READ", "READ", "READ", "READ",
 	"READ_JOB_METRIC", "READ_USAGE_METRIC"}
 
 func (p Permission) String() string { return permissionNames[p] }
@@ -163,7 +164,8 @@ func (a *Access) authorize(permission Permission, owner projection.Process) erro
 
 // isOwnTask reports whether a user task is visible to the caller as its assignee or candidate.
 func (a *Access) isOwnTask(assignee string, users, groups []string) bool {
-	return a.User != "" && (a.OwnTasks.Assignee && assignee == a.User || a.OwnTasks.CandidateUsers && slices.Contains(users, a.User)) ||
+	return a.User != "" &&
+		(a.OwnTasks.Assignee && assignee == a.User || a.OwnTasks.CandidateUsers && slices.Contains(users, a.User)) ||
 		a.OwnTasks.CandidateGroups && slices.ContainsFunc(groups, func(g string) bool { return slices.Contains(a.Groups, g) })
 }
 

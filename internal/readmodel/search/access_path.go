@@ -33,11 +33,13 @@ func (e *entity[T]) chooseAccessPath(b *builder, processes []int64, conditions [
 	m, n := countInState(matching, conditions), countInState(all, conditions)
 	switch {
 	case e.hasOwnerIndex:
-		if b.order == anyOrder || len(processes) == 1 && b.order == "startDate" || !slices.Contains(e.indexedOrders, b.order) || !b.prefersScan(m, n) {
+		if b.order == anyOrder || len(processes) == 1 && b.order == "startDate" ||
+			!slices.Contains(e.indexedOrders, b.order) || !b.prefersScan(m, n) {
 			return indexLookup
 		}
 		return orderedScan
-	case !e.hasInstanceIndex || matching.All() > maxInstanceLookups || b.order != anyOrder && slices.Contains(e.indexedOrders, b.order) && b.prefersScan(matching.All(), all.All()):
+	case !e.hasInstanceIndex || matching.All() > maxInstanceLookups ||
+		b.order != anyOrder && slices.Contains(e.indexedOrders, b.order) && b.prefersScan(matching.All(), all.All()):
 		return residualFilter
 	}
 	return instanceLookup
@@ -68,7 +70,8 @@ func countInState(c projection.Count, conditions []Condition) int64 {
 // queryClass estimates a query's cost. Pattern matches and unindexed sorts over large tables are scans.
 func (e *entity[T]) queryClass(q Query) projection.QueryClass {
 	few := isNarrow(q.Conditions)
-	patterns := slices.ContainsFunc(slices.Concat(append(slices.Clone(q.Or), q.Conditions)...), func(c Condition) bool { return c.Op == Like })
+	patterns := slices.ContainsFunc(slices.Concat(append(slices.Clone(q.Or), q.Conditions)...),
+		func(c Condition) bool { return c.Op == Like })
 	switch {
 	case few && !patterns:
 		return projection.Lookup
@@ -82,7 +85,8 @@ func (e *entity[T]) queryClass(q Query) projection.QueryClass {
 
 // sortsWholeTable reports whether a query has neither a selective filter nor an index for its order.
 func (e *entity[T]) sortsWholeTable(q Query) bool {
-	if len(q.Sort) == 0 || slices.Contains(e.indexedOrders, q.Sort[0].Field) || slices.ContainsFunc(q.Conditions, func(c Condition) bool { return c.Field != "state" }) {
+	if len(q.Sort) == 0 || slices.Contains(e.indexedOrders, q.Sort[0].Field) ||
+		slices.ContainsFunc(q.Conditions, func(c Condition) bool { return c.Field != "state" }) {
 		return false
 	}
 	f := e.fields[q.Sort[0].Field]
@@ -110,7 +114,8 @@ func isNarrow(conditions []Condition) bool {
 			continue
 		}
 		switch c.Field {
-		case "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "userTaskKey", "elementInstanceKey", "businessId":
+		case "processInstanceKey", "parentProcessInstanceKey", "parentElementInstanceKey", "userTaskKey",
+			"elementInstanceKey", "businessId":
 			return true
 		}
 	}

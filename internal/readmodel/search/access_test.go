@@ -18,7 +18,8 @@ func visibleRecords[T any](a *Access, e *entity[T], items []T) (some []T) {
 	for i := range items {
 		of := e.rows.Owner(&items[i])
 		task, _ := any(&items[i]).(*record.UserTask)
-		if a.authorize(e.rule.permission, of) == nil || task != nil && e.rule.includesOwnTasks && a.Tenants.Has(of.Tenant) && a.isOwnTask(task.Assignee, task.CandidateUsers, task.CandidateGroups) {
+		if a.authorize(e.rule.permission, of) == nil || task != nil && e.rule.includesOwnTasks && a.Tenants.Has(of.Tenant) &&
+			a.isOwnTask(task.Assignee, task.CandidateUsers, task.CandidateGroups) {
 			some = append(some, items[i])
 		}
 	}
@@ -45,12 +46,26 @@ func (w *dataset) visibleTo(a *Access) *dataset {
 
 func (w *dataset) randomAccess() Access {
 	ids := func(some ...string) IDSet {
-		return IDSet{All: w.rand.IntN(4) == 0, Some: slices.DeleteFunc(some, func(string) bool { return w.rand.IntN(2) == 0 })}
+		return IDSet{
+			All:  w.rand.IntN(4) == 0,
+			Some: slices.DeleteFunc(some, func(string) bool { return w.rand.IntN(2) == 0 }),
+		}
 	}
 	processes, decisions := ids("a", "b", "ab", "order", "none"), ids("a", "b", "ab", "order", "Ä")
-	a := Access{Tenants: ids("<default>", "t1", "t2"), User: "a", Groups: []string{"b", "x:y"}, OwnTasks: TaskProperties{Assignee: true, CandidateUsers: w.rand.IntN(2) == 0, CandidateGroups: w.rand.IntN(2) == 0}}
-	a.Permissions = map[Permission]IDSet{ReadProcessDefinition: processes, ReadProcessInstance: processes, ReadUserTask: processes,
-		ReadDecisionDefinition: decisions, ReadDecisionInstance: decisions, ReadDecisionRequirements: decisions}
+	a := Access{
+		Tenants:  ids("<default>", "t1", "t2"),
+		User:     "a",
+		Groups:   []string{"b", "x:y"},
+		OwnTasks: TaskProperties{Assignee: true, CandidateUsers: w.rand.IntN(2) == 0, CandidateGroups: w.rand.IntN(2) == 0},
+	}
+	a.Permissions = map[Permission]IDSet{
+		ReadProcessDefinition:    processes,
+		ReadProcessInstance:      processes,
+		ReadUserTask:             processes,
+		ReadDecisionDefinition:   decisions,
+		ReadDecisionInstance:     decisions,
+		ReadDecisionRequirements: decisions,
+	}
 	return a
 }
 
@@ -102,7 +117,8 @@ func compareViews[T any](t *testing.T, w *dataset, restricted, whole *View, e *e
 			want, err2 := find(context.Background(), whole, e, q, nil)
 			if err1 != nil || err2 != nil || !reflect.DeepEqual(got, want) {
 				p, _ := e.plan(restricted.newPlanContext(), q, nil)
-				t.Fatalf("%s, query %d, page %d: %+v\n got %+v, %v\nwant %+v, %v\n%s\n%v", e.name, i, page, q, got, err1, want, err2, p.page.sql, p.page.args)
+				t.Fatalf("%s, query %d, page %d: %+v\n got %+v, %v\nwant %+v, %v\n%s\n%v",
+					e.name, i, page, q, got, err1, want, err2, p.page.sql, p.page.args)
 			}
 			if q.Page.After = got.End; got.End == "" {
 				break
@@ -175,7 +191,15 @@ func TestBatchOperationItemsAreAuthorized(t *testing.T) {
 	for seed := range uint64(8) {
 		w := newDataset(seed+300, 60)
 		for _, e := range w.evaluations {
-			w.items = append(w.items, record.BatchItem{Key: w.key(), Batch: 8, Type: "DELETE_DECISION_INSTANCE", Item: e.Key, State: "COMPLETED", TenantID: e.TenantID, DefinitionID: e.DefinitionID})
+			w.items = append(w.items, record.BatchItem{
+				Key:          w.key(),
+				Batch:        8,
+				Type:         "DELETE_DECISION_INSTANCE",
+				Item:         e.Key,
+				State:        "COMPLETED",
+				TenantID:     e.TenantID,
+				DefinitionID: e.DefinitionID,
+			})
 		}
 		a := w.randomAccess()
 		a.Permissions[ReadBatch], a.Tenants.Some = IDSet{All: true}, append(a.Tenants.Some, "")
@@ -212,7 +236,8 @@ func TestBatchOperationItemsAreAuthorized(t *testing.T) {
 			continue
 		}
 		found, err := view.BatchItems(ctx, Query{Page: Page{Limit: 10}})
-		if err != nil || int(found.Total) != len(seen) || slices.ContainsFunc(found.Items, func(i record.BatchItem) bool { return !seen[i.Key] }) {
+		if err != nil || int(found.Total) != len(seen) ||
+			slices.ContainsFunc(found.Items, func(i record.BatchItem) bool { return !seen[i.Key] }) {
 			t.Errorf("seed %d: %d items are found, %v, want %d: %+v", seed, found.Total, err, len(seen), a)
 		}
 		operations, err := view.BatchOperations(ctx, Query{})

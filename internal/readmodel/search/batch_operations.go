@@ -84,19 +84,20 @@ func (v *View) countVisibleItems(ctx context.Context, operations []record.BatchO
 	b.writeIn(keys)
 	b.WriteString(" AND " + visible.sql + " GROUP BY 1, 2")
 	b.args = append(b.args, visible.args...)
-	return v.rows(ctx, projection.Search, "counting the items of batch operations", &b, func(scan func(...any) error) error {
-		var batch, state, n int64
-		if err := scan(&batch, &state, &n); err != nil {
-			return err
-		}
-		o := operationByKey[batch]
-		o.Total += int32(n)
-		switch v.dict().Text(state) {
-		case "COMPLETED", "SKIPPED":
-			o.Completed += int32(n)
-		case "FAILED":
-			o.Failed += int32(n)
-		}
-		return nil
-	})
+	return v.rows(ctx, projection.Search, "counting the items of batch operations", &b,
+		func(scan func(...any) error) error {
+			var batch, state, n int64
+			if err := scan(&batch, &state, &n); err != nil {
+				return err
+			}
+			o := operationByKey[batch]
+			o.Total += int32(n)
+			switch v.dict().Text(state) {
+			case "COMPLETED", "SKIPPED":
+				o.Completed += int32(n)
+			case "FAILED":
+				o.Failed += int32(n)
+			}
+			return nil
+		})
 }

@@ -21,7 +21,8 @@ func (v *View) ClusterVariable(ctx context.Context, tenant, name string) (*recor
 		return nil, ErrNotFound
 	}
 	where, args := v.whereTenant(tenant)
-	found, err := selectOne(ctx, v, "cluster variable", projection.ClusterVariables, where+" AND t.name = ?", append(args, name)...)
+	found, err := selectOne(ctx, v, "cluster variable", projection.ClusterVariables, where+" AND t.name = ?",
+		append(args, name)...)
 	if err == nil && !v.access.Permissions[ReadClusterVariable].Has(name) {
 		return nil, &ForbiddenError{ReadClusterVariable, name}
 	}

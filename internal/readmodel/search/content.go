@@ -73,7 +73,8 @@ func (v *View) StartForm(ctx context.Context, definitionKey int64) (*record.Form
 		return nil, err
 	}
 	return nilIfNotFound(selectOne(ctx, v, "form", projection.Forms,
-		" WHERE t.form_id = ? AND t.deleted = 0 AND t.tenant IS nullif(?, 0) ORDER BY t.version DESC LIMIT 1", d.StartFormID, v.dict().Number(d.TenantID)))
+		" WHERE t.form_id = ? AND t.deleted = 0 AND t.tenant IS nullif(?, 0) ORDER BY t.version DESC LIMIT 1", d.StartFormID,
+		v.dict().Number(d.TenantID)))
 }
 
 // UserTaskForm returns a user task's form, or nil if it has none. It returns ErrNotFound if the task does not exist.

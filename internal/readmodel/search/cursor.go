@@ -59,7 +59,8 @@ func (o *order) decode(text string) (c cursor, err error) {
 		return c, fmt.Errorf("%w: it is malformed", ErrCursor)
 	}
 	if len(list) != len(o.fields)+1 || list[0] != o.signature() {
-		return c, fmt.Errorf("%w: it belongs to a different sort order; repeat the sort of the request that returned it", ErrCursor)
+		return c, fmt.Errorf("%w: it belongs to a different sort order; repeat the sort of the request that returned it",
+			ErrCursor)
 	}
 	for i, f := range o.fields[:len(o.fields)-1] {
 		v, ok := list[i+1], true

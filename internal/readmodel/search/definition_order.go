@@ -44,7 +44,8 @@ func definitionGroups(s *snapshot, p *plan, owners *ownerFilter) (groups []defin
 			return err
 		}
 		_, isAllowed := slices.BinarySearch(owners.numbers(p.pc.dict), process)
-		if len(owners.predicates) > 0 && !isAllowed || owners.versions != nil && !slices.Contains(owners.versions, definition) {
+		if len(owners.predicates) > 0 && !isAllowed ||
+			owners.versions != nil && !slices.Contains(owners.versions, definition) {
 			return nil
 		}
 		if len(groups) == 0 || groups[len(groups)-1].value != value {

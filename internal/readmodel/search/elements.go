@@ -7,7 +7,13 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-var elementID = &field{name: "elementId", kind: kindString, column: "x.element", lookupQuery: "SELECT id FROM element WHERE ", lookupColumn: "element_id"}
+var elementID = &field{
+	name:         "elementId",
+	kind:         kindString,
+	column:       "x.element",
+	lookupQuery:  "SELECT id FROM element WHERE ",
+	lookupColumn: "element_id",
+}
 
 // elements resolves an equality condition on elementId to the element numbers within the filter's processes and
 // definitions. ok is false for any other condition.
@@ -66,7 +72,8 @@ func (b *builder) prefersElementScan(numbers []int64, conditions []Condition) bo
 	active := slices.ContainsFunc(conditions, func(c Condition) bool {
 		return c.Field == "state" && c.Op == Eq && c.Values[0] == "ACTIVE"
 	})
-	if b.counts == nil || b.order != "" && b.order != "startDate" || len(numbers) == 1 && b.order == "startDate" && !active || isNarrow(conditions) {
+	if b.counts == nil || b.order != "" && b.order != "startDate" || len(numbers) == 1 && b.order == "startDate" &&
+		!active || isNarrow(conditions) {
 		return false
 	}
 	var matching, all projection.Count

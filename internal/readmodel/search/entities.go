@@ -7,13 +7,18 @@ import (
 
 // The searchable entities. Fields that correspond to columns are derived, so only additional fields are listed.
 var (
-	processDefinitions   = newEntity("process definitions", projection.ProcessDefinitions, byProcess(ReadProcessDefinition), requiredField("hasStartForm", kindBool, "(t.start_form IS NOT NULL)"))
+	processDefinitions = newEntity("process definitions", projection.ProcessDefinitions,
+		byProcess(ReadProcessDefinition), requiredField("hasStartForm", kindBool, "(t.start_form IS NOT NULL)"))
 	incidents            = childOfInstance(newEntity("incidents", projection.Incidents, byProcess(ReadProcessInstance)))
-	messageSubscriptions = newEntity("message subscriptions", projection.MessageSubscriptions, byProcess(ReadProcessInstance))
-	correlations         = newEntity("correlated message subscriptions", projection.Correlations, byProcess(ReadProcessInstance))
-	decisionDefinitions  = excludeDeleted(newEntity("decision definitions", projection.DecisionDefinitions, byDecision(ReadDecisionDefinition)))
-	decisionRequirements = excludeDeleted(newEntity("decision requirements", projection.DecisionRequirements, byDecision(ReadDecisionRequirements)))
-	decisionInstances    = newEntity("decision instances", projection.DecisionInstances, byDecision(ReadDecisionInstance))
+	messageSubscriptions = newEntity("message subscriptions", projection.MessageSubscriptions,
+		byProcess(ReadProcessInstance))
+	correlations = newEntity("correlated message subscriptions", projection.Correlations,
+		byProcess(ReadProcessInstance))
+	decisionDefinitions = excludeDeleted(newEntity("decision definitions", projection.DecisionDefinitions,
+		byDecision(ReadDecisionDefinition)))
+	decisionRequirements = excludeDeleted(newEntity("decision requirements", projection.DecisionRequirements,
+		byDecision(ReadDecisionRequirements)))
+	decisionInstances = newEntity("decision instances", projection.DecisionInstances, byDecision(ReadDecisionInstance))
 )
 
 // excludeDeleted hides the rows that are marked as deleted.
@@ -96,7 +101,8 @@ func newVariableEntity(rows *projection.Rows[record.Variable]) *entity[record.Va
 }
 
 func newClusterVariableEntity(rows *projection.Rows[record.ClusterVariable]) *entity[record.ClusterVariable] {
-	return newEntity("cluster variables", rows, byName(ReadClusterVariable), variableValueField, requiredField("scope", kindString, "(CASE WHEN t.tenant IS NULL THEN 'GLOBAL' ELSE 'TENANT' END)"))
+	return newEntity("cluster variables", rows, byName(ReadClusterVariable), variableValueField,
+		requiredField("scope", kindString, "(CASE WHEN t.tenant IS NULL THEN 'GLOBAL' ELSE 'TENANT' END)"))
 }
 
 var audits = newEntity("audit entries", projection.Audits, byProcess(ReadProcessInstance),

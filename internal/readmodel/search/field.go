@@ -36,7 +36,8 @@ type field struct {
 func fieldsForColumn(c projection.Column) []*field {
 	value := "t." + c.Name
 	if c.Kind == projection.KindElement {
-		fields := []*field{elementField("elementId", "element_id"), elementDefinitionField("processDefinitionKey", kindKey, "key")}
+		fields := []*field{elementField("elementId", "element_id"), elementDefinitionField("processDefinitionKey", kindKey,
+			"key")}
 		if c.Field != "" {
 			fields = append(fields, elementField(c.Field, "name"))
 		}
@@ -58,7 +59,17 @@ func fieldsForColumn(c projection.Column) []*field {
 	case projection.KindLabels:
 		f = labelField(c.Field, c.Label)
 	default:
-		f = &field{name: c.Field, kind: map[projection.Kind]kind{projection.KindKey: kindKey, projection.KindNumber: kindNumber, projection.KindTime: kindTime, projection.KindString: kindString}[c.Kind], value: value, nullable: c.Nullable}
+		f = &field{
+			name: c.Field,
+			kind: map[projection.Kind]kind{
+				projection.KindKey:    kindKey,
+				projection.KindNumber: kindNumber,
+				projection.KindTime:   kindTime,
+				projection.KindString: kindString,
+			}[c.Kind],
+			value:    value,
+			nullable: c.Nullable,
+		}
 		if c.Fallback != "" {
 			f = fallbackKeyField(c.Field, value, "t."+c.Fallback)
 		}
@@ -77,23 +88,48 @@ func nullableField(name string, k kind, value string) *field {
 // internedField returns the field for a column of interned strings.
 func internedField(name, column string) *field {
 	alias := "text_" + strings.TrimPrefix(column, "t.")
-	return &field{name: name, kind: kindString, nullable: true, value: alias + ".value", join: " LEFT JOIN text " + alias + " ON " + alias + ".id = " + column,
-		column: column, lookupQuery: "SELECT id FROM text WHERE ", lookupColumn: "value"}
+	return &field{
+		name:         name,
+		kind:         kindString,
+		nullable:     true,
+		value:        alias + ".value",
+		join:         " LEFT JOIN text " + alias + " ON " + alias + ".id = " + column,
+		column:       column,
+		lookupQuery:  "SELECT id FROM text WHERE ",
+		lookupColumn: "value",
+	}
 }
 
 // ownerFields returns the ID field and the tenant field of an owner column.
 func ownerFields(column, id string) []*field {
-	f := field{kind: kindString, nullable: true, join: " LEFT JOIN process ON process.id = " + column, column: column, lookupQuery: "SELECT id FROM process WHERE "}
+	f := field{
+		kind:        kindString,
+		nullable:    true,
+		join:        " LEFT JOIN process ON process.id = " + column,
+		column:      column,
+		lookupQuery: "SELECT id FROM process WHERE ",
+	}
 	idField, tenant := f, f
-	idField.name, idField.value, idField.lookupColumn, idField.ownerPart = id, processIDColumn, "process_id", func(p projection.Process) string { return p.ID }
-	tenant.name, tenant.value, tenant.lookupColumn, tenant.ownerPart = "tenantId", "process.tenant", "tenant", func(p projection.Process) string { return p.Tenant }
+	idField.name, idField.value, idField.lookupColumn, idField.ownerPart = id, processIDColumn, "process_id",
+		func(p projection.Process) string { return p.ID }
+	tenant.name, tenant.value, tenant.lookupColumn, tenant.ownerPart = "tenantId", "process.tenant", "tenant",
+		func(p projection.Process) string { return p.Tenant }
 	return []*field{&idField, &tenant}
 }
 
 // definitionField returns the field for a property of the row's process definition.
 func definitionField(name string, k kind, inner string) *field {
-	return &field{name: name, kind: k, nullable: true, value: "d." + inner, join: " LEFT JOIN definition d ON d.id = t.definition",
-		column: "t.definition", lookupQuery: "SELECT id FROM definition WHERE ", lookupColumn: inner, isDefinitionKey: inner == "key"}
+	return &field{
+		name:            name,
+		kind:            k,
+		nullable:        true,
+		value:           "d." + inner,
+		join:            " LEFT JOIN definition d ON d.id = t.definition",
+		column:          "t.definition",
+		lookupQuery:     "SELECT id FROM definition WHERE ",
+		lookupColumn:    inner,
+		isDefinitionKey: inner == "key",
+	}
 }
 
 // elementField returns the field for a property of the row's element.
@@ -106,8 +142,17 @@ const joinElement = " LEFT JOIN element e ON e.id = t.element"
 
 // elementDefinitionField returns the field for a property of the process definition that contains the row's element.
 func elementDefinitionField(name string, k kind, inner string) *field {
-	return &field{name: name, kind: k, nullable: true, value: "d." + inner, join: joinElement + " LEFT JOIN definition d ON d.id = e.definition",
-		column: "t.element", lookupQuery: "SELECT id FROM element WHERE definition IN (SELECT id FROM definition WHERE ", lookupColumn: inner, isDefinitionKey: inner == "key"}
+	return &field{
+		name:            name,
+		kind:            k,
+		nullable:        true,
+		value:           "d." + inner,
+		join:            joinElement + " LEFT JOIN definition d ON d.id = e.definition",
+		column:          "t.element",
+		lookupQuery:     "SELECT id FROM element WHERE definition IN (SELECT id FROM definition WHERE ",
+		lookupColumn:    inner,
+		isDefinitionKey: inner == "key",
+	}
 }
 
 // elementInstanceKeyField returns the field for an element instance key in a table that is indexed only by process

@@ -48,7 +48,9 @@ func find[T any](ctx context.Context, v *View, e *entity[T], q Query, restrict *
 }
 
 // countMatches computes a query's total, from the instance counters if possible.
-func countMatches[T any](s *snapshot, v *View, e *entity[T], p *plan, q Query, restrict *statement, total *int64) error {
+func countMatches[T any](
+	s *snapshot, v *View, e *entity[T], p *plan, q Query, restrict *statement, total *int64,
+) error {
 	if restrict == nil {
 		if known := e.totalFromCounters(v.newPlanContext(), q); known != nil {
 			if n, ok := s.readCounters(known); ok {
@@ -114,14 +116,17 @@ func get[T any](ctx context.Context, v *View, e *entity[T], key int64) (*T, erro
 	if err != nil {
 		return nil, err
 	}
-	if task, ok := any(item).(*record.UserTask); ok && v.access.Tenants.Has(task.TenantID) && v.access.isOwnTask(task.Assignee, task.CandidateUsers, task.CandidateGroups) {
+	if task, ok := any(item).(*record.UserTask); ok && v.access.Tenants.Has(task.TenantID) &&
+		v.access.isOwnTask(task.Assignee, task.CandidateUsers, task.CandidateGroups) {
 		return item, nil
 	}
 	return item, v.access.authorize(e.rule.permission, e.rows.Owner(item))
 }
 
 // selectOne returns the first row that matches a WHERE clause, or ErrNotFound. It does not check permissions.
-func selectOne[T any](ctx context.Context, v *View, name string, rows *projection.Rows[T], where string, args ...any) (*T, error) {
+func selectOne[T any](
+	ctx context.Context, v *View, name string, rows *projection.Rows[T], where string, args ...any,
+) (*T, error) {
 	item := new(T)
 	err := v.withoutTransaction(ctx, projection.Lookup, "reading "+name, func(s *snapshot) error {
 		return s.firstRow("SELECT "+rows.Select+" FROM "+rows.Table+" t"+where, args, func(scan func(...any) error) error {
@@ -180,7 +185,8 @@ func (e *entity[T]) totalFromCounters(pc planContext, q Query) func(projection.C
 	}
 	states := 0
 	for _, c := range rest {
-		isState := c.Field == "state" && c.Op == Eq && slices.Contains([]any{"ACTIVE", "COMPLETED", "TERMINATED"}, c.Values[0])
+		isState := c.Field == "state" && c.Op == Eq && slices.Contains([]any{"ACTIVE", "COMPLETED", "TERMINATED"},
+			c.Values[0])
 		if !isState && !selectsDefinitions(c) {
 			return nil
 		}

@@ -44,8 +44,14 @@ func BenchmarkFreshness(b *testing.B) {
 		}
 		found = append(found, time.Since(begin))
 		begin = time.Now()
-		res, err := r.ProcessInstances(ctx, Query{Conditions: []Condition{{Field: "processDefinitionId", Op: Eq, Values: []any{"process-3"}}, {Field: "state", Op: Eq, Values: []any{"TERMINATED"}}},
-			Sort: []SortField{{"startDate", true}}, Page: Page{Limit: 50}})
+		res, err := r.ProcessInstances(ctx, Query{
+			Conditions: []Condition{
+				{Field: "processDefinitionId", Op: Eq, Values: []any{"process-3"}},
+				{Field: "state", Op: Eq, Values: []any{"TERMINATED"}},
+			},
+			Sort: []SortField{{"startDate", true}},
+			Page: Page{Limit: 50},
+		})
 		if err != nil || len(res.Items) > 50 {
 			b.Fatal(err)
 		}

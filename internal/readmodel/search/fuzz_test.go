@@ -28,7 +28,8 @@ func FuzzCursor(f *testing.F) {
 			return
 		}
 		again, err := o.decode(o.encode(c))
-		if err != nil || again.key != c.key || len(again.values) != len(c.values) || again.values[0] != c.values[0] || again.values[1] != c.values[1] {
+		if err != nil || again.key != c.key || len(again.values) != len(c.values) || again.values[0] != c.values[0] ||
+			again.values[1] != c.values[1] {
 			t.Fatalf("%+v reads back as %+v, %v", c, again, err)
 		}
 	})
@@ -44,9 +45,15 @@ func FuzzFilter(f *testing.F) {
 	f.Fuzz(func(t *testing.T, field, name string, op uint8, text string, number int64, flag bool, sort, after string) {
 		for _, values := range [][]any{{text}, {number}, {flag}, {text, text}, nil} {
 			conditions := []Condition{{Field: field, Name: name, Op: Op(op), Values: values}}
-			q := Query{Conditions: conditions, Or: [][]Condition{conditions, nil}, Sort: []SortField{{sort, flag}}, Page: Page{After: after, Limit: 3}}
+			q := Query{
+				Conditions: conditions,
+				Or:         [][]Condition{conditions, nil},
+				Sort:       []SortField{{sort, flag}},
+				Page:       Page{After: after, Limit: 3},
+			}
 			for _, err := range []error{
-				searchError(r, processInstances, q), searchError(r, userTasks, q), searchError(r, jobs, q), searchError(r, variables, q), searchError(r, elementInstances, q),
+				searchError(r, processInstances, q), searchError(r, userTasks, q), searchError(r, jobs, q),
+				searchError(r, variables, q), searchError(r, elementInstances, q),
 			} {
 				var wrong *FieldError
 				if err != nil && !errors.As(err, &wrong) && !errors.Is(err, ErrCursor) {
@@ -85,7 +92,8 @@ func TestLikeMatchesReference(t *testing.T) {
 func checkLike(t interface{ Fatalf(string, ...any) }, r *View, pattern, text string) {
 	b, got := builder{args: []any{text}}, false
 	writeLike(&b, "text.value", pattern)
-	if err := r.reader.store.Readers().QueryRow("WITH text(value) AS (SELECT ?) SELECT "+b.String()+" FROM text", b.args...).Scan(&got); err != nil {
+	if err := r.reader.store.Readers().QueryRow("WITH text(value) AS (SELECT ?) SELECT "+b.String()+" FROM text",
+		b.args...).Scan(&got); err != nil {
 		t.Fatalf("%q like %q: %v", text, pattern, err)
 	}
 	if want := like([]rune(text), []rune(pattern)); got != want {

@@ -55,7 +55,8 @@ func (v *View) ElementInstanceIncidents(ctx context.Context, key int64, q Query)
 		" AND t.element_instance IN (WITH RECURSIVE inside(k) AS (SELECT ?" +
 		" UNION SELECT e.key FROM inside CROSS JOIN element_instance e ON e.scope = inside.k" +
 		" UNION SELECT p.key FROM inside CROSS JOIN process_instance p ON p.parent_element = inside.k" +
-		" UNION SELECT e.key FROM inside CROSS JOIN element_instance e ON e.process_instance = inside.k) SELECT k FROM inside)",
+		" UNION SELECT e.key FROM inside CROSS JOIN element_instance e ON e.process_instance = inside.k) SELECT k " +
+		"FROM inside)",
 		[]any{element.ProcessInstance, key}})
 }
 
@@ -65,8 +66,10 @@ func (v *View) taskScopes(ctx context.Context, taskKey int64) ([]int64, error) {
 	if err != nil {
 		return nil, err
 	}
-	return v.keys(ctx, "WITH RECURSIVE up(k, depth) AS (SELECT ?, 0 UNION ALL SELECT ifnull(e.scope,e.process_instance), depth+1 "+
-		"FROM up CROSS JOIN element_instance e ON e.key = up.k WHERE depth < ?) SELECT k FROM up ORDER BY depth", task.ElementInstance, maxDepth)
+	return v.keys(ctx,
+		"WITH RECURSIVE up(k, depth) AS (SELECT ?, 0 UNION ALL SELECT ifnull(e.scope,e.process_instance), depth+1 "+
+			"FROM up CROSS JOIN element_instance e ON e.key = up.k WHERE depth < ?) SELECT k FROM up ORDER BY depth",
+		task.ElementInstance, maxDepth)
 }
 
 // UserTaskVariables searches the variables in all scopes of a user task, including shadowed ones.
@@ -76,7 +79,8 @@ func (v *View) UserTaskVariables(ctx context.Context, taskKey int64, q Query) (R
 		return Result[record.Variable]{}, err
 	}
 	list := sqlite.EncodeList(scopes)
-	return find(ctx, v.unrestricted(), variables, q, &statement{"(t.scope" + sqlite.InList + " OR t.scope IS NULL AND t.process_instance" + sqlite.InList + ")", []any{list, list}})
+	return find(ctx, v.unrestricted(), variables, q, &statement{"(t.scope" + sqlite.InList +
+		" OR t.scope IS NULL AND t.process_instance" + sqlite.InList + ")", []any{list, list}})
 }
 
 // EffectiveVariables searches the variables of a user task, taking each name from its innermost scope.
@@ -86,8 +90,10 @@ func (v *View) EffectiveVariables(ctx context.Context, taskKey int64, q Query) (
 		return Result[record.Variable]{}, err
 	}
 	list := sqlite.EncodeList(scopes) // innermost scope first, so the smallest index wins
-	keys, err := v.keys(ctx, "SELECT key FROM (SELECT v.key, v.name, s.key AS depth FROM "+sqlite.ListTable+" s CROSS JOIN variable v ON v.scope = s.value "+
-		"UNION ALL SELECT v.key, v.name, s.key FROM "+sqlite.ListTable+" s CROSS JOIN variable v ON v.process_instance = s.value AND v.scope IS NULL) "+
+	keys, err := v.keys(ctx, "SELECT key FROM (SELECT v.key, v.name, s.key AS depth FROM "+sqlite.ListTable+
+		" s CROSS JOIN variable v ON v.scope = s.value "+
+		"UNION ALL SELECT v.key, v.name, s.key FROM "+sqlite.ListTable+
+		" s CROSS JOIN variable v ON v.process_instance = s.value AND v.scope IS NULL) "+
 		"GROUP BY name HAVING depth = min(depth)", list, list)
 	if err != nil {
 		return Result[record.Variable]{}, err

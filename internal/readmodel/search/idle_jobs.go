@@ -43,8 +43,15 @@ func (v *View) IdleJobs(ctx context.Context, before int64) (idle []Idle, err err
 		return nil, err
 	}
 	for _, t := range types {
-		found, err := v.Jobs(ctx, Query{Page: Page{Limit: 1}, Conditions: []Condition{{Field: "type", Op: Eq, Values: []any{t}}, {Field: "state", Op: Eq, Values: []any{"CREATED"}},
-			{Field: "creationTime", Op: Lt, Values: []any{before}}, {Field: "worker", Op: Exists, Values: []any{false}}}})
+		found, err := v.Jobs(ctx, Query{
+			Page: Page{Limit: 1},
+			Conditions: []Condition{
+				{Field: "type", Op: Eq, Values: []any{t}},
+				{Field: "state", Op: Eq, Values: []any{"CREATED"}},
+				{Field: "creationTime", Op: Lt, Values: []any{before}},
+				{Field: "worker", Op: Exists, Values: []any{false}},
+			},
+		})
 		if err != nil {
 			return nil, err
 		}

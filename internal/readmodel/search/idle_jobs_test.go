@@ -16,7 +16,17 @@ func TestIdleJobsFindsTypesWithoutWorkers(t *testing.T) {
 	jobs := func(kind, process, state, worker string, at int64, many int) {
 		for range many {
 			key++
-			records = append(records, &record.Job{Key: key, Type: kind, State: state, Worker: worker, CreatedAt: at, DefinitionKey: firstKey, DefinitionID: process, ProcessInstance: 1, TenantID: "<default>"})
+			records = append(records, &record.Job{
+				Key:             key,
+				Type:            kind,
+				State:           state,
+				Worker:          worker,
+				CreatedAt:       at,
+				DefinitionKey:   firstKey,
+				DefinitionID:    process,
+				ProcessInstance: 1,
+				TenantID:        "<default>",
+			})
 		}
 	}
 	jobs("pay", "order", "CREATED", "", now-20*minute, 2)
@@ -28,7 +38,11 @@ func TestIdleJobsFindsTypesWithoutWorkers(t *testing.T) {
 	jobs("slow", "order", "CREATED", "worker-1", now-20*minute, 1)
 	jobs("slow", "order", "CREATED", "", now-20*minute, 8)
 	jobs("busy", "order", "CREATED", "", now-20*minute, 7)
-	records = append(records, &record.Metrics{Key: 1, At: now, Jobs: []record.JobMetrics{{TenantID: "<default>", Type: "busy", Worker: "worker-1", Completed: 1}}})
+	records = append(records, &record.Metrics{
+		Key:  1,
+		At:   now,
+		Jobs: []record.JobMetrics{{TenantID: "<default>", Type: "busy", Worker: "worker-1", Completed: 1}},
+	})
 	all := project(t, records...)
 
 	idle := func(v *View) (found []string) {
@@ -44,7 +58,10 @@ func TestIdleJobsFindsTypesWithoutWorkers(t *testing.T) {
 	if got, want := idle(all), []string{"3 pack from job 4 on", "2 pay from job 1 on"}; !slices.Equal(got, want) {
 		t.Errorf("found %q, want %q", got, want)
 	}
-	other := Access{Tenants: IDSet{All: true}, Permissions: map[Permission]IDSet{ReadProcessInstance: {Some: []string{"refund"}}}}
+	other := Access{
+		Tenants:     IDSet{All: true},
+		Permissions: map[Permission]IDSet{ReadProcessInstance: {Some: []string{"refund"}}},
+	}
 	if got := idle(all.reader.For(other)); len(got) > 0 {
 		t.Errorf("a caller without permission got %q", got)
 	}
@@ -52,7 +69,8 @@ func TestIdleJobsFindsTypesWithoutWorkers(t *testing.T) {
 	// Without the index, the query would read all waiting jobs.
 	steps := explain(t, all, statement{selectIdleTypes, []any{0, 0, 0}})
 	if slices.ContainsFunc(steps, func(step string) bool {
-		return strings.Contains(step, " job ") && !strings.Contains(step, "COVERING INDEX") && !strings.Contains(step, "INDEX job_created (type=?)")
+		return strings.Contains(step, " job ") && !strings.Contains(step, "COVERING INDEX") &&
+			!strings.Contains(step, "INDEX job_created (type=?)")
 	}) {
 		t.Errorf("the types are not found by an index only:\n%s", strings.Join(steps, "\n"))
 	}

@@ -94,7 +94,9 @@ func (f ListFields[T]) matchesAll(item T, conditions []Condition) (bool, error) 
 		if err != nil {
 			return false, err
 		}
-		if !slices.ContainsFunc(strings.Split(field(item), ValueSeparator), func(text string) bool { return matchesString(c.Op, text, values) }) {
+		if !slices.ContainsFunc(strings.Split(field(item), ValueSeparator), func(text string) bool {
+			return matchesString(c.Op, text, values)
+		}) {
 			return false, nil
 		}
 	}

@@ -14,12 +14,22 @@ func TestListMatchesOracle(t *testing.T) {
 	fields := ListFields[person]{"name": id, "team": func(p person) string { return p.team }}
 	texts := rapid.StringMatching(`[ab*?\\]{0,4}`)
 	rapid.Check(t, func(t *rapid.T) {
-		people := rapid.SliceOfNDistinct(rapid.Custom(func(t *rapid.T) person { return person{texts.Draw(t, "name"), texts.Draw(t, "team")} }), 0, 12, id).Draw(t, "people")
-		c := Condition{Field: rapid.SampledFrom([]string{"name", "team"}).Draw(t, "field"), Op: Op(rapid.IntRange(0, int(Lte)).Draw(t, "op")), Values: []any{texts.Draw(t, "value")}}
+		people := rapid.SliceOfNDistinct(rapid.Custom(func(t *rapid.T) person {
+			return person{texts.Draw(t, "name"), texts.Draw(t, "team")}
+		}), 0, 12, id).Draw(t, "people")
+		c := Condition{
+			Field:  rapid.SampledFrom([]string{"name", "team"}).Draw(t, "field"),
+			Op:     Op(rapid.IntRange(0, int(Lte)).Draw(t, "op")),
+			Values: []any{texts.Draw(t, "value")},
+		}
 		if c.Op == Exists {
 			c.Values = []any{rapid.Bool().Draw(t, "exists")}
 		}
-		q := Query{Conditions: []Condition{c}, Sort: []SortField{{"team", rapid.Bool().Draw(t, "desc")}}, Page: Page{Limit: rapid.IntRange(1, 5).Draw(t, "limit")}}
+		q := Query{
+			Conditions: []Condition{c},
+			Sort:       []SortField{{"team", rapid.Bool().Draw(t, "desc")}},
+			Page:       Page{Limit: rapid.IntRange(1, 5).Draw(t, "limit")},
+		}
 		want := 0
 		for _, p := range people {
 			if match(fields[c.Field](p), c) {

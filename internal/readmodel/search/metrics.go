@@ -50,13 +50,15 @@ func (v *View) JobMetrics(ctx context.Context, q JobMetricsQuery) (found []JobMe
 	if !v.access.Permissions[ReadJobMetric].All {
 		return nil, false, nil
 	}
-	by, largest := [...]string{"''", "m.type", "m.worker", fmt.Sprintf("m.slice * m.span / %d * %[1]d", max(q.Resolution, 1))}[q.By], len(projection.Spans)-1
+	by, largest := [...]string{"''", "m.type", "m.worker", fmt.Sprintf("m.slice * m.span / %d * %[1]d",
+		max(q.Resolution, 1))}[q.By], len(projection.Spans)-1
 	for q.By == ByTime && q.Resolution%projection.Spans[largest].Minutes != 0 {
 		largest--
 	}
 	err = v.inTransaction(ctx, projection.Search, "reading job metrics", func(s *snapshot) error {
 		b := builder{}
-		b.WriteString("SELECT " + by + ", sum(m.created), sum(m.completed), sum(m.failed), max(m.created_at), max(m.completed_at), max(m.failed_at), count(DISTINCT nullif(m.worker, ''))")
+		b.WriteString("SELECT " + by + ", sum(m.created), sum(m.completed), sum(m.failed), max(m.created_at), " +
+			"max(m.completed_at), max(m.failed_at), count(DISTINCT nullif(m.worker, ''))")
 		if err := s.writeWindowSource(&b, "job_metric", q.Window, largest); err != nil {
 			return err
 		}
@@ -71,7 +73,8 @@ func (v *View) JobMetrics(ctx context.Context, q JobMetricsQuery) (found []JobMe
 		if err := s.rows(b.String(), b.args, func(scan func(...any) error) error {
 			var m JobMetrics
 			into := [...]any{new(string), &m.Type, &m.Worker, &m.Time}[q.By]
-			err := scan(into, &m.Created.Count, &m.Completed.Count, &m.Failed.Count, &m.Created.LastAt, &m.Completed.LastAt, &m.Failed.LastAt, &m.Workers)
+			err := scan(into, &m.Created.Count, &m.Completed.Count, &m.Failed.Count, &m.Created.LastAt, &m.Completed.LastAt,
+				&m.Failed.LastAt, &m.Workers)
 			m.Time *= 60_000
 			found = append(found, m)
 			return err
@@ -94,7 +97,9 @@ type UsageMetrics struct{ ProcessInstances, DecisionInstances, Assignees int64 }
 
 // UsageMetrics returns the usage in a window, in total and by tenant. An empty tenant selects all visible tenants. The
 // total counts an assignee once, even across tenants.
-func (v *View) UsageMetrics(ctx context.Context, w Window, tenant string) (all UsageMetrics, tenants map[string]UsageMetrics, err error) {
+func (v *View) UsageMetrics(
+	ctx context.Context, w Window, tenant string,
+) (all UsageMetrics, tenants map[string]UsageMetrics, err error) {
 	tenants = map[string]UsageMetrics{}
 	if !v.access.Permissions[ReadUsageMetric].All {
 		return all, tenants, nil
@@ -102,7 +107,8 @@ func (v *View) UsageMetrics(ctx context.Context, w Window, tenant string) (all U
 	err = v.inTransaction(ctx, projection.Search, "reading usage metrics", func(s *snapshot) error {
 		for _, by := range [...]string{"''", "m.tenant"} {
 			b := builder{}
-			b.WriteString("SELECT " + by + ", sum(m.process_instances), sum(m.decision_instances), count(DISTINCT nullif(m.assignee, ''))")
+			b.WriteString("SELECT " + by +
+				", sum(m.process_instances), sum(m.decision_instances), count(DISTINCT nullif(m.assignee, ''))")
 			if err := s.writeWindowSource(&b, "usage_metric", w, len(projection.Spans)-1); err != nil {
 				return err
 			}
@@ -146,7 +152,8 @@ func (s *snapshot) writeWindowSource(b *builder, table string, w Window, largest
 	c := windowCover{}
 	var newest strings.Builder
 	for i, span := range projection.Spans {
-		fmt.Fprintf(&newest, "%s(SELECT ifnull(max(slice), 0) FROM %s WHERE span = %d)", [...]string{"SELECT ", ", "}[min(i, 1)], table, span.Minutes)
+		fmt.Fprintf(&newest, "%s(SELECT ifnull(max(slice), 0) FROM %s WHERE span = %d)",
+			[...]string{"SELECT ", ", "}[min(i, 1)], table, span.Minutes)
 	}
 	into := make([]any, len(projection.Spans))
 	for i := range into {
@@ -236,11 +243,20 @@ type JobError struct {
 
 // JobErrors returns the errors of a type's jobs that were last updated in a window, sorted by code and message.
 // Conditions may use errorCode and errorMessage. The errors are read from the jobs, so they expire with them.
-func (v *View) JobErrors(ctx context.Context, w Window, jobType string, conditions []Condition) (found []JobError, err error) {
-	q := Query{Conditions: append([]Condition{{Field: "type", Op: Eq, Values: []any{jobType}}, {Field: "lastUpdateTime", Op: Gte, Values: []any{w.From}},
-		{Field: "lastUpdateTime", Op: Lt, Values: []any{w.To}}}, conditions...)}
-	err = aggregate(ctx, v, jobs, q, "SELECT ifnull(t.error_code, ''), ifnull(t.error_message, ''), count(DISTINCT t.worker) FROM job t",
-		" AND (error_message IS NOT NULL OR error_code IS NOT NULL) GROUP BY 1, 2 ORDER BY 1, 2", func(scan func(...any) error) error {
+func (v *View) JobErrors(
+	ctx context.Context, w Window, jobType string, conditions []Condition,
+) (found []JobError, err error) {
+	q := Query{
+		Conditions: append([]Condition{
+			{Field: "type", Op: Eq, Values: []any{jobType}},
+			{Field: "lastUpdateTime", Op: Gte, Values: []any{w.From}},
+			{Field: "lastUpdateTime", Op: Lt, Values: []any{w.To}},
+		}, conditions...),
+	}
+	err = aggregate(ctx, v, jobs, q,
+		"SELECT ifnull(t.error_code, ''), ifnull(t.error_message, ''), count(DISTINCT t.worker) FROM job t",
+		" AND (error_message IS NOT NULL OR error_code IS NOT NULL) GROUP BY 1, 2 ORDER BY 1, 2",
+		func(scan func(...any) error) error {
 			var e JobError
 			err := scan(&e.Code, &e.Message, &e.Workers)
 			found = append(found, e)

@@ -50,7 +50,12 @@ func (s *metricsStore) reopen() {
 func (s *metricsStore) feedMetrics(at int64, jobs ...record.JobMetrics) {
 	s.t.Helper()
 	s.position++
-	m := &record.Metrics{Key: s.position, At: at, Jobs: jobs, Usage: []record.UsageMetrics{{TenantID: "a", ProcessInstances: 1}}}
+	m := &record.Metrics{
+		Key:   s.position,
+		At:    at,
+		Jobs:  jobs,
+		Usage: []record.UsageMetrics{{TenantID: "a", ProcessInstances: 1}},
+	}
 	if err := s.Feed(projection.Batch{Partition: 1, Position: s.position, Records: []record.Record{m}}); err != nil {
 		s.t.Fatal(err)
 	}
@@ -86,7 +91,11 @@ func TestJobMetricsMatchRandomWindows(t *testing.T) {
 	times = append(times, last)
 	for _, round := range []string{"first", "reopened"} {
 		for range 300 {
-			kept := []struct{ from, unit int64 }{{last - 2*day + 60*minute, minute}, {last - 61*day, 60 * minute}, {0, day}}[random.IntN(3)]
+			kept := []struct{ from, unit int64 }{
+				{last - 2*day + 60*minute, minute},
+				{last - 61*day, 60 * minute},
+				{0, day},
+			}[random.IntN(3)]
 			from := (kept.from + random.Int64N(last-kept.from)) / kept.unit * kept.unit
 			to := (from + random.Int64N(last+day-from)) / kept.unit * kept.unit
 			want := int64(0)
@@ -95,7 +104,12 @@ func TestJobMetricsMatchRandomWindows(t *testing.T) {
 					want++
 				}
 			}
-			for _, q := range []JobMetricsQuery{{}, {By: ByTime, Resolution: 7}, {By: ByTime, Resolution: 120}, {By: ByTime, Resolution: 3 * 24 * 60}} {
+			for _, q := range []JobMetricsQuery{
+				{},
+				{By: ByTime, Resolution: 7},
+				{By: ByTime, Resolution: 120},
+				{By: ByTime, Resolution: 3 * 24 * 60},
+			} {
 				q.Window = Window{from, to}
 				if got, incomplete := s.created(q); got != want || incomplete {
 					t.Fatalf("%s: %d created from minute %d to %d by %+v, want %d", round, got, from/minute, to/minute, q, want)
@@ -117,7 +131,8 @@ func TestTooManyJobTypesMarkMetricsIncomplete(t *testing.T) {
 		t.Errorf("%d created, incomplete %v", got, incomplete)
 	}
 	s.feedMetrics(day, all[10:]...)
-	if got, incomplete := s.created(JobMetricsQuery{Window: Window{0, 2 * day}}); got != projection.MaxMetricRows || !incomplete {
+	if got, incomplete := s.created(JobMetricsQuery{Window: Window{0, 2 * day}}); got != projection.MaxMetricRows ||
+		!incomplete {
 		t.Errorf("%d created, incomplete %v", got, incomplete)
 	}
 	s.feedMetrics(2*day, all[len(all)-1])

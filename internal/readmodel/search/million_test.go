@@ -43,27 +43,107 @@ func templateRecords(process, finished int64) []record.Record {
 	first := templateKey(process, finished)
 	d := record.Definition{Key: firstKey + 1 + process, ID: fmt.Sprintf("process-%d", process), Version: 1}
 	d.Name = fmt.Sprint("Process ", process)
-	p := &record.ProcessInstance{Key: first, Definition: d, State: "ACTIVE", StartedAt: 1, RootKey: first, TenantID: "<default>"}
+	p := &record.ProcessInstance{
+		Key:        first,
+		Definition: d,
+		State:      "ACTIVE",
+		StartedAt:  1,
+		RootKey:    first,
+		TenantID:   "<default>",
+	}
 	element := func(i int64, id, kind, state string) *record.ElementInstance {
-		e := &record.ElementInstance{Key: first + i, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: first, RootInstance: first, ScopeKey: first,
-			ElementID: id, ElementName: id, Type: kind, State: state, StartedAt: 1, TenantID: "<default>"}
+		e := &record.ElementInstance{
+			Key:             first + i,
+			DefinitionKey:   d.Key,
+			DefinitionID:    d.ID,
+			ProcessInstance: first,
+			RootInstance:    first,
+			ScopeKey:        first,
+			ElementID:       id,
+			ElementName:     id,
+			Type:            kind,
+			State:           state,
+			StartedAt:       1,
+			TenantID:        "<default>",
+		}
 		if state != "ACTIVE" {
 			e.EndedAt = 2
 		}
 		return e
 	}
 	variable := func(i int64, name, value string) *record.Variable {
-		return &record.Variable{Key: first + i, Name: name, Value: []byte(value), ScopeKey: first, ProcessInstance: first, RootInstance: first, DefinitionKey: d.Key, DefinitionID: d.ID, TenantID: "<default>"}
+		return &record.Variable{
+			Key:             first + i,
+			Name:            name,
+			Value:           []byte(value),
+			ScopeKey:        first,
+			ProcessInstance: first,
+			RootInstance:    first,
+			DefinitionKey:   d.Key,
+			DefinitionID:    d.ID,
+			TenantID:        "<default>",
+		}
 	}
 	task := element(2, "work", "SERVICE_TASK", "ACTIVE")
-	job := &record.Job{Key: first + 3, Type: fmt.Sprintf("work-%d", process%100), JobKind: "BPMN_ELEMENT", ListenerEvent: "UNSPECIFIED", State: "CREATED", Retries: 3, CreatedAt: 1, DefinitionKey: d.Key,
-		DefinitionID: d.ID, DefinitionVersion: 1, ProcessInstance: first, RootInstance: first, ElementInstance: task.Key, ElementID: "work", TenantID: "<default>"}
-	person := &record.UserTask{Key: first + 4, Name: "Check", State: "CREATED", Assignee: "template", CandidateGroups: []string{"template"}, Priority: 50, CreatedAt: 1, DefinitionKey: d.Key, DefinitionID: d.ID,
-		ProcessInstance: first, RootInstance: first, ElementInstance: task.Key, ElementID: "work", TenantID: "<default>"}
-	incident := &record.Incident{Key: first + 5, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: first, RootInstance: first, ElementInstance: task.Key, ElementID: "work", JobKey: job.Key,
-		ErrorType: "JOB_NO_RETRIES", Message: "connection refused", State: "ACTIVE", CreatedAt: 1, TenantID: "<default>"}
-	out := []record.Record{&record.ProcessDefinition{Key: d.Key, ID: d.ID, Name: d.Name, Version: 1, State: "ACTIVE", TenantID: "<default>", Latest: true}, p,
-		element(1, "start", "START_EVENT", "COMPLETED"), task, job, person, incident, variable(6, "orderId", `"none"`), variable(7, "amount", "42")}
+	job := &record.Job{
+		Key:               first + 3,
+		Type:              fmt.Sprintf("work-%d", process%100),
+		JobKind:           "BPMN_ELEMENT",
+		ListenerEvent:     "UNSPECIFIED",
+		State:             "CREATED",
+		Retries:           3,
+		CreatedAt:         1,
+		DefinitionKey:     d.Key,
+		DefinitionID:      d.ID,
+		DefinitionVersion: 1,
+		ProcessInstance:   first,
+		RootInstance:      first,
+		ElementInstance:   task.Key,
+		ElementID:         "work",
+		TenantID:          "<default>",
+	}
+	person := &record.UserTask{
+		Key:             first + 4,
+		Name:            "Check",
+		State:           "CREATED",
+		Assignee:        "template",
+		CandidateGroups: []string{"template"},
+		Priority:        50,
+		CreatedAt:       1,
+		DefinitionKey:   d.Key,
+		DefinitionID:    d.ID,
+		ProcessInstance: first,
+		RootInstance:    first,
+		ElementInstance: task.Key,
+		ElementID:       "work",
+		TenantID:        "<default>",
+	}
+	incident := &record.Incident{
+		Key:             first + 5,
+		DefinitionKey:   d.Key,
+		DefinitionID:    d.ID,
+		ProcessInstance: first,
+		RootInstance:    first,
+		ElementInstance: task.Key,
+		ElementID:       "work",
+		JobKey:          job.Key,
+		ErrorType:       "JOB_NO_RETRIES",
+		Message:         "connection refused",
+		State:           "ACTIVE",
+		CreatedAt:       1,
+		TenantID:        "<default>",
+	}
+	out := []record.Record{&record.ProcessDefinition{
+		Key:      d.Key,
+		ID:       d.ID,
+		Name:     d.Name,
+		Version:  1,
+		State:    "ACTIVE",
+		TenantID: "<default>",
+		Latest:   true,
+	}, p,
+		element(1, "start", "START_EVENT", "COMPLETED"), task, job, person, incident, variable(6, "orderId", `"none"`),
+		variable(7, "amount", "42")}
 	out = append(out, variable(9, "approved", "true"), variable(10, "channel", `"web"`),
 		&record.MessageSubscription{Key: first + 11, DefinitionKey: d.Key, DefinitionID: d.ID, ElementID: "work",
 			ProcessInstance: first, ElementInstance: task.Key, MessageName: "paid", State: "CREATED", UpdatedAt: 1,
@@ -94,7 +174,11 @@ func openMillion(b *testing.B, dir string) *projection.Store {
 			b.Fatal(err)
 		}
 		for p := range int64(millionProcesses) {
-			if err := s.Feed(projection.Batch{Partition: 1, Position: p + 1, Records: append(templateRecords(p, 0), templateRecords(p, 1)...)}); err != nil {
+			if err := s.Feed(projection.Batch{
+				Partition: 1,
+				Position:  p + 1,
+				Records:   append(templateRecords(p, 0), templateRecords(p, 1)...),
+			}); err != nil {
 				b.Fatal(err)
 			}
 		}
@@ -150,22 +234,26 @@ var copyConditions = map[string]string{"user_task": "i % 10 = 0", "label": "i % 
 	"audit": "i % 10 = 0", "batch_item": "i % 10 = 0"}
 
 func copyTemplates(file string) error {
-	sqlite.MustRegisterDeterministicScalarFunction("variable_hash", 2, func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
-		return projection.VariableHash(fmt.Sprint(args[0]), fmt.Sprint(args[1])), nil
-	})
-	db, err := sql.Open("sqlite", "file:"+file+"?_pragma=journal_mode(delete)&_pragma=journal_mode(off)&_pragma=synchronous(off)&_pragma=cache_size(-400000)")
+	sqlite.MustRegisterDeterministicScalarFunction("variable_hash", 2,
+		func(_ *sqlite.FunctionContext, args []driver.Value) (driver.Value, error) {
+			return projection.VariableHash(fmt.Sprint(args[0]), fmt.Sprint(args[1])), nil
+		})
+	db, err := sql.Open("sqlite", "file:"+file+
+		"?_pragma=journal_mode(delete)&_pragma=journal_mode(off)&_pragma=synchronous(off)&_pragma=cache_size(-400000)")
 	if err != nil {
 		return err
 	}
 	defer db.Close()
 	db.SetMaxOpenConns(1)
 	var indexes []string
-	if err := queryStrings(db, "SELECT sql FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL", &indexes); err != nil {
+	if err := queryStrings(db, "SELECT sql FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL",
+		&indexes); err != nil {
 		return err
 	}
 	statements := []string{"CREATE TEMP TABLE planned AS SELECT * FROM sqlite_stat1"}
 	for _, index := range indexes {
-		if name := strings.Fields(index)[2]; !strings.HasPrefix(name, "element_id") && name != "element_instance_instance" && !strings.HasPrefix(name, "definition") {
+		if name := strings.Fields(index)[2]; !strings.HasPrefix(name, "element_id") && name != "element_instance_instance" &&
+			!strings.HasPrefix(name, "definition") {
 			statements = append(statements, "DROP INDEX "+name)
 		}
 	}
@@ -200,13 +288,15 @@ func copyTemplates(file string) error {
 			chance(i, c) AS (SELECT i, i * 2654435761 %% 4294967296 FROM number WHERE %s),
 			copy(i, pattern) AS (SELECT i, %d + 20 * (i %% 2) + 40 * (CASE WHEN c < 2147483648 THEN 0 ELSE 1 + (c - 2147483648) * (c - 2147483648) / 2147483648 * %d / 2147483648 END) FROM chance)
 			SELECT %s FROM copy CROSS JOIN %s t ON t.%s BETWEEN pattern AND pattern + 19`,
-			table, strings.Join(columns, ","), millionInstances-1, where, templateKey(0, 0), millionProcesses-1, strings.Join(values, ","), from, key))
+			table, strings.Join(columns, ","), millionInstances-1, where, templateKey(0, 0), millionProcesses-1,
+			strings.Join(values, ","), from, key))
 	}
 	for _, index := range indexes {
 		statements = append(statements, strings.Replace(index, "CREATE INDEX", "CREATE INDEX IF NOT EXISTS", 1))
 	}
 	// Without counts the store counts its rows when it is opened.
-	statements = append(statements, "DELETE FROM tally", "DELETE FROM sqlite_stat1", "INSERT INTO sqlite_stat1 SELECT * FROM planned")
+	statements = append(statements, "DELETE FROM tally", "DELETE FROM sqlite_stat1",
+		"INSERT INTO sqlite_stat1 SELECT * FROM planned")
 	for _, s := range statements {
 		begin := time.Now()
 		if _, err := db.ExecContext(context.Background(), s); err != nil {
@@ -293,7 +383,10 @@ func typicalQueries(r *View) []benchmarkQuery {
 	}
 	day := func(from int64) []Condition {
 		at := millionStart + 86_400_000*from
-		return []Condition{{Field: "startDate", Op: Gte, Values: []any{at}}, {Field: "startDate", Op: Lt, Values: []any{at + 86_400_000}}}
+		return []Condition{
+			{Field: "startDate", Op: Gte, Values: []any{at}},
+			{Field: "startDate", Op: Lt, Values: []any{at + 86_400_000}},
+		}
 	}
 	some := int64(copiesFrom + 20*(millionInstances/3))
 	return []benchmarkQuery{
@@ -304,17 +397,30 @@ func typicalQueries(r *View) []benchmarkQuery {
 		{"instances with an incident", instances(newest, eq("hasIncident", true))},
 		{"instances of a large process", instances(newest, eq("processDefinitionId", large))},
 		{"instances of a large process, ACTIVE", instances(newest, eq("processDefinitionId", large), eq("state", "ACTIVE"))},
-		{"instances of a large process, COMPLETED", instances(newest, eq("processDefinitionId", large), eq("state", "COMPLETED"))},
-		{"instances of a typical process, ACTIVE", instances(newest, eq("processDefinitionId", usual), eq("state", "ACTIVE"))},
-		{"instances of a rare process, COMPLETED", instances(newest, eq("processDefinitionId", rare), eq("state", "COMPLETED"))},
+		{"instances of a large process, COMPLETED", instances(newest, eq("processDefinitionId", large),
+			eq("state", "COMPLETED"))},
+		{"instances of a typical process, ACTIVE", instances(newest, eq("processDefinitionId", usual),
+			eq("state", "ACTIVE"))},
+		{"instances of a rare process, COMPLETED", instances(newest, eq("processDefinitionId", rare),
+			eq("state", "COMPLETED"))},
 		{"instances of a definition", instances(newest, eq("processDefinitionKey", firstKey+1+500))},
-		{"instances of a typical process and one day, oldest", instances([]SortField{{"startDate", false}}, append(day(50), eq("processDefinitionId", usual))...)},
-		{"instances of a rare process that passed an element", instances(newest, eq("processDefinitionId", rare), eq("elementId", "end"))},
-		{"instances of a typical process at an element", instances(newest, eq("processDefinitionId", usual), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
+		{"instances of a typical process and one day, oldest",
+			instances([]SortField{{"startDate", false}}, append(day(50), eq("processDefinitionId", usual))...)},
+		{"instances of a rare process that passed an element", instances(newest, eq("processDefinitionId", rare),
+			eq("elementId", "end"))},
+		{"instances of a typical process at an element", instances(newest, eq("processDefinitionId", usual),
+			eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
 		{"instances at an element", instances(newest, eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
-		{"instances of a large process at an element", instances(newest, eq("processDefinitionId", large), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
-		{"instances of a rare process, variable like", instances(newest, eq("processDefinitionId", rare), Condition{Field: "variables", Name: "orderId", Op: Like, Values: []any{"*7*"}})},
-		{"instances of a rare process by error message", instances(newest, eq("processDefinitionId", rare), eq("errorMessage", "connection refused"))},
+		{"instances of a large process at an element", instances(newest, eq("processDefinitionId", large),
+			eq("elementId", "work"), eq("elementInstanceState", "ACTIVE"))},
+		{"instances of a rare process, variable like", instances(newest, eq("processDefinitionId", rare), Condition{
+			Field:  "variables",
+			Name:   "orderId",
+			Op:     Like,
+			Values: []any{"*7*"},
+		})},
+		{"instances of a rare process by error message", instances(newest, eq("processDefinitionId", rare),
+			eq("errorMessage", "connection refused"))},
 		{"instances by variable", instances(nil, whereVariable("orderId", Eq, `"order-500000"`))},
 		{"elements of an instance", elements(eq("processInstanceKey", some))},
 		{"elements, newest", elements()},
@@ -322,31 +428,53 @@ func typicalQueries(r *View) []benchmarkQuery {
 		{"elements of some day", elements(day(50)...)},
 		{"elements by id, ACTIVE", elements(eq("elementId", "work"), eq("state", "ACTIVE"))},
 		{"elements by id, COMPLETED", elements(eq("elementId", "work"), eq("state", "COMPLETED"))},
-		{"elements of a typical process by id, COMPLETED", elements(eq("processDefinitionId", usual), eq("elementId", "work"), eq("state", "COMPLETED"))},
-		{"elements of a large process by id, COMPLETED", elements(eq("processDefinitionId", large), eq("elementId", "work"), eq("state", "COMPLETED"))},
+		{"elements of a typical process by id, COMPLETED", elements(eq("processDefinitionId", usual), eq("elementId", "work"),
+			eq("state", "COMPLETED"))},
+		{"elements of a large process by id, COMPLETED", elements(eq("processDefinitionId", large), eq("elementId", "work"),
+			eq("state", "COMPLETED"))},
 		{"elements of a rare process", elements(eq("processDefinitionId", rare))},
 		{"jobs of a type, CREATED", func() (int64, error) {
 			res, err := r.Jobs(ctx, Query{Conditions: []Condition{eq("type", "work-50"), eq("state", "CREATED")}, Page: page})
 			return res.Total, err
 		}},
 		{"tasks of an assignee", func() (int64, error) {
-			res, err := r.UserTasks(ctx, Query{Conditions: []Condition{eq("assignee", "user-300"), eq("state", "CREATED")}, Sort: []SortField{{"creationDate", true}}, Page: page})
+			res, err := r.UserTasks(ctx, Query{
+				Conditions: []Condition{eq("assignee", "user-300"), eq("state", "CREATED")},
+				Sort:       []SortField{{"creationDate", true}},
+				Page:       page,
+			})
 			return res.Total, err
 		}},
 		{"tasks of a candidate group", func() (int64, error) {
-			res, err := r.UserTasks(ctx, Query{Conditions: []Condition{eq("candidateGroup", "group-2"), eq("state", "CREATED")}, Sort: []SortField{{"creationDate", true}}, Page: page})
+			res, err := r.UserTasks(ctx, Query{
+				Conditions: []Condition{eq("candidateGroup", "group-2"), eq("state", "CREATED")},
+				Sort:       []SortField{{"creationDate", true}},
+				Page:       page,
+			})
 			return res.Total, err
 		}},
 		{"incidents, ACTIVE", func() (int64, error) {
-			res, err := r.Incidents(ctx, Query{Conditions: []Condition{eq("state", "ACTIVE")}, Sort: []SortField{{"creationTime", true}}, Page: page})
+			res, err := r.Incidents(ctx, Query{
+				Conditions: []Condition{eq("state", "ACTIVE")},
+				Sort:       []SortField{{"creationTime", true}},
+				Page:       page,
+			})
 			return res.Total, err
 		}},
 		{"statistics by element, large process", elementStatisticsQuery(r, firstKey+1)},
 		{"statistics by element, typical process", elementStatisticsQuery(r, firstKey+1+500)},
 		{"statistics by element, typical process, one day", elementStatisticsQuery(r, firstKey+1+500, day(50)...)},
-		{"statistics of all processes", func() (int64, error) { all, err := r.ActiveByProcess(ctx); return int64(len(all)), err }},
+		{"statistics of all processes", func() (int64, error) {
+			all, err := r.ActiveByProcess(ctx)
+			return int64(len(all)), err
+		}},
 		{"statistics of errors", func() (int64, error) { all, err := r.Errors(ctx); return int64(len(all)), err }},
-		{"instances, variable like (free text)", instances(nil, Condition{Field: "variables", Name: "orderId", Op: Like, Values: []any{`*99999*`}})},
+		{"instances, variable like (free text)", instances(nil, Condition{
+			Field:  "variables",
+			Name:   "orderId",
+			Op:     Like,
+			Values: []any{`*99999*`},
+		})},
 	}
 }
 
@@ -356,12 +484,26 @@ func restrictedQueries(r *Reader) (queries []benchmarkQuery) {
 	for _, c := range []struct {
 		name        string
 		first, last int
-	}{{"none", 1, 0}, {"a rare one", 3990, 3990}, {"a typical one", 500, 500}, {"the large one", 0, 0}, {"50", 500, 549}, {"50 rare ones", 3900, 3949}, {"2000", 1, 2000}, {"2000 and the large one", 0, 2000}} {
+	}{
+		{"none", 1, 0},
+		{"a rare one", 3990, 3990},
+		{"a typical one", 500, 500},
+		{"the large one", 0, 0},
+		{"50", 500, 549},
+		{"50 rare ones", 3900, 3949},
+		{"2000", 1, 2000},
+		{"2000 and the large one", 0, 2000},
+	} {
 		var ids IDSet
 		for i := c.first; i <= c.last; i++ {
 			ids.Some = append(ids.Some, fmt.Sprintf("process-%d", i))
 		}
-		v := r.For(Access{Tenants: IDSet{All: true}, Permissions: map[Permission]IDSet{ReadProcessInstance: ids, ReadUserTask: ids}, OwnTasks: TaskProperties{CandidateGroups: true}, Groups: []string{"group-1", "group-2", "group-3"}})
+		v := r.For(Access{
+			Tenants:     IDSet{All: true},
+			Permissions: map[Permission]IDSet{ReadProcessInstance: ids, ReadUserTask: ids},
+			OwnTasks:    TaskProperties{CandidateGroups: true},
+			Groups:      []string{"group-1", "group-2", "group-3"},
+		})
 		queries = append(queries,
 			benchmarkQuery{"may see " + c.name + ", instances", func() (int64, error) {
 				res, err := v.ProcessInstances(context.Background(), newest)
@@ -372,7 +514,11 @@ func restrictedQueries(r *Reader) (queries []benchmarkQuery) {
 				return res.Total, err
 			}},
 			benchmarkQuery{"may see " + c.name + ", tasks", func() (int64, error) {
-				res, err := v.UserTasks(context.Background(), Query{Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{"CREATED"}}}, Sort: []SortField{{"creationDate", true}}, Page: newest.Page})
+				res, err := v.UserTasks(context.Background(), Query{
+					Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{"CREATED"}}},
+					Sort:       []SortField{{"creationDate", true}},
+					Page:       newest.Page,
+				})
 				return res.Total, err
 			}})
 	}

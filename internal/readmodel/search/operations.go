@@ -129,7 +129,8 @@ func (v *View) DecisionInstances(ctx context.Context, q Query) (Result[record.De
 
 // DecisionInstance returns the decision instance with a key such as 2251799813685249-1, or ErrNotFound.
 func (v *View) DecisionInstance(ctx context.Context, evaluationInstanceKey string) (*record.DecisionInstance, error) {
-	d, err := selectOne(ctx, v, decisionInstances.name, projection.DecisionInstances, " WHERE t.evaluation_instance = ?", evaluationInstanceKey)
+	d, err := selectOne(ctx, v, decisionInstances.name, projection.DecisionInstances, " WHERE t.evaluation_instance = ?",
+		evaluationInstanceKey)
 	if err != nil {
 		return nil, err
 	}

@@ -193,7 +193,8 @@ func TestStatistics(t *testing.T) {
 	for _, p := range w.instances {
 		isActive[p.Key] = p.State == "ACTIVE"
 		got, err := r.InstanceElements(ctx, p.Key)
-		if want := w.countElements(func(e record.ElementInstance) bool { return e.ProcessInstance == p.Key }); err != nil || !reflect.DeepEqual(got, want) {
+		if want := w.countElements(func(e record.ElementInstance) bool { return e.ProcessInstance == p.Key }); err != nil ||
+			!reflect.DeepEqual(got, want) {
 			t.Errorf("elements of instance %d: %v, %v; want %v", p.Key, got, err, want)
 		}
 	}
@@ -207,16 +208,22 @@ func TestStatistics(t *testing.T) {
 	}
 	for _, d := range w.definitions {
 		all, err := r.DefinitionElements(ctx, d.Key, Query{})
-		if want := w.countElements(func(e record.ElementInstance) bool { return e.DefinitionKey == d.Key }); err != nil || !reflect.DeepEqual(all, want) {
+		if want := w.countElements(func(e record.ElementInstance) bool { return e.DefinitionKey == d.Key }); err != nil ||
+			!reflect.DeepEqual(all, want) {
 			t.Errorf("elements of %d: %v, %v; want %v", d.Key, all, err, want)
 		}
 		some, err := r.DefinitionElements(ctx, d.Key, active)
-		if want := w.countElements(func(e record.ElementInstance) bool { return e.DefinitionKey == d.Key && isActive[e.ProcessInstance] }); err != nil || !reflect.DeepEqual(some, want) {
+		if want := w.countElements(func(e record.ElementInstance) bool {
+			return e.DefinitionKey == d.Key && isActive[e.ProcessInstance]
+		}); err != nil || !reflect.DeepEqual(some, want) {
 			t.Errorf("elements of active instances of %d: %v, %v; want %v", d.Key, some, err, want)
 		}
-		mine := filter(w.instances, func(p record.ProcessInstance) bool { return p.Definition.Key == d.Key && p.State == "ACTIVE" })
+		mine := filter(w.instances, func(p record.ProcessInstance) bool {
+			return p.Definition.Key == d.Key && p.State == "ACTIVE"
+		})
 		failed := filter(mine, func(p record.ProcessInstance) bool { return p.HasIncident })
-		if c := versions[d.Key]; c.WithIncident != int64(len(failed)) || c.WithoutIncident != int64(len(mine)-len(failed)) || c.Definition.ID != d.ID {
+		if c := versions[d.Key]; c.WithIncident != int64(len(failed)) || c.WithoutIncident != int64(len(mine)-len(failed)) ||
+			c.Definition.ID != d.ID {
 			t.Errorf("active instances of %d: %+v, want %d and %d", d.Key, c, len(failed), len(mine)-len(failed))
 		}
 	}
@@ -268,12 +275,28 @@ func TestStatistics(t *testing.T) {
 
 func TestResourceAndFormLookups(t *testing.T) {
 	r := project(t,
-		&record.Resource{Key: 1, Name: "a.bpmn", Type: "bpmn", Content: []byte("<bpmn/>")}, &record.Resource{Key: 2, Name: "d.dmn", Type: "dmn", Content: []byte("<dmn/>"), Deleted: true},
-		&record.ProcessDefinition{Key: 10, ID: "a", ResourceKey: 1, StartFormID: "f", TenantID: "t"}, &record.ProcessDefinition{Key: 11, ID: "b", ResourceKey: 1},
-		&record.DecisionRequirements{Key: 20, ResourceKey: 2}, &record.DecisionDefinition{Key: 21, RequirementsKey: 20}, &record.DecisionDefinition{Key: 22, RequirementsKey: 20, Deleted: true},
-		&record.Form{Key: 30, ID: "f", Version: 1, TenantID: "t", Schema: "{}"}, &record.Form{Key: 31, ID: "f", Version: 2, TenantID: "t", Schema: `{"v":2}`},
-		&record.Form{Key: 32, ID: "f", Version: 3, TenantID: "t", Deleted: true}, &record.Form{Key: 33, ID: "f", Version: 9, TenantID: "other"},
-		&record.UserTask{Key: 40, FormKey: 30}, &record.UserTask{Key: 41}, &record.DecisionInstance{Key: 50, EvaluationInstanceKey: "49-1", Result: "1"})
+		&record.Resource{Key: 1, Name: "a.bpmn", Type: "bpmn", Content: []byte("<bpmn/>")}, &record.Resource{
+			Key:     2,
+			Name:    "d.dmn",
+			Type:    "dmn",
+			Content: []byte("<dmn/>"),
+			Deleted: true,
+		},
+		&record.ProcessDefinition{Key: 10, ID: "a", ResourceKey: 1, StartFormID: "f", TenantID: "t"},
+		&record.ProcessDefinition{Key: 11, ID: "b", ResourceKey: 1},
+		&record.DecisionRequirements{Key: 20, ResourceKey: 2}, &record.DecisionDefinition{Key: 21, RequirementsKey: 20},
+		&record.DecisionDefinition{Key: 22, RequirementsKey: 20, Deleted: true},
+		&record.Form{Key: 30, ID: "f", Version: 1, TenantID: "t", Schema: "{}"}, &record.Form{
+			Key:      31,
+			ID:       "f",
+			Version:  2,
+			TenantID: "t",
+			Schema:   `{"v":2}`,
+		},
+		&record.Form{Key: 32, ID: "f", Version: 3, TenantID: "t", Deleted: true},
+		&record.Form{Key: 33, ID: "f", Version: 9, TenantID: "other"},
+		&record.UserTask{Key: 40, FormKey: 30}, &record.UserTask{Key: 41},
+		&record.DecisionInstance{Key: 50, EvaluationInstanceKey: "49-1", Result: "1"})
 	ctx := context.Background()
 	text := func(data []byte, err error) any { return fmt.Sprint(string(data), err) }
 	form := func(f *record.Form, err error) any {
@@ -313,7 +336,12 @@ func TestResourceAndFormLookups(t *testing.T) {
 func TestTotalCapAndTimeout(t *testing.T) {
 	var records []record.Record
 	for i := range int64(MaxTotal + 50) {
-		records = append(records, &record.Job{Key: firstKey + i, Type: "t", State: "CREATED", Worker: strings.Repeat("w", int(i%7))})
+		records = append(records, &record.Job{
+			Key:    firstKey + i,
+			Type:   "t",
+			State:  "CREATED",
+			Worker: strings.Repeat("w", int(i%7)),
+		})
 	}
 	r := project(t, records...)
 	ctx := context.Background()
@@ -327,7 +355,12 @@ func TestTotalCapAndTimeout(t *testing.T) {
 		{Query{Page: Page{Limit: MaxLimit}}, MaxTotal, true, MaxLimit},
 		{Query{Page: Page{From: MaxTotal, Limit: MaxLimit}}, MaxTotal, true, 50},
 		{Query{Page: Page{From: 20_000}}, MaxTotal, true, 0},
-		{Query{Conditions: []Condition{{Field: "jobKey", Op: Lt, Values: []any{firstKey + MaxTotal}}}}, MaxTotal, false, DefaultLimit},
+		{
+			Query{Conditions: []Condition{{Field: "jobKey", Op: Lt, Values: []any{firstKey + MaxTotal}}}},
+			MaxTotal,
+			false,
+			DefaultLimit,
+		},
 	} {
 		res, err := r.Jobs(ctx, c.query)
 		if err != nil || res.Total != c.total || res.More != c.more || len(res.Items) != c.items {
@@ -349,7 +382,13 @@ func TestVariablesByValueInAllBuckets(t *testing.T) {
 	const n = 50_000 // a bucket holds 16,384 variables
 	var records []record.Record
 	for i := range int64(n) {
-		records = append(records, &record.Variable{Key: firstKey + i, Name: "v", Value: fmt.Append(nil, i), ProcessInstance: firstKey - i, ScopeKey: firstKey - i})
+		records = append(records, &record.Variable{
+			Key:             firstKey + i,
+			Name:            "v",
+			Value:           fmt.Append(nil, i),
+			ProcessInstance: firstKey - i,
+			ScopeKey:        firstKey - i,
+		})
 		if i%5000 == 0 {
 			records = append(records, &record.ProcessInstance{Key: firstKey - i, State: "ACTIVE"})
 		}
@@ -360,11 +399,15 @@ func TestVariablesByValueInAllBuckets(t *testing.T) {
 	}
 	for i := int64(0); i < n; i += 5000 {
 		value := fmt.Sprint(i)
-		found, err := r.Variables(context.Background(), Query{Conditions: []Condition{{Field: "name", Op: Eq, Values: []any{"v"}}, {Field: "value", Op: Eq, Values: []any{value}}}})
+		found, err := r.Variables(context.Background(), Query{
+			Conditions: []Condition{{Field: "name", Op: Eq, Values: []any{"v"}}, {Field: "value", Op: Eq, Values: []any{value}}},
+		})
 		if err != nil || len(found.Items) != 1 || found.Items[0].Key != firstKey+i {
 			t.Errorf("value %s: %+v, %v", value, found.Items, err)
 		}
-		owners, err := r.ProcessInstances(context.Background(), Query{Conditions: []Condition{{Field: "variables", Name: "v", Op: In, Values: []any{"x", value}}}})
+		owners, err := r.ProcessInstances(context.Background(), Query{
+			Conditions: []Condition{{Field: "variables", Name: "v", Op: In, Values: []any{"x", value}}},
+		})
 		if err != nil || len(owners.Items) != 1 || owners.Items[0].Key != firstKey-i {
 			t.Errorf("instances with value %s: %+v, %v", value, owners.Items, err)
 		}
@@ -385,8 +428,11 @@ func TestTruncateValue(t *testing.T) {
 		shown int
 		cut   bool
 	}{
-		{"", 0, false}, {strings.Repeat("x", projection.ValueLimit), projection.ValueLimit, false}, {strings.Repeat("x", projection.ValueLimit+1), projection.ValueLimit, true},
-		{strings.Repeat("ä", projection.ValueLimit), 2 * projection.ValueLimit, false}, {strings.Repeat("ä", projection.ValueLimit+5), 2 * projection.ValueLimit, true},
+		{"", 0, false},
+		{strings.Repeat("x", projection.ValueLimit), projection.ValueLimit, false},
+		{strings.Repeat("x", projection.ValueLimit+1), projection.ValueLimit, true},
+		{strings.Repeat("ä", projection.ValueLimit), 2 * projection.ValueLimit, false},
+		{strings.Repeat("ä", projection.ValueLimit+5), 2 * projection.ValueLimit, true},
 	} {
 		shown, cut := TruncateValue([]byte(c.value))
 		if len(shown) != c.shown || cut != c.cut {

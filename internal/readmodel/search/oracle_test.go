@@ -150,7 +150,9 @@ func (o *oracle[T]) find(q Query) []T {
 	var found []T
 	for i := range o.rows {
 		r := &o.rows[i]
-		if o.matchesAll(r, q.Conditions) && (len(q.Or) == 0 || slices.ContainsFunc(q.Or, func(g []Condition) bool { return o.matchesAll(r, g) })) {
+		if o.matchesAll(r, q.Conditions) && (len(q.Or) == 0 || slices.ContainsFunc(q.Or, func(g []Condition) bool {
+			return o.matchesAll(r, g)
+		})) {
 			found = append(found, *r)
 		}
 	}
@@ -217,7 +219,11 @@ func (w *dataset) definition(key int64) record.ProcessDefinition {
 func (w *dataset) elementsMatch(instance int64, conditions []Condition) bool {
 	return slices.ContainsFunc(w.elements, func(e record.ElementInstance) bool {
 		return e.ProcessInstance == instance && !slices.ContainsFunc(conditions, func(c Condition) bool {
-			return !match(map[string]any{"elementId": e.ElementID, "elementInstanceState": e.State, "hasElementInstanceIncident": boolValue(e.HasIncident)}[c.Field], c)
+			return !match(map[string]any{
+				"elementId":                  e.ElementID,
+				"elementInstanceState":       e.State,
+				"hasElementInstanceIncident": boolValue(e.HasIncident),
+			}[c.Field], c)
 		})
 	})
 }
@@ -243,7 +249,10 @@ func (w *dataset) incidentsMatch(instance int64, conditions []Condition) bool {
 				})
 				return contains == (c.Op == Neq || c.Op == NotIn)
 			}
-			return !match(map[string]any{"errorMessage": i.Message, "incidentErrorHashCode": int64(projection.MessageHash(i.Message))}[c.Field], c)
+			return !match(map[string]any{
+				"errorMessage":          i.Message,
+				"incidentErrorHashCode": int64(projection.MessageHash(i.Message)),
+			}[c.Field], c)
 		})
 	})
 }
@@ -252,7 +261,9 @@ func (w *dataset) incidentsMatch(instance int64, conditions []Condition) bool {
 func (w *dataset) variablesMatch(name string, conditions []Condition, belongs func(record.Variable) bool) bool {
 	absent := slices.ContainsFunc(conditions, func(c Condition) bool { return c.Op == Exists && c.Values[0] == false })
 	found := slices.ContainsFunc(w.variables, func(v record.Variable) bool {
-		return v.Name == name && belongs(v) && (absent || !slices.ContainsFunc(conditions, func(c Condition) bool { return !match(string(v.Value), c) }))
+		return v.Name == name && belongs(v) && (absent || !slices.ContainsFunc(conditions, func(c Condition) bool {
+			return !match(string(v.Value), c)
+		}))
 	})
 	if absent {
 		return !found && len(conditions) == 1

@@ -20,7 +20,8 @@ func (e *entity[T]) order(fields []SortField) (o order, err error) {
 	for _, s := range fields {
 		f := e.fields[s.Field]
 		if f == nil || f.value == "" {
-			return o, &FieldError{"sort." + s.Field, "is not a sort field of " + e.name + "; expected one of " + e.fieldNames(true)}
+			return o, &FieldError{"sort." + s.Field, "is not a sort field of " + e.name + "; expected one of " +
+				e.fieldNames(true)}
 		}
 		if seen[s.Field] {
 			continue

@@ -22,7 +22,9 @@ type ownerFilter struct {
 
 // splitOwnerFilter separates a conjunction into an ownerFilter and the remaining conditions. If restricted is true, the
 // filter includes the caller's permissions.
-func (e *entity[T]) splitOwnerFilter(b *builder, conditions []Condition, restricted bool) (owners ownerFilter, rest []Condition, err error) {
+func (e *entity[T]) splitOwnerFilter(
+	b *builder, conditions []Condition, restricted bool,
+) (owners ownerFilter, rest []Condition, err error) {
 	for _, c := range conditions {
 		f := e.fields[c.Field]
 		if f == nil || f.ownerPart == nil && !f.isDefinitionKey || c.Op >= Like {
@@ -71,7 +73,9 @@ func (owners *ownerFilter) restrictToDefinitions(dict *projection.Dictionary, ke
 // addCondition adds a condition on the tenant or the process ID.
 func (owners *ownerFilter) addCondition(f *field, op Op, values []operand) {
 	if op == Exists {
-		owners.predicates = append(owners.predicates, func(p projection.Process) bool { return (f.ownerPart(p) != "") == (values[0].v == int64(1)) })
+		owners.predicates = append(owners.predicates, func(p projection.Process) bool {
+			return (f.ownerPart(p) != "") == (values[0].v == int64(1))
+		})
 		return
 	}
 	texts := make([]string, len(values))
@@ -79,7 +83,9 @@ func (owners *ownerFilter) addCondition(f *field, op Op, values []operand) {
 		texts[i] = v.v.(string)
 	}
 	negated := op == Neq || op == NotIn
-	owners.predicates = append(owners.predicates, func(p projection.Process) bool { return slices.Contains(texts, f.ownerPart(p)) != negated })
+	owners.predicates = append(owners.predicates, func(p projection.Process) bool {
+		return slices.Contains(texts, f.ownerPart(p)) != negated
+	})
 	if f.value == processIDColumn && !negated {
 		slices.Sort(texts)
 		owners.ids = slices.Compact(texts)
@@ -95,7 +101,8 @@ func (owners *ownerFilter) numbers(dict *projection.Dictionary) []int64 {
 	}
 	owners.isResolved = true
 	owners.found = dict.Processes(owners.ids, func(p projection.Process) bool {
-		return !slices.ContainsFunc(owners.predicates, func(matches func(projection.Process) bool) bool { return !matches(p) })
+		return !slices.ContainsFunc(owners.predicates,
+			func(matches func(projection.Process) bool) bool { return !matches(p) })
 	})
 	slices.Sort(owners.found)
 	owners.found = slices.Compact(owners.found) // ids repeats an ID that several tenants use
@@ -151,7 +158,9 @@ func (e *entity[T]) writeTaskAccess(b *builder, owners *ownerFilter, conditions 
 	if b.counts != nil {
 		b.counts(func(c projection.Counts) { instances = c.Sum(projection.ByProcess, permitted) })
 	}
-	created := slices.ContainsFunc(conditions, func(c Condition) bool { return c.Field == "state" && c.Op == Eq && c.Values[0] == "CREATED" })
+	created := slices.ContainsFunc(conditions, func(c Condition) bool {
+		return c.Field == "state" && c.Op == Eq && c.Values[0] == "CREATED"
+	})
 	if len(all) == b.dict.ProcessCount() {
 		b.WriteByte('1')
 	} else {
@@ -178,7 +187,8 @@ func (e *entity[T]) writeTaskAccess(b *builder, owners *ownerFilter, conditions 
 	if created {
 		fmt.Fprintf(b, "SELECT u.key FROM user_task u WHERE u.state = %d AND u.process", projection.TextCreated)
 	} else {
-		b.WriteString("SELECT u.key FROM process_instance p CROSS JOIN user_task u ON u.process_instance = p.key WHERE p.process")
+		b.WriteString(
+			"SELECT u.key FROM process_instance p CROSS JOIN user_task u ON u.process_instance = p.key WHERE p.process")
 	}
 	b.writeIn(permitted)
 	b.WriteByte(')')

@@ -20,9 +20,29 @@ var update = flag.Bool("update", false, "rewrite the golden file")
 // The test compares the SQL of typical queries with a golden file, and checks their plans for full table scans.
 func TestStatementsMatchGoldenFile(t *testing.T) {
 	d := record.Definition{Key: firstKey, ID: "order", Version: 1}
-	r := project(t, &record.ProcessDefinition{Key: firstKey + 1, ID: "another", TenantID: "<default>"}, &record.ProcessInstance{Key: 100, Definition: d, State: "ACTIVE", TenantID: "<default>"},
-		&record.ElementInstance{Key: 101, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: 100, ElementID: "work", Type: "SERVICE_TASK", State: "ACTIVE", TenantID: "<default>"},
-		&record.Job{Key: 102, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: 100, ElementInstance: 101, ElementID: "work", Type: "ship", State: "CREATED", TenantID: "<default>"})
+	r := project(t, &record.ProcessDefinition{Key: firstKey + 1, ID: "another", TenantID: "<default>"},
+		&record.ProcessInstance{Key: 100, Definition: d, State: "ACTIVE", TenantID: "<default>"},
+		&record.ElementInstance{
+			Key:             101,
+			DefinitionKey:   d.Key,
+			DefinitionID:    d.ID,
+			ProcessInstance: 100,
+			ElementID:       "work",
+			Type:            "SERVICE_TASK",
+			State:           "ACTIVE",
+			TenantID:        "<default>",
+		},
+		&record.Job{
+			Key:             102,
+			DefinitionKey:   d.Key,
+			DefinitionID:    d.ID,
+			ProcessInstance: 100,
+			ElementInstance: 101,
+			ElementID:       "work",
+			Type:            "ship",
+			State:           "CREATED",
+			TenantID:        "<default>",
+		})
 	pc := r.newPlanContext()
 	eq := func(field string, value any) Condition { return Condition{Field: field, Op: Eq, Values: []any{value}} }
 	op := func(field string, op Op, values ...any) Condition {
@@ -36,44 +56,79 @@ func TestStatementsMatchGoldenFile(t *testing.T) {
 	}
 	cursor := order.encode(cursor{[]any{nil, "ACTIVE"}, 42})
 	// These plans may contain a scan. It stops when the page is full, or never starts if the condition is constant false.
-	mayScan := []string{"everything", "completed instances, newest first", "unknown process", "negations", "after a cursor, two fields with empty values", "before a cursor"}
+	mayScan := []string{"everything", "completed instances, newest first", "unknown process", "negations",
+		"after a cursor, two fields with empty values", "before a cursor"}
 	cases := []struct {
 		name string
 		plan func() (*plan, error)
 	}{
 		{"everything", func() (*plan, error) { return instances(Query{}) }},
 		{"active instances of a process, newest first", func() (*plan, error) {
-			return instances(Query{Conditions: []Condition{eq("processDefinitionId", "order"), eq("state", "ACTIVE")}, Sort: newest})
+			return instances(Query{
+				Conditions: []Condition{eq("processDefinitionId", "order"), eq("state", "ACTIVE")},
+				Sort:       newest,
+			})
 		}},
 		{"instances of a definition with an incident", func() (*plan, error) {
-			return instances(Query{Conditions: []Condition{eq("processDefinitionKey", firstKey), eq("hasIncident", true)}, Sort: newest, Page: Page{From: 10, Limit: 20}})
+			return instances(Query{
+				Conditions: []Condition{eq("processDefinitionKey", firstKey), eq("hasIncident", true)},
+				Sort:       newest,
+				Page:       Page{From: 10, Limit: 20},
+			})
 		}},
 		{"completed instances, newest first", func() (*plan, error) {
 			return instances(Query{Conditions: []Condition{eq("state", "COMPLETED")}, Sort: newest})
 		}},
 		{"unknown process", func() (*plan, error) {
-			return instances(Query{Conditions: []Condition{eq("processDefinitionId", "unknown"), op("tenantId", In, "<default>", "unknown")}})
+			return instances(Query{
+				Conditions: []Condition{eq("processDefinitionId", "unknown"), op("tenantId", In, "<default>", "unknown")},
+			})
 		}},
 		{"instances of a process that wait at an element", func() (*plan, error) {
-			return instances(Query{Conditions: []Condition{eq("processDefinitionId", "order"), eq("elementId", "work"), eq("elementInstanceState", "ACTIVE")}, Sort: newest})
+			return instances(Query{
+				Conditions: []Condition{eq("processDefinitionId", "order"), eq("elementId", "work"),
+					eq("elementInstanceState", "ACTIVE")},
+				Sort: newest,
+			})
 		}},
 		{"instances of a process that failed at an element", func() (*plan, error) {
-			return instances(Query{Conditions: []Condition{eq("processDefinitionKey", firstKey), eq("elementId", "work"), eq("hasElementInstanceIncident", true), eq("errorMessage", "refused")}, Sort: newest})
+			return instances(Query{
+				Conditions: []Condition{eq("processDefinitionKey", firstKey), eq("elementId", "work"),
+					eq("hasElementInstanceIncident", true), eq("errorMessage", "refused")},
+				Sort: newest,
+			})
 		}},
 		{"elements of a process", func() (*plan, error) {
-			return elementInstances.plan(pc, Query{Conditions: []Condition{eq("processDefinitionId", "order"), eq("elementId", "work"), eq("state", "COMPLETED")}, Sort: newest}, nil)
+			return elementInstances.plan(pc, Query{
+				Conditions: []Condition{eq("processDefinitionId", "order"), eq("elementId", "work"), eq("state", "COMPLETED")},
+				Sort:       newest,
+			}, nil)
 		}},
 		{"jobs that wait, of a type", func() (*plan, error) {
 			return jobs.plan(pc, Query{Conditions: []Condition{eq("type", "ship"), eq("state", "CREATED")}}, nil)
 		}},
 		{"by two variables and a tag", func() (*plan, error) {
-			return instances(Query{Conditions: []Condition{{Field: "variables", Name: "a", Op: Eq, Values: []any{"1"}}, {Field: "variables", Name: "b", Op: Like, Values: []any{`x*\*?[`}}, eq("tags", "vip")}})
+			return instances(Query{
+				Conditions: []Condition{
+					{Field: "variables", Name: "a", Op: Eq, Values: []any{"1"}},
+					{Field: "variables", Name: "b", Op: Like, Values: []any{`x*\*?[`}},
+					eq("tags", "vip"),
+				},
+			})
 		}},
 		{"waiting at an element or failed", func() (*plan, error) {
-			return instances(Query{Or: [][]Condition{{eq("elementId", "work"), eq("elementInstanceState", "ACTIVE")}, {op("errorMessage", Like, "*refused*"), eq("hasRetriesLeft", false)}}})
+			return instances(Query{
+				Or: [][]Condition{
+					{eq("elementId", "work"), eq("elementInstanceState", "ACTIVE")},
+					{op("errorMessage", Like, "*refused*"), eq("hasRetriesLeft", false)},
+				},
+			})
 		}},
 		{"negations", func() (*plan, error) {
-			return instances(Query{Conditions: []Condition{op("state", Neq, "ACTIVE"), op("processDefinitionVersionTag", NotIn, "a", ""), op("parentProcessInstanceKey", Exists, false), op("businessId", Neq, "x")}})
+			return instances(Query{
+				Conditions: []Condition{op("state", Neq, "ACTIVE"), op("processDefinitionVersionTag", NotIn, "a", ""),
+					op("parentProcessInstanceKey", Exists, false), op("businessId", Neq, "x")},
+			})
 		}},
 		{"after a cursor, two fields with empty values", func() (*plan, error) {
 			return instances(Query{Sort: []SortField{{"endDate", false}, {"state", true}}, Page: Page{After: cursor}})
@@ -85,10 +140,15 @@ func TestStatementsMatchGoldenFile(t *testing.T) {
 			return jobs.plan(pc, Query{Conditions: []Condition{eq("elementInstanceKey", "7"), eq("type", "ship")}}, nil)
 		}},
 		{"tasks of a group, by due date", func() (*plan, error) {
-			return userTasks.plan(pc, Query{Conditions: []Condition{op("candidateGroup", In, "a", "b"), op("candidateUser", Neq, "c"), eq("state", "CREATED")}, Sort: []SortField{{"dueDate", false}}}, nil)
+			return userTasks.plan(pc, Query{
+				Conditions: []Condition{op("candidateGroup", In, "a", "b"), op("candidateUser", Neq, "c"), eq("state", "CREATED")},
+				Sort:       []SortField{{"dueDate", false}},
+			}, nil)
 		}},
 		{"a variable by name and value", func() (*plan, error) {
-			return variables.plan(pc, Query{Conditions: []Condition{eq("name", "orderId"), eq("value", `"x"`), eq("scopeKey", int64(5))}}, nil)
+			return variables.plan(pc, Query{
+				Conditions: []Condition{eq("name", "orderId"), eq("value", `"x"`), eq("scopeKey", int64(5))},
+			}, nil)
 		}},
 	}
 	var b strings.Builder
@@ -120,7 +180,8 @@ func TestStatementsMatchGoldenFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	if b.String() != string(want) {
-		t.Errorf("the SQL has changed; if that is intended, run the test with -update and read the difference.\n%s", b.String())
+		t.Errorf("the SQL has changed; if that is intended, run the test with -update and read the difference.\n%s",
+			b.String())
 	}
 }
 
@@ -151,8 +212,17 @@ func TestElementStartOrderUsesAnIndex(t *testing.T) {
 	for i, process := range []string{"order", "invoice"} {
 		d := record.Definition{Key: firstKey + int64(i), ID: process, Version: 1}
 		for j := range int64(30) {
-			records = append(records, &record.ElementInstance{Key: 1000*int64(i+1) + j, DefinitionKey: d.Key, DefinitionID: d.ID, ProcessInstance: 100, ElementID: "work", Type: "SERVICE_TASK",
-				State: []string{"ACTIVE", "COMPLETED"}[j%2], StartedAt: j, TenantID: "<default>"})
+			records = append(records, &record.ElementInstance{
+				Key:             1000*int64(i+1) + j,
+				DefinitionKey:   d.Key,
+				DefinitionID:    d.ID,
+				ProcessInstance: 100,
+				ElementID:       "work",
+				Type:            "SERVICE_TASK",
+				State:           []string{"ACTIVE", "COMPLETED"}[j%2],
+				StartedAt:       j,
+				TenantID:        "<default>",
+			})
 		}
 	}
 	r := project(t, records...)
@@ -165,7 +235,11 @@ func TestElementStartOrderUsesAnIndex(t *testing.T) {
 		"waiting, of an id in several":  {eq("elementId", "work"), eq("state", "ACTIVE")},
 	} {
 		for _, newest := range []bool{true, false} {
-			p, err := elementInstances.plan(r.newPlanContext(), Query{Conditions: conditions, Sort: []SortField{{"startDate", newest}}, Page: Page{Limit: 2}}, nil)
+			p, err := elementInstances.plan(r.newPlanContext(), Query{
+				Conditions: conditions,
+				Sort:       []SortField{{"startDate", newest}},
+				Page:       Page{Limit: 2},
+			}, nil)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -182,7 +256,8 @@ func fullScans(t *testing.T, r *View, s statement) (found string) {
 	t.Helper()
 	partial := map[string]bool{}
 	var indexes []string
-	if err := queryStrings(r.reader.store.Readers(), "SELECT name FROM sqlite_schema WHERE type = 'index' AND sql LIKE '% WHERE %'", &indexes); err != nil {
+	if err := queryStrings(r.reader.store.Readers(),
+		"SELECT name FROM sqlite_schema WHERE type = 'index' AND sql LIKE '% WHERE %'", &indexes); err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range indexes {
@@ -230,23 +305,47 @@ func TestPlanRejectsInvalidQueries(t *testing.T) {
 		query Query
 		field string
 	}{
-		"unknown field":          {Query{Conditions: []Condition{{Field: "color", Op: Eq, Values: []any{"x"}}}}, "color"},
-		"unknown sort":           {Query{Sort: []SortField{{Field: "tags"}}}, "sort.tags"},
-		"string for a key":       {Query{Conditions: []Condition{{Field: "processInstanceKey", Op: Eq, Values: []any{"x"}}}}, "processInstanceKey"},
-		"key out of range":       {Query{Conditions: []Condition{{Field: "processInstanceKey", Op: Eq, Values: []any{"9223372036854775808"}}}}, "processInstanceKey"},
-		"string for a time":      {Query{Conditions: []Condition{{Field: "startDate", Op: Gt, Values: []any{"yesterday"}}}}, "startDate"},
-		"number for a string":    {Query{Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{int64(1)}}}}, "state"},
-		"no value":               {Query{Conditions: []Condition{{Field: "state", Op: Eq}}}, "state"},
-		"like on a key":          {Query{Conditions: []Condition{{Field: "processInstanceKey", Op: Like, Values: []any{"2*"}}}}, "processInstanceKey"},
-		"long pattern":           {Query{Conditions: []Condition{{Field: "state", Op: Like, Values: []any{strings.Repeat("x", maxPattern+1)}}}}, "state"},
-		"exists takes a boolean": {Query{Conditions: []Condition{{Field: "endDate", Op: Exists, Values: []any{"yes"}}}}, "endDate"},
-		"too many values":        {Query{Conditions: []Condition{{Field: "state", Op: In, Values: many}}}, "state"},
-		"too many conditions":    {Query{Or: [][]Condition{make([]Condition, maxConditions)}}, "filter"},
-		"unknown operator":       {Query{Conditions: []Condition{{Field: "state", Op: 99, Values: []any{"x"}}}}, "state"},
-		"variable without name":  {Query{Conditions: []Condition{{Field: "variables", Op: Eq, Values: []any{"1"}}}}, "variables"},
-		"limit":                  {Query{Page: Page{Limit: MaxLimit + 1}}, "page.limit"},
-		"negative from":          {Query{Page: Page{From: -1}}, "page.from"},
-		"two cursors":            {Query{Page: Page{After: "a", Before: "b"}}, "page"},
+		"unknown field": {Query{Conditions: []Condition{{Field: "color", Op: Eq, Values: []any{"x"}}}}, "color"},
+		"unknown sort":  {Query{Sort: []SortField{{Field: "tags"}}}, "sort.tags"},
+		"string for a key": {
+			Query{Conditions: []Condition{{Field: "processInstanceKey", Op: Eq, Values: []any{"x"}}}},
+			"processInstanceKey",
+		},
+		"key out of range": {
+			Query{Conditions: []Condition{{Field: "processInstanceKey", Op: Eq, Values: []any{"9223372036854775808"}}}},
+			"processInstanceKey",
+		},
+		"string for a time": {
+			Query{Conditions: []Condition{{Field: "startDate", Op: Gt, Values: []any{"yesterday"}}}},
+			"startDate",
+		},
+		"number for a string": {
+			Query{Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{int64(1)}}}},
+			"state",
+		},
+		"no value": {Query{Conditions: []Condition{{Field: "state", Op: Eq}}}, "state"},
+		"like on a key": {
+			Query{Conditions: []Condition{{Field: "processInstanceKey", Op: Like, Values: []any{"2*"}}}},
+			"processInstanceKey",
+		},
+		"long pattern": {
+			Query{Conditions: []Condition{{Field: "state", Op: Like, Values: []any{strings.Repeat("x", maxPattern+1)}}}},
+			"state",
+		},
+		"exists takes a boolean": {
+			Query{Conditions: []Condition{{Field: "endDate", Op: Exists, Values: []any{"yes"}}}},
+			"endDate",
+		},
+		"too many values":     {Query{Conditions: []Condition{{Field: "state", Op: In, Values: many}}}, "state"},
+		"too many conditions": {Query{Or: [][]Condition{make([]Condition, maxConditions)}}, "filter"},
+		"unknown operator":    {Query{Conditions: []Condition{{Field: "state", Op: 99, Values: []any{"x"}}}}, "state"},
+		"variable without name": {
+			Query{Conditions: []Condition{{Field: "variables", Op: Eq, Values: []any{"1"}}}},
+			"variables",
+		},
+		"limit":         {Query{Page: Page{Limit: MaxLimit + 1}}, "page.limit"},
+		"negative from": {Query{Page: Page{From: -1}}, "page.from"},
+		"two cursors":   {Query{Page: Page{After: "a", Before: "b"}}, "page"},
 	} {
 		_, err := processInstances.plan(pc, c.query, nil)
 		var wrong *FieldError
@@ -268,7 +367,10 @@ func TestCursorsOfAnotherOrderAreRefused(t *testing.T) {
 		"not JSON":      "AAAA",
 		"huge":          strings.Repeat("A", maxCursorLength+1),
 	} {
-		if _, err := processInstances.plan(pc, Query{Sort: []SortField{{"startDate", true}}, Page: Page{After: text}}, nil); !errors.Is(err, ErrCursor) {
+		if _, err := processInstances.plan(pc, Query{
+			Sort: []SortField{{"startDate", true}},
+			Page: Page{After: text},
+		}, nil); !errors.Is(err, ErrCursor) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

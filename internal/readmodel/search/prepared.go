@@ -35,7 +35,9 @@ func newStatementCache(db *sql.DB) *statementCache {
 }
 
 // query runs a statement, in tx unless that is nil. shouldCache reports whether the caller should call add later.
-func (p *statementCache) query(ctx context.Context, tx *sql.Tx, text string, args ...any) (rows *sql.Rows, shouldCache bool, err error) {
+func (p *statementCache) query(
+	ctx context.Context, tx *sql.Tx, text string, args ...any,
+) (rows *sql.Rows, shouldCache bool, err error) {
 	s, shouldCache := p.acquire(text)
 	switch {
 	case s == nil && tx == nil:

@@ -141,7 +141,8 @@ func randomQuery[T any](w *dataset, e *entity[T], o *oracle[T]) (q Query) {
 		q.Or = append(q.Or, conditions(1+w.rand.IntN(2)))
 	}
 	for range w.rand.IntN(4) {
-		if name := pick(w, fields...); e.fields[name] != nil && e.fields[name].value != "" && !slices.ContainsFunc(q.Sort, func(s SortField) bool { return s.Field == name }) {
+		if name := pick(w, fields...); e.fields[name] != nil && e.fields[name].value != "" &&
+			!slices.ContainsFunc(q.Sort, func(s SortField) bool { return s.Field == name }) {
 			q.Sort = append(q.Sort, SortField{name, w.rand.IntN(2) == 0})
 		}
 	}
@@ -204,7 +205,8 @@ func randomCondition[T any](w *dataset, e *entity[T], o *oracle[T], field string
 			c.Values = append(c.Values, value())
 		}
 	case Like:
-		c.Values = []any{pick(w, "*", "a*", "*b", "?", "a?", "*a*", `x\*y`, `x\?y`, `x\\y`, `x\y`, "x*y", "[a]", "[*]", "", "?*?", "**b", "\"*", "Name*r", "A*E", `\`, `\[*`, `[?*`)}
+		c.Values = []any{pick(w, "*", "a*", "*b", "?", "a?", "*a*", `x\*y`, `x\?y`, `x\\y`, `x\y`, "x*y", "[a]", "[*]", "",
+			"?*?", "**b", "\"*", "Name*r", "A*E", `\`, `\[*`, `[?*`)}
 	default:
 		c.Values = []any{value()}
 	}

@@ -13,7 +13,15 @@ import (
 func projectLongVariable(t *testing.T) *View {
 	d := record.Definition{Key: 1, ID: "order"}
 	return project(t, &record.ProcessInstance{Key: 10, RootKey: 10, State: "ACTIVE", Definition: d},
-		&record.Variable{Key: 11, Name: "text", Value: bytes.Repeat([]byte("a"), 2_000_000), ProcessInstance: 10, ScopeKey: 10, DefinitionKey: 1, DefinitionID: "order"})
+		&record.Variable{
+			Key:             11,
+			Name:            "text",
+			Value:           bytes.Repeat([]byte("a"), 2_000_000),
+			ProcessInstance: 10,
+			ScopeKey:        10,
+			DefinitionKey:   1,
+			DefinitionID:    "order",
+		})
 }
 
 // A backtracking matcher would need minutes for these patterns and could not be interrupted.
@@ -26,7 +34,9 @@ func TestLikeDoesNotBacktrack(t *testing.T) {
 		strings.Repeat("a*", 490) + "b":        0,
 		strings.Repeat("*?a", 300):             1,
 	} {
-		found, err := v.Variables(context.Background(), Query{Conditions: []Condition{{Field: "value", Op: Like, Values: []any{pattern}}}})
+		found, err := v.Variables(context.Background(), Query{
+			Conditions: []Condition{{Field: "value", Op: Like, Values: []any{pattern}}},
+		})
 		if err != nil || found.Total != want {
 			t.Errorf("%.9s…: %d, %v, want %d", pattern, found.Total, err, want)
 		}
@@ -44,7 +54,11 @@ func TestSlowSearchesDoNotExhaustConnections(t *testing.T) {
 		reading int // the number of slow searches that get a connection
 		others  []Condition
 	}{
-		"search during scans":    {[]Condition{{Field: "value", Op: Like, Values: []any{"*a"}}}, 2, eq("processDefinitionId", "order")},
+		"search during scans": {
+			[]Condition{{Field: "value", Op: Like, Values: []any{"*a"}}},
+			2,
+			eq("processDefinitionId", "order"),
+		},
 		"lookup during searches": {eq("name", "text"), 4, eq("processInstanceKey", int64(10))},
 	} {
 		reading, release, ended := make(chan struct{}), make(chan struct{}), make(chan error)
@@ -66,7 +80,8 @@ func TestSlowSearchesDoNotExhaustConnections(t *testing.T) {
 		for range c.reading {
 			<-reading
 		}
-		if found, err := v.ProcessInstances(context.Background(), Query{Conditions: c.others}); err != nil || found.Total != 1 {
+		if found, err := v.ProcessInstances(context.Background(), Query{Conditions: c.others}); err != nil ||
+			found.Total != 1 {
 			t.Errorf("%s: %d found, %v", name, found.Total, err)
 		}
 		if _, err := v.ProcessInstance(context.Background(), 10); err != nil {

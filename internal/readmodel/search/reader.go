@@ -56,7 +56,9 @@ type snapshot struct {
 }
 
 // inTransaction runs do in a read-only transaction. operation describes the read in error messages.
-func (v *View) inTransaction(ctx context.Context, class projection.QueryClass, operation string, do func(*snapshot) error) error {
+func (v *View) inTransaction(
+	ctx context.Context, class projection.QueryClass, operation string, do func(*snapshot) error,
+) error {
 	return v.withSlot(ctx, class, operation, func(ctx context.Context) error {
 		tx, err := v.reader.store.Readers().BeginTx(ctx, &sql.TxOptions{ReadOnly: true})
 		if err != nil {
@@ -72,7 +74,9 @@ func (v *View) inTransaction(ctx context.Context, class projection.QueryClass, o
 
 // withoutTransaction is like inTransaction for a single statement, which is consistent by itself. A transaction would
 // cost as much as a lookup by key.
-func (v *View) withoutTransaction(ctx context.Context, class projection.QueryClass, operation string, do func(*snapshot) error) error {
+func (v *View) withoutTransaction(
+	ctx context.Context, class projection.QueryClass, operation string, do func(*snapshot) error,
+) error {
 	return v.withSlot(ctx, class, operation, func(ctx context.Context) error {
 		s := &snapshot{ctx: ctx, reader: v.reader}
 		err := do(s)
@@ -82,7 +86,9 @@ func (v *View) withoutTransaction(ctx context.Context, class projection.QueryCla
 }
 
 // withSlot acquires a connection slot and runs do. The timeout covers both.
-func (v *View) withSlot(ctx context.Context, class projection.QueryClass, operation string, do func(context.Context) error) error {
+func (v *View) withSlot(
+	ctx context.Context, class projection.QueryClass, operation string, do func(context.Context) error,
+) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, v.reader.timeout, ErrTooSlow)
 	defer cancel()
 	release, err := v.reader.store.AcquireSlot(ctx, class)
@@ -100,8 +106,13 @@ func (s *snapshot) cacheStatements() {
 }
 
 // rows runs one statement and calls visit for each row.
-func (v *View) rows(ctx context.Context, class projection.QueryClass, operation string, b *builder, visit func(scan func(...any) error) error) error {
-	return v.withoutTransaction(ctx, class, operation, func(s *snapshot) error { return s.rows(b.String(), b.args, visit) })
+func (v *View) rows(
+	ctx context.Context, class projection.QueryClass, operation string, b *builder,
+	visit func(scan func(...any) error) error,
+) error {
+	return v.withoutTransaction(ctx, class, operation, func(s *snapshot) error {
+		return s.rows(b.String(), b.args, visit)
+	})
 }
 
 // wrapError adds the operation to an error and distinguishes timeouts, cancellation and database failures.
@@ -160,16 +171,18 @@ func (s *snapshot) number(query statement) (n int64, err error) {
 
 // keys returns the column k of a query, in any order. It fetches a single row, so it can be canceled at any time.
 func (s *snapshot) keys(query statement) (keys []int64, err error) {
-	err = s.firstRow("SELECT "+sqlite.AggregateIntegers("k")+" FROM ("+query.sql+")", query.args, func(scan func(...any) error) error {
-		return scan((*sqlite.IntegerList)(&keys))
-	})
+	err = s.firstRow("SELECT "+sqlite.AggregateIntegers("k")+" FROM ("+query.sql+")", query.args,
+		func(scan func(...any) error) error {
+			return scan((*sqlite.IntegerList)(&keys))
+		})
 	return keys, err
 }
 
 // readCounters evaluates read on the instance counters. ok is false if they do not match this snapshot.
 func (s *snapshot) readCounters(read func(projection.Counts) int64) (n int64, ok bool) {
 	var sequence int64
-	err := s.firstRow("SELECT ifnull(max(id), 0) FROM tally", nil, func(scan func(...any) error) error { return scan(&sequence) })
+	err := s.firstRow("SELECT ifnull(max(id), 0) FROM tally", nil,
+		func(scan func(...any) error) error { return scan(&sequence) })
 	if err == nil {
 		s.reader.store.Count(func(c projection.Counts) {
 			if ok = c.Sequence() == sequence; ok {

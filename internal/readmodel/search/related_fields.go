@@ -69,7 +69,8 @@ func writeHasAllLabels(b *builder, c Condition, in func(*builder, Op, []operand,
 }
 
 // hasRetriesLeft is the condition that a process instance has a failed job that will be retried.
-const hasRetriesLeft = "(t.key IN (SELECT process_instance FROM job WHERE failed_retries_left = 1 AND process_instance IS NOT NULL))"
+const hasRetriesLeft = "(t.key IN (SELECT process_instance FROM job WHERE failed_retries_left = 1 AND " +
+	"process_instance IS NOT NULL))"
 
 // writeHasIncident writes the condition that the process instance has an active incident that meets all conditions.
 func writeHasIncident(b *builder, conditions, all []Condition) error {
@@ -83,7 +84,8 @@ func writeHasIncident(b *builder, conditions, all []Condition) error {
 			return err
 		}
 		if c.Op == Exists && values[0].v == int64(0) { // no active incident may have a message
-			b.WriteString("t.key NOT IN (SELECT process_instance FROM incident WHERE state = " + activeLiteral + " AND message IS NOT NULL AND process_instance IS NOT NULL) AND ")
+			b.WriteString("t.key NOT IN (SELECT process_instance FROM incident WHERE state = " + activeLiteral +
+				" AND message IS NOT NULL AND process_instance IS NOT NULL) AND ")
 			rest := append(append([]Condition{}, conditions[:i]...), conditions[i+1:]...)
 			if len(rest) == 0 {
 				b.WriteByte('1')

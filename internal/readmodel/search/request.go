@@ -10,7 +10,15 @@ import (
 // FromRequest converts an API search request to a Query.
 func FromRequest(r contract.SearchRequest) Query {
 	page := r.Paging()
-	q := Query{Page: Page{Limit: int(page.Limit), From: int(page.From.Value()), After: page.After.Value(), Before: page.Before.Value(), CountOnly: page.CountOnly}}
+	q := Query{
+		Page: Page{
+			Limit:     int(page.Limit),
+			From:      int(page.From.Value()),
+			After:     page.After.Value(),
+			Before:    page.Before.Value(),
+			CountOnly: page.CountOnly,
+		},
+	}
 	for _, s := range r.Sorting() {
 		q.Sort = append(q.Sort, SortField{s.Field, s.Desc})
 	}
@@ -34,8 +42,17 @@ func fromConditions(conditions []contract.Condition) (out []Condition) {
 }
 
 var fromOp = map[contract.Op]Op{
-	contract.OpEq: Eq, contract.OpNeq: Neq, contract.OpExists: Exists, contract.OpIn: In, contract.OpNotIn: NotIn, contract.OpLike: Like,
-	contract.OpGt: Gt, contract.OpGte: Gte, contract.OpLt: Lt, contract.OpLte: Lte, contract.OpHasAll: Eq,
+	contract.OpEq:     Eq,
+	contract.OpNeq:    Neq,
+	contract.OpExists: Exists,
+	contract.OpIn:     In,
+	contract.OpNotIn:  NotIn,
+	contract.OpLike:   Like,
+	contract.OpGt:     Gt,
+	contract.OpGte:    Gte,
+	contract.OpLt:     Lt,
+	contract.OpLte:    Lte,
+	contract.OpHasAll: Eq,
 }
 
 // fromCondition converts an API condition. A variable filter yields one condition per operator.

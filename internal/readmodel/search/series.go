@@ -23,7 +23,10 @@ type Slot struct {
 // process.
 func (v *View) Slots(ctx context.Context, from, to int64) (slots []Slot, err error) {
 	within := func(field string, more ...Condition) Query {
-		return Query{Conditions: append(more, Condition{Field: field, Op: Gte, Values: []any{from * SlotMillis}}, Condition{Field: field, Op: Lt, Values: []any{to * SlotMillis}})}
+		return Query{
+			Conditions: append(more, Condition{Field: field, Op: Gte, Values: []any{from * SlotMillis}},
+				Condition{Field: field, Op: Lt, Values: []any{to * SlotMillis}}),
+		}
 	}
 	count := func(number func(*Slot) *int64) func(scan func(...any) error) error {
 		return func(scan func(...any) error) error {
@@ -36,12 +39,15 @@ func (v *View) Slots(ctx context.Context, from, to int64) (slots []Slot, err err
 		}
 	}
 	const counted = "SELECT t.%s / %d, t.process, count(*) FROM %s t"
-	err = aggregate(ctx, v, processInstances, within("startDate"), fmt.Sprintf(counted, "started_at", SlotMillis, "process_instance"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Started }))
+	err = aggregate(ctx, v, processInstances, within("startDate"), fmt.Sprintf(counted, "started_at", SlotMillis,
+		"process_instance"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Started }))
 	if err == nil {
-		err = aggregate(ctx, v, processInstances, within("endDate"), fmt.Sprintf(counted, "ended_at", SlotMillis, "process_instance"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Ended }))
+		err = aggregate(ctx, v, processInstances, within("endDate"), fmt.Sprintf(counted, "ended_at", SlotMillis,
+			"process_instance"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Ended }))
 	}
 	if err == nil {
-		err = aggregate(ctx, v, incidents, within("creationTime", activeIncidents.Conditions...), fmt.Sprintf(counted, "created_at", SlotMillis, "incident"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Incidents }))
+		err = aggregate(ctx, v, incidents, within("creationTime", activeIncidents.Conditions...), fmt.Sprintf(counted,
+			"created_at", SlotMillis, "incident"), " GROUP BY 1, 2", count(func(s *Slot) *int64 { return &s.Incidents }))
 	}
 	return slots, err
 }

@@ -21,7 +21,9 @@ func shardOf(w *dataset, r record.Record, shards int64) (shard int, everywhere b
 			return 0, true
 		}
 	}
-	if at := slices.IndexFunc(w.instances, func(p record.ProcessInstance) bool { return p.Key == instance.Int() }); at >= 0 {
+	if at := slices.IndexFunc(w.instances, func(p record.ProcessInstance) bool {
+		return p.Key == instance.Int()
+	}); at >= 0 {
 		return int(w.instances[at].RootKey % shards), false
 	}
 	return 0, false

@@ -20,12 +20,26 @@ func TestPageAndTotalSeeTheSameState(t *testing.T) {
 			ten := i < 10
 			key := 1000 + i
 			if ten != (position%2 == 0) {
-				batch = append(batch, &record.Deletion{Of: record.KindProcessInstance, Key: key}, &record.Deletion{Of: record.KindVariable, Key: key + 100})
+				batch = append(batch, &record.Deletion{Of: record.KindProcessInstance, Key: key},
+					&record.Deletion{Of: record.KindVariable, Key: key + 100})
 				continue
 			}
 			id := map[bool]string{true: "ten", false: "twenty"}[ten]
-			batch = append(batch, &record.ProcessInstance{Key: key, RootKey: key, State: "ACTIVE", Definition: record.Definition{Key: 1 + i/10, ID: id}},
-				&record.Variable{Key: key + 100, Name: id, Value: []byte("1"), ProcessInstance: key, ScopeKey: key, DefinitionKey: 1 + i/10, DefinitionID: id})
+			batch = append(batch, &record.ProcessInstance{
+				Key:        key,
+				RootKey:    key,
+				State:      "ACTIVE",
+				Definition: record.Definition{Key: 1 + i/10, ID: id},
+			},
+				&record.Variable{
+					Key:             key + 100,
+					Name:            id,
+					Value:           []byte("1"),
+					ProcessInstance: key,
+					ScopeKey:        key,
+					DefinitionKey:   1 + i/10,
+					DefinitionID:    id,
+				})
 		}
 		if err := store.Feed(projection.Batch{Partition: 1, Position: position, Records: batch}); err != nil {
 			return err

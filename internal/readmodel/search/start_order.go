@@ -40,7 +40,10 @@ func (a *adaptiveSearch[T]) leadingKeysByStart(f *indexedFilter) ([]int64, error
 		if len(blocks) > 0 { // later rows could be preceded by rows of the remaining blocks
 			where = concat(where, " AND t.started_at"+precedes, blocks[0].start)
 		}
-		keys, err := a.keys(a.plan.selectKeys(source{from: "process_instance t" + sqlite.UsePrimaryKey, where: where}, wanted))
+		keys, err := a.keys(a.plan.selectKeys(source{
+			from:  "process_instance t" + sqlite.UsePrimaryKey,
+			where: where,
+		}, wanted))
 		if err != nil || len(blocks) == 0 || int64(len(keys)) == wanted {
 			return keys, err
 		}

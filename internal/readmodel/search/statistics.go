@@ -23,7 +23,8 @@ type ElementCount struct {
 }
 
 // elementSums is the SELECT list for an ElementCount.
-var elementSums = fmt.Sprintf("SELECT e.element_id, sum(x.state = %d AND x.has_incident = 0), sum(x.state = %d), sum(x.state = %d AND x.has_incident = 1), sum(x.state = %d) ",
+var elementSums = fmt.Sprintf("SELECT e.element_id, sum(x.state = %d AND x.has_incident = 0), sum(x.state = %d), "+
+	"sum(x.state = %d AND x.has_incident = 1), sum(x.state = %d) ",
 	projection.TextActive, projection.TextTerminated, projection.TextActive, projection.TextCompleted)
 
 const joinElementInstances = " CROSS JOIN element_instance x ON x.process_instance = t.key" +
@@ -46,7 +47,9 @@ func (v *View) DefinitionElements(ctx context.Context, definitionKey int64, q Qu
 		return v.elementsFromCounters(definitionKey), nil
 	}
 	filter := q
-	q.Conditions = append([]Condition{{Field: "processDefinitionKey", Op: Eq, Values: []any{definitionKey}}}, q.Conditions...)
+	q.Conditions = append([]Condition{
+		{Field: "processDefinitionKey", Op: Eq, Values: []any{definitionKey}},
+	}, q.Conditions...)
 	pc := v.newPlanContext()
 	pc.rows, pc.order = MaxTotal, anyOrder
 	where := builder{planContext: &pc}
@@ -85,7 +88,8 @@ func (v *View) InstanceElements(ctx context.Context, processInstanceKey int64) (
 		return nil, err
 	}
 	var b builder
-	b.WriteString(elementSums + "FROM element_instance x CROSS JOIN element e ON e.id = x.element WHERE x.process_instance = ")
+	b.WriteString(elementSums +
+		"FROM element_instance x CROSS JOIN element e ON e.id = x.element WHERE x.process_instance = ")
 	b.param(processInstanceKey)
 	b.WriteString(" GROUP BY e.element_id ORDER BY e.element_id")
 	return v.elementCounts(ctx, &b)
@@ -94,7 +98,8 @@ func (v *View) InstanceElements(ctx context.Context, processInstanceKey int64) (
 // SequenceFlows returns the distinct IDs of the sequence flows that a process instance took, in order of first use.
 func (v *View) SequenceFlows(ctx context.Context, i *record.ProcessInstance) (flows []string, err error) {
 	var b builder
-	b.WriteString("SELECT w.value FROM (SELECT flows, min(ended_at) AS first, min(key) AS key FROM element_instance WHERE process_instance = ")
+	b.WriteString("SELECT w.value FROM (SELECT flows, min(ended_at) AS first, min(key) AS key FROM element_instance " +
+		"WHERE process_instance = ")
 	b.param(i.Key)
 	b.WriteString(" AND flows IS NOT NULL GROUP BY flows) x CROSS JOIN text w ON w.id = x.flows ORDER BY x.first, x.key")
 	err = v.rows(ctx, projection.Search, "reading sequence flows", &b, func(scan func(...any) error) error {
@@ -156,7 +161,8 @@ func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
 		return nil, err
 	}
 	b := builder{args: where.args}
-	b.WriteString("SELECT " + sqlite.AggregateIntegers("t.key") + " FROM process_definition t" + where.String()) // one row is faster than thousands
+	// one row is faster than thousands
+	b.WriteString("SELECT " + sqlite.AggregateIntegers("t.key") + " FROM process_definition t" + where.String())
 	var keys []int64
 	err := v.rows(ctx, projection.Search, "counting process instances", &b, func(scan func(...any) error) error {
 		return scan((*sqlite.IntegerList)(&keys))
@@ -167,22 +173,33 @@ func (v *View) ActiveByVersion(ctx context.Context) ([]DefinitionCount, error) {
 		for i, key := range keys {
 			n := dict.DefinitionNumber(key)
 			count := c.Of(projection.ByDefinition, n)
-			counts[i] = DefinitionCount{Definition: dict.Definition(n), TenantID: dict.Process(dict.ProcessOf(n)).Tenant, Versions: 1, WithIncident: count.Failed, WithoutIncident: count.Active}
+			counts[i] = DefinitionCount{
+				Definition:      dict.Definition(n),
+				TenantID:        dict.Process(dict.ProcessOf(n)).Tenant,
+				Versions:        1,
+				WithIncident:    count.Failed,
+				WithoutIncident: count.Active,
+			}
 		}
 	})
 	slices.SortFunc(counts, func(a, b DefinitionCount) int {
-		return cmp.Or(cmp.Compare(a.Definition.ID, b.Definition.ID), cmp.Compare(a.TenantID, b.TenantID), cmp.Compare(a.Definition.Version, b.Definition.Version))
+		return cmp.Or(cmp.Compare(a.Definition.ID, b.Definition.ID), cmp.Compare(a.TenantID, b.TenantID),
+			cmp.Compare(a.Definition.Version, b.Definition.Version))
 	})
 	return counts, err
 }
 
 // definitionsWithReadableInstances selects the process definitions whose instances the caller may read.
-var definitionsWithReadableInstances = newEntity("process definitions", projection.ProcessDefinitions, byProcess(ReadProcessInstance))
+var definitionsWithReadableInstances = newEntity("process definitions", projection.ProcessDefinitions,
+	byProcess(ReadProcessInstance))
 
 // SubscriptionsByDefinition counts the matching open message subscriptions by definition and tenant.
 func (v *View) SubscriptionsByDefinition(ctx context.Context, q Query) (counts []DefinitionCount, err error) {
-	q.Conditions = append([]Condition{{Field: "messageSubscriptionState", Op: Eq, Values: []any{"CREATED"}}}, q.Conditions...)
-	err = aggregate(ctx, v, messageSubscriptions, q, "SELECT e.definition, t.process, count(*), count(DISTINCT t.process_instance) FROM message_subscription t CROSS JOIN element e ON e.id = t.element",
+	q.Conditions = append([]Condition{
+		{Field: "messageSubscriptionState", Op: Eq, Values: []any{"CREATED"}},
+	}, q.Conditions...)
+	err = aggregate(ctx, v, messageSubscriptions, q, "SELECT e.definition, t.process, count(*), count(DISTINCT "+
+		"t.process_instance) FROM message_subscription t CROSS JOIN element e ON e.id = t.element",
 		" GROUP BY e.definition, t.process ORDER BY e.definition, t.process", func(scan func(...any) error) error {
 			var c DefinitionCount
 			var definition, process int64
@@ -207,8 +224,10 @@ var activeIncidents = Query{Conditions: []Condition{{Field: "state", Op: Eq, Val
 
 // Errors counts process instances by the message of their active incidents, most first.
 func (v *View) Errors(ctx context.Context) (counts []ErrorCount, err error) {
-	message := fmt.Sprintf("(SELECT m.message FROM incident m WHERE m.hash = g.hash AND m.state = %d LIMIT 1)", projection.TextActive)
-	err = aggregate(ctx, v, incidents, activeIncidents, "SELECT g.hash, ifnull("+message+",''), g.n FROM (SELECT t.hash, count(DISTINCT t.process_instance) AS n FROM incident t",
+	message := fmt.Sprintf("(SELECT m.message FROM incident m WHERE m.hash = g.hash AND m.state = %d LIMIT 1)",
+		projection.TextActive)
+	err = aggregate(ctx, v, incidents, activeIncidents, "SELECT g.hash, ifnull("+message+
+		",''), g.n FROM (SELECT t.hash, count(DISTINCT t.process_instance) AS n FROM incident t",
 		" GROUP BY t.hash) g ORDER BY 3 DESC, 2", func(scan func(...any) error) error {
 			var c ErrorCount
 			err := scan(&c.Hash, &c.Message, &c.Instances)
@@ -220,8 +239,10 @@ func (v *View) Errors(ctx context.Context) (counts []ErrorCount, err error) {
 
 // ErrorsByDefinition counts process instances that have an active incident with a message of that hash, by definition.
 func (v *View) ErrorsByDefinition(ctx context.Context, hash int32) (counts []ErrorCount, err error) {
-	err = aggregate(ctx, v, incidents, activeIncidents, "SELECT e.definition, t.process, count(DISTINCT t.process_instance) AS n FROM incident t CROSS JOIN element e ON e.id = t.element",
-		fmt.Sprintf(" AND t.hash = %d GROUP BY e.definition, t.process ORDER BY n DESC, e.definition", hash), func(scan func(...any) error) error {
+	err = aggregate(ctx, v, incidents, activeIncidents, "SELECT e.definition, t.process, count(DISTINCT "+
+		"t.process_instance) AS n FROM incident t CROSS JOIN element e ON e.id = t.element",
+		fmt.Sprintf(" AND t.hash = %d GROUP BY e.definition, t.process ORDER BY n DESC, e.definition", hash),
+		func(scan func(...any) error) error {
 			c := ErrorCount{Hash: hash}
 			var definition, process int64
 			err := scan(&definition, &process, &c.Instances)
@@ -233,7 +254,9 @@ func (v *View) ErrorsByDefinition(ctx context.Context, hash int32) (counts []Err
 }
 
 // aggregate runs the statement that consists of prefix, the query's authorized WHERE clause, and suffix.
-func aggregate[T any](ctx context.Context, v *View, e *entity[T], q Query, prefix, suffix string, visit func(scan func(...any) error) error) error {
+func aggregate[T any](
+	ctx context.Context, v *View, e *entity[T], q Query, prefix, suffix string, visit func(scan func(...any) error) error,
+) error {
 	if err := q.validate(); err != nil {
 		return err
 	}

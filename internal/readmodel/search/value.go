@@ -85,7 +85,8 @@ func bindAll(c Condition, k kind) ([]operand, error) {
 			return nil, &FieldError{c.Field, fmt.Sprintf("%s takes one value, but has %d", c.Op, len(c.Values))}
 		}
 	case len(c.Values) > maxValues:
-		return nil, &FieldError{c.Field, fmt.Sprintf("%s has %d values, but at most %d are allowed", c.Op, len(c.Values), maxValues)}
+		return nil, &FieldError{c.Field, fmt.Sprintf("%s has %d values, but at most %d are allowed",
+			c.Op, len(c.Values), maxValues)}
 	}
 	if c.Op == Like && k != kindString {
 		return nil, &FieldError{c.Field, "$like requires a string field, but this field is " + kindNames[k]}

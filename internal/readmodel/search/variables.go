@@ -56,8 +56,9 @@ func isEquality(c Condition) bool { return c.Op == Eq || c.Op == In }
 
 // exists returns the condition that the row t has a matching variable.
 func (v variablesOf) exists(name string, conditions []Condition) statement {
-	return concat("EXISTS (SELECT 1 FROM variable v WHERE ", and(statement{v.joined + " AND " + sqlite.NoIndex + "v.name = ?", []any{name}},
-		statement{sql: v.scope}, compareText("v.value", conditions...)), " LIMIT 1)")
+	return concat("EXISTS (SELECT 1 FROM variable v WHERE ",
+		and(statement{v.joined + " AND " + sqlite.NoIndex + "v.name = ?", []any{name}},
+			statement{sql: v.scope}, compareText("v.value", conditions...)), " LIMIT 1)")
 }
 
 // lookup returns the conditions that find matching variables in the value index.

@@ -49,7 +49,15 @@ func TestWatchPassesOnlyVisibleChanges(t *testing.T) {
 // The previous assignee must receive the reassignment, but no later change.
 func TestWatchReportsReassignment(t *testing.T) {
 	ctx := context.Background()
-	task := record.UserTask{Key: firstKey + 3, ProcessInstance: firstKey + 1, ElementInstance: firstKey + 2, TenantID: "<default>", DefinitionID: "order", State: "CREATED", Assignee: "mia"}
+	task := record.UserTask{
+		Key:             firstKey + 3,
+		ProcessInstance: firstKey + 1,
+		ElementInstance: firstKey + 2,
+		TenantID:        "<default>",
+		DefinitionID:    "order",
+		State:           "CREATED",
+		Assignee:        "mia",
+	}
 	whole := project(t, &task)
 	store := whole.reader.store
 	mia := whole.reader.For(Access{Tenants: IDSet{All: true}, User: "mia", OwnTasks: TaskProperties{Assignee: true}})
