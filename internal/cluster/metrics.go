@@ -22,6 +22,7 @@ func desc(name, help string, labels ...string) *prometheus.Desc {
 	return prometheus.NewDesc(name, help, labels, nil)
 }
 
+// Descriptors of the Prometheus metrics that a node exports.
 var (
 	roleDesc = desc("atomix_role", "3 if this node leads the partition, 1 if it is a follower.", "partition",
 		"partitionGroupName")
@@ -29,40 +30,45 @@ var (
 		"action")
 	elementsDesc = desc("zeebe_element_instance_events_total", "Lifecycle events of element and process instances.",
 		"partition", "type", "action")
-	jobsDesc      = desc("zeebe_job_events_total", "Lifecycle events of jobs.", "partition", "action")
-	incidentsDesc = desc("zeebe_incident_events_total", "Incidents created and resolved.", "partition", "action")
-	receivedDesc  = desc("zeebe_received_request_count_total", "Client commands received, including dropped ones.",
+	jobsDesc             = desc("zeebe_job_events_total", "Lifecycle events of jobs.", "partition", "action")
+	incidentsDesc        = desc("zeebe_incident_events_total", "Incidents created and resolved.", "partition", "action")
+	receivedCommandsDesc = desc("zeebe_received_request_count_total", "Client commands received, including dropped ones.",
 		"partition")
-	latencyDesc  = desc("zeebe_stream_processor_latency", "Time that commands spent queued, in seconds.", "partition")
-	batchesDesc  = desc("tutti_batches_total", "Batches of commands, each one durable write.", "partition")
-	droppedDesc  = desc("zeebe_dropped_request_count_total", "Commands dropped by backpressure.", "partition")
-	rejectedDesc = desc("tutti_rejections_total", "Commands that the engine rejected.", "partition")
-	stoppedDesc  = desc("tutti_stopped_instances_total",
+	latencyDesc = desc("zeebe_stream_processor_latency", "Time that commands spent queued, in seconds.",
+		"partition")
+	batchesDesc          = desc("tutti_batches_total", "Batches of commands, each one durable write.", "partition")
+	droppedCommandsDesc  = desc("zeebe_dropped_request_count_total", "Commands dropped by backpressure.", "partition")
+	rejectedCommandsDesc = desc("tutti_rejections_total", "Commands that the engine rejected.", "partition")
+	stoppedInstancesDesc = desc("tutti_stopped_instances_total",
 		"Process instances that were stopped because the engine failed on them; the log names them.", "partition")
 	deadLettersDesc = desc("tutti_dead_letters_total",
 		"Dead letters, such as inter-partition messages that could not be processed; the log names them.", "partition")
 	exportedDesc = desc("zeebe_exporter_events_total", "Records sent to the read model.", "partition", "action")
 	positionDesc = desc("zeebe_log_appender_last_committed_position", "Position of the last durable batch.",
 		"partition")
-	inFlightDesc  = desc("zeebe_backpressure_inflight_requests_count", "Commands in flight.", "partition")
-	limitDesc     = desc("zeebe_backpressure_requests_limit", "Current limit on commands in flight.", "partition")
-	healthDesc    = desc("zeebe_health", "1 while the partition works, 0 when it has stopped.", "partition")
-	instancesDesc = desc("tutti_process_instances",
+	inFlightDesc      = desc("zeebe_backpressure_inflight_requests_count", "Commands in flight.", "partition")
+	inFlightLimitDesc = desc("zeebe_backpressure_requests_limit", "Current limit on commands in flight.", "partition")
+	healthDesc        = desc("zeebe_health", "1 while the partition works, 0 when it has stopped.", "partition")
+	instancesDesc     = desc("tutti_process_instances",
 		"Stored process instances by state. Every node reports all partitions.", "state")
-	lagDesc        = desc("tutti_read_model_lag_seconds", "Age of the oldest durable batch that searches do not see yet.")
-	pendingDesc    = desc("tutti_read_model_pending_bytes", "Records that wait to be projected, in bytes.")
-	raftLeaderDesc = desc("tutti_node_leads_log", "1 while this node is the Raft leader.")
-	quorumDesc     = desc("tutti_node_has_majority", "1 while the cluster has a quorum.")
-	raftLagDesc    = desc("tutti_node_log_behind_entries", "Committed Raft entries that this node has not applied.")
-	diskFreeDesc   = desc("tutti_data_disk_free_bytes", "Free disk space in the data directory.")
-	diskUsedDesc   = desc("tutti_journal_disk_bytes", "Size of state and log on disk.")
+	readModelLagDesc = desc("tutti_read_model_lag_seconds",
+		"Age of the oldest durable batch that searches do not see yet.")
+	readModelPendingDesc = desc("tutti_read_model_pending_bytes", "Records that wait to be projected, in bytes.")
+	raftLeaderDesc       = desc("tutti_node_leads_log", "1 while this node is the Raft leader.")
+	quorumDesc           = desc("tutti_node_has_majority", "1 while the cluster has a quorum.")
+	raftLagDesc          = desc("tutti_node_log_behind_entries", "Committed Raft entries that this node has not applied.")
+	diskFreeDesc         = desc("tutti_data_disk_free_bytes", "Free disk space in the data directory.")
+	diskUsedDesc         = desc("tutti_journal_disk_bytes", "Size of state and log on disk.")
 )
 
 // Describe implements prometheus.Collector.
 func (Collector) Describe(ch chan<- *prometheus.Desc) {
-	for _, d := range []*prometheus.Desc{roleDesc, processedDesc, elementsDesc, jobsDesc, incidentsDesc, receivedDesc,
-		latencyDesc, instancesDesc, batchesDesc, droppedDesc, rejectedDesc, stoppedDesc, deadLettersDesc, exportedDesc,
-		positionDesc, inFlightDesc, limitDesc, healthDesc, lagDesc, pendingDesc, diskUsedDesc, diskFreeDesc, raftLeaderDesc,
+	for _, d := range []*prometheus.Desc{roleDesc, processedDesc, elementsDesc, jobsDesc, incidentsDesc,
+		receivedCommandsDesc,
+		latencyDesc, instancesDesc, batchesDesc, droppedCommandsDesc, rejectedCommandsDesc, stoppedInstancesDesc,
+		deadLettersDesc, exportedDesc,
+		positionDesc, inFlightDesc, inFlightLimitDesc, healthDesc, readModelLagDesc, readModelPendingDesc, diskUsedDesc,
+		diskFreeDesc, raftLeaderDesc,
 		quorumDesc, raftLagDesc} {
 		ch <- d
 	}
@@ -86,18 +92,18 @@ func (k Collector) Collect(ch chan<- prometheus.Metric) {
 		gauge(roleDesc, roleLeader, n, partitionGroup)
 		count(processedDesc, s.Commands.Load(), n, "processed")
 		count(processedDesc, s.Records.Load(), n, "written")
-		count(receivedDesc, s.Received.Load(), n)
+		count(receivedCommandsDesc, s.Received.Load(), n)
 		collectEvents(count, s.Events(), n)
 		ch <- latencyHistogram(s.QueueLatency(), n)
 		count(batchesDesc, s.Batches.Load(), n)
-		count(droppedDesc, s.Dropped.Load(), n)
-		count(rejectedDesc, s.Rejected.Load(), n)
-		count(stoppedDesc, s.Stopped.Load(), n)
+		count(droppedCommandsDesc, s.Dropped.Load(), n)
+		count(rejectedCommandsDesc, s.Rejected.Load(), n)
+		count(stoppedInstancesDesc, s.Stopped.Load(), n)
 		count(deadLettersDesc, s.DeadLetters.Load(), n)
 		count(exportedDesc, s.Records.Load(), n, "exported")
 		gauge(positionDesc, float64(p.Position()), n)
 		limit, inFlight := p.Limit()
-		gauge(limitDesc, float64(limit), n)
+		gauge(inFlightLimitDesc, float64(limit), n)
 		gauge(inFlightDesc, float64(inFlight), n)
 		alive := 1.0
 		if p.Err() != nil {
@@ -112,8 +118,8 @@ func (k Collector) Collect(ch chan<- prometheus.Metric) {
 	gauge(instancesDesc, float64(all.Completed), "completed")
 	gauge(instancesDesc, float64(all.Terminated), "terminated")
 	_, bytes := k.c.store.Pending()
-	gauge(lagDesc, k.c.store.Lag().Seconds())
-	gauge(pendingDesc, float64(bytes))
+	gauge(readModelLagDesc, k.c.store.Lag().Seconds())
+	gauge(readModelPendingDesc, float64(bytes))
 	gauge(diskUsedDesc, float64(k.c.journal.DiskBytes()))
 	if k.c.raft != nil {
 		k.c.raft.collect(gauge)

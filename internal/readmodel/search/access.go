@@ -95,13 +95,20 @@ type accessRule struct {
 	isGlobal         bool   // the permission applies to all rows or none
 }
 
+// byProcess returns the rule that requires a permission for the row's process ID.
 func byProcess(permission Permission) accessRule {
 	return accessRule{permission: permission, ownerColumn: "t.process"}
 }
+
+// byDecision returns the rule that requires a permission for the row's decision ID.
 func byDecision(permission Permission) accessRule {
 	return accessRule{permission: permission, ownerColumn: "t.decision"}
 }
+
+// byName returns the rule that requires a permission for the row's own name or ID.
 func byName(permission Permission) accessRule { return accessRule{permission: permission} }
+
+// allOrNone returns the rule under which one permission covers all rows.
 func allOrNone(permission Permission) accessRule {
 	return accessRule{permission: permission, isGlobal: true}
 }

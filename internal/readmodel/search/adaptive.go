@@ -167,8 +167,9 @@ func (a *adaptiveSearch[T]) leadingKeys() ([]int64, error) {
 	}
 }
 
-// leadingKeysByKey is leadingKeys for a single filter on the entity's own table, in key order. Such a scan is nearly
-// as cheap per row as a lookup, and each round continues where the previous one stopped.
+// leadingKeysByKey returns the keys of the matches up to the end of the page, for a query that is sorted by key and has
+// a single filter on the entity's own table. It scans in rounds, each of which continues where the previous one
+// stopped. Such a scan is nearly as cheap per row as a lookup.
 func (a *adaptiveSearch[T]) leadingKeysByKey(table source, check statement) (keys []int64, err error) {
 	p, upTo := *a.plan, " AND t.key <= "
 	if p.order.desc[0] != p.backwards {
@@ -198,6 +199,7 @@ func (a *adaptiveSearch[T]) leadingKeysByKey(table source, check statement) (key
 	}
 }
 
+// lookupKeys returns the keys of the matches up to the end of the page, using the index of f.
 func (a *adaptiveSearch[T]) lookupKeys(f *indexedFilter) ([]int64, error) {
 	src, err := a.lookup(f)
 	if a.entity.hasOwnerIndex && a.plan.pc.order == "" { // SQLite reads an IN list in key order and stops early
@@ -272,6 +274,7 @@ func (a *adaptiveSearch[T]) total() (int64, error) {
 	return a.countByLookup(first)
 }
 
+// countByLookup counts the matches up to MaxTotal+1, using the index of f.
 func (a *adaptiveSearch[T]) countByLookup(f *indexedFilter) (int64, error) {
 	src, err := a.lookup(f)
 	if err != nil {

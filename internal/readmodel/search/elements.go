@@ -7,7 +7,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
-var elementID = &field{
+var elementIDField = &field{
 	name:         "elementId",
 	kind:         kindString,
 	column:       "x.element",
@@ -90,7 +90,7 @@ func (b *builder) prefersElementScan(numbers []int64, conditions []Condition) bo
 // conditions. The subquery is correlated if checking each process instance is cheaper.
 func writeHasElementInstance(b *builder, conditions, all []Condition) error {
 	fields := fieldsByName(
-		elementID,
+		elementIDField,
 		internedField("elementInstanceState", "x.state"),
 		requiredField("hasElementInstanceIncident", kindBool, "x.has_incident").withLiteralTrue(),
 	)
@@ -101,7 +101,7 @@ func writeHasElementInstance(b *builder, conditions, all []Condition) error {
 			numbers, hasElementIDs = matching, true
 			fields["elementId"] = &field{where: func(b *builder, c Condition) error {
 				if _, ok := b.owners.elements(b.dict, c); !ok {
-					return elementID.writeCondition(b, c)
+					return elementIDField.writeCondition(b, c)
 				}
 				if isCorrelated && len(numbers) > 1 {
 					b.WriteString(sqlite.NoIndex) // avoid one index lookup per element and instance

@@ -33,18 +33,21 @@ func childOfInstance[T any](e *entity[T]) *entity[T] {
 	return e
 }
 
+// jobs is the searchable entity for jobs.
 var jobs = func() *entity[record.Job] {
 	e := childOfInstance(newEntity("jobs", projection.Jobs, byProcess(ReadProcessInstance)))
 	e.indexedOrders, e.indexedFilters = []string{"", "endTime"}, workerFilter
 	return e
 }()
 
+// elementInstances is the searchable entity for element instances.
 var elementInstances = func() *entity[record.ElementInstance] {
 	e := childOfInstance(newEntity("element instances", projection.ElementInstances, byProcess(ReadProcessInstance)))
 	e.hasElementIndex = true
 	return e
 }()
 
+// processInstances is the searchable entity for process instances.
 var processInstances = func() *entity[record.ProcessInstance] {
 	e := newEntity("process instances", projection.ProcessInstances, byProcess(ReadProcessInstance),
 		definitionField("processDefinitionName", kindString, "name"),
@@ -69,6 +72,7 @@ var processInstances = func() *entity[record.ProcessInstance] {
 	return e
 }()
 
+// userTasks is the searchable entity for user tasks.
 var userTasks = func() *entity[record.UserTask] {
 	e := childOfInstance(newEntity("user tasks", projection.UserTasks, byProcessOrAssignment()))
 	e.indexedOrders = []string{"", "creationDate"}
@@ -105,5 +109,6 @@ func newClusterVariableEntity(rows *projection.Rows[record.ClusterVariable]) *en
 		requiredField("scope", kindString, "(CASE WHEN t.tenant IS NULL THEN 'GLOBAL' ELSE 'TENANT' END)"))
 }
 
+// audits is the searchable entity for audit log entries.
 var audits = newEntity("audit entries", projection.Audits, byProcess(ReadProcessInstance),
 	nullableField("agentElementId", kindString, "NULL")) // not recorded yet

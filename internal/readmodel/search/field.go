@@ -77,6 +77,7 @@ func fieldsForColumn(c projection.Column) []*field {
 	return []*field{f}
 }
 
+// requiredField returns the field for an SQL expression that is never NULL.
 func requiredField(name string, k kind, value string) *field {
 	return &field{name: name, kind: k, value: value}
 }
@@ -138,6 +139,7 @@ func elementField(name, inner string) *field {
 		column: "t.element", lookupQuery: "SELECT id FROM element WHERE ", lookupColumn: inner}
 }
 
+// joinElement is the SQL clause that joins the row t to its BPMN element e.
 const joinElement = " LEFT JOIN element e ON e.id = t.element"
 
 // elementDefinitionField returns the field for a property of the process definition that contains the row's element.

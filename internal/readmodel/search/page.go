@@ -21,10 +21,12 @@ func (e *entity[T]) source(pc planContext, q Query, restrict *statement) (source
 	return source{from: e.rows.Table + " t", where: b.statement()}, err
 }
 
+// condition returns the WHERE clause without its keyword.
 func (s source) condition() statement {
 	return statement{strings.TrimPrefix(s.where.sql, " WHERE "), s.where.args}
 }
 
+// selectKey returns the SELECT clause that yields each row's key once, as k.
 func (s source) selectKey() string {
 	if s.hasDuplicates {
 		return "SELECT DISTINCT t.key AS k"
@@ -75,6 +77,7 @@ func (p *plan) selectedOrder() string {
 	return b.String()
 }
 
+// joinByKey returns the SQL clause that joins the keys in q to the entity's rows t.
 func (e *entity[T]) joinByKey() string { return " CROSS JOIN " + e.rows.Table + " t ON t.key = q.k" }
 
 // pageStatement selects the keys of the page first and then reads their rows, so that sorting moves little data.

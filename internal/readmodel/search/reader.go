@@ -99,6 +99,7 @@ func (v *View) withSlot(
 	return v.reader.wrapError(ctx, operation, err)
 }
 
+// cacheStatements prepares the statements that the snapshot marked for caching.
 func (s *snapshot) cacheStatements() {
 	for _, text := range s.toCache {
 		s.reader.statements.add(s.ctx, text)

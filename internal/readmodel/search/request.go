@@ -41,7 +41,7 @@ func fromConditions(conditions []contract.Condition) (out []Condition) {
 	return out
 }
 
-var fromOp = map[contract.Op]Op{
+var opByContractOp = map[contract.Op]Op{
 	contract.OpEq:     Eq,
 	contract.OpNeq:    Neq,
 	contract.OpExists: Exists,
@@ -68,7 +68,7 @@ func fromCondition(c contract.Condition) []Condition {
 		}
 		return values
 	}
-	out := Condition{Field: c.Field, Op: fromOp[c.Op]}
+	out := Condition{Field: c.Field, Op: opByContractOp[c.Op]}
 	if c.Op == contract.OpExists {
 		out.Values = []any{c.Exists}
 	}

@@ -27,6 +27,7 @@ var elementSums = fmt.Sprintf("SELECT e.element_id, sum(x.state = %d AND x.has_i
 	"sum(x.state = %d AND x.has_incident = 1), sum(x.state = %d) ",
 	projection.TextActive, projection.TextTerminated, projection.TextActive, projection.TextCompleted)
 
+// joinElementInstances is the SQL that joins the process instance t to its element instances x and their elements e.
 const joinElementInstances = " CROSS JOIN element_instance x ON x.process_instance = t.key" +
 	" CROSS JOIN element e ON e.id = x.element"
 
@@ -220,6 +221,7 @@ type ErrorCount struct {
 	Instances  int64
 }
 
+// activeIncidents is the query for all active incidents.
 var activeIncidents = Query{Conditions: []Condition{{Field: "state", Op: Eq, Values: []any{"ACTIVE"}}}}
 
 // Errors counts process instances by the message of their active incidents, most first.

@@ -9,6 +9,7 @@ import (
 	"github.com/tutti-io/tutti/internal/readmodel/sqlite"
 )
 
+// valueIndex is the SQL hint that selects the index on variable values.
 var valueIndex = sqlite.UseIndex("variable_value")
 
 // variablesOf filters an entity by one of its variables. In the SQL, t is the entity's row and v is the variable.
@@ -18,6 +19,7 @@ type variablesOf struct {
 	scope        string // a condition on the variable's scope; may be empty
 }
 
+// asField exposes the variable filter as the named filter field.
 func (v variablesOf) asField(field string) relatedField {
 	return relatedField{group: field, where: v.where, variables: &v}
 }
@@ -50,6 +52,7 @@ func (v variablesOf) where(b *builder, conditions, all []Condition) error {
 	return nil
 }
 
+// requiresAbsence reports whether c is $exists: false.
 func requiresAbsence(c Condition) bool { return c.Op == Exists && c.Values[0] == false }
 
 func isEquality(c Condition) bool { return c.Op == Eq || c.Op == In }
@@ -138,6 +141,7 @@ func seekValue(row, name string, conditions []Condition) (seek, verify statement
 	return seek, verify
 }
 
+// escapePattern escapes a string so that it matches literally in a $like pattern.
 var escapePattern = strings.NewReplacer(`\`, `\\`, `*`, `\*`, `?`, `\?`).Replace
 
 // cutToIndexedPrefix returns the condition that c implies for the indexed prefix of a value, and whether it is weaker.
