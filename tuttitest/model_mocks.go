@@ -92,7 +92,8 @@ func (s *ProcessMock) deploy(body string, rootElements ...string) {
 	s.c.DeployText(mockPrefix+fileName(s.id)+".bpmn", fmt.Sprintf(`<?xml version="1.0" encoding="UTF-8"?>
 <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="mock" targetNamespace="http://tutti.io/mock">
   %s
-  <process id="%s" isExecutable="true"><startEvent id="start"/><sequenceFlow id="in" sourceRef="start" targetRef="result"/>%s</process>
+  <process id="%s" isExecutable="true"><startEvent id="start"/>
+  <sequenceFlow id="in" sourceRef="start" targetRef="result"/>%s</process>
 </definitions>`, strings.Join(rootElements, ""), escapeXML(s.id), body))
 }
 

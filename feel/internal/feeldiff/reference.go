@@ -20,11 +20,14 @@ const variables = `{
  "i": 7, "j": -3, "big": 1234567890123, "d": 2.75, "e": -0.125, "zero": 0,
  "s": "foobar", "t": "Hello World", "u": "", "w": "äöü €", "p": "a-b-c",
  "b": true, "c": false, "n": null,
- "xs": [5, 3, 9, 1, 3], "ys": [1.5, -2, 4.25], "empty": [], "names": ["Ann", "Bob", "Cid", "Ann"], "mixed": [1, "a", null, true], "nested": [[1, 2], [3], []],
+ "xs": [5, 3, 9, 1, 3], "ys": [1.5, -2, 4.25], "empty": [], "names": ["Ann", "Bob", "Cid", "Ann"], "mixed": [1, "a",
+  null, true], "nested": [[1, 2], [3], []],
  "flags": [true, false, true],
  "ctx": {"a": 1, "b": "two", "c": [1, 2], "deep": {"x": 4, "y": "z"}},
- "orders": [{"id": 1, "amount": 50, "state": "new"}, {"id": 2, "amount": 150.5, "state": "old"}, {"id": 3, "amount": 150, "state": "new", "note": "x"}],
- "ds": "2024-02-29", "ts": "10:15:30", "dts": "2024-02-29T10:15:30", "zs": "2024-02-29T10:15:30+01:00", "durs": "PT1H30M", "pers": "P1Y2M"
+ "orders": [{"id": 1, "amount": 50, "state": "new"}, {"id": 2, "amount": 150.5, "state": "old"}, {"id": 3, "amount":
+  150, "state": "new", "note": "x"}],
+ "ds": "2024-02-29", "ts": "10:15:30", "dts": "2024-02-29T10:15:30", "zs": "2024-02-29T10:15:30+01:00", "durs":
+  "PT1H30M", "pers": "P1Y2M"
 }`
 
 // outcome is the result of evaluating one expression.

@@ -3,9 +3,12 @@
 //
 // The parts, from the ground up:
 //
-//	store    the log on disk, a Pebble store of its own, and an outline of it in memory: where terms begin, which entries change members
-//	applier  leads the Machine along what is committed, and has it fetch a copy where the log does not reach back far enough
-//	core     raft with these two: no goroutine, no clock, no socket. The simulation in the tests drives it through every fault from a seed
+//	store    the log on disk, a Pebble store of its own, and an outline of it in memory: where terms begin, which
+//	         entries change members
+//	applier  leads the Machine along what is committed, and has it fetch a copy where the log does not reach back far
+//	         enough
+//	core     raft with these two: no goroutine, no clock, no socket. The simulation in the tests drives it through
+//	         every fault from a seed
 //	loop     the goroutines around it: one is raft's, one is the applier's
 //
 // What keeps it safe:

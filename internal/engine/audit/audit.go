@@ -19,7 +19,8 @@ DELETE PROCESS_INSTANCE: deleteProcessInstance
 CREATE VARIABLE: createElementInstanceVariables
 RESOLVE INCIDENT: resolveIncident
 CREATE BATCH: resolveProcessInstanceIncidents deleteDecisionInstancesBatchOperation resolveIncidentsBatchOperation
-CREATE BATCH: cancelProcessInstancesBatchOperation migrateProcessInstancesBatchOperation modifyProcessInstancesBatchOperation deleteProcessInstancesBatchOperation
+CREATE BATCH: cancelProcessInstancesBatchOperation migrateProcessInstancesBatchOperation
+CREATE BATCH: modifyProcessInstancesBatchOperation deleteProcessInstancesBatchOperation
 SUSPEND BATCH: suspendBatchOperation
 RESUME BATCH: resumeBatchOperation
 CANCEL BATCH: cancelBatchOperation
@@ -48,7 +49,8 @@ CREATE TENANT: createTenant
 UPDATE TENANT: updateTenant
 DELETE TENANT: deleteTenant
 ASSIGN TENANT: assignUserToTenant assignClientToTenant assignGroupToTenant assignMappingRuleToTenant assignRoleToTenant
-UNASSIGN TENANT: unassignUserFromTenant unassignClientFromTenant unassignGroupFromTenant unassignMappingRuleFromTenant unassignRoleFromTenant
+UNASSIGN TENANT: unassignUserFromTenant unassignClientFromTenant unassignGroupFromTenant
+UNASSIGN TENANT: unassignMappingRuleFromTenant unassignRoleFromTenant
 CREATE MAPPING_RULE: createMappingRule
 UPDATE MAPPING_RULE: updateMappingRule
 DELETE MAPPING_RULE: deleteMappingRule

@@ -37,16 +37,23 @@ var pageTemplate = template.Must(template.New("").Parse(`<!doctype html>
 <html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Tutti</title>
 <style>
 :root{color-scheme:light dark;--page:#eff2f0;--sheet:#fff;--ink:#12211d;--ink2:#43534e;--line:#b9c5c0;--error:#c2311b}
-@media(prefers-color-scheme:dark){:root{--page:#0d1513;--sheet:#141e1b;--ink:#e8f0ed;--ink2:#b3c3bd;--line:#41544d;--error:#ff8369}}
+@media(prefers-color-scheme:dark){
+  :root{--page:#0d1513;--sheet:#141e1b;--ink:#e8f0ed;--ink2:#b3c3bd;--line:#41544d;--error:#ff8369}}
 body{font:15px/1.5 system-ui,sans-serif;background:var(--page);color:var(--ink);margin:0}
-header{background:#10201c;color:#e9f1ee;display:flex;gap:10px;align-items:center;height:48px;padding:0 16px;font-weight:650}
-main{background:var(--sheet);border-radius:12px;box-sizing:border-box;width:min(24rem,100% - 24px);margin:12vh auto;padding:24px 32px 32px;overflow-wrap:anywhere}
+header{background:#10201c;color:#e9f1ee;display:flex;gap:10px;align-items:center;
+  height:48px;padding:0 16px;font-weight:650}
+main{background:var(--sheet);border-radius:12px;box-sizing:border-box;width:min(24rem,100% - 24px);
+  margin:12vh auto;padding:24px 32px 32px;overflow-wrap:anywhere}
 h1{font-size:21px;margin:0}p{color:var(--ink2);margin:8px 0 0}label{display:block;margin:16px 0}
-input{display:block;width:100%;box-sizing:border-box;font:inherit;color:inherit;background:var(--page);border:1px solid var(--line);border-radius:7px;padding:6px 10px}
-button,a{display:inline-block;font:inherit;text-decoration:none;color:var(--sheet);background:var(--ink);border:0;border-radius:7px;padding:7px 16px}a{margin-top:8px}
+input{display:block;width:100%;box-sizing:border-box;font:inherit;color:inherit;background:var(--page);
+  border:1px solid var(--line);border-radius:7px;padding:6px 10px}
+button,a{display:inline-block;font:inherit;text-decoration:none;color:var(--sheet);background:var(--ink);
+  border:0;border-radius:7px;padding:7px 16px}a{margin-top:8px}
 [role=alert]{color:var(--error)}
 </style>
-<header><svg width="22" height="20" viewBox="0 0 22 20" fill="none" stroke-linecap="round" aria-hidden="true"><path d="M2.500 1v18" stroke="currentColor" stroke-width="3"/><path d="M7 3.500h9M7 8h13M7 12.500h6M7 17h10" stroke="#45d0b5" stroke-width="2.400"/></svg>Tutti</header>
+<header><svg width="22" height="20" viewBox="0 0 22 20" fill="none" stroke-linecap="round" aria-hidden="true">
+<path d="M2.500 1v18" stroke="currentColor" stroke-width="3"/>
+<path d="M7 3.500h9M7 8h13M7 12.500h6M7 17h10" stroke="#45d0b5" stroke-width="2.400"/></svg>Tutti</header>
 <main><h1>{{.Title}}</h1>
 {{with .Text}}<p>{{.}}</p>{{end}}{{with .Error}}<p role="alert">{{.}}</p>{{end}}
 {{with .Link}}<p><a href="{{.}}">Log in</a></p>{{end}}

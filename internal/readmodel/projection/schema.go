@@ -60,14 +60,17 @@ const (
 const createSharedTables = `
 CREATE TABLE position (partition INTEGER PRIMARY KEY, position INTEGER NOT NULL);
 CREATE TABLE text (id INTEGER PRIMARY KEY, value TEXT NOT NULL UNIQUE);
-CREATE TABLE definition (id INTEGER PRIMARY KEY, key INTEGER NOT NULL UNIQUE, process INTEGER, process_id TEXT, name TEXT,
+CREATE TABLE definition (id INTEGER PRIMARY KEY, key INTEGER NOT NULL UNIQUE, process INTEGER, process_id TEXT, name
+	TEXT,
   version INTEGER NOT NULL, version_tag TEXT);
 CREATE TABLE process (id INTEGER PRIMARY KEY, tenant TEXT, process_id TEXT);
 CREATE TABLE tally (id INTEGER PRIMARY KEY, changes BLOB NOT NULL);
 CREATE INDEX definition_process ON definition (process_id);
-CREATE TABLE element (id INTEGER PRIMARY KEY, definition INTEGER NOT NULL, element_id TEXT, name TEXT, UNIQUE (definition, element_id));
+CREATE TABLE element (id INTEGER PRIMARY KEY, definition INTEGER NOT NULL, element_id TEXT, name TEXT, UNIQUE
+	(definition, element_id));
 CREATE INDEX element_id ON element (element_id);
-CREATE TABLE label (kind INTEGER NOT NULL, value TEXT NOT NULL, owner INTEGER NOT NULL, PRIMARY KEY (kind, value, owner))` + sqlite.Clustered + `;
+CREATE TABLE label (kind INTEGER NOT NULL, value TEXT NOT NULL, owner INTEGER NOT NULL,
+	PRIMARY KEY (kind, value, owner))` + sqlite.Clustered + `;
 CREATE INDEX label_owner ON label (owner, kind);
 `
 

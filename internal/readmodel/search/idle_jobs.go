@@ -24,10 +24,13 @@ const maxIdleTypes = 100
 // the cost independent of the number of jobs.
 var selectIdleTypes = fmt.Sprintf(`WITH RECURSIVE waiting(type) AS (
 	SELECT (SELECT type FROM job WHERE state = %d ORDER BY type LIMIT 1)
-	UNION ALL SELECT (SELECT type FROM job WHERE state = %[1]d AND type > waiting.type ORDER BY type LIMIT 1) FROM waiting WHERE waiting.type IS NOT NULL)
+	UNION ALL SELECT (SELECT type FROM job WHERE state = %[1]d AND type > waiting.type ORDER BY type LIMIT 1)
+		FROM waiting WHERE waiting.type IS NOT NULL)
 	SELECT t.value FROM waiting CROSS JOIN text t ON t.id = waiting.type
-	WHERE t.value NOT IN (SELECT type FROM job_metric WHERE span = 1 AND slice >= ? AND (completed_at >= ? OR failed_at >= ?))
-	AND NOT EXISTS (SELECT 1 FROM (SELECT worker FROM job WHERE state = %[1]d AND type = waiting.type ORDER BY key LIMIT 100) WHERE worker IS NOT NULL) LIMIT %[2]d`, projection.TextCreated, maxIdleTypes)
+	WHERE t.value NOT IN (SELECT type FROM job_metric
+		WHERE span = 1 AND slice >= ? AND (completed_at >= ? OR failed_at >= ?))
+	AND NOT EXISTS (SELECT 1 FROM (SELECT worker FROM job WHERE state = %[1]d AND type = waiting.type ORDER BY key LIMIT 100)
+		WHERE worker IS NOT NULL) LIMIT %[2]d`, projection.TextCreated, maxIdleTypes)
 
 // IdleJobs returns the job types with jobs created before a time in Unix milliseconds and no worker activity since
 // then. The types with the most waiting jobs come first.
