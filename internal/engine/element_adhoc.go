@@ -193,7 +193,8 @@ func onAdHocChildCompleted(tx *Tx, n, child *Node) *Failure {
 	}
 	done := n.Instance.Fulfilled || n.Instance.Interrupted
 	if !done && !a.CompletionCondition.IsZero() {
-		if done, f = tx.Expressions.evaluateBool(a.CompletionCondition, tx.Variables.InScope(n.Instance.Key)); f != nil {
+		vars := variablesWithOutput{tx.Variables.InScope(n.Instance.Key), a.OutputCollection, list}
+		if done, f = tx.Expressions.evaluateBool(a.CompletionCondition, vars); f != nil {
 			return f
 		}
 	}
@@ -214,6 +215,22 @@ func onAdHocChildCompleted(tx *Tx, n, child *Node) *Failure {
 		fulfillAdHoc(tx, n, a.CancelRemaining, child.Instance.Key)
 	}
 	return nil
+}
+
+// variablesWithOutput lets a completion condition read the new output collection before it is stored. Storing it first
+// would collect the output twice if the condition fails and is retried.
+type variablesWithOutput struct {
+	ScopeVariables
+	name       string
+	collection []byte // nil if there is no new output
+}
+
+// Lookup implements feel.Variables.
+func (v variablesWithOutput) Lookup(name string) (feel.Value, bool) {
+	if name == v.name && v.collection != nil {
+		return feel.TrustedJSON(v.collection), true
+	}
+	return v.ScopeVariables.Lookup(name)
 }
 
 // appendAdHocOutput returns the output collection with the child's output element appended, or nil if there is none.
@@ -241,8 +258,8 @@ func appendAdHocOutput(tx *Tx, n, child *Node) ([]byte, *Failure) {
 	return feel.List(append(items[:len(items):len(items)], r.Value)...).AppendJSON(nil), nil
 }
 
-// fulfillAdHoc marks the completion condition as fulfilled. Active children other than except are terminated or
-// awaited.
+// fulfillAdHoc marks the completion condition as fulfilled. If cancelRemaining is set, it terminates all active
+// children but the one with the key except.
 func fulfillAdHoc(tx *Tx, n *Node, cancelRemaining bool, except int64) {
 	n.Instance.Fulfilled = true
 	tx.Instances.MarkDirty(n.Instance)

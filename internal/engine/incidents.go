@@ -95,8 +95,8 @@ func (c *ResolveIncident) Execute(tx *Tx, _ Call) (any, *Rejection) {
 	}
 	n.Instance.StaleInputs = tx.Lifecycle.activatingElement(n) != nil
 	tx.Instances.MarkDirty(n.Instance)
-	// a task listener may have failed
-	if tx.Schedule(n.Instance.Root, Step{Op: opResume, Key: n.Instance.Key}); n.Instance.UserTask != 0 {
+	tx.Schedule(n.Instance.Root, Step{Op: opResume, Key: n.Instance.Key})
+	if n.Instance.UserTask != 0 { // the incident may belong to a task listener
 		tx.Schedule(n.Instance.Root, Step{Op: OpTask, Key: n.Instance.Key})
 	}
 	return nil, nil

@@ -8,8 +8,8 @@ import (
 	"github.com/tutti-io/tutti/feel"
 )
 
-// Variables are passed around as JSON objects in the form in which the client sent them. The gateway validates them, so
-// these functions simply stop at malformed input.
+// Variables are passed around as JSON objects that the gateway has validated and normalized, so these functions do not
+// report malformed input.
 
 // EachField calls visit with the name and raw value of each field of a JSON object, in order.
 func EachField(doc []byte, visit func(name string, value []byte)) {

@@ -110,7 +110,7 @@ func (vs *Variables) applyOutputs(n *Node) *Failure {
 
 // prepareOutputRetry keeps the sources of failed output mappings where an operator can see and correct them. Variables
 // with a key above lastKey were created from result. A called process's copy of a variable becomes local only if it
-// differs from the outer variable, so that correcting the outer variable otherwise takes effect.
+// differs from the outer variable: an equal copy would hide a later correction of the outer variable.
 func (vs *Variables) prepareOutputRetry(n *Node, result []byte, lastKey int64) {
 	EachField(result, func(name string, _ []byte) {
 		if vs.local(n, name).Key > lastKey {

@@ -34,7 +34,8 @@ func (vs *Variables) local(n *Node, name string) *state.Variable {
 // SetLocal writes a variable to the scope n itself.
 func (vs *Variables) SetLocal(n *Node, name string, value []byte) {
 	old := vs.local(n, name)
-	// Writing the same value is no correction of a mapped input, but it is a result of a called process.
+	// An unchanged value is skipped, so that the variable keeps its origin. The exception is a copy from the parent
+	// process: any write makes it a result of the called process.
 	if old == nil || old.Origin == state.OriginParentProcess || !bytes.Equal(old.Value, value) {
 		vs.write(n, name, old, state.Variable{Value: value})
 	}
